@@ -337,12 +337,14 @@ func (r *refiner) study(bounded, limited context.Context, f *Failure) (*cause.Ca
 	if !r.apart { // no verdict depends on it, and the report waits
 		of = cause.Briefly
 	}
-	c, err := of(bounded, r.harness(), s, f.Key, r.showing(f, repro.Status{Size: len(s.Steps), Doing: "measuring what the failure needs"}))
+	r.lab.SetBudget(bounded)
+	c, err := of(r.lab, s, f.Key)
 	if err == nil || errors.Is(err, context.Canceled) {
 		f.Cause, err = describe(c), limited.Err()
 	}
 	if err == nil && r.apart {
-		err = c.Detail(limited, r.harness())
+		r.lab.SetBudget(limited)
+		err = c.Detail(r.lab)
 	}
 	if errors.Is(err, context.Canceled) {
 		return nil, nil
@@ -365,9 +367,6 @@ func (f *Failure) stateCause(d *wire.Description) {
 	if s == nil || f.Cause == nil {
 		return
 	}
-	if s.Cause = f.Cause.Text; f.Steps {
-		f.setInput(s.Format(), d)
-	} else {
-		f.setScenario(s)
-	}
+	s.Cause = f.Cause.Text
+	f.setInput(s.Format(), d)
 }

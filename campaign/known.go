@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -66,13 +67,13 @@ func (c *Config) study(ctx context.Context, r *Runner, d *wire.Description, k *K
 	}
 	s.Seed = v.Seed
 	c.logf("measuring what the known %s needs, which takes dozens of runs (a regular expression for -known takes none)", k.Path)
-	same := (&Failure{Key: v.Outcome.Key, Text: v.Outcome.Text}).Same()
-	found, err := cause.Of(ctx, h, s, v.Outcome.Key, same)
+	l := lab.New(ctx, r, (&Failure{Key: v.Outcome.Key, Text: v.Outcome.Text}).Same())
+	found, err := cause.Of(l, s, v.Outcome.Key)
 	if err == nil && !found.Known() && !c.Unminimized {
-		found, err = c.studyShrunk(ctx, r, h, found, same)
+		found, err = c.studyShrunk(ctx, r, h, found, l)
 	}
 	if err == nil {
-		err = found.Detail(ctx, h)
+		err = found.Detail(l)
 	}
 	if err != nil {
 		return err
@@ -92,14 +93,15 @@ func (c *Config) study(ctx context.Context, r *Runner, d *wire.Description, k *K
 }
 
 // studyShrunk returns the cause of a scenario after shrinking it.
-func (c *Config) studyShrunk(ctx context.Context, r *Runner, h repro.Harness, vague *cause.Cause, same func(wire.Outcome) bool) (*cause.Cause, error) {
+func (c *Config) studyShrunk(ctx context.Context, r *Runner, h repro.Harness, vague *cause.Cause, l *lab.Lab) (*cause.Cause, error) {
 	limited, stop := (*pace)(nil).limit(ctx, c.Shrink, r)
 	defer stop()
-	smaller, err := repro.Shrink(limited, h, vague.Scenario.Format(), repro.Goal{Same: same})
+	smaller, err := repro.Shrink(limited, h, l, vague.Scenario.Format(), repro.Goal{})
 	if err != nil && !errors.Is(err, context.Canceled) {
 		return nil, err
 	}
-	return cause.Of(ctx, h, smaller.Scenario, vague.Key, same)
+	l.SetBudget(ctx)
+	return cause.Of(l, smaller.Scenario, vague.Key)
 }
 
 func (c *Config) logf(format string, args ...any) {

@@ -186,9 +186,7 @@ func (t *triage) revive(ctx context.Context, r *Runner, old *Failure, counts fun
 	if old.Original != nil {
 		f.Original = old.Original
 	}
-	if f.shrunk = old.Cause != nil && !old.Unfinished && bytes.Equal(o.Input, old.Input); f.shrunk && !f.Steps {
-		f.setScenario(repro.ScenarioOf([]byte(old.Scenario), t.desc))
-	}
+	f.shrunk = old.Steps && old.Cause != nil && !old.Unfinished && bytes.Equal(o.Input, old.Input)
 	// A scenario in testdata is the user's, unless it is still that of the directory.
 	committed := t.committedText(old.Name)
 	f.committed = committed != nil && (old.Dir == "" || string(committed) != old.Scenario)
@@ -203,5 +201,5 @@ func (t *triage) establish(ctx context.Context, r *Runner, o wire.Outcome) (*Fai
 	}
 	f := t.newFailure(c.Outcome, o.Input)
 	f.Hits, f.Runs = c.Hits, c.Runs
-	return f, t.addScenario(ctx, r, f, c.Outcome)
+	return f, t.useScenario(ctx, r, f, c.Outcome)
 }

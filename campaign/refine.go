@@ -11,8 +11,10 @@ import (
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/failure/cause"
 	"github.com/ijongo/ijongo/internal/failure/experiment"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // shrinkGrace is how long shrinking goes on after [Config.Time]. It is enough for most
@@ -24,7 +26,7 @@ const shrinkGrace = 5 * time.Second
 type refiner struct {
 	*triage
 	runner *Runner
-	second *Runner                      // for runs beside those of a shrinker
+	lab    *lab.Lab                     // has the runs of the failure that is being refined
 	status atomic.Pointer[repro.Status] // nil between jobs
 
 	bugs     []*bug
@@ -40,7 +42,7 @@ type refiner struct {
 // newRefiner returns a refiner. searched is closed when the workers have ended.
 func newRefiner(t *triage, searched <-chan struct{}) *refiner {
 	r := &refiner{
-		triage: t, runner: NewRunner(t.Target, 2*t.Timeout), second: NewRunner(t.Target, 2*t.Timeout),
+		triage: t, runner: NewRunner(t.Target, 2*t.Timeout),
 		backoffs: map[string]*backoff{}, reported: map[string]bool{},
 		in: make(chan job), out: make(chan refined), ended: make(chan struct{}),
 	}
@@ -84,26 +86,14 @@ func (r *refiner) close() {
 	close(r.in)
 	<-r.ended
 	r.runner.Fresh()
-	r.second.Fresh()
 }
 
 // limit returns a context that is canceled when the refiner has worked for d.
 func (r *refiner) limit(ctx context.Context, d time.Duration) (context.Context, context.CancelFunc) {
-	return r.runner.target.pace.limit(ctx, d, r.runner, r.second)
+	return r.runner.target.pace.limit(ctx, d, r.runner)
 }
 
 func (r *refiner) setStatus(s repro.Status) { r.status.Store(&s) }
-
-// showing returns the test of whether a run has a failure. It counts the runs in a status.
-func (r *refiner) showing(f *Failure, s repro.Status) func(wire.Outcome) bool {
-	r.setStatus(s)
-	same := f.counting(r.counts(f))
-	return func(o wire.Outcome) bool {
-		s.Runs++
-		r.setStatus(s)
-		return same(o)
-	}
-}
 
 // first refines and records the first failure of a key.
 func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
@@ -149,9 +139,8 @@ func (r *refiner) refine(ctx, limited context.Context, f *Failure) (c *cause.Cau
 	} else {
 		r.setStatus(repro.Status{Size: f.Size, Doing: "starting"})
 	}
-	if err := r.convert(forTask(ctx, task), f); err != nil && !errors.Is(err, context.Canceled) {
-		return nil, err
-	}
+	r.lab = lab.New(ctx, r.runner, f.counting(r.counts(f)))
+	r.lab.Progress = func(doing string, runs int) { r.setStatus(repro.Status{Size: f.Size, Runs: runs, Doing: doing}) }
 	found := *f
 	for _, stage := range []struct {
 		ctx  context.Context
@@ -172,6 +161,7 @@ func (r *refiner) refine(ctx, limited context.Context, f *Failure) (c *cause.Cau
 			return nil, err
 		}
 	}
+	r.lab.Same = f.counting(r.counts(f)) // shrinking may have changed the message
 	f.Unfinished = f.Unfinished || asFound && f.Shrinks()
 	if f.FirstMessage == "" && f.Fault == wire.Violated && Reworded(f.Key, found.Text, f.Text) {
 		f.FirstMessage = Message(f.Key, found.Text)
@@ -201,10 +191,8 @@ func (r *refiner) diagnose(ctx context.Context, f *Failure) (err error) {
 	if s == nil {
 		return nil
 	}
-	f.Diagnosis, err = experiment.Diagnose(ctx, r.runner, experiment.Subject{
-		Scenario: s, Same: f.Same(), CausesOnly: true,
-		Progress: func(doing string, runs int) { r.setStatus(repro.Status{Size: len(s.Steps), Runs: runs, Doing: doing}) },
-	})
+	r.lab.SetBudget(ctx)
+	f.Diagnosis, err = experiment.Diagnose(r.lab, s, experiment.CausesOnly)
 	return err
 }
 
@@ -233,13 +221,11 @@ func (r *refiner) shrink(ctx context.Context, f *Failure) error {
 		f.Text = cmp.Or(s.Text, f.Text)
 	}
 	var unsaved, unchecked error
-	saved, same := time.Now(), f.counting(r.counts(f))
-	smaller, err := r.runner.shrink(ctx, f, r.desc, repro.Goal{
-		Same: func(o wire.Outcome) bool {
-			if !same(o) {
-				return false
-			}
-			own, err := r.keepsItsWay(ctx, f, o.Input)
+	saved := time.Now()
+	smaller, err := repro.Shrink(ctx, r.harness(), r.lab, f.Input, repro.Goal{
+		Fault: f.Fault, Tries: f.tries(),
+		Admits: func(s *scenario.Scenario) bool {
+			own, err := r.keepsItsWay(f, s)
 			unchecked = cmp.Or(unchecked, err)
 			return own
 		},
@@ -258,31 +244,14 @@ func (r *refiner) shrink(ctx context.Context, f *Failure) error {
 }
 
 // keepsItsWay reports whether a smaller input of a failure has not turned into one of a known cause.
-func (r *refiner) keepsItsWay(ctx context.Context, f *Failure, input []byte) (bool, error) {
-	if len(f.avoid) > 0 {
-		if s := repro.ScenarioOf(input, r.desc); s != nil && slices.ContainsFunc(f.avoid, func(c *cause.Cause) bool { return c.NamedBy(s) }) {
-			return false, nil
-		}
+func (r *refiner) keepsItsWay(f *Failure, s *scenario.Scenario) (bool, error) {
+	if slices.ContainsFunc(f.avoid, func(c *cause.Cause) bool { return c.NamedBy(s) }) {
+		return false, nil
 	}
 	if f.reaches == nil {
 		return true, nil
 	}
-	return cause.Reaches(ctx, r.second, input, *f.reaches)
-}
-
-// convert replaces the byte input of a cluster's failure by its scenario, if that fails too. It makes the same
-// run, and only a scenario can be shrunk to steps that outlast a change of the code.
-func (r *refiner) convert(ctx context.Context, f *Failure) error {
-	if f.Steps || f.Scenario == "" || f.shrunk || !f.Shrinks() {
-		return nil
-	}
-	o, err := r.runner.Run(ctx, []byte(f.Scenario), false)
-	if err != nil || !o.FailsWith(f.Key) && !f.Flaky() {
-		return err
-	}
-	f.setInput([]byte(f.Scenario), r.desc)
-	f.Found = f.Size
-	return r.saveMeanwhile(f)
+	return cause.Reaches(r.lab, s, *f.reaches)
 }
 
 // verify records the timeline. A scenario may have been shrunk in branches of snapshots:
@@ -337,13 +306,11 @@ func (r *refiner) rateUnfinished(ctx context.Context, f *Failure) error {
 	if s == nil || s.Seeds > 0 || !f.Unfinished {
 		return nil
 	}
-	rate, err := repro.SeedRate(ctx, r.harness(), s, repro.RateSeeds, r.showing(f, repro.Status{Size: len(s.Steps), Doing: "measuring the rate"}))
-	if s.Fails, s.Seeds = rate.Hits, rate.Runs; f.Steps {
-		f.setInput(s.Format(), r.desc)
-	} else {
-		f.setScenario(s)
-	}
-	return err
+	r.lab.SetBudget(ctx)
+	rate := r.lab.SeedRate(s, repro.RateSeeds)
+	s.Fails, s.Seeds = rate.Hits, rate.Runs
+	f.setInput(s.Format(), r.desc)
+	return r.lab.Err()
 }
 
 func (r *refiner) harness() repro.Harness { return r.runner.harness(r.desc) }

@@ -6,6 +6,7 @@ import (
 	"iter"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -29,15 +30,9 @@ func Minimize(ctx context.Context, r *Runner, f *Failure, d *wire.Description, c
 	if !f.Shrinks() {
 		return f.Input, nil
 	}
-	smaller, err := r.shrink(ctx, f, d, repro.Goal{Same: f.counting(counts), Progress: shrunk})
+	smaller, err := repro.Shrink(ctx, r.harness(d), lab.New(ctx, r, f.counting(counts)), f.Input, repro.Goal{Fault: f.Fault, Tries: f.tries(), Progress: shrunk})
 	f.Text = cmp.Or(smaller.Text, f.Text)
 	return smaller.Input, err
-}
-
-// shrink shrinks the input of a failure. It completes the goal.
-func (r *Runner) shrink(ctx context.Context, f *Failure, d *wire.Description, g repro.Goal) (repro.Shrunk, error) {
-	g.Fault, g.Tries = f.Fault, f.tries()
-	return repro.Shrink(ctx, r.harness(d), f.Input, g)
 }
 
 // counting is Same for those failures whose text counts. What is sought may be one of several
@@ -83,7 +78,7 @@ type Neighborhood struct{ Hits, Runs int }
 func (n Neighborhood) Least() float64 { return repro.Rate(n).Least() }
 
 // Enough is how many inputs have to pass to miss a failure that is still there once in 1,000 times.
-func (n Neighborhood) Enough() int { return repro.Enough(n.Least(), repro.ConfirmRule.Miss) }
+func (n Neighborhood) Enough() int { return lab.Enough(n.Least(), repro.ConfirmRule.Miss) }
 
 // Repeated is what came of running one input several times.
 type Repeated struct {

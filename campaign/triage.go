@@ -184,25 +184,23 @@ func (t *triage) confirm(ctx context.Context, v *triaged) error {
 		f.Text += fmt.Sprintf("\nThe same input did not fail in this way in %d further runs: the code is not deterministic.\n", c.Runs)
 	}
 	v.failure = f
-	return t.addScenario(ctx, t.runner, f, c.Outcome)
+	return t.useScenario(ctx, t.runner, f, c.Outcome)
 }
 
-// addScenario gives the byte input of a cluster's failure its scenario. That takes no run, so a hang has one too.
-// The scenario that a hang already has lacks what a run reports at its end, and is made again.
-func (t *triage) addScenario(ctx context.Context, r *Runner, f *Failure, o wire.Outcome) error {
-	if f.Scenario != "" && f.Fault != wire.Hang || !t.desc.IsCluster() {
+// useScenario replaces the byte input of a cluster's failure by its scenario, which makes the same run. The later
+// stages know only scenarios. That of a hang lacks what a run reports at its end, and is read again.
+func (t *triage) useScenario(ctx context.Context, r *Runner, f *Failure, o wire.Outcome) error {
+	if f.Steps && f.Fault != wire.Hang || !t.desc.IsCluster() {
 		return nil
 	}
-	read, err := r.ask(ctx, wire.Request{Input: f.Input, Read: true})
-	if err != nil || read.Played == nil { // the harness may not work with these settings
+	s, read, err := repro.Read(ctx, r, f.Input)
+	if s == nil {
 		return err
 	}
-	if s := repro.ScenarioOf([]byte(read.Played.Scenario), t.desc); s != nil {
-		o.Played = cmp.Or(o.Played, read.Played)
-		t.Folder.info.Stamp(s, t.Target.Dir, o)
-		s.Expect = f.Key
-		f.setScenario(s)
-	}
+	o.Played = cmp.Or(o.Played, read)
+	t.Folder.info.Stamp(s, t.Target.Dir, o)
+	f.setInput(s.Format(), t.desc)
+	f.Found = f.Size
 	return nil
 }
 

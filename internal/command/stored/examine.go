@@ -1,10 +1,8 @@
 package stored
 
 import (
-	"cmp"
 	"context"
 
-	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -14,13 +12,12 @@ func (in *Input) Journal(ctx context.Context) (wire.Outcome, error) {
 	return in.runner.Journal(ctx, in.Data)
 }
 
-// Diagnose makes the experiments on a failure of the input's cluster.
-func (in *Input) Diagnose(ctx context.Context, s experiment.Subject) (*experiment.Diagnosis, error) {
-	d, err := experiment.Diagnose(ctx, in.runner, s)
-	return d, cmp.Or(err, ctx.Err())
-}
-
 // Spans runs the input of a cluster for its faults, its operations and its whole timeline.
 func (in *Input) Spans(ctx context.Context) (wire.Outcome, error) {
 	return in.runner.Spans(ctx, in.Data)
+}
+
+// Census runs an input of the cluster for the states that it visits.
+func (in *Input) Census(ctx context.Context, input []byte) (wire.Outcome, error) {
+	return in.runner.Census(ctx, input)
 }

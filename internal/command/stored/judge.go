@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/verdict"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -137,5 +138,6 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 // expects.
 func (in *Input) SeedRate(ctx context.Context, seeds int) (repro.Rate, error) {
 	s := in.Scenario.Scenario
-	return repro.SeedRate(ctx, in.Runner, s, cmp.Or(seeds, repro.Others(in.Description)), func(o wire.Outcome) bool { return repro.Expected(s, o) })
+	l := lab.New(ctx, in.Runner, func(o wire.Outcome) bool { return repro.Expected(s, o) })
+	return l.SeedRate(s, cmp.Or(seeds, repro.Others(in.Description))), l.Err()
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -87,11 +88,12 @@ func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (repro.Shrunk, e
 		s.Machines = o.Played.Machines
 	}
 	same := (&campaign.Failure{Key: o.Key, Fault: o.Fault, Text: o.Text}).Same()
-	goal := repro.Goal{Same: func(o wire.Outcome) bool { return same(o) && repro.Expected(s, o) }, Lanes: in.runner.Lanes, Status: w.Status}
+	l := lab.New(ctx, in.runner, func(o wire.Outcome) bool { return same(o) && repro.Expected(s, o) })
+	goal := repro.Goal{Lanes: in.runner.Lanes, Status: w.Status}
 	if w.Better != nil {
 		goal.Better = func(r repro.Shrunk) { w.Better(stamped(r)) }
 	}
-	best, err := repro.Shrink(ctx, in.Harness, s.Format(), goal)
+	best, err := repro.Shrink(ctx, in.Harness, l, s.Format(), goal)
 	return stamped(best), in.ended(ctx, o, cmp.Or(best.Text, o.Text), err)
 }
 

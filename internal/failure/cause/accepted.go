@@ -2,10 +2,9 @@ package cause
 
 import (
 	"cmp"
-	"context"
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -49,14 +48,14 @@ const confirmingSeeds = 6
 
 // foreignIn returns the code that comes with the failure of r, but that no run of the accepted causes and no
 // passing run has reached. rest is the scenario of r without the moves that c needs.
-func (c *Cause) foreignIn(ctx context.Context, h repro.Harness, causes []*Cause, r *run, rest *scenario.Scenario) ([]trait.Sighting, error) {
+func (c *Cause) foreignIn(l *lab.Lab, causes []*Cause, r *run, rest *scenario.Scenario) ([]trait.Sighting, error) {
 	code := unusual(causes, r.whole.Code())
 	for n := -1; n < confirmingSeeds && len(code) > 0; n++ {
 		s := rest
 		if n >= 0 {
-			s = withSeed(r.scenario, n)
+			s = lab.Rating.Of(r.scenario, n)
 		}
-		switch other, err := census(ctx, h, s.Format()); {
+		switch other, err := census(l, s); {
 		case err != nil:
 			return nil, err
 		case other == nil:
@@ -83,9 +82,9 @@ func (c *Cause) Foreign(accepted *Cause) []trait.Sighting {
 	})
 }
 
-// Reaches reports whether the run of an input reaches the given code.
-func Reaches(ctx context.Context, h repro.Runner, input []byte, code trait.Sighting) (bool, error) {
-	r, err := census(ctx, h, input)
+// Reaches reports whether the run of a scenario reaches the given code.
+func Reaches(l *lab.Lab, s *scenario.Scenario, code trait.Sighting) (bool, error) {
+	r, err := census(l, s)
 	return r != nil && r.ran(code), err
 }
 

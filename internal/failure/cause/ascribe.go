@@ -5,6 +5,8 @@ import (
 	"context"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -29,9 +31,13 @@ type Ascription struct {
 func Ascribe(ctx context.Context, h repro.Harness, causes []*Cause, input []byte, key string) (Ascription, error) {
 	causes = slices.Clone(causes)
 	slices.SortStableFunc(causes, func(a, b *Cause) int { return cmp.Compare(b.specificity(), a.specificity()) })
-	var rest *scenario.Scenario
+	rest, err := h.ToScenario(ctx, input)
+	if rest == nil {
+		return Ascription{}, err
+	}
+	l := lab.New(ctx, h, func(o wire.Outcome) bool { return o.FailsWith(key) })
 	for range mostRemovals {
-		r, err := census(ctx, h, input)
+		r, err := census(l, rest)
 		if r == nil {
 			return Ascription{}, err
 		}
@@ -41,27 +47,26 @@ func Ascribe(ctx context.Context, h repro.Harness, causes []*Cause, input []byte
 		}
 		c := causes[i]
 		if len(c.Moves) == 0 {
-			return c.claim(ctx, h, causes, r, Without(r.scenario, func(_ int, s scenario.Step) bool { return IsFault(s) }))
+			return c.claim(l, causes, r, edit.Faultless(r.scenario))
 		}
 		rest = c.avoid(r)
-		input = rest.Format()
-		o, err := h.Branch(ctx, input, wire.Shortcut{})
-		if err != nil {
+		o := l.One(lab.Branch(rest, 0))
+		if err := l.Err(); err != nil {
 			return Ascription{}, err
 		}
-		if !o.FailsWith(key) {
-			return c.claim(ctx, h, causes, r, rest)
+		if !l.Same(o) {
+			return c.claim(l, causes, r, rest)
 		}
 	}
 	return Ascription{Rest: rest}, nil
 }
 
 // claim ascribes to c a run that needs the moves of c, unless c is accepted and the run reaches foreign code.
-func (c *Cause) claim(ctx context.Context, h repro.Harness, causes []*Cause, r *run, rest *scenario.Scenario) (Ascription, error) {
+func (c *Cause) claim(l *lab.Lab, causes []*Cause, r *run, rest *scenario.Scenario) (Ascription, error) {
 	if !c.wary() {
 		return Ascription{Cause: c}, nil
 	}
-	switch code, err := c.foreignIn(ctx, h, causes, r, rest); {
+	switch code, err := c.foreignIn(l, causes, r, rest); {
 	case err != nil:
 		return Ascription{}, err
 	case len(code) > 0:
@@ -124,5 +129,5 @@ func (c *Cause) avoid(r *run) *scenario.Scenario {
 			rarest, fewest = m, steps
 		}
 	}
-	return Without(r.scenario, func(i int, s scenario.Step) bool { return slices.Contains(fewest, i) || rarest.namedBy(s) })
+	return edit.WithoutFunc(r.scenario, func(i int, s scenario.Step) bool { return slices.Contains(fewest, i) || rarest.namedBy(s) })
 }

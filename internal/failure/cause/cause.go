@@ -1,12 +1,12 @@
 package cause
 
 import (
-	"context"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -100,33 +100,33 @@ func seemsNeeded(n Need) bool {
 	return n.Step >= 0 && n.With.Hits > 0 && n.without.any.Hits == 0 && !n.Needed
 }
 
-// Of returns the cause of a scenario that fails with a key. same reports whether a run has the failure.
+// Of returns the cause of a scenario that fails with a key.
 // The needs of a scenario with more than [MostSteps] steps are not known. With an error, Of returns what is known by then.
-func Of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, same func(wire.Outcome) bool) (*Cause, error) {
-	return of(ctx, h, s, key, same, mostSeeds)
+func Of(l *lab.Lab, s *scenario.Scenario, key string) (*Cause, error) {
+	return of(l, s, key, mostSeeds)
 }
 
 // Briefly is like [Of], but makes a quarter of the runs for a rare failure, and so finds its cause less
 // often.
-func Briefly(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, same func(wire.Outcome) bool) (*Cause, error) {
-	return of(ctx, h, s, key, same, manySeeds)
+func Briefly(l *lab.Lab, s *scenario.Scenario, key string) (*Cause, error) {
+	return of(l, s, key, manySeeds)
 }
 
-func of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, same func(wire.Outcome) bool, seedLimit int) (*Cause, error) {
-	c := &Cause{Key: key, Scenario: s, Study: &Study{Failing: [][]byte{s.Format()}}, same: same, seeds: seedsFor(s)}
-	if count(s.Steps, acts) > MostSteps {
+func of(l *lab.Lab, s *scenario.Scenario, key string, seedLimit int) (*Cause, error) {
+	c := &Cause{Key: key, Scenario: s, Study: &Study{Failing: []*scenario.Scenario{s}}, same: l.Same, seeds: seedsFor(s)}
+	if count(s.Steps, edit.Acts) > MostSteps {
 		return c, nil
 	}
-	study, err := c.measurement(ctx, h).study(Acting(s))
-	if err == nil && c.seeds < seedLimit && count(s.Steps, acts) <= fewSteps && slices.ContainsFunc(study.Needs, seemsNeeded) {
+	study, err := c.measurement(l).study(edit.Acting(s))
+	if err == nil && c.seeds < seedLimit && count(s.Steps, edit.Acts) <= fewSteps && slices.ContainsFunc(study.Needs, seemsNeeded) {
 		c.seeds = seedLimit
-		study, err = c.measurement(ctx, h).study(Acting(s))
+		study, err = c.measurement(l).study(edit.Acting(s))
 	}
 	if err != nil {
 		return c, err
 	}
 	c.Study = study
-	c.NoFault = !slices.ContainsFunc(s.Steps, IsFault) || 2*c.Faultless.Hits >= max(c.Rate.Hits, 1) && !c.NeedsFaults(s)
+	c.NoFault = !slices.ContainsFunc(s.Steps, edit.IsFault) || 2*c.Faultless.Hits >= max(c.Rate.Hits, 1) && !c.NeedsFaults(s)
 	for _, n := range c.Needs {
 		switch {
 		case !n.Needed:
@@ -136,15 +136,12 @@ func of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, 
 			c.Moves = append(c.Moves, neededMove(s.Steps[n.Step], n))
 		}
 	}
-	m := c.measurement(ctx, h)
+	m := c.measurement(l)
 	for _, simpler := range []*scenario.Scenario{c.withoutHold(m), c.withoutNeedless()} {
-		if m.err != nil {
-			return c, m.err
-		}
 		if simpler == nil {
 			continue
 		}
-		switch other, err := of(ctx, h, simpler, key, same, seedLimit); {
+		switch other, err := of(l, simpler, key, seedLimit); {
 		case err != nil:
 			return c, err
 		case other.Known():
@@ -152,14 +149,13 @@ func of(ctx context.Context, h repro.Harness, s *scenario.Scenario, key string, 
 			return other, nil
 		}
 	}
-	if err := c.testInstant(ctx, h); err != nil {
-		return c, err
-	}
-	return c, c.preferKills(ctx, h)
+	c.testInstant(l)
+	c.preferKills(l)
+	return c, l.Err()
 }
 
-func (c *Cause) measurement(ctx context.Context, r repro.Runner) *measurement {
-	m := newMeasurement(ctx, r, c.Scenario, c.same, c.seeds)
+func (c *Cause) measurement(l *lab.Lab) *measurement {
+	m := newMeasurement(l, c.Scenario, c.seeds)
 	m.pooled, m.timeout = true, c.timeout
 	return m
 }
@@ -183,7 +179,7 @@ func (c *Cause) withoutHold(m *measurement) *scenario.Scenario {
 		if hold.Verb != scenario.Delay && hold.Verb != scenario.Pause || hold.When == nil || next.When != nil || next.Verb == scenario.Delay {
 			continue
 		}
-		if direct := next.need.advanced(c.Scenario, hold.need); m.keeps(hold.need, direct) {
+		if direct := edit.Moved(c.Scenario, next.need.Steps(), hold.need.Steps()); m.keeps(hold.need, direct) {
 			return direct
 		}
 	}
@@ -195,11 +191,11 @@ func (c *Cause) withoutHold(m *measurement) *scenario.Scenario {
 // away.
 func (c *Cause) withoutNeedless() *scenario.Scenario {
 	needless := func(i int, s scenario.Step) bool {
-		return IsFault(s) && !c.NeedsStep(i)
+		return edit.IsFault(s) && !c.NeedsStep(i)
 	}
-	rest := Without(c.Scenario, needless)
-	if count(rest.Steps, acts) == count(c.Scenario.Steps, acts) ||
-		!slices.ContainsFunc(c.Moves, func(m Move) bool { return m.When == nil && triggered(rest.Steps[m.need.Step]) }) {
+	rest := edit.WithoutFunc(c.Scenario, needless)
+	if count(rest.Steps, edit.Acts) == count(c.Scenario.Steps, edit.Acts) ||
+		!slices.ContainsFunc(c.Moves, func(m Move) bool { return m.When == nil && edit.Triggered(rest.Steps[m.need.Step]) }) {
 		return nil
 	}
 	return rest
@@ -219,21 +215,17 @@ func neededMove(s scenario.Step, n Need) Move {
 
 // preferKills makes each crash a kill, unless the failure is clearly less frequent then. The runs with the
 // kill become the failing ones: they lack what only the other crash does.
-func (c *Cause) preferKills(ctx context.Context, r repro.Runner) error {
+func (c *Cause) preferKills(l *lab.Lab) {
 	s := c.Scenario
 	for i, move := range c.Moves {
 		if !move.isCrash() || move.Verb == scenario.Kill {
 			continue
 		}
-		m, weaker := c.measurement(ctx, r), move.need.killing(s)
+		m, weaker := c.measurement(l), edit.Killed(s, move.need.Steps()...)
 		if m.keeps(move.need, weaker) {
 			c.Moves[i].Verb, c.Failing, s = scenario.Kill, m.Failing, weaker
 		}
-		if m.err != nil {
-			return m.err
-		}
 	}
-	return nil
 }
 
 // How many runs of a cause are compared with others.
@@ -243,14 +235,12 @@ const (
 )
 
 // Detail measures what [Compare] and [Ascribe] need to know of a cause.
-func (c *Cause) Detail(ctx context.Context, h repro.Harness) error {
+func (c *Cause) Detail(l *lab.Lab) error {
 	for i := range c.Moves {
-		if err := c.narrow(ctx, h, &c.Moves[i]); err != nil {
-			return err
-		}
+		c.narrow(l, &c.Moves[i])
 	}
-	for _, input := range spread(c.Failing, failingRuns) {
-		r, err := census(ctx, h, input)
+	for _, s := range lab.Spread(c.Failing, failingRuns) {
+		r, err := census(l, s)
 		if err != nil {
 			return err
 		}
@@ -258,8 +248,8 @@ func (c *Cause) Detail(ctx context.Context, h repro.Harness) error {
 			c.failing = append(c.failing, r)
 		}
 	}
-	for _, input := range spread(c.Passing, passingRuns) {
-		r, err := census(ctx, h, input)
+	for _, s := range lab.Spread(c.Passing, passingRuns) {
+		r, err := census(l, s)
 		if err != nil {
 			return err
 		}
@@ -273,47 +263,36 @@ func (c *Cause) Detail(ctx context.Context, h repro.Harness) error {
 
 // testInstant measures whether the instant of the first move matters. The times of later moves count from the
 // first.
-func (c *Cause) testInstant(ctx context.Context, r repro.Runner) error {
+func (c *Cause) testInstant(l *lab.Lab) {
 	if len(c.Moves) == 0 || c.Moves[0].timed {
-		return nil
+		return
 	}
 	move := &c.Moves[0]
 	if step := c.Scenario.Steps[move.need.Step]; step.When != nil || step.Verb == scenario.Join {
-		return nil
+		return
 	}
-	m := c.measurement(ctx, r)
+	m := c.measurement(l)
 	move.timed = m.lowers(m.elsewhere(move.need), move.need)
-	return m.err
 }
 
 // lateBy lists the times by which narrow makes a move late.
 var lateBy = []time.Duration{25 * time.Millisecond, 5 * time.Millisecond, time.Millisecond}
 
 // narrow finds how soon after its state a move has to come.
-func (c *Cause) narrow(ctx context.Context, r repro.Runner, move *Move) error {
+func (c *Cause) narrow(l *lab.Lab, move *Move) {
 	if move.When == nil {
-		return nil
+		return
 	}
-	m := c.measurement(ctx, r)
+	m := c.measurement(l)
 	for _, late := range lateBy {
-		if move.Verb != scenario.Delay && !m.lowers(m.instead(move.need, byTime, move.need.delayed(c.Scenario, late)), move.need) {
+		if move.Verb != scenario.Delay && !m.lowers(m.instead(move.need, byTime, edit.Delayed(c.Scenario, late, move.need.Steps()...)), move.need) {
 			break
 		}
 		move.Within = late
 	}
-	if move.Delay > 0 && !m.lowers(m.instead(move.need, byTime, move.need.delayed(c.Scenario, -move.Delay)), move.need) {
+	if move.Delay > 0 && !m.lowers(m.instead(move.need, byTime, edit.Delayed(c.Scenario, -move.Delay, move.need.Steps()...)), move.need) {
 		move.Delay, move.Within = 0, move.Delay+move.Within
 	}
-	return m.err
-}
-
-// spread returns up to n inputs, evenly from the first on.
-func spread(inputs [][]byte, n int) (some [][]byte) {
-	n = min(n, len(inputs))
-	for i := range n {
-		some = append(some, inputs[i*len(inputs)/n])
-	}
-	return some
 }
 
 // leastRuns is how many failing and passing runs it takes to call a trait rare.
@@ -344,6 +323,6 @@ func (c *Cause) Better(than *Cause) bool {
 		return false
 	}
 	return c.Known() && !than.Known() && steps <= before ||
-		ClearlyBelow(than.Rate, c.Rate) && steps <= before+2 ||
+		lab.ClearlyBelow(than.Rate, c.Rate) && steps <= before+2 ||
 		steps < before && 2*steps <= before && c.Rate.Hits*than.Rate.Runs >= than.Rate.Hits*c.Rate.Runs
 }

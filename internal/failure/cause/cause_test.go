@@ -7,7 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -31,17 +32,6 @@ func fullThenCrash(_ *scenario.Scenario, deeds []deed) (key, log string) {
 	return "", ""
 }
 
-func TestClearlyBelow(t *testing.T) {
-	for _, c := range []struct {
-		low, high, runs int
-		want            bool
-	}{{0, 3, 3, false}, {0, 4, 8, true}, {0, 3, 8, false}, {0, 5, 20, true}, {0, 4, 20, false}, {6, 20, 20, true}, {8, 20, 20, false}, {0, 0, 20, false}} {
-		if got := ClearlyBelow(repro.Rate{Hits: c.low, Runs: c.runs}, repro.Rate{Hits: c.high, Runs: c.runs}); got != c.want {
-			t.Errorf("%d against %d of %d: %v", c.low, c.high, c.runs, got)
-		}
-	}
-}
-
 func TestMeasure(t *testing.T) {
 	h, _ := harness(func(s *scenario.Scenario, deeds []deed) (string, string) {
 		if codec, _ := s.Set.Lookup("codec"); codec != "s2" {
@@ -51,7 +41,7 @@ func TestMeasure(t *testing.T) {
 	})
 	// The kill has no state of its own, and keeps its time without the pause.
 	s, key := failing(t, h, "set codec = s2\nset size = 5\nwhen rotates: skew it by 1s\nwhen acked: pause it for 1s\nafter 1ms: kill it\nafter 1s: wait")
-	study, err := Measure(t.Context(), h, s, withKey(key), 10)
+	study, err := Measure(lab.New(t.Context(), h, withKey(key)), s, 10, edit.Acting(s))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,10 +50,10 @@ func TestMeasure(t *testing.T) {
 		got = append(got, fmt.Sprint(n.Step, n.Setting.Name, " ", n.Without.Hits, " ", n.Needed))
 	}
 	want := []string{"0 10 false", "1 10 false", "2 0 true", "-1codec 0 true", "-1size 10 false"}
-	if !slices.Equal(got, want) || study.Rate.Hits != 10 || study.Faultless != (repro.Rate{Runs: 10}) || !study.NeedsFaults(s) {
+	if !slices.Equal(got, want) || study.Rate.Hits != 10 || study.Faultless != (lab.Rate{Runs: 10}) || !study.NeedsFaults(s) {
 		t.Errorf("needs %q of %+v, without faults %+v; want %q", got, study.Rate, study.Faultless, want)
 	}
-	if string(study.Failing[0]) != string(s.Format()) || len(study.Passing) != 30 {
+	if string(study.Failing[0].Format()) != string(s.Format()) || len(study.Passing) != 30 {
 		t.Errorf("%d passing runs; the first failing one is\n%s", len(study.Passing), study.Failing[0])
 	}
 }
@@ -71,12 +61,12 @@ func TestMeasure(t *testing.T) {
 func TestVariationsDoNotWaitLong(t *testing.T) {
 	h, _ := harness(crashAt("lost", "acked"))
 	s, key := failing(t, h, "when acked: kill it")
-	study, err := Measure(t.Context(), h, s, withKey(key), 8)
+	study, err := Measure(lab.New(t.Context(), h, withKey(key)), s, 8, edit.Acting(s))
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, input := range study.Passing {
-		if got := repro.ScenarioOf(input, h.Description); got.Timeout != leastTimeout {
+	for _, got := range study.Passing {
+		if got.Timeout != leastTimeout {
 			t.Fatalf("a variation is\n%s", input)
 		}
 	}
@@ -89,19 +79,6 @@ func TestLastWait(t *testing.T) {
 	p := &wire.Played{Acted: []time.Duration{time.Second}, Digest: wire.Digest{Length: int64(time.Minute)}}
 	if all, cut := lastWait(p, 1), lastWait(p, 2); all != time.Second || cut != time.Minute {
 		t.Errorf("a run has waited until %v if all steps have acted, and until %v if one has not", all, cut)
-	}
-}
-
-// A removed fault leaves the run as long as it was, or a failure that needs time would seem to need it.
-func TestWithoutKeepsTheLength(t *testing.T) {
-	s, err := scenario.Parse([]byte("ijongo scenario 1\nat 1s: kill a for 2m, outage\nfrom 2s to 5s when rare on a: after 1ms, kill it\nwhen acked: delay it by 1ms"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	got := Without(s, func(int, scenario.Step) bool { return true })
-	const want = "[at 1s: partition harness from harness for 2m0s, outage at 2s: partition harness from harness for 3s when acked: wait]"
-	if _, err := scenario.Parse(got.Format()); fmt.Sprint(got.Steps) != want || err != nil || slices.ContainsFunc(got.Steps, IsFault) {
-		t.Errorf("got %v, %v", got.Steps, err)
 	}
 }
 

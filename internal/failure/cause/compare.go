@@ -3,6 +3,7 @@ package cause
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -108,7 +109,7 @@ func sameSequence(a, b *Cause) bool {
 func (c *Cause) mayMake(other *Cause) bool {
 	steps := c.Scenario.Steps
 	return inOrder(other.Moves, len(steps), func(m Move, i int) bool {
-		return acts(steps[i]) && (m.madeBy(moveOf(steps[i])) || m.isCrash() && moveOf(steps[i]).isCrash())
+		return edit.Acts(steps[i]) && (m.madeBy(moveOf(steps[i])) || m.isCrash() && moveOf(steps[i]).isCrash())
 	})
 }
 

@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -85,7 +87,7 @@ func (m *model) Run(_ context.Context, input []byte, _ bool) (wire.Outcome, erro
 			at = deeds[n].at // the machine is still there
 		}
 		p.Acted = append(p.Acted, now)
-		if p.Records = append(p.Records, wire.Record{At: now, Kind: wire.Acted, Step: i}); acts(step) {
+		if p.Records = append(p.Records, wire.Record{At: now, Kind: wire.Acted, Step: i}); edit.Acts(step) {
 			deeds = append(deeds, deed{step, at, float64(luck.Sum(nil)[0]) / 256})
 		}
 	}
@@ -109,23 +111,15 @@ func (m *model) Run(_ context.Context, input []byte, _ bool) (wire.Outcome, erro
 	return o, nil
 }
 
-func (m *model) Census(ctx context.Context, input []byte) (wire.Outcome, error) {
-	return m.Run(ctx, input, false)
-}
-
-func (m *model) Branch(ctx context.Context, input []byte, _ wire.Shortcut) (wire.Outcome, error) {
-	return m.Run(ctx, input, false)
+func (m *model) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Seq2[wire.Outcome, error] {
+	return func(yield func(wire.Outcome, error) bool) {
+		requests(func(q wire.Request) bool { return yield(m.Run(ctx, q.Input, false)) })
+	}
 }
 
 func (m *model) Each(ctx context.Context, inputs iter.Seq[[]byte], _ bool) iter.Seq2[wire.Outcome, error] {
 	return func(yield func(wire.Outcome, error) bool) {
 		inputs(func(input []byte) bool { return yield(m.Run(ctx, input, false)) })
-	}
-}
-
-func (m *model) Branches(ctx context.Context, inputs iter.Seq2[[]byte, wire.Shortcut]) iter.Seq2[wire.Outcome, error] {
-	return func(yield func(wire.Outcome, error) bool) {
-		inputs(func(input []byte, _ wire.Shortcut) bool { return yield(m.Run(ctx, input, false)) })
 	}
 }
 
@@ -152,9 +146,10 @@ func causeOf(t *testing.T, h repro.Harness, steps string) *Cause {
 	t.Helper()
 	s, key := failing(t, h, steps)
 	first, _ := h.Run(t.Context(), s.Format(), false)
-	c, err := Of(t.Context(), h, s, key, func(o wire.Outcome) bool { return o.FailsWith(key) && o.Text == first.Text })
+	l := lab.New(t.Context(), h, func(o wire.Outcome) bool { return o.FailsWith(key) && o.Text == first.Text })
+	c, err := Of(l, s, key)
 	if err == nil {
-		err = c.Detail(t.Context(), h)
+		err = c.Detail(l)
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -84,7 +85,7 @@ func (m Move) inTime(after time.Duration) bool {
 // awaitedBy reports whether a step waits for the state of m, and acts in time. The statements of
 // one function are one state.
 func (m Move) awaitedBy(s scenario.Step) bool {
-	if !triggered(s) || s.When.Kind != m.When.Kind || !m.inTime(s.Delay) {
+	if !edit.Triggered(s) || s.When.Kind != m.When.Kind || !m.inTime(s.Delay) {
 		return false
 	}
 	switch t := s.When; t.Kind {

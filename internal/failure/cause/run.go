@@ -1,13 +1,13 @@
 package cause
 
 import (
-	"context"
 	"fmt"
 	"maps"
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -31,11 +31,11 @@ type action struct {
 // lastMoments is the time before a violation in which traits are its consequences.
 const lastMoments = 5 * time.Millisecond
 
-// census runs an input for its record. It returns nil for a run that has not ended in order.
-func census(ctx context.Context, r repro.Runner, input []byte) (*run, error) {
-	o, err := r.Census(ctx, input)
-	if err != nil || o.Played == nil || o.Played.Scenario == "" {
-		return nil, err
+// census runs a scenario for its record. It returns nil for a run that has not ended in order.
+func census(l *lab.Lab, s *scenario.Scenario) (*run, error) {
+	o := l.Census(s)
+	if o.Played == nil || o.Played.Scenario == "" {
+		return nil, l.Err()
 	}
 	s, err := scenario.Parse([]byte(o.Played.Scenario))
 	if err != nil {
@@ -54,7 +54,7 @@ func census(ctx context.Context, r repro.Runner, input []byte) (*run, error) {
 		switch step := s.Steps[rec.Step]; {
 		case rec.Kind == wire.Struck:
 			c.actions = append(c.actions, action{rec.Step, rec.At + step.Delay})
-		case acts(step) && !step.When.Window() && !slices.ContainsFunc(o.Played.Idle, func(i wire.Idle) bool { return i.Step == rec.Step }):
+		case edit.Acts(step) && !step.When.Window() && !slices.ContainsFunc(o.Played.Idle, func(i wire.Idle) bool { return i.Step == rec.Step }):
 			c.actions = append(c.actions, action{rec.Step, rec.At})
 		}
 	}

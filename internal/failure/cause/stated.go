@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -11,16 +12,16 @@ import (
 // Stated returns what a scenario says that its failure needs, in the words of [Cause.String]: its line
 // "cause", or else its faults. It returns "" for a run that has not been shrunk, most of whose steps are needless.
 func Stated(s *scenario.Scenario) string {
-	if s.Cause != "" || repro.Drawn(s) || count(s.Steps, acts) > MostSteps {
+	if s.Cause != "" || repro.Drawn(s) || count(s.Steps, edit.Acts) > MostSteps {
 		return s.Cause
 	}
 	var moves []string
 	for _, step := range s.Steps {
-		if !IsFault(step) || step.Verb == scenario.Heal || step.Verb == scenario.Start {
+		if !edit.IsFault(step) || step.Verb == scenario.Heal || step.Verb == scenario.Start {
 			continue
 		}
 		m := moveOf(step)
-		if triggered(step) {
+		if edit.Triggered(step) {
 			m.When = &scenario.Trigger{State: step.When.State, Becomes: step.When.Becomes, Nth: 1}
 		}
 		moves = append(moves, m.String())

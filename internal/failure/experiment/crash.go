@@ -58,17 +58,17 @@ func (s *slide) windowAt(point int) (w window, ok bool) {
 
 // crash finds the two system calls between which a machine must not end. What only changes its memory makes
 // no difference to a crash.
-func (l *lab) crash(step int) *Cause {
-	marks := l.base.acted(step)
-	if len(marks) != 1 || l.Scenario.Steps[step].When.Window() || len(l.Confirmed()) > 0 && l.Scenario.Steps[step].When == nil {
+func (q *inquiry) crash(step int) *Cause {
+	marks := q.base.acted(step)
+	if len(marks) != 1 || q.Scenario.Steps[step].When.Window() || len(q.Confirmed()) > 0 && q.Scenario.Steps[step].When == nil {
 		return nil
 	}
-	p, steady := l.probeOf(l.unchanged(), step)
+	p, steady := q.probeOf(q.unchanged(), step)
 	if !steady {
 		return nil
 	}
 	mark := marks[0]
-	free := variant{l.Scenario, wire.Experiment{Machine: mark.Machine, It: mark.Name, Until: mark.At + crashHorizon}}
+	free := variant{q.Scenario, wire.Experiment{Machine: mark.Machine, It: mark.Name, Until: mark.At + crashHorizon}}
 	s := p.slideOf(free, func(wire.Point) bool { return true })
 	w, ok := s.windowAt(lastUntil(s.points, mark.At))
 	if !ok {
@@ -78,7 +78,7 @@ func (l *lab) crash(step int) *Cause {
 		return s.restart(w)
 	}
 	ends := "ends"
-	if l.Scenario.Steps[step].Verb == scenario.Stop {
+	if q.Scenario.Steps[step].Verb == scenario.Stop {
 		ends = "gets SIGTERM"
 	}
 	c := &Cause{Kind: Crash, Step: step, Change: "if it " + ends + " one system call later"}
@@ -95,7 +95,7 @@ func (l *lab) crash(step int) *Cause {
 	if s.needsLoss(w.known) {
 		c.Sentence += " (a kill there is harmless, so the bug is in what the power cut loses)"
 	}
-	return l.confirm(c, s.at(w.known), passing...)
+	return q.confirm(c, s.at(w.known), passing...)
 }
 
 // needsLoss reports whether the step is a power cut that does no harm at a point if it is only a kill.

@@ -16,23 +16,23 @@ import (
 const nearby = 20 * time.Millisecond
 
 // delay finds the statements between which a goroutine must not be delayed, and what has to run meanwhile.
-func (l *lab) delay(step int) *Cause {
-	marks := l.base.acted(step)
+func (q *inquiry) delay(step int) *Cause {
+	marks := q.base.acted(step)
 	if len(marks) != 1 {
 		return nil
 	}
 	mark := marks[0]
-	triggers := l.base.points(func(p wire.Point) bool {
+	triggers := q.base.points(func(p wire.Point) bool {
 		return p.Kind == wire.PointTrigger && p.Step == step && p.Machine == mark.Machine && p.At <= mark.At
 	})
-	p, steady := l.probeOf(l.unchanged(), step)
+	p, steady := q.probeOf(q.unchanged(), step)
 	if len(triggers) == 0 || !steady {
 		return nil
 	}
 	trigger := triggers[len(triggers)-1]
 	c := &Cause{Kind: Delay, Step: step, Change: "if the delay ends before that"}
 	p.addWindow(c, trigger)
-	l.doing = "shortening the delay"
+	q.lab.Doing = "shortening the delay"
 	enough, short, rival := p.rival(trigger, mark.At)
 	if rival == nil {
 		c.Change = "without the delay"
@@ -40,7 +40,7 @@ func (l *lab) delay(step int) *Cause {
 		c.Places = slices.Insert(c.Places, 1, *rival)
 		c.Sentence += ", and meanwhile " + method(*rival) + " runs"
 	}
-	return l.confirm(c, enough, short)
+	return q.confirm(c, enough, short)
 }
 
 // addWindow moves the delay along the statements of its goroutine, and adds to c where it does harm.

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -85,7 +86,7 @@ func diagnose(ctx context.Context, t *testing.T, m model, steps string) *Diagnos
 	if err != nil {
 		t.Fatal(err)
 	}
-	d, err := Diagnose(ctx, m, Subject{Scenario: s, Same: func(o wire.Outcome) bool { return o.Fault != wire.OK }, CausesOnly: true})
+	d, err := Diagnose(lab.New(ctx, m, func(o wire.Outcome) bool { return o.Fault != wire.OK }), s, CausesOnly)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -170,7 +171,7 @@ func TestTwinThatFailsOtherwise(t *testing.T) {
 		t.Fatal(err)
 	}
 	same := func(o wire.Outcome) bool { return o.Fault == wire.Violated }
-	d, err := Diagnose(t.Context(), model{window: [2]int{6, 8}, other: 5}, Subject{Scenario: s, Same: same, CausesOnly: true})
+	d, err := Diagnose(lab.New(t.Context(), model{window: [2]int{6, 8}, other: 5}, same), s, CausesOnly)
 	if err != nil || len(d.Causes) != 1 || !strings.Contains(d.Causes[0].Change, "4 of those fail in another way") {
 		t.Errorf("got %+v, %v", d.Causes, err)
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -55,7 +55,7 @@ type Cause struct {
 	Places   []Place // in order of time
 
 	// The twins:
-	With, Without repro.Rate
+	With, Without lab.Rate
 	Change        string // what the passing twin has instead, such as "if that write survives"
 	Confirmed     bool
 }

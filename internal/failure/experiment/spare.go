@@ -20,70 +20,70 @@ import (
 const mostCulprits = 3
 
 // diskError finds the calls that have to fail while a disk is full or broken.
-func (l *lab) diskError(step int) *Cause {
-	return l.failedCalls(step, wire.SpareDiskError, syscall.EIO, syscall.ENOSPC)
+func (q *inquiry) diskError(step int) *Cause {
+	return q.failedCalls(step, wire.SpareDiskError, syscall.EIO, syscall.ENOSPC)
 }
 
 // brokenPipe finds the writes that have to fail after a connection has been reset.
-func (l *lab) brokenPipe(step int) *Cause {
-	return l.failedCalls(step, wire.SpareBrokenPipe, syscall.EPIPE, syscall.ECONNRESET)
+func (q *inquiry) brokenPipe(step int) *Cause {
+	return q.failedCalls(step, wire.SpareBrokenPipe, syscall.EPIPE, syscall.ECONNRESET)
 }
 
-func (l *lab) failedCalls(step int, spare wire.Spare, errors ...syscall.Errno) *Cause {
-	from, until := l.base.Acted[step], time.Duration(math.MaxInt64)
-	if s := l.Scenario.Steps[step]; spare == wire.SpareDiskError && s.For > 0 {
+func (q *inquiry) failedCalls(step int, spare wire.Spare, errors ...syscall.Errno) *Cause {
+	from, until := q.base.Acted[step], time.Duration(math.MaxInt64)
+	if s := q.Scenario.Steps[step]; spare == wire.SpareDiskError && s.For > 0 {
 		until = from + s.For
 	}
-	failed := l.base.points(func(p wire.Point) bool {
+	failed := q.base.points(func(p wire.Point) bool {
 		return from <= p.At && p.At < until && (spare == wire.SpareDiskError || p.Kind == wire.PointSend) &&
 			slices.ContainsFunc(errors, func(e syscall.Errno) bool { return p.Err == e.Error() })
 	})
-	spared := variant{l.Scenario, wire.Experiment{From: from, Until: until, Spare: spare}}
-	culprits, only := l.culprits(step, spared, failed)
+	spared := variant{q.Scenario, wire.Experiment{From: from, Until: until, Spare: spare}}
+	culprits, only := q.culprits(step, spared, failed)
 	if culprits == nil {
 		return nil
 	}
 	c := &Cause{Kind: Error, Step: step, Change: "if no call fails"}
 	for _, p := range culprits {
-		c.Places = append(c.Places, l.base.place("fails", p))
+		c.Places = append(c.Places, q.base.place("fails", p))
 	}
 	c.Sentence = fmt.Sprintf("the %s in %s fails (%s), and no other call needs to fail", culprits[0].Kind, c.Places[0].function(), culprits[0].Err)
 	if len(culprits) > 1 {
 		c.Sentence = fmt.Sprintf("the %s in %s fails (%s), and then the other calls below", culprits[0].Kind, c.Places[0].function(), culprits[0].Err)
 	}
-	return l.confirm(c, only, spared)
+	return q.confirm(c, only, spared)
 }
 
 // lostWrite finds the changes of the disk that a power cut has to lose.
-func (l *lab) lostWrite(step int) *Cause {
-	marks := l.base.acted(step)
-	if len(marks) == 0 || l.Scenario.Steps[step].When.Window() {
+func (q *inquiry) lostWrite(step int) *Cause {
+	marks := q.base.acted(step)
+	if len(marks) == 0 || q.Scenario.Steps[step].When.Window() {
 		return nil
 	}
-	spared := variant{l.Scenario, wire.Experiment{Until: marks[0].At + 1, Spare: wire.SpareLoss}}
-	for i, s := range l.Scenario.Steps[:step] { // what an earlier power cut loses stays lost
-		if s.Verb == scenario.PowerCut && slices.ContainsFunc(l.base.acted(i), func(p wire.Point) bool { return onAny(marks, p) }) {
-			spared.From = l.base.Acted[i]
+	spared := variant{q.Scenario, wire.Experiment{Until: marks[0].At + 1, Spare: wire.SpareLoss}}
+	for i, s := range q.Scenario.Steps[:step] { // what an earlier power cut loses stays lost
+		if s.Verb == scenario.PowerCut && slices.ContainsFunc(q.base.acted(i), func(p wire.Point) bool { return onAny(marks, p) }) {
+			spared.From = q.base.Acted[i]
 		}
 	}
-	changes := l.base.points(func(p wire.Point) bool {
+	changes := q.base.points(func(p wire.Point) bool {
 		return p.Number > 0 && p.Kind != wire.PointSend && spared.From <= p.At && p.At < spared.Until && onAny(marks, p)
 	})
-	culprits, only := l.culprits(step, spared, unsynced(changes))
+	culprits, only := q.culprits(step, spared, unsynced(changes))
 	if culprits == nil {
 		return nil
 	}
 	c := &Cause{Kind: Loss, Step: step, Change: "if it loses nothing"}
 	for _, p := range culprits {
-		c.Places = append(c.Places, l.base.place("lost", p))
+		c.Places = append(c.Places, q.base.place("lost", p))
 	}
-	c.Sentence = l.describeLoss(c, culprits, changes)
-	return l.confirm(c, only, spared)
+	c.Sentence = q.describeLoss(c, culprits, changes)
+	return q.confirm(c, only, spared)
 }
 
 // describeLoss returns the sentence of a cause with some lost changes. It adds the call that would have synced the
 // last one, or else the call that relies on it.
-func (l *lab) describeLoss(c *Cause, lost, changes []wire.Point) string {
+func (q *inquiry) describeLoss(c *Cause, lost, changes []wire.Point) string {
 	last, function := lost[len(lost)-1], c.Places[len(lost)-1].function()
 	what := fmt.Sprintf("the %s of %s in %s", last.Kind, last.Name, function)
 	if slices.ContainsFunc(unsynced(changes), func(p wire.Point) bool { return p.Kind == "write" && p.Hash == last.Hash && p.Name != last.Name }) {
@@ -99,13 +99,13 @@ func (l *lab) describeLoss(c *Cause, lost, changes []wire.Point) string {
 		}
 		return ""
 	}
-	text, uncut := "the power cut loses "+what, l.trail(l.without(c.Step))
+	text, uncut := "the power cut loses "+what, q.trail(q.without(c.Step))
 	if sync, ok := syncAfter(uncut.Trail, last); ok && len(lost) == 1 {
 		return "the power fails between " + what + " and its fsync" + with("would sync", uncut, sync)
 	}
 	text += ", which nothing has synced"
 	if next, ok := reliesOn(changes, last); ok {
-		text += " before the " + next.Kind + with("then", l.base, next)
+		text += " before the " + next.Kind + with("then", q.base, next)
 	}
 	if len(lost) > 1 && slices.ContainsFunc(lost[:len(lost)-1], func(p wire.Point) bool { return p.Name == last.Name }) {
 		text += " (changes of one file are lost together, so one of them may be harmless)"
@@ -173,14 +173,14 @@ func reliesOn(changes []wire.Point, lost wire.Point) (wire.Point, bool) {
 
 // culprits returns one call of each stack that has to meet a fault, in order of time, and the run in which only
 // those do. It prefers the first of the candidates. It returns nil if the run fails although all are spared.
-func (l *lab) culprits(step int, spared variant, candidates []wire.Point) ([]wire.Point, variant) {
+func (q *inquiry) culprits(step int, spared variant, candidates []wire.Point) ([]wire.Point, variant) {
 	seen := map[uint32]bool{}
 	candidates = slices.DeleteFunc(slices.Clone(candidates), func(p wire.Point) bool {
 		repeated := seen[p.Hash]
 		seen[p.Hash] = true
 		return repeated || len(seen) > wire.MaxExceptions
 	})
-	if len(candidates) == 0 || l.run(spared)[0].fails {
+	if len(candidates) == 0 || q.failsOnce(spared) {
 		return nil, spared
 	}
 	only := func(points []wire.Point) variant {
@@ -191,7 +191,7 @@ func (l *lab) culprits(step int, spared variant, candidates []wire.Point) ([]wir
 		slices.Sort(v.Except)
 		return v
 	}
-	p, _ := l.probeOf(l.unchanged(), step)
+	p, _ := q.probeOf(q.unchanged(), step)
 	fails := func(points []wire.Point) bool { return p.fails(only(points)) }
 	if fails(nil) || !fails(candidates) {
 		return nil, spared

@@ -14,17 +14,15 @@ import (
 // A trail is the points of one run.
 type trail struct {
 	*wire.Played
-	result
-	text string // of its failure
+	fails bool
+	text  string // the message of its failure
 }
 
 // trail runs a variant for its points. After an error the trail is empty.
-func (l *lab) trail(v variant) trail {
+func (q *inquiry) trail(v variant) trail {
 	v.Trail = true
-	for _, o := range l.ask(v.request()) {
-		if l.known[v.key()] = l.resultOf(o); o.Played != nil {
-			return trail{o.Played, l.resultOf(o), o.Text}
-		}
+	if o := q.lab.One(v.inLab()); o.Played != nil {
+		return trail{o.Played, q.lab.Same(o), o.Text}
 	}
 	return trail{Played: new(wire.Played)}
 }

@@ -50,7 +50,7 @@ func (r *Report) conclusion() string {
 	for sure > 0 && r.Chances[sure-1] == r.Runs {
 		sure--
 	}
-	if r.Scenario != nil && !r.Bytes {
+	if r.Scenario != nil {
 		return r.luck(sure)
 	}
 	unit, whole := r.Unit(), "schedule"

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"iter"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/source"
@@ -11,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/cause"
 	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/explain/life"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -29,7 +31,6 @@ type Report struct {
 	Cluster   bool
 	Diagnosis *experiment.Diagnosis // nil if the run has ended its executor
 	Scenario  *scenario.Scenario    // that makes the failing run
-	Bytes     bool                  // the input is a schedule, from which Scenario was converted
 	Summary   []string              // sentences on what the failure needs with other seeds, and on the main suspect
 	Study     *cause.Study          // nil if none was made
 
@@ -68,7 +69,7 @@ type Options struct {
 	// Long asks a cluster for the chances of its failure and for a study with other seeds, which take many runs.
 	Long bool
 
-	Progress func(doing string, runs int) // is called after each run; may be nil
+	Progress func(doing string, runs int) // is called after each run
 }
 
 // ErrPasses is the error of [Of] for an input that does not fail.
@@ -77,9 +78,13 @@ var ErrPasses = errors.New("the input does not fail")
 // Of explains the failure of an input. A scenario gets a seed with which it fails.
 func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 	r := &Report{Test: in.Target.Name, Runs: cmp.Or(opt.Runs, repro.Others(in.Description)), Spare: -1, Cluster: in.IsCluster()}
-	runs := &counter{Runner: in.Runner, report: opt.Progress, doing: "looking for a seed that fails"}
-	in.Runner = runs
-	defer func() { in.Runner = runs.Runner }()
+	l, runner := lab.New(ctx, in.Runner, r.isFailure), in.Runner
+	l.Progress, l.Doing = opt.Progress, "looking for a seed that fails"
+	in.Runner = counter{runner, l}
+	defer func() { in.Runner = runner }()
+	if err := in.UseScenario(ctx); err != nil {
+		return nil, err
+	}
 	if in.IsScenario() {
 		if _, err := in.Reseed(ctx); err != nil {
 			return nil, err
@@ -97,30 +102,41 @@ func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 	r.Sources = in.Target.Sources(ctx)
 	switch {
 	case o.Fault == wire.Hang: // each other run would take as long as the timeout
-	case !r.Cluster || repro.Fatal(o.Fault):
-		runs.doing = "continuing the run after each " + r.Unit()
-		err = r.measureChances(ctx, in)
+	case !r.Cluster:
+		l.Doing = "continuing the run after each " + r.Unit()
+		err = r.measureEvents(ctx, in)
+	case repro.Fatal(o.Fault):
+		r.measureSteps(l)
 	default:
-		err = r.findCause(ctx, in, o, opt, runs)
+		err = r.findCause(ctx, in, o, opt, l)
 	}
-	return r, err
+	return r, cmp.Or(err, l.Err())
+}
+
+// A counter adds the runs that are not made in a lab to its count, so that they show progress too.
+type counter struct {
+	repro.Runner
+	lab *lab.Lab
+}
+
+func (c counter) Each(ctx context.Context, inputs iter.Seq[[]byte], trace bool) iter.Seq2[wire.Outcome, error] {
+	return c.Runner.Each(ctx, func(yield func([]byte) bool) {
+		inputs(func(input []byte) bool {
+			c.lab.Count()
+			return yield(input)
+		})
+	}, trace)
 }
 
 // findCause adds what experiments say of the failure of a cluster. A study follows if it is asked for, or if
 // nothing else points to any code.
-func (r *Report) findCause(ctx context.Context, in *stored.Input, failing wire.Outcome, opt Options, runs *counter) (err error) {
-	if r.Bytes = !in.IsScenario(); r.Bytes {
-		if r.Scenario, _, err = in.Convert(ctx, in.Data); err != nil {
-			return err
-		}
-		r.Scenario.Expect = r.Key
-	}
-	progress := func(doing string, _ int) { runs.doing = doing; runs.count(wire.Outcome{}, nil) }
-	if r.Diagnosis, err = in.Diagnose(ctx, experiment.Subject{Scenario: r.Scenario, Same: r.isFailure, Progress: progress}); err != nil {
+func (r *Report) findCause(ctx context.Context, in *stored.Input, failing wire.Outcome, opt Options, l *lab.Lab) (err error) {
+	r.Diagnosis, err = experiment.Diagnose(l, r.Scenario, experiment.WithSuspects)
+	if err != nil {
 		return err
 	}
 	if opt.Long || !r.pointsToCode() {
-		if err := r.study(ctx, in, failing, opt, runs); err != nil {
+		if err := r.study(l, failing, opt); err != nil {
 			return err
 		}
 	}
@@ -133,38 +149,41 @@ func (r *Report) pointsToCode() bool {
 }
 
 // study adds what the failure of a cluster needs with other seeds, and what its runs share.
-func (r *Report) study(ctx context.Context, in *stored.Input, failing wire.Outcome, opt Options, runs *counter) (err error) {
+func (r *Report) study(l *lab.Lab, failing wire.Outcome, opt Options) (err error) {
 	if opt.Runs == 0 && (isLong(r.Scenario) || !opt.Long) {
 		r.Runs /= 2
 	}
 	var steps []int
+	var continuations []lab.Variant
 	if opt.Long {
-		runs.doing, runs.keeps = "continuing the run after each step", true
-		if err := r.measureChances(ctx, in); err != nil {
-			return err
-		}
-		runs.keeps, steps = false, r.worthRemoving()
+		continuations = r.measureSteps(l)
+		steps = r.worthRemoving()
 	}
-	runs.doing = "measuring what the failure needs"
-	if r.Study, err = cause.MeasureSteps(ctx, in.Harness, r.Scenario, r.isFailure, r.seeds(failing), steps); err != nil {
+	r.Study, err = cause.Measure(l, r.Scenario, r.seeds(failing), steps)
+	if err != nil {
 		return err
 	}
-	runs.doing = "comparing failing and passing runs"
-	if err := r.compare(ctx, runs, failing, runs.kept); err != nil {
-		return err
-	}
+	r.compare(l, failing, continuations)
 	if opt.Long {
 		r.Summary = r.summarize()
 	}
 	return nil
 }
 
-func (r *Report) measureChances(ctx context.Context, in *stored.Input) (err error) {
+// measureSteps adds the chances of a scenario, and returns the continuations that it has run.
+func (r *Report) measureSteps(l *lab.Lab) (continuations []lab.Variant) {
+	l.Doing, r.Events = "continuing the run after each step", len(r.Scenario.Steps)
+	r.Chances, continuations = repro.StepChances(l, r.Scenario, r.Runs)
+	return continuations
+}
+
+// measureEvents adds the chances of a byte input, if it is a schedule.
+func (r *Report) measureEvents(ctx context.Context, in *stored.Input) (err error) {
 	if in.Record == 0 {
 		return nil
 	}
 	r.Events = repro.Size(in.Data, in.Description)
-	if r.Events <= r.Runs && !in.IsScenario() {
+	if r.Events <= r.Runs {
 		if r.Spare, err = in.Spare(ctx, in.Data, r.Key); err != nil {
 			return err
 		}

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/explain/life"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
@@ -213,7 +213,7 @@ func (r *Report) steps(d detail) (lines []string) {
 	if r.Diagnosis != nil {
 		needed, needless = r.Diagnosis.Needed, r.Diagnosis.Needless
 	}
-	steps, title := cause.Acting(r.Scenario), "Steps:"
+	steps, title := edit.Acting(r.Scenario), "Steps:"
 	if all, most := len(steps), 3+int(d); all > most || len(needless) > 2 {
 		steps = slices.DeleteFunc(steps, func(i int) bool { return slices.Contains(needless, i) && len(needed) > 0 })
 		steps = steps[max(len(steps)-most, 0):]

@@ -1,12 +1,12 @@
 package explain
 
 import (
-	"cmp"
-	"context"
 	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -24,19 +24,19 @@ func (r *Report) isFailure(o wire.Outcome) bool {
 // seeds returns how many runs each rate of the study gets: fewer if there are many rates.
 func (r *Report) seeds(failing wire.Outcome) int {
 	const few, clear = 2, 8 // see cause.Measure
-	if len(cause.Acting(r.Scenario))+len(repro.ChangedSettings(failing.Played)) <= few {
+	if len(edit.Acting(r.Scenario))+len(repro.ChangedSettings(failing.Played)) <= few {
 		return r.Runs
 	}
 	return max(r.Runs/2, min(r.Runs, clear))
 }
 
 // isLong reports whether a scenario has too many moves to remove each in turn.
-func isLong(s *scenario.Scenario) bool { return len(cause.Acting(s)) > cause.MostSteps }
+func isLong(s *scenario.Scenario) bool { return len(edit.Acting(s)) > cause.MostSteps }
 
 // worthRemoving returns the steps that the study removes in turn. These are all steps that act, or in a long
 // scenario only the steps around the largest rise of the chance of failure.
 func (r *Report) worthRemoving() []int {
-	steps := cause.Acting(r.Scenario)
+	steps := edit.Acting(r.Scenario)
 	if !isLong(r.Scenario) {
 		return steps
 	}
@@ -57,7 +57,7 @@ func (r *Report) worthRemoving() []int {
 func (r *Report) neededFaults() (steps []int) {
 	for _, clear := range []bool{true, false} {
 		for _, n := range slices.Backward(r.Study.Needs) {
-			if n.Step >= 0 && cause.IsFault(r.Scenario.Steps[n.Step]) && (n.Needed || !clear && n.Without.Hits == 0) {
+			if n.Step >= 0 && edit.IsFault(r.Scenario.Steps[n.Step]) && (n.Needed || !clear && n.Without.Hits == 0) {
 				steps = append(steps, n.Steps()...)
 			}
 		}
@@ -72,14 +72,12 @@ func (r *Report) neededFaults() (steps []int) {
 // because recording the visits may change a run.
 type sample struct {
 	*Report
-	ctx              context.Context
-	runner           repro.Runner
+	lab              *lab.Lab
 	failing, passing []trait.Run
 	missed           []trait.Run  // passing runs in which a trigger never came
 	want             int          // how many failing runs, and how many passing runs, are wanted
 	latest           *wire.Played // the latest of the failing runs
 	tried            map[string]bool
-	err              error
 }
 
 // significantRuns is how many failing runs, and how many passing runs, it takes for a difference to be
@@ -88,9 +86,10 @@ const significantRuns = 4
 
 // compare finds the traits that failing runs share and the nearest passing runs lack. It uses the runs of the
 // study, and the continuations of the run that the report shows.
-func (r *Report) compare(ctx context.Context, runner repro.Runner, drawn wire.Outcome, continuations []wire.Outcome) error {
-	s := &sample{Report: r, ctx: ctx, runner: runner, want: max(r.Runs*2/5, min(r.Runs, significantRuns)), tried: map[string]bool{}}
-	s.take([][]byte{r.Scenario.Format()}, &s.failing, 1)
+func (r *Report) compare(l *lab.Lab, drawn wire.Outcome, continuations []lab.Variant) {
+	l.Doing = "comparing failing and passing runs"
+	s := &sample{Report: r, lab: l, want: max(r.Runs*2/5, min(r.Runs, significantRuns)), tried: map[string]bool{}}
+	s.take([]*scenario.Scenario{r.Scenario}, &s.failing, 1)
 	r.OtherRun = len(s.failing) == 0 || drawn.Played == nil || s.latest.Hash != drawn.Played.Hash
 	r.NearRun = r.OtherRun && len(s.failing) > 0 && drawn.Played != nil && slices.EqualFunc(s.latest.Acted, drawn.Played.Acted, withinDrift)
 	seeds := r.Study.Rate.Hits
@@ -102,7 +101,7 @@ func (r *Report) compare(ctx context.Context, runner repro.Runner, drawn wire.Ou
 	s.take(r.Study.Failing[:min(len(r.Study.Failing), 1+r.Study.Rate.Hits)], &s.failing, s.want)
 	// The failing runs should differ much from each other, and the passing runs should differ little from
 	// them.
-	failing, passing := s.byPrefix(drawn.Input, continuations)
+	failing, passing := s.byOutcome(continuations)
 	failing = slices.Concat(failing, r.Study.Failing)
 	s.take(failing[:min(len(failing), s.want+2)], &s.failing, s.want)
 	r.Alike = 2*(1+seeds) < len(s.failing)
@@ -111,34 +110,29 @@ func (r *Report) compare(ctx context.Context, runner repro.Runner, drawn wire.Ou
 		s.take(passing[:min(len(passing), s.want)], &s.passing, s.want)
 	}
 	near, far := s.byDistance(r.Study.Passing)
-	s.take(spread(near, s.want), &s.passing, s.want)
+	s.take(lab.Spread(near, s.want), &s.passing, s.want)
 	s.take(s.shifted(), &s.passing, s.want)
-	s.take(spread(far, s.want/2+1), &s.passing, 2*s.want)
+	s.take(lab.Spread(far, s.want/2+1), &s.passing, 2*s.want)
 	if len(s.passing) == 0 {
 		s.passing = s.missed
 	}
-	if s.err != nil || len(s.failing) == 0 {
-		return s.err
+	if len(s.failing) == 0 {
+		return
 	}
 	r.Shared, r.Failing, r.Passing = trait.Contrast(s.failing, s.passing), len(s.failing), len(s.passing)
 	r.Moments = r.lastMoments(s.failing[0].Moments)
-	return nil
 }
 
 // take makes a census of each input in turn, until list has enough runs.
-func (s *sample) take(inputs [][]byte, list *[]trait.Run, enough int) {
+func (s *sample) take(inputs []*scenario.Scenario, list *[]trait.Run, enough int) {
 	for _, input := range inputs {
-		if s.err != nil || len(*list) >= enough {
-			return
-		}
-		if s.tried[string(input)] {
+		text := string(input.Format())
+		if len(*list) >= enough || s.tried[text] {
 			continue
 		}
-		s.tried[string(input)] = true
-		var o wire.Outcome
-		o, s.err = s.runner.Census(s.ctx, input)
-		switch {
-		case s.err != nil, o.Played == nil, o.Played.Refused != nil:
+		s.tried[text] = true
+		switch o := s.lab.Census(input); {
+		case o.Played == nil, o.Played.Refused != nil:
 		case s.isFailure(o):
 			if len(s.failing) < s.want { // the first are the most diverse
 				s.failing, s.latest = append(s.failing, trait.Of(o)), o.Played
@@ -154,52 +148,34 @@ func (s *sample) take(inputs [][]byte, list *[]trait.Run, enough int) {
 
 // furtherSeeds returns up to n copies of the scenario, with further seeds that make it fail. Runs with one
 // seed share much that has nothing to do with their failure.
-func (s *sample) furtherSeeds(n int) (inputs [][]byte) {
-	const first = 1 << 30 // beyond those of the study
-	for o, err := range s.runner.Each(s.ctx, func(yield func([]byte) bool) {
-		c := s.Scenario.Clone()
-		for c.Seed = first; c.Seed < first+uint64(2*s.Runs); c.Seed++ {
-			if !yield(c.Format()) {
-				return
-			}
-		}
-	}, false) {
-		if err == nil && s.isFailure(o) {
-			inputs = append(inputs, o.Input)
-		}
-		s.err = cmp.Or(s.err, err)
-		if s.err != nil || len(inputs) == n {
-			break
+func (s *sample) furtherSeeds(n int) (found []*scenario.Scenario) {
+	all := lab.Series(2*s.Runs, func(i int) lab.Variant { return lab.Variant{Scenario: lab.Further.Of(s.Scenario, i)} })
+	for wave := range slices.Chunk(all, repro.Lanes()) {
+		failing, _ := s.byOutcome(wave)
+		found = append(found, failing...)
+		if len(found) >= n {
+			return found[:n]
 		}
 	}
-	return inputs
+	return found
 }
 
-// byPrefix returns the inputs of the continuations that fail, and of those that pass. The ones that
-// share least with the failing input come first.
-func (s *sample) byPrefix(input []byte, continuations []wire.Outcome) (failing, passing [][]byte) {
-	shared := func(o wire.Outcome) (n int) {
-		for n < min(len(input), len(o.Input)) && input[n] == o.Input[n] {
-			n++
-		}
-		return n
-	}
-	slices.SortStableFunc(continuations, func(a, b wire.Outcome) int { return shared(a) - shared(b) })
-	for _, o := range continuations {
+// byOutcome returns the scenarios of the variants that have the failure, and of those that pass.
+func (s *sample) byOutcome(variants []lab.Variant) (failing, passing []*scenario.Scenario) {
+	for i, o := range s.lab.Run(variants...) {
 		if s.isFailure(o) {
-			failing = append(failing, o.Input)
+			failing = append(failing, variants[i].Scenario)
 		} else if o.Fault == wire.OK {
-			passing = append(passing, o.Input)
+			passing = append(passing, variants[i].Scenario)
 		}
 	}
 	return failing, passing
 }
 
 // byDistance divides inputs into those that have all moves and settings of the scenario, and the others.
-func (s *sample) byDistance(inputs [][]byte) (near, far [][]byte) {
+func (s *sample) byDistance(inputs []*scenario.Scenario) (near, far []*scenario.Scenario) {
 	for _, input := range inputs {
-		other, err := scenario.Parse(input)
-		if err == nil && len(other.Set) == len(s.Scenario.Set) && slices.EqualFunc(other.Steps, s.Scenario.Steps, sameAction) {
+		if len(input.Set) == len(s.Scenario.Set) && slices.EqualFunc(input.Steps, s.Scenario.Steps, sameAction) {
 			near = append(near, input)
 		} else {
 			far = append(far, input)
@@ -210,16 +186,6 @@ func (s *sample) byDistance(inputs [][]byte) (near, far [][]byte) {
 
 func sameAction(a, b scenario.Step) bool { return a.Action.String() == b.Action.String() }
 
-// spread returns up to n inputs that are evenly spaced in a list, so that every part of the list is
-// represented.
-func spread(inputs [][]byte, n int) (some [][]byte) {
-	n = min(n, len(inputs))
-	for i := range n {
-		some = append(some, inputs[i*len(inputs)/n])
-	}
-	return some
-}
-
 // shifts are the times by which a fault is moved, to find passing runs that have it too.
 var shifts = []time.Duration{
 	3 * time.Millisecond, -3 * time.Millisecond, 30 * time.Millisecond, -30 * time.Millisecond, 130 * time.Millisecond, -130 * time.Millisecond,
@@ -228,26 +194,16 @@ var shifts = []time.Duration{
 }
 
 // shifted returns the failing run with one of its needed faults at other times.
-func (s *sample) shifted() (inputs [][]byte) {
+func (s *sample) shifted() (inputs []*scenario.Scenario) {
 	steps := s.neededFaults()
 	for _, by := range shifts {
 		for _, i := range steps[:min(len(steps), 2)] {
-			if c := s.Scenario.Clone(); shift(&c.Steps[i], by) {
-				inputs = append(inputs, c.Format())
+			if c := edit.Shifted(s.Scenario, by, i); c != nil {
+				inputs = append(inputs, c)
 			}
 		}
 	}
-	return spread(inputs, 2*s.want)
-}
-
-// shift moves the action of a step, and reports whether that is possible.
-func shift(s *scenario.Step, by time.Duration) bool {
-	at := &s.At
-	if s.When != nil {
-		at = &s.Delay
-	}
-	*at += by
-	return *at >= 0 && s.Verb != scenario.Delay && s.Verb != scenario.Join
+	return lab.Spread(inputs, 2*s.want)
 }
 
 // mostMoments is the most moments that a report has.

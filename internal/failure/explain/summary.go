@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -42,9 +43,9 @@ const restartCheck = "a restart changes no answer"
 
 func (r *Report) withoutFaults() string {
 	switch st := r.Study; {
-	case strings.Contains(r.Key, restartCheck) && (st.Faultless.Hits > 0 || !slices.ContainsFunc(r.Scenario.Steps, cause.IsFault)):
+	case strings.Contains(r.Key, restartCheck) && (st.Faultless.Hits > 0 || !slices.ContainsFunc(r.Scenario.Steps, edit.IsFault)):
 		return "It needs no other fault than the restart between the views."
-	case !slices.ContainsFunc(r.Scenario.Steps, cause.IsFault):
+	case !slices.ContainsFunc(r.Scenario.Steps, edit.IsFault):
 		return "No fault is needed: the run has none."
 	case st.Faultless.Hits > 0 && st.NeedsFaults(r.Scenario):
 		return fmt.Sprintf("No fault is needed, but faults make it likelier: without any, %s runs fail.", of(st.Faultless))
@@ -165,7 +166,7 @@ func (r *Report) nearness() string {
 // length returns the sentence about a scenario that has not been shrunk.
 func (r *Report) length() string {
 	const shrunk = 6
-	switch n := len(cause.Acting(r.Scenario)); {
+	switch n := len(edit.Acting(r.Scenario)); {
 	case r.Study.Skipped > 0:
 		return fmt.Sprintf("Of its %[2]d steps that act, only the %[1]d around the largest rise of its chances were removed in turn; ijongo minimize finds a shorter scenario.", n-r.Study.Skipped, n)
 	case n > shrunk:

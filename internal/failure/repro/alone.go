@@ -3,12 +3,13 @@ package repro
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // If no other seed makes a scenario fail, its small edits all look alike, and comparing them only costs runs. But
 // many such failures need just one crash and much luck, such as a torn write. So this edit starts from nothing.
-var fromNothing = edit{"trying the last crashes alone", (*shrinker).crashesAlone, false}
+var fromNothing = proposer{"trying the last crashes alone", (*shrinker).crashesAlone, false}
 
 // mostAlone is how many of the last crashes are tried alone.
 const mostAlone = 2
@@ -17,7 +18,7 @@ const mostAlone = 2
 // shortly before it. Each repetition is another chance, so a few runs tell whether the crash can do the harm.
 func (k *shrinker) crashesAlone(w witness, _ int) (all []*scenario.Scenario) {
 	add := func(s scenario.Step) {
-		if !triggered(s) || onlyOnce(s) {
+		if !edit.Triggered(s) || onlyOnce(s) {
 			return
 		}
 		c := w.Clone()

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -15,7 +16,7 @@ func TestCrashAlone(t *testing.T) {
 		others := slices.ContainsFunc(s.Steps, func(step scenario.Step) bool { return !isCrash(step) })
 		for i, step := range s.Steps {
 			lucky := rand.New(rand.NewPCG(s.Seed, uint64(i))).IntN(3) == 0
-			if isCrash(step) && (others && s.Seed == 77 || !others && triggered(step) && lucky) {
+			if isCrash(step) && (others && s.Seed == 77 || !others && edit.Triggered(step) && lucky) {
 				o := outcome("lost")
 				for _, played := range s.Steps {
 					o.Played.Acted = append(o.Played.Acted, played.At)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -13,9 +14,7 @@ import (
 
 // changed returns a copy of w's scenario with a change to step i.
 func (w witness) changed(i int, change func(*scenario.Step)) *scenario.Scenario {
-	c := w.Clone()
-	change(&c.Steps[i])
-	return c
+	return edit.Steps(w.Scenario, change, i)
 }
 
 // atStates proposes scenarios in which step i waits for one of the states that came shortly before it. After
@@ -43,7 +42,7 @@ func (k *shrinker) atStates(w witness, i int) (all []*scenario.Scenario) {
 // nothing.
 func (k *shrinker) atNearStates(w witness, i int) (all []*scenario.Scenario) {
 	s, within := w.Steps[i], settle
-	if triggered(s) {
+	if edit.Triggered(s) {
 		within = s.Delay/4 - time.Millisecond
 	}
 	if s.Relative || within < 0 || s.Verb == scenario.Wait || isCall(s) {
@@ -127,7 +126,7 @@ func (k *shrinker) otherTimes(w witness, i int) (all []*scenario.Scenario) {
 	if s.When == nil && s.At < settle/3 { // the clients may have done too little by then
 		all = slices.Insert(all, 0, w.changed(i, func(s *scenario.Step) { s.At = settle }))
 	}
-	if triggered(s) {
+	if edit.Triggered(s) {
 		all = append(all, w.changed(i, func(s *scenario.Step) { s.When.Nth = 2*s.When.Nth + 1 }))
 		all = append(all, w.changed(i, func(s *scenario.Step) { s.When.Nth = max(s.When.Nth/3, 1) }))
 	}
@@ -179,7 +178,7 @@ func (k *shrinker) repeated() *tally {
 	if k.chance >= likelyEnough {
 		return nil
 	}
-	k.status.Doing = "repeating steps"
+	k.lab.Doing = "repeating steps"
 	for _, c := range repetitions(k.best.draft(), k.chance) {
 		c = tidy(c)
 		if !valid(c) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -31,7 +32,7 @@ func (k *shrinker) anchors(w witness, l *visitLog, i int) []anchor {
 	s, all := w.Steps[i], l.anchors(w.Steps[i], i)
 	acts, acted := l.acted[i]
 	victim := l.victim(s, acts)
-	if !isCrash(s) || isWindow(s) || !acted || victim == "" || triggered(s) && s.Delay == 0 && len(all) > 0 && all[0].coincidence < significant {
+	if !isCrash(s) || isWindow(s) || !acted || victim == "" || edit.Triggered(s) && s.Delay == 0 && len(all) > 0 && all[0].coincidence < significant {
 		return all
 	}
 	next := slices.DeleteFunc(k.visitsWithout(w, i).around(acts, acts+settle), func(a anchor) bool { return a.Machine != victim })
@@ -139,9 +140,9 @@ func (l *visitLog) victim(s scenario.Step, acts time.Duration) string {
 				return r.Machine
 			}
 		}
-	case s.Target.Kind == scenario.It && triggered(s) && single(s.When.On) != "":
+	case s.Target.Kind == scenario.It && edit.Triggered(s) && single(s.When.On) != "":
 		return single(s.When.On)
-	case s.Target.Kind == scenario.It && triggered(s):
+	case s.Target.Kind == scenario.It && edit.Triggered(s):
 		for _, r := range slices.Backward(l.visits) {
 			if r.At <= acts-s.Delay-reaction/2 && r.Name == s.When.Name && (r.Text == s.When.Value || s.When.Value == "" || matchesCall(s.When.Name, s.When.Value, r)) {
 				return r.Machine

@@ -22,7 +22,7 @@ func matchesCall(name, callers string, r wire.Record) bool {
 // preferSyncs moves each step at a write to the fsync after or before it, if the scenario fails as
 // often then. A step stays at a write only if the failure needs data that is not synced.
 func (k *shrinker) preferSyncs() {
-	for i := 0; i < len(k.best.Steps) && k.err == nil; i++ {
+	for i := 0; i < len(k.best.Steps) && k.lab.Err() == nil; i++ {
 		if step := k.best.Steps[i]; !byCallers(step) || step.When.Name != "write" {
 			continue
 		}

@@ -2,112 +2,91 @@ package repro
 
 import (
 	"context"
-	"iter"
+	"math"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// Chances returns, for each prefix of a failing input, how many random continuations fail with key. A prefix
-// gets the given number of runs. The prefixes are chosen by bisection, and the count is taken to be constant
-// between two prefixes whose counts are close. For a cluster the bisection also ends after mostPrefixes
-// prefixes. The continuations of a scenario differ in the seeds of its later steps.
-func (h Harness) Chances(ctx context.Context, input []byte, key string, runs int) ([]int, error) {
-	c := &chances{Harness: h, input: input, scenario: ScenarioOf(input, h.Description), key: key, runs: runs}
-	last := h.events(input)
-	if c.scenario != nil {
-		last = len(c.scenario.Steps)
+// Chances returns, for each prefix of a failing input, how many of some random continuations fail with key.
+func (h Harness) Chances(ctx context.Context, input []byte, key string, runs int) (chances []int, err error) {
+	if s := ScenarioOf(input, h.Description); s != nil {
+		l := lab.New(ctx, h, withKey(key))
+		chances, _ = StepChances(l, s, runs)
+		return chances, l.Err()
 	}
-	c.of = make([]int, last+1)
-	for _, n := range []int{0, last} {
-		if err := c.measure(ctx, n); err != nil {
-			return nil, err
+	most := math.MaxInt
+	if h.IsCluster() {
+		most = mostPrefixes
+	}
+	chances = bisect(h.events(input), most, runs, func(n int) int {
+		var rate Rate
+		if err == nil {
+			extend := func(m mutate.Maker, buf []byte) []byte { return m.Extend(append(buf, h.prefix(input, n)...)) }
+			rate, err = count(h.Each(ctx, h.generate(runs, extend), false), withKey(key))
 		}
-	}
-	return c.of, c.bisect(ctx, last)
+		return rate.Hits
+	})
+	return chances, err
 }
 
-type chances struct {
-	Harness
-	input    []byte
-	scenario *scenario.Scenario // nil unless the input is a scenario
-	key      string
-	runs     int
-	of       []int
+// StepChances is like Chances for a scenario, whose continuations differ in the seeds of the later steps. It also
+// returns those continuations. The ones that share least with s come first.
+func StepChances(l *lab.Lab, s *scenario.Scenario, runs int) (chances []int, continuations []lab.Variant) {
+	after := make([][]lab.Variant, len(s.Steps))
+	chances = bisect(len(s.Steps), mostPrefixes, runs, func(n int) int {
+		if n == len(s.Steps) { // that is the failing run
+			return runs
+		}
+		after[n] = lab.Series(runs, func(i int) lab.Variant { return lab.Branch(reseeded(s, n, uint64(i+1)), n+1) })
+		return l.Rate(after[n]...).Hits
+	})
+	return chances, slices.Concat(after...)
 }
 
 // mostPrefixes is the most prefixes that are measured for a cluster. It takes 11 to find one jump among 401
 // steps.
 const mostPrefixes = 14
 
-// bisect fills in the counts between the first and the last prefix. It splits the interval with the largest
-// difference first.
-func (c *chances) bisect(ctx context.Context, last int) error {
-	measured := []int{0, last}
-	for len(measured) < mostPrefixes || !c.IsCluster() {
+// bisect returns how many of some runs fail after each prefix up to the last. It measures at most so many prefixes,
+// and splits the interval with the largest difference first. Between two close counts it assumes the earlier one.
+func bisect(last, most, runs int, measure func(prefix int) int) []int {
+	hits, measured := make([]int, last+1), []int{0, last}
+	hits[0], hits[last] = measure(0), measure(last)
+	for len(measured) < most {
 		next, largest := 0, 0
 		for i, from := range measured[:len(measured)-1] {
 			to := measured[i+1]
-			if diff := max(c.of[to]-c.of[from], c.of[from]-c.of[to]); to-from >= 2 && 10*diff > c.runs && diff > largest {
+			if diff := max(hits[to]-hits[from], hits[from]-hits[to]); to-from >= 2 && 10*diff > runs && diff > largest {
 				next, largest = i+1, diff
 			}
 		}
 		if next == 0 {
 			break
 		}
-		measured = slices.Insert(measured, next, (measured[next-1]+measured[next])/2)
-		if err := c.measure(ctx, measured[next]); err != nil {
-			return err
-		}
+		middle := (measured[next-1] + measured[next]) / 2
+		measured, hits[middle] = slices.Insert(measured, next, middle), measure(middle)
 	}
 	for i, to := range measured[1:] {
 		for n := measured[i] + 1; n < to; n++ {
-			c.of[n] = c.of[measured[i]]
+			hits[n] = hits[measured[i]]
 		}
 	}
-	return nil
-}
-
-// measure sets the chance after the first n events.
-func (c *chances) measure(ctx context.Context, n int) error {
-	if c.scenario != nil && n == len(c.scenario.Steps) { // that is the failing run
-		c.of[n] = c.runs
-		return nil
-	}
-	rate, err := count(c.continuations(ctx, n), withKey(c.key))
-	c.of[n] = rate.Hits
-	return err
-}
-
-// continuations runs inputs that begin with the first n events.
-func (c *chances) continuations(ctx context.Context, n int) iter.Seq2[wire.Outcome, error] {
-	if c.scenario == nil {
-		prefix := c.prefix(c.input, n)
-		return c.eachFrom(ctx, prefix, c.generate(c.runs, func(m mutate.Maker, buf []byte) []byte {
-			return m.Extend(append(buf, prefix...))
-		}))
-	}
-	return c.Branches(ctx, func(yield func([]byte, wire.Shortcut) bool) {
-		for i := 1; i <= c.runs; i++ {
-			if !yield(reseeded(c.scenario, n, uint64(i)).Format(), wire.Shortcut{Shared: n + 1}) {
-				return
-			}
-		}
-	})
+	return hits
 }
 
 // Spare leaves out each event of a failing schedule in turn, and counts the runs that still fail with key.
 func (h Harness) Spare(ctx context.Context, input []byte, key string) (int, error) {
-	rate, err := count(h.eachFrom(ctx, input, func(yield func([]byte) bool) {
+	rate, err := count(h.Each(ctx, func(yield func([]byte) bool) {
 		for i := range h.events(input) {
 			if !h.idle(input, i) && !yield(h.leaveOut(input, i)) {
 				return
 			}
 		}
-	}), withKey(key))
+	}, false), withKey(key))
 	return rate.Hits, err
 }
 

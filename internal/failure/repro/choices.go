@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -40,10 +40,7 @@ func (k *shrinker) dropSettings() {
 // refusing runs s. If the harness refuses it, refusing returns the machines that the cluster has with the
 // settings of s. Otherwise it returns nil.
 func (k *shrinker) refusing(s *scenario.Scenario) []string {
-	var o wire.Outcome
-	if k.err == nil {
-		o, k.err = k.Branch(k.ctx, s.Format(), wire.Shortcut{})
-	}
+	o := k.lab.One(lab.Branch(s, 0))
 	if o.Played == nil || o.Played.Refused == nil {
 		return nil
 	}

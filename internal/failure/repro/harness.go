@@ -1,24 +1,24 @@
 package repro
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"iter"
+	"slices"
 	"sort"
 
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A Runner runs inputs, as a campaign.Runner does. A branch has the same outcome as a run from the start, so
-// snapshots change the cost of shrinking but not its result.
+// A Runner runs inputs, as a campaign.Runner does.
 type Runner interface {
 	Run(ctx context.Context, input []byte, trace bool) (wire.Outcome, error)
 	Each(ctx context.Context, inputs iter.Seq[[]byte], trace bool) iter.Seq2[wire.Outcome, error]
-	Branch(ctx context.Context, input []byte, s wire.Shortcut) (wire.Outcome, error)
-	Branches(ctx context.Context, inputs iter.Seq2[[]byte, wire.Shortcut]) iter.Seq2[wire.Outcome, error]
-	Census(ctx context.Context, input []byte) (wire.Outcome, error)
+	lab.Runner
 }
 
 // A Harness is a fuzz function that is ready to run.
@@ -51,23 +51,40 @@ func (h Harness) Trace(ctx context.Context, input []byte) (wire.Outcome, error) 
 	return o, err
 }
 
-var errNoScenario = errors.New("the run did not end in order")
+// Read asks a cluster for the scenario of an input, and for its settings and machines. That takes no run, so a hang
+// has a scenario too. It is the only conversion of a cluster's bytes. The scenario is nil if the harness does not
+// work with the settings of the input.
+func Read(ctx context.Context, r lab.Runner, input []byte) (*scenario.Scenario, *wire.Played, error) {
+	for o, err := range r.Ask(ctx, slices.Values([]wire.Request{{Input: input, Read: true}})) {
+		if err != nil || o.Played == nil || o.Played.Scenario == "" {
+			return nil, nil, err
+		}
+		s, err := scenario.Parse([]byte(o.Played.Scenario))
+		if err != nil {
+			return nil, nil, fmt.Errorf("the harness wrote a scenario that cannot be read: %w", err)
+		}
+		return s, o.Played, nil
+	}
+	return nil, nil, nil
+}
+
+// ToScenario returns the scenario of a cluster's input in either form, or nil if the input has none.
+func (h Harness) ToScenario(ctx context.Context, input []byte) (s *scenario.Scenario, err error) {
+	s = ScenarioOf(input, h.Description)
+	if s == nil && h.IsCluster() {
+		s, _, err = Read(ctx, h, input)
+	}
+	return s, err
+}
 
 // Convert returns the scenario of an input, and the outcome of its run. If the run fails, the scenario
 // expects the same failure.
-func Convert(ctx context.Context, r Runner, input []byte) (*scenario.Scenario, wire.Outcome, error) {
-	o, err := r.Census(ctx, input)
-	if err != nil {
-		return nil, o, err
+func Convert(ctx context.Context, r Runner, input []byte) (s *scenario.Scenario, o wire.Outcome, err error) {
+	s, _, err = Read(ctx, r, input)
+	if s == nil {
+		return nil, o, cmp.Or(err, errors.New("the input has no scenario, since the harness does not work with it (ijongo replay says why)"))
 	}
-	if o.Played == nil || o.Played.Scenario == "" {
-		return nil, o, fmt.Errorf("%w: %s", errNoScenario, o.Key)
-	}
-	s, err := scenario.Parse([]byte(o.Played.Scenario))
-	if err != nil {
-		return nil, o, fmt.Errorf("the harness wrote a scenario that cannot be read: %w", err)
-	}
-	o, err = r.Run(ctx, s.Format(), false) // recording the visits may have changed the run
+	o, err = r.Run(ctx, s.Format(), false)
 	if err == nil && o.Fault != wire.OK && o.Played != nil {
 		s.Expect, s.Run = o.Key, o.Played.Hash
 	}

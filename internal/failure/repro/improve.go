@@ -3,12 +3,12 @@ package repro
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// An edit proposes scenarios to replace the best one. It gets a copy of the best scenario and the index of a
-// step.
-type edit struct {
+// A proposer makes one kind of edit of the best scenario. It gets a copy of that, and the index of a step.
+type proposer struct {
 	doing   string
 	of      func(k *shrinker, w witness, i int) []*scenario.Scenario
 	perStep bool // the edit is made for each step, and not just once
@@ -16,13 +16,13 @@ type edit struct {
 
 // The edits, each list in the order in which it is tried at first.
 var (
-	shortenings = []edit{
+	shortenings = []proposer{
 		{"leaving out the faults", (*shrinker).callsAlone, false},
 		{"leaving out the waits", (*shrinker).withoutWaits, false},
 		{"leaving out steps", (*shrinker).withoutStep, true},
 		{"merging steps", (*shrinker).merged, true},
 	}
-	amplifications = []edit{
+	amplifications = []proposer{
 		{"naming machines by their roles", (*shrinker).byRoles, false},
 		{"moving steps to states", (*shrinker).atStates, true},
 		{"varying the clients' pace", (*shrinker).otherPaces, false},
@@ -32,7 +32,7 @@ var (
 		{"delaying the states before the failure", (*shrinker).withDelays, false},
 	}
 	needless = shortenings[2:3]
-	namings  = []edit{
+	namings  = []proposer{
 		{"naming states in place of instants", (*shrinker).atNearStates, true},
 	}
 )
@@ -57,7 +57,7 @@ func (k *shrinker) improve() {
 	if k.amplify() {
 		k.shortenLikely()
 	}
-	for round := 1; round < mostRounds && k.err == nil; round++ {
+	for round := 1; round < mostRounds && k.lab.Err() == nil; round++ {
 		k.patience = 3 // few runs have decided so far, and mistakes are frequent at a middling chance
 		k.measure()
 		before := k.best.Scenario
@@ -81,7 +81,7 @@ func (k *shrinker) improve() {
 // measure estimates the chance that the best scenario fails. It runs the tidy form, which becomes the best
 // scenario if one of the seeds makes it fail.
 func (k *shrinker) measure() {
-	k.status.Doing = "trying other seeds"
+	k.lab.Doing = "trying other seeds"
 	t := k.tallyOf(tidy(k.best.draft().Scenario))
 	k.firm(t)
 	k.take(t)
@@ -94,7 +94,7 @@ func (k *shrinker) tryFurtherSeeds() {
 	if !k.best.Watch && len(c.Steps) == len(k.best.Steps) {
 		return
 	}
-	k.status.Doing, k.spent = "trying further seeds", 0
+	k.lab.Doing, k.spent = "trying further seeds", 0
 	t := k.tallyOf(c)
 	for t.first == nil && len(t.fails) < furtherSeeds {
 		if !k.sample(t, trialSeeds) {
@@ -108,7 +108,7 @@ func (k *shrinker) tryFurtherSeeds() {
 
 func (k *shrinker) shorten() {
 	k.apply(asLikely, shortenings...)
-	k.status.Doing = "shortening outages"
+	k.lab.Doing = "shortening outages"
 	k.shortenOutages(func(c *scenario.Scenario) bool { return k.try(c, asLikely) })
 }
 
@@ -121,7 +121,7 @@ func (k *shrinker) shortenLikely() {
 		return
 	}
 	k.measure()
-	if k.err == nil && k.chance < chance/2 {
+	if k.lab.Err() == nil && k.chance < chance/2 {
 		k.chance = chance
 		k.adopt(before)
 	}
@@ -131,14 +131,14 @@ func (k *shrinker) shortenLikely() {
 func (k *shrinker) amplify() bool { return k.apply(likelier, amplifications...) }
 
 // apply makes edits, at each step from the last to the first, and reports whether one has met the aim.
-func (k *shrinker) apply(a aim, edits ...edit) (changed bool) {
+func (k *shrinker) apply(a aim, edits ...proposer) (changed bool) {
 	for _, e := range k.byYield(edits) {
-		k.status.Doing = e.doing
+		k.lab.Doing = e.doing
 		i := 0
 		if e.perStep {
 			i = len(k.best.Steps) - 1
 		}
-		for ; i >= 0 && k.err == nil && (a == asLikely || k.chance < likely); i = min(i, len(k.best.Steps)) - 1 {
+		for ; i >= 0 && k.lab.Err() == nil && (a == asLikely || k.chance < likely); i = min(i, len(k.best.Steps)) - 1 {
 			if w := k.best.draft(); i < len(w.Steps) || !e.perStep {
 				changed = k.choose(e.of(k, w, i), a) || changed
 			}
@@ -164,11 +164,11 @@ func (k *shrinker) choose(candidates []*scenario.Scenario, a aim) (changed bool)
 // replaced by the time at which it came, or it is awaited as late as before.
 func (k *shrinker) withoutStep(w witness, i int) []*scenario.Scenario {
 	gone := func(n int) bool { return n == i }
-	if i == len(w.Steps)-1 || isWait(w.Steps[i]) && !triggered(w.Steps[i+1]) {
+	if i == len(w.Steps)-1 || isWait(w.Steps[i]) && !edit.Triggered(w.Steps[i+1]) {
 		return []*scenario.Scenario{w.remove(closeGap, gone)}
 	}
 	all := []*scenario.Scenario{w.remove(keepTimes, gone)}
-	if next := w.Steps[i+1]; !triggered(next) || i+1 >= w.reached() || isLong(w.Steps[i]) {
+	if next := w.Steps[i+1]; !edit.Triggered(next) || i+1 >= w.reached() || isLong(w.Steps[i]) {
 		return all
 	} else if i > 0 && next.Verb != scenario.Delay {
 		timed := w
@@ -181,7 +181,7 @@ func (k *shrinker) withoutStep(w witness, i int) []*scenario.Scenario {
 // merged proposes that the crash at step i replace the fault before it, if that fault comes at a state. The
 // earlier fault may only have kept the machine at the state, or kept its writes from the disk.
 func (k *shrinker) merged(w witness, i int) []*scenario.Scenario {
-	if i == 0 || !isCrash(w.Steps[i]) || w.Steps[i].When != nil || !triggered(w.Steps[i-1]) || w.Steps[i-1].Target.Kind != scenario.It {
+	if i == 0 || !isCrash(w.Steps[i]) || w.Steps[i].When != nil || !edit.Triggered(w.Steps[i-1]) || w.Steps[i-1].Target.Kind != scenario.It {
 		return nil
 	}
 	c := w.changed(i-1, func(s *scenario.Step) {

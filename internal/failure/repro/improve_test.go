@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/testseed"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -233,8 +234,7 @@ func TestShrinkStopsAtAnyTime(t *testing.T) {
 	for runs, all := 1, m.runs; runs < min(all, 150); runs += 7 { // to stop after the last run is too late for an error
 		ctx, stop := context.WithCancel(t.Context())
 		announced, counted := s.Format(), 0
-		got, err := Shrink(ctx, m.harness(), s.Format(), Goal{
-			Same:   withKey("lost"),
+		got, err := Shrink(ctx, m.harness(), lab.New(ctx, m, withKey("lost")), s.Format(), Goal{
 			Lanes:  2,
 			Better: func(b Shrunk) { announced = b.Input },
 			Status: func(s Status) {
@@ -258,7 +258,7 @@ func TestShrinkKeepsTheRateOfAnUnchangedInput(t *testing.T) {
 	s := parse("ijongo scenario 1\nwhen applies: kill it for 1s\nfails 19 of 20")
 	for runs := 1; runs < 30; runs++ {
 		ctx, stop := context.WithCancel(t.Context())
-		got, _ := Shrink(ctx, m.harness(), s.Format(), Goal{Same: withKey("lost"), Lanes: 2, Status: func(s Status) {
+		got, _ := Shrink(ctx, m.harness(), lab.New(ctx, m, withKey("lost")), s.Format(), Goal{Lanes: 2, Status: func(s Status) {
 			if s.Runs == runs {
 				stop()
 			}
@@ -297,8 +297,8 @@ func TestShrinkKeepsTheChancesOfARepetition(t *testing.T) {
 			s.Seed++
 		}
 		fewest := len(s.Steps)
-		goal := Goal{Same: withKey("lost"), Lanes: 2, Better: func(r Shrunk) { fewest = min(fewest, len(r.Scenario.Steps)) }}
-		got, err := Shrink(t.Context(), m.harness(), s.Format(), goal)
+		goal := Goal{Lanes: 2, Better: func(r Shrunk) { fewest = min(fewest, len(r.Scenario.Steps)) }}
+		got, err := Shrink(t.Context(), m.harness(), lab.New(t.Context(), m, withKey("lost")), s.Format(), goal)
 		if err != nil {
 			t.Fatal(err)
 		}

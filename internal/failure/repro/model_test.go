@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/internal/base/testseed"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -38,8 +39,16 @@ func (m *model) Run(ctx context.Context, input []byte, _ bool) (o wire.Outcome, 
 	return o, nil
 }
 
-func (m *model) Branch(ctx context.Context, input []byte, _ wire.Shortcut) (wire.Outcome, error) {
-	return m.Run(ctx, input, false)
+func (m *model) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Seq2[wire.Outcome, error] {
+	return func(yield func(wire.Outcome, error) bool) {
+		requests(func(q wire.Request) bool {
+			o, err := m.Run(ctx, q.Input, false)
+			if err == nil && q.Census {
+				o.Played.Machines, o.Played.Records = []string{"a", "b", "c"}, m.visits(parse(string(q.Input)))
+			}
+			return yield(o, err)
+		})
+	}
 }
 
 func (m *model) Each(ctx context.Context, inputs iter.Seq[[]byte], _ bool) iter.Seq2[wire.Outcome, error] {
@@ -48,24 +57,10 @@ func (m *model) Each(ctx context.Context, inputs iter.Seq[[]byte], _ bool) iter.
 	}
 }
 
-func (m *model) Branches(ctx context.Context, inputs iter.Seq2[[]byte, wire.Shortcut]) iter.Seq2[wire.Outcome, error] {
-	return func(yield func(wire.Outcome, error) bool) {
-		inputs(func(input []byte, s wire.Shortcut) bool { return yield(m.Branch(ctx, input, s)) })
-	}
-}
-
-func (m *model) Census(ctx context.Context, input []byte) (wire.Outcome, error) {
-	o, err := m.Run(ctx, input, false)
-	if err == nil {
-		o.Played.Machines, o.Played.Records = []string{"a", "b", "c"}, m.visits(parse(string(input)))
-	}
-	return o, err
-}
-
 // shrink returns what Shrink makes of a scenario that fails with the key "lost".
 func (m *model) shrink(t *testing.T, s *scenario.Scenario) *scenario.Scenario {
 	t.Helper()
-	got, err := Shrink(t.Context(), m.harness(), s.Format(), Goal{Same: withKey("lost"), Lanes: 2})
+	got, err := Shrink(t.Context(), m.harness(), lab.New(t.Context(), m, withKey("lost")), s.Format(), Goal{Lanes: 2})
 	if err != nil {
 		t.Fatal(err)
 	}

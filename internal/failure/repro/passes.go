@@ -14,7 +14,7 @@ type Pass struct {
 }
 
 // pass returns the account of the pass in hand. It is valid until the next call.
-func (m *minimizer) pass() *Pass { return m.passNamed(m.status.Doing) }
+func (m *minimizer) pass() *Pass { return m.passNamed(m.lab.Doing) }
 
 func (m *minimizer) passNamed(name string) *Pass {
 	i := slices.IndexFunc(m.passes, func(p Pass) bool { return p.Name == name })
@@ -26,9 +26,9 @@ func (m *minimizer) passNamed(name string) *Pass {
 
 // byYield returns edits in the order of what they have gained for each run. One that has not been tried counts as
 // if it had gained once in a few runs, so the first round keeps the order of the list.
-func (m *minimizer) byYield(edits []edit) []edit {
+func (m *minimizer) byYield(edits []proposer) []proposer {
 	const few = 8
-	yield := func(e edit) float64 {
+	yield := func(e proposer) float64 {
 		p := Pass{}
 		if i := slices.IndexFunc(m.passes, func(p Pass) bool { return p.Name == e.doing }); i >= 0 {
 			p = m.passes[i]
@@ -36,6 +36,6 @@ func (m *minimizer) byYield(edits []edit) []edit {
 		return float64(1+p.Better) / float64(few+p.Runs)
 	}
 	edits = slices.Clone(edits)
-	slices.SortStableFunc(edits, func(a, b edit) int { return cmp.Compare(yield(b), yield(a)) })
+	slices.SortStableFunc(edits, func(a, b proposer) int { return cmp.Compare(yield(b), yield(a)) })
 	return edits
 }

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -54,7 +56,7 @@ func (k *shrinker) reduce() {
 		}
 		return w != nil
 	}
-	k.status.Doing = "shortening the end and the outages"
+	k.lab.Doing = "shortening the end and the outages"
 	if r := k.newReducer(); r.end+1 < len(k.best.Steps) && !k.best.missed { // the failure comes before some steps
 		c := k.best.Clone()
 		c.Steps, c.Until = append(c.Steps[:r.end], r.needed...), 0
@@ -87,15 +89,15 @@ func (k *shrinker) newReducer() *reducer {
 }
 
 func (r *reducer) walkBack() {
-	r.status.Doing = "finding the last step that matters"
+	r.lab.Doing = "finding the last step that matters"
 	for head := r.last(); ; {
-		if head < 0 || r.probes >= mostProbes || r.err != nil {
+		if head < 0 || r.probes >= mostProbes || r.lab.Err() != nil {
 			return
 		}
 		if len(r.best.Steps) <= fewSteps && !slices.ContainsFunc(r.best.Steps, isWindow) && r.end <= fewPrefix {
 			return
 		}
-		r.status.Doing = "finding the earlier steps that a " + r.origin.Steps[head].Verb.String() + " step needs"
+		r.lab.Doing = "finding the earlier steps that a " + r.origin.Steps[head].Verb.String() + " step needs"
 		ways := r.ways(head, postponed(r.needed, r.origin.span(head+1, r.end)))
 		r.end, r.needed = head, ways[0].after(head)
 		r.calibrate(head)
@@ -109,7 +111,7 @@ func (r *reducer) last() int {
 	case hits == calibrations:
 		r.probeChance = 0.9 // what follows the step at which the damage is done seldom matters
 	case hits == 0 && r.isRace():
-		r.status.Doing = "delaying the states before the failure"
+		r.lab.Doing = "delaying the states before the failure"
 		for _, w := range r.delayWays() {
 			r.runProbes(probe{0, w}, probe{0, w})
 			if w.hits > 0 {
@@ -191,7 +193,7 @@ func (r *reducer) bisect(ways []*way) int {
 			weights = weights[:len(weights)-1]
 		}
 		top := len(weights) - 1
-		if weights[top] >= sure*sum(weights) || r.probes >= most || r.err != nil {
+		if weights[top] >= sure*sum(weights) || r.probes >= most || r.lab.Err() != nil {
 			return top
 		}
 		wave = r.plan(weights, ways)
@@ -267,7 +269,7 @@ func (r *reducer) weights() []float64 {
 func (r *reducer) runProbes(wave ...probe) (passed []probe) {
 	var made []probe
 	var rests [][]scenario.Step
-	var candidates []candidate
+	var candidates []lab.Variant
 	for _, p := range wave {
 		r.probes++
 		rest := p.way.after(p.n)
@@ -280,7 +282,7 @@ func (r *reducer) runProbes(wave ...probe) (passed []probe) {
 			continue
 		}
 		made, rests = append(made, p), append(rests, rest)
-		candidates = append(candidates, candidate{c, wire.Shortcut{Shared: p.n + 1, Cut: r.endsEarly}})
+		candidates = append(candidates, r.variant(c, p.n+1))
 	}
 	shortest := math.MaxInt
 	for i, w := range r.play(candidates...) {
@@ -298,6 +300,11 @@ func (r *reducer) runProbes(wave ...probe) (passed []probe) {
 		}
 	}
 	return passed
+}
+
+// variant returns the run of a probe that shares some steps with others.
+func (r *reducer) variant(c *scenario.Scenario, shared int) lab.Variant {
+	return lab.Variant{Scenario: c, Shortcut: &wire.Shortcut{Shared: shared, Cut: r.endsEarly}}
 }
 
 // joined returns the first n steps of the run, followed by rest. On every second call the steps of rest get
@@ -320,7 +327,7 @@ func (r *reducer) joined(n int, rest []scenario.Step) *scenario.Scenario {
 // since returns when the steps after a prefix of n steps begin to wait. For an empty prefix that is the time
 // of the run's first step, because the snapshot there saves starting the machines.
 func (r *reducer) since(n int) time.Duration {
-	if n == 0 && r.origin.reached() > 0 && !triggered(r.origin.Steps[0]) {
+	if n == 0 && r.origin.reached() > 0 && !edit.Triggered(r.origin.Steps[0]) {
 		return r.origin.Steps[0].At
 	}
 	return r.origin.before(n)
@@ -329,10 +336,10 @@ func (r *reducer) since(n int) time.Duration {
 // calibrate measures how much the failure depends on luck, with other seeds from some step on. It
 // returns how many runs have failed.
 func (r *reducer) calibrate(from int) (hits int) {
-	var wave []candidate
+	var wave []lab.Variant
 	for range calibrations {
 		c := r.joined(r.end, r.needed)
-		wave = append(wave, candidate{reseeded(c, from, r.salt), wire.Shortcut{Shared: from + 1, Cut: r.endsEarly}})
+		wave = append(wave, r.variant(reseeded(c, from, r.salt), from+1))
 	}
 	hits = len(slices.DeleteFunc(r.play(wave...), func(w *witness) bool { return w == nil }))
 	r.probeChance = float64(1+hits) / (2 + calibrations)

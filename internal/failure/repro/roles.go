@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -22,7 +23,9 @@ const (
 // byRoles proposes one scenario for each role. In it, every step names its machines by the value that they
 // had for that role.
 func (k *shrinker) byRoles(w witness, _ int) (all []*scenario.Scenario) {
-	named := func(s scenario.Step) bool { return single(s.Target) != "" || triggered(s) && single(s.When.On) != "" }
+	named := func(s scenario.Step) bool {
+		return single(s.Target) != "" || edit.Triggered(s) && single(s.When.On) != ""
+	}
 	if len(w.Machines) == 1 || !slices.ContainsFunc(w.Steps, named) {
 		return nil
 	}

@@ -4,6 +4,7 @@ import (
 	"math"
 	"testing"
 
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -24,7 +25,7 @@ func TestEnough(t *testing.T) {
 		{1, 0.05, 1}, {0.5, 0.05, 5}, {0.05, 0.05, 59},
 		{0.5, 0.01, 7}, {0.1, 0.01, 44}, {0.1, 0.001, 66}, {0.001, 0.001, 6905},
 	} {
-		n := Enough(c.p, c.miss)
+		n := lab.Enough(c.p, c.miss)
 		if n != c.want || binomial(0, n, c.p) >= c.miss || binomial(0, n-1, c.p) < c.miss {
 			t.Errorf("Enough(%v, %v) = %d, want %d", c.p, c.miss, n, c.want)
 		}

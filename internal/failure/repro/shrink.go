@@ -4,10 +4,10 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"runtime"
 
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -24,9 +24,10 @@ const (
 // once for itself, and has memory of its own for the snapshots.
 func Lanes() int { return min(runtime.GOMAXPROCS(0), 4) }
 
-// A Goal is the failure that a smaller input has to keep.
+// A Goal says how an input is shrunk, and who hears of the results.
 type Goal struct {
-	Same  func(wire.Outcome) bool // reports whether a run has the failure
+	Admits func(*scenario.Scenario) bool // reports whether a failing candidate may be a result; nil admits all
+
 	Fault wire.Fault
 	Tries int // runs of a byte input before it counts as passing; see [Rate.Tries]
 
@@ -63,20 +64,18 @@ func (s Status) String() string {
 	return fmt.Sprintf("%s, run %d: %s", text, s.Runs, s.Doing)
 }
 
-// Shrink looks for a smaller input with the same failure: for a scenario, a short one that fails with
-// most seeds. The bytes of a cluster become a scenario. When ctx ends, Shrink returns its error and the best so far.
-func Shrink(ctx context.Context, h Harness, input []byte, g Goal) (Shrunk, error) {
-	m := &minimizer{Harness: h, Goal: g, best: Shrunk{Input: input}, size: Size(input, h.Description), runs: shrinkRuns}
-	m.status = Status{Size: m.size, Doing: "leaving out parts"}
-	s, err := m.scenario(ctx)
-	switch {
-	case err != nil:
-	case s != nil:
+// Shrink looks for a smaller input with the failure of a lab: for a scenario, a short one that fails with most
+// seeds. The bytes of a cluster become a scenario. When ctx ends, Shrink returns its error and the best so far.
+func Shrink(ctx context.Context, h Harness, l *lab.Lab, input []byte, g Goal) (Shrunk, error) {
+	m := &minimizer{Harness: h, Goal: g, lab: l, best: Shrunk{Input: input}, size: Size(input, h.Description)}
+	m.status.Size = m.size
+	progress := l.Progress
+	defer func() { l.Progress = progress }()
+	l.Progress = m.count
+	s, err := h.ToScenario(ctx, input)
+	if s != nil {
 		err = m.steps(ctx, s)
-	case Fatal(g.Fault):
-		m.runs = shrinkFatalRuns
-		fallthrough
-	default:
+	} else if err == nil {
 		err = m.bytes(ctx)
 	}
 	m.best.Passes = m.passes
@@ -87,39 +86,23 @@ func Shrink(ctx context.Context, h Harness, input []byte, g Goal) (Shrunk, error
 type minimizer struct {
 	Harness
 	Goal
+	lab  *lab.Lab
 	best Shrunk // it has failed
 	size int    // the least size that was reported
-	runs int
 
 	status Status
 	passes []Pass
 }
 
-// scenario returns the input as a scenario, or nil if it has none. The bytes of a cluster are converted, unless
-// their run ends before it can tell its steps.
-func (m *minimizer) scenario(ctx context.Context) (*scenario.Scenario, error) {
-	if s := ScenarioOf(m.best.Input, m.Description); s != nil || !m.IsCluster() {
-		return s, nil
-	}
-	s, _, err := Convert(ctx, m.Harness, m.best.Input)
-	if errors.Is(err, errNoScenario) {
-		return nil, nil
-	} else if err == nil {
-		m.best.Input = s.Format()
-	}
-	return s, err
-}
-
 func (m *minimizer) lanes() int { return cmp.Or(m.Goal.Lanes, Lanes()) }
 
-// observe counts a run, and reports whether it has the failure.
-func (m *minimizer) observe(o wire.Outcome) bool {
-	m.status.Runs++
+// count charges a run to the pass in hand, and tells the caller of Shrink.
+func (m *minimizer) count(doing string, runs int) {
+	m.status.Doing, m.status.Runs = doing, runs
 	m.pass().Runs++
 	if m.Status != nil {
 		m.Status(m.status)
 	}
-	return m.Same(o)
 }
 
 // publish makes a result the best, and tells the caller of Shrink.
@@ -140,9 +123,13 @@ func (m *minimizer) publish(s Shrunk) {
 
 // bytes tries smaller and smaller byte inputs.
 func (m *minimizer) bytes(ctx context.Context) (err error) {
-	smaller := m.best.Input
+	m.lab.Doing = "leaving out parts"
+	smaller, runs := m.best.Input, shrinkRuns
+	if Fatal(m.Fault) {
+		runs = shrinkFatalRuns
+	}
 	for {
-		before, left := len(smaller), m.runs/m.Tries
+		before, left := len(smaller), runs/m.Tries
 		smaller = fuzz.Minimize(smaller, m.Declared(), left, func(input []byte) (fails bool) {
 			left--
 			if err != nil {
@@ -165,7 +152,8 @@ func (m *minimizer) bytes(ctx context.Context) (err error) {
 func (m *minimizer) fails(ctx context.Context, input []byte) (o wire.Outcome, fails bool, err error) {
 	for range m.Tries {
 		o, err = m.Run(ctx, input, false)
-		if err != nil || m.observe(o) {
+		m.lab.Count()
+		if err != nil || m.lab.Same(o) {
 			return o, err == nil, err
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -42,13 +43,13 @@ at 1.30522s: kill a for 1s`
 // With the waits, one seed fails. Without them another one does, among few.
 func TestShrinkFindsAnotherSeed(t *testing.T) {
 	m := &model{visits: election, run: func(s *scenario.Scenario) wire.Outcome {
-		if len(s.Steps) == 4 && s.Seed == 77 || len(s.Steps) == 3 && s.Steps[0].Verb != scenario.Wait && s.Seed == firstTrialSeed+30 {
+		if len(s.Steps) == 4 && s.Seed == 77 || len(s.Steps) == 3 && s.Steps[0].Verb != scenario.Wait && s.Seed == uint64(lab.Trial)+30 {
 			return outcome("lost")
 		}
 		return outcome("")
 	}}
 	got := m.shrink(t, parse(found))
-	if len(got.Steps) != 3 || got.Seed != firstTrialSeed+30 || got.Fails != 0 {
+	if len(got.Steps) != 3 || got.Seed != uint64(lab.Trial)+30 || got.Fails != 0 {
 		t.Errorf("got\n%s", got.Format())
 	}
 }

@@ -5,6 +5,8 @@ import (
 	"context"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -24,8 +26,6 @@ const (
 // A shrinker searches for a short scenario that fails with most seeds.
 type shrinker struct {
 	*minimizer
-	ctx context.Context
-	err error // the first error; no run is made after it
 
 	best witness
 	log  *visitLog // the visits of the best scenario; nil until they are needed
@@ -45,10 +45,11 @@ func (m *minimizer) steps(ctx context.Context, s *scenario.Scenario) error {
 		searching, stop = context.WithDeadline(ctx, deadline.Add(-time.Until(deadline)/5))
 		defer stop()
 	}
-	m.best.Scenario = s
-	k := &shrinker{minimizer: m, ctx: searching, trials: trials{tallies: map[string]*tally{}}}
+	m.lab.SetBudget(searching)
+	m.best.Input, m.best.Scenario = s.Format(), s
+	k := &shrinker{minimizer: m, trials: trials{tallies: map[string]*tally{}}}
 	if !k.begin(s.Clone()) {
-		return k.err
+		return k.lab.Err()
 	}
 	k.patience = 1
 	if k.needsRepetitions() {
@@ -57,47 +58,33 @@ func (m *minimizer) steps(ctx context.Context, s *scenario.Scenario) error {
 		k.reduce()
 		k.improve()
 	}
-	if k.err != nil && searching.Err() == nil {
-		return k.err
-	}
-	return cmp.Or(m.rate(ctx), k.err)
+	stopped := m.lab.Err()
+	m.lab.SetBudget(ctx)
+	m.rate()
+	return cmp.Or(m.lab.Err(), stopped)
 }
 
-// rate records in the best scenario with how many other seeds it fails, as far as ctx lasts.
-func (m *minimizer) rate(ctx context.Context) (err error) {
-	m.status.Doing = "measuring the rate"
+// rate records in the best scenario with how many other seeds it fails, as far as the budget lasts.
+func (m *minimizer) rate() {
 	rated := m.best.Scenario.Clone()
-	rated.Fails, rated.Seeds = 0, 0
-	for o, failed := range m.Each(ctx, withSeeds(rated, ratingSeeds(rated, RateSeeds)), false) {
-		err = failed
-		if err != nil {
-			break
-		}
-		rated.Seeds++
-		if m.observe(o) {
-			rated.Fails++
-		}
-		m.status.Rate = Rate{rated.Fails, rated.Seeds}
-	}
-	if rated.Seeds > 0 && (err == nil || rated.Seeds > m.best.Scenario.Seeds) {
+	if r := m.lab.SeedRate(rated, RateSeeds); r.Runs == RateSeeds || r.Runs > rated.Seeds {
+		rated.Fails, rated.Seeds = r.Hits, r.Runs
 		m.publish(Shrunk{Input: rated.Format(), Scenario: rated, Text: m.best.Text})
 	}
-	return err
 }
 
 // begin runs s and reports whether it fails. If it does, the brief form of s becomes the input and the best
 // scenario.
 func (k *shrinker) begin(s *scenario.Scenario) bool {
-	k.status.Doing = "recording the states of the run"
-	o, err := k.Census(k.ctx, s.Format())
-	fails := err == nil && o.Played != nil && k.observe(o)
+	k.lab.Doing = "recording the states of the run"
+	o := k.lab.Census(s)
+	fails := k.shows(s, o)
 	if fails {
 		k.log = newVisitLog(o.Played)
-	} else if err == nil { // recording may have changed the run
-		o, err = k.Run(k.ctx, s.Format(), false)
-		fails = err == nil && o.Played != nil && k.observe(o)
+	} else { // recording may have changed the run
+		o = k.lab.One(lab.Variant{Scenario: s})
+		fails = k.shows(s, o)
 	}
-	k.err = err
 	if !fails {
 		return false
 	}
@@ -106,7 +93,7 @@ func (k *shrinker) begin(s *scenario.Scenario) bool {
 	k.best, k.unlimited = witnessOf(s, o), o.Played.BeyondLimits
 	k.timeout = max(leastTimeout, round(k.best.length/time.Duration(o.Played.Digest.Turns+1)*cheapTurns))
 	for i := range k.best.reached() {
-		if triggered(s.Steps[i]) {
+		if edit.Triggered(s.Steps[i]) {
 			k.timeout = max(k.timeout, round(2*k.best.span(i, i+1)))
 		}
 	}
@@ -114,46 +101,35 @@ func (k *shrinker) begin(s *scenario.Scenario) bool {
 	return true
 }
 
-// A candidate is a scenario, and how to run it.
-type candidate struct {
-	*scenario.Scenario
-	wire.Shortcut
+// shows reports whether the run o of a candidate has the failure, in a way that the goal admits.
+func (k *shrinker) shows(c *scenario.Scenario, o wire.Outcome) bool {
+	return o.Played != nil && k.lab.Same(o) && (k.Admits == nil || k.Admits(c))
+}
+
+// branch returns the run of a candidate from the snapshots of the best scenario.
+func (k *shrinker) branch(c *scenario.Scenario) lab.Variant {
+	return lab.Branch(c, common(c, k.best.Scenario)+1)
 }
 
 // play runs candidates side by side. It returns a witness for each candidate that fails, and nil for each
-// other. After an error it returns fewer results than candidates.
-func (k *shrinker) play(wave ...candidate) (results []*witness) {
-	if k.err != nil {
-		return nil
-	}
+// other. If the lab stops, it returns fewer results than candidates.
+func (k *shrinker) play(wave ...lab.Variant) (results []*witness) {
 	for i := range wave {
 		wave[i].Scenario = wave[i].Clone()
 		wave[i].Timeout = k.timeout
 	}
-	for o, err := range k.Branches(k.ctx, func(yield func([]byte, wire.Shortcut) bool) {
-		for _, c := range wave {
-			if !yield(c.Format(), c.Shortcut) {
-				return
-			}
+	for i, o := range k.lab.Run(wave...) {
+		results = append(results, nil)
+		if c := wave[i].Scenario; k.shows(c, o) && (k.unlimited || !o.Played.BeyondLimits) {
+			results[i] = new(witnessOf(c, o))
 		}
-	}) {
-		k.err = err
-		if err != nil {
-			break
-		}
-		var found *witness
-		if k.observe(o) && o.Played != nil && (k.unlimited || !o.Played.BeyondLimits) {
-			w := witnessOf(wave[len(results)].Scenario, o)
-			found = &w
-		}
-		results = append(results, found)
 	}
 	return results
 }
 
 // once runs c with its own seed. It returns a witness if the run fails, and otherwise nil.
 func (k *shrinker) once(c *scenario.Scenario) *witness {
-	if results := k.play(candidate{c, wire.Shortcut{Shared: common(c, k.best.Scenario) + 1}}); len(results) > 0 {
+	if results := k.play(k.branch(c)); len(results) > 0 {
 		return results[0]
 	}
 	return nil
@@ -191,13 +167,5 @@ func (k *shrinker) visits() *visitLog {
 }
 
 func (k *shrinker) visitsOf(s *scenario.Scenario) *visitLog {
-	var o wire.Outcome
-	if k.err == nil {
-		o, k.err = k.Census(k.ctx, s.Format())
-	}
-	if k.err != nil || o.Played == nil {
-		return newVisitLog(&wire.Played{})
-	}
-	k.observe(o)
-	return newVisitLog(o.Played)
+	return newVisitLog(cmp.Or(k.lab.Census(s).Played, new(wire.Played)))
 }

@@ -3,6 +3,7 @@ package repro
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -20,7 +21,7 @@ func eachStep(do func(*scenario.Step)) change {
 
 // simplify takes out what makes no difference. The less a scenario says, the more edits it outlasts.
 func (k *shrinker) simplify() {
-	k.status.Doing, k.spent = "simplifying", min(k.spent, mostWaves*2/3)
+	k.lab.Doing, k.spent = "simplifying", min(k.spent, mostWaves*2/3)
 	k.dropSettings()
 	k.preferSyncs()
 	seldomNeeded := []change{withDefaults, withSteadyClients, k.withFewerCallers(), eachStep(withoutOrdinal), eachStep(rounded)}
@@ -66,13 +67,13 @@ func rounded(s *scenario.Step) {
 }
 
 func atFirstVisit(s *scenario.Step) {
-	if triggered(*s) {
+	if edit.Triggered(*s) {
 		s.When.Nth = 1
 	}
 }
 
 func atOnce(s *scenario.Step) {
-	if triggered(*s) {
+	if edit.Triggered(*s) {
 		s.Delay = 0
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -72,7 +72,7 @@ func (r *reducer) thin() {
 	if len(operations) < manyOperations {
 		return
 	}
-	r.status.Doing = "leaving out operations"
+	r.lab.Doing = "leaving out operations"
 	const power = 0.6 // the chance that a wave fails if it has all that is needed
 	groups := r.stepGroups()
 	for range mostThinning {
@@ -80,7 +80,7 @@ func (r *reducer) thin() {
 			return cmp.Compare(a.needed/float64(len(a.steps)), b.needed/float64(len(b.steps)))
 		})
 		n, harmless := bestRemoval(groups)
-		if n == 0 || r.err != nil {
+		if n == 0 || r.lab.Err() != nil {
 			break
 		}
 		if r.tryOnly(groups[n:]) {
@@ -119,9 +119,9 @@ func (r *reducer) tryOnly(groups []*stepGroup) bool {
 		steps, last = append(steps, r.timed(i, last)...), r.origin.acted[i]
 	}
 	steps = append(steps, waitStep(max(r.loadEnd()-last, time.Millisecond)))
-	wave := make([]candidate, max(r.lanes(), 2))
+	wave := make([]lab.Variant, max(r.lanes(), 2))
 	for i := range wave {
-		wave[i] = candidate{r.joined(0, steps), wire.Shortcut{Shared: 1, Cut: r.endsEarly}}
+		wave[i] = r.variant(r.joined(0, steps), 1)
 	}
 	for _, w := range r.play(wave...) {
 		if w != nil {

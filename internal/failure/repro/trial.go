@@ -5,7 +5,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -39,9 +40,7 @@ func (t *tally) rate(order iter.Seq[uint64]) (r Rate) {
 		if !known {
 			break
 		}
-		if r.Runs++; fails {
-			r.Hits++
-		}
+		r.Add(fails)
 	}
 	return r
 }
@@ -54,7 +53,7 @@ func (t *tally) estimate() float64 {
 
 // trialSeeds are the same for all candidates, so that these share snapshots.
 func trialSeeds(yield func(uint64) bool) {
-	for seed := uint64(firstTrialSeed); yield(seed); seed++ {
+	for seed := uint64(lab.Trial); yield(seed); seed++ {
 	}
 }
 
@@ -79,11 +78,10 @@ func (k *shrinker) luckyFirst() iter.Seq[uint64] {
 }
 
 const (
-	firstTrialSeed = 1001 // beyond those of a verdict or a rate
-	firmSeeds      = 8    // make an estimate to build on
-	mostSeeds      = 12   // of one comparison
-	mostWaves      = 250  // of all
-	evidence       = 12   // the likelihood ratio that accepts a candidate
+	firmSeeds = 8   // make an estimate to build on
+	mostSeeds = 12  // of one comparison
+	mostWaves = 250 // of all
+	evidence  = 12  // the likelihood ratio that accepts a candidate
 
 	rare   = 0.3  // below this chance, comparisons take many runs
 	likely = 0.75 // from this one on, a failure need not become likelier
@@ -114,7 +112,8 @@ func (k *shrinker) try(c *scenario.Scenario, a aim) bool {
 	if c == nil {
 		return false
 	}
-	if c = tidy(c); !valid(c) || same(c, k.best.Scenario) {
+	c = tidy(c)
+	if !valid(c) || same(c, k.best.Scenario) {
 		return false
 	}
 	t := k.tallyOf(c)
@@ -135,7 +134,8 @@ func (k *shrinker) try(c *scenario.Scenario, a aim) bool {
 
 // take makes a candidate the best, with the chance that its runs have shown.
 func (k *shrinker) take(t *tally) {
-	if k.chance, k.status.Rate = t.estimate(), t.rate(trialSeeds); t.first != nil {
+	k.chance, k.status.Rate = t.estimate(), t.rate(trialSeeds)
+	if t.first != nil {
 		k.adopt(*t.first)
 	}
 }
@@ -150,7 +150,7 @@ func (k *shrinker) test(t *tally, a aim) (r Rate, ok bool) {
 	for {
 		r = t.rate(order)
 		ratio := math.Pow(good/bad, float64(r.Hits)) * math.Pow((1-good)/(1-bad), float64(r.Runs-r.Hits))
-		if ok = ratio >= evidence || ratio > 1 && r.Runs >= k.patience*mostSeeds; ok {
+		if ratio >= evidence || ratio > 1 && r.Runs >= k.patience*mostSeeds {
 			break
 		}
 		if ratio <= reject/float64(k.patience) || r.Runs >= k.patience*mostSeeds || !k.sample(t, order) {
@@ -183,24 +183,26 @@ func (k *shrinker) tallyOf(c *scenario.Scenario) *tally {
 
 // sample runs a candidate with its next seeds, one on each lane, and reports whether it could.
 func (k *shrinker) sample(t *tally, order iter.Seq[uint64]) bool {
-	if k.spent++; k.spent > mostWaves {
+	k.spent++
+	if k.spent > mostWaves {
 		return false
 	}
-	var wave []candidate
+	var wave []lab.Variant
 	for seed := range order {
 		if _, known := t.fails[seed]; !known {
-			wave = append(wave, candidate{t.Clone(), wire.Shortcut{Shared: common(t.Scenario, k.best.Scenario) + 1}})
-			if wave[len(wave)-1].Seed = seed; len(wave) == k.lanes() {
-				break
-			}
+			wave = append(wave, k.branch(edit.WithSeed(t.Scenario, seed)))
+		}
+		if len(wave) == k.lanes() {
+			break
 		}
 	}
 	for i, w := range k.play(wave...) {
-		if t.fails[wave[i].Seed] = w != nil; w != nil && (t.first == nil || t.first.missed && !w.missed) {
+		t.fails[wave[i].Seed] = w != nil
+		if w != nil && (t.first == nil || t.first.missed && !w.missed) {
 			t.first = w
 		}
 	}
-	return k.err == nil
+	return k.lab.Err() == nil
 }
 
 // same reports whether two scenarios differ at most in their seed and in what they record.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -39,10 +40,10 @@ func (r *reducer) ways(head int, rest []scenario.Step) []*way {
 	if r.origin.before(head)-r.since(0) > settle {
 		ways = append(ways, r.within(settle, step, head, rest))
 	}
-	if acts := r.origin.acted[head]; triggered(step) && isCall(step) && (step.Target.Kind != scenario.It || r.log.victim(step, acts) != "") {
+	if acts := r.origin.acted[head]; edit.Triggered(step) && isCall(step) && (step.Target.Kind != scenario.It || r.log.victim(step, acts) != "") {
 		ways = append(ways, r.within(settle, r.log.untriggered(step, acts, 0), head, rest))
 	}
-	if t := step.When; triggered(step) && (t.Nth > 1 || t.On.Kind != scenario.None) && !slices.Contains(t.On.Names, scenario.Clients) {
+	if t := step.When; edit.Triggered(step) && (t.Nth > 1 || t.On.Kind != scenario.None) && !slices.Contains(t.On.Names, scenario.Clients) {
 		step.When = &scenario.Trigger{State: t.State, Becomes: t.Becomes, Nth: 1}
 		ways = append(ways, r.within(0, step, head, rest))
 	}
@@ -128,7 +129,7 @@ func postponed(steps []scenario.Step, by time.Duration) []scenario.Step {
 	steps = slices.Clone(steps)
 	switch {
 	case by <= 0:
-	case triggered(steps[0]):
+	case edit.Triggered(steps[0]):
 		return slices.Insert(steps, 0, waitStep(by))
 	case steps[0].When == nil:
 		steps[0].At += by

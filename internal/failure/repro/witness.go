@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -80,9 +81,6 @@ func isWindow(s scenario.Step) bool { return s.When.Window() }
 
 func isCall(s scenario.Step) bool { return s.Verb == scenario.Do }
 
-// triggered reports whether a step holds up the later ones until a state comes.
-func triggered(s scenario.Step) bool { return s.When != nil && !s.When.Window() }
-
 func waitStep(d time.Duration) scenario.Step { return scenario.Step{At: d, Relative: true, Seed: 1} }
 
 // A pace says what becomes of the time that removed steps took.
@@ -119,7 +117,7 @@ func (w witness) remove(p pace, gone func(i int) bool) *scenario.Scenario {
 
 // sooner moves a step that has an instant or a window.
 func sooner(s scenario.Step, by time.Duration) scenario.Step {
-	if !s.Relative && !triggered(s) {
+	if !s.Relative && !edit.Triggered(s) {
 		s.At = max(s.At-by, 0)
 	}
 	if s.When.Window() {
@@ -149,7 +147,7 @@ func tidy(s *scenario.Scenario) *scenario.Scenario {
 // absorb merges the step before s into the cue of s, if that step only waits. It reports whether it did.
 func absorb(s *scenario.Step, before scenario.Step) bool {
 	switch {
-	case before.Verb != scenario.Wait || triggered(*s):
+	case before.Verb != scenario.Wait || edit.Triggered(*s):
 		return false
 	case !s.Relative: // it has a time of its own, unless the trigger comes later
 		return before.When == nil

@@ -1,0 +1,64 @@
+package lab
+
+import "math"
+
+// A Rate is how many of some runs have failed.
+type Rate struct{ Hits, Runs int }
+
+// Add counts a run.
+func (r *Rate) Add(failed bool) {
+	r.Runs++
+	if failed {
+		r.Hits++
+	}
+}
+
+// Least returns Wilson's lower bound of the probability that a run fails, at a confidence of 95 %.
+func (r Rate) Least() float64 {
+	if r.Hits == 0 {
+		return 0
+	}
+	const oneSided = 1.645
+	least, _ := Wilson(float64(r.Hits)/float64(r.Runs), float64(r.Runs), oneSided)
+	return least
+}
+
+// Wilson returns the score interval of a share p that n trials have shown, for the quantile z of the
+// normal distribution.
+func Wilson(p, n, z float64) (low, high float64) {
+	middle, half := p+z*z/(2*n), z*math.Sqrt(p*(1-p)/n+z*z/(4*n*n))
+	return (middle - half) / (1 + z*z/n), (middle + half) / (1 + z*z/n)
+}
+
+// Tries returns how often to repeat a flaky input so that its failure is missed only once in twenty times.
+func (r Rate) Tries() int { return Enough(float64(r.Hits)/float64(r.Runs), 0.05) }
+
+// Enough returns the least number of runs that all pass with a probability below miss, if each
+// fails with the probability p. For a p of 0 that is math.MaxInt.
+func Enough(p, miss float64) int {
+	if p <= 0 {
+		return math.MaxInt
+	}
+	return int(math.Log(miss)/math.Log1p(-min(p, 1))) + 1
+}
+
+// ClearlyBelow reports whether a rate is at most a third of another, and Fisher's exact test gives
+// so large a difference a probability below 5 %.
+func ClearlyBelow(low, high Rate) bool {
+	if low.Runs == 0 || high.Hits == 0 || 3*low.Hits*high.Runs > high.Hits*low.Runs {
+		return false
+	}
+	hits, p := low.Hits+high.Hits, 0.0
+	for k := max(0, hits-high.Runs); k <= low.Hits; k++ {
+		p += math.Exp(logChoose(low.Runs, k) + logChoose(high.Runs, hits-k) - logChoose(low.Runs+high.Runs, hits))
+	}
+	return p < 0.049 // 3 of 3 against 0 of 3 gives 0.05, which rounding must not let pass
+}
+
+// logChoose returns the logarithm of a binomial coefficient.
+func logChoose(n, k int) float64 { return logFactorial(n) - logFactorial(k) - logFactorial(n-k) }
+
+func logFactorial(n int) float64 {
+	l, _ := math.Lgamma(float64(n + 1))
+	return l
+}
