@@ -2,6 +2,7 @@ package shrink
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -10,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -87,7 +89,7 @@ const grace = 2 * time.Second
 // minimize returns the result of the command. If it leaves none, that is the input.
 func (j *Job) minimize(ctx context.Context, r *Result) (*scenario.Scenario, error) {
 	result := j.Out + ".scenario"
-	p, err := j.execute(ctx, j.Limit-grace, "minimize", "-o", result, inputFile)
+	p, err := j.execute(ctx, j.Limit-grace, "minimize", "-json", "-o", result, inputFile)
 	if err != nil {
 		return nil, err
 	}
@@ -97,6 +99,13 @@ func (j *Job) minimize(ctx context.Context, r *Result) (*scenario.Scenario, erro
 	}
 	if p.code != 0 && !p.interrupted {
 		return nil, p.failed()
+	}
+	if p.code == 0 {
+		var printed struct{ Passes []repro.Pass }
+		if err := json.Unmarshal([]byte(p.stdout), &printed); err != nil {
+			return nil, fmt.Errorf("the output of minimize: %w", err)
+		}
+		r.Passes = printed.Passes
 	}
 	s, err := read(result)
 	if errors.Is(err, fs.ErrNotExist) && p.interrupted {

@@ -2,9 +2,11 @@ package shrink
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -21,6 +23,8 @@ type Result struct {
 	Before, After Size
 	Rate          Rate
 	Edited        *Rate `json:",omitempty"` // with the added log line; nil if Rate is too low already
+
+	Passes []repro.Pass `json:",omitempty"`
 }
 
 // A Size is the length of a scenario.
@@ -113,6 +117,7 @@ func Table(failures []Failure, columns []Column) string {
 	}
 	for _, c := range columns {
 		c.summarize(&b, failures)
+		c.sumPasses(&b)
 	}
 	return b.String()
 }
@@ -137,6 +142,20 @@ func (c Column) summarize(b *strings.Builder, failures []Failure) {
 	slices.Sort(origins)
 	fmt.Fprintf(b, "\n%s: %d of %d measured failures end within the limit with at most %d steps, and at least %d seeds both times (%s).\n%s",
 		c.Name, good, measured, mostSteps, leastRate, strings.Join(slices.Compact(origins), "; "), strings.Join(notes, ""))
+}
+
+// sumPasses lists what each pass of the shrinker has cost and gained, over all failures.
+func (c Column) sumPasses(b *strings.Builder) {
+	runs, better := map[string]int{}, map[string]int{}
+	for _, r := range c.Results {
+		for _, p := range r.Passes {
+			runs[p.Name] += p.Runs
+			better[p.Name] += p.Better
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(runs)) {
+		fmt.Fprintf(b, "%6d runs, %3d better results: %s\n", runs[name], better[name], name)
+	}
 }
 
 func (r *Result) note() string {

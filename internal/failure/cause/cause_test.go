@@ -67,7 +67,7 @@ func TestVariationsDoNotWaitLong(t *testing.T) {
 	}
 	for _, got := range study.Passing {
 		if got.Timeout != leastTimeout {
-			t.Fatalf("a variation is\n%s", input)
+			t.Fatalf("a variation is\n%s", got.Format())
 		}
 	}
 	if len(study.Passing) == 0 || s.Timeout != 0 {
