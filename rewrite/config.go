@@ -52,8 +52,9 @@ type Config struct {
 
 	Aims []string // functions to aim a search at, as a stack trace names them
 
-	// Atomics tells a simulation of each use of an atomic variable. The copy then builds
-	// only with the overlay of package goroot.
+	// Atomics has no effect.
+	//
+	// Deprecated: The simulator does not record the uses of atomic variables.
 	Atomics bool
 
 	// Sites gives a cluster the places at which its goroutines can be delayed; see package site. It

@@ -121,9 +121,6 @@ func (prog *program) plan(ctx context.Context) error {
 	}
 	for _, f := range filesOf(prog.pkgs) {
 		f.pkg.keepImports(f)
-		if prog.cfg.Atomics {
-			f.pkg.planAtomics(f)
-		}
 	}
 	if prog.cfg.Hook {
 		prog.planHooks()

@@ -139,17 +139,17 @@ var edits = []edit{
 	{file: "sync/pool.go", replace: "\tallPoolsMu.Lock()\n", with: "\tallPoolsMu.mu.Lock()\n",
 		why: "but not that of a pool, which is taken when the collector has been there"},
 
-	// Who comes to a lock or a channel after whom.
-	{file: "sync/mutex.go", in: "func (m *Mutex) Lock(", before: "\tm.mu.Lock()\n", add: "\tsimLocks(m, false)\n", why: "an order"},
-	{file: "sync/rwmutex.go", in: "func (rw *RWMutex) Lock(", before: "\trw.w.Lock()\n", add: "\tsimLocks(&rw.readerSem, false)\n", why: "an order"},
-	{file: "sync/rwmutex.go", in: "func (rw *RWMutex) RLock(", before: "\tif rw.readerCount.Add(1) < 0 {\n", add: "\tsimLocks(&rw.readerSem, true)\n", why: "an order"},
-	{file: "runtime/chan.go", in: "func chansend1(", before: "\tchansend(", add: "\tsimUsesChan(c, true)\n", why: "an order"},
-	{file: "runtime/chan.go", in: "func chanrecv1(", before: "\tchanrecv(", add: "\tsimUsesChan(c, false)\n", why: "an order"},
-	{file: "runtime/chan.go", in: "func chanrecv2(", before: "\t_, received = ", add: "\tsimUsesChan(c, false)\n", why: "an order"},
-	{file: "runtime/chan.go", in: "func closechan(", before: "\tif c == nil {\n", add: "\tsimUsesChan(c, true)\n", why: "an order"},
-	{file: "runtime/chan.go", in: "func selectnbsend(", before: "\treturn ", add: "\tsimUsesChan(c, true)\n", why: "an order"},
-	{file: "runtime/chan.go", in: "func selectnbrecv(", before: "\treturn ", add: "\tsimUsesChan(c, false)\n", why: "an order"},
-	{file: "runtime/select.go", in: "func selectgo(", before: "\treturn casi, recvOK\n", add: "\tif casi >= 0 {\n\t\tsimUsesChan(c, casi < nsends)\n\t}\n", why: "an order"},
+	// Who comes to a lock or a channel.
+	{file: "sync/mutex.go", in: "func (m *Mutex) Lock(", before: "\tm.mu.Lock()\n", add: "\tsimLocks(m)\n", why: "the end of a gap"},
+	{file: "sync/rwmutex.go", in: "func (rw *RWMutex) Lock(", before: "\trw.w.Lock()\n", add: "\tsimLocks(&rw.readerSem)\n", why: "the end of a gap"},
+	{file: "sync/rwmutex.go", in: "func (rw *RWMutex) RLock(", before: "\tif rw.readerCount.Add(1) < 0 {\n", add: "\tsimLocks(&rw.readerSem)\n", why: "the end of a gap"},
+	{file: "runtime/chan.go", in: "func chansend1(", before: "\tchansend(", add: "\tsimUsesChan(c, true)\n", why: "who uses a channel"},
+	{file: "runtime/chan.go", in: "func chanrecv1(", before: "\tchanrecv(", add: "\tsimUsesChan(c, false)\n", why: "who uses a channel"},
+	{file: "runtime/chan.go", in: "func chanrecv2(", before: "\t_, received = ", add: "\tsimUsesChan(c, false)\n", why: "who uses a channel"},
+	{file: "runtime/chan.go", in: "func closechan(", before: "\tif c == nil {\n", add: "\tsimUsesChan(c, true)\n", why: "who uses a channel"},
+	{file: "runtime/chan.go", in: "func selectnbsend(", before: "\treturn ", add: "\tsimUsesChan(c, true)\n", why: "who uses a channel"},
+	{file: "runtime/chan.go", in: "func selectnbrecv(", before: "\treturn ", add: "\tsimUsesChan(c, false)\n", why: "who uses a channel"},
+	{file: "runtime/select.go", in: "func selectgo(", before: "\treturn casi, recvOK\n", add: "\tif casi >= 0 {\n\t\tsimUsesChan(c, casi < nsends)\n\t}\n", why: "who uses a channel"},
 
 	// For which request a goroutine works.
 	{file: "runtime/chan.go", in: "func send(", before: "\tgoready(gp, skip+1)\n", add: "\tsimPassRequest(c, getg(), gp)\n",

@@ -184,7 +184,6 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 		NoCounters: slices.Equal(o.Instrument, []string{NoCounters}),
 		Target:     ijon.Files,
 		Aims:       o.Aims,
-		Atomics:    p.orders,
 		Hide:       p.Simulated && goenv.From(ctx).Race(),
 		Places:     o.Places,
 		Mutants:    o.Mutants,

@@ -40,15 +40,14 @@ func result(value string, err error) string {
 func TestScan(t *testing.T) {
 	const harness = `func f() { c.Program("a", "m/a"); c.Upgrade("a", "x/a@v1.0.0"); c.Program("b", "m/a"); c.Program("c", path) }`
 	for _, c := range []struct{ source, want string }{
-		{fuzzA + "func Fuzz(*F) {}", "[FuzzA Fuzz] false [] false"},
-		{"func Fuzzy(f *testing.F) {}\nfunc FuzzT(t *testing.T) {}\nfunc (x) FuzzM(f *testing.F) {}\nfunc FuzzN(f, g *testing.F) {}", "[] false [] false"},
-		{harness, "[] false [] false"},
-		{simulated + harness, "[] true [m/a x/a@v1.0.0] false"},
-		{simulated + "func f() { c.Orders = true }", "[] true [] true"},
+		{fuzzA + "func Fuzz(*F) {}", "[FuzzA Fuzz] false []"},
+		{"func Fuzzy(f *testing.F) {}\nfunc FuzzT(t *testing.T) {}\nfunc (x) FuzzM(f *testing.F) {}\nfunc FuzzN(f, g *testing.F) {}", "[] false []"},
+		{harness, "[] false []"},
+		{simulated + harness, "[] true [m/a x/a@v1.0.0]"},
 	} {
 		p := packageWith(t, c.source)
 		err := p.Scan()
-		if got := result(fmt.Sprint(p.Targets, p.Simulated, p.Programs, p.orders), err); got != c.want {
+		if got := result(fmt.Sprint(p.Targets, p.Simulated, p.Programs), err); got != c.want {
 			t.Errorf("%s:\ngot %s, want %s", c.source, got, c.want)
 		}
 	}

@@ -33,7 +33,6 @@ type Package struct {
 	imports []string // of its tests, outside the standard library and ijongo
 	main    bool     // in a main module
 	rapid   bool     // its tests import pgregory.net/rapid
-	orders  bool     // a cluster may ask for interleavings
 }
 
 // Find loads the package that arg names: an import path or a folder, which may be in
@@ -103,7 +102,6 @@ func (p *Package) Scan() error {
 		if imports(file, module.Runtime+"/cluster") {
 			p.Simulated = true
 			p.findPrograms(file)
-			p.orders = p.orders || setsOrders(file)
 		}
 		p.noteImports(file)
 		p.rapid = p.rapid || imports(file, "pgregory.net/rapid")

@@ -41,21 +41,6 @@ func (p *Package) findPrograms(file *ast.File) {
 	}
 }
 
-// setsOrders reports whether a harness assigns to a field called Orders.
-func setsOrders(file *ast.File) bool {
-	for s := range gocode.Nodes[*ast.AssignStmt](file) {
-		if slices.ContainsFunc(s.Lhs, isOrders) {
-			return true
-		}
-	}
-	return false
-}
-
-func isOrders(e ast.Expr) bool {
-	field, ok := e.(*ast.SelectorExpr)
-	return ok && field.Sel.Name == "Orders"
-}
-
 // OwnPrograms returns the Programs in the main module, which are instrumented.
 func (p *Package) OwnPrograms() (own []string) {
 	for _, path := range p.RequiredPrograms() {

@@ -164,7 +164,7 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 		return err
 	})
 	setFlag(fs, &info.Set)
-	fs.BoolVar(&c.AtOnce, "guided", false, "skip the random first phase of the search; a cluster continues saved scenarios from the first run on, and is also guided by its Orders")
+	fs.BoolVar(&c.AtOnce, "guided", false, "skip the random first phase of the search; a cluster continues saved scenarios from the first run on")
 	fs.DurationVar(&c.Timeout, "timeout", c.Timeout, "report a run that uses `D` of CPU time, or is blocked for that long, as a hang; 0 is no limit")
 	fs.Var((*size)(&f.SnapshotMemory), "snapshotmem", "keep up to `SIZE` of snapshots of a simulated cluster in each worker; 0 keeps none")
 	fs.Var((*size)(&info.MemLimit), "memlimit", "fail if a process needs more than `SIZE` of memory, such as 512MB (Linux); 0 is no limit")

@@ -87,10 +87,7 @@ type Cluster struct {
 	// an fsync of any file also makes the earlier directory entries of its volume durable.
 	Disks Disks
 
-	// Orders makes "ijongo fuzz -guided" treat a new interleaving as a new state. It records in which
-	// order two goroutines reach a lock, a channel, or an atomic variable in instrumented code, by
-	// their places in the code. It also records which of two messages from different machines arrives
-	// first, by sender and size.
+	// Orders has no effect.
 	//
 	// Deprecated: Annotate the states of the protocol instead. Annotations guide the search by default.
 	Orders bool

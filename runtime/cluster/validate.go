@@ -138,8 +138,6 @@ func (c *Cluster) needsProcesses() string {
 	switch {
 	case len(c.env) > 0:
 		return "Setenv"
-	case c.Orders:
-		return "Orders"
 	case ijon.Run{}.Race():
 		return "-race"
 	}
@@ -159,9 +157,6 @@ func (c *Cluster) environ() error {
 			if v.machine == m.Name {
 				m.Volumes = append(m.Volumes, path.Clean(v.dir))
 			}
-		}
-		if c.Orders {
-			m.Env = append(m.Env, harness.DeclareOrders())
 		}
 		if m.File != "" {
 			m.File = spec.ProgramFile(m.File)

@@ -19,7 +19,7 @@ const (
 	EnvRun       = EnvPrefix + "RUN"       // the directory of the run
 	EnvSigns     = EnvPrefix + "SIGNS"     // texts, one a line: the harness gets the lines of the machine that have one
 	EnvProgram   = EnvPrefix + "PROGRAM"   // set for a machine that is not the test binary
-	EnvOrders    = EnvPrefix + "ORDERS"    // the first annotation for interleavings
+	EnvOrders    = EnvPrefix + "ORDERS"    // no longer used
 	EnvRecovery  = EnvPrefix + "RECOVERY"  // an upper bound on the time to recover
 	EnvTurns     = EnvPrefix + "TURNS"     // the prefix of each process's EnvTrace
 	EnvReuse     = EnvPrefix + "REUSE"     // all runs share a process, as in a search; for measurements
@@ -65,7 +65,7 @@ const (
 	OpMark           // a rare operation (a is 0), or the place a that the search is aimed at
 	OpNow            // returns the nanoseconds since the run began
 	OpAgree          // a *[2]uint64, key and value; if the value differs, *[WhereSize]byte b gets where
-	OpOrders         // a *Orders: record interleavings there
+	OpOrders         // no longer used
 	OpRun            // plays a run in this process: a *func(), the harness, and b *uint64, the seed
 	OpVersion        // returns Version
 	OpPublish        // the harness has added or shortened faults of the shared Plan, from the instant a on
@@ -413,8 +413,9 @@ type Program struct {
 	Main func()   // if all machines share a process
 }
 
-// Orders has, for the hash of each interleaving, the microsecond of its first occurrence,
-// shifted left by 8, and its kind.
+// Orders was the argument of OpOrders.
+//
+// Deprecated: The simulator does not record interleavings.
 type Orders [1 << 16]uint64
 
 // The first byte of a message between machines.

@@ -153,6 +153,7 @@ func environment(env []string) []string {
 }
 
 // inherited are those variables, as the process got them. The runtime hides the others.
+// Each lookup takes simulated time, so a change of the list changes the hash of every recorded run.
 var inherited = func() (list []string) {
 	for _, name := range []string{abi.EnvSeed, abi.EnvWorld, abi.EnvDisk, abi.EnvRun, abi.EnvSource, abi.EnvSigns, abi.EnvProgram, abi.EnvOrders, abi.EnvRecovery} {
 		if value, ok := syscall.Getenv(name); ok {

@@ -16,16 +16,13 @@ import (
 
 // EncodeFeedback encodes the feedback of this process: its counters, the touches of each map, and the
 // annotation that was violated, each after its length.
-func EncodeFeedback(counters []byte, moreValues func([]ijon.Touch) []ijon.Touch) []byte {
+func EncodeFeedback(counters []byte) []byte {
 	var b bytes.Buffer
 	write := func(v interface{}) { binary.Write(&b, binary.LittleEndian, v) } // a buffer takes all
 	write(uint32(len(counters)))
 	write(counters)
 	for m := ijon.Map(0); m < ijon.NumMaps; m++ {
 		touches := ijon.Run{}.Touched(m, nil)
-		if m == ijon.Values && moreValues != nil {
-			touches = moreValues(touches)
-		}
 		write(uint32(len(touches)))
 		write(touches)
 	}

@@ -23,7 +23,7 @@ func process(t *testing.T, dir Dir, at time.Duration, leads uint64) {
 	ijon.Set(role, ijon.HashUint(ijon.Hash, leads))
 	ijon.Cover(elected)
 	ijon.End()
-	if err := dir.WriteFeedback(EncodeFeedback(ijon.Counters(), nil)); err != nil {
+	if err := dir.WriteFeedback(EncodeFeedback(ijon.Counters())); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -229,12 +229,6 @@ func agree(key, value uint64) string {
 	return string(where[:n])
 }
 
-// noteOrders makes the simulation write to a table from now on, which has to be on the heap.
-func noteOrders(first *abi.Orders) error {
-	_, _, err := syscall.Syscall(abi.Trap, abi.OpOrders, uintptr(unsafe.Pointer(first)), 0)
-	return os.NewSyscallError("orders", orNil(err))
-}
-
 func orNil(err syscall.Errno) error {
 	if err == 0 {
 		return nil

@@ -25,7 +25,6 @@ func record(abi.Record, string, string)   {}
 func boot(int, *abi.Program) error        { return errSystem }
 func runInProcess(uint64, func()) error   { return errSystem }
 func last(func() func()) error            { return errSystem }
-func noteOrders(*abi.Orders) error        { return errSystem }
 func askForExamination(int, bool) error   { return errSystem }
 func awaitCue(time.Duration)              {}
 func giveCue()                            {}

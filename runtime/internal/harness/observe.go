@@ -48,8 +48,7 @@ func observe(oneProcess bool) *reporter {
 		ijon.Run{}.Mutate(&control.BlockOf(control.HeadOf(plan)).Mutants)
 	}
 	r := watchStates(plan, oneProcess)
-	seen, err := watchOrders()
-	must(err)
+	os.Getenv(abi.EnvRun) // its lock takes simulated time, without which recorded runs would not repeat
 	ending := false
 	run.PassKnownAnnotations(func(v *ijon.Violation) {
 		// Only the first is recorded, as an annotation in a loop would fill the timeline.
@@ -69,7 +68,7 @@ func observe(oneProcess bool) *reporter {
 		ijon.Run{}.OnValue(nil)
 		ijon.Run{}.Observe(ijon.Observer{})
 		ijon.End()
-		all := control.EncodeFeedback(counters, seen.appendTo)
+		all := control.EncodeFeedback(counters)
 		return func() {
 			if plan.Watch.Census {
 				recordGoroutines(plan, began)

@@ -7,6 +7,14 @@ import (
 	"unsafe"
 )
 
+// simCaller is from where the caller of the function with a frame pointer was called. To unwind
+// the stack would cost more than most locks do. The stack must not move meanwhile.
+//
+//go:nosplit
+func simCaller(fp uintptr) uintptr {
+	return *(*uintptr)(unsafe.Pointer(*(*uintptr)(unsafe.Pointer(fp)) + goarch.PtrSize))
+}
+
 // simStackHash returns a hash of the innermost simabi.StackDepth return addresses, or 0 if it
 // cannot tell. It follows frame pointers, which takes a hundredth of the time of Callers.
 //

@@ -77,6 +77,16 @@ func simUnlocks(lock any) {
 	open.n++
 }
 
+// simLocks is called by the methods that take a lock.
+//
+//go:linkname simLocks
+//go:noinline
+func simLocks(lock any) {
+	if simCredit != nil {
+		simCloseGap(uintptr(efaceOf(&lock).data), simCaller(getfp()))
+	}
+}
+
 // simCloseGap is called when the code at pc is about to take a lock.
 //
 //go:nosplit

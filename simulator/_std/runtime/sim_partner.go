@@ -89,6 +89,15 @@ func simNewChan(c *hchan) {
 	}
 }
 
+// simUsesChan is called by the functions that the compiler calls for a channel. To close one counts as sending.
+//
+//go:noinline
+func simUsesChan(c *hchan, sends bool) {
+	if c != nil && simLocksCount(getg()) {
+		simNoteChanUser(c, sends, simCaller(getfp()))
+	}
+}
+
 // simNoteChanUser notes that the calling goroutine uses a channel at pc.
 func simNoteChanUser(c *hchan, sends bool, pc uintptr) {
 	gp, address := getg(), uintptr(unsafe.Pointer(c))

@@ -7,11 +7,11 @@ import _ "unsafe"
 //go:linkname simPoint runtime.simPoint
 func simPoint()
 
-// simLocks notes in which order goroutines come to a lock.
+// simLocks notes that the goroutine comes to a lock, which ends a gap.
 //
 //go:linkname simLocks runtime.simLocks
 //go:noescape
-func simLocks(lock any, shared bool)
+func simLocks(lock any)
 
 // simUnlocks notes that the goroutine releases a lock, which it may take again.
 //

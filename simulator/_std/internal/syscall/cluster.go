@@ -25,8 +25,7 @@ type member struct {
 	notices []notice // from machines to their harness, in the order in which they come
 	more    chan struct{}
 
-	early  []notice // packets that the network has, and that arrive later
-	latest arrival  // the packet with data that it got last
+	early []notice // packets that the network has, and that arrive later
 
 	pids [abi.Machines]int // of the machines, which machine 0 has started
 
@@ -221,9 +220,6 @@ func (m *member) call(a Args) (int, error) {
 		return 0, nil
 	case abi.OpNow:
 		return int(simNow()), nil
-	case abi.OpOrders:
-		simWatchOrders((*abi.Orders)(pointer(a.B)))
-		return 0, nil
 	case abi.OpRun:
 		play(*(*uint64)(pointer(a.C)), *(*func())(pointer(a.B)))
 		return 0, nil

@@ -2,7 +2,6 @@ package kernel
 
 import (
 	abi "internal/runtime"
-	"math/bits"
 	"syscall"
 	"time"
 )
@@ -51,7 +50,6 @@ func (m *member) takeMail() {
 		switch kind, message := copied[0], copied[1:]; kind {
 		case abi.MailPacket:
 			m.remember(from, at, message)
-			m.order(from, at, len(parsePacket(message).data))
 			m.k.net.Deliver(int(from), time.Duration(at), message)
 		case abi.MailPublish:
 			m.refresh()
@@ -68,31 +66,6 @@ func (m *member) takeMail() {
 			m.die("end", nil)
 		}
 	}
-}
-
-// An arrival is what tells packets apart without reading them, and when one arrives.
-type arrival struct {
-	from, magnitude uint64
-	at              int64
-}
-
-// messageOrder is a kind of order, after those of the runtime.
-const messageOrder = 4
-
-// order notes whether a packet with data arrives before or after the latest one, if that is from
-// another machine.
-func (m *member) order(from int32, at int64, bytes int) {
-	if bytes == 0 {
-		return
-	}
-	a, b := m.latest, arrival{uint64(from), uint64(bits.Len(uint(bytes))), at}
-	if m.latest = b; a.magnitude == 0 || a.from == b.from {
-		return
-	}
-	if b.at < a.at {
-		a, b = b, a
-	}
-	simOrder(messageOrder, a.from<<8|a.magnitude, b.from<<8|b.magnitude)
 }
 
 // remember keeps a packet that has not arrived yet: if the machine dies before, its next

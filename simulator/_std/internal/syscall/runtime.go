@@ -74,12 +74,6 @@ func simReportPacket(numbers []uint64, data []byte)
 //go:noescape
 func simReportFields(kind, word, name, other string, numbers []uint64)
 
-//go:linkname simWatchOrders runtime.simWatchOrders
-func simWatchOrders(first *abi.Orders)
-
-//go:linkname simOrder runtime.simOrder
-func simOrder(kind uint32, before, after uint64)
-
 //go:linkname simNewGroup runtime.simNewGroup
 func simNewGroup(machine unsafe.Pointer, number int, exit func(cause string, code int)) (group unsafe.Pointer)
 
