@@ -162,7 +162,7 @@ func (b *backoff) due() bool {
 func (r *refiner) mayPass() bool { return len(r.reported) == 0 && !r.doubtful }
 
 // examine ascribes a failing run to a bug, reports it as a failure with another cause, or sets it aside.
-func (r *refiner) examine(ctx, limited context.Context, j job) error {
+func (r *refiner) examine(ctx, limited context.Context, j suspect) error {
 	to, settled, err := r.findBug(ctx, limited, &j)
 	var result refined
 	switch {
@@ -170,7 +170,7 @@ func (r *refiner) examine(ctx, limited context.Context, j job) error {
 		r.doubtful, result.aside = true, new(j.left("and the search could not tell whether it has another cause"))
 	case to == nil:
 	case to.known != nil:
-		result.ascribed, result.aside = to.ascription(), new(aside(wire.Known, "with the cause of a known scenario", j.run))
+		result.ascribed, result.aside = to.ascription(), new(aside(wire.Known, "with the cause of a known scenario", j.Outcome))
 	default:
 		result.ascribed = to.ascription()
 	}
@@ -180,8 +180,8 @@ func (r *refiner) examine(ctx, limited context.Context, j job) error {
 
 // findBug returns the bug whose cause the run of a job has, or nil if it has become a failure. If the run is not
 // settled, the job may have a shorter one in its place.
-func (r *refiner) findBug(ctx, limited context.Context, j *job) (to *bug, settled bool, err error) {
-	o := j.run
+func (r *refiner) findBug(ctx, limited context.Context, j *suspect) (to *bug, settled bool, err error) {
+	o := j.Outcome
 	ways, of := r.waysTo(o.Key)
 	if len(ways) == 0 {
 		return nil, false, nil
@@ -206,13 +206,15 @@ func (r *refiner) findBug(ctx, limited context.Context, j *job) (to *bug, settle
 		return nil, false, err
 	}
 	// Shrinking prefers what fails most often, and must not turn this run into a way that it has not taken.
-	f.avoid = slices.DeleteFunc(ways, func(way *cause.Cause) bool { return way.NamedBy(a.Rest) })
+	w := r.begin(ctx, f)
+	w.avoid = slices.DeleteFunc(ways, func(way *cause.Cause) bool { return way.NamedBy(a.Rest) })
 	if len(a.Foreign) > 0 {
-		f.reaches = new(cause.Telling(a.Foreign))
-		f.Foreign = traitText(*f.reaches)
+		w.reaches = new(cause.Telling(a.Foreign))
+		f.Foreign = traitText(*w.reaches)
 	}
-	if to, settled, err = r.compare(ctx, limited, f); !settled {
-		j.run.Input, j.run.Played, j.run.Text = f.Input, nil, f.Text
+	to, settled, err = r.compare(ctx, limited, w)
+	if !settled {
+		j.Input, j.Played, j.Text = f.Input, nil, f.Text
 	}
 	return to, settled, err
 }
@@ -231,16 +233,17 @@ func (r *refiner) recall(ctx, limited context.Context, old *Failure, own []byte)
 	if f == nil {
 		return err
 	}
-	_, _, err = r.compare(ctx, limited, f)
+	_, _, err = r.compare(ctx, limited, r.begin(ctx, f))
 	return err
 }
 
 // compare refines a failure that has not been recorded, and records it if its cause is new. Otherwise it
 // returns whose cause it has. It is not settled if that cannot be told.
-func (r *refiner) compare(ctx, limited context.Context, f *Failure) (to *bug, settled bool, err error) {
-	c, err := r.refine(ctx, limited, f)
+func (r *refiner) compare(ctx, limited context.Context, w refinement) (to *bug, settled bool, err error) {
+	f := w.Failure
+	c, err := r.refine(ctx, limited, w)
 	if err == nil && c == nil && r.studies(f) {
-		c, err = r.studyAgain(limited, f)
+		c, err = r.studyAgain(limited, w)
 	}
 	switch {
 	case err != nil:
@@ -248,13 +251,13 @@ func (r *refiner) compare(ctx, limited context.Context, f *Failure) (to *bug, se
 	case r.Unminimized: // all that is known is that it lacks the known causes
 		r.backoffs[f.Key] = &backoff{skip: math.MaxInt}
 		return nil, true, r.report(f)
-	case c == nil && f.reaches != nil: // its foreign code is evidence enough
+	case c == nil && w.reaches != nil: // its foreign code is evidence enough
 		return nil, true, r.report(f)
 	case c == nil:
 		return nil, false, nil
 	}
 	b, likeness := r.closest(c)
-	if likeness == cause.Undecided && b.known != nil && f.reaches != nil {
+	if likeness == cause.Undecided && b.known != nil && w.reaches != nil {
 		likeness = cause.Different
 	}
 	switch likeness {
@@ -263,7 +266,7 @@ func (r *refiner) compare(ctx, limited context.Context, f *Failure) (to *bug, se
 		r.bugs = append(r.bugs, &bug{failure: f, ways: []*cause.Cause{c}})
 		diagnosing, stop := r.limit(limited, r.Shrink-r.shrinkTime(f))
 		defer stop()
-		return nil, true, errors.Join(r.diagnose(diagnosing, f), r.report(f))
+		return nil, true, errors.Join(r.diagnose(diagnosing, w), r.report(f))
 	case cause.Undecided:
 		return nil, false, nil
 	}
@@ -327,7 +330,7 @@ func (r *refiner) studies(f *Failure) bool {
 
 // study finds what a failure needs. The search for that ends with bounded, and what is known by then is compared
 // with other runs until limited ends. It returns nil if that does first.
-func (r *refiner) study(bounded, limited context.Context, f *Failure) (*cause.Cause, error) {
+func (r *refiner) study(bounded, limited context.Context, f refinement) (*cause.Cause, error) {
 	s := repro.ScenarioOf([]byte(f.Scenario), r.desc)
 	if s == nil {
 		return nil, nil
@@ -337,14 +340,14 @@ func (r *refiner) study(bounded, limited context.Context, f *Failure) (*cause.Ca
 	if !r.apart { // no verdict depends on it, and the report waits
 		of = cause.Briefly
 	}
-	r.lab.SetBudget(bounded)
-	c, err := of(r.lab, s, f.Key)
+	f.lab.SetBudget(bounded)
+	c, err := of(f.lab, s, f.Key)
 	if err == nil || errors.Is(err, context.Canceled) {
 		f.Cause, err = describe(c), limited.Err()
 	}
 	if err == nil && r.apart {
-		r.lab.SetBudget(limited)
-		err = c.Detail(r.lab)
+		f.lab.SetBudget(limited)
+		err = c.Detail(f.lab)
 	}
 	if errors.Is(err, context.Canceled) {
 		return nil, nil
@@ -355,7 +358,7 @@ func (r *refiner) study(bounded, limited context.Context, f *Failure) (*cause.Ca
 
 // studyAgain is study for a failure whose [Config.Shrink] is over, and that has to be told from others. No report
 // waits for it, so it gets that time once more.
-func (r *refiner) studyAgain(limited context.Context, f *Failure) (*cause.Cause, error) {
+func (r *refiner) studyAgain(limited context.Context, f refinement) (*cause.Cause, error) {
 	bounded, stop := r.limit(limited, r.Shrink)
 	defer stop()
 	return r.study(bounded, limited, f)

@@ -15,10 +15,8 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
-	"github.com/ijongo/ijongo/internal/failure/cause"
 	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/repro"
-	"github.com/ijongo/ijongo/internal/failure/trait"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -90,11 +88,9 @@ type Failure struct {
 	Scenario     string        `json:"-"` // the text of the input, or of its conversion
 	ScenarioFile string        `json:"-"` // where ijongo test finds it, or ""
 
-	former    string          // see wire.Outcome.Former
-	shrunk    bool            // by an earlier campaign, to the end
-	committed bool            // testdata has a scenario with its name, which stays as it is
-	avoid     []*cause.Cause  // that shrinking must not lead to
-	reaches   *trait.Sighting // code that shrinking must not lose, or nil
+	former    string // see wire.Outcome.Former
+	shrunk    bool   // by an earlier campaign, to the end
+	committed bool   // testdata has a scenario with its name, which stays as it is
 }
 
 // clone returns a copy for another goroutine. Slices are replaced, and never changed.

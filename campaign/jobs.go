@@ -10,28 +10,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// A job is work for the refiner: a confirmed failure, or a run to compare with the failures of its key.
-type job struct {
-	order   int // in which the campaign has heard of it
-	failure *Failure
-	run     wire.Outcome
-	size    int      // of the run's input
-	excuse  string   // of a run that an outage may explain, unless a known scenario does
-	stored  *Failure // an earlier failure, which is to run first; run has only its key, and an input of this campaign
-}
-
-// isRun reports whether the job is to find the cause of a failing run of the search.
-func (j *job) isRun() bool { return j.failure == nil && j.stored == nil }
-
-// left returns what becomes of the run if its cause is not found.
-func (j *job) left(why string) wire.Aside {
-	if j.excuse != "" {
-		return aside(wire.Excused, j.excuse, j.run)
-	}
-	return aside(wire.Unexamined, why, j.run)
-}
-
-// A result of a job. Apart from aside, err and last, one field is set.
+// A refined is a message of the refiner to the search. Apart from aside, err and last, one field is set.
 type refined struct {
 	found, minimized, updated *Failure
 	ascribed                  *Ascription // of one run
@@ -55,7 +34,7 @@ const (
 
 // jobs is the queue of the refiner, and what has come of the runs in it.
 type jobs struct {
-	waiting  []job // by order
+	waiting  []suspect // by order
 	refining bool
 	heard    int            // suspects and runs
 	repeats  map[string]int // runs, by key
@@ -77,19 +56,19 @@ func (s *search) addAside(a wire.Aside) {
 		return
 	}
 	s.jobs.heard++
-	s.addRepeat(job{order: s.jobs.heard, run: a.Example.Outcome, excuse: a.Why})
+	s.addRepeat(suspect{order: s.jobs.heard, Outcome: a.Example.Outcome, excuse: a.Why})
 }
 
 // addRepeat queues a run, if there is room. In a search that is bounded by runs that does not depend
 // on how fast they are examined. A search can pass only if it examines every run that may have a known
 // cause, so there is always room for those.
-func (s *search) addRepeat(j job) {
-	key, n := j.run.Key, s.jobs.repeats[j.run.Key]
+func (s *search) addRepeat(j suspect) {
+	key, n := j.Key, s.jobs.repeats[j.Key]
 	s.jobs.repeats[key]++
 	if n == 0 && !s.seen[key] { // no failure of the key has looked for earlier ones
-		earlier, err := s.triage.namesakes(&Failure{Name: nameOf(key, key), Key: key, former: j.run.Former})
+		earlier, err := s.triage.namesakes(&Failure{Name: nameOf(key, key), Key: key, former: j.Former})
 		s.fail(err)
-		s.addOthers(j.order, jobsFor(earlier, j.run.Input))
+		s.addOthers(j.order, jobsFor(earlier, j.Input))
 	}
 	room := n%(1<<bits.Len(uint(n/unthinned))) == 0
 	if !s.byRuns() {
@@ -99,7 +78,7 @@ func (s *search) addRepeat(j job) {
 		s.setAside(j.left("while too many others waited to be examined"))
 		return
 	}
-	j.size = repro.Size(j.run.Input, s.triage.desc)
+	j.size = repro.Size(j.Input, s.triage.desc)
 	s.jobs.add(j)
 }
 
@@ -114,7 +93,7 @@ func (s *search) holdWorkers() {
 }
 
 // addOthers queues what is to be compared with a failure.
-func (s *search) addOthers(order int, others []job) {
+func (s *search) addOthers(order int, others []suspect) {
 	for _, j := range others {
 		switch j.order = order; {
 		case !s.triage.apart:
@@ -126,7 +105,7 @@ func (s *search) addOthers(order int, others []job) {
 	}
 }
 
-func (q *jobs) add(j job) {
+func (q *jobs) add(j suspect) {
 	i := len(q.waiting)
 	for i > 0 && q.waiting[i-1].order > j.order {
 		i--
@@ -136,7 +115,7 @@ func (q *jobs) add(j job) {
 
 func (q *jobs) runsOf(key string) (n int) {
 	for _, j := range q.waiting {
-		if j.failure == nil && j.run.Key == key {
+		if j.failure == nil && j.Key == key {
 			n++
 		}
 	}
@@ -148,14 +127,14 @@ func (q *jobs) runsOf(key string) (n int) {
 // time, and is that of their arrival. A run waits for the confirmation of its key.
 func (s *search) nextJob() int {
 	q := &s.jobs
-	isFailure := func(j job) bool { return j.failure != nil }
+	isFailure := func(j suspect) bool { return j.failure != nil }
 	if s.gone || s.err != nil || len(s.found) > 0 && !s.KeepGoing {
 		for _, j := range q.waiting {
 			if j.isRun() {
 				s.setAside(j.left("and the search ended before that was examined"))
 			}
 		}
-		q.waiting = slices.DeleteFunc(q.waiting, func(j job) bool { return !isFailure(j) })
+		q.waiting = slices.DeleteFunc(q.waiting, func(j suspect) bool { return !isFailure(j) })
 	}
 	repeatable := s.byRuns() && s.Workers == 1
 	switch i := slices.IndexFunc(q.waiting, isFailure); {

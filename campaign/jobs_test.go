@@ -21,7 +21,7 @@ func TestPool(t *testing.T) {
 		s.aside.counts.Of(wire.Unexamined, "old") // its example has been kept
 		s.aside.files = []string{"kept"}
 		for i := range 8 * unthinned {
-			s.addRepeat(job{order: i, run: wire.Outcome{Key: "old"}})
+			s.addRepeat(suspect{order: i, Outcome: wire.Outcome{Key: "old"}})
 		}
 		s.jobs.ascribe(Ascription{To: "a"})
 		s.jobs.ascribe(Ascription{To: "k", Known: true})
@@ -47,8 +47,8 @@ func TestNextJob(t *testing.T) {
 	} {
 		s := searchWith(test.c)
 		s.busy = test.confirming
-		s.jobs.add(job{order: 2, failure: new(Failure)})
-		s.jobs.add(job{order: 1, run: wire.Outcome{Key: "old"}})
+		s.jobs.add(suspect{order: 2, failure: new(Failure)})
+		s.jobs.add(suspect{order: 1, Outcome: wire.Outcome{Key: "old"}})
 		if got := s.nextJob(); got != test.want {
 			t.Errorf("%s: job %d, want %d", name, got, test.want)
 		}
@@ -59,7 +59,7 @@ func TestShortRunsGoFirst(t *testing.T) {
 	for want, c := range []Config{{KeepGoing: true, Workers: 1, Execs: 10}, {KeepGoing: true, Workers: 1}} {
 		s := searchWith(c)
 		for i, input := range []string{"long", "ab", "cd"} {
-			s.addRepeat(job{order: i, run: wire.Outcome{Key: "old", Input: []byte(input)}})
+			s.addRepeat(suspect{order: i, Outcome: wire.Outcome{Key: "old", Input: []byte(input)}})
 		}
 		if got := s.nextJob(); got != want {
 			t.Errorf("with -execs %d: job %d, want %d", c.Execs, got, want)

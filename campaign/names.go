@@ -97,7 +97,7 @@ func (t *triage) taken(name string) bool {
 
 // name settles what a cluster's first failure of a key is recorded as: an earlier one that still fails,
 // or itself under a free name. It also returns what has to be compared with that.
-func (t *triage) name(ctx context.Context, f *Failure) (_ *Failure, others []job, _ error) {
+func (t *triage) name(ctx context.Context, f *Failure) (_ *Failure, others []suspect, _ error) {
 	earlier, err := t.namesakes(f)
 	if err == nil {
 		earlier, err = t.withinSettings(ctx, t.runner, f.Input, earlier)
@@ -117,7 +117,7 @@ func (t *triage) name(ctx context.Context, f *Failure) (_ *Failure, others []job
 		if again != nil {
 			others = jobsFor(slices.Delete(earlier, i, i+1), f.Input)
 			if !bytes.Equal(old.Input, f.Original) {
-				others = append(others, job{run: wire.Outcome{Fault: f.Fault, Key: f.Key, Input: f.Original}})
+				others = append(others, suspect{Outcome: wire.Outcome{Fault: f.Fault, Key: f.Key, Input: f.Original}})
 			}
 			return again, others, nil
 		}
@@ -154,9 +154,9 @@ func (t *triage) withinSettings(ctx context.Context, r *Runner, input []byte, ea
 }
 
 // jobsFor returns the jobs for the earlier failures of the key with which an input has failed.
-func jobsFor(stored []*Failure, input []byte) (jobs []job) {
+func jobsFor(stored []*Failure, input []byte) (jobs []suspect) {
 	for _, f := range stored {
-		jobs = append(jobs, job{run: wire.Outcome{Key: f.Key, Input: input}, stored: f})
+		jobs = append(jobs, suspect{Outcome: wire.Outcome{Key: f.Key, Input: input}, stored: f})
 	}
 	return jobs
 }

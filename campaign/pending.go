@@ -172,11 +172,11 @@ func (s *search) logHarmless(note string) {
 
 // dropPending ends the wait of a pending input. One that does no harm goes back to
 // the corpus.
-func (s *search) dropPending(v triaged) error {
+func (s *search) dropPending(v suspect) error {
 	if v.failure == nil {
-		if err := s.Folder.restore(v.suspect.Input); err != nil {
+		if err := s.Folder.restore(v.Input); err != nil {
 			return err
 		}
 	}
-	return s.pending.drop(v.suspect.Input)
+	return s.pending.drop(v.Input)
 }

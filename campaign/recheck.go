@@ -45,7 +45,7 @@ func (s *search) resumeKept(ctx context.Context) error {
 			s.resumeCut(f, o)
 		case !o.FailsWith(f.Key) || o.Played == nil || !s.triage.selects(&o):
 		case !excused:
-			s.addRepeat(job{run: o})
+			s.addRepeat(suspect{Outcome: o})
 		case o.Played.LongestOutage == 0:
 			s.addAside(aside(wire.Excused, "after a long outage, as in an earlier search (set Cluster.LongestOutage to the longest that the harness tolerates)", o))
 		case longestOutage(repro.ScenarioOf(f.Input, s.desc)) <= o.Played.LongestOutage:

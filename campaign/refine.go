@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -26,7 +27,6 @@ const shrinkGrace = 5 * time.Second
 type refiner struct {
 	*triage
 	runner *Runner
-	lab    *lab.Lab                     // has the runs of the failure that is being refined
 	status atomic.Pointer[repro.Status] // nil between jobs
 
 	bugs     []*bug
@@ -34,7 +34,7 @@ type refiner struct {
 	reported map[string]bool     // names of failures
 	doubtful bool                // the cause of some run has not been found
 
-	in    chan job
+	in    chan suspect
 	out   chan refined
 	ended chan struct{}
 }
@@ -44,7 +44,7 @@ func newRefiner(t *triage, searched <-chan struct{}) *refiner {
 	r := &refiner{
 		triage: t, runner: NewRunner(t.Target, 2*t.Timeout),
 		backoffs: map[string]*backoff{}, reported: map[string]bool{},
-		in: make(chan job), out: make(chan refined), ended: make(chan struct{}),
+		in: make(chan suspect), out: make(chan refined), ended: make(chan struct{}),
 	}
 	r.runner.Note = func(text string) { t.Logf("%s", text) }
 	if t.goesOn() {
@@ -73,7 +73,7 @@ func (r *refiner) work(ctx context.Context) {
 		case j.failure != nil:
 			err = r.first(ctx, limited, j.failure)
 		case j.stored != nil:
-			err = r.recall(ctx, limited, j.stored, j.run.Input)
+			err = r.recall(ctx, limited, j.stored, j.Input)
 		default:
 			err = r.examine(ctx, limited, j)
 		}
@@ -95,6 +95,20 @@ func (r *refiner) limit(ctx context.Context, d time.Duration) (context.Context, 
 
 func (r *refiner) setStatus(s repro.Status) { r.status.Store(&s) }
 
+// A refinement is a failure while it is shrunk and studied.
+type refinement struct {
+	*Failure
+	lab     *lab.Lab
+	avoid   []*cause.Cause  // the causes that shrinking must not lead to
+	reaches *trait.Sighting // the code that shrinking must not lose, or nil
+}
+
+func (r *refiner) begin(ctx context.Context, f *Failure) refinement {
+	l := lab.New(ctx, r.runner, f.counting(r.counts(f)))
+	l.Progress = func(doing string, runs int) { r.setStatus(repro.Status{Size: f.Size, Runs: runs, Doing: doing}) }
+	return refinement{Failure: f, lab: l}
+}
+
 // first refines and records the first failure of a key.
 func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
 	r.reported[f.Name] = true
@@ -106,7 +120,8 @@ func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
 	if err != nil {
 		return err
 	}
-	c, err := r.refine(ctx, limited, f)
+	w := r.begin(ctx, f)
+	c, err := r.refine(ctx, limited, w)
 	if err == nil && c != nil && r.apart {
 		changed = r.classify(f, c)
 	}
@@ -115,7 +130,7 @@ func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
 	}
 	r.out <- refined{minimized: f.clone()}
 	if err == nil && c == nil && r.apart && r.studies(f) { // the report has not waited, but later runs need the cause
-		if c, err = r.studyAgain(limited, f); c != nil {
+		if c, err = r.studyAgain(limited, w); c != nil {
 			changed, err = r.classify(f, c), r.update(f)
 		}
 	}
@@ -128,7 +143,8 @@ func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
 // refine shrinks a failure, and adds its timeline, its scenario, the rate of similar inputs and its cause. All
 // work that takes many runs shares [Config.Shrink], and stops with limited. The few other runs stop with ctx.
 // The result is nil unless the study of what the failure needs has ended.
-func (r *refiner) refine(ctx, limited context.Context, f *Failure) (c *cause.Cause, err error) {
+func (r *refiner) refine(ctx, limited context.Context, w refinement) (c *cause.Cause, err error) {
+	f := w.Failure
 	bounded, stop := r.limit(limited, r.Shrink)
 	defer stop()
 	shrinking, stop := r.limit(bounded, r.shrinkTime(f))
@@ -139,29 +155,27 @@ func (r *refiner) refine(ctx, limited context.Context, f *Failure) (c *cause.Cau
 	} else {
 		r.setStatus(repro.Status{Size: f.Size, Doing: "starting"})
 	}
-	r.lab = lab.New(ctx, r.runner, f.counting(r.counts(f)))
-	r.lab.Progress = func(doing string, runs int) { r.setStatus(repro.Status{Size: f.Size, Runs: runs, Doing: doing}) }
 	found := *f
 	for _, stage := range []struct {
 		ctx  context.Context
-		do   func(context.Context, *Failure) error
+		do   func(context.Context, refinement) error
 		skip bool
 	}{
 		{shrinking, r.shrink, asFound || f.shrunk},
-		{ctx, func(ctx context.Context, f *Failure) error { return r.verify(ctx, f, &found) }, false},
+		{ctx, func(ctx context.Context, _ refinement) error { return r.verify(ctx, f, &found) }, false},
 		{bounded, r.measure, asFound},
 		{bounded, r.rateUnfinished, asFound},
 	} {
 		if stage.skip {
 			continue
 		}
-		if err := stage.do(forTask(stage.ctx, task), f); errors.Is(err, context.Canceled) {
+		if err := stage.do(forTask(stage.ctx, task), w); errors.Is(err, context.Canceled) {
 			f.Unfinished = true
 		} else if err != nil {
 			return nil, err
 		}
 	}
-	r.lab.Same = f.counting(r.counts(f)) // shrinking may have changed the message
+	w.lab.Same = f.counting(r.counts(f)) // shrinking may have changed the message
 	f.Unfinished = f.Unfinished || asFound && f.Shrinks()
 	if f.FirstMessage == "" && f.Fault == wire.Violated && Reworded(f.Key, found.Text, f.Text) {
 		f.FirstMessage = Message(f.Key, found.Text)
@@ -170,11 +184,11 @@ func (r *refiner) refine(ctx, limited context.Context, f *Failure) (c *cause.Cau
 		return nil, err
 	}
 	if f.Dir != "" { // another is diagnosed only if it turns out to be new
-		if err := r.diagnose(bounded, f); err != nil {
+		if err := r.diagnose(bounded, w); err != nil {
 			return nil, err
 		}
 	}
-	return r.study(bounded, bounded, f)
+	return r.study(bounded, bounded, w)
 }
 
 // shrinkTime returns the part of [Config.Shrink] that is for shrinking. The rest is for the cause.
@@ -186,13 +200,13 @@ func (r *refiner) shrinkTime(f *Failure) time.Duration {
 }
 
 // diagnose makes the experiments on the scenario of a failure.
-func (r *refiner) diagnose(ctx context.Context, f *Failure) (err error) {
+func (r *refiner) diagnose(ctx context.Context, f refinement) (err error) {
 	s := repro.ScenarioOf([]byte(f.Scenario), r.desc)
 	if s == nil {
 		return nil
 	}
-	r.lab.SetBudget(ctx)
-	f.Diagnosis, err = experiment.Diagnose(r.lab, s, experiment.CausesOnly)
+	f.lab.SetBudget(ctx)
+	f.Diagnosis, err = experiment.Diagnose(f.lab, s, experiment.CausesOnly)
 	return err
 }
 
@@ -212,7 +226,7 @@ func (r *refiner) saveMeanwhile(f *Failure) error {
 const savePeriod = time.Second
 
 // shrink shrinks the input of a failure. Each better result is recorded as unfinished.
-func (r *refiner) shrink(ctx context.Context, f *Failure) error {
+func (r *refiner) shrink(ctx context.Context, f refinement) error {
 	if !f.Shrinks() || r.desc.IsCluster() && !f.Steps {
 		return nil
 	}
@@ -222,10 +236,10 @@ func (r *refiner) shrink(ctx context.Context, f *Failure) error {
 	}
 	var unsaved, unchecked error
 	saved := time.Now()
-	smaller, err := repro.Shrink(ctx, r.harness(), r.lab, f.Input, repro.Goal{
+	smaller, err := repro.Shrink(ctx, r.harness(), f.lab, f.Input, repro.Goal{
 		Fault: f.Fault, Tries: f.tries(),
 		Admits: func(s *scenario.Scenario) bool {
-			own, err := r.keepsItsWay(f, s)
+			own, err := f.keepsItsWay(s)
 			unchecked = cmp.Or(unchecked, err)
 			return own
 		},
@@ -239,19 +253,19 @@ func (r *refiner) shrink(ctx context.Context, f *Failure) error {
 			}
 		},
 	})
-	set(f, smaller)
+	set(f.Failure, smaller)
 	return cmp.Or(unsaved, err, unchecked)
 }
 
 // keepsItsWay reports whether a smaller input of a failure has not turned into one of a known cause.
-func (r *refiner) keepsItsWay(f *Failure, s *scenario.Scenario) (bool, error) {
+func (f refinement) keepsItsWay(s *scenario.Scenario) (bool, error) {
 	if slices.ContainsFunc(f.avoid, func(c *cause.Cause) bool { return c.NamedBy(s) }) {
 		return false, nil
 	}
 	if f.reaches == nil {
 		return true, nil
 	}
-	return cause.Reaches(r.lab, s, *f.reaches)
+	return cause.Reaches(f.lab, s, *f.reaches)
 }
 
 // verify records the timeline. A scenario may have been shrunk in branches of snapshots:
@@ -280,7 +294,8 @@ func (r *refiner) trace(ctx context.Context, f *Failure) (fails bool, err error)
 			return false, err
 		}
 		if o.FailsWith(f.Key) {
-			if f.Timeline, f.Records = o.Timeline, o.Records(); o.Played != nil || f.InCopy {
+			f.Timeline, f.Records = o.Timeline, o.Records()
+			if o.Played != nil || f.InCopy {
 				f.Text = o.Text // only a run with a timeline knows the values of an annotation
 			}
 			return true, nil
@@ -291,7 +306,7 @@ func (r *refiner) trace(ctx context.Context, f *Failure) (fails bool, err error)
 
 // measure counts how many similar inputs fail, so that a fix can be judged later. A scenario
 // records that itself.
-func (r *refiner) measure(ctx context.Context, f *Failure) error {
+func (r *refiner) measure(ctx context.Context, f refinement) error {
 	if !f.Shrinks() || f.Steps {
 		return nil
 	}
@@ -301,16 +316,16 @@ func (r *refiner) measure(ctx context.Context, f *Failure) error {
 }
 
 // rateUnfinished gives a scenario the rate that shrinking had no time to measure.
-func (r *refiner) rateUnfinished(ctx context.Context, f *Failure) error {
+func (r *refiner) rateUnfinished(ctx context.Context, f refinement) error {
 	s := repro.ScenarioOf([]byte(f.Scenario), r.desc)
 	if s == nil || s.Seeds > 0 || !f.Unfinished {
 		return nil
 	}
-	r.lab.SetBudget(ctx)
-	rate := r.lab.SeedRate(s, repro.RateSeeds)
+	f.lab.SetBudget(ctx)
+	rate := f.lab.SeedRate(s, repro.RateSeeds)
 	s.Fails, s.Seeds = rate.Hits, rate.Runs
 	f.setInput(s.Format(), r.desc)
-	return r.lab.Err()
+	return f.lab.Err()
 }
 
 func (r *refiner) harness() repro.Harness { return r.runner.harness(r.desc) }

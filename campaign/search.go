@@ -193,8 +193,8 @@ func (s *search) loop(ctx context.Context) {
 	for {
 		s.dropKnown()
 		s.holdWorkers()
-		var refine chan<- job
-		var due job
+		var refine chan<- suspect
+		var due suspect
 		i := s.nextJob()
 		if i >= 0 {
 			refine, due = s.refiner.in, s.jobs.waiting[i]
@@ -308,7 +308,7 @@ func (s *search) addSuspect(c suspect, reported bool) {
 	}
 	if reported && s.isRepeat(&c.Outcome) {
 		s.tally.past.Silent++
-		s.addRepeat(job{order: c.order, run: c.Outcome})
+		s.addRepeat(c)
 		return
 	}
 	if s.seen[c.Key] && (s.KeepGoing || !c.died) {
@@ -372,41 +372,42 @@ func (s *search) leaveSuspect(c suspect) {
 	}
 }
 
-func (s *search) confirmed(v triaged) {
+func (s *search) confirmed(v suspect) {
 	s.busy = false
 	if !errors.Is(v.err, context.Canceled) {
 		s.fail(v.err)
 	}
 	if v.failure != nil {
-		s.tally.credit(blame(s.desc, v.suspect.causes))
+		s.tally.credit(blame(s.desc, v.causes))
 		s.seen[v.failure.Key] = true
 		s.addFailure(v.failure)
-		s.jobs.add(job{order: v.suspect.order, failure: v.failure.clone()})
-		s.addOthers(v.suspect.order, v.others)
+		v.failure = v.failure.clone() // the refiner changes it
+		s.jobs.add(v)
+		s.addOthers(v.order, v.others)
 	}
 	if v.err == nil {
 		s.settle(v)
 	} else {
-		s.leaveSuspect(v.suspect)
+		s.leaveSuspect(v)
 	}
-	if v.aside != nil && !v.suspect.pending {
+	if v.aside != nil && !v.pending {
 		s.setAsideEnded(*v.aside)
 	}
 	if v.note != "" {
-		if v.suspect.pending {
+		if v.pending {
 			s.logHarmless(v.note)
 		} else {
 			s.Logf("%s", v.note)
 		}
-		delete(s.seen, v.suspect.Key)
+		delete(s.seen, v.Key)
 	}
-	if v.suspect.pending {
+	if v.pending {
 		if v.err == nil {
 			s.fail(s.dropPending(v))
 		}
 		s.fail(s.addPending())
 	}
-	v.suspect.answer(v.failure != nil && !s.KeepGoing || v.err != nil)
+	v.answer(v.failure != nil && !s.KeepGoing || v.err != nil)
 }
 
 // addFailure counts a failure when it has been recorded.

@@ -13,7 +13,6 @@ import (
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/failure/repro"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -26,54 +25,6 @@ const (
 	confirmFirst = 3
 )
 
-// costlyTurns are the scheduling steps of a run that takes seconds. Failing once more confirms it.
-const costlyTurns = wire.CostlyTurns
-
-// A suspect is a failing run of the search.
-type suspect struct {
-	wire.Outcome
-	order   int         // see job
-	died    bool        // it ended its process
-	pending bool        // it does not come from this search; the key says why it is here
-	keep    bool        // its file stays in suspects/ if it does no harm
-	causes  []ijon.ID   // of one that died: others have been credited by their process
-	stop    chan<- bool // may be nil
-	record  *Failure    // that an earlier campaign left unconfirmed; may be nil
-}
-
-// answer lets the worker that waits for the triage go on, or end.
-func (s suspect) answer(stop bool) {
-	if s.stop != nil {
-		select {
-		case s.stop <- stop:
-		default: // it has its answer
-		}
-	}
-}
-
-// affords returns how often a suspect may run again. The runs that confirm a costly one have its
-// limit of cost together, but there is always one.
-func (s suspect) affords() int {
-	if s.Played == nil || s.Played.Cost == nil {
-		return confirmRuns
-	}
-	cost := s.Played.Cost
-	if cost.Turns < costlyTurns || cost.Limit == 0 {
-		return confirmRuns
-	}
-	return int(min(max(cost.Limit/cost.Turns, 1), confirmRuns))
-}
-
-// A triaged is what became of a suspect: a recorded failure, or a note that it is not the cause.
-type triaged struct {
-	suspect suspect
-	failure *Failure
-	others  []job // to be compared with the failure
-	note    string
-	aside   *wire.Aside // with the note
-	err     error
-}
-
 // A triage confirms suspects, one after the other.
 type triage struct {
 	Config
@@ -85,7 +36,7 @@ type triage struct {
 	class       func(*wire.Outcome) wire.Class
 	runner      *Runner
 	in          chan suspect
-	out         chan triaged
+	out         chan suspect
 	ended       chan struct{}
 }
 
@@ -100,7 +51,7 @@ func newTriage(c Config, d *wire.Description) (*triage, error) {
 	}
 	t := &triage{
 		Config: c, class: class, desc: d, runner: NewRunner(c.Target, 2*c.Timeout),
-		known: make(map[string][]*Failure), found: make(map[string]bool), in: make(chan suspect), out: make(chan triaged), ended: make(chan struct{}),
+		known: make(map[string][]*Failure), found: make(map[string]bool), in: make(chan suspect), out: make(chan suspect), ended: make(chan struct{}),
 	}
 	t.apart = d.IsCluster() && (c.KeepGoing && !c.Unminimized || c.pastKnown())
 	for _, f := range failures {
@@ -129,14 +80,16 @@ func (t *triage) work(ctx context.Context) {
 	defer close(t.ended)
 	defer fatal.OnPanic()
 	for s := range t.in {
-		v, before := triaged{suspect: s}, t.Target.meter.spentOn(wire.TaskConfirm)
-		if v.err = t.confirm(ctx, &v); v.failure != nil {
-			v.failure, v.others, v.err = t.record(ctx, s, v.failure)
+		before := t.Target.meter.spentOn(wire.TaskConfirm)
+		s.err = t.confirm(ctx, &s)
+		if s.failure != nil {
+			s.failure, s.others, s.err = t.record(ctx, s, s.failure)
 		}
-		if t.runner.Fresh(); t.desc.IsCluster() && !s.pending {
+		t.runner.Fresh()
+		if t.desc.IsCluster() && !s.pending {
 			t.Target.meter.confirmed(s.Outcome, t.Target.meter.spentOn(wire.TaskConfirm)-before)
 		}
-		t.out <- v
+		t.out <- s
 	}
 }
 
@@ -146,14 +99,13 @@ func (t *triage) close() {
 	t.runner.Fresh()
 }
 
-// confirm runs the suspect again, in a process that has run nothing else, and gives v its failure,
+// confirm runs the suspect again, in a process that has run nothing else, and gives it a failure,
 // or a note that says why it has none. Nothing else decides whether there is a failure.
-func (t *triage) confirm(ctx context.Context, v *triaged) error {
-	s := v.suspect
+func (t *triage) confirm(ctx context.Context, s *suspect) error {
 	if s.pending && s.Fault == wire.Hang && t.found[hangKey] {
 		return nil
 	}
-	c, err := t.repeat(ctx, t.runner, s)
+	c, err := t.repeat(ctx, t.runner, *s)
 	if err != nil {
 		return err
 	}
@@ -165,25 +117,27 @@ func (t *triage) confirm(ctx context.Context, v *triaged) error {
 		return err
 	}
 	if known || !t.selects(&c.Outcome) {
-		v.note = fmt.Sprintf("the input %s fails in a way that does not count (%s)", corpus.Name(s.Input), c.Key)
-		v.aside = new(aside(wire.Unexamined, "but alone its input fails in a way that does not count", s.Outcome))
+		s.note = fmt.Sprintf("the input %s fails in a way that does not count (%s)", corpus.Name(s.Input), c.Key)
+		s.aside = new(aside(wire.Unexamined, "but alone its input fails in a way that does not count", s.Outcome))
 		if known && c.Key == s.Key {
-			v.aside = new(aside(wire.Known, "with the cause of a known scenario", s.Outcome))
+			s.aside = new(aside(wire.Known, "with the cause of a known scenario", s.Outcome))
 		}
 		return t.release(c.Fault, s.Input)
 	}
 	if killed(c.Outcome) && c.Hits < c.Runs {
 		c.Hits = 0 // whoever ended the search may have ended these runs too
 	}
-	if v.note, err = t.harmless(s, c); v.note != "" || err != nil {
-		v.aside = new(aside(wire.Dismissed, "but not when its input ran alone", s.Outcome))
+	s.note, err = t.harmless(*s, c)
+	if s.note != "" || err != nil {
+		s.aside = new(aside(wire.Dismissed, "but not when its input ran alone", s.Outcome))
 		return err
 	}
 	f := t.newFailure(c.Outcome, s.Input)
-	if f.Hits, f.Runs = c.Hits, c.Runs; f.Hits == 0 {
+	f.Hits, f.Runs = c.Hits, c.Runs
+	if f.Hits == 0 {
 		f.Text += fmt.Sprintf("\nThe same input did not fail in this way in %d further runs: the code is not deterministic.\n", c.Runs)
 	}
-	v.failure = f
+	s.failure = f
 	return t.useScenario(ctx, t.runner, f, c.Outcome)
 }
 
@@ -206,7 +160,7 @@ func (t *triage) useScenario(ctx context.Context, r *Runner, f *Failure, o wire.
 
 // record names and writes the failure of a suspect. An earlier one may take its place. It also
 // returns what is to be compared with it.
-func (t *triage) record(ctx context.Context, s suspect, f *Failure) (_ *Failure, others []job, err error) {
+func (t *triage) record(ctx context.Context, s suspect, f *Failure) (_ *Failure, others []suspect, err error) {
 	switch {
 	case t.found[f.Key]: // another suspect had the same key when it ran alone
 		return nil, nil, t.released(s, f.Fault)
@@ -264,7 +218,8 @@ func (t *triage) repeat(ctx context.Context, r *Runner, s suspect) (confirmation
 			c.cpu = meter.spentWith(r.p, task) - before
 		}
 		if o.Fault != wire.OK && (o.Key == c.Key || c.Runs == 1) {
-			if c.Hits++; o.Played != nil && c.Played != nil && c.Runs > 1 && o.Played.Hash == c.Played.Hash {
+			c.Hits++
+			if o.Played != nil && c.Played != nil && c.Runs > 1 && o.Played.Hash == c.Played.Hash {
 				c.exact++
 			}
 			c.Outcome = o

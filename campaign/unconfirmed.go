@@ -27,8 +27,8 @@ func (s *search) saveUnconfirmed(c suspect) {
 }
 
 // settle removes the unconfirmed records that the result of a triage replaces.
-func (s *search) settle(v triaged) {
-	keys := []string{v.suspect.Key}
+func (s *search) settle(v suspect) {
+	keys := []string{v.Key}
 	if v.failure != nil {
 		keys = append(keys, v.failure.Key)
 	}
@@ -44,7 +44,7 @@ func (s *search) settle(v triaged) {
 		s.fail(os.RemoveAll(f.Dir))
 	}
 	// A record of an earlier campaign stays if it does not fail now: the code may have changed.
-	if old := v.suspect.record; old != nil && s.index(old.Key) >= 0 {
+	if old := v.record; old != nil && s.index(old.Key) >= 0 {
 		s.fail(os.RemoveAll(old.Dir))
 	}
 }

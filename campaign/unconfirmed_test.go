@@ -52,7 +52,7 @@ func TestShrinkingOutOfTime(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer triage.runner.Fresh()
-	v := triaged{suspect: suspect{Outcome: wire.Outcome{Input: []byte("AXB")}}}
+	v := suspect{Outcome: wire.Outcome{Input: []byte("AXB")}}
 	if err := triage.confirm(context.Background(), &v); err != nil {
 		t.Fatal(err)
 	}
@@ -61,7 +61,7 @@ func TestShrinkingOutOfTime(t *testing.T) {
 	cancel()
 	refiner := newRefiner(triage, nil)
 	defer refiner.runner.Fresh()
-	if _, err := refiner.refine(context.Background(), over, f); err != nil || !f.Unfinished || string(f.Input) != "AXB" || len(f.Timeline) != 3 {
+	if _, err := refiner.refine(context.Background(), over, refiner.begin(over, f)); err != nil || !f.Unfinished || string(f.Input) != "AXB" || len(f.Timeline) != 3 {
 		t.Errorf("failure %+v, %v", f, err)
 	}
 }
