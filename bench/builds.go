@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -189,4 +190,12 @@ func (s *editSession) timeUntilRun(ctx context.Context) (cpu time.Duration, err 
 		return 0, fmt.Errorf("ijongo fuzz has not started:\n%s%s", line, &stderr)
 	}
 	return cpu, nil
+}
+
+func median(x []float64) float64 {
+	x = slices.Sorted(slices.Values(x))
+	if n := len(x); n%2 == 0 {
+		return (x[n/2-1] + x[n/2]) / 2
+	}
+	return x[len(x)/2]
 }

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"time"
 )
 
@@ -67,24 +66,4 @@ func decodeLines(out []byte, kind string, data any) error {
 		}
 	}
 	return nil
-}
-
-// A fuzzed is what ijongo fuzz has reported at its end, and its CPU time.
-type fuzzed struct {
-	Runs    float64
-	Elapsed time.Duration
-	cpu     time.Duration
-}
-
-// runFuzz runs ijongo fuzz on the package in dir.
-func runFuzz(ctx context.Context, ijongo, dir string, flags ...string) (f fuzzed, err error) {
-	out, cpu, err := timeCommand(ctx, dir, ijongo, slices.Concat([]string{"fuzz", "-json"}, flags, []string{"."})...)
-	if err != nil {
-		return f, err
-	}
-	f.cpu = cpu
-	if err = decodeLines(out, "end", &f); err == nil && f.Elapsed == 0 {
-		err = errors.New("the campaign did not report its end")
-	}
-	return f, err
 }

@@ -52,8 +52,6 @@ func subcommands() (list []subcommand) {
 	}
 	return append(list, []subcommand{
 		{"stages", stages, "check that the scenario of each bug reaches its stages"},
-		{"witness", witness, "check that the schedule written for each fault of etcd/raft detects it"},
-		{"coverage", coverage, "which states of etcd/raft its own tests cover, and what a campaign adds"},
 		{"shrink", shrinking, "how short and how likely twelve real failures are after shrinking"},
 		{"causes", explanations, "what ijongo explain says of real failures with known causes, and what that costs"},
 		{"mutants", scoring, "the score of the harness of hashicorp/raft, with and without its checks of raft itself"},
@@ -64,17 +62,8 @@ func subcommands() (list []subcommand) {
 		{"branches", branches, "compare runs that continue snapshots, or are steered, with their replay"},
 		{"soak", soak, "kill a campaign every few seconds, and check that nothing is lost"},
 		{"std", std, "run the tests of the standard library under a seed, and with plain go test"},
-		{"disks", disks, "cut the power of databases at random operations of their simulated disk"},
 		{"tests", tests, "run the tests of well-known modules with seeds, and with plain go test"},
-		{"planted", planted, "how soon seeds show an ordering bug, and how soon go test -race does"},
-		{"speed", speed, "the hot paths; etcd/raft with and without instrumentation; an empty target"},
-		{"overhead", overhead, "the cost of counters at run time, beside those of the go command"},
-		{"instrument", instrument, "the cost of instrumenting etcd/raft, beside go build -cover"},
-		{"init", firstRun, "the cost of ijongo init of nats-server, and of a run after an edit, beside go build"},
 		{"builds", builds, "the time until the first run after each kind of change, beside go test -c"},
-		{"traffic", traffic, "the requests and bytes of a shard, in simulated fleets of up to 256"},
-		{"afl speed", aflSpeed, "an empty target under AFL++, in Go and in C"},
-		{"afl stress", aflStress, "disturb a target under AFL++ in every way"},
 	}...)
 }
 

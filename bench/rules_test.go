@@ -1,8 +1,11 @@
 package main
 
 import (
+	"bytes"
+	"flag"
 	"os"
 	"path/filepath"
+	"regexp"
 	"testing"
 
 	"github.com/ijongo/ijongo/bench/mutant"
@@ -28,7 +31,7 @@ func TestRulesApply(t *testing.T) {
 		t.Fatal(err)
 	}
 	raft := t.TempDir()
-	if err := mutant.CopyModule(t.Context(), raftModule+"@v3.7.0", raft); err != nil {
+	if err := mutant.CopyModule(t.Context(), mutant.Module+"@"+mutant.Version, raft); err != nil {
 		t.Fatal(err)
 	}
 	for _, m := range append(mutants, slips...) {
@@ -64,18 +67,26 @@ func TestEveryRuleHasAWitness(t *testing.T) {
 	}
 }
 
-// TestWitnessesKill_Slow tries two faults; go run ./bench witness tries all.
+var witnesses = flag.String("witnesses", "^(H33-stableto-ignores-term|vote-forgotten-at-restart)$", "try the witnesses that match `REGEXP`")
+
+// TestWitnessesKill_Slow puts bugs into copies of etcd/raft, and plays the input that should detect each.
 func TestWitnessesKill_Slow(t *testing.T) {
 	if testing.Short() {
-		t.Skip("builds etcd/raft twice")
+		t.Skip("builds etcd/raft for each bug")
 	}
+	t.Setenv("GOWORK", "off") // the copies are in no workspace
+	wanted := regexp.MustCompile(*witnesses)
 	for _, m := range ourRules(t) {
-		if m.Name != "H33-stableto-ignores-term" && m.Name != "vote-forgotten-at-restart" {
+		if m.Lacks != "" || !wanted.MatchString(m.Name) {
 			continue
 		}
-		p := witnessTest{root: "..", out: t.Output()}
-		if killed, err := p.try(t.Context(), m); err != nil || !killed {
-			t.Errorf("%s: killed %v, %v", m.Name, killed, err)
+		_, example, err := m.Copy(t.Context(), "..", t.TempDir())
+		if err != nil {
+			t.Fatal(err)
+		}
+		out, err := command(t.Context(), example, "go", "test", "-run=^TestWitness$/^"+regexp.QuoteMeta(m.Name)+"$", ".")
+		if !bytes.Contains(out, []byte("killed by the oracle ")) {
+			t.Errorf("%s is not detected: %v", m.Name, err)
 		}
 	}
 }

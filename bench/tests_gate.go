@@ -133,9 +133,15 @@ func (v *survey) rates(ctx context.Context, commands []string, seeds int) error 
 				return err
 			}
 		}
-		rates, err := inTurn(3, commands, func(ijongo string, _ int) (float64, error) { return v.rate(ctx, ijongo, seeds) })
-		if err != nil {
-			return err
+		var rates [2][]float64
+		for range 3 { // in turn, so that the load of the machine affects both alike
+			for i, ijongo := range commands {
+				rate, err := v.rate(ctx, ijongo, seeds)
+				if err != nil {
+					return err
+				}
+				rates[i] = append(rates[i], rate)
+			}
 		}
 		ours, other := median(rates[0]), median(rates[1])
 		fmt.Printf("| %s | %.0f | %.0f | %.1f |\n", t.name, ours, other, ours/other)

@@ -1,7 +1,5 @@
-// Package rig runs afl-fuzz for the benchmark. It finds the installed versions,
-// starts an instance, and reads its statistics and what the kernel knows of its
-// processes.
+// Package rig reads what the kernel knows of the processes of a benchmark.
 //
-// It uses the version in PATH, and the one in the directory $AFL_TOOLS_502, which
-// testdata/afl/get-5.02c.sh creates.
+// Its tests also run targets under afl-fuzz. They use the version in PATH, and the one in the
+// directory $AFL_TOOLS_502, which testdata/afl/get-5.02c.sh creates.
 package rig

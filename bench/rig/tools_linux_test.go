@@ -133,7 +133,7 @@ func run(t *testing.T, i *rig.Instance, seeds ...[]byte) aflfuzz.Stats {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
-	stats, _, err := i.Run(ctx, seeds...)
+	stats, err := i.Run(ctx, seeds...)
 	if err != nil {
 		t.Fatal(err)
 	}

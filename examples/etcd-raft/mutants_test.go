@@ -14,7 +14,7 @@ import (
 
 // TestWitness plays the schedules of testdata/witness. Each detects the fault of
 // bench/mutants.rules that has its name. On unmodified raft they show only known
-// violations. go run ./bench witness plays them on raft with the faults.
+// violations. TestWitnessesKill_Slow in bench plays them on raft with the faults.
 func TestWitness(t *testing.T) {
 	defer func(old string) { tolerance = old }(tolerance)
 	tolerance = passNatural

@@ -4,8 +4,8 @@
 #
 #	testdata/afl/get-5.02c.sh DIR
 #
-# DIR/bin then has afl-fuzz, afl-showmap, afl-tmin, afl-whatsup and, where
-# there is a clang, afl-clang-fast as commands for the PATH. They run what is in
+# DIR/bin then has afl-fuzz, afl-showmap, afl-tmin and afl-whatsup
+# as commands for the PATH. They run what is in
 # DIR/tree with the libraries of that directory. It prints DIR/bin. Where 5.02c
 # cannot be had it prints the reason and exits with 1. What is there already
 # is not fetched again.
@@ -70,12 +70,6 @@ for tool in afl-fuzz afl-showmap afl-tmin; do
 	script $tool "$start $root/bin/$tool"
 done
 script afl-whatsup "exec $root/bin/afl-whatsup"
-# The passes of this compiler are for a clang that is not here: an older one
-# instruments by itself (NATIVE) and links the runtime, which is what matters.
-if command -v clang >/dev/null; then
-	export="export AFL_PATH=$root/lib/afl AFL_LLVM_INSTRUMENT=NATIVE AFL_CC=$(command -v clang)"
-	script afl-clang-fast "$export"$'\n'"$start --argv0 afl-clang-fast $root/bin/afl-cc"
-fi
 rm -rf "$dir/tree" "$dir/bin"
 mv "$work/tree" "$dir/tree"
 mv "$work/bin" "$dir/bin" # last: with it all is there

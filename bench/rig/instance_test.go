@@ -58,30 +58,16 @@ func (i *Instance) Start(ctx context.Context, seeds ...[]byte) (*exec.Cmd, error
 	return c, c.Start()
 }
 
-// Run waits for its end, and returns its statistics and the CPU time that it and its
-// target had used shortly before.
-func (i *Instance) Run(ctx context.Context, seeds ...[]byte) (stats afl.Stats, cpu time.Duration, err error) {
+// Run waits for its end, and returns its statistics.
+func (i *Instance) Run(ctx context.Context, seeds ...[]byte) (afl.Stats, error) {
 	c, err := i.Start(ctx, seeds...)
 	if err != nil {
-		return stats, 0, err
+		return afl.Stats{}, err
 	}
-	ended := make(chan error, 1)
-	go func() { ended <- c.Wait() }()
-	look := time.NewTicker(50 * time.Millisecond)
-	defer look.Stop()
-	for {
-		select {
-		case <-look.C:
-			cpu = max(cpu, CPU(c.Process.Pid)) // it drops when the target ends
-			continue
-		case err = <-ended:
-		}
-		if err != nil {
-			return stats, 0, i.Explain(err)
-		}
-		stats, err = i.Stats()
-		return stats, cpu, err
+	if err := c.Wait(); err != nil {
+		return afl.Stats{}, i.Explain(err)
 	}
+	return i.Stats()
 }
 
 func (i *Instance) log() string { return filepath.Join(i.Dir, "log") }

@@ -1,7 +1,6 @@
 package rig
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -68,13 +67,4 @@ func (t Tool) Syncs() []string {
 		return []string{"futex", "pipe"}
 	}
 	return []string{"pipe"}
-}
-
-// Compile builds a C program as afl-clang-fast does.
-func (t Tool) Compile(ctx context.Context, source, to string) error {
-	out, err := exec.CommandContext(ctx, t.Path("afl-clang-fast"), "-O2", "-o", to, source).CombinedOutput()
-	if err != nil {
-		err = fmt.Errorf("afl-clang-fast of %s: %w\n%s", t.Version, err, out)
-	}
-	return err
 }

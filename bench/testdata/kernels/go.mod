@@ -1,7 +1,0 @@
-module example.com/kernels
-
-go 1.26.0
-
-require go.etcd.io/raft/v3 v3.7.0
-
-require google.golang.org/protobuf v1.36.11 // indirect
