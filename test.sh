@@ -148,7 +148,7 @@ stage_tests() { run_tests "$(declaring '(Test|Example)')" -skip '_Slow$' "$@"; }
 stage_race() { run_tests "$(declaring '(Test|Example)' | grep -xFf <(racy))" -race -skip '_Slow$'; }
 
 stage_browser() {
-	pages=(./cover/report ./internal/failure/explain/page)
+	pages=(./cover/report ./internal/report/page)
 	go vet -tags browser ./internal/base/web/browsertest "${pages[@]}"
 	go test -tags browser -vet=off -run Browser "${pages[@]}"
 }

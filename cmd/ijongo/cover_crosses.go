@@ -23,9 +23,3 @@ func printCrosses(w io.Writer, p *cover.Profile, args []string) error {
 	}
 	return table.Crosses(w, p, firstCrossHoles, selfCommand(append([]string{"cover", "gaps", "-all"}, args...)...))
 }
-
-// crossesText returns the totals of the automatic crosses, and the command that shows the crosses
-// of a directory or store.
-func crossesText(totals []cover.CrossTotal, where string) string {
-	return table.Total(cover.SumTotals(totals)) + ": " + selfCommand("cover", where)
-}

@@ -14,8 +14,8 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
 	page "github.com/ijongo/ijongo/cover/report"
-	"github.com/ijongo/ijongo/internal/command/account"
 	"github.com/ijongo/ijongo/internal/fleet/mirror"
+	"github.com/ijongo/ijongo/internal/report/account"
 )
 
 // writeHTML writes the report of a profile that was read from paths. The report of a
@@ -52,7 +52,7 @@ func addCampaign(d *page.Data, dir string) error {
 	if job, err := mirror.ResultOf(dir); err != nil {
 		return err
 	} else if job != nil {
-		d.Title += ", " + shardTally(job)
+		d.Title += ", " + job.Tally()
 	}
 	progress, err := campaign.LoadProgress(dir)
 	if notThere(err) != nil {

@@ -7,6 +7,7 @@ import (
 	"io"
 
 	"github.com/ijongo/ijongo/internal/failure/explain"
+	"github.com/ijongo/ijongo/internal/report/explanation"
 )
 
 func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
@@ -15,7 +16,7 @@ func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	long := flags.Bool("long", false, "also print the failure rates with other seeds, all suspects, the history of the values involved, and a sequence diagram")
 	out := printer{Writer: stdout}
 	out.flag(flags)
-	flags.BoolVar(&arg.Whole, "all", false, fmt.Sprintf("like -long, but with the whole diagram; -long shows only state changes, %d lines after each step, and the last %d lines", explain.FirstRows, explain.LastRows))
+	flags.BoolVar(&arg.Whole, "all", false, fmt.Sprintf("like -long, but with the whole diagram; -long shows only state changes, %d lines after each step, and the last %d lines", explanation.FirstRows, explanation.LastRows))
 	files := explainFileFlags(flags)
 	if err := arg.parse(argv); err != nil {
 		return err
@@ -51,9 +52,9 @@ func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	case out.json:
 		err = out.print("explanation", report.Record(), "")
 	case *long:
-		err = report.WriteText(stdout, arg.Whole)
+		err = write(stdout, explanation.Long(report, arg.Whole))
 	default:
-		err = report.WriteScreen(stdout, "More: "+selfCommand("explain", "-long", pathArg(in.Path))+" (or -html FILE, -markdown FILE)")
+		err = write(stdout, explanation.Screen(report, "More: "+selfCommand("explain", "-long", pathArg(in.Path))+" (or -html FILE, -markdown FILE)"))
 	}
 	if err != nil || len(files) == 0 {
 		return err

@@ -12,7 +12,8 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/failure/explain"
-	"github.com/ijongo/ijongo/internal/failure/explain/page"
+	"github.com/ijongo/ijongo/internal/report/explanation"
+	"github.com/ijongo/ijongo/internal/report/page"
 )
 
 // An explainFile is a form of an explanation other than its text.
@@ -29,7 +30,7 @@ type explainFiles []*explainFile
 func explainFileFlags(fs *flag.FlagSet) explainFiles {
 	files := explainFiles{
 		{flag: "html", usage: "write a web page with a chart and the whole timeline", charts: true, write: page.Write},
-		{flag: "markdown", usage: "write a bug report", prose: true, write: func(w io.Writer, r *explain.Report) error { return r.WriteMarkdown(w) }},
+		{flag: "markdown", usage: "write a bug report", prose: true, write: func(w io.Writer, r *explain.Report) error { return write(w, explanation.BugReport(r)) }},
 	}
 	for _, f := range files {
 		fs.StringVar(&f.path, f.flag, "", f.usage+" to `FILE`; - is standard output")

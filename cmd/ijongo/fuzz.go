@@ -21,6 +21,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/internal/fleet"
+	"github.com/ijongo/ijongo/internal/report"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/simulator"
@@ -70,8 +71,7 @@ func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	}
 	r, err := f.run(ctx, &f.Search, stdout, stderr)
 	if f.markdown && r == nil && err != nil && !isVerdict(err) { // or the summary of a job would be empty
-		_, failed := fmt.Fprintf(stdout, "Nothing was tested: %s\n", quote.Markdown(quote.Line(shortPaths(message(err)))))
-		return errors.Join(err, failed)
+		return errors.Join(err, write(stdout, report.Untested(shortPaths(message(err)))))
 	}
 	return err
 }
@@ -86,18 +86,23 @@ func (f *fuzzFlags) run(ctx context.Context, s *fuzzing.Search, stdout, stderr i
 	defer c.Folder.Close() // it only releases the lock
 	describeBinary(t, opened.Binary, stderr)
 	adviseInstrumenting(ctx, t, opened.Binary)
-	describeAim(t, opened.Aim)
+	report.DescribeAim(t, opened.Aim)
 	var member *fleet.Campaign
 	if f.shard.URL != "" {
 		if member, err = f.shard.JoinCampaign(ctx, t, c); err != nil {
 			return nil, fmt.Errorf("ijongo fuzz: %w", err)
 		}
 	}
-	t.Logf("seed %d, %s%s, campaign directory %s", c.Seed, plural.Of(c.Workers, "worker"), with(c.AFL.Name()), near(filepath.Join(t.Dir, t.Campaign)))
-	out := &reporter{target: t, aim: opened.Aim, comment: f.markdown, causes: manifest.Causes, stdout: stdout, stderr: stderr, json: f.json, why: f.why, inTurn: f.inTurn, atOnce: c.KeepGoing && !f.ui && !f.markdown}
-	out.unshrunk, out.unpublished, out.printed = c.Unminimized, c.NoScenarios, map[string]*campaign.Failure{}
-	out.pace.w, out.sources = stderr, t.Sources(ctx)
-	c.Progress, c.Suspected, c.Failed, c.Minimized, c.Updated = out.progress, out.suspected, out.failed, out.minimized, out.updated
+	t.Logf("seed %d, %s%s, campaign directory %s", c.Seed, plural.Of(c.Workers, "worker"), report.WithEngine(c.AFL.Name()), near(filepath.Join(t.Dir, t.Campaign)))
+	out := &reporter{
+		Search: report.Search{
+			Target: t, Sources: t.Sources(ctx), Aim: opened.Aim, Causes: manifest.Causes, Again: again,
+			AtOnce: c.KeepGoing && !f.ui && !f.markdown, Unshrunk: c.Unminimized, Unpublished: c.NoScenarios, InTurn: f.inTurn,
+		},
+		stdout: stdout, stderr: stderr, json: f.json, comment: f.markdown, why: f.why,
+		printed: map[string]*campaign.Failure{}, pace: progress{w: stderr},
+	}
+	c.Progress, c.Suspected, c.Failed, c.Minimized, c.Updated = out.progress, out.Suspected, out.failed, out.minimized, out.updated
 	out.start(c, manifest)
 	if member != nil {
 		return f.shard.runCampaign(ctx, member, *c, out)

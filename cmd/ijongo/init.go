@@ -13,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/command/scaffold"
+	"github.com/ijongo/ijongo/internal/report/doc"
 )
 
 // A harnessRecord is what -json says of a new harness.
@@ -100,7 +101,7 @@ func (m *meter) create(ctx context.Context, c scaffold.Config, client string, co
 		return err
 	}
 	record := harnessRecord{mod.Dir, filepath.Join(mod.Dir, scaffold.HarnessFile), nextStep(mod), []string{measureCommand(mod.Dir), selfCommand("fuzz", pathArg(mod.Dir))}}
-	text := fmt.Sprintf("\n%s:\n\n%s\n", record.Next, indent(strings.Join(record.Commands, "\n")))
+	text := fmt.Sprintf("\n%s:\n\n%s\n", record.Next, doc.Indent(strings.Join(record.Commands, "\n")))
 	if !withWorkflow {
 		text += fmt.Sprintf("\nTo run it in GitHub Actions:\n\n    %s\n", selfCommand("init", "-workflow", "-o", pathArg(mod.Dir)))
 	}

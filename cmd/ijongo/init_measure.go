@@ -17,6 +17,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/command/scaffold"
 	"github.com/ijongo/ijongo/internal/command/stored"
+	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -87,7 +88,7 @@ func (m *meter) write(in *stored.Input, times scaffold.Times, text string, listC
 	if written {
 		what = "written to the harness"
 	}
-	text += fmt.Sprintf("\nTimes %s:\n\n%s\n", what, indent(strings.Join(record.Statements, "\n")))
+	text += fmt.Sprintf("\nTimes %s:\n\n%s\n", what, doc.Indent(strings.Join(record.Statements, "\n")))
 	if len(changes) > 0 && (listChanges || !written) {
 		text += "\n"
 		for _, c := range changes {
@@ -114,15 +115,15 @@ type trialRecord struct {
 // print reports a trial. It saves a random schedule, which has failed, in the campaign directory.
 func (m *meter) print(ctx context.Context, in *stored.Input, t scaffold.Trial) error {
 	record := trialRecord{Action: t.Action, Key: t.Key, Text: t.Text}
-	text := fmt.Sprintf("after %q the run fails: either that is a bug, or the cluster needs a longer c.Recovery\n%s\n", t.Action, indent(firstLine(t.Outcome)))
+	text := fmt.Sprintf("after %q the run fails: either that is a bug, or the cluster needs a longer c.Recovery\n%s\n", t.Action, doc.Indent(firstLine(t.Outcome)))
 	switch {
 	case t.Action == "":
-		text = fmt.Sprintf("after random faults a run fails: either that is a bug, or the cluster needs a longer c.Recovery\n%s\n", indent(firstLine(t.Outcome)))
+		text = fmt.Sprintf("after random faults a run fails: either that is a bug, or the cluster needs a longer c.Recovery\n%s\n", doc.Indent(firstLine(t.Outcome)))
 		file := filepath.Join(in.Target.Dir, fmt.Sprint("measured-", t.Number, campaign.ScenarioExt))
 		if err := saveScenario(ctx, in, t.Input, file); err != nil {
 			in.Target.Logf("the run is not saved: %v", err)
 		} else {
-			record.File, text = file, text+indent(selfCommand("replay", pathArg(file)))+"\n"
+			record.File, text = file, text+doc.Indent(selfCommand("replay", pathArg(file)))+"\n"
 		}
 	case t.Fault == wire.OK:
 		record.Recovery = scaffold.Recovery(t.Records())

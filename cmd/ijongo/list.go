@@ -4,12 +4,11 @@ import (
 	"cmp"
 	"context"
 	"flag"
-	"fmt"
 	"io"
 	"strings"
-	"text/tabwriter"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
@@ -66,7 +65,7 @@ func runList(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	if *asJSON {
 		err = printJSON(stdout, l)
 	} else {
-		err = l.table(stdout)
+		err = write(stdout, doc.Text(l.tables))
 		all.print(stderr, faults)
 	}
 	if err == nil && p.Err() != nil { // the plan cannot be written, and the reasons have been printed
@@ -97,37 +96,29 @@ func makeListing(p *rewrite.Plan) (*listing, annot.Errors) {
 	return l, faults
 }
 
-// table prints up to four tables; empty ones are left out.
-func (l *listing) table(w io.Writer) error {
-	var b strings.Builder
-	rows := [][]string{}
-	for _, d := range l.Directives {
-		status := string(d.Status)
-		if d.Reason != "" {
-			status += ": " + d.Reason
+func (l *listing) tables(d *doc.Document) {
+	d.Table("POSITION\tVERB\tNAME\tEXPRESSION\tFROM\tSTATUS")
+	for _, a := range l.Directives {
+		status := string(a.Status)
+		if a.Reason != "" {
+			status += ": " + a.Reason
 		}
-		rows = append(rows, []string{d.Pos, d.Verb, cmp.Or(d.Name, "-"), cmp.Or(d.Expr, "-"), d.From, status})
+		d.Row("%s\t%s\t%s\t%s\t%s\t%s", a.Pos, a.Verb, cmp.Or(a.Name, "-"), doc.Verbatim(cmp.Or(a.Expr, "-")), a.From, doc.Verbatim(status))
 	}
-	columns(&b, []string{"POSITION", "VERB", "NAME", "EXPRESSION", "FROM", "STATUS"}, rows)
-	rows = nil
+	d.Table("GROUP\tKIND\tNAME\tBINS\tLEFT OUT\tPACKAGE")
 	for _, g := range l.Groups {
 		for _, item := range g.Items {
-			rows = append(rows, []string{g.Name, string(item.Kind), item.Name, fmt.Sprint(item.Bins), cmp.Or(item.LeftOut, "-"), g.Package})
+			d.Row("%s\t%s\t%s\t%v\t%s\t%s", g.Name, item.Kind, item.Name, item.Bins, cmp.Or(item.LeftOut, "-"), g.Package)
 		}
 	}
-	columns(&b, []string{"GROUP", "KIND", "NAME", "BINS", "LEFT OUT", "PACKAGE"}, rows)
-	rows = nil
+	d.Table("PACKAGE\tCOUNTERS")
 	for _, p := range l.Packages {
-		rows = append(rows, []string{p.Path, fmt.Sprint(p.Counters)})
+		d.Row("%s\t%d", p.Path, p.Counters)
 	}
-	columns(&b, []string{"PACKAGE", "COUNTERS"}, rows)
-	rows = nil
+	d.Table("SKIPPED\tREASON")
 	for _, s := range l.Skipped {
-		rows = append(rows, []string{skippedPart(s), s.Reason})
+		d.Row("%s\t%s", skippedPart(s), s.Reason)
 	}
-	columns(&b, []string{"SKIPPED", "REASON"}, rows)
-	_, err := io.WriteString(w, b.String())
-	return err
 }
 
 // skippedPart names a file or a part of one.
@@ -136,22 +127,4 @@ func skippedPart(s rewrite.Skipped) string {
 		return s.File
 	}
 	return strings.TrimSpace(s.Pos + " " + s.Func)
-}
-
-// columns prints a table, after an empty line unless it is the first.
-func columns(b *strings.Builder, head []string, rows [][]string) {
-	if len(rows) == 0 {
-		return
-	}
-	if b.Len() > 0 {
-		b.WriteByte('\n')
-	}
-	t := tabwriter.NewWriter(b, 0, 0, 2, ' ', tabwriter.StripEscape)
-	for _, row := range append([][]string{head}, rows...) {
-		for i, cell := range row {
-			row[i] = "\xff" + strings.ReplaceAll(cell, "\xff", "\uFFFD") + "\xff" // an expression may hold a tab
-		}
-		fmt.Fprintln(t, strings.Join(row, "\t"))
-	}
-	t.Flush() // a strings.Builder takes all
 }

@@ -18,14 +18,14 @@ import (
 	"strings"
 	"syscall"
 
-	"golang.org/x/tools/go/analysis/unitchecker"
-
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/target/bundle"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/runtime/spell"
 	"github.com/ijongo/ijongo/simulator"
 	"github.com/ijongo/ijongo/simulator/abi"
+	"golang.org/x/tools/go/analysis/unitchecker"
 )
 
 // A command is a line of ijongo help. Its own help is a page of help.txt.
@@ -202,14 +202,14 @@ func dispatch(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 
 // start runs a command, if this host and this copy of ijongo allow it.
 func (c command) start(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	bundle, err := ownBundle() // no command runs from an incomplete copy
+	own, err := bundle.Own() // no command runs from an incomplete copy
 	last := slices.DeleteFunc(slices.Clone(args), isAllFlag)
 	asksHelp := len(last) > 0 && isHelpFlag(last[len(last)-1])
 	if err == nil && !asksHelp {
 		err = checkPlatform(c.name)
 	}
 	if err == nil && !asksHelp && !passive[c.name] {
-		ctx, err = adapt(ctx, bundle != nil, stderr)
+		ctx, err = adapt(ctx, own != nil, stderr)
 	}
 	if err != nil {
 		return err

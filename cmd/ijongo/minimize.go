@@ -9,10 +9,9 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/internal/failure/repro"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/internal/report"
 )
 
 // A minimizedRecord is what -json says of the result.
@@ -58,7 +57,7 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 	record := minimizedRecord{Unit: unit, Before: before, After: after, Passes: smaller.Passes}
 	size := fmt.Sprint(after, " ", unit)
 	if s := smaller.Scenario; s != nil {
-		size, record.Unit, record.Scenario, record.Fails, record.Seeds = summary(s), "steps", string(smaller.Input), s.Fails, s.Seeds
+		size, record.Unit, record.Scenario, record.Fails, record.Seeds = report.ScenarioSize(s), "steps", string(smaller.Input), s.Fails, s.Seeds
 	} else if bytes.Equal(smaller.Input, in.Data) {
 		return out.print("minimized", record, size+": no smaller one found\n")
 	}
@@ -88,13 +87,4 @@ func shrinkInto(ctx context.Context, in *stored.Input, path string, limit time.D
 		Status: func(s repro.Status) { progress(s.String()) },
 	})
 	return smaller, cmp.Or(unsaved, err)
-}
-
-// summary says how long a scenario is, and how reliably it fails.
-func summary(s *scenario.Scenario) string {
-	text := plural.Of(len(s.Steps), "step")
-	if s.Seeds > 0 {
-		text += fmt.Sprintf(" (fails with %d of %d other seeds)", s.Fails, s.Seeds)
-	}
-	return text
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/internal/fleet/bucket/cloud"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
+	"github.com/ijongo/ijongo/internal/report"
 	"github.com/ijongo/ijongo/simulator"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
@@ -48,10 +49,10 @@ func runMutants(ctx context.Context, args []string, stdout, stderr io.Writer) er
 	}
 	defer c.Config.Folder.Close() // it only releases the lock
 	printWarnings(stderr, c.Binary.Manifest.Warnings)
-	printer := mutantsPrinter{w: stdout, target: c.Target, sources: c.Target.Sources(ctx)}
+	printer := report.Mutants{Target: c.Target, Sources: c.Target.Sources(ctx)}
 	if f.list {
 		list, err := mutants.List(c, f.Options)
-		return errors.Join(err, printer.list(list))
+		return errors.Join(err, write(stdout, printer.List(list)))
 	}
 	if f.Store == nil {
 		f.Store = bucket.Dir(c.Target.Dir)
@@ -61,11 +62,11 @@ func runMutants(ctx context.Context, args []string, stdout, stderr io.Writer) er
 	if err != nil {
 		return err
 	}
-	printer.locate(r.Verdicts)
+	printer.Locate(r.Verdicts)
 	if f.json {
 		err = format.JSON{W: stdout}.Line("mutants", r)
 	} else {
-		err = printer.report(r)
+		err = write(stdout, printer.Report(r))
 	}
 	if err != nil {
 		return err

@@ -1,18 +1,18 @@
 package main
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
-	"runtime/debug"
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/ijongo/screen"
 	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/target/bundle"
+	"github.com/ijongo/ijongo/internal/base/verdict"
+	"github.com/ijongo/ijongo/internal/report"
 )
 
 // unescaped returns the writer below a command's stdout or stderr, which
@@ -54,8 +54,7 @@ func (o printer) print(kind string, record any, text string) error {
 	if o.json {
 		return format.JSON{W: o.Writer}.Line(kind, record)
 	}
-	_, err := io.WriteString(o.Writer, text)
-	return err
+	return write(o.Writer, text)
 }
 
 // logTo prints a message. Line breaks in its arguments are indented, so that what follows them
@@ -73,32 +72,32 @@ func logger(w io.Writer) func(format string, args ...any) {
 	return func(format string, args ...any) { logTo(w, format, args...) }
 }
 
-// selfCommand returns the shell command that runs this program with args.
-func selfCommand(args ...string) string { return self() + " " + quote.Shell(args...) }
+// These name files and commands in messages, as reports do.
+var (
+	near        = quote.ShortPath
+	pathArg     = report.PathArg
+	selfCommand = report.Command
+)
 
-// pathArg is like near, but the result cannot be taken for a flag.
-func pathArg(path string) string {
-	if path = near(path); strings.HasPrefix(path, "-") {
-		return "." + string(filepath.Separator) + path
-	}
-	return path
+func write(w io.Writer, text string) error {
+	_, err := io.WriteString(w, text)
+	return err
 }
 
-// near is the path as it is printed.
-func near(path string) string { return quote.ShortPath(path) }
+// exitBy returns the error of a command that has printed a verdict and its reasons. It is nil for a pass.
+func exitBy(v verdict.Verdict) error {
+	switch code := v.ExitCode(); code {
+	case 0:
+		return nil
+	case errFound.Code:
+		return errFound
+	default:
+		return &exitError{Code: code}
+	}
+}
 
-// self is the command with which the user has called this program.
-func self() string {
-	if b, _ := ownBundle(); b != nil {
-		return quote.Shell(quote.LocalPath(near(filepath.Join(b.Dir, bundle.Command))))
-	}
-	path, err := os.Executable()
-	info, ok := debug.ReadBuildInfo()
-	if err != nil || !ok || !strings.Contains(filepath.ToSlash(path), "/go-build") {
-		return "ijongo"
-	}
-	if _, err := os.Stat("cmd/ijongo"); err == nil {
-		return "go run ./cmd/ijongo"
-	}
-	return "go run " + info.Path
+// isVerdict reports whether an error is one of exitBy, and so says nothing that has not been printed.
+func isVerdict(err error) bool {
+	exit, ok := errors.AsType[*exitError](err)
+	return ok && exit.Msg == ""
 }

@@ -25,6 +25,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/explain"
 	"github.com/ijongo/ijongo/internal/fleet"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
+	"github.com/ijongo/ijongo/internal/report"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/internal/target/bundle"
 	"github.com/ijongo/ijongo/rewrite"
@@ -153,7 +154,7 @@ func jsonOutputs(t *testing.T) map[string]any {
 	}
 	outputs := map[string]any{
 		"status":         filled[*campaign.Status](),
-		"status-store":   &storeStatus{Job: filled[*fleet.Job](), Bins: filled[coveredOf](), Edges: filled[coveredOf]()},
+		"status-store":   &report.Store{Job: filled[*fleet.Job](), Bins: filled[report.Coverage](), Edges: filled[report.Coverage]()},
 		"shard:event":    filled[shard.Event](),
 		"mutants":        filled[*mutants.Report](),
 		"list":           filled[*listing](),
@@ -164,7 +165,7 @@ func jsonOutputs(t *testing.T) map[string]any {
 		"test:flake":     filled[*flake.Flake](),
 		"test:slack":     filled[*flake.Slack](),
 		"test:test":      filled[tested](),
-		"test:end":       filled[totals](),
+		"test:end":       filled[report.Totals](),
 		"test:replay":    filled[format.Replay](),
 		"fuzz:summary":   filled[summaryRecord](),
 		"explain":        filled[explain.Record](),
@@ -184,7 +185,7 @@ func jsonOutputs(t *testing.T) map[string]any {
 	}
 
 	var out bytes.Buffer
-	o := &reporter{json: true, warned: true, stdout: &out, stderr: new(bytes.Buffer), target: &target.Target{Function: target.Function{Package: filled[*build.Package](), Name: "x"}, Dir: "x", Logf: t.Logf}}
+	o := &reporter{json: true, stdout: &out, stderr: new(bytes.Buffer), Search: report.Search{Target: &target.Target{Function: target.Function{Package: filled[*build.Package](), Name: "x"}, Dir: "x", Logf: t.Logf}}}
 	o.start(filled[*campaign.Config](), filled[*rewrite.Manifest]())
 	o.progress(filled[campaign.Progress]())
 	o.failed(filled[*campaign.Failure]())

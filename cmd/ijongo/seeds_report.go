@@ -16,40 +16,10 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/command/seeds"
+	"github.com/ijongo/ijongo/internal/report"
+	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/simulator"
 )
-
-// totals are what a search has done, as the last line of -json.
-type totals struct {
-	Tests, Runs, Flakes    int
-	Simulated              time.Duration
-	CPU                    time.Duration
-	Elapsed                time.Duration
-	Notes                  int `json:",omitempty"` // among Flakes
-	Together               int `json:",omitempty"` // runs of several tests in one process, besides Runs
-	Replays, ReplaysFailed int `json:",omitempty"` // stored failures, and those of them that do not pass
-}
-
-func (s *seeding) totals(r *seeds.Result) totals {
-	t := totals{Tests: len(r.Trials), Elapsed: time.Since(s.began), Replays: len(s.stored.replays), ReplaysFailed: len(s.stored.failed())}
-	for _, trial := range r.Trials {
-		t.Runs += trial.Runs
-		t.Flakes += len(trial.Flakes)
-		t.Simulated += trial.Simulated
-		t.CPU += trial.CPU
-	}
-	for _, g := range r.Groups {
-		t.Together += g.Runs
-		t.Simulated += g.Simulated
-		t.CPU += g.CPU
-	}
-	for _, f := range r.Flakes() {
-		if f.Note != "" {
-			t.Notes++
-		}
-	}
-	return t
-}
 
 // found says at once that a test has failed. Text says at the end what is known
 // of it then.
@@ -85,7 +55,8 @@ func (s *seeding) report(r *seeds.Result, err error) error {
 // print writes what was found: details, what was run, and for each flake the
 // lines that are worth an issue, last. A search that an error has stopped gets no tally.
 func (s *seeding) print(r *seeds.Result, stopped bool) error {
-	total := s.totals(r)
+	total := report.TotalsOf(r)
+	total.Elapsed, total.Replays, total.ReplaysFailed = time.Since(s.began), len(s.stored.replays), len(s.stored.failed())
 	if s.args.JSON {
 		return s.printJSON(r.Trials, total)
 	}
@@ -95,7 +66,7 @@ func (s *seeding) print(r *seeds.Result, stopped bool) error {
 	return errors.Join(s.printText(r, total, stopped), s.stored.summarize(s.stdout))
 }
 
-func (s *seeding) printText(r *seeds.Result, total totals, stopped bool) error {
+func (s *seeding) printText(r *seeds.Result, total report.Totals, stopped bool) error {
 	if total.Tests == 0 && len(s.stored.replays) > 0 {
 		return nil
 	}
@@ -107,20 +78,13 @@ func (s *seeding) printText(r *seeds.Result, total totals, stopped bool) error {
 			}
 		}
 	}
-	together := ""
-	if total.Together > 0 {
-		together = fmt.Sprintf(", with %s of tests together", plural.Of(total.Together, "run"))
-	}
-	_, err := fmt.Fprintf(s.stdout, "%s, %s: %.0f s simulated in %.1f s, %.1f s of CPU time%s\n",
-		plural.Of(total.Tests, "test"), plural.Of(total.Runs, "run"), total.Simulated.Seconds(), total.Elapsed.Seconds(), total.CPU.Seconds(), together)
-	if err != nil {
+	if err := write(s.stdout, doc.Text(total.Effort)); err != nil {
 		return err
 	}
 	if err := text.Flakes(list); err != nil || stopped || !s.gate.Bounded && total.Notes == 0 {
 		return err
 	}
-	_, err = fmt.Fprintf(s.stdout, "%s, %s\n", plural.Of(total.Flakes-total.Notes, "failure"), plural.Of(total.Notes, "note"))
-	return err
+	return write(s.stdout, doc.Text(total.Tally))
 }
 
 // untested names the tests and packages for which the time did not suffice.
@@ -174,7 +138,7 @@ type tested struct {
 	Simulated, CPU, Wall time.Duration
 }
 
-func (s *seeding) printJSON(trials []*flake.Trial, total totals) error {
+func (s *seeding) printJSON(trials []*flake.Trial, total report.Totals) error {
 	j := format.JSON{W: s.stdout}
 	for _, t := range trials {
 		s.said = errors.Join(s.said, j.Line("test", tested{t.Binary.Package, t.Name, t.Skipped, t.Runs, t.Failed, t.Simulated, t.CPU, t.Wall}))

@@ -34,7 +34,7 @@ func localDir(ctx context.Context, arg string, stderr io.Writer, part fleet.Part
 		logTo(stderr, "%s: %s; left out", j.URL, quote.Line(problem))
 	}
 	if !j.Complete() {
-		why := shardTally(j.Result)
+		why := j.Tally()
 		if n := len(j.Pending()); n > 0 {
 			why += "; " + plural.Of(n, "earlier failure") + " pending"
 		}
@@ -50,19 +50,4 @@ func localFailure(ctx context.Context, arg string, stderr io.Writer) (string, er
 	}
 	url, name, _ := strings.Cut(arg, "#")
 	return localDir(ctx, url, stderr, fleet.Failure(name))
-}
-
-// shardTally counts the shards by state: "4 shards: 3 ended, 1 missing".
-func shardTally(r *shard.Result) string {
-	count := make(map[shard.Phase]int)
-	for _, s := range r.Shards {
-		count[s.State]++
-	}
-	var parts []string
-	for _, p := range shard.Phases {
-		if count[p] > 0 {
-			parts = append(parts, fmt.Sprint(count[p], " ", p))
-		}
-	}
-	return plural.Of(r.Count, "shard") + ": " + strings.Join(parts, ", ")
 }

@@ -13,9 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/command/scaffold"
 	"github.com/ijongo/ijongo/internal/project/patterns"
@@ -97,19 +95,6 @@ func suggestByRuns(ctx context.Context, harness, run string, n int, timeout time
 	}
 	t.Logf("%s%s", plural.Of(len(kept(list)), "suggestion"), dropped(list))
 	return list, nil
-}
-
-// suggestCommand returns the command that proposes annotations for the servers of a cluster.
-func suggestCommand(p *build.Package) string {
-	servers := p.Servers()
-	if len(servers) == 0 {
-		return selfCommand("help", "suggest")
-	}
-	command := selfCommand(append([]string{"suggest", "-deps"}, servers...)...)
-	if dir := pathArg(p.Dir); dir != "." && p.Module.Dir == p.Dir { // it may be the only module that has them
-		return "cd " + quote.Shell(dir) + " && " + command
-	}
-	return command
 }
 
 func writeSuggestions(list []suggest.Suggestion, stdout io.Writer) error {

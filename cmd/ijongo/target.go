@@ -8,7 +8,6 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -17,12 +16,9 @@ import (
 	"github.com/ijongo/ijongo/internal/target/bundle"
 )
 
-// ownBundle returns the bundle that this command is part of, or nil.
-var ownBundle = sync.OnceValues(bundle.Own)
-
 // ownSource returns the bundle that this command is part of, or else the checkout.
 func ownSource(stderr io.Writer) target.Source {
-	b, _ := ownBundle() // after an error, dispatch runs no command
+	b, _ := bundle.Own() // after an error, dispatch runs no command
 	return target.Source{Bundle: b, Logf: logger(stderr)}
 }
 
@@ -86,7 +82,7 @@ func describeBinary(t *target.Target, b *build.Binary, stderr io.Writer) {
 // adviseInstrumenting names the libraries behind a cluster's programs, if none guides the search.
 func adviseInstrumenting(ctx context.Context, t *target.Target, b *build.Binary) {
 	programs := t.Package.RequiredPrograms()
-	if bundled, _ := ownBundle(); bundled != nil || t.Info.Instrument != "" || len(programs) == 0 {
+	if bundled, _ := bundle.Own(); bundled != nil || t.Info.Instrument != "" || len(programs) == 0 {
 		return
 	}
 	l, err := t.Listing(ctx)

@@ -18,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/internal/project/patterns"
+	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/simulator"
 )
@@ -108,7 +109,7 @@ func (r *regressions) replay(ctx context.Context, w io.Writer) error {
 			word = "FAIL"
 		}
 		r.replays = append(r.replays, format.Replay{Package: t.Package, Test: t.Name, File: t.File, Code: code, Output: printed.String(), Wall: time.Since(began)})
-		if _, err := fmt.Fprintf(w, "%s\t%s\n%s\n", word, near(t.File), indent(printed.String())); err != nil {
+		if _, err := fmt.Fprintf(w, "%s\t%s\n%s\n", word, near(t.File), doc.Indent(printed.String())); err != nil {
 			return err
 		}
 	}

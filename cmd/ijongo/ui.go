@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/ijongo/screen"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/report"
 )
 
 // errNoScreen is the error of -ui without a terminal.
@@ -24,12 +25,12 @@ var errNoScreen = errors.New("-ui: standard output is not a terminal (leave -ui 
 func (o *reporter) onScreen(ctx context.Context, c campaign.Config) (*campaign.Result, error) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	place := fmt.Sprintf("seed %d, %s, campaign directory %s", c.Seed, plural.Of(c.Workers, "worker"), near(o.target.Dir))
-	s := screen.New(unescaped(o.stdout), o.target.Name+" of "+o.target.Package.ImportPath, place, stop)
+	place := fmt.Sprintf("seed %d, %s, campaign directory %s", c.Seed, plural.Of(c.Workers, "worker"), near(o.Target.Dir))
+	s := screen.New(unescaped(o.stdout), o.Target.Name+" of "+o.Target.Package.ImportPath, place, stop)
 	var notes bytes.Buffer
-	logf := o.target.Logf
+	logf := o.Target.Logf
 	c.Logf = logger(io.MultiWriter(s, &notes))
-	o.target.Logf = c.Logf
+	o.Target.Logf = c.Logf
 	c.Progress = s.Progress
 	c.Failed, c.Minimized, c.Updated = s.Failure, s.Failure, s.Failure
 	var result *campaign.Result
@@ -44,7 +45,7 @@ func (o *reporter) onScreen(ctx context.Context, c campaign.Config) (*campaign.R
 		return nil, fmt.Errorf("ijongo fuzz: -ui: %w", err)
 	}
 	running.Wait()
-	o.target.Logf = logf
+	o.Target.Logf = logf
 	_, err := notes.WriteTo(o.stderr)
 	return result, errors.Join(failed, err)
 }
@@ -98,7 +99,7 @@ func feed(ctx context.Context, s *screen.Screen, dir string) error {
 		if status.Progress != nil {
 			s.Progress(*status.Progress)
 		}
-		for _, f := range current(status.Failures) {
+		for _, f := range report.Current(status.Failures) {
 			s.Failure(f)
 		}
 		select {

@@ -15,6 +15,8 @@ import (
 	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
+	"github.com/ijongo/ijongo/internal/report"
+	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -65,9 +67,9 @@ func printOutcome(ctx context.Context, w printer, in *stored.Input, o wire.Outco
 	r, result := recordOf(in, o, account, more), fmt.Sprintf("ok: %s does not fail", in.Target.Name)
 	switch v := r.Verdict; {
 	case v == verdict.Failed && in.IsCluster():
-		result = fmt.Sprintf("--- FAIL: %s: %s\n%s", in.Target.Name, quote.Line(r.Headline), indent(symptom.Text(symptom.Message(o.Text, symptom.AllCalls))))
+		result = fmt.Sprintf("--- FAIL: %s: %s\n%s", in.Target.Name, quote.Line(r.Headline), doc.Indent(symptom.Text(symptom.Message(o.Text, symptom.AllCalls))))
 	case v == verdict.Failed:
-		result = fmt.Sprintf("--- FAIL: %s: %s\n%s", in.Target.Name, quote.Line(o.Key), indent(o.Text))
+		result = fmt.Sprintf("--- FAIL: %s: %s\n%s", in.Target.Name, quote.Line(o.Key), doc.Indent(o.Text))
 	case v == verdict.Inconclusive && o.Skipped:
 		result = fmt.Sprintf("inconclusive: %s skips this input, so it tests nothing", in.Target.Name)
 	case v == verdict.Inconclusive:
@@ -76,7 +78,7 @@ func printOutcome(ctx context.Context, w printer, in *stored.Input, o wire.Outco
 		result += " any more"
 	}
 	if r.Verdict == verdict.Passed && in.Unchecked && in.Kind != stored.NoFaults {
-		in.Target.Logf("%s", unchecked)
+		in.Target.Logf("%s", report.Unchecked)
 	}
 	text := asLines(o.Timeline) + result + "\n" + more
 	if in.IsCluster() {
@@ -110,22 +112,12 @@ func printVerdict(ctx context.Context, w printer, in *stored.Input, v *repro.Ver
 	return printOutcome(ctx, w, in, o, account, describeVerdict(s, v)+more)
 }
 
-// caveat returns lines on the runs of a pass that were not decided or have notes, or "".
-func caveat(w *wire.Workloads, runs int) (text string) {
-	for _, line := range slices.Concat(noteLines(w, uint64(runs)), excusedLines(w, uint64(runs)), []string{undecided(w, uint64(runs))}) {
-		if line != "" {
-			text += line + "\n"
-		}
-	}
-	return text
-}
-
 // caveatOf is the caveat of one run.
 func caveatOf(o wire.Outcome) string {
 	if o.Played == nil {
 		return ""
 	}
-	return caveat(o.Played.Workloads, 1)
+	return report.Caveat(o.Played.Workloads, 1)
 }
 
 // changes says why the run is not the one that was recorded.
@@ -156,7 +148,7 @@ func changes(s *scenario.Scenario, v *repro.Verdict) (lines []string) {
 func describeVerdict(s *scenario.Scenario, v *repro.Verdict) string {
 	switch {
 	case v.Result == repro.Passes:
-		return fmt.Sprintf("passes with %s, of which %d took all steps; %s\n", plural.Of(v.Tried, "seed"), v.Effective, failedBefore(s)) + caveat(v.Workloads, v.Tried)
+		return fmt.Sprintf("passes with %s, of which %d took all steps; %s\n", plural.Of(v.Tried, "seed"), v.Effective, failedBefore(s)) + report.Caveat(v.Workloads, v.Tried)
 	case v.Result == repro.FailsOtherwise:
 		return fmt.Sprintf("fails with seed %d, but not with %q: none of %s did\n", v.Seed, s.Expect, plural.Of(v.Tried, "seed"))
 	case v.Tried > 1:

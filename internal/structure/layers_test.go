@@ -11,6 +11,7 @@ import (
 // nearest directory around it, and imports only from that layer and from those below.
 var layers = [][]string{
 	{"cmd", "bench", "internal/cmd", "fuzz", "sim"}, // programs, and earlier import paths
+	{"internal/report"},
 	{"internal/fleet"},
 	{"internal/command", "internal/failure/explain"}, // explain builds targets, as the commands do
 	{"internal/target"},

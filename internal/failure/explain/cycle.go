@@ -51,7 +51,7 @@ func (r *Report) Picture() *Picture {
 	p := &Picture{Title: fmt.Sprintf("%s, a cycle of %s", oneLine(r.Cycle.Anomaly), plural.Of(len(all), "transaction"))}
 	for i, t := range all {
 		b := boxOf(t, all[(i+len(all)-1)%len(all)].Next)
-		p.Boxes, p.Width = append(p.Boxes, b), max(p.Width, utf8.RuneCountInString(b.heading()))
+		p.Boxes, p.Width = append(p.Boxes, b), max(p.Width, utf8.RuneCountInString(b.Heading()))
 		for _, o := range b.Ops {
 			p.Width = max(p.Width, utf8.RuneCountInString(o.Text))
 		}
@@ -91,33 +91,5 @@ func boxOf(t wire.Transaction, previous wire.Dependency) Box {
 	return b
 }
 
-func (b Box) heading() string { return b.Name + " " + b.Outcome }
-
-// String draws the boxes and arrows. An asterisk marks the operations that the arrows are about.
-func (p *Picture) String() string {
-	var s strings.Builder
-	rule := strings.Repeat("─", p.Width)
-	for i, b := range p.Boxes {
-		outside, entrance, top := "│  ", "│  ", "─▼──"
-		if i == 0 {
-			outside, entrance, top = "   ", "┌─►", "────"
-		}
-		fmt.Fprintf(&s, "%s┌%s%s┐\n", outside, top, rule)
-		fmt.Fprintf(&s, "%s│ %-*s │\n", entrance, p.Width+2, b.heading())
-		for _, o := range b.Ops {
-			mark := ' '
-			if o.Involved {
-				mark = '*'
-			}
-			fmt.Fprintf(&s, "│  │ %c %-*s │\n", mark, p.Width, o.Text)
-		}
-		fmt.Fprintf(&s, "│  └─┬──%s┘\n│    │ %s: %s\n", rule, b.Next.Kind, b.Next.Why)
-	}
-	return s.String() + "└────┘\n"
-}
-
-func (r *Report) writeCycle(b *strings.Builder) {
-	if p := r.Picture(); p != nil {
-		fmt.Fprintf(b, "%s:\n\n%s\n\n%s\n\n", p.Title, indent(p.String()), strings.Join(p.Notes, "\n"))
-	}
-}
+// Heading returns the first line of the box.
+func (b Box) Heading() string { return b.Name + " " + b.Outcome }

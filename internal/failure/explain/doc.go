@@ -1,4 +1,4 @@
-// Package explain says why an input fails. [Of] makes the runs and returns one record, the [Report].
-// Every form of output is a function of that record, and makes no run: one screen with the cause first, the whole
-// text, a bug report and JSON. [Report.AddDetails] makes the further runs for a page or a bug report.
+// Package explain finds out why an input fails. [Of] makes the runs and returns one record, the [Report].
+// [Report.AddDetails] makes the further runs for a page or a bug report. The other methods select from that record,
+// and make no run. The packages below internal/report print it.
 package explain

@@ -112,3 +112,11 @@ func (r *Report) finding(s trait.Sighting, rank rank) *Finding {
 	}
 	return f
 }
+
+// Suspects returns what only failing runs do, in order of time.
+func (r *Report) Suspects() []trait.Shared {
+	if r.Diagnosis != nil && len(r.Diagnosis.Suspects) > 0 {
+		return r.Diagnosis.Suspects
+	}
+	return r.Shared
+}

@@ -2,10 +2,7 @@ package explain
 
 import (
 	"context"
-	"fmt"
-	"strings"
 
-	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/internal/failure/explain/life"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -35,28 +32,4 @@ func (r *Report) follow(ctx context.Context, in *stored.Input, failing wire.Outc
 		r.Lives[0].Doubts = append(r.Lives[0].Doubts, "Values and times are of another failing run: recording messages and files changes this one.")
 	}
 	return nil
-}
-
-func (r *Report) writeLives(b *strings.Builder) {
-	for _, l := range r.Lives {
-		fmt.Fprintf(b, "%s:\n\n", quote.Line(l.Title()))
-		writeEvents(b, l.Events)
-		if len(l.Events) > 0 {
-			b.WriteString("\n")
-		}
-		for _, doubt := range l.Doubts {
-			b.WriteString(quote.Line(doubt) + "\n")
-		}
-		b.WriteString(quote.Line(l.Conclusion) + "\n\n")
-	}
-}
-
-func writeEvents(b *strings.Builder, events []life.Event) {
-	for _, e := range events {
-		if e.Kind == life.Omitted {
-			fmt.Fprintf(b, "%13s%s\n", "", e.Text)
-		} else {
-			fmt.Fprintf(b, "%12.6f %s| %s\n", e.At.Seconds(), e.Machine, quote.Line(e.Line()))
-		}
-	}
 }

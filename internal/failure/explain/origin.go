@@ -26,7 +26,7 @@ type Origin struct {
 	Dependencies []Version // the other modules
 	Replay       Replay
 
-	paths localPaths
+	Paths LocalPaths
 }
 
 // A Version names a module or a tool, and its version.
@@ -43,40 +43,6 @@ type Replay struct {
 	File, Input string   // the name of a file, relative to that directory, and its text
 	Scenario    bool     // the file is a scenario
 	Commands    []string // commands for a shell in that directory
-}
-
-// Needs returns sentences on the harness, and where it is. Code quotes the names in them.
-func (r *Replay) Needs(code func(string) string) string {
-	const mostFiles = 8
-	var files []string
-	for _, name := range r.Files[:min(len(r.Files), mostFiles)] {
-		files = append(files, code(name))
-	}
-	if len(r.Files) > mostFiles {
-		files = append(files, "…")
-	}
-	text := fmt.Sprintf("It needs the harness %s of the package %s", code(r.Test), code(r.Package))
-	if len(files) > 0 {
-		text += " (" + strings.Join(files, ", ") + ")"
-	}
-	const ask = " Ask for its module if that is not attached."
-	c := r.Checkout
-	if c == nil {
-		return text + ", which is not committed to a git repository." + ask
-	}
-	where := "at the top"
-	if c.Dir != "" {
-		where = "in the directory " + code(c.Dir)
-	}
-	switch {
-	case len(r.Local) > 0 && !c.Dirty:
-		return fmt.Sprintf("%s. That is %s of its repository, at the commit %s, which does not have %s as it was built.%s", text, where, code(c.Commit), code(r.Local[0]), ask)
-	case c.Dirty:
-		return fmt.Sprintf("%s. That is %s of its repository, with changes since the commit %s.%s", text, where, code(c.Commit), ask)
-	case c.Remote == "":
-		return fmt.Sprintf("%s. That is %s of its repository, at the commit %s, which may not be published.%s", text, where, code(c.Commit), ask)
-	}
-	return text + ". These commands lead to it:"
 }
 
 // Clone returns the commands that lead to the harness's directory, or nil if it is not known to be published.
@@ -107,7 +73,7 @@ func (r *Report) origin(ctx context.Context, in *stored.Input, tool string) (o O
 		return o, err
 	}
 	o.Versions = append(o.Versions, Version{"Go", built.GoVersion + " " + runtime.GOOS + "/" + runtime.GOARCH}, Version{"ijongo", tool})
-	if o.paths, err = pathsOf(ctx, in.Target, modules); err != nil {
+	if o.Paths, err = pathsOf(ctx, in.Target, modules); err != nil {
 		return o, err
 	}
 	if r.Scenario != nil {
@@ -188,7 +154,7 @@ func (r *Report) replayScenario(t *target.Target, o *Origin) {
 	s := r.Scenario.Clone()
 	s.Run = 0 // may be that of another seed
 	t.Info.Stamp(s, t.Package.Dir, wire.Outcome{})
-	s.Expect = o.paths.before(r.Key) // a part will do
+	s.Expect = o.Paths.before(r.Key) // a part will do
 	o.Replay.File, o.Replay.Input, o.Replay.Scenario = "failure"+campaign.ScenarioExt, string(s.Format()), true
 	o.Replay.Commands = []string{quote.Shell("ijongo", "replay", o.Replay.File)}
 }

@@ -15,36 +15,36 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// localPaths are directories of the user's machine, with the names that stand for them in public.
+// LocalPaths are directories of the user's machine, with the names that stand for them in public.
 // The longest comes first.
-type localPaths []localPath
+type LocalPaths []localPath
 
 type localPath struct{ dir, name string }
 
 // pathsOf returns the directories of this machine that the texts of a run may name.
-func pathsOf(ctx context.Context, t *target.Target, modules []*target.Module) (p localPaths, err error) {
+func pathsOf(ctx context.Context, t *target.Target, modules []*target.Module) (p LocalPaths, err error) {
 	for _, m := range modules {
-		p.add(m.Dir, strings.TrimSuffix(m.Path+"@"+cmp.Or(m.Replace, &m.Listed).Version, "@"))
+		p.Add(m.Dir, strings.TrimSuffix(m.Path+"@"+cmp.Or(m.Replace, &m.Listed).Version, "@"))
 	}
-	p.add(t.Package.Dir, t.Package.ImportPath)
-	p.add(t.Dir, "$CAMPAIGN")
+	p.Add(t.Package.Dir, t.Package.ImportPath)
+	p.Add(t.Dir, "$CAMPAIGN")
 	if len(modules) > 0 { // a bundle needs no go command
 		dirs, err := goenv.DecodeOne[map[string]string](module.Go(t.Context(ctx), t.Package.Dir, "env", "-json", "GOROOT", "GOMODCACHE", "GOCACHE"))
 		if err != nil {
 			return nil, err
 		}
 		for _, name := range slices.Sorted(maps.Keys(dirs)) {
-			p.add(dirs[name], "$"+name)
+			p.Add(dirs[name], "$"+name)
 		}
 	}
 	for _, name := range []string{"HOME", "PWD", "TMPDIR", "XDG_CACHE_HOME"} {
-		p.add(os.Getenv(name), "$"+name)
+		p.Add(os.Getenv(name), "$"+name)
 	}
 	return p, nil
 }
 
-// add adds a directory, unless it has a name, or is one that every machine has.
-func (p *localPaths) add(dir, name string) {
+// Add adds a directory, unless it has a name, or is one that every machine has.
+func (p *LocalPaths) Add(dir, name string) {
 	if !filepath.IsAbs(dir) {
 		return
 	}
@@ -64,7 +64,7 @@ func (p *localPaths) add(dir, name string) {
 var continues = regexp.MustCompile(`^[\pL\pN_-]`)
 
 // find returns the position of the first directory in a text, or -1.
-func (p localPaths) find(text string) (int, localPath) {
+func (p LocalPaths) find(text string) (int, localPath) {
 	for at := range len(text) {
 		if text[at] != '/' || at > 0 && continues.MatchString(text[at-1:at]) {
 			continue
@@ -78,8 +78,8 @@ func (p localPaths) find(text string) (int, localPath) {
 	return -1, localPath{}
 }
 
-// hide returns a text with the names in place of the directories.
-func (p localPaths) hide(text string) string {
+// Hide returns a text with the names in place of the directories.
+func (p LocalPaths) Hide(text string) string {
 	var b strings.Builder
 	for at, path := p.find(text); at >= 0; at, path = p.find(text) {
 		b.WriteString(text[:at] + path.name)
@@ -93,7 +93,7 @@ func (p localPaths) hide(text string) string {
 }
 
 // before returns a text up to its first directory.
-func (p localPaths) before(text string) string {
+func (p LocalPaths) before(text string) string {
 	if at, _ := p.find(text); at >= 0 {
 		return text[:at]
 	}

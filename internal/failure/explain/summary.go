@@ -125,12 +125,13 @@ func (r *Report) name(n cause.Need) string {
 		return "the setting " + scenario.Choices{n.Setting}.String()
 	}
 	if len(n.Repeats) > 0 {
-		return fmt.Sprintf("%s or its %s", r.step(n.Step), plural.Of(len(n.Repeats), "repetition"))
+		return fmt.Sprintf("%s or its %s", r.Step(n.Step), plural.Of(len(n.Repeats), "repetition"))
 	}
-	return r.step(n.Step)
+	return r.Step(n.Step)
 }
 
-func (r *Report) step(i int) string {
+// Step names a step by its number and its text.
+func (r *Report) Step(i int) string {
 	return fmt.Sprintf("step %d (%v)", i, r.Scenario.Steps[i])
 }
 

@@ -72,11 +72,11 @@ func TestSummary(t *testing.T) {
 
 func TestClustersHaveStepsAndLibrariesEvents(t *testing.T) {
 	for cluster, want := range map[bool]string{
-		true:  "After step 0 all of them fail.\nIt takes 1 step: without it this scenario passes.\n",
-		false: "After event 0 all of them fail.\nIt takes 1 event: without it this schedule passes.\n",
+		true:  "After step 0 all of them fail.\nIt takes 1 step: without it this scenario passes.",
+		false: "After event 0 all of them fail.\nIt takes 1 event: without it this schedule passes.",
 	} {
 		r := Report{Cluster: cluster, Chances: []int{1, 5}, Runs: 5, Events: 1}
-		if got := r.conclusion(); !strings.HasSuffix(got, want) {
+		if got := strings.Join(r.Odds(), "\n"); !strings.HasSuffix(got, want) {
 			t.Errorf("got %q, want it to end with %q", got, want)
 		}
 	}

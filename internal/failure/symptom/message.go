@@ -69,3 +69,6 @@ func Text(lines []Line) string {
 	}
 	return b.String()
 }
+
+// Brief returns the lines of [Message] as a text.
+func Brief(text string, calls int) string { return Text(Message(text, calls)) }

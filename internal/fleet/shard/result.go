@@ -7,13 +7,14 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/ijongo/ijongo/internal/base/fatal"
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
+	"golang.org/x/sync/errgroup"
 )
 
 // Readers is how many requests a reader of the store sends at once.
@@ -328,4 +329,19 @@ func (r *Result) Corpus(ctx context.Context, i int, add func([]byte) error) (bad
 		}
 	}
 	return bad, nil
+}
+
+// Tally counts the shards by state: "4 shards: 3 ended, 1 missing".
+func (r *Result) Tally() string {
+	count := make(map[Phase]int)
+	for _, s := range r.Shards {
+		count[s.State]++
+	}
+	var parts []string
+	for _, p := range Phases {
+		if count[p] > 0 {
+			parts = append(parts, fmt.Sprint(count[p], " ", p))
+		}
+	}
+	return plural.Of(r.Count, "shard") + ": " + strings.Join(parts, ", ")
 }

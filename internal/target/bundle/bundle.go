@@ -11,13 +11,13 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
-
-	"golang.org/x/mod/module"
+	"sync"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/rewrite"
+	"golang.org/x/mod/module"
 )
 
 // Format is the version of the layout and of the index.
@@ -82,7 +82,9 @@ type Tests struct {
 }
 
 // Own opens the bundle that this program is part of. It returns nil if there is none.
-func Own() (*Bundle, error) {
+var Own = sync.OnceValues(openOwn)
+
+func openOwn() (*Bundle, error) {
 	program, err := os.Executable()
 	if err == nil {
 		program, err = filepath.EvalSymlinks(program)

@@ -1,0 +1,91 @@
+package explanation
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/failure/experiment"
+	"github.com/ijongo/ijongo/internal/failure/symptom"
+	"github.com/ijongo/ijongo/internal/report/doc"
+)
+
+func (r sections) failure(d *doc.Document) {
+	d.Line("%s: %s", r.Test, r.Headline())
+	d.Quote(r.Message())
+}
+
+// briefFailure has the message without what the headline says, and with the source at the top of its first stack.
+func (r sections) briefFailure(d *doc.Document) {
+	d.Line("%s: %.300s", r.Test, r.Headline())
+	text, sourced := strings.TrimPrefix(r.Text, "violated: "+r.Key+"\n"), false
+	if r.Check != "" {
+		text = strings.TrimPrefix(text, r.Check+": ")
+	}
+	var lines []doc.Phrase
+	for _, l := range symptom.Message(text, 3+d.Detail) {
+		lines = append(lines, doc.F("%.300s", l.Text))
+		if l.Pos != "" && !sourced {
+			lines, sourced = append(lines, sourceLine(r.Sources, l.Pos, "      ")...), true
+		}
+	}
+	d.Code(doc.AtMost(4+3*d.Detail, lines)...)
+}
+
+// title names the symptom of a cluster, and the function in which its cause is.
+func (r sections) title(d *doc.Document) {
+	title := r.Test + ": " + r.Key
+	if r.Cluster {
+		title = capital(r.Headline()) + r.occasion()
+	}
+	d.Heading(1, "%s", title)
+}
+
+// occasions has how a title ends, by the kind of the first cause.
+var occasions = map[experiment.Kind]string{
+	experiment.Error: ", after an I/O error in %s", experiment.Loss: ", after a power cut that follows %s",
+	experiment.Delay: ", after a delay in %s", experiment.Crash: ", after a crash in %s",
+}
+
+func (r sections) occasion() string {
+	causes := r.Diagnosis.Confirmed()
+	if len(causes) == 0 {
+		return ""
+	}
+	places := causes[0].Places
+	if len(places[0].Stack) == 0 || len(places) > 1 && places[1].Role == places[0].Role { // none of several stands for all
+		return ""
+	}
+	return fmt.Sprintf(occasions[causes[0].Kind], places[0].Callers()[0].Func)
+}
+
+// reproduced introduces the failure to a reader who does not know ijongo.
+func (r sections) reproduced(d *doc.Document) {
+	if r.Cluster {
+		d.Heading(2, "Failure")
+	}
+	how := "a fuzzer"
+	if r.Scenario != nil || len(r.Records) > 0 {
+		how = "a deterministic simulator that injects faults"
+	}
+	d.Line("[ijongo](https://github.com/ijongo/ijongo), %s, reproduces this failure:", how)
+	d.Quote(r.Message())
+}
+
+func (r sections) waits(d *doc.Document) {
+	var lines []doc.Phrase
+	for i, sentence := range r.Waits() {
+		lines = append(lines, doc.F("%s", sentence))
+		if i == 0 {
+			d.Line("Who waits for whom:")
+			lines = append(lines, sourceLine(r.Sources, firstPosition(sentence), "  ")...)
+		}
+	}
+	d.Code(doc.AtMost(3+d.Detail, lines)...)
+}
+
+// firstPosition returns the position in the first parentheses of a sentence that have one, or "".
+func firstPosition(sentence string) string {
+	_, rest, _ := strings.Cut(sentence, " (")
+	pos, _, _ := strings.Cut(rest, ")")
+	return pos
+}

@@ -1,0 +1,124 @@
+package explanation
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/explain"
+	"github.com/ijongo/ijongo/internal/report/doc"
+	"github.com/ijongo/ijongo/story"
+)
+
+// steps lists the steps that act. If they are too many, it leaves out those that the failure does not need, and
+// then the first ones.
+func (r sections) steps(d *doc.Document) {
+	if r.Scenario == nil {
+		return
+	}
+	var needed, needless []int
+	if r.Diagnosis != nil {
+		needed, needless = r.Diagnosis.Needed, r.Diagnosis.Needless
+	}
+	steps, title := edit.Acting(r.Scenario), "Steps:"
+	if all, most := len(steps), 3+d.Detail; all > most || len(needless) > 2 {
+		steps = slices.DeleteFunc(steps, func(i int) bool { return slices.Contains(needless, i) && len(needed) > 0 })
+		steps = steps[max(len(steps)-most, 0):]
+		title = fmt.Sprintf("Steps, %d of %d (without needless and earlier steps):", len(steps), all)
+	} else if all > 1 && len(needed) == all {
+		title = "Steps, each of which the run needs to fail:"
+	}
+	if len(steps) == 0 {
+		title = "The run has no step that acts."
+	}
+	d.Line("%s", title)
+	for _, i := range steps {
+		line := doc.F("%.160s", r.Scenario.Steps[i].String())
+		if slices.Contains(needless, i) {
+			line = line.Plus("  # the run fails without it too")
+		}
+		d.Code(line)
+	}
+}
+
+func (r sections) study(d *doc.Document) {
+	if len(r.Summary) > 0 {
+		d.Heading(2, "With other seeds")
+		d.List(r.Summary...)
+	}
+}
+
+func (r sections) conclusion(d *doc.Document) { d.List(r.Conclusion()...) }
+
+// What is drawn of a long story: the beginning of each event, and the end.
+const FirstRows, LastRows = 8, 30
+
+// Draw adds a sequence diagram, with a margin beside each event.
+func Draw(d *doc.Document, told *story.Story, margin func(event int) string) {
+	var b strings.Builder
+	told.Write(&b, margin) // a strings.Builder takes all
+	if b.Len() > 0 {
+		d.Draw("%s", doc.Verbatim(b.String()))
+	}
+}
+
+// margin is what stands beside an event: its number, and how many of the schedules fail that
+// begin like this one.
+func (r sections) margin(event int) string {
+	if event < 0 || len(r.Chances) == 0 {
+		return strings.Repeat(" ", 12)
+	}
+	return fmt.Sprintf("%5d %3d%%  ", event, 100*r.Chances[min(event+1, len(r.Chances)-1)]/r.Runs)
+}
+
+// diagram draws the run, with the chance of failure beside each event.
+func (r sections) diagram(whole bool) doc.Report {
+	return func(d *doc.Document) {
+		told := story.Of(r.Records, r.Timeline)
+		if !whole {
+			told = told.Brief(FirstRows, LastRows)
+		}
+		Draw(d, told, r.margin)
+		if len(r.Chances) > 0 {
+			d.Line("")
+			d.List(r.Odds()...)
+		}
+	}
+}
+
+// end draws the last rows of a library's run.
+func (r sections) end(d *doc.Document) {
+	told := story.Of(nil, r.Timeline).Brief(FirstRows, LastRows)
+	if left := len(told.Rows) - 6 - 4*d.Detail; left > 0 {
+		d.Line("The end of the run:")
+		told.Rows = told.Rows[left:]
+	}
+	if len(told.Rows) > 0 {
+		Draw(d, told, r.margin)
+	}
+}
+
+// keyLines has the key lines of a cluster's timeline, or the end of a library's diagram.
+func (r sections) keyLines(d *doc.Document) {
+	lines := slices.DeleteFunc(r.Lines(r.Evidence()), func(l explain.Line) bool { return !l.Key })
+	told := story.Of(r.Records, r.Timeline)
+	switch {
+	case len(r.Records) == 0 && len(told.Rows) > 0:
+		d.Heading(2, "The lines that matter")
+		told.Rows = told.Rows[max(0, len(told.Rows)-explain.KeyLines):]
+		Draw(d, told, r.margin)
+		r.conclusion(d)
+	case len(lines) > 0:
+		d.Heading(2, "The lines that matter")
+		d.Line("These are chosen from %s. Times are simulated seconds, and the clients run on `harness`.", plural.Of(len(r.Timeline), "line"))
+		if r.NearRun && slices.ContainsFunc(lines, func(l explain.Line) bool { return l.Kind == explain.FindingLine }) {
+			d.Line("The times of findings are approximate.")
+		}
+		for _, l := range lines {
+			l.Text, _, _ = strings.Cut(l.Text, "\n")
+			d.Quote(l.String())
+		}
+	}
+}

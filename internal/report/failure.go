@@ -1,0 +1,241 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/symptom"
+	"github.com/ijongo/ijongo/internal/report/doc"
+	"github.com/ijongo/ijongo/internal/report/explanation"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/story"
+)
+
+// What a report shows of a cluster's failure.
+const (
+	reportedCalls   = 8  // of each stack in its message
+	reportedCallers = 1  // of each place of its cause
+	reportedSteps   = 12 // the last ones
+	reportedWaits   = 4  // the first ones
+	firstLines      = 8  // of its message, before it is shrunk
+)
+
+// Failure returns the report of a failure as text.
+func (o *Search) Failure(f *campaign.Failure) string {
+	return doc.Text(func(d *doc.Document) {
+		if s := scenarioOf(f); s != nil {
+			o.scenarioFailure(d, f, s)
+		} else {
+			o.inputFailure(d, f)
+		}
+	})
+}
+
+// scenarioOf returns the scenario of a failure, or nil if it has none.
+func scenarioOf(f *campaign.Failure) *scenario.Scenario {
+	s, err := scenario.Parse([]byte(f.Scenario))
+	if err != nil {
+		return nil
+	}
+	return s
+}
+
+// inputFailure reports a failure that is known by its bytes.
+func (o *Search) inputFailure(d *doc.Document, f *campaign.Failure) {
+	d.Line("--- FAIL: %s: %s", o.Target.Name, f.Key)
+	d.Quote(f.Text)
+	d.Gap()
+	d.Sources = o.Sources
+	what, file := "input", fileOf(f)
+	if f.Events {
+		what = "schedule"
+	}
+	d.Field(what, "%s, %d before shrinking", f.Length(), f.Found)
+	flakiness(d, f)
+	remarks(d, f)
+	d.Field("file", "%s", near(file))
+	if f.GoFile != "" && o.plain(f) {
+		d.Field("go test", "%s", o.goTest(f, goTest(o.Target.Package.Dir)))
+	}
+	d.Field("replay", "%s", commandOn("replay", file))
+	if f.Events {
+		d.Field("why", "%s", commandOn("explain", file))
+	}
+}
+
+// scenarioFailure reports the failure of a cluster: what went wrong, the steps, the cause, and what to do next.
+func (o *Search) scenarioFailure(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
+	d.Line("--- FAIL: %s: %s", o.Target.Name, headline(f))
+	d.Sources = o.Sources
+	d.Quote(symptom.Brief(f.Text, reportedCalls))
+	d.Gap()
+	d.Fields("steps", stepLines(f, s)...)
+	waits := symptom.Waits(f.Records, f.Text)
+	d.Fields("waits", waits[:min(len(waits), reportedWaits)]...)
+	if !o.cause(d, f) {
+		noCause(d, f)
+	}
+	causeRemarks(d, f)
+	flakiness(d, f)
+	remarks(d, f)
+	o.scenarioRemarks(d, f, s)
+	d.Field("scenario", "%s, %s", near(f.ScenarioPath()), ScenarioSize(s))
+	d.Field("why", "%s", commandOn("explain", f.ScenarioPath()))
+	d.Field("then", "with the same file, replay prints the timeline, and confirm checks a fix")
+}
+
+// postedFailure reports a failure with all that it takes to repeat it elsewhere.
+func (o *Search) postedFailure(d *doc.Document, f *campaign.Failure) error {
+	title, message := f.Key, f.Text
+	if f.Scenario != "" {
+		title, message = headline(f), symptom.Brief(f.Text, symptom.AllCalls)
+	}
+	d.Heading(3, "%s", doc.Name(title))
+	o.cause(d, f)
+	d.Gap()
+	d.Quote(message)
+	remarks(d, f)
+	causeRemarks(d, f)
+	if len(f.Timeline) > 0 {
+		d.Folded("What happens, in "+f.Length(), func() {
+			explanation.Draw(d, story.Of(f.Records, f.Timeline).Brief(explanation.FirstRows, explanation.LastRows), func(int) string { return "" })
+		})
+	}
+	return o.reproduction(d, f)
+}
+
+func headline(f *campaign.Failure) string { return symptom.Headline(f.Key, f.Oracle, f.Text) }
+
+// mostInput is the longest input that a comment has, in bytes of its text.
+const mostInput = 4000
+
+func (o *Search) reproduction(d *doc.Document, f *campaign.Failure) error {
+	name := o.Target.Name + "/" + f.Name
+	file, input := "testdata/scenarios/"+name+campaign.ScenarioExt, f.Scenario
+	if f.Scenario == "" {
+		data, err := os.ReadFile(filepath.Join(f.Dir, "input.go-fuzz"))
+		if err != nil || len(data) > mostInput {
+			return err
+		}
+		file, input = "testdata/fuzz/"+name, string(data)
+	}
+	how := doc.Verbatim(quote.Shell("ijongo", "replay", file))
+	if f.Scenario == "" && o.plain(f) {
+		how = o.goTest(f, "go test")
+	}
+	d.Line("To reproduce it, write this to %s in %s, and run %s there:", doc.Code(file), doc.Code(o.Target.Package.ImportPath), how)
+	d.File("", input)
+	return nil
+}
+
+// plain reports whether the input of a failure also fails in plain go test.
+func (o *Search) plain(f *campaign.Failure) bool { return !f.InCopy && !o.Target.Package.Simulated }
+
+// goTest completes a command of go test, so that it runs the input of a failure.
+func (o *Search) goTest(f *campaign.Failure, command string) doc.Verbatim {
+	return doc.Verbatim(command + " " + quote.Shell("-run="+o.Target.Name+"/"+f.Name))
+}
+
+// cause adds what experiments have confirmed, and reports whether they have.
+func (o *Search) cause(d *doc.Document, f *campaign.Failure) bool {
+	if len(f.Diagnosis.Confirmed()) == 0 {
+		return false
+	}
+	label := "cause"
+	if d.Markdown {
+		label = "Cause"
+	}
+	for _, c := range explanation.Causes(f.Diagnosis, o.Sources, reportedCallers) {
+		d.Field(label, "%s", c.Sentence)
+		for _, line := range c.Code {
+			d.Field("", "    %s", line)
+		}
+		label = ""
+	}
+	return true
+}
+
+// noCause says what the last power cuts have lost, and why there is no cause, unless a remark does.
+func noCause(d *doc.Document, f *campaign.Failure) {
+	losses, left := repro.Losses(f.Records)
+	label := "power"
+	for _, r := range losses {
+		d.Field(label, "%v", r)
+		label = ""
+	}
+	if left > 0 {
+		d.Field(label, "(and %s on power cuts in the timeline)", plural.Of(left, "more line"))
+	}
+	switch {
+	case f.Diagnosis == nil:
+	case f.Diagnosis.Unfinished:
+		d.Field("cause", "not known: -shrink or -time ran out (ijongo explain looks for it)")
+	default:
+		d.Field("cause", `no experiment has confirmed one; the command after "why" shows the suspects`)
+	}
+}
+
+// stepLines returns the settings of a scenario, and the last steps that act before the failure.
+func stepLines(f *campaign.Failure, s *scenario.Scenario) (lines []string) {
+	for i, step := range s.Steps[:stepsPlayed(f, s)] {
+		if step.Verb != scenario.Wait || step.When != nil || step.Relative {
+			lines = append(lines, step.String()+position(f, i))
+		}
+	}
+	if n := len(lines) - reportedSteps; n > 1 {
+		lines = slices.Replace(lines, 0, n, "("+plural.Of(n, "earlier step")+")")
+	}
+	if len(lines) == 0 {
+		lines = []string{"none acts before the failure"}
+	}
+	for i := range s.Set {
+		lines = slices.Insert(lines, i, fmt.Sprint("set ", s.Set[i:i+1]))
+	}
+	return lines
+}
+
+// stepsPlayed returns how many steps precede the first that is due after the run has ended.
+func stepsPlayed(f *campaign.Failure, s *scenario.Scenario) int {
+	var end time.Duration
+	for _, r := range f.Records {
+		end = max(end, r.At)
+	}
+	late := slices.IndexFunc(s.Steps, func(step scenario.Step) bool { return !step.Relative && step.At > end })
+	if late < 0 || end == 0 {
+		return len(s.Steps)
+	}
+	return late
+}
+
+// position returns a comment with the file and line at which the trigger of a step has come, or "".
+func position(f *campaign.Failure, step int) string {
+	for _, r := range f.Records {
+		if r.Kind == wire.Injected && r.Step == step && r.Name != "" {
+			return "  # " + r.Name
+		}
+	}
+	return ""
+}
+
+// fileOf returns the file of a failure that a user handles.
+func fileOf(f *campaign.Failure) string {
+	return cmp.Or(f.ScenarioPath(), filepath.Join(f.Dir, "input"))
+}
+
+// ScenarioSize says how long a scenario is, and how reliably it fails.
+func ScenarioSize(s *scenario.Scenario) string {
+	text := plural.Of(len(s.Steps), "step")
+	if s.Seeds > 0 {
+		text += fmt.Sprintf(" (fails with %d of %d other seeds)", s.Fails, s.Seeds)
+	}
+	return text
+}

@@ -1,0 +1,172 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/source"
+	"github.com/ijongo/ijongo/internal/command/mutants"
+	"github.com/ijongo/ijongo/internal/report/doc"
+	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/rewrite/mutant"
+)
+
+// Mutants words what ijongo mutants has to say.
+type Mutants struct {
+	Target  *target.Target
+	Sources *source.Finder
+}
+
+// List has mutants that have no verdict.
+func (p Mutants) List(list []mutant.Mutant) string {
+	var all []*mutants.Verdict
+	for _, m := range list {
+		all = append(all, &mutants.Verdict{Mutant: m})
+	}
+	p.Locate(all)
+	return doc.Text(func(d *doc.Document) { byFunction(d, all) })
+}
+
+// Locate gives each verdict the path of its file.
+func (p Mutants) Locate(all []*mutants.Verdict) {
+	for _, v := range all {
+		file, _, _ := cover.SplitPos(v.Pos)
+		v.File = near(p.Sources.Path(file))
+	}
+}
+
+// Report has the survivors, and last the score.
+func (p Mutants) Report(r *mutants.Report) string {
+	return doc.Text(func(d *doc.Document) {
+		survivors := r.With(mutants.NotNoticed, mutants.NeverReached)
+		byFunction(d, survivors)
+		d.Line("%s of %s: %s", r.Target, r.Package, sampleText(r))
+		if r.Score.Judged > 0 {
+			fates(d, r)
+			d.Line("score: %s", scoreText(r.Score))
+		}
+		if r.NeedFault.Judged > 0 && r.NeedFault != r.Score {
+			d.Line("leaving out the %d %s: %s", r.Score.Judged-r.NeedFault.Judged, fateText(r, mutants.CaughtPlainly), scoreText(r.NeedFault))
+		}
+		if len(survivors) > 0 {
+			d.Line("A survivor is a gap in the harness, or harmless: %s says how to tell, and how to mark it.", Command("help", "mutants"))
+		}
+		for _, f := range r.Failures {
+			d.Line("--- FAIL: without a mutant: %s", f.Key)
+			d.Quote(p.howToSee(f))
+		}
+		if len(r.Failures) > 0 {
+			d.Line("With such a bug a mutant may be caught by chance, or not at all. Fix it, or hide it with -set or -known.")
+		}
+	})
+}
+
+// byFunction lists mutants in the order of the source, each with the line that it changes.
+func byFunction(d *doc.Document, all []*mutants.Verdict) {
+	slices.SortStableFunc(all, func(x, y *mutants.Verdict) int {
+		file, line, column := cover.SplitPos(x.Pos)
+		other, n, c := cover.SplitPos(y.Pos)
+		return cmp.Or(strings.Compare(file, other), line-n, column-c, strings.Compare(string(x.Kind), string(y.Kind)))
+	})
+	for i, v := range all {
+		if i == 0 || v.Func != all[i-1].Func {
+			d.Gap()
+			d.Line("%s", v.Func)
+		}
+		_, line, _ := cover.SplitPos(v.Pos)
+		what := string(v.Kind)
+		if v.Fate != "" {
+			what += ", " + string(v.Fate)
+		}
+		if v.Fate == mutants.NeverReached && v.Executed {
+			what += ": its line runs, but the change never makes a difference"
+		}
+		d.Line("  %s:%d: %s (%s)", v.File, line, what, v.Name)
+		d.Line("    - %.160s", v.Line)
+		if !strings.HasPrefix(v.Changed, "// ") {
+			d.Line("    + %.160s", v.Changed)
+		}
+	}
+	d.Gap()
+}
+
+// sampleText says how many mutants have a verdict, of how many.
+func sampleText(r *mutants.Report) string {
+	text := fmt.Sprintf("%d of %s judged, with seed %d and up to %s each", len(r.Verdicts), plural.Of(r.Mutants, "mutant"), r.Seed, plural.Of(r.Execs, "run"))
+	switch lacking := r.Sample - len(r.Verdicts); {
+	case r.Sample == 0:
+		text = "no mutant to judge"
+	case lacking > 0:
+		text += fmt.Sprintf("; %d not tried yet", lacking)
+	}
+	if n := len(r.With(mutants.Invalid)); n > 0 {
+		text += fmt.Sprintf("; %d left out for unlocking a mutex that is not locked", n)
+	}
+	if r.Harmless > 0 {
+		text += fmt.Sprintf("; %d marked as harmless", r.Harmless)
+	}
+	return text
+}
+
+// fates says how many mutants have each, and the checks that have caught them.
+func fates(d *doc.Document, r *mutants.Report) {
+	for _, fate := range []mutants.Fate{mutants.CaughtPlainly, mutants.Caught, mutants.NotNoticed, mutants.NeverReached} {
+		all := r.With(fate)
+		d.Row("  %s\t%3d%s", fateText(r, fate), len(all), checksText(all))
+	}
+}
+
+// fateText names a fate. Only the inputs of a cluster are known to have faults.
+func fateText(r *mutants.Report, fate mutants.Fate) string {
+	switch {
+	case fate == mutants.CaughtPlainly && !r.Cluster:
+		return "caught by the seed inputs"
+	case fate == mutants.Caught && !r.Cluster:
+		return "caught by the search"
+	case fate == mutants.Caught:
+		return "caught with faults"
+	}
+	return string(fate)
+}
+
+// checksText counts the catches of each check, the most first.
+func checksText(all []*mutants.Verdict) string {
+	catches := map[string]int{}
+	for _, v := range all {
+		if v.Check != "" {
+			catches[v.Check]++
+		}
+	}
+	var parts []string
+	for _, check := range slices.SortedFunc(maps.Keys(catches), func(a, b string) int { return cmp.Or(catches[b]-catches[a], strings.Compare(a, b)) }) {
+		parts = append(parts, fmt.Sprint(strconv.Quote(check), " ", catches[check]))
+	}
+	return strings.TrimRight("  "+strings.Join(parts, ", "), " ")
+}
+
+func scoreText(s mutants.Score) string {
+	text := fmt.Sprintf("%.0f %%, %d of %d", s.Percent, s.Caught, s.Judged)
+	if s.Low < s.High {
+		text += fmt.Sprintf(" (95 %% interval: %.0f to %.0f %%)", s.Low, s.High)
+	}
+	return text
+}
+
+// howToSee says how to get at a failure that needs no mutant.
+func (p Mutants) howToSee(f mutants.Failure) string {
+	if _, err := os.Stat(f.File); err == nil {
+		return "replay: " + Command("replay", PathArg(f.File))
+	}
+	args := []string{"fuzz", "-run", p.Target.Name}
+	if f.Func != "" {
+		args = append(args, "-aim", f.Func)
+	}
+	return "search for it, with the settings of this command: " + Command(append(args, PathArg(p.Target.Package.Dir))...)
+}

@@ -1,0 +1,40 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+const noDrawnRun = "the search has tried nothing new, because it repeats the saved runs first (give it more -execs or -time)"
+
+// steeringNotes says what has kept the search of a cluster from working as it should. Suggest is the
+// command that proposes annotations for the package.
+func steeringNotes(s *wire.Steering, suggest string) (lines []string) {
+	if s == nil {
+		return nil
+	}
+	switch runs := plural.Of(s.Runs, "run"); {
+	case s.Runs == 0:
+		lines = []string{noDrawnRun}
+	case s.Near != nil && s.Near.Kinds != nil: // a search of -near has no states and no snapshots
+		return nil
+	case s.States == 0 && !slices.ContainsFunc(s.Topics, func(t wire.Topic) bool { return t.Retired }):
+		lines = []string{fmt.Sprintf("no state of a machine was visited in %s, so all faults came at random times (annotate the servers: %s)", runs, suggest)}
+	case s.Strikes == 0:
+		lines = []string{"no fault was injected at a state in " + runs}
+	}
+	switch {
+	case s.Note != "" && s.Branches > 0:
+		lines = append(lines, "a snapshot was refused or lost, so the steps that led to it are replayed: "+s.Note)
+	case s.Note != "":
+		lines = append(lines, "no snapshots, so each run is replayed from its start: "+s.Note)
+	}
+	if s.Differed > 0 {
+		lines = append(lines, fmt.Sprintf("nondeterministic: %d of %s that were replayed differed, so a failure may not replay (-json has the scenario of the first as Differs)",
+			s.Differed, plural.Of(s.Compared, "run")))
+	}
+	return lines
+}
