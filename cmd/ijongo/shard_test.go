@@ -100,7 +100,7 @@ func testShardFaults(t *testing.T) {
 		t.Errorf("seeds %v", seeds)
 	}
 	r := f.status(1)
-	if len(r.Failures) != 1 || !r.Failures[0].Minimized || r.Failures[0].Size != len("planted bug") || r.Shards[1].Starts != 2 || shardTally(r) != "3 shards: 2 running, 1 missing" {
+	if len(r.Failures) != 1 || !r.Failures[0].Minimized || r.Failures[0].Size != len("planted bug") || r.Shards[1].Starts != 2 || r.Tally() != "3 shards: 2 running, 1 missing" {
 		t.Errorf("%+v, failures %+v", r, r.Failures)
 	}
 
