@@ -49,7 +49,7 @@ func findJobs(like runner.Job, failures []shrink.Failure) (jobs []runner.Job) {
 			jobs[i].Subject.Bugs, jobs[i].Scenarios = nil, map[string]string{}
 		}
 		jobs[i].Subject.Bugs = append(jobs[i].Subject.Bugs, f.Bug)
-		jobs[i].Scenarios[f.Bug.Name] = f.Input("")
+		jobs[i].Scenarios[f.Bug.Name] = f.Input()
 	}
 	return jobs
 }
@@ -58,7 +58,7 @@ func findJobs(like runner.Job, failures []shrink.Failure) (jobs []runner.Job) {
 func stillMissing(failures []shrink.Failure, records runner.Records) (missing []shrink.Failure) {
 	for _, f := range failures {
 		if i := slices.IndexFunc(records, func(r runner.Record) bool { return r.Found(f.Bug.Name) }); i >= 0 {
-			fmt.Printf("%s: seed %d\n", f.Input(""), records[i].Seed)
+			fmt.Printf("%s: seed %d\n", f.Input(), records[i].Seed)
 		} else {
 			missing = append(missing, f)
 		}

@@ -29,7 +29,7 @@ type shrinkage struct {
 func shrinking(flags *flag.FlagSet) action {
 	var s shrinkage
 	flags.StringVar(&s.dir, "dir", ".ijongo/shrink", "keep results and their scenarios in `DIR`")
-	flags.StringVar(&s.commit, "commit", "", "measure the `REVISION` of git (default the checkout)")
+	flags.StringVar(&s.commit, "commit", "", "measure the `REVISION` of git, from bc3f1db8 on (default the checkout)")
 	flags.StringVar(&s.command, "ijongo", "", "run the command `FILE`, which was built from that source (default a new build)")
 	flags.DurationVar(&s.limit, "cpu", 90*time.Second, "let a failure be shrunk for `D` of CPU time")
 	flags.BoolVar(&s.again, "again", false, "also measure what has a result")
@@ -102,10 +102,7 @@ func (s *shrinkage) measure(ctx context.Context, f shrink.Failure) error {
 	if has && !s.explain {
 		return nil
 	}
-	j := shrink.Job{Failure: f, Command: s.command, Limit: s.limit, Out: filepath.Join(string(results), f.Name), Inputs: []string{f.Input("")}}
-	if _, err := os.Stat(f.Input(s.name)); err == nil {
-		j.Inputs = append(j.Inputs, f.Input(s.name))
-	}
+	j := shrink.Job{Failure: f, Command: s.command, Limit: s.limit, Out: filepath.Join(string(results), f.Name), Input: f.Input()}
 	if j.Dir, err = s.harness(ctx, f.Subject.Build); err != nil {
 		return err
 	}

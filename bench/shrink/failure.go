@@ -45,13 +45,8 @@ func failure(name, bug string, e Edit) Failure {
 	panic("no subject has the bug " + bug)
 }
 
-// FindsDir has the inputs, and in a directory named after an earlier commit those of its own search.
-const FindsDir = "bench/shrink/finds"
-
-// Input returns the path of the failure's input: as a commit has found it, or with "" as this one has.
-func (f *Failure) Input(commit string) string {
-	return filepath.Join(FindsDir, commit, f.Name+".scenario")
-}
+// Input returns the path of the failure's scenario, as the search has found it.
+func (f *Failure) Input() string { return filepath.Join("bench/shrink/finds", f.Name+".scenario") }
 
 // An Edit adds a statement to a server.
 type Edit struct {

@@ -26,9 +26,9 @@ const firstSeed = 7_000_000_001
 // which is charged with the CPU time of all its descendants, and reaps them.
 type Job struct {
 	Failure Failure
-	Command string   // the ijongo command
-	Dir     string   // of the harness, in a copy of the command's source; the job writes to it
-	Inputs  []string // the first that shows the bug is shrunk; further ones are the command's own finds
+	Command string // the ijongo command
+	Dir     string // of the harness, in a copy of the command's source; the job writes to it
+	Input   string // the path of the scenario to shrink
 	Limit   time.Duration
 	Out     string // with extensions: the resulting scenario, the output of minimize, that of explain
 }
@@ -39,7 +39,7 @@ func (j *Job) Run(ctx context.Context) (r Result, err error) {
 	if err := os.Remove(j.Out + ".scenario"); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return r, err
 	}
-	if err := j.chooseInput(ctx, &r); err != nil || r.Unmeasured != "" {
+	if err := j.tryInput(ctx, &r); err != nil || r.Unmeasured != "" {
 		return r, err
 	}
 	s, err := j.minimize(ctx, &r)
@@ -61,26 +61,20 @@ const (
 	trialFile = "trial.scenario"
 )
 
-// chooseInput writes the first input that shows the bug to inputFile. That also builds the target.
-func (j *Job) chooseInput(ctx context.Context, r *Result) error {
-	for i, path := range j.Inputs {
-		s, err := read(path)
-		if err != nil {
-			return err
-		}
-		if err := os.WriteFile(filepath.Join(j.Dir, inputFile), s.Format(), 0o644); err != nil {
-			return err
-		}
-		p, err := j.replay(ctx, "-all", inputFile)
-		if err != nil {
-			return err
-		}
-		if r.Unmeasured = p.objection(&j.Failure.Bug); r.Unmeasured == "" {
-			r.Before, r.OwnFind, r.Reseeded = sizeOf(s), i > 0, !p.ownSeed
-			break
-		}
+// tryInput copies the input to inputFile, and notes whether it shows the bug. That also builds the target.
+func (j *Job) tryInput(ctx context.Context, r *Result) error {
+	s, err := read(j.Input)
+	if err != nil {
+		return err
 	}
-	return nil
+	if err := os.WriteFile(filepath.Join(j.Dir, inputFile), s.Format(), 0o644); err != nil {
+		return err
+	}
+	p, err := j.replay(ctx, "-all", inputFile)
+	if err == nil {
+		r.Unmeasured, r.Before, r.Reseeded = p.objection(&j.Failure.Bug), sizeOf(s), !p.ownSeed
+	}
+	return err
 }
 
 // grace is how long before the limit a command is interrupted, so that it can write its result.
@@ -101,11 +95,11 @@ func (j *Job) minimize(ctx context.Context, r *Result) (*scenario.Scenario, erro
 		return nil, p.failed()
 	}
 	if p.code == 0 {
-		var printed struct{ Passes []repro.Pass }
+		var printed struct{ Data struct{ Passes []repro.Pass } }
 		if err := json.Unmarshal([]byte(p.stdout), &printed); err != nil {
 			return nil, fmt.Errorf("the output of minimize: %w", err)
 		}
-		r.Passes = printed.Passes
+		r.Passes = printed.Data.Passes
 	}
 	s, err := read(result)
 	if errors.Is(err, fs.ErrNotExist) && p.interrupted {

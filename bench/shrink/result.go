@@ -14,8 +14,7 @@ import (
 type Result struct {
 	Commit, Machine string
 
-	Unmeasured string `json:",omitempty"` // why no input shows the bug with this command
-	OwnFind    bool   `json:",omitempty"` // the common input does not, and this is one of its own search
+	Unmeasured string `json:",omitempty"` // why the input does not show the bug with this command
 	Reseeded   bool   `json:",omitempty"` // the input shows it only with another seed than its own
 
 	Limit, CPU    float64 // seconds
@@ -164,8 +163,6 @@ func (r *Result) note() string {
 		return "not run"
 	case r.Unmeasured != "":
 		return "not measured, as " + r.Unmeasured
-	case r.OwnFind:
-		return "the input is the first find of its own search"
 	case r.Reseeded:
 		return "the input fails only with another seed than its own"
 	}

@@ -5,12 +5,14 @@ import (
 	"go/token"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 )
 
 const root = "../.."
@@ -18,7 +20,7 @@ const root = "../.."
 // TestFailures checks without a build that the inputs and edits fit the examples.
 func TestFailures(t *testing.T) {
 	for _, f := range Failures {
-		s, err := read(filepath.Join(root, f.Input("")))
+		s, err := read(filepath.Join(root, f.Input()))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -69,7 +71,7 @@ func TestParseReplay(t *testing.T) {
 const command = `#!/bin/sh
 for file; do :; done
 if [ $1 = minimize ]; then
-	trap 'printf "ijongo scenario 1\nat 1s: wait\nafter 1s: kill a\n" >$4; exit' INT
+	trap 'printf "ijongo scenario 1\nat 1s: wait\nafter 1s: kill a\n" >$5; echo "{\"Data\": {\"Passes\": [{\"Runs\": 3}]}}"; exit' INT
 	while :; do :; done
 fi
 grep -q FuzzNew $file && { echo "$file:2:6: no fuzz function" >&2; exit 2; }
@@ -91,8 +93,8 @@ func TestJob(t *testing.T) {
 	at := func(name string) string { return filepath.Join(dir, name) }
 	for name, text := range map[string]string{
 		"ijongo": command, "server.go": server,
-		"common": "ijongo scenario 1\ntest FuzzNew\n",
-		"own":    "ijongo scenario 1\nat 1s: kill a\nat 2s: kill a\nat 3s: kill a\n",
+		"refused": "ijongo scenario 1\ntest FuzzNew\n",
+		"found":   "ijongo scenario 1\nat 1s: kill a\nat 2s: kill a\nat 3s: kill a\n",
 	} {
 		if err := os.WriteFile(at(name), []byte(text), 0o755); err != nil {
 			t.Fatal(err)
@@ -100,26 +102,26 @@ func TestJob(t *testing.T) {
 	}
 	j := Job{
 		Failure: Failure{Bug: runner.Bug{Failure: "lost", Evidence: "torn"}, Edit: Edit{"server.go", "main() {", logLine}},
-		Command: at("ijongo"), Dir: dir, Inputs: []string{at("common"), at("own")}, Limit: grace + 300*time.Millisecond, Out: at("out"),
+		Command: at("ijongo"), Dir: dir, Input: at("found"), Limit: grace + 300*time.Millisecond, Out: at("out"),
 	}
 	got, err := j.Run(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := Result{
-		OwnFind: true, Limit: 2.3, CPU: got.CPU, Interrupted: true,
+		Limit: 2.3, CPU: got.CPU, Interrupted: true, Passes: []repro.Pass{{Runs: 3}},
 		Before: Size{3, 0}, After: Size{2, 1}, Rate: Rate{Same: 18, Alike: 20}, Edited: got.Edited,
 	}
-	if got != want || got.CPU < 0.2 || got.Edited == nil || *got.Edited != (Rate{4, 4}) {
+	if !reflect.DeepEqual(got, want) || got.CPU < 0.2 || got.Edited == nil || *got.Edited != (Rate{4, 4}) {
 		t.Errorf("got %#v, want %#v, 0.3 s and 4 seeds after the edit", got, want)
 	}
 	if text, err := os.ReadFile(at("server.go")); string(text) != server {
 		t.Errorf("the server is left as %q (error: %v)", text, err)
 	}
 
-	j.Inputs = j.Inputs[:1]
+	j.Input = at("refused")
 	if got, err := j.Run(t.Context()); err != nil || got.Unmeasured != "the input is refused: no fuzz function" {
-		t.Errorf("without an own find: %+v, %v", got, err)
+		t.Errorf("with a refused input: %+v, %v", got, err)
 	}
 }
 
