@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -38,8 +39,11 @@ type Config struct {
 	AFL       *AFL          // searches instead of the target's own engine if it is not nil
 
 	// Near is a scenario of a cluster, or nil. The search then tries only edits of it.
-	Near *ScenarioFile
+	Near *judge.Scenario
 	near wire.NearConfig
+
+	scenarios []*judge.Scenario // the scenarios in testdata that the campaign runs
+	unread    []error           // an error for each scenario there that cannot be read
 
 	Steer wire.SteerMode // of a simulated cluster; the default is wire.SteerOn
 
@@ -128,6 +132,7 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if err := c.Folder.describe(); err != nil {
 		return nil, err
 	}
+	c.readCommitted(d)
 	if err := c.prepareNear(ctx, d); err != nil {
 		return nil, err
 	}

@@ -19,9 +19,9 @@ const (
 	enoughCalls      = 200
 )
 
-// judge adds the verdict to a report, and what it rests on. Some doubts are defaults that the
+// addVerdict adds the verdict to a report, and what it rests on. Some doubts are defaults that the
 // harness has only from a version of the runtime on.
-func judge(p *Progress, d *wire.Description, ended bool) {
+func addVerdict(p *Progress, d *wire.Description, ended bool) {
 	p.Unchecked, p.Unaccounted = d.Unchecked, p.Unexamined
 	if p.Unexamined > 0 {
 		p.Doubts = append(p.Doubts, fmt.Sprintf("%s may have another cause than the known ones (replay the run that was kept; search again with more -time or -shrink)",

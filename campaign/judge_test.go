@@ -26,7 +26,7 @@ func TestJudge(t *testing.T) {
 	} {
 		for d, want := range map[*wire.Description]string{newest: test.newest, new(wire.Description): test.earlier} {
 			p := test.p
-			judge(&p, d, true)
+			addVerdict(&p, d, true)
 			verdict, reason, doubtful := strings.Cut(want, ": ")
 			if doubts := strings.Join(p.Doubts, "\n"); p.Verdict != verdict || doubtful != (doubts != "") || !strings.Contains(doubts, reason) {
 				t.Errorf("%s, with the defaults %q: %s %q, want %s", name, d.Defaults, p.Verdict, p.Doubts, want)
@@ -38,7 +38,7 @@ func TestJudge(t *testing.T) {
 // A search that has not got to its end has not passed.
 func TestVerdictOfAnUnfinishedSearch(t *testing.T) {
 	p := &Progress{Runs: 9}
-	judge(p, new(wire.Description), false)
+	addVerdict(p, new(wire.Description), false)
 	if got := (&Status{Progress: p, Running: true}).Verdict(); got != "" {
 		t.Errorf("while it runs: %q", got)
 	}

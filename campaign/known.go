@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -26,7 +27,7 @@ type Known struct {
 
 // Errorf returns an error at a place in the file.
 func (k *Known) Errorf(at scenario.Pos, format string, args ...any) error {
-	return (&ScenarioFile{Path: k.Path}).errorf(at, format, args...)
+	return (&judge.Scenario{Path: k.Path}).Errorf(at, format, args...)
 }
 
 // studyKnown finds the causes of the known scenarios, unless it has done so.
@@ -50,16 +51,14 @@ func (c *Config) studyKnown(ctx context.Context, d *wire.Description) error {
 
 func (c *Config) study(ctx context.Context, r *Runner, d *wire.Description, k *Known) error {
 	s, h := k.Scenario.Clone(), r.harness(d)
-	recorded := repro.Failure{Scenario: s}
-	v, err := repro.Judge(ctx, h, recorded, recorded.Runs(repro.ReplayRule, h.Description))
+	recorded := &judge.Scenario{Scenario: s}
+	v, err := judge.Judge{Harness: h}.Decide(ctx, recorded, recorded.Runs(repro.ReplayRule, h.Description))
 	switch {
 	case err != nil:
 		return err
-	case v.Result == repro.Inapplicable:
-		return k.Errorf(v.Pos, "the scenario no longer applies: %s", v.Why)
-	case v.Result == repro.Unrepeated:
-		return k.Errorf(v.Pos, "%s", v.Departure)
-	case v.Result != repro.Fails:
+	case v.Result == judge.Inapplicable, v.Result == judge.Unrepeated:
+		return k.Errorf(v.Pos, "%s", v.Doubt())
+	case v.Result != judge.Fails:
 		c.logf("known %s no longer fails as it expects, in %d runs; it hides nothing", k.Path, v.Tried)
 		return nil
 	case repro.Fatal(v.Outcome.Fault):

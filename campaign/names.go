@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/textfile"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -48,20 +49,17 @@ func (t *triage) namesakes(f *Failure) ([]*Failure, error) {
 }
 
 // committed returns the scenarios in testdata that campaigns have written for the key of f. One that
-// cannot be read is left to ijongo test, and keeps its name.
+// cannot be read keeps its name.
 func (t *triage) committed(f *Failure) (all []*Failure) {
 	if t.Testdata == "" {
 		return nil
 	}
 	ours := regexp.MustCompile(`^` + slug(f.Key) + `-[0-9a-f]{8}$`)
-	entries, _ := os.ReadDir(scenariosBeside(t.Testdata))
-	for _, e := range entries {
-		name, isScenario := strings.CutSuffix(e.Name(), ScenarioExt)
-		if !isScenario || !ours.MatchString(name) {
-			continue
-		}
-		text := t.committedText(name)
-		if s, err := scenario.Parse(text); err == nil && (name == f.Name || s.Expect == f.Key) {
+	pkgDir, test, _ := judge.Inputs.Owner(t.Testdata)
+	files, _ := judge.Committed(pkgDir, test) // the campaign has begun by naming the others
+	for _, s := range files {
+		if name := judge.Scenarios.Name(s.Path); ours.MatchString(name) && (name == f.Name || s.Expect == f.Key) {
+			text := t.committedText(name)
 			all = append(all, &Failure{Name: name, Key: f.Key, Input: text, Scenario: string(text)})
 		}
 	}
@@ -167,8 +165,8 @@ func (t *triage) revive(ctx context.Context, r *Runner, old *Failure, counts fun
 	o, err := r.Run(ctx, old.Input, false)
 	if s, bad := scenario.Parse([]byte(old.Scenario)); err == nil && !counts(o) && bad == nil {
 		s.Expect = old.Key
-		var v *repro.Verdict
-		if v, err = repro.Judge(ctx, r.harness(t.desc), repro.Failure{Scenario: s}, repro.Others(t.desc)); err == nil {
+		var v *judge.Verdict
+		if v, err = (judge.Judge{Harness: r.harness(t.desc)}).Decide(ctx, &judge.Scenario{Scenario: s}, repro.Others(t.desc)); err == nil {
 			o = v.Outcome
 		}
 	}

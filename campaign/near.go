@@ -4,43 +4,31 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"sort"
-	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A ScenarioFile is a scenario of the user's.
-type ScenarioFile struct {
-	Path     string // for messages
-	Scenario *scenario.Scenario
-}
-
-// errorf returns an error at a place in the file.
-func (f *ScenarioFile) errorf(at scenario.Pos, format string, args ...any) error {
-	return fmt.Errorf("%s:%w", f.Path, scenario.Pos{Line: max(at.Line, 1), Col: max(at.Col, 1)}.Errorf(format, args...))
-}
-
 // prepareNear gives the workers copies of the scenarios that they are to edit: that of Near, or else the
 // committed ones.
 func (c *Config) prepareNear(ctx context.Context, d *wire.Description) error {
 	dir := c.Folder.keptOwn("near")
-	var files []ScenarioFile
+	var files []*judge.Scenario
 	switch {
 	case c.Near != nil:
 		if err := c.checkNear(ctx, d); err != nil {
 			return err
 		}
-		files = []ScenarioFile{*c.Near}
+		files = append(files, c.Near)
 		c.Logf("searching near %s; %s lists the edits as they are tried", quote.ShortPath(c.Near.Path), quote.ShortPath(filepath.Join(dir, wire.NearLog)))
-	case d.IsCluster() && c.AFL == nil && !c.NoSeeds:
-		files = c.committed()
+	case c.AFL == nil && !c.NoSeeds:
+		files = c.scenarios
 	}
 	if err := os.RemoveAll(dir); err != nil || len(files) == 0 {
 		return err
@@ -48,7 +36,7 @@ func (c *Config) prepareNear(ctx context.Context, d *wire.Description) error {
 	c.near = wire.NearConfig{Dir: dir, Only: c.Near != nil}
 	err := os.MkdirAll(dir, 0o755)
 	for _, f := range files {
-		name := strings.TrimSuffix(filepath.Base(f.Path), ScenarioExt) + ScenarioExt
+		name := judge.Scenarios.Name(f.Path) + ScenarioExt
 		err = errors.Join(err, os.WriteFile(filepath.Join(dir, name), forEdits(f.Scenario).Format(), 0o644))
 	}
 	return err
@@ -65,10 +53,10 @@ func forEdits(s *scenario.Scenario) *scenario.Scenario {
 func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 	f, s := c.Near, c.Near.Scenario
 	if !d.IsCluster() {
-		return f.errorf(scenario.Pos{}, "%s is no simulated cluster (name a harness that calls cluster.Fuzz)", c.Target.Name)
+		return f.Errorf(scenario.Pos{}, "%s is no simulated cluster (name a harness that calls cluster.Fuzz)", c.Target.Name)
 	}
 	if c.isKnownScenario(string(s.Format())) {
-		return f.errorf(scenario.Pos{}, "the scenario is of a known bug and still fails, and so would most of its edits (name one that passes)")
+		return f.Errorf(scenario.Pos{}, "the scenario is of a known bug and still fails, and so would most of its edits (name one that passes)")
 	}
 	r := NewRunner(c.Target, 2*c.Timeout)
 	defer r.Fresh()
@@ -77,26 +65,26 @@ func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 	case err != nil, p == nil: // a run that ends its process is a failure, which a worker reports
 		return err
 	case p.Refused != nil:
-		return f.errorf(repro.PosOf(s, p.Refused), "the scenario does not fit the harness: %s", p.Refused.Text)
+		return f.Errorf(repro.PosOf(s, p.Refused), "the scenario does not fit the harness: %s", p.Refused.Text)
 	case len(p.Manual) > 0:
 		step := s.Steps[p.Manual[0]]
-		return f.errorf(step.Pos, "%q is an Operation, so the checks need not hold once an edit changes what comes before it "+
+		return f.Errorf(step.Pos, "%q is an Operation, so the checks need not hold once an edit changes what comes before it "+
 			"(if they always do, declare it with c.Move)", step.Name)
 	case p.BeyondLimits:
 		return blameLimits(ctx, r, f)
 	case p.Missed != nil && o.Fault == wire.OK:
-		c.Logf("%v", f.errorf(repro.PosOf(s, p.Missed), "%s; the edits up to this step come first", p.Missed.Text))
+		c.Logf("%v", f.Errorf(repro.PosOf(s, p.Missed), "%s; the edits up to this step come first", p.Missed.Text))
 	}
 	for _, idle := range o.Played.Idle {
 		if !s.Watch {
-			c.Logf("%v", f.errorf(s.Steps[idle.Step].Pos, "%s", idle.Why))
+			c.Logf("%v", f.Errorf(s.Steps[idle.Step].Pos, "%s", idle.Why))
 		}
 	}
 	return nil
 }
 
 // blameLimits returns an error at the first step of a scenario that exceeds the harness's faults.
-func blameLimits(ctx context.Context, r *Runner, f *ScenarioFile) error {
+func blameLimits(ctx context.Context, r *Runner, f *judge.Scenario) error {
 	var err error
 	s, steps := forEdits(f.Scenario), f.Scenario.Steps
 	first := sort.Search(len(steps)-1, func(i int) bool {
@@ -105,6 +93,6 @@ func blameLimits(ctx context.Context, r *Runner, f *ScenarioFile) error {
 		err = errors.Join(err, failed)
 		return o.Played != nil && o.Played.BeyondLimits
 	})
-	return cmp.Or(err, f.errorf(steps[first].Pos, "the harness does not let a search take this step, so its checks need not hold for an edit "+
+	return cmp.Or(err, f.Errorf(steps[first].Pos, "the harness does not let a search take this step, so its checks need not hold for an edit "+
 		"(allow it in Cluster.Faults, FaultsOn, MostDown or Grace)"))
 }

@@ -8,11 +8,10 @@ import (
 	"path/filepath"
 	"reflect"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/base/textfile"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -92,7 +91,7 @@ func (s *search) recheck(ctx context.Context) error {
 			}
 		}
 	}
-	if len(s.found) > 0 || !s.desc.IsCluster() {
+	if len(s.found) > 0 {
 		return nil
 	}
 	return s.recheckScenarios(ctx)
@@ -112,33 +111,43 @@ func (s *search) sameTarget(f *Failure) bool {
 		(f.Build == nil || reflect.DeepEqual(f.Build, now.buildFlags(s.Target.Dir)))
 }
 
+// judge returns the judge of the campaign's stored failures.
+func (s *search) judge() judge.Judge {
+	r := s.triage.runner
+	return judge.Judge{
+		Harness: r.harness(s.desc), Binary: s.Target.Binary, Dir: s.Target.Dir, Selects: s.triage.selects,
+		IsKnown: func(ctx context.Context, o wire.Outcome) (bool, error) { return s.IsKnown(ctx, r, s.desc, o) },
+	}
+}
+
+// noteDoubt says why the verdict on a stored failure is neither a failure nor a pass.
+func (s *search) noteDoubt(name string, v *judge.Verdict) {
+	s.unrepeated = s.unrepeated || v.Result == judge.Unrepeated
+	s.Logf("cannot tell whether %s is fixed: %s", quote.Line(name), quote.Line(v.Doubt()))
+}
+
 // recheckFailure records whether an earlier failure is fixed. One that was gets a single run, which notices
 // that the fix has been reverted.
-func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) (err error) {
-	r, wasFixed := s.triage.runner, !f.Fixed.IsZero()
-	r.Fresh()
-	var o wire.Outcome
-	if wasFixed {
-		o, err = r.Run(ctx, f.Input, false)
-	} else {
-		o, err = repro.Again(ctx, r.harness(s.desc), f.Input, f.Scenario, f.Flaky())
+func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) error {
+	stored, wasFixed, runs := judge.Record{Input: string(f.Input), Key: f.Key, Scenario: f.Scenario, Flaky: f.Flaky()}, !f.Fixed.IsZero(), 0
+	if !wasFixed {
+		runs = stored.Runs(repro.ReplayRule, s.desc)
 	}
-	var unjudged *repro.NotJudged
+	s.triage.runner.Fresh()
+	v, err := s.judge().Decide(ctx, stored, runs)
 	switch {
-	case errors.As(err, &unjudged):
-		s.unrepeated = s.unrepeated || unjudged.Unrepeated
-		s.Logf("cannot tell whether %s is fixed: %s", f.Name, quote.Line(err.Error()))
-		return nil
-	case err != nil, o.Skipped:
+	case err != nil:
 		return err
-	case o.Fault == wire.OK && !wasFixed:
+	case v.Doubt() != "":
+		s.noteDoubt(f.Name, v)
+		return nil
+	case v.Result == judge.Fixed && !wasFixed && !v.Outcome.Skipped:
 		s.Logf("%s is fixed: it no longer fails", f.Name)
 		return f.setFixed(time.Now().UTC().Truncate(time.Second))
+	case !v.Failed() || !report:
+		return nil
 	}
-	if counts, err := s.counts(ctx, o); !counts || !report {
-		return err
-	}
-	if !o.FailsWith(f.Key) {
+	if o := v.Outcome; !o.FailsWith(f.Key) {
 		s.setAside(aside(wire.Unexamined, "with the input of the earlier failure "+f.Name, o))
 		return nil
 	}
@@ -152,45 +161,37 @@ func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) (e
 // recheckScenarios reports the first scenario in testdata that fails with its own seed. It leaves out those
 // that need another build, or faults that the harness does not allow. ijongo test judges them all.
 func (s *search) recheckScenarios(ctx context.Context) error {
-	for _, f := range s.committed() {
-		stored, name := f.Scenario, filepath.Base(f.Path)
-		o, err := s.triage.runner.Run(ctx, stored.Format(), false)
-		counts := false
-		if err == nil && o.Played != nil && !o.Played.BeyondLimits {
-			counts, err = s.counts(ctx, o)
-		}
-		if err != nil {
+	j := s.judge()
+	j.Selects = func(o *wire.Outcome) bool { return o.Played != nil && !o.Played.BeyondLimits && s.triage.selects(o) }
+	for _, f := range s.scenarios {
+		switch v, err := j.Decide(ctx, f, 0); {
+		case err != nil:
 			return err
-		}
-		if counts {
-			return s.reportScenario(ctx, strings.TrimSuffix(name, ScenarioExt), f.Path, o)
-		}
-		if why := repro.Departure(stored, o); why != "" && o.Fault == wire.OK {
-			s.Logf("cannot tell whether %s is fixed: %s", quote.Line(name), quote.Line(why))
-			s.unrepeated = true
+		case v.Failed():
+			return s.reportScenario(ctx, judge.Scenarios.Name(f.Path), f.Path, v.Outcome)
+		case v.Result == judge.Unrepeated: // the other doubts may be due to the one seed
+			s.noteDoubt(filepath.Base(f.Path), v)
 		}
 	}
 	return nil
 }
 
-// committed returns the scenarios in testdata that have the campaign's build, and are no known bugs.
-func (c *Config) committed() (files []ScenarioFile) {
-	if len(c.Folder.info.Set) > 0 { // they have settings of their own
-		return nil
+// readCommitted reads the scenarios in testdata, and keeps those that have the campaign's build and are no
+// known bugs. It names those that it cannot read.
+func (c *Config) readCommitted(d *wire.Description) {
+	if !d.IsCluster() {
+		return
+	}
+	c.scenarios, c.unread = judge.Committed(c.Target.Dir, c.Target.Name)
+	for _, err := range c.unread {
+		c.Logf("cannot read a scenario: %s", quote.Line(err.Error()))
 	}
 	var own scenario.Scenario
 	c.Folder.info.Stamp(&own, c.Target.Dir, wire.Outcome{})
-	dir := ScenarioDir(c.Target.Dir, c.Target.Name)
-	entries, _ := os.ReadDir(dir) // most targets have none
-	for _, e := range entries {
-		path := filepath.Join(dir, e.Name())
-		text, _ := textfile.Read(path, scenario.MaxSize)
-		stored, err := scenario.Parse(text)
-		if strings.HasSuffix(path, ScenarioExt) && err == nil && sameBuild(stored.Build, own.Build) && !c.isKnownScenario(string(text)) {
-			files = append(files, ScenarioFile{path, stored})
-		}
-	}
-	return files
+	hasSettings := len(c.Folder.info.Set) > 0 // a scenario has its own
+	c.scenarios = slices.DeleteFunc(c.scenarios, func(s *judge.Scenario) bool {
+		return hasSettings || !sameBuild(s.Build, own.Build) || c.isKnownScenario(string(s.Format()))
+	})
 }
 
 // sameBuild reports whether a scenario with some flags runs as it should in a campaign with others.
@@ -214,15 +215,6 @@ func (s *search) reportScenario(ctx context.Context, name, file string, o wire.O
 	}
 	s.reportAgain(f)
 	return nil
-}
-
-// counts reports whether a run has failed in a way that no person has accepted.
-func (s *search) counts(ctx context.Context, o wire.Outcome) (bool, error) {
-	if o.Fault == wire.OK || !s.triage.selects(&o) {
-		return false, nil
-	}
-	known, err := s.IsKnown(ctx, s.triage.runner, s.desc, o)
-	return !known && err == nil, err
 }
 
 // reportAgain adds a failure to the result that is recorded already.

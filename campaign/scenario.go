@@ -9,17 +9,18 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // ScenarioExt ends the name of a file with a scenario.
-const ScenarioExt = ".scenario"
+const ScenarioExt = judge.ScenarioExt
 
 // ScenarioDir returns where a package keeps the scenarios of a fuzz function.
 func ScenarioDir(pkgDir, target string) string {
-	return filepath.Join(pkgDir, "testdata", "scenarios", target)
+	return judge.Scenarios.Dir(pkgDir, target)
 }
 
 // Version returns that of this program, as scenarios record it.

@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/campaign/afl"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -473,10 +474,14 @@ func (s *search) report() Progress {
 	if s.unrepeated {
 		p.Untested, p.Doubts = 1, []string{"an earlier failure did not repeat, although the code is the same (replay its scenario, and do what that says)"}
 	}
+	if len(s.unread) > 0 && s.desc.Has(judge.StaleScenarios) {
+		p.Untested++
+		p.Doubts = append(p.Doubts, plural.Of(len(s.unread), "scenario")+" in testdata cannot be read (correct the line that ijongo test names, or delete the file)")
+	}
 	if st := p.Steering; s.Near != nil && st != nil && st.Near != nil && st.Near.Whole == 0 {
 		p.Untested, p.Doubts = p.Untested+1, append(p.Doubts, "no edit has passed with all steps of the scenario (correct a step that never comes or has no effect, or search longer)")
 	}
-	judge(&p, s.desc, s.ended)
+	addVerdict(&p, s.desc, s.ended)
 	if s.cover.show(&p); s.last {
 		p.Tested = testedOf(s.cover.profile, s.desc)
 	}

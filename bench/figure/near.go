@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -29,7 +29,7 @@ func nearSubjects() (list []runner.Subject, err error) {
 		whole = append(whole, runner.Subject{Name: name, Set: Field, Build: runner.Build{Name: name, Dir: dir}, Bugs: []runner.Bug{{Scenario: file}}})
 	}
 	for _, s := range whole {
-		f, err := target.ReadScenario(s.Bugs[0].Scenario)
+		f, err := judge.ReadScenario(s.Bugs[0].Scenario)
 		if err != nil {
 			return nil, err
 		}
@@ -41,7 +41,7 @@ func nearSubjects() (list []runner.Subject, err error) {
 }
 
 // withoutEachStep leaves out a step whose removal leaves no scenario, as when a later step names its machine "it".
-func withoutEachStep(whole runner.Subject, f *target.Scenario) (list []runner.Subject) {
+func withoutEachStep(whole runner.Subject, f *judge.Scenario) (list []runner.Subject) {
 	for i := range f.Steps {
 		s, rest := whole, f.Clone()
 		rest.Steps = slices.Delete(rest.Steps, i, i+1)

@@ -6,7 +6,7 @@ import (
 	"regexp"
 
 	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -39,7 +39,7 @@ func smallServer(dir, set string) (runner.Subject, error) {
 		name = Apart + "/" + name
 	}
 	bug := runner.Bug{Name: name, Stages: filepath.Join(dir, "testdata", "stages.ijon"), Scenario: filepath.Join(dir, "testdata", "bug.scenario")}
-	s, err := target.ReadScenario(bug.Scenario)
+	s, err := judge.ReadScenario(bug.Scenario)
 	if err != nil {
 		return runner.Subject{}, err
 	}

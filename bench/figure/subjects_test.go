@@ -11,7 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -62,7 +62,7 @@ func checkBug(t *testing.T, b *runner.Bug) {
 	if _, err := runner.ReadStages(b.Stages); err != nil {
 		t.Errorf("%s: %v", b.Name, err)
 	}
-	if _, err := target.ReadScenario(b.Scenario); err != nil {
+	if _, err := judge.ReadScenario(b.Scenario); err != nil {
 		t.Errorf("%s: %v", b.Name, err)
 	}
 }

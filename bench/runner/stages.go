@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/command/fuzzing"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/internal/target"
@@ -179,7 +180,7 @@ func Reaches(ctx context.Context, dir string, s *Subject, b *Bug) (*Reach, error
 	if err != nil {
 		return nil, err
 	}
-	played, err := target.ReadScenario(b.Scenario)
+	played, err := judge.ReadScenario(b.Scenario)
 	if err != nil {
 		return nil, err
 	}
@@ -215,7 +216,7 @@ func Reaches(ctx context.Context, dir string, s *Subject, b *Bug) (*Reach, error
 
 // openScenario returns the target of a scenario, with the stages of all bugs of the subject, so that
 // the bugs can share a build.
-func openScenario(ctx context.Context, dir string, s *Subject, played *target.Scenario) (*target.Target, error) {
+func openScenario(ctx context.Context, dir string, s *Subject, played *judge.Scenario) (*target.Target, error) {
 	pkg, err := filepath.Abs(s.Build.Dir)
 	if err != nil {
 		return nil, err
@@ -246,7 +247,7 @@ func openScenario(ctx context.Context, dir string, s *Subject, played *target.Sc
 }
 
 // playUntilFailure returns the first run that fails as the scenario expects, or else the first run.
-func playUntilFailure(ctx context.Context, r *campaign.Runner, played *target.Scenario) (first wire.Outcome, seed uint64, err error) {
+func playUntilFailure(ctx context.Context, r *campaign.Runner, played *judge.Scenario) (first wire.Outcome, seed uint64, err error) {
 	for n := range uint64(1 + furtherSeeds) {
 		s := played.Clone()
 		s.Seed += n

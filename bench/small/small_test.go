@@ -16,7 +16,7 @@ import (
 	"github.com/ijongo/ijongo/bench/figure"
 	"github.com/ijongo/ijongo/bench/runner"
 	"github.com/ijongo/ijongo/bench/small/kit"
-	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/rewrite/site"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -129,7 +129,7 @@ func TestScenarios_Slow(t *testing.T) {
 
 // withTheFix writes a copy of a scenario that selects the fixed variant, and expects any failure.
 func withTheFix(t *testing.T, file string) string {
-	s, err := target.ReadScenario(file)
+	s, err := judge.ReadScenario(file)
 	if err != nil {
 		t.Fatal(err)
 	}

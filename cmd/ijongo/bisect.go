@@ -11,8 +11,8 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/command/stored"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
-	"github.com/ijongo/ijongo/internal/target"
 )
 
 func runBisect(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
@@ -60,17 +60,17 @@ func describeRelease(r *stored.Release) (result, detail string) {
 		return "does not build", ": " + strings.TrimSuffix(line, ":")
 	}
 	switch key := ": " + quote.Line(r.Outcome.Key); {
-	case r.Result == repro.Inapplicable:
-		return target.Inapplicable, ": " + quote.Line(r.Why)
-	case r.Result == repro.Ineffective:
-		return target.Inapplicable, ": " + quote.Line(r.Idle[0].Why)
-	case r.Result == repro.Unrepeated:
+	case r.Result == judge.Inapplicable:
+		return judge.NoLongerApplies, ": " + quote.Line(r.Why)
+	case r.Result == judge.Ineffective:
+		return judge.NoLongerApplies, ": " + quote.Line(r.Idle[0].Why)
+	case r.Result == judge.Unrepeated:
 		return "does not repeat the recorded run", ": " + quote.Line(r.Departure)
-	case r.Result == repro.FailsOtherwise:
+	case r.Result == judge.FailsOtherwise:
 		return "fails in another way", key
-	case r.Result == repro.Passes && r.Scenario:
+	case r.Result == judge.Fixed && r.Scenario:
 		return "passes with " + plural.Of(r.Tried, "seed"), ""
-	case r.Result == repro.Passes:
+	case r.Result == judge.Fixed:
 		return "passes", fmt.Sprintf(", as do %s and %d random runs", plural.Of(r.Tried-1, "similar run"), r.Random)
 	case r.Random > 0:
 		return "fails", fmt.Sprintf(" in random run %d%s", r.Random, key)

@@ -5,24 +5,24 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/internal/command/stored"
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 func TestDescribeRelease(t *testing.T) {
-	verdict := func(r repro.Result, tried int) *repro.Verdict {
-		return &repro.Verdict{Result: r, Tried: tried, Outcome: wire.Outcome{Key: "lost"}, Why: "never", Idle: []wire.Idle{{Why: "no link"}}}
+	verdict := func(r judge.Result, tried int) *judge.Verdict {
+		return &judge.Verdict{Result: r, Tried: tried, Outcome: wire.Outcome{Key: "lost"}, Why: "never", Idle: []wire.Idle{{Why: "no link"}}}
 	}
 	for want, r := range map[string]stored.Release{
 		"does not build: x.go":                           {Err: errors.New("x.go:\nundefined")},
-		"fails: lost":                                    {Verdict: verdict(repro.Fails, 9), Scenario: true},
-		"fails in similar run 8: lost":                   {Verdict: verdict(repro.Fails, 9)},
-		"fails in random run 3: lost":                    {Verdict: verdict(repro.Fails, 9), Random: 3},
-		"fails in another way: lost":                     {Verdict: verdict(repro.FailsOtherwise, 1)},
-		"passes with 9 seeds":                            {Verdict: verdict(repro.Passes, 9), Scenario: true},
-		"passes, as do 8 similar runs and 8 random runs": {Verdict: verdict(repro.Passes, 9), Random: 8},
-		"the scenario no longer applies: never":          {Verdict: verdict(repro.Inapplicable, 9), Scenario: true},
-		"the scenario no longer applies: no link":        {Verdict: verdict(repro.Ineffective, 9), Scenario: true},
+		"fails: lost":                                    {Verdict: verdict(judge.Fails, 9), Scenario: true},
+		"fails in similar run 8: lost":                   {Verdict: verdict(judge.Fails, 9)},
+		"fails in random run 3: lost":                    {Verdict: verdict(judge.Fails, 9), Random: 3},
+		"fails in another way: lost":                     {Verdict: verdict(judge.FailsOtherwise, 1)},
+		"passes with 9 seeds":                            {Verdict: verdict(judge.Fixed, 9), Scenario: true},
+		"passes, as do 8 similar runs and 8 random runs": {Verdict: verdict(judge.Fixed, 9), Random: 8},
+		"the scenario no longer applies: never":          {Verdict: verdict(judge.Inapplicable, 9), Scenario: true},
+		"the scenario no longer applies: no link":        {Verdict: verdict(judge.Ineffective, 9), Scenario: true},
 	} {
 		if result, detail := describeRelease(&r); result+detail != want {
 			t.Errorf("got %q, want %q", result+detail, want)

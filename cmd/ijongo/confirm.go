@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 )
 
@@ -37,9 +38,9 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	}
 	var text, again string
 	switch key := quote.Line(v.Outcome.Key); {
-	case v.Result == repro.Passes:
+	case v.Result == judge.Fixed:
 		text = describeFix(repro.Rate(in.Recorded.Near), v.Tried-1)
-	case v.Result == repro.FailsOtherwise:
+	case v.Result == judge.FailsOtherwise:
 		text = fmt.Sprintf("not confirmed: %s fails in another way: %s\n", near(in.Path), key)
 	case v.Tried == 1:
 		text = fmt.Sprintf("not fixed: %s fails as before: %s\n", near(in.Path), key)

@@ -172,6 +172,9 @@ func (f *mutantsFlags) verdict(r *mutants.Report, logf func(string, ...any)) err
 	case r.Sample > 0 && len(r.Verdicts) == 0 && f.Shard <= r.Sample:
 		a.Untested++
 		logf("inconclusive: no mutant was judged (give it more -time, or fewer -execs)")
+	case f.failUnder > 0 && len(r.Verdicts) < r.Sample:
+		a.Untested++
+		logf("inconclusive: -fail-under needs the whole sample, and has %d of %d verdicts (run the command again, or give it more -time or a smaller -n)", len(r.Verdicts), r.Sample)
 	case r.Score.Judged > 0 && r.Score.Percent < f.failUnder:
 		a.Failures++
 		logf("the score of %.1f %% is below -fail-under %v", r.Score.Percent, f.failUnder)

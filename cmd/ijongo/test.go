@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -8,7 +9,9 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
@@ -147,9 +150,16 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, replays bool, std
 		Warn: func(m *rewrite.Manifest) { printWarnings(stderr, m.Warnings) },
 	}
 	c.Programs = target.Programs(ctx, rewrite.Config{Patterns: a.Packages, Sidecars: f.annotations})
+	var printed bytes.Buffer
+	if len(a.Rest) > 0 {
+		c.Stdout = io.MultiWriter(c.Stdout, &printed)
+	}
 	r, err := gotest.Run(ctx, c)
 	if err != nil {
 		return err
+	}
+	if name := refusedFlag(printed.String(), a.Rest); name != "" && r.Code != 0 {
+		return fmt.Errorf("ijongo test: neither ijongo, go test nor the tests accept -%s as it is written", name)
 	}
 	if r.Profile == nil {
 		if r.Code != 0 {
@@ -178,6 +188,22 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, replays bool, std
 		return err
 	}
 	return withCode(r.Code, nil)
+}
+
+// flagRefusal matches what package flag prints before it ends a test binary, and the name of the flag.
+var flagRefusal = regexp.MustCompile(`(?m)(?:^|"Output":")(?:flag provided but not defined:|flag needs an argument:|invalid (?:boolean )?value .* for(?: flag)?) -([\w.-]+)`)
+
+// refusedFlag returns the name of a flag among args that a test binary has refused, or "". Only the output
+// of go test tells that from a failing test.
+func refusedFlag(output string, args []string) string {
+	for _, refusal := range flagRefusal.FindAllStringSubmatch(output, -1) {
+		for _, arg := range args {
+			if name, _, _ := strings.Cut(strings.TrimLeft(arg, "-"), "="); name == refusal[1] {
+				return name
+			}
+		}
+	}
+	return ""
 }
 
 // coversNothing reports whether no edge and no bin of a profile has been hit.

@@ -26,6 +26,7 @@ import (
 // regressions are the stored failures and saved goals that ijongo test replays.
 type regressions struct {
 	tests    []stored.Test
+	idle     []string  // the packages that have a cluster, and nothing to replay
 	env      goenv.Env // without -with, which a replay applies itself
 	with     []string
 	keepBins float64 // the percentage of its saved bins that a goal has to keep
@@ -45,10 +46,15 @@ func findRegressions(ctx context.Context, source target.Source, a *gotest.Args, 
 		return nil, err
 	}
 	run, skip := a.Value("run"), a.Value("skip")
+	if err := errors.Join(stored.CheckPattern("run", run), stored.CheckPattern("skip", skip)); err != nil {
+		return nil, fmt.Errorf("ijongo test: %w", err)
+	}
 	if a.Packages = selected.Own; len(a.Packages) > 0 {
-		if err := r.add(stored.List(ctx, a.Packages, run, skip)); err != nil {
+		listed, err := stored.List(ctx, a.Packages, run, skip)
+		if err != nil {
 			return nil, err
 		}
+		r.add(listed)
 	} else if len(a.Rest) > 1 {
 		return nil, fmt.Errorf("ijongo test: %s is no flag of ijongo or go test, and no test runs that could take it (ijongo test -h lists the flags)", quote.Line(a.Rest[1]))
 	}
@@ -66,34 +72,38 @@ func (r *regressions) addModule(ctx context.Context, m *patterns.Module, run, sk
 	if m.Named && m.HasTests {
 		return fmt.Errorf("ijongo test: the tests in %s belong to another module (write %s)", m, there)
 	}
-	tests, strays, err := stored.ListModule(ctx, m, run, skip)
+	listed, err := stored.ListModule(ctx, m, run, skip)
 	if err != nil {
 		return fmt.Errorf("ijongo test: the module in %s: %w", m, err)
 	}
-	r.logf("the module in %s has %s to replay", m, countTests(tests))
+	r.logf("the module in %s has %s to replay", m, countTests(listed.Tests))
 	if m.HasTests {
 		r.logf("its other tests are left out (write %s)", there)
 	}
-	return r.add(tests, strays, nil)
+	r.add(listed)
+	return nil
 }
 
 // add takes the results of [stored.List], and names the files that are skipped.
-func (r *regressions) add(tests []stored.Test, strays []string, err error) error {
-	for _, file := range strays {
+func (r *regressions) add(listed *stored.Listing) {
+	r.idle = append(r.idle, listed.Idle...)
+	for _, file := range listed.Strays {
 		r.logf("skipped %s: only testdata/scenarios/FuzzXxx/NAME%s is replayed (move it there, or run %s)",
 			quote.Line(near(file)), campaign.ScenarioExt, selfCommand("replay", pathArg(file)))
 	}
-	for _, t := range tests {
+	for _, t := range listed.Tests {
 		if !slices.Contains(r.tests, t) {
 			r.tests = append(r.tests, t)
 		}
 	}
-	return err
 }
 
 // replay replays the stored failures, and prints each verdict as text.
 func (r *regressions) replay(ctx context.Context, w io.Writer) error {
 	ctx = r.env.Context(ctx)
+	for _, pkg := range r.idle {
+		r.logf("%s: no scenario was replayed, and no cluster has run (ijongo fuzz searches it; if it has testdata/scenarios, check -run, -skip and .gitignore)", pkg)
+	}
 	for _, t := range r.tests {
 		var printed bytes.Buffer
 		began := time.Now()

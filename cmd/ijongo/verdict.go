@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/command/stored"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/report"
@@ -91,7 +92,7 @@ func asLines(lines []string) string { return strings.Join(append(lines, ""), "\n
 
 // printVerdict prints the verdict on a scenario, after the timeline of the run that it is about,
 // and then what else there is to say.
-func printVerdict(ctx context.Context, w printer, in *stored.Input, v *repro.Verdict, timeline []string, more string) error {
+func printVerdict(ctx context.Context, w printer, in *stored.Input, v *judge.Verdict, timeline []string, more string) error {
 	s, o, account := in.Scenario.Scenario, v.Outcome, in.Account(v)
 	o.Timeline = timeline
 	for _, change := range changes(s, v) {
@@ -106,7 +107,7 @@ func printVerdict(ctx context.Context, w printer, in *stored.Input, v *repro.Ver
 			in.Target.Logf("%s", shortPaths(idle.Error()))
 		}
 	}
-	if known := in.Target.Info.Passes; known != "" && v.Result == repro.Passes {
+	if known := in.Target.Info.Passes; known != "" && v.Result == judge.Fixed {
 		in.Target.Logf("failures that match %q are known, and do not count", known)
 	}
 	return printOutcome(ctx, w, in, o, account, describeVerdict(s, v)+more)
@@ -121,7 +122,7 @@ func caveatOf(o wire.Outcome) string {
 }
 
 // changes says why the run is not the one that was recorded.
-func changes(s *scenario.Scenario, v *repro.Verdict) (lines []string) {
+func changes(s *scenario.Scenario, v *judge.Verdict) (lines []string) {
 	played := v.Outcome.Played
 	if played == nil || played.Refused != nil {
 		return nil
@@ -129,7 +130,7 @@ func changes(s *scenario.Scenario, v *repro.Verdict) (lines []string) {
 	if len(s.Machines) > 0 && !slices.Equal(s.Machines, played.Machines) {
 		lines = append(lines, fmt.Sprintf("the scenario was made for the machines %s, and the harness has %s", strings.Join(s.Machines, " "), strings.Join(played.Machines, " ")))
 	}
-	if s.Run == 0 || v.Exact && v.Departure == "" || v.Result == repro.Unrepeated { // whose error says why
+	if s.Run == 0 || v.Exact && v.Departure == "" || v.Result == judge.Unrepeated { // whose error says why
 		return lines
 	}
 	if v.Departure != "" {
@@ -145,11 +146,11 @@ func changes(s *scenario.Scenario, v *repro.Verdict) (lines []string) {
 }
 
 // describeVerdict says what the runs have shown.
-func describeVerdict(s *scenario.Scenario, v *repro.Verdict) string {
+func describeVerdict(s *scenario.Scenario, v *judge.Verdict) string {
 	switch {
-	case v.Result == repro.Passes:
+	case v.Result == judge.Fixed:
 		return fmt.Sprintf("passes with %s, of which %d took all steps; %s\n", plural.Of(v.Tried, "seed"), v.Effective, failedBefore(s)) + report.Caveat(v.Workloads, v.Tried)
-	case v.Result == repro.FailsOtherwise:
+	case v.Result == judge.FailsOtherwise:
 		return fmt.Sprintf("fails with seed %d, but not with %q: none of %s did\n", v.Seed, s.Expect, plural.Of(v.Tried, "seed"))
 	case v.Tried > 1:
 		return fmt.Sprintf("fails with seed %d, after %d that did not\n", v.Seed, v.Tried-1)

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/verdict"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/fleet/mirror"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/target"
@@ -52,6 +53,7 @@ func (c *Config) JoinCampaign(ctx context.Context, t *target.Target, search *cam
 // Run is like [campaign.Run], but also runs the earlier failures, keeps the store up to date, and
 // leaves it.
 func (m *Campaign) Run(ctx context.Context, c campaign.Config) (r *campaign.Result, err error) {
+	ctx = judge.Remember(ctx)
 	c.MayShrink = m.mayShrink
 	c.Progress = both(c.Progress, m.progress)
 	c.Suspected = both(c.Suspected, func(f *campaign.Failure) { m.send(f, shard.Finding{Note: "not confirmed"}) })

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/fleet/mirror"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
@@ -40,12 +41,12 @@ func (m *Campaign) rerunBefore(ctx context.Context, c campaign.Config) (failing 
 		if f.Unconfirmed || len(f.Damaged) > 0 || stored[string(f.Input)] || slices.Contains(m.shard.Failures(), f.Name) {
 			continue
 		}
-		switch o, err := r.run(ctx, f); {
-		case errors.As(err, new(notRun)): // no job has to settle it
-		case err != nil:
+		v, err := r.decide(ctx, judge.Judge{}, f) // the campaign sets a known one aside
+		if err != nil {
 			return nil, nil, err
-		case o.Fault != wire.OK:
-			failing = append(failing, o)
+		}
+		if v.Failed() {
+			failing = append(failing, v.Outcome)
 		}
 	}
 	return failing, earlier, nil
@@ -88,37 +89,38 @@ func (r *rerunner) records(ctx context.Context, fails func(*shard.Earlier, shard
 			return shard.Passed, err
 		}
 		done[key] = true
-		o, err := r.run(ctx, f)
-		known := false
-		if err == nil && o.Fault != wire.OK {
-			known, err = r.IsKnown(ctx, r.runner, r.desc, o)
-		}
-		switch {
+		switch v, err := r.decide(ctx, judge.Judge{Selects: counts, IsKnown: r.isKnown}, f); {
 		case err != nil:
 			return "", err
-		case o.Fault != wire.OK && counts(&o) && !known:
-			fails(e, record, o)
+		case v.Doubt() != "":
+			return "", notRun{errors.New(v.Doubt())}
+		case v.Failed():
+			fails(e, record, v.Outcome)
 			return stillFails, nil
-		case o.Fault != wire.OK:
+		case v.Result == judge.Known:
 			return shard.Ignored, nil
-		case o.Skipped:
+		case v.Outcome.Skipped:
 			return shard.Untested, nil
 		}
 		return shard.Passed, nil
 	}
 }
 
-// run returns a run of the failure, one that fails if there is any.
-func (r *rerunner) run(ctx context.Context, f *campaign.Failure) (o wire.Outcome, err error) {
+func (r *rerunner) isKnown(ctx context.Context, o wire.Outcome) (bool, error) {
+	return r.IsKnown(ctx, r.runner, r.desc, o)
+}
+
+// decide gives a judge the target, and returns its verdict on a failure.
+func (r *rerunner) decide(ctx context.Context, j judge.Judge, f *campaign.Failure) (_ *judge.Verdict, err error) {
 	if r.desc == nil {
-		if r.desc, err = campaign.Describe(ctx, r.Target, r.Timeout); err != nil {
-			return o, err
-		}
+		r.desc, err = campaign.Describe(ctx, r.Target, r.Timeout)
+	}
+	if err != nil {
+		return nil, err
 	}
 	r.runner.Fresh()
-	o, err = repro.Again(ctx, repro.Harness{Runner: r.runner, Description: r.desc}, f.Input, f.Scenario, f.Flaky() || f.Unconfirmed)
-	if errors.As(err, new(*repro.NotJudged)) {
-		err = notRun{err}
-	}
-	return o, err
+	j.Harness = repro.Harness{Runner: r.runner, Description: r.desc}
+	j.Binary, j.Dir = r.Target.Binary, r.Target.Dir
+	stored := judge.Record{Input: string(f.Input), Key: f.Key, Scenario: f.Scenario, Flaky: f.Flaky() || f.Unconfirmed}
+	return j.Decide(ctx, stored, stored.Runs(repro.ReplayRule, r.desc))
 }

@@ -100,7 +100,7 @@ func (t *Target) buildWithPlaces(ctx context.Context, dir string) (*build.Binary
 	case t.Scenario == nil:
 		return build.Build(t.Context(ctx), t.Package, o, dir, t.Logf)
 	}
-	places, err := t.Scenario.places()
+	places, err := placesOf(t.Scenario)
 	if err != nil {
 		return nil, err
 	}
@@ -115,7 +115,7 @@ func (t *Target) buildWithPlaces(ctx context.Context, dir string) (*build.Binary
 	}
 	o.Places = places
 	b, err = build.Build(t.Context(ctx), t.Package, o, dir, t.Logf)
-	return b, t.Scenario.blame(err)
+	return b, blame(t.Scenario, err)
 }
 
 func (t *Target) options() build.Options {

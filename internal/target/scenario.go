@@ -15,50 +15,18 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
-	"github.com/ijongo/ijongo/internal/base/textfile"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/project/untrusted"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/spell"
 )
 
-// A Scenario is a scenario on disk.
-type Scenario struct {
-	*scenario.Scenario
-	Path string
-}
-
-// Inapplicable begins the error for a scenario that names what the harness or the code does not have.
-const Inapplicable = "the scenario no longer applies"
-
-// ParseScenario parses the text of a file.
-func ParseScenario(path string, text []byte) (*Scenario, error) {
-	s, err := scenario.Parse(text)
-	if err != nil {
-		return nil, fmt.Errorf("%s:%w", path, err)
-	}
-	return &Scenario{s, path}, nil
-}
-
-// ReadScenario reads a file.
-func ReadScenario(path string) (*Scenario, error) {
-	text, err := textfile.Read(path, scenario.MaxSize)
-	if err != nil {
-		return nil, err
-	}
-	return ParseScenario(path, text)
-}
-
-// Errorf returns an error at a place in the file.
-func (f *Scenario) Errorf(at scenario.Pos, format string, args ...any) error {
-	return fmt.Errorf("%s:%w", f.Path, scenario.Pos{Line: max(at.Line, 1), Col: max(at.Col, 1)}.Errorf(format, args...))
-}
-
-// home returns the package of a scenario, and its import path and fuzz function if the place of
+// homeOf returns the package of a scenario, and its import path and fuzz function if the place of
 // the file tells them. A file that is in no package belongs to the current directory.
-func (f *Scenario) home() (pkg, importPath, name string) {
+func homeOf(f *judge.Scenario) (pkg, importPath, name string) {
 	path, _ := filepath.Abs(f.Path) // without a current directory, the go command will say so
-	if pkg, name, ok := InTestdata(filepath.Dir(path), "scenarios"); ok {
+	if pkg, name, ok := judge.Scenarios.Owner(filepath.Dir(path)); ok {
 		return pkg, "", name
 	}
 	for dir := filepath.Dir(path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
@@ -80,13 +48,13 @@ const scenarioSuffix = "+scenario"
 
 // OpenScenario returns the target as a scenario wants it built. It has a directory of its own,
 // so that a campaign keeps its settings and its binary.
-func (s Source) OpenScenario(ctx context.Context, f *Scenario) (*Target, error) {
-	dir, importPath, name := f.home()
+func (s Source) OpenScenario(ctx context.Context, f *judge.Scenario) (*Target, error) {
+	dir, importPath, name := homeOf(f)
 	return s.openScenarioOf(ctx, f, dir, importPath, name)
 }
 
 // openScenarioOf is OpenScenario for a package, and for a fuzz function if the scenario names none.
-func (s Source) openScenarioOf(ctx context.Context, f *Scenario, dir, importPath, name string) (*Target, error) {
+func (s Source) openScenarioOf(ctx context.Context, f *judge.Scenario, dir, importPath, name string) (*Target, error) {
 	if r := untrusted.Check(f.Build); r != nil {
 		return nil, f.Errorf(f.PosOf(r.Key, r.Value), "%v", r)
 	}
@@ -108,7 +76,7 @@ func (s Source) openScenarioOf(ctx context.Context, f *Scenario, dir, importPath
 	fn, info := Function{pkg, name}, defaults
 	info.Use(f.Scenario, pkg.Dir)
 	if s.Bundle == nil { // a bundle has no source, and compares the settings with its own
-		if err := f.checkFiles(&info, pkg.Dir); err != nil {
+		if err := checkFiles(f, &info, pkg.Dir); err != nil {
 			return nil, err
 		}
 	}
@@ -123,8 +91,8 @@ func (s Source) openScenarioOf(ctx context.Context, f *Scenario, dir, importPath
 
 // OpenNear returns the target of a search around a scenario. What the spec leaves open is as the scenario wants it,
 // the package too. Its default directory is not that of other searches, whose settings may differ.
-func (s Source) OpenNear(ctx context.Context, spec Spec, f *Scenario) (*Target, error) {
-	dir, importPath, name := f.home()
+func (s Source) OpenNear(ctx context.Context, spec Spec, f *judge.Scenario) (*Target, error) {
+	dir, importPath, name := homeOf(f)
 	if spec.Package != "" || spec.Run != "" {
 		pkg, err := s.Find(withTags(ctx, spec.Info.Tags), cmp.Or(spec.Package, dir))
 		if err == nil && spec.Run != "" {
@@ -165,7 +133,7 @@ func completed(given campaign.Info, own *campaign.Info) campaign.Info {
 
 // checkFiles returns an error unless the sidecars and the patch that the scenario names are
 // regular files. info has their absolute paths. A pipe would keep the build waiting.
-func (f *Scenario) checkFiles(info *campaign.Info, pkgDir string) error {
+func checkFiles(f *judge.Scenario, info *campaign.Info, pkgDir string) error {
 	var errs []error
 	check := func(key, name, path string) {
 		if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
@@ -181,8 +149,8 @@ func (f *Scenario) checkFiles(info *campaign.Info, pkgDir string) error {
 	return errors.Join(errs...)
 }
 
-// places returns the places in functions that the scenario waits for.
-func (f *Scenario) places() (list []scenario.State, err error) {
+// placesOf returns the places in functions that the scenario waits for.
+func placesOf(f *judge.Scenario) (list []scenario.State, err error) {
 	for _, s := range f.States() {
 		if s.Kind != scenario.Func {
 			continue
@@ -196,9 +164,9 @@ func (f *Scenario) places() (list []scenario.State, err error) {
 }
 
 // blame moves an error about one of the places to the scenario.
-func (f *Scenario) blame(err error) error {
+func blame(f *judge.Scenario, err error) error {
 	if e, ok := errors.AsType[*scenario.Error](err); ok {
-		return f.Errorf(e.Pos, "%s: %s", Inapplicable, e.Msg)
+		return f.Errorf(e.Pos, "%s: %s", judge.NoLongerApplies, e.Msg)
 	}
 	return err
 }

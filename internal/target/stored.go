@@ -10,6 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/project/untrusted"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -71,7 +72,7 @@ func (s Source) OpenInput(ctx context.Context, path string) (*Target, error) {
 		if t, err := s.openCampaign(ctx, dir); t != nil || err != nil {
 			return t, err
 		}
-		if pkgDir, name, ok := InTestdata(dir, "fuzz"); ok {
+		if pkgDir, name, ok := judge.Inputs.Owner(dir); ok {
 			pkg, err := s.owner(ctx, campaign.Info{Dir: pkgDir, Target: name})
 			if err != nil {
 				return nil, err
@@ -136,11 +137,4 @@ func checkStored(dir string, i *campaign.Info) error {
 		return fmt.Errorf("%s: the recorded %w", dir, r)
 	}
 	return nil
-}
-
-// InTestdata reports whether dir is PACKAGE/testdata/KIND/NAME.
-func InTestdata(dir, kind string) (pkg, name string, ok bool) {
-	parent := filepath.Dir(dir)
-	testdata := filepath.Dir(parent)
-	return filepath.Dir(testdata), filepath.Base(dir), filepath.Base(parent) == kind && filepath.Base(testdata) == "testdata"
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/golist"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/internal/target/bundle"
 	"github.com/ijongo/ijongo/rewrite/change"
@@ -43,8 +44,8 @@ type Target struct {
 	Dir      string // the campaign directory, absolute
 	Campaign string // the name of the campaign in it, or ""
 	Info     campaign.Info
-	Scenario *Scenario // that it is built for, or nil
-	Mutants  bool      // it is built with them
+	Scenario *judge.Scenario // that it is built for, or nil
+	Mutants  bool            // it is built with them
 	Logf     func(format string, args ...any)
 
 	// Standalone says that afl-fuzz runs the binary without arguments, so that it has to know its function.
@@ -184,5 +185,5 @@ func (t *Target) Testdata() string {
 	if t.bundled != nil || len(t.Info.With) > 0 {
 		return ""
 	}
-	return filepath.Join(t.Package.Dir, "testdata", "fuzz", t.Name)
+	return judge.Inputs.Dir(t.Package.Dir, t.Name)
 }

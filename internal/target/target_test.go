@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/flake/suite"
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/target/bundle"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -138,7 +139,7 @@ func TestOpenScenario(t *testing.T) {
 		{"cluster/s.scenario", "test FuzzD", `no fuzz function "FuzzD" in m/cluster`},
 		{"cluster/s.scenario", "annotations a.ijon", `annotations "a.ijon": no such regular file`},
 	} {
-		f, err := ParseScenario(filepath.Join(root, c.path), []byte("ijongo scenario 1\n"+c.lines+"\n"))
+		f, err := judge.ParseScenario(filepath.Join(root, c.path), []byte("ijongo scenario 1\n"+c.lines+"\n"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -183,8 +184,8 @@ func TestVariables(t *testing.T) {
 	}
 	t.Setenv("LIMIT", "4")
 	target.Info.Env = append(target.Info.Env, "UNSET=5", "GOFLAGS=-v")
-	for file, want := range map[*Scenario]string{nil: "4 5  0", {Scenario: new(scenario.Scenario)}: "3 5  0"} { // only a scenario overrides the user
-		target.Scenario = file
+	for file, want := range map[*judge.Scenario]string{nil: "4 5  0", {Scenario: new(scenario.Scenario)}: "3 5  0"} { // only a scenario overrides the user
+		judge.Scenario = file
 		env := goenv.Env(target.Process(new(build.Binary)).Env)
 		if got := strings.Join([]string{env.Get("LIMIT"), env.Get("UNSET"), env.Get("GOFLAGS"), env.Get("CGO_ENABLED")}, " "); got != want {
 			t.Errorf("scenario %v: the harness gets %q, want %q", file, got, want)
@@ -259,7 +260,7 @@ func TestScenarioOutsideAModule(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, name := range []string{"a.scenario", "below/a.scenario"} {
-		f, err := ParseScenario(filepath.Join(outside, name), []byte("ijongo scenario 1\n"))
+		f, err := judge.ParseScenario(filepath.Join(outside, name), []byte("ijongo scenario 1\n"))
 		if err != nil {
 			t.Fatal(err)
 		}

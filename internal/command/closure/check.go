@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -51,9 +52,9 @@ func Check(ctx context.Context, source target.Source, path string, with []string
 	if err != nil {
 		return nil, err
 	}
-	files := make([]*target.Scenario, len(x.Scenarios))
+	files := make([]*judge.Scenario, len(x.Scenarios))
 	for i, e := range x.Scenarios {
-		if files[i], err = target.ReadScenario(filepath.Join(filepath.Dir(path), e.File)); err != nil {
+		if files[i], err = judge.ReadScenario(filepath.Join(filepath.Dir(path), e.File)); err != nil {
 			return nil, err
 		}
 	}
@@ -81,7 +82,7 @@ func Check(ctx context.Context, source target.Source, path string, with []string
 	return &c.Result, nil
 }
 
-func runnerFor(ctx context.Context, source target.Source, f *target.Scenario, with []string) (*campaign.Runner, error) {
+func runnerFor(ctx context.Context, source target.Source, f *judge.Scenario, with []string) (*campaign.Runner, error) {
 	t, err := source.OpenScenario(ctx, f)
 	if err == nil {
 		err = t.UseVersions(ctx, with)
@@ -105,7 +106,7 @@ type checker struct {
 
 // worthAnotherSeed reports whether a scenario lacks one of its bins, and has not failed. One with an outage gets no
 // other seed, because only a search decides whether the outage excuses a failure.
-func (c *checker) worthAnotherSeed(f *target.Scenario, bins []string) bool {
+func (c *checker) worthAnotherSeed(f *judge.Scenario, bins []string) bool {
 	if slices.ContainsFunc(f.Steps, func(s scenario.Step) bool { return s.Outage }) {
 		return false
 	}
@@ -113,7 +114,7 @@ func (c *checker) worthAnotherSeed(f *target.Scenario, bins []string) bool {
 		!slices.ContainsFunc(c.Failures, func(failed Failure) bool { return failed.Path == f.Path })
 }
 
-func (c *checker) play(ctx context.Context, f *target.Scenario, seed uint64) error {
+func (c *checker) play(ctx context.Context, f *judge.Scenario, seed uint64) error {
 	s := f.Clone()
 	s.Seed = seed
 	o, err := c.runner.Touch(ctx, s.Format())
@@ -125,7 +126,7 @@ func (c *checker) play(ctx context.Context, f *target.Scenario, seed uint64) err
 		c.Failures = append(c.Failures, Failure{Path: f.Path, Seed: seed, Reseeded: seed != f.Seed, Key: o.Key})
 	case o.Played != nil && o.Played.Refused != nil:
 		return fmt.Errorf("%w\nto replace it, search again and run ijongo cmin -goal",
-			f.Errorf(repro.PosOf(s, o.Played.Refused), "%s: %s", target.Inapplicable, o.Played.Refused.Text))
+			f.Errorf(repro.PosOf(s, o.Played.Refused), "%s: %s", judge.NoLongerApplies, o.Played.Refused.Text))
 	}
 	maps.Copy(c.hit, c.bins.hitBy(o))
 	return nil

@@ -11,12 +11,13 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/target"
 )
 
 // A known is a scenario that -known names.
 type known struct {
-	*target.Scenario
+	*judge.Scenario
 	listed bool // it was found in a directory
 }
 
@@ -60,7 +61,7 @@ func (s *Search) readKnown() error {
 			}
 		}
 		for _, file := range files {
-			parsed, err := target.ReadScenario(file)
+			parsed, err := judge.ReadScenario(file)
 			if err != nil {
 				return err
 			}
@@ -102,7 +103,7 @@ func (s *Search) knownFor(t *target.Target) (all []*campaign.Known, err error) {
 	}
 	for _, k := range s.known {
 		test := k.Test
-		if _, name, ok := target.InTestdata(filepath.Dir(k.Path), "scenarios"); ok && test == "" {
+		if _, name, ok := judge.Scenarios.Owner(filepath.Dir(k.Path)); ok && test == "" {
 			test = name
 		}
 		switch other := test != "" && test != t.Name; {

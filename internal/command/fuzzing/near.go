@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/target"
 )
 
@@ -36,7 +37,7 @@ func (s *Search) openTarget(ctx context.Context) (*target.Target, error) {
 	if s.Near == "" {
 		return s.Source.Open(ctx, s.Spec)
 	}
-	f, err := target.ReadScenario(s.Near)
+	f, err := judge.ReadScenario(s.Near)
 	if err != nil {
 		return nil, err
 	}

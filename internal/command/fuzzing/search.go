@@ -107,7 +107,7 @@ func (s *Search) Open(ctx context.Context) (*Campaign, error) {
 	c := s.Config
 	c.Known = known
 	if s.Near != "" {
-		c.Near, c.Which.Known = &campaign.ScenarioFile{Path: s.Near, Scenario: t.Scenario.Scenario}, t.Info.Passes
+		c.Near, c.Which.Known = t.Scenario, t.Info.Passes
 	}
 	if c.Code, err = t.Sum(ctx); err != nil {
 		return nil, errors.Join(err, folder.Close())

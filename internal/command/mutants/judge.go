@@ -10,6 +10,8 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/rewrite/mutant"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -124,7 +126,7 @@ func (t *trial) try(ctx context.Context, input []byte, plain bool) error {
 		return nil
 	}
 	if s := repro.ScenarioOf(input, t.desc); s != nil {
-		calm, failed, err := t.play(ctx, t.on, withoutFaults(s, actedIn(&o)).Format())
+		calm, failed, err := t.playFaultless(ctx, s, actedIn(&o))
 		if err != nil {
 			return err
 		}
@@ -156,11 +158,15 @@ var checkNames = map[wire.Fault]string{wire.Panic: "panic", wire.Crash: "crash",
 
 // play makes a run, and reports whether it fails in a way that is not known.
 func (t *trial) play(ctx context.Context, r *campaign.Runner, input []byte) (o wire.Outcome, failed bool, err error) {
-	o, err = r.Run(ctx, input, false)
-	if failed = err == nil && o.Fault != wire.OK; failed {
+	j := judge.Judge{Harness: repro.Harness{Runner: r, Description: t.desc}, Selects: t.selects}
+	v, err := j.Decide(ctx, judge.Input{Data: input}, 0)
+	if err != nil {
+		return o, false, err
+	}
+	if v.Result != judge.Fixed {
 		r.Fresh() // the run may have left a lock or a goroutine behind
 	}
-	return o, failed && t.selects(&o), err
+	return v.Outcome, v.Failed(), nil
 }
 
 // noteUnrelated keeps a failure that has needed no mutant, unless its key is known.
@@ -229,19 +235,16 @@ func (t *trial) upToMutant(r reach) []byte {
 	return s.Format()
 }
 
-// withoutFaults returns a scenario that makes the same calls as another at the same times, and waits in place of
-// its faults. Acted says when the steps of that have, as far as its run got.
-func withoutFaults(s *scenario.Scenario, acted []time.Duration) *scenario.Scenario {
-	steps := s.Steps[:min(len(s.Steps), len(acted))]
-	s.Steps, s.Views = nil, []string{"none"} // views restart the servers
-	end := time.Duration(0)
-	for i, step := range steps {
-		end = max(end, acted[i]+step.For)
-		if step.Verb != scenario.Do && step.Verb != scenario.View {
-			step = scenario.Step{At: acted[i], Seed: step.Seed} // without the faults its state may never come
-		}
-		s.Steps = append(s.Steps, step)
+// playFaultless plays the calls and views of a scenario with the mutant. acted says when its steps have acted.
+func (t *trial) playFaultless(ctx context.Context, s *scenario.Scenario, acted []time.Duration) (wire.Outcome, bool, error) {
+	calm := edit.WithoutRestarts(edit.Faultless(edit.Timed(s, acted)))
+	o, failed, err := t.play(ctx, t.on, calm.Format())
+	if err != nil || failed || s.Views != nil || !t.desc.Has(defaultViews) {
+		return o, failed, err
 	}
-	s.Until = max(s.Until, end)
-	return s
+	calm.Views = []string{edit.CompareMachines} // a harness without views refuses that without a run
+	return t.play(ctx, t.on, calm.Format())
 }
+
+// defaultViews is the default by which a scenario without the line "views" makes all that its harness has.
+const defaultViews = "views"

@@ -5,13 +5,10 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 func TestScoreInterval(t *testing.T) {
@@ -53,25 +50,6 @@ func TestRunsInWhichAMutantDiffersComeFirst(t *testing.T) {
 	}
 	if runs, differs := b.reaching(subject{number: 1}, 1); differs || len(runs) != 5 {
 		t.Errorf("where it never differs: got %d runs, differs %v", len(runs), differs)
-	}
-}
-
-func TestWithoutFaults(t *testing.T) {
-	const header = "ijongo scenario 1\n"
-	s, err := scenario.Parse([]byte(header + "at 1s: kill a for 2m, outage\nwhen elected: partition it from peers\n" +
-		"from 1s to 2s when rare on a: kill it\nwhen elected: do compact on it\n"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	var got []string
-	for _, step := range withoutFaults(s, []time.Duration{time.Second, 2 * time.Second, 2 * time.Second, 3 * time.Second}).Steps {
-		got = append(got, strings.TrimSuffix(step.String(), ", seed 0"))
-	}
-	if want := []string{"at 1s: wait", "at 2s: wait", "at 2s: wait", "when elected: do compact on it"}; !slices.Equal(got, want) || s.Until != 121*time.Second {
-		t.Errorf("got %q until %v, want %q", got, s.Until, want)
-	}
-	if _, err := scenario.Parse(s.Format()); err != nil {
-		t.Error(err)
 	}
 }
 

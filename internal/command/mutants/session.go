@@ -18,8 +18,10 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/command/fuzzing"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/rewrite/mutant"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // Options say which mutants are judged, and with how much effort.
@@ -152,17 +154,51 @@ func (s *Session) prepare(ctx context.Context) (err error) {
 		return err
 	}
 	s.Execs = cmp.Or(s.Execs, s.defaultExecs())
-	if s.regressions, err = s.readRegressions(); err != nil {
+	if err := s.readRegressions(); err != nil {
 		return err
 	}
 	if s.inputs, err = readCorpus(s.Corpus); err != nil {
 		return fmt.Errorf("-corpus: %w", err)
+	}
+	if err := s.learnMasks(ctx); err != nil {
+		return err
 	}
 	key, err := s.key()
 	if s.store = (&store{s.Store, key}); err == nil && s.Again {
 		err = s.store.clear(ctx)
 	}
 	return err
+}
+
+// readRegressions reads the harness's scenarios in testdata, except those that would test another variant of
+// the system than is being scored.
+func (s *Session) readRegressions() error {
+	if !s.desc.IsCluster() || len(s.Target.Info.Set) > 0 { // a scenario has its own settings
+		return nil
+	}
+	all, unread := judge.Committed(s.Target.Package.Dir, s.Target.Name)
+	for _, stored := range all {
+		if b := stored.Build; b.Known == "" && b.Tags == s.Target.Info.Tags && len(b.Env)+len(b.With) == 0 {
+			s.regressions = append(s.regressions, stored.Format())
+		}
+	}
+	return errors.Join(unread...)
+}
+
+// learnMasks lets a cluster write its masks, which it does in its first run with views. They are in testdata,
+// so writing them later would change the key of the verdicts.
+func (s *Session) learnMasks(ctx context.Context) error {
+	if !s.desc.IsCluster() {
+		return nil
+	}
+	r := s.runner(0)
+	defer r.Fresh()
+	for _, input := range append([][]byte{new(scenario.Scenario).Format()}, s.regressions...) {
+		if _, err := r.Run(ctx, input, false); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (s *Session) defaultExecs() uint64 {

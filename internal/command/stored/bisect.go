@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
@@ -33,14 +34,14 @@ type Bisection struct {
 // A Release is a version of the dependency, and what has come of it.
 type Release struct {
 	Version        string
-	*repro.Verdict       // nil if it has not been tried, or does not build
+	*judge.Verdict       // nil if it has not been tried, or does not build
 	Err            error // why it does not build
 	Scenario       bool  // the similar inputs were other seeds
 	Random         int   // random inputs that have run after the similar ones
 }
 
 // Fails reports whether the release has the failure.
-func (r *Release) Fails() bool { return r.Verdict != nil && r.Result == repro.Fails }
+func (r *Release) Fails() bool { return r.Verdict != nil && r.Result == judge.Fails }
 
 // Run returns the releases in order. The releases from index first to index last fail. Run assumes that every
 // release between two failing ones fails too. If the version in use does not fail, first and last are both
@@ -136,16 +137,18 @@ func (b *Bisection) try(ctx context.Context, r *Release) error {
 }
 
 func (b *Bisection) judge(ctx context.Context, in *Input, r *Release) (err error) {
-	f, n := in.failure(), b.Runs
-	f.Key, r.Scenario = b.key, in.IsScenario()
+	f, n := in.failure(b.key), b.Runs
+	r.Scenario = in.IsScenario()
 	if b.ByRule {
 		n = f.Runs(repro.BisectRule, in.Description)
 	}
-	if r.Verdict, err = repro.Judge(ctx, in.Harness, f, n); err != nil {
+	// The judge gets no binary, since a release may well lack the message that a scenario expects.
+	r.Verdict, err = judge.Judge{Harness: in.Harness}.Decide(ctx, f, n)
+	if err != nil {
 		return err
 	}
 	b.key = cmp.Or(b.key, r.Outcome.Key)
-	if r.Scenario || r.Result != repro.Passes {
+	if r.Scenario || r.Result != judge.Fixed {
 		return nil
 	}
 	for o, err := range in.Random(ctx, n) { // in another version everything may take other times
@@ -154,7 +157,7 @@ func (b *Bisection) judge(ctx context.Context, in *Input, r *Release) (err error
 		}
 		r.Random++
 		if o.FailsWith(b.key) {
-			r.Result, r.Outcome = repro.Fails, o
+			r.Result, r.Outcome = judge.Fails, o
 			break
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -65,7 +65,7 @@ func (in *Input) debuggable(o wire.Outcome, stop wire.Stop) error {
 		return in.errorf("-debug: the run does not end in order: %s", quote.Line(o.Key))
 	case o.Played.Refused != nil && in.Scenario != nil:
 		m := o.Played.Refused
-		return in.Scenario.Errorf(scenario.Pos{Line: m.Line, Col: m.Col}, "%s: %s", target.Inapplicable, m.Text)
+		return in.Scenario.Errorf(scenario.Pos{Line: m.Line, Col: m.Col}, "%s: %s", judge.NoLongerApplies, m.Text)
 	}
 	if machines := append(o.Played.Machines, scenario.Clients); !slices.Contains(machines, stop.Machine) {
 		return in.errorf("-debug %s: no such machine (there are %s)", stop.Machine, strings.Join(machines, ", "))

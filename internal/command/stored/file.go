@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -75,12 +76,12 @@ func (f *File) IsScenario() bool { return f.Kind == Scenario || f.Kind == Campai
 
 // scenario sets the kind of the file, and returns the file's scenario or nil. The scenario of a byte input is
 // the one in the directory of its failure, or the one in testdata with the same name.
-func (f *File) scenario() (*target.Scenario, error) {
+func (f *File) scenario() (*judge.Scenario, error) {
 	if _, flat, err := args.ParseGoFile(f.text); err == nil && scenario.Is(flat) {
 		f.text = flat
 	}
 	if f.Kind == Scenario || scenario.Is(f.text) {
-		s, err := target.ParseScenario(f.Path, f.text)
+		s, err := judge.ParseScenario(f.Path, f.text)
 		if err == nil && f.Kind != Scenario && inCampaign(f.Path) && (f.InFailure || s.Test == "") {
 			f.Kind = CampaignScenario
 		} else {
@@ -89,21 +90,16 @@ func (f *File) scenario() (*target.Scenario, error) {
 		return s, err
 	}
 	dir, path := filepath.Dir(f.Path), ""
-	if pkg, name, ok := target.InTestdata(dir, "fuzz"); ok {
-		path = scenarioBeside(pkg, name, f.Path)
+	if pkg, name, ok := judge.Inputs.Owner(dir); ok {
+		path = judge.Scenarios.Path(pkg, name, judge.Inputs.Name(f.Path))
 	} else if failure, err := campaign.LoadFailure(dir); err == nil && filepath.Base(f.Path) == "input" {
 		path = failure.ScenarioPath()
 	}
-	s, err := target.ReadScenario(path)
+	s, err := judge.ReadScenario(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
 	return s, err
-}
-
-// scenarioBeside returns the path of the scenario for an input in testdata/fuzz/name of a package.
-func scenarioBeside(pkg, name, input string) string {
-	return filepath.Join(campaign.ScenarioDir(pkg, name), filepath.Base(input)+campaign.ScenarioExt)
 }
 
 // inCampaign reports whether a file is below a campaign directory.

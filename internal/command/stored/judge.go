@@ -9,24 +9,24 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/verdict"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
-	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// failure returns the input with what was recorded of it.
-func (in *Input) failure() repro.Failure {
+// failure returns the input with what was recorded of it. Bytes are expected to fail with key.
+func (in *Input) failure(key string) judge.Failure {
 	if in.IsScenario() {
-		return repro.Failure{Scenario: in.Scenario.Scenario}
+		return in.Scenario
 	}
-	return repro.Failure{Input: in.Data, Key: in.Recorded.Key, Rate: repro.Rate(in.Recorded.Near)}
+	return judge.Input{Data: in.Data, Key: key, Rate: repro.Rate(in.Recorded.Near)}
 }
 
 // Confirm judges a fix by the input and up to n similar ones, or if n is 0, by [repro.ConfirmRule].
 // A byte input passes only if its scenario does not fail as before either, as in Replay. It reports
 // whether the verdict is that of a scenario.
-func (in *Input) Confirm(ctx context.Context, n int) (v *repro.Verdict, ofScenario bool, err error) {
+func (in *Input) Confirm(ctx context.Context, n int) (v *judge.Verdict, ofScenario bool, err error) {
 	switch near := in.Recorded.Near; {
 	case in.IsScenario():
 	case !in.InFailure:
@@ -34,12 +34,12 @@ func (in *Input) Confirm(ctx context.Context, n int) (v *repro.Verdict, ofScenar
 	case near.Hits == 0 && near.Runs > 0:
 		return nil, false, in.errorf("%s: none of %s like it failed before either, so that nothing can be learned from them (search again: ijongo fuzz)", in.Path, plural.Of(near.Runs, "input"))
 	}
-	v, err = in.judge(ctx, in.failure(), repro.ConfirmRule, n)
-	if err != nil || in.IsScenario() || in.Scenario == nil || v.Result != repro.Passes {
+	v, err = in.judge(ctx, in.failure(in.Recorded.Key), repro.ConfirmRule, n)
+	if err != nil || in.IsScenario() || in.Scenario == nil || v.Result != judge.Fixed {
 		return v, in.IsScenario(), err
 	}
 	in.Target.Logf("the inputs pass; trying %s", quote.ShortPath(in.Scenario.Path))
-	if other, err := in.JudgeScenario(ctx, n); err != nil || other.Result == repro.Fails || other.Result == repro.Unrepeated {
+	if other, err := in.JudgeScenario(ctx, n); err != nil || other.Result == judge.Fails || other.Result == judge.Unrepeated {
 		return other, true, err
 	}
 	return v, false, nil
@@ -47,24 +47,25 @@ func (in *Input) Confirm(ctx context.Context, n int) (v *repro.Verdict, ofScenar
 
 // JudgeScenario judges the scenario of the input with at most the given number of other seeds. If seeds is 0,
 // [repro.ReplayRule] decides the number.
-func (in *Input) JudgeScenario(ctx context.Context, seeds int) (*repro.Verdict, error) {
-	return in.judge(ctx, repro.Failure{Scenario: in.Scenario.Scenario}, repro.ReplayRule, seeds)
+func (in *Input) JudgeScenario(ctx context.Context, seeds int) (*judge.Verdict, error) {
+	return in.judge(ctx, in.Scenario, repro.ReplayRule, seeds)
 }
 
-func (in *Input) judge(ctx context.Context, f repro.Failure, rule repro.Rule, n int) (*repro.Verdict, error) {
+func (in *Input) judge(ctx context.Context, f judge.Failure, rule repro.Rule, n int) (*judge.Verdict, error) {
 	if n == 0 && (in.Kind != CampaignScenario || in.InFailure) { // an entry of the corpus stands for one run
 		n = f.Runs(rule, in.Description)
 	}
-	return repro.Judge(ctx, in.Harness, f, n)
+	t := in.runner.Target()
+	return judge.Judge{Harness: in.Harness, Binary: t.Binary, Dir: t.Dir}.Decide(ctx, f, n)
 }
 
 // Account returns what decides the exit code of the runs behind a verdict.
-func (in *Input) Account(v *repro.Verdict) verdict.Account {
+func (in *Input) Account(v *judge.Verdict) verdict.Account {
 	a := verdict.Account{Runs: uint64(v.Tried)}
-	switch v.Result {
-	case repro.Fails, repro.FailsOtherwise:
+	switch {
+	case v.Failed():
 		a.Failures = 1
-	case repro.Inapplicable, repro.Ineffective, repro.Unrepeated:
+	case v.Doubt() != "":
 		a.Untested = 1
 	}
 	if v.Workloads != nil && in.Has(wire.UndecidedSearches) {
@@ -76,14 +77,7 @@ func (in *Input) Account(v *repro.Verdict) verdict.Account {
 // AccountOf is like Account, for a single run. If the target now skips the input of a failure, the failure
 // does not count as fixed.
 func (in *Input) AccountOf(o wire.Outcome) verdict.Account {
-	v := &repro.Verdict{Result: repro.Passes, Tried: 1}
-	if o.Fault != wire.OK {
-		v.Result = repro.Fails
-	}
-	if o.Played != nil {
-		v.Workloads = o.Played.Workloads
-	}
-	a := in.Account(v)
+	a := in.Account(judge.OfRun(o, ""))
 	if o.Skipped && in.InFailure && in.Has(wire.UndecidedSearches) {
 		a.Silent = 1
 	}
@@ -93,22 +87,20 @@ func (in *Input) AccountOf(o wire.Outcome) verdict.Account {
 var errTriggerGone = errors.New(`ijongo: if a fix has removed that state, let the step wait for a state that remains: name fewer callers, or add //ijon:cover NAME and write "when NAME:"`)
 
 // Inconclusive returns an error at the steps of the scenario if a verdict is neither a failure nor a pass.
-func (in *Input) Inconclusive(v *repro.Verdict) error {
+func (in *Input) Inconclusive(v *judge.Verdict) error {
 	switch {
-	case v.Result == repro.Inapplicable && (v.Tried == 1 || v.Effective > 0):
-		return in.Scenario.Errorf(v.Pos, "%s: %s", target.Inapplicable, v.Why)
-	case v.Result == repro.Inapplicable:
-		return errors.Join(in.Scenario.Errorf(v.Pos, "%s: %s (no run of %d took all steps)", target.Inapplicable, v.Why, v.Tried), errTriggerGone)
-	case v.Result == repro.Unrepeated:
-		return in.Scenario.Errorf(v.Pos, "%s", v.Departure)
-	case v.Result == repro.Ineffective:
+	case v.Result == judge.Inapplicable && (v.Tried == 1 || v.Effective > 0), v.Result == judge.Unrepeated:
+		return in.Scenario.Errorf(v.Pos, "%s", v.Doubt())
+	case v.Result == judge.Inapplicable:
+		return errors.Join(in.Scenario.Errorf(v.Pos, "%s (no run of %d took all steps)", v.Doubt(), v.Tried), errTriggerGone)
+	case v.Result == judge.Ineffective:
 		return errors.Join(append(in.IdleSteps(v), fmt.Errorf("ijongo: no run of %d fails, but that is no pass: the steps above did not act as written in any of them", v.Tried))...)
 	}
 	return nil
 }
 
 // IdleSteps says which steps of the scenario have had no effect, and why.
-func (in *Input) IdleSteps(v *repro.Verdict) (errs []error) {
+func (in *Input) IdleSteps(v *judge.Verdict) (errs []error) {
 	for _, idle := range v.Idle {
 		errs = append(errs, in.Scenario.Errorf(in.Scenario.Steps[idle.Step].Pos, "%s", idle.Why))
 	}
@@ -118,14 +110,14 @@ func (in *Input) IdleSteps(v *repro.Verdict) (errs []error) {
 // Reseed gives the scenario a seed with which it fails as it expects, and fills in the values that it has
 // left out. It returns the outcome of that run.
 func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
-	v, err := in.JudgeScenario(ctx, in.failure().Runs(repro.ReplayRule, in.Description))
+	v, err := in.JudgeScenario(ctx, in.failure(in.Recorded.Key).Runs(repro.ReplayRule, in.Description))
 	if err != nil {
 		return wire.Outcome{}, err
 	}
-	if v.Result == repro.FailsOtherwise {
+	if v.Result == judge.FailsOtherwise {
 		return v.Outcome, in.errorf("%s fails with %q, and never as it expects (correct its line expect)", in.Path, v.Outcome.Key)
 	}
-	if v.Result != repro.Fails {
+	if v.Result != judge.Fails {
 		return v.Outcome, cmp.Or(in.Inconclusive(v), in.errorf("%s does not fail as it expects, with %d seeds (ijongo replay -seeds N tries more)", in.Path, v.Tried))
 	}
 	in.Scenario.Seed = v.Seed

@@ -2,7 +2,6 @@ package stored
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io/fs"
 	"path/filepath"
@@ -17,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/testpattern"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/command/closure"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/project/patterns"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -32,90 +32,74 @@ type Test struct {
 // IsGoal reports whether the file is the index of a saved goal.
 func (t Test) IsGoal() bool { return filepath.Base(t.File) == closure.IndexName }
 
+// A Listing is what some packages have to replay.
+type Listing struct {
+	Tests  []Test
+	Strays []string // files that look like scenarios, but lie elsewhere
+	Idle   []string // import paths of the packages that have a cluster, and none of the Tests
+}
+
 // List returns the scenarios and goals in the testdata of the packages that patterns name, and those
-// byte inputs of cluster harnesses that have none. The patterns run and skip of go test select them by
-// name. strays are the files that look like scenarios, but lie elsewhere.
-func List(ctx context.Context, patterns []string, run, skip string) (tests []Test, strays []string, err error) {
-	return lister{dir: ".", run: run, skip: skip}.list(ctx, patterns...)
+// byte inputs of cluster harnesses that have none. The patterns run and skip of go test select them by name.
+func List(ctx context.Context, patterns []string, run, skip string) (*Listing, error) {
+	return (&lister{dir: ".", run: run, skip: skip}).list(ctx, patterns...)
 }
 
 // ListModule is like [List] for another module. As go test does not run there, it also returns the
 // inputs of the fuzz functions that are no clusters.
-func ListModule(ctx context.Context, m *patterns.Module, run, skip string) (tests []Test, strays []string, err error) {
-	if err := errors.Join(checkPattern("run", run), checkPattern("skip", skip)); err != nil {
-		return nil, nil, err
-	}
-	return lister{dir: m.Dir, run: run, skip: skip, libraries: true}.list(ctx, m.Pattern())
+func ListModule(ctx context.Context, m *patterns.Module, run, skip string) (*Listing, error) {
+	return (&lister{dir: m.Dir, run: run, skip: skip, libraries: true}).list(ctx, m.Pattern())
 }
 
 type lister struct {
+	Listing
 	dir       string // where the go command runs
 	run, skip string
 	libraries bool // list the inputs of all fuzz functions
 }
 
-func (l lister) list(ctx context.Context, patterns ...string) (tests []Test, strays []string, err error) {
-	args := append([]string{"list", "-e", "-json=ImportPath,Dir", "--"}, patterns...)
-	packages, err := goenv.Decode[struct{ ImportPath, Dir string }](module.Go(ctx, l.dir, args...))
-	if err != nil {
-		return nil, nil, err
-	}
+func (l *lister) list(ctx context.Context, patterns ...string) (*Listing, error) {
+	args := append([]string{"list", "-e", "-json=ImportPath,Dir,TestGoFiles,XTestGoFiles", "--"}, patterns...)
+	packages, err := goenv.Decode[build.Package](module.Go(ctx, l.dir, args...))
 	for _, p := range packages {
-		if p.Dir == "" { // go test reports that it is missing
-			continue
-		}
-		files, err := l.storedIn(ctx, p.Dir)
-		if err != nil {
-			return nil, nil, err
-		}
-		goals, listed := closure.In(p.Dir)
-		others, err := strayScenarios(p.Dir, slices.Concat(files, listed))
-		if err != nil {
-			return nil, nil, err
-		}
-		strays = append(strays, others...)
-		for _, file := range append(files, goals...) {
-			name := testName(file)
-			if selects(l.run, name) && (l.skip == "" || !selects(l.skip, name)) {
-				tests = append(tests, Test{p.ImportPath, strings.Join(name, "/"), file})
-			}
+		if err == nil && p.Dir != "" { // go test reports one that is missing
+			err = l.addPackage(&p)
 		}
 	}
-	return tests, strays, nil
+	return &l.Listing, err
 }
 
-// testName returns the fuzz function of a test's file, and the name of the test below it.
-func testName(file string) []string {
-	dir := filepath.Dir(file)
-	if filepath.Base(file) == closure.IndexName {
-		return []string{filepath.Base(filepath.Dir(dir)), "goal-" + filepath.Base(dir)}
+func (l *lister) addPackage(p *build.Package) error {
+	unscanned, before := p.Scan(), len(l.Tests)
+	goals, replayed := closure.In(p.Dir)
+	for _, f := range judge.List(p.Dir) {
+		switch {
+		case f.Place != judge.Inputs:
+		case unscanned != nil && l.libraries:
+			return unscanned
+		case unscanned != nil, !p.Simulated && !l.libraries, !slices.Contains(p.Targets, f.Test):
+			continue // go test runs it, or says what is wrong
+		}
+		replayed = append(replayed, f.Path)
+		l.addTest(p, f.Path, f.Test, f.Name)
 	}
-	return []string{filepath.Base(dir), strings.TrimSuffix(filepath.Base(file), campaign.ScenarioExt)}
+	for _, index := range goals {
+		dir := filepath.Dir(index)
+		l.addTest(p, index, filepath.Base(filepath.Dir(dir)), "goal-"+filepath.Base(dir))
+	}
+	if p.Simulated && len(p.Targets) > 0 && len(l.Tests) == before {
+		l.Idle = append(l.Idle, p.ImportPath)
+	}
+	strays, err := strayScenarios(p.Dir, replayed)
+	l.Strays = append(l.Strays, strays...)
+	return err
 }
 
-func (l lister) storedIn(ctx context.Context, dir string) (files []string, err error) {
-	files, _ = filepath.Glob(filepath.Join(campaign.ScenarioDir(quote.Glob(dir), "*"), "*"+campaign.ScenarioExt)) // the patterns are right
-	inputs, _ := filepath.Glob(filepath.Join(quote.Glob(dir), "testdata", "fuzz", "*", "*"))
-	if len(inputs) == 0 {
-		return files, nil
+// addTest adds a file if the patterns select the elements of its name.
+func (l *lister) addTest(p *build.Package, file string, name ...string) {
+	if selects(l.run, name) && (l.skip == "" || !selects(l.skip, name)) {
+		l.Tests = append(l.Tests, Test{p.ImportPath, strings.Join(name, "/"), file})
 	}
-	found, err := build.List(ctx, dir)
-	if err == nil {
-		err = found[0].Scan()
-	}
-	switch {
-	case err != nil && l.libraries:
-		return nil, err
-	case err != nil || !found[0].Simulated && !l.libraries: // go test runs them, or says what is wrong
-		return files, nil
-	}
-	for _, input := range inputs {
-		name := filepath.Base(filepath.Dir(input))
-		if slices.Contains(found[0].Targets, name) && !slices.Contains(files, scenarioBeside(dir, name, input)) {
-			files = append(files, input)
-		}
-	}
-	return files, nil
 }
 
 // strayScenarios returns the files in a package's directory and below its testdata that look like scenarios
@@ -151,8 +135,8 @@ func looksLikeScenario(path, pkgDir string) bool {
 	return err == nil && scenario.Is(text)
 }
 
-// checkPattern returns an error if the value of a flag is no pattern of go test.
-func checkPattern(flag, pattern string) error {
+// CheckPattern returns an error if the value of a flag is no pattern of go test.
+func CheckPattern(flag, pattern string) error {
 	for _, alternative := range testpattern.Split(pattern, '|') {
 		for _, part := range testpattern.Split(alternative, '/') {
 			if _, err := regexp.Compile(part); err != nil {
@@ -164,7 +148,7 @@ func checkPattern(flag, pattern string) error {
 }
 
 // selects reports whether a pattern of go test matches a name, element by element. A
-// pattern that is malformed selects nothing: go test reports it.
+// pattern that is malformed selects nothing.
 func selects(pattern string, name []string) bool {
 	return slices.ContainsFunc(testpattern.Split(pattern, '|'), func(alternative string) bool {
 		parts := testpattern.Split(alternative, '/')

@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -33,7 +34,7 @@ type Input struct {
 	File
 	repro.Harness
 	Data     []byte           // the flat input
-	Scenario *target.Scenario // the scenario in the file, or the one that belongs to it; may be nil
+	Scenario *judge.Scenario  // the scenario in the file, or the one that belongs to it; may be nil
 	Recorded campaign.Failure // zero if no campaign has recorded its failure
 	Target   *target.Target
 	Binary   *build.Binary

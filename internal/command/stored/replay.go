@@ -8,8 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/failure/repro"
-	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -18,7 +17,7 @@ import (
 type Replay struct {
 	wire.Outcome
 	Repeated *campaign.Repeated // if several runs were wanted
-	Verdict  *repro.Verdict     // if the scenario was judged
+	Verdict  *judge.Verdict     // if the scenario was judged
 
 	Diverged bool // the timeline is of another run: the code is not deterministic
 	Guessed  bool // the scenario was converted from bytes, and nothing says for which aims and machines those were made
@@ -46,7 +45,7 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 			r.Outcome = all.First
 		}
 	}
-	_, _, inTestdata := target.InTestdata(filepath.Dir(in.Path), "fuzz")
+	_, _, inTestdata := judge.Inputs.Owner(filepath.Dir(in.Path))
 	if r.Fault == wire.OK && (in.IsScenario() || in.IsCluster() && (in.InFailure || inTestdata)) {
 		judged, err := in.replayPassed(ctx, seeds, timeline)
 		if err == nil {
@@ -74,7 +73,7 @@ func (in *Input) replayPassed(ctx context.Context, seeds int, timeline bool) (*R
 		return nil, err
 	}
 	converted.Expect = cmp.Or(in.Recorded.Key, converted.Expect)
-	in.Scenario = &target.Scenario{Scenario: converted, Path: in.Path}
+	in.Scenario = &judge.Scenario{Scenario: converted, Path: in.Path}
 	in.Target.Logf("the input passes; trying its faults with other seeds")
 	r, err := in.replayScenario(ctx, seeds, timeline)
 	if err == nil {

@@ -8,9 +8,9 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
-	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -33,7 +33,7 @@ func (in *Input) UseScenario(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	in.Scenario, in.Data = &target.Scenario{Scenario: s, Path: in.Path}, s.Format()
+	in.Scenario, in.Data = &judge.Scenario{Scenario: s, Path: in.Path}, s.Format()
 	in.Kind, in.text = CampaignScenario, in.Data
 	return nil
 }

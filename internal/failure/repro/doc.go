@@ -1,10 +1,10 @@
-// Package repro runs a failing input again, with variations: to judge whether the failure is still
-// there, and to shrink it. It needs only a [Runner], so a campaign can use it. Package stored finds
+// Package repro runs a failing input again, with variations: to measure how often it
+// fails, and to shrink it. It needs only a [Runner], so a campaign can use it. Package stored finds
 // and builds the target of an input on disk.
 //
 // One run proves that a failure exists, and nothing once the code has changed: the same input is then another
 // run. What lasts is the [Rate] at which similar inputs fail. For a scenario, similar inputs differ in their
-// seeds. For a byte input, they are its mutants. [Judge] runs as many of them as a [Rule] requires.
+// seeds. For a byte input, they are its mutants. A [Rule] says how many of them package judge runs.
 //
 // [Shrink] of a scenario is a search for a short one with a high rate, in two stages:
 //

@@ -107,10 +107,3 @@ func missed(s *scenario.Scenario, step int) wire.Outcome {
 	o.Played.Missed = &wire.Mistake{Step: step, Part: part, Text: "never"}
 	return o
 }
-
-// idle returns the outcome of a run that passes, in which some steps had no effect.
-func idle(steps ...wire.Idle) wire.Outcome {
-	o := outcome("")
-	o.Played.Idle = steps
-	return o
-}

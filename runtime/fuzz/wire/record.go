@@ -30,6 +30,8 @@ type Played struct {
 
 	Workloads *Workloads `json:",omitempty"`
 
+	Checks []string `json:",omitempty"` // for a scenario that expects a failure: the names of the declared checks
+
 	Cost *Cost `json:",omitempty"` // of a run that a search reports
 
 	LongestOutage time.Duration `json:",omitempty"` // that the harness has set; negative for none, and 0 if it has left the default

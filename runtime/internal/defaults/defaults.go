@@ -56,6 +56,7 @@ const (
 	SameReplacements Default = "same replacements"
 	WholeModules     Default = "whole modules"
 	QuietOutages     Default = "quiet outages"
+	StaleScenarios   Default = "stale scenarios"
 )
 
 // Each release has the highest version by which a go.mod can require it. Without a tag that is the
@@ -116,6 +117,7 @@ var table = []row{
 	{Default: SameReplacements, after: releaseBc3f1db, words: "an error if the replace lines differ from the server's"},
 	{Default: WholeModules, after: releaseBc3f1db, words: "coverage and mutants in all packages of a server's module"},
 	{Default: QuietOutages, after: releaseBc3f1db, words: "outages during which the clients are quiet"},
+	{Default: StaleScenarios, after: releaseBc3f1db, words: "an error if a scenario cannot be read or expects a check that is gone"},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets

@@ -268,6 +268,9 @@ func (e *Executor) playInput(input []byte) (o run.Outcome, err error) {
 		return o, err
 	}
 	played.Settings, played.Args = choicesOf(j)
+	if j.Scenario.Expect != "" {
+		played.Checks = e.CheckNames()
+	}
 	if !e.DefaultOutage {
 		played.LongestOutage = e.LongestOutage
 		if e.LongestOutage == 0 {

@@ -182,6 +182,16 @@ func (s *Spec) Declares(check string) bool {
 	return false
 }
 
+// CheckNames returns the names of the checks that the harness has added, also of those that are turned off.
+func (s *Spec) CheckNames() (names []string) {
+	for _, list := range [][]Check{s.Always, s.WithoutOne, s.Finally} {
+		for _, c := range list {
+			names = append(names, c.Name)
+		}
+	}
+	return append(names, s.TurnedOff...)
+}
+
 // hasOwnChecks reports whether there are other checks than those of package calls.
 func (s *Spec) hasOwnChecks() bool {
 	for _, c := range s.Finally {

@@ -1,0 +1,104 @@
+package judge
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/simulator/abi"
+)
+
+// StaleScenarios is the default by which a scenario is no pass if it cannot be read, or if its check is gone.
+// See [wire.Description.Has].
+const StaleScenarios = "stale scenarios"
+
+var (
+	// builtIn matches the keys of the failures that a harness can have without clients and checks: failures of
+	// its machines, and violated annotations.
+	builtIn = regexp.MustCompile(`^((no|every) machine|the harness|always|agree|never|unreachable|eventually) `)
+
+	// checkName matches plain words at the start of a key, after the verb of an annotation. Any other text may
+	// have values in it.
+	checkName = regexp.MustCompile(`^(?:always |agree |eventually )?([\pL' -]+)(?:$|[,:] )`)
+
+	// unspelled matches the checks whose names a correct program need not contain. A fix may delete the code that
+	// must not be reached, and package workload composes the names of anomalies.
+	unspelled = regexp.MustCompile(`^(never|unreachable) | anomaly\b`)
+
+	// violatedCall matches a call of Cluster.Violated, and the constant start of the name in it.
+	violatedCall = regexp.MustCompile(`(?m)^\s*[^/\s].*\.Violated\(\s*(?:fmt\.Sprintf\()?(?:"([^"%\\]*))?`)
+)
+
+// requireCheck makes the pass of a scenario inapplicable if nothing could have reported its recorded failure.
+func (j Judge) requireCheck(s *scenario.Scenario, v *Verdict) error {
+	why := "the harness has no clients and no checks, so nothing could report %q (attach its workload again, or delete the scenario)"
+	if !j.lacksAllChecks(s) {
+		if found, err := j.mayReport(s, v.Outcome.Played.Checks); found || err != nil {
+			return err
+		}
+		why = "the harness has no check %q, and the code no such message (restore the check, write its present name, or delete the scenario)"
+	}
+	v.Result, v.Pos, v.Why = Inapplicable, s.PosOf("expect", s.Expect), fmt.Sprintf(why, s.Expect)
+	return nil
+}
+
+func (j Judge) lacksAllChecks(s *scenario.Scenario) bool {
+	return j.Unchecked && j.Has(wire.RemovedChecks) && s.Run != 0 && s.Expect != "" && !builtIn.MatchString(s.Expect)
+}
+
+// mayReport reports whether a harness that declares some checks may still fail as a scenario expects. In doubt
+// it may. A passing run cannot tell, because many checks show only when they fail, so the name is also looked for
+// in the programs and in the source.
+func (j Judge) mayReport(s *scenario.Scenario, declared []string) (bool, error) {
+	name, hasFailed := checkName.FindStringSubmatch(s.Expect), s.Run != 0 || s.Seeds > 0
+	root, hasSource := module.Root(j.Dir)
+	if j.Binary == "" || !hasSource || !j.Has(StaleScenarios) || !hasFailed || name == nil || unspelled.MatchString(s.Expect) {
+		return true, nil
+	}
+	expected := func(check string) bool { return strings.HasPrefix(s.Expect, check) || strings.Contains(check, name[1]) }
+	for _, item := range j.Items {
+		declared = append(declared, item.Kind+" "+item.Name)
+	}
+	if slices.ContainsFunc(declared, expected) {
+		return true, nil
+	}
+	for _, programs := range []string{j.Binary, filepath.Join(filepath.Dir(j.Binary), abi.ProgramLink)} {
+		if found, err := anyFile(programs, "", func(data []byte) bool { return bytes.Contains(data, []byte(name[1])) }); found || err != nil {
+			return found, err
+		}
+	}
+	return anyFile(root, ".go", func(source []byte) bool {
+		return bytes.Contains(source, []byte(module.Runtime+"/cluster")) &&
+			slices.ContainsFunc(violatedCall.FindAllSubmatch(source, -1), func(call [][]byte) bool { return expected(string(call[1])) })
+	})
+}
+
+// anyFile reports whether a file with an extension matches, at or below root. It leaves out hidden and vendored
+// directories, which have copies of other code.
+func anyFile(root, ext string, matches func([]byte) bool) (found bool, err error) {
+	err = filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
+		switch {
+		case errors.Is(err, fs.ErrNotExist), errors.Is(err, fs.ErrPermission): // nothing has been built from it
+			return nil
+		case err != nil:
+			return err
+		case d.IsDir() && path != root && (d.Name()[0] == '.' || d.Name() == "vendor"):
+			return fs.SkipDir
+		case found || d.IsDir() || !strings.HasSuffix(path, ext):
+			return nil
+		}
+		data, err := os.ReadFile(path)
+		found = matches(data)
+		return err
+	})
+	return found, err
+}

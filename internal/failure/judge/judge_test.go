@@ -1,0 +1,204 @@
+package judge
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+	"testing/fstest"
+
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/simulator/abi"
+)
+
+func TestJudge(t *testing.T) {
+	const text = "ijongo scenario 1\nseed 2\n# why\nwhen x: wait\n  when   y: wait\nexpect lost\nrun 1"
+	for name, test := range map[string]struct {
+		run  func(s *scenario.Scenario) wire.Outcome
+		want Verdict
+	}{
+		"the recorded run": {
+			func(*scenario.Scenario) wire.Outcome { return outcome("data is lost") },
+			Verdict{Result: Fails, Seed: 2, Exact: true, Tried: 1},
+		},
+		"the expected failure after another one": {
+			func(s *scenario.Scenario) wire.Outcome {
+				return outcome(map[uint64]string{1: "other", 4: "lost"}[s.Seed])
+			},
+			Verdict{Result: Fails, Seed: 4, Exact: true, Tried: 4, Effective: 2},
+		},
+		"only another one": {
+			func(s *scenario.Scenario) wire.Outcome { return outcome(map[uint64]string{3: "other"}[s.Seed]) },
+			Verdict{Result: FailsOtherwise, Seed: 3, Exact: true, Tried: 6, Effective: 5},
+		},
+		"one seed takes all steps": {
+			func(s *scenario.Scenario) wire.Outcome {
+				if s.Seed == 5 {
+					return outcome("")
+				}
+				return missed(s, 0)
+			},
+			Verdict{Result: Fixed, Seed: 2, Exact: true, Tried: 6, Effective: 1, Why: "never", Pos: scenario.Pos{Line: 4, Col: 6}},
+		},
+		"each step acts with some seed": {
+			func(s *scenario.Scenario) wire.Outcome { return idle(wire.Idle{Step: int(s.Seed % 2)}) },
+			Verdict{Result: Fixed, Seed: 2, Exact: true, Tried: 6},
+		},
+		"one step acts with no seed": {
+			func(s *scenario.Scenario) wire.Outcome {
+				if s.Seed == 5 {
+					return idle(wire.Idle{Step: 1})
+				}
+				return idle(wire.Idle{Step: 0}, wire.Idle{Step: 1})
+			},
+			Verdict{Result: Ineffective, Seed: 2, Exact: true, Tried: 6, Idle: []wire.Idle{{Step: 1}}},
+		},
+		"there is nothing to repair": {
+			func(*scenario.Scenario) wire.Outcome { return idle(wire.Idle{Step: 1, Repair: true}) },
+			Verdict{Result: Fixed, Seed: 2, Exact: true, Tried: 6, Effective: 6, Idle: []wire.Idle{{Step: 1, Repair: true}}},
+		},
+		"no seed takes all steps, and the furthest step is blamed": {
+			func(s *scenario.Scenario) wire.Outcome { return missed(s, int(s.Seed%2)) },
+			Verdict{Result: Inapplicable, Seed: 2, Exact: true, Tried: 6, Why: "never", Pos: scenario.Pos{Line: 5, Col: 10}},
+		},
+	} {
+		got, err := (&model{run: test.run}).judge().Decide(t.Context(), &Scenario{Scenario: parse(text)}, 5)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got.Outcome = (wire.Outcome{}); fmt.Sprint(*got) != fmt.Sprint(test.want) {
+			t.Errorf("%s:\n got %+v\nwant %+v", name, *got, test.want)
+		}
+	}
+}
+
+func TestDrawnStepsNeedNoEffect(t *testing.T) {
+	const converted = "ijongo scenario 1\nmachines a\nat 1s: slow a to a by 1ms for 1s, seed 9\nat 2s: wait, seed 0\n"
+	for text, want := range map[string]Result{
+		converted:                     Fixed,
+		converted + "fails 20 of 20":  Ineffective,
+		converted + "at 3s: kill a\n": Ineffective,
+	} {
+		m := &model{run: func(*scenario.Scenario) wire.Outcome { return idle(wire.Idle{}) }}
+		v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: parse(text)}, 2)
+		if err != nil || v.Result != want {
+			t.Errorf("%s\ngot %+v, %v; want the result %d", text, v, err, want)
+		}
+	}
+}
+
+func TestJudgeBytes(t *testing.T) {
+	const input = "input"
+	for name, test := range map[string]struct {
+		key, own, mutants string // the recorded key, and those of the runs
+		want              Result
+		tried             int
+	}{
+		"as before":            {"lost", "lost", "", Fails, 1},
+		"no key is recorded":   {"", "other", "", Fails, 1},
+		"with another key":     {"lost", "other", "", FailsOtherwise, 1},
+		"only a mutant":        {"lost", "", "lost", Fails, 2},
+		"mutants hit more":     {"lost", "", "other", Fixed, 6},
+		"nothing fails at all": {"lost", "", "", Fixed, 6},
+	} {
+		m := new(model)
+		m.bytes = func([]byte) wire.Outcome {
+			if m.runs == 1 {
+				return outcome(test.own)
+			}
+			return outcome(test.mutants)
+		}
+		v, err := m.judge().Decide(t.Context(), Input{Data: []byte(input), Key: test.key}, 5)
+		if err != nil || v.Result != test.want || v.Tried != test.tried {
+			t.Errorf("%s: got %+v, %v; want the result %d after %d runs", name, v, err, test.want, test.tried)
+		}
+	}
+}
+
+func TestRecords(t *testing.T) {
+	const text = "ijongo scenario 1\nexpect lost\n"
+	for name, test := range map[string]struct {
+		Record
+		failing  int // the number of the run that fails
+		accepted bool
+		want     Result
+		runs     int // for two verdicts
+	}{
+		"bytes that fail":    {Record{Input: "x", Key: "lost"}, 1, false, Fails, 2},
+		"bytes that pass":    {Record{Input: "x"}, 0, false, Fixed, 1},
+		"flaky bytes":        {Record{Input: "x", Flaky: true}, 100, false, Fails, 101},
+		"fixed flaky bytes":  {Record{Input: "x", Flaky: true}, 0, false, Fixed, 100},
+		"another seed fails": {Record{Input: text, Scenario: text}, 22, false, Fails, 23},
+		"all seeds pass":     {Record{Input: text, Scenario: text}, 0, false, Fixed, 22},
+		"a known failure":    {Record{Input: text, Scenario: text}, 1, true, Known, 2},
+		"a damaged scenario": {Record{Input: text, Scenario: "?"}, 0, false, Inapplicable, 1},
+	} {
+		m := new(model)
+		m.bytes = func([]byte) wire.Outcome {
+			if test.failing > 0 && m.runs >= test.failing {
+				return outcome("lost")
+			}
+			return outcome("")
+		}
+		j, ctx := m.judge(), Remember(t.Context())
+		j.Scenarios = test.Scenario != ""
+		j.IsKnown = func(context.Context, wire.Outcome) (bool, error) { return test.accepted, nil }
+		for range 2 {
+			if v, err := j.Decide(ctx, test.Record, test.Runs(repro.ReplayRule, j.Description)); err != nil || v.Result != test.want {
+				t.Errorf("%s: got %+v, %v; want the result %d", name, v, err, test.want)
+			}
+		}
+		if m.runs != test.runs {
+			t.Errorf("%s: %d runs, want %d", name, m.runs, test.runs)
+		}
+	}
+}
+
+func TestCheckIsGone(t *testing.T) {
+	const kept, failed = `"the value is kept"`, "\nfails 20 of 20"
+	for name, test := range map[string]struct {
+		expect, declared, binary, program, source string
+		earlierRuntime                            bool
+		want                                      Result
+	}{
+		"gone":                   {expect: kept + failed, source: `c.Violated("all is well", "")`, want: Inapplicable},
+		"gone, with a message":   {expect: `"the value is kept: v1"` + failed, want: Inapplicable},
+		"commented out":          {expect: kept + failed, source: `// c.Violated("the value is kept", "")`, want: Inapplicable},
+		"an annotation is gone":  {expect: `"always termsRise"` + failed, want: Inapplicable},
+		"an earlier runtime":     {expect: kept + failed, earlierRuntime: true, want: Fixed},
+		"no failure is recorded": {expect: kept, want: Fixed},
+		"declared":               {expect: kept + failed, declared: "the value is kept", want: Fixed},
+		"shows only as it fails": {expect: kept + failed, binary: kept, want: Fixed},
+		"a server's message":     {expect: kept + failed, program: kept, want: Fixed},
+		"a formatted name":       {expect: kept + failed, source: `c.Violated(fmt.Sprintf("the %s is kept", x), "")`, want: Fixed},
+		"a name in a variable":   {expect: kept + failed, source: `c.Violated(name, "")`, want: Fixed},
+		"a message with values":  {expect: `"a lacks v3"` + failed, want: Fixed},
+		"an anomaly":             {expect: `"there is no internal anomaly"` + failed, want: Fixed},
+		"deleted by the fix":     {expect: `"unreachable reset"` + failed, want: Fixed},
+	} {
+		j := (&model{run: func(*scenario.Scenario) wire.Outcome {
+			return wire.Outcome{Played: &wire.Played{Checks: []string{cmp.Or(test.declared, "the server answers")}}}
+		}}).judge()
+		j.Dir = t.TempDir()
+		j.Binary = filepath.Join(j.Dir, "binary")
+		if !test.earlierRuntime {
+			j.Defaults = []string{StaleScenarios}
+		}
+		err := os.CopyFS(j.Dir, fstest.MapFS{
+			"go.mod": {}, "binary": {Data: []byte(test.binary)}, abi.ProgramLink + "/server": {Data: []byte(test.program)},
+			"a_test.go": {Data: []byte(module.Runtime + "/cluster\n\t" + test.source)},
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		v, err := j.Decide(t.Context(), &Scenario{Scenario: parse("ijongo scenario 1\nexpect " + test.expect)}, 1)
+		if err != nil || v.Result != test.want {
+			t.Errorf("%s: got %+v, %v; want the result %d", name, v, err, test.want)
+		}
+	}
+}

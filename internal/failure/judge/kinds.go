@@ -1,0 +1,190 @@
+package judge
+
+import (
+	"context"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Place is a directory in the testdata of a package. It has a directory of failures for each fuzz function.
+type Place struct{ dir, ext string }
+
+// ScenarioExt ends the name of a file with a scenario.
+const ScenarioExt = ".scenario"
+
+// The places.
+var (
+	Scenarios = Place{"scenarios", ScenarioExt}
+	Inputs    = Place{"fuzz", ""} // in the format of go test
+
+	places = []Place{Scenarios, Inputs}
+)
+
+// Dir returns the directory for a fuzz function of the package in pkgDir.
+func (p Place) Dir(pkgDir, test string) string { return filepath.Join(pkgDir, "testdata", p.dir, test) }
+
+// Path returns the file of the failure with a name.
+func (p Place) Path(pkgDir, test, name string) string {
+	return filepath.Join(p.Dir(pkgDir, test), name+p.ext)
+}
+
+// Owner is the inverse of Dir. It reports whether dir is such a directory.
+func (p Place) Owner(dir string) (pkgDir, test string, ok bool) {
+	pkgDir, test = filepath.Join(dir, "..", "..", ".."), filepath.Base(dir)
+	return pkgDir, test, p.Dir(pkgDir, test) == filepath.Clean(dir)
+}
+
+// Name returns the name of the failure in a file.
+func (p Place) Name(path string) string { return strings.TrimSuffix(filepath.Base(path), p.ext) }
+
+// files returns the paths of the failures of the fuzz functions that match a pattern.
+func (p Place) files(pkgDir, tests string) []string {
+	paths, _ := filepath.Glob(p.Path(quote.Glob(pkgDir), tests, "*")) // the pattern is valid
+	return paths
+}
+
+// A File is a failure in testdata.
+type File struct {
+	Place      Place
+	Test, Name string
+	Path       string
+}
+
+// List returns the failures in the testdata of a package. One that is in several places is taken from the first.
+func List(pkgDir string) (files []File) {
+	seen := map[[2]string]bool{}
+	for _, p := range places {
+		for _, path := range p.files(pkgDir, "*") {
+			test, name := filepath.Base(filepath.Dir(path)), p.Name(path)
+			if id := [2]string{test, name}; !seen[id] {
+				seen[id] = true
+				files = append(files, File{p, test, name, path})
+			}
+		}
+	}
+	return files
+}
+
+// Committed reads the scenarios of a fuzz function in testdata. It returns an error for each that it cannot read.
+func Committed(pkgDir, test string) (all []*Scenario, unread []error) {
+	for _, path := range Scenarios.files(pkgDir, test) {
+		if s, err := ReadScenario(path); err != nil {
+			unread = append(unread, err)
+		} else {
+			all = append(all, s)
+		}
+	}
+	return all, unread
+}
+
+// A Failure is a stored failure: a [Scenario], an [Input] or a [Record].
+type Failure interface {
+	// Runs returns how many runs have to pass by a rule, after the failure's own.
+	Runs(repro.Rule, *wire.Description) int
+
+	// try makes the failure's own run, and up to n further ones until one fails as expected.
+	try(ctx context.Context, j Judge, n int) (*Verdict, error)
+}
+
+// Runs returns a number of other seeds.
+func (s *Scenario) Runs(r repro.Rule, d *wire.Description) int {
+	return r.Runs(repro.Rate{Hits: s.Fails, Runs: s.Seeds}, d)
+}
+
+func (s *Scenario) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
+	v, err := j.trySeeds(ctx, s.Scenario, n)
+	switch {
+	case err != nil || v.Failed():
+	case v.Departure != "":
+		v.Result, v.Pos = Unrepeated, s.PosOf("digest", "")
+	case v.Result != Fixed:
+	case !repro.Drawn(s.Scenario) && slices.ContainsFunc(v.Idle, isFault):
+		v.Result = Ineffective
+	default:
+		err = j.requireCheck(s.Scenario, v)
+	}
+	return v, err
+}
+
+// An Input is a failure as bytes.
+type Input struct {
+	Data []byte
+	Key  string     // the key of the failure; if it is empty, any failure of Data itself is expected
+	Rate repro.Rate // the rate at which mutations of Data have failed
+}
+
+// Runs returns a number of mutations.
+func (in Input) Runs(r repro.Rule, d *wire.Description) int { return r.Runs(in.Rate, d) }
+
+func (in Input) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
+	o, err := j.Run(ctx, in.Data, false)
+	v := OfRun(o, in.Key)
+	if err != nil || v.Failed() || n == 0 {
+		return v, err
+	}
+	for o, err := range j.Similar(ctx, in.Data, n) {
+		if err != nil {
+			return nil, err
+		}
+		v.count(o)
+		if o.FailsWith(in.Key) { // a mutation with another key has found another bug
+			v.Result, v.Outcome = Fails, o
+			break
+		}
+	}
+	return v, nil
+}
+
+// A Record is a failure that a search has recorded, in its campaign directory or in a store.
+type Record struct {
+	Input, Key string
+	Scenario   string // the text of a cluster's scenario; "" if the input has to be converted
+	Flaky      bool   // the input has not failed in every run
+}
+
+// flakyRuns is how many runs a flaky input has to pass before its failure counts as gone.
+const flakyRuns = 100
+
+// Runs returns a number of other seeds for a cluster, and otherwise a number of repetitions.
+func (r Record) Runs(rule repro.Rule, d *wire.Description) int {
+	switch s := repro.ScenarioOf([]byte(r.Scenario), d); {
+	case s != nil:
+		return (&Scenario{Scenario: s}).Runs(rule, d)
+	case d.IsCluster():
+		return rule.Runs(repro.Rate{}, d)
+	case r.Flaky:
+		return flakyRuns - 1
+	}
+	return 0
+}
+
+func (r Record) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
+	for ; ; n-- {
+		v, err := Input{Data: []byte(r.Input), Key: r.Key}.try(ctx, j, 0)
+		if err != nil || v.Failed() || n == 0 {
+			return v, err
+		}
+		if j.IsCluster() {
+			return r.tryScenario(ctx, j, n)
+		}
+	}
+}
+
+func (r Record) tryScenario(ctx context.Context, j Judge, n int) (*Verdict, error) {
+	s, err := scenario.Parse([]byte(r.Scenario))
+	if r.Scenario == "" {
+		s, _, err = repro.Convert(ctx, j.Harness, []byte(r.Input))
+	} else if err != nil {
+		return &Verdict{Result: Inapplicable, Why: err.Error()}, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	return (&Scenario{Scenario: s}).try(ctx, j, n)
+}

@@ -1,0 +1,153 @@
+package judge
+
+import (
+	"context"
+	"slices"
+
+	"github.com/ijongo/ijongo/internal/failure/lab"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Result says whether a failure is still there.
+type Result int
+
+const (
+	Fails          Result = iota
+	FailsOtherwise        // the input fails, but no run does as expected
+	Known                 // a run fails, but the user has accepted its failure
+	Fixed                 // every run passes, and each step has acted with some seed
+	Inapplicable          // the scenario names what is not there, or no seed got to its last step
+	Ineffective           // no seed fails, but a step has had no effect with any
+	Unrepeated            // no seed fails, although nothing has changed since the scenario was recorded
+)
+
+// A Verdict is what the runs of an input and of similar ones have shown.
+type Verdict struct {
+	Result
+	Outcome wire.Outcome // the run that has failed, or else the first run
+	Tried   int          // the number of runs, including the first
+
+	Workloads *wire.Workloads // the sum over those runs, or nil
+
+	// The remaining fields are set only for a scenario.
+	Seed      uint64       // the seed of the run in Outcome
+	Exact     bool         // the run with the scenario's own seed is the recorded one
+	Effective int          // runs that passed, and in which all faults had an effect
+	Idle      []wire.Idle  // the steps that had no effect in any run that passed, or in the run that failed
+	Why       string       // if Inapplicable: what is wrong with the furthest step
+	Pos       scenario.Pos // if Inapplicable: the position of that mistake; if Unrepeated: of the line "digest"
+	Departure string       // why the run with its own seed should have been the recorded one, or ""
+}
+
+// OfRun returns the verdict of a single run, on a failure with a key. An empty key stands for any failure.
+func OfRun(o wire.Outcome, key string) *Verdict {
+	v := &Verdict{Result: FailsOtherwise, Outcome: o}
+	v.count(o)
+	switch {
+	case o.Fault == wire.OK:
+		v.Result = Fixed
+	case key == "" || o.FailsWith(key):
+		v.Result = Fails
+	}
+	return v
+}
+
+// Failed reports whether a run has failed in a way that nobody has accepted.
+func (r Result) Failed() bool { return r == Fails || r == FailsOtherwise }
+
+// NoLongerApplies begins the message for a scenario that names what the harness or the code does not have.
+const NoLongerApplies = "the scenario no longer applies"
+
+// Doubt says why the runs neither fail nor show that the failure is fixed. Otherwise it returns "".
+func (v *Verdict) Doubt() string {
+	switch v.Result {
+	case Inapplicable:
+		return NoLongerApplies + ": " + v.Why
+	case Ineffective:
+		return NoLongerApplies + ": " + v.Idle[0].Why
+	case Unrepeated:
+		return v.Departure
+	}
+	return ""
+}
+
+// trySeeds runs a scenario with its own seed, and with up to n others.
+func (j Judge) trySeeds(ctx context.Context, s *scenario.Scenario, n int) (*Verdict, error) {
+	v := &Verdict{Result: Inapplicable, Seed: s.Seed}
+	drawn, furthest := repro.Drawn(s), -1
+	nth := func(run int) *scenario.Scenario {
+		if run == 0 {
+			return s
+		}
+		return lab.Verdict.Of(s, run-1)
+	}
+	inputs := func(yield func([]byte) bool) {
+		for run := 0; run <= n && yield(nth(run).Format()); run++ {
+		}
+	}
+	blame := func(m *wire.Mistake) {
+		if m.Step > furthest {
+			furthest, v.Why, v.Pos = m.Step, m.Text, repro.PosOf(s, m)
+		}
+	}
+	for o, err := range j.Each(ctx, inputs, false) {
+		if err != nil {
+			return nil, err
+		}
+		seed := nth(v.Tried).Seed
+		v.count(o)
+		if v.Tried == 1 {
+			v.Outcome, v.Exact = o, o.Played != nil && o.Played.Hash == s.Run
+			v.Departure = repro.Departure(s, o)
+		}
+		switch {
+		case repro.Expected(s, o):
+			v.fail(Fails, seed, o)
+			return v, nil
+		case o.Fault != wire.OK && v.Result != FailsOtherwise:
+			v.fail(FailsOtherwise, seed, o)
+		case o.Fault != wire.OK:
+		case o.Played.Refused != nil:
+			v.Why, v.Pos = o.Played.Refused.Text, repro.PosOf(s, o.Played.Refused)
+			return v, nil
+		case o.Played.Missed != nil:
+			blame(o.Played.Missed)
+		default:
+			v.pass(o.Played.Idle, drawn)
+		}
+	}
+	return v, nil
+}
+
+func (v *Verdict) count(o wire.Outcome) {
+	v.Tried++
+	if o.Played != nil {
+		v.Workloads = v.Workloads.Plus(o.Played.Workloads)
+	}
+}
+
+func (v *Verdict) fail(r Result, seed uint64, o wire.Outcome) {
+	v.Result, v.Seed, v.Outcome, v.Idle = r, seed, o, nil
+	if o.Played != nil {
+		v.Idle = o.Played.Idle
+	}
+}
+
+// pass counts a run that has passed, with some steps that had no effect.
+func (v *Verdict) pass(idle []wire.Idle, drawn bool) {
+	if drawn || !slices.ContainsFunc(idle, isFault) {
+		v.Effective++
+	}
+	switch v.Result {
+	case Inapplicable:
+		v.Result, v.Idle = Fixed, slices.Clone(idle)
+	case Fixed:
+		v.Idle = slices.DeleteFunc(v.Idle, func(before wire.Idle) bool {
+			return !slices.ContainsFunc(idle, func(now wire.Idle) bool { return now.Step == before.Step })
+		})
+	}
+}
+
+func isFault(i wire.Idle) bool { return !i.Repair }

@@ -1,0 +1,36 @@
+package repro
+
+import (
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// Drawn reports whether a scenario is still as a search drew it: a converted byte input or a drawn run that
+// was never shrunk. Such a scenario has many steps that nobody meant to have an effect, so it can pass even
+// if some steps have none.
+func Drawn(s *scenario.Scenario) bool {
+	if s.Seeds > 0 || len(s.Machines) == 0 || len(s.Steps) == 0 {
+		return false
+	}
+	last := s.Steps[len(s.Steps)-1]
+	return s.Watch || isWait(last) && last.Seed == 0
+}
+
+// Expected reports whether a run has the failure that a scenario expects. A scenario that names no failure
+// expects any.
+func Expected(s *scenario.Scenario, o wire.Outcome) bool {
+	return o.Fault != wire.OK && (strings.Contains(o.Key, s.Expect) || strings.Contains(o.Text, s.Expect) || strings.Contains(o.FormerText(), s.Expect))
+}
+
+// PosOf returns where a scenario has the mistake that a run of it has shown. It is zero if no line has it.
+func PosOf(s *scenario.Scenario, m *wire.Mistake) scenario.Pos {
+	switch {
+	case m.Step >= 0:
+		return s.Steps[m.Step].Positions()[m.Part]
+	case m.Part > 0:
+		return s.Set[m.Part-1].Pos
+	}
+	return scenario.Pos{}
+}
