@@ -79,7 +79,7 @@ func (o *Search) scenarioFailure(d *doc.Document, f *campaign.Failure, s *scenar
 	d.Quote(symptom.Brief(f.Text, reportedCalls))
 	d.Gap()
 	d.Fields("steps", stepLines(f, s)...)
-	waits := symptom.Waits(f.Records, f.Text)
+	waits, _ := symptom.Waits(f.Records, f.Text)
 	d.Fields("waits", waits[:min(len(waits), reportedWaits)]...)
 	if !o.cause(d, f) {
 		noCause(d, f)

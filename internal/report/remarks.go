@@ -35,7 +35,8 @@ func remarks(d *doc.Document, f *campaign.Failure) {
 	if f.FirstMessage != "" {
 		remark(d, "changed", "before shrinking, the message was: "+f.FirstMessage)
 	}
-	if known := firstKnown(f); known != "" {
+	if i := slices.IndexFunc(f.Records, isKnown); i >= 0 {
+		known, _, _ := strings.Cut(strings.TrimPrefix(f.Records[i].Text, "known: "), "\n")
 		remark(d, "note", "it may follow from a known failure earlier in its run: "+known)
 	}
 	if kinds := optionalFaults(f); len(kinds) > 0 {
@@ -74,16 +75,8 @@ func (o *Search) scenarioRemarks(d *doc.Document, f *campaign.Failure, s *scenar
 	}
 }
 
-// firstKnown returns the first failure that a run has gone past, or "".
-func firstKnown(f *campaign.Failure) string {
-	for _, r := range f.Records {
-		if text, ok := strings.CutPrefix(r.Text, "known: "); ok && r.Kind == wire.Said {
-			text, _, _ = strings.Cut(text, "\n")
-			return text
-		}
-	}
-	return ""
-}
+// isKnown reports whether a record is a failure that its run has gone past.
+func isKnown(r wire.Record) bool { return r.Kind == wire.Said && r.Name == "" }
 
 // optionalFaults returns the kinds of fault in a failure's scenario that its harness has not
 // named, and that a correct system may not be built for. One that is not shrunk has many that it does not need.

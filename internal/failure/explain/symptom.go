@@ -19,4 +19,7 @@ func (r *Report) Message() string {
 }
 
 // Waits returns the sentences on the goroutines that were stuck at the end of the run.
-func (r *Report) Waits() []string { return symptom.Waits(r.Records, r.Text) }
+func (r *Report) Waits() []string {
+	sentences, _ := symptom.Waits(r.Records, r.Text)
+	return sentences
+}

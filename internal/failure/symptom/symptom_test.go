@@ -99,7 +99,7 @@ func TestWaitsLeaveOutStreams(t *testing.T) {
 		"no answer within 5s":           {stream, lock},
 		"deadlocked\ngoroutine A waits": nil,
 	} {
-		if got := Waits(timeline, message); !slices.Equal(got, want) {
+		if got, _ := Waits(timeline, message); !slices.Equal(got, want) {
 			t.Errorf("with %q: got %q, want %q", message, got, want)
 		}
 	}

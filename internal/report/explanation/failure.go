@@ -73,19 +73,13 @@ func (r sections) reproduced(d *doc.Document) {
 
 func (r sections) waits(d *doc.Document) {
 	var lines []doc.Phrase
-	for i, sentence := range r.Waits() {
+	sentences, first := symptom.Waits(r.Records, r.Text)
+	for i, sentence := range sentences {
 		lines = append(lines, doc.F("%s", sentence))
 		if i == 0 {
 			d.Line("Who waits for whom:")
-			lines = append(lines, sourceLine(r.Sources, firstPosition(sentence), "  ")...)
+			lines = append(lines, sourceLine(r.Sources, first, "  ")...)
 		}
 	}
 	d.Code(doc.AtMost(3+d.Detail, lines)...)
-}
-
-// firstPosition returns the position in the first parentheses of a sentence that have one, or "".
-func firstPosition(sentence string) string {
-	_, rest, _ := strings.Cut(sentence, " (")
-	pos, _, _ := strings.Cut(rest, ")")
-	return pos
 }

@@ -110,7 +110,7 @@ const (
 	Packet     RecordKind = "packet"     // data arrives at To
 	Disk       RecordKind = "disk"       // what a power cut has lost, or the operation before a fault
 	Annotation RecordKind = "annotation" // an annotation has a new value
-	Said       RecordKind = "said"       // what a machine has told the harness
+	Said       RecordKind = "said"       // what a machine has told the harness; without a Name, a known failure
 	Injected   RecordKind = "injected"   // a trigger or a fault of a Step
 	Lifecycle  RecordKind = "lifecycle"  // a machine has ended or started, or the faults are over
 	Violation  RecordKind = "violation"  // a check has failed
@@ -119,6 +119,7 @@ const (
 )
 
 // RemarkWaiters is the Name of a Remark on a goroutine that seems to be stuck, or to hold up one that is.
+// Its Pos is where that goroutine is.
 const RemarkWaiters = "waiters"
 
 // The kinds of record that only a census has.

@@ -20,7 +20,7 @@ const (
 )
 
 // RecordWaiters is a kind of record. The text has a line on each goroutine of a machine that seems to be
-// stuck, or to hold up one that is.
+// stuck, or to hold up one that is. The name has their positions, line by line.
 const RecordWaiters = 144
 
 // A Completion is how an operation has ended.

@@ -104,5 +104,6 @@ func recordWaiters(dir control.Dir) {
 
 // recordChain adds a chain to the timeline. Machine 0 is that of the caller.
 func recordChain(machine int, c *waits.Chain) {
-	record(abi.Record{Kind: control.RecordWaiters, Machine: uint8(machine)}, "", c.Lines())
+	positions, sentences := c.Lines()
+	record(abi.Record{Kind: control.RecordWaiters, Machine: uint8(machine)}, positions, sentences)
 }

@@ -151,9 +151,10 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 
 // waiters adds a remark for each line of a control.RecordWaiters.
 func (t *transcript) waiters(r wire.Record) {
-	for _, line := range strings.Split(r.Text, "\n") {
+	positions := strings.Split(r.Name, "\n")
+	for i, line := range strings.Split(r.Text, "\n") {
 		if line != "" {
-			t.Records = append(t.Records, wire.Record{At: r.At, Kind: wire.Remark, Name: wire.RemarkWaiters, Text: "(on " + r.Machine + ", " + line + ")"})
+			t.Records = append(t.Records, wire.Record{At: r.At, Kind: wire.Remark, Name: wire.RemarkWaiters, Pos: positions[i], Text: "(on " + r.Machine + ", " + line + ")"})
 		}
 	}
 }

@@ -148,13 +148,15 @@ func (c *Chain) Line(g int) string {
 	return c.sentence(g, callers)
 }
 
-// Lines returns the Line of each goroutine.
-func (c *Chain) Lines() string {
-	var lines []string
+// Lines has a line for each goroutine in both of its results: its position, which is empty in the standard
+// library, and its Line.
+func (c *Chain) Lines() (positions, sentences string) {
+	var places, lines []string
 	for _, g := range c.links {
-		lines = append(lines, c.Line(g))
+		f, _ := Innermost(c.stacks[g])
+		places, lines = append(places, f.Pos), append(lines, c.Line(g))
 	}
-	return strings.Join(lines, "\n")
+	return strings.Join(places, "\n"), strings.Join(lines, "\n")
 }
 
 // String returns a sentence for each goroutine, and then their stacks.
