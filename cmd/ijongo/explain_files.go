@@ -94,8 +94,7 @@ func (files explainFiles) write(r *explain.Report, stdout io.Writer) error {
 
 func (f *explainFile) save(data []byte, stdout io.Writer) error {
 	if f.prose && f.path == "-" {
-		_, err := stdout.Write(data)
-		return err
+		return write(stdout, string(data))
 	}
 	return writeOutput(f.path, data, stdout)
 }

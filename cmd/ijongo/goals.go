@@ -5,14 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
-	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/command/closure"
+	"github.com/ijongo/ijongo/internal/report"
 	"github.com/ijongo/ijongo/internal/target"
 )
 
@@ -39,26 +37,7 @@ func (r *regressions) replayGoal(ctx context.Context, index string, w io.Writer)
 	if err != nil {
 		return err
 	}
-	var text strings.Builder
-	fmt.Fprintf(&text, "goal %s: %d of %s hit, in %s of %s\n", quote.Line(result.Goal), result.Bins-len(result.Lost),
-		plural.Of(result.Bins, "saved bin"), plural.Of(result.Runs, "run"), plural.Of(result.Scenarios, "scenario"))
-	for _, bin := range result.Lost {
-		fmt.Fprintf(&text, "lost: %s\n", quote.Line(bin))
-	}
-	for _, f := range result.Failures {
-		command := selfCommand(slices.Concat([]string{"replay"}, r.withFlags(), []string{pathArg(f.Path)})...)
-		if f.Reseeded {
-			command = fmt.Sprintf("write \"seed %d\" in the file, and run %s", f.Seed, command)
-		}
-		fmt.Fprintf(&text, "fails: %s (%s)\n", quote.Line(f.Key), command)
-	}
-	tooFew := result.Kept() < r.keepBins
-	if tooFew {
-		fmt.Fprintf(&text, "%s of the bins are kept, less than -keep-bins %v\n", table.Percent(result.Kept()), r.keepBins)
-	} else if len(result.Lost) > 0 && r.keepBins == 0 {
-		text.WriteString("lost bins fail the test only with -keep-bins PERCENT\n")
-	}
-	if _, err := io.WriteString(w, text.String()); err != nil || !tooFew && len(result.Failures) == 0 {
+	if err := write(w, report.Goal(result, r.keepBins, r.withFlags())); err != nil || result.Kept() >= r.keepBins && len(result.Failures) == 0 {
 		return err
 	}
 	return errFound

@@ -57,13 +57,7 @@ func asideText(a campaign.Aside, dir string) doc.Phrase {
 	if fate, ok := overrunFates[a.Class]; ok {
 		text = doc.F("%s passed the limit of cost %s, and %s", runs, key, fate)
 	}
-	if a.Why != "" {
-		text = text.Plus(" %s", a.Why)
-	}
-	if a.File != "" {
-		text = text.Plus("; kept: %s", doc.Code(near(dir, a.File)))
-	}
-	return text
+	return text.If(a.Why != "", " %s", a.Why).If(a.File != "", "; kept: %s", doc.Code(near(dir, a.File)))
 }
 
 // overrunFates say what has become of runs that have passed the limit of cost.

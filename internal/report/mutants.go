@@ -6,7 +6,6 @@ import (
 	"maps"
 	"os"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/ijongo/ijongo/cover"
@@ -81,13 +80,8 @@ func byFunction(d *doc.Document, all []*mutants.Verdict) {
 			d.Line("%s", v.Func)
 		}
 		_, line, _ := cover.SplitPos(v.Pos)
-		what := string(v.Kind)
-		if v.Fate != "" {
-			what += ", " + string(v.Fate)
-		}
-		if v.Fate == mutants.NeverReached && v.Executed {
-			what += ": its line runs, but the change never makes a difference"
-		}
+		what := doc.F("%s", v.Kind).If(v.Fate != "", ", %s", v.Fate).
+			If(v.Fate == mutants.NeverReached && v.Executed, ": its line runs, but the change never makes a difference")
 		d.Line("  %s:%d: %s (%s)", v.File, line, what, v.Name)
 		d.Line("    - %.160s", v.Line)
 		if !strings.HasPrefix(v.Changed, "// ") {
@@ -98,21 +92,15 @@ func byFunction(d *doc.Document, all []*mutants.Verdict) {
 }
 
 // sampleText says how many mutants have a verdict, of how many.
-func sampleText(r *mutants.Report) string {
-	text := fmt.Sprintf("%d of %s judged, with seed %d and up to %s each", len(r.Verdicts), plural.Of(r.Mutants, "mutant"), r.Seed, plural.Of(r.Execs, "run"))
-	switch lacking := r.Sample - len(r.Verdicts); {
-	case r.Sample == 0:
-		text = "no mutant to judge"
-	case lacking > 0:
-		text += fmt.Sprintf("; %d not tried yet", lacking)
+func sampleText(r *mutants.Report) doc.Phrase {
+	text := doc.F("%d of %s judged, with seed %d and up to %s each", len(r.Verdicts), plural.Of(r.Mutants, "mutant"), r.Seed, plural.Of(r.Execs, "run"))
+	if r.Sample == 0 {
+		text = doc.F("no mutant to judge")
 	}
-	if n := len(r.With(mutants.Invalid)); n > 0 {
-		text += fmt.Sprintf("; %d left out for unlocking a mutex that is not locked", n)
-	}
-	if r.Harmless > 0 {
-		text += fmt.Sprintf("; %d marked as harmless", r.Harmless)
-	}
-	return text
+	lacking, invalid := r.Sample-len(r.Verdicts), len(r.With(mutants.Invalid))
+	return text.If(lacking > 0, "; %d not tried yet", lacking).
+		If(invalid > 0, "; %d left out for unlocking a mutex that is not locked", invalid).
+		If(r.Harmless > 0, "; %d marked as harmless", r.Harmless)
 }
 
 // fates says how many mutants have each, and the checks that have caught them.
@@ -146,17 +134,13 @@ func checksText(all []*mutants.Verdict) string {
 	}
 	var parts []string
 	for _, check := range slices.SortedFunc(maps.Keys(catches), func(a, b string) int { return cmp.Or(catches[b]-catches[a], strings.Compare(a, b)) }) {
-		parts = append(parts, fmt.Sprint(strconv.Quote(check), " ", catches[check]))
+		parts = append(parts, fmt.Sprintf("%q %d", check, catches[check]))
 	}
 	return strings.TrimRight("  "+strings.Join(parts, ", "), " ")
 }
 
-func scoreText(s mutants.Score) string {
-	text := fmt.Sprintf("%.0f %%, %d of %d", s.Percent, s.Caught, s.Judged)
-	if s.Low < s.High {
-		text += fmt.Sprintf(" (95 %% interval: %.0f to %.0f %%)", s.Low, s.High)
-	}
-	return text
+func scoreText(s mutants.Score) doc.Phrase {
+	return doc.F("%.0f %%, %d of %d", s.Percent, s.Caught, s.Judged).If(s.Low < s.High, " (95 %% interval: %.0f to %.0f %%)", s.Low, s.High)
 }
 
 // howToSee says how to get at a failure that needs no mutant.

@@ -63,12 +63,10 @@ func (o *Search) Failed(f *campaign.Failure) (preview string) {
 	if f.Fault == wire.Violated {
 		what = "violated"
 	}
-	then := ""
-	if f.Shrinks() && !o.Unshrunk && f.Cause == nil { // a further cause is known only after shrinking
-		then = "; shrinking " + plural.Of(f.Size, strings.TrimSuffix(f.Unit(), "s"))
-	}
-	o.logf("%s: %s (fails again in %s runs)%s", what, f.Key, f.Rate(), then)
-	if then == "" || f.Scenario == "" {
+	shrinks := f.Shrinks() && !o.Unshrunk && f.Cause == nil // a further cause is known only after shrinking
+	o.logf("%s: %s (fails again in %s runs)%s", what, f.Key, f.Rate(),
+		doc.If(shrinks, "; shrinking %s", plural.Of(f.Size, strings.TrimSuffix(f.Unit(), "s"))))
+	if !shrinks || f.Scenario == "" {
 		return ""
 	}
 	return doc.Text(func(d *doc.Document) {
@@ -97,23 +95,19 @@ func (o *Search) Notes(r *campaign.Result) {
 
 // Doubts names annotations that cannot be relied on, but for those that nobody has written.
 func (o *Search) Doubts(p campaign.Progress) {
-	for _, d := range []struct {
-		what string
-		list []string
-	}{
-		{"visits skipped because the annotation panicked", campaign.Strings(p.Skipped)},
-		{"muted, because they mark too many runs as new (make them coarser; -why says more)", p.Muted},
-		{"groups with more than 256 instances at once, some of which were forgotten (transitions, sequences and crosses of two instances may lack hits)", p.Forgotten},
-		{"nondeterministic, so their inputs are not kept", p.Unstable},
-	} {
-		list := slices.DeleteFunc(slices.Clone(d.list), func(what string) bool {
+	name := func(doubt string, annotations []string) {
+		list := slices.DeleteFunc(slices.Clone(annotations), func(what string) bool {
 			return what == wire.UnstableSteering || // no input is dropped for that; see steeringNotes
 				slices.ContainsFunc(o.Aim.Annotations, func(name string) bool { return what == name || strings.HasPrefix(what, name+" (") })
 		})
 		if len(list) > 0 {
-			o.logf("%s: %s", d.what, strings.Join(list, ", "))
+			o.logf("%s: %s", doubt, strings.Join(list, ", "))
 		}
 	}
+	name("visits skipped because the annotation panicked", campaign.Strings(p.Skipped))
+	name("muted, because they mark too many runs as new (make them coarser; -why says more)", p.Muted)
+	name("groups with more than 256 instances at once, some of which were forgotten (transitions, sequences and crosses of two instances may lack hits)", p.Forgotten)
+	name("nondeterministic, so their inputs are not kept", p.Unstable)
 	o.ascriptions(p)
 	if 2*p.Known > p.Runs {
 		o.logf("%d of %s had a failure that does not count, which may hide others", p.Known, plural.Of(p.Runs, "run"))
@@ -163,11 +157,8 @@ func (o *Search) Account(r *campaign.Result) string {
 func (o *Search) Comment(r *campaign.Result) (string, error) {
 	differences, err := o.Differences(r)
 	text := doc.Markdown(func(d *doc.Document) {
-		head := doc.F("%s ran %s in %v", doc.Code(o.Target.Name), plural.Of(r.Runs, "time"), r.Elapsed.Round(time.Second))
-		if o.Aim.Places > 0 {
-			head = head.Plus(", aimed at %s", plural.Of(o.Aim.Places, "place"))
-		}
-		d.Line("%s.%s", head, postedConclusion(r))
+		d.Line("%s ran %s in %v%s.%s", doc.Code(o.Target.Name), plural.Of(r.Runs, "time"), r.Elapsed.Round(time.Second),
+			doc.If(o.Aim.Places > 0, ", aimed at %s", plural.Of(o.Aim.Places, "place")), postedConclusion(r))
 		for _, line := range checkLines(&r.Progress) {
 			d.Line("%s", doc.Name(line))
 		}

@@ -43,9 +43,14 @@ func resultRows(d *doc.Document, s *campaign.Status) {
 	if v := s.Verdict(); v != "" {
 		d.Row("  verdict\t%s", verdictText(v, s))
 	}
-	d.Row("  elapsed\t%v%s, last report %v ago", p.Elapsed.Round(time.Second), earlier(s.Before.Elapsed > 0, s.Before.Elapsed.Round(time.Second)), time.Since(s.Updated).Round(time.Second))
-	d.Row("  runs\t%d%s, %s by %s, %d events", p.Runs, earlier(s.Before.Runs > 0, s.Before.Runs), p.Rate(), plural.Of(workers(s), "worker"), p.Events)
-	d.Row("  corpus\t%s%s", plural.Of(p.Corpus, "entry"), lastFind(p))
+	const earlier = " after %v of earlier searches"
+	workers := p.Workers
+	if !s.Running && s.Start != nil {
+		workers = s.Start.Workers
+	}
+	d.Row("  elapsed\t%v%s, last report %v ago", p.Elapsed.Round(time.Second), doc.If(s.Before.Elapsed > 0, earlier, s.Before.Elapsed.Round(time.Second)), time.Since(s.Updated).Round(time.Second))
+	d.Row("  runs\t%d%s, %s by %s, %d events", p.Runs, doc.If(s.Before.Runs > 0, earlier, s.Before.Runs), p.Rate(), plural.Of(workers, "worker"), p.Events)
+	d.Row("  corpus\t%s%s", plural.Of(p.Corpus, "entry"), doc.If(p.LastFind > 0, ", the last after %v", p.LastFind.Round(time.Second)))
 	if n := len(Current(s.Failures)); s.Ended && p.Failures != n {
 		d.Row("  found\t%s; the directory has %d", plural.Of(p.Failures, "failure"), n)
 	}
@@ -68,7 +73,9 @@ func resultRows(d *doc.Document, s *campaign.Status) {
 
 func coverageRows(d *doc.Document, s *campaign.Status) {
 	p := s.Progress
-	d.Row("  covered\t%s", covered(p))
+	d.Row("  covered\t%s%s%s", plural.Of(p.Edges, "edge"),
+		doc.If(p.AFL == nil, ", %s, %s", plural.Of(p.Values, "value"), plural.Of(p.Cells, "cell")),
+		doc.If(p.Wanted > 0, ", %d of %d bins", p.Bins, p.Wanted))
 	for _, g := range p.Groups {
 		d.Row("  \t%s %d of %d, %s", g.Title(), g.Covered, g.Wanted, plural.Of(g.Wanted-g.Covered, "hole"))
 	}
@@ -92,7 +99,8 @@ func engineRows(d *doc.Document, p *campaign.Progress) {
 	d.Row("  finds\t%s", orNone(p.NewIn()))
 	d.Row("  arms\t%s", orNone(arms(p.Arms)...))
 	accountRows(d, p.Account)
-	d.Row("  second runs\t%s", steady(p))
+	d.Row("  second runs\t%s%s", orNone(doc.If(p.Checked > 0, "%.1f %% the same", 100*p.Steady()).String()),
+		doc.If(len(p.Unstable) > 0, ", not: %s", strings.Join(p.Unstable, ", ")))
 	d.Row("  muted\t%s", orNone(p.Muted...))
 	if len(p.Forgotten) > 0 {
 		d.Row("  forgotten\t%s: instances, because there were more than 256 at once", strings.Join(p.Forgotten, ", "))
@@ -104,15 +112,12 @@ func orNone(items ...string) string { return cmp.Or(strings.Join(items, ", "), "
 // Failures lists failures by what they violate.
 func Failures(failures []*campaign.Failure) string {
 	distinct := slices.DeleteFunc(slices.Clone(failures), func(f *campaign.Failure) bool { return f.SymptomOf != "" })
-	n, fixed := len(Current(distinct)), ""
-	if n < len(distinct) {
-		fixed = fmt.Sprintf(", and %d fixed", len(distinct)-n)
-	}
+	n := len(Current(distinct))
 	byKey := func(a, b *campaign.Failure) int {
 		return cmp.Or(strings.Compare(a.Key, b.Key), strings.Compare(a.Name, b.Name))
 	}
 	return doc.Text(func(d *doc.Document) {
-		d.Line("  failures     %d%s", n, fixed)
+		d.Line("  failures     %d%s", n, doc.If(n < len(distinct), ", and %d fixed", len(distinct)-n))
 		for _, f := range slices.SortedFunc(slices.Values(failures), byKey) {
 			d.Row("    %s\t%s\t%s\t%s\t%s", f.Fault, f.Key, f.Confirmation(), f.Length(),
 				strings.TrimSpace(near(fileOf(f))+"  "+causeOf(f)))
@@ -149,59 +154,8 @@ func Current(failures []*campaign.Failure) []*campaign.Failure {
 	return slices.DeleteFunc(slices.Clone(failures), func(f *campaign.Failure) bool { return !f.Fixed.IsZero() })
 }
 
-// workers is the number of workers that run, or ran.
-func workers(s *campaign.Status) int {
-	if s.Running || s.Start == nil {
-		return s.Progress.Workers
-	}
-	return s.Start.Workers
-}
-
 // WithEngine names the engine, unless it is our own.
-func WithEngine(engine string) string {
-	if engine == "" {
-		return ""
-	}
-	return ", with " + engine
-}
-
-// earlier follows a figure of the last campaign, if there were others.
-func earlier(were bool, figure any) string {
-	if !were {
-		return ""
-	}
-	return fmt.Sprintf(" after %v of earlier searches", figure)
-}
-
-func lastFind(p *campaign.Progress) string {
-	if p.LastFind == 0 {
-		return ""
-	}
-	return fmt.Sprintf(", the last after %v", p.LastFind.Round(time.Second))
-}
-
-// steady says how many second runs were like the first, and what has differed.
-func steady(p *campaign.Progress) string {
-	text := "none"
-	if p.Checked > 0 {
-		text = fmt.Sprintf("%.1f %% the same", 100*p.Steady())
-	}
-	if len(p.Unstable) > 0 {
-		text += ", not: " + strings.Join(p.Unstable, ", ")
-	}
-	return text
-}
-
-func covered(p *campaign.Progress) string {
-	text := plural.Of(p.Edges, "edge")
-	if p.AFL == nil {
-		text += ", " + plural.Of(p.Values, "value") + ", " + plural.Of(p.Cells, "cell")
-	}
-	if p.Wanted > 0 {
-		text += fmt.Sprintf(", %d of %d bins", p.Bins, p.Wanted)
-	}
-	return text
-}
+func WithEngine(engine string) doc.Phrase { return doc.If(engine != "", ", with %s", engine) }
 
 // crossesText returns the totals of the automatic crosses, and the command that shows the crosses
 // of a directory or store.
@@ -221,4 +175,26 @@ func arms(all []wire.Arm) (list []string) {
 		list = append(list, fmt.Sprintf("%s %.0f %% (%s)", a.Name, 100*a.Share, plural.Of(a.Finds, "find")))
 	}
 	return list
+}
+
+// Why says which annotations helped, and what to do about the others.
+func Why(why *campaign.Why) string {
+	return doc.Text(func(d *doc.Document) {
+		d.Row("ANNOTATION\tADMITTED\tLED TO\tFAILURES\tCOST\tVISITS\tADVICE")
+		for _, y := range why.Yields {
+			d.Row("%s\t%d\t%d\t%d\t%.1f %%\t%s\t%s: %s",
+				y.Title(), y.Admitted+y.Known, y.Led, y.Failures, 100*y.Share, visits(y.PerRun), y.Advice, y.Reason)
+		}
+	})
+}
+
+// visits formats the number of visits in a run. Those of max and the like are not counted.
+func visits(n float64) string {
+	switch {
+	case n == 0:
+		return "-"
+	case n < 10:
+		return fmt.Sprintf("%.1f", n)
+	}
+	return fmt.Sprintf("%.0f", n)
 }

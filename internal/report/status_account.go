@@ -86,12 +86,8 @@ func partShares(parts []wire.Part) string {
 }
 
 // kindOf returns the kind of a run, and what its confirmation has cost.
-func kindOf(run wire.DearRun) string {
-	kind := cmp.Or(run.Kind, "kind unknown")
-	if run.Confirming > 0 {
-		return fmt.Sprintf("%s, %v of it confirming", kind, roughly(run.Confirming))
-	}
-	return kind
+func kindOf(run wire.DearRun) doc.Phrase {
+	return doc.F("%s", cmp.Or(run.Kind, "kind unknown")).If(run.Confirming > 0, ", %v of it confirming", roughly(run.Confirming))
 }
 
 // methodShares names the methods with most of all calls, and counts those without a success.
@@ -147,11 +143,8 @@ func Account(s *campaign.Status) string {
 		partTable(d, "KIND OF RUN\tCPU\tSHARE\tRUNS\tEACH\tFINDS", a.Kinds, s.Progress.Arms)
 		d.Table("CPU OF RUN\tSHARE\tKIND\tEND\tSCENARIO")
 		for _, run := range a.Dearest {
-			var file doc.Phrase
-			if run.File != "" {
-				file = doc.F("\t%s", near(s.Dir, run.File))
-			}
-			d.Row("%v\t%s\t%s\t%s%s", roughly(run.Total()), percentOf(run.Total(), a.CPU), kindOf(run), run.Ended, file)
+			d.Row("%v\t%s\t%s\t%s%s", roughly(run.Total()), percentOf(run.Total(), a.CPU), kindOf(run), run.Ended,
+				doc.If(run.File != "", "\t%s", near(s.Dir, run.File)))
 		}
 		d.Table("FAULT\tCOUNT\tNOTHING SUCCEEDED\tSHARE")
 		for _, f := range lasting(a.Faults) {

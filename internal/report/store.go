@@ -83,11 +83,8 @@ func (s *Store) postedFailures(d *doc.Document) {
 	for _, f := range detailed {
 		d.Heading(3, "%s", doc.Name(f.Key))
 		d.Quote(s.text(f))
-		var how doc.Phrase
-		if command := s.replay(f); command != "" {
-			how = doc.F(" To reproduce it, run %s.", doc.Code(command))
-		}
-		d.Line("It was %s.%s", doc.Name(origin(f)), how)
+		command := doc.Code(s.replay(f))
+		d.Line("It was %s.%s", doc.Name(origin(f)), doc.If(command != "", " To reproduce it, run %s.", command))
 	}
 	rest := s.All()[len(detailed):]
 	for i, f := range rest {

@@ -23,10 +23,7 @@ func Summary(all []*fuzzing.Tally, interrupted bool) doc.Report {
 		}
 		for _, fn := range all {
 			word, detail := statusOf(fn)
-			search := doc.F("%s in %v", plural.Of(fn.Runs, "run"), fn.Elapsed.Round(100*time.Millisecond))
-			if detail != "" {
-				search = search.Plus(": %s", doc.Name(detail))
-			}
+			search := doc.F("%s in %v", plural.Of(fn.Runs, "run"), fn.Elapsed.Round(100*time.Millisecond)).If(detail != "", ": %s", doc.Name(detail))
 			if d.Markdown {
 				d.Item("%s: %s, %s", word, functionName(fn), search)
 			} else {
@@ -81,7 +78,7 @@ func statusOf(fn *fuzzing.Tally) (word, detail string) {
 }
 
 // tally counts the functions by status: "3 fuzz functions: 2 ok, 1 failed".
-func tally(all []*fuzzing.Tally, interrupted bool) string {
+func tally(all []*fuzzing.Tally, interrupted bool) doc.Phrase {
 	count := map[string]int{}
 	for _, fn := range all {
 		word, _ := statusOf(fn)
@@ -93,9 +90,5 @@ func tally(all []*fuzzing.Tally, interrupted bool) string {
 			parts = append(parts, fmt.Sprint(n, " ", s[1]))
 		}
 	}
-	text := plural.Of(len(all), "fuzz function") + ": " + strings.Join(parts, ", ")
-	if interrupted {
-		text += " (interrupted)"
-	}
-	return text
+	return doc.F("%s: %s", plural.Of(len(all), "fuzz function"), strings.Join(parts, ", ")).If(interrupted, " (interrupted)")
 }

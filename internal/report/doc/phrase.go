@@ -40,6 +40,11 @@ func If(holds bool, format string, args ...any) Phrase {
 // Plus returns the phrase with another after it.
 func (p Phrase) Plus(format string, args ...any) Phrase { return F("%s%s", p, F(format, args...)) }
 
+// If is like Plus if a condition holds, and otherwise returns the phrase.
+func (p Phrase) If(holds bool, format string, args ...any) Phrase {
+	return p.Plus("%s", If(holds, format, args...))
+}
+
 // String returns the phrase as text.
 func (p Phrase) String() string { return p.render(escapeText) }
 

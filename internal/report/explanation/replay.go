@@ -85,8 +85,5 @@ func someFiles(names []string) (list doc.Phrase) {
 	for _, name := range names[1:min(len(names), most)] {
 		list = list.Plus(", %s", doc.Code(name))
 	}
-	if len(names) > most {
-		list = list.Plus(", …")
-	}
-	return doc.F(" (%s%s)", doc.Code(names[0]), list)
+	return doc.F(" (%s%s)", doc.Code(names[0]), list.If(len(names) > most, ", …"))
 }

@@ -35,11 +35,7 @@ func (r sections) steps(d *doc.Document) {
 	}
 	d.Line("%s", title)
 	for _, i := range steps {
-		line := doc.F("%.160s", r.Scenario.Steps[i].String())
-		if slices.Contains(needless, i) {
-			line = line.Plus("  # the run fails without it too")
-		}
-		d.Code(line)
+		d.Code(doc.F("%.160s", r.Scenario.Steps[i].String()).If(slices.Contains(needless, i), "  # the run fails without it too"))
 	}
 }
 

@@ -33,10 +33,7 @@ func (r sections) suspects(d *doc.Document) {
 
 // sighted says what has happened.
 func sighted(s trait.Sighting, withPhase bool) doc.Phrase {
-	if withPhase {
-		return doc.F("%s, %.160s", s.Phase, s.Text)
-	}
-	return doc.F("%.160s", s.Text)
+	return doc.If(withPhase, "%s, ", s.Phase).Plus("%.160s", s.Text)
 }
 
 // isInCause reports whether a suspect only repeats a confirmed cause, or a machine's last words.

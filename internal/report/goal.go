@@ -1,0 +1,30 @@
+package report
+
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/cover/table"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/command/closure"
+	"github.com/ijongo/ijongo/internal/report/doc"
+)
+
+// Goal says which bins the saved scenarios of a goal still hit. The flags are those that a replay needs.
+func Goal(result *closure.Result, keepBins float64, flags []string) string {
+	return doc.Text(func(d *doc.Document) {
+		d.Line("goal %s: %d of %s hit, in %s of %s", result.Goal, result.Bins-len(result.Lost),
+			plural.Of(result.Bins, "saved bin"), plural.Of(result.Runs, "run"), plural.Of(result.Scenarios, "scenario"))
+		for _, bin := range result.Lost {
+			d.Line("lost: %s", bin)
+		}
+		for _, f := range result.Failures {
+			command := Command(slices.Concat([]string{"replay"}, flags, []string{PathArg(f.Path)})...)
+			d.Line("fails: %s (%s%s)", f.Key, doc.If(f.Reseeded, `write "seed %d" in the file, and run `, f.Seed), doc.Verbatim(command))
+		}
+		if result.Kept() < keepBins {
+			d.Line("%s of the bins are kept, less than -keep-bins %v", table.Percent(result.Kept()), keepBins)
+		} else if len(result.Lost) > 0 && keepBins == 0 {
+			d.Line("lost bins fail the test only with -keep-bins PERCENT")
+		}
+	})
+}
