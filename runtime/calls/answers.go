@@ -1,10 +1,13 @@
+//go:build go1.26
+
 package calls
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
-	"sort"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
@@ -30,7 +33,7 @@ func (c *catalog) findProbes() (probes []*move) {
 			probes = append(probes, m)
 		}
 	}
-	sort.SliceStable(probes, func(i, j int) bool { return rank(probes[i]) < rank(probes[j]) })
+	slices.SortStableFunc(probes, func(a, b *move) int { return cmp.Compare(rank(a), rank(b)) })
 	return probes
 }
 
@@ -134,7 +137,7 @@ func (s *session) probeWith(probe *move, machine string) error {
 	began := time.Now()
 	err := s.do(probe, machine, none)
 	for _, m := range s.moves {
-		if err == nil && time.Since(began) < roundTrip && m.kind != nil && contains(probe.makes, m.kind.name) && awaiting.in(m.words) && m.required() == 0 {
+		if err == nil && time.Since(began) < roundTrip && m.kind != nil && slices.Contains(probe.makes, m.kind.name) && awaiting.in(m.words) && m.required() == 0 {
 			err = s.do(m, machine, none)
 		}
 	}

@@ -1,9 +1,12 @@
+//go:build go1.26
+
 package calls
 
 import (
 	"fmt"
 	"io"
 	"reflect"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
@@ -25,9 +28,9 @@ type signature struct {
 	names map[string]bool
 	given []string // the names of the arguments that have the harness's values
 
-	within     []interface{} // the structs and constructors around the current place
-	maxDepth   int           // of those
-	containers []container   // all types around it
+	within     []any       // the structs and constructors around the current place
+	maxDepth   int         // of those
+	containers []container // all types around it
 
 	implied []operation.Implication // those without a condition get that of the enclosing group
 	grouped []int                   // the arguments that come with the latest group
@@ -67,7 +70,7 @@ func (c *catalog) addArguments(m *move) {
 		labels = m.kind.labels
 	}
 	for _, k := range c.kinds {
-		if contains(m.makes, k.name) {
+		if slices.Contains(m.makes, k.name) {
 			k.labels = union(k.labels, labels...)
 		}
 	}
@@ -257,7 +260,7 @@ func (s *signature) value(t reflect.Type, p place) input {
 	}
 	defer s.leaveContainer()
 	switch t.Kind() {
-	case reflect.Ptr:
+	case reflect.Pointer:
 		p.nonzero = false
 		return pointerTo(t, s.value(t.Elem(), p))
 	case reflect.Struct:
@@ -296,11 +299,9 @@ func (s *signature) supplied(t reflect.Type, p place) input {
 
 // enter notes that the current place is in a struct or a constructor, and reports whether it may
 // be: not too deep, and not in itself.
-func (s *signature) enter(what interface{}) bool {
-	for _, outer := range s.within {
-		if outer == what {
-			return false
-		}
+func (s *signature) enter(what any) bool {
+	if slices.Contains(s.within, what) {
+		return false
 	}
 	if len(s.within) >= s.maxDepth {
 		return false
@@ -321,10 +322,8 @@ type container struct {
 // struct between. It does not count for the depth.
 func (s *signature) enterContainer(t reflect.Type) bool {
 	own := container{t, len(s.within)}
-	for _, outer := range s.containers {
-		if outer == own {
-			return false
-		}
+	if slices.Contains(s.containers, own) {
+		return false
 	}
 	s.containers = append(s.containers, own)
 	return true

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package calls
 
 import (
@@ -6,6 +8,7 @@ import (
 	"fmt"
 	"net"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -92,7 +95,7 @@ func (f *fixture) play(lines ...string) {
 			if given[pair[0]] = pair[1]; pair[0] == "on" {
 				continue
 			}
-			if a := f.arg(m, pair[0]); !contains(a.Values, pair[1]) && (a.Check == nil || a.Check(pair[1]) != nil) {
+			if a := f.arg(m, pair[0]); !slices.Contains(a.Values, pair[1]) && (a.Check == nil || a.Check(pair[1]) != nil) {
 				f.Fatalf("%s: %s is refused", lines[i], word)
 			}
 		}
@@ -248,7 +251,7 @@ func TestConnections(t *testing.T) {
 		"Admin.Fail message=EOF", "connect a; EOF",
 		"Admin.Status", "connect a",
 	)
-	for i := 0; i < maxErrors; i++ {
+	for range maxErrors {
 		f.play("Admin.Fail", "n0")
 	}
 	f.play("Admin.Status", "connect a")
@@ -327,7 +330,7 @@ func TestEveryServerAnswers(t *testing.T) {
 }
 
 func TestWithoutSource(t *testing.T) {
-	f := newFixture(t, Client{Funcs: map[string]interface{}{"WithLease": withLease, "Get key": opGet}})
+	f := newFixture(t, Client{Funcs: map[string]any{"WithLease": withLease, "Get key": opGet}})
 	f.wantArgs("Put", "arg2 data WithLease?")
 	f.play(
 		"Grant", "connect a",
@@ -367,8 +370,8 @@ func TestMistakes(t *testing.T) {
 		"Skip has an empty pattern":                                              {Skip: []string{" "}},
 		`the Values of "key" are none`:                                           {Values: map[string][]string{"key": nil}},
 		`the value "soon" of "ttl" does not fit Grant.ttl: not a value of int64`: {Values: map[string][]string{"ttl": {"soon"}}},
-		`the type of Funcs["F"] is func() (`:                                     {Funcs: map[string]interface{}{"F": func() {}}},
-		"no method takes the calls.Header that F of Funcs returns":               {Funcs: map[string]interface{}{"F": func() Header { return Header{} }}},
+		`the type of Funcs["F"] is func() (`:                                     {Funcs: map[string]any{"F": func() {}}},
+		"no method takes the calls.Header that F of Funcs returns":               {Funcs: map[string]any{"F": func() Header { return Header{} }}},
 		"the Timeout is negative":                                                {Timeout: -1},
 	} {
 		if _, err := new(fixture).describe(w, storeSource); err == nil || !strings.HasPrefix(err.Error(), want) {

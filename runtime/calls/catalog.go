@@ -1,9 +1,12 @@
+//go:build go1.26
+
 package calls
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
-	"sort"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
@@ -155,7 +158,7 @@ func (c *catalog) partsOf(p part) []part {
 		if foreign || f.Type == c.client || !isActive(f.Type) {
 			continue
 		}
-		inner := part{f.Type, join(p.name, f.Name), append(p.fields[:len(p.fields):len(p.fields)], f.Index[0]), f.Anonymous && p.name == ""}
+		inner := part{f.Type, join(p.name, f.Name), append(slices.Clip(p.fields), f.Index[0]), f.Anonymous && p.name == ""}
 		if c.seen = append(c.seen, inner.name); f.Anonymous || c.skip.match(join(nameOf(c.client), inner.name)) == nil {
 			parts = append(parts, c.partsOf(inner)...)
 		}
@@ -168,12 +171,7 @@ func isActive(t reflect.Type) bool {
 	if t == contextType || t.Implements(errorType) || isScalar(t) || isMessage(t) || indirect(t).PkgPath() == "io" {
 		return false
 	}
-	for _, f := range methodsOf(t) {
-		if f.isRemote() {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(methodsOf(t), func(f function) bool { return f.isRemote() })
 }
 
 // addParts adds the methods of the client and its parts. One that the client has from an
@@ -205,7 +203,7 @@ func (c *catalog) addParts(parts []part) {
 
 func (c *catalog) addKind(k *kind) {
 	for _, f := range methodsOf(k.t) {
-		if f.isErr() || f.isChannel() || isStream(k.t) && !contains(streamMethods, f.name) {
+		if f.isErr() || f.isChannel() || isStream(k.t) && !slices.Contains(streamMethods, f.name) {
 			continue // the call that makes the handle reads these
 		}
 		c.addMethod(&move{name: join(k.name, f.name), kind: k}, c.linkOf(f, k.t))
@@ -275,7 +273,7 @@ func (c *catalog) builderOf(m *move, l *link) (setters, finishers []*link) {
 		}
 		return at
 	}
-	sort.SliceStable(setters, func(i, j int) bool { return position(setters[i]) < position(setters[j]) })
+	slices.SortStableFunc(setters, func(a, b *link) int { return cmp.Compare(position(a), position(b)) })
 	return setters, finishers
 }
 
@@ -293,7 +291,7 @@ func (c *catalog) isHandle(t reflect.Type) bool {
 	if isStream(t) {
 		return hasMethod(t, "Send")
 	}
-	return t != c.client && nameOf(t) != "" && contains(c.owners, ownerOf(t)) && !isReader(t) && isActive(t)
+	return t != c.client && nameOf(t) != "" && slices.Contains(c.owners, ownerOf(t)) && !isReader(t) && isActive(t)
 }
 
 // kindOf returns the kind of handle of a type, or nil.
@@ -308,15 +306,10 @@ func (c *catalog) kindOf(t reflect.Type) *kind {
 
 func (c *catalog) newKind(t reflect.Type, name string) *kind {
 	taken := func(name string) bool {
-		for _, k := range c.kinds {
-			if k.name == name {
-				return true
-			}
-		}
-		return false
+		return slices.ContainsFunc(c.kinds, func(k *kind) bool { return k.name == name })
 	}
 	if taken(name) {
-		pkg := strings.SplitN(indirect(t).String(), ".", 2)[0]
+		pkg, _, _ := strings.Cut(indirect(t).String(), ".")
 		name = unique(join(pkg, name), taken)
 	}
 	k := &kind{name: name, t: t}
@@ -329,9 +322,9 @@ func (c *catalog) wordsOf(name string) []string {
 	words, ok := c.words[name]
 	if !ok {
 		words = wordsOf(name)
-		c.words[name] = words[:len(words):len(words)]
+		c.words[name] = slices.Clip(words)
 	}
-	return words[:len(words):len(words)]
+	return slices.Clip(words)
 }
 
 // unique returns a name, with a number after it if it is taken.

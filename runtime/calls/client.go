@@ -1,12 +1,15 @@
+//go:build go1.26
+
 package calls
 
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"path/filepath"
 	"reflect"
 	"runtime"
-	"sort"
+	"slices"
 	"strings"
 	"time"
 
@@ -27,7 +30,7 @@ type Client struct {
 	// Connect is a func(machine string) (T, error), where T is the type of the client: an
 	// interface, a type with methods, or a struct of several clients. It is called before the
 	// first call at a machine, and again when that connection seems broken.
-	Connect interface{}
+	Connect any
 
 	// Skip has patterns for the methods, parameters, fields and options to leave out.
 	Skip []string
@@ -43,7 +46,7 @@ type Client struct {
 	// Funcs are functions that make arguments, beside the options and constructors that the build
 	// finds. Each returns one value, or a value and an error. The key is the function's name,
 	// optionally followed by the names of its parameters: "VersionIs key version".
-	Funcs map[string]interface{}
+	Funcs map[string]any
 
 	// Timeout is the deadline of a call's context. The default is 1 second. A call that has not
 	// returned after twice as long is abandoned. Streams and watches last ten times as long.
@@ -96,7 +99,6 @@ func (w Client) Attach(c *cluster.Cluster) {
 	}
 	s := newSession(cat, inside, c.MayLeave)
 	for _, m := range cat.moves {
-		m := m
 		move := c.Move(m.name, func(call cluster.Call) error { return s.do(m, call.Machine, call.Lookup) }, m.args...)
 		move.Needs, move.Makes, move.Weight = m.needs, m.makes, m.weight
 		spec.Detail(move, m.details)
@@ -156,7 +158,7 @@ func newConfig(w Client, machines []string) (*config, error) {
 	if c.timeout == 0 {
 		c.timeout = time.Second
 	}
-	for _, name := range sortedKeys(w.Funcs) {
+	for _, name := range slices.Sorted(maps.Keys(w.Funcs)) {
 		if f := w.Funcs[name]; !isMaker(f) || strings.TrimSpace(name) == "" {
 			return nil, fmt.Errorf("the type of Funcs[%q] is %T (write a name, and a function that returns a value and perhaps an error)", name, f)
 		}
@@ -175,7 +177,7 @@ func (c *config) addPatterns(w Client) (err error) {
 			err = to.add(lines[i], values)
 		}
 	}
-	for _, line := range sortedKeys(w.Values) {
+	for _, line := range slices.Sorted(maps.Keys(w.Values)) {
 		if len(w.Values[line]) == 0 {
 			return fmt.Errorf("the Values of %q are none (give one at least, or add it to Skip)", line)
 		}
@@ -212,20 +214,11 @@ func splitValue(text string) (pattern string, values []string) {
 }
 
 // isMaker reports whether f is a function that returns a value, and perhaps an error.
-func isMaker(f interface{}) bool {
+func isMaker(f any) bool {
 	v := reflect.ValueOf(f)
 	if v.Kind() != reflect.Func || v.IsNil() {
 		return false
 	}
 	t := v.Type()
 	return (t.NumOut() == 1 || t.NumOut() == 2 && t.Out(1) == errorType) && t.Out(0) != errorType
-}
-
-// sortedKeys returns those of a map from strings.
-func sortedKeys(m interface{}) (keys []string) {
-	for _, key := range reflect.ValueOf(m).MapKeys() {
-		keys = append(keys, key.String())
-	}
-	sort.Strings(keys)
-	return keys
 }

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package calls turns any Go client into a workload. Every exported method becomes an operation
 // ([cluster.Cluster.Move]) that the search calls with generated arguments. That finds panics,
 // deadlocks and replicas that disagree, without a model of the system:
@@ -141,5 +143,5 @@
 // try. No such guess excuses a failure, unless go.mod requires the runtime of bc3f1db8 or earlier. A
 // recursive field stays zero, and so does a field that is more than five structs deep.
 //
-// The package needs only Go 1.17 and the standard library, because it is compiled with your code.
+// The package needs a toolchain of Go 1.26 or later, whatever your go.mod says, and no other module.
 package calls

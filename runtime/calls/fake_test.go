@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package calls
 
 import (
@@ -16,7 +18,7 @@ type journal struct {
 	lines []string
 }
 
-func (j *journal) note(format string, args ...interface{}) {
+func (j *journal) note(format string, args ...any) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	j.lines = append(j.lines, fmt.Sprintf(format, args...))
@@ -143,7 +145,7 @@ type Config struct {
 	Sources  []Origin
 	Parent   *Config
 	Checksum [2]byte
-	Any      interface{}
+	Any      any
 	_        bool
 }
 
@@ -155,8 +157,8 @@ type Origin struct {
 func (s *store) Close() error { s.j.note("close"); return nil }
 
 func (s *store) Configure(c Config) error {
-	fields := []interface{}{c.Name, c.Replicas, c.Codec, c.MaxAge, c.Start, c.Ratio, c.Small, c.Tags, c.Labels, c.Mirror, c.Sources, c.Checksum, c.Any}
-	zeros := []interface{}{"", 0, Codec(0), time.Duration(0), (*time.Time)(nil), 0, 0, "[]", "map[]", nil, "[]", "[0 0]", nil}
+	fields := []any{c.Name, c.Replicas, c.Codec, c.MaxAge, c.Start, c.Ratio, c.Small, c.Tags, c.Labels, c.Mirror, c.Sources, c.Checksum, c.Any}
+	zeros := []any{"", 0, Codec(0), time.Duration(0), (*time.Time)(nil), 0, 0, "[]", "map[]", nil, "[]", "[0 0]", nil}
 	var set []string
 	for i, f := range fields {
 		if text := fmt.Sprint(f); text != fmt.Sprint(zeros[i]) {
@@ -242,8 +244,8 @@ type Watch_WatchClient interface {
 	Send(*WatchRequest) error
 	Recv() (*WatchResponse, error)
 	CloseSend() error
-	SendMsg(interface{}) error
-	RecvMsg(interface{}) error
+	SendMsg(any) error
+	RecvMsg(any) error
 }
 
 type WatchRequest struct {
@@ -259,7 +261,7 @@ type (
 	CancelRequest        struct{ WatchId int64 }
 	WatchResponse        struct{ WatchId int64 }
 
-	messageInfo struct{ OneofWrappers []interface{} }
+	messageInfo struct{ OneofWrappers []any }
 	reflection  struct{}
 )
 
@@ -270,8 +272,8 @@ func (*WatchRequest) ProtoReflect() reflection     { return reflection{} }
 func (*WatchResponse) ProtoMessage()               {}
 func (*WatchResponse) Verify() error               { return nil }
 
-func (reflection) Type() interface{} {
-	return &messageInfo{[]interface{}{(*WatchRequest_Key)(nil), (*WatchRequest_Cancel)(nil)}}
+func (reflection) Type() any {
+	return &messageInfo{[]any{(*WatchRequest_Key)(nil), (*WatchRequest_Cancel)(nil)}}
 }
 
 type watchClient struct{ *journal }

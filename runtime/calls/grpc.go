@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package calls
 
 import (
@@ -11,9 +13,9 @@ import (
 // This file knows the shapes of what protoc generates, and imports none of it.
 
 // isMessage reports whether t is a message of protobuf, whose methods are all local.
-func isMessage(t reflect.Type) bool { return reflect.PtrTo(indirect(t)).Implements(messageType) }
+func isMessage(t reflect.Type) bool { return reflect.PointerTo(indirect(t)).Implements(messageType) }
 
-var messageType = reflect.TypeOf((*interface{ ProtoMessage() })(nil)).Elem()
+var messageType = reflect.TypeFor[interface{ ProtoMessage() }]()
 
 // isStream reports whether t is the client's end of a stream of gRPC.
 func isStream(t reflect.Type) bool {
@@ -37,8 +39,8 @@ func variantsOf(message reflect.Type, field reflect.StructField) (variants []ref
 }
 
 // oneofWrappers returns a nil pointer of each type that the oneof fields of a message can have.
-func oneofWrappers(message reflect.Value) []interface{} {
-	if old, ok := message.Interface().(interface{ XXX_OneofWrappers() []interface{} }); ok {
+func oneofWrappers(message reflect.Value) []any {
+	if old, ok := message.Interface().(interface{ XXX_OneofWrappers() []any }); ok {
 		return old.XXX_OneofWrappers()
 	}
 	// google.golang.org/protobuf has them in the protoimpl.MessageInfo that generated code fills.
@@ -53,7 +55,7 @@ func oneofWrappers(message reflect.Value) []interface{} {
 	if info = reflect.Indirect(info); info.Kind() != reflect.Struct || !info.FieldByName("OneofWrappers").IsValid() {
 		return nil
 	}
-	wrappers, _ := info.FieldByName("OneofWrappers").Interface().([]interface{})
+	wrappers, _ := info.FieldByName("OneofWrappers").Interface().([]any)
 	return wrappers
 }
 
@@ -75,7 +77,7 @@ func isTimestamp(t reflect.Type) bool {
 // A unixTime is the Seconds of a Timestamp. Its argument is a number, or is written like a time.Time.
 type unixTime int64
 
-var unixTimeType = reflect.TypeOf(unixTime(0))
+var unixTimeType = reflect.TypeFor[unixTime]()
 
 // parseUnixTime sets a unixTime.
 func parseUnixTime(v reflect.Value, text string) error {

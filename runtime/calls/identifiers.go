@@ -1,8 +1,11 @@
+//go:build go1.26
+
 package calls
 
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -77,9 +80,11 @@ func (s *signature) poolsFor(t reflect.Type, at place, words []string) (pools []
 	}
 	named := opaque.has(lastOf(words))
 	tests := []func(*pool) bool{
-		func(p *pool) bool { return contains(words, p.noun) && (named || isInteger(t) && len(words) == 1) },
-		func(p *pool) bool { return named && contains(s.wordsOf(at.owner), p.noun) },
-		func(p *pool) bool { return named && contains(s.wordsOf(s.move.name), p.noun) },
+		func(p *pool) bool {
+			return slices.Contains(words, p.noun) && (named || isInteger(t) && len(words) == 1)
+		},
+		func(p *pool) bool { return named && slices.Contains(s.wordsOf(at.owner), p.noun) },
+		func(p *pool) bool { return named && slices.Contains(s.wordsOf(s.move.name), p.noun) },
 		func(p *pool) bool {
 			return named && p.kind == t.Kind() && p.noun != "cluster" && (isInteger(t) || !at.nested)
 		},

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package calls
 
 import (
@@ -30,7 +32,7 @@ func TestImpliedArguments(t *testing.T) {
 	var routes *fixture
 	routes = newFixture(t, Client{
 		Connect: func(string) (router, error) { return router{routes.journal}, nil },
-		Funcs: map[string]interface{}{
+		Funcs: map[string]any{
 			"Direct host": func(host string) route { return route{host} },
 			"Via host":    func(host string) route { return route{"via " + host} },
 			"Policy":      func(b budget) policy { return policy{b} },

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package calls
 
 import (
@@ -50,7 +52,7 @@ func membersOf(t reflect.Type) (members []member) {
 
 // hiddenMember returns the member of a message for which it has a getter and a setter.
 func hiddenMember(message reflect.Type, name string) (m member, ok bool) {
-	pointer := reflect.PtrTo(message)
+	pointer := reflect.PointerTo(message)
 	set, hasSetter := pointer.MethodByName("Set" + name)
 	get, hasGetter := pointer.MethodByName("Get" + name)
 	if !hasSetter || !hasGetter || set.Type.NumIn() != 2 || get.Type.NumIn() != 1 || get.Type.NumOut() != 1 || get.Type.Out(0) != set.Type.In(1) {
@@ -59,7 +61,7 @@ func hiddenMember(message reflect.Type, name string) (m member, ok bool) {
 	t := set.Type.In(1)
 	boxed := isScalar(t) && t.Kind() != reflect.Slice && hasMethod(pointer, "Has"+name)
 	if boxed {
-		t = reflect.PtrTo(t)
+		t = reflect.PointerTo(t)
 	}
 	return member{StructField: reflect.StructField{Name: name, Type: t}, hidden: true, boxed: boxed}, true
 }
@@ -81,7 +83,7 @@ func (m *member) get(v reflect.Value) reflect.Value {
 	if !m.hidden {
 		return reflect.Indirect(v).Field(m.Index[0])
 	}
-	if v.Kind() != reflect.Ptr {
+	if v.Kind() != reflect.Pointer {
 		p := reflect.New(v.Type())
 		p.Elem().Set(v)
 		v = p

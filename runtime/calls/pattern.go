@@ -1,9 +1,12 @@
+//go:build go1.26
+
 package calls
 
 import (
+	"cmp"
 	"fmt"
 	"path"
-	"sort"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/spell"
@@ -38,7 +41,7 @@ func (ps *patterns) add(line string, values []string) error {
 		}
 		ps.list = append(ps.list, p)
 	}
-	sort.SliceStable(ps.list, func(i, j int) bool { return ps.list[i].specificity() > ps.list[j].specificity() })
+	slices.SortStableFunc(ps.list, func(a, b *pattern) int { return cmp.Compare(b.specificity(), a.specificity()) })
 	return nil
 }
 
@@ -64,10 +67,7 @@ func (p *pattern) matches(name string) bool {
 		if name == "" || !p.matchesElement(i, name[dot+1:]) {
 			return false
 		}
-		if dot < 0 {
-			dot = 0
-		}
-		name = name[:dot]
+		name = name[:max(dot, 0)]
 	}
 	return true
 }

@@ -1,8 +1,11 @@
+//go:build go1.26
+
 package calls
 
 import (
 	"context"
 	"reflect"
+	"slices"
 	"strings"
 	"time"
 
@@ -21,17 +24,17 @@ func (s *session) noteArguments(m *move, a arguments, mayHaveActed bool) {
 	defer s.mu.Unlock()
 	for i, arg := range m.args {
 		text := a.texts[i]
-		if arg.Optional && !a.given[i] || i == m.deadline || contains(s.machines, text) {
+		if arg.Optional && !a.given[i] || i == m.deadline || slices.Contains(s.machines, text) {
 			continue
 		}
 		if d, err := time.ParseDuration(text); err == nil && d > 0 && d <= longestTTL && time.Until(s.expiry) < d {
 			s.expiry = time.Now().Add(d)
 		}
 		if mayHaveActed && m.role != reads && !strings.Contains(text, ",") && text != previous && text != first {
-			if contains(arg.Values, names[0]) {
+			if slices.Contains(arg.Values, names[0]) {
 				s.usedNames = union(s.usedNames, text)
 			}
-			if contains(m.given, arg.Name) {
+			if slices.Contains(m.given, arg.Name) {
 				s.usedGiven[givenKey(arg)] = union(s.usedGiven[givenKey(arg)], text)
 			}
 		}
@@ -78,7 +81,6 @@ func (s *session) close(conn *connection) {
 		}
 	}
 	for _, v := range closers {
-		v := v
 		s.within("Close", false, s.timeout, func() error { closeValue(v); return nil }) // its error says nothing of the server
 	}
 }

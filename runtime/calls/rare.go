@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package calls
 
 import (
+	"slices"
 	"strconv"
 
 	"github.com/ijongo/ijongo/runtime/internal/constants"
@@ -26,20 +29,20 @@ var transporting = vocabulary{"request", "message", "msg", "entry", "record"}
 // the harness allows.
 func (c *catalog) rareValues(m *move, arg int) []string {
 	a := m.args[arg]
-	if a.Check == nil || contains(m.given, a.Name) {
+	if a.Check == nil || slices.Contains(m.given, a.Name) {
 		return nil
 	}
 	words := c.wordsOf(nameAfterDot(a.Name))
 	accepted := func(n int, candidates []string) []string { return constants.Select(n, candidates, a.Values, a.Check) }
 	switch {
-	case contains(a.Values, names[0]):
+	case slices.Contains(a.Values, names[0]):
 		lengths := accepted(nameLengths, nearLimits("x*", union(words, "name", "key"), true, longestName))
 		return append(accepted(constants.MostRare-len(lengths), constants.Names()), lengths...)
-	case contains(a.Values, longPayload):
+	case slices.Contains(a.Values, longPayload):
 		return accepted(constants.MostRare, nearLimits("x*", union(union(words, carrying...), transporting...), true, longestPayload))
-	case contains(a.Values, largeSize):
+	case slices.Contains(a.Values, largeSize):
 		return accepted(constants.MostRare, nearLimits("", words, true, longestPayload))
-	case contains(a.Values, largeNumber):
+	case slices.Contains(a.Values, largeNumber):
 		return accepted(constants.MostRare, nearLimits("", words, false, highestCount))
 	}
 	return nil

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package calls
 
 import (
@@ -66,7 +68,7 @@ func TestRareValuesSuitTheirArguments(t *testing.T) {
 func TestRareValuesAreFew(t *testing.T) {
 	var names []string
 	var limits []constants.Limit
-	for i := 0; i < 40; i++ {
+	for i := range 40 {
 		names, limits = append(names, fmt.Sprint("dir", i)), append(limits, constants.Limit{Value: 100 + 10*i, Bytes: i%2 == 0})
 	}
 	rare := rareOfShelf(t, names, limits...)

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package calls
 
 import (
@@ -5,6 +7,7 @@ import (
 	"hash/fnv"
 	"io"
 	"reflect"
+	"slices"
 	"sort"
 	"strconv"
 	"strings"
@@ -63,7 +66,7 @@ func (r reader) value(n *view.Node, v reflect.Value, depth int) (err error) {
 
 // isPlainPointer reports whether a type points to something without fields of its own, such as a number or a time.
 func isPlainPointer(t reflect.Type) bool {
-	return t.Kind() == reflect.Ptr && (t.Elem().Kind() != reflect.Struct || t.Elem() == timeType)
+	return t.Kind() == reflect.Pointer && (t.Elem().Kind() != reflect.Struct || t.Elem() == timeType)
 }
 
 func allZero(parts []*view.Node) bool {
@@ -100,7 +103,7 @@ func (r reader) scalar(n *view.Node, v reflect.Value) {
 		text := textIn(v)
 		if n.Sent = r.sentIn(text); strings.Contains(text, "\n") && n.Sent != n.Text { // lines are a list, which has no order
 			lines := strings.Split(text, "\n")
-			sort.Strings(lines)
+			slices.Sort(lines)
 			n.Text = quoted(strings.Join(lines, "\n"))
 		}
 	}
@@ -153,7 +156,6 @@ func (r reader) content(n *view.Node, from io.Reader) error {
 func (r reader) object(n *view.Node, v reflect.Value, depth int) error {
 	t := v.Type()
 	for _, m := range membersOf(t) {
-		m := m
 		if isActive(m.result()) || m.result().Kind() == reflect.Chan || m.result().Kind() == reflect.Func {
 			continue
 		}
@@ -188,7 +190,7 @@ func ownerName(t reflect.Type, field string) string {
 
 // gettersOf returns the methods by which a value of the client's project shows what it has, if it has no fields.
 func (c *catalog) gettersOf(t reflect.Type) (getters []function) {
-	if !contains(c.owners, ownerOf(t)) || isMessage(t) || isScalar(t) || len(fieldsOf(t)) > 0 {
+	if !slices.Contains(c.owners, ownerOf(t)) || isMessage(t) || isScalar(t) || len(fieldsOf(t)) > 0 {
 		return nil
 	}
 	for _, f := range methodsOf(t) {
@@ -216,7 +218,7 @@ func (r reader) elements(n *view.Node, v reflect.Value, depth int) (err error) {
 		if err = r.tuple(element, values, depth); key == "" {
 			key = identity(element, r.catalog)
 		}
-		if element.Key = "[" + key + "]"; r.sentIn(key) != "" || contains(r.machines, key) {
+		if element.Key = "[" + key + "]"; r.sentIn(key) != "" || slices.Contains(r.machines, key) {
 			element.Traits |= view.Keyed
 		}
 		return err == nil && len(n.Parts) < maxElements
@@ -280,7 +282,7 @@ func (r reader) drain(channel reflect.Value, add adder) error {
 // identity returns what tells an element of a list from the others: its value, or its nearest field with a name.
 func identity(element *view.Node, c *catalog) string {
 	level := []*view.Node{element}
-	for depth := 0; depth < 3; depth++ {
+	for depth := range 3 {
 		var next []*view.Node
 		for _, n := range level {
 			words := c.wordsOf(view.PlainName(n.Key))

@@ -1,11 +1,15 @@
+//go:build go1.26
+
 package calls
 
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/cluster"
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/view"
 )
@@ -113,7 +117,7 @@ func (c *catalog) seemsToFill(m *move) bool {
 	}
 	into, isAlone := f.in[len(f.in)-1], len(f.in) == 1 || len(f.in) == 2 && f.takesContext()
 	mayRead := !isAlone || reading.in(m.words) || c.reads.match(m.name) != nil
-	return mayRead && into.Kind() == reflect.Ptr && !isActive(into) && !isRequest(into)
+	return mayRead && into.Kind() == reflect.Pointer && !isActive(into) && !isRequest(into)
 }
 
 // isRequest reports whether the name of a type says that the caller fills it.
@@ -122,12 +126,7 @@ func isRequest(t reflect.Type) bool {
 }
 
 func (m *move) takesPayload() bool {
-	for _, a := range m.args {
-		if !a.Optional && contains(a.Values, longPayload) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(m.args, func(a cluster.Arg) bool { return !a.Optional && slices.Contains(a.Values, longPayload) })
 }
 
 // mostPaths bounds how often Spots lists the fields of one type for one method. Types that refer to each other
@@ -150,7 +149,7 @@ func (c *catalog) Spots() (all []view.Spot) {
 		}
 		switch k := t.Kind(); {
 		case isScalar(t):
-		case k == reflect.Ptr && t.Elem().Kind() != reflect.Struct:
+		case k == reflect.Pointer && t.Elem().Kind() != reflect.Struct:
 			add(t.Elem(), at)
 		case k == reflect.Slice, k == reflect.Array, k == reflect.Map, k == reflect.Chan:
 			part(t.Elem(), "[]", at.Field+"[]")
@@ -209,12 +208,7 @@ func (s *session) Methods() (all, withData []string) {
 
 // MovesLeader is part of [view.Client].
 func (s *session) MovesLeader() bool {
-	for _, m := range s.moves {
-		if m.role == movesLeader {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(s.moves, func(m *move) bool { return m.role == movesLeader })
 }
 
 // Allows is part of [view.Client].
@@ -248,12 +242,7 @@ func (ps *patterns) covers(before *view.Node, d view.Difference) bool {
 }
 
 func (p *pattern) matchesOneOf(fields []string) bool {
-	for _, field := range fields {
-		if p.matches(view.PlainName(field)) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(fields, func(field string) bool { return p.matches(view.PlainName(field)) })
 }
 
 // objectsIn returns the names of the objects below a node that have the pattern's field with its value. An object
@@ -276,8 +265,7 @@ func objectOf(key string) string {
 	if strings.HasPrefix(key, "[") {
 		return strings.Trim(key, `["]`)
 	}
-	if i := strings.IndexByte(key, '='); i >= 0 {
-		return strings.SplitN(strings.TrimSuffix(key[i+1:], ")"), ", ", 2)[0]
-	}
-	return ""
+	_, values, _ := strings.Cut(key, "=")
+	first, _, _ := strings.Cut(strings.TrimSuffix(values, ")"), ", ")
+	return first
 }

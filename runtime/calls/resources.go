@@ -1,6 +1,11 @@
+//go:build go1.26
+
 package calls
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // addResources tells the search which moves follow which, and how often to call them.
 func (c *catalog) addResources() {
@@ -36,7 +41,7 @@ func (c *catalog) trimMakes() {
 	for _, m := range c.moves {
 		var makes []string
 		for _, resource := range union(m.makes, m.mayMake...) {
-			if needed[resource] && (!made[resource] || contains(m.makes, resource)) {
+			if needed[resource] && (!made[resource] || slices.Contains(m.makes, resource)) {
 				makes = append(makes, resource)
 			}
 		}
@@ -76,7 +81,7 @@ func (c *catalog) objectOf(m *move, nouns []string) (object string) {
 		}
 	}
 	for _, a := range m.args {
-		if noun := title(c.wordsOf(a.Name)...); object == "" && !a.Optional && noun != own && contains(nouns, noun) {
+		if noun := title(c.wordsOf(a.Name)...); object == "" && !a.Optional && noun != own && slices.Contains(nouns, noun) {
 			object = noun
 		}
 	}
@@ -107,7 +112,7 @@ func (c *catalog) dropCycles() {
 func (c *catalog) share(m *move) float64 {
 	delivers := m.lasting
 	for _, k := range c.kinds {
-		delivers = delivers || contains(m.makes, k.name) && k != m.kind
+		delivers = delivers || slices.Contains(m.makes, k.name) && k != m.kind
 	}
 	switch last := m.last(); {
 	case last.ends() && m.kind != nil:

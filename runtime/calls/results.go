@@ -1,9 +1,12 @@
+//go:build go1.26
+
 package calls
 
 import (
 	"errors"
 	"io"
 	"reflect"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 )
@@ -78,7 +81,6 @@ func (c *catalog) tupleOf(types []reflect.Type, name string) *output {
 func tuple(outputs ...*output) *output {
 	o := &output{}
 	for i, inner := range outputs {
-		i, inner := i, inner
 		o.with(inner, func(c *call, all reflect.Value) { inner.take(c, all.Interface().([]reflect.Value)[i]) })
 	}
 	return o.orNil()
@@ -134,7 +136,7 @@ func (c *catalog) newOutput(t reflect.Type, name, owner string) *output {
 				inner.take(c, v.Index(i))
 			}
 		})
-	case k == reflect.Ptr && t.Elem().Kind() != reflect.Struct:
+	case k == reflect.Pointer && t.Elem().Kind() != reflect.Struct:
 		inner := c.outputOf(t.Elem(), name, owner)
 		o.with(inner, func(c *call, v reflect.Value) { inner.take(c, v.Elem()) })
 	case c.isHandle(t):
@@ -142,7 +144,7 @@ func (c *catalog) newOutput(t reflect.Type, name, owner string) *output {
 		c.addGetters(o, t)
 	default:
 		c.addFields(o, t)
-		if contains(c.owners, ownerOf(t)) && !isMessage(t) {
+		if slices.Contains(c.owners, ownerOf(t)) && !isMessage(t) {
 			c.addGetters(o, t)
 		}
 	}
@@ -229,7 +231,7 @@ func (c *catalog) addStream(o *output, t reflect.Type, name string) {
 	inner := c.outputOf(recv.Type.Out(0), name, name)
 	o.with(streaming(inner), func(c *call, v reflect.Value) {
 		c.background(func() error {
-			for i := 0; i < maxElements; i++ {
+			for range maxElements {
 				results := v.MethodByName("Recv").Call(nil)
 				if err := errorIn(results); err != nil {
 					return exceptEOF(err)
@@ -263,7 +265,7 @@ func (c *catalog) addIterator(o *output, t reflect.Type, name string) {
 // receive reads a channel until it is closed, or the call's context ends.
 func (c *call) receive(channel reflect.Value, element *output) {
 	cases := []reflect.SelectCase{{Dir: reflect.SelectRecv, Chan: channel}, {Dir: reflect.SelectRecv, Chan: reflect.ValueOf(c.ctx.Done())}}
-	for i := 0; i < maxElements; i++ {
+	for range maxElements {
 		chosen, v, ok := reflect.Select(cases)
 		if chosen != 0 || !ok {
 			return

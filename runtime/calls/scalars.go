@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package calls
 
 import (
@@ -8,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -63,7 +66,7 @@ func (s *signature) leaf(t reflect.Type, p place) input {
 		s.imply(i)
 	}
 	if r, err := s.referenceIn(values[0]); !p.optional && err == nil && r.pool != nil {
-		if !r.pool.counter && !contains(s.makes, r.pool.name) {
+		if !r.pool.counter && !slices.Contains(s.makes, r.pool.name) {
 			s.needs = r.pool.name
 		}
 	} else if !p.optional && isText(t) && !carrying.in(s.wordsOf(p.name)) {
@@ -103,7 +106,7 @@ func (s *signature) givenValues(t reflect.Type, p place, others []string) []stri
 
 // isReaderParameter reports whether t is an interface that a reader of bytes has.
 func isReaderParameter(t reflect.Type) bool {
-	return t.Kind() == reflect.Interface && t.Implements(readerType) && reflect.TypeOf(readCloser{}).Implements(t)
+	return t.Kind() == reflect.Interface && t.Implements(readerType) && reflect.TypeFor[readCloser]().Implements(t)
 }
 
 type readCloser struct{ *bytes.Reader }
@@ -216,7 +219,7 @@ func (c *catalog) parse(t reflect.Type, text string, resolve func(reference) str
 		}
 	}
 	switch k := t.Kind(); {
-	case k == reflect.Ptr && isScalar(t.Elem()):
+	case k == reflect.Pointer && isScalar(t.Elem()):
 		inner, err := c.parse(t.Elem(), text, resolve)
 		v.Set(reflect.New(t.Elem()))
 		v.Elem().Set(inner)
@@ -282,7 +285,7 @@ func parseInto(v reflect.Value, text string) error {
 		f, err := strconv.ParseFloat(text, t.Bits())
 		v.SetFloat(f)
 		return err
-	case ok && t.Kind() != reflect.String && !contains(names, text) && !contains(payloads, text):
+	case ok && t.Kind() != reflect.String && !slices.Contains(names, text) && !slices.Contains(payloads, text):
 		return unmarshaler.UnmarshalText([]byte(text))
 	case isText(t), isAny(t), isReaderParameter(t):
 		return parseText(v, text)

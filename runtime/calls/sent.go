@@ -1,10 +1,12 @@
+//go:build go1.26
+
 package calls
 
 import (
 	"encoding/base64"
 	"encoding/hex"
 	"reflect"
-	"sort"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -22,7 +24,7 @@ import (
 func isDistinctive(text string) bool {
 	_, err := time.ParseDuration(text)
 	return strings.Trim(text, "-0123456789.") != "" && err != nil && text != "true" && text != "false" &&
-		(contains(names, text) || !contains(constants.Names(), text))
+		(slices.Contains(names, text) || !slices.Contains(constants.Names(), text))
 }
 
 // decoders undo the encodings in which servers return values.
@@ -103,7 +105,7 @@ func (s *session) Sources(place, value string) (all []string) {
 			all = union(all, from.name)
 		}
 	}
-	sort.Strings(all)
+	slices.Sort(all)
 	return all
 }
 

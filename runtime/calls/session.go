@@ -1,9 +1,12 @@
+//go:build go1.26
+
 package calls
 
 import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"sync"
 	"time"
 
@@ -207,13 +210,7 @@ func (s *session) dropHandles(ended func(*handle) bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, k := range s.kinds {
-		var rest []*handle
-		for _, h := range s.handles[k] {
-			if !ended(h) {
-				rest = append(rest, h)
-			}
-		}
-		s.handles[k] = rest
+		s.handles[k] = slices.DeleteFunc(slices.Clone(s.handles[k]), ended)
 	}
 }
 
@@ -227,7 +224,7 @@ func (s *session) keepIdentifier(p *pool, text string) {
 			return
 		}
 		if known == text {
-			all = append(all[:i], all[i+1:]...)
+			all = slices.Delete(all, i, i+1)
 			break
 		}
 	}

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package calls
 
 import (
@@ -5,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"testing"
 	"time"
 
@@ -14,7 +17,7 @@ import (
 )
 
 // fixtureOf returns a fixture for the client that a function makes.
-func fixtureOf(t *testing.T, w Client, client func(*journal) interface{}) *fixture {
+func fixtureOf(t *testing.T, w Client, client func(*journal) any) *fixture {
 	j := new(journal)
 	v := reflect.ValueOf(client(j))
 	connect := reflect.FuncOf([]reflect.Type{stringType}, []reflect.Type{v.Type()}, false)
@@ -60,8 +63,8 @@ type (
 
 func (*lockRequest_Name) isHolder()     {}
 func (*lockRequest_TicketId) isHolder() {}
-func (lockReflection) Type() interface{} {
-	return &messageInfo{[]interface{}{(*lockRequest_Name)(nil), (*lockRequest_TicketId)(nil)}}
+func (lockReflection) Type() any {
+	return &messageInfo{[]any{(*lockRequest_Name)(nil), (*lockRequest_TicketId)(nil)}}
 }
 
 func (*LockRequest) ProtoMessage()                {}
@@ -108,7 +111,7 @@ func (c locker) Lock(_ context.Context, in *LockRequest) (*LockResponse, error) 
 }
 
 func TestOpaqueMessages(t *testing.T) {
-	client := func(j *journal) interface{} { return locker{j} }
+	client := func(j *journal) any { return locker{j} }
 	f := fixtureOf(t, Client{}, client)
 	f.wantArgs("Lock", "lockRequest.Key lockRequest.Limit? lockRequest.Expiry.Seconds? lockRequest.Expiry.Nanos? lockRequest.Name? lockRequest.TicketId?")
 	f.wantUnfilled()
@@ -120,7 +123,7 @@ func TestOpaqueMessages(t *testing.T) {
 		"Lock lockRequest.Expiry.Seconds=2001-02-03T04:05:06Z", "lock n0 until 2001",
 		"Lock lockRequest.Expiry.Seconds=1000", "lock n0 until 1970",
 	)
-	if a := f.arg(f.move("Lock"), "lockRequest.Expiry.Seconds"); !contains(a.Values, "+10s") || a.Check("soon") == nil {
+	if a := f.arg(f.move("Lock"), "lockRequest.Expiry.Seconds"); !slices.Contains(a.Values, "+10s") || a.Check("soon") == nil {
 		t.Errorf("a Timestamp has the values %q, and Check says %v of a wrong one", a.Values, a.Check("soon"))
 	}
 
@@ -146,8 +149,8 @@ type (
 func (*JoinResponse_Reason) isResult()    {}
 func (*JoinResponse_SessionId) isResult() {}
 func (*JoinResponse) ProtoMessage()       {}
-func (*JoinResponse) XXX_OneofWrappers() []interface{} {
-	return []interface{}{(*JoinResponse_Reason)(nil), (*JoinResponse_SessionId)(nil)}
+func (*JoinResponse) XXX_OneofWrappers() []any {
+	return []any{(*JoinResponse_Reason)(nil), (*JoinResponse_SessionId)(nil)}
 }
 
 func (c joiner) Join(_ context.Context, answer int) (*JoinResponse, error) {
@@ -160,7 +163,7 @@ func (c joiner) Renew(_ context.Context, in CancelRequest) error {
 }
 
 func TestIdentifierInOneof(t *testing.T) {
-	fixtureOf(t, Client{}, func(j *journal) interface{} { return joiner{j} }).play(
+	fixtureOf(t, Client{}, func(j *journal) any { return joiner{j} }).play(
 		"Join arg2=0", "",
 		"Join arg2=1", "",
 		"Renew cancelRequest.WatchId=@SessionID", "renew 0",
@@ -198,7 +201,7 @@ func (c gardener) Seal(s *sealed, _ fmt.Stringer, _ struct{}, _ func()) error {
 }
 
 func TestTypesInThemselves(t *testing.T) {
-	f := fixtureOf(t, Client{Skip: []string{"Seal"}}, func(j *journal) interface{} { return gardener{j} })
+	f := fixtureOf(t, Client{Skip: []string{"Seal"}}, func(j *journal) any { return gardener{j} })
 	f.wantArgs("Select", "mask.key")
 	f.play(
 		"Plant", "[]",
@@ -212,12 +215,12 @@ func TestTypesInThemselves(t *testing.T) {
 }
 
 func TestUnfilledParameters(t *testing.T) {
-	client := func(j *journal) interface{} { return gardener{j} }
+	client := func(j *journal) any { return gardener{j} }
 	others := "Plant Spin Turn"
 	fixtureOf(t, Client{Skip: []string{others}}, client).wantUnfilled("Seal.sealed (*calls.sealed)", "Seal.stringer (fmt.Stringer)")
 
 	// What the message advises ends it.
-	f := fixtureOf(t, Client{Skip: []string{others, "Seal.stringer"}, Funcs: map[string]interface{}{"New n": func(n int) *sealed { return &sealed{n} }}}, client)
+	f := fixtureOf(t, Client{Skip: []string{others, "Seal.stringer"}, Funcs: map[string]any{"New n": func(n int) *sealed { return &sealed{n} }}}, client)
 	f.wantUnfilled()
 	f.play("Seal sealed.New=3", "3")
 }
@@ -243,7 +246,7 @@ func (c slowClient) Watch(context.Context) (Watch_WatchClient, error) { return c
 
 func TestCallsOfAStreamTakeTurns(t *testing.T) {
 	stream := &slowStream{entered: make(chan struct{}, 2), release: make(chan struct{})}
-	f := fixtureOf(t, Client{}, func(j *journal) interface{} { stream.journal = j; return slowClient{stream} })
+	f := fixtureOf(t, Client{}, func(j *journal) any { stream.journal = j; return slowClient{stream} })
 	do := func(name string) error { return f.do(f.move(name), "a", scenario.Choices{}.Lookup) }
 	f.play("Watch", "")
 	f.timeout = 100 * time.Millisecond
@@ -283,6 +286,6 @@ func (c *Command) Err() error                      { return c.err }
 func (c *Command) Result() (string, error)         { return "", c.err }
 
 func TestAHandleMayCarryTheErrorOfItsCall(t *testing.T) {
-	f := fixtureOf(t, Client{}, func(j *journal) interface{} { return &commander{j} })
+	f := fixtureOf(t, Client{}, func(j *journal) any { return &commander{j} })
 	f.play("Ping", "no answer")
 }

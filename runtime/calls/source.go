@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package calls
 
 import (
+	"maps"
 	"reflect"
 	"strings"
 )
@@ -19,7 +22,7 @@ type Source struct {
 // A Symbol is a constant or a function of a [Source].
 type Symbol struct {
 	Name  string
-	Value interface{}
+	Value any
 }
 
 var sources []func() Source
@@ -45,9 +48,7 @@ type constructor struct {
 }
 
 func (s *symbols) add(source Source) {
-	for name, list := range source.Methods {
-		s.methods[name] = list
-	}
+	maps.Copy(s.methods, source.Methods)
 	for _, c := range source.Consts {
 		t := reflect.TypeOf(c.Value)
 		if _, known := s.constant(t, c.Name); !known {

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package calls
 
 import (
@@ -10,19 +12,19 @@ import (
 )
 
 var (
-	contextType  = reflect.TypeOf((*context.Context)(nil)).Elem()
-	errorType    = reflect.TypeOf((*error)(nil)).Elem()
-	readerType   = reflect.TypeOf((*io.Reader)(nil)).Elem()
-	writerType   = reflect.TypeOf((*io.Writer)(nil)).Elem()
-	durationType = reflect.TypeOf(time.Duration(0))
-	timeType     = reflect.TypeOf(time.Time{})
-	stringType   = reflect.TypeOf("")
-	bytesType    = reflect.TypeOf([]byte(nil))
-	boolType     = reflect.TypeOf(false)
+	contextType  = reflect.TypeFor[context.Context]()
+	errorType    = reflect.TypeFor[error]()
+	readerType   = reflect.TypeFor[io.Reader]()
+	writerType   = reflect.TypeFor[io.Writer]()
+	durationType = reflect.TypeFor[time.Duration]()
+	timeType     = reflect.TypeFor[time.Time]()
+	stringType   = reflect.TypeFor[string]()
+	bytesType    = reflect.TypeFor[[]byte]()
+	boolType     = reflect.TypeFor[bool]()
 )
 
 func indirect(t reflect.Type) reflect.Type {
-	if t.Kind() == reflect.Ptr {
+	if t.Kind() == reflect.Pointer {
 		return t.Elem()
 	}
 	return t
@@ -34,10 +36,7 @@ func nameOf(t reflect.Type) string {
 	if t = indirect(t); t.PkgPath() == "" {
 		return ""
 	}
-	name := t.Name()
-	if i := strings.IndexByte(name, '['); i >= 0 {
-		return name[:i]
-	}
+	name, _, _ := strings.Cut(t.Name(), "[")
 	return name
 }
 
@@ -73,7 +72,7 @@ func isNil(v reflect.Value) bool {
 	switch v.Kind() {
 	case reflect.Interface:
 		return v.IsNil() || isNil(v.Elem())
-	case reflect.Ptr, reflect.Chan, reflect.Func:
+	case reflect.Pointer, reflect.Chan, reflect.Func:
 		return v.IsNil()
 	}
 	return false

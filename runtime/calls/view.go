@@ -1,9 +1,13 @@
+//go:build go1.26
+
 package calls
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"reflect"
+	"slices"
 	"sort"
 	"strconv"
 	"strings"
@@ -50,7 +54,7 @@ func (s *session) MoveLeader(machine string, known *view.Node, o *view.Order) []
 	}
 	if w.moving {
 		w.client(new(view.Node))
-	} else if s.MovesLeader() && contains(s.machines, machine) {
+	} else if s.MovesLeader() && slices.Contains(s.machines, machine) {
 		if conn, err := s.connectionTo(machine); err == nil { // or else the next view has no answer
 			w.moveLeaders(&handle{value: conn.client, connection: conn}, nil, known)
 		}
@@ -59,7 +63,7 @@ func (s *session) MoveLeader(machine string, known *view.Node, o *view.Order) []
 }
 
 func (w *crawl) client(into *view.Node) {
-	if !contains(w.machines, w.machine) { // it is one of another Client
+	if !slices.Contains(w.machines, w.machine) { // it is one of another Client
 		return
 	}
 	conn, err := w.connectionTo(w.machine)
@@ -77,7 +81,7 @@ func (w *crawl) client(into *view.Node) {
 // and get the names and numbers that the earlier ones have returned.
 func (w *crawl) receiver(n *view.Node, h *handle, k *kind, depth int) {
 	methods := w.readsOf(k)
-	sort.SliceStable(methods, func(i, j int) bool { return w.lastSort(methods[i]) < w.lastSort(methods[j]) })
+	slices.SortStableFunc(methods, func(a, b *move) int { return cmp.Compare(w.lastSort(a), w.lastSort(b)) })
 	sort.SliceStable(methods, func(i, j int) bool { return !w.doubted[methods[i].name] && w.doubted[methods[j].name] })
 	found, foundFor := new(findings), fixed
 	for _, m := range methods {
@@ -117,7 +121,7 @@ func (w *crawl) moveLeaders(h *handle, k *kind, answers *view.Node) {
 			}
 			move := view.Move{Method: m.name, Text: args.describe(m)}
 			for i, text := range argumentsOf(m.args, args.lookup).texts {
-				if !m.args[i].Optional && isDistinctive(text) && !contains(w.machines, text) {
+				if !m.args[i].Optional && isDistinctive(text) && !slices.Contains(w.machines, text) {
 					move.Sent = append(move.Sent, quoted(text))
 				}
 			}
@@ -215,7 +219,7 @@ func (w *crawl) impersonal(text string) string {
 			end = 1
 		}
 		word := text[:end]
-		if contains(w.machines, word) || len(word) >= longNumber && strings.ContainsAny(word, "0123456789") {
+		if slices.Contains(w.machines, word) || len(word) >= longNumber && strings.ContainsAny(word, "0123456789") {
 			word = "_"
 		}
 		b.WriteString(word)

@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package calls
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -34,9 +37,9 @@ func (w *crawl) sortOf(m *move, a cluster.Arg) argSort {
 		return byID
 	case r.pool != nil, err == nil && counting.in(w.wordsOf(a.Name)):
 		return byPosition
-	case err == nil && limiting.in(w.wordsOf(a.Name)) && !contains(m.given, a.Name) && a.Check(largeLimit) == nil && !w.Wide:
+	case err == nil && limiting.in(w.wordsOf(a.Name)) && !slices.Contains(m.given, a.Name) && a.Check(largeLimit) == nil && !w.Wide:
 		return asLimit
-	case contains(a.Values, names[0]), err != nil && contains(m.given, a.Name):
+	case slices.Contains(a.Values, names[0]), err != nil && slices.Contains(m.given, a.Name):
 		return byName
 	}
 	return fixed
@@ -44,9 +47,7 @@ func (w *crawl) sortOf(m *move, a cluster.Arg) argSort {
 
 func (w *crawl) lastSort(m *move) (last argSort) {
 	for _, a := range m.args {
-		if sort := w.sortOf(m, a); sort > last {
-			last = sort
-		}
+		last = max(last, w.sortOf(m, a))
 	}
 	return last
 }
@@ -69,15 +70,13 @@ func (w *crawl) findingsIn(n *view.Node) *findings {
 		switch {
 		case opaque.has(last):
 			ids[strings.Trim(part.Text, `"`)] = true
-		case err == nil && (naming.has(last) || strings.HasSuffix(part.Field, "()[]")) && !contains(w.machines, text) && !strings.ContainsAny(text, "*>@"):
+		case err == nil && (naming.has(last) || strings.HasSuffix(part.Field, "()[]")) && !slices.Contains(w.machines, text) && !strings.ContainsAny(text, "*>@"):
 			names[text] = true
 		case notNumber == nil && number > 0 && counting.has(last):
 			if f.least == 0 || number < f.least {
 				f.least = number
 			}
-			if number > f.most {
-				f.most = number
-			}
+			f.most = max(f.most, number)
 		}
 	})
 	f.names, f.ids = names.Sorted(), ids.Sorted()
@@ -107,7 +106,7 @@ func (w *crawl) valuesOf(m *move, a cluster.Arg, sort argSort, found *findings) 
 	case sort == byID:
 		r, _ := w.referenceIn(a.Values[0]) // sortOf has found its pool
 		values = union(w.identifiers[r.pool], found.ids...)
-	case contains(m.given, a.Name): // those may be all that the harness allows, but a scenario may have others
+	case slices.Contains(m.given, a.Name): // those may be all that the harness allows, but a scenario may have others
 		values = union(a.Values, w.usedGiven[givenKey(a)]...)
 	default:
 		values = union(union(names, found.names...), w.usedNames...)
@@ -142,7 +141,7 @@ func (w *crawl) combinations(m *move, found *findings) []combination {
 		var longer []combination
 		for _, c := range all {
 			for i := 0; i < len(values) && len(longer) < maxCombinations; i++ {
-				longer = append(longer, append(c[:len(c):len(c)], combination{{a.Name, values[i], sort}}...))
+				longer = append(longer, append(slices.Clip(c), combination{{a.Name, values[i], sort}}...))
 			}
 		}
 		all = longer
@@ -160,12 +159,13 @@ func (c combination) lookup(name string) (string, bool) {
 }
 
 func (c combination) namesObject() bool {
-	for _, a := range c {
-		if a.sort != asLimit {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(c, func(a struct {
+		name  string
+		value string
+		sort  argSort
+	}) bool {
+		return a.sort != asLimit
+	})
 }
 
 // describe returns a call as "Get(key=n0)". The kind of a handle is left out, as the call before names it.

@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package calls
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -43,12 +46,7 @@ var abbreviations = map[string]string{"rev": "revision", "seq": "sequence", "idx
 // index returns the position of a word or of its singular, or -1.
 func (v vocabulary) index(word string) int {
 	singular := strings.TrimSuffix(word, "s")
-	for i, w := range v {
-		if w == word || w == singular {
-			return i
-		}
-	}
-	return -1
+	return slices.IndexFunc(v, func(w string) bool { return w == word || w == singular })
 }
 
 func (v vocabulary) has(word string) bool { return v.index(word) >= 0 }
@@ -113,20 +111,11 @@ func unexported(name string) string {
 	return string(unicode.ToLower(r[0])) + string(r[1:])
 }
 
-func contains(list []string, s string) bool {
-	for _, x := range list {
-		if x == s {
-			return true
-		}
-	}
-	return false
-}
-
 // union appends to a list what it lacks of some more.
 func union(list []string, more ...string) []string {
 	for _, s := range more {
-		if !contains(list, s) {
-			list = append(list[:len(list):len(list)], s)
+		if !slices.Contains(list, s) {
+			list = append(slices.Clip(list), s)
 		}
 	}
 	return list

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package cluster
 
 import (
@@ -7,9 +9,9 @@ import (
 
 // This is what package calls needs: a cluster's inside.
 func init() {
-	spec.Detail = func(move interface{}, d operation.Details) { move.(*Move).details = d }
-	spec.SetRare = func(move interface{}, rare func(int) []string) { move.(*Move).rare = rare }
-	spec.Access = func(cluster interface{}) (*spec.Spec, func(error)) {
+	spec.Detail = func(move any, d operation.Details) { move.(*Move).details = d }
+	spec.SetRare = func(move any, rare func(int) []string) { move.(*Move).rare = rare }
+	spec.Access = func(cluster any) (*spec.Spec, func(error)) {
 		c := cluster.(*Cluster)
 		return &c.spec, c.refuse
 	}

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package cluster
 
 import (
@@ -159,7 +161,7 @@ func (c *Cluster) Finally(name string, holds func() error) {
 // Like the name of a check, name says what should hold, such as "reads never go back", and groups
 // the failures. The message is formatted as by [fmt.Sprintf]. To let "ijongo explain" trace a
 // value, pass the result of [Lost] as an argument.
-func (c *Cluster) Violated(name, format string, args ...interface{}) {
+func (c *Cluster) Violated(name, format string, args ...any) {
 	c.running.NoteViolated(name)
 	harness.Fail(&c.spec, name, "", fmt.Sprintf(format, args...), args...)
 }
@@ -198,7 +200,7 @@ func (c *Cluster) hear(topic, machine string, at time.Duration, text string) {
 // Say lets a server pass internal state to the checks, for example that it is the leader of some
 // term. The checks read it with [Cluster.Heard]. No fault can lose the message. Outside a run, Say
 // does nothing.
-func Say(topic string, values ...interface{}) {
+func Say(topic string, values ...any) {
 	defer ijon.Hide()() // the pool of package fmt would order the server's goroutines
 	text := fmt.Sprintln(values...)
 	harness.Say(topic, text[:len(text)-1])

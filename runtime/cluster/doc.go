@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package cluster tests unmodified servers under faults such as crashes, partitions and disk
 // errors. Each server runs on a simulated machine, with its own network, disk and clock. The
 // simulation is deterministic, so a failure can be replayed.
@@ -85,5 +87,5 @@
 // error, including through println, a duplicated descriptor or /dev/stderr. They do not see log
 // files or the output of child processes.
 //
-// The package needs only Go 1.17 and the standard library, because it is compiled with your code.
+// The package needs a toolchain of Go 1.26 or later, whatever your go.mod says, and no other module.
 package cluster

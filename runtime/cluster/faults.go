@@ -1,8 +1,10 @@
+//go:build go1.26
+
 package cluster
 
 import (
 	"fmt"
-	"sort"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
@@ -102,7 +104,7 @@ func (c *Cluster) limitFaults() error {
 			unknown = append(unknown, name)
 		}
 	}
-	if sort.Strings(unknown); len(unknown) > 0 {
+	if slices.Sort(unknown); len(unknown) > 0 {
 		return fmt.Errorf("faults for machine %q, which is not there (%s)", unknown[0], script.Choices(unknown[0], "write one of", s.Roster()))
 	}
 	switch d := c.LongestOutage; {

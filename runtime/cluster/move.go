@@ -1,8 +1,11 @@
+//go:build go1.26
+
 package cluster
 
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"sort"
 	"strconv"
 	"strings"
@@ -225,7 +228,7 @@ func (c *Cluster) addMoves() error {
 
 func (m *Move) check(servers []string) error {
 	for _, machine := range m.Machines {
-		if spec.Index(servers, machine) < 0 {
+		if !slices.Contains(servers, machine) {
 			return fmt.Errorf("there is no server %q (write one of %s in its Machines)", machine, strings.Join(servers, ", "))
 		}
 	}

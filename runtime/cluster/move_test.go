@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package cluster
 
 import (
@@ -25,7 +27,6 @@ func TestWrongMovesAndSettings(t *testing.T) {
 		`with one=true: OneProcess is true`:  func(c *Cluster) { c.OneProcess = c.ChooseBool("one") },
 		`the settings take 603 bytes`:        func(c *Cluster) { c.Choose("s", "", strings.Repeat("v", 600)) },
 	} {
-		describe := describe
 		whole := func(c *Cluster) { c.Machine("a", func() {}); describe(c) }
 		c, err := described(whole)
 		if err == nil {

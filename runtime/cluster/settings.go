@@ -1,8 +1,11 @@
+//go:build go1.26
+
 package cluster
 
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -63,7 +66,7 @@ func (c *Cluster) choose(s schedule.Setting) string {
 		misused(fmt.Errorf("setting %q is declared during a run (call Choose in the function for Fuzz, outside of machines and clients)", s.Name))
 	}
 	s.Value = s.Values[0]
-	if value, ok := c.chosen().Lookup(s.Name); ok && spec.Index(s.Values, value) >= 0 {
+	if value, ok := c.chosen().Lookup(s.Name); ok && slices.Contains(s.Values, value) {
 		s.Value = value
 	}
 	c.spec.Settings = append(c.spec.Settings, s)

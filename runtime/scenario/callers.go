@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package scenario
 
 import (
@@ -49,7 +51,7 @@ func (p *parser) site(sign string, least uint64, what, example string) string {
 func formatCallers(callers string) string {
 	all := strings.Split(callers, CallersFrom)
 	for i, caller := range all {
-		function, _ := cut(caller, " ")
+		function, _, _ := strings.Cut(caller, " ")
 		all[i] = quote(function) + caller[len(function):]
 	}
 	return strings.Join(all, CallersFrom)
@@ -60,8 +62,8 @@ func formatCallers(callers string) string {
 func MatchCallers(value, callers string) bool {
 	for value != "" && callers != "" {
 		var caller string
-		caller, callers = cut(callers, CallersFrom)
-		if named, rest := cut(value, CallersFrom); matchCaller(named, caller) {
+		caller, callers, _ = strings.Cut(callers, CallersFrom)
+		if named, rest, _ := strings.Cut(value, CallersFrom); matchCaller(named, caller) {
 			value = rest
 		}
 	}
@@ -71,8 +73,8 @@ func MatchCallers(value, callers string) bool {
 // matchCaller is MatchCallers for one function. Its name may lack the package, or have the whole
 // import path. Without a site it stands for any.
 func matchCaller(named, caller string) bool {
-	name, namedSite := cut(named, " ")
-	function, site := cut(caller, " ")
+	name, namedSite, _ := strings.Cut(named, " ")
+	function, site, _ := strings.Cut(caller, " ")
 	if namedSite != "" && namedSite != site && (namedSite != "call 1" || site != "") { // an only call has no number
 		return false
 	}
@@ -82,12 +84,4 @@ func matchCaller(named, caller string) bool {
 // endsIn reports whether text ends in a mark and a suffix.
 func endsIn(text string, mark byte, suffix string) bool {
 	return len(text) > len(suffix) && strings.HasSuffix(text, suffix) && text[len(text)-len(suffix)-1] == mark
-}
-
-// cut returns the text before and after the first sep. Without one, all is before.
-func cut(text, sep string) (before, after string) {
-	if i := strings.Index(text, sep); i >= 0 {
-		return text[:i], text[i+len(sep):]
-	}
-	return text, ""
 }

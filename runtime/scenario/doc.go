@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package scenario parses and prints scenarios. A harness need not import it. It is for tools that
 // read or generate scenario files.
 //
@@ -18,5 +20,5 @@
 // This package checks only the syntax. Package cluster checks the names against a harness and plays
 // the steps.
 //
-// The package needs only Go 1.17 and the standard library, because it is compiled with your code.
+// The package needs a toolchain of Go 1.26 or later, whatever your go.mod says, and no other module.
 package scenario

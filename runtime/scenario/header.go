@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package scenario
 
 import (
@@ -14,7 +16,7 @@ type setting struct {
 	key     string
 	example string
 	result  bool                           // it is written after the steps
-	field   func(s *Scenario) interface{}  // a *string, *[]string, *time.Duration, *Choices, or a value
+	field   func(s *Scenario) any          // a *string, *[]string, *time.Duration, *Choices, or a value
 	check   func(text string) (err string) // of each string; may be nil
 }
 
@@ -25,35 +27,35 @@ type value interface {
 }
 
 var settings = []setting{
-	{key: "test", example: "test FuzzServers", field: func(s *Scenario) interface{} { return &s.Test }},
-	{key: "machines", example: "machines a b c", field: func(s *Scenario) interface{} { return (*names)(&s.Machines) }},
-	{key: "with", example: "with example.com/kv@v1.2.3", field: func(s *Scenario) interface{} { return &s.Build.With }},
-	{key: "tags", example: "tags purego", field: func(s *Scenario) interface{} { return &s.Build.Tags }},
-	{key: "race", example: "race on", field: func(s *Scenario) interface{} { return toggle{&s.Build.Race, "race", "on"} }},
-	{key: "instrument", example: "instrument example.com/kv/...", field: func(s *Scenario) interface{} { return &s.Build.Instrument }},
-	{key: "skip", example: "skip *.pb.go", field: func(s *Scenario) interface{} { return &s.Build.Skip }},
-	{key: "annotations", example: "annotations kv.ijon", field: func(s *Scenario) interface{} { return &s.Build.Annotations }},
-	{key: "aim", example: "aim example.com/kv.(*Log).Append", field: func(s *Scenario) interface{} { return &s.Build.Aims }},
-	{key: "changed", example: "changed v1.2.0", field: func(s *Scenario) interface{} { return &s.Build.Changed }},
-	{key: "known", example: `known "lease.*revoked"`, field: func(s *Scenario) interface{} { return &s.Build.Known }, check: checkRegexp},
-	{key: "env", example: `env "KEY=value"`, field: func(s *Scenario) interface{} { return &s.Build.Env }, check: checkVariable},
-	{key: "date", example: "date 2030-01-31", field: func(s *Scenario) interface{} { return &s.Date }, check: checkDate},
-	{key: "seed", example: "seed 4711", field: func(s *Scenario) interface{} { return (*decimal)(&s.Seed) }},
-	{key: "think", example: "think 8ms", field: func(s *Scenario) interface{} { return &s.Think }},
-	{key: "clients", example: "clients near steps", field: func(s *Scenario) interface{} { return phrase{&s.NearSteps, "near steps"} }},
-	{key: "routing", example: "routing sticky", field: func(s *Scenario) interface{} { return toggle{&s.Sticky, "routing", "sticky"} }},
-	{key: "outages", example: "outages quiet", field: func(s *Scenario) interface{} { return toggle{&s.QuietOutages, "outages", "quiet"} }},
-	{key: "until", example: "until 5s", field: func(s *Scenario) interface{} { return &s.Until }},
-	{key: "timeout", example: "timeout 1m", field: func(s *Scenario) interface{} { return &s.Timeout }},
-	{key: "watch", example: "watch all", field: func(s *Scenario) interface{} { return toggle{&s.Watch, "watch", "all"} }},
-	{key: "views", example: "views rolling kill", field: func(s *Scenario) interface{} { return (*changes)(&s.Views) }},
-	{key: "set", example: "set compression = s2", field: func(s *Scenario) interface{} { return &s.Set }},
-	{key: "expect", example: `expect "the members agree"`, result: true, field: func(s *Scenario) interface{} { return &s.Expect }},
-	{key: "limit", example: "limit 10s", result: true, field: func(s *Scenario) interface{} { return &s.Limit }},
-	{key: "cause", example: `cause "powercut"`, result: true, field: func(s *Scenario) interface{} { return &s.Cause }},
-	{key: "fails", example: "fails 17 of 20", result: true, field: func(s *Scenario) interface{} { return rate{s} }},
-	{key: "run", example: "run 5d41402abc4b2a76 go1.26.0 v0.1.0", result: true, field: func(s *Scenario) interface{} { return recorded{s} }},
-	{key: "digest", example: "digest 9c1185a5c5e9fc54", result: true, field: func(s *Scenario) interface{} { return digest{s} }},
+	{key: "test", example: "test FuzzServers", field: func(s *Scenario) any { return &s.Test }},
+	{key: "machines", example: "machines a b c", field: func(s *Scenario) any { return (*names)(&s.Machines) }},
+	{key: "with", example: "with example.com/kv@v1.2.3", field: func(s *Scenario) any { return &s.Build.With }},
+	{key: "tags", example: "tags purego", field: func(s *Scenario) any { return &s.Build.Tags }},
+	{key: "race", example: "race on", field: func(s *Scenario) any { return toggle{&s.Build.Race, "race", "on"} }},
+	{key: "instrument", example: "instrument example.com/kv/...", field: func(s *Scenario) any { return &s.Build.Instrument }},
+	{key: "skip", example: "skip *.pb.go", field: func(s *Scenario) any { return &s.Build.Skip }},
+	{key: "annotations", example: "annotations kv.ijon", field: func(s *Scenario) any { return &s.Build.Annotations }},
+	{key: "aim", example: "aim example.com/kv.(*Log).Append", field: func(s *Scenario) any { return &s.Build.Aims }},
+	{key: "changed", example: "changed v1.2.0", field: func(s *Scenario) any { return &s.Build.Changed }},
+	{key: "known", example: `known "lease.*revoked"`, field: func(s *Scenario) any { return &s.Build.Known }, check: checkRegexp},
+	{key: "env", example: `env "KEY=value"`, field: func(s *Scenario) any { return &s.Build.Env }, check: checkVariable},
+	{key: "date", example: "date 2030-01-31", field: func(s *Scenario) any { return &s.Date }, check: checkDate},
+	{key: "seed", example: "seed 4711", field: func(s *Scenario) any { return (*decimal)(&s.Seed) }},
+	{key: "think", example: "think 8ms", field: func(s *Scenario) any { return &s.Think }},
+	{key: "clients", example: "clients near steps", field: func(s *Scenario) any { return phrase{&s.NearSteps, "near steps"} }},
+	{key: "routing", example: "routing sticky", field: func(s *Scenario) any { return toggle{&s.Sticky, "routing", "sticky"} }},
+	{key: "outages", example: "outages quiet", field: func(s *Scenario) any { return toggle{&s.QuietOutages, "outages", "quiet"} }},
+	{key: "until", example: "until 5s", field: func(s *Scenario) any { return &s.Until }},
+	{key: "timeout", example: "timeout 1m", field: func(s *Scenario) any { return &s.Timeout }},
+	{key: "watch", example: "watch all", field: func(s *Scenario) any { return toggle{&s.Watch, "watch", "all"} }},
+	{key: "views", example: "views rolling kill", field: func(s *Scenario) any { return (*changes)(&s.Views) }},
+	{key: "set", example: "set compression = s2", field: func(s *Scenario) any { return &s.Set }},
+	{key: "expect", example: `expect "the members agree"`, result: true, field: func(s *Scenario) any { return &s.Expect }},
+	{key: "limit", example: "limit 10s", result: true, field: func(s *Scenario) any { return &s.Limit }},
+	{key: "cause", example: `cause "powercut"`, result: true, field: func(s *Scenario) any { return &s.Cause }},
+	{key: "fails", example: "fails 17 of 20", result: true, field: func(s *Scenario) any { return rate{s} }},
+	{key: "run", example: "run 5d41402abc4b2a76 go1.26.0 v0.1.0", result: true, field: func(s *Scenario) any { return recorded{s} }},
+	{key: "digest", example: "digest 9c1185a5c5e9fc54", result: true, field: func(s *Scenario) any { return digest{s} }},
 }
 
 // repeats reports whether a scenario may have several lines of the setting.

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package scenario
 
 import (
@@ -62,7 +64,7 @@ func lex(text string, number int) *line {
 
 func endsWord(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(marks, r) }
 
-func (l *line) fail(at Pos, format string, args ...interface{}) {
+func (l *line) fail(at Pos, format string, args ...any) {
 	if l.err == nil {
 		l.err, l.tokens = at.Errorf(format, args...), nil
 	}

@@ -1,9 +1,12 @@
+//go:build go1.26
+
 package scenario
 
 import (
 	"fmt"
 	"hash/fnv"
 	"io"
+	"slices"
 	"strings"
 	"time"
 )
@@ -222,14 +225,14 @@ type Error struct {
 func (e *Error) Error() string { return fmt.Sprintf("%d:%d: %s", e.Line, e.Col, e.Msg) }
 
 // Errorf returns an *Error at p.
-func (p Pos) Errorf(format string, args ...interface{}) *Error {
+func (p Pos) Errorf(format string, args ...any) *Error {
 	return &Error{p, fmt.Sprintf(format, args...)}
 }
 
 // Clone returns a copy whose steps and triggers can be changed. It shares the [Choices].
 func (s *Scenario) Clone() *Scenario {
 	c := *s
-	c.Steps = append([]Step(nil), s.Steps...)
+	c.Steps = slices.Clone(s.Steps)
 	for i := range c.Steps {
 		if t := c.Steps[i].When; t != nil {
 			copied := *t

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package scenario
 
 import (
@@ -167,7 +169,7 @@ func TestEveryLossSurvivesItsText(t *testing.T) {
 // Whatever Parse accepts of a damaged file is formatted as text that means the same.
 func TestDamagedFiles(t *testing.T) {
 	text, rng := fixture(t), rand.New(rand.NewSource(1))
-	for n := 0; n < 5000; n++ {
+	for range 5000 {
 		damaged := append([]byte(nil), text...)
 		const alphabet = " \n\"`#:,=-0a\xff\x00"
 		damaged[rng.Intn(len(text))] = alphabet[rng.Intn(len(alphabet))]

@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package workload
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -128,12 +131,7 @@ func orders(done, rest []*event, accepts func([]*event) bool) bool {
 }
 
 func some(events []*event, holds func(*event) bool) bool {
-	for _, e := range events {
-		if holds(e) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(events, holds)
 }
 
 func only(events []*event, holds func(*event) bool) (kept []*event) {
@@ -266,7 +264,7 @@ func TestChecksAgreeWithBruteForce_Slow(t *testing.T) {
 		}, (*forgetful).keepsSessions, 4, 95},
 	} {
 		violations, found := 0, 0
-		for seed := int64(0); seed < 200; seed++ {
+		for seed := range int64(200) {
 			s := &forgetful{fake: newFake(t, seed, ""), model: c.model, states: []string{""}}
 			c.workload(s).Attach(s.fake)
 			s.checks = nil

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package workload
 
 import (
@@ -89,14 +91,9 @@ func firstDifference(a, b string) (string, string) {
 	for at < len(a) && at < len(b) && a[at] == b[at] {
 		at++
 	}
-	from := strings.LastIndexByte(a[:at], '\n') + 1
-	if from < at-context {
-		from = at - context
-	}
+	from := max(strings.LastIndexByte(a[:at], '\n')+1, at-context)
 	excerpt := func(text string) string {
-		if text = text[from:]; len(text) > 2*context {
-			text = text[:2*context]
-		}
+		text = text[from:min(len(text), from+2*context)]
 		if end := strings.IndexByte(text, '\n'); end >= 0 {
 			text = text[:end+1]
 		}

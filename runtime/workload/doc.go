@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package workload provides ready-made clients and checks for a cluster, modelled on Jepsen's
 // workloads. You supply functions that perform the operations of your system. The workload calls
 // them during faults, records the results in a history, and checks that history:
@@ -121,5 +123,5 @@
 //
 // A workload relies on its clients running one at a time, which package cluster ensures.
 //
-// The package needs only Go 1.17 and the standard library, because it is compiled with your code.
+// The package needs a toolchain of Go 1.26 or later, whatever your go.mod says, and no other module.
 package workload

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package workload
 
 import (
@@ -25,7 +27,7 @@ func TestStickyRouting(t *testing.T) {
 	} {
 		d, own, others := newDriver(newFake(t, 1, ""), "Set", patient), new(client), 0
 		d.inside = &spec.Spec{Run: routedRun{sticky: c.sticky}}
-		for i := 0; i < operations; i++ {
+		for range operations {
 			d.anywhere(own, func(at route) *op {
 				if at.machine == "b" {
 					return new(op)

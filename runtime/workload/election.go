@@ -1,9 +1,10 @@
+//go:build go1.26
+
 package workload
 
 import (
 	"fmt"
-
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"slices"
 )
 
 // An Election asks machines whether they are the leader. No two may lead in the same term, which is
@@ -66,7 +67,7 @@ type leadership struct {
 
 func (e *election) ask(at route) *op {
 	var term int64
-	o, before := e.begin(at, "ask"), append([]leadership(nil), e.latest...)
+	o, before := e.begin(at, "ask"), slices.Clone(e.latest)
 	if e.perform(o, func() (_ string, err error) {
 		term, err = e.Leads(at.machine)
 		o.vain = term == 0
@@ -105,7 +106,7 @@ func (e *election) inMinority(machine string) bool {
 		return false
 	}
 	majority := e.majority().machines
-	return majority != nil && spec.Index(majority, machine) < 0
+	return majority != nil && !slices.Contains(majority, machine)
 }
 
 // check compares an answer with the first of its tenure, and with some that had ended when it began.

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package workload
 
 import (
@@ -29,7 +31,7 @@ func TestEvidence(t *testing.T) {
 		{"register", "rejects but applies", checkLinear, wire.Unexpected},
 	} {
 		failures, named := 0, 0
-		for seed := int64(0); seed < 6; seed++ {
+		for seed := range int64(6) {
 			f, kind := newFake(t, seed, c.bug), strings.TrimPrefix(c.workload, "eventual ")
 			workloads[kind](f, patient, kind != c.workload).Attach(f)
 			if !strings.HasPrefix(f.run(40), c.check) {
@@ -50,7 +52,7 @@ func TestEvidence(t *testing.T) {
 }
 
 // valuesOf returns those of the arguments of Violated.
-func valuesOf(args []interface{}) (values []wire.Value) {
+func valuesOf(args []any) (values []wire.Value) {
 	for _, arg := range args {
 		var e harness.Evidence
 		if err, ok := arg.(error); ok && errors.As(err, &e) {

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package workload_test
 
 import (
@@ -23,7 +25,7 @@ func (c *cluster) Finally(name string, holds func() error) {
 	}
 }
 
-func (c *cluster) Violated(name, format string, args ...interface{}) {
+func (c *cluster) Violated(name, format string, args ...any) {
 	c.failed = true
 	fmt.Printf("FAIL: "+name+": "+format+"\n", args...)
 }

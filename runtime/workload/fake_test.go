@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package workload
 
 import (
@@ -38,7 +40,7 @@ var patient = Options{Timeout: time.Hour}
 
 func newFake(t *testing.T, seed int64, bug string) *fake {
 	f := &fake{Rand: rand.New(rand.NewSource(seed)), bug: bug, parked: make(chan struct{})}
-	printLine, intn = func(a ...interface{}) (int, error) { return fmt.Fprintln(&f.log, a...) }, f.Intn
+	printLine, intn = func(a ...any) (int, error) { return fmt.Fprintln(&f.log, a...) }, f.Intn
 	sleep = func(d time.Duration) { f.now += d }
 	t.Cleanup(func() { printLine, intn, sleep = fmt.Println, rand.Intn, time.Sleep })
 	return f
@@ -52,7 +54,7 @@ func (f *fake) Finally(name string, holds func() error) {
 	f.checks = append(f.checks, check{name, holds})
 }
 
-func (f *fake) Violated(name, format string, args ...interface{}) {
+func (f *fake) Violated(name, format string, args ...any) {
 	if f.failure == "" {
 		f.failure, f.values = name+": "+fmt.Sprintf(format, args...), valuesOf(args)
 	}

@@ -1,8 +1,11 @@
+//go:build go1.26
+
 package workload
 
 import (
+	"cmp"
 	"fmt"
-	"sort"
+	"slices"
 )
 
 // An overtaking is a value of a queue, and one that was enqueued after it and delivered before its
@@ -37,7 +40,7 @@ func (q *queue) checkOrder(e *entry) {
 func (q *queue) explain(e *entry, dequeue *op) {
 	for i, o := range q.overtakings {
 		if o.value == e && o.allows(dequeue) {
-			q.overtakings = append(q.overtakings[:i], q.overtakings[i+1:]...)
+			q.overtakings = slices.Delete(q.overtakings, i, i+1)
 			return
 		}
 	}
@@ -46,11 +49,11 @@ func (q *queue) explain(e *entry, dequeue *op) {
 // unexplained reports, and forgets, an overtaking for which no holder is left. Each explains one.
 func (q *queue) unexplained() error {
 	all := q.overtakings
-	sort.SliceStable(all, func(i, j int) bool { return all[i].by.first.ack < all[j].by.first.ack })
+	slices.SortStableFunc(all, func(a, b overtaking) int { return cmp.Compare(a.by.first.ack, b.by.first.ack) })
 	var used []*op
 	for i, o := range all {
 		if i == len(q.holders) || !o.allows(q.holders[i].op) {
-			q.overtakings = append(all[:i], all[i+1:]...)
+			q.overtakings = slices.Delete(all, i, i+1)
 			return o.conflict(used...)
 		}
 		used = append(used, q.holders[i].op)

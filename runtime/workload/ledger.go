@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package workload
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
@@ -172,10 +175,5 @@ func (c *collection) complete(at route) (*op, error) {
 
 // anyReceived reports whether any operation has returned a value that was written.
 func (l *ledger) anyReceived() bool {
-	for _, e := range l.entries {
-		if e.first != nil {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(l.entries, func(e *entry) bool { return e.first != nil })
 }

@@ -1,7 +1,11 @@
+//go:build go1.26
+
 package workload
 
 import (
+	"cmp"
 	"math"
+	"slices"
 	"sort"
 )
 
@@ -40,7 +44,7 @@ func (all accesses) effective() (some accesses) {
 			read[w], some = true, append(some, w)
 		}
 	}
-	sort.Slice(some, func(i, j int) bool { return some[i].call < some[j].call })
+	slices.SortFunc(some, func(a, b *access) int { return cmp.Compare(a.call, b.call) })
 	return some
 }
 
@@ -67,12 +71,7 @@ func (all accesses) reader(value string) (found *access) {
 
 // with adds an access, unless it is nil or among them.
 func (all accesses) with(a *access) accesses {
-	for _, other := range all {
-		if other == a {
-			return all
-		}
-	}
-	if a == nil {
+	if a == nil || slices.Contains(all, a) {
 		return all
 	}
 	return append(all, a)
@@ -187,7 +186,7 @@ func orderZones(all accesses, versions map[string]*version) accesses {
 
 // overlap returns the accesses by which two zones must each precede the other, or nil.
 func overlap(zones []zone) accesses {
-	sort.SliceStable(zones, func(i, j int) bool { return zones[i].from() < zones[j].from() })
+	slices.SortStableFunc(zones, func(a, b zone) int { return cmp.Compare(a.from(), b.from()) })
 	latest := make([]*zone, len(zones)) // of those up to each, the one whose last call is the latest
 	for i := range zones {
 		z := &zones[i]

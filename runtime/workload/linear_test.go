@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package workload
 
 import (
@@ -47,12 +49,11 @@ func randomAccesses(rng *rand.Rand, n, clients, oneIn int) (all accesses) {
 func bruteForce(all accesses) bool {
 	var ops []Operation
 	for _, a := range all {
-		a := a
 		switch {
 		case a.ok():
 			ops = append(ops, Operation{Call: a.call, Return: a.ack, Apply: a.apply})
 		case a.value != "" && !a.rejected(): // it may come last, when it has no effect on others
-			ops = append(ops, Operation{Call: a.call, Return: never, Apply: func(state interface{}) (interface{}, bool) {
+			ops = append(ops, Operation{Call: a.call, Return: never, Apply: func(state any) (any, bool) {
 				next, _ := a.apply(state)
 				return next, true
 			}})
@@ -64,7 +65,7 @@ func bruteForce(all accesses) bool {
 
 func TestLinearizableAgreesWithBruteForce(t *testing.T) {
 	rng, verdicts := rand.New(rand.NewSource(1)), map[bool]int{}
-	for i := 0; i < 10000; i++ {
+	for i := range 10000 {
 		all := randomAccesses(rng, 1+rng.Intn(9), 1+rng.Intn(4), 4)
 		witness := all.effective().unlinearizable()
 		if verdicts[witness == nil]++; (witness == nil) != bruteForce(all) {
@@ -112,7 +113,7 @@ func TestStaleReadAmongManyClients(t *testing.T) {
 func TestOwnChecker(t *testing.T) {
 	for want, check := range map[bool]Checker{
 		true:  exhaustive,
-		false: func(interface{}, []Operation, int) (ok, decided bool) { return true, true },
+		false: func(any, []Operation, int) (ok, decided bool) { return true, true },
 	} {
 		f := newFake(t, 1, "stale")
 		r := registers(f, patient, false).(Register)
@@ -135,11 +136,11 @@ func BenchmarkLinearizable(b *testing.B) {
 }
 
 // exhaustive is a Checker after Wing and Gong.
-func exhaustive(initial interface{}, history []Operation, steps int) (ok, decided bool) {
-	done, tried := make([]byte, len(history)), map[[2]interface{}]bool{}
-	var search func(state interface{}, left int) bool
-	search = func(state interface{}, left int) bool {
-		key, deadline := [2]interface{}{string(done), state}, int64(never)
+func exhaustive(initial any, history []Operation, steps int) (ok, decided bool) {
+	done, tried := make([]byte, len(history)), map[[2]any]bool{}
+	var search func(state any, left int) bool
+	search = func(state any, left int) bool {
+		key, deadline := [2]any{string(done), state}, int64(never)
 		if left == 0 || tried[key] {
 			return left == 0
 		}

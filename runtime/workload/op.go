@@ -1,10 +1,13 @@
+//go:build go1.26
+
 package workload
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
-	"sort"
+	"slices"
 	"strings"
 	"time"
 
@@ -114,7 +117,7 @@ func (c *conflict) Error() string {
 			listed[o], ops = true, append(ops, o)
 		}
 	}
-	sort.Slice(ops, func(i, j int) bool { return ops[i].number < ops[j].number })
+	slices.SortFunc(ops, func(a, b *op) int { return cmp.Compare(a.number, b.number) })
 	lines := []string{c.summary}
 	if more := len(ops) - mostListed; more > 0 {
 		lines, ops = append(lines, "("+count(more, "earlier operation")+")"), ops[more:]

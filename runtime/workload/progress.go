@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package workload
 
 import (
@@ -37,7 +39,7 @@ func (m *demand) timeout(usual time.Duration) time.Duration {
 
 // postponedBy returns an action after which the demand has to be met again, and has all of its time.
 func (m *demand) postponedBy(do action, c Cluster) action {
-	postpone := func() { m.met, m.excused = 0, later(m.excused, c.Now()) }
+	postpone := func() { m.met, m.excused = 0, max(m.excused, c.Now()) }
 	return func(at route) *op {
 		postpone()
 		defer postpone()
@@ -74,11 +76,10 @@ func (d *driver) watchDemands() {
 	if d.watched {
 		return
 	}
-	if d.watched = true; *d.inside.Recovery < d.Progress { // or the harness would seem stuck
-		*d.inside.Recovery = d.Progress
-	}
+	d.watched = true
+	*d.inside.Recovery = max(*d.inside.Recovery, d.Progress) // or the harness would seem stuck
 	for _, m := range d.demands {
-		m.excused = later(d.cluster.Now(), d.inside.Startup)
+		m.excused = max(d.cluster.Now(), d.inside.Startup)
 		go func(m *demand) {
 			for ; !d.over; sleep(d.Progress / probePause) {
 				d.pursue(m)
@@ -130,7 +131,7 @@ func (d *driver) majority() majority {
 // only for an attempt that began after the deadline, so a system that recovers in time always passes.
 func (d *driver) pursue(m *demand) {
 	q, now := d.majority(), d.cluster.Now()
-	from := later(q.since, later(m.met, m.excused))
+	from := max(q.since, m.met, m.excused)
 	due := now >= from+d.Progress/probeFrom
 	if d.asked > 0 {
 		due = m.met < d.asked
@@ -139,8 +140,8 @@ func (d *driver) pursue(m *demand) {
 		return
 	}
 	// The first attempts may meet broken connections, however long nothing has been asked.
-	deadline, met := later(from+d.Progress, now+d.Progress/probeFrom), m.met
-	m.hurry = later(d.Progress/probeTimeout, 1)
+	deadline, met := max(from+d.Progress, now+d.Progress/probeFrom), m.met
+	m.hurry = max(d.Progress/probeTimeout, 1)
 	defer func() { m.hurry = 0 }()
 	for ; !d.over; sleep(d.Progress / probePause) {
 		began := d.cluster.Now()
@@ -157,13 +158,6 @@ func (d *driver) pursue(m *demand) {
 			d.over = true
 		}
 	}
-}
-
-func later(a, b time.Duration) time.Duration {
-	if a > b {
-		return a
-	}
-	return b
 }
 
 // demanding demands that the team's operations succeed, if the options say so. When they are overdue,

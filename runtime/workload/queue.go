@@ -1,8 +1,11 @@
+//go:build go1.26
+
 package workload
 
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -182,10 +185,5 @@ func (q *queue) drain() error {
 const fewerIndeterminate = "return workload.Rejected for an error that cannot have taken a value, or raise Options.Timeout"
 
 func anyOK(ops []*op) bool {
-	for _, o := range ops {
-		if o.ok() {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(ops, (*op).ok)
 }

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package workload
 
 import (
@@ -31,7 +33,7 @@ type Register struct {
 
 // A Checker reports whether a history is linearizable from an initial state. It gives up once it
 // has called Apply steps times.
-type Checker func(initial interface{}, history []Operation, steps int) (ok, decided bool)
+type Checker func(initial any, history []Operation, steps int) (ok, decided bool)
 
 // An Operation takes effect between Call and Return. Apply returns the state after it, and
 // whether its result is possible in the state before.
@@ -39,7 +41,7 @@ type Checker func(initial interface{}, history []Operation, steps int) (ok, deci
 // It is an alias so that a [Checker] need not import this package.
 type Operation = struct {
 	Call, Return int64
-	Apply        func(state interface{}) (next interface{}, ok bool)
+	Apply        func(state any) (next any, ok bool)
 }
 
 // Attach adds the clients and checks to a cluster. It panics if a function is missing.
@@ -223,7 +225,7 @@ func (all accesses) operations() (ops []Operation) {
 	return ops
 }
 
-func (a *access) apply(state interface{}) (next interface{}, ok bool) {
+func (a *access) apply(state any) (next any, ok bool) {
 	if a.reads && state != a.old {
 		return state, false
 	}

@@ -1,8 +1,11 @@
+//go:build go1.26
+
 package workload
 
 import (
 	"bytes"
 	"runtime"
+	"slices"
 	"sync"
 )
 
@@ -54,7 +57,7 @@ func leaveSession(goroutine uint64) {
 	defer callers.Unlock()
 	for i := len(callers.all) - 1; i >= 0; i-- {
 		if callers.all[i].goroutine == goroutine {
-			callers.all = append(callers.all[:i], callers.all[i+1:]...)
+			callers.all = slices.Delete(callers.all, i, i+1)
 			return
 		}
 	}

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package workload
 
 import (
@@ -30,7 +32,7 @@ func TestSession(t *testing.T) {
 func TestSessionEndsWithTimeout(t *testing.T) {
 	d := newDriver(newFake(t, 1, ""), "Set", Options{Timeout: time.Millisecond})
 	at, sessions := route{d.checker, "a"}, make(chan int)
-	for i := 0; i < 2; i++ {
+	for range 2 {
 		d.perform(d.begin(at, "read"), func() (string, error) { sessions <- Session(); return "", nil })
 	}
 	if a, b := <-sessions, <-sessions; a+b != 3 {

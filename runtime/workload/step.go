@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package workload
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
@@ -61,7 +64,7 @@ func (t *team) call(s *step, call cluster.Call) error {
 }
 
 // notCalled returns the error of a step that cannot make its operation, and so has no effect.
-func notCalled(format string, args ...interface{}) error {
+func notCalled(format string, args ...any) error {
 	return spec.NotCalled{Err: fmt.Errorf(format, args...)}
 }
 
@@ -73,10 +76,8 @@ func (d *driver) stepOf(name string, do action) step {
 // at acts at the machine that a step names. If that does not serve the workload, it picks one
 // as a client does.
 func (d *driver) at(named route, do action) *op {
-	for _, own := range d.machines() {
-		if own == named.machine {
-			return do(named)
-		}
+	if slices.Contains(d.machines(), named.machine) {
+		return do(named)
 	}
 	return d.anywhere(named.client, do)
 }

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package workload
 
 import (
@@ -222,7 +224,7 @@ func locks(l Lock, renews bool) func(*fake, Options, bool) attacher {
 		release := func(_, owner string) error {
 			if holder == owner && f.has("denies a release") {
 				holder = ""
-				for i := 0; i < 5; i++ {
+				for range 5 {
 					f.yield()
 				}
 				return ErrRejected

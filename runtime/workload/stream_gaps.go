@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package workload
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -37,10 +40,7 @@ func (s *stream) pass(c *cursor, from, to int64, notified bool) {
 // kept returns the records in a gap that cannot have been removed at its moment. end is at or
 // beyond the end that the partition had then.
 func (s *stream) kept(p *partition, g gap, end int64) (kept []*record) {
-	from := s.retained(p, g.moment, end)
-	if from < g.from {
-		from = g.from
-	}
+	from := max(s.retained(p, g.moment, end), g.from)
 	for _, r := range p.records[p.search(from):] {
 		if r.offset >= g.to {
 			break
@@ -62,12 +62,7 @@ func (s *stream) retained(p *partition, at moment, end int64) int64 {
 }
 
 func (r *record) mayBeDeleted(at moment) bool {
-	for _, o := range r.deletes {
-		if o.call <= at.clock && !o.rejected() {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(r.deletes, func(o *op) bool { return o.call <= at.clock && !o.rejected() })
 }
 
 func (s *stream) reportSkipped(g gap, skipped []*record) {

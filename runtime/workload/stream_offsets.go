@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package workload
 
 import (
 	"fmt"
+	"slices"
 	"sort"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -126,10 +129,7 @@ func (s *stream) place(m *publication, offset int64, by *op) {
 	if m.lowest == nil || offset < m.lowest.offset {
 		m.lowest = r
 	}
-	i := p.search(offset) // near the end, so that few records move
-	p.records = append(p.records, nil)
-	copy(p.records[i+1:], p.records[i:])
-	p.records[i] = r
+	p.records = slices.Insert(p.records, p.search(offset), r) // near the end, so that few records move
 }
 
 func (s *stream) overwritten(old, r *record) error {

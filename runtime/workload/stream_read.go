@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package workload
 
 import (
@@ -27,7 +29,6 @@ func (s *stream) addReaders() {
 	readers := s.readers(func(at route) *op { return s.sample(at, s.anySource()) })
 	readers.probe = s.readLast
 	for _, from := range s.sources {
-		from := from
 		readers.offer(s.stepOf(from.verb, func(at route) *op { return s.sample(at, from) }))
 	}
 }
@@ -77,9 +78,7 @@ func (s *stream) finalTerm(expects bool) term {
 // Its end is no progress, as it may never have reached a server.
 func (s *stream) subscribe(o *op, t term) (context.Context, context.CancelFunc) {
 	o.incidental = true
-	if most := o.demand.timeout(s.Timeout) / 5 * 4; t.lasts > most {
-		t.lasts = most
-	}
+	t.lasts = min(t.lasts, o.demand.timeout(s.Timeout)/5*4)
 	return context.WithTimeout(t.parent, t.lasts)
 }
 
@@ -96,10 +95,7 @@ type cursor struct {
 }
 
 func (c *cursor) position() int64 {
-	if c.notified > c.next {
-		return c.notified
-	}
-	return c.next
+	return max(c.notified, c.next)
 }
 
 // sample is the operation of a reader. It goes on where the readers are, or seeks.

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package workload
 
 import (
@@ -21,7 +23,7 @@ func playStream(t *testing.T, name, bug string, seed int64) *fake {
 // TestCorrectBrokers_Slow plays many histories, for which the race detector takes long.
 func TestCorrectBrokers_Slow(t *testing.T) {
 	for name := range styles {
-		for seed := int64(0); seed < 15; seed++ {
+		for seed := range int64(15) {
 			f := playStream(t, name, "", seed)
 			if f.failure != "" {
 				t.Fatalf("%s, seed %d: %s", name, seed, f.failure)
@@ -262,7 +264,7 @@ func TestStreamMistakes(t *testing.T) {
 // BenchmarkStream checks the delivery of a message that follows a gap, in a log of b.N.
 func BenchmarkStream(b *testing.B) {
 	defer func() { printLine = fmt.Println }()
-	printLine = func(...interface{}) (int, error) { return 0, nil }
+	printLine = func(...any) (int, error) { return 0, nil }
 	f, messages := new(fake), []Message(nil)
 	s := Stream{
 		Publish: func(_ string, _ int, value string) (int64, error) {

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package workload
 
 import "time"
@@ -42,7 +44,7 @@ func (d *driver) readers(do action) *team {
 
 func (d *driver) newTeam(role string, n int, turn func(*client)) *team {
 	t := &team{driver: d, role: role}
-	for i := 0; i < n; i++ {
+	for range n {
 		c := new(client)
 		if t.clients = append(t.clients, c); !d.OnlySteps {
 			d.addClient(func() { t.play(c, turn) }, d.steady)

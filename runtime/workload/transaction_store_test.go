@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package workload
 
 import (
 	"errors"
+	"slices"
 	"strings"
 )
 
@@ -103,7 +106,7 @@ func (s *versionedStore) conflicts(ops []*MicroOp, snapshot int) bool {
 
 func (s *versionedStore) commit(ops []*MicroOp) {
 	if s.has("applies twice") {
-		ops = append(ops[:len(ops):len(ops)], ops...)
+		ops = append(slices.Clip(ops), ops...)
 	}
 	before := s.commits
 	for _, o := range ops {

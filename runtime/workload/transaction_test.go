@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package workload
 
 import (
@@ -21,7 +23,7 @@ type witness struct {
 	cycle *wire.Cycle
 }
 
-func (w *witness) Violated(name, format string, args ...interface{}) {
+func (w *witness) Violated(name, format string, args ...any) {
 	if w.names = append(w.names, name); name == w.known {
 		return
 	}
@@ -44,7 +46,7 @@ func playTransactions(f *fake, s Transactions, store Level, known string) *witne
 // TestStoresPassTheirLevel_Slow plays many histories, for which the race detector takes long.
 func TestStoresPassTheirLevel_Slow(t *testing.T) {
 	for level := ReadCommitted; level <= StrictSerializable; level++ {
-		for seed := int64(0); seed < 40; seed++ {
+		for seed := range int64(40) {
 			s := Transactions{Level: level, Registers: seed%2 == 0, Keys: int(seed % 5), Options: Options{NoReaders: seed%7 == 0}}
 			w := playTransactions(newFake(t, seed, ""), s, level, "")
 			if w.failure != "" || !strings.Contains(w.log.String(), "Transactions: no contradiction in ") {
@@ -68,7 +70,7 @@ func TestStoresFailTheNextLevel(t *testing.T) {
 		want := regexp.MustCompile(fmt.Sprintf(`^there is no (%s) anomaly: .* \(level: %v\)\n`, c.anomalies, c.promised))
 		for _, registers := range []bool{false, true} {
 			found := 0
-			for seed := int64(0); seed < 20; seed++ {
+			for seed := range int64(20) {
 				w := playTransactions(newFake(t, seed, ""), Transactions{Level: c.promised, Registers: registers}, c.store, "")
 				if w.failure == "" {
 					continue
@@ -130,7 +132,7 @@ func TestFaultyStores(t *testing.T) {
 		{"unreachable", Serializable, false, checkWrites, ""},
 	} {
 		found, other := 0, ""
-		for seed := int64(0); seed < 10; seed++ {
+		for seed := range int64(10) {
 			w := playTransactions(newFake(t, seed, c.bug), Transactions{Level: c.level, Registers: c.registers}, c.level, "")
 			if regexp.MustCompile(c.report).MatchString(w.failure) && (c.fate == "" || w.follows(c.fate)) {
 				found++

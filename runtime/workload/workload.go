@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package workload
 
 import (
@@ -13,7 +15,7 @@ type Cluster interface {
 	Now() time.Duration
 	Client(do func())
 	Finally(name string, holds func() error)
-	Violated(name, format string, args ...interface{})
+	Violated(name, format string, args ...any)
 }
 
 // Options are the settings that all workloads have. The zero value suits most systems.

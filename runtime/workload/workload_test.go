@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package workload
 
 import (
@@ -35,7 +37,7 @@ func TestCorrectStores_Slow(t *testing.T) {
 		cases[name] = ""
 	}
 	for name, quirk := range cases {
-		for seed := int64(0); seed < 30; seed++ {
+		for seed := range int64(30) {
 			failure, timeline := play(t, name, quirk, seed, patient)
 			if failure != "" {
 				t.Fatalf("%s, seed %d: %s", name, seed, failure)
@@ -102,7 +104,7 @@ func TestPlantedFaults_Slow(t *testing.T) {
 		{"bully", "lingers", checkLeader, `. leads while . does(\n#.*){3}$`},
 	} {
 		found, other := 0, ""
-		for seed := int64(0); seed < 20; seed++ {
+		for seed := range int64(20) {
 			failure, _ := play(t, c.workload, c.bug, seed, patient)
 			if strings.HasPrefix(failure, c.check+": ") && regexp.MustCompile(c.report).MatchString(failure) {
 				found++
@@ -215,7 +217,7 @@ func TestHungDequeue(t *testing.T) {
 		f, hung := newFake(t, 1, ""), make(chan struct{})
 		q := &queue{ledger: newLedger(newDriver(f, "Queue", patient))}
 		at, values := route{q.checker, "a"}, strings.Fields(c.delivered)
-		for i := 0; i < 3; i++ {
+		for range 3 {
 			q.writer("enqueue", func(_, _ string) error { return nil })(at)
 		}
 		q.FIFO, q.Timeout, q.Dequeue = true, time.Millisecond, func(string) (string, error) {

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package control
 
 import (
@@ -141,16 +143,8 @@ func (b *Block) SiteMarks() []uint8 { return b.Sites.Marks[:ijon.NumSites()] }
 func (b *Block) forgetSites() {
 	counts, heard := b.SiteCounts(), b.Sites.Heard[:ijon.NumSites()]
 	requests, marks := b.SiteRequests(), b.SiteMarks()
-	for i := range requests {
-		requests[i] = 0
-	}
-	for i := range marks {
-		marks[i] = 0
-	}
-	for i := range counts {
-		counts[i] = 0
-	}
-	for i := range heard {
-		heard[i] = false
-	}
+	clear(requests)
+	clear(marks)
+	clear(counts)
+	clear(heard)
 }

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package control
 
 import (
@@ -21,9 +23,7 @@ type Errors struct {
 // Count adds an error.
 func (e *Errors) Count(message string) {
 	cause, i := wire.CauseOf(message), 0
-	if len(cause) > monitor.MaxText {
-		cause = cause[:monitor.MaxText]
-	}
+	cause = cause[:min(len(cause), monitor.MaxText)]
 	for i < e.used && !wire.SameCause(e.causes[i].text.View(), cause) {
 		i++
 	}

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package control
 
 import (
@@ -10,7 +12,7 @@ import (
 func TestNoErrorIsLost(t *testing.T) {
 	e := new(Errors)
 	const causes = len(e.causes) + 3
-	for i := 0; i < 2*causes; i++ {
+	for i := range 2 * causes {
 		e.Count(fmt.Sprintf("request %d: %c has failed", i, 'A'+i%causes))
 	}
 	var a wire.Account

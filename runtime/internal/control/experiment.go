@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package control
 
 import (
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -63,10 +66,8 @@ func (e *Experiment) Spares(at time.Duration, stack uint32) wire.Spare {
 	if !e.Within(at) {
 		return 0
 	}
-	for _, excepted := range e.except[:e.exceptions] {
-		if excepted == stack {
-			return 0
-		}
+	if slices.Contains(e.except[:e.exceptions], stack) {
+		return 0
 	}
 	return e.Spare
 }

@@ -1,14 +1,17 @@
+//go:build go1.26
+
 package control
 
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"io"
 	"io/fs"
 	"os"
-	"sort"
+	"slices"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -18,10 +21,10 @@ import (
 // annotation that was violated, each after its length.
 func EncodeFeedback(counters []byte) []byte {
 	var b bytes.Buffer
-	write := func(v interface{}) { binary.Write(&b, binary.LittleEndian, v) } // a buffer takes all
+	write := func(v any) { binary.Write(&b, binary.LittleEndian, v) } // a buffer takes all
 	write(uint32(len(counters)))
 	write(counters)
-	for m := ijon.Map(0); m < ijon.NumMaps; m++ {
+	for m := range ijon.NumMaps {
 		touches := ijon.Run{}.Touched(m, nil)
 		write(uint32(len(touches)))
 		write(touches)
@@ -57,9 +60,7 @@ func (d Dir) CollectFeedback(event func(at time.Duration) int) error {
 	}
 	defer file.Close()
 	counters := ijon.Counters()
-	for i := range counters { // packages may have started something that goes on in this process too
-		counters[i] = 0
-	}
+	clear(counters) // packages may have started something that goes on in this process too
 	var all [ijon.NumMaps][]ijon.Touch
 	r := bufio.NewReader(file)
 	for err == nil {
@@ -69,7 +70,7 @@ func (d Dir) CollectFeedback(event func(at time.Duration) int) error {
 		return err
 	}
 	for m, touches := range all {
-		sort.SliceStable(touches, func(i, j int) bool { return touches[i].Event < touches[j].Event })
+		slices.SortStableFunc(touches, func(a, b ijon.Touch) int { return cmp.Compare(a.Event, b.Event) })
 		for _, t := range touches {
 			t.Event = uint32(event(time.Duration(t.Event) * time.Microsecond))
 			ijon.Run{}.Add(ijon.Map(m), t)

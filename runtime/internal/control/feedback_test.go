@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package control
 
 import (
@@ -45,7 +47,7 @@ func TestCollect(t *testing.T) {
 		value uint64
 	}
 	got := map[ijon.Map][]touch{}
-	for m := ijon.Map(0); m < ijon.NumMaps; m++ {
+	for m := range ijon.NumMaps {
 		for _, x := range (ijon.Run{}).Touched(m, nil) {
 			got[m] = append(got[m], touch{x.Event, x.Value})
 		}

@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package control
 
 import (
+	"slices"
 	"strconv"
 
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
@@ -31,12 +34,7 @@ type Terms struct {
 type Keys [64]uint64
 
 func (all *Keys) has(key uint64) bool {
-	for i := range all {
-		if all[i] == key {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(all[:], key)
 }
 
 // An Overrun says what a run was doing when it passed its limit. The zero value is none.

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package control
 
 // mostPassed bounds the keys of known failures that a run lists.
@@ -18,10 +20,7 @@ type shortText struct {
 func (t *shortText) set(s string) { t.n = uint8(copy(t.bytes[:], s)) }
 
 func (t *shortText) is(s string) bool {
-	if len(s) > len(t.bytes) {
-		s = s[:len(t.bytes)]
-	}
-	return string(t.bytes[:t.n]) == s
+	return string(t.bytes[:t.n]) == s[:min(len(s), len(t.bytes))]
 }
 
 func (t *shortText) String() string { return string(t.bytes[:t.n]) }

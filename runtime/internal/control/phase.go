@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package control
 
 // A Phase is a part of a run. The account of a search has the CPU time of each.

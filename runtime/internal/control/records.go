@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package control
 
 // This file is what the records of the harness mean, beyond package abi.

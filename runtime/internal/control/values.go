@@ -1,11 +1,13 @@
+//go:build go1.26
+
 package control
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/script"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -65,7 +67,7 @@ func (l *ValueLog) Instead(s scenario.State) string {
 		return otherCallers(s, l.values(monitor.CallersName(s.Name)))
 	}
 	values := l.values(s.Name)
-	if len(values) == 0 || s.Value == "" || spec.Index(values, s.Value) >= 0 {
+	if len(values) == 0 || s.Value == "" || slices.Contains(values, s.Value) {
 		return ""
 	}
 	return " (" + script.Choices(s.Value, s.Name+" had the values", values) + ")"

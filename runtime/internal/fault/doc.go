@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package fault is the table of moves: all that a step of a scenario can do. A move is one row
 // of [Moves], and these read it:
 //
@@ -14,6 +16,4 @@
 // last position, as AFL++ writes them, change their meaning. A fault that a correct system need not
 // survive also needs a bit in cluster.Faults, outside the default. A fault of links reaches
 // transports in memory through runtime/internal/harness/carry.go.
-//
-// The package is compiled into targets: Go 1.17 syntax, and std only.
 package fault

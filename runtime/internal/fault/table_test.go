@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package fault
 
 import (
@@ -91,7 +93,7 @@ func TestDrawKeepsToTheRange(t *testing.T) {
 		unit Unit
 	}{{drawnDelay, Duration}, {drawnSkew, Offset}, {loss, Share}} {
 		low, negative := 0, 0
-		for n := 0; n < 1000; n++ {
+		for range 1000 {
 			amount := test.Draw(source, test.unit)
 			if amount < 0 {
 				amount, negative = -amount, negative+1

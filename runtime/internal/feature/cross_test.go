@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package feature
 
 import (
@@ -44,10 +46,10 @@ func TestAResumedCrossNeedsOnlyItsHoles(t *testing.T) {
 func TestEachRowHasOneWorker(t *testing.T) {
 	const rows = 600
 	parts := map[Part]int{}
-	for row := 0; row < rows; row++ {
+	for row := range rows {
 		owners := 0
 		for shard, workers := range []int{2, 1, 3} {
-			for worker := 0; worker < workers; worker++ {
+			for worker := range workers {
 				if p := (Part{shard, 3, worker, workers}); p.has(strconv.Itoa(row)) {
 					owners++
 					parts[p]++

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package feature is the coverage model of a cluster's search, and its corpus. It has one [Table] of all
 // that runs have reached, and keeps the cheapest scenario for each such [Feature].
 //
@@ -25,6 +27,4 @@
 //
 // The ideas are from Go-Explore (Ecoffet et al., Nature 2021), Legolas (Wu et al., NSDI 2024) and
 // IJON (Aschermann et al., S&P 2020).
-//
-// The package is compiled into targets: Go 1.17 syntax, and std only.
 package feature

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package feature
 
 // Goals returns those that have states other than records, in the order of their topics.

@@ -1,6 +1,12 @@
+//go:build go1.26
+
 package feature
 
-import ijon "github.com/ijongo/ijongo/runtime"
+import (
+	"slices"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+)
 
 // A Grid is the wanted bins of an item by their coordinates. It has an axis for each point of a cross, two for
 // transitions, and one for any other item.
@@ -60,7 +66,7 @@ func (g *Grid) hit(bin string) []int {
 // further away it is.
 func (g *Grid) holesAlong(from []int, axis int) (holes float64) {
 	const unseenPair = 0.5
-	at := append([]int(nil), from...)
+	at := slices.Clone(from)
 	for value := 0; value < g.sizes[axis]; value++ {
 		at[axis] = value
 		if !g.open[g.index(at)] {

@@ -1,6 +1,10 @@
+//go:build go1.26
+
 package feature
 
 import (
+	"slices"
+
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
@@ -260,9 +264,7 @@ const failedEffort = 4
 
 func (t *Table) longestOffer() (steps int) {
 	for _, o := range t.offers {
-		if o.Step > steps {
-			steps = o.Step
-		}
+		steps = max(steps, o.Step)
 	}
 	return steps
 }
@@ -273,7 +275,7 @@ func (r *Run) first(n int) *Run {
 	if n < len(s.Steps) {
 		s.Steps = s.Steps[:n+1]
 	}
-	s.Steps = append([]scenario.Step(nil), s.Steps...)
+	s.Steps = slices.Clone(s.Steps)
 	return &Run{Scenario: &s, Times: r.Times}
 }
 

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package feature
 
 import (
@@ -86,10 +88,10 @@ func TestAFeatureKeepsItsCheapestScenario(t *testing.T) {
 func TestARareStateGetsMoreRuns(t *testing.T) {
 	table, r, picks := newTable(), mutate.NewRNG(testseed.Of(1), 0, 0), map[string]int{}
 	trial{}.play(table, role("Rare"))
-	for i := 0; i < 40; i++ {
+	for range 40 {
 		trial{}.play(table, role("Common"))
 	}
-	for i := 0; i < 500; i++ {
+	for range 500 {
 		f := table.Pick(r, func(*Feature) bool { return true })
 		picks[f.Trigger.Value]++
 		table.Charge(f, f.Entry, Try{Effort: 1})
@@ -113,9 +115,9 @@ func TestAStateOfTheClientsIsOneOfItsOwn(t *testing.T) {
 
 func TestFullTablesIgnoreNewStates(t *testing.T) {
 	table := newTable()
-	for run := 0; run < monitor.MaxStates/8; run++ {
+	for run := range monitor.MaxStates / 8 {
 		visits := []ijon.Visit{{Name: "key", Value: strconv.Itoa(run)}}
-		for i := 0; i < 10; i++ {
+		for i := range 10 {
 			visits = append(visits, role(strconv.Itoa(10*run+i)))
 		}
 		trial{}.play(table, visits...)
@@ -181,7 +183,7 @@ func TestKindsOfSites(t *testing.T) {
 		table, visits := New(c), SiteVisits{Counts: make([]uint8, len(sites))}
 		visits.Counts[i], visits.Details = 1, func(site int) (int, bool, bool) { return 3, true, sites[site].gap }
 		credits := 0
-		for run := 0; run < 2; run++ {
+		for range 2 {
 			table.Begin(nil)
 			table.NoteSites(visits, Point{}, func(int, *Feature) { credits++ })
 		}

@@ -1,8 +1,11 @@
+//go:build go1.26
+
 package feature
 
 import (
+	"cmp"
 	"math"
-	"sort"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
@@ -39,12 +42,7 @@ func (t *Table) frequency(f *Feature) float64 {
 
 // candidates returns the states that a step may want. In half of all cases those are the written ones.
 func (t *Table) candidates(r *mutate.RNG) []*Feature {
-	var all []*Feature
-	for _, f := range t.kinds[Written] {
-		if !f.IsRecord() {
-			all = append(all, f)
-		}
-	}
+	all := slices.DeleteFunc(slices.Clone(t.kinds[Written]), (*Feature).IsRecord)
 	for _, topic := range t.topics {
 		if topic.Ranked && topic.anyRecord.runs > 0 {
 			all = append(all, topic.anyRecord)
@@ -75,7 +73,7 @@ func (t *Table) Watch(r *mutate.RNG, w *monitor.Wants) {
 			loads[f] = r.Float64()
 		}
 	}
-	sort.SliceStable(all, func(i, j int) bool { return loads[all[i]] < loads[all[j]] })
+	slices.SortStableFunc(all, func(a, b *Feature) int { return cmp.Compare(loads[a], loads[b]) })
 	quota := math.Max(1, expected/float64(int(2)<<uint(r.Intn(3))))
 	for i := 0; i < len(all) && quota > 0; i++ {
 		quota -= t.frequency(all[i])
@@ -184,13 +182,7 @@ func (t *Table) Unwatch(trigger *scenario.Trigger, w *monitor.Wants) {
 	switch {
 	case trigger.Kind == scenario.Func:
 		site, _ := t.siteOf(trigger)
-		var others []int32
-		for _, s := range w.Sites {
-			if int(s) != site {
-				others = append(others, s)
-			}
-		}
-		w.Sites = others
+		w.Sites = slices.DeleteFunc(slices.Clone(w.Sites), func(s int32) bool { return int(s) == site })
 		return
 	case topic == nil:
 		return
@@ -201,11 +193,5 @@ func (t *Table) Unwatch(trigger *scenario.Trigger, w *monitor.Wants) {
 		w.Name = ""
 	}
 	f := topic.values[valueOn{trigger.Value, IsOnClients(trigger)}]
-	var others []int
-	for _, id := range w.States {
-		if t.states[id] != f {
-			others = append(others, id)
-		}
-	}
-	w.States = others
+	w.States = slices.DeleteFunc(slices.Clone(w.States), func(id int) bool { return t.states[id] == f })
 }

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package fork turns a paused cluster into a snapshot, from which any number of branches
 // continue. A branch equals a run from the start: it makes the same decisions, at the same
 // addresses.
@@ -33,7 +35,7 @@ import (
 var ErrRefused = errors.New("no snapshots")
 
 // Refuse returns an error that wraps ErrRefused.
-func Refuse(format string, args ...interface{}) error {
+func Refuse(format string, args ...any) error {
 	return fmt.Errorf("%w: %s", ErrRefused, fmt.Sprintf(format, args...))
 }
 

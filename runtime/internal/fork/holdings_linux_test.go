@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package fork
 
 import (
@@ -183,7 +185,7 @@ var obstacles = map[string]obstacle{
 	},
 	"files": {
 		func(m *machine) {
-			for i := 0; i < abi.MaxCopies; i++ {
+			for i := range abi.MaxCopies {
 				check(os.Link(m.file("lock"), m.file(strconv.Itoa(i))))
 			}
 		},

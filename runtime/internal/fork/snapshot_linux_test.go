@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package fork
 
 import (
@@ -103,7 +105,7 @@ func TestTheSharedMemoryOfABranch(t *testing.T) {
 		before.Mail[k].From, before.Mail[k].To = 5, uint32(copy(before.Mail[k].Text[:], "read unread"))
 	}
 	s := c.snapshot()
-	for i := 0; i < 2; i++ {
+	for i := range 2 {
 		c.fork(s)
 		got := mapAll()
 		if got.Summary.Hash != 1 || got.Breakpoint.At != 2 || got.Output[1].Spent != 3 {
@@ -123,7 +125,6 @@ func TestTheSharedMemoryOfABranch(t *testing.T) {
 
 func TestRefusals(t *testing.T) {
 	for name, o := range obstacles {
-		name, o := name, o
 		t.Run(name, func(t *testing.T) {
 			c := newCluster(t)
 			c.add("a")

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package fork
 
 import (
@@ -152,12 +154,8 @@ func extents(name string, size int64) (all []span, err error) {
 func within(spans, others []span) (parts []span) {
 	for _, s := range spans {
 		for _, part := range others {
-			if part.from < s.from {
-				part.from = s.from
-			}
-			if part.to > s.to {
-				part.to = s.to
-			}
+			part.from = max(part.from, s.from)
+			part.to = min(part.to, s.to)
 			if part.from < part.to {
 				parts = append(parts, part)
 			}

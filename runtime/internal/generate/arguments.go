@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package generate
 
 import (
 	"math"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -130,14 +133,7 @@ func (r *run) optionsOf(o *op) []*operation.Arg {
 	}
 	options, ok := r.swarm.options[o]
 	for n := r.oneOf(0, 1, 2, 2, 3, 4, 6); n > 0 && !ok; n-- {
-		a := r.drawOption(o, func(a *operation.Arg) bool {
-			for _, drawn := range options {
-				if drawn == a {
-					return false
-				}
-			}
-			return true
-		})
+		a := r.drawOption(o, func(a *operation.Arg) bool { return !slices.Contains(options, a) })
 		if a != nil {
 			options = append(options, a)
 		}

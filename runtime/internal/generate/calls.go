@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package generate
 
 import (
 	"math/bits"
+	"slices"
 	"strings"
 	"time"
 
@@ -117,12 +120,7 @@ func (r *run) noteCall(step int) {
 }
 
 func (r *run) indexOf(machine string) int {
-	for i, name := range r.Machines {
-		if name == machine {
-			return i
-		}
-	}
-	return -1
+	return slices.Index(r.Machines, machine)
 }
 
 // noteResults takes the results of the calls that have returned before a point.
@@ -162,12 +160,9 @@ func (r *run) creditTopic(request int, t *feature.Topic) {
 	if c == nil {
 		return
 	}
-	for _, known := range c.topics {
-		if known == t {
-			return
-		}
+	if !slices.Contains(c.topics, t) {
+		c.topics = append(c.topics, t)
 	}
-	c.topics = append(c.topics, t)
 }
 
 // creditSite notes that the request of a step has been the first to visit a site.
@@ -350,10 +345,7 @@ func (r *run) backOff() time.Duration {
 	if n <= tolerated || !r.uses(backoffRule) {
 		return 0
 	}
-	if wait := leastBackOff << uint(n-tolerated-1); wait < mostBackOff {
-		return wait
-	}
-	return mostBackOff
+	return min(leastBackOff<<(n-tolerated-1), mostBackOff)
 }
 
 // usualLatency returns about how long a call of the swarm takes.

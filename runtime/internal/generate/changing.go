@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package generate
 
 import (
 	"math"
+	"slices"
 	"strings"
 	"time"
 
@@ -219,12 +222,9 @@ func (c *change) applyTo(args scenario.Choices) scenario.Choices {
 
 // erasesEvidence reports whether a call would erase a change that the run keeps for its check.
 func (r *run) erasesEvidence(c *call) bool {
-	for _, earlier := range r.calls.all {
-		if earlier.aim != nil && (!earlier.configures() || r.keeps[earlier.mode()]) && c.erases(earlier) && r.acted(earlier) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(r.calls.all, func(earlier *call) bool {
+		return earlier.aim != nil && (!earlier.configures() || r.keeps[earlier.mode()]) && c.erases(earlier) && r.acted(earlier)
+	})
 }
 
 // makeChange makes a call that has been drawn. If the resource is already as the change would leave it, a call

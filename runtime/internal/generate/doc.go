@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package generate draws the steps of a run while the run is in progress. A [Generator] plays a [Plan]:
 // a prefix exactly as it was, then some planned steps, and then steps that it draws by a [Profile]. All of it
 // becomes a scenario, whose replay is the same run.
@@ -42,6 +44,4 @@
 // injections. Those of situations and pairs are only reported.
 //
 // Cost is counted in scheduling steps and never in time, so the same seed draws the same runs.
-//
-// The package is compiled into targets: Go 1.17 syntax, and std only.
 package generate

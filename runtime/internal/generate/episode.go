@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package generate
 
 import (
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
@@ -50,7 +53,7 @@ func (p *phase) length() time.Duration { return time.Duration(p.times)*p.gap + p
 
 func (e *episode) clone() *episode {
 	c := *e
-	c.phases = append([]phase(nil), e.phases...)
+	c.phases = slices.Clone(e.phases)
 	return &c
 }
 
@@ -90,9 +93,7 @@ func (r *run) playEpisode(e *episode) {
 		if p.holds && p.For > 0 {
 			p.For = e.lengthFrom(i).Round(time.Millisecond) + time.Millisecond
 		}
-		if p.For > longestOrdinary {
-			p.For = longestOrdinary
-		}
+		p.For = min(p.For, longestOrdinary)
 		if p.when == nil || !r.tooLong() && r.awaitTrigger(p.when) {
 			r.playPhase(e, &p)
 		}

@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package generate
 
 import (
 	"math"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
@@ -87,12 +90,7 @@ func (r *run) drawPause() time.Duration { return r.between(r.electionTime()/32, 
 
 // bringsLoad reports whether the run has episodes that call the clients' operations, so that those can rest.
 func (r *run) bringsLoad() bool {
-	for _, o := range r.ops {
-		if o.Background && r.plan.Goal != "" {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(r.ops, func(o *op) bool { return o.Background && r.plan.Goal != "" })
 }
 
 // loadOp draws an operation that clients call all the time, and that changes state. It prefers those that succeed

@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package generate
 
 import (
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -84,7 +87,7 @@ func addPhase(r *run, e *episode, i int) *phase {
 		return nil
 	}
 	i += r.RNG.Intn(2)
-	e.phases = append(e.phases[:i], append([]phase{r.newPhase()}, e.phases[i:]...)...)
+	e.phases = slices.Insert(e.phases, i, r.newPhase())
 	return &e.phases[i]
 }
 
@@ -93,7 +96,7 @@ func removePhase(_ *run, e *episode, i int) *phase {
 		return nil
 	}
 	removed := e.phases[i]
-	e.phases = append(e.phases[:i], e.phases[i+1:]...)
+	e.phases = slices.Delete(e.phases, i, i+1)
 	return &removed
 }
 

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package generate
 
 import "testing"
@@ -5,7 +7,7 @@ import "testing"
 func TestTheModelLearnsWhatPaysWhileGainsFall(t *testing.T) {
 	pays, idle, early := trait{subject: "snapshot"}, trait{subject: "read"}, trait{subject: "early"}
 	m := &model{with: map[trait]worth{}}
-	for i := 0; i < 1000; i++ {
+	for i := range 1000 {
 		traits, gain := []trait{idle}, 0.0
 		if i%2 == 0 {
 			traits, gain = []trait{pays}, 100/float64(100+i)

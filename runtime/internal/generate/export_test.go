@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package generate
 
 // Learnt returns what the generator knows of an operation: whether it changes state, whether it removes its

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package generate
 
 import (
@@ -295,7 +297,7 @@ const maxRedraws = 8
 // timedFault draws a fault for a step without a trigger, around a machine. A function returns a factor for
 // the weight of each way. The step only waits if no fault is allowed.
 func (r *run) timedFault(it int, factor func(*way) float64) scenario.Action {
-	for n := 0; n < maxRedraws; n++ {
+	for range maxRedraws {
 		drawn := r.pick(len(r.ways), func(i int) float64 {
 			if w := &r.ways[i]; w.isTimedFault() {
 				return w.weight * factor(w)
@@ -363,9 +365,7 @@ func (r *run) victims(a *scenario.Action, it int) uint64 {
 	if awayVerbs[a.Verb] == 0 || (a.Target.Kind != scenario.Named || a.Other.Kind == scenario.It) && it < 0 {
 		return 0
 	}
-	if it < 0 {
-		it = 0 // the action does not refer to it
-	}
+	it = max(it, 0) // the action does not refer to it
 	near, far := r.Ends(a, it)
 	if a.Verb == scenario.Partition && near|far&r.Servers() != r.Servers() {
 		return 0
@@ -412,9 +412,7 @@ func (l *faultLog) note(s *scenario.Step, at time.Duration, victims uint64) {
 	if awayVerbs[s.Verb] > 0 && (s.Verb != scenario.Partition || victims != 0) { // other partitions leave the servers connected
 		l.absences = append(l.absences, absence{victims, at, at + lasts})
 	}
-	if at+lasts > l.disturbed {
-		l.disturbed = at + lasts
-	}
+	l.disturbed = max(l.disturbed, at+lasts)
 	if at+lasts > l.end && !s.Outage && s.Verb != scenario.Delay {
 		l.end = at + lasts
 	}

@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package generate
 
 import (
 	"math"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
@@ -132,11 +135,7 @@ func (r *run) suitsAnyServer(a *scenario.Action) bool {
 		return true
 	}
 	for _, versions := range r.Versions[:len(r.Machines)] {
-		has := false
-		for _, version := range versions {
-			has = has || version == a.Name
-		}
-		if !has {
+		if !slices.Contains(versions, a.Name) {
 			return false
 		}
 	}
@@ -176,10 +175,7 @@ func (r *run) delayBefore(m *fault.Move) time.Duration {
 // afterInjection returns the time from a fault at a state to the next step. That mostly comes while the
 // fault lasts, if it is another injection or a call.
 func (r *run) afterInjection(a *scenario.Action) time.Duration {
-	lasts := a.For
-	if lasts < 0 {
-		lasts = 0
-	}
+	lasts := max(a.For, 0)
 	if r.swarm == nil && r.left <= 0 || r.oneIn(3) {
 		return lasts + r.between(50*time.Millisecond, time.Second)
 	}
@@ -330,8 +326,6 @@ func (r *run) faultDuringDelay(machine int, end time.Duration) scenario.Action {
 	if a.Verb == scenario.Wait || r.oneIn(2) {
 		return r.timedFault(machine, func(*way) float64 { return 1 })
 	}
-	if outlives := (end - r.at.Now + time.Second).Round(time.Millisecond); a.By < outlives {
-		a.By = outlives
-	}
+	a.By = max(a.By, (end - r.at.Now + time.Second).Round(time.Millisecond))
 	return a
 }

@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package generate
 
 import (
 	"math"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 )
@@ -133,11 +136,7 @@ func (r *run) noteRecipe(c *call, before []*call) {
 func (p *recipe) keepOnly(other []example) {
 	var kept []example
 	for _, c := range p.calls {
-		shared := false
-		for _, o := range other {
-			shared = shared || o.name == c.name
-		}
-		if shared {
+		if slices.ContainsFunc(other, func(o example) bool { return o.name == c.name }) {
 			kept = append(kept, c)
 		}
 	}
@@ -157,9 +156,7 @@ func (r *run) successesOn(calls []*call, object int) (all []example) {
 		}
 		return true
 	})
-	for i, j := 0, len(all)-1; i < j; i, j = i+1, j-1 {
-		all[i], all[j] = all[j], all[i]
-	}
+	slices.Reverse(all)
 	return all
 }
 

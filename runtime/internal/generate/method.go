@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package generate
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -74,7 +77,7 @@ func (g *Generator) addOperations(v *variant) {
 		for i := range o.Args {
 			a := &o.Args[i]
 			var bins []*feature.Bin
-			for _, value := range append(a.Values[:len(a.Values):len(a.Values)], a.Rare...) {
+			for _, value := range slices.Concat(a.Values, a.Rare) {
 				bins = append(bins, o.arguments.Bin(argumentColumn(a.Name, value)))
 			}
 			o.values = append(o.values, bins)
@@ -95,9 +98,7 @@ func (g *Generator) addOperations(v *variant) {
 		g.addChanges(o, v)
 		v.ops, v.named[o.Name] = append(v.ops, o), o
 	}
-	if v.objects > maxObjects {
-		v.objects = maxObjects
-	}
+	v.objects = min(v.objects, maxObjects)
 }
 
 func (g *Generator) method(name string) *method {
@@ -213,12 +214,7 @@ func (o *op) withObjects(args scenario.Choices, a, b int) (swapped scenario.Choi
 
 // makes reports whether the operation makes a resource. The resource "" is any.
 func (o *op) makes(resource string) bool {
-	for _, made := range o.Makes {
-		if made == resource || resource == "" {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(o.Makes, func(made string) bool { return made == resource || resource == "" })
 }
 
 // isRoot reports whether the operation makes an object from nothing.

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package generate
 
 import (
@@ -61,10 +63,7 @@ func (o *outages) draw(r *mutate.RNG, c *schedule.Spec, sweeps bool) time.Durati
 	if bound(class) >= limit {
 		limit = c.OutageLimit()
 	}
-	if d := bound(class) + fault.Times(time.Second, bound(class)/4).Time(r).Round(time.Second); d < limit {
-		return d
-	}
-	return limit
+	return min(bound(class)+fault.Times(time.Second, bound(class)/4).Time(r).Round(time.Second), limit)
 }
 
 // awaitsTimer reports whether the latest outage is for a timer that earlier runs have set, and this one has not.

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package generate
 
 // A Rule is a set of ways in which a generator uses what earlier runs have shown. Each has a name, so that

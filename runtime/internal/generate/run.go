@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package generate
 
 import (
@@ -128,7 +130,7 @@ func (r *run) between(least, most time.Duration) time.Duration {
 // pick draws an index below n, by the weights that a function returns. It returns -1 if those are all 0.
 func (r *run) pick(n int, weight func(i int) float64) int {
 	drawn, sum := -1, 0.0
-	for i := 0; i < n; i++ {
+	for i := range n {
 		w := weight(i)
 		sum += w
 		if w > 0 && r.RNG.Float64()*sum < w {

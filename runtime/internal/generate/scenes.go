@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package generate
 
 import (
@@ -171,10 +173,7 @@ func (r *run) takeAway(victim int, lasts time.Duration) (back time.Duration) {
 	if a.Verb == scenario.Wait {
 		return 0
 	}
-	a.For = lasts.Round(time.Millisecond)
-	if a.For > longestOrdinary {
-		a.For = longestOrdinary
-	}
+	a.For = min(lasts.Round(time.Millisecond), longestOrdinary)
 	back = r.at.Now + a.For
 	r.injectFault(a, r.between(time.Millisecond, 20*time.Millisecond))
 	return back

@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package generate
 
 import (
 	"math"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
@@ -54,7 +57,7 @@ func (r *run) newSwarm() *swarm {
 	if !r.calls.uses(r.calls.focus) && r.oneIn(renameOneIn) {
 		r.rename(w.ops[0])
 	}
-	for _, o := range w.ops[:len(w.ops):len(w.ops)] {
+	for _, o := range slices.Clip(w.ops) {
 		for i := 0; i < len(o.recipe.calls) && r.uses(recipesRule); i++ {
 			if len(o.recipe.calls) <= shortRecipe || r.oneIn(2) {
 				w.add(r.variant.named[o.recipe.calls[i].name])
@@ -83,7 +86,7 @@ func (r *run) rename(o *op) {
 	if a == nil {
 		return
 	}
-	names := append(a.Values[:len(a.Values):len(a.Values)], a.Rare...)
+	names := slices.Concat(a.Values, a.Rare)
 	drawn := r.pick(len(names), func(v int) float64 {
 		if v < r.objects {
 			return 0
@@ -122,12 +125,7 @@ func (w *swarm) add(o *op) {
 }
 
 func (w *swarm) has(o *op) bool {
-	for _, own := range w.ops {
-		if own == o {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(w.ops, o)
 }
 
 // weights returns the claim of each operation to be in the next swarm. Effort is shared by successes, so an
@@ -229,10 +227,8 @@ func (r *run) effect(o *op) float64 {
 // kinship returns a factor for an operation that is to join the swarm. It is low if that works on another kind
 // of resource than the swarm so far.
 func (w *swarm) kinship(o *op) float64 {
-	for _, member := range w.ops {
-		if o.meets(member) {
-			return 1
-		}
+	if slices.ContainsFunc(w.ops, o.meets) {
+		return 1
 	}
 	return strangerWeight
 }

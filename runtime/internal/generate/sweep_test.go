@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package generate_test
 
 import (
@@ -51,7 +53,7 @@ func TestAChangeCountsIfItIsKeptAndChecked(t *testing.T) {
 		model := testcluster.Store()
 		model.Spec.Views = true
 		p := newPlayer(t, model)
-		for i := 0; i < 4; i++ { // until the operations are known to write
+		for range 4 { // until the operations are known to write
 			p.play(planOf(t, create+c.calls, c.views))
 		}
 		if b, ok := bin(p.Crosses(), "changes", c.change, "a restart"); !ok || (b.Hits > 0) != c.want {
@@ -65,7 +67,7 @@ func TestViewsGoByNeed(t *testing.T) {
 	model := testcluster.Store()
 	model.Spec.Views = true
 	p, viewed := newPlayer(t, model), 0
-	for i := 0; i < runs; i++ {
+	for range runs {
 		if p.play(planOf(t, "Create bucket=red", generate.SomeViews)).Checked {
 			viewed++
 		}

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -182,9 +184,7 @@ var lastThing func() func()
 
 // send sends a message to the harness.
 func send(text string) {
-	if len(text) > abi.MaxMessage {
-		text = text[:abi.MaxMessage]
-	}
+	text = text[:min(len(text), abi.MaxMessage)]
 	b := []byte(text)
 	syscall.Syscall(abi.Trap, abi.OpTell, uintptr(unsafe.Pointer(&b[0])), uintptr(len(b))) // outside of a run there is no receiver
 	runtime.KeepAlive(b)

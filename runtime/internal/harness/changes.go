@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -86,5 +88,5 @@ func (h *Harness) restartTogether(verb scenario.Verb, machines ...string) {
 	h.TakeDown(verb, machines...)
 	time.Sleep(downTime)
 	h.Start(machines...)
-	time.Sleep(later(electionTime, h.Startup))
+	time.Sleep(max(electionTime, h.Startup))
 }

@@ -1,8 +1,11 @@
+//go:build go1.26
+
 package harness
 
 import (
 	"bytes"
 	"runtime"
+	"slices"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -74,10 +77,8 @@ func onlyLibraries(trace []byte, harness []string) bool {
 }
 
 func cutLine(text []byte) (line, rest []byte) {
-	if i := bytes.IndexByte(text, '\n'); i >= 0 {
-		return text[:i], text[i+1:]
-	}
-	return text, nil
+	line, rest, _ = bytes.Cut(text, []byte("\n"))
+	return line, rest
 }
 
 func hasPrefix(line []byte, prefix string) bool {
@@ -85,10 +86,7 @@ func hasPrefix(line []byte, prefix string) bool {
 }
 
 func inPackages(function []byte, packages []string) bool {
-	for _, p := range packages {
-		if hasPrefix(function, p) && hasPrefix(function[len(p):], ".") {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(packages, func(p string) bool {
+		return hasPrefix(function, p) && hasPrefix(function[len(p):], ".")
+	})
 }

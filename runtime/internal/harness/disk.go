@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -99,10 +101,7 @@ func usedBlocks(data []byte) (offsets []int) {
 }
 
 func blockAt(data []byte, at int) []byte {
-	if data = data[at:]; len(data) > blockSize {
-		return data[:blockSize]
-	}
-	return data
+	return data[at:min(len(data), at+blockSize)]
 }
 
 func writeAt(name string, data []byte, at int) error {

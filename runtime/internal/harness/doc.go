@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package harness is the part of a cluster that runs in the simulator. Machine 0 ([Harness]) plays
 // the script, starts the other machines, runs the clients and makes the checks. Every process
 // reports its protocol states to it (visits.go, callers.go), and leaves its feedback when it ends (observe.go).

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -15,7 +17,7 @@ import (
 // Fail ends the run, unless the failure is known. The state, if there is one, tells the failures
 // of one check apart. The causes, of which the detail is made, may be [Evidence]. Any process of
 // the run may call it.
-func Fail(c *spec.Spec, check, state, detail string, causes ...interface{}) {
+func Fail(c *spec.Spec, check, state, detail string, causes ...any) {
 	if isKnown(c, check, state, detail) {
 		record(abi.Record{Kind: abi.RecordSaid}, "", "known: "+check+": "+detail)
 		ownBlock().Status.Passed.Add(control.Failure{Check: check, State: state, Detail: detail})
@@ -50,7 +52,7 @@ func end(f control.Failure) {
 }
 
 // giveUp ends a run that the harness cannot finish.
-func giveUp(format string, args ...interface{}) {
+func giveUp(format string, args ...any) {
 	end(control.Failure{Check: control.HarnessCheck, Detail: fmt.Sprintf(format, args...)})
 }
 

@@ -1,8 +1,11 @@
+//go:build go1.26
+
 package harness
 
 import (
+	"cmp"
 	"fmt"
-	"sort"
+	"slices"
 	"strings"
 	"time"
 
@@ -71,9 +74,9 @@ func (h *Harness) examined(m int, at time.Duration, message string) {
 // lockPatience returns for how long a goroutine may wait for a lock without a fault.
 func (h *Harness) lockPatience() time.Duration {
 	if !defaults.Hangs.On() {
-		return later(*h.Recovery, spec.Patience)
+		return max(*h.Recovery, spec.Patience)
 	}
-	return later(h.recovery()/2, spec.Patience)
+	return max(h.recovery()/2, spec.Patience)
 }
 
 // judgeLocks reports whether an examination shows a deadlock, which fails the run if it is of a server.
@@ -125,9 +128,7 @@ func (h *Harness) judgeShutdown(m int, at time.Duration, e *waits.Examination) {
 		f, _ := waits.Innermost(e.Stack(starts[0]))
 		function, text = f.Short(), text+": it waits "+waits.Where(e.Stack(starts[0]))
 	}
-	if len(starts) > shutdownStarts {
-		starts = starts[:shutdownStarts]
-	}
+	starts = starts[:min(len(starts), shutdownStarts)]
 	switch calm := h.calmBetween(signalled, at, m) == at-signalled && h.reshaped() == ""; {
 	case calm && h.Grace > 0:
 		Fail(h.Spec, shutdownCheck, function, strings.TrimSpace(text+"\n"+e.Chain(at, starts...).String()))
@@ -184,9 +185,7 @@ func (h *Harness) checkWaits(locks, requests bool) {
 				suspects &^= spec.Only(m)
 			}
 		}
-		if most := h.lockPatience() / 10; pause > most {
-			pause = most
-		}
+		pause = min(pause, h.lockPatience()/10)
 		if suspects != 0 {
 			h.postponeWatchdog(pause)
 			h.poll(pause)
@@ -237,7 +236,7 @@ func (h *Harness) settlesRequests(m int, e *waits.Examination, since time.Durati
 // postponeWatchdog keeps a wait of the harness itself from counting as a check that does not return.
 func (h *Harness) postponeWatchdog(wait time.Duration) {
 	if h.watchdog != nil && h.watchdog.Stop() {
-		h.watchdog.Reset(later(h.untilStuck(), checkTimeout+wait))
+		h.watchdog.Reset(max(h.untilStuck(), checkTimeout+wait))
 	}
 }
 
@@ -268,10 +267,10 @@ type interval struct{ from, until time.Duration }
 // do not count, since the process that is examined has not had them yet.
 func (h *Harness) calmBetween(from, until time.Duration, examined int) (longest time.Duration) {
 	busy := append(h.disturbances(examined), interval{until, until})
-	sort.Slice(busy, func(i, j int) bool { return busy[i].from < busy[j].from })
+	slices.SortFunc(busy, func(a, b interval) int { return cmp.Compare(a.from, b.from) })
 	for _, b := range busy {
 		if b.from <= until {
-			longest, from = later(longest, b.from-from), later(from, b.until)
+			longest, from = max(longest, b.from-from), max(from, b.until)
 		}
 	}
 	return longest

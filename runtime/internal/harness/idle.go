@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -65,7 +67,7 @@ func (h *Harness) idleHeal(at time.Duration) control.Idleness {
 // crash of a machine that is down can only keep it down longer.
 func (h *Harness) idleOn(m int, s *script.Step, at time.Duration) control.Idleness {
 	l := &h.lives[m]
-	back := later(l.back, h.held(m, at))
+	back := max(l.back, h.held(m, at))
 	switch move := s.Move(); {
 	case s.Verb == scenario.Start || s.Verb == scenario.Join:
 		if back <= at {

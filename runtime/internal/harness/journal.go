@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -23,7 +25,7 @@ type Cyclic interface {
 
 // journalValues adds what the causes of a failure have as Evidence or as a Cyclic, if the run
 // keeps a journal.
-func journalValues(causes []interface{}) {
+func journalValues(causes []any) {
 	if !journal(nil) {
 		return
 	}

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -82,7 +84,7 @@ func (c condition) elapsed(o *obligation, at time.Duration) time.Duration {
 	if !c.counts(o) {
 		return 0
 	}
-	return later(0, at-later(o.opened, c.since))
+	return max(0, at-max(o.opened, c.since))
 }
 
 // due returns the first instant at which an obligation can be late.
@@ -103,7 +105,7 @@ func (l *ledger) oblige(o obligation, c condition) *obligation {
 	s.ahead &^= own
 	l.keys[o.obligationKey] = s
 	switch {
-	case ahead && (!o.recurs() || stands && o.opened-later(s.latest.at, c.since) <= o.Within):
+	case ahead && (!o.recurs() || stands && o.opened-max(s.latest.at, c.since) <= o.Within):
 		end.how = ijon.Early
 	case c.excuses(added):
 		end.how = ijon.Dropped

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -72,7 +74,7 @@ func (h *Harness) boot(m int) {
 func (h *Harness) restart(m int) {
 	l := &h.lives[m]
 	for {
-		due := later(l.back, h.held(m, Now()))
+		due := max(l.back, h.held(m, Now()))
 		if due <= Now() {
 			break
 		}
@@ -107,9 +109,7 @@ func (h *Harness) release(machines spec.Set, at time.Duration) {
 		}
 	}
 	for _, m := range machines.Numbers() {
-		if l := &h.lives[m]; l.back > at {
-			l.back = at
-		}
+		h.lives[m].back = min(h.lives[m].back, at)
 	}
 	h.notify()
 }
@@ -178,7 +178,7 @@ func (h *Harness) diskMattersSince(m int, at time.Duration) time.Duration {
 	if !defaults.Behavior.On() || time.Duration(h.block.Credit.DiskFailed[m]) > began {
 		return began
 	}
-	return later(began, at-spec.Patience)
+	return max(began, at-spec.Patience)
 }
 
 // noteDeadline records if a process that ran between two instants has reached the deadline of a SIGTERM,

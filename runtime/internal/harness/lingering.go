@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -18,13 +20,13 @@ func (h *Harness) lingersUntil() time.Duration {
 		f := &h.faults[i]
 		if !f.CrashesLater() {
 			if f.Kind != abi.Reseed && f.Until < script.Open {
-				until = later(until, f.Over())
+				until = max(until, f.Over())
 			}
 			continue
 		}
 		for m := 1; m < len(h.names); m++ {
 			if f.From.Has(m) {
-				until = later(until, h.lives[m].affectedUntil(f))
+				until = max(until, h.lives[m].affectedUntil(f))
 			}
 		}
 	}

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -21,11 +23,11 @@ func (h *Harness) Majority(of spec.Set) (members spec.Set, since time.Duration) 
 	now, up, leaving := Now(), h.upServers(), spec.Set(0)
 	for m := 1; m < len(h.names); m++ {
 		l := &h.lives[m]
-		if since = later(since, later(l.began, l.ended)); l.leaves {
+		if since = max(since, l.began, l.ended); l.leaves {
 			leaving |= spec.Only(m)
 		}
 	}
-	if since = later(since, later(h.delayedUntil(), h.changedAt(now))); since > now {
+	if since = max(since, h.delayedUntil(), h.changedAt(now)); since > now {
 		return 0, now
 	}
 	for rest := up; rest != 0; rest &= rest - 1 {
@@ -52,7 +54,7 @@ func size(s spec.Set) int { return bits.OnesCount64(uint64(s)) }
 func (h *Harness) delayedUntil() (until time.Duration) {
 	for i, at := range h.block.Status.Acted[:h.script.Length] {
 		if s := &h.script.Steps[i]; at != 0 && s.Move().Has(fault.OnGoroutine) && s.Cue < script.RareWindow {
-			until = later(until, at+time.Duration(s.Amount))
+			until = max(until, at+time.Duration(s.Amount))
 		}
 	}
 	return until
@@ -64,9 +66,9 @@ func (p *plan) changedAt(now time.Duration) (at time.Duration) {
 		switch f := &p.faults[i]; {
 		case f.Kind == abi.Reseed || f.At > now:
 		case f.Over() <= now:
-			at = later(at, f.Over())
+			at = max(at, f.Over())
 		default:
-			at = later(at, f.At)
+			at = max(at, f.At)
 		}
 	}
 	return at

@@ -1,8 +1,11 @@
+//go:build go1.26
+
 package harness
 
 import (
 	"fmt"
 	"os"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
@@ -130,7 +133,7 @@ func (h *Harness) attempt(c *call) error {
 	if !c.IsFor(c.machine) {
 		return spec.NotCalled{Err: fmt.Errorf("%s is not among its Machines", c.machine)}
 	}
-	if c.Needs != "" && spec.Index(h.made, c.Needs) < 0 && spec.Index(h.Hints, c.Needs) < 0 {
+	if c.Needs != "" && !slices.Contains(h.made, c.Needs) && !slices.Contains(h.Hints, c.Needs) {
 		return spec.NotCalled{Err: fmt.Errorf("no call has made its %s", c.Needs)}
 	}
 	workOnlyFor(control.RequestOf(c.step.Number))
@@ -139,7 +142,7 @@ func (h *Harness) attempt(c *call) error {
 	h.block.Credit.Calls[control.RequestOf(c.step.Number)]--
 	workOnlyFor(0) // the checks that follow are no part of the request
 	for _, resource := range c.Makes {
-		if err == nil && spec.Index(h.made, resource) < 0 {
+		if err == nil && !slices.Contains(h.made, resource) {
 			h.made = append(h.made, resource)
 		}
 	}
@@ -161,7 +164,7 @@ func (m *moves) followsMaker(c *call) bool {
 		if earlier == c {
 			break
 		}
-		if c.Needs != "" && earlier.Needs != c.Needs && spec.Index(earlier.Makes, c.Needs) >= 0 {
+		if c.Needs != "" && earlier.Needs != c.Needs && slices.Contains(earlier.Makes, c.Needs) {
 			return true
 		}
 	}

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -16,7 +18,7 @@ import (
 func (h *Harness) playTwin(base *baseline, t *view.Moment) {
 	for base != nil && Now() < t.At {
 		h.block.Status.Progress++
-		time.Sleep(later(0, earlier(t.At-Now(), progressTime)))
+		time.Sleep(max(0, min(t.At-Now(), progressTime)))
 	}
 	if base != nil {
 		for _, d := range h.diff(base.of[t.Machine], h.takeView(t.Machine), view.Time) {
@@ -84,7 +86,7 @@ func (h *Harness) noteWriters(calls []view.Move, noise []view.Noise) {
 func (h *Harness) learn(before *view.Node, c view.Change, machine string) *view.Node {
 	latest := h.takeView(machine)
 	for until, pause := Now()+spec.Patience, 4*firstPause; Now() < until && len(h.diff(before, latest, c)) > 0; pause *= 4 {
-		time.Sleep(earlier(pause, until-Now()))
+		time.Sleep(min(pause, until-Now()))
 		latest = h.takeView(machine)
 	}
 	if latest.Contains(view.Silent) { // it has not made all changes, so it would count against their noise

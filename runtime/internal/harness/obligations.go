@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package harness
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -114,10 +117,10 @@ func (h *Harness) newAuditor() *auditor {
 	var files []string
 	for i := range h.Machines {
 		file := h.Machines[i].File
-		if spec.Index(files, file) < 0 {
+		if !slices.Contains(files, file) {
 			files, x.programs = append(files, file), append(x.programs, 0)
 		}
-		x.programs[spec.Index(files, file)] |= spec.Only(1 + i)
+		x.programs[slices.Index(files, file)] |= spec.Only(1 + i)
 	}
 	x.timer = time.AfterFunc(script.Open, func() { new(obligationReport).send("") })
 	return x
@@ -151,9 +154,7 @@ func (h *Harness) reviewObligations(at time.Duration) {
 	x.review(at, c)
 	due := time.Duration(script.Forever)
 	for i := range x.open {
-		if next := c.due(&x.open[i], at); next < due {
-			due = next
-		}
+		due = min(due, c.due(&x.open[i], at))
 	}
 	x.due = script.Forever
 	h.reviewBy(due)

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -21,9 +23,7 @@ func observe(oneProcess bool) *reporter {
 	plan, err := share(nil)
 	must(err)
 	counters := ijon.Counters()
-	for i := range counters {
-		counters[i] = 0
-	}
+	clear(counters)
 	ijon.Enable()
 	ijon.Begin(0)
 	began, start := Now(), time.Now()

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -47,7 +49,7 @@ func (h *Harness) Start(machines ...string) {
 	for _, machine := range machines {
 		m := h.names.Number(machine)
 		l := &h.lives[m]
-		for !l.up && later(l.back, h.held(m, Now())) <= Now() {
+		for !l.up && max(l.back, h.held(m, Now())) <= Now() {
 			h.awaitChange(soonest())
 		}
 		if l.starting() {

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -42,7 +44,7 @@ func (h *Harness) noteStep(s *script.Step, at time.Duration) {
 	if s.Lasts < 0 {
 		h.open = append(h.open, at)
 	} else {
-		h.over, h.total = later(h.over, at+s.Lasts), h.total+s.Lasts
+		h.over, h.total = max(h.over, at+s.Lasts), h.total+s.Lasts
 	}
 	if !h.ticking {
 		h.ticking = true
@@ -65,10 +67,7 @@ func (h *Harness) backOff() {
 		return
 	}
 	now, acted := Now(), h.acted
-	until := now + (now - acted - busyTime)
-	if until > h.over-wakeTime {
-		until = h.over - wakeTime
-	}
+	until := min(now+(now-acted-busyTime), h.over-wakeTime)
 	for h.acted == acted && Now() < until {
 		h.awaitChange(until)
 	}
@@ -82,7 +81,7 @@ func (h *Harness) keepQuiet() {
 }
 
 // stepDeadline returns until when a step waits for its trigger or its machines, from now on.
-func (h *Harness) stepDeadline() time.Duration { return later(Now(), h.over) + h.script.Timeout }
+func (h *Harness) stepDeadline() time.Duration { return max(Now(), h.over) + h.script.Timeout }
 
 // closeOutages notes that the faults end at some time.
 func (h *Harness) closeOutages(end time.Duration) {
@@ -102,7 +101,7 @@ func (h *Harness) retryAfter() time.Duration {
 		return retryPause
 	}
 	const attemptsPerDoubling = 8
-	return later(retryPause, (Now()-h.end)/attemptsPerDoubling)
+	return max(retryPause, (Now()-h.end)/attemptsPerDoubling)
 }
 
 // NoteViolated tells the executor if it is a client that reports a violation after an outage. H is

@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package harness
 
 import (
 	"math/rand"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
@@ -39,7 +42,7 @@ func (h *Harness) beginPermits() {
 		return
 	}
 	h.offered = make(chan struct{}, permitsAfterFault)
-	h.idlePause = later(firstIdlePause, h.script.Think)
+	h.idlePause = max(firstIdlePause, h.script.Think)
 	h.idleTimer = time.AfterFunc(h.idlePause, h.giveIdlePermit)
 }
 
@@ -56,12 +59,7 @@ func (h *Harness) endPermits() {
 // isPaced reports whether a client needs permits. Only those of stock workloads do, since nobody knows what
 // a harness's own client has to do in time.
 func (h *Harness) isPaced(client int) bool {
-	for _, paced := range h.Paced {
-		if paced == client {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(h.Paced, client)
 }
 
 // awaitPermit returns when a client may make its next operation, or when the faults are over.
@@ -90,7 +88,7 @@ func (h *Harness) givePermitsFor(s *script.Step, at time.Duration) {
 }
 
 // givePermits gives n permits, and begins again with the shortest pause.
-func (h *Harness) givePermits(n int) { h.offerPermits(n, later(firstIdlePause, h.script.Think)) }
+func (h *Harness) givePermits(n int) { h.offerPermits(n, max(firstIdlePause, h.script.Think)) }
 
 // giveIdlePermit gives the permit at the end of a pause, and doubles the pause.
 func (h *Harness) giveIdlePermit() { h.offerPermits(1, 2*h.idlePause) }

@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package harness
 
 import (
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
@@ -37,7 +40,7 @@ func (p *plan) back(machine int, at time.Duration) time.Duration {
 			until = at + f.Lasts // from the end of the process on
 		}
 		if endsWithProcess := f.Has(fault.OnProcess) && !f.Has(fault.Crashes); !endsWithProcess && until < script.Open {
-			back = later(back, until)
+			back = max(back, until)
 		}
 	}
 	return back
@@ -57,7 +60,7 @@ func (p *plan) Faultless() bool {
 func (p *plan) held(machine int, now time.Duration) (until time.Duration) {
 	for _, f := range p.faults {
 		if f.From.Has(machine) && f.At <= now && f.HoldsDown() {
-			until = later(until, f.Until)
+			until = max(until, f.Until)
 		}
 	}
 	return until
@@ -65,23 +68,15 @@ func (p *plan) held(machine int, now time.Duration) (until time.Duration) {
 
 // had reports whether a fault with some traits kept a machine from working between two instants.
 func (p *plan) had(machine int, since, until time.Duration, traits fault.Traits) bool {
-	for _, f := range p.on(machine, since, until) {
-		if f.Has(traits) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(p.on(machine, since, until), func(f script.Injection) bool { return f.Has(traits) })
 }
 
 // crashes reports whether a fault ends the process of a machine at once, between two instants. A process
 // outlives a SIGTERM, and may outlive a window.
 func (p *plan) crashes(machine int, since, until time.Duration) bool {
-	for _, f := range p.faults {
-		if f.From.Has(machine) && since < f.At && f.At <= until && f.HoldsDown() && !f.CrashesLater() {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(p.faults, func(f script.Injection) bool {
+		return f.From.Has(machine) && since < f.At && f.At <= until && f.HoldsDown() && !f.CrashesLater()
+	})
 }
 
 // on returns the faults that keep a machine from working between two instants.
@@ -92,13 +87,4 @@ func (p *plan) on(machine int, since, until time.Duration) (list []script.Inject
 		}
 	}
 	return list
-}
-
-func earlier(a, b time.Duration) time.Duration { return a + b - later(a, b) }
-
-func later(a, b time.Duration) time.Duration {
-	if a > b {
-		return a
-	}
-	return b
 }

@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package harness
 
 import (
+	"bytes"
 	"math/rand"
 	"reflect"
 	"testing"
@@ -36,7 +39,7 @@ func planOf(c *spec.Spec, input []byte) *plan {
 // schedules calls f with random inputs, as the search makes them.
 func schedules(c *spec.Spec, f func(input []byte, p *plan)) {
 	rng := rand.New(rand.NewSource(1))
-	for n := 0; n < 200; n++ {
+	for range 200 {
 		input := sim.Random(rng, c.Schedules().Layout(), 100, nil)
 		f(input, planOf(c, input))
 	}

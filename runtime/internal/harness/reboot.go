@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -6,12 +8,12 @@ import (
 	"io/fs"
 	"os"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/posix"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
 // This file tells the restart of a process from the reboot of its machine. The kernel of a machine lives only as
@@ -38,7 +40,7 @@ func (h *Harness) prepareRestart(m int) {
 		h.clearMemory(m)
 	}
 	words := fmt.Sprintf("pid=%d,booted=%d", firstPID+len(l.starts)%mostPIDs*pidSpacing, l.booted)
-	l.program.Env = append([]string(nil), l.program.Env...)
+	l.program.Env = slices.Clone(l.program.Env)
 	for i, variable := range l.program.Env {
 		if strings.HasPrefix(variable, abi.EnvDisk+"=") {
 			l.program.Env[i] += "," + words
@@ -62,7 +64,7 @@ func (h *Harness) clearMemory(m int) {
 
 // emptyDir removes what is in a directory below root, but for some volumes. It follows no symbolic link.
 func emptyDir(root, dir string, volumes []string) error {
-	if spec.Index(volumes, dir) >= 0 || !isRealDir(root, dir) {
+	if slices.Contains(volumes, dir) || !isRealDir(root, dir) {
 		return nil
 	}
 	entries, err := os.ReadDir(root + dir)
@@ -87,12 +89,7 @@ func isRealDir(root, dir string) bool {
 
 // isBelowOneOf reports whether a clean name is one of some directories, or in one.
 func isBelowOneOf(name string, dirs []string) bool {
-	for _, dir := range dirs {
-		if strings.HasPrefix(name+"/", dir+"/") {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(dirs, func(dir string) bool { return strings.HasPrefix(name+"/", dir+"/") })
 }
 
 // syncDisk makes durable what the earlier processes of a machine have written. A power cut would otherwise undo

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -35,11 +37,9 @@ func (b *backoff) fail() bool {
 
 // next returns the pause in place of the usual one, when some time is left until the deadline.
 func (b *backoff) next(usual, left time.Duration) time.Duration {
-	b.pause = later(b.pause, retryPause) * 4 / 3
-	if most := left - finalSpurt; b.pause > most {
-		b.pause = most
-	}
-	b.extra = later(b.pause-usual, 0)
+	b.pause = max(b.pause, retryPause) * 4 / 3
+	b.pause = min(b.pause, left-finalSpurt)
+	b.extra = max(b.pause-usual, 0)
 	return usual + b.extra
 }
 

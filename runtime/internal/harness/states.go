@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package harness
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -206,13 +209,7 @@ func (h *Harness) hold(now holding) {
 }
 
 func (s *states) drop(which func(holding) bool) {
-	left := s.holdings[:0]
-	for _, old := range s.holdings {
-		if !which(old) {
-			left = append(left, old)
-		}
-	}
-	s.holdings = left
+	s.holdings = slices.DeleteFunc(s.holdings, which)
 }
 
 // holders returns the machines that have a state, and the one that took it last.

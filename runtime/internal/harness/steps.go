@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -38,7 +40,7 @@ func (h *Harness) play() (end time.Duration) {
 		if h.checkCostAtStep(i); s.Verb != scenario.Wait {
 			h.enter(control.Acting)
 		}
-		last = later(at, soonest())
+		last = max(at, soonest())
 		h.block.Status.Acted[i] = last
 		h.noteStep(s, last)
 		h.inject(s, script.Injection{Kind: abi.Reseed, From: spec.Clients | h.names.Servers(), At: last, Until: last, Arg: h.block.Experiment.Seed(i, s.Seed)})
@@ -60,12 +62,12 @@ func (h *Harness) play() (end time.Duration) {
 			last = soonest()
 		}
 		if over := s.End(last); s.Cue < script.RareWindow && over < script.Open {
-			end = later(end, over)
+			end = max(end, over)
 		}
-		end = later(end, later(last, s.Closes))
+		end = max(end, last, s.Closes)
 	}
 	h.block.Await(h.script.Length)
-	return later(end, later(h.script.Until, h.openUntil()))
+	return max(end, h.script.Until, h.openUntil())
 }
 
 // openUntil returns until when the steps' faults without a duration last at least, if no step has
@@ -73,7 +75,7 @@ func (h *Harness) play() (end time.Duration) {
 func (h *Harness) openUntil() (end time.Duration) {
 	for i, f := range h.faults {
 		if f.Until == script.Open && h.shared.Faults[i].Step >= 0 {
-			end = later(end, f.At+schedule.LeastTime)
+			end = max(end, f.At+schedule.LeastTime)
 		}
 	}
 	return end
@@ -226,7 +228,7 @@ var effects = map[scenario.Verb]effect{
 		}
 	},
 	scenario.Start: func(h *Harness, _ *script.Step, at time.Duration, on spec.Set) { h.release(on, at) },
-	scenario.Join:  func(h *Harness, s *script.Step, at time.Duration, on spec.Set) { h.admit(on, at+later(s.Lasts, 0)) },
+	scenario.Join:  func(h *Harness, s *script.Step, at time.Duration, on spec.Set) { h.admit(on, at+max(s.Lasts, 0)) },
 	scenario.Heal: func(h *Harness, _ *script.Step, at time.Duration, _ spec.Set) {
 		h.noteHealedAtOnce(at)
 		h.shorten(at, healable)
@@ -241,7 +243,6 @@ func healable(f *script.Injection) bool { return !f.HoldsDown() }
 func beforeStart(do func(*Harness, int, *script.Step) error) effect {
 	return func(h *Harness, s *script.Step, _ time.Duration, on spec.Set) {
 		for _, m := range on.Numbers() {
-			m := m
 			h.lives[m].pending = append(h.lives[m].pending, func() error { return do(h, m, s) })
 		}
 	}
@@ -264,9 +265,8 @@ func (h *Harness) inject(s *script.Step, f script.Injection) {
 func (h *Harness) shorten(at time.Duration, which func(*script.Injection) bool) {
 	for i := range h.faults {
 		if f := &h.faults[i]; f.Until > at && which(f) {
-			if f.Until = at; h.shared.Faults[i].Until > int64(at) { // a window closes at its injection
-				h.shared.Faults[i].Until = int64(at)
-			}
+			f.Until = at
+			h.shared.Faults[i].Until = min(h.shared.Faults[i].Until, int64(at)) // a window closes at its injection
 		}
 	}
 }

@@ -1,9 +1,12 @@
+//go:build go1.26
+
 package harness
 
 import (
 	"fmt"
 	"reflect"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
@@ -34,15 +37,12 @@ func (h *Harness) stuck() {
 }
 
 // goroutinesIn returns those that are in one of some functions, and have called code of the user's from there.
-func goroutinesIn(e *waits.Examination, functions ...interface{}) []int {
+func goroutinesIn(e *waits.Examination, functions ...any) []int {
 	return e.Select(func(stack string, _ *waits.Wait) bool {
 		_, inUser := waits.Innermost(stack)
-		for _, f := range functions {
-			if inUser && strings.Contains(stack, runtime.FuncForPC(reflect.ValueOf(f).Pointer()).Name()+"(") {
-				return true
-			}
-		}
-		return false
+		return slices.ContainsFunc(functions, func(f any) bool {
+			return inUser && strings.Contains(stack, runtime.FuncForPC(reflect.ValueOf(f).Pointer()).Name()+"(")
+		})
 	})
 }
 

@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package harness
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -150,7 +153,7 @@ func (h *Harness) beginViews() bool {
 func (h *Harness) endViews(phase control.Phase) {
 	h.saveViews()
 	if h.watchdog != nil {
-		h.overslept = later(h.overslept, Now()-h.end)
+		h.overslept = max(h.overslept, Now()-h.end)
 		h.watchdog.Reset(h.untilStuck())
 	}
 	h.enter(phase)
@@ -163,11 +166,11 @@ func (h *Harness) saveViews() {
 }
 
 // viewPatience returns how long a view may take to be right.
-func (h *Harness) viewPatience() time.Duration { return later(h.recovery(), spec.Patience) }
+func (h *Harness) viewPatience() time.Duration { return max(h.recovery(), spec.Patience) }
 
 // pauseViews waits before a view is made again. The last one comes just after the patience since some time is over.
 func (h *Harness) pauseViews(began, pause time.Duration) {
-	time.Sleep(earlier(pause, later(began+h.viewPatience()-Now(), 0)+firstPause))
+	time.Sleep(min(pause, max(began+h.viewPatience()-Now(), 0)+firstPause))
 }
 
 // viewers returns the machines through which views are made.
@@ -232,12 +235,7 @@ func (h *Harness) diff(before, after *view.Node, c view.Change) (found []view.Di
 }
 
 func (h *Harness) allows(c view.Change, before *view.Node, d view.Difference) bool {
-	for _, client := range h.Views {
-		if !d.Silent && client.Allows(c, before, d) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(h.Views, func(client view.Client) bool { return !d.Silent && client.Allows(c, before, d) })
 }
 
 // awaitQuiet ends the work of the clients, and waits until what they have begun is over.
@@ -248,18 +246,13 @@ func (h *Harness) awaitQuiet() {
 	}
 	var longest time.Duration
 	for _, client := range h.Views {
-		longest = later(longest, client.Quiet())
+		longest = max(longest, client.Quiet())
 	}
 	time.Sleep(longest)
 }
 
 func (h *Harness) isOperating() bool {
-	for _, since := range h.operating {
-		if since != 0 {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(h.operating, func(since time.Duration) bool { return since != 0 })
 }
 
 // settle makes views through all machines until they are the same, and returns those. It returns nil

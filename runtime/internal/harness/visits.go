@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package harness
 
 import (
+	"slices"
 	"unsafe"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -147,12 +150,7 @@ func (r *reporter) tell(m int, s visitReport) {
 }
 
 func (r *reporter) tracked(name uint64) bool {
-	for _, t := range &r.plan.Watch.Tracked {
-		if t == name {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(r.plan.Watch.Tracked[:], name)
 }
 
 // count records a visit for a census. Changes are counted apart, as they may be rare where

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package harness
 
 import (
@@ -22,7 +24,7 @@ func TestInjected(t *testing.T) {
 		name    string
 		machine int
 		at      int64
-		detail  interface{}
+		detail  any
 		want    bool
 	}{
 		{"wrapped", 1, 15, full, true},

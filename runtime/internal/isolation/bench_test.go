@@ -1,4 +1,4 @@
-//go:build linux || darwin
+//go:build go1.26 && (linux || darwin)
 
 package isolation
 

@@ -1,8 +1,11 @@
+//go:build go1.26
+
 package isolation
 
 import (
+	"cmp"
 	"math"
-	"sort"
+	"slices"
 )
 
 // A chain is a run of versions of a key with no other version between them. The first chain of a
@@ -97,9 +100,9 @@ func (c *checker) orderChains() {
 			}
 		}
 		chains := k.chains[1:]
-		sort.SliceStable(chains, func(i, j int) bool { return chains[i].first.time < chains[j].first.time })
+		slices.SortStableFunc(chains, func(a, b *chain) int { return cmp.Compare(a.first.time, b.first.time) })
 		breakCycles(chains)
-		sort.SliceStable(chains, func(i, j int) bool { return chains[i].last.time < chains[j].last.time })
+		slices.SortStableFunc(chains, func(a, b *chain) int { return cmp.Compare(a.last.time, b.last.time) })
 	}
 }
 

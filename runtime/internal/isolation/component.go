@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package isolation
 
 // A state is a node, times two, plus one if the path to it ends with an rw edge that matters.
@@ -98,9 +100,8 @@ func (t *tarjan) leave() {
 		t.finished = append(t.finished, f.state>>1)
 	}
 	if f.low < t.of[f.state] {
-		if parent := &t.path[len(t.path)-1]; f.low < parent.low {
-			parent.low = f.low
-		}
+		parent := &t.path[len(t.path)-1]
+		parent.low = min(parent.low, f.low)
 		return
 	}
 	members := t.stack[f.low-1:]

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package isolation checks a history of transactions against an isolation level.
 //
 // The method is that of Kingsbury and Alvaro ("Elle: inferring isolation anomalies from experimental

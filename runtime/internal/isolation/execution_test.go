@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package isolation
 
 import (
+	"maps"
 	"math/rand"
 	"strconv"
 	"strings"
@@ -31,9 +34,7 @@ func (x execution) completes() bool {
 		done = done && txn.Outcome == Indeterminate
 		if x.mayCommit(t) {
 			after := snapshot{}
-			for k, v := range x.states[len(x.order)] {
-				after[k] = v
-			}
+			maps.Copy(after, x.states[len(x.order)])
 			for _, op := range txn.Ops {
 				after[op.Key] = apply(after[op.Key], op)
 			}

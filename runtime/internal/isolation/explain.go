@@ -1,13 +1,16 @@
+//go:build go1.26
+
 package isolation
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
 var relationNames = map[relation]string{ww: "ww", wr: "wr", rw: "rw", rt: "rt"}
 
-func report(name string, txns []int, format string, args ...interface{}) *Anomaly {
+func report(name string, txns []int, format string, args ...any) *Anomaly {
 	return &Anomaly{Name: name, Summary: fmt.Sprintf(format, args...), Txns: unique(txns)}
 }
 
@@ -25,7 +28,7 @@ func (c *checker) cycle(steps []step, realTime bool) *Anomaly {
 		a.Name += "-realtime"
 		a.Summary += ", given that a transaction comes after all that finished before it began"
 	}
-	return c.explain(a, append(append([]step(nil), steps[first:]...), steps[:first]...))
+	return c.explain(a, slices.Concat(steps[first:], steps[:first]))
 }
 
 // interleaved reports that the append w directly follows p, which is not its transaction's last.
@@ -87,12 +90,7 @@ func (c *checker) appendedAfter(k *key, w, p write) (string, []int) {
 
 // shows reports whether a read of a list has a value.
 func (k *key) shows(value string) bool {
-	for _, v := range k.longest.op.List {
-		if v == value {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(k.longest.op.List, value)
 }
 
 // whyRegister is whyList for a register.

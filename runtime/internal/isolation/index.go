@@ -1,7 +1,11 @@
+//go:build go1.26
+
 package isolation
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"sort"
 )
 
@@ -79,7 +83,7 @@ func newChecker(history []Txn) *checker {
 			c.add(k, t, op)
 		}
 	}
-	sort.SliceStable(c.byCall, func(i, j int) bool { return history[c.byCall[i]].Call < history[c.byCall[j]].Call })
+	slices.SortStableFunc(c.byCall, func(a, b int) int { return cmp.Compare(history[a].Call, history[b].Call) })
 	return c
 }
 

@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package isolation
 
 import (
 	"math/rand"
+	"slices"
 	"strconv"
 	"testing"
 )
@@ -14,12 +17,7 @@ type load struct {
 }
 
 func (l load) violates(level Level) bool {
-	for _, violated := range l.levels {
-		if violated == level {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(l.levels, level)
 }
 
 var kindNames = map[Kind]string{Append: "lists", Write: "registers"}

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package isolation
 
 // resolveReads finds the version that each read saw, or the reason why there is none.

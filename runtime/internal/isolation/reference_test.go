@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package isolation
 
 // A reference decides each dependency from its definition, without indexes or auxiliary nodes.

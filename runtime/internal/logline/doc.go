@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package logline finds the message that says why a program has ended, and reduces a line of a
 // log to the key by which failures are grouped.
 package logline

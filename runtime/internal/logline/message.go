@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package logline
 
 import (
@@ -118,7 +120,7 @@ func Key(line string, names spec.Roster) string {
 
 // fromJSON returns the message and error of a structured line, or else the line.
 func fromJSON(line string) string {
-	var fields map[string]interface{}
+	var fields map[string]any
 	if json.Unmarshal([]byte(line), &fields) != nil {
 		return line
 	}

@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package logline
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 
@@ -13,7 +16,7 @@ import (
 func Words(line string, names spec.Roster) string {
 	var words []string
 	for _, word := range strings.FieldsFunc(line, func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsDigit(c) }) {
-		if len(words) < maxWords && !strings.ContainsAny(word, "0123456789") && spec.Index(names, word) < 0 && spec.Index(words, word) < 0 {
+		if len(words) < maxWords && !strings.ContainsAny(word, "0123456789") && !slices.Contains(names, word) && !slices.Contains(words, word) {
 			words = append(words, word)
 		}
 	}

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package monitor is the memory through which a search watches the states of a run in progress. The
 // search says which states it knows ([Known]) and which it wants ([Wants]). The machines note their
 // visits in the [Monitor], and the search reads those whenever the run pauses.
@@ -9,6 +11,4 @@
 //
 // What the machines call must not allocate or take simulated time. That rules out the hash functions
 // of package ijon, which note their arguments in a run of a search.
-//
-// The package is compiled into targets: Go 1.17 syntax, and std only.
 package monitor

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package monitor
 
 // Limits of what a search can know. The hash tables are at most half full.

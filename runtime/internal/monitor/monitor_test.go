@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package monitor
 
 import (
@@ -75,7 +77,7 @@ func TestSee(t *testing.T) {
 
 func TestNewsAreBoundedAndKeepTheBestRecord(t *testing.T) {
 	m := watching(Wants{})
-	for i := 0; i < 2*maxNews; i++ {
+	for i := range 2 * maxNews {
 		see(m, ijon.Visit{Name: "step", Value: strconv.Itoa(i), Rank: uint64(10 + i)}, Moment{})
 		see(m, ijon.Visit{Name: "elected", Value: strconv.Itoa(i)}, Moment{})
 	}

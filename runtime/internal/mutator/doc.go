@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package mutator is the table of the ways in which a search plans a run. A mutator starts a new cluster, or
 // takes the scenario of a feature and continues or varies it. It returns a plan for package generate.
 //
@@ -6,6 +8,4 @@
 //
 // The weights are shares of the cost, which package search scales as the sweep ends. A mutator stays only if
 // a benchmark is worse without it, which "-x without=NAME" measures (bench/README.md).
-//
-// The package is compiled into targets: Go 1.17 syntax, and std only.
 package mutator

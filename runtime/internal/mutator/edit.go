@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package mutator
 
 import (
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
@@ -35,9 +38,7 @@ func newDraft(in Input) *draft {
 
 // touch notes that a step and all after it may differ from the feature's scenario.
 func (d *draft) touch(i int) {
-	if i < d.same {
-		d.same = i
-	}
+	d.same = min(d.same, i)
 }
 
 // plan returns the plan of the draft. It keeps the steps before the first edit as a prefix, and that edit's cue.
@@ -71,7 +72,7 @@ func (d *draft) remove(i int) {
 	} else if i > 0 && d.steps[i].When == nil && d.steps[i-1].Verb == scenario.Do {
 		next.At = d.steps[i].At // the time that the call before has needed
 	}
-	d.steps = append(d.steps[:i], d.steps[i+1:]...)
+	d.steps = slices.Delete(d.steps, i, i+1)
 }
 
 // duringFault reports whether a fault that has begun before a step lasts until about then.
@@ -102,7 +103,7 @@ func (d *draft) insert(i int, step generate.Step) {
 	if step.Edit == generate.Same {
 		d.steps[i].At += 10 * time.Millisecond
 	}
-	d.steps = append(d.steps[:i], append([]generate.Step{step}, d.steps[i:]...)...)
+	d.steps = slices.Insert(d.steps, i, step)
 }
 
 // position draws a step that acts. The later ones are likelier: they are nearer to the feature.

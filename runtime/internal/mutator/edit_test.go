@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package mutator
 
 import (
@@ -32,7 +34,7 @@ func inputOf(t *testing.T, seed uint64, steps string) Input {
 
 // callSteps returns steps that call operations A, B and so on, and one that waits.
 func callSteps(n int) (text string) {
-	for i := 0; i < n; i++ {
+	for i := range n {
 		text += fmt.Sprintf("after 100ms: do %c on a; ", 'A'+i)
 	}
 	return text + "after 100ms: wait"
@@ -55,7 +57,7 @@ func outline(p *generate.Plan) string {
 
 func TestEachEditOfVary(t *testing.T) {
 	got := map[string]bool{}
-	for seed := uint64(0); seed < 100; seed++ {
+	for seed := range uint64(100) {
 		for _, e := range edits {
 			d := newDraft(inputOf(t, seed, callSteps(3)))
 			e.apply(d, 1)
@@ -98,7 +100,7 @@ func TestPlansLeaveTheEntryAsItIs(t *testing.T) {
 		strings.Repeat("after 1ms: do A k=x on a; when full: after 1ms, kill it for 1s; after 1s: wait; ", 6) + "when empty: wait",
 	} {
 		for _, m := range All {
-			for seed := uint64(0); seed < 30; seed++ {
+			for seed := range uint64(30) {
 				in := inputOf(t, seed, steps)
 				if m.Suits == nil || !m.Suits(in.From) {
 					break

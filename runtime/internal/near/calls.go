@@ -1,11 +1,13 @@
+//go:build go1.26
+
 package near
 
 import (
 	"math"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/operation"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -68,7 +70,7 @@ func (n *Neighborhood) operationOf(a *scenario.Action) *operation.Operation {
 // isMade reports whether a step before step i makes a kind of resource.
 func (n *Neighborhood) isMade(resource string, i int) bool {
 	for k := range n.base.Steps[:i] {
-		if o := n.operationOf(&n.base.Steps[k].Action); o != nil && spec.Index(o.Makes, resource) >= 0 {
+		if o := n.operationOf(&n.base.Steps[k].Action); o != nil && slices.Contains(o.Makes, resource) {
 			return true
 		}
 	}
@@ -83,7 +85,7 @@ func (n *Neighborhood) callWeight(o *operation.Operation, i int) float64 {
 		switch other := n.operationOf(&n.base.Steps[k].Action); {
 		case other == o:
 			weight = math.Max(weight, called)
-		case other != nil && k >= i && spec.Index(o.Makes, other.Needs) >= 0 && !n.isMade(other.Needs, k):
+		case other != nil && k >= i && slices.Contains(o.Makes, other.Needs) && !n.isMade(other.Needs, k):
 			weight = wanted
 		}
 	}

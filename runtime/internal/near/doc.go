@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package near lists the scenarios that differ from one scenario by a single edit, or by two.
 //
 // The mutators of a search draw their steps while a run is in progress, and so know only the steps that a search
@@ -8,6 +10,4 @@
 // only on the scenario, the harness and a [Survey] of one run, so every worker has the same order. Most weight
 // goes to one more call on the scenario's own objects (calls.go), and to one more fault between the steps or at a
 // state that few of them pass (faults.go). The rest goes to changes of the steps that are there (steps.go).
-//
-// The package is compiled into targets: Go 1.17 syntax, and std only.
 package near

@@ -1,8 +1,11 @@
+//go:build go1.26
+
 package near
 
 import (
+	"cmp"
 	"fmt"
-	"sort"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -55,21 +58,18 @@ func (all Edits) String() string {
 // Evade reports whether the edits remove any step, or put another in the place of the given one. A run of such
 // edits does not show that the scenario can be played as it was meant.
 func (all Edits) Evade(step int) bool {
-	for _, e := range all {
-		if e.Kind == removedStep || e.from == step && e.to == step+1 && len(e.with) == 1 {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(all, func(e *Edit) bool {
+		return e.Kind == removedStep || e.from == step && e.to == step+1 && len(e.with) == 1
+	})
 }
 
 // Apply returns the scenario with some edits that do not overlap.
 func (n *Neighborhood) Apply(edits Edits) *scenario.Scenario {
-	edits = append(Edits(nil), edits...)
-	sort.SliceStable(edits, func(i, j int) bool { return edits[i].from+edits[i].to > edits[j].from+edits[j].to })
+	edits = slices.Clone(edits)
+	slices.SortStableFunc(edits, func(a, b *Edit) int { return cmp.Compare(b.from+b.to, a.from+a.to) })
 	s := n.base.Clone()
 	for _, e := range edits { // the later first, so that the other still finds its steps
-		s.Steps = append(append(s.Steps[:e.from:e.from], e.with...), s.Steps[e.to:]...)
+		s.Steps = slices.Concat(s.Steps[:e.from], e.with, s.Steps[e.to:])
 		if e.header != nil {
 			e.header(s)
 		}
@@ -78,15 +78,13 @@ func (n *Neighborhood) Apply(edits Edits) *scenario.Scenario {
 }
 
 // add lists an edit, unless an earlier one has the same text, and so does the same.
-func (n *Neighborhood) add(e Edit, format string, args ...interface{}) {
+func (n *Neighborhood) add(e Edit, format string, args ...any) {
 	if e.weight <= n.floor {
 		return
 	}
 	e.text = fmt.Sprintf(format, args...)
 	if same := n.named[e.text]; same != nil {
-		if same.weight < e.weight {
-			same.weight = e.weight
-		}
+		same.weight = max(same.weight, e.weight)
 		return
 	}
 	n.Edits, n.named[e.text] = append(n.Edits, &e), &e
@@ -97,7 +95,7 @@ func (n *Neighborhood) add(e Edit, format string, args ...interface{}) {
 
 // order sorts the edits, and drops those beyond the limit.
 func (n *Neighborhood) order() {
-	sort.SliceStable(n.Edits, func(i, j int) bool { return n.Edits[i].weight > n.Edits[j].weight })
+	slices.SortStableFunc(n.Edits, func(a, b *Edit) int { return cmp.Compare(b.weight, a.weight) })
 	if len(n.Edits) <= MaxEdits {
 		return
 	}

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package near
 
 import (
@@ -78,14 +80,7 @@ func (n *Neighborhood) untilEnd(i int) time.Duration {
 			lasts += step.At
 		}
 	}
-	return shorter(lasts, longest)
-}
-
-func shorter(a, b time.Duration) time.Duration {
-	if a < b {
-		return a
-	}
-	return b
+	return min(lasts, longest)
 }
 
 // addFaults lists the edits that add a fault before step i. It is short, or lasts as long as the later steps, or
@@ -150,7 +145,7 @@ func (n *Neighborhood) addAtStates(i int) {
 			continue
 		}
 		if f.Kind == feature.Written { // the items of a covergroup are sampled at the same moment
-			group := strings.SplitN(f.Trigger.Name, ".", 2)[0]
+			group, _, _ := strings.Cut(f.Trigger.Name, ".")
 			if first[group] == "" {
 				first[group] = f.Trigger.Name
 			} else if first[group] != f.Trigger.Name {
@@ -176,7 +171,7 @@ func (n *Neighborhood) actionsAt(f *feature.Feature, i int, add func(factor floa
 		delays, faults = 1, 0.1
 	}
 	if n.cluster.Faults&fault.Pause != 0 && len(n.cluster.Own) == 0 && f.Trigger.Kind != scenario.Syscall {
-		add(delays, scenario.Action{Verb: scenario.Delay, Target: it, By: shorter(2*n.untilEnd(i), longest), For: scenario.Open})
+		add(delays, scenario.Action{Verb: scenario.Delay, Target: it, By: min(2*n.untilEnd(i), longest), For: scenario.Open})
 		add(delays/3, scenario.Action{Verb: scenario.Delay, Target: it, By: 3 * time.Second, For: scenario.Open})
 	}
 	if feature.IsOnClients(f.Trigger) { // that machine has no faults

@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package near
 
 import (
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
@@ -167,10 +170,5 @@ func (n *Neighborhood) Draw(r *mutate.RNG, count int) (drawn Edits) {
 }
 
 func (all Edits) overlap(e *Edit) bool {
-	for _, other := range all {
-		if e.overlaps(other) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(all, e.overlaps)
 }

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package near
 
 import (
@@ -49,14 +51,14 @@ func NewProbe(s *scenario.Scenario, c *schedule.Spec) *Probe {
 // the probe has passed as in a [Survey].
 func (p *Probe) Reach(passed [][]*feature.Feature) (reach []float64) {
 	const annotationSites, mostSites = 8, 8
-	key := func(f *feature.Feature) interface{} {
+	key := func(f *feature.Feature) any {
 		if f.Kind == feature.Written { // its value may be the name of the operation
 			return f.Topic
 		}
 		return f
 	}
 	var each [][]*feature.Feature
-	times := map[interface{}]float64{}
+	times := map[any]float64{}
 	for i := 0; i < len(p.steps) && p.steps[i]+1 < len(passed); i++ {
 		each = append(each, passed[p.steps[i]+1])
 		for _, f := range each[i] {

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package near
 
 import (
@@ -15,7 +17,7 @@ func (n *Neighborhood) changeHeader() {
 		n.add(Edit{Kind: otherLine, weight: 1 / float64(k), header: func(s *scenario.Scenario) { s.Seed = seed }}, "write \"seed %d\"", seed)
 	}
 	for _, think := range []time.Duration{4 * time.Millisecond, time.Second} {
-		if think := think; n.cluster.Clients && think != n.base.Think {
+		if n.cluster.Clients && think != n.base.Think {
 			n.add(Edit{Kind: otherLine, weight: 0.3, header: func(s *scenario.Scenario) { s.Think = think }}, "write \"think %v\"", think)
 		}
 	}
@@ -63,7 +65,7 @@ func (n *Neighborhood) varyFault(a scenario.Action, add func(factor float64, a s
 	if a.Verb == scenario.Delay || a.For <= 0 || a.Target.Kind != scenario.It && len(a.Target.Names) != 1 {
 		return
 	}
-	n.faultsOn(a.Target, shorter(a.For, longest), func(weight float64, other scenario.Action) {
+	n.faultsOn(a.Target, min(a.For, longest), func(weight float64, other scenario.Action) {
 		if other.Verb != a.Verb {
 			add(weight/2, other)
 		}
@@ -83,7 +85,7 @@ func otherLengths(d time.Duration) []time.Duration {
 	if d < 10*time.Microsecond {
 		return nil
 	}
-	return []time.Duration{shorter(4*d, longest), (d / 4).Round(time.Microsecond), shorter(32*d, longest)}
+	return []time.Duration{min(4*d, longest), (d / 4).Round(time.Microsecond), min(32*d, longest)}
 }
 
 // moveStep lists the edits that let step i act sooner or later.
@@ -129,7 +131,7 @@ func (n *Neighborhood) copyStep(i int) {
 		if step.When == nil && kind == addedCall {
 			again = n.timed(k, gap, step.Action)
 		} else if step.When == nil {
-			again = n.timed(k, shorter(step.At, longest), step.Action)
+			again = n.timed(k, min(step.At, longest), step.Action)
 		}
 		if k <= i+1 || kind == addedFault || n.callable(k) != nil {
 			n.insert(kind, weight, k, again)

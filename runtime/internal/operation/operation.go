@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package operation
 
 import (
+	"slices"
 	"strconv"
 
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -62,12 +65,12 @@ func Named(all []*Operation, name string) *Operation {
 
 // IsFor reports whether the operation may be called for a server.
 func (o *Operation) IsFor(machine string) bool {
-	return len(o.Machines) == 0 || contains(o.Machines, machine)
+	return len(o.Machines) == 0 || slices.Contains(o.Machines, machine)
 }
 
 // IsServedBy reports whether a call that names a server also goes to that server.
 func (o *Operation) IsServedBy(machine string) bool {
-	return len(o.Servers) == 0 || contains(o.Servers, machine)
+	return len(o.Servers) == 0 || slices.Contains(o.Servers, machine)
 }
 
 // Arg returns the argument with a name, or nil.
@@ -81,19 +84,10 @@ func (o *Operation) Arg(name string) *Arg {
 }
 
 // Has reports whether a value is one of the argument's Values.
-func (a *Arg) Has(value string) bool { return contains(a.Values, value) }
+func (a *Arg) Has(value string) bool { return slices.Contains(a.Values, value) }
 
 // Draws reports whether a search draws a value, which may be a rare one.
-func (a *Arg) Draws(value string) bool { return a.Has(value) || contains(a.Rare, value) }
-
-func contains(list []string, s string) bool {
-	for _, own := range list {
-		if own == s {
-			return true
-		}
-	}
-	return false
-}
+func (a *Arg) Draws(value string) bool { return a.Has(value) || slices.Contains(a.Rare, value) }
 
 // A Status says how far a call has got.
 type Status uint8

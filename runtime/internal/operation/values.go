@@ -1,6 +1,12 @@
+//go:build go1.26
+
 package operation
 
-import "github.com/ijongo/ijongo/runtime/scenario"
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
 
 // A step may leave out an argument that has its first value. A stored scenario must not, since the
 // harness may get another first value. This file converts between the two forms of a call.
@@ -10,12 +16,7 @@ type Span struct{ From, To int }
 
 // HasAny reports whether a call gives one of the arguments. given has an element for each index.
 func (s Span) HasAny(given []bool) bool {
-	for _, is := range given[s.From:s.To] {
-		if is {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(given[s.From:s.To], true)
 }
 
 // An Implication says when a call uses the first value of an optional argument that it does not give.
@@ -41,11 +42,11 @@ func (o *Operation) Complete(args scenario.Choices) (all scenario.Choices) {
 // same have the same brief form.
 func (o *Operation) Brief(args scenario.Choices) (brief scenario.Choices) {
 	used := o.used(o.given(args))
-	given := append([]bool(nil), used...)
+	given := slices.Clone(used)
 	for i := len(given) - 1; i >= 0; i-- {
 		if given[i] && o.choice(i, args).Value == o.Args[i].Values[0] {
 			given[i] = false
-			given[i] = !equal(o.used(given), used)
+			given[i] = !slices.Equal(o.used(given), used)
 		}
 	}
 	for i := range given {
@@ -88,13 +89,4 @@ func (o *Operation) choice(i int, args scenario.Choices) scenario.Choice {
 		}
 	}
 	return scenario.Choice{Name: a.Name, Value: a.Values[0]}
-}
-
-func equal(a, b []bool) bool {
-	for i := range a {
-		if a[i] != b[i] {
-			return false
-		}
-	}
-	return true
 }

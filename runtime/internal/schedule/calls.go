@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package schedule
 
 import (
 	"math/bits"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
@@ -10,12 +13,7 @@ import (
 
 // HasWorkload reports whether the cluster has operations that only a search calls.
 func (c *Spec) HasWorkload() bool {
-	for _, o := range c.Operations {
-		if !o.Background {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(c.Operations, func(o *operation.Operation) bool { return !o.Background })
 }
 
 // calls makes those of a schedule. Each follows from the seed and the events up to its own, and

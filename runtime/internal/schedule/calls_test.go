@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package schedule
 
 import (
@@ -59,7 +61,7 @@ func storedCalls(seed, size int) []byte {
 func goldenCalls() []byte {
 	var b bytes.Buffer
 	all := streamOperations()
-	for seed := 0; seed < 6; seed++ {
+	for seed := range 6 {
 		c := shapes[2].spec(fault.Kill)
 		c.Operations = all
 		for _, step := range c.Decode(storedCalls(seed, 107)).Scenario().Steps {

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package schedule
 
 import (
@@ -58,9 +60,7 @@ func (s *Schedule) Scenario() *scenario.Scenario {
 		if e.Span == fault.Long {
 			end += LeastTime // clients see what comes of its end
 		}
-		if end > out.Until {
-			out.Until = end
-		}
+		out.Until = max(out.Until, end)
 	}
 	c.widen(out)
 	return out

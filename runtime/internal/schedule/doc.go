@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package schedule says what a search may choose in a cluster ([Spec], [Spec.Permit]), and decodes schedules
 // of bytes into such scenarios ([Spec.Decode]). Those are the inputs of AFL++, and some stored inputs.
 // The native search draws scenarios itself (package generate).
@@ -20,6 +22,4 @@
 //
 // A prefix of the events makes a run that begins as the whole one does, up to the time of the
 // next event. Inputs are stored, so their meaning is fixed: testdata/schedules.golden.
-//
-// The package is compiled into targets: Go 1.17 syntax, and std only.
 package schedule

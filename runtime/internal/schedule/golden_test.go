@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package schedule
 
 import (
@@ -87,8 +89,8 @@ var inputSizes = []int{0, 5, 11, 17, 20, 41, 161, 161, 611, 2500}
 // and mask. It counts the verbs in these.
 func golden(verbs map[scenario.Verb]int) []byte {
 	var b bytes.Buffer
-	for kind := 0; kind < storedEvents; kind++ {
-		for seed := 0; seed < 3; seed++ {
+	for kind := range storedEvents {
+		for seed := range 3 {
 			input := noise(100*kind+seed, 17)
 			input[11] = byte(kind)
 			fmt.Fprintf(&b, "%x %v\n", input, shapes[3].convert(fault.All, input).Steps[0])

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package schedule
 
 import (
@@ -115,10 +117,7 @@ func (s *Schedule) decode(r record) event {
 		e.choice += bothWays - e.choice%directions
 	}
 	if e.Span == fault.Long { // the cluster first has time to get over the events before
-		e.at, e.lasts = e.at+LeastTime, outageOf(r[lastsByte])
-		if e.lasts > s.spec.LongestOutage {
-			e.lasts = s.spec.LongestOutage
-		}
+		e.at, e.lasts = e.at+LeastTime, min(outageOf(r[lastsByte]), s.spec.LongestOutage)
 	}
 	return e
 }

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package schedule
 
 import (
@@ -15,7 +17,7 @@ import (
 func arbitrary(seed, n int) []byte { return noise(int(testseed.Of(uint64(seed))), n) }
 
 func TestPositionWrapsAround(t *testing.T) {
-	for b := 0; b < 256; b++ {
+	for b := range 256 {
 		input := arbitrary(b, headerBytes+recordBytes)
 		input[headerBytes] = byte(b)
 		c := shapes[2].spec(fault.All)
@@ -29,7 +31,7 @@ func TestPositionWrapsAround(t *testing.T) {
 // TestPrefix: the first events alone have the same steps, up to when the next event would come.
 func TestPrefix(t *testing.T) {
 	const events = 7
-	for seed := 0; seed < 200; seed++ {
+	for seed := range 200 {
 		input := arbitrary(seed, 611)
 		prefix := shapes[3].convert(fault.All, input[:headerBytes+events*recordBytes]).Steps
 		whole := shapes[3].convert(fault.All, input).Steps
@@ -46,7 +48,7 @@ func TestPrefix(t *testing.T) {
 func TestStartup(t *testing.T) {
 	const runs = 400
 	c, early := shape{machines: 3, startup: time.Minute}.spec(fault.All), 0
-	for seed := 0; seed < runs; seed++ {
+	for seed := range runs {
 		if c.Decode(arbitrary(seed, 17)).Scenario().Steps[0].At < c.Startup {
 			early++
 		}
@@ -89,7 +91,7 @@ from 6s to 7s when rare on a: kill it`))
 
 // decoded returns the steps of some arbitrary inputs.
 func decoded(c *Spec) (steps []scenario.Step) {
-	for seed := 0; seed < 100; seed++ {
+	for seed := range 100 {
 		steps = append(steps, c.Decode(arbitrary(seed, 200)).Scenario().Steps...)
 	}
 	return steps
@@ -130,7 +132,7 @@ func TestDecodedOutages(t *testing.T) {
 	for _, limit := range []time.Duration{0, 30 * time.Second, time.Minute} {
 		c, long, rest := shapes[3].spec(masks[0]), 0, 0
 		c.LongestOutage = limit
-		for seed := 0; seed < 200; seed++ {
+		for seed := range 200 {
 			s, before := c.Decode(arbitrary(seed, 161)).Scenario(), long+rest
 			for i, step := range s.Steps {
 				switch end := step.At + step.For; {

@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package schedule
 
 import (
 	"math"
+	"slices"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
@@ -59,12 +62,7 @@ func weightOf(o *operation.Operation) float64 {
 }
 
 func makes(o *operation.Operation, resource string) bool {
-	for _, made := range o.Makes {
-		if made == resource {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(o.Makes, resource)
 }
 
 // newSwarm returns a swarm of some of the operations, of which there is one at least.
@@ -95,12 +93,7 @@ func newSwarm(all []*operation.Operation, r *mutate.RNG) *swarm {
 }
 
 func (w *swarm) has(o *operation.Operation) bool {
-	for _, own := range w.menu {
-		if own == o {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(w.menu, o)
 }
 
 func (w *swarm) named(name string) *operation.Operation { return operation.Named(w.all, name) }

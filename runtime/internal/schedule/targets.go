@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package schedule
 
 import (
 	"math/bits"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -55,14 +58,7 @@ func (c *Spec) Ends(a *scenario.Action, it int) (near, far set) {
 		case scenario.All:
 			return c.Servers()
 		}
-		return c.named(func(name string) bool {
-			for _, listed := range t.Names {
-				if listed == name {
-					return true
-				}
-			}
-			return false
-		})
+		return c.named(func(name string) bool { return slices.Contains(t.Names, name) })
 	}
 	near = resolve(a.Target, 1<<uint(it))
 	return near, resolve(a.Other, near)

@@ -1,6 +1,10 @@
+//go:build go1.26
+
 package schedule
 
 import (
+	"slices"
+
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/view"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -25,10 +29,8 @@ func (c *Spec) Restartable(verb scenario.Verb) (machines []string) {
 // MildestRestart returns how a machine is best ended, and reports whether its faults allow that.
 func (c *Spec) MildestRestart(machine string) (scenario.Verb, bool) {
 	for _, r := range restarts {
-		for _, name := range c.Restartable(r.Verb) {
-			if name == machine {
-				return r.Verb, true
-			}
+		if slices.Contains(c.Restartable(r.Verb), machine) {
+			return r.Verb, true
 		}
 	}
 	return scenario.Stop, false

@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package script
 
 import (
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -125,7 +128,7 @@ func or(d, otherwise time.Duration) time.Duration {
 	return d
 }
 
-func (c *Compiler) fail(at scenario.Pos, format string, args ...interface{}) {
+func (c *Compiler) fail(at scenario.Pos, format string, args ...any) {
 	if c.err == nil {
 		c.err = at.Errorf(format, args...)
 	}
@@ -269,7 +272,7 @@ func (c *Compiler) state(s scenario.State, held bool) abi.Trigger {
 		if held && !d.Holds {
 			continue
 		}
-		if bins = append(bins, d.Bins...); value == "" || d.AnyValue || spec.Index(d.Bins, value) >= 0 {
+		if bins = append(bins, d.Bins...); value == "" || d.AnyValue || slices.Contains(d.Bins, value) {
 			c.out.Watch.Values = c.out.Watch.Values || d.Hashed && value != ""
 			c.out.Names = c.out.Names || d.AnyValue && mayName(value)
 			if d.Ranked && value == "" { // the harness has to know the records before the step

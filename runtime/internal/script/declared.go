@@ -1,7 +1,9 @@
+//go:build go1.26
+
 package script
 
 import (
-	"sort"
+	"slices"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -93,6 +95,6 @@ func namesOf(states []declaredState) (names []string) {
 			seen[d.Name], names = true, append(names, d.Name)
 		}
 	}
-	sort.Strings(names)
+	slices.Sort(names)
 	return names
 }

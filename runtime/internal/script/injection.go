@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package script
 
 import (
@@ -40,9 +42,7 @@ func (s *Step) Faults(at time.Duration, from, to spec.Set) []Injection {
 	f := Injection{Kind: m.Kind, Traits: m.Traits, From: from, To: to, At: at, Until: s.End(at), Arg: uint64(s.Amount), Lasts: s.Lasts}
 	switch {
 	case s.Cue == RareWindow || s.Cue == AimedWindow:
-		if f.Kind, f.Window, f.Until = m.InWindow, true, s.Closes; f.Until < at {
-			f.Until = at
-		}
+		f.Kind, f.Window, f.Until = m.InWindow, true, max(s.Closes, at)
 		if m.Has(fault.Crashes) {
 			f.Arg = uint64(s.Delay)
 		}

@@ -1,16 +1,19 @@
+//go:build go1.26
+
 package script
 
 import (
+	"slices"
+
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // systemCall looks up a rare system call, or one with its callers. Only a run shows whether
 // there are such callers: each machine may have another program.
 func (c *Compiler) systemCall(s scenario.State) abi.Trigger {
-	rare, name := spec.Index(abi.RareCalls[:], s.Name), monitor.CallersName(s.Name)
+	rare, name := slices.Index(abi.RareCalls[:], s.Name), monitor.CallersName(s.Name)
 	switch {
 	case s.Value == "" && rare >= 0:
 		return abi.Trigger{Call: uint32(1 + rare)}

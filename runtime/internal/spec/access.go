@@ -1,17 +1,19 @@
+//go:build go1.26
+
 package spec
 
 import "github.com/ijongo/ijongo/runtime/internal/operation"
 
 // Access is what other packages of this module may do with a *cluster.Cluster, beyond its API.
 // Package cluster sets it.
-var Access func(cluster interface{}) (s *Spec, refuse func(mistake error))
+var Access func(cluster any) (s *Spec, refuse func(mistake error))
 
 // Detail gives a *cluster.Move its details. Package cluster sets it.
-var Detail func(move interface{}, d operation.Details)
+var Detail func(move any, d operation.Details)
 
 // SetRare gives a *cluster.Move the function that returns the rare values of its argument with some index.
 // Package cluster sets it.
-var SetRare func(move interface{}, rare func(arg int) []string)
+var SetRare func(move any, rare func(arg int) []string)
 
 // NotCalled is the error of a move that has not got as far as the call that it stands for. Its step
 // has had no effect.

@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package spec
 
 import (
 	"math/bits"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
@@ -41,7 +44,7 @@ type Roster []string
 func (r Roster) Servers() Set { return Only(len(r)) - 2 }
 
 // Number returns the machine with a name, or -1.
-func (r Roster) Number(name string) int { return Index(r, name) }
+func (r Roster) Number(name string) int { return slices.Index(r, name) }
 
 // Of returns the names of some machines.
 func (r Roster) Of(s Set) (names []string) {
@@ -54,12 +57,5 @@ func (r Roster) Of(s Set) (names []string) {
 // List returns them as a scenario has them.
 func (r Roster) List(s Set) string { return strings.Join(r.Of(s), " ") }
 
-// Index returns the position of s in a list, or -1.
-func Index(list []string, s string) int {
-	for i := range list {
-		if list[i] == s {
-			return i
-		}
-	}
-	return -1
-}
+// Index is slices.Index.
+func Index(list []string, s string) int { return slices.Index(list, s) }

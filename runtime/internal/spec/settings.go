@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package spec
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
@@ -70,7 +73,7 @@ func (v *Variants) Draw(choose func(schedule.Setting) string) (*Spec, error) {
 		chosen = nil
 		for _, setting := range s.Settings {
 			value := valueOf(setting)
-			if Index(setting.Values, value) < 0 { // the harness would ignore it
+			if !slices.Contains(setting.Values, value) { // the harness would ignore it
 				value = setting.Values[0]
 			}
 			if value != setting.Values[0] {

@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package spec
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
@@ -12,7 +15,7 @@ func store(chosen scenario.Choices) *Spec {
 	s := new(Spec)
 	choose := func(name string, values ...string) string {
 		value, _ := chosen.Lookup(name)
-		if Index(values, value) < 0 {
+		if !slices.Contains(values, value) {
 			value = values[0]
 		}
 		s.Settings = append(s.Settings, schedule.Setting{Name: name, Values: values, Value: value})

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package spec
 
 import (
@@ -5,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -216,12 +219,9 @@ func (s *Spec) TurnsOff(check string) bool {
 	if !s.IsKnown(check) {
 		return false
 	}
-	for _, off := range s.TurnedOff {
-		if off == check {
-			return true
-		}
+	if !slices.Contains(s.TurnedOff, check) {
+		s.TurnedOff = append(s.TurnedOff, check)
 	}
-	s.TurnedOff = append(s.TurnedOff, check)
 	return true
 }
 
@@ -252,14 +252,14 @@ func (c *Spec) Schedules() *schedule.Spec {
 
 // AppliesTo reports whether the pattern is for a machine.
 func (s Pattern) AppliesTo(machine string) bool {
-	return len(s.Machines) == 0 || Index(s.Machines, machine) >= 0
+	return len(s.Machines) == 0 || slices.Contains(s.Machines, machine)
 }
 
 // VersionOf returns the name of the version that a program's path stands for.
 func VersionOf(path string) string { return path[strings.IndexByte(path, '@')+1:] }
 
 // Version returns the index of the version with a name, or -1.
-func (m *Machine) Version(name string) int { return Index(m.VersionNames(), name) }
+func (m *Machine) Version(name string) int { return slices.Index(m.VersionNames(), name) }
 
 // VersionNames returns those of its versions, the oldest first.
 func (m *Machine) VersionNames() (names []string) {

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package testcluster
 
 import (
@@ -5,6 +7,7 @@ import (
 	"fmt"
 	"math/bits"
 	"reflect"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
@@ -25,8 +28,8 @@ func checkNames(c *schedule.Spec, a *scenario.Action) error {
 	switch fault.Moves[a.Verb].Name {
 	case fault.Version:
 		for m, name := range c.Machines {
-			mayBe := a.Target.Kind != scenario.Named || indexOf(a.Target.Names, name) >= 0
-			if mayBe && indexOf(c.Versions[m], a.Name) < 0 {
+			mayBe := a.Target.Kind != scenario.Named || slices.Contains(a.Target.Names, name)
+			if mayBe && !slices.Contains(c.Versions[m], a.Name) {
 				return fmt.Errorf("machine %s has no such version", name)
 			}
 		}
@@ -93,7 +96,7 @@ func (w *world) checkLimits(s *scenario.Step, it int) error {
 			return errors.New("the operation is not for the machine")
 		}
 	case fault.Version:
-		change := map[int]fault.Class{1: fault.Upgrade, -1: fault.Downgrade}[indexOf(c.Versions[first], s.Name)-now.Versions[first]]
+		change := map[int]fault.Class{1: fault.Upgrade, -1: fault.Downgrade}[slices.Index(c.Versions[first], s.Name)-now.Versions[first]]
 		if change&c.Faults == 0 || now.Down&near != 0 {
 			return errors.New("the machine may not change to this version now")
 		}

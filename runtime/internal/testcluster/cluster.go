@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package testcluster
 
 import (
@@ -40,7 +42,7 @@ type Cluster struct {
 // Servers returns a cluster of n servers, a, b and so on, that allows some faults.
 func Servers(n int, faults fault.Class) *Cluster {
 	c := &Cluster{Spec: schedule.Spec{Faults: faults}}
-	for i := 0; i < n; i++ {
+	for i := range n {
 		c.Spec.Machines = append(c.Spec.Machines, string(rune('a'+i)))
 	}
 	return c
@@ -54,7 +56,7 @@ func Lock(steps int) *Cluster {
 	verbs := []scenario.Verb{scenario.Kill, scenario.PowerCut, scenario.Pause, scenario.Partition, scenario.FailDisk, scenario.Stop, scenario.Delay}
 	c := Servers(3, UsualFaults)
 	c.Snapshots = true
-	for i := 0; i < steps; i++ {
+	for i := range steps {
 		c.Secret = append(c.Secret, verbs[ijon.HashUint(1, uint64(i))%uint64(len(verbs))])
 	}
 	return c

@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package testcluster
 
 import (
+	"slices"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -45,7 +48,7 @@ func withCodecs(ops []*operation.Operation) (all []*operation.Operation) {
 	for _, o := range ops {
 		copied := *o
 		if o.Name == "Put" {
-			copied.Args = append(o.Args[:len(o.Args):len(o.Args)], operation.Arg{Name: "codec", Values: []string{"s2", "gzip"}})
+			copied.Args = append(slices.Clip(o.Args), operation.Arg{Name: "codec", Values: []string{"s2", "gzip"}})
 		}
 		all = append(all, &copied)
 	}

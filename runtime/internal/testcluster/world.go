@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package testcluster
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"time"
 
@@ -122,14 +125,14 @@ func (w *world) await(trigger *scenario.Trigger, deadline time.Duration, open bo
 		switch {
 		case len(w.pending) > 0 && w.pending[0].at < next && w.pending[0].at <= deadline:
 			v := w.pending[0]
-			w.pending, w.now = w.pending[1:], later(w.now, v.at)
+			w.pending, w.now = w.pending[1:], max(w.now, v.at)
 			w.claimed = w.see(&v, open && trigger == nil)
 			if w.claimed || v.matches(trigger) {
 				w.trigger = v
 				return true
 			}
 		case next > deadline:
-			w.now = later(w.now, deadline)
+			w.now = max(w.now, deadline)
 			return false
 		case next >= w.failsAt:
 			w.over, w.failed = true, true
@@ -139,13 +142,6 @@ func (w *world) await(trigger *scenario.Trigger, deadline time.Duration, open bo
 			w.tick()
 		}
 	}
-}
-
-func later(a, b time.Duration) time.Duration {
-	if a > b {
-		return a
-	}
-	return b
 }
 
 // expect adds a visit that is yet to come.
@@ -168,9 +164,7 @@ func (w *world) tick() {
 	case w.ticks >= w.due:
 		w.record, w.due = w.record+1, math.MaxInt32
 		v.Visit = w.recordVisit()
-		if w.record > w.cluster.Record {
-			w.cluster.Record = w.record
-		}
+		w.cluster.Record = max(w.cluster.Record, w.record)
 	case w.ticks%seldom == 0:
 		v.Name = "seldom"
 	case w.ticks%rareCall == 0:
@@ -258,7 +252,7 @@ func (w *world) act(s *scenario.Step) error {
 	w.times[w.step], w.played = w.now+1, append(w.played, *s) // the time 0 means that a step has not acted
 	it := w.trigger.machine
 	if s.When.Window() {
-		it = indexOf(w.spec.Machines, s.When.On.Names[0])
+		it = slices.Index(w.spec.Machines, s.When.On.Names[0])
 	}
 	if err := w.checkStep(s, it); err != nil {
 		return err
@@ -284,26 +278,17 @@ func (w *world) actOn(s *scenario.Step, machine int) {
 		until = never
 	}
 	if m.Has(fault.Stops) {
-		w.downUntil[machine] = later(w.downUntil[machine], until)
+		w.downUntil[machine] = max(w.downUntil[machine], until)
 	}
 	if m.Has(fault.Crashes) {
-		w.offUntil[machine] = later(w.offUntil[machine], until)
+		w.offUntil[machine] = max(w.offUntil[machine], until)
 	}
 	switch m.Name {
 	case fault.Version:
-		w.versions[machine] = indexOf(w.spec.Versions[machine], s.Name)
+		w.versions[machine] = slices.Index(w.spec.Versions[machine], s.Name)
 	case fault.Operation:
 		w.call(s, machine)
 	}
-}
-
-func indexOf(list []string, s string) int {
-	for i := range list {
-		if list[i] == s {
-			return i
-		}
-	}
-	return -1
 }
 
 // state returns what limits the next fault.

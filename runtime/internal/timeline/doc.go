@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package timeline reads what a run has written, as typed records: the output of its machines,
 // its steps, packets and lost writes.
 package timeline

@@ -1,9 +1,12 @@
+//go:build go1.26
+
 package timeline
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
-	"sort"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -25,7 +28,7 @@ func Journal(dir control.Dir, wd string, names spec.Roster) (*wire.Journal, erro
 	if r.err != nil || len(r.Values) == 0 && r.Cycle == nil {
 		return nil, r.err
 	}
-	sort.SliceStable(r.Entries, func(i, j int) bool { return r.Entries[i].At < r.Entries[j].At })
+	slices.SortStableFunc(r.Entries, func(a, b wire.Entry) int { return cmp.Compare(a.At, b.At) })
 	r.Stacks = r.census.stacks
 	return &r.Journal, nil
 }

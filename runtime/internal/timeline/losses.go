@@ -1,8 +1,11 @@
+//go:build go1.26
+
 package timeline
 
 import (
+	"cmp"
 	"fmt"
-	"sort"
+	"slices"
 	"strings"
 	"time"
 
@@ -50,12 +53,8 @@ func (l *losses) add(fate string, f *fields) {
 		l.list, l.index[key] = append(l.list, x), x
 	}
 	x.count, x.bytes = x.count+1, x.bytes+size
-	if offset < x.first {
-		x.first = offset
-	}
-	if offset+size > x.limit {
-		x.limit = offset + size
-	}
+	x.first = min(x.first, offset)
+	x.limit = max(x.limit, offset+size)
 }
 
 // path returns a name as the program is likely to have written it.
@@ -72,7 +71,7 @@ const maxLosses = 20
 
 func (l *losses) records() (records []wire.Record) {
 	// Lost data comes before lost names, of which there may be many.
-	sort.SliceStable(l.list, func(i, j int) bool { return l.list[i].rank() < l.list[j].rank() })
+	slices.SortStableFunc(l.list, func(a, b *loss) int { return cmp.Compare(a.rank(), b.rank()) })
 	lines := map[lossKey]int{} // of each machine and instant
 	for _, x := range l.list {
 		lines[lossKey{machine: x.machine, at: x.at}]++

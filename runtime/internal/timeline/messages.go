@@ -1,9 +1,12 @@
+//go:build go1.26
+
 package timeline
 
 import (
 	"errors"
 	"fmt"
 	"hash/fnv"
+	"slices"
 	"strings"
 	"time"
 
@@ -140,7 +143,7 @@ func (d *decoder) next() (text string, size int, err error) {
 		}
 	}()
 	t := d.Segment
-	t.Data = t.Data[:len(t.Data):len(t.Data)]
+	t.Data = slices.Clip(t.Data)
 	switch text, size = d.name(t); {
 	case size < 0:
 		return "", 0, errors.New("unknown message")

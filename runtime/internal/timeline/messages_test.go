@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package timeline
 
 import (
@@ -89,7 +91,7 @@ func TestLosses(t *testing.T) {
 	if got := timelineOf(t, nil, lines...); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
-	for n := 0; n < 30; n++ {
+	for n := range 30 {
 		lines = append(lines, line("lost", "unlink", fmt.Sprint("/", n), "", 0, 0))
 	}
 	if got := timelineOf(t, nil, lines...); strings.Count(got, "\n") != maxLosses-1 || !strings.HasSuffix(got, "loses 16 more") {

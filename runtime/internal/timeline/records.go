@@ -1,9 +1,12 @@
+//go:build go1.26
+
 package timeline
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
-	"sort"
+	"slices"
 	"strings"
 	"time"
 	"unsafe"
@@ -236,6 +239,6 @@ func Mistake(s *scenario.Scenario, e *scenario.Error) *wire.Mistake {
 
 // InOrder sorts records by time. Those of one instant keep their order.
 func InOrder(records []wire.Record) []wire.Record {
-	sort.SliceStable(records, func(i, j int) bool { return records[i].At < records[j].At })
+	slices.SortStableFunc(records, func(a, b wire.Record) int { return cmp.Compare(a.At, b.At) })
 	return records
 }

@@ -1,8 +1,11 @@
+//go:build go1.26
+
 package timeline
 
 import (
+	"cmp"
 	"fmt"
-	"sort"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/control"
@@ -37,17 +40,14 @@ func Shorten(records []wire.Record) []wire.Record {
 		if len(indexes) <= n {
 			return len(indexes)
 		}
-		sort.SliceStable(indexes, func(i, j int) bool { return distance[indexes[i]] < distance[indexes[j]] })
+		slices.SortStableFunc(indexes, func(a, b int) int { return cmp.Compare(distance[a], distance[b]) })
 		for _, i := range indexes[n:] {
 			drop[i] = true
 		}
 		return n
 	}
 	const room = maxLines - endLines
-	share := faultLines
-	if room-len(recovery) > share {
-		share = room - len(recovery)
-	}
+	share := max(room-len(recovery), faultLines)
 	keepClosest(recovery, room-keepClosest(faults, share))
 	return without(records, drop)
 }
@@ -62,9 +62,7 @@ func distances(records []wire.Record) []int {
 		distance[i] = d
 	}
 	for i := len(records) - 2; i >= 0; i-- {
-		if d := distance[i+1] + 1; d < distance[i] {
-			distance[i] = d
-		}
+		distance[i] = min(distance[i], distance[i+1]+1)
 	}
 	return distance
 }

@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package timeline
 
 import (
-	"sort"
+	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -33,7 +36,7 @@ var spanKinds = map[abi.FaultKind]wire.SpanKind{
 // Faults returns the spans of the faults and of the recovery, in order of time.
 func (r *Run) Faults() []wire.Span {
 	spans := r.recorded()
-	downs := spans[:len(spans):len(spans)]
+	downs := slices.Clip(spans)
 	for _, f := range r.Injected {
 		kind := spanKinds[f.Kind]
 		if kind == "" {
@@ -165,7 +168,7 @@ func (r *Run) Operations() []wire.Span {
 		switch i, runs := running[f.Step]; {
 		case f.Kind == control.RecordInvoked:
 			running[f.Step] = len(spans)
-			kind := strings.SplitN(text, " ", 2)[0]
+			kind, _, _ := strings.Cut(text, " ")
 			spans = append(spans, wire.Span{Kind: wire.SpanOperation, At: time.Duration(f.At), Until: r.End, Machine: name, Name: kind,
 				Text: text + " at " + name + ": running", Result: wire.Indeterminate})
 		case f.Kind == control.RecordCompleted && runs:
@@ -175,13 +178,7 @@ func (r *Run) Operations() []wire.Span {
 			line = strings.TrimSuffix(text, "\n")
 		}
 	})
-	kept := spans[:0]
-	for _, s := range spans {
-		if s.Result != "" {
-			kept = append(kept, s)
-		}
-	}
-	return kept
+	return slices.DeleteFunc(spans, func(s wire.Span) bool { return s.Result == "" })
 }
 
 // States returns the spans of the values that machines have recorded, in order of time.
@@ -217,13 +214,11 @@ func (r *Run) States() []wire.Span {
 // bounded sorts spans, and leaves of each what lies within the run.
 func (r *Run) bounded(spans []wire.Span) (kept []wire.Span) {
 	for _, s := range spans {
-		if s.Until > r.End {
-			s.Until = r.End
-		}
+		s.Until = min(s.Until, r.End)
 		if s.At <= s.Until {
 			kept = append(kept, s)
 		}
 	}
-	sort.SliceStable(kept, func(i, j int) bool { return kept[i].At < kept[j].At })
+	slices.SortStableFunc(kept, func(a, b wire.Span) int { return cmp.Compare(a.At, b.At) })
 	return kept
 }

@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package timeline
 
 import (
-	"sort"
+	"cmp"
+	"slices"
 	"syscall"
 	"time"
 	"unsafe"
@@ -46,6 +49,6 @@ func (t *transcript) Trail(wd string) ([]wire.Point, [][]wire.Frame) {
 			}
 		}
 	}
-	sort.SliceStable(t.trail, func(i, j int) bool { return t.trail[i].At < t.trail[j].At })
+	slices.SortStableFunc(t.trail, func(a, b wire.Point) int { return cmp.Compare(a.At, b.At) })
 	return t.trail, t.census.stacks
 }

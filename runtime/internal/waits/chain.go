@@ -1,7 +1,10 @@
+//go:build go1.26
+
 package waits
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -45,12 +48,9 @@ func (e *Examination) Chain(now time.Duration, starts ...int) *Chain {
 }
 
 func (c *Chain) isBystander(g int) bool {
-	for _, link := range c.links {
-		if placeOf(c.stacks[link]) == placeOf(c.stacks[g]) || sameLock(c.waits[link], c.waits[g]) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(c.links, func(link int) bool {
+		return placeOf(c.stacks[link]) == placeOf(c.stacks[g]) || sameLock(c.waits[link], c.waits[g])
+	})
 }
 
 func placeOf(stack string) string { return fmt.Sprint(ofSystem(crash.Frames(stack))) }

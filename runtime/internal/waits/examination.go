@@ -1,6 +1,10 @@
+//go:build go1.26
+
 package waits
 
 import (
+	"cmp"
+	"slices"
 	"sort"
 	"strconv"
 	"strings"
@@ -88,13 +92,7 @@ func number(text string) int64 {
 
 // Keep leaves out the waits for locks that a function rejects.
 func (e *Examination) Keep(keep func(*Wait) bool) {
-	var kept []*Wait
-	for _, w := range e.Locks {
-		if keep(w) {
-			kept = append(kept, w)
-		}
-	}
-	e.Locks = kept
+	e.Locks = slices.DeleteFunc(slices.Clone(e.Locks), func(w *Wait) bool { return !keep(w) })
 }
 
 // KeepCycles leaves out the waits for locks that only queue up behind a cycle. It reports whether there is one,
@@ -129,8 +127,8 @@ func (e *Examination) Culprit() string {
 	if len(functions) == 0 {
 		return ""
 	}
-	sort.Strings(functions)
-	sort.SliceStable(functions, func(i, j int) bool { return count[functions[i]] < count[functions[j]] })
+	slices.Sort(functions)
+	slices.SortStableFunc(functions, func(a, b string) int { return cmp.Compare(count[a], count[b]) })
 	return functions[0]
 }
 
@@ -172,9 +170,6 @@ func (e *Examination) Shutdown() (goroutines []int) {
 			goroutines = append(goroutines, g)
 		}
 	}
-	sort.Slice(goroutines, func(i, j int) bool {
-		a, b := goroutines[i], goroutines[j]
-		return depth[a] > depth[b] || depth[a] == depth[b] && a < b
-	})
+	slices.SortFunc(goroutines, func(a, b int) int { return cmp.Or(depth[b]-depth[a], a-b) })
 	return goroutines
 }

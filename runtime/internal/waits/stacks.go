@@ -1,8 +1,11 @@
+//go:build go1.26
+
 package waits
 
 import (
 	"fmt"
 	"runtime"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
@@ -126,10 +129,5 @@ func shutdownDepth(stack string) (depth int) {
 }
 
 func containsAny(text string, parts []string) bool {
-	for _, part := range parts {
-		if strings.Contains(text, part) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(text, part) })
 }
