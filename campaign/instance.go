@@ -245,7 +245,7 @@ func (i *instance) watch(ctx context.Context, p *aflProcess) (stopped bool) {
 			p.scan()
 			if p.count > count && count > 0 {
 				name := filepath.Base(p.newest.Path)
-				i.events <- event{worker: i.index, find: &wire.Find{File: name, Why: madeBy(name)}}
+				i.events <- event{worker: i.index, Message: wire.Message{Find: &wire.Find{File: name, Why: madeBy(name)}}}
 			}
 		}
 	}
@@ -307,5 +307,6 @@ func saved(dir, kind string) (n int) {
 // report reports the counts.
 func (i *instance) report(p *aflProcess) {
 	s := p.stats
-	i.events <- event{worker: i.index, afl: &s, stats: &wire.Stats{Execs: p.runs(), Events: p.tally.Events(), Corpus: p.count, Edges: s.Edges}}
+	stats := &wire.Stats{Execs: p.runs(), Events: p.tally.Events(), Corpus: p.count, Edges: s.Edges}
+	i.events <- event{worker: i.index, afl: &s, Message: wire.Message{Stats: stats}}
 }

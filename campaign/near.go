@@ -37,16 +37,9 @@ func (c *Config) prepareNear(ctx context.Context, d *wire.Description) error {
 	err := os.MkdirAll(dir, 0o755)
 	for _, f := range files {
 		name := judge.Scenarios.Name(f.Path) + ScenarioExt
-		err = errors.Join(err, os.WriteFile(filepath.Join(dir, name), forEdits(f.Scenario).Format(), 0o644))
+		err = errors.Join(err, os.WriteFile(filepath.Join(dir, name), f.Scenario.Format(), 0o644))
 	}
 	return err
-}
-
-// forEdits returns a scenario without the record of its run, which does not hold for its edits.
-func forEdits(s *scenario.Scenario) *scenario.Scenario {
-	s = s.Clone()
-	s.Build, s.Expect, s.Cause, s.Fails, s.Seeds, s.Run, s.Digest, s.Limit = scenario.Build{}, "", "", 0, 0, 0, 0, 0
-	return s
 }
 
 // checkNear returns an error if the scenario of Near does not fit the harness.
@@ -60,7 +53,9 @@ func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 	}
 	r := NewRunner(c.Target, 2*c.Timeout)
 	defer r.Fresh()
-	o, err := r.Run(ctx, forEdits(s).Format(), false)
+	s = s.Clone()
+	s.Build = scenario.Build{} // the edits run in the build of the search
+	o, err := r.Run(ctx, s.Format(), false)
 	switch p := o.Played; {
 	case err != nil, p == nil: // a run that ends its process is a failure, which a worker reports
 		return err
@@ -71,7 +66,7 @@ func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 		return f.Errorf(step.Pos, "%q is an Operation, so the checks need not hold once an edit changes what comes before it "+
 			"(if they always do, declare it with c.Move)", step.Name)
 	case p.BeyondLimits:
-		return blameLimits(ctx, r, f)
+		return blameLimits(ctx, r, f, s)
 	case p.Missed != nil && o.Fault == wire.OK:
 		c.Logf("%v", f.Errorf(repro.PosOf(s, p.Missed), "%s; the edits up to this step come first", p.Missed.Text))
 	}
@@ -83,10 +78,11 @@ func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 	return nil
 }
 
-// blameLimits returns an error at the first step of a scenario that exceeds the harness's faults.
-func blameLimits(ctx context.Context, r *Runner, f *judge.Scenario) error {
+// blameLimits returns an error at the first step of a scenario that exceeds the harness's faults. It
+// changes s, which is a copy of that scenario.
+func blameLimits(ctx context.Context, r *Runner, f *judge.Scenario, s *scenario.Scenario) error {
 	var err error
-	s, steps := forEdits(f.Scenario), f.Scenario.Steps
+	steps := s.Steps
 	first := sort.Search(len(steps)-1, func(i int) bool {
 		s.Steps = steps[:i+1]
 		o, failed := r.Run(ctx, s.Format(), false)

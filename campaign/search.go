@@ -29,19 +29,13 @@ const (
 	whyFirst     = 60 // reports before the first one on the annotations; the next comes after a quarter more, and so on
 )
 
-// An event is a message of a worker to the search. Apart from worker, spent and the
+// An event is a message of a worker to the search. Apart from worker, Spent and the
 // fields of a failure, one field is set.
 type event struct {
+	wire.Message // its Spent is that of all processes of the worker until now
+
 	worker  int
-	stats   *wire.Stats
-	afl     *afl.Stats // of an instance of AFL++, with stats
-	find    *wire.Find
-	covered *wire.Covered
-	reach   *wire.MutantReach
-	crosses *[]wire.Cross
-	failure *wire.Outcome
-	aside   *wire.Aside
-	spent   *wire.Spent // by all processes of the worker until now
+	afl     *afl.Stats  // the report of an instance of AFL++, with Stats
 	stop    chan<- bool // with a failure that ended its process: says whether to stop
 	causes  []ijon.ID   // of that failure
 	ended   bool        // the process has ended, after runs
@@ -233,28 +227,28 @@ func (s *search) loop(ctx context.Context) {
 }
 
 func (s *search) receive(e event) {
-	if e.spent != nil {
-		s.Received(wire.Message{Stats: e.stats, Covered: e.covered, Failure: e.failure, Crosses: e.crosses, Spent: e.spent})
+	if e.Spent != nil {
+		s.Received(e.Message)
 	}
 	switch {
-	case e.stats != nil:
-		s.cover.forgot(e.stats.Forgotten)
+	case e.Stats != nil:
+		s.cover.forgot(e.Stats.Forgotten)
 		s.noteUntested(e)
-		s.tally.receive(e.worker, *e.stats)
+		s.tally.receive(e.worker, *e.Stats)
 		s.tally.receiveAFL(e.worker, e.afl)
-	case e.aside != nil:
-		s.addAside(*e.aside)
-	case e.crosses != nil:
-		s.cover.receiveCrosses(*e.crosses)
-	case e.find != nil:
-		s.tally.found(e.worker, e.find)
-	case e.reach != nil:
-		s.Reached(e.reach)
+	case e.Aside != nil:
+		s.addAside(*e.Aside)
+	case e.Crosses != nil:
+		s.cover.receiveCrosses(*e.Crosses)
+	case e.Find != nil:
+		s.tally.found(e.worker, e.Find)
+	case e.Reach != nil:
+		s.Reached(e.Reach)
 	case e.watched != nil:
 		s.receiveObserver(e.watched)
-	case e.covered != nil:
-		s.tally.ran(e.worker, e.covered.Runs)
-		s.fail(s.cover.receive(e.covered, time.Since(s.tally.begin)))
+	case e.Covered != nil:
+		s.tally.ran(e.worker, e.Covered.Runs)
+		s.fail(s.cover.receive(e.Covered, time.Since(s.tally.begin)))
 	case e.ended:
 		s.tally.ended(e.worker, e.runs)
 		s.cover.ended(e.worker)
@@ -267,8 +261,8 @@ func (s *search) receive(e event) {
 		s.Logf("%s", e.note)
 	case e.again:
 		s.tally.restarts++
-	case e.failure != nil:
-		s.addSuspect(suspect{Outcome: *e.failure, died: e.stop != nil, causes: e.causes, stop: e.stop}, e.stop == nil)
+	case e.Failure != nil:
+		s.addSuspect(suspect{Outcome: *e.Failure, died: e.stop != nil, causes: e.causes, stop: e.stop}, e.stop == nil)
 	case e.over:
 		if s.tally.alive--; s.tally.alive == 0 {
 			close(s.idle)
@@ -280,8 +274,8 @@ func (s *search) receive(e event) {
 
 // noteUntested warns if the first worker ends without a run that was not skipped.
 func (s *search) noteUntested(e event) {
-	if e.worker == 0 && e.stats.Done && e.stats.Untested {
-		s.Logf("the fuzz function has skipped all %s of a worker (add an input that it accepts with f.Add)", plural.Of(e.stats.Execs, "run"))
+	if e.worker == 0 && e.Stats.Done && e.Stats.Untested {
+		s.Logf("the fuzz function has skipped all %s of a worker (add an input that it accepts with f.Add)", plural.Of(e.Stats.Execs, "run"))
 	}
 }
 
@@ -470,6 +464,9 @@ func (s *search) report() Progress {
 	s.aside.show(&p)
 	if s.AFL == nil { // afl-fuzz starts its targets itself
 		p.Account = s.Target.meter.account()
+	}
+	if p.Steering != nil && s.Near == nil { // the calls of a user's scenario may be meant to fail
+		p.Steering.Operations = p.Account.Calls
 	}
 	if s.unrepeated {
 		p.Untested, p.Doubts = 1, []string{"an earlier failure did not repeat, although the code is the same (replay its scenario, and do what that says)"}

@@ -25,69 +25,6 @@ func (c *Config) chooseSteering(d *wire.Description) {
 	}
 }
 
-// addSteering adds the report of a process to a sum. Workers share their states, so counts of
-// those are the largest and not the sum.
-func addSteering(sum, s *wire.Steering) *wire.Steering {
-	if s == nil {
-		return sum
-	}
-	all := *s
-	all.Topics, all.Operations, all.Settings = slices.Clone(s.Topics), slices.Clone(s.Operations), slices.Clone(s.Settings)
-	if sum == nil {
-		return &all
-	}
-	all.States, all.Struck, all.Note = max(s.States, sum.States), max(s.Struck, sum.Struck), cmp.Or(s.Note, sum.Note)
-	all.Sites, all.Preempted = max(s.Sites, sum.Sites), max(s.Preempted, sum.Preempted)
-	all.Strikes += sum.Strikes
-	all.Preemptions += sum.Preemptions
-	all.Branches += sum.Branches
-	all.Replays += sum.Replays
-	all.Adopted += sum.Adopted
-	all.Wrote += sum.Wrote
-	all.WritesUnseen = s.WritesUnseen || sum.WritesUnseen
-	all.Near = s.Near.Plus(sum.Near)
-	all.Runs += sum.Runs
-	all.Compared += sum.Compared
-	all.Differed += sum.Differed
-	all.Differs = cmp.Or(sum.Differs, s.Differs)
-	all.Topics = merge(all.Topics, sum.Topics, func(t wire.Topic) string { return t.Name }, addTopic)
-	all.Operations = merge(all.Operations, sum.Operations, func(o wire.Operation) string { return o.Name }, addOperation)
-	all.Settings = merge(all.Settings, sum.Settings, func(s wire.Setting) string { return s.Name + "=" + s.Value },
-		func(s *wire.Setting, other wire.Setting) { s.Runs += other.Runs })
-	return &all
-}
-
-// merge adds each of some entries to the one with the same key, or else to the list.
-func merge[T any](list, others []T, key func(T) string, add func(*T, T)) []T {
-	index := make(map[string]int, len(list))
-	for i, entry := range list {
-		index[key(entry)] = i
-	}
-	for _, other := range others {
-		if i, ok := index[key(other)]; ok {
-			add(&list[i], other)
-		} else {
-			list = append(list, other)
-		}
-	}
-	return list
-}
-
-func addTopic(t *wire.Topic, other wire.Topic) {
-	t.States, t.Struck, t.Strikes = max(t.States, other.States), max(t.Struck, other.Struck), t.Strikes+other.Strikes
-	t.Led, t.Retired = t.Led+other.Led, t.Retired || other.Retired
-	if other.Rank > t.Rank || other.Rank == t.Rank && t.Steps == 0 {
-		t.Best, t.Rank, t.Steps = other.Best, other.Rank, other.Steps
-	}
-}
-
-func addOperation(o *wire.Operation, other wire.Operation) {
-	o.Calls, o.Succeeded = o.Calls+other.Calls, o.Succeeded+other.Succeeded
-	if o.Error = cmp.Or(o.Error, other.Error); o.Succeeded > 0 {
-		o.Error = ""
-	}
-}
-
 // injected returns the part of the progress line about injections at states.
 func (p Progress) injected() string {
 	if p.Steering == nil || p.Steering.Strikes == 0 {

@@ -46,7 +46,9 @@ func TestAddSteering(t *testing.T) {
 	want := &wire.Steering{States: 4, Struck: 2, Strikes: 15, Adopted: 1, Note: "cgo", Topics: []wire.Topic{
 		{Name: "term", States: 4, Struck: 2, Strikes: 15, Best: "9", Rank: 9, Steps: 7}, {Name: "elected", States: 1},
 	}}
-	if got := addSteering(addSteering(addSteering(nil, a), nil), b); !reflect.DeepEqual(got, want) || b.Topics[0].Strikes != 5 {
+	tl := newTally(nil, 3)
+	tl.now[0].Steering, tl.now[2].Steering = a, b
+	if got := tl.progress().Steering; !reflect.DeepEqual(got, want) || b.Topics[0].Strikes != 5 {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign/afl"
+	"github.com/ijongo/ijongo/internal/base/counts"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -18,9 +19,7 @@ type tally struct {
 	begin    time.Time
 	now      []wire.Stats // last report of each worker's process
 	afl      []afl.Stats  // last report of each instance of AFL++, if there are any
-	why      []*wire.Why  // of each worker's process
-	pastWhy  *wire.Why    // of processes that have ended
-	past     wire.Stats   // runs, events and checks of processes that have ended
+	past     wire.Stats   // the sum of the processes that have ended
 	alive    int
 	restarts int // after a death
 	renewed  int // because they held too much memory
@@ -36,15 +35,12 @@ type tally struct {
 
 func newTally(all []ijon.Annotation, workers int) *tally {
 	begin := time.Now()
-	return &tally{all: all, begin: begin, lastTime: begin, now: make([]wire.Stats, workers), why: make([]*wire.Why, workers), alive: workers}
+	return &tally{all: all, begin: begin, lastTime: begin, now: make([]wire.Stats, workers), alive: workers}
 }
 
 // receive notes a report of the process of a worker.
 func (t *tally) receive(worker int, s wire.Stats) {
-	if s.Why != nil {
-		t.why[worker] = s.Why
-		s.Why = nil
-	}
+	s.Why = cmp.Or(s.Why, t.now[worker].Why) // only some reports have it
 	t.now[worker] = s
 }
 
@@ -101,88 +97,59 @@ func (t *tally) failed() {
 }
 
 // credit adds what a process could not report because it died.
-func (t *tally) credit(w *wire.Why) { t.pastWhy = addWhy(t.pastWhy, w) }
+func (t *tally) credit(w *wire.Why) { counts.Add(&t.past.Why, &w) }
 
 // sumWhy returns what each annotation found in all processes.
 func (t *tally) sumWhy() *Why {
-	sum := t.pastWhy
-	for _, w := range t.why {
-		sum = addWhy(sum, w)
-	}
-	why := newWhy(sum)
-	why.creditSteering(t.steering())
+	_, all := t.sums()
+	why := newWhy(all.Why)
+	why.creditSteering(all.Steering)
 	return why
 }
 
-// ended notes the end of a process and its number of runs.
+// ended notes the end of a process and its number of runs. The state of its search stands for that of its
+// successor, until that reports.
 func (t *tally) ended(worker int, runs uint64) {
-	t.pastWhy, t.why[worker] = addWhy(t.pastWhy, t.why[worker]), nil
-	last := &t.now[worker]
-	last.Execs = max(runs, last.Execs)
-	addCounts(&t.past, last)
-	t.past.Skipped = append(t.past.Skipped, last.Skipped...)
-	t.past.Steering = addSteering(t.past.Steering, last.Steering)
-	t.past.Best = t.addBest(t.past.Best, last.Best)
-	last.Skipped, last.Channels, last.Steering, last.Workloads = nil, nil, nil, nil
-	last.Execs, last.Events, last.Checked, last.Equal, last.Known, last.Costly = 0, 0, 0, 0, 0, 0
-	last.Steps, last.IdleSteps, last.Silent = 0, 0, 0
+	t.ran(worker, runs)
+	s := &t.now[worker]
+	counts.Add(&t.past, s)
+	*s = wire.Stats{
+		Corpus: s.Corpus, Values: s.Values, Cells: s.Cells, Edges: s.Edges, Length: s.Length,
+		Unstable: s.Unstable, Muted: s.Muted, Arms: s.Arms, Mutators: s.Mutators,
+	}
 }
 
-// addCounts adds those counts of a process that its successor begins again at zero.
-func addCounts(sum, s *wire.Stats) {
-	sum.Execs += s.Execs
-	sum.Events += s.Events
-	sum.Checked += s.Checked
-	sum.Equal += s.Equal
-	sum.Known += s.Known
-	sum.Silent += s.Silent
-	sum.Costly += s.Costly
-	sum.Steps += s.Steps
-	sum.IdleSteps += s.IdleSteps
-	sum.Excused, sum.LeftOut = cmp.Or(sum.Excused, s.Excused), cmp.Or(sum.LeftOut, s.LeftOut)
-	sum.Unsimulated = cmp.Or(sum.Unsimulated, s.Unsimulated)
-	sum.Workloads = sum.Workloads.Plus(s.Workloads)
-	sum.Channels = addChannels(sum.Channels, s.Channels)
+// sums returns the sum of the workers' latest processes, which has the state of the search, and that of all
+// processes, which has its counts.
+func (t *tally) sums() (now, all wire.Stats) {
+	for i := range t.now {
+		counts.Add(&now, &t.now[i])
+	}
+	counts.Add(&all, &t.past)
+	counts.Add(&all, &now)
+	return now, all
 }
 
 func (t *tally) progress() Progress {
+	now, all := t.sums()
 	p := Progress{
 		Elapsed: time.Since(t.begin), Workers: t.alive, Restarts: t.restarts, Renewed: t.renewed, Failures: t.failures,
-		LastFind: t.lastFind, LastFail: t.lastFail, Finds: slices.Clone(t.finds),
+		LastFind: t.lastFind, LastFail: t.lastFail, Finds: slices.Clone(t.finds), AFL: t.instances(),
+
+		Corpus: now.Corpus, Values: now.Values, Cells: now.Cells, Edges: now.Edges, Length: now.Length,
+		Unstable: now.Unstable, Muted: now.Muted, Arms: t.meanShares(now.Arms), Mutators: t.meanShares(now.Mutators),
+
+		Runs: all.Execs, PerSec: t.rate(all.Execs), Events: all.Events, Checked: all.Checked, Equal: all.Equal,
+		Known: all.Known, Silent: all.Silent, Costly: all.Costly, Steps: all.Steps, IdleSteps: all.IdleSteps,
+		Excused: all.Excused, LeftOut: all.LeftOut, Unsimulated: all.Unsimulated, Channels: all.Channels,
+		Best: t.best(all.Best), Skipped: t.skipped(all.Skipped), Steering: all.Steering,
+		Workloads: all.Workloads.Plus(nil), // that sorts and bounds its lists
 	}
-	var sum wire.Stats
-	for _, s := range t.now {
-		addCounts(&sum, &s)
-		p.Corpus, p.Values, p.Cells = max(p.Corpus, s.Corpus), max(p.Values, s.Values), max(p.Cells, s.Cells)
-		p.Edges, p.Length = max(p.Edges, s.Edges), max(p.Length, s.Length)
-		p.Unstable = union(p.Unstable, s.Unstable)
-		p.Muted = union(p.Muted, s.Muted)
-		p.Arms = addArms(p.Arms, s.Arms, len(t.now))
-		p.Mutators = addArms(p.Mutators, s.Mutators, len(t.now))
-	}
-	addCounts(&sum, &t.past)
-	p.Runs, p.Events, p.Checked, p.Equal, p.Known, p.Costly, p.Channels = sum.Execs, sum.Events, sum.Checked, sum.Equal, sum.Known, sum.Costly, sum.Channels
-	p.Steps, p.IdleSteps, p.Excused, p.LeftOut = sum.Steps, sum.IdleSteps, sum.Excused, sum.LeftOut
-	p.Unsimulated, p.Workloads, p.Silent = sum.Unsimulated, sum.Workloads, sum.Silent
 	if n := len(t.findRuns); n > 0 {
 		early, _ := slices.BinarySearch(t.findRuns, p.Runs-p.Runs/4+1)
 		p.LastFindRun, p.LateFinds = t.findRuns[n-1], n-early
 	}
-	p.Steering = t.steering()
-	p.Best = t.best()
-	p.Skipped = t.skipped()
-	p.AFL = t.instances()
-	p.PerSec = t.rate(p.Runs)
 	return p
-}
-
-// steering sums up the reports of all processes. It is nil unless states guide the search of a cluster.
-func (t *tally) steering() *wire.Steering {
-	sum := addSteering(nil, t.past.Steering)
-	for _, s := range t.now {
-		sum = addSteering(sum, s.Steering)
-	}
-	return sum
 }
 
 // shortest is the shortest time for which a rate makes sense.
@@ -202,86 +169,39 @@ func (t *tally) rate(runs uint64) uint64 {
 	return t.lastRate
 }
 
-func union(a, b []string) []string {
-	for _, s := range b {
-		if !slices.Contains(a, s) {
-			a = append(a, s)
-		}
+// meanShares divides the shares in a sum by the number of workers.
+func (t *tally) meanShares(arms []wire.Arm) []wire.Arm {
+	for i := range arms {
+		arms[i].Share /= float64(len(t.now))
 	}
-	return a
+	return arms
 }
 
-func addArms(sum, arms []wire.Arm, workers int) []wire.Arm {
-	for _, a := range arms {
-		i := slices.IndexFunc(sum, func(b wire.Arm) bool { return b.Name == a.Name })
-		if i < 0 {
-			i = len(sum)
-			sum = append(sum, wire.Arm{Name: a.Name})
-		}
-		sum[i].Share += a.Share / float64(workers)
-		sum[i].Execs += a.Execs
-		sum[i].Finds += a.Finds
-	}
-	return sum
-}
-
-func addChannels(sum, channels []wire.Channel) []wire.Channel {
-	for _, c := range channels {
-		i := slices.IndexFunc(sum, func(b wire.Channel) bool { return b.Name == c.Name })
-		if i < 0 {
-			i = len(sum)
-			sum = append(sum, wire.Channel{Name: c.Name})
-		}
-		sum[i].Finds += c.Finds
-	}
-	return sum
-}
-
-// skipped adds up the visits that were skipped, by annotation.
-func (t *tally) skipped() []Skipped {
-	visits := make([]uint64, len(t.all))
-	for _, s := range append([]wire.Stats{t.past}, t.now...) {
-		for _, skip := range s.Skipped {
-			if i := int(skip.ID); i >= 0 && i < len(visits) {
-				visits[i] += skip.Visits
-			}
-		}
-	}
-	var list []Skipped
-	for i, n := range visits {
-		if n > 0 {
-			list = append(list, Skipped{string(t.all[i].Verb), t.all[i].Name, n})
+// skipped names the annotations whose visits were skipped. Like best, it leaves out those that were declared
+// after the target described itself.
+func (t *tally) skipped(skips []wire.Skip) (list []Skipped) {
+	for id, a := range t.all {
+		if i := slices.IndexFunc(skips, func(s wire.Skip) bool { return int(s.ID) == id }); i >= 0 {
+			list = append(list, Skipped{string(a.Verb), a.Name, skips[i].Visits})
 		}
 	}
 	return list
 }
 
-// best returns the best value of any process for each annotation.
-func (t *tally) best() (all []Best) {
-	sum := slices.Clone(t.past.Best)
-	for _, s := range t.now {
-		sum = t.addBest(sum, s.Best)
-	}
-	for _, b := range sum {
-		all = append(all, Best{string(t.all[b.ID].Verb), t.all[b.ID].Name, b.Value})
-	}
-	return all
-}
-
-// addBest adds the best values of a process to those of others, which are sorted by ID.
-func (t *tally) addBest(sum, values []wire.Best) []wire.Best {
-	for _, b := range values {
-		if int(b.ID) < 0 || int(b.ID) >= len(t.all) {
-			continue // declared after the target described itself
+// best returns the best of the reported values for each annotation.
+func (t *tally) best(values []wire.Best) (list []Best) {
+	for id, a := range t.all {
+		best := ""
+		for _, b := range values {
+			if int(b.ID) == id && (best == "" || better(a.Verb, b.Value, best)) {
+				best = b.Value
+			}
 		}
-		i, found := slices.BinarySearchFunc(sum, b, func(a, b wire.Best) int { return cmp.Compare(a.ID, b.ID) })
-		if !found {
-			sum = slices.Insert(sum, i, b)
-		} else if better(t.all[b.ID].Verb, b.Value, sum[i].Value) {
-			sum[i] = b
+		if best != "" {
+			list = append(list, Best{string(a.Verb), a.Name, best})
 		}
 	}
-	return sum
+	return list
 }
 
 // better reports whether a is better than b. They are values as the runtime formats them.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/internal/base/counts"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -51,38 +51,6 @@ const (
 	ToMax   Advice = "move to max"
 )
 
-// addWhy adds up the reports of two processes.
-func addWhy(sum, more *wire.Why) *wire.Why {
-	if more == nil {
-		return sum
-	}
-	sum = cmp.Or(sum, new(wire.Why))
-	out := &wire.Why{Cost: sum.Cost + more.Cost, Finds: sum.Finds + more.Finds, Sampled: sum.Sampled + more.Sampled}
-	key := func(y wire.Yield) [3]string { return [3]string{y.Verb, y.Name, y.Pos} }
-	for _, same := range ordered.Groups(slices.Concat(sum.Yields, more.Yields), key) {
-		for _, y := range same[1:] {
-			addYield(&same[0], y)
-		}
-		out.Yields = append(out.Yields, same[0])
-	}
-	return out
-}
-
-func addYield(sum *wire.Yield, y wire.Yield) {
-	sum.Admitted += y.Admitted
-	sum.Known = max(sum.Known, y.Known)
-	sum.Led += y.Led
-	sum.Failures += y.Failures
-	sum.Runs += y.Runs
-	sum.Cost += y.Cost
-	sum.Visits += y.Visits
-	sum.Values = max(sum.Values, y.Values)
-	sum.Unstable += y.Unstable
-	sum.Seen = sum.Seen || y.Seen
-	sum.Muted = sum.Muted || y.Muted
-	sum.Observe = sum.Observe && y.Observe
-}
-
 // blame returns a report with one failure for each annotation for which an ancestor of its
 // input was kept.
 func blame(d *wire.Description, causes []ijon.ID) *wire.Why {
@@ -107,8 +75,9 @@ func blame(d *wire.Description, causes []ijon.ID) *wire.Why {
 }
 
 // newWhy makes the report of a campaign out of the sum of its processes.
-func newWhy(w *wire.Why) *Why {
-	w = addWhy(w, new(wire.Why)) // an annotation and the item of the same name are one
+func newWhy(sum *wire.Why) *Why {
+	var w wire.Why
+	counts.Add(&w, sum) // an annotation and the item of the same name are one
 	out := &Why{Cost: w.Cost, Finds: w.Finds}
 	for _, y := range w.Yields {
 		e := Yield{Yield: y}

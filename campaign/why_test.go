@@ -59,7 +59,12 @@ func TestAdvice(t *testing.T) {
 func TestYieldsOfProcessesAddUp(t *testing.T) {
 	one := &wire.Why{Cost: 10, Finds: 1, Yields: []wire.Yield{{Verb: "max", Name: "term", Admitted: 2, Known: 1, Led: 1, Cost: 4}}}
 	two := &wire.Why{Cost: 30, Finds: 2, Yields: []wire.Yield{{Verb: "max", Name: "index"}, {Verb: "max", Name: "term", Admitted: 1, Known: 3, Cost: 6}}}
-	y := newWhy(addWhy(addWhy(nil, one), two)).Yields[0]
+	tl := newTally(nil, 1)
+	tl.receive(0, wire.Stats{Why: one})
+	tl.ended(0, 0)
+	tl.receive(0, wire.Stats{Why: two})
+	tl.receive(0, wire.Stats{})
+	y := tl.sumWhy().Yields[0]
 	if y.Admitted != 3 || y.Known != 3 || y.Led != 1 || y.Share != 0.25 {
 		t.Errorf("%+v", y)
 	}

@@ -173,25 +173,12 @@ func (w *worker) receive(m wire.Message, end *ending) {
 	case m.Error != "":
 		end.problem = crash.Explain(errors.New(m.Error))
 	case m.Failure != nil:
-		if !w.goesOn() {
-			end.done = true
-		}
-		w.events <- event{worker: w.index, failure: m.Failure, spent: m.Spent}
-	case m.Aside != nil:
-		w.events <- event{worker: w.index, aside: m.Aside}
-	case m.Crosses != nil:
-		w.events <- event{worker: w.index, crosses: m.Crosses, spent: m.Spent}
-	case m.Reach != nil:
-		w.events <- event{worker: w.index, reach: m.Reach}
-	case m.Find != nil:
-		w.events <- event{worker: w.index, find: m.Find}
-	case m.Covered != nil:
-		w.events <- event{worker: w.index, covered: m.Covered, spent: m.Spent}
+		end.done = end.done || !w.goesOn()
 	case m.Stats != nil:
 		end.done = end.done || m.Stats.Done
 		end.held = m.Stats.Held
-		w.events <- event{worker: w.index, stats: m.Stats, spent: m.Spent}
 	}
+	w.events <- event{worker: w.index, Message: m}
 }
 
 // outcome returns the outcome of the run in which the process died.
@@ -214,7 +201,7 @@ func (w *worker) suspect(o wire.Outcome, causes []ijon.ID, runs uint64) (over bo
 	}
 	stop := make(chan bool, 1)
 	spent := w.spent
-	w.events <- event{worker: w.index, failure: &o, causes: causes, spent: &spent, stop: stop}
+	w.events <- event{worker: w.index, Message: wire.Message{Failure: &o, Spent: &spent}, causes: causes, stop: stop}
 	if !w.KeepGoing && <-stop {
 		return true, nil
 	}

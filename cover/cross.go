@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/base/counts"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -14,38 +15,15 @@ type Cross = wire.Cross
 // AddCrosses adds the counts of some crosses to those of the profile, and sorts the rows. It matches
 // crosses, rows and columns by name, and keeps no reference to its argument.
 func (p *Profile) AddCrosses(crosses []Cross) {
-	p.Crosses = addByName(p.Crosses, crosses, func(c *Cross) *string { return &c.Name }, addCross)
-}
-
-func addCross(to *Cross, from Cross) {
-	to.Points = from.Points
-	to.Rows = addByName(to.Rows, from.Rows, func(r *wire.CrossRow) *string { return &r.Name }, addRow)
-	slices.SortFunc(to.Rows, func(a, b wire.CrossRow) int { return cmp.Compare(a.Name, b.Name) })
-}
-
-func addRow(to *wire.CrossRow, from wire.CrossRow) {
-	to.Bins = addByName(to.Bins, from.Bins, func(b *wire.CrossBin) *string { return &b.Column }, (*wire.CrossBin).Add)
-}
-
-// addByName adds each element of more to the element of sum that has its name. If sum has no such
-// element, it first gets an empty one.
-func addByName[T any](sum, more []T, name func(*T) *string, add func(to *T, from T)) []T {
-	index := make(map[string]int, len(sum))
-	for k := range sum {
-		index[*name(&sum[k])] = k
-	}
-	for k := range more {
-		key := *name(&more[k])
-		at, known := index[key]
-		if !known {
-			var empty T
-			at, index[key] = len(sum), len(sum)
-			sum = append(sum, empty)
-			*name(&sum[at]) = key
+	counts.Add(&p.Crosses, &crosses)
+	for _, c := range p.Crosses {
+		slices.SortFunc(c.Rows, func(a, b wire.CrossRow) int { return cmp.Compare(a.Name, b.Name) })
+		for _, row := range c.Rows {
+			for k, b := range row.Bins {
+				row.Bins[k].GivenUp = b.GivenUp && b.Hits == 0
+			}
 		}
-		add(&sum[at], more[k])
 	}
-	return sum
 }
 
 // A CrossTotal counts the bins of an automatic cross, or of several.

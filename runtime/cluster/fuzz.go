@@ -3,7 +3,6 @@
 package cluster
 
 import (
-	"encoding/json"
 	"os"
 	"testing"
 
@@ -14,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/executor"
 	"github.com/ijongo/ijongo/runtime/internal/harness"
+	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -77,7 +77,11 @@ func (c *Cluster) search(f *testing.F, describe func(*Cluster)) {
 	if os.Getenv(abi.EnvRun) != "" {
 		f.Fatal("cluster.Fuzz: the simulation has not begun")
 	}
-	text, engine := os.LookupEnv(wire.EnvConfig)
+	config, err := run.ReadConfig()
+	if err != nil {
+		f.Fatal(err)
+	}
+	engine := config.Mode != ""
 	simulated := engine || executor.Simulates()
 	if !engine {
 		announceLeftOut(f.Name(), simulated)
@@ -85,8 +89,6 @@ func (c *Cluster) search(f *testing.F, describe func(*Cluster)) {
 	if !simulated {
 		f.Skipf("this needs a simulated cluster (write: ijongo fuzz -run '^%s$' .)", f.Name())
 	}
-	var config wire.Config
-	json.Unmarshal([]byte(text), &config) // there may be none, and Hook says what is wrong with one
 	variants, err := variantsOf(describe, c)
 	if err != nil {
 		f.Fatalf("cluster.Fuzz: %v", err)

@@ -10,21 +10,16 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/run"
 )
 
-// An accountant is the driver of a search that also keeps its account. It sends a statement after
-// each report of the search.
+// An accountant keeps the account of a worker.
 //
 // It reads the CPU time after each run of an executor. The run of a library may take less time than
 // that would. So there it only reads the clock, when the kind of run changes, and divides the CPU time
 // of a statement in proportion.
 type accountant struct {
-	driver
-	search *search
-
 	due     wire.Account             // what the next statement has
 	dear    map[string]*wire.Outcome // likewise
 	dearest wire.Account             // only the dearest runs of this process
 	cpu     time.Duration            // of this process and its children, up to which it is booked
-	sent    time.Time                // the report of the search that the last statement has followed
 
 	// Of a library:
 	laps  []wire.Part // the time by the clock that each kind has had since the last statement
@@ -35,43 +30,8 @@ type accountant struct {
 // fromCorpus is the kind of a run whose input was read, and not made.
 const fromCorpus = "corpus"
 
-func newAccountant(d driver, s *search) *accountant {
-	return &accountant{driver: d, search: s, dear: map[string]*wire.Outcome{}, cpu: unreaped() + posix.CPU(), since: time.Now()}
-}
-
-func (a *accountant) next() ([]byte, bool) {
-	input, more := a.driver.next()
-	switch {
-	case !more:
-		a.send()
-	case a.search.run.reader == nil:
-		a.beginLap(a.kind())
-	}
-	return input, more
-}
-
-func (a *accountant) done(input []byte, o *wire.Outcome) {
-	if a.search.run.reader != nil {
-		a.book(input, o)
-	}
-	if a.driver.done(input, o); a.search.stats.reported != a.sent {
-		a.sent = a.search.stats.reported
-		a.send()
-	}
-}
-
-// kind returns that of the run in hand, or wire.TaskCompare for a second run.
-func (a *accountant) kind() string {
-	switch s := a.search; {
-	case s.now.again:
-		return wire.TaskCompare
-	case s.now.imported:
-		return fromCorpus
-	case s.run.outcome.Cost.Kind != "":
-		return s.run.outcome.Cost.Kind
-	default:
-		return s.arms.parts[s.arms.now].name
-	}
+func newAccountant() accountant {
+	return accountant{dear: map[string]*wire.Outcome{}, cpu: unreaped() + posix.CPU(), since: time.Now()}
 }
 
 // used returns the CPU time since its last call.
@@ -94,25 +54,24 @@ func (a *accountant) charge(kind string, cpu time.Duration, runs uint64) {
 }
 
 // book books the run that an executor has just made.
-func (a *accountant) book(input []byte, o *wire.Outcome) {
-	r := a.search.run
-	ran, kind, cpu := &r.outcome, a.kind(), a.used()
-	if kind != wire.TaskCompare && ran.Account != nil {
+func (a *accountant) book(r *runner, made *attempt, o *wire.Outcome) {
+	ran, cpu := &r.outcome, a.used()
+	if ran.Account != nil {
 		a.due.Add(ran.Account)
 		cpu -= wire.PartOf(&ran.Account.Tasks, wire.TaskCompare).CPU
 	}
-	a.charge(kind, cpu, 1)
-	ran.Cost.Kind, ran.Cost.CPU, ran.Cost.Turns = kind, cpu, ijon.Run{}.Work()
-	if kind == wire.TaskCompare || ran.LeftOut != "" || !a.dearest.IsDear(cpu) {
+	if made.imported {
+		ran.Cost.Kind = made.kind
+	}
+	a.charge(ran.Cost.Kind, cpu, 1)
+	ran.Cost.CPU, ran.Cost.Turns = cpu, ijon.Run{}.Work()
+	if ran.LeftOut != "" || !a.dearest.IsDear(cpu) {
 		return
 	}
-	if r.request.Drawn {
-		input = ran.Input
-	}
-	dear := wire.DearRun{Cost: ran.Cost, Ended: ending(ran, o), Name: corpus.Name(input)}
+	dear := wire.DearRun{Cost: ran.Cost, Ended: ending(ran, o), Name: corpus.Name(made.input)}
 	a.dearest.AddRun(dear)
 	a.due.AddRun(dear)
-	a.dear[dear.Name] = &wire.Outcome{Fault: o.Fault, Key: o.Key, Played: r.reader.Read(input)}
+	a.dear[dear.Name] = &wire.Outcome{Fault: o.Fault, Key: o.Key, Played: r.executor.Read(made.input)}
 }
 
 // ending says how a run has ended.
@@ -164,8 +123,10 @@ func (a *accountant) bookLaps() {
 	a.laps = a.laps[:0]
 }
 
-func (a *accountant) send() {
+// statement returns what has been booked since its last call.
+func (a *accountant) statement() *wire.Statement {
 	a.bookLaps()
-	a.search.link.send(&wire.Message{Statement: &wire.Statement{Account: &a.due, Dear: a.dear}})
+	due, dear := a.due, a.dear
 	a.due, a.dear = wire.Account{}, map[string]*wire.Outcome{}
+	return &wire.Statement{Account: &due, Dear: dear}
 }

@@ -7,10 +7,11 @@ import (
 	"github.com/ijongo/ijongo/runtime/afl"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/run"
 )
 
-// aflDriver makes the runs that a tool of AFL++ asks for.
-type aflDriver struct {
+// aflMode makes the runs that a tool of AFL++ asks for.
+type aflMode struct {
 	child *afl.Child
 	area  *aflMap
 	gauge gauge
@@ -31,13 +32,8 @@ func isAFLTarget(f *testing.F) bool {
 	return c != nil && (c.Target == "" || c.Target == f.Name())
 }
 
-// aflHook is Hook for a tool of AFL++.
-func aflHook(f *testing.F) func(interface{}) {
-	return hosted(f, func(fn interface{}, signature args.Signature) { hostAFL(f, fn, signature) })
-}
-
 // hostAFL is host for a tool of AFL++.
-func hostAFL(f *testing.F, fn interface{}, signature args.Signature) {
+func hostAFL(f *testing.F, fn interface{}, signature args.Signature, e run.Executor) {
 	c := afl.Current()
 	tune(briefStack)
 	if err := limitMemory(c.MemLimit); err != nil {
@@ -45,16 +41,16 @@ func hostAFL(f *testing.F, fn interface{}, signature args.Signature) {
 	}
 	atFirstSeed(f, fn, func(t *testing.T) {
 		ijon.Enable()
-		d := &aflDriver{child: c, area: newAFLMap(c), gauge: newGauge(c.MemLimit)}
-		if err := newRunner(caller(fn, signature), nil).loop(t, d); err != nil {
+		d := &aflMode{child: c, area: newAFLMap(c), gauge: newGauge(c.MemLimit)}
+		if err := newRunner(caller(fn, signature), e, nil).loop(t, d); err != nil {
 			c.Fail(ijon.Event(), err.Error()) // afl-fuzz ignores exit codes; the campaign reruns crashes, and gets the error
 		}
 	})
 }
 
-func (d *aflDriver) next() ([]byte, bool) { return d.child.Next() }
+func (d *aflMode) next() ([]byte, bool) { return d.child.Next() }
 
-func (d *aflDriver) done(_ []byte, o *wire.Outcome) {
+func (d *aflMode) done(_ []byte, o *wire.Outcome) {
 	d.runs++
 	d.area.fill()
 	if o.Fault != "" {
@@ -66,4 +62,4 @@ func (d *aflDriver) done(_ []byte, o *wire.Outcome) {
 	d.child.Done(ijon.Event())
 }
 
-func (d *aflDriver) err() error { return nil }
+func (d *aflMode) err() error { return nil }

@@ -37,15 +37,7 @@ const anyReason = -1
 
 // A yield is what an annotation has brought.
 type yield struct {
-	admitted uint64  // inputs kept for it
-	known    uint64  // inputs of the directory that would have been kept for it
-	led      uint64  // finds made from an input that it was a reason for
-	failures uint64  // kinds of failure with such an ancestor
-	runs     uint64  // made from such inputs
-	cost     float64 // of these
-	visits   uint64  // in the runs that were looked at
-	unstable uint64  // second runs in which it differed
-	seen     bool    // some run has visited it
+	wire.Yield // only its counts
 
 	lastInput   int32  // input that it was a reason for last
 	lastFailure uint64 // failure that it was credited with last
@@ -117,9 +109,9 @@ func (n *notes) because(id ijon.ID) {
 	s.yield.lastInput = l.current()
 	l.reasons = append(l.reasons, id)
 	if l.again {
-		s.yield.known++
+		s.yield.Known++
 	} else {
-		s.yield.admitted++
+		s.yield.Admitted++
 	}
 }
 
@@ -161,10 +153,10 @@ func (n *notes) charge(cost float64, found bool) {
 
 // A run is charged when it is made and, if it is checked, a second time.
 func (y *yield) charge(cost float64, found bool) {
-	y.cost += cost
-	y.runs++
+	y.Cost += cost
+	y.Runs++
 	if found {
-		y.led++
+		y.Led++
 	}
 }
 
@@ -174,7 +166,7 @@ func (n *notes) creditFailure() {
 	for _, id := range n.ancestry.causes {
 		if y := &n.sources[id].yield; y.lastFailure != n.failures {
 			y.lastFailure = n.failures
-			y.failures++
+			y.Failures++
 		}
 	}
 }
@@ -195,7 +187,7 @@ func (n *notes) see(f *feedback, run uint64) {
 func (n *notes) reach(f *feedback) {
 	for _, m := range [...]ijon.Map{ijon.Values, ijon.Slots, ijon.Bins} {
 		for i := range f.maps[m] {
-			n.source(f.maps[m][i].ID).yield.seen = true
+			n.source(f.maps[m][i].ID).yield.Seen = true
 		}
 	}
 }
@@ -205,11 +197,11 @@ func (n *notes) reach(f *feedback) {
 func (n *notes) sample(f *feedback) {
 	n.sampled++
 	if len(bytes.Trim(f.counters, "\x00")) > 0 {
-		n.source(edgesID).yield.seen = true
+		n.source(edgesID).yield.Seen = true
 	}
 	for _, m := range [...]ijon.Map{ijon.Values, ijon.Bins} {
 		for _, t := range f.maps[m] {
-			n.source(t.ID).yield.visits += t.Value
+			n.source(t.ID).yield.Visits += t.Value
 		}
 	}
 }
@@ -223,13 +215,10 @@ func (n *notes) why() *wire.Why {
 		case "", ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor:
 			continue // they only change what others record
 		}
-		y := &s.yield
-		w.Yields = append(w.Yields, wire.Yield{
-			Verb: s.verb, Name: s.name, Expr: s.expr, Pos: s.pos,
-			Admitted: y.admitted, Known: y.known, Led: y.led, Failures: y.failures,
-			Runs: y.runs, Cost: y.cost, Visits: y.visits, Values: s.values, Unstable: y.unstable,
-			Seen: y.seen, Muted: s.mute, Observe: s.observe || !n.guided(ijon.ID(id)),
-		})
+		y := s.yield.Yield
+		y.Verb, y.Name, y.Expr, y.Pos = s.verb, s.name, s.expr, s.pos
+		y.Values, y.Muted, y.Observe = s.values, s.mute, s.observe || !n.guided(ijon.ID(id))
+		w.Yields = append(w.Yields, y)
 	}
 	return w
 }

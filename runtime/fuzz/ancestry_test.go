@@ -68,7 +68,7 @@ func TestAncestorsAreCreditedWithAFailure(t *testing.T) {
 	n.creditFailure()
 	n.creditFailure()
 	for k, want := range []uint64{2, 2, 2, 0} {
-		if y := n.sources[ids[k]].yield; y.failures != want || y.admitted != 1 {
+		if y := n.sources[ids[k]].yield; y.Failures != want || y.Admitted != 1 {
 			t.Errorf("%d: %+v", k, y)
 		}
 	}

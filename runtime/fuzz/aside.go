@@ -39,48 +39,48 @@ func (p *passing) take(list []run.Failure) []run.Failure {
 
 // classify counts the failures of the run in hand that the executor or the runner have set aside, and
 // whether the run has told anything. The failure with which a run ends is left to fail.
-func (s *search) classify(c *candidate, o *wire.Outcome) {
-	ran := &s.run.outcome
-	s.informExecutor(o)
-	s.noteOverrun(c)
+func (w *worker) classify(o *wire.Outcome) {
+	ran := &w.run.outcome
+	w.noteOverrun()
 	for i := range ran.Passed {
 		f := &ran.Passed[i]
-		if a := s.setAside(wire.Known, ijon.ViolationKey(f.Check, f.State), ""); a != nil {
-			s.sendExample(a, c, violation(f), ran.Passed[:i])
+		if a := w.setAside(wire.Known, ijon.ViolationKey(f.Check, f.State), ""); a != nil {
+			w.sendExample(a, violation(f), ran.Passed[:i])
 		}
 	}
-	if w := ran.Withdrawn; w != nil {
-		withdrawn, class, why := violation(&w.Failure), w.Class, w.Why
-		if ignored := s.class(withdrawn); ignored != "" {
+	if x := ran.Withdrawn; x != nil {
+		withdrawn, class, why := violation(&x.Failure), x.Class, x.Why
+		if ignored := w.class(withdrawn); ignored != "" {
 			class, why = ignored, ""
 		}
-		if a := s.setAside(class, withdrawn.Key, why); a != nil {
-			s.sendExample(a, c, withdrawn, ran.Passed)
+		if a := w.setAside(class, withdrawn.Key, why); a != nil {
+			w.sendExample(a, withdrawn, ran.Passed)
 		}
 	}
 	switch {
 	case o.Fault != wire.OK:
 	case o.Skipped, ran.Withdrawn != nil, ran.LeftOut != "", ran.Overrun != nil && ran.Overrun.Cut, ran.Workloads != nil && ran.Workloads.Undecided > 0:
-		s.stats.silent++
+		w.counts.Silent++
 	}
-	if o.Fault == wire.OK && ran.Known {
-		s.stats.known++
+	if o.Fault == wire.OK && len(ran.Passed) > 0 {
+		w.counts.Known++
 	}
 }
 
 // endsAside counts the run in hand, which has ended with a failure that is not reported.
-func (s *search) endsAside(class wire.Class, why string, c *candidate, o *wire.Outcome) {
-	s.stats.silent++
-	if a := s.setAside(class, o.Key, why); a != nil {
-		s.sendExample(a, c, o, s.run.outcome.Passed)
+func (w *worker) endsAside(class wire.Class, why string, o *wire.Outcome) {
+	w.counts.Silent++
+	if a := w.setAside(class, o.Key, why); a != nil {
+		w.sendExample(a, o, w.run.outcome.Passed)
 	}
 }
 
 // setAside counts a failing run. It returns the count if the campaign wants the run as an example.
 // It wants every excused run, since only it can tell whether that has the cause of a known scenario.
-func (s *search) setAside(class wire.Class, key, why string) *wire.Aside {
-	a, first := s.stats.aside.Of(class, key)
-	if a.Runs++; !first && class != wire.Excused {
+func (w *worker) setAside(class wire.Class, key, why string) *wire.Aside {
+	a, first := w.stats.aside.Of(class, key)
+	a.Runs++
+	if !first && class != wire.Excused {
 		return nil
 	}
 	a.Why = why
@@ -88,38 +88,32 @@ func (s *search) setAside(class wire.Class, key, why string) *wire.Aside {
 }
 
 // sendExample sends a count at once, with the run in hand. That has failed as o says, after some known failures.
-func (s *search) sendExample(a *wire.Aside, c *candidate, o *wire.Outcome, before []run.Failure) {
-	a.Example = &wire.Example{Outcome: s.reported(c, o)}
+func (w *worker) sendExample(a *wire.Aside, o *wire.Outcome, before []run.Failure) {
+	a.Example = &wire.Example{Outcome: w.reported(o)}
 	for _, f := range before {
 		a.Example.Before = append(a.Example.Before, ijon.ViolationKey(f.Check, f.State))
 	}
-	s.sendAside(a)
+	w.sendAside(a)
 }
 
 // sendAside sends the runs that a count has got since it was last sent.
-func (s *search) sendAside(a *wire.Aside) {
+func (w *worker) sendAside(a *wire.Aside) {
 	if a.Runs > 0 {
-		s.link.send(&wire.Message{Aside: a})
+		w.link.send(&wire.Message{Aside: a})
 		a.Runs, a.Example = 0, nil
 	}
 }
 
 // reported returns the outcome of the run in hand with all that a campaign needs to keep it.
-func (s *search) reported(c *candidate, o *wire.Outcome) wire.Outcome {
+func (w *worker) reported(o *wire.Outcome) wire.Outcome {
 	found := *o
-	found.Input, found.Events, found.Hash = append([]byte(nil), c.input...), ijon.Event(), s.feedback.hash()
-	if r := s.run.reader; r != nil {
+	found.Input, found.Events, found.Hash = append([]byte(nil), w.attempt.input...), ijon.Event(), w.feedback.hash()
+	if r := w.run.executor; r != nil {
 		found.Played = r.Read(found.Input)
 	}
 	if found.Played != nil {
-		cost := s.run.outcome.Cost
+		cost := w.run.outcome.Cost
 		found.Played.Cost = &cost
 	}
 	return found
-}
-
-// violation returns the outcome of a run that ends with a failure.
-func violation(f *run.Failure) *wire.Outcome {
-	key := ijon.ViolationKey(f.Check, f.State)
-	return &wire.Outcome{Fault: wire.Violated, Key: key, Former: f.Former, Oracle: f.Check, State: f.State, Text: "violated: " + key + "\n" + f.Text + "\n"}
 }

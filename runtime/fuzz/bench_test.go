@@ -24,7 +24,8 @@ func BenchmarkEdges(b *testing.B) {
 	const n = 1 << 14
 	for name, counters := range map[string][]byte{"zero": make([]byte, n), "eighth": testCounters(n)} {
 		b.Run(name, func(b *testing.B) {
-			s := &search{seen: newSeen(n, newNotes(channels{}, "")), feedback: feedback{counters: counters}}
+			w := &worker{notes: newNotes(channels{}, ""), feedback: feedback{counters: counters}}
+			s := &search{worker: w, seen: newSeen(n, w.notes)}
 			s.look(&s.now)
 			b.ReportAllocs()
 			for i := 0; i < b.N; i++ {
@@ -46,7 +47,7 @@ func BenchmarkLook(b *testing.B) {
 	mutate.NewRNG(1, 0, 0).Fill(in)
 	machine(nil, in)
 	ijon.End()
-	s := &search{notes: newNotes(channels{}, ""), maker: mutate.New(nil, ijon.Layout{}, 0, mutate.Vocabulary{}), run: &runner{counters: testCounters(1 << 10)}}
+	s := &search{worker: &worker{notes: newNotes(channels{}, ""), run: &runner{counters: testCounters(1 << 10)}}}
 	s.seen = newSeen(1<<10, s.notes)
 	s.feedback.read(s.run.counters)
 	s.look(&s.now)

@@ -8,23 +8,16 @@ import (
 // A candidate is an input from when it is made, or read from a queue, until it is
 // known whether to keep it.
 type candidate struct {
-	input []byte
-	base  []byte // start of it, of which the state may be saved; nil if it is new from the beginning
+	attempt
+	base  []byte // start of the input, of which the state may be saved; nil if it is new from the beginning
 	start int    // if positive, only so many units from its start are worth keeping
 
 	repeats    *records // of the slot for which it has a repetition, or nil
 	repetition repetition
 
-	imported bool // it was read and not made
-	checked  bool // and a campaign has run it twice
-	hasty    bool // its run ends without the quiet phase
-	costly   bool // its run did many times the usual work
-	again    bool // it runs a second time
-	failed   bool // because it failed when it went on from a state
-
-	resumed int   // units that the run in hand leaves out, because it goes on from a state
-	back    *cell // unverified, to which the run in hand goes back
-	room    int   // state that the second run of a start saves
+	hasty bool  // its run ends without the quiet phase
+	back  *cell // unverified, to which the run in hand goes back
+	room  int   // state that the second run of a start saves
 
 	first  feedback // of the first run
 	loaded bool     // which went on from a state
@@ -33,7 +26,7 @@ type candidate struct {
 
 // begin makes room for the next input.
 func (c *candidate) begin() {
-	*c = candidate{input: c.input, first: c.first, news: c.news}
+	*c = candidate{attempt: attempt{input: c.input}, first: c.first, news: c.news}
 	for i := range c.news {
 		c.news[i].clear()
 	}

@@ -12,7 +12,7 @@ import (
 func TestAnEntryKnowsWhereSomethingNewCame(t *testing.T) {
 	ijon.Enable()
 	notes := newNotes(channels{}, "")
-	s := &search{notes: notes, seen: newSeen(0, notes), guides: channels{true, true, true, true, true}}
+	s := &search{worker: &worker{notes: notes}, seen: newSeen(0, notes), guides: channels{true, true, true, true, true}}
 	c := new(candidate)
 	play := func() []int {
 		ijon.Begin(1)

@@ -65,12 +65,7 @@ type seen struct {
 }
 
 func newSeen(counters int, n *notes) *seen {
-	s := &seen{
-		edges: &edges{class: make([]byte, counters), notes: n},
-		set:   &values{notes: n},
-		max:   &maxima{of: make(map[uint64]int), notes: n},
-		items: newItems(n),
-	}
+	s := &seen{edges: newEdges(counters, n), set: &values{notes: n}, max: newMaxima(n), items: newItems(n)}
 	s.archive = newArchive(n, s.items)
 	for _, k := range channelKinds {
 		s.channels = append(s.channels, k.of(s))

@@ -54,36 +54,18 @@ func (u *usualWork) addFirst(work float64) {
 	u.runs, u.first = usualRuns, nil
 }
 
-// informExecutor tells it what its limit depends on, after a run with an outcome.
-func (s *search) informExecutor(o *wire.Outcome) {
-	request, f := &s.run.request, s.run.outcome.Failure
-	if request.Usual = s.usual.mean; f == nil || s.class(o) != "" || !s.config.Which.Settles(o.Text) {
-		return
-	}
-	for _, check := range request.Reported {
-		if check == f.Check {
-			return
-		}
-	}
-	request.Reported = append(request.Reported, f.Check)
-}
-
 // noteOverrun counts the run in hand if it has passed the executor's limit, and sends the first of
 // each kind to be kept.
-func (s *search) noteOverrun(c *candidate) {
-	overrun := s.run.outcome.Overrun
+func (w *worker) noteOverrun() {
+	overrun := w.run.outcome.Overrun
 	if overrun == nil {
 		return
-	}
-	if !c.costly { // the harness has set a lower limit
-		c.costly = true
-		s.stats.costly++
 	}
 	class := wire.Costly
 	if overrun.Cut {
 		class = wire.Cut
 	}
-	if a := s.setAside(class, overrun.Place, ""); a != nil {
-		s.sendExample(a, c, &wire.Outcome{Key: overrun.Place, Text: "the run has passed the limit of cost " + overrun.Place}, nil)
+	if a := w.setAside(class, overrun.Place, ""); a != nil {
+		w.sendExample(a, &wire.Outcome{Key: overrun.Place, Text: "the run has passed the limit of cost " + overrun.Place}, nil)
 	}
 }

@@ -81,13 +81,10 @@ func gain(before, now uint64) uint64 {
 	return now - before
 }
 
-// sendCrosses tells the campaign what has changed in the crosses of the searcher, if it has any.
-func (s *search) sendCrosses(now time.Time) {
-	s.stats.crosses.pause(now)
-	if s.run.searcher == nil {
-		return
-	}
-	if changes := s.stats.crosses.takeChanges(s.run.searcher.Crosses()); len(changes) > 0 {
-		s.link.send(&wire.Message{Crosses: &changes, Spent: s.stats.spent()})
+// sendCrosses tells the campaign what has changed in the crosses of the driver, if it has any.
+func (w *worker) sendCrosses(now time.Time) {
+	w.stats.crosses.pause(now)
+	if changes := w.stats.crosses.takeChanges(w.driver.crosses()); len(changes) > 0 {
+		w.link.send(&wire.Message{Crosses: &changes, Spent: w.spent()})
 	}
 }

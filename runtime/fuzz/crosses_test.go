@@ -5,9 +5,7 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/run"
 )
 
 func oneRow(bins ...wire.CrossBin) []wire.Cross {
@@ -44,19 +42,8 @@ func TestLargeCrossesAreSentLessOften(t *testing.T) {
 	}
 }
 
-// A runCrosser has one bin, in which it counts the runs. It steers none of them.
-type runCrosser struct {
-	run.Searcher
-	runs *uint64
-}
-
-func (c runCrosser) Due() bool             { return false }
-func (c runCrosser) Describe(*wire.Stats)  {}
-func (c runCrosser) Crosses() []wire.Cross { return oneRow(wire.CrossBin{Column: "a", Tries: *c.runs}) }
-
 func TestMessagesAddUpToTheCrossesAtTheEnd(t *testing.T) {
-	config := wire.Config{Seed: 1, Execs: 10, MaxLen: 8}
-	c := conductAs(t, t, config, ijon.Layout{}, func(*testing.T, []byte) {}, func(s *search) { s.run.searcher = runCrosser{runs: &s.stats.execs} })
+	c := new(fakeExecutor).search(t)
 	var sum wire.CrossBin
 	for _, cross := range c.crosses {
 		sum.Add(cross.Rows[0].Bins[0])

@@ -3,6 +3,7 @@ package fuzz
 import (
 	"testing"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 )
@@ -14,25 +15,52 @@ var legacy = struct {
 	steerer Steerer
 }{runner: new(runner)}
 
-// serveLegacy makes r the runner of those functions.
-func (r *runner) serveLegacy() {
-	legacy.runner = r
-	s, call := legacy.steerer, r.call
-	if s == nil {
-		return
+// A steered is the search of a library that takes turns with a [Steerer].
+type steered struct {
+	*search
+	Steerer
+}
+
+// withSteerer returns the driver for a search, which is that search unless [Steer] has been called.
+func withSteerer(s *search) driver {
+	steerer, call := legacy.steerer, s.run.call
+	if steerer == nil {
+		return s
 	}
-	r.searcher, r.call = legacySearcher{s}, func(t *testing.T, input []byte) {
-		if r.request.Drawn {
-			defer r.takePlayed(s)
+	s.run.call = func(t *testing.T, input []byte) {
+		if s.run.request.Drawn {
+			defer s.run.takePlayed(steerer)
 		}
 		call(t, input)
 	}
+	return steered{s, steerer}
 }
 
-// A legacySearcher is a [Steerer] as a run.Searcher.
-type legacySearcher struct{ Steerer }
+func (s steered) choose() *attempt {
+	kept := s.store.offer(s.Adopt)
+	for _, f := range s.run.outcome.Finds {
+		kept = append(kept, f.Input)
+	}
+	for _, input := range kept {
+		s.pool.keep(&entry{Parent: mutate.Parent{Data: input}}, newState)
+	}
+	c := &s.now
+	s.run.request.Drawn = !s.over(&c.attempt) && !c.again && len(s.store.unread) == 0 && s.Due()
+	if !s.run.request.Drawn {
+		return s.search.choose()
+	}
+	c.begin()
+	c.input, s.arms.length = c.input[:0], -1
+	s.notes.begin()
+	s.notes.ancestry.from(0, anyReason)
+	s.account.beginLap(s.arms.parts[s.arms.now].name)
+	return &c.attempt
+}
 
-func (legacySearcher) Crosses() []wire.Cross { return nil }
+func (s steered) describe(r *wire.Stats) {
+	s.search.describe(r)
+	s.Describe(r)
+}
 
 func (r *runner) takePlayed(s Steerer) {
 	var ways []Way

@@ -6,11 +6,11 @@
 //
 // # The search
 //
-// This comment describes the search of fuzz functions without a cluster. For a cluster, package
-// runtime/internal/search makes the runs, and this package stores the corpus, counts coverage and
-// reports.
+// Start reading at the functions next and done in worker.go. A worker counts runs, stores the corpus
+// and reports. One of two drivers chooses its runs: that for a cluster (drawn.go) leaves them to package
+// runtime/internal/search. The rest of this comment describes the driver for libraries.
 //
-// Start reading at the functions next and done in search.go. An input comes from the corpus or from
+// That begins at the functions choose and ran in search.go. An input comes from the corpus or from
 // an arm, which is a strategy for generating inputs. If its run yields new feedback it is run
 // again, and kept if the feedback repeats. A failure is reported immediately; the campaign confirms
 // it in a fresh process.

@@ -1,59 +1,63 @@
 package fuzz
 
-import "github.com/ijongo/ijongo/runtime/fuzz/wire"
+import (
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/counts"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+)
 
-// A drawn is the driver of a search whose runner has a searcher, which draws each input while it runs. The
-// engine only keeps the corpus, counts coverage and reports failures.
-type drawn struct{ *search }
-
-// driver returns the driver of the search.
-func (s *search) driver() driver {
-	if s.run.searcher != nil {
-		return &drawn{s}
-	}
-	return s
+// A clusterSearch is the driver for a cluster. It runs the entries of the corpus that the executor's searcher
+// does not adopt. The searcher draws all other inputs while they run.
+type clusterSearch struct {
+	*worker
+	searcher run.Searcher
+	now      attempt
+	reached  observer // the edges and values, for reports
 }
 
-func (s *drawn) next() ([]byte, bool) {
-	s.adopt()
-	c := &s.now
-	s.run.request.Drawn = !s.over(c) && !c.again && len(s.queue) == 0 && s.run.searcher.Due()
-	if !s.run.request.Drawn {
-		return s.search.next()
-	}
-	c.begin()
-	s.arms.length = -1
-	s.notes.begin()
-	s.notes.ancestry.from(0, anyReason)
-	return nil, true
+func newClusterSearch(w *worker) *clusterSearch {
+	return &clusterSearch{worker: w, searcher: w.run.executor.Searcher(), reached: newObserver(len(w.run.counters), w.notes)}
 }
 
-// adopt takes the entries that the searcher wants from the front of the queue.
-func (s *drawn) adopt() {
-	for ; len(s.queue) > 0 && s.queue[0].Name != ""; s.queue = s.queue[1:] {
-		data, ok := s.pool.read(s.queue[0])
-		if !ok {
-			continue
-		}
-		if !s.run.searcher.Adopt(data) {
-			return
-		}
-		e := new(entry)
-		e.Data = data
-		s.pool.keep(e, finds{channelArchive: 1}) // as one of the searcher's own, so that reports count it
+func (s *clusterSearch) choose() *attempt {
+	s.counts.Corpus += len(s.store.offer(s.searcher.Adopt))
+	s.now = attempt{}
+	if s.over(&s.now) {
+		return nil
+	}
+	s.run.request.Drawn = !s.store.take(&s.now)
+	return &s.now
+}
+
+func (s *clusterSearch) ran(o *wire.Outcome) {
+	request, ran := &s.run.request, &s.run.outcome
+	counts.Add(&s.counts, &wire.Stats{
+		Steps: ran.Steps, IdleSteps: ran.Idle, Excused: ran.Excused, LeftOut: ran.LeftOut, Unsimulated: ran.Unsimulated,
+	})
+	s.counts.Workloads = s.counts.Workloads.Plus(ran.Workloads)
+	s.counts.Corpus += len(ran.Finds)
+	if ran.Unstable != "" {
+		s.notes.unstable(ran.Unstable)
+	}
+	if request.Drawn {
+		s.notes.begin()
+		s.notes.charge(float64(1+s.now.units)*s.now.times, len(ran.Finds) > 0)
+	}
+	if o.Fault == wire.OK && !s.now.costly {
+		s.reached.learn(&s.feedback)
+	}
+
+	// The executor's limit of cost depends on these two.
+	request.Usual = s.usual.mean
+	if o.Fault == wire.Violated && s.class(o) == "" && s.config.Which.Settles(o.Text) {
+		counts.Add(&request.Reported, &[]string{o.Oracle})
 	}
 }
 
-// done stores the searcher's finds without a second run. One that does not lead to its state is dropped
-// where it is used.
-func (s *drawn) done(input []byte, o *wire.Outcome) {
-	if s.run.request.Drawn {
-		s.now.input = append(s.now.input[:0], s.run.outcome.Input...)
-		for _, f := range s.run.outcome.Finds {
-			e := new(entry)
-			e.Data = f.Input
-			s.store(e, finds{channelArchive: 1}, []string{f.For})
-		}
-	}
-	s.search.done(input, o)
+func (s *clusterSearch) describe(r *wire.Stats) {
+	r.Length = s.config.Length
+	s.reached.describe(r)
+	s.searcher.Describe(r)
 }
+
+func (s *clusterSearch) crosses() []wire.Cross { return s.searcher.Crosses() }

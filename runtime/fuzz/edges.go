@@ -17,6 +17,8 @@ type edges struct {
 	notes *notes
 }
 
+func newEdges(counters int, n *notes) *edges { return &edges{class: make([]byte, counters), notes: n} }
+
 // look compares the counters, eight at a time where they are zero.
 func (e *edges) look(f *feedback, n *news) {
 	counters, known := f.counters, e.class
@@ -99,7 +101,7 @@ func (e *edges) differ(first, second []byte) {
 			differ = 1
 		}
 	}
-	e.notes.sources[edgesID].yield.unstable += differ
+	e.notes.sources[edgesID].yield.Unstable += differ
 }
 
 // classes maps a hit count to AFL's eight classes, one bit each.

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"testing"
-	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -22,21 +21,30 @@ func (*thirdRun) Played() ([]byte, []Way) {
 	return []byte("steered"), []Way{{State: "elected", Input: []byte("prefix")}}
 }
 
-// A fakeExecutor gives one answer for its steered run. All others pass.
+// A fakeExecutor gives one answer for its third run. All others pass. Its one bin counts the runs.
 type fakeExecutor struct {
+	run.Executor
 	thirdRun
 	outcome run.Outcome
 	err     error
 }
 
-func (e *fakeExecutor) Searcher() run.Searcher { return legacySearcher{&e.thirdRun} }
-func (*fakeExecutor) CPU() time.Duration       { return 0 }
+func (e *fakeExecutor) Searcher() run.Searcher { return e }
+func (*fakeExecutor) Read([]byte) *wire.Played { return nil }
+
+func (e *fakeExecutor) Crosses() []wire.Cross {
+	return oneRow(wire.CrossBin{Column: "a", Tries: uint64(e.asked)})
+}
 
 func (e *fakeExecutor) Run(r *run.Request) (run.Outcome, error) {
-	if !r.Drawn {
+	if !r.Drawn || !e.Due() {
 		return run.Outcome{}, nil
 	}
 	return e.outcome, e.err
+}
+
+func (e *fakeExecutor) search(t *testing.T) *campaign {
+	return work(t, t, shortSearch, ijon.Layout{}, nil, e, func(*worker) {})
 }
 
 var shortSearch = wire.Config{Seed: 1, Execs: 10, MaxLen: 8, KeepOn: true}
@@ -58,7 +66,7 @@ func TestOutcomeOfAnExecutor(t *testing.T) {
 		Failure: &run.Failure{Check: "one leader", State: "in a joint term", Former: "old", Text: "a and b\n--- FAIL: mine (0.00s)"},
 		Input:   []byte("steered"), Finds: []run.Find{{For: "elected", Input: []byte("prefix")}},
 	}}
-	c := conductAs(t, t, shortSearch, ijon.Layout{}, nil, func(s *search) { s.run.use(e) })
+	c := e.search(t)
 	checkSteered(t, c)
 	if f, want := c.failures[0], "violated: one leader, in a joint term\na and b\n--- FAIL: mine (0.00s)\n"; f.Text != want || f.Former != "old" {
 		t.Errorf("text %q and former key %q, want %q and old", f.Text, f.Former, want)
@@ -67,7 +75,7 @@ func TestOutcomeOfAnExecutor(t *testing.T) {
 
 func TestErrorOfAnExecutorIsNoFailure(t *testing.T) {
 	e := &fakeExecutor{err: errors.New("no room")}
-	c := conductAs(t, t, shortSearch, ijon.Layout{}, nil, func(s *search) { s.run.use(e) })
+	c := e.search(t)
 	if fmt.Sprint(c.errors) != "[no room]" || len(c.failures) > 0 {
 		t.Errorf("errors %v, failures %v", c.errors, c.failures)
 	}
@@ -82,12 +90,12 @@ func TestDeprecatedSteerer(t *testing.T) {
 			ijon.ViolatedIn("one leader", "in a joint term")
 		}
 	}
-	checkSteered(t, conductAs(t, t, shortSearch, ijon.Layout{}, fn, func(s *search) { s.run.serveLegacy() }))
+	checkSteered(t, work(t, t, shortSearch, ijon.Layout{}, fn, nil, func(w *worker) { legacy.runner = w.run }))
 }
 
 func TestDeprecatedAccessors(t *testing.T) {
-	r, played := newRunner(nil, nil), new(wire.Played)
-	r.serveLegacy()
+	r, played := newRunner(nil, nil, nil), new(wire.Played)
+	legacy.runner = r
 	r.request.Request = wire.Request{Census: true, Shortcut: new(wire.Shortcut), Stop: new(wire.Stop)}
 	pid := 0
 	r.request.Stopped = func(s wire.Stopped) { pid = s.PID }

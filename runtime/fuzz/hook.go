@@ -1,7 +1,6 @@
 package fuzz
 
 import (
-	"encoding/json"
 	"fmt"
 	"os"
 	"reflect"
@@ -22,20 +21,18 @@ const maxStack = 256 << 20
 // Hook replaces f.Fuzz in an instrumented copy. Outside a campaign it is f.Fuzz. In
 // one, f.Fuzz still creates the *testing.T and reads the seeds, but the function that
 // it calls is the engine.
-func Hook(f *testing.F) func(interface{}) { return hook(f, nil) }
+func Hook(f *testing.F) func(interface{}) {
+	config, err := run.ReadConfig()
+	if err != nil {
+		f.Fatal(err)
+	}
+	return hook(f, nil, config)
+}
 
 // hook is Hook. In a campaign the executor, if there is one, takes the place of the function.
-func hook(f *testing.F, e run.Executor) func(interface{}) {
+func hook(f *testing.F, e run.Executor, config wire.Config) func(interface{}) {
 	if isAFLTarget(f) {
-		return aflHook(f)
-	}
-	text, ok := os.LookupEnv(wire.EnvConfig)
-	if !ok {
-		return f.Fuzz
-	}
-	var config wire.Config
-	if err := json.Unmarshal([]byte(text), &config); err != nil {
-		f.Fatalf("%s: %v", wire.EnvConfig, err)
+		return hosted(f, func(fn interface{}, signature args.Signature) { hostAFL(f, fn, signature, e) })
 	}
 	if config.Target != f.Name() {
 		return f.Fuzz
@@ -78,17 +75,15 @@ func host(f *testing.F, fn interface{}, signature args.Signature, e run.Executor
 	}
 	atFirstSeed(f, fn, func(t *testing.T) {
 		ijon.Enable()
-		r := newRunner(caller(fn, signature), shared)
-		if e != nil {
-			r.use(e)
-		} else {
-			r.serveLegacy()
+		r := newRunner(caller(fn, signature), e, shared)
+		if e == nil {
+			legacy.runner = r
 			r.mutate(config.Mutant)
 			r.known.start()
 		}
-		d, err := newDriver(r, config, link)
+		m, err := newMode(r, config, link)
 		if err == nil {
-			err = r.loop(t, d)
+			err = r.loop(t, m)
 		}
 		if err != nil {
 			link.fail(err)
@@ -109,7 +104,7 @@ func atFirstSeed(f *testing.F, fn interface{}, body func(*testing.T)) {
 	}))
 }
 
-func newDriver(r *runner, config wire.Config, link *link) (driver, error) {
+func newMode(r *runner, config wire.Config, link *link) (mode, error) {
 	cover, err := openCoverage(config)
 	if err != nil {
 		return nil, err
@@ -117,12 +112,7 @@ func newDriver(r *runner, config wire.Config, link *link) (driver, error) {
 	if config.Mode == wire.Serve {
 		return newServer(r, link, cover), nil
 	}
-	s, err := newSearch(r, config, link)
-	if err != nil {
-		return nil, err
-	}
-	s.cover = cover
-	return newAccountant(s.driver(), s), nil
+	return newWorker(r, config, link, cover)
 }
 
 // tune sets what suits a process that runs millions of short tests. A

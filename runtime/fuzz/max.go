@@ -13,6 +13,8 @@ type maxima struct {
 	notes *notes
 }
 
+func newMaxima(n *notes) *maxima { return &maxima{of: make(map[uint64]int), notes: n} }
+
 // A slotBest is the best value of a slot, and the input of the run that reached
 // it.
 type slotBest struct {

@@ -45,7 +45,7 @@ func (s *search) learnMoves(c *candidate) {
 			continue
 		}
 		from := i.last
-		i.last = firstHit{s.stats.execs, event, int32(t.Element) - int32(i.first)}
+		i.last = firstHit{s.counts.Execs, event, int32(t.Element) - int32(i.first)}
 		if from.run == i.last.run && event-from.event <= moveGap && i.distance(i.last.bin, from.bin) <= moveAxes {
 			before, with := s.maker.Prefix(c.input, event), s.maker.Prefix(c.input, event+1)
 			i.between(from.bin, i.last.bin, func(m *moves) { m.add(s.rng, with[len(before):]) })

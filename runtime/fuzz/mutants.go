@@ -19,20 +19,20 @@ func (r *runner) mutate(on int) {
 type mutantCount struct{ visited, differs uint64 }
 
 // reportMutants reports the run in hand if it is among those to try some mutant with.
-func (s *search) reportMutants(input []byte, o *wire.Outcome) {
-	ran := &s.run.outcome
-	if len(ran.Mutants) == 0 || s.config.Mutant != 0 || o.Fault != wire.OK || ran.Withdrawn != nil || ran.Overrun != nil {
+func (w *worker) reportMutants(input []byte, o *wire.Outcome) {
+	ran := &w.run.outcome
+	if len(ran.Mutants) == 0 || w.config.Mutant != 0 || o.Fault != wire.OK || ran.Withdrawn != nil || ran.Overrun != nil {
 		return
 	}
-	if s.reaches == nil {
-		s.reaches = make([]mutantCount, len(ran.Mutants))
+	if w.reaches == nil {
+		w.reaches = make([]mutantCount, len(ran.Mutants))
 	}
 	var reached []wire.ReachedMutant
 	for number, use := range ran.Mutants {
-		count := &s.reaches[number].visited
+		count := &w.reaches[number].visited
 		if use.Differs {
-			count = &s.reaches[number].differs
-		} else if !use.Visited || s.reaches[number].differs > 0 {
+			count = &w.reaches[number].differs
+		} else if !use.Visited || w.reaches[number].differs > 0 {
 			continue
 		}
 		if *count++; isReported(*count) {
@@ -40,7 +40,7 @@ func (s *search) reportMutants(input []byte, o *wire.Outcome) {
 		}
 	}
 	if len(reached) > 0 {
-		s.link.send(&wire.Message{Reach: &wire.MutantReach{Input: input, Work: ijon.Run{}.Work(), Mutants: reached}})
+		w.link.send(&wire.Message{Reach: &wire.MutantReach{Input: input, Work: ijon.Run{}.Work(), Mutants: reached}})
 	}
 }
 

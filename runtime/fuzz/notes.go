@@ -199,7 +199,7 @@ func (n *notes) unstable(name string) { n.differed[name]++ }
 // unstableID is unstable for an annotation or item.
 func (n *notes) unstableID(id ijon.ID) {
 	s := n.source(id)
-	s.yield.unstable++
+	s.yield.Unstable++
 	n.unstable(s.String())
 }
 

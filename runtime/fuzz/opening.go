@@ -18,8 +18,7 @@ type opening struct {
 	// The channels of the search learn only from inputs that it keeps. Those of the opening
 	// learn from every run, as in a random search, and the lengths of runs are tuned by them.
 	// The archive has no double: it remembers every way.
-	channels []channel
-	news     news
+	observer
 }
 
 // openingEvents are enough for the easy faults of etcd/raft (docs/results.md).
@@ -33,7 +32,7 @@ func newOpening(config wire.Config, l ijon.Layout, counters int) opening {
 		o.events = openingEvents
 	}
 	if o.on = o.runs+o.events > 0 && !config.AtOnce && config.Restarts == 0; o.on {
-		o.channels = newSeen(counters, newNotes(channels{}, config.Goal)).channels[:channelArchive]
+		o.observer = newObserver(counters, newNotes(channels{}, config.Goal))
 	}
 	return o
 }
@@ -41,7 +40,7 @@ func newOpening(config wire.Config, l ijon.Layout, counters int) opening {
 // endOpening ends it if it is time. The search then begins as a young one does: with short
 // runs, and few second ones.
 func (s *search) endOpening() {
-	if o := &s.opening; o.on && s.stats.execs >= o.runs && s.stats.events >= o.events {
+	if o := &s.opening; o.on && s.counts.Execs >= o.runs && s.counts.Events >= o.events {
 		o.on, s.total, s.checking = false, 0, 0
 	}
 }
@@ -52,32 +51,4 @@ func (s *search) glance(c *candidate) finds {
 	s.seen.archive.look(&s.feedback, n)
 	all[channelArchive] = n.finds
 	return all
-}
-
-// learn makes known what a run has touched, and returns how much of it was new.
-func (o *opening) learn(f *feedback) (found finds) {
-	for i, ch := range o.channels {
-		o.news.clear()
-		ch.look(f, &o.news)
-		found[i] = o.news.finds
-		for _, t := range o.news.touches {
-			ch.learn(t, nil)
-		}
-	}
-	return found
-}
-
-// describe adds to a report what the opening has reached, and the search may not have again.
-func (o *opening) describe(r *wire.Stats) {
-	var own wire.Stats
-	for _, ch := range o.channels {
-		ch.describe(&own)
-	}
-	if own.Edges > r.Edges {
-		r.Edges = own.Edges
-	}
-	if own.Values > r.Values {
-		r.Values = own.Values
-	}
-	r.Best = append(r.Best, own.Best...) // the campaign takes the best of each
 }

@@ -1,9 +1,7 @@
 package fuzz
 
 import (
-	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // maxCellFiles bounds the corpus files that are kept for cells of the archive
@@ -14,24 +12,13 @@ const maxCellFiles = 4096
 // is on disk, and runs again at the next start.
 const maxKept = 256 << 20
 
-// A pool is the corpus in memory, its own queue on disk, and what it reads
-// from the queues of others.
+// A pool is the corpus in memory, from which the search of a library makes inputs.
 type pool struct {
-	queue  *corpus.Queue // nil if the corpus is in memory alone
-	reader *corpus.Reader
-	others bool            // also read what does not come from a campaign
-	known  map[string]bool // names of entries that have run, or must not; true if a queue has them
-
 	all       []*entry
 	kept      int                // bytes of all
 	byArm     [numArms]armCorpus // of the arms that change entries
 	cellFiles int
 }
-
-// A corpusError is a failure to read or write the corpus.
-type corpusError struct{ err error }
-
-func (e corpusError) Error() string { return "corpus: " + e.err.Error() }
 
 // An armCorpus is the entries that one arm mutates. Those that are far from the aim get half of
 // the picks, however many they are.
@@ -70,88 +57,6 @@ func (f *row) pick(r *mutate.RNG) *entry {
 	}
 	f.picks[best]++
 	return f.entries[best]
-}
-
-// newPool opens the corpus of a worker. The first worker of a campaign also reads
-// what other programs have found; the others get that from its queue.
-func newPool(config wire.Config) (pool, error) {
-	p := pool{known: make(map[string]bool), others: config.Worker == 0}
-	if config.Corpus == "" {
-		return p, nil
-	}
-	var err error
-	if p.queue, err = corpus.OpenQueue(config.Corpus, config.Queue); err != nil {
-		return p, corpusError{err}
-	}
-	p.reader = corpus.NewReader(config.Corpus)
-	return p, nil
-}
-
-// load lists the entries that are there when the search starts.
-func (p *pool) load(config wire.Config) ([]corpus.File, error) {
-	if p.queue == nil {
-		return nil, nil
-	}
-	files, err := p.fresh()
-	p.reader.Skip(config.Queue) // from now on that is what this worker writes
-	return files, err
-}
-
-// fresh lists the entries that have been added to the queues.
-func (p *pool) fresh() ([]corpus.File, error) {
-	files, err := p.reader.Next()
-	if err != nil {
-		return nil, corpusError{err}
-	}
-	for _, f := range files {
-		if f.Dead {
-			p.known[f.Name] = true
-		}
-	}
-	list := files[:0]
-	for _, f := range files {
-		if p.known[f.Name] || f.Name == "" && !p.others {
-			continue
-		}
-		if f.Name != "" {
-			p.known[f.Name] = true
-		}
-		list = append(list, f)
-	}
-	return list, nil
-}
-
-// read reads an entry, unless its content is known, or its file is gone or damaged;
-// the campaign reports that at its start.
-func (p *pool) read(f corpus.File) (data []byte, ok bool) {
-	data, err := f.Read()
-	if err != nil {
-		return nil, false
-	}
-	if f.Name == "" {
-		name := corpus.Name(data)
-		if _, known := p.known[name]; known {
-			return nil, false
-		}
-		p.known[name] = false
-	}
-	return data, true
-}
-
-// add writes a find to the queue and keeps it.
-func (p *pool) add(e *entry, found finds) (name string, err error) {
-	name = corpus.Name(e.Data)
-	if p.queue != nil && !p.known[name] {
-		if _, err := p.queue.Add(e.Data); err != nil {
-			return "", corpusError{err}
-		}
-	}
-	p.known[name] = true
-	if found.onlyCells() {
-		p.cellFiles++
-	}
-	p.keep(e, found)
-	return name, nil
 }
 
 // keep gives an entry to the arms that it is for.

@@ -15,16 +15,16 @@ import (
 // unseen stays small.
 const maxBatch = 4096
 
-// A driver decides what to run and takes the results. Next and done are called in
-// turn; the driver may not change what next returns until done.
-type driver interface {
+// A mode decides what to run and takes the results. Next and done are called in
+// turn; the mode may not change what next returns until done.
+type mode interface {
 	next() (input []byte, more bool)
 	done(input []byte, o *wire.Outcome)
-	// err is why the driver gave up; nil if it was stopped.
+	// err is why the mode gave up; nil if it was stopped.
 	err() error
 }
 
-// A runner calls the user's function.
+// A runner calls the user's function, or the executor that takes its place.
 //
 // Runs share a *testing.T and its goroutine as long as that makes no difference. When
 // a run leaves something in its T (a failure, a log line, a cleanup, a subtest, a use
@@ -36,10 +36,10 @@ type runner struct {
 	counters []byte
 	scratch  []byte // the input that user code sees and may spoil
 
-	input  []byte    // of the run in progress; the driver's
-	causes []ijon.ID // of that run, from the driver
+	input  []byte    // of the run in progress; the mode's
+	causes []ijon.ID // of that run, from the mode
 	open   bool      // a run has begun and is not over
-	last   bool      // the driver has no more
+	last   bool      // the mode has no more
 	exit   exit
 	res    wire.Outcome
 	known  passing
@@ -47,19 +47,18 @@ type runner struct {
 	mutants *ijon.Mutants // nil unless the target has mutants, and no executor
 
 	// Of a target that has an executor:
-	reader   run.Reader   // or nil
-	searcher run.Searcher // or nil
-	request  run.Request  // of the run in progress; the driver fills it in
+	executor run.Executor
+	request  run.Request // of the run in progress; the mode fills it in
 	outcome  run.Outcome
 	aborted  error // why that run could not be made
 }
 
-func newRunner(call func(*testing.T, []byte), shared *wire.Shared) *runner {
-	return &runner{call: call, shared: shared, counters: ijon.Counters(), request: run.Request{Alive: shared.Beat, Update: shared.Update}}
+func newRunner(call func(*testing.T, []byte), e run.Executor, shared *wire.Shared) *runner {
+	return &runner{call: call, executor: e, shared: shared, counters: ijon.Counters(), request: run.Request{Alive: shared.Beat, Update: shared.Update}}
 }
 
-// loop makes all runs of the driver as subtests of host.
-func (r *runner) loop(host *testing.T, d driver) (err error) {
+// loop makes all runs of the mode as subtests of host.
+func (r *runner) loop(host *testing.T, m mode) (err error) {
 	defer catch(&err)
 	in := inspect(host)
 	defer in.fuzzing()()
@@ -69,7 +68,7 @@ func (r *runner) loop(host *testing.T, d driver) (err error) {
 		host.Run("", func(t *testing.T) {
 			defer catch(&err)
 			sub = t
-			r.batch(t, d)
+			r.batch(t, m)
 			returned = true
 		})
 		if err != nil {
@@ -84,19 +83,19 @@ func (r *runner) loop(host *testing.T, d driver) (err error) {
 			if err := r.ownFault(); err != nil {
 				return err
 			}
-			d.done(r.input, &r.res)
+			m.done(r.input, &r.res)
 		} else if !returned {
 			return errors.New("the test has ended itself between two runs:\n" + output)
 		}
 	}
-	return d.err()
+	return m.err()
 }
 
 // batch makes runs with t until one of them leaves a trace in it.
-func (r *runner) batch(t *testing.T, d driver) {
+func (r *runner) batch(t *testing.T, m mode) {
 	in := inspect(t)
 	for n := 0; n < maxBatch; n++ {
-		input, more := d.next()
+		input, more := m.next()
 		if !more {
 			r.last = true
 			return
@@ -107,7 +106,7 @@ func (r *runner) batch(t *testing.T, d driver) {
 			return // loop settles it
 		}
 		r.settle(false, false, "")
-		d.done(input, &r.res)
+		m.done(input, &r.res)
 	}
 }
 
@@ -131,7 +130,11 @@ func (r *runner) begin(input []byte) {
 // Skip) goes on when invoke is done; a panic ends here.
 func (r *runner) invoke(t *testing.T) {
 	defer r.leave()
-	r.call(t, r.scratch[:len(r.scratch):len(r.scratch)])
+	if input := r.scratch[:len(r.scratch):len(r.scratch)]; r.executor != nil {
+		r.execute(input)
+	} else {
+		r.call(t, input)
+	}
 	r.exit.returned = true
 }
 
@@ -156,15 +159,14 @@ func (r *runner) settle(failed, skipped bool, output string) {
 	r.shared.Finish()
 	r.open = false
 	r.res, r.outcome.Passed = wire.Outcome{}, r.known.take(r.outcome.Passed)
-	r.outcome.Known = len(r.outcome.Passed) > 0
-	oracle := ijon.Run{}.Oracle()
 	switch {
 	case r.exit.panicked:
 		r.res.Fault = wire.Panic
 		r.res.Key = "panic " + r.exit.site
 		r.res.Text = fmt.Sprintf("panic: %s\n\n%s%s", r.exit.value, output, r.exit.stack)
 	case r.outcome.Failure != nil:
-		r.res.Former, r.res.Text = r.outcome.Failure.Former, r.outcome.Failure.Text+"\n"
+		r.res = *violation(r.outcome.Failure)
+		return
 	case failed:
 		r.res.Fault = wire.Failed
 		r.res.Key = "failed " + failSite(r.exit.site, output)
@@ -172,11 +174,23 @@ func (r *runner) settle(failed, skipped bool, output string) {
 	case skipped:
 		r.res.Skipped = true
 	}
-	if oracle != "" {
-		r.res.Fault, r.res.Oracle, r.res.State = wire.Violated, oracle, ijon.Run{}.State()
-		r.res.Key = ijon.ViolationKey(oracle, r.res.State)
-		r.res.Text = "violated: " + r.res.Key + "\n" + r.res.Text
+	if oracle := (ijon.Run{}).Oracle(); oracle != "" {
+		setViolated(&r.res, oracle, ijon.Run{}.State())
 	}
+}
+
+// violation returns the outcome of a run that ends with a failure.
+func violation(f *run.Failure) *wire.Outcome {
+	o := &wire.Outcome{Former: f.Former, Text: f.Text + "\n"}
+	setViolated(o, f.Check, f.State)
+	return o
+}
+
+// setViolated names an outcome after the oracle that its run has violated.
+func setViolated(o *wire.Outcome, oracle, state string) {
+	o.Fault, o.Oracle, o.State = wire.Violated, oracle, state
+	o.Key = ijon.ViolationKey(oracle, state)
+	o.Text = "violated: " + o.Key + "\n" + o.Text
 }
 
 // exit is how the user's function was left.

@@ -2,83 +2,50 @@ package fuzz
 
 import (
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// A search is the driver of mode search.
+// A search is the driver for a library: it makes inputs, and keeps those that bring something new.
 type search struct {
-	config wire.Config
+	*worker
 	guides channels
-	link   *link
-	run    *runner
 	rng    *mutate.RNG
 	maker  mutate.Maker
 
-	now      candidate // whose run is in hand
-	feedback feedback  // of that run
-
+	now     candidate // the input whose run is in hand
 	seen    *seen
-	notes   *notes
 	pool    pool
-	queue   []corpus.File // to run
-	states  *states       // nil without
+	states  *states // nil if the harness saves none
 	opening opening
-	cover   *coverage
 	weights weights
 	arms    *arms
-	lengths *portfolio // of random inputs, one part for each of sizes
+	lengths *portfolio // the lengths of random inputs, one part for each of sizes
 	sizes   []int
 	holes   int     // bursts of a hundred that go towards a hole
-	general weights // of an aimed search: of what does not guide it
+	general weights // in an aimed search, the weights of what does not guide it
+	skips   skipping
 
 	repeater *repeater // nil unless best values guide a search of schedules
 
 	total, checking float64 // cost of all runs after the opening, and of second ones
-	usual           usualWork
-	class           func(*wire.Outcome) wire.Class
-	keys            map[string]bool // of failures that have been reported
-	violated        map[string]int  // states of each oracle
-
-	reaches []mutantCount // by mutant
-
-	stats  stats
-	skips  skipping
-	failed error
-	ended  bool
-	leaves bool // the process holds too much memory; another one goes on
 }
 
-func newSearch(r *runner, config wire.Config, link *link) (*search, error) {
+func newSearch(w *worker) (driver, error) {
+	config, layout := w.config, w.layout
 	guides, pairs, err := parseChannels(config.Feedback)
 	if err != nil {
 		return nil, err
 	}
-	layout := ijon.Declared()
 	aimed, shares := config.Goal != "" && guides[channelArchive], undeclared
 	if aimed {
 		guides, shares = guides.aim(config.Goal)
 	}
-	s := &search{
-		config: config,
-		guides: guides,
-		link:   link,
-		run:    r,
-		rng:    mutate.NewRNG(config.Seed, config.Worker, config.Restarts),
-		keys:   make(map[string]bool),
-
-		violated: make(map[string]int),
-		cover:    new(coverage),
-		holes:    holePercent,
-	}
-	s.stats.memory = newGauge(config.MemLimit)
-	s.stats.runs = newRunCounter(ijon.Items())
+	s := &search{worker: w, guides: guides, rng: mutate.NewRNG(config.Seed, config.Worker, config.Restarts), holes: holePercent}
 	s.maker = mutate.New(s.rng, layout, config.MaxLen, vocabulary())
 	s.now.input = make([]byte, 0, wire.MaxInput+layout.Header+layout.Record)
-	s.notes = newNotes(guides, config.Goal)
-	s.notes.aimed = aimed
-	s.seen = newSeen(len(r.counters), s.notes)
+	s.notes.guides, s.notes.aimed = guides, aimed
+	s.seen = newSeen(len(w.run.counters), s.notes)
 	if aimed {
 		s.seen.edges.aimAt(ijon.ChangedCounters())
 	}
@@ -99,104 +66,64 @@ func newSearch(r *runner, config wire.Config, link *link) (*search, error) {
 	}
 	ijon.Run{}.NotePairs(a.paired())
 	if guides.any() {
-		s.opening = newOpening(config, layout, len(r.counters))
+		s.opening = newOpening(config, layout, len(w.run.counters))
 	}
 	s.arms = newArms(guides, shares)
 	s.sizes, s.lengths = s.chooseLengths(layout)
 	if guides[channelMax] && layout.Record > 0 {
 		s.repeater = &repeater{of: make(map[uint64]*records), longest: s.sizes[len(s.sizes)-1]}
 	}
-	if s.class, err = config.Which.Classes(); err != nil {
-		return nil, err
-	}
-	if s.pool, err = newPool(config); err != nil {
-		return nil, err
-	}
-	if s.queue, err = s.pool.load(config); err != nil {
-		return nil, err
-	}
-	link.watch()
-	return s, nil
+	return withSteerer(s), nil
 }
 
-func (s *search) err() error { return s.failed }
-
-// next is the next input to run: the one in hand a second time, one from a
+// choose returns the next input to run: the one in hand a second time, one from a
 // queue, or one that an arm makes. What a run compares is noted only where the
 // input may be kept when it is over.
-func (s *search) next() ([]byte, bool) {
+func (s *search) choose() *attempt {
 	c := &s.now
 	switch {
-	case s.over(c):
-		s.finish()
-		return nil, false
+	case s.over(&c.attempt):
+		return nil
 	case c.again:
-		c.resumed, c.back = 0, nil
+		if c.failed {
+			c.start = 0
+		}
+		c.resumed, c.back, c.kind = 0, nil, wire.TaskCompare
 		c.hasty = c.hasty && c.start == 0 // if whole runs are compared, they have to end alike
 		s.saveStart(c)
 	default:
 		c.begin()
-		if s.read(c) {
+		if s.store.take(&c.attempt) {
 			s.notes.ancestry.from(0, anyReason)
 		} else {
 			s.notes.begin()
 			s.endOpening()
 			s.explore(c)
+			c.kind = s.arms.parts[s.arms.now].name
 		}
 	}
 	s.run.causes = s.notes.ancestry.causes
 	ijon.Run{}.NoteOperands(c.again || c.imported || c.back != nil)
 	ijon.Run{}.Hurry(c.hasty)
-	return c.input, true
+	s.account.beginLap(c.kind)
+	return &c.attempt
 }
 
-// over reports whether there is no next run. There is one more to check a failure
-// from a saved state.
-func (s *search) over(c *candidate) bool {
-	if s.ended || c.again && c.failed {
-		return s.ended
-	}
-	most, now := &s.config, &s.stats
-	return s.leaves && !c.again || s.link.stopped() ||
-		most.Execs > 0 && now.execs >= most.Execs || most.Events > 0 && now.events >= most.Events
-}
-
-// read takes the next input of a queue, if there is one.
-func (s *search) read(c *candidate) bool {
-	for len(s.queue) > 0 {
-		f := s.queue[0]
-		s.queue = s.queue[1:]
-		if data, ok := s.pool.read(f); ok {
-			c.imported, c.checked = true, f.Name != ""
-			c.input = append(c.input[:0], data...)
-			return true
-		}
-	}
-	return false
-}
-
-// done decides what becomes of the input that has just run. One that brings
+// ran decides what becomes of the input that has just run. One that brings
 // something new runs a second time, and is kept if that is the same again:
 //
 //	made or read ── new? ── again ── the same? ── kept, in the corpus or the archive
 //	                  no: forgotten     no: what differed is never new again
-func (s *search) done(_ []byte, o *wire.Outcome) {
+func (s *search) ran(o *wire.Outcome) {
 	c := &s.now
 	again := c.again
 	c.again = false
-	cost := s.account(c, again)
-	s.classify(c, o)
-	if !again {
-		s.reportMutants(c.input, o)
-	}
-	if err := s.skips.count(o, len(s.pool.all)); err != nil {
-		s.failed, s.ended = err, true
-	}
+	cost := s.weigh(c, again)
+	s.abortOn(s.skips.count(o, len(s.pool.all)))
 	switch {
 	case o.Fault != wire.OK:
 		// A failing run teaches nothing but its failure.
 		s.charge(c, cost, finds{})
-		s.fail(c, o)
 	case c.failed:
 		// It failed from a saved state, and not from the beginning.
 		s.giveUpStates()
@@ -211,13 +138,12 @@ func (s *search) done(_ []byte, o *wire.Outcome) {
 	default:
 		s.judge(c, cost)
 	}
-	s.tick()
 }
 
 // judge decides about a first run.
 func (s *search) judge(c *candidate, cost float64) {
-	if c.imported && s.config.Worker == 0 {
-		s.reportCovered(c.input)
+	if s.notes.aimed {
+		s.feedback.known = s.maker.Units(c.base)
 	}
 	all := s.look(c)
 	if s.repeater != nil {
@@ -251,47 +177,21 @@ func (s *search) judge(c *candidate, cost float64) {
 	}
 }
 
-// account counts the run in hand and reads its feedback.
-func (s *search) account(c *candidate, again bool) (cost float64) {
-	units := s.maker.Units(c.input)
-	s.feedback.read(s.run.counters)
-	if e := int(ijon.Event()); e == 0 {
-		s.feedback.at(units) // a harness that never calls Step: a cell needs the whole input
-	} else if e < units {
-		units = e
+// weigh returns the cost of the run in hand, and adds it to the totals.
+func (s *search) weigh(c *candidate, again bool) float64 {
+	cost := s.maker.Cost(c.units)
+	if c.hasty {
+		cost -= settleCost
 	}
-	if s.notes.aimed {
-		s.feedback.known = s.maker.Units(c.base)
+	if c.costly {
+		cost *= c.times
+		s.arms.burst.left = 0
 	}
-	units -= c.resumed
-	s.stats.execs++
-	s.stats.runs.add(&s.feedback)
-	s.stats.note(&s.run.outcome)
-	s.stats.events += uint64(units)
-	if s.cover.add(&s.feedback) {
-		s.link.send(&wire.Message{Covered: s.cover.covered(c.input, s.stats.execs), Spent: s.stats.spent()})
-	}
-	s.notes.see(&s.feedback, s.stats.execs)
-	cost = s.weigh(c, units)
 	s.total += cost
 	if again {
 		s.checking += cost
 	}
 	return cost
-}
-
-// weigh returns the cost of the run in hand, and notes whether it was costly.
-func (s *search) weigh(c *candidate, units int) float64 {
-	cost := s.maker.Cost(units)
-	if c.hasty {
-		cost -= settleCost
-	}
-	times := s.usual.add(ijon.Run{}.Work())
-	if c.costly = times > 1; c.costly {
-		s.stats.costly++
-		s.arms.burst.left = 0
-	}
-	return cost * times
 }
 
 // look finds what is new. Channels that do not guide learn it at once, so that
@@ -349,7 +249,7 @@ const enough = 100
 
 // unsteady reports whether most second runs differ.
 func (s *search) unsteady() bool {
-	return s.stats.checked >= enough && s.stats.equal < s.stats.checked/2
+	return s.counts.Checked >= enough && s.counts.Equal < s.counts.Checked/2
 }
 
 // reject makes known what was not the same the second time, without keeping
@@ -374,7 +274,7 @@ func (s *search) keep(c *candidate) {
 	s.learn(c, kept)
 	s.keepStart(c, kept.Data)
 	if found := c.finds(); found.any() && (!found.onlyCells() || s.pool.roomForCells()) {
-		s.store(kept, found, s.notes.reasons())
+		s.admit(kept, found, s.notes.reasons())
 		s.reportCovered(c.input)
 	} // or else the archive has it in memory
 }
@@ -389,22 +289,14 @@ func (s *search) keepRead(c *candidate) {
 	s.pool.keep(kept, c.finds())
 }
 
-// store writes what has been checked to the corpus, and says why.
-func (s *search) store(e *entry, found finds, reasons []string) {
-	name, err := s.pool.add(e, found)
-	if err != nil {
-		s.failed, s.ended = err, true
-		return
+// admit adds what has been checked to the corpus.
+func (s *search) admit(e *entry, found finds, reasons []string) {
+	s.save(e.Data, found, reasons)
+	if found.onlyCells() {
+		s.pool.cellFiles++
 	}
-	s.link.send(&wire.Message{Find: &wire.Find{File: name, Why: found.String(), For: reasons, Runs: s.stats.execs}})
+	s.pool.keep(e, found)
 	s.seen.finds.add(found)
-}
-
-// reportCovered reports what an entry of the corpus covers, if account has not.
-func (s *search) reportCovered(input []byte) {
-	if s.cover.shared != nil && len(s.cover.first) == 0 {
-		s.link.send(&wire.Message{Covered: s.cover.covered(input, s.stats.execs)})
-	}
 }
 
 // charge books a run of an arm.
@@ -426,52 +318,6 @@ func (s *search) charge(c *candidate, cost float64, found finds) {
 	s.maker.Credit(any)
 }
 
-// fail reports a failure, the first one of each key. The campaign confirms it. A
-// run that went on from a saved state is made again from the beginning: the
-// harness may save or load too little.
-func (s *search) fail(c *candidate, o *wire.Outcome) {
-	repeated := s.keys[o.Key]
-	switch class := s.class(o); {
-	case class != "":
-		s.stats.known++
-		s.endsAside(class, "", c, o)
-		return
-	case repeated && !s.config.Which.Repeats(o.Text):
-		return
-	case !repeated && s.tooFine(o):
-		s.endsAside(wire.Unexamined, "its check has failed in too many states to tell them apart", c, o)
-		return
-	}
-	if c.resumed > 0 {
-		c.again, c.failed, c.start = true, true, 0
-		return
-	}
-	if !repeated {
-		s.keys[o.Key] = true
-		if o.State != "" {
-			s.violated[o.Oracle]++
-		}
-		s.notes.creditFailure()
-		s.notes.reach(&s.feedback)
-	}
-	found := s.reported(c, o)
-	s.link.send(&wire.Message{Spent: s.stats.spent(), Failure: &found})
-	s.ended = !s.config.KeepOn
-}
-
-// maxWays is how many states an oracle may be violated in, each of them a
-// failure; a harness that names more does not group them.
-const maxWays = 16
-
-// tooFine reports whether the oracle has been violated in too many states.
-func (s *search) tooFine(o *wire.Outcome) bool {
-	if o.State == "" || s.violated[o.Oracle] < maxWays {
-		return false
-	}
-	s.notes.overfine(o.Oracle)
-	return true
-}
-
 // price is what it costs to go to a cell of so many events, and on from there.
 func (s *search) price(events int) float64 {
 	if s.states != nil {
@@ -479,3 +325,22 @@ func (s *search) price(events int) float64 {
 	}
 	return s.maker.Cost(events + mutate.BurstMax)
 }
+
+func (s *search) describe(report *wire.Stats) {
+	report.Corpus, report.Length, report.Mutators = len(s.pool.all), s.sizes[s.lengths.top()], s.maker.Mixture()
+	report.Untested = !s.skips.tested && report.Execs > 0
+	for _, c := range s.seen.channels {
+		c.describe(report)
+	}
+	s.opening.describe(report)
+	for c, n := range s.seen.finds {
+		if s.guides[c] {
+			report.Channels = append(report.Channels, wire.Channel{Name: channelKinds[c].name, Finds: uint64(n)})
+		}
+	}
+	for i, p := range s.arms.parts {
+		report.Arms = append(report.Arms, wire.Arm{Name: p.name, Share: s.arms.share(i), Execs: p.execs, Finds: p.finds})
+	}
+}
+
+func (s *search) crosses() []wire.Cross { return nil }

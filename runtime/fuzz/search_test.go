@@ -12,8 +12,8 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
-	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/testseed"
 )
 
@@ -44,6 +44,18 @@ func conductAs(t testing.TB, host *testing.T, config wire.Config, l ijon.Layout,
 // conductWith changes nothing in the configuration but for the shift of its seed.
 func conductWith(t testing.TB, host *testing.T, config wire.Config, l ijon.Layout, fn func(*testing.T, []byte), tune func(*search)) *campaign {
 	t.Helper()
+	var s *search
+	c := work(t, host, config, l, fn, nil, func(w *worker) {
+		s = w.driver.(*search)
+		tune(s)
+	})
+	c.search = s
+	return c
+}
+
+// work runs a worker on a function or an executor.
+func work(t testing.TB, host *testing.T, config wire.Config, l ijon.Layout, fn func(*testing.T, []byte), e run.Executor, tune func(*worker)) *campaign {
+	t.Helper()
 	config.Seed = testseed.Of(config.Seed)
 	ijon.Schedule(l)
 	ijon.Enable()
@@ -65,16 +77,16 @@ func conductWith(t testing.TB, host *testing.T, config wire.Config, l ijon.Layou
 	defer in.Close()
 	defer quit.Close()
 	link := &link{out: out, in: in}
-	r := newRunner(fn, shared)
-	s, err := newSearch(r, config, link)
+	r := newRunner(fn, e, shared)
+	w, err := newWorker(r, config, link, new(coverage))
 	if err != nil {
 		t.Fatal(err)
 	}
-	tune(s)
-	if err := r.loop(host, s.driver()); err != nil {
+	tune(w)
+	if err := r.loop(host, w); err != nil {
 		link.fail(err)
 	}
-	c := &campaign{search: s}
+	c := new(campaign)
 	c.read(t, out)
 	return c
 }
@@ -379,12 +391,9 @@ func TestAnUnusableCorpusFolderIsAnError(t *testing.T) {
 func TestFindsOfOtherWorkersAreRead(t *testing.T) {
 	dir := t.TempDir()
 	config := wire.Config{Corpus: dir, Queue: "w0"}
-	p, err := newPool(config)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if got, err := p.load(config); err != nil || len(got) != 0 {
-		t.Fatalf("%v, %v", got, err)
+	var s store
+	if err := s.open(config); err != nil || len(s.unread) != 0 {
+		t.Fatalf("%v, %v", s.unread, err)
 	}
 	other, err := corpus.OpenQueue(dir, "w1")
 	if err != nil {
@@ -402,32 +411,30 @@ func TestFindsOfOtherWorkersAreRead(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if _, err := p.add(&entry{Parent: mutate.Parent{Data: []byte("own")}}, finds{}); err != nil {
+	if _, err := s.add([]byte("own")); err != nil {
 		t.Fatal(err)
 	}
 	var got []string
-	files, err := p.fresh()
-	for _, f := range files {
-		if data, ok := p.read(f); ok {
-			got = append(got, string(data))
-		}
+	err = s.list()
+	for a := new(attempt); s.take(a); {
+		got = append(got, string(a.input))
 	}
 	if err != nil || !reflect.DeepEqual(got, []string{"one", "two"}) {
 		t.Errorf("%q, %v", got, err)
 	}
-	if files, err := p.fresh(); err != nil || len(files) != 0 {
-		t.Errorf("again %v, %v", files, err)
+	if err := s.list(); err != nil || len(s.unread) != 0 {
+		t.Errorf("%v, %v", s.unread, err)
 	}
 }
 
 // TestTheBudgetIsKept but for one run, which checks a failure from a saved state.
 func TestTheBudgetIsKept(t *testing.T) {
-	s := &search{config: wire.Config{Execs: 10}, link: new(link), stats: stats{execs: 10}}
+	w := &worker{config: wire.Config{Execs: 10}, link: new(link), counts: wire.Stats{Execs: 10}}
 	for _, test := range []struct {
-		now  candidate
+		now  attempt
 		over bool
-	}{{candidate{}, true}, {candidate{again: true}, true}, {candidate{failed: true, again: true}, false}, {candidate{failed: true}, true}} {
-		if got := s.over(&test.now); got != test.over {
+	}{{attempt{}, true}, {attempt{again: true}, true}, {attempt{failed: true, again: true}, false}, {attempt{failed: true}, true}} {
+		if got := w.over(&test.now); got != test.over {
 			t.Errorf("%+v: over is %v", test.now, got)
 		}
 	}
@@ -466,7 +473,7 @@ func TestAnOracleIsGroupedByState(t *testing.T) {
 // TestAGuidedSearchBeginsWithShortRuns: no random run is more than a small part
 // of the cost before it. Random search has all lengths from the start.
 func TestAGuidedSearchBeginsWithShortRuns(t *testing.T) {
-	s := &search{notes: new(notes), sizes: []int{100, 200, 400}}
+	s := &search{worker: &worker{notes: new(notes)}, sizes: []int{100, 200, 400}}
 	for _, test := range []struct {
 		total          float64
 		guided, random uint

@@ -7,7 +7,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// A server is the driver of mode serve: it runs what the campaign asks for.
+// A server is the mode serve: it runs what the campaign asks for.
 type server struct {
 	link     *link
 	run      *runner
@@ -32,8 +32,8 @@ func (s *server) next() ([]byte, bool) {
 		s.failed = err
 		return nil, false
 	}
-	if request.Read && s.run.reader != nil {
-		s.link.send(&wire.Message{Outcome: &wire.Outcome{Played: s.run.reader.Read(request.Input)}})
+	if request.Read && s.run.executor != nil {
+		s.link.send(&wire.Message{Outcome: &wire.Outcome{Played: s.run.executor.Read(request.Input)}})
 		return s.next()
 	}
 	s.timeline, s.run.request.Request = nil, request

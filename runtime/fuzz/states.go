@@ -193,9 +193,9 @@ func (s *search) keepStart(c *candidate, kept []byte) {
 // compared counts a second run, and whether it was like the first one, which may
 // have gone on from a state.
 func (s *search) compared(same, loaded bool) {
-	s.stats.checked++
+	s.counts.Checked++
 	if same {
-		s.stats.equal++
+		s.counts.Equal++
 	}
 	if s.states == nil {
 		return

@@ -76,6 +76,6 @@ func (s *search) verify(c *candidate) {
 		s.cover.until(&s.feedback, back.events)
 		s.reportCovered(back.input)
 		kept := &entry{Parent: mutate.Parent{Data: back.input, NewAt: []int{back.events}, Operands: compared()}, number: back.number}
-		s.store(kept, finds{channelArchive: 1}, []string{s.notes.source(back.id).String()})
+		s.admit(kept, finds{channelArchive: 1}, []string{s.notes.source(back.id).String()})
 	}
 }

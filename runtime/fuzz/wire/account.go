@@ -3,6 +3,8 @@ package wire
 import (
 	"sort"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/counts"
 )
 
 // An Account says what a search has tested, and where its CPU time has gone.
@@ -17,18 +19,18 @@ type Account struct {
 	Phases []Part `json:",omitempty"` // of a cluster's runs
 
 	// Of a cluster:
-	Dearest []DearRun    `json:",omitempty"` // the dearest first
-	Calls   []Operation  `json:",omitempty"` // by method
-	Faults  []FaultCount `json:",omitempty"` // of every kind, also those that are off
-	Errors  []ErrorCount `json:",omitempty"` // of calls, and of the operations of workloads
-	Checks  []Check      `json:",omitempty"` // those that the harness has declared
-	Timers  []Timer      `json:",omitempty"` // the long ones of the servers, the shortest first
+	Dearest []DearRun    `json:",omitempty" sum:"-"` // the dearest first
+	Calls   []Operation  `json:",omitempty"`         // by method
+	Faults  []FaultCount `json:",omitempty"`         // of every kind, also those that are off
+	Errors  []ErrorCount `json:",omitempty" sum:"-"` // of calls, and of the operations of workloads
+	Checks  []Check      `json:",omitempty"`         // those that the harness has declared
+	Timers  []Timer      `json:",omitempty" sum:"-"` // the long ones of the servers, the shortest first
 
-	BuiltIn       []string      `json:",omitempty"` // what fails a run without a declared check, such as "a panic"
-	Machines      []string      `json:",omitempty"` // the servers
-	Simulated     time.Duration `json:",omitempty"` // in all runs
-	LongestOutage time.Duration `json:",omitempty"` // for which a machine has been down, paused or partitioned
-	OutageLimit   time.Duration `json:",omitempty"` // the longest that the harness allows
+	BuiltIn       []string      `json:",omitempty" sum:"max"` // what fails a run without a declared check, such as "a panic"
+	Machines      []string      `json:",omitempty"`           // the servers
+	Simulated     time.Duration `json:",omitempty"`           // in all runs
+	LongestOutage time.Duration `json:",omitempty" sum:"max"` // for which a machine has been down, paused or partitioned
+	OutageLimit   time.Duration `json:",omitempty" sum:"max"` // the longest that the harness allows
 }
 
 // The names of tasks.
@@ -53,7 +55,7 @@ const Remainder = "other"
 
 // A Part is the CPU time of a task, a phase or a kind of run.
 type Part struct {
-	Name string
+	Name string `sum:"key"`
 	CPU  time.Duration
 	Runs uint64 `json:",omitempty"` // of a kind
 }
@@ -78,7 +80,7 @@ const MaxDearest = 5
 
 // A FaultCount counts the faults of one kind.
 type FaultCount struct {
-	Name     string // the verb in a scenario
+	Name     string `sum:"key"` // the verb in a scenario
 	Allowed  bool   // the harness lets the search choose it, with some settings
 	Injected uint64
 
@@ -132,35 +134,22 @@ func (a *Account) Fault(name string) *FaultCount {
 
 // Add adds another account. The two share no list afterwards.
 func (a *Account) Add(more *Account) {
-	a.CPU += more.CPU
-	addParts(&a.Tasks, more.Tasks)
-	addParts(&a.Kinds, more.Kinds)
-	addParts(&a.Phases, more.Phases)
+	counts.Add(a, more)
 	for _, run := range more.Dearest {
 		a.AddRun(run)
 	}
-	for _, o := range more.Calls {
-		sum := a.Method(o.Name)
-		sum.Calls, sum.Succeeded = sum.Calls+o.Calls, sum.Succeeded+o.Succeeded
-		sum.OfWorkload = sum.OfWorkload || o.OfWorkload
-		if sum.Error = firstOf(o.Error, sum.Error); sum.Succeeded > 0 {
-			sum.Error = ""
+	for _, e := range more.Errors {
+		a.AddError(e)
+	}
+	for _, t := range more.Timers {
+		a.AddTimer(t)
+	}
+	for i := range a.Calls {
+		if a.Calls[i].Succeeded > 0 {
+			a.Calls[i].Error = ""
 		}
 	}
-	for _, f := range more.Faults {
-		sum := a.Fault(f.Name)
-		sum.Count, sum.Quiet = sum.Count+f.Count, sum.Quiet+f.Quiet
-		sum.Live += f.Live
-		sum.Allowed, sum.Injected = sum.Allowed || f.Allowed, sum.Injected+f.Injected
-	}
-	a.addTested(more)
-}
-
-func addParts(list *[]Part, more []Part) {
-	for _, p := range more {
-		sum := PartOf(list, p.Name)
-		sum.CPU, sum.Runs = sum.CPU+p.CPU, sum.Runs+p.Runs
-	}
+	sort.Strings(a.Machines)
 }
 
 // IsDear reports whether a run with some CPU time would be among the dearest.

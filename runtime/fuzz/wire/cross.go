@@ -4,26 +4,28 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+
+	"github.com/ijongo/ijongo/runtime/internal/counts"
 )
 
 // A Cross is a table of situations that the search of a cluster tries to reach, though nobody has
 // written it: for example each operation with each value of its arguments.
 type Cross struct {
-	Name   string    // an identifier, such as "arguments"
-	Points [2]string // what its rows and its columns are, such as "operation" and "argument"
+	Name   string    `sum:"key"`  // an identifier, such as "arguments"
+	Points [2]string `sum:"last"` // what its rows and its columns are, such as "operation" and "argument"
 	Rows   []CrossRow
 }
 
 // A CrossRow has the bins of one value of the first point. Rows need not have the same columns, and
 // both grow while the search learns which bins there are.
 type CrossRow struct {
-	Name string
+	Name string `sum:"key"`
 	Bins []CrossBin
 }
 
 // A CrossBin is one situation. It is a hole while it has no hits.
 type CrossBin struct {
-	Column  string
+	Column  string `sum:"key"`
 	Hits    uint64 // tries that have had an effect: for a call, it has succeeded
 	Tries   uint64
 	GivenUp bool // it is a hole after so many tries that the search no longer aims for it
@@ -32,9 +34,9 @@ type CrossBin struct {
 // Add adds the counts of the same bin in another search. One hit in any search closes a hole, even
 // if another search has given it up.
 func (b *CrossBin) Add(other CrossBin) {
-	b.Hits += other.Hits
-	b.Tries += other.Tries
-	b.GivenUp = b.Hits == 0 && (b.GivenUp || other.GivenUp)
+	other.Column = b.Column
+	counts.Add(b, &other)
+	b.GivenUp = b.GivenUp && b.Hits == 0
 }
 
 // A packedCross is the JSON of a Cross, in messages and in profiles. It names each column once,

@@ -3,6 +3,8 @@ package wire
 import (
 	"bytes"
 	"strconv"
+
+	"github.com/ijongo/ijongo/runtime/internal/counts"
 )
 
 // NearConfig names the scenarios that the search of a cluster edits.
@@ -24,8 +26,9 @@ type Near struct {
 
 // An EditKind counts the single edits of one kind.
 type EditKind struct {
-	Name         string
-	Edits, Tried int
+	Name  string `sum:"key"`
+	Edits int    `sum:"last"` // all processes have the same list, and try a part of it
+	Tried int
 }
 
 // Kind returns the counts of a kind, which it adds if need be.
@@ -41,19 +44,8 @@ func (n *Near) Kind(name string) *EditKind {
 
 // Plus returns the sum of the counts of two processes. Either may be nil.
 func (n *Near) Plus(other *Near) (sum *Near) {
-	for _, part := range []*Near{n, other} {
-		if part == nil {
-			continue
-		}
-		if sum == nil {
-			sum = new(Near)
-		}
-		sum.Drawn, sum.Whole = sum.Drawn+part.Drawn, sum.Whole+part.Whole
-		for _, k := range part.Kinds {
-			own := sum.Kind(k.Name)
-			own.Edits, own.Tried = k.Edits, own.Tried+k.Tried // each has the same list, and tries a part of it
-		}
-	}
+	counts.Add(&sum, &n)
+	counts.Add(&sum, &other)
 	return sum
 }
 

@@ -14,22 +14,22 @@ const (
 
 // Steering is what the search of a cluster has reached and tried.
 type Steering struct {
-	States  int    // known ones
-	Struck  int    // those at which a fault was injected
+	States  int    `sum:"max"` // known ones
+	Struck  int    `sum:"max"` // those at which a fault was injected
 	Strikes uint64 // such faults
 
 	Branches uint64 // runs that went on from a snapshot
 	Replays  uint64 // runs that played the way to their state again, in whole or in part
 	Adopted  uint64 // scenarios of other workers, shards or campaigns that it has gone on from
 
-	Topics []Topic `json:",omitempty"` // by name
-	Note   string  `json:",omitempty"` // why there are no snapshots, or why the latest was refused
+	Topics []Topic `json:",omitempty"`            // by name
+	Note   string  `json:",omitempty" sum:"last"` // why there are no snapshots, or why the latest was refused
 
-	Sites       int    `json:",omitempty"` // statements that runs have visited, and at which a goroutine can be delayed
-	Preempted   int    `json:",omitempty"` // those that were tried
-	Preemptions uint64 `json:",omitempty"` // such tries
+	Sites       int    `json:",omitempty" sum:"max"` // statements that runs have visited, and at which a goroutine can be delayed
+	Preempted   int    `json:",omitempty" sum:"max"` // those that were tried
+	Preemptions uint64 `json:",omitempty"`           // such tries
 
-	Operations []Operation `json:",omitempty"` // that the search may call
+	Operations []Operation `json:",omitempty"` // a campaign fills in the Calls of its Account
 	Settings   []Setting   `json:",omitempty"` // that a drawn run has had
 
 	Near *Near `json:",omitempty"` // if it has edited scenarios of the user's
@@ -63,17 +63,17 @@ func CountCalls(operations []Operation) (calls, succeeded uint64) {
 
 // An Operation is a move of a harness, and what has come of its calls.
 type Operation struct {
-	Name      string
+	Name      string `sum:"key"`
 	Calls     uint64 // that have returned
 	Succeeded uint64
-	Error     string `json:",omitempty"` // the latest, if none has succeeded
+	Error     string `json:",omitempty" sum:"last"` // the latest, if none has succeeded
 
-	OfWorkload bool `json:",omitempty"` // in an Account: it is a step of a workload, which also counts it
+	OfWorkload bool `json:",omitempty"` // it is a step of a workload, which also counts it
 }
 
 // A Setting is a value of a harness's setting.
 type Setting struct {
-	Name, Value string
+	Name, Value string `sum:"key"`
 	Runs        uint64 // that began a new cluster with it
 }
 
@@ -82,15 +82,15 @@ const UnstableSteering = "a steered run and its replay"
 
 // A Topic is an annotation, item or system call whose values are states.
 type Topic struct {
-	Name    string
-	States  int
-	Struck  int
+	Name    string `sum:"key"`
+	States  int    `sum:"max"`
+	Struck  int    `sum:"max"`
 	Strikes uint64
 	Led     uint64 `json:",omitempty"` // new states that have come after those
 
 	// Of max and its like:
-	Best    string `json:",omitempty"` // the record of all runs, drawn or stored
-	Rank    uint64 `json:",omitempty"` // a better record has a higher one
-	Steps   int    `json:",omitempty"` // of a scenario that ends at it, if the search has one
-	Retired bool   `json:",omitempty"` // the condition of its until has been true
+	Best    string `json:",omitempty" sum:"ranked"` // the record of all runs, drawn or stored
+	Rank    uint64 `json:",omitempty" sum:"rank"`   // a better record has a higher one
+	Steps   int    `json:",omitempty" sum:"ranked"` // of a scenario that ends at it, if the search has one
+	Retired bool   `json:",omitempty"`              // the condition of its until has been true
 }

@@ -64,7 +64,7 @@ func (a *Account) AddError(e ErrorCount) {
 
 // A Check is one of Always, Finally or WithoutOne.
 type Check struct {
-	Name  string
+	Name  string `sum:"key"`
 	Final bool   `json:",omitempty"` // it is made after the faults
 	Runs  uint64 `json:",omitempty"` // in which a final check was made
 
@@ -112,39 +112,4 @@ func (a *Account) AddTimer(t Timer) {
 	}
 	a.Timers = append(a.Timers, t)
 	sort.SliceStable(a.Timers, func(i, j int) bool { return a.Timers[i].Lasts < a.Timers[j].Lasts })
-}
-
-// addTested is the part of Add for the types of this file.
-func (a *Account) addTested(more *Account) {
-	for _, e := range more.Errors {
-		a.AddError(e)
-	}
-	for _, c := range more.Checks {
-		sum := a.Check(c.Name)
-		sum.Final, sum.Runs = sum.Final || c.Final, sum.Runs+c.Runs
-		for machine, runs := range c.Answered {
-			sum.Answered[machine] += runs
-		}
-	}
-	for _, t := range more.Timers {
-		a.AddTimer(t)
-	}
-	for _, name := range more.Machines {
-		if i := sort.SearchStrings(a.Machines, name); i == len(a.Machines) || a.Machines[i] != name {
-			a.Machines = append(a.Machines, name)
-			sort.Strings(a.Machines)
-		}
-	}
-	if len(more.BuiltIn) > len(a.BuiltIn) {
-		a.BuiltIn = append([]string(nil), more.BuiltIn...)
-	}
-	a.Simulated += more.Simulated
-	a.LongestOutage, a.OutageLimit = longer(a.LongestOutage, more.LongestOutage), longer(a.OutageLimit, more.OutageLimit)
-}
-
-func longer(a, b time.Duration) time.Duration {
-	if a > b {
-		return a
-	}
-	return b
 }

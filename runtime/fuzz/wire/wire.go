@@ -13,6 +13,9 @@
 // target that dies or hangs leaves there the input that did it. What all runs
 // have covered is in another one ([Coverage], descriptor 5), so that counting
 // costs no message.
+//
+// The tag "sum" of a field says how the reports of several runs or processes add up; see package
+// runtime/internal/counts.
 package wire
 
 import (
@@ -137,14 +140,14 @@ type Description struct {
 type Stats struct {
 	Execs       uint64 // runs of this process
 	Events      uint64 // schedule records played
-	Corpus      int    // entries
-	Edges       int    // edges ever hit
-	Values      int    // cells of set and inc ever hit
-	Cells       int    // archive cells
+	Corpus      int    `sum:"max"` // entries
+	Edges       int    `sum:"max"` // edges ever hit
+	Values      int    `sum:"max"` // cells of set and inc ever hit
+	Cells       int    `sum:"max"` // archive cells
 	Best        []Best // best value of each max-like annotation, without by classes
 	Arms        []Arm
 	Mutators    []Arm    // ways of changing an input; a run counts for all that have made it
-	Length      int      // self-tuned length of random schedules, in events
+	Length      int      `sum:"max"` // self-tuned length of random schedules, in events
 	Checked     uint64   // candidates for the corpus that were run a second time
 	Equal       uint64   // and of those, how many gave the same feedback again
 	Unstable    []string // annotations and counters that differed, most frequent first
@@ -170,7 +173,7 @@ type Stats struct {
 
 // A Channel is a kind of feedback and how many elements were new in it.
 type Channel struct {
-	Name  string
+	Name  string `sum:"key"`
 	Finds uint64
 }
 
@@ -186,27 +189,27 @@ type Why struct {
 // A Yield is the contribution of an annotation, an item, or all edge counters
 // together.
 type Yield struct {
-	Verb     string // "edges" are the counters
-	Name     string `json:",omitempty"`
+	Verb     string `sum:"key"` // "edges" are the counters
+	Name     string `json:",omitempty" sum:"key"`
 	Expr     string `json:",omitempty"` // if it is not in the name
-	Pos      string `json:",omitempty"`
+	Pos      string `json:",omitempty" sum:"key"`
 	Admitted uint64 // inputs kept for it, in the corpus or the archive
-	Known    uint64 `json:",omitempty"` // inputs found in the folder that it was a reason for
+	Known    uint64 `json:",omitempty" sum:"max"` // inputs found in the folder that it was a reason for
 	Led      uint64 // finds made from such an input
 	Failures uint64 // kinds of failures of which such an input is an ancestor
 	Runs     uint64 // made from such an input
 	Cost     float64
-	Visits   uint64 `json:",omitempty"` // in the sampled runs; those of max and its like are not counted
-	Values   int    `json:",omitempty"` // distinct ones of a set
-	Unstable uint64 `json:",omitempty"` // second runs in which it differed
-	Seen     bool   `json:",omitempty"` // some run, sampled or not, has visited it
-	Muted    bool   `json:",omitempty"` // it was new too often and only observes
-	Observe  bool   `json:",omitempty"` // it only observes: the user wants it so, or its channel does not guide
+	Visits   uint64 `json:",omitempty"`           // in the sampled runs; those of max and its like are not counted
+	Values   int    `json:",omitempty" sum:"max"` // distinct ones of a set
+	Unstable uint64 `json:",omitempty"`           // second runs in which it differed
+	Seen     bool   `json:",omitempty"`           // some run, sampled or not, has visited it
+	Muted    bool   `json:",omitempty"`           // it was new too often and only observes
+	Observe  bool   `json:",omitempty" sum:"all"` // it only observes: the user wants it so, or its channel does not guide
 }
 
 // A Skip counts the visits to an annotation in which its expression panicked.
 type Skip struct {
-	ID     int32
+	ID     int32 `sum:"key"`
 	Visits uint64
 }
 
@@ -218,7 +221,7 @@ type Best struct {
 
 // An Arm is a strategy for generating inputs, and its results. In the search of a cluster it is a mutator.
 type Arm struct {
-	Name  string
+	Name  string  `sum:"key"`
 	Share float64 // of the cost, now
 	Execs uint64
 	Finds uint64

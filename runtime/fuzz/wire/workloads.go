@@ -3,6 +3,8 @@ package wire
 import (
 	"fmt"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/internal/counts"
 )
 
 // Workloads is what the workloads of a simulated cluster have done, in one run or in many.
@@ -17,7 +19,7 @@ type Workloads struct {
 
 // A Note is something that runs have seen, and that has not failed them, such as a panic of a client's library.
 type Note struct {
-	Key  string // tells notes apart
+	Key  string `sum:"key"` // tells notes apart
 	Text string // of the first run that has it
 	Runs uint64
 }
@@ -25,27 +27,16 @@ type Note struct {
 // mostNotes bounds those of a sum.
 const mostNotes = 32
 
-// plusNotes returns the sum of two lists, and changes neither.
-func plusNotes(a, b []Note) []Note {
-	sum := append([]Note(nil), a...)
-next:
-	for _, n := range b {
-		for i := range sum {
-			if sum[i].Key == n.Key {
-				sum[i].Runs += n.Runs
-				continue next
-			}
-		}
-		if len(sum) < mostNotes {
-			sum = append(sum, n)
-		}
+func fewNotes(all []Note) []Note {
+	if len(all) > mostNotes {
+		return all[:mostNotes]
 	}
-	return sum
+	return all
 }
 
 // An OpKind counts the operations of one kind by their results.
 type OpKind struct {
-	Workload, Name string // such as "Set" and "remove"
+	Workload, Name string `sum:"key"` // such as "Set" and "remove"
 	Results
 	Error string `json:",omitempty"` // of the first that has not succeeded
 }
@@ -99,27 +90,12 @@ func (w *Workloads) Kind(workload, name string) *OpKind {
 }
 
 // Plus returns the sum, and changes neither. Nil stands for a cluster without workloads.
-func (w *Workloads) Plus(more *Workloads) *Workloads {
-	if w == nil {
-		return more
-	} else if more == nil {
-		return w
-	}
-	sum := &Workloads{
-		Kinds: append([]OpKind(nil), w.Kinds...), Undecided: w.Undecided + more.Undecided, Why: firstOf(w.Why, more.Why),
-		Notes: plusNotes(w.Notes, more.Notes), Excused: plusNotes(w.Excused, more.Excused), Views: w.Views.plus(more.Views),
-	}
-	for _, m := range more.Kinds {
-		k := sum.Kind(m.Workload, m.Name)
-		k.OK, k.Rejected, k.Indeterminate = k.OK+m.OK, k.Rejected+m.Rejected, k.Indeterminate+m.Indeterminate
-		k.Error = firstOf(k.Error, m.Error)
+func (w *Workloads) Plus(more *Workloads) (sum *Workloads) {
+	counts.Add(&sum, &w)
+	counts.Add(&sum, &more)
+	if sum != nil {
+		sum.Notes, sum.Excused = fewNotes(sum.Notes), fewNotes(sum.Excused)
+		sum.Views.sort()
 	}
 	return sum
-}
-
-func firstOf(a, b string) string {
-	if a != "" {
-		return a
-	}
-	return b
 }

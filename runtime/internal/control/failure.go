@@ -9,13 +9,8 @@ import (
 	"os"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/run"
 )
-
-// A Failure is a check that does not hold.
-type Failure struct {
-	Check, State string // failures are grouped by these
-	Detail       string
-}
 
 // The checks that every cluster has.
 const (
@@ -29,12 +24,12 @@ const (
 )
 
 // SetFailure stores the failure that ends the run.
-func (d Dir) SetFailure(x Failure) error {
-	return os.WriteFile(d.result(), []byte(fmt.Sprintf("%q %q %q", x.Check, x.State, x.Detail)), 0o600)
+func (d Dir) SetFailure(x run.Failure) error {
+	return os.WriteFile(d.result(), []byte(fmt.Sprintf("%q %q %q", x.Check, x.State, x.Text)), 0o600)
 }
 
 // Failure returns that of the run, or nil.
-func (d Dir) Failure() (*Failure, error) {
+func (d Dir) Failure() (*run.Failure, error) {
 	text, err := os.ReadFile(d.result())
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
@@ -42,8 +37,8 @@ func (d Dir) Failure() (*Failure, error) {
 	if err != nil {
 		return nil, err
 	}
-	x := new(Failure)
-	if _, err := fmt.Sscanf(string(text), "%q %q %q", &x.Check, &x.State, &x.Detail); err != nil {
+	x := new(run.Failure)
+	if _, err := fmt.Sscanf(string(text), "%q %q %q", &x.Check, &x.State, &x.Text); err != nil {
 		return nil, fmt.Errorf("%s is truncated", d.result())
 	}
 	return x, nil

@@ -5,6 +5,8 @@ package control
 import (
 	"os"
 	"testing"
+
+	"github.com/ijongo/ijongo/runtime/internal/run"
 )
 
 func TestFailureIsStoredWhole(t *testing.T) {
@@ -12,7 +14,7 @@ func TestFailureIsStoredWhole(t *testing.T) {
 	if got, err := dir.Failure(); got != nil || err != nil {
 		t.Fatalf("before a failure: %v, %v", got, err)
 	}
-	want := Failure{Check: "two\nlines", Detail: "\"\xff\" \n"}
+	want := run.Failure{Check: "two\nlines", Text: "\"\xff\" \n"}
 	if err := dir.SetFailure(want); err != nil {
 		t.Fatal(err)
 	}

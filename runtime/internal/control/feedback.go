@@ -49,14 +49,14 @@ func (d Dir) WriteFeedback(touched []byte) error {
 }
 
 // CollectFeedback makes what all processes have touched the feedback of this one. Event says
-// which event was the current one at a time.
-func (d Dir) CollectFeedback(event func(at time.Duration) int) error {
+// which event was the current one at a time. It returns the first annotation that was violated, or "".
+func (d Dir) CollectFeedback(event func(at time.Duration) int) (violated string, err error) {
 	file, err := os.Open(d.touched())
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil // none has lived long enough
+		return "", nil // none has lived long enough
 	}
 	if err != nil {
-		return err
+		return "", err
 	}
 	defer file.Close()
 	counters := ijon.Counters()
@@ -64,10 +64,12 @@ func (d Dir) CollectFeedback(event func(at time.Duration) int) error {
 	var all [ijon.NumMaps][]ijon.Touch
 	r := bufio.NewReader(file)
 	for err == nil {
-		err = readFeedback(r, &all)
+		var oracle string
+		oracle, err = readFeedback(r, &all)
+		violated = cmp.Or(violated, oracle)
 	}
 	if err != io.EOF {
-		return err
+		return "", err
 	}
 	for m, touches := range all {
 		slices.SortStableFunc(touches, func(a, b ijon.Touch) int { return cmp.Compare(a.Event, b.Event) })
@@ -76,18 +78,18 @@ func (d Dir) CollectFeedback(event func(at time.Duration) int) error {
 			ijon.Run{}.Add(ijon.Map(m), t)
 		}
 	}
-	return nil
+	return violated, nil
 }
 
 // readFeedback reads what one process has handed over, and adds up the counters.
-func readFeedback(r io.Reader, all *[ijon.NumMaps][]ijon.Touch) error {
+func readFeedback(r io.Reader, all *[ijon.NumMaps][]ijon.Touch) (violated string, err error) {
 	var n uint32
 	if err := binary.Read(r, binary.LittleEndian, &n); err != nil {
-		return err
+		return "", err
 	}
 	counters := make([]byte, n)
 	if _, err := io.ReadFull(r, counters); err != nil {
-		return err
+		return "", err
 	}
 	sum := ijon.Counters()
 	for i, c := range counters {
@@ -97,21 +99,18 @@ func readFeedback(r io.Reader, all *[ijon.NumMaps][]ijon.Touch) error {
 	}
 	for m := range all {
 		if err := binary.Read(r, binary.LittleEndian, &n); err != nil {
-			return err
+			return "", err
 		}
 		touches := make([]ijon.Touch, n)
 		if err := binary.Read(r, binary.LittleEndian, touches); err != nil {
-			return err
+			return "", err
 		}
 		all[m] = append(all[m], touches...)
 	}
 	if err := binary.Read(r, binary.LittleEndian, &n); err != nil || n == 0 {
-		return err
+		return "", err
 	}
 	oracle := make([]byte, n)
-	if _, err := io.ReadFull(r, oracle); err != nil {
-		return err
-	}
-	ijon.Violated(string(oracle))
-	return nil
+	_, err = io.ReadFull(r, oracle)
+	return string(oracle), err
 }

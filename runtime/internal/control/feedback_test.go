@@ -24,6 +24,7 @@ func process(t *testing.T, dir Dir, at time.Duration, leads uint64) {
 	ijon.MaxUint(term, 0, leads)
 	ijon.Set(role, ijon.HashUint(ijon.Hash, leads))
 	ijon.Cover(elected)
+	ijon.Violated("at " + at.String())
 	ijon.End()
 	if err := dir.WriteFeedback(EncodeFeedback(ijon.Counters())); err != nil {
 		t.Fatal(err)
@@ -39,8 +40,9 @@ func TestCollect(t *testing.T) {
 	process(t, dir, 5*time.Second, 2)
 
 	ijon.Begin(0)
-	if err := dir.CollectFeedback(func(at time.Duration) int { return int(at / time.Second) }); err != nil {
-		t.Fatal(err)
+	violated, err := dir.CollectFeedback(func(at time.Duration) int { return int(at / time.Second) })
+	if violated != "at 7s" || err != nil {
+		t.Fatalf("violated %q, error %v", violated, err)
 	}
 	type touch struct {
 		event uint32
@@ -63,7 +65,7 @@ func TestCollect(t *testing.T) {
 }
 
 func TestNothingToCollect(t *testing.T) {
-	if err := Dir(t.TempDir()).CollectFeedback(nil); err != nil {
+	if _, err := Dir(t.TempDir()).CollectFeedback(nil); err != nil {
 		t.Error(err)
 	}
 }

@@ -2,6 +2,8 @@
 
 package control
 
+import "github.com/ijongo/ijongo/runtime/internal/run"
+
 // mostPassed bounds the keys of known failures that a run lists.
 const mostPassed = 8
 
@@ -26,7 +28,7 @@ func (t *shortText) is(s string) bool {
 func (t *shortText) String() string { return string(t.bytes[:t.n]) }
 
 // Add lists a failure. It reports false if its key is listed already, or the list is full.
-func (p *Passed) Add(f Failure) bool {
+func (p *Passed) Add(f run.Failure) bool {
 	for i := range p.list[:p.n] {
 		if p.list[i].check.is(f.Check) && p.list[i].state.is(f.State) {
 			return false
@@ -38,16 +40,16 @@ func (p *Passed) Add(f Failure) bool {
 	entry := &p.list[p.n]
 	entry.check.set(f.Check)
 	entry.state.set(f.State)
-	entry.detail.set(f.Detail)
+	entry.detail.set(f.Text)
 	p.n++
 	return true
 }
 
 // All returns the failures in the order in which they happened.
-func (p *Passed) All() (all []Failure) {
+func (p *Passed) All() (all []run.Failure) {
 	for i := range p.list[:p.n] {
 		entry := &p.list[i]
-		all = append(all, Failure{Check: entry.check.String(), State: entry.state.String(), Detail: entry.detail.String()})
+		all = append(all, run.Failure{Check: entry.check.String(), State: entry.state.String(), Text: entry.detail.String()})
 	}
 	return all
 }

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -76,7 +78,7 @@ func (e *Executor) listFaults(a *wire.Account) {
 // listTimers adds a timer of each class that no account has had yet.
 func (e *Executor) listTimers(a *wire.Account) {
 	for class := range e.head.LongTimers {
-		if t, bit := &e.head.LongTimers[class], uint64(1)<<uint(class); t.Lasts != 0 && e.timers&bit == 0 {
+		if t, bit := &e.head.LongTimers[class], uint64(1)<<class; t.Lasts != 0 && e.timers&bit == 0 {
 			e.timers |= bit
 			a.AddTimer(wire.Timer{Lasts: time.Duration(t.Lasts).Round(time.Second), Func: script.TextOf(t.Func[:])})
 		}
@@ -133,12 +135,8 @@ func (e *Executor) longestOutage() (longest time.Duration) {
 		if f.Step < 0 || f.Kind == abi.Reseed || steps[f.Step].Cue >= script.RareWindow || !steps[f.Step].Move().Has(fault.Lasting) {
 			continue
 		}
-		if f.Until > e.head.Summary.Now {
-			f.Until = e.head.Summary.Now
-		}
-		if lasted := time.Duration(f.Until - f.At); lasted > longest {
-			longest = lasted
-		}
+		until := min(f.Until, e.head.Summary.Now)
+		longest = max(longest, time.Duration(until-f.At))
 	}
 	return longest
 }

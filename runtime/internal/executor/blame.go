@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -43,7 +45,7 @@ func lackError(errno syscall.Errno) error {
 func (e *Executor) crashed(ended *os.ProcessState, output []byte) (err error) {
 	timeline.Frames(output, func(text string) {
 		if err == nil {
-			err = crash.Process{Output: text, State: ended, MemLimit: e.memLimit, OOMKills: e.oomKills}.Err()
+			err = crash.Process{Output: text, State: ended, MemLimit: e.config.MemLimit, OOMKills: e.oomKills}.Err()
 		}
 	}, func(*abi.Record, string, string) {})
 	return err

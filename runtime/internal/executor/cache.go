@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -98,9 +100,8 @@ func reserveOf(free limits.Amount) limits.Amount {
 // become the next: a branch may copy all of it, and grow. It returns an error if that is not enough.
 func (c *snapshotCache) makeRoom(next interface{ Memory() (own, _ fork.Size) }) error {
 	if c.reserve.Memory > 0 {
-		if own, _ := next.Memory(); 2*(own.Processes+own.Files) > c.reserve.Memory {
-			c.reserve.Memory = 2 * (own.Processes + own.Files)
-		}
+		own, _ := next.Memory()
+		c.reserve.Memory = max(c.reserve.Memory, 2*(own.Processes+own.Files))
 	}
 	for c.reserve != (limits.Amount{}) {
 		free := c.free()

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -51,7 +53,7 @@ func TestShelfEvictsTheLeastRecentlyUsed(t *testing.T) {
 func TestShelfCountsSharedPages(t *testing.T) {
 	var closed []string
 	s := emptyCache(fork.Size{Processes: 100})
-	for i := 0; i < 3*remeasure; i++ { // no page is only one's own
+	for i := range 3 * remeasure { // no page is only one's own
 		s.put(fmt.Sprint(i), &fakeSnapshot{share: fork.Size{Processes: 20}, closed: &closed})
 	}
 	if len(closed) == 0 {
@@ -62,7 +64,7 @@ func TestShelfCountsSharedPages(t *testing.T) {
 func TestShelfBoundsProcesses(t *testing.T) {
 	var closed []string
 	s := emptyCache(fork.Size{Processes: 100})
-	for i := 0; i < maxFrozen; i++ {
+	for i := range maxFrozen {
 		s.put(fmt.Sprint(i), &fakeSnapshot{closed: &closed})
 	}
 	if s.order.Len() != maxFrozen/4 {

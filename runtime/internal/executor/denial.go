@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -33,11 +35,11 @@ func unsimulatedIn(output []byte) string { return saidIn(output, abi.CalledByC) 
 
 // saidIn returns the first line of the simulator that has a mark, without its prefix, or "".
 func saidIn(output []byte, mark string) string {
-	at := bytes.Index(output, []byte(mark))
-	if at < 0 {
+	before, _, ok := bytes.Cut(output, []byte(mark))
+	if !ok {
 		return ""
 	}
-	begin := bytes.LastIndex(output[:at], []byte(crash.Prefix))
+	begin := bytes.LastIndex(before, []byte(crash.Prefix))
 	if begin < 0 {
 		return ""
 	}

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -250,7 +252,8 @@ func (c *drawnCluster) observe(stop *generate.Stop) {
 		return all
 	}
 	for m := range head.State[:1+len(c.Machines)] {
-		if stop.TimerClasses |= head.State[m].Timers; m > 0 {
+		stop.TimerClasses |= head.State[m].Timers
+		if m > 0 {
 			stop.TimersOf = append(stop.TimersOf, head.State[m].Timers)
 		}
 	}

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -46,7 +48,7 @@ func (e *Executor) begin(j *script.Job, prepare func(*control.Block)) (*executio
 		return nil, err
 	}
 	x := e.newExecution()
-	x.block.Metered, x.block.Mutants.On = e.inSearch, e.mutant
+	x.block.Metered, x.block.Mutants.On = e.inSearch, e.config.Mutant
 	if e.host.sealed { // then the harness function sees less in the run than it has seen here
 		x.block.Outline = e.Outline()
 	}

@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package executor
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"hash/crc32"
@@ -29,6 +32,7 @@ type Executor struct {
 	*spec.Spec // of the latest run
 
 	test       string
+	config     wire.Config
 	dir        control.Dir
 	host       host
 	searcher   *searcher // or nil outside a search
@@ -37,12 +41,12 @@ type Executor struct {
 	cache      *snapshotCache
 	inSearch   bool   // and not a replay
 	onlyFaults bool   // the search chooses no other moves
-	mutant     int    // as in wire.Config
 	dismiss    func() // ends the janitor
 
 	request  *run.Request       // in progress
 	played   *scenario.Scenario // of the latest request that was not drawn
 	unstable string             // for its outcome
+	violated string             // the first annotation that a machine has violated in the request
 
 	unrepeated *run.Withdrawal // its failure, if that has not happened in a new process
 
@@ -57,7 +61,6 @@ type Executor struct {
 	timers   uint64          // the classes of the timers that it has
 	observed bool            // the cluster has moves or workloads, so a success can be seen
 
-	memLimit int64  // of each process; 0 is none
 	oomKills uint64 // of the host, before the first run
 	unplayed int    // inputs since the latest run began
 
@@ -90,7 +93,7 @@ func New(variants *spec.Variants, test string, config wire.Config) (e *Executor,
 	removeStale()
 	e = &Executor{
 		Spec: c, test: test, dir: dirOf(os.Getpid()), request: &run.Request{Alive: func([]byte) {}, Update: func([]byte) {}},
-		listed: map[string]bool{}, mutant: config.Mutant, memLimit: config.MemLimit, oomKills: crash.OOMKills(),
+		listed: map[string]bool{}, config: config, oomKills: crash.OOMKills(),
 		inSearch: config.Mode == wire.Search, onlyFaults: config.Steer == wire.SteerFaults,
 		searches: config.Mode == wire.Search || os.Getenv(abi.EnvReuse) != "",
 	}
@@ -178,13 +181,11 @@ func (e *Executor) CPU() time.Duration {
 	return e.cache.cpu()
 }
 
-// Searcher returns the search of the cluster, or nil outside a search.
-func (e *Executor) Searcher() run.Searcher {
-	if e.searcher == nil {
-		return nil
-	}
-	return e.searcher
-}
+// Searcher returns the search of the cluster.
+func (e *Executor) Searcher() run.Searcher { return e.searcher }
+
+// Config returns the configuration that New was given.
+func (e *Executor) Config() wire.Config { return e.config }
 
 // Run makes one run: it starts the harness, waits for its end, and takes over the feedback of
 // all processes.
@@ -195,6 +196,7 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 		}
 	}
 	e.request, e.unstable, e.unrepeated, e.workloads, e.passed, e.viewed = request, "", nil, nil, nil, nil
+	e.violated = ""
 	play := e.play
 	if e.searcher != nil {
 		play = e.searcher.play
@@ -205,7 +207,8 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 		o, err = e.discountTime(o)
 	}
 	e.limiter.describe(&o)
-	if o.Account = e.account(); o.Account != nil {
+	o.Account = e.account()
+	if o.Account != nil {
 		o.Mutants = append(o.Mutants, control.BlockOf(e.head).Mutants.Uses()...)
 	}
 	o.Unsimulated, o.Workloads, o.Passed, o.Withdrawn = e.unsimulated, e.workloads, e.passed, e.unrepeated
@@ -221,6 +224,10 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 	}
 	if err == nil && o.Failure != nil {
 		err = e.blameConfinement(o.Failure, denial)
+	}
+	if e.violated != "" { // an annotation names the failure, whichever check has noticed it
+		o.Failure = cmp.Or(o.Failure, new(run.Failure))
+		o.Failure.Check, o.Failure.State = e.violated, ""
 	}
 	o.Unstable = e.unstable
 	if err == nil && (e.process == nil || !e.searches) {
@@ -345,9 +352,11 @@ func (e *Executor) foreign(j *script.Job) (why string, err error) {
 
 // takeOver makes the feedback of the run that has just ended that of this process.
 func (e *Executor) takeOver(j *script.Job) error {
-	if err := e.dir.CollectFeedback(j.Event); err != nil {
+	violated, err := e.dir.CollectFeedback(j.Event)
+	if err != nil {
 		return err
 	}
+	e.violated = cmp.Or(e.violated, violated)
 	for i := 1; i < j.Length; i++ { // the last step of a schedule is no event
 		ijon.Step()
 	}

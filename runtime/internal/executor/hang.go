@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -87,7 +89,7 @@ func (e *Executor) watchTurn() (machine, pid int, keeps bool, err error) {
 		return 0, 0, false, own
 	}
 	keeps = err == nil
-	for try := 0; try < 20; try++ {
+	for range 20 {
 		time.Sleep(10 * time.Millisecond)
 		again, its, failed := e.dir.Running()
 		if keeps = keeps && failed == nil && again == machine; failed == nil {
@@ -138,7 +140,7 @@ func (e *Executor) ownHang(machine, pid int) error {
 // stackIn waits until a process has printed the stack of its running goroutine.
 func stackIn(output *os.File) string {
 	const tries = 1000 // a busy host may keep it waiting for seconds
-	for try := 0; try < tries; try++ {
+	for range tries {
 		time.Sleep(10 * time.Millisecond)
 		text, err := io.ReadAll(io.NewSectionReader(output, 0, 1<<40))
 		if err != nil {

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -17,7 +19,7 @@ func TestOnlyARunIsBoundToOneProcessor(t *testing.T) {
 		return out.String()
 	}
 	all := processors((*exec.Cmd).Run)
-	for i := 0; i < 20; i++ {
+	for range 20 {
 		if list := processors(runTogether); strings.ContainsAny(list, ",-") {
 			t.Fatalf("a run has %s", list)
 		}

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -38,10 +40,7 @@ func (l *limiter) open(r *run.Request, c *spec.Spec) {
 	if r.Usual == 0 || c.CostLimit <= 0 {
 		return
 	}
-	l.turns = uint64(r.Usual * float64(c.CostLimit))
-	if l.turns < wire.CostlyTurns {
-		l.turns = wire.CostlyTurns
-	}
+	l.turns = max(uint64(r.Usual*float64(c.CostLimit)), wire.CostlyTurns)
 	l.terms.Turns = l.turns
 	if !c.CutsRuns {
 		return
@@ -49,7 +48,7 @@ func (l *limiter) open(r *run.Request, c *spec.Spec) {
 	if l.excess*excessOneIn > l.total {
 		copy(l.terms.Cuts[:], l.spent)
 	}
-	for i := 0; i < len(r.Reported) && i < len(l.terms.Reported); i++ {
+	for i := range min(len(r.Reported), len(l.terms.Reported)) {
 		l.terms.Reported[i] = script.Key(r.Reported[i])
 	}
 }

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -42,7 +44,7 @@ func TestWhichOverrunsAreCut(t *testing.T) {
 		{"of an earlier runtime", &spec.Spec{CostLimit: 10}, 0, false, 10},
 	} {
 		l, played := new(limiter), 0
-		for i := 0; i < 10; i++ {
+		for range 10 {
 			for k := 0; k < test.between; k++ {
 				if o := limited(l, test.cluster, 1, "", false); o != nil {
 					t.Fatalf("%s: a usual run has the overrun %+v", test.name, o)

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -59,9 +61,7 @@ func (x *execution) meterPause() {
 	}
 	for m := range x.head.State[:1+len(e.Machines)] {
 		if pid := x.head.State[m].PID; pid != 0 {
-			if cpu := cpuOf(int(pid)); cpu > x.used[pid] {
-				x.used[pid] = cpu
-			}
+			x.used[pid] = max(x.used[pid], cpuOf(int(pid)))
 		}
 	}
 	cpu := posix.CPU() + e.cache.cpu()

@@ -1,9 +1,12 @@
+//go:build go1.26
+
 package executor
 
 import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -13,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/search"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -69,6 +73,7 @@ func (e *editor) load() error {
 		if err != nil {
 			return fmt.Errorf("%s:%w", file.Name(), err)
 		}
+		search.ForgetRun(s)
 		if e.Only || e.suits(s) && e.isOrdinary(s) {
 			e.scenarios = append(e.scenarios, namedScenario{s, file.Name()})
 		}
@@ -130,7 +135,7 @@ func (e *editor) take(index int) error {
 	}
 	o := &e.outcome
 	if !e.Only && (o.Failure != nil || len(e.passed) > 0 || o.Played.BeyondLimits) { // the campaign judges it at its end
-		e.scenarios, e.around, o.Failure = append(e.scenarios[:index], e.scenarios[index+1:]...), nil, nil
+		e.scenarios, e.around, o.Failure = slices.Delete(e.scenarios, index, index+1), nil, nil
 		return nil
 	}
 	e.stuck = firstIdle(o.Played)

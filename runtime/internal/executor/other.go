@@ -1,5 +1,4 @@
-//go:build !linux
-// +build !linux
+//go:build go1.26 && !linux
 
 package executor
 

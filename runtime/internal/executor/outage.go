@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -24,7 +26,7 @@ func (e *Executor) review(o *run.Outcome) error {
 		return nil
 	}
 	status := &control.BlockOf(e.head).Status
-	o.Steps, o.Idle = status.Step, status.Idle
+	o.Steps, o.Idle = uint64(status.Step), uint64(status.Idle)
 	if o.Failure != nil && status.Hurried {
 		withdraw(o, wire.Dismissed, "after a pause had shortened a shutdown (raise Cluster.Grace)")
 	}

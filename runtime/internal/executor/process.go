@@ -1,6 +1,9 @@
+//go:build go1.26
+
 package executor
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -109,10 +112,7 @@ func (e *Executor) harness(seed uint64, date string) (*exec.Cmd, *os.File, error
 	env := []string{fmt.Sprintf("%s=%020d", abi.EnvSeed, seed), abi.EnvMachine + "=0:" + e.dir.Machines(),
 		abi.EnvReport + "=" + packets + e.dir.Report(), abi.EnvRun + "=" + string(e.dir),
 		fmt.Sprintf("%s=%020dns", abi.EnvRecovery, *e.Recovery), wire.EnvKnown + "=" + os.Getenv(wire.EnvKnown)}
-	if date == "" {
-		date = abi.FixedDate
-	}
-	env = append(env, abi.EnvDate+"="+date)
+	env = append(env, abi.EnvDate+"="+cmp.Or(date, abi.FixedDate))
 	if turns := os.Getenv(abi.EnvTurns); turns != "" {
 		env = append(env, abi.EnvTrace+"="+turns)
 	}

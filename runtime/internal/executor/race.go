@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -31,7 +33,7 @@ func (e *Executor) firstRace(output []byte) (f *run.Failure, _ []byte) {
 		title := raceCheck + ": " + e.Roster()[r.Machine] + ": " + race.Key()
 		text := title + "\n" + race.Brief()
 		if e.IsKnown(text) || e.IsKnown(ijon.ViolationKey(raceCheck, race.Key())) {
-			control.BlockOf(e.head).Status.Passed.Add(control.Failure{Check: raceCheck, State: race.Key(), Detail: race.Brief()})
+			control.BlockOf(e.head).Status.Passed.Add(run.Failure{Check: raceCheck, State: race.Key(), Text: race.Brief()})
 			return "known: " + title, false
 		}
 		f = &run.Failure{Check: raceCheck, State: race.Key(), Text: text}

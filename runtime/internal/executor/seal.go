@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -8,7 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"sort"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -16,7 +18,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/internal/timeline"
 )
 
@@ -53,7 +54,8 @@ func newHost() (h host, err error) {
 	if err := json.Unmarshal([]byte(text), &h.Host); err != nil {
 		return h, fmt.Errorf("%s: %w", wire.EnvHost, err)
 	}
-	if h.sealed = defaults.SealedHost.On(); h.sealed {
+	h.sealed = defaults.SealedHost.On()
+	if h.sealed {
 		h.workDir = abi.SourceRoot + h.Package
 		withholdDescriptors()
 	}
@@ -107,11 +109,12 @@ func (e *Executor) hiddenVariables() (warning string, err error) {
 	unset, err := timeline.Unset(e.dir)
 	var hidden []string
 	for name := range unset {
-		if os.Getenv(name) != "" && !ofShells.MatchString(name) && spec.Index(e.host.Variables, name) < 0 {
+		if os.Getenv(name) != "" && !ofShells.MatchString(name) && !slices.Contains(e.host.Variables, name) {
 			hidden = append(hidden, name)
 		}
 	}
-	if sort.Strings(hidden); len(hidden) == 0 {
+	slices.Sort(hidden)
+	if len(hidden) == 0 {
 		return "", err
 	}
 	return fmt.Sprintf("a machine looks for $%s, which it does not get from the host (to pass it on and record it, call os.Getenv(%q) in the harness)",
@@ -123,7 +126,7 @@ func (e *Executor) build() string {
 	if e.host.Build == "" {
 		return ""
 	}
-	sum := sha256.Sum256([]byte(fmt.Sprintf("%q %q %q %d", e.host.Build, os.Getenv(wire.EnvKnown), e.masksText, e.mutant)))
+	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %d", e.host.Build, os.Getenv(wire.EnvKnown), e.masksText, e.config.Mutant))
 	return fmt.Sprintf("%x", sum[:8])
 }
 

@@ -1,11 +1,14 @@
+//go:build go1.26
+
 package executor
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
 	"path"
-	"sort"
+	"slices"
 	"strings"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -38,7 +41,7 @@ func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
 	c := search.Config{
 		Features: feature.Config{Topics: topics(config.Goal), Sites: ijon.Sites(), Code: config.Goal == "", Symptoms: config.Goal == "" && preempts},
 		Spec:     e.searched(e.Spec), RNG: mutate.NewRNG(^config.Seed+uint64(config.Shard), config.Worker, config.Restarts), Date: os.Getenv(abi.EnvDate), Faults: config.Length,
-		Mode: config.Steer, Without: leftOut(config), Delays: preempts && !e.onlyFaults,
+		Mode: cmp.Or(config.Steer, wire.SteerOff), Without: leftOut(config), Delays: preempts && !e.onlyFaults,
 		Goal: config.Goal != "", AtOnce: config.AtOnce || config.Restarts > 0, OneProcess: e.OneProcess,
 		Part: feature.Part{Shard: config.Shard, Shards: config.Shards, Worker: config.Worker, Workers: config.Workers}, Swept: swept,
 	}
@@ -47,9 +50,6 @@ func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
 		c.Features.StandIns = len(ijon.Functions())
 	case ijon.ChangeGoal:
 		c.Features.Aimed = aimedFunctions()
-	}
-	if c.Mode == "" {
-		c.Mode = wire.SteerOff
 	}
 	cluster := &drawnCluster{Executor: e, compiler: script.NewCompiler(e.Spec), best: map[ijon.ID]uint64{}}
 	edits := &editor{drawnCluster: cluster, NearConfig: config.Near, part: c.Part, rng: c.RNG}
@@ -138,7 +138,7 @@ func topics(goal string) (all []feature.Topic) {
 		all = append(all, t)
 	}
 	if goal != "" {
-		sort.SliceStable(all, func(i, j int) bool { return !all[i].Minor && all[j].Minor })
+		slices.SortStableFunc(all, func(a, b feature.Topic) int { return cmp.Compare(oneIf(a.Minor), oneIf(b.Minor)) })
 		return all
 	}
 	return append(all, feature.SystemCalls()...)
@@ -195,9 +195,7 @@ func (c *drawnCluster) Ended(t *feature.Table) {
 		if _, ranked := falling[a.Verb]; !ranked {
 			continue
 		}
-		if touch.Value > c.best[touch.ID] {
-			c.best[touch.ID] = touch.Value
-		}
+		c.best[touch.ID] = max(c.best[touch.ID], touch.Value)
 		t.NoteBest(ijon.Visit{Name: a.StateName(), Value: a.Format(touch.Value), By: touch.Element, Rank: touch.Value, Retired: touch.Retired})
 	}
 }
@@ -215,8 +213,6 @@ func (s *searcher) confirm(played []byte) (*run.Failure, error) {
 	}
 	return f, err
 }
-
-func (s *searcher) Due() bool { return true }
 
 // Adopt takes a scenario that a search has written. Any other input is run first.
 func (s *searcher) Adopt(input []byte) bool {
@@ -245,18 +241,12 @@ func (s *searcher) Describe(r *wire.Stats) {
 		r.Steering.Compared, r.Steering.Differed, r.Steering.Differs = s.checker.compared, s.checker.differed, s.checker.first
 	}
 	// The engine knows only the values that would guide it, and so none of a failing run, or after until.
-	best := r.Best[:0]
-	for _, b := range r.Best {
-		if s.cluster.best[ijon.ID(b.ID)] == 0 {
-			best = append(best, b)
-		}
-	}
+	r.Best = slices.DeleteFunc(r.Best, func(b wire.Best) bool { return s.cluster.best[ijon.ID(b.ID)] != 0 })
 	for id, a := range ijon.Annotations() {
 		if rank := s.cluster.best[ijon.ID(id)]; rank != 0 {
-			best = append(best, wire.Best{ID: int32(id), Value: a.Format(rank)})
+			r.Best = append(r.Best, wire.Best{ID: int32(id), Value: a.Format(rank)})
 		}
 	}
-	r.Best = best
 }
 
 // leftOut returns the names of "-x without".

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -44,7 +46,8 @@ func (e *Executor) verdict(ended *os.ProcessState, err error) (failure *run.Fail
 	e.limiter.ended(&block.Limit, e.head.Summary.Turns, status.Healed, failure != nil)
 	e.workloads, e.passed = status.Tally.Workloads(failure != nil), nil
 	for _, f := range status.Passed.All() {
-		e.passed = append(e.passed, run.Failure{Check: f.Check, State: f.State, Text: describe(&f, "")})
+		f.Text = describe(&f, "")
+		e.passed = append(e.passed, f)
 	}
 	e.denial = denialIn(output, failure != nil)
 	if err == nil {
@@ -64,37 +67,38 @@ func (e *Executor) judge(ended *os.ProcessState, output []byte) (*run.Failure, e
 		return nil, err
 	}
 	if f == nil {
-		f = &control.Failure{Check: control.HarnessCheck, Detail: ended.String()}
+		f = &run.Failure{Check: control.HarnessCheck, Text: ended.String()}
 	}
-	var former, report string
+	var report string
 	if state := logline.FormerKey(f.State, e.Roster()); state != f.State {
-		former = ijon.ViolationKey(f.Check, state)
+		f.Former = ijon.ViolationKey(f.Check, state)
 	}
 	if f.State == "" && (f.Check == control.ExitCheck || f.Check == control.HarnessCheck || f.Check == control.AnnotationCheck) {
 		f.State, report = timeline.LastFault(output)
 	}
 	if f.Check == control.ForbiddenCheck || f.Check == control.RecoveredCheck {
 		if function, stack := timeline.RecoveredPanic(output); function != "" {
-			former, report = ijon.ViolationKey(f.Check, f.State), stack
+			f.Former, report = ijon.ViolationKey(f.Check, f.State), stack
 			f.State += ", in " + function
 		}
 	}
 	if f.Check == control.HarnessCheck && control.BlockOf(e.head).Status.Violator.Has(0) {
-		f.Check, f.Detail = control.AnnotationCheck, "not on "+spec.HarnessName
+		f.Check, f.Text = control.AnnotationCheck, "not on "+spec.HarnessName
 	}
 	if f.State == "" && f.Check == control.ExitCheck {
 		f.State = "without a message"
 	}
-	return &run.Failure{Check: f.Check, State: f.State, Former: former, Text: describe(f, report)}, nil
+	f.Text = describe(f, report)
+	return f, nil
 }
 
 // describe returns the text of a failure, with the report of the panic that has ended a process.
 // That of an annotation begins with its own words.
-func describe(f *control.Failure, report string) string {
+func describe(f *run.Failure, report string) string {
 	if f.Check == control.AnnotationCheck {
-		return report + "\n\nthe annotation is violated " + strings.TrimPrefix(f.Detail, "not ")
+		return report + "\n\nthe annotation is violated " + strings.TrimPrefix(f.Text, "not ")
 	}
-	return strings.TrimSuffix(f.Check+": "+f.Detail+"\n"+report, "\n")
+	return strings.TrimSuffix(f.Check+": "+f.Text+"\n"+report, "\n")
 }
 
 // groupOf returns what failures are grouped by, or "" for nil.

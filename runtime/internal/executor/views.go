@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package executor
 
 import (
@@ -6,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
@@ -66,11 +69,11 @@ func (e *Executor) masksNote() string {
 	if e.masksText == nil {
 		return "\nthe first runs learn which fields of the answers are noise, and write " + e.order.File + " (that takes as long as some 100 runs; read the file, and commit it)"
 	}
-	note := ""
+	var note strings.Builder
 	for _, message := range view.Unknown(e.masksText, e.Views) {
-		note += "\n" + e.order.File + ":" + message
+		note.WriteString("\n" + e.order.File + ":" + message)
 	}
-	return note
+	return note.String()
 }
 
 // needsMasks reports whether a request makes views, and the masks are not known yet.
@@ -155,7 +158,7 @@ func (e *Executor) newLearner() *view.Learner {
 // teachCalls gives a learner the calls of the latest simple run.
 func (e *Executor) teachCalls(l *view.Learner) {
 	b := control.BlockOf(e.head)
-	for i := 0; i < b.Script.Length; i++ {
+	for i := range b.Script.Length {
 		if b.Status.Results[i].Status == operation.Succeeded {
 			name, effects := e.Operations[b.Script.Steps[i].Amount].Name, b.Effects(i)
 			l.NoteCall(name, e.guess(name), effects.Wrote || effects.Sent)
@@ -214,7 +217,8 @@ func (e *Executor) giveOrder(b *control.Block) error {
 
 // takeViews adds the report of the run that has just ended to its counts.
 func (e *Executor) takeViews() (err error) {
-	if e.viewed = nil; len(e.Views) == 0 {
+	e.viewed = nil
+	if len(e.Views) == 0 {
 		return nil
 	}
 	if e.viewed, err = e.dir.Views(); err != nil {

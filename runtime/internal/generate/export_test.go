@@ -2,6 +2,8 @@
 
 package generate
 
+import "github.com/ijongo/ijongo/runtime/fuzz/wire"
+
 // Learnt returns what the generator knows of an operation: whether it changes state, whether it removes its
 // object, and the operations of its recipe. The cluster has no settings.
 func (g *Generator) Learnt(name string) (changes, removes bool, recipe []string) {
@@ -10,4 +12,12 @@ func (g *Generator) Learnt(name string) (changes, removes bool, recipe []string)
 		recipe = append(recipe, c.name)
 	}
 	return g.changes(o.method), o.removes(), recipe
+}
+
+// Operations returns the calls from which the generator has learnt.
+func (g *Generator) Operations() (all []wire.Operation) {
+	for _, m := range g.methods {
+		all = append(all, wire.Operation{Name: m.name, Calls: uint64(m.calls), Succeeded: uint64(m.succeeded)})
+	}
+	return all
 }

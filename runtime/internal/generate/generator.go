@@ -146,7 +146,6 @@ func (g *Generator) variant(choose func(schedule.Setting) string) (*variant, err
 type Outcome struct {
 	feature.Ending
 	Cost      float64 // in scheduling steps
-	Total     float64 // what it would have cost without a snapshot
 	Missed    bool    // the trigger at the end of the prefix has not come
 	Workload  Workload
 	Scenario  *scenario.Scenario

@@ -40,12 +40,6 @@ func (p player) play(plan *generate.Plan) generate.Outcome {
 	return o
 }
 
-func (p player) Operations() []wire.Operation {
-	var s wire.Steering
-	p.Describe(&s)
-	return s.Operations
-}
-
 // draw returns some runs of a new cluster.
 func (p player) draw(runs int, profile generate.Profile) (all []generate.Outcome) {
 	p.t.Helper()
@@ -314,7 +308,7 @@ func TestOperationsThatNeedOtherCallsSucceed(t *testing.T) {
 	p := newPlayer(t, testcluster.Store())
 	p.draw(200, manyCalls)
 	for _, o := range p.Operations() {
-		if fails := o.Name == "Repair"; fails != (o.Succeeded == 0) || fails != (o.Error != "") || !fails && 5*o.Succeeded < o.Calls {
+		if fails := o.Name == "Repair"; fails != (o.Succeeded == 0) || !fails && 5*o.Succeeded < o.Calls {
 			t.Errorf("the operation has %+v", o)
 		}
 	}

@@ -25,8 +25,7 @@ type method struct {
 	// The calls that have followed a success on its object, and those of them that have found the object.
 	followed, survived int
 
-	usualTime time.Duration // within which most calls succeed
-	lastError string
+	usualTime time.Duration   // within which most calls succeed
 	errors    map[string]bool // without their digits
 
 	aimed [2]feature.Bin // the sweep's calls and successes, by whether the call was an update
@@ -341,7 +340,7 @@ const maxErrors = 32
 
 // noteError returns the class of an error, and reports whether the operation has room for that.
 func (m *method) noteError(text string) (class string, ok bool) {
-	m.lastError, class = text, withoutDigits(text)
+	class = withoutDigits(text)
 	if len(m.errors) < maxErrors {
 		m.errors[class] = true
 	}
@@ -358,15 +357,8 @@ func (g *Generator) Learning() bool {
 	return calls < enough*len(g.methods)
 }
 
-// Describe adds to a report what has come of the calls of each operation.
+// Describe adds to a report how many calls were seen to write.
 func (g *Generator) Describe(s *wire.Steering) {
 	const enough = 50 // successes, to say that their effects are rare
-	for _, m := range g.methods {
-		o := wire.Operation{Name: m.name, Calls: uint64(m.calls), Succeeded: uint64(m.succeeded)}
-		if m.succeeded == 0 {
-			o.Error = m.lastError
-		}
-		s.Operations = append(s.Operations, o)
-	}
 	s.Wrote, s.WritesUnseen = uint64(g.wrote), g.succeeded >= enough && g.usesDisk != 0 && !g.isCommon(g.wrote)
 }

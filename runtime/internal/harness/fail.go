@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/logline"
+	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
@@ -20,7 +21,7 @@ import (
 func Fail(c *spec.Spec, check, state, detail string, causes ...any) {
 	if isKnown(c, check, state, detail) {
 		record(abi.Record{Kind: abi.RecordSaid}, "", "known: "+check+": "+detail)
-		ownBlock().Status.Passed.Add(control.Failure{Check: check, State: state, Detail: detail})
+		ownBlock().Status.Passed.Add(run.Failure{Check: check, State: state, Text: detail})
 		return
 	}
 	detail += c.Hint
@@ -30,7 +31,7 @@ func Fail(c *spec.Spec, check, state, detail string, causes ...any) {
 			detail += clientWaiters()
 		}
 	})
-	end(control.Failure{Check: check, State: state, Detail: detail})
+	end(run.Failure{Check: check, State: state, Text: detail})
 }
 
 func (h *Harness) fail(check, detail string) { Fail(h.Spec, check, "", detail) }
@@ -45,15 +46,15 @@ func knownIn(c *spec.Spec, check, state string) bool {
 }
 
 // end ends the run with a failure.
-func end(f control.Failure) {
-	record(abi.Record{Kind: abi.RecordViolation}, "", f.Check+": "+f.Detail)
+func end(f run.Failure) {
+	record(abi.Record{Kind: abi.RecordViolation}, "", f.Check+": "+f.Text)
 	must(control.OwnDir().SetFailure(f))
 	os.Exit(1)
 }
 
 // giveUp ends a run that the harness cannot finish.
 func giveUp(format string, args ...any) {
-	end(control.Failure{Check: control.HarnessCheck, Detail: fmt.Sprintf(format, args...)})
+	end(run.Failure{Check: control.HarnessCheck, Text: fmt.Sprintf(format, args...)})
 }
 
 // must ends a run that cannot go on because of the simulation itself.

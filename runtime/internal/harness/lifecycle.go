@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/logline"
+	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
@@ -130,7 +131,7 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 	case h.block.Status.Violator.Has(m):
 		// Nothing excuses this. A known violation would not have ended the process.
 		h.recordOf(m, " has ended: it violates an annotation")
-		end(control.Failure{Check: control.AnnotationCheck, Detail: "not on " + h.names[m]})
+		end(run.Failure{Check: control.AnnotationCheck, Text: "not on " + h.names[m]})
 	case how == "kill" || how == "power":
 		h.noteDeadline(m, l.began, at)
 		h.recordOf(m, " is down")

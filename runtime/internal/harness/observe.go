@@ -52,7 +52,7 @@ func observe(oneProcess bool) *reporter {
 	ending := false
 	run.PassKnownAnnotations(func(v *ijon.Violation) {
 		// Only the first is recorded, as an annotation in a loop would fill the timeline.
-		if !ending && control.BlockOf(control.HeadOf(plan)).Status.Passed.Add(control.Failure{Check: v.Oracle, Detail: v.Error()}) {
+		if !ending && control.BlockOf(control.HeadOf(plan)).Status.Passed.Add(run.Failure{Check: v.Oracle, Text: v.Error()}) {
 			record(abi.Record{Kind: abi.RecordSaid}, "", "known: "+v.Error())
 		}
 	})

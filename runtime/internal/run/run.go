@@ -3,17 +3,34 @@
 package run
 
 import (
+	"encoding/json"
+	"fmt"
+	"os"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
+// ReadConfig returns what a campaign wants of this process. Outside a campaign it is zero.
+func ReadConfig() (config wire.Config, err error) {
+	if text, ok := os.LookupEnv(wire.EnvConfig); ok {
+		if err := json.Unmarshal([]byte(text), &config); err != nil {
+			return config, fmt.Errorf("%s: %v", wire.EnvConfig, err)
+		}
+	}
+	return config, nil
+}
+
 // An Executor makes one run at a time. When Run returns, the feedback of the run is that of the
 // calling process. An error is a fault of ijongo or of the host, never of the code under test.
 type Executor interface {
 	Run(*Request) (Outcome, error)
-	// Searcher returns the executor's own search, or nil.
+	// Read returns the scenario of an input, its machines and its values, without a run. It may return nil.
+	Read(input []byte) *wire.Played
+	// Config returns the configuration that the executor was made for.
+	Config() wire.Config
+	// Searcher returns the executor's own search. It has one only in mode search.
 	Searcher() Searcher
 	// CPU returns the time used by child processes that have not been reaped.
 	CPU() time.Duration
@@ -22,20 +39,12 @@ type Executor interface {
 // A Searcher is a search that decides during a run how the run goes on. The engine then makes no inputs, and
 // only runs those of the corpus that the searcher does not adopt.
 type Searcher interface {
-	// Due reports whether the next request is to be Drawn. Only the deprecated fuzz.Steerer ever says no.
-	Due() bool
 	// Adopt offers an entry of the corpus. If it reports true, the entry is not run.
 	Adopt(input []byte) bool
 	// Describe adds to a report.
 	Describe(*wire.Stats)
 	// Crosses returns the crosses that nobody has written.
 	Crosses() []wire.Cross
-}
-
-// A Reader is an Executor whose inputs stand for scenarios.
-type Reader interface {
-	// Read returns the scenario of an input, its machines and its values, without a run. It may return nil.
-	Read(input []byte) *wire.Played
 }
 
 // A Request asks for one run.
@@ -63,8 +72,7 @@ type Outcome struct {
 	Played      *wire.Played
 	Timeline    []wire.Record   // if the request has Trace
 	Unstable    string          // what differed when the executor repeated the run
-	Known       bool            // it has gone past a known failure
-	Passed      []Failure       // those failures, one of each key
+	Passed      []Failure       // the known failures that it has gone past, one of each key
 	Withdrawn   *Withdrawal     // it has ended with a failure that does not count
 	Excused     string          // that failure and the reason, in words
 	LeftOut     string          // why the input, a stored scenario, was not run
@@ -72,13 +80,13 @@ type Outcome struct {
 	Workloads   *wire.Workloads // nil if the cluster has none
 
 	// In a search:
-	Cost    wire.Cost     // the executor sets the limit, and the kind if it knows more than the engine
+	Cost    wire.Cost     // the executor sets the limit, and the kind of a drawn run
 	Overrun *Overrun      // it has passed that limit
 	Account *wire.Account // its phases, calls and faults, and its comparison with a replay
 
 	Mutants []ijon.MutantUse // by number
 
-	Steps, Idle int // that a search has drawn and the run has taken; those without an effect
+	Steps, Idle uint64 // that a search has drawn and the run has taken; those without an effect
 
 	// Of a drawn run:
 	Input []byte // replays it
@@ -89,7 +97,7 @@ type Outcome struct {
 type Failure struct {
 	Check, State string // group failures
 	Former       string // the key that earlier releases gave it, if that is another
-	Text         string
+	Text         string // the details; the executor adds the check, and any traceback
 }
 
 // A Withdrawal is a failure that a correct system may have too.

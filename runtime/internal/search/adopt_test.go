@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package search
 
 import (
@@ -58,7 +60,7 @@ func TestAnotherSearchGoesOnFromTheCorpus(t *testing.T) {
 func TestResumingAtRandom(t *testing.T) {
 	r := rand.New(rand.NewSource(int64(testseed.Of(1))))
 	var corpus []*scenario.Scenario
-	for life := 0; life < 6; life++ {
+	for life := range 6 {
 		model, changed := testcluster.Lock(100), life > 3
 		if changed {
 			model.Secret[r.Intn(4)], model.Until, model.FailOneIn = scenario.Heal, r.Intn(6), 4
@@ -117,7 +119,7 @@ func TestTheSequencesOfAnEarlierReleaseAreAdopted(t *testing.T) {
 	model, stored := testcluster.Store(), parse(t, sequence)
 	model.Codecs = true
 	c := start(t, model, 1, atOnce)
-	for i := 0; i < 8; i++ { // a mutator may edit one before it is played
+	for range 8 { // a mutator may edit one before it is played
 		c.adopt(stored)
 	}
 	if !c.runUntil(500, func() bool { return c.hasPlayed(stored) }) || c.report().Steering.Adopted == 0 {
@@ -141,7 +143,7 @@ func TestDecodedSchedulesAreAdopted(t *testing.T) {
 	model, r := testcluster.Servers(3, fault.Cut), rand.New(rand.NewSource(int64(testseed.Of(1))))
 	c := start(t, model, 1, atOnce)
 	const waits, resets = 0, 11 // the positions of the events
-	for i := 0; i < 8; i++ {
+	for range 8 {
 		input := make([]byte, 11+3*6)
 		r.Read(input)
 		input[11], input[17], input[23] = resets, waits, resets

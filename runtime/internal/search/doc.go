@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package search is the loop that searches a simulated cluster:
 //
 //	pick the mutator that lacks most of its share of the cost          package mutator

@@ -1,8 +1,8 @@
+//go:build go1.26
+
 package search
 
 import (
-	"math"
-
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 )
 
@@ -47,7 +47,7 @@ func (s *Search) underGoal(m *share) float64 {
 func (p *pay) paid() float64 {
 	const least, most, prior = 0.25, 4, 4
 	ratio := (p.recent.finds + prior) / (p.recent.cost + prior)
-	return math.Max(least, math.Min(most, ratio*ratio))
+	return max(least, min(most, ratio*ratio))
 }
 
 // closing returns the factor for the mutator that closes holes. It has most of the cost while it does. After that,
@@ -58,5 +58,5 @@ func (s *Search) closing(m *share) float64 {
 		return least
 	}
 	hope := (patience + float64(m.lastGain)/2) / float64(1+m.runs-m.lastGain)
-	return math.Max(least, most*math.Min(1, hope*hope))
+	return max(least, most*min(1, hope*hope))
 }

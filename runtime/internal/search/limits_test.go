@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package search
 
 import (
@@ -79,7 +81,7 @@ func TestEveryRunKeepsToTheLimitsAndReplays(t *testing.T) {
 // Reports come at times that depend on the host, so they must not change the runs either.
 func TestTheSameSeedMakesTheSameRuns(t *testing.T) {
 	a, b := start(t, shaped(shapes["settings"]), 1), start(t, shaped(shapes["settings"]), 1)
-	for i := 0; i < 150; i++ {
+	for i := range 150 {
 		a.report()
 		a.Crosses()
 		if x, y := a.run(1).played[i].Scenario.Format(), b.run(1).played[i].Scenario.Format(); !bytes.Equal(x, y) {
@@ -90,7 +92,7 @@ func TestTheSameSeedMakesTheSameRuns(t *testing.T) {
 
 func TestLaterRunsChangeNoEarlierScenario(t *testing.T) {
 	c, texts := start(t, shaped(shapes["no limits"]), 1), map[*scenario.Scenario][]byte{}
-	for i := 0; i < 200; i++ {
+	for i := range 200 {
 		r := c.run(1).played[i]
 		texts[r.Scenario] = r.Scenario.Format()
 		for _, f := range r.Finds {

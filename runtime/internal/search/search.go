@@ -1,10 +1,13 @@
+//go:build go1.26
+
 package search
 
 import (
-	"strings"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/counts"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/generate"
@@ -168,9 +171,7 @@ func (s *Search) usualCost(otherwise float64) float64 {
 
 // note counts a run for the reports.
 func (s *Search) note(p *generate.Plan, o *generate.Outcome) {
-	if o.Workload > s.workload {
-		s.workload = o.Workload
-	}
+	s.workload = max(s.workload, o.Workload)
 	switch {
 	case p.Prefix == nil:
 		s.fresh++
@@ -188,17 +189,9 @@ func (s *Search) note(p *generate.Plan, o *generate.Outcome) {
 
 func (s *Search) countSettings(settings []schedule.Setting) {
 	for _, setting := range settings {
-		all, i := s.stats.Settings, 0
-		for i < len(all) && (all[i].Name != setting.Name || all[i].Value != setting.Value) {
-			i++
+		if !setting.Manual {
+			counts.Add(&s.stats.Settings, &[]wire.Setting{{Name: setting.Name, Value: setting.Value, Runs: 1}})
 		}
-		if setting.Manual {
-			continue
-		}
-		if i == len(all) {
-			s.stats.Settings = append(all, wire.Setting{Name: setting.Name, Value: setting.Value})
-		}
-		s.stats.Settings[i].Runs++
 	}
 }
 
@@ -207,14 +200,19 @@ func (s *Search) Adopt(stored *scenario.Scenario) {
 	if !s.CouldMake(stored) {
 		return
 	}
-	stored.Build, stored.Expect, stored.Cause, stored.Fails, stored.Seeds, stored.Run, stored.Digest = scenario.Build{}, "", "", 0, 0, 0, 0
-	stored.Limit = 0
+	ForgetRun(stored)
 	for i := range stored.Steps {
 		if step := &stored.Steps[i]; fault.Moves[step.Verb].Lasts == "" {
 			step.For = scenario.Open // a decoded schedule has durations that its text, and so a replay, lacks
 		}
 	}
 	s.table.Adopt(stored)
+}
+
+// ForgetRun removes from a scenario the record of its run, which does not hold for what a search makes of it.
+func ForgetRun(s *scenario.Scenario) {
+	s.Build, s.Expect, s.Cause = scenario.Build{}, "", ""
+	s.Fails, s.Seeds, s.Run, s.Digest, s.Limit = 0, 0, 0, 0, 0
 }
 
 // CouldMake reports whether the search could have made a stored scenario.
@@ -224,7 +222,7 @@ func (s *Search) CouldMake(stored *scenario.Scenario) bool {
 	if err != nil || !s.cluster.Applies(stored) || c.Exceeds(stored.Steps, nil) {
 		return false
 	}
-	if len(stored.Machines) > 0 && strings.Join(stored.Machines, " ") != strings.Join(c.Machines, " ") {
+	if len(stored.Machines) > 0 && !slices.Equal(stored.Machines, c.Machines) {
 		return false
 	}
 	for _, setting := range c.Settings {
@@ -251,7 +249,6 @@ func (s *Search) Describe(r *wire.Stats) {
 	for i := range s.shares {
 		total += s.shares[i].cost
 	}
-	r.Arms = nil
 	for i := range s.shares {
 		if m := &s.shares[i]; m.Weights[s.workload] > 0 && (m.Name != mutator.Near || m.runs > 0) {
 			r.Arms = append(r.Arms, wire.Arm{Name: m.Name, Share: m.cost / total, Execs: m.runs, Finds: m.finds})
@@ -263,7 +260,7 @@ func (s *Search) Describe(r *wire.Stats) {
 	all := s.stats
 	all.Runs = uint64(s.runs)
 	s.generator.Describe(&all)
-	all.Settings = append([]wire.Setting(nil), all.Settings...)
+	all.Settings = slices.Clone(all.Settings)
 	s.table.Describe(&all)
 	r.Steering, r.Cells = &all, all.States
 }

@@ -1,15 +1,17 @@
+//go:build go1.26
+
 package search
 
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/generate"
 	"github.com/ijongo/ijongo/runtime/internal/mutator"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
 // This file divides the cost of a search among its mutators.
@@ -47,9 +49,9 @@ func RulesIn(names []string) (rules generate.Rule, err error) {
 		mutators = append(mutators, mutator.All[i].Name)
 	}
 	for _, name := range names {
-		if i := spec.Index(generate.RuleNames, name); i >= 0 {
-			rules |= 1 << uint(i)
-		} else if spec.Index(mutators, name) < 0 && name != retired {
+		if i := slices.Index(generate.RuleNames, name); i >= 0 {
+			rules |= 1 << i
+		} else if !slices.Contains(mutators, name) && name != retired {
 			return 0, fmt.Errorf("-x without: no mutator %q (write some of %s; or of the rules %s)", name, strings.Join(mutators, ", "), strings.Join(generate.RuleNames, ", "))
 		}
 	}
@@ -61,7 +63,7 @@ func (s *Search) uses(m *mutator.Mutator) bool {
 	switch {
 	case s.OnlyEdits:
 		return m.Name == mutator.Near
-	case spec.Index(s.Without, m.Name) >= 0, m.Sweeps != nil && s.Goal:
+	case slices.Contains(s.Without, m.Name), m.Sweeps != nil && s.Goal:
 		return false
 	case m.Outages:
 		return s.Spec.LongestOutage > 0
@@ -107,7 +109,7 @@ func (s *Search) weight(m *share) float64 {
 	case m.Climbs():
 		return weight * s.climb()
 	case m.Sweeps != nil:
-		return weight * math.Max(sweptWeight, math.Sqrt(1-s.swept(m.Sweeps...)))
+		return weight * max(sweptWeight, math.Sqrt(1-s.swept(m.Sweeps...)))
 	}
 	return weight
 }
@@ -120,7 +122,7 @@ func (s *Search) swept(lists ...generate.List) float64 {
 			done, n = done+1-float64(s.open[l])/float64(s.cases[l]), n+1
 		}
 	}
-	return done / math.Max(1, n)
+	return done / max(1, n)
 }
 
 // sweepEnding returns a number that grows from 0 to 1, mostly near the end of the sweep.
@@ -148,7 +150,7 @@ func (s *Search) climb() float64 {
 	if len(s.table.All(feature.Written)) == 0 { // states that nobody has chosen say less
 		gain /= 4
 	}
-	return math.Min(mostClimb, leastClimb+gain)
+	return min(mostClimb, leastClimb+gain)
 }
 
 // review takes what a run has changed for the shares.
@@ -211,7 +213,7 @@ func (s *Search) charge(ran *share, cost float64, found bool) {
 	const mostUsualRuns = 3
 	ran.cost += cost
 	if !ran.Outages {
-		cost = math.Min(cost, mostUsualRuns*s.usualCost(cost))
+		cost = min(cost, mostUsualRuns*s.usualCost(cost))
 	}
 	sum := 0.0
 	for i := range s.shares {
