@@ -97,10 +97,6 @@ type Config struct {
 	checked *checked // or nil
 }
 
-// ProgramTag is the build tag with which the Programs of a copy with [Config.Harness] know nothing of the
-// harness. An edit of that then leaves them as they are.
-const ProgramTag = "ijongo_program"
-
 // knowsBinaries reports whether only a harness and its Programs are built from the copy. Then no other
 // package has to know what is in the program, and each is compiled again only if it has changed itself.
 func (c *Config) knowsBinaries() bool { return c.Harness && c.Hook }

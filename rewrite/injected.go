@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -27,8 +28,8 @@ func (prog *program) injectedFiles(manifest []byte) []module.Source {
 	}
 	inPrograms := slices.DeleteFunc(slices.Clone(pkgs), func(p *pkg) bool { return prog.order[p.ID] == 0 })
 	return []module.Source{
-		{Name: "injected.go", Data: injectedFile("//go:build !"+ProgramTag+"\n\n", all, pkgs)},
-		{Name: "program.go", Data: injectedFile("//go:build "+ProgramTag+"\n\n", prog.injectedInPrograms(), inPrograms)},
+		{Name: "injected.go", Data: injectedFile("//go:build !"+goenv.ProgramTag+"\n\n", all, pkgs)},
+		{Name: "program.go", Data: injectedFile("//go:build "+goenv.ProgramTag+"\n\n", prog.injectedInPrograms(), inPrograms)},
 	}
 }
 

@@ -87,7 +87,7 @@ func (p *Package) compilePrograms(ctx context.Context, c rewrite.Compiler, dir s
 	if err != nil {
 		return err
 	}
-	tags := "-tags=" + strings.TrimPrefix(settings.Flag("tags")+","+rewrite.ProgramTag, ",")
+	tags := "-tags=" + strings.TrimPrefix(settings.Flag("tags")+","+goenv.ProgramTag, ",")
 	for _, path := range p.Programs {
 		name := filepath.Join(programsDir, filepath.FromSlash(path))
 		file, earlier := filepath.Join(dir, name), lastLinked(peers, name)

@@ -14,8 +14,8 @@ import (
 //	//go:linkname ijongo_ids github.com/ijongo/ijongo/runtime/injected.of5d41402abc4b2a76_ids
 //	var ijongo_ids [1]ijongo_rt.ID
 
-// A Table has numbers of the program that a package uses.
-type Table struct {
+// A table has numbers of the program that a package uses.
+type table struct {
 	Symbol string // for the linker
 	Type   string // of its elements, in package ijon
 	Values []int
@@ -27,13 +27,13 @@ type Table struct {
 // Link lets the package have its numbers in tables. Their symbols begin with a prefix that no other
 // package has, and their names end with a suffix.
 func (n *Names) Link(prefix, suffix string) {
-	n.ids = &Table{Symbol: prefix + "ids", Type: "ID", name: "ids" + suffix, index: map[string]int{}}
-	n.ints = &Table{Symbol: prefix + "ints", Type: "Int", name: "ints" + suffix, index: map[string]int{}}
+	n.ids = &table{Symbol: prefix + "ids", Type: "ID", name: "ids" + suffix, index: map[string]int{}}
+	n.ints = &table{Symbol: prefix + "ints", Type: "Int", name: "ints" + suffix, index: map[string]int{}}
 }
 
 // Tables returns those that the package uses.
-func (n *Names) Tables() (list []*Table) {
-	for _, t := range []*Table{n.ids, n.ints} {
+func (n *Names) Tables() (list []*table) {
+	for _, t := range []*table{n.ids, n.ints} {
 		if t != nil && len(t.Values) > 0 {
 			list = append(list, t)
 		}
@@ -50,7 +50,7 @@ func (n *Names) Group(number int) string { return n.Int(fmt.Sprint("group ", num
 // Int returns the expression for one of a series of consecutive numbers, such as those of the package's sites.
 func (n *Names) Int(series string, number int) string { return n.number(n.ints, series, number) }
 
-func (n *Names) number(t *Table, key string, number int) string {
+func (n *Names) number(t *table, key string, number int) string {
 	if t == nil {
 		return strconv.Itoa(number)
 	}
@@ -66,6 +66,6 @@ func (n *Names) number(t *Table, key string, number int) string {
 	return text
 }
 
-func (t *Table) declaration() string {
+func (t *table) declaration() string {
 	return fmt.Sprintf("//go:linkname ijongo_%s %s\nvar ijongo_%[1]s [%[3]d]ijongo_rt.%s", t.name, t.Symbol, len(t.Values), t.Type)
 }

@@ -169,3 +169,7 @@ func DecodeOne[T any](out []byte, err error) (v T, _ error) {
 	}
 	return v, err
 }
+
+// ProgramTag is the build tag with which the programs of an instrumented copy know nothing of the
+// harness. An edit of the harness then leaves them as they are.
+const ProgramTag = "ijongo_program"
