@@ -17,7 +17,7 @@ const (
 	Written   Kind = iota // a state that the user has annotated, or has aimed at
 	Unwritten             // a system call, log call or error path, what stands in for annotations, or one outside the goal
 	Gap                   // a site between two critical sections of one goroutine
-	Code                  // the first new site of a step, or the first new edge or interleaving of a run
+	Code                  // the first new site of a step, or the first new edge of a run
 	Result                // the first success of an operation, or a new error of it
 	Stored                // a scenario from the corpus on disk, until it has been played
 	Plain                 // any other site, and any record of a topic; these keep no scenario

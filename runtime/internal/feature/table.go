@@ -32,7 +32,7 @@ type Table struct {
 	topics []*Topic
 	named  map[string]*Topic
 	states []*Feature          // by their number in Known
-	others map[string]*Feature // results and interleavings
+	others map[string]*Feature // the features of results
 	siteTable
 	edges     []bool
 	edgeLeads []*Feature
@@ -169,20 +169,6 @@ func (t *Table) NoteResult(text string, at Point) {
 	if t.Code {
 		t.reach(t.other(Result, text), at, false)
 	}
-}
-
-// NoteOrder notes an interleaving of a run that is over. The topic is the kind of interleaving.
-func (t *Table) NoteOrder(topic, value string, at Point) {
-	if t.named[topic] == nil {
-		t.named[topic] = &Topic{Name: topic, Weight: 1}
-		t.topics = append(t.topics, t.named[topic])
-	}
-	f := t.other(Code, topic+" "+value)
-	if f.Topic == nil {
-		f.Topic = t.named[topic]
-		f.Topic.states++
-	}
-	t.reach(f, at, false)
 }
 
 func (t *Table) other(k Kind, text string) *Feature {

@@ -3,7 +3,6 @@
 package harness
 
 import (
-	"bytes"
 	"math/rand"
 	"reflect"
 	"testing"

@@ -56,6 +56,3 @@ func (r Roster) Of(s Set) (names []string) {
 
 // List returns them as a scenario has them.
 func (r Roster) List(s Set) string { return strings.Join(r.Of(s), " ") }
-
-// Index is slices.Index.
-func Index(list []string, s string) int { return slices.Index(list, s) }
