@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/internal/command/stored"
+	"github.com/ijongo/ijongo/internal/report"
 )
 
 func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
@@ -63,7 +64,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 		return err
 	}
 	if in.IsCluster() && !arg.Whole && !out.json {
-		r.Timeline = foldRepetitions(r.Timeline)
+		r.Timeline = report.FoldRepetitions(r.Timeline)
 	}
 	switch {
 	case r.Verdict == nil:

@@ -5,21 +5,15 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/report"
-	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // printFound prints the report of a failure, and returns errFound.
@@ -65,23 +59,11 @@ func recordOf(in *stored.Input, o wire.Outcome, account verdict.Account, more st
 
 // printOutcome prints the timeline of a run, how it and the runs like it have ended, and what else there is to say.
 func printOutcome(ctx context.Context, w printer, in *stored.Input, o wire.Outcome, account verdict.Account, more string) error {
-	r, result := recordOf(in, o, account, more), fmt.Sprintf("ok: %s does not fail", in.Target.Name)
-	switch v := r.Verdict; {
-	case v == verdict.Failed && in.IsCluster():
-		result = fmt.Sprintf("--- FAIL: %s: %s\n%s", in.Target.Name, quote.Line(r.Headline), doc.Indent(symptom.Text(symptom.Message(o.Text, symptom.AllCalls))))
-	case v == verdict.Failed:
-		result = fmt.Sprintf("--- FAIL: %s: %s\n%s", in.Target.Name, quote.Line(o.Key), doc.Indent(o.Text))
-	case v == verdict.Inconclusive && o.Skipped:
-		result = fmt.Sprintf("inconclusive: %s skips this input, so it tests nothing", in.Target.Name)
-	case v == verdict.Inconclusive:
-		result = fmt.Sprintf("inconclusive: %s does not fail, but no run was decided", in.Target.Name)
-	case in.InFailure:
-		result += " any more"
-	}
+	r := recordOf(in, o, account, more)
 	if r.Verdict == verdict.Passed && in.Unchecked && in.Kind != stored.NoFaults {
 		in.Target.Logf("%s", report.Unchecked)
 	}
-	text := asLines(o.Timeline) + result + "\n" + more
+	text := asLines(o.Timeline) + report.Outcome(in, o, r.Verdict) + more
 	if in.IsCluster() {
 		text = in.Target.Sources(ctx).Localize(text)
 	}
@@ -95,7 +77,7 @@ func asLines(lines []string) string { return strings.Join(append(lines, ""), "\n
 func printVerdict(ctx context.Context, w printer, in *stored.Input, v *judge.Verdict, timeline []string, more string) error {
 	s, o, account := in.Scenario.Scenario, v.Outcome, in.Account(v)
 	o.Timeline = timeline
-	for _, change := range changes(s, v) {
+	for _, change := range report.Changes(s, v) {
 		in.Target.Logf("%s", change)
 	}
 	if err := in.Inconclusive(v); err != nil { // the timeline shows why, such as a server that has exited
@@ -110,7 +92,7 @@ func printVerdict(ctx context.Context, w printer, in *stored.Input, v *judge.Ver
 	if known := in.Target.Info.Passes; known != "" && v.Result == judge.Fixed {
 		in.Target.Logf("failures that match %q are known, and do not count", known)
 	}
-	return printOutcome(ctx, w, in, o, account, describeVerdict(s, v)+more)
+	return printOutcome(ctx, w, in, o, account, report.Verdict(s, v)+more)
 }
 
 // caveatOf is the caveat of one run.
@@ -119,54 +101,4 @@ func caveatOf(o wire.Outcome) string {
 		return ""
 	}
 	return report.Caveat(o.Played.Workloads, 1)
-}
-
-// changes says why the run is not the one that was recorded.
-func changes(s *scenario.Scenario, v *judge.Verdict) (lines []string) {
-	played := v.Outcome.Played
-	if played == nil || played.Refused != nil {
-		return nil
-	}
-	if len(s.Machines) > 0 && !slices.Equal(s.Machines, played.Machines) {
-		lines = append(lines, fmt.Sprintf("the scenario was made for the machines %s, and the harness has %s", strings.Join(s.Machines, " "), strings.Join(played.Machines, " ")))
-	}
-	if s.Run == 0 || v.Exact && v.Departure == "" || v.Result == judge.Unrepeated { // whose error says why
-		return lines
-	}
-	if v.Departure != "" {
-		return append(lines, v.Departure)
-	}
-	what := "the code or the harness has changed"
-	if s.Go != "" && s.Go != played.Go {
-		what = fmt.Sprintf("Go has changed from %s to %s", s.Go, played.Go)
-	} else if s.Tool != "" && s.Tool != campaign.Version() {
-		what = fmt.Sprintf("the code, the harness or ijongo (then %s, now %s) has changed", s.Tool, campaign.Version())
-	}
-	return append(lines, fmt.Sprintf("%s, so the recorded run cannot be repeated exactly (that is normal after a fix)", what))
-}
-
-// describeVerdict says what the runs have shown.
-func describeVerdict(s *scenario.Scenario, v *judge.Verdict) string {
-	switch {
-	case v.Result == judge.Fixed:
-		return fmt.Sprintf("passes with %s, of which %d took all steps; %s\n", plural.Of(v.Tried, "seed"), v.Effective, failedBefore(s)) + report.Caveat(v.Workloads, v.Tried)
-	case v.Result == judge.FailsOtherwise:
-		return fmt.Sprintf("fails with seed %d, but not with %q: none of %s did\n", v.Seed, s.Expect, plural.Of(v.Tried, "seed"))
-	case v.Tried > 1:
-		return fmt.Sprintf("fails with seed %d, after %d that did not\n", v.Seed, v.Tried-1)
-	case v.Exact:
-		return "fails in the very run that was recorded\n"
-	}
-	return fmt.Sprintf("fails with seed %d\n", v.Seed)
-}
-
-// failedBefore says what a pass is worth.
-func failedBefore(s *scenario.Scenario) string {
-	switch {
-	case s.Seeds == 0:
-		return "how often it failed before is not recorded"
-	case s.Fails == 0:
-		return fmt.Sprintf("before, it failed only with its own seed and with none of %d others, so this proves little (search again: ijongo fuzz)", s.Seeds)
-	}
-	return fmt.Sprintf("before, it failed with %d of %d", s.Fails, s.Seeds)
 }

@@ -1,3 +1,3 @@
-// Package report words what the commands have found, for a person. Each file has one report, which builds a
-// [doc.Document]. The command chooses the writer, and prints JSON itself.
+// Package report words what the commands have found, for a person. Each report has its file, and builds a
+// [doc.Document]. The command prints the result, and writes JSON itself.
 package report

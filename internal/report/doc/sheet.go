@@ -35,7 +35,7 @@ type Entry struct {
 
 	Unlisted int // the number of further items, which the report does not have
 
-	// Ranks has the priority of each line that the entry may take in the short form. SheetLines of a lower rank get
+	// Ranks has the priority of each line that the entry may take in the short form. Lines of a lower rank get
 	// the room first.
 	Ranks []int
 }

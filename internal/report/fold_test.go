@@ -1,4 +1,4 @@
-package main
+package report
 
 import (
 	"fmt"
@@ -15,14 +15,14 @@ func TestFoldRepetitions(t *testing.T) {
 		}
 	}
 	beats(150)
-	if got := foldRepetitions(timeline); !slices.Equal(got, timeline) {
+	if got := FoldRepetitions(timeline); !slices.Equal(got, timeline) {
 		t.Errorf("a short timeline has %d lines left", len(got))
 	}
 	timeline = append(timeline, "150.000000 harness| step 0: kill c")
 	beats(100)
 	timeline = append(timeline, "251.000000 b| elected")
 	beats(100)
-	got := strings.Join(foldRepetitions(timeline), "\n")
+	got := strings.Join(FoldRepetitions(timeline), "\n")
 	for _, want := range []string{
 		"heartbeat 1\n(145 lines like those above; -all prints them)\n147.000000 a->b",
 		"kill c\n151.000000 a->b| heartbeat 151\n152.000000 a->b| heartbeat 152\n(95 lines",

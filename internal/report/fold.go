@@ -1,4 +1,4 @@
-package main
+package report
 
 import (
 	"fmt"
@@ -21,9 +21,9 @@ var (
 	data = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|\w*\d\w*`)
 )
 
-// foldRepetitions shortens a long timeline. A stretch of lines whose like has been there twice since the last fault
-// becomes one line.
-func foldRepetitions(timeline []string) (folded []string) {
+// FoldRepetitions shortens a long timeline. A stretch of lines that repeat a pattern already seen twice since the
+// last fault becomes one line.
+func FoldRepetitions(timeline []string) (folded []string) {
 	if len(timeline) <= longTimeline {
 		return timeline
 	}
@@ -33,7 +33,8 @@ func foldRepetitions(timeline []string) (folded []string) {
 			clear(seen)
 		}
 		kind := withoutData(line)
-		if seen[kind]++; seen[kind] > 2 && i < len(timeline)-endContext {
+		seen[kind]++
+		if seen[kind] > 2 && i < len(timeline)-endContext {
 			stretch++
 			continue
 		}
