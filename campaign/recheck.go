@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -162,6 +163,7 @@ func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) er
 // that need another build, or faults that the harness does not allow. ijongo test judges them all.
 func (s *search) recheckScenarios(ctx context.Context) error {
 	j := s.judge()
+	j.Binary = "" // whether they still apply is not asked
 	j.Selects = func(o *wire.Outcome) bool { return o.Played != nil && !o.Played.BeyondLimits && s.triage.selects(o) }
 	for _, f := range s.scenarios {
 		switch v, err := j.Decide(ctx, f, 0); {
@@ -183,8 +185,9 @@ func (c *Config) readCommitted(d *wire.Description) {
 		return
 	}
 	c.scenarios, c.unread = judge.Committed(c.Target.Dir, c.Target.Name)
+	dir := ScenarioDir(c.Target.Dir, c.Target.Name)
 	for _, err := range c.unread {
-		c.Logf("cannot read a scenario: %s", quote.Line(err.Error()))
+		c.Logf("cannot read a scenario: %s", quote.Line(strings.Replace(err.Error(), dir, quote.ShortPath(dir), 1)))
 	}
 	var own scenario.Scenario
 	c.Folder.info.Stamp(&own, c.Target.Dir, wire.Outcome{})

@@ -31,8 +31,8 @@ var (
 	checkName = regexp.MustCompile(`^(?:always |agree |eventually )?([\pL' -]+)(?:$|[,:] )`)
 
 	// unspelled matches the checks whose names a correct program need not contain. A fix may delete the code that
-	// must not be reached, and package workload composes the names of anomalies.
-	unspelled = regexp.MustCompile(`^(never|unreachable) | anomaly\b`)
+	// must not be reached, the command names a hang, and package workload composes the names of anomalies.
+	unspelled = regexp.MustCompile(`^(never|unreachable) |^hang$| anomaly\b`)
 
 	// violatedCall matches a call of Cluster.Violated, and the constant start of the name in it.
 	violatedCall = regexp.MustCompile(`(?m)^\s*[^/\s].*\.Violated\(\s*(?:fmt\.Sprintf\()?(?:"([^"%\\]*))?`)
@@ -45,7 +45,7 @@ func (j Judge) requireCheck(s *scenario.Scenario, v *Verdict) error {
 		if found, err := j.mayReport(s, v.Outcome.Played.Checks); found || err != nil {
 			return err
 		}
-		why = "the harness has no check %q, and the code no such message (restore the check, write its present name, or delete the scenario)"
+		why = "the harness has no check %q, and the code has no such message (restore the check, write its present name, or delete the scenario)"
 	}
 	v.Result, v.Pos, v.Why = Inapplicable, s.PosOf("expect", s.Expect), fmt.Sprintf(why, s.Expect)
 	return nil
@@ -76,14 +76,14 @@ func (j Judge) mayReport(s *scenario.Scenario, declared []string) (bool, error) 
 			return found, err
 		}
 	}
-	return anyFile(root, ".go", func(source []byte) bool {
+	return anyFile(root+string(filepath.Separator), ".go", func(source []byte) bool { // the separator follows a link
 		return bytes.Contains(source, []byte(module.Runtime+"/cluster")) &&
 			slices.ContainsFunc(violatedCall.FindAllSubmatch(source, -1), func(call [][]byte) bool { return expected(string(call[1])) })
 	})
 }
 
 // anyFile reports whether a file with an extension matches, at or below root. It leaves out hidden and vendored
-// directories, which have copies of other code.
+// files, which have copies of other code.
 func anyFile(root, ext string, matches func([]byte) bool) (found bool, err error) {
 	err = filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
 		switch {
@@ -93,7 +93,7 @@ func anyFile(root, ext string, matches func([]byte) bool) (found bool, err error
 			return err
 		case d.IsDir() && path != root && (d.Name()[0] == '.' || d.Name() == "vendor"):
 			return fs.SkipDir
-		case found || d.IsDir() || !strings.HasSuffix(path, ext):
+		case found || d.IsDir() || d.Name()[0] == '.' || !strings.HasSuffix(path, ext):
 			return nil
 		}
 		data, err := os.ReadFile(path)

@@ -1,12 +1,15 @@
 // Package judge reads stored failures, and says of each whether it fails, is fixed, is known, or no longer
-// applies. All commands ask [Judge.Decide]. They differ only in the failures that they select, in the runs that
-// they spend on each, and in how they report a [Verdict].
+// applies. Every command that runs one asks [Judge.Decide]. They differ in the failures that they select, in
+// the runs that they spend on each, and in how they report a [Verdict].
 //
 //	kinds.go     the kinds of stored failure: where each is kept, how it is read, and which runs judge it
 //	scenario.go  a scenario in a file
 //	judge.go     the judge, and what it adds to the runs of any kind
 //	verdict.go   the results, and how the runs of a scenario add up to one
 //	checks.go    whether the harness still has the check that a scenario expects
+//
+// Package campaign writes and decodes failure.json, and hands the judge a [Record]. It saves the verdict there,
+// and ijongo status shows that without a run.
 //
 // One failing run proves that a failure is there. One passing run proves nothing once the code has changed,
 // because the same input then makes another run. [Failure.Runs] says how many further runs have to pass.
