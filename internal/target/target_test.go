@@ -185,7 +185,7 @@ func TestVariables(t *testing.T) {
 	t.Setenv("LIMIT", "4")
 	target.Info.Env = append(target.Info.Env, "UNSET=5", "GOFLAGS=-v")
 	for file, want := range map[*judge.Scenario]string{nil: "4 5  0", {Scenario: new(scenario.Scenario)}: "3 5  0"} { // only a scenario overrides the user
-		judge.Scenario = file
+		target.Scenario = file
 		env := goenv.Env(target.Process(new(build.Binary)).Env)
 		if got := strings.Join([]string{env.Get("LIMIT"), env.Get("UNSET"), env.Get("GOFLAGS"), env.Get("CGO_ENABLED")}, " "); got != want {
 			t.Errorf("scenario %v: the harness gets %q, want %q", file, got, want)
