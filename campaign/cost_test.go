@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -35,7 +35,7 @@ func TestADearFailureIsConfirmedOnce(t *testing.T) {
 		{2, 2, 4 * time.Second, time.Millisecond, false},
 		{2, 2, 6 * time.Second, time.Millisecond, true},
 	} {
-		so := confirmation{Rate: repro.Rate{Hits: c.hits, Runs: c.runs}, cpu: c.cpu}
+		so := confirmation{Rate: lab.Rate{Hits: c.hits, Runs: c.runs}, cpu: c.cpu}
 		if got := so.tooDear(c.usual); got != c.want {
 			t.Errorf("%+v: got %v", c, got)
 		}

@@ -42,7 +42,7 @@ func (f *Failure) counting(counts func(text string) bool) func(wire.Outcome) boo
 	return func(o wire.Outcome) bool { return same(o) && (counts == nil || counts(o.Text)) }
 }
 
-func (f *Failure) tries() int { return repro.Rate{Hits: f.Hits, Runs: f.Runs}.Tries() }
+func (f *Failure) tries() int { return lab.Rate{Hits: f.Hits, Runs: f.Runs}.Tries() }
 
 // Others is how many other inputs are worth their time to judge one.
 func Others(d *wire.Description) int { return repro.Others(d) }
@@ -75,7 +75,7 @@ func Spare(ctx context.Context, r *Runner, input []byte, d *wire.Description, ke
 type Neighborhood struct{ Hits, Runs int }
 
 // Least is the share of failing inputs that there is at least, with a confidence of 95 %.
-func (n Neighborhood) Least() float64 { return repro.Rate(n).Least() }
+func (n Neighborhood) Least() float64 { return lab.Rate(n).Least() }
 
 // Enough is how many inputs have to pass to miss a failure that is still there once in 1,000 times.
 func (n Neighborhood) Enough() int { return lab.Enough(n.Least(), repro.ConfirmRule.Miss) }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -190,7 +191,7 @@ func (t *triage) released(s suspect, fault wire.Fault) error {
 // A confirmation is how a suspect fails, and how often it has in so many runs.
 type confirmation struct {
 	wire.Outcome
-	repro.Rate
+	lab.Rate
 	exact int           // runs of a cluster that were the same as the one before, in every decision
 	cpu   time.Duration // that the runs of a cluster have taken
 }

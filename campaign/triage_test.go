@@ -3,7 +3,7 @@ package campaign
 import (
 	"testing"
 
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -21,7 +21,7 @@ func TestOneRunConfirmsACostlyFailure(t *testing.T) {
 		{"another", 1, costlyTurns, false},
 	} {
 		again := wire.Outcome{Fault: wire.Violated, Key: test.key, Played: &wire.Played{Digest: wire.Digest{Turns: test.turns}}}
-		if got := new(triage).enough(s, &confirmation{Outcome: again, Rate: repro.Rate{Hits: test.hits, Runs: 1}}); got != test.want {
+		if got := new(triage).enough(s, &confirmation{Outcome: again, Rate: lab.Rate{Hits: test.hits, Runs: 1}}); got != test.want {
 			t.Errorf("%+v: got %v", test, got)
 		}
 	}

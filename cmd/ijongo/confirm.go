@@ -10,7 +10,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/failure/judge"
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 )
 
 func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
@@ -39,7 +39,7 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	var text, again string
 	switch key := quote.Line(v.Outcome.Key); {
 	case v.Result == judge.Fixed:
-		text = describeFix(repro.Rate(in.Recorded.Near), v.Tried-1)
+		text = describeFix(lab.Rate(in.Recorded.Near), v.Tried-1)
 	case v.Result == judge.FailsOtherwise:
 		text = fmt.Sprintf("not confirmed: %s fails in another way: %s\n", near(in.Path), key)
 	case v.Tried == 1:
@@ -59,7 +59,7 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 }
 
 // describeFix says what it is worth that n similar inputs have passed.
-func describeFix(before repro.Rate, n int) string {
+func describeFix(before lab.Rate, n int) string {
 	text := fmt.Sprintf("fixed, as far as %s like it can tell: all pass\n", plural.Of(n, "input"))
 	if before.Runs == 0 {
 		return text + "The failure does not record how many similar inputs failed before the fix, so this may prove little.\n"

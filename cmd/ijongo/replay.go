@@ -64,7 +64,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 		return err
 	}
 	if in.IsCluster() && !arg.Whole && !out.json {
-		r.Timeline = report.FoldRepetitions(r.Timeline)
+		r.Timeline = report.FoldRepetitions(r.Timeline, r.Records())
 	}
 	switch {
 	case r.Verdict == nil:

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // What a timeline has to be for its repetitions to be folded, in lines.
@@ -14,22 +16,25 @@ const (
 	endContext   = 20
 )
 
-var (
-	// landmark matches the lines after which the same work may mean something else.
-	landmark = regexp.MustCompile(`^[\d.]+ harness\| ((step|event) \d+: |violated: |start |all faults are over|\S+ (is down|has ended))`)
-	// data matches what differs between two lines of one kind: words with digits, and quoted bytes.
-	data = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|\w*\d\w*`)
-)
+// data matches what differs between two lines of one kind: words with digits, and quoted bytes.
+var data = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|\w*\d\w*`)
 
 // FoldRepetitions shortens a long timeline. A stretch of lines that repeat a pattern already seen twice since the
-// last fault becomes one line.
-func FoldRepetitions(timeline []string) (folded []string) {
+// last step, start or end of a machine becomes one line. The records are those of the timeline.
+func FoldRepetitions(timeline []string, records []wire.Record) (folded []string) {
 	if len(timeline) <= longTimeline {
 		return timeline
 	}
+	resets := map[string]bool{} // the lines after which the same work may mean something else
+	for _, r := range records {
+		if r.Kind == wire.Injected || r.Kind == wire.Violation || r.Kind == wire.Lifecycle {
+			first, _, _ := strings.Cut(r.String(), "\n")
+			resets[first] = true
+		}
+	}
 	seen, stretch := map[string]int{}, 0 // the repetitions before line i
 	for i, line := range timeline {
-		if landmark.MatchString(line) {
+		if resets[line] {
 			clear(seen)
 		}
 		kind := withoutData(line)

@@ -5,6 +5,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 func TestFoldRepetitions(t *testing.T) {
@@ -15,14 +18,15 @@ func TestFoldRepetitions(t *testing.T) {
 		}
 	}
 	beats(150)
-	if got := FoldRepetitions(timeline); !slices.Equal(got, timeline) {
+	if got := FoldRepetitions(timeline, nil); !slices.Equal(got, timeline) {
 		t.Errorf("a short timeline has %d lines left", len(got))
 	}
-	timeline = append(timeline, "150.000000 harness| step 0: kill c")
+	kill := wire.Record{At: 150 * time.Second, Kind: wire.Injected, Machine: "harness", Text: "kill c"}
+	timeline = append(timeline, kill.String())
 	beats(100)
 	timeline = append(timeline, "251.000000 b| elected")
 	beats(100)
-	got := strings.Join(FoldRepetitions(timeline), "\n")
+	got := strings.Join(FoldRepetitions(timeline, []wire.Record{kill}), "\n")
 	for _, want := range []string{
 		"heartbeat 1\n(145 lines like those above; -all prints them)\n147.000000 a->b",
 		"kill c\n151.000000 a->b| heartbeat 151\n152.000000 a->b| heartbeat 152\n(95 lines",

@@ -20,7 +20,7 @@ func (in *Input) failure(key string) judge.Failure {
 	if in.IsScenario() {
 		return in.Scenario
 	}
-	return judge.Input{Data: in.Data, Key: key, Rate: repro.Rate(in.Recorded.Near)}
+	return judge.Input{Data: in.Data, Key: key, Rate: lab.Rate(in.Recorded.Near)}
 }
 
 // Confirm judges a fix by the input and up to n similar ones, or if n is 0, by [repro.ConfirmRule].
@@ -128,7 +128,7 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 
 // SeedRate runs the scenario with the given number of other seeds, and returns how often it fails as it
 // expects.
-func (in *Input) SeedRate(ctx context.Context, seeds int) (repro.Rate, error) {
+func (in *Input) SeedRate(ctx context.Context, seeds int) (lab.Rate, error) {
 	s := in.Scenario.Scenario
 	l := lab.New(ctx, in.Runner, func(o wire.Outcome) bool { return repro.Expected(s, o) })
 	return l.SeedRate(s, cmp.Or(seeds, repro.Others(in.Description))), l.Err()

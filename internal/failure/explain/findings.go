@@ -7,7 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/failure/explain/life"
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -35,10 +35,11 @@ type Finding struct {
 	Source        []SourceLine // around the first of Stack, if it is part of a cause or the main suspect
 	Lead          bool         // it is part of the cause, is the main suspect if none is confirmed, or decides the fate of a value
 
-	Failing, Passing repro.Rate // the runs that have it, if they were compared
+	Failing, Passing lab.Rate // the runs that have it, if they were compared
 
-	rank    rank // as a key line
-	foreign bool // its time is of a run that is not nearly the same, so it gets no line of its own
+	printed string // the line of output that it quotes, or ""
+	rank    rank   // as a key line
+	foreign bool   // its time is of a run that is not nearly the same, so it gets no line of its own
 }
 
 // Evidence returns the causes, what failing runs share, the lives of values, and what machines did before the
@@ -49,7 +50,7 @@ func (r *Report) Evidence() (all []Evidence) {
 		e := r.comparison(fmt.Sprintf("Suspects: what %s share, and passing ones lack", plural.Of(r.Failing, "failing run")))
 		for _, s := range r.Shared {
 			f := r.finding(s.Sighting, sharedRank)
-			f.Failing, f.Passing = repro.Rate{Hits: s.Failing, Runs: s.OfFailing}, repro.Rate{Hits: s.Passing, Runs: s.OfPassing}
+			f.Failing, f.Passing = lab.Rate{Hits: s.Failing, Runs: s.OfFailing}, lab.Rate{Hits: s.Passing, Runs: s.OfPassing}
 			if s.Likeliest {
 				f.Source, f.rank, f.Lead = r.sourceAround(s.Pos), causeRank, len(r.Diagnosis.Confirmed()) == 0
 			}
@@ -106,7 +107,7 @@ func (r *Report) comparison(title string) Evidence {
 }
 
 func (r *Report) finding(s trait.Sighting, rank rank) *Finding {
-	f := &Finding{Kind: FindingLine, At: s.At, Machine: s.Machine, Text: s.Text, Stack: s.Callers, rank: rank, foreign: r.OtherRun && !r.NearRun}
+	f := &Finding{Kind: FindingLine, At: s.At, Machine: s.Machine, Text: s.Text, printed: s.Printed, Stack: s.Callers, rank: rank, foreign: r.OtherRun && !r.NearRun}
 	if s.Func != "" {
 		f.Stack = slices.Concat([]wire.Frame{{Func: s.Func, Pos: s.Pos}}, f.Stack)
 	}

@@ -95,12 +95,15 @@ func place(findings []*Finding, lines []Line) (added []Line) {
 
 // record returns the line of a finding. Brackets tell it from what machines print.
 func (f *Finding) record() wire.Record {
-	rec := wire.Record{At: f.At, Kind: f.Kind, Machine: f.Machine, Text: "[" + cmp.Or(f.Value, "finding") + "] "}
-	if len(f.Stack) > 0 {
-		rec.Text += fmt.Sprintf("%s (%s): ", f.Stack[0].Func, path.Base(f.Stack[0].Pos))
+	return wire.Record{At: f.At, Kind: f.Kind, Machine: f.Machine, Text: "[" + cmp.Or(f.Value, "finding") + "] " + f.Located()}
+}
+
+// Located returns the text of a finding after its place in the code.
+func (f *Finding) Located() string {
+	if len(f.Stack) == 0 {
+		return f.Text
 	}
-	rec.Text += f.Text
-	return rec
+	return fmt.Sprintf("%s (%s): %s", f.Stack[0].Func, path.Base(f.Stack[0].Pos), f.Text)
 }
 
 // drift is how far from a finding its line may be. Recording a census takes some simulated time.
@@ -111,7 +114,7 @@ func withinDrift(a, b time.Duration) bool { return (a - b).Abs() <= drift }
 // lineOf returns the nearest line that a finding quotes, or nil. A finding from another run matches a printed
 // line whatever its numbers, its time and its machine.
 func lineOf(lines []Line, f *Finding) (nearest *Line) {
-	text, printed := strings.CutPrefix(f.Text, "prints ")
+	text, printed := cmp.Or(f.printed, f.Text), f.printed != ""
 	quotes := func(l *Line) bool {
 		return withinDrift(l.At, f.At) && l.Machine == f.Machine && strings.TrimSpace(l.Text) == text
 	}

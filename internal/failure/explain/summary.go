@@ -10,7 +10,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/failure/cause"
 	"github.com/ijongo/ijongo/internal/failure/edit"
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -21,7 +21,7 @@ func (r *Report) summarize() []string {
 		func(sentence string) bool { return sentence == "" })
 }
 
-func of(r repro.Rate) string { return fmt.Sprintf("%d of %d", r.Hits, r.Runs) }
+func of(r lab.Rate) string { return fmt.Sprintf("%d of %d", r.Hits, r.Runs) }
 
 func (r *Report) frequency() string {
 	text := fmt.Sprintf("It fails with %s other seeds", of(r.Study.Rate))
@@ -218,7 +218,7 @@ func describe(s trait.Shared) string {
 	case s.Func == "":
 		text += ", it " + what
 	case s.Kind == trait.Stack:
-		text += ", " + strings.TrimSuffix(what, "a goroutine") + place
+		text += ", the " + s.Ending + " interrupts " + place
 		for _, f := range s.Callers[:s.Within] {
 			text += ", from " + f.Func
 		}

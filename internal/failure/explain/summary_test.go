@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/internal/failure/cause"
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -28,7 +28,7 @@ func TestRestartOfViewsIsAFault(t *testing.T) {
 }
 
 func TestSummary(t *testing.T) {
-	rate := func(hits int) repro.Rate { return repro.Rate{Hits: hits, Runs: 10} }
+	rate := func(hits int) lab.Rate { return lab.Rate{Hits: hits, Runs: 10} }
 	const kill = "after 1s: kill a\n"
 	for _, c := range []struct {
 		name, steps string

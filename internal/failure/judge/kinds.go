@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -94,7 +95,7 @@ type Failure interface {
 
 // Runs returns a number of other seeds.
 func (s *Scenario) Runs(r repro.Rule, d *wire.Description) int {
-	return r.Runs(repro.Rate{Hits: s.Fails, Runs: s.Seeds}, d)
+	return r.Runs(lab.Rate{Hits: s.Fails, Runs: s.Seeds}, d)
 }
 
 func (s *Scenario) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
@@ -115,8 +116,8 @@ func (s *Scenario) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
 // An Input is a failure as bytes.
 type Input struct {
 	Data []byte
-	Key  string     // the key of the failure; if it is empty, any failure of Data itself is expected
-	Rate repro.Rate // the rate at which mutations of Data have failed
+	Key  string   // the key of the failure; if it is empty, any failure of Data itself is expected
+	Rate lab.Rate // the rate at which mutations of Data have failed
 }
 
 // Runs returns a number of mutations.
@@ -157,7 +158,7 @@ func (r Record) Runs(rule repro.Rule, d *wire.Description) int {
 	case s != nil:
 		return (&Scenario{Scenario: s}).Runs(rule, d)
 	case d.IsCluster():
-		return rule.Runs(repro.Rate{}, d)
+		return rule.Runs(lab.Rate{}, d)
 	case r.Flaky:
 		return flakyRuns - 1
 	}

@@ -23,7 +23,7 @@ func (h Harness) Chances(ctx context.Context, input []byte, key string, runs int
 		most = mostPrefixes
 	}
 	chances = bisect(h.events(input), most, runs, func(n int) int {
-		var rate Rate
+		var rate lab.Rate
 		if err == nil {
 			extend := func(m mutate.Maker, buf []byte) []byte { return m.Extend(append(buf, h.prefix(input, n)...)) }
 			rate, err = count(h.Each(ctx, h.generate(runs, extend), false), withKey(key))

@@ -3,7 +3,7 @@
 // and builds the target of an input on disk.
 //
 // One run proves that a failure exists, and nothing once the code has changed: the same input is then another
-// run. What lasts is the [Rate] at which similar inputs fail. For a scenario, similar inputs differ in their
+// run. What lasts is the [lab.Rate] at which similar inputs fail. For a scenario, similar inputs differ in their
 // seeds. For a byte input, they are its mutants. A [Rule] says how many of them package judge runs.
 //
 // [Shrink] of a scenario is a search for a short one with a high rate, in two stages:

@@ -9,14 +9,11 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// A Rate is how many of some runs have failed.
-type Rate = lab.Rate
-
 // count returns the rate of the runs that fail.
-func count(runs iter.Seq2[wire.Outcome, error], fails func(wire.Outcome) bool) (r Rate, err error) {
+func count(runs iter.Seq2[wire.Outcome, error], fails func(wire.Outcome) bool) (r lab.Rate, err error) {
 	for o, err := range runs {
 		if err != nil {
-			return Rate{}, err
+			return lab.Rate{}, err
 		}
 		r.Add(fails(o))
 	}
@@ -42,7 +39,7 @@ var (
 
 // Runs returns how many similar inputs have to pass, given the rate at which they failed before. A run of a
 // cluster takes a second, so for a cluster the rate raises the number to at most 1/Miss.
-func (r Rule) Runs(before Rate, d *wire.Description) int {
+func (r Rule) Runs(before lab.Rate, d *wire.Description) int {
 	least, n := cmp.Or(r.Least, Others(d)), lab.Enough(before.Least(), r.Miss)
 	switch {
 	case before.Runs > 0 && d.IsCluster():

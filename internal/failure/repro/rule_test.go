@@ -43,15 +43,15 @@ func TestRuns(t *testing.T) {
 		d                       *wire.Description
 		replay, confirm, bisect int
 	}{
-		{Rate{}, cluster, 20, 20, 100},
-		{Rate{20, 20}, cluster, 20, 20, 100},
-		{Rate{5, 20}, cluster, 34, 51, 100},
-		{Rate{2, 20}, cluster, 100, 202, 100},
-		{Rate{0, 20}, cluster, 100, 1000, 100},
-		{Rate{}, library, 200, 200, 100},
-		{Rate{0, 200}, library, 200, 200, 100},
-		{Rate{100, 200}, library, 200, 200, 100},
-		{Rate{2, 200}, library, 1388, 2081, 1388},
+		{lab.Rate{}, cluster, 20, 20, 100},
+		{lab.Rate{20, 20}, cluster, 20, 20, 100},
+		{lab.Rate{5, 20}, cluster, 34, 51, 100},
+		{lab.Rate{2, 20}, cluster, 100, 202, 100},
+		{lab.Rate{0, 20}, cluster, 100, 1000, 100},
+		{lab.Rate{}, library, 200, 200, 100},
+		{lab.Rate{0, 200}, library, 200, 200, 100},
+		{lab.Rate{100, 200}, library, 200, 200, 100},
+		{lab.Rate{2, 200}, library, 1388, 2081, 1388},
 	} {
 		got := [...]int{ReplayRule.Runs(c.before, c.d), ConfirmRule.Runs(c.before, c.d), BisectRule.Runs(c.before, c.d)}
 		if want := [...]int{c.replay, c.confirm, c.bisect}; got != want {
@@ -68,7 +68,7 @@ func TestMissRate(t *testing.T) {
 		for _, p := range []float64{0.01, 0.02, 0.05, 0.1, 0.3, 0.9} {
 			missed := 0.0
 			for hits := 1; hits <= recorded; hits++ { // without one, confirm refuses
-				n := Rule{Miss: miss, Least: 1}.Runs(Rate{hits, recorded}, library)
+				n := Rule{Miss: miss, Least: 1}.Runs(lab.Rate{hits, recorded}, library)
 				missed += binomial(hits, recorded, p) * binomial(0, n, p)
 			}
 			if missed > miss {

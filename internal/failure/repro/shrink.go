@@ -29,7 +29,7 @@ type Goal struct {
 	Admits func(*scenario.Scenario) bool // reports whether a failing candidate may be a result; nil admits all
 
 	Fault wire.Fault
-	Tries int // runs of a byte input before it counts as passing; see [Rate.Tries]
+	Tries int // runs of a byte input before it counts as passing; see [lab.Rate.Tries]
 
 	Lanes int // how many candidates of a scenario run at a time; 0 is [Lanes]
 
@@ -49,10 +49,10 @@ type Shrunk struct {
 
 // A Status says how far shrinking has got.
 type Status struct {
-	Size  int    // the size of the best result
-	Rate  Rate   // how often that result fails with other seeds; zero before the first run
-	Runs  int    // the number of runs so far
-	Doing string // what the next runs are for
+	Size  int      // the size of the best result
+	Rate  lab.Rate // how often that result fails with other seeds; zero before the first run
+	Runs  int      // the number of runs so far
+	Doing string   // what the next runs are for
 }
 
 // String returns the status for a progress line.

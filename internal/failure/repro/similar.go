@@ -6,6 +6,7 @@ import (
 	"iter"
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -14,7 +15,13 @@ import (
 // Similar runs n mutants of a byte input, or a scenario with the n seeds after its own.
 func (h Harness) Similar(ctx context.Context, input []byte, n int) iter.Seq2[wire.Outcome, error] {
 	if s := ScenarioOf(input, h.Description); s != nil {
-		return h.Each(ctx, withSeeds(s, otherSeeds(s.Seed, s.Seed, n)), false)
+		return h.Each(ctx, func(yield func([]byte) bool) {
+			for i := range n {
+				if !yield(lab.Seeds(s.Seed).Of(s, i).Format()) {
+					return
+				}
+			}
+		}, false)
 	}
 	parent := &mutate.Parent{Data: input}
 	return h.Each(ctx, h.generate(n, func(m mutate.Maker, buf []byte) []byte {
@@ -33,7 +40,7 @@ func (h Harness) Random(ctx context.Context, n int) iter.Seq2[wire.Outcome, erro
 
 // MutantRate measures how many mutants of a byte input fail with key, so that a fix can be judged later.
 // fault is the fault with which the input itself fails.
-func (h Harness) MutantRate(ctx context.Context, input []byte, key string, fault wire.Fault) (Rate, error) {
+func (h Harness) MutantRate(ctx context.Context, input []byte, key string, fault wire.Fault) (lab.Rate, error) {
 	n := Others(h.Description)
 	if Fatal(fault) { // each costs a process
 		n /= 10
@@ -57,26 +64,6 @@ func (h Harness) generate(n int, with func(m mutate.Maker, buf []byte) []byte) i
 				return
 			}
 			n--
-		}
-	}
-}
-
-// otherSeeds returns n seeds from first on, without own.
-func otherSeeds(own, first uint64, n int) (seeds []uint64) {
-	for seed := first; len(seeds) < n; seed++ {
-		if seed != own {
-			seeds = append(seeds, seed)
-		}
-	}
-	return seeds
-}
-
-func withSeeds(s *scenario.Scenario, seeds []uint64) iter.Seq[[]byte] {
-	return func(yield func([]byte) bool) {
-		for _, seed := range seeds {
-			if !yield(edit.WithSeed(s, seed).Format()) {
-				return
-			}
 		}
 	}
 }

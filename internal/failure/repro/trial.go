@@ -34,7 +34,7 @@ type tally struct {
 }
 
 // rate returns that of the seeds in some order, up to the first that has had no run.
-func (t *tally) rate(order iter.Seq[uint64]) (r Rate) {
+func (t *tally) rate(order iter.Seq[uint64]) (r lab.Rate) {
 	for seed := range order {
 		fails, known := t.fails[seed]
 		if !known {
@@ -141,7 +141,7 @@ func (k *shrinker) take(t *tally) {
 }
 
 // test runs a candidate until it is known whether it meets an aim.
-func (k *shrinker) test(t *tally, a aim) (r Rate, ok bool) {
+func (k *shrinker) test(t *tally, a aim) (r lab.Rate, ok bool) {
 	order := iter.Seq[uint64](trialSeeds)
 	if a == asLikely {
 		order = k.luckyFirst()

@@ -1,5 +1,8 @@
 // Package symptom puts the failure of a cluster into words for a reader: a headline that says what went wrong,
 // and a message with short stacks. What is stored, and what -known matches, stays as the run has reported it.
+//
+// A stored failure has its message only as text, which mixes the words of a check with those of the user's errors
+// and with stacks. So this package reads that text, where reports otherwise get their facts as fields.
 package symptom
 
 import (

@@ -92,7 +92,7 @@ func TestWaitsLeaveOutStreams(t *testing.T) {
 	const stream, lock = "on a, goroutine A waits in serve for a sender", "on a, goroutine B waits in get for a read lock that it has taken in put"
 	var timeline []wire.Record
 	for _, sentence := range []string{stream, lock, lock} {
-		timeline = append(timeline, wire.Record{Kind: wire.Remark, Name: wire.RemarkWaiters, Text: "(" + sentence + ")"})
+		timeline = append(timeline, wire.Record{Kind: wire.Remark, Name: wire.RemarkWaiters, Locked: sentence == lock, Text: "(" + sentence + ")"})
 	}
 	for message, want := range map[string][]string{
 		"#9 lacks v1":                   {lock},

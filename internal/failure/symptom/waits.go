@@ -24,7 +24,7 @@ func Waits(timeline []wire.Record, message string) (sentences []string, first st
 			continue
 		}
 		sentence := strings.TrimSuffix(strings.TrimPrefix(r.Text, "("), ")")
-		if !slices.Contains(sentences, sentence) && (takesTooLong.MatchString(message) || strings.Contains(sentence, " lock that ")) {
+		if !slices.Contains(sentences, sentence) && (takesTooLong.MatchString(message) || r.Locked) {
 			if sentences == nil {
 				first = r.Pos
 			}

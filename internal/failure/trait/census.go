@@ -137,7 +137,8 @@ func sightings(p *wire.Played, i int) []Sighting {
 			return nil
 		}
 	case wire.Logged:
-		s.Kind, s.Name, s.Text = Log, rec.Name, "prints "+strings.TrimSpace(rec.Text)
+		s.Kind, s.Name, s.Printed = Log, rec.Name, strings.TrimSpace(rec.Text)
+		s.Text = "prints " + s.Printed
 		if site, ok := printer(p.Records, i); ok {
 			s.Func, s.Pos = short(site.Name), site.Pos
 		} else if stack = OutsideLoggers(stack); len(stack) > 0 {
@@ -155,7 +156,8 @@ func sightings(p *wire.Played, i int) []Sighting {
 		}
 		s.Kind, s.Name, s.Text = Loss, lossName(rec.Text), rec.Text
 	case wire.Interrupted:
-		s.Text = "the " + ending(p.Records[i:]) + " interrupts a goroutine"
+		s.Ending = ending(p.Records[i:])
+		s.Text = "the " + s.Ending + " interrupts a goroutine"
 		return interrupted(s, stack)
 	default:
 		return nil

@@ -53,6 +53,9 @@ type Sighting struct {
 	Callers []wire.Frame `json:",omitempty"` // of Func, innermost first, as far as they are known
 	Text    string       // for the reader: the state, the statement, the call or the line
 
+	Printed string `json:"-"` // the line of a Log
+	Ending  string `json:"-"` // what has interrupted the goroutine of a Stack, such as "crash"
+
 	order int   // the index of its record
 	since Phase // the latest phase that any machine has entered
 	moot  bool  // the run has the trait, but this occurrence is no cause

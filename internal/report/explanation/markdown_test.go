@@ -157,7 +157,7 @@ func TestKeyLines(t *testing.T) {
 	}
 	add(wire.Violation, 0, "lost\nmore")
 	r.Records = append(r.Records, wire.Record{At: 304*time.Second + time.Nanosecond, Kind: wire.Printed, Machine: "harness", Text: "lost"})
-	r.Shared = []trait.Shared{{Sighting: trait.Sighting{At: 3001 * time.Millisecond, Machine: "a", Text: "prints torn tail"}, Likeliest: true}}
+	r.Shared = []trait.Shared{{Sighting: trait.Sighting{At: 3001 * time.Millisecond, Machine: "a", Text: "prints torn tail", Printed: "torn tail"}, Likeliest: true}}
 	r.Lives = []life.Life{{Value: "v1", Events: []life.Event{
 		{At: 3500 * time.Millisecond, Machine: "a", Text: "truncates it", Callers: []wire.Frame{{Func: "kv.open", Pos: "kv/log.go:7"}}, Decisive: true},
 	}}}

@@ -18,12 +18,9 @@ func (r sections) value(d *doc.Document) {
 	}
 	l := r.Lives[0]
 	d.Line("%s is %s. %.300s", l.Value, l.Fate, l.Conclusion)
-	for _, e := range slices.Backward(l.Events) { // the last that the conclusion names
-		if d.Detail > 1 && e.Decisive && len(e.Callers) > 0 && strings.Contains(l.Conclusion, e.Text) {
-			d.Code(doc.F("%s %s, at %.6f", e.Machine, e.Text, e.At.Seconds()))
-			d.Code(stackLines(trait.Shorten(e.Callers), r.Sources, 1)...)
-			return
-		}
+	if e := l.Loss; e != nil && d.Detail > 1 {
+		d.Code(doc.F("%s %s, at %.6f", e.Machine, e.Text, e.At.Seconds()))
+		d.Code(stackLines(trait.Shorten(e.Callers), r.Sources, 1)...)
 	}
 }
 

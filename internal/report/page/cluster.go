@@ -123,8 +123,8 @@ func (x *run) addLine(r *explain.Report, l *explain.Line, ends map[string][]int)
 		machine, text = -1, fmt.Sprintf("step %d: %s", l.Step, text)
 	case l.Kind == wire.Violation:
 		machine, text = -1, "violated: "+text
-	case l.Kind == explain.FindingLine:
-		text = strings.TrimPrefix(text, "["+kind+"] ") // the row has a column for that
+	case l.Kind == explain.FindingLine && l.Findings[0].Value == "":
+		text = l.Findings[0].Located() // the row has a column for the kind
 	case l.Kind == wire.Annotation:
 		text = strings.TrimSpace(text)
 	case l.Kind == wire.End:

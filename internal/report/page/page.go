@@ -14,7 +14,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/web"
 	"github.com/ijongo/ijongo/internal/failure/explain"
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/report/explanation"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -32,7 +32,7 @@ var templates = template.Must(template.New("").Funcs(template.FuncMap{
 	"base":    path.Base,
 	"join":    strings.Join,
 	"seconds": func(d time.Duration) string { return fmt.Sprintf("%.6f", d.Truncate(time.Microsecond).Seconds()) },
-	"percent": func(r repro.Rate) int { return 100 * r.Hits / max(r.Runs, 1) },
+	"percent": func(r lab.Rate) int { return 100 * r.Hits / max(r.Runs, 1) },
 }).ParseFS(assets, "assets/*.html"))
 
 // A page is what the template shows.
@@ -82,7 +82,7 @@ type need struct {
 	Step, Row     int // -1 if it has none
 	Text          string
 	Needed        bool
-	With, Without repro.Rate
+	With, Without lab.Rate
 }
 
 // Needs returns the steps and settings that were removed in turn.

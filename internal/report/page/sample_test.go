@@ -10,7 +10,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/cause"
 	"github.com/ijongo/ijongo/internal/failure/explain"
 	"github.com/ijongo/ijongo/internal/failure/explain/life"
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -24,7 +24,7 @@ func clusterReport(t *testing.T, operations int) *explain.Report {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rate := func(hits int) repro.Rate { return repro.Rate{Hits: hits, Runs: 20} }
+	rate := func(hits int) lab.Rate { return lab.Rate{Hits: hits, Runs: 20} }
 	r := &explain.Report{
 		Test: "FuzzStore", Key: "violated: what was written is there", Text: "violated: what was written is there\nb lacks v7",
 		Scenario: s, Summary: []string{"It fails with 15 of 20 other seeds.", "It needs step 1."}, Chances: []int{15, 15, 20}, Runs: 20, Failing: 8,

@@ -93,6 +93,7 @@ type Record struct {
 	Name    string `json:",omitempty"` // of a state, or of what a Disk record says; the machine that a Lifecycle or Said record is about; or file:line of a trigger
 	Text    string `json:",omitempty"`
 	Hash    uint32 `json:",omitempty"` // of the bytes of a Packet
+	Locked  bool   `json:",omitempty"` // the goroutine of a Remark waits for a lock whose holder is known
 
 	// In a census:
 	Pos   string        `json:",omitempty"` // file:line of a site

@@ -12,6 +12,4 @@
 //
 // Snapshots are a cache of the executor, so the loop does not know of them. It counts cost in scheduling
 // steps and never in time, so one worker with a seed is deterministic while its snapshots fit in memory.
-//
-// The package is compiled into targets: Go 1.17 syntax, and std only.
 package search

@@ -19,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/waits"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -157,7 +158,8 @@ func (t *transcript) waiters(r wire.Record) {
 	positions := strings.Split(r.Name, "\n")
 	for i, line := range strings.Split(r.Text, "\n") {
 		if line != "" {
-			t.Records = append(t.Records, wire.Record{At: r.At, Kind: wire.Remark, Name: wire.RemarkWaiters, Pos: positions[i], Text: "(on " + r.Machine + ", " + line + ")"})
+			pos, locked := strings.CutPrefix(positions[i], waits.LockMark)
+			t.Records = append(t.Records, wire.Record{At: r.At, Kind: wire.Remark, Name: wire.RemarkWaiters, Pos: pos, Locked: locked, Text: "(on " + r.Machine + ", " + line + ")"})
 		}
 	}
 }

@@ -148,12 +148,18 @@ func (c *Chain) Line(g int) string {
 	return c.sentence(g, callers)
 }
 
+// LockMark precedes a position in the result of [Chain.Lines].
+const LockMark = "\t"
+
 // Lines has a line for each goroutine in both of its results: its position, which is empty in the standard
-// library, and its Line.
+// library, and its Line. The position follows [LockMark] if the holder of a lock keeps the goroutine waiting.
 func (c *Chain) Lines() (positions, sentences string) {
 	var places, lines []string
 	for _, g := range c.links {
 		f, _ := Innermost(c.stacks[g])
+		if p := c.partners(g); AtLock(c.stacks[g]) && len(p) > 0 && p[0].Role == roleHolds {
+			f.Pos = LockMark + f.Pos
+		}
 		places, lines = append(places, f.Pos), append(lines, c.Line(g))
 	}
 	return strings.Join(places, "\n"), strings.Join(lines, "\n")

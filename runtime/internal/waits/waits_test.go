@@ -51,7 +51,7 @@ func TestChain(t *testing.T) {
 	const want = "goroutine A waits in kv.task (kv.go:1) for a receiver; a goroutine that has ended last received from that channel in kv.collect (kv.go:30)\n" +
 		"goroutine B waits in kv.flush (kv.go:1) for a WaitGroup to which goroutine A was added in kv.flush (kv.go:8)\n" +
 		"goroutine C waits in kv.get (kv.go:1) for a lock that goroutine B has taken in kv.flush (kv.go:7)"
-	if positions, got := e.Chain(time.Minute, e.AtLocks()...).Lines(); got != want || positions != "kv.go:1\nkv.go:1\nkv.go:1" {
+	if positions, got := e.Chain(time.Minute, e.AtLocks()...).Lines(); got != want || positions != "kv.go:1\nkv.go:1\n"+LockMark+"kv.go:1" {
 		t.Errorf("got, at %q:\n%s", positions, got)
 	}
 }

@@ -184,6 +184,9 @@ func (t *trail) inMemory(hosts []*host, names []string) string {
 func (t *trail) lastCopy(h *host) string {
 	text, last := "", "last"
 	told := func(e Event) string {
+		if len(e.Callers) > 0 {
+			t.loss = new(e)
+		}
 		e.Callers = e.Callers[:min(len(e.Callers), 2)]
 		return seconds(e.At) + ": " + h.name + " " + e.Line() + "."
 	}

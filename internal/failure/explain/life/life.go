@@ -19,6 +19,7 @@ type Life struct {
 	Events     []Event  // in order of time; of those that repeat, the first and the last
 	Doubts     []string // sentences on what cannot be seen, or is not sure
 	Conclusion string   // sentences on where it was in the end, or where its last copy went
+	Loss       *Event   `json:"-"` // the last event with a stack that the conclusion names, or nil
 }
 
 // An Event is one thing that a machine does with a value, or that happens to it there.

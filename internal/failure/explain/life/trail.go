@@ -26,6 +26,8 @@ type trail struct {
 
 	requests, deliveries int   // sends of clients, and those that a server has read
 	overflow             *step // at which the journal is incomplete, or nil
+
+	loss *Event // the conclusion sets it; see Life.Loss
 }
 
 // An event is an Event before repetitions are left out.
@@ -50,7 +52,9 @@ func (s *search) follow(v *value) Life {
 		t.play(&s.steps[i], i)
 	}
 	t.addOperations()
-	return Life{Value: v.Text, Fate: v.Fate, Events: fold(t.events), Doubts: t.doubts(), Conclusion: t.conclusion()}
+	l := Life{Value: v.Text, Fate: v.Fate, Events: fold(t.events), Doubts: t.doubts(), Conclusion: t.conclusion()}
+	l.Loss = t.loss
+	return l
 }
 
 func (t *trail) play(s *step, i int) {
