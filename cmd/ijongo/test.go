@@ -119,6 +119,8 @@ func (f *testFlags) coverAndReplay(ctx context.Context, a *gotest.Args, r *regre
 		tested = f.cover(goenv.From(ctx).With(abi.EnvScenarios+"=1").Context(ctx), a, len(r.tests) > 0, stdout, stderr)
 	} else if f.gates != (gates{}) {
 		tested = errors.New("ijongo test: in another module no coverage is measured (run the command there, or leave out -fail-under and -fail-lost)")
+	} else {
+		tested = refuseMisspelled(a.Rest)
 	}
 	if tested != nil && !isFailure(tested) {
 		return tested
@@ -169,7 +171,7 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, replays bool, std
 			return errors.New("ijongo test: no tests ran, so there is no coverage for -fail-under or -fail-lost to check (name packages with tests)")
 		}
 		c.Logf("no ordinary tests ran, so there is no coverage to report")
-		return nil
+		return refuseMisspelled(a.Rest)
 	}
 	if isHarness := replays || len(c.Programs) > 0; isHarness && f.gates == (gates{}) && coversNothing(r.Profile) {
 		c.Logf("for the coverage of a harness, run ijongo cover after a search")
@@ -188,6 +190,17 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, replays bool, std
 		return err
 	}
 	return withCode(r.Code, nil)
+}
+
+// refuseMisspelled returns an error if a flag that no test has received resembles one of ijongo test.
+func refuseMisspelled(args []string) error {
+	own := new(testFlags).set()
+	for _, arg := range args {
+		if arg != "-args" && strings.HasPrefix(arg, "-") && flagHint(own, arg) != "" {
+			return fmt.Errorf("ijongo test: no test has run that could accept %s", arg)
+		}
+	}
+	return nil
 }
 
 // flagRefusal matches what package flag prints before it ends a test binary, and the name of the flag.
