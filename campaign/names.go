@@ -55,7 +55,7 @@ func (t *triage) committed(f *Failure) (all []*Failure) {
 		return nil
 	}
 	ours := regexp.MustCompile(`^` + slug(f.Key) + `-[0-9a-f]{8}$`)
-	pkgDir, test, _ := judge.Inputs.Owner(t.Testdata)
+	pkgDir, test, _ := judge.Owner(t.Testdata)
 	files, _ := judge.Committed(pkgDir, test) // the campaign has begun by naming the others
 	for _, s := range files {
 		if name := judge.Scenarios.Name(s.Path); ours.MatchString(name) && (name == f.Name || s.Expect == f.Key) {

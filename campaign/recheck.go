@@ -163,7 +163,6 @@ func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) er
 // that need another build, or faults that the harness does not allow. ijongo test judges them all.
 func (s *search) recheckScenarios(ctx context.Context) error {
 	j := s.judge()
-	j.Binary = "" // whether they still apply is not asked
 	j.Selects = func(o *wire.Outcome) bool { return o.Played != nil && !o.Played.BeyondLimits && s.triage.selects(o) }
 	for _, f := range s.scenarios {
 		switch v, err := j.Decide(ctx, f, 0); {
@@ -171,7 +170,7 @@ func (s *search) recheckScenarios(ctx context.Context) error {
 			return err
 		case v.Failed():
 			return s.reportScenario(ctx, judge.Scenarios.Name(f.Path), f.Path, v.Outcome)
-		case v.Result == judge.Unrepeated: // the other doubts may be due to the one seed
+		case v.Result == judge.Unrepeated, v.CheckIsGone: // the other doubts may be due to the one seed
 			s.noteDoubt(filepath.Base(f.Path), v)
 		}
 	}

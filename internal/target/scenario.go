@@ -26,7 +26,7 @@ import (
 // the file tells them. A file that is in no package belongs to the current directory.
 func homeOf(f *judge.Scenario) (pkg, importPath, name string) {
 	path, _ := filepath.Abs(f.Path) // without a current directory, the go command will say so
-	if pkg, name, ok := judge.Scenarios.Owner(filepath.Dir(path)); ok {
+	if pkg, name, ok := judge.Owner(filepath.Dir(path)); ok {
 		return pkg, "", name
 	}
 	for dir := filepath.Dir(path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {

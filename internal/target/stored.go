@@ -72,7 +72,7 @@ func (s Source) OpenInput(ctx context.Context, path string) (*Target, error) {
 		if t, err := s.openCampaign(ctx, dir); t != nil || err != nil {
 			return t, err
 		}
-		if pkgDir, name, ok := judge.Inputs.Owner(dir); ok {
+		if pkgDir, name, ok := judge.Owner(dir); ok {
 			pkg, err := s.owner(ctx, campaign.Info{Dir: pkgDir, Target: name})
 			if err != nil {
 				return nil, err

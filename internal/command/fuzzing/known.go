@@ -103,7 +103,7 @@ func (s *Search) knownFor(t *target.Target) (all []*campaign.Known, err error) {
 	}
 	for _, k := range s.known {
 		test := k.Test
-		if _, name, ok := judge.Scenarios.Owner(filepath.Dir(k.Path)); ok && test == "" {
+		if _, name, ok := judge.Owner(filepath.Dir(k.Path)); ok && test == "" {
 			test = name
 		}
 		switch other := test != "" && test != t.Name; {

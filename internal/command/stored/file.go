@@ -90,7 +90,7 @@ func (f *File) scenario() (*judge.Scenario, error) {
 		return s, err
 	}
 	dir, path := filepath.Dir(f.Path), ""
-	if pkg, name, ok := judge.Inputs.Owner(dir); ok {
+	if pkg, name, ok := judge.Owner(dir); ok {
 		path = judge.Scenarios.Path(pkg, name, judge.Inputs.Name(f.Path))
 	} else if failure, err := campaign.LoadFailure(dir); err == nil && filepath.Base(f.Path) == "input" {
 		path = failure.ScenarioPath()

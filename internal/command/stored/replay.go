@@ -45,7 +45,7 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 			r.Outcome = all.First
 		}
 	}
-	_, _, inTestdata := judge.Inputs.Owner(filepath.Dir(in.Path))
+	_, _, inTestdata := judge.Owner(filepath.Dir(in.Path))
 	if r.Fault == wire.OK && (in.IsScenario() || in.IsCluster() && (in.InFailure || inTestdata)) {
 		judged, err := in.replayPassed(ctx, seeds, timeline)
 		if err == nil {

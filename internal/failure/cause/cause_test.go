@@ -54,7 +54,7 @@ func TestMeasure(t *testing.T) {
 		t.Errorf("needs %q of %+v, without faults %+v; want %q", got, study.Rate, study.Faultless, want)
 	}
 	if string(study.Failing[0].Format()) != string(s.Format()) || len(study.Passing) != 30 {
-		t.Errorf("%d passing runs; the first failing one is\n%s", len(study.Passing), study.Failing[0])
+		t.Errorf("%d passing runs; the first failing one is\n%s", len(study.Passing), study.Failing[0].Format())
 	}
 }
 

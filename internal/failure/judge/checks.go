@@ -21,6 +21,9 @@ import (
 // See [wire.Description.Has].
 const StaleScenarios = "stale scenarios"
 
+// forbiddenCheck is the check of Cluster.Forbid. Every program contains its name, so only its declaration counts.
+const forbiddenCheck = "no machine prints a forbidden line"
+
 var (
 	// builtIn matches the keys of the failures that a harness can have without clients and checks: failures of
 	// its machines, and violated annotations.
@@ -47,6 +50,7 @@ func (j Judge) requireCheck(s *scenario.Scenario, v *Verdict) error {
 		}
 		why = "the harness has no check %q, and the code has no such message (restore the check, write its present name, or delete the scenario)"
 	}
+	v.CheckIsGone = true
 	v.Result, v.Pos, v.Why = Inapplicable, s.PosOf("expect", s.Expect), fmt.Sprintf(why, s.Expect)
 	return nil
 }
@@ -68,8 +72,8 @@ func (j Judge) mayReport(s *scenario.Scenario, declared []string) (bool, error) 
 	for _, item := range j.Items {
 		declared = append(declared, item.Kind+" "+item.Name)
 	}
-	if slices.ContainsFunc(declared, expected) {
-		return true, nil
+	if found := slices.ContainsFunc(declared, expected); found || name[1] == forbiddenCheck {
+		return found, nil
 	}
 	for _, programs := range []string{j.Binary, filepath.Join(filepath.Dir(j.Binary), abi.ProgramLink)} {
 		if found, err := anyFile(programs, "", func(data []byte) bool { return bytes.Contains(data, []byte(name[1])) }); found || err != nil {
@@ -82,8 +86,8 @@ func (j Judge) mayReport(s *scenario.Scenario, declared []string) (bool, error) 
 	})
 }
 
-// anyFile reports whether a file with an extension matches, at or below root. It leaves out hidden and vendored
-// files, which have copies of other code.
+// anyFile reports whether a file with an extension matches, at or below root. It leaves out vendored files and
+// those that the go command ignores. They are copies of other code, such as the runtime that ijongo init writes.
 func anyFile(root, ext string, matches func([]byte) bool) (found bool, err error) {
 	err = filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
 		switch {
@@ -91,7 +95,7 @@ func anyFile(root, ext string, matches func([]byte) bool) (found bool, err error
 			return nil
 		case err != nil:
 			return err
-		case d.IsDir() && path != root && (d.Name()[0] == '.' || d.Name() == "vendor"):
+		case d.IsDir() && path != root && (d.Name()[0] == '.' || d.Name()[0] == '_' || d.Name() == "vendor" || d.Name() == "testdata"):
 			return fs.SkipDir
 		case found || d.IsDir() || d.Name()[0] == '.' || !strings.HasSuffix(path, ext):
 			return nil

@@ -170,6 +170,8 @@ func TestCheckIsGone(t *testing.T) {
 		"gone, with a message":   {expect: `"the value is kept: v1"` + failed, want: Inapplicable},
 		"commented out":          {expect: kept + failed, source: `// c.Violated("the value is kept", "")`, want: Inapplicable},
 		"an annotation is gone":  {expect: `"always termsRise"` + failed, want: Inapplicable},
+		"Forbid is gone":         {expect: `"` + forbiddenCheck + `, torn"` + failed, binary: forbiddenCheck, want: Inapplicable},
+		"Forbid is there":        {expect: `"` + forbiddenCheck + `, torn"` + failed, declared: forbiddenCheck, want: Fixed},
 		"an earlier runtime":     {expect: kept + failed, earlierRuntime: true, want: Fixed},
 		"no failure is recorded": {expect: kept, want: Fixed},
 		"declared":               {expect: kept + failed, declared: "the value is kept", want: Fixed},
@@ -191,7 +193,8 @@ func TestCheckIsGone(t *testing.T) {
 		}
 		err := os.CopyFS(j.Dir, fstest.MapFS{
 			"go.mod": {}, "binary": {Data: []byte(test.binary)}, abi.ProgramLink + "/server": {Data: []byte(test.program)},
-			"a_test.go": {Data: []byte(module.Runtime + "/cluster\n\t" + test.source)},
+			"_ijongo/workload/driver.go": {Data: []byte(module.Runtime + "/cluster\n\tc.Violated(check)")},
+			"a_test.go":                  {Data: []byte(module.Runtime + "/cluster\n\t" + test.source)},
 		})
 		if err != nil {
 			t.Fatal(err)

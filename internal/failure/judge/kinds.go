@@ -35,10 +35,10 @@ func (p Place) Path(pkgDir, test, name string) string {
 	return filepath.Join(p.Dir(pkgDir, test), name+p.ext)
 }
 
-// Owner is the inverse of Dir. It reports whether dir is such a directory.
-func (p Place) Owner(dir string) (pkgDir, test string, ok bool) {
+// Owner is the inverse of [Place.Dir]. It reports whether dir is such a directory, of any place.
+func Owner(dir string) (pkgDir, test string, ok bool) {
 	pkgDir, test = filepath.Join(dir, "..", "..", ".."), filepath.Base(dir)
-	return pkgDir, test, p.Dir(pkgDir, test) == filepath.Clean(dir)
+	return pkgDir, test, slices.ContainsFunc(places, func(p Place) bool { return p.Dir(pkgDir, test) == filepath.Clean(dir) })
 }
 
 // Name returns the name of the failure in a file.
@@ -74,7 +74,13 @@ func List(pkgDir string) (files []File) {
 
 // Committed reads the scenarios of a fuzz function in testdata. It returns an error for each that it cannot read.
 func Committed(pkgDir, test string) (all []*Scenario, unread []error) {
-	for _, path := range Scenarios.files(pkgDir, test) {
+	var paths []string
+	for _, p := range places {
+		if p.ext == ScenarioExt {
+			paths = append(paths, p.files(pkgDir, test)...)
+		}
+	}
+	for _, path := range paths {
 		if s, err := ReadScenario(path); err != nil {
 			unread = append(unread, err)
 		} else {

@@ -39,6 +39,8 @@ type Verdict struct {
 	Why       string       // if Inapplicable: what is wrong with the furthest step
 	Pos       scenario.Pos // if Inapplicable: the position of that mistake; if Unrepeated: of the line "digest"
 	Departure string       // why the run with its own seed should have been the recorded one, or ""
+
+	CheckIsGone bool // if Inapplicable: no seed could fail as expected
 }
 
 // OfRun returns the verdict of a single run, on a failure with a key. An empty key stands for any failure.

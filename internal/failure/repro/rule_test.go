@@ -39,7 +39,7 @@ var (
 
 func TestRuns(t *testing.T) {
 	for _, c := range []struct {
-		before                  Rate
+		before                  lab.Rate
 		d                       *wire.Description
 		replay, confirm, bisect int
 	}{

@@ -168,13 +168,13 @@ func TestKeyLines(t *testing.T) {
 	}
 
 	// What another run has shown has no place among them, unless that run is nearly the same.
-	r.Shared[0].Text, r.OtherRun = "takes the error path", true
+	r.Shared[0].Text, r.Shared[0].Printed, r.OtherRun = "takes the error path", "", true
 	for _, r.NearRun = range []bool{false, true} {
 		if got := keyLinesOf(r); strings.Contains(got, "3.001000 a| [finding] takes the error path\n") != r.NearRun {
 			t.Errorf("near: %v; got\n%s", r.NearRun, got)
 		}
 	}
-	r.Shared[0].Text, r.Shared[0].At, r.NearRun = "prints tick 7", 152*time.Second, false
+	r.Shared[0].Printed, r.Shared[0].At, r.NearRun = "tick 7", 152*time.Second, false
 	if got := keyLinesOf(r); !strings.Contains(got, "152.000000 a| tick 49\n") {
 		t.Errorf("the line of another run is not found: got\n%s", got)
 	}

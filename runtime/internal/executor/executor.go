@@ -9,6 +9,7 @@ import (
 	"hash/crc32"
 	"os"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -277,6 +278,9 @@ func (e *Executor) playInput(input []byte) (o run.Outcome, err error) {
 	played.Settings, played.Args = choicesOf(j)
 	if j.Scenario.Expect != "" {
 		played.Checks = e.CheckNames()
+		if slices.ContainsFunc(e.Patterns, func(p spec.Pattern) bool { return p.Forbidden && !p.Recovered }) {
+			played.Checks = append(played.Checks, control.ForbiddenCheck)
+		}
 	}
 	if !e.DefaultOutage {
 		played.LongestOutage = e.LongestOutage
