@@ -44,14 +44,14 @@ func TestRuns(t *testing.T) {
 		replay, confirm, bisect int
 	}{
 		{lab.Rate{}, cluster, 20, 20, 100},
-		{lab.Rate{20, 20}, cluster, 20, 20, 100},
-		{lab.Rate{5, 20}, cluster, 34, 51, 100},
-		{lab.Rate{2, 20}, cluster, 100, 202, 100},
-		{lab.Rate{0, 20}, cluster, 100, 1000, 100},
+		{lab.Rate{Hits: 20, Runs: 20}, cluster, 20, 20, 100},
+		{lab.Rate{Hits: 5, Runs: 20}, cluster, 34, 51, 100},
+		{lab.Rate{Hits: 2, Runs: 20}, cluster, 100, 202, 100},
+		{lab.Rate{Hits: 0, Runs: 20}, cluster, 100, 1000, 100},
 		{lab.Rate{}, library, 200, 200, 100},
-		{lab.Rate{0, 200}, library, 200, 200, 100},
-		{lab.Rate{100, 200}, library, 200, 200, 100},
-		{lab.Rate{2, 200}, library, 1388, 2081, 1388},
+		{lab.Rate{Hits: 0, Runs: 200}, library, 200, 200, 100},
+		{lab.Rate{Hits: 100, Runs: 200}, library, 200, 200, 100},
+		{lab.Rate{Hits: 2, Runs: 200}, library, 1388, 2081, 1388},
 	} {
 		got := [...]int{ReplayRule.Runs(c.before, c.d), ConfirmRule.Runs(c.before, c.d), BisectRule.Runs(c.before, c.d)}
 		if want := [...]int{c.replay, c.confirm, c.bisect}; got != want {
@@ -68,7 +68,7 @@ func TestMissRate(t *testing.T) {
 		for _, p := range []float64{0.01, 0.02, 0.05, 0.1, 0.3, 0.9} {
 			missed := 0.0
 			for hits := 1; hits <= recorded; hits++ { // without one, confirm refuses
-				n := Rule{Miss: miss, Least: 1}.Runs(lab.Rate{hits, recorded}, library)
+				n := Rule{Miss: miss, Least: 1}.Runs(lab.Rate{Hits: hits, Runs: recorded}, library)
 				missed += binomial(hits, recorded, p) * binomial(0, n, p)
 			}
 			if missed > miss {
