@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/lab"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -317,5 +318,20 @@ func TestNeedsLessThan(t *testing.T) {
 		if got := c.NeedsLessThan(stated); got != want {
 			t.Errorf("%q needs less than %q: %v", c, stated, got)
 		}
+	}
+}
+
+func TestAStudySharesTheRunsOfTheRate(t *testing.T) {
+	h, _ := harness(anyDeed("lost", "", func(d deed) bool { return d.is(scenario.Kill) }))
+	s, key := failing(t, h, "at 1s: kill a")
+	alone, shared := lab.New(t.Context(), h, withKey(key)), lab.New(t.Context(), h, withKey(key))
+	shared.SeedRate(s, repro.RateSeeds) // as the shrinker does at its end
+	for _, l := range []*lab.Lab{alone, shared} {
+		if _, err := Of(l, s, key); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if shared.Runs != alone.Runs {
+		t.Errorf("the rate and the study take %d runs, and the study alone %d", shared.Runs, alone.Runs)
 	}
 }
