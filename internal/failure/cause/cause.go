@@ -155,7 +155,7 @@ func of(l *lab.Lab, s *scenario.Scenario, key string, seedLimit int) (*Cause, er
 }
 
 func (c *Cause) measurement(l *lab.Lab) *measurement {
-	m := newMeasurement(l, c.Scenario, c.seeds)
+	m := newMeasurement(l, c.Scenario, lab.Rating, c.seeds)
 	m.pooled, m.timeout = true, c.timeout
 	return m
 }

@@ -83,7 +83,7 @@ func (st *Study) NeedsFaults(s *scenario.Scenario) bool {
 // Measure runs a scenario without each of some steps, which must act and be in order, and without each setting.
 // Each variation gets the given number of seeds. A difference needs at least 8 to be clear.
 func Measure(l *lab.Lab, s *scenario.Scenario, seeds int, steps []int) (*Study, error) {
-	return newMeasurement(l, s, seeds).study(steps)
+	return newMeasurement(l, s, lab.Report, seeds).study(steps)
 }
 
 // When a needed step is removed, a later trigger often never comes, and waiting for it costs more than the
@@ -168,6 +168,7 @@ type measurement struct {
 	lab      *lab.Lab
 	scenario *scenario.Scenario
 	seeds    int
+	from     lab.Seeds     // the range of those seeds
 	pooled   bool          // see rates.below
 	base     rates         // the rates of the unchanged scenario
 	latest   time.Duration // the latest time until which a failing run has waited for a step
@@ -176,8 +177,8 @@ type measurement struct {
 	changed  scenario.Choices // the settings of the scenario that do not have their first value
 }
 
-func newMeasurement(l *lab.Lab, s *scenario.Scenario, seeds int) *measurement {
-	return &measurement{lab: l, scenario: s, seeds: seeds, changed: s.Set, others: map[string]int{}}
+func newMeasurement(l *lab.Lab, s *scenario.Scenario, from lab.Seeds, seeds int) *measurement {
+	return &measurement{lab: l, scenario: s, seeds: seeds, from: from, changed: s.Set, others: map[string]int{}}
 }
 
 // A series returns the scenario of its nth run.
@@ -217,13 +218,13 @@ func (m *measurement) keeps(n Need, s *scenario.Scenario) bool {
 // elsewhere measures the step of a need at later times.
 func (m *measurement) elsewhere(n Need) rates {
 	return m.rate(byTime, m.seeds, func(run int) *scenario.Scenario {
-		return n.vary(edit.Delayed(m.scenario, away(run), n.Steps()...), run)
+		return m.vary(n, edit.Delayed(m.scenario, away(run), n.Steps()...), run)
 	}, n.Step+1)
 }
 
 // instead measures s, a variation of the scenario at the step of n.
 func (m *measurement) instead(n Need, d distance, s *scenario.Scenario) rates {
-	return m.rate(d, m.seeds, func(run int) *scenario.Scenario { return n.vary(s, run) }, n.Step+1)
+	return m.rate(d, m.seeds, func(run int) *scenario.Scenario { return m.vary(n, s, run) }, n.Step+1)
 }
 
 func (m *measurement) setting(c scenario.Choice) Need {

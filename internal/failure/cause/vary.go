@@ -34,12 +34,12 @@ func away(n int) time.Duration {
 }
 
 // vary returns the nth run of a variation s of the scenario, with the seeds by which the need is measured.
-func (n Need) vary(s *scenario.Scenario, run int) *scenario.Scenario {
+func (m *measurement) vary(n Need, s *scenario.Scenario, run int) *scenario.Scenario {
 	if n.Near {
 		const first = 1 << 20 // beyond the seeds that the shrinker gives to steps
 		return edit.Reseeded(s, n.Step, first+uint64(run*scenario.MaxSteps))
 	}
-	return lab.Rating.Of(s, run)
+	return m.from.Of(s, run)
 }
 
 // rates counts the runs of a series that have the studied failure (own), and those that fail in any way

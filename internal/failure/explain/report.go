@@ -82,13 +82,16 @@ func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 	l.Progress, l.Doing = opt.Progress, "looking for a seed that fails"
 	in.Runner = counter{runner, l}
 	defer func() { in.Runner = runner }()
-	if err := in.UseScenario(ctx); err != nil {
+	var err error
+	if in.IsScenario() {
+		_, err = in.Reseed(ctx)
+	} else { // bytes stand for one run, so their scenario keeps its seed
+		err = in.UseScenario(ctx)
+	}
+	if err != nil {
 		return nil, err
 	}
 	if in.IsScenario() {
-		if _, err := in.Reseed(ctx); err != nil {
-			return nil, err
-		}
 		r.Scenario = in.Scenario.Scenario
 	}
 	o, err := in.Trace(ctx, in.Data)

@@ -13,6 +13,7 @@ const (
 	Verdict Seeds = 1       // decide whether a failure is fixed
 	Rating  Seeds = 9       // measure how often a scenario fails, and how often its variants do
 	Trial   Seeds = 1001    // compare the candidates of the shrinker
+	Report  Seeds = 1 << 20 // do the same as Rating for ijongo explain, which has no rate whose runs it could share
 	Further Seeds = 1 << 30 // look for more runs of a rare failure
 )
 
