@@ -156,7 +156,18 @@ func (a Action) String() string {
 	default:
 		words = append(words, f.Lasts, formatDuration(a.For))
 	}
-	return strings.Join(words, " ")
+	return strings.Join(words, " ") + a.losing()
+}
+
+// losing returns the clause that says what a power cut loses, or "".
+func (a Action) losing() string {
+	switch {
+	case a.Verb != PowerCut || a.Losing == "":
+		return ""
+	case a.LosingOf == "":
+		return ", losing " + a.Losing
+	}
+	return ", losing " + a.Losing + " of " + quote(a.LosingOf)
 }
 
 // formatDuration keeps to ASCII, which every keyboard has.

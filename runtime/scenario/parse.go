@@ -5,6 +5,7 @@ package scenario
 import (
 	"bytes"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf16"
@@ -136,6 +137,10 @@ func (p *parser) step() {
 	at := p.pos()
 	p.action(&s.Action)
 	more := p.take(",")
+	if more && p.take("losing") {
+		p.losing(&s.Action)
+		more = p.take(",")
+	}
 	if s.Outage = more && p.take("outage"); s.Outage {
 		more = p.take(",")
 	}
@@ -151,6 +156,24 @@ func (p *parser) step() {
 	p.s.Steps = append(p.s.Steps, s)
 }
 
+const losingExample = "at 1s: powercut a for 1s, losing writes of 0001.wal"
+
+// losing reads what a power cut loses.
+func (p *parser) losing(a *Action) {
+	a.Losing = p.word()
+	if !slices.Contains(fault.Losses[1:], a.Losing) {
+		p.missing("one of "+strings.Join(fault.Losses[1:], ", "), losingExample)
+	}
+	p.take(a.Losing)
+	if p.take("of") {
+		at := p.pos()
+		a.LosingOf = p.text("the name of a file", losingExample)
+		if strings.ContainsAny(a.LosingOf, "/*") {
+			p.fail(at, "want the name of a file, without a directory or a pattern (write, for example: %s)", losingExample)
+		}
+	}
+}
+
 // DefaultSeed returns the seed of step i, from 0, if the step names none.
 func DefaultSeed(i int) uint64 { return 256 + uint64(i) }
 
@@ -159,6 +182,8 @@ func (p *parser) misfit(s *Step) string {
 	switch m, window := s.Verb.move(), s.When.Window(); {
 	case window && (m.InWindow == 0 || s.Target.Kind != It):
 		return "a window takes only " + windowActions() + " (write a trigger without from)"
+	case s.Losing != "" && (window || s.Verb != PowerCut):
+		return "only a power cut without a window can say what it loses (write, for example: " + losingExample + ")"
 	case window && s.For == Ever:
 		return "a crash in a window cannot last for ever (write a duration)"
 	case s.Outage && (window || !m.Has(fault.Lasting) || s.For == Ever):

@@ -163,6 +163,10 @@ type Action struct {
 	By     time.Duration // a delay, skew or deadline
 	Loss   int           // of Drop: packets of 256
 	For    time.Duration // how long it lasts, or Open or Ever
+
+	// Losing is what a PowerCut loses: "writes", "all", "names", "tail" or "head". With "" the seed decides.
+	// LosingOf limits the loss to the files of one name, in which digits do not count.
+	Losing, LosingOf string
 }
 
 // Faults that have no duration.

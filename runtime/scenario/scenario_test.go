@@ -43,6 +43,26 @@ func TestDigest(t *testing.T) {
 	}
 }
 
+func TestLosing(t *testing.T) {
+	text, err := os.ReadFile("testdata/losing.scenario")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if s := mustParse(t, string(text)); s.Steps[0].Losing != "all" || s.Steps[1].LosingOf != "MANIFEST-000004" || string(s.Format()) != string(text) {
+		t.Errorf("formatted as\n%s", s.Format())
+	}
+	for step, want := range map[string]string{
+		"at 1s: powercut a, losing":                             "want one of writes, all, names, tail, head",
+		"at 1s: powercut a, losing all of *.wal":                "without a directory or a pattern",
+		"at 1s: kill a, losing all":                             "only a power cut",
+		"from 1s to 2s when rare on a: powercut it, losing all": "without a window",
+	} {
+		if _, err := Parse([]byte("ijongo scenario 1\n" + step)); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: error %v, want %q", step, err, want)
+		}
+	}
+}
+
 func TestLimit(t *testing.T) {
 	text, err := os.ReadFile("testdata/hang.scenario")
 	if err != nil {

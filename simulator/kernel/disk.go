@@ -185,12 +185,23 @@ func (d *disk) powerCut(seed uint64) {
 	}
 }
 
+// keptNames returns how many of the first changes of one device survive.
+func keptNames(changes []change, seed *uint64) int {
+	loss, _ := abi.LossOf(*seed, "")
+	if loss == abi.LoseBySeed && draw(seed)%2 == 0 {
+		return int(draw(seed) % uint64(len(changes)+1))
+	}
+	for n, c := range changes {
+		if _, applies := abi.LossOf(*seed, c.to); applies && (loss == abi.LoseNames || loss == abi.LoseAll) {
+			return n
+		}
+	}
+	return len(changes) // names may last before what is in the files
+}
+
 // loseNames undoes the last ones of the changes of one device, or none.
 func (d *disk) loseNames(changes []change, seed *uint64) {
-	kept := len(changes) // names may last before what is in the files
-	if draw(seed)%2 == 0 {
-		kept = int(draw(seed) % uint64(len(changes)+1))
-	}
+	kept := keptNames(changes, seed)
 	for n := len(changes) - 1; n >= kept && !changes[n].spared; n-- {
 		// If later changes are durable, a link may be where a directory was.
 		if c, t := &changes[n], d.f.tree; t.reaches(c.to) && t.reaches(c.from) {

@@ -57,6 +57,39 @@ func TestLosses(t *testing.T) {
 	}
 }
 
+func TestNamedLosses(t *testing.T) {
+	for seed, want := range map[uint64]string{ // the size of each file, and how many of its bytes were written
+		abi.LoseWrites.Seed(""):       "[0/0 0/0]",
+		abi.LoseWrites.Seed("77.log"): "[600/600 0/0]",
+		abi.LoseAll.Seed(""):          "[]",
+		abi.LoseNames.Seed("1.log"):   "[600/600]",
+		abi.LoseTail.Seed(""):         "[512/512 512/512]",
+		abi.LoseHead.Seed("index"):    "[600/88 600/600]",
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			own, dir := t.TempDir(), t.TempDir()
+			k, names := boot(t, own), []string{dir + "/index", dir + "/1.log"}
+			for _, name := range names {
+				fd := must[int](t)(call(k, syscall.SYS_OPENAT, atCWD, name, syscall.O_CREAT|syscall.O_WRONLY, 0o600))
+				must[int](t)(call(k, syscall.SYS_WRITE, fd, strings.Repeat("x", 600), 600))
+			}
+			k.PowerCut(seed)
+			end(k)
+			k = boot(t, own)
+			defer end(k)
+			var left []string
+			for _, name := range names {
+				if fd, err := call(k, syscall.SYS_OPENAT, atCWD, name, syscall.O_RDONLY, 0); err == nil {
+					data := make([]byte, 1000)
+					n := readAt(fd, data, 0)
+					left = append(left, fmt.Sprint(n, "/", strings.Count(string(data), "x")))
+				}
+			}
+			check(t, fmt.Sprintf("the files after %#x", seed), fmt.Sprint(left), want)
+		})
+	}
+}
+
 // A power cut keeps a write that is spared, and may still lose the one after it.
 func TestSparedWriteSurvives(t *testing.T) {
 	losses := 0

@@ -2,6 +2,8 @@
 
 package kernel
 
+import "github.com/ijongo/ijongo/simulator/abi"
+
 // This file decides which of the unsynced writes of a file reach the disk. A disk writes a sector
 // as a whole, so a sector ends up with the contents that it had at some moment: a write that
 // survives there takes along all earlier writes to that sector.
@@ -38,7 +40,13 @@ func (u *undone) sector(n int) span { return sectorAt(u.at + int64(n)*sectorSize
 func (i *inode) lose(seed *uint64) {
 	i.capture(everything, 0)
 	writes := i.undo()
-	drawFates(writes, seed)
+	if loss, applies := abi.LossOf(*seed, i.name); loss == abi.LoseBySeed {
+		drawFates(writes, seed)
+	} else if applies {
+		keepOutside(writes, lostBy(loss, writes))
+	} else {
+		keepOutside(writes, span{})
+	}
 	i.redo(writes)
 }
 
@@ -80,6 +88,32 @@ func drawFates(writes []undone, seed *uint64) {
 		}
 		for part := range w.kept {
 			w.kept[part] = each == whole || each != missing && draw(seed)&1 == 0 || w.spared // the same is drawn without an experiment
+		}
+	}
+}
+
+// lostBy returns the part of a file in which a loss takes the writes.
+func lostBy(loss abi.Loss, writes []undone) (lost span) {
+	if loss == abi.LoseWrites || loss == abi.LoseAll {
+		return everything
+	}
+	for _, w := range writes {
+		switch {
+		case len(w.data) == 0:
+		case loss == abi.LoseHead:
+			return w.sector(0)
+		case loss == abi.LoseTail:
+			lost = w.sector(len(w.kept) - 1)
+		}
+	}
+	return lost
+}
+
+// keepOutside lets the writes survive, except in lost, which is one sector, everything or nothing.
+func keepOutside(writes []undone, lost span) {
+	for _, w := range writes {
+		for part := range w.kept {
+			w.kept[part] = w.pinned || w.spared || lost != everything && (w.size == 0 || w.sector(part) != lost)
 		}
 	}
 }

@@ -20,6 +20,8 @@ type Played struct {
 	Manual   []int           `json:",omitempty"` // the steps that call an operation which is for scenarios only
 	Failed   []int           `json:",omitempty"` // the steps whose call has returned an error
 
+	Recovering time.Duration `json:",omitempty"` // how long the run went on after its faults were over
+
 	Build   string   `json:",omitempty"` // identifies all that the run depends on beside its input; "" if that is not known
 	Outside []string `json:",omitempty"` // for a scenario with a digest: what the run has used outside the simulation
 
@@ -93,6 +95,7 @@ type Record struct {
 	Name    string `json:",omitempty"` // of a state, or of what a Disk record says; the machine that a Lifecycle or Said record is about; or file:line of a trigger
 	Text    string `json:",omitempty"`
 	Hash    uint32 `json:",omitempty"` // of the bytes of a Packet
+	File    string `json:",omitempty"` // the path that a Disk record is about; of a rename, the new one
 	Locked  bool   `json:",omitempty"` // the goroutine of a Remark waits for a lock whose holder is known
 
 	// In a census:

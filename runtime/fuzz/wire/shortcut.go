@@ -1,11 +1,13 @@
 package wire
 
+import "time"
+
 // DefaultSnapshotMemory is how many bytes the snapshots of a simulated cluster take at most, in
 // each process of a campaign.
 const DefaultSnapshotMemory = 1 << 30
 
 // A Shortcut lets a simulated cluster continue a run from the snapshot of an earlier one that
-// began alike. The outcome is that of a run from the start.
+// began alike. Without Cut and Recovery, the outcome is that of a run from the start.
 type Shortcut struct {
 	// Shared is how many steps later runs may share with this one, counting a step of which they
 	// share only the cue. Snapshots are taken there.
@@ -13,6 +15,9 @@ type Shortcut struct {
 
 	Cut    bool `json:",omitempty"` // the run ends at the cue of its last step, without the recovery
 	Always bool `json:",omitempty"` // take a snapshot at each shared step, even where that does not pay
+
+	// Recovery bounds the harness's time to recover, unless it is 0. A correct cluster may then fail.
+	Recovery time.Duration `json:",omitempty"`
 }
 
 // A Digest tells apart two runs of a simulated cluster that have the same hash.

@@ -124,7 +124,7 @@ const (
 	Cut        FaultKind = 1 + iota // packets are lost
 	Slow                            // packets are delayed by Arg
 	Kill                            // the process ends, and the kernel closes its sockets
-	PowerCut                        // the machine stops, and may lose unsynced writes, by the seed Arg
+	PowerCut                        // the machine stops, and may lose unsynced writes, by the seed Arg; see Loss
 	Pause                           // the process does not run
 	ClockSkew                       // the wall clock is off by Arg, which may be negative
 	DiskError                       // writes and fsync fail with EIO
@@ -138,6 +138,44 @@ const (
 	Late                            // a goroutine is delayed by Arg after each such operation or place
 	Terminate                       // SIGTERM, and Kill if the process still runs Arg later
 )
+
+// A Loss is what a power cut loses of all that was not synced. The rest survives.
+type Loss uint64
+
+// The losses.
+const (
+	LoseBySeed Loss = iota
+	LoseWrites      // writes and changes of length
+	LoseAll         // these, and names
+	LoseNames       // creates, renames and unlinks
+	LoseTail        // the sector of each file that was written last
+	LoseHead        // the sector of each file that was written first
+)
+
+// lossMark is in the upper 28 bits of a seed that stands for a Loss. The loss has the next 4, and its file the rest.
+const lossMark = 0xd15c105
+
+// Seed returns the Arg of a PowerCut that has this loss in the files of one name, or in all if that is "".
+func (l Loss) Seed(file string) uint64 { return lossMark<<36 | uint64(l)<<32 | uint64(fileKey(file)) }
+
+// LossOf returns the loss that a seed stands for, and whether it is for the file at a path.
+func LossOf(seed uint64, path string) (l Loss, applies bool) {
+	if seed>>36 != lossMark {
+		return LoseBySeed, true
+	}
+	return Loss(seed >> 32 & 15), uint32(seed) == 0 || uint32(seed) == fileKey(path)
+}
+
+// fileKey hashes the last element of a path. It skips digits, because files are numbered differently in each run.
+func fileKey(path string) (key uint32) {
+	for i := len(path) - 1; i >= 0 && path[i] != '/'; i-- {
+		key |= 1 << 31
+		if c := path[i]; c < '0' || c > '9' {
+			key = (key^uint32(c))*16777619 | 1<<31
+		}
+	}
+	return key
+}
 
 // A Fault is injected from At until Until, in nanoseconds since the run began.
 type Fault struct {

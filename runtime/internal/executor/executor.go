@@ -302,6 +302,9 @@ func (e *Executor) playInput(input []byte) (o run.Outcome, err error) {
 	played.BeyondLimits = j.Written && e.Schedules().Exceeds(j.Scenario.Steps, e.head.Plan.Faults[:e.head.Plan.Planned])
 	played.Digest = wire.Digest{Length: sum.Now, Turns: sum.Turns, Output: crc32.ChecksumIEEE(output)}
 	played.Hash, played.Build = sum.Hash, e.build()
+	if block.Status.Healed {
+		played.Recovering = time.Duration(sum.Now) - block.Status.FaultsEnd
+	}
 	if j.Scenario.Digest != 0 && !e.inSearch {
 		if played.Outside, err = e.outside(); err != nil {
 			return o, err

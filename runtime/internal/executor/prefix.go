@@ -72,6 +72,7 @@ func (e *Executor) onceBy(by *wire.Shortcut, j *script.Job, played *wire.Played)
 		return e.onceOrDebug(j)
 	}
 	defer func() { played.NoSnapshots = e.cache.off() }()
+	j.Recovery = by.Recovery
 	if e.OneProcess {
 		return e.once(j)
 	}

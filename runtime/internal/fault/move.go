@@ -56,6 +56,9 @@ const (
 	Operation // it follows the verb
 )
 
+// Losses has the word for each abi.Loss.
+var Losses = [...]string{abi.LoseWrites: "writes", abi.LoseAll: "all", abi.LoseNames: "names", abi.LoseTail: "tail", abi.LoseHead: "head"}
+
 // A Unit says what the amount of an action is.
 type Unit int
 

@@ -3,6 +3,7 @@
 package harness
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/script"
@@ -92,7 +93,9 @@ func (h *Harness) closeOutages(end time.Duration) {
 }
 
 // recovery returns how long the cluster may take to recover.
-func (h *Harness) recovery() time.Duration { return *h.Recovery + backOffFactor*h.total }
+func (h *Harness) recovery() time.Duration {
+	return min(cmp.Or(h.script.Recovery, *h.Recovery), *h.Recovery) + backOffFactor*h.total
+}
 
 // retryAfter returns the usual pause before the next attempt of a check. It grows in the time that
 // outages have added.

@@ -163,6 +163,8 @@ func (c *Compiler) action(out *Step, a *scenario.Action, at scenario.Pos) {
 	out.Verb, out.Lasts, out.Amount = a.Verb, a.For, int64(or(a.By, m.Deadline))
 	if m.Unit == fault.Share {
 		out.Amount = int64(a.Loss)
+	} else if m.Has(fault.Seeded) && a.Losing != "" {
+		out.Amount = int64(abi.Loss(slices.Index(fault.Losses[:], a.Losing)).Seed(a.LosingOf))
 	} else if m.Arg != 0 {
 		out.Amount = m.Arg
 	} else if a.Verb == scenario.Upgrade && c.Grace > m.Deadline { // its step cannot name a deadline

@@ -65,7 +65,7 @@ func (s *Step) Faults(at time.Duration, from, to spec.Set) []Injection {
 
 // crashes returns a fault for each machine of f, so that each can be started alone.
 func (s *Step) crashes(f Injection) (each []Injection) {
-	if f.Has(fault.Seeded) {
+	if loss, _ := abi.LossOf(f.Arg, ""); f.Has(fault.Seeded) && loss == abi.LoseBySeed {
 		f.Arg = s.Seed
 	}
 	for _, m := range f.From.Numbers() {

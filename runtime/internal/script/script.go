@@ -27,6 +27,7 @@ type Script struct {
 type Settings struct {
 	Seed                  uint64
 	Think, Until, Timeout time.Duration
+	Recovery              time.Duration // see wire.Shortcut
 	Watch                 abi.Watch
 	Chosen                Packed      // the settings of the harness
 	Names                 bool        // a step has a value that may be the name of an enum
@@ -61,7 +62,7 @@ type Step struct {
 
 	Verb          scenario.Verb
 	Target, Other Target
-	Amount        int64 // nanoseconds, packets of 256, or the index of an operation
+	Amount        int64 // nanoseconds, packets of 256, the seed of an abi.Loss, or the index of an operation
 	name          [MaxText]byte
 	Args          Packed
 	Lasts         time.Duration

@@ -33,13 +33,15 @@ type lossKey struct {
 // A loss is one or more operations.
 type loss struct {
 	lossKey
+	file         string // see wire.Record
 	count        int
 	bytes        uint64
 	first, limit uint64 // of all that was written; first is also the length of a truncate
 }
 
 func (l *losses) add(fate string, f *fields) {
-	key := lossKey{fate: fate, call: f.text(), name: l.path(f.bytes()), to: l.path(f.bytes())}
+	call, name, to := f.text(), f.bytes(), f.bytes()
+	key := lossKey{fate: fate, call: call, name: l.path(name), to: l.path(to)}
 	key.machine, key.at = int(f.number()), time.Duration(f.number())
 	offset, size := f.number(), f.number()
 	if f.bad {
@@ -47,7 +49,7 @@ func (l *losses) add(fate string, f *fields) {
 	}
 	x := l.index[key]
 	if x == nil {
-		if x = (&loss{lossKey: key, first: offset}); l.index == nil {
+		if x = (&loss{lossKey: key, file: cmp.Or(relative(to, l.dir), relative(name, l.dir)), first: offset}); l.index == nil {
 			l.index = map[lossKey]*loss{}
 		}
 		l.list, l.index[key] = append(l.list, x), x
@@ -85,7 +87,7 @@ func (l *losses) records() (records []wire.Record) {
 		case shown[cut] > maxLosses:
 			continue
 		}
-		records = append(records, wire.Record{At: x.at, Kind: wire.Disk, Machine: l.names[x.machine], Name: x.fate, Text: text})
+		records = append(records, wire.Record{At: x.at, Kind: wire.Disk, Machine: l.names[x.machine], Name: x.fate, File: x.file, Text: text})
 	}
 	return records
 }
