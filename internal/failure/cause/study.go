@@ -173,12 +173,13 @@ type measurement struct {
 	base     rates         // the rates of the unchanged scenario
 	latest   time.Duration // the latest time until which a failing run has waited for a step
 	passing  [byAll + 1][]*scenario.Scenario
+	listed   map[string]bool // the texts of the scenarios in Failing, passing and others
 	others   map[string]int
 	changed  scenario.Choices // the settings of the scenario that do not have their first value
 }
 
 func newMeasurement(l *lab.Lab, s *scenario.Scenario, from lab.Seeds, seeds int) *measurement {
-	return &measurement{lab: l, scenario: s, seeds: seeds, from: from, changed: s.Set, others: map[string]int{}}
+	return &measurement{lab: l, scenario: s, seeds: seeds, from: from, changed: s.Set, listed: map[string]bool{}, others: map[string]int{}}
 }
 
 // A series returns the scenario of its nth run.
@@ -244,13 +245,13 @@ func (m *measurement) rate(d distance, runs int, of series, shared int) (t rates
 		s.Timeout = cmp.Or(m.timeout, s.Timeout)
 		return lab.Branch(&s, shared)
 	})
-	before := m.lab.Runs
 	for i, o := range m.lab.Run(variants...) {
 		s, fails := variants[i].Scenario, m.lab.Same(o)
+		text := string(s.Format())
 		switch {
 		case o.Played != nil && o.Played.Refused != nil:
 			return rates{}
-		case d == byAll && m.lab.Runs == before: // the only fault has been left out before, so these runs are listed
+		case m.listed[text]:
 		case fails:
 			m.Failing = append(m.Failing, s)
 			m.latest = max(m.latest, lastWait(o.Played, len(m.scenario.Steps)))
@@ -261,6 +262,7 @@ func (m *measurement) rate(d distance, runs int, of series, shared int) (t rates
 		default:
 			m.passing[d] = append(m.passing[d], s)
 		}
+		m.listed[text] = true
 		if d == bySeed && o.Played != nil && o.Played.Settings != nil {
 			m.changed = repro.ChangedSettings(o.Played)
 		}

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -64,11 +65,17 @@ func Branch(s *scenario.Scenario, shared int) Variant {
 	return Variant{Scenario: s, Shortcut: &wire.Shortcut{Shared: shared}}
 }
 
-// key is equal for variants that make the same run. Snapshots and trails do not change a run, but a census may.
-func (v Variant) key() string {
+// text returns the scenario without what it records of earlier runs.
+func (v Variant) text() []byte {
 	s := *v.Scenario
 	s.Expect, s.Cause, s.Fails, s.Seeds, s.Run, s.Digest = "", "", 0, 0, 0, 0
-	key := fmt.Sprint(string(s.Format()), v.Census, v.Shortcut != nil && v.Shortcut.Cut)
+	return s.Format()
+}
+
+// key is equal for variants that make the same run. Snapshots and trails do not change a run, but a census may.
+func (v Variant) key(text []byte) string {
+	by := cmp.Or(v.Shortcut, new(wire.Shortcut))
+	key := fmt.Sprint(string(text), v.Census, by.Cut, by.Recovery)
 	if v.Experiment == nil {
 		return key
 	}
@@ -85,13 +92,15 @@ func (l *Lab) Run(variants ...Variant) []wire.Outcome {
 	if l.err != nil {
 		return nil
 	}
-	outcomes := make([]wire.Outcome, len(variants))
+	outcomes, keys := make([]wire.Outcome, len(variants)), make([]string, len(variants))
 	var requests []wire.Request
 	var asked []int // the index of the variant of each request
 	for i, v := range variants {
-		o, known := l.known[v.key()]
+		text := v.text()
+		keys[i] = v.key(text)
+		o, known := l.known[keys[i]]
 		if !known || v.Census || v.Experiment != nil && v.Experiment.Trail {
-			requests = append(requests, wire.Request{Input: v.Format(), Shortcut: v.Shortcut, Experiment: v.Experiment, Census: v.Census})
+			requests = append(requests, wire.Request{Input: text, Shortcut: v.Shortcut, Experiment: v.Experiment, Census: v.Census})
 			asked = append(asked, i)
 		}
 		outcomes[i] = o
@@ -103,7 +112,7 @@ func (l *Lab) Run(variants ...Variant) []wire.Outcome {
 			return outcomes[:i]
 		}
 		asked, outcomes[i] = asked[1:], o
-		l.known[variants[i].key()] = withoutRecords(o)
+		l.known[keys[i]] = withoutRecords(o)
 		l.Count()
 	}
 	return outcomes
