@@ -189,7 +189,9 @@ func (s *socket) wait(times int) {
 		n.mu.Lock()
 		defer n.mu.Unlock()
 		if !s.closed && s.connected == unanswered {
+			n.resend(true) // a selective fault has lost the first SYN only if its call was selected
 			s.knock(times + 1)
+			n.resend(false)
 		}
 	})
 }

@@ -149,6 +149,7 @@ func (s *socket) sendUDP(p []byte, to Addr, segment int, now instant) (int, erro
 	case segment > 0 && len(p) > segment*maxSegments:
 		return 0, syscall.EINVAL
 	}
+	s.k.net.wire.addressee = k
 	for rest := p; ; {
 		datagram := rest[:min(len(rest), cmp.Or(segment, len(p)))]
 		switch {

@@ -4,6 +4,7 @@ package kernel
 
 import (
 	"syscall"
+	"unsafe"
 
 	"github.com/ijongo/ijongo/simulator/abi"
 )
@@ -25,12 +26,15 @@ func isWrite(trap uintptr) bool {
 func (k *Kernel) effectOf(a Args, did string, errno syscall.Errno) abi.Call {
 	c, fd := abi.Call{Errno: int(errno)}, int(int32(a.A))
 	switch d, o := k.descriptor(fd), k.files.open[fd]; {
+	case errno == syscall.EINPROGRESS && d != nil:
+		c = abi.Call{Kind: "connect", Name: k.peerOf(d)}
 	case errno == syscall.EAGAIN || errno == syscall.EINPROGRESS || errno == syscall.EINTR:
 	case did != "":
 		c.Kind, c.Name, c.To = did, k.files.disk.latest.Name, k.files.disk.latest.To
 	case isWrite(a.Trap) && d != nil && d.inet():
-		if c.Kind = abi.CallSend; d.other != nil && d.other.far != nil {
-			c.Name = d.other.k.name
+		c.Kind, c.Name = abi.CallSend, k.peerOf(d)
+		if errno == 0 && k.net.selected() && (a.Trap == syscall.SYS_WRITE || a.Trap == syscall.SYS_SENDTO) {
+			c.To = unsafe.String((*byte)(pointer(a.B)), a.C)
 		}
 	case isWrite(a.Trap) && d == nil && k.files.isOutput(fd):
 		c.Kind = abi.CallPrint
@@ -47,3 +51,24 @@ func (d *disk) spares(kind abi.Spare) bool {
 	k := d.f.k
 	return k.Spared != nil && k.Spared()&kind != 0
 }
+
+// peerOf returns the name of the remote machine to which a socket has just sent something, or "".
+func (k *Kernel) peerOf(d *descriptor) string {
+	to := k.net.wire.addressee
+	if d.stream() {
+		to = k.net.at(d.peer.IP)
+	}
+	if to == nil || to.remote == nil {
+		return ""
+	}
+	return to.name
+}
+
+// selected reports whether what is sent now meets the selective faults.
+func (n *Network) selected() bool {
+	k := n.machines[0]
+	return n.wire.resending || k.Spared != nil && k.Spared()&abi.Selected != 0
+}
+
+// resend says whether the kernel is retransmitting for a selected call, which has returned by now.
+func (n *Network) resend(selected bool) { n.wire.resending = selected }

@@ -2,7 +2,11 @@
 
 package kernel
 
-import "time"
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/simulator/abi"
+)
 
 // A line is one direction of one connection. It draws its own latencies, so
 // that one more packet on one line changes nothing on the others.
@@ -83,7 +87,7 @@ func (n *Network) link(from, to int) (slower instant, lost uint64) {
 	for i := range n.Faults {
 		f := &n.Faults[i]
 		switch {
-		case f.To>>uint(to)&1 == 0:
+		case f.To>>uint(to)&1 == 0, f.To&abi.Selective != 0 && !n.selected():
 		case f.appliesTo(Slow, from, now):
 			slower += instant(f.Arg)
 		case f.appliesTo(Cut, from, now):

@@ -18,6 +18,8 @@ type sender struct {
 	// program has ended: its kernel would still retransmit, but it has no process.
 	inbound bool
 
+	selected bool // the queue has a packet of a selected call
+
 	queue []queued
 	tries int     // how often the first in the queue was lost
 	since instant // when it was lost first
@@ -54,7 +56,7 @@ func (t *sender) send(p packet, leaves instant) {
 		return
 	}
 	p.data = append([]byte(nil), p.data...)
-	t.queue = append(t.queue, queued{p, leaves})
+	t.queue, t.selected = append(t.queue, queued{p, leaves}), t.selected || n.selected()
 	switch {
 	case !idle:
 		return
@@ -119,6 +121,8 @@ func (t *sender) resumeAt(at instant) {
 
 // resume makes the next attempt. All packets that are due share its fate.
 func (t *sender) resume(now instant) {
+	t.line.net.resend(t.selected)
+	defer t.line.net.resend(false)
 	switch {
 	case t.tries > 0 && now >= t.since+t.patience():
 		t.discard()
@@ -151,7 +155,7 @@ func (t *sender) discard() {
 		return
 	}
 	t.stop()
-	t.queue, t.tries, t.stop = nil, 0, nil
+	t.queue, t.tries, t.stop, t.selected = nil, 0, nil, false
 	w := &t.line.net.wire
 	w.waiting = without(w.waiting, t)
 }

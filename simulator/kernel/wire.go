@@ -37,6 +37,9 @@ type wire struct {
 	last    uint64             // number of a stream
 	waiting []*sender          // those with a queue
 	packet  []byte             // memory for one
+
+	resending bool    // what a selected call has sent is being sent again
+	addressee *Kernel // the machine of the latest datagram, or nil
 }
 
 // Remote adds a machine that runs in another process. Before it comes

@@ -153,6 +153,22 @@ func (f *Finder) Localize(text string) string {
 	})
 }
 
+// inModule matches the position of a file in a dependency. Its groups are the module's name and the file.
+var inModule = regexp.MustCompile(`^(?:.*?/)??([^/]+)(?:/v\d+)?@v[^/]+/(.*)$`)
+
+// Abbreviate is like Localize, for a narrow screen. A file of a dependency has only the name of its module before
+// it, as in raft/log.go:7, and another long path keeps its last three elements.
+func (f *Finder) Abbreviate(text string) string {
+	const long = 50
+	return position.ReplaceAllStringFunc(f.Localize(text), func(pos string) string {
+		pos = inModule.ReplaceAllString(pos, "$1/$2")
+		if parts := strings.Split(pos, "/"); len(pos) > long && len(parts) > 4 && filepath.IsAbs(pos) {
+			return "…/" + strings.Join(parts[len(parts)-3:], "/")
+		}
+		return pos
+	})
+}
+
 // sealed matches the name of a file as a sealed cluster knows it. The go command may have made it relative.
 var sealed = regexp.MustCompile(`(?:\.\./)*(?:\.\.)?(` + wire.SourceRoot + `[^\s:"]+\.go)`)
 

@@ -63,19 +63,32 @@ func (q *inquiry) crash(step int) *Cause {
 	if len(marks) != 1 || q.Scenario.Steps[step].When.Window() || len(q.Confirmed()) > 0 && q.Scenario.Steps[step].When == nil {
 		return nil
 	}
+	return q.crashAt(step, q.Scenario, marks[0].At)
+}
+
+// freeOf returns the run of a scenario in which the crash with some mark can be moved. It lasts beyond the
+// horizon, because a run that ends before its crash would seem to pass.
+func freeOf(s *scenario.Scenario, mark wire.Point) variant {
+	return variant{s, wire.Experiment{Machine: mark.Machine, It: mark.Name, Until: mark.At + crashHorizon + nearby}}
+}
+
+// crashAt is like crash, for a scenario that fails if its step acts at some instant.
+func (q *inquiry) crashAt(step int, of *scenario.Scenario, at time.Duration) *Cause {
 	p, steady := q.probeOf(q.unchanged(), step)
 	if !steady {
 		return nil
 	}
-	mark := marks[0]
-	free := variant{q.Scenario, wire.Experiment{Machine: mark.Machine, It: mark.Name, Until: mark.At + crashHorizon}}
-	s := p.slideOf(free, func(wire.Point) bool { return true })
-	w, ok := s.windowAt(lastUntil(s.points, mark.At))
+	mark := q.base.acted(step)[0]
+	s := p.slideOf(freeOf(of, mark), func(p wire.Point) bool { return p.At < mark.At+crashHorizon })
+	w, ok := s.windowAt(lastUntil(s.points, at))
 	if !ok {
 		return nil
 	}
 	if !w.ends || s.failsIfLonger(w.last+1) {
 		return s.restart(w)
+	}
+	if s.failsElsewhere(w) {
+		return s.anyRestart(w)
 	}
 	ends := "ends"
 	if q.Scenario.Steps[step].Verb == scenario.Stop {
@@ -93,14 +106,14 @@ func (q *inquiry) crash(step int) *Cause {
 		return nil
 	}
 	if s.needsLoss(w.known) {
-		c.Sentence += " (a kill there is harmless, so the bug is in what the power cut loses)"
+		c.Control = "A kill there is harmless, so the bug is in what the power cut loses."
 	}
 	return q.confirm(c, s.at(w.known), passing...)
 }
 
 // needsLoss reports whether the step is a power cut that does no harm at a point if it is only a kill.
 func (s *slide) needsLoss(point int) bool {
-	return s.Scenario.Steps[s.step].Verb == scenario.PowerCut && !s.fails(s.at(point).edited(s.step, func(step *scenario.Step) { step.Verb = scenario.Kill }))
+	return s.free.scenario.Steps[s.step].Verb == scenario.PowerCut && !s.fails(s.at(point).edited(s.step, func(step *scenario.Step) { step.Verb = scenario.Kill }))
 }
 
 // failsIfLonger reports whether a crash after a harmless point does harm if the machine stays down for longer. What
@@ -113,11 +126,23 @@ func (s *slide) failsIfLonger(point int) bool {
 
 // restart returns what is known of a crash that does harm however late it comes.
 func (s *slide) restart(w window) *Cause {
-	c := &Cause{Kind: Restart, Step: s.step, Sentence: fmt.Sprintf("the run also fails if %s ends later", s.free.Machine)}
+	c := &Cause{Kind: Restart, Step: s.step, Sentence: fmt.Sprintf("a later restart of %s does it too", s.free.Machine)}
 	if w.begins {
 		c.Places = []Place{s.trail.place("after", s.points[w.first])}
-		c.Sentence += ", but not if it ends before this call"
+		c.Sentence += ", but not one before this call"
 		s.twins = append(s.twins, twins{s.step, s.at(w.first), []variant{s.at(w.first - 1)}})
 	}
+	return c
+}
+
+// anyRestart returns what is known of a crash that is harmless only at rare moments. If a machine fails to start,
+// the call that happens to prevent that is not named: the stack of its end says more.
+func (s *slide) anyRestart(w window) *Cause {
+	c := &Cause{Kind: Restart, Step: s.step, Sentence: fmt.Sprintf("almost any restart of %s does it", s.free.Machine)}
+	if !s.base.exits {
+		c.Places = []Place{s.trail.place("harmless", s.points[w.last+1])}
+		c.Sentence += ", but not one right after this call"
+	}
+	s.twins = append(s.twins, twins{s.step, s.at(w.known), []variant{s.at(w.last + 1)}})
 	return c
 }

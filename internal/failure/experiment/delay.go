@@ -33,14 +33,67 @@ func (q *inquiry) delay(step int) *Cause {
 	c := &Cause{Kind: Delay, Step: step, Change: "if the delay ends before that"}
 	p.addWindow(c, trigger)
 	q.lab.Doing = "shortening the delay"
-	enough, short, rival := p.rival(trigger, mark.At)
-	if rival == nil {
-		c.Change = "without the delay"
-	} else {
-		c.Places = slices.Insert(c.Places, 1, *rival)
-		c.Sentence += ", and meanwhile " + method(*rival) + " runs"
+	l := &length{p, mark.At, mark.At, mark.At + q.Scenario.Steps[step].By}
+	t, rivals := l.lastTurn(trigger)
+	if len(rivals) == 0 {
+		return l.outlasts(c)
 	}
-	return q.confirm(c, enough, short)
+	point, rival := t.telling(rivals, q.base.place("", trigger))
+	needed := !p.failsWithout(point, l.until(l.enough), l.short, l.enough)
+	if !needed && !l.turnsAt(rivals[0]) {
+		c.Control = "It also fails if the last goroutine that runs meanwhile is held back."
+		return l.outlasts(c)
+	}
+	c.Places = slices.Insert(c.Places, 1, rival)
+	c.Sentence += ", and meanwhile " + method(rival) + " runs"
+	if !needed {
+		return c
+	}
+	c.Control = "The same delay is harmless if that other goroutine is held back."
+	return q.confirm(c, l.until(l.enough), l.until(l.short))
+}
+
+// A length is what is known of how long a delay has to last. Its fields are instants.
+type length struct {
+	probe
+	begins        time.Duration
+	short, enough time.Duration // the run passes if the delay ends at the one, and fails if it ends at the other
+}
+
+// until returns the run in which the delay ends at an instant.
+func (l *length) until(ends time.Duration) variant {
+	if ends <= l.begins {
+		return l.without(l.step)
+	}
+	return l.unchanged().edited(l.step, func(s *scenario.Step) { s.By = ends - l.begins })
+}
+
+// turnsAt reports whether the delay has to last exactly until the first point of a rival, and that point follows a
+// statement. A goroutine cannot be held back before such a statement, so its control shows nothing.
+func (l *length) turnsAt(first wire.Point) bool {
+	follows := first.Kind == wire.PointSite && first.Name != "" && !strings.HasSuffix(first.Name, "{") && !strings.HasSuffix(first.Name, ":")
+	return follows && !l.fails(l.until(first.At-20*time.Microsecond))
+}
+
+// outlasts completes the cause of a delay that has no known rival, with the time that it has to exceed.
+func (l *length) outlasts(c *Cause) *Cause {
+	for l.enough-l.short > max((l.enough-l.begins)/200, 100*time.Microsecond) {
+		if middle := (l.short + l.enough) / 2; l.fails(l.until(middle)) {
+			l.enough = middle
+		} else {
+			l.short = middle
+		}
+	}
+	least, unit := l.enough-l.begins, time.Millisecond
+	for least > 100*unit {
+		unit *= 10
+	}
+	if least < unit {
+		c.Change = "without the delay"
+		return l.confirm(c, l.unchanged(), l.without(l.step))
+	}
+	c.Sentence, c.Change = fmt.Sprintf("the delay outlasts %v: %s", least.Round(unit), c.Sentence), "if the delay is a quarter shorter than that"
+	return l.confirm(c, l.until(l.enough+least/4), l.until(l.short-least/4))
 }
 
 // addWindow moves the delay along the statements of its goroutine, and adds to c where it does harm.
@@ -97,37 +150,27 @@ func between(a, b Place) string {
 	return "between " + a.function() + " and " + b.function()
 }
 
-// rival shortens the delay, which begins at some instant, until the run passes. It returns the last variant that
-// fails, the first that passes, and what only the first lets run. It bisects over the system calls of all
-// machines first, and then over the statements between two of them, of which there are too many to record all.
-func (p probe) rival(trigger wire.Point, begins time.Duration) (enough, short variant, rival *Place) {
-	lasting := func(until time.Duration) variant {
-		return p.unchanged().edited(p.step, func(s *scenario.Step) { s.By = until - begins })
+// lastTurn shortens the delay until the run passes, and returns the points of other goroutines that only the last
+// failing run has in its delay. It bisects over the system calls of all machines first, and then over the
+// statements between two of them, of which there are too many to record all.
+func (l *length) lastTurn(trigger wire.Point) (t trail, others []wire.Point) {
+	isOther := func(o wire.Point) bool {
+		return l.short <= o.At && o.At < l.enough && o.Stack != 0 && (o.Machine != trigger.Machine || o.Goroutine != trigger.Goroutine)
 	}
-	from, until := begins, begins+p.Scenario.Steps[p.step].By
-	t, enough, short := p.base, p.unchanged(), p.without(p.step)
-	var others []wire.Point
-	for _, sites := range []bool{false, true} {
-		if sites {
-			t = p.trail(variant{p.Scenario, wire.Experiment{Machine: trigger.Machine, From: from, Until: until, Sites: true}})
-		}
-		others = t.points(func(o wire.Point) bool {
-			return from <= o.At && o.At < until && o.Stack != 0 && (o.Machine != trigger.Machine || o.Goroutine != trigger.Goroutine)
-		})
-		ends := endsOfTurns(others)
-		n := sort.Search(len(ends), func(n int) bool { return p.fails(lasting(ends[n])) })
+	narrow := func(t trail) {
+		ends := endsOfTurns(t.points(isOther))
+		n := sort.Search(len(ends), func(n int) bool { return l.fails(l.until(ends[n])) })
 		if n > 0 {
-			from, short = ends[n-1], lasting(ends[n-1])
+			l.short = ends[n-1]
 		}
 		if n < len(ends) {
-			until, enough = ends[n], lasting(ends[n])
+			l.enough = ends[n]
 		}
 	}
-	others = slices.DeleteFunc(others, func(o wire.Point) bool { return o.At < from || o.At >= until })
-	if len(others) == 0 {
-		return enough, short, nil
-	}
-	return enough, short, new(t.telling(others, p.base.place("", trigger)))
+	narrow(l.base)
+	t = l.trail(variant{l.Scenario, wire.Experiment{Machine: trigger.Machine, From: l.short, Until: l.enough, Sites: true}})
+	narrow(t)
+	return t, t.points(isOther)
 }
 
 // endsOfTurns returns an instant after each series of points of one goroutine, in order.
@@ -142,7 +185,7 @@ func endsOfTurns(points []wire.Point) (ends []time.Duration) {
 
 // telling returns the point of a rival that is likeliest to touch what the delayed goroutine does: the last one
 // of those that are in the same file, or else of those with the deepest stack.
-func (t trail) telling(points []wire.Point, delayed Place) Place {
+func (t trail) telling(points []wire.Point, delayed Place) (wire.Point, Place) {
 	file := func(f wire.Frame) string { return f.Pos[:max(strings.LastIndexByte(f.Pos, ':'), 0)] }
 	score := func(p wire.Point) int {
 		stack := trait.OutsideLoggers(t.CallersOf(p))
@@ -164,7 +207,7 @@ func (t trail) telling(points []wire.Point, delayed Place) Place {
 			break
 		}
 	}
-	return place
+	return best, place
 }
 
 // method returns the innermost method among the first calls of a place. Plain functions are mostly helpers.

@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// examinations are the experiments for each kind of fault, in the order in which they are made. An error or a
+// examinations are the experiments for each kind of step, in the order in which they are made. An error or a
 // lost write is cheap to find, and says most.
 var examinations = []struct {
 	doing   string
@@ -24,6 +24,8 @@ var examinations = []struct {
 	{"moving the delay", []scenario.Verb{scenario.Delay}, (*inquiry).delay},
 	{"letting messages seem sent", []scenario.Verb{scenario.Reset, scenario.Kill, scenario.PowerCut, scenario.Stop}, (*inquiry).brokenPipe},
 	{"moving the crash", []scenario.Verb{scenario.Kill, scenario.PowerCut, scenario.Stop}, (*inquiry).crash},
+	{"letting messages pass", []scenario.Verb{scenario.Partition, scenario.Block, scenario.Drop, scenario.Slow, scenario.Pause}, (*inquiry).message},
+	{"leaving out arguments", []scenario.Verb{scenario.Do}, (*inquiry).argument},
 }
 
 const (
@@ -66,12 +68,8 @@ func (q *inquiry) dropLast() {
 	steps := edit.Acting(q.Scenario)
 	played := sort.SearchInts(steps, len(q.base.Acted))
 	kept, _ := edge(played, -1, func(n int) bool { return q.failsOnce(q.without(steps[n:]...)) })
-	if kept == len(steps) {
-		return
-	}
-	v := q.without(steps[kept:]...)
-	if t := q.trail(v); t.fails {
-		q.Scenario, q.base, q.Needless = v.scenario, t, steps[kept:]
+	if kept < len(steps) && q.adopt(edit.Without(q.Scenario, steps[kept:]...)) {
+		q.Needless = steps[kept:]
 	}
 }
 
@@ -100,10 +98,9 @@ func (q *inquiry) findNeeded() {
 	slices.Sort(q.Needless)
 }
 
-// findCauses examines the needed faults, the last ones first.
+// findCauses examines the needed steps, the last ones first.
 func (q *inquiry) findCauses() {
 	for _, e := range examinations {
-		q.lab.Doing = e.doing
 		steps := slices.DeleteFunc(slices.Clone(q.Needed), func(i int) bool {
 			return !slices.Contains(e.verbs, q.Scenario.Steps[i].Verb) || q.isRepeated(i)
 		})
@@ -111,6 +108,7 @@ func (q *inquiry) findCauses() {
 			if len(q.Confirmed()) == mostCauses || slices.ContainsFunc(q.Confirmed(), func(c Cause) bool { return c.Step == i }) {
 				continue
 			}
+			q.lab.Doing = e.doing
 			// What is not confirmed of an earlier step is mostly luck.
 			if c := e.examine(q, i); c != nil && q.lab.Err() == nil && (c.Confirmed || i == steps[len(steps)-1]) && !q.has(c) {
 				q.Causes = append(q.Causes, *c)

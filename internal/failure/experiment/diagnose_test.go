@@ -102,7 +102,7 @@ func TestDiagnose(t *testing.T) {
 		needless    []int
 	}{
 		{"a power cut in a window", model{window: [2]int{5, 9}, cut: true}, powerCut,
-			"a ends between the write in m.f5 and the write in m.f10 (a kill there is harmless, so the bug is in what the power cut loses)", nil},
+			"a ends between the write in m.f5 and the write in m.f10. A kill there is harmless, so the bug is in what the power cut loses.", nil},
 		{"a crash in a window", model{window: [2]int{5, 9}}, kill, "a ends between the write in m.f5 and the write in m.f10", nil},
 		{"a crash at any later time", model{window: [2]int{5, modelWrites}}, kill, "", nil},
 		{"a lost write", model{needed: 3}, powerCut, "the power cut loses the write of file3 in m.f3, which nothing has synced", nil},
@@ -116,7 +116,7 @@ func TestDiagnose(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			d, got := diagnose(t.Context(), t, test.model, test.steps), ""
 			for _, c := range d.Confirmed() {
-				got += c.Sentence
+				got += strings.TrimSuffix(c.Sentence+". "+c.Control, ". ")
 			}
 			if got != test.want || !slices.Equal(d.Needless, test.needless) || len(d.Needed) != 1 {
 				t.Errorf("got %q, which needs %v and not %v; want %q, which does not need %v", got, d.Needed, d.Needless, test.want, test.needless)

@@ -15,6 +15,9 @@ type Diagnosis struct {
 	Causes   []Cause        `json:",omitempty"` // in the order of their steps
 	Suspects []trait.Shared `json:",omitempty"` // what only the failing twins do, in order of time
 
+	Controls []string `json:",omitempty"` // sentences on weaker faults that were tried in place of steps
+	Sample   Sample   `json:"-"`
+
 	Needed   []int `json:",omitempty"` // the steps without which the run passes
 	Needless []int `json:",omitempty"` // the steps without which it fails too
 
@@ -42,7 +45,10 @@ const (
 	Delay Kind = "delay"
 	Crash Kind = "crash"
 
-	// Restart is a crash that also does harm at the later moments that were tried. That locates no fault, so it is
+	Message  Kind = "message"
+	Argument Kind = "argument"
+
+	// Restart is a crash that also does harm at most of the other moments that were tried. That locates no fault, so it is
 	// never confirmed.
 	Restart Kind = "restart"
 )
@@ -58,6 +64,8 @@ type Cause struct {
 	With, Without lab.Rate
 	Change        string // what the passing twin has instead, such as "if that write survives"
 	Confirmed     bool
+
+	Control string `json:",omitempty"` // a sentence on the weaker thing that was tried in its place
 }
 
 // A Place is a statement or a system call that is part of a cause.

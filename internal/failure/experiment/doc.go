@@ -2,7 +2,7 @@
 //
 // Code that failing runs share is only a suspect. A deterministic simulator can do better: it repeats the run
 // with one change, and sees whether the failure goes away (Fariha et al., "Causality-guided adaptive
-// interventional debugging", SIGMOD 2020). [Diagnose] first leaves out each step, and then examines the faults
+// interventional debugging", SIGMOD 2020). [Diagnose] first leaves out each step, and then examines the steps
 // that are needed:
 //
 //	the failure needs   the experiment                            the cause
@@ -10,6 +10,10 @@
 //	a power cut         lets the writes of some stacks survive    the writes that had to be synced (spare.go)
 //	a delay             moves and shortens it                     its window, and what runs in it (delay.go)
 //	a crash             moves it from one system call to another  the calls between which it does harm (crash.go)
+//	a partition, pause  lets all but some messages pass           the message that is lost or late (message.go)
+//	a call              gives each argument its first value       the argument, and its code (argument.go)
+//
+// Before a cause is confirmed, something weaker is tried in its place (control.go).
 //
 // # Luck
 //
@@ -28,6 +32,6 @@
 //     the one that matters.
 //   - Calls with the same stack are spared together, and the stack includes only the innermost 64 calls.
 //   - Only errors of the disk, and writes to a connection that has been reset, can be made to succeed.
-//     A partition, a pause and a call have suspects only.
+//   - A message is what one write or connect sends. On a stream it holds up the later ones.
 //   - Statements are known only in instrumented code. Elsewhere a delay is known by its system calls.
 package experiment

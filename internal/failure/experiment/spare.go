@@ -2,13 +2,13 @@ package experiment
 
 import (
 	"fmt"
-	"math"
 	"path"
 	"slices"
 	"strings"
 	"syscall"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -29,10 +29,19 @@ func (q *inquiry) brokenPipe(step int) *Cause {
 	return q.failedCalls(step, wire.SpareBrokenPipe, syscall.EPIPE, syscall.ECONNRESET)
 }
 
+// during returns when the fault of a step is in force.
+func (q *inquiry) during(step int) (from, until time.Duration) {
+	from = q.base.Acted[step]
+	if lasts := q.Scenario.Steps[step].For; lasts > 0 {
+		return from, from + lasts
+	}
+	return from, never
+}
+
 func (q *inquiry) failedCalls(step int, spare wire.Spare, errors ...syscall.Errno) *Cause {
-	from, until := q.base.Acted[step], time.Duration(math.MaxInt64)
-	if s := q.Scenario.Steps[step]; spare == wire.SpareDiskError && s.For > 0 {
-		until = from + s.For
+	from, until := q.during(step)
+	if spare == wire.SpareBrokenPipe { // a connection stays broken
+		until = never
 	}
 	failed := q.base.points(func(p wire.Point) bool {
 		return from <= p.At && p.At < until && (spare == wire.SpareDiskError || p.Kind == wire.PointSend) &&
@@ -40,7 +49,7 @@ func (q *inquiry) failedCalls(step int, spare wire.Spare, errors ...syscall.Errn
 	})
 	spared := variant{q.Scenario, wire.Experiment{From: from, Until: until, Spare: spare}}
 	culprits, only := q.culprits(step, spared, failed)
-	if culprits == nil {
+	if culprits == nil || spare == wire.SpareDiskError && q.restartSuffices(step, only, culprits[0]) {
 		return nil
 	}
 	c := &Cause{Kind: Error, Step: step, Change: "if no call fails"}
@@ -57,17 +66,17 @@ func (q *inquiry) failedCalls(step int, spare wire.Spare, errors ...syscall.Errn
 // lostWrite finds the changes of the disk that a power cut has to lose.
 func (q *inquiry) lostWrite(step int) *Cause {
 	marks := q.base.acted(step)
-	if len(marks) == 0 || q.Scenario.Steps[step].When.Window() {
+	if len(marks) == 0 || q.killSuffices(step) || q.Scenario.Steps[step].When.Window() {
 		return nil
 	}
 	spared := variant{q.Scenario, wire.Experiment{Until: marks[0].At + 1, Spare: wire.SpareLoss}}
 	for i, s := range q.Scenario.Steps[:step] { // what an earlier power cut loses stays lost
-		if s.Verb == scenario.PowerCut && slices.ContainsFunc(q.base.acted(i), func(p wire.Point) bool { return onAny(marks, p) }) {
+		if s.Verb == scenario.PowerCut && slices.ContainsFunc(q.base.acted(i), func(p wire.Point) bool { return onAny(marks, p.Machine) }) {
 			spared.From = q.base.Acted[i]
 		}
 	}
 	changes := q.base.points(func(p wire.Point) bool {
-		return p.Number > 0 && p.Kind != wire.PointSend && spared.From <= p.At && p.At < spared.Until && onAny(marks, p)
+		return p.Number > 0 && p.Kind != wire.PointSend && p.Kind != "connect" && spared.From <= p.At && p.At < spared.Until && onAny(marks, p.Machine)
 	})
 	culprits, only := q.culprits(step, spared, unsynced(changes))
 	if culprits == nil {
@@ -77,13 +86,22 @@ func (q *inquiry) lostWrite(step int) *Cause {
 	for _, p := range culprits {
 		c.Places = append(c.Places, q.base.place("lost", p))
 	}
-	c.Sentence = q.describeLoss(c, culprits, changes)
+	last := culprits[len(culprits)-1]
+	var syncs bool
+	c.Sentence, syncs = q.describeLoss(c, culprits, changes)
+	if q.killBefore(step, last) {
+		c.Control = "A kill just before that " + last.Kind + " fails too, so an fsync alone is no fix."
+		if syncs {
+			q.note("A kill just before the %s that step %d loses fails too, so no fsync is missing.", last.Kind, step)
+			return q.crashAt(step, edit.Killed(q.Scenario, step), last.At-1)
+		}
+	}
 	return q.confirm(c, only, spared)
 }
 
 // describeLoss returns the sentence of a cause with some lost changes. It adds the call that would have synced the
-// last one, or else the call that relies on it.
-func (q *inquiry) describeLoss(c *Cause, lost, changes []wire.Point) string {
+// last one, or else the call that relies on it, and reports whether there is such an fsync.
+func (q *inquiry) describeLoss(c *Cause, lost, changes []wire.Point) (text string, syncs bool) {
 	last, function := lost[len(lost)-1], c.Places[len(lost)-1].function()
 	what := fmt.Sprintf("the %s of %s in %s", last.Kind, last.Name, function)
 	if slices.ContainsFunc(unsynced(changes), func(p wire.Point) bool { return p.Kind == "write" && p.Hash == last.Hash && p.Name != last.Name }) {
@@ -101,7 +119,7 @@ func (q *inquiry) describeLoss(c *Cause, lost, changes []wire.Point) string {
 	}
 	text, uncut := "the power cut loses "+what, q.trail(q.without(c.Step))
 	if sync, ok := syncAfter(uncut.Trail, last); ok && len(lost) == 1 {
-		return "the power fails between " + what + " and its fsync" + with("would sync", uncut, sync)
+		return "the power fails between " + what + " and its fsync" + with("would sync", uncut, sync), true
 	}
 	text += ", which nothing has synced"
 	if next, ok := reliesOn(changes, last); ok {
@@ -110,7 +128,7 @@ func (q *inquiry) describeLoss(c *Cause, lost, changes []wire.Point) string {
 	if len(lost) > 1 && slices.ContainsFunc(lost[:len(lost)-1], func(p wire.Point) bool { return p.Name == last.Name }) {
 		text += " (changes of one file are lost together, so one of them may be harmless)"
 	}
-	return text
+	return text, false
 }
 
 // functionsOf returns those of some places, each once.
@@ -135,8 +153,8 @@ func syncAfter(trail []wire.Point, change wire.Point) (wire.Point, bool) {
 	return wire.Point{}, false
 }
 
-func onAny(marks []wire.Point, p wire.Point) bool {
-	return slices.ContainsFunc(marks, func(mark wire.Point) bool { return mark.Machine == p.Machine })
+func onAny(marks []wire.Point, machine string) bool {
+	return slices.ContainsFunc(marks, func(mark wire.Point) bool { return mark.Machine == machine })
 }
 
 func isSync(p wire.Point) bool { return p.Kind == "fsync" || p.Kind == "sync" }

@@ -1,85 +1,102 @@
 package experiment
 
 import (
+	"cmp"
 	"slices"
+	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// The runs that are compared.
-const (
-	comparedRuns  = 4 // that fail, and that pass
-	mostArguments = 6 // that are left out in turn
-)
+// comparedRuns is how many failing runs are compared with as many passing ones.
+const comparedRuns = 4
 
-// findSuspects compares the nearest twins by what they do. All runs are equal until their step, so what they have
-// done by then tells none apart.
+// A Sample describes the runs that were compared for suspects.
+type Sample struct {
+	Failing, Passing int
+
+	// The first failing run, from which the suspects have their times:
+	Hash    uint64
+	Acted   []time.Duration
+	Moments []trait.Moment
+}
+
+// findSuspects compares twins by what they do, from the nearest twins on, until some differ.
 func (q *inquiry) findSuspects() {
-	t := q.nearestTwins()
-	if len(t.passing) == 0 {
+	for _, t := range slices.Concat(q.twins, q.furtherTwins()) {
+		if len(q.Suspects) == 0 {
+			q.compare(t)
+		}
+	}
+}
+
+// furtherTwins returns the twins that belong to no cause. The passing ones lack a needed step, have the last such
+// step at another time, or only have another seed.
+func (q *inquiry) furtherTwins() []twins {
+	if len(q.Needed) == 0 {
+		return []twins{{wholeRun, q.unchanged(), []variant{q.unchanged()}}}
+	}
+	last := slices.Max(q.Needed)
+	without, moved := twins{step: q.Needed[0], failing: q.unchanged()}, twins{last, q.unchanged(), []variant{q.unchanged()}}
+	for _, i := range slices.Backward(q.Needed) {
+		without.passing = append(without.passing, q.without(i))
+	}
+	for _, ms := range []time.Duration{30, -30, 450, -450, 3700, -3700} {
+		if s := edit.Shifted(q.Scenario, ms*time.Millisecond, last); s != nil {
+			moved.passing = append(moved.passing, variant{scenario: s})
+		}
+	}
+	if len(q.Confirmed()) > 0 {
+		return []twins{without}
+	}
+	return []twins{without, moved}
+}
+
+// compare sets the suspects to what only the failing twins do. All runs are equal until their step, so what they
+// have done by then tells none apart.
+func (q *inquiry) compare(t twins) {
+	q.lab.Doing = "comparing failing and passing runs"
+	failing, first := q.censuses(t.step, []variant{t.failing}, q.lab.Same)
+	passing, _ := q.censuses(t.step, t.passing, func(o wire.Outcome) bool { return o.Fault == wire.OK })
+	if q.lab.Err() != nil || len(failing) == 0 || len(passing) == 0 && q.Sample.Passing > 0 {
 		return
 	}
-	q.lab.Doing = "comparing failing and passing runs"
-	failing := q.censuses(t.step, []variant{t.failing}, q.lab.Same)
-	passing := q.censuses(t.step, t.passing, func(o wire.Outcome) bool { return o.Fault == wire.OK })
-	if q.lab.Err() == nil {
-		q.Suspects = trait.Contrast(failing, passing)
-	}
+	q.Suspects = trait.Contrast(failing, passing)
+	q.Sample = Sample{len(failing), len(passing), first.Hash, first.Acted, failing[0].Moments}
 }
 
-// nearestTwins returns those of the last cause. Without one, the passing twins lack an argument of a call or a
-// step that the failure needs.
-func (q *inquiry) nearestTwins() twins {
-	if len(q.twins) > 0 {
-		return q.twins[0]
+// addEffect adds to the latest confirmed cause the first code that only its failing twin runs, of the code that a
+// function selects. For an error, that is the last function that handles it.
+func (q *inquiry) addEffect(c *Cause, role string, selects func(trait.Shared) bool) {
+	q.compare(q.twins[len(q.twins)-1])
+	q.twins = q.twins[:len(q.twins)-1]
+	i := slices.IndexFunc(q.Suspects, func(s trait.Shared) bool { return s.Func != "" && s.Passing == 0 && selects(s) })
+	if i < 0 {
+		return
 	}
-	if len(q.Needed) == 0 {
-		return twins{}
+	s := q.Suspects[i].Sighting
+	if onward := q.Suspects[i].Onward; len(onward) > 0 {
+		s = onward[len(onward)-1]
 	}
-	t := twins{step: q.Needed[0], failing: q.unchanged(), passing: q.withoutArguments()}
-	for _, i := range slices.Backward(q.Needed) {
-		t.passing = append(t.passing, q.without(i))
-	}
-	return t
-}
-
-// withoutArguments returns the runs that pass when one argument of a needed call has its first value.
-func (q *inquiry) withoutArguments() (passing []variant) {
-	q.lab.Doing = "leaving out arguments"
-	var variants []variant
-	for _, i := range slices.Backward(q.Needed) {
-		for _, arg := range q.base.Args[i] {
-			if !arg.Implied && len(variants) < mostArguments {
-				variants = append(variants, q.unchanged().edited(i, func(s *scenario.Step) { s.Args = s.Args.Without(arg.Name) }))
-			}
-		}
-	}
-	for n, o := range q.run(variants...) {
-		if o.Fault == wire.OK {
-			passing = append(passing, variants[n])
-		}
-	}
-	return passing
+	c.Places = append(c.Places, Place{Role: role, At: s.At, Machine: s.Machine, What: s.Deed(), Stack: s.Frames()})
 }
 
 // censuses records variants in turn, with other seeds from a step on, until enough have the wanted outcome.
 // Recording may change a run, so each counts by its own outcome.
-func (q *inquiry) censuses(step int, variants []variant, wanted func(wire.Outcome) bool) (runs []trait.Run) {
+func (q *inquiry) censuses(step int, variants []variant, wanted func(wire.Outcome) bool) (runs []trait.Run, first *wire.Played) {
 	for n := 0; len(runs) < comparedRuns && n < 2*comparedRuns; {
 		var requests []lab.Variant
 		for ; len(runs)+len(requests) < comparedRuns; n++ {
-			request := variants[n%len(variants)].salted(step, n/len(variants)).inLab()
-			request.Census = true
-			requests = append(requests, request)
+			requests = append(requests, variants[n%len(variants)].salted(step, n/len(variants)).census())
 		}
 		for _, o := range q.lab.Run(requests...) {
 			if o.Played != nil && o.Played.Refused == nil && wanted(o) {
-				runs = append(runs, trait.Of(o))
+				runs, first = append(runs, trait.Of(o)), cmp.Or(first, o.Played)
 			}
 		}
 	}
-	return runs
+	return runs, first
 }

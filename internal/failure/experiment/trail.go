@@ -15,6 +15,7 @@ import (
 type trail struct {
 	*wire.Played
 	fails bool
+	exits bool   // a machine ends by itself
 	text  string // the message of its failure
 }
 
@@ -22,7 +23,7 @@ type trail struct {
 func (q *inquiry) trail(v variant) trail {
 	v.Trail = true
 	if o := q.lab.One(v.inLab()); o.Played != nil {
-		return trail{o.Played, q.lab.Same(o), o.Text}
+		return trail{o.Played, q.lab.Same(o), o.Oracle == wire.ExitCheck, o.Text}
 	}
 	return trail{Played: new(wire.Played)}
 }
@@ -76,8 +77,8 @@ func describe(p wire.Point) string {
 		text = quote.Code(p.Name)
 	case p.Kind == wire.PointSend && p.Name == scenario.Clients:
 		text = "send to a client"
-	case p.Kind == wire.PointSend && p.Name != "":
-		text = "send to " + p.Name
+	case (p.Kind == wire.PointSend || p.Kind == "connect") && p.Name != "":
+		text = p.Kind + " to " + p.Name
 	case p.To != "":
 		text += " to " + p.To
 	}

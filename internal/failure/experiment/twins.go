@@ -2,7 +2,6 @@ package experiment
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/lab"
@@ -39,15 +38,26 @@ func (v variant) edited(step int, change func(*scenario.Step)) variant {
 	return v
 }
 
+// wholeRun stands for a step before the run begins.
+const wholeRun = -1
+
 // salted returns the variant with the nth of some other seeds for all that is random from a step on. The
 // first, of number 0, is the variant itself.
 func (v variant) salted(step, n int) variant {
+	if step == wholeRun {
+		return variant{scenario: edit.WithSeed(v.scenario, v.scenario.Seed+uint64(n))}
+	}
 	v.Step, v.Salt = step, uint64(n)*0x9e3779b97f4a7c15
 	return v
 }
 
 func (v variant) inLab() lab.Variant {
 	return lab.Variant{Scenario: v.scenario, Experiment: &v.Experiment}
+}
+
+// census is like inLab, for a run that records its visits.
+func (v variant) census() lab.Variant {
+	return lab.Variant{Scenario: v.scenario, Experiment: &v.Experiment, Census: true}
 }
 
 // run returns the outcomes of some variants, or fewer if the lab has stopped.
@@ -126,7 +136,13 @@ func (q *inquiry) confirm(c *Cause, failing variant, passing ...variant) *Cause 
 		r := q.lab.Rate(runs...)
 		c.Without = lab.Rate{Hits: c.Without.Hits + r.Hits, Runs: c.Without.Runs + r.Runs}
 		c.Confirmed = r.Hits == 0 && lab.ClearlyBelow(r, c.With) && q.lab.Err() == nil
-		otherwise += len(slices.DeleteFunc(q.lab.Run(runs...), func(o wire.Outcome) bool { return o.Fault == wire.OK }))
+		for _, o := range q.lab.Run(runs...) {
+			if o.Fault != wire.OK {
+				otherwise++
+			} else if v.Point != 0 && len(o.Played.Acted) <= c.Step { // it has passed because its point never came
+				c.Confirmed = false
+			}
+		}
 	}
 	if c.Confirmed && otherwise > 0 {
 		c.Change += fmt.Sprintf(" (but %d of those fail in another way, so this may be only a part of the bug)", otherwise)

@@ -25,9 +25,13 @@ func SentenceOf(c experiment.Cause, further bool) string {
 	return text
 }
 
-// Confirmation returns the sentence on the twins of a cause.
-func Confirmation(c experiment.Cause) string {
-	return fmt.Sprintf("Confirmed: %s such runs fail, and %s %s.", of(c.With), of(c.Without), c.Change)
+// Confirmation returns the sentences on the twins of a cause, and on its control.
+func Confirmation(c experiment.Cause) []string {
+	twins := fmt.Sprintf("Confirmed: %s such runs fail, and %s %s.", of(c.With), of(c.Without), c.Change)
+	if c.Control == "" {
+		return []string{twins}
+	}
+	return []string{twins, c.Control}
 }
 
 // A SourceLine is a line of source near a place.
@@ -63,7 +67,7 @@ func (r *Report) evidenceOfCauses() (all []Evidence) {
 	for _, c := range r.Diagnosis.Causes {
 		e := Evidence{Title: SentenceOf(c, false)}
 		if c.Confirmed {
-			e.Title, e.Notes = "Cause: "+e.Title, []string{Confirmation(c)}
+			e.Title, e.Notes = "Cause: "+e.Title, Confirmation(c)
 		}
 		for _, p := range c.Places {
 			f := &Finding{Kind: FindingLine, At: p.At, Machine: p.Machine, Text: p.Role + ": " + p.What, Stack: p.Callers(), rank: sharedRank}
@@ -82,13 +86,16 @@ func (r *Report) evidenceOfCauses() (all []Evidence) {
 
 // Verdict returns the sentences on the confirmed causes of a cluster's failure, or one that says there is none.
 func (r *Report) Verdict() (sentences []string) {
+	if r.Diagnosis == nil {
+		return nil
+	}
 	for _, c := range r.Diagnosis.Confirmed() {
-		sentences = append(sentences, "Cause: "+c.Sentence+". "+Confirmation(c))
+		sentences = append(sentences, "Cause: "+c.Sentence+". "+strings.Join(Confirmation(c), " "))
 	}
-	if len(sentences) == 0 && r.Diagnosis != nil {
-		return []string{NoCause}
+	if len(sentences) == 0 {
+		sentences = []string{NoCause}
 	}
-	return sentences
+	return append(sentences, r.Diagnosis.Controls...)
 }
 
 // NoCause is the sentence on a diagnosis without a confirmed cause.

@@ -99,25 +99,13 @@ var telling = []life.Kind{life.Written, life.Synced, life.Destroyed, life.Restor
 func (r *Report) comparison(title string) Evidence {
 	e := Evidence{Title: title}
 	if r.NearRun {
-		e.Notes = []string{"Times are approximate: recording visits changes the run."}
+		e.Notes = []string{"Times are approximate: an experiment changes the run."}
 	} else if r.OtherRun {
-		e.Notes = []string{"These times are of another failing run: recording its visits changes this one. Links lead to the same line in this one, or else to the same time."}
+		e.Notes = []string{"These times are of another failing run: an experiment changes this one. Links lead to the same line in this one, or else to the same time."}
 	}
 	return e
 }
 
 func (r *Report) finding(s trait.Sighting, rank rank) *Finding {
-	f := &Finding{Kind: FindingLine, At: s.At, Machine: s.Machine, Text: s.Text, printed: s.Printed, Stack: s.Callers, rank: rank, foreign: r.OtherRun && !r.NearRun}
-	if s.Func != "" {
-		f.Stack = slices.Concat([]wire.Frame{{Func: s.Func, Pos: s.Pos}}, f.Stack)
-	}
-	return f
-}
-
-// Suspects returns what only failing runs do, in order of time.
-func (r *Report) Suspects() []trait.Shared {
-	if r.Diagnosis != nil && len(r.Diagnosis.Suspects) > 0 {
-		return r.Diagnosis.Suspects
-	}
-	return r.Shared
+	return &Finding{Kind: FindingLine, At: s.At, Machine: s.Machine, Text: s.Text, printed: s.Printed, Stack: s.Frames(), rank: rank, foreign: r.OtherRun && !r.NearRun}
 }

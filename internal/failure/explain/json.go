@@ -17,6 +17,7 @@ type Record struct {
 	Needless []int    `json:",omitempty"`
 
 	Causes    []experiment.Cause `json:",omitempty"`
+	Controls  []string           `json:",omitempty"`
 	Suspects  []trait.Shared     `json:",omitempty"`
 	LastWords *experiment.Place  `json:",omitempty"`
 	Waits     []string           `json:",omitempty"`
@@ -32,7 +33,7 @@ type Record struct {
 func (r *Report) Record() Record {
 	rec := Record{
 		Test: r.Test, Key: r.Key, Headline: r.Headline(), Text: r.Text,
-		Suspects: r.Suspects(), Waits: r.Waits(), Lives: r.Lives, Cycle: r.Cycle, Summary: append(r.Conclusion(), r.Summary...), Chances: r.Chances,
+		Suspects: r.Shared, Waits: r.Waits(), Lives: r.Lives, Cycle: r.Cycle, Summary: append(r.Conclusion(), r.Summary...), Chances: r.Chances,
 	}
 	if len(r.Chances) > 0 {
 		rec.Runs = r.Runs
@@ -44,7 +45,7 @@ func (r *Report) Record() Record {
 		}
 	}
 	if d := r.Diagnosis; d != nil {
-		rec.Needed, rec.Needless, rec.Causes, rec.LastWords = d.Needed, d.Needless, d.Causes, d.LastWords
+		rec.Needed, rec.Needless, rec.Causes, rec.Controls, rec.LastWords = d.Needed, d.Needless, d.Causes, d.Controls, d.LastWords
 	}
 	return rec.mapPositions(r.Sources.Localize)
 }
@@ -55,9 +56,13 @@ func (rec Record) mapPositions(to func(string) string) Record {
 		return mapped(frames, func(f wire.Frame) wire.Frame { f.Pos = to(f.Pos); return f })
 	}
 	place := func(p experiment.Place) experiment.Place { p.Stack = stack(p.Stack); return p }
+	sighting := func(s trait.Sighting) trait.Sighting { s.Pos, s.Callers = to(s.Pos), stack(s.Callers); return s }
 	rec.Text, rec.Waits = to(rec.Text), mapped(rec.Waits, to)
 	rec.Causes = mapped(rec.Causes, func(c experiment.Cause) experiment.Cause { c.Places = mapped(c.Places, place); return c })
-	rec.Suspects = mapped(rec.Suspects, func(s trait.Shared) trait.Shared { s.Pos, s.Callers = to(s.Pos), stack(s.Callers); return s })
+	rec.Suspects = mapped(rec.Suspects, func(s trait.Shared) trait.Shared {
+		s.Sighting, s.Onward = sighting(s.Sighting), mapped(s.Onward, sighting)
+		return s
+	})
 	rec.Lives = mapped(rec.Lives, func(l life.Life) life.Life {
 		l.Events = mapped(l.Events, func(e life.Event) life.Event { e.Callers = stack(e.Callers); return e })
 		return l

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"iter"
-	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/command/stored"
@@ -36,7 +35,6 @@ type Report struct {
 
 	Shared           []trait.Shared // what failing runs have and the nearest passing ones lack, in order of time
 	Failing, Passing int            // runs that were compared
-	Alike            bool           // most of the failing ones have one seed, and differ only from some step on
 	Moments          []trait.Moment // of the faults that the failure needs
 	OtherRun         bool           // the times in Shared and Moments are not those of Records
 	NearRun          bool           // the other run has the same seed, and its steps act at nearly the same times
@@ -131,14 +129,14 @@ func (c counter) Each(ctx context.Context, inputs iter.Seq[[]byte], trace bool) 
 	}, trace)
 }
 
-// findCause adds what experiments say of the failure of a cluster. A study follows if it is asked for, or if
-// nothing else points to any code.
+// findCause adds what experiments say of the failure of a cluster. A study follows if it is asked for.
 func (r *Report) findCause(ctx context.Context, in *stored.Input, failing wire.Outcome, opt Options, l *lab.Lab) (err error) {
 	r.Diagnosis, err = experiment.Diagnose(l, r.Scenario, experiment.WithSuspects)
 	if err != nil {
 		return err
 	}
-	if opt.Long || !r.pointsToCode() {
+	r.takeSuspects(failing.Played)
+	if opt.Long {
 		if err := r.study(l, failing, opt); err != nil {
 			return err
 		}
@@ -146,38 +144,10 @@ func (r *Report) findCause(ctx context.Context, in *stored.Input, failing wire.O
 	return r.follow(ctx, in, failing)
 }
 
-// pointsToCode reports whether the report has a cause, a suspect or a stack.
-func (r *Report) pointsToCode() bool {
-	return len(r.Diagnosis.Confirmed())+len(r.Suspects())+len(r.Waits()) > 0 || strings.Contains(r.Text, ".go:")
-}
-
-// study adds what the failure of a cluster needs with other seeds, and what its runs share.
-func (r *Report) study(l *lab.Lab, failing wire.Outcome, opt Options) (err error) {
-	if opt.Runs == 0 && (isLong(r.Scenario) || !opt.Long) {
-		r.Runs /= 2
-	}
-	var steps []int
-	var continuations []lab.Variant
-	if opt.Long {
-		continuations = r.measureSteps(l)
-		steps = r.worthRemoving()
-	}
-	r.Study, err = cause.Measure(l, r.Scenario, r.seeds(failing), steps)
-	if err != nil {
-		return err
-	}
-	r.compare(l, failing, continuations)
-	if opt.Long {
-		r.Summary = r.summarize()
-	}
-	return nil
-}
-
-// measureSteps adds the chances of a scenario, and returns the continuations that it has run.
-func (r *Report) measureSteps(l *lab.Lab) (continuations []lab.Variant) {
+// measureSteps adds the chances of a scenario.
+func (r *Report) measureSteps(l *lab.Lab) {
 	l.Doing, r.Events = "continuing the run after each step", len(r.Scenario.Steps)
-	r.Chances, continuations = repro.StepChances(l, r.Scenario, r.Runs)
-	return continuations
+	r.Chances, _ = repro.StepChances(l, r.Scenario, r.Runs)
 }
 
 // measureEvents adds the chances of a byte input, if it is a schedule.

@@ -188,16 +188,11 @@ func (r *Report) difference() []string {
 		return []string{fmt.Sprintf("No code, state or log line tells %s from %s near it.", plural.Of(r.Failing, "failing run"), plural.Of(r.Passing, "passing run"))}
 	}
 	sentences := []string{"The main suspect: " + describe(r.Shared[i])}
-	if r.Alike {
-		sentences = append(sentences, "As the failing runs begin alike, they may share that by chance (ijongo minimize looks for a scenario that fails with more seeds).")
-	} else if !r.Shared[i].Significant() {
-		sentences = append(sentences, "With so few runs that may be chance (a larger -n makes more).")
+	if !r.Shared[i].Significant() {
+		sentences = append(sentences, "With so few runs that may be chance.")
 	}
 	if s := r.Shared[i]; s.Common() {
 		sentences = append(sentences, "As passing runs have that too, it is at most part of the cause, and may be correct code that the failure only passes through.")
-	}
-	if later := onward(r.Shared[i:]); len(later) > 0 {
-		sentences = append(sentences, "Error paths follow in "+strings.Join(later, " and ")+".")
 	}
 	if j := slices.IndexFunc(r.Shared, func(s trait.Shared) bool { return s.Kind == trait.Stack }); j >= 0 && j != i && r.Shared[j].Significant() {
 		sentences = append(sentences, "Where the process ends matters too: "+describe(r.Shared[j]))
@@ -226,15 +221,4 @@ func describe(s trait.Shared) string {
 		text += ", " + place + " " + what
 	}
 	return fmt.Sprintf("%s (in %d of %d failing and %d of %d passing runs).", text, s.Failing, s.OfFailing, s.Passing, s.OfPassing)
-}
-
-// onward returns the next two error paths that directly follow the first trait, if that trait is an error
-// path too. They are usually in its callers, and any of those may be the one that mishandles the error.
-func onward(all []trait.Shared) (places []string) {
-	for _, s := range all[1:] {
-		if all[0].Kind == trait.Error && s.Kind == trait.Error && s.Follows(all[0]) && len(places) < 2 {
-			places = append(places, fmt.Sprintf("%s (%s)", s.Func, s.Pos))
-		}
-	}
-	return places
 }

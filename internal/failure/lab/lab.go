@@ -81,7 +81,7 @@ func (v Variant) key(text []byte) string {
 	}
 	x := *v.Experiment
 	x.Trail = false
-	if x.Point == 0 && x.Salt == 0 {
+	if x.Point == 0 && x.Salt == 0 && x.SaltAt == 0 && !x.Selective {
 		x.Step = 0
 	}
 	return fmt.Sprintf("%s%+v", key, x)

@@ -90,6 +90,13 @@ func (r *reader) record(i int, rec wire.Record) {
 		}
 		s.age, s.recovered = since(r.restart, s.At), since(r.recovering, s.At)
 		s.fatal = s.Machine == r.last.Machine && r.last.At-s.At < dying
+		if s.Kind == Error && rec.Kind == wire.Reached && rec.Stack != 0 && (s.fatal || r.checking) {
+			s.moot, s.fatal, s.Own = false, true, true
+		}
+		if rec.Request != 0 && s.Machine != scenario.Clients {
+			s.Request, s.Own = rec.Request, true
+			r.add(s, inCall(s.Request-1))
+		}
 		r.add(s, Always)
 		if s.Kind == Stack || s.Kind == Loss {
 			continue
@@ -126,7 +133,7 @@ func sightings(p *wire.Played, i int) []Sighting {
 	case wire.Reached, wire.LastSite:
 		s.Kind, s.Name, s.Func, s.Pos, s.Text = Site, rec.Name+" "+rec.Text, short(rec.Name), rec.Pos, statement(rec)
 		if rec.Site == ijon.SiteError {
-			s.Kind = Error
+			s.Kind, s.Callers = Error, Shorten(stack[min(1, len(stack)):])
 		}
 	case wire.Visited, wire.Changed, wire.Capped, wire.Called, wire.LastCall:
 		s.Kind, s.Name, s.Text = State, rec.Name+" = "+rec.Text, "visits the state "+strings.TrimSuffix(rec.Name+" = "+rec.Text, " = ")

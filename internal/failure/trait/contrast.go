@@ -42,6 +42,7 @@ func Contrast(failing, passing []Run) []Shared {
 	}
 	all = oneOfEach(ofOneCrash(strongest(all)))
 	slices.SortFunc(all, byTime)
+	all = foldErrors(all)
 	if !markLikeliest(all) {
 		return nil
 	}
@@ -70,7 +71,7 @@ func count(s Sighting, failing, passing []Run) (_ Shared, ok bool) {
 	}
 	passing = where(lasting, func(r Run) bool { return r.entered(phase) })
 	if len(passing) == 0 {
-		if s.Phase != Always || s.Kind == Site || s.Kind == Call || s.Kind == Stack {
+		if s.Request == 0 && (s.Phase != Always || s.Kind == Site || s.Kind == Call || s.Kind == Stack) {
 			return Shared{}, false
 		}
 		passing = lasting
@@ -119,7 +120,7 @@ func share(part, all int) float64 { return float64(part) / float64(all) }
 // strength is at most 1, for a trait of all failing runs and no passing one.
 func (s Shared) strength() float64 {
 	strength := share(s.Failing, s.OfFailing) - share(s.Passing, s.OfPassing)
-	if s.Kind == Site || s.Kind == Call {
+	if (s.Kind == Site || s.Kind == Call) && !s.Own {
 		strength -= plain
 	}
 	if s.fatal {
@@ -206,6 +207,30 @@ func oneOfEach(all []Shared) (kept []Shared) {
 	return kept
 }
 
+// foldErrors makes one suspect of an error and of what the functions on its stack do about it at once. The traits
+// are in order of time.
+func foldErrors(all []Shared) (kept []Shared) {
+	for _, s := range all {
+		i := slices.IndexFunc(kept, s.handles)
+		switch {
+		case i < 0:
+			kept = append(kept, s)
+		case s.Kind == Error:
+			kept[i].Onward, kept[i].Own = append(kept[i].Onward, s.Sighting), kept[i].Own || s.Own
+		}
+	}
+	return kept
+}
+
+// handles reports whether a trait is an earlier error on its way up the stack.
+func (s Shared) handles(err Shared) bool {
+	latest := err
+	if n := len(err.Onward); n > 0 {
+		latest.Sighting = err.Onward[n-1]
+	}
+	return err.Kind == Error && len(err.Callers) > 0 && s.Kind != Stack && s.Follows(latest) && s.IsIn(latest.Frames())
+}
+
 // burst is how close in time the traits of one machine are that come from one event.
 const burst = time.Millisecond
 
@@ -216,6 +241,9 @@ func (s Shared) Follows(earlier Shared) bool {
 
 // Observed reports whether a trait only records what the harness has seen. Such a trait cannot be the cause.
 func (s Shared) Observed() bool {
+	if strings.HasPrefix(s.Printed, "--- FAIL: ") { // package testing has seen a panic
+		return true
+	}
 	return s.Machine == scenario.Clients && (s.Kind == Log && s.Pos == "" || strings.Contains(s.Pos, "_test.go:"))
 }
 
@@ -245,6 +273,7 @@ func markLikeliest(all []Shared) bool {
 }
 
 // shorten keeps Most traits: the likeliest, then the strong and telling ones that are early in their bursts.
+// It prefers those of the failing operation.
 func shorten(all []Shared) []Shared {
 	cost := map[Trait]float64{}
 	for i, s := range all {
@@ -255,6 +284,9 @@ func shorten(all []Shared) []Shared {
 			}
 		}
 		cost[s.Trait] = float64(slices.Index(telling, s.Kind)) + math.Log2(float64(1+before)) + (1-s.strength())/alike
+		if s.Own {
+			cost[s.Trait] /= 2
+		}
 		if s.Likeliest || s.Kind == Stack {
 			cost[s.Trait] = -1
 		} else if s.Observed() {

@@ -12,7 +12,8 @@ import (
 )
 
 // run makes a run of machine a from words, 10 ms apart. A word is a function that is entered, or one
-// with a prefix: ! for its error path, and ^ for a stack that a crash interrupts. Some words are events.
+// with a prefix: ! for its error path, @ for the call of the latest step, and ^ for a stack that a crash
+// interrupts. Some words are events.
 func run(words string) Run {
 	p := &wire.Played{Machines: []string{"a"}}
 	events := map[string]wire.RecordKind{
@@ -32,14 +33,14 @@ func run(words string) Run {
 		case name == "exit":
 			r.Kind, r.Name = wire.Ended, name
 		case name[0] == '^':
-			var stack []wire.Frame
-			for f := range strings.SplitSeq(name[1:], "<") {
-				stack = append(stack, wire.Frame{Func: f, Pos: f + ".go:1"})
-			}
-			p.Stacks = append(p.Stacks, stack)
-			r.Kind, r.Stack = wire.Interrupted, len(p.Stacks)
+			r.Kind, r.Stack = wire.Interrupted, addStack(p, name[1:])
+		case name[0] == '@':
+			r.Kind, r.Name, r.Request = wire.Reached, name[1:], steps
 		case name[0] == '!':
 			r.Kind, r.Name, r.Text, r.Site = wire.Reached, name[1:], "if err != nil {", ijon.SiteError
+			if function, _, called := strings.Cut(r.Name, "<"); called {
+				r.Name, r.Stack = function, addStack(p, r.Name)
+			}
 		default:
 			r.Kind, r.Name = wire.Reached, name
 		}
@@ -47,6 +48,16 @@ func run(words string) Run {
 	}
 	p.Digest.Length = int64(at)
 	return Of(wire.Outcome{Played: p})
+}
+
+// addStack adds a stack such as f<g, and returns its number.
+func addStack(p *wire.Played, calls string) int {
+	var stack []wire.Frame
+	for f := range strings.SplitSeq(calls, "<") {
+		stack = append(stack, wire.Frame{Func: f, Pos: f + ".go:1"})
+	}
+	p.Stacks = append(p.Stacks, stack)
+	return len(p.Stacks)
 }
 
 // runs returns 8 runs, of each text in turn.
@@ -64,6 +75,10 @@ func TestContrast(t *testing.T) {
 		{"the first difference", "f g h i", "f x x i", ">g h"},
 		{"not in most failing runs", "g f|x f", "x f", ""},
 		{"an error path in the same burst", "g +!h x", "x x x", "g >h"},
+		{"one error on its way up", "!f<g.func1<h +!g<h +!h +!other x", "x x x", ">f other"},
+		{"a later error of a caller", "!f<g !g x", "x x x", ">f g"},
+		{"an error in the failing check", "over check !get<serve checked", "over check x checked", ">get"},
+		{"again in another call", "step @f step @f", "step @f step x", ">f(in the call of step 1)"},
 		{"needed, but not enough", "!f x", "!f x|x x|x x", ">f"},
 		{"in most passing runs", "!f x", "!f x|!f x|!f x|x x", ""},
 		{"a final check", "over check g checked h", "over check x checked x", ">h"},

@@ -3,7 +3,7 @@
 //
 // A trait that goes with a failure need not be its cause. Three sorts that are not are left out:
 //
-//   - What first happens during a final check, which reads what has gone wrong before.
+//   - What first happens during a final check, which reads what has gone wrong before. Only its errors count.
 //   - What happens late in the recovery. A failing run repeats its check until its time is over, and so
 //     reaches timers that no passing run does. Only the passing runs count that last as long.
 //   - What any fault or restart brings about. A trait that follows one is counted only in the

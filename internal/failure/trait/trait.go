@@ -2,7 +2,9 @@ package trait
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -33,6 +35,9 @@ const (
 	AfterRestart Phase = "after a restart"      // of the machine that has the trait
 )
 
+// inCall returns the phase in which a server works for the call of a step.
+func inCall(step int) Phase { return Phase(fmt.Sprint("in the call of step ", step)) }
+
 // A Trait is something that a run has done. It names no machine, time or data, so runs compare by it.
 type Trait struct {
 	Kind  Kind
@@ -53,15 +58,41 @@ type Sighting struct {
 	Callers []wire.Frame `json:",omitempty"` // of Func, innermost first, as far as they are known
 	Text    string       // for the reader: the state, the statement, the call or the line
 
+	// In the run of an experiment:
+	Request int  `json:",omitempty"` // 1 + the step for whose call a server does this, or 0
+	Own     bool `json:",omitempty"` // it is part of such a call, or is an error of a final check or of a process that ends
+
 	Printed string `json:"-"` // the line of a Log
 	Ending  string `json:"-"` // what has interrupted the goroutine of a Stack, such as "crash"
 
 	order int   // the index of its record
 	since Phase // the latest phase that any machine has entered
 	moot  bool  // the run has the trait, but this occurrence is no cause
-	fatal bool  // its machine ends right afterwards, and so does the run
+	fatal bool  // it is part of how the failure shows, such as the exit that ends the run
 
 	age, recovered time.Duration // since the latest restart, and since the faults were over; or 0
+}
+
+// Frames returns the place of a sighting and its callers, or nil.
+func (s Sighting) Frames() []wire.Frame {
+	if s.Func == "" {
+		return nil
+	}
+	return slices.Concat([]wire.Frame{{Func: s.Func, Pos: s.Pos}}, s.Callers)
+}
+
+// IsIn reports whether the function of a sighting is on a stack with short names. A site in a function literal has
+// the name of the function around it.
+func (s Sighting) IsIn(stack []wire.Frame) bool {
+	return slices.ContainsFunc(stack, func(f wire.Frame) bool { return f.Func == s.Func || strings.HasPrefix(f.Func, s.Func+".func") })
+}
+
+// Deed returns the text of a sighting for a line whose subject is the machine.
+func (s Sighting) Deed() string {
+	if s.Text == Entered {
+		return "enters the function"
+	}
+	return s.Text
 }
 
 // A Run is what one run has done.
@@ -104,6 +135,8 @@ type Shared struct {
 	Sighting                 // in the first failing run
 	Failing, Passing     int // runs that have it
 	OfFailing, OfPassing int // runs that were compared
+
+	Onward []Sighting `json:",omitempty"` // for an Error, the error paths of its callers that follow at once
 
 	Within    int  `json:",omitempty"` // for a Stack, how many of its Callers tell the runs apart as well
 	Likeliest bool `json:",omitempty"` // this trait is the main suspect

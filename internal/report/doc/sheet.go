@@ -6,7 +6,6 @@ import (
 	"iter"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
 )
@@ -53,29 +52,11 @@ func (e Entry) whole() string { return e.text(len(e.Items)) }
 
 // fit returns as much of the entry as some lines hold.
 func (e Entry) fit(lines int) []string {
-	text := wrap(e.whole())
+	text := wrap(e.whole(), textWidth)
 	for n := min(len(e.Items)-1, lines*textWidth/len("a, ")); n > 0 && len(text) > lines; n-- {
-		text = wrap(e.text(n))
+		text = wrap(e.text(n), textWidth)
 	}
-	if len(text) > lines {
-		text[lines-1] = quote.Cut(strings.Join(text[lines-1:], " "), textWidth-1)
-	}
-	return text[:min(lines, len(text))]
-}
-
-// wrap breaks a text into lines: between items if that leaves a line more than half full, or else between words.
-func wrap(text string) (lines []string) {
-	for utf8.RuneCountInString(text) > textWidth {
-		line := string([]rune(text)[:textWidth+1])
-		end := strings.LastIndexByte(line, ' ')
-		if item := max(strings.LastIndex(line, ", "), strings.LastIndex(line, "; ")); item > len(line)/2 {
-			end = item + 1
-		} else if end <= 0 {
-			end = len(string([]rune(text)[:textWidth]))
-		}
-		lines, text = append(lines, text[:end]), strings.TrimLeft(text[end:], " ")
-	}
-	return append(lines, text)
+	return firstLines(lines, text, textWidth)
 }
 
 // Short returns the entries as text that leaves one of [SheetLines] for a title.
@@ -83,7 +64,7 @@ func (s Sheet) Short() string {
 	type claim struct{ entry, rank int }
 	var claims []claim
 	for i, e := range s {
-		for _, rank := range e.Ranks[:min(len(e.Ranks), len(wrap(e.whole())))] {
+		for _, rank := range e.Ranks[:min(len(e.Ranks), len(wrap(e.whole(), textWidth)))] {
 			claims = append(claims, claim{i, rank})
 		}
 	}
@@ -102,7 +83,7 @@ func (s Sheet) Short() string {
 
 // Long returns the whole entries as text.
 func (s Sheet) Long() string {
-	return s.format(func(i int) []string { return wrap(s[i].whole()) })
+	return s.format(func(i int) []string { return wrap(s[i].whole(), textWidth) })
 }
 
 // format sets the lines of each entry beside its label, which it does not repeat.

@@ -5,15 +5,22 @@ import (
 	"fmt"
 	"strings"
 	"text/tabwriter"
+	"unicode/utf8"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/source"
 )
 
 // Text returns a report for a terminal or a log.
-func Text(r Report) string { return strings.Join(append(textLines(r, MostDetail), ""), "\n") }
+func Text(r Report) string {
+	return strings.Join(append(textLines(r, MostDetail, (*source.Finder).Localize), ""), "\n")
+}
 
-// ScreenLines is the most lines that [Screen] returns.
-const ScreenLines = 40
+// The size of what [Screen] returns. Only its last line may be wider, because that has a command to paste.
+const (
+	ScreenLines   = 40
+	ScreenColumns = 120
+)
 
 // Screen is like [Text], with as much detail as a screen holds. The last line is more, which says how to see the
 // rest.
@@ -21,8 +28,8 @@ func Screen(r Report, more string) string {
 	const room = ScreenLines - 2
 	var lines []string
 	for detail := MostDetail; detail >= 0; detail-- {
-		lines = textLines(func(d *Document) { r(d); d.Gap() }, detail)
-		lines = lines[:max(len(lines)-1, 0)] // without the gap
+		lines = textLines(func(d *Document) { r(d); d.Gap() }, detail, (*source.Finder).Abbreviate)
+		lines = narrow(lines[:max(len(lines)-1, 0)]) // without the gap
 		if len(lines) <= room {
 			break
 		}
@@ -30,13 +37,31 @@ func Screen(r Report, more string) string {
 	return strings.Join(append(lines[:min(len(lines), room)], "", more, ""), "\n")
 }
 
-func textLines(r Report, detail int) (lines []string) {
+// narrow wraps the lines that are wider than a screen. What exceeds three lines is cut.
+func narrow(wide []string) (lines []string) {
+	for _, line := range wide {
+		if utf8.RuneCountInString(line) <= ScreenColumns {
+			lines = append(lines, line)
+			continue
+		}
+		text := strings.TrimLeft(line, " ")
+		margin := line[:min(len(line)-len(text), ScreenColumns/2)]
+		width := ScreenColumns - len(margin) - len(indent)
+		for i, part := range firstLines(3, wrap(text, width), width) {
+			lines = append(lines, margin+strings.Repeat(indent, min(i, 1))+strings.TrimRight(part, " "))
+		}
+	}
+	return lines
+}
+
+// textLines returns the lines of a report, in which a function has replaced the positions.
+func textLines(r Report, detail int, positions func(*source.Finder, string) string) (lines []string) {
 	d := Document{Detail: detail}
 	r(&d)
 	for _, b := range d.blocks {
 		switch {
 		case b.kind != gap && b.kind != heading:
-			text := b.sources.Localize(b.text(textForms))
+			text := positions(b.sources, b.text(textForms))
 			if b.kind == code {
 				text = Indent(text)
 			}
@@ -81,4 +106,27 @@ func split(text string) []string { return strings.Split(strings.TrimSuffix(text,
 // Indent indents each line of a text like code. The result has no final newline.
 func Indent(text string) string {
 	return "    " + strings.ReplaceAll(strings.TrimRight(text, "\n"), "\n", "\n    ")
+}
+
+// wrap breaks a text into lines: between items if that leaves a line more than half full, or else between words.
+func wrap(text string, width int) (lines []string) {
+	for utf8.RuneCountInString(text) > width {
+		line := string([]rune(text)[:width+1])
+		end := strings.LastIndexByte(line, ' ')
+		if item := max(strings.LastIndex(line, ", "), strings.LastIndex(line, "; ")); item > len(line)/2 {
+			end = item + 1
+		} else if end <= 0 {
+			end = len(string([]rune(text)[:width]))
+		}
+		lines, text = append(lines, text[:end]), strings.TrimLeft(text[end:], " ")
+	}
+	return append(lines, text)
+}
+
+// firstLines returns the first n lines of a wrapped text, with an ellipsis if it has more.
+func firstLines(n int, lines []string, width int) []string {
+	if len(lines) <= n {
+		return lines
+	}
+	return append(lines[:n-1], quote.Cut(strings.Join(lines[n-1:], " "), width-1))
 }

@@ -31,7 +31,9 @@ func Causes(d *experiment.Diagnosis, sources *source.Finder, callers int) (all [
 			first = c.Places[0].Stack
 		}
 		if c.Confirmed {
-			code = append(code, doc.F("%s", explain.Confirmation(c)))
+			for _, sentence := range explain.Confirmation(c) {
+				code = append(code, doc.F("%s", sentence))
+			}
 		}
 		all = append(all, Passage{explain.SentenceOf(c, i > 0), code})
 	}
@@ -66,6 +68,7 @@ func (r sections) causeWith(d *doc.Document, callers int) {
 	if last := r.Diagnosis.LastWords; last != nil {
 		d.Code(placeLines(*last, nil, r.Sources, min(callers, 2))...)
 	}
+	d.List(r.Diagnosis.Controls...)
 }
 
 func capital(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
@@ -85,7 +88,7 @@ func stackLines(stack []wire.Frame, sources *source.Finder, callers int) (lines 
 	for i, f := range stack[:min(len(stack), 1+callers)] {
 		call := f.Func + "  " + f.Pos
 		if i == callers {
-			call += callerNames(stack[i+1:], mostCallers)
+			call = withCallers(stack[i:])
 		}
 		if i == 0 {
 			lines = slices.Insert(sourceLine(sources, f.Pos, "    "), 0, doc.F("  in %s", call))
@@ -96,15 +99,16 @@ func stackLines(stack []wire.Frame, sources *source.Finder, callers int) (lines 
 	return lines
 }
 
-// callerNames returns the first of some callers for the end of a line.
-func callerNames(callers []wire.Frame, most int) (text string) {
-	names := make([]string, len(callers))
-	for i, f := range callers {
-		names[i] = f.Func
+// withCallers returns the first call of a stack with its position, and the names of the next callers.
+func withCallers(stack []wire.Frame) string {
+	var names []string
+	for _, f := range stack[1:] {
+		names = append(names, f.Func)
 	}
 	names = slices.Compact(names)
+	text := stack[0].Func + "  " + stack[0].Pos
 	if len(names) > 0 {
-		text = ", from " + strings.Join(names[:min(len(names), most)], ", ")
+		text += ", from " + strings.Join(names[:min(len(names), 4)], ", ")
 	}
 	return text
 }
@@ -115,5 +119,5 @@ func sourceLine(sources *source.Finder, pos, margin string) []doc.Phrase {
 	if len(lines) == 0 {
 		return nil
 	}
-	return []doc.Phrase{doc.F("%s%d | %.160s", margin, n, strings.TrimSpace(lines[0]))}
+	return []doc.Phrase{doc.F("%s%d | %.100s", margin, n, strings.TrimSpace(lines[0]))}
 }

@@ -52,7 +52,7 @@ func (r sections) occasion() string {
 		return ""
 	}
 	places := causes[0].Places
-	if len(places[0].Stack) == 0 || len(places) > 1 && places[1].Role == places[0].Role { // none of several stands for all
+	if occasions[causes[0].Kind] == "" || len(places[0].Stack) == 0 || len(places) > 1 && places[1].Role == places[0].Role { // none of several stands for all
 		return ""
 	}
 	return fmt.Sprintf(occasions[causes[0].Kind], places[0].Callers()[0].Func)

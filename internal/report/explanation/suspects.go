@@ -6,63 +6,40 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/internal/report/doc"
 )
 
 // suspects lists a few things that only failing runs do.
 func (r sections) suspects(d *doc.Document) {
-	most := 1 + d.Detail
+	all, most := r.MainSuspects(), min(2+d.Detail, 6)
 	if len(r.Diagnosis.Confirmed()) > 0 {
 		most = min(most, 3)
 	}
-	for i, s := range mainSuspects(slices.DeleteFunc(slices.Clone(r.Suspects()), r.isInCause), most) {
+	for i, s := range all[:min(len(all), most)] {
 		if i == 0 {
 			d.Line("Suspects, which the failing runs have and the nearest passing ones lack:")
 		}
-		if s.Text == trait.Entered { // the function is on the next line
-			s.Text = "enters the function"
-		}
-		d.Code(doc.F("%.6f %s| %s", s.At.Seconds(), s.Machine, sighted(s.Sighting, s.Phase == trait.AfterRestart)))
-		if s.Func != "" {
-			d.Code(doc.F("  in %s  %s%s", s.Func, s.Pos, callerNames(s.Callers, 3)))
+		d.Code(doc.F("%.6f %s| %s", s.At.Seconds(), s.Machine, doc.If(s.Phase == trait.AfterRestart, "%s, ", s.Phase).Plus("%.90s", s.Deed())))
+		switch {
+		case len(s.Onward) > 0:
+			d.Code(doc.F("  in %s  %s", s.Func, s.Pos), doc.F("  %s", onward(s)))
+		case s.Func != "":
+			d.Code(doc.F("  in %s", withCallers(s.Frames())))
 		}
 	}
 }
 
-// sighted says what has happened.
-func sighted(s trait.Sighting, withPhase bool) doc.Phrase {
-	return doc.If(withPhase, "%s, ", s.Phase).Plus("%.160s", s.Text)
-}
-
-// isInCause reports whether a suspect only repeats a confirmed cause, or a machine's last words.
-func (r sections) isInCause(s trait.Shared) bool {
-	isAt := func(p experiment.Place) bool { return len(p.Stack) > 0 && p.Stack[0].Pos == s.Pos }
-	if d := r.Diagnosis; d != nil && d.LastWords != nil && isAt(*d.LastWords) {
-		return true
+// onward names the functions that handle an error after the first, with the position of the last one.
+func onward(s trait.Shared) string {
+	var names []string
+	for _, o := range s.Onward {
+		names = append(names, o.Func)
 	}
-	return slices.ContainsFunc(r.Diagnosis.Confirmed(), func(c experiment.Cause) bool {
-		return c.Kind == experiment.Crash && s.Kind == trait.Stack || slices.ContainsFunc(c.Places, isAt)
-	})
-}
-
-// mainSuspects returns the likeliest suspect, and then those that are places in the code, in order of time.
-// It overwrites all.
-func mainSuspects(all []trait.Shared, most int) []trait.Shared {
-	chosen := map[trait.Trait]bool{}
-	for _, fits := range []func(trait.Shared) bool{
-		func(s trait.Shared) bool { return s.Likeliest },
-		func(s trait.Shared) bool { return s.Kind == trait.Error && !s.Observed() },
-		func(s trait.Shared) bool { return s.Func != "" && !s.Observed() },
-	} {
-		for _, s := range all {
-			if len(chosen) < most && fits(s) {
-				chosen[s.Trait] = true
-			}
-		}
+	if len(names) > 4 {
+		names = slices.Replace(names, 2, len(names)-2, "…")
 	}
-	return slices.DeleteFunc(all, func(s trait.Shared) bool { return !chosen[s.Trait] })
+	return "then the error path of " + strings.Join(names, ", ") + "  " + s.Onward[len(s.Onward)-1].Pos
 }
 
 // shared lists the traits that failing runs share. If the main suspect is not a place in the code, it
@@ -77,7 +54,7 @@ func (r sections) shared(d *doc.Document) {
 		if s.Likeliest {
 			mark = ">"
 		}
-		if s.Likeliest || s.Kind == trait.Stack {
+		if s.Likeliest || s.Kind == trait.Stack || s.Kind == trait.Error {
 			callers = max(mostCallers, s.Within+1)
 		}
 		sighting(d, fmt.Sprintf("%s %7s %7s", mark, fmt.Sprint(s.Failing, "/", s.OfFailing), fmt.Sprint(s.Passing, "/", s.OfPassing)), s.Sighting, callers)
@@ -87,7 +64,7 @@ func (r sections) shared(d *doc.Document) {
 	}
 	if r.OtherRun && len(r.Shared)+len(r.Moments) > 0 {
 		d.Gap()
-		d.Line("These times are of another failing run: recording its visits changes the one below.")
+		d.Line("These times are of another failing run: an experiment changes the one below.")
 	}
 }
 
@@ -108,7 +85,7 @@ func (r sections) moments(d *doc.Document) {
 // at most the given number of callers.
 func sighting(d *doc.Document, margin string, s trait.Sighting, callers int) {
 	margin += fmt.Sprintf(" %10.6f %s| ", s.At.Seconds(), s.Machine)
-	d.Draw("%s%s", margin, sighted(s, s.Phase != trait.Always))
+	d.Draw("%s%s", margin, doc.If(s.Phase != trait.Always, "%s, ", s.Phase).Plus("%.160s", s.Text))
 	margin = strings.Repeat(" ", len(margin)+2)
 	if s.Func != "" {
 		d.Draw("%sin %s  %s", margin, s.Func, s.Pos)

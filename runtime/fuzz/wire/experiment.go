@@ -29,8 +29,18 @@ type Experiment struct {
 	Spare  Spare    `json:",omitempty"`
 	Except []uint32 `json:",omitempty"`
 
-	// Salt changes all that is random from Step on, except what its power cut loses.
-	Salt uint64 `json:",omitempty"`
+	// Selective lets all messages pass the network fault of Step, apart from those that are sent in the window. If
+	// Machine is set, these have to be from that machine and from a stack in Except.
+	Selective bool `json:",omitempty"`
+
+	// Held is a goroutine of Machine. Once it reaches a point or a system call in the window, it sleeps until the
+	// window ends.
+	Held uint32 `json:",omitempty"`
+
+	// Salt changes all that is random from Step on, except what its power cut loses. With SaltAt it does so only
+	// from that later instant on.
+	Salt   uint64        `json:",omitempty"`
+	SaltAt time.Duration `json:",omitempty"`
 }
 
 const (
@@ -51,7 +61,8 @@ const (
 // A Point is something that a goroutine has just done in the run of an [Experiment], or a mark of a step.
 type Point struct {
 	At        time.Duration
-	Kind      string // one of the constants below, a call that changes or syncs a disk, or another that has failed
+	Began     time.Duration `json:",omitempty"` // when the call of a message began
+	Kind      string        // one of the constants below, "connect", a call that changes or syncs a disk, or another that has failed
 	Machine   string
 	Goroutine uint32 `json:",omitempty"`
 
@@ -60,6 +71,7 @@ type Point struct {
 	Number int `json:",omitempty"`
 
 	Name, To string `json:",omitempty"` // the file, the other machine or the statement; the new name of a rename
+	Data     string `json:",omitempty"` // a quoted excerpt of a message that a Selective experiment selects
 	Err      string `json:",omitempty"` // of a call that has failed
 	Stack    int    `json:",omitempty"` // 1 + an index into Played.Stacks
 	Hash     uint32 `json:",omitempty"` // of that stack

@@ -102,6 +102,9 @@ type Record struct {
 	Pos   string        `json:",omitempty"` // file:line of a site
 	Site  ijon.SiteKind `json:",omitempty"`
 	Stack int           `json:",omitempty"` // of a disk call or a goroutine; see [Played.StackOf]
+
+	// In the census of an Experiment, where the site of an error has a Stack too:
+	Request int `json:",omitempty"` // 1 + the step for whose call a site is reached, or 0
 }
 
 // A RecordKind says what a Record is.

@@ -269,11 +269,11 @@ type Where struct {
 
 // A Call is a system call, as the function of OpCalls hears of it. That is called before each call, with
 // an empty Kind, and its result applies to the call. It is called again if the call has changed or synced the
-// disk, has sent or printed something, or has failed.
+// disk, has sent or printed something, or has failed. A connect that is in progress has the Kind "connect".
 type Call struct {
 	Where
 	Kind     string // one of DiskCalls, CallSend or CallPrint; of another call that has failed, its name
-	Name, To string // the file or the other machine, if that is known; the new name of a rename
+	Name, To string // the file or the other machine, if that is known; a rename's new name, or what a Selected call sends
 	Errno    int
 }
 
@@ -291,7 +291,12 @@ const (
 	SpareLoss       Spare = 1 << iota // what it changes on the disk survives a power cut
 	SpareDiskError                    // it meets no DiskError and no DiskFull
 	SpareBrokenPipe                   // a write to a stream that has been reset seems to succeed
+
+	Selected // the opposite of being spared: what the call sends meets the Selective faults too
 )
+
+// Selective in the To of a Cut, Slow or Lossy fault limits that fault to what Selected calls send.
+const Selective = 1 << 63
 
 // Requests is the bound of a request's number. The request 0 is background work.
 const Requests = 512

@@ -6,7 +6,9 @@ import (
 	"slices"
 	"time"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
@@ -16,10 +18,17 @@ const RecordPoint = 176
 
 // A PointHead is what a record of a point has beyond the fields of an abi.Record.
 type PointHead struct {
+	Began     time.Duration
 	Goroutine uint32
 	Errno     int32
 	Site      int32 // 1 + its number, or 0
 	NameSize  int32
+}
+
+// A Reach is the text of a RecordReached in an experiment.
+type Reach struct {
+	Request uint32
+	Stack   uint32 // a hash, or 0
 }
 
 // An Experiment is a wire.Experiment without pointers, and what its run has counted.
@@ -32,6 +41,11 @@ type Experiment struct {
 	Step, Point int
 	Spare       wire.Spare
 	Salt        uint64
+	SaltAt      time.Duration
+	Selective   bool
+	Held        uint32
+
+	Errors SiteSet // in a census, the sites at which a function begins to handle an error
 
 	exceptions int
 	except     [wire.MaxExceptions]uint32
@@ -48,7 +62,15 @@ func (b *Block) Prepare(x *wire.Experiment, names spec.Roster) {
 	e := &b.Experiment
 	*e = Experiment{
 		On: true, Machine: names.Number(x.Machine), It: names.Number(x.It), From: x.From, Until: x.Until,
-		Sites: x.Sites, Step: x.Step, Point: x.Point, Spare: x.Spare, Salt: x.Salt,
+		Sites: x.Sites, Step: x.Step, Point: x.Point, Spare: x.Spare, Salt: x.Salt, SaltAt: x.SaltAt,
+		Selective: x.Selective, Held: x.Held,
+	}
+	if b.Script.Watch.Census {
+		for i, s := range ijon.Sites() {
+			if s.Kind == ijon.SiteError {
+				e.Errors.Add(i)
+			}
+		}
 	}
 	if e.exceptions = copy(e.except[:], x.Except); e.Sites {
 		b.hearAllSites()
@@ -61,20 +83,23 @@ func (e *Experiment) Within(at time.Duration) bool { return e.From <= at && at <
 // Moves reports whether a step acts at a point, and not at its cue.
 func (e *Experiment) Moves(step int) bool { return e.On && e.Point != 0 && e.Step == step }
 
-// Spares returns the faults that a system call is spared, given its time and the hash of its stack.
-func (e *Experiment) Spares(at time.Duration, stack uint32) wire.Spare {
-	if !e.Within(at) {
+// Spares returns the faults that a system call is spared, given its machine, its time and the hash of its stack.
+func (e *Experiment) Spares(machine int, at time.Duration, stack uint32) wire.Spare {
+	listed := slices.Contains(e.except[:e.exceptions], stack)
+	switch {
+	case !e.Within(at):
 		return 0
-	}
-	if slices.Contains(e.except[:e.exceptions], stack) {
+	case e.Selective && (e.Machine < 0 || e.Machine == machine && listed):
+		return abi.Selected
+	case listed:
 		return 0
 	}
 	return e.Spare
 }
 
-// Seed returns what seeds the cluster from a step on, given the step's own seed.
-func (e *Experiment) Seed(step int, own uint64) uint64 {
-	if e.On && step >= e.Step {
+// Seed returns what seeds the cluster from a step on, given the step's time and its own seed.
+func (e *Experiment) Seed(step int, at time.Duration, own uint64) uint64 {
+	if e.On && step >= e.Step && at >= e.SaltAt {
 		return own ^ e.Salt
 	}
 	return own

@@ -7,7 +7,6 @@ import (
 	"time"
 	"unsafe"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
@@ -19,30 +18,19 @@ import (
 // This file is what a census records beside states, so that runs can be compared. It takes no
 // simulated time, and allocates only in a process that is ending.
 
-// A siteSet has a bit for each site.
-type siteSet [ijon.MaxSites / 64]uint64
-
-// add reports whether the site is new.
-func (s *siteSet) add(site int) bool {
-	word, bit := &s[site/64], uint64(1)<<uint(site%64)
-	absent := *word&bit == 0
-	*word |= bit
-	return absent
-}
-
 // reached has the sites that each machine of this process has recorded in the epoch of its visitLog.
 // It is not on the heap, and a run that is no census does not touch its pages.
-var reached [1 + spec.MaxMachines]siteSet
+var reached [1 + spec.MaxMachines]control.SiteSet
 
 // countSite records a machine's first visit of a site in an epoch, and notes each as its latest.
 func (r *reporter) countSite(m int, l *visitLog, site int) {
 	c := &r.block.Census
 	if l.epoch != 1+c.Epoch {
-		l.epoch, reached[m] = 1+c.Epoch, siteSet{}
+		l.epoch, reached[m] = 1+c.Epoch, control.SiteSet{}
 	}
 	c.Latest[m].Add(control.SiteVisit{Site: site, At: Now()})
-	if reached[m].add(site) {
-		record(abi.Record{Kind: control.RecordReached, Step: int32(c.Epoch), Count: uint32(site)}, "", "")
+	if reached[m].Add(site) {
+		record(abi.Record{Kind: control.RecordReached, Step: int32(c.Epoch), Count: uint32(site)}, "", r.reach(site))
 	}
 }
 

@@ -43,7 +43,7 @@ func (h *Harness) play() (end time.Duration) {
 		last = max(at, soonest())
 		h.block.Status.Acted[i] = last
 		h.noteStep(s, last)
-		h.inject(s, script.Injection{Kind: abi.Reseed, From: spec.Clients | h.names.Servers(), At: last, Until: last, Arg: h.block.Experiment.Seed(i, s.Seed)})
+		h.reseed(s, last)
 		h.markActed(s, last, from)
 		why := h.idleness(s, last, from, to)
 		if h.act(s, last, failing(s, from), to); why != control.Acts {
@@ -255,6 +255,9 @@ func (h *Harness) inject(s *script.Step, f script.Injection) {
 	}
 	h.shared.Faults[len(h.faults)] = abi.Fault{
 		Kind: f.Kind, From: uint64(f.From), To: uint64(f.To), At: int64(f.At), Until: int64(f.Until), Arg: f.Arg, Step: int64(s.Number),
+	}
+	if x := &h.block.Experiment; x.On && x.Selective && x.Step == s.Number && f.To != 0 {
+		h.shared.Faults[len(h.faults)].To |= abi.Selective
 	}
 	h.faults = append(h.faults, f)
 	h.shared.Planned = uint64(len(h.faults))

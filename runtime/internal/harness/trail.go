@@ -38,25 +38,63 @@ func (r *reporter) beginTrail() {
 	must(onCalls(r.systemCall))
 }
 
+// callBegan is when the latest system call of this process began. One that sends a message does not block.
+var callBegan time.Duration
+
 // systemCall is the function of abi.OpCalls.
 func (r *reporter) systemCall(c abi.Call) abi.Spare {
-	x := &r.block.Experiment
+	m, _ := Machine()
 	if c.Kind == "" {
-		if x.Spare == 0 {
-			return 0
-		}
-		return x.Spares(Now(), uint32(c.Stack))
+		r.hold(m, c.Goroutine)
+		callBegan = Now()
+		return r.block.Experiment.Spares(m, callBegan, uint32(c.Stack))
 	}
-	if m, _ := Machine(); m >= 0 {
-		r.point(m, c, 0, c.Errno == 0 && c.Kind != abi.CallPrint)
+	if m >= 0 {
+		r.point(m, c, 0, c.Errno == 0 && c.Kind != abi.CallPrint && c.Kind != "connect")
 	}
 	return 0
+}
+
+// hold puts the calling goroutine to sleep, if it is the one that the experiment holds back.
+func (r *reporter) hold(m int, goroutine uint32) {
+	if x := &r.block.Experiment; x.Held != 0 && x.Held == goroutine && x.Machine == m && x.Within(Now()) {
+		sleepUntil(x.Until)
+	}
+}
+
+// latestReach is memory for reach.
+var latestReach control.Reach
+
+// reach returns what the census of an experiment records of a visit, beside its site. Only errors get a stack,
+// because a run has thousands of other sites.
+func (r *reporter) reach(site int) string {
+	x := &r.block.Experiment
+	if !x.On {
+		return ""
+	}
+	latestReach = control.Reach{Request: uint32(request())}
+	if x.Errors.Has(site) {
+		latestReach.Stack = recordStackOnce(where().Stack)
+	}
+	return unsafe.String((*byte)(unsafe.Pointer(&latestReach)), unsafe.Sizeof(latestReach))
+}
+
+// recordStackOnce records the current stack if its hash is new, and returns the hash as a record has it.
+func recordStackOnce(stack uint64) uint32 {
+	hash := uint32(stack)
+	if known := &recordedStacks[hash>>1%uint32(len(recordedStacks))]; *known != hash && hash != 0 {
+		*known = hash
+		recordStack(stack)
+	}
+	return hash
 }
 
 // sitePoint makes a point of the visit of a site, if the experiment asks for that.
 func (r *reporter) sitePoint(m, site int) {
 	if x := &r.block.Experiment; x.Sites && x.Machine == m && x.Within(Now()) {
-		r.point(m, abi.Call{Where: where(), Kind: wire.PointSite}, 1+site, true)
+		at := where()
+		r.point(m, abi.Call{Where: at, Kind: wire.PointSite}, 1+site, true)
+		r.hold(m, at.Goroutine)
 	}
 }
 
@@ -101,17 +139,25 @@ func (h *Harness) markActed(s *script.Step, at time.Duration, on spec.Set) {
 	}
 }
 
+// reseed makes all that is random follow from the seed of a step, and from the salt of an experiment.
+func (h *Harness) reseed(s *script.Step, at time.Duration) {
+	x := &h.block.Experiment
+	from := func(at time.Duration) {
+		h.inject(s, script.Injection{Kind: abi.Reseed, From: spec.Clients | h.names.Servers(), At: at, Until: at, Arg: x.Seed(s.Number, at, s.Seed)})
+	}
+	from(at)
+	if x.On && x.Step == s.Number && x.SaltAt > at {
+		from(x.SaltAt)
+	}
+}
+
 // pointText is memory for recordPoint.
 var pointText [2048]byte
 
 // recordPoint completes and writes the record of a point, after that of its stack if this is new.
 func recordPoint(r abi.Record, c abi.Call, site int) {
-	r.Kind, r.Count = control.RecordPoint, uint32(c.Stack)
-	if known := &recordedStacks[r.Count>>1%uint32(len(recordedStacks))]; *known != r.Count && r.Count != 0 {
-		*known = r.Count
-		recordStack(c.Stack)
-	}
-	head := control.PointHead{Goroutine: c.Goroutine, Errno: int32(c.Errno), Site: int32(site)}
+	r.Kind, r.Count = control.RecordPoint, recordStackOnce(c.Stack)
+	head := control.PointHead{Began: callBegan, Goroutine: c.Goroutine, Errno: int32(c.Errno), Site: int32(site)}
 	const headSize = int(unsafe.Sizeof(head))
 	head.NameSize = int32(copy(pointText[headSize:len(pointText)/2], c.Name))
 	size := headSize + int(head.NameSize)

@@ -43,6 +43,9 @@ func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
 	if plan.Watch.Visits || plan.Watch.Census {
 		o.Visit, o.Site = r.visit, r.site
 	}
+	if r.block.Experiment.Sites {
+		o.Site = r.site
+	}
 	o.Credit = beginCredit(r.block)
 	if !oneProcess {
 		o.Sample = r.sample

@@ -4,7 +4,9 @@ package timeline
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 	"syscall"
 	"time"
 	"unsafe"
@@ -33,6 +35,8 @@ func (t *transcript) point(f *abi.Record, kind, text string) {
 		if last := len(t.Records) - 1; last >= 0 && t.Records[last].Kind == wire.Printed && t.Records[last].Machine == p.Machine {
 			t.Records[last].Stack = p.Stack
 		}
+	case head.Errno == 0 && (kind == wire.PointSend || kind == "connect"):
+		p.Began, p.Data, p.To = head.Began, excerpt(p.To), ""
 	case head.Errno != 0:
 		p.Err = syscall.Errno(head.Errno).Error()
 		t.Records = append(t.Records, wire.Record{At: p.At, Kind: wire.RecordFailed, Machine: p.Machine, Name: kind, Text: p.Err, Stack: p.Stack})
@@ -43,7 +47,7 @@ func (t *transcript) point(f *abi.Record, kind, text string) {
 // Trail returns the points of an experiment in order of time, and their stacks. The names of files are relative to wd.
 func (t *transcript) Trail(wd string) ([]wire.Point, [][]wire.Frame) {
 	for i := range t.trail {
-		if p := &t.trail[i]; p.Kind != wire.PointSite && p.Kind != wire.PointSend && p.Kind != wire.PointActed && p.Name != "" {
+		if p := &t.trail[i]; p.Kind != wire.PointSite && p.Kind != wire.PointSend && p.Began == 0 && p.Kind != wire.PointActed && p.Name != "" {
 			if p.Name = relative([]byte(p.Name), wd); p.To != "" {
 				p.To = relative([]byte(p.To), wd)
 			}
@@ -51,4 +55,19 @@ func (t *transcript) Trail(wd string) ([]wire.Point, [][]wire.Frame) {
 	}
 	slices.SortStableFunc(t.trail, func(a, b wire.Point) int { return cmp.Compare(a.At, b.At) })
 	return t.trail, t.census.stacks
+}
+
+// excerpt quotes the two ends of a message, because headers often fill its middle.
+func excerpt(data string) string {
+	if data == "" {
+		return ""
+	}
+	end := 24
+	if strings.ContainsFunc(data, func(r rune) bool { return r < '\t' }) { // escapes take four columns
+		end /= 2
+	}
+	if len(data) <= 2*end {
+		return fmt.Sprintf("%q", data)
+	}
+	return fmt.Sprintf("%q…%q", data[:end], data[len(data)-end:])
 }

@@ -25,8 +25,9 @@ func (m *member) endCall(at abi.Where, a Args, did string, r uintptr, errno sysc
 	if spared()&abi.SpareBrokenPipe != 0 && a.Trap == syscall.SYS_WRITE && (errno == syscall.EPIPE || errno == syscall.ECONNRESET) {
 		r, errno = a.C, 0
 	}
+	c := m.k.effectOf(a, did, errno)
 	*simSpared() = 0
-	if c := m.k.effectOf(a, did, errno); c.Kind != "" && !m.ending {
+	if c.Kind != "" && !m.ending {
 		c.Where = at
 		onCall(c)
 	}
