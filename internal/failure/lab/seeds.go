@@ -14,7 +14,6 @@ const (
 	Rating  Seeds = 9       // measure how often a scenario fails, and how often its variants do
 	Trial   Seeds = 1001    // compare the candidates of the shrinker
 	Report  Seeds = 1 << 20 // do the same as Rating for ijongo explain, which has no rate whose runs it could share
-	Further Seeds = 1 << 30 // look for more runs of a rare failure
 )
 
 // Of returns s with the nth seed of the range, not counting the seed that s has.

@@ -68,12 +68,12 @@ func (m *member) join(n *Network, number int, plan *abi.Plan) {
 	if texts, ok := syscall.Getenv(abi.EnvSigns); ok {
 		m.watchOutput(texts)
 	}
+	m.k.Spared = spared
 	if number > 0 {
 		m.know()
 		m.k.Rare = func() { m.wasRare = true }
 		m.k.Did = func(call string) { m.did = call }
 		m.k.Report = m.reportDisk
-		m.k.Spared = spared
 		m.root()
 	} else if inRun && m.run == nil {
 		m.k.files.tree.own = run + "/temporary" // where a snapshot keeps them
