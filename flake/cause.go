@@ -28,6 +28,8 @@ func (f *Flake) sameCause(g *Flake, maxDelay time.Duration) bool {
 	stalls := f.Late() > maxDelay
 	conditions := slices.EqualFunc(f.Conditions, g.Conditions, func(a, b Condition) bool { return a.Name == b.Name })
 	switch {
+	case f.Failure.Outcome != Fail && f.FirstError != nil && g.FirstError != nil && f.FirstError.Pos != g.FirstError.Pos:
+		return false // any error may end in the same hang
 	case conditions && len(f.Conditions) > 0 && slices.Equal(f.With, g.With):
 		return true // a delay only widens the window
 	case stalls != (g.Late() > maxDelay):
@@ -70,10 +72,11 @@ func (f *Flake) simpler(g *Flake, maxDelay time.Duration) bool {
 	if (f.Late() > maxDelay) != (g.Late() > maxDelay) {
 		return f.Late() < g.Late()
 	}
-	if f.Kind == Racy && g.Kind == Racy {
-		return f.Choice != "" && g.Choice == ""
+	if f.Kind == Racy && g.Kind == Racy && (f.Choice == "") != (g.Choice == "") {
+		return g.Choice == ""
 	}
-	return cmp.Or(cmp.Compare(len(f.Needed)+len(f.Conditions), len(g.Needed)+len(g.Conditions)), cmp.Compare(f.Late(), g.Late())) < 0
+	return cmp.Or(cmp.Compare(len(f.Needed)+len(f.Conditions), len(g.Needed)+len(g.Conditions)), cmp.Compare(f.Late(), g.Late()),
+		cmp.Compare(len(g.Race), len(f.Race))) < 0
 }
 
 // quietSeed returns the first seed after one whose world has no delays.

@@ -36,6 +36,10 @@
 // stall. Each cause is a separate [Flake] (cause.go). If tests fail only together, the package
 // first finds which tests are needed (together.go).
 //
+// Last, the package looks for the two statements whose order decides (race.go). It finds the last
+// statement at which holding a goroutine saves the test, and then moves that statement alone among
+// those of the others, until one swap turns the failure into a pass.
+//
 // A run that a bug of the simulator or a lack of the host's resources has spoiled is an error, and
 // ends the search (blame.go).
 //

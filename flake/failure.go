@@ -122,6 +122,23 @@ func (r *Run) judgeBy(u usual) {
 	}
 }
 
+// firstError returns the first error of a top-level test, unless that is the failure of the run. If the test has
+// ended in order, the errors of its other subtests are failures of their own.
+func (r *Run) firstError(test string, u usual) *Failure {
+	for _, e := range r.errors {
+		switch {
+		case topLevel(e.Test) != test, u[e.Test]:
+		case r.Outcome == Fail && e.Test != r.Failure.Test && slices.ContainsFunc(r.all, func(f Failure) bool { return f.Test == e.Test }):
+		case r.Outcome == Race && strings.HasPrefix(e.Pos, "testing.go:"): // it only says that there was a race
+		case e.Pos == r.Pos && strings.HasPrefix(r.Message, e.Message):
+			return nil
+		default:
+			return &e.Failure
+		}
+	}
+	return nil
+}
+
 // fails reports whether f is among the failures of the run, and then makes it r.Failure.
 func (r *Run) fails(f Failure) bool {
 	i := slices.IndexFunc(r.all, f.Same)

@@ -41,6 +41,10 @@ type Flake struct {
 	Choice     Choice      `json:",omitempty"` // of one that is Racy: what decides, if that was found
 	Note       string      `json:",omitempty"` // why it does not count as a failure; set by who judges the search
 
+	FirstError *Failure `json:",omitempty"` // the first error that the test has reported, if that is not Failure
+	Race       []Frame  `json:",omitempty"` // two statements: the test fails in this order, and passes in the other
+	ChosenAt   Frame    `json:",omitzero"`  // the statement that makes the Choice, unless that is Schedule
+
 	World  World  // with the fewest disturbances that make it fail
 	Hash   string // of that run
 	Needed []Disturbance
@@ -56,7 +60,8 @@ type Flake struct {
 
 	ChangesFiles bool `json:",omitempty"` // outside the temporary directory, where they outlast the run
 
-	funcs []string // in the stacks of Needed
+	funcs  []string   // in the stacks of Needed
+	shrunk *reduction // set if the failure may have a Race or a ChosenAt, until the search has looked
 }
 
 // Name is that of the test, subtest or spec that fails.
@@ -105,6 +110,7 @@ func (t *Test) show(f *Flake, r *Run) {
 	if t.members != nil {
 		t.meet(f, r)
 	}
+	f.FirstError = r.firstError(topLevel(f.Test), t.usual)
 }
 
 // explain finds out why a run has failed.
@@ -173,7 +179,11 @@ func (f *Flake) reduce(ctx context.Context, r *reduction) error {
 			r.passing = nil
 		}
 	}
-	if r.test.show(f, r.failing); r.passing == nil || err != nil {
+	r.test.show(f, r.failing)
+	if len(f.Needed) > 0 || len(f.Conditions) == 0 && !f.After {
+		f.shrunk = r
+	}
+	if r.passing == nil || err != nil {
 		return err
 	}
 	f.Parts = part(r.failing.Log, r.passing.Log)

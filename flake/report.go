@@ -27,7 +27,16 @@ type Report struct {
 	Drawn     int // disturbances drawn, also those that were left out
 	Points    int // preemption points passed
 
-	changesFiles bool // outside its temporary directory
+	changesFiles bool        // outside its temporary directory
+	moves        bool        // the binary can move strides, unlike that of an old bundle
+	strides      []*Turn     // those that the world's move asks for
+	errors       []testError // the first one of each test, and some later ones
+}
+
+// A testError is a call of Error or Fatal in package testing.
+type testError struct {
+	Failure
+	at time.Duration
 }
 
 // A Disturbance is an injected delay or preemption of a goroutine.
@@ -85,6 +94,16 @@ func (r *Report) add(fields []string) (err error) {
 		})
 	case fields[0] == "spot" && len(fields) >= 3:
 		r.Spots = append(r.Spots, Spot{Name: uint32(number(fields[1])), Visits: uint32(number(fields[2])), Changed: len(fields) > 3})
+	case fields[0] == "stride" && len(fields) == 5:
+		var s *Turn
+		s, err = parseTurn(strings.Join(fields[1:], "\t"))
+		r.strides = append(r.strides, s)
+	case fields[0] == "error" && len(fields) >= 4:
+		text := strings.ReplaceAll(strings.Join(fields[3:], "\t"), "\x00", "\n")
+		if said := transcribe("    " + text).complaints; len(said) > 0 {
+			f := Failure{Outcome: Fail, Pos: said[0].pos, Message: said[0].text, Test: fields[2]}
+			r.errors = append(r.errors, testError{f, time.Duration(number(fields[1]))})
+		}
 	case fields[0] == "timers":
 		r.timers = true
 	case fields[0] == "children":
@@ -99,6 +118,7 @@ func (r *Report) add(fields []string) (err error) {
 		if len(fields) > 7 {
 			r.Points = number(fields[7])
 		}
+		r.moves = len(fields) > 8
 	default:
 		return fmt.Errorf("unknown line %q", strings.Join(fields, "\t"))
 	}

@@ -254,6 +254,7 @@ func (s *Search) explain(ctx context.Context, t *Trial) error {
 func (s *Search) explainRun(ctx context.Context, t *Trial, known *failure, r *Run) error {
 	runs, always, begin := t.Runs, t.Failed == t.Runs, time.Now()
 	probes := s.Seeds.N > 1 && !known.probed && !slices.ContainsFunc(known.flakes, func(f *Flake) bool { return f.Late() <= s.maxDelay() })
+	earlier := slices.Clone(known.flakes)
 	s.mu.Unlock()
 	f, err := t.why(ctx, r, runs, always)
 	var race *Flake
@@ -262,11 +263,17 @@ func (s *Search) explainRun(ctx context.Context, t *Trial, known *failure, r *Ru
 			race, err = t.explain(ctx, r)
 		}
 	}
+	spent := time.Since(begin)
+	for _, g := range []*Flake{race, f} {
+		if g != nil && err == nil {
+			err = s.pinpoint(ctx, g, known, earlier)
+		}
+	}
 	s.mu.Lock()
 	if err != nil {
 		return err
 	}
-	known.probed, known.spent = known.probed || probes, known.spent+time.Since(begin)
+	known.probed, known.spent = known.probed || probes, known.spent+spent
 	if race != nil {
 		s.learn(t, known, race)
 	}
@@ -275,6 +282,24 @@ func (s *Search) explainRun(ctx context.Context, t *Trial, known *failure, r *Ru
 		t.waiting = slices.DeleteFunc(t.waiting, func(w *Run) bool { return w.World.Seed != f.Seed })
 	}
 	return nil
+}
+
+// pinpoint looks for the statements that decide a flake, unless an earlier one would be shown in its place.
+func (s *Search) pinpoint(ctx context.Context, f *Flake, known *failure, earlier []*Flake) error {
+	r := f.shrunk
+	f.shrunk = nil // it holds the logs of several runs
+	stays := func(g *Flake) bool {
+		named := g.Race != nil || g.ChosenAt.Pos != ""
+		return f.sameCause(g, s.maxDelay()) && !f.simpler(g, s.maxDelay()) && (named || g.simpler(f, s.maxDelay()))
+	}
+	if r == nil || !r.failing.moves || slices.ContainsFunc(earlier, stays) {
+		return nil
+	}
+	budget := min(raceTime, spareTime-known.dueled)
+	d := &duel{ctx: ctx, reduction: &reduction{test: r.test, failing: r.failing, passing: r.passing, runs: raceRuns, time: budget}}
+	d.name(f)
+	known.dueled += budget - d.time
+	return d.err
 }
 
 // learn gives a flake to the test that it is about.

@@ -39,6 +39,7 @@ type failure struct {
 	times  int
 	queued [3]int        // runs to be explained: undisturbed ones, those without a stall, the others
 	spent  time.Duration // on explaining them
+	dueled time.Duration // the CPU time spent on finding the statements that decide
 	probed bool          // a race behind a stall was looked for
 	flakes []*Flake      // one for each cause
 }

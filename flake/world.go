@@ -34,6 +34,8 @@ type World struct {
 	Recipe   Recipe
 	Keep     *Set  // the disturbances to make; nil is all
 	Fork     *Fork // nil is none
+
+	move move
 }
 
 // leakPatience is how long goroutines may outlive their test.
@@ -98,6 +100,7 @@ func (w World) String() string {
 	add(w.Turn > 0, "turn=%dns", w.Turn)
 	add(w.Leaks, "leaks=%v", leakPatience)
 	add(w.Timers > 0, "timers=%dms", w.Timers.Milliseconds())
+	add(w.move != move{}, "move=%v", w.move)
 	for _, h := range w.Recipe {
 		list = append(list, "hold="+h.String())
 	}

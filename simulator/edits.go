@@ -28,6 +28,8 @@ var edits = []edit{
 
 	{file: "testing/testing.go", in: "func (m *M) Run() (", after: "\t\tm.stopAlarm()\n", add: "\t\tsimOutlive()\n",
 		why: "a timer that a test has left would fire during later tests"},
+	{file: "testing/testing.go", in: "func (c *common) log(", before: "\tn.flushPartial()\n", add: "\tsimTestLogs(c.name, s)\n",
+		why: "the log does not tell errors from other lines"},
 
 	// Who runs next.
 	{file: "runtime/proc.go", in: "func findRunnable() (", before: "\t// Check the global runnable queue once in a while to ensure fairness.\n",

@@ -73,7 +73,7 @@ func (r result) end(t testing.TB) (cause, hash string) {
 	t.Helper()
 	lines := strings.Split(strings.TrimSpace(r.report), "\n")
 	f := strings.Split(lines[len(lines)-1], "\t")
-	if len(f) != 8 || f[0] != "end" {
+	if len(f) != 9 || f[0] != "end" {
 		t.Fatalf("report ends with %q\n%s", f, r.out)
 	}
 	return f[1], f[3]

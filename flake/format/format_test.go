@@ -27,7 +27,7 @@ func TestFlakes(t *testing.T) {
 		{Kind: flake.Flaky, Test: "TestBoth", Failed: 2, Runs: 120, Failure: wrong, Needed: []flake.Disturbance{late, lost}},
 		{Kind: flake.Flaky, Test: "TestRough", Failed: 2, Runs: 120, Failure: wrong, Rough: true, Needed: []flake.Disturbance{late, late}},
 		{Kind: flake.Racy, Test: "TestOrder", Failed: 40, Runs: 120, Failure: wrong,
-			Split: &flake.Split{One: &flake.Turn{At: time.Second, Where: read}, Other: &flake.Turn{Where: send}}},
+			Choice: flake.Schedule, Race: []flake.Frame{read, send}},
 		{Kind: flake.Limit, Test: "TestWorld", Failed: 10, Runs: 10, Failure: wrong},
 		{Kind: flake.Loose, Test: "TestChild", Failed: 3, Runs: 120, Failure: wrong, Leaks: []string{"a child process"}},
 	})
@@ -36,7 +36,8 @@ func TestFlakes(t *testing.T) {
 	}
 	const want = `
 RACY   TestOrder  40 of 120  m_test.go:5: got 1, want 2
-       fails without injected delays: the race is lost when (*conn).read (conn.go:12) resumes at 1.000 s, before send (send.go:3)
+       fails without injected delays: it depends on the order of goroutines
+       race: (*conn).read (conn.go:12) runs before send (send.go:3); in the other order the test passes
        again: ijongo test -seed 7 -run '^TestOrder$' .
 FLAKY  TestLate  1 of 120  m_test.go:5: got 1, want 2
        cause: (*conn).read (conn.go:12) is delayed by 125ms at 0.225 s
@@ -116,23 +117,6 @@ func TestJUnit(t *testing.T) {
 </testsuites>`
 	if b.String() != want {
 		t.Errorf("got %s", b.String())
-	}
-}
-
-// Goroutines of the runtime and of package testing are not blamed for a race.
-func TestOrder(t *testing.T) {
-	turn := func(name string) *flake.Turn {
-		return &flake.Turn{At: time.Millisecond, Where: flake.Frame{Func: name, Pos: "f.go:1"}}
-	}
-	for _, c := range []struct{ failing, passing, want string }{
-		{"m.a", "m.b", "the race is lost when a (f.go:1) resumes at 1ms, before b (f.go:1)"},
-		{"m.a", "runtime.runCleanups", "the race is lost when a (f.go:1) resumes at 1ms"},
-		{"testing.(*T).Run", "m.b", "the race is lost unless b (f.go:1) resumes at 1ms"},
-		{"testing.(*T).Run", "runtime.runCleanups", "no decisive scheduling step was found"},
-	} {
-		if got := order(&flake.Split{One: turn(c.failing), Other: turn(c.passing)}); got != c.want {
-			t.Errorf("got %q, want %q", got, c.want)
-		}
 	}
 }
 

@@ -15,6 +15,8 @@ import (
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
+const longest = 160 // characters of a message
+
 // A Text writes flakes for people.
 type Text struct {
 	W     io.Writer
@@ -25,7 +27,6 @@ type Text struct {
 // it. Tests that fail without injected delays come first, then the others by shortest
 // failing delay, and notes last.
 func (t *Text) Flakes(list []*flake.Flake) error {
-	const longest = 160 // characters of a message
 	var b strings.Builder
 	for _, f := range sorted(list) {
 		fmt.Fprintf(&b, "%-6s %s  %d of %d  %s\n", label(f), f.Name(), f.Failed, f.Runs, quote.Cut(f.Failure.String(), longest))
@@ -55,7 +56,21 @@ func label(f *flake.Flake) string {
 
 // explanation is what follows the first line of a flake.
 func explanation(f *flake.Flake, again func(*flake.Flake) string) []string {
-	lines := Why(f)
+	var lines []string
+	if e := f.FirstError; e != nil {
+		in := ""
+		if e.Test != f.Name() {
+			in = ", in " + e.Test
+		}
+		lines = append(lines, fmt.Sprintf("first error%s: %s", in, quote.Cut(e.String(), longest)))
+	}
+	lines = append(lines, Why(f)...)
+	if f.ChosenAt.Pos != "" {
+		lines = append(lines, fmt.Sprintf("choice: made in %s", f.ChosenAt))
+	}
+	if len(f.Race) == 2 {
+		lines = append(lines, fmt.Sprintf("race: %s runs before %s; in the other order the test passes", f.Race[0], f.Race[1]))
+	}
 	if f.ChangesFiles {
 		lines = append(lines, "it changes files outside TMPDIR, and may fail on what an earlier run has left there (use t.TempDir)")
 	}
@@ -69,7 +84,7 @@ func explanation(f *flake.Flake, again func(*flake.Flake) string) []string {
 func Why(f *flake.Flake) []string {
 	switch f.Kind {
 	case flake.Racy:
-		return []string{"fails without injected delays: " + cmp.Or(choices[f.Choice], order(f.Split))}
+		return []string{"fails without injected delays: " + cmp.Or(choices[f.Choice], "no decisive scheduling step was found")}
 	case flake.Broken:
 		if f.Plain == nil {
 			return []string{"fails with every seed"}
@@ -138,29 +153,11 @@ func unsure(f *flake.Flake) string {
 	return "this seed does not reproduce the run: " + loose(f)
 }
 
-// choices describes those that are not a scheduling step.
 var choices = map[flake.Choice]string{
+	flake.Schedule: "it depends on the order of goroutines",
 	flake.MapOrder: "it depends on the order of a map",
 	flake.Select:   "it depends on which ready case a select takes, or which of two equal timers fires first",
 	flake.Random:   "it depends on a random number",
-}
-
-// order says when a race was lost.
-func order(s *flake.Split) string {
-	switch {
-	case s == nil || s.One == nil || bystander(s.One) && bystander(s.Other):
-		return "no decisive scheduling step was found"
-	case bystander(s.One):
-		return fmt.Sprintf("the race is lost unless %s resumes at %s", s.Other.Where, at(s.Other.At))
-	case bystander(s.Other) || s.Other.Where == s.One.Where:
-		return fmt.Sprintf("the race is lost when %s resumes at %s", s.One.Where, at(s.One.At))
-	}
-	return fmt.Sprintf("the race is lost when %s resumes at %s, before %s", s.One.Where, at(s.One.At), s.Other.Where)
-}
-
-// bystander reports whether a turn is missing, or only runs the runtime or package testing.
-func bystander(t *flake.Turn) bool {
-	return t == nil || strings.HasPrefix(t.Where.Func, "runtime.") || strings.HasPrefix(t.Where.Func, "testing.")
 }
 
 // loose says what makes two runs with one seed differ.

@@ -118,15 +118,17 @@ func simPoint() {
 	d.points++
 	step := &getg().simStep
 	step.point()
-	if simRank.on {
+	switch {
+	case simMoving(getg()): // it is about to be held
+	case simRank.on:
 		simRankPoint()
-		return
+	case d.switches != 0 && simOthers() && simMayYield():
+		if x := step.random(simStreams.disturb); x%1e6 < uint64(d.switches) && simDraws(x>>32) {
+			mcall(simPreempt)
+		}
 	}
-	if d.switches == 0 || !simOthers() || !simMayYield() {
-		return
-	}
-	if x := step.random(simStreams.disturb); x%1e6 < uint64(d.switches) && simDraws(x>>32) {
-		mcall(simPreempt)
+	if simMove.on && simMayYield() {
+		mcall(simStrideAtPoint)
 	}
 }
 
@@ -160,8 +162,13 @@ func simPreempt(gp *g) {
 
 // simSendAway ends the turn of gp, which may have it again after some time.
 func simSendAway(gp *g, length int64) {
-	gp.simStep.disturbed = true
 	simReportDisturbance(gp, length)
+	simStepAside(gp, length)
+}
+
+// simStepAside is simSendAway without a line in the report.
+func simStepAside(gp *g, length int64) {
+	gp.simStep.disturbed = true
 	simYields(gp)
 	simTurn.away = length
 	goschedImpl(gp, false)

@@ -129,6 +129,8 @@ func simSet(key, value string) (ok bool) {
 		ok = simKeep(value)
 	case "hold":
 		ok = simAddHold(value)
+	case "move":
+		ok = simSetMove(value)
 	case "turns":
 		simTurn.most, ok = simNumber(value)
 	case "fork":

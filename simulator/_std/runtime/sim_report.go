@@ -19,7 +19,7 @@ type simFile struct {
 	journal bool // its name was given as =NAME
 }
 
-// simReport gets a line for each disturbance, for each leak, for each spot, and for the end.
+// simReport gets a line for each disturbance, leak, spot, listed stride and first error, and for the end.
 // simTrace gets one for each turn.
 var simReport, simTrace simFile
 
@@ -170,6 +170,40 @@ func simLeak(what string) {
 	}
 }
 
+// simErrant is the test whose error was reported last.
+var simErrant string
+
+// simTestLogs notes what a test logs, if that is its first error: in the log, errors look like other lines.
+// It neither allocates nor passes a point, which would change the run.
+//
+//go:linkname simTestLogs
+func simTestLogs(test, text string) {
+	f := &simReport
+	var pc [1]uintptr
+	if !f.open || simCluster.on || getg().sim == 0 || test == simErrant || callers(2, pc[:]) == 0 {
+		return
+	}
+	u, at := newInlineUnwinder(findfunc(pc[0]-1), pc[0]-1)
+	method := stringslite.TrimSuffix(u.srcFunc(at).name(), "f")
+	if method != "testing.(*common).Error" && method != "testing.(*common).Fatal" {
+		return
+	}
+	simErrant = test
+	f.string("error\t")
+	f.number(uint64(simClock.now))
+	f.string("\t")
+	f.string(test)
+	f.string("\t")
+	for text = text[:min(len(text), 4096)]; text != ""; {
+		var line string
+		line, text, _ = simCut(text, '\n')
+		f.string(line)
+		f.string("\x00")
+	}
+	f.string("\n")
+	f.flush() // the process may be killed
+}
+
 // simAsksFor notes that a machine has looked for a variable which it does not have.
 //
 //go:linkname simAsksFor
@@ -201,6 +235,8 @@ func simReportEnd(cause string, code int) {
 		f.number(uint64(simDisturb.drawn))
 		f.string("\t")
 		f.number(simDisturb.points)
+		f.string("\t")
+		f.number(simMove.stride)
 		f.string("\n")
 		f.flush()
 	}
@@ -210,17 +246,20 @@ func simReportEnd(cause string, code int) {
 }
 
 func simTraceTurn(gp *g) {
-	f := &simTrace
-	if !f.open {
-		return
+	if simTrace.open {
+		simTrace.resumes(simTurn.n, gp, simNow(), 4)
 	}
-	f.number(simTurn.n)
+}
+
+// resumes writes the line of a turn or a stride.
+func (f *simFile) resumes(number uint64, gp *g, at int64, frames int) {
+	f.number(number)
 	f.string("\t")
 	f.number(uint64(gp.sim))
 	f.string("\t")
-	f.number(uint64(simNow()))
+	f.number(uint64(at))
 	f.string("\t")
-	f.stack(gp, 4)
+	f.stack(gp, frames)
 	f.string("\n")
 }
 

@@ -68,10 +68,13 @@ func simPick(pp *p) *g {
 			}
 			continue
 		}
-		gp := simChoose()
-		simHurry(gp)
-		if simIsLate(gp) {
-			continue
+		gp := simMoveNext()
+		if gp == nil {
+			gp = simChoose()
+			simHurry(gp)
+			if simIsLate(gp) || simMove.on && simStrideWaits(gp) {
+				continue
+			}
 		}
 		if t.n++; t.n == t.most {
 			sim.cause = "turns"
@@ -80,7 +83,7 @@ func simPick(pp *p) *g {
 		if c := &simCluster; c.on {
 			c.shared.State[c.machine].Made++
 		}
-		if t.n == simFork.turn {
+		if t.n == simFork.turn && !simMove.on {
 			simForkNow()
 		}
 		t.holder.set(gp)

@@ -24,3 +24,7 @@ func simBegin() {
 
 //go:linkname simOutlive runtime.simOutlive
 func simOutlive()
+
+//go:linkname simTestLogs runtime.simTestLogs
+//go:noescape
+func simTestLogs(test, text string)
