@@ -17,6 +17,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // failureFormat is the version of failure.json. Version 0 has no Format and no Files.
@@ -58,17 +59,30 @@ func readRecord(dir string) (*failureRecord, []byte, error) {
 		return nil, nil, err
 	}
 	r := &failureRecord{Failure: &Failure{Dir: dir, Known: true}}
-	err = json.Unmarshal(text, r)
-	switch {
+	return r, text, r.decode(path, text, " (restore it, or delete the directory)")
+}
+
+// decode reads the text of failure.json. An error is a [Damage], with advice if the text is malformed.
+func (r *failureRecord) decode(path string, text []byte, advice string) error {
+	switch err := json.Unmarshal(text, r); {
 	case r.Format < 0 || r.Format > failureFormat:
-		return nil, nil, fmt.Errorf("%s: format %d, this ijongo reads up to %d (upgrade ijongo)", path, r.Format, failureFormat)
-	case err == nil && r.Name == "":
-		err = errors.New("the failure has no Name")
+		return &Damage{path, fmt.Sprintf("format %d, this ijongo reads up to %d (upgrade ijongo)", r.Format, failureFormat)}
+	case err != nil:
+		return &Damage{path, err.Error() + advice}
+	case r.Name == "":
+		return &Damage{path, "the failure has no Name" + advice}
 	}
-	if err != nil {
-		return nil, nil, fmt.Errorf("%s: %w (restore it, or delete the directory)", path, err)
+	return nil
+}
+
+// Decode reads what it takes to run a failure again from the files of its directory, by name.
+func (f *Failure) Decode(files map[string][]byte) error {
+	input, ok := files[inputFile]
+	if !ok || len(input) > wire.MaxInput {
+		return errors.New("its input is missing or too long")
 	}
-	return r, text, nil
+	f.Input, f.Scenario = input, string(files[scenarioFile])
+	return (&failureRecord{Failure: f}).decode(failureFile, files[failureFile], "")
 }
 
 func (r *failureRecord) write(dir string) error {

@@ -16,6 +16,8 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/failure/experiment"
+	"github.com/ijongo/ijongo/internal/failure/judge"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
@@ -57,7 +59,8 @@ type Failure struct {
 	Unfinished   bool     `json:",omitempty"` // minimizing was stopped
 	FirstMessage string   `json:",omitempty"` // as it was found, if minimizing has changed its words
 
-	Fixed time.Time `json:",omitzero"` // when a later campaign has seen it pass
+	Fixed        time.Time `json:",omitzero"`  // when a later campaign has seen it pass
+	Inapplicable bool      `json:",omitempty"` // a later campaign has found that its scenario no longer applies
 
 	CutCode string `json:",omitempty"` // of a kept run that stands for cut ones: the hash of the source that made them
 
@@ -104,15 +107,18 @@ func (f *Failure) inputPath() string { return filepath.Join(f.Dir, inputFile) }
 // Rate returns how often the failure happens again: "12 of 20".
 func (f *Failure) Rate() string { return fmt.Sprintf("%d of %d", f.Hits, f.Runs) }
 
-// Confirmation returns "again in 12 of 20", "not confirmed" or "fixed".
-func (f *Failure) Confirmation() string {
-	switch {
-	case !f.Fixed.IsZero():
-		return "fixed"
-	case f.Unconfirmed:
-		return "not confirmed"
+// Confirmation returns the standing of the failure, such as "again in 12 of 20" or "fixed".
+func (f *Failure) Confirmation() string { return f.Record().Words() }
+
+// Record returns the failure as the judge takes it.
+func (f *Failure) Record() judge.Record {
+	s := judge.Standing{Rate: lab.Rate{Hits: f.Hits, Runs: f.Runs}, Unconfirmed: f.Unconfirmed}
+	if !f.Fixed.IsZero() {
+		s.Result = judge.Fixed
+	} else if f.Inapplicable {
+		s.Result = judge.Inapplicable
 	}
-	return "again in " + f.Rate()
+	return judge.Record{Input: string(f.Input), Key: f.Key, Scenario: f.Scenario, Standing: s}
 }
 
 // Flaky reports whether some run of the input did not fail.

@@ -130,7 +130,8 @@ func (s *search) noteDoubt(name string, v *judge.Verdict) {
 // recheckFailure records whether an earlier failure is fixed. One that was gets a single run, which notices
 // that the fix has been reverted.
 func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) error {
-	stored, wasFixed, runs := judge.Record{Input: string(f.Input), Key: f.Key, Scenario: f.Scenario, Flaky: f.Flaky()}, !f.Fixed.IsZero(), 0
+	stored, runs := f.Record(), 0
+	wasFixed := stored.Result == judge.Fixed
 	if !wasFixed {
 		runs = stored.Runs(repro.ReplayRule, s.desc)
 	}
@@ -141,20 +142,20 @@ func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) er
 		return err
 	case v.Doubt() != "":
 		s.noteDoubt(f.Name, v)
-		return nil
+		return f.settle(v.Result)
 	case v.Result == judge.Fixed && !wasFixed && !v.Outcome.Skipped:
 		s.Logf("%s is fixed: it no longer fails", f.Name)
-		return f.setFixed(time.Now().UTC().Truncate(time.Second))
-	case !v.Failed() || !report:
+		return f.settle(judge.Fixed)
+	case !v.Failed():
 		return nil
+	case !report:
+		return f.settle(judge.Fails)
 	}
 	if o := v.Outcome; !o.FailsWith(f.Key) {
 		s.setAside(aside(wire.Unexamined, "with the input of the earlier failure "+f.Name, o))
 		return nil
 	}
-	if wasFixed {
-		err = f.setFixed(time.Time{})
-	}
+	err = f.settle(judge.Fails)
 	s.reportAgain(f)
 	return err
 }
@@ -233,13 +234,19 @@ func unlessCanceled(err error) error {
 	return err
 }
 
-// setFixed records since when a stored failure passes, or with the zero time that it fails again. Its other
-// files stay as they are.
-func (f *Failure) setFixed(since time.Time) error {
+// settle saves the result of a stored failure, if that has changed. Its other files stay as they are.
+func (f *Failure) settle(result judge.Result) error {
+	if result == f.Record().Result {
+		return nil
+	}
+	f.Fixed, f.Inapplicable = time.Time{}, result == judge.Inapplicable || result == judge.Ineffective
+	if result == judge.Fixed {
+		f.Fixed = time.Now().UTC().Truncate(time.Second)
+	}
 	r, _, err := readRecord(f.Dir)
 	if err != nil {
 		return ignoreMissing(err) // the user has removed it meanwhile
 	}
-	f.Fixed, r.Fixed = since, since
+	r.Fixed, r.Inapplicable = f.Fixed, f.Inapplicable
 	return replaceFailure(f.Dir, func() error { return r.write(f.Dir) })
 }

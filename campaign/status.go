@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/posix"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 )
 
 // A Status is the state of a campaign as its directory shows it, during the campaign or
@@ -31,6 +32,7 @@ type Status struct {
 	Failures []*Failure `json:",omitempty"`
 	Why      *Why       `json:",omitempty"`
 	Damaged  []*Damage  `json:",omitempty"` // files of failures that are missing or have changed
+	Unread   []string   `json:",omitempty"` // an error for each scenario in testdata that cannot be read
 }
 
 // A Sum adds up several campaigns.
@@ -96,8 +98,12 @@ func ReadStatus(dir string) ([]*Status, error) {
 	for _, f := range failures {
 		damaged = append(damaged, f.Damaged...)
 	}
+	_, unread := judge.Committed(info.PackageDir(dir), info.Target)
 	for _, s := range all {
 		s.Damaged = damaged
+		for _, err := range unread {
+			s.Unread = append(s.Unread, err.Error())
+		}
 	}
 	return all, nil
 }

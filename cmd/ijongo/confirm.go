@@ -5,12 +5,9 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"math"
 
-	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/failure/judge"
-	"github.com/ijongo/ijongo/internal/failure/lab"
+	"github.com/ijongo/ijongo/internal/report"
 )
 
 func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
@@ -36,40 +33,17 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	} else if ofScenario {
 		return printVerdict(ctx, out, in, v, nil, "")
 	}
-	var text, again string
-	switch key := quote.Line(v.Outcome.Key); {
-	case v.Result == judge.Fixed:
-		text = describeFix(lab.Rate(in.Recorded.Near), v.Tried-1)
-	case v.Result == judge.FailsOtherwise:
-		text = fmt.Sprintf("not confirmed: %s fails in another way: %s\n", near(in.Path), key)
-	case v.Tried == 1:
-		text = fmt.Sprintf("not fixed: %s fails as before: %s\n", near(in.Path), key)
-	default:
+	text, again := report.Confirmation(in, v), ""
+	if v.Result == judge.Fails && v.Tried > 1 {
 		again = in.Path + ".again"
 		if err := in.Save(again, v.Outcome.Input); err != nil {
 			return err
 		}
-		text = fmt.Sprintf("not fixed: this input passes, but similar input %d fails as before: %s\n%s\n", v.Tried-1, key, arg.command(again, "replay"))
+		text += arg.command(again, "replay") + "\n"
 	}
 	account := in.Account(v)
 	account.Silent = 0 // similar inputs that are not decided have not failed either
 	record := recordOf(in, v.Outcome, account, text)
 	record.Again = again
 	return cmp.Or(out.print("verdict", record, text), exitBy(record.Verdict))
-}
-
-// describeFix says what it is worth that n similar inputs have passed.
-func describeFix(before lab.Rate, n int) string {
-	text := fmt.Sprintf("fixed, as far as %s like it can tell: all pass\n", plural.Of(n, "input"))
-	if before.Runs == 0 {
-		return text + "The failure does not record how many similar inputs failed before the fix, so this may prove little.\n"
-	}
-	miss := "below 1e-9"
-	if p := math.Pow(1-before.Least(), float64(n)); p >= 1e-9 {
-		miss = fmt.Sprintf("of %.2g", p)
-	}
-	return text + fmt.Sprintf(`Before the fix %d of %d failed, so at least %.1f %% of all, with a confidence of 95 %%.
-If the failure were still there and as frequent, all would pass with a probability %s.
-A failure that has only become rarer is easier to miss.
-`, before.Hits, before.Runs, 100*before.Least(), miss)
 }

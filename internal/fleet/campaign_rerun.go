@@ -8,7 +8,6 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
-	"github.com/ijongo/ijongo/internal/fleet/mirror"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -31,7 +30,7 @@ func (m *Campaign) rerunBefore(ctx context.Context, c campaign.Config) (failing 
 	for _, e := range list {
 		for _, record := range e.Records {
 			stored[string(record[shard.InputFile])] = true
-			if f, err := mirror.ParseFailure(record); err == nil && f.Name == e.Name { // the rerun has reported one that cannot be read
+			if f := new(campaign.Failure); f.Decode(record) == nil && f.Name == e.Name { // the rerun has reported one that cannot be read
 				earlier = append(earlier, f)
 			}
 		}
@@ -79,8 +78,8 @@ func newRerunner(c campaign.Config) *rerunner {
 func (r *rerunner) records(ctx context.Context, fails func(*shard.Earlier, shard.Files, wire.Outcome)) rerunFunc {
 	done := make(map[[2]string]bool)
 	return func(e *shard.Earlier, record shard.Files) (shard.Outcome, error) {
-		f, err := mirror.ParseFailure(record)
-		if err != nil {
+		f := new(campaign.Failure)
+		if err := f.Decode(record); err != nil {
 			return "", notRun{err}
 		}
 		key := [2]string{e.Name, string(f.Input)}
@@ -121,6 +120,6 @@ func (r *rerunner) decide(ctx context.Context, j judge.Judge, f *campaign.Failur
 	r.runner.Fresh()
 	j.Harness = repro.Harness{Runner: r.runner, Description: r.desc}
 	j.Binary, j.Dir = r.Target.Binary, r.Target.Dir
-	stored := judge.Record{Input: string(f.Input), Key: f.Key, Scenario: f.Scenario, Flaky: f.Flaky() || f.Unconfirmed}
+	stored := f.Record()
 	return j.Decide(ctx, stored, stored.Runs(repro.ReplayRule, r.desc))
 }

@@ -2,14 +2,17 @@ package report
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/internal/failure/judge"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -85,4 +88,77 @@ func failedBefore(s *scenario.Scenario) string {
 		return fmt.Sprintf("before, it failed only with its own seed and with none of %d others, so this proves little (search again: ijongo fuzz)", s.Seeds)
 	}
 	return fmt.Sprintf("before, it failed with %d of %d", s.Fails, s.Seeds)
+}
+
+// Confirmation says what the runs of an input and of similar ones have shown of a fix.
+func Confirmation(in *stored.Input, v *judge.Verdict) string {
+	key := quote.Line(v.Outcome.Key)
+	switch {
+	case v.Result == judge.Fixed:
+		return describeFix(lab.Rate(in.Recorded.Near), v.Tried-1)
+	case v.Result == judge.FailsOtherwise:
+		return fmt.Sprintf("not confirmed: %s fails in another way: %s\n", near(in.Path), key)
+	case v.Tried == 1:
+		return fmt.Sprintf("not fixed: %s fails as before: %s\n", near(in.Path), key)
+	}
+	return fmt.Sprintf("not fixed: this input passes, but similar input %d fails as before: %s\n", v.Tried-1, key)
+}
+
+// describeFix says what it is worth that n similar inputs have passed.
+func describeFix(before lab.Rate, n int) string {
+	text := fmt.Sprintf("fixed, as far as %s like it can tell: all pass\n", plural.Of(n, "input"))
+	if before.Runs == 0 {
+		return text + "The failure does not record how many similar inputs failed before the fix, so this may prove little.\n"
+	}
+	miss := "below 1e-9"
+	if p := math.Pow(1-before.Least(), float64(n)); p >= 1e-9 {
+		miss = fmt.Sprintf("of %.2g", p)
+	}
+	return text + fmt.Sprintf(`Before the fix %d of %d failed, so at least %.1f %% of all, with a confidence of 95 %%.
+If the failure were still there and as frequent, all would pass with a probability %s.
+A failure that has only become rarer is easier to miss.
+`, before.Hits, before.Runs, 100*before.Least(), miss)
+}
+
+// Release says in a few words what has come of a release, and then the rest.
+func Release(r *stored.Release) (result, detail string) {
+	if r.Err != nil {
+		line, _, _ := strings.Cut(r.Err.Error(), "\n")
+		return "does not build", ": " + strings.TrimSuffix(line, ":")
+	}
+	switch key := ": " + quote.Line(r.Outcome.Key); {
+	case r.Result == judge.Inapplicable:
+		return judge.NoLongerApplies, ": " + quote.Line(r.Why)
+	case r.Result == judge.Ineffective:
+		return judge.NoLongerApplies, ": " + quote.Line(r.Idle[0].Why)
+	case r.Result == judge.Unrepeated:
+		return "does not repeat the recorded run", ": " + quote.Line(r.Departure)
+	case r.Result == judge.FailsOtherwise:
+		return "fails in another way", key
+	case r.Result == judge.Fixed && r.Scenario:
+		return "passes with " + plural.Of(r.Tried, "seed"), ""
+	case r.Result == judge.Fixed:
+		return "passes", fmt.Sprintf(", as do %s and %d random runs", plural.Of(r.Tried-1, "similar run"), r.Random)
+	case r.Random > 0:
+		return "fails", fmt.Sprintf(" in random run %d%s", r.Random, key)
+	case r.Tried > 1 && !r.Scenario:
+		return "fails", fmt.Sprintf(" in similar run %d%s", r.Tried-1, key)
+	default:
+		return "fails", key
+	}
+}
+
+// Releases says which releases fail, and what ends the range on either side.
+func Releases(releases []stored.Release, first, last int) string {
+	text := "only " + releases[first].Version + " fails"
+	if first < last {
+		text = fmt.Sprintf("%s to %s fail", releases[first].Version, releases[last].Version)
+	}
+	for _, i := range []int{first - 1, last + 1} {
+		if 0 <= i && i < len(releases) {
+			result, _ := Release(&releases[i])
+			text += "; " + releases[i].Version + " " + result
+		}
+	}
+	return text
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/verdict"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/report/account"
 	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -30,6 +31,9 @@ func Status(s *campaign.Status) string {
 			coverageRows(d, s)
 			engineRows(d, s.Progress)
 			d.Row("  restarts\t%d", s.Progress.Restarts)
+		}
+		for _, text := range s.Unread {
+			d.Row("  cannot read\t%s", text)
 		}
 	})
 }
@@ -119,7 +123,7 @@ func Failures(failures []*campaign.Failure) string {
 	return doc.Text(func(d *doc.Document) {
 		d.Line("  failures     %d%s", n, doc.If(n < len(distinct), ", and %d fixed", len(distinct)-n))
 		for _, f := range slices.SortedFunc(slices.Values(failures), byKey) {
-			d.Row("    %s\t%s\t%s\t%s\t%s", f.Fault, f.Key, f.Confirmation(), f.Length(),
+			d.Row("    %s\t%s\t%s\t%s\t%s", f.Fault, f.Key, f.Record().Words(), f.Length(),
 				strings.TrimSpace(near(fileOf(f))+"  "+causeOf(f)))
 		}
 	})
@@ -151,7 +155,7 @@ func verdictText(v string, s *campaign.Status) string {
 
 // Current returns the failures that are not fixed.
 func Current(failures []*campaign.Failure) []*campaign.Failure {
-	return slices.DeleteFunc(slices.Clone(failures), func(f *campaign.Failure) bool { return !f.Fixed.IsZero() })
+	return slices.DeleteFunc(slices.Clone(failures), func(f *campaign.Failure) bool { return f.Record().Result == judge.Fixed })
 }
 
 // WithEngine names the engine, unless it is our own.

@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -76,19 +77,28 @@ func (j Judge) mayReport(s *scenario.Scenario, declared []string) (bool, error) 
 		return found, nil
 	}
 	for _, programs := range []string{j.Binary, filepath.Join(filepath.Dir(j.Binary), abi.ProgramLink)} {
-		if found, err := anyFile(programs, "", func(data []byte) bool { return bytes.Contains(data, []byte(name[1])) }); found || err != nil {
+		if found, err := anyFile(programs, "", name[1], func(data []byte) bool { return bytes.Contains(data, []byte(name[1])) }); found || err != nil {
 			return found, err
 		}
 	}
-	return anyFile(root+string(filepath.Separator), ".go", func(source []byte) bool { // the separator follows a link
+	return anyFile(root+string(filepath.Separator), ".go", s.Expect, func(source []byte) bool { // the separator follows a link
 		return bytes.Contains(source, []byte(module.Runtime+"/cluster")) &&
 			slices.ContainsFunc(violatedCall.FindAllSubmatch(source, -1), func(call [][]byte) bool { return expected(string(call[1])) })
 	})
 }
 
-// anyFile reports whether a file with an extension matches, at or below root. It leaves out vendored files and
+// A lookup is the search for a check in one version of a file.
+type lookup struct {
+	path, check    string
+	size, modified int64
+}
+
+// lookups has the result of each lookup, because many scenarios expect the same check, and programs are large.
+var lookups sync.Map
+
+// anyFile reports whether a file with an extension has a check, at or below root. It leaves out vendored files and
 // those that the go command ignores. They are copies of other code, such as the runtime that ijongo init writes.
-func anyFile(root, ext string, matches func([]byte) bool) (found bool, err error) {
+func anyFile(root, ext, check string, matches func([]byte) bool) (found bool, err error) {
 	err = filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
 		switch {
 		case errors.Is(err, fs.ErrNotExist), errors.Is(err, fs.ErrPermission): // nothing has been built from it
@@ -100,8 +110,15 @@ func anyFile(root, ext string, matches func([]byte) bool) (found bool, err error
 		case found || d.IsDir() || d.Name()[0] == '.' || !strings.HasSuffix(path, ext):
 			return nil
 		}
-		data, err := os.ReadFile(path)
-		found = matches(data)
+		info, err := os.Stat(path)
+		if err != nil {
+			return err
+		}
+		once, _ := lookups.LoadOrStore(lookup{path, check, info.Size(), info.ModTime().UnixNano()}, sync.OnceValues(func() (bool, error) {
+			data, err := os.ReadFile(path)
+			return matches(data), err
+		}))
+		found, err = once.(func() (bool, error))()
 		return err
 	})
 	return found, err

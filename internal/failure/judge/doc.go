@@ -8,8 +8,8 @@
 //	verdict.go   the results, and how the runs of a scenario add up to one
 //	checks.go    whether the harness still has the check that a scenario expects
 //
-// Package campaign writes and decodes failure.json, and hands the judge a [Record]. It saves the verdict there,
-// and ijongo status shows that without a run.
+// Package campaign writes and decodes failure.json, and hands the judge a [Record]. It saves the result there,
+// so that ijongo status gets the record's [Standing] without a build.
 //
 // One failing run proves that a failure is there. One passing run proves nothing once the code has changed,
 // because the same input then makes another run. [Failure.Runs] says how many further runs have to pass.

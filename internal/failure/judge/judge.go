@@ -58,6 +58,7 @@ func (j Judge) tryOnce(ctx context.Context, f Failure, n int) (*Verdict, error) 
 	if !isRecord || !remembers {
 		return f.try(ctx, j, n)
 	}
+	r.Standing = Standing{} // a store and a directory may differ in it
 	if old, ok := m[r]; ok && (old.runs == n || old.runs > n && old.Result == Fixed) {
 		return old.Verdict, nil
 	}

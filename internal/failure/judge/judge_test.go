@@ -9,6 +9,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -131,8 +132,8 @@ func TestRecords(t *testing.T) {
 	}{
 		"bytes that fail":    {Record{Input: "x", Key: "lost"}, 1, false, Fails, 2},
 		"bytes that pass":    {Record{Input: "x"}, 0, false, Fixed, 1},
-		"flaky bytes":        {Record{Input: "x", Flaky: true}, 100, false, Fails, 101},
-		"fixed flaky bytes":  {Record{Input: "x", Flaky: true}, 0, false, Fixed, 100},
+		"flaky bytes":        {Record{Input: "x", Standing: Standing{Unconfirmed: true}}, 100, false, Fails, 101},
+		"fixed flaky bytes":  {Record{Input: "x", Standing: Standing{Rate: lab.Rate{Hits: 1, Runs: 20}}}, 0, false, Fixed, 100},
 		"another seed fails": {Record{Input: text, Scenario: text}, 22, false, Fails, 23},
 		"all seeds pass":     {Record{Input: text, Scenario: text}, 0, false, Fixed, 22},
 		"a known failure":    {Record{Input: text, Scenario: text}, 1, true, Known, 2},

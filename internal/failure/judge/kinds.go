@@ -2,6 +2,7 @@ package judge
 
 import (
 	"context"
+	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -152,7 +153,27 @@ func (in Input) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
 type Record struct {
 	Input, Key string
 	Scenario   string // the text of a cluster's scenario; "" if the input has to be converted
-	Flaky      bool   // the input has not failed in every run
+	Standing
+}
+
+// A Standing is what earlier runs have shown of a [Record].
+type Standing struct {
+	Result               // the latest result that was saved: Fails, Fixed or Inapplicable
+	Rate        lab.Rate // the rate at which the input has failed again
+	Unconfirmed bool     // the input has failed once, and has not run again
+}
+
+// Words returns the standing in a few words.
+func (s Standing) Words() string {
+	switch {
+	case s.Result == Fixed:
+		return "fixed"
+	case s.Result == Inapplicable:
+		return "no longer applies"
+	case s.Unconfirmed:
+		return "not confirmed"
+	}
+	return fmt.Sprintf("again in %d of %d", s.Rate.Hits, s.Rate.Runs)
 }
 
 // flakyRuns is how many runs a flaky input has to pass before its failure counts as gone.
@@ -165,7 +186,7 @@ func (r Record) Runs(rule repro.Rule, d *wire.Description) int {
 		return (&Scenario{Scenario: s}).Runs(rule, d)
 	case d.IsCluster():
 		return rule.Runs(lab.Rate{}, d)
-	case r.Flaky:
+	case r.Unconfirmed || r.Rate.Hits != r.Rate.Runs:
 		return flakyRuns - 1
 	}
 	return 0

@@ -21,7 +21,6 @@ import (
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // resultFile has the result that the directory mirrors.
@@ -190,20 +189,6 @@ func (m *Mirror) Failure(ctx context.Context, f *shard.Failure) (string, error) 
 		return "", errors.Join(badFile("failure "+f.Name, err), os.RemoveAll(dir))
 	}
 	return dir, nil
-}
-
-// ParseFailure returns the failure that a shard has sent, with what it takes to run it again.
-func ParseFailure(files shard.Files) (*campaign.Failure, error) {
-	f := new(campaign.Failure)
-	input, ok := files[shard.InputFile]
-	if err := json.Unmarshal(files[failureFile], f); err != nil {
-		return nil, fmt.Errorf("%s: %w", failureFile, err)
-	}
-	if !ok || len(input) > wire.MaxInput {
-		return nil, errors.New("its input is missing or too long")
-	}
-	f.Input, f.Scenario = input, string(files[scenarioFile])
-	return f, nil
 }
 
 func checkFailure(dir, name string) error {

@@ -18,10 +18,8 @@ import (
 )
 
 const (
-	infoFile     = "campaign.json"
-	failuresDir  = "failures"
-	failureFile  = "failure.json"
-	scenarioFile = "failure" + campaign.ScenarioExt
+	infoFile    = "campaign.json"
+	failuresDir = "failures"
 
 	// GoFile is the file of a failure that has its input in the corpus format of go test.
 	GoFile = "input.go-fuzz"

@@ -1,4 +1,4 @@
-package main
+package report
 
 import (
 	"errors"
@@ -9,7 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-func TestDescribeRelease(t *testing.T) {
+func TestRelease(t *testing.T) {
 	verdict := func(r judge.Result, tried int) *judge.Verdict {
 		return &judge.Verdict{Result: r, Tried: tried, Outcome: wire.Outcome{Key: "lost"}, Why: "never", Idle: []wire.Idle{{Why: "no link"}}}
 	}
@@ -24,7 +24,7 @@ func TestDescribeRelease(t *testing.T) {
 		"the scenario no longer applies: never":          {Verdict: verdict(judge.Inapplicable, 9), Scenario: true},
 		"the scenario no longer applies: no link":        {Verdict: verdict(judge.Ineffective, 9), Scenario: true},
 	} {
-		if result, detail := describeRelease(&r); result+detail != want {
+		if result, detail := Release(&r); result+detail != want {
 			t.Errorf("got %q, want %q", result+detail, want)
 		}
 	}
