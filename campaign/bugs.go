@@ -214,7 +214,7 @@ func (r *refiner) findBug(ctx, limited context.Context, j *suspect) (to *bug, se
 	}
 	to, settled, err = r.compare(ctx, limited, w)
 	if !settled {
-		j.Input, j.Played, j.Text = f.Input, nil, f.Text
+		j.Input, j.Played, j.Text, j.Facts = f.Input, nil, f.Text, f.Facts
 	}
 	return to, settled, err
 }

@@ -66,6 +66,8 @@ type Failure struct {
 
 	DefaultFaults bool `json:",omitempty"` // it is of a cluster whose harness names no faults
 
+	Facts *wire.Facts `json:",omitempty"` // the facts of the run that Text is from; nil if they are not known
+
 	// Diagnosis is what experiments say of a cluster's failure; nil if none was made.
 	Diagnosis *experiment.Diagnosis `json:",omitempty"`
 
@@ -100,6 +102,13 @@ type Failure struct {
 func (f *Failure) clone() *Failure {
 	c := *f
 	return &c
+}
+
+// reword takes the text of a smaller input, if there is one. The facts of another run do not apply to it.
+func (f *Failure) reword(text string) {
+	if text != "" && text != f.Text {
+		f.Text, f.Facts = text, nil
+	}
 }
 
 func (f *Failure) inputPath() string { return filepath.Join(f.Dir, inputFile) }

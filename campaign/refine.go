@@ -232,7 +232,7 @@ func (r *refiner) shrink(ctx context.Context, f refinement) error {
 	}
 	set := func(f *Failure, s repro.Shrunk) {
 		f.setInput(s.Input, r.desc)
-		f.Text = cmp.Or(s.Text, f.Text)
+		f.reword(s.Text)
 	}
 	var unsaved, unchecked error
 	saved := time.Now()
@@ -296,7 +296,7 @@ func (r *refiner) trace(ctx context.Context, f *Failure) (fails bool, err error)
 		if o.FailsWith(f.Key) {
 			f.Timeline, f.Records = o.Timeline, o.Records()
 			if o.Played != nil || f.InCopy {
-				f.Text = o.Text // only a run with a timeline knows the values of an annotation
+				f.Text, f.Facts = o.Text, o.Facts // only a run with a timeline knows the values of an annotation
 			}
 			return true, nil
 		}

@@ -1,7 +1,6 @@
 package campaign
 
 import (
-	"cmp"
 	"context"
 	"iter"
 	"strings"
@@ -31,7 +30,7 @@ func Minimize(ctx context.Context, r *Runner, f *Failure, d *wire.Description, c
 		return f.Input, nil
 	}
 	smaller, err := repro.Shrink(ctx, r.harness(d), lab.New(ctx, r, f.counting(counts)), f.Input, repro.Goal{Fault: f.Fault, Tries: f.tries(), Progress: shrunk})
-	f.Text = cmp.Or(smaller.Text, f.Text)
+	f.reword(smaller.Text)
 	return smaller.Input, err
 }
 

@@ -317,7 +317,7 @@ func (t *triage) prefer(ctx context.Context, f *Failure) error {
 	}
 	f.setInput(old.Input, t.desc)
 	f.Original, f.Found, f.FirstMessage = old.Original, old.Found, old.FirstMessage
-	f.Hits, f.Runs, f.Text = old.Hits, old.Runs, o.Text
+	f.Hits, f.Runs, f.Text, f.Facts = old.Hits, old.Runs, o.Text, o.Facts
 	return nil
 }
 
@@ -339,7 +339,7 @@ func (t *triage) newFailure(o wire.Outcome, input []byte) *Failure {
 	f := &Failure{
 		Name: nameOf(o.Key, o.Key), Key: o.Key, Oracle: o.Oracle, State: o.State, Fault: o.Fault, Text: o.Text, Original: input,
 		Setting: t.Folder.info.Setting, Build: t.Folder.info.buildFlags(t.Target.Dir), InCopy: o.Oracle != "" && annotated(o.Oracle, t.desc),
-		former: o.Former, DefaultFaults: o.Played != nil && o.Played.DefaultFaults,
+		Facts: o.Facts, former: o.Former, DefaultFaults: o.Played != nil && o.Played.DefaultFaults,
 	}
 	if s := repro.ScenarioOf(input, t.desc); s != nil {
 		t.Folder.info.Stamp(s, t.Target.Dir, o)

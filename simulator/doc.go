@@ -129,6 +129,7 @@
 // A channel or a WaitGroup has no holder, so the simulator notes a partner: the goroutine that has last used the
 // other end, or that was started after a call of Add (_std/runtime/sim_partner.go). It also keeps the stack of
 // the latest panic, for a server that recovers and logs only the value (_std/runtime/sim_recover.go).
+// For waits that cross machines, it notes the connection that each goroutine has last used (_std/runtime/sim_errand.go).
 //
 // # Experiments
 //

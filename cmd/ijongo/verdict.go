@@ -45,7 +45,7 @@ func recordOf(in *stored.Input, o wire.Outcome, account verdict.Account, more st
 	if r.Verdict == verdict.Failed {
 		r.Key, r.Headline, r.Text = o.Key, o.Key, o.Text
 		if in.IsCluster() {
-			r.Headline = symptom.Headline(o.Key, o.Oracle, o.Text)
+			r.Headline = symptom.Of(o).Headline()
 		}
 		if s := repro.ScenarioOf(o.Input, in.Description); s != nil {
 			r.Seed = &s.Seed

@@ -77,10 +77,10 @@ func (o *Search) inputFailure(d *doc.Document, f *campaign.Failure) {
 func (o *Search) scenarioFailure(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
 	d.Line("--- FAIL: %s: %s", o.Target.Name, headline(f))
 	d.Sources = o.Sources
-	d.Quote(symptom.Brief(f.Text, reportedCalls))
+	d.Quote(symptomOf(f).Message(reportedCalls))
 	d.Gap()
 	d.Fields("steps", stepLines(f, s)...)
-	waits, _ := symptom.Waits(f.Records, f.Text)
+	waits, _ := symptomOf(f).Waits(f.Records)
 	d.Fields("waits", waits[:min(len(waits), reportedWaits)]...)
 	if !o.cause(d, f) {
 		noCause(d, f)
@@ -98,7 +98,7 @@ func (o *Search) scenarioFailure(d *doc.Document, f *campaign.Failure, s *scenar
 func (o *Search) postedFailure(d *doc.Document, f *campaign.Failure) error {
 	title, message := f.Key, f.Text
 	if f.Scenario != "" {
-		title, message = headline(f), symptom.Brief(f.Text, symptom.AllCalls)
+		title, message = headline(f), symptomOf(f).Message(symptom.AllCalls)
 	}
 	d.Heading(3, "%s", doc.Name(title))
 	o.cause(d, f)
@@ -114,7 +114,11 @@ func (o *Search) postedFailure(d *doc.Document, f *campaign.Failure) error {
 	return o.reproduction(d, f)
 }
 
-func headline(f *campaign.Failure) string { return symptom.Headline(f.Key, f.Oracle, f.Text) }
+func headline(f *campaign.Failure) string { return symptomOf(f).Headline() }
+
+func symptomOf(f *campaign.Failure) symptom.Symptom {
+	return symptom.Of(wire.Outcome{Key: f.Key, Oracle: f.Oracle, Text: f.Text, Facts: f.Facts})
+}
 
 // mostInput is the longest input that a comment has, in bytes of its text.
 const mostInput = 4000
@@ -264,7 +268,7 @@ func remarks(d *doc.Document, f *campaign.Failure) {
 		remark(d, "changed", "before shrinking, the message was: "+f.FirstMessage)
 	}
 	if i := slices.IndexFunc(f.Records, isKnown); i >= 0 {
-		known, _, _ := strings.Cut(strings.TrimPrefix(f.Records[i].Text, "known: "), "\n")
+		known, _, _ := strings.Cut(symptom.Bare(f.Records[i]), "\n")
 		remark(d, "note", "it may follow from a known failure earlier in its run: "+known)
 	}
 	if kinds := optionalFaults(f); len(kinds) > 0 {

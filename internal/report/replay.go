@@ -23,7 +23,7 @@ import (
 func Outcome(in *stored.Input, o wire.Outcome, v verdict.Verdict) string {
 	name, title, message := in.Target.Name, o.Key, o.Text
 	if in.IsCluster() {
-		title, message = symptom.Headline(o.Key, o.Oracle, o.Text), symptom.Brief(o.Text, symptom.AllCalls)
+		title, message = symptom.Of(o).Headline(), symptom.Of(o).Message(symptom.AllCalls)
 	}
 	return doc.Text(func(d *doc.Document) {
 		switch {

@@ -71,7 +71,7 @@ func (o *Search) Failed(f *campaign.Failure) (preview string) {
 	}
 	return doc.Text(func(d *doc.Document) {
 		d.Sources = o.Sources
-		lines := symptom.Message(strings.TrimPrefix(f.Text, "violated: "+f.Key+"\n"), reportedCalls)
+		lines := symptom.Lines(symptomOf(f).Detail(), reportedCalls)
 		d.Quote(headline(f) + "\n" + symptom.Text(lines[:min(len(lines), firstLines)]))
 		d.Quote("you can replay its scenario while it is being shrunk: " + near(f.ScenarioPath()))
 	})

@@ -183,6 +183,10 @@ func (r *runner) settle(failed, skipped bool, output string) {
 func violation(f *run.Failure) *wire.Outcome {
 	o := &wire.Outcome{Former: f.Former, Text: f.Text + "\n"}
 	setViolated(o, f.Check, f.State)
+	if f.Facts != nil {
+		facts := *f.Facts
+		facts.Lead, o.Facts = titleOf(o.Key)+facts.Lead, &facts
+	}
 	return o
 }
 
@@ -190,8 +194,10 @@ func violation(f *run.Failure) *wire.Outcome {
 func setViolated(o *wire.Outcome, oracle, state string) {
 	o.Fault, o.Oracle, o.State = wire.Violated, oracle, state
 	o.Key = ijon.ViolationKey(oracle, state)
-	o.Text = "violated: " + o.Key + "\n" + o.Text
+	o.Text = titleOf(o.Key) + o.Text
 }
+
+func titleOf(key string) string { return "violated: " + key + "\n" }
 
 // exit is how the user's function was left.
 type exit struct {

@@ -281,7 +281,7 @@ func (c *client) everywhere(machines []string, read func(at route) (*op, error))
 		case o.rejected():
 			rejected = append(rejected, o)
 		case !o.ok():
-			return conflictOf(machine+" does not answer", o)
+			return &conflict{summary: machine + " does not answer", ops: []*op{o}, unanswered: true}
 		case err != nil:
 			return err
 		}

@@ -3,6 +3,7 @@
 package workload
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 
@@ -43,6 +44,12 @@ func (e *evidence) Values() (values []wire.Value) {
 		values = append(values, v)
 	}
 	return values
+}
+
+// Facts makes it a harness.Factual.
+func (e *evidence) Facts() wire.Facts {
+	findings := e.findings()
+	return wire.Facts{Missing: slices.ContainsFunc(e.all(), func(w written) bool { return findings[w.value].fate == wire.Lost && w.write.ok() })}
 }
 
 func (o *op) outcome() wire.Result {

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 )
 
@@ -93,9 +94,16 @@ func clip(text string) string {
 type conflict struct {
 	summary string
 	ops     []*op // may have nil and duplicates
+
+	unanswered bool // its one operation is a final read that has failed
 }
 
-func conflictOf(summary string, ops ...*op) error { return &conflict{summary, ops} }
+func conflictOf(summary string, ops ...*op) error { return &conflict{summary: summary, ops: ops} }
+
+// Facts makes it a harness.Factual.
+func (c *conflict) Facts() wire.Facts {
+	return wire.Facts{Unanswered: c.unanswered, Stalled: isUnanswered(c)}
+}
 
 // isUnanswered reports whether an error is a conflict in which no operation has succeeded.
 func isUnanswered(err error) bool {

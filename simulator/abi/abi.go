@@ -90,6 +90,8 @@ const (
 
 	OpCalls // a *func(Call) Spare, or a pointer to nil, is called around each system call of this process
 	OpWhere // completes the *Where a
+
+	OpMain // the goroutine runs the main function of its machine; see RecordMain
 )
 
 // Limits of a cluster. Machine 0 is the harness.
@@ -399,6 +401,7 @@ const (
 	RecordIdle     // Step has no effect on the machines in the name; Count says why
 	RecordRace     // the race detector has printed the reports before it, which have no Record
 	RecordPanic    // the stack of a recent panic of the goroutine that prints a line with a text of EnvSigns
+	RecordMain     // the name is the stack of the goroutine of OpMain, when another one ends the process
 )
 
 // An Entry is a line of the journal: a log of the bytes that machines send, receive, write and
@@ -493,6 +496,16 @@ const (
 //
 //	abandoned GOROUTINE
 //	leaked GOROUTINE
+//
+// A wait for a WaitGroup also has lines like those of a partner for the goroutines that have called Add, which
+// begin with "adder". The text of OpDescribe says what the goroutines of a server do with TCP connections:
+//
+//	reads GOROUTINE CONNECTION MACHINE PORT        its latest read has found no data
+//	wrote GOROUTINE CONNECTION MACHINE PORT WAITS  it has written, and has begun so many waits since
+//	serves GOROUTINE CONNECTION READER ANSWERED    it, or one that has started it, has read a request; 0 or 1
+//	accepts GOROUTINE PORT
+//
+// Both ends know a connection by one number. MACHINE and PORT are what was dialed, or 0 at the end that has accepted.
 //
 // An empty line and the stacks of all goroutines follow.
 const (

@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/failure/judge"
+	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -89,7 +90,7 @@ func (in *Input) replayScenario(ctx context.Context, seeds int, timeline bool) (
 		return nil, err
 	}
 	r := &Replay{Outcome: v.Outcome, Verdict: v}
-	hasValues := strings.Contains(r.Text, "ijon: violated: ") // only a run with a timeline records those of an annotation
+	hasValues := symptom.Of(r.Outcome).Annotation // only a run with a timeline records those of an annotation
 	if !timeline && !hasValues || r.Fault == wire.Hang || r.Played != nil && r.Played.Refused != nil {
 		return r, nil
 	}

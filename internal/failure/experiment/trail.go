@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -15,15 +16,15 @@ import (
 type trail struct {
 	*wire.Played
 	fails bool
-	exits bool   // a machine ends by itself
-	text  string // the message of its failure
+	exits bool       // a machine ends by itself
+	facts wire.Facts // the facts of its failure
 }
 
 // trail runs a variant for its points. After an error the trail is empty.
 func (q *inquiry) trail(v variant) trail {
 	v.Trail = true
 	if o := q.lab.One(v.inLab()); o.Played != nil {
-		return trail{o.Played, q.lab.Same(o), o.Oracle == wire.ExitCheck, o.Text}
+		return trail{o.Played, q.lab.Same(o), o.Oracle == wire.ExitCheck, symptom.Of(o).Facts}
 	}
 	return trail{Played: new(wire.Played)}
 }
@@ -91,12 +92,11 @@ func describe(p wire.Point) string {
 // lastWords returns where a machine has printed its last line, if the failure is that it has exited or has
 // printed that line.
 func (t trail) lastWords() *Place {
-	forbidden := strings.Contains(t.text, "a forbidden line") && !strings.Contains(t.text, "recovered from a panic") // which has its stack
-	if exited := strings.Contains(t.text, wire.ExitCheck) && strings.Contains(t.text, ": exit "); !forbidden && !exited {
+	if !t.facts.Exited && (t.facts.Line == "" || t.facts.Recovered) { // a panic has its stack
 		return nil
 	}
 	for _, p := range slices.Backward(t.Trail) {
-		if p.Kind == wire.PointPrint && p.Stack != 0 && strings.Contains(t.text, ": "+p.Machine+": ") {
+		if p.Kind == wire.PointPrint && p.Stack != 0 && p.Machine == t.facts.Machine {
 			place := t.place("prints", p)
 			place.What, place.Stack = "the last log line", trait.Shorten(trait.OutsideLoggers(t.CallersOf(p)))
 			return &place

@@ -20,9 +20,10 @@ import (
 
 // A Report is one failing run, and what other runs say of it.
 type Report struct {
-	Test      string // the fuzz function
-	Key, Text string // of the failure
-	Check     string // that it violates, or ""
+	Test      string      // the fuzz function
+	Key, Text string      // of the failure
+	Check     string      // that it violates, or ""
+	Facts     *wire.Facts // the facts of the failure, or nil
 
 	Sources *source.Finder
 
@@ -100,7 +101,7 @@ func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 		return nil, ErrPasses
 	}
 	r.Key, r.Text, r.Check, r.Records, r.Timeline = o.Key, o.Text, o.Oracle, o.Records(), o.Timeline
-	r.Sources = in.Target.Sources(ctx)
+	r.Facts, r.Sources = o.Facts, in.Target.Sources(ctx)
 	switch {
 	case o.Fault == wire.Hang: // each other run would take as long as the timeout
 	case !r.Cluster:

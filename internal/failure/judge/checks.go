@@ -22,9 +22,6 @@ import (
 // See [wire.Description.Has].
 const StaleScenarios = "stale scenarios"
 
-// forbiddenCheck is the check of Cluster.Forbid. Every program contains its name, so only its declaration counts.
-const forbiddenCheck = "no machine prints a forbidden line"
-
 var (
 	// builtIn matches the keys of the failures that a harness can have without clients and checks: failures of
 	// its machines, and violated annotations.
@@ -73,7 +70,7 @@ func (j Judge) mayReport(s *scenario.Scenario, declared []string) (bool, error) 
 	for _, item := range j.Items {
 		declared = append(declared, item.Kind+" "+item.Name)
 	}
-	if found := slices.ContainsFunc(declared, expected); found || name[1] == forbiddenCheck {
+	if found := slices.ContainsFunc(declared, expected); found || name[1] == wire.ForbiddenCheck { // which every program contains
 		return found, nil
 	}
 	for _, programs := range []string{j.Binary, filepath.Join(filepath.Dir(j.Binary), abi.ProgramLink)} {

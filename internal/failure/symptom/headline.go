@@ -1,21 +1,18 @@
-// Package symptom puts the failure of a cluster into words for a reader: a headline that says what went wrong,
-// and a message with short stacks. What is stored, and what -known matches, stays as the run has reported it.
-//
-// A stored failure has its message only as text, which mixes the words of a check with those of the user's errors
-// and with stacks. So this package reads that text, where reports otherwise get their facts as fields.
 package symptom
 
 import (
 	"regexp"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // badNews has what it means that a check of ijongo does not hold. A check is named after its promise, which
 // as a headline would read as good news.
 var badNews = map[string]string{
-	"no machine ends by itself":            "a machine ends by itself",
+	wire.ExitCheck:                         "a machine ends by itself",
 	"the harness ends in order":            "the harness does not end in order",
-	"no machine prints a forbidden line":   "a machine prints a forbidden line",
+	wire.ForbiddenCheck:                    "a machine prints a forbidden line",
 	"no machine recovers from a panic":     "a machine panics, and recovers",
 	"no machine has a data race":           "a machine has a data race",
 	"no server is deadlocked":              "a server is deadlocked",
@@ -37,7 +34,7 @@ var badNews = map[string]string{
 	"only what was written is read":         "a value is read that nobody wrote",
 	"no value appears twice":                "a value appears twice",
 	"reads never go back":                   "a read goes back in time",
-	"what was written is there":             "an acknowledged write is missing",
+	durableCheck:                            "an acknowledged write is missing",
 	"all reads agree on the order":          "reads disagree on the order",
 	"values keep the order of their writes": "values are not in the order of their writes",
 	"the history is linearizable":           "the history is not linearizable",
@@ -73,16 +70,14 @@ var badNews = map[string]string{
 var (
 	anomaly    = regexp.MustCompile(`^there is no (.* anomaly)$`)
 	annotation = regexp.MustCompile(`^(always|agree|never|unreachable|eventually) `)
-	unanswered = regexp.MustCompile(`^(violated: .*\n)?.*: \S+ does not answer(\n|$)`)
 )
 
-// evidence has what the message of a check contains if its bad news is true. Any other failure of that check
-// is an error of its read.
-var evidence = map[string]string{"what was written is there": " lacks "}
+// durableCheck also fails for an error of its read, or for a value that was never acknowledged.
+const durableCheck = "what was written is there"
 
-// Headline says what has gone wrong in a cluster whose failure has a key and a message. If the run has violated a
-// check, the key is that check and the state in which it was.
-func Headline(key, check, message string) string {
+// Headline says what has gone wrong. The key of a violated check is that check and the state in which it was.
+func (s Symptom) Headline() string {
+	key, check := s.key, s.check
 	state, isCheck := strings.CutPrefix(key, check)
 	if check == "" || !isCheck {
 		return key
@@ -91,9 +86,9 @@ func Headline(key, check, message string) string {
 		state = ": " + state
 	}
 	switch {
-	case unanswered.MatchString(message) && !strings.Contains(badNews[check], "answer"):
+	case s.Unanswered && !strings.Contains(badNews[check], "answer"):
 		return `the check "` + check + `" gets only errors or timeouts` + state
-	case badNews[check] != "" && strings.Contains(message, evidence[check]):
+	case badNews[check] != "" && (check != durableCheck || s.Missing):
 		return badNews[check] + state
 	case anomaly.MatchString(check):
 		name := anomaly.FindStringSubmatch(check)[1]

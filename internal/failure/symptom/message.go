@@ -20,9 +20,9 @@ type Line struct {
 	Pos  string // if it is the innermost call of a stack
 }
 
-// Message returns the text of a failure with a line for each call of a stack, and at most so many for each
+// Lines returns the text of a failure with a line for each call of a stack, and at most so many for each
 // stack. It leaves out the calls of the standard library and of ijongo, and empty lines.
-func Message(text string, calls int) (lines []Line) {
+func Lines(text string, calls int) (lines []Line) {
 	var stack []crash.Frame
 	all := strings.Split(strings.TrimRight(text, "\n"), "\n")
 	for i := 0; i < len(all); i++ {
@@ -69,6 +69,3 @@ func Text(lines []Line) string {
 	}
 	return b.String()
 }
-
-// Brief returns the lines of [Message] as a text.
-func Brief(text string, calls int) string { return Text(Message(text, calls)) }

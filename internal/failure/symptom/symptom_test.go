@@ -21,7 +21,7 @@ func TestHeadline(t *testing.T) {
 		{"a, b and c agree", "a, b and c agree", `the check "a, b and c agree" fails`},
 		{"hang", "", "hang"},
 	} {
-		if got := Headline(test.key, test.check, ""); got != test.want {
+		if got := Of(wire.Outcome{Key: test.key, Oracle: test.check}).Headline(); got != test.want {
 			t.Errorf("the headline of %q is %q, want %q", test.key, got, test.want)
 		}
 	}
@@ -34,7 +34,7 @@ func TestHeadlineClaimsNoLossWithoutOne(t *testing.T) {
 		"a does not answer\n#9 read at a": `the check "` + check + `" gets only errors or timeouts`,
 		"no server leads":                 `the check "` + check + `" fails`,
 	} {
-		if got := Headline(check, check, "violated: "+check+"\n"+check+": "+message); got != want {
+		if got := Of(wire.Outcome{Key: check, Oracle: check, Text: "violated: " + check + "\n" + check + ": " + message}).Headline(); got != want {
 			t.Errorf("the headline of %q is %q, want %q", message, got, want)
 		}
 	}
@@ -83,7 +83,7 @@ net.(*conn).Read(...)
 goroutine B:
     in net.(*conn).Read  /go/src/net/net.go:1
 `
-	if got := Message(text, 2); Text(got) != want || got[1].Pos != "/src/kv/db.go:12" {
+	if got := Lines(text, 2); Text(got) != want || got[1].Pos != "/src/kv/db.go:12" {
 		t.Errorf("got %q", got)
 	}
 }
@@ -99,8 +99,19 @@ func TestWaitsLeaveOutStreams(t *testing.T) {
 		"no answer within 5s":           {stream, lock},
 		"deadlocked\ngoroutine A waits": nil,
 	} {
-		if got, _ := Waits(timeline, message); !slices.Equal(got, want) {
+		if got, _ := Of(wire.Outcome{Text: message}).Waits(timeline); !slices.Equal(got, want) {
 			t.Errorf("with %q: got %q, want %q", message, got, want)
 		}
+	}
+}
+
+func TestOnlyATextWithoutFactsIsRead(t *testing.T) {
+	o := wire.Outcome{Key: "k", Oracle: wire.ExitCheck, Text: "violated: k\n" + wire.ExitCheck + ": a: panic 2\npanic: b lacks it"}
+	if got := Of(o).Detail(); got != "a panics\npanic: b lacks it" {
+		t.Errorf("without facts: %q", got)
+	}
+	o.Facts = new(wire.Facts)
+	if s := Of(o); s.Panicked || s.Missing {
+		t.Errorf("with facts: %+v", s)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
+	failure "github.com/ijongo/ijongo/internal/failure/symptom"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -52,8 +53,9 @@ type reader struct {
 
 // forbiddenLine returns the line of output that the run's violation quotes, or the zero record.
 func forbiddenLine(census wire.Outcome) wire.Record {
+	s := failure.Of(census)
 	for _, rec := range census.Played.Records {
-		if rec.Kind == wire.Logged && strings.Contains(census.Text, ": "+rec.Machine+": "+strings.TrimSpace(rec.Text)+"\n") {
+		if rec.Kind == wire.Logged && s.Line != "" && rec.Machine == s.Machine && strings.TrimSpace(rec.Text) == s.Line {
 			return rec
 		}
 	}

@@ -2,7 +2,6 @@ package explanation
 
 import (
 	"fmt"
-	"strings"
 
 	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
@@ -17,18 +16,22 @@ func (r sections) failure(d *doc.Document) {
 // briefFailure has the message without what the headline says, and with the source at the top of its first stack.
 func (r sections) briefFailure(d *doc.Document) {
 	d.Line("%s: %.300s", r.Test, r.Headline())
-	text, sourced := strings.TrimPrefix(r.Text, "violated: "+r.Key+"\n"), false
-	if r.Check != "" {
-		text = strings.TrimPrefix(text, r.Check+": ")
+	s := r.Symptom()
+	d.Code(doc.AtMost(6+3*d.Detail, r.withSource(symptom.Lines(s.Detail(), 3+d.Detail)))...)
+	for _, l := range s.Circumstances(2 + d.Detail/2) {
+		d.Code(doc.F("%.300s", l.Text))
 	}
-	var lines []doc.Phrase
-	for _, l := range symptom.Message(text, 3+d.Detail) {
+}
+
+func (r sections) withSource(message []symptom.Line) (lines []doc.Phrase) {
+	sourced := false
+	for _, l := range message {
 		lines = append(lines, doc.F("%.300s", l.Text))
 		if l.Pos != "" && !sourced {
 			lines, sourced = append(lines, sourceLine(r.Sources, l.Pos, "      ")...), true
 		}
 	}
-	d.Code(doc.AtMost(4+3*d.Detail, lines)...)
+	return lines
 }
 
 // title names the symptom of a cluster, and the function in which its cause is.
@@ -73,7 +76,11 @@ func (r sections) reproduced(d *doc.Document) {
 
 func (r sections) waits(d *doc.Document) {
 	var lines []doc.Phrase
-	sentences, first := symptom.Waits(r.Records, r.Text)
+	s, most := r.Symptom(), 3+d.Detail
+	if s.Deadlocked != nil { // a part of a cycle explains nothing
+		most = 10
+	}
+	sentences, first := s.Waits(r.Records)
 	for i, sentence := range sentences {
 		lines = append(lines, doc.F("%s", sentence))
 		if i == 0 {
@@ -81,5 +88,5 @@ func (r sections) waits(d *doc.Document) {
 			lines = append(lines, sourceLine(r.Sources, first, "  ")...)
 		}
 	}
-	d.Code(doc.AtMost(3+d.Detail, lines)...)
+	d.Code(doc.AtMost(most, lines)...)
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/web"
 	"github.com/ijongo/ijongo/internal/failure/explain"
 	"github.com/ijongo/ijongo/internal/failure/lab"
+	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/report/explanation"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -59,13 +60,14 @@ func Write(w io.Writer, r *explain.Report) error {
 	return templates.ExecuteTemplate(w, "page.html", p)
 }
 
-// Failure returns the text of the failure, without a first line that repeats the title.
+// Failure returns the text of the failure without what the title says, and who waits for whom.
 func (p *page) Failure() string {
-	first, rest, _ := strings.Cut(p.Message(), "\n")
-	if strings.TrimPrefix(first, "violated: ") != strings.TrimPrefix(p.Key, "violated: ") {
-		rest = p.Message()
+	s := p.Symptom()
+	text := strings.TrimPrefix(s.Detail()+"\n", p.Key+"\n")
+	if p.Cluster {
+		text = symptom.Text(append(symptom.Lines(text, symptom.AllCalls), s.Circumstances(symptom.AllCalls)...))
 	}
-	return strings.TrimRight(rest, "\n")
+	return p.Sources.Abbreviate(strings.TrimRight(text+strings.Join(p.Waits(), "\n"), "\n"))
 }
 
 // Sentences returns what is said of the cause.

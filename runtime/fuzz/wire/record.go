@@ -97,6 +97,7 @@ type Record struct {
 	Hash    uint32 `json:",omitempty"` // of the bytes of a Packet
 	File    string `json:",omitempty"` // the path that a Disk record is about; of a rename, the new one
 	Locked  bool   `json:",omitempty"` // the goroutine of a Remark waits for a lock whose holder is known
+	Bare    string `json:",omitempty"` // the sentence on a waiter, or the message of a known failure, without what Text puts around it
 
 	// In a census:
 	Pos   string        `json:",omitempty"` // file:line of a site

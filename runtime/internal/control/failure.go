@@ -17,15 +17,20 @@ const (
 	ExitCheck    = wire.ExitCheck
 	HarnessCheck = "the harness ends in order"
 
-	ForbiddenCheck = "no machine prints a forbidden line"
+	ForbiddenCheck = wire.ForbiddenCheck
 	RecoveredCheck = "no machine recovers from a panic"
 
 	AnnotationCheck = "the annotations hold" // the key of the failure is that of the annotation
 )
 
-// SetFailure stores the failure that ends the run.
+// failureFormat is that of the stored failure. Package json takes locks, which would change the run.
+const failureFormat = "%q %q %q %q %q %q %q %t %t %t %t %t %t %t."
+
+// SetFailure stores the failure that ends the run, with those of its facts that the harness knows.
 func (d Dir) SetFailure(x run.Failure) error {
-	return os.WriteFile(d.result(), []byte(fmt.Sprintf("%q %q %q", x.Check, x.State, x.Text)), 0o600)
+	f := x.Facts
+	return os.WriteFile(d.result(), fmt.Appendf(nil, failureFormat, x.Check, x.State, x.Text, f.Lead, f.Machine, f.Awaited, f.Line,
+		f.Exited, f.Panicked, f.Ready, f.Unanswered, f.Missing, f.Stalled, f.Chained), 0o600)
 }
 
 // Failure returns that of the run, or nil.
@@ -37,8 +42,11 @@ func (d Dir) Failure() (*run.Failure, error) {
 	if err != nil {
 		return nil, err
 	}
-	x := new(run.Failure)
-	if _, err := fmt.Sscanf(string(text), "%q %q %q", &x.Check, &x.State, &x.Text); err != nil {
+	f := new(wire.Facts)
+	x := &run.Failure{Facts: f}
+	_, err = fmt.Sscanf(string(text), failureFormat, &x.Check, &x.State, &x.Text, &f.Lead, &f.Machine, &f.Awaited, &f.Line,
+		&f.Exited, &f.Panicked, &f.Ready, &f.Unanswered, &f.Missing, &f.Stalled, &f.Chained)
+	if err != nil {
 		return nil, fmt.Errorf("%s is truncated", d.result())
 	}
 	return x, nil

@@ -4,8 +4,10 @@ package control
 
 import (
 	"os"
+	"reflect"
 	"testing"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 )
 
@@ -14,12 +16,12 @@ func TestFailureIsStoredWhole(t *testing.T) {
 	if got, err := dir.Failure(); got != nil || err != nil {
 		t.Fatalf("before a failure: %v, %v", got, err)
 	}
-	want := run.Failure{Check: "two\nlines", Text: "\"\xff\" \n"}
+	want := run.Failure{Check: "two\nlines", Text: "\"\xff\" \n", Facts: &wire.Facts{Machine: "a", Awaited: "is up", Panicked: true, Chained: true}}
 	if err := dir.SetFailure(want); err != nil {
 		t.Fatal(err)
 	}
-	if got, err := dir.Failure(); err != nil || *got != want {
-		t.Errorf("got %q, %v, want %q", got, err, want)
+	if got, err := dir.Failure(); err != nil || !reflect.DeepEqual(*got, want) {
+		t.Errorf("got %+v, %v, want %+v", got, err, want)
 	}
 	if err := os.Truncate(dir.result(), 15); err != nil {
 		t.Fatal(err)

@@ -21,9 +21,13 @@ const (
 	RecordUntracked              // its further changes in this process are not recorded
 )
 
-// RecordWaiters is a kind of record. The text has a line on each goroutine of a machine that seems to be
+// RecordWaiters is a kind of record. The text has a line on each goroutine that seems to be
 // stuck, or to hold up one that is. The name has their positions, line by line.
 const RecordWaiters = 144
+
+// RecordExamined is a kind of record: the examination of a server at the end of a run that has failed. Its
+// numbers differ between equal runs, so the executor replaces all of them by one RecordWaiters.
+const RecordExamined = 145
 
 // A Completion is how an operation has ended.
 type Completion uint32

@@ -227,8 +227,8 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 		err = e.blameConfinement(o.Failure, denial)
 	}
 	if e.violated != "" { // an annotation names the failure, whichever check has noticed it
-		o.Failure = cmp.Or(o.Failure, new(run.Failure))
-		o.Failure.Check, o.Failure.State = e.violated, ""
+		o.Failure = cmp.Or(o.Failure, &run.Failure{Facts: new(wire.Facts)})
+		o.Failure.Check, o.Failure.State, o.Failure.Facts.Annotation = e.violated, "", true
 	}
 	o.Unstable = e.unstable
 	if err == nil && (e.process == nil || !e.searches) {

@@ -34,9 +34,9 @@ func (e *Executor) firstRace(output []byte) (f *run.Failure, _ []byte) {
 		text := title + "\n" + race.Brief()
 		if e.IsKnown(text) || e.IsKnown(ijon.ViolationKey(raceCheck, race.Key())) {
 			control.BlockOf(e.head).Status.Passed.Add(run.Failure{Check: raceCheck, State: race.Key(), Text: race.Brief()})
-			return "known: " + title, false
+			return title, false
 		}
-		f = &run.Failure{Check: raceCheck, State: race.Key(), Text: text}
+		f = &run.Failure{Check: raceCheck, State: race.Key(), Text: text, Facts: &wire.Facts{Lead: raceCheck + ": "}}
 		e.endAt(time.Duration(r.At))
 		return title, true
 	})

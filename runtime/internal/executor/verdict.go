@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/logline"
 	"github.com/ijongo/ijongo/runtime/internal/run"
@@ -36,6 +37,9 @@ func (e *Executor) verdict(ended *os.ProcessState, err error) (failure *run.Fail
 	}
 	if failure == nil {
 		failure, err = e.judge(ended, output)
+	}
+	if failure != nil {
+		output, failure.Facts.Deadlocked = timeline.FollowWaits(output, e.Roster())
 	}
 	e.unsimulated = unsimulatedIn(output)
 	if failure != nil && e.unsimulated != "" {
@@ -67,7 +71,7 @@ func (e *Executor) judge(ended *os.ProcessState, output []byte) (*run.Failure, e
 		return nil, err
 	}
 	if f == nil {
-		f = &run.Failure{Check: control.HarnessCheck, Text: ended.String()}
+		f = &run.Failure{Check: control.HarnessCheck, Text: ended.String(), Facts: new(wire.Facts)}
 	}
 	var report string
 	if state := logline.FormerKey(f.State, e.Roster()); state != f.State {
@@ -80,6 +84,7 @@ func (e *Executor) judge(ended *os.ProcessState, output []byte) (*run.Failure, e
 		if function, stack := timeline.RecoveredPanic(output); function != "" {
 			f.Former, report = ijon.ViolationKey(f.Check, f.State), stack
 			f.State += ", in " + function
+			f.Facts.Recovered = true
 		}
 	}
 	if f.Check == control.HarnessCheck && control.BlockOf(e.head).Status.Violator.Has(0) {
@@ -87,6 +92,12 @@ func (e *Executor) judge(ended *os.ProcessState, output []byte) (*run.Failure, e
 	}
 	if f.State == "" && f.Check == control.ExitCheck {
 		f.State = "without a message"
+	}
+	if f.Check == control.ExitCheck {
+		f.Facts.Main = timeline.MainOf(output, f.Facts.Machine, e.Roster())
+	}
+	if f.Check != control.AnnotationCheck {
+		f.Facts.Lead = f.Check + ": " + f.Facts.Lead
 	}
 	f.Text = describe(f, report)
 	return f, nil

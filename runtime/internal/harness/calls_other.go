@@ -26,6 +26,7 @@ func runInProcess(uint64, func()) error   { return errSystem }
 func last(func() func()) error            { return errSystem }
 func askForExamination(int, bool) error   { return errSystem }
 func awaitCue(time.Duration)              {}
+func markMain()                           {}
 func giveCue()                            {}
 func send(string)                         {}
 func receive(*mail) (string, error)       { return "", errSystem }

@@ -3,11 +3,15 @@
 package harness
 
 import (
+	"errors"
 	"fmt"
 	"os"
+	"slices"
+	"strings"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/logline"
@@ -16,22 +20,49 @@ import (
 )
 
 // Fail ends the run, unless the failure is known. The state, if there is one, tells the failures
-// of one check apart. The causes, of which the detail is made, may be [Evidence]. Any process of
-// the run may call it.
+// of one check apart. The causes, of which the detail is made, may be [Evidence], [Factual] or
+// wire.Facts. Any process of the run may call it.
 func Fail(c *spec.Spec, check, state, detail string, causes ...any) {
 	if isKnown(c, check, state, detail) {
-		record(abi.Record{Kind: abi.RecordSaid}, "", "known: "+check+": "+detail)
+		record(abi.Record{Kind: abi.RecordSaid}, "", check+": "+detail)
 		ownBlock().Status.Passed.Add(run.Failure{Check: check, State: state, Text: detail})
 		return
 	}
 	detail += c.Hint
 	journalValues(causes)
+	var facts wire.Facts
 	aside(func() {
+		facts = factsOf(check, causes)
 		if m, _ := Machine(); m == 0 && ownBlock().Status.Healed {
-			detail += clientWaiters()
+			stuck := clientWaiters()
+			detail, facts.Stalled = detail+stuck, facts.Stalled || stuck != ""
 		}
 	})
-	end(run.Failure{Check: check, State: state, Text: detail})
+	end(run.Failure{Check: check, State: state, Text: detail, Facts: &facts})
+}
+
+// Factual is an error that knows facts of the failure which it causes.
+type Factual interface {
+	error
+	Facts() wire.Facts
+}
+
+// timedChecks are those that fail when something takes too long.
+var timedChecks = []string{spec.AnswersCheck, spec.ProgressCheck, spec.ReadyCheck, answeredCheck, shutdownCheck}
+
+func factsOf(check string, causes []any) (facts wire.Facts) {
+	for _, cause := range causes {
+		switch cause := cause.(type) {
+		case wire.Facts:
+			facts = cause
+		case error:
+			if f, ok := errors.AsType[Factual](cause); ok {
+				facts = f.Facts()
+			}
+		}
+	}
+	facts.Stalled = facts.Stalled || slices.Contains(timedChecks, check)
+	return facts
 }
 
 func (h *Harness) fail(check, detail string) { Fail(h.Spec, check, "", detail) }
@@ -47,14 +78,18 @@ func knownIn(c *spec.Spec, check, state string) bool {
 
 // end ends the run with a failure.
 func end(f run.Failure) {
-	record(abi.Record{Kind: abi.RecordViolation}, "", f.Check+": "+f.Text)
+	text := f.Text
+	if f.Facts.Panicked {
+		text = f.Facts.Machine + " panics" + strings.TrimPrefix(text, f.Facts.Lead)
+	}
+	record(abi.Record{Kind: abi.RecordViolation}, "", f.Check+": "+text)
 	must(control.OwnDir().SetFailure(f))
 	os.Exit(1)
 }
 
 // giveUp ends a run that the harness cannot finish.
 func giveUp(format string, args ...any) {
-	end(run.Failure{Check: control.HarnessCheck, Text: fmt.Sprintf(format, args...)})
+	end(run.Failure{Check: control.HarnessCheck, Text: fmt.Sprintf(format, args...), Facts: new(wire.Facts)})
 }
 
 // must ends a run that cannot go on because of the simulation itself.

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
@@ -33,6 +34,9 @@ const (
 
 	shutdownStarts = 2 // the goroutines from which a failure follows the waits of a shutdown
 )
+
+// chained are the facts of a failure whose text ends with a waits.Chain.
+var chained = wire.Facts{Stalled: true, Chained: true}
 
 // hangs has what machines have said about their goroutines.
 type hangs struct {
@@ -66,7 +70,7 @@ func (h *Harness) examined(m int, at time.Duration, message string) {
 		h.judgeShutdown(m, at, e)
 	default:
 		if waiters := e.AtLocks(); !h.judgeLocks(m, at, e) {
-			recordChain(m, e.Chain(at, waiters...))
+			recordChain(h.names[m], e.Chain(at, waiters...))
 		}
 	}
 }
@@ -96,9 +100,9 @@ func (h *Harness) judgeLocks(m int, at time.Duration, e *waits.Examination) bool
 	}
 	if culprit, chain := e.Culprit(), e.Chain(at, e.AtLocks()...); m == 0 {
 		h.block.Status.Tally.Note("deadlock "+culprit, "a client is deadlocked: "+strings.SplitN(chain.String(), "\n", 2)[0])
-		recordChain(0, chain)
+		recordChain(spec.HarnessName, chain)
 	} else {
-		Fail(h.Spec, spec.DeadlockCheck, culprit, fmt.Sprintf("%s: %s\n%v", h.names[m], what, chain))
+		Fail(h.Spec, spec.DeadlockCheck, culprit, fmt.Sprintf("%s: %s\n%v", h.names[m], what, chain), chained)
 	}
 	return true
 }
@@ -131,7 +135,7 @@ func (h *Harness) judgeShutdown(m int, at time.Duration, e *waits.Examination) {
 	starts = starts[:min(len(starts), shutdownStarts)]
 	switch calm := h.calmBetween(signalled, at, m) == at-signalled && h.reshaped() == ""; {
 	case calm && h.Grace > 0:
-		Fail(h.Spec, shutdownCheck, function, strings.TrimSpace(text+"\n"+e.Chain(at, starts...).String()))
+		Fail(h.Spec, shutdownCheck, function, strings.TrimSpace(text+"\n"+e.Chain(at, starts...).String()), wire.Facts{Chained: len(starts) > 0})
 	case calm:
 		h.block.Status.Tally.Note("shutdown "+function, text+" (set Cluster.Grace to make that a failure)")
 	case h.Grace > 0:
@@ -221,12 +225,12 @@ func (h *Harness) settlesRequests(m int, e *waits.Examination, since time.Durati
 	f, _ := waits.Innermost(e.Stack(w.Goroutine))
 	switch chain, waited := e.Chain(Now(), w.Goroutine), h.calmBetween(w.Since, Now(), m); {
 	case w.Leaked:
-		Fail(h.Spec, spec.RequestCheck, f.Short(), fmt.Sprintf("%s: the client of a request has gone, and nothing can end its wait\n%v", h.names[m], chain))
+		Fail(h.Spec, spec.RequestCheck, f.Short(), fmt.Sprintf("%s: the client of a request has gone, and nothing can end its wait\n%v", h.names[m], chain), chained)
 	case waited >= h.lockPatience():
 		h.block.Status.Tally.Note("request "+f.Func, fmt.Sprintf("a request on %s still waits %v after the faults, although its client has gone: %s",
 			h.names[m], waited.Round(time.Second), chain.Line(w.Goroutine)))
 		h.Excuse("a request that still waits in " + f.Short())
-		recordChain(m, chain)
+		recordChain(h.names[m], chain)
 	default:
 		return false
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
@@ -131,22 +132,22 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 	case h.block.Status.Violator.Has(m):
 		// Nothing excuses this. A known violation would not have ended the process.
 		h.recordOf(m, " has ended: it violates an annotation")
-		end(run.Failure{Check: control.AnnotationCheck, Text: "not on " + h.names[m]})
+		end(run.Failure{Check: control.AnnotationCheck, Text: "not on " + h.names[m], Facts: &wire.Facts{Machine: h.names[m]}})
 	case how == "kill" || how == "power":
 		h.noteDeadline(m, l.began, at)
 		h.recordOf(m, " is down")
 	case how == "exit" && own.had(m, at, at, fault.Graceful):
 		h.recordOf(m, " is down: "+cause)
 	default:
-		h.recordOf(m, " has ended: "+cause)
+		if how == "panic" { // whose exit code says nothing
+			h.recordOf(m, " has ended: panic")
+		} else {
+			h.recordOf(m, " has ended: "+cause)
+		}
 		if excuse := h.excuseOfEnd(m, how, at); excuse != "" {
 			h.Excuse(excuse)
 		} else {
-			var last logline.Message
-			if how == "exit" { // a panic speaks for itself
-				last = h.lastMessage(m)
-			}
-			Fail(h.Spec, control.ExitCheck, last.Key(h.names), h.names[m]+": "+cause+whyExit(cause)+last.Quote(h.names[m]))
+			h.failEnd(m, how, cause)
 		}
 		if how == "panic" {
 			h.checkCrash(m)
@@ -155,6 +156,24 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 	}
 	h.notify()
 	go h.restart(m)
+}
+
+// failEnd reports a process that has ended by itself.
+func (h *Harness) failEnd(m int, how, cause string) {
+	name, awaited := h.names[m], h.lives[m].awaited
+	facts, text := wire.Facts{Machine: name, Exited: how == "exit", Panicked: how == "panic"}, name+": "+cause
+	if len(awaited) > 0 {
+		facts.Awaited = awaited[0]
+	} else {
+		facts.Ready = len(h.Machines[m-1].Readiness) > 0
+	}
+	var last logline.Message
+	if facts.Exited {
+		last = h.lastMessage(m)
+	} else if facts.Panicked { // its report speaks for itself
+		facts.Lead = text
+	}
+	Fail(h.Spec, control.ExitCheck, last.Key(h.names), text+whyExit(cause)+last.Quote(name), facts)
 }
 
 // excuseOfEnd says why a process may end by itself at some time, or returns "".

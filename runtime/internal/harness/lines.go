@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/logline"
@@ -62,7 +63,8 @@ func (h *Harness) checkLine(machine, line string, crashed bool) {
 		if s.Recovered {
 			check = control.RecoveredCheck
 		}
-		Fail(h.Spec, check, logline.Key(line, h.names), machine+": "+logline.Plain(line))
+		key, plain := logline.Key(line, h.names), logline.Plain(line)
+		Fail(h.Spec, check, key, machine+": "+plain, wire.Facts{Machine: machine, Line: plain})
 		return
 	}
 }

@@ -53,7 +53,7 @@ func observe(oneProcess bool) *reporter {
 	run.PassKnownAnnotations(func(v *ijon.Violation) {
 		// Only the first is recorded, as an annotation in a loop would fill the timeline.
 		if !ending && control.BlockOf(control.HeadOf(plan)).Status.Passed.Add(run.Failure{Check: v.Oracle, Text: v.Error()}) {
-			record(abi.Record{Kind: abi.RecordSaid}, "", "known: "+v.Error())
+			record(abi.Record{Kind: abi.RecordSaid}, "", v.Error())
 		}
 	})
 	ijon.OnFail(func(v *ijon.Violation) {
@@ -74,7 +74,7 @@ func observe(oneProcess bool) *reporter {
 				recordGoroutines(plan, began)
 			}
 			if control.BlockOf(control.HeadOf(plan)).Status.Healed {
-				recordWaiters(dir)
+				recordExamination(dir)
 			}
 			must(dir.WriteFeedback(all))
 		}

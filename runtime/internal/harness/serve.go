@@ -37,13 +37,17 @@ func Serve(c *spec.Spec, number int) {
 //go:noinline
 func MainOf(main func()) func() {
 	return func() {
+		markMain()
 		main()
 		fmt.Fprintln(os.Stderr, logline.MainReturns)
 	}
 }
 
 // ObserveProgram is Serve for a machine that has a main function of its own.
-func ObserveProgram() { observe(false) }
+func ObserveProgram() {
+	observe(false)
+	markMain()
+}
 
 // Repeat is the process of a cluster that has only one. It calls lead for each run, and ends when
 // a run fails or the executor asks for no more.

@@ -11,8 +11,11 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/internal/waits"
 )
 
@@ -33,7 +36,8 @@ func (h *Harness) stuck() {
 	}
 	e := waits.Read(describeOwn())
 	starts := goroutinesIn(e, (*Harness).await, (*Harness).check, (*Harness).work, (*Harness).setUp, (*Harness).call)
-	giveUp("%s has not returned for %v (give it a timeout)\n%v", what, checkTimeout, e.Chain(Now(), starts...))
+	text := fmt.Sprintf("%s has not returned for %v (give it a timeout)\n%v", what, checkTimeout, e.Chain(Now(), starts...))
+	end(run.Failure{Check: control.HarnessCheck, Text: text, Facts: &wire.Facts{Stalled: true, Chained: len(starts) > 0}})
 }
 
 // goroutinesIn returns those that are in one of some functions, and have called code of the user's from there.
@@ -59,7 +63,7 @@ func clientWaiters() string {
 	if len(starts) == 0 {
 		return ""
 	}
-	recordChain(0, e.Chain(now, starts...))
+	recordChain(spec.HarnessName, e.Chain(now, starts...))
 	return fmt.Sprintf("\n(the client may be stuck: it waits %s)", waits.Where(e.Stack(starts[0])))
 }
 
@@ -76,34 +80,18 @@ func waitsOutsideIjongo(stack string) bool {
 // isOperation reports whether this module has called the code of a goroutine. The others are a library's own.
 func isOperation(stack string) bool { return strings.Contains(stack, "\n"+ownModule) }
 
-// handlers are parts of the functions from which servers handle requests that another goroutine has read.
-var handlers = []string{"net/http.HandlerFunc.ServeHTTP(", "net/http.serverHandler.ServeHTTP(", "grpc.(*Server).processUnaryRPC("}
-
-// recordWaiters records which goroutines of an ending server are stuck, if the run has failed: at a lock,
-// or with a request. That has no other sign than that the server does not answer.
-func recordWaiters(dir control.Dir) {
+// recordExamination records the waits of an ending server, if the run has failed. A goroutine that is stuck
+// has no other sign than that the server does not answer.
+func recordExamination(dir control.Dir) {
 	aside(func() {
-		if m, _ := Machine(); m <= 0 || !dir.Failed() {
-			return
+		if m, _ := Machine(); m > 0 && dir.Failed() {
+			record(abi.Record{Kind: control.RecordExamined}, "", describeOwn())
 		}
-		e, now := waits.Read(describeOwn()), Now()
-		withRequest := e.Select(func(stack string, w *waits.Wait) bool {
-			if _, ofSystem := waits.Innermost(stack); w == nil || !ofSystem || now-w.Since < waits.Stuck {
-				return false
-			}
-			for _, handler := range handlers {
-				if strings.Contains(stack, handler) {
-					return true
-				}
-			}
-			return w.Owes
-		})
-		recordChain(0, e.Chain(now, append(e.AtLocks(), withRequest...)...))
 	})
 }
 
-// recordChain adds a chain to the timeline. Machine 0 is that of the caller.
-func recordChain(machine int, c *waits.Chain) {
-	positions, sentences := c.Lines()
-	record(abi.Record{Kind: control.RecordWaiters, Machine: uint8(machine)}, positions, sentences)
+// recordChain adds the chain of one machine to the timeline.
+func recordChain(machine string, c *waits.Chain) {
+	positions, sentences := c.Lines(machine)
+	record(abi.Record{Kind: control.RecordWaiters}, positions, sentences)
 }

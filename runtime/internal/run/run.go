@@ -95,9 +95,10 @@ type Outcome struct {
 
 // A Failure is a check that does not hold.
 type Failure struct {
-	Check, State string // group failures
-	Former       string // the key that earlier releases gave it, if that is another
-	Text         string // the details; the executor adds the check, and any traceback
+	Check, State string      // group failures
+	Former       string      // the key that earlier releases gave it, if that is another
+	Text         string      // the details; the executor adds the check, and any traceback
+	Facts        *wire.Facts // nil if only the text is known
 }
 
 // A Withdrawal is a failure that a correct system may have too.

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
@@ -171,11 +173,34 @@ func digest(data []byte) uint32 {
 	return h.Sum32()
 }
 
-// shownBytes is how many bytes of a packet without text a timeline has.
-const shownBytes = 16
+// How much of a packet a timeline has.
+const shownBytes, shownRunes = 16, 200
 
-// describe returns the text that a packet begins with, or the names in it, or its first bytes.
+// asText returns a packet that is text as one line, without the headers of HTTP. For any other it returns "".
+func (p packet) asText() string {
+	text, cut := string(p.data), len(p.data) < p.size
+	if cut { // perhaps within a character
+		text = strings.TrimRight(text, string(utf8.RuneError))
+	}
+	if !utf8.ValidString(text) || strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsPrint(r) && !unicode.IsSpace(r) }) {
+		return ""
+	}
+	if first, _, _ := strings.Cut(text, "\r\n"); strings.Contains(first, "HTTP/") {
+		_, body, _ := strings.Cut(text, "\r\n\r\n")
+		text = first + " " + body
+	}
+	line := []rune(strings.Join(strings.Fields(text), " "))
+	if len(line) > shownRunes || cut && len(line) > 0 {
+		return string(line[:min(len(line), shownRunes)]) + " …"
+	}
+	return string(line)
+}
+
+// describe returns the text that a packet is or begins with, or the names in it, or its first bytes.
 func (p packet) describe() string {
+	if text := p.asText(); text != "" {
+		return text
+	}
 	switch text, size := strings.TrimRight(p.text, " "), bytesText(uint64(p.size)); {
 	case text == "" && p.size > shownBytes:
 		return fmt.Sprintf("%s: % x …", size, p.data[:shownBytes])

@@ -98,3 +98,21 @@ func TestLosses(t *testing.T) {
 		t.Errorf("got\n%s\nwant %d lines, the last for 16 more", got, maxLosses)
 	}
 }
+
+func TestTextIsShownAsText(t *testing.T) {
+	for data, want := range map[string]string{
+		"*2\r\n$3\r\nv17\r\n$3\r\nv18\r\n": "*2 $3 v17 $3 v18",
+		"VALUE k 0 2\r\nv1\r\nEND\r\n":     "VALUE k 0 2 v1 END",
+		"ok":                               "ok",
+		"größe\t7\n":                       "größe 7",
+		"HTTP/1.1 200 OK\r\nA: b\r\n\r\n[\n 7\n]": "HTTP/1.1 200 OK [ 7 ]",
+		strings.Repeat("€", 400):                  strings.Repeat("€", shownRunes) + " …",
+		"\r\n":                                    "2 bytes: 0d 0a",
+		"\x1b[m":                                  "3 bytes: 1b 5b 6d",
+		"a\xff":                                   "2 bytes: 61 ff",
+	} {
+		if got := (packet{size: len(data), data: []byte(data[:min(len(data), 1024)])}).describe(); got != want {
+			t.Errorf("%q is shown as %q, want %q", data, got, want)
+		}
+	}
+}

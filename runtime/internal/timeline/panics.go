@@ -9,7 +9,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/logline"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/internal/waits"
 )
 
@@ -42,6 +44,22 @@ func RecoveredPanic(output []byte) (function, stack string) {
 		return "", ""
 	}
 	return f.Short(), "\nthe goroutine had recovered from a panic:\n" + strings.TrimSpace(stack)
+}
+
+// MainOf returns where the main function of a machine was when another goroutine ended its last process, or nil.
+func MainOf(output []byte, machine string, names spec.Roster) (stack []wire.Frame) {
+	text := ""
+	Frames(output, func(string) {}, func(r *abi.Record, name, _ string) {
+		if r.Kind == abi.RecordMain && names[r.Machine] == machine {
+			text = name
+		} else if r.Kind == abi.RecordLifecycle && r.Count == control.MachineUp && name == machine {
+			text = ""
+		}
+	})
+	for _, f := range waits.Calls(text) {
+		stack = append(stack, wire.Frame{Func: f.Func, Pos: f.Pos})
+	}
+	return stack
 }
 
 // ownValue matches the message of an agree annotation that has only the value of its own process.

@@ -113,8 +113,13 @@ func (t *transcript) frame(f *abi.Record, name, text string) {
 	case abi.RecordPrinted:
 		t.printed(&t.open[f.Machine], r)
 		return
-	case control.RecordInvoked, control.RecordCompleted, control.RecordTaken, control.RecordUntracked, abi.RecordPanic:
+	case control.RecordInvoked, control.RecordCompleted, control.RecordTaken, control.RecordUntracked, control.RecordExamined,
+		abi.RecordPanic, abi.RecordMain:
 		return
+	case abi.RecordSaid:
+		if name == "" {
+			r.Bare, r.Text = text, "known: "+text
+		}
 	case control.RecordPoint:
 		t.point(f, name, text)
 		return
@@ -159,7 +164,7 @@ func (t *transcript) waiters(r wire.Record) {
 	for i, line := range strings.Split(r.Text, "\n") {
 		if line != "" {
 			pos, locked := strings.CutPrefix(positions[i], waits.LockMark)
-			t.Records = append(t.Records, wire.Record{At: r.At, Kind: wire.Remark, Name: wire.RemarkWaiters, Pos: pos, Locked: locked, Text: "(on " + r.Machine + ", " + line + ")"})
+			t.Records = append(t.Records, wire.Record{At: r.At, Kind: wire.Remark, Name: wire.RemarkWaiters, Pos: pos, Locked: locked, Bare: line, Text: "(" + line + ")"})
 		}
 	}
 }

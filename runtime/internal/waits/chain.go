@@ -3,6 +3,7 @@
 package waits
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,7 +16,8 @@ import (
 // The bounds of a chain.
 const (
 	mostStarts   = 4  // goroutines from which it is followed
-	mostLinks    = 10 // goroutines in all
+	mostLinks    = 10 // goroutines in all, of the starts on one machine
+	letters      = 26 // goroutines of all machines
 	mostPartners = 2  // of one wait
 	mostCallers  = 4  // in a line of Lines
 )
@@ -31,25 +33,33 @@ type Chain struct {
 	now     time.Duration
 	links   []int
 	visited map[int]bool
+
+	// Only in the result of [Across]:
+	Deadlocked []string        // the machines of the cycle that the chain is, or nil
+	requests   map[int]request // by the goroutine that waits for the answer
 }
 
 // Chain follows the waits of some goroutines at an instant. It leaves out the bystanders: goroutines that
 // are at the same place as one in the chain, or that queue up for the same lock.
 func (e *Examination) Chain(now time.Duration, starts ...int) *Chain {
 	c := &Chain{Examination: e, now: now, visited: map[int]bool{}}
-	followed := 0
+	c.start(starts)
+	return c
+}
+
+func (c *Chain) start(starts []int) {
+	followed, most := 0, min(len(c.visited)+mostLinks, letters)
 	for _, g := range starts {
 		if followed < mostStarts && !c.visited[g] && !c.isBystander(g) {
 			followed++
-			c.follow(g)
+			c.follow(g, most)
 		}
 	}
-	return c
 }
 
 func (c *Chain) isBystander(g int) bool {
 	return slices.ContainsFunc(c.links, func(link int) bool {
-		return placeOf(c.stacks[link]) == placeOf(c.stacks[g]) || sameLock(c.waits[link], c.waits[g])
+		return link/perMachine == g/perMachine && placeOf(c.stacks[link]) == placeOf(c.stacks[g]) || sameLock(c.waits[link], c.waits[g])
 	})
 }
 
@@ -64,14 +74,14 @@ func sameLock(a, b *Wait) bool {
 	return p.Role == roleHolds && q.Role == roleHolds && p.Goroutine == q.Goroutine && p.Calls[0] == q.Calls[0]
 }
 
-// follow adds a goroutine after its partners.
-func (c *Chain) follow(g int) {
-	if c.visited[g] || c.stacks[g] == "" || len(c.visited) == mostLinks {
+// follow adds a goroutine after its partners, unless the chain has the most that it may.
+func (c *Chain) follow(g, most int) {
+	if c.visited[g] || c.stacks[g] == "" || len(c.visited) == most {
 		return
 	}
 	c.visited[g] = true
-	for _, p := range c.partners(g) {
-		c.follow(p.Goroutine)
+	for _, p := range c.named(g) {
+		c.follow(p.Goroutine, most)
 	}
 	c.links = append(c.links, g)
 }
@@ -83,10 +93,42 @@ func (c *Chain) partners(g int) []Partner {
 	switch {
 	case w == nil, c.now-w.Since < Stuck && !AtLock(c.stacks[g]):
 		return nil
-	case len(w.Partners) > mostPartners:
-		return w.Partners[:mostPartners]
+	case c.requests[g].to != "":
+		return c.requests[g].servers
+	case awaited(c.stacks[g]) == "a WaitGroup":
+		return c.members(w)
 	}
 	return w.Partners
+}
+
+// members returns the goroutines for which a WaitGroup waits. The simulator takes those that are started after an
+// Add to be meant. But the caller may do the work itself, and start others on the way, as an HTTP client does.
+func (c *Chain) members(w *Wait) []Partner {
+	started := slices.DeleteFunc(slices.Clone(w.Partners), func(p Partner) bool {
+		f, _ := starter(c.stacks[p.Goroutine])
+		return f.Standard() && !strings.HasPrefix(f.Func, "sync.")
+	})
+	adders := slices.DeleteFunc(slices.Clone(w.adders), func(p Partner) bool { return p.Goroutine == w.Goroutine })
+	if len(adders) == 0 && len(started) > 0 {
+		return started
+	}
+	living := slices.DeleteFunc(started, func(p Partner) bool {
+		return p.Goroutine == 0 || slices.ContainsFunc(adders, func(a Partner) bool { return a.Goroutine == p.Goroutine })
+	})
+	if len(living)+len(adders) == 0 {
+		return w.adders
+	}
+	return append(living, adders...)
+}
+
+// named returns the partners that the sentence about a goroutine has. In a cycle that is the next member.
+func (c *Chain) named(g int) []Partner {
+	partners := c.partners(g)
+	if c.Deadlocked != nil {
+		next := c.links[(slices.Index(c.links, g)+1)%len(c.links)]
+		return partners[slices.IndexFunc(partners, func(p Partner) bool { return p.Goroutine == next }):][:1]
+	}
+	return partners[:min(len(partners), mostPartners)]
 }
 
 // name returns what a goroutine is called.
@@ -105,10 +147,14 @@ func (c *Chain) name(g int) string {
 // roles has the end of the sentence about a wait, by the role of its partner.
 var roles = map[string]string{
 	roleHolds:        " that %s has taken %s",
+	roleQueued:       " that %s has asked for first %s",
+	roleAdds:         " to which %s has added %s",
+	roleServes:       "; there %s serves that connection%.0s",
+	roleAccepts:      "; there %s accepts the connections%.0s",
 	abi.RoleSent:     "; %s last sent on that channel %s",
 	abi.RoleReceived: "; %s last received from that channel %s",
 	abi.RoleAdded:    " to which %s was added %s",
-	abi.RoleTook:     "; %s took its request %s",
+	abi.RoleTook:     "; %s last received from the channel of its request %s",
 	abi.RoleStarted:  "; it has started %s %s",
 }
 
@@ -118,8 +164,8 @@ func (c *Chain) sentence(g int, callers string) string {
 	if awaited(stack) == "" {
 		return fmt.Sprintf("%s is busy %s%s", c.name(g), Where(stack), callers)
 	}
-	text := fmt.Sprintf("%s waits %s%s for %s", c.name(g), Where(stack), callers, awaited(stack))
-	for i, p := range c.partners(g) {
+	text := fmt.Sprintf("%s waits %s%s for %s", c.name(g), Where(stack), callers, cmp.Or(c.requests[g].awaited(stack), awaited(stack)))
+	for i, p := range c.named(g) {
 		who, place := c.name(p.Goroutine), "in the standard library"
 		if p.Goroutine == g {
 			who = "it"
@@ -128,6 +174,9 @@ func (c *Chain) sentence(g int, callers string) string {
 			place = at(calls[0])
 		} else if p.Role != roleHolds && p.Goroutine == 0 {
 			continue // such as a timer
+		}
+		if other := c.stacks[p.Goroutine]; p.Role == roleHolds && p.Goroutine != g && strings.Contains(header(other), "[sync.RWMutex.Lock") && isAt(other, p.Calls[0].Pos) {
+			p.Role = roleQueued
 		}
 		if i > 0 && !strings.HasPrefix(roles[p.Role], ";") {
 			text += ", and"
@@ -140,8 +189,8 @@ func (c *Chain) sentence(g int, callers string) string {
 // Line returns the sentence about a goroutine, with its first callers.
 func (c *Chain) Line(g int) string {
 	callers := ""
-	for i, f := range ofSystem(crash.Frames(c.stacks[g])) {
-		if 0 < i && i <= mostCallers {
+	for i, f := range Calls(c.stacks[g]) {
+		if 0 < i && i <= mostCallers && c.Deadlocked == nil {
 			callers += " from " + f.Short()
 		}
 	}
@@ -153,14 +202,15 @@ const LockMark = "\t"
 
 // Lines has a line for each goroutine in both of its results: its position, which is empty in the standard
 // library, and its Line. The position follows [LockMark] if the holder of a lock keeps the goroutine waiting.
-func (c *Chain) Lines() (positions, sentences string) {
+// The machines are those of the texts that were read.
+func (c *Chain) Lines(machines ...string) (positions, sentences string) {
 	var places, lines []string
 	for _, g := range c.links {
 		f, _ := Innermost(c.stacks[g])
 		if p := c.partners(g); AtLock(c.stacks[g]) && len(p) > 0 && p[0].Role == roleHolds {
 			f.Pos = LockMark + f.Pos
 		}
-		places, lines = append(places, f.Pos), append(lines, c.Line(g))
+		places, lines = append(places, f.Pos), append(lines, "on "+machines[g/perMachine]+", "+c.Line(g))
 	}
 	return strings.Join(places, "\n"), strings.Join(lines, "\n")
 }

@@ -7,4 +7,5 @@
 // harness an [Examination] of a machine: when a cycle of waits for locks forms, before a fault ends the
 // process, and when the harness asks. This package reads that, and follows the waits of some goroutines to
 // the one that holds them up ([Chain]). Package harness decides whether that fails the run.
+// After a failure, [Across] follows the waits of all servers through their connections.
 package waits

@@ -20,6 +20,8 @@ type Examination struct {
 
 	waits  map[int]*Wait  // those and all others, by goroutine
 	stacks map[int]string // likewise
+
+	uses map[string]map[int]use // what goroutines do with connections, by the first word of the line
 }
 
 // A Wait is that of one goroutine for a lock, a channel, a WaitGroup or a Cond.
@@ -30,53 +32,85 @@ type Wait struct {
 	Abandoned bool // it is in a request whose client has gone
 	Leaked    bool // no other goroutine can reach what it waits for
 	Partners  []Partner
+
+	adders []Partner // the living goroutines that have added to its WaitGroup
 }
 
 // A Partner is a goroutine that holds a lock, or may be able to end another wait.
 type Partner struct {
 	Goroutine int    // 0 if it has ended
-	Role      string // roleHolds, or one of package abi
+	Role      string // one of those below, or of package abi
 	InCycle   bool   // it waits, through others, for a lock that it holds itself
 	Signal    bool   // another goroutine may be meant to release the lock
 
 	Calls []crash.Frame // where it has taken that role, innermost first
 }
 
-const roleHolds = "holds"
+const (
+	roleHolds   = "holds"
+	roleQueued  = "queued"  // it waits for the same RWMutex as a writer
+	roleAdds    = "adds"    // it has called Add
+	roleServes  = "serves"  // it has a request of the connection
+	roleAccepts = "accepts" // it would have to accept the connection
+)
 
-// Read parses an examination. It ignores a last line that is cut short.
-func Read(text string) *Examination {
+// perMachine sets the goroutines of several machines apart: their numbers begin at its multiples.
+const perMachine = 1 << 25
+
+// Read parses the examinations of some machines. It ignores a last line that is cut short.
+func Read(texts ...string) *Examination {
 	e := &Examination{waits: map[int]*Wait{}, stacks: map[int]string{}}
-	var w *Wait
-	for _, line := range strings.Split(text, "\n") {
-		switch words := strings.SplitN(line, " ", 5); {
-		case len(words) == 3 && words[0] == "waiter", len(words) == 4 && words[0] == "blocked":
-			w = &Wait{Goroutine: int(number(words[1])), Since: time.Duration(number(words[2])), Owes: words[len(words)-1] == "true"}
-			if e.waits[w.Goroutine] = w; words[0] == "waiter" {
-				e.Locks = append(e.Locks, w)
-			}
-		case len(words) == 2 && w != nil && (words[0] == "abandoned" || words[0] == "leaked"):
-			w.Abandoned, w.Leaked = w.Abandoned || words[0] == "abandoned", w.Leaked || words[0] == "leaked"
-		case len(words) == 5 && w != nil && (words[0] == "holder" || words[0] == "partner"):
-			w.add(words[0] == "holder", int(number(words[1])), words[2], crash.Frame{Func: words[3], Pos: words[4]})
-		}
-	}
-	for _, stack := range crash.Stacks(text) {
-		e.stacks[GoroutineOf(stack)] = strings.TrimSpace(stack)
+	e.uses = map[string]map[int]use{reads: {}, wrote: {}, serves: {}, accepts: {}}
+	for m, text := range texts {
+		e.read(text, m*perMachine)
 	}
 	sort.Slice(e.Locks, func(i, j int) bool { return e.Locks[i].before(e.Locks[j]) })
 	return e
 }
 
-// add takes the line of a holder or a partner.
-func (w *Wait) add(holds bool, goroutine int, word string, call crash.Frame) {
-	switch last := len(w.Partners) - 1; {
-	case holds:
-		w.Partners = append(w.Partners, Partner{goroutine, roleHolds, word == abi.LockInCycle, word == abi.LockIsSignal, []crash.Frame{call}})
-	case word != abi.RoleCaller:
-		w.Partners = append(w.Partners, Partner{goroutine, word, false, false, []crash.Frame{call}})
-	case last >= 0:
-		w.Partners[last].Calls = append(w.Partners[last].Calls, call)
+func (e *Examination) read(text string, base int) {
+	w := new(Wait)
+	for _, line := range strings.Split(text, "\n") {
+		if line == "" { // the stacks follow
+			break
+		}
+		words, g := strings.SplitN(line, " ", 5), 0
+		if len(words) > 1 && words[1] != "0" {
+			g = base + int(number(words[1]))
+		}
+		switch kind := words[0]; {
+		case len(words) == 3 && kind == "waiter", len(words) == 4 && kind == "blocked":
+			w = &Wait{Goroutine: g, Since: time.Duration(number(words[2])), Owes: words[len(words)-1] == "true"}
+			e.waits[g] = w
+			if kind == "waiter" {
+				e.Locks = append(e.Locks, w)
+			}
+		case len(words) == 2 && (kind == "abandoned" || kind == "leaked"):
+			w.Abandoned, w.Leaked = w.Abandoned || kind == "abandoned", w.Leaked || kind == "leaked"
+		case len(words) == 5 && (kind == "holder" || kind == "partner" || kind == "adder"):
+			w.add(kind, g, words[2], crash.Frame{Func: words[3], Pos: words[4]})
+		case len(words) > 2 && e.uses[kind] != nil:
+			e.uses[kind][g] = useOf(kind, strings.Fields(line)[2:])
+		}
+	}
+	for _, stack := range crash.Stacks(text) {
+		e.stacks[base+GoroutineOf(stack)] = strings.TrimSpace(stack)
+	}
+}
+
+// add takes the line of a holder, a partner or an adder.
+func (w *Wait) add(kind string, goroutine int, word string, call crash.Frame) {
+	list, p := &w.Partners, Partner{goroutine, word, word == abi.LockInCycle, word == abi.LockIsSignal, []crash.Frame{call}}
+	switch kind {
+	case "holder":
+		p.Role = roleHolds
+	case "adder":
+		list, p.Role = &w.adders, roleAdds
+	}
+	if word != abi.RoleCaller {
+		*list = append(*list, p)
+	} else if last := len(*list) - 1; last >= 0 {
+		(*list)[last].Calls = append((*list)[last].Calls, call)
 	}
 }
 

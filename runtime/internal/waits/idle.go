@@ -3,6 +3,7 @@
 package waits
 
 import (
+	"slices"
 	"strings"
 	"time"
 )
@@ -22,13 +23,7 @@ func (e *Examination) KeepDeadlocked() {
 
 // takesTurns reports whether a goroutine waits for a lock at the place where the holder has taken it.
 func (e *Examination) takesTurns(w *Wait) bool {
-	for _, p := range w.Partners {
-		stack, pos := e.stacks[w.Goroutine]+"\n", "\t"+p.Calls[0].Pos
-		if strings.Contains(stack, pos+" ") || strings.Contains(stack, pos+"\n") {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(w.Partners, func(p Partner) bool { return isAt(e.stacks[w.Goroutine], p.Calls[0].Pos) })
 }
 
 // isEndless reports whether a wait that holds up the first one can never end. With guess it also follows the

@@ -39,13 +39,26 @@ var states = []struct{ prefix, awaited string }{
 	{"sync.WaitGroup.", "a WaitGroup"}, {"sync.Cond.", "a Cond"},
 	{"chan receive (nil", "a nil channel"}, {"chan send (nil", "a nil channel"}, {"select (no cases)", "ever"},
 	{"chan send", "a receiver"}, {"chan receive", "a sender"}, {"select", "a channel"},
-	{"sleep", "a timer"}, {"IO wait", "the network"},
+	{"sleep", "a timer"}, {"IO wait", theNetwork},
 }
+
+// kernelCalls has calls in a stack, and what a goroutine in them waits for. Its state does not tell, because the
+// simulated kernel waits at channels and timers.
+var kernelCalls = []struct{ call, awaited string }{
+	{"\ninternal/poll.(*FD).Accept(", aConnection}, {"\nsyscall.Accept", aConnection}, {"\nos.(*File).", "a file"},
+	{"\ninternal/poll.(*pollDesc).wait", theNetwork}, {"\nsyscall.", "a system call"},
+}
+
+const aConnection, theNetwork = "a connection", "the network"
 
 // awaited returns what a goroutine waits for, or "".
 func awaited(stack string) string {
-	if strings.Contains(stack, "\ninternal/poll.(*pollDesc).wait(") { // the simulated kernel waits at a channel
-		return "the network"
+	if _, calls, _ := strings.Cut(stack, "\n"); strings.HasPrefix(calls, "internal/poll.") || strings.HasPrefix(calls, "syscall.") {
+		for _, k := range kernelCalls {
+			if strings.Contains(stack, k.call) {
+				return k.awaited
+			}
+		}
 	}
 	for _, s := range states {
 		if strings.Contains(header(stack), " ["+s.prefix) {
@@ -69,6 +82,24 @@ func ofSystem(frames []crash.Frame) (calls []crash.Frame) {
 		}
 	}
 	return calls
+}
+
+// Calls is ofSystem for the text of a stack. It leaves out the fuzz function, in which a machine's process begins.
+func Calls(stack string) []crash.Frame {
+	stack, _, _ = strings.Cut(stack, "/harness.MainOf")
+	return ofSystem(crash.Frames(stack))
+}
+
+// starter returns the function that has started a goroutine, and the number of the goroutine in which it has.
+func starter(stack string) (f crash.Frame, parent int) {
+	_, line, _ := strings.Cut(stack, "\ncreated by ")
+	function, in, _ := strings.Cut(header(line), " in goroutine ")
+	return crash.Frame{Func: function}, int(number(in))
+}
+
+// isAt reports whether a stack has a call at a position.
+func isAt(stack, pos string) bool {
+	return containsAny(stack+"\n", []string{"\t" + pos + " ", "\t" + pos + "\n"})
 }
 
 // Innermost returns the latest call in a stack that is neither of the standard library nor of ijongo,

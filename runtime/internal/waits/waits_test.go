@@ -48,10 +48,10 @@ func TestChain(t *testing.T) {
 		"blocked 3 5 false\npartner 0 received example.com/kv.collect kv.go:30\n" +
 		"blocked 8 1 false\n\n" +
 		stack(1, lock, "get") + stack(7, lock, "bystander") + stack(2, "sync.WaitGroup.Wait", "flush") + stack(3, "chan send", "task") + stack(8, "select", "idle"))
-	const want = "goroutine A waits in kv.task (kv.go:1) for a receiver; a goroutine that has ended last received from that channel in kv.collect (kv.go:30)\n" +
-		"goroutine B waits in kv.flush (kv.go:1) for a WaitGroup to which goroutine A was added in kv.flush (kv.go:8)\n" +
-		"goroutine C waits in kv.get (kv.go:1) for a lock that goroutine B has taken in kv.flush (kv.go:7)"
-	if positions, got := e.Chain(time.Minute, e.AtLocks()...).Lines(); got != want || positions != "kv.go:1\nkv.go:1\n"+LockMark+"kv.go:1" {
+	const want = "on a, goroutine A waits in kv.task (kv.go:1) for a receiver; a goroutine that has ended last received from that channel in kv.collect (kv.go:30)\n" +
+		"on a, goroutine B waits in kv.flush (kv.go:1) for a WaitGroup to which goroutine A was added in kv.flush (kv.go:8)\n" +
+		"on a, goroutine C waits in kv.get (kv.go:1) for a lock that goroutine B has taken in kv.flush (kv.go:7)"
+	if positions, got := e.Chain(time.Minute, e.AtLocks()...).Lines("a"); got != want || positions != "kv.go:1\nkv.go:1\n"+LockMark+"kv.go:1" {
 		t.Errorf("got, at %q:\n%s", positions, got)
 	}
 }
@@ -110,6 +110,29 @@ func TestKeepDeadlocked(t *testing.T) {
 		e := Read(c.text + "\n" + stack(1, lock, "get") + stack(2, c.holder, "flush"))
 		if e.KeepDeadlocked(); len(e.Locks) > 0 != c.want {
 			t.Errorf("%s: %d waits are deadlocked", c.name, len(e.Locks))
+		}
+	}
+}
+
+// TestAcross: goroutine 1 of each machine has written to the other one, where goroutine 2 has the request.
+func TestAcross(t *testing.T) {
+	const atLock = "waiter 2 1\nholder 1 false example.com/kv.ask kv.go:7\n"
+	for _, c := range []struct {
+		name, text, state string
+		waits             int
+		want              bool
+	}{
+		{"the asker holds the lock", atLock, lock, 1, true},
+		{"the asker has gone on to another wait", atLock, lock, 2, false},
+		{"the request may be with a goroutine that works", atLock + "serves 4 IN 0 0\n", lock, 1, false},
+		{"the request is answered", atLock + "serves 2 IN 0 1\n", lock, 1, false},
+		{"a long poll", "blocked 2 1 true\npartner 1 sent example.com/kv.ask kv.go:7\n", "chan receive", 1, false},
+	} {
+		text := fmt.Sprintf("blocked 1 1 false\nwrote 1 OUT OUT 80 %d\nreads 3 OUT OUT 80\nserves 2 IN 0 0\n%s\n", c.waits, c.text) +
+			stack(1, "select", "ask") + stack(2, c.state, "serve") + stack(4, "sleep", "work")
+		a, b := strings.NewReplacer("IN", "1", "OUT", "2").Replace(text), strings.NewReplacer("IN", "2", "OUT", "1").Replace(text)
+		if got := Across(time.Minute, []string{"harness", "a", "b"}, []string{"", a, b}).Deadlocked; len(got) == 2 != c.want {
+			t.Errorf("%s: %v are deadlocked", c.name, got)
 		}
 	}
 }

@@ -24,10 +24,11 @@ func simOwnClient() *simClient { return &getg().simClient }
 // simHandlerStarters start one goroutine for each request of a connection that carries many.
 var simHandlerStarters = [...]string{"net/http.(*http2serverConn).", "golang.org/x/net/http2.(*serverConn).", "google.golang.org/grpc.(*Server).serveStreams"}
 
-func simIsHandler(gp *g) bool {
-	starter := funcname(findfunc(gp.gopc))
-	for _, prefix := range &simHandlerStarters {
-		if stringslite.HasPrefix(starter, prefix) {
+// simIsIn reports whether the name of the function at pc has one of some prefixes.
+func simIsIn(pc uintptr, prefixes ...string) bool {
+	name := funcname(findfunc(pc))
+	for _, prefix := range prefixes {
+		if stringslite.HasPrefix(name, prefix) {
 			return true
 		}
 	}
@@ -52,7 +53,7 @@ func simFindAbandoned(is func(c *simClient, handler bool) bool) (found bool) {
 	forEachGRace(func(gp *g) {
 		if c := &gp.simClient; c.socket != nil && gp.simGroup == group {
 			blocked := readgstatus(gp)&^_Gscan == _Gwaiting && (simAwaitsPartner(gp) || simLockWaitOf(gp).address != 0 || simSleepsInRequest(gp))
-			handler := simIsHandler(gp)
+			handler := simIsIn(gp.gopc, simHandlerStarters[:]...)
 			c.abandoned = blocked && simLocksCount(gp) && (c.reader || handler || !simWaitsForEver(gp)) && is(c, handler)
 			found = found || c.abandoned
 		}

@@ -47,6 +47,7 @@ type simTicket struct {
 func simForgetPartners() {
 	clear(simPartners.channels[:])
 	clear(simPartners.tasks[:])
+	clear(simErrands[:])
 	simLastPanic.by = 0
 }
 
@@ -108,7 +109,7 @@ func simNoteChanUser(c *hchan, sends bool, pc uintptr) {
 	if sends {
 		u.sender, simTaskOf(gp).sentOn = simActorAt(gp, pc), address
 	} else {
-		u.receiver = simActorAt(gp, pc)
+		u.receiver, simErrandOf(gp).receivedOn = simActorAt(gp, pc), address
 	}
 }
 
@@ -134,6 +135,9 @@ func simAdds(semaphore *uint32, delta int) {
 	if !simLocksCount(gp) {
 		return
 	}
+	if e := simErrandOf(gp); e.added.semaphore == address {
+		e.added.semaphore = 0
+	}
 	switch t := simTaskOf(gp); {
 	case delta > 0:
 		if t.adds.semaphore != address {
@@ -141,6 +145,7 @@ func simAdds(semaphore *uint32, delta int) {
 		}
 		t.adds, t.left = simTicket{semaphore: address}, t.left+delta
 		simCallers(t.adds.pcs[:])
+		simNoteAdd(gp, &t.adds)
 	case t.adds.semaphore == address && t.left > 0:
 		t.left--
 	case t.owes.semaphore == address:
@@ -185,6 +190,9 @@ func simAwaitsPartner(gp *g) bool {
 func simParks(gp *g) {
 	if gp.sim != 0 && simAwaitsPartner(gp) {
 		*simWaitsSince(gp) = simNow()
+		if simLocksCount(gp) {
+			simErrandOf(gp).waits++
+		}
 	}
 }
 
@@ -196,6 +204,7 @@ func simPrintPartners(gp *g) {
 	case waitReasonSyncWaitGroupWait:
 		if gp.waiting != nil {
 			simPrintTickets(gp.waiting.elem.uintptr())
+			simPrintAdders(gp.waiting.elem.uintptr())
 		}
 	case waitReasonChanReceive, waitReasonChanSend, waitReasonSelect:
 		if !simPrintChanUsers(gp) {
@@ -252,8 +261,12 @@ func simPrintHelper(t *simTask) {
 	}
 }
 
-// simPrintPartner prints a line for each frame of some return addresses, up to the first that is 0.
 func simPrintPartner(goid uint64, role string, pcs ...uintptr) {
+	simPrintCalls("partner", goid, role, pcs)
+}
+
+// simPrintCalls prints a line for each frame of some return addresses, up to the first that is 0.
+func simPrintCalls(word string, goid uint64, role string, pcs []uintptr) {
 	for _, pc := range pcs {
 		f := findfunc(pc - 1)
 		if !f.valid() {
@@ -261,7 +274,7 @@ func simPrintPartner(goid uint64, role string, pcs ...uintptr) {
 		}
 		for u, frame := newInlineUnwinder(f, pc-1); frame.valid(); frame = u.next(frame) {
 			file, line := u.fileLine(frame)
-			print("partner ", goid, " ", role, " ", u.srcFunc(frame).name(), " ", file, ":", line, "\n")
+			print(word, " ", goid, " ", role, " ", u.srcFunc(frame).name(), " ", file, ":", line, "\n")
 			role = simabi.RoleCaller
 		}
 	}

@@ -9,7 +9,7 @@ var simLastPanic struct {
 	n   int
 	pcs [48]uintptr
 
-	text [8 << 10]byte // memory for simRecentPanic
+	text [8 << 10]byte // memory for simStackText
 }
 
 // simNotePanic is called by gopanic. A deferred function that panics again has no new cause.
@@ -32,10 +32,30 @@ func simRecentPanic() (stack []byte) {
 	if age := simNow() - p.at; p.by != getg().sim || age < 0 || age > recent {
 		return nil
 	}
+	return simStackText(p.pcs[:p.n])
+}
+
+// simStackOf is like simRecentPanic for the present stack of another goroutine, by its number.
+//
+//go:linkname simStackOf
+func simStackOf(number uint32) []byte {
+	var pcs [32]uintptr
+	self, n := getg(), 0
+	systemstack(func() {
+		forEachGRace(func(gp *g) {
+			if gp.sim == number && gp != self {
+				n = gcallers(gp, 0, pcs[:])
+			}
+		})
+	})
+	return simStackText(pcs[:n])
+}
+
+func simStackText(pcs []uintptr) (stack []byte) {
 	systemstack(func() {
 		g0 := getg()
-		g0.writebuf = p.text[:0]
-		for _, pc := range p.pcs[:p.n] {
+		g0.writebuf = simLastPanic.text[:0]
+		for _, pc := range pcs {
 			u, frame := newInlineUnwinder(findfunc(pc-1), pc-1)
 			file, line := u.fileLine(frame)
 			print(u.srcFunc(frame).name(), "(...)\n\t", file, ":", line, "\n")

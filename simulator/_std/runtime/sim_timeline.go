@@ -40,8 +40,16 @@ func (f *simFile) numbers(list []uint64) {
 	}
 }
 
-// simPacketHead is how many bytes of a packet are reported, unless all are.
-const simPacketHead = 16
+// simPacketHead returns how many bytes of a packet are reported, unless all are. That is more if they may be text.
+func simPacketHead(data []byte) int {
+	const ofBinary, ofText = 16, 1024
+	for _, c := range data[:min(len(data), ofBinary)] {
+		if c < ' ' && c != '\t' && c != '\r' && c != '\n' {
+			return ofBinary
+		}
+	}
+	return ofText
+}
 
 // simReportPacket notes what a program sends to another machine: some numbers, the size and a
 // hash, the bytes, and the text in them. That is the words that they begin with, and those after
@@ -59,7 +67,7 @@ func simReportPacket(numbers []uint64, data []byte) {
 	}
 	shown := unsafe.String(unsafe.SliceData(data), len(data))
 	if !f.all {
-		shown = shown[:min(len(shown), simPacketHead)]
+		shown = shown[:min(len(shown), simPacketHead(data))]
 	}
 	f.string("packet")
 	f.numbers(numbers)

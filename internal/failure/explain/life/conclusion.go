@@ -21,6 +21,8 @@ func (t *trail) conclusion() string {
 	switch {
 	case t.overflow != nil:
 		return fmt.Sprintf("What became of it is not known: from %s on, %s has moved too many bytes to record.", seconds(t.overflow.At), t.overflow.Machine)
+	case t.value.Fate == wire.Lost && len(t.later) > 0:
+		return strings.TrimSpace(t.reader() + " The read was stale: after it, the value was still sent or written by " + list(t.later) + ".")
 	case len(hosts) == 0:
 		return t.nowhere()
 	case t.value.Fate == wire.Duplicated && t.requests > 0:
@@ -30,6 +32,20 @@ func (t *trail) conclusion() string {
 	}
 	return strings.TrimSpace(strings.Join(append(sentences, t.whereabouts(hosts)), " "))
 }
+
+// isGone reports whether servers have had the value, and none can have it any more: in a file, in a running process,
+// or by a message that does not show it.
+func (t *trail) isGone() (had bool) {
+	for _, h := range t.hosts {
+		if h.name != clients && (h.knows != nil || len(h.live()) > 0 || h.first != nil && h.lost == nil && !t.lacksOnDisk(h)) {
+			return false
+		}
+		had = had || h.name != clients && h.first != nil
+	}
+	return had && t.overflow == nil && len(t.later) == 0 && !slices.Contains(t.opaqueLinks(), betweenServers)
+}
+
+const betweenServers = "between servers"
 
 // nowhere is the conclusion for a value that no server is seen to have.
 func (t *trail) nowhere() string {
@@ -260,7 +276,7 @@ func (t *trail) opaqueLinks() (links []string) {
 		has  func(place) bool
 	}{
 		{"from clients", func(p place) bool { return p.machine == clients }},
-		{"between servers", func(p place) bool { return inMessages(p) && p.machine != clients && p.peer != clients }},
+		{betweenServers, func(p place) bool { return inMessages(p) && p.machine != clients && p.peer != clients }},
 	} {
 		used, shown := false, t.shows(kind.has)
 		for i := range t.steps {

@@ -14,12 +14,13 @@ import (
 // A Life is what has happened to one value. Its texts may hold any bytes of names and values.
 type Life struct {
 	Value      string
-	Fate       wire.Fate
-	Alike      []string // other values of the failure with the same conclusion
-	Events     []Event  // in order of time; of those that repeat, the first and the last
-	Doubts     []string // sentences on what cannot be seen, or is not sure
-	Conclusion string   // sentences on where it was in the end, or where its last copy went
-	Loss       *Event   `json:"-"` // the last event with a stack that the conclusion names, or nil
+	Fate       wire.Fate // the complaint of the check
+	Gone       bool      // the run shows that no machine has it any more
+	Alike      []string  // other values of the failure with the same conclusion
+	Events     []Event   // in order of time; of those that repeat, the first and the last
+	Doubts     []string  // sentences on what cannot be seen, or is not sure
+	Conclusion string    // sentences on where it was in the end, or where its last copy went
+	Loss       *Event    `json:"-"` // the last event with a stack that the conclusion names, or nil
 }
 
 // An Event is one thing that a machine does with a value, or that happens to it there.
@@ -70,7 +71,7 @@ func Of(j *wire.Journal) (lives []Life) {
 	untold := s.unfollowed
 	for _, v := range s.followed {
 		l := s.follow(v)
-		switch i := slices.IndexFunc(lives, func(told Life) bool { return told.Conclusion == l.Conclusion }); {
+		switch i := slices.IndexFunc(lives, func(told Life) bool { return told.Conclusion == l.Conclusion && told.State() == l.State() }); {
 		case i >= 0:
 			lives[i].Alike = append(lives[i].Alike, l.Value)
 		case len(lives) < mostLives:
@@ -86,9 +87,17 @@ func Of(j *wire.Journal) (lives []Life) {
 	return lives
 }
 
+// State says what is wrong with the value. A check cannot tell a loss from a stale read, so the run has to show it.
+func (l *Life) State() string {
+	if l.Fate == wire.Lost && !l.Gone {
+		return "missing"
+	}
+	return string(l.Fate)
+}
+
 // Title returns a heading.
 func (l *Life) Title() string {
-	title := fmt.Sprintf("The life of %s, which is %s", l.Value, l.Fate)
+	title := fmt.Sprintf("The life of %s, which is %s", l.Value, l.State())
 	if len(l.Alike) > 0 {
 		title += " (like " + list(l.Alike) + ")"
 	}

@@ -204,9 +204,9 @@ func TestMessages(t *testing.T) {
 	r.end("power")
 	r.Values[3].Reader = "b"
 	r.check(t, received+`
-a| sends it to b, but it is never delivered
+a| sends it to b, but it has not arrived by the end of the run
 a| sends it to c, which never reads it
-a| sends it to d, but it is never delivered
+a| sends it to d, but it has not arrived by the end of the run
 a| sends it to d
 d| receives it from a
 d| is killed with the value only in memory
@@ -416,4 +416,33 @@ a| writes it to log at offset 0, in wal.(*Log).Append (log.go:12) from main.put 
 harness| #4 write v1 at a is acknowledged
 harness| #5 read at a lacks it
 At the time of the read it was in log on a.`)
+}
+
+func TestOnlyWhatIsGoneIsLost(t *testing.T) {
+	for _, c := range []struct {
+		name, want  string
+		before, end func(*run) // before and after the read, or nil
+	}{
+		{"its only holder is killed", "lost", nil, nil},
+		{"it is in a file", "missing", func(r *run) { r.write("log", line("v1")) }, nil},
+		{"a replica has it", "missing", func(r *run) { r.deliver("a", "b", line("v1")) }, nil},
+		{"a replica may have it", "missing", func(r *run) { r.deliver("a", "b", noise("v1")) }, nil},
+		{"a later read returns it", "missing", nil, func(r *run) { r.deliver("a", clients, line("v1")) }},
+	} {
+		r := newRun()
+		r.usual(line, line)
+		r.begin("v1", wire.Lost)
+		r.deliver(clients, "a", line("v1"))
+		if c.before != nil {
+			c.before(r)
+		}
+		r.end("kill")
+		r.Values[3].Noticed = r.now
+		if c.end != nil {
+			c.end(r)
+		}
+		if l := Of(&r.Journal)[0]; l.State() != c.want {
+			t.Errorf("%s: it is %s. %s", c.name, l.State(), l.Conclusion)
+		}
+	}
 }

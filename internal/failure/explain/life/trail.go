@@ -23,6 +23,7 @@ type trail struct {
 	receipts map[int]*spot   // steps that receive it
 	answers  map[int]bool    // steps that answer a request with it in vain
 	hosts    []*host         // in the order of their first steps
+	later    []string        // the servers that send or write it after the read
 
 	requests, deliveries int   // sends of clients, and those that a server has read
 	overflow             *step // at which the journal is incomplete, or nil
@@ -51,9 +52,15 @@ func (s *search) follow(v *value) Life {
 	for i := 0; i < len(s.steps) && s.steps[i].At <= until && t.overflow == nil; i++ {
 		t.play(&s.steps[i], i)
 	}
+	for _, o := range spots {
+		if at := &s.steps[o.step]; at.At > until && at.Machine != clients && !o.unsure {
+			t.later = append(t.later, at.Machine)
+		}
+	}
+	t.later = slices.Compact(slices.Sorted(slices.Values(t.later)))
 	t.addOperations()
 	l := Life{Value: v.Text, Fate: v.Fate, Events: fold(t.events), Doubts: t.doubts(), Conclusion: t.conclusion()}
-	l.Loss = t.loss
+	l.Loss, l.Gone = t.loss, t.isGone()
 	return l
 }
 
@@ -130,7 +137,7 @@ func (t *trail) send(h *host, s *step, i int) {
 	case arrives:
 		e = t.add(s, Dropped, "sends "+what+" to %s, which never reads it", s.Peer)
 	default:
-		e = t.add(s, Dropped, "sends "+what+" to %s, but it is never delivered", s.Peer)
+		e = t.add(s, Dropped, "sends "+what+" to %s, but it has not arrived by the end of the run", s.Peer)
 	}
 	e.To, e.Unsure = s.Peer, o.unsure
 	for _, r := range receipts {

@@ -18,6 +18,7 @@ type member struct {
 	plan   *abi.Plan
 	last   func() func()
 	ending bool
+	main   uint32 // the number of the goroutine of abi.OpMain, or 0
 
 	suffering
 
@@ -211,7 +212,10 @@ func (m *member) call(a Args) (int, error) {
 		m.post(int(a.B), time.Duration(simNow())+least, abi.MailExamine, []byte{byte(a.C)})
 		return 0, nil
 	case abi.OpDescribe:
-		return describe(memory(a.B, a.C)), nil
+		return m.describe(memory(a.B, a.C)), nil
+	case abi.OpMain:
+		m.main = simGoroutine()
+		return 0, nil
 	case abi.OpCalls:
 		onCall = *(*func(abi.Call) abi.Spare)(pointer(a.B))
 		return 0, nil

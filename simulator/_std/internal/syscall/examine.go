@@ -4,7 +4,7 @@ import (
 	abi "internal/runtime"
 	"syscall"
 	"time"
-	_ "unsafe"
+	"unsafe"
 )
 
 //go:linkname simWatchLocks runtime.simWatchLocks
@@ -46,9 +46,25 @@ func noteRequest(a Args, accepted *socket, n uintptr, errno syscall.Errno) {
 }
 
 // describe is abi.OpDescribe.
-func describe(text []byte) int {
+func (m *member) describe(text []byte) (size int) {
 	simFindWaiters(0)
-	return simDescribeWaiters(text)
+	if m.number > 0 {
+		size = simDescribeErrands(text[:len(text)/2], (*client).served)
+	}
+	return size + simDescribeWaiters(text[size:])
+}
+
+//go:linkname simStackOf runtime.simStackOf
+func simStackOf(number uint32) []byte
+
+// recordMain is called by the goroutine that ends the program.
+func (m *member) recordMain() {
+	if m.main == 0 {
+		return
+	}
+	if stack := simStackOf(m.main); len(stack) > 0 {
+		m.note(abi.Record{Kind: abi.RecordMain}, unsafe.String(&stack[0], len(stack)))
+	}
 }
 
 // noteCycle is called by the goroutine that closes a cycle of waits for locks, before it blocks.

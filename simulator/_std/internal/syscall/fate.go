@@ -234,6 +234,7 @@ func (m *member) exit() {
 	if m.plan == nil || m.ending {
 		return
 	}
+	m.recordMain()
 	last := m.end()
 	m.leave()
 	m.journalEnd("exit")

@@ -92,6 +92,7 @@ func (m *member) exitGroup(cause string, code int) {
 	simKeeps()
 	switch {
 	case m.number > 0:
+		m.recordMain()
 		m.dieAlone(cause, code, m.leave)
 	case code != 0:
 		m.end()()

@@ -133,6 +133,7 @@ func call(trap, a1, a2, a3, a4, a5, a6 uintptr) (uintptr, syscall.Errno, bool) {
 	}
 	if m.number > 0 {
 		noteRequest(a, accepted, r, err)
+		m.k.noteErrand(a, err)
 	}
 	if did != "" {
 		m.creditDiskCall()

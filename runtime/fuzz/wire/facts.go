@@ -1,0 +1,27 @@
+package wire
+
+// ForbiddenCheck is the check that fails when a machine prints a line that the harness has forbidden.
+const ForbiddenCheck = "no machine prints a forbidden line"
+
+// Facts are what a run knows of its failure, beside the check. Reports use them, and never read the failure's
+// text: that is what patterns and the expect lines of scenarios match, so its words cannot change.
+type Facts struct {
+	Lead string `json:",omitempty"` // the beginning of the text, as far as it only repeats the key or Panicked
+
+	Machine   string  `json:",omitempty"` // the machine that has ended, or has printed Line
+	Exited    bool    `json:",omitempty"`
+	Panicked  bool    `json:",omitempty"` // the machine has ended by a panic or a fatal error
+	Ready     bool    `json:",omitempty"` // its process had printed all that the harness waits for, which is not nothing
+	Awaited   string  `json:",omitempty"` // the text that it had yet to print to be ready
+	Main      []Frame `json:",omitempty"` // the stack of its main function, if another goroutine has ended the process
+	Line      string  `json:",omitempty"` // the forbidden line
+	Recovered bool    `json:",omitempty"` // that line is about a panic, whose stack the text has
+
+	Annotation bool `json:",omitempty"` // an annotation is violated; only a run with a timeline has its values
+	Unanswered bool `json:",omitempty"` // a final read of a workload has got an error or no answer
+	Missing    bool `json:",omitempty"` // a read lacks a value whose write was acknowledged
+
+	Stalled    bool     `json:",omitempty"` // something has not happened in time, or a client is stuck
+	Chained    bool     `json:",omitempty"` // the text says who waits for whom, from its second line on
+	Deadlocked []string `json:",omitempty"` // the machines whose requests wait for each other in a cycle
+}
