@@ -3,6 +3,7 @@ package symptom
 import (
 	"regexp"
 	"slices"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -22,6 +23,9 @@ func (s Symptom) Waits(timeline []wire.Record) (sentences []string, first string
 	all := s.Stalled || s.Deadlocked != nil || takesTooLong.MatchString(s.text)
 	for _, r := range timeline {
 		if r.Kind != wire.Remark || r.Name != wire.RemarkWaiters {
+			continue
+		}
+		if s.Deadlocked != nil && timeline[len(timeline)-1].At-r.At > time.Millisecond { // the cycle is that of the end
 			continue
 		}
 		sentence := Bare(r)
