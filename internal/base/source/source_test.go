@@ -44,3 +44,16 @@ func TestFinder(t *testing.T) {
 		t.Errorf("lines %q beyond the end", lines)
 	}
 }
+
+func TestAbbreviate(t *testing.T) {
+	for text, want := range map[string]string{
+		"in f  /go/pkg/mod/github.com/redis/go-redis/v9@v9.1.0/pool/pool.go:7, from g": "in f  go-redis/pool/pool.go:7, from g",
+		"(example.com/raft@v1.7.3/log.go:7)":                                           "(raft/log.go:7)",
+		"/a/very/long/directory/of/somebody/project/store/store.go:3":                  "…/project/store/store.go:3",
+		"store/store.go:3": "store/store.go:3",
+	} {
+		if got := new(Finder).Abbreviate(text); got != want {
+			t.Errorf("%s is %s, want %s", text, got, want)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package doc
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
@@ -43,6 +44,16 @@ func TestScreenLowersDetailBeforeItCuts(t *testing.T) {
 		}, "more")
 		if got != strings.Repeat(line, ScreenLines-2)+"\nmore\n" {
 			t.Errorf("with %d fixed lines: got\n%s", fixed, got)
+		}
+	}
+}
+
+func TestScreenIsNarrow(t *testing.T) {
+	for _, word := range []string{"größe ", "größe"} {
+		got := split(Screen(func(d *Document) { d.Code(F("%s", strings.Repeat(word, 100))) }, "more"))
+		wide := slices.ContainsFunc(got, func(line string) bool { return len([]rune(line)) > ScreenColumns })
+		if wide || len(got) != 5 || !strings.HasPrefix(got[1], "      ") || !strings.HasSuffix(got[2], "…") {
+			t.Errorf("got %q, want three indented lines that fit and end with an ellipsis", got)
 		}
 	}
 }
