@@ -103,11 +103,16 @@ func (p probe) addWindow(c *Cause, trigger wire.Point) {
 	s.endAtNextTask(trigger)
 	after := p.base.place("after", trigger)
 	after.What = p.Scenario.Steps[p.step].When.State.String()
+	c.Sentence = fmt.Sprintf("a goroutine of %s is delayed in %s", trigger.Machine, after.function())
 	w, ok := s.windowAt(s.lastBefore(trigger))
 	if ok && w.begins {
-		after = s.trail.place("after", s.points[w.first])
+		first := s.trail.place("after", s.points[w.first])
+		if first.function() != after.function() {
+			c.Sentence += ", or as early as in " + first.function()
+		}
+		after = first
 	}
-	c.Places, c.Sentence = []Place{after}, fmt.Sprintf("a goroutine of %s is delayed in %s", trigger.Machine, after.function())
+	c.Places = []Place{after}
 	if ok && w.ends {
 		c.Places = append(c.Places, s.trail.place("before", s.points[w.last+1]))
 		c.Sentence = fmt.Sprintf("a goroutine of %s is delayed %s", trigger.Machine, between(after, c.Places[1]))

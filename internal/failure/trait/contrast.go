@@ -228,7 +228,7 @@ func (s Shared) handles(err Shared) bool {
 	if n := len(err.Onward); n > 0 {
 		latest.Sighting = err.Onward[n-1]
 	}
-	return err.Kind == Error && len(err.Callers) > 0 && s.Kind != Stack && s.Follows(latest) && s.IsIn(latest.Frames())
+	return err.Kind == Error && len(err.Callers) > 0 && s.Kind != Stack && s.Follows(latest) && s.IsIn(err.Frames())
 }
 
 // burst is how close in time the traits of one machine are that come from one event.

@@ -36,8 +36,8 @@ func onward(s trait.Shared) string {
 	for _, o := range s.Onward {
 		names = append(names, o.Func)
 	}
-	if len(names) > 4 {
-		names = slices.Replace(names, 2, len(names)-2, "…")
+	if len(names) > 6 {
+		names = slices.Replace(names, 4, len(names)-2, "…")
 	}
 	return "then the error path of " + strings.Join(names, ", ") + "  " + s.Onward[len(s.Onward)-1].Pos
 }

@@ -88,7 +88,7 @@ func (e *Examination) read(text string, base int) {
 		case len(words) == 2 && (kind == "abandoned" || kind == "leaked"):
 			w.Abandoned, w.Leaked = w.Abandoned || kind == "abandoned", w.Leaked || kind == "leaked"
 		case len(words) == 5 && (kind == "holder" || kind == "partner" || kind == "adder"):
-			w.add(kind, g, words[2], crash.Frame{Func: words[3], Pos: words[4]})
+			w.add(kind, g, words[2], frameOf(words[3]+" "+words[4]))
 		case len(words) > 2 && e.uses[kind] != nil:
 			e.uses[kind][g] = useOf(kind, strings.Fields(line)[2:])
 		}
@@ -96,6 +96,16 @@ func (e *Examination) read(text string, base int) {
 	for _, stack := range crash.Stacks(text) {
 		e.stacks[base+GoroutineOf(stack)] = strings.TrimSpace(stack)
 	}
+}
+
+// frameOf splits a function from the position after it. Type arguments may have spaces, and so may a path.
+func frameOf(text string) crash.Frame {
+	for i, c := range text {
+		if c == ' ' && strings.Count(text[:i], "[") == strings.Count(text[:i], "]") {
+			return crash.Frame{Func: text[:i], Pos: text[i+1:]}
+		}
+	}
+	return crash.Frame{Func: text}
 }
 
 // add takes the line of a holder, a partner or an adder.

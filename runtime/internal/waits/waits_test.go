@@ -26,7 +26,7 @@ func TestCulprit(t *testing.T) {
 
 func TestKeepCycles(t *testing.T) {
 	e := Read("waiter 9 30\nholder 2 true example.com/kv.swap /my files/kv.go:7\n" +
-		"waiter 2 20\nholder 1 true example.com/kv.get /my files/kv.go:5\n" +
+		"waiter 2 20\nholder 1 true example.com/kv.get[go.shape.struct { b []int }] /my files/kv.go:5\n" +
 		"waiter 1 10\nholder 2 true example.com/kv.swap /my files/kv.go:7\n\n" +
 		stack(1, lock, "get") + stack(2, lock, "swap") + stack(9, lock, "bystander"))
 	const want = "goroutine A waits in kv.swap (kv.go:1) for a lock that goroutine B has taken in kv.get (/my files/kv.go:5)\n" +
