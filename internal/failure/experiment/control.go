@@ -36,7 +36,11 @@ func (q *inquiry) killSuffices(step int) bool {
 	if !q.adopt(edit.Killed(q.Scenario, step)) {
 		return false
 	}
-	q.note("A kill in place of the power cut of step %d fails too, so no missing fsync explains the failure.", step)
+	so := "no missing fsync explains the failure"
+	if slices.ContainsFunc(q.Needed, func(i int) bool { return q.Scenario.Steps[i].Verb == scenario.PowerCut }) {
+		so = "what that power cut loses does not matter"
+	}
+	q.note("A kill in place of the power cut of step %d fails too, so %s.", step, so)
 	return true
 }
 

@@ -82,9 +82,13 @@ func (s Sighting) Frames() []wire.Frame {
 }
 
 // IsIn reports whether the function of a sighting is on a stack with short names. A site in a function literal has
-// the name of the function around it.
+// the name of the function around it, and a site in package main has the name of its directory.
 func (s Sighting) IsIn(stack []wire.Frame) bool {
-	return slices.ContainsFunc(stack, func(f wire.Frame) bool { return f.Func == s.Func || strings.HasPrefix(f.Func, s.Func+".func") })
+	_, name, _ := strings.Cut(s.Func, ".")
+	return slices.ContainsFunc(stack, func(f wire.Frame) bool {
+		outer, _, _ := strings.Cut(f.Func, ".func")
+		return f.Func == s.Func || outer == s.Func || outer == "main."+name
+	})
 }
 
 // Deed returns the text of a sighting for a line whose subject is the machine.
