@@ -3,6 +3,7 @@ package experiment
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/trait"
@@ -20,11 +21,13 @@ func (q *inquiry) argument(step int) *Cause {
 		return nil
 	}
 	var needed scenario.Choices
+	var instead []string
 	var passing []variant
 	for _, arg := range q.ownArguments(step) {
 		v := q.unchanged().edited(step, func(s *scenario.Step) { s.Args = s.Args.Without(arg.Name) })
 		if o := q.lab.One(v.inLab()); o.Fault == wire.OK && o.Played != nil && q.callsAlike(o.Played) {
 			needed, passing = append(needed, scenario.Choice{Name: arg.Name, Value: arg.Value}), append(passing, v)
+			instead = append(instead, valueIn(o.Played.Args[step], arg.Name))
 		}
 	}
 	if len(needed) == 0 {
@@ -32,15 +35,21 @@ func (q *inquiry) argument(step int) *Cause {
 	}
 	c := &Cause{
 		Kind: Argument, Step: step, Sentence: fmt.Sprintf("%s is called with %v", q.Scenario.Steps[step].Name, needed),
-		Change: "if that argument has its first value",
-	}
-	if len(needed) > 1 {
-		c.Change = "if one of these arguments has its first value"
+		Change: strings.Join(instead, " or "),
 	}
 	if q.confirm(c, q.unchanged(), passing...).Confirmed {
 		q.addEffect(c, "only then", func(s trait.Shared) bool { return s.Request == 1+step })
 	}
+	c.Confirmed = len(c.Places) > 0 // without code of its own, the value may only have to differ from another
 	return c
+}
+
+// valueIn says which value an argument has among some, if any.
+func valueIn(args []wire.Choice, name string) string {
+	if i := slices.IndexFunc(args, func(arg wire.Choice) bool { return arg.Name == name }); i >= 0 {
+		return fmt.Sprint("with ", scenario.Choices{{Name: name, Value: args[i].Value}})
+	}
+	return "without " + name
 }
 
 // setsTheScene reports whether a call is the first needed step, and a needed fault follows. Its arguments then say

@@ -78,6 +78,9 @@ type Place struct {
 	Stack   []wire.Frame // outside the standard library, innermost first, with short names; may be empty
 }
 
+// Prevented reports whether the fault comes before a place, whose time is then that of a run without the fault.
+func (p Place) Prevented() bool { return p.Role == "before" || p.Role == "would sync" }
+
 // wrapper matches the functions that only pass a system call on, by their short names.
 var wrapper = regexp.MustCompile(`^unix\.|^(vfs|afero|z)\.|[wW]riter\)\.|\.(Write|WriteAt|WriteString|WriteTo|Sync|SyncData|F(data)?sync|Flush|Rename|Remove|Create|Truncate)(\.func\d+)?$`)
 

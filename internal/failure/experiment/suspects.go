@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // comparedRuns is how many failing runs are compared with as many passing ones.
@@ -49,8 +50,11 @@ func (q *inquiry) furtherTwins() []twins {
 			moved.passing = append(moved.passing, variant{scenario: s})
 		}
 	}
-	if len(q.Confirmed()) > 0 {
+	switch {
+	case len(q.Confirmed()) > 0:
 		return []twins{without}
+	case q.Scenario.Steps[last].Verb == scenario.Do: // if only data differs, all code of the call is suspect
+		return []twins{without, {last, q.unchanged(), []variant{q.without(last)}}}
 	}
 	return []twins{without, moved}
 }

@@ -47,6 +47,9 @@ func stackLines(stack []crash.Frame, calls int) (lines []Line) {
 	})
 	if len(own) == 0 {
 		own = slices.DeleteFunc(stack, crash.Frame.Own)
+		if calls < AllCalls { // where room is short, it is for the stacks of the system
+			calls = 1
+		}
 	}
 	for i, f := range own[:min(len(own), calls)] {
 		line := Line{Text: "from "}

@@ -32,13 +32,15 @@ func Contrast(failing, passing []Run) []Shared {
 		return nil
 	}
 	var all []Shared
+	lastCall := 0
 	for _, s := range failing[0].Traits {
 		if shared, ok := count(s, failing, passing); ok {
-			all = append(all, shared)
+			all, lastCall = append(all, shared), max(lastCall, s.Request)
 		}
 	}
-	for i := range all {
-		all[i].Within = within(all[i], all)
+	for i, s := range all {
+		all[i].Within = within(s, all)
+		all[i].Own = s.Own && (s.Request == lastCall || s.Kind == Error) // earlier calls only prepare the failure
 	}
 	all = oneOfEach(ofOneCrash(strongest(all)))
 	slices.SortFunc(all, byTime)
@@ -287,7 +289,8 @@ func shorten(all []Shared) []Shared {
 		if s.Own {
 			cost[s.Trait] /= 2
 		}
-		if s.Likeliest || s.Kind == Stack {
+		firstOfCall := s.Request != 0 && !slices.ContainsFunc(all[:i], func(earlier Shared) bool { return earlier.Request == s.Request })
+		if s.Likeliest || s.Kind == Stack || firstOfCall {
 			cost[s.Trait] = -1
 		} else if s.Observed() {
 			cost[s.Trait] = math.Inf(1)

@@ -60,7 +60,7 @@ type Sighting struct {
 
 	// In the run of an experiment:
 	Request int  `json:",omitempty"` // 1 + the step for whose call a server does this, or 0
-	Own     bool `json:",omitempty"` // it is part of such a call, or is an error of a final check or of a process that ends
+	Own     bool `json:",omitempty"` // it is part of the last such call, or is an error of a final check or of a process that ends
 
 	Printed string `json:"-"` // the line of a Log
 	Ending  string `json:"-"` // what has interrupted the goroutine of a Stack, such as "crash"

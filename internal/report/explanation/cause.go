@@ -79,7 +79,8 @@ func placeLines(p experiment.Place, other []wire.Frame, sources *source.Finder, 
 	for len(stack) > 1 && len(other) > 0 && stack[len(stack)-1] == other[len(other)-1] {
 		stack, other = stack[:len(stack)-1], other[:len(other)-1]
 	}
-	return slices.Insert(stackLines(stack, sources, callers), 0, doc.F("%s: %.160s, on %s at %.6f", p.Role, p.What, p.Machine, p.At.Seconds()))
+	head := doc.F("%s: %.160s, on %s", p.Role, p.What, p.Machine).If(!p.Prevented(), " at %.6f", p.At.Seconds())
+	return slices.Insert(stackLines(stack, sources, callers), 0, head)
 }
 
 // stackLines returns a line for the first call of a stack, its source, and a line for each of some callers.

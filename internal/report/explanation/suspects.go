@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/internal/report/doc"
 )
@@ -13,7 +14,7 @@ import (
 // suspects lists a few things that only failing runs do.
 func (r sections) suspects(d *doc.Document) {
 	all, most := r.MainSuspects(), min(2+d.Detail, 6)
-	if len(r.Diagnosis.Confirmed()) > 0 {
+	if c := r.Diagnosis.Confirmed(); len(c) > 0 && c[0].Kind != experiment.Argument { // whose code the suspects are
 		most = min(most, 3)
 	}
 	for i, s := range all[:min(len(all), most)] {
