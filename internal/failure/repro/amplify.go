@@ -1,6 +1,7 @@
 package repro
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"time"
@@ -17,29 +18,9 @@ func (w witness) changed(i int, change func(*scenario.Step)) *scenario.Scenario 
 	return edit.Steps(w.Scenario, change, i)
 }
 
-// atStates proposes scenarios in which step i waits for one of the states that came shortly before it. After
-// the state, the step waits as long as it did in the run, or acts at once.
-func (k *shrinker) atStates(w witness, i int) (all []*scenario.Scenario) {
-	if w.Steps[i].Verb == scenario.Wait || isCall(w.Steps[i]) && i < len(w.Steps)-2 {
-		return nil
-	}
-	l := k.visits()
-	for n, a := range k.anchors(w, l, i) {
-		c, at := l.anchored(w.Scenario, i, a, true)
-		if c == nil {
-			continue
-		}
-		all = append(all, c)
-		if n < 2 {
-			all = append(all, witness{Scenario: c}.changed(at, func(s *scenario.Step) { s.When.Nth, s.Delay = 1, 0 }))
-		}
-	}
-	return all
-}
-
-// atNearStates is like atStates, for a fault that has an instant or a window, or that comes long after its
-// trigger. It takes only states that are unlikely to have come by chance, because other states would explain
-// nothing.
+// atNearStates proposes scenarios in which step i waits for a state that came shortly before it, if it is a fault that
+// has an instant or a window, or that comes long after its trigger. It takes only states that are unlikely to have come
+// by chance, because other states would explain nothing.
 func (k *shrinker) atNearStates(w witness, i int) (all []*scenario.Scenario) {
 	s, within := w.Steps[i], settle
 	if edit.Triggered(s) {
@@ -50,7 +31,7 @@ func (k *shrinker) atNearStates(w witness, i int) (all []*scenario.Scenario) {
 	}
 	l := k.visits()
 	for _, a := range l.anchors(s, i) {
-		if a.acts-a.At <= within && (a.coincidence < 10*significant || isWindow(s)) {
+		if a.acts-a.At <= within && (a.coincidence < 10*significant && !l.astray || isWindow(s)) {
 			anywhere, _ := l.anchored(w.Scenario, i, a, true)
 			there, _ := l.anchored(w.Scenario, i, a, false)
 			all = append(all, anywhere, there)
@@ -58,6 +39,28 @@ func (k *shrinker) atNearStates(w witness, i int) (all []*scenario.Scenario) {
 	}
 	return all
 }
+
+// afterStates proposes that the wait at step i, before a trigger, end at one of the rare states that came before that
+// trigger. The time may only have given the cluster a chance to get there.
+func (k *shrinker) afterStates(w witness, i int) (all []*scenario.Scenario) {
+	if !isWait(w.Steps[i]) || i+1 >= w.reached() || !edit.Triggered(w.Steps[i+1]) || k.visits().astray {
+		return nil
+	}
+	l, since := k.visits(), (w.before(i)+w.acted[i+1])/2
+	anchors := l.around(w.acted[i+1], since)
+	slices.SortStableFunc(anchors, func(a, b anchor) int { return cmp.Compare(b.At, a.At) })
+	for _, a := range slices.CompactFunc(anchors, anchor.coincides) {
+		when := l.triggerFor(a.Record, since, true)
+		if when.Nth <= rareVisits && len(all) < mostAnchors {
+			when.Nth = l.triggerFor(a.Record, w.before(i), true).Nth
+			all = append(all, w.changed(i, func(s *scenario.Step) { *s = scenario.Step{When: when} }))
+		}
+	}
+	return all
+}
+
+// rareVisits is how often a state that is worth waiting for may have come in the second half of a wait.
+const rareVisits = 10
 
 // longestDelay is the limit up to which longer raises a delay of packets, of fsync or of goroutines.
 const longestDelay = time.Second
@@ -71,64 +74,10 @@ func (k *shrinker) longer(w witness, i int) (all []*scenario.Scenario) {
 			if s.For > 0 && s.For < ordinaryFault {
 				s.For = round(min(max(4*s.For, least), ordinaryFault))
 			}
-			// A shorter delay may be all that the harness allows.
-			if slices.Contains([]scenario.Verb{scenario.Delay, scenario.Slow, scenario.SlowDisk}, s.Verb) && s.By > time.Millisecond && s.By < longestDelay {
+			if slices.Contains([]scenario.Verb{scenario.Delay, scenario.Slow, scenario.SlowDisk}, s.Verb) && s.By < longestDelay {
 				s.By = round(min(max(4*s.By, longestDelay/5), longestDelay))
 			}
 		}))
-	}
-	return all
-}
-
-// paces are the clients' mean pauses that are tried; 0 is the default.
-var paces = []time.Duration{0, 4 * time.Millisecond, 128 * time.Millisecond}
-
-// otherPaces proposes scenarios in which the clients work faster or slower.
-func (k *shrinker) otherPaces(w witness, _ int) (all []*scenario.Scenario) {
-	for _, think := range paces {
-		c := w.Clone()
-		c.Think = think
-		all = append(all, c)
-	}
-	if slices.ContainsFunc(w.Steps, isCall) { // nothing can come between calls that follow at once
-		all = slices.Insert(all, 0, withGaps(w.Scenario, 250*time.Microsecond))
-	}
-	return all
-}
-
-// longerLoad proposes scenarios in which the clients work for longer after the last step. The damage may show only
-// in an operation that they seldom make.
-func (k *shrinker) longerLoad(w witness, _ int) (all []*scenario.Scenario) {
-	end := w.Until
-	for i := range w.reached() {
-		end = max(end, w.over(i))
-	}
-	for _, more := range []time.Duration{tail, 5 * tail} {
-		c := w.Clone()
-		c.Until = round(end + more)
-		all = append(all, c)
-	}
-	return all
-}
-
-// otherTimes proposes scenarios in which step i comes sooner or later.
-func (k *shrinker) otherTimes(w witness, i int) (all []*scenario.Scenario) {
-	s := w.Steps[i]
-	if s.When.Window() {
-		return nil
-	}
-	for _, scale := range []func(time.Duration) time.Duration{
-		func(d time.Duration) time.Duration { return round(d / 3) },
-		func(d time.Duration) time.Duration { return round(min(3*d, d+tail)) },
-	} {
-		all = append(all, w.changed(i, func(s *scenario.Step) { s.At, s.Delay = scale(s.At), scale(s.Delay) }))
-	}
-	if s.When == nil && s.At < settle/3 { // the clients may have done too little by then
-		all = slices.Insert(all, 0, w.changed(i, func(s *scenario.Step) { s.At = settle }))
-	}
-	if edit.Triggered(s) {
-		all = append(all, w.changed(i, func(s *scenario.Step) { s.When.Nth = 2*s.When.Nth + 1 }))
-		all = append(all, w.changed(i, func(s *scenario.Step) { s.When.Nth = max(s.When.Nth/3, 1) }))
 	}
 	return all
 }
@@ -199,6 +148,7 @@ func (k *shrinker) keepFallback() {
 		return
 	}
 	if t := k.repeated(); t != nil && min(t.estimate(), likelyEnough) >= k.fallback.chance {
+		k.credit(0)
 		k.fallBackTo(t)
 	}
 }

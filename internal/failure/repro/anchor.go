@@ -55,7 +55,7 @@ func (k *shrinker) visitsWithout(w witness, i int) *visitLog {
 	c := w.Clone()
 	c.Steps[i].Action, c.Steps[i].Outage = scenario.Action{}, false
 	c.Steps, c.Until = append(c.Steps[:i+1], waitStep(settle)), time.Millisecond
-	return k.visitsOf(c)
+	return k.visitsOf(c, true)
 }
 
 // anchors returns the visits before step i that the step could wait for.

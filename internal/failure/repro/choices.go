@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/failure/lab"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -40,7 +41,7 @@ func (k *shrinker) dropSettings() {
 // refusing runs s. If the harness refuses it, refusing returns the machines that the cluster has with the
 // settings of s. Otherwise it returns nil.
 func (k *shrinker) refusing(s *scenario.Scenario) []string {
-	o := k.lab.One(lab.Branch(s, 0))
+	o := k.lab.One(lab.Variant{Scenario: s, Shortcut: &wire.Shortcut{Cut: true}})
 	if o.Played == nil || o.Played.Refused == nil {
 		return nil
 	}

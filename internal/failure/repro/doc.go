@@ -12,8 +12,11 @@
 //	reduce.go    bisects the failing run for the steps that it needs; one failing probe is proof
 //	ways.go      tries these on a new cluster, at the states that anchor.go finds around them
 //	race.go      replaces a race that came by luck with delays
+//	crash.go     names what a power cut loses, and the disk call after which a crash comes
 //	improve.go   edits the few steps that are left; trial.go compares the edits by their rates
 //	amplify.go   has the edits for a higher rate, with roles.go; simplify.go those for a plainer text
+//	weaken.go    replaces a step by a weaker one that fails as often
+//	haste.go     gives candidates less time to recover, and confirms results with all of it
 //	passes.go    counts what each kind of edit costs and gains, and tries the best ones first
 //
 // A scenario is edited without the settings and arguments that have their first value, and is stored with all

@@ -24,15 +24,15 @@ var (
 	}
 	amplifications = []proposer{
 		{"naming machines by their roles", (*shrinker).byRoles, false},
-		{"moving steps to states", (*shrinker).atStates, true},
-		{"varying the clients' pace", (*shrinker).otherPaces, false},
-		{"letting the clients work on", (*shrinker).longerLoad, false},
 		{"making faults longer", (*shrinker).longer, true},
-		{"varying the times of steps", (*shrinker).otherTimes, true},
+		lastCalls,
+		namings[0],
+		{"waiting for states", (*shrinker).afterStates, true},
 		{"delaying the states before the failure", (*shrinker).withDelays, false},
 	}
-	needless = shortenings[2:3]
-	namings  = []proposer{
+	lastCalls = proposer{"moving crashes to disk calls", (*shrinker).atLastCalls, true}
+	needless  = shortenings[2:3]
+	namings   = []proposer{
 		{"naming states in place of instants", (*shrinker).atNearStates, true},
 	}
 )
@@ -46,7 +46,8 @@ const mostRounds = 4
 // improve searches around a scenario of few steps for one that is shorter, fails with more seeds, and
 // says no more than it has to. One edit often opens the way for another, so it makes rounds of them.
 func (k *shrinker) improve() {
-	k.measure()
+	k.nameLosses()
+	k.apply(likelier, lastCalls)
 	if k.chance < rare/2 && k.apply(likelier, fromNothing) {
 		k.fallBackTo(k.tallyOf(k.best.Scenario))
 	} else if k.chance < rare {
@@ -59,7 +60,7 @@ func (k *shrinker) improve() {
 	}
 	for round := 1; round < mostRounds && k.lab.Err() == nil; round++ {
 		k.patience = 3 // few runs have decided so far, and mistakes are frequent at a middling chance
-		k.measure()
+		k.nameLosses()
 		before := k.best.Scenario
 		if k.chance >= likelyEnough {
 			break
@@ -75,6 +76,8 @@ func (k *shrinker) improve() {
 	k.simplify()
 	k.apply(asLikely, needless...) // the other edits may have taken their place
 	k.repeat()
+	k.spent = 0
+	k.apply(noWorse, weakerFaults, plainTimes)
 	k.tryFurtherSeeds()
 }
 
@@ -138,7 +141,7 @@ func (k *shrinker) apply(a aim, edits ...proposer) (changed bool) {
 		if e.perStep {
 			i = len(k.best.Steps) - 1
 		}
-		for ; i >= 0 && k.lab.Err() == nil && (a == asLikely || k.chance < likely); i = min(i, len(k.best.Steps)) - 1 {
+		for ; i >= 0 && k.lab.Err() == nil && (a.keeps() || k.chance < likely); i = min(i, len(k.best.Steps)) - 1 {
 			if w := k.best.draft(); i < len(w.Steps) || !e.perStep {
 				changed = k.choose(e.of(k, w, i), a) || changed
 			}
@@ -147,12 +150,12 @@ func (k *shrinker) apply(a aim, edits ...proposer) (changed bool) {
 	return changed
 }
 
-// choose tries candidates in order, and reports whether one became the best scenario. With asLikely it stops
-// at the first success. With another aim it goes on until the failure is likely.
+// choose tries candidates in order, and reports whether one became the best scenario. If the aim keeps the
+// chance, it stops at the first success. Otherwise it goes on until the failure is likely.
 func (k *shrinker) choose(candidates []*scenario.Scenario, a aim) (changed bool) {
 	for _, c := range candidates {
 		changed = k.try(c, a) || changed
-		if changed && (a == asLikely || k.chance >= likely) {
+		if changed && (a.keeps() || k.chance >= likely) {
 			break
 		}
 	}
@@ -174,6 +177,9 @@ func (k *shrinker) withoutStep(w witness, i int) []*scenario.Scenario {
 		timed := w
 		timed.Scenario = w.changed(i+1, func(s *scenario.Step) { *s = k.visits().untriggered(*s, w.acted[i+1], w.span(i+1, i+2)) })
 		all = append(all, timed.remove(keepTimes, gone))
+	}
+	if isWait(w.Steps[i]) {
+		return all
 	}
 	return append(all, w.changed(i, func(s *scenario.Step) { *s = waitStep(round(w.span(i, i+1))) }))
 }

@@ -141,6 +141,23 @@ func TestShrinkMergesACrashWithWhatHoldsItsState(t *testing.T) {
 	wantSteps(t, shrunk(t, m, s, 120), 20, "when applies: kill it for 1s")
 }
 
+func TestShrinkWaitsForAState(t *testing.T) {
+	m := stepwise(always, func(h *history) bool { return len(h.killed) > 0 })
+	inner := m.run
+	m.run = func(s *scenario.Scenario) wire.Outcome {
+		o := inner(s)
+		if len(s.Steps) < 2 || s.Steps[0].String() != "when full: wait" && (!isWait(s.Steps[0]) || s.Seed%3 != 0) {
+			return wire.Outcome{Played: o.Played}
+		}
+		return o
+	}
+	m.visits = func(*scenario.Scenario) []wire.Record {
+		return []wire.Record{{At: 1500 * time.Millisecond, Kind: wire.Visited, Machine: "a", Name: "full"}}
+	}
+	s := parse("ijongo scenario 1\nat 2s: wait\nwhen adds: kill it for 1s")
+	wantSteps(t, shrunk(t, m, s, 200), RateSeeds, "when full: wait", "when adds: kill it for 1s")
+}
+
 func TestShrinkLengthensAFaultALittle(t *testing.T) {
 	m := trioModel(func(c *trio) bool {
 		last := c.last()

@@ -9,12 +9,18 @@ import (
 type Pass struct {
 	Name    string
 	Runs    int
-	Better  int // results that it has found
+	Better  int // candidates of it that have been accepted
 	Removed int // steps, events or bytes; negative if it has added some
 }
 
 // pass returns the account of the pass in hand. It is valid until the next call.
 func (m *minimizer) pass() *Pass { return m.passNamed(m.lab.Doing) }
+
+// credit counts an accepted candidate for the pass in hand.
+func (m *minimizer) credit(removed int) {
+	p := m.pass()
+	p.Better, p.Removed = p.Better+1, p.Removed+removed
+}
 
 func (m *minimizer) passNamed(name string) *Pass {
 	i := slices.IndexFunc(m.passes, func(p Pass) bool { return p.Name == name })

@@ -15,12 +15,18 @@ import (
 
 const (
 	racingStates = 3 // how many states are tried
+	racingSites  = 4 // how many statements are tried
 	raceDelay    = 200 * time.Millisecond
 	raceTries    = 4 // delays in one run
 )
 
-// delays returns steps that delay each of the rare states before the end of a run, for each role.
+// delays returns steps that may decide a race before the end of a run: at each rare state, for each role, and at the
+// last statements.
 func (l *visitLog) delays(end time.Duration) (steps []scenario.Step) {
+	add := func(when scenario.Trigger, on scenario.Target) {
+		when.On = on
+		steps = append(steps, scenario.Step{When: &when, Action: scenario.Action{Verb: scenario.Delay, Target: scenario.Target{Kind: scenario.It}, By: raceDelay}})
+	}
 	var states []scenario.State
 	for _, a := range l.around(end+reaction, max(end-settle, 0)) {
 		t := l.triggerFor(a.Record, a.At, true)
@@ -29,12 +35,28 @@ func (l *visitLog) delays(end time.Duration) (steps []scenario.Step) {
 		}
 		states = append(states, t.State)
 		for _, on := range l.sides(a.Machine, end) {
-			when := *t
-			when.On = on
-			steps = append(steps, scenario.Step{When: &when, Action: scenario.Action{Verb: scenario.Delay, Target: scenario.Target{Kind: scenario.It}, By: raceDelay}})
+			add(*t, on)
 		}
 	}
+	for _, state := range l.lastSites(end) {
+		add(scenario.Trigger{State: state, Nth: 1}, scenario.Target{})
+	}
 	return steps
+}
+
+// lastSites returns the last statements that servers are known to have run before the end, the latest first. The loser
+// of a race fails soon after the statement at which it was overtaken.
+func (l *visitLog) lastSites(end time.Duration) (states []scenario.State) {
+	for _, r := range slices.Backward(l.sites) {
+		if r.At < end-settle || len(states) == racingSites {
+			break
+		}
+		state := scenario.State{Kind: scenario.Func, Name: r.Name, Value: r.Text}
+		if r.At <= end && r.Machine != scenario.Clients && !slices.Contains(states, state) {
+			states = append(states, state)
+		}
+	}
+	return states
 }
 
 // sides returns targets for the machines that may race with each other. It names them by their roles at the
@@ -68,9 +90,9 @@ func (r *reducer) delayWays() (ways []*way) {
 	return ways
 }
 
-// withDelays adds a delay after the last step that has acted.
+// withDelays adds a delay after the last step that has acted, unless the failure has come in a start or a final check.
 func (k *shrinker) withDelays(w witness, _ int) (all []*scenario.Scenario) {
-	if n := w.reached(); len(w.Steps) >= mostSteps || w.length-w.before(n) >= time.Second || w.missed {
+	if len(w.Steps) >= mostSteps || w.late || w.missed || w.failsAtRestart() {
 		return nil
 	}
 	for _, delay := range k.visits().delays(w.length) {

@@ -42,6 +42,7 @@ const (
 	calibrations = 2   // runs that measure the chance of a probe
 	sure         = 0.7 // the share of the weights at which a bisection ends
 
+	direct = 50 * time.Millisecond  // a failure within this time is the direct result of an event
 	settle = 500 * time.Millisecond // enough time for the effects of most steps
 	tail   = 2 * time.Second        // enough load after the last step for most failures
 )
@@ -97,11 +98,20 @@ func (r *reducer) walkBack() {
 		if len(r.best.Steps) <= fewSteps && !slices.ContainsFunc(r.best.Steps, isWindow) && r.end <= fewPrefix {
 			return
 		}
+		r.nameLossOf(head)
 		r.lab.Doing = "finding the earlier steps that a " + r.origin.Steps[head].Verb.String() + " step needs"
 		ways := r.ways(head, postponed(r.needed, r.origin.span(head+1, r.end)))
 		r.end, r.needed = head, ways[0].after(head)
 		r.calibrate(head)
 		head = r.bisect(ways) - 1
+	}
+}
+
+// nameLossOf takes the luck out of a needed power cut, because all later probes have that step.
+func (r *reducer) nameLossOf(head int) {
+	if losesByLuck(r.origin.Steps[head]) && !r.log.astray && sharedCues(r.best.Scenario, r.origin.Scenario) > head &&
+		losesByLuck(r.best.Steps[head]) && r.nameLoss(r.log, head) {
+		r.origin.Scenario = r.origin.changed(head, func(s *scenario.Step) { s.Action = r.best.Steps[head].Action })
 	}
 }
 
@@ -125,13 +135,7 @@ func (r *reducer) last() int {
 // isRace reports whether the failure has come in the midst of ordinary work: not at the final checks,
 // and not as the direct result of a step or a restart.
 func (r *reducer) isRace() bool {
-	const direct = 50 * time.Millisecond
-	for i, s := range r.origin.Steps[:r.end] {
-		if back := r.origin.over(i); (isCrash(s) || s.Verb == scenario.Stop) && back <= r.origin.length && r.origin.length < back+direct {
-			return false
-		}
-	}
-	return r.endsEarly && r.lag() > direct
+	return r.endsEarly && r.lag() > direct && !r.origin.failsAtRestart()
 }
 
 // lag returns the time from the last step that has acted to the failure.
@@ -183,9 +187,15 @@ func (r *reducer) bisect(ways []*way) int {
 		}
 	}
 	for most := min(r.probes+len(ways)+4*bits.Len(uint(r.end)), mostProbes); ; {
-		for _, p := range r.runProbes(wave...) {
-			for n := range p.n + 1 {
-				weights[n] *= 1 - r.power(p.way)
+		for some := range slices.Chunk(wave, max(r.lanes(), 2)) {
+			end := r.end
+			for _, p := range r.runProbes(some...) {
+				for n := range p.n + 1 {
+					weights[n] *= 1 - r.power(p.way)
+				}
+			}
+			if r.end < end {
+				break
 			}
 		}
 		weights = weights[:min(len(weights), r.end+1)]
@@ -282,7 +292,7 @@ func (r *reducer) runProbes(wave ...probe) (passed []probe) {
 			continue
 		}
 		made, rests = append(made, p), append(rests, rest)
-		candidates = append(candidates, r.variant(c, p.n+1))
+		candidates = append(candidates, r.variant(c, max(p.n, 1)))
 	}
 	shortest := math.MaxInt
 	for i, w := range r.play(candidates...) {
@@ -293,13 +303,24 @@ func (r *reducer) runProbes(wave ...probe) (passed []probe) {
 		}
 		p.way.hits++
 		if p.n < shortest {
-			shortest, r.end, r.needed = p.n, p.n, rests[i]
+			shortest, r.end, r.needed = p.n, p.n, untilFailure(*w, rests[i])
 			if len(w.Steps) <= len(r.best.Steps) {
 				r.adopt(*w)
 			}
 		}
 	}
 	return passed
+}
+
+// untilFailure returns the last steps of a failing probe, without those that the run has not reached. They would
+// only make each probe that passes longer.
+func untilFailure(w witness, rest []scenario.Step) []scenario.Step {
+	left := len(w.Steps) - w.reached()
+	if w.missed || left < 2 || left > len(rest) {
+		return rest
+	}
+	lag := w.length - w.before(w.reached())
+	return append(slices.Clone(rest[:len(rest)-left]), waitStep(lag+min(lag, tail)+settle))
 }
 
 // variant returns the run of a probe that shares some steps with others.

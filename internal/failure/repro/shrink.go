@@ -107,9 +107,7 @@ func (m *minimizer) count(doing string, runs int) {
 
 // publish makes a result the best, and tells the caller of Shrink.
 func (m *minimizer) publish(s Shrunk) {
-	size, pass := Size(s.Input, m.Description), m.pass()
-	pass.Better, pass.Removed = pass.Better+1, pass.Removed+m.status.Size-size
-	m.best, m.status.Size = s, size
+	m.best, m.status.Size = s, Size(s.Input, m.Description)
 	if m.status.Size < m.size {
 		m.size = m.status.Size
 		if m.Progress != nil {
@@ -138,6 +136,7 @@ func (m *minimizer) bytes(ctx context.Context) (err error) {
 			var o wire.Outcome
 			o, fails, err = m.fails(ctx, input)
 			if fails {
+				m.credit(m.status.Size - Size(o.Input, m.Description))
 				m.publish(Shrunk{Input: bytes.Clone(o.Input), Text: o.Text})
 			}
 			return fails

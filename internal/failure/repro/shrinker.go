@@ -35,6 +35,7 @@ type shrinker struct {
 	unlimited bool          // the input's faults are beyond the limits of the search already
 
 	trials
+	haste
 }
 
 // steps shrinks a scenario. If ctx has a deadline, the last fifth of the time is for the rate of the result.
@@ -45,23 +46,40 @@ func (m *minimizer) steps(ctx context.Context, s *scenario.Scenario) error {
 		searching, stop = context.WithDeadline(ctx, deadline.Add(-time.Until(deadline)/5))
 		defer stop()
 	}
-	m.lab.SetBudget(searching)
 	m.best.Input, m.best.Scenario = s.Format(), s
-	k := &shrinker{minimizer: m, trials: trials{tallies: map[string]*tally{}}}
-	if !k.begin(s.Clone()) {
-		return k.lab.Err()
+	for recovery := leastRecovery; ; {
+		attempt, abandon := context.WithCancel(searching)
+		m.lab.SetBudget(attempt)
+		k := &shrinker{minimizer: m, trials: trials{tallies: map[string]*tally{}, patience: 1}, haste: haste{abandon: abandon}}
+		fails := k.search(recovery)
+		stopped := m.lab.Err()
+		abandon()
+		m.lab.SetBudget(ctx)
+		if !fails && recovery == leastRecovery {
+			return stopped
+		}
+		k.confirm()
+		if k.refuted == 0 {
+			m.rate()
+			return cmp.Or(m.lab.Err(), stopped)
+		}
+		recovery = k.refuted
 	}
-	k.patience = 1
-	if k.needsRepetitions() {
+}
+
+// search shrinks the latest result, and reports whether that has failed. Candidates may get only the given time to
+// recover.
+func (k *shrinker) search(recovery time.Duration) bool {
+	switch {
+	case !k.begin(k.minimizer.best.Scenario.Clone(), recovery):
+		return false
+	case k.needsRepetitions():
 		k.simplify()
-	} else {
+	default:
 		k.reduce()
 		k.improve()
 	}
-	stopped := m.lab.Err()
-	m.lab.SetBudget(ctx)
-	m.rate()
-	return cmp.Or(m.lab.Err(), stopped)
+	return true
 }
 
 // rate records in the best scenario with how many other seeds it fails, as far as the budget lasts.
@@ -75,13 +93,12 @@ func (m *minimizer) rate() {
 
 // begin runs s and reports whether it fails. If it does, the brief form of s becomes the input and the best
 // scenario.
-func (k *shrinker) begin(s *scenario.Scenario) bool {
+func (k *shrinker) begin(s *scenario.Scenario, recovery time.Duration) bool {
 	k.lab.Doing = "recording the states of the run"
 	o := k.lab.Census(s)
 	fails := k.shows(s, o)
-	if fails {
-		k.log = newVisitLog(o.Played)
-	} else { // recording may have changed the run
+	k.log = k.logOf(o)
+	if !fails { // recording may have changed the run
 		o = k.lab.One(lab.Variant{Scenario: s})
 		fails = k.shows(s, o)
 	}
@@ -98,6 +115,7 @@ func (k *shrinker) begin(s *scenario.Scenario) bool {
 		}
 	}
 	k.timeout = min(k.timeout, cmp.Or(s.Timeout, scenario.DefaultTimeout))
+	k.hasten(o.Played, recovery)
 	return true
 }
 
@@ -108,18 +126,24 @@ func (k *shrinker) shows(c *scenario.Scenario, o wire.Outcome) bool {
 
 // branch returns the run of a candidate from the snapshots of the best scenario.
 func (k *shrinker) branch(c *scenario.Scenario) lab.Variant {
-	return lab.Branch(c, common(c, k.best.Scenario)+1)
+	return lab.Branch(c, sharedCues(c, k.best.Scenario))
 }
 
 // play runs candidates side by side. It returns a witness for each candidate that fails, and nil for each
 // other. If the lab stops, it returns fewer results than candidates.
 func (k *shrinker) play(wave ...lab.Variant) (results []*witness) {
+	if k.work >= trialsPerTrue*k.cost {
+		k.confirm()
+	}
 	for i := range wave {
 		wave[i].Scenario = wave[i].Clone()
-		wave[i].Timeout = k.timeout
+		wave[i].Timeout, wave[i].Shortcut.Recovery = k.timeout, k.recovery
 	}
 	for i, o := range k.lab.Run(wave...) {
 		results = append(results, nil)
+		if o.Played != nil {
+			k.work += o.Played.Digest.Turns
+		}
 		if c := wave[i].Scenario; k.shows(c, o) && (k.unlimited || !o.Played.BeyondLimits) {
 			results[i] = new(witnessOf(c, o))
 		}
@@ -135,16 +159,41 @@ func (k *shrinker) once(c *scenario.Scenario) *witness {
 	return nil
 }
 
+// adoptFirst runs candidates, makes the first one that fails the best scenario, and reports whether there is one.
+func (k *shrinker) adoptFirst(wave []lab.Variant) bool {
+	for _, w := range k.play(wave...) {
+		if w != nil {
+			k.adopt(*w)
+			return true
+		}
+	}
+	return false
+}
+
 // adopt makes w the best scenario. It also publishes w as the result, unless the fallback fails more often.
 func (k *shrinker) adopt(w witness) {
-	k.best, k.log = w, nil
+	if !same(w.Scenario, k.best.Scenario) {
+		k.credit(len(k.best.Steps) - len(w.Steps))
+	}
+	if w.Scenario != k.best.Scenario {
+		k.best, k.log = w, nil
+	}
 	if k.chance >= k.fallback.chance {
 		k.show(w)
 	}
 }
 
-// show makes the complete form of w the result.
+// show makes w the result, as soon as it is known to fail with the harness's true Recovery.
 func (k *shrinker) show(w witness) {
+	if k.recovery > 0 {
+		k.pending = &w
+	} else {
+		k.publishWitness(w)
+	}
+}
+
+// publishWitness makes the complete form of w the result.
+func (k *shrinker) publishWitness(w witness) {
 	s := w.Clone()
 	s.Fails, s.Seeds = 0, 0
 	if !w.missed { // the timeout has played no part in the run
@@ -161,11 +210,18 @@ func (k *shrinker) show(w witness) {
 // visits returns the visits of the best scenario's failing run. After an error the log is empty.
 func (k *shrinker) visits() *visitLog {
 	if k.log == nil {
-		k.log = k.visitsOf(k.best.Scenario)
+		k.log = k.visitsOf(k.best.Scenario, false)
 	}
 	return k.log
 }
 
-func (k *shrinker) visitsOf(s *scenario.Scenario) *visitLog {
-	return newVisitLog(cmp.Or(k.lab.Census(s).Played, new(wire.Played)))
+// visitsOf returns the visits of a run. If cut is set, that ends at the cue of its last step.
+func (k *shrinker) visitsOf(s *scenario.Scenario, cut bool) *visitLog {
+	return k.logOf(k.lab.One(lab.Variant{Scenario: s, Census: true, Shortcut: &wire.Shortcut{Cut: cut, Recovery: k.recovery}}))
+}
+
+func (k *shrinker) logOf(o wire.Outcome) *visitLog {
+	l := newVisitLog(cmp.Or(o.Played, new(wire.Played)))
+	l.astray = !k.lab.Same(o)
+	return l
 }

@@ -21,7 +21,9 @@ func eachStep(do func(*scenario.Step)) change {
 
 // simplify takes out what makes no difference. The less a scenario says, the more edits it outlasts.
 func (k *shrinker) simplify() {
-	k.lab.Doing, k.spent = "simplifying", min(k.spent, mostWaves*2/3)
+	k.spent = min(k.spent, mostWaves*2/3)
+	k.apply(noWorse, weakerFaults)
+	k.lab.Doing = "simplifying"
 	k.dropSettings()
 	k.preferSyncs()
 	seldomNeeded := []change{withDefaults, withSteadyClients, k.withFewerCallers(), eachStep(withoutOrdinal), eachStep(rounded)}
@@ -30,7 +32,7 @@ func (k *shrinker) simplify() {
 			k.change(c)
 		}
 	}
-	for _, do := range []func(*scenario.Step){atFirstVisit, atOnce, onlyKill} {
+	for _, do := range []func(*scenario.Step){atFirstVisit, atOnce} {
 		k.change(eachStep(do))
 	}
 	k.dropArguments()
@@ -42,7 +44,7 @@ func (k *shrinker) change(changes ...change) bool {
 	for _, change := range changes {
 		change(c)
 	}
-	return k.try(c, asLikely)
+	return k.try(c, noWorse)
 }
 
 func withDefaults(c *scenario.Scenario) { c.Think, c.Until, c.Sticky = 0, 0, false }
@@ -75,12 +77,5 @@ func atFirstVisit(s *scenario.Step) {
 func atOnce(s *scenario.Step) {
 	if edit.Triggered(*s) {
 		s.Delay = 0
-	}
-}
-
-// onlyKill makes a kill of a crash that does more.
-func onlyKill(s *scenario.Step) {
-	if s.Verb == scenario.PowerCut || s.Verb == scenario.Wipe || s.Verb == scenario.Corrupt {
-		s.Verb, s.Name = scenario.Kill, ""
 	}
 }

@@ -123,13 +123,7 @@ func (r *reducer) tryOnly(groups []*stepGroup) bool {
 	for i := range wave {
 		wave[i] = r.variant(r.joined(0, steps), 1)
 	}
-	for _, w := range r.play(wave...) {
-		if w != nil {
-			r.adopt(*w)
-			return true
-		}
-	}
-	return false
+	return r.adoptFirst(wave)
 }
 
 // timed returns step i of the run at its original time, given that the step before it acts at the time last.

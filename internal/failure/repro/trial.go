@@ -78,6 +78,7 @@ func (k *shrinker) luckyFirst() iter.Seq[uint64] {
 }
 
 const (
+	fewSeeds  = 6   // reject a candidate that has failed with none
 	firmSeeds = 8   // make an estimate to build on
 	mostSeeds = 12  // of one comparison
 	mostWaves = 250 // of all
@@ -92,9 +93,13 @@ type aim int
 
 const (
 	asLikely aim = iota
+	noWorse      // as likely, also when both have run with the same firmSeeds
 	likelier
 	somewhatLikelier // as a repetition is, which is seldom worse
 )
+
+// keeps reports whether an aim is met by a chance that stays the same.
+func (a aim) keeps() bool { return a < likelier }
 
 // hypotheses returns the chances between which a test decides, and the likelihood ratio that rejects.
 func (a aim) hypotheses(chance float64) (good, bad, reject float64) {
@@ -143,7 +148,7 @@ func (k *shrinker) take(t *tally) {
 // test runs a candidate until it is known whether it meets an aim.
 func (k *shrinker) test(t *tally, a aim) (r lab.Rate, ok bool) {
 	order := iter.Seq[uint64](trialSeeds)
-	if a == asLikely {
+	if a.keeps() {
 		order = k.luckyFirst()
 	}
 	good, bad, reject := a.hypotheses(k.chance)
@@ -153,14 +158,39 @@ func (k *shrinker) test(t *tally, a aim) (r lab.Rate, ok bool) {
 		if ratio >= evidence || ratio > 1 && r.Runs >= k.patience*mostSeeds {
 			break
 		}
-		if ratio <= reject/float64(k.patience) || r.Runs >= k.patience*mostSeeds || !k.sample(t, order) {
+		hopeless := a.keeps() && r.Hits == 0 && r.Runs >= k.patience*fewSeeds // the luckiest seeds came first
+		if hopeless || ratio <= reject/float64(k.patience) || r.Runs >= k.patience*mostSeeds || !k.sample(t, order) {
 			return r, false
 		}
+	}
+	if a == noWorse {
+		return r, k.matchesBest(t)
 	}
 	if a != asLikely {
 		k.firm(t)
 	}
 	return r, a == asLikely || t.estimate() > k.chance
+}
+
+// matchesBest reports whether a candidate fails with as many of the first seeds as the best scenario. One fewer is
+// put down to chance, unless the best fails with all.
+func (k *shrinker) matchesBest(t *tally) bool {
+	misses := func(t *tally) (n int) {
+		for t.rate(trialSeeds).Runs < firmSeeds && k.sample(t, trialSeeds) {
+		}
+		for seed := range uint64(firmSeeds) {
+			if !t.fails[uint64(lab.Trial)+seed] {
+				n++
+			}
+		}
+		return n
+	}
+	own := misses(t)
+	if own == 0 {
+		return true
+	}
+	best := misses(k.tallyOf(k.best.Scenario))
+	return best > 0 && own <= best+1 && k.lab.Err() == nil && k.spent <= mostWaves
 }
 
 // firm runs a candidate until its estimate is one to build on.

@@ -19,6 +19,11 @@ type visitLog struct {
 	acted    map[int]time.Duration
 	idle     map[int]bool  // the steps that have had no effect
 	injected map[int][]int // the visits at which each window has injected its fault
+
+	cuts       [][]wire.Record // see powerCuts
+	finalCalls []wire.Record   // the last disk call of a machine before each step, and before each end of its process
+	sites      []wire.Record   // the first visits of sites, and the last ones of each process
+	astray     bool            // recording has changed the run, so that it has not failed
 }
 
 // A place is a state on a machine.
@@ -33,6 +38,7 @@ func placeOf(r wire.Record) place {
 
 func newVisitLog(p *wire.Played) *visitLog {
 	l := &visitLog{machines: p.Machines, capped: map[place]time.Duration{}, acted: map[int]time.Duration{}, injected: map[int][]int{}, idle: map[int]bool{}}
+	l.cuts = powerCuts(p.Records)
 	for _, idle := range p.Idle {
 		l.idle[idle.Step] = true
 	}
@@ -51,6 +57,10 @@ func newVisitLog(p *wire.Played) *visitLog {
 				visit = -1
 			}
 			l.injected[r.Step] = append(l.injected[r.Step], visit)
+		case wire.LastCall:
+			l.finalCalls = append(l.finalCalls, r)
+		case wire.Reached, wire.LastSite:
+			l.sites = append(l.sites, r)
 		case wire.Visited, wire.Changed, wire.Called:
 			l.visits = append(l.visits, r)
 			latest[r.Machine] = len(l.visits)

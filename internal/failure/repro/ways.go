@@ -47,7 +47,7 @@ func (r *reducer) ways(head int, rest []scenario.Step) []*way {
 		step.When = &scenario.Trigger{State: t.State, Becomes: t.Becomes, Nth: 1}
 		ways = append(ways, r.within(0, step, head, rest))
 	}
-	if !isCall(step) {
+	if !isCall(step) && (!r.log.astray || isWindow(step)) { // the states of another run say nothing about an instant
 		anchored := r.anchoredWays(head, rest)
 		ways = append(ways, anchored...)
 		if isWindow(step) && len(anchored) > 0 && anchored[0].after(head) != nil {

@@ -16,6 +16,7 @@ type witness struct {
 	failed []int           // the steps whose call has returned an error
 	length time.Duration
 	missed bool   // a step has waited in vain
+	late   bool   // the failure has come in the final checks
 	text   string // the message of the failure
 
 	choices *wire.Played // only Settings, Args and Build are set
@@ -27,7 +28,7 @@ func witnessOf(s *scenario.Scenario, o wire.Outcome) witness {
 		s.Machines = o.Played.Machines
 	}
 	p := o.Played
-	return witness{s, p.Acted, p.Failed, time.Duration(p.Digest.Length), p.Missed != nil, o.Text, &wire.Played{Settings: p.Settings, Args: p.Args, Build: p.Build}}
+	return witness{s, p.Acted, p.Failed, time.Duration(p.Digest.Length), p.Missed != nil, p.Recovering >= time.Second, o.Text, &wire.Played{Settings: p.Settings, Args: p.Args, Build: p.Build}}
 }
 
 // reached returns how many steps have acted.
@@ -54,6 +55,16 @@ func (w witness) over(i int) time.Duration {
 	return began + max(s.For, 0)
 }
 
+// failsAtRestart reports whether the failure has come as a machine started again.
+func (w witness) failsAtRestart() bool {
+	for i, s := range w.Steps[:w.reached()] {
+		if back := w.over(i); (isCrash(s) || s.Verb == scenario.Stop) && back <= w.length && w.length < back+direct {
+			return true
+		}
+	}
+	return false
+}
+
 // draft returns a copy of w to edit. In the copy, only the first step and the steps that come before a window
 // have an instant. Each other step keeps its distance from the step before it.
 func (w witness) draft() witness {
@@ -66,10 +77,16 @@ func (w witness) draft() witness {
 	return w
 }
 
-// common returns how many steps are equal at the beginning of two scenarios.
-func common(a, b *scenario.Scenario) (n int) {
-	for n < min(len(a.Steps), len(b.Steps)) && a.Steps[n].Seed == b.Steps[n].Seed && a.Steps[n].String() == b.Steps[n].String() {
-		n++
+// sharedCues returns at the cues of how many steps the runs of two scenarios with one seed are still equal. A
+// snapshot at a later cue would serve no other run.
+func sharedCues(a, b *scenario.Scenario) (n int) {
+	cue := func(s scenario.Step) string {
+		return scenario.Step{At: s.At, Relative: s.Relative, When: s.When}.String()
+	}
+	for ; n < min(len(a.Steps), len(b.Steps)) && cue(a.Steps[n]) == cue(b.Steps[n]); n++ {
+		if a.Steps[n].Seed != b.Steps[n].Seed || a.Steps[n].String() != b.Steps[n].String() {
+			return n + 1
+		}
 	}
 	return n
 }
