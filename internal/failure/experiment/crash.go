@@ -87,7 +87,7 @@ func (q *inquiry) crashAt(step int, of *scenario.Scenario, at time.Duration) *Ca
 	if !w.ends || s.failsIfLonger(w.last+1) {
 		return s.restart(w)
 	}
-	if s.failsElsewhere(w) {
+	if !s.answersEarly(w) && s.failsElsewhere(w) {
 		return s.anyRestart(w)
 	}
 	ends := "ends"
@@ -109,6 +109,14 @@ func (q *inquiry) crashAt(step int, of *scenario.Scenario, at time.Duration) *Ca
 		c.Control = "A kill there is harmless, so the bug is in what the power cut loses."
 	}
 	return q.confirm(c, s.at(w.known), passing...)
+}
+
+// answersEarly reports whether a window opens with an answer to a client, closes with a change of the disk, and
+// fails a check. A server that acknowledges before it stores has such a window open most of the time, so a crash
+// elsewhere is no control for it.
+func (s *slide) answersEarly(w window) bool {
+	opens, closes := s.points[w.first], s.points[w.last+1]
+	return w.begins && opens.Kind == wire.PointSend && opens.Name == scenario.Clients && closes.Kind != wire.PointSend && !s.base.exits
 }
 
 // needsLoss reports whether the step is a power cut that does no harm at a point if it is only a kill.
