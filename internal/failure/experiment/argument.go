@@ -38,7 +38,9 @@ func (q *inquiry) argument(step int) *Cause {
 		Change: strings.Join(instead, " or "),
 	}
 	if q.confirm(c, q.unchanged(), passing...).Confirmed {
-		q.addEffect(c, "only then", func(s trait.Shared) bool { return s.Request == 1+step })
+		inCall := func(s trait.Shared) bool { return s.Request == 1+step }
+		atStart := func(s trait.Shared) bool { return s.Restarted() } // a stored setting may act only then
+		q.addEffect(c, "only then", inCall, atStart)
 	}
 	c.Confirmed = len(c.Places) > 0 // without code of its own, the value may only have to differ from another
 	return c

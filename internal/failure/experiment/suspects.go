@@ -72,20 +72,23 @@ func (q *inquiry) compare(t twins) {
 	q.Sample = Sample{len(failing), len(passing), first.Hash, first.Acted, failing[0].Moments}
 }
 
-// addEffect adds to the latest confirmed cause the first code that only its failing twin runs, of the code that a
-// function selects. For an error, that is the last function that handles it.
-func (q *inquiry) addEffect(c *Cause, role string, selects func(trait.Shared) bool) {
+// addEffect adds to the latest confirmed cause the first code that only its failing twin runs, of the code that
+// the first function selects, or else the next. For an error, that is the last function that handles it.
+func (q *inquiry) addEffect(c *Cause, role string, choices ...func(trait.Shared) bool) {
 	q.compare(q.twins[len(q.twins)-1])
 	q.twins = q.twins[:len(q.twins)-1]
-	i := slices.IndexFunc(q.Suspects, func(s trait.Shared) bool { return s.Func != "" && s.Passing == 0 && selects(s) })
-	if i < 0 {
+	for _, selects := range choices {
+		i := slices.IndexFunc(q.Suspects, func(s trait.Shared) bool { return s.Func != "" && s.Passing == 0 && selects(s) })
+		if i < 0 {
+			continue
+		}
+		s := q.Suspects[i].Sighting
+		if onward := q.Suspects[i].Onward; len(onward) > 0 {
+			s = onward[len(onward)-1]
+		}
+		c.Places = append(c.Places, Place{Role: role, At: s.At, Machine: s.Machine, What: s.Deed(), Stack: s.Frames()})
 		return
 	}
-	s := q.Suspects[i].Sighting
-	if onward := q.Suspects[i].Onward; len(onward) > 0 {
-		s = onward[len(onward)-1]
-	}
-	c.Places = append(c.Places, Place{Role: role, At: s.At, Machine: s.Machine, What: s.Deed(), Stack: s.Frames()})
 }
 
 // censuses records variants in turn, with other seeds from a step on, until enough have the wanted outcome.

@@ -286,7 +286,7 @@ func shorten(all []Shared) []Shared {
 			}
 		}
 		cost[s.Trait] = float64(slices.Index(telling, s.Kind)) + math.Log2(float64(1+before)) + (1-s.strength())/alike
-		if s.Own {
+		if s.Own && s.Text != Entered { // the branch that calls a function says more
 			cost[s.Trait] /= 2
 		}
 		firstOfCall := s.Request != 0 && !slices.ContainsFunc(all[:i], func(earlier Shared) bool { return earlier.Request == s.Request })

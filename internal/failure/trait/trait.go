@@ -91,6 +91,9 @@ func (s Sighting) IsIn(stack []wire.Frame) bool {
 	})
 }
 
+// Restarted reports whether a sighting is on a server, and follows a restart.
+func (s Sighting) Restarted() bool { return s.since == AfterRestart && s.Machine != scenario.Clients }
+
 // Deed returns the text of a sighting for a line whose subject is the machine.
 func (s Sighting) Deed() string {
 	if s.Text == Entered {
