@@ -36,7 +36,7 @@ func (q *inquiry) killSuffices(step int) bool {
 	if !q.adopt(edit.Killed(q.Scenario, step)) {
 		return false
 	}
-	so := "no missing fsync explains the failure"
+	so := "an fsync alone is no fix"
 	if slices.ContainsFunc(q.Needed, func(i int) bool { return q.Scenario.Steps[i].Verb == scenario.PowerCut }) {
 		so = "what that power cut loses does not matter"
 	}
@@ -100,6 +100,14 @@ func (s *slide) failsElsewhere(w window) bool {
 		}
 	}
 	return harmless < 2
+}
+
+// closesByClock reports whether time closes a window, and not the next call. The control crashes in the window, but
+// starts the machine again as late as the harmless crash after that call does.
+func (s *slide) closesByClock(w window) bool {
+	gap := s.points[w.last+1].At - s.points[w.last].At
+	return s.Scenario.Steps[s.step].For > 0 && gap > 100*time.Microsecond &&
+		!s.fails(s.at(w.last).edited(s.step, func(step *scenario.Step) { step.For += gap }))
 }
 
 // failsWithout reports whether a delay also does harm if the goroutine of a point is held back, from an instant

@@ -90,6 +90,10 @@ func (q *inquiry) crashAt(step int, of *scenario.Scenario, at time.Duration) *Ca
 	if !s.answersEarly(w) && s.failsElsewhere(w) {
 		return s.anyRestart(w)
 	}
+	if s.closesByClock(w) {
+		q.note("What matters about step %d is when %s starts again, and not which call it interrupts.", step, mark.Machine)
+		return nil
+	}
 	ends := "ends"
 	if q.Scenario.Steps[step].Verb == scenario.Stop {
 		ends = "gets SIGTERM"
@@ -134,10 +138,10 @@ func (s *slide) failsIfLonger(point int) bool {
 
 // restart returns what is known of a crash that does harm however late it comes.
 func (s *slide) restart(w window) *Cause {
-	c := &Cause{Kind: Restart, Step: s.step, Sentence: fmt.Sprintf("a later restart of %s does it too", s.free.Machine)}
+	c := &Cause{Kind: Restart, Step: s.step, Sentence: fmt.Sprintf("no later system call was found that makes a restart of %s harmless", s.free.Machine)}
 	if w.begins {
 		c.Places = []Place{s.trail.place("after", s.points[w.first])}
-		c.Sentence += ", but not one before this call"
+		c.Sentence += ". It is harmless before this call"
 		s.twins = append(s.twins, twins{s.step, s.at(w.first), []variant{s.at(w.first - 1)}})
 	}
 	return c

@@ -41,7 +41,7 @@ func (q *inquiry) delay(step int) *Cause {
 	point, rival := t.telling(rivals, q.base.place("", trigger))
 	needed := !p.failsWithout(point, l.until(l.enough), l.short, l.enough)
 	if !needed && !l.turnsAt(rivals[0]) {
-		c.Control = "It also fails if the last goroutine that runs meanwhile is held back."
+		c.Control = "No single goroutine was found that has to run meanwhile."
 		return l.outlasts(c)
 	}
 	c.Places = slices.Insert(c.Places, 1, rival)
@@ -50,7 +50,10 @@ func (q *inquiry) delay(step int) *Cause {
 		return c
 	}
 	c.Control = "The same delay is harmless if that other goroutine is held back."
-	return q.confirm(c, l.until(l.enough), l.until(l.short))
+	if exact := q.confirm(new(*c), l.until(l.enough), l.until(l.short)); exact.Confirmed {
+		return exact
+	}
+	return q.confirm(c, q.unchanged(), l.until((l.begins+l.short)/2)) // with other seeds the rival comes at other times
 }
 
 // A length is what is known of how long a delay has to last. Its fields are instants.

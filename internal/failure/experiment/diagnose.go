@@ -125,6 +125,9 @@ func (q *inquiry) findCauses() {
 // has reports whether a cause is known already. Faults that overlap may do their harm at the same place.
 func (q *inquiry) has(c *Cause) bool {
 	return slices.ContainsFunc(q.Causes, func(known Cause) bool {
+		if c.Kind == Restart {
+			return known.Kind == Restart
+		}
 		return known.Confirmed == c.Confirmed && len(c.Places) > 0 && reflect.DeepEqual(known.Places, c.Places)
 	})
 }

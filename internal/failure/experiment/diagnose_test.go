@@ -22,6 +22,7 @@ type model struct {
 	other  int    // a kill after this write makes a server panic
 	cut    bool   // the window is that of a power cut, whichever writes are spared
 	late   bool   // the failure shows only after all steps
+	clock  bool   // the window is about when the machine starts again
 	lucky  bool   // only the run's own luck makes it fail
 }
 
@@ -61,6 +62,9 @@ func (m model) run(s *scenario.Scenario, x wire.Experiment) wire.Outcome {
 		after := int(step.At / modelPace)
 		if x.Point != 0 && x.Step == i {
 			after = x.Point
+		}
+		if m.clock {
+			after += int(step.For / modelPace)
 		}
 		o.Played.Acted = append(o.Played.Acted, step.At)
 		o.Played.Trail = append(o.Played.Trail, wire.Point{At: step.At, Kind: wire.PointActed, Machine: "a", Step: i})
@@ -105,6 +109,7 @@ func TestDiagnose(t *testing.T) {
 			"a ends between the write in m.f5 and the write in m.f10. A kill there is harmless, so the bug is in what the power cut loses.", nil},
 		{"a crash in a window", model{window: [2]int{5, 9}}, kill, "a ends between the write in m.f5 and the write in m.f10", nil},
 		{"a crash at any later time", model{window: [2]int{5, modelWrites}}, kill, "", nil},
+		{"a window that the clock closes", model{window: [2]int{5, 9}, clock: true}, kill, "", nil},
 		{"a lost write", model{needed: 3}, powerCut, "the power cut loses the write of file3 in m.f3, which nothing has synced", nil},
 		{"one stack, two files", model{needed: 3, twin: 4}, powerCut, "the power cut loses the write of file4 in m.f3 (or its write of another file), which nothing has synced", nil},
 		{"a needless step", model{needed: 3}, "at 15ms: kill a for 1ms\n" + powerCut, "the power cut loses the write of file3 in m.f3, which nothing has synced", []int{0}},

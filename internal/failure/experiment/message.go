@@ -55,6 +55,9 @@ func (q *inquiry) message(step int) *Cause {
 	if !c.Confirmed { // among hundreds of messages, luck always points to one
 		return nil
 	}
+	if q.Scenario.Steps[step].Verb == scenario.Pause {
+		c.Control += " These runs have no pause, so their times differ."
+	}
 	c.Places = t.origin(alone, m)
 	q.addEffect(c, "instead", func(s trait.Shared) bool { return s.Machine == m.Name })
 	return c

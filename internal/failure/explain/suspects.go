@@ -68,6 +68,10 @@ func (r *Report) isInCause(s trait.Shared) bool {
 	if d := r.Diagnosis; d != nil && d.LastWords != nil && isAt(*d.LastWords) {
 		return true
 	}
+	anywhere := func(c experiment.Cause) bool { return c.Kind == experiment.Restart }
+	if s.Kind == trait.Stack && r.Diagnosis != nil && slices.ContainsFunc(r.Diagnosis.Causes, anywhere) {
+		return true // it is only where an experiment has put the crash
+	}
 	return slices.ContainsFunc(r.Diagnosis.Confirmed(), func(c experiment.Cause) bool {
 		return c.Kind == experiment.Crash && s.Kind == trait.Stack || slices.ContainsFunc(c.Places, isAt)
 	})
