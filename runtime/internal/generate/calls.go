@@ -271,7 +271,7 @@ func (r *run) call(o *op, args scenario.Choices) *call {
 	case r.oneIn(pauseOneIn): // for what servers do later, by a ticker or a sleep
 		wait = r.between(200*time.Millisecond, 3*time.Second)
 	case !r.oneIn(overlapOneIn):
-		wait += o.latency() + r.backOff()
+		wait += o.latency()
 	}
 	return r.callFor(o, args, wait)
 }
@@ -326,26 +326,6 @@ func (r *run) callee(o *op) int {
 		machine = r.RNG.Intn(len(r.Machines))
 	}
 	return machine
-}
-
-// While a cluster has faults, each call without an answer doubles the wait for the next.
-const leastBackOff, mostBackOff = 50 * time.Millisecond, 1600 * time.Millisecond
-
-// backOff returns a further wait after a call, if the latest calls have had no answer or have failed
-// although they mostly succeed. The cluster may be electing a leader, and a scene would spend all its
-// calls on that.
-func (r *run) backOff() time.Duration {
-	const tolerated = 1
-	n := 0
-	for i := len(r.calls.all) - 1; i >= 0 && r.calls.all[i].Status != operation.Succeeded && n < 2*maxRedraws; i-- {
-		if c := r.calls.all[i]; c.late || r.chance(c.op) > 0.6 && r.at.Now < r.faults.end+longestOrdinary {
-			n++
-		}
-	}
-	if n <= tolerated || !r.uses(backoffRule) {
-		return 0
-	}
-	return min(leastBackOff<<(n-tolerated-1), mostBackOff)
 }
 
 // usualLatency returns about how long a call of the swarm takes.

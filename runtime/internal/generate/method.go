@@ -242,20 +242,6 @@ func (o *op) meets(other *op) bool {
 	return other.resource != "" && o.makes(other.resource) || len(o.Makes) > 0 && other.makes(o.Makes[0])
 }
 
-// influence returns how likely another operation is to change what a call does, from 0 to 1. It does if it
-// updates the object or is in the recipe. It may if it is the same, or removes the object.
-func (o *op) influence(other *op) float64 {
-	if other.namedUpdater && o.meets(other) {
-		return 1
-	}
-	for _, needed := range o.recipe.calls {
-		if needed.name == other.Name && !other.isRoot() {
-			return 1
-		}
-	}
-	return 0.25 * oneIf(o == other || other.removes())
-}
-
 // chance estimates the share of an operation's calls that succeed.
 func (g *Generator) chance(o *op) float64 {
 	if g.Blind {

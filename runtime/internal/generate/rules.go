@@ -12,10 +12,8 @@ const (
 	valuesRule                       // untried and successful values are preferred
 	readersRule                      // an operation that only reads gets less effort
 	balanceRule                      // operations get equal numbers of successes, and not of calls
-	rivalsRule                       // rivals are operations that may change the result of the delayed call
 	annotationsRule                  // operations that reach annotations are preferred
 	removersRule                     // results, and not only names, tell which operations remove their object
-	backoffRule                      // calls slow down while they get no answer
 	expiriesRule                     // delays and calls wait for a timer that a request has set
 	untouchedRule                    // no fault is drawn for a disk that has never been used
 	leanRule                         // most runs have little load and short waits
@@ -29,8 +27,8 @@ const (
 
 // RuleNames has the name of each rule, by the number of its bit.
 var RuleNames = []string{
-	"recipes", "examples", "values", "readers", "balance", "rivals", "annotations",
-	"removers", "backoff", "expiries", "untouched", "lean", "checks", "neighbors", "levers",
+	"recipes", "examples", "values", "readers", "balance", "annotations",
+	"removers", "expiries", "untouched", "lean", "checks", "neighbors", "levers",
 }
 
 func (g *Generator) uses(r Rule) bool { return g.Without&r == 0 }

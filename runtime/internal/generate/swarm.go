@@ -282,7 +282,7 @@ func (r *run) failures(o *op) (n int) {
 // mostly holes of its row, change state, and have to do with the latest call. One that removes its object
 // comes last, or the others would fail.
 func (r *run) rivals(f *feature.Feature, n int) (drawn []*op) {
-	const closedWeight, relatedWeight = 0.1, 16
+	const closedWeight = 0.1
 	weights, annotated, last := make([]float64, len(r.ops)), r.annotationShares(), r.calls.last()
 	for i, o := range r.ops {
 		weights[i] = o.Weight * r.effect(o) * (0.25 + r.chance(o))
@@ -297,10 +297,6 @@ func (r *run) rivals(f *feature.Feature, n int) (drawn []*op) {
 			need = b.Need()
 		} else if f.Kind == feature.Gap {
 			need = f.Cases.Find(o.Name).Need()
-		}
-		if last != nil && r.uses(rivalsRule) { // one success does not do for such an operation, whose arguments matter
-			weights[i] *= 1 + relatedWeight*last.influence(o)
-			need = math.Max(need, last.influence(o)/2)
 		}
 		if annotated != nil && f.Kind == feature.Written {
 			weights[i] *= unannotatedWeight + annotated[i] + 0.05*oneIf(o.isGlobal())
