@@ -35,7 +35,8 @@ func (r sections) steps(d *doc.Document) {
 	}
 	d.Line("%s", title)
 	for _, i := range steps {
-		d.Code(doc.F("%.160s", r.Scenario.Steps[i].String()).If(slices.Contains(needless, i), "  # the run fails without it too"))
+		named := slices.Contains(needed, i) && len(r.Diagnosis.Controls) > 0 // controls call steps by their numbers
+		d.Code(doc.F("%.160s", r.Scenario.Steps[i].String()).If(named, "  # step %d", i).If(slices.Contains(needless, i), "  # the run fails without it too"))
 	}
 }
 
