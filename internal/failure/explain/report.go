@@ -148,7 +148,7 @@ func (r *Report) findCause(ctx context.Context, in *stored.Input, failing wire.O
 // measureSteps adds the chances of a scenario.
 func (r *Report) measureSteps(l *lab.Lab) {
 	l.Doing, r.Events = "continuing the run after each step", len(r.Scenario.Steps)
-	r.Chances, _ = repro.StepChances(l, r.Scenario, r.Runs)
+	r.Chances = repro.StepChances(l, r.Scenario, r.Runs)
 }
 
 // measureEvents adds the chances of a byte input, if it is a schedule.

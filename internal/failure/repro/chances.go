@@ -15,7 +15,7 @@ import (
 func (h Harness) Chances(ctx context.Context, input []byte, key string, runs int) (chances []int, err error) {
 	if s := ScenarioOf(input, h.Description); s != nil {
 		l := lab.New(ctx, h, withKey(key))
-		chances, _ = StepChances(l, s, runs)
+		chances = StepChances(l, s, runs)
 		return chances, l.Err()
 	}
 	most := math.MaxInt
@@ -33,18 +33,15 @@ func (h Harness) Chances(ctx context.Context, input []byte, key string, runs int
 	return chances, err
 }
 
-// StepChances is like Chances for a scenario, whose continuations differ in the seeds of the later steps. It also
-// returns those continuations. The ones that share least with s come first.
-func StepChances(l *lab.Lab, s *scenario.Scenario, runs int) (chances []int, continuations []lab.Variant) {
-	after := make([][]lab.Variant, len(s.Steps))
-	chances = bisect(len(s.Steps), mostPrefixes, runs, func(n int) int {
+// StepChances is like Chances for a scenario, whose continuations differ in the seeds of the later steps.
+func StepChances(l *lab.Lab, s *scenario.Scenario, runs int) []int {
+	return bisect(len(s.Steps), mostPrefixes, runs, func(n int) int {
 		if n == len(s.Steps) { // that is the failing run
 			return runs
 		}
-		after[n] = lab.Series(runs, func(i int) lab.Variant { return lab.Branch(reseeded(s, n, uint64(i+1)), n+1) })
-		return l.Rate(after[n]...).Hits
+		continuations := lab.Series(runs, func(i int) lab.Variant { return lab.Branch(reseeded(s, n, uint64(i+1)), n+1) })
+		return l.Rate(continuations...).Hits
 	})
-	return chances, slices.Concat(after...)
 }
 
 // mostPrefixes is the most prefixes that are measured for a cluster. It takes 11 to find one jump among 401
