@@ -9,7 +9,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-// The oracles, by the names that failures are grouped by. See README.md.
+// The oracles, by the names that failures are grouped by.
 const (
 	electionSafety     = "election safety: one leader a term"
 	logMatching        = "log matching: entries of the same index and term are equal, and so are all before them"

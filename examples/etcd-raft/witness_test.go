@@ -270,7 +270,7 @@ func electedTwice(ticks ...byte) script {
 		do("propose", node1, 0, 0)
 }
 
-// TestElectedTwiceInATerm: a campaign has found it. With RAFT_KNOWN=pass nobody
+// TestElectedTwiceInATerm: a search has found it, and no report is known. With RAFT_KNOWN=pass nobody
 // crashes who has led in a term that is not written.
 func TestElectedTwiceInATerm(t *testing.T) {
 	defer func(old string) { tolerance = old }(tolerance)

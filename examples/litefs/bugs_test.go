@@ -115,6 +115,7 @@ func TestOrphanDatabase(t *testing.T) {
 }
 
 // TestFailedImport shows that a failed import leaves an empty database, which can be exported.
+// The cause is in http/server.go:308 and 334 (model-labelled).
 func TestFailedImport(t *testing.T) {
 	a := start(t, t.TempDir(), nil)
 	if client.Import(t.Context(), a.url, "db", strings.NewReader("no database")) == nil {

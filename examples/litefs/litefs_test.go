@@ -1,4 +1,4 @@
-// Package litefs tests LiteFS without FUSE. README.md has its findings.
+// Package litefs tests LiteFS without FUSE. The directory found has its findings.
 package litefs
 
 import (

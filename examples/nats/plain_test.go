@@ -168,3 +168,50 @@ func publish(t *testing.T, js nats.JetStreamContext, messages int) {
 		}
 	}
 }
+
+// These failures of FuzzEverything in v2.15.4 have neither a plain test nor a scenario, so none counts as a
+// bug. Their causes are read from a timeline and from the files of server/ (model-labelled). Numbers without
+// a file are upstream issues or pull requests. No report of these very failures was found; for the last one,
+// none was sought.
+//
+//   - "is still there": after several crashes, a replicated work queue keeps an acknowledged message for
+//     minutes. checkStateForInterestStream (consumer.go:7424) may be the cause: it skips acknowledged
+//     messages for good if it runs before the stream has replayed them. So may checkForOrphanMsgs
+//     (jetstream.go:1714): a server that starts removes such messages without its log, so a replica that was
+//     away keeps them. 7791 has a similar effect.
+//   - "assets are as the answers said": a list of consumers times out after a shutdown during the recovery of
+//     the metadata. The server skips the consumers (jetstream_cluster.go:7610) and writes a snapshot without
+//     them (line 2532). After a restart it deletes its durable consumers as orphans.
+//   - "servers have the assets that are listed": a stream has no leader after a crash while it is scaled from
+//     one replica to three and back, with sync_interval: always. Probably prepareStreamRecovery
+//     (jetstream_cluster.go:4331) truncates a message that was stored before writes went through the log, and
+//     the only member waits for a leader to send it. A review of 8447 names a similar case, which is fixed.
+//   - "every server is healthy": a stream "could not be recovered" after a single server has crashed while
+//     creating it. Each start leaves the directory without meta.inf in place (jetstream.go:1475), and
+//     /healthz wants a stream for every directory (monitor.go:3888), as 3752 intends.
+//   - newRespInbox panics at a shutdown while consumers are listed: jetstream_cluster.go:12625 uses s.sys
+//     after events.go:2038 has cleared it.
+//   - jsLeaderAccountPurgeRequest (jetstream_api.go:3487) panics if the server's cluster is nil, apparently
+//     during a shutdown.
+//
+// These bugs of v2.14.2 have no scenario either (model-labelled):
+//
+//   - 8312, a compaction corrupts a compressed block. It takes a block of 2 MB after compression, and the
+//     payloads are repetitions.
+//   - 8321, a log is reset at a snapshot's last entry. No known calls leave the commit index behind a
+//     snapshot.
+//   - 8332, a truncated membership change stays. The next leader's first entry repairs it, and the checks
+//     exempt a server that was to be removed.
+//   - 8366, a block's key is not synced. That is so only without sync_interval: always, and then no release
+//     syncs the stream's metadata either.
+//   - 8410, a consumer is rejected on a new stream. No check says that a call must succeed.
+//   - 8465, a shutdown skips its snapshot, or hangs. The log makes up for the snapshot, and no path to the
+//     hang is known.
+//
+// In v2.10.22, FuzzStream fails in these ways:
+//
+//   - "the stream is there": a restarted server finds a short snapshot, takes the stream for an orphan and
+//     deletes it. Jepsen has reported that in 6888.
+//   - "agree committed": two servers commit different entries at one index, as in 5957. Fixed in v2.10.23.
+//   - A deleted message returns.
+//   - A message is lost, also in v2.10.27.

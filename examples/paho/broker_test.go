@@ -126,3 +126,15 @@ func TestMessageIsLostInTakeover(t *testing.T) {
 		}
 	}
 }
+
+// The bug of TestPublishDeletesOutgoingMessage is https://github.com/mochi-mqtt/server/issues/545: both
+// directions share one map. Two more bugs of the broker have neither a plain test nor a scenario, and no
+// upstream report was found:
+//
+//   - The broker deadlocks. NextImmediate (inflight.go:96) holds a read lock, and GetAll takes it again. If a
+//     message for that client asks for the write lock in between, all who publish to the client block, and it
+//     cannot reconnect. Pull request 489 has the same mistake in GetByListener.
+//   - An acknowledged QoS 2 message is lost. In a resumed session the broker repeats a PUBREC
+//     (clients.go:309), and also refuses the repeated PUBLISH with 0x91 (server.go:896). paho answers the
+//     first with a PUBREL, and frees the identifier at the second. If a new message takes it, the old PUBCOMP
+//     completes that message (state.go:694), which is then never sent again.

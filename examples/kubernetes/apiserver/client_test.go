@@ -25,6 +25,10 @@ import (
 
 // TestReadYourWrites shows in plain Go, with this API server and etcd, the bugs of
 // controller-runtime's client. If a subtest fails, and not for its control, that bug was fixed.
+//
+// One bug has no scenario, and was found by reading the source. A relist hides a write if another client has
+// deleted the object, because observeResourceVersion sees the versions of objects, and not that of the list
+// (pkg/client, consistencyhandler.go:259). Reads then block until the next event of the kind.
 func TestReadYourWrites(t *testing.T) {
 	log.SetLogger(logr.Discard())
 	server, ctx := start(t), t.Context()
