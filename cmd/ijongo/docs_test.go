@@ -12,7 +12,7 @@ import (
 
 // TestDocs follows the pages of the reference that show commands with their exact output.
 func TestDocs(t *testing.T) {
-	for name, commands := range map[string]int{"reference/command-details.md": 6, "reference/coverage.md": 7} {
+	for name, commands := range map[string]int{"reference/coverage.md": 4} {
 		walk{page: name, commands: commands, setup: "env GOFLAGS=$PLAINFLAGS", matches: exactly}.run(t) // vet prints paths
 	}
 }

@@ -94,7 +94,7 @@ func TestNamedFlags(t *testing.T) {
 		flagsOf(t, name).VisitAll(func(f *flag.Flag) { flags[f.Name] = flags[f.Name] || f.Usage != deprecated })
 	}
 	for name, page := range pages(t) {
-		if name != "docs/reference/command-details.md" && path.Dir(name) != "docs/guides" {
+		if name != "docs/reference/commands.md" && path.Dir(name) != "docs/guides" {
 			continue
 		}
 		for _, f := range namedFlag.FindAllStringSubmatch(page, -1) {
