@@ -144,7 +144,7 @@ func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) er
 		s.noteDoubt(f.Name, v)
 		return f.settle(v.Result)
 	case v.Result == judge.Fixed && !wasFixed && !v.Outcome.Skipped:
-		s.Logf("%s is fixed: it no longer fails", f.Name)
+		s.Logf("%s is fixed, unless its check was changed or removed: it passes now", f.Name)
 		return f.settle(judge.Fixed)
 	case !v.Failed():
 		return nil

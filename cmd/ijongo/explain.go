@@ -54,7 +54,7 @@ func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	case *long:
 		err = write(stdout, explanation.Long(report, arg.Whole))
 	default:
-		err = write(stdout, explanation.Screen(report, "More: "+selfCommand("explain", "-long", pathArg(in.Path))+" (or -html FILE, -markdown FILE)"))
+		err = write(stdout, explanation.Screen(report, "More: add -long, -html FILE or -markdown FILE to this command."))
 	}
 	if err != nil || len(files) == 0 {
 		return err

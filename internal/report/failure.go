@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/report/doc"
@@ -62,7 +63,7 @@ func (o *Search) inputFailure(d *doc.Document, f *campaign.Failure) {
 	}
 	d.Field(what, "%s, %d before shrinking", f.Length(), f.Found)
 	flakiness(d, f)
-	remarks(d, f)
+	o.remarks(d, f)
 	d.Field("file", "%s", near(file))
 	if f.GoFile != "" && o.plain(f) {
 		d.Field("go test", "%s", o.goTest(f, goTest(o.Target.Package.Dir)))
@@ -76,6 +77,16 @@ func (o *Search) inputFailure(d *doc.Document, f *campaign.Failure) {
 // scenarioFailure reports the failure of a cluster: what went wrong, the steps, the cause, and what to do next.
 func (o *Search) scenarioFailure(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
 	d.Line("--- FAIL: %s: %s", o.Target.Name, headline(f))
+	o.evidence(d, f, s)
+	o.remarks(d, f)
+	o.scenarioRemarks(d, f, s)
+	d.Field("scenario", "%s, %s", near(f.ScenarioPath()), ScenarioSize(s))
+	d.Field("why", "%s", commandOn("explain", f.ScenarioPath()))
+	d.Field("then", "with the same file, replay prints the timeline, and confirm checks a fix")
+}
+
+// evidence adds the message, the steps and the cause of a cluster's failure.
+func (o *Search) evidence(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
 	d.Sources = o.Sources
 	d.Quote(symptomOf(f).Message(reportedCalls))
 	d.Gap()
@@ -87,11 +98,24 @@ func (o *Search) scenarioFailure(d *doc.Document, f *campaign.Failure, s *scenar
 	}
 	causeRemarks(d, f)
 	flakiness(d, f)
-	remarks(d, f)
-	o.scenarioRemarks(d, f, s)
-	d.Field("scenario", "%s, %s", near(f.ScenarioPath()), ScenarioSize(s))
-	d.Field("why", "%s", commandOn("explain", f.ScenarioPath()))
-	d.Field("then", "with the same file, replay prints the timeline, and confirm checks a fix")
+}
+
+// Finding returns the report of a failure without advice and commands, for the live view and the coverage page.
+// Its first line says what went wrong, and the others are indented.
+func Finding(f *campaign.Failure, sources *source.Finder) string {
+	return doc.Text(func(d *doc.Document) {
+		if s := scenarioOf(f); s != nil {
+			d.Line("%s", headline(f))
+			(&Search{Sources: sources}).evidence(d, f, s)
+		} else {
+			d.Line("%s", f.Key)
+			d.Sources = sources
+			d.Quote(f.Text)
+			d.Gap()
+			flakiness(d, f)
+		}
+		d.Field("file", "%s, %s%s", near(fileOf(f)), f.Length(), doc.If(f.SymptomOf != "", ", a symptom of %s", f.SymptomOf))
+	})
 }
 
 // postedFailure reports a failure with all that it takes to repeat it elsewhere.
@@ -104,7 +128,7 @@ func (o *Search) postedFailure(d *doc.Document, f *campaign.Failure) error {
 	o.cause(d, f)
 	d.Gap()
 	d.Quote(message)
-	remarks(d, f)
+	o.remarks(d, f)
 	causeRemarks(d, f)
 	if len(f.Timeline) > 0 {
 		d.Folded("What happens, in "+f.Length(), func() {
@@ -185,22 +209,26 @@ func noCause(d *doc.Document, f *campaign.Failure) {
 	case f.Diagnosis.Unfinished:
 		d.Field("cause", "not known: -shrink or -time ran out (ijongo explain looks for it)")
 	default:
-		d.Field("cause", `no experiment has confirmed one; the command after "why" shows the suspects`)
+		d.Field("cause", "no experiment has confirmed one; ijongo explain shows the suspects")
 	}
 }
 
 // stepLines returns the settings of a scenario, and the last steps that act before the failure.
 func stepLines(f *campaign.Failure, s *scenario.Scenario) (lines []string) {
-	for i, step := range s.Steps[:stepsPlayed(f, s)] {
+	played := stepsPlayed(f, s)
+	for i, step := range s.Steps[:played] {
 		if step.Verb != scenario.Wait || step.When != nil || step.Relative {
 			lines = append(lines, step.String()+position(f, i))
 		}
 	}
+	waits := played - len(lines)
 	if n := len(lines) - reportedSteps; n > 1 {
 		lines = slices.Replace(lines, 0, n, "("+plural.Of(n, "earlier step")+")")
 	}
 	if len(lines) == 0 {
 		lines = []string{"none acts before the failure"}
+	} else if rest := explanation.OtherSteps(waits, len(s.Steps)-played); rest != "" {
+		lines = append(lines, rest)
 	}
 	for i := range s.Set {
 		lines = slices.Insert(lines, i, fmt.Sprint("set ", s.Set[i:i+1]))
@@ -254,14 +282,16 @@ func flakiness(d *doc.Document, f *campaign.Failure) {
 	}
 }
 
-func remarks(d *doc.Document, f *campaign.Failure) {
+func (o *Search) remarks(d *doc.Document, f *campaign.Failure) {
 	if f.Edit != "" {
 		remark(d, "edit", f.Edit)
 	}
 	if f.Unconfirmed {
 		remark(d, "note", "not confirmed: it failed once, and the search ended (the next search confirms it)")
 	}
-	if f.Unfinished {
+	if f.Unfinished && o.Unshrunk {
+		remark(d, "note", "shrinking is off; to shrink it: "+Command("minimize", PathArg(fileOf(f))))
+	} else if f.Unfinished {
 		remark(d, "note", "shrinking has not finished; to go on: "+Command("minimize", PathArg(fileOf(f))))
 	}
 	if f.FirstMessage != "" {

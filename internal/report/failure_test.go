@@ -27,9 +27,9 @@ func TestStepsAfterTheFailure(t *testing.T) {
 	o := &Search{Target: &target.Target{Function: target.Function{Package: &build.Package{}}}}
 	text := o.Failure(&campaign.Failure{
 		Records:  []wire.Record{{At: 2 * time.Second}},
-		Scenario: "ijongo scenario 1\nat 1s: kill a for 1s\nat 3s: kill b for 1s\nafter 1s: kill c for 1s\n",
+		Scenario: "ijongo scenario 1\nat 1s: kill a for 1s\nat 2s: wait\nat 3s: kill b for 1s\nafter 1s: kill c for 1s\n",
 	})
-	if want := "steps:    at 1s: kill a for 1s\n    scenario: "; !strings.Contains(text, want) {
+	if want := "steps:    at 1s: kill a for 1s\n              (not listed: 1 step of waiting, 2 steps after the failure)\n    scenario: "; !strings.Contains(text, want) {
 		t.Errorf("the report is\n%s", text)
 	}
 }

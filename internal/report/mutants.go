@@ -54,6 +54,7 @@ func (p Mutants) Report(r *mutants.Report) string {
 		if r.NeedFault.Judged > 0 && r.NeedFault != r.Score {
 			d.Line("leaving out the %d %s: %s", r.Score.Judged-r.NeedFault.Judged, fateText(r, mutants.CaughtPlainly), scoreText(r.NeedFault))
 		}
+		byModule(d, r)
 		if len(survivors) > 0 {
 			d.Line("A survivor is a gap in the harness, or harmless: %s says how to tell, and how to mark it.", Command("help", "mutants"))
 		}
@@ -80,8 +81,10 @@ func byFunction(d *doc.Document, all []*mutants.Verdict) {
 			d.Line("%s", v.Func)
 		}
 		_, line, _ := cover.SplitPos(v.Pos)
-		what := doc.F("%s", v.Kind).If(v.Fate != "", ", %s", v.Fate).
-			If(v.Fate == mutants.NeverReached && v.Executed, ": its line runs, but the change never makes a difference")
+		what := doc.F("%s", v.Kind).If(v.Fate != "", ", %s", v.Fate)
+		if v.Fate == mutants.NeverReached && v.Executed {
+			what = doc.F("%s, ran, but always did the same as the original", v.Kind)
+		}
 		d.Line("  %s:%d: %s (%s)", v.File, line, what, v.Name)
 		d.Line("    - %.160s", v.Line)
 		if !strings.HasPrefix(v.Changed, "// ") {
@@ -89,6 +92,30 @@ func byFunction(d *doc.Document, all []*mutants.Verdict) {
 		}
 	}
 	d.Gap()
+}
+
+// byModule splits the score if the sample is from several modules, since a dependency may decide it.
+func byModule(d *doc.Document, r *mutants.Report) {
+	moduleOf := func(v *mutants.Verdict) string {
+		if path, _, ok := strings.Cut(v.Pos, "@"); ok {
+			return path
+		}
+		return "the main module"
+	}
+	caught, judged := map[string]int{}, map[string]int{}
+	for _, v := range r.With(mutants.CaughtPlainly, mutants.Caught, mutants.NotNoticed, mutants.NeverReached) {
+		judged[moduleOf(v)]++
+		if v.Fate == mutants.Caught || v.Fate == mutants.CaughtPlainly {
+			caught[moduleOf(v)]++
+		}
+	}
+	if len(judged) < 2 {
+		return
+	}
+	d.Line("by module (-only selects mutants by the path of their package):")
+	for _, name := range slices.Sorted(maps.Keys(judged)) {
+		d.Row("  %s\t%d of %d caught", name, caught[name], judged[name])
+	}
 }
 
 // sampleText says how many mutants have a verdict, of how many.

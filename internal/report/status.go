@@ -71,7 +71,7 @@ func resultRows(d *doc.Document, s *campaign.Status) {
 		d.Row("  note\t%s", line)
 	}
 	for _, line := range account.Workloads(p.Workloads) {
-		d.Row("  operations\t%s", line)
+		d.WrappedRow("operations", line)
 	}
 }
 
@@ -99,13 +99,13 @@ func engineRows(d *doc.Document, p *campaign.Progress) {
 	if p.Steering != nil {
 		d.Row("  steering\t%s", account.Injections(p.Steering))
 	}
-	d.Row("  best\t%s", orNone(best(p)...))
-	d.Row("  finds\t%s", orNone(p.NewIn()))
-	d.Row("  arms\t%s", orNone(arms(p.Arms)...))
+	d.WrappedRow("best", orNone(best(p)...))
+	d.WrappedRow("finds", orNone(p.NewIn()))
+	d.WrappedRow("arms", orNone(arms(p.Arms)...))
 	accountRows(d, p.Account)
 	d.Row("  second runs\t%s%s", orNone(doc.If(p.Checked > 0, "%.1f %% the same", 100*p.Steady()).String()),
 		doc.If(len(p.Unstable) > 0, ", not: %s", strings.Join(p.Unstable, ", ")))
-	d.Row("  muted\t%s", orNone(p.Muted...))
+	d.WrappedRow("muted", orNone(p.Muted...))
 	if len(p.Forgotten) > 0 {
 		d.Row("  forgotten\t%s: instances, because there were more than 256 at once", strings.Join(p.Forgotten, ", "))
 	}

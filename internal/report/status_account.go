@@ -31,7 +31,7 @@ func accountRows(d *doc.Document, a *wire.Account) {
 		d.Row("  by phase\t%s", partShares(a.Phases))
 	}
 	if len(a.Kinds) > 0 {
-		d.Row("  by kind\t%s", partShares(a.Kinds))
+		d.WrappedRow("by kind", partShares(a.Kinds))
 	}
 	label := "dearest runs"
 	for _, run := range a.Dearest[:min(shownRuns, len(a.Dearest))] {
@@ -42,8 +42,8 @@ func accountRows(d *doc.Document, a *wire.Account) {
 		d.Row("  calls\t%d, of which %s succeeded; %s", calls, percentOf(succeeded, calls), methodShares(a.Calls, calls))
 	}
 	if faults := lasting(a.Faults); len(faults) > 0 {
-		d.Row("  quiet faults\t%s", quietFaults(faults))
-		d.Row("  live faults\t%s", liveFaults(a))
+		d.WrappedRow("quiet faults", quietFaults(faults))
+		d.WrappedRow("live faults", liveFaults(a))
 	}
 }
 

@@ -26,6 +26,34 @@ func Of(p *campaign.Progress) doc.Sheet {
 	return s.rows
 }
 
+// Live returns the rows on what the runs have done, for a search that is still running.
+func Live(p *campaign.Progress) doc.Sheet {
+	s := searchOf(p)
+	for _, add := range []func(){s.near, s.faults, s.operations, s.errors, s.sweep} {
+		add()
+	}
+	return s.rows
+}
+
+// OnPage is like [Of], without what the coverage page has in tables: crosses, holes and the names of functions.
+func OnPage(p *campaign.Progress) (rows doc.Sheet) {
+	const mostStates = 5 // a large server has hundreds, with long names
+	for _, r := range Of(p) {
+		if n := len(r.Items) - mostStates; r.Label == "states" && n > 0 {
+			r.Items, r.Unlisted = r.Items[:mostStates], n
+		}
+		if r.Label == "code" {
+			r = row{Label: r.Label, Lead: strings.TrimSuffix(r.Lead, ": ")}
+		}
+		if r.Label != "crosses" && r.Lead != nearestHoles {
+			rows = append(rows, r)
+		}
+	}
+	return rows
+}
+
+const nearestHoles = "nearest holes: "
+
 type row = doc.Entry
 
 // A search is a report in which nothing is nil, and the rows that have been made of it.
@@ -159,7 +187,7 @@ func (s *search) goals() {
 			text += fmt.Sprintf(", none new for %v", rounded(g.Idle))
 		}
 		s.say("goals", text, rank, rank+2)
-		s.list(row{Label: "goals", Lead: "nearest holes: ", Items: g.Holes}, holesRank, 8)
+		s.list(row{Label: "goals", Lead: nearestHoles, Items: g.Holes}, holesRank, 8)
 	}
 }
 
@@ -199,7 +227,7 @@ func (s *search) timers() {
 	for _, t := range s.longTimers() {
 		names = append(names, timerText(t))
 	}
-	lead := fmt.Sprintf("the longest outage (%v) was shorter than: ", rounded(s.account.LongestOutage))
+	lead := fmt.Sprintf("outages took up to %v, and none outlasted: ", s.account.LongestOutage.Truncate(time.Millisecond))
 	s.list(row{Label: "timers", Lead: lead, Items: names}, 0, 4)
 }
 

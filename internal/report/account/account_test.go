@@ -48,12 +48,34 @@ func TestRows(t *testing.T) {
   code        99 % ran, 99 of 100 edges; 1 function never ran: kv.Len (1 edge)
   crosses     reached 5 of 6 annotated cases
   new         no new coverage since run 90
-  timers      the longest outage (1m0s) was shorter than: 1m30s in kv.(*Lease).renew
+  timers      outages took up to 1m0s, and none outlasted: 1m30s in kv.(*Lease).renew
   improve     run ijongo mutants, which measures whether the checks would notice a bug in the code
               that has run
 `
 	if a := Of(sound()); a.Short() != want || a.Long() != want {
 		t.Errorf("got\n%s\nwant\n%s", a.Short(), want)
+	}
+}
+
+func TestOutageIsNotRoundedUpToATimer(t *testing.T) {
+	p := sound()
+	p.Account.LongestOutage = 5*time.Second - time.Microsecond
+	if got := Of(p).Long(); !strings.Contains(got, "up to 4.999s, and none outlasted: 5s in kv.beat") {
+		t.Errorf("got\n%s", got)
+	}
+}
+
+func TestPageRepeatsNoList(t *testing.T) {
+	p := sound()
+	p.Tested.Goals = []campaign.Goal{{Name: "lag", Wanted: 2, Holes: []string{"far behind"}}}
+	for range 6 {
+		p.Steering.Topics = append(p.Steering.Topics, wire.Topic{Name: "rare"})
+	}
+	got := OnPage(p).Long()
+	for text, want := range map[string]bool{"1 function never ran\n": true, "rare, and 2 more": true, "kv.Len": false, "far behind": false, "crosses": false} {
+		if strings.Contains(got, text) != want {
+			t.Errorf("%q should be there: %v\n%s", text, want, got)
+		}
 	}
 }
 

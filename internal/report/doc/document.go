@@ -150,3 +150,11 @@ func (d *Document) Row(format string, args ...any) {
 	}
 	d.add(table, "", F(format, args...))
 }
+
+// WrappedRow adds an indented label and a text to a table, in as many rows as the text needs on a screen.
+func (d *Document) WrappedRow(label, text string) {
+	for _, line := range wrap(text, SheetColumns) {
+		d.Row("  %s\t%s", label, line)
+		label = ""
+	}
+}

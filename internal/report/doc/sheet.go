@@ -51,12 +51,12 @@ func (e Entry) text(n int) string {
 func (e Entry) whole() string { return e.text(len(e.Items)) }
 
 // fit returns as much of the entry as some lines hold.
-func (e Entry) fit(lines int) []string {
-	text := wrap(e.whole(), textWidth)
-	for n := min(len(e.Items)-1, lines*textWidth/len("a, ")); n > 0 && len(text) > lines; n-- {
-		text = wrap(e.text(n), textWidth)
+func (e Entry) fit(lines, width int) []string {
+	text := wrap(e.whole(), width)
+	for n := min(len(e.Items)-1, lines*width/len("a, ")); n > 0 && len(text) > lines; n-- {
+		text = wrap(e.text(n), width)
 	}
-	return firstLines(lines, text, textWidth)
+	return firstLines(lines, text, width)
 }
 
 // Short returns the entries as text that leaves one of [SheetLines] for a title.
@@ -77,13 +77,18 @@ func (s Sheet) Short() string {
 		if lines[i] == 0 {
 			return nil
 		}
-		return s[i].fit(lines[i])
+		return s[i].fit(lines[i], textWidth)
 	})
 }
 
 // Long returns the whole entries as text.
 func (s Sheet) Long() string {
 	return s.format(func(i int) []string { return wrap(s[i].whole(), textWidth) })
+}
+
+// Within returns the entries as text of some columns, in at most so many lines each.
+func (s Sheet) Within(columns, lines int) string {
+	return s.format(func(i int) []string { return s[i].fit(lines, max(columns-len(indent)-labelWidth, labelWidth)) })
 }
 
 // format sets the lines of each entry beside its label, which it does not repeat.

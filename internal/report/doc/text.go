@@ -16,7 +16,7 @@ func Text(r Report) string {
 	return strings.Join(append(textLines(r, MostDetail, (*source.Finder).Localize), ""), "\n")
 }
 
-// The size of what [Screen] returns. Only its last line may be wider, because that has a command to paste.
+// The size of what [Screen] returns.
 const (
 	ScreenLines   = 40
 	ScreenColumns = 120

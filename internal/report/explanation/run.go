@@ -23,10 +23,12 @@ func (r sections) steps(d *doc.Document) {
 		needed, needless = r.Diagnosis.Needed, r.Diagnosis.Needless
 	}
 	steps, title := edit.Acting(r.Scenario), "Steps:"
+	waits := len(r.Scenario.Steps) - len(steps)
 	if all, most := len(steps), 3+d.Detail; all > most || len(needless) > 2 {
 		steps = slices.DeleteFunc(steps, func(i int) bool { return slices.Contains(needless, i) && len(needed) > 0 })
 		steps = steps[max(len(steps)-most, 0):]
-		title = fmt.Sprintf("Steps, %d of %d (without needless and earlier steps):", len(steps), all)
+		title = fmt.Sprintf("Steps, %d of %d (without needless and earlier steps):", len(steps), len(r.Scenario.Steps))
+		waits = 0 // the title counts them
 	} else if all > 1 && len(needed) == all {
 		title = "Steps, each of which the run needs to fail:"
 	}
@@ -38,6 +40,22 @@ func (r sections) steps(d *doc.Document) {
 		named := slices.Contains(needed, i) && len(r.Diagnosis.Controls) > 0 // controls call steps by their numbers
 		d.Code(doc.F("%.160s", r.Scenario.Steps[i].String()).If(named, "  # step %d", i).If(slices.Contains(needless, i), "  # the run fails without it too"))
 	}
+	if waits > 0 && len(steps) > 0 {
+		d.Quote(OtherSteps(waits, 0))
+	}
+}
+
+// OtherSteps counts the steps that a list leaves out, so that the list adds up to the length of its scenario. It
+// returns "" if there are none.
+func OtherSteps(waits, late int) string {
+	var parts []string
+	if waits > 0 {
+		parts = append(parts, plural.Of(waits, "step")+" of waiting")
+	}
+	if late > 0 {
+		parts = append(parts, plural.Of(late, "step")+" after the failure")
+	}
+	return doc.If(len(parts) > 0, "(not listed: %s)", strings.Join(parts, ", ")).String()
 }
 
 func (r sections) study(d *doc.Document) {

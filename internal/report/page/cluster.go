@@ -94,7 +94,7 @@ func (x *run) addSpans(spans []wire.Span) (ends map[string][]int) {
 				machine = -1
 			}
 			o.At, o.Latency, o.Machine, o.Row = append(o.At, at), append(o.Latency, until-at), append(o.Machine, machine), append(o.Row, -1)
-			o.Kind, o.Result, o.Text = append(o.Kind, o.Kinds.index(s.Name)), append(o.Result, o.Results.index(string(s.Result))), append(o.Text, x.Texts.index(s.Text))
+			o.Kind, o.Result, o.Text = append(o.Kind, o.Kinds.index(s.Name)), append(o.Result, o.Results.index(resultName(s.Result))), append(o.Text, x.Texts.index(s.Text))
 		default:
 			label := s.Text
 			if s.Kind == wire.SpanDown {

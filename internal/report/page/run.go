@@ -176,9 +176,17 @@ type choice struct {
 	Name         string
 }
 
+// resultName returns what the page calls a result. The stored name of a rejection reads like a violated check.
+func resultName(r wire.Result) string {
+	if r == wire.Rejected {
+		return "rejected"
+	}
+	return string(r)
+}
+
 // Outcomes returns the results of the operations, with their counts.
 func (o *operations) Outcomes() []choice {
-	order := []string{string(wire.Succeeded), string(wire.Indeterminate), string(wire.Rejected)}
+	order := []string{string(wire.Succeeded), string(wire.Indeterminate), resultName(wire.Rejected)}
 	return o.Results.choices(o.Result, order)
 }
 

@@ -124,7 +124,7 @@ function drawMessages(g) {
     g.lineTo(x, to);
     g.stroke();
     g.beginPath();
-    if (kindOf(row) === "lost") shapes.failed(g, x, to, 3);
+    if (kindOf(row) === "lost") shapes.rejected(g, x, to, 3);
     else polygon(g, x, to, 3, [[0, 0], [-1, -2 * sign], [1, -2 * sign]]);
     g.fill();
   }

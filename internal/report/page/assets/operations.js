@@ -1,7 +1,7 @@
 // Operations, as Jepsen plots them: each at the time when it began, as high as its latency on a
 // logarithmic scale, with the faults shaded behind.
 const operations = run.operations; // columns, in order of time
-const results = ["ok", "failed", "unknown"]; // the rarer ones are drawn last
+const results = ["ok", "rejected", "unknown"]; // the rarer ones are drawn last
 
 const latencyOf = (i) => Math.max(operations.latency[i], 1);
 const decades = operations.at.reduce(

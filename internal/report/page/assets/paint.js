@@ -94,7 +94,7 @@ function shade(g, kind, x, y, width, height) {
 const shapes = {
   ok: (g, x, y, r) => g.arc(x, y, r, 0, 2 * Math.PI),
   unknown: (g, x, y, r) => polygon(g, x, y, r * 1.4, [[0, -1], [0.95, 0.75], [-0.95, 0.75]]),
-  failed: (g, x, y, r) => polygon(g, x, y, r * 1.15, cross),
+  rejected: (g, x, y, r) => polygon(g, x, y, r * 1.15, cross),
   finding: (g, x, y, r) => polygon(g, x, y, r * 1.3, [[0, -1], [1, 0], [0, 1], [-1, 0]]),
   value: (g, x, y, r) => g.rect(x - r * 0.9, y - r * 0.9, r * 1.8, r * 1.8),
 };
