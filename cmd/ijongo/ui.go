@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"path/filepath"
 	"slices"
 	"sync"
 	"time"
@@ -14,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/ijongo/screen"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/report"
 )
 
@@ -32,7 +34,12 @@ func (o *reporter) onScreen(ctx context.Context, c campaign.Config) (*campaign.R
 	c.Logf = logger(io.MultiWriter(s, &notes))
 	o.Target.Logf = c.Logf
 	c.Progress = s.Progress
-	c.Failed, c.Minimized, c.Updated = s.Failure, s.Failure, s.Failure
+	show := func(f *campaign.Failure) { s.Report(f, report.Finding(f, o.Sources)) }
+	c.Minimized, c.Updated = show, show
+	c.Failed = func(f *campaign.Failure) {
+		o.Failed(f) // or the log would still say that it is being confirmed
+		show(f)
+	}
 	var result *campaign.Result
 	var failed error
 	var running sync.WaitGroup
@@ -89,6 +96,15 @@ func liveliest(dir string) (*campaign.Status, error) {
 }
 
 func feed(ctx context.Context, s *screen.Screen, dir string) error {
+	info, err := campaign.ReadInfo(dir)
+	if err != nil {
+		return err
+	}
+	pkg, err := filepath.Abs(info.PackageDir(dir))
+	if err != nil {
+		return err
+	}
+	sources := source.New(ctx, nearest(pkg, "go.mod"))
 	tick := time.Tick(followEvery)
 	for {
 		status, err := liveliest(dir)
@@ -100,7 +116,7 @@ func feed(ctx context.Context, s *screen.Screen, dir string) error {
 			s.Progress(*status.Progress)
 		}
 		for _, f := range report.Current(status.Failures) {
-			s.Failure(f)
+			s.Report(f, report.Finding(f, sources))
 		}
 		select {
 		case <-ctx.Done():

@@ -20,7 +20,12 @@ type State string
 type sample struct {
 	elapsed             time.Duration
 	bins, values, edges int
-	rate                uint64
+}
+
+// A finding is a failure with its report.
+type finding struct {
+	*campaign.Failure
+	text string
 }
 
 // samples is how many samples are kept. If there are more, every other one is dropped.
@@ -30,6 +35,7 @@ const samples = 512
 type model struct {
 	title, place  string
 	width, height int
+	top           int    // the first line of the body that is shown
 	stop          func() // asks for an orderly end
 	stopping      bool
 	state         State
@@ -38,7 +44,7 @@ type model struct {
 	past     []sample
 	every    int // reports for one sample
 	skipped  int
-	failures []*campaign.Failure
+	failures []finding
 	note     Note
 }
 
@@ -56,7 +62,7 @@ func (m *model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		return m, m.key(msg.String())
 	case campaign.Progress:
 		m.progress(msg)
-	case *campaign.Failure:
+	case finding:
 		m.failure(msg)
 	case State:
 		m.state = msg
@@ -66,9 +72,10 @@ func (m *model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	return m, nil
 }
 
-// key stops the campaign. Pressed a second time, it does not wait for the end.
+// key scrolls, or stops the campaign. A second request to stop does not wait for the end.
 func (m *model) key(name string) tea.Cmd {
 	if name != "q" && name != "ctrl+c" {
+		m.scroll(name)
 		return nil
 	}
 	if m.stopping {
@@ -79,13 +86,19 @@ func (m *model) key(name string) tea.Cmd {
 	return nil
 }
 
+func (m *model) scroll(key string) {
+	page, last := m.room(), max(len(m.body())-m.room(), 0)
+	by := map[string]int{"down": 1, "j": 1, "up": -1, "k": -1, "pgdown": page, "space": page, "pgup": -page, "end": last, "home": -last}
+	m.top = max(0, min(min(m.top, last)+by[key], last))
+}
+
 func (m *model) progress(p campaign.Progress) {
 	m.now = p
 	if m.skipped++; m.skipped < m.every {
 		return
 	}
 	m.skipped = 0
-	m.past = append(m.past, sample{p.Elapsed, p.Bins, p.Values, p.Edges, p.PerSec})
+	m.past = append(m.past, sample{p.Elapsed, p.Bins, p.Values, p.Edges})
 	if len(m.past) < samples {
 		return
 	}
@@ -97,8 +110,8 @@ func (m *model) progress(p campaign.Progress) {
 }
 
 // failure adds a failure, or replaces it by its minimized form.
-func (m *model) failure(f *campaign.Failure) {
-	same := func(old *campaign.Failure) bool {
+func (m *model) failure(f finding) {
+	same := func(old finding) bool {
 		return old.Key == f.Key && (old.Name == f.Name || old.Unconfirmed || f.Unconfirmed)
 	}
 	if i := slices.IndexFunc(m.failures, same); i >= 0 {

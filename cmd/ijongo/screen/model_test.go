@@ -13,6 +13,8 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/report"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -38,10 +40,38 @@ func shown() *model {
 	for n := range 61 {
 		m.Update(progress(n))
 	}
-	m.Update(&campaign.Failure{Key: "stale read by a removed leader", Size: 900, Events: true, Hits: 20, Runs: 20})
-	m.Update(&campaign.Failure{Key: "stale read by a removed leader", Size: 22, Events: true, Hits: 20, Runs: 20})
-	m.Update(&campaign.Failure{Key: "out of memory in raft.grow", Size: 7, Events: true, Hits: 12, Runs: 20})
+	p := progress(61)
+	p.Account = &wire.Account{Faults: []wire.FaultCount{{Name: "kill", Injected: 31}, {Name: "partition", Injected: 9}, {Name: "wipe"}}}
+	p.Workloads = &wire.Workloads{Kinds: []wire.OpKind{{Workload: "Set", Name: "add", Results: wire.Results{OK: 444, Rejected: 20}}}}
+	p.Sweep = &campaign.Sweep{Lists: []cover.CrossTotal{{Name: "changes", Bins: 40, Hit: 10}}, Rest: 5 * time.Minute}
+	m.Update(p)
+	for _, f := range []*campaign.Failure{
+		{Key: "out of memory in raft.grow", Text: "it holds 2 GB", Size: 7, Events: true, Hits: 12, Runs: 20},
+		{Key: "reads are fresh", Size: 900},
+		{Key: "reads are fresh", Text: "#38 lacks v16", Size: 1, Steps: true, Scenario: "ijongo scenario 1\nat 1s: kill a for 1s\n"},
+	} {
+		m.Update(finding{f, report.Finding(f, nil)})
+	}
 	return m
+}
+
+// TestAFailureIsShownInFull scrolls through a long message on a small screen.
+func TestAFailureIsShownInFull(t *testing.T) {
+	m := newModel("", "", func() {})
+	m.Update(tea.WindowSizeMsg{Width: 30, Height: 4})
+	f := &campaign.Failure{Key: strings.Repeat("lost ", 20), Text: strings.Repeat("\tdir/世界-a.go:1 ", 20) + strings.Repeat("x", 99) + "\x1b[2J"}
+	text, read := report.Finding(f, nil), ""
+	m.Update(finding{f, text})
+	for range 100 {
+		read += strings.Split(ansi.Strip(m.draw()), "\n")[2]
+		m.Update(tea.KeyPressMsg{Code: tea.KeyDown})
+	}
+	if !strings.Contains(strings.Join(strings.Fields(read), ""), strings.Join(strings.Fields(text), "")) {
+		t.Errorf("it shows\n%s\nof\n%s", read, text)
+	}
+	if m.Update(tea.KeyPressMsg{Code: tea.KeyHome}); m.top != 0 {
+		t.Errorf("Home goes to line %d", m.top)
+	}
 }
 
 // TestScreens compares screens of several sizes with testdata.
@@ -94,12 +124,12 @@ func TestInstancesOfAFL(t *testing.T) {
 	p.AFL = &campaign.Instances{Stability: 0.995, Crashes: 3, Hangs: 1, Imported: 12, Cycles: 4}
 	m.Update(p)
 	text := ansi.Strip(m.draw())
-	for _, want := range []string{"stability", "99.50 %", "cycle 5", "3 crashes, 1 hangs, 12 imported"} {
+	for _, want := range []string{"stability", "99.50 %", "cycle 5", "crashes: 3, hangs: 1", "12 imported"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("no %q in\n%s", want, text)
 		}
 	}
-	for _, no := range []string{"second runs", "values  "} {
+	for _, no := range []string{"what the runs did", "values  "} {
 		if strings.Contains(text, no) {
 			t.Errorf("%q in\n%s", no, text)
 		}
@@ -112,6 +142,9 @@ func TestNothingKnownYet(t *testing.T) {
 	for _, size := range [][2]int{{0, 0}, {1, 1}, {10, 3}, {200, 5}} {
 		m.Update(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
 		m.draw()
+		full := shown()
+		full.Update(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
+		full.draw()
 	}
 }
 
@@ -167,7 +200,7 @@ func TestSpark(t *testing.T) {
 			t.Errorf("%v in %d: %s, want %s", c.values, c.width, got, c.want)
 		}
 	}
-	if got := bar(0.5, 3) + "|" + bar(0, 2) + "|" + bar(1, 2) + "|" + bar(7, 2) + "|"; got != "█▌ |  |██|██|" {
+	if got := bar(99, 100, 3) + "|" + bar(0, 0, 2) + "|" + bar(7, 2, 2); got != "██░|░░|██" {
 		t.Errorf("%q", got)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/charmbracelet/x/term"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/report"
 )
 
 // A Screen shows a campaign while Run runs. What it receives before or after that is lost.
@@ -43,8 +44,11 @@ func (s *Screen) Close() { s.program.Quit() }
 
 // Progress, Failure and State update the screen.
 func (s *Screen) Progress(p campaign.Progress) { s.program.Send(p) }
-func (s *Screen) Failure(f *campaign.Failure)  { s.program.Send(f) }
+func (s *Screen) Failure(f *campaign.Failure)  { s.Report(f, report.Finding(f, nil)) }
 func (s *Screen) State(word string)            { s.program.Send(State(word)) }
+
+// Report is like Failure, with the text to show. Its first line says what went wrong.
+func (s *Screen) Report(f *campaign.Failure, text string) { s.program.Send(finding{f, text}) }
 
 // Write shows the last line of text at the bottom.
 func (s *Screen) Write(text []byte) (int, error) {

@@ -27,13 +27,8 @@ func spark(values []float64, width int) string {
 	return b.String()
 }
 
-// bar draws a share of width columns, to an eighth of a column.
-func bar(share float64, width int) string {
-	parts := []rune(" ▏▎▍▌▋▊▉█")
-	n := int(max(0, min(share, 1))*float64(8*width) + 0.5)
-	text := strings.Repeat(string(parts[8]), n/8)
-	if n%8 > 0 {
-		text += string(parts[n%8])
-	}
-	return text + strings.Repeat(" ", width-n/8-min(n%8, 1))
+// bar draws a part of a whole in width columns. It is full only if nothing is missing.
+func bar(part, whole, width int) string {
+	n := max(0, min(part, whole)) * width / max(whole, 1)
+	return strings.Repeat("█", n) + strings.Repeat("░", width-n)
 }

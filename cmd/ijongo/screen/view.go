@@ -11,7 +11,10 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/report"
+	"github.com/ijongo/ijongo/internal/report/account"
 )
 
 var (
@@ -21,16 +24,6 @@ var (
 	bad  = lipgloss.NewStyle().Foreground(lipgloss.Color("1")).Bold(true)
 )
 
-// A block is a part of the screen with a title. An elastic one shows as many rows as fit.
-type block struct {
-	title   string
-	rows    []string
-	elastic bool
-}
-
-// wide is the least width for two columns.
-const wide = 100
-
 func (m *model) View() tea.View {
 	v := tea.NewView(m.draw())
 	v.AltScreen = true
@@ -38,222 +31,172 @@ func (m *model) View() tea.View {
 	return v
 }
 
-// draw fills the screen: a heading, blocks in one or two columns, and the log.
+// room returns the number of lines between the head and the foot.
+func (m *model) room() int { return max(m.height-3, 0) }
+
+// draw fills the screen: the title, the headline, a part of the body, and the log.
 func (m *model) draw() string {
-	room := max(m.height-3, 0)
-	left := []block{m.runs(), m.coverage(), m.failed(), m.arms()}
-	right := []block{m.holes(), m.best(), m.finds()}
-	var body []string
-	if m.width >= wide {
-		half := m.width/2 - 1
-		a, b := m.column(left, half, room), m.column(right, m.width-half-2, room)
-		body = beside(a, b, half)
-	} else {
-		body = m.column(append(left, right...), m.width, room)
+	body, shown := m.body(), make([]string, m.room())
+	hidden := max(len(body)-len(shown), 0)
+	top := min(m.top, hidden)
+	copy(shown, body[top:])
+	keys := "q stops  "
+	if hidden > 0 {
+		keys += fmt.Sprintf("↑↓ %d-%d of %d  ", top+1, top+len(shown), len(body))
 	}
-	body = append(body, make([]string, room)...) // empty lines fill the rest
-	lines := slices.Concat(m.head(), body[:room], []string{m.foot()})
+	lines := slices.Concat([]string{m.head(), m.headline()}, shown, []string{dim.Render(keys) + quote.Line(string(m.note))})
 	for i := range lines {
 		lines[i] = ansi.Truncate(lines[i], m.width, "…")
 	}
 	return strings.Join(lines, "\n")
 }
 
-func (m *model) head() []string {
-	state := string(m.state)
+// head returns the title and the state. Only the title gives way on a narrow screen.
+func (m *model) head() string {
+	state := "  " + string(m.state) + " " + clock(m.now.Elapsed)
 	if m.state == "stopping" {
-		state = "stopping, q ends at once"
+		state = "  stopping, q ends at once"
 	}
-	first := bold.Render("ijongo "+m.title) + "  " + state + " " + clock(m.now.Elapsed)
-	return []string{first, dim.Render(quote.Line(m.place))}
+	return bold.Render(ansi.Truncate("ijongo "+m.title, m.width-len(state), "…")) + state
 }
 
-func (m *model) foot() string {
-	if m.note != "" {
-		return dim.Render("q stops  ") + quote.Line(string(m.note))
-	}
-	return dim.Render("q stops")
-}
-
-// column lays out blocks below each other. Rows that are left over are shared among the
-// elastic ones.
-func (m *model) column(blocks []block, width, room int) (lines []string) {
-	left, elastic := room, 0
-	for _, b := range blocks {
-		if b.elastic {
-			elastic++
-			left -= 1 + min(1, len(b.rows))
-		} else {
-			left -= 1 + len(b.rows)
-		}
-	}
-	for _, b := range blocks {
-		rows := b.rows
-		if b.elastic {
-			extra := max(left, 0) / elastic
-			n := min(len(rows), 1+extra)
-			rows = rows[:n]
-			left -= max(n-1, 0)
-			elastic--
-		}
-		rule := strings.Repeat("─", max(width-len([]rune(b.title))-3, 0))
-		lines = append(lines, dim.Render("─ ")+bold.Render(b.title)+dim.Render(" "+rule))
-		lines = append(lines, rows...)
-	}
-	for i := range lines {
-		lines[i] = ansi.Truncate(lines[i], width, "…")
-	}
-	return lines
-}
-
-// beside puts two columns side by side, the first of the given width.
-func beside(a, b []string, width int) (lines []string) {
-	for i := range max(len(a), len(b)) {
-		var l, r string
-		if i < len(a) {
-			l = a[i]
-		}
-		if i < len(b) {
-			r = b[i]
-		}
-		lines = append(lines, l+strings.Repeat(" ", max(width-ansi.StringWidth(l), 0)+2)+r)
-	}
-	return lines
-}
-
-func row(name, format string, args ...any) string {
-	return fmt.Sprintf(" %-11s ", quote.Line(name)) + fmt.Sprintf(format, args...)
-}
-
-// sparkWidth is the width of the plots.
-const sparkWidth = 24
-
-func (m *model) plot(of func(sample) float64) string {
-	values := make([]float64, len(m.past))
-	for i, s := range m.past {
-		values[i] = of(s)
-	}
-	return good.Render(spark(values, sparkWidth))
-}
-
-func (m *model) runs() block {
-	p := &m.now
-	rows := []string{
-		row("runs", "%-8s %10s %s", number(p.Runs), p.Rate(), m.plot(func(s sample) float64 { return float64(s.rate) })),
-		row("events", "%-10s workers %d", number(p.Events), p.Workers),
-		row("corpus", "%-10s last find %s ago", number(uint64(p.Corpus)), clock(p.Elapsed-p.LastFind)),
-	}
-	if p.AFL != nil {
-		return block{title: "runs", rows: append(rows, instances(p.AFL)...)}
-	}
-	if p.Checked > 0 {
-		rows = append(rows, row("second runs", "%.1f %% the same", 100*p.Steady()))
-	} else {
-		rows = append(rows, row("second runs", "none"))
-	}
-	if len(p.Unstable) > 0 {
-		rows = append(rows, row("unstable", "%s", strings.Join(p.Unstable, ", ")))
-	}
-	if n := p.Undecided(); n > 0 {
-		rows = append(rows, row("not decided", "%s", number(n)))
-	}
-	if len(p.Muted) > 0 {
-		rows = append(rows, row("muted", "%s", strings.Join(p.Muted, ", ")))
-	}
-	return block{title: "runs", rows: rows}
-}
-
-// instances shows the statistics of afl-fuzz.
-func instances(a *campaign.Instances) []string {
-	stability := "not known yet"
-	if a.Stability > 0 {
-		stability = fmt.Sprintf("%.2f %%", 100*a.Stability)
-	}
-	return []string{
-		row("stability", "%-13s cycle %d", stability, a.Cycles+1),
-		row("afl-fuzz", "%d crashes, %d hangs, %d imported", a.Crashes, a.Hangs, a.Imported),
-	}
-}
-
-func (m *model) coverage() block {
-	p := &m.now
-	var rows []string
-	if p.Wanted > 0 {
-		rows = append(rows, row("bins", "%-18s %s", fmt.Sprintf("%d of %d", p.Bins, p.Wanted), m.plot(func(s sample) float64 { return float64(s.bins) })))
-	}
-	if p.AFL == nil { // afl-fuzz has one map for everything
-		rows = append(rows, row("values", "%-18d %s", p.Values, m.plot(func(s sample) float64 { return float64(s.values) })))
-	}
-	rows = append(rows, row("edges", "%-18d %s", p.Edges, m.plot(func(s sample) float64 { return float64(s.edges) })))
-	return block{title: "coverage", rows: rows}
-}
-
-func (m *model) arms() block {
-	b := block{title: "arms and channels", elastic: true}
-	for _, a := range m.now.Arms {
-		b.rows = append(b.rows, row(a.Name, "%s %3.0f %%  %d finds", bar(a.Share, 12), 100*a.Share, a.Finds))
-	}
-	if len(m.now.Channels) > 0 {
-		b.rows = append(b.rows, row("new in", "%s", m.now.NewIn()))
-	}
-	return b
-}
-
-func (m *model) holes() block {
-	b := block{title: "holes", elastic: true}
-	for _, g := range m.now.Groups {
-		share := float64(g.Covered) / float64(max(g.Wanted, 1))
-		b.rows = append(b.rows, row(g.Title(), "%s %5d of %d", bar(share, 12), g.Wanted-g.Covered, g.Wanted))
-	}
-	return b
-}
-
-func (m *model) best() block {
-	b := block{title: "best values", elastic: true}
-	for _, v := range m.now.Best {
-		b.rows = append(b.rows, fmt.Sprintf(" %-28s %s", quote.Line(v.Verb+" "+v.Name), quote.Line(v.Value)))
-	}
-	return b
-}
-
-func (m *model) finds() block {
-	b := block{title: "last finds", elastic: true}
-	for _, f := range slices.Backward(m.now.Finds) {
-		why := f.Why
-		if len(f.For) > 0 {
-			why = strings.Join(f.For, ", ")
-		}
-		b.rows = append(b.rows, row(clock(f.When), "%s", quote.Line(why)))
-	}
-	return b
-}
-
-func (m *model) failed() block {
-	b, distinct := block{elastic: true}, 0
-	if m.now.Shrinking != "" {
-		b.rows = append(b.rows, " "+dim.Render("shrinking: "+quote.Line(m.now.Shrinking)))
-	}
-	for _, f := range slices.Backward(m.failures) {
-		if b.rows = append(b.rows, " "+bad.Render(quote.Line(f.Key))+" "+detail(f)); f.SymptomOf == "" {
+// headline returns the result so far.
+func (m *model) headline() string {
+	p, distinct := &m.now, 0
+	for _, f := range m.failures {
+		if f.SymptomOf == "" {
 			distinct++
 		}
 	}
-	b.title = fmt.Sprintf("failures: %d", distinct)
-	return b
+	result, runs := bold.Render("no failures"), number(p.Runs)+" runs"
+	if distinct > 0 {
+		result = bad.Render(plural.Of(distinct, "failure"))
+	}
+	if p.Runs == 1 {
+		runs = "1 run"
+	}
+	if p.Shrinking != "" {
+		return fmt.Sprintf("%s in %s, shrinking: %s", result, runs, quote.Line(p.Shrinking))
+	}
+	return fmt.Sprintf("%s in %s (%s)", result, runs, p.Rate())
 }
 
-func detail(f *campaign.Failure) string {
-	text := fmt.Sprintf("%d %s", f.Size, f.Unit())
-	if f.Flaky() {
-		text += ", in " + f.Rate() + " runs"
+// body returns all lines that can be scrolled to. Only the latest failure comes first, so that many of them do
+// not bury the rest.
+func (m *model) body() []string {
+	const linesOfRow = 3
+	latest := max(len(m.failures)-1, 0)
+	return slices.Concat(
+		m.section("failure", reports(m.failures[latest:])),
+		m.section("what the runs did", account.Live(&m.now).Within(m.width, linesOfRow)),
+		m.section("warnings", m.warnings()),
+		m.section("coverage", m.coverage()),
+		m.section("best values", m.best()),
+		m.section("other failures", reports(m.failures[:latest])),
+		m.section("search", "  "+quote.Line(m.place)+"\n"+instances(m.now.AFL)),
+	)
+}
+
+// section returns a text below its title, or nothing if it is empty. A line that is too wide continues on the next.
+func (m *model) section(title, text string) []string {
+	if text == "" {
+		return nil
 	}
-	switch {
-	case f.SymptomOf != "":
-		text += ", a symptom of " + quote.Line(f.SymptomOf)
-	case f.Cause != nil:
-		text += ", needs: " + quote.Line(f.Cause.Text)
+	lines := []string{dim.Render("─ ") + bold.Render(title) + dim.Render(" "+strings.Repeat("─", max(m.width-len(title)-3, 0)))}
+	for line := range strings.Lines(text) {
+		line = strings.ReplaceAll(strings.TrimRight(line, " \n"), "\t", "    ")
+		if ansi.StringWidth(line) <= m.width {
+			lines = append(lines, line)
+			continue
+		}
+		words := strings.TrimLeft(line, " ")
+		margin := line[:min(len(line)-len(words), m.width/4)]
+		for i, part := range strings.Split(lipgloss.Wrap(words, m.width-len(margin)-2, ""), "\n") {
+			lines = append(lines, margin+strings.Repeat("  ", min(i, 1))+part)
+		}
 	}
-	return dim.Render(text)
+	return lines
+}
+
+func reports(failures []finding) string {
+	var b strings.Builder
+	for _, f := range slices.Backward(failures) {
+		title, rest, _ := strings.Cut(quote.Terminal(f.text), "\n")
+		fmt.Fprintf(&b, "  %s\n%s\n", bad.Render(title), strings.TrimRight(rest, "\n"))
+	}
+	return b.String()
+}
+
+// row returns a line whose columns are those of an account.
+func row(name, format string, args ...any) string {
+	return fmt.Sprintf("  %-11s %s\n", quote.Line(name), fmt.Sprintf(format, args...))
+}
+
+// warnings says why the headline may promise too much.
+func (m *model) warnings() (text string) {
+	p := &m.now
+	if p.Unchecked {
+		text += row("checks", "%s", report.Unchecked)
+	}
+	for _, doubt := range p.Doubts {
+		text += row("doubt", "%s", quote.Line(doubt))
+	}
+	if n := p.Undecided(); n > 0 {
+		text += row("checks", "could not decide %s", plural.Of(n, "run"))
+	}
+	if p.Known > 0 {
+		text += row("known bugs", "failed %s", plural.Of(p.Known, "run"))
+	}
+	if len(p.Unstable) > 0 {
+		text += row("unstable", "not deterministic: %s", quote.Line(strings.Join(p.Unstable, ", ")))
+	}
+	if len(p.Muted) > 0 {
+		text += row("muted", "new in too many runs: %s", quote.Line(strings.Join(p.Muted, ", ")))
+	}
+	return text
+}
+
+// instances shows the statistics of afl-fuzz, if it searches.
+func instances(a *campaign.Instances) string {
+	if a == nil {
+		return ""
+	}
+	return row("afl-fuzz", "%v, cycle %d, %d imported", a, a.Cycles+1, a.Imported)
+}
+
+// coverage shows how each count has grown, and how much of each covergroup is covered.
+func (m *model) coverage() string {
+	const labels, widest = 30, 24 // the columns before a plot, and those of it
+	p, width := &m.now, max(min(m.width-labels, widest), 0)
+	growth := func(name string, now any, of func(sample) int) string {
+		values := make([]float64, len(m.past))
+		for i, s := range m.past {
+			values[i] = float64(of(s))
+		}
+		return row(name, "%-15v %s", now, good.Render(spark(values, width)))
+	}
+	text := growth("edges", p.Edges, func(s sample) int { return s.edges })
+	if p.AFL == nil && p.Values > 0 { // afl-fuzz has one map for everything
+		text += growth("values", p.Values, func(s sample) int { return s.values })
+	}
+	if p.Wanted > 0 {
+		text += growth("bins", fmt.Sprint(p.Bins, " of ", p.Wanted), func(s sample) int { return s.bins })
+	}
+	for _, g := range p.Groups {
+		text += row(" "+g.Title(), "%-15s %s", fmt.Sprint(g.Covered, " of ", g.Wanted), bar(g.Covered, g.Wanted, width))
+	}
+	if n := len(p.Finds); n > 0 {
+		news := strings.Join(append([]string{clock(p.Elapsed-p.LastFind) + " ago"}, p.Finds[n-1].For...), ", ")
+		text += ansi.Truncate(strings.TrimSuffix(row("last new", "%s", quote.Line(news)), "\n"), m.width, "…")
+	}
+	return text
+}
+
+func (m *model) best() (text string) {
+	for _, v := range m.now.Best {
+		text += fmt.Sprintf("  %-27s %s\n", quote.Line(v.Verb+" "+v.Name), quote.Line(v.Value))
+	}
+	return text
 }
 
 // clock formats a duration to the second.
