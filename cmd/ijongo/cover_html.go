@@ -14,19 +14,23 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
 	page "github.com/ijongo/ijongo/cover/report"
+	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/fleet/mirror"
+	"github.com/ijongo/ijongo/internal/report"
 	"github.com/ijongo/ijongo/internal/report/account"
 )
 
 // writeHTML writes the report of a profile that was read from paths. The report of a
 // single campaign has its growth and failures.
 func writeHTML(ctx context.Context, w io.Writer, p *cover.Profile, paths []string) error {
+	sources := sourcesOf(ctx, p, paths)
 	d := page.Data{
-		Title: p.Module, Profile: p, Source: sourcesOf(ctx, p, paths).Read,
+		Title: p.Module, Profile: p, Source: sources.Read,
+		Path:    func(file string) string { return shownPath(sources, file) },
 		Command: func(first string) string { return again(paths, first) },
 	}
 	if len(paths) == 1 {
-		if err := addCampaign(&d, campaignDir(paths[0])); err != nil {
+		if err := addCampaign(&d, campaignDir(paths[0]), sources); err != nil {
 			return err
 		}
 	}
@@ -43,7 +47,7 @@ func campaignDir(path string) string {
 
 // addCampaign adds the growth and the failures of the campaign in dir, if there is
 // one.
-func addCampaign(d *page.Data, dir string) error {
+func addCampaign(d *page.Data, dir string, sources *source.Finder) error {
 	info, err := campaign.ReadInfo(dir)
 	if err != nil {
 		return notThere(err)
@@ -69,8 +73,8 @@ func addCampaign(d *page.Data, dir string) error {
 		return err
 	}
 	for _, f := range failures {
-		title, _, _ := strings.Cut(f.Text, "\n")
-		note := fmt.Sprintf("fails in %s runs, %d %s, %d before shrinking", f.Rate(), f.Size, f.Unit(), f.Found)
+		title, text, _ := strings.Cut(strings.ReplaceAll(report.Finding(f, sources), "\n    ", "\n"), "\n")
+		note := fmt.Sprintf("fails in %s runs, %s, %d before shrinking", f.Rate(), f.Length(), f.Found)
 		list := &d.Failures
 		if !f.Fixed.IsZero() {
 			list, note = &d.Fixed, "fixed: it no longer failed on "+f.Fixed.Format(time.DateOnly)
@@ -79,24 +83,26 @@ func addCampaign(d *page.Data, dir string) error {
 			note += "; " + damage.Error()
 		}
 		*list = append(*list, page.Failure{
-			Title: title, Key: f.Key, Text: f.Text, Timeline: f.Timeline, Records: f.Records, Note: note,
+			Title: title, Key: f.Key, Text: source.Public(text), Timeline: f.Timeline, Records: f.Records, Note: note,
 			Command: selfCommand("replay", pathArg(filepath.Join(f.Dir, "input"))),
 		})
 	}
 	return nil
 }
 
-// addAccount adds that of the last search in dir, if it has ended.
+// addAccount adds that of the last search in dir, as far as it has come.
 func addAccount(d *page.Data, dir string) error {
 	all, err := campaign.ReadStatus(dir)
-	if err != nil || all[0].Progress == nil || all[0].Progress.Tested == nil {
+	if err != nil || all[0].Progress == nil || all[0].Progress.Tested == nil && all[0].Progress.Account == nil {
 		return err
 	}
 	p := all[0].Progress
-	for label, text := range account.Of(p).All() {
+	for label, text := range account.OnPage(p).All() {
 		d.Account = append(d.Account, page.Fact{Label: label, Text: text})
 	}
-	d.Missed = p.Tested.Largest
+	if p.Tested != nil {
+		d.Missed = p.Tested.Largest
+	}
 	return nil
 }
 

@@ -6,13 +6,30 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/base/source"
 )
 
 // sourcesOf returns what finds the files of a profile that was read from paths.
 func sourcesOf(ctx context.Context, p *cover.Profile, paths []string) *source.Finder {
-	return source.New(ctx, source.Root(p.Module, paths))
+	starts := slices.Clone(paths)
+	for _, path := range paths {
+		if info, err := campaign.ReadInfo(campaignDir(path)); err == nil { // a profile need not be a campaign's
+			starts = append(starts, info.PackageDir(campaignDir(path)))
+		}
+	}
+	return source.New(ctx, source.Root(p.Module, starts))
+}
+
+// shownPath returns the path by which an editor opens a file from the current directory. A file in the module
+// cache keeps its module and version instead, which say more.
+func shownPath(sources *source.Finder, file string) string {
+	_, versioned, _ := strings.Cut(file, "@")
+	if path := sources.Path(file); path != "" && !strings.HasSuffix(path, "@"+versioned) {
+		return near(path)
+	}
+	return source.Public(file)
 }
 
 // exportedPaths returns the function that gives LCOV and Cobertura the path of a file. That of a file in the main

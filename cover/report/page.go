@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/story"
@@ -37,6 +38,7 @@ type page struct {
 type pkg struct {
 	N      int // the anchor of the n-th is pN
 	Path   string
+	Name   string // in the tree
 	Score  cover.Score
 	Edges  cover.Score
 	Groups []*group
@@ -57,11 +59,6 @@ func (g *group) Folded() bool {
 	return len(g.Items) > long && g.Score.Holes() == 0
 }
 
-// Share returns the percentage of wanted bins that are covered.
-func (p *page) Share() float64 {
-	return 100 * float64(p.Score.Covered) / float64(max(1, p.Score.Wanted))
-}
-
 // A breach is a never bin that was hit.
 type breach struct {
 	Item *item
@@ -80,6 +77,9 @@ func newPage(d *Data) *page {
 	}
 	for _, known := range d.Profile.Packages() {
 		p.Packages = append(p.Packages, b.pkg(known, len(p.Packages)))
+	}
+	for _, pkg := range p.Packages {
+		pkg.Name = pkg.shortName(p.Packages)
 	}
 	for _, c := range d.Profile.Crosses {
 		p.Crosses = append(p.Crosses, newCross(c))
@@ -163,8 +163,17 @@ func (b *builder) link(p *page) {
 		all = append(all, pkg.Funcs...)
 	}
 	for _, f := range all {
-		f.Link = b.lines[lineOf(f.Pos)]
+		file, line, _ := cover.SplitPos(f.Pos)
+		f.Link, f.Pos = b.lines[lineOf(f.Pos)], b.path(file)+":"+strconv.Itoa(line)
 	}
+}
+
+// path returns the name under which a file is shown.
+func (b *builder) path(file string) string {
+	if b.data.Path == nil {
+		return file
+	}
+	return b.data.Path(file)
 }
 
 // lineOf returns pos without the column.
@@ -173,17 +182,17 @@ func lineOf(pos string) string {
 	return file + ":" + strconv.Itoa(line)
 }
 
-// Base returns the last part of the package's path, or the last two if the last is
-// only a version.
-func (p *pkg) Base() string {
-	dir, base := path.Split(p.Path)
-	switch {
-	case p.Path == "":
-		return "harness"
-	case dir != "" && version.MatchString(base):
-		return path.Base(dir) + "/" + base
+// shortName returns the shortest end of a package's path that is more than a version, and that no other has.
+func (p *pkg) shortName(all []*pkg) string {
+	parts := strings.Split(p.Path, "/")
+	for i := len(parts) - 1; i > 0; i-- {
+		name := path.Join(parts[i:]...)
+		shares := func(other *pkg) bool { return other != p && strings.HasSuffix("/"+other.Path, "/"+name) }
+		if !version.MatchString(name) && !slices.ContainsFunc(all, shares) {
+			return name
+		}
 	}
-	return base
+	return cmp.Or(p.Path, "harness")
 }
 
 var version = regexp.MustCompile(`^v[0-9]+$`)

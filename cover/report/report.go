@@ -29,6 +29,9 @@ type Data struct {
 	// Source returns the text of a file, by its name in the positions of the profile.
 	// The report shows the error if there is one.
 	Source func(file string) ([]byte, error)
+
+	// Path returns the name under which the report shows such a file.
+	Path func(file string) string
 }
 
 // A Fact is a row of the account of a search. Its label is empty if it is that of the row before.

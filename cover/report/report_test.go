@@ -178,9 +178,35 @@ func TestSameTwice(t *testing.T) {
 
 func TestEmpty(t *testing.T) {
 	page := written(t, Data{Profile: &cover.Profile{Module: "example.com/none"}})
-	for _, want := range []string{"example.com/none", "None: every bin is covered."} {
+	for _, want := range []string{"example.com/none", "None: no bin is declared."} {
 		if !strings.Contains(page, want) {
 			t.Errorf("no %q", want)
+		}
+	}
+}
+
+func TestOneHeadlineFigure(t *testing.T) {
+	all := raftData(t).Profile
+	for label, p := range map[string]*cover.Profile{"Covered": all, "Code that ran": {Edges: all.Edges}} {
+		figures := regexp.MustCompile(`(?s)<dl class="figures">.*?</dl>`).FindString(written(t, Data{Profile: p}))
+		if strings.Count(figures, "%<") != 1 || !strings.Contains(figures, label) {
+			t.Errorf("want only the percentage %q in\n%s", label, figures)
+		}
+	}
+}
+
+func TestPackagesAreToldApart(t *testing.T) {
+	names := map[string]string{
+		"github.com/hashicorp/raft": "hashicorp/raft", "example.com/kv/internal/raft": "internal/raft", "raft": "raft",
+		"example.com/draft": "draft", "example.com/kv/v2": "kv/v2", "": "harness",
+	}
+	p := new(cover.Profile)
+	for path := range names {
+		p.Edges = append(p.Edges, &cover.Edge{Package: path, Pos: "a.go:1:1"})
+	}
+	for _, pkg := range newPage(&Data{Profile: p}).Packages {
+		if pkg.Name != names[pkg.Path] {
+			t.Errorf("%s is called %s, want %s", pkg.Path, pkg.Name, names[pkg.Path])
 		}
 	}
 }

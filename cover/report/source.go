@@ -13,8 +13,9 @@ import (
 
 // A file is a source file with counts beside its lines.
 type file struct {
-	N       int // the anchor of line L of the n-th is sN-L
-	Name    string
+	N       int    // the anchor of line L of the n-th is sN-L
+	Name    string // as in positions
+	Path    string // as it is shown
 	Edges   int
 	Covered int
 	Lines   int
@@ -57,7 +58,7 @@ func (b *builder) files() (shown []*file, leftOut []string) {
 	for _, f := range b.marked() {
 		text, err := b.data.Source(f.Name)
 		if err == nil && size+len(text) > maxSource {
-			leftOut = append(leftOut, f.Name)
+			leftOut = append(leftOut, f.Path)
 			continue
 		}
 		f.N = len(shown)
@@ -81,7 +82,7 @@ func (b *builder) marked() []*file {
 		name, line, column := cover.SplitPos(pos)
 		f := byName[name]
 		if f == nil {
-			f = &file{Name: name, edges: make(map[int][]*placed), items: make(map[int][]*item)}
+			f = &file{Name: name, Path: b.path(name), edges: make(map[int][]*placed), items: make(map[int][]*item)}
 			byName[name] = f
 			list = append(list, f)
 		}

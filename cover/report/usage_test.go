@@ -66,8 +66,9 @@ func testKeys(t *testing.T, browser context.Context) {
 	if !strings.HasPrefix(failure, "stale read") {
 		t.Errorf("j goes to %q first, not to the failure", failure)
 	}
+	p.Want("document.querySelector('.failure .text').checkVisibility()")
 	p.Press(kb.Enter)
-	p.Want("document.querySelector('.timeline').checkVisibility()")
+	p.Want("!document.querySelector('.failure .text').checkVisibility()")
 	p.Press("jj")
 	second := focus()
 	if second == failure {

@@ -118,7 +118,7 @@ func (f *Finder) Read(name string) ([]byte, error) {
 	case f.root == "" && !strings.Contains(name, "@"):
 		return nil, fmt.Errorf("the directory of the module of %s is not known: run the command in it", name)
 	}
-	return nil, fmt.Errorf("%s: %w", name, os.ErrNotExist)
+	return nil, fmt.Errorf("%s: %w", Public(name), os.ErrNotExist)
 }
 
 // Lines returns the lines of source from some before a position to as many after it, and the number of the
