@@ -69,6 +69,7 @@ stage_platforms() {
 check_example() (
 	cd "examples/$1"
 	echo "examples/$1"
+	[ "$1" != mysql ] || GOFLAGS+=" -tags=gms_pure_go"
 	go vet ./...
 	go run "$staticcheck" ./...
 	# Not the fuzz functions: a search leaves what it has found in raft beside it,
@@ -88,6 +89,11 @@ stage_extra() {
 		check_example "$name"
 		if [ "$name" = etcd ]; then # its harness has to compile with both releases
 			go -C examples/etcd/v3.5 vet ./...
+		elif [ "$name" = mysql ]; then # the correct service passes, and a missing tag is named
+			grep -q 'add -tags gms_pure_go' <(go -C examples/mysql test -vet=off . 2>&1)
+			dir=$(mktemp -d)
+			trap 'rm -r "$dir"' EXIT
+			go run ./cmd/ijongo fuzz -tags gms_pure_go -dir "$dir" -workers 1 -seed 1 -execs 60 ./examples/mysql
 		fi
 	done
 }
