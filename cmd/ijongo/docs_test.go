@@ -26,6 +26,26 @@ exec git config --global user.email test@example.com`
 	walk{page: "tutorial.md", commands: 21, setup: setup, matches: resembles}.run(t)
 }
 
+// TestGuideToInstrumenting_Slow also checks that the search finds the bug only with the annotation.
+func TestGuideToInstrumenting_Slow(t *testing.T) {
+	t.Parallel()
+	edits := []string{"ijongo fuzz", "ijongo fuzz -workers 1 -seed 1"}
+	walk{page: "guides/instrument.md", commands: 9, edits: edits, matches: resembles}.run(t)
+}
+
+// TestGuideToGoals_Slow follows the guide in a copy of the example, with very short searches.
+func TestGuideToGoals_Slow(t *testing.T) {
+	const setup = `env CGO_ENABLED=
+mkdir m/examples
+exec sh -c 'cp -R "$ROOT/examples/hashicorp-raft" m/examples && chmod -R u+w m'
+rm m/examples/hashicorp-raft/.ijongo m/examples/hashicorp-raft/testdata
+exec go -C m/examples/hashicorp-raft mod edit -replace github.com/ijongo/ijongo/runtime=$ROOT/runtime
+exec git init -q m`
+	t.Parallel()
+	edits := []string{"-time 5m", "-execs 4 -workers 1 -seed 1 -timeout 10m"}
+	walk{page: "guides/goals.md", commands: 9, setup: setup, edits: edits, matches: resembles}.run(t)
+}
+
 // A walk does what a page tells its reader to do, block by block. The info string of a fenced block says what it is:
 //
 //	LANGUAGE FILE   the text of the file
@@ -33,8 +53,9 @@ exec git config --global user.email test@example.com`
 //	console         commands after "$ ", each followed by its output
 type walk struct {
 	page     string
-	commands int    // the least number, so that a change of the markup cannot turn the test off
-	setup    string // lines of a script
+	commands int      // the least number, so that a change of the markup cannot turn the test off
+	setup    string   // lines of a script
+	edits    []string // pairs of old and new text in commands, which make a search short or repeatable
 	matches  func(shown, printed string) bool
 }
 
@@ -62,7 +83,7 @@ func (w walk) follow(ts *testscript.TestScript, _ bool, args []string) {
 		case language == "console":
 			for _, example := range strings.Split("\n"+body, "\n$ ")[1:] {
 				command, shown, _ := strings.Cut(strings.TrimSuffix(example, "\n"), "\n")
-				w.enter(ts, command, shown)
+				w.enter(ts, strings.NewReplacer(w.edits...).Replace(command), shown)
 				commands++
 			}
 		case file != "":
@@ -78,7 +99,7 @@ func (w walk) follow(ts *testscript.TestScript, _ bool, args []string) {
 	}
 }
 
-var shellAssignment = regexp.MustCompile(`^(\w+)=(\S+)$`)
+var shellAssignment = regexp.MustCompile(`^(?:export )?(\w+)=(\S+|'[^']*')$`)
 
 // enter runs a command. It has to exit with 1 if the page shows a failure, and otherwise with 0.
 func (w walk) enter(ts *testscript.TestScript, command, shown string) {
@@ -88,7 +109,7 @@ func (w walk) enter(ts *testscript.TestScript, command, shown string) {
 		return
 	}
 	if m := shellAssignment.FindStringSubmatch(command); m != nil {
-		ts.Setenv(m[1], m[2])
+		ts.Setenv(m[1], strings.Trim(m[2], "'"))
 		return
 	}
 	code, want := exitCodeOf(ts, "sh", "-c", "{ "+command+"; } 2>&1"), 0
