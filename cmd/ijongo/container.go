@@ -9,6 +9,7 @@ import (
 	"runtime"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/command/container"
 	"github.com/ijongo/ijongo/simulator"
 )
@@ -45,10 +46,27 @@ func withContainer(ctx context.Context, err error, args []string) error {
 		what += " from PowerShell"
 	}
 	mounts, git := containerMounts(ctx, dir, args)
+	settings, cache, unread := goSettings(ctx)
+	if unread != nil {
+		err = errors.Join(err, fmt.Errorf("ijongo: the container gets none of your Go settings: %w", unread))
+	}
 	return &containerError{err, what, container.Invocation{
-		GOOS: hostOS, Mounts: mounts, Git: git, Dir: dir,
+		GOOS: hostOS, Mounts: mounts, Git: git, Dir: dir, Settings: settings, ModCache: cache,
 		Version: version, Go: strings.TrimPrefix(simulator.NewestGo, "go"), Args: args, Exists: exists,
 	}.Command()}
+}
+
+// goSettings returns what the user has set in the environment or with go env -w, and the module cache if it exists.
+func goSettings(ctx context.Context) (changed map[string]string, cache string, err error) {
+	env := goenv.From(ctx).With("GOTOOLCHAIN=local")
+	if changed, err = goenv.DecodeOne[map[string]string](env.Go(ctx, "", "env", "-changed", "-json")); err != nil {
+		return nil, "", err
+	}
+	out, err := env.Go(ctx, "", "env", "GOMODCACHE")
+	if dir := strings.TrimSpace(string(out)); isDirectory(dir) {
+		cache = dir
+	}
+	return changed, cache, err
 }
 
 // A containerError has a command that is printed as it is, after the error.
@@ -61,6 +79,7 @@ func (e *containerError) Unwrap() error { return e.error }
 
 func (e *containerError) hint() string {
 	text := fmt.Sprintf("This does %s in a container:\n\n    %s\n", e.what, e.command)
+	text += "\nIf you use private modules, run go mod download first: the container shares your module cache, but not your keys.\n"
 	if hostArch == "arm64" {
 		text += "\nOn arm64 hosts such as Apple silicon, C code is not simulated: it uses the container's files and clock.\n" +
 			"Test a server that needs cgo on Linux for amd64, such as in CI.\n"

@@ -25,7 +25,7 @@ func TestContainerCommand(t *testing.T) {
 	t.Setenv("GOWORK", "off")
 	defer func(goos string) { hostOS = goos }(hostOS)
 	for _, c := range []struct{ goos, args, want string }{
-		{"darwin", "test -ci .", " -v " + root + ":" + root + " -w " + root + "/a golang:1.27 sh -c 'go install "},
+		{"darwin", "test -ci .", " -v " + root + ":" + root + " -w " + root + "/a golang:1.27 sh -c '"},
 		{"darwin", "overlay", `"$@"' ijongo overlay` + "\n"},
 		{"darwin", "init ./server", `"$@"' ijongo init ./server` + "\n"},
 		{"windows", "fuzz .", " -v " + root + ":/src -w /src/a golang:1.27 "},
@@ -53,6 +53,7 @@ func TestContainerMounts(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Setenv("GOWORK", "off")
+	t.Setenv("GOMODCACHE", filepath.Join(root, "missing"))
 	defer func(goos, arch string) { hostOS, hostArch = goos, arch }(hostOS, hostArch)
 	for _, c := range []struct{ dir, args, arch, want string }{
 		{"repo/kv/harness", "fuzz .", "amd64", "/lib /repo"},
@@ -74,6 +75,26 @@ func TestContainerMounts(t *testing.T) {
 		}
 		if strings.Contains(e.hint(), "C code is not simulated") != (c.arch == "arm64") {
 			t.Errorf("on %s: %s", c.arch, e.hint())
+		}
+	}
+}
+
+func TestContainerSettings(t *testing.T) {
+	dir := t.TempDir()
+	written := filepath.Join(dir, "env") // as by go env -w
+	if err := os.WriteFile(written, []byte("GOPRIVATE=*.corp.example\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(dir)
+	for name, value := range map[string]string{"GOENV": written, "GOPRIVATE": "", "GOMODCACHE": dir, "GOFLAGS": "-mod=vendor", "GOPROXY": "off"} {
+		t.Setenv(name, value)
+	}
+	defer func(goos string) { hostOS = goos }(hostOS)
+	hostOS = "darwin"
+	e, _ := errors.AsType[*containerError](withContainer(t.Context(), simulator.ErrPlatform, []string{"fuzz", "-ui", "."}))
+	for _, want := range []string{" -it ", " -e 'GOPRIVATE=*.corp.example' ", "GOPROXY=off", "GOFLAGS=-mod=vendor", " -v " + dir + ":/go/pkg/mod ", "'GOFLAGS= go install "} {
+		if !strings.Contains(e.command, want) {
+			t.Errorf("want %q in %s", want, e.command)
 		}
 	}
 }

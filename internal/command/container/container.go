@@ -5,6 +5,7 @@ package container
 import (
 	"cmp"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -23,27 +24,62 @@ type Invocation struct {
 	Args    []string // after "ijongo"
 
 	Exists func(name string) bool // reports whether there is such a file
+
+	Settings map[string]string // the variables of the go command that the user has changed
+	ModCache string            // the host's module cache, or ""
 }
+
+// passed are the settings that say where modules come from and how they are built. The others describe the host.
+var passed = []string{"GOPRIVATE", "GOPROXY", "GONOPROXY", "GOSUMDB", "GONOSUMDB", "GOINSECURE", "GOVCS", "GOFLAGS", "GOEXPERIMENT", "GOFIPS140", "CGO_ENABLED"}
+
+// secret matches a value that may have credentials: in the user, the query or the path of a URL.
+var secret = regexp.MustCompile(`[@?]|://[^/,|]+/[^,|]`)
+
+// uiFlag matches the flag that needs a terminal.
+var uiFlag = regexp.MustCompile(`^--?ui(=(?i:1|t|true))?$`)
 
 // Command returns a line for a POSIX shell, or on Windows for PowerShell.
 func (in Invocation) Command() string {
 	install := "go install github.com/ijongo/ijongo/cmd/ijongo@" + in.Version + " && exec ijongo "
+	if in.Settings["GOFLAGS"] != "" { // a flag such as -mod=vendor is meant for the user's module
+		install = "GOFLAGS= " + install
+	}
 	if in.GOOS != "windows" {
 		// Under the same name, so that the paths in arguments and in the output hold on both sides.
-		return quote.Shell(append(append(in.docker(func(dir string) string { return dir }), install+`"$@"`, "ijongo"), in.Args...)...)
+		return in.start(quote.Shell) + quote.Shell(append(append(in.docker(func(dir string) string { return dir }), install+`"$@"`, "ijongo"), in.Args...)...)
 	}
 	args := make([]string, len(in.Args))
 	for i, arg := range in.Args {
 		args[i] = in.translate(arg)
 	}
 	// Windows PowerShell drops double quotes from arguments, so these are part of the script.
-	return powerShell(append(in.docker(in.translate), install+quote.Shell(args...)))
+	return in.start(powerShell) + powerShell(append(in.docker(in.translate), install+quote.Shell(args...))...)
 }
 
-// docker returns the words before the script. Two volumes keep the caches of Go. inside returns the
+// start returns the beginning of the line, with the settings. One that may be secret is left for the
+// shell to look up, which both shells write alike.
+func (in Invocation) start(quoted func(...string) string) string {
+	line := "docker run --rm --init "
+	if slices.ContainsFunc(in.Args, uiFlag.MatchString) {
+		line += "-it "
+	}
+	for _, name := range passed {
+		if value := in.Settings[name]; secret.MatchString(value) {
+			line += `-e "` + name + "=$(go env " + name + `)" `
+		} else if value != "" {
+			line += quoted("-e", name+"="+value) + " "
+		}
+	}
+	return line
+}
+
+// docker returns the other words before the script. Two volumes keep the caches of Go. inside returns the
 // name of a directory in the container.
 func (in Invocation) docker(inside func(dir string) string) []string {
-	words := []string{"docker", "run", "--rm", "--init", "--tmpfs", "/dev/shm:exec,size=2g", "-v", "ijongo-go:/go", "-v", "ijongo-cache:/root/.cache"}
+	words := []string{"--tmpfs", "/dev/shm:exec,size=2g", "-v", "ijongo-go:/go", "-v", "ijongo-cache:/root/.cache"}
+	if in.ModCache != "" { // it has the private modules, for which the container has no credentials
+		words = append(words, "-v", in.ModCache+":/go/pkg/mod")
+	}
 	for _, dir := range in.outermost() {
 		words = append(words, "-v", dir+":"+inside(dir))
 	}
@@ -102,7 +138,7 @@ func (in Invocation) translate(arg string) string {
 }
 
 // powerShell is [quote.Shell] for PowerShell, to which typographic quotes are quotes too.
-func powerShell(words []string) string {
+func powerShell(words ...string) string {
 	escape := strings.NewReplacer("'", "''", "‘", "‘‘", "’", "’’", "‚", "‚‚", "‛", "‛‛")
 	special := func(r rune) bool {
 		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune(`_./:=\-`, r)

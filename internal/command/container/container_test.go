@@ -34,7 +34,7 @@ func TestCommand(t *testing.T) {
 		if c.goos == "windows" { // in PowerShell a comma makes an array
 			want = strings.Replace(want, shm, "'"+shm+"'", 1)
 		}
-		if got := (Invocation{c.goos, []string{c.root}, false, c.dir, "v0.3.0", "1.27", c.args, exists}).Command(); got != want {
+		if got := (Invocation{c.goos, []string{c.root}, false, c.dir, "v0.3.0", "1.27", c.args, exists, nil, ""}).Command(); got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
 		}
 	}
@@ -75,5 +75,16 @@ func TestArgumentsArrive(t *testing.T) {
 	out, err := cmd.CombinedOutput()
 	if want := "[" + strings.Join(args, "][") + "]"; string(out) != want || cmd.ProcessState.ExitCode() != 7 {
 		t.Errorf("got %q and %v, want %q and exit status 7", out, err, want)
+	}
+}
+
+func TestSecretsAreNotPrinted(t *testing.T) {
+	for _, goos := range []string{"darwin", "windows"} {
+		for _, proxy := range []string{"https://ann:secret@p.example", "off|secret@p.example", "https://p.example/secret/go,direct", "https://p.example?key=secret"} {
+			got := Invocation{GOOS: goos, Settings: map[string]string{"GOPROXY": proxy, "GOAUTH": "echo secret"}, Exists: func(string) bool { return false }}.Command()
+			if strings.Contains(got, "secret") || !strings.Contains(got, ` -e "GOPROXY=$(go env GOPROXY)" `) {
+				t.Errorf("%s on %s: %s", proxy, goos, got)
+			}
+		}
 	}
 }
