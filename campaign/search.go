@@ -508,6 +508,7 @@ func (s *search) writeWhy() *Why {
 		return nil
 	}
 	why := s.tally.sumWhy()
+	why.noteGoal(s.desc, s.Goal)
 	why.setDeprecated()
 	s.write(line{Type: "why", Why: why})
 	return why

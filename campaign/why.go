@@ -96,6 +96,22 @@ func newWhy(sum *wire.Why) *Why {
 	return out
 }
 
+// noteGoal gives the reason why annotations with another goal than that of the search have not guided it.
+func (w *Why) noteGoal(d *wire.Description, goal string) {
+	inside := map[string]bool{} // by position
+	for _, a := range d.Annotations {
+		inside[a.Pos] = inside[a.Pos] || a.Goal == goal
+	}
+	for _, i := range d.Items {
+		inside[i.Pos] = inside[i.Pos] || i.Goal == goal
+	}
+	for i, y := range w.Yields {
+		if in, declared := inside[y.Pos]; goal != "" && y.Observe && y.Verb != "edges" && declared && !in {
+			w.Yields[i].Reason = "it is outside the goal " + goal + ", so this search did not use it"
+		}
+	}
+}
+
 const (
 	costlyShare = 0.05 // of the cost: an annotation with less is cheap
 	costlyRuns  = 1000 // the same in runs

@@ -184,10 +184,10 @@ func arms(all []wire.Arm) (list []string) {
 // Why says which annotations helped, and what to do about the others.
 func Why(why *campaign.Why) string {
 	return doc.Text(func(d *doc.Document) {
-		d.Row("ANNOTATION\tADMITTED\tLED TO\tFAILURES\tCOST\tVISITS\tADVICE")
+		d.Row("ANNOTATION\tADMITTED\tLED TO\tFAILURES\tCOST\tVISITS\tPOSITION\tADVICE")
 		for _, y := range why.Yields {
-			d.Row("%s\t%d\t%d\t%d\t%.1f %%\t%s\t%s: %s",
-				y.Title(), y.Admitted+y.Known, y.Led, y.Failures, 100*y.Share, visits(y.PerRun), y.Advice, y.Reason)
+			d.Row("%s\t%d\t%d\t%d\t%.1f %%\t%s\t%s\t%s: %s",
+				y.Title(), y.Admitted+y.Known, y.Led, y.Failures, 100*y.Share, visits(y.PerRun), cmp.Or(y.Pos, "-"), y.Advice, y.Reason)
 		}
 	})
 }
