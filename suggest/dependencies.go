@@ -13,26 +13,40 @@ var syntactic = regexp.MustCompile(`(?i)(parser|lexer|scanner|tokenizer|decoder|
 
 // interleave alternates ranked suggestions for the own modules with those for dependencies, whose
 // scores grow with their size. A dependency counts if a field in it goes through named states.
-func interleave(ranked []Suggestion, own map[string]bool) (all []Suggestion) {
+//
+// The dependencies take turns too, or the many branches of an interpreter would crowd out the role of a
+// Raft node. Those with the most steps of recovery and rare branches come first, as they implement protocols.
+func interleave(ranked []Suggestion, own map[string]bool) []Suggestion {
 	var modules []string
-	var inside, outside []Suggestion
+	var inside []Suggestion
+	outside, steps := map[string][]Suggestion{}, map[string]int{}
 	for _, s := range ranked {
 		switch {
 		case s.Module == "" || own[s.Module]:
 			inside = append(inside, s)
 		case s.field != nil && syntactic.MatchString(s.field.owner):
 		default:
-			outside = append(outside, s)
+			outside[s.Module] = append(outside[s.Module], s)
+			if s.class != ofState {
+				steps[s.Module]++
+			}
 			if s.field != nil && constantsOf(s.field.Type()) >= 2 && !slices.Contains(modules, s.Module) {
 				modules = append(modules, s.Module)
 			}
 		}
 	}
-	modules = modules[:min(len(modules), mostDependencies)]
-	outside = slices.DeleteFunc(outside, func(s Suggestion) bool { return !slices.Contains(modules, s.Module) })
-	inside, outside = inTurns(inside), inTurns(outside)
-	for i := range max(len(inside), len(outside)) {
-		for _, list := range [][]Suggestion{inside, outside} {
+	slices.SortStableFunc(modules, func(a, b string) int { return steps[b] - steps[a] })
+	var lists [][]Suggestion
+	for _, m := range modules[:min(len(modules), mostDependencies)] {
+		lists = append(lists, inTurns(outside[m]))
+	}
+	return alternate(inTurns(inside), alternate(lists...))
+}
+
+// alternate returns the first of each list, then the second of each, and so on.
+func alternate(lists ...[]Suggestion) (all []Suggestion) {
+	for i := 0; slices.ContainsFunc(lists, func(list []Suggestion) bool { return i < len(list) }); i++ {
+		for _, list := range lists {
 			if i < len(list) {
 				all = append(all, list[i])
 			}

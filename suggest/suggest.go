@@ -27,6 +27,7 @@ type Suggestion struct {
 	Directives      []string       // what would follow //ijon:
 	Reason          string
 	Dropped         string // why it only observes, after [Trial.Drop]; or ""
+	Dependency      bool   // Module is only imported by the packages that were asked for
 	class           class
 	score           int
 	field           *field       // that it is about, or nil
@@ -73,6 +74,7 @@ func (o Options) Find(ctx context.Context, dir string, patterns []string, n int)
 			}
 		}
 	}
+	all = withoutNamesakes(all)
 	var good []Suggestion
 	for len(good) < n && len(all) > 0 {
 		some := min(len(all), 2*n)
@@ -82,7 +84,12 @@ func (o Options) Find(ctx context.Context, dir string, patterns []string, n int)
 		}
 		good, all = append(good, checked...), all[some:]
 	}
-	return good[:min(n, len(good))], nil
+	good = good[:min(n, len(good))]
+	for i, s := range good {
+		good[i].Dependency = o.Dependencies && s.Module != "" && !slices.Contains(system.Modules, s.Module)
+	}
+	distinguish(good)
+	return good, nil
 }
 
 // states suggests the fields that matter.

@@ -1,6 +1,8 @@
 package suggest
 
 import (
+	"go/constant"
+	"go/types"
 	"regexp"
 	"slices"
 	"strings"
@@ -55,5 +57,43 @@ func TestKnownStates(t *testing.T) {
 		if len(found) < c.least {
 			t.Errorf("%d of %d, want %d:\n%s", len(found), len(c.states), c.least, Sidecar(list))
 		}
+	}
+}
+
+func TestDistinguish(t *testing.T) {
+	cases := []struct{ pkg, place, directive, want string }{
+		{"kv/wal/v2", "at Restore entry", "cover Restore ; rare", "cover walRestore ; rare"},
+		{"kv/raft", "at (*FSM).Restore entry", "cover Restore", "cover FSMRestore"},
+		{"lib/raft", "at Restore entry", "cover Restore", "cover libRaftRestore"},
+		{"kv", "watch node.term", "max term", "max nodeTerm = term"},
+		{"kv", "at (*peer).set exit", "max term = p.term", "max peerTerm = p.term"},
+		{"kv", "after `log.Print(1)` in f", "cover stale", "cover stale1"},
+		{"kv", "after `log.Print(2)` in f", "cover stale", "cover stale2"},
+		{"kv", "at compact entry", "cover compact", "cover compact"},
+	}
+	var list []Suggestion
+	for _, c := range cases {
+		list = append(list, Suggestion{Package: c.pkg, Place: c.place, Directives: []string{c.directive}})
+	}
+	distinguish(list)
+	for i, c := range cases {
+		if got := list[i].Directives[0]; got != c.want {
+			t.Errorf("%+v: got %s", c, got)
+		}
+	}
+}
+
+// TestProtocolAmongLargeDependencies has three interpreters, whose states all rank above Raft's role.
+func TestProtocolAmongLargeDependencies(t *testing.T) {
+	p := types.NewPackage("p", "p")
+	enum := types.NewNamed(types.NewTypeName(0, p, "state", nil), types.Typ[types.Int], nil)
+	for i, name := range []string{"a", "b"} {
+		p.Scope().Insert(types.NewConst(0, p, name, enum, constant.MakeInt64(int64(i))))
+	}
+	x := &field{Var: types.NewField(0, p, "state", enum, false)}
+	list := slices.Repeat([]Suggestion{{Module: "js", field: x}, {Module: "lua", field: x}, {Module: "sql", field: x}, {}}, 20)
+	list = append(list, Suggestion{Module: "raft", field: x}, Suggestion{Module: "raft", field: x, Place: "role"}, Suggestion{Module: "raft", class: ofRecovery})
+	if i := slices.IndexFunc(interleave(list, nil), func(s Suggestion) bool { return s.Place == "role" }); i < 0 || i >= 10 {
+		t.Errorf("the role has the index %d, want one of the first ten", i)
 	}
 }

@@ -27,23 +27,27 @@ const (
 )
 
 // Drop sets Dropped in the suggestions that cannot steer a search, and in all but n of the others.
-// Steps of recovery and rare branches need no visit: it takes a search to reach them.
+// Steps of recovery and rare branches need no visit: it takes a search to reach them. But in a dependency
+// some suggestion needs one, or the servers may not use that module at all.
 func (t *Trial) Drop(list []Suggestion, n int) error {
 	states, err := t.states()
 	if err != nil {
 		return err
 	}
 	_, first := layout(list)
-	for i := range list {
-		s := &list[i]
-		var names []string
+	names, visited, used := make([][]string, len(list)), make([]bool, len(list)), map[string]bool{}
+	for i, s := range list {
 		for k := range s.lines() {
-			names = append(names, states[first[i]+k]...)
+			names[i] = append(names[i], states[first[i]+k]...)
 		}
-		switch {
-		case s.class == ofState && !slices.ContainsFunc(names, func(name string) bool { return t.Visited[name] }):
+		visited[i] = slices.ContainsFunc(names[i], func(name string) bool { return t.Visited[name] })
+		used[s.Module] = used[s.Module] || visited[i]
+	}
+	for i := range list {
+		switch s := &list[i]; {
+		case s.class == ofState && !visited[i], s.Dependency && !used[s.Module]:
 			s.Dropped = Unvisited
-		case strings.HasPrefix(s.Directives[0], "max ") && slices.ContainsFunc(names, t.rises):
+		case strings.HasPrefix(s.Directives[0], "max ") && slices.ContainsFunc(names[i], t.rises):
 			s.Dropped = Rising
 		case n == 0:
 			s.Dropped = Surplus

@@ -30,6 +30,9 @@ type System struct {
 
 	// Own has the modules of the servers and of Wrapped.
 	Own map[string]bool
+
+	// Modules are those of the servers alone.
+	Modules []string
 }
 
 type listed struct {
@@ -65,6 +68,7 @@ func systemOf(all []listed) System {
 	for _, p := range all {
 		if !p.DepOnly {
 			s.Own[p.Module.Path], reached[p.ImportPath] = true, true
+			s.Modules = append(s.Modules, p.Module.Path)
 			libraries = append(libraries, p.wrapped(all)...)
 		}
 	}

@@ -30,8 +30,8 @@ func TestWrapped(t *testing.T) {
 		return p
 	}
 	for imports, want := range map[string]string{
-		"store yaml":   "{[wal store kv/main] [store] map[kv:true store:true]}",
-		"store kv/api": "{[wal store kv/api kv/main] [] map[kv:true]}",
+		"store yaml":   "{[wal store kv/main] [store] map[kv:true store:true] [kv]}",
+		"store kv/api": "{[wal store kv/api kv/main] [] map[kv:true] [kv]}",
 	} {
 		all := []listed{pkg("wal"), pkg("store", "wal"), pkg("yaml"), pkg("kv/api"), pkg("kv/main", strings.Fields(imports)...)}
 		if got := fmt.Sprint(systemOf(all)); got != want {
