@@ -157,7 +157,7 @@ func flagMayFollow(fs *flag.FlagSet, args []string) bool {
 			isValue = true
 		case isValue:
 			isValue = false
-		case arg == "--" || arg == "-args":
+		case arg == "--" || arg == "-args" && fs.Lookup("args") == nil:
 			return false
 		case strings.HasPrefix(arg, "-"):
 			isValue = takesValue(fs.Lookup(strings.TrimLeft(arg, "-")))

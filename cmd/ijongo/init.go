@@ -21,6 +21,7 @@ type harnessRecord struct {
 	Dir, File string
 	Next      string   // what is left to do
 	Commands  []string // that follow
+	Commit    []string // the files in Dir that belong in the repository
 }
 
 func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error {
@@ -28,7 +29,8 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	dir := fs.String("o", "", "write the module to `DIR` (default the current directory if it is empty, or else harness)")
 	ready := fs.String("ready", "", "treat a machine as ready once it logs a line that contains `TEXT`")
 	client := fs.String("client", "", "write a workload that calls every method of the Go client in `PACKAGE`")
-	var files, variables list
+	var extras, files, variables list
+	fs.Var(&extras, "args", "for `MACHINES:ARGS`, such as 'b,c:-join a', add ARGS to the end of those machines' arguments; may be repeated")
 	fs.Var(&files, "file", "for `NAME=PATH`, copy your file PATH to each machine as NAME; may be repeated")
 	fs.Var(&variables, "env", "set the environment variable `KEY=VALUE` on each machine; may be repeated")
 	const usual = 3
@@ -42,12 +44,12 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		return err
 	}
 	m := &meter{timeout: *timeout, stdout: out, stderr: stderr}
-	describes := fs.NArg() > 0 || *ready != "" || *client != "" || *machines != usual || len(files)+len(variables) > 0
+	describes := fs.NArg() > 0 || *ready != "" || *client != "" || *machines != usual || len(extras)+len(files)+len(variables) > 0
 	switch {
 	case *again && *workflow:
 		return errors.New("ijongo init: -measure and -workflow (write one of them)")
 	case *again && describes:
-		return errors.New("ijongo init: -measure runs a harness as it is (leave out PROGRAM, -client, -env, -file, -machines and -ready; -o names its directory)")
+		return errors.New("ijongo init: -measure runs a harness as it is (leave out PROGRAM, -args, -client, -env, -file, -machines and -ready; -o names its directory)")
 	case *again:
 		return m.report(ctx, cmp.Or(*dir, "."), *run, nil)
 	case *run != "":
@@ -63,14 +65,15 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		return errors.New("ijongo init: no program (name the server's main package, such as ./cmd/server or example.com/kv/cmd/server@v1.2.0)")
 	}
 	c := scaffold.Config{Dir: *dir, Machines: *machines, Ready: *ready}
-	for _, arg := range files {
-		if err := c.AddFile(arg); err != nil {
-			return fmt.Errorf("ijongo init: -file %s: %w", arg, err)
-		}
-	}
-	for _, arg := range variables {
-		if err := c.AddVariable(arg); err != nil {
-			return fmt.Errorf("ijongo init: -env %s: %w", arg, err)
+	for _, f := range []struct {
+		name   string
+		values list
+		add    func(string) error
+	}{{"args", extras, c.AddArgs}, {"file", files, c.AddFile}, {"env", variables, c.AddVariable}} {
+		for _, arg := range f.values {
+			if err := f.add(arg); err != nil {
+				return fmt.Errorf("ijongo init: -%s %s: %w", f.name, arg, err)
+			}
 		}
 	}
 	return m.create(ctx, c, *client, fs.Args(), *workflow)
@@ -96,12 +99,24 @@ func (m *meter) create(ctx context.Context, c scaffold.Config, client string, co
 	if err = writeCandidates(ctx, mod, m.stderr); err == nil {
 		err = m.report(ctx, mod.Dir, "", mod)
 	}
-	if err = errors.Join(err, prepareForCI(ctx, mod.Dir, workflow, m.stderr)); err != nil {
+	next := nextStep(mod)
+	if errors.Is(err, errUnformed) { // that may only be for lack of a workload
+		next, err = "First see above why nothing was measured.\n"+next, nil
+	}
+	if !m.weeded {
+		err = errors.Join(err, keepOwnCandidates(mod, m.stderr))
+	}
+	if err = errors.Join(err, mod.WriteReadme(), prepareForCI(ctx, mod.Dir, workflow, m.stderr)); err != nil {
 		fmt.Fprintf(m.stderr, "ijongo: the module stays: edit %s, then run %s\n", near(filepath.Join(mod.Dir, scaffold.HarnessFile)), measureCommand(mod.Dir))
 		return err
 	}
-	record := harnessRecord{mod.Dir, filepath.Join(mod.Dir, scaffold.HarnessFile), nextStep(mod), []string{measureCommand(mod.Dir), selfCommand("fuzz", pathArg(mod.Dir))}}
+	var files []string
+	for _, f := range mod.Files() {
+		files = append(files, f.Name)
+	}
+	record := harnessRecord{mod.Dir, filepath.Join(mod.Dir, scaffold.HarnessFile), next, []string{measureCommand(mod.Dir), selfCommand("fuzz", pathArg(mod.Dir))}, files}
 	text := fmt.Sprintf("\n%s:\n\n%s\n", record.Next, doc.Indent(strings.Join(record.Commands, "\n")))
+	text += fmt.Sprintf("\nCommit these files of the harness, which its README explains:\n\n    %s\n", strings.Join(files, " "))
 	if !withWorkflow {
 		text += fmt.Sprintf("\nTo run it in GitHub Actions:\n\n    %s\n", selfCommand("init", "-workflow", "-o", pathArg(mod.Dir)))
 	}

@@ -26,7 +26,17 @@ type meter struct {
 	timeout time.Duration
 	stdout  printer
 	stderr  io.Writer
+
+	evidence scaffold.Evidence // of the run without faults
+	weeded   bool              // runs have decided which suggestions stay
 }
+
+var errUnformed = errors.New("ijongo init: nothing was measured, because the cluster does not seem to have formed")
+
+const unformedAdvice = `If one machine has to bootstrap and the others to join it, give them their own arguments: in the harness,
+or in a new one with ijongo init -args a:-bootstrap -args 'b,c:-join a:7000'. If they join through an API,
+call it in c.Setup. If only clients make them work, add a workload. If they do not replicate, use one machine.
+`
 
 // report shows how the cluster in dir starts, measures its times, and writes them into the
 // harness. Fresh is its module if that is new.
@@ -42,7 +52,7 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 	}
 	if calm.Fault != wire.OK {
 		calm.Timeline = excerpt(calm.Records(), 1<<62)
-		return printOutcome(ctx, m.stdout, in, calm, in.AccountOf(calm), "this run had no faults, so check the server's arguments and the harness first\n")
+		return printOutcome(ctx, m.stdout, in, calm, in.AccountOf(calm), "this run had no faults, so check the server's arguments and the harness first (nothing was measured)\n")
 	}
 	run := func(input []byte) (wire.Outcome, error) { return in.Run(ctx, input, true) }
 	var times scaffold.Times
@@ -50,33 +60,60 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 		return err
 	}
 	shown := fmt.Sprintf("the lines above show the cluster starting without faults (for a whole run: %s)\n", selfCommand("replay", pathArg(dir)))
-	if len(calm.Played.Machines) > 1 && !scaffold.Connected(calm.Records()) {
-		shown += "the machines never talked to each other (that is normal if only clients make them replicate; otherwise pass the peers' names, or use one machine)\n"
+	shown += caveatOf(calm)
+	if m.evidence = scaffold.Examine(calm.Played); m.evidence.Unformed != "" {
+		shown += "\nNothing is measured, because the cluster does not seem to have formed: " + m.evidence.Unformed + ".\n" + unformedAdvice
+	} else if len(m.evidence.Alone) > 0 {
+		shown += m.evidence.Silence() + " (unless that is by design, pass the peers' names, or use one machine)\n"
 	}
 	calm.Timeline = excerpt(calm.Records(), times.Startup)
-	if err := printOutcome(ctx, m.stdout, in, calm, in.AccountOf(calm), shown+caveatOf(calm)); err != nil {
+	if err := printOutcome(ctx, m.stdout, in, calm, in.AccountOf(calm), shown); err != nil {
 		return err
 	}
+	if m.evidence.Unformed != "" {
+		return errUnformed
+	}
+	return m.measure(ctx, in, calm.Played.Machines, times, fresh)
+}
+
+// measure runs a cluster that has started with faults, and writes what it has learned.
+func (m *meter) measure(ctx context.Context, in *stored.Input, machines []string, times scaffold.Times, fresh *scaffold.Module) error {
+	run := func(input []byte) (wire.Outcome, error) { return in.Run(ctx, input, true) }
 	var schedules [][]byte
 	if fresh == nil { // a new harness has no checks yet
 		schedules = scaffold.Schedules(in.Layout)
 	}
 	var unwritten error
-	random, err := times.Measure(run, calm.Played.Machines, schedules, func(t scaffold.Trial) { unwritten = cmp.Or(unwritten, m.print(ctx, in, t)) })
+	random, err := times.Measure(run, machines, schedules, func(t scaffold.Trial) { unwritten = cmp.Or(unwritten, m.print(ctx, in, t)) })
 	if err = cmp.Or(err, unwritten); err != nil {
 		return err
 	}
 	text := ""
 	if len(random) > 0 {
-		text = fmt.Sprintf("after %d of %d random scenarios the cluster recovers within %v\n", len(random), len(schedules), slices.Max(random).Round(time.Millisecond))
+		text = fmt.Sprintf("after %d of %d random scenarios %s\n", len(random), len(schedules), m.passes(slices.Max(random)))
+	}
+	if !m.evidence.Served && !m.evidence.Answered {
+		text += "no client has used the cluster, so these runs do not show that it works or recovers\n"
+		if times.Recovery < 2*time.Second { // nor has a check waited for it: every run takes one second
+			times.Recovery = 0
+		}
 	}
 	if fresh != nil {
 		if err := dropCandidates(ctx, fresh, in, times); err != nil {
 			return err
 		}
+		m.weeded = true
 		times.Recovery = 0 // the workload is yet to be written or completed
 	}
 	return m.write(in, times, text, fresh == nil)
+}
+
+// passes describes a run that has passed some time after its faults. Only a workload shows a recovery.
+func (m *meter) passes(after time.Duration) string {
+	if after = after.Round(time.Millisecond); m.evidence.Served {
+		return fmt.Sprint("the cluster recovers within ", after)
+	}
+	return fmt.Sprintf("nothing fails, and the run ends %v later", after)
 }
 
 // write sets the times in the harness, and prints them after some text, also if that fails.
@@ -127,7 +164,7 @@ func (m *meter) print(ctx context.Context, in *stored.Input, t scaffold.Trial) e
 		}
 	case t.Fault == wire.OK:
 		record.Recovery = scaffold.Recovery(t.Records())
-		text = fmt.Sprintf("after %q the cluster recovers within %v\n", t.Action, record.Recovery.Round(time.Millisecond))
+		text = fmt.Sprintf("after %q %s\n", t.Action, m.passes(record.Recovery))
 	}
 	return m.stdout.print("trial", record, text)
 }

@@ -48,27 +48,58 @@ func dropCandidates(ctx context.Context, m *scaffold.Module, in *stored.Input, t
 	if err := times.Drop(ctx, in.Census, in.Binary, nil, list, suggestions); err != nil {
 		return err
 	}
-	if m.Client == nil {
+	if list = withoutIdleDependencies(list); m.Client == nil {
 		keepUnvisited(list)
 	}
-	done, err := m.SetSuggestions(list)
-	if done {
-		in.Target.Logf("%s in %s%s", plural.Of(len(kept(list)), "suggestion"), near(filepath.Join(m.Dir, scaffold.SidecarFile)), dropped(list))
-		if others := dependenciesOf(list, m.Server.Path); len(others) > 0 {
-			in.Target.Logf("that file makes %s part of the code under test (to test only your own code, delete its lines there)", strings.Join(others, " and "))
-		}
-	}
-	return err
+	return setSuggestions(m, list, in.Target.Logf)
 }
 
-// dependenciesOf returns the modules that suggestions are about, except that of the server's package.
-func dependenciesOf(list []suggest.Suggestion, server string) (modules []string) {
+// keepOwnCandidates reduces the sidecar to the best suggestions for the server's own module, if no runs
+// could test them.
+func keepOwnCandidates(m *scaffold.Module, stderr io.Writer) error {
+	if len(m.Suggestions) == 0 {
+		return nil
+	}
+	list := slices.DeleteFunc(slices.Clone(m.Suggestions), func(s suggest.Suggestion) bool { return s.Dependency })
+	logTo(stderr, "no run has tested the suggestions")
+	return setSuggestions(m, list[:min(len(list), suggestions)], logger(stderr))
+}
+
+// setSuggestions replaces the candidates in the sidecar, and says what that means for the code under test.
+func setSuggestions(m *scaffold.Module, list []suggest.Suggestion, logf func(string, ...any)) error {
+	inside := dependenciesOf(list)
+	outside := slices.DeleteFunc(dependenciesOf(m.Suggestions), func(path string) bool { return slices.Contains(inside, path) })
+	if done, err := m.SetSuggestions(list); !done || err != nil {
+		return err
+	}
+	if len(list) > 0 {
+		logf("%s guides the search with %s", near(filepath.Join(m.Dir, scaffold.SidecarFile)), countSuggestions(list))
+	}
+	if len(inside) > 0 {
+		logf("that file makes %s part of the code under test (to test only your own code, delete its lines there)", strings.Join(inside, " and "))
+	}
+	if len(outside) > 0 {
+		logf("nothing is suggested in %s, where no run has reached a useful state (once the workload runs, %s looks again)",
+			strings.Join(outside, " and "), selfCommand("suggest", "-cluster", pathArg(m.Dir)))
+	}
+	return nil
+}
+
+// dependenciesOf returns the modules that suggestions are about, except those of the servers.
+func dependenciesOf(list []suggest.Suggestion) (modules []string) {
 	for _, s := range list {
-		if s.Module != "" && !strings.HasPrefix(server+"/", s.Module+"/") && !slices.Contains(modules, s.Module) {
+		if s.Dependency && !slices.Contains(modules, s.Module) {
 			modules = append(modules, s.Module)
 		}
 	}
 	return modules
+}
+
+// withoutIdleDependencies removes the dependencies of which every suggestion is dropped. Even a line that
+// only observes would make its module part of the code under test.
+func withoutIdleDependencies(list []suggest.Suggestion) []suggest.Suggestion {
+	useful := dependenciesOf(kept(list))
+	return slices.DeleteFunc(list, func(s suggest.Suggestion) bool { return s.Dependency && !slices.Contains(useful, s.Module) })
 }
 
 // keepUnvisited fills up the suggestions with the best that no run has visited: a workload may.
@@ -87,14 +118,18 @@ func kept(list []suggest.Suggestion) []suggest.Suggestion {
 	return slices.DeleteFunc(slices.Clone(list), func(s suggest.Suggestion) bool { return s.Dropped != "" })
 }
 
-// dropped counts the suggestions that runs have ruled out, as the end of a line.
-func dropped(list []suggest.Suggestion) string {
+// countSuggestions says how many suggestions are kept, and how many more the runs have ruled out.
+func countSuggestions(list []suggest.Suggestion) string {
 	count := map[string]int{}
 	for _, s := range list {
 		count[s.Dropped]++
 	}
-	if count[suggest.Unvisited]+count[suggest.Rising] == 0 {
-		return ""
+	text := plural.Of(count[""], "suggestion")
+	if n := count[suggest.Unvisited]; n > 0 {
+		text += fmt.Sprintf("; set aside %d more that no run visited", n)
 	}
-	return fmt.Sprintf("; not used to guide the search: %d never visited, %d rising with time", count[suggest.Unvisited], count[suggest.Rising])
+	if n := count[suggest.Rising]; n > 0 {
+		text += fmt.Sprintf("; set aside %d more that only rose with time", n)
+	}
+	return text
 }

@@ -17,11 +17,15 @@ func TestKeepUnvisited(t *testing.T) {
 	}
 }
 
-func TestDependenciesOf(t *testing.T) {
-	list := []suggest.Suggestion{{Module: "example.com/kv"}, {Module: "example.com/k"}, {}, {Module: "example.com/k"}}
-	for _, server := range []string{"example.com/kv", "example.com/kv/cmd/server"} {
-		if got := dependenciesOf(list, server); !slices.Equal(got, []string{"example.com/k"}) {
-			t.Errorf("%s: got %q", server, got)
-		}
+func TestWithoutIdleDependencies(t *testing.T) {
+	list := withoutIdleDependencies([]suggest.Suggestion{
+		{Module: "kv", Dropped: suggest.Unvisited},
+		{Module: "script", Dependency: true, Dropped: suggest.Unvisited},
+		{Module: "clock", Dependency: true, Dropped: suggest.Rising},
+		{Module: "raft", Dependency: true, Dropped: suggest.Unvisited},
+		{Module: "raft", Dependency: true},
+	})
+	if !slices.Equal(dependenciesOf(list), []string{"raft"}) || countSuggestions(list) != "1 suggestion; set aside 2 more that no run visited" {
+		t.Errorf("got %s: %+v", countSuggestions(list), list)
 	}
 }

@@ -68,7 +68,7 @@ func runSuggest(ctx context.Context, args []string, stdout, stderr io.Writer) er
 	case *write:
 		return writeSuggestions(kept(list), stdout)
 	case *out != "":
-		return wholefile.Write(*out, []byte(suggest.Sidecar(list)), 0o644)
+		return wholefile.Write(*out, []byte(suggest.Sidecar(withoutIdleDependencies(list))), 0o644)
 	}
 	_, err = io.WriteString(verbatim(stdout), suggest.Sidecar(kept(list)))
 	return err
@@ -93,7 +93,7 @@ func suggestByRuns(ctx context.Context, harness, run string, n int, timeout time
 	if err := scaffold.Try(ctx, t, list, n); err != nil {
 		return nil, err
 	}
-	t.Logf("%s%s", plural.Of(len(kept(list)), "suggestion"), dropped(list))
+	t.Logf("%s", countSuggestions(list))
 	return list, nil
 }
 

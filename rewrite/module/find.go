@@ -1,6 +1,7 @@
 package module
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"go/token"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/packed"
 )
 
 // Find finds the module around dir.
@@ -146,7 +148,8 @@ func modPosition(name string, line *modfile.Line) token.Position {
 func Env(dir string) []string { return Command(context.Background(), dir).Env }
 
 // Command returns a go command about the module around dir. It has the environment of [Env], with
-// the settings of the context, such as those of [With].
+// the settings of the context, such as those of [With]. It first unpacks a harness's copy of the runtime,
+// which a fresh clone has only as an archive.
 func Command(ctx context.Context, dir string, args ...string) *exec.Cmd {
 	if abs, err := filepath.Abs(dir); err == nil { // else the go command fails as well
 		dir = abs
@@ -160,7 +163,33 @@ func Command(ctx context.Context, dir string, args ...string) *exec.Cmd {
 	default:
 		env = env.With("GOWORK=off")
 	}
-	return env.Command(ctx, dir, args...)
+	cmd := env.Command(ctx, dir, args...)
+	for _, root := range mainRoots(env, dir) {
+		if cmd.Err == nil && packed.In(root) && !isCopy(root) {
+			cmd.Err = packed.Unpack(root)
+		}
+	}
+	return cmd
+}
+
+// mainRoots returns the directories of the modules whose replace lines apply to a go command in dir.
+// That command reports what is wrong with a go.work.
+func mainRoots(env goenv.Env, dir string) (roots []string) {
+	if root, ok := Root(dir); ok {
+		roots = append(roots, root)
+	}
+	name := cmp.Or(env.Get("GOWORK"), above(dir, "go.work"))
+	if name == "off" || name == "" {
+		return roots
+	}
+	text, _ := os.ReadFile(name)
+	if f, err := modfile.ParseWork(name, text, nil); err == nil {
+		w := workspace{dir: filepath.Dir(name)}
+		for _, use := range f.Use {
+			roots = append(roots, w.path(use.Path))
+		}
+	}
+	return roots
 }
 
 // Go runs a [Command] and returns its output. The error is what it printed to standard error.

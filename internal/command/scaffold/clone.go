@@ -11,6 +11,7 @@ import (
 	"golang.org/x/mod/modfile"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/packed"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
@@ -40,6 +41,10 @@ func MissingInClone(ctx context.Context, dir string, more ...string) (warnings [
 			filepath.Join(root, "go.mod"), r.Syntax.Start.Line, r.Syntax.Start.LineRune, quote.Line(r.New.Path), r.Old.Path))
 	}
 	files = append(files, filepath.Join(campaign.ScenarioDir(dir, Target), "NAME"+campaign.ScenarioExt))
+	if packed.In(root) { // a clone unpacks the copy
+		files = slices.DeleteFunc(files, func(name string) bool { return within(filepath.Join(root, packed.Dir), name) })
+		files = append(files, filepath.Join(root, packed.Archive))
+	}
 	ignored, err := revision.Ignored(ctx, top, files)
 	if len(ignored) > 0 {
 		name, others := quote.ShortPath(ignored[0]), ""
@@ -54,7 +59,7 @@ func MissingInClone(ctx context.Context, dir string, more ...string) (warnings [
 // sourceFiles returns what the build of the harness in dir reads there and in its copy of the runtime.
 func sourceFiles(dir string) (files []string) {
 	extensions := []string{".go", ".mod", ".sum", ".ijon"}
-	copied := filepath.Join(dir, runtimeCopy)
+	copied := filepath.Join(dir, packed.Dir)
 	filepath.WalkDir(dir, func(name string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil: // the build reports it

@@ -1,6 +1,7 @@
 // Package scaffold writes the module that ijongo init starts a user with: a go.mod that
-// builds a server as its own module would, a harness, and a sidecar.
-// It also measures the times that a harness has to state, and writes them into its source.
+// builds a server as its own module would, a harness, a sidecar and a README.
+// It also measures the times that a harness has to state, and writes them into its source, unless the
+// [Evidence] is that the cluster has not formed.
 //
 // The harness has a module of its own, so the server's go.mod stays as it is. The replace
 // lines of that file are repeated, and the other modules of the server's workspace are

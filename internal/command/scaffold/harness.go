@@ -2,6 +2,7 @@ package scaffold
 
 import (
 	_ "embed"
+	"fmt"
 	"go/format"
 	"strconv"
 	"strings"
@@ -34,7 +35,7 @@ func names(n int) []string {
 // harness returns the source of the harness, with statements that set its times.
 func (c *Config) harness(times []string) (string, error) {
 	var b strings.Builder
-	data := map[string]any{"Path": c.Server.Path, "Target": Target, "Names": names(c.Machines), "Args": arguments(c.Server.Path, c.Args), "Ready": c.Ready, "Settings": c.Settings, "Times": times}
+	data := map[string]any{"Path": c.Server.Path, "Target": Target, "Names": names(c.Machines), "Program": c.program(), "Ready": c.Ready, "Settings": c.Settings, "Times": times}
 	if c.Client != nil {
 		data["Client"], data["Imports"], data["Connect"] = c.Client, c.Client.imports, c.Client.connect
 	}
@@ -45,11 +46,23 @@ func (c *Config) harness(times []string) (string, error) {
 	return string(src), err
 }
 
-// arguments returns the source of the arguments that follow the name in the call of Program. It breaks them
-// into lines of moderate length, each of which begins with a flag.
-func arguments(path string, args []string) string {
+// program returns the statements that start the server on the machine in the variable name.
+func (c *Config) program() string {
+	if len(c.Extras) == 0 {
+		return fmt.Sprintf("c.Program(name, %s)", arguments(append([]string{c.Server.Path}, c.Args...)))
+	}
+	text := fmt.Sprintf("args := []string{%s}\n", arguments(c.Args))
+	for _, e := range c.Extras {
+		condition := `name == "` + strings.Join(e.Machines, `" || name == "`) + `"`
+		text += fmt.Sprintf("if %s {\nargs = append(args, %s)\n}\n", condition, arguments(e.Args))
+	}
+	return text + fmt.Sprintf("c.Program(name, %q, args...)", c.Server.Path)
+}
+
+// arguments returns the source of a list of arguments. It breaks them into lines of moderate length, each of
+// which begins with a flag.
+func arguments(args []string) (text string) {
 	const width = 60
-	text := strconv.Quote(path)
 	for _, arg := range args {
 		separator := ", "
 		if len(text)-strings.LastIndexByte(text, '\n') > width && strings.HasPrefix(arg, "-") {
@@ -57,7 +70,7 @@ func arguments(path string, args []string) string {
 		}
 		text += separator + expression(arg)
 	}
-	return text
+	return strings.TrimPrefix(text, ", ")
 }
 
 // expression turns an argument into Go: "-node="+name for -node={name}.

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/packed"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
@@ -23,6 +24,7 @@ type Config struct {
 	Server   *Server
 	Client   *Client  // or nil
 	Args     []string // of the server, with [Placeholder]
+	Extras   []Extra
 	Settings []Setting
 	Ready    string // for Cluster.Ready, or ""
 	Runtime  string // the version of the runtime to require; "" if this command has no released one
@@ -76,7 +78,7 @@ func Write(ctx context.Context, c Config) (*Module, error) {
 	if err == nil {
 		return m, nil
 	}
-	for _, name := range []string{"go.mod", "go.sum", "go.work", HarnessFile, runtimeCopy} {
+	for _, name := range []string{"go.mod", "go.sum", "go.work", HarnessFile, packed.Dir, packed.Archive} {
 		err = errors.Join(err, os.RemoveAll(m.path(name)))
 	}
 	if missing != nil {
@@ -146,14 +148,17 @@ func (m *Module) leaveWorkspace(ctx context.Context) error {
 	return create(m.path("go.work"), fmt.Sprintf("go %s\nuse .\n", version))
 }
 
-// SetSuggestions writes the sidecar, unless the user has edited it meanwhile.
+// SetSuggestions writes the sidecar, unless the user has edited it meanwhile. Without suggestions it
+// removes the file.
 func (m *Module) SetSuggestions(list []suggest.Suggestion) (done bool, err error) {
 	if m.Suggestions != nil {
 		if old, err := os.ReadFile(m.path(SidecarFile)); err != nil || string(old) != suggest.Sidecar(m.Suggestions) {
 			return false, err
 		}
 	}
-	m.Suggestions = list
+	if m.Suggestions = list; len(list) == 0 {
+		return true, os.Remove(m.path(SidecarFile))
+	}
 	return true, wholefile.Write(m.path(SidecarFile), []byte(suggest.Sidecar(list)), 0o644)
 }
 

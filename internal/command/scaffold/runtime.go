@@ -2,21 +2,21 @@ package scaffold
 
 import (
 	"context"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"reflect"
 	"runtime"
+	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/packed"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// runtimeCopy is where the runtime goes if it has no version, and no checkout that a clone would have.
-const runtimeCopy = "_ijongo"
-
 // requireRuntime makes the go.mod in dir use the runtime of this command: the release with that
-// version if there is one, or else source, the checkout in which the command was built. A copy of
+// version if there is one, or else source, the checkout in which the command was built. An archive of
 // the sources in the command stands in for a checkout that is gone, or outside the repository of dir.
 func requireRuntime(ctx context.Context, dir, version, source string) error {
 	edit := []string{"mod", "edit", "-require=" + module.Runtime + "@v0.0.0"}
@@ -28,17 +28,13 @@ func requireRuntime(ctx context.Context, dir, version, source string) error {
 		edit = append(edit, "-replace="+module.Runtime+"="+module.Relative(dir, source),
 			"-replace="+linearizable+"="+module.Relative(dir, filepath.Join(source, "..", "linearizable")))
 	default:
-		if err := copyRuntime(filepath.Join(dir, runtimeCopy)); err != nil {
+		if err := packRuntime(dir, source); err != nil {
 			return err
 		}
-		edit = append(edit, "-replace="+module.Runtime+"=./"+runtimeCopy)
-		if source == "" {
-			break
+		edit = append(edit, "-replace="+module.Runtime+"=./"+packed.Dir)
+		if source != "" {
+			edit = append(edit, "-replace="+linearizable+"=./"+packed.Dir+"/linearizable")
 		}
-		if err := os.CopyFS(filepath.Join(dir, runtimeCopy, "linearizable"), os.DirFS(filepath.Join(source, "..", "linearizable"))); err != nil {
-			return err
-		}
-		edit = append(edit, "-replace="+linearizable+"=./"+runtimeCopy+"/linearizable")
 	}
 	_, err := module.Go(ctx, dir, edit...)
 	return err
@@ -59,9 +55,23 @@ func checkout() string {
 	return dir
 }
 
-func copyRuntime(dir string) error {
-	if err := os.CopyFS(dir, ijon.Files); err != nil {
-		return err
+// packRuntime writes the archive of the module in dir, without tests. Only a checkout has [linearizable].
+func packRuntime(dir, source string) error {
+	trees := map[string]fs.FS{"": ijon.Files}
+	if source != "" {
+		trees["linearizable/"] = os.DirFS(filepath.Join(source, "..", "linearizable"))
 	}
-	return create(filepath.Join(dir, "go.mod"), "module "+module.Runtime+"\n\ngo 1.17\n")
+	files := map[string][]byte{"go.mod": []byte("module " + module.Runtime + "\n\ngo 1.17\n")}
+	for prefix, tree := range trees {
+		err := fs.WalkDir(tree, ".", func(name string, d fs.DirEntry, err error) error {
+			if err == nil && !d.IsDir() && !strings.HasSuffix(name, "_test.go") {
+				files[prefix+name], err = fs.ReadFile(tree, name)
+			}
+			return err
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return packed.Write(dir, files)
 }

@@ -100,6 +100,9 @@ func Try(ctx context.Context, t *target.Target, candidates []suggest.Suggestion,
 		if calm.Fault != wire.OK {
 			return errors.New("a run without faults fails (ijongo replay of the package shows it)")
 		}
+		if why := Examine(calm.Played).Unformed; why != "" {
+			t.Logf("the cluster does not seem to have formed, so good suggestions may be dropped: %s", why)
+		}
 		startup, err := MeasureStartup(func(input []byte) (wire.Outcome, error) { return runner.Run(ctx, input, true) }, calm)
 		if err != nil {
 			return err

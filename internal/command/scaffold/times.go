@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
@@ -226,11 +225,4 @@ func Recovery(records []wire.Record) time.Duration {
 		}
 	}
 	return end - over
-}
-
-// Connected reports whether any two servers of a run exchanged data.
-func Connected(records []wire.Record) bool {
-	return slices.ContainsFunc(records, func(r wire.Record) bool {
-		return r.Kind == wire.Packet && r.Machine != r.To && r.Machine != scenario.Clients && r.To != scenario.Clients
-	})
 }

@@ -17,6 +17,7 @@ import (
 
 	"golang.org/x/mod/modfile"
 
+	"github.com/ijongo/ijongo/internal/base/packed"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/rewrite/module"
@@ -91,13 +92,17 @@ func (w *Workflow) Write(ctx context.Context, ijongo string) error {
 	if err != nil {
 		return err
 	}
+	unpack, err := unpackCommand(dir, root)
+	if err != nil {
+		return err
+	}
 	root, err = filepath.Rel(w.top, root)
 	if err != nil || !filepath.IsLocal(root) {
 		return fmt.Errorf("the go.mod of %s is outside its repository (give the harness a module in %s)", dir, w.top)
 	}
 	release, _, _ := strings.Cut(strings.TrimSpace(string(goVersion)), " ")
 	text, err := w.text(job{
-		Version: ijongo, Go: strings.TrimPrefix(version.Lang(release), "go"), Module: prefix(filepath.ToSlash(root)),
+		Version: ijongo, Unpack: unpack, Go: strings.TrimPrefix(version.Lang(release), "go"), Module: prefix(filepath.ToSlash(root)),
 		Follows: slices.ContainsFunc(replaced, func(r *modfile.Replace) bool { return !isOurs(r.Old.Path) }),
 	})
 	if err != nil {
@@ -109,10 +114,20 @@ func (w *Workflow) Write(ctx context.Context, ijongo string) error {
 	return create(w.Path, text)
 }
 
+// unpackCommand returns what to run in dir before the go command can use the module in root, or "".
+func unpackCommand(dir, root string) (string, error) {
+	if !packed.In(root) {
+		return "", nil
+	}
+	up, err := filepath.Rel(dir, root)
+	return strings.TrimSuffix("tar -xzmf "+path.Join(up, packed.Archive)+" -C "+up, " -C ."), err
+}
+
 // A job is what the template needs to know beside the directory of the harness.
 type job struct {
 	Version, Go string // of ijongo, and of Go
 	Module      string // the prefix of the files of the harness's module
+	Unpack      string // the command that unpacks its runtime, or ""
 	Follows     bool   // that module builds others from their directories
 }
 

@@ -1,0 +1,50 @@
+package scaffold
+
+import (
+	_ "embed"
+	"os"
+	"slices"
+	"strings"
+	"text/template"
+
+	"github.com/ijongo/ijongo/internal/base/packed"
+)
+
+//go:embed readme.md.tmpl
+var readmeText string
+
+var readmeTemplate = template.Must(template.New("readme").Parse(readmeText))
+
+const readmeFile = "README.md"
+
+// A File is a file of a new module that belongs in the user's repository.
+type File struct{ Name, Purpose string }
+
+// Files returns the files to commit.
+func (m *Module) Files() []File {
+	return slices.DeleteFunc([]File{
+		{HarnessFile, "starts the machines, and says what clients do"},
+		{SidecarFile, "has annotations that guide the search"},
+		{"go.mod", "keeps ijongo and client libraries out of the server's module"},
+		{"go.sum", "has the checksums of the dependencies"},
+		{"go.work", "keeps this module out of the workspace around it"},
+		{packed.Archive, "has ijongo's runtime module, as it was when this harness was written"},
+		{readmeFile, "says what to do next"},
+	}, func(f File) bool {
+		_, err := os.Stat(m.path(f.Name))
+		return err != nil
+	})
+}
+
+// WriteReadme writes a page with the next commands and the files to commit.
+func (m *Module) WriteReadme() error {
+	unpack, err := unpackCommand(m.Dir, m.Dir)
+	if err != nil {
+		return err
+	}
+	var b strings.Builder
+	if err := readmeTemplate.Execute(&b, map[string]any{"Module": m, "Unpack": unpack}); err != nil {
+		return err
+	}
+	return create(m.path(readmeFile), b.String())
+}
