@@ -92,6 +92,11 @@ func (p *Package) refuseReplacement(server *module.Listed, d module.Drift) error
 		name, at.Line, at.LineRune, d.Path, d.Built, server.Path, d.Required, advice)
 }
 
+// LogDrift repeats what the build of b has said about the versions of dependencies.
+func (b *Binary) LogDrift(logf func(string, ...any)) error {
+	return logDrift(filepath.Dir(b.Path), logf)
+}
+
 // logDrift repeats the warnings of the build in dir.
 func logDrift(dir string, logf func(string, ...any)) error {
 	warnings, err := os.ReadFile(filepath.Join(dir, driftFile))

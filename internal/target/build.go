@@ -72,7 +72,11 @@ func (t *Target) current(ctx context.Context, campaignDir string) (*build.Binary
 	if t.bundled != nil {
 		return t.bundledBinary()
 	}
-	return build.Current(t.Context(ctx), t.Package, t.options(), filepath.Join(campaignDir, "build"))
+	b, err := build.Current(t.Context(ctx), t.Package, t.options(), filepath.Join(campaignDir, "build"))
+	if b != nil {
+		err = b.LogDrift(t.Logf)
+	}
+	return b, err
 }
 
 // build builds the target in dir. If C does not compile, and the user has not asked for cgo, it
