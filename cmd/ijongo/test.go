@@ -173,7 +173,8 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, replays bool, std
 		c.Logf("no ordinary tests ran, so there is no coverage to report")
 		return refuseMisspelled(a.Rest)
 	}
-	if isHarness := replays || len(c.Programs) > 0; isHarness && f.gates == (gates{}) && coversNothing(r.Profile) {
+	isHarness := replays || len(c.Programs) > 0
+	if isHarness && f.gates == (gates{}) && coversNothing(r.Profile) {
 		c.Logf("for the coverage of a harness, run ijongo cover after a search")
 		return withCode(r.Code, nil) // a table of zeros would look like a failure
 	}
@@ -183,8 +184,8 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, replays bool, std
 	if err := f.report(r, stdout); err != nil {
 		return err
 	}
-	if len(c.Programs) > 0 {
-		c.Logf("this is the coverage of go test, which runs no cluster (ijongo cover reports that of a search)")
+	if isHarness {
+		c.Logf("this coverage is of ordinary tests alone, without clusters and scenarios (ijongo cover reports that of a search)")
 	}
 	if err := f.gates.pass(r.Profile, stderr); err != nil {
 		return err
