@@ -17,6 +17,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/command/scaffold"
 	"github.com/ijongo/ijongo/internal/command/stored"
+	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -52,7 +53,7 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 	}
 	if calm.Fault != wire.OK {
 		calm.Timeline = excerpt(calm.Records(), 1<<62)
-		return printOutcome(ctx, m.stdout, in, calm, in.AccountOf(calm), "this run had no faults, so check the server's arguments and the harness first (nothing was measured)\n")
+		return printOutcome(ctx, m.stdout, in, calm, in.AccountOf(calm), adviceOn(calm))
 	}
 	run := func(input []byte) (wire.Outcome, error) { return in.Run(ctx, input, true) }
 	var times scaffold.Times
@@ -196,4 +197,13 @@ func excerpt(records []wire.Record, until time.Duration) (lines []string) {
 		return slices.Replace(lines, end, end+n, "("+plural.Of(n, "more line")+")")
 	}
 	return lines
+}
+
+// adviceOn says what to do about a failure without faults.
+func adviceOn(calm wire.Outcome) string {
+	text := "this run had no faults, so check the server's arguments and the harness first (nothing was measured)\n"
+	if s := symptom.Of(calm); s.Exited && !s.Ready {
+		text += fmt.Sprintf("if %s exits by design while a peer is not up, add c.MayExitAtStart() after c.Ready in the harness\n", s.Machine)
+	}
+	return text
 }

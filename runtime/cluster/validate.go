@@ -112,6 +112,9 @@ func (c *Cluster) complete() error {
 	if err := c.checkPatterns(); err != nil {
 		return err
 	}
+	if err := c.checkEarlyExits(); err != nil {
+		return err
+	}
 	return c.environ()
 }
 

@@ -183,6 +183,8 @@ func (h *Harness) excuseOfEnd(m int, how string, at time.Duration) string {
 		return "an exit or a panic, by MayExit"
 	case how == "exit" && h.Exiting.Has(m):
 		return "an exit, by MayExitOn"
+	case how == "exit" && h.ExitingEarly.Has(m) && len(l.awaited) > 0:
+		return "an exit before a machine was ready, by MayExitAtStart"
 	case how == "exit" && l.leaves:
 		return "the exit of a server that may leave"
 	case h.had(m, h.diskMattersSince(m, at), at, fault.OnDisk):

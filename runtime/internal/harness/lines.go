@@ -114,7 +114,7 @@ func (h *Harness) unready() error {
 		case l.starting():
 			return fmt.Errorf("%s has not printed %q%s", name, l.awaited[0], h.lastMessage(m).Quote(name))
 		case !l.up && len(h.Machines[m-1].Readiness) > 0:
-			return fmt.Errorf("%s is down%s", name, h.lastMessage(m).Quote(name))
+			return fmt.Errorf("%s is down after start number %d%s", name, len(l.starts), h.lastMessage(m).Quote(name))
 		}
 	}
 	return nil

@@ -39,6 +39,7 @@ type Spec struct {
 	Grace         time.Duration
 	OneProcess    bool
 	Exiting       Set // the machines that may exit, but not panic
+	ExitingEarly  Set // those that may exit until they are ready
 
 	// These point into the user's Cluster, which a client may change during a run.
 	Recovery *time.Duration
