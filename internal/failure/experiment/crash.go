@@ -103,7 +103,8 @@ func (q *inquiry) crashAt(step int, of *scenario.Scenario, at time.Duration) *Ca
 	c.Sentence, c.Places = fmt.Sprintf("%s %s before the %s in %s", mark.Machine, ends, s.points[w.last+1].Kind, before.function()), []Place{before}
 	if w.begins {
 		after := s.trail.place("after", s.points[w.first])
-		c.Sentence = fmt.Sprintf("%s %s between the %s in %s and the %s in %s", mark.Machine, ends, s.points[w.first].Kind, after.function(), s.points[w.last+1].Kind, before.function())
+		first, second := distinctFunctions(after, before)
+		c.Sentence = fmt.Sprintf("%s %s between the %s in %s and the %s in %s", mark.Machine, ends, s.points[w.first].Kind, first, s.points[w.last+1].Kind, second)
 		c.Change, c.Places, passing = "if it "+ends+" just outside that window", slices.Insert(c.Places, 0, after), append(passing, s.at(w.first-1))
 	}
 	if !slices.ContainsFunc(c.Places, func(p Place) bool { return len(p.Stack) > 0 }) { // it would point at no code

@@ -99,3 +99,15 @@ func (p Place) function() string {
 	}
 	return p.Callers()[0].Func
 }
+
+// distinctFunctions names two places. If both are the same statement, such as a storage library's write, it
+// returns the innermost callers that differ.
+func distinctFunctions(a, b Place) (string, string) {
+	x, y := a.Callers(), b.Callers()
+	for i := range min(len(x), len(y)) {
+		if x[i] != y[i] {
+			return x[i].Func, y[i].Func
+		}
+	}
+	return a.function(), b.function()
+}
