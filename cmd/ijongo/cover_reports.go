@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/table"
@@ -32,6 +33,12 @@ func runGaps(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	}
 	if *asJSON {
 		return printJSON(stdout, g.List(p))
+	}
+	sources := sourcesOf(ctx, p, fs.Args())
+	for _, item := range p.Items {
+		if file, _, _ := cover.SplitPos(item.Pos); strings.Contains(file, "@") { // perhaps the server beside its harness
+			item.Pos = shownPath(sources, file) + item.Pos[len(file):]
+		}
 	}
 	return g.Write(stdout, p)
 }

@@ -11,6 +11,7 @@ type item struct {
 	*cover.Item
 	N       int    // the anchor of the n-th is iN
 	Link    string // anchor of its line of source, empty if it is not on the page
+	Where   string // its position, as it is shown
 	Wanted  int
 	Covered int
 	Percent float64

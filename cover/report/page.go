@@ -156,15 +156,14 @@ func functions(all []cover.Function) (list []*function) {
 // link links items and functions to their lines of source.
 func (b *builder) link(p *page) {
 	for _, i := range b.all {
-		i.Link = b.lines[lineOf(i.Pos)]
+		i.Link, i.Where = b.lines[lineOf(i.Pos)], b.where(i.Pos)
 	}
 	all := slices.Clone(p.Missed)
 	for _, pkg := range p.Packages {
 		all = append(all, pkg.Funcs...)
 	}
 	for _, f := range all {
-		file, line, _ := cover.SplitPos(f.Pos)
-		f.Link, f.Pos = b.lines[lineOf(f.Pos)], b.path(file)+":"+strconv.Itoa(line)
+		f.Link, f.Pos = b.lines[lineOf(f.Pos)], b.where(f.Pos)
 	}
 }
 
@@ -174,6 +173,12 @@ func (b *builder) path(file string) string {
 		return file
 	}
 	return b.data.Path(file)
+}
+
+// where returns the file and line of a position, as the report shows them.
+func (b *builder) where(pos string) string {
+	file, line, _ := cover.SplitPos(pos)
+	return b.path(file) + ":" + strconv.Itoa(line)
 }
 
 // lineOf returns pos without the column.

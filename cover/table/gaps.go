@@ -58,7 +58,7 @@ func (o *Gaps) item(i *cover.Item, holes []cover.Hole) string {
 
 func heading(i *cover.Item) string {
 	s := cover.ScoreOf([]*cover.Item{i})
-	text := fmt.Sprintf("%s %s %s: %d of %s cold", PackageName(i.Package), i.Kind, i.Title(), s.Holes(), plural.Of(s.Wanted, "bin"))
+	text := fmt.Sprintf("%s %s %s: %d of %s missing", PackageName(i.Package), i.Kind, i.Title(), s.Holes(), plural.Of(s.Wanted, "bin"))
 	if i.Pos != "" {
 		text = i.Pos + ": " + text
 	}
@@ -80,6 +80,9 @@ func hole(i *cover.Item, h *cover.Hole) string {
 	}
 	b := &i.Bins[h.Bins[0]]
 	text := h.Name
+	if i.Kind == "cover" && b.Hits == 0 { // its only bin is called "hit"
+		text = "not hit"
+	}
 	if b.Hits > 0 {
 		text += fmt.Sprintf(" (%s)", plural.Of(b.Hits, "hit"))
 	}

@@ -79,7 +79,7 @@ func excused(s *cover.Score) string {
 	if s.Excused == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%s of rare items cold", plural.Of(s.Excused, "bin"))
+	return fmt.Sprintf("%s of rare items missing", plural.Of(s.Excused, "bin"))
 }
 
 // remarks returns the rest of the line of an item.
