@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/command/closure"
 	"github.com/ijongo/ijongo/internal/command/scaffold"
 )
 
@@ -58,6 +59,11 @@ func prepareForCI(ctx context.Context, dir string, w *scaffold.Workflow, stderr 
 		logTo(stderr, "wrote %s", quote.Line(near(w.Path)))
 		if installable() == "" {
 			logTo(stderr, "the workflow installs the latest ijongo, because this command was built from a checkout (to pin a version, replace @latest there)")
+		} else if buildInfo().Main.Sum == "" {
+			logTo(stderr, "the workflow installs the commit of ijongo that this command was built from (if that is not published, change the version there)")
+		}
+		if goals, _ := closure.In(dir); len(goals) > 0 {
+			logTo(stderr, "to fail when a saved goal loses its bins, add -keep-bins 60 to the workflow's ijongo test")
 		}
 	}
 	warnings, err := scaffold.MissingInClone(ctx, dir, written...)
