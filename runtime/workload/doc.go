@@ -70,8 +70,9 @@
 // # After the faults
 //
 // Within the cluster's recovery time every machine is read. A machine that rejects the read is
-// skipped, as long as some machine answers. Then some machine has to accept a write, so a harness
-// that never reaches its servers fails. Most workloads read once more after that write.
+// skipped, as long as some machine answers, and the error is not a refused connection. Then some
+// machine has to accept a write, so a harness that never reaches its servers fails. Most workloads
+// read once more after that write.
 //
 // The first reads of all workloads come before the write of any, because a write may repair a
 // replica that would never have caught up by itself. That does not hold with [Options.Progress],

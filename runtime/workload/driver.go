@@ -278,7 +278,7 @@ func (c *client) everywhere(machines []string, read func(at route) (*op, error))
 	var rejected []*op
 	for _, machine := range machines {
 		switch o, err := read(route{c, machine}); {
-		case o.rejected():
+		case o.declined():
 			rejected = append(rejected, o)
 		case !o.ok():
 			return &conflict{summary: machine + " does not answer", ops: []*op{o}, unanswered: true}

@@ -9,10 +9,12 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 )
 
 // An op is one call of a function of the harness.
@@ -36,6 +38,12 @@ const never = math.MaxInt64
 
 func (o *op) ok() bool       { return o.ack != never }
 func (o *op) rejected() bool { return errors.Is(o.err, ErrRejected) }
+
+// declined reports whether a running server has rejected the operation. A refused connection has no effect
+// either, but means that nothing listens.
+func (o *op) declined() bool {
+	return o.rejected() && !(errors.Is(o.err, syscall.ECONNREFUSED) && defaults.RefusedReads.On())
+}
 
 func (o *op) completion() control.Completion {
 	switch {

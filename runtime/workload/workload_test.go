@@ -8,8 +8,11 @@ import (
 	"io"
 	"regexp"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 )
 
 var workloads = map[string]func(f *fake, o Options, eventual bool) attacher{
@@ -258,6 +261,24 @@ func TestSnapshotBeforeOpen(t *testing.T) {
 		b.Attach(f)
 		if failure := f.run(10); !regexp.MustCompile(want).MatchString(failure) {
 			t.Errorf("until %v: failure %q, want %#q", until, failure, want)
+		}
+	}
+}
+
+// A machine that does not listen is no witness, although a refused connection is a rejection.
+func TestRefusedFinalRead(t *testing.T) {
+	defer func(old string) { defaults.Required = old }(defaults.Required)
+	for required, want := range map[string]string{"": "c does not answer", "v0.0.0-20261231133548-bc3f1db84fc1": "^$"} {
+		defaults.Required = required
+		f := newFake(t, 1, "")
+		Convergence{Options: patient, Read: func(machine string) (string, error) {
+			if machine == "c" {
+				return "", Rejected(fmt.Errorf("dial: %w", syscall.ECONNREFUSED))
+			}
+			return "state", nil
+		}}.Attach(f)
+		if failure := f.run(0); !regexp.MustCompile(want).MatchString(failure) {
+			t.Errorf("runtime %q: failure %q, want %#q", required, failure, want)
 		}
 	}
 }

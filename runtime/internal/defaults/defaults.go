@@ -57,6 +57,7 @@ const (
 	WholeModules     Default = "whole modules"
 	QuietOutages     Default = "quiet outages"
 	StaleScenarios   Default = "stale scenarios"
+	RefusedReads     Default = "refused reads"
 )
 
 // Each release has the highest version by which a go.mod can require it. Without a tag that is the
@@ -118,6 +119,7 @@ var table = []row{
 	{Default: WholeModules, after: releaseBc3f1db, words: "coverage and mutants in all packages of a server's module"},
 	{Default: QuietOutages, after: releaseBc3f1db, words: "outages during which the clients are quiet"},
 	{Default: StaleScenarios, after: releaseBc3f1db, words: "an error if a scenario cannot be read or expects a check that is gone"},
+	{Default: RefusedReads, after: releaseBc3f1db, words: "a failure if a machine refuses the connection of a final read"},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets
