@@ -99,9 +99,8 @@ func (m *meter) create(ctx context.Context, c scaffold.Config, client string, co
 	if err = writeCandidates(ctx, mod, m.stderr); err == nil {
 		err = m.report(ctx, mod.Dir, "", mod)
 	}
-	next := nextStep(mod)
 	if errors.Is(err, errUnformed) { // that may only be for lack of a workload
-		next, err = "First see above why nothing was measured.\n"+next, nil
+		err = nil
 	}
 	if !m.weeded {
 		err = errors.Join(err, keepOwnCandidates(mod, m.stderr))
@@ -114,7 +113,7 @@ func (m *meter) create(ctx context.Context, c scaffold.Config, client string, co
 	for _, f := range mod.Files() {
 		files = append(files, f.Name)
 	}
-	record := harnessRecord{mod.Dir, filepath.Join(mod.Dir, scaffold.HarnessFile), next, []string{measureCommand(mod.Dir), selfCommand("fuzz", pathArg(mod.Dir))}, files}
+	record := harnessRecord{mod.Dir, filepath.Join(mod.Dir, scaffold.HarnessFile), nextStep(mod), []string{measureCommand(mod.Dir), selfCommand("fuzz", pathArg(mod.Dir))}, files}
 	text := fmt.Sprintf("\n%s:\n\n%s\n", record.Next, doc.Indent(strings.Join(record.Commands, "\n")))
 	text += fmt.Sprintf("\nCommit these files of the harness, which its README explains:\n\n    %s\n", strings.Join(files, " "))
 	if !withWorkflow {

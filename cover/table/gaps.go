@@ -40,7 +40,11 @@ func (o *Gaps) Write(w io.Writer, p *cover.Profile) error {
 	if _, err := io.WriteString(w, text); err != nil {
 		return err
 	}
-	return Crosses(w, p, o.Most, "-all")
+	most := o.Most
+	if items != nil { // the user's own holes must not scroll away
+		most = min(most, 2)
+	}
+	return Crosses(w, p, most, "-all")
 }
 
 func (o *Gaps) item(i *cover.Item, holes []cover.Hole) string {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/source"
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/explain"
 	"github.com/ijongo/ijongo/internal/report/doc"
@@ -43,6 +44,9 @@ func Causes(d *experiment.Diagnosis, sources *source.Finder, callers int) (all [
 func (r sections) cause(d *doc.Document)      { r.causeWith(d, mostCallers) }
 func (r sections) briefCause(d *doc.Document) { r.causeWith(d, d.Detail) }
 
+// manySteps is more faults and calls than a shrunk scenario usually has.
+const manySteps = 12
+
 func (r sections) causeWith(d *doc.Document, callers int) {
 	if !r.Cluster {
 		return
@@ -56,6 +60,9 @@ func (r sections) causeWith(d *doc.Document, callers int) {
 	switch {
 	case len(r.Diagnosis.Confirmed()) == 0:
 		d.Line(explain.NoCause)
+		if r.Scenario != nil && len(edit.Acting(r.Scenario)) > manySteps && !d.Markdown {
+			d.Line("A shorter scenario is easier to explain: shrink this one with ijongo minimize, and try again.")
+		}
 	case d.Markdown:
 		causes[0].Sentence = capital(causes[0].Sentence)
 	default:

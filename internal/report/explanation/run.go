@@ -27,7 +27,7 @@ func (r sections) steps(d *doc.Document) {
 	if all, most := len(steps), 3+d.Detail; all > most || len(needless) > 2 {
 		steps = slices.DeleteFunc(steps, func(i int) bool { return slices.Contains(needless, i) && len(needed) > 0 })
 		steps = steps[max(len(steps)-most, 0):]
-		title = fmt.Sprintf("Steps, %d of %d (without needless and earlier steps):", len(steps), len(r.Scenario.Steps))
+		title = fmt.Sprintf("Steps, %d of %d (the last that may matter):", len(steps), len(r.Scenario.Steps))
 		waits = 0 // the title counts them
 	} else if all > 1 && len(needed) == all {
 		title = "Steps, each of which the run needs to fail:"
