@@ -180,5 +180,12 @@ func (f *Finder) Unseal(text string) string {
 // noVersion is what the go command gives a module that only a replace line provides.
 const noVersion = "@v0.0.0-00010101000000-000000000000/"
 
-// Public returns a text without the version that stands for none, for a reader on another machine.
-func Public(text string) string { return strings.ReplaceAll(text, noVersion, "/") }
+// Public returns a text for a reader on another machine. The names of its Go files lose the directory that
+// exists only in the simulator, and the version that stands for none.
+func Public(text string) string {
+	text = sealed.ReplaceAllStringFunc(text, func(name string) string {
+		_, file, _ := strings.Cut(name, wire.SourceRoot)
+		return file
+	})
+	return strings.ReplaceAll(text, noVersion, "/")
+}

@@ -57,3 +57,15 @@ func TestAbbreviate(t *testing.T) {
 		}
 	}
 }
+
+func TestPublic(t *testing.T) {
+	for text, want := range map[string]string{
+		"in f /ijongo/go/src/example.com/kv@v1.0.0/a.go:1":     "in f example.com/kv@v1.0.0/a.go:1",
+		"/ijongo/go/src/example.com/kv" + noVersion + "a.go:1": "example.com/kv/a.go:1",
+		"open /ijongo/go/src/example.com/kv/kv.yml":            "open /ijongo/go/src/example.com/kv/kv.yml",
+	} {
+		if got := Public(text); got != want {
+			t.Errorf("Public(%q) = %q, want %q", text, got, want)
+		}
+	}
+}
