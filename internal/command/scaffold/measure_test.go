@@ -22,3 +22,15 @@ func TestMeasureReportsEachFailureOnce(t *testing.T) {
 		t.Errorf("reported %s, want %s; %d passed; %v", got, want, len(random), err)
 	}
 }
+
+// The harness allows only kills, and none of the coordinator.
+func TestMeasureKeepsToTheFaultsOfTheHarness(t *testing.T) {
+	run := func(input []byte) (wire.Outcome, error) {
+		return wire.Outcome{Played: &wire.Played{BeyondLimits: !strings.Contains(string(input), "kill node")}}, nil
+	}
+	var reported []string
+	_, err := new(Times).Measure(run, []string{"coord", "node1", "node2"}, nil, func(t Trial) { reported = append(reported, t.Action) })
+	if got, want := strings.Join(reported, ", "), "kill node1 for 30s"; err != nil || got != want {
+		t.Errorf("reported %s, want %s; %v", got, want, err)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -133,35 +134,54 @@ type Trial struct {
 // schedules. It reports each of the former, and the first schedule with each kind of failure.
 // It returns the recoveries from the schedules that pass.
 func (t *Times) Measure(run func(input []byte) (wire.Outcome, error), machines []string, schedules [][]byte, report func(Trial)) (random []time.Duration, err error) {
-	var trials []Trial
-	for _, action := range Faults(machines) {
-		trials = append(trials, Trial{Action: action, Input: []byte(t.Scenario(action))})
-	}
-	for i, input := range schedules {
-		trials = append(trials, Trial{Input: input, Number: i + 1})
-	}
-	seen := map[string]bool{}
-	for _, trial := range trials {
-		if trial.Outcome, err = run(trial.Input); err != nil {
+	for i := range Faults(machines) {
+		trial, err := t.allowedTrial(run, machines, i)
+		if err != nil {
 			return nil, err
 		}
-		passed, took := trial.Fault == wire.OK, Recovery(trial.Records())
-		if passed {
-			t.Recovery = max(t.Recovery, took)
+		if trial == nil {
+			continue
 		}
-		switch p := trial.Played; {
-		case trial.Action != "" && p != nil && p.Refused != nil:
-			return nil, fmt.Errorf("%s: %s", trial.Action, p.Refused.Text)
-		case trial.Action != "":
-			report(trial)
-		case passed:
-			random = append(random, took)
-		case !seen[trial.Key]:
-			seen[trial.Key] = true
-			report(trial)
+		if trial.Fault == wire.OK {
+			t.Recovery = max(t.Recovery, Recovery(trial.Records()))
+		}
+		report(*trial)
+	}
+	seen := map[string]bool{}
+	for i, input := range schedules {
+		switch o, err := run(input); {
+		case err != nil:
+			return nil, err
+		case o.Fault == wire.OK:
+			took := Recovery(o.Records())
+			t.Recovery, random = max(t.Recovery, took), append(random, took)
+		case !seen[o.Key]:
+			seen[o.Key] = true
+			report(Trial{Outcome: o, Input: input, Number: i + 1})
 		}
 	}
 	return random, nil
+}
+
+// allowedTrial runs one of the Faults on the first machine on which the harness allows it. It returns nil if
+// there is none, because the cluster need not recover from that fault.
+func (t Times) allowedTrial(run func(input []byte) (wire.Outcome, error), machines []string, fault int) (*Trial, error) {
+	var actions []string
+	for i := range machines {
+		actions = append(actions, Faults(slices.Concat(machines[i:], machines[:i]))[fault])
+	}
+	for _, action := range slices.Compact(actions) {
+		input := []byte(t.Scenario(action))
+		switch o, err := run(input); {
+		case err != nil:
+			return nil, err
+		case o.Played != nil && o.Played.Refused != nil:
+			return nil, fmt.Errorf("%s: %s", action, o.Played.Refused.Text)
+		case o.Played == nil || !o.Played.BeyondLimits:
+			return &Trial{Outcome: o, Action: action, Input: input}, nil
+		}
+	}
+	return nil, nil
 }
 
 // Scenario returns the scenario of one of the Faults.
