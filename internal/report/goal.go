@@ -14,6 +14,9 @@ func Goal(result *closure.Result, keepBins float64, flags []string) string {
 	return doc.Text(func(d *doc.Document) {
 		d.Line("goal %s: %d of %s hit, in %s of %s", result.Goal, result.Bins-len(result.Lost),
 			plural.Of(result.Bins, "saved bin"), plural.Of(result.Runs, "run"), plural.Of(result.Scenarios, "scenario"))
+		if result.Known != "" {
+			d.Line(`failures that match %q are ignored (once they are fixed, delete the line "known" of each scenario)`, result.Known)
+		}
 		for _, bin := range result.Lost {
 			d.Line("lost: %s", bin)
 		}

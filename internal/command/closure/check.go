@@ -23,6 +23,7 @@ const Seeds = 4
 type Result struct {
 	Goal                  string
 	Scenarios, Runs, Bins int
+	Known                 string    // the pattern of the failures that the scenarios ignore
 	Lost                  []string  // the saved bins that no run has hit
 	Failures              []Failure // at most one of each scenario
 }
@@ -67,7 +68,7 @@ func Check(ctx context.Context, source target.Source, path string, with []string
 	if err != nil {
 		return nil, err
 	}
-	c := &checker{Result: Result{Goal: x.Goal, Scenarios: len(files)}, runner: runner, bins: binsOf(d), hit: map[string]bool{}}
+	c := &checker{Result: Result{Goal: x.Goal, Scenarios: len(files), Known: files[0].Build.Known}, runner: runner, bins: binsOf(d), hit: map[string]bool{}}
 	for round := range uint64(Seeds) {
 		for i, f := range files {
 			if round > 0 && !c.worthAnotherSeed(f, x.Scenarios[i].Bins) {
