@@ -24,7 +24,7 @@ func knownBugsFlag(fs *flag.FlagSet, s *fuzzing.Search) {
 // shrinkFlag is the flag -shrink.
 func shrinkFlag(fs *flag.FlagSet, c *campaign.Config) {
 	c.Shrink = campaign.DefaultShrink
-	fs.Func("shrink", "spend at most `D` on shrinking each failure and finding its cause; 0 or off skips both (default 2m)", func(text string) (err error) {
+	fs.Func("shrink", "spend at most `D` of CPU time on shrinking each failure and finding its cause; 0 or off skips both (default 2m)", func(text string) (err error) {
 		if text == "off" {
 			text = "0"
 		}
