@@ -16,7 +16,6 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/rewrite"
-	"github.com/ijongo/ijongo/rewrite/module"
 )
 
 // A Package is a package with fuzz functions.
@@ -94,15 +93,14 @@ func single(arg string, found []*Package) (*Package, error) {
 func (p *Package) Scan() error {
 	fset := token.NewFileSet()
 	p.Targets, p.imports = nil, nil
+	var files []*ast.File
 	for _, name := range slices.Concat(p.TestGoFiles, p.XTestGoFiles) {
 		file, err := parser.ParseFile(fset, filepath.Join(p.Dir, name), nil, parser.SkipObjectResolution)
 		if err != nil {
 			return err
 		}
-		if imports(file, module.Runtime+"/cluster") {
-			p.Simulated = true
-			p.findPrograms(file)
-		}
+		files = append(files, file)
+		p.Simulated = p.Simulated || isHarness(file)
 		p.noteImports(file)
 		p.rapid = p.rapid || imports(file, "pgregory.net/rapid")
 		for _, d := range file.Decls {
@@ -111,6 +109,8 @@ func (p *Package) Scan() error {
 			}
 		}
 	}
+	p.findPrograms(fset, files[:len(p.TestGoFiles)])
+	p.findPrograms(fset, files[len(p.TestGoFiles):])
 	return nil
 }
 

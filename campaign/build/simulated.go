@@ -3,12 +3,15 @@ package build
 import (
 	"context"
 	"go/ast"
+	"go/constant"
+	"go/token"
+	"go/types"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/project/source"
+	"github.com/ijongo/ijongo/rewrite/module"
 )
 
 // context returns the context for go commands about the package. They build a simulated one
@@ -23,22 +26,40 @@ func (p *Package) context(ctx context.Context) context.Context {
 // patterns name the target and its programs for go list.
 func (p *Package) patterns() []string { return append([]string{"."}, p.RequiredPrograms()...) }
 
-// findPrograms finds the calls of Program and Upgrade in a harness. Those with something else than a
-// literal fail when the harness runs.
-func (p *Package) findPrograms(file *ast.File) {
-	for call := range gocode.Nodes[*ast.CallExpr](file) {
-		if len(call.Args) < 2 {
-			continue
-		}
-		method, isMethod := call.Fun.(*ast.SelectorExpr)
-		path, isLiteral := call.Args[1].(*ast.BasicLit)
-		if !isMethod || method.Sel.Name != "Program" && method.Sel.Name != "Upgrade" || !isLiteral {
-			continue
-		}
-		if s, err := strconv.Unquote(path.Value); err == nil && !slices.Contains(p.Programs, s) {
-			p.Programs = append(p.Programs, s)
+// findPrograms finds the calls of Program and Upgrade in the test files of one package. Those whose path is
+// not a constant fail when the harness runs.
+func (p *Package) findPrograms(fset *token.FileSet, files []*ast.File) {
+	harnesses := slices.DeleteFunc(slices.Clone(files), func(f *ast.File) bool { return !isHarness(f) })
+	if len(harnesses) == 0 {
+		return
+	}
+	// Without its imports the package has type errors, but its own constants still get their values.
+	info := &types.Info{Types: map[ast.Expr]types.TypeAndValue{}}
+	_, _ = (&types.Config{Error: func(error) {}}).Check("", fset, files, info)
+	for _, file := range harnesses {
+		for call := range gocode.Nodes[*ast.CallExpr](file) {
+			if path := programOf(call, info); path != "" && !slices.Contains(p.Programs, path) {
+				p.Programs = append(p.Programs, path)
+			}
 		}
 	}
+}
+
+func isHarness(file *ast.File) bool { return imports(file, module.Runtime+"/cluster") }
+
+// programOf returns the path in a call of Program or Upgrade, or "".
+func programOf(call *ast.CallExpr, info *types.Info) string {
+	method, isMethod := call.Fun.(*ast.SelectorExpr)
+	if !isMethod || len(call.Args) < 2 || method.Sel.Name != "Program" && method.Sel.Name != "Upgrade" {
+		return ""
+	}
+	if value := info.Types[call.Args[1]].Value; value != nil && value.Kind() == constant.String {
+		// A client may have a method Upgrade too, whose argument is no path.
+		if path := constant.StringVal(value); method.Sel.Name == "Program" || strings.Contains(path, "/") {
+			return path
+		}
+	}
+	return stringOf(call.Args[1])
 }
 
 // OwnPrograms returns the Programs in the main module, which are instrumented.

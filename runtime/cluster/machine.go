@@ -23,9 +23,9 @@ func (c *Cluster) Machine(name string, main func()) {
 //
 //	c.Program("a", "example.com/kv/cmd/server", "-listen", ":8080")
 //
-// The import path has to be a string literal, because ijongo builds the program before it runs the
-// harness. If the path ends in @VERSION, the program is built at that version of its module, and is
-// not instrumented.
+// The import path has to be a literal or a constant of the test files, because ijongo builds the program
+// before it runs the harness. If the path ends in @VERSION, the program is built at that version of its
+// module, and is not instrumented.
 func (c *Cluster) Program(name, path string, arguments ...string) {
 	c.spec.Machines = append(c.spec.Machines, spec.Machine{Name: name, Program: abi.Program{File: path, Args: arguments}, Versions: []string{path}})
 }
@@ -37,7 +37,7 @@ func (c *Cluster) Setenv(machine, key, value string) {
 
 // Upgrade adds a later version to a machine of [Cluster.Program]: another main package, or the
 // same one with @VERSION after its path. It gets the same arguments and the same disk. The
-// path has to be a string literal.
+// path has to be a constant too.
 //
 // A search then restarts the machine with its next version now and then, and with its previous
 // version if the faults include [Downgrade]. Scenarios and [Cluster.Use] name a version by what
