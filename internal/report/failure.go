@@ -209,7 +209,7 @@ func noCause(d *doc.Document, f *campaign.Failure) {
 	case f.Diagnosis.Unfinished:
 		d.Field("cause", "not known: -shrink or -time ran out (ijongo explain looks for it)")
 	default:
-		d.Field("cause", "no experiment has confirmed one; ijongo explain shows the suspects")
+		d.Field("cause", "no experiment has confirmed one; ijongo explain looks for suspects")
 	}
 }
 

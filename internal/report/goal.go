@@ -17,12 +17,12 @@ func Goal(result *closure.Result, keepBins float64, flags []string) string {
 		if result.Known != "" {
 			d.Line(`failures that match %q are ignored (once they are fixed, delete the line "known" of each scenario)`, result.Known)
 		}
-		for _, bin := range result.Lost {
-			d.Line("lost: %s", bin)
-		}
 		for _, f := range result.Failures {
 			command := Command(slices.Concat([]string{"replay"}, flags, []string{PathArg(f.Path)})...)
 			d.Line("fails: %s (%s%s)", f.Key, doc.If(f.Reseeded, `write "seed %d" in the file, and run `, f.Seed), doc.Verbatim(command))
+		}
+		for _, bin := range result.Lost {
+			d.Line("lost: %s", bin)
 		}
 		if result.Kept() < keepBins {
 			d.Line("%s of the bins are kept, less than -keep-bins %v", table.Percent(result.Kept()), keepBins)
