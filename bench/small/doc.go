@@ -1,5 +1,5 @@
 // Package small has the small servers by which a change to the search of clusters is judged.
-// bench/README.md has the method, and docs/results.md the figures.
+// bench/README.md has the method.
 //
 // Each server has one bug, in the shape of a real one, and is a directory with these files:
 //
