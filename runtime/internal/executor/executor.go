@@ -108,7 +108,7 @@ func New(variants *spec.Variants, test string, config wire.Config) (e *Executor,
 	for _, m := range c.Machines {
 		for _, path := range m.Versions {
 			if _, err := os.Stat(spec.ProgramFile(path)); err != nil {
-				return nil, fmt.Errorf("machine %s: %v (write the path of its program as a literal or a constant, so that ijongo builds it)", m.Name, err)
+				return nil, fmt.Errorf("machine %s: %v (ijongo fuzz builds programs whose path is a literal or a constant)", m.Name, err)
 			}
 			cacheInHugePages(spec.ProgramFile(path))
 		}
