@@ -12,6 +12,7 @@ const (
 	StatusVerdict      = string(defaults.StatusVerdict)      // ijongo status exits as the search did
 	SameReplacements   = string(defaults.SameReplacements)   // replace lines that differ from the server's are an error
 	WholeModules       = string(defaults.WholeModules)       // all packages of a server's module are counted
+	Determinism        = string(defaults.Determinism)        // the code under a harness of events is made deterministic
 )
 
 // HasWith reports whether a target that requires a version of the runtime will have a default.

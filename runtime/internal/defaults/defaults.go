@@ -58,6 +58,10 @@ const (
 	QuietOutages     Default = "quiet outages"
 	StaleScenarios   Default = "stale scenarios"
 	RefusedReads     Default = "refused reads"
+
+	Determinism        Default = "determinism"
+	HarnessAnnotations Default = "harness annotations"
+	PlainTests         Default = "plain tests"
 )
 
 // Each release has the highest version by which a go.mod can require it. Without a tag that is the
@@ -67,6 +71,7 @@ const (
 	release1b1ab79 = "v0.0.0-20261226182442-1b1ab7983c0a"
 	release3756d54 = "v0.0.0-20261229212339-3756d54b606f"
 	releaseBc3f1db = "v0.0.0-20261231133548-bc3f1db84fc1"
+	releaseC14fc5b = "v0.0.0-20270102023346-c14fc5ba0c5f"
 )
 
 // A row describes a default.
@@ -120,6 +125,10 @@ var table = []row{
 	{Default: QuietOutages, after: releaseBc3f1db, words: "outages during which the clients are quiet"},
 	{Default: StaleScenarios, after: releaseBc3f1db, words: "an error if a scenario cannot be read or expects a check that is gone"},
 	{Default: RefusedReads, after: releaseBc3f1db, words: "a failure if a machine refuses the connection of a final read"},
+
+	{Default: Determinism, after: releaseC14fc5b, words: "random numbers, map order and time from the input of a harness of events", anyTarget: true},
+	{Default: HarnessAnnotations, after: releaseC14fc5b, words: "annotations in test files, and an error if a check cannot take effect", anyTarget: true},
+	{Default: PlainTests, after: releaseC14fc5b, words: "a failure if plain go test cannot judge a saved input", anyTarget: true},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets

@@ -16,7 +16,7 @@ func require(t *testing.T, version string) {
 func TestOrder(t *testing.T) {
 	ascending := []string{
 		releaseB4a9dbf, "v0.0.0-20261226160128-e4f03505021a", release1b1ab79, "v0.0.0-20261229163240-39ab377dae75", release3756d54,
-		"v0.0.0-20261231110952-168117f006a9", releaseBc3f1db,
+		"v0.0.0-20261231110952-168117f006a9", releaseBc3f1db, "v0.0.0-20270102023345-717b8f69fd39", releaseC14fc5b,
 		"v0.0.1", "v0.1.0-rc.1", "v0.1.0", "v0.1.1-0.20270101000000-0123456789ab", "v0.1.1", "v0.9.0", "v0.10.0", "v1.0.0",
 	}
 	for i, a := range ascending {
@@ -29,7 +29,7 @@ func TestOrder(t *testing.T) {
 }
 
 func TestOn(t *testing.T) {
-	oneOfEachRelease := []Default{StopAndJoin, Outages, DeviceSync, SealedHost}
+	oneOfEachRelease := []Default{StopAndJoin, Outages, DeviceSync, SealedHost, Determinism}
 	for version, has := range map[string]int{
 		"v0.0.0-20261226010804-b4a9dbfd38e3": 0,
 		"v0.0.0-20261226160128-e4f03505021a": 1, // what 1b1ab79 pins
@@ -40,10 +40,13 @@ func TestOn(t *testing.T) {
 		"v0.0.0-20261231110952-168117f006a9": 3, // what bc3f1db8 pins
 		"v0.0.0-20261231133548-bc3f1db84fc1": 3,
 		"v0.0.0-20261231170000-0123456789ab": 4,
-		"v0.1.0":                             4,
-		"v0.0.0-00010101000000-000000000000": 4,
-		"v0.0.0":                             4,
-		"":                                   4,
+		"v0.0.0-20270102023345-717b8f69fd39": 4, // what c14fc5ba pins
+		"v0.0.0-20270102023346-c14fc5ba0c5f": 4,
+		"v0.0.0-20270102080000-0123456789ab": 5,
+		"v0.1.0":                             5,
+		"v0.0.0-00010101000000-000000000000": 5,
+		"v0.0.0":                             5,
+		"":                                   5,
 	} {
 		require(t, version)
 		for i, d := range oneOfEachRelease {
@@ -73,7 +76,7 @@ func TestAdvise(t *testing.T) {
 	if got := Advise("", true, map[Default]bool{Outages: true}); strings.Contains(got, "long outages") {
 		t.Errorf("for a cluster with its own outages: %s", got)
 	}
-	if got := Advise("", false, nil); !strings.Contains(got, "adds an error if every run is skipped, the verdict as the exit code of status (run go get ") {
+	if got := Advise("", false, nil); !strings.Contains(got, "adds an error if every run is skipped, the verdict as the exit code of status, random numbers, ") {
 		t.Errorf("for another target: %s", got)
 	}
 	require(t, "")
