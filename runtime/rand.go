@@ -21,7 +21,25 @@ func Seed(seed uint64) { random = streams{seed: seed} }
 
 // Node declares that what follows happens on node n of the system under test. [Rand]
 // then draws from that node's stream; nodes above 63 share streams.
-func Node(n int) { random.node = uint64(n) % maxNodes }
+func Node(n int) {
+	random.node = uint64(n) % maxNodes
+	if nodeWatcher != nil {
+		nodeWatcher(n)
+	}
+}
+
+var nodeWatcher func(n int)
+
+// WatchNodes passes the argument of each later call of [Node] to f. A nil f ends that.
+func (Run) WatchNodes(f func(n int)) { nodeWatcher = f }
+
+// KeepRandom calls f and undoes its random draws. A timeline can thus call the String methods of
+// the code under test without changing the run.
+func (Run) KeepRandom(f func()) {
+	before := random
+	f()
+	random = before
+}
 
 // Rand draws from the stream of the current node.
 func Rand() uint64 {

@@ -1,18 +1,17 @@
 package fuzz
 
 import (
-	"strings"
-
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/narrate"
 )
 
 // A server is the mode serve: it runs what the campaign asks for.
 type server struct {
 	link     *link
 	run      *runner
-	timeline []string
-	declared bool // there are bins, and pairs guide nothing
+	timeline *narrate.Timeline // nil if the run has none
+	declared bool              // there are bins, and pairs guide nothing
 	feedback feedback
 	cover    *coverage
 	failed   error
@@ -39,17 +38,11 @@ func (s *server) next() ([]byte, bool) {
 	s.timeline, s.run.request.Request = nil, request
 	ijon.Run{}.NotePairs(!request.Touch || !s.declared)
 	if request.Trace {
-		ijon.Trace(s.trace)
+		s.timeline = narrate.Start()
 	} else {
-		ijon.Trace(nil)
+		narrate.Stop()
 	}
 	return request.Input, true
-}
-
-// trace adds a row to the timeline. Its further lines are marked, so that none passes for a row.
-func (s *server) trace(row string) {
-	row = strings.ReplaceAll(strings.TrimSuffix(row, "\n"), "\n", "\n"+wire.Continued)
-	s.timeline = append(s.timeline, strings.Split(row, "\n")...)
 }
 
 func (s *server) done(input []byte, o *wire.Outcome) {
@@ -57,7 +50,7 @@ func (s *server) done(input []byte, o *wire.Outcome) {
 	if s.cover.add(&s.feedback) {
 		s.link.send(&wire.Message{Covered: s.cover.covered(input, 0)})
 	}
-	o.Events, o.Hash, o.Timeline = ijon.Event(), s.feedback.hash(), s.timeline
+	o.Events, o.Hash, o.Timeline = ijon.Event(), s.feedback.hash(), s.timeline.Lines()
 	o.Played = s.run.outcome.Played
 	if s.run.request.Touch {
 		o.Touched = s.feedback.touched()

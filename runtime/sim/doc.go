@@ -37,6 +37,11 @@
 // delivers old messages. A full queue drops new messages, like the bounded buffer of a
 // real transport.
 //
+// The timeline of a failure shows what each event did to the network, unless the harness logs that
+// with [ijon.Logf]. A message appears with its String method, or else with its nonzero fields. A
+// message that an event takes counts as delivered, unless the name of the event's kind has a word
+// such as "lose", "drop" or "crash".
+//
 // # Snapshots
 //
 // Many runs begin with the same events as an earlier run. If the harness is a [Saver], the search

@@ -1,5 +1,7 @@
 package sim
 
+import "github.com/ijongo/ijongo/runtime/internal/narrate"
+
 // MaxNodes bounds the nodes of a network.
 const MaxNodes = 16
 
@@ -32,7 +34,7 @@ func (w *Network) size(n int) {
 
 // CopyFrom makes w a copy of src, cloning each message and reusing w's memory.
 func (w *Network) CopyFrom(src *Network, clone func(interface{}) interface{}) {
-	w.Clear()
+	w.empty()
 	w.size(src.n)
 	w.cut, w.inFlight = src.cut, src.inFlight
 	for l := 0; l < src.n*src.n; l++ {
@@ -47,6 +49,9 @@ func (w *Network) CopyFrom(src *Network, clone func(interface{}) interface{}) {
 // message if the link is partitioned or full.
 func (w *Network) Send(from, to int, msg interface{}) bool {
 	if !w.Accepts(from, to) {
+		if narrate.On() {
+			narrate.Message(narrate.Refuse, w.n, from, to, msg)
+		}
 		return false
 	}
 	w.queues[from*w.n+to].push(msg)
@@ -109,6 +114,9 @@ func (w *Network) Take(link int) interface{} {
 	if q.len() == 0 {
 		return nil
 	}
+	if narrate.On() {
+		w.traceFirst(narrate.Take, link)
+	}
 	w.inFlight--
 	return q.pop()
 }
@@ -119,6 +127,9 @@ func (w *Network) Duplicate(link int, clone func(interface{}) interface{}) {
 	if n := q.len(); n == 0 || n == MaxQueue {
 		return
 	}
+	if narrate.On() {
+		w.traceFirst(narrate.Duplicate, link)
+	}
 	q.push(clone(q.msgs[q.head]))
 	w.inFlight++
 }
@@ -126,6 +137,9 @@ func (w *Network) Duplicate(link int, clone func(interface{}) interface{}) {
 // Reorder moves the first message of a link back, after the next k.
 func (w *Network) Reorder(link, k int) {
 	q := &w.queues[link]
+	if narrate.On() && q.len() > 1 && k > 0 {
+		w.traceFirst(narrate.Reorder, link)
+	}
 	for i := q.head; i+1 < len(q.msgs) && k > 0; i, k = i+1, k-1 {
 		q.msgs[i], q.msgs[i+1] = q.msgs[i+1], q.msgs[i]
 	}
@@ -134,6 +148,9 @@ func (w *Network) Reorder(link, k int) {
 // Partition cuts the links from the nodes in one set to those in the other,
 // and nothing else: a one-way partition. The sets are bit masks.
 func (w *Network) Partition(from, to uint32) {
+	if all := uint32(1)<<uint(w.n) - 1; narrate.On() && from&all != 0 && to&all != 0 {
+		narrate.Change(narrate.Cut, from&all, to&all)
+	}
 	for i := 0; i < w.n; i++ {
 		if from>>uint(i)&1 != 0 {
 			w.cut[i] |= to &^ (1 << uint(i))
@@ -142,13 +159,26 @@ func (w *Network) Partition(from, to uint32) {
 }
 
 // Heal removes all partitions.
-func (w *Network) Heal() { w.cut = [MaxNodes]uint32{} }
+func (w *Network) Heal() {
+	var none [MaxNodes]uint32
+	if narrate.On() && w.cut != none {
+		narrate.Change(narrate.Heal, 0, 0)
+	}
+	w.cut = none
+}
 
 // Cut reports whether a link is partitioned.
 func (w *Network) Cut(from, to int) bool { return w.cut[from]>>uint(to)&1 != 0 }
 
 // Clear drops all queued messages.
 func (w *Network) Clear() {
+	if narrate.On() && w.inFlight > 0 {
+		narrate.Change(narrate.Clear, 0, 0)
+	}
+	w.empty()
+}
+
+func (w *Network) empty() {
 	for l := 0; l < w.n*w.n; l++ {
 		w.queues[l].clear()
 	}

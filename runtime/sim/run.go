@@ -85,7 +85,7 @@ func (p *Player) Play(data []byte) *Violation {
 	for i := first; i < n; i++ {
 		e := p.format.Event(data, i)
 		if ijon.Tracing() {
-			ijon.Logf("%4d %s %02x %02x %02x", i, p.format.Kinds[e.Kind].Name, e.A, e.B, e.C)
+			p.traceEvent(i, e)
 		}
 		v := p.harness.Play(e)
 		ijon.Step()
@@ -98,7 +98,7 @@ func (p *Player) Play(data []byte) *Violation {
 		return nil
 	}
 	if ijon.Tracing() {
-		ijon.Logf("%4d quiet phase", n)
+		traceQuiet(n)
 	}
 	v := p.harness.Settle()
 	if v != nil {

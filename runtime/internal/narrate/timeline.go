@@ -1,0 +1,171 @@
+package narrate
+
+import (
+	"regexp"
+	"strings"
+	"sync"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+)
+
+// A Timeline collects the lines and the facts of one run.
+type Timeline struct {
+	mu     sync.Mutex // the code under test may log from several goroutines
+	events []*event   // the first has what precedes event 0
+	size   int        // the number of nodes in the network, or 0
+}
+
+// An event is the part of a timeline that follows the line of an event or of the quiet phase.
+type event struct {
+	kind    string // "" before event 0 and in the quiet phase
+	picked  int    // the node that an argument selects, or NoNode
+	nodes   []int  // the distinct arguments of ijon.Node
+	entries []entry
+}
+
+// NoNode stands for a node that is not known.
+const NoNode = -1
+
+// An entry is a line of the harness, or a fact about the network.
+type entry struct {
+	action   Action
+	text     string // the line, or the description of a message
+	from, to int    // the ends of a link; bit masks of nodes for a cut
+}
+
+// An Action is something that happens to the network.
+type Action int
+
+// The actions. Those up to Reorder have a message.
+const (
+	logged Action = iota
+	Take
+	Refuse
+	Duplicate
+	Reorder
+	Cut
+	cutBothWays
+	Heal
+	Clear
+)
+
+// current is the timeline that gets the facts, or nil.
+var current *Timeline
+
+// Start begins a timeline for the next run.
+func Start() *Timeline {
+	current = &Timeline{events: []*event{{picked: NoNode}}}
+	ijon.Trace(current.log)
+	ijon.Run{}.WatchNodes(current.enter)
+	return current
+}
+
+// Stop lets the next runs have no timeline.
+func Stop() {
+	current = nil
+	ijon.Trace(nil)
+	ijon.Run{}.WatchNodes(nil)
+}
+
+// On reports whether the run has a timeline. [Event], [Message] and [Change] need one.
+func On() bool { return current != nil }
+
+// Event begins an event whose line has just been logged. The quiet phase has the kind "".
+func Event(kind string, picked int) {
+	current.update(func(*event) {
+		current.events = append(current.events, &event{kind: kind, picked: picked})
+	})
+}
+
+// Message records what a network of the given size does with a message.
+func Message(a Action, size, from, to int, msg interface{}) {
+	var text string
+	ijon.Run{}.KeepRandom(func() { text = describe(msg) }) // now, because the receiver may change it
+	current.update(func(e *event) {
+		current.size = size
+		e.entries = append(e.entries, entry{action: a, text: text, from: from, to: to})
+	})
+}
+
+// Change records a change of the whole network. Only a Cut has sets of nodes.
+func Change(a Action, from, to uint32) {
+	current.update(func(e *event) {
+		reverse := entry{action: Cut, from: int(to), to: int(from)}
+		if n := len(e.entries); n > 0 && e.entries[n-1] == reverse {
+			e.entries[n-1].action = cutBothWays
+			return
+		}
+		e.entries = append(e.entries, entry{action: a, from: int(from), to: int(to)})
+	})
+}
+
+func (t *Timeline) log(line string) {
+	t.update(func(e *event) { e.entries = append(e.entries, entry{text: line}) })
+}
+
+func (t *Timeline) enter(node int) {
+	t.update(func(e *event) {
+		for _, n := range e.nodes {
+			if n == node {
+				return
+			}
+		}
+		e.nodes = append(e.nodes, node)
+	})
+}
+
+// update calls f with the current event.
+func (t *Timeline) update(f func(*event)) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	f(t.events[len(t.events)-1])
+}
+
+// taken returns the messages that the event has taken from the network.
+func (e *event) taken() (messages []entry) {
+	for _, x := range e.entries {
+		if x.action == Take {
+			messages = append(messages, x)
+		}
+	}
+	return messages
+}
+
+// The forms of line, as package story reads them.
+var (
+	arrowLine  = regexp.MustCompile(`^(?:lost )?(\w+)->(\w+) `)
+	nodeLine   = regexp.MustCompile(`^node (\w+)(:?) `)
+	outputLine = regexp.MustCompile(`^(\w+)\| `)
+	engineLine = regexp.MustCompile(`^(?: {4}ijon |violated: | {0,3}[0-9]+ (?:quiet phase|.*(?: [0-9a-f]{2}){3})$)`)
+)
+
+// A said is what the harness has logged during an event.
+type said struct {
+	arrows []arrow
+	nodes  map[string]bool // the nodes that its other lines are about
+	acts   bool            // a line says what a node does
+	notes  bool            // a line belongs to no node
+}
+
+type arrow struct{ from, to string }
+
+func (e *event) said() said {
+	s := said{nodes: map[string]bool{}}
+	for _, x := range e.entries {
+		if x.action != logged || engineLine.MatchString(x.text) {
+			continue
+		}
+		text := strings.TrimSpace(x.text)
+		if m := arrowLine.FindStringSubmatch(text); m != nil {
+			s.arrows = append(s.arrows, arrow{m[1], m[2]})
+		} else if m := nodeLine.FindStringSubmatch(text); m != nil {
+			s.nodes[m[1]] = true
+			s.acts = s.acts || m[2] == ""
+		} else if m := outputLine.FindStringSubmatch(text); m != nil {
+			s.nodes[m[1]] = true
+		} else {
+			s.notes = true
+		}
+	}
+	return s
+}
