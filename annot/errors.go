@@ -13,6 +13,9 @@ type Error struct {
 	Msg     string         // what is wrong
 	Hint    string         // what to write instead; may be empty
 	Warning bool           // the program can still be built, without this annotation
+
+	// Check says that the fault keeps a check from taking effect; see [Directive.IsCheck].
+	Check bool `json:"-"`
 }
 
 // Error is "file:line:col: msg (hint)", with "warning: " before the message

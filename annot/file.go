@@ -26,8 +26,12 @@ func ParseFile(fset *token.FileSet, file *ast.File, src []byte) (placed []*Place
 	}
 	l := newLocator(p, file)
 	for i := range comments {
+		earlier := len(p.errs)
 		if pl := l.comment(&comments[i]); pl != nil {
 			placed = append(placed, pl)
+		}
+		for _, e := range p.errs[earlier:] {
+			e.Check = comments[i].meansCheck()
 		}
 	}
 	p.errs.Sort()

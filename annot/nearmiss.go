@@ -14,6 +14,9 @@ func (c *comment) nearMiss() (right string, ok bool) {
 	if rest == "" {
 		return c.spelled("VERB ARG"), !spaced
 	}
+	if check, ok := strings.CutPrefix(rest, "go:"); ok && meansCheck(check) { // the name of the command
+		return c.spelled(check), parses(check)
+	}
 	after, colon := cutColon(rest, spaced)
 	word := strings.TrimLeft(after, blank)
 	tight := colon && word == after

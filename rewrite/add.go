@@ -54,7 +54,7 @@ func (prog *program) planAdd(p *pkg, line *annot.Add) annot.Errors {
 	if err != nil {
 		return annot.Errors{{Pos: line.Pos, Msg: err.Error()}}
 	}
-	f, err := parser.ParseFile(prog.Fset, name, src, parser.SkipObjectResolution)
+	f, err := parser.ParseFile(prog.Fset, name, src, parser.ParseComments|parser.SkipObjectResolution)
 	if err != nil {
 		return parseErrors(line.Pos, err)
 	}
@@ -66,6 +66,10 @@ func (prog *program) planAdd(p *pkg, line *annot.Add) annot.Errors {
 		if filepath.Base(other.line.File) == filepath.Base(line.File) {
 			return annot.Errors{{Pos: line.Pos, Msg: fmt.Sprintf("a file %s is added to the package already", filepath.Base(line.File))}}
 		}
+	}
+	if prog.enforcesChecks() {
+		placed, faults := annot.ParseFile(prog.Fset, f, src)
+		prog.faults = append(prog.faults, leaveOut(placed, faults, "a file that a sidecar adds is not instrumented")...)
 	}
 	errs := prog.redeclared(p, f)
 	p.adds = append(p.adds, &addition{line, src, f})

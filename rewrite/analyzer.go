@@ -3,7 +3,6 @@ package rewrite
 import (
 	"go/token"
 	"path/filepath"
-	"strings"
 
 	"golang.org/x/tools/go/analysis"
 	"golang.org/x/tools/go/packages"
@@ -36,11 +35,6 @@ func analyze(pass *analysis.Pass) (any, error) {
 			return nil, err
 		}
 		f := &file{pkg: p, name: tok.Name(), Buffer: edit.Buffer{Src: src}, ast: tree, tok: tok}
-		if strings.HasSuffix(pass.Fset.Position(tree.Package).Filename, "_test.go") {
-			placed, faults := annot.ParseFile(pass.Fset, f.ast, f.Src)
-			errs = append(errs, leaveOut(placed, faults, testsAreNot)...)
-			continue
-		}
 		p.files = append(p.files, f)
 	}
 	for _, f := range p.files {
@@ -76,7 +70,7 @@ func alone(pass *analysis.Pass) (*program, *pkg) {
 		prog.Main.Path = pass.Module.Path
 	}
 	p := newPkg(&packages.Package{
-		PkgPath: pass.Pkg.Path(), Name: pass.Pkg.Name(),
+		PkgPath: pass.Pkg.Path(), Name: pass.Pkg.Name(), Dir: dir,
 		Types: pass.Pkg, TypesInfo: pass.TypesInfo, TypesSizes: pass.TypesSizes, Syntax: pass.Files,
 	}, prog.Main)
 	p.Folder, p.Prefix = dir, "ijongo_"

@@ -45,8 +45,10 @@ func next() int { last++; return last }
 `,
 		"p/p_test.go": `package p
 
-/* want "test files are not instrumented" */ //ijon:cover tested
-func f() {}
+//ijon:cover tested
+func f() {
+	/* want "undefined: nosuch" */ //ijon:always nosuch
+}
 `,
 		"q.test/q/q.go": `package q
 

@@ -40,7 +40,7 @@ type Config struct {
 	Tests bool
 
 	// TestImports lets Sidecars annotate what they can with Hook: packages
-	// that the tests of Patterns import, and imported ones of the main module.
+	// that the tests of Patterns import.
 	TestImports bool
 
 	// Counts gives the copy edge counters of 32 bits, that do not wrap in
@@ -74,7 +74,7 @@ type Config struct {
 
 	Skip       []string // packages and files to leave out: import path patterns, and names or globs that end in .go
 	Generated  bool     // count in generated files too
-	TestFiles  bool     // count and annotate in the test files of Patterns too
+	TestFiles  bool     // count in the test files of Patterns too
 	NoCounters bool     // annotations only
 	Operands   bool     // count the right sides of && and || too
 
@@ -92,6 +92,8 @@ type Config struct {
 	Compiler Compiler // of the dependencies, for their types
 
 	Logf func(format string, args ...any) // progress; may be nil
+
+	expanded string // the base name of the file that Expand has been given
 
 	loaded  *Loaded  // or nil
 	checked *checked // or nil

@@ -106,7 +106,7 @@ func (prog *program) fromSidecar(s *sidecar) []*Directive {
 	var list []*Directive
 	for _, sp := range s.Packages {
 		unused := s.unused
-		if unused == "" && prog.packageByPath(sp.Path) == nil {
+		if unused == "" && prog.sidecarPackage(sp.Path) == nil {
 			unused = fmt.Sprintf("package %s is not among the instrumented packages", sp.Path)
 		}
 		for _, from := range sp.Directives() {

@@ -28,6 +28,10 @@
 // goes into the copy as it is and is not instrumented. Its names and its imports are checked when
 // the copy is planned, all else by the compiler.
 //
+// Test files get annotations, but no counters unless Config.TestFiles asks for them. A check that
+// cannot take effect is an error; any other annotation that is left out is a warning. Whether an
+// annotation is valid does not depend on the patterns: what it needs of other packages is loaded on demand.
+//
 // # Limits
 //
 // An annotation that needs a guard, or runs at exit, adds a function literal:

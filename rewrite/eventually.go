@@ -89,16 +89,19 @@ func (p implicationPart) keyText() string {
 
 // checkImplications reports those that lack a consequent, which could only fail, or an antecedent. It
 // needs the whole program.
-func (l *annotations) checkImplications() (errs annot.Errors) {
+func (prog *program) checkImplications() (errs annot.Errors) {
+	l := prog.annotations
 	for _, m := range l.implications {
 		a := l.list[m.id]
 		for _, p := range m.parts {
 			switch {
 			case p.Verb == annot.Eventually && a.Consequents == "":
 				errs = append(errs, &annot.Error{Pos: p.Pos, Msg: fmt.Sprintf("nothing in this build fulfills %s", p.Name),
-					Hint: l.counterpart(p.Name, "write fulfill "+p.Name+" where it happens, outside of test files")})
+					Hint: l.counterpart(p.Name, "write fulfill "+p.Name+" where it happens")})
 			case a.Verb != ijon.VerbEventually:
-				errs = append(errs, &annot.Error{Pos: p.Pos, Warning: true, Msg: fmt.Sprintf("this build has no eventually %s: nothing is checked", p.Name),
+				// An eventually elsewhere in the module is the check of another binary.
+				isLost := prog.enforcesChecks() && len(prog.beyond.withDirective(annot.Eventually, p.Name)) == 0
+				errs = append(errs, &annot.Error{Pos: p.Pos, Warning: true, Check: isLost, Msg: fmt.Sprintf("this build has no eventually %s: nothing is checked", p.Name),
 					Hint: l.counterpart(p.Name, "write eventually "+p.Name+" ; within DURATION where the time begins")})
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
@@ -27,6 +28,7 @@ func Expand(ctx context.Context, c Config, name string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	c.expanded = path.Base(filepath.ToSlash(name))
 	p, err := NewPlan(ctx, c)
 	if err != nil {
 		return nil, err
@@ -34,7 +36,7 @@ func Expand(ctx context.Context, c Config, name string) ([]byte, error) {
 	if err := p.Err(); err != nil {
 		return nil, err
 	}
-	for _, q := range p.prog.pkgs {
+	for _, q := range slices.Concat(p.prog.pkgs, p.prog.tests) {
 		for _, f := range q.edited() {
 			if is(f) && f.ast != nil {
 				return goformat.Source(f.Bytes(nil))
@@ -83,7 +85,7 @@ func (c *Config) addAnnotated() error {
 		}
 		s, _ := annot.ParseSidecar(name, src)
 		for _, sp := range s.Packages {
-			c.Patterns = append(c.Patterns, sp.Path)
+			c.Patterns = append(c.Patterns, strings.TrimSuffix(sp.Path, "_test"))
 		}
 	}
 	return nil
@@ -96,9 +98,6 @@ func (p *Plan) why(name string) string {
 		if path.Base(s.File) == base {
 			return s.Reason
 		}
-	}
-	if strings.HasSuffix(base, "_test.go") {
-		return "test files never are"
 	}
 	return "its package does not have it"
 }

@@ -13,7 +13,7 @@ import (
 
 // planForeign deals with the files in the directory of p that are not
 // fully instrumented: those that this build excludes get counters, and a
-// directive in one of them, or in a test file, is reported.
+// directive in one of them, or in a test file that is left out, is reported.
 func (prog *program) planForeign(p *pkg) (annot.Errors, error) {
 	var errs annot.Errors
 	for _, f := range p.foreign {
@@ -26,6 +26,13 @@ func (prog *program) planForeign(p *pkg) (annot.Errors, error) {
 	}
 	tests = slices.DeleteFunc(tests, prog.isPlannedTest)
 	for _, name := range tests {
+		if prog.enforcesChecks() && !prog.loadedTestsOf(p) { // the file belongs to another test binary
+			placed, _ := directivesIn(name)
+			for _, d := range placed {
+				prog.groups.LeaveOut(p.Package, d.Directive)
+			}
+			continue
+		}
 		why := testsAreNot
 		if slices.Contains(excluded, name) {
 			why = notInBuild
@@ -57,13 +64,13 @@ func (prog *program) leftOut(name, why string) (annot.Errors, error) {
 	}
 	placed, errs := annot.ParseFile(prog.Fset, f, src)
 	prog.parsed = append(prog.parsed, parsed{f, src})
-	return leaveOut(placed, errs, why), nil
+	return prog.leaveOutExcluded(name, f, placed, errs, why), nil
 }
 
 // isPlannedTest reports whether a file is a test file of this build that is
 // instrumented as well.
 func (prog *program) isPlannedTest(name string) bool {
-	return prog.cfg.TestFiles && slices.ContainsFunc(filesOf(prog.tests), func(f *file) bool { return f.name == name })
+	return slices.ContainsFunc(filesOf(prog.annotatedTests()), func(f *file) bool { return f.name == name })
 }
 
 // planUntyped plans the counters of a file that this build excludes. Its
@@ -91,5 +98,5 @@ func (prog *program) planUntyped(f *file) annot.Errors {
 		prog.skip(f.name, why)
 	}
 	guidance := slices.DeleteFunc(placed, func(d *annot.Placed) bool { return d.Verb.Control() })
-	return leaveOut(guidance, errs, why)
+	return prog.leaveOutExcluded(f.name, f.ast, guidance, errs, why)
 }

@@ -35,7 +35,13 @@ func (prog *program) collect(f *file, placed, typed []*annot.Placed) annot.Error
 func (prog *program) declare(p *pkg, d *annot.Directive, at *covergroup.Place) annot.Errors {
 	var lost *annot.Error
 	if d.Sample != nil {
-		at, lost = p.sampleIn(d.Sample)
+		in := p
+		if p.ForTest != "" && !p.outside() { // a test file can name all functions of its package
+			if _, fn := p.function(d.Sample.Func); fn == nil {
+				in = prog.packageByPath(p.PkgPath)
+			}
+		}
+		at, lost = in.sampleIn(d.Sample)
 	}
 	if err := prog.groups.Declare(p.Package, d, at); err != nil {
 		return annot.Errors{err}
@@ -57,9 +63,10 @@ func (prog *program) join(p *pkg, d *annot.Directive, name string, w *watched) a
 	}
 	field := &covergroup.Field{Type: w.spec.Name.Name, Names: w.fields, Has: w.hasField}
 	if name == "" {
+		p.forbids[w.spec] = p.forbids[w.spec] || d.IsCheck()
 		at, recv := w.spot()
 		field.Write = &covergroup.Place{Spot: at, When: covergroup.Write, Owner: recv,
-			Put: func(stmt string) { prog.addWatch(*w, recv, d.Pos, stmt) }}
+			Put: func(stmt string) { prog.addWatch(*w, recv, d.Pos, stmt, p.forbids[w.spec]) }}
 	}
 	prog.groups.Join(p.Package, d, name, field)
 	return nil

@@ -129,8 +129,8 @@ func (s *sources) parse(fset *token.FileSet, name string, src []byte) (*ast.File
 
 // typed returns the selected packages with syntax and types, and what has given them those.
 func (c *Config) typed(ctx context.Context, sel *selection) ([]*packages.Package, *checker, error) {
-	tests, others := c.Hook || c.Tests || c.TestFiles, slices.Concat(sel.others, sel.sited)
-	if c.loaded != nil && !tests {
+	others := slices.Concat(sel.others, sel.sited)
+	if c.loaded != nil && len(sel.tested) == 0 {
 		if list, ok := c.loaded.pick(slices.Concat(sel.roots, others)); ok {
 			return list, c.loaded.checker, nil
 		}
@@ -139,7 +139,7 @@ func (c *Config) typed(ctx context.Context, sel *selection) ([]*packages.Package
 	k.merge(sel.listed)
 	var roots []*packages.Package
 	for _, p := range sel.matched {
-		if tests || !isTest(p) {
+		if !isTest(p) || slices.Contains(sel.tested, p.ForTest) {
 			roots = append(roots, p)
 		}
 	}
@@ -180,6 +180,9 @@ func (prog *program) loadTyped(ctx context.Context, sel *selection) error {
 	}
 	loaded, k := prog.cfg.checked.list, prog.cfg.checked.checker
 	prog.Fset, prog.sources, prog.checker = k.fset, k.sources, k
+	prog.beyond = &beyond{ctx: ctx, prog: prog, typed: map[string]*packages.Package{}}
+	prog.Source = prog.beyond.source
+	prog.WithMethod = prog.beyond.withMethod
 	for _, lp := range loaded {
 		p := newPkg(lp, prog.Holding(lp.Module.Path, lp.Module.Version, replacement(lp.Module), lp.Module.Dir))
 		if p.Hide = prog.cfg.Hide; prog.cfg.knowsBinaries() {
@@ -191,6 +194,7 @@ func (prog *program) loadTyped(ctx context.Context, sel *selection) error {
 		switch {
 		case lp.ForTest != "":
 			prog.tests = append(prog.tests, p)
+			prog.Tests = append(prog.Tests, p.Package)
 		case slices.Contains(sel.sited, lp.PkgPath):
 			prog.sited = append(prog.sited, p)
 		default:
@@ -217,7 +221,7 @@ func (prog *program) openFiles(p *pkg) error {
 	}
 	for _, name := range p.GoFiles {
 		p.Folder = filepath.Dir(name)
-		if p.ForTest != "" && !strings.HasSuffix(name, "_test.go") {
+		if p.ForTest != "" && !isTestFile(name) {
 			continue
 		}
 		f := &file{pkg: p, name: name, ast: compiled[name], Buffer: edit.Buffer{Src: prog.src[name]}}
@@ -294,7 +298,7 @@ var leads = []string{"", "0", "0-", "0!", "0!!"}
 // here.
 func (prog *program) openForeign(p *pkg) error {
 	for _, name := range goFiles(p.IgnoredFiles) {
-		if strings.HasSuffix(name, "_test.go") {
+		if isTestFile(name) {
 			continue
 		}
 		src, err := os.ReadFile(name)

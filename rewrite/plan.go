@@ -15,15 +15,12 @@ func (prog *program) planFile(f *file) annot.Errors {
 		}
 		return leaveOut(placed, errs, f.skipped)
 	}
-	if f.pkg.ForTest != "" {
-		var left annot.Errors
-		placed, left = inTestFiles(placed)
-		errs = append(errs, left...)
-	}
 	regions, faults := annot.Regions(prog.Fset, f.ast, placed)
 	errs = append(errs, faults...)
 	prog.skipRegions(f, regions)
-	prog.planCounters(f)
+	if f.pkg.ForTest == "" || prog.cfg.TestFiles {
+		prog.planCounters(f)
+	}
 	typed, err := prog.typedPlaces(f, placed)
 	if err != nil {
 		return append(errs, err)
@@ -55,19 +52,6 @@ func (prog *program) typedPlaces(f *file, placed []*annot.Placed) ([]*annot.Plac
 		return nil, &annot.Error{Pos: placed[0].Pos, Msg: "cgo's translation of this file lost an annotation"}
 	}
 	return typed, nil
-}
-
-// inTestFiles leaves out what a test file cannot have: a group or a watch
-// belongs to a package, and its test files do not.
-func inTestFiles(placed []*annot.Placed) (rest []*annot.Placed, errs annot.Errors) {
-	for i, d := range placed {
-		if d.Verb == annot.Group || d.Verb.Member() || d.Watch != nil {
-			errs = append(errs, leaveOut(placed[i:i+1], nil, "groups and watches do not reach into test files")...)
-		} else {
-			rest = append(rest, d)
-		}
-	}
-	return rest, errs
 }
 
 // planPlaced plans an inline directive. Level is that of a ctx.

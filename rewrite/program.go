@@ -29,7 +29,7 @@ type program struct {
 	*expr.Program
 	cfg      *Config
 	pkgs     []*pkg // by imports, and then by path
-	tests    []*pkg // test packages to hook, or whose tests report
+	tests    []*pkg // test packages to hook or annotate, or whose tests report
 	sited    []*pkg // that get sites and nothing else
 	declares bool   // a package of it imports one of ijongo
 	sidecars []*sidecar
@@ -63,6 +63,7 @@ type program struct {
 
 	*sources
 	checker *checker // that has given the packages their types
+	beyond  *beyond
 }
 
 // pkg is a package to instrument, or one of test files.
@@ -70,11 +71,12 @@ type pkg struct {
 	*expr.Package
 	mod     *module.Module
 	files   []*file
-	foreign []*file           // excluded from this build
-	lead    string            // of the names of added files, in front of the prefix
-	texts   map[string]string // of files that are added, by name and from the imports on
-	adds    []*addition       // files of sidecars
-	linked  map[*watch]bool   // watches of other packages that are called
+	foreign []*file                // excluded from this build
+	lead    string                 // of the names of added files, in front of the prefix
+	texts   map[string]string      // of files that are added, by name and from the imports on
+	adds    []*addition            // files of sidecars
+	linked  map[*watch]bool        // watches of other packages that are called
+	forbids map[*ast.TypeSpec]bool // types whose own group has a clause never
 
 	firstCounter, counters int // which are consecutive
 	pointsAtCounters       bool
@@ -124,7 +126,9 @@ type watch struct {
 	call   string // name of the function in its own package, which exports it
 	pos    token.Position
 	writes int
-	unseen int // writes that it cannot follow
+	check  bool // it can fail a run
+	inTest bool // a test file declares the type
+	unseen int  // writes that it cannot follow
 }
 
 // parsed is a file that was searched for directives.
@@ -149,7 +153,7 @@ func newProgram(c *Config, fset *token.FileSet) *program {
 }
 
 func newPkg(p *packages.Package, m *module.Module) *pkg {
-	return &pkg{Package: &expr.Package{Package: p}, mod: m, texts: map[string]string{}}
+	return &pkg{Package: &expr.Package{Package: p}, mod: m, texts: map[string]string{}, forbids: map[*ast.TypeSpec]bool{}}
 }
 
 // byImports orders packages for their numbers. Those of the Programs come first, so that an edit of

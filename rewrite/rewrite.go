@@ -44,11 +44,21 @@ func NewPlan(ctx context.Context, c Config) (*Plan, error) {
 	if err := c.complete(); err != nil {
 		return nil, err
 	}
-	prog, err := load(ctx, &c)
-	if err != nil {
-		return nil, err
+	for {
+		prog, err := load(ctx, &c)
+		if err != nil {
+			return nil, err
+		}
+		p, err := prog.newPlan(ctx)
+		if err != nil {
+			return nil, err
+		}
+		more := prog.beyond.counterparts()
+		if len(more) == 0 {
+			return p, prog.beyond.err
+		}
+		c.Patterns = slices.Concat(c.Patterns, more)
 	}
-	return prog.newPlan(ctx)
 }
 
 func (prog *program) newPlan(ctx context.Context) (*Plan, error) {
@@ -101,11 +111,7 @@ func (prog *program) plan(ctx context.Context) error {
 	if err := prog.planAims(); err != nil {
 		return err
 	}
-	if prog.cfg.TestFiles {
-		for _, f := range filesOf(prog.tests) {
-			errs = append(errs, prog.planFile(f)...)
-		}
-	}
+	errs = append(errs, prog.planTestFiles()...)
 	errs = append(errs, prog.planSidecars()...)
 	added, err := prog.planAdds(ctx)
 	if err != nil {
@@ -114,7 +120,7 @@ func (prog *program) plan(ctx context.Context) error {
 	errs = append(errs, added...)
 	errs = append(errs, prog.groups.Resolve(prog.Program)...)
 	errs = append(errs, prog.annotations.checkActions()...)
-	errs = append(errs, prog.annotations.checkImplications()...)
+	errs = append(errs, prog.checkImplications()...)
 	errs = append(errs, prog.planWrites()...)
 	if n := len(prog.counters); n > ijon.MaxCounters {
 		return fmt.Errorf("%d edges to count, more than %d (name fewer packages)", n, ijon.MaxCounters)
@@ -145,6 +151,7 @@ func (prog *program) plan(ctx context.Context) error {
 	errs = append(errs, prog.planEmbeds()...)
 	prog.faults = append(prog.faults, errs...)
 	prog.faults.Sort()
+	prog.refuseLostChecks()
 	if prog.copy, err = prog.Build.Copy(prog.cfg.Out); err != nil {
 		return err
 	}

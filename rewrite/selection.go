@@ -18,7 +18,8 @@ import (
 
 // selection is the packages to instrument, as import paths.
 type selection struct {
-	roots  []string // matched by a pattern, and loaded with their tests
+	roots  []string // matched by a pattern
+	tested []string // the roots that are loaded with their tests
 	others []string
 	sited  []string // that get only sites
 
@@ -51,7 +52,7 @@ func (prog *program) selectPackages(ctx context.Context) (*selection, error) {
 	if c.Harness {
 		patterns, more = patterns[:1], patterns[1:]
 	}
-	roots, err := prog.match(ctx, patterns, c.Hook || c.Tests || c.TestFiles || c.TestImports)
+	roots, tested, err := prog.matchRoots(ctx, patterns)
 	if err != nil {
 		return nil, err
 	}
@@ -63,7 +64,7 @@ func (prog *program) selectPackages(ctx context.Context) (*selection, error) {
 	if err != nil {
 		return nil, err
 	}
-	sel := &selection{matched: roots, listed: slices.Concat(roots, others, programs)}
+	sel := &selection{tested: tested, matched: roots, listed: slices.Concat(roots, others, programs)}
 	for _, p := range roots {
 		if !isTest(p) {
 			sel.roots = append(sel.roots, p.PkgPath)
@@ -81,6 +82,7 @@ func (prog *program) selectPackages(ctx context.Context) (*selection, error) {
 	if err := prog.addImported(sel, slices.Concat(roots, others, programs)); err != nil {
 		return nil, err
 	}
+	prog.addChecking(sel, slices.Concat(roots, programs))
 	for _, p := range programs {
 		if err := prog.addProgram(sel, p); err != nil {
 			return nil, err
@@ -157,7 +159,7 @@ func (prog *program) addImported(sel *selection, loaded []*packages.Package) err
 		if want {
 			wanted[p.Module.Path] = true
 		}
-		if want || p.Module.Path == prog.Main.Path && (prog.cfg.Hook || prog.cfg.TestImports && prog.annotated(p.PkgPath)) {
+		if want || p.Module.Path == prog.Main.Path && (prog.cfg.Hook || prog.annotated(p.PkgPath)) {
 			sel.add(p.PkgPath)
 		}
 	})

@@ -44,7 +44,7 @@ func (prog *program) checkModules(s *sidecar) *annot.Error {
 }
 
 func (prog *program) planSidecarPackage(sp *annot.SidecarPackage) annot.Errors {
-	p := prog.packageByPath(sp.Path)
+	p := prog.sidecarPackage(sp.Path)
 	if p == nil {
 		return annot.Errors{{Pos: sp.Pos, Msg: fmt.Sprintf("package %s is not among the instrumented packages", sp.Path),
 			Hint: "is it imported, and does the module line name its module?"}}
@@ -52,18 +52,21 @@ func (prog *program) planSidecarPackage(sp *annot.SidecarPackage) annot.Errors {
 	if !prog.links(sp.Path) {
 		return annot.Errors{prog.notImported(sp.Pos, "package "+sp.Path)}
 	}
+	if p.outside() && len(sp.Replaces)+len(sp.Adds)+len(sp.Skips) > 0 {
+		return annot.Errors{{Pos: sp.Pos, Msg: "replace, add and skip do not reach into test files", Hint: "edit the test files"}}
+	}
 	of, errs := sp.Groups()
 	for _, o := range sp.Skips {
 		errs = append(errs, errorsOf(p.checkOmission(o))...)
 	}
 	for _, a := range sp.Anchors {
-		errs = append(errs, prog.planAnchor(p, a, of[a.Directive])...)
+		errs = append(errs, about(a.Directive, prog.planAnchor(prog.declaring(p, a.Func), a, of[a.Directive]))...)
 	}
 	for _, a := range sp.After {
-		errs = append(errs, prog.planAfter(p, a, of[a.Directive])...)
+		errs = append(errs, about(a.Directive, prog.planAfter(prog.declaring(p, a.Func), a, of[a.Directive]))...)
 	}
 	for _, w := range sp.Watches {
-		errs = append(errs, prog.planSidecarWatch(p, w, of[w.Directive])...)
+		errs = append(errs, about(w.Directive, prog.planSidecarWatch(prog.declaring(p, w.Type), w, of[w.Directive]))...)
 	}
 	for _, r := range sp.Replaces {
 		errs = append(errs, errorsOf(prog.planReplace(p, r))...)

@@ -138,7 +138,7 @@ func leaveOut(placed []*annot.Placed, errs annot.Errors, why string) annot.Error
 		e.Warning = true
 	}
 	for _, d := range placed {
-		errs = append(errs, &annot.Error{Pos: d.Pos, Msg: why + ": the annotation is left out", Warning: true})
+		errs = append(errs, &annot.Error{Pos: d.Pos, Msg: why + ": the annotation is left out", Warning: true, Check: d.IsCheck()})
 	}
 	return errs
 }

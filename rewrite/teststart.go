@@ -20,7 +20,7 @@ func (prog *program) planTests() {
 			if p := f.pkg; p.runs(fn) {
 				p.texts[p.addedTest("start")] = startText
 				name := strconv.Quote(p.ForTest + "." + fn.Name.Name)
-				f.Insert(f.tok.Offset(fn.Body.Lbrace)+1, p.Prefix+"start("+name+"); ")
+				f.InsertFirst(f.tok.Offset(fn.Body.Lbrace)+1, p.Prefix+"start("+name+"); ")
 			}
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"go/token"
 	"go/types"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -16,7 +17,18 @@ import (
 )
 
 // base is the name without the prefix of a package.
-func (watch *watch) base() string { return fmt.Sprintf("watch%d", watch.number) }
+func (watch *watch) base() string {
+	if watch.inTest { // test files share the names of their package
+		return fmt.Sprintf("testwatch%d", watch.number)
+	}
+	return fmt.Sprintf("watch%d", watch.number)
+}
+
+// mention matches the source of a file that may write a field of the watch.
+func (watch *watch) mention() *regexp.Regexp {
+	fields := strings.Join(watch.fields, "|")
+	return regexp.MustCompile(fmt.Sprintf(`\.(%s)\b|\b%s\{`, fields, watch.typ))
+}
 
 // alias is its name in other packages, which may call the watches of several.
 func (watch *watch) alias() string {
@@ -51,7 +63,7 @@ func (prog *program) planWatch(w *watched, d *annot.Directive) annot.Errors {
 	}
 	stmt, errs := prog.statement(w.file, at, qualified, 0, false)
 	if stmt != "" {
-		prog.addWatch(*w, recv, d.Pos, stmt)
+		prog.addWatch(*w, recv, d.Pos, stmt, d.IsCheck())
 	}
 	return errs
 }
@@ -98,9 +110,9 @@ func (w *watched) spot() (at expr.Spot, recv string) {
 }
 
 // addWatch adds a function that the writes to the fields call.
-func (prog *program) addWatch(w watched, recv string, pos token.Position, stmt string) {
+func (prog *program) addWatch(w watched, recv string, pos token.Position, stmt string, check bool) {
 	p := w.file.pkg
-	watch := &watch{pkg: p, typ: w.spec.Name.Name, fields: w.fields, pos: pos, number: p.watches}
+	watch := &watch{pkg: p, typ: w.spec.Name.Name, fields: w.fields, pos: pos, number: p.watches, check: check, inTest: isTestFile(w.file.name)}
 	p.watches++
 	watch.call = p.exported() + watch.base()
 	prog.watches = append(prog.watches, watch)

@@ -18,13 +18,14 @@ func (prog *program) planWrites() annot.Errors {
 		return nil
 	}
 	var errs annot.Errors
-	for _, f := range filesOf(prog.pkgs) {
-		if f.skipped != "" {
+	for _, f := range filesOf(slices.Concat(prog.pkgs, prog.annotatedTests())) {
+		w := writer{prog: prog, file: f, info: f.pkg.TypesInfo, watches: prog.watchesIn(f)}
+		if f.skipped != "" || len(w.watches) == 0 {
 			continue
 		}
-		w := writer{prog: prog, file: f, info: f.pkg.TypesInfo}
 		if f.cgo != nil {
-			w.warn(f.ast.Package, "the file uses cgo: writes to watched fields are not looked for in it")
+			mentioned := slices.DeleteFunc(w.watches, func(t *watch) bool { return !t.mention().Match(f.Src) })
+			w.warn(f.ast.Package, "the file uses cgo: writes to watched fields are not looked for in it", mentioned...)
 		} else {
 			w.walk()
 		}
@@ -32,10 +33,16 @@ func (prog *program) planWrites() annot.Errors {
 	}
 	for _, w := range prog.watches {
 		if w.writes == 0 && !prog.Alone {
-			errs = append(errs, &annot.Error{Pos: w.pos, Warning: true, Hint: "is the package that writes it instrumented?", Msg: "no write to the field is seen: the watch never runs"})
+			errs = append(errs, &annot.Error{Pos: w.pos, Warning: true, Check: w.check, Hint: "is the package that writes it instrumented?", Msg: "no write to the field is seen: the watch never runs"})
 		}
 	}
 	return errs
+}
+
+// watchesIn returns the watches that the writes of a file call. A test may put the code under test into
+// any state, so a test file calls only the watches of the types that test files declare.
+func (prog *program) watchesIn(f *file) []*watch {
+	return slices.DeleteFunc(slices.Clone(prog.watches), func(w *watch) bool { return w.inTest != isTestFile(f.name) })
 }
 
 // writer looks for the writes of one file:
@@ -46,15 +53,24 @@ func (prog *program) planWrites() annot.Errors {
 //	return &node{term: 1}
 //	return &(*Ijongo_watch0new(&node{term: 1}))
 type writer struct {
-	prog   *program
-	file   *file
-	info   *types.Info
-	stored map[*ast.CompositeLit]bool // whole structs that a statement stores
-	errs   annot.Errors
+	prog    *program
+	file    *file
+	info    *types.Info
+	watches []*watch
+	stored  map[*ast.CompositeLit]bool // whole structs that a statement stores
+	errs    annot.Errors
 }
 
-func (w *writer) warn(pos token.Pos, what string) {
-	w.errs = append(w.errs, &annot.Error{Pos: w.file.tok.PositionFor(pos, false), Warning: true, Msg: what})
+// warn reports a write that some watches miss. If one is a check, that is an error.
+func (w *writer) warn(pos token.Pos, what string, missing ...*watch) {
+	e := &annot.Error{Pos: w.file.tok.PositionFor(pos, false), Warning: true, Msg: what}
+	for _, t := range missing {
+		if t.check && w.prog.enforcesChecks() && w.prog.editable(t.pos.Filename) {
+			e.Warning = false
+			e.Hint = fmt.Sprintf("the check at %s has to see every write: move it into a function", t.pos)
+		}
+	}
+	w.errs = append(w.errs, e)
 }
 
 // walk visits the nodes of the file that are not excluded.
@@ -109,7 +125,7 @@ func (w *writer) targets(e ast.Expr) (list []target) {
 		return nil
 	}
 	if t := w.info.TypeOf(e); t != nil {
-		for _, watch := range w.prog.watches {
+		for _, watch := range w.watches {
 			if watch.is(t) {
 				list = append(list, target{watch: watch, base: e})
 			}
@@ -160,7 +176,7 @@ func (w *writer) selected(x *ast.SelectorExpr) (list []target) {
 			return nil
 		}
 		field := st.Field(index)
-		for _, watch := range w.prog.watches {
+		for _, watch := range w.watches {
 			if slices.Contains(watch.fields, field.Name()) && watch.is(t) {
 				list = append(list, target{watch, x.X, path, ptr})
 			}
@@ -174,6 +190,7 @@ func (w *writer) selected(x *ast.SelectorExpr) (list []target) {
 // assignment calls the watches after a statement that stores.
 func (w *writer) assignment(s ast.Stmt, lhs, rhs []ast.Expr, parents []ast.Node) {
 	calls := ""
+	var called []*watch
 	for i, e := range lhs {
 		for _, t := range w.targets(e) {
 			var lit *ast.CompositeLit
@@ -183,6 +200,7 @@ func (w *writer) assignment(s ast.Stmt, lhs, rhs []ast.Expr, parents []ast.Node)
 			if lit != nil && w.inMap(e) {
 				continue // the literal itself is seen
 			}
+			called = append(called, t.watch)
 			call := w.call(t, e.Pos(), lhs)
 			if calls += call; call != "" && lit != nil {
 				w.stored[lit] = true
@@ -194,7 +212,7 @@ func (w *writer) assignment(s ast.Stmt, lhs, rhs []ast.Expr, parents []ast.Node)
 	}
 	at, ok := follows(s, parents)
 	if !ok {
-		w.warn(s.Pos(), "the watch does not see this write to a field: it is in the header of a statement")
+		w.warn(s.Pos(), "the watch does not see this write to a field: it is in the header of a statement", called...)
 		return
 	}
 	w.file.Insert(w.file.tok.Offset(at), "; "+calls)
@@ -272,7 +290,7 @@ func (w *writer) inMap(e ast.Expr) bool {
 // reported why there is none.
 func (w *writer) call(t target, at token.Pos, lhs []ast.Expr) string {
 	if why := w.unsteady(t.base, lhs); why != "" {
-		w.warn(at, fmt.Sprintf("the watch does not see this write to a field of %s: %s", t.typ, why))
+		w.warn(at, fmt.Sprintf("the watch does not see this write to a field of %s: %s", t.typ, why), t.watch)
 		t.unseen++
 		return ""
 	}
@@ -300,7 +318,7 @@ func (w *writer) watchName(t *watch, at token.Pos) string {
 		return t.call
 	}
 	if p.Imports[t.pkg.PkgPath] == nil {
-		w.warn(at, fmt.Sprintf("the watch does not see this write to a field of %s: the package does not import %s", t.typ, t.pkg.PkgPath))
+		w.warn(at, fmt.Sprintf("the watch does not see this write to a field of %s: the package does not import %s", t.typ, t.pkg.PkgPath), t)
 		return ""
 	}
 	if p.linked == nil {
@@ -313,11 +331,14 @@ func (w *writer) watchName(t *watch, at token.Pos) string {
 // escape warns of a pointer to a field or to a part of it: what is written
 // through it goes unseen.
 func (w *writer) escape(e ast.Expr, pos token.Pos, how string) {
+	var missing []*watch
 	for _, t := range w.targets(ast.Unparen(e)) {
 		if t.base != ast.Unparen(e) { // the struct as a whole is no field
-			w.warn(pos, fmt.Sprintf(how, "a watched field of "+t.typ))
-			return
+			missing = append(missing, t.watch)
 		}
+	}
+	if len(missing) > 0 {
+		w.warn(pos, fmt.Sprintf(how, "a watched field of "+missing[0].typ), missing...)
 	}
 }
 
@@ -348,7 +369,7 @@ func (w *writer) literal(lit *ast.CompositeLit, parents []ast.Node) {
 		t, elidedPointer = p.Elem(), true
 	}
 	var found []*watch
-	for _, watch := range w.prog.watches {
+	for _, watch := range w.watches {
 		if watch.is(t) && watch.setBy(lit) {
 			found = append(found, watch)
 		}
@@ -358,7 +379,7 @@ func (w *writer) literal(lit *ast.CompositeLit, parents []ast.Node) {
 	}
 	if gocode.EnclosingFunc(parents) == nil {
 		// A call would take part in the order of initialisation.
-		w.warn(lit.Pos(), "the watch does not see this literal: it initialises the package")
+		w.warn(lit.Pos(), "the watch does not see this literal: it initialises the package", found...)
 		return
 	}
 	w.wrap(lit, found, elidedPointer)

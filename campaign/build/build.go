@@ -129,6 +129,7 @@ func lastBuild(dir string) (b *Binary, key string) {
 // key completes the options, and returns the fingerprint of a build with them. The context has the
 // environment of the build, and the listing of its packages.
 func (o *Options) key(ctx context.Context, p *Package) (context.Context, string, error) {
+	choseSidecars := o.Annotations != nil
 	if err := o.complete(p); err != nil {
 		return nil, "", err
 	}
@@ -136,6 +137,11 @@ func (o *Options) key(ctx context.Context, p *Package) (context.Context, string,
 	l, err := source.List(ctx, p.Dir, nil, p.patterns())
 	if err != nil {
 		return nil, "", err
+	}
+	if !choseSidecars {
+		if err := p.refuseStrayChecks(l); err != nil {
+			return nil, "", err
+		}
 	}
 	all := l
 	if more := addedImports(l, slices.Concat(o.Annotations, o.More)); len(more) > 0 {

@@ -48,6 +48,9 @@ func (s *Set) Declare(p *expr.Package, d *annot.Directive, at *Place) *annot.Err
 	}
 	g.stated = append(g.stated, d.Pos)
 	if at != nil && !slices.ContainsFunc(g.places, at.same) { // else the directive stands at several places, and means one
+		if len(g.places) == 0 || at.Package.ForTest == "" { // test files see what their package declares, but not the reverse
+			g.pkg = at.Package
+		}
 		at.from = d.Pos
 		g.places = append(g.places, at)
 	}
@@ -111,7 +114,7 @@ func (s *Set) resolve(prog *expr.Program, g *Group) annot.Errors {
 	}
 	g.number = len(s.Sampled)
 	for _, earlier := range s.Sampled {
-		if earlier.pkg == g.pkg {
+		if earlier.pkg.PkgPath == g.pkg.PkgPath {
 			g.ordinal++
 		}
 	}
@@ -126,7 +129,7 @@ func (s *Set) resolve(prog *expr.Program, g *Group) annot.Errors {
 // unsampled warns of the members of a group that is left out.
 func (g *Group) unsampled() (errs annot.Errors) {
 	for _, m := range g.members {
-		errs = append(errs, &annot.Error{Pos: m.Pos, Warning: true, Msg: fmt.Sprintf("group %s is not sampled: its %s is left out", g.name, m.Verb)})
+		errs = append(errs, &annot.Error{Pos: m.Pos, Warning: true, Check: m.IsCheck(), Msg: fmt.Sprintf("group %s is not sampled: its %s is left out", g.name, m.Verb)})
 	}
 	return errs
 }
@@ -135,7 +138,7 @@ func (g *Group) unsampled() (errs annot.Errors) {
 func (s *Set) unknown(g *Group) (errs annot.Errors) {
 	var names []string
 	for _, have := range s.groups {
-		if have.pkg == g.pkg && have.d != nil {
+		if have.pkg.PkgPath == g.pkg.PkgPath && have.d != nil {
 			names = append(names, have.name)
 		}
 	}

@@ -4,7 +4,7 @@
 // This package is a part of the ijongo tool. A harness need not import it.
 //
 // An expression is checked by go/types in the scope where it will stand. It may call conversions,
-// the builtins that only read, and functions of instrumented packages that are seen only to read. A
+// the builtins that only read, and functions outside of the standard library that are seen only to read. A
 // call through a variable is not followed. A call through an interface is followed if every type
 // that the interface can hold is instrumented. That is so in a main package, or if other packages
 // cannot name or cannot implement the interface. With the clause pure, the user vouches for any

@@ -6,13 +6,16 @@ import (
 	"go/parser"
 	"go/token"
 	"go/types"
+	"slices"
+
+	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
 // implementations looks into the methods that a call of an interface's method
 // may reach. All of them are known only in a program, and of an interface that
-// other packages cannot name or cannot implement; then all must be instrumented.
+// other packages cannot name or cannot implement.
 func (r reader) implementations(method *types.Func) bool {
 	if r.prog.elsewhere(method.Pkg().Path()) {
 		return true
@@ -28,11 +31,14 @@ func (r reader) implementations(method *types.Func) bool {
 	return known
 }
 
-// closed reports whether only instrumented packages, and what they import, can
+// closed reports whether only the module, and what it imports, can
 // provide the values of the interface that a method belongs to. Tests can
 // where they declare a method of that name.
 func (prog *Program) closed(method *types.Func) bool {
-	p := prog.Package(method.Pkg().Path())
+	if prog.inTestFile(method) {
+		return true
+	}
+	p := prog.home(method)
 	if p == nil {
 		return false
 	}
@@ -55,8 +61,8 @@ func ownOnly(t types.Type, iface *types.Interface) bool {
 
 // inTests reports whether a test file in the directory of p has a method of that
 // name, or cannot be parsed.
-func (prog *Program) inTests(p *Package, method string) bool {
-	names, err := module.Sources(p.Folder, "_test.go")
+func (prog *Program) inTests(p *packages.Package, method string) bool {
+	names, err := module.Sources(p.Dir, "_test.go")
 	if err != nil {
 		return true
 	}
@@ -78,30 +84,55 @@ func (prog *Program) inTests(p *Package, method string) bool {
 func (r reader) allRead(method *types.Func) bool {
 	iface := method.Signature().Recv().Type().Underlying().(*types.Interface)
 	found := r.prog.Alone
-	for _, p := range r.prog.Packages {
-		for _, obj := range p.TypesInfo.Defs { // those of functions, too
-			if impl := methodOf(obj, iface, method.Name()); impl != nil {
-				if found = true; !r.function(impl) {
-					return false
-				}
-			}
-		}
-	}
-	foreign := map[string]*types.Package{}
-	for _, p := range r.prog.Packages {
-		imported(p.Types, foreign)
-	}
-	for _, p := range foreign {
-		if r.prog.Package(p.Path()) != nil {
-			continue
-		}
-		for _, name := range p.Scope().Names() {
-			if methodOf(p.Scope().Lookup(name), iface, method.Name()) != nil {
+	for _, obj := range r.prog.candidates(method) {
+		if impl := methodOf(obj, iface, method.Name()); impl != nil {
+			if found = true; !r.function(impl) {
 				return false
 			}
 		}
 	}
 	return found
+}
+
+// candidates returns the declarations of the packages that may provide a value of a closed interface.
+func (prog *Program) candidates(method *types.Func) (list []types.Object) {
+	home := prog.home(method)
+	providers := []*packages.Package{home}
+	for _, p := range prog.Tests {
+		if prog.inTestFile(method) && p.ForTest == home.ForTest {
+			providers = append(providers, p.Package)
+		}
+	}
+	if importable := home.Name != "main" && !prog.inTestFile(method); importable {
+		for _, p := range prog.Packages {
+			providers = append(providers, p.Package)
+		}
+		if prog.WithMethod != nil && method.Exported() {
+			for _, path := range prog.WithMethod(method.Name()) {
+				if p := prog.source(path); p != nil {
+					providers = append(providers, p)
+				}
+			}
+		}
+	}
+	below := map[string]*types.Package{}
+	for _, p := range providers {
+		imported(p.Types, below)
+	}
+	for path, p := range below {
+		if own := prog.Package(path); own != nil && !slices.Contains(providers, own.Package) {
+			providers = append(providers, own.Package)
+		}
+		for _, name := range p.Scope().Names() {
+			list = append(list, p.Scope().Lookup(name))
+		}
+	}
+	for _, p := range providers {
+		for _, obj := range p.TypesInfo.Defs { // with the types that functions declare
+			list = append(list, obj)
+		}
+	}
+	return list
 }
 
 // imported collects the packages below p.

@@ -17,7 +17,14 @@ type Program struct {
 	*module.Build
 	Fset     *token.FileSet
 	Packages []*Package // that are instrumented
+	Tests    []*Package // the variants of packages that have their test files
 	Alone    bool       // whether only one package could be loaded
+
+	// Source returns a package that is not instrumented, with the types of its function bodies. It returns
+	// nil for the standard library. WithMethod returns the paths of the packages of the main module
+	// that may declare a method. Both are nil if Alone is set.
+	Source     func(path string) *packages.Package
+	WithMethod func(name string) []string
 
 	reads map[*types.Func]bool // whether all implementations of a method only read
 }
@@ -39,6 +46,32 @@ func (prog *Program) Package(path string) *Package {
 		}
 	}
 	return nil
+}
+
+// source returns a package whose functions can be looked into, or nil.
+func (prog *Program) source(path string) *packages.Package {
+	if p := prog.Package(path); p != nil {
+		return p.Package
+	}
+	if prog.Source == nil {
+		return nil
+	}
+	return prog.Source(path)
+}
+
+// home is like source, for the package or the tests that declare a function.
+func (prog *Program) home(fn *types.Func) *packages.Package {
+	for _, p := range prog.Tests {
+		if p.Types == fn.Pkg() {
+			return p.Package
+		}
+	}
+	return prog.source(fn.Pkg().Path())
+}
+
+// inTestFile reports whether a test file declares a function.
+func (prog *Program) inTestFile(fn *types.Func) bool {
+	return strings.HasSuffix(prog.Fset.PositionFor(fn.Pos(), false).Filename, "_test.go")
 }
 
 // elsewhere reports whether nothing is known of a package because only one was

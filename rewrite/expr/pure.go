@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/tools/go/packages"
+
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
 )
@@ -24,7 +26,7 @@ func (b *Builder) pure(e *annot.Expr, info *types.Info) bool {
 	for call := range gocode.Nodes[*ast.CallExpr](e.Node) {
 		if !r.call(call) {
 			b.Fail(e, call.Pos(), "an annotation only reads: it may call conversions, len, cap, min, max, Load of sync/atomic, "+
-				"and functions of instrumented packages that only read; the clause pure vouches for others",
+				"and functions outside of the standard library that only read; the clause pure vouches for others",
 				"%s is called, which may do more than read", types.ExprString(call.Fun))
 			return false
 		}
@@ -33,7 +35,7 @@ func (b *Builder) pure(e *annot.Expr, info *types.Info) bool {
 }
 
 // reader decides whether code only reads: it looks into the functions that
-// were loaded.
+// the code calls.
 type reader struct {
 	prog *Program
 	info *types.Info
@@ -93,7 +95,7 @@ func (r reader) callee(call *ast.CallExpr) *types.Func {
 	return fn
 }
 
-// function looks into a loaded function.
+// function looks into a function.
 func (r reader) function(fn *types.Func) bool {
 	if slices.Contains(r.busy, fn) {
 		return false // recursion may not end
@@ -152,11 +154,11 @@ func (r reader) notOwn(e ast.Expr) bool {
 	return obj == nil || obj.Pos() < r.own.Pos() || obj.Pos() >= r.own.End()
 }
 
-// declaration finds the syntax of a function that has a body among the loaded packages. It
+// declaration finds the syntax of a function that has a body. It
 // compares full names: another load of the package has other objects.
-func (prog *Program) declaration(fn *types.Func) (*Package, *ast.FuncDecl) {
+func (prog *Program) declaration(fn *types.Func) (*packages.Package, *ast.FuncDecl) {
 	fn = fn.Origin()
-	if p := prog.Package(fn.Pkg().Path()); p != nil {
+	if p := prog.home(fn); p != nil {
 		for _, decl := range gocode.Funcs(p.Syntax...) {
 			obj, ok := p.TypesInfo.Defs[decl.Name].(*types.Func)
 			if ok && obj.Name() == fn.Name() && obj.FullName() == fn.FullName() {

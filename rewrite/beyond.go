@@ -1,0 +1,111 @@
+package rewrite
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+
+	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+// beyond looks at the code that the patterns do not match, so that they do not decide whether an annotation
+// is valid. It loads only what an annotation asks for.
+type beyond struct {
+	ctx    context.Context
+	prog   *program
+	listed []*packages.Package          // the main module; nil until it is asked for
+	typed  map[string]*packages.Package // by path; nil for a package that is never looked into
+	err    error                        // of all loads
+}
+
+// find returns the paths of the packages of the main module that meet a condition.
+func (b *beyond) find(meets func(*packages.Package) bool) (paths []string) {
+	if b.listed == nil && b.err == nil {
+		b.listed, b.err = list(b.ctx, b.prog.Main.Dir, false, []string{"./..."})
+	}
+	for _, p := range b.listed {
+		if meets(p) {
+			paths = append(paths, p.PkgPath)
+		}
+	}
+	return paths
+}
+
+// source implements [expr.Program.Source].
+func (b *beyond) source(path string) *packages.Package {
+	p, known := b.typed[path]
+	if !known {
+		var err error
+		p, err = b.load(path)
+		b.typed[path] = p
+		b.err = errors.Join(b.err, err)
+	}
+	return p
+}
+
+func (b *beyond) load(path string) (*packages.Package, error) {
+	if p := b.prog.checker.byID[path]; p != nil && mayInstrument(p) != nil {
+		return nil, nil
+	}
+	k := newChecker(b.prog.cfg.Compiler, b.prog.cfg.Dir)
+	k.ImportsOnly = true
+	k.fset = b.prog.Fset
+	loaded, err := k.load(b.ctx, []string{path}, false)
+	if err != nil || len(loaded) == 0 || mayInstrument(loaded[0]) != nil {
+		return nil, err
+	}
+	if err := k.check(b.ctx); err != nil {
+		return nil, err
+	}
+	return loaded[0], nil
+}
+
+// withMethod implements [expr.Program.WithMethod].
+func (b *beyond) withMethod(name string) []string {
+	if !b.prog.enforcesChecks() {
+		return nil
+	}
+	method := regexp.MustCompile(fmt.Sprintf(`func\s*\(.*\)\s*%s\(`, name))
+	return b.find(func(p *packages.Package) bool { return anyMatches(p.GoFiles, method) })
+}
+
+// withDirective returns the packages that have a directive, in their test files too.
+func (b *beyond) withDirective(verb annot.Verb, name string) []string {
+	return b.find(func(p *packages.Package) bool {
+		tests, err := module.Sources(p.Dir, "_test.go")
+		b.err = errors.Join(b.err, err)
+		return slices.ContainsFunc(slices.Concat(p.GoFiles, tests), func(filename string) bool {
+			placed, _ := directivesIn(filename)
+			return slices.ContainsFunc(placed, func(d *annot.Placed) bool { return d.Verb == verb && d.Name == name })
+		})
+	})
+}
+
+// counterparts returns the packages that have what an annotation of the plan lacks: the other part of an
+// eventually, or a write to a watched field. A harness has no use for them, as it does not link them.
+func (b *beyond) counterparts() (paths []string) {
+	prog := b.prog
+	if prog.cfg.Harness || !prog.enforcesChecks() {
+		return nil
+	}
+	for _, m := range prog.annotations.implications {
+		for _, verb := range []annot.Verb{annot.Eventually, annot.Fulfill} {
+			if !slices.ContainsFunc(m.parts, func(p implicationPart) bool { return p.Verb == verb }) {
+				paths = append(paths, b.withDirective(verb, m.parts[0].Name)...)
+			}
+		}
+	}
+	for _, w := range prog.watches {
+		if w.writes == 0 {
+			paths = append(paths, b.find(func(p *packages.Package) bool {
+				return p.Imports[w.pkg.PkgPath] != nil && anyMatches(p.GoFiles, w.mention())
+			})...)
+		}
+	}
+	return slices.DeleteFunc(paths, func(path string) bool { return slices.Contains(prog.cfg.checked.selection.roots, path) })
+}

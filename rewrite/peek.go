@@ -1,0 +1,49 @@
+package rewrite
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"os"
+	"regexp"
+	"slices"
+
+	"github.com/ijongo/ijongo/annot"
+)
+
+// These functions look into files that have not been loaded, in order to decide whether to load them.
+// They leave it to the go command to report a file that cannot be read or parsed.
+
+// directivesIn returns the directives of a file, and the faults of the comments that are meant as directives.
+func directivesIn(filename string) ([]*annot.Placed, annot.Errors) {
+	src, err := os.ReadFile(filename)
+	if err != nil || !mentionsUs(src) {
+		return nil, nil
+	}
+	fset := token.NewFileSet()
+	tree, err := parser.ParseFile(fset, filename, src, parser.ParseComments|parser.SkipObjectResolution)
+	if err != nil {
+		return nil, nil
+	}
+	return annot.ParseFile(fset, tree, src)
+}
+
+// hasCheck reports whether a file has a comment that is meant as a check.
+func hasCheck(filename string) bool {
+	placed, faults := directivesIn(filename)
+	return slices.ContainsFunc(placed, (*annot.Placed).IsCheck) || slices.ContainsFunc(faults, func(e *annot.Error) bool { return e.Check })
+}
+
+// declarationsIn returns the syntax of a file, or nil.
+func declarationsIn(filename string) *ast.File {
+	tree, _ := parser.ParseFile(token.NewFileSet(), filename, nil, parser.SkipObjectResolution)
+	return tree
+}
+
+// anyMatches reports whether one of some files has a text.
+func anyMatches(filenames []string, text *regexp.Regexp) bool {
+	return slices.ContainsFunc(filenames, func(name string) bool {
+		src, err := os.ReadFile(name)
+		return err == nil && text.Match(src)
+	})
+}

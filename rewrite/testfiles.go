@@ -1,0 +1,150 @@
+package rewrite
+
+import (
+	"context"
+	"go/ast"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+func isTestFile(name string) bool { return strings.HasSuffix(name, "_test.go") }
+
+// loadsAllTests reports whether the test files of Patterns need types even if nothing annotates them.
+func (c *Config) loadsAllTests() bool { return c.Hook || c.Tests || c.TestFiles }
+
+// annotatedTests returns the packages of test files whose annotations take effect.
+func (prog *program) annotatedTests() []*pkg {
+	if prog.cfg.TestFiles || prog.enforcesChecks() {
+		return prog.tests
+	}
+	return nil
+}
+
+// matchRoots lists the packages of the patterns, and returns the paths of the packages whose tests need
+// types. The other tests may not even compile, which must not keep their package from being instrumented.
+func (prog *program) matchRoots(ctx context.Context, patterns []string) (roots []*packages.Package, tested []string, err error) {
+	listsTests := prog.cfg.loadsAllTests() || prog.cfg.TestImports
+	if roots, err = prog.match(ctx, patterns, listsTests); err != nil {
+		return nil, nil, err
+	}
+	for _, p := range roots {
+		isExpanded := isTestFile(prog.cfg.expanded) && declarationsIn(filepath.Join(p.Dir, prog.cfg.expanded)) != nil
+		if !isTest(p) && (prog.cfg.loadsAllTests() || isExpanded || prog.hasAnnotatedTests(p)) {
+			tested = append(tested, p.PkgPath)
+		}
+	}
+	if !listsTests && len(tested) > 0 {
+		variants, err := prog.match(ctx, tested, true)
+		if err != nil {
+			return nil, nil, err
+		}
+		roots = append(roots, slices.DeleteFunc(variants, func(p *packages.Package) bool { return !isTest(p) })...)
+	}
+	return roots, tested, nil
+}
+
+// hasAnnotatedTests reports whether a comment or a sidecar annotates a test file of p.
+func (prog *program) hasAnnotatedTests(p *packages.Package) bool {
+	if !prog.enforcesChecks() || !p.Module.Main {
+		return false
+	}
+	names, err := module.Sources(p.Dir, "_test.go")
+	if err != nil || prog.annotated(p.PkgPath+"_test") {
+		return true // loading the tests reports the error
+	}
+	return slices.ContainsFunc(names, func(name string) bool {
+		placed, faults := directivesIn(name)
+		return len(placed)+len(faults) > 0 || prog.sidecarsName(p.PkgPath, name)
+	})
+}
+
+// sidecarsName reports whether a sidecar annotates a function or a type in a file of a package.
+func (prog *program) sidecarsName(path, filename string) bool {
+	var names []string
+	for _, s := range prog.sidecars {
+		for _, sp := range s.Packages {
+			if sp.Path != path {
+				continue
+			}
+			for _, a := range sp.Anchors {
+				names = append(names, a.Func)
+			}
+			for _, a := range sp.After {
+				names = append(names, a.Func)
+			}
+			for _, w := range sp.Watches {
+				names = append(names, w.Type)
+			}
+		}
+	}
+	if len(names) == 0 {
+		return false
+	}
+	tree := declarationsIn(filename)
+	return tree != nil && slices.ContainsFunc(names, func(name string) bool { return declares(tree, name) })
+}
+
+// declares reports whether a file has the function or the type of a name.
+func declares(tree *ast.File, name string) bool {
+	for _, spec := range gocode.Specs[*ast.TypeSpec](tree) {
+		if spec.Name.Name == name {
+			return true
+		}
+	}
+	return declOf(tree, name) != nil
+}
+
+// sidecarPackage returns the package that the package line of a sidecar names, or nil.
+func (prog *program) sidecarPackage(path string) *pkg {
+	for _, p := range slices.Concat(prog.pkgs, prog.annotatedTests()) {
+		if p.PkgPath == path {
+			return p
+		}
+	}
+	return nil
+}
+
+// declaring returns p, or the tests of p if only they declare the function or the type of a name.
+func (prog *program) declaring(p *pkg, name string) *pkg {
+	for _, f := range slices.Concat(p.files, filesOf(prog.annotatedTests())) {
+		if (f.pkg == p || f.pkg.ForTest == p.PkgPath) && declares(f.ast, name) {
+			return f.pkg
+		}
+	}
+	return p
+}
+
+// planTestFiles plans the annotations of test files. A file without any leaves no trace in the manifest,
+// whose hash tells whether stored coverage is of the same program.
+func (prog *program) planTestFiles() (errs annot.Errors) {
+	for _, f := range filesOf(prog.annotatedTests()) {
+		placed, faults := annot.ParseFile(prog.Fset, f.ast, f.Src)
+		if prog.cfg.TestFiles || len(placed)+len(faults) > 0 {
+			errs = append(errs, prog.planFile(f)...)
+		}
+	}
+	return errs
+}
+
+// loadedTestsOf reports whether the tests of p are a part of this build.
+func (prog *program) loadedTestsOf(p *pkg) bool {
+	return slices.Contains(prog.cfg.checked.selection.tested, p.PkgPath)
+}
+
+// lacksCluster reports whether p has the test files of a binary that cannot run a cluster.
+func (prog *program) lacksCluster(p *pkg) bool {
+	var binary []*packages.Package
+	for _, q := range prog.tests {
+		if q.ForTest == p.ForTest {
+			binary = append(binary, q.Package.Package)
+		}
+	}
+	return len(binary) > 0 && !slices.ContainsFunc(slices.Collect(packages.Postorder(binary)), isHarness)
+}
