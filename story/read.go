@@ -1,9 +1,12 @@
 package story
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // A reader makes rows of lines.
@@ -27,13 +30,15 @@ func (r *reader) line(line string) {
 		return
 	}
 	if m := eventLine.FindStringSubmatch(line); m != nil {
-		if r.begin(m[1]); r.all {
-			r.add(Begin, -1, strings.TrimSpace(line))
-		}
+		r.begin(m[1])
+		r.name(m[2], m[3])
+		r.add(Begin, -1, strings.TrimSpace(line))
 		return
 	}
 	text := strings.TrimSpace(line)
-	if m := messageLine.FindStringSubmatch(text); m != nil {
+	if strings.HasPrefix(line, wire.Continued) {
+		r.add(Note, -1, text).continues = true
+	} else if m := messageLine.FindStringSubmatch(text); m != nil {
 		kind := Message
 		if m[1] != "" {
 			kind = Lost
@@ -52,6 +57,36 @@ func (r *reader) line(line string) {
 
 // begin begins an event.
 func (r *reader) begin(number string) { r.event, _ = strconv.Atoi(number) }
+
+// name records the kind of the current event, and its bytes in hexadecimal. The quiet phase has no bytes.
+func (r *reader) name(kind, bytes string) {
+	if bytes == "" {
+		kind = quietPhase
+	}
+	var arguments []string
+	for i, digits := range strings.Fields(bytes) {
+		if n, err := strconv.ParseUint(digits, 16, 8); err == nil && n != 0 {
+			arguments = append(arguments, fmt.Sprintf("%c=%d", 'A'+i, n))
+		}
+	}
+	if r.events == nil {
+		r.events = map[int]event{}
+	}
+	r.events[r.event] = event{kind, strings.Join(arguments, " ")}
+}
+
+// dropBeginnings removes the row Begin of each event whose next row says what it does.
+func (r *reader) dropBeginnings() {
+	var kept []Row
+	for _, row := range r.Rows {
+		follows := len(kept) > 0 && kept[len(kept)-1].Kind == Begin
+		if follows && row.Kind != Begin && row.Kind != Violated {
+			kept = kept[:len(kept)-1]
+		}
+		kept = append(kept, row)
+	}
+	r.Rows = kept
+}
 
 // timed reads a line of a simulated cluster, from a failure that was stored without records.
 func (r *reader) timed(machine int, to, text string) {
@@ -84,10 +119,15 @@ func (r *reader) belief(machine int, now string) {
 		r.add(Belief, machine, now)
 		return
 	}
-	known := strings.Split(r.believes[machine], ", ")
-	changed := slices.DeleteFunc(strings.Split(now, ", "), func(part string) bool { return slices.Contains(known, part) })
-	r.believes[machine] = now
-	if len(changed) > 0 {
-		r.add(Belief, machine, strings.Join(changed, ", "))
+	if text := changed(r.believes[machine], now); text != "" {
+		r.add(Belief, machine, text).state = now
 	}
+	r.believes[machine] = now
+}
+
+// changed returns the parts of a state that the state before lacks.
+func changed(before, now string) string {
+	known := strings.Split(before, ", ")
+	parts := slices.DeleteFunc(strings.Split(now, ", "), func(part string) bool { return slices.Contains(known, part) })
+	return strings.Join(parts, ", ")
 }

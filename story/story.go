@@ -13,7 +13,16 @@ import (
 type Story struct {
 	Machines []string
 	Rows     []Row
+	events   map[int]event // of a library, by their numbers
 }
+
+// An event is what the line of an event says.
+type event struct {
+	kind      string
+	arguments string // the nonzero bytes, as in "A=2 C=15"
+}
+
+const quietPhase = "quiet phase"
 
 // A Row is one thing that happens.
 type Row struct {
@@ -25,6 +34,9 @@ type Row struct {
 	again   int    // rows that are left out here because they come again
 	hash    uint32 // of the bytes of a message
 	vital   bool   // no brief story leaves it out
+
+	state     string // all that the machine believes after a Belief
+	continues bool   // it is a further line of the row before
 }
 
 // Kind is what happens in a row.
@@ -40,15 +52,14 @@ const (
 	Lost                 // one never does
 	Violated             // the check that does not hold
 
-	// Only [ReadAll] has these:
-	Begin      // an event begins
-	Annotation // an annotation has a new value
+	Begin      // an event begins; [Read] has this only for an event without other rows
+	Annotation // an annotation has a new value; only [ReadAll] has this
 )
 
 var (
 	annotation  = regexp.MustCompile(`^(?:[0-9.]+ \S+\| )? {4}ijon `)
 	lastLine    = regexp.MustCompile(`^[0-9.]+ end of run [0-9a-f]+$`)
-	eventLine   = regexp.MustCompile(`^ {0,3}([0-9]+) (?:quiet phase|.*(?: [0-9a-f]{2}){3})$`)
+	eventLine   = regexp.MustCompile(`^ {0,3}([0-9]+) (?:quiet phase|(.*)((?: [0-9a-f]{2}){3}))$`)
 	messageLine = regexp.MustCompile(`^(lost )?(\w+)->(\w+) (.*)$`)
 	nodeLine    = regexp.MustCompile(`^node (\w+)(:?) (.*)$`)
 	logLine     = regexp.MustCompile(`^(\w+)\| (.*)$`)
@@ -69,8 +80,13 @@ func Read(timeline []string) *Story {
 		}
 	}
 	if len(r.believes) > 0 { // the harness says the same in its own words
-		r.Rows = slices.DeleteFunc(r.Rows, func(row Row) bool { return row.Kind == Log })
+		printed := false
+		r.Rows = slices.DeleteFunc(r.Rows, func(row Row) bool {
+			printed = row.Kind == Log || printed && row.continues
+			return printed
+		})
 	}
+	r.dropBeginnings()
 	return r.Story
 }
 

@@ -10,14 +10,22 @@ import (
 
 func (r sections) failure(d *doc.Document) {
 	d.Line("%s: %s", r.Test, r.Headline())
-	d.Quote(r.Message())
+	if r.Cluster {
+		d.Quote(r.Message())
+	} else {
+		d.Quote(WithoutKey(r.Key, r.Text))
+	}
 }
 
 // briefFailure has the message without what the headline says, and with the source at the top of its first stack.
 func (r sections) briefFailure(d *doc.Document) {
 	d.Line("%s: %.300s", r.Test, r.Headline())
 	s := r.Symptom()
-	d.Code(doc.AtMost(6+3*d.Detail, r.withSource(symptom.Lines(s.Detail(), 3+d.Detail)))...)
+	detail := s.Detail()
+	if !r.Cluster {
+		detail = WithoutKey(r.Key, detail)
+	}
+	d.Code(doc.AtMost(6+3*d.Detail, r.withSource(symptom.Lines(detail, 3+d.Detail)))...)
 	for _, l := range s.Circumstances(2 + d.Detail/2) {
 		d.Code(doc.F("%.300s", l.Text))
 	}

@@ -12,7 +12,7 @@ type sections struct{ *explain.Report }
 func Screen(report *explain.Report, more string) string {
 	r := sections{report}
 	if !r.Cluster {
-		return doc.Screen(r.join(r.briefFailure, r.end, r.conclusion), more)
+		return doc.Screen(r.join(r.briefFailure, r.events, r.conclusion), more)
 	}
 	return doc.Screen(r.join(r.briefFailure, r.briefCause, r.waits, r.value, r.suspects, r.steps), more)
 }

@@ -82,6 +82,9 @@ func Draw(d *doc.Document, told *story.Story, margin func(event int) string) {
 // margin is what stands beside an event: its number, and how many of the schedules fail that
 // begin like this one.
 func (r sections) margin(event int) string {
+	if event >= 0 && len(r.Chances) == 0 && !r.Cluster {
+		return fmt.Sprintf("%10d  ", event)
+	}
 	if event < 0 || len(r.Chances) == 0 {
 		return strings.Repeat(" ", 12)
 	}
@@ -91,11 +94,16 @@ func (r sections) margin(event int) string {
 // diagram draws the run, with the chance of failure beside each event.
 func (r sections) diagram(whole bool) doc.Report {
 	return func(d *doc.Document) {
-		told := story.Of(r.Records, r.Timeline)
-		if !whole {
-			told = told.Brief(FirstRows, LastRows)
+		switch {
+		case r.Cluster && whole:
+			Draw(d, story.Of(r.Records, r.Timeline), r.margin)
+		case r.Cluster:
+			Draw(d, story.Of(r.Records, r.Timeline).Brief(FirstRows, LastRows), r.margin)
+		case whole:
+			DrawEvents(d, r.Timeline, 0, r.margin)
+		default:
+			DrawEvents(d, r.Timeline, longHeight, r.margin)
 		}
-		Draw(d, told, r.margin)
 		if len(r.Chances) > 0 {
 			d.Line("")
 			d.List(r.Odds()...)
@@ -103,27 +111,14 @@ func (r sections) diagram(whole bool) doc.Report {
 	}
 }
 
-// end draws the last rows of a library's run.
-func (r sections) end(d *doc.Document) {
-	told := story.Of(nil, r.Timeline).Brief(FirstRows, LastRows)
-	if left := len(told.Rows) - 6 - 4*d.Detail; left > 0 {
-		d.Line("The end of the run:")
-		told.Rows = told.Rows[left:]
-	}
-	if len(told.Rows) > 0 {
-		Draw(d, told, r.margin)
-	}
-}
-
-// keyLines has the key lines of a cluster's timeline, or the end of a library's diagram.
+// keyLines has the key lines of a cluster's timeline, or a library's diagram.
 func (r sections) keyLines(d *doc.Document) {
 	lines := slices.DeleteFunc(r.Lines(r.Evidence()), func(l explain.Line) bool { return !l.Key })
 	told := story.Of(r.Records, r.Timeline)
 	switch {
 	case len(r.Records) == 0 && len(told.Rows) > 0:
 		d.Heading(2, "The lines that matter")
-		told.Rows = told.Rows[max(0, len(told.Rows)-explain.KeyLines):]
-		Draw(d, told, r.margin)
+		DrawEvents(d, r.Timeline, explain.KeyLines, r.margin)
 		r.conclusion(d)
 	case len(lines) > 0:
 		d.Heading(2, "The lines that matter")

@@ -1,0 +1,195 @@
+package story
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"github.com/ijongo/ijongo/internal/base/quote"
+)
+
+// Widths in a diagram, in columns of a terminal.
+const (
+	diagramWidth = 120
+	widestKind   = 20
+	leastLabel   = 40 // lanes that leave less for the labels are not drawn
+)
+
+// Diagram draws the run of a library in 120 columns, with the kind of each event beside its margin.
+// The margin is as for [Story.Write]. The violation is left out, since a report states it first.
+//
+// If height is positive, the diagram has at most that many lines below the names of the machines:
+// long labels are cut, and adjacent rows are folded into a line that counts them. A long quiet
+// phase is then always folded.
+func (s *Story) Diagram(height int, margin func(event int) string) string {
+	lines := s.lines()
+	if len(lines) == 0 {
+		return ""
+	}
+	d := s.newDrawing(margin)
+	folds := s.fold(lines, height)
+	body := d.draw(folds, true)
+	if height > 0 && len(body) > height {
+		body = d.draw(folds, false)
+	}
+	var b strings.Builder
+	if len(d.lanes.at) > 0 {
+		fmt.Fprintln(&b, strings.TrimRight(d.blank+d.lanes.names, " "))
+	}
+	for _, text := range body {
+		fmt.Fprintln(&b, strings.TrimRight(text, " "))
+	}
+	return b.String()
+}
+
+// A drawing has the columns of a diagram: margin, kind of event, lanes and label.
+type drawing struct {
+	*Story
+	margin     func(event int) string
+	blank      string // as wide as margin and kind
+	lanes      *lanes
+	labelWidth int
+	shown      map[int]string // the last state that is drawn of each machine
+}
+
+func (s *Story) newDrawing(margin func(event int) string) *drawing {
+	d := &drawing{Story: s, margin: margin, lanes: newLanes(s.Machines)}
+	left := width(margin(-1))
+	for number := range s.events {
+		left = max(left, width(d.beside(number))+2)
+	}
+	d.blank = strings.Repeat(" ", left)
+	if left+len(d.lanes.names)+leastLabel > diagramWidth {
+		d.lanes = newLanes(nil)
+	}
+	d.labelWidth = max(diagramWidth-left-len(d.lanes.names), leastLabel)
+	return d
+}
+
+func (d *drawing) beside(event int) string {
+	return d.margin(event) + cut(quote.Line(d.events[event].kind), widestKind)
+}
+
+// draw returns a line for each fold. If wrap is set, a long label continues on further lines.
+func (d *drawing) draw(folds []fold, wrap bool) (text []string) {
+	d.shown = map[int]string{}
+	idle := d.lanes.draw(&Row{})
+	last := -1
+	for _, f := range folds {
+		var left string
+		if !f.spansEvents() && f.event() != last {
+			last = f.event()
+			left = d.beside(last)
+		}
+		left += d.blank[width(left):]
+
+		lanes := idle
+		what := d.summary(f)
+		subject := -1
+		if row, alike := f.drawn(); alike && len(d.lanes.at) > 0 {
+			lanes = d.lanes.draw(&row)
+			subject = row.subject()
+		} else if alike {
+			what = d.address(row) + what
+		}
+		parts := d.label(quote.Line(what), quote.Line(d.changes(f, subject)), wrap)
+		text = append(text, left+lanes+parts[0])
+		for _, part := range parts[1:] {
+			text = append(text, d.blank+idle+hanging+part)
+		}
+	}
+	return text
+}
+
+// address names the machines of a row, for a diagram without lanes.
+func (d *drawing) address(row Row) string {
+	switch {
+	case row.Kind == Message:
+		return d.Machines[row.Machine] + "->" + d.Machines[row.To] + " "
+	case row.Kind == Lost:
+		return "lost " + d.Machines[row.Machine] + "->" + d.Machines[row.To] + " "
+	case row.Kind == Belief || row.Machine < 0:
+		return ""
+	}
+	return "node " + d.Machines[row.Machine] + " "
+}
+
+// changes returns how a fold has changed the states. It names each machine but the subject, at
+// which the lanes already point.
+func (d *drawing) changes(f fold, subject int) string {
+	states := map[int]string{}
+	for _, l := range f {
+		if l.state != "" {
+			states[l.subject()] = l.state
+		}
+	}
+	var all []string
+	for machine, name := range d.Machines {
+		state := cmp.Or(states[machine], d.shown[machine])
+		switch text := changed(d.shown[machine], state); {
+		case text == "":
+		case machine == subject:
+			all = append(all, text)
+		default:
+			all = append(all, name+": "+text)
+		}
+		d.shown[machine] = state
+	}
+	return strings.Join(all, "; ")
+}
+
+const (
+	leadsTo = " ⇒ "
+	hanging = "  " // the indentation of a label's further lines
+)
+
+// label returns the lines that say what happens and what it changes. If the label is cut, the
+// changes keep up to two thirds of the room.
+func (d *drawing) label(what, changes string, wrap bool) (lines []string) {
+	if what != "" && changes != "" {
+		changes = leadsTo + changes
+	}
+	room := d.labelWidth
+	if !wrap {
+		return []string{cut(cut(what, max(room-width(changes), room/3))+changes, room)}
+	}
+	text := what + changes
+	for width(text) > room {
+		first := prefix(text, room)
+		if space := strings.LastIndexByte(first, ' '); space > len(first)/2 {
+			first = first[:space]
+		}
+		lines = append(lines, first)
+		text = strings.TrimLeft(text[len(first):], " ")
+		room = d.labelWidth - len(hanging)
+	}
+	return append(lines, text)
+}
+
+// width returns the columns that a text takes. A combining character counts as one, because not
+// every terminal combines it.
+func width(text string) int { return max(ansi.StringWidth(text), utf8.RuneCountInString(text)) }
+
+// prefix returns as much of a text as fits into n columns.
+func prefix(text string, n int) string {
+	end := 0
+	for i, r := range text {
+		next := i + utf8.RuneLen(r)
+		if width(text[:next]) > n {
+			break
+		}
+		end = next
+	}
+	return text[:end]
+}
+
+// cut returns a text in n columns, with an ellipsis if it needs more.
+func cut(text string, n int) string {
+	if width(text) <= n {
+		return text
+	}
+	return prefix(text, n-1) + "…"
+}

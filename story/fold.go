@@ -1,0 +1,240 @@
+package story
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/plural"
+)
+
+// A line is a row, with the state in which the row leaves its machine.
+type line struct {
+	Row
+	weight weight
+}
+
+// A weight says how much a line matters. The lightest lines are folded first.
+type weight int
+
+const (
+	routine     weight = iota // a message or an output that changes nothing
+	effective                 // it changes a state
+	significant               // an action, a fault, or a change in the first part of a state, such as the role
+)
+
+// subject returns the machine that a row affects, or -1.
+func (r Row) subject() int {
+	switch r.Kind {
+	case Message:
+		return r.To
+	case Lost:
+		return -1
+	}
+	return r.Machine
+}
+
+// lines returns the rows before the violation. A change of state joins the last row of its event
+// that affects its machine.
+func (s *Story) lines() (lines []line) {
+	roles := map[int]string{}
+	latest := map[int]int{} // the index of the last line of each machine
+	violation := false
+	for _, row := range s.Rows {
+		violation = row.Kind == Violated || violation && row.continues
+		if violation {
+			continue
+		}
+		if row.continues && len(lines) > 0 {
+			lines[len(lines)-1].Text += " " + strings.TrimSpace(strings.TrimPrefix(row.Text, "|"))
+			continue
+		}
+		l := line{row, significant}
+		switch row.Kind {
+		case Message, Log:
+			l.weight = routine
+		case Belief:
+			role, _, _ := strings.Cut(row.state, ", ")
+			if role == roles[row.Machine] {
+				l.weight = effective
+			}
+			roles[row.Machine] = role
+			if i, ok := latest[row.Machine]; ok && lines[i].Event == row.Event && lines[i].state == "" {
+				lines[i].state = row.state
+				lines[i].weight = max(lines[i].weight, l.weight)
+				continue
+			}
+			l.Text = ""
+		}
+		latest[row.subject()] = len(lines)
+		lines = append(lines, l)
+	}
+	return lines
+}
+
+// A fold is adjacent lines that are drawn as one.
+type fold []line
+
+func (f fold) event() int        { return f[0].Event }
+func (f fold) spansEvents() bool { return f[len(f)-1].Event != f.event() }
+
+// drawn returns the first row of a fold, and reports whether its lanes stand for all rows.
+func (f fold) drawn() (Row, bool) {
+	first := f[0].Row
+	differs := func(l line) bool { return l.Kind != first.Kind || l.Machine != first.Machine || l.To != first.To }
+	return first, !slices.ContainsFunc(f, differs)
+}
+
+// fold divides the lines into at most height folds, or one for each line if height is not positive.
+// It folds within events before it folds several events, and early lines before late lines.
+func (s *Story) fold(lines []line, height int) (folds []fold) {
+	from, to := s.quietRoutine(lines)
+	var starts []int // of the folds after the first
+	for i := 1; i < len(lines); i++ {
+		if height <= 0 || i <= from || i >= to {
+			starts = append(starts, i)
+		}
+	}
+	if height > 0 && len(starts) >= height {
+		slices.SortStableFunc(starts, func(i, j int) int { return cmp.Compare(cost(lines, i), cost(lines, j)) })
+		starts = starts[len(starts)-height+1:]
+		slices.Sort(starts)
+	}
+	start := 0
+	for _, end := range append(starts, len(lines)) {
+		folds = append(folds, lines[start:end])
+		start = end
+	}
+	return folds
+}
+
+// cost returns how much a reader loses if line i is folded with the line before it.
+func cost(lines []line, i int) weight {
+	const (
+		betweenEvents = 2*significant + 1 // more than any two lines of one event
+		atEnds        = 2 * betweenEvents
+	)
+	a := lines[i-1]
+	b := lines[i]
+	switch {
+	case a.Event == b.Event:
+		return a.weight + b.weight
+	case a.Event < 0 || b.Event == lines[len(lines)-1].Event:
+		return atEnds
+	}
+	return betweenEvents + a.weight + b.weight
+}
+
+// What is drawn of a quiet phase.
+const (
+	shortQuiet = 6 // all of it, up to so many lines
+	quietTail  = 3 // or else its last lines,
+	rarely     = 3 // unless their like occurs more often than this, as heartbeats do
+)
+
+// quietRoutine returns the range of the quiet phase's lines that is always folded.
+func (s *Story) quietRoutine(lines []line) (from, to int) {
+	from = slices.IndexFunc(lines, func(l line) bool { return s.events[l.Event].kind == quietPhase })
+	if from < 0 || len(lines)-from <= shortQuiet {
+		return 0, 0
+	}
+	like := map[string]int{}
+	for _, l := range lines[from:] {
+		like[l.shape()]++
+	}
+	to = len(lines)
+	for to > len(lines)-quietTail && like[lines[to-1].shape()] <= rarely {
+		to--
+	}
+	return from, to
+}
+
+// shape returns the text of a line without its numbers.
+func (l line) shape() string { return number.ReplaceAllString(l.Text, "N") }
+
+// summary says what happens in a fold.
+func (s *Story) summary(f fold) string {
+	switch e := s.events[f.event()]; {
+	case f.spansEvents():
+		return s.eventsOf(f)
+	case len(f) > 1:
+		return s.rowsOf(f)
+	case f[0].Kind == Begin || f[0].Kind == Act && f[0].Text == e.kind: // the kind is beside it
+		return e.arguments
+	}
+	return f[0].Text
+}
+
+// eventsOf counts the events of a fold by their kinds.
+func (s *Story) eventsOf(f fold) string {
+	var kinds []string
+	last := -1
+	for _, l := range f {
+		if l.Event != last {
+			last = l.Event
+			kinds = append(kinds, s.events[last].kind)
+		}
+	}
+	return fmt.Sprintf("events %d to %d: %s", max(f.event(), 0), last, tally(kinds))
+}
+
+// rowsOf lists the rows of a fold within one event. Messages are counted by their first word.
+func (s *Story) rowsOf(f fold) string {
+	var messages, others []string
+	_, alike := f.drawn()
+	for _, l := range f {
+		word, _, _ := strings.Cut(l.Text, " ")
+		switch {
+		case l.Kind == Message:
+			messages = append(messages, word)
+		case l.Kind == Lost:
+			messages = append(messages, "lost "+word)
+		case l.Text == "":
+		case l.Machine >= 0 && !alike:
+			others = append(others, "node "+s.Machines[l.Machine]+" "+l.Text)
+		default:
+			others = append(others, l.Text)
+		}
+	}
+	var parts []string
+	if len(messages) > 0 {
+		parts = append(parts, plural.Of(len(messages), "message")+": "+tally(messages))
+	}
+	if len(others) > 0 {
+		parts = append(parts, tally(others))
+	}
+	return strings.Join(parts, "; ")
+}
+
+// mostTallied is how many distinct texts a fold lists.
+const mostTallied = 6
+
+// tally lists the most frequent texts in the order of their first occurrence, as in "tick, deliver ×3".
+func tally(texts []string) string {
+	counts := map[string]int{}
+	var distinct []string
+	for _, text := range texts {
+		if counts[text]++; counts[text] == 1 {
+			distinct = append(distinct, text)
+		}
+	}
+	frequent := slices.SortedStableFunc(slices.Values(distinct), func(a, b string) int { return counts[b] - counts[a] })
+	frequent = frequent[:min(len(frequent), mostTallied)]
+	var items []string
+	rest := 0
+	for _, text := range distinct {
+		switch n := counts[text]; {
+		case !slices.Contains(frequent, text):
+			rest += n
+		case n > 1:
+			items = append(items, fmt.Sprintf("%s ×%d", text, n))
+		default:
+			items = append(items, text)
+		}
+	}
+	if rest > 0 {
+		items = append(items, fmt.Sprintf("and %d more", rest))
+	}
+	return strings.Join(items, ", ")
+}
