@@ -21,10 +21,11 @@ import (
 // Compiler returns the context and the flags with which go commands compile for the package. Those
 // that use them share one compilation of each dependency. Logf may be nil.
 func (p *Package) Compiler(ctx context.Context, logf func(string, ...any)) (context.Context, rewrite.Compiler, error) {
-	ctx, c := p.context(ctx), rewrite.Compiler{Progress: logf, ImportsOnly: true}
+	ctx, c := p.context(ctx), rewrite.Compiler{ImportsOnly: true}
 	if !p.Simulated {
 		return ctx, c, nil
 	}
+	c.Progress = logf // servers and the simulated standard library take minutes, unlike a library
 	overlay, env, err := simulator.Prepare(ctx, p.Dir)
 	c.Flags = []string{"-overlay=" + overlay}
 	// Without -trimpath the directory of the copy is in the key of the build cache. The standard

@@ -104,9 +104,10 @@ func (f *fuzzFlags) run(ctx context.Context, s *fuzzing.Search, stdout, stderr i
 			AtOnce: c.KeepGoing && !f.ui && !f.markdown, Unshrunk: c.Unminimized, Unpublished: c.NoScenarios, InTurn: f.inTurn,
 		},
 		stdout: stdout, stderr: stderr, json: f.json, comment: f.markdown, why: f.why,
+		terse: !t.Package.Simulated && !f.json && !f.markdown, keepGoing: c.KeepGoing,
 		printed: map[string]*campaign.Failure{}, pace: progress{w: stderr},
 	}
-	c.Progress, c.Suspected, c.Failed, c.Minimized, c.Updated = out.progress, out.Suspected, out.failed, out.minimized, out.updated
+	c.Progress, c.Suspected, c.Failed, c.Minimized, c.Updated = out.progress, out.suspected, out.failed, out.minimized, out.updated
 	out.start(c, manifest)
 	if member != nil {
 		return f.shard.runCampaign(ctx, member, *c, out)

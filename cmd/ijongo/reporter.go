@@ -22,6 +22,9 @@ type reporter struct {
 	json           bool
 	comment        bool                         // print Markdown at the end
 	why            bool                         // print at the end which annotations helped
+	terse          bool                         // a library is searched: print a failure once, and then no account
+	keepGoing      bool                         // the search goes on after a failure
+	shrinking      bool                         // the log has said that the search only shrinks a failure from now on
 	printed        map[string]*campaign.Failure // the failures that were printed at once, by name
 	last, shown    campaign.Progress
 	pace           progress
@@ -46,10 +49,15 @@ func (o *reporter) start(c *campaign.Config, m *rewrite.Manifest) {
 }
 
 func (o *reporter) progress(p campaign.Progress) {
-	if o.json {
+	switch {
+	case o.json:
 		o.line("progress", p)
-	} else if o.pace.show(p.Elapsed, p.String()) {
+	case o.shrinking && !isTerminal(o.stderr): // in a log these lines would stay above the failure
+	case o.pace.show(p.Elapsed, p.String()):
 		o.shown = p
+		if !o.keepGoing {
+			o.ProgressLines++
+		}
 	}
 	o.last = p
 	o.Watch(p)
@@ -71,7 +79,18 @@ func (o *reporter) updated(f *campaign.Failure) {
 	}
 }
 
+func (o *reporter) suspected(f *campaign.Failure) {
+	if !o.terse {
+		o.Suspected(f)
+	}
+}
+
 func (o *reporter) failed(f *campaign.Failure) {
+	if o.terse {
+		o.Shrinking(f)
+		o.shrinking = !o.keepGoing
+		return
+	}
 	if preview := o.Failed(f); o.json {
 		o.failure("found", f)
 	} else {
@@ -118,10 +137,18 @@ func (o *reporter) result(r *campaign.Result) error {
 		text, err := o.Comment(r)
 		return cmp.Or(err, write(o.stdout, text))
 	}
-	o.Notes(r)
-	fmt.Fprint(o.stderr, o.Account(r))
+	onlyFailures := o.terse && len(r.Found) > 0
+	if onlyFailures {
+		o.FailureNotes(*r)
+	} else {
+		o.Notes(r)
+		fmt.Fprint(o.stderr, o.Account(r))
+	}
 	if !o.AtOnce { // after the account, so that a failure is what remains on the screen
 		o.show(r.Found...)
+	}
+	if onlyFailures {
+		fmt.Fprint(o.stdout, o.AccountCommand(r))
 	}
 	lines, err := o.Differences(r)
 	return cmp.Or(err, write(o.stdout, asLines(lines)))

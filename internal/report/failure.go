@@ -54,17 +54,20 @@ func scenarioOf(f *campaign.Failure) *scenario.Scenario {
 // inputFailure reports a failure that is known by its bytes.
 func (o *Search) inputFailure(d *doc.Document, f *campaign.Failure) {
 	d.Line("--- FAIL: %s: %s", o.Target.Name, f.Key)
-	d.Quote(f.Text)
+	d.Quote(explanation.WithoutKey(f.Key, f.Text))
 	d.Gap()
 	d.Sources = o.Sources
 	what, file := "input", fileOf(f)
 	if f.Events {
 		what = "schedule"
+		o.drawEvents(d, f)
 	}
 	d.Field(what, "%s, %d before shrinking", f.Length(), f.Found)
 	flakiness(d, f)
 	o.remarks(d, f)
-	d.Field("file", "%s", near(file))
+	if !f.Events { // the report of a schedule needs the room, and has the file in two commands
+		d.Field("file", "%s", near(file))
+	}
 	if f.GoFile != "" && o.plain(f) {
 		d.Field("go test", "%s", o.goTest(f, goTest(o.Target.Package.Dir)))
 	}
@@ -132,6 +135,10 @@ func (o *Search) postedFailure(d *doc.Document, f *campaign.Failure) error {
 	causeRemarks(d, f)
 	if len(f.Timeline) > 0 {
 		d.Folded("What happens, in "+f.Length(), func() {
+			if f.Scenario == "" {
+				explanation.DrawEvents(d, f.Timeline, doc.ScreenLines, eventNumber)
+				return
+			}
 			explanation.Draw(d, story.Of(f.Records, f.Timeline).Brief(explanation.FirstRows, explanation.LastRows), func(int) string { return "" })
 		})
 	}

@@ -34,6 +34,8 @@ type Search struct {
 	Unpublished bool // scenarios stay out of testdata
 	InTurn      bool // a summary of several campaigns follows
 
+	ProgressLines int // how many lines of progress the log has
+
 	warned bool // the log has said that the code is not deterministic
 }
 

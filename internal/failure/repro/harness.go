@@ -47,8 +47,21 @@ func (h Harness) Trace(ctx context.Context, input []byte) (wire.Outcome, error) 
 		}
 		return Fatal(p.Fault)
 	})
-	o.Timeline, o.Events = survived.Timeline, uint32(n)
+	o.Timeline = h.untilDeath(survived.Timeline, input, n)
+	o.Events = uint32(n)
 	return o, err
+}
+
+// untilDeath turns the timeline of the first n events of input into that of the fatal run, in which event n
+// takes the place of the quiet phase. The lines are those of package sim; any other timeline stays as it is.
+func (h Harness) untilDeath(timeline []string, input []byte, n int) []string {
+	quiet := slices.Index(timeline, fmt.Sprintf("%4d quiet phase", n))
+	if quiet < 0 || n == h.events(input) || len(h.Kinds) == 0 {
+		return timeline
+	}
+	record := h.prefix(input, n+1)[h.Header+n*h.Record:]
+	kind := h.Kinds[int(record[0])%len(h.Kinds)]
+	return append(timeline[:quiet], fmt.Sprintf("%4d %s % x", n, kind.Name, record[1:]))
 }
 
 // Read asks a cluster for the scenario of an input, and for its settings and machines. That takes no run, so a hang
