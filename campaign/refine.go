@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -162,6 +163,7 @@ func (r *refiner) refine(ctx, limited context.Context, w refinement) (c *cause.C
 		skip bool
 	}{
 		{shrinking, r.shrink, asFound || f.shrunk},
+		{ctx, func(ctx context.Context, _ refinement) error { return r.rateShrunk(ctx, f, &found) }, r.desc.IsCluster()},
 		{ctx, func(ctx context.Context, _ refinement) error { return r.verify(ctx, f, &found) }, false},
 		{bounded, r.measure, asFound},
 		{bounded, r.rateUnfinished, asFound},
@@ -237,7 +239,7 @@ func (r *refiner) shrink(ctx context.Context, f refinement) error {
 	var unsaved, unchecked error
 	saved := time.Now()
 	smaller, err := repro.Shrink(ctx, r.harness(), f.lab, f.Input, repro.Goal{
-		Fault: f.Fault, Tries: f.tries(),
+		Fault: f.Fault, Flaky: f.Flaky(),
 		Admits: func(s *scenario.Scenario) bool {
 			own, err := f.keepsItsWay(s)
 			unchecked = cmp.Or(unchecked, err)
@@ -266,6 +268,26 @@ func (f refinement) keepsItsWay(s *scenario.Scenario) (bool, error) {
 		return true, nil
 	}
 	return cause.Reaches(f.lab, s, *f.reaches)
+}
+
+// rateShrunk gives a failure the rate of its shrunk input. If that input never fails in a new process, the
+// failure stays as it was found.
+func (r *refiner) rateShrunk(ctx context.Context, f, found *Failure) error {
+	if bytes.Equal(f.Input, found.Input) {
+		return nil
+	}
+	r.runner.Fresh()
+	rate, err := r.harness().Rate(ctx, f.Input, f.Runs, f.Same())
+	if err != nil {
+		return err
+	}
+	f.Hits = rate.Hits
+	f.Runs = rate.Runs
+	if rate.Hits == 0 {
+		r.Logf("the shrunk input of %q does not fail in a new process; it stays as it was found", f.Key)
+		*f = *found
+	}
+	return nil
 }
 
 // verify records the timeline. A scenario may have been shrunk in branches of snapshots:

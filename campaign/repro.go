@@ -22,14 +22,14 @@ func Replay(ctx context.Context, r *Runner, input []byte, d *wire.Description) (
 
 // Minimize looks for a smaller input that fails as f does ([Failure.Same]), and with a text that
 // counts, unless counts is nil. It sets the text of f to that of the result. If the failure is
-// flaky, each candidate runs several times, so many that an equally flaky candidate is missed once
-// in twenty times. The result of a cluster is the text of a scenario. It reports each smaller size to shrunk.
+// flaky, the result fails about as often as the input.
+// The result of a cluster is the text of a scenario. It reports each smaller size to shrunk.
 // When ctx ends, Minimize returns its error and the smallest input so far.
 func Minimize(ctx context.Context, r *Runner, f *Failure, d *wire.Description, counts func(text string) bool, shrunk func(size int)) ([]byte, error) {
 	if !f.Shrinks() {
 		return f.Input, nil
 	}
-	smaller, err := repro.Shrink(ctx, r.harness(d), lab.New(ctx, r, f.counting(counts)), f.Input, repro.Goal{Fault: f.Fault, Tries: f.tries(), Progress: shrunk})
+	smaller, err := repro.Shrink(ctx, r.harness(d), lab.New(ctx, r, f.counting(counts)), f.Input, repro.Goal{Fault: f.Fault, Flaky: f.Flaky(), Progress: shrunk})
 	f.reword(smaller.Text)
 	return smaller.Input, err
 }
@@ -41,7 +41,14 @@ func (f *Failure) counting(counts func(text string) bool) func(wire.Outcome) boo
 	return func(o wire.Outcome) bool { return same(o) && (counts == nil || counts(o.Text)) }
 }
 
-func (f *Failure) tries() int { return lab.Rate{Hits: f.Hits, Runs: f.Runs}.Tries() }
+// tries returns how often to run the input in order to see it fail. The runs of a cluster are costly,
+// so its failure may be missed once in twenty times.
+func (f *Failure) tries() int {
+	if f.Steps {
+		return lab.Enough(float64(f.Hits)/float64(f.Runs), 0.05)
+	}
+	return lab.Rate{Hits: f.Hits, Runs: f.Runs}.Tries()
+}
 
 // Others is how many other inputs are worth their time to judge one.
 func Others(d *wire.Description) int { return repro.Others(d) }

@@ -59,7 +59,19 @@ func (in *Input) Shrink(ctx context.Context, w Watcher) (repro.Shrunk, error) {
 			w.Status(repro.Status{Size: size, Runs: runs, Doing: "leaving out parts"})
 		}
 	})
+	if err == nil {
+		err = in.logFlakiness(ctx, smaller, f)
+	}
 	return repro.Shrunk{Input: smaller}, in.ended(ctx, all.First, f.Text, err)
+}
+
+// logFlakiness says how often a shrunk input has a failure, unless it always has.
+func (in *Input) logFlakiness(ctx context.Context, input []byte, f *campaign.Failure) error {
+	rate, err := in.Rate(ctx, input, flakyRuns, f.Same())
+	if err == nil && rate.Hits < rate.Runs {
+		in.Target.Logf("the result fails in %d of %d runs", rate.Hits, rate.Runs)
+	}
+	return err
 }
 
 func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (repro.Shrunk, error) {

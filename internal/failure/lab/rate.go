@@ -30,8 +30,30 @@ func Wilson(p, n, z float64) (low, high float64) {
 	return (middle - half) / (1 + z*z/n), (middle + half) / (1 + z*z/n)
 }
 
-// Tries returns how often to repeat a flaky input so that its failure is missed only once in twenty times.
-func (r Rate) Tries() int { return Enough(float64(r.Hits)/float64(r.Runs), 0.05) }
+// Tries returns how often to repeat an input so that its failure is missed only once in a thousand times.
+// That is once if it has failed in all runs, or in none.
+func (r Rate) Tries() int {
+	if r.Hits == r.Runs || r.Hits == 0 {
+		return 1
+	}
+	return Enough(r.Least(), 0.001)
+}
+
+// Keeps reports whether the runs so far fail as often as those of a baseline, and whether they are enough
+// to tell. It is Wald's sequential test against three quarters of the baseline's rate. A shrinker tries
+// many candidates, so the test accepts the lower rate only once in a thousand times.
+func (r Rate) Keeps(baseline Rate) (keeps, decided bool) {
+	const (
+		wronglyKept    = 0.001
+		wronglyRefused = 0.1
+		mostRuns       = 1000
+	)
+	high := float64(baseline.Hits) / float64(baseline.Runs+1) // below 1, so that a pass is not impossible
+	low := high * 3 / 4
+	evidence := float64(r.Hits)*math.Log(high/low) + float64(r.Runs-r.Hits)*math.Log((1-high)/(1-low))
+	decided = evidence >= -math.Log(wronglyKept) || evidence <= math.Log(wronglyRefused) || r.Runs >= mostRuns
+	return evidence > 0, decided
+}
 
 // Enough returns the least number of runs that all pass with a probability below miss, if each
 // fails with the probability p. For a p of 0 that is math.MaxInt.

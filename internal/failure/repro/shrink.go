@@ -1,23 +1,14 @@
 package repro
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"fmt"
 	"runtime"
 
 	"github.com/ijongo/ijongo/internal/failure/lab"
-	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
-)
-
-// These constants limit the runs that shrink a byte input. Shrinking gets as many again if they have halved
-// the input.
-const (
-	shrinkRuns      = 20000
-	shrinkFatalRuns = 1000 // if failing runs end the process
 )
 
 // Lanes returns how many processes share the branches of a cluster. Each plays a shared prefix
@@ -29,7 +20,7 @@ type Goal struct {
 	Admits func(*scenario.Scenario) bool // reports whether a failing candidate may be a result; nil admits all
 
 	Fault wire.Fault
-	Tries int // runs of a byte input before it counts as passing; see [lab.Rate.Tries]
+	Flaky bool // some runs of a byte input have passed
 
 	Lanes int // how many candidates of a scenario run at a time; 0 is [Lanes]
 
@@ -117,44 +108,4 @@ func (m *minimizer) publish(s Shrunk) {
 	if m.Better != nil {
 		m.Better(s)
 	}
-}
-
-// bytes tries smaller and smaller byte inputs.
-func (m *minimizer) bytes(ctx context.Context) (err error) {
-	m.lab.Doing = "leaving out parts"
-	smaller, runs := m.best.Input, shrinkRuns
-	if Fatal(m.Fault) {
-		runs = shrinkFatalRuns
-	}
-	for {
-		before, left := len(smaller), runs/m.Tries
-		smaller = fuzz.Minimize(smaller, m.Declared(), left, func(input []byte) (fails bool) {
-			left--
-			if err != nil {
-				return false
-			}
-			var o wire.Outcome
-			o, fails, err = m.fails(ctx, input)
-			if fails {
-				m.credit(m.status.Size - Size(o.Input, m.Description))
-				m.publish(Shrunk{Input: bytes.Clone(o.Input), Text: o.Text})
-			}
-			return fails
-		})
-		if left > 0 || 2*len(smaller) > before || err != nil {
-			return err
-		}
-	}
-}
-
-// fails runs an input until it has the failure, or has had its tries.
-func (m *minimizer) fails(ctx context.Context, input []byte) (o wire.Outcome, fails bool, err error) {
-	for range m.Tries {
-		o, err = m.Run(ctx, input, false)
-		m.lab.Count()
-		if err != nil || m.lab.Same(o) {
-			return o, err == nil, err
-		}
-	}
-	return o, false, nil
 }

@@ -1,0 +1,150 @@
+package repro
+
+import (
+	"bytes"
+	"context"
+	"errors"
+
+	"github.com/ijongo/ijongo/internal/failure/lab"
+	"github.com/ijongo/ijongo/runtime/fuzz"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// These constants limit the runs that shrink a byte input. Shrinking gets as many again if they have halved
+// the input.
+const (
+	shrinkRuns      = 20000
+	shrinkFatalRuns = 1000 // if failing runs end the process
+)
+
+const (
+	baselineRuns = 200 // measure the rate that a flaky input has to keep
+	steadyRuns   = 20  // have to fail before a result counts as not flaky
+)
+
+// errFlaky is an input that has passed after it had failed.
+var errFlaky = errors.New("the input is flaky")
+
+// A byteShrinker shrinks a byte input.
+type byteShrinker struct {
+	*minimizer
+	left int    // runs
+	text string // of the last run that has failed
+}
+
+// bytes looks for a smaller byte input that fails about as often.
+func (m *minimizer) bytes(ctx context.Context) error {
+	m.lab.Doing = "leaving out parts"
+	s := &byteShrinker{minimizer: m}
+	runs := shrinkRuns
+	if Fatal(m.Fault) {
+		runs = shrinkFatalRuns
+	}
+	if found := m.best; !m.Flaky {
+		if err := s.steady(ctx, runs); !errors.Is(err, errFlaky) {
+			return err
+		}
+		m.publish(found) // it had failed in every run only because its many events gave it many chances
+	}
+	return s.flaky(ctx, runs)
+}
+
+// steady shrinks an input that has failed in every run. It returns errFlaky if a smaller input does not.
+func (s *byteShrinker) steady(ctx context.Context, runs int) error {
+	err := s.shrink(runs, func(input []byte) (bool, error) {
+		s.left--
+		if fails, err := s.fails(ctx, input); !fails {
+			return false, err
+		}
+		return true, s.failsAgain(ctx, input, 1)
+	})
+	if err != nil {
+		return err
+	}
+	return s.failsAgain(ctx, s.best.Input, steadyRuns)
+}
+
+// failsAgain returns errFlaky unless n runs of an input fail.
+func (s *byteShrinker) failsAgain(ctx context.Context, input []byte, n int) error {
+	for range n {
+		if fails, err := s.fails(ctx, input); err != nil {
+			return err
+		} else if !fails {
+			return errFlaky
+		}
+	}
+	return nil
+}
+
+// flaky shrinks an input that fails in some runs. It compares each candidate with the first input, so that
+// small losses do not add up.
+func (s *byteShrinker) flaky(ctx context.Context, runs int) error {
+	var baseline lab.Rate
+	for range baselineRuns {
+		fails, err := s.fails(ctx, s.best.Input)
+		if err != nil {
+			return err
+		}
+		baseline.Add(fails)
+	}
+	if baseline.Hits == 0 {
+		return nil
+	}
+	return s.shrink(runs, func(input []byte) (bool, error) {
+		var rate lab.Rate
+		for {
+			s.left--
+			fails, err := s.fails(ctx, input)
+			rate.Add(fails)
+			if keeps, decided := rate.Keeps(baseline); decided || err != nil {
+				return keeps, err
+			}
+		}
+	})
+}
+
+// shrink publishes each smaller input that accepts admits, until accepts has used up the runs or returns an error.
+func (s *byteShrinker) shrink(runs int, accepts func(input []byte) (bool, error)) (err error) {
+	for {
+		before := len(s.best.Input)
+		s.left = runs
+		fuzz.Minimize(s.best.Input, s.Declared(), runs, func(input []byte) (accepted bool) {
+			if err != nil || s.left <= 0 {
+				return false
+			}
+			if accepted, err = accepts(input); !accepted || err != nil {
+				return false
+			}
+			s.credit(s.status.Size - Size(input, s.Description))
+			s.publish(Shrunk{Input: bytes.Clone(input), Text: s.text})
+			return true
+		})
+		if s.left > 0 || 2*len(s.best.Input) > before || err != nil {
+			return err
+		}
+	}
+}
+
+// fails reports whether one run of an input has the failure.
+func (s *byteShrinker) fails(ctx context.Context, input []byte) (bool, error) {
+	o, err := s.Run(ctx, input, false)
+	s.lab.Count()
+	if err != nil || !s.lab.Same(o) {
+		return false, err
+	}
+	s.text = o.Text
+	return true, nil
+}
+
+// Rate measures how often a byte input has a failure. It makes n runs, and more if only some of them fail.
+func (h Harness) Rate(ctx context.Context, input []byte, n int, same func(wire.Outcome) bool) (rate lab.Rate, err error) {
+	const flakyRuns = 100
+	for rate.Runs < n || rate.Hits < rate.Runs && rate.Runs < flakyRuns {
+		o, err := h.Run(ctx, input, false)
+		if err != nil {
+			return rate, err
+		}
+		rate.Add(same(o))
+	}
+	return rate, nil
+}
