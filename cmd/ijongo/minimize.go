@@ -58,7 +58,7 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 	size := fmt.Sprint(after, " ", unit)
 	if s := smaller.Scenario; s != nil {
 		size, record.Unit, record.Scenario, record.Fails, record.Seeds = report.ScenarioSize(s), "steps", string(smaller.Input), s.Fails, s.Seeds
-	} else if bytes.Equal(smaller.Input, in.Data) {
+	} else if bytes.Equal(smaller.Input, in.Data) && *file == "" {
 		return out.print("minimized", record, size+": no smaller one found\n")
 	}
 	if err := in.Save(path, smaller.Input); err != nil {

@@ -22,10 +22,10 @@ import (
 	"github.com/ijongo/ijongo/runtime/spell"
 )
 
-// homeOf returns the package of a scenario, and its import path and fuzz function if the place of
+// homeOf returns the package of a scenario or an input, and its import path and fuzz function if the place of
 // the file tells them. A file that is in no package belongs to the current directory.
-func homeOf(f *judge.Scenario) (pkg, importPath, name string) {
-	path, _ := filepath.Abs(f.Path) // without a current directory, the go command will say so
+func homeOf(file string) (pkg, importPath, name string) {
+	path, _ := filepath.Abs(file) // without a current directory, the go command will say so
 	if pkg, name, ok := judge.Owner(filepath.Dir(path)); ok {
 		return pkg, "", name
 	}
@@ -49,7 +49,7 @@ const scenarioSuffix = "+scenario"
 // OpenScenario returns the target as a scenario wants it built. It has a directory of its own,
 // so that a campaign keeps its settings and its binary.
 func (s Source) OpenScenario(ctx context.Context, f *judge.Scenario) (*Target, error) {
-	dir, importPath, name := homeOf(f)
+	dir, importPath, name := homeOf(f.Path)
 	return s.openScenarioOf(ctx, f, dir, importPath, name)
 }
 
@@ -92,7 +92,7 @@ func (s Source) openScenarioOf(ctx context.Context, f *judge.Scenario, dir, impo
 // OpenNear returns the target of a search around a scenario. What the spec leaves open is as the scenario wants it,
 // the package too. Its default directory is not that of other searches, whose settings may differ.
 func (s Source) OpenNear(ctx context.Context, spec Spec, f *judge.Scenario) (*Target, error) {
-	dir, importPath, name := homeOf(f)
+	dir, importPath, name := homeOf(f.Path)
 	if spec.Package != "" || spec.Run != "" {
 		pkg, err := s.Find(withTags(ctx, spec.Info.Tags), cmp.Or(spec.Package, dir))
 		if err == nil && spec.Run != "" {

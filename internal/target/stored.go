@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -66,7 +67,7 @@ func (s Source) OpenSearched(ctx context.Context, arg, run string) (*Target, err
 }
 
 // OpenInput returns the target of the input at an absolute path: that of the campaign directory
-// around it, or of the package whose testdata it is in.
+// around it, of the package whose testdata it is in, or else the only one that it can be meant for.
 func (s Source) OpenInput(ctx context.Context, path string) (*Target, error) {
 	for dir := filepath.Dir(path); ; dir = filepath.Dir(dir) {
 		if t, err := s.openCampaign(ctx, dir); t != nil || err != nil {
@@ -80,9 +81,32 @@ func (s Source) OpenInput(ctx context.Context, path string) (*Target, error) {
 			return s.openDefault(ctx, Function{pkg, name})
 		}
 		if dir == filepath.Dir(dir) {
-			return nil, fmt.Errorf("%s: not in a campaign directory (no campaign.json above it), and not in testdata/fuzz/FuzzXxx of a package", path)
+			return s.openLoose(ctx, path)
 		}
 	}
+}
+
+// notInputs are the extensions of files that are named by mistake. Any bytes are an input, so they would pass.
+var notInputs = []string{".go", ".mod", ".sum", ".ijon"}
+
+// openLoose returns the target of an input whose place names none: the only fuzz function of the package
+// around the file, or of the current directory.
+func (s Source) openLoose(ctx context.Context, path string) (*Target, error) {
+	homeless := path + ": not in a campaign directory or in testdata/fuzz/FuzzXxx"
+	if slices.Contains(notInputs, filepath.Ext(path)) {
+		return nil, fmt.Errorf("%s, and a source file (name an input)", homeless)
+	}
+	dir, _, _ := homeOf(path)
+	pkg, err := s.owner(ctx, campaign.Info{Dir: dir})
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("%s (run the command in the directory of its harness): %w", homeless, err)
+	case pkg.Simulated:
+		return nil, fmt.Errorf("%s, and no scenario (copy the bytes of a cluster to one of those directories)", homeless)
+	case len(pkg.Targets) != 1:
+		return nil, fmt.Errorf("%s, and %s has %s (copy it to the directory of its fuzz function)", homeless, pkg.ImportPath, strings.Join(pkg.Targets, ", "))
+	}
+	return s.openDefault(ctx, Function{pkg, pkg.Targets[0]})
 }
 
 // OpenPackage returns the target of the fuzz function that run selects in a package, built as its

@@ -123,7 +123,10 @@ func TestOpenInput(t *testing.T) {
 		"plain/testdata/fuzz/FuzzB/x": "m/plain: no fuzz function FuzzB",
 		"gone/corpus/x":               "m/plain: there is no FuzzB any more",
 		"bad/corpus/x":                "bad: the recorded tags",
-		"plain/x":                     "not in a campaign directory",
+		"plain/x":                     "FuzzA plain/.ijongo/FuzzA []",
+		"plain/x.go":                  "a source file",
+		"cluster/x":                   "no scenario",
+		"x":                           "run the command in the directory of its harness",
 	} {
 		if got := describe(s.OpenInput(t.Context(), filepath.Join(root, path))); !strings.Contains(got, want) {
 			t.Errorf("%s:\ngot  %s\nwant %s", path, got, want)

@@ -29,12 +29,16 @@ func (in *Input) failure(key string) judge.Failure {
 func (in *Input) Confirm(ctx context.Context, n int) (v *judge.Verdict, ofScenario bool, err error) {
 	switch near := in.Recorded.Near; {
 	case in.IsScenario():
-	case !in.InFailure:
+	case !in.InFailure && inCampaign(in.Path): // such as an entry of the corpus
 		return nil, false, in.errorf("%s: not the input of a recorded failure (name one, such as .ijongo/FuzzXxx/failures/NAME)", in.Path)
 	case near.Hits == 0 && near.Runs > 0:
 		return nil, false, in.errorf("%s: none of %s like it failed before either, so that nothing can be learned from them (search again: ijongo fuzz)", in.Path, plural.Of(near.Runs, "input"))
 	}
-	v, err = in.judge(ctx, in.failure(in.Recorded.Key), repro.ConfirmRule, n)
+	f := in.failure(in.Recorded.Key)
+	if !in.IsScenario() && in.Recorded.Key == "" {
+		f = judge.Input{Data: in.Data, AnyKey: true}
+	}
+	v, err = in.judge(ctx, f, repro.ConfirmRule, n)
 	if err != nil || in.IsScenario() || in.Scenario == nil || v.Result != judge.Fixed {
 		return v, in.IsScenario(), err
 	}

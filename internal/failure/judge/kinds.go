@@ -125,6 +125,8 @@ type Input struct {
 	Data []byte
 	Key  string   // the key of the failure; if it is empty, any failure of Data itself is expected
 	Rate lab.Rate // the rate at which mutations of Data have failed
+
+	AnyKey bool // no key was recorded, so any failure of a mutation may be the same
 }
 
 // Runs returns a number of mutations.
@@ -141,7 +143,7 @@ func (in Input) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
 			return nil, err
 		}
 		v.count(o)
-		if o.FailsWith(in.Key) { // a mutation with another key has found another bug
+		if o.FailsWith(in.Key) || in.AnyKey && o.Fault != wire.OK { // a mutation with another key has found another bug
 			v.Result, v.Outcome = Fails, o
 			break
 		}
