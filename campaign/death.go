@@ -46,15 +46,26 @@ func died(state *os.ProcessState, printed string) wire.Outcome {
 	if crash.OutOfMemory(report) {
 		return wire.Outcome{Fault: wire.Memory, Key: memoryKey(report), Text: steady(report)}
 	}
-	o := wire.Outcome{Fault: wire.Crash, Key: crashKey(report), Text: steady(report)}
+	o := wire.Outcome{Fault: wire.Crash, Key: crashKey(report), Text: tidy(report)}
 	if m := violation.FindStringSubmatch(report); m != nil {
 		o.Oracle, o.Key = m[1], m[1]
 		if m[3] != "" { // earlier releases took the whole line
 			o.Former = m[1] + m[2] + m[3]
 		}
 		o.Text = "violated: " + strings.TrimPrefix(o.Text, violationPanic)
+	} else if strings.HasPrefix(report, "panic: ") {
+		blameCulprit(&o, crashLine(report), report)
 	}
 	return o
+}
+
+// blameCulprit names an outcome after what has happened and the code that has given up, if the report shows that code.
+func blameCulprit(o *wire.Outcome, what, report string) {
+	where := crash.Culprit(report)
+	if key := what + " at " + where; where != "" && key != o.Key {
+		o.Former = o.Key
+		o.Key = key
+	}
 }
 
 // silent returns the outcome if the Go runtime printed nothing: after os.Exit or a
@@ -66,7 +77,10 @@ func silent(state *os.ProcessState, printed string) wire.Outcome {
 	}
 	o.Text = "the target ended: " + o.Key
 	if printed = strings.TrimSpace(printed); printed != "" {
-		o.Text += "\nit had printed:\n" + steady(printed)
+		o.Text += "\nit had printed:\n" + tidy(printed)
+	}
+	if stacks := crash.Stacks(printed); len(stacks) > 0 && logFatal.MatchString(stacks[len(stacks)-1]) {
+		blameCulprit(&o, o.Key, stacks[len(stacks)-1])
 	}
 	return o
 }
@@ -77,6 +91,15 @@ const violationPanic = "panic: ijon: violated: "
 var (
 	// An annotation that fails on a goroutine of its own ends the process.
 	violation = regexp.MustCompile(`^` + violationPanic + `(.+?)(?:( \(\S+:[0-9]+:[0-9]+\))(: .*?)?)?(?: \[recovered\])?\n`)
+
+	// The engine makes log.Fatal print its stack.
+	logFatal = regexp.MustCompile(`(?m)^log\.(\(\*Logger\)\.)?Fatal`)
+
+	// The calls by which the engine starts a run and sees its end.
+	engineCalls = regexp.MustCompile(`(?m)^(?:(?:reflect\..*\n\t.*\n)*github\.com/ijongo/ijongo/(?:runtime/fuzz|runtime/sim|sim)\.|panic\().*\n\t.*\n?`)
+	// What precedes the name of a file that is unchanged in the copy, and so has no line directive.
+	copyDir    = regexp.MustCompile(`(?m)^\t/.*/(?:build|ijongo-target-[0-9]+)/copy/(?:_ijongo/)?`)
+	callOffset = regexp.MustCompile(`(?m) \+0x[0-9a-fN]+$`)
 
 	address   = regexp.MustCompile(`0x[0-9a-f]{2,}\??`)
 	number    = regexp.MustCompile(`[0-9]+`)
@@ -90,13 +113,18 @@ var (
 // crashKey returns the first line of a report without its numbers, and the first
 // function of the user on the stack.
 func crashKey(report string) string {
-	line, _, _ := strings.Cut(report, "\n")
-	line = strings.TrimSuffix(line, " [recovered]")
-	key := number.ReplaceAllString(address.ReplaceAllString(line, "N"), "N")
+	key := crashLine(report)
 	if where := userFrame(report); where != "" {
 		key += " at " + where
 	}
 	return key
+}
+
+// crashLine returns the first line of a report without its numbers.
+func crashLine(report string) string {
+	line, _, _ := strings.Cut(report, "\n")
+	line = strings.TrimSuffix(line, " [recovered]")
+	return number.ReplaceAllString(address.ReplaceAllString(line, "N"), "N")
 }
 
 // memoryKey returns a key with the function that asked for memory. It has no line,
@@ -143,4 +171,12 @@ func steady(text string) string {
 		return arguments.ReplaceAllString(line, "$1(...)")
 	})
 	return address.ReplaceAllString(text, "0xN")
+}
+
+// tidy is steady for the stack of a run in the target's own process. It also leaves out the engine's calls,
+// and names a file of the copy by its path in the module.
+func tidy(text string) string {
+	text = engineCalls.ReplaceAllString(steady(text), "")
+	text = copyDir.ReplaceAllString(text, "\t")
+	return callOffset.ReplaceAllString(text, "")
 }

@@ -202,8 +202,11 @@ var testLine = regexp.MustCompile(`(?m)^\s*--- FAIL: \S+ \([0-9.]+s\)\n`)
 // settled returns an outcome without anything that differs between equal runs.
 func settled(o wire.Outcome) wire.Outcome {
 	o.Text = testLine.ReplaceAllString(o.Text, "")
-	if o.Fault == wire.Panic || o.Fault == wire.Violated && routine.MatchString(o.Text) {
+	hasStack := o.Fault == wire.Panic || o.Fault == wire.Violated && routine.MatchString(o.Text)
+	if hasStack && o.Played != nil {
 		o.Text = steady(o.Text)
+	} else if hasStack {
+		o.Text = tidy(o.Text)
 	}
 	return o
 }

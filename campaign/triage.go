@@ -292,24 +292,33 @@ func (t *triage) harmless(s suspect, c confirmation) (string, error) {
 
 // earlier returns what earlier campaigns recorded of f, or nil. If they have its key only
 // with unlike messages, f gets a name of its own, so that it replaces none of them.
-func (t *triage) earlier(f *Failure) *Failure {
+func (t *triage) earlier(ctx context.Context, f *Failure) (*Failure, error) {
 	same := f.Same()
 	for _, old := range slices.Concat(t.known[f.Key], t.known[f.former]) {
+		if old.Key != f.Key && f.Oracle == "" { // the former key of a panic stands for all callers of a logger
+			o, err := t.runner.Run(ctx, old.Input, false)
+			if err != nil {
+				return nil, err
+			}
+			if o.Key != f.Key {
+				continue
+			}
+		}
 		if len(old.Damaged) > 0 || same(wire.Outcome{Fault: f.Fault, Key: f.Key, Text: old.Text}) {
 			f.Name, f.Known = old.Name, true
-			return old
+			return old, nil
 		}
 		f.Name = nameOf(f.Key+"\x00"+Message(f.Key, f.Text), f.Key)
 	}
-	return nil
+	return nil, nil
 }
 
 // prefer takes the input of an earlier campaign if it is smaller and still
 // does it.
 func (t *triage) prefer(ctx context.Context, f *Failure) error {
-	old := t.earlier(f)
+	old, err := t.earlier(ctx, f)
 	if old == nil || len(old.Damaged) > 0 || longer(old, f) || old.Hits*f.Runs < f.Hits*old.Runs {
-		return nil
+		return err
 	}
 	o, err := t.runner.Run(ctx, old.Input, false)
 	if err != nil || !f.Same()(o) {

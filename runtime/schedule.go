@@ -86,10 +86,19 @@ func Step() {
 		return
 	}
 	pairUp()
-	if n := atomic.AddUint32(&event, 1); n == snapshots.at {
+	n := atomic.AddUint32(&event, 1)
+	if n == snapshots.at {
 		snapshots.into.save()
 	}
+	if stepped != nil {
+		stepped(n)
+	}
 }
+
+var stepped func(events uint32)
+
+// OnStep registers a function that [Step] calls with the number of events so far.
+func (Run) OnStep(f func(events uint32)) { stepped = f }
 
 // clock says which event is the current one, if Step does not.
 var clock func() uint32

@@ -80,6 +80,8 @@ func host(f *testing.F, fn interface{}, signature args.Signature, e run.Executor
 			legacy.runner = r
 			r.mutate(config.Mutant)
 			r.known.start()
+			ijon.Run{}.OnStep(r.stepped)
+			traceLogFatal()
 		}
 		m, err := newMode(r, config, link)
 		if err == nil {

@@ -4,9 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"runtime/debug"
+	"sync/atomic"
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 )
@@ -43,6 +45,8 @@ type runner struct {
 	exit   exit
 	res    wire.Outcome
 	known  passing
+
+	mostEvents uint32 // that the input can have; atomic, because any goroutine may end an event
 
 	mutants *ijon.Mutants // nil unless the target has mutants, and no executor
 
@@ -122,8 +126,17 @@ func (r *runner) begin(input []byte) {
 		r.mutants.Reset()
 		r.outcome.Mutants = r.mutants.Uses()
 	}
+	atomic.StoreUint32(&r.mostEvents, uint32(len(input)))
 	ijon.Begin(seedOf(input))
 	r.shared.Start(input, r.causes)
+}
+
+// stepped starts the timeout again after an event, so that a long input is no hang. An event takes at
+// least a byte of the input, so a harness that makes more steps may be in an endless loop.
+func (r *runner) stepped(events uint32) {
+	if events <= atomic.LoadUint32(&r.mostEvents) {
+		r.shared.Beat(nil)
+	}
 }
 
 // invoke calls the user's function and sees how it is left. A Goexit (Fatal,
@@ -159,10 +172,15 @@ func (r *runner) settle(failed, skipped bool, output string) {
 	r.shared.Finish()
 	r.open = false
 	r.res, r.outcome.Passed = wire.Outcome{}, r.known.take(r.outcome.Passed)
+	oracle := ijon.Run{}.Oracle()
 	switch {
 	case r.exit.panicked:
 		r.res.Fault = wire.Panic
 		r.res.Key = "panic " + r.exit.site
+		if site := crash.Culprit(panicReport(r.exit.value, r.exit.stack)); site != "" && site != r.exit.site && oracle == "" {
+			r.res.Former = r.res.Key
+			r.res.Key = "panic " + site
+		}
 		r.res.Text = fmt.Sprintf("panic: %s\n\n%s%s", r.exit.value, output, r.exit.stack)
 	case r.outcome.Failure != nil:
 		r.res = *violation(r.outcome.Failure)
@@ -174,7 +192,7 @@ func (r *runner) settle(failed, skipped bool, output string) {
 	case skipped:
 		r.res.Skipped = true
 	}
-	if oracle := (ijon.Run{}).Oracle(); oracle != "" {
+	if oracle != "" {
 		setViolated(&r.res, oracle, ijon.Run{}.State())
 	}
 }
