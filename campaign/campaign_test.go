@@ -236,7 +236,7 @@ func TestWhatIsNoFailure_Slow(t *testing.T) {
 func TestFlakyFailures(t *testing.T) {
 	for how, rate := range map[string]string{
 		"fails in the search only": "0 of 20",
-		"fails every other time":   "10 of 20",
+		"fails every other time":   "50 of 100",
 		"dies between runs":        "0 of 20",
 	} {
 		t.Run(how, func(t *testing.T) {

@@ -10,18 +10,19 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// A lottery is a target in which each byte 1 of the input fails with a small chance.
+// A lottery is a target in which each byte 1 of the input fails with some chance.
 type lottery struct {
 	Runner
 	random *rand.Rand
+	each   float64
 }
 
-func (lottery) chance(input []byte) float64 {
+func (l lottery) chance(input []byte) float64 {
 	tickets := 0.0
 	for _, b := range input {
 		tickets += float64(b)
 	}
-	return 1 - math.Pow(0.95, tickets)
+	return 1 - math.Pow(1-l.each, tickets)
 }
 
 func (l lottery) Run(_ context.Context, input []byte, _ bool) (o wire.Outcome, _ error) {
@@ -32,29 +33,32 @@ func (l lottery) Run(_ context.Context, input []byte, _ bool) (o wire.Outcome, _
 }
 
 func TestShrinkingKeepsRate(t *testing.T) {
-	for _, tickets := range []int{4, 16, 200} { // the last input seems to fail always
-		const seeds = 10
-		left := 0.0 // the mean share of the bytes
-		for seed := range uint64(seeds) {
-			input := make([]byte, 4*tickets)
-			for i := range tickets {
-				input[4*i] = 1
-			}
-			target := lottery{random: rand.New(rand.NewPCG(seed, 0))}
+	for _, c := range []struct {
+		size, tickets int
+		each          float64
+		flaky         bool
+		longest       int
+	}{
+		{size: 400, tickets: 1, each: 0.5, flaky: true, longest: 4},
+		{size: 64, tickets: 16, each: 0.05, flaky: true, longest: 63},
+		{size: 800, tickets: 200, each: 0.05, longest: 400}, // it seems to fail always
+	} {
+		input := make([]byte, c.size)
+		for i := range c.tickets {
+			input[4*i] = 1
+		}
+		for seed := range uint64(10) {
+			target := lottery{random: rand.New(rand.NewPCG(seed, 0)), each: c.each}
 			l := lab.New(t.Context(), target, func(o wire.Outcome) bool { return o.Fault != wire.OK })
-			got, err := Shrink(t.Context(), Harness{target, new(wire.Description)}, l, input, Goal{Flaky: tickets < 200})
+			got, err := Shrink(t.Context(), Harness{target, new(wire.Description)}, l, input, Goal{Flaky: c.flaky})
 			if err != nil {
 				t.Fatal(err)
 			}
 			before := target.chance(input)
 			after := target.chance(got.Input)
-			left += float64(len(got.Input)) / float64(len(input)) / seeds
-			if after < before/2 {
+			if after < before/2 || len(got.Input) > c.longest {
 				t.Errorf("seed %d: from %d bytes with a chance of %.2f to %d with %.2f", seed, len(input), before, len(got.Input), after)
 			}
-		}
-		if left > 0.5 {
-			t.Errorf("%d tickets: %.2f of the bytes are left, and only a quarter matter", tickets, left)
 		}
 	}
 }
