@@ -51,8 +51,8 @@ func (s *supervisor) breed(form string) (err error) {
 	} else {
 		args = append([]string{args[0], "-test.run=^" + s.Target + "$", "-test.paniconexit0", "-test.timeout=0"}, args[1:]...)
 	}
+	s.tally.child() // first, because the child may answer the tool before spawn returns
 	s.child, err = spawn(r.String(), args, environment(s.MemLimit), []uintptr{0, 1, 2})
-	s.tally.child()
 	return err
 }
 
