@@ -88,6 +88,9 @@ type Failure struct {
 	Setting
 	Build *BuildFlags `json:",omitempty"` // nil if they were not recorded: then those of the campaign apply
 
+	// GoTestCount is the -count with which plain go test fails with GoFile; 0 if it has not been seen to fail reliably.
+	GoTestCount int `json:"-"`
+
 	// Of a simulated cluster:
 	Records      []wire.Record `json:"-"` // what the lines of Timeline stand for
 	Scenario     string        `json:"-"` // the text of the input, or of its conversion
@@ -241,10 +244,10 @@ func timelineText(lines []string) (text []byte) {
 
 // publish writes the input to dir, the directory testdata/fuzz/FuzzXxx of the package,
 // where plain go test runs it.
-func (f *Failure) publish(dir string, d *wire.Description) error {
+func (f *Failure) publish(dir string, d *wire.Description, note args.Note) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}
 	f.GoFile = filepath.Join(dir, f.Name)
-	return wholefile.Write(f.GoFile, args.Signature(d.Args).GoFile(f.Input), 0o644)
+	return wholefile.Write(f.GoFile, note.AddTo(args.Signature(d.Args).GoFile(f.Input)), 0o644)
 }

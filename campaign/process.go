@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -42,6 +43,10 @@ type Target struct {
 
 	// Mutant is the switch of all runs, in a build with mutants; see On in the runtime's type Mutants.
 	Mutant int
+
+	// BuildPlain writes the package's test binary without instrumentation to a path. If it is nil, no failure
+	// is tried in plain go test.
+	BuildPlain func(ctx context.Context, path string) error
 
 	pace  *pace  // holds back the runs of its Runners; may be nil
 	meter *meter // counts the CPU time of its processes; may be nil

@@ -35,6 +35,8 @@ type refiner struct {
 	reported map[string]bool     // names of failures
 	doubtful bool                // the cause of some run has not been found
 
+	builtPlain bool // the test binary without instrumentation
+
 	in    chan suspect
 	out   chan refined
 	ended chan struct{}
@@ -125,6 +127,9 @@ func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
 	c, err := r.refine(ctx, limited, w)
 	if err == nil && c != nil && r.apart {
 		changed = r.classify(f, c)
+	}
+	if err == nil {
+		err = unlessCanceled(r.tryPlain(ctx, f))
 	}
 	if err == nil {
 		err = r.write(f)

@@ -383,7 +383,7 @@ func (t *triage) write(f *Failure) error {
 	if f.Scenario != "" && !t.NoScenarios {
 		f.GoFile, err = filepath.Join(f.Dir, goFile), f.publishScenario(t.Testdata)
 	} else {
-		err = f.publish(t.Testdata, t.desc)
+		err = f.publish(t.Testdata, t.desc, t.note(f))
 	}
 	if err != nil {
 		return fmt.Errorf("%w (the failure is in %s)", err, f.Dir)

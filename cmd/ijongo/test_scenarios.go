@@ -98,6 +98,17 @@ func (r *regressions) add(listed *stored.Listing) {
 	}
 }
 
+// skipHangs keeps go test from running the saved hangs. It would wait for ten minutes, and a replay
+// has the timeout of a search.
+func (r *regressions) skipHangs(a *gotest.Args) {
+	for _, t := range r.tests {
+		if t.IsHang() {
+			pattern := "^" + strings.Replace(t.Name, "/", "$/^", 1) + "$"
+			a.Flags = append(a.Flags, "-skip="+strings.TrimPrefix(a.Value("skip")+"|"+pattern, "|")) // the last -skip counts
+		}
+	}
+}
+
 // replay replays the stored failures, and prints each verdict as text.
 func (r *regressions) replay(ctx context.Context, w io.Writer) error {
 	ctx = r.env.Context(ctx)

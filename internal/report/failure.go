@@ -68,9 +68,7 @@ func (o *Search) inputFailure(d *doc.Document, f *campaign.Failure) {
 	if !f.Events { // the report of a schedule needs the room, and has the file in two commands
 		d.Field("file", "%s", near(file))
 	}
-	if f.GoFile != "" && o.plain(f) {
-		d.Field("go test", "%s", o.goTest(f, goTest(o.Target.Package.Dir)))
-	}
+	o.regression(d, f)
 	d.Field("replay", "%s", commandOn("replay", file))
 	if f.Events {
 		d.Field("why", "%s", commandOn("explain", file))
@@ -165,20 +163,12 @@ func (o *Search) reproduction(d *doc.Document, f *campaign.Failure) error {
 		file, input = "testdata/fuzz/"+name, string(data)
 	}
 	how := doc.Verbatim(quote.Shell("ijongo", "replay", file))
-	if f.Scenario == "" && o.plain(f) {
+	if f.GoTestCount > 0 {
 		how = o.goTest(f, "go test")
 	}
 	d.Line("To reproduce it, write this to %s in %s, and run %s there:", doc.Code(file), doc.Code(o.Target.Package.ImportPath), how)
 	d.File("", input)
 	return nil
-}
-
-// plain reports whether the input of a failure also fails in plain go test.
-func (o *Search) plain(f *campaign.Failure) bool { return !f.InCopy && !o.Target.Package.Simulated }
-
-// goTest completes a command of go test, so that it runs the input of a failure.
-func (o *Search) goTest(f *campaign.Failure, command string) doc.Verbatim {
-	return doc.Verbatim(command + " " + quote.Shell("-run="+o.Target.Name+"/"+f.Name))
 }
 
 // cause adds what experiments have confirmed, and reports whether they have.

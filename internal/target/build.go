@@ -144,7 +144,17 @@ func (t *Target) Process(b *build.Binary) campaign.Target {
 	if t.Package.Simulated {
 		env = env.With(t.hostVariable(b.Path, env))
 	}
-	return campaign.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, MemLimit: t.Info.MemLimit, Env: env}
+	process := campaign.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, MemLimit: t.Info.MemLimit, Env: env}
+	if !t.Package.Simulated {
+		process.BuildPlain = t.buildPlain
+	}
+	return process
+}
+
+// buildPlain builds the tests of the package as go test does.
+func (t *Target) buildPlain(ctx context.Context, path string) error {
+	_, err := t.env.Go(ctx, t.Package.Dir, "test", "-c", "-vet=off", "-o", path, ".")
+	return err
 }
 
 // Describe asks a binary of the target for its seeds and its layout.

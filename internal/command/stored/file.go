@@ -134,7 +134,7 @@ func (in *Input) decode() ([]byte, error) {
 // Save writes another input in the format of this one, or a scenario as its text.
 func (in *Input) Save(path string, input []byte) error {
 	if campaign.IsGoFile(in.text) { // that of a scenario has been unwrapped
-		input = args.Signature(in.Args).GoFile(input)
+		input = args.NoteOf(in.text).AddTo(args.Signature(in.Args).GoFile(input))
 	}
 	return wholefile.Write(path, input, 0o644)
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/project/patterns"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -32,6 +33,9 @@ type Test struct {
 // IsGoal reports whether the file is the index of a saved goal.
 func (t Test) IsGoal() bool { return filepath.Base(t.File) == closure.IndexName }
 
+// IsHang reports whether the file is an input that a search has saved as a hang.
+func (t Test) IsHang() bool { return failureName.ReplaceAllString(filepath.Base(t.File), "") == "hang" }
+
 // A Listing is what some packages have to replay.
 type Listing struct {
 	Tests  []Test
@@ -39,8 +43,9 @@ type Listing struct {
 	Idle   []string // import paths of the packages that have a cluster, and none of the Tests
 }
 
-// List returns the scenarios and goals in the testdata of the packages that patterns name, and those
-// byte inputs of cluster harnesses that have none. The patterns run and skip of go test select them by name.
+// List returns the scenarios and goals in the testdata of the packages that patterns name, those byte inputs of
+// cluster harnesses that have none, and the inputs that a search has saved.
+// The patterns run and skip of go test select them by name.
 func List(ctx context.Context, patterns []string, run, skip string) (*Listing, error) {
 	return (&lister{dir: ".", run: run, skip: skip}).list(ctx, patterns...)
 }
@@ -59,8 +64,8 @@ type lister struct {
 }
 
 func (l *lister) list(ctx context.Context, patterns ...string) (*Listing, error) {
-	args := append([]string{"list", "-e", "-json=ImportPath,Dir,TestGoFiles,XTestGoFiles", "--"}, patterns...)
-	packages, err := goenv.Decode[build.Package](module.Go(ctx, l.dir, args...))
+	words := append([]string{"list", "-e", "-json=ImportPath,Dir,TestGoFiles,XTestGoFiles", "--"}, patterns...)
+	packages, err := goenv.Decode[build.Package](module.Go(ctx, l.dir, words...))
 	for _, p := range packages {
 		if err == nil && p.Dir != "" { // go test reports one that is missing
 			err = l.addPackage(&p)
@@ -77,7 +82,7 @@ func (l *lister) addPackage(p *build.Package) error {
 		case f.Place != judge.Inputs:
 		case unscanned != nil && l.libraries:
 			return unscanned
-		case unscanned != nil, !p.Simulated && !l.libraries, !slices.Contains(p.Targets, f.Test):
+		case unscanned != nil, !p.Simulated && !l.libraries && !savedBySearch(f), !slices.Contains(p.Targets, f.Test):
 			continue // go test runs it, or says what is wrong
 		}
 		replayed = append(replayed, f.Path)
@@ -93,6 +98,18 @@ func (l *lister) addPackage(p *build.Package) error {
 	strays, err := strayScenarios(p.Dir, replayed)
 	l.Strays = append(l.Strays, strays...)
 	return err
+}
+
+// failureName matches the names that a search gives to failures.
+var failureName = regexp.MustCompile(`-[0-9a-f]{8}$`)
+
+// savedBySearch reports whether a search has saved an input. It may fail only in the build of a search.
+func savedBySearch(f judge.File) bool {
+	if failureName.MatchString(f.Name) {
+		return true
+	}
+	file, err := Read(f.Path) // go test reports a file that cannot be read
+	return err == nil && args.NoteOf(file.text) != args.Note{}
 }
 
 // addTest adds a file if the patterns select the elements of its name.

@@ -9,8 +9,10 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/failure/judge"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -32,6 +34,9 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 		return in.replayScenario(ctx, seeds, timeline)
 	}
 	o, err := in.Trace(ctx, in.Data)
+	for left := in.tries() - 1; left > 0 && n == 1 && err == nil && o.Fault == wire.OK; left-- {
+		o, err = in.Trace(ctx, in.Data)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -61,6 +66,15 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 		r.Timeline = nil
 	}
 	return r, nil
+}
+
+// tries returns how many runs of a library's input have to pass, which is more than one if it was flaky.
+func (in *Input) tries() int {
+	if in.IsCluster() {
+		return 1
+	}
+	recorded := lab.Rate{Hits: in.Recorded.Hits, Runs: in.Recorded.Runs}
+	return max(recorded.Tries(), args.NoteOf(in.text).Repeat)
 }
 
 // replayPassed goes on with the scenario of an input that has just passed.

@@ -12,6 +12,7 @@ const (
 	StatusVerdict      = string(defaults.StatusVerdict)      // ijongo status exits as the search did
 	SameReplacements   = string(defaults.SameReplacements)   // replace lines that differ from the server's are an error
 	WholeModules       = string(defaults.WholeModules)       // all packages of a server's module are counted
+	PlainTests         = string(defaults.PlainTests)         // plain go test fails with a saved input that it cannot judge
 	HarnessAnnotations = string(defaults.HarnessAnnotations) // test files are annotated, and a check without effect is an error
 	Determinism        = string(defaults.Determinism)        // the code under a harness of events is made deterministic
 )

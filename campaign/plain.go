@@ -1,0 +1,114 @@
+package campaign
+
+import (
+	"context"
+	"errors"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/base/posix"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/lab"
+	"github.com/ijongo/ijongo/runtime/fuzz/args"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// A failure may depend on anything that only the instrumented copy has: annotations, sidecars, or random
+// numbers and map orders that follow from the input. Plain go test then passes, or fails by luck. So it counts
+// as a regression test only after the saved input has failed in a build without instrumentation.
+
+// That build runs an input as often as its confirmation has, and then up to these limits.
+const (
+	plainRuns = 100
+	plainTime = 2 * time.Second
+)
+
+// note returns the note for the input of a failure in testdata.
+func (t *triage) note(f *Failure) (n args.Note) {
+	if t.Target.BuildPlain == nil {
+		return n
+	}
+	n.NeedsCopy = f.GoTestCount == 0 && f.Hits > 0 && t.desc.Has(wire.PlainTests)
+	if tries := f.tries(); tries > 1 {
+		n.Repeat = tries
+	}
+	return n
+}
+
+// worthPlainBuild reports whether the result of plain go test is open, and is needed. With shrinking off, the
+// user wants no further work, but package sim refuses an input that has not been tried.
+func (r *refiner) worthPlainBuild(f *Failure) bool {
+	mayFail := f.GoFile != "" && f.Hits > 0 && !f.InCopy
+	return r.Target.BuildPlain != nil && mayFail && (f.Events || !r.Unminimized)
+}
+
+// tryPlain sets GoTestCount if plain go test fails with the saved input as reliably as the copy does.
+func (r *refiner) tryPlain(ctx context.Context, f *Failure) error {
+	if !r.worthPlainBuild(f) {
+		return nil
+	}
+	binary := filepath.Join(r.Folder.Build(), "plain.test")
+	if !r.builtPlain {
+		if err := r.Target.BuildPlain(ctx, binary); ctx.Err() != nil {
+			return ctx.Err()
+		} else if err != nil { // the harness may need what a sidecar adds
+			r.Logf("plain go test does not build: %s", quote.Line(err.Error()))
+			return nil
+		}
+		r.builtPlain = true
+	}
+	var rate lab.Rate
+	for began := time.Now(); rate.Runs < f.Runs || rate.Runs < plainRuns && time.Since(began) < plainTime; {
+		fails, err := r.failsPlain(ctx, binary, f)
+		if err != nil || !fails && !f.Flaky() {
+			return err
+		}
+		rate.Add(fails)
+	}
+	if rate.Hits > 0 && !lab.ClearlyBelow(rate, lab.Rate{Hits: f.Hits, Runs: f.Runs}) {
+		f.GoTestCount = rate.Tries()
+	}
+	return nil
+}
+
+// failsPlain reports whether one run of a plain test binary has a failure.
+func (r *refiner) failsPlain(ctx context.Context, binary string, f *Failure) (bool, error) {
+	test := r.Target.Name + "/" + f.Name
+	timeout := startFactor * r.Timeout
+	if f.Fault == wire.Hang {
+		timeout = r.Timeout
+	}
+	var printed output
+	cmd := exec.CommandContext(ctx, binary, "-test.v", "-test.paniconexit0", "-test.run="+test, "-test.timeout="+timeout.String())
+	cmd.Dir = r.Target.Dir
+	cmd.Env = append(cmd.Environ(), args.EnvSaved+"=skip") // the file still has its note
+	cmd.Stdout = &printed
+	cmd.Stderr = &printed
+	cmd.SysProcAttr = attributes(syscall.SIGKILL)
+	cmd.WaitDelay = grace
+	if err := cmd.Start(); err != nil {
+		return false, err
+	}
+	sacrifice(cmd.Process.Pid)
+	_, failed := errors.AsType[*exec.ExitError](cmd.Wait())
+	posix.Kill(-cmd.Process.Pid, syscall.SIGKILL) // an error means that it has left no process
+	return failed && f.shownBy(printed.String(), test), ctx.Err()
+}
+
+// shownBy reports whether the verbose output of a failing test binary shows this failure in a test.
+func (f *Failure) shownBy(printed, test string) bool {
+	_, printed, ran := strings.Cut(printed, "=== RUN   "+test+"\n")
+	passed := strings.Contains(printed, "--- PASS: "+test) || strings.Contains(printed, "--- SKIP: "+test)
+	hung := strings.Contains(printed, "panic: test timed out")
+	if !ran || passed || hung != (f.Fault == wire.Hang) {
+		return false
+	}
+	if f.Fault == wire.Panic {
+		return strings.Contains(printed, "panic: ")
+	}
+	_, message, _ := strings.Cut(f.Text, "\n") // the first line is the engine's
+	return !strings.Contains(message, f.Oracle) || strings.Contains(printed, f.Oracle)
+}
