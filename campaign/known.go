@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/failure/cause"
 	"github.com/ijongo/ijongo/internal/failure/judge"
@@ -59,7 +60,7 @@ func (c *Config) study(ctx context.Context, r *Runner, d *wire.Description, k *K
 	case v.Result == judge.Inapplicable, v.Result == judge.Unrepeated:
 		return k.Errorf(v.Pos, "%s", v.Doubt())
 	case v.Result != judge.Fails:
-		c.logf("known %s no longer fails as it expects, in %d runs; it hides nothing", k.Path, v.Tried)
+		c.logf("known %s no longer fails as it expects, in %s; it hides nothing", k.Path, plural.Of(v.Tried, "run"))
 		return nil
 	case repro.Fatal(v.Outcome.Fault):
 		return k.Errorf(scenario.Pos{}, "its run does not end in order: %s (give -known a regular expression)", v.Outcome.Key)

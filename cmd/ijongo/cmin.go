@@ -9,6 +9,7 @@ import (
 	"io"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/target"
 )
 
@@ -73,6 +74,6 @@ func shrinkCorpus(ctx context.Context, t *target.Target, folder *campaign.Folder
 	if m.Failed > 0 {
 		failing = fmt.Sprintf(", of which %d fail", m.Failed)
 	}
-	_, err = fmt.Fprintf(stdout, "kept %d of %d inputs%s and %d of %d bytes, with all %d features\n", len(m.Inputs), m.Of, failing, m.Bytes, m.All, m.Brings)
+	_, err = fmt.Fprintf(stdout, "kept %d of %s%s and %d of %s, with all %s\n", len(m.Inputs), plural.Of(m.Of, "input"), failing, m.Bytes, plural.Of(m.All, "byte"), plural.Of(m.Brings, "feature"))
 	return err
 }

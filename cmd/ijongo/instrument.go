@@ -9,6 +9,7 @@ import (
 	"io"
 	"path/filepath"
 
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/results"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
@@ -62,8 +63,8 @@ func runInstrument(ctx context.Context, args []string, stdout, stderr io.Writer)
 		summary = stderr // standard output is the diff
 	}
 	allErrors(true).print(stderr, p.Warnings) // each says what the copy lacks
-	fmt.Fprintf(summary, "%s: %d packages, %d counters, %d annotations, %d files skipped\n",
-		p.Module, len(p.Packages), len(p.Counters), p.Annotated(), p.SkippedFiles())
+	fmt.Fprintf(summary, "%s: %s, %s, %s, %s skipped\n",
+		p.Module, plural.Of(len(p.Packages), "package"), plural.Of(len(p.Counters), "counter"), plural.Of(p.Annotated(), "annotation"), plural.Of(p.SkippedFiles(), "file"))
 	if root == "" {
 		return nil
 	}
@@ -98,7 +99,7 @@ func selectionFlags(fs *flag.FlagSet, c *rewrite.Config) {
 	fs.Var((*list)(&c.Modules), "module", "instrument the imported packages of the dependency `PATH`; may be repeated")
 	skipFlag(fs, (*list)(&c.Skip))
 	fs.BoolVar(&c.Generated, "generated", false, "also add coverage counters to generated files")
-	fs.BoolVar(&c.TestFiles, "testfiles", false, "instrument the test files of the packages too")
+	fs.BoolVar(&c.TestFiles, "testfiles", false, "also add coverage counters to test files")
 	hookFlag(fs, c)
 }
 

@@ -34,7 +34,7 @@ func runMerge(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 		*out, from = from[0], from[1:]
 	}
 	if *out == "" || len(from) == 0 {
-		return fmt.Errorf("ijongo merge: %d campaign directories (name several, or one and -o DIR)", flags.NArg())
+		return fmt.Errorf("ijongo merge: %s (name several, or one and -o DIR)", plural.Of(flags.NArg(), "campaign directory"))
 	}
 	for _, dir := range from {
 		dir, err := localDir(ctx, dir, stderr, fleet.Everything)

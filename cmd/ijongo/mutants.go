@@ -10,6 +10,7 @@ import (
 	"runtime"
 
 	"github.com/ijongo/ijongo/flake/format"
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/command/fuzzing"
@@ -174,7 +175,7 @@ func (f *mutantsFlags) verdict(r *mutants.Report, logf func(string, ...any)) err
 		logf("inconclusive: no mutant was judged (give it more -time, or fewer -execs)")
 	case f.failUnder > 0 && len(r.Verdicts) < r.Sample:
 		a.Untested++
-		logf("inconclusive: -fail-under needs the whole sample, and has %d of %d verdicts (run the command again, or give it more -time or a smaller -n)", len(r.Verdicts), r.Sample)
+		logf("inconclusive: -fail-under needs the whole sample, and has %d of %s (run the command again, or give it more -time or a smaller -n)", len(r.Verdicts), plural.Of(r.Sample, "verdict"))
 	case r.Score.Judged > 0 && r.Score.Percent < f.failUnder:
 		a.Failures++
 		logf("the score of %.1f %% is below -fail-under %v", r.Score.Percent, f.failUnder)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/internal/report"
 )
@@ -102,7 +103,7 @@ func repeated(all *campaign.Repeated, n int) string {
 	if all == nil {
 		return ""
 	}
-	text := fmt.Sprintf("fails in %d of %d runs", all.Hits, n)
+	text := fmt.Sprintf("fails in %d of %s", all.Hits, plural.Of(n, "run"))
 	switch all.Timelines {
 	case 0:
 	case 1:
@@ -129,7 +130,7 @@ func replayRate(ctx context.Context, in *stored.Input, seeds int, out printer) e
 		record := rateRecord{rate.Hits, rate.Runs}
 		return cmp.Or(out.print("rate", record, fmt.Sprintf("fails %d of %d\n", rate.Hits, rate.Runs)), error(errFound))
 	}
-	in.Target.Logf("none of %d other seeds gives the failure that the scenario expects", rate.Runs)
+	in.Target.Logf("none of %s gives the failure that the scenario expects", plural.Of(rate.Runs, "other seed"))
 	v, err := in.JudgeScenario(ctx, rate.Runs) // perhaps it no longer applies
 	if err != nil {
 		return err

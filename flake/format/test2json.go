@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 )
 
@@ -142,7 +143,7 @@ func (e *events) writeTest(t *flake.Trial, name string, list []flake.Result) fla
 	}
 	for _, f := range t.Flakes {
 		if f.Name() == name { // editors link the place at the beginning of the first line
-			e.print(name, fmt.Sprintf("    %s\n        %s in %d of %d runs\n", f.Failure, label(f), f.Failed, f.Runs))
+			e.print(name, fmt.Sprintf("    %s\n        %s in %d of %s\n", f.Failure, label(f), f.Failed, plural.Of(f.Runs, "run")))
 			e.print(name, "        "+strings.Join(explanation(f, e.again), "\n        ")+"\n")
 		}
 	}

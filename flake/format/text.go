@@ -99,7 +99,7 @@ func Why(f *flake.Flake) []string {
 		}
 		times := ""
 		if f.PlainRuns > 1 {
-			times = fmt.Sprintf(" (%d runs)", f.PlainRuns)
+			times = fmt.Sprintf(" (%s)", plural.Of(f.PlainRuns, "run"))
 		}
 		return []string{"fails with every seed, but passes in plain go test" + times + ": suspect the simulator"}
 	case flake.Loose:

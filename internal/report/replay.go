@@ -138,7 +138,7 @@ func Release(r *stored.Release) (result, detail string) {
 	case r.Result == judge.Fixed && r.Scenario:
 		return "passes with " + plural.Of(r.Tried, "seed"), ""
 	case r.Result == judge.Fixed:
-		return "passes", fmt.Sprintf(", as do %s and %d random runs", plural.Of(r.Tried-1, "similar run"), r.Random)
+		return "passes", fmt.Sprintf(", as do %s and %s", plural.Of(r.Tried-1, "similar run"), plural.Of(r.Random, "random run"))
 	case r.Random > 0:
 		return "fails", fmt.Sprintf(" in random run %d%s", r.Random, key)
 	case r.Tried > 1 && !r.Scenario:

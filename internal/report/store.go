@@ -124,7 +124,7 @@ func (s *Store) facts(d *doc.Document) {
 			stored, imported = stored+one.Stored, imported+one.Imported
 		}
 		d.Fact("corpus", "%s stored, %d imported, %d adopted", plural.Of(stored, "entry"), imported, s.Adopted)
-		d.Fact("covered", "%d of %d edges%s", s.Edges.Covered, s.Edges.Wanted, doc.If(s.Bins.Wanted > 0, ", %d of %d bins", s.Bins.Covered, s.Bins.Wanted))
+		d.Fact("covered", "%d of %s%s", s.Edges.Covered, plural.Of(s.Edges.Wanted, "edge"), doc.If(s.Bins.Wanted > 0, ", %d of %s", s.Bins.Covered, plural.Of(s.Bins.Wanted, "bin")))
 	}
 	if len(s.Crosses) > 0 {
 		d.Fact("crosses", "%s", doc.Name(crossesText(s.Crosses, s.URL)))

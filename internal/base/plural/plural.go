@@ -7,7 +7,7 @@ import (
 )
 
 // Of returns a number and what there is so many of, which is given as one.
-func Of[N int | uint64](n N, one string) string {
+func Of[N int | int64 | uint64](n N, one string) string {
 	if n == 1 {
 		return "1 " + one
 	}

@@ -115,7 +115,7 @@ func (s *Session) draw(r *Report) ([]subject, error) {
 	switch {
 	case len(sample)+r.Harmless > 0, len(all) == 0 && s.Target.Info.Changed != "":
 	case len(all) > 0:
-		return nil, fmt.Errorf("-only matches none of %d mutants (write a part of a name, kind, function or file; -list prints them)", len(all))
+		return nil, fmt.Errorf("-only matches none of %s (write a part of a name, kind, function or file; -list prints them)", plural.Of(len(all), "mutant"))
 	default:
 		return nil, errors.New("the code under test has no mutants: they are not put into test files, nor into files that import the packages of a harness " +
 			"(move the server to a file of its own, or name its packages with -instrument)")

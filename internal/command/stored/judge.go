@@ -122,7 +122,7 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 		return v.Outcome, in.errorf("%s fails with %q, and never as it expects (correct its line expect)", in.Path, v.Outcome.Key)
 	}
 	if v.Result != judge.Fails {
-		return v.Outcome, cmp.Or(in.Inconclusive(v), in.errorf("%s does not fail as it expects, with %d seeds (ijongo replay -seeds N tries more)", in.Path, v.Tried))
+		return v.Outcome, cmp.Or(in.Inconclusive(v), in.errorf("%s does not fail as it expects, with %s (ijongo replay -seeds N tries more)", in.Path, plural.Of(v.Tried, "seed")))
 	}
 	in.Scenario.Seed = v.Seed
 	repro.Complete(in.Scenario.Scenario, v.Outcome.Played)

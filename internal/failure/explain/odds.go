@@ -25,7 +25,7 @@ func (r *Report) Odds() (sentences []string) {
 		sure--
 	}
 	if r.Scenario != nil {
-		say("Beside each step: the failure rate of %d runs in which the later steps have other seeds.", r.Runs)
+		say("Beside each step: the failure rate of %s in which the later steps have other seeds.", plural.Of(r.Runs, "run"))
 		if sure == 0 {
 			say("They fail whatever the seeds of the steps are.")
 		} else {
@@ -37,7 +37,7 @@ func (r *Report) Odds() (sentences []string) {
 	if r.Cluster {
 		whole = "scenario"
 	}
-	say("Beside each %s: the failure rate of %d random continuations of the %s up to there.", unit, r.Runs, whole)
+	say("Beside each %s: the failure rate of %s of the %s up to there.", unit, plural.Of(r.Runs, "random continuation"), whole)
 	switch {
 	case sure == 0:
 		say("They fail whatever the %ss are.", unit)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"runtime"
 
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -50,7 +51,7 @@ type Status struct {
 func (s Status) String() string {
 	text := fmt.Sprintf("size %d", s.Size)
 	if s.Rate.Runs > 0 {
-		text += fmt.Sprintf(", failing with %d of %d seeds", s.Rate.Hits, s.Rate.Runs)
+		text += fmt.Sprintf(", failing with %d of %s", s.Rate.Hits, plural.Of(s.Rate.Runs, "seed"))
 	}
 	return fmt.Sprintf("%s, run %d: %s", text, s.Runs, s.Doing)
 }

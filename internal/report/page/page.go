@@ -74,7 +74,7 @@ func (p *page) Failure() string {
 func (p *page) Sentences() []string {
 	sentences := p.Conclusion()
 	if len(sentences) > 0 { // the first is on the margin of a diagram
-		sentences[0] = fmt.Sprintf("The chance of failure at each %s is that of %d random continuations.", p.Unit(), p.Runs)
+		sentences[0] = fmt.Sprintf("The chance of failure at each %s is that of %s.", p.Unit(), plural.Of(p.Runs, "random continuation"))
 	}
 	return slices.Concat(p.Verdict(), p.Summary, sentences)
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/rewrite"
 	"golang.org/x/mod/module"
@@ -115,7 +116,7 @@ func Open(dir string) (*Bundle, error) {
 		case want.Executable && !fileOf(info).Executable:
 			return nil, fmt.Errorf("%s: no longer executable (%s)", file, again)
 		case info.Size() != want.Size:
-			return nil, fmt.Errorf("%s: %d bytes instead of %d (%s)", file, info.Size(), want.Size, again)
+			return nil, fmt.Errorf("%s: %s instead of %d (%s)", file, plural.Of(info.Size(), "byte"), want.Size, again)
 		}
 	}
 	return b, nil

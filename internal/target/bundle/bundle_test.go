@@ -57,7 +57,7 @@ func TestDamage(t *testing.T) {
 		{"malformed import path", edit(`"example.com/m"`, `"../m"`)},
 		{"either fuzz functions or tests", edit(`"Packages": [`, `"Packages": [null,`)},
 		{"no such file", func(dir string) error { return os.Remove(filepath.Join(dir, Baseline)) }},
-		{"1 bytes instead of", func(dir string) error { return os.Truncate(filepath.Join(dir, Command), 1) }},
+		{"1 byte instead of", func(dir string) error { return os.Truncate(filepath.Join(dir, Command), 1) }},
 		{"no longer executable", func(dir string) error { return os.Chmod(filepath.Join(dir, "bin/0", binaryName), 0o644) }},
 	} {
 		dir := t.TempDir()

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -131,7 +132,7 @@ func (t *trail) access(h *host, s *step, spots []*spot) {
 		t.write(h, s, spots)
 		t.destroy(h, s, s.Offset, s.Size, spots, "overwrites it in %s", s.name)
 	case wire.EntryTruncate:
-		t.destroy(h, s, s.Offset, math.MaxInt64, nil, "truncates %s to %d bytes", s.name, s.Offset)
+		t.destroy(h, s, s.Offset, math.MaxInt64, nil, "truncates %s to %s", s.name, plural.Of(s.Offset, "byte"))
 	case wire.EntryCorrupt:
 		t.destroy(h, s, s.Offset, s.Size, nil, "loses the copy in %s to a corruption", s.name)
 	case wire.EntryRevert:
