@@ -1,13 +1,17 @@
 package ijon
 
-// aside calls f, which serves only a reader of the run. In a simulator it takes no time and draws
+import "github.com/ijongo/ijongo/runtime/internal/draw"
+
+// aside calls f, which serves only a reader of the run. It takes no time and draws
 // no random number, so that a run with a timeline is the same as one without.
 func aside(f func()) {
 	if world != nil && world.Aside != nil {
 		world.Aside(f)
-	} else {
-		f()
+		return
 	}
+	draw.BeginAside()
+	defer draw.EndAside()
+	f()
 }
 
 // asideUnlessObserved is aside for taking notes. Those that an observer needs are part of the run.

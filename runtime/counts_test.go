@@ -82,7 +82,7 @@ func buildCounts(t *testing.T) (exe string) {
 	t.Helper()
 	dir := t.TempDir()
 	var sources []string
-	for _, pattern := range []string{"*.go", "afl/*.go", "internal/defaults/*.go", "internal/constants/*.go"} {
+	for _, pattern := range []string{"*.go", "afl/*.go", "internal/defaults/*.go", "internal/constants/*.go", "internal/draw/*.go", "internal/hashing/*.go"} {
 		found, err := filepath.Glob(pattern)
 		if err != nil {
 			t.Fatal(err)

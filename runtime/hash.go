@@ -1,6 +1,6 @@
 package ijon
 
-import "math"
+import "github.com/ijongo/ijongo/runtime/internal/hashing"
 
 // Hash is the hash of the empty tuple. Hash several values by nesting:
 // HashString(HashUint(Hash, term), name).
@@ -40,7 +40,7 @@ func HashBool(h uint64, v bool) uint64 {
 // HashFloat folds a floating-point number into h; -0 and 0 are one value, and
 // so are all NaNs.
 func HashFloat(h uint64, v float64) uint64 {
-	out := fold(h, floatBits(v))
+	out := fold(h, hashing.FloatBits(v))
 	if noting {
 		note(h, out, v)
 	}
@@ -49,27 +49,13 @@ func HashFloat(h uint64, v float64) uint64 {
 
 // HashString folds a string into h.
 func HashString(h uint64, s string) uint64 {
-	out := hashText(h, s)
+	out := hashing.Text(h, s)
 	if noting {
 		note(h, out, s)
 	}
 	return out
 }
 
-// floatBits is one pattern for -0 and 0, and one for all NaNs.
-func floatBits(v float64) uint64 {
-	if v != v {
-		return 0x7FF8000000000001
-	}
-	return math.Float64bits(v + 0)
-}
+func fold(h, v uint64) uint64 { return hashing.Fold(h, v) }
 
-func fold(h, v uint64) uint64 { return mix(h ^ v*0xC2B2AE3D27D4EB4F) }
-
-// mix is the finaliser of SplitMix64 (Steele, Lea, Flood, "Fast splittable
-// pseudorandom number generators", 2014).
-func mix(x uint64) uint64 {
-	x = (x ^ x>>30) * 0xBF58476D1CE4E5B9
-	x = (x ^ x>>27) * 0x94D049BB133111EB
-	return x ^ x>>31
-}
+func mix(x uint64) uint64 { return hashing.Mix(x) }

@@ -1,6 +1,10 @@
 package ijon
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/internal/hashing"
+)
 
 // A Sample is the bins of the points of one instance of a group.
 type Sample struct {
@@ -73,7 +77,9 @@ func (g *Group) meet(a, b []int, bad binRef) binRef {
 
 func (g *Group) identity() uint64 { return groupIdentity(g.spec.Package, g.spec.Name) }
 
-func groupIdentity(pkg, name string) uint64 { return some(hashText(hashText(Hash, pkg), name)) }
+func groupIdentity(pkg, name string) uint64 {
+	return some(hashing.Text(hashing.Text(Hash, pkg), name))
+}
 
 // Meets returns the [Sample.Group] of the item if it crosses two instances, or else 0.
 func (i *Item) Meets() uint64 {

@@ -1,9 +1,13 @@
 package ijon
 
-import "encoding/binary"
+import (
+	"encoding/binary"
+
+	"github.com/ijongo/ijongo/runtime/internal/draw"
+)
 
 // maxNodes bounds the nodes that have a random stream of their own.
-const maxNodes = 64
+const maxNodes = draw.Nodes
 
 // random is the randomness of the run: the n-th draw of a node is a hash of
 // the seed, the node and n, so that a changed event on one node leaves the
@@ -17,12 +21,17 @@ type streams struct {
 }
 
 // Seed reseeds all random streams of the run, usually from the input.
-func Seed(seed uint64) { random = streams{seed: seed} }
+func Seed(seed uint64) {
+	random = streams{seed: seed}
+	draw.Seed(seed)
+}
 
 // Node declares that what follows happens on node n of the system under test. [Rand]
-// then draws from that node's stream; nodes above 63 share streams.
+// then draws from that node's stream, and so do the random numbers and map orders of
+// the code under test. Nodes above 63 share streams.
 func Node(n int) {
 	random.node = uint64(n) % maxNodes
+	draw.SetNode(uint32(random.node))
 	if nodeWatcher != nil {
 		nodeWatcher(n)
 	}
@@ -37,9 +46,16 @@ func (Run) WatchNodes(f func(n int)) { nodeWatcher = f }
 // the code under test without changing the run.
 func (Run) KeepRandom(f func()) {
 	before := random
-	f()
+	aside(f)
 	random = before
 }
+
+// Determined reports whether the code under test has taken a random number, a map order or the time from
+// the input of the latest run. Without instrumentation, that input would give another run.
+func (Run) Determined() bool { return draw.Used() }
+
+// A Cause is a place at which two runs of one input may differ. Generated code alone uses it.
+type Cause = draw.Cause
 
 // Rand draws from the stream of the current node.
 func Rand() uint64 {

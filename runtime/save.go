@@ -1,6 +1,12 @@
 package ijon
 
-import "sync/atomic"
+import (
+	"reflect"
+	"sync/atomic"
+	"unsafe"
+
+	"github.com/ijongo/ijongo/runtime/internal/draw"
+)
 
 // A System is a system under test that supports snapshots. The engine restores a
 // snapshot instead of replaying the events that led to it.
@@ -15,7 +21,8 @@ type System interface {
 	Save(old interface{}) interface{}
 
 	// Load restores a snapshot from this or another run, without modifying it. If it
-	// replaces an object that identifies a covergroup instance, it calls Moved.
+	// replaces an object that identifies a covergroup instance or is the key of a map, it
+	// calls Moved.
 	Load(state interface{})
 }
 
@@ -65,6 +72,16 @@ func Moved(from, to interface{}) {
 	}
 }
 
+// movedPointer returns where Load has put the object at p.
+func movedPointer(p unsafe.Pointer) unsafe.Pointer {
+	for _, m := range snapshots.moved {
+		if address(m.from) == uint64(uintptr(p)) {
+			return unsafe.Pointer(reflect.ValueOf(m.to).Pointer())
+		}
+	}
+	return p
+}
+
 // A Saved is a snapshot of a run after an event: the system, the feedback and the
 // random streams. Saving to it again reuses its memory.
 type Saved struct {
@@ -73,6 +90,7 @@ type Saved struct {
 
 	event    uint32
 	random   streams
+	draws    draw.Snapshot
 	xor      uint64
 	counters []Counter
 	maps     [len(maps)][]uint64
@@ -117,6 +135,7 @@ func (s *Saved) save() {
 	}
 	s.event, s.xor = Event(), atomic.LoadUint64(&xorNow)
 	s.random = random
+	s.draws.Save()
 	s.counters = append(s.counters[:0], Cov[CovBase:CovBase+injected.Counters]...)
 	for i, m := range maps {
 		s.maps[i] = m.save(s.maps[i][:0])
@@ -125,7 +144,9 @@ func (s *Saved) save() {
 		s.memory[i] = p.save(s.memory[i][:0])
 	}
 	s.groups = program.saveLive(s.groups)
+	draw.BeginAside() // Save may range over maps
 	s.system = snapshots.system.Save(s.system)
+	draw.EndAside()
 	s.ready = true
 }
 
@@ -138,6 +159,7 @@ func (s *Saved) restore() {
 	atomic.StoreUint32(&event, s.event)
 	atomic.StoreUint64(&xorNow, s.xor)
 	random = s.random
+	s.draws.Restore(movedPointer)
 	for i, m := range maps {
 		m.load(s.maps[i])
 	}

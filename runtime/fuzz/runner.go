@@ -10,6 +10,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/draw"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 )
 
@@ -127,7 +128,11 @@ func (r *runner) begin(input []byte) {
 		r.outcome.Mutants = r.mutants.Uses()
 	}
 	atomic.StoreUint32(&r.mostEvents, uint32(len(input)))
-	ijon.Begin(seedOf(input))
+	seed := seedOf(input)
+	ijon.Begin(seed)
+	if r.executor == nil { // a cluster has the simulator
+		draw.Begin(seed)
+	}
 	r.shared.Start(input, r.causes)
 }
 
@@ -168,6 +173,7 @@ func (r *runner) leave() {
 // settle closes the run: its T, if it needed one of its own, is finished.
 func (r *runner) settle(failed, skipped bool, output string) {
 	output = logged(output)
+	draw.End()
 	ijon.End()
 	r.shared.Finish()
 	r.open = false

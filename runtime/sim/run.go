@@ -6,6 +6,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz"
+	"github.com/ijongo/ijongo/runtime/internal/draw"
 )
 
 // A Harness drives the nodes of the system under test. It calls [ijon.Node] before
@@ -75,6 +76,10 @@ func NewPlayer(f *Format, h Harness) *Player {
 // Play plays an input to its end or its first violation, starting from a snapshot if
 // the engine chose one.
 func (p *Player) Play(data []byte) *Violation {
+	if !draw.On() { // a test is playing the input, and not the engine
+		draw.Begin(0)
+		defer draw.End()
+	}
 	first := ijon.Resume()
 	if first == 0 {
 		p.format.Configuration(data, p.config)

@@ -1,0 +1,112 @@
+package draw
+
+import (
+	"reflect"
+	"testing"
+	"time"
+	"unsafe"
+)
+
+// inRun returns what f returns in a run with a seed.
+func inRun(seed uint64, f func() uint64) uint64 {
+	Begin(seed)
+	defer End()
+	return f()
+}
+
+func TestNumberDependsOnSeedPlaceNodeAndCount(t *testing.T) {
+	s := NewStream(1)
+	other := NewStream(2)
+	first := inRun(1, s.Next)
+	for name, c := range map[string]struct {
+		got  uint64
+		same bool
+	}{
+		"the same run":        {inRun(1, s.Next), true},
+		"after another place": {inRun(1, func() uint64 { other.Next(); return s.Next() }), true},
+		"after another node":  {inRun(1, func() uint64 { SetNode(1); s.Next(); SetNode(0); return s.Next() }), true},
+		"after logging":       {inRun(1, func() uint64 { BeginAside(); s.Next(); EndAside(); return s.Next() }), true},
+		"another seed":        {inRun(2, s.Next), false},
+		"another place":       {inRun(1, other.Next), false},
+		"another node":        {inRun(1, func() uint64 { SetNode(1); return s.Next() }), false},
+		"the second number":   {inRun(1, func() uint64 { s.Next(); return s.Next() }), false},
+	} {
+		if (c.got == first) != c.same {
+			t.Errorf("%s: %x beside %x", name, c.got, first)
+		}
+	}
+}
+
+func TestUsed(t *testing.T) {
+	s := NewStream(1)
+	inRun(1, s.Next)
+	if !Used() {
+		t.Error("a run has drawn, but Used is false")
+	}
+	inRun(1, func() uint64 { BeginAside(); return s.Next() })
+	if Used() {
+		t.Error("a run has only logged, but Used is true")
+	}
+}
+
+func TestSnapshotContinuesItsRun(t *testing.T) {
+	s := NewStream(1)
+	object := unsafe.Pointer(new(int))
+	clone := unsafe.Pointer(new(int))
+	var saved Snapshot
+	rest := func(p unsafe.Pointer) uint64 { return s.Next() + uint64(s.Now().UnixNano()) + uint64(PointerNumber(p)) }
+	want := inRun(1, func() uint64 {
+		SetNode(3)
+		s.Now()
+		AddPointer(object)
+		saved.Save()
+		return rest(object)
+	})
+	got := inRun(2, func() uint64 {
+		s.Next()
+		saved.Restore(func(unsafe.Pointer) unsafe.Pointer { return clone })
+		return rest(clone)
+	})
+	if got != want {
+		t.Errorf("from the snapshot: %x, want %x", got, want)
+	}
+}
+
+func TestClock(t *testing.T) {
+	s := NewStream(1)
+	beforeRun := time.Now().Add(-time.Minute)
+	Begin(1)
+	defer End()
+	start := s.Now()
+	SetNode(1)
+	if now := s.Now(); !now.After(start) {
+		t.Errorf("another node reads %v after %v", now, start)
+	}
+	s.Sleep(time.Hour)
+	for _, from := range []time.Time{start, beforeRun} {
+		if d, deterministic := s.Since(from); d.Truncate(time.Millisecond) != time.Hour || !deterministic {
+			t.Errorf("Since(%v) = %v, %v after an hour", from, d, deterministic)
+		}
+	}
+	if _, deterministic := s.Since(time.Now()); deterministic {
+		t.Error("the time since a real time counts as deterministic")
+	}
+
+	start = s.Now()
+	Timer(time.Millisecond)
+	<-time.After(time.Millisecond)
+	if d, _ := s.Since(start); d < time.Millisecond {
+		t.Errorf("%v have passed while a timer of a millisecond ran", d)
+	}
+}
+
+func TestCausesAreListedOnce(t *testing.T) {
+	lastCause = nil
+	list := []Cause{{Pos: "b"}, {Pos: "a"}, {Pos: "never"}}
+	for _, i := range []int{0, 1, 0} {
+		list[i].Ran()
+	}
+	if got := Causes(); !reflect.DeepEqual(got, []string{"a", "b"}) {
+		t.Errorf("Causes() = %q", got)
+	}
+}

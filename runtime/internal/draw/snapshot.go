@@ -1,0 +1,64 @@
+package draw
+
+import (
+	"sync/atomic"
+	"time"
+	"unsafe"
+)
+
+// A Snapshot is the state of a run between two events. Saving to it again reuses its memory.
+type Snapshot struct {
+	seed     uint64
+	node     uint32
+	streams  []savedStream
+	elapsed  time.Duration
+	pointers []unsafe.Pointer
+}
+
+type savedStream struct {
+	stream *Stream
+	drawn  [Nodes]uint32
+}
+
+// Save records the state of the run.
+func (s *Snapshot) Save() {
+	s.seed = atomic.LoadUint64(&current.seed)
+	s.node = atomic.LoadUint32(&current.node)
+
+	current.mu.Lock()
+	s.streams = s.streams[:0]
+	for i, stream := range current.streams {
+		s.streams = append(s.streams, savedStream{stream: stream})
+		copyCounts(&s.streams[i].drawn, &stream.drawn)
+	}
+	current.mu.Unlock()
+
+	clock.mu.Lock()
+	s.elapsed = clock.elapsed
+	clock.mu.Unlock()
+
+	pointers.mu.Lock()
+	s.pointers = append(s.pointers[:0], pointers.list...)
+	pointers.mu.Unlock()
+}
+
+// Restore lets the run continue from the snapshot. Moved returns where an object of the snapshot is now.
+func (s *Snapshot) Restore(moved func(unsafe.Pointer) unsafe.Pointer) {
+	if !On() {
+		return
+	}
+	Seed(s.seed)
+	SetNode(s.node)
+	atomic.StoreUint32(&current.resumed, 1)
+	for i := range s.streams {
+		saved := &s.streams[i]
+		saved.stream.list()
+		copyCounts(&saved.stream.drawn, &saved.drawn)
+	}
+	for _, p := range s.pointers {
+		AddPointer(moved(p))
+	}
+	clock.mu.Lock()
+	defer clock.mu.Unlock()
+	clock.elapsed = s.elapsed
+}

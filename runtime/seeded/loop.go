@@ -1,0 +1,123 @@
+//go:build go1.26
+
+package seeded
+
+import "github.com/ijongo/ijongo/runtime/internal/draw"
+
+// A Loop is one range loop over a map. It lists the keys when it starts, and looks each key up when its turn
+// comes. So it produces no entry that has been deleted, and always the latest value. The specification lets
+// an entry that is added during the loop be produced or skipped, and the input decides.
+type Loop[K comparable, V any] struct {
+	m     map[K]V
+	order order
+	next  int // index of the next key
+	count int // of the keys
+
+	// The keys are in small if they fit, so that most loops do not allocate.
+	small [smallMap]ranked[K]
+	large []ranked[K]
+
+	nans     []nanEntry[K, V]
+	hasGrown bool // the keys that were added during the loop are listed
+}
+
+const smallMap = 16
+
+// Comparable is for generated code in a package that has declared another comparable.
+type Comparable = comparable
+
+// Range returns a loop over m. It is small enough to be inlined, which keeps the loop on the caller's stack.
+//
+//	for l, k, v := Range(m).Start(place); l.Next(&k, &v); {
+func Range[K comparable, V any](m map[K]V) *Loop[K, V] { return &Loop[K, V]{m: m} }
+
+// Start lists the keys. It returns the loop, and zero values with which the caller declares its variables.
+func (l *Loop[K, V]) Start(p *Place) (_ *Loop[K, V], key K, value V) {
+	if len(l.m) == 0 {
+		return l, key, value
+	}
+	if len(l.m) > smallMap {
+		l.large = make([]ranked[K], 0, len(l.m))
+	}
+	hasNaN := false
+	for k := range l.m {
+		if isNaN(k) {
+			hasNaN = true
+		} else {
+			l.add(ranked[K]{key: k})
+		}
+	}
+	l.order.place = p
+	if draw.On() && len(l.m) > 1 {
+		l.order = p.newOrder()
+		rank(l.order, l.keys())
+	}
+	if hasNaN {
+		l.addNaNs()
+	}
+	if l.order.isDrawn {
+		sortRanked(l.order, l.keys())
+	}
+	return l, key, value
+}
+
+func (l *Loop[K, V]) keys() []ranked[K] {
+	if l.large != nil {
+		return l.large
+	}
+	return l.small[:l.count]
+}
+
+func (l *Loop[K, V]) add(r ranked[K]) {
+	if l.large != nil {
+		l.large = append(l.large, r)
+	} else {
+		l.small[l.count] = r
+	}
+	l.count++
+}
+
+// Next stores the next entry, and reports whether there is one.
+func (l *Loop[K, V]) Next(key *K, value *V) bool {
+	for l.next < l.count || l.grow() {
+		r := &l.keys()[l.next]
+		l.next++
+		v, ok := l.m[r.key]
+		if r.nan != 0 {
+			v = l.nans[r.nan-1].value
+			ok = containsAll(l.currentNaNs(), l.nans)
+		}
+		if ok {
+			*key = r.key
+			*value = v
+			return true
+		}
+	}
+	return false
+}
+
+// grow lists about half of the keys that were added during the loop, and reports whether there are any. It does
+// so only once, so that a loop which keeps adding ends.
+func (l *Loop[K, V]) grow() bool {
+	if len(l.m) <= l.count || l.hasGrown || !draw.On() {
+		return false
+	}
+	l.hasGrown = true
+	listed := make(map[K]bool, l.count)
+	for _, r := range l.keys() {
+		listed[r.key] = true
+	}
+	var added []ranked[K]
+	for k := range l.m {
+		if !listed[k] && !isNaN(k) {
+			added = append(added, ranked[K]{key: k})
+		}
+	}
+	order := l.order.place.newOrder()
+	rank(order, added)
+	sortRanked(order, added)
+	l.large = added
+	l.next = 0
+	l.count = int(order.salt % uint64(len(added)+1))
+	return l.count > 0
+}

@@ -1,0 +1,67 @@
+//go:build go1.26
+
+package seeded
+
+import (
+	"reflect"
+
+	"github.com/ijongo/ijongo/runtime/internal/hashing"
+)
+
+// A nanEntry has a key that is not equal to itself, so it cannot be looked up.
+type nanEntry[K comparable, V any] struct {
+	key   K
+	value V
+}
+
+// isNaN reports whether a key is a NaN or contains one.
+func isNaN[K comparable](key K) bool {
+	same := key
+	return key != same
+}
+
+// addNaNs lists the entries with such keys. Only their values tell them apart.
+func (l *Loop[K, V]) addNaNs() {
+	l.nans = l.currentNaNs()
+	for i, e := range l.nans {
+		r := ranked[K]{key: e.key, nan: i + 1}
+		if l.order.isDrawn {
+			r.rank = l.order.rankOf(reflect.ValueOf(e))
+		}
+		l.add(r)
+	}
+}
+
+func (l *Loop[K, V]) currentNaNs() (list []nanEntry[K, V]) {
+	for k, v := range l.m {
+		if isNaN(k) {
+			list = append(list, nanEntry[K, V]{k, v})
+		}
+	}
+	return list
+}
+
+func (e nanEntry[K, V]) identity() uint64 { return identity(0, reflect.ValueOf(e)) }
+
+// identity folds into h what all copies of a value share in this process, whatever happens to what they point to.
+func identity(h uint64, v reflect.Value) uint64 {
+	h = hashing.Value(h, v, false)
+	eachReference(v, func(ref reflect.Value) { h = hashing.Fold(h, uint64(ref.Pointer())) })
+	return h
+}
+
+// containsAll reports whether a map still has all the entries with NaN keys that it had before. Only clear
+// can remove such an entry, so otherwise it has none of them.
+func containsAll[E interface{ identity() uint64 }](now, before []E) bool {
+	counts := map[uint64]int{}
+	for _, e := range now {
+		counts[e.identity()]++
+	}
+	for _, e := range before {
+		if counts[e.identity()] == 0 {
+			return false
+		}
+		counts[e.identity()]--
+	}
+	return true
+}

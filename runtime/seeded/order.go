@@ -1,0 +1,130 @@
+//go:build go1.26
+
+package seeded
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+	"unsafe"
+
+	"github.com/ijongo/ijongo/runtime/internal/draw"
+	"github.com/ijongo/ijongo/runtime/internal/hashing"
+)
+
+// An order sorts the keys of one loop by a salted hash, their rank. That needs no ordered type, and makes
+// every permutation possible.
+type order struct {
+	place   *Place
+	salt    uint64
+	isDrawn bool // if not, the keys stay as Go has produced them
+}
+
+func (p *Place) newOrder() order { return order{place: p, salt: p.stream.Next(), isDrawn: true} }
+
+type ranked[K any] struct {
+	rank uint64
+	key  K
+	nan  int // for a key that is not equal to itself, its number among those keys from 1 on
+}
+
+// rank computes the ranks of keys. For integers, strings and arrays of bytes it does not allocate.
+func rank[K comparable](o order, keys []ranked[K]) {
+	t := reflect.TypeFor[K]()
+	kind := t.Kind()
+	switch {
+	case reflect.Bool <= kind && kind <= reflect.Uintptr:
+		for i := range keys {
+			keys[i].rank = hashing.Fold(o.salt, bitsOf(keys[i].key))
+		}
+	case kind == reflect.String:
+		for i := range keys {
+			keys[i].rank = hashing.Text(o.salt, *(*string)(unsafe.Pointer(&keys[i].key)))
+		}
+	case kind == reflect.Array && t.Elem().Kind() == reflect.Uint8:
+		for i := range keys {
+			keys[i].rank = hashing.Text(o.salt, unsafe.String((*byte)(unsafe.Pointer(&keys[i].key)), t.Len()))
+		}
+	default:
+		key := new(K)
+		v := reflect.ValueOf(key).Elem()
+		for i := range keys {
+			*key = keys[i].key
+			keys[i].rank = o.rankOf(v)
+		}
+	}
+}
+
+// bitsOf returns the bits of an integer or a boolean.
+func bitsOf[K any](key K) uint64 {
+	p := unsafe.Pointer(&key)
+	switch unsafe.Sizeof(key) {
+	case 1:
+		return uint64(*(*uint8)(p))
+	case 2:
+		return uint64(*(*uint16)(p))
+	case 4:
+		return uint64(*(*uint32)(p))
+	}
+	return *(*uint64)(p)
+}
+
+// rankOf returns the rank of any key. A pointer counts by the number that [Key] has given it. One that was
+// inserted before the run, or by other code, counts by what it points to.
+func (o order) rankOf(key reflect.Value) uint64 {
+	h := hashing.Value(o.salt, key, false)
+	eachReference(key, func(ref reflect.Value) {
+		if n := draw.PointerNumber(ref.UnsafePointer()); n != 0 {
+			h = hashing.Fold(h, uint64(n))
+		} else {
+			h = hashing.Value(^h, ref, true)
+		}
+	})
+	return h
+}
+
+// eachReference calls f for each part of v that is an address.
+func eachReference(v reflect.Value, f func(reflect.Value)) {
+	switch v.Kind() {
+	case reflect.Pointer, reflect.UnsafePointer, reflect.Chan, reflect.Map, reflect.Slice, reflect.Func:
+		f(v)
+	case reflect.Interface:
+		eachReference(v.Elem(), f)
+	case reflect.Struct:
+		for i := range v.NumField() {
+			eachReference(v.Field(i), f)
+		}
+	case reflect.Array:
+		for i := range v.Len() {
+			eachReference(v.Index(i), f)
+		}
+	}
+}
+
+// Key returns a key that is about to be inserted into a map, and numbers the pointers and channels in it.
+func Key[K any](key K) K {
+	kind := reflect.TypeFor[K]().Kind()
+	isScalar := kind <= reflect.Complex128 || kind == reflect.String
+	if !isScalar && draw.On() {
+		eachReference(reflect.ValueOf(key), func(ref reflect.Value) { draw.AddPointer(ref.UnsafePointer()) })
+	}
+	return key
+}
+
+// sortRanked sorts keys by rank. Keys with equal ranks stay in Go's random order, which it reports.
+func sortRanked[K any](o order, keys []ranked[K]) {
+	if len(keys) > smallMap {
+		slices.SortFunc(keys, func(a, b ranked[K]) int { return cmp.Compare(a.rank, b.rank) })
+	} else { // without a call for each comparison
+		for i := 1; i < len(keys); i++ {
+			for k := i; k > 0 && keys[k].rank < keys[k-1].rank; k-- {
+				keys[k], keys[k-1] = keys[k-1], keys[k]
+			}
+		}
+	}
+	for i := 1; i < len(keys); i++ {
+		if keys[i].rank == keys[i-1].rank {
+			o.place.cause.Ran()
+		}
+	}
+}

@@ -1,0 +1,90 @@
+//go:build go1.26
+
+package seeded
+
+import (
+	mathrand "math/rand"
+	"math/rand/v2"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/draw"
+)
+
+// A Place is one expression or loop of the code under test.
+type Place struct {
+	stream *draw.Stream
+	cause  draw.Cause // runs if the place cannot be deterministic after all
+	rand1  *mathrand.Rand
+	rand2  *rand.Rand
+}
+
+// NewPlace returns the place at a position. Its numbers depend on the key and not on the position, which
+// changes with every edit.
+func NewPlace(key uint64, pos string) *Place {
+	p := &Place{stream: draw.NewStream(key), cause: draw.Cause{Pos: pos}}
+	p.rand1 = mathrand.New(globalSource1{p})
+	p.rand2 = rand.New(globalSource2{p})
+	return p
+}
+
+// inRun reports whether a run is in progress. If not, the caller returns a real value, on which later runs may depend.
+func (p *Place) inRun() bool {
+	if draw.On() {
+		return true
+	}
+	p.cause.Ran()
+	return false
+}
+
+// BeginAside precedes code that runs only for a timeline. What that code draws does not change the run.
+func (*Place) BeginAside() { draw.BeginAside() }
+
+// EndAside follows that code.
+func (*Place) EndAside() { draw.EndAside() }
+
+// Now replaces time.Now.
+func (p *Place) Now() time.Time {
+	if !p.inRun() {
+		return time.Now()
+	}
+	return p.stream.Now()
+}
+
+// Since replaces time.Since.
+func (p *Place) Since(t time.Time) time.Duration {
+	if !draw.On() {
+		return time.Since(t)
+	}
+	d, deterministic := p.stream.Since(t)
+	if !deterministic {
+		p.cause.Ran()
+	}
+	return d
+}
+
+// Until replaces time.Until.
+func (p *Place) Until(t time.Time) time.Duration {
+	if !draw.On() {
+		return time.Until(t)
+	}
+	d := p.Since(t)
+	if d < 0 {
+		return d.Abs() // the negative of the smallest duration would overflow
+	}
+	return -d
+}
+
+// Sleep replaces time.Sleep.
+func (p *Place) Sleep(d time.Duration) {
+	if !draw.On() {
+		time.Sleep(d)
+		return
+	}
+	p.stream.Sleep(d)
+}
+
+// Timer returns d, which is the duration of a real timer.
+func (*Place) Timer(d time.Duration) time.Duration {
+	draw.Timer(d)
+	return d
+}
