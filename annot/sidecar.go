@@ -29,6 +29,7 @@ import (
 //	add FILE
 //	quiet TYPE.METHOD
 //	skip FUNC, or skip FILE.go
+//	deterministic on|off
 //
 // The first line says the version of the format. Blank lines and lines that
 // begin with # mean nothing; a # further on in a line is no comment. There may be
@@ -62,6 +63,8 @@ type SidecarPackage struct {
 	Adds     []*Add
 	Quiets   []*Quiet
 	Skips    []*Omission
+
+	Deterministic *Deterministic // or nil
 }
 
 // Directives are those of all lines.
@@ -136,7 +139,7 @@ type Omission struct {
 }
 
 // sidecarLines are the kinds of line that are supported, but for the version.
-var sidecarLines = []string{"module", "package", "at", "after", "watch", "replace", "add", "quiet", "skip"}
+var sidecarLines = []string{"module", "package", "at", "after", "watch", "replace", "add", "quiet", "skip", "deterministic"}
 
 // ParseSidecar parses a sidecar file. Lines that have an error are missing
 // from the result. Positions in a UTF-16 file are those in its text as UTF-8.
@@ -208,6 +211,8 @@ func (p *sidecarParser) line(s span) {
 		p.quiet(s, words[1:])
 	case "skip":
 		p.skip(s, words[1:])
+	case "deterministic":
+		p.deterministic(s, words[1:])
 	case "after":
 		p.after(s, rest)
 	case "watch":

@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/rewrite/internal/determine"
 )
 
 // A Cause is code by which two runs of one input may differ.
@@ -16,6 +17,10 @@ type Cause struct {
 	Func string // as a sidecar names it
 	What string // such as time.Now, rand.Intn, "go statement"
 	Kind CauseKind
+
+	// In a package that is made deterministic:
+	Remedy  string `json:",omitempty"`
+	Certain bool   `json:",omitempty"` // it is named if it runs, even if no runs are seen to differ
 }
 
 // CauseKind says what helps against a cause.
@@ -29,53 +34,60 @@ const (
 	ByThread CauseKind = "thread" // who is first
 )
 
-// clock are the functions of package time whose results depend on when a run is.
-var clock = []string{"Now", "Since", "Until", "After", "AfterFunc", "NewTimer", "NewTicker", "Tick"}
+// These are the functions of package time whose results depend on when a run is.
+var (
+	clockReads = []string{"time.Now", "time.Since", "time.Until"}
+	timers     = []string{"time.After", "time.AfterFunc", "time.NewTimer", "time.NewTicker", "time.Tick"}
+)
 
-// causes finds them in the instrumented code, except for what sidecars have replaced.
-func (prog *program) causes() (list []Cause) {
-	for _, f := range filesOf(prog.pkgs) {
+// planCauses finds the causes in a package that is not made deterministic, and lets them report that they run.
+func (prog *program) planCauses(p *pkg, d *determine.Package) {
+	for _, f := range p.files {
 		if f.skipped != "" || f.cgo != nil {
 			continue
 		}
 		for _, fn := range gocode.Funcs(f.ast) {
-			list = append(list, prog.causesIn(f, fn)...)
+			ast.PreorderStack(fn.Body, nil, func(n ast.Node, parents []ast.Node) bool {
+				what, kind := f.causeAt(n)
+				if what == "" {
+					return true
+				}
+				prog.causes = append(prog.causes, Cause{Pos: d.At(n.Pos()), Func: annot.FuncName(fn), What: what, Kind: kind})
+				if len(prog.harness) == 0 { // in a cluster, the simulator makes them deterministic
+					d.Mark(f.forDeterminism(), n, parents)
+				}
+				return true
+			})
 		}
 	}
-	return list
 }
 
-func (prog *program) causesIn(f *file, fn *ast.FuncDecl) (list []Cause) {
+// causeAt describes a node if it is a cause that no sidecar has replaced.
+func (f *file) causeAt(n ast.Node) (what string, kind CauseKind) {
 	info := f.pkg.TypesInfo
-	add := func(n ast.Node, what string, kind CauseKind) {
-		list = append(list, Cause{prog.At(f.tok.PositionFor(n.Pos(), false)), annot.FuncName(fn), what, kind})
-	}
-	ast.Inspect(fn.Body, func(n ast.Node) bool {
-		switch n := n.(type) {
-		case *ast.GoStmt:
-			add(n, "go statement", ByThread)
-		case *ast.RangeStmt:
-			if n.Key != nil && gocode.Is[*types.Map](info.TypeOf(n.X)) {
-				add(n, "range over the map "+types.ExprString(n.X), ByOrder)
-			}
-		case *ast.SelectorExpr:
-			if slices.Contains(f.replaced, n) {
-				return false
-			}
-			switch from := packageOf(info, n); {
-			case from == nil:
-				if isDraw(info.Selections[n]) && !f.drawn[n.X] {
-					add(n, types.ExprString(n), ByRandom)
-				}
-			case from.Path() == "time" && slices.Contains(clock, n.Sel.Name):
-				add(n, "time."+n.Sel.Name, ByClock)
-			case streams[from.Path()].name != "" && hasRandom(from, n.Sel.Name):
-				add(n, from.Name()+"."+n.Sel.Name, ByRandom)
-			}
+	switch n := n.(type) {
+	case *ast.GoStmt:
+		return "go statement", ByThread
+	case *ast.RangeStmt:
+		if n.Key != nil && gocode.Is[*types.Map](info.TypeOf(n.X)) {
+			return "range over the map " + types.ExprString(n.X), ByOrder
 		}
-		return true
-	})
-	return list
+	case *ast.SelectorExpr:
+		switch from := packageOf(info, n); {
+		case slices.Contains(f.replaced, n):
+		case from == nil:
+			if isDraw(info.Selections[n]) && !f.drawn[n.X] {
+				return types.ExprString(n), ByRandom
+			}
+		case from.Path() == "time":
+			if name := "time." + n.Sel.Name; slices.Contains(clockReads, name) || slices.Contains(timers, name) {
+				return name, ByClock
+			}
+		case streams[from.Path()].name != "" && hasRandom(from, n.Sel.Name):
+			return from.Name() + "." + n.Sel.Name, ByRandom
+		}
+	}
+	return "", ""
 }
 
 // isDraw reports whether a method of a generator is called, or of something that is named like
@@ -91,13 +103,15 @@ func isDraw(s *types.Selection) bool {
 
 // Advice is what to do about a cause.
 func (c *Cause) Advice() string {
-	switch c.Kind {
-	case ByRandom:
-		return "write in a sidecar: replace " + c.What + " in " + c.Func + " : rand"
-	case ByClock:
+	switch {
+	case c.Remedy != "":
+		return c.Remedy
+	case c.Kind == ByRandom:
+		return "write in a sidecar: deterministic on, or replace " + c.What + " in " + c.Func + " : rand"
+	case c.Kind == ByOrder || slices.Contains(clockReads, c.What):
+		return "write in a sidecar: deterministic on"
+	case c.Kind == ByClock:
 		return "let the harness pass the time in"
-	case ByOrder:
-		return "sort the keys"
 	}
 	return "wait for it in order, or run it in a simulated cluster"
 }

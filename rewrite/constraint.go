@@ -8,9 +8,9 @@ import (
 	"strings"
 )
 
-// inBuilds is the line that lets the added files be in just those builds that
-// have a file of the package: elsewhere the package must stay without files. It is empty when a file of the package is in every build.
-func (p *pkg) inBuilds() string {
+// inBuilds is the constraint that lets the added files be in just those builds that
+// have a file of the package: elsewhere the package must stay without files. It is nil when a file of the package is in every build.
+func (p *pkg) inBuilds() constraint.Expr {
 	var all constraint.Expr
 	var seen []string
 	for _, f := range p.edited() {
@@ -19,17 +19,22 @@ func (p *pkg) inBuilds() string {
 		}
 		x := builds(f)
 		if x == nil {
-			return ""
+			return nil
 		}
 		if text := x.String(); !slices.Contains(seen, text) {
 			seen = append(seen, text)
 			all = or(all, x)
 		}
 	}
-	if all == nil {
+	return all
+}
+
+// buildLine returns the start of a file that has a constraint, which may be nil.
+func buildLine(x constraint.Expr) string {
+	if x == nil {
 		return ""
 	}
-	return "//go:build " + all.String() + "\n\n"
+	return "//go:build " + x.String() + "\n\n"
 }
 
 // builds are the builds that a file is in, by its name, its constraints and
@@ -50,6 +55,9 @@ func builds(f *file) constraint.Expr {
 func and(x, y constraint.Expr) constraint.Expr {
 	if x == nil {
 		return y
+	}
+	if y == nil {
+		return x
 	}
 	return &constraint.AndExpr{X: x, Y: y}
 }

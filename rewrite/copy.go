@@ -31,7 +31,7 @@ func (prog *program) complete(m *Manifest) (*module.Copy, error) {
 	if err != nil {
 		return nil, err
 	}
-	all := slices.Concat(prog.pkgs, prog.sited, prog.tests)
+	all := slices.Concat(prog.pkgs, prog.sited, prog.seeded, prog.tests)
 	for _, q := range all {
 		q.declareCounters()
 	}
@@ -80,25 +80,28 @@ func (prog *program) runtime() (list []module.Source, err error) {
 func (prog *program) putPackage(p *pkg) {
 	for _, f := range p.edited() {
 		if f.Edited() {
-			prog.copy.Edit(p.inCopy(filepath.Base(f.name)), prog.copied(p.mod, f.name, f.Bytes(f.tok)))
+			prog.copy.Edit(p.inCopy(filepath.Base(f.name)), prog.copied(p.mod, f.name, f.header, f.Bytes(f.tok)))
 		}
 	}
 	add := func(name string, data []byte) { prog.copy.Add(p.inCopy(name), data) }
 	if glue := prog.glueFile(p); glue != nil {
-		add(p.glueName(), glue)
+		add(p.addedOnce("rt"), glue)
 	}
 	for _, name := range slices.Sorted(maps.Keys(p.texts)) {
-		add(name, prog.addedFile(p, p.Spell(p.texts[name])))
+		add(name, prog.addedFile(p, nil, p.Spell(p.texts[name])))
+	}
+	if p.places != "" {
+		add(p.addedOnce("places"), prog.addedFile(p, p.placesNeed, p.Spell(p.places)))
 	}
 	for _, a := range p.adds {
-		add(p.addName(a), prog.copied(prog.Main, a.line.Path(), a.src))
+		add(p.addName(a), prog.copied(prog.Main, a.line.Path(), "", a.src))
 	}
 }
 
 var bom = []byte("\xEF\xBB\xBF")
 
 // copied is the content of a file of the copy that says where its original is.
-func (prog *program) copied(m *module.Module, original string, body []byte) []byte {
+func (prog *program) copied(m *module.Module, original, header string, body []byte) []byte {
 	var b bytes.Buffer
 	if bytes.HasPrefix(body, bom) {
 		b.Write(bom)
@@ -112,7 +115,7 @@ func (prog *program) copied(m *module.Module, original string, body []byte) []by
 	} else if prog.cfg.Portable {
 		original = portableName(m, original)
 	}
-	b.WriteString("//line " + original + ":1:1\n")
+	b.WriteString(header + "//line " + original + ":1:1\n")
 	b.Write(body)
 	return b.Bytes()
 }
@@ -157,7 +160,7 @@ func (prog *program) manifest() *Manifest {
 		m.Groups = append(m.Groups, g.Info(prog.Program))
 	}
 	if prog.cfg.Hook {
-		m.Causes = prog.causes()
+		m.Causes = prog.causes
 	}
 	m.Warnings = append(annot.Errors{}, prog.faults...)
 	m.Dictionary, m.Race = prog.words.Escaped(), prog.cfg.Race

@@ -123,6 +123,13 @@ func (prog *program) fromSidecar(s *sidecar) []*Directive {
 		for _, o := range sp.Skips {
 			list = append(list, &Directive{Pos: o.Pos, From: "sidecar", Reason: unused, end: lineEnd, Verb: "skip", Expr: o.Name})
 		}
+		if line := sp.Deterministic; line != nil {
+			d := &Directive{Pos: line.Pos, From: "sidecar", Reason: s.unused, end: lineEnd, Verb: "deterministic", Expr: "off"}
+			if line.On {
+				d.Expr = "on"
+			}
+			list = append(list, d)
+		}
 		for _, q := range sp.Quiets {
 			list = append(list, &Directive{Pos: q.Pos, From: "sidecar", Reason: unused, end: lineEnd, Verb: "quiet", Expr: q.Callee})
 		}
@@ -141,7 +148,7 @@ func (prog *program) settle(list []*Directive) {
 			d.Status = Injected
 		case grouped:
 			d.Status = Warned
-		case slices.Contains([]string{"replace", "add", "quiet", "off", "on", "skip"}, d.Verb):
+		case slices.Contains([]string{"replace", "add", "quiet", "deterministic", "off", "on", "skip"}, d.Verb):
 			d.Status = InEffect
 		default:
 			d.Status = Lost

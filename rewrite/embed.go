@@ -16,7 +16,7 @@ import (
 // that takes Go files, and so would take the added ones, becomes the list of the
 // files that it takes in the original.
 func (prog *program) planEmbeds() (errs annot.Errors) {
-	for _, p := range prog.pkgs {
+	for _, p := range slices.Concat(prog.pkgs, prog.seeded) {
 		if len(p.EmbedPatterns) == 0 && len(p.foreign) == 0 {
 			continue
 		}
@@ -86,7 +86,7 @@ func (f *file) embedWarning(at int, msg, hint string) *annot.Error {
 
 // edits reports whether text is inserted into a file.
 func (prog *program) edits(name string) bool {
-	for _, f := range filesOf(prog.pkgs) {
+	for _, f := range filesOf(slices.Concat(prog.pkgs, prog.seeded)) {
 		if f.name == name {
 			return f.Edited()
 		}

@@ -2,6 +2,7 @@ package rewrite
 
 import (
 	"fmt"
+	"go/build/constraint"
 	"strings"
 
 	"github.com/ijongo/ijongo/rewrite/glue"
@@ -39,27 +40,27 @@ func (prog *program) glueFile(p *pkg) []byte {
 	for _, t := range links {
 		b.WriteString(p.Spell(t.link()))
 	}
-	return prog.addedFile(p, b.String())
+	return prog.addedFile(p, nil, b.String())
 }
 
 // addedFile is an added file of the package with that text. It imports what tells the runtime
 // what is in the program. That changes with every edit, and what imports it is compiled again:
-// so if the binaries are known, only their main packages and tests do.
-func (prog *program) addedFile(p *pkg, text string) []byte {
+// so if the binaries are known, only their main packages and tests do. Needs is a further build constraint, or nil.
+func (prog *program) addedFile(p *pkg, needs constraint.Expr, text string) []byte {
 	if !prog.cfg.knowsBinaries() || p.Name == "main" || p.ForTest != "" {
 		text = "import _ \"" + module.Injected + "\"\n\n" + text
 	}
-	return []byte(generated + p.inBuilds() + "package " + p.Name + "\n\n" + text)
+	return []byte(generated + buildLine(and(needs, p.inBuilds())) + "package " + p.Name + "\n\n" + text)
 }
 
-// glueName is the name of the added file. The test files of a package and
+// addedOnce is the name of an added file. The test files of a package and
 // those outside of it have one each.
-func (p *pkg) glueName() string {
+func (p *pkg) addedOnce(stem string) string {
 	switch {
 	case p.ForTest == "":
-		return p.added("rt.go")
+		return p.added(stem + ".go")
 	case p.outside():
-		return p.added("rt_x_test.go")
+		return p.added(stem + "_x_test.go")
 	}
-	return p.added("rt_in_test.go")
+	return p.added(stem + "_in_test.go")
 }

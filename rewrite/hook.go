@@ -84,15 +84,8 @@ func isFuzzMethod(obj types.Object) bool {
 // such as ".F".
 func embeddedPath(s *types.Selection) string {
 	var path strings.Builder
-	t := s.Recv()
-	index := s.Index()
-	for _, i := range index[:len(index)-1] {
-		if ptr, ok := t.Underlying().(*types.Pointer); ok {
-			t = ptr.Elem()
-		}
-		field := t.Underlying().(*types.Struct).Field(i)
+	for _, field := range gocode.Embedded(s) {
 		path.WriteString("." + field.Name())
-		t = field.Type()
 	}
 	return path.String()
 }

@@ -129,7 +129,7 @@ func (s *sources) parse(fset *token.FileSet, name string, src []byte) (*ast.File
 
 // typed returns the selected packages with syntax and types, and what has given them those.
 func (c *Config) typed(ctx context.Context, sel *selection) ([]*packages.Package, *checker, error) {
-	others := slices.Concat(sel.others, sel.sited)
+	others := slices.Concat(sel.others, sel.sited, sel.seeded)
 	if c.loaded != nil && len(sel.tested) == 0 {
 		if list, ok := c.loaded.pick(slices.Concat(sel.roots, others)); ok {
 			return list, c.loaded.checker, nil
@@ -197,6 +197,8 @@ func (prog *program) loadTyped(ctx context.Context, sel *selection) error {
 			prog.Tests = append(prog.Tests, p.Package)
 		case slices.Contains(sel.sited, lp.PkgPath):
 			prog.sited = append(prog.sited, p)
+		case slices.Contains(sel.seeded, lp.PkgPath):
+			prog.seeded = append(prog.seeded, p)
 		default:
 			prog.pkgs, prog.Packages = append(prog.pkgs, p), append(prog.Packages, p.Package)
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"go/ast"
+	"go/build/constraint"
 	"go/token"
 	"math"
 	"path/filepath"
@@ -31,6 +32,7 @@ type program struct {
 	pkgs     []*pkg // by imports, and then by path
 	tests    []*pkg // test packages to hook or annotate, or whose tests report
 	sited    []*pkg // that get sites and nothing else
+	seeded   []*pkg // that are made deterministic and nothing else
 	declares bool   // a package of it imports one of ijongo
 	sidecars []*sidecar
 	versions map[string]string // of the imported modules, by path
@@ -42,6 +44,8 @@ type program struct {
 
 	counters    []*cover.Edge
 	unguiding   int // the first counters, which are in sited packages
+	determinism determinism
+	causes      []Cause
 	mutants     []mutant.Mutant
 	mutantID    int // of the first annotation that they report to
 	changed     map[function]bool
@@ -78,6 +82,9 @@ type pkg struct {
 	linked  map[*watch]bool        // watches of other packages that are called
 	forbids map[*ast.TypeSpec]bool // types whose own group has a clause never
 
+	places     string          // the text of the file that package determine adds, or ""
+	placesNeed constraint.Expr // the version of Go for that file, or nil
+
 	firstCounter, counters int // which are consecutive
 	pointsAtCounters       bool
 	watches                int
@@ -94,6 +101,8 @@ type file struct {
 	cgo      *ast.File           // what cgo made of it, which is the typed syntax; nil without cgo
 	replaced []*ast.SelectorExpr // uses of random functions
 	drawn    map[ast.Expr]bool   // generators that are replaced
+	quiet    []ast.Stmt          // that run only for a timeline
+	header   string              // a build constraint that the copy has in front of the file
 	omitted  []*annot.Region     // functions that sidecars exclude
 	regions  []*annot.Region     // these, and what directives exclude
 	changed  []ast.Node          // with Config.Mutants, what Config.Before lacks

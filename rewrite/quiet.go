@@ -30,6 +30,7 @@ func (p *pkg) planQuiet(q *annot.Quiet) *annot.Error {
 				if p.calls(s, q.Callee) {
 					f.Insert(f.tok.Offset(s.Pos()), "if "+p.Use("tracing")+"() { ")
 					f.InsertFirst(f.tok.Offset(s.End()), " }")
+					f.quiet = append(f.quiet, s)
 					n++
 				}
 			}

@@ -3,13 +3,13 @@ package rewrite
 import (
 	"fmt"
 	"go/ast"
-	"go/token"
 	"go/types"
 	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/rewrite/internal/determine"
 )
 
 // A stream is a package of random numbers that can be drawn from the run
@@ -148,12 +148,7 @@ func hasRandom(imported *types.Package, name string) bool {
 	if imported.Path() == "crypto/rand" {
 		return slices.Contains(cryptoNames, name)
 	}
-	obj := imported.Scope().Lookup("Rand")
-	if obj == nil {
-		return false
-	}
-	method, _, _ := types.LookupFieldOrMethod(types.NewPointer(obj.Type()), true, imported, name)
-	return method != nil && token.IsExported(name)
+	return determine.IsMethodOfRand(imported, name)
 }
 
 // keepImports uses an import of f again if every use of it was replaced.

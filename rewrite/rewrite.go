@@ -143,6 +143,7 @@ func (prog *program) plan(ctx context.Context) error {
 	if err := prog.planMutants(); err != nil {
 		return err
 	}
+	prog.planDeterminism()
 	if err := prog.planWords(); err != nil {
 		return err
 	}
@@ -215,5 +216,6 @@ func load(ctx context.Context, c *Config) (*program, error) {
 	slices.SortStableFunc(prog.pkgs, prog.byImports)
 	slices.SortFunc(prog.tests, byPath)
 	slices.SortFunc(prog.sited, byPath)
+	slices.SortFunc(prog.seeded, byPath)
 	return prog, prog.markSkipped()
 }

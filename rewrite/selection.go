@@ -22,13 +22,15 @@ type selection struct {
 	tested []string // the roots that are loaded with their tests
 	others []string
 	sited  []string // that get only sites
+	seeded []string // that are only made deterministic
 
 	matched []*packages.Package // the roots as go list has given them
 	listed  []*packages.Package // all that it has given, so that nothing is listed twice
 }
 
 func (sel *selection) equal(other *selection) bool {
-	return slices.Equal(sel.roots, other.roots) && slices.Equal(sel.others, other.others) && slices.Equal(sel.sited, other.sited)
+	return slices.Equal(sel.roots, other.roots) && slices.Equal(sel.others, other.others) && slices.Equal(sel.sited, other.sited) &&
+		slices.Equal(sel.seeded, other.seeded)
 }
 
 func (sel *selection) has(path string) bool {
@@ -90,6 +92,7 @@ func (prog *program) selectPackages(ctx context.Context) (*selection, error) {
 	}
 	slices.Sort(sel.others)
 	sel.sited = prog.selectSited(sel, roots, programs)
+	sel.seeded = prog.selectDeterministic(sel)
 	return sel, nil
 }
 

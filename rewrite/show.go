@@ -84,7 +84,7 @@ func ofRuntime(name string) bool { return strings.Contains(name, "/"+module.Runt
 // which the tree has decided on.
 func (p *Plan) originals() map[string]string {
 	names := map[string]string{}
-	for _, q := range slices.Concat(p.prog.pkgs, p.prog.tests) {
+	for _, q := range slices.Concat(p.prog.pkgs, p.prog.seeded, p.prog.tests) {
 		for _, f := range q.edited() {
 			names[q.inCopy(path.Base(f.name))] = f.name
 		}

@@ -44,6 +44,10 @@ func (prog *program) checkModules(s *sidecar) *annot.Error {
 }
 
 func (prog *program) planSidecarPackage(sp *annot.SidecarPackage) annot.Errors {
+	otherLines := len(sp.Directives()) + len(sp.Replaces) + len(sp.Adds) + len(sp.Quiets) + len(sp.Skips)
+	if sp.Deterministic != nil && otherLines == 0 {
+		return nil // for that line the package need not be instrumented
+	}
 	p := prog.sidecarPackage(sp.Path)
 	if p == nil {
 		return annot.Errors{{Pos: sp.Pos, Msg: fmt.Sprintf("package %s is not among the instrumented packages", sp.Path),

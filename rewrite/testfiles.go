@@ -36,7 +36,7 @@ func (prog *program) matchRoots(ctx context.Context, patterns []string) (roots [
 	}
 	for _, p := range roots {
 		isExpanded := isTestFile(prog.cfg.expanded) && declarationsIn(filepath.Join(p.Dir, prog.cfg.expanded)) != nil
-		if !isTest(p) && (prog.cfg.loadsAllTests() || isExpanded || prog.hasAnnotatedTests(p)) {
+		if !isTest(p) && (prog.cfg.loadsAllTests() || isExpanded || prog.hasAnnotatedTests(p) || prog.testsPlayEvents(p)) {
 			tested = append(tested, p.PkgPath)
 		}
 	}

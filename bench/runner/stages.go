@@ -128,6 +128,9 @@ func editsOf(p *annot.SidecarPackage) (list []token.Position) {
 	for _, line := range p.Quiets {
 		list = append(list, line.Pos)
 	}
+	if p.Deterministic != nil {
+		list = append(list, p.Deterministic.Pos)
+	}
 	for _, line := range p.Skips {
 		list = append(list, line.Pos)
 	}

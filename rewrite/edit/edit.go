@@ -51,6 +51,20 @@ func (b *Buffer) Replace(from, to int, text string) {
 	b.list = append(b.list, b.checked(edit{from: from, to: to, text: text}))
 }
 
+// Cut returns the text between two offsets with the edits in it, and forgets those edits. The caller can then
+// replace that part of the file, and insert the text elsewhere.
+func (b *Buffer) Cut(from, to int) string {
+	part := Buffer{Src: b.Src[:to]}
+	b.list = slices.DeleteFunc(b.list, func(e edit) bool {
+		inside := from <= e.from && e.to <= to
+		if inside {
+			part.list = append(part.list, e)
+		}
+		return inside
+	})
+	return string(part.Bytes(nil)[from:])
+}
+
 func (b *Buffer) checked(e edit) edit {
 	if e.from < 0 || e.to < e.from || len(b.Src) < e.to {
 		panic(fmt.Sprintf("edit: %d to %d in a file of %d bytes", e.from, e.to, len(b.Src)))

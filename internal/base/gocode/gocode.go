@@ -56,6 +56,21 @@ func EnclosingFunc(path []ast.Node) ast.Node {
 	return nil
 }
 
+// Embedded returns the embedded fields through which a selection goes.
+func Embedded(s *types.Selection) (fields []*types.Var) {
+	t := s.Recv()
+	index := s.Index()
+	for _, i := range index[:len(index)-1] {
+		if ptr, ok := t.Underlying().(*types.Pointer); ok {
+			t = ptr.Elem()
+		}
+		field := t.Underlying().(*types.Struct).Field(i)
+		fields = append(fields, field)
+		t = field.Type()
+	}
+	return fields
+}
+
 // Is reports whether the underlying type of t, which may be nil, is a T.
 func Is[T types.Type](t types.Type) bool {
 	if t == nil {

@@ -1,0 +1,222 @@
+package rewrite
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"go/build/constraint"
+	"go/token"
+	"go/version"
+	"os"
+	"path"
+	"slices"
+
+	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/rewrite/internal/determine"
+	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// determinism says which packages are made deterministic; see package determine.
+type determinism struct {
+	on        map[string]bool              // by import path; the tests of a package follow it
+	imported  map[string]*packages.Package // all packages of the program that could be edited
+	realClock bool                         // the harness uses testing/synctest, which has a clock of its own
+}
+
+// selectDeterministic decides that, and returns the packages that have no other reason to be edited.
+func (prog *program) selectDeterministic(sel *selection) (more []string) {
+	d := &prog.determinism
+	d.on = map[string]bool{}
+	d.imported = map[string]*packages.Package{}
+	hasHarness := false
+	for p := range packages.Postorder(sel.listed) {
+		if mayInstrument(p) != nil || p.Module.Path == path.Dir(module.Runtime) {
+			continue
+		}
+		hasHarness = hasHarness || prog.playsEvents(p)
+		d.realClock = d.realClock || p.Imports["testing/synctest"] != nil && slices.ContainsFunc(p.GoFiles, harnessUsesSynctest)
+		if !isTestOnly(p) {
+			d.imported[p.PkgPath] = p
+		}
+	}
+	if hasHarness {
+		libraries := libraryModules(sel.matched)
+		for path, p := range d.imported {
+			isPureLibrary := libraries[p.Module.Path] && len(p.OtherFiles) == 0 // C would take long to compile again
+			d.on[path] = sel.has(path) || isLocal(p.Module) || isPureLibrary
+		}
+	}
+	prog.applyDeterministicLines()
+	for path, on := range d.on {
+		if on && !sel.has(path) && !slices.Contains(sel.sited, path) {
+			more = append(more, path)
+		}
+	}
+	slices.Sort(more)
+	return more
+}
+
+// applyDeterministicLines lets the sidecars override the default.
+func (prog *program) applyDeterministicLines() {
+	earlier := map[string]*annot.Deterministic{}
+	for _, s := range prog.sidecars {
+		for _, sp := range s.Packages {
+			line := sp.Deterministic
+			switch other := earlier[sp.Path]; {
+			case line == nil:
+			case prog.determinism.imported[sp.Path] == nil:
+				prog.faults = append(prog.faults, &annot.Error{Pos: line.Pos, Msg: fmt.Sprintf("package %s is not among the packages that can be rewritten", sp.Path),
+					Hint: "name an imported package outside the standard library"})
+			case other != nil && other.On != line.On:
+				prog.faults = append(prog.faults, &annot.Error{Pos: line.Pos, Msg: prog.At(other.Pos) + " says the opposite", Hint: "leave one line out"})
+			default:
+				earlier[sp.Path] = line
+				prog.determinism.on[sp.Path] = line.On
+			}
+		}
+	}
+}
+
+// playsEvents reports whether a package has a harness of events that is deterministic by default.
+func (prog *program) playsEvents(p *packages.Package) bool {
+	for imported := range p.Imports {
+		if imported == module.Runtime || path.Base(imported) == "sim" {
+			return prog.anyPlaysEvents(p.GoFiles)
+		}
+	}
+	return false
+}
+
+// testsPlayEvents is like playsEvents for the tests of a package, which are not listed yet.
+func (prog *program) testsPlayEvents(p *packages.Package) bool {
+	names, _ := module.Sources(p.Dir, "_test.go") // copying the directory reports the error
+	return p.Module.Main && prog.anyPlaysEvents(names)
+}
+
+func (prog *program) anyPlaysEvents(files []string) bool {
+	return wire.HasWith(prog.Main.Runtime, wire.Determinism) && slices.ContainsFunc(files, filePlaysEvents)
+}
+
+// filePlaysEvents reports whether a file imports package sim, by either of its paths, or declares events itself.
+func filePlaysEvents(name string) bool {
+	return mentions(name, module.Runtime+`/sim"`) || mentions(name, path.Dir(module.Runtime)+`/sim"`) || mentions(name, module.Runtime+`"`, ".Schedule(")
+}
+
+// harnessUsesSynctest reports whether a file uses testing/synctest, and is not just an ordinary test beside the harness.
+func harnessUsesSynctest(name string) bool {
+	isOrdinaryTest := mentions(name, "\nfunc Test") && !mentions(name, "\nfunc Fuzz") && !filePlaysEvents(name)
+	return mentions(name, `"testing/synctest"`) && !isOrdinaryTest
+}
+
+// mentions reports whether a file contains all of some texts.
+func mentions(name string, texts ...string) bool {
+	src, _ := os.ReadFile(name) // compiling it reports the error
+	return !slices.ContainsFunc(texts, func(text string) bool { return !bytes.Contains(src, []byte(text)) })
+}
+
+// isLocal reports whether a module is in a directory of the user's, and not in the module cache.
+func isLocal(m *packages.Module) bool { return m.Main || m.Replace != nil && m.Replace.Version == "" }
+
+// testTools are modules that tests import, and that are never what they test.
+var testTools = []string{"github.com/google/go-cmp", "github.com/stretchr/testify", "pgregory.net/rapid"}
+
+// libraryModules returns the modules that a harness may be testing, although no sidecar names them: the modules that
+// the user's packages import. One that another dependency imports too, as a library does its logger, is left
+// out, because each of them is copied and compiled again.
+func libraryModules(roots []*packages.Package) map[string]bool {
+	libraries := map[string]bool{}
+	utilities := slices.Clone(testTools)
+	for p := range packages.Postorder(roots) {
+		for _, q := range p.Imports {
+			switch {
+			case p.Module == nil || q.Module == nil || p.Module.Path == q.Module.Path:
+			case p.Module.Main:
+				libraries[q.Module.Path] = true
+			default:
+				utilities = append(utilities, q.Module.Path)
+			}
+		}
+	}
+	for _, path := range utilities {
+		delete(libraries, path)
+	}
+	return libraries
+}
+
+// isRandom reports whether a package draws random numbers that stay real.
+func (d *determinism) isRandom(path string) bool {
+	p := d.imported[path]
+	if p == nil || d.on[path] {
+		return false
+	}
+	for random := range streams {
+		if p.Imports[random] != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// planDeterminism makes packages deterministic, and finds the causes by which runs may differ. It comes after
+// all other edits.
+func (prog *program) planDeterminism() {
+	for _, p := range slices.Concat(prog.pkgs, prog.sited, prog.seeded, prog.tests) {
+		d := &determine.Package{
+			Types: p.Types, Info: p.TypesInfo, Prefix: p.Prefix, Stem: "place",
+			At:        func(pos token.Pos) string { return prog.At(prog.Fset.PositionFor(pos, false)) },
+			RealClock: prog.determinism.realClock, IsRandom: prog.determinism.isRandom,
+		}
+		if p.ForTest != "" {
+			d.Stem = "testplace"
+		}
+		if prog.determinism.on[cmp.Or(p.ForTest, p.PkgPath)] {
+			prog.makeDeterministic(p, d)
+		} else if prog.cfg.Hook && slices.Contains(prog.pkgs, p) {
+			prog.planCauses(p, d)
+		}
+		p.places = d.Text()
+	}
+}
+
+func (prog *program) makeDeterministic(p *pkg, d *determine.Package) {
+	p.placesNeed = &constraint.TagExpr{Tag: "go1.26"} // as package seeded does
+	for _, f := range p.files {
+		if f.cgo != nil {
+			d.MarkCgo(f.forDeterminism())
+			continue
+		}
+		language := p.TypesInfo.FileVersions[f.ast]
+		if needsGenerics := d.Edit(f.forDeterminism()); needsGenerics && version.Compare(language, genericGo) < 0 {
+			f.raiseLanguage()
+		}
+	}
+	for _, c := range d.Causes {
+		prog.causes = append(prog.causes, Cause{Pos: c.Pos, Func: c.Func, What: c.What, Kind: CauseKind(c.Kind), Remedy: c.Remedy, Certain: !c.Doubtful})
+	}
+}
+
+func (f *file) forDeterminism() determine.File {
+	return determine.File{Buffer: &f.Buffer, AST: f.ast, Tok: f.tok, Replaced: f.replaced, Quiet: f.quiet}
+}
+
+// genericGo has generics, and gives every older program the meaning that it had. Go 1.22 changed the variables of loops.
+const genericGo = "go1.21"
+
+// raiseLanguage replaces the build constraints of a file by one that also selects genericGo.
+func (f *file) raiseLanguage() {
+	var all constraint.Expr = &constraint.TagExpr{Tag: genericGo}
+	for _, c := range constraints(f.ast) {
+		all = and(all, c)
+	}
+	f.header = buildLine(all)
+	for _, g := range f.ast.Comments {
+		for _, c := range g.List {
+			if c.Pos() < f.ast.Package && (constraint.IsGoBuild(c.Text) || constraint.IsPlusBuild(c.Text)) {
+				f.Replace(f.tok.Offset(c.Pos()), f.tok.Offset(c.End()), "//")
+			}
+		}
+	}
+}

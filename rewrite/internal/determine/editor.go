@@ -1,0 +1,138 @@
+package determine
+
+import (
+	"go/ast"
+	"go/token"
+	"go/types"
+	"slices"
+
+	"github.com/ijongo/ijongo/annot"
+)
+
+// An editor edits one file. It visits a node before the nodes in it.
+type editor struct {
+	*Package
+	File
+	function string     // the one that is being visited, or "init"
+	parents  []ast.Node // of the node that is being visited
+	loops    []mapLoop
+	kept     []string // expressions that keep imports in use
+	generic  bool     // an edit calls a generic function
+}
+
+// Edit edits a file, and reports whether it then needs generics, which its version of Go may lack.
+func (p *Package) Edit(f File) (generic bool) {
+	e := &editor{Package: p, File: f}
+	for _, decl := range f.AST.Decls {
+		e.function = "init"
+		if fn, ok := decl.(*ast.FuncDecl); ok {
+			e.function = annot.FuncName(fn)
+		}
+		ast.PreorderStack(decl, nil, e.visit)
+	}
+	for _, l := range slices.Backward(e.loops) { // a loop moves text, with the edits that are in it
+		e.editLoop(l)
+	}
+	for _, use := range e.kept {
+		e.Insert(e.offset(f.AST.Decls[len(f.AST.Decls)-1].End()), "; var _ = "+use)
+	}
+	return e.generic
+}
+
+func (e *editor) visit(n ast.Node, parents []ast.Node) (descend bool) {
+	e.parents = parents
+	if x, ok := n.(ast.Expr); ok && e.Info.Types[x].Value != nil {
+		return false // a constant, such as len of an array, must not gain a call
+	}
+	switch n := n.(type) {
+	case *ast.RangeStmt:
+		e.rangeStmt(n)
+	case *ast.IndexExpr:
+		e.index(n)
+	case *ast.CompositeLit:
+		e.literal(n)
+	case *ast.IfStmt:
+		e.ifTracing(n)
+	case *ast.ExprStmt:
+		e.quiet(n)
+	case *ast.GoStmt:
+		e.mark(n, goroutine.named("go statement"))
+	case *ast.SelectStmt:
+		e.selectStmt(n)
+	case *ast.SelectorExpr:
+		if s := e.Info.Selections[n]; s != nil {
+			e.method(n, s)
+			return true
+		}
+		if !slices.Contains(e.Replaced, n) {
+			e.imported(n, e.Info.Uses[n.Sel])
+		}
+		return false
+	case *ast.Ident: // after an import with a dot
+		e.imported(n, e.Info.Uses[n])
+	}
+	return true
+}
+
+func (e *editor) offset(pos token.Pos) int { return e.Tok.Offset(pos) }
+
+// parent returns the node around the visited one, not counting parentheses.
+func (e *editor) parent() ast.Node {
+	for _, n := range slices.Backward(e.parents) {
+		if _, ok := n.(*ast.ParenExpr); !ok {
+			return n
+		}
+	}
+	return nil
+}
+
+// callOf returns the call whose function is the visited expression, or nil.
+func (e *editor) callOf(x ast.Expr) *ast.CallExpr {
+	if call, ok := e.parent().(*ast.CallExpr); ok && ast.Unparen(call.Fun) == x {
+		return call
+	}
+	return nil
+}
+
+// isWritten reports whether the visited expression is assigned to, or has its address taken.
+func (e *editor) isWritten(x ast.Expr) bool {
+	is := func(y ast.Expr) bool { return ast.Unparen(y) == x }
+	switch parent := e.parent().(type) {
+	case *ast.AssignStmt:
+		return slices.ContainsFunc(parent.Lhs, is)
+	case *ast.RangeStmt:
+		return is(parent.Key) || is(parent.Value)
+	case *ast.UnaryExpr:
+		return parent.Op == token.AND
+	case *ast.IncDecStmt:
+		return true
+	}
+	return false
+}
+
+// wrapOperand passes an argument or an index through a function, around all other edits of it.
+func (e *editor) wrapOperand(x ast.Expr, function string) {
+	if _, several := e.Info.TypeOf(x).(*types.Tuple); !several {
+		e.InsertFirst(e.offset(x.Pos()), function+"(")
+		e.Insert(e.offset(x.End()), ")")
+	}
+}
+
+// newPlace declares the place of a node. The hazard, unless it is zero, says what is wrong if the runtime reports the place.
+func (e *editor) newPlace(pos token.Pos, kind string, h Hazard) string {
+	if h != (Hazard{}) {
+		e.Causes = append(e.Causes, Cause{e.At(pos), e.function, h})
+	}
+	return e.place(pos, e.function, kind)
+}
+
+// sharedPlace returns a place for calls that draw nothing.
+func (e *editor) sharedPlace() string {
+	return e.declare("shared", `var NAME = ijongo_seeded.NewPlace(0, "")`)
+}
+
+// mark notes that the visited node is not deterministic.
+func (e *editor) mark(n ast.Node, h Hazard) {
+	e.Causes = append(e.Causes, Cause{e.At(n.Pos()), e.function, h})
+	e.Mark(e.File, n, e.parents)
+}

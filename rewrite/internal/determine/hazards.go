@@ -1,0 +1,140 @@
+package determine
+
+import (
+	"go/ast"
+	"go/constant"
+	"go/types"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
+)
+
+// A Hazard says why some code is not deterministic, and what to do about it.
+type Hazard struct {
+	What   string // in a template, % stands for the code
+	Kind   string // a rewrite.CauseKind
+	Remedy string
+
+	// Doubtful hazards are mostly harmless. They are named only if runs are seen to differ.
+	Doubtful bool
+}
+
+func (h Hazard) named(code string) Hazard {
+	h.What = strings.Replace(h.What, "%", code, 1)
+	return h
+}
+
+const (
+	moveIntoRun = "take the value in Begin or later"
+	useCluster  = ", or test the code in a simulated cluster"
+)
+
+// The hazards that the runtime reports of code that has been edited.
+var (
+	earlyNumber  = Hazard{What: "% outside a run", Kind: "random", Remedy: moveIntoRun}
+	earlyTime    = Hazard{What: "% outside a run", Kind: "clock", Remedy: moveIntoRun}
+	foreignTime  = Hazard{What: "% of a time from the real clock", Kind: "clock", Remedy: "write deterministic on in a sidecar, for the package that reads the clock"}
+	oldGenerator = Hazard{What: "%, whose generator outlives its run", Kind: "random", Remedy: "make it in every run, or before the first"}
+	equalKeys    = Hazard{What: "%, whose keys differ only in their addresses", Kind: "order", Remedy: "fill the map in Begin or later"}
+)
+
+// The hazards of code that cannot be edited.
+var (
+	goroutine  = Hazard{What: "%", Kind: "thread", Remedy: "wait for each goroutine before anything else runs" + useCluster}
+	choice     = Hazard{What: "select, if several cases are ready", Kind: "thread", Remedy: "let only one be ready" + useCluster}
+	timer      = Hazard{What: "%, which uses real time", Kind: "clock", Remedy: "let an event fire the timer" + useCluster}
+	realOrder  = Hazard{What: "%", Kind: "order", Remedy: "sort the keys" + useCluster}
+	entropy    = Hazard{What: "%", Kind: "random", Remedy: "let the harness supply the value" + useCluster}
+	ownSource  = Hazard{What: "%, if its generator outlives a run", Kind: "random", Remedy: "make or seed it in every run", Doubtful: true}
+	cgoFile    = Hazard{What: "%, which is not rewritten because its file uses cgo", Kind: "order", Remedy: "move its Go code to another file", Doubtful: true}
+	reusedItem = Hazard{What: "%, if the item keeps data", Kind: "thread", Remedy: "reset the item before it is used", Doubtful: true}
+)
+
+// hazards has the functions of other packages that stay as they are and are not deterministic.
+var hazards = byFunction(map[Hazard]string{
+	goroutine: `(*sync.WaitGroup).Go (*golang.org/x/sync/errgroup.Group).Go (*golang.org/x/sync/errgroup.Group).TryGo
+		context.AfterFunc runtime.SetFinalizer runtime.AddCleanup`,
+	timer: `time.After time.AfterFunc time.NewTimer time.NewTicker time.Tick (*time.Timer).Reset (*time.Ticker).Reset
+		context.WithTimeout context.WithTimeoutCause context.WithDeadline context.WithDeadlineCause`,
+	realOrder: `(*reflect.MapIter).Reset`,
+	// The functions of the crypto packages ignore the reader that they are given.
+	entropy: `hash/maphash.MakeSeed (*hash/maphash.Hash).Sum64 (*hash/maphash.Hash).Sum
+		os.Getpid os.Getppid os.Hostname runtime.NumGoroutine runtime.ReadMemStats
+		crypto/rand.Prime crypto/rsa.GenerateKey (crypto/ecdh.Curve).GenerateKey
+		crypto/ecdsa.GenerateKey crypto/ecdsa.Sign crypto/ecdsa.SignASN1 (*crypto/ecdsa.PrivateKey).Sign`,
+	ownSource:  `math/rand/v2.NewPCG math/rand/v2.NewChaCha8`,
+	reusedItem: `(*sync.Pool).Get`,
+})
+
+func byFunction(lists map[Hazard]string) map[string]Hazard {
+	m := map[string]Hazard{}
+	for h, list := range lists {
+		for function := range strings.FieldsSeq(list) {
+			m[function] = h
+		}
+	}
+	return m
+}
+
+// unreplaced marks the use of another package's function, if that is not deterministic.
+func (e *editor) unreplaced(x ast.Expr, obj types.Object) {
+	h := e.hazardOf(x, obj)
+	isHarmless := h == Hazard{} || h == timer && e.RealClock || h == ownSource && slices.ContainsFunc(e.parents, e.makesPrivateGenerator)
+	if isHarmless {
+		return
+	}
+	e.mark(x, h.named(types.ExprString(x)))
+	if call := e.callOf(x); call != nil && h == timer {
+		for _, arg := range call.Args {
+			if types.TypeString(e.Info.TypeOf(arg), nil) == "time.Duration" {
+				e.wrapOperand(arg, e.sharedPlace()+".Timer")
+			}
+		}
+	}
+}
+
+// hazardOf returns the hazard of the visited use of a name, or the zero value.
+func (e *editor) hazardOf(x ast.Expr, obj types.Object) Hazard {
+	if h, ok := hazards[fullName(obj)]; ok {
+		return h
+	}
+	call := e.callOf(x)
+	path := obj.Pkg().Path()
+	switch {
+	case e.calls(call, "crypto/ed25519.GenerateKey") && e.Info.Types[call.Args[0]].IsNil():
+		return entropy
+	case e.calls(call, "os.Open", "os.OpenFile") && isRandomDevice(e.Info.Types[call.Args[0]].Value):
+		return entropy.named("% of a random device")
+	case call != nil && e.IsRandom(path):
+		return Hazard{What: "%", Kind: "random", Remedy: "write in a sidecar, below package " + path + ": deterministic on", Doubtful: true}
+	}
+	return Hazard{}
+}
+
+func isRandomDevice(name constant.Value) bool {
+	return name != nil && slices.Contains([]string{"/dev/random", "/dev/urandom"}, constant.StringVal(name))
+}
+
+func (e *editor) selectStmt(s *ast.SelectStmt) {
+	cases := 0
+	for _, clause := range s.Body.List {
+		if clause.(*ast.CommClause).Comm != nil {
+			cases++
+		}
+	}
+	if cases > 1 {
+		e.mark(s, choice)
+	}
+}
+
+// MarkCgo marks the functions of a file with cgo. It cannot be edited, because only its translation has types.
+func (p *Package) MarkCgo(f File) {
+	for _, fn := range gocode.Funcs(f.AST) {
+		if len(fn.Body.List) > 0 {
+			e := &editor{Package: p, File: f, function: annot.FuncName(fn), parents: []ast.Node{fn.Body}}
+			e.mark(fn.Body.List[0], cgoFile.named(e.function))
+		}
+	}
+}

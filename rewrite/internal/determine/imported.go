@@ -1,0 +1,156 @@
+package determine
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"go/types"
+	"slices"
+	"strings"
+
+	"golang.org/x/tools/go/types/typeutil"
+)
+
+// imported handles the use of a name, if it is a function or a variable of another package.
+func (e *editor) imported(x ast.Expr, obj types.Object) {
+	isForeign := obj != nil && obj.Pkg() != nil && obj.Pkg() != e.Types && obj.Parent() == obj.Pkg().Scope()
+	if !isForeign {
+		return
+	}
+	if _, isType := obj.(*types.TypeName); isType {
+		return
+	}
+	text := e.replacement(x, obj)
+	if text == "" {
+		e.unreplaced(x, obj)
+		return
+	}
+	e.Replace(e.offset(x.Pos()), e.offset(x.End()), text)
+	qualifier := strings.TrimSuffix(types.ExprString(x), obj.Name())
+	if use := qualifier + anyValue[obj.Pkg().Name()]; !slices.Contains(e.kept, use) {
+		e.kept = append(e.kept, use)
+	}
+}
+
+// anyValue has a value of each package whose names are replaced.
+var anyValue = map[string]string{"rand": "Int", "time": "Now", "maps": "Clone[map[struct{}]struct{}]"}
+
+func fullName(obj types.Object) string {
+	if fn, ok := obj.(*types.Func); ok {
+		return fn.FullName()
+	}
+	return obj.Pkg().Path() + "." + obj.Name()
+}
+
+func shortName(obj types.Object) string { return obj.Pkg().Name() + "." + obj.Name() }
+
+// replacement returns the text that replaces the use of an imported name, or "".
+func (e *editor) replacement(x ast.Expr, obj types.Object) string {
+	name := obj.Name()
+	place := func(h Hazard) string {
+		if h.Remedy == moveIntoRun && e.isSeed() {
+			h = Hazard{} // in a run, that generator does not depend on its seed
+		}
+		return e.newPlace(x.Pos(), shortName(obj), h.named(shortName(obj)))
+	}
+	if text := mapFuncs[fullName(obj)]; text != "" {
+		return e.declareNext(strings.Replace(text, "PLACE", place(equalKeys), 1))
+	}
+	switch fullName(obj) {
+	case "time.Now":
+		if !e.RealClock {
+			return place(earlyTime) + ".Now"
+		}
+	case "time.Since", "time.Until", "time.Sleep":
+		if !e.RealClock {
+			return place(foreignTime) + "." + name
+		}
+	case "crypto/rand.Read", "crypto/rand.Text":
+		return place(earlyNumber) + ".Crypto()." + name
+	case "crypto/rand.Reader":
+		if !e.isWritten(x) {
+			return place(earlyNumber) + ".Crypto().Reader()"
+		}
+	case "math/rand.New", "math/rand.NewSource":
+		return e.generators(place(oldGenerator)) + name
+	case "math/rand/v2.New":
+		if e.makesPrivateGenerator(e.callOf(x)) {
+			return e.generators(place(oldGenerator)) + "New2"
+		}
+	case "math/rand/v2.N":
+		return e.declareNext("func NAME[T ijongo_seeded.Integer](n T) T { return ijongo_seeded.N(" + place(earlyNumber) + ", n) }")
+	default:
+		if method := globalGenerators[obj.Pkg().Path()]; method != "" && IsMethodOfRand(obj.Pkg(), name) {
+			return place(earlyNumber) + method + name
+		}
+	}
+	return ""
+}
+
+var globalGenerators = map[string]string{"math/rand": ".Rand1().", "math/rand/v2": ".Rand2()."}
+
+// IsMethodOfRand reports whether a package has a type Rand with an exported method of that name.
+func IsMethodOfRand(p *types.Package, name string) bool {
+	obj := p.Scope().Lookup("Rand")
+	if obj == nil {
+		return false
+	}
+	method, _, _ := types.LookupFieldOrMethod(types.NewPointer(obj.Type()), true, p, name)
+	return method != nil && method.Exported()
+}
+
+// calls reports whether a node is a call of one of some functions.
+func (e *editor) calls(n ast.Node, functions ...string) bool {
+	call, ok := n.(*ast.CallExpr)
+	if !ok || call == nil {
+		return false
+	}
+	fn := typeutil.StaticCallee(e.Info, call)
+	return fn != nil && slices.Contains(functions, fn.FullName())
+}
+
+// isSeed reports whether the visited node is a part of a generator's seed.
+func (e *editor) isSeed() bool {
+	return slices.ContainsFunc(e.parents, func(n ast.Node) bool {
+		return e.calls(n, "math/rand.NewSource", "math/rand.Seed", "(*math/rand.Rand).Seed") || e.makesPrivateGenerator(n)
+	})
+}
+
+// makesPrivateGenerator reports whether a node is like rand.New(rand.NewPCG(a, b)), whose source nothing can seed again.
+func (e *editor) makesPrivateGenerator(n ast.Node) bool {
+	return e.calls(n, "math/rand/v2.New") && e.calls(n.(*ast.CallExpr).Args[0], "math/rand/v2.NewPCG", "math/rand/v2.NewChaCha8")
+}
+
+// generators returns the text before the name of a function that makes a generator at the visited node.
+func (e *editor) generators(place string) string {
+	return fmt.Sprintf("%s.Generators(%d == 1).", place, bit(slices.ContainsFunc(e.parents, e.keepsForLaterRuns)))
+}
+
+// keepsForLaterRuns reports whether a node makes what is in it only once in a process: it is a sync.Pool, uses
+// a sync.Once of a package, or tests a variable of a package for nil.
+func (e *editor) keepsForLaterRuns(n ast.Node) bool {
+	switch n := n.(type) {
+	case *ast.CompositeLit:
+		return types.TypeString(e.Info.TypeOf(n), nil) == "sync.Pool"
+	case *ast.IfStmt:
+		test, ok := n.Cond.(*ast.BinaryExpr)
+		return ok && e.Info.Types[test.Y].IsNil() && test.Op == token.EQL && e.isGlobal(test.X)
+	case *ast.CallExpr:
+		if e.calls(n, "(*sync.Once).Do") {
+			return e.isGlobal(n.Fun)
+		}
+		return e.function == "init" && e.calls(n, "sync.OnceFunc", "sync.OnceValue", "sync.OnceValues")
+	}
+	return false
+}
+
+// isGlobal reports whether x is a variable of the package, or is selected from one.
+func (e *editor) isGlobal(x ast.Expr) bool {
+	switch x := x.(type) {
+	case *ast.SelectorExpr:
+		return e.isGlobal(x.X)
+	case *ast.Ident:
+		return e.Info.ObjectOf(x).Parent() == e.Types.Scope()
+	}
+	return false
+}

@@ -1,0 +1,160 @@
+package determine
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"go/types"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/gocode"
+)
+
+// Generic functions cannot be values, so the added file forwards to them.
+const (
+	rangeFunc = `func NAME[K ijongo_seeded.Comparable, V interface{}](m map[K]V) *ijongo_seeded.Loop[K, V] { return ijongo_seeded.Range(m) }`
+	keyFunc   = `func NAME[K interface{}](key K) K { return ijongo_seeded.Key(key) }`
+)
+
+// A mapLoop is a range statement over a map, with the name of its place.
+type mapLoop struct {
+	*ast.RangeStmt
+	place string
+}
+
+func (e *editor) rangeStmt(s *ast.RangeStmt) {
+	if isMap(e.Info.TypeOf(s.X)) {
+		what := "range over the map " + types.ExprString(s.X)
+		e.loops = append(e.loops, mapLoop{s, e.newPlace(s.Pos(), "range", equalKeys.named(what))})
+	}
+}
+
+// editLoop replaces the head of a loop. One that assigns does so at the start of its body:
+//
+//	for x.key = range m {
+//	for ijongo_l, ijongo_k, ijongo_v := ijongo_prange(m).Start(ijongo_p0); ijongo_l.Next(&ijongo_k, &ijongo_v); { x.key = ijongo_k;
+func (e *editor) editLoop(l mapLoop) {
+	e.generic = true
+	names := []string{e.Prefix + "k", e.Prefix + "v"}
+	var targets []string
+	for i, x := range []ast.Expr{l.Key, l.Value} {
+		if x == nil {
+			continue
+		}
+		text := e.Cut(e.offset(x.Pos()), e.offset(x.End()))
+		if l.Tok == token.ASSIGN {
+			targets = append(targets, text)
+		} else if text != "_" {
+			names[i] = text
+		}
+	}
+	loop := e.Prefix + "l"
+	brace := e.offset(l.Body.Lbrace)
+	e.Replace(e.offset(l.For)+len("for"), e.offset(l.X.Pos()), fmt.Sprintf(" %s, %s, %s := %s(", loop, names[0], names[1], e.declare("range", rangeFunc)))
+	e.Insert(brace, fmt.Sprintf(").Start(%s); %s.Next(&%s, &%s); ", l.place, loop, names[0], names[1]))
+	if len(targets) > 0 {
+		e.InsertFirst(brace+1, strings.Join(targets, ", ")+" = "+strings.Join(names[:len(targets)], ", ")+"; ")
+	}
+}
+
+// isMap reports whether t is a map, or a type parameter that stands for one.
+func isMap(t types.Type) bool {
+	if t == nil {
+		return false
+	}
+	constraint, ok := t.Underlying().(*types.Interface)
+	if !ok {
+		return gocode.Is[*types.Map](t)
+	}
+	for _, m := range mapsIn(constraint) {
+		only := types.NewUnion([]*types.Term{types.NewTerm(true, m)})
+		if types.Implements(t, types.NewInterfaceType(nil, []types.Type{only}).Complete()) {
+			return true
+		}
+	}
+	return false
+}
+
+// mapsIn returns the map types that a constraint mentions.
+func mapsIn(t types.Type) (list []*types.Map) {
+	switch t := t.Underlying().(type) {
+	case *types.Map:
+		return []*types.Map{t}
+	case *types.Interface:
+		for embedded := range t.EmbeddedTypes() {
+			list = append(list, mapsIn(embedded)...)
+		}
+	case *types.Union:
+		for term := range t.Terms() {
+			list = append(list, mapsIn(term.Type())...)
+		}
+	}
+	return list
+}
+
+func (e *editor) index(x *ast.IndexExpr) {
+	if e.isWritten(x) && isMap(e.Info.TypeOf(x.X)) {
+		e.insertedKey(x.Index)
+	}
+}
+
+func (e *editor) literal(lit *ast.CompositeLit) {
+	if !isMap(e.Info.TypeOf(lit)) {
+		return
+	}
+	for _, element := range lit.Elts {
+		key := element.(*ast.KeyValueExpr).Key
+		inner, ok := key.(*ast.CompositeLit)
+		if lacksType := ok && inner.Type == nil; !lacksType {
+			e.insertedKey(key)
+		}
+	}
+}
+
+// insertedKey lets the runtime number the addresses in a key, because it cannot sort by them.
+func (e *editor) insertedKey(key ast.Expr) {
+	if tv := e.Info.Types[key]; tv.Value == nil && !tv.IsNil() && mayHoldAddress(tv.Type) {
+		e.generic = true
+		e.wrapOperand(key, e.declare("key", keyFunc))
+	}
+}
+
+func mayHoldAddress(t types.Type) bool {
+	switch t := t.Underlying().(type) {
+	case *types.Pointer, *types.Chan, *types.Interface: // a type parameter has an interface too
+		return true
+	case *types.Basic:
+		return t.Kind() == types.UnsafePointer
+	case *types.Array:
+		return mayHoldAddress(t.Elem())
+	case *types.Struct:
+		for field := range t.Fields() {
+			if mayHoldAddress(field.Type()) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+const (
+	mapParameters = `func NAME[M ~map[K]V, K ijongo_seeded.Comparable, V interface{}]`
+	deleteFunc    = mapParameters + `(m M, del func(K, V) ijongo_runtime.Bool) { ijongo_seeded.DeleteFunc(PLACE, m, del) }`
+	equalFunc     = `func NAME[M1 ~map[K]V1, M2 ~map[K]V2, K ijongo_seeded.Comparable, V1, V2 interface{}]` +
+		`(m1 M1, m2 M2, eq func(V1, V2) ijongo_runtime.Bool) ijongo_runtime.Bool { return ijongo_seeded.EqualFunc(PLACE, m1, m2, eq) }`
+)
+
+// mapFuncs replace the functions that iterate over a map. Each has the type parameters of its original, which
+// a caller may spell out.
+var mapFuncs = map[string]string{
+	"maps.All":        mapParameters + `(m M) ijongo_iter.Seq2[K, V] { return ijongo_seeded.All(PLACE, m) }`,
+	"maps.Keys":       mapParameters + `(m M) ijongo_iter.Seq[K] { return ijongo_seeded.Keys(PLACE, m) }`,
+	"maps.Values":     mapParameters + `(m M) ijongo_iter.Seq[V] { return ijongo_seeded.Values(PLACE, m) }`,
+	"maps.DeleteFunc": deleteFunc,
+	"maps.EqualFunc":  equalFunc,
+
+	"golang.org/x/exp/maps.Keys":       mapParameters + `(m M) []K { return ijongo_slices.AppendSeq([]K{}, ijongo_seeded.Keys(PLACE, m)) }`,
+	"golang.org/x/exp/maps.Values":     mapParameters + `(m M) []V { return ijongo_slices.AppendSeq([]V{}, ijongo_seeded.Values(PLACE, m)) }`,
+	"golang.org/x/exp/maps.DeleteFunc": deleteFunc,
+	"golang.org/x/exp/maps.EqualFunc":  equalFunc,
+}

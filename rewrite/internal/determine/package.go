@@ -1,0 +1,133 @@
+package determine
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"go/types"
+	"hash/fnv"
+	"maps"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/rewrite/edit"
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+const seededPath = module.Runtime + "/seeded"
+
+// A Package collects the declarations that its edited files need.
+type Package struct {
+	Types  *types.Package
+	Info   *types.Info
+	Prefix string                 // of added names
+	Stem   string                 // follows the prefix, and differs between a package and its test files
+	At     func(token.Pos) string // spells a position
+
+	RealClock bool                   // the clock and timers are left alone
+	IsRandom  func(path string) bool // reports whether an imported package draws random numbers and is not edited
+
+	Causes []Cause // what Edit has found
+
+	declarations []string // with ijongo_ for the prefix
+	imports      map[string]bool
+	places       map[string]int // how many there are of each kind in each function
+}
+
+// A File is a file of a package.
+type File struct {
+	*edit.Buffer
+	AST *ast.File
+	Tok *token.File
+
+	Replaced []*ast.SelectorExpr // uses of random functions that a sidecar has replaced
+	Quiet    []ast.Stmt          // statements that a sidecar runs only for a timeline
+}
+
+// A Cause is code by which two runs of one input may still differ. The runtime reports its position if it runs.
+type Cause struct {
+	Pos, Func string
+	Hazard
+}
+
+// Text returns the added file from its imports on, or "" if none is needed. It has ijongo_ for the prefix.
+func (p *Package) Text() string {
+	if len(p.declarations) == 0 {
+		return ""
+	}
+	var b strings.Builder
+	for _, imported := range slices.Sorted(maps.Keys(p.imports)) {
+		fmt.Fprintf(&b, "import ijongo_%s %q\n", path.Base(imported), imported)
+	}
+	return b.String() + "\n" + strings.Join(p.declarations, "\n\n") + "\n"
+}
+
+// declare adds a declaration in which NAME stands for its name, unless the package has it. It returns the name.
+func (p *Package) declare(suffix, text string) string {
+	text = strings.Replace(text, "NAME", "ijongo_"+p.Stem+suffix, 1)
+	if !slices.Contains(p.declarations, text) {
+		p.declarations = append(p.declarations, text)
+	}
+	if p.imports == nil {
+		p.imports = map[string]bool{}
+	}
+	for _, imported := range []string{module.Runtime, seededPath, "iter", "slices"} {
+		if strings.Contains(text, "ijongo_"+path.Base(imported)+".") {
+			p.imports[imported] = true
+		}
+	}
+	return p.Prefix + p.Stem + suffix
+}
+
+// declareNext is like declare, for a declaration that serves one place.
+func (p *Package) declareNext(text string) string {
+	return p.declare(strconv.Itoa(len(p.declarations)), text)
+}
+
+// place declares a seeded.Place, and returns its name. Saved inputs depend on its key. So the key is made of
+// what most edits keep: the function, the kind of place, and how many of that kind precede it in the function.
+func (p *Package) place(pos token.Pos, function, kind string) string {
+	if p.places == nil {
+		p.places = map[string]int{}
+	}
+	group := p.Types.Name() + " " + function + " " + kind
+	p.places[group]++
+	key := fnv.New64a()
+	fmt.Fprint(key, group, " ", p.places[group])
+	return p.declareNext(fmt.Sprintf("var NAME = ijongo_seeded.NewPlace(%#x, %q)", key.Sum64(), p.At(pos)))
+}
+
+// Mark makes the runtime report the position of a node when the statement around it runs. Parents are the
+// nodes around it, from the outermost on. The text that it adds compiles with any version of Go.
+func (p *Package) Mark(f File, n ast.Node, parents []ast.Node) {
+	_, isGo := n.(*ast.GoStmt)
+	cause := p.declareNext(fmt.Sprintf("var NAME = ijongo_runtime.Cause{Pos: %q, Goroutine: %d == 1}", p.At(n.Pos()), bit(isGo)))
+	for _, parent := range slices.Backward(parents) {
+		stmt, ok := n.(ast.Stmt)
+		if ok && !isClause(stmt) && slices.Contains(annot.Statements(parent), stmt) {
+			f.InsertFirst(f.Tok.Offset(stmt.Pos()), cause+".Ran(); ")
+			return
+		}
+		n = parent
+	}
+	p.declarations = append(p.declarations, "func init() { "+cause+".Ran() }") // it initializes a variable
+}
+
+// bit spells a boolean without true and false, which the package may have declared otherwise.
+func bit(b bool) int {
+	if b {
+		return 1
+	}
+	return 0
+}
+
+func isClause(s ast.Stmt) bool {
+	switch s.(type) {
+	case *ast.CaseClause, *ast.CommClause:
+		return true
+	}
+	return false
+}
