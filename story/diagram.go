@@ -29,8 +29,8 @@ func (s *Story) Diagram(height int, margin func(event int) string) string {
 	if len(lines) == 0 {
 		return ""
 	}
-	d := s.newDrawing(margin)
 	folds := s.fold(lines, height)
+	d := s.newDrawing(folds, margin)
 	body := d.draw(folds, true)
 	if height > 0 && len(body) > height {
 		body = d.draw(folds, false)
@@ -55,11 +55,13 @@ type drawing struct {
 	shown      map[int]string // the last state that is drawn of each machine
 }
 
-func (s *Story) newDrawing(margin func(event int) string) *drawing {
+func (s *Story) newDrawing(folds []fold, margin func(event int) string) *drawing {
 	d := &drawing{Story: s, margin: margin, lanes: newLanes(s.Machines)}
 	left := width(margin(-1))
-	for number := range s.events {
-		left = max(left, width(d.beside(number))+2)
+	for _, f := range folds {
+		if f.lastEvent() >= 0 {
+			left = max(left, width(d.beside(f))+2)
+		}
 	}
 	d.blank = strings.Repeat(" ", left)
 	if left+len(d.lanes.names)+leastLabel > diagramWidth {
@@ -69,8 +71,12 @@ func (s *Story) newDrawing(margin func(event int) string) *drawing {
 	return d
 }
 
-func (d *drawing) beside(event int) string {
-	return d.margin(event) + cut(quote.Line(d.events[event].kind), widestKind)
+// beside returns the margin of a fold's first event, and then its kind or the fold's last event.
+func (d *drawing) beside(f fold) string {
+	if f.spansEvents() {
+		return fmt.Sprintf("%sto %d", d.margin(f.event()), f.lastEvent())
+	}
+	return d.margin(f.event()) + cut(quote.Line(d.events[f.event()].kind), widestKind)
 }
 
 // draw returns a line for each fold. If wrap is set, a long label continues on further lines.
@@ -80,9 +86,9 @@ func (d *drawing) draw(folds []fold, wrap bool) (text []string) {
 	last := -1
 	for _, f := range folds {
 		var left string
-		if !f.spansEvents() && f.event() != last {
-			last = f.event()
-			left = d.beside(last)
+		if f.lastEvent() != last {
+			last = f.lastEvent()
+			left = d.beside(f)
 		}
 		left += d.blank[width(left):]
 
@@ -147,14 +153,14 @@ const (
 )
 
 // label returns the lines that say what happens and what it changes. If the label is cut, the
-// changes keep up to two thirds of the room.
+// changes keep up to half of the room.
 func (d *drawing) label(what, changes string, wrap bool) (lines []string) {
 	if what != "" && changes != "" {
 		changes = leadsTo + changes
 	}
 	room := d.labelWidth
 	if !wrap {
-		return []string{cut(cut(what, max(room-width(changes), room/3))+changes, room)}
+		return []string{cut(cut(what, max(room-width(changes), room/2))+changes, room)}
 	}
 	text := what + changes
 	for width(text) > room {

@@ -18,10 +18,12 @@ type line struct {
 // A weight says how much a line matters. The lightest lines are folded first.
 type weight int
 
+// A line weighs the sum of what it has. A message or an output alone weighs nothing.
 const (
-	routine     weight = iota // a message or an output that changes nothing
-	effective                 // it changes a state
-	significant               // an action, a fault, or a change in the first part of a state, such as the role
+	action   weight = 1 // or a fault
+	newState weight = 2
+	newRole  weight = 2 // the first part of the state has changed
+	heaviest        = action + newState + newRole
 )
 
 // subject returns the machine that a row affects, or -1.
@@ -50,19 +52,20 @@ func (s *Story) lines() (lines []line) {
 			lines[len(lines)-1].Text += " " + strings.TrimSpace(strings.TrimPrefix(row.Text, "|"))
 			continue
 		}
-		l := line{row, significant}
+		l := line{row, action}
 		switch row.Kind {
 		case Message, Log:
-			l.weight = routine
+			l.weight = 0
 		case Belief:
 			role, _, _ := strings.Cut(row.state, ", ")
-			if role == roles[row.Machine] {
-				l.weight = effective
+			l.weight = newState
+			if role != roles[row.Machine] {
+				l.weight += newRole
 			}
 			roles[row.Machine] = role
 			if i, ok := latest[row.Machine]; ok && lines[i].Event == row.Event && lines[i].state == "" {
 				lines[i].state = row.state
-				lines[i].weight = max(lines[i].weight, l.weight)
+				lines[i].weight += l.weight
 				continue
 			}
 			l.Text = ""
@@ -77,7 +80,8 @@ func (s *Story) lines() (lines []line) {
 type fold []line
 
 func (f fold) event() int        { return f[0].Event }
-func (f fold) spansEvents() bool { return f[len(f)-1].Event != f.event() }
+func (f fold) lastEvent() int    { return f[len(f)-1].Event }
+func (f fold) spansEvents() bool { return f.lastEvent() != f.event() }
 
 // drawn returns the first row of a fold, and reports whether its lanes stand for all rows.
 func (f fold) drawn() (Row, bool) {
@@ -97,7 +101,8 @@ func (s *Story) fold(lines []line, height int) (folds []fold) {
 		}
 	}
 	if height > 0 && len(starts) >= height {
-		slices.SortStableFunc(starts, func(i, j int) int { return cmp.Compare(cost(lines, i), cost(lines, j)) })
+		recent := lines[len(lines)-1].Event - height*4/3
+		slices.SortStableFunc(starts, func(i, j int) int { return cmp.Compare(cost(lines, i, recent), cost(lines, j, recent)) })
 		starts = starts[len(starts)-height+1:]
 		slices.Sort(starts)
 	}
@@ -109,10 +114,11 @@ func (s *Story) fold(lines []line, height int) (folds []fold) {
 	return folds
 }
 
-// cost returns how much a reader loses if line i is folded with the line before it.
-func cost(lines []line, i int) weight {
+// cost returns how much a reader loses if line i is folded with the line before it. The events before
+// recent count least, because of a long run the end is what leads to the failure.
+func cost(lines []line, i, recent int) weight {
 	const (
-		betweenEvents = 2*significant + 1 // more than any two lines of one event
+		betweenEvents = 2*heaviest + 1 // more than any two lines of one event
 		atEnds        = 2 * betweenEvents
 	)
 	a := lines[i-1]
@@ -122,6 +128,8 @@ func cost(lines []line, i int) weight {
 		return a.weight + b.weight
 	case a.Event < 0 || b.Event == lines[len(lines)-1].Event:
 		return atEnds
+	case b.Event < recent:
+		return betweenEvents
 	}
 	return betweenEvents + a.weight + b.weight
 }
@@ -176,7 +184,7 @@ func (s *Story) eventsOf(f fold) string {
 			kinds = append(kinds, s.events[last].kind)
 		}
 	}
-	return fmt.Sprintf("events %d to %d: %s", max(f.event(), 0), last, tally(kinds))
+	return tally(kinds)
 }
 
 // rowsOf lists the rows of a fold within one event. Messages are counted by their first word.

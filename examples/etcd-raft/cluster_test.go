@@ -214,11 +214,14 @@ func (c *cluster) deliver(link int) *node {
 	m := c.net.Take(link).(*pb.Message)
 	_, to := c.net.Link(link)
 	n := &c.nodes[to]
+	if !n.up() {
+		if ijon.Tracing() {
+			ijon.Logf("       lost %s", describe(m))
+		}
+		return nil
+	}
 	if ijon.Tracing() {
 		ijon.Logf("       %s", describe(m))
-	}
-	if !n.up() {
-		return nil
 	}
 	ijon.Node(int(n.id))
 	n.acked = n.acked || m.GetType() == pb.MsgAppResp
@@ -264,7 +267,7 @@ func (c *cluster) read(n *node) int {
 		context[i] = byte(id >> (8 * i))
 	}
 	if ijon.Tracing() {
-		n.logf("asks for read %d; %d is committed", id, c.history.commit)
+		n.logf("is asked for read %d after entry %d is committed", id, c.history.commit)
 	}
 	n.waiting++
 	n.raw.ReadIndex(context)
@@ -354,8 +357,12 @@ func (n *node) String() string {
 	if !n.up() {
 		role = "down"
 	}
-	return fmt.Sprintf("node %d: %s of term %d, leader %d, commit %d, log %d to %d, applied %d, %v",
-		n.id, role, n.hard.GetTerm(), n.lead, n.hard.GetCommit(), n.log.base+1, n.log.last(), n.app.index, n.app.conf)
+	log := "empty"
+	if n.log.last() > n.log.base {
+		log = fmt.Sprintf("%d to %d", n.log.base+1, n.log.last())
+	}
+	return fmt.Sprintf("node %d: %s of term %d, %v, commit %d, log %s, applied %d, leader %d",
+		n.id, role, n.hard.GetTerm(), n.app.conf, n.hard.GetCommit(), log, n.app.index, n.lead)
 }
 
 func describe(m *pb.Message) string {

@@ -1,9 +1,11 @@
 package etcdraft
 
 import (
+	"fmt"
+	"strings"
+
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
-	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 )
 
@@ -26,10 +28,26 @@ func (c *cluster) confChange(e sim.Event) {
 	}
 	c.proposals++
 	if ijon.Tracing() {
-		n.logf("proposes %s", raft.DescribeConfChange(cc))
+		n.logf("proposes %s", describeChange(cc.AsV2()))
 	}
 	_ = n.raw.ProposeConfChange(cc) // it may be dropped
 	c.after(n, e)
+}
+
+// describeChange returns a change in a few words, such as "RemoveNode 1".
+func describeChange(cc *pb.ConfChangeV2) string {
+	if cc.LeaveJoint() {
+		return "to leave the joint configuration"
+	}
+	var steps []string
+	for _, s := range cc.GetChanges() {
+		steps = append(steps, fmt.Sprintf("%s %d", strings.TrimPrefix(s.GetType().String(), "ConfChange"), s.GetNodeId()))
+	}
+	text := strings.Join(steps, " and ")
+	if t := cc.GetTransition(); t != pb.ConfChangeTransitionAuto {
+		text += " (" + strings.TrimPrefix(t.String(), "ConfChangeTransition") + ")"
+	}
+	return text
 }
 
 // targets are the nodes that a change may be about, or 0.

@@ -73,7 +73,7 @@ func (c *cluster) tick(e sim.Event) {
 	}
 	times := c.many(e.B)
 	if ijon.Tracing() {
-		n.logf("ticks %d times", times)
+		n.logf("ticks ×%d", times)
 	}
 	for range times {
 		n.raw.Tick()
@@ -87,7 +87,7 @@ func (c *cluster) tick(e sim.Event) {
 func (c *cluster) tickAll(e sim.Event) {
 	times := c.many(e.B)
 	if ijon.Tracing() {
-		ijon.Logf("       every node ticks %d times", times)
+		ijon.Logf("       every node ticks ×%d", times)
 	}
 	for range times {
 		c.tickEach(set(1)<<len(c.nodes) - 1)

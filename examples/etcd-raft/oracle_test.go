@@ -259,7 +259,7 @@ func (c *cluster) checkSent(n *node, m *pb.Message) {
 func (c *cluster) checkRead(n *node, rs *raft.ReadState) {
 	c.checkReadIndex(n, rs.RequestCtx, rs.Index)
 	if ijon.Tracing() {
-		n.logf("has read %d answered with index %d", binary.LittleEndian.Uint64(rs.RequestCtx), rs.Index)
+		n.logf("answers read %d with index %d", binary.LittleEndian.Uint64(rs.RequestCtx), rs.Index)
 	}
 	r := &c.history.reads[binary.LittleEndian.Uint64(rs.RequestCtx)]
 	if !r.done {
@@ -290,8 +290,12 @@ func (c *cluster) checkReadIndex(n *node, context []byte, index uint64) {
 	case n.app.conf.lone() && term < led:
 		oracle = staleReadLone
 	}
-	c.fail(oracle, "node %d, leader of term %d with voters %v, answers a read with index %d; entry %d was committed when it was asked",
-		n.id, led, n.app.conf.voters.ids(), index, asked)
+	var why string
+	if oracle == staleReadRemoved && n.app.conf.lone() {
+		why = "\nit has kept the lead after its own removal, and with one voter left ReadIndex skips its quorum check"
+	}
+	c.fail(oracle, "node %d, leader of term %d with voters %v, answers a read with index %d; entry %d was committed when it was asked%s",
+		n.id, led, n.app.conf.voters.ids(), index, asked, why)
 }
 
 // led is the last term that a node led in; 0 if it never led.

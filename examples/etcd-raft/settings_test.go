@@ -113,10 +113,10 @@ func className(class int) string {
 
 func (s *settings) String() string {
 	c := &s.raft
-	return fmt.Sprintf("a cluster of %d nodes, start %v, ElectionTick %d, PreVote %v, CheckQuorum %v, StepDownOnRemoval %v, "+
+	return fmt.Sprintf("%d nodes, %v, StepDownOnRemoval %v, PreVote %v, CheckQuorum %v, ElectionTick %d, "+
 		"DisableProposalForwarding %v, MaxSizePerMsg %d, MaxCommittedSizePerReady %d, MaxUncommittedEntriesSize %d, "+
 		"MaxInflightMsgs %d, MaxInflightBytes %d, AsyncStorageWrites on %v",
-		s.nodes, s.start, c.ElectionTick, c.PreVote, c.CheckQuorum, c.StepDownOnRemoval,
+		s.nodes, s.start, c.StepDownOnRemoval, c.PreVote, c.CheckQuorum, c.ElectionTick,
 		c.DisableProposalForwarding, c.MaxSizePerMsg, c.MaxCommittedSizePerReady, c.MaxUncommittedEntriesSize,
 		c.MaxInflightMsgs, c.MaxInflightBytes, s.async.ids())
 }
