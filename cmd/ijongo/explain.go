@@ -16,7 +16,7 @@ func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	long := flags.Bool("long", false, "also print the failure rates with other seeds, all suspects, the history of the values involved, and a sequence diagram")
 	out := printer{Writer: stdout}
 	out.flag(flags)
-	flags.BoolVar(&arg.Whole, "all", false, fmt.Sprintf("like -long, but with the whole diagram; -long shows only state changes, %d lines after each step, and the last %d lines", explanation.FirstRows, explanation.LastRows))
+	flags.BoolVar(&arg.Whole, "all", false, fmt.Sprintf("like -long, but with the whole diagram; of a cluster, -long shows only state changes, %d lines after each step, and the last %d lines", explanation.FirstRows, explanation.LastRows))
 	files := explainFileFlags(flags)
 	if err := arg.parse(argv); err != nil {
 		return err

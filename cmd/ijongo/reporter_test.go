@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -15,7 +16,7 @@ import (
 // TestProgressThinsOut: in a log the lines get rarer, and the last is that of the end.
 func TestProgressThinsOut(t *testing.T) {
 	var b strings.Builder
-	o := &reporter{Search: report.Search{Target: &target.Target{Function: target.Function{Package: &build.Package{}}, Logf: func(format string, args ...any) { logTo(&b, format, args...) }}}, stdout: &b, stderr: &b, pace: progress{w: &b}}
+	o := reporterTo(&b)
 	var p campaign.Progress
 	for p.Elapsed < 1000*time.Second {
 		p.Elapsed += time.Second
@@ -31,4 +32,45 @@ func TestProgressThinsOut(t *testing.T) {
 	if got, want := strings.Join(times, " "), "10s 20s 40s 1m20s 2m40s 5m20s 10m20s 15m20s 16m40s"; got != want {
 		t.Errorf("lines at\n%s, want\n%s", got, want)
 	}
+}
+
+// TestLibraryFailureFitsScreen plays the README's first command on slow machines: the search takes up to 20
+// minutes, and shrinking ends after an hour with a long schedule. The script fuzz_etcd_raft runs the real command.
+func TestLibraryFailureFitsScreen(t *testing.T) {
+	const (
+		screen  = 35
+		opening = 4 // the lines before the search begins
+	)
+	f := &campaign.Failure{Key: "stale read", Text: "violated: stale read\nevent 99: stale read: what\nwhy\n", GoFile: "input",
+		Events: true, Size: 100, Hits: 20, Runs: 20, Unfinished: true}
+	for i := range f.Size {
+		f.Timeline = append(f.Timeline, fmt.Sprintf("%4d deliver 00 00 00", i), "1->2 MsgApp")
+	}
+	for _, search := range []time.Duration{time.Second, 15 * time.Second, time.Minute, 20 * time.Minute} {
+		var b strings.Builder
+		o := reporterTo(&b)
+		o.terse = true
+		p := campaign.Progress{Forgotten: []string{"node"}}
+		for p.Elapsed < search+time.Hour {
+			p.Elapsed += time.Second
+			o.progress(p)
+			if p.Elapsed == search {
+				o.suspected(f)
+				o.failed(f)
+			}
+		}
+		if err := o.result(&campaign.Result{Progress: p, Found: []*campaign.Failure{f}}); err != nil {
+			t.Fatal(err)
+		}
+		text := b.String()
+		if opening+strings.Count(text, "\n") > screen || strings.Count(text, f.Key) != 1 || !strings.Contains(text, "99  deliver") {
+			t.Errorf("after %v, want the failure once and its last event, in %d lines:\n%s", search, screen-opening, text)
+		}
+	}
+}
+
+// reporterTo returns a reporter that writes all of its output to b.
+func reporterTo(b *strings.Builder) *reporter {
+	t := &target.Target{Function: target.Function{Package: &build.Package{}}, Logf: logger(b)}
+	return &reporter{Search: report.Search{Target: t}, stdout: b, stderr: b, pace: progress{w: b}}
 }

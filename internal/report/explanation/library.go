@@ -43,6 +43,9 @@ func (r sections) events(d *doc.Document) {
 // eventLead matches what package sim writes before the key of a violation.
 var eventLead = regexp.MustCompile(`(?m)^(?:\S+\.go:[0-9]+: )?event [0-9]+: `)
 
+// annotationPos matches the position that follows the key of a violated annotation.
+var annotationPos = regexp.MustCompile(`^ \((.*?:[0-9]+)\)`)
+
 // WithoutKey returns the text of a library's failure for a place below its key, which it then does not repeat.
 func WithoutKey(key, text string) string {
 	text = strings.TrimPrefix(text, "violated: "+key+"\n")
@@ -51,5 +54,8 @@ func WithoutKey(key, text string) string {
 			return text[:at[1]] + strings.TrimPrefix(detail, " ")
 		}
 	}
-	return strings.Replace(text, "panic: ijon: violated: "+key+" ", "violated ", 1)
+	if rest, ok := strings.CutPrefix(text, "panic: ijon: violated: "+key); ok {
+		return "violated" + annotationPos.ReplaceAllString(rest, " at $1")
+	}
+	return text
 }
