@@ -87,6 +87,9 @@ type Config struct {
 	Minimized func(*Failure)           // when it has been minimized, or the campaign ends before
 	Updated   func(*Failure)           // after that, when a cluster's has got a symptom or a better scenario
 	Logf      func(f string, a ...any) // with everything else
+
+	// Source returns the text of a file that the position of an edge names. It may be nil.
+	Source func(file string) ([]byte, error)
 }
 
 // Result is the end of a campaign.

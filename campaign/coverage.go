@@ -33,7 +33,8 @@ type coverage struct {
 	shared  *wire.Coverage
 
 	profile *cover.Profile
-	bins    []*cover.Bin // of the profile, by number
+	bins    []*cover.Bin  // of the profile, by number
+	owners  []*cover.Item // of each bin
 	past    past
 	inputs  map[string][]int // bins that each input covers, by its name
 
@@ -60,7 +61,7 @@ func newCoverage(c Config, d *wire.Description) (*coverage, error) {
 	}
 	v := &coverage{
 		folder: c.Folder, workers: c.Workers,
-		profile: &cover.Profile{Module: d.Module, Manifest: d.Manifest, Items: cover.Items(d.Items), Edges: c.Edges},
+		profile: &cover.Profile{Module: d.Module, Manifest: d.Manifest, Items: cover.Items(d.Items), Edges: c.Edges, Readings: slices.Clone(d.Readings)},
 		inputs:  make(map[string][]int),
 	}
 	if c.AFL != nil {
@@ -69,6 +70,7 @@ func newCoverage(c Config, d *wire.Description) (*coverage, error) {
 	for _, i := range v.profile.Items {
 		for k := range i.Bins {
 			v.bins = append(v.bins, &i.Bins[k])
+			v.owners = append(v.owners, i)
 		}
 	}
 	v.past = past{bins: make([]uint64, len(v.bins)), edges: make([]uint64, len(c.Edges)), stale: make([]bool, len(v.bins))}
@@ -116,6 +118,7 @@ func (v *coverage) resume(code cover.Code, logf func(string, ...any)) error {
 		logf("%s", note)
 	}
 	v.past.runs, v.past.time = sum.Runs, sum.Time
+	v.profile.Readings = sum.Readings[:len(v.profile.Readings)] // the others are of annotations that are gone
 	k := 0
 	for n, i := range v.profile.Items {
 		i.Forgotten = sum.Items[n].Forgotten

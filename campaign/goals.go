@@ -18,6 +18,7 @@ type Goal struct {
 	Late            int           // bins that were first hit in the last quarter of their time
 	Idle            time.Duration // their time since the last new bin
 	Holes           []string      `json:",omitempty"` // a few of those that are next to most bins with hits
+	Labels          []string      `json:",omitempty"` // the same holes for people; see [cover.Item.FullLabel]
 }
 
 // mostHoles bounds Goal.Holes.
@@ -33,7 +34,8 @@ func goalsOf(p *cover.Profile) (goals []Goal) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(items)) {
 		score := cover.ScoreOf(items[name])
-		g := Goal{Name: name, Covered: score.Covered, Wanted: score.Wanted, Idle: p.Time, Holes: nearestHoles(items[name])}
+		g := Goal{Name: name, Covered: score.Covered, Wanted: score.Wanted, Idle: p.Time}
+		g.Holes, g.Labels = nearestHoles(items[name])
 		for _, i := range items[name] {
 			g.addGains(i, p.Time)
 		}
@@ -58,9 +60,10 @@ func (g *Goal) addGains(i *cover.Item, total time.Duration) {
 
 // nearestHoles returns the holes that have most neighbors with hits. Two bins of a cross are neighbors if they differ
 // in one point, and by one bin of that. Any other hole counts as if it had one such neighbor.
-func nearestHoles(items []*cover.Item) (names []string) {
+func nearestHoles(items []*cover.Item) (names, labels []string) {
 	type hole struct {
-		name      string
+		item      *cover.Item
+		bin       *cover.Bin
 		neighbors int
 	}
 	var holes []hole
@@ -68,15 +71,16 @@ func nearestHoles(items []*cover.Item) (names []string) {
 		neighbors := hitNeighbors(i)
 		for _, b := range i.Bins {
 			if b.Kind == ijon.Wanted && i.Hole(&b) {
-				holes = append(holes, hole{i.Title() + " = " + b.Name, neighbors[fmt.Sprint(b.At)]})
+				holes = append(holes, hole{i, &b, neighbors[fmt.Sprint(b.At)]})
 			}
 		}
 	}
 	slices.SortStableFunc(holes, func(a, b hole) int { return cmp.Compare(b.neighbors, a.neighbors) })
 	for _, h := range holes[:min(len(holes), mostHoles)] {
-		names = append(names, h.name)
+		names = append(names, h.item.Title()+" = "+h.bin.Name)
+		labels = append(labels, h.item.FullLabel(h.bin))
 	}
-	return names
+	return names, labels
 }
 
 // hitNeighbors counts for the coordinates of each bin how many of its neighbors have hits.

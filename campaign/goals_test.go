@@ -17,9 +17,11 @@ func TestGoalsOf(t *testing.T) {
 		{Name: "b*0", At: []int{1, 0}},
 		{Name: "b*1", At: []int{1, 1}, Hits: 1, When: 90 * time.Second},
 	}}
+	cross.Axes = []cover.Axis{{Name: "node", Bins: []string{"a", "b"}}, {Name: "lag", Bins: []string{"0", "1", "2"}}}
 	other := &cover.Item{Kind: "cover", Name: "other", Bins: []cover.Bin{{Name: "hit"}}}
 	got := goalsOf(&cover.Profile{Time: 100 * time.Second, Items: []*cover.Item{cross, other}})
 	want := []Goal{{Name: "lag", Covered: 2, Wanted: 5, Late: 1, Idle: 10 * time.Second, Holes: []string{"g.c = a*1", "g.c = b*0", "g.c = a*0"}}}
+	want[0].Labels = []string{"g.c: node=a lag=1", "g.c: node=b lag=0", "g.c: node=a lag=0"}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}

@@ -22,10 +22,11 @@ type observer struct {
 // watched is a report of an observer: the number of runs, and what the last one covered
 // first.
 type watched struct {
-	runs  uint64
-	first *wire.Covered
-	over  bool
-	err   error
+	runs     uint64
+	first    *wire.Covered
+	readings []wire.Reading
+	over     bool
+	err      error
 }
 
 const (
@@ -41,6 +42,7 @@ func (s *search) observe(ctx context.Context) {
 	o := &observer{search: s, runner: NewRunner(s.Target, 2*s.Timeout), seen: make(seenFiles)}
 	o.runner.cover = s.cover
 	o.runner.first = func(c *wire.Covered) { o.news.first = c }
+	o.runner.gained = func(g *wire.Gain) { o.news.readings = g.Readings }
 	s.watching = true
 	go func() {
 		defer fatal.OnPanic()
@@ -57,6 +59,9 @@ func (s *search) receiveObserver(w *watched) {
 	s.cover.watched = w.runs
 	if w.first != nil {
 		s.fail(s.cover.receive(w.first, time.Since(s.tally.begin)))
+	}
+	for _, r := range w.readings {
+		s.cover.profile.AddReading(r)
 	}
 	s.watching = s.watching && !w.over
 	s.fail(w.err)
@@ -115,6 +120,7 @@ func (o *observer) play(ctx context.Context, f corpus.File) error {
 	o.news.runs++
 	news := o.news
 	o.news.first = nil
+	o.news.readings = nil
 	o.events <- event{watched: &news}
 	return nil
 }

@@ -69,6 +69,8 @@ type Progress struct {
 	Goal        string  `json:",omitempty"` // of the search; only what is new for it is a find
 	LastFindRun uint64  `json:",omitempty"` // how many runs had been made at the last find
 	LateFinds   int     `json:",omitempty"` // finds in the last quarter of the runs
+	Growth      *Growth `json:",omitempty"` // of a library, unless afl-fuzz searches
+	Random      bool    `json:",omitempty"` // feedback has guided no run of a library yet, so no input has been kept
 	Tested      *Tested `json:",omitempty"`
 
 	// Verdict is passed, failed or inconclusive, or pending until the search has ended or found a failure.
@@ -171,7 +173,12 @@ const shown = 3
 // String returns the progress line, similar to that of go test -fuzz.
 func (p Progress) String() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "fuzz: elapsed: %v, runs: %d (%s), corpus: %d", p.Elapsed.Round(time.Second), p.Runs, p.Rate(), p.Corpus)
+	fmt.Fprintf(&b, "fuzz: elapsed: %v, runs: %d (%s)", p.Elapsed.Round(time.Second), p.Runs, p.Rate())
+	if p.Random && p.Corpus == 0 {
+		b.WriteString(", all random")
+	} else {
+		fmt.Fprintf(&b, ", corpus: %d", p.Corpus)
+	}
 	if p.AFL == nil {
 		fmt.Fprintf(&b, ", values: %d", p.Values)
 	}

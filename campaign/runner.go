@@ -31,6 +31,7 @@ type Runner struct {
 	target  Target
 	cover   *coverage           // counts the runs; may be nil
 	first   func(*wire.Covered) // receives what they hit first; may be nil
+	gained  func(*wire.Gain)    // receives their gains; may be nil
 	stopped func(wire.Stopped)  // for a request with a Stop
 	p       *process
 	slow    bool      // the last run took long
@@ -172,6 +173,9 @@ func (r *Runner) await(ctx context.Context, before uint64) (wire.Outcome, error)
 			}
 			if m.Covered != nil && r.first != nil {
 				r.first(m.Covered)
+			}
+			if m.Gain != nil && r.gained != nil {
+				r.gained(m.Gain)
 			}
 			if m.Stopped != nil && r.stopped != nil {
 				r.stopped(*m.Stopped)

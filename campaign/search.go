@@ -64,6 +64,7 @@ type search struct {
 	events   chan event
 	tally    *tally
 	cover    *coverage
+	growth   growthLog
 	halt     context.CancelFunc // ends the workers
 
 	watching bool          // an observer is running
@@ -99,7 +100,8 @@ func newSearch(c Config, d *wire.Description, log *os.File, v *coverage) (*searc
 		events: make(chan event, 64),
 		tally:  newTally(d.Annotations, c.Workers),
 		seen:   make(map[string]bool), unconfirmed: make(map[string]*Failure),
-		idle: idle,
+		idle:   idle,
+		growth: newGrowthLog(),
 	}, nil
 }
 
@@ -242,6 +244,8 @@ func (s *search) receive(e event) {
 		s.cover.receiveCrosses(*e.Crosses)
 	case e.Find != nil:
 		s.tally.found(e.worker, e.Find)
+	case e.Gain != nil:
+		s.receiveGain(e.worker, e.Gain)
 	case e.Reach != nil:
 		s.Reached(e.Reach)
 	case e.watched != nil:
@@ -373,7 +377,7 @@ func (s *search) confirmed(v suspect) {
 		s.fail(v.err)
 	}
 	if v.failure != nil {
-		s.tally.credit(blame(s.desc, v.causes))
+		s.tally.credit(creditTo(s.desc, v.causes, wire.Yield{Failures: 1}))
 		s.seen[v.failure.Key] = true
 		s.addFailure(v.failure)
 		v.failure = v.failure.clone() // the refiner changes it
@@ -462,6 +466,7 @@ func (s *search) report() Progress {
 	}
 	s.jobs.show(&p)
 	s.aside.show(&p)
+	s.growth.show(&p)
 	if s.AFL == nil { // afl-fuzz starts its targets itself
 		p.Account = s.Target.meter.account()
 	}
@@ -480,7 +485,7 @@ func (s *search) report() Progress {
 	}
 	addVerdict(&p, s.desc, s.ended)
 	if s.cover.show(&p); s.last {
-		p.Tested = testedOf(s.cover.profile, s.desc)
+		p.Tested = testedOf(s.cover.profile, s.desc, s.Source)
 	}
 	p.Goal = s.Goal
 	if s.Goal == "" && s.Near == nil && s.Steer != wire.SteerOff && s.Steer != wire.SteerBlind {

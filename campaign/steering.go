@@ -59,6 +59,7 @@ func (w *Why) creditSteering(s *wire.Steering) {
 		case y.Reached():
 			y.Reason = "it was visited, but no fault was injected there yet"
 		default:
+			y.Advice = unreached
 			y.Reason = "it was never visited"
 		}
 	}

@@ -24,6 +24,9 @@ type tally struct {
 	restarts int // after a death
 	renewed  int // because they held too much memory
 	failures int
+	opened   bool                    // a worker has reported random runs of a library
+	guided   bool                    // a worker has reported other runs
+	records  map[string]wire.Reading // of this search, by the key of the annotation
 	finds    []Find
 	findRuns []uint64 // how many runs all workers had made at each find
 	lastFind time.Duration
@@ -35,13 +38,15 @@ type tally struct {
 
 func newTally(all []ijon.Annotation, workers int) *tally {
 	begin := time.Now()
-	return &tally{all: all, begin: begin, lastTime: begin, now: make([]wire.Stats, workers), alive: workers}
+	return &tally{all: all, begin: begin, lastTime: begin, now: make([]wire.Stats, workers), alive: workers, records: map[string]wire.Reading{}}
 }
 
 // receive notes a report of the process of a worker.
 func (t *tally) receive(worker int, s wire.Stats) {
 	s.Why = cmp.Or(s.Why, t.now[worker].Why) // only some reports have it
 	t.now[worker] = s
+	t.opened = t.opened || s.Random
+	t.guided = t.guided || !s.Random
 }
 
 // receiveAFL notes a report of an instance of AFL++; s is nil for other workers.
@@ -75,17 +80,33 @@ func (t *tally) instances() *Instances {
 // ran notes how many runs a process has made, if it says so between two reports.
 func (t *tally) ran(worker int, runs uint64) { t.now[worker].Execs = max(t.now[worker].Execs, runs) }
 
+// runs returns how many runs all workers have reported.
+func (t *tally) runs() uint64 {
+	runs := t.past.Execs
+	for i := range t.now {
+		runs += t.now[i].Execs
+	}
+	return runs
+}
+
+// random reports whether feedback has guided no run of a library yet.
+func (t *tally) random() bool { return t.opened && !t.guided }
+
+// noteRecord notes the record of a reading. The stats of a worker lack those of failing runs and of by clauses.
+func (t *tally) noteRecord(r *wire.Reading) {
+	if r.Rank > t.records[r.Key].Rank {
+		t.records[r.Key] = *r
+	}
+}
+
 // lastFinds is how many finds the tally remembers.
 const lastFinds = 8
 
 // found notes an input that a worker kept.
 func (t *tally) found(worker int, f *wire.Find) {
 	t.ran(worker, f.Runs)
-	runs := t.past.Execs
-	for i := range t.now {
-		runs += t.now[i].Execs
-	}
-	t.findRuns, t.lastFind = append(t.findRuns, runs), time.Since(t.begin)
+	t.findRuns = append(t.findRuns, t.runs())
+	t.lastFind = time.Since(t.begin)
 	t.finds = append(t.finds, Find{When: t.lastFind, Worker: worker, File: f.File, Why: f.Why, For: f.For})
 	t.finds = t.finds[max(0, len(t.finds)-lastFinds):]
 }
@@ -103,6 +124,9 @@ func (t *tally) credit(w *wire.Why) { counts.Add(&t.past.Why, &w) }
 func (t *tally) sumWhy() *Why {
 	_, all := t.sums()
 	why := newWhy(all.Why)
+	if t.random() {
+		why.noteRandom()
+	}
 	why.creditSteering(all.Steering)
 	return why
 }
@@ -134,7 +158,7 @@ func (t *tally) progress() Progress {
 	now, all := t.sums()
 	p := Progress{
 		Elapsed: time.Since(t.begin), Workers: t.alive, Restarts: t.restarts, Renewed: t.renewed, Failures: t.failures,
-		LastFind: t.lastFind, LastFail: t.lastFail, Finds: slices.Clone(t.finds), AFL: t.instances(),
+		LastFind: t.lastFind, LastFail: t.lastFail, Finds: slices.Clone(t.finds), AFL: t.instances(), Random: t.random(),
 
 		Corpus: now.Corpus, Values: now.Values, Cells: now.Cells, Edges: now.Edges, Length: now.Length,
 		Unstable: now.Unstable, Muted: now.Muted, Arms: t.meanShares(now.Arms), Mutators: t.meanShares(now.Mutators),
@@ -146,8 +170,8 @@ func (t *tally) progress() Progress {
 		Workloads: all.Workloads.Plus(nil), // that sorts and bounds its lists
 	}
 	if n := len(t.findRuns); n > 0 {
-		early, _ := slices.BinarySearch(t.findRuns, p.Runs-p.Runs/4+1)
-		p.LastFindRun, p.LateFinds = t.findRuns[n-1], n-early
+		p.LastFindRun = t.findRuns[n-1]
+		p.LateFinds = inLastQuarter(t.findRuns, p.Runs)
 	}
 	return p
 }
@@ -191,7 +215,7 @@ func (t *tally) skipped(skips []wire.Skip) (list []Skipped) {
 // best returns the best of the reported values for each annotation.
 func (t *tally) best(values []wire.Best) (list []Best) {
 	for id, a := range t.all {
-		best := ""
+		best := t.records[a.Key].Record
 		for _, b := range values {
 			if int(b.ID) == id && (best == "" || better(a.Verb, b.Value, best)) {
 				best = b.Value

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/cover/table"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -21,6 +22,11 @@ type Tested struct {
 	Annotated  bool             // the user has written an annotation that guides
 
 	Goals []Goal `json:",omitempty"`
+
+	// Of a library:
+	Readings []wire.Reading     `json:",omitempty"` // the annotations without bins
+	Items    []table.ItemReport `json:",omitempty"` // the annotations with bins, named with their groups
+	Next     *cover.Function    `json:",omitempty"` // the largest function that never ran and that the harness should run
 }
 
 // mostMissed bounds Tested.Largest.
@@ -30,25 +36,44 @@ const mostMissed = 100
 var assertions = []ijon.Verb{ijon.VerbAlways, ijon.VerbAgree, ijon.VerbEventually}
 
 // testedOf sums up a profile of the target.
-func testedOf(p *cover.Profile, d *wire.Description) *Tested {
+func testedOf(p *cover.Profile, d *wire.Description, source func(file string) ([]byte, error)) *Tested {
 	t := &Tested{Goals: goalsOf(p)}
 	servers := map[string]bool{}
 	for _, path := range d.Servers {
 		servers[path] = true
 	}
+	early := map[[2]string]bool{} // by package and function
+	for _, n := range d.Early {
+		if n < len(p.Edges) {
+			early[[2]string{p.Edges[n].Package, p.Edges[n].Func}] = true
+		}
+	}
 	for _, f := range cover.Functions(p.Edges) {
 		if !servers[f.Package] {
 			continue
 		}
-		if t.Edges, t.Covered = t.Edges+f.Edges, t.Covered+f.Covered; f.Covered == 0 && f.Name != "init" { // that runs before the counting begins
+		t.Edges += f.Edges
+		t.Covered += f.Covered
+		ranBeforeCounting := f.Name == "init" || early[[2]string{f.Package, f.Name}]
+		if f.Covered == 0 && !ranBeforeCounting {
 			t.Largest = append(t.Largest, f)
 		}
 	}
 	slices.SortStableFunc(t.Largest, func(a, b cover.Function) int { return cmp.Compare(b.Edges, a.Edges) })
+	if !d.IsCluster() {
+		t.Readings = p.Readings
+		t.Items = itemReports(p)
+		if source != nil {
+			t.Next = worthRunning(t.Largest, source)
+		}
+	}
 	t.Missed, t.Largest = len(t.Largest), t.Largest[:min(len(t.Largest), mostMissed)]
 	for _, i := range p.Items {
 		t.Annotated = t.Annotated || !i.Property() && !i.Observe && !i.Rare
 		if !slices.Contains(assertions, ijon.Verb(i.Kind)) {
+			if !d.IsCluster() && forbids(i.Bins) {
+				t.Assertions++
+			}
 			continue
 		}
 		if t.Assertions++; i.Vacuous() {
@@ -59,4 +84,27 @@ func testedOf(p *cover.Profile, d *wire.Description) *Tested {
 		return a.Pos != "" && !a.Observe && a.From != ijon.FromSuggest
 	})
 	return t
+}
+
+// forbids reports whether a hit of one of the bins fails a run.
+func forbids(bins []ijon.Bin) bool {
+	return slices.ContainsFunc(bins, func(b ijon.Bin) bool { return b.Kind == ijon.Never })
+}
+
+// itemReports sums up the items of a profile, except those that ijongo has added to aim the search.
+func itemReports(p *cover.Profile) (list []table.ItemReport) {
+	var written []*cover.Item
+	for _, i := range p.Items {
+		if i.Goal != ijon.ChangeGoal && i.Goal != ijon.MutantGoal {
+			titled := *i
+			titled.Name = i.Title()
+			written = append(written, &titled)
+		}
+	}
+	for _, pkg := range table.NewReport(&cover.Profile{Items: written}).Packages {
+		for _, g := range pkg.Groups {
+			list = append(list, g.Items...)
+		}
+	}
+	return list
 }

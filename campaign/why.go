@@ -49,14 +49,17 @@ const (
 	Coarsen Advice = "coarsen"
 	Delete  Advice = "delete"
 	ToMax   Advice = "move to max"
+
+	unreached Advice = "unreached" // the harness has to get there first
+	unproven  Advice = "unproven"  // the search has shown neither its use nor its harm
+	unused    Advice = "unused"    // it has not guided the search
 )
 
-// blame returns a report with one failure for each annotation for which an ancestor of its
-// input was kept.
-func blame(d *wire.Description, causes []ijon.ID) *wire.Why {
+// creditTo returns a report that gives a credit to each annotation for which an ancestor of an input was kept.
+func creditTo(d *wire.Description, causes []ijon.ID, credit wire.Yield) *wire.Why {
 	w := new(wire.Why)
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(causes))) {
-		y := wire.Yield{Failures: 1}
+		y := credit
 		switch k := int(id - ijon.FirstItem); {
 		case id == ijon.EdgesID:
 			y.Verb = "edges"
@@ -96,6 +99,16 @@ func newWhy(sum *wire.Why) *Why {
 	return out
 }
 
+// noteRandom replaces the advice that a search without guided runs cannot give.
+func (w *Why) noteRandom() {
+	for i := range w.Yields {
+		if y := &w.Yields[i]; y.Advice == unproven || y.Advice == Delete {
+			y.Advice = unused
+			y.Reason = "all runs were random, as the first runs of a search are"
+		}
+	}
+}
+
 // noteGoal gives the reason why annotations with another goal than that of the search have not guided it.
 func (w *Why) noteGoal(d *wire.Description, goal string) {
 	inside := map[string]bool{} // by position
@@ -121,10 +134,14 @@ const (
 
 func (y *Yield) judge(finds uint64) (Advice, string) {
 	kept := y.Admitted + y.Known
-	costly := y.Share >= costlyShare && y.Runs >= costlyRuns
+	costly := y.Share >= costlyShare && y.Runs >= costlyRuns && y.Gained == 0
 	switch {
+	case y.Verb == string(ijon.VerbBuggify):
+		return unused, "it injects faults, and gives no feedback"
+	case y.Verb == string(ijon.VerbUnreachable), y.Reached() && y.Failures == 0 && slices.Contains(assertions, ijon.Verb(y.Verb)):
+		return Keep, "it is a check"
 	case y.Observe:
-		return Keep, "it only observes"
+		return unused, "it only observes"
 	case y.Unstable > 0 && 4*y.Unstable > kept && y.Verb == "edges":
 		return Keep, "they differed in " + plural.Of(y.Unstable, "second run") + ": the code is nondeterministic; look for map iteration"
 	case y.Unstable > 0 && 4*y.Unstable > kept:
@@ -136,9 +153,9 @@ func (y *Yield) judge(finds uint64) (Advice, string) {
 	case y.Muted:
 		return Coarsen, "it was new in over a quarter of the runs, and is muted"
 	case !y.Reached():
-		return Keep, "it was never visited"
+		return unreached, "it was never visited"
 	case kept == 0 && y.Failures == 0 && finds < fewFinds:
-		return Keep, "it was visited; the search has kept too few inputs to judge it"
+		return unproven, "it was visited; the search has kept too few inputs to judge it"
 	case kept == 0 && y.Failures == 0:
 		return Delete, "it was visited, but was never new"
 	case costly && y.Led == 0 && y.Failures == 0 && y.Verb == "edges":
@@ -149,10 +166,12 @@ func (y *Yield) judge(finds uint64) (Advice, string) {
 		return Coarsen, fmt.Sprintf("%.0f %% of the cost led to %.1f %% of the finds", 100*y.Share, 100*float64(y.Led)/float64(finds))
 	case y.Failures > 0:
 		return Keep, "it led to " + plural.Of(y.Failures, "kind") + " of failure"
+	case y.Gained > 0:
+		return Keep, "it led to " + plural.Of(y.Gained, "run") + " with a new edge or bin"
 	case y.Led > 0:
-		return Keep, "it led to " + plural.Of(y.Led, "find")
+		return unproven, "it led to " + plural.Of(y.Led, "find") + ", but to no new edge, bin or failure"
 	}
-	return Keep, "it costs little"
+	return unproven, "it has led to nothing yet, and costs little"
 }
 
 // tuple reports whether the expression of a set has several parts.

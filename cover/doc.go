@@ -15,6 +15,9 @@
 // The search of a cluster adds automatic crosses, which nobody has declared; see
 // [Cross]. They have bins and holes as the items do, and are counted separately too.
 //
+// The search of a library adds a reading for each annotation without bins: the record of a max,
+// or the values of a set. Readings are part of no percentage.
+//
 // # What counts
 //
 // A bin is wanted unless its kind says otherwise: a hit of a never bin fails the

@@ -17,10 +17,12 @@ import (
 const FileName = "coverage.json"
 
 // These are the Formats of a profile; the number is that of the version. Only a profile with
-// automatic crosses gets version 2, so that earlier releases can still read all other profiles.
+// automatic crosses gets version 2, and only one with readings version 3, so that earlier releases
+// can still read all other profiles.
 const (
-	profileFormat = "ijongo profile 1"
-	crossesFormat = "ijongo profile 2"
+	profileFormat  = "ijongo profile 1"
+	crossesFormat  = "ijongo profile 2"
+	readingsFormat = "ijongo profile 3"
 )
 
 // A profileFile is a profile as it is written.
@@ -34,6 +36,9 @@ type profileFile struct {
 // nanoseconds, and its Format. Each item, bin and edge has a line of its own, so
 // that files can be compared with diff. An automatic cross has a line for each row.
 func (p *Profile) Encode() ([]byte, error) {
+	if len(p.Readings) > 0 {
+		return encode(profileFile{readingsFormat, p})
+	}
 	if len(p.Crosses) > 0 {
 		return encode(profileFile{crossesFormat, p})
 	}
@@ -55,11 +60,11 @@ func Parse(name string, text []byte) (*Profile, error) {
 	f = profileFile{Profile: new(Profile)}
 	err = json.Unmarshal(text, &f, options)
 	switch f.Format {
-	case profileFormat, crossesFormat:
+	case profileFormat, crossesFormat, readingsFormat:
 	case textProfileHeader:
 		return parseExport(name, text)
 	default:
-		return nil, wrongFormat(name, profileFormat, crossesFormat)
+		return nil, wrongFormat(name, profileFormat, crossesFormat, readingsFormat)
 	}
 	if err != nil {
 		return nil, located(name, text, err)
@@ -166,6 +171,11 @@ func (p *Profile) check() error {
 		keys[i.identity()] = true
 		if err := i.check(); err != nil {
 			return fmt.Errorf("item %s: %w", i.Title(), err)
+		}
+	}
+	for _, r := range p.Readings {
+		if r.Verb == "" || r.Key == "" {
+			return errors.New("a reading has no verb or no key")
 		}
 	}
 	for _, e := range p.Edges {

@@ -101,7 +101,7 @@ func TestParseErrors(t *testing.T) {
 		{"mode: set\n", `x:1: the Format is not "ijongo profile 1"`},
 		{"ijongo coverage 1\nmodule m\n", `x:2: truncated: the last line, end, is missing`},
 		{"{}", `x:1: the Format is not "ijongo profile 1"`},
-		{`{"Format":"ijongo profile 3","Colour":1}`, `x:1: the Format is not "ijongo profile 1"`},
+		{`{"Format":"ijongo profile 4","Colour":1}`, `x:1: the Format is not "ijongo profile 1"`},
 		{begin, "x:2:1: jsontext: unexpected EOF"},
 		{begin + `"Colour":1}`, `x:2:1: json: cannot unmarshal JSON string into Go cover.profileFile: unknown object member name "Colour"`},
 		{begin + `"Runs":"many"}`, `x:2:8: json: cannot unmarshal JSON string into Go uint64 within "/Runs"`},

@@ -12,8 +12,9 @@ import (
 // A Hole is a wanted bin that is not covered, or several of a cross that have
 // coordinates in common.
 type Hole struct {
-	Name string // of the bin; for several "leader*any"
-	Bins []int  // indexes in the item's Bins; no bin is in two holes
+	Name  string // of the bin; for several "leader*any"
+	Bins  []int  // indexes in the item's Bins; no bin is in two holes
+	Label string // the name for people: "role=leader lag=any"
 }
 
 // Holes lists the wanted bins of the item that are not covered. If no tuple of a
@@ -44,10 +45,15 @@ func (i *Item) Holes() []Hole {
 	}
 	for k := range i.Bins {
 		if left[k] {
-			holes = append(holes, Hole{i.Bins[k].Name, []int{k}})
+			holes = append(holes, i.single(k))
 		}
 	}
 	return holes
+}
+
+// single returns the hole that has only bin k.
+func (i *Item) single(k int) Hole {
+	return Hole{Name: i.Bins[k].Name, Bins: []int{k}, Label: i.HoleLabel(&i.Bins[k])}
 }
 
 // wide lists the holes of several bins that share the coordinates on the axes of
@@ -63,7 +69,8 @@ func (i *Item) wide(mask uint, left map[int]bool) (holes []Hole) {
 		if len(tuples) < 2 || slices.ContainsFunc(tuples, func(k int) bool { return i.Covered(&i.Bins[k]) }) {
 			continue
 		}
-		h := Hole{Name: i.projected(&i.Bins[tuples[0]], mask)}
+		first := &i.Bins[tuples[0]]
+		h := Hole{Name: strings.Join(i.coordinates(first, mask), "*"), Label: i.points(first, mask)}
 		for _, k := range tuples {
 			if left[k] {
 				h.Bins = append(h.Bins, k)
@@ -74,7 +81,7 @@ func (i *Item) wide(mask uint, left map[int]bool) (holes []Hole) {
 		case 0:
 			continue
 		case 1: // the others are in wider holes
-			h.Name = i.Bins[h.Bins[0]].Name
+			h = i.single(h.Bins[0])
 		}
 		holes = append(holes, h)
 	}
@@ -91,8 +98,8 @@ func (i *Item) project(b *Bin, mask uint) (key uint64) {
 	return key
 }
 
-// projected returns the name of the coordinates of b on the axes of mask.
-func (i *Item) projected(b *Bin, mask uint) string {
+// coordinates returns the bins of b on the axes of mask, and "any" for each other axis.
+func (i *Item) coordinates(b *Bin, mask uint) []string {
 	parts := make([]string, len(b.At))
 	for axis, at := range b.At {
 		parts[axis] = "any"
@@ -100,7 +107,7 @@ func (i *Item) projected(b *Bin, mask uint) string {
 			parts[axis] = i.Axes[axis].Bins[at]
 		}
 	}
-	return strings.Join(parts, "*")
+	return parts
 }
 
 // From returns the bin of the item from which to start to hit bin k, or nil if no

@@ -44,12 +44,12 @@ func TestHoles(t *testing.T) {
 		item *Item
 		want string
 	}{
-		{"all cold", product(nil, role, lag), "[{any*any [0 1 2 3 4 5]}]"},
+		{"all cold", product(nil, role, lag), "[{any*any [0 1 2 3 4 5] role=any lag=any}]"},
 		{"none cold", product(map[string]bool{"0": true, "1": true}, lag), "[]"},
-		{"a row", product(map[string]bool{"F*0": true, "C*1": true, "F*1": true}, role, lag), "[{L*any [4 5]} {C*0 [2]}]"},
-		{"a row and a column", product(map[string]bool{"F*0": true, "C*0": true}, role, lag), "[{L*any [4 5]} {any*1 [1 3]}]"},
+		{"a row", product(map[string]bool{"F*0": true, "C*1": true, "F*1": true}, role, lag), "[{L*any [4 5] role=L lag=any} {C*0 [2] role=C lag=0}]"},
+		{"a row and a column", product(map[string]bool{"F*0": true, "C*0": true}, role, lag), "[{L*any [4 5] role=L lag=any} {any*1 [1 3] role=any lag=1}]"},
 		{"planes and lines", product(map[string]bool{"F*0*no": true, "F*0*yes": true, "F*1*yes": true, "C*0*no": true, "C*1*no": true}, role, lag, up),
-			"[{L*any*any [8 9 10 11]} {C*any*yes [5 7]} {F*1*no [2]}]"},
+			"[{L*any*any [8 9 10 11] role=L lag=any up=any} {C*any*yes [5 7] role=C lag=any up=yes} {F*1*no [2] role=F lag=1 up=no}]"},
 	} {
 		if got := fmt.Sprint(c.item.Holes()); got != c.want {
 			t.Errorf("%s: got %s, want %s", c.name, got, c.want)
@@ -63,7 +63,7 @@ func TestHolesAreWantedBins(t *testing.T) {
 		t.Errorf("got %v", holes)
 	}
 	role := cluster().Items[2] // at least 2 hits; candidate has one
-	if got := fmt.Sprint(role.Holes()); got != "[{candidate [1]} {leader [2]}]" {
+	if got := fmt.Sprint(role.Holes()); got != "[{candidate [1] candidate} {leader [2] leader}]" {
 		t.Errorf("got %s", got)
 	}
 }

@@ -28,7 +28,7 @@ type Side struct {
 // both. If not, the function has changed: the edges of the later side are left
 // out, and the notes say so.
 //
-// Automatic crosses are added as [Profile.AddCrosses] adds them.
+// Automatic crosses are added as [Profile.AddCrosses] adds them, and readings as [Profile.AddReading] does.
 func Merge(sides ...Side) (p *Profile, notes []string) {
 	m := newMerger()
 	for _, s := range sides {
@@ -87,6 +87,9 @@ func (m *merger) add(s Side) {
 	}
 	m.addEdges(s)
 	m.p.AddCrosses(s.Crosses)
+	for _, r := range s.Readings {
+		m.p.AddReading(r)
+	}
 	if s.Manifest != m.p.Manifest {
 		m.p.Manifest = ""
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // A Profile says what the runs of a program covered.
@@ -18,7 +19,8 @@ type Profile struct {
 	Items    []*Item       // in the order of their bins in the program
 	Edges    []*Edge       // in the order of the program's counters
 
-	Crosses []Cross `json:",omitempty"` // the automatic crosses, if a cluster was searched
+	Crosses  []Cross        `json:",omitempty"` // the automatic crosses, if a cluster was searched
+	Readings []wire.Reading `json:",omitempty"` // of the annotations without bins, if a library was searched
 }
 
 // An Item is an item as the program declares it, with what was covered of it.

@@ -94,7 +94,7 @@ func (r *reader) learn(plain []byte) error {
 		json.UnmarshalFromFunc(func(d *jsontext.Decoder, _ *Bin) error { return begins(d) }),
 		json.UnmarshalFromFunc(func(d *jsontext.Decoder, _ *Edge) error { return begins(d) }),
 	)))
-	if len(r.rest.Crosses) > 0 {
+	if len(r.rest.Crosses)+len(r.rest.Readings) > 0 {
 		return errForm // fill does not copy them
 	}
 	if err == nil {

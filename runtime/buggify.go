@@ -13,6 +13,9 @@ const enabledIn, firesIn = 4, 4
 // maxShown bounds the firings of one site that the timeline of a process has.
 const maxShown = 16
 
+// notFired is the value in reports of a visit that goes the usual way.
+const notFired = "not fired"
+
 // Buggify returns 0 if the program is to go its usual way, and else which of the choices it is
 // to take, counting from 1. Site stands for the annotation from build to build. The result is
 // a function of the run's seed, and 0 if there is none.
@@ -23,6 +26,7 @@ func Buggify(id ID, site uint64, choices ...string) int {
 	}
 	draw := mix(seed ^ site)
 	if draw%enabledIn != 0 && !awaited(id) {
+		listValue(id, 0, notFired)
 		return 0
 	}
 	counts := insts.find(id, 0) // its action counts visits, its situation firings
@@ -33,12 +37,14 @@ func Buggify(id ID, site uint64, choices ...string) int {
 		draw = mix(draw ^ world.Instant())
 	}
 	if draw%firesIn != 0 {
+		listValue(id, 0, notFired)
 		return 0
 	}
 	choice := int(draw / firesIn % uint64(len(choices)))
 	if counts >= 0 {
 		showFiring(id, choices[choice], atomic.AddUint64(&insts.now[counts], 1))
 	}
+	listValue(id, uint64(1+choice), choices[choice])
 	visit(id)
 	return 1 + choice
 }

@@ -7,8 +7,8 @@ import (
 )
 
 // HashEnum is [HashInt] or [HashUint] for an integer whose type has a String method. The
-// timeline shows the name before the number, as in "Leader (2)". String is called only then, and
-// for an [Observer] that wants names.
+// timeline shows the name before the number, as in "Leader (2)". String is called only then,
+// for an [Observer] that wants names, and by [Run.NewValues].
 func HashEnum(h uint64, v interface{}) uint64 {
 	rv := reflect.ValueOf(v)
 	var out, bits uint64
@@ -16,6 +16,9 @@ func HashEnum(h uint64, v interface{}) uint64 {
 		out, bits = HashInt(h, rv.Int()), uint64(rv.Int())
 	} else {
 		out, bits = HashUint(h, rv.Uint()), rv.Uint()
+	}
+	if trail.on {
+		leaveEnum(out, reflect.TypeOf(v))
 	}
 	if tracing() || observer.Names && noting {
 		noteEnum(out, reflect.TypeOf(v), bits)

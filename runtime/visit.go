@@ -62,12 +62,15 @@ func visit(id ID) {
 }
 
 func visitValue(id ID, by, hash uint64) {
-	if observer.Visit != nil || reported.to != nil {
+	if trail.on || observer.Visit != nil || reported.to != nil {
 		visitHash(id, by, hash)
 	}
 }
 
 func visitHash(id ID, by, hash uint64) {
+	if trail.on {
+		listValue(id, hash, "")
+	}
 	if reported.to != nil {
 		reportValue(id, hash)
 	}

@@ -71,10 +71,14 @@ func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	fs := flag.NewFlagSet("cover", flag.ContinueOnError)
 	funcs := fs.Bool("func", false, "print the code coverage of each function")
 	asJSON := fs.Bool("json", false, "print a JSON object")
+	html := fs.String("html", "", "also write the whole report to `FILE` as one web page")
 	var g gates
 	g.flags(fs)
 	if err := parseFlags(fs, args); err != nil {
 		return err
+	}
+	if *html != "" && fs.NArg() == 0 { // go tool cover -html takes the profile
+		return fmt.Errorf("ijongo cover: -html names the page to write, and a profile follows it (write %s)", selfCommand("cover", "-html", "page.html", "DIR"))
 	}
 	if err := g.check(); err != nil {
 		return err
@@ -83,10 +87,16 @@ func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	if err != nil {
 		return err
 	}
-	if len(p.Items)+len(p.Edges)+len(p.Crosses) == 0 && !*funcs && g.under == 0 { // those say it in their errors
+	if len(p.Items)+len(p.Edges)+len(p.Crosses)+len(p.Readings) == 0 && !*funcs && g.under == 0 { // those say it in their errors
 		logTo(stderr, "nothing was measured, as the program has no counters and no bins (%s)", howToMeasure)
 	}
+	if *html != "" {
+		if err := htmlFormat(ctx).export(*html, p, fs.Args(), stdout); err != nil {
+			return err
+		}
+	}
 	switch {
+	case *html == "-": // the page has taken standard output
 	case *asJSON:
 		err = printJSON(stdout, table.NewReport(p))
 	case *funcs && len(p.Edges) == 0:

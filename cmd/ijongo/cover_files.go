@@ -55,11 +55,24 @@ type exportFormat struct {
 	path        string // where to; empty is not at all
 }
 
+// export writes a profile, which was read from paths, to a file.
+func (f *exportFormat) export(file string, p *cover.Profile, paths []string, stdout io.Writer) error {
+	var text bytes.Buffer
+	if err := f.write(&text, p, paths); err != nil {
+		return err
+	}
+	return writeOutput(file, text.Bytes(), stdout)
+}
+
+func htmlFormat(ctx context.Context) *exportFormat {
+	return &exportFormat{name: "html", usage: "write the whole report to `FILE` as one web page", write: func(w io.Writer, p *cover.Profile, paths []string) error {
+		return writeHTML(ctx, w, p, paths)
+	}}
+}
+
 func exportFormats(ctx context.Context) []*exportFormat {
 	return []*exportFormat{
-		{name: "html", usage: "write the whole report to `FILE` as one web page", write: func(w io.Writer, p *cover.Profile, paths []string) error {
-			return writeHTML(ctx, w, p, paths)
-		}},
+		htmlFormat(ctx),
 		{name: "lcov", usage: "write the edges to `FILE` as an LCOV tracefile", onlyEdges: true, write: func(w io.Writer, p *cover.Profile, paths []string) error {
 			return lines.WriteLCOV(w, p, exportedPaths(sourcesOf(ctx, p, paths)))
 		}},
@@ -95,11 +108,7 @@ func runExport(ctx context.Context, args []string, stdout, stderr io.Writer) err
 		if f.onlyEdges && len(p.Edges) == 0 {
 			return noEdges("ijongo cover export: -" + f.name)
 		}
-		var text bytes.Buffer
-		if err := f.write(&text, p, fs.Args()); err != nil {
-			return err
-		}
-		if err := writeOutput(f.path, text.Bytes(), stdout); err != nil {
+		if err := f.export(f.path, p, fs.Args(), stdout); err != nil {
 			return err
 		}
 	}

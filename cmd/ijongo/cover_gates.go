@@ -77,7 +77,7 @@ func (g *gates) hasLost(p *cover.Profile, stderr io.Writer) (lost bool, _ error)
 			shared--
 		case c.Kind == cover.Lost && !c.Item.Rare:
 			lost = true
-			fmt.Fprintf(stderr, "ijongo: lost: %s %s %s: %s\n", table.PackageName(c.Item.Package), c.Item.Kind, c.Item.Title(), c.Bin.Name)
+			fmt.Fprintf(stderr, "ijongo: lost: %s %s %s: %s\n", table.PackageName(c.Item.Package), c.Item.Kind, c.Item.Title(), c.Item.Label(c.Bin))
 		}
 	}
 	if shared == 0 {

@@ -35,10 +35,16 @@ func runGaps(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		return printJSON(stdout, g.List(p))
 	}
 	sources := sourcesOf(ctx, p, fs.Args())
-	for _, item := range p.Items {
-		if file, _, _ := cover.SplitPos(item.Pos); strings.Contains(file, "@") { // perhaps the server beside its harness
-			item.Pos = shownPath(sources, file) + item.Pos[len(file):]
+	localize := func(pos *string) {
+		if file, _, _ := cover.SplitPos(*pos); strings.Contains(file, "@") { // perhaps the server beside its harness
+			*pos = shownPath(sources, file) + (*pos)[len(file):]
 		}
+	}
+	for _, item := range p.Items {
+		localize(&item.Pos)
+	}
+	for k := range p.Readings {
+		localize(&p.Readings[k].Pos)
 	}
 	return g.Write(stdout, p)
 }

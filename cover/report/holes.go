@@ -1,11 +1,5 @@
 package report
 
-import (
-	"strings"
-
-	"github.com/ijongo/ijongo/cover"
-)
-
 // A holeSet has the holes of one item.
 type holeSet struct {
 	*item
@@ -34,6 +28,7 @@ type cluster struct {
 // A gap is a hole, and the bin from which to start.
 type gap struct {
 	*bin
+	Hole  string // its label
 	Near  *bin   // nil if no bin was hit
 	Least uint64 // hits that cover it
 }
@@ -67,7 +62,7 @@ func clustersOf(i *item) []*cluster {
 			rest.add(i, h.Bins)
 			continue
 		}
-		c := &cluster{Label: labelOf(h.Name, i.Axes), Open: i.Uncovered() <= loose}
+		c := &cluster{Label: h.Label, Open: i.Uncovered() <= loose}
 		c.add(i, h.Bins)
 		all = append(all, c)
 	}
@@ -80,28 +75,10 @@ func clustersOf(i *item) []*cluster {
 
 func (c *cluster) add(i *item, bins []int) {
 	for _, k := range bins {
-		g := gap{bin: i.Rows[k], Least: i.Least()}
+		g := gap{bin: i.Rows[k], Hole: i.HoleLabel(&i.Bins[k]), Least: i.Least()}
 		if near := i.From(k); near != nil {
 			g.Near = i.Lookup[near]
 		}
 		c.Holes = append(c.Holes, g)
 	}
-}
-
-// labelOf returns the fixed coordinates of a hole: role = leader for leader*any.
-func labelOf(name string, axes []cover.Axis) string {
-	parts := strings.Split(name, "*")
-	if len(parts) != len(axes) {
-		return name // a bin has a * in its name
-	}
-	var fixed []string
-	for k, a := range axes {
-		if parts[k] != "any" {
-			fixed = append(fixed, a.Name+" = "+parts[k])
-		}
-	}
-	if fixed == nil {
-		return "none of them"
-	}
-	return strings.Join(fixed, ", ")
 }

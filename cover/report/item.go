@@ -37,6 +37,7 @@ const (
 type bin struct {
 	*cover.Bin
 	N       int // in its item
+	Label   string
 	State   string
 	Level   int    // its shade, 0 to 5
 	Share   string // of the item's most hits, in percent, empty for none
@@ -58,7 +59,7 @@ func (b *builder) item(from *cover.Item) *item {
 	for k := range from.Bins {
 		known := &from.Bins[k]
 		rows[k] = bin{
-			Bin: known, N: k, State: stateOf(from, known), Level: i.scale.level(known.Hits),
+			Bin: known, N: k, Label: from.Label(known), State: stateOf(from, known), Level: i.scale.level(known.Hits),
 			Command: b.command(known.First),
 		}
 		if known.Kind != ijon.Info {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/story"
 )
 
@@ -21,6 +22,7 @@ type page struct {
 	Edges    cover.Score
 	Account  []Fact
 	Missed   []*function // the largest that have never run
+	Readings []reading
 	HoleSets []*holeSet
 	Breaches []breach // never bins that were hit
 	Crosses  []*cross // the automatic crosses
@@ -32,6 +34,16 @@ type page struct {
 	Items    int
 	Files    []*file
 	LeftOut  []string // files whose source is too large for the page
+}
+
+// BinShare returns the percentage of all wanted bins that are covered. Unlike the score, it agrees with the
+// number of holes.
+func (p *page) BinShare() float64 { return 100 * float64(p.Score.Covered) / float64(p.Score.Wanted) }
+
+// A reading is an annotation without bins.
+type reading struct {
+	*wire.Reading
+	Where string // its position, as it is shown
 }
 
 // A pkg is one package of the profile.
@@ -83,6 +95,13 @@ func newPage(d *Data) *page {
 	}
 	for _, c := range d.Profile.Crosses {
 		p.Crosses = append(p.Crosses, newCross(c))
+	}
+	for _, r := range d.Profile.Readings {
+		shown := reading{Reading: &r}
+		if r.Pos != "" {
+			shown.Where = path.Base(lineOf(r.Pos))
+		}
+		p.Readings = append(p.Readings, shown)
 	}
 	p.CrossSum = cover.SumTotals(d.Profile.CrossTotals())
 	p.Items = len(d.Profile.Items)

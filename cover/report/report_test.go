@@ -87,7 +87,7 @@ func TestComplete(t *testing.T) {
 		want = append(want, i.Name, i.Expr)
 		for k := range i.Bins {
 			b := &i.Bins[k]
-			if want = append(want, b.Name); b.Hits > 0 {
+			if want = append(want, i.Label(b)); b.Hits > 0 {
 				want = append(want, d.Command(b.First), hits(b.Hits))
 			}
 		}
@@ -187,7 +187,7 @@ func TestEmpty(t *testing.T) {
 
 func TestOneHeadlineFigure(t *testing.T) {
 	all := raftData(t).Profile
-	for label, p := range map[string]*cover.Profile{"Covered": all, "Code that ran": {Edges: all.Edges}} {
+	for label, p := range map[string]*cover.Profile{"Bins covered": all, "Code that ran": {Edges: all.Edges}} {
 		figures := regexp.MustCompile(`(?s)<dl class="figures">.*?</dl>`).FindString(written(t, Data{Profile: p}))
 		if strings.Count(figures, "%<") != 1 || !strings.Contains(figures, label) {
 			t.Errorf("want only the percentage %q in\n%s", label, figures)

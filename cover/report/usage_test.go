@@ -224,11 +224,7 @@ func unseen(p *browsertest.Tab, wanted []string) []string {
 func holesOf(d Data) (names []string) {
 	for _, i := range d.Profile.Items {
 		for _, h := range i.Holes() {
-			if len(h.Bins) > 1 {
-				names = append(names, labelOf(h.Name, i.Axes))
-			} else {
-				names = append(names, i.Bins[h.Bins[0]].Name)
-			}
+			names = append(names, h.Label)
 		}
 	}
 	return names
@@ -277,7 +273,7 @@ func testLarge(t *testing.T, browser context.Context) {
 		}
 		return time.Duration(ms * float64(time.Millisecond))
 	}
-	first, again, none, cleared := search("s3*l4"), search("k2"), search("no such bin"), search("")
+	first, again, none, cleared := search("s3 l4"), search("k2"), search("no such bin"), search("")
 	t.Logf("10,000 bins: loaded in %v, searched in %v, then %v, nothing found in %v, cleared in %v", p.Load, first, again, none, cleared)
 	if p.Load > browsertest.Patience || first > browsertest.Patience {
 		t.Errorf("loaded in %v, searched in %v", p.Load, first)

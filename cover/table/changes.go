@@ -13,7 +13,7 @@ import (
 func Diff(w io.Writer, from, to *cover.Profile) error {
 	g := grid{}
 	for _, c := range cover.Diff(from, to) {
-		g.row(c.Kind, fmt.Sprintf("%s %s %s", PackageName(c.Item.Package), c.Item.Kind, c.Item.Title()), c.Bin.Name, fmt.Sprintf("%d -> %d", c.Was, c.Is))
+		g.row(c.Kind, fmt.Sprintf("%s %s %s", PackageName(c.Item.Package), c.Item.Kind, c.Item.Title()), c.Item.Label(c.Bin), fmt.Sprintf("%d -> %d", c.Was, c.Is))
 	}
 	for _, f := range cover.DiffEdges(from, to) {
 		kind := cover.Gained

@@ -25,6 +25,9 @@ func (o *Gaps) Write(w io.Writer, p *cover.Profile) error {
 			items = append(items, o.item(i, holes))
 		}
 	}
+	if text := unreached(p); text != "" {
+		items = append(items, text)
+	}
 	text := strings.Join(items, "\n")
 	switch {
 	case len(p.Crosses) > 0 && items != nil:
@@ -32,12 +35,12 @@ func (o *Gaps) Write(w io.Writer, p *cover.Profile) error {
 	case len(p.Crosses) > 0 && len(p.Items) > 0:
 		text = "no holes in what is declared\n\n"
 	case len(p.Crosses) > 0:
-	case len(p.Items) == 0:
-		text = "nothing is declared, so there are no holes to name (annotate the code, or see the edges: ijongo cover -func)\n"
+	case len(p.Items)+len(p.Readings) == 0:
+		text = "no bins are declared, so there are no holes to name (add a cover or a covergroup, or see the edges: ijongo cover -func)\n"
 	case items == nil:
 		text = "no holes\n"
 	}
-	if _, err := io.WriteString(w, text); err != nil {
+	if _, err := io.WriteString(w, o.readings(p)+text); err != nil {
 		return err
 	}
 	most := o.Most
@@ -45,6 +48,17 @@ func (o *Gaps) Write(w io.Writer, p *cover.Profile) error {
 		most = min(most, 2)
 	}
 	return Crosses(w, p, most, "-all")
+}
+
+// readings returns the records and values, which come first so that the holes stay on the screen.
+func (o *Gaps) readings(p *cover.Profile) string {
+	switch {
+	case len(p.Readings) == 0:
+		return ""
+	case o.Most == 0:
+		return readings(p, 0) + "\n"
+	}
+	return readings(p, valuesWidth) + "\n"
 }
 
 func (o *Gaps) item(i *cover.Item, holes []cover.Hole) string {
@@ -63,9 +77,7 @@ func (o *Gaps) item(i *cover.Item, holes []cover.Hole) string {
 func heading(i *cover.Item) string {
 	s := cover.ScoreOf([]*cover.Item{i})
 	text := fmt.Sprintf("%s %s %s: %d of %s missing", PackageName(i.Package), i.Kind, i.Title(), s.Holes(), plural.Of(s.Wanted, "bin"))
-	if i.Pos != "" {
-		text = i.Pos + ": " + text
-	}
+	text = positioned(i.Pos, text)
 	if least := i.Least(); least > 1 {
 		text += fmt.Sprintf(", which take %d hits each", least)
 	}
@@ -80,13 +92,10 @@ func heading(i *cover.Item) string {
 
 func hole(i *cover.Item, h *cover.Hole) string {
 	if len(h.Bins) > 1 {
-		return fmt.Sprintf("%s (%d)", h.Name, len(h.Bins))
+		return fmt.Sprintf("%s (%d)", h.Label, len(h.Bins))
 	}
 	b := &i.Bins[h.Bins[0]]
-	text := h.Name
-	if i.Kind == "cover" && b.Hits == 0 { // its only bin is called "hit"
-		text = "not hit"
-	}
+	text := h.Label
 	if b.Hits > 0 {
 		text += fmt.Sprintf(" (%s)", plural.Of(b.Hits, "hit"))
 	}
@@ -102,7 +111,7 @@ func (o *Gaps) start(i *cover.Item, h *cover.Hole) string {
 	if b == nil {
 		return ""
 	}
-	text := "from " + b.Name
+	text := "from " + i.Label(b)
 	if b == &i.Bins[h.Bins[0]] {
 		text = "once more"
 	}

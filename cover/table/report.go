@@ -1,6 +1,9 @@
 package table
 
-import "github.com/ijongo/ijongo/cover"
+import (
+	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
 
 // A Report is a summary in JSON.
 type Report struct {
@@ -8,7 +11,8 @@ type Report struct {
 	Runs             uint64
 	Part
 	Packages []PackageReport
-	Crosses  []CrossReport `json:",omitempty"` // the automatic crosses, which Part does not count
+	Crosses  []CrossReport  `json:",omitempty"` // the automatic crosses, which Part does not count
+	Readings []wire.Reading `json:",omitempty"` // the annotations without bins
 }
 
 // A Part says how much of a part of the program is covered.
@@ -47,15 +51,17 @@ func partOf(items []*cover.Item, edges []*cover.Edge) Part {
 	return Part{s.Percent(), s.Wanted, s.Covered, s.Excused, s.Vacuous, e.Wanted, e.Covered, s.Wanted}
 }
 
+func storedName(b *cover.Bin) string { return b.Name }
+
 // NewReport sums up a profile.
 func NewReport(p *cover.Profile) *Report {
-	r := &Report{p.Module, p.Manifest, p.Runs, partOf(p.Items, p.Edges), []PackageReport{}, crossReports(p)}
+	r := &Report{p.Module, p.Manifest, p.Runs, partOf(p.Items, p.Edges), []PackageReport{}, crossReports(p), p.Readings}
 	for _, pkg := range p.Packages() {
 		list := PackageReport{pkg.Path, partOf(pkg.Items(), pkg.Edges), []GroupReport{}}
 		for _, g := range pkg.Groups {
 			group := GroupReport{g.Name, partOf(g.Items, nil), nil}
 			for _, i := range g.Items {
-				group.Items = append(group.Items, ItemReport{i.Kind, i.Name, i.Key, i.Pos, partOf([]*cover.Item{i}, nil), remarks(i)})
+				group.Items = append(group.Items, ItemReport{i.Kind, i.Name, i.Key, i.Pos, partOf([]*cover.Item{i}, nil), remarks(i, storedName)})
 			}
 			list.Groups = append(list.Groups, group)
 		}

@@ -14,7 +14,8 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// Summary prints how much is covered: in each package, each group and each item.
+// Summary prints how much is covered: in each package, each group and each item. The annotations
+// without bins follow.
 func Summary(w io.Writer, p *cover.Profile) error {
 	g := grid{right: map[int]bool{2: true, 3: true}}
 	for _, pkg := range p.Packages() {
@@ -28,12 +29,16 @@ func Summary(w io.Writer, p *cover.Profile) error {
 		}
 	}
 	if total := p.Score(); len(p.Items) > 0 {
-		g.row("total", "", bins(&total), share(&total), excused(&total))
+		g.row("total", "", bins(&total), share(&total), strings.Join(totalRemarks(&total), ", "))
 	}
 	if edges := cover.EdgeScore(p.Edges); edges.Wanted > 0 {
 		g.row("edges", "", bins(&edges), share(&edges), "")
 	}
-	return g.write(w)
+	if len(g.rows) > 0 && len(p.Readings) > 0 {
+		g.row("")
+	}
+	_, err := io.WriteString(w, g.String()+readings(p, valuesWidth))
+	return err
 }
 
 func addGroup(g *grid, group *cover.Group) {
@@ -41,7 +46,7 @@ func addGroup(g *grid, group *cover.Group) {
 	g.row("  "+cmp.Or(group.Name, "properties"), "", bins(&s), share(&s), "")
 	for _, i := range group.Items {
 		s := cover.ScoreOf([]*cover.Item{i})
-		g.row("    "+i.Name, i.Kind, bins(&s), share(&s), strings.Join(remarks(i), ", "))
+		g.row("    "+i.Name, i.Kind, bins(&s), share(&s), strings.Join(remarks(i, i.Label), ", "))
 	}
 }
 
@@ -75,17 +80,23 @@ func Percent(p float64) string {
 	return fmt.Sprintf("%.1f%%", shown)
 }
 
-func excused(s *cover.Score) string {
-	if s.Excused == 0 {
-		return ""
+// totalRemarks returns the rest of the line of the total. Large crosses make the mean of the items much higher
+// than the share of all bins, so that it would mislead alone.
+func totalRemarks(s *cover.Score) (list []string) {
+	const misleading = 10 // percentage points
+	if ofBins := 100 * float64(s.Covered) / float64(max(s.Wanted, 1)); s.Percent() > ofBins+misleading {
+		list = append(list, "the mean of the items; "+Percent(ofBins)+" of all bins")
 	}
-	return fmt.Sprintf("%s of rare items missing", plural.Of(s.Excused, "bin"))
+	if s.Excused > 0 {
+		list = append(list, plural.Of(s.Excused, "bin")+" of rare items missing")
+	}
+	return list
 }
 
-// remarks returns the rest of the line of an item.
-func remarks(i *cover.Item) (list []string) {
+// remarks returns the rest of the line of an item, with bins named by name.
+func remarks(i *cover.Item, name func(*cover.Bin) string) (list []string) {
 	if b := i.Violated(); b != nil {
-		list = append(list, fmt.Sprintf("VIOLATED: %s, %s", b.Name, plural.Of(b.Hits, "hit")))
+		list = append(list, fmt.Sprintf("VIOLATED: %s, %s", name(b), plural.Of(b.Hits, "hit")))
 	}
 	if i.Vacuous() {
 		list = append(list, neverDone(i))

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/ijongo/ijongo/cover/table"
@@ -22,7 +23,7 @@ func Goal(result *closure.Result, keepBins float64, flags []string) string {
 			d.Line("fails: %s (%s%s)", f.Key, doc.If(f.Reseeded, `write "seed %d" in the file, and run `, f.Seed), doc.Verbatim(command))
 		}
 		for _, bin := range result.Lost {
-			d.Line("lost: %s", bin)
+			d.Line("lost: %s", cmp.Or(result.Labels[bin], bin))
 		}
 		if result.Kept() < keepBins {
 			d.Line("%s of the bins are kept, less than -keep-bins %v", table.Percent(result.Kept()), keepBins)

@@ -49,12 +49,15 @@ func resultRows(d *doc.Document, s *campaign.Status) {
 	}
 	const earlier = " after %v of earlier searches"
 	workers := p.Workers
+	rate := p.Rate()
 	if !s.Running && s.Start != nil {
+		rate = campaign.Progress{Runs: p.Runs, Elapsed: p.Elapsed}.Rate() // of the whole search, not of its last second
 		workers = s.Start.Workers
 	}
 	d.Row("  elapsed\t%v%s, last report %v ago", p.Elapsed.Round(time.Second), doc.If(s.Before.Elapsed > 0, earlier, s.Before.Elapsed.Round(time.Second)), time.Since(s.Updated).Round(time.Second))
-	d.Row("  runs\t%d%s, %s by %s, %d events", p.Runs, doc.If(s.Before.Runs > 0, earlier, s.Before.Runs), p.Rate(), plural.Of(workers, "worker"), p.Events)
-	d.Row("  corpus\t%s%s", plural.Of(p.Corpus, "entry"), doc.If(p.LastFind > 0, ", the last after %v", p.LastFind.Round(time.Second)))
+	d.Row("  runs\t%d%s, %s by %s, %d events", p.Runs, doc.If(s.Before.Runs > 0, earlier, s.Before.Runs), rate, plural.Of(workers, "worker"), p.Events)
+	d.Row("  corpus\t%s%s%s", plural.Of(p.Corpus, "entry"), doc.If(p.LastFind > 0, ", the last after %v", p.LastFind.Round(time.Second)),
+		doc.If(p.Random, "; the search has made only random runs, and keeps none of those"))
 	if n := len(Current(s.Failures)); s.Ended && p.Failures != n {
 		d.Row("  found\t%s; the directory has %d", plural.Of(p.Failures, "failure"), n)
 	}
@@ -100,8 +103,10 @@ func engineRows(d *doc.Document, p *campaign.Progress) {
 		d.Row("  steering\t%s", account.Injections(p.Steering))
 	}
 	d.WrappedRow("best", orNone(best(p)...))
-	d.WrappedRow("finds", orNone(p.NewIn()))
-	d.WrappedRow("arms", orNone(arms(p.Arms)...))
+	if !p.Random { // or no channel and no arm has had its turn
+		d.WrappedRow("finds", orNone(p.NewIn())+doc.If(len(p.Channels) > 0, "; an edge counts again if a run takes it more often").String())
+		d.WrappedRow("arms", orNone(arms(p.Arms)...))
+	}
 	accountRows(d, p.Account)
 	d.Row("  second runs\t%s%s", orNone(doc.If(p.Checked > 0, "%.1f %% the same", 100*p.Steady()).String()),
 		doc.If(len(p.Unstable) > 0, ", not: %s", strings.Join(p.Unstable, ", ")))

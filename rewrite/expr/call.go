@@ -44,9 +44,9 @@ func (c *caller) call(d *annot.Directive) string {
 	case annot.Action:
 		return c.action(d, by, args)
 	case annot.Ctx:
-		return c.Invoke("ctx", fmt.Sprint(c.level), c.Hash(args...))
+		return c.Invoke("ctx", fmt.Sprint(c.level), c.listed(args))
 	case annot.Xor:
-		return c.Invoke("xor", c.Hash(args...))
+		return c.Invoke("xor", c.listed(args))
 	case annot.Cover, annot.Reachable, annot.Unreachable:
 		return c.Invoke(string(d.Verb), idMark)
 	case annot.Always:
@@ -63,6 +63,9 @@ func (c *caller) call(d *annot.Directive) string {
 	c.Errors = append(c.Errors, &annot.Error{Pos: d.Pos, Msg: fmt.Sprintf("verb %s cannot be injected", d.Verb)})
 	return ""
 }
+
+// listed returns the hash for a verb whose call has no ID, so that reports know its values all the same.
+func (c *caller) listed(args []Operand) string { return c.Invoke("listed", idMark, c.Hash(args...)) }
 
 // slot is the call of a verb that keeps the best value. With until it needs
 // the key twice, in a block of its own.
@@ -127,9 +130,9 @@ func (c *caller) constant(d *annot.Directive, args []Operand) bool {
 func (c *caller) action(d *annot.Directive, by string, args []Operand) string {
 	state := c.Package.Annotation(c.ids.Stepped(d))
 	if len(d.By) == 0 {
-		return c.Invoke("action", state, c.Hash(args...))
+		return c.Invoke("action", state, c.listed(args))
 	}
-	return c.Invoke("actionby", state, by, c.Hash(args...))
+	return c.Invoke("actionby", state, by, c.listed(args))
 }
 
 // kindLetter ends the names of functions that exist for each kind of number.

@@ -18,6 +18,8 @@ type coverage struct {
 	edges  []uint64 // runs that took each
 	hit    []uint32 // bins that the run in hand hit
 	first  []uint32 // and those of them that it is the first to hit
+
+	newEdges, newBins []uint32 // of the run in hand, which no earlier run of this worker has reached
 }
 
 // openCoverage maps the file that the campaign has handed over. Without one
@@ -41,6 +43,8 @@ func newCoverage(shared *wire.Coverage, worker int) *coverage {
 
 // add adds a run, and reports whether it is the first to hit some bin.
 func (c *coverage) add(f *feedback) (first bool) {
+	c.newEdges = c.newEdges[:0]
+	c.newBins = c.newBins[:0]
 	c.take(f.counters)
 	return c.count(f)
 }
@@ -53,6 +57,9 @@ func (c *coverage) count(f *feedback) (first bool) {
 			continue
 		}
 		bin := uint32(t.Element)
+		if c.bins[bin] == 0 {
+			c.newBins = append(c.newBins, bin)
+		}
 		c.bins[bin] += t.Value
 		c.hit = append(c.hit, bin)
 		if c.shared.Claim(bin, c.worker) {
@@ -70,8 +77,11 @@ func (c *coverage) take(counters []byte) {
 	for i := 0; i < len(counters); i += 8 {
 		word := counterWord(counters, i)
 		for at := i; word != 0; at, word = at+1, word>>8 {
-			if byte(word) != 0 {
-				c.edges[at]++
+			if byte(word) == 0 {
+				continue
+			}
+			if c.edges[at]++; c.edges[at] == 1 {
+				c.newEdges = append(c.newEdges, uint32(at))
 			}
 		}
 	}
@@ -95,4 +105,14 @@ func (c *coverage) covered(input []byte, runs uint64) *wire.Covered {
 		all.Input = input
 	}
 	return all
+}
+
+// hitCounters returns the numbers of the counters that are not zero.
+func hitCounters(counters []byte) (hit []int) {
+	for at, n := range counters {
+		if n != 0 {
+			hit = append(hit, at)
+		}
+	}
+	return hit
 }

@@ -141,6 +141,10 @@ func describe(f *testing.F, fn interface{}, signature args.Signature, link *link
 	if !d.IsCluster() { // package cluster knows what its harness has overridden
 		d.Note = defaults.Advise(d.Note, false, nil)
 	}
+	if !d.IsCluster() {
+		d.Readings = emptyReadings(d.Annotations)
+		d.Early = hitCounters(ijon.Counters())
+	}
 	var failed error
 	f.Fuzz(like(fn, func(t *testing.T, values []reflect.Value) {
 		seed, err := signature.Flat(values)

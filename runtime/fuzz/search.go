@@ -18,6 +18,7 @@ type search struct {
 	pool    pool
 	states  *states // nil if the harness saves none
 	opening opening
+	gains   *gains
 	weights weights
 	arms    *arms
 	lengths *portfolio // the lengths of random inputs, one part for each of sizes
@@ -42,6 +43,7 @@ func newSearch(w *worker) (driver, error) {
 		guides, shares = guides.aim(config.Goal)
 	}
 	s := &search{worker: w, guides: guides, rng: mutate.NewRNG(config.Seed, config.Worker, config.Restarts), holes: holePercent}
+	s.gains = newGains()
 	s.maker = mutate.New(s.rng, layout, config.MaxLen, vocabulary())
 	s.now.input = make([]byte, 0, wire.MaxInput+layout.Header+layout.Record)
 	s.notes.guides, s.notes.aimed = guides, aimed
@@ -116,6 +118,7 @@ func (s *search) choose() *attempt {
 //	                  no: forgotten     no: what differed is never new again
 func (s *search) ran(o *wire.Outcome) {
 	c := &s.now
+	s.gains.noteRecords(&s.feedback)
 	again := c.again
 	c.again = false
 	cost := s.weigh(c, again)
@@ -138,6 +141,7 @@ func (s *search) ran(o *wire.Outcome) {
 	default:
 		s.judge(c, cost)
 	}
+	s.gains.send(s.link, s.cover, s.counts.Execs, s.run.causes)
 }
 
 // judge decides about a first run.
@@ -328,6 +332,7 @@ func (s *search) price(events int) float64 {
 
 func (s *search) describe(report *wire.Stats) {
 	report.Corpus, report.Length, report.Mutators = len(s.pool.all), s.sizes[s.lengths.top()], s.maker.Mixture()
+	report.Random = s.opening.on || !s.guides.any()
 	report.Untested = !s.skips.tested && report.Execs > 0
 	for _, c := range s.seen.channels {
 		c.describe(report)

@@ -22,6 +22,7 @@ func results(p *process) (failures []*wire.Outcome, last *wire.Stats) {
 			failures = append(failures, m.Failure)
 		case m.Stats != nil:
 			last = m.Stats
+		case m.Gain != nil:
 		default:
 			p.t.Fatalf("%+v", m)
 		}
@@ -90,6 +91,9 @@ func TestSearchGoesOnWhenAskedTo(t *testing.T) {
 func TestSearchStopsWhenItsCampaignDoes(t *testing.T) {
 	torn := filepath.Join(t.TempDir(), "torn")
 	p := start(t, wire.Config{Mode: wire.Search, Target: "FuzzEmpty", Seed: 1, MaxLen: 64}, "TEARDOWN="+torn)
+	if m := p.message(); m == nil || m.Gain == nil {
+		t.Fatalf("%+v\n%s", m, p.output.String())
+	}
 	if m := p.message(); m == nil || m.Stats == nil {
 		t.Fatalf("%+v\n%s", m, p.output.String())
 	}

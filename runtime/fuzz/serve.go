@@ -14,12 +14,17 @@ type server struct {
 	declared bool              // there are bins, and pairs guide nothing
 	feedback feedback
 	cover    *coverage
+	gains    *gains // nil unless the server counts the coverage of a library
 	failed   error
 }
 
 func newServer(r *runner, link *link, cover *coverage) *server {
 	r.request.Stopped = func(s wire.Stopped) { link.send(&wire.Message{Stopped: &s}) }
-	return &server{link: link, run: r, cover: cover, declared: newItems(newNotes(channels{}, "")).declared}
+	s := &server{link: link, run: r, cover: cover, declared: newItems(newNotes(channels{}, "")).declared}
+	if cover.shared != nil && r.executor == nil {
+		s.gains = newGains()
+	}
+	return s
 }
 
 func (s *server) next() ([]byte, bool) {
@@ -54,6 +59,10 @@ func (s *server) done(input []byte, o *wire.Outcome) {
 	o.Played = s.run.outcome.Played
 	if s.run.request.Touch {
 		o.Touched = s.feedback.touched()
+	}
+	if s.gains != nil {
+		s.gains.noteRecords(&s.feedback)
+		s.gains.send(s.link, s.cover, 0, nil)
 	}
 	s.link.send(&wire.Message{Outcome: o})
 }

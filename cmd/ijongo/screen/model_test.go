@@ -192,9 +192,9 @@ func TestSpark(t *testing.T) {
 		want   string
 	}{
 		{nil, 5, ""},
-		{[]float64{0, 0}, 5, "▁▁"},
-		{[]float64{0, 1, 2, 3, 4, 5, 6, 7}, 8, "▁▂▃▄▅▆▇█"},
-		{[]float64{0, 1, 2, 3, 4, 5, 6, 7}, 4, "▂▄▆█"},
+		{[]float64{871, 871}, 5, "▁▁"},
+		{[]float64{100, 700, 1000, 1000, 1001, 1001}, 8, "▁█▅▁▂▁"},
+		{[]float64{100, 700, 1000, 1000, 1001, 1001}, 3, "█▃▂"},
 	} {
 		if got := spark(c.values, c.width); got != c.want {
 			t.Errorf("%v in %d: %s, want %s", c.values, c.width, got, c.want)
@@ -202,5 +202,13 @@ func TestSpark(t *testing.T) {
 	}
 	if got := bar(99, 100, 3) + "|" + bar(0, 0, 2) + "|" + bar(7, 2, 2); got != "██░|░░|██" {
 		t.Errorf("%q", got)
+	}
+}
+
+func TestKeptInputIsNotTheLastNew(t *testing.T) {
+	p := &campaign.Progress{Elapsed: time.Minute, LastFind: time.Minute, Finds: make([]campaign.Find, 1)}
+	p.Growth = &campaign.Growth{Run: 7, When: time.Second, What: "cover elected"}
+	if label, news := latest(p); label != "last new" || news != "59s ago, cover elected" {
+		t.Errorf("got %s: %s", label, news)
 	}
 }

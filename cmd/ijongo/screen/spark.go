@@ -7,20 +7,26 @@ import (
 
 var levels = []rune("▁▂▃▄▅▆▇█")
 
-// spark draws values from 0 to the largest in width columns, the latest on the right. If
-// there are more values than columns, each column shows the last of its values.
+// spark draws how fast a count has grown in each of width columns, the latest on the right. The count itself
+// would look like a full progress bar once it stops growing. Only a column without growth has the lowest level.
 func spark(values []float64, width int) string {
 	if width <= 0 || len(values) == 0 {
 		return ""
 	}
 	width = min(width, len(values))
-	most := slices.Max(values)
+	gains := make([]float64, width)
+	from := 0
+	for k := range gains {
+		to := (k+1)*len(values)/width - 1
+		gains[k] = (values[to] - values[from]) / float64(max(to-from, 1))
+		from = to
+	}
+	most := slices.Max(gains)
 	var b strings.Builder
-	for k := range width {
-		v := values[(k+1)*len(values)/width-1]
+	for _, gain := range gains {
 		level := 0
-		if most > 0 {
-			level = min(int(v/most*float64(len(levels))), len(levels)-1)
+		if gain > 0 {
+			level = 1 + int(gain/most*float64(len(levels)-2))
 		}
 		b.WriteRune(levels[level])
 	}

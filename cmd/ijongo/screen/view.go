@@ -185,11 +185,24 @@ func (m *model) coverage() string {
 	for _, g := range p.Groups {
 		text += row(" "+g.Title(), "%-15s %s", fmt.Sprint(g.Covered, " of ", g.Wanted), bar(g.Covered, g.Wanted, width))
 	}
-	if n := len(p.Finds); n > 0 {
-		news := strings.Join(append([]string{clock(p.Elapsed-p.LastFind) + " ago"}, p.Finds[n-1].For...), ", ")
-		text += ansi.Truncate(strings.TrimSuffix(row("last new", "%s", quote.Line(news)), "\n"), m.width, "…")
+	if label, news := latest(p); news != "" {
+		text += ansi.Truncate(strings.TrimSuffix(row(label, "%s", quote.Line(news)), "\n"), m.width, "…")
 	}
 	return text
+}
+
+// latest says when the coverage of a library last grew. Other searches know only when they last kept an input.
+func latest(p *campaign.Progress) (label, news string) {
+	switch g := p.Growth; {
+	case g != nil && g.Run == 0:
+		return "last new", "nothing in this search"
+	case g != nil:
+		return "last new", clock(p.Elapsed-g.When) + " ago, " + g.What
+	case len(p.Finds) > 0:
+		reasons := p.Finds[len(p.Finds)-1].For
+		return "last kept", strings.Join(append([]string{clock(p.Elapsed-p.LastFind) + " ago"}, reasons...), ", ")
+	}
+	return "", ""
 }
 
 func (m *model) best() (text string) {

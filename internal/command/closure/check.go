@@ -26,6 +26,8 @@ type Result struct {
 	Known                 string    // the pattern of the failures that the scenarios ignore
 	Lost                  []string  // the saved bins that no run has hit
 	Failures              []Failure // at most one of each scenario
+
+	Labels map[string]string `json:"-"` // of the bins that are declared, by their names
 }
 
 // A Failure is a run of a saved scenario that has failed.
@@ -80,6 +82,7 @@ func Check(ctx context.Context, source target.Source, path string, with []string
 		}
 	}
 	c.count(x)
+	c.Labels = labelsOf(d)
 	return &c.Result, nil
 }
 

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -110,6 +111,17 @@ func binsOf(d *wire.Description) (all binList) {
 		}
 	}
 	return all
+}
+
+// labelsOf returns what people call each bin, by its name.
+func labelsOf(d *wire.Description) map[string]string {
+	labels := map[string]string{}
+	for _, item := range cover.Items(d.Items) {
+		for _, bin := range item.Bins {
+			labels[binName((*ijon.Item)(item), &bin)] = item.FullLabel(&bin)
+		}
+	}
+	return labels
 }
 
 // hitBy returns the bins that a run has hit. A run that has failed or was refused has none.

@@ -113,6 +113,7 @@ func (s *Search) Open(ctx context.Context) (*Campaign, error) {
 		return nil, errors.Join(err, folder.Close())
 	}
 	c.Target, c.Folder, c.Edges, c.Logf = t.Process(bin), folder, bin.Manifest.Counters, t.Logf
+	c.Source = t.Sources(ctx).Read
 	c.Target.SnapshotMemory = s.SnapshotMemory
 	if s.SnapshotMemory == 0 || !s.Snapshots {
 		c.Target.SnapshotMemory = -1

@@ -19,7 +19,7 @@ import (
 // Of returns the account of a search, given its last report.
 func Of(p *campaign.Progress) doc.Sheet {
 	s := searchOf(p)
-	for _, add := range []func(){s.runs, s.near, s.faults, s.states, s.operations, s.writes, s.errors, s.checks, s.excused, s.code, s.sweep, s.goals, s.crosses, s.finds, s.timers} {
+	for _, add := range []func(){s.runs, s.near, s.faults, s.states, s.operations, s.writes, s.errors, s.checks, s.excused, s.code, s.annotations, s.sweep, s.goals, s.crosses, s.finds, s.timers} {
 		add()
 	}
 	s.say("improve", Advice(p), 0, 0, 0)
@@ -35,7 +35,7 @@ func Live(p *campaign.Progress) doc.Sheet {
 	return s.rows
 }
 
-// OnPage is like [Of], without what the coverage page has in tables: crosses, holes and the names of functions.
+// OnPage is like [Of], without what the coverage page has in tables: annotations, crosses, holes and the names of functions.
 func OnPage(p *campaign.Progress) (rows doc.Sheet) {
 	const mostStates = 5 // a large server has hundreds, with long names
 	for _, r := range Of(p) {
@@ -45,7 +45,7 @@ func OnPage(p *campaign.Progress) (rows doc.Sheet) {
 		if r.Label == "code" {
 			r = row{Label: r.Label, Lead: strings.TrimSuffix(r.Lead, ": ")}
 		}
-		if r.Label != "crosses" && r.Lead != nearestHoles {
+		if r.Label != "crosses" && r.Label != "bins" && r.Label != annotationsLabel && r.Lead != nearestHoles {
 			rows = append(rows, r)
 		}
 	}
@@ -74,6 +74,9 @@ func searchOf(p *campaign.Progress) *search {
 
 func (s *search) isCluster() bool { return len(s.account.Machines) > 0 }
 
+// isLibrary reports whether nothing in the report is of a cluster. Early releases did not list the machines.
+func (s *search) isLibrary() bool { return !s.isCluster() && s.Steering == nil && len(s.Crosses) == 0 }
+
 // say adds a row without a list.
 func (s *search) say(label, text string, ranks ...int) {
 	s.rows = append(s.rows, row{Label: label, Lead: text, Ranks: ranks})
@@ -92,6 +95,7 @@ func (s *search) runs() {
 	if s.isCluster() {
 		text += fmt.Sprintf(", with %v of simulated time", rounded(s.account.Simulated))
 	}
+	text += when(s.Random, "; feedback has guided none of them")
 	if n := s.Undecided(); n > 0 {
 		text += fmt.Sprintf("; the checks could not decide %d", n)
 	}
@@ -125,6 +129,9 @@ func (s *search) code() {
 	t := s.tested
 	switch {
 	case s.Tested == nil: // the search has not ended
+		return
+	case t.Edges == 0 && s.isLibrary():
+		s.say("code", "not counted: it is in test files, in a module that -instrument does not name, or left out by a flag", 0, 1)
 		return
 	case t.Edges == 0:
 		s.say("code", "not counted: it is in test files, has a @VERSION, or is left out by a flag", 0)
@@ -187,11 +194,19 @@ func (s *search) goals() {
 			text += fmt.Sprintf(", none new for %v", rounded(g.Idle))
 		}
 		s.say("goals", text, rank, rank+2)
-		s.list(row{Label: "goals", Lead: nearestHoles, Items: g.Holes}, holesRank, 8)
+		holes := g.Labels
+		if holes == nil { // an earlier release has written the report
+			holes = g.Holes
+		}
+		s.list(row{Label: "goals", Lead: nearestHoles, Items: holes}, holesRank, 8)
 	}
 }
 
 func (s *search) crosses() {
+	if s.isLibrary() && s.Wanted > 0 {
+		s.say("bins", fmt.Sprintf("%d of %d covered%s", s.Bins, s.Wanted, s.withEarlier()), 0)
+		return
+	}
 	var parts []string
 	if s.Wanted > 0 {
 		parts = append(parts, fmt.Sprintf("%d of %s", s.Bins, plural.Of(s.Wanted, "annotated case")))
@@ -209,9 +224,11 @@ func (s *search) finds() {
 	case s.isCluster() && slices.ContainsFunc(s.tested.Goals, func(g campaign.Goal) bool { return g.Name == s.Goal && g.Covered < g.Wanted }):
 		// The row of the goal says whether it gains. A shorter way to a bin is a find too, and would seem to contradict that.
 	case edits > 0: // such a search keeps no corpus
-	case s.AFL != nil && s.LastFind > 0: // afl-fuzz does not say in which run
-		s.say("new", fmt.Sprintf("the last new %s came after %v", coverage, rounded(s.LastFind)), 0)
-	case s.isCluster() && s.Steering == nil && s.AFL == nil:
+	case s.Growth != nil:
+		s.say("new", s.growth(coverage), 0, 1)
+	case s.isLibrary():
+		s.say("new", s.keptInputs(), 0)
+	case s.Steering == nil:
 		s.say("new", "not counted, since the search is random", 0)
 	case s.LastFindRun == 0:
 		s.say("new", "no run has found new "+coverage, 0)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -21,6 +22,7 @@ var rules = []func(*search) string{
 	(*search).decideRuns,
 	(*search).getAnswers,
 	(*search).makeEnoughRuns,
+	(*search).reachAnnotation,
 	(*search).reachMuchCode,
 	(*search).outlastTimer,
 	(*search).annotate,
@@ -103,10 +105,27 @@ func (s *search) makeEnoughRuns() string {
 	return when(s.Runs < fewRuns, "search longer: after only %s it is too early to say what the harness lacks", plural.Of(s.Runs, "run"))
 }
 
+func (s *search) reachAnnotation() string {
+	for _, r := range s.tested.Readings {
+		if r.Unreached() {
+			return fmt.Sprintf("make the harness reach %s %s: an annotation that no run reaches guides nothing", r.Verb, r.Name)
+		}
+	}
+	return ""
+}
+
+// missed returns the largest function that never ran and that the harness should run, or nil.
+func (s *search) missed() *cover.Function {
+	if s.isLibrary() || len(s.tested.Largest) == 0 {
+		return s.tested.Next
+	}
+	return &s.tested.Largest[0]
+}
+
 func (s *search) reachMuchCode() string {
 	const manyEdges = 20 // one in so many
 	t := s.tested
-	if len(t.Largest) == 0 || 2*t.Covered >= t.Edges && t.Largest[0].Edges*manyEdges < t.Edges {
+	if f := s.missed(); f == nil || 2*t.Covered >= t.Edges && f.Edges*manyEdges < t.Edges {
 		return ""
 	}
 	return s.reachFunction()
@@ -114,11 +133,14 @@ func (s *search) reachMuchCode() string {
 
 func (s *search) reachFunction() string {
 	const leastEdges = 2 // a function without a branch is mostly an accessor
-	if len(s.tested.Largest) == 0 || s.tested.Largest[0].Edges < leastEdges {
+	f := s.missed()
+	if f == nil || f.Edges < leastEdges {
 		return ""
 	}
-	f := s.tested.Largest[0]
-	return fmt.Sprintf("add an operation or a setting that runs %s, the largest function that never ran (%s)", nameOf(f), lineOf(f.Pos))
+	if s.isLibrary() {
+		return fmt.Sprintf("make the harness run %s (%s), whose %s never ran", nameOf(*f), lineOf(f.Pos), plural.Of(f.Edges, "edge"))
+	}
+	return fmt.Sprintf("add an operation or a setting that runs %s, the largest function that never ran (%s)", nameOf(*f), lineOf(f.Pos))
 }
 
 // lineOf returns the name of a position's file, and its line.
@@ -146,7 +168,11 @@ func (s *search) finishSweep() string {
 }
 
 func (s *search) searchLonger() string {
-	return when(s.LateFinds > 0, "search longer: the last runs were still finding new coverage")
+	growing := s.LateFinds > 0
+	if s.isLibrary() {
+		growing = s.Growth != nil && s.Growth.Late > 0
+	}
+	return when(growing, "search longer: the last runs were still finding new coverage")
 }
 
 func (s *search) countCode() string {

@@ -25,6 +25,9 @@ func (s *search) checks() {
 			others = append(others, name)
 		}
 	}
+	if s.isLibrary() {
+		others = append(others, "the harness's own, which ijongo cannot count", "panics and hangs")
+	}
 	if n := s.tested.Assertions; n > 0 {
 		others = append(others, plural.Of(n, "annotation"))
 	}

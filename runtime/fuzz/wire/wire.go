@@ -103,6 +103,7 @@ type Message struct {
 	Stats       *Stats       `json:",omitempty"`
 	Find        *Find        `json:",omitempty"`
 	Covered     *Covered     `json:",omitempty"`
+	Gain        *Gain        `json:",omitempty"`
 	Failure     *Outcome     `json:",omitempty"` // a failing run of the search, with Input
 	Aside       *Aside       `json:",omitempty"` // failing runs of the search that are no failures, since the last such message
 	Crosses     *[]Cross     `json:",omitempty"` // the bins that have changed since the last such message, with the counts that they have gained
@@ -129,6 +130,8 @@ type Description struct {
 	Counters         int               // edge counters
 	Annotations      []ijon.Annotation // indexed by ID
 	Items            []ijon.Item       // what has bins, in the order of the bins
+	Readings         []Reading         `json:",omitempty"` // of a library, all empty
+	Early            []int             `json:",omitempty"` // the counters of a library that were hit before the first run
 	Module, Manifest string            // path of the main module, and the hash of the copy's manifest.json
 	Servers          []string          `json:",omitempty"` // the packages of the code under test
 	Layout
@@ -165,6 +168,7 @@ type Stats struct {
 	Unsimulated string     `json:",omitempty"` // the first thing that a machine has asked for in vain: a system call of C, or a variable of the host
 	Workloads   *Workloads `json:",omitempty"` // of a simulated cluster
 	Untested    bool       `json:",omitempty"` // every run was skipped
+	Random      bool       `json:",omitempty"` // feedback has guided no run of a library yet
 	Held        int64      `json:",omitempty"` // the process exits because it retains this many bytes between runs
 	Why         *Why       `json:",omitempty"` // every few seconds, and at the end
 	Steering    *Steering  `json:",omitempty"` // of a simulated cluster
@@ -196,6 +200,7 @@ type Yield struct {
 	Admitted uint64 // inputs kept for it, in the corpus or the archive
 	Known    uint64 `json:",omitempty" sum:"max"` // inputs found in the folder that it was a reason for
 	Led      uint64 // finds made from such an input
+	Gained   uint64 `json:",omitempty"` // runs of a library with a new edge or bin, of which such an input is an ancestor
 	Failures uint64 // kinds of failures of which such an input is an ancestor
 	Runs     uint64 // made from such an input
 	Cost     float64

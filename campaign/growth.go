@@ -1,0 +1,108 @@
+package campaign
+
+import (
+	"slices"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// Growth says when the search of a library has reached an edge, a bin or a value that no search in its directory
+// had reached. With a goal, only the bins and values of the goal count.
+//
+// A [Find] is something else. The search keeps no input of its first random runs, and later it also keeps an
+// input that only takes a loop more often.
+type Growth struct {
+	Run       uint64        // the last run that has reached something new, or 0
+	When      time.Duration // elapsed at that run
+	What      string        `json:",omitempty"` // one thing that was new in that run
+	Late      int           // the number of such runs in the last quarter of all runs
+	RecordRun uint64        `json:",omitempty"` // the last run that has improved the record of a max or its like
+}
+
+// A growthLog collects the gains of all workers.
+type growthLog struct {
+	last  *Growth  // nil until a worker reports a gain, which that of a cluster never does
+	runs  []uint64 // each run that has reached something new
+	edges map[uint32]bool
+	bins  map[uint32]bool
+}
+
+func newGrowthLog() growthLog {
+	return growthLog{edges: map[uint32]bool{}, bins: map[uint32]bool{}}
+}
+
+// receiveGain adds the gain of a worker to the profile, and notes whether it is new for the whole directory.
+func (s *search) receiveGain(worker int, g *wire.Gain) {
+	s.tally.ran(worker, g.Runs)
+	run := s.tally.runs()
+	log := &s.growth
+	if log.last == nil {
+		log.last = new(Growth)
+	}
+	news := slices.Concat(s.newBins(g.Bins), s.newEdges(g.Edges))
+	if len(news) > 0 { // values do not count here, or every set would prove its own worth
+		s.tally.credit(creditTo(s.desc, g.Causes, wire.Yield{Gained: 1}))
+	}
+	for _, r := range g.Readings {
+		s.tally.noteRecord(&r)
+		newValue, newRecord := s.cover.profile.AddReading(r)
+		if newValue && s.aimsAt(r.Goal) {
+			news = append(news, "a value of "+string(r.Verb)+" "+r.Name)
+		}
+		if newRecord && s.aimsAt(r.Goal) {
+			log.last.RecordRun = run
+		}
+	}
+	if len(news) > 0 {
+		log.runs = append(log.runs, run)
+		log.last.Run = run
+		log.last.When = time.Since(s.tally.begin)
+		log.last.What = news[0]
+	}
+}
+
+// aimsAt reports whether an annotation with a goal counts for this search.
+func (s *search) aimsAt(goal string) bool { return s.Goal == "" || s.Goal == goal }
+
+// newEdges notes edges that a worker has taken, and describes those that no run had taken.
+func (s *search) newEdges(edges []uint32) (news []string) {
+	for _, n := range edges {
+		known := s.growth.edges[n] || s.cover.past.edges[n] > 0
+		s.growth.edges[n] = true
+		if !known && s.Goal == "" {
+			news = append(news, "an edge of "+s.Edges[n].Func)
+		}
+	}
+	return news
+}
+
+// newBins is like newEdges for wanted bins.
+func (s *search) newBins(bins []uint32) (news []string) {
+	for _, n := range bins {
+		known := s.growth.bins[n] || s.cover.past.bins[n] > 0
+		s.growth.bins[n] = true
+		item := s.cover.owners[n]
+		if !known && s.cover.bins[n].Kind == ijon.Wanted && s.aimsAt(item.Goal) {
+			news = append(news, item.Kind+" "+item.FullLabel(s.cover.bins[n]))
+		}
+	}
+	return news
+}
+
+// show adds the growth to a report.
+func (l *growthLog) show(p *Progress) {
+	if l.last == nil {
+		return
+	}
+	p.Growth = new(*l.last)
+	p.Growth.Late = inLastQuarter(l.runs, p.Runs)
+	p.Edges = max(p.Edges, len(l.edges)) // a worker counts neither failing runs nor those of other workers
+}
+
+// inLastQuarter returns how many of some sorted runs are in the last quarter of all runs.
+func inLastQuarter(runs []uint64, all uint64) int {
+	early, _ := slices.BinarySearch(runs, all-all/4+1)
+	return len(runs) - early
+}

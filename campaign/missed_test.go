@@ -1,0 +1,31 @@
+package campaign
+
+import (
+	"io/fs"
+	"strings"
+	"testing"
+
+	"github.com/ijongo/ijongo/cover"
+)
+
+func TestWorthRunning(t *testing.T) {
+	const source = `package raft
+func (n *node) run() { for { select {}; n.drain() } }
+func (n *node) drain() {}
+func Start() { go work() }
+func (n *node) wait() { <-n.done }
+func (n *node) Stop() { n.wait() }
+func Describe() string { return "" }
+func (r *raft) restore() {}
+`
+	var missed []cover.Function
+	for name := range strings.FieldsSeq("(*node).run (*node).drain Start (*node).wait (*node).Stop Describe Start.func (*raft).restore") {
+		missed = append(missed, cover.Function{Name: name, Pos: "raft.go:1:1"})
+	}
+	if f := worthRunning(missed, func(string) ([]byte, error) { return []byte(source), nil }); f == nil || f.Name != "(*raft).restore" {
+		t.Errorf("got %v, want (*raft).restore", f)
+	}
+	if f := worthRunning(missed, func(string) ([]byte, error) { return nil, fs.ErrNotExist }); f != nil {
+		t.Errorf("without the source: got %v", f)
+	}
+}
