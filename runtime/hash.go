@@ -1,6 +1,10 @@
 package ijon
 
-import "github.com/ijongo/ijongo/runtime/internal/hashing"
+import (
+	"reflect"
+
+	"github.com/ijongo/ijongo/runtime/internal/hashing"
+)
 
 // Hash is the hash of the empty tuple. Hash several values by nesting:
 // HashString(HashUint(Hash, term), name).
@@ -9,6 +13,9 @@ const Hash uint64 = 0x9E3779B97F4A7C15
 // HashUint folds an integer of any size into h.
 func HashUint(h, v uint64) uint64 {
 	out := fold(h, v)
+	if trail.on {
+		leave(h, out, reflect.Uint, v)
+	}
 	if noting {
 		note(h, out, v)
 	}
@@ -18,6 +25,9 @@ func HashUint(h, v uint64) uint64 {
 // HashInt folds a signed integer into h.
 func HashInt(h uint64, v int64) uint64 {
 	out := fold(h, uint64(v))
+	if trail.on {
+		leave(h, out, reflect.Int, uint64(v))
+	}
 	if noting {
 		note(h, out, v)
 	}
@@ -26,11 +36,11 @@ func HashInt(h uint64, v int64) uint64 {
 
 // HashBool folds a boolean into h.
 func HashBool(h uint64, v bool) uint64 {
-	bit := uint64(0)
-	if v {
-		bit = 1
-	}
+	bit := bitOf(v)
 	out := fold(h, bit)
+	if trail.on {
+		leave(h, out, reflect.Bool, bit)
+	}
 	if noting {
 		note(h, out, v)
 	}
@@ -41,6 +51,9 @@ func HashBool(h uint64, v bool) uint64 {
 // so are all NaNs.
 func HashFloat(h uint64, v float64) uint64 {
 	out := fold(h, hashing.FloatBits(v))
+	if trail.on {
+		leave(h, out, reflect.Float64, hashing.FloatBits(v))
+	}
 	if noting {
 		note(h, out, v)
 	}
@@ -50,6 +63,9 @@ func HashFloat(h uint64, v float64) uint64 {
 // HashString folds a string into h.
 func HashString(h uint64, s string) uint64 {
 	out := hashing.Text(h, s)
+	if trail.on {
+		leaveString(h, out, s)
+	}
 	if noting {
 		note(h, out, s)
 	}

@@ -15,6 +15,9 @@ import (
 func HashAny(h uint64, v interface{}) uint64 {
 	rv := reflect.ValueOf(v)
 	out := hashing.Typed(h, rv, true)
+	if trail.on {
+		leaveAny(h, out, rv)
+	}
 	if noting {
 		noteAny(h, out, rv)
 	}

@@ -6,6 +6,8 @@ import (
 	"reflect"
 	"strconv"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/internal/hashing"
 )
 
 // The trail has the operands that were hashed last. An annotation gets only a hash, and the trail turns the
@@ -113,7 +115,7 @@ func (o *operand) intact() bool {
 	case o.boxed, o.truncated():
 		return true
 	case o.kind == reflect.String:
-		return true
+		return hashing.Text(o.before, string(o.text[:o.bits])) == o.after
 	}
 	return o.kind != reflect.Invalid && fold(o.before, o.bits) == o.after
 }
