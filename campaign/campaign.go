@@ -233,6 +233,8 @@ func (c *Config) seed(d *wire.Description) error {
 		c.Logf("%v; the search continues without it", b)
 	}
 	switch {
+	case n == 1:
+		c.Logf("resuming: 1 corpus entry, which an earlier search has kept")
 	case n > 0 && d.Random > 0 && c.AFL == nil:
 		c.Logf("resuming: %d corpus entries, which are scenarios that earlier searches have kept", n)
 	case n > 0:

@@ -136,7 +136,7 @@ func (t *triage) confirm(ctx context.Context, s *suspect) error {
 	f := t.newFailure(c.Outcome, s.Input)
 	f.Hits, f.Runs = c.Hits, c.Runs
 	if f.Hits == 0 {
-		f.Text += fmt.Sprintf("\nThe same input did not fail in this way in %d further runs: the code is not deterministic.\n", c.Runs)
+		f.Text += fmt.Sprintf("\nThe same input did not fail in this way in %s: the code is not deterministic.\n", plural.Of(c.Runs, "further run"))
 	}
 	s.failure = f
 	return t.useScenario(ctx, t.runner, f, c.Outcome)

@@ -12,6 +12,7 @@ import (
 	"github.com/rogpeppe/go-internal/diff"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -65,14 +66,14 @@ func (p *Plan) Actions(w io.Writer) error {
 			runtime++
 		case ok:
 			shown := p.prog.Show(original)
-			fmt.Fprintf(&b, "edit %s: %d counters\n", shown, counters[shown])
+			fmt.Fprintf(&b, "edit %s: %s\n", shown, plural.Of(counters[shown], "counter"))
 		case base == "go.mod" || base == "modules.txt":
 			fmt.Fprintf(&b, "edit %s\n", name)
 		default:
 			fmt.Fprintf(&b, "add %s\n", name)
 		}
 	}
-	fmt.Fprintf(&b, "add %d files of %s\ncopy %d files\n", runtime, module.Runtime, copied)
+	fmt.Fprintf(&b, "add %d files of %s\ncopy %s\n", runtime, module.Runtime, plural.Of(copied, "file"))
 	_, err = io.WriteString(w, b.String())
 	return err
 }

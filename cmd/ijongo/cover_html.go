@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
 	page "github.com/ijongo/ijongo/cover/report"
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/fleet/mirror"
 	"github.com/ijongo/ijongo/internal/report"
@@ -74,7 +75,7 @@ func addCampaign(d *page.Data, dir string, sources *source.Finder) error {
 	}
 	for _, f := range failures {
 		title, text, _ := strings.Cut(strings.ReplaceAll(report.Finding(f, sources), "\n    ", "\n"), "\n")
-		note := fmt.Sprintf("fails in %s runs, %s, %d before shrinking", f.Rate(), f.Length(), f.Found)
+		note := fmt.Sprintf("fails in %d of %s, %s, %d before shrinking", f.Hits, plural.Of(f.Runs, "run"), f.Length(), f.Found)
 		list := &d.Failures
 		if !f.Fixed.IsZero() {
 			list, note = &d.Fixed, "fixed: it no longer failed on "+f.Fixed.Format(time.DateOnly)

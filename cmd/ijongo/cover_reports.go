@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/table"
+	"github.com/ijongo/ijongo/internal/base/plural"
 )
 
 // mostHoles is how many holes of an item are listed without -all.
@@ -56,7 +57,7 @@ func runCoverDiff(ctx context.Context, args []string, stdout, stderr io.Writer) 
 		return err
 	}
 	if fs.NArg() != 2 {
-		return fmt.Errorf("ijongo cover diff: %d profiles (name two: the one before and the one after)", fs.NArg())
+		return fmt.Errorf("ijongo cover diff: %s (name two: the one before and the one after)", plural.Of(fs.NArg(), "profile"))
 	}
 	sides, err := cover.ReadSides(fs.Args()...)
 	if err != nil {

@@ -265,7 +265,7 @@ func fileOf(f *campaign.Failure) string {
 func ScenarioSize(s *scenario.Scenario) string {
 	text := plural.Of(len(s.Steps), "step")
 	if s.Seeds > 0 {
-		text += fmt.Sprintf(" (fails with %d of %d other seeds)", s.Fails, s.Seeds)
+		text += fmt.Sprintf(" (fails with %d of %s)", s.Fails, plural.Of(s.Seeds, "other seed"))
 	}
 	return text
 }

@@ -55,7 +55,7 @@ func resultRows(d *doc.Document, s *campaign.Status) {
 		workers = s.Start.Workers
 	}
 	d.Row("  elapsed\t%v%s, last report %v ago", p.Elapsed.Round(time.Second), doc.If(s.Before.Elapsed > 0, earlier, s.Before.Elapsed.Round(time.Second)), time.Since(s.Updated).Round(time.Second))
-	d.Row("  runs\t%d%s, %s by %s, %d events", p.Runs, doc.If(s.Before.Runs > 0, earlier, s.Before.Runs), rate, plural.Of(workers, "worker"), p.Events)
+	d.Row("  runs\t%d%s, %s by %s, %s", p.Runs, doc.If(s.Before.Runs > 0, earlier, s.Before.Runs), rate, plural.Of(workers, "worker"), plural.Of(p.Events, "event"))
 	d.Row("  corpus\t%s%s%s", plural.Of(p.Corpus, "entry"), doc.If(p.LastFind > 0, ", the last after %v", p.LastFind.Round(time.Second)),
 		doc.If(p.Random, "; the search has made only random runs, and keeps none of those"))
 	if n := len(Current(s.Failures)); s.Ended && p.Failures != n {
@@ -82,7 +82,7 @@ func coverageRows(d *doc.Document, s *campaign.Status) {
 	p := s.Progress
 	d.Row("  covered\t%s%s%s", plural.Of(p.Edges, "edge"),
 		doc.If(p.AFL == nil, ", %s, %s", plural.Of(p.Values, "value"), plural.Of(p.Cells, "cell")),
-		doc.If(p.Wanted > 0, ", %d of %d bins", p.Bins, p.Wanted))
+		doc.If(p.Wanted > 0, ", %d of %s", p.Bins, plural.Of(p.Wanted, "bin")))
 	for _, g := range p.Groups {
 		d.Row("  \t%s %d of %d, %s", g.Title(), g.Covered, g.Wanted, plural.Of(g.Wanted-g.Covered, "hole"))
 	}

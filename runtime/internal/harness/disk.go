@@ -38,6 +38,9 @@ func (h *Harness) corrupt(m int, s *script.Step) error {
 	file, at, size, err := corruptBlock(files, rand.New(rand.NewSource(int64(s.Seed))))
 	if file != "" {
 		what := fmt.Sprintf("%d bytes at offset %d of %s are corrupted", size, at, path.Base(file))
+		if size == 1 {
+			what = fmt.Sprintf("1 byte at offset %d of %s is corrupted", at, path.Base(file))
+		}
 		journal(&abi.Entry{Kind: abi.EntryCorrupt, Machine: m, Name: strings.TrimPrefix(file, root), Offset: int64(at), Size: int64(size)})
 		h.recordOf(m, ": "+what)
 		record(abi.Record{Kind: abi.RecordStruck, Step: int32(s.Number)}, "", "")

@@ -227,7 +227,7 @@ func (h *Harness) obligationEnded(o *obligation, end outcome) {
 		h.visitFor(end.machine, end.at, nearMiss)
 	}
 	if end.how == ijon.Late {
-		h.fail(o.check(), fmt.Sprintf("%s; not fulfilled%s within %v: from %v to %v, %s were up and connected",
+		h.fail(o.check(), fmt.Sprintf("%s; not fulfilled%s within %v: from %v to %v, %s stayed up and connected",
 			h.origin(o), inParentheses(o.Consequents), o.Within, rounded(end.at-end.took), rounded(end.at), h.names.List(h.condition().members&^spec.Clients)))
 	}
 }

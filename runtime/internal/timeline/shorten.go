@@ -77,6 +77,9 @@ func without(records []wire.Record, drop []bool) (short []wire.Record) {
 		}
 		if gap > 0 {
 			text := fmt.Sprintf("(%d lines are left out: ijongo replay -all prints them)", gap)
+			if gap == 1 {
+				text = "(1 line is left out: ijongo replay -all prints it)"
+			}
 			short, gap = append(short, wire.Record{At: records[i-gap].At, Kind: wire.Remark, Text: text}), 0
 		}
 		short = append(short, r)
