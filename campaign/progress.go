@@ -34,6 +34,7 @@ type Progress struct {
 	Checked     uint64         // candidates for the corpus that were run twice
 	Equal       uint64         // those that gave the same feedback again
 	Unstable    []string       `json:",omitempty"` // annotations and counters that differed when they did not
+	Hazards     []string       `json:",omitempty"` // positions of code that has run and may not be deterministic; see rewrite.Cause
 	Muted       []string       `json:",omitempty"` // annotations that are new too often, so that they no longer guide
 	Skipped     []Skipped      `json:",omitempty"` // annotations whose expression panicked
 	Forgotten   []string       `json:",omitempty"` // covergroups with more instances than the runtime remembers

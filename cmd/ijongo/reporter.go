@@ -133,6 +133,7 @@ func (o *reporter) result(r *campaign.Result) error {
 	}
 	if o.comment {
 		o.Doubts(r.Progress)
+		o.Nondeterminism(r)
 		fmt.Fprint(o.stderr, o.Account(r))
 		text, err := o.Comment(r)
 		return cmp.Or(err, write(o.stdout, text))

@@ -36,7 +36,8 @@ type Search struct {
 
 	ProgressLines int // how many lines of progress the log has
 
-	warned bool // the log has said that the code is not deterministic
+	warned bool            // the log has said that the code is not deterministic
+	blamed []rewrite.Cause // that the log has named
 }
 
 func (o *Search) logf(format string, args ...any) { o.Target.Logf("%s", doc.F(format, args...)) }
@@ -90,9 +91,7 @@ func (o *Search) Notes(r *campaign.Result) {
 		o.Target.Logf("without shrinking, only the first new failure of each check is reported (others may have other causes)")
 	}
 	o.Doubts(r.Progress)
-	if !o.warned && slices.ContainsFunc(r.Found, (*campaign.Failure).Flaky) {
-		o.blame(r.Progress)
-	}
+	o.Nondeterminism(r)
 }
 
 // Doubts names annotations that cannot be relied on, but for those that nobody has written.
@@ -161,7 +160,7 @@ func (o *Search) Comment(r *campaign.Result) (string, error) {
 	text := doc.Markdown(func(d *doc.Document) {
 		d.Line("%s ran %s in %v%s.%s", doc.Code(o.Target.Name), plural.Of(r.Runs, "time"), r.Elapsed.Round(time.Second),
 			doc.If(o.Aim.Places > 0, ", aimed at %s", plural.Of(o.Aim.Places, "place")), postedConclusion(r))
-		for _, line := range checkLines(&r.Progress) {
+		for _, line := range append(checkLines(&r.Progress), hazardLines(o.ran(r.Progress))...) {
 			d.Line("%s", doc.Name(line))
 		}
 		for _, a := range r.Aside {

@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -23,10 +24,45 @@ func (o *Search) Watch(p campaign.Progress) {
 	}
 }
 
+// Nondeterminism names the code that has run and is not deterministic, unless the log has done so.
+func (o *Search) Nondeterminism(r *campaign.Result) {
+	runsDiffer := len(r.Unstable) > 0 || slices.ContainsFunc(r.Found, (*campaign.Failure).Flaky)
+	if runsDiffer && !o.warned {
+		o.blame(r.Progress)
+	}
+	rest := slices.DeleteFunc(o.ran(r.Progress), func(c rewrite.Cause) bool { return slices.Contains(o.blamed, c) })
+	for _, line := range hazardLines(rest) {
+		o.logf("%s", line)
+	}
+}
+
+// ran returns the causes whose code has run.
+func (o *Search) ran(p campaign.Progress) []rewrite.Cause {
+	return slices.DeleteFunc(slices.Clone(o.Causes), func(c rewrite.Cause) bool { return !slices.Contains(p.Hazards, c.Pos) })
+}
+
+// hazardLines names the causes that matter even if no two runs have differed yet.
+func hazardLines(causes []rewrite.Cause) (lines []string) {
+	const most = 10
+	for _, c := range causes {
+		if c.Certain {
+			lines = append(lines, fmt.Sprintf("%s: not deterministic: %s (%s)", c.Pos, c.What, c.Advice()))
+		}
+	}
+	if len(lines) > most+1 {
+		return append(lines[:most], fmt.Sprintf("%d more places are not deterministic (-json has their positions in Hazards)", len(lines)-most))
+	}
+	return lines
+}
+
 // blame names what is likely to make two runs of one input differ.
 func (o *Search) blame(p campaign.Progress) {
-	for _, c := range likely(o.Causes, p.Unstable) {
+	o.blamed = likely(o.ran(p), p.Unstable)
+	for _, c := range o.blamed {
 		o.logf("%s: a likely cause is %s (%s)", c.Pos, c.What, c.Advice())
+	}
+	if isCluster := o.Target.Package != nil && o.Target.Package.Simulated; len(o.blamed) == 0 && !isCluster {
+		o.logf("no known cause of differing runs has run (look for state that outlives a run, or write deterministic on in a sidecar for a dependency)")
 	}
 }
 

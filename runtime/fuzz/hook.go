@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/draw"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 )
 
@@ -35,6 +36,9 @@ func hook(f *testing.F, e run.Executor, config wire.Config) func(interface{}) {
 		return hosted(f, func(fn interface{}, signature args.Signature) { hostAFL(f, fn, signature, e) })
 	}
 	if config.Target != f.Name() {
+		if e == nil && draw.Wanted() {
+			return hosted(f, func(fn interface{}, signature args.Signature) { f.Fuzz(asRun(fn, signature)) })
+		}
 		return f.Fuzz
 	}
 	return hosted(f, func(fn interface{}, signature args.Signature) {
@@ -45,6 +49,19 @@ func hook(f *testing.F, e run.Executor, config wire.Config) func(interface{}) {
 			return
 		}
 		host(f, fn, signature, e, config, link)
+	})
+}
+
+// asRun returns a function like fn, in which the code under test draws from the input as it does in a campaign.
+func asRun(fn interface{}, signature args.Signature) interface{} {
+	return like(fn, func(t *testing.T, values []reflect.Value) {
+		flat, err := signature.Flat(values)
+		if err != nil {
+			t.Fatal(err)
+		}
+		draw.Begin(seedOf(flat))
+		t.Cleanup(draw.End)
+		reflect.ValueOf(fn).Call(append([]reflect.Value{reflect.ValueOf(t)}, values...))
 	})
 }
 
@@ -140,8 +157,6 @@ func describe(f *testing.F, fn interface{}, signature args.Signature, link *link
 	d.Module, d.Manifest = ijon.Program()
 	if !d.IsCluster() { // package cluster knows what its harness has overridden
 		d.Note = defaults.Advise(d.Note, false, nil)
-	}
-	if !d.IsCluster() {
 		d.Readings = emptyReadings(d.Annotations)
 		d.Early = hitCounters(ijon.Counters())
 	}

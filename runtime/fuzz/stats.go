@@ -6,6 +6,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/counts"
+	"github.com/ijongo/ijongo/runtime/internal/draw"
 	"github.com/ijongo/ijongo/runtime/internal/posix"
 )
 
@@ -138,6 +139,9 @@ func (w *worker) report() *wire.Stats {
 		report.Unstable = append(report.Unstable, "ctx, which several goroutines use at once")
 	}
 	report.Unstable = append(report.Unstable, unstable...)
+	if w.run.executor == nil { // in a cluster, the simulator makes them deterministic
+		report.Hazards = draw.Causes()
+	}
 	w.driver.describe(&report)
 	return &report
 }

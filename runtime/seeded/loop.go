@@ -17,11 +17,12 @@ type Loop[K comparable, V any] struct {
 	small [smallMap]ranked[K]
 	large []ranked[K]
 
-	nans     []nanEntry[K, V]
-	hasGrown bool // the keys that were added during the loop are listed
+	nans     *nanList[K, V] // or nil
+	hasGrown bool           // the keys that were added during the loop are listed
 }
 
-const smallMap = 16
+// smallMap is the size up to which Go keeps a map in one group. A larger array would slow every loop, which clears it.
+const smallMap = 8
 
 // Comparable is for generated code in a package that has declared another comparable.
 type Comparable = comparable
@@ -39,12 +40,12 @@ func (l *Loop[K, V]) Start(p *Place) (_ *Loop[K, V], key K, value V) {
 	if len(l.m) > smallMap {
 		l.large = make([]ranked[K], 0, len(l.m))
 	}
-	hasNaN := false
 	for k := range l.m {
-		if isNaN(k) {
-			hasNaN = true
-		} else {
+		if !isNaN(k) {
 			l.add(ranked[K]{key: k})
+		}
+		if l.count == len(l.m) {
+			break // Go would go on through the empty slots
 		}
 	}
 	l.order.place = p
@@ -52,7 +53,7 @@ func (l *Loop[K, V]) Start(p *Place) (_ *Loop[K, V], key K, value V) {
 		l.order = p.newOrder()
 		rank(l.order, l.keys())
 	}
-	if hasNaN {
+	if l.count < len(l.m) {
 		l.addNaNs()
 	}
 	if l.order.isDrawn {
@@ -79,13 +80,12 @@ func (l *Loop[K, V]) add(r ranked[K]) {
 
 // Next stores the next entry, and reports whether there is one.
 func (l *Loop[K, V]) Next(key *K, value *V) bool {
-	for l.next < l.count || l.grow() {
+	for l.next < l.count || len(l.m) > l.count && l.grow() {
 		r := &l.keys()[l.next]
 		l.next++
 		v, ok := l.m[r.key]
-		if r.nan != 0 {
-			v = l.nans[r.nan-1].value
-			ok = containsAll(l.currentNaNs(), l.nans)
+		if !ok && isNaN(r.key) {
+			v, ok = l.nextNaN()
 		}
 		if ok {
 			*key = r.key
@@ -99,7 +99,7 @@ func (l *Loop[K, V]) Next(key *K, value *V) bool {
 // grow lists about half of the keys that were added during the loop, and reports whether there are any. It does
 // so only once, so that a loop which keeps adding ends.
 func (l *Loop[K, V]) grow() bool {
-	if len(l.m) <= l.count || l.hasGrown || !draw.On() {
+	if l.hasGrown || !draw.On() {
 		return false
 	}
 	l.hasGrown = true

@@ -20,16 +20,33 @@ func isNaN[K comparable](key K) bool {
 	return key != same
 }
 
-// addNaNs lists the entries with such keys. Only their values tell them apart.
+// A nanList has the entries with such keys that a map had when a loop started.
+type nanList[K comparable, V any] struct {
+	all  []nanEntry[K, V]
+	rest []ranked[V] // the values that are still to come, in the order of their keys in the loop
+}
+
+// addNaNs lists those entries. Their values count for their ranks, because nothing else tells them apart.
 func (l *Loop[K, V]) addNaNs() {
-	l.nans = l.currentNaNs()
-	for i, e := range l.nans {
-		r := ranked[K]{key: e.key, nan: i + 1}
+	l.nans = &nanList[K, V]{all: l.currentNaNs()}
+	for _, e := range l.nans.all {
+		var rank uint64
 		if l.order.isDrawn {
-			r.rank = l.order.rankOf(reflect.ValueOf(e))
+			rank = l.order.rankOf(reflect.ValueOf(e))
 		}
-		l.add(r)
+		l.add(ranked[K]{rank, e.key})
+		l.nans.rest = append(l.nans.rest, ranked[V]{rank, e.value})
 	}
+	if l.order.isDrawn {
+		sortRanked(l.order, l.nans.rest)
+	}
+}
+
+// nextNaN returns the value of the next of those entries, and reports whether the map still has it.
+func (l *Loop[K, V]) nextNaN() (value V, ok bool) {
+	value = l.nans.rest[0].key
+	l.nans.rest = l.nans.rest[1:]
+	return value, containsAll(l.currentNaNs(), l.nans.all)
 }
 
 func (l *Loop[K, V]) currentNaNs() (list []nanEntry[K, V]) {

@@ -25,7 +25,6 @@ func (p *Place) newOrder() order { return order{place: p, salt: p.stream.Next(),
 type ranked[K any] struct {
 	rank uint64
 	key  K
-	nan  int // for a key that is not equal to itself, its number among those keys from 1 on
 }
 
 // rank computes the ranks of keys. For integers, strings and arrays of bytes it does not allocate.

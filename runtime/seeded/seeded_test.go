@@ -75,7 +75,7 @@ func TestRunDoesNotAllocate(t *testing.T) {
 var sink int
 
 func BenchmarkRange(b *testing.B) {
-	for _, size := range []int{3, 16, 1000} {
+	for _, size := range []int{3, smallMap, 1000} {
 		m := mapOf(size)
 		b.Run(fmt.Sprint("go/", size), func(b *testing.B) {
 			for b.Loop() {

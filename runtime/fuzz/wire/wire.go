@@ -154,6 +154,7 @@ type Stats struct {
 	Checked     uint64   // candidates for the corpus that were run a second time
 	Equal       uint64   // and of those, how many gave the same feedback again
 	Unstable    []string // annotations and counters that differed, most frequent first
+	Hazards     []string `json:",omitempty"` // positions of code that has run and may not be deterministic
 	Muted       []string // annotations that admit too much and only observe, by name
 	Skipped     []Skip   // annotations whose expression has panicked
 	Forgotten   []int    `json:",omitempty"` // items that depend on instances, of which some were forgotten
