@@ -133,6 +133,7 @@ func Run(t T, p *Player, data []byte) {
 		t.Helper()
 		t.Fatalf("%v", v)
 	}
+	refuseUnjudged(t)
 }
 
 // run is Run without a position in this package before the message.
@@ -140,6 +141,7 @@ func run(t testing.TB, p *Player, data []byte) {
 	if v := p.verdict(data); v != nil {
 		fuzz.Fatal(t, v.Error())
 	}
+	refuseUnjudged(t)
 }
 
 // verdict plays an input, and reports a violation to the engine.
