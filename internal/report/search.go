@@ -67,7 +67,7 @@ func (o *Search) Failed(f *campaign.Failure) (preview string) {
 		what = "violated"
 	}
 	shrinks := f.Shrinks() && !o.Unshrunk && f.Cause == nil // a further cause is known only after shrinking
-	o.logf("%s: %s (fails again in %s runs)%s", what, f.Key, f.Rate(),
+	o.logf("%s: %s (fails again in %d of %s)%s", what, f.Key, f.Hits, plural.Of(f.Runs, "run"),
 		doc.If(shrinks, "; shrinking %s", plural.Of(f.Size, strings.TrimSuffix(f.Unit(), "s"))))
 	if !shrinks || f.Scenario == "" {
 		return ""
