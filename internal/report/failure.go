@@ -54,7 +54,11 @@ func scenarioOf(f *campaign.Failure) *scenario.Scenario {
 // inputFailure reports a failure that is known by its bytes.
 func (o *Search) inputFailure(d *doc.Document, f *campaign.Failure) {
 	d.Line("--- FAIL: %s: %s", o.Target.Name, f.Key)
-	d.Quote(explanation.WithoutKey(f.Key, f.Text))
+	message := explanation.WithoutKey(f.Key, f.Text)
+	if f.Fault != wire.Failed && f.Fault != wire.Violated { // it is a stack, with long paths
+		message = o.Sources.Abbreviate(message)
+	}
+	d.Quote(message)
 	d.Gap()
 	d.Sources = o.Sources
 	what, file := "input", fileOf(f)
