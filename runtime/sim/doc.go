@@ -55,8 +55,9 @@
 //
 // # Determinism
 //
-// A run is deterministic if the harness is: it must not depend on map order, real time or goroutine
-// scheduling. There is no clock, so make the passing of time an event, such as a tick.
+// In the builds of the ijongo command, random numbers, map order and the clock follow from the input;
+// see docs/reference/determinism.md in the repository. A run must not depend on timers or on the
+// scheduling of goroutines. Make the passing of time an event, such as a tick or a time.Sleep.
 //
 // The network does not copy messages. If the system modifies messages, the harness must copy them
 // in Send and Duplicate, or nodes share memory and fail spuriously.
