@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"go/ast"
 	"go/build"
+	"io/fs"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/golist"
+	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -63,6 +65,23 @@ func (prog *program) editable(filename string) bool {
 	return !slices.ContainsFunc(prog.pkgs, func(p *pkg) bool {
 		return p.Folder == filepath.Dir(filename) && p.Module != nil && golist.InCache(p.Module)
 	})
+}
+
+// onlyEventsReach reports whether the user's directive is built for a harness of events, and there is no cluster for
+// which it may be meant. The harness of a cluster is often a module of its own, below that of its server.
+func (prog *program) onlyEventsReach(d *annot.Directive) bool {
+	if !prog.cfg.Harness || !prog.hasEvents || len(prog.harness) > 0 || !prog.editable(d.Pos.Filename) {
+		return false
+	}
+	hasCluster := false
+	err := filepath.WalkDir(prog.Main.Dir, func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && entry.IsDir() && name != prog.Main.Dir && strings.ContainsAny(entry.Name()[:1], "._") {
+			return fs.SkipDir // as the go command does
+		}
+		hasCluster = hasCluster || isTestFile(name) && mentions(name, module.Runtime+`/cluster"`)
+		return err
+	})
+	return err == nil && !hasCluster // copying the module reports the error
 }
 
 // about marks the faults of a sidecar's line if that is a check.

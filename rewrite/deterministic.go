@@ -31,18 +31,17 @@ func (prog *program) selectDeterministic(sel *selection) (more []string) {
 	d := &prog.determinism
 	d.on = map[string]bool{}
 	d.imported = map[string]*packages.Package{}
-	hasHarness := false
 	for p := range packages.Postorder(sel.listed) {
 		if mayInstrument(p) != nil || p.Module.Path == path.Dir(module.Runtime) {
 			continue
 		}
-		hasHarness = hasHarness || prog.playsEvents(p)
+		prog.hasEvents = prog.hasEvents || prog.playsEvents(p)
 		d.realClock = d.realClock || p.Imports["testing/synctest"] != nil && slices.ContainsFunc(p.GoFiles, harnessUsesSynctest)
 		if !isTestOnly(p) {
 			d.imported[p.PkgPath] = p
 		}
 	}
-	if hasHarness {
+	if prog.hasEvents {
 		libraries := libraryModules(sel.matched)
 		for path, p := range d.imported {
 			isPureLibrary := libraries[p.Module.Path] && len(p.OtherFiles) == 0 // C would take long to compile again

@@ -28,19 +28,20 @@ import (
 // program is what was loaded, and what is planned for it.
 type program struct {
 	*expr.Program
-	cfg      *Config
-	pkgs     []*pkg // by imports, and then by path
-	tests    []*pkg // test packages to hook or annotate, or whose tests report
-	sited    []*pkg // that get sites and nothing else
-	seeded   []*pkg // that are made deterministic and nothing else
-	declares bool   // a package of it imports one of ijongo
-	sidecars []*sidecar
-	versions map[string]string // of the imported modules, by path
-	linked   map[string]bool   // with Config.Harness, the packages in its binaries
-	serving  map[string]bool   // the packages in the modules of Programs
-	counted  map[string]bool   // those among sited that get only counters
-	order    map[string]int    // of all packages of Programs, each after its imports
-	harness  []string          // its own packages, as a stack trace names them
+	cfg       *Config
+	pkgs      []*pkg // by imports, and then by path
+	tests     []*pkg // test packages to hook or annotate, or whose tests report
+	sited     []*pkg // that get sites and nothing else
+	seeded    []*pkg // that are made deterministic and nothing else
+	declares  bool   // a package of it imports one of ijongo
+	hasEvents bool   // a package of it has a harness of events, and go.mod makes that deterministic
+	sidecars  []*sidecar
+	versions  map[string]string // of the imported modules, by path
+	linked    map[string]bool   // with Config.Harness, the packages in its binaries
+	serving   map[string]bool   // the packages in the modules of Programs
+	counted   map[string]bool   // those among sited that get only counters
+	order     map[string]int    // of all packages of Programs, each after its imports
+	harness   []string          // its own packages, as a stack trace names them
 
 	counters    []*cover.Edge
 	unguiding   int // the first counters, which are in sited packages
