@@ -143,7 +143,7 @@ func (y *Yield) judge(finds uint64) (Advice, string) {
 	case y.Observe:
 		return unused, "it only observes"
 	case y.Unstable > 0 && 4*y.Unstable > kept && y.Verb == "edges":
-		return Keep, "they differed in " + plural.Of(y.Unstable, "second run") + ": the code is nondeterministic; look for map iteration"
+		return Keep, "they differed in " + plural.Of(y.Unstable, "second run") + ": the code is nondeterministic"
 	case y.Unstable > 0 && 4*y.Unstable > kept:
 		return Coarsen, "it differed in " + plural.Of(y.Unstable, "second run") + ": it depends on more than the input"
 	case y.Muted && y.Values > 0 && y.Verb == "set" && !tuple(cmp.Or(y.Expr, y.Name)):

@@ -50,10 +50,6 @@ func (Run) KeepRandom(f func()) {
 	random = before
 }
 
-// Determined reports whether the code under test has taken a random number, a map order or the time from
-// the input of the latest run. Without instrumentation, that input would give another run.
-func (Run) Determined() bool { return draw.Used() }
-
 // A Cause is a place at which two runs of one input may differ. Generated code alone uses it.
 type Cause = draw.Cause
 

@@ -75,12 +75,12 @@ func (p *Place) Until(t time.Time) time.Duration {
 }
 
 // Sleep replaces time.Sleep.
-func (p *Place) Sleep(d time.Duration) {
+func (*Place) Sleep(d time.Duration) {
 	if !draw.On() {
 		time.Sleep(d)
 		return
 	}
-	p.stream.Sleep(d)
+	draw.Sleep(d)
 }
 
 // Timer returns d, which is the duration of a real timer.

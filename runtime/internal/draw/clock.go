@@ -80,8 +80,7 @@ func (s *Stream) Since(t time.Time) (d time.Duration, deterministic bool) {
 
 // Sleep advances the time of the run. It takes real time only if there are goroutines or timers, for which
 // the caller may be waiting.
-func (s *Stream) Sleep(d time.Duration) {
-	s.list()
+func Sleep(d time.Duration) {
 	clock.mu.Lock()
 	clock.advance(d)
 	mayBeWaiting := !clock.timerDue.IsZero() || runtime.NumGoroutine() > clock.goroutines || hasGoroutines()

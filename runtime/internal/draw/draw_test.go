@@ -37,15 +37,11 @@ func TestNumberDependsOnSeedPlaceNodeAndCount(t *testing.T) {
 	}
 }
 
-func TestUsed(t *testing.T) {
+// Saved inputs depend on these numbers.
+func TestNumbersNeverChange(t *testing.T) {
 	s := NewStream(1)
-	inRun(1, s.Next)
-	if !Used() {
-		t.Error("a run has drawn, but Used is false")
-	}
-	inRun(1, func() uint64 { BeginAside(); return s.Next() })
-	if Used() {
-		t.Error("a run has only logged, but Used is true")
+	if got := inRun(2, func() uint64 { SetNode(3); return s.Next() + uint64(s.Now().UnixNano()) }); got != 0xe325b089b1bc14c2 {
+		t.Errorf("got %#x", got)
 	}
 }
 
@@ -82,7 +78,7 @@ func TestClock(t *testing.T) {
 	if now := s.Now(); !now.After(start) {
 		t.Errorf("another node reads %v after %v", now, start)
 	}
-	s.Sleep(time.Hour)
+	Sleep(time.Hour)
 	for _, from := range []time.Time{start, beforeRun} {
 		if d, deterministic := s.Since(from); d.Truncate(time.Millisecond) != time.Hour || !deterministic {
 			t.Errorf("Since(%v) = %v, %v after an hour", from, d, deterministic)

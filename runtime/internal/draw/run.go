@@ -18,7 +18,6 @@ var current struct {
 	on      uint32 // 1 from Begin to End
 	node    uint32
 	aside   int32  // how many calls of BeginAside have not ended
-	used    uint32 // 1 if the run has drawn a number
 	resumed uint32 // 1 if the run continues from a snapshot
 
 	mu       sync.Mutex // guards what follows
@@ -40,7 +39,6 @@ func Begin(seed uint64) {
 	if !Wanted() {
 		return
 	}
-	atomic.StoreUint32(&current.used, 0)
 	atomic.StoreUint32(&current.on, 1)
 	Seed(seed)
 }
@@ -94,9 +92,6 @@ func Run() uint64 {
 	}
 	return atomic.LoadUint64(&current.number)
 }
-
-// Used reports whether the latest run has drawn a number.
-func Used() bool { return atomic.LoadUint32(&current.used) == 1 }
 
 // Resumed reports whether the run continues from a snapshot.
 func Resumed() bool { return atomic.LoadUint32(&current.resumed) == 1 }
@@ -157,7 +152,6 @@ func (s *Stream) list() {
 	defer current.mu.Unlock()
 	if atomic.CompareAndSwapUint32(&s.listed, 0, 1) {
 		current.streams = append(current.streams, s)
-		atomic.StoreUint32(&current.used, 1)
 	}
 }
 
