@@ -178,9 +178,20 @@ func Size(input []byte, d *wire.Description) (n int, unit string) {
 
 // nameOf returns a file name for something, such as a failure by its key: what is shown of
 // it, and a hash.
-func nameOf(key, shown string) string {
+func nameOf(key, shown string) string { return slug(shown) + "-" + hashOf(key) }
+
+func hashOf(key string) string {
 	sum := sha256.Sum256([]byte(key))
-	return slug(shown) + "-" + hex.EncodeToString(sum[:4])
+	return hex.EncodeToString(sum[:4])
+}
+
+// Matches reports whether a run fails as f did. Of an input in testdata only the name is known, which ends
+// with the hash of its key.
+func (f *Failure) Matches(o wire.Outcome) bool {
+	if f.Key != "" {
+		return o.FailsWith(f.Key)
+	}
+	return strings.HasSuffix(f.Name, hashOf(o.Key)) || o.Former != "" && strings.HasSuffix(f.Name, hashOf(o.Former))
 }
 
 // slug returns the letters and digits of s, for a file name.

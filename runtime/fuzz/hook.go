@@ -158,6 +158,7 @@ func describe(f *testing.F, fn interface{}, signature args.Signature, link *link
 	if !d.IsCluster() { // package cluster knows what its harness has overridden
 		d.Note = defaults.Advise(d.Note, false, nil)
 		d.Readings = emptyReadings(d.Annotations)
+		d.Draws = draw.Wanted()
 		d.Early = hitCounters(ijon.Counters())
 	}
 	var failed error

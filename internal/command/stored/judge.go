@@ -5,7 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
+	"strings"
 
+	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/verdict"
@@ -33,6 +36,9 @@ func (in *Input) Confirm(ctx context.Context, n int) (v *judge.Verdict, ofScenar
 		return nil, false, in.errorf("%s: not the input of a recorded failure (name one, such as .ijongo/FuzzXxx/failures/NAME)", in.Path)
 	case near.Hits == 0 && near.Runs > 0:
 		return nil, false, in.errorf("%s: none of %s like it failed before either, so that nothing can be learned from them (search again: ijongo fuzz)", in.Path, plural.Of(near.Runs, "input"))
+	}
+	if err := in.Redraw(ctx); err != nil {
+		return nil, false, err
 	}
 	f := in.failure(in.Recorded.Key)
 	if !in.IsScenario() && in.Recorded.Key == "" {
@@ -128,6 +134,27 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 	repro.Complete(in.Scenario.Scenario, v.Outcome.Played)
 	in.Data = in.Scenario.Format()
 	return v.Outcome, nil
+}
+
+// Redraw gives the saved failure of a library another seed if only that makes it fail; see [judge.Judge.Redraw].
+// The file stays as it is.
+func (in *Input) Redraw(ctx context.Context) error {
+	saved := campaign.Failure{Name: filepath.Base(in.Path), Key: in.Recorded.Key}
+	isFailure := saved.Key != "" || failureName.MatchString(saved.Name)
+	isHang := strings.HasPrefix(cmp.Or(saved.Key, saved.Name), string(wire.Hang)) // a further run would cost the timeout
+	if !in.Draws || !isFailure || isHang {
+		return nil
+	}
+	defer in.runner.Fresh() // the caller's run must not depend on these
+	if own, err := in.Run(ctx, in.Data, false); err != nil || own.Fault != wire.OK {
+		return err
+	}
+	o, err := judge.Judge{Harness: in.Harness}.Redraw(ctx, in.Data, saved.Matches)
+	if o != nil {
+		in.Target.Logf("the input has passed, but its events fail with another seed (ijongo minimize -o FILE saves that run)")
+		in.Data = o.Input
+	}
+	return err
 }
 
 // SeedRate runs the scenario with the given number of other seeds, and returns how often it fails as it

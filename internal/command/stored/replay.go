@@ -33,6 +33,9 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 	if in.IsScenario() && n == 1 {
 		return in.replayScenario(ctx, seeds, timeline)
 	}
+	if err := in.Redraw(ctx); err != nil {
+		return nil, err
+	}
 	o, err := in.Trace(ctx, in.Data)
 	for left := in.tries() - 1; left > 0 && n == 1 && err == nil && o.Fault == wire.OK; left-- {
 		o, err = in.Trace(ctx, in.Data)

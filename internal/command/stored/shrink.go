@@ -44,6 +44,9 @@ func (in *Input) Shrink(ctx context.Context, w Watcher) (repro.Shrunk, error) {
 	if in.IsScenario() {
 		return in.shrinkScenario(ctx, w)
 	}
+	if err := in.Redraw(ctx); err != nil {
+		return repro.Shrunk{}, err
+	}
 	all, err := campaign.Repeat(ctx, in.runner, in.Data, "", flakyRuns, false)
 	if err != nil {
 		return repro.Shrunk{}, err

@@ -84,6 +84,8 @@ func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 	var err error
 	if in.IsScenario() {
 		_, err = in.Reseed(ctx)
+	} else if in.Draws {
+		err = in.Redraw(ctx)
 	} else { // bytes stand for one run, so their scenario keeps its seed
 		err = in.UseScenario(ctx)
 	}

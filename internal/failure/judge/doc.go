@@ -6,6 +6,7 @@
 //	scenario.go  a scenario in a file
 //	judge.go     the judge, and what it adds to the runs of any kind
 //	verdict.go   the results, and how the runs of a scenario add up to one
+//	redraw.go    the events of a library with other random numbers
 //	checks.go    whether the harness still has the check that a scenario expects
 //
 // Package campaign writes and decodes failure.json, and hands the judge a [Record]. It saves the result there,

@@ -197,13 +197,27 @@ func (r Record) Runs(rule repro.Rule, d *wire.Description) int {
 func (r Record) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
 	for ; ; n-- {
 		v, err := Input{Data: []byte(r.Input), Key: r.Key}.try(ctx, j, 0)
-		if err != nil || v.Failed() || n == 0 {
+		switch {
+		case err != nil || v.Failed():
 			return v, err
-		}
-		if j.IsCluster() {
+		case n == 0:
+			return r.redraw(ctx, j, v)
+		case j.IsCluster():
 			return r.tryScenario(ctx, j, n)
 		}
 	}
+}
+
+// redraw returns the verdict on a record whose own run has passed.
+func (r Record) redraw(ctx context.Context, j Judge, passed *Verdict) (*Verdict, error) {
+	if r.Result == Fixed { // the other seeds have passed before
+		return passed, nil
+	}
+	o, err := j.Redraw(ctx, []byte(r.Input), func(o wire.Outcome) bool { return o.FailsWith(r.Key) })
+	if o == nil {
+		return passed, err
+	}
+	return OfRun(*o, r.Key), nil
 }
 
 func (r Record) tryScenario(ctx context.Context, j Judge, n int) (*Verdict, error) {

@@ -132,6 +132,7 @@ type Description struct {
 	Items            []ijon.Item       // what has bins, in the order of the bins
 	Readings         []Reading         `json:",omitempty"` // of a library, all empty
 	Early            []int             `json:",omitempty"` // the counters of a library that were hit before the first run
+	Draws            bool              `json:",omitempty"` // a library takes random numbers, map orders or the time from its input
 	Module, Manifest string            // path of the main module, and the hash of the copy's manifest.json
 	Servers          []string          `json:",omitempty"` // the packages of the code under test
 	Layout

@@ -1,0 +1,48 @@
+package judge
+
+import (
+	"bytes"
+	"context"
+	"math/rand/v2"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// Redraw plays the events of a library's input with other seeds, and returns the first run that fails as
+// expected, or nil.
+//
+// An input that passes may still lead to its bug. An edit can give it other random numbers and map orders, and
+// one that was saved before its library was deterministic has never recorded them.
+func (j Judge) Redraw(ctx context.Context, input []byte, expected func(wire.Outcome) bool) (*wire.Outcome, error) {
+	const (
+		seedBytes  = 8 // at the start of the header
+		mostRuns   = 1000
+		mostEvents = 50_000
+	)
+	if !j.Draws || j.Header == 0 || j.Record == 0 {
+		return nil, nil
+	}
+	whole := append(bytes.Clone(input), make([]byte, max(0, j.Header-len(input)))...)
+	events := 1 + (len(whole)-j.Header)/j.Record
+	seeds := rand.NewChaCha8([32]byte{})
+	inputs := func(yield func([]byte) bool) {
+		for range min(mostRuns, mostEvents/events) {
+			other := bytes.Clone(whole)
+			seeds.Read(other[:min(seedBytes, j.Header)]) // it never fails
+			if !yield(other) {
+				return
+			}
+		}
+	}
+	for o, err := range j.Each(ctx, inputs, false) {
+		switch {
+		case err != nil:
+			return nil, err
+		case o.Fault != wire.OK && expected(o):
+			return &o, nil
+		case o.Fault == wire.Hang: // each further one would cost the timeout
+			return nil, nil
+		}
+	}
+	return nil, nil
+}
