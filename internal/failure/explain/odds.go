@@ -51,6 +51,8 @@ func (r *Report) Odds() (sentences []string) {
 		say("It takes 1 %s: without it this %s passes.", unit, whole)
 	case r.Spare == 0:
 		say("It takes %s: without any one of them this %s passes.", plural.Of(r.Events, unit), whole)
+	case r.Spare == r.Events:
+		say("Any one of its %s can be removed (ijongo minimize does it).", plural.Of(r.Events, unit))
 	case r.Spare > 0:
 		say("It takes %d of its %s: each of the others can be removed (ijongo minimize does it).", r.Events-r.Spare, plural.Of(r.Events, unit))
 	}
