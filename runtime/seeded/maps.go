@@ -55,6 +55,19 @@ func EqualFunc[K comparable, V1, V2 any](p *Place, m1 map[K]V1, m2 map[K]V2, eq 
 // SyncMap returns a value whose method replaces m.Range.
 func (p *Place) SyncMap(m *sync.Map) syncMap { return syncMap{p, m} }
 
+// A ranger has the method Range of a sync.Map.
+type ranger interface {
+	Range(f func(key, value any) bool)
+}
+
+// Ranger is like SyncMap, for an interface that may hold a sync.Map.
+func (p *Place) Ranger(r ranger) ranger {
+	if m, ok := r.(*sync.Map); ok {
+		return p.SyncMap(m)
+	}
+	return r
+}
+
 type syncMap struct {
 	place *Place
 	m     *sync.Map

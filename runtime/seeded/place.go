@@ -5,7 +5,6 @@ package seeded
 import (
 	mathrand "math/rand"
 	"math/rand/v2"
-	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/draw"
 )
@@ -41,50 +40,3 @@ func (*Place) BeginAside() { draw.BeginAside() }
 
 // EndAside follows that code.
 func (*Place) EndAside() { draw.EndAside() }
-
-// Now replaces time.Now.
-func (p *Place) Now() time.Time {
-	if !p.inRun() {
-		return time.Now()
-	}
-	return p.stream.Now()
-}
-
-// Since replaces time.Since.
-func (p *Place) Since(t time.Time) time.Duration {
-	if !draw.On() {
-		return time.Since(t)
-	}
-	d, deterministic := p.stream.Since(t)
-	if !deterministic {
-		p.cause.Ran()
-	}
-	return d
-}
-
-// Until replaces time.Until.
-func (p *Place) Until(t time.Time) time.Duration {
-	if !draw.On() {
-		return time.Until(t)
-	}
-	d := p.Since(t)
-	if d < 0 {
-		return d.Abs() // the negative of the smallest duration would overflow
-	}
-	return -d
-}
-
-// Sleep replaces time.Sleep.
-func (*Place) Sleep(d time.Duration) {
-	if !draw.On() {
-		time.Sleep(d)
-		return
-	}
-	draw.Sleep(d)
-}
-
-// Timer returns d, which is the duration of a real timer.
-func (*Place) Timer(d time.Duration) time.Duration {
-	draw.Timer(d)
-	return d
-}

@@ -35,9 +35,9 @@ const (
 var (
 	earlyNumber  = Hazard{What: "% outside a run", Kind: "random", Remedy: moveIntoRun}
 	earlyTime    = Hazard{What: "% outside a run", Kind: "clock", Remedy: moveIntoRun}
-	foreignTime  = Hazard{What: "% of a time from the real clock", Kind: "clock", Remedy: "write deterministic on in a sidecar, for the package that reads the clock"}
+	foreignTime  = Hazard{What: "% with a time from the real clock", Kind: "clock", Remedy: "if a dependency reads it, write deterministic on for its package; else use a simulated cluster"}
 	oldGenerator = Hazard{What: "%, whose generator outlives its run", Kind: "random", Remedy: "make it in every run, or before the first"}
-	equalKeys    = Hazard{What: "%, whose keys differ only in their addresses", Kind: "order", Remedy: "fill the map in Begin or later"}
+	equalKeys    = Hazard{What: "%, whose keys differ only in their addresses", Kind: "order", Remedy: "insert them by assignments, in Begin or later"}
 )
 
 // The hazards of code that cannot be edited.
@@ -88,8 +88,11 @@ func (e *editor) unreplaced(x ast.Expr, obj types.Object) {
 	e.mark(x, h.named(types.ExprString(x)))
 	if call := e.callOf(x); call != nil && h == timer {
 		for _, arg := range call.Args {
-			if types.TypeString(e.Info.TypeOf(arg), nil) == "time.Duration" {
+			switch types.TypeString(types.Unalias(e.Info.TypeOf(arg)), nil) {
+			case "time.Duration":
 				e.wrapOperand(arg, e.sharedPlace()+".Timer")
+			case "time.Time":
+				e.wrapOperand(arg, e.sharedPlace()+".Deadline")
 			}
 		}
 	}

@@ -59,7 +59,9 @@ func (e *editor) replacement(x ast.Expr, obj types.Object) string {
 	switch fullName(obj) {
 	case "time.Now":
 		if !e.RealClock {
-			return place(earlyTime) + ".Now"
+			h := earlyTime
+			h.Doubtful = !e.isTakenApart(x) // as a whole, such a time counts as the start of each run
+			return place(h) + ".Now"
 		}
 	case "time.Since", "time.Until", "time.Sleep":
 		if !e.RealClock {
@@ -107,6 +109,12 @@ func (e *editor) calls(n ast.Node, functions ...string) bool {
 	}
 	fn := typeutil.StaticCallee(e.Info, call)
 	return fn != nil && slices.Contains(functions, fn.FullName())
+}
+
+// isTakenApart reports whether a method is called on the result of the visited function, as in time.Now().Unix().
+func (e *editor) isTakenApart(function ast.Expr) bool {
+	_, isSelected := e.parents[len(e.parents)-2].(*ast.SelectorExpr)
+	return isSelected && e.callOf(function) != nil
 }
 
 // isSeed reports whether the visited node is a part of a generator's seed.

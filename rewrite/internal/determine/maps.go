@@ -105,10 +105,26 @@ func (e *editor) literal(lit *ast.CompositeLit) {
 	for _, element := range lit.Elts {
 		key := element.(*ast.KeyValueExpr).Key
 		inner, ok := key.(*ast.CompositeLit)
-		if lacksType := ok && inner.Type == nil; !lacksType {
-			e.insertedKey(key)
+		if lacksType := ok && inner.Type == nil; lacksType {
+			name := elidedKeyType(lit)
+			if name == "" {
+				continue
+			}
+			e.Insert(e.offset(key.Pos()), name) // an argument needs its type
+		}
+		e.insertedKey(key)
+	}
+}
+
+// elidedKeyType returns what the keys of a literal may leave out, such as &peer for a map[*peer]int. It returns ""
+// unless the literal names that type, and it is a pointer.
+func elidedKeyType(lit *ast.CompositeLit) string {
+	if t, ok := lit.Type.(*ast.MapType); ok {
+		if pointer, ok := t.Key.(*ast.StarExpr); ok && !strings.ContainsAny(types.ExprString(pointer.X), "({") {
+			return "&" + types.ExprString(pointer.X)
 		}
 	}
+	return ""
 }
 
 // insertedKey lets the runtime number the addresses in a key, because it cannot sort by them.

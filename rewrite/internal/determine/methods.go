@@ -2,53 +2,84 @@ package determine
 
 import (
 	"go/ast"
+	"go/token"
 	"go/types"
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
-// method handles the selection of a method of another package.
+// method handles the selection of a method or a field.
 func (e *editor) method(sel *ast.SelectorExpr, s *types.Selection) {
 	fn, ok := s.Obj().(*types.Func)
+	if ok && mayBeSyncMapRange(fn) {
+		e.wrapIteration(sel, s, "Ranger")
+		return
+	}
 	if !ok || fn.Pkg() == nil || fn.Pkg() == e.Types {
 		return
 	}
 	switch fn.FullName() {
 	case "(*sync.Map).Range":
-		e.wrapReceiver(sel, s, "SyncMap")
+		e.wrapIteration(sel, s, "SyncMap")
 	case "(*sync.Map).Store", "(*sync.Map).LoadOrStore", "(*sync.Map).Swap":
 		if call := e.callOf(sel); call != nil && s.Kind() == types.MethodVal {
 			e.insertedKey(call.Args[0])
 		}
 	case "(reflect.Value).MapKeys", "(reflect.Value).Seq", "(reflect.Value).Seq2":
-		e.wrapReceiver(sel, s, "Reflected")
+		e.wrapIteration(sel, s, "Reflected")
 	case "(reflect.Value).MapRange":
 		if e.onlyIterates(sel) {
-			e.wrapReceiver(sel, s, "Reflected")
+			e.wrapIteration(sel, s, "Reflected")
 		} else {
 			e.mark(sel, realOrder.named(types.ExprString(sel)))
+		}
+	case "(time.Time).Sub", "(time.Time).After", "(time.Time).Before", "(time.Time).Compare":
+		if !e.RealClock && e.canNameReceiver(s) {
+			e.wrapReceiver(sel, s, "Time", foreignTime)
 		}
 	default:
 		e.unreplaced(sel, fn)
 	}
 }
 
+// mayBeSyncMapRange reports whether fn is the method of an interface that Range of a sync.Map can implement.
+func mayBeSyncMapRange(fn *types.Func) bool {
+	signature := func(results *types.Tuple, params ...*types.Var) *types.Signature {
+		return types.NewSignatureType(nil, nil, nil, types.NewTuple(params...), results, false)
+	}
+	of := func(t types.Type) *types.Var { return types.NewParam(token.NoPos, nil, "", t) }
+	if fn.Name() != "Range" || !types.IsInterface(fn.Signature().Recv().Type()) {
+		return false
+	}
+	anything := of(types.Universe.Lookup("any").Type())
+	callback := signature(types.NewTuple(of(types.Typ[types.Bool])), anything, anything)
+	return types.Identical(fn.Type(), signature(nil, of(callback)))
+}
+
+// wrapIteration is wrapReceiver for a method that iterates over a map.
+func (e *editor) wrapIteration(sel *ast.SelectorExpr, s *types.Selection, wrapper string) {
+	if e.canNameReceiver(s) {
+		e.wrapReceiver(sel, s, wrapper, equalKeys)
+	} else {
+		e.mark(sel, realOrder.named(types.ExprString(sel)))
+	}
+}
+
+// canNameReceiver reports whether a selection has a receiver that is not a private field of another package.
+func (e *editor) canNameReceiver(s *types.Selection) bool {
+	isHidden := func(f *types.Var) bool { return !f.Exported() && f.Pkg() != e.Types }
+	return s.Kind() == types.MethodVal && !slices.ContainsFunc(gocode.Embedded(s), isHidden)
+}
+
 // wrapReceiver selects a method from another value, which a method of a place makes of the receiver:
 //
 //	n.peers.Range(f)
 //	ijongo_p0.SyncMap(&n.peers).Range(f)
-func (e *editor) wrapReceiver(sel *ast.SelectorExpr, s *types.Selection, wrapper string) {
-	what := types.ExprString(sel)
-	fields := gocode.Embedded(s)
-	isHidden := slices.ContainsFunc(fields, func(f *types.Var) bool { return !f.Exported() && f.Pkg() != e.Types })
-	if isHidden || s.Kind() == types.MethodExpr {
-		e.mark(sel, realOrder.named(what))
-		return
-	}
+func (e *editor) wrapReceiver(sel *ast.SelectorExpr, s *types.Selection, wrapper string, h Hazard) {
 	receiver := s.Recv()
 	path := ""
-	for _, f := range fields {
+	for _, f := range gocode.Embedded(s) {
 		receiver = f.Type()
 		path += "." + f.Name()
 	}
@@ -60,7 +91,7 @@ func (e *editor) wrapReceiver(sel *ast.SelectorExpr, s *types.Selection, wrapper
 	} else if isPointer && !wantsPointer {
 		operator = "*"
 	}
-	place := e.newPlace(sel.Sel.Pos(), sel.Sel.Name, equalKeys.named(what))
+	place := e.newPlace(sel.Sel.Pos(), sel.Sel.Name, h.named(types.ExprString(sel)))
 	e.Insert(e.offset(sel.X.Pos()), place+"."+wrapper+"("+operator)
 	e.Insert(e.offset(sel.X.End()), path+")")
 }

@@ -103,8 +103,7 @@ func (p *Package) place(pos token.Pos, function, kind string) string {
 // Mark makes the runtime report the position of a node when the statement around it runs. Parents are the
 // nodes around it, from the outermost on. The text that it adds compiles with any version of Go.
 func (p *Package) Mark(f File, n ast.Node, parents []ast.Node) {
-	_, isGo := n.(*ast.GoStmt)
-	cause := p.declareNext(fmt.Sprintf("var NAME = ijongo_runtime.Cause{Pos: %q, Goroutine: %d == 1}", p.At(n.Pos()), bit(isGo)))
+	cause := p.declareNext(fmt.Sprintf("var NAME = ijongo_runtime.Cause{Pos: %q}", p.At(n.Pos())))
 	for _, parent := range slices.Backward(parents) {
 		stmt, ok := n.(ast.Stmt)
 		if ok && !isClause(stmt) && slices.Contains(annot.Statements(parent), stmt) {

@@ -8,8 +8,7 @@ import (
 
 // A Cause is a place in the code under test at which two runs of one input may differ.
 type Cause struct {
-	Pos       string // file:line:col, as in the manifest
-	Goroutine bool   // it starts one
+	Pos string // file:line:col, as in the manifest
 
 	ran  uint32
 	next *Cause
@@ -42,14 +41,4 @@ func Causes() (positions []string) {
 	}
 	sort.Strings(positions)
 	return positions
-}
-
-// hasGoroutines reports whether the code under test has ever started a goroutine.
-func hasGoroutines() bool {
-	for c := causes(); c != nil; c = c.next {
-		if c.Goroutine {
-			return true
-		}
-	}
-	return false
 }

@@ -1,7 +1,6 @@
 package draw
 
 import (
-	"runtime"
 	"sync"
 	"time"
 
@@ -20,9 +19,8 @@ type runClock struct {
 	start   time.Time
 	elapsed time.Duration
 
-	realStart  time.Time
-	timerDue   time.Time // the real time at which the run's first timer fires; zero without a timer
-	goroutines int       // at the start
+	realStart time.Time
+	timerDue  time.Time // the real time at which the run's first timer fires; zero without a timer
 }
 
 func (c *runClock) reset(seed uint64) {
@@ -33,7 +31,6 @@ func (c *runClock) reset(seed uint64) {
 	c.elapsed = 0
 	c.realStart = time.Now()
 	c.timerDue = time.Time{}
-	c.goroutines = runtime.NumGoroutine()
 }
 
 // advance lets time pass, and returns the time since the start of the run. The caller has the lock.
@@ -49,9 +46,11 @@ func (c *runClock) advance(d time.Duration) time.Duration {
 	return c.elapsed
 }
 
-// readingTime returns how long it takes to read the clock. It is not zero, so that a loop which waits for a time ends.
+// readingTime returns how long it takes to read the clock. It is not zero, so that a loop which waits for a time
+// ends. It is from 32 ns to 2 µs, so that timestamps in microseconds are sometimes equal, as real ones are.
 func (s *Stream) readingTime() time.Duration {
-	return time.Microsecond + time.Duration(s.Next()%uint64(time.Microsecond))
+	n := s.Next()
+	return time.Duration(32+n%32) << (n >> 5 % 6)
 }
 
 // Now returns the time of the run, in UTC and without a monotonic reading.
@@ -62,32 +61,59 @@ func (s *Stream) Now() time.Time {
 	return clock.start.Add(clock.advance(d))
 }
 
-// Since returns the time that has passed since t, and reports whether that follows from the input. It does not
-// if other code has taken t from the real clock during the run. An earlier real time counts as the run's start.
-func (s *Stream) Since(t time.Time) (d time.Duration, deterministic bool) {
-	now := s.Now()
-	isReal := t != t.Round(0) // Round strips the monotonic reading
-	if !isReal {
-		return now.Sub(t), true
+// IsOwn reports whether t has been computed from the clock of a run.
+func IsOwn(t time.Time) bool { return !hasMonotonicReading(t) && t.After(earliestOwn) }
+
+var (
+	earliestOwn  = firstYear.AddDate(-20, 0, 0)
+	processStart = time.Now()
+)
+
+func hasMonotonicReading(t time.Time) bool { return t != t.Round(0) }
+
+// isReal reports whether t has been read from the real clock. The time of a file has no monotonic reading, but
+// lies within the life of the process.
+func isReal(t time.Time) bool {
+	const slack = time.Second // file systems have a coarse clock
+	return hasMonotonicReading(t) || !IsOwn(t) && t.Sub(processStart) > -slack && time.Until(t) < slack
+}
+
+// FromReal returns the time of the run that corresponds to a real time, and any other time as it is. It reports
+// whether the result follows from the input. That holds for a time before the run, which counts as the run's start.
+func FromReal(t time.Time) (own time.Time, deterministic bool) {
+	if !isReal(t) {
+		return t, true
 	}
 	clock.mu.Lock()
 	defer clock.mu.Unlock()
-	if t.Before(clock.realStart) {
-		return now.Sub(clock.start), true
+	if hasMonotonicReading(t) && t.Before(clock.realStart) {
+		return clock.start, true
 	}
-	return time.Since(t), false
+	return clock.start.Add(clock.advance(0) + time.Until(t)), false
 }
 
-// Sleep advances the time of the run. It takes real time only if there are goroutines or timers, for which
-// the caller may be waiting.
-func Sleep(d time.Duration) {
-	clock.mu.Lock()
-	clock.advance(d)
-	mayBeWaiting := !clock.timerDue.IsZero() || runtime.NumGoroutine() > clock.goroutines || hasGoroutines()
-	clock.mu.Unlock()
-	if mayBeWaiting {
-		time.Sleep(d)
+// ToReal returns the real time that corresponds to a time of the run, and any other time as it is.
+func ToReal(t time.Time) time.Time {
+	if !IsOwn(t) {
+		return t
 	}
+	clock.mu.Lock()
+	defer clock.mu.Unlock()
+	return time.Now().Add(t.Sub(clock.start.Add(clock.advance(0))))
+}
+
+// Advance lets the time of the run pass.
+func Advance(d time.Duration) {
+	clock.mu.Lock()
+	defer clock.mu.Unlock()
+	clock.advance(d)
+}
+
+// TimerWithin reports whether a real timer of the run may fire within d.
+func TimerWithin(d time.Duration) bool {
+	clock.mu.Lock()
+	defer clock.mu.Unlock()
+	return !clock.timerDue.IsZero() && time.Until(clock.timerDue) <= d
 }
 
 // Timer notes that a real timer fires after d.
