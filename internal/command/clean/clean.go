@@ -67,7 +67,7 @@ func (c *Cleaner) Builds(ctx context.Context, root string) error {
 
 // built matches what package campaign/build writes. The key is first: without it the
 // rest is not taken for a complete build.
-var built = []string{"key", "drift", "target.test", "target.test.new", "programs", "copy", ".ijongo-copy-*"}
+var built = []string{"key", "drift", "target.test", "target.test.new", "plain.test", "programs", "copy", ".ijongo-copy-*"}
 
 // build removes the build of dir, if that is the directory of a campaign or of ijongo test.
 func (c *Cleaner) build(dir string) error {

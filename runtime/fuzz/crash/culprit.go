@@ -39,7 +39,7 @@ var relayingModules = [...]string{
 const (
 	loggerVerbs = "panic dpanic fatal logpanic logfatal"
 	helperVerbs = loggerVerbs + " abort assert bug crash crit critical die fail invariant log must require throw unreachable"
-	checkVerbs  = "check ensure expect verify" // a method or a harness with such a name usually has checks of its own
+	probeVerbs  = "check ensure expect verify" // a method or a harness with such a name usually has checks of its own
 	qualifiers  = "f ln w _ 0 1 2 3 and be context ctx depth eq equal err error false if msg nil no not ok on panic that true unless"
 
 	helperPackages = " assert invariant invariants must require "
@@ -63,7 +63,7 @@ func (f Frame) isHelper() bool {
 	name := f.name()
 	isMethod := strings.Count(strings.TrimSuffix(f.lasting(), ".func"), ".") > 1
 	hasOwnChecks := isMethod || strings.Contains(f.Pos, "_test.go:")
-	return isPhrase(name, helperVerbs) || isPhrase(name, checkVerbs) && !hasOwnChecks ||
+	return isPhrase(name, helperVerbs) || isPhrase(name, probeVerbs) && !hasOwnChecks ||
 		strings.Contains(helperPackages, " "+path.Base(f.pkg())+" ")
 }
 
