@@ -15,6 +15,7 @@ import (
 const (
 	shrinkRuns      = 20000
 	shrinkFatalRuns = 1000 // if failing runs end the process
+	roughRuns       = 300  // before a schedule is varied
 )
 
 const (
@@ -51,14 +52,22 @@ func (m *minimizer) bytes(ctx context.Context) error {
 
 // steady shrinks an input that has failed in every run. It returns errFlaky if a smaller input does not.
 func (s *byteShrinker) steady(ctx context.Context, runs int) error {
-	err := s.shrink(runs, func(input []byte) (bool, error) {
+	accepts := func(input []byte) (bool, error) {
 		s.left--
 		if fails, err := s.fails(ctx, input); !fails {
 			return false, err
 		}
 		return true, s.failsAgain(ctx, input, 1)
-	})
-	if err != nil {
+	}
+	if canVary(s.Declared()) && !Fatal(s.Fault) {
+		if err := s.shrink(roughRuns, accepts); err != nil {
+			return err
+		}
+		if err := s.vary(ctx, runs); err != nil {
+			return err
+		}
+	}
+	if err := s.shrink(runs, accepts); err != nil {
 		return err
 	}
 	return s.failsAgain(ctx, s.best.Input, steadyRuns)
@@ -115,14 +124,19 @@ func (s *byteShrinker) shrink(runs int, accepts func(input []byte) (bool, error)
 			if accepted, err = accepts(input); !accepted || err != nil {
 				return false
 			}
-			s.credit(s.status.Size - Size(input, s.Description))
-			s.publish(Shrunk{Input: bytes.Clone(input), Text: s.text})
+			s.keep(input)
 			return true
 		})
 		if s.left > 0 || 2*len(s.best.Input) > before || err != nil {
 			return err
 		}
 	}
+}
+
+// keep publishes the input of the last run that has failed.
+func (s *byteShrinker) keep(input []byte) {
+	s.credit(s.status.Size - Size(input, s.Description))
+	s.publish(Shrunk{Input: bytes.Clone(input), Text: s.text})
 }
 
 // fails reports whether one run of an input has the failure.

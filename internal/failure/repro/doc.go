@@ -6,6 +6,8 @@
 // run. What lasts is the [lab.Rate] at which similar inputs fail. For a scenario, similar inputs differ in their
 // seeds. For a byte input, they are its mutants. A [Rule] says how many of them package judge runs.
 //
+// [Shrink] of a byte input removes parts (bytes.go), and varies a library's events to remove more (vary.go).
+//
 // [Shrink] of a scenario is a search for a short one with a high rate, in two stages:
 //
 //	thin.go      leaves out the operations that a long run does not need, all their calls at once
