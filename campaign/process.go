@@ -271,7 +271,7 @@ func (p *process) abandon() {
 // dump ends the target after it has printed its goroutines.
 func (p *process) dump() {
 	p.meter.beforeKill(p)
-	p.cmd.Process.Signal(syscall.SIGQUIT) // an error means that it has ended
+	posix.Kill(crash.BusyThread(p.cmd.Process.Pid), syscall.SIGQUIT) // an error means that it has ended
 	defer time.AfterFunc(printing, p.abandon).Stop()
 	p.drain()
 }

@@ -243,15 +243,6 @@ func (r *Runner) hang() (wire.Outcome, error) {
 	return hung(r.Timeout, p.output.String()), nil
 }
 
-// hangKey is the key of all hangs.
-const hangKey = "hang"
-
-// hung returns the outcome of a run that was ended after the timeout.
-func hung(timeout time.Duration, printed string) wire.Outcome {
-	text := fmt.Sprintf("the run takes longer than %v; the target's goroutines are:\n%s", timeout, steady(printed))
-	return wire.Outcome{Fault: wire.Hang, Key: hangKey, Text: text}
-}
-
 // A TargetError says why a target cannot be fuzzed, and what it printed.
 type TargetError struct {
 	What   string
