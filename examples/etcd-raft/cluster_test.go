@@ -357,15 +357,24 @@ func (n *node) String() string {
 	if !n.up() {
 		role = "down"
 	}
-	log := "empty"
-	if n.log.last() > n.log.base {
-		log = fmt.Sprintf("%d to %d", n.log.base+1, n.log.last())
+	text := fmt.Sprintf("node %d: %s in term %d", n.id, role, n.hard.GetTerm())
+	if n.lead != raft.None && n.lead != n.id {
+		text = fmt.Sprintf("node %d: %s of %d in term %d", n.id, role, n.lead, n.hard.GetTerm())
 	}
-	return fmt.Sprintf("node %d: %s of term %d, %v, commit %d, log %s, applied %d, leader %d",
-		n.id, role, n.hard.GetTerm(), n.app.conf, n.hard.GetCommit(), log, n.app.index, n.lead)
+	text += fmt.Sprintf(", %v, commit %d", n.app.conf, n.hard.GetCommit())
+	if n.app.index != n.hard.GetCommit() {
+		text += fmt.Sprintf(" (applied %d)", n.app.index)
+	}
+	if n.log.last() > n.log.base {
+		text += fmt.Sprintf(", log %d-%d", n.log.base+1, n.log.last())
+	}
+	return text
 }
+
+// terse shortens raft's description of a message, so that it fits into a row of a diagram.
+var terse = strings.NewReplacer(" Log:0/0", "", "Entries:", "", " EntryNormal", "", "EntryConf", "Conf")
 
 func describe(m *pb.Message) string {
 	text := raft.DescribeMessage(m, func(b []byte) string { return fmt.Sprintf("%x", b) })
-	return strings.Join(strings.Fields(text), " ") // entries are on lines of their own
+	return terse.Replace(strings.Join(strings.Fields(text), " ")) // entries are on lines of their own
 }
