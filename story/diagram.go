@@ -110,17 +110,17 @@ func (d *drawing) draw(folds []fold, wrap bool) (text []string) {
 	return text
 }
 
-// address names the machines of a row, for a diagram without lanes.
-func (d *drawing) address(row Row) string {
+// address names the machines of a row, where no lanes show them.
+func (s *Story) address(row Row) string {
 	switch {
 	case row.Kind == Message:
-		return d.Machines[row.Machine] + "->" + d.Machines[row.To] + " "
+		return s.Machines[row.Machine] + "->" + s.Machines[row.To] + " "
 	case row.Kind == Lost:
-		return "lost " + d.Machines[row.Machine] + "->" + d.Machines[row.To] + " "
+		return "lost " + s.Machines[row.Machine] + "->" + s.Machines[row.To] + " "
 	case row.Kind == Belief || row.Machine < 0:
 		return ""
 	}
-	return "node " + d.Machines[row.Machine] + " "
+	return "node " + s.Machines[row.Machine] + " "
 }
 
 // changes returns how a fold has changed the states. It names each machine but the subject, at

@@ -70,6 +70,14 @@ func TestDiagram(t *testing.T) {
   1 quiet phase  │   │   200 messages: Beat ×100, Ack ×100
                  ├──►│   Snapshot of index 7
 `},
+		{"no room for the rare end", stall + "node 2 answers\n1->2 Beat 1", 2, `
+                 1   2
+  0 lose         ├──x│   Append
+  1 quiet phase  │   │   node 2 answers, after 200 messages: Beat ×100, Ack ×100; then 1 message: Beat
+`},
+		{"checks that hold", "   0 ask 00 00 00\n    ijon always one: true\n    ijon near one: 1\n    ijon max term: 2", 0, `
+  0 ask  ijon max term: 2
+`},
 		{"no room for lanes", "   0 deliver 00 00 00\n1->" + strings.Repeat("n", 70) + " Vote", 0, `
   0 deliver  1->` + strings.Repeat("n", 70) + ` Vote
 `},

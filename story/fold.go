@@ -147,10 +147,7 @@ func (s *Story) quietRoutine(lines []line) (from, to int) {
 	if from < 0 || len(lines)-from <= shortQuiet {
 		return 0, 0
 	}
-	like := map[string]int{}
-	for _, l := range lines[from:] {
-		like[l.shape()]++
-	}
+	like := shapes(lines[from:])
 	to = len(lines)
 	for to > len(lines)-quietTail && like[lines[to-1].shape()] <= rarely {
 		to--
@@ -161,13 +158,25 @@ func (s *Story) quietRoutine(lines []line) (from, to int) {
 // shape returns the text of a line without its numbers.
 func (l line) shape() string { return number.ReplaceAllString(l.Text, "N") }
 
+// shapes counts the lines of each shape.
+func shapes(lines []line) map[string]int {
+	like := map[string]int{}
+	for _, l := range lines {
+		like[l.shape()]++
+	}
+	return like
+}
+
 // summary says what happens in a fold.
 func (s *Story) summary(f fold) string {
 	switch e := s.events[f.event()]; {
 	case f.spansEvents():
 		return s.eventsOf(f)
+	case len(f) > 1 && e.kind == quietPhase:
+		return s.endOf(f)
 	case len(f) > 1:
-		return s.rowsOf(f)
+		_, alike := f.drawn()
+		return s.rowsOf(f, alike)
 	case f[0].Kind == Begin || f[0].Kind == Act && f[0].Text == e.kind: // the kind is beside it
 		return e.arguments
 	}
@@ -187,10 +196,31 @@ func (s *Story) eventsOf(f fold) string {
 	return tally(kinds)
 }
 
-// rowsOf lists the rows of a fold within one event. Messages are counted by their first word.
-func (s *Story) rowsOf(f fold) string {
-	var messages, others []string
+// endOf lists the rows of a quiet phase, and begins with the last rare row near its end. That row is the
+// likeliest to have led to the failure, and a long label is cut on the right.
+func (s *Story) endOf(f fold) string {
 	_, alike := f.drawn()
+	like := shapes(f)
+	for i := len(f) - 1; i > 0 && i >= len(f)-shortQuiet; i-- {
+		if f[i].Text == "" || like[f[i].shape()] > rarely {
+			continue
+		}
+		text := s.address(f[i].Row) + f[i].Text
+		if before := s.rowsOf(f[:i], alike); before != "" {
+			text += ", after " + before
+		}
+		if later := s.rowsOf(f[i+1:], alike); later != "" {
+			text += "; then " + later
+		}
+		return text
+	}
+	return s.rowsOf(f, alike)
+}
+
+// rowsOf lists the rows of a fold within one event. Messages are counted by their first word. If the rows
+// are alike, the lanes already name their machine.
+func (s *Story) rowsOf(f fold, alike bool) string {
+	var messages, others []string
 	for _, l := range f {
 		word, _, _ := strings.Cut(l.Text, " ")
 		switch {

@@ -24,6 +24,9 @@ type event struct {
 
 const quietPhase = "quiet phase"
 
+// Event returns the kind of a library's event, and its nonzero arguments, as in "A=2 C=15".
+func (s *Story) Event(n int) (kind, arguments string) { return s.events[n].kind, s.events[n].arguments }
+
 // A Row is one thing that happens.
 type Row struct {
 	Event   int // that it belongs to; -1 before the first one
@@ -58,6 +61,7 @@ const (
 
 var (
 	annotation  = regexp.MustCompile(`^(?:[0-9.]+ \S+\| )? {4}ijon `)
+	heldCheck   = regexp.MustCompile(`^ {4}ijon (?:always|near) `)
 	lastLine    = regexp.MustCompile(`^[0-9.]+ end of run [0-9a-f]+$`)
 	eventLine   = regexp.MustCompile(`^ {0,3}([0-9]+) (?:quiet phase|(.*)((?: [0-9a-f]{2}){3}))$`)
 	messageLine = regexp.MustCompile(`^(lost )?(\w+)->(\w+) (.*)$`)
@@ -73,7 +77,8 @@ func Read(timeline []string) *Story {
 	drawn := true
 	for _, line := range timeline {
 		if !strings.HasPrefix(line, wire.Continued) {
-			drawn = !lastLine.MatchString(line) && (len(r.Machines) == 0 || !annotation.MatchString(line))
+			isNoise := heldCheck.MatchString(line) || len(r.Machines) > 0 && annotation.MatchString(line)
+			drawn = !lastLine.MatchString(line) && !isNoise
 		}
 		if drawn {
 			r.line(line)

@@ -115,8 +115,13 @@ func isFailure(err error) bool {
 
 // coverAndReplay runs the tests for their coverage, and then replays the stored failures.
 func (f *testFlags) coverAndReplay(ctx context.Context, a *gotest.Args, r *regressions, stdout, stderr io.Writer) (tested error) {
-	if len(a.Packages) > 0 {
-		r.skipHangs(a)
+	done, err := r.skipFailing(ctx, a)
+	if err != nil {
+		return err
+	}
+	if done {
+		tested = refuseMisspelled(a.Rest)
+	} else if len(a.Packages) > 0 {
 		tested = f.cover(goenv.From(ctx).With(abi.EnvScenarios+"=1").Context(ctx), a, len(r.tests) > 0, stdout, stderr)
 	} else if f.gates != (gates{}) {
 		tested = errors.New("ijongo test: in another module no coverage is measured (run the command there, or leave out -fail-under and -fail-lost)")

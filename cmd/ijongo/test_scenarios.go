@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -31,7 +32,8 @@ type regressions struct {
 	with     []string
 	keepBins float64 // the percentage of its saved bins that a goal has to keep
 	logf     func(format string, args ...any)
-	replays  format.Replays // the verdicts so far
+	replays  format.Replays                // the verdicts so far
+	early    map[stored.Test]format.Replay // the verdicts from before go test
 }
 
 // findRegressions finds the stored failures of the packages, and of the harness modules below them.
@@ -98,43 +100,63 @@ func (r *regressions) add(listed *stored.Listing) {
 	}
 }
 
-// skipHangs keeps go test from running the saved hangs. It would wait for ten minutes, and a replay
-// has the timeout of a search.
-func (r *regressions) skipHangs(a *gotest.Args) {
+// skipFailing replays the saved inputs of libraries, and keeps go test from running those that fail. It would
+// report them a second time, and end at a panic. It skips all saved hangs, for which it would wait ten minutes.
+// The result done is set if -run names one failing input, so that go test has nothing left to run.
+func (r *regressions) skipFailing(ctx context.Context, a *gotest.Args) (done bool, err error) {
+	r.early = map[stored.Test]format.Replay{}
 	for _, t := range r.tests {
-		if t.IsHang() {
-			pattern := "^" + strings.Replace(t.Name, "/", "$/^", 1) + "$"
+		if t.Library && !t.IsGoal() {
+			if r.early[t], err = r.verdict(ctx, t); err != nil {
+				return false, err
+			}
+		}
+		fails := r.early[t].Code == 1
+		if fails || t.IsHang() {
+			pattern := "^" + strings.Replace(regexp.QuoteMeta(t.Name), "/", "$/^", 1) + "$"
 			a.Flags = append(a.Flags, "-skip="+strings.TrimPrefix(a.Value("skip")+"|"+pattern, "|")) // the last -skip counts
 		}
+		done = done || fails && a.Value("run") == t.Name
 	}
+	return done, nil
 }
 
 // replay replays the stored failures, and prints each verdict as text.
 func (r *regressions) replay(ctx context.Context, w io.Writer) error {
-	ctx = r.env.Context(ctx)
 	for _, pkg := range r.idle {
 		r.logf("%s: no scenario was replayed, and no cluster has run (ijongo fuzz searches it; if it has testdata/scenarios, check -run, -skip and .gitignore)", pkg)
 	}
 	for _, t := range r.tests {
-		var printed bytes.Buffer
-		began := time.Now()
-		err := r.replayOne(ctx, t, &printed)
-		if errors.Is(err, simulator.ErrPlatform) {
+		replay, err := r.verdict(ctx, t)
+		if err != nil {
 			return err
 		}
-		code, word := exitCode(ctx, err, &printed, &printed), "ok  "
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		if code != 0 {
+		word := "ok  "
+		if replay.Code != 0 {
 			word = "FAIL"
 		}
-		r.replays = append(r.replays, format.Replay{Package: t.Package, Test: t.Name, File: t.File, Code: code, Output: printed.String(), Wall: time.Since(began)})
-		if _, err := fmt.Fprintf(w, "%s\t%s\n%s\n", word, near(t.File), doc.Indent(printed.String())); err != nil {
+		r.replays = append(r.replays, replay)
+		if _, err := fmt.Fprintf(w, "%s\t%s\n%s\n", word, near(t.File), doc.Indent(replay.Output)); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// verdict replays a stored failure, unless it has been replayed before go test.
+func (r *regressions) verdict(ctx context.Context, t stored.Test) (format.Replay, error) {
+	if replay, ok := r.early[t]; ok {
+		return replay, nil
+	}
+	ctx = r.env.Context(ctx)
+	var printed bytes.Buffer
+	began := time.Now()
+	err := r.replayOne(ctx, t, &printed)
+	if errors.Is(err, simulator.ErrPlatform) {
+		return format.Replay{}, err
+	}
+	code := exitCode(ctx, err, &printed, &printed)
+	return format.Replay{Package: t.Package, Test: t.Name, File: t.File, Code: code, Output: printed.String(), Wall: time.Since(began)}, ctx.Err()
 }
 
 func (r *regressions) replayOne(ctx context.Context, t stored.Test, w io.Writer) error {

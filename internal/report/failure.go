@@ -54,11 +54,7 @@ func scenarioOf(f *campaign.Failure) *scenario.Scenario {
 // inputFailure reports a failure that is known by its bytes.
 func (o *Search) inputFailure(d *doc.Document, f *campaign.Failure) {
 	d.Line("--- FAIL: %s: %s", o.Target.Name, f.Key)
-	message := explanation.WithoutKey(f.Key, f.Text)
-	if f.Fault != wire.Failed && f.Fault != wire.Violated { // it is a stack, with long paths
-		message = o.Sources.Abbreviate(message)
-	}
-	d.Quote(message)
+	d.Quote(inputMessage(f.Key, f.Text, o.Sources))
 	d.Gap()
 	d.Sources = o.Sources
 	what, file := "input", fileOf(f)
@@ -66,7 +62,7 @@ func (o *Search) inputFailure(d *doc.Document, f *campaign.Failure) {
 		what = "schedule"
 		o.drawEvents(d, f)
 	}
-	d.Field(what, "%s, %d before shrinking", f.Length(), f.Found)
+	d.Field(what, "%s%s", f.Length(), doc.If(f.Found > f.Size, ", %d before shrinking", f.Found))
 	flakiness(d, f)
 	o.remarks(d, f)
 	if !f.Events { // the report of a schedule needs the room, and has the file in two commands

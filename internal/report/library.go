@@ -2,10 +2,14 @@ package report
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/report/explanation"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/story"
 )
 
 // The search of a library prints a failure once, and little else, so that all of its output fits on a screen.
@@ -30,6 +34,43 @@ func eventNumber(event int) string {
 		return "        "
 	}
 	return fmt.Sprintf("%6d  ", event)
+}
+
+// inputMessage returns the text of a failure for the place below its key. A text with a stack gets short paths.
+func inputMessage(key, text string, sources *source.Finder) string {
+	text = explanation.WithoutKey(key, text)
+	if len(crash.Frames(text)) > 0 {
+		return sources.Abbreviate(text)
+	}
+	return text
+}
+
+// NameEvents returns a library's timeline for people. In the place of its bytes, an event has the line that
+// says what it did, as in "5 deliver  1->0 Vote Term:2". Without such a line it has its nonzero arguments.
+func NameEvents(timeline []string) (lines []string) {
+	s := story.ReadAll(timeline)
+	for i := 0; i < len(timeline); i++ {
+		row := s.Rows[i]
+		if row.Kind != story.Begin {
+			lines = append(lines, timeline[i])
+			continue
+		}
+		kind, what := s.Event(row.Event)
+		if i+1 < len(timeline) && isDeed(s.Rows[i+1]) {
+			i++
+			if s.Rows[i].Text != kind { // "node 1 tick" still needs the arguments
+				what = ""
+			}
+			what = strings.TrimSpace(timeline[i]) + " " + what
+		}
+		lines = append(lines, strings.TrimRight(fmt.Sprintf("%4d %s  %s", row.Event, kind, what), " "))
+	}
+	return lines
+}
+
+// isDeed reports whether a row says what its event does, and not what follows from that.
+func isDeed(r story.Row) bool {
+	return r.Kind == story.Message || r.Kind == story.Lost || r.Kind == story.Act || r.Kind == story.Note
 }
 
 // Shrinking says why the report of a library's failure has to wait.

@@ -15,13 +15,16 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/report/doc"
+	"github.com/ijongo/ijongo/internal/report/explanation"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // Outcome says how a run of a stored input, and the runs like it, have ended.
 func Outcome(in *stored.Input, o wire.Outcome, v verdict.Verdict) string {
-	name, title, message := in.Target.Name, o.Key, o.Text
+	name := in.Target.Name
+	title := o.Key
+	message := explanation.WithoutKey(o.Key, o.Text)
 	if in.IsCluster() {
 		title, message = symptom.Of(o).Headline(), symptom.Of(o).Message(symptom.AllCalls)
 	}

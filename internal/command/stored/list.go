@@ -28,6 +28,7 @@ type Test struct {
 	Package string // import path
 	Name    string // FuzzXxx/NAME
 	File    string
+	Library bool // it belongs to a library whose tests run too
 }
 
 // IsGoal reports whether the file is the index of a saved goal.
@@ -115,7 +116,7 @@ func savedBySearch(f judge.File) bool {
 // addTest adds a file if the patterns select the elements of its name.
 func (l *lister) addTest(p *build.Package, file string, name ...string) {
 	if selects(l.run, name) && (l.skip == "" || !selects(l.skip, name)) {
-		l.Tests = append(l.Tests, Test{p.ImportPath, strings.Join(name, "/"), file})
+		l.Tests = append(l.Tests, Test{p.ImportPath, strings.Join(name, "/"), file, !p.Simulated && !l.libraries})
 	}
 }
 

@@ -46,6 +46,9 @@ var eventLead = regexp.MustCompile(`(?m)^(?:\S+\.go:[0-9]+: )?event [0-9]+: `)
 // annotationPos matches the position that follows the key of a violated annotation.
 var annotationPos = regexp.MustCompile(`^ \((.*?:[0-9]+)\)`)
 
+// loneCall matches a stack of one call, which only repeats the position of an annotation.
+var loneCall = regexp.MustCompile(`\ngoroutine N \[running\]:\n.*\n\t.*\n*$`)
+
 // WithoutKey returns the text of a library's failure for a place below its key, which it then does not repeat.
 func WithoutKey(key, text string) string {
 	text = strings.TrimPrefix(text, "violated: "+key+"\n")
@@ -55,6 +58,7 @@ func WithoutKey(key, text string) string {
 		}
 	}
 	if rest, ok := strings.CutPrefix(text, "panic: ijon: violated: "+key); ok {
+		rest = loneCall.ReplaceAllString(rest, "")
 		return "violated" + annotationPos.ReplaceAllString(rest, " at $1")
 	}
 	return text
