@@ -90,7 +90,8 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 			damaged = append(damaged, d)
 		}
 	}
-	if len(damaged) > 0 || *why || *accounts { // neither of these reports is a result
+	isResult := *byVerdict || !*why && !*accounts
+	if len(damaged) > 0 || !isResult {
 		return errors.Join(damaged...)
 	}
 	return exitBy(sum)

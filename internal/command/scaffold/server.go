@@ -163,7 +163,7 @@ func (s *Server) checkMain(ctx context.Context, dir string) error {
 		Module module.Listed
 	}](module.Go(ctx, dir, "list", "-find", "-json=Name,Module", s.Path))
 	if err == nil && p.Name != "main" {
-		return offer(fmt.Errorf("%s: not a main package (name the server's command; for a library, write a small one that serves it; for a client, add -client)", s.Path), s.Path, commands(p.Module.Dir, p.Module.Path))
+		return offer(fmt.Errorf("%s: not a main package (name the server's command; for a library, write a small one that serves it, or a harness as in docs/guides/libraries.md; for a client, add -client)", s.Path), s.Path, commands(p.Module.Dir, p.Module.Path))
 	}
 	return err
 }
