@@ -42,6 +42,11 @@
 // message that an event takes counts as delivered, unless the name of the event's kind has a word
 // such as "lose", "drop" or "crash".
 //
+// The network numbers its nodes from 0, and so does the timeline by default. A harness with other
+// numbers, such as IDs from 1, passes the receiver's number to [ijon.Node] in each event that delivers
+// a message, or logs the message. The timeline then uses the harness's numbers. It writes #2 for a
+// node 2 whose name in the log it cannot tell.
+//
 // # Snapshots
 //
 // Many runs begin with the same events as an earlier run. If the harness is a [Saver], the search

@@ -45,7 +45,7 @@ func (m *naming) name(node int) string {
 	switch {
 	case m.known() && m.names[node] != "":
 		return m.names[node]
-	case m.known() && m.numeric:
+	case m.known() && m.numeric && node+m.offset >= 0:
 		return strconv.Itoa(node + m.offset)
 	}
 	return "#" + strconv.Itoa(node)
@@ -60,15 +60,11 @@ type narrator struct {
 
 func (t *Timeline) narrator() *narrator {
 	n := new(narrator)
-	var entered naming // from indexes to numbers
+	entered := t.numbering()
 	named := map[string]bool{}
 	for _, e := range t.events {
 		s := e.said()
-		taken := e.taken()
-		n.learn(s, taken, e.nodes)
-		if len(taken) == 1 && len(e.nodes) == 1 {
-			entered.learn(taken[0].to, strconv.Itoa(e.nodes[0]))
-		}
+		n.learn(s, e)
 		for name := range s.nodes {
 			named[name] = true
 		}
@@ -77,11 +73,15 @@ func (t *Timeline) narrator() *narrator {
 			named[a.to] = true
 		}
 	}
+	if n.indexes.offset < 0 { // a line was about another node than the receiver
+		n.indexes.conflicting = true
+		n.numbers.conflicting = true
+	}
 	if len(named) == 0 {
 		n.numbers.assume(0)
 	}
 	switch {
-	case entered.known() && n.numbers.known() && n.numbers.numeric:
+	case entered.known() && n.numbers.known() && n.numbers.numeric && entered.offset+n.numbers.offset >= 0:
 		n.indexes.assume(entered.offset + n.numbers.offset)
 	case len(named) == 0 || named["0"]:
 		n.indexes.assume(0)
@@ -94,10 +94,44 @@ func (t *Timeline) narrator() *narrator {
 	return n
 }
 
+// numbering returns the translation from the indexes of the network to the numbers of ijon.Node. It is not
+// known if the calls contradict each other, as when a harness names the sender or a default node.
+func (t *Timeline) numbering() (m naming) {
+	numbers := map[int]bool{}
+	for _, e := range t.events {
+		if len(e.nodes) != 1 {
+			continue
+		}
+		numbers[e.nodes[0]] = true
+		if to := e.receiver(); to != NoNode {
+			m.learn(to, strconv.Itoa(e.nodes[0]))
+		}
+	}
+	if t.size > 0 && numbers[t.size] && !m.numeric {
+		m.assume(1)
+	}
+	for number := range numbers {
+		index := number - m.offset
+		inNetwork := 0 <= index && index < t.size
+		if m.offset < 0 || m.offset > 0 && !inNetwork {
+			m.conflicting = true
+		}
+	}
+	return m
+}
+
+// receiver returns the index of the node to which the event delivers its only message, or NoNode.
+func (e *event) receiver() int {
+	if taken := e.taken(); len(taken) == 1 && !losing.MatchString(e.kind) {
+		return taken[0].to
+	}
+	return NoNode
+}
+
 // learn compares what the harness has said of an event with the event's messages and nodes.
-func (n *narrator) learn(s said, taken []entry, nodes []int) {
+func (n *narrator) learn(s said, e *event) {
 	n.logsArrows = n.logsArrows || len(s.arrows) > 0
-	if len(s.arrows) == len(taken) {
+	if taken := e.taken(); len(s.arrows) == len(taken) {
 		for i, a := range s.arrows {
 			n.indexes.learn(taken[i].from, a.from)
 			n.indexes.learn(taken[i].to, a.to)
@@ -107,11 +141,11 @@ func (n *narrator) learn(s said, taken []entry, nodes []int) {
 		return
 	}
 	for name := range s.nodes {
-		if len(taken) == 1 && len(s.arrows) == 0 {
-			n.indexes.learn(taken[0].to, name)
+		if to := e.receiver(); to != NoNode && len(s.arrows) == 0 {
+			n.indexes.learn(to, name)
 		}
-		if len(nodes) == 1 {
-			n.numbers.learn(nodes[0], name)
+		if len(e.nodes) == 1 {
+			n.numbers.learn(e.nodes[0], name)
 		}
 	}
 }
