@@ -483,8 +483,13 @@ func (s *search) report() Progress {
 	if st := p.Steering; s.Near != nil && st != nil && st.Near != nil && st.Near.Whole == 0 {
 		p.Untested, p.Doubts = p.Untested+1, append(p.Doubts, "no edit has passed with all steps of the scenario (correct a step that never comes or has no effect, or search longer)")
 	}
+	s.cover.show(&p)
+	for _, doubt := range s.panickedChecks() {
+		p.Untested++
+		p.Doubts = append(p.Doubts, doubt)
+	}
 	addVerdict(&p, s.desc, s.ended)
-	if s.cover.show(&p); s.last {
+	if s.last {
 		p.Tested = testedOf(s.cover.profile, s.desc, s.Source)
 	}
 	p.Goal = s.Goal

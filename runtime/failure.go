@@ -30,11 +30,13 @@ var failure violated
 type violated struct {
 	sync.Mutex
 	oracle, state string
+	annotation    *Violation // nil if the oracle is the harness's
 }
 
 func (f *violated) clear() {
 	f.Lock()
 	f.oracle, f.state = "", ""
+	f.annotation = nil
 	f.Unlock()
 }
 
@@ -48,11 +50,15 @@ func Violated(oracle string) { ViolatedIn(oracle, "") }
 // of a few descriptions, such as "in a joint configuration", without terms, indexes or
 // other values that vary between runs. A search reports at most sixteen states per
 // oracle.
-func ViolatedIn(oracle, state string) {
-	failure.Lock()
-	defer failure.Unlock()
-	if failure.oracle == "" {
-		failure.oracle, failure.state = oracle, state
+func ViolatedIn(oracle, state string) { failure.note(oracle, state, nil) }
+
+func (f *violated) note(oracle, state string, annotation *Violation) {
+	f.Lock()
+	defer f.Unlock()
+	if f.oracle == "" {
+		f.oracle = oracle
+		f.state = state
+		f.annotation = annotation
 	}
 }
 
@@ -78,6 +84,13 @@ func (Run) State() string {
 	return failure.state
 }
 
+// Violation returns the violation of the run's oracle if that is an annotation, or nil.
+func (Run) Violation() *Violation {
+	failure.Lock()
+	defer failure.Unlock()
+	return failure.annotation
+}
+
 // fail panics, unless the engine knows of the violation.
 func fail(v *Violation) {
 	if known := passing; known != nil && known(v) {
@@ -86,7 +99,7 @@ func fail(v *Violation) {
 	if f := failing; f != nil {
 		f(v)
 	}
-	Violated(v.Oracle)
+	failure.note(v.Oracle, "", v)
 	panic(v)
 }
 

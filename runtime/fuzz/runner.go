@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"runtime/debug"
+	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -199,8 +200,18 @@ func (r *runner) settle(failed, skipped bool, output string) {
 		r.res.Skipped = true
 	}
 	if oracle != "" {
+		r.res.Text = withRecovered(r.res.Text)
 		setViolated(&r.res, oracle, ijon.Run{}.State())
 	}
+}
+
+// withRecovered adds the run's violated annotation to the text of a failure that does not mention it.
+func withRecovered(text string) string {
+	v := ijon.Run{}.Violation()
+	if v == nil || strings.Contains(text, "ijon: violated: "+v.Oracle) {
+		return text
+	}
+	return "panic: " + v.Error() + "\nthe program has recovered from this panic, so the run went on\n" + text
 }
 
 // violation returns the outcome of a run that ends with a failure.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -28,9 +29,13 @@ func (s *search) annotations() {
 		}
 	}
 	for _, i := range s.tested.Items {
-		if title := i.Kind + " " + i.Name; i.Vacuous > 0 && i.Kind != "unreachable" {
+		panicked := slices.ContainsFunc(s.Skipped, func(skip campaign.Skipped) bool { return skip.Verb == i.Kind && skip.Name == i.Name })
+		switch title := i.Kind + " " + i.Name; {
+		case i.Vacuous > 0 && panicked:
+			values = append(values, title+": no value, since its expression panicked")
+		case i.Vacuous > 0 && i.Kind != "unreachable":
 			unreached = append(unreached, title)
-		} else {
+		default:
 			items = append(items, title+" "+outcome(i))
 		}
 	}
