@@ -9,6 +9,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/failure/lab"
@@ -31,6 +32,8 @@ func (t *triage) note(f *Failure) (n args.Note) {
 	if t.Target.BuildPlain == nil {
 		return n
 	}
+	b := t.Folder.info.buildFlags(t.Target.Dir)
+	n = args.Note{Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, Race: goenv.Env(t.Target.Env).Race()}
 	n.NeedsCopy = f.GoTestCount == 0 && f.Hits > 0 && t.desc.Has(wire.PlainTests)
 	if tries := f.tries(); tries > 1 {
 		n.Repeat = tries

@@ -15,7 +15,13 @@ import (
 )
 
 func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
+	return replayWith(ctx, nil, argv, stdout, stderr)
+}
+
+// replayWith is ijongo replay with other sidecars than the recorded ones, if any are given.
+func replayWith(ctx context.Context, sidecars, argv []string, stdout, stderr io.Writer) error {
 	arg, flags := newInputArg("replay", stderr)
+	arg.Annotations = sidecars
 	arg.searchFlags()
 	n := flags.Int("n", 1, "repeat the run `N` times, and print how often it fails and whether all timelines are the same")
 	diff := flags.Bool("diff", false, "run a cluster twice, and print where the two runs first differ")

@@ -71,6 +71,7 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) (err 
 	if err != nil {
 		return err
 	}
+	regressions.sidecars = f.annotations
 	if err := regressions.demandBins(f.keepBins); err != nil {
 		return err
 	}
@@ -134,6 +135,7 @@ func (f *testFlags) coverAndReplay(ctx context.Context, a *gotest.Args, r *regre
 	if a.JSON {
 		return cmp.Or(r.replay(ctx, io.Discard), r.replays.Test2JSON(stdout), tested)
 	}
+	r.testsFailed = tested != nil
 	return cmp.Or(r.replay(ctx, stdout), r.summarize(stdout), tested)
 }
 

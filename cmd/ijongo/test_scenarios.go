@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -34,6 +35,9 @@ type regressions struct {
 	logf     func(format string, args ...any)
 	replays  format.Replays                // the verdicts so far
 	early    map[stored.Test]format.Replay // the verdicts from before go test
+
+	sidecars    []string // of -annotations
+	testsFailed bool     // go test has failed, or a gate of its coverage
 }
 
 // findRegressions finds the stored failures of the packages, and of the harness modules below them.
@@ -163,7 +167,17 @@ func (r *regressions) replayOne(ctx context.Context, t stored.Test, w io.Writer)
 	if t.IsGoal() {
 		return r.replayGoal(ctx, t.File, w)
 	}
-	return runReplay(ctx, append(r.withFlags(), "-q", t.File), w, w)
+	argv := append(r.withFlags(), "-q", t.File)
+	if !t.Library || len(r.sidecars) == 0 {
+		return runReplay(ctx, argv, w, w)
+	}
+	// The input has to pass in its recorded build too, because the sidecars may lack the check that it has violated.
+	var recorded bytes.Buffer
+	if failed := runReplay(ctx, argv, &recorded, &recorded); failed != nil {
+		_, err := recorded.WriteTo(w)
+		return cmp.Or(err, failed)
+	}
+	return replayWith(ctx, r.sidecars, argv, w, w)
 }
 
 // withFlags returns the flags -with of a replay.
@@ -213,6 +227,9 @@ func (r *regressions) summary() string {
 	text := countTests(r.tests[:len(r.replays)]) + " replayed"
 	if failed := r.failed(); len(failed) > 0 {
 		return fmt.Sprintf("%s, %d not passing: %s", text, len(failed), strings.Join(failed, ", "))
+	}
+	if r.testsFailed {
+		return text + " without a failure, but the other tests have failed"
 	}
 	return text + ", all passing"
 }

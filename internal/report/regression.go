@@ -26,6 +26,9 @@ func (o *Search) regression(d *doc.Document, f *campaign.Failure) {
 // goTest completes a command of go test, so that it fails with the input of a failure.
 func (o *Search) goTest(f *campaign.Failure, command string) doc.Verbatim {
 	flags := o.testFlags(f)
+	if o.Target.Race() {
+		flags = append(flags, "-race")
+	}
 	if f.GoTestCount > 1 {
 		flags = append(flags, fmt.Sprint("-count=", f.GoTestCount))
 	}
@@ -38,9 +41,6 @@ func (o *Search) goTest(f *campaign.Failure, command string) doc.Verbatim {
 // ijongoTest returns the command that replays the input of a failure in the instrumented build.
 func (o *Search) ijongoTest(f *campaign.Failure) doc.Verbatim {
 	words := append([]string{"test"}, o.testFlags(f)...)
-	for _, sidecar := range o.Target.Info.Annotations {
-		words = append(words, "-annotations", sidecar)
-	}
 	command := Command(append(words, ".")...)
 	if dir := PathArg(o.Target.Package.Dir); dir != "." { // it may be in another module
 		command = "cd " + quote.Shell(dir) + " && " + command

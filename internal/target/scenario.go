@@ -136,8 +136,8 @@ func completed(given campaign.Info, own *campaign.Info) campaign.Info {
 func checkFiles(f *judge.Scenario, info *campaign.Info, pkgDir string) error {
 	var errs []error
 	check := func(key, name, path string) {
-		if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
-			errs = append(errs, f.Errorf(f.PosOf(key, name), "%s %q: no such regular file (write a path relative to the package, %s)", key, name, quote.ShortPath(pkgDir)))
+		if err := checkFile(key, name, path, pkgDir); err != nil {
+			errs = append(errs, f.Errorf(f.PosOf(key, name), "%v", err))
 		}
 	}
 	for i, name := range f.Build.Annotations {
@@ -147,6 +147,14 @@ func checkFiles(f *judge.Scenario, info *campaign.Info, pkgDir string) error {
 		check("changed", f.Build.Changed, info.Changed)
 	}
 	return errors.Join(errs...)
+}
+
+// checkFile returns an error unless path, which a setting calls name, is a regular file.
+func checkFile(key, name, path, pkgDir string) error {
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+		return fmt.Errorf("%s %q: no such regular file (write a path relative to the package, %s)", key, name, quote.ShortPath(pkgDir))
+	}
+	return nil
 }
 
 // placesOf returns the places in functions that the scenario waits for.

@@ -160,6 +160,9 @@ func withVersions(ctx context.Context, dir string, versions []string) (context.C
 // Context returns a context in which go commands have the tags and versions of the target.
 func (t *Target) Context(ctx context.Context) context.Context { return t.env.Context(ctx) }
 
+// Race reports whether the target is built with the race detector.
+func (t *Target) Race() bool { return t.env.Race() }
+
 // UseVersions makes t the target of another campaign directory, which is built with these versions
 // of dependencies on top of its own. Without versions it does nothing.
 func (t *Target) UseVersions(ctx context.Context, versions []string) error {

@@ -83,6 +83,7 @@ func (l *lister) addPackage(p *build.Package) error {
 		case f.Place != judge.Inputs:
 		case unscanned != nil && l.libraries:
 			return unscanned
+		case unscanned == nil && noteOf(f).Tags != "": // its fuzz function may exist only with the tags
 		case unscanned != nil, !p.Simulated && !l.libraries && !savedBySearch(f), !slices.Contains(p.Targets, f.Test):
 			continue // go test runs it, or says what is wrong
 		}
@@ -106,11 +107,12 @@ var failureName = regexp.MustCompile(`-[0-9a-f]{8}$`)
 
 // savedBySearch reports whether a search has saved an input. It may fail only in the build of a search.
 func savedBySearch(f judge.File) bool {
-	if failureName.MatchString(f.Name) {
-		return true
-	}
-	file, err := Read(f.Path) // go test reports a file that cannot be read
-	return err == nil && args.NoteOf(file.text) != args.Note{}
+	return failureName.MatchString(f.Name) || !noteOf(f).IsZero()
+}
+
+func noteOf(f judge.File) args.Note {
+	file, _ := Read(f.Path) // go test reports a file that cannot be read
+	return args.NoteOf(file.text)
 }
 
 // addTest adds a file if the patterns select the elements of its name.

@@ -27,6 +27,8 @@ type Options struct {
 	Known   string        // failures that it has skipped
 	Whole   bool          // a long timeline is not shortened
 	Timeout time.Duration // of a run; 0 is twice that of the campaign
+
+	Annotations []string // other sidecars
 }
 
 // An Input is a file with the harness that runs it.
@@ -67,7 +69,18 @@ func (in *Input) errorf(format string, args ...any) error {
 // locate is the part of Open that builds nothing.
 func locate(ctx context.Context, f File, o Options) (*Input, error) {
 	in := &Input{File: f, command: o.Command}
+	note, err := target.ReadNote(f.Path, f.text)
+	if err != nil {
+		return nil, err
+	}
+	ctx = note.Context(ctx)
 	if err := in.findTarget(ctx, o.Source); err != nil {
+		return nil, err
+	}
+	if err := in.Target.UseNote(ctx, note); err != nil {
+		return nil, err
+	}
+	if err := in.Target.UseAnnotations(ctx, o.Annotations); err != nil {
 		return nil, err
 	}
 	info := &in.Target.Info

@@ -13,29 +13,66 @@ const EnvSaved = "IJONGO_SAVED"
 // A Note says how a saved input has to be judged. It is a comment after the last value of a file in Go's corpus
 // format, where go test ignores it:
 //
-//	[]byte("ab") // ijongo 1: needs ijongo test; repeat 12
+//	[]byte("ab") // ijongo 1: needs ijongo test; repeat 12; tags purego
 //
 // The number is the version of the note. A reader ignores the parts that it does not know.
 type Note struct {
 	NeedsCopy bool // the input is only known to fail in the instrumented copy
 	Repeat    int  // the input is flaky, and so many runs have to pass; 0 if it is not
+
+	// The build of the search, as in the header of a scenario:
+	Annotations []string // relative to the package
+	Instrument  string
+	Skip        []string
+	Tags        string
+	Race        bool
 }
 
 const (
-	noteStart  = " // ijongo 1: "
-	noteCopy   = "needs ijongo test"
-	noteRepeat = "repeat "
+	noteStart = " // ijongo 1: "
+	noteCopy  = "needs ijongo test"
 )
 
-// AddTo returns the result of [Signature.GoFile] with the note. The zero Note adds nothing.
-func (n Note) AddTo(file []byte) []byte {
-	var parts []string
+// IsZero reports whether the note says nothing.
+func (n Note) IsZero() bool { return len(n.parts()) == 0 }
+
+func (n Note) parts() (parts []string) {
+	add := func(key string, values ...string) {
+		for _, value := range values {
+			if value != "" {
+				parts = append(parts, key+" "+quoteValue(value))
+			}
+		}
+	}
 	if n.NeedsCopy {
 		parts = append(parts, noteCopy)
 	}
 	if n.Repeat > 0 {
-		parts = append(parts, noteRepeat+strconv.Itoa(n.Repeat))
+		add("repeat", strconv.Itoa(n.Repeat))
 	}
+	add("annotations", n.Annotations...)
+	add("instrument", n.Instrument)
+	add("skip", n.Skip...)
+	add("tags", n.Tags)
+	if n.Race {
+		parts = append(parts, "race")
+	}
+	return parts
+}
+
+// quoteValue returns a plain word as it is. Other text becomes a Go string without the characters that
+// delimit a note and its parts.
+func quoteValue(value string) string {
+	quoted := strings.NewReplacer(")", `\x29`, ";", `\x3b`).Replace(strconv.Quote(value))
+	if quoted == `"`+value+`"` && !strings.ContainsAny(value, " '`") {
+		return value
+	}
+	return quoted
+}
+
+// AddTo returns the result of [Signature.GoFile] with the note. The zero Note adds nothing.
+func (n Note) AddTo(file []byte) []byte {
+	parts := n.parts()
 	if len(parts) == 0 {
 		return file
 	}
@@ -48,12 +85,35 @@ func NoteOf(file []byte) (n Note) {
 	if !bytes.HasPrefix(file, []byte(goHeader)) || !strings.HasPrefix(comment, noteStart) {
 		return n
 	}
-	for _, part := range strings.Split(strings.TrimSpace(comment[len(noteStart):]), "; ") {
-		if part == noteCopy {
-			n.NeedsCopy = true
-		} else if runs, err := strconv.Atoi(strings.TrimPrefix(part, noteRepeat)); err == nil {
-			n.Repeat = runs
-		}
+	for _, part := range strings.Split(comment[len(noteStart):], ";") {
+		n.read(strings.TrimSpace(part))
 	}
 	return n
+}
+
+// read adds one part to the note.
+func (n *Note) read(part string) {
+	key := strings.SplitN(part, " ", 2)[0]
+	value := strings.TrimSpace(part[len(key):])
+	if text, err := strconv.Unquote(value); err == nil {
+		value = text
+	}
+	switch key {
+	case "needs":
+		n.NeedsCopy = n.NeedsCopy || part == noteCopy
+	case "repeat":
+		if runs, err := strconv.Atoi(value); err == nil {
+			n.Repeat = runs
+		}
+	case "annotations":
+		n.Annotations = append(n.Annotations, value)
+	case "instrument":
+		n.Instrument = value
+	case "skip":
+		n.Skip = append(n.Skip, value)
+	case "tags":
+		n.Tags = value
+	case "race":
+		n.Race = true
+	}
 }

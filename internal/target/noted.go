@@ -1,0 +1,130 @@
+package target
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/textfile"
+	"github.com/ijongo/ijongo/internal/project/untrusted"
+	"github.com/ijongo/ijongo/runtime/fuzz/args"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Note is the build that the saved input of a library asks for; see [args.Note].
+type Note struct {
+	build scenario.Build
+	at    string // file:line:col
+}
+
+// ReadNote returns the note in the text of a file, or nil if it has none.
+func ReadNote(path string, text []byte) (*Note, error) {
+	said := args.NoteOf(text)
+	if said.IsZero() {
+		return nil, nil
+	}
+	values := text[:bytes.LastIndex(text, []byte(") //"))+len(") ")]
+	line := 1 + bytes.Count(values, []byte("\n"))
+	column := len(values) - bytes.LastIndexByte(values, '\n')
+	n := &Note{
+		build: scenario.Build{Annotations: said.Annotations, Instrument: said.Instrument, Skip: said.Skip, Tags: said.Tags, Race: said.Race},
+		at:    fmt.Sprintf("%s:%d:%d", path, line, column),
+	}
+	if r := untrusted.Check(n.build); r != nil {
+		return nil, fmt.Errorf("%s: %w", n.at, r)
+	}
+	return n, nil
+}
+
+// Context returns the context in which to open the input's target. Without the tags it may not exist.
+func (n *Note) Context(ctx context.Context) context.Context {
+	if n == nil {
+		return ctx
+	}
+	if n.build.Race {
+		ctx = goenv.From(ctx).WithRace().Context(ctx)
+	}
+	return withTags(ctx, n.build.Tags)
+}
+
+// UseNote makes t the build that a note asks for, whatever the last search has used. A nil Note changes nothing.
+func (t *Target) UseNote(ctx context.Context, n *Note) error {
+	if n == nil {
+		return nil
+	}
+	b := n.build
+	before := t.options()
+	tags := t.Info.Tags
+	t.Info.UseBuildFlags(&campaign.BuildFlags{Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: t.Info.With}, t.Package.Dir)
+	if t.bundled != nil { // it has no source, and compares the settings with its own
+		return nil
+	}
+	for i, name := range b.Annotations {
+		if err := checkFile("annotations", name, t.Info.Annotations[i], t.Package.Dir); err != nil {
+			return fmt.Errorf("%s: %w", n.at, err)
+		}
+	}
+	if tags != b.Tags || !reflect.DeepEqual(before, t.options()) {
+		t.leaveCampaign()
+	}
+	return t.setEnv(ctx)
+}
+
+// UseAnnotations replaces the sidecars of t. The given sidecars may be meant for several harnesses, so it
+// leaves out a sidecar with a package that t does not import. If no sidecar is left, t stays as it is.
+func (t *Target) UseAnnotations(ctx context.Context, sidecars []string) error {
+	var paths []string
+	for _, name := range sidecars {
+		path, err := filepath.Abs(name)
+		if err != nil {
+			return err
+		}
+		switch foreign, err := t.foreignPackage(ctx, path); {
+		case err != nil:
+			return err
+		case foreign != "":
+			t.Logf("replaying without %s, because %s does not import %s", quote.Line(name), t.Name, quote.Line(foreign))
+		default:
+			paths = append(paths, path)
+		}
+	}
+	if len(paths) > 0 && !slices.Equal(paths, t.Info.Annotations) {
+		t.Info.Annotations = paths
+		t.leaveCampaign()
+	}
+	return nil
+}
+
+// foreignPackage returns the first package of a sidecar that t is not built of, or "".
+func (t *Target) foreignPackage(ctx context.Context, sidecar string) (string, error) {
+	text, err := textfile.Read(sidecar, textfile.MaxSize)
+	if err != nil {
+		return "", err
+	}
+	listing, err := t.Listing(ctx)
+	if err != nil {
+		return "", err
+	}
+	built := map[string]bool{}
+	for _, p := range listing.Built() {
+		built[p.Path()] = true
+	}
+	parsed, _ := annot.ParseSidecar(sidecar, text) // the build reports its faults
+	for _, p := range parsed.Packages {
+		if !built[p.Path] {
+			return p.Path, nil
+		}
+	}
+	return "", nil
+}
+
+// leaveCampaign moves t to the directory of scenarios, so that its campaign keeps its settings and its binary.
+func (t *Target) leaveCampaign() { t.Dir = strings.TrimSuffix(t.Dir, scenarioSuffix) + scenarioSuffix }
