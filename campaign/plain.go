@@ -12,7 +12,9 @@ import (
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/lab"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -25,6 +27,13 @@ import (
 const (
 	plainRuns = 100
 	plainTime = 2 * time.Second
+)
+
+// A sleep takes no time in the copy, but may take hours in that build. These limits end the trials. A hang
+// gets its timeout in addition.
+const (
+	plainRunLimit = 3 * time.Second
+	plainLimit    = 10 * time.Second
 )
 
 // note returns the note for the input of a failure in testdata.
@@ -53,6 +62,9 @@ func (r *refiner) tryPlain(ctx context.Context, f *Failure) error {
 	if !r.worthPlainBuild(f) {
 		return nil
 	}
+	if depends, err := r.mayDependOnClock(ctx, f); depends || err != nil {
+		return err
+	}
 	binary := filepath.Join(r.Folder.Build(), "plain.test")
 	if !r.builtPlain {
 		if err := r.Target.BuildPlain(ctx, binary); ctx.Err() != nil {
@@ -63,6 +75,48 @@ func (r *refiner) tryPlain(ctx context.Context, f *Failure) error {
 		}
 		r.builtPlain = true
 	}
+	err := r.countPlain(ctx, binary, f)
+	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
+		r.Logf("plain go test takes too long with the failing input (does the code sleep?)")
+		return nil
+	}
+	return err
+}
+
+// mayDependOnClock reports whether a failing run uses the clock, and does not fail with every seed. Trials of
+// plain go test then prove nothing, because all of them happen at about the same time.
+func (r *refiner) mayDependOnClock(ctx context.Context, f *Failure) (bool, error) {
+	if !r.desc.Draws || f.Fault == wire.Hang { // each run of a hang would cost the timeout
+		return false, nil
+	}
+	own, err := r.runner.Run(ctx, f.Input, false)
+	mayHaveUsed := own.UsedClock || repro.Fatal(own.Fault) // a dead process does not tell
+	if err != nil || !mayHaveUsed {
+		return false, err
+	}
+	defer r.runner.Fresh()
+	began := time.Now()
+	j := judge.Judge{Harness: r.runner.harness(r.desc)}
+	for o, err := range j.Reseeded(ctx, f.Input, plainRuns) {
+		if err != nil || !o.FailsWith(f.Key) || time.Since(began) > plainLimit {
+			return true, err
+		}
+	}
+	return false, nil
+}
+
+// hangTime returns how long a run has to last in order to show a failure.
+func (r *refiner) hangTime(f *Failure) time.Duration {
+	if f.Fault == wire.Hang {
+		return r.Timeout
+	}
+	return 0
+}
+
+// countPlain makes the trials of tryPlain. It returns [context.DeadlineExceeded] if they take too long.
+func (r *refiner) countPlain(ctx context.Context, binary string, f *Failure) error {
+	ctx, cancel := context.WithTimeout(ctx, plainLimit+time.Duration(f.Runs)*r.hangTime(f))
+	defer cancel()
 	var rate lab.Rate
 	for began := time.Now(); rate.Runs < f.Runs || rate.Runs < plainRuns && time.Since(began) < plainTime; {
 		fails, err := r.failsPlain(ctx, binary, f)
@@ -80,10 +134,9 @@ func (r *refiner) tryPlain(ctx context.Context, f *Failure) error {
 // failsPlain reports whether one run of a plain test binary has a failure.
 func (r *refiner) failsPlain(ctx context.Context, binary string, f *Failure) (bool, error) {
 	test := r.Target.Name + "/" + f.Name
-	timeout := startFactor * r.Timeout
-	if f.Fault == wire.Hang {
-		timeout = r.Timeout
-	}
+	timeout := r.hangTime(f) // 0 is none
+	ctx, cancel := context.WithTimeout(ctx, timeout+plainRunLimit)
+	defer cancel()
 	var printed output
 	cmd := exec.CommandContext(ctx, binary, "-test.v", "-test.paniconexit0", "-test.run="+test, "-test.timeout="+timeout.String())
 	cmd.Dir = r.Target.Dir

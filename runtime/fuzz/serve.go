@@ -3,6 +3,7 @@ package fuzz
 import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/draw"
 	"github.com/ijongo/ijongo/runtime/internal/narrate"
 )
 
@@ -56,6 +57,7 @@ func (s *server) done(input []byte, o *wire.Outcome) {
 		s.link.send(&wire.Message{Covered: s.cover.covered(input, 0)})
 	}
 	o.Events, o.Hash, o.Timeline = ijon.Event(), s.feedback.hash(), s.timeline.Lines()
+	o.UsedClock = s.run.executor == nil && draw.UsedClock()
 	o.Played = s.run.outcome.Played
 	if s.run.request.Touch {
 		o.Touched = s.feedback.touched()

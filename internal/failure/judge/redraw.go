@@ -3,6 +3,7 @@ package judge
 import (
 	"bytes"
 	"context"
+	"iter"
 	"math/rand/v2"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -14,27 +15,7 @@ import (
 // An input that passes may still lead to its bug. An edit can give it other random numbers and map orders, and
 // one that was saved before its library was deterministic has never recorded them.
 func (j Judge) Redraw(ctx context.Context, input []byte, expected func(wire.Outcome) bool) (*wire.Outcome, error) {
-	const (
-		seedBytes  = 8 // at the start of the header
-		mostRuns   = 1000
-		mostEvents = 50_000
-	)
-	if !j.Draws || j.Header == 0 || j.Record == 0 {
-		return nil, nil
-	}
-	whole := append(bytes.Clone(input), make([]byte, max(0, j.Header-len(input)))...)
-	events := 1 + (len(whole)-j.Header)/j.Record
-	seeds := rand.NewChaCha8([32]byte{})
-	inputs := func(yield func([]byte) bool) {
-		for range min(mostRuns, mostEvents/events) {
-			other := bytes.Clone(whole)
-			seeds.Read(other[:min(seedBytes, j.Header)]) // it never fails
-			if !yield(other) {
-				return
-			}
-		}
-	}
-	for o, err := range j.Each(ctx, inputs, false) {
+	for o, err := range j.Reseeded(ctx, input, 1000) {
 		switch {
 		case err != nil:
 			return nil, err
@@ -45,4 +26,29 @@ func (j Judge) Redraw(ctx context.Context, input []byte, expected func(wire.Outc
 		}
 	}
 	return nil, nil
+}
+
+// Reseeded plays the events of a library's input with up to n other seeds. It makes no run if the library
+// draws nothing, or if its inputs have no seed.
+func (j Judge) Reseeded(ctx context.Context, input []byte, n int) iter.Seq2[wire.Outcome, error] {
+	const (
+		seedBytes  = 8 // at the start of the header
+		mostEvents = 50_000
+	)
+	if !j.Draws || j.Header == 0 || j.Record == 0 {
+		return func(func(wire.Outcome, error) bool) {}
+	}
+	whole := append(bytes.Clone(input), make([]byte, max(0, j.Header-len(input)))...)
+	events := 1 + (len(whole)-j.Header)/j.Record
+	seeds := rand.NewChaCha8([32]byte{})
+	inputs := func(yield func([]byte) bool) {
+		for range min(n, mostEvents/events) {
+			other := bytes.Clone(whole)
+			seeds.Read(other[:min(seedBytes, j.Header)]) // it never fails
+			if !yield(other) {
+				return
+			}
+		}
+	}
+	return j.Each(ctx, inputs, false)
 }

@@ -318,6 +318,8 @@ type Outcome struct {
 	Touched  *Touched `json:",omitempty"` // in answer to a Request that wants it
 	Skipped  bool     // t.Skip
 	Played   *Played  `json:",omitempty"` // of a simulated cluster; in a search, only what does not depend on the run
+
+	UsedClock bool `json:",omitempty"` // in answer to a Request: a library has used the clock that follows from its input
 }
 
 // FailsWith reports whether the run has failed, and with this key.

@@ -102,6 +102,13 @@ func ToReal(t time.Time) time.Time {
 	return time.Now().Add(t.Sub(clock.start.Add(clock.advance(0))))
 }
 
+// UsedClock reports whether the latest run has read the clock or has slept.
+func UsedClock() bool {
+	clock.mu.Lock()
+	defer clock.mu.Unlock()
+	return clock.elapsed > 0
+}
+
 // Advance lets the time of the run pass.
 func Advance(d time.Duration) {
 	clock.mu.Lock()
