@@ -28,7 +28,7 @@ type recorder struct {
 }
 
 // record returns a Go file that declares what the importable packages export, and the
-// types that this exposes. Functions have no bodies.
+// types that this exposes. Functions have no code.
 func record(pkgs []*types.Package) ([]byte, error) {
 	r := recorder{map[string]string{}, map[string]*types.Package{}, map[string]bool{}}
 	for _, p := range pkgs {
@@ -67,7 +67,7 @@ func (r *recorder) declare(obj types.Object) string {
 	case *types.Var:
 		decl = "var " + name + " " + r.typ(obj.Type())
 	case *types.Func:
-		decl = "func " + name + r.signature(obj)
+		decl = "func " + name + r.signature(obj) + body(obj)
 	case *types.TypeName:
 		decl = "type " + name + r.definition(obj)
 	}
@@ -93,6 +93,14 @@ func (r *recorder) signature(f *types.Func) string {
 	return strings.TrimPrefix(r.typ(f.Type()), "func")
 }
 
+// body returns an empty body for a generic function, which has to have one.
+func body(f *types.Func) string {
+	if s := f.Signature(); s.TypeParams().Len()+s.RecvTypeParams().Len() > 0 {
+		return " {}"
+	}
+	return ""
+}
+
 // definition returns what follows the name of a type, and its exported methods.
 func (r *recorder) definition(obj *types.TypeName) string {
 	if alias, ok := obj.Type().(*types.Alias); ok {
@@ -107,7 +115,7 @@ func (r *recorder) definition(obj *types.TypeName) string {
 	}
 	for m := range named.Methods() {
 		if m.Exported() {
-			text += fmt.Sprintf("\nfunc (%s) %s%s", r.typ(m.Signature().Recv().Type()), m.Name(), r.signature(m))
+			text += fmt.Sprintf("\nfunc (%s) %s%s", r.typ(m.Signature().Recv().Type()), m.Name(), r.signature(m)+body(m))
 		}
 	}
 	return text
