@@ -54,7 +54,11 @@ func scenarioOf(f *campaign.Failure) *scenario.Scenario {
 // inputFailure reports a failure that is known by its bytes.
 func (o *Search) inputFailure(d *doc.Document, f *campaign.Failure) {
 	d.Line("--- FAIL: %s: %s", o.Target.Name, f.Key)
-	d.Quote(inputMessage(f.Key, f.Text, o.Sources))
+	if o.Target.Package.Simulated { // a cluster's check has a name that reads as good news without "violated:"
+		d.Quote(f.Text)
+	} else {
+		d.Quote(inputMessage(f.Key, f.Text, o.Sources))
+	}
 	d.Gap()
 	d.Sources = o.Sources
 	what, file := "input", fileOf(f)
