@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/internal/base/worktime"
+	fuzzargs "github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/simulator/abi"
@@ -40,6 +41,8 @@ func (b *Binary) command(ctx context.Context, args, env []string, out *os.File) 
 	inherited := slices.DeleteFunc(goenv.From(ctx).List(), func(v string) bool {
 		return strings.HasPrefix(v, abi.EnvPrefix) && !strings.HasPrefix(v, abi.EnvC+"=")
 	})
+	// The tests are not instrumented, so they cannot judge every saved input. The command replays those itself.
+	inherited = append(inherited, fuzzargs.EnvSaved+"=skip")
 	// The race detector would sleep for a real second at exit. The user's options come last and win.
 	cmd.Env = append(append(inherited, env...), "PWD="+b.Dir, "GORACE=atexit_sleep_ms=0 "+os.Getenv("GORACE"))
 	cmd.Stdout, cmd.Stderr = out, out
