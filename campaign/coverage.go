@@ -74,7 +74,7 @@ func newCoverage(c Config, d *wire.Description) (*coverage, error) {
 		}
 	}
 	v.past = past{bins: make([]uint64, len(v.bins)), edges: make([]uint64, len(c.Edges)), stale: make([]bool, len(v.bins))}
-	code := cover.Code{Sum: c.Code, Began: time.Now().UTC()}
+	code := cover.Code{Sum: c.Code, Began: time.Now().UTC(), Tool: Version()}
 	if err := v.resume(code, c.Logf); err != nil {
 		return nil, err
 	}
@@ -107,7 +107,9 @@ func (v *coverage) resume(code cover.Code, logf func(string, ...any)) error {
 		return fmt.Errorf("%w (delete it; the search writes a new one)", err)
 	}
 	changed := before.Differs(code) || !same && (before.Sum == "" || code.Sum == "")
-	v.resumeCrosses(old.Crosses, changed || !same || v.folder.otherSettings)
+	// A new runtime changes the sum by itself. So after an upgrade the manifest decides whether the sweep goes on.
+	isUpgrade := before.Tool != code.Tool
+	v.resumeCrosses(old.Crosses, changed && !isUpgrade || !same || v.folder.otherSettings)
 	if changed {
 		for _, i := range old.ForgetViolations() {
 			logf("earlier code has violated %s %s; the coverage counts that only if it happens again", i.Kind, i.Title())

@@ -16,6 +16,9 @@ import (
 type Code struct {
 	Sum   string    // a hash of the source; "" if it is not known
 	Began time.Time // when the latest campaign in the directory did
+
+	// Tool is the version of ijongo, or "" if that was c14fc5ba or earlier. Sum covers its runtime too.
+	Tool string `json:",omitempty"`
 }
 
 // Differs reports whether both codes are known, and are not the same.
