@@ -115,7 +115,7 @@ func (f *Finder) Read(name string) ([]byte, error) {
 	switch {
 	case path != "":
 		return os.ReadFile(path)
-	case f.root == "" && !strings.Contains(name, "@"):
+	case f != nil && f.root == "" && !strings.Contains(name, "@"):
 		return nil, fmt.Errorf("the directory of the module of %s is not known: run the command in it", name)
 	}
 	return nil, fmt.Errorf("%s: %w", Public(name), os.ErrNotExist)
