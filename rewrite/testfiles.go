@@ -122,7 +122,7 @@ func (prog *program) declaring(p *pkg, name string) *pkg {
 }
 
 // planTestFiles plans the annotations of test files. A file without any leaves no trace in the manifest,
-// whose hash tells whether stored coverage is of the same program.
+// whose hash decides whether stored coverage is of the same program.
 func (prog *program) planTestFiles() (errs annot.Errors) {
 	for _, f := range filesOf(prog.annotatedTests()) {
 		placed, faults := annot.ParseFile(prog.Fset, f.ast, f.Src)
