@@ -25,6 +25,10 @@ type Layout struct {
 	// Scenarios is set by a harness that also plays the text of a scenario as its input.
 	Scenarios bool
 
+	// OfNodes is set by package nodes. Its harness is a library's, whose bytes and scenarios convert
+	// into each other.
+	OfNodes bool
+
 	// Unchecked is set by a cluster that has no clients and no checks.
 	Unchecked bool
 

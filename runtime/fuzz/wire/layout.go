@@ -14,12 +14,17 @@ type Layout struct {
 	Words  [][]byte    `json:",omitempty"` // constants of the code, and those of the user's dictionary
 
 	Scenarios bool `json:",omitempty"` // see ijon.Layout
+	OfNodes   bool `json:",omitempty"` // likewise
 	Unchecked bool `json:",omitempty"` // likewise
 }
 
 // IsCluster reports whether the target is a simulated cluster, as its harness has declared with
 // Scenarios. No other field implies that.
 func (l *Layout) IsCluster() bool { return l.Scenarios }
+
+// IsNodes reports whether the target is a harness of package nodes. That is a library and no cluster: the
+// search works on its bytes. It also plays a scenario of version 2, and converts between the two; see Request.Read.
+func (l *Layout) IsNodes() bool { return l.OfNodes }
 
 // Nodes is the number of nodes in a run, as one byte of its header says.
 type Nodes struct {

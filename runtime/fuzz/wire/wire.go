@@ -262,6 +262,10 @@ type Request struct {
 	Census bool `json:",omitempty"`
 
 	// Read asks a simulated cluster only for the scenario of the input, without a run.
+	//
+	// A harness of nodes answers with both forms, whichever the input has: Played.Scenario is the text, with
+	// the lines test, seed, set and without, and the steps. Outcome.Input is the bytes. A text with a mistake
+	// gives only Played.Refused. EnvSet overrides the settings of bytes, but never a line of a text.
 	Read bool `json:",omitempty"`
 
 	// Spans, with Trace, asks a simulated cluster for its faults and operations, and for all its records.
@@ -317,7 +321,7 @@ type Outcome struct {
 	Timeline []string `json:",omitempty"`
 	Touched  *Touched `json:",omitempty"` // in answer to a Request that wants it
 	Skipped  bool     // t.Skip
-	Played   *Played  `json:",omitempty"` // of a simulated cluster; in a search, only what does not depend on the run
+	Played   *Played  `json:",omitempty"` // of a simulated cluster or of nodes; in a search, only what does not depend on the run
 
 	UsedClock bool `json:",omitempty"` // in answer to a Request: a library has used the clock that follows from its input
 }
