@@ -66,10 +66,10 @@ stage_platforms() {
 	CGO_ENABLED=0 GOOS=linux GOARCH=arm64 go build -overlay="$overlay" ./runtime/... crypto/rand net/http os/signal
 }
 
-check_example() (
-	cd "examples/$1"
-	echo "examples/$1"
-	[ "$1" != mysql ] || GOFLAGS+=" -tags=gms_pure_go"
+check_module() (
+	cd "$1"
+	echo "$1"
+	[ "$1" != examples/mysql ] || GOFLAGS+=" -tags=gms_pure_go"
 	go vet ./...
 	go run "$staticcheck" ./...
 	# Not the fuzz functions: a search leaves what it has found in raft beside it,
@@ -86,7 +86,7 @@ stage_extra() {
 		exit 2
 	}
 	for name in $names; do
-		check_example "$name"
+		check_module "examples/$name"
 		if [ "$name" = etcd ]; then # its harness has to compile with both releases
 			go -C examples/etcd/v3.5 vet ./...
 		elif [ "$name" = mysql ]; then # the correct service passes, and a missing tag is named
@@ -100,8 +100,9 @@ stage_extra() {
 
 stage_examples() {
 	for name in "${small[@]}"; do
-		check_example "$name"
+		check_module "examples/$name"
 	done
+	check_module bench/raftsim
 	# Kubernetes' types are large, so they are neither optimized nor analyzed.
 	go -C examples/fleet/check test -vet=off -gcflags='k8s.io/...=-N -l'
 }

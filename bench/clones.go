@@ -84,9 +84,9 @@ func (c *clone) makeFar(ctx context.Context, dir, ijongo string) error {
 	return os.MkdirAll(home, 0o777)
 }
 
-// copy copies an example and what it refers to, but no earlier search. A sidecar of etcd is a link.
+// copy copies an example and the runtime, but no earlier search.
 func (c *clone) copy(example string) (err error) {
-	for _, dir := range []string{"runtime", "examples/etcd-raft", example} {
+	for _, dir := range []string{"runtime", example} {
 		to := filepath.Join(c.dir, dir)
 		err = errors.Join(err, os.RemoveAll(to), os.CopyFS(to, os.DirFS(dir)), os.RemoveAll(filepath.Join(to, ".ijongo")))
 	}

@@ -45,10 +45,10 @@ func TestRulesApply(t *testing.T) {
 	}
 }
 
-// TestEveryRuleHasAWitness, or says what the harness lacks. A test of the example
+// TestEveryRuleHasAWitness, or says what the harness lacks. A test of raftsim
 // checks that the witnesses pass on unmodified raft.
 func TestEveryRuleHasAWitness(t *testing.T) {
-	const dir = "../examples/etcd-raft/testdata/witness"
+	const dir = "raftsim/testdata/witness"
 	names := map[string]bool{}
 	for _, m := range ourRules(t) {
 		names[m.Name] = true

@@ -51,7 +51,7 @@ func soak(flags *flag.FlagSet) action {
 	every := flags.Duration("every", 4*time.Second, "mean time between two kills")
 	workers := flags.Int("workers", 2, "workers of the campaign")
 	seed := flags.Uint64("seed", 1, "of the kills")
-	pkg := flags.String("package", "./examples/etcd-raft", "package of the fuzz test")
+	pkg := flags.String("package", "./bench/raftsim", "package of the fuzz test")
 	return withCommand(func(ctx context.Context, dir, ijongo string) error {
 		s, end := newSoakTest(ijongo, *pkg, filepath.Join(dir, "campaign"), *workers, *seed, os.Stdout), time.Now().Add(*length)
 		enough := func(*soakTest) bool { return time.Now().After(end) }

@@ -15,7 +15,7 @@ import (
 const (
 	Module  = "go.etcd.io/raft/v3"
 	Version = "v3.7.0"
-	Example = "examples/etcd-raft" // its harness, from the root of ijongo
+	Example = "bench/raftsim" // its harness, from the root of ijongo
 )
 
 // ReadFile parses the rules in a file.

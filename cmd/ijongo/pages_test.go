@@ -19,7 +19,7 @@ import (
 func pages(t *testing.T) map[string]string {
 	t.Helper()
 	text := map[string]string{}
-	for _, pattern := range []string{"README.md", "docs/*.md", "docs/*/*.md", "bench/README.md", "examples/README.md", "examples/*/README.md"} {
+	for _, pattern := range []string{"README.md", "docs/*.md", "docs/*/*.md", "bench/README.md", "bench/raftsim/README.md", "examples/README.md", "examples/*/README.md"} {
 		files, err := filepath.Glob(filepath.Join("../..", pattern))
 		if err != nil || len(files) == 0 {
 			t.Fatalf("%s: %v, %v", pattern, files, err)
@@ -154,7 +154,7 @@ func TestExcerpts(t *testing.T) {
 	}{
 		{"docs/guides/libraries.md", "go", 4, []string{"small-raft/raft_test.go"}},
 		{"docs/guides/dependencies.md", "go", 7, []string{"dependencies/service_test.go", "dependencies/redis_test.go", "dependencies/s3_test.go", "dependencies/kafka_test.go", "mysql/harness_test.go"}},
-		{"docs/reference/failures.md", "text", 1, []string{"etcd-raft/story.txt"}},
+		{"docs/reference/failures.md", "text", 1, []string{"../bench/raftsim/story.txt"}},
 	} {
 		var source strings.Builder
 		for _, name := range c.examples {

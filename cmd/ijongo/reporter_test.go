@@ -35,7 +35,7 @@ func TestProgressThinsOut(t *testing.T) {
 }
 
 // TestLibraryFailureFitsScreen plays the README's first command on slow machines: the search takes up to 20
-// minutes, and shrinking ends after an hour with a long schedule. The script fuzz_etcd_raft runs the real command.
+// minutes, and shrinking ends after an hour with a long schedule. The script fuzz_raftsim runs the real command.
 func TestLibraryFailureFitsScreen(t *testing.T) {
 	const (
 		screen  = 35

@@ -1,4 +1,4 @@
-module github.com/ijongo/ijongo/examples/etcd-raft
+module github.com/ijongo/ijongo/bench/raftsim
 
 go 1.26.0
 
