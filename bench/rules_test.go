@@ -80,7 +80,7 @@ func TestWitnessesKill_Slow(t *testing.T) {
 		if m.Lacks != "" || !wanted.MatchString(m.Name) {
 			continue
 		}
-		_, example, err := m.Copy(t.Context(), "..", t.TempDir())
+		_, example, err := m.Copy(t.Context(), "..", mutant.Simulator, t.TempDir())
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -123,6 +123,10 @@ var Figures = []Figure{
 		Name: "raft-bugs", About: "bugs that are injected into etcd/raft",
 		Sets: []string{Injected}, Arms: againstSwarm, Limit: runner.Cost{Events: 3_000_000}, list: raftSubjects, tables: (*report).injected,
 	},
+	{
+		Name: "raft-harnesses", About: "injected bugs that the example of etcd/raft finds, beside the specialized simulator",
+		Sets: []string{Example, Simulator}, Arms: defaultAlone, Limit: seconds(10), list: harnessSubjects, tables: (*report).bugs,
+	},
 }
 
 // Subjects returns those that keep accepts, ready to be built. What needs a copy gets it below dir.

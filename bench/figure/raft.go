@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/bench/mutant"
 	"github.com/ijongo/ijongo/bench/runner"
@@ -29,14 +30,21 @@ func readMutants() (all []mutant.Mutant, err error) {
 // unmodifiedRaft is the name of the build without a fault.
 const unmodifiedRaft = "unmodified"
 
+// ofExample begins the name of a build whose harness is the example. All other builds have the simulator.
+const ofExample = "example-"
+
+// quiet makes the simulator pass the known violations of unmodified raft.
+const quiet = "RAFT_KNOWN=pass"
+
+// withBug returns a subject in which any failure is the bug.
+func withBug(name, build string, env ...string) runner.Subject {
+	anyFailure := []runner.Bug{{Name: name, Failure: "."}}
+	return runner.Subject{Name: name, Set: Injected, Build: runner.Build{Name: build}, Test: "FuzzRaft", Env: env, Bugs: anyFailure}
+}
+
 // raftSubjects returns etcd/raft as it is, with each of its two stale reads, and with each fault. The
 // name of a build is that of its fault, and copyRaft gives it a directory.
 func raftSubjects() ([]runner.Subject, error) {
-	withBug := func(name, build string, env ...string) runner.Subject {
-		anyFailure := []runner.Bug{{Name: name, Failure: "."}}
-		return runner.Subject{Name: name, Set: Injected, Build: runner.Build{Name: build}, Test: "FuzzRaft", Env: env, Bugs: anyFailure}
-	}
-	const quiet = "RAFT_KNOWN=pass" // the stale reads do not fail a run
 	list := []runner.Subject{
 		{Name: "etcd/raft", Set: Unmodified, Build: runner.Build{Name: unmodifiedRaft}, Test: "FuzzRaft", Env: []string{quiet}, Others: true, Bins: true, Maxima: true},
 		withBug("U1-stale-read-by-removed-leader", unmodifiedRaft),
@@ -47,6 +55,25 @@ func raftSubjects() ([]runner.Subject, error) {
 		s := withBug(m.Name, m.Name, quiet)
 		s.Changed, s.Control = mutant.Module+"@"+mutant.Version, &runner.Build{Name: unmodifiedRaft}
 		list = append(list, s)
+	}
+	return list, err
+}
+
+// harnessSubjects returns each fault of mutants.rules in the example and in the simulator.
+func harnessSubjects() (list []runner.Subject, err error) {
+	mutants, err := mutant.ReadFile(ruleFiles[0])
+	for _, m := range mutants {
+		example := withBug(m.Name, ofExample+m.Name)
+		example.Name += ", example"
+		example.Set = Example
+		example.Settings = []string{"stepdown=on"}
+		example.Control = &runner.Build{Name: ofExample + unmodifiedRaft}
+
+		simulator := withBug(m.Name, m.Name, quiet)
+		simulator.Name += ", simulator"
+		simulator.Set = Simulator
+		simulator.Control = &runner.Build{Name: unmodifiedRaft}
+		list = append(list, example, simulator)
 	}
 	return list, err
 }
@@ -80,6 +107,11 @@ func copyMutant(ctx context.Context, dir, name string) (example string, err erro
 	if err != nil {
 		return "", err
 	}
+	harness := mutant.Simulator
+	name, isExample := strings.CutPrefix(name, ofExample)
+	if isExample {
+		harness = mutant.Example
+	}
 	var m mutant.Mutant
 	if i := slices.IndexFunc(mutants, func(m mutant.Mutant) bool { return m.Name == name }); i >= 0 {
 		m = mutants[i]
@@ -87,7 +119,7 @@ func copyMutant(ctx context.Context, dir, name string) (example string, err erro
 	if err := os.RemoveAll(dir); err != nil {
 		return "", err
 	}
-	_, example, err = m.Copy(ctx, ".", dir)
+	_, example, err = m.Copy(ctx, ".", harness, dir)
 	return example, err
 }
 

@@ -39,6 +39,8 @@ const (
 	Edges      = "edges"
 	Released   = "released"   // versions with the bugs of systems.csv
 	Injected   = "injected"   // etcd/raft with a fault, or with one of its own stale reads
+	Simulator  = "simulator"  // etcd/raft with a fault, in its specialized simulator
+	Example    = "example"    // the same in the generic harness of nodes
 	Mutants    = "mutants"    // hashicorp/raft with a mutant that only faults show
 	Unmodified = "unmodified" // etcd/raft as it is
 	Unknown    = "unknown"    // the systems of the field trial, past their known failures

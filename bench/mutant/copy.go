@@ -15,7 +15,12 @@ import (
 const (
 	Module  = "go.etcd.io/raft/v3"
 	Version = "v3.7.0"
-	Example = "bench/raftsim" // its harness, from the root of ijongo
+)
+
+// The harnesses of Module, from the root of ijongo.
+const (
+	Simulator = "bench/raftsim"
+	Example   = "examples/etcd-raft"
 )
 
 // ReadFile parses the rules in a file.
@@ -28,9 +33,9 @@ func ReadFile(name string) ([]Mutant, error) {
 	return Parse(name, f)
 }
 
-// Copy copies the module with the fault, and the example that uses that copy, into dir. It returns their
+// Copy copies the module with the fault, and a harness that uses that copy, into dir. It returns their
 // directories. Root is that of ijongo. A mutant without edits is the unmodified module.
-func (m *Mutant) Copy(ctx context.Context, root, dir string) (raft, example string, err error) {
+func (m *Mutant) Copy(ctx context.Context, root, harness, dir string) (raft, example string, err error) {
 	if dir, err = filepath.Abs(dir); err != nil {
 		return "", "", err
 	}
@@ -41,7 +46,7 @@ func (m *Mutant) Copy(ctx context.Context, root, dir string) (raft, example stri
 	if err := m.Apply(raft); err != nil {
 		return "", "", err
 	}
-	return raft, example, copyExample(ctx, root, example, raft)
+	return raft, example, copyHarness(ctx, root, harness, example, raft)
 }
 
 // CopyModule copies a module out of the module cache, so that it can be
@@ -61,13 +66,13 @@ func CopyModule(ctx context.Context, version, to string) error {
 	return os.CopyFS(to, os.DirFS(module.Dir))
 }
 
-// copyExample copies the example without the results of earlier campaigns.
-func copyExample(ctx context.Context, root, to, raft string) error {
+// copyHarness copies a harness without the results of earlier campaigns.
+func copyHarness(ctx context.Context, root, harness, to, raft string) error {
 	root, err := filepath.Abs(root)
 	if err != nil {
 		return err
 	}
-	from := filepath.Join(root, Example)
+	from := filepath.Join(root, harness)
 	err = filepath.WalkDir(from, func(path string, d fs.DirEntry, err error) error {
 		if err != nil {
 			return err
@@ -76,7 +81,7 @@ func copyExample(ctx context.Context, root, to, raft string) error {
 		switch {
 		case err != nil:
 			return err
-		case name == ".ijongo" || name == filepath.Join("testdata", "fuzz"):
+		case name == ".ijongo" || name == filepath.Join("testdata", "fuzz") || name == filepath.Join("testdata", "scenarios"):
 			return filepath.SkipDir
 		case d.IsDir():
 			return os.MkdirAll(filepath.Join(to, name), 0o777)

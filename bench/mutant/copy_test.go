@@ -15,6 +15,7 @@ func TestExampleIsCopiedWithoutFinds(t *testing.T) {
 	for name, text := range map[string]string{
 		"go.mod": "module example.com/harness\n", "raft.ijon": "ijon 1\n", "testdata/raft/save.go": "package raft\n",
 		"testdata/fuzz/FuzzRaft/found": "go test fuzz v1\n", ".ijongo/FuzzRaft/stats.jsonl": "{}\n",
+		"testdata/scenarios/FuzzRaft/found.scenario": "ijongo scenario 2\n",
 	} {
 		path := filepath.Join(example, name)
 		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
@@ -24,14 +25,14 @@ func TestExampleIsCopiedWithoutFinds(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := copyExample(t.Context(), root, to, "/raft"); err != nil {
+	if err := copyHarness(t.Context(), root, Example, to, "/raft"); err != nil {
 		t.Fatal(err)
 	}
 	mod, err := os.ReadFile(filepath.Join(to, "go.mod"))
 	if err != nil || !strings.Contains(string(mod), "go.etcd.io/raft/v3 => /raft") || !strings.Contains(string(mod), root) {
 		t.Errorf("%v\n%s", err, mod)
 	}
-	for name, want := range map[string]bool{"raft.ijon": true, "testdata/raft/save.go": true, "testdata/fuzz": false, ".ijongo": false} {
+	for name, want := range map[string]bool{"raft.ijon": true, "testdata/raft/save.go": true, "testdata/fuzz": false, "testdata/scenarios": false, ".ijongo": false} {
 		if _, err := os.Stat(filepath.Join(to, name)); (err == nil) != want {
 			t.Errorf("%s: %v", name, err)
 		}
