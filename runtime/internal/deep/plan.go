@@ -1,0 +1,236 @@
+//go:build go1.26
+
+package deep
+
+import (
+	"reflect"
+	"strings"
+	"sync"
+	"time"
+	"unsafe"
+)
+
+// A plan describes the memory of a type.
+type plan struct {
+	typ    reflect.Type
+	size   uintptr
+	fields []field // with nested structs flattened
+	nested []field // the structs within the type, to which a cycle may lead back
+	name   uint64  // the hash of a struct's name, or 0
+
+	flat   bool // the type has no pointers and no mutexes
+	direct bool // an interface holds the value itself, and not its address
+	cyclic bool // a value may reach itself
+}
+
+// A field is a part of a type that is not a struct.
+type field struct {
+	kind     kind
+	shared   bool // what the field refers to is immutable
+	unhashed bool // the field is not content
+	offset   uintptr
+	size     uintptr
+	elem     *plan // of a pointer, array, slice or map
+	key      *plan // of a map
+	typ      reflect.Type
+	path     string // for example ".Snapshot.Data"
+}
+
+type kind uint8
+
+const (
+	unsignedKind kind = iota // also bool, and the bits of a float
+	signedKind
+	arrayKind
+	stringKind
+	timeKind
+	pointerKind
+	sliceKind
+	mapKind
+	anyKind       // an interface without methods
+	interfaceKind // an interface with methods
+	namedKind     // a pointer to a time zone or a type, whose content is its name
+	opaqueKind    // a channel, a function or an unsafe pointer
+)
+
+var plans sync.Map // from reflect.Type to *plan
+
+// planning makes sure that a type gets only one plan.
+var planning sync.Mutex
+
+func planOf(t reflect.Type) *plan {
+	if p, ok := plans.Load(t); ok {
+		return p.(*plan)
+	}
+	planning.Lock()
+	defer planning.Unlock()
+	made := planner{}
+	root := made.plan(t)
+	for _, p := range made {
+		p.cyclic = p.reaches(p, map[*plan]bool{})
+	}
+	for t, p := range made {
+		plans.Store(t, p)
+	}
+	return root
+}
+
+// A planner holds new plans until all of them are complete.
+type planner map[reflect.Type]*plan
+
+func (made planner) plan(t reflect.Type) *plan {
+	if p, ok := plans.Load(t); ok {
+		return p.(*plan)
+	}
+	if p := made[t]; p != nil {
+		return p
+	}
+	p := &plan{typ: t, size: t.Size(), flat: isFlat(t), direct: isDirect(t)}
+	if t.Kind() == reflect.Struct {
+		p.name = hashString(t.Name())
+	}
+	made[t] = p
+	made.add(p, t, field{})
+	return p
+}
+
+// add appends the fields of t to p. The argument f says where t is, and what it inherits from the structs around it.
+func (made planner) add(p *plan, t reflect.Type, f field) {
+	if t.Size() == 0 {
+		return
+	}
+	f.typ = t
+	f.size = t.Size()
+	f.shared = f.shared || isImmutable(t)
+	switch t.Kind() {
+	case reflect.Struct:
+		if t != reflect.TypeFor[time.Time]() {
+			made.addStruct(p, t, f)
+			return
+		}
+		f.kind = timeKind
+	case reflect.Complex128:
+		made.add(p, reflect.TypeFor[[2]float64](), f)
+		return
+	case reflect.Complex64:
+		made.add(p, reflect.TypeFor[[2]float32](), f)
+		return
+	case reflect.Int, reflect.Int8, reflect.Int16, reflect.Int32, reflect.Int64:
+		f.kind = signedKind
+	case reflect.String:
+		f.kind = stringKind
+	case reflect.Array:
+		f.kind = arrayKind
+		f.elem = made.plan(t.Elem())
+	case reflect.Slice:
+		f.kind = sliceKind
+		f.elem = made.plan(t.Elem())
+	case reflect.Map:
+		f.kind = mapKind
+		f.key = made.plan(t.Key())
+		f.elem = made.plan(t.Elem())
+	case reflect.Pointer:
+		switch {
+		case f.shared && f.unhashed:
+			f.kind = opaqueKind
+		case t == reflect.TypeFor[*time.Location](), t == reflect.TypeOf(t):
+			f.kind = namedKind
+			f.shared = true
+		default:
+			f.kind = pointerKind
+			f.elem = made.plan(t.Elem())
+		}
+	case reflect.Interface:
+		f.kind = interfaceKind
+		if t.NumMethod() == 0 {
+			f.kind = anyKind
+		}
+	case reflect.Chan, reflect.Func, reflect.UnsafePointer:
+		f.kind = opaqueKind
+	}
+	p.fields = append(p.fields, f)
+}
+
+func (made planner) addStruct(p *plan, t reflect.Type, f field) {
+	switch {
+	case isLock(t):
+		return // A copy is unlocked.
+	case is(t, "sync/atomic", "Pointer"):
+		made.add(p, t.Field(0).Type.Elem(), f) // The first field has type [0]*T.
+		return
+	case is(t, "google.golang.org/protobuf/internal/impl", "MessageState"):
+		f.shared = true
+		f.unhashed = true
+	case t != p.typ && !f.shared && !isFlat(t):
+		p.nested = append(p.nested, field{offset: f.offset, elem: made.plan(t)})
+	}
+	for member := range t.Fields() {
+		isCache := member.Name == "sizeCache" || member.Name == "XXX_sizecache" // of protobuf
+		inner := f
+		inner.offset += member.Offset
+		inner.path += "." + member.Name
+		inner.unhashed = f.unhashed || isCache
+		made.add(p, member.Type, inner)
+	}
+}
+
+// reaches reports whether a value of p may refer to a value of target.
+func (p *plan) reaches(target *plan, tried map[*plan]bool) bool {
+	if p == nil || tried[p] {
+		return false
+	}
+	tried[p] = true
+	for _, f := range p.fields {
+		mayBeTarget := f.kind == anyKind || f.kind == interfaceKind || f.elem == target || f.key == target
+		if mayBeTarget || f.elem.reaches(target, tried) || f.key.reaches(target, tried) {
+			return true
+		}
+	}
+	return false
+}
+
+// is reports whether t is the named type, with any type arguments.
+func is(t reflect.Type, pkg, name string) bool {
+	generic, _, _ := strings.Cut(t.Name(), "[")
+	return t.PkgPath() == pkg && generic == name
+}
+
+func isLock(t reflect.Type) bool {
+	return is(t, "sync", "Mutex") || is(t, "sync", "RWMutex")
+}
+
+// isImmutable reports whether nobody changes what a value of t refers to.
+// A message that merely has an Error method does not count, unless a field of type error holds it.
+func isImmutable(t reflect.Type) bool {
+	if t.Kind() == reflect.Pointer {
+		pkg := t.Elem().PkgPath()
+		return pkg == "errors" || pkg == "fmt" || pkg == "crypto/elliptic"
+	}
+	return t == reflect.TypeFor[error]() || is(t, "crypto/elliptic", "Curve") || is(t, "unique", "Handle")
+}
+
+// isFlat reports whether copying the bytes of t is enough.
+func isFlat(t reflect.Type) bool {
+	switch {
+	case t.Size() == 0:
+		return true
+	case t.Kind() == reflect.Array:
+		return isFlat(t.Elem())
+	case t.Kind() == reflect.Struct:
+		for member := range t.Fields() {
+			if !isFlat(member.Type) {
+				return false
+			}
+		}
+		return !isLock(t)
+	}
+	return t.Kind() <= reflect.Complex128
+}
+
+func isDirect(t reflect.Type) bool {
+	if t.Size() != unsafe.Sizeof(uintptr(0)) {
+		return false
+	}
+	zero := reflect.Zero(t).Interface()
+	return (*interfaceHeader)(unsafe.Pointer(&zero)).data == nil
+}
