@@ -17,8 +17,11 @@
 // or for an annotated state, and then injects a fault or calls an operation. The language is
 // described in docs/reference/scenarios.md in the repository.
 //
-// This package checks only the syntax. Package cluster checks the names against a harness and plays
-// the steps.
+// Version 2 is for a harness of package nodes. Its steps need no cue, and can act on single messages, as
+// "deliver a to b" does. It has no triggers.
+//
+// This package checks only the syntax. Packages cluster and nodes check the names against a harness and
+// play the steps.
 //
 // The package needs a toolchain of Go 1.26 or later, whatever your go.mod says, and no other module.
 package scenario

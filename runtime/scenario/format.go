@@ -14,7 +14,7 @@ import (
 // Format returns the text of the scenario, which Parse reads back.
 func (s *Scenario) Format() []byte {
 	var b bytes.Buffer
-	fmt.Fprintf(&b, "%s %d\n", magic, Version)
+	fmt.Fprintf(&b, "%s %d\n", magic, s.version())
 	b.WriteString(s.formatSettings(false))
 	if len(s.Steps) > 0 {
 		b.WriteByte('\n')
@@ -22,7 +22,7 @@ func (s *Scenario) Format() []byte {
 	for i := range s.Steps {
 		step := &s.Steps[i]
 		b.WriteString(step.String())
-		if step.Seed != DefaultSeed(i) {
+		if step.Seed != DefaultSeed(i) && !s.OfNodes {
 			fmt.Fprintf(&b, ", seed %d", step.Seed)
 		}
 		b.WriteByte('\n')
@@ -35,7 +35,7 @@ func (s *Scenario) Format() []byte {
 
 func (s *Scenario) formatSettings(results bool) (text string) {
 	for i := range settings {
-		if k := &settings[i]; k.result == results {
+		if k := &settings[i]; k.result == results && k.suits(s) {
 			for _, line := range k.lines(s) {
 				text += k.key + " " + line + "\n"
 			}
@@ -48,6 +48,8 @@ func (s *Scenario) formatSettings(results bool) (text string) {
 func (s Step) String() string {
 	cue := "at " + formatDuration(s.At)
 	switch {
+	case s.AtOnce:
+		return s.Action.String()
 	case s.When.Window():
 		cue = fmt.Sprintf("from %s to %s when %v", formatDuration(s.At), formatDuration(s.When.Until), s.When)
 	case s.When != nil:
@@ -134,6 +136,9 @@ func (a Action) String() string {
 		}
 		words = append(words, "on")
 	}
+	if a.Everything {
+		words = append(words, "everything from")
+	}
 	if !f.Bare {
 		words = append(words, a.Target.String())
 	}
@@ -156,7 +161,7 @@ func (a Action) String() string {
 	default:
 		words = append(words, f.Lasts, formatDuration(a.For))
 	}
-	return strings.Join(words, " ") + a.losing()
+	return strings.Join(words, " ") + a.losing() + a.Before.clause()
 }
 
 // losing returns the clause that says what a power cut loses, or "".

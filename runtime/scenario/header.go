@@ -16,6 +16,7 @@ type setting struct {
 	key     string
 	example string
 	result  bool                           // it is written after the steps
+	version int                            // the only version that has it, or 0
 	field   func(s *Scenario) any          // a *string, *[]string, *time.Duration, *Choices, or a value
 	check   func(text string) (err string) // of each string; may be nil
 }
@@ -39,17 +40,18 @@ var settings = []setting{
 	{key: "changed", example: "changed v1.2.0", field: func(s *Scenario) any { return &s.Build.Changed }},
 	{key: "known", example: `known "lease.*revoked"`, field: func(s *Scenario) any { return &s.Build.Known }, check: checkRegexp},
 	{key: "env", example: `env "KEY=value"`, field: func(s *Scenario) any { return &s.Build.Env }, check: checkVariable},
-	{key: "date", example: "date 2030-01-31", field: func(s *Scenario) any { return &s.Date }, check: checkDate},
+	{key: "date", version: Version, example: "date 2030-01-31", field: func(s *Scenario) any { return &s.Date }, check: checkDate},
 	{key: "seed", example: "seed 4711", field: func(s *Scenario) any { return (*decimal)(&s.Seed) }},
-	{key: "think", example: "think 8ms", field: func(s *Scenario) any { return &s.Think }},
-	{key: "clients", example: "clients near steps", field: func(s *Scenario) any { return phrase{&s.NearSteps, "near steps"} }},
-	{key: "routing", example: "routing sticky", field: func(s *Scenario) any { return toggle{&s.Sticky, "routing", "sticky"} }},
-	{key: "outages", example: "outages quiet", field: func(s *Scenario) any { return toggle{&s.QuietOutages, "outages", "quiet"} }},
-	{key: "until", example: "until 5s", field: func(s *Scenario) any { return &s.Until }},
-	{key: "timeout", example: "timeout 1m", field: func(s *Scenario) any { return &s.Timeout }},
-	{key: "watch", example: "watch all", field: func(s *Scenario) any { return toggle{&s.Watch, "watch", "all"} }},
-	{key: "views", example: "views rolling kill", field: func(s *Scenario) any { return (*changes)(&s.Views) }},
+	{key: "think", version: Version, example: "think 8ms", field: func(s *Scenario) any { return &s.Think }},
+	{key: "clients", version: Version, example: "clients near steps", field: func(s *Scenario) any { return phrase{&s.NearSteps, "near steps"} }},
+	{key: "routing", version: Version, example: "routing sticky", field: func(s *Scenario) any { return toggle{&s.Sticky, "routing", "sticky"} }},
+	{key: "outages", version: Version, example: "outages quiet", field: func(s *Scenario) any { return toggle{&s.QuietOutages, "outages", "quiet"} }},
+	{key: "until", version: Version, example: "until 5s", field: func(s *Scenario) any { return &s.Until }},
+	{key: "timeout", version: Version, example: "timeout 1m", field: func(s *Scenario) any { return &s.Timeout }},
+	{key: "watch", version: Version, example: "watch all", field: func(s *Scenario) any { return toggle{&s.Watch, "watch", "all"} }},
+	{key: "views", version: Version, example: "views rolling kill", field: func(s *Scenario) any { return (*changes)(&s.Views) }},
 	{key: "set", example: "set compression = s2", field: func(s *Scenario) any { return &s.Set }},
+	{key: "without", version: NodesVersion, example: "without c", field: func(s *Scenario) any { return absent{&s.Without} }},
 	{key: "expect", example: `expect "the members agree"`, result: true, field: func(s *Scenario) any { return &s.Expect }},
 	{key: "limit", example: "limit 10s", result: true, field: func(s *Scenario) any { return &s.Limit }},
 	{key: "cause", example: `cause "powercut"`, result: true, field: func(s *Scenario) any { return &s.Cause }},
@@ -57,6 +59,9 @@ var settings = []setting{
 	{key: "run", example: "run 5d41402abc4b2a76 go1.26.0 v0.1.0", result: true, field: func(s *Scenario) any { return recorded{s} }},
 	{key: "digest", example: "digest 9c1185a5c5e9fc54", result: true, field: func(s *Scenario) any { return digest{s} }},
 }
+
+// suits reports whether the version of a scenario has the setting.
+func (k *setting) suits(s *Scenario) bool { return k.version == 0 || k.version == s.version() }
 
 // repeats reports whether a scenario may have several lines of the setting.
 func (k *setting) repeats() bool {

@@ -82,11 +82,15 @@ func Parse(text []byte) (*Scenario, error) {
 }
 
 func (p *parser) statement() {
-	switch word := p.word(); {
+	word := p.word()
+	_, isVerb := lookUpVerb(word)
+	switch {
 	case !p.begun:
 		p.first()
-	case word == "at" || word == "after" || word == "when" || word == "from":
+	case word == "at" || word == "after" || word == "when" || word == "from", isVerb && p.s.OfNodes:
 		p.step()
+	case isVerb:
+		p.otherVersion(p.pos(), "a step without a cue", "begin it with at, after, when or from")
 	default:
 		p.setting()
 	}
@@ -97,9 +101,13 @@ func (p *parser) first() {
 	p.begun = true
 	p.expect("ijongo", example)
 	p.expect("scenario", example)
-	if at, v := p.pos(), p.number(10, example); v != Version {
-		p.fail(at, "scenario of version %d (this ijongo reads version %d: install a later one)", v, Version)
+	at := p.pos()
+	v := p.number(10, example)
+	if v != Version && v != NodesVersion {
+		p.fail(at, "scenario of version %d (this ijongo reads versions %d and %d: install a later one)", v, Version, NodesVersion)
 	}
+	p.s.OfNodes = v == NodesVersion
+	p.s.values = append(p.s.values, placedValue{at, "scenario", ""})
 }
 
 func (p *parser) setting() {
@@ -107,8 +115,14 @@ func (p *parser) setting() {
 	var keys []string
 	for i := range settings {
 		k := &settings[i]
-		if keys = append(keys, k.key); !p.take(k.key) {
+		if k.suits(p.s) {
+			keys = append(keys, k.key)
+		}
+		if !p.take(k.key) {
 			continue
+		}
+		if !k.suits(p.s) {
+			p.otherVersion(at, "the line "+k.key, "delete it")
 		}
 		if before := p.seen[k.key]; before != 0 && !k.repeats() {
 			p.fail(at, "a second %s (the first is in line %d: keep one)", k.key, before)
@@ -118,16 +132,32 @@ func (p *parser) setting() {
 		return
 	}
 	word := p.tokens[0].text
-	p.fail(at, "unknown word %q (%sa step begins with at, after, when or from; the settings are %s)",
-		shorten(word), spell.Hint(word, append(keys, "at", "after", "when", "from")), strings.Join(keys, ", "))
+	begins := []string{"at", "after", "when", "from"}
+	if p.s.OfNodes {
+		begins = append([]string{"at", "after"}, wordsOf(nodeVerbs)...)
+	}
+	p.fail(at, "unknown word %q (%sa step begins with %s; the settings are %s)",
+		shorten(word), spell.Hint(word, append(keys, begins...)), alternatives(begins), strings.Join(keys, ", "))
 }
 
 func (p *parser) step() {
 	s := Step{Pos: p.pos(), Seed: DefaultSeed(len(p.s.Steps))}
-	if len(p.s.Steps) == MaxSteps {
-		p.fail(s.Pos, "too many steps (write at most %d)", MaxSteps)
+	most := MaxSteps
+	read := p.clusterStep
+	if p.s.OfNodes {
+		most = MaxNodeSteps
+		read = p.nodeStep
 	}
-	p.cue(&s)
+	if len(p.s.Steps) == most {
+		p.fail(s.Pos, "too many steps (write at most %d)", most)
+	}
+	read(&s)
+	p.s.Steps = append(p.s.Steps, s)
+}
+
+// clusterStep reads a step of version 1.
+func (p *parser) clusterStep(s *Step) {
+	p.cue(s)
 	p.expect(":", "at 1s: kill a for 1s")
 	if s.When != nil && p.take("after") {
 		const example = "when elected: after 3ms, kill it"
@@ -144,16 +174,18 @@ func (p *parser) step() {
 	if s.Outage = more && p.take("outage"); s.Outage {
 		more = p.take(",")
 	}
+	if more && p.word() == "before" {
+		p.otherVersion(p.pos(), "before", "write a trigger, such as: when syscall fsync")
+	}
 	if more {
 		const example = "at 1s: kill a, seed 7"
 		p.expect("seed", example)
 		s.Seed = p.number(10, example)
 	}
-	if wrong := p.misfit(&s); wrong != "" {
+	if wrong := p.misfit(s); wrong != "" {
 		p.fail(at, "%s", wrong)
 	}
 	p.triggered = p.triggered || s.When != nil && !s.When.Window()
-	p.s.Steps = append(p.s.Steps, s)
 }
 
 const losingExample = "at 1s: powercut a for 1s, losing writes of 0001.wal"
@@ -206,6 +238,11 @@ func windowActions() string {
 			all = append(all, m.Verb+" it")
 		}
 	}
+	return alternatives(all)
+}
+
+// alternatives returns "a, b or c".
+func alternatives(all []string) string {
 	last := len(all) - 1
 	return strings.Join(all[:last], ", ") + " or " + all[last]
 }
@@ -251,15 +288,20 @@ func (p *parser) trigger() *Trigger {
 		}
 	}
 	if p.take(",") {
-		n, err := strconv.Atoi(strings.TrimRight(p.word(), "stndrh"))
-		if err != nil || n < 1 || n > 1e6 {
-			p.missing("a count from 1st to 1000000th", example)
-		}
-		p.take(p.word())
+		t.Nth = p.ordinal(example)
 		p.expect("time", example)
-		t.Nth = n
 	}
 	return t
+}
+
+// ordinal reads a count such as 2nd.
+func (p *parser) ordinal(example string) int {
+	n, err := strconv.Atoi(strings.TrimRight(p.word(), "stndrh"))
+	if err != nil || n < 1 || n > 1e6 {
+		p.missing("a count from 1st to 1000000th", example)
+	}
+	p.take(p.word())
+	return n
 }
 
 func (p *parser) state(example string) State {
@@ -286,6 +328,9 @@ func (p *parser) state(example string) State {
 }
 
 func (p *parser) target(example string) Target {
+	if p.s.OfNodes {
+		p.checkNodeTarget(example)
+	}
 	t := Target{Pos: p.pos(), Kind: targetWords[p.word()]}
 	switch {
 	case t.Kind != None:
@@ -314,6 +359,7 @@ func (p *parser) action(a *Action) {
 		}
 		p.expect("on", f.Example)
 	}
+	a.Everything = p.s.OfNodes && p.everything(a.Verb)
 	if !f.Bare {
 		a.Target = p.target(f.Example)
 	}
@@ -329,6 +375,8 @@ func (p *parser) action(a *Action) {
 	}
 	switch a.For = Open; {
 	case !p.take(f.Lasts):
+	case p.s.OfNodes && p.word() == "ever":
+		p.otherVersion(p.pos(), "for ever", "write, for example, the line: without a")
 	case f.Has(fault.Permanent) && p.take("ever"):
 		a.For = Ever
 	default:
@@ -337,20 +385,23 @@ func (p *parser) action(a *Action) {
 }
 
 func (p *parser) verb() Verb {
-	verbs := make([]string, len(fault.Moves))
-	for v := range fault.Moves {
-		m := &fault.Moves[v]
-		if verbs[v] = m.Verb; p.take(m.Verb) || p.take(m.Alias) {
-			return Verb(v)
-		}
+	verbs := verbsOf(p.s.OfNodes)
+	word := p.word()
+	v, known := lookUpVerb(word)
+	if known && slices.Contains(verbs, v) {
+		p.take(word)
+		return v
 	}
-	meant := spell.Nearest(p.word(), verbs)
-	for _, m := range fault.Moves {
-		if m.Verb == meant {
-			p.fail(p.pos(), "unknown action %q (did you mean %s? write, for example: %s)", shorten(p.word()), meant, m.Example)
-		}
+	words := wordsOf(verbs)
+	choices := "one of " + strings.Join(words, ", ")
+	switch meant, near := lookUpVerb(spell.Nearest(word, words)); {
+	case known:
+		p.otherVersion(p.pos(), word, "write "+choices)
+	case near:
+		p.fail(p.pos(), "unknown action %q (did you mean %v? write, for example: %s)", shorten(word), meant, meant.move().Example)
+	default:
+		p.missing(choices, Kill.move().Example)
 	}
-	p.missing("one of "+strings.Join(verbs, ", "), Kill.move().Example)
 	return Wait
 }
 

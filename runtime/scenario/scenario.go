@@ -11,21 +11,28 @@ import (
 	"time"
 )
 
-// Version is that of the format, in the first line of a file.
-const Version = 1
+// The versions of the format, in the first line of a file.
+const (
+	Version      = 1 // for a cluster
+	NodesVersion = 2 // for a harness of nodes
+)
 
 // Limits of a scenario.
 const (
-	MaxSteps    = 401
-	MaxDuration = 24 * time.Hour // of any one time in it
-	MaxSize     = 1 << 20        // of the text, in bytes
+	MaxSteps     = 401
+	MaxNodeSteps = 20000          // in version 2
+	MaxDuration  = 24 * time.Hour // of any one time in it
+	MaxSize      = 1 << 20        // of the text, in bytes
 )
 
 // DefaultTimeout is how long a step waits for its trigger, unless the scenario says otherwise.
 const DefaultTimeout = 30 * time.Second
 
-// A Scenario is all that a run of a cluster depends on, but for the code.
+// A Scenario is all that a run of a cluster or of nodes depends on, but for the code.
 type Scenario struct {
+	OfNodes bool   // it has version 2
+	Without Target // the nodes that stay away in the first phase of the recovery
+
 	Test     string   // the fuzz function
 	Machines []string // that the harness had when the scenario was recorded
 	Seed     uint64
@@ -68,6 +75,13 @@ type Scenario struct {
 	values []placedValue
 }
 
+func (s *Scenario) version() int {
+	if s.OfNodes {
+		return NodesVersion
+	}
+	return Version
+}
+
 // A placedValue is the text of a setting, and where the parser has found it.
 type placedValue struct {
 	Pos
@@ -75,7 +89,7 @@ type placedValue struct {
 }
 
 // PosOf returns where the setting with a key, such as "tags", has a value. It is zero if
-// no line has it.
+// no line has it. PosOf("scenario", "") is the position of the version.
 func (s *Scenario) PosOf(key, value string) Pos {
 	for _, v := range s.values {
 		if v.key == key && v.text == value {
@@ -107,6 +121,7 @@ type Step struct {
 	// Relative, At after the step before it.
 	At       time.Duration
 	Relative bool
+	AtOnce   bool // the step has no cue, which only version 2 allows; it is also Relative
 
 	When  *Trigger
 	Delay time.Duration // from the trigger to the action
@@ -167,6 +182,10 @@ type Action struct {
 	// Losing is what a PowerCut loses: "writes", "all", "names", "tail" or "head". With "" the seed decides.
 	// LosingOf limits the loss to the files of one name, in which digits do not count.
 	Losing, LosingOf string
+
+	// Only in version 2:
+	Everything bool // Deliver and Lose take all messages that wait, and not only the first of each link
+	Before     Call // for which a crash waits, while later steps go on
 }
 
 // Faults that have no duration.

@@ -169,7 +169,7 @@ func TestMistakes(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                  "1:1: empty scenario",
 		"seed 1":            `1:1: want "ijongo"`,
-		"ijongo scenario 2": "1:17: scenario of version 2",
+		"ijongo scenario 3": "1:17: scenario of version 3",
 	} {
 		if _, err := Parse([]byte(text)); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%q: got %v, want %s", text, err, want)

@@ -36,7 +36,43 @@ const (
 )
 
 // move returns the verb's row in the table of moves.
-func (v Verb) move() *fault.Move { return &fault.Moves[v] }
+func (v Verb) move() *fault.Move {
+	if v >= Deliver {
+		return &nodeMoves[v-Deliver]
+	}
+	return &fault.Moves[v]
+}
+
+// verbsOf returns the verbs of version 2, or else of version 1.
+func verbsOf(nodes bool) (all []Verb) {
+	if nodes {
+		return nodeVerbs
+	}
+	for v := range fault.Moves {
+		all = append(all, Verb(v))
+	}
+	return all
+}
+
+// wordsOf returns some verbs as they are written.
+func wordsOf(verbs []Verb) (words []string) {
+	for _, v := range verbs {
+		words = append(words, v.String())
+	}
+	return words
+}
+
+// lookUpVerb returns the verb of either version that a word stands for, and reports whether there is one.
+func lookUpVerb(word string) (Verb, bool) {
+	for _, nodes := range []bool{true, false} {
+		for _, v := range verbsOf(nodes) {
+			if m := v.move(); word == m.Verb || word != "" && word == m.Alias {
+				return v, true
+			}
+		}
+	}
+	return Wait, false
+}
 
 // String returns the verb as it is written.
 func (v Verb) String() string { return v.move().Verb }

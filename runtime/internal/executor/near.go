@@ -73,6 +73,9 @@ func (e *editor) load() error {
 		if err != nil {
 			return fmt.Errorf("%s:%w", file.Name(), err)
 		}
+		if s.OfNodes { // no edit of it would compile
+			continue
+		}
 		search.ForgetRun(s)
 		if e.Only || e.suits(s) && e.isOrdinary(s) {
 			e.scenarios = append(e.scenarios, namedScenario{s, file.Name()})

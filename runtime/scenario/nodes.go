@@ -1,0 +1,164 @@
+//go:build go1.26
+
+package scenario
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+)
+
+// This file has what version 2, for a harness of nodes, adds to the language and takes from it.
+
+// The verbs that only nodes have. They are not in the table of moves, from which the search of a cluster draws.
+const (
+	Deliver   Verb = 100 + iota // the first message of each link arrives
+	Lose                        // it is lost
+	Duplicate                   // it is sent once more
+	Reorder                     // later messages overtake it
+	Hold                        // messages wait while time passes
+	Release                     // Hold and Block end
+	Advance                     // the clock of the target runs for By, and the other clocks stand still
+	Resume                      // Pause ends
+)
+
+// nodeMoves has the syntax of the verbs from Deliver on.
+var nodeMoves = [...]fault.Move{
+	{Syntax: fault.Syntax{Verb: "deliver", Link: "to", Example: "deliver a to b"}},
+	{Syntax: fault.Syntax{Verb: "lose", Link: "to", Example: "lose a to b"}},
+	{Syntax: fault.Syntax{Verb: "duplicate", Link: "to", Example: "duplicate a to b"}},
+	{Syntax: fault.Syntax{Verb: "reorder", Link: "to", Example: "reorder a to b"}},
+	{Syntax: fault.Syntax{Verb: "hold", Link: "to", Lasts: "for", Example: "hold a to b for 1s"}},
+	{Syntax: fault.Syntax{Verb: "release", Link: "to", Example: "release a to b"}},
+	{Syntax: fault.Syntax{Verb: "advance", By: "by", Example: "advance a by 1s"}},
+	{Syntax: fault.Syntax{Verb: "resume", Example: "resume a"}},
+}
+
+// nodeVerbs are all verbs of version 2.
+var nodeVerbs = []Verb{
+	Wait, Deliver, Lose, Duplicate, Reorder, Hold, Block, Release, Partition, Heal, Advance, Pause, Resume, Kill, PowerCut, Start, Do,
+}
+
+// A Call is the Nth write, sync or send of a node after a step. The zero value is no call.
+type Call struct {
+	Name string // "write", "sync" or "send"
+	Nth  int    // from 1
+}
+
+var callNames = []string{"write", "sync", "send"}
+
+// otherVersion refuses a word that only the other kind of harness has.
+func (p *parser) otherVersion(at Pos, word, instead string) {
+	if p.s.OfNodes {
+		p.fail(at, "%s is only for clusters of servers, and version %d is for nodes (%s)", word, NodesVersion, instead)
+	} else {
+		p.fail(at, "%s is only for nodes (%s; the scenario of a harness of nodes begins with %s %d)", word, instead, magic, NodesVersion)
+	}
+}
+
+// nodeStep reads a step of version 2.
+func (p *parser) nodeStep(s *Step) {
+	const example = "after 1s: kill a for 1s"
+	switch p.word() {
+	case "when", "from":
+		p.otherVersion(s.Pos, "a trigger", "write, for example: "+example)
+	case "at", "after":
+		p.cue(s)
+		p.expect(":", example)
+	default:
+		s.AtOnce = true
+		s.Relative = true
+	}
+	p.action(&s.Action)
+	if s.Verb == Wait && p.atText() {
+		p.fail(p.pos(), "the time of a wait is in its cue (write, for example: after 2s: wait)")
+	}
+	hasOtherEnd := s.Other.Kind != None && s.Other.Kind != Peers
+	if s.Target.Kind == Peers && !hasOtherEnd {
+		p.fail(s.Target.Pos, "peers needs a node at the other end of a link (write a name, or for example: block peers to a)")
+	}
+	for p.take(",") {
+		p.crashClause(&s.Action)
+	}
+}
+
+// everything reads the words with which an action takes all messages that wait, and reports whether they are there.
+func (p *parser) everything(v Verb) bool {
+	const example = "deliver everything from a to b"
+	at := p.pos()
+	if !p.take("everything") {
+		return false
+	}
+	if v != Deliver && v != Lose {
+		p.fail(at, "only deliver and lose take everything (write, for example: %s)", v.move().Example)
+	}
+	p.expect("from", example)
+	return true
+}
+
+// checkNodeTarget refuses the next word unless it begins a target of version 2.
+func (p *parser) checkNodeTarget(example string) {
+	switch word := p.word(); {
+	case word == "it" || word == "peer" || word == "whoever":
+		p.otherVersion(p.pos(), "the target "+word, "write the name of a node")
+	case targetWords[word] == None && !p.atName():
+		p.missing("a node, peers or all", example)
+	}
+}
+
+// crashClause reads what follows a comma.
+func (p *parser) crashClause(a *Action) {
+	const example = "powercut a for 0s, losing tail, before 2nd send"
+	at := p.pos()
+	switch word := p.word(); {
+	case word == "seed" || word == "outage":
+		p.otherVersion(at, word+" in a step", "end the line before the comma")
+	case word == "losing" && a.Losing != "", word == "before" && a.Before.Nth != 0:
+		p.fail(at, "a second %s (keep one)", word)
+	case p.take("losing"):
+		if a.Verb != PowerCut {
+			p.fail(at, "only a power cut can say what it loses (write, for example: %s)", example)
+		}
+		a.Losing = "tail"
+		p.expect(a.Losing, example)
+	case p.take("before"):
+		if !a.Verb.move().Has(fault.Crashes) {
+			p.fail(at, "only kill and powercut can wait for a call (write, for example: %s)", example)
+		}
+		a.Before = p.call(example)
+	default:
+		p.missing("losing or before", example+"; names have no commas between them")
+	}
+}
+
+// call reads "2nd send", or "send" for the first.
+func (p *parser) call(example string) Call {
+	c := Call{Nth: 1}
+	if strings.ContainsAny(p.word(), "0123456789") {
+		c.Nth = p.ordinal(example)
+	}
+	c.Name = p.word()
+	if !slices.Contains(callNames, c.Name) {
+		p.missing("one of "+strings.Join(callNames, ", "), example)
+	}
+	p.take(c.Name)
+	return c
+}
+
+// clause returns the text that follows the action of a crash, or "".
+func (c Call) clause() string {
+	if c.Nth == 0 {
+		return ""
+	}
+	return ", before " + ordinal(c.Nth) + " " + c.Name
+}
+
+// absent is the line "without".
+type absent struct{ *Target }
+
+func (a absent) read(l *line, example string) {
+	a.Pos = l.pos()
+	a.Kind = Named
+	(*names)(&a.Names).read(l, example)
+}

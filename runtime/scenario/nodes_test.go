@@ -1,0 +1,65 @@
+//go:build go1.26
+
+package scenario
+
+import (
+	"os"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestVersion2(t *testing.T) {
+	text, err := os.ReadFile("testdata/version2.scenario")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := mustParse(t, string(text))
+	if got := string(s.Format()); got != string(text) {
+		t.Errorf("formatted as\n%s", got)
+	}
+	for _, v := range nodeVerbs {
+		if !slices.ContainsFunc(s.Steps, func(step Step) bool { return step.Verb == v }) {
+			t.Errorf("the fixture lacks %v", v)
+		}
+	}
+	want := Action{Verb: PowerCut, Target: Target{Pos: Pos{25, 10}, Kind: Named, Names: []string{"a"}}, Losing: "tail", Before: Call{"send", 2}}
+	if got := s.Steps[18]; !got.AtOnce || !reflect.DeepEqual(got.Action, want) {
+		t.Errorf("got %#v", got)
+	}
+}
+
+func TestMistakesOfVersions(t *testing.T) {
+	for text, want := range map[string]string{
+		"1\nat 1s: deliver a to b":              "2:8: deliver is only for nodes",
+		"1\ndeliver a to b":                     "2:1: a step without a cue is only for nodes",
+		"1\nwithout a":                          "2:1: the line without is only for nodes",
+		"1\nat 1s: kill a, before send":         "2:16: before is only for nodes",
+		"2\nwipe a":                             "2:1: wipe is only for clusters of servers, and version 2 is for nodes (write one of wait, deliver,",
+		"2\nwhen elected: kill it":              "2:1: a trigger is only for clusters",
+		"2\nthink 1ms":                          "2:1: the line think is only for clusters",
+		"2\nkill it":                            "2:6: the target it is only for clusters",
+		"2\nkill a for ever":                    "2:12: for ever is only for clusters",
+		"2\nkill a, seed 3":                     "2:9: seed in a step is only for clusters",
+		"2\nkill":                               "2:5: want a node, peers or all",
+		"2\nkill a, b":                          `2:9: want losing or before, found "b"`,
+		"2\nkill peers":                         "2:6: peers needs a node at the other end",
+		"2\nblock peers to peers":               "2:7: peers needs a node at the other end",
+		"2\ndelivr a to b":                      `2:1: unknown word "delivr" (did you mean deliver? `,
+		"2\nafter 1s: delivr a to b":            `2:11: unknown action "delivr" (did you mean deliver? `,
+		"2\nwait 2s":                            "2:6: the time of a wait is in its cue (write, for example: after 2s: wait)",
+		"2\nreorder everything from a to b":     "2:9: only deliver and lose take everything",
+		"2\nkill a, losing tail":                "2:9: only a power cut",
+		"2\npowercut a, losing names":           `2:20: want "tail"`,
+		"2\npause a, before send":               "2:10: only kill and powercut",
+		"2\nkill a, before 0th send":            "2:16: want a count",
+		"2\nkill a, before 2nd read":            "2:20: want one of write, sync, send",
+		"2\nkill a, before send, before sync":   "2:22: a second before",
+		"2\n" + strings.Repeat("heal\n", 20001): "20002:1: too many steps",
+	} {
+		if _, err := Parse([]byte("ijongo scenario " + text)); err == nil || !strings.HasPrefix(err.Error(), want) {
+			t.Errorf("%.50q:\n got %v\nwant %s", text, err, want)
+		}
+	}
+}
