@@ -4,7 +4,8 @@ package workload
 
 import (
 	"fmt"
-	"strings"
+
+	"github.com/ijongo/ijongo/runtime/internal/consistency"
 )
 
 // Convergence checks that after the faults all machines come to the same state, as a gossip
@@ -70,34 +71,11 @@ func (s Convergence) compare(l *ledger, c *client, machines []string) (answers [
 		}
 		if answers = append(answers, o); o.result != answers[0].result {
 			first := answers[0]
-			a, b := firstDifference(first.result, o.result)
+			a, b := consistency.FirstDifference(first.result, o.result)
 			summary := fmt.Sprintf("%s has %q where %s has %q", first.machine, a, at.machine, b)
 			return o, l.aboutStates(conflictOf(summary, first, o), first, o)
 		}
 		return o, nil
 	})
 	return answers, err
-}
-
-// firstDifference returns the lines in which two texts first differ, or parts of them.
-func firstDifference(a, b string) (string, string) {
-	const context = 60
-	if strings.HasPrefix(a, b+"\n") && len(a) > len(b)+1 {
-		a, b = a[len(b)+1:], ""
-	} else if strings.HasPrefix(b, a+"\n") && len(b) > len(a)+1 {
-		a, b = "", b[len(a)+1:]
-	}
-	at := 0
-	for at < len(a) && at < len(b) && a[at] == b[at] {
-		at++
-	}
-	from := max(strings.LastIndexByte(a[:at], '\n')+1, at-context)
-	excerpt := func(text string) string {
-		text = text[from:min(len(text), from+2*context)]
-		if end := strings.IndexByte(text, '\n'); end >= 0 {
-			text = text[:end+1]
-		}
-		return text
-	}
-	return excerpt(a), excerpt(b)
 }

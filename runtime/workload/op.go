@@ -6,13 +6,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 	"syscall"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/consistency"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 )
@@ -34,7 +34,7 @@ type op struct {
 }
 
 // never is the acknowledgment of an operation that is running or has failed.
-const never = math.MaxInt64
+const never = consistency.Never
 
 func (o *op) ok() bool       { return o.ack != never }
 func (o *op) rejected() bool { return errors.Is(o.err, ErrRejected) }

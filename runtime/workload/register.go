@@ -185,25 +185,22 @@ func (r *register) readAll() error {
 // check takes time n log n, and needs no budget.
 func (r *register) check() error {
 	for _, k := range r.keys {
-		history := k.history.effective()
-		if witness := history.unlinearizable(); witness != nil && !r.accepts(history) {
-			r.violated(checkLinear, r.contradiction(k, witness))
+		history := k.history.checkable()
+		effective := history.Effective()
+		if witness := effective.Unlinearizable(); witness != nil && !r.accepts(k.history.among(effective)) {
+			r.violated(checkLinear, r.contradiction(k, k.history.among(history.WithSources(witness))))
 		}
 	}
 	return nil
 }
 
-// contradiction lists some accesses with the writes that they have read, also rejected ones.
+// contradiction lists the accesses for which no order exists.
 func (r *register) contradiction(k *key, witness accesses) error {
 	var ops []*op
-	writes := k.history.writes()
-	for _, a := range witness {
-		witness = witness.with(writes[a.old])
-	}
 	for _, a := range witness {
 		ops = append(ops, a.op)
 	}
-	return r.about(conflictOf("no order explains these operations on "+k.name, ops...), writes, witness)
+	return r.about(conflictOf("no order explains these operations on "+k.name, ops...), k.history.writes(), witness)
 }
 
 // stepCost is what a step of a Checker takes from the budget. It keeps each state that it reaches.

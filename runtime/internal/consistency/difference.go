@@ -1,0 +1,28 @@
+//go:build go1.26
+
+package consistency
+
+import "strings"
+
+// FirstDifference returns the lines in which two texts first differ, or parts of them.
+func FirstDifference(a, b string) (string, string) {
+	const context = 60
+	if strings.HasPrefix(a, b+"\n") && len(a) > len(b)+1 {
+		a, b = a[len(b)+1:], ""
+	} else if strings.HasPrefix(b, a+"\n") && len(b) > len(a)+1 {
+		a, b = "", b[len(a)+1:]
+	}
+	at := 0
+	for at < len(a) && at < len(b) && a[at] == b[at] {
+		at++
+	}
+	from := max(strings.LastIndexByte(a[:at], '\n')+1, at-context)
+	excerpt := func(text string) string {
+		text = text[from:min(len(text), from+2*context)]
+		if end := strings.IndexByte(text, '\n'); end >= 0 {
+			text = text[:end+1]
+		}
+		return text
+	}
+	return excerpt(a), excerpt(b)
+}
