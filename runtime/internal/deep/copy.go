@@ -12,14 +12,9 @@ import (
 // A Copier makes deep copies. The zero value is ready for use, by one goroutine at a time.
 type Copier struct {
 	copies visits[unsafe.Pointer] // of the objects that may lie on a cycle
-	chunk  []uint64               // small objects without pointers are cut from it
-	used   int                    // words of chunk
+	heap   heap
+	latest *plan // of the latest argument of Copy, which saves most lookups
 }
-
-const (
-	chunkWords = 512
-	smallWords = 32 // the largest object in a chunk
-)
 
 // Copy returns a copy of v that shares no mutable memory with v. Unexported fields are copied too.
 // Nil stays nil, empty stays empty, and a cycle stays a cycle. A slice loses its spare capacity, a mutex is unlocked,
@@ -27,9 +22,15 @@ const (
 //
 // Copy fails if v reaches a channel, a function or an unsafe pointer that is not nil.
 func (c *Copier) Copy(v any) (any, error) {
+	if v == nil {
+		return nil, nil
+	}
+	if t := reflect.TypeOf(v); c.latest == nil || c.latest.typ != t {
+		c.latest = planOf(t)
+	}
 	var copied any
 	c.copies.reset()
-	if err := c.copyInterface(anyKind, unsafe.Pointer(&copied), unsafe.Pointer(&v)); err != nil {
+	if err := c.copyInterface(c.latest, unsafe.Pointer(&copied), unsafe.Pointer(&v)); err != nil {
 		return nil, err.in("(" + reflect.TypeOf(v).String() + ")")
 	}
 	return copied, nil
@@ -37,8 +38,14 @@ func (c *Copier) Copy(v any) (any, error) {
 
 // copyValue copies a value of p from src to dst, which is zero.
 func (c *Copier) copyValue(p *plan, dst, src unsafe.Pointer) *copyError {
-	for i := range p.fields {
-		f := &p.fields[i]
+	for _, offset := range p.toWords {
+		if word := pointed(unsafe.Add(src, offset)); word != nil {
+			copied := c.heap.newWord()
+			*copied = *(*uint64)(word)
+			*(**uint64)(unsafe.Add(dst, offset)) = copied
+		}
+	}
+	for _, f := range p.others {
 		to := unsafe.Add(dst, f.offset)
 		from := unsafe.Add(src, f.offset)
 		var err *copyError
@@ -61,7 +68,7 @@ func (c *Copier) copyValue(p *plan, dst, src unsafe.Pointer) *copyError {
 			if f.shared {
 				*(*interfaceHeader)(to) = *(*interfaceHeader)(from)
 			} else {
-				err = c.copyInterface(f.kind, to, from)
+				err = c.copyInterface(dynamic(f.kind, from), to, from)
 			}
 		default:
 			target := pointed(from)
@@ -86,9 +93,12 @@ func (c *Copier) copyValue(p *plan, dst, src unsafe.Pointer) *copyError {
 }
 
 func copyBytes(dst, src unsafe.Pointer, size uintptr) {
-	if size == 8 {
+	switch size {
+	case 4:
+		*(*[4]byte)(dst) = *(*[4]byte)(src)
+	case 8:
 		*(*[8]byte)(dst) = *(*[8]byte)(src)
-	} else {
+	default:
 		copy(bytesAt(dst, size), bytesAt(src, size))
 	}
 }
@@ -109,24 +119,16 @@ func (c *Copier) copyElements(p *plan, dst, src unsafe.Pointer, n int) *copyErro
 // copyObject returns the address of a copy of o, to which the pointer or slice f refers.
 func (c *Copier) copyObject(f *field, o object) (unsafe.Pointer, *copyError) {
 	p := o.elem
-	if p.flat || o.n == 0 {
-		return c.copyFlat(o.at, uintptr(o.n)*p.size), nil
-	}
 	if p.cyclic {
 		if copied, ok := c.copies.get(o); ok {
 			return copied, nil
 		}
 	}
-	var copied unsafe.Pointer
-	if o.n == 1 {
-		copied = reflect.New(p.typ).UnsafePointer()
-	} else {
-		copied = reflect.MakeSlice(f.typ, o.n, o.n).UnsafePointer()
-	}
+	copied := c.heap.newArray(p, o.n)
 	if p.cyclic {
 		c.copies.add(o, copied)
 	}
-	if f.kind == sliceKind {
+	if f.kind == sliceKind || p.flat {
 		return copied, c.copyElements(p, copied, o.at, o.n)
 	}
 	// The elements of a list.List, for example, point to a field of the list.
@@ -138,32 +140,8 @@ func (c *Copier) copyObject(f *field, o object) (unsafe.Pointer, *copyError) {
 	return copied, c.copyValue(p, copied, o.at)
 }
 
-// empty is the address of every copy of size zero.
-var empty [0]uint64
-
-// copyFlat returns the address of a copy of memory without pointers.
-func (c *Copier) copyFlat(src unsafe.Pointer, size uintptr) unsafe.Pointer {
-	words := int((size + 7) / 8)
-	var copied unsafe.Pointer
-	switch {
-	case words == 0:
-		return unsafe.Pointer(&empty)
-	case words > smallWords:
-		copied = unsafe.Pointer(&make([]uint64, words)[0])
-	default:
-		if c.used+words > len(c.chunk) {
-			c.chunk = make([]uint64, chunkWords)
-			c.used = 0
-		}
-		copied = unsafe.Pointer(&c.chunk[c.used])
-		c.used += words
-	}
-	copyBytes(copied, src, size)
-	return copied
-}
-
-func (c *Copier) copyInterface(k kind, dst, src unsafe.Pointer) *copyError {
-	p := dynamic(k, src)
+// copyInterface copies an interface that holds a value of p, or nothing if p is nil.
+func (c *Copier) copyInterface(p *plan, dst, src unsafe.Pointer) *copyError {
 	if p == nil {
 		return nil
 	}
@@ -173,7 +151,7 @@ func (c *Copier) copyInterface(k kind, dst, src unsafe.Pointer) *copyError {
 		return nil // Nobody can change a value in an interface.
 	}
 	if !p.direct {
-		copied.data = reflect.New(p.typ).UnsafePointer()
+		copied.data = c.heap.newArray(p, 1)
 	}
 	return c.copyValue(p, p.within(dst), p.within(src))
 }

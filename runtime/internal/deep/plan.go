@@ -13,10 +13,16 @@ import (
 // A plan describes the memory of a type.
 type plan struct {
 	typ    reflect.Type
+	slice  reflect.Type // of a slice of typ
+	number int          // plans are numbered from 0
 	size   uintptr
 	fields []field // with nested structs flattened
 	nested []field // the structs within the type, to which a cycle may lead back
 	name   uint64  // the hash of a struct's name, or 0
+
+	// For copying, the fields are divided into two groups.
+	toWords []uintptr // the offsets of pointers to 64-bit numbers, which are most of a protobuf message
+	others  []*field
 
 	flat   bool // the type has no pointers and no mutexes
 	direct bool // an interface holds the value itself, and not its address
@@ -55,8 +61,10 @@ const (
 
 var plans sync.Map // from reflect.Type to *plan
 
-// planning makes sure that a type gets only one plan.
-var planning sync.Mutex
+var (
+	planning  sync.Mutex // held while plans are made, so that a type gets only one
+	planCount int
+)
 
 func planOf(t reflect.Type) *plan {
 	if p, ok := plans.Load(t); ok {
@@ -85,12 +93,21 @@ func (made planner) plan(t reflect.Type) *plan {
 	if p := made[t]; p != nil {
 		return p
 	}
-	p := &plan{typ: t, size: t.Size(), flat: isFlat(t), direct: isDirect(t)}
+	p := &plan{typ: t, slice: reflect.SliceOf(t), number: planCount, size: t.Size(), flat: isFlat(t), direct: isDirect(t)}
 	if t.Kind() == reflect.Struct {
 		p.name = hashString(t.Name())
 	}
+	planCount++
 	made[t] = p
 	made.add(p, t, field{})
+	for i := range p.fields {
+		f := &p.fields[i]
+		if f.kind == pointerKind && !f.shared && isWord(f.elem.typ) {
+			p.toWords = append(p.toWords, f.offset)
+		} else {
+			p.others = append(p.others, f)
+		}
+	}
 	return p
 }
 
@@ -194,6 +211,8 @@ func is(t reflect.Type, pkg, name string) bool {
 	generic, _, _ := strings.Cut(t.Name(), "[")
 	return t.PkgPath() == pkg && generic == name
 }
+
+func isWord(t reflect.Type) bool { return t.Size() == 8 && t.Kind() <= reflect.Float64 }
 
 func isLock(t reflect.Type) bool {
 	return is(t, "sync", "Mutex") || is(t, "sync", "RWMutex")

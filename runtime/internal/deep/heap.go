@@ -1,0 +1,91 @@
+//go:build go1.26
+
+package deep
+
+import (
+	"reflect"
+	"unsafe"
+)
+
+// A heap cuts small objects from chunks, because a message of protobuf has a pointer for each of its numbers.
+// No memory is used twice: the garbage collector frees a chunk when all of its objects are dead.
+type heap struct {
+	words  chunk   // for objects without pointers
+	typed  []chunk // by plan.number
+	chunks int     // how many have been made
+}
+
+// A chunk is an array of which the first bytes are free.
+type chunk struct {
+	array unsafe.Pointer
+	free  uintptr
+}
+
+const (
+	chunkSize = 4096 - 8 // Go's allocator may add a word
+	smallSize = 512      // of the largest object in a chunk
+
+	// A dead object in a live chunk keeps other chunks alive, and so on.
+	// To end such chains, a heap gives up its unfinished chunks whenever it has made so many.
+	chunksInGeneration = 256
+)
+
+func (c *chunk) cut(size uintptr) unsafe.Pointer {
+	c.free -= size
+	return unsafe.Add(c.array, c.free)
+}
+
+// empty is the address of every object of size zero.
+var empty [0]uint64
+
+// newFlat returns memory for an object without pointers.
+func (h *heap) newFlat(size uintptr) unsafe.Pointer {
+	words := (size + 7) / 8
+	switch {
+	case size == 0:
+		return unsafe.Pointer(&empty)
+	case size > smallSize:
+		return unsafe.Pointer(&make([]uint64, words)[0])
+	case size > h.words.free:
+		h.addWords()
+	}
+	return h.words.cut(8 * words)
+}
+
+// newWord is newFlat(8), but short enough to be inlined.
+func (h *heap) newWord() *uint64 {
+	if h.words.free == 0 {
+		h.addWords()
+	}
+	return (*uint64)(h.words.cut(8))
+}
+
+func (h *heap) addWords() {
+	h.words = chunk{unsafe.Pointer(new([chunkSize / 8]uint64)), chunkSize}
+}
+
+// newArray returns n zero values of p.
+func (h *heap) newArray(p *plan, n int) unsafe.Pointer {
+	size := uintptr(n) * p.size
+	switch {
+	case p.flat || n == 0:
+		return h.newFlat(size)
+	case size > smallSize:
+		return reflect.MakeSlice(p.slice, n, n).UnsafePointer()
+	case p.number >= len(h.typed) || size > h.typed[p.number].free:
+		h.addChunk(p)
+	}
+	return h.typed[p.number].cut(size)
+}
+
+func (h *heap) addChunk(p *plan) {
+	for p.number >= len(h.typed) {
+		h.typed = append(h.typed, chunk{})
+	}
+	h.chunks++
+	if h.chunks%chunksInGeneration == 0 {
+		clear(h.typed)
+	}
+	n := int(chunkSize / p.size)
+	h.typed[p.number] = chunk{reflect.MakeSlice(p.slice, n, n).UnsafePointer(), uintptr(n) * p.size}
+}
