@@ -79,6 +79,12 @@
 // of goroutines (_std/runtime/sim_group.go) with a kernel of its own (_std/internal/syscall/run.go).
 // All have one clock and one scheduler.
 //
+// # Nodes
+//
+// A process without a seed can host the nodes of a library (_std/runtime/sim_node.go). Each node is a group
+// with a clock of its own, and only their goroutines take turns. System calls, the collector and all
+// other goroutines stay real. Package runtime/internal/goroutines drives them.
+//
 // # Requests
 //
 // The harness of a cluster can give a goroutine a request, which is a number, and the simulator

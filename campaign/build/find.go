@@ -32,6 +32,8 @@ type Package struct {
 	imports []string // of its tests, outside the standard library and ijongo
 	main    bool     // in a main module
 	rapid   bool     // its tests import pgregory.net/rapid
+
+	goroutines bool // its tests have nodes with goroutines, which need the simulator's scheduler
 }
 
 // Find loads the package that arg names: an import path or a folder, which may be in
@@ -109,6 +111,7 @@ func (p *Package) Scan() error {
 			}
 		}
 	}
+	p.goroutines = hasGoroutines(files)
 	p.findPrograms(fset, files[:len(p.TestGoFiles)])
 	p.findPrograms(fset, files[len(p.TestGoFiles):])
 	return nil

@@ -22,11 +22,14 @@ import (
 // that use them share one compilation of each dependency. Logf may be nil.
 func (p *Package) Compiler(ctx context.Context, logf func(string, ...any)) (context.Context, rewrite.Compiler, error) {
 	ctx, c := p.context(ctx), rewrite.Compiler{ImportsOnly: true}
-	if !p.Simulated {
+	if !p.needsOverlay() {
 		return ctx, c, nil
 	}
 	c.Progress = logf // servers and the simulated standard library take minutes, unlike a library
 	overlay, env, err := simulator.Prepare(ctx, p.Dir)
+	if err != nil && !p.Simulated {
+		err = fmt.Errorf("nodes with Goroutines need the simulator: %w", err)
+	}
 	c.Flags = []string{"-overlay=" + overlay}
 	// Without -trimpath the directory of the copy is in the key of the build cache. The standard
 	// library has to be compiled for the overlay in any case, so the flag costs nothing.

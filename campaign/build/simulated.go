@@ -14,10 +14,13 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
+// needsOverlay reports whether the package is built with the simulator's standard library.
+func (p *Package) needsOverlay() bool { return p.Simulated || p.goroutines }
+
 // context returns the context for go commands about the package. They build a simulated one
 // with cgo only if it has C, unless the user has set CGO_ENABLED or the race detector needs it.
 func (p *Package) context(ctx context.Context) context.Context {
-	if !p.Simulated {
+	if !p.needsOverlay() {
 		return ctx
 	}
 	return source.ChooseCgo(ctx, p.Dir, p.patterns()).Context(ctx)
@@ -46,6 +49,24 @@ func (p *Package) findPrograms(fset *token.FileSet, files []*ast.File) {
 }
 
 func isHarness(file *ast.File) bool { return imports(file, module.Runtime+"/cluster") }
+
+// hasGoroutines reports whether test files use package nodes, and assign to the field Goroutines.
+func hasGoroutines(files []*ast.File) bool {
+	usesNodes := func(file *ast.File) bool { return imports(file, module.Runtime+"/nodes") }
+	return slices.ContainsFunc(files, usesNodes) && slices.ContainsFunc(files, setsGoroutines)
+}
+
+func setsGoroutines(file *ast.File) bool {
+	for s := range gocode.Nodes[*ast.AssignStmt](file) {
+		isOff := len(s.Rhs) == 1 && types.ExprString(s.Rhs[0]) == "false"
+		for _, x := range s.Lhs {
+			if field, ok := x.(*ast.SelectorExpr); ok && field.Sel.Name == "Goroutines" && !isOff {
+				return true
+			}
+		}
+	}
+	return false
+}
 
 // programOf returns the path in a call of Program or Upgrade, or "".
 func programOf(call *ast.CallExpr, info *types.Info) string {

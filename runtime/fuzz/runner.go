@@ -3,7 +3,6 @@ package fuzz
 import (
 	"errors"
 	"fmt"
-	"runtime/debug"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -162,13 +161,15 @@ func (r *runner) leave() {
 		return
 	}
 	value := recover()
-	r.exit.site = userSite()
-	if value == nil {
-		return // Goexit
+	if value == nil { // Goexit
+		r.exit.site = userSite(run.Callers())
+		return
 	}
+	p := run.PanicOf(value)
+	r.exit.site = userSite(p.Callers)
 	r.exit.panicked = true
-	r.exit.value = describePanic(value)
-	r.exit.stack = debug.Stack()
+	r.exit.value = describePanic(p.Value)
+	r.exit.stack = p.Stack
 }
 
 // settle closes the run: its T, if it needed one of its own, is finished.

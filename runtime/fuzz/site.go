@@ -22,12 +22,9 @@ var ours = []string{
 	"pgregory.net/rapid.", "github.com/stretchr/testify/",
 }
 
-// userSite is the innermost frame of the stack that belongs to the user. It
-// is called by a deferred function, while the frames that panicked or called
-// Goexit are still there.
-func userSite() string {
-	var pcs [128]uintptr
-	frames := runtime.CallersFrames(pcs[:runtime.Callers(2, pcs[:])])
+// userSite is the innermost frame of a stack that belongs to the user.
+func userSite(callers []uintptr) string {
+	frames := runtime.CallersFrames(callers)
 	for {
 		frame, more := frames.Next()
 		if frame.Function != "" && !isOurs(&frame) {

@@ -13,12 +13,15 @@ func (p *Place) Now() time.Time {
 	if !p.inRun() {
 		return time.Now()
 	}
+	if draw.Scheduled() {
+		return time.Now().UTC()
+	}
 	return p.stream.Now()
 }
 
 // Since replaces time.Since.
 func (p *Place) Since(t time.Time) time.Duration {
-	if !draw.On() {
+	if !draw.KeepsTime() {
 		return time.Since(t)
 	}
 	return p.stream.Now().Sub(p.fromReal(t))
@@ -26,7 +29,7 @@ func (p *Place) Since(t time.Time) time.Duration {
 
 // Until replaces time.Until.
 func (p *Place) Until(t time.Time) time.Duration {
-	if !draw.On() {
+	if !draw.KeepsTime() {
 		return time.Until(t)
 	}
 	return p.fromReal(t).Sub(p.stream.Now())
@@ -55,7 +58,7 @@ func (i instant) Before(u time.Time) bool       { return time.Time.Before(i.onOn
 func (i instant) Compare(u time.Time) int       { return time.Time.Compare(i.onOneClock(u)) }
 
 func (i instant) onOneClock(u time.Time) (time.Time, time.Time) {
-	if !draw.On() || draw.IsOwn(i.t) == draw.IsOwn(u) {
+	if !draw.KeepsTime() || draw.IsOwn(i.t) == draw.IsOwn(u) {
 		return i.t, u
 	}
 	return i.place.fromReal(i.t), i.place.fromReal(u)
@@ -69,7 +72,7 @@ func (*Place) Timer(d time.Duration) time.Duration {
 
 // Deadline returns the real time for a timer that is to fire at t.
 func (*Place) Deadline(t time.Time) time.Time {
-	if draw.On() {
+	if draw.KeepsTime() {
 		t = draw.ToReal(t)
 		draw.Timer(time.Until(t))
 	}

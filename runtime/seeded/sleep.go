@@ -17,7 +17,7 @@ const longestWait = time.Second
 // Sleep replaces time.Sleep. For the harness it advances the clock, and takes only as much real time as other
 // goroutines and timers need. Any other goroutine really sleeps, or a loop in the background would spin.
 func (p *Place) Sleep(d time.Duration) {
-	if !draw.On() || !isHarness() {
+	if !draw.KeepsTime() || !isHarness() {
 		time.Sleep(p.Timer(d))
 		return
 	}

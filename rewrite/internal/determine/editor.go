@@ -1,6 +1,7 @@
 package determine
 
 import (
+	"cmp"
 	"go/ast"
 	"go/token"
 	"go/types"
@@ -134,5 +135,5 @@ func (e *editor) sharedPlace() string {
 // mark notes that the visited node is not deterministic.
 func (e *editor) mark(n ast.Node, h Hazard) {
 	e.Causes = append(e.Causes, Cause{e.At(n.Pos()), e.function, h})
-	e.Mark(e.File, n, e.parents)
+	e.markWith(cmp.Or(h.method, "Ran"), e.File, n, e.parents)
 }

@@ -19,6 +19,8 @@ type Hazard struct {
 
 	// Doubtful hazards are mostly harmless. They are named only if runs are seen to differ.
 	Doubtful bool
+
+	method string // of the runtime's Cause, if the hazard does not apply to nodes with goroutines
 }
 
 func (h Hazard) named(code string) Hazard {
@@ -42,9 +44,10 @@ var (
 
 // The hazards of code that cannot be edited.
 var (
-	goroutine  = Hazard{What: "%", Kind: "thread", Remedy: "wait for each goroutine before anything else runs" + useCluster}
-	choice     = Hazard{What: "select, if several cases are ready", Kind: "thread", Remedy: "let only one be ready" + useCluster}
-	timer      = Hazard{What: "%, which uses real time", Kind: "clock", Remedy: "let an event fire the timer" + useCluster}
+	goroutine  = Hazard{What: "%", Kind: "thread", Remedy: "wait for each goroutine before anything else runs" + useCluster, method: "Starts"}
+	finalizer  = Hazard{What: "%", Kind: "thread", Remedy: goroutine.Remedy, method: "Selects"}
+	choice     = Hazard{What: "select, if several cases are ready", Kind: "thread", Remedy: "let only one be ready" + useCluster, method: "Selects"}
+	timer      = Hazard{What: "%, which uses real time", Kind: "clock", Remedy: "let an event fire the timer" + useCluster, method: "Starts"}
 	realOrder  = Hazard{What: "%", Kind: "order", Remedy: "sort the keys" + useCluster}
 	entropy    = Hazard{What: "%", Kind: "random", Remedy: "let the harness supply the value" + useCluster}
 	ownSource  = Hazard{What: "%, if its generator outlives a run", Kind: "random", Remedy: "make or seed it in every run", Doubtful: true}
@@ -55,7 +58,8 @@ var (
 // hazards has the functions of other packages that stay as they are and are not deterministic.
 var hazards = byFunction(map[Hazard]string{
 	goroutine: `(*sync.WaitGroup).Go (*golang.org/x/sync/errgroup.Group).Go (*golang.org/x/sync/errgroup.Group).TryGo
-		context.AfterFunc runtime.SetFinalizer runtime.AddCleanup`,
+		context.AfterFunc`,
+	finalizer: `runtime.SetFinalizer runtime.AddCleanup`,
 	timer: `time.After time.AfterFunc time.NewTimer time.NewTicker time.Tick (*time.Timer).Reset (*time.Ticker).Reset
 		context.WithTimeout context.WithTimeoutCause context.WithDeadline context.WithDeadlineCause`,
 	realOrder: `(*reflect.MapIter).Reset`,

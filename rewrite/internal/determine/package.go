@@ -102,12 +102,15 @@ func (p *Package) place(pos token.Pos, function, kind string) string {
 
 // Mark makes the runtime report the position of a node when the statement around it runs. Parents are the
 // nodes around it, from the outermost on. The text that it adds compiles with any version of Go.
-func (p *Package) Mark(f File, n ast.Node, parents []ast.Node) {
+func (p *Package) Mark(f File, n ast.Node, parents []ast.Node) { p.markWith("Ran", f, n, parents) }
+
+// markWith is like Mark, with another method of the runtime's Cause.
+func (p *Package) markWith(method string, f File, n ast.Node, parents []ast.Node) {
 	cause := p.declareNext(fmt.Sprintf("var NAME = ijongo_runtime.Cause{Pos: %q}", p.At(n.Pos())))
 	for _, parent := range slices.Backward(parents) {
 		stmt, ok := n.(ast.Stmt)
 		if ok && !isClause(stmt) && slices.Contains(annot.Statements(parent), stmt) {
-			f.InsertFirst(f.Tok.Offset(stmt.Pos()), cause+".Ran(); ")
+			f.InsertFirst(f.Tok.Offset(stmt.Pos()), cause+"."+method+"(); ")
 			return
 		}
 		n = parent

@@ -23,11 +23,16 @@ type runClock struct {
 	timerDue  time.Time // the real time at which the run's first timer fires; zero without a timer
 }
 
-func (c *runClock) reset(seed uint64) {
+// StartOf returns the time at which the run with a seed begins.
+func StartOf(seed uint64) time.Time {
 	const year = 365 * 24 * time.Hour
+	return firstYear.Add(time.Duration(hashing.Mix(seed) % uint64(year)))
+}
+
+func (c *runClock) reset(seed uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.start = firstYear.Add(time.Duration(hashing.Mix(seed) % uint64(year)))
+	c.start = StartOf(seed)
 	c.elapsed = 0
 	c.realStart = time.Now()
 	c.timerDue = time.Time{}
@@ -125,7 +130,7 @@ func TimerWithin(d time.Duration) bool {
 
 // Timer notes that a real timer fires after d.
 func Timer(d time.Duration) {
-	if !On() {
+	if !KeepsTime() {
 		return
 	}
 	due := time.Now().Add(d)

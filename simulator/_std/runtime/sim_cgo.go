@@ -82,7 +82,7 @@ func simOwnArenas() {
 // simSimulatesC reports whether a call of a C function is simulated. One is the runtime's
 // own, at the start of each program that could call C.
 func simSimulatesC(fn unsafe.Pointer) bool {
-	if getg().sim == 0 || fn == _cgo_notify_runtime_init_done {
+	if !simMember() || fn == _cgo_notify_runtime_init_done {
 		return false
 	}
 	c := &simC

@@ -35,6 +35,9 @@ func simNano() int64 {
 	if getg().sim == 0 {
 		return nanotime()
 	}
+	if simHost.on {
+		return simNodeOf(getg()).now
+	}
 	simClock.now += simLook
 	simTires()
 	return simClock.now
@@ -52,6 +55,13 @@ func simWall() (sec int64, nsec int32, mono int64) {
 		mono = simClock.now
 	default:
 		return time_now()
+	}
+	if simHost.on { // a node's times have no monotonic reading, which would count from the start of the process
+		if gp.sim == 0 {
+			gp = gp.m.curg
+		}
+		now := simNodeOf(gp).now
+		return now / 1e9, int32(now % 1e9), 0
 	}
 	wall := simClock.epoch + mono - simClock.begin + gp.simOwn().skew
 	return wall / 1e9, int32(wall % 1e9), mono
@@ -82,6 +92,9 @@ func simSkew(ns int64) { getg().simOwn().skew = ns }
 // simTimers returns the timers that belong to the clock of the calling
 // goroutine: if it is a member, those of the simulation.
 func simTimers(local *timers) *timers {
+	if gp := getg(); simHosted(gp) {
+		return &simNodeOf(gp).timers
+	}
 	if getg().sim != 0 {
 		return &simClock.timers
 	}

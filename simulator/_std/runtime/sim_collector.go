@@ -174,7 +174,7 @@ func simCollectsHere(t gcTrigger) bool {
 // simUserGC is GC, called by a member.
 func simUserGC() bool {
 	if !sim.on || getg().sim == 0 {
-		return false
+		return simHosted(getg()) // a node would yield until the collector is done, more or less often
 	}
 	for n := simGC.cycles; simGC.cycles == n; {
 		simGC.asked = true

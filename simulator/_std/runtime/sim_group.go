@@ -186,6 +186,9 @@ func simBury(gp *g) {
 	gp.waiting, gp.activeStackChans = nil, false
 	gp.selectDone.Store(0)
 	gp.sim, gp.simGroup = 0, nil
+	if simHost.on {
+		simDropStack(gp)
+	}
 	gp.sched.lr = 0
 	gostartcall(&gp.sched, unsafe.Pointer(abi.FuncPCABIInternal(goexit1)), nil)
 	if waits {

@@ -2,11 +2,11 @@ package runtime
 
 import "unsafe"
 
-// simMember reports whether the calling goroutine is in the simulation.
+// simMember reports whether the system calls of the calling goroutine are simulated.
 //
 //go:linkname simMember
 //go:nosplit
-func simMember() bool { return getg().sim != 0 }
+func simMember() bool { return getg().sim != 0 && !simHost.on }
 
 // simPin makes an argument of a system call one that stays right when the
 // stack moves: one that points there becomes its distance from the top.

@@ -144,6 +144,23 @@ func simCheap() uint32 {
 	return cheaprand()
 }
 
+// simCacheRand decides when the cache of a type assertion grows. In a host that depends on earlier runs.
+func simCacheRand() uint32 {
+	if simHost.on {
+		return cheaprand()
+	}
+	return simCheap()
+}
+
+// simMapsRand is what the maps of a member draw from. A node has one number for a whole step, because
+// it uses more maps when it fills a cache or writes a timeline.
+func simMapsRand() uint64 {
+	if simHost.on {
+		return getg().simStep.random(sim.seed)
+	}
+	return simNext(&simStreams.maps)
+}
+
 // simBytes is crypto/rand. It reports false where the numbers are real.
 //
 //go:linkname simBytes crypto/internal/sysrand.simBytes

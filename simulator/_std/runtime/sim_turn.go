@@ -29,6 +29,9 @@ var simTurn struct {
 //go:yeswritebarrierrec
 func simPick(pp *p) *g {
 	if !sim.on {
+		if simFree() {
+			simHostedTurn(pp)
+		}
 		return nil
 	}
 	t := &simTurn
@@ -176,13 +179,16 @@ func simChoose() *g {
 
 // simGiveUp ends the turn of gp, which blocks, yields or ends.
 func simGiveUp(gp *g) {
-	if gp.sim != 0 && simTurn.holder.ptr() == gp {
+	if gp.sim != 0 && simTurn.holder.ptr() == gp && !simWaitsForHost(gp) {
 		simTurn.holder = 0
 	}
 }
 
 // simGosched is runtime.Gosched: who calls it wants the others to run first.
 func simGosched(gp *g) {
+	if simHosted(gp) {
+		simHostedGosched(gp)
+	}
 	if simRank.on && gp.sim != 0 {
 		simRankLower(gp)
 	}
@@ -191,7 +197,7 @@ func simGosched(gp *g) {
 
 // simYields ends the turn of gp, which stays runnable.
 func simYields(gp *g) {
-	if gp.sim != 0 && simTurn.holder.ptr() == gp {
+	if gp.sim != 0 && simTurn.holder.ptr() == gp && !simHost.on {
 		simTurn.holder = 0
 		simTurn.yielded.set(gp)
 	}
@@ -199,13 +205,13 @@ func simYields(gp *g) {
 
 // simHandsOver gives the turn to gp, which goes on in place of the holder.
 func simHandsOver(gp *g) {
-	if gp.sim != 0 && sim.on {
+	if gp.sim != 0 && (sim.on || simHost.on) {
 		simTurn.holder.set(gp)
 	}
 }
 
 // simFree reports whether nobody has the turn, so that simPick has to choose.
-func simFree() bool { return sim.on && simTurn.holder == 0 }
+func simFree() bool { return (sim.on || simHost.waiter != 0) && simTurn.holder == 0 }
 
 // A simWaiter is a goroutine that waits for the turn, or until some time.
 type simWaiter struct {

@@ -1,0 +1,8 @@
+// Package goroutines runs the goroutines and timers of a library's nodes, so that a seed decides all that they do.
+//
+// The scheduler is the simulator's (simulator/_std/runtime/sim_node.go), so the program has to be built with the
+// simulator's overlay. The rest of the process is not simulated: the engine keeps real time, files and pipes.
+//
+// One goroutine runs at a time, until it ends, calls runtime.Gosched, or blocks at a channel, a lock or a timer. It
+// is never preempted by another goroutine of a node, so the code that nodes call needs no locks.
+package goroutines

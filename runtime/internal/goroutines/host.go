@@ -1,0 +1,28 @@
+//go:build go1.26
+
+package goroutines
+
+import "unsafe"
+
+// host has the functions that the overlay adds to package runtime. It is zero without the overlay.
+// Times are nanoseconds since 1970.
+//
+//go:linkname host
+var host struct {
+	beginRun func(seed uint64)
+	endRun   func()
+
+	// newNode returns a group without goroutines, whose choices follow from the seed and the name. A goroutine
+	// that does not recover from a panic calls panics, which must not return.
+	newNode func(name uint32, panics func(value any)) unsafe.Pointer
+
+	// event sets the node's clock, and starts f unless it is nil. It reports whether all goroutines have
+	// blocked within a number of turns.
+	event func(node unsafe.Pointer, now int64, f func(), turns int) bool
+
+	nextTimer func(node unsafe.Pointer) int64 // 0 if there is none
+	endNode   func(node unsafe.Pointer)
+}
+
+// Available reports whether the program was built with the simulator's overlay.
+func Available() bool { return host.event != nil }

@@ -1,0 +1,102 @@
+//go:build go1.26
+
+package goroutines
+
+import (
+	"fmt"
+	"time"
+	"unsafe"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/draw"
+	"github.com/ijongo/ijongo/runtime/internal/hashing"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+)
+
+// maxTurns is how often the goroutines of a node may take turns in one event.
+const maxTurns = 1_000_000
+
+// A Scheduler runs nodes, if they are [Available]. A process makes one run at a time. If a goroutine of a node
+// panics, the node is killed, and the method that waits for it panics with a [run.Panic].
+type Scheduler struct {
+	nodes    [draw.Nodes]node
+	epoch    time.Time // when the run begins
+	panicked *run.Panic
+}
+
+type node struct {
+	group  unsafe.Pointer // nil before the first goroutine, and after Kill
+	starts uint64
+	now    time.Duration
+}
+
+// Run hosts a whole run, and then kills all nodes.
+func (s *Scheduler) Run(seed uint64, play func()) {
+	*s = Scheduler{epoch: draw.StartOf(seed)}
+	host.beginRun(seed)
+	defer func() {
+		for id := range s.nodes {
+			s.Kill(id)
+		}
+		host.endRun()
+	}()
+	play()
+}
+
+// Go runs f as a goroutine of a node, and returns when all goroutines are blocked.
+func (s *Scheduler) Go(id int, f func()) {
+	if n := &s.nodes[id]; n.group == nil {
+		n.starts++
+		n.group = host.newNode(uint32(hashing.Fold(hashing.Mix(n.starts), uint64(id))), func(value any) {
+			s.panicked = run.PanicOf(value)
+			s.Kill(id)
+		})
+	}
+	s.event(id, f)
+}
+
+// SetClock lets the clock of a node jump, fires the timers that are due, and returns when all goroutines are blocked.
+func (s *Scheduler) SetClock(id int, now time.Duration) {
+	s.nodes[id].now = now
+	if when, ok := s.NextTimer(id); ok && when <= now {
+		s.event(id, nil)
+	}
+}
+
+func (s *Scheduler) event(id int, f func()) {
+	n := &s.nodes[id]
+	draw.SetScheduled(true)
+	blocked := host.event(n.group, s.origin(id)+int64(n.now), f, maxTurns)
+	draw.SetScheduled(false)
+	if s.panicked != nil {
+		panic(s.panicked)
+	}
+	if !blocked {
+		const check = "goroutines block"
+		ijon.Violated(check)
+		panic(&ijon.Violation{Oracle: check, Detail: fmt.Sprintf("a node is still busy after %d turns of its goroutines, in which no time passes", maxTurns)})
+	}
+}
+
+// origin returns the time at which the clock of a node begins. It differs by a nanosecond from node to node,
+// because libraries seed the jitter of their timeouts with the time.
+func (s *Scheduler) origin(id int) int64 { return s.epoch.UnixNano() + int64(id) }
+
+// NextTimer returns when the next timer of a node fires, by the node's clock.
+func (s *Scheduler) NextTimer(id int) (time.Duration, bool) {
+	group := s.nodes[id].group
+	if group == nil {
+		return 0, false
+	}
+	when := host.nextTimer(group)
+	return time.Duration(when - s.origin(id)), when != 0
+}
+
+// Kill ends the goroutines and timers of a node, and runs none of their deferred calls. If one of these
+// goroutines calls it, it does not return.
+func (s *Scheduler) Kill(id int) {
+	if group := s.nodes[id].group; group != nil {
+		s.nodes[id].group = nil
+		host.endNode(group)
+	}
+}
