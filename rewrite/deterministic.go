@@ -99,9 +99,10 @@ func (prog *program) anyPlaysEvents(files []string) bool {
 	return wire.HasWith(prog.Main.Runtime, wire.Determinism) && slices.ContainsFunc(files, filePlaysEvents)
 }
 
-// filePlaysEvents reports whether a file imports package sim, by either of its paths, or declares events itself.
+// filePlaysEvents reports whether a file imports package nodes or sim, or declares events itself.
 func filePlaysEvents(name string) bool {
-	return mentions(name, module.Runtime+`/sim"`) || mentions(name, path.Dir(module.Runtime)+`/sim"`) || mentions(name, module.Runtime+`"`, ".Schedule(")
+	importsSim := mentions(name, module.Runtime+`/sim"`) || mentions(name, path.Dir(module.Runtime)+`/sim"`)
+	return importsSim || mentions(name, module.Runtime+`/nodes"`) || mentions(name, module.Runtime+`"`, ".Schedule(")
 }
 
 // harnessUsesSynctest reports whether a file uses testing/synctest, and is not just an ordinary test beside the harness.

@@ -27,7 +27,7 @@ func (prog *program) serverFiles(p *pkg) []*file {
 }
 
 // harnessImports are the packages of the runtime that only a harness needs.
-var harnessImports = []string{"cluster", "workload", "calls", "history", "sim"}
+var harnessImports = []string{"cluster", "workload", "calls", "history", "nodes", "sim"}
 
 func isForHarnesses(spec *ast.ImportSpec) bool {
 	path, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it

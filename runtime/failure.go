@@ -93,6 +93,9 @@ func (Run) Violation() *Violation {
 
 // fail panics, unless the engine knows of the violation.
 func fail(v *Violation) {
+	if suspension.active {
+		return
+	}
 	if known := passing; known != nil && known(v) {
 		return
 	}

@@ -14,7 +14,7 @@ import (
 
 // ofHarnesses are the public packages that may gain names.
 var ofHarnesses = []string{
-	"linearizable", "runtime", "runtime/calls", "runtime/cluster", "runtime/history", "runtime/sim", "runtime/workload",
+	"linearizable", "runtime", "runtime/calls", "runtime/cluster", "runtime/history", "runtime/nodes", "runtime/sim", "runtime/workload",
 }
 
 const (

@@ -5,7 +5,7 @@ import "github.com/ijongo/ijongo/runtime/internal/narrate"
 // MaxNodes bounds the nodes of a network.
 const MaxNodes = 16
 
-// MaxQueue is the capacity of a link. Further messages are dropped.
+// MaxQueue is the default capacity of a link. Further messages are dropped.
 const MaxQueue = 64
 
 // A Network carries messages between nodes 0..n-1. Links are numbered
@@ -15,7 +15,11 @@ type Network struct {
 	queues   []queue          // n*n of them, or more
 	cut      [MaxNodes]uint32 // cut[from] has bit to if the link is cut
 	inFlight int
+	extra    int // the capacity of a link beyond MaxQueue
 }
+
+// SetCapacity lets each link hold n messages instead of [MaxQueue].
+func (w *Network) SetCapacity(n int) { w.extra = n - MaxQueue }
 
 // Reset empties and heals the network, for n nodes.
 func (w *Network) Reset(n int) {
@@ -37,6 +41,7 @@ func (w *Network) CopyFrom(src *Network, clone func(interface{}) interface{}) {
 	w.empty()
 	w.size(src.n)
 	w.cut, w.inFlight = src.cut, src.inFlight
+	w.extra = src.extra
 	for l := 0; l < src.n*src.n; l++ {
 		from, to := &src.queues[l], &w.queues[l]
 		for _, msg := range from.msgs[from.head:] {
@@ -62,7 +67,7 @@ func (w *Network) Send(from, to int, msg interface{}) bool {
 // Accepts reports whether Send would accept a message, so that a harness need not copy
 // one that would be dropped.
 func (w *Network) Accepts(from, to int) bool {
-	return !w.Cut(from, to) && w.queues[from*w.n+to].len() < MaxQueue
+	return !w.Cut(from, to) && w.queues[from*w.n+to].len() < MaxQueue+w.extra
 }
 
 // InFlight returns the number of queued messages.
@@ -124,7 +129,7 @@ func (w *Network) Take(link int) interface{} {
 // Duplicate puts clone(the first message of a link) after the last one.
 func (w *Network) Duplicate(link int, clone func(interface{}) interface{}) {
 	q := &w.queues[link]
-	if n := q.len(); n == 0 || n == MaxQueue {
+	if n := q.len(); n == 0 || n >= MaxQueue+w.extra {
 		return
 	}
 	if narrate.On() {

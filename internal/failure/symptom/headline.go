@@ -54,6 +54,12 @@ var badNews = map[string]string{
 	"all replicas converge":                 "the replicas do not converge",
 	"transactions are isolated":             "transactions are not isolated",
 
+	"all nodes decide the same":   "nodes decide different values",
+	"all nodes agree":             "nodes disagree",
+	"no decision is lost":         "a decision is lost",
+	"every member makes progress": "a member makes no progress",
+	"requests are answered":       "requests are not answered",
+
 	"an offset has one value":                 "an offset has two values",
 	"a reader's offsets ascend":               "a reader's offsets go back",
 	"no message is skipped":                   "a message is skipped",

@@ -8,8 +8,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// indent puts a line below the name of its event.
-const indent = "       "
+// Indent puts a line below the name of its event.
+const Indent = "       "
 
 // Lines returns the completed timeline. A nil Timeline has no lines.
 func (t *Timeline) Lines() (lines []string) {
@@ -26,13 +26,13 @@ func (t *Timeline) Lines() (lines []string) {
 	for i, e := range t.events {
 		s := e.said()
 		if node := n.actor(e, s); node != "" {
-			add(indent + "node " + node + " " + e.kind)
+			add(Indent + "node " + node + " " + e.kind)
 		}
 		for _, x := range e.entries {
 			if x.action == logged {
 				add(x.text)
 			} else if i > 0 && n.isNews(x, s) {
-				add(indent + n.word(x, e.kind))
+				add(Indent + n.word(x, e.kind))
 			}
 		}
 	}

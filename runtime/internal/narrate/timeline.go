@@ -67,8 +67,17 @@ func Stop() {
 	ijon.Run{}.WatchNodes(nil)
 }
 
-// On reports whether the run has a timeline. [Event], [Message] and [Change] need one.
+// On reports whether the run has a timeline that wants facts. [Event], [Message] and [Change] need one.
 func On() bool { return current != nil }
+
+// Verbatim leaves the timeline of this run as the harness logs it.
+func Verbatim() { current = nil }
+
+// Describe returns a value on one line, without changing the run.
+func Describe(value interface{}) (text string) {
+	ijon.Run{}.KeepRandom(func() { text = describe(value) })
+	return text
+}
 
 // Event begins an event whose line has just been logged. The quiet phase has the kind "".
 func Event(kind string, picked int) {
@@ -79,8 +88,7 @@ func Event(kind string, picked int) {
 
 // Message records what a network of the given size does with a message.
 func Message(a Action, size, from, to int, msg interface{}) {
-	var text string
-	ijon.Run{}.KeepRandom(func() { text = describe(msg) }) // now, because the receiver may change it
+	text := Describe(msg) // now, because the receiver may change it
 	current.update(func(e *event) {
 		current.size = size
 		e.entries = append(e.entries, entry{action: a, text: text, from: from, to: to})

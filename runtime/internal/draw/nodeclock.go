@@ -1,0 +1,19 @@
+package draw
+
+import (
+	"sync/atomic"
+	"time"
+)
+
+// nodeClock is the time that a harness of nodes has let pass on the current node. It is 0 for other harnesses.
+var nodeClock int64
+
+// SetClock sets the time that has passed on the current node. Readings and sleeps add to it.
+func SetClock(d time.Duration) { atomic.StoreInt64(&nodeClock, int64(d)) }
+
+// TimeOf returns the time of a node on which d has passed, in a run with the given seed. It takes no time itself.
+func TimeOf(seed uint64, d time.Duration) time.Time {
+	clock.mu.Lock()
+	defer clock.mu.Unlock()
+	return StartOf(seed).Add(d + clock.elapsed)
+}

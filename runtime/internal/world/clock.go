@@ -1,0 +1,140 @@
+//go:build go1.26
+
+package world
+
+import (
+	"math"
+	"slices"
+	"sort"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/draw"
+	"github.com/ijongo/ijongo/runtime/internal/step"
+)
+
+// never is later than any run lasts, and leaves room to add a clock.
+const never = time.Duration(math.MaxInt64 / 2)
+
+// Now returns the time on the node's clock.
+func (p *Process) Now() time.Time {
+	m := p.machine
+	if m.w.Scheduler != nil {
+		return time.Now()
+	}
+	return draw.TimeOf(m.w.seed, m.clock)
+}
+
+// After calls f after d on the node's clock, and from then on once in each period, unless that is 0.
+func (p *Process) After(d, period time.Duration, f func()) {
+	if m := p.machine; !p.ended {
+		m.timers.add(timer{due: m.clock + min(max(d, 0), never), period: period, f: f})
+	}
+}
+
+type timer struct {
+	due    time.Duration
+	period time.Duration
+	f      func()
+}
+
+// timers are sorted so that the next one is last. Timers of one time fire in the order in which they were set.
+type timers []timer
+
+func (ts *timers) add(t timer) {
+	i := sort.Search(len(*ts), func(i int) bool { return (*ts)[i].due <= t.due })
+	*ts = slices.Insert(*ts, i, t)
+}
+
+func (ts *timers) next() time.Duration {
+	if len(*ts) == 0 {
+		return never
+	}
+	return (*ts)[len(*ts)-1].due
+}
+
+func (ts *timers) pop() timer {
+	last := len(*ts) - 1
+	t := (*ts)[last]
+	*ts = slices.Delete(*ts, last, last+1)
+	return t
+}
+
+func (ts *timers) clear() { *ts = slices.Delete(*ts, 0, len(*ts)) }
+
+// untilTimer returns how long it is until a timer of the machine fires.
+func (m *machine) untilTimer() time.Duration {
+	if !m.runs() {
+		return never
+	}
+	due := m.timers.next()
+	if s := m.w.Scheduler; s != nil {
+		if own, ok := s.NextTimer(m.id); ok {
+			due = min(due, own)
+		}
+	}
+	return max(due-m.clock, 0)
+}
+
+// fire fires the timers that are due. As with a time.Ticker, the periods of a pause are not made up for.
+func (m *machine) fire() {
+	for !m.w.over && m.untilTimer() == 0 {
+		if m.timers.next() > m.clock {
+			m.run(task{kind: waking})
+			continue
+		}
+		t := m.timers.pop()
+		if t.period > 0 {
+			m.process.After(t.period, t.period, t.f)
+		}
+		m.run(task{kind: firing, timer: t.f})
+	}
+}
+
+// tick moves some clocks up to their next timer, but at most by limit. It returns how far they have moved.
+func (w *World) tick(nodes step.Set, limit time.Duration) time.Duration {
+	for id := range nodes.Each {
+		limit = min(limit, w.machines[id].untilTimer())
+	}
+	for id := range nodes.Each {
+		w.machines[id].clock += limit
+	}
+	return limit
+}
+
+func (w *World) fire(nodes step.Set) {
+	for id := range nodes.Each {
+		w.machines[id].fire()
+	}
+}
+
+// advance lets time pass for some nodes, while the network stands still.
+func (w *World) advance(nodes step.Set, d time.Duration) {
+	if ijon.Tracing() {
+		w.traceAdvance(nodes, d)
+	}
+	for d > 0 && !w.over {
+		d -= w.tick(nodes, d)
+		w.fire(nodes)
+	}
+}
+
+// wait lets time pass for all nodes and the network. Messages arrive at the multiples of the latency, so two waits
+// are the same as one wait of their sum.
+func (w *World) wait(d time.Duration) {
+	n := &w.network
+	latency := w.latency()
+	for d > 0 && !w.over {
+		limit := d
+		if n.links.InFlight() > 0 {
+			limit = min(d, latency-n.clock%latency)
+		}
+		passed := w.tick(w.all(), limit)
+		d -= passed
+		n.clock += passed
+		if passed > 0 && n.clock%latency == 0 {
+			w.deliver(w.senders(), w.all(), true)
+		}
+		w.fire(w.all())
+	}
+}

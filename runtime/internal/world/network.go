@@ -1,0 +1,206 @@
+//go:build go1.26
+
+package world
+
+import (
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/step"
+	"github.com/ijongo/ijongo/runtime/sim"
+)
+
+// maxWaiting bounds the messages of a link, and with them the cost of a protocol that answers each message with two.
+const maxWaiting = 4096
+
+// A network has a link from each node to each node. No fault touches the link of a node to itself.
+type network struct {
+	links     sim.Network
+	postponed sim.Network
+	clock     time.Duration
+
+	// These sets have the receivers of each sender.
+	held    [step.MaxNodes]step.Set // the link delivers nothing
+	blocked [step.MaxNodes]step.Set // it also loses new messages
+
+	due    []batch // memory for deliver
+	shared []sharedMessage
+}
+
+// A batch is the first messages of a link.
+type batch struct{ from, to, messages int }
+
+func (n *network) reset(nodes int) {
+	n.links.Reset(nodes)
+	n.links.SetCapacity(maxWaiting)
+	n.postponed.Reset(nodes)
+	n.postponed.SetCapacity(maxWaiting)
+	n.clock = 0
+	clear(n.held[:])
+	clear(n.blocked[:])
+	n.shared = n.shared[:0]
+}
+
+func (w *World) link(from, to int) int { return from*len(w.machines) + to }
+
+// Send sends a copy of a message.
+func (p *Process) Send(to int, message any) {
+	w := p.machine.w
+	from := p.ID()
+	switch {
+	case to < 0 || to >= len(w.machines):
+		p.Refuse("Send to node %d (the nodes are numbered from 0 to %d)", to, len(w.machines)-1)
+	case message == nil:
+		p.Refuse("Send of a nil message (send a value)")
+	case !p.survives(step.Send):
+	case w.network.blocked[from].Has(to):
+		w.traceMessage("lost ", from, to, message)
+	default:
+		w.enqueue(&w.network.links, from, to, w.copyMessage(message))
+	}
+}
+
+func (w *World) enqueue(links *sim.Network, from, to int, message any) {
+	if !links.Send(from, to, message) {
+		w.excuse("a link had too many messages in flight")
+	}
+}
+
+// deliver delivers the first message of some links, or all that wait now. It reports whether there were any.
+func (w *World) deliver(senders, receivers step.Set, all bool) (acted bool) {
+	n := &w.network
+	if n.links.InFlight() == 0 {
+		return false
+	}
+	n.due = n.due[:0]
+	for from := range senders.Each {
+		for to := range (receivers &^ n.held[from]).Each {
+			if count := n.count(from, to, all); count > 0 {
+				n.due = append(n.due, batch{from, to, count})
+			}
+		}
+	}
+	for _, b := range n.due {
+		for range b.messages {
+			if w.over || !w.deliverFirst(b.from, b.to) {
+				break
+			}
+			acted = true
+		}
+	}
+	return acted
+}
+
+// count returns how many messages a step takes from a link.
+func (n *network) count(from, to int, all bool) int {
+	if all {
+		return n.links.Waiting(from, to)
+	}
+	return min(n.links.Waiting(from, to), 1)
+}
+
+// deliverFirst reports whether the first message has left its link.
+func (w *World) deliverFirst(from, to int) bool {
+	switch m := &w.machines[to]; {
+	case m.serves():
+		message := w.network.links.Take(w.link(from, to))
+		w.traceMessage("", from, to, message)
+		m.run(task{kind: receiving, from: from, message: message})
+	case m.process == nil && w.allows(step.Losses):
+		w.loseFirst(from, to)
+	default:
+		return false
+	}
+	return true
+}
+
+func (w *World) loseFirst(from, to int) {
+	w.traceMessage("lost ", from, to, w.network.links.Take(w.link(from, to)))
+}
+
+// disturb loses, duplicates or moves messages, and reports whether there were any.
+func (w *World) disturb(s step.Step) (acted bool) {
+	n := &w.network
+	for from := range s.Nodes.Each {
+		for to := range (s.To &^ step.Only(from)).Each {
+			if s.Verb == step.Reorder && n.links.Waiting(from, to) < 2 {
+				continue
+			}
+			for range n.count(from, to, s.All) {
+				w.disturbFirst(s.Verb, from, to)
+				acted = true
+			}
+		}
+	}
+	return acted
+}
+
+func (w *World) disturbFirst(verb step.Verb, from, to int) {
+	n := &w.network
+	link := w.link(from, to)
+	message := n.links.Take(link)
+	switch verb {
+	case step.Lose:
+		w.traceMessage("lost ", from, to, message)
+	case step.Reorder:
+		w.traceMessage("reordered ", from, to, message)
+		w.enqueue(&n.links, from, to, message)
+	case step.Postpone:
+		w.traceMessage("postponed ", from, to, message)
+		w.enqueue(&n.postponed, from, to, message)
+	case step.Duplicate: // the copy follows the original at once, which keeps the order of the link
+		w.traceMessage("duplicated ", from, to, message)
+		later := n.links.Waiting(from, to)
+		w.enqueue(&n.links, from, to, message)
+		w.enqueue(&n.links, from, to, w.copyMessage(message))
+		for range later {
+			w.enqueue(&n.links, from, to, n.links.Take(link))
+		}
+	}
+}
+
+// cut holds or blocks links, and reports whether that changes any. A network that must not lose messages only holds.
+func (w *World) cut(s step.Step) bool {
+	loses := s.Verb != step.Hold && w.allows(step.Losses)
+	changed := w.network.cut(s.Nodes, s.To, loses)
+	if s.Verb == step.Partition && w.network.cut(s.To, s.Nodes, loses) {
+		changed = true
+	}
+	if changed && ijon.Tracing() {
+		traceCut(s)
+	}
+	return changed
+}
+
+func (n *network) cut(senders, receivers step.Set, loses bool) (changed bool) {
+	for from := range senders.Each {
+		others := receivers &^ step.Only(from)
+		changed = changed || others&^n.held[from] != 0
+		n.held[from] |= others
+		if loses {
+			changed = changed || others&^n.blocked[from] != 0
+			n.blocked[from] |= others
+		}
+	}
+	return changed
+}
+
+// release ends the faults of some links, and reports whether there were any.
+func (w *World) release(senders, receivers step.Set) (changed bool) {
+	n := &w.network
+	for from := range senders.Each {
+		changed = changed || n.held[from]&receivers != 0
+		n.held[from] &^= receivers
+		n.blocked[from] &^= receivers
+		for to := range receivers.Each {
+			for range n.postponed.Waiting(from, to) {
+				w.enqueue(&n.links, from, to, n.postponed.Take(w.link(from, to)))
+				changed = true
+			}
+		}
+	}
+	if changed && ijon.Tracing() {
+		w.traceRelease(senders, receivers)
+	}
+	return changed
+}

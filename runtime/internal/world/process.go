@@ -1,0 +1,124 @@
+//go:build go1.26
+
+package world
+
+import (
+	"errors"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/draw"
+	"github.com/ijongo/ijongo/runtime/internal/step"
+)
+
+// A Process is the life of a node from a start to a crash. Its methods are what the node can ask of the world.
+// They do nothing once it has ended.
+type Process struct {
+	machine *machine
+	ended   bool
+}
+
+// ID returns the number of the node.
+func (p *Process) ID() int { return p.machine.id }
+
+// Refuse ends the run with a mistake of the harness.
+func (p *Process) Refuse(format string, args ...any) {
+	if !p.ended {
+		p.machine.w.Refuse(Mistakef(format, args...))
+	}
+}
+
+// errCrash unwinds the stack of a node without goroutines that crashes in the middle of its work.
+var errCrash = errors.New("the node has crashed")
+
+// survives is called before a call takes effect. It reports whether the process is still there to make it.
+func (p *Process) survives(call step.Call) bool {
+	m := p.machine
+	if p.ended || m.coming.Before != call {
+		return !p.ended
+	}
+	if m.coming.Nth--; m.coming.Nth > 0 {
+		return true
+	}
+	crash := m.coming
+	m.spare()
+	m.crash(crash)
+	ijon.Run{}.Suspend()
+	panic(errCrash)
+}
+
+// A task is one call of the user's code. It is no closure, because that would allocate.
+type task struct {
+	kind    taskKind
+	from    int
+	message any
+	request Request
+	timer   func()
+}
+
+type taskKind uint8
+
+const (
+	waking taskKind = iota // only the timers of package time fire
+	starting
+	receiving
+	serving
+	firing
+)
+
+// run lets the node do a task, and checks the result.
+func (m *machine) run(t task) {
+	w := m.w
+	ijon.Node(m.id)
+	if w.Scheduler == nil {
+		m.process.call(&t)
+	} else {
+		m.process.schedule(t)
+	}
+	if ijon.Tracing() {
+		m.traceState()
+	}
+	if name, err := w.firstFailing(w.spec.Always); err != nil {
+		w.fail(name, "", "%v", err)
+	}
+	if m.restarts && !w.over {
+		m.start()
+	}
+}
+
+// call does a task on the world's goroutine.
+func (p *Process) call(t *task) {
+	defer func() {
+		if p.ended { // any panic follows from errCrash, and a real crash would not have run that code
+			_ = recover()
+			ijon.Run{}.Continue()
+		}
+	}()
+	draw.SetClock(p.machine.clock)
+	p.do(t)
+}
+
+// schedule does a task on a new goroutine of the node.
+func (p *Process) schedule(t task) {
+	m := p.machine
+	m.w.Scheduler.SetClock(m.id, m.clock)
+	if !p.ended && t.kind != waking {
+		m.w.Scheduler.Go(m.id, func() { p.do(&t) })
+	}
+}
+
+func (p *Process) do(t *task) {
+	m := p.machine
+	spec := m.w.spec
+	switch t.kind {
+	case starting:
+		if node := spec.Start(p); !p.ended {
+			m.node = node
+		}
+	case receiving:
+		spec.Receive(m.node, t.from, t.message)
+	case serving:
+		spec.Do[t.request.op](m.node, t.request)
+	case firing:
+		t.timer()
+	}
+}

@@ -1,0 +1,137 @@
+//go:build go1.26
+
+package world
+
+import (
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/step"
+)
+
+// A Request is one call of an operation.
+type Request struct {
+	ID uint64 // counts from 1
+
+	w    *World
+	op   int
+	args int
+}
+
+// Arg returns an argument and the index of its value. It reports whether the operation has that argument.
+func (r Request) Arg(name string) (arg step.Arg, value int, ok bool) {
+	op := r.w.spec.Ops[r.op]
+	for i, a := range op.Args {
+		if a.Name == name {
+			return a, op.Value(r.args, i), true
+		}
+	}
+	r.Refuse("the operation %s has no argument %q (declare it in the call of c.Op)", op.Name, name)
+	return step.Arg{}, 0, false
+}
+
+// Refuse ends the run with a mistake of the harness.
+func (r Request) Refuse(format string, args ...any) { r.w.Refuse(Mistakef(format, args...)) }
+
+// clients is what the callers of operations have seen.
+type clients struct {
+	requests []request // at their ID minus 1
+	newest   answer
+}
+
+type request struct {
+	op      int
+	node    int
+	before  answer // the newest when the request was made
+	outcome outcome
+}
+
+type answer struct {
+	request uint64
+	slot    uint64
+}
+
+type outcome uint8
+
+const (
+	pending outcome = iota
+	rejected
+	answered
+)
+
+// request calls an operation, and reports whether the node was there to take it.
+func (w *World) request(m *machine, op, args int) bool {
+	if !m.serves() {
+		return false
+	}
+	c := &w.clients
+	c.requests = append(c.requests, request{op: op, node: m.id, before: c.newest})
+	w.Tally.Ops[op].Called++
+	r := Request{ID: uint64(len(c.requests)), w: w, op: op, args: args}
+	if ijon.Tracing() {
+		m.traceRequest(r)
+	}
+	m.run(task{kind: serving, request: r})
+	return true
+}
+
+// waiting returns a request that has had no response yet, or nil. A client takes only the first response.
+func (p *Process) waiting(id uint64) *request {
+	requests := p.machine.w.clients.requests
+	if id == 0 || id > uint64(len(requests)) {
+		p.Refuse("there is no request %d (pass the ID of a Request)", id)
+		return nil
+	}
+	if r := &requests[id-1]; !p.ended && r.outcome == pending {
+		return r
+	}
+	return nil
+}
+
+// Answer checks that an answer is no older than those that clients had when they made the request.
+func (p *Process) Answer(id, slot uint64) {
+	r := p.waiting(id)
+	if r == nil {
+		return
+	}
+	w := p.machine.w
+	r.outcome = answered
+	w.Tally.Ops[r.op].Answered++
+	if ijon.Tracing() {
+		p.machine.tracef("answers %s as of slot %d", w.requestName(id), slot)
+	}
+	if slot < r.before.slot {
+		w.fail(checkFresh, "", "%s answers %s as of slot %d, but %s was answered as of slot %d before that request was made",
+			step.Name(p.ID()), w.requestName(id), slot, w.requestName(r.before.request), r.before.slot)
+	}
+	if slot > w.clients.newest.slot {
+		w.clients.newest = answer{id, slot}
+	}
+}
+
+// Reject notes that a request has ended with an error.
+func (p *Process) Reject(id uint64) {
+	r := p.waiting(id)
+	if r == nil {
+		return
+	}
+	w := p.machine.w
+	r.outcome = rejected
+	w.Tally.Ops[r.op].Rejected++
+	if ijon.Tracing() {
+		p.machine.tracef("rejects %s", w.requestName(id))
+	}
+}
+
+// responses returns the nodes at which the requests of an operation were answered, and those at which they were
+// rejected. It skips the given number of requests.
+func (c *clients) responses(op, skip int) (answeredAt, rejectedAt step.Set) {
+	for _, r := range c.requests[skip:] {
+		switch {
+		case r.op != op:
+		case r.outcome == answered:
+			answeredAt |= step.Only(r.node)
+		case r.outcome == rejected:
+			rejectedAt |= step.Only(r.node)
+		}
+	}
+	return answeredAt, rejectedAt
+}

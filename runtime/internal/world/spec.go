@@ -1,0 +1,75 @@
+//go:build go1.26
+
+package world
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/step"
+)
+
+// A Spec is a harness with one choice of its settings. Package nodes documents its parts.
+type Spec struct {
+	step.Setup
+	Recovery   time.Duration
+	Goroutines bool
+
+	Start    func(*Process) (node any)
+	Receive  func(node any, from int, message any)
+	Do       []func(node any, r Request) // for each of Ops
+	Copy     func(message any) any       // or nil
+	Describe func(message any) string    // or nil
+
+	Member func(node any, id int) bool        // or nil
+	Quorum func(node any, present []int) bool // or nil
+
+	Progress bool
+	Durable  bool
+	Repeated []int                 // the operations that the recovery calls
+	Answered []int                 // those among them that need an answer
+	State    func(node any) string // on which the members have to converge, or nil
+	Always   []Check
+	Finally  []Check
+
+	Late error // the harness has declared something during the run
+}
+
+// A Check is a condition of the user on the nodes that are up.
+type Check struct {
+	Name  string
+	Holds func(nodes []any) error
+}
+
+// The names of the stock checks. Scenarios expect them, so they cannot change.
+const (
+	checkAgreed    = "all nodes decide the same"
+	checkKey       = "all nodes agree"
+	checkDurable   = "no decision is lost"
+	checkFresh     = "reads never go back"
+	checkProgress  = "every member makes progress"
+	checkAnswered  = "requests are answered"
+	checkConverged = "all replicas converge"
+)
+
+// A Tally says what one run has tested.
+type Tally struct {
+	Decisions int       // slots and keys that got a value
+	Ops       []OpTally // for each of Spec.Ops
+	Settled   bool      // replicas have converged on a state that is not empty, or a final check has held
+	Away      bool      // the others have recovered while some nodes stayed away
+	Excused   string    // why the recovery was not checked, or ""
+	Idle      []int     // the events that have had no effect
+}
+
+// An OpTally counts the requests of an operation.
+type OpTally struct{ Called, Answered, Rejected int }
+
+// Conclusive reports whether the checks of the run have had anything to judge.
+func (t *Tally) Conclusive() bool {
+	for _, op := range t.Ops {
+		if op.Answered > 0 {
+			return true
+		}
+	}
+	return t.Decisions > 0 || t.Settled
+}

@@ -1,0 +1,105 @@
+//go:build go1.26
+
+package world
+
+import (
+	"fmt"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/narrate"
+	"github.com/ijongo/ijongo/runtime/internal/step"
+)
+
+// This file writes the timeline, in the forms that ijon.Logf documents.
+
+func tracef(format string, args ...any) { ijon.Logf(narrate.Indent+format, args...) }
+
+// trace logs what a node does.
+func (m *machine) trace(action string) {
+	if ijon.Tracing() {
+		m.tracef("%s", action)
+	}
+}
+
+func (m *machine) tracef(format string, args ...any) {
+	tracef("node "+step.Name(m.id)+" "+format, args...)
+}
+
+// traceState logs the result of the node's String method, if that has changed.
+func (m *machine) traceState() {
+	node, ok := m.node.(fmt.Stringer)
+	if !ok {
+		return
+	}
+	if state := narrate.Describe(node); state != m.shown {
+		m.shown = state
+		tracef("node %s: %s", step.Name(m.id), state)
+	}
+}
+
+func (m *machine) traceCrash(c step.Crash, lost int) {
+	text := "crashes"
+	if c.Before != step.NoCall {
+		text += " before a " + c.Before.String()
+	}
+	switch {
+	case lost == 1:
+		text += ", and loses 1 unsynced record"
+	case lost > 1:
+		text += fmt.Sprintf(", and loses %d unsynced records", lost)
+	}
+	m.trace(text)
+}
+
+func (m *machine) traceRequest(r Request) {
+	text := "gets " + m.w.requestName(r.ID)
+	op := m.w.spec.Ops[r.op]
+	for i, a := range op.Args {
+		text += " " + a.Name + "=" + a.Text(op.Value(r.args, i))
+	}
+	m.trace(text)
+}
+
+// requestName returns a name such as "read #3".
+func (w *World) requestName(id uint64) string {
+	return fmt.Sprintf("%s #%d", w.spec.Ops[w.clients.requests[id-1].op].Name, id)
+}
+
+// traceMessage logs a message. Its fate is "" if it arrives.
+func (w *World) traceMessage(fate string, from, to int, message any) {
+	if !ijon.Tracing() {
+		return
+	}
+	if w.spec.Describe != nil {
+		ijon.Run{}.KeepRandom(func() { message = w.spec.Describe(message) })
+	}
+	tracef("%s%s->%s %s", fate, step.Name(from), step.Name(to), narrate.Describe(message))
+}
+
+func (w *World) traceAdvance(nodes step.Set, d time.Duration) {
+	if nodes.Len() == 1 {
+		w.machines[nodes.First()].tracef("runs alone for %v", d)
+	} else {
+		tracef("no message arrives for %v", d)
+	}
+}
+
+func traceCut(s step.Step) {
+	switch s.Verb {
+	case step.Hold:
+		tracef("messages wait from [%v] to [%v]", s.Nodes, s.To)
+	case step.Block:
+		tracef("cut from [%v] to [%v]", s.Nodes, s.To)
+	default:
+		tracef("cut between [%v] and [%v]", s.Nodes, s.To)
+	}
+}
+
+func (w *World) traceRelease(senders, receivers step.Set) {
+	if senders == w.all() && receivers == w.all() {
+		tracef("all links heal")
+	} else {
+		tracef("links heal from [%v] to [%v]", senders, receivers)
+	}
+}

@@ -1,0 +1,215 @@
+//go:build go1.26
+
+package world
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/deep"
+	"github.com/ijongo/ijongo/runtime/internal/narrate"
+	"github.com/ijongo/ijongo/runtime/internal/step"
+	"github.com/ijongo/ijongo/runtime/sim"
+)
+
+// A World plays inputs on a harness, one after the other. It is a [sim.Harness].
+type World struct {
+	*Harness
+	Scheduler Scheduler // nil for nodes without goroutines
+	Tally     Tally     // of the latest run
+
+	// Searching excuses a stall until some run has been conclusive. A harness that never decides anything is more
+	// likely unfinished than a witness of a bug.
+	Searching  bool
+	conclusive bool
+
+	player *sim.Player
+	copier deep.Copier
+
+	spec     *Spec
+	seed     uint64
+	event    int
+	away     step.Set
+	machines []machine
+	network  network
+	log      decisionLog
+	keys     map[key]statement
+	clients  clients
+	recovery recovery
+	upNodes  []any // memory for checks
+
+	violation *sim.Violation
+	mistake   error // of the harness
+	over      bool  // the run has a violation or a mistake, or has passed a limit
+}
+
+// New returns a world for a harness.
+func New(h *Harness) *World {
+	w := &World{Harness: h, machines: make([]machine, step.MaxNodes), keys: map[key]statement{}}
+	w.player = sim.NewPlayer(h.Format, w)
+	return w
+}
+
+// Run plays an input. The error is a mistake of the harness, and says nothing about the library.
+func (w *World) Run(input []byte) (*sim.Violation, error) {
+	w.seed = w.Format.Seed(input)
+	if w.Scheduler == nil {
+		w.player.Play(input)
+	} else {
+		w.Scheduler.Run(w.seed, func() { w.player.Play(input) })
+	}
+	w.verifyShared()
+	if w.mistake == nil {
+		w.mistake = w.spec.Late
+	}
+	w.conclusive = w.conclusive || w.Tally.Conclusive()
+	if w.mistake != nil {
+		return nil, w.mistake
+	}
+	return w.violation, nil
+}
+
+// Spec returns the harness of the latest run.
+func (w *World) Spec() *Spec { return w.spec }
+
+// Begin starts all nodes with empty disks.
+func (w *World) Begin(header []byte) {
+	narrate.Verbatim()
+	w.violation = nil
+	w.spec, w.mistake = w.SpecOf(header)
+	if w.mistake == nil && w.spec.Goroutines && w.Scheduler == nil {
+		w.mistake = errors.New("this build cannot run nodes with goroutines (run the harness with the ijongo command)")
+	}
+	w.over = w.mistake != nil
+	if w.over {
+		return
+	}
+	w.reset()
+	w.away = step.Header(header).Away(&w.spec.Setup)
+	w.onNodes(w.all(), (*machine).start)
+}
+
+func (w *World) reset() {
+	w.event = 0
+	w.Tally = Tally{Ops: append(w.Tally.Ops[:0], make([]OpTally, len(w.spec.Ops))...), Idle: w.Tally.Idle[:0]}
+	w.network.reset(w.spec.Nodes)
+	w.log.reset()
+	clear(w.keys)
+	w.clients = clients{requests: w.clients.requests[:0]}
+	w.recovery.begun = false
+	w.machines = w.machines[:w.spec.Nodes]
+	for id := range w.machines {
+		w.machines[id].reset(w, id)
+	}
+}
+
+// Play takes the step of an event.
+func (w *World) Play(e sim.Event) *sim.Violation {
+	if !w.over && !w.take(w.Decode(e, &w.spec.Setup)) {
+		w.Tally.Idle = append(w.Tally.Idle, w.event)
+	}
+	w.event++
+	return w.violation
+}
+
+// take takes a step, and reports whether it has had an effect.
+func (w *World) take(s step.Step) bool {
+	switch s.Verb {
+	case step.Wait:
+		w.wait(s.Time)
+		return true
+	case step.Advance:
+		w.advance(s.Nodes, s.Time)
+		return true
+	case step.Deliver:
+		return w.deliver(s.Nodes, s.To, s.All)
+	case step.Lose, step.Duplicate, step.Reorder, step.Postpone:
+		return w.disturb(s)
+	case step.Hold, step.Block, step.Partition:
+		return w.cut(s)
+	case step.Release:
+		return w.release(s.Nodes, s.To)
+	case step.Heal:
+		return w.heal(w.all())
+	case step.Pause:
+		return w.onNodes(s.Nodes, (*machine).pause)
+	case step.Resume:
+		return w.onNodes(s.Nodes, (*machine).resume)
+	case step.Kill:
+		return w.onNodes(s.Nodes, func(m *machine) bool { return m.kill(s.Crash) })
+	case step.Start:
+		return w.onNodes(s.Nodes, (*machine).start)
+	case step.Do:
+		return w.onNodes(s.Nodes, func(m *machine) bool { return w.request(m, s.Op, s.Args) })
+	}
+	return false
+}
+
+// onNodes calls act for some machines, and reports whether any call has returned true.
+func (w *World) onNodes(nodes step.Set, act func(*machine) bool) (acted bool) {
+	for id := range nodes.Each {
+		if !w.over && act(&w.machines[id]) {
+			acted = true
+		}
+	}
+	return acted
+}
+
+// heal ends the faults of some nodes and of the links between them, and reports whether there were any.
+func (w *World) heal(nodes step.Set) bool {
+	released := w.release(nodes, nodes)
+	spared := w.onNodes(nodes, (*machine).spare)
+	resumed := w.onNodes(nodes, (*machine).resume)
+	return released || spared || resumed
+}
+
+func (w *World) all() step.Set { return step.AllOf(len(w.machines)) }
+
+func (w *World) allows(f step.Faults) bool { return w.spec.Faults&f != 0 }
+
+// latency is the time between two deliveries on a link without faults.
+func (w *World) latency() time.Duration { return w.spec.Timeout / 20 }
+
+// fail ends the run with a violation. The state tells failures of one check apart, and may be empty.
+func (w *World) fail(check, state, format string, args ...any) {
+	if !w.over {
+		w.violation = &sim.Violation{Oracle: check, State: state, Detail: fmt.Sprintf(format, args...)}
+		w.over = true
+	}
+}
+
+// excuse ends the run without a verdict on its recovery.
+func (w *World) excuse(why string) {
+	if !w.over {
+		w.Tally.Excused = why
+		w.over = true
+	}
+}
+
+// Refuse ends the run with a mistake of the harness.
+func (w *World) Refuse(mistake error) {
+	if w.mistake == nil {
+		w.mistake = mistake
+	}
+	w.over = true
+}
+
+// firstFailing returns the first check that does not hold.
+func (w *World) firstFailing(checks []Check) (name string, err error) {
+	if len(checks) == 0 {
+		return "", nil
+	}
+	w.upNodes = w.upNodes[:0]
+	for i := range w.machines {
+		if m := &w.machines[i]; m.node != nil {
+			w.upNodes = append(w.upNodes, m.node)
+		}
+	}
+	for _, c := range checks {
+		if err := c.Holds(w.upNodes); err != nil {
+			return c.Name, err
+		}
+	}
+	return "", nil
+}

@@ -1,0 +1,148 @@
+//go:build go1.26
+
+package nodes
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/step"
+	"github.com/ijongo/ijongo/runtime/internal/world"
+)
+
+// A Node adapts one instance of a library whose messages have the type M. If it has a String method, diagrams show
+// each change of the result, as in "leader, term 3".
+type Node[M any] interface {
+	// Receive handles a message, which the node may keep and change.
+	Receive(from int, m M)
+}
+
+// A Cluster describes the nodes of one run, their faults and their checks. Only Start is required.
+type Cluster[N Node[M], M any] struct {
+	// Start returns a new node. It is called again after each crash, which only the files of [Open] survive.
+	Start func(*Env[M]) N
+
+	Nodes  int    // from 1 to 16; the default is 3
+	Faults Faults // the default is all; remove those that the protocol does not claim to survive
+
+	// Goroutines must be set if a node starts goroutines, blocks, or uses the timers of package time.
+	Goroutines bool
+
+	// Timeout is how long the protocol usually waits before it suspects a peer. It is the scale of the search: a
+	// step lets up to four times as much time pass, and a message takes a twentieth. The default is a second.
+	Timeout time.Duration
+
+	// Recovery is how long each check of liveness may take to come true. The default is 100 timeouts.
+	Recovery time.Duration
+
+	// Tolerated is how many nodes the protocol can do without. In about half of the runs, up to so many stay away
+	// until the others have recovered.
+	Tolerated int
+
+	// Member reports whether node id belongs to the cluster as n knows it, and Quorum whether the present nodes are
+	// enough for n. Set them if the membership changes: liveness is demanded only of members that have a quorum.
+	Member func(n N, id int) bool
+	Quorum func(n N, present []int) bool
+
+	// Copy replaces the deep copy of each message. It is an error if nodes change memory that it leaves shared.
+	Copy func(M) M
+
+	// Describe returns a message for a diagram. The default is its String method, or else its nonzero fields.
+	Describe func(M) string
+
+	spec     world.Spec
+	choose   func(step.Setting) int
+	mistake  error
+	finished bool // the function for Fuzz has returned
+}
+
+// Faults is a set of kinds of fault. Messages can always be late. For links that keep their order, as TCP does, write
+//
+//	c.Faults &^= nodes.Reordering | nodes.Duplication
+type Faults uint
+
+// The faults.
+const (
+	Loss        = Faults(step.Losses)      // without it, messages wait for the end of a partition or for a restart
+	Duplication = Faults(step.Duplicates)  // a message arrives twice
+	Reordering  = Faults(step.Reorderings) // a message overtakes another of the same sender and receiver
+	Partition   = Faults(step.Partitions)  // links are cut, in one direction or in both
+	Pause       = Faults(step.Pauses)      // a node does not run, while its clock does
+	Crash       = Faults(step.Crashes)     // a node loses its memory, and may lose what it has not synced
+	Drift       = Faults(step.Drift)       // a node's clock runs while the others stand still, which breaks leases
+)
+
+// The bounds of Cluster.Timeout. A scenario counts in milliseconds, and none of its times exceeds a day.
+const (
+	minTimeout = 10 * time.Millisecond
+	maxTimeout = time.Hour
+)
+
+// describerOf returns a function that calls the user's function, and removes the types from the result.
+func describerOf[N Node[M], M any](describe func(*Cluster[N, M])) world.Describer {
+	return func(choose func(step.Setting) int) (*world.Spec, error) {
+		c := &Cluster[N, M]{Nodes: 3, Faults: Faults(step.AllFaults), Timeout: time.Second, choose: choose}
+		describe(c)
+		if c.Recovery == 0 {
+			c.Recovery = 100 * c.Timeout
+		}
+		c.validate()
+		c.finishOps()
+		c.finishSpec()
+		c.finished = true
+		return &c.spec, c.mistake
+	}
+}
+
+func (c *Cluster[N, M]) validate() {
+	switch {
+	case c.Start == nil:
+		c.refuse("c.Start is not set (set it to a function that returns a new node)")
+	case c.Nodes < 1 || c.Nodes > step.MaxNodes:
+		c.refuse("c.Nodes is %d (write a number from 1 to %d)", c.Nodes, step.MaxNodes)
+	case c.Tolerated < 0 || c.Tolerated >= c.Nodes:
+		c.refuse("c.Tolerated is %d with %d nodes (write a number from 0 to %d)", c.Tolerated, c.Nodes, c.Nodes-1)
+	case c.Timeout < minTimeout || c.Timeout > maxTimeout:
+		c.refuse("c.Timeout is %v (write a duration from %v to %v, such as time.Second)", c.Timeout, minTimeout, maxTimeout)
+	case c.Recovery < c.Timeout:
+		c.refuse("c.Recovery is %v, which is less than c.Timeout (write, for example: 100 * c.Timeout)", c.Recovery)
+	}
+}
+
+func (c *Cluster[N, M]) finishSpec() {
+	s := &c.spec
+	s.Nodes = c.Nodes
+	s.Faults = step.Faults(c.Faults)
+	s.Goroutines = c.Goroutines
+	s.Timeout = c.Timeout
+	s.Recovery = c.Recovery
+	s.Tolerated = c.Tolerated
+	s.Start = func(p *world.Process) any { return c.Start(&Env[M]{ID: p.ID(), Nodes: s.Nodes, process: p}) }
+	s.Receive = func(n any, from int, m any) { n.(N).Receive(from, m.(M)) }
+	if c.Member != nil {
+		s.Member = func(n any, id int) bool { return c.Member(n.(N), id) }
+	}
+	if c.Quorum != nil {
+		s.Quorum = func(n any, present []int) bool { return c.Quorum(n.(N), present) }
+	}
+	if c.Copy != nil {
+		s.Copy = func(m any) any { return c.Copy(m.(M)) }
+	}
+	if c.Describe != nil {
+		s.Describe = func(m any) string { return c.Describe(m.(M)) }
+	}
+}
+
+// refuse keeps the first mistake of the user's function.
+func (c *Cluster[N, M]) refuse(format string, args ...any) {
+	if c.mistake == nil {
+		c.mistake = world.Mistakef(format, args...)
+	}
+}
+
+// declares reports whether a method may still add to the description. If not, the run ends with a mistake.
+func (c *Cluster[N, M]) declares(method string) bool {
+	if c.finished && c.spec.Late == nil {
+		c.spec.Late = world.Mistakef("c.%s is called during a run (call it in the function for Fuzz, outside of c.Start)", method)
+	}
+	return !c.finished
+}

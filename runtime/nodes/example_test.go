@@ -1,0 +1,64 @@
+//go:build go1.26
+
+package nodes_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/nodes"
+)
+
+// A replica copies the log of node 0.
+type replica struct {
+	env *nodes.Env[[]uint64]
+	wal *nodes.File[uint64]
+	log []uint64
+}
+
+func startReplica(env *nodes.Env[[]uint64]) *replica {
+	r := &replica{env: env, wal: nodes.Open[uint64](env, "wal")}
+	for _, value := range r.wal.Records() {
+		r.apply(value)
+	}
+	if env.ID == 0 {
+		env.Every(time.Second, func() { env.Broadcast(r.log) })
+	}
+	return r
+}
+
+func (r *replica) Receive(_ int, log []uint64) {
+	for len(r.log) < len(log) {
+		r.apply(log[len(r.log)])
+	}
+}
+
+func (r *replica) write(req nodes.Request) {
+	if r.env.ID != 0 {
+		r.env.Reject(req.ID)
+		return
+	}
+	r.wal.Append(req.ID)
+	r.wal.Sync() // without this line, the search finds that a power cut loses a decision
+	r.apply(req.ID)
+	r.env.Answer(req.ID, uint64(len(r.log)))
+}
+
+func (r *replica) apply(value uint64) {
+	r.log = append(r.log, value)
+	r.env.Decide(uint64(len(r.log)), value)
+}
+
+// This is a whole harness. In a test file, the function would be called FuzzLog.
+func Example() {
+	_ = func(f *testing.F) {
+		nodes.Fuzz(f, func(c *nodes.Cluster[*replica, []uint64]) {
+			c.Nodes = c.ChooseInt("nodes", 2, 3)
+			c.Start = startReplica
+			c.Op("write", (*replica).write)
+			c.Progress("write")
+			c.Answers("write")
+			c.Durable()
+		})
+	}
+}

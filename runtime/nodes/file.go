@@ -1,0 +1,47 @@
+//go:build go1.26
+
+package nodes
+
+import (
+	"reflect"
+
+	"github.com/ijongo/ijongo/runtime/internal/world"
+)
+
+// A File is a list of records on a node's disk, like a write-ahead log. A record is written whole or not at all.
+// A crash may lose records that are not synced, from the end. To store one value, append each version of it.
+type File[T any] struct {
+	process *world.Process
+	file    *world.File
+}
+
+// Open returns the node's file of the given name, which is empty at the node's first start:
+//
+//	wal := nodes.Open[record](env, "wal")
+//	for _, r := range wal.Records() {
+//		n.replay(r)
+//	}
+func Open[T, M any](env *Env[M], name string) *File[T] {
+	return &File[T]{process: env.process, file: env.process.Open(name)}
+}
+
+// Append adds a deep copy of a record.
+func (f *File[T]) Append(record T) { f.process.Append(f.file, record) }
+
+// Sync makes all records of the file survive a crash.
+func (f *File[T]) Sync() { f.process.Sync(f.file) }
+
+// Records returns deep copies of the records, oldest first.
+func (f *File[T]) Records() []T {
+	records := make([]T, f.file.Len())
+	for i := range records {
+		switch r := f.process.Record(f.file, i).(type) {
+		case T:
+			records[i] = r
+		case nil: // T is an interface
+		default:
+			f.process.Refuse("a file of %v has a record of type %T (give each type a file of its own)", reflect.TypeFor[T](), r)
+		}
+	}
+	return records
+}
