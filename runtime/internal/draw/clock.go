@@ -2,6 +2,7 @@ package draw
 
 import (
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/hashing"
@@ -11,7 +12,7 @@ import (
 // from this clock and given to the standard library has not passed already.
 var firstYear = time.Date(2100, time.January, 1, 0, 0, 0, 0, time.UTC)
 
-// clock is the time of the run. The nodes share it, as they share the real clock of their process.
+// clock is the time of the run. The nodes share it, apart from nodeClock.
 var clock runClock
 
 type runClock struct {
@@ -34,6 +35,7 @@ func (c *runClock) reset(seed uint64) {
 	defer c.mu.Unlock()
 	c.start = StartOf(seed)
 	c.elapsed = 0
+	SetClock(0)
 	c.realStart = time.Now()
 	c.timerDue = time.Time{}
 }
@@ -43,12 +45,13 @@ func (c *runClock) advance(d time.Duration) time.Duration {
 	if d > 0 && !isAside() {
 		c.elapsed += d
 	}
+	now := c.elapsed + time.Duration(atomic.LoadInt64(&nodeClock))
 	timerHasFired := !c.timerDue.IsZero() && time.Until(c.timerDue) <= 0
 	if timerHasFired {
 		// Code that has waited for a real timer must see that the time has passed.
-		return c.elapsed + time.Since(c.realStart)
+		return now + time.Since(c.realStart)
 	}
-	return c.elapsed
+	return now
 }
 
 // readingTime returns how long it takes to read the clock. It is not zero, so that a loop which waits for a time
