@@ -8,8 +8,8 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
-	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -105,7 +105,7 @@ func (c *Cluster) limitFaults() error {
 		}
 	}
 	if slices.Sort(unknown); len(unknown) > 0 {
-		return fmt.Errorf("faults for machine %q, which is not there (%s)", unknown[0], script.Choices(unknown[0], "write one of", s.Roster()))
+		return fmt.Errorf("faults for machine %q, which is not there (%s)", unknown[0], refusal.Choices(unknown[0], "write one of", s.Roster()))
 	}
 	switch d := c.LongestOutage; {
 	case d > schedule.MaxOutage:

@@ -17,8 +17,9 @@ const (
 	Lose                        // it is lost
 	Duplicate                   // it is sent once more
 	Reorder                     // later messages overtake it
-	Hold                        // messages wait while time passes
-	Release                     // Hold and Block end
+	Postpone                    // it is put aside
+	Hold                        // the links deliver nothing, and lose nothing
+	Release                     // Postpone, Hold and Block end
 	Advance                     // the clock of the target runs for By, and the other clocks stand still
 	Resume                      // Pause ends
 )
@@ -29,6 +30,7 @@ var nodeMoves = [...]fault.Move{
 	{Syntax: fault.Syntax{Verb: "lose", Link: "to", Example: "lose a to b"}},
 	{Syntax: fault.Syntax{Verb: "duplicate", Link: "to", Example: "duplicate a to b"}},
 	{Syntax: fault.Syntax{Verb: "reorder", Link: "to", Example: "reorder a to b"}},
+	{Syntax: fault.Syntax{Verb: "postpone", Link: "to", Lasts: "for", Example: "postpone a to b for 1s"}},
 	{Syntax: fault.Syntax{Verb: "hold", Link: "to", Lasts: "for", Example: "hold a to b for 1s"}},
 	{Syntax: fault.Syntax{Verb: "release", Link: "to", Example: "release a to b"}},
 	{Syntax: fault.Syntax{Verb: "advance", By: "by", Example: "advance a by 1s"}},
@@ -37,7 +39,7 @@ var nodeMoves = [...]fault.Move{
 
 // nodeVerbs are all verbs of version 2.
 var nodeVerbs = []Verb{
-	Wait, Deliver, Lose, Duplicate, Reorder, Hold, Block, Release, Partition, Heal, Advance, Pause, Resume, Kill, PowerCut, Start, Do,
+	Wait, Deliver, Lose, Duplicate, Reorder, Postpone, Hold, Block, Release, Partition, Heal, Advance, Pause, Resume, Kill, PowerCut, Start, Do,
 }
 
 // A Call is the Nth write, sync or send of a node after a step. The zero value is no call.

@@ -69,6 +69,10 @@ type Scenario struct {
 	Go, Tool     string // the versions of Go and ijongo
 	Digest       uint64 // of the binaries, variables and steps that made that run; 0 is unknown
 
+	// NeedsCopy says that a scenario of nodes is only known to fail in the instrumented build, so that plain
+	// go test cannot judge it.
+	NeedsCopy bool
+
 	// Limit is the -timeout of the search, if the failure was a hang. Replays use it in place of the default.
 	Limit time.Duration
 
@@ -97,6 +101,15 @@ func (s *Scenario) PosOf(key, value string) Pos {
 		}
 	}
 	return Pos{}
+}
+
+// Positions returns those of the lines set and without, and of the version. Their order does not depend on
+// how the scenario is written.
+func (s *Scenario) Positions() (all []Pos) {
+	for _, c := range s.Set {
+		all = append(all, c.Pos)
+	}
+	return append(all, s.Without.Pos, s.PosOf("scenario", ""))
 }
 
 // Build is how the target is built and started: the flags of ijongo fuzz of the same names.

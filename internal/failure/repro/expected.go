@@ -30,7 +30,7 @@ func PosOf(s *scenario.Scenario, m *wire.Mistake) scenario.Pos {
 	case m.Step >= 0:
 		return s.Steps[m.Step].Positions()[m.Part]
 	case m.Part > 0:
-		return s.Set[m.Part-1].Pos
+		return s.Positions()[m.Part-1]
 	}
 	return scenario.Pos{}
 }

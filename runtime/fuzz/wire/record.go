@@ -85,7 +85,7 @@ type Mistake struct {
 	Text      string
 
 	// Step counts from 0, and is -1 outside the steps. Part is an index into its Positions,
-	// or else 1 + an index into Set. They locate the mistake in any text of the same scenario.
+	// or else 1 + an index into the scenario's. They locate the mistake in any text of the same scenario.
 	Step, Part int
 }
 

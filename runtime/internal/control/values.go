@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
+	"github.com/ijongo/ijongo/runtime/internal/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -70,7 +71,7 @@ func (l *ValueLog) Instead(s scenario.State) string {
 	if len(values) == 0 || s.Value == "" || slices.Contains(values, s.Value) {
 		return ""
 	}
-	return " (" + script.Choices(s.Value, s.Name+" had the values", values) + ")"
+	return " (" + refusal.Choices(s.Value, s.Name+" had the values", values) + ")"
 }
 
 // otherCallers is Instead for a system call. It suggests a function for the first that no call has had.
@@ -88,10 +89,10 @@ func otherCallers(s scenario.State, seen []string) string {
 	hint := ""
 	for _, named := range functionsOf(s.Value) {
 		if hint == "" && !scenario.MatchCallers(named, strings.Join(functions, scenario.CallersFrom)) {
-			hint = script.Hint(named, functions)
+			hint = refusal.Hint(named, functions)
 		}
 	}
-	return " (" + hint + script.Listed(s.Name+" was called in", seen) + ")"
+	return " (" + hint + refusal.Listed(s.Name+" was called in", seen) + ")"
 }
 
 // functionsOf returns callers without their sites.

@@ -19,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/script"
@@ -152,7 +153,7 @@ func (e *Executor) Note() (string, error) {
 			"write c.Move(%s, func(call cluster.Call) error {...}) instead)", strings.Join(uncalled, ", "), uncalled[0])
 	}
 	if len(unfilled) > 0 {
-		note += "\n" + script.Listed("package calls can fill nothing of these parameters, so they are empty in every call:", unfilled) +
+		note += "\n" + refusal.Listed("package calls can fill nothing of these parameters, so they are empty in every call:", unfilled) +
 			" (add functions that make them to the Funcs of calls.Client, or add them to its Skip)"
 	}
 	return note, err
@@ -268,7 +269,7 @@ func (e *Executor) playInput(input []byte) (o run.Outcome, err error) {
 	if refused != nil && !j.Written { // the harness function does not work with these settings
 		return o, errors.New(refused.Msg)
 	} else if refused != nil {
-		played.Refused, o.LeftOut = timeline.Mistake(j.Scenario, refused), "no longer applies: "+refused.Msg
+		played.Refused, o.LeftOut = refusal.Mistake(j.Scenario, refused), "no longer applies: "+refused.Msg
 		return o, nil
 	}
 	o.LeftOut, err = e.foreign(j)

@@ -8,6 +8,7 @@ import (
 	"encoding/binary"
 
 	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/internal/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -59,7 +60,7 @@ func (c *Compiler) choices(out *Packed, all scenario.Choices, what string) {
 func (c *Compiler) call(out *Step, a *scenario.Action, at scenario.Pos) {
 	i := c.OperationIndex(a.Name)
 	if out.Amount = int64(i); i < 0 {
-		c.fail(at, "no operation %q (%s; Cluster.Move adds one)", a.Name, Choices(a.Name, "the harness has", c.OperationNames()))
+		c.fail(at, "no operation %q (%s; Cluster.Move adds one)", a.Name, refusal.Choices(a.Name, "the harness has", c.OperationNames()))
 		return
 	}
 	o := &c.Operations[i].Operation
@@ -81,13 +82,13 @@ func (c *Compiler) argument(o *operation.Operation, given scenario.Choice) {
 		for i := range o.Args {
 			names[i] = o.Args[i].Name
 		}
-		c.fail(given.Pos, "%s has no argument %q (%s)", o.Name, given.Name, Choices(given.Name, "it has", names))
+		c.fail(given.Pos, "%s has no argument %q (%s)", o.Name, given.Name, refusal.Choices(given.Name, "it has", names))
 	case arg.Has(given.Value):
 	case arg.Check == nil:
-		c.fail(given.Pos, "%s has no value %q (%s)", arg.Name, given.Value, Choices(given.Value, "it has", arg.Values))
+		c.fail(given.Pos, "%s has no value %q (%s)", arg.Name, given.Value, refusal.Choices(given.Value, "it has", arg.Values))
 	default:
 		if err := arg.Check(given.Value); err != nil {
-			c.fail(given.Pos, "%s cannot be %q: %v (%s)", arg.Name, given.Value, err, Listed("write, for example, one of", arg.Values))
+			c.fail(given.Pos, "%s cannot be %q: %v (%s)", arg.Name, given.Value, err, refusal.Listed("write, for example, one of", arg.Values))
 		}
 	}
 }
@@ -109,9 +110,9 @@ func Variant(v *spec.Variants, chosen scenario.Choices) (*spec.Spec, *scenario.E
 			for i := range s.Settings {
 				names[i] = s.Settings[i].Name
 			}
-			return nil, c.Pos.Errorf("no setting %q (%s; if it depends on one of those, set that too)", c.Name, Choices(c.Name, "the harness has", names))
+			return nil, c.Pos.Errorf("no setting %q (%s; if it depends on one of those, set that too)", c.Name, refusal.Choices(c.Name, "the harness has", names))
 		case setting.Value != c.Value:
-			return nil, c.Pos.Errorf("%s has no value %q (%s)", c.Name, c.Value, Choices(c.Value, "it has", setting.Values))
+			return nil, c.Pos.Errorf("%s has no value %q (%s)", c.Name, c.Value, refusal.Choices(c.Value, "it has", setting.Values))
 		}
 	}
 	return s, nil

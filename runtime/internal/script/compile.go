@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
+	"github.com/ijongo/ijongo/runtime/internal/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/internal/view"
@@ -200,7 +201,7 @@ func (c *Compiler) version(name string, t Target, at scenario.Pos) {
 	}
 	for _, n := range t.Machines.Numbers() {
 		if m := &c.Machines[n-1]; m.Version(name) < 0 {
-			c.fail(at, "machine %s has no version %q (%s; Cluster.Upgrade adds one)", m.Name, name, Choices(name, "it has", m.VersionNames()))
+			c.fail(at, "machine %s has no version %q (%s; Cluster.Upgrade adds one)", m.Name, name, refusal.Choices(name, "it has", m.VersionNames()))
 		}
 	}
 }
@@ -221,7 +222,7 @@ func (c *Compiler) target(t scenario.Target) Target {
 		if n := c.names.Number(name); n >= 0 {
 			out.Machines |= spec.Only(n)
 		} else {
-			c.fail(t.Pos, "no machine %q (%s)", name, Choices(name, "the harness has", c.names[1:]))
+			c.fail(t.Pos, "no machine %q (%s)", name, refusal.Choices(name, "the harness has", c.names[1:]))
 		}
 	}
 	if t.Kind == scenario.Holder {
@@ -263,11 +264,11 @@ func (c *Compiler) state(s scenario.State, held bool) abi.Trigger {
 	all := c.declared
 	found := lookUp(all, name)
 	if len(found) == 0 {
-		c.fail(s.Pos, "no annotation for %v (%s%s)", s, Hint(name, spellings(all)), Listed("the program has", namesOf(all)))
+		c.fail(s.Pos, "no annotation for %v (%s%s)", s, refusal.Hint(name, spellings(all)), refusal.Listed("the program has", namesOf(all)))
 		return abi.Trigger{}
 	}
 	if titles := namesOf(found); len(titles) > 1 {
-		c.fail(s.Pos, "%s is ambiguous (%s)", name, Listed("write one of", titles))
+		c.fail(s.Pos, "%s is ambiguous (%s)", name, refusal.Listed("write one of", titles))
 	}
 	var bins []string
 	for _, d := range found {
@@ -286,7 +287,7 @@ func (c *Compiler) state(s scenario.State, held bool) abi.Trigger {
 	if len(bins) == 0 {
 		c.fail(s.Pos, "%s has no value that a machine holds (write it alone, or name a point, set, state or max)", name)
 	}
-	c.fail(s.Pos, "%s has no bin %q (%s)", name, value, Choices(value, "it has", bins))
+	c.fail(s.Pos, "%s has no bin %q (%s)", name, value, refusal.Choices(value, "it has", bins))
 	return abi.Trigger{}
 }
 

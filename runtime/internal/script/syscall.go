@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
+	"github.com/ijongo/ijongo/runtime/internal/refusal"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -20,9 +21,9 @@ func (c *Compiler) systemCall(s scenario.State) abi.Trigger {
 	case s.Value == "" && name != "":
 		c.fail(s.Pos, "no %s is a rare system call (name a caller: syscall %[1]s in FUNCTION)", s.Name)
 	case s.Value == "":
-		c.fail(s.Pos, "no rare system call %q (%s)", s.Name, Choices(s.Name, "write one of", abi.RareCalls[:]))
+		c.fail(s.Pos, "no rare system call %q (%s)", s.Name, refusal.Choices(s.Name, "write one of", abi.RareCalls[:]))
 	case name == "":
-		c.fail(s.Pos, "no system call %q has callers (%s)", s.Name, Choices(s.Name, "write one of", abi.DiskCalls[:]))
+		c.fail(s.Pos, "no system call %q has callers (%s)", s.Name, refusal.Choices(s.Name, "write one of", abi.DiskCalls[:]))
 	case len(s.Value) > monitor.MaxText:
 		c.fail(s.Pos, "the callers have %d bytes (write at most %d: any may be left out)", len(s.Value), monitor.MaxText)
 	}

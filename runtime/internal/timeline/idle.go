@@ -10,7 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/control"
-	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/refusal"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/spell"
 )
@@ -48,7 +48,7 @@ func idleText(s *scenario.Step, why control.Idleness, machines, text string) str
 			patterns[i] = "*" + path.Ext(name)
 		}
 	}
-	return fmt.Sprintf("no file on %s matches %q (%sthe pattern is for base names, and %s)", machines, s.Name, spell.Hint(s.Name, patterns), script.Listed("it has", files))
+	return fmt.Sprintf("no file on %s matches %q (%sthe pattern is for base names, and %s)", machines, s.Name, spell.Hint(s.Name, patterns), refusal.Listed("it has", files))
 }
 
 // IdleSteps returns those of the first n steps that have had no effect in a run, or not the one

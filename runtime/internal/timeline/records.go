@@ -17,6 +17,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
+	"github.com/ijongo/ijongo/runtime/internal/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/internal/waits"
@@ -217,31 +218,12 @@ func (t *transcript) MissedStep(values *control.ValueLog) *wire.Mistake {
 		if holder.Kind != scenario.Holder {
 			holder = step.Other
 		}
-		return Mistake(t.scenario, holder.Pos.Errorf("no machine had %v within %v%s", holder.State, waited, values.Instead(holder.State)))
+		return refusal.Mistake(t.scenario, holder.Pos.Errorf("no machine had %v within %v%s", holder.State, waited, values.Instead(holder.State)))
 	}
 	if r.Count > 0 {
-		return Mistake(t.scenario, step.When.Pos.Errorf("the trigger %q came only %d of %d times within %v", step.When, r.Count, step.When.Nth, waited))
+		return refusal.Mistake(t.scenario, step.When.Pos.Errorf("the trigger %q came only %d of %d times within %v", step.When, r.Count, step.When.Nth, waited))
 	}
-	return Mistake(t.scenario, step.When.Pos.Errorf("the trigger %q never came within %v%s%s", step.When, waited, values.Instead(step.When.State), values.Instead(step.When.On.State)))
-}
-
-// Mistake returns an error in s with its step. s is nil if it could not be parsed.
-func Mistake(s *scenario.Scenario, e *scenario.Error) *wire.Mistake {
-	m := &wire.Mistake{Line: e.Line, Col: e.Col, Text: e.Msg, Step: -1}
-	for i := 0; s != nil && i < len(s.Set); i++ {
-		if s.Set[i].Pos == e.Pos {
-			m.Part = 1 + i
-			return m
-		}
-	}
-	for i := 0; s != nil && i < len(s.Steps) && s.Steps[i].Pos.Line <= e.Line; i++ {
-		for part, pos := range s.Steps[i].Positions() {
-			if pos == e.Pos || part == 0 && pos.Line == e.Line {
-				m.Step, m.Part = i, part
-			}
-		}
-	}
-	return m
+	return refusal.Mistake(t.scenario, step.When.Pos.Errorf("the trigger %q never came within %v%s%s", step.When, waited, values.Instead(step.When.State), values.Instead(step.When.On.State)))
 }
 
 // InOrder sorts records by time. Those of one instant keep their order.
