@@ -29,6 +29,12 @@ func Fuzz[N Node[M], M any](f *testing.F, describe func(*Cluster[N, M])) {
 	if err != nil {
 		fuzz.Fatal(f, err.Error())
 	}
+	if err := h.CanRun(); err != nil {
+		if config.Mode == "" {
+			f.Skip(err)
+		}
+		fuzz.Fatal(f, err.Error())
+	}
 	layout := h.Format.Layout()
 	layout.OfNodes = true
 	layout.Most = maxEvents

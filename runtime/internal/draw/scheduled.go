@@ -42,4 +42,9 @@ func (c *Cause) Starts() {
 var started unsafe.Pointer
 
 // TakeStarted returns the first place that has started a real goroutine or timer since the previous call, or nil.
-func TakeStarted() *Cause { return (*Cause)(atomic.SwapPointer(&started, nil)) }
+func TakeStarted() *Cause {
+	if atomic.LoadPointer(&started) == nil { // much cheaper than a swap
+		return nil
+	}
+	return (*Cause)(atomic.SwapPointer(&started, nil))
+}

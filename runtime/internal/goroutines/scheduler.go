@@ -19,16 +19,23 @@ const maxTurns = 1_000_000
 // A Scheduler runs nodes, if they are [Available]. A process makes one run at a time. If a goroutine of a node
 // panics, the node is killed, and the method that waits for it panics with a [run.Panic].
 type Scheduler struct {
-	nodes    [draw.Nodes]node
+	nodes    [groups]node
 	epoch    time.Time // when the run begins
+	now      int64     // on the clock of the latest node
 	panicked *run.Panic
 }
 
 type node struct {
 	group  unsafe.Pointer // nil before the first goroutine, and after Kill
 	starts uint64
-	now    time.Duration
 }
+
+// The goroutines of Ask and Peek have groups behind those of the nodes.
+const (
+	asker = draw.Nodes + iota
+	peeker
+	groups
+)
 
 // Run hosts a whole run, and then kills all nodes.
 func (s *Scheduler) Run(seed uint64, play func()) {
@@ -43,39 +50,48 @@ func (s *Scheduler) Run(seed uint64, play func()) {
 	play()
 }
 
-// Go runs f as a goroutine of a node, and returns when all goroutines are blocked.
-func (s *Scheduler) Go(id int, f func()) {
-	if n := &s.nodes[id]; n.group == nil {
+// Go sets the clock of a node, fires the timers that are due, and starts f as a goroutine of the node, unless f is nil.
+// It returns when all goroutines are blocked.
+func (s *Scheduler) Go(id int, now time.Duration, f func()) {
+	s.now = s.origin(id) + int64(now)
+	if !s.event(id, f, maxTurns) {
+		const check = "goroutines block"
+		ijon.Violated(check)
+		panic(&ijon.Violation{Oracle: check, Detail: fmt.Sprintf("a node is still busy after %d turns of its goroutines, in which no time passes", maxTurns)})
+	}
+}
+
+// Ask calls f on a goroutine of no node, at the time of the latest call of Go. The goroutines that f wakes run too.
+// It reports whether f has returned when all are blocked.
+func (s *Scheduler) Ask(f func()) bool { return s.call(asker, f, maxTurns) }
+
+// Peek is like Ask, but runs no other goroutine. If f returns, the rest of the run is as without it.
+func (s *Scheduler) Peek(f func()) bool { return s.call(peeker, f, 1) }
+
+func (s *Scheduler) call(id int, f func(), turns int) (returned bool) {
+	s.event(id, func() {
+		f()
+		returned = true
+	}, turns)
+	return returned
+}
+
+func (s *Scheduler) event(id int, f func(), turns int) (blocked bool) {
+	n := &s.nodes[id]
+	if n.group == nil {
 		n.starts++
 		n.group = host.newNode(uint32(hashing.Fold(hashing.Mix(n.starts), uint64(id))), func(value any) {
 			s.panicked = run.PanicOf(value)
 			s.Kill(id)
 		})
 	}
-	s.event(id, f)
-}
-
-// SetClock lets the clock of a node jump, fires the timers that are due, and returns when all goroutines are blocked.
-func (s *Scheduler) SetClock(id int, now time.Duration) {
-	s.nodes[id].now = now
-	if when, ok := s.NextTimer(id); ok && when <= now {
-		s.event(id, nil)
-	}
-}
-
-func (s *Scheduler) event(id int, f func()) {
-	n := &s.nodes[id]
 	draw.SetScheduled(true)
-	blocked := host.event(n.group, s.origin(id)+int64(n.now), f, maxTurns)
+	blocked = host.event(n.group, s.now, f, turns)
 	draw.SetScheduled(false)
 	if s.panicked != nil {
 		panic(s.panicked)
 	}
-	if !blocked {
-		const check = "goroutines block"
-		ijon.Violated(check)
-		panic(&ijon.Violation{Oracle: check, Detail: fmt.Sprintf("a node is still busy after %d turns of its goroutines, in which no time passes", maxTurns)})
-	}
+	return blocked
 }
 
 // origin returns the time at which the clock of a node begins. It differs by a nanosecond from node to node,

@@ -90,10 +90,11 @@ func playBusy(s *Scheduler, seed uint64) string {
 	s.Run(seed, func() {
 		for i := range 90 {
 			id := i % 3
-			s.SetClock(id, time.Duration(i/3)*time.Millisecond)
+			var start func()
 			if s.nodes[id].group == nil {
-				s.Go(id, func() { busyNode(note, func() { s.Kill(id) }) })
+				start = func() { busyNode(note, func() { s.Kill(id) }) }
 			}
+			s.Go(id, time.Duration(i/3)*time.Millisecond, start)
 		}
 	})
 	return fmt.Sprintf("%x", seen.Sum(nil))
@@ -122,7 +123,7 @@ func TestSeedDecides(t *testing.T) {
 	for seed := range uint64(100) {
 		order := ""
 		s.Run(seed, func() {
-			s.Go(0, func() {
+			s.Go(0, 0, func() {
 				go func() { order += "a" }()
 				go func() { order += "b" }()
 				select {
@@ -145,14 +146,14 @@ func TestClocks(t *testing.T) {
 	s.Run(1, func() {
 		var slept [2]time.Duration
 		for id := range slept {
-			s.Go(id, func() {
+			s.Go(id, 0, func() {
 				start := time.Now()
 				time.AfterFunc(time.Second, func() {}).Stop()
 				time.Sleep(time.Hour)
 				slept[id] = time.Since(start)
 			})
 		}
-		s.SetClock(0, 2*time.Hour)
+		s.Go(0, 2*time.Hour, nil)
 		if slept != [2]time.Duration{2 * time.Hour, 0} {
 			t.Errorf("the nodes have slept for %v", slept)
 		}
@@ -168,14 +169,13 @@ func TestClocks(t *testing.T) {
 func TestKillLeavesNothing(t *testing.T) {
 	s := newScheduler(t)
 	s.Run(1, func() {
-		s.Go(0, func() {
+		s.Go(0, 0, func() {
 			defer t.Error("a deferred call has run")
 			go t.Error("a goroutine has run")
 			time.AfterFunc(time.Second, func() { t.Error("a timer has fired") })
 			s.Kill(0)
 		})
-		s.Go(0, func() {})
-		s.SetClock(0, time.Hour)
+		s.Go(0, time.Hour, nil)
 	})
 	memoryAfterRuns := func() uint64 {
 		for seed := range uint64(100) {
@@ -196,9 +196,30 @@ func TestKillLeavesNothing(t *testing.T) {
 	}
 }
 
+func TestAsk(t *testing.T) {
+	s := newScheduler(t)
+	s.Run(1, func() {
+		questions := make(chan chan int)
+		s.Go(0, 0, func() {
+			for answer := range questions {
+				close(answer)
+			}
+		})
+		question := func() {
+			answer := make(chan int)
+			questions <- answer
+			<-answer
+		}
+		got := [...]bool{s.Ask(question), s.Ask(func() { select {} }), s.Peek(func() {}), s.Peek(question)}
+		if want := [...]bool{true, false, true, false}; got != want {
+			t.Errorf("got %v, want %v", got, want)
+		}
+	})
+}
+
 func failureOf(s *Scheduler, f func()) (value any) {
 	defer func() { value = recover() }()
-	s.Run(1, func() { s.Go(0, f) })
+	s.Run(1, func() { s.Go(0, 0, f) })
 	return nil
 }
 

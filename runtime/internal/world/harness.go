@@ -26,6 +26,8 @@ type Harness struct {
 
 	values map[string][]string // of each setting
 	fixed  scenario.Choices
+
+	goroutines bool // with some settings; all runs then have the scheduler
 }
 
 // surveys is how many random choices of settings NewHarness tries. An operation or a setting may be declared only
@@ -57,6 +59,7 @@ func NewHarness(describe Describer, fixed scenario.Choices) (*Harness, error) {
 }
 
 func (h *Harness) learn(spec *Spec) {
+	h.goroutines = h.goroutines || spec.Goroutines
 	for _, s := range spec.Settings {
 		h.Settings = appendNew(h.Settings, s.Name)
 		for _, value := range s.Values {

@@ -71,6 +71,7 @@ func (m *machine) run(t task) {
 	ijon.Node(m.id)
 	if w.Scheduler == nil {
 		m.process.call(&t)
+		w.refuseStarted()
 	} else {
 		m.process.schedule(t)
 	}
@@ -95,15 +96,6 @@ func (p *Process) call(t *task) {
 	}()
 	draw.SetClock(p.machine.clock)
 	p.do(t)
-}
-
-// schedule does a task on a new goroutine of the node.
-func (p *Process) schedule(t task) {
-	m := p.machine
-	m.w.Scheduler.SetClock(m.id, m.clock)
-	if !p.ended && t.kind != waking {
-		m.w.Scheduler.Go(m.id, func() { p.do(&t) })
-	}
 }
 
 func (p *Process) do(t *task) {

@@ -2,18 +2,84 @@
 
 package world
 
-import "time"
+import (
+	"errors"
+	"fmt"
 
-// A Scheduler runs nodes that have goroutines, one goroutine at a time.
-type Scheduler interface {
-	// Run hosts a whole run.
-	Run(seed uint64, play func())
-	// Go runs f as a goroutine of the node, and returns when all goroutines are blocked.
-	Go(node int, f func())
-	// SetClock moves the node's clock, fires the timers that are due, and returns when all goroutines are blocked.
-	SetClock(node int, now time.Duration)
-	// NextTimer returns the time on the node's clock at which its next timer fires.
-	NextTimer(node int) (due time.Duration, ok bool)
-	// Kill ends the node's goroutines and timers. If one of them calls it, it does not return.
-	Kill(node int)
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/draw"
+	"github.com/ijongo/ijongo/runtime/internal/goroutines"
+	"github.com/ijongo/ijongo/runtime/internal/narrate"
+	"github.com/ijongo/ijongo/runtime/internal/step"
+)
+
+// This file has what differs for nodes with goroutines.
+
+// CanRun returns an error if this build cannot run the harness.
+func (h *Harness) CanRun() error {
+	switch {
+	case !h.goroutines:
+	case !goroutines.Available():
+		return errors.New("nodes with Goroutines need the simulator's scheduler (assign c.Goroutines in a _test.go file, and run ijongo fuzz or ijongo test on Linux)")
+	case ijon.Run{}.Race():
+		return errors.New("nodes with Goroutines cannot run with the race detector (leave out -race)")
+	}
+	return nil
+}
+
+// schedule does a task on a new goroutine of the node, beside the timers that are due.
+func (p *Process) schedule(t task) {
+	var do func()
+	if t.kind != waking {
+		do = func() { p.do(&t) }
+	}
+	p.machine.w.Scheduler.Go(p.ID(), p.machine.clock, do)
+}
+
+// refuseStarted ends a run whose nodes have started a goroutine or a timer, although no scheduler runs them.
+func (w *World) refuseStarted() {
+	if c := draw.TakeStarted(); c != nil {
+		w.Refuse(fmt.Errorf("%s: a node starts a goroutine or a real timer, so its runs would not replay (write c.Goroutines = true)", c.Pos))
+	}
+}
+
+// scheduleChecks lets the scheduler run the user's functions that read nodes. They can then ask a goroutine of a
+// node, and a lock that stays taken does not make the run hang.
+func (w *World) scheduleChecks() {
+	s := w.spec
+	if f := s.State; f != nil {
+		s.State = func(n any) string { return ask(w, "c.Converge", func() string { return f(n) }) }
+	}
+	if f := s.Member; f != nil {
+		s.Member = func(n any, id int) bool { return ask(w, "c.Member", func() bool { return f(n, id) }) }
+	}
+	if f := s.Quorum; f != nil {
+		s.Quorum = func(n any, ids []int) bool { return ask(w, "c.Quorum", func() bool { return f(n, ids) }) }
+	}
+	for _, checks := range [...][]Check{s.Always, s.Finally} {
+		for i, c := range checks {
+			checks[i].Holds = func(up []any) error { return ask(w, c.Name, func() error { return c.Holds(up) }) }
+		}
+	}
+}
+
+const readCopy = "(read fields that need no lock, since no other goroutine runs meanwhile)"
+
+func ask[T any](w *World, name string, f func() T) (result T) {
+	if !w.over && !w.Scheduler.Ask(func() { result = f() }) {
+		w.Refuse(fmt.Errorf("the function for %q waits for a node that is blocked %s", name, readCopy))
+	}
+	return result
+}
+
+// describe returns the result of the node's String method.
+func (m *machine) describe(node fmt.Stringer) (text string) {
+	s := m.w.Scheduler
+	if s == nil {
+		return narrate.Describe(node)
+	}
+	if !s.Peek(func() { text = narrate.Describe(node) }) {
+		m.w.Refuse(fmt.Errorf("the String method of node %s blocks, so a timeline would change the run %s", step.Name(m.id), readCopy))
+	}
+	return text
 }

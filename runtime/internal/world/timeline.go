@@ -32,7 +32,7 @@ func (m *machine) traceState() {
 	if !ok {
 		return
 	}
-	if state := narrate.Describe(node); state != m.shown {
+	if state := m.describe(node); state != m.shown {
 		m.shown = state
 		tracef("node %s: %s", step.Name(m.id), state)
 	}

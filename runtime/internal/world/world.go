@@ -3,11 +3,12 @@
 package world
 
 import (
-	"errors"
 	"fmt"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/deep"
+	"github.com/ijongo/ijongo/runtime/internal/draw"
+	"github.com/ijongo/ijongo/runtime/internal/goroutines"
 	"github.com/ijongo/ijongo/runtime/internal/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/step"
 	"github.com/ijongo/ijongo/runtime/sim"
@@ -16,8 +17,8 @@ import (
 // A World plays inputs on a harness, one after the other. It is a [sim.Harness].
 type World struct {
 	*Harness
-	Scheduler Scheduler // nil for nodes without goroutines
-	Tally     Tally     // of the latest run
+	Scheduler *goroutines.Scheduler // nil for nodes without goroutines
+	Tally     Tally                 // of the latest run
 
 	// Searching excuses a stall until some run has been conclusive. A harness that never decides anything is more
 	// likely unfinished than a witness of a bug.
@@ -47,6 +48,9 @@ type World struct {
 // New returns a world for a harness.
 func New(h *Harness) *World {
 	w := &World{Harness: h, machines: make([]machine, step.MaxNodes), keys: map[key]statement{}}
+	if h.goroutines {
+		w.Scheduler = new(goroutines.Scheduler)
+	}
 	w.player = sim.NewPlayer(h.Format, w)
 	return w
 }
@@ -78,13 +82,14 @@ func (w *World) Begin(header []byte) {
 	narrate.Verbatim()
 	w.violation = nil
 	w.spec, w.mistake = w.SpecOf(header)
-	if w.mistake == nil && w.spec.Goroutines && w.Scheduler == nil {
-		w.mistake = errors.New("this build cannot run nodes with goroutines (run the harness with the ijongo command)")
-	}
 	w.over = w.mistake != nil
 	if w.over {
 		return
 	}
+	if w.Scheduler != nil {
+		w.scheduleChecks()
+	}
+	draw.TakeStarted() // no node has started it
 	w.reset()
 	w.away = step.Header(header).Away(&w.spec.Setup)
 	w.onNodes(w.all(), (*machine).start)
