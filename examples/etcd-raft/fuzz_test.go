@@ -1,0 +1,164 @@
+// Package etcdraft tests the unmodified library go.etcd.io/raft/v3. Read this file first, and then node_test.go.
+package etcdraft
+
+import (
+	"encoding/binary"
+	"io"
+	"log"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/nodes"
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+)
+
+// A cluster is what the nodes of one run have in common.
+type cluster struct {
+	config  raft.Config
+	voters  []uint64 // at the start; the other nodes wait to be added
+	careful bool     // avoid the known problems that README.md lists
+	nodes   []*node  // for checks; a node that has crashed stays until it starts again
+}
+
+func FuzzRaft(f *testing.F) {
+	nodes.Fuzz(f, func(c *nodes.Cluster[*node, *pb.Message]) {
+		c.Nodes = c.ChooseInt("nodes", 3, 4, 5)
+		run := &cluster{
+			voters:  []uint64{0xa, 0xb, 0xc, 0xd, 0xe}[:c.Nodes-c.ChooseInt("spare", 0, 1, 2)],
+			config:  chooseConfig(c),
+			careful: c.Option("careful", "on", "off") == "on",
+			nodes:   make([]*node, c.Nodes),
+		}
+		c.Start = run.start
+		c.Describe = describe
+
+		peer := nodes.AnyNode("node")
+		role := nodes.OneOf("to", "removed", "voter", "learner")
+		c.Op("write", (*node).write)
+		c.Op("read", (*node).read)
+		c.Op("change", (*node).change, peer, role)
+		c.Op("joint", (*node).enterJoint, peer, role, nodes.AnyNode("add"), nodes.OneOf("leave", "auto", "manual"))
+		c.Op("leave", (*node).leaveJoint)
+		c.Op("compact", (*node).compact)
+		c.Op("tell", (*node).tell, nodes.OneOf("what", "campaign", "transfer", "unreachable", "forget"), peer)
+		c.Op("stall", (*node).stall, nodes.OneOf("queue", "writes", "applies", "acks"), nodes.OneOf("ticks", "1", "5", "20"))
+
+		// Without these two options, a node that is no longer a voter can stop the others for ever.
+		if run.config.PreVote && run.config.StepDownOnRemoval || !run.careful {
+			c.Progress("write", "leave")
+			c.Answers("read")
+			c.Durable()
+		}
+		c.Tolerated = (c.Nodes - 1) / 2
+		c.Member = func(n *node, id int) bool {
+			return n.isVoter(raftID(id)) || slices.Contains(n.members.Learners, raftID(id))
+		}
+		c.Quorum = (*node).canRecover
+	})
+}
+
+// chooseConfig lets the search vary raft's options. Small limits make short runs reach them.
+func chooseConfig(c *nodes.Cluster[*node, *pb.Message]) raft.Config {
+	size := uint64(c.ChooseInt("bytes", 1000, 40, 1))
+	return raft.Config{
+		ElectionTick:              5,
+		HeartbeatTick:             2,
+		StepDownOnRemoval:         c.Choose("stepdown", "off", "on") == "on",
+		PreVote:                   c.ChooseBool("prevote"),
+		CheckQuorum:               c.ChooseBool("checkquorum"),
+		AsyncStorageWrites:        c.ChooseBool("async"),
+		MaxInflightMsgs:           c.ChooseInt("inflight", 16, 2),
+		MaxUncommittedEntriesSize: uint64(c.ChooseInt("uncommitted", 0, 20)),
+		MaxSizePerMsg:             size,
+		MaxInflightBytes:          10 * size,
+		Logger:                    &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)},
+	}
+}
+
+func (n *node) write(r nodes.Request) {
+	n.finish(r, n.raft.Propose(binary.BigEndian.AppendUint64(nil, r.ID)))
+}
+
+// finish ends an operation. Raft refuses a proposal if it knows no leader, for example.
+func (n *node) finish(r nodes.Request, err error) {
+	if err != nil {
+		n.env.Reject(r.ID)
+	}
+	n.work()
+}
+
+func (n *node) read(r nodes.Request) {
+	if !n.readsTooEarly() {
+		n.raft.ReadIndex(binary.BigEndian.AppendUint64(nil, r.ID))
+		n.work()
+	}
+}
+
+// readsTooEarly reports whether n is a sole voter with no commit in its term. Raft would answer with an old index.
+func (n *node) readsTooEarly() bool {
+	leadsAlone := n.status.RaftState == raft.StateLeader && len(n.members.Voters) == 1
+	return n.careful && leadsAlone && n.termAt(n.status.GetCommit()) != n.status.GetTerm()
+}
+
+var changeTo = map[string]pb.ConfChangeType{
+	"removed": pb.ConfChangeRemoveNode,
+	"voter":   pb.ConfChangeAddNode,
+	"learner": pb.ConfChangeAddLearnerNode,
+}
+
+func (n *node) change(r nodes.Request) {
+	change := &pb.ConfChange{Type: new(changeTo[r.Text("to")]), NodeId: new(raftID(r.Int("node")))}
+	n.finish(r, n.raft.ProposeConfChange(change))
+}
+
+// enterJoint changes one node and adds a voter, both at once.
+func (n *node) enterJoint(r nodes.Request) {
+	change := &pb.ConfChangeV2{Changes: []*pb.ConfChangeSingle{
+		{Type: new(changeTo[r.Text("to")]), NodeId: new(raftID(r.Int("node")))},
+		{Type: new(pb.ConfChangeAddNode), NodeId: new(raftID(r.Int("add")))},
+	}}
+	if r.Text("leave") == "manual" {
+		change.Transition = new(pb.ConfChangeTransitionJointExplicit)
+	}
+	n.finish(r, n.raft.ProposeConfChange(change))
+}
+
+func (n *node) leaveJoint(r nodes.Request) {
+	if len(n.members.VotersOutgoing) > 0 && !n.members.GetAutoLeave() {
+		n.finish(r, n.raft.ProposeConfChange(&pb.ConfChangeV2{}))
+	}
+}
+
+// compact drops the applied entries, once both raft and the disk know of them.
+func (n *node) compact(nodes.Request) {
+	if must(n.FirstIndex()) <= n.applied && n.applied <= min(n.status.Applied, n.stored().GetCommit()) {
+		n.save(record{Compacted: must(n.Snapshot()).Metadata}, false)
+	}
+}
+
+// tell passes on what an operator or the transport may say at any time.
+func (n *node) tell(r nodes.Request) {
+	switch peer := raftID(r.Int("node")); r.Text("what") {
+	case "campaign":
+		check(n.raft.Campaign())
+	case "transfer":
+		n.raft.TransferLeader(peer)
+	case "unreachable":
+		if peer != n.id {
+			n.raft.ReportUnreachable(peer)
+			n.raft.ReportSnapshot(peer, raft.SnapshotFinish)
+		}
+	case "forget":
+		check(n.raft.ForgetLeader())
+	}
+	n.work()
+}
+
+// stall stops a queue for a while, as a slow disk would.
+func (n *node) stall(r nodes.Request) {
+	q := map[string]*queue{"writes": &n.writes, "applies": &n.applies, "acks": &n.acks}[r.Text("queue")]
+	q.stalls++
+	n.env.After(time.Duration(r.Int("ticks"))*tick, func() { q.stalls-- })
+}
