@@ -61,5 +61,13 @@ func (e *Env[M]) Agree(name string, key, value any) { e.process.Agree(name, key,
 // A protocol that promises no such order passes 0 each time. Any node may answer, and the first response counts.
 func (e *Env[M]) Answer(request, slot uint64) { e.process.Answer(request, slot) }
 
+// Wrote answers a request that has stored its ID under one key. Protocols without a single log use Wrote and
+// [Env.Read] in place of [Env.Answer]. A write without an answer may take effect at any later time, or never.
+func (e *Env[M]) Wrote(request uint64, key string) { e.process.Wrote(request, key) }
+
+// Read answers a request with the value of one key: the ID of a write, or 0 if there was none. The run fails if the
+// reads and writes of the key are not linearizable.
+func (e *Env[M]) Read(request uint64, key string, value uint64) { e.process.Read(request, key, value) }
+
 // Reject reports that a client gets an error, such as "not the leader". The request may still take effect.
 func (e *Env[M]) Reject(request uint64) { e.process.Reject(request) }

@@ -13,7 +13,7 @@ import (
 // A register begins with the value "", and no two accesses write the same value.
 type Access struct {
 	ID         int   // the caller's name for the operation
-	Call, Ack  int64 // when it began and was acknowledged; all instants of a history differ
+	Call, Ack  int64 // when it began and was acknowledged; no Call equals another Call or an Ack
 	Rejected   bool  // it certainly had no effect
 	Reads      bool
 	Old, Value string // what it has read, and what it writes unless that is ""

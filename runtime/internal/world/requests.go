@@ -42,6 +42,7 @@ type request struct {
 	node    int
 	before  answer // the newest when the request was made
 	outcome outcome
+	access  access
 }
 
 type answer struct {
@@ -86,15 +87,23 @@ func (p *Process) waiting(id uint64) *request {
 	return nil
 }
 
+// answering is like waiting, but also counts the request as answered.
+func (p *Process) answering(id uint64) *request {
+	r := p.waiting(id)
+	if r != nil {
+		r.outcome = answered
+		p.machine.w.Tally.Ops[r.op].Answered++
+	}
+	return r
+}
+
 // Answer checks that an answer is no older than those that clients had when they made the request.
 func (p *Process) Answer(id, slot uint64) {
-	r := p.waiting(id)
+	r := p.answering(id)
 	if r == nil {
 		return
 	}
 	w := p.machine.w
-	r.outcome = answered
-	w.Tally.Ops[r.op].Answered++
 	if ijon.Tracing() {
 		p.machine.tracef("answers %s as of slot %d", w.requestName(id), slot)
 	}

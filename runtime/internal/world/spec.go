@@ -46,6 +46,7 @@ const (
 	checkKey       = "all nodes agree"
 	checkDurable   = "no decision is lost"
 	checkFresh     = "reads never go back"
+	checkLinear    = "the history is linearizable"
 	checkProgress  = "every member makes progress"
 	checkAnswered  = "requests are answered"
 	checkConverged = "all replicas converge"
