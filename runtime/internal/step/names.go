@@ -1,0 +1,148 @@
+//go:build go1.26
+
+package step
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/internal/refusal"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// This file looks up the names of an action in the harness.
+
+// faultNames has the name of each fault in package nodes.
+var faultNames = map[Faults]string{
+	Losses: "Loss", Duplicates: "Duplication", Reorderings: "Reordering", Partitions: "Partition",
+	Pauses: "Pause", Crashes: "Crash", Drift: "Drift",
+}
+
+// Names returns the names of the first n nodes.
+func Names(n int) []string { return strings.Fields(AllOf(n).String()) }
+
+func (r *reader) stepOf(a *scenario.Action) Step {
+	s := Step{Verb: Kill, Time: r.duration(a.By), All: a.Everything}
+	if a.Verb != scenario.PowerCut {
+		s.Verb = Verb(slices.Index(verbs[:], a.Verb))
+	}
+	r.targets(&s, a)
+	switch {
+	case s.Verb == Kill:
+		s.Crash = r.crash(a)
+	case s.Verb == Do:
+		r.call(&s, a)
+	case s.Verb == Advance && s.Time == 0:
+		r.failStep("no time passes (write, for example: advance %v by %v)", a.Target, r.setup.Timeout)
+	}
+	if off := s.Needs(r.setup.Nodes) &^ r.setup.Faults; off != 0 {
+		r.failStep("%q needs nodes.%s, which the harness has turned off (delete the step, or leave that fault in c.Faults)", a, faultNames[off])
+	}
+	return s
+}
+
+func (r *reader) targets(s *Step, a *scenario.Action) {
+	all := AllOf(r.setup.Nodes)
+	s.Nodes = r.nodes(a.Target)
+	s.To = r.nodes(a.Other)
+	switch {
+	case a.Other.Kind == scenario.None:
+		return
+	case a.Target.Kind == scenario.Peers:
+		s.Nodes = all &^ s.To
+	case a.Other.Kind == scenario.Peers:
+		s.To = all &^ s.Nodes
+	}
+	if s.Nodes == 0 || s.To == 0 || s.isLoop() {
+		r.fail(a.Other.Pos, "%q has no link between two nodes (name different nodes at its ends)", a)
+	}
+}
+
+// nodes returns the nodes of a target other than peers.
+func (r *reader) nodes(t scenario.Target) (nodes Set) {
+	if t.Kind == scenario.All {
+		return AllOf(r.setup.Nodes)
+	}
+	for _, name := range t.Names {
+		node := slices.Index(r.names, name)
+		if node < 0 {
+			r.fail(t.Pos, "no node %q (%s)", name, refusal.Listed("with these settings the harness has", r.names))
+			return 0
+		}
+		nodes |= Only(node)
+	}
+	return nodes
+}
+
+func (r *reader) crash(a *scenario.Action) Crash {
+	c := Crash{Restart: a.For == 0, Nth: a.Before.Nth}
+	for _, call := range []Call{Send, Sync, Write} {
+		if call.String() == a.Before.Name {
+			c.Before = call
+		}
+	}
+	switch {
+	case a.Verb == scenario.Kill:
+		c.Loses = LosesNothing
+	case a.Losing == losingTail:
+		c.Loses = LosesTail
+	}
+	switch {
+	case c.Nth > MaxNth:
+		r.failStep("a crash can wait for at most %d calls (move the step closer to the call)", MaxNth)
+	case c.Before != NoCall && a.For > 0:
+		r.failStep("a crash that waits for a call has no fixed time to count from (write for 0s, or end it with a step: start %v)", a.Target)
+	}
+	return c
+}
+
+// call looks up an operation. An argument that the step leaves out has its first value.
+func (r *reader) call(s *Step, a *scenario.Action) {
+	s.Op = r.setup.OpNamed(a.Name)
+	switch {
+	case s.Op >= 0:
+	case slices.Contains(r.Ops, a.Name):
+		r.failStep("the harness has the operation %q only with other settings (add the line set that it needs)", a.Name)
+		return
+	default:
+		r.failStep("no operation %q (%s; c.Op adds one)", a.Name, refusal.Choices(a.Name, "the harness has", r.Ops))
+		return
+	}
+	op := r.setup.Ops[s.Op]
+	var names []string
+	for _, arg := range op.Args {
+		names = append(names, arg.Name)
+	}
+	values := make([]int, len(op.Args))
+	for _, given := range a.Args {
+		i := slices.Index(names, given.Name)
+		if i < 0 {
+			r.fail(given.Pos, "%s has no argument %q (%s)", op.Name, given.Name, refusal.Choices(given.Name, "it has", names))
+			return
+		}
+		values[i] = r.value(op.Args[i], given)
+	}
+	s.Args = op.Combine(values)
+}
+
+// value returns the index of an argument's value.
+func (r *reader) value(arg Arg, given scenario.Choice) int {
+	names := arg.Names
+	if arg.IsNode {
+		names = r.names
+	}
+	if names != nil {
+		i := slices.Index(names, given.Value)
+		if i < 0 {
+			r.fail(given.Pos, "%s has no value %q (%s)", arg.Name, given.Value, refusal.Choices(given.Value, "it has", names))
+		}
+		return i
+	}
+	most := arg.Least + arg.Count - 1
+	n, err := strconv.Atoi(given.Value)
+	if err != nil || n < arg.Least || n > most {
+		r.fail(given.Pos, "%s has no value %q (write a number from %d to %d)", arg.Name, given.Value, arg.Least, most)
+	}
+	return n - arg.Least
+}
