@@ -33,7 +33,7 @@ func isAFLTarget(f *testing.F) bool {
 }
 
 // hostAFL is host for a tool of AFL++.
-func hostAFL(f *testing.F, fn interface{}, signature args.Signature, e run.Executor) {
+func hostAFL(f *testing.F, fn interface{}, signature args.Signature, e run.Executor, n run.Nodes) {
 	c := afl.Current()
 	tune(briefStack)
 	if err := limitMemory(c.MemLimit); err != nil {
@@ -42,7 +42,9 @@ func hostAFL(f *testing.F, fn interface{}, signature args.Signature, e run.Execu
 	atFirstSeed(f, fn, func(t *testing.T) {
 		ijon.Enable()
 		d := &aflMode{child: c, area: newAFLMap(c), gauge: newGauge(c.MemLimit)}
-		if err := newRunner(caller(fn, signature), e, nil).loop(t, d); err != nil {
+		r := newRunner(caller(fn, signature), e, nil)
+		r.nodes = n
+		if err := r.loop(t, d); err != nil {
 			c.Fail(ijon.Event(), err.Error()) // afl-fuzz ignores exit codes; the campaign reruns crashes, and gets the error
 		}
 	})

@@ -115,5 +115,10 @@ func (w *worker) reported(o *wire.Outcome) wire.Outcome {
 		cost := w.run.outcome.Cost
 		found.Played.Cost = &cost
 	}
+	if n := w.run.nodes; n != nil {
+		_, played, err := n.Read(found.Input)
+		found.Played = played
+		w.abortOn(err)
+	}
 	return found
 }

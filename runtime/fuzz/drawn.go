@@ -34,7 +34,6 @@ func (s *clusterSearch) ran(o *wire.Outcome) {
 	counts.Add(&s.counts, &wire.Stats{
 		Steps: ran.Steps, IdleSteps: ran.Idle, Excused: ran.Excused, LeftOut: ran.LeftOut, Unsimulated: ran.Unsimulated,
 	})
-	s.counts.Workloads = s.counts.Workloads.Plus(ran.Workloads)
 	s.counts.Corpus += len(ran.Finds)
 	if ran.Unstable != "" {
 		s.notes.unstable(ran.Unstable)

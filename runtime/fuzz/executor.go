@@ -11,7 +11,7 @@ import (
 // HookExecutor is [Hook] for a target whose runs an executor makes. It is for package cluster.
 func HookExecutor(f *testing.F, e run.Executor) {
 	Charge(e.CPU)
-	hook(f, e, e.Config())(func(t *testing.T, input []byte) { // without a campaign, an outcome is a test's
+	hook(f, e, nil, e.Config())(func(t *testing.T, input []byte) { // without a campaign, an outcome is a test's
 		r := newRunner(nil, e, nil)
 		r.execute(input)
 		if r.aborted != nil {

@@ -27,13 +27,13 @@ func Hook(f *testing.F) func(interface{}) {
 	if err != nil {
 		f.Fatal(err)
 	}
-	return hook(f, nil, config)
+	return hook(f, nil, nil, config)
 }
 
-// hook is Hook. In a campaign the executor, if there is one, takes the place of the function.
-func hook(f *testing.F, e run.Executor, config wire.Config) func(interface{}) {
+// hook is Hook. In a campaign an executor or a harness of nodes, if there is one, takes the place of the function.
+func hook(f *testing.F, e run.Executor, n run.Nodes, config wire.Config) func(interface{}) {
 	if isAFLTarget(f) {
-		return hosted(f, func(fn interface{}, signature args.Signature) { hostAFL(f, fn, signature, e) })
+		return hosted(f, func(fn interface{}, signature args.Signature) { hostAFL(f, fn, signature, e, n) })
 	}
 	if config.Target != f.Name() {
 		if e == nil && draw.Wanted() {
@@ -48,7 +48,7 @@ func hook(f *testing.F, e run.Executor, config wire.Config) func(interface{}) {
 			describe(f, fn, signature, link)
 			return
 		}
-		host(f, fn, signature, e, config, link)
+		host(f, fn, signature, e, n, config, link)
 	})
 }
 
@@ -78,7 +78,7 @@ func hosted(f *testing.F, host func(fn interface{}, signature args.Signature)) f
 }
 
 // host makes the first seed's call the home of all runs.
-func host(f *testing.F, fn interface{}, signature args.Signature, e run.Executor, config wire.Config, link *link) {
+func host(f *testing.F, fn interface{}, signature args.Signature, e run.Executor, n run.Nodes, config wire.Config, link *link) {
 	tune(maxStack)
 	shared, err := wire.OpenShared(config.Shared)
 	if err != nil {
@@ -93,6 +93,7 @@ func host(f *testing.F, fn interface{}, signature args.Signature, e run.Executor
 	atFirstSeed(f, fn, func(t *testing.T) {
 		ijon.Enable()
 		r := newRunner(caller(fn, signature), e, shared)
+		r.nodes = n
 		if e == nil {
 			legacy.runner = r
 			r.mutate(config.Mutant)

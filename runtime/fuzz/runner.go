@@ -51,7 +51,8 @@ type runner struct {
 
 	mutants *ijon.Mutants // nil unless the target has mutants, and no executor
 
-	// Of a target that has an executor:
+	// Of a target that has an executor, or is a harness of nodes:
+	nodes    run.Nodes
 	executor run.Executor
 	request  run.Request // of the run in progress; the mode fills it in
 	outcome  run.Outcome
@@ -127,7 +128,11 @@ func (r *runner) begin(input []byte) {
 		r.mutants.Reset()
 		r.outcome.Mutants = r.mutants.Uses()
 	}
-	atomic.StoreUint32(&r.mostEvents, uint32(len(input)))
+	mostEvents := len(input)
+	if r.nodes != nil { // one line of a scenario can be many events
+		mostEvents = wire.MaxInput
+	}
+	atomic.StoreUint32(&r.mostEvents, uint32(mostEvents))
 	seed := seedOf(input)
 	ijon.Begin(seed)
 	if r.executor == nil { // a cluster has the simulator
@@ -148,9 +153,12 @@ func (r *runner) stepped(events uint32) {
 // Skip) goes on when invoke is done; a panic ends here.
 func (r *runner) invoke(t *testing.T) {
 	defer r.leave()
-	if input := r.scratch[:len(r.scratch):len(r.scratch)]; r.executor != nil {
+	switch input := r.scratch[:len(r.scratch):len(r.scratch)]; {
+	case r.executor != nil:
 		r.execute(input)
-	} else {
+	case r.nodes != nil:
+		r.aborted = r.nodes.Run(input, &r.outcome)
+	default:
 		r.call(t, input)
 	}
 	r.exit.returned = true

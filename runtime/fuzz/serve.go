@@ -15,7 +15,8 @@ type server struct {
 	declared bool              // there are bins, and pairs guide nothing
 	feedback feedback
 	cover    *coverage
-	gains    *gains // nil unless the server counts the coverage of a library
+	gains    *gains       // nil unless the server counts the coverage of a library
+	played   *wire.Played // of the run in progress, if nodes have read its input
 	failed   error
 }
 
@@ -41,6 +42,12 @@ func (s *server) next() ([]byte, bool) {
 		s.link.send(&wire.Message{Outcome: &wire.Outcome{Played: s.run.executor.Read(request.Input)}})
 		return s.next()
 	}
+	if answered, err := s.readNodes(&request); err != nil {
+		s.failed = err
+		return nil, false
+	} else if answered {
+		return s.next()
+	}
 	s.timeline, s.run.request.Request = nil, request
 	ijon.Run{}.NotePairs(!request.Touch || !s.declared)
 	if request.Trace {
@@ -59,6 +66,11 @@ func (s *server) done(input []byte, o *wire.Outcome) {
 	o.Events, o.Hash, o.Timeline = ijon.Event(), s.feedback.hash(), s.timeline.Lines()
 	o.UsedClock = s.run.executor == nil && draw.UsedClock()
 	o.Played = s.run.outcome.Played
+	if s.played != nil {
+		s.run.nodes.Report(s.played)
+		s.played.Workloads = s.run.outcome.Workloads
+		o.Played = s.played
+	}
 	if s.run.request.Touch {
 		o.Touched = s.feedback.touched()
 	}

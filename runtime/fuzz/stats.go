@@ -121,6 +121,9 @@ func (w *worker) sendStats(report *wire.Stats) {
 		w.sendAside(&w.stats.aside[i])
 	}
 	w.link.send(&wire.Message{Stats: report, Spent: w.spent()})
+	if n := w.run.nodes; n != nil {
+		w.account.due.Add(n.TakeAccount())
+	}
 	w.link.send(&wire.Message{Statement: w.account.statement()})
 }
 

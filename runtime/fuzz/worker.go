@@ -157,6 +157,9 @@ func (w *worker) count(a *attempt) {
 	if a.costly {
 		w.counts.Costly++
 	}
+	if more := w.run.outcome.Workloads; more != nil {
+		w.counts.Workloads = w.counts.Workloads.Plus(more)
+	}
 	w.counts.Execs++
 	w.counts.Events += uint64(a.units)
 	w.stats.runs.add(&w.feedback)

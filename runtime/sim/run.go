@@ -89,7 +89,7 @@ func (p *Player) Play(data []byte) *Violation {
 	n := p.format.Events(data)
 	for i := first; i < n; i++ {
 		e := p.format.Event(data, i)
-		if ijon.Tracing() {
+		if p.traces() {
 			p.traceEvent(i, e)
 		}
 		v := p.harness.Play(e)
@@ -102,7 +102,7 @@ func (p *Player) Play(data []byte) *Violation {
 	if ijon.Hasty() {
 		return nil
 	}
-	if ijon.Tracing() {
+	if p.traces() {
 		traceQuiet(n)
 	}
 	v := p.harness.Settle()

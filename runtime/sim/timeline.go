@@ -5,6 +5,15 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/narrate"
 )
 
+// traces reports whether the player has to name the events in a timeline.
+func (p *Player) traces() bool {
+	if !ijon.Tracing() {
+		return false
+	}
+	_, namesItself := p.harness.(narrate.Captioner)
+	return !namesItself
+}
+
 // traceEvent begins event i in the timeline.
 func (p *Player) traceEvent(i int, e Event) {
 	name := p.format.Kinds[e.Kind].Name

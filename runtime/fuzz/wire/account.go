@@ -18,6 +18,8 @@ type Account struct {
 	Kinds  []Part `json:",omitempty"`
 	Phases []Part `json:",omitempty"` // of a cluster's runs
 
+	Nodes *NodesAccount `json:",omitempty"` // of a harness of nodes, which also has Faults and Checks
+
 	// Of a cluster:
 	Dearest []DearRun    `json:",omitempty" sum:"-"` // the dearest first
 	Calls   []Operation  `json:",omitempty"`         // by method

@@ -10,9 +10,9 @@ import (
 
 // A Played is what a simulated cluster reports of a run, beside its outcome.
 //
-// A harness of nodes reports Scenario, Machines, Settings, Checks and Go in answer to every Request, and with a
-// failure of the search. A requested run also has Hash, Acted, Idle and Workloads. Steps are numbered as in the
-// text that was played, or else as in Scenario. A text that is Refused has no run, and so no Fault.
+// A harness of nodes reports Scenario, Machines, Settings, Checks and Go with a failure of the search, and for a
+// Request that has text, Read, Trace or Census. A requested run adds Hash, Acted, Idle, Workloads, and the checks that
+// need no declaration and that it has made. A text that is Refused has no run, and so no Fault.
 type Played struct {
 	Hash     uint64   // of all decisions of the simulator
 	Records  []Record `json:",omitempty"` // for a Request with Trace or Census, in order of time

@@ -70,6 +70,9 @@ func Stop() {
 // On reports whether the run has a timeline that wants facts. [Event], [Message] and [Change] need one.
 func On() bool { return current != nil }
 
+// A Captioner is a harness that logs the line of each event and of the quiet phase itself.
+type Captioner interface{ LogsItsCaptions() }
+
 // Verbatim leaves the timeline of this run as the harness logs it.
 func Verbatim() { current = nil }
 

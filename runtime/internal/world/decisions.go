@@ -90,6 +90,7 @@ func (p *Process) Decide(slot uint64, value any) {
 		w.log.bySlot[slot] = i
 		w.log.decisions = append(w.log.decisions, decision{statement: own, slot: slot})
 		w.Tally.Decisions++
+		w.Tally.checked(checkAgreed, "")
 	}
 	first := &w.log.decisions[i]
 	first.knownBy |= step.Only(own.node)
@@ -137,5 +138,6 @@ func (p *Process) Agree(name string, of, value any) {
 		return
 	}
 	w.keys[k] = own
+	w.Tally.checked(checkKey, name)
 	w.Tally.Decisions++
 }

@@ -111,6 +111,22 @@ func (h *Harness) SpecOf(header step.Header) (*Spec, error) {
 	return spec, h.Covers(spec)
 }
 
+// SpecWith describes the harness with the settings of a scenario. A setting that the scenario lacks has its fixed
+// value, or else its first.
+func (h *Harness) SpecWith(chosen scenario.Choices) (*Spec, error) {
+	chosen = slices.Concat(chosen, h.fixed)
+	spec, err := h.Describe(func(s step.Setting) int {
+		if value, ok := chosen.Lookup(s.Name); ok {
+			return max(slices.Index(s.Values, value), 0)
+		}
+		return 0
+	})
+	if err != nil {
+		return nil, err
+	}
+	return spec, h.Covers(spec)
+}
+
 // Covers returns an error if the spec has a name that NewHarness has not found.
 func (h *Harness) Covers(spec *Spec) error {
 	const rare = "%q is declared in very few runs (declare it whatever the other settings are)"

@@ -22,6 +22,7 @@ type machine struct {
 	paused  bool
 
 	coming   step.Crash // waits for a call, unless Before is NoCall
+	comingOf int        // the event of that crash
 	restarts bool       // it has crashed, and starts again as soon as the world is back in control
 	shown    string     // the state of the node in the timeline
 }
@@ -77,7 +78,8 @@ func (m *machine) kill(c step.Crash) bool {
 	switch {
 	case c.Before != step.NoCall: // on a machine that is down, it can interrupt the next start
 		m.coming = c
-		return true
+		m.comingOf = m.w.Tally.Events - 1
+		return false // until the call comes
 	case m.process == nil:
 		return false
 	}

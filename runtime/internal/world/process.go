@@ -40,6 +40,7 @@ func (p *Process) survives(call step.Call) bool {
 		return true
 	}
 	crash := m.coming
+	m.w.Tally.struck(m.comingOf)
 	m.spare()
 	m.crash(crash)
 	ijon.Run{}.Suspend()
@@ -69,6 +70,7 @@ const (
 func (m *machine) run(t task) {
 	w := m.w
 	ijon.Node(m.id)
+	w.Tally.ran(m, t.kind, t.from)
 	if w.Scheduler == nil {
 		m.process.call(&t)
 		w.refuseStarted()

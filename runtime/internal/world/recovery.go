@@ -36,11 +36,13 @@ func (w *World) Settle() *sim.Violation {
 	w.recovery.begun = true
 	w.recovery.random.Seed(w.seed, 0)
 	if w.away != 0 {
+		w.traceRecovery(w.away)
 		rest := w.all() &^ w.away
 		w.cut(step.Step{Verb: step.Partition, Nodes: w.away, To: rest})
 		w.Tally.Away = w.recoverWith(rest)
 	}
 	if !w.over {
+		w.traceRecovery(0)
 		w.recoverWith(w.all())
 	}
 	return w.violation

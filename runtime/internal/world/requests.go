@@ -107,6 +107,7 @@ func (p *Process) Answer(id, slot uint64) {
 	if ijon.Tracing() {
 		p.machine.tracef("answers %s as of slot %d", w.requestName(id), slot)
 	}
+	w.Tally.checked(checkFresh, "")
 	if slot < r.before.slot {
 		w.fail(checkFresh, "", "%s answers %s as of slot %d, but %s was answered as of slot %d before that request was made",
 			step.Name(p.ID()), w.requestName(id), slot, w.requestName(r.before.request), r.before.slot)

@@ -52,25 +52,24 @@ const (
 	checkConverged = "all replicas converge"
 )
 
-// A Tally says what one run has tested.
-type Tally struct {
-	Decisions int       // slots and keys that got a value
-	Ops       []OpTally // for each of Spec.Ops
-	Settled   bool      // replicas have converged on a state that is not empty, or a final check has held
-	Away      bool      // the others have recovered while some nodes stayed away
-	Excused   string    // why the recovery was not checked, or ""
-	Idle      []int     // the events that have had no effect
-}
-
-// An OpTally counts the requests of an operation.
-type OpTally struct{ Called, Answered, Rejected int }
-
-// Conclusive reports whether the checks of the run have had anything to judge.
-func (t *Tally) Conclusive() bool {
-	for _, op := range t.Ops {
-		if op.Answered > 0 {
-			return true
+// AppendChecks appends the names of the declared checks.
+func (s *Spec) AppendChecks(names []string) []string {
+	if s.Progress {
+		names = append(names, checkProgress)
+	}
+	if len(s.Answered) > 0 {
+		names = append(names, checkAnswered)
+	}
+	if s.Durable {
+		names = append(names, checkDurable)
+	}
+	if s.State != nil {
+		names = append(names, checkConverged)
+	}
+	for _, checks := range [...][]Check{s.Always, s.Finally} {
+		for _, c := range checks {
+			names = append(names, c.Name)
 		}
 	}
-	return t.Decisions > 0 || t.Settled
+	return names
 }

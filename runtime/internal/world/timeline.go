@@ -4,9 +4,11 @@ package world
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/step"
 )
@@ -14,6 +16,31 @@ import (
 // This file writes the timeline, in the forms that ijon.Logf documents.
 
 func tracef(format string, args ...any) { ijon.Logf(narrate.Indent+format, args...) }
+
+// LogsItsCaptions makes the world a [narrate.Captioner].
+func (*World) LogsItsCaptions() {}
+
+// traceEvent names the part of a step that begins with an event, if any does.
+func (w *World) traceEvent(event int) {
+	if w.Plan == nil || !ijon.Tracing() {
+		return
+	}
+	if i, begins := slices.BinarySearchFunc(w.Plan.Parts, event, func(p step.Part, event int) int { return p.From - event }); begins {
+		part := &w.Plan.Parts[i]
+		ijon.Logf("%4d%s%v", part.Step, wire.StepMark, part)
+	}
+}
+
+func (w *World) traceRecovery(away step.Set) {
+	if w.Plan == nil || !ijon.Tracing() {
+		return
+	}
+	text := wire.Recovery
+	if away != 0 {
+		text += " without " + away.String()
+	}
+	ijon.Logf("%4d%s%s", len(w.Plan.Steps), wire.StepMark, text)
+}
 
 // trace logs what a node does.
 func (m *machine) trace(action string) {

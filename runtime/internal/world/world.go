@@ -19,6 +19,7 @@ type World struct {
 	*Harness
 	Scheduler *goroutines.Scheduler // nil for nodes without goroutines
 	Tally     Tally                 // of the latest run
+	Plan      *step.Plan            // of the next input, if its timeline is to name the steps
 
 	// Searching excuses a stall until some run has been conclusive. A harness that never decides anything is more
 	// likely unfinished than a witness of a bug.
@@ -30,7 +31,6 @@ type World struct {
 
 	spec     *Spec
 	seed     uint64
-	event    int
 	away     step.Set
 	machines []machine
 	network  network
@@ -96,8 +96,7 @@ func (w *World) Begin(header []byte) {
 }
 
 func (w *World) reset() {
-	w.event = 0
-	w.Tally = Tally{Ops: append(w.Tally.Ops[:0], make([]OpTally, len(w.spec.Ops))...), Idle: w.Tally.Idle[:0]}
+	w.Tally.reset(len(w.spec.Ops))
 	w.network.reset(w.spec.Nodes)
 	w.log.reset()
 	clear(w.keys)
@@ -111,10 +110,18 @@ func (w *World) reset() {
 
 // Play takes the step of an event.
 func (w *World) Play(e sim.Event) *sim.Violation {
-	if !w.over && !w.take(w.Decode(e, &w.spec.Setup)) {
-		w.Tally.Idle = append(w.Tally.Idle, w.event)
+	if w.over {
+		return w.violation
 	}
-	w.event++
+	event := w.Tally.Events
+	w.Tally.Events++
+	w.traceEvent(event)
+	switch s := w.Decode(e, &w.spec.Setup); {
+	case !w.take(s):
+		w.Tally.Idle = append(w.Tally.Idle, event)
+	case s.Needs(w.spec.Nodes) != 0:
+		w.Tally.Faults[s.Verb]++
+	}
 	return w.violation
 }
 

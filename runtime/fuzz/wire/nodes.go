@@ -1,0 +1,21 @@
+package wire
+
+// A NodesAccount is what the runs of a harness of nodes have done, beside their faults and checks.
+type NodesAccount struct {
+	Decisions uint64         // slots and keys that got a value
+	Away      uint64         `json:",omitempty"` // runs that have recovered while some nodes stayed away
+	Requests  []RequestCount `json:",omitempty"`
+}
+
+// A RequestCount counts the calls of an operation of nodes. Many operations need no response.
+type RequestCount struct {
+	Name                       string `sum:"key"`
+	Called, Answered, Rejected uint64
+}
+
+// StepMark follows the number of a step in the timeline of nodes, as in "   3 > deliver a to b". The cue of a step
+// has a line of its own, with the same number.
+const StepMark = " > "
+
+// Recovery takes the place of a step where a phase of the recovery begins.
+const Recovery = "recovery"

@@ -1,0 +1,18 @@
+package run
+
+import "github.com/ijongo/ijongo/runtime/fuzz/wire"
+
+// Nodes is a harness of nodes. The engine searches it as any library, and its runs are in the engine's process.
+// An input is bytes or the text of a scenario.
+type Nodes interface {
+	// Run plays an input, and sets Failure and Workloads. The error is a mistake of the harness.
+	Run(input []byte, o *Outcome) error
+	// IsText reports whether an input is a scenario.
+	IsText(input []byte) bool
+	// Read returns both forms of an input, without a run.
+	Read(input []byte) (bytes []byte, p *wire.Played, err error)
+	// Report completes the result of Read after the run of its input.
+	Report(p *wire.Played)
+	// TakeAccount returns what the runs since its last call have tested.
+	TakeAccount() *wire.Account
+}

@@ -1,0 +1,149 @@
+//go:build go1.26
+
+package target
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz"
+	"github.com/ijongo/ijongo/runtime/fuzz/args"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A goTest runs a harness outside a campaign.
+type goTest struct {
+	*Target
+	f     *testing.F
+	saved []string // the paths of its scenarios
+}
+
+// addSaved adds a seed for each saved scenario. The seed is the path, since go test -fuzz would spoil the text.
+func (g *goTest) addSaved(add func(name string, seed []byte)) {
+	dir := filepath.Join("testdata", "scenarios", g.name)
+	files, err := os.ReadDir(dir)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		fuzz.Fatal(g.f, err.Error())
+	}
+	for _, file := range files {
+		name, isScenario := strings.CutSuffix(file.Name(), ".scenario")
+		if isScenario && !strings.HasPrefix(name, ".") { // editors leave such files
+			path := filepath.Join(dir, file.Name())
+			g.saved = append(g.saved, path)
+			add(name, []byte(path))
+		}
+	}
+	if err := g.world.CanRun(); err != nil && len(g.saved) == 0 {
+		g.f.Skip(err)
+	}
+}
+
+func (g *goTest) run(t *testing.T, seed []byte) {
+	if path := string(seed); slices.Contains(g.saved, path) {
+		g.replay(t, path)
+	} else {
+		g.play(t, seed, "")
+	}
+}
+
+// play fails the test if the run fails. The advice follows the message.
+func (g *goTest) play(t *testing.T, input []byte, advice string) {
+	var o run.Outcome
+	if err := g.Run(input, &o); err != nil {
+		fuzz.Fatal(t, err.Error())
+	}
+	if f := o.Failure; f != nil {
+		fuzz.Fatal(t, fmt.Sprintf("violated: %s: %s%s", ijon.ViolationKey(f.Check, f.State), f.Text, advice))
+	}
+}
+
+func (g *goTest) replay(t *testing.T, path string) {
+	x, err := g.load(path)
+	if err != nil {
+		fuzz.Fatal(t, err.Error())
+	}
+	if why := g.unplayable(x); why != "" {
+		refuseUnjudged(t, why)
+	}
+	g.play(t, x.input, "\nijongo explain draws the run of "+path)
+	if why := g.unjudged(x); why != "" {
+		refuseUnjudged(t, why)
+	}
+}
+
+// load reads a file. An error has its path.
+func (g *goTest) load(path string) (*translation, error) {
+	text, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := scenario.Parse(text); err != nil { // without its first line it would pass for bytes
+		return nil, fmt.Errorf("%s:%w", path, err)
+	}
+	x, err := g.translate(text)
+	if err == nil && x.refused != nil {
+		err = fmt.Errorf("%s:%w", path, x.refused)
+	}
+	return x, err
+}
+
+// unplayable says why this build cannot make the run of a scenario, or returns "".
+func (g *goTest) unplayable(x *translation) string {
+	switch build := x.scenario.Build; {
+	case g.world.CanRun() != nil:
+		return "whose nodes have goroutines"
+	case len(build.With) > 0 || len(build.Env) > 0:
+		return "which has a line with or env"
+	}
+	return ""
+}
+
+// unjudged says why it proves nothing that the run of a scenario has passed, or returns "".
+func (g *goTest) unjudged(x *translation) string {
+	s := x.scenario
+	switch module, _ := ijon.Program(); {
+	case module != "": // the build is instrumented
+		return ""
+	case s.NeedsCopy:
+		return "which is only known to fail in the instrumented build"
+	case s.Expect == "" && len(s.Build.Annotations) > 0:
+		return "which needs its annotations"
+	case s.Expect != "" && !g.wouldNotice(x):
+		return fmt.Sprintf("which expects %q, and the run has made no check of that name", s.Expect)
+	case s.Expect == "" && !g.world.Tally.Conclusive():
+		return "in whose run the checks had nothing to judge"
+	}
+	return ""
+}
+
+// wouldNotice reports whether the latest run could have failed as expected. An annotation is only a comment here.
+func (g *goTest) wouldNotice(x *translation) bool {
+	expected := x.scenario.Expect
+	for _, fault := range []wire.Fault{wire.Panic, wire.Crash, wire.Exit, wire.Hang} {
+		if strings.HasPrefix(expected+" ", string(fault)+" ") {
+			return true
+		}
+	}
+	checks := x.spec.AppendChecks(slices.Clone(g.world.Tally.Checks))
+	return slices.ContainsFunc(checks, func(check string) bool {
+		return strings.Contains(check, expected) || strings.HasPrefix(expected, check)
+	})
+}
+
+// refuseUnjudged fails a test. A skip or a warning would not do, because go test ./... hides both.
+func refuseUnjudged(t *testing.T, why string) {
+	reason := "go test cannot judge this scenario, " + why
+	if os.Getenv(args.EnvSaved) == "skip" {
+		t.Skip(reason)
+	}
+	fuzz.Fatal(t, reason+" (run ijongo test; where that runs too, set "+args.EnvSaved+"=skip for go test)")
+}

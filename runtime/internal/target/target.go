@@ -1,0 +1,92 @@
+//go:build go1.26
+
+package target
+
+import (
+	"fmt"
+	"testing"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/step"
+	"github.com/ijongo/ijongo/runtime/internal/world"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// searchedEvents bounds the inputs that a search makes.
+const searchedEvents = 4000
+
+// A Target is a [run.Nodes].
+type Target struct {
+	name    string // of the fuzz function
+	world   *world.World
+	layout  ijon.Layout
+	latest  *translation
+	account wire.Account
+}
+
+// New returns the target of a fuzz function.
+func New(name string, w *world.World) *Target {
+	t := &Target{name: name, world: w, layout: w.Format.Layout()}
+	t.layout.OfNodes = true
+	t.layout.Most = searchedEvents
+	return t
+}
+
+// Fuzz takes the place of f.Fuzz.
+func Fuzz(f *testing.F, w *world.World) {
+	config, err := run.ReadConfig()
+	if err != nil {
+		fuzz.Fatal(f, err.Error())
+	}
+	if err := w.CanRun(); err != nil && config.Mode != "" {
+		fuzz.Fatal(f, err.Error())
+	}
+	w.Searching = config.Mode == wire.Search && config.Mutant == 0
+	t := New(f.Name(), w)
+	ijon.Schedule(t.layout)
+	tests := &goTest{Target: t, f: f}
+	fuzz.HookNodes(f, t, config, tests.addSaved, tests.run)
+}
+
+// IsText reports whether an input is a scenario.
+func (t *Target) IsText(input []byte) bool { return scenario.Is(input) }
+
+// Run plays an input. The error is a mistake of the harness.
+func (t *Target) Run(input []byte, o *run.Outcome) error {
+	w := t.world
+	if err := w.CanRun(); err != nil {
+		return err
+	}
+	w.Plan = nil
+	if t.IsText(input) || ijon.Tracing() {
+		x, err := t.translate(input)
+		if err != nil {
+			return err
+		}
+		if x.refused != nil { // a request and a saved file are checked before their run
+			return fmt.Errorf("a seed of the search is a scenario, or a mutation of one (move it to testdata/scenarios/%s): %w", t.name, x.refused)
+		}
+		input = x.bytes
+		w.Plan = x.plan
+	}
+	v, err := w.Run(t.bounded(input))
+	if err != nil {
+		return err
+	}
+	t.count()
+	if v == nil {
+		o.Workloads = t.doubts()
+		return nil
+	}
+	ijon.Logf("violated: %s: %s", v.Key(), v.Detail)
+	o.Failure = &run.Failure{Check: v.Oracle, State: v.State, Text: v.Detail}
+	return nil
+}
+
+// bounded returns as much of some bytes as a scenario can hold. Other fuzzers may make longer inputs.
+func (t *Target) bounded(input []byte) []byte {
+	return input[:min(len(input), t.layout.Header+step.MaxEvents*t.layout.Record)]
+}
