@@ -32,7 +32,7 @@ const (
 	textFile     = "text"                  // what a person reads
 	timelineFile = "timeline"              // what happens when it runs, a line for each event; empty if it is not known
 	recordsFile  = "timeline.json"         // of a simulated cluster: the timeline as records
-	scenarioFile = "failure" + ScenarioExt // of a simulated cluster
+	scenarioFile = "failure" + ScenarioExt // of a simulated cluster, or of nodes
 	failureFile  = "failure.json"          // the rest; written last, a folder without it is incomplete
 )
 
@@ -91,7 +91,7 @@ type Failure struct {
 	// GoTestCount is the -count with which plain go test fails with GoFile; 0 if it has not been seen to fail reliably.
 	GoTestCount int `json:"-"`
 
-	// Of a simulated cluster:
+	// Of a simulated cluster, and except for Records of nodes:
 	Records      []wire.Record `json:"-"` // what the lines of Timeline stand for
 	Scenario     string        `json:"-"` // the text of the input, or of its conversion
 	ScenarioFile string        `json:"-"` // where ijongo test finds it, or ""

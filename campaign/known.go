@@ -1,8 +1,10 @@
 package campaign
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -38,6 +40,10 @@ func (c *Config) studyKnown(ctx context.Context, d *wire.Description) error {
 	for _, k := range c.Known {
 		if k.studied {
 			continue
+		}
+		if d.IsNodes() {
+			return k.Errorf(scenario.Pos{}, "failures of nodes are told apart by their text, and not by a scenario (give -known a regular expression, such as %s)",
+				quote.Shell(regexp.QuoteMeta(cmp.Or(k.Scenario.Expect, "progress"))))
 		}
 		if !d.IsCluster() {
 			return k.Errorf(scenario.Pos{}, "%s is no simulated cluster (give -known a regular expression)", c.Target.Name)

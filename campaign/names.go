@@ -22,6 +22,12 @@ import (
 // recorded. So it never takes the name of another. If an earlier failure of its key still fails,
 // the campaign reports that one, and compares the new run with it.
 
+// keepsEarlier reports whether a failure is named in that way. So is a failure of nodes, because an earlier
+// scenario may be the regression test of another bug, or of other settings.
+func (t *triage) keepsEarlier(f *Failure) bool {
+	return t.hasCause(f) || t.desc.IsNodes()
+}
+
 // hasCause reports whether a failure is told from others by its cause.
 func (t *triage) hasCause(f *Failure) bool {
 	return t.desc.IsCluster() && f.Shrinks() && !repro.Fatal(f.Fault)
@@ -93,7 +99,7 @@ func (t *triage) taken(name string) bool {
 		slices.ContainsFunc(t.Stored, func(f *Failure) bool { return f.Name == name })
 }
 
-// name settles what a cluster's first failure of a key is recorded as: an earlier one that still fails,
+// name settles what the first failure of a key is recorded as: an earlier one that still fails,
 // or itself under a free name. It also returns what has to be compared with that.
 func (t *triage) name(ctx context.Context, f *Failure) (_ *Failure, others []suspect, _ error) {
 	earlier, err := t.namesakes(f)
@@ -184,7 +190,7 @@ func (t *triage) revive(ctx context.Context, r *Runner, old *Failure, counts fun
 	if old.Original != nil {
 		f.Original = old.Original
 	}
-	f.shrunk = old.Steps && old.Cause != nil && !old.Unfinished && bytes.Equal(o.Input, old.Input)
+	f.shrunk = old.Steps && (old.Cause != nil || t.desc.IsNodes()) && !old.Unfinished && bytes.Equal(o.Input, old.Input)
 	// A scenario in testdata is the user's, unless it is still that of the directory.
 	committed := t.committedText(old.Name)
 	f.committed = committed != nil && (old.Dir == "" || string(committed) != old.Scenario)

@@ -27,7 +27,7 @@ func (c *Config) prepareNear(ctx context.Context, d *wire.Description) error {
 		}
 		files = append(files, c.Near)
 		c.Logf("searching near %s; %s lists the edits as they are tried", quote.ShortPath(c.Near.Path), quote.ShortPath(filepath.Join(dir, wire.NearLog)))
-	case c.AFL == nil && !c.NoSeeds:
+	case c.AFL == nil && !c.NoSeeds && d.IsCluster():
 		files = c.scenarios
 	}
 	if err := os.RemoveAll(dir); err != nil || len(files) == 0 {
@@ -45,6 +45,9 @@ func (c *Config) prepareNear(ctx context.Context, d *wire.Description) error {
 // checkNear returns an error if the scenario of Near does not fit the harness.
 func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 	f, s := c.Near, c.Near.Scenario
+	if d.IsNodes() {
+		return f.Errorf(scenario.Pos{}, "-near is for clusters, and %s is a harness of nodes (ijongo replay -seeds N tries the scenario with other seeds)", c.Target.Name)
+	}
 	if !d.IsCluster() {
 		return f.Errorf(scenario.Pos{}, "%s is no simulated cluster (name a harness that calls cluster.Fuzz)", c.Target.Name)
 	}

@@ -162,15 +162,26 @@ func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) er
 
 // recheckScenarios reports the first scenario in testdata that fails with its own seed. It leaves out those
 // that need another build, or faults that the harness does not allow. ijongo test judges them all.
+// The runs of nodes are cheap, so their scenarios get as many seeds as in ijongo test, and the same verdict.
 func (s *search) recheckScenarios(ctx context.Context) error {
 	j := s.judge()
-	j.Selects = func(o *wire.Outcome) bool { return o.Played != nil && !o.Played.BeyondLimits && s.triage.selects(o) }
+	j.Selects = func(o *wire.Outcome) bool {
+		allowed := s.desc.IsNodes() || o.Played != nil && !o.Played.BeyondLimits
+		return allowed && s.triage.selects(o)
+	}
 	for _, f := range s.scenarios {
-		switch v, err := j.Decide(ctx, f, 0); {
+		seeds := 0
+		if s.desc.IsNodes() {
+			seeds = f.Runs(repro.ReplayRule, s.desc)
+		}
+		switch v, err := j.Decide(ctx, f, seeds); {
 		case err != nil:
 			return err
 		case v.Failed():
 			return s.reportScenario(ctx, judge.Scenarios.Name(f.Path), f.Path, v.Outcome)
+		case seeds > 0 && v.Doubt() != "":
+			mistake := (&judge.Scenario{Path: quote.ShortPath(f.Path)}).Errorf(v.Pos, "%s", v.Doubt())
+			s.stale = append(s.stale, quote.Line(mistake.Error()))
 		case v.Result == judge.Unrepeated, v.CheckIsGone: // the other doubts may be due to the one seed
 			s.noteDoubt(filepath.Base(f.Path), v)
 		}
@@ -181,7 +192,7 @@ func (s *search) recheckScenarios(ctx context.Context) error {
 // readCommitted reads the scenarios in testdata, and keeps those that have the campaign's build and are no
 // known bugs. It names those that it cannot read.
 func (c *Config) readCommitted(d *wire.Description) {
-	if !d.IsCluster() {
+	if !repro.HasScenarios(d) {
 		return
 	}
 	c.scenarios, c.unread = judge.Committed(c.Target.Dir, c.Target.Name)

@@ -244,7 +244,7 @@ func (r *refiner) shrink(ctx context.Context, f refinement) error {
 	var unsaved, unchecked error
 	saved := time.Now()
 	smaller, err := repro.Shrink(ctx, r.harness(), f.lab, f.Input, repro.Goal{
-		Fault: f.Fault, Flaky: f.Flaky(),
+		Fault: f.Fault, Flaky: f.Flaky(), Fixed: f.Set,
 		Admits: func(s *scenario.Scenario) bool {
 			own, err := f.keepsItsWay(s)
 			unchecked = cmp.Or(unchecked, err)

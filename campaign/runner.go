@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A Runner runs single inputs in a process of the target that does nothing else. If a
@@ -100,7 +101,9 @@ func (r *Runner) ask(ctx context.Context, q wire.Request) (wire.Outcome, error) 
 	for again := 1; again < maxIdleDeaths && r.retries(err); again++ {
 		o, err = r.once(ctx, q)
 	}
-	o.Input = q.Input
+	if !q.Read { // which answers with the bytes of a scenario
+		o.Input = q.Input
+	}
 	return o, err
 }
 
@@ -207,12 +210,21 @@ var testLine = regexp.MustCompile(`(?m)^\s*--- FAIL: \S+ \([0-9.]+s\)\n`)
 func settled(o wire.Outcome) wire.Outcome {
 	o.Text = testLine.ReplaceAllString(o.Text, "")
 	hasStack := o.Fault == wire.Panic || o.Fault == wire.Violated && routine.MatchString(o.Text)
-	if hasStack && o.Played != nil {
+	if hasStack && ofCluster(o) {
 		o.Text = steady(o.Text)
 	} else if hasStack {
 		o.Text = tidy(o.Text)
 	}
 	return o
+}
+
+// ofCluster reports whether an outcome is that of a simulated cluster.
+func ofCluster(o wire.Outcome) bool {
+	if o.Played == nil {
+		return false
+	}
+	s, err := scenario.Parse([]byte(o.Played.Scenario)) // nodes always report their scenario
+	return err != nil || !s.OfNodes
 }
 
 // death returns the outcome of a run that ended the process.

@@ -67,7 +67,11 @@ func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 		return
 	}
 	repro.Complete(s, o.Played)
-	s.Machines, s.Go, s.Tool = o.Played.Machines, o.Played.Go, Version()
+	s.Go = o.Played.Go
+	s.Tool = Version()
+	if !s.OfNodes { // their number is a setting
+		s.Machines = o.Played.Machines
+	}
 	if o.Fault != wire.OK {
 		s.Run, s.Digest = o.Played.Hash, repro.Digest(s, o.Played)
 	}

@@ -71,6 +71,7 @@ type search struct {
 	idle     chan struct{} // closed when the workers have ended
 
 	queue       []suspect       // to be confirmed
+	stale       []string        // why scenarios of nodes in testdata no longer apply
 	unrepeated  bool            // a stored failure has passed in another run than the recorded one, with the same code
 	busy        bool            // a suspect is being confirmed
 	seen        map[string]bool // keys that have been queued
@@ -484,7 +485,7 @@ func (s *search) report() Progress {
 		p.Untested, p.Doubts = p.Untested+1, append(p.Doubts, "no edit has passed with all steps of the scenario (correct a step that never comes or has no effect, or search longer)")
 	}
 	s.cover.show(&p)
-	for _, doubt := range s.panickedChecks() {
+	for _, doubt := range append(s.panickedChecks(), s.stale...) {
 		p.Untested++
 		p.Doubts = append(p.Doubts, doubt)
 	}

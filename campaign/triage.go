@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // How often a suspect is run again. A run that ends its process costs a new
@@ -142,10 +143,10 @@ func (t *triage) confirm(ctx context.Context, s *suspect) error {
 	return t.useScenario(ctx, t.runner, f, c.Outcome)
 }
 
-// useScenario replaces the byte input of a cluster's failure by its scenario, which makes the same run. The later
+// useScenario replaces the byte input of a cluster or of nodes by its scenario, which makes the same run. The later
 // stages know only scenarios. That of a hang lacks what a run reports at its end, and is read again.
 func (t *triage) useScenario(ctx context.Context, r *Runner, f *Failure, o wire.Outcome) error {
-	if f.Steps && f.Fault != wire.Hang || !t.desc.IsCluster() {
+	if f.Steps && f.Fault != wire.Hang || !repro.HasScenarios(t.desc) {
 		return nil
 	}
 	s, read, err := repro.Read(ctx, r, f.Input)
@@ -156,6 +157,9 @@ func (t *triage) useScenario(ctx context.Context, r *Runner, f *Failure, o wire.
 	t.Folder.info.Stamp(s, t.Target.Dir, o)
 	f.setInput(s.Format(), t.desc)
 	f.Found = f.Size
+	if t.desc.IsNodes() {
+		f.Original = f.Input
+	}
 	return nil
 }
 
@@ -165,7 +169,7 @@ func (t *triage) record(ctx context.Context, s suspect, f *Failure) (_ *Failure,
 	switch {
 	case t.found[f.Key]: // another suspect had the same key when it ran alone
 		return nil, nil, t.released(s, f.Fault)
-	case t.hasCause(f):
+	case t.keepsEarlier(f):
 		f, others, err = t.name(ctx, f)
 	default:
 		err = t.prefer(ctx, f)
@@ -220,7 +224,7 @@ func (t *triage) repeat(ctx context.Context, r *Runner, s suspect) (confirmation
 		}
 		if o.Fault != wire.OK && (o.Key == c.Key || c.Runs == 1) {
 			c.Hits++
-			if o.Played != nil && c.Played != nil && c.Runs > 1 && o.Played.Hash == c.Played.Hash {
+			if t.desc.IsCluster() && o.Played != nil && c.Played != nil && c.Runs > 1 && o.Played.Hash == c.Played.Hash {
 				c.exact++
 			}
 			c.Outcome = o
@@ -345,6 +349,9 @@ func killed(o wire.Outcome) bool {
 
 // newFailure returns the failure of one run. It changes nothing in t.
 func (t *triage) newFailure(o wire.Outcome, input []byte) *Failure {
+	if t.desc.IsNodes() && !scenario.Is(input) && o.Played != nil && o.Played.Scenario != "" {
+		input = []byte(o.Played.Scenario)
+	}
 	f := &Failure{
 		Name: nameOf(o.Key, o.Key), Key: o.Key, Oracle: o.Oracle, State: o.State, Fault: o.Fault, Text: o.Text, Original: input,
 		Setting: t.Folder.info.Setting, Build: t.Folder.info.buildFlags(t.Target.Dir), InCopy: o.Oracle != "" && annotated(o.Oracle, t.desc),
@@ -373,6 +380,10 @@ func (t *triage) release(fault wire.Fault, input []byte) error {
 }
 
 func (t *triage) write(f *Failure) error {
+	if s := repro.ScenarioOf(f.Input, t.desc); s != nil && s.OfNodes {
+		s.NeedsCopy = t.note(f).NeedsCopy
+		f.setInput(s.Format(), t.desc)
+	}
 	if err := f.save(t.Folder.failures(), t.desc); err != nil {
 		return t.rescue(f, err)
 	}

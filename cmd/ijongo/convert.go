@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/command/stored"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -22,8 +23,8 @@ func runConvert(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 		return err
 	}
 	defer in.Close()
-	if !in.IsCluster() || in.Kind == stored.Scenario {
-		return fmt.Errorf("ijongo convert: %s is not a byte input of a cluster (name an input of a harness that calls cluster.Fuzz)", flags.Arg(0))
+	if !repro.HasScenarios(in.Description) || in.Kind == stored.Scenario {
+		return fmt.Errorf("ijongo convert: %s is not a byte input of a cluster or of nodes (name an input of a harness that calls cluster.Fuzz or nodes.Fuzz)", flags.Arg(0))
 	}
 	converted, o, err := in.Convert(ctx, in.Data)
 	if err != nil {

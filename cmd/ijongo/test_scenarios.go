@@ -115,7 +115,7 @@ func (r *regressions) skipFailing(ctx context.Context, a *gotest.Args) (done boo
 				return false, err
 			}
 		}
-		fails := r.early[t].Code == 1
+		fails := r.early[t].Code == 1 || r.early[t].Code != 0 && t.IsScenario()
 		if fails || t.IsHang() {
 			pattern := "^" + strings.Replace(regexp.QuoteMeta(t.Name), "/", "$/^", 1) + "$"
 			a.Flags = append(a.Flags, "-skip="+strings.TrimPrefix(a.Value("skip")+"|"+pattern, "|")) // the last -skip counts

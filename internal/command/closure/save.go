@@ -57,7 +57,7 @@ func Save(ctx context.Context, t *target.Target, r *campaign.Runner, goal string
 		return nil, err
 	}
 	if !d.IsCluster() {
-		return nil, fmt.Errorf("%s is no simulated cluster, and has no scenarios (leave out -goal to shrink its corpus)", t.Name)
+		return nil, fmt.Errorf("%s is no simulated cluster, and has no scenarios of goals (leave out -goal to shrink its corpus)", t.Name)
 	}
 	s := &saver{Target: t, runner: r, bins: binsOf(d), missing: map[string]bool{}}
 	if s.wanted, err = wantedBins(d, goal); err != nil {

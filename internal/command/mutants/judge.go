@@ -65,10 +65,10 @@ func (s *Session) runner(mutant int) *campaign.Runner {
 	return campaign.NewRunner(target, s.Config.Timeout)
 }
 
-// plain returns the inputs without a fault: the empty one of a cluster, and of another target those that
-// go test runs.
+// plain returns the inputs without a fault: the empty one of a cluster or of nodes, and of another target those
+// that go test runs.
 func (s *Session) plain() [][]byte {
-	if s.desc.IsCluster() {
+	if repro.HasScenarios(s.desc) {
 		return [][]byte{nil}
 	}
 	return s.desc.Seeds
@@ -125,7 +125,9 @@ func (t *trial) try(ctx context.Context, input []byte, plain bool) error {
 		t.Fate = Invalid
 		return nil
 	}
-	if s := repro.ScenarioOf(input, t.desc); s != nil {
+	if t.desc.IsNodes() {
+		t.Scenario = scenarioIn(&o)
+	} else if s := repro.ScenarioOf(input, t.desc); s != nil {
 		calm, failed, err := t.playFaultless(ctx, s, actedIn(&o))
 		if err != nil {
 			return err
@@ -174,11 +176,18 @@ func (t *trial) noteUnrelated(o *wire.Outcome) {
 	if o.Fault == wire.OK || t.base.fails(o) || slices.ContainsFunc(t.Unrelated, func(f Failure) bool { return f.Key == o.Key }) {
 		return
 	}
-	f := Failure{Key: o.Key, Func: t.Func}
-	if scenario.Is(o.Input) {
-		f.Scenario = string(o.Input)
+	t.Unrelated = append(t.Unrelated, Failure{Key: o.Key, Func: t.Func, Scenario: scenarioIn(o)})
+}
+
+// scenarioIn returns the scenario of a run, or "" if it has none.
+func scenarioIn(o *wire.Outcome) string {
+	switch {
+	case scenario.Is(o.Input):
+		return string(o.Input)
+	case o.Played != nil:
+		return o.Played.Scenario
 	}
-	t.Unrelated = append(t.Unrelated, f)
+	return ""
 }
 
 // aim searches with the mutant on until a run fails, or its runs are used up. The search of a cluster has

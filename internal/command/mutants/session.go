@@ -19,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/internal/failure/judge"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/rewrite/mutant"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -173,7 +174,7 @@ func (s *Session) prepare(ctx context.Context) (err error) {
 // readRegressions reads the harness's scenarios in testdata, except those that would test another variant of
 // the system than is being scored.
 func (s *Session) readRegressions() error {
-	if !s.desc.IsCluster() || len(s.Target.Info.Set) > 0 { // a scenario has its own settings
+	if !repro.HasScenarios(s.desc) || len(s.Target.Info.Set) > 0 { // a scenario has its own settings
 		return nil
 	}
 	all, unread := judge.Committed(s.Target.Package.Dir, s.Target.Name)

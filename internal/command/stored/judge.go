@@ -142,7 +142,7 @@ func (in *Input) Redraw(ctx context.Context) error {
 	saved := campaign.Failure{Name: filepath.Base(in.Path), Key: in.Recorded.Key}
 	isFailure := saved.Key != "" || failureName.MatchString(saved.Name)
 	isHang := strings.HasPrefix(cmp.Or(saved.Key, saved.Name), string(wire.Hang)) // a further run would cost the timeout
-	if !in.Draws || !isFailure || isHang {
+	if !in.Draws || in.IsScenario() || !isFailure || isHang {
 		return nil
 	}
 	defer in.runner.Fresh() // the caller's run must not depend on these

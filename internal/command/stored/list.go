@@ -35,7 +35,12 @@ type Test struct {
 func (t Test) IsGoal() bool { return filepath.Base(t.File) == closure.IndexName }
 
 // IsHang reports whether the file is an input that a search has saved as a hang.
-func (t Test) IsHang() bool { return failureName.ReplaceAllString(filepath.Base(t.File), "") == "hang" }
+func (t Test) IsHang() bool {
+	return failureName.ReplaceAllString(judge.Scenarios.Name(t.File), "") == "hang"
+}
+
+// IsScenario reports whether the file is a scenario.
+func (t Test) IsScenario() bool { return filepath.Ext(t.File) == judge.ScenarioExt }
 
 // A Listing is what some packages have to replay.
 type Listing struct {

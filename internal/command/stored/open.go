@@ -147,13 +147,17 @@ func (in *Input) start(ctx context.Context, b *build.Binary, o Options) (err err
 	switch {
 	case err != nil || in.IsCluster() || in.Kind == Bytes:
 		return err
+	case in.IsNodes():
+		return nil
 	case in.Kind == NoFaults:
 		return fmt.Errorf("%s: %s is no simulated cluster, and has no run without faults (name one of its inputs)", in.Path, t.Name)
+	case in.Scenario.OfNodes:
+		return in.Scenario.Errorf(scenario.Pos{}, "%s is no harness of nodes (write a line: test NAME, with a fuzz function that calls nodes.Fuzz)", t.Name)
 	}
 	return in.Scenario.Errorf(scenario.Pos{}, "%s is no simulated cluster (write a line: test NAME, with a fuzz function that calls cluster.Fuzz)", t.Name)
 }
 
-// Convert returns the scenario that makes the same run as an input of the cluster, and the outcome
+// Convert returns the scenario that makes the same run as an input, and the outcome
 // of that run. If it passes, the scenario expects the recorded failure.
 func (in *Input) Convert(ctx context.Context, input []byte) (*scenario.Scenario, wire.Outcome, error) {
 	s, o, err := in.Target.Info.Scenario(ctx, in.runner, in.Target.Package.Dir, input)

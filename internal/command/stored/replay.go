@@ -111,7 +111,7 @@ func (in *Input) replayScenario(ctx context.Context, seeds int, timeline bool) (
 	if !timeline && !hasValues || r.Fault == wire.Hang || r.Played != nil && r.Played.Refused != nil {
 		return r, nil
 	}
-	traced, err := in.Run(ctx, r.Input, true)
+	traced, err := in.Trace(ctx, r.Input)
 	if hasValues && traced.Key == r.Key {
 		r.Text, v.Outcome.Text = traced.Text, traced.Text
 	}

@@ -23,10 +23,9 @@ type Watcher struct {
 	Status func(repro.Status) // is called after each run of a scenario, and with each smaller byte input
 }
 
-// UseScenario replaces the byte input of a cluster by its scenario, which makes the same run. Only that can be shrunk
-// to a few steps that fail with most seeds.
+// UseScenario replaces the byte input of a cluster or of nodes by its scenario, which makes the same run.
 func (in *Input) UseScenario(ctx context.Context) error {
-	if in.Kind != Bytes || !in.IsCluster() {
+	if in.Kind != Bytes || !repro.HasScenarios(in.Description) {
 		return nil
 	}
 	s, _, err := in.Convert(ctx, in.Data)
@@ -99,12 +98,12 @@ func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (repro.Shrunk, e
 		}
 		return repro.Shrunk{Input: c.Format(), Scenario: c, Text: r.Text, Passes: r.Passes}
 	}
-	if o.Played != nil {
+	if o.Played != nil && in.IsCluster() {
 		s.Machines = o.Played.Machines
 	}
 	same := (&campaign.Failure{Key: o.Key, Fault: o.Fault, Text: o.Text}).Same()
 	l := lab.New(ctx, in.runner, func(o wire.Outcome) bool { return same(o) && repro.Expected(s, o) })
-	goal := repro.Goal{Lanes: in.runner.Lanes, Status: w.Status}
+	goal := repro.Goal{Fault: o.Fault, Lanes: in.runner.Lanes, Status: w.Status}
 	if w.Better != nil {
 		goal.Better = func(r repro.Shrunk) { w.Better(stamped(r)) }
 	}

@@ -6,9 +6,9 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 )
 
-// Unit returns what the timeline numbers: a cluster has steps, and a library has events.
+// Unit returns what the timeline numbers: a scenario has steps, and a schedule has events.
 func (r *Report) Unit() string {
-	if r.Cluster {
+	if r.Cluster || r.Scenario != nil {
 		return "step"
 	}
 	return "event"
@@ -24,7 +24,7 @@ func (r *Report) Odds() (sentences []string) {
 	for sure > 0 && r.Chances[sure-1] == r.Runs {
 		sure--
 	}
-	if r.Scenario != nil {
+	if r.Cluster && r.Scenario != nil {
 		say("Beside each step: the failure rate of %s in which the later steps have other seeds.", plural.Of(r.Runs, "run"))
 		if sure == 0 {
 			say("They fail whatever the seeds of the steps are.")
@@ -34,7 +34,7 @@ func (r *Report) Odds() (sentences []string) {
 		return sentences
 	}
 	unit, whole := r.Unit(), "schedule"
-	if r.Cluster {
+	if unit == "step" {
 		whole = "scenario"
 	}
 	say("Beside each %s: the failure rate of %s of the %s up to there.", unit, plural.Of(r.Runs, "random continuation"), whole)

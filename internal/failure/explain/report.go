@@ -30,7 +30,7 @@ type Report struct {
 	// Of a cluster:
 	Cluster   bool
 	Diagnosis *experiment.Diagnosis // nil if the run has ended its executor
-	Scenario  *scenario.Scenario    // that makes the failing run
+	Scenario  *scenario.Scenario    // that makes the failing run; nodes have one too
 	Summary   []string              // sentences on what the failure needs with other seeds, and on the main suspect
 	Study     *cause.Study          // nil if none was made
 
@@ -84,7 +84,7 @@ func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 	var err error
 	if in.IsScenario() {
 		_, err = in.Reseed(ctx)
-	} else if in.Draws {
+	} else if in.Draws && !in.IsNodes() {
 		err = in.Redraw(ctx)
 	} else { // bytes stand for one run, so their scenario keeps its seed
 		err = in.UseScenario(ctx)
@@ -153,7 +153,7 @@ func (r *Report) measureSteps(l *lab.Lab) {
 	r.Chances = repro.StepChances(l, r.Scenario, r.Runs)
 }
 
-// measureEvents adds the chances of a byte input, if it is a schedule.
+// measureEvents adds the chances of a library's input, if it has events or steps.
 func (r *Report) measureEvents(ctx context.Context, in *stored.Input) (err error) {
 	if in.Record == 0 {
 		return nil

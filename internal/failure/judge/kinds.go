@@ -112,7 +112,7 @@ func (s *Scenario) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
 	case v.Departure != "":
 		v.Result, v.Pos = Unrepeated, s.PosOf("digest", "")
 	case v.Result != Fixed:
-	case !repro.Drawn(s.Scenario) && slices.ContainsFunc(v.Idle, isFault):
+	case !mayIdle(s.Scenario) && slices.ContainsFunc(v.Idle, isFault):
 		v.Result = Ineffective
 	default:
 		err = j.requireCheck(s.Scenario, v)
@@ -154,7 +154,7 @@ func (in Input) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
 // A Record is a failure that a search has recorded, in its campaign directory or in a store.
 type Record struct {
 	Input, Key string
-	Scenario   string // the text of a cluster's scenario; "" if the input has to be converted
+	Scenario   string // the text of its scenario; "" if it has only bytes
 	Standing
 }
 
@@ -181,7 +181,7 @@ func (s Standing) Words() string {
 // flakyRuns is how many runs a flaky input has to pass before its failure counts as gone.
 const flakyRuns = 100
 
-// Runs returns a number of other seeds for a cluster, and otherwise a number of repetitions.
+// Runs returns a number of other seeds for a scenario or a cluster, and otherwise a number of repetitions.
 func (r Record) Runs(rule repro.Rule, d *wire.Description) int {
 	switch s := repro.ScenarioOf([]byte(r.Scenario), d); {
 	case s != nil:
@@ -202,7 +202,7 @@ func (r Record) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
 			return v, err
 		case n == 0:
 			return r.redraw(ctx, j, v)
-		case j.IsCluster():
+		case j.IsCluster(), r.Scenario != "":
 			return r.tryScenario(ctx, j, n)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"iter"
 	"math/rand/v2"
 
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -35,6 +36,9 @@ func (j Judge) Reseeded(ctx context.Context, input []byte, n int) iter.Seq2[wire
 		seedBytes  = 8 // at the start of the header
 		mostEvents = 50_000
 	)
+	if repro.ScenarioOf(input, j.Description) != nil {
+		return j.Similar(ctx, input, n)
+	}
 	if !j.Draws || j.Header == 0 || j.Record == 0 {
 		return func(func(wire.Outcome, error) bool) {}
 	}

@@ -78,7 +78,7 @@ func (v *Verdict) Doubt() string {
 // trySeeds runs a scenario with its own seed, and with up to n others.
 func (j Judge) trySeeds(ctx context.Context, s *scenario.Scenario, n int) (*Verdict, error) {
 	v := &Verdict{Result: Inapplicable, Seed: s.Seed}
-	drawn, furthest := repro.Drawn(s), -1
+	furthest := -1
 	nth := func(run int) *scenario.Scenario {
 		if run == 0 {
 			return s
@@ -108,6 +108,9 @@ func (j Judge) trySeeds(ctx context.Context, s *scenario.Scenario, n int) (*Verd
 		case repro.Expected(s, o):
 			v.fail(Fails, seed, o)
 			return v, nil
+		case o.Fault == wire.Hang && s.OfNodes: // each of its many seeds might cost the timeout
+			v.fail(FailsOtherwise, seed, o)
+			return v, nil
 		case o.Fault != wire.OK && v.Result != FailsOtherwise:
 			v.fail(FailsOtherwise, seed, o)
 		case o.Fault != wire.OK:
@@ -117,7 +120,7 @@ func (j Judge) trySeeds(ctx context.Context, s *scenario.Scenario, n int) (*Verd
 		case o.Played.Missed != nil:
 			blame(o.Played.Missed)
 		default:
-			v.pass(o.Played.Idle, drawn)
+			v.pass(o.Played.Idle, mayIdle(s))
 		}
 	}
 	return v, nil
@@ -138,8 +141,8 @@ func (v *Verdict) fail(r Result, seed uint64, o wire.Outcome) {
 }
 
 // pass counts a run that has passed, with some steps that had no effect.
-func (v *Verdict) pass(idle []wire.Idle, drawn bool) {
-	if drawn || !slices.ContainsFunc(idle, isFault) {
+func (v *Verdict) pass(idle []wire.Idle, mayIdle bool) {
+	if mayIdle || !slices.ContainsFunc(idle, isFault) {
 		v.Effective++
 	}
 	switch v.Result {
@@ -151,5 +154,9 @@ func (v *Verdict) pass(idle []wire.Idle, drawn bool) {
 		})
 	}
 }
+
+// mayIdle reports whether a scenario can pass although some steps have no effect. A fix of a protocol often
+// removes the very message that a step delivers or loses.
+func mayIdle(s *scenario.Scenario) bool { return s.OfNodes || repro.Drawn(s) }
 
 func isFault(i wire.Idle) bool { return !i.Repair }

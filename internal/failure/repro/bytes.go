@@ -37,10 +37,7 @@ type byteShrinker struct {
 func (m *minimizer) bytes(ctx context.Context) error {
 	m.lab.Doing = "leaving out parts"
 	s := &byteShrinker{minimizer: m}
-	runs := shrinkRuns
-	if Fatal(m.Fault) {
-		runs = shrinkFatalRuns
-	}
+	runs := m.byteRuns()
 	if found := m.best; !m.Flaky {
 		if err := s.steady(ctx, runs); !errors.Is(err, errFlaky) {
 			return err
@@ -50,15 +47,16 @@ func (m *minimizer) bytes(ctx context.Context) error {
 	return s.flaky(ctx, runs)
 }
 
+func (m *minimizer) byteRuns() int {
+	if Fatal(m.Fault) {
+		return shrinkFatalRuns
+	}
+	return shrinkRuns
+}
+
 // steady shrinks an input that has failed in every run. It returns errFlaky if a smaller input does not.
 func (s *byteShrinker) steady(ctx context.Context, runs int) error {
-	accepts := func(input []byte) (bool, error) {
-		s.left--
-		if fails, err := s.fails(ctx, input); !fails {
-			return false, err
-		}
-		return true, s.failsAgain(ctx, input, 1)
-	}
+	accepts := s.failsTwice(ctx)
 	if canVary(s.Declared()) && !Fatal(s.Fault) {
 		if err := s.shrink(roughRuns, accepts); err != nil {
 			return err
@@ -71,6 +69,17 @@ func (s *byteShrinker) steady(ctx context.Context, runs int) error {
 		return err
 	}
 	return s.failsAgain(ctx, s.best.Input, steadyRuns)
+}
+
+// failsTwice returns a function that reports whether an input fails. Its error is errFlaky if a second run passes.
+func (s *byteShrinker) failsTwice(ctx context.Context) func(input []byte) (bool, error) {
+	return func(input []byte) (bool, error) {
+		s.left--
+		if fails, err := s.fails(ctx, input); !fails {
+			return false, err
+		}
+		return true, s.failsAgain(ctx, input, 1)
+	}
 }
 
 // failsAgain returns errFlaky unless n runs of an input fail.

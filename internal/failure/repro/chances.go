@@ -13,7 +13,8 @@ import (
 
 // Chances returns, for each prefix of a failing input, how many of some random continuations fail with key.
 func (h Harness) Chances(ctx context.Context, input []byte, key string, runs int) (chances []int, err error) {
-	if s := ScenarioOf(input, h.Description); s != nil {
+	s := ScenarioOf(input, h.Description)
+	if s != nil && h.IsCluster() {
 		l := lab.New(ctx, h, withKey(key))
 		chances = StepChances(l, s, runs)
 		return chances, l.Err()
@@ -24,8 +25,12 @@ func (h Harness) Chances(ctx context.Context, input []byte, key string, runs int
 	}
 	chances = bisect(h.events(input), most, runs, func(n int) int {
 		var rate lab.Rate
+		prefix := h.prefix(input, n)
+		if err == nil && s != nil {
+			prefix, err = h.ToBytes(ctx, firstSteps(s, n))
+		}
 		if err == nil {
-			extend := func(m mutate.Maker, buf []byte) []byte { return m.Extend(append(buf, h.prefix(input, n)...)) }
+			extend := func(m mutate.Maker, buf []byte) []byte { return m.Extend(append(buf, prefix...)) }
 			rate, err = count(h.Each(ctx, h.generate(runs, extend), false), withKey(key))
 		}
 		return rate.Hits
@@ -90,6 +95,9 @@ func (h Harness) Spare(ctx context.Context, input []byte, key string) (int, erro
 // leaveOut returns input without event i. As in shrinking, an idle event takes its place if the harness has
 // one, so that the events after it keep their times.
 func (h Harness) leaveOut(input []byte, i int) []byte {
+	if s := ScenarioOf(input, h.Description); s != nil {
+		return withoutStep(s, i).Format()
+	}
 	rest, at := slices.Clone(input), h.Header+i*h.Record
 	if kind := slices.IndexFunc(h.Kinds, func(k ijon.Kind) bool { return k.Idle }); kind >= 0 {
 		rest[at] = byte(kind)

@@ -7,8 +7,9 @@
 // seeds. For a byte input, they are its mutants. A [Rule] says how many of them package judge runs.
 //
 // [Shrink] of a byte input removes parts (bytes.go), and varies a library's events to remove more (vary.go).
+// A scenario of nodes gets both (nodes_shrink.go), and edits of its text in between (nodes_edit.go).
 //
-// [Shrink] of a scenario is a search for a short one with a high rate, in two stages:
+// [Shrink] of a cluster's scenario is a search for a short one with a high rate, in two stages:
 //
 //	thin.go      leaves out the operations that a long run does not need, all their calls at once
 //	reduce.go    bisects the failing run for the steps that it needs; one failing probe is proof

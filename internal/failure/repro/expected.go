@@ -11,6 +11,9 @@ import (
 // was never shrunk. Such a scenario has many steps that nobody meant to have an effect, so it can pass even
 // if some steps have none.
 func Drawn(s *scenario.Scenario) bool {
+	if s.OfNodes {
+		return s.Seeds == 0 && s.Tool != ""
+	}
 	if s.Seeds > 0 || len(s.Machines) == 0 || len(s.Steps) == 0 {
 		return false
 	}

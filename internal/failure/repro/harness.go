@@ -55,6 +55,9 @@ func (h Harness) Trace(ctx context.Context, input []byte) (wire.Outcome, error) 
 // untilDeath turns the timeline of the first n events of input into that of the fatal run, in which event n
 // takes the place of the quiet phase. The lines are those of package sim; any other timeline stays as it is.
 func (h Harness) untilDeath(timeline []string, input []byte, n int) []string {
+	if s := ScenarioOf(input, h.Description); s != nil {
+		return untilFatalStep(timeline, s, n)
+	}
 	quiet := slices.Index(timeline, fmt.Sprintf("%4d quiet phase", n))
 	if quiet < 0 || n == h.events(input) || len(h.Kinds) == 0 {
 		return timeline
@@ -64,27 +67,31 @@ func (h Harness) untilDeath(timeline []string, input []byte, n int) []string {
 	return append(timeline[:quiet], fmt.Sprintf("%4d %s % x", n, kind.Name, record[1:]))
 }
 
-// Read asks a cluster for the scenario of an input, and for its settings and machines. That takes no run, so a hang
-// has a scenario too. It is the only conversion of a cluster's bytes. The scenario is nil if the harness does not
-// work with the settings of the input.
+// Read asks a harness for the scenario of an input, and for its settings and machines. That takes no run, so a hang
+// has a scenario too. The scenario is nil if the harness does not work with the settings of the input.
 func Read(ctx context.Context, r lab.Runner, input []byte) (*scenario.Scenario, *wire.Played, error) {
-	for o, err := range r.Ask(ctx, slices.Values([]wire.Request{{Input: input, Read: true}})) {
-		if err != nil || o.Played == nil || o.Played.Scenario == "" {
-			return nil, nil, err
-		}
-		s, err := scenario.Parse([]byte(o.Played.Scenario))
-		if err != nil {
-			return nil, nil, fmt.Errorf("the harness wrote a scenario that cannot be read: %w", err)
-		}
-		return s, o.Played, nil
+	o, err := read(ctx, r, input)
+	if err != nil || o.Played == nil || o.Played.Scenario == "" {
+		return nil, nil, err
 	}
-	return nil, nil, nil
+	s, err := scenario.Parse([]byte(o.Played.Scenario))
+	if err != nil {
+		return nil, nil, fmt.Errorf("the harness wrote a scenario that cannot be read: %w", err)
+	}
+	return s, o.Played, nil
 }
 
-// ToScenario returns the scenario of a cluster's input in either form, or nil if the input has none.
+func read(ctx context.Context, r lab.Runner, input []byte) (wire.Outcome, error) {
+	for o, err := range r.Ask(ctx, slices.Values([]wire.Request{{Input: input, Read: true}})) {
+		return o, err
+	}
+	return wire.Outcome{}, nil
+}
+
+// ToScenario returns the scenario of an input in either form, or nil if the input has none.
 func (h Harness) ToScenario(ctx context.Context, input []byte) (s *scenario.Scenario, err error) {
 	s = ScenarioOf(input, h.Description)
-	if s == nil && h.IsCluster() {
+	if s == nil && HasScenarios(h.Description) {
 		s, _, err = Read(ctx, h, input)
 	}
 	return s, err
@@ -112,7 +119,7 @@ func Fatal(f wire.Fault) bool {
 // ScenarioOf parses an input that is the text of a scenario, and returns nil for any other input. A harness
 // refuses a malformed scenario without a run, so the input of a failure is never malformed.
 func ScenarioOf(input []byte, d *wire.Description) *scenario.Scenario {
-	if !d.IsCluster() || !scenario.Is(input) {
+	if !HasScenarios(d) || !scenario.Is(input) {
 		return nil
 	}
 	s, _ := scenario.Parse(input) // nil if it is malformed
@@ -135,20 +142,26 @@ func Size(input []byte, d *wire.Description) int {
 	return n
 }
 
-// events returns the length of a byte input: in events if it is a schedule, or else in bytes.
+// events returns the length of an input: in steps, in events if it is a schedule, or else in bytes.
 func (h Harness) events(input []byte) int {
+	if s := ScenarioOf(input, h.Description); s != nil {
+		return len(s.Steps)
+	}
 	if h.Record == 0 {
 		return len(input)
 	}
 	return max(0, len(input)-h.Header) / h.Record
 }
 
-// prefix returns the header and the first n events of input.
+// prefix returns the header and the first n events or steps of input.
 func (h Harness) prefix(input []byte, n int) []byte {
+	if s := ScenarioOf(input, h.Description); s != nil {
+		return firstSteps(s, n).Format()
+	}
 	return input[:min(len(input), h.Header+n*h.Record)]
 }
 
 // idle reports whether event i of input does nothing.
 func (h Harness) idle(input []byte, i int) bool {
-	return h.Record > 0 && len(h.Kinds) > 0 && h.Kinds[int(input[h.Header+i*h.Record])%len(h.Kinds)].Idle
+	return !h.IsNodes() && h.Record > 0 && len(h.Kinds) > 0 && h.Kinds[int(input[h.Header+i*h.Record])%len(h.Kinds)].Idle
 }

@@ -21,7 +21,9 @@ type Goal struct {
 	Admits func(*scenario.Scenario) bool // reports whether a failing candidate may be a result; nil admits all
 
 	Fault wire.Fault
-	Flaky bool // some runs of a byte input have passed
+	Flaky bool // some runs of a library's input have passed
+
+	Fixed []string // the settings of nodes that keep their values, as NAME=VALUE
 
 	Lanes int // how many candidates of a scenario run at a time; 0 is [Lanes]
 
@@ -57,7 +59,8 @@ func (s Status) String() string {
 }
 
 // Shrink looks for a smaller input with the failure of a lab: for a scenario, a short one that fails with most
-// seeds. The bytes of a cluster become a scenario. When ctx ends, Shrink returns its error and the best so far.
+// seeds. The bytes of a cluster or of nodes become a scenario. When ctx ends, Shrink returns its error and the
+// best so far.
 func Shrink(ctx context.Context, h Harness, l *lab.Lab, input []byte, g Goal) (Shrunk, error) {
 	m := &minimizer{Harness: h, Goal: g, lab: l, best: Shrunk{Input: input}, size: Size(input, h.Description)}
 	m.status.Size = m.size
@@ -65,9 +68,12 @@ func Shrink(ctx context.Context, h Harness, l *lab.Lab, input []byte, g Goal) (S
 	defer func() { l.Progress = progress }()
 	l.Progress = m.count
 	s, err := h.ToScenario(ctx, input)
-	if s != nil {
+	switch {
+	case s != nil && h.IsNodes():
+		err = m.nodes(ctx, s)
+	case s != nil:
 		err = m.steps(ctx, s)
-	} else if err == nil {
+	case err == nil:
 		err = m.bytes(ctx)
 	}
 	m.best.Passes = m.passes

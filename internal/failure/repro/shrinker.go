@@ -60,7 +60,7 @@ func (m *minimizer) steps(ctx context.Context, s *scenario.Scenario) error {
 		}
 		k.confirm()
 		if k.refuted == 0 {
-			m.rate()
+			m.rate(RateSeeds)
 			return cmp.Or(m.lab.Err(), stopped)
 		}
 		recovery = k.refuted
@@ -83,9 +83,9 @@ func (k *shrinker) search(recovery time.Duration) bool {
 }
 
 // rate records in the best scenario with how many other seeds it fails, as far as the budget lasts.
-func (m *minimizer) rate() {
+func (m *minimizer) rate(seeds int) {
 	rated := m.best.Scenario.Clone()
-	if r := m.lab.SeedRate(rated, RateSeeds); r.Runs == RateSeeds || r.Runs > rated.Seeds {
+	if r := m.lab.SeedRate(rated, seeds); r.Runs == seeds || r.Runs > rated.Seeds {
 		rated.Fails, rated.Seeds = r.Hits, r.Runs
 		m.publish(Shrunk{Input: rated.Format(), Scenario: rated, Text: m.best.Text})
 	}
