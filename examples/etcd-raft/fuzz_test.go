@@ -3,6 +3,7 @@ package etcdraft
 
 import (
 	"encoding/binary"
+	"fmt"
 	"io"
 	"log"
 	"slices"
@@ -50,6 +51,7 @@ func FuzzRaft(f *testing.F) {
 			c.Progress("write", "leave")
 			c.Answers("read")
 			c.Durable()
+			c.Converge(func(n *node) string { return fmt.Sprint("index ", n.applied) })
 		}
 		c.Tolerated = (c.Nodes - 1) / 2
 		c.Member = func(n *node, id int) bool {
