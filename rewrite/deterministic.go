@@ -82,7 +82,7 @@ func (prog *program) applyDeterministicLines() {
 // playsEvents reports whether a package has a harness of events that is deterministic by default.
 func (prog *program) playsEvents(p *packages.Package) bool {
 	for imported := range p.Imports {
-		if imported == module.Runtime || path.Base(imported) == "sim" {
+		if imported == module.Runtime || imported == module.Runtime+"/nodes" || path.Base(imported) == "sim" {
 			return prog.anyPlaysEvents(p.GoFiles)
 		}
 	}
