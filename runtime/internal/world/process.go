@@ -80,9 +80,7 @@ func (m *machine) run(t task) {
 	if ijon.Tracing() {
 		m.traceState()
 	}
-	if name, err := w.firstFailing(w.spec.Always); err != nil {
-		w.fail(name, "", "%v", err)
-	}
+	w.checkAlways()
 	if m.restarts && !w.over {
 		m.start()
 	}

@@ -31,6 +31,7 @@ type World struct {
 
 	spec     *Spec
 	seed     uint64
+	started  bool // every node has had its first start
 	away     step.Set
 	machines []machine
 	network  network
@@ -92,7 +93,10 @@ func (w *World) Begin(header []byte) {
 	draw.TakeStarted() // no node has started it
 	w.reset()
 	w.away = step.Header(header).Away(&w.spec.Setup)
+	w.started = false
 	w.onNodes(w.all(), (*machine).start)
+	w.started = true
+	w.checkAlways()
 }
 
 func (w *World) reset() {
@@ -205,6 +209,15 @@ func (w *World) Refuse(mistake error) {
 		w.mistake = mistake
 	}
 	w.over = true
+}
+
+func (w *World) checkAlways() {
+	if !w.started || w.over {
+		return
+	}
+	if name, err := w.firstFailing(w.spec.Always); err != nil {
+		w.fail(name, "", "%v", err)
+	}
 }
 
 // firstFailing returns the first check that does not hold.
