@@ -73,10 +73,23 @@ func (s *Story) newDrawing(folds []fold, margin func(event int) string) *drawing
 
 // beside returns the margin of a fold's first event, and then its kind or the fold's last event.
 func (d *drawing) beside(f fold) string {
+	margin := d.margin(d.numberOf(f.event()))
 	if f.spansEvents() {
-		return fmt.Sprintf("%sto %d", d.margin(f.event()), f.lastEvent())
+		return fmt.Sprintf("%sto %d", margin, d.numberOf(f.lastEvent()))
 	}
-	return d.margin(f.event()) + cut(quote.Line(d.events[f.event()].kind), widestKind)
+	widest := widestKind
+	if d.hasSteps {
+		widest = widestStep
+	}
+	return margin + cut(quote.Line(d.events[f.event()].kind), widest)
+}
+
+// numberOf returns the number that the timeline gives the event of a line.
+func (s *Story) numberOf(event int) int {
+	if e, ok := s.events[event]; ok {
+		return e.number
+	}
+	return event
 }
 
 // draw returns a line for each fold. If wrap is set, a long label continues on further lines.

@@ -10,6 +10,7 @@
 // harness prints the rest. The package understands these forms:
 //
 //	5 deliver 1f 03 00                    event 5 begins
+//	5 > deliver a to b                    or the cue or the action of step 5, in a harness of nodes
 //	    3->1 MsgApp Term:2                a message arrives at 1
 //	    lost 3->1 MsgApp Term:2           or never does
 //	    node 1: Follower, leader 3        what 1 believes from now on, in parts

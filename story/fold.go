@@ -52,6 +52,9 @@ func (s *Story) lines() (lines []line) {
 			lines[len(lines)-1].Text += " " + strings.TrimSpace(strings.TrimPrefix(row.Text, "|"))
 			continue
 		}
+		if s.hasSteps && row.Event >= 0 {
+			row.Event = row.part
+		}
 		l := line{row, action}
 		switch row.Kind {
 		case Message, Log:
@@ -93,10 +96,11 @@ func (f fold) drawn() (Row, bool) {
 // fold divides the lines into at most height folds, or one for each line if height is not positive.
 // It folds within events before it folds several events, and early lines before late lines.
 func (s *Story) fold(lines []line, height int) (folds []fold) {
-	from, to := s.quietRoutine(lines)
+	routine := s.routine(lines)
 	var starts []int // of the folds after the first
 	for i := 1; i < len(lines); i++ {
-		if height <= 0 || i <= from || i >= to {
+		goesOn := routine[i-1] && routine[i] && lines[i-1].Event == lines[i].Event
+		if height <= 0 || !goesOn {
 			starts = append(starts, i)
 		}
 	}
@@ -141,6 +145,19 @@ const (
 	rarely     = 3 // unless their like occurs more often than this, as heartbeats do
 )
 
+// routine reports for each line whether it is always folded with adjacent lines of that sort.
+func (s *Story) routine(lines []line) []bool {
+	if s.hasSteps {
+		return s.weighSteps(lines)
+	}
+	routine := make([]bool, len(lines))
+	from, to := s.quietRoutine(lines)
+	for i := from; i < to; i++ {
+		routine[i] = true
+	}
+	return routine
+}
+
 // quietRoutine returns the range of the quiet phase's lines that is always folded.
 func (s *Story) quietRoutine(lines []line) (from, to int) {
 	from = slices.IndexFunc(lines, func(l line) bool { return s.events[l.Event].kind == quietPhase })
@@ -172,6 +189,8 @@ func (s *Story) summary(f fold) string {
 	switch e := s.events[f.event()]; {
 	case f.spansEvents():
 		return s.eventsOf(f)
+	case len(f) > 1 && s.hasSteps:
+		return s.digest(f)
 	case len(f) > 1 && e.kind == quietPhase:
 		return s.endOf(f)
 	case len(f) > 1:
@@ -192,6 +211,9 @@ func (s *Story) eventsOf(f fold) string {
 			last = l.Event
 			kinds = append(kinds, s.events[last].kind)
 		}
+	}
+	if s.hasSteps {
+		return stepsOf(kinds)
 	}
 	return tally(kinds)
 }
@@ -222,12 +244,9 @@ func (s *Story) endOf(f fold) string {
 func (s *Story) rowsOf(f fold, alike bool) string {
 	var messages, others []string
 	for _, l := range f {
-		word, _, _ := strings.Cut(l.Text, " ")
 		switch {
-		case l.Kind == Message:
-			messages = append(messages, word)
-		case l.Kind == Lost:
-			messages = append(messages, "lost "+word)
+		case l.Kind == Message || l.Kind == Lost:
+			messages = append(messages, l.messageName())
 		case l.Text == "":
 		case l.Machine >= 0 && !alike:
 			others = append(others, "node "+s.Machines[l.Machine]+" "+l.Text)
@@ -243,6 +262,15 @@ func (s *Story) rowsOf(f fold, alike bool) string {
 		parts = append(parts, tally(others))
 	}
 	return strings.Join(parts, "; ")
+}
+
+// messageName returns the first word of a message, and its fate.
+func (l line) messageName() string {
+	word, _, _ := strings.Cut(l.Text, " ")
+	if l.Kind == Lost {
+		return "lost " + word
+	}
+	return word
 }
 
 // mostTallied is how many distinct texts a fold lists.

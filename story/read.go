@@ -13,12 +13,18 @@ import (
 type reader struct {
 	*Story
 	event    int
+	part     int            // of the next rows
 	all      bool           // nothing is left out
 	believes map[int]string // what each machine believes
 }
 
+func newReader(timeline []string) *reader {
+	s := &Story{Machines: machines(timeline), events: map[int]event{}}
+	return &reader{Story: s, event: -1, believes: map[int]string{}}
+}
+
 func (r *reader) add(kind Kind, machine int, text string) *Row {
-	r.Rows = append(r.Rows, Row{Event: r.event, Kind: kind, Machine: machine, Text: text})
+	r.Rows = append(r.Rows, Row{Event: r.event, part: r.part, Kind: kind, Machine: machine, Text: text})
 	return &r.Rows[len(r.Rows)-1]
 }
 
@@ -27,6 +33,11 @@ func (r *reader) number(machine string) int { return slices.Index(r.Machines, ma
 func (r *reader) line(line string) {
 	if m := timedLine.FindStringSubmatch(line); m != nil {
 		r.timed(r.number(m[1]), m[2], m[3])
+		return
+	}
+	if m := stepLine.FindStringSubmatch(line); m != nil && (r.hasSteps || r.event < 0) {
+		r.beginPart(m[1], m[2])
+		r.add(Begin, -1, m[1]+" "+m[2])
 		return
 	}
 	if m := eventLine.FindStringSubmatch(line); m != nil {
@@ -69,10 +80,7 @@ func (r *reader) name(kind, bytes string) {
 			arguments = append(arguments, fmt.Sprintf("%c=%d", 'A'+i, n))
 		}
 	}
-	if r.events == nil {
-		r.events = map[int]event{}
-	}
-	r.events[r.event] = event{kind, strings.Join(arguments, " ")}
+	r.events[r.event] = event{r.event, kind, strings.Join(arguments, " ")}
 }
 
 // dropBeginnings removes the row Begin of each event whose next row says what it does.

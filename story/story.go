@@ -13,11 +13,13 @@ import (
 type Story struct {
 	Machines []string
 	Rows     []Row
-	events   map[int]event // of a library, by their numbers
+	events   map[int]event // of a library, by their numbers; of nodes, by the parts of the rows
+	hasSteps bool          // it is of a harness of nodes
 }
 
 // An event is what the line of an event says.
 type event struct {
+	number    int
 	kind      string
 	arguments string // the nonzero bytes, as in "A=2 C=15"
 }
@@ -27,6 +29,9 @@ const quietPhase = "quiet phase"
 // Event returns the kind of a library's event, and its nonzero arguments, as in "A=2 C=15".
 func (s *Story) Event(n int) (kind, arguments string) { return s.events[n].kind, s.events[n].arguments }
 
+// HasSteps reports whether the events are the steps of a scenario of nodes. Their lines need no [Story.Event].
+func (s *Story) HasSteps() bool { return s.hasSteps }
+
 // A Row is one thing that happens.
 type Row struct {
 	Event   int // that it belongs to; -1 before the first one
@@ -34,6 +39,7 @@ type Row struct {
 	Machine int // that it happens on, or that sends a message; -1 for none
 	To      int // that a message is for
 	Text    string
+	part    int    // of nodes: tells the cue and the action of a step apart
 	again   int    // rows that are left out here because they come again
 	hash    uint32 // of the bytes of a message
 	vital   bool   // no brief story leaves it out
@@ -73,7 +79,7 @@ var (
 
 // Read reads a timeline.
 func Read(timeline []string) *Story {
-	r := &reader{Story: &Story{Machines: machines(timeline)}, event: -1, believes: map[int]string{}}
+	r := newReader(timeline)
 	drawn := true
 	for _, line := range timeline {
 		if !strings.HasPrefix(line, wire.Continued) {
@@ -97,7 +103,8 @@ func Read(timeline []string) *Story {
 
 // ReadAll is like [Read], but has a row for each line, and each belief in full.
 func ReadAll(timeline []string) *Story {
-	r := &reader{Story: &Story{Machines: machines(timeline)}, event: -1, all: true}
+	r := newReader(timeline)
+	r.all = true
 	for _, line := range timeline {
 		if annotation.MatchString(line) {
 			r.add(Annotation, -1, strings.TrimSpace(line))

@@ -34,10 +34,13 @@ const (
 // Failure returns the report of a failure as text.
 func (o *Search) Failure(f *campaign.Failure) string {
 	return doc.Text(func(d *doc.Document) {
-		if s := scenarioOf(f); s != nil {
-			o.scenarioFailure(d, f, s)
-		} else {
+		switch s := scenarioOf(f); {
+		case s == nil:
 			o.inputFailure(d, f)
+		case s.OfNodes:
+			o.nodesFailure(d, f, s)
+		default:
+			o.scenarioFailure(d, f, s)
 		}
 	})
 }
@@ -49,6 +52,12 @@ func scenarioOf(f *campaign.Failure) *scenario.Scenario {
 		return nil
 	}
 	return s
+}
+
+// ofCluster reports whether a failure has the scenario of a cluster.
+func ofCluster(f *campaign.Failure) bool {
+	s := scenarioOf(f)
+	return s != nil && !s.OfNodes
 }
 
 // inputFailure reports a failure that is known by its bytes.
@@ -109,7 +118,7 @@ func (o *Search) evidence(d *doc.Document, f *campaign.Failure, s *scenario.Scen
 // Its first line says what went wrong, and the others are indented.
 func Finding(f *campaign.Failure, sources *source.Finder) string {
 	return doc.Text(func(d *doc.Document) {
-		if s := scenarioOf(f); s != nil {
+		if s := scenarioOf(f); s != nil && !s.OfNodes {
 			d.Line("%s", headline(f))
 			(&Search{Sources: sources}).evidence(d, f, s)
 		} else {
@@ -126,7 +135,7 @@ func Finding(f *campaign.Failure, sources *source.Finder) string {
 // postedFailure reports a failure with all that it takes to repeat it elsewhere.
 func (o *Search) postedFailure(d *doc.Document, f *campaign.Failure) error {
 	title, message := f.Key, f.Text
-	if f.Scenario != "" {
+	if ofCluster(f) {
 		title, message = headline(f), symptomOf(f).Message(symptom.AllCalls)
 	}
 	d.Heading(3, "%s", doc.Name(title))
@@ -137,7 +146,7 @@ func (o *Search) postedFailure(d *doc.Document, f *campaign.Failure) error {
 	causeRemarks(d, f)
 	if len(f.Timeline) > 0 {
 		d.Folded("What happens, in "+f.Length(), func() {
-			if f.Scenario == "" {
+			if !ofCluster(f) {
 				explanation.DrawEvents(d, f.Timeline, doc.ScreenLines, eventNumber)
 				return
 			}
@@ -327,14 +336,18 @@ func causeRemarks(d *doc.Document, f *campaign.Failure) {
 }
 
 func (o *Search) scenarioRemarks(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
-	if o.Unpublished {
-		remark(d, "note", "it is not written to testdata/scenarios, where -known would take it for a known bug; to accept it, copy it there")
-	}
+	o.unpublished(d)
 	if !f.Unfinished && f.Diagnosis != nil && len(f.Diagnosis.Needless) > 0 {
 		remark(d, "note", "this run does not need every step; they make the failure likelier with other seeds")
 	}
 	if s.Seeds > 0 && s.Fails == 0 && f.Found > f.Size {
 		remark(d, "note", "it rests on one seed; the input before shrinking may fail more reliably: "+near(f.Dir, "original"))
+	}
+}
+
+func (o *Search) unpublished(d *doc.Document) {
+	if o.Unpublished {
+		remark(d, "note", "it is not written to testdata/scenarios, where -known would take it for a known bug; to accept it, copy it there")
 	}
 }
 

@@ -9,6 +9,8 @@ import (
 	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/report/explanation"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/story"
 )
 
@@ -26,6 +28,32 @@ func (o *Search) drawEvents(d *doc.Document, f *campaign.Failure) {
 	height := max(diagramHeight-max(o.ProgressLines-freeProgress, 0), leastHeight)
 	explanation.DrawEvents(d, f.Timeline, height, eventNumber)
 	d.Gap()
+}
+
+// nodesFailure reports the failure of a harness of nodes. Its diagram has the steps of its scenario.
+func (o *Search) nodesFailure(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
+	d.Line("--- FAIL: %s: %s", o.Target.Name, nodesTitle(f.Key, f.Fault))
+	d.Quote(inputMessage(f.Key, f.Text, o.Sources))
+	d.Gap()
+	d.Sources = o.Sources
+	o.drawEvents(d, f)
+	if len(s.Set) > 0 {
+		d.Field("settings", "%s", s.Set.String())
+	}
+	flakiness(d, f)
+	o.remarks(d, f)
+	o.unpublished(d)
+	d.Field("scenario", "%s, %s%s", near(fileOf(f)), f.Length(), doc.If(f.Found > f.Size, " (%d before shrinking)", f.Found))
+	o.regression(d, f)
+	d.Field("why", "%s", commandOn("explain", fileOf(f)))
+}
+
+// nodesTitle marks a check as violated. Alone, a name such as "no decision is lost" reads as good news.
+func nodesTitle(key string, fault wire.Fault) string {
+	if fault == wire.Violated {
+		return "violated: " + key
+	}
+	return key
 }
 
 // eventNumber is the margin of a diagram.
@@ -49,6 +77,9 @@ func inputMessage(key, text string, sources *source.Finder) string {
 // says what it did, as in "5 deliver  1->0 Vote Term:2". Without such a line it has its nonzero arguments.
 func NameEvents(timeline []string) (lines []string) {
 	s := story.ReadAll(timeline)
+	if s.HasSteps() {
+		return timeline
+	}
 	for i := 0; i < len(timeline); i++ {
 		row := s.Rows[i]
 		if row.Kind != story.Begin {

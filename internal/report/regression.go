@@ -16,7 +16,7 @@ func (o *Search) regression(d *doc.Document, f *campaign.Failure) {
 	case f.GoTestCount > 0:
 		d.Field("go test", "%s", o.goTest(f, goTest(o.Target.Package.Dir)))
 	default:
-		if !f.Events && (f.InCopy || !o.Unshrunk) { // package sim says so in go test itself
+		if !f.Events && f.Scenario == "" && (f.InCopy || !o.Unshrunk) { // packages sim and nodes say so in go test itself
 			remark(d, "note", "plain go test may pass this input while the bug is there")
 		}
 		d.Field("test", "%s", o.ijongoTest(f))

@@ -69,7 +69,7 @@ func (o *Search) Failed(f *campaign.Failure) (preview string) {
 	shrinks := f.Shrinks() && !o.Unshrunk && f.Cause == nil // a further cause is known only after shrinking
 	o.logf("%s: %s (fails again in %d of %s)%s", what, f.Key, f.Hits, plural.Of(f.Runs, "run"),
 		doc.If(shrinks, "; shrinking %s", plural.Of(f.Size, strings.TrimSuffix(f.Unit(), "s"))))
-	if !shrinks || f.Scenario == "" {
+	if !shrinks || !ofCluster(f) {
 		return ""
 	}
 	return doc.Text(func(d *doc.Document) {
@@ -87,7 +87,7 @@ func (o *Search) Notes(r *campaign.Result) {
 			o.Target.Logf("%s", line)
 		}
 	}
-	if o.Unshrunk && o.AtOnce && slices.ContainsFunc(r.Found, func(f *campaign.Failure) bool { return f.Scenario != "" }) {
+	if o.Unshrunk && o.AtOnce && slices.ContainsFunc(r.Found, ofCluster) {
 		o.Target.Logf("without shrinking, only the first new failure of each check is reported (others may have other causes)")
 	}
 	o.Doubts(r.Progress)

@@ -95,6 +95,10 @@ func (s *search) runs() {
 	if s.isCluster() {
 		text += fmt.Sprintf(", with %v of simulated time", rounded(s.account.Simulated))
 	}
+	if n := s.account.Nodes; n != nil {
+		text += when(n.Decisions > 0, ", with %s", plural.Of(n.Decisions, "decision"))
+		text += when(n.Away > 0, "; %d recovered with nodes away", n.Away)
+	}
 	text += when(s.Random, "; feedback has guided none of them")
 	if n := s.Undecided(); n > 0 {
 		text += fmt.Sprintf("; the checks could not decide %d", n)

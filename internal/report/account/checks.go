@@ -25,7 +25,9 @@ func (s *search) checks() {
 			others = append(others, name)
 		}
 	}
-	if s.isLibrary() {
+	if s.account.Nodes != nil {
+		others = append(others, "panics and hangs")
+	} else if s.isLibrary() {
 		others = append(others, "the harness's own, which ijongo cannot count", "panics and hangs")
 	}
 	if n := s.tested.Assertions; n > 0 {

@@ -12,6 +12,10 @@ import (
 
 // operations counts those of the workloads and the moves by their outcomes.
 func (s *search) operations() {
+	if s.account.Nodes != nil {
+		s.requests()
+		return
+	}
 	counts := Workloads(s.workloads)
 	var failing, uncalled []string
 	moves := s.moves()
@@ -30,6 +34,24 @@ func (s *search) operations() {
 	}
 	s.list(row{Label: "operations", Lead: "never succeeded: ", Items: failing, Sep: "; "}, 1, 4)
 	s.list(row{Label: "operations", Lead: "not called yet: ", Items: uncalled}, 3)
+}
+
+// requests counts the operations of nodes.
+func (s *search) requests() {
+	var called, uncalled []string
+	for _, r := range s.account.Nodes.Requests {
+		text := fmt.Sprint(r.Name, " ", r.Called)
+		if r.Answered+r.Rejected > 0 {
+			text += fmt.Sprintf(" (%d answered%s)", r.Answered, when(r.Rejected > 0, ", %d rejected", r.Rejected))
+		}
+		if r.Called > 0 {
+			called = append(called, text)
+		} else {
+			uncalled = append(uncalled, r.Name)
+		}
+	}
+	s.list(row{Label: "operations", Items: called}, 0, 1, 4)
+	s.list(row{Label: "operations", Lead: "not called yet: ", Items: uncalled}, 1)
 }
 
 // Workloads counts the operations of each workload by kind and outcome. w may be nil.
