@@ -60,7 +60,7 @@ func (s *Story) newDrawing(folds []fold, margin func(event int) string) *drawing
 	left := width(margin(-1))
 	for _, f := range folds {
 		if f.lastEvent() >= 0 {
-			left = max(left, width(d.beside(f))+2)
+			left = max(left, width(d.beside(f, -1))+2)
 		}
 	}
 	d.blank = strings.Repeat(" ", left)
@@ -72,16 +72,22 @@ func (s *Story) newDrawing(folds []fold, margin func(event int) string) *drawing
 }
 
 // beside returns the margin of a fold's first event, and then its kind or the fold's last event.
-func (d *drawing) beside(f fold) string {
+// The action of a step has no margin if the previous event, its cue, has had it.
+func (d *drawing) beside(f fold, previous int) string {
 	margin := d.margin(d.numberOf(f.event()))
-	if f.spansEvents() {
+	if d.spansNumbers(f) {
 		return fmt.Sprintf("%sto %d", margin, d.numberOf(f.lastEvent()))
 	}
+	if d.numberOf(f.event()) == d.numberOf(previous) {
+		margin = d.margin(-1)
+	}
+	kind := d.events[f.event()].kind
 	widest := widestKind
 	if d.hasSteps {
+		kind = d.eventsOf(f)
 		widest = widestStep
 	}
-	return margin + cut(quote.Line(d.events[f.event()].kind), widest)
+	return margin + cut(quote.Line(kind), widest)
 }
 
 // numberOf returns the number that the timeline gives the event of a line.
@@ -100,8 +106,8 @@ func (d *drawing) draw(folds []fold, wrap bool) (text []string) {
 	for _, f := range folds {
 		var left string
 		if f.lastEvent() != last {
+			left = d.beside(f, last)
 			last = f.lastEvent()
-			left = d.beside(f)
 		}
 		left += d.blank[width(left):]
 

@@ -82,9 +82,11 @@ func (s *Story) lines() (lines []line) {
 // A fold is adjacent lines that are drawn as one.
 type fold []line
 
-func (f fold) event() int        { return f[0].Event }
-func (f fold) lastEvent() int    { return f[len(f)-1].Event }
-func (f fold) spansEvents() bool { return f.lastEvent() != f.event() }
+func (f fold) event() int     { return f[0].Event }
+func (f fold) lastEvent() int { return f[len(f)-1].Event }
+
+// spansNumbers reports whether a fold has several events, or several steps of nodes.
+func (s *Story) spansNumbers(f fold) bool { return s.numberOf(f.event()) != s.numberOf(f.lastEvent()) }
 
 // drawn returns the first row of a fold, and reports whether its lanes stand for all rows.
 func (f fold) drawn() (Row, bool) {
@@ -186,8 +188,9 @@ func shapes(lines []line) map[string]int {
 
 // summary says what happens in a fold.
 func (s *Story) summary(f fold) string {
+	actionIsCut := f.event() != f.lastEvent() && width(s.eventsOf(f)) > widestStep // behind its cue
 	switch e := s.events[f.event()]; {
-	case f.spansEvents():
+	case s.spansNumbers(f), actionIsCut:
 		return s.eventsOf(f)
 	case len(f) > 1 && s.hasSteps:
 		return s.digest(f)

@@ -59,7 +59,7 @@ func (s *Story) weighSteps(lines []line) (routine []bool) {
 	return routine
 }
 
-// digest lists the rows of a fold within one event: first what the nodes do, and then their messages.
+// digest lists the rows of a fold within one step: first what the nodes do, and then their messages.
 func (s *Story) digest(f fold) string {
 	_, alike := f.drawn()
 	var deeds []deed
@@ -68,7 +68,7 @@ func (s *Story) digest(f fold) string {
 		switch {
 		case l.Kind == Message || l.Kind == Lost:
 			messages = append(messages, l.messageName())
-		case l.Text != "":
+		case l.Text != "" && l.Kind != Begin:
 			deeds = addDeed(deeds, l)
 		}
 	}

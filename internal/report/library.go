@@ -9,7 +9,6 @@ import (
 	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/report/explanation"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/story"
 )
@@ -32,7 +31,7 @@ func (o *Search) drawEvents(d *doc.Document, f *campaign.Failure) {
 
 // nodesFailure reports the failure of a harness of nodes. Its diagram has the steps of its scenario.
 func (o *Search) nodesFailure(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
-	d.Line("--- FAIL: %s: %s", o.Target.Name, nodesTitle(f.Key, f.Fault))
+	d.Line("--- FAIL: %s: %s", o.Target.Name, explanation.NodesTitle(f.Key, f.Text))
 	d.Quote(inputMessage(f.Key, f.Text, o.Sources))
 	d.Gap()
 	d.Sources = o.Sources
@@ -46,14 +45,6 @@ func (o *Search) nodesFailure(d *doc.Document, f *campaign.Failure, s *scenario.
 	d.Field("scenario", "%s, %s%s", near(fileOf(f)), f.Length(), doc.If(f.Found > f.Size, " (%d before shrinking)", f.Found))
 	o.regression(d, f)
 	d.Field("why", "%s", commandOn("explain", fileOf(f)))
-}
-
-// nodesTitle marks a check as violated. Alone, a name such as "no decision is lost" reads as good news.
-func nodesTitle(key string, fault wire.Fault) string {
-	if fault == wire.Violated {
-		return "violated: " + key
-	}
-	return key
 }
 
 // eventNumber is the margin of a diagram.

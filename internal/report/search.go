@@ -129,6 +129,10 @@ func (o *Search) Doubts(p campaign.Progress) {
 
 // checkLines says what the checks of a search have left undecided, and what they have noted.
 func checkLines(p *campaign.Progress) []string {
+	ofNodes := p.Account != nil && p.Account.Nodes != nil
+	if ofNodes { // the account counts their undecided runs, and gives advice if those are many
+		return nil
+	}
 	return append(undecided(p.Workloads, p.Runs), noteLines(p.Workloads, p.Runs)...)
 }
 

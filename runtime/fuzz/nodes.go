@@ -17,6 +17,16 @@ func HookNodes(f *testing.F, n run.Nodes, config wire.Config, saved func(add fun
 	hook(f, nil, n, config)(test)
 }
 
+// Refuse ends a fuzz function whose harness has a mistake. A campaign gets the mistake as its error.
+func Refuse(f *testing.F, mistake error) {
+	if config, err := run.ReadConfig(); err == nil && config.Target == f.Name() {
+		link := openLink()
+		defer link.close()
+		link.fail(mistake)
+	}
+	Fatal(f, mistake.Error())
+}
+
 // addNamed is like f.Add, and names the subtest, for which testing has no function. If this version of Go lacks the
 // field, the subtest is called seed#N.
 func addNamed(f *testing.F, name string, seed []byte) {

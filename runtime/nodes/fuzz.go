@@ -21,7 +21,7 @@ import (
 func Fuzz[N Node[M], M any](f *testing.F, describe func(*Cluster[N, M])) {
 	h, err := world.NewHarness(describerOf(describe), spec.ParseChoices(os.Getenv(wire.EnvSet)))
 	if err != nil {
-		fuzz.Fatal(f, err.Error())
+		fuzz.Refuse(f, err)
 	}
 	target.Fuzz(f, world.New(h))
 }

@@ -9,7 +9,7 @@ import (
 )
 
 func (r sections) failure(d *doc.Document) {
-	d.Line("%s: %s", r.Test, r.Headline())
+	d.Line("%s: %s", r.Test, r.headline())
 	if r.Cluster {
 		d.Quote(r.Message())
 	} else {
@@ -19,7 +19,7 @@ func (r sections) failure(d *doc.Document) {
 
 // briefFailure has the message without what the headline says, and with the source at the top of its first stack.
 func (r sections) briefFailure(d *doc.Document) {
-	d.Line("%s: %.300s", r.Test, r.Headline())
+	d.Line("%s: %.300s", r.Test, r.headline())
 	s := r.Symptom()
 	detail := s.Detail()
 	if !r.Cluster {
@@ -47,6 +47,8 @@ func (r sections) title(d *doc.Document) {
 	title := r.Test + ": " + r.Key
 	if r.Cluster {
 		title = capital(r.Headline()) + r.occasion()
+	} else if r.Scenario != nil {
+		title = r.Test + ": " + r.headline()
 	}
 	d.Heading(1, "%s", title)
 }

@@ -40,6 +40,22 @@ func (r sections) events(d *doc.Document) {
 	DrawEvents(d, r.Timeline, max(doc.ScreenLines-frame-strings.Count(others, "\n")-wrapped, least), r.margin)
 }
 
+// NodesTitle returns the title of a failure of nodes. Alone, a key such as "no decision is lost" reads as good news.
+func NodesTitle(key, text string) string {
+	if title := "violated: " + key; strings.HasPrefix(text, title) {
+		return title
+	}
+	return key
+}
+
+// headline returns the title of the failure.
+func (r sections) headline() string {
+	if r.Scenario != nil && r.Scenario.OfNodes {
+		return NodesTitle(r.Key, r.Text)
+	}
+	return r.Headline()
+}
+
 // eventLead matches what package sim writes before the key of a violation.
 var eventLead = regexp.MustCompile(`(?m)^(?:\S+\.go:[0-9]+: )?event [0-9]+: `)
 

@@ -5,6 +5,7 @@ package target
 import (
 	"slices"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/step"
 )
@@ -16,11 +17,14 @@ const nothingJudged = "the checks had nothing to judge (let the nodes call env.D
 // doubts returns what the latest run has left unchecked, or nil.
 func (t *Target) doubts() *wire.Workloads {
 	tally := &t.world.Tally
-	if tally.Conclusive() && tally.Excused == "" {
+	t.conclusive = t.conclusive || tally.Conclusive()
+	// A search skips the recovery of some runs. Those cast no doubt on a harness that is known to work.
+	undecided := !tally.Conclusive() && !(t.conclusive && ijon.Hasty())
+	if !undecided && tally.Excused == "" {
 		return nil
 	}
 	w := new(wire.Workloads)
-	if !tally.Conclusive() {
+	if undecided {
 		w.Undecided = 1
 		w.Why = nothingJudged
 	}

@@ -25,6 +25,8 @@ type Target struct {
 	layout  ijon.Layout
 	latest  *translation
 	account wire.Account
+
+	conclusive bool // some run has been
 }
 
 // New returns the target of a fuzz function.
@@ -42,7 +44,7 @@ func Fuzz(f *testing.F, w *world.World) {
 		fuzz.Fatal(f, err.Error())
 	}
 	if err := w.CanRun(); err != nil && config.Mode != "" {
-		fuzz.Fatal(f, err.Error())
+		fuzz.Refuse(f, err)
 	}
 	w.Searching = config.Mode == wire.Search && config.Mutant == 0
 	t := New(f.Name(), w)

@@ -5,7 +5,6 @@ package world
 import (
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/step"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
@@ -166,9 +165,6 @@ func (w *World) cut(s step.Step) bool {
 	if s.Verb == step.Partition && w.network.cut(s.To, s.Nodes, loses) {
 		changed = true
 	}
-	if changed && ijon.Tracing() {
-		traceCut(s)
-	}
 	return changed
 }
 
@@ -198,9 +194,6 @@ func (w *World) release(senders, receivers step.Set) (changed bool) {
 				changed = true
 			}
 		}
-	}
-	if changed && ijon.Tracing() {
-		w.traceRelease(senders, receivers)
 	}
 	return changed
 }

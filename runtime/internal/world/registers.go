@@ -50,6 +50,7 @@ func (p *Process) Read(id uint64, key string, value uint64) {
 	if ijon.Tracing() {
 		p.machine.tracef("answers %s: %q is %d", w.requestName(id), key, value)
 	}
+	w.Tally.checked(checkLinear, "")
 	if takenForWrite := r.access.seen != 0; takenForWrite {
 		w.failUnwritten(r.access.key, id)
 	}

@@ -107,26 +107,5 @@ func (w *World) traceMessage(fate string, from, to int, message any) {
 func (w *World) traceAdvance(nodes step.Set, d time.Duration) {
 	if nodes.Len() == 1 {
 		w.machines[nodes.First()].tracef("runs alone for %v", d)
-	} else {
-		tracef("no message arrives for %v", d)
-	}
-}
-
-func traceCut(s step.Step) {
-	switch s.Verb {
-	case step.Hold:
-		tracef("messages wait from [%v] to [%v]", s.Nodes, s.To)
-	case step.Block:
-		tracef("cut from [%v] to [%v]", s.Nodes, s.To)
-	default:
-		tracef("cut between [%v] and [%v]", s.Nodes, s.To)
-	}
-}
-
-func (w *World) traceRelease(senders, receivers step.Set) {
-	if senders == w.all() && receivers == w.all() {
-		tracef("all links heal")
-	} else {
-		tracef("links heal from [%v] to [%v]", senders, receivers)
 	}
 }
