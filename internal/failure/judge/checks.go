@@ -2,6 +2,7 @@ package judge
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -40,9 +41,14 @@ var (
 )
 
 // requireCheck makes the pass of a scenario inapplicable if nothing could have reported its recorded failure.
-func (j Judge) requireCheck(s *scenario.Scenario, v *Verdict) error {
+func (j Judge) requireCheck(ctx context.Context, s *scenario.Scenario, v *Verdict) error {
 	why := "the harness has no clients and no checks, so nothing could report %q (attach its workload again, or delete the scenario)"
-	if !j.lacksAllChecks(s) {
+	if s.OfNodes {
+		if found, err := j.nodesMayReport(ctx, s, v.Outcome.Played.Checks); found || err != nil {
+			return err
+		}
+		why = "the harness has no check %q (restore the check, write its present name, or delete the scenario)"
+	} else if !j.lacksAllChecks(s) {
 		if found, err := j.mayReport(s, v.Outcome.Played.Checks); found || err != nil {
 			return err
 		}

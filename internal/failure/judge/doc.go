@@ -8,6 +8,7 @@
 //	verdict.go   the results, and how the runs of a scenario add up to one
 //	redraw.go    the events of a library with other random numbers
 //	checks.go    whether the harness still has the check that a scenario expects
+//	nodes.go     the same for a harness of nodes
 //
 // Package campaign writes and decodes failure.json, and hands the judge a [Record]. It saves the result there,
 // so that ijongo status gets the record's [Standing] without a build.

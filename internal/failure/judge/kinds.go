@@ -115,7 +115,7 @@ func (s *Scenario) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
 	case !mayIdle(s.Scenario) && slices.ContainsFunc(v.Idle, isFault):
 		v.Result = Ineffective
 	default:
-		err = j.requireCheck(s.Scenario, v)
+		err = j.requireCheck(ctx, s.Scenario, v)
 	}
 	return v, err
 }

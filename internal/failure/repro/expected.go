@@ -12,7 +12,7 @@ import (
 // if some steps have none.
 func Drawn(s *scenario.Scenario) bool {
 	if s.OfNodes {
-		return s.Seeds == 0 && s.Tool != ""
+		return s.Seeds == 0 && s.Run != 0
 	}
 	if s.Seeds > 0 || len(s.Machines) == 0 || len(s.Steps) == 0 {
 		return false

@@ -1,12 +1,15 @@
 package repro
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -54,4 +57,23 @@ func untilFatalStep(timeline []string, s *scenario.Scenario, n int) []string {
 		return timeline
 	}
 	return append(timeline[:recovery], lead+s.Steps[n].String())
+}
+
+// RandomChecks makes up to n random runs with the settings of a scenario, and yields the checks of each.
+func (h Harness) RandomChecks(ctx context.Context, s *scenario.Scenario, n int) iter.Seq2[[]string, error] {
+	const events = 400
+	return func(yield func([]string, error) bool) {
+		header, err := h.ToBytes(ctx, firstSteps(s, 0))
+		if err != nil {
+			yield(nil, err)
+			return
+		}
+		extend := func(m mutate.Maker, buf []byte) []byte { return m.Grow(append(buf, header...), events) }
+		for o, err := range h.Each(ctx, h.generate(n, extend), true) { // bytes report their checks only with a timeline
+			played := cmp.Or(o.Played, new(wire.Played))
+			if !yield(played.Checks, err) || o.Fault == wire.Hang {
+				return
+			}
+		}
+	}
 }

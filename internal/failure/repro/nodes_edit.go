@@ -66,15 +66,16 @@ func (k *nodeShrinker) editHeader(ctx context.Context) error {
 			continue
 		}
 		header := scenario.Scenario{OfNodes: true, Set: k.current.Set.Without(setting.Name)}
-		read, played, err := Read(ctx, k, header.Format())
+		_, played, err := Read(ctx, k, header.Format())
 		if err != nil {
 			return err
 		}
-		if read == nil || read.Set.String() == k.current.Set.String() {
+		Complete(&header, played)
+		if played == nil || header.Set.String() == k.current.Set.String() {
 			continue
 		}
 		c := onMachines(k.current, played.Machines)
-		c.Set = read.Set
+		c.Set = header.Set
 		if err := k.adoptFirst(ctx, withSeeds(c, settingSeeds)); err != nil {
 			return err
 		}

@@ -109,6 +109,7 @@ func (k *nodeShrinker) finish(ctx context.Context) error {
 	if k.lab.Same(o) {
 		k.best.Scenario = k.best.Scenario.Clone()
 		k.best.Scenario.Run = o.Played.Hash
+		k.best.Scenario.Go = o.Played.Go
 		k.best.Text = o.Text
 	}
 	k.rate(nodeRateSeeds)
