@@ -13,7 +13,7 @@ import (
 type Copier struct {
 	copies visits[unsafe.Pointer] // of the objects that may lie on a cycle
 	heap   heap
-	latest *plan // of the latest argument of Copy, which saves most lookups
+	recent [2]*plan // of the arguments of Copy, which are mostly one type of message and one type of record
 }
 
 // Copy returns a copy of v that shares no mutable memory with v. Unexported fields are copied too.
@@ -25,15 +25,22 @@ func (c *Copier) Copy(v any) (any, error) {
 	if v == nil {
 		return nil, nil
 	}
-	if t := reflect.TypeOf(v); c.latest == nil || c.latest.typ != t {
-		c.latest = planOf(t)
-	}
 	var copied any
 	c.copies.reset()
-	if err := c.copyInterface(c.latest, unsafe.Pointer(&copied), unsafe.Pointer(&v)); err != nil {
+	if err := c.copyInterface(c.planOf(reflect.TypeOf(v)), unsafe.Pointer(&copied), unsafe.Pointer(&v)); err != nil {
 		return nil, err.in("(" + reflect.TypeOf(v).String() + ")")
 	}
 	return copied, nil
+}
+
+func (c *Copier) planOf(t reflect.Type) *plan {
+	for _, p := range c.recent {
+		if p != nil && p.typ == t {
+			return p
+		}
+	}
+	c.recent = [2]*plan{planOf(t), c.recent[0]}
+	return c.recent[0]
 }
 
 // copyValue copies a value of p from src to dst, which is zero.
@@ -48,6 +55,9 @@ func (c *Copier) copyValue(p *plan, dst, src unsafe.Pointer) *copyError {
 	for _, f := range p.others {
 		to := unsafe.Add(dst, f.offset)
 		from := unsafe.Add(src, f.offset)
+		if f.kind >= pointerKind && pointed(from) == nil {
+			continue
+		}
 		var err *copyError
 		switch f.kind {
 		case unsignedKind, signedKind:
@@ -59,11 +69,10 @@ func (c *Copier) copyValue(p *plan, dst, src unsafe.Pointer) *copyError {
 		case arrayKind:
 			err = c.copyElements(f.elem, to, from, f.typ.Len())
 		case sliceKind:
-			if s := (*sliceHeader)(from); s.data != nil {
-				copied := sliceHeader{len: s.len, cap: s.len}
-				copied.data, err = c.copyObject(f, object{s.data, f.elem, s.len})
-				*(*sliceHeader)(to) = copied
-			}
+			s := (*sliceHeader)(from)
+			copied := sliceHeader{len: s.len, cap: s.len}
+			copied.data, err = c.copyObject(f, object{s.data, f.elem, s.len})
+			*(*sliceHeader)(to) = copied
 		case anyKind, interfaceKind:
 			if f.shared {
 				*(*interfaceHeader)(to) = *(*interfaceHeader)(from)
@@ -73,8 +82,6 @@ func (c *Copier) copyValue(p *plan, dst, src unsafe.Pointer) *copyError {
 		default:
 			target := pointed(from)
 			switch {
-			case target == nil:
-				continue
 			case f.shared:
 			case f.kind == pointerKind:
 				target, err = c.copyObject(f, object{target, f.elem, 1})
@@ -140,11 +147,8 @@ func (c *Copier) copyObject(f *field, o object) (unsafe.Pointer, *copyError) {
 	return copied, c.copyValue(p, copied, o.at)
 }
 
-// copyInterface copies an interface that holds a value of p, or nothing if p is nil.
+// copyInterface copies an interface that holds a value of p.
 func (c *Copier) copyInterface(p *plan, dst, src unsafe.Pointer) *copyError {
-	if p == nil {
-		return nil
-	}
 	copied := (*interfaceHeader)(dst)
 	*copied = *(*interfaceHeader)(src)
 	if p.flat {

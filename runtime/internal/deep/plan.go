@@ -50,6 +50,8 @@ const (
 	arrayKind
 	stringKind
 	timeKind
+
+	// A field of the following kinds is nil if its first word is.
 	pointerKind
 	sliceKind
 	mapKind

@@ -5,7 +5,6 @@ package world
 import (
 	"math"
 	"slices"
-	"sort"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -42,8 +41,12 @@ type timer struct {
 type timers []timer
 
 func (ts *timers) add(t timer) {
-	i := sort.Search(len(*ts), func(i int) bool { return (*ts)[i].due <= t.due })
-	*ts = slices.Insert(*ts, i, t)
+	i := len(*ts)
+	*ts = append(*ts, t)
+	for ; i > 0 && (*ts)[i-1].due <= t.due; i-- {
+		(*ts)[i] = (*ts)[i-1]
+	}
+	(*ts)[i] = t
 }
 
 func (ts *timers) next() time.Duration {
@@ -56,7 +59,8 @@ func (ts *timers) next() time.Duration {
 func (ts *timers) pop() timer {
 	last := len(*ts) - 1
 	t := (*ts)[last]
-	*ts = slices.Delete(*ts, last, last+1)
+	(*ts)[last] = timer{}
+	*ts = (*ts)[:last]
 	return t
 }
 

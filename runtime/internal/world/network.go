@@ -19,6 +19,7 @@ type network struct {
 	clock     time.Duration
 
 	// These sets have the receivers of each sender.
+	busy    [step.MaxNodes]step.Set // the link may have messages
 	held    [step.MaxNodes]step.Set // the link delivers nothing
 	blocked [step.MaxNodes]step.Set // it also loses new messages
 
@@ -60,6 +61,7 @@ func (p *Process) Send(to int, message any) {
 }
 
 func (w *World) enqueue(links *sim.Network, from, to int, message any) {
+	w.network.busy[from] |= step.Only(to)
 	if !links.Send(from, to, message) {
 		w.excuse("a link had too many messages in flight")
 	}
@@ -73,9 +75,11 @@ func (w *World) deliver(senders, receivers step.Set, all bool) (acted bool) {
 	}
 	n.due = n.due[:0]
 	for from := range senders.Each {
-		for to := range (receivers &^ n.held[from]).Each {
+		for to := range (receivers & n.busy[from] &^ n.held[from]).Each {
 			if count := n.count(from, to, all); count > 0 {
 				n.due = append(n.due, batch{from, to, count})
+			} else {
+				n.busy[from] &^= step.Only(to)
 			}
 		}
 	}

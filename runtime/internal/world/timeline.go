@@ -98,10 +98,11 @@ func (w *World) traceMessage(fate string, from, to int, message any) {
 	if !ijon.Tracing() {
 		return
 	}
+	shown := message // if the closure changed the parameter, every call would allocate
 	if w.spec.Describe != nil {
-		ijon.Run{}.KeepRandom(func() { message = w.spec.Describe(message) })
+		ijon.Run{}.KeepRandom(func() { shown = w.spec.Describe(message) })
 	}
-	tracef("%s%s->%s %s", fate, step.Name(from), step.Name(to), narrate.Describe(message))
+	tracef("%s%s->%s %s", fate, step.Name(from), step.Name(to), narrate.Describe(shown))
 }
 
 func (w *World) traceAdvance(nodes step.Set, d time.Duration) {
