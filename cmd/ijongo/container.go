@@ -20,11 +20,8 @@ var hostOS, hostArch = runtime.GOOS, runtime.GOARCH
 // checkPlatform refuses the commands that cannot work on this host, before they have any effect.
 // The others find out when they build a target.
 func checkPlatform(name string) error {
-	switch {
-	case hostOS == "windows" && name != "version" && name != "completion":
+	if hostOS == "windows" && name != "version" && name != "completion" {
 		return fmt.Errorf("ijongo %s: no command runs on Windows, and %w", name, simulator.ErrPlatform)
-	case hostOS != "linux" && name == "init":
-		return fmt.Errorf("ijongo init: %w, not on %s", simulator.ErrPlatform, hostOS)
 	}
 	return nil
 }

@@ -16,8 +16,9 @@ import (
 func TestContainerCommand(t *testing.T) {
 	root := t.TempDir()
 	if err := os.CopyFS(root, fstest.MapFS{
-		"go.mod":      {Data: []byte("module m\n\ngo 1.26\n")},
-		"a/a_test.go": {Data: []byte("package a\n")},
+		"go.mod":           {Data: []byte("module m\n\ngo 1.26\n")},
+		"a/a_test.go":      {Data: []byte("package a\n")},
+		"a/server/main.go": {Data: []byte("package main\n")},
 	}); err != nil {
 		t.Fatal(err)
 	}

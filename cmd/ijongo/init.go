@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/command/scaffold"
 	"github.com/ijongo/ijongo/internal/report/doc"
+	"github.com/ijongo/ijongo/simulator"
 )
 
 // A harnessRecord is what -json says of a new harness.
@@ -34,7 +35,7 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	fs.Var(&files, "file", "for `NAME=PATH`, copy your file PATH to each machine as NAME; may be repeated")
 	fs.Var(&variables, "env", "set the environment variable `KEY=VALUE` on each machine; may be repeated")
 	const usual = 3
-	machines := fs.Int("machines", usual, "run the server on `N` machines; use 1 for a server that does not replicate")
+	machines := fs.Int("machines", usual, "run `N` machines, or nodes of a library; use 1 for a server that does not replicate")
 	again := fs.Bool("measure", false, "measure and update Startup and Recovery of the existing harness in the current directory, or in -o DIR")
 	run := fs.String("run", "", "with -measure, use the harness whose name matches `REGEXP`")
 	workflow := fs.Bool("workflow", false, "also write a workflow for GitHub Actions; without PROGRAM, write only the workflow, for the harness in -o DIR (default ./harness, or the current directory)")
@@ -60,11 +61,14 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		return fmt.Errorf("ijongo init: -machines %d is out of range (write 1 to %d)", *machines, scaffold.MaxMachines)
 	case *dir == "" && scaffold.IsHarness("."):
 		return fmt.Errorf("ijongo init: this directory has a harness already (edit %s and run %s, or name a new directory with -o)",
-			scaffold.HarnessFile, measureCommand("."))
+			scaffold.HarnessFile, selfCommand("replay", "."))
 	case fs.NArg() == 0 && *client == "":
-		return errors.New("ijongo init: no program (name the server's main package, such as ./cmd/server or example.com/kv/cmd/server@v1.2.0)")
+		return errors.New("ijongo init: no program (name the server's main package, such as ./cmd/server or example.com/kv/cmd/server@v1.2.0, or a library's package, such as .)")
 	}
 	c := scaffold.Config{Dir: *dir, Machines: *machines, Ready: *ready}
+	if hostOS != "linux" {
+		c.NoSimulator = fmt.Errorf("%w, not on %s", simulator.ErrPlatform, hostOS)
+	}
 	for _, f := range []struct {
 		name   string
 		values list
@@ -79,7 +83,7 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	return m.create(ctx, c, *client, fs.Args(), *workflow)
 }
 
-// create writes a new harness, and runs it.
+// create writes a new harness, and says what is left to do.
 func (m *meter) create(ctx context.Context, c scaffold.Config, client string, command []string, withWorkflow bool) (err error) {
 	if c.Dir, err = harnessDir(c.Dir); err != nil {
 		return err
@@ -96,6 +100,32 @@ func (m *meter) create(ctx context.Context, c scaffold.Config, client string, co
 	} else if err != nil {
 		return fmt.Errorf("ijongo init: %w", err)
 	}
+	next := measureCommand(mod.Dir)
+	if mod.Library != nil {
+		next = selfCommand("replay", pathArg(mod.Dir))
+		err = completeLibrary(ctx, mod, m.stderr)
+	} else {
+		err = m.completeServer(ctx, mod)
+	}
+	if err = errors.Join(err, mod.WriteReadme(), prepareForCI(ctx, mod.Dir, workflow, m.stderr)); err != nil {
+		fmt.Fprintf(m.stderr, "ijongo: the module stays: edit %s, then run %s\n", near(filepath.Join(mod.Dir, scaffold.HarnessFile)), next)
+		return err
+	}
+	var files []string
+	for _, f := range mod.Files() {
+		files = append(files, f.Name)
+	}
+	record := harnessRecord{mod.Dir, filepath.Join(mod.Dir, scaffold.HarnessFile), nextStep(mod), []string{next, selfCommand("fuzz", pathArg(mod.Dir))}, files}
+	text := fmt.Sprintf("\n%s:\n\n%s\n", record.Next, doc.Indent(strings.Join(record.Commands, "\n")))
+	text += fmt.Sprintf("\nCommit these files of the harness, which its README explains:\n\n    %s\n", strings.Join(files, " "))
+	if !withWorkflow {
+		text += fmt.Sprintf("\nTo run it in GitHub Actions:\n\n    %s\n", selfCommand("init", "-workflow", "-o", pathArg(mod.Dir)))
+	}
+	return m.stdout.print("harness", record, text)
+}
+
+// completeServer gives the new harness of a server its sidecar and its times.
+func (m *meter) completeServer(ctx context.Context, mod *scaffold.Module) (err error) {
 	if err = writeCandidates(ctx, mod, m.stderr); err == nil {
 		err = m.report(ctx, mod.Dir, "", mod)
 	}
@@ -105,21 +135,7 @@ func (m *meter) create(ctx context.Context, c scaffold.Config, client string, co
 	if !m.weeded {
 		err = errors.Join(err, keepOwnCandidates(mod, m.stderr))
 	}
-	if err = errors.Join(err, mod.WriteReadme(), prepareForCI(ctx, mod.Dir, workflow, m.stderr)); err != nil {
-		fmt.Fprintf(m.stderr, "ijongo: the module stays: edit %s, then run %s\n", near(filepath.Join(mod.Dir, scaffold.HarnessFile)), measureCommand(mod.Dir))
-		return err
-	}
-	var files []string
-	for _, f := range mod.Files() {
-		files = append(files, f.Name)
-	}
-	record := harnessRecord{mod.Dir, filepath.Join(mod.Dir, scaffold.HarnessFile), nextStep(mod), []string{measureCommand(mod.Dir), selfCommand("fuzz", pathArg(mod.Dir))}, files}
-	text := fmt.Sprintf("\n%s:\n\n%s\n", record.Next, doc.Indent(strings.Join(record.Commands, "\n")))
-	text += fmt.Sprintf("\nCommit these files of the harness, which its README explains:\n\n    %s\n", strings.Join(files, " "))
-	if !withWorkflow {
-		text += fmt.Sprintf("\nTo run it in GitHub Actions:\n\n    %s\n", selfCommand("init", "-workflow", "-o", pathArg(mod.Dir)))
-	}
-	return m.stdout.print("harness", record, text)
+	return err
 }
 
 // harnessDir returns the absolute directory of a new harness, given the value of -o.
@@ -134,6 +150,8 @@ func harnessDir(dir string) (string, error) {
 func nextStep(m *scaffold.Module) string {
 	file := near(filepath.Join(m.Dir, scaffold.HarnessFile))
 	switch {
+	case m.Library != nil:
+		return "Fill in each TODO of the node in " + file + ". Then look at a run without faults, and search"
 	case m.Client == nil:
 		return "Fill in the workload in " + file + ", and uncomment work.Attach(c). Then run"
 	case len(m.Client.Gaps) > 0:

@@ -24,19 +24,26 @@ func writeCandidates(ctx context.Context, m *scaffold.Module, stderr io.Writer) 
 	if err != nil {
 		return err
 	}
-	switch list, err := scaffold.Candidates(ctx, t, suggestions); {
+	list, err := scaffold.Candidates(ctx, t, suggestions)
+	if err != nil || len(list) == 0 {
+		return explainNoSuggestions(ctx, err, stderr)
+	}
+	_, err = m.SetSuggestions(list)
+	return err
+}
+
+// explainNoSuggestions says why a search for suggestions, which ended with err, has found none. A harness works
+// without them, so only an interruption is an error.
+func explainNoSuggestions(ctx context.Context, err error, stderr io.Writer) error {
+	switch {
 	case ctx.Err() != nil:
 		return ctx.Err()
 	case err != nil: // if the server does not compile, the build says why
 		fmt.Fprintf(stderr, "ijongo: cannot suggest annotations: %s\n", shortPaths(message(err)))
-		return nil
-	case len(list) == 0:
-		fmt.Fprintln(stderr, "ijongo: found no annotation to suggest (a search also works without annotations)")
-		return nil
 	default:
-		_, err = m.SetSuggestions(list)
-		return err
+		fmt.Fprintln(stderr, "ijongo: found no annotation to suggest (a search also works without annotations)")
 	}
+	return nil
 }
 
 // dropCandidates runs a new module, and drops from its sidecar what cannot steer a search.

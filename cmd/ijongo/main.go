@@ -47,7 +47,7 @@ type commandGroup struct {
 // commandGroups has every command. Without -all, ijongo help shows only the first group.
 var commandGroups = []commandGroup{
 	{"Main commands:", []command{
-		{"init", "[flags] PROGRAM [ARG…]", "write a harness, which runs your server as a simulated cluster", runInit},
+		{"init", "[flags] PROGRAM [ARG…]", "write a harness, which runs your server or library as a cluster", runInit},
 		{"fuzz", "[flags] PACKAGES", "search for a run that fails, and save it", runFuzz},
 		{"test", "[flags] PACKAGES", "run the tests and the saved failures, or find flaky tests", runTest},
 		{"explain", "[flags] FILE", "show the cause of a failure, with its source code", runExplain},

@@ -12,6 +12,8 @@
 // the most methods, and of those the one that needs nothing but an address. What cannot be found,
 // such as the port, is marked TODO, and the workload is then not attached.
 //
+// A package that is not a main package is a [Library]. Its harness has a node to fill in, for package nodes.
+//
 // A [Workflow] runs the harness in GitHub Actions, and [MissingInClone] says what would keep it from
 // building there.
 //

@@ -34,12 +34,17 @@ func names(n int) []string {
 
 // harness returns the source of the harness, with statements that set its times.
 func (c *Config) harness(times []string) (string, error) {
-	var b strings.Builder
 	data := map[string]any{"Path": c.Server.Path, "Target": Target, "Names": names(c.Machines), "Program": c.program(), "Ready": c.Ready, "Settings": c.Settings, "Times": times}
 	if c.Client != nil {
 		data["Client"], data["Imports"], data["Connect"] = c.Client, c.Client.imports, c.Client.connect
 	}
-	if err := harnessTemplate.Execute(&b, data); err != nil {
+	return goSource(harnessTemplate, data)
+}
+
+// goSource returns the formatted output of a template.
+func goSource(t *template.Template, data any) (string, error) {
+	var b strings.Builder
+	if err := t.Execute(&b, data); err != nil {
 		return "", err
 	}
 	src, err := format.Source([]byte(b.String()))

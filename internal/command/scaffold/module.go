@@ -28,11 +28,19 @@ type Config struct {
 	Settings []Setting
 	Ready    string // for Cluster.Ready, or ""
 	Runtime  string // the version of the runtime to require; "" if this command has no released one
+
+	NoSimulator error // why this host cannot run servers, or nil
+}
+
+// describesServer reports whether c has settings that mean nothing for a library.
+func (c *Config) describesServer() bool {
+	return c.Client != nil || c.Ready != "" || len(c.Args)+len(c.Extras)+len(c.Settings) > 0
 }
 
 // A Module is a harness module that has been written.
 type Module struct {
 	Config
+	Library     *Library             // nil for a server
 	Kept        []string             // modules, with versions, that have a replace line to stay as the server has them
 	Suggestions []suggest.Suggestion // in the sidecar
 }
@@ -96,6 +104,9 @@ func (m *Module) fill(ctx context.Context) (err error) {
 	if err := m.Server.require(ctx, m.Dir); err != nil {
 		return err
 	}
+	if m.NoSimulator != nil && !m.Server.isLibrary() {
+		return m.NoSimulator
+	}
 	want, err := m.Server.versions(ctx, m.Dir)
 	if err != nil {
 		return err
@@ -111,7 +122,7 @@ func (m *Module) fill(ctx context.Context) (err error) {
 	if err := requireRuntime(ctx, m.Dir, m.Runtime, checkout()); err != nil {
 		return err
 	}
-	source, err := m.harness(unmeasured)
+	source, err := m.source(ctx)
 	if err != nil {
 		return err
 	}
@@ -127,10 +138,22 @@ func (m *Module) fill(ctx context.Context) (err error) {
 	if _, err := module.Go(ctx, m.Dir, "list", "-deps", "-test", "."); err != nil {
 		return err
 	}
-	if err := m.Server.checkMain(ctx, m.Dir); err != nil {
-		return err
-	}
 	return m.leaveWorkspace(ctx)
+}
+
+// source returns the text of the harness. For a library it sets m.Library.
+func (m *Module) source(ctx context.Context) (_ string, err error) {
+	if !m.Server.isLibrary() {
+		return m.harness(unmeasured)
+	}
+	if m.Library, err = inspectLibrary(ctx, m.Dir, m.Server.Path); err != nil {
+		return "", err
+	}
+	if m.describesServer() {
+		err := fmt.Errorf("%s: not a main package (name the server's command; for a library, write nothing after the package, and leave out -args, -client, -env, -file and -ready)", m.Server.Path)
+		return "", offer(err, m.Server.Path, m.Library.Commands)
+	}
+	return m.Library.harness(m.Machines)
 }
 
 // leastGo is the first version that the simulator supports.

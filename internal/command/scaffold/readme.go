@@ -22,10 +22,14 @@ type File struct{ Name, Purpose string }
 
 // Files returns the files to commit.
 func (m *Module) Files() []File {
+	harness := "starts the machines, and says what clients do"
+	if m.Library != nil {
+		harness = "has the node, and says what is checked"
+	}
 	return slices.DeleteFunc([]File{
-		{HarnessFile, "starts the machines, and says what clients do"},
+		{HarnessFile, harness},
 		{SidecarFile, "has annotations that guide the search"},
-		{"go.mod", "keeps ijongo and client libraries out of the server's module"},
+		{"go.mod", "keeps the harness's dependencies out of the module under test"},
 		{"go.sum", "has the checksums of the dependencies"},
 		{"go.work", "keeps this module out of the workspace around it"},
 		{packed.Archive, "has ijongo's runtime module, as it was when this harness was written"},

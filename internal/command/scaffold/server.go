@@ -18,10 +18,11 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// A Server is the main package under test.
+// A Server is the package under test: a main package, or else a library.
 type Server struct {
 	Path string // import path
 
+	name  string           // of the package; unknown until it is downloaded
 	query string           // the version to download, unless it is local
 	local []*module.Listed // modules in directories, its own first
 }
@@ -35,11 +36,11 @@ func FindServer(ctx context.Context, arg string) (*Server, error) {
 	case err == nil && info.IsDir():
 		return localServer(ctx, arg)
 	case err == nil || build.IsLocalImport(arg) || filepath.IsAbs(arg):
-		return nil, offer(fmt.Errorf("%s: not a directory (name the directory or the import path of a main package)", arg), arg, localCommands(arg))
+		return nil, offer(fmt.Errorf("%s: not a directory (name the directory or the import path of a main package or a library)", arg), arg, localCommands(arg))
 	}
 	path, query, versioned := strings.Cut(arg, "@")
 	if xmodule.CheckImportPath(path) != nil || strings.Contains(path, "...") || versioned && query == "" {
-		return nil, fmt.Errorf("%s: not an import path (name one main package, such as example.com/kv/cmd/server@v1.2.0)", arg)
+		return nil, fmt.Errorf("%s: not an import path (name one package, such as example.com/kv/cmd/server@v1.2.0)", arg)
 	}
 	if versioned {
 		return &Server{Path: path, query: query}, nil
@@ -72,16 +73,16 @@ func missingHere(ctx context.Context, path string) error {
 
 func localServer(ctx context.Context, dir string) (*Server, error) {
 	p, err := goenv.DecodeOne[struct {
-		ImportPath string
-		Module     *module.Listed
-	}](module.Go(ctx, dir, "list", "-find", "-json=ImportPath,Module", "."))
+		ImportPath, Name string
+		Module           *module.Listed
+	}](module.Go(ctx, dir, "list", "-find", "-json=ImportPath,Name,Module", "."))
 	if err != nil {
-		return nil, offer(fmt.Errorf("%s: %w (name the directory of a main package)", dir, err), dir, localCommands(dir))
+		return nil, offer(fmt.Errorf("%s: %w (name the directory of a main package or a library)", dir, err), dir, localCommands(dir))
 	}
 	if p.Module == nil {
 		return nil, fmt.Errorf("%s: not in a module (write a go.mod: go mod init)", dir)
 	}
-	s := &Server{Path: p.ImportPath, local: []*module.Listed{p.Module}}
+	s := &Server{Path: p.ImportPath, name: p.Name, local: []*module.Listed{p.Module}}
 	modules, err := goenv.Decode[*module.Listed](module.Go(ctx, dir, "list", "-m", "-json")) // several in a workspace
 	if err != nil {
 		return nil, err
@@ -97,11 +98,17 @@ func localServer(ctx context.Context, dir string) (*Server, error) {
 // harnessModule is the path of the new module. That for a local server lies below the
 // server's, so that clients may import its internal packages.
 func (s *Server) harnessModule() string {
-	if len(s.local) > 0 {
-		return s.local[0].Path + "/ijongo-harness"
+	if len(s.local) == 0 {
+		return "harness"
 	}
-	return "harness"
+	parent := s.local[0].Path
+	if i := strings.LastIndex(s.Path+"/", "/internal/"); s.isLibrary() && i > len(parent) {
+		parent = s.Path[:i] // no package outside it may import the library
+	}
+	return parent + "/ijongo-harness"
 }
+
+func (s *Server) isLibrary() bool { return s.name != "" && s.name != "main" }
 
 // require makes the go.mod in dir build the server.
 func (s *Server) require(ctx context.Context, dir string) error {
@@ -116,19 +123,27 @@ func (s *Server) require(ctx context.Context, dir string) error {
 		m, err := module.Providing(ctx, dir, s.Path)
 		if err != nil {
 			if strings.Contains(err.Error(), "no required module provides") { // go get also takes a module
-				err = fmt.Errorf("%s: a module, not a package (name the server's command)", s.Path)
+				err = fmt.Errorf("%s: a module, not a package (name the server's command, or the library's package)", s.Path)
 				return offer(err, s.Path, releasedCommands(ctx, dir, s.Path, s.query))
 			}
 			return err
 		}
 		modules = []*module.Listed{m}
+		name, err := module.Go(ctx, dir, "list", "-e", "-find", "-f", "{{.Name}}", s.Path)
+		if err != nil {
+			return err
+		}
+		s.name = strings.TrimSpace(string(name))
 	}
 	for _, m := range modules {
 		if err := m.RepeatReplacements(dir); err != nil {
 			return err
 		}
 	}
-	edit := []string{"mod", "edit", "-tool=" + s.Path}
+	edit := []string{"mod", "edit", "-fmt"}
+	if !s.isLibrary() {
+		edit = append(edit, "-tool="+s.Path)
+	}
 	for _, m := range s.local {
 		edit = append(edit, "-replace="+m.Path+"="+module.Relative(dir, m.Dir))
 	}
@@ -154,16 +169,4 @@ func (s *Server) copySums(dir string) error {
 		return nil
 	}
 	return create(filepath.Join(dir, "go.sum"), string(sums))
-}
-
-// checkMain returns an error if the server is no main package.
-func (s *Server) checkMain(ctx context.Context, dir string) error {
-	p, err := goenv.DecodeOne[struct {
-		Name   string
-		Module module.Listed
-	}](module.Go(ctx, dir, "list", "-find", "-json=Name,Module", s.Path))
-	if err == nil && p.Name != "main" {
-		return offer(fmt.Errorf("%s: not a main package (name the server's command; for a library, write a small one that serves it, or a harness as in docs/guides/libraries.md; for a client, add -client)", s.Path), s.Path, commands(p.Module.Dir, p.Module.Path))
-	}
-	return err
 }

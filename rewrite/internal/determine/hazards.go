@@ -57,11 +57,8 @@ var (
 
 // hazards has the functions of other packages that stay as they are and are not deterministic.
 var hazards = byFunction(map[Hazard]string{
-	goroutine: `(*sync.WaitGroup).Go (*golang.org/x/sync/errgroup.Group).Go (*golang.org/x/sync/errgroup.Group).TryGo
-		context.AfterFunc`,
-	finalizer: `runtime.SetFinalizer runtime.AddCleanup`,
-	timer: `time.After time.AfterFunc time.NewTimer time.NewTicker time.Tick (*time.Timer).Reset (*time.Ticker).Reset
-		context.WithTimeout context.WithTimeoutCause context.WithDeadline context.WithDeadlineCause`,
+	goroutine: gocode.GoroutineFuncs + " runtime.SetFinalizer runtime.AddCleanup",
+	timer:     gocode.TimerFuncs,
 	realOrder: `(*reflect.MapIter).Reset`,
 	// The functions of the crypto packages ignore the reader that they are given.
 	entropy: `hash/maphash.MakeSeed (*hash/maphash.Hash).Sum64 (*hash/maphash.Hash).Sum

@@ -1,0 +1,109 @@
+package scaffold
+
+import (
+	"context"
+	"fmt"
+	"go/ast"
+	"go/types"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/project/deps"
+	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/suggest"
+)
+
+// A Library is what [Write] has found out about a package that is not a main package.
+type Library struct {
+	Background string   // the first goroutine or timer, such as "time.After at raft/node.go:12", or ""
+	Commands   []string // the main packages of its module, in case the user has meant a server
+
+	pkg *packages.Package
+	own []string // the package, and what it imports from its own module
+}
+
+// inspectLibrary reads a library that the go.mod in dir provides.
+func inspectLibrary(ctx context.Context, dir, importPath string) (*Library, error) {
+	// Nothing imports the library yet, so go.mod may lack its requirements.
+	if _, err := module.Go(ctx, dir, "list", "-e", "-mod=mod", "-deps", importPath); err != nil {
+		return nil, err
+	}
+	system, err := deps.Find(ctx, dir, []string{importPath})
+	if err != nil {
+		return nil, err
+	}
+	loaded, err := rewrite.Load(ctx, dir, system.Packages)
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(loaded, func(p *packages.Package) bool { return p.PkgPath == importPath })
+	if i < 0 || len(loaded[i].Syntax) == 0 {
+		return nil, fmt.Errorf("%s: no code to test (name a package with Go files other than tests)", importPath)
+	}
+	pkg := loaded[i]
+	l := &Library{Background: firstBackground(pkg), Commands: commands(pkg.Module.Dir, pkg.Module.Path), pkg: pkg}
+	for _, p := range loaded {
+		if p.Module.Path == pkg.Module.Path {
+			l.own = append(l.own, p.PkgPath)
+		}
+		if l.Background == "" {
+			l.Background = firstBackground(p)
+		}
+	}
+	return l, nil
+}
+
+var backgroundFuncs = strings.Fields(gocode.GoroutineFuncs + " " + gocode.TimerFuncs + " time.Sleep")
+
+// firstBackground describes the first place where a package starts a goroutine or uses a timer, or returns "".
+func firstBackground(p *packages.Package) string {
+	describe := func(what string, n ast.Node) string {
+		pos := p.Fset.Position(n.Pos())
+		return fmt.Sprintf("%s at %s:%d", what, path.Join(p.Name, filepath.Base(pos.Filename)), pos.Line)
+	}
+	for _, file := range p.Syntax {
+		for n := range ast.Preorder(file) {
+			switch n := n.(type) {
+			case *ast.GoStmt:
+				return describe("a go statement", n)
+			case *ast.Ident:
+				if f, ok := p.TypesInfo.Uses[n].(*types.Func); ok && slices.Contains(backgroundFuncs, f.FullName()) {
+					return describe(f.FullName(), n)
+				}
+			}
+		}
+	}
+	return ""
+}
+
+// SuggestForLibrary returns at most n suggestions for the module's library. It leaves out other modules, because
+// no run can show yet whether their states matter.
+func (m *Module) SuggestForLibrary(ctx context.Context, n int) ([]suggest.Suggestion, error) {
+	return suggest.Find(ctx, m.Dir, m.Library.own, n)
+}
+
+const emptySidecar = `module %s
+
+package %s
+
+# There is nothing to suggest. Name the protocol's states here, as in:
+#
+#   watch Node.role : trans all
+#   watch Node.term : max term
+`
+
+// WriteLibrarySidecar writes the sidecar of a library. The file is needed even without suggestions, because it
+// makes the library the code under test.
+func (m *Module) WriteLibrarySidecar(list []suggest.Suggestion) error {
+	text := suggest.Sidecar(list)
+	if len(list) == 0 {
+		text += fmt.Sprintf(emptySidecar, m.Library.pkg.Module.Path, m.Library.pkg.PkgPath)
+	}
+	return create(m.path(SidecarFile), text)
+}
