@@ -64,7 +64,7 @@ func (t *triage) committed(f *Failure) (all []*Failure) {
 	pkgDir, test, _ := judge.Owner(t.Testdata)
 	files, _ := judge.Committed(pkgDir, test) // the campaign has begun by naming the others
 	for _, s := range files {
-		if name := judge.Scenarios.Name(s.Path); ours.MatchString(name) && (name == f.Name || s.Expect == f.Key) {
+		if name := judge.Scenarios.Name(s.Path); ours.MatchString(name) && (name == f.Name || s.Expect == repro.Expectation(s.Scenario, f.Key)) {
 			text := t.committedText(name)
 			all = append(all, &Failure{Name: name, Key: f.Key, Input: text, Scenario: string(text)})
 		}

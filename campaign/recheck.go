@@ -224,6 +224,13 @@ func (s *search) reportScenario(ctx context.Context, name, file string, o wire.O
 		return err
 	}
 	f.Name, f.ScenarioFile, f.committed = nameOf(f.Key+"\x00"+name, f.Key), file, true
+	if s.desc.IsNodes() && f.Shrinks() { // their report is a diagram
+		traced, err := s.judge().Trace(ctx, f.Input)
+		if err != nil {
+			return err
+		}
+		f.Timeline = traced.Timeline
+	}
 	if err := s.triage.write(f); err != nil {
 		return err
 	}

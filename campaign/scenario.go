@@ -58,7 +58,7 @@ func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 		s.Build.Changed = relative(pkgDir, i.Changed)
 	}
 	if o.Fault != wire.OK {
-		s.Expect = o.Key
+		s.Expect = repro.Expectation(s, o.Key)
 	}
 	if o.Fault == wire.Hang {
 		s.Limit = i.Timeout

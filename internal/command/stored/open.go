@@ -127,7 +127,7 @@ func (in *Input) findTarget(ctx context.Context, source target.Source) (err erro
 		in.Target.Scenario = in.Scenario
 	}
 	if in.Kind == CampaignScenario {
-		in.Scenario.Expect = f.Key
+		in.Scenario.Expect = repro.Expectation(in.Scenario.Scenario, f.Key)
 	}
 	return in.Target.UseSettings(ctx, f)
 }

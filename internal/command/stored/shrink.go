@@ -92,7 +92,7 @@ func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (repro.Shrunk, e
 	}
 	stamped := func(r repro.Shrunk) repro.Shrunk {
 		c := r.Scenario.Clone()
-		c.Expect, c.Go, c.Tool = cmp.Or(c.Expect, o.Key), "", ""
+		c.Expect, c.Go, c.Tool = cmp.Or(c.Expect, repro.Expectation(c, o.Key)), "", ""
 		if o.Played != nil {
 			c.Go, c.Tool = o.Played.Go, campaign.Version()
 		}

@@ -1,6 +1,7 @@
 package repro
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -25,6 +26,18 @@ func Drawn(s *scenario.Scenario) bool {
 // expects any.
 func Expected(s *scenario.Scenario, o wire.Outcome) bool {
 	return o.Fault != wire.OK && (strings.Contains(o.Key, s.Expect) || strings.Contains(o.Text, s.Expect) || strings.Contains(o.FormerText(), s.Expect))
+}
+
+// linePosition matches the end of the key of a library's panic.
+var linePosition = regexp.MustCompile(` \(\S+\.go:[0-9]+\)$`)
+
+// Expectation returns what a scenario says of a failure with a key. For nodes it leaves out the line of a panic,
+// which moves with any edit above it.
+func Expectation(s *scenario.Scenario, key string) string {
+	if s.OfNodes {
+		return linePosition.ReplaceAllString(key, "")
+	}
+	return key
 }
 
 // PosOf returns where a scenario has the mistake that a run of it has shown. It is zero if no line has it.
