@@ -77,7 +77,7 @@ func TestEventsDoNotAllocate(t *testing.T) {
 	}
 }
 
-// A linkedMessage has two types that refer to each other, so that the chunks of their copies could form a chain.
+// The copies of a linkedMessage and of its slice lie in chunks that refer to each other, and could form a chain.
 type linkedMessage struct {
 	term  *uint64
 	parts []*linkedMessage
