@@ -27,6 +27,8 @@ func Outcome(in *stored.Input, o wire.Outcome, v verdict.Verdict) string {
 	message := explanation.WithoutKey(o.Key, o.Text)
 	if in.IsCluster() {
 		title, message = symptom.Of(o).Headline(), symptom.Of(o).Message(symptom.AllCalls)
+	} else if in.IsNodes() {
+		title = explanation.NodesTitle(o.Key, o.Text)
 	}
 	return doc.Text(func(d *doc.Document) {
 		switch {
