@@ -96,7 +96,7 @@ var (
 	logFatal = regexp.MustCompile(`(?m)^log\.(\(\*Logger\)\.)?Fatal`)
 
 	// The calls by which the engine starts a run and sees its end.
-	engineCalls = regexp.MustCompile(`(?m)^(?:(?:reflect\..*\n\t.*\n)*github\.com/ijongo/ijongo/(?:runtime/fuzz|runtime/sim|sim)\.|panic\().*\n\t.*\n?`)
+	engineCalls = regexp.MustCompile(`(?m)^(?:(?:reflect\..*\n\t.*\n)*github\.com/ijongo/ijongo/(?:runtime/(?:fuzz|sim|nodes|internal/(?:run|target|world|step|goroutines))|sim)\.|panic\().*\n\t.*\n?`)
 	// What precedes the name of a file that is unchanged in the copy, and so has no line directive.
 	copyDir    = regexp.MustCompile(`(?m)^\t/.*/(?:build|ijongo-target-[0-9]+)/copy/(?:_ijongo/)?`)
 	callOffset = regexp.MustCompile(`(?m) \+0x[0-9a-fN]+$`)
@@ -141,6 +141,8 @@ func memoryKey(report string) string {
 var notUsers = []string{
 	"panic", "runtime.", "runtime/", "testing.", "internal/", "sync.", "sync/", "syscall.", "os.", "reflect.",
 	"github.com/ijongo/ijongo/runtime/fuzz.", "github.com/ijongo/ijongo/runtime/fuzz/mutate.", "github.com/ijongo/ijongo/runtime/fuzz/args.", "github.com/ijongo/ijongo/runtime.",
+	"github.com/ijongo/ijongo/runtime/nodes.", "github.com/ijongo/ijongo/runtime/internal/world.",
+	"github.com/ijongo/ijongo/runtime/internal/step.", "github.com/ijongo/ijongo/runtime/internal/deep.",
 }
 
 func userFrame(report string) string {

@@ -59,7 +59,7 @@ func (s *Story) weighSteps(lines []line) (routine []bool) {
 	return routine
 }
 
-// digest lists the rows of a fold within one step: first what the nodes do, and then their messages.
+// digest lists the rows of a fold within one step: what the nodes do, and their messages.
 func (s *Story) digest(f fold) string {
 	_, alike := f.drawn()
 	var deeds []deed
@@ -77,7 +77,11 @@ func (s *Story) digest(f fold) string {
 		parts = append(parts, s.deedText(d, !alike))
 	}
 	if len(messages) > 0 {
-		parts = append(parts, plural.Of(len(messages), "message")+": "+tally(messages))
+		at := len(parts)
+		if strings.HasPrefix(s.events[f.event()].kind, wire.Recovery) { // of a stall, the messages say most
+			at = 0
+		}
+		parts = slices.Insert(parts, at, plural.Of(len(messages), "message")+": "+tally(messages))
 	}
 	return strings.Join(parts, "; ")
 }
@@ -108,7 +112,7 @@ func addDeed(deeds []deed, l line) []deed {
 	return deeds
 }
 
-// deedText returns a text such as "a b: decides slot 3 (after 2 more)".
+// deedText returns a text such as "a b: decides slot 3 (and 2 earlier)".
 func (s *Story) deedText(d deed, named bool) string {
 	var names []string
 	for machine, name := range s.Machines {
@@ -121,7 +125,7 @@ func (s *Story) deedText(d deed, named bool) string {
 		text = strings.Join(names, " ") + ": " + text
 	}
 	if len(d.earlier) > 0 {
-		text += fmt.Sprintf(" (after %d more)", len(d.earlier))
+		text += fmt.Sprintf(" (and %d earlier)", len(d.earlier))
 	}
 	return text
 }

@@ -30,8 +30,8 @@ violated: all nodes decide the same: no`
                              a   b
                              │   │   a b: starts
   0 after 20s: block a to b  │   │   101 messages: Grant, Beat ×50, Ack ×50 ⇒ a: leader
-  1 do write on a            ○   │   decides slot 2 (after 1 more)
-  2 recovery without a       │   │   b: decides slot 1; 50 messages: lost Beat ×50
+  1 do write on a            ○   │   decides slot 2 (and 1 earlier)
+  2 recovery without a       │   │   50 messages: lost Beat ×50; b: decides slot 1
 `,
 	} {
 		if got := "\n" + Read(strings.Split(timeline, "\n")).Diagram(height, numbered); got != want {

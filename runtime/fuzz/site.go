@@ -17,6 +17,7 @@ var ours = []string{
 	"github.com/ijongo/ijongo/runtime.",
 	"github.com/ijongo/ijongo/runtime/fuzz.",
 	"github.com/ijongo/ijongo/runtime/sim.",
+	"github.com/ijongo/ijongo/runtime/nodes.",
 	"github.com/ijongo/ijongo/runtime/cluster.",
 	"github.com/ijongo/ijongo/runtime/internal/",
 	"pgregory.net/rapid.", "github.com/stretchr/testify/",
