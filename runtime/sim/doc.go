@@ -1,11 +1,11 @@
 // Package sim helps to write a harness for a library that its caller drives, such as a consensus
-// state machine. For servers that use sockets, files and timers, use
-// [github.com/ijongo/ijongo/runtime/cluster] instead.
+// state machine. Try [github.com/ijongo/ijongo/runtime/nodes] first, which is built on this package, and has the
+// events, faults and checks that most protocols need.
 //
 // The search gives such a harness an input of bytes. This package decodes the input into a list of
 // events, such as "deliver a message" or "restart a node", and provides a network that can lose and
 // reorder messages. You write a [Harness] that applies each event to the library and checks the
-// result. There is a complete example in docs/guides/libraries.md in the repository.
+// result. There is a complete example in examples/small-raft in the repository.
 //
 // # Inputs
 //
