@@ -126,6 +126,12 @@ func (c *Copier) copyElements(p *plan, dst, src unsafe.Pointer, n int) *copyErro
 // copyObject returns the address of a copy of o, to which the pointer or slice f refers.
 func (c *Copier) copyObject(f *field, o object) (unsafe.Pointer, *copyError) {
 	p := o.elem
+	if p.flat {
+		size := uintptr(o.n) * p.size
+		copied := c.heap.newFlat(size)
+		copyBytes(copied, o.at, size)
+		return copied, nil
+	}
 	if p.cyclic {
 		if copied, ok := c.copies.get(o); ok {
 			return copied, nil
@@ -135,7 +141,7 @@ func (c *Copier) copyObject(f *field, o object) (unsafe.Pointer, *copyError) {
 	if p.cyclic {
 		c.copies.add(o, copied)
 	}
-	if f.kind == sliceKind || p.flat {
+	if f.kind == sliceKind {
 		return copied, c.copyElements(p, copied, o.at, o.n)
 	}
 	// The elements of a list.List, for example, point to a field of the list.

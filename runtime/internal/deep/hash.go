@@ -77,6 +77,9 @@ func (h *hasher) hashField(f *field, at unsafe.Pointer) uint64 {
 		return h.hashElements(f.elem, at, f.typ.Len())
 	case sliceKind:
 		s := (*sliceHeader)(at)
+		if s.len == 0 || f.elem.flat {
+			return h.hashElements(f.elem, s.data, s.len)
+		}
 		return h.hashObject(f, object{s.data, f.elem, s.len})
 	case mapKind:
 		return h.hashObject(f, object{at: pointed(at)})
@@ -86,6 +89,8 @@ func (h *hasher) hashField(f *field, at unsafe.Pointer) uint64 {
 	switch target := pointed(at); {
 	case target == nil:
 		return nilHash
+	case f.kind == pointerKind && f.elem.flat:
+		return h.hashValue(f.elem, target)
 	case f.kind == pointerKind:
 		return h.hashObject(f, object{target, f.elem, 1})
 	case f.kind == namedKind:
@@ -145,7 +150,7 @@ func (h *hasher) hashContent(f *field, o object) uint64 {
 }
 
 func (h *hasher) hashElements(p *plan, at unsafe.Pointer, n int) uint64 {
-	if p.typ.Kind() == reflect.Uint8 {
+	if p.size == 1 && p.typ.Kind() == reflect.Uint8 {
 		return hashBytes(bytesAt(at, uintptr(n)))
 	}
 	sum := mix(listSeed, uint64(n))

@@ -108,7 +108,9 @@ func (w *World) tick(nodes step.Set, limit time.Duration) time.Duration {
 
 func (w *World) fire(nodes step.Set) {
 	for id := range nodes.Each {
-		w.machines[id].fire()
+		if m := &w.machines[id]; m.timers.next() <= m.clock || w.Scheduler != nil { // saves most calls
+			m.fire()
+		}
 	}
 }
 
