@@ -214,16 +214,11 @@ func (c *confirmation) tooDear(usualRun time.Duration) bool {
 func (t *triage) repeat(ctx context.Context, r *Runner, s suspect) (confirmation, error) {
 	c, meter, task := confirmation{Outcome: s.Outcome}, t.Target.meter, taskOf(ctx)
 	before := meter.spentWith(r.p, task)
-	if t.desc.IsNodes() { // it is the text that has to fail, since only that is saved
-		text, err := r.harness(t.desc).ToScenario(ctx, s.Input)
-		if err != nil {
-			return c, err
-		}
-		if text != nil {
-			s.Input = text.Format()
-		}
+	input, err := r.harness(t.desc).Lasting(ctx, s.Input) // what is saved has to fail
+	if err != nil {
+		return c, err
 	}
-	for o, err := range r.again(ctx, s.Input, s.affords()) {
+	for o, err := range r.again(ctx, input, s.affords()) {
 		if err != nil {
 			return c, err
 		}

@@ -164,7 +164,7 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 	fs.StringVar(&f.Spec.Dir, "dir", "", "use `DIR` as the campaign directory, and write nothing to the package's directory (default .ijongo/FuzzXxx in the package's directory)")
 	fs.StringVar(&f.Spec.Campaign, "name", "", "call this search `NAME`; searches with different names can share a campaign directory, even from different hosts")
 	fs.StringVar(&c.Goal, "goal", "", "concentrate on the annotations that have goal `TAG`")
-	fs.StringVar(&f.Near, "near", "", "try only edits of the scenario in `FILE`: each single edit, and then pairs; the package may be left out")
+	fs.StringVar(&f.Near, "near", "", "try only edits of the cluster's scenario in `FILE`: each single edit, and then pairs; the package may be left out")
 	fs.StringVar(&info.Changed, "changed", "", "focus on the code that has changed since a git `REVISION`; also takes a patch, FILE.diff, or a dependency's older version, MODULE@VERSION")
 	aimFlag(fs, (*list)(&info.Aims))
 	fs.BoolVar(&info.Race, "race", false, "build the servers of a cluster with the race detector")

@@ -26,7 +26,7 @@ func replayWith(ctx context.Context, sidecars, argv []string, stdout, stderr io.
 	n := flags.Int("n", 1, "repeat the run `N` times, and print how often it fails and whether all timelines are the same")
 	diff := flags.Bool("diff", false, "run a cluster twice, and print where the two runs first differ")
 	flags.BoolVar(&arg.Whole, "all", false, "print a cluster's whole timeline, including repetitive lines")
-	seeds := flags.Int("seeds", 0, "try `N` other seeds before reporting that a scenario passes (default 20 to 100, depending on how often it used to fail)")
+	seeds := flags.Int("seeds", 0, "try `N` other seeds before reporting that a scenario passes (default 20 to 100, or ten times that for nodes, depending on how often it used to fail)")
 	rate := flags.Bool("rate", false, "only count how many other seeds make a scenario fail, and print the result as its \"fails\" line")
 	run := flags.String("run", "", "if FILE is a directory, use the harness whose name matches `REGEXP`")
 	quiet := flags.Bool("q", false, "print only the verdict, without the timeline")

@@ -117,6 +117,9 @@ func (t *trial) try(ctx context.Context, input []byte, plain bool) error {
 	if err != nil || !failed || t.base.fails(&o) && !plain {
 		return err
 	}
+	if input, err = (repro.Harness{Runner: t.off, Description: t.desc}).Lasting(ctx, input); err != nil {
+		return err
+	}
 	if control, failed, err := t.play(ctx, t.off, input); err != nil || failed {
 		t.noteUnrelated(&control)
 		return err
@@ -126,7 +129,7 @@ func (t *trial) try(ctx context.Context, input []byte, plain bool) error {
 		return nil
 	}
 	if t.desc.IsNodes() {
-		t.Scenario = scenarioIn(&o)
+		t.Scenario = string(input)
 	} else if s := repro.ScenarioOf(input, t.desc); s != nil {
 		calm, failed, err := t.playFaultless(ctx, s, actedIn(&o))
 		if err != nil {
@@ -176,18 +179,11 @@ func (t *trial) noteUnrelated(o *wire.Outcome) {
 	if o.Fault == wire.OK || t.base.fails(o) || slices.ContainsFunc(t.Unrelated, func(f Failure) bool { return f.Key == o.Key }) {
 		return
 	}
-	t.Unrelated = append(t.Unrelated, Failure{Key: o.Key, Func: t.Func, Scenario: scenarioIn(o)})
-}
-
-// scenarioIn returns the scenario of a run, or "" if it has none.
-func scenarioIn(o *wire.Outcome) string {
-	switch {
-	case scenario.Is(o.Input):
-		return string(o.Input)
-	case o.Played != nil:
-		return o.Played.Scenario
+	f := Failure{Key: o.Key, Func: t.Func}
+	if scenario.Is(o.Input) {
+		f.Scenario = string(o.Input)
 	}
-	return ""
+	t.Unrelated = append(t.Unrelated, f)
 }
 
 // aim searches with the mutant on until a run fails, or its runs are used up. The search of a cluster has

@@ -31,7 +31,7 @@ type Verdict struct {
 
 	Check    string `json:",omitempty"` // that has caught it, or panic, hang and so on
 	Text     string `json:",omitempty"` // of that failure
-	Scenario string `json:",omitempty"` // of that run, in a cluster; "" if it has no steps
+	Scenario string `json:",omitempty"` // of that run, for a cluster or nodes; "" if it has no steps
 
 	Unrelated []Failure `json:",omitempty"` // that its runs have had without it too
 }

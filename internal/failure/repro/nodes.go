@@ -20,6 +20,18 @@ import (
 // HasScenarios reports whether the failures of a target are scenarios.
 func HasScenarios(d *wire.Description) bool { return d.IsCluster() || d.IsNodes() }
 
+// Lasting returns the bytes of nodes as the text of their scenario, and any other input as it is.
+func (h Harness) Lasting(ctx context.Context, input []byte) ([]byte, error) {
+	if !h.IsNodes() {
+		return input, nil
+	}
+	s, err := h.ToScenario(ctx, input)
+	if s == nil {
+		return input, err
+	}
+	return s.Format(), nil
+}
+
 // ToBytes returns the bytes of a scenario of nodes. If the harness refuses it, the error is a *[scenario.Error].
 func (h Harness) ToBytes(ctx context.Context, s *scenario.Scenario) ([]byte, error) {
 	o, err := read(ctx, h, s.Format())
