@@ -8,7 +8,8 @@ cd "$(dirname "$0")"
 stages=(format pin vet simulator tests)
 rest=(lint api platforms examples std race browser slow)
 named=(times extra found cross)
-small=(dependencies etcd-raft hashicorp-raft register small-raft) # by default the other examples are only formatted
+# By default the other examples are only formatted.
+small=(dbft dependencies etcd-raft hashicorp-raft memberlist-nodes register small-raft)
 all=(./... ./runtime/... ./linearizable/... ./bench/...)
 staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
 

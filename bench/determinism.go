@@ -5,79 +5,122 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"math/rand"
 	"path/filepath"
+	"time"
 
+	"github.com/ijongo/ijongo/bench/rig"
 	"github.com/ijongo/ijongo/bench/stat"
-	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/sim"
 )
 
-// libraries is the module of the harnesses on which determinism is measured.
-const libraries = "bench/testdata/libraries"
+// A library is a module with an example on which determinism is measured.
+type library struct{ example, module string }
+
+var (
+	etcdRaft = library{"examples/etcd-raft", "go.etcd.io/raft/v3"}
+	dBFT     = library{"examples/dbft", "github.com/nspcc-dev/dbft"}
+)
+
+// sidecar returns a sidecar that instruments the library, and has no annotations.
+func (l library) sidecar() string { return "ijon 1\nmodule " + l.module + "\n" }
 
 // determinism compares the CPU time of instrumented libraries with and without deterministic off.
 func determinism(flags *flag.FlagSet) action {
-	pairs := flags.Int("pairs", 30, "run both builds in turn, `N` times")
-	inputs := flags.Int("inputs", 500, "play `N` inputs each time")
+	pairs := flags.Int("pairs", 20, "run both builds in turn, `N` times")
+	inputs := flags.Int("inputs", 200, "play `N` inputs each time")
 	return func(ctx context.Context, dir string) error {
 		if *pairs < 1 || *inputs < 1 {
 			return errors.New("-pairs and -inputs must be at least 1")
 		}
-		ijongo, err := buildCommand(ctx, dir)
-		if err != nil {
-			return err
-		}
 		fmt.Println("| library | CPU time, relative to deterministic off |\n|---|---|")
-		for _, name := range []string{"raft", "dbft"} {
-			on, off, err := buildOnAndOff(ctx, ijongo, name, filepath.Join(dir, name))
+		for _, l := range []library{etcdRaft, dBFT} {
+			on, err := newPlayer(ctx, "./"+l.example, l.sidecar(), filepath.Join(dir, l.example, "on"), *inputs)
 			if err != nil {
 				return err
 			}
-			ratio, err := relativeCPU(ctx, on, off, *pairs, fmt.Sprint("-inputs=", *inputs))
+			sidecar := l.sidecar()
+			for _, path := range on.binary.Manifest.Packages {
+				sidecar += "package " + path + "\ndeterministic off\n"
+			}
+			off, err := newPlayer(ctx, "./"+l.example, sidecar, filepath.Join(dir, l.example, "off"), *inputs)
 			if err != nil {
 				return err
 			}
-			fmt.Printf("| %s | %v |\n", name, ratio)
+			ratio, err := relativeCPU(ctx, on, off, *pairs)
+			if err != nil {
+				return err
+			}
+			fmt.Printf("| %s | %v |\n", l.module, ratio)
 		}
 		return nil
 	}
 }
 
-// buildOnAndOff builds the two test binaries of a harness in dir.
-func buildOnAndOff(ctx context.Context, ijongo, name, dir string) (on, off string, err error) {
-	copied := filepath.Join(dir, "copy")
-	build := func(binary, sidecar string) error {
-		if err := writeFiles(dir, map[string]string{"more.ijon": sidecar}); err != nil {
-			return err
-		}
-		_, err := command(ctx, libraries, ijongo, "instrument", "-hook", "-o", copied,
-			"-annotations", filepath.Join(name, name+".ijon"), "-annotations", filepath.Join(dir, "more.ijon"), "./"+name)
-		if err == nil {
-			_, err = command(ctx, copied, "go", "test", "-c", "-vet=off", "-o", binary, "./"+name)
-		}
-		return err
-	}
-	on = filepath.Join(dir, "on.test")
-	off = filepath.Join(dir, "off.test")
-	sidecar := "ijon 1\n"
-	if err := build(on, sidecar); err != nil {
-		return "", "", err
-	}
-	manifest, err := rewrite.ReadManifest(copied)
-	if err != nil {
-		return "", "", err
-	}
-	for _, path := range manifest.Packages {
-		sidecar += "package " + path + "\ndeterministic off\n"
-	}
-	return on, off, build(off, sidecar)
+// A player is a build of a harness, with random inputs that are the same for every build.
+type player struct {
+	target *target.Target
+	binary *build.Binary
+	inputs [][]byte
 }
 
-// relativeCPU returns the CPU time of one program divided by that of another, as a geometric mean over pairs of runs.
-func relativeCPU(ctx context.Context, program, base string, pairs int, args ...string) (stat.Interval, error) {
+// newPlayer builds a harness in dir, with the text of a sidecar instead of its own sidecars.
+func newPlayer(ctx context.Context, harness, sidecar, dir string, inputs int) (*player, error) {
+	if err := writeFiles(dir, map[string]string{"only.ijon": sidecar}); err != nil {
+		return nil, err
+	}
+	t, err := target.Source{Logf: func(string, ...any) {}}.OpenPackage(ctx, harness, "")
+	if err != nil {
+		return nil, err
+	}
+	t.Dir = filepath.Join(dir, "campaign")
+	t.Info.Annotations = []string{filepath.Join(dir, "only.ijon")}
+	p := &player{target: t}
+	if p.binary, err = t.Build(ctx); err != nil {
+		return nil, err
+	}
+	d, err := t.Describe(ctx, p.binary)
+	if err != nil {
+		return nil, err
+	}
+	const events = 200
+	for i := range inputs {
+		p.inputs = append(p.inputs, sim.Random(rand.New(rand.NewSource(int64(i))), d.Layout.Declared(), events, nil))
+	}
+	return p, nil
+}
+
+// play runs all inputs in a new process.
+func (p *player) play(ctx context.Context, trace bool) (outcomes []wire.Outcome, err error) {
+	runner := campaign.NewRunner(p.target.Process(p.binary), time.Minute)
+	defer runner.Fresh()
+	for _, input := range p.inputs {
+		o, err := runner.Run(ctx, input, trace)
+		if err != nil {
+			return nil, err
+		}
+		outcomes = append(outcomes, o)
+	}
+	return outcomes, nil
+}
+
+// cpu returns the CPU time that a process needs for all inputs.
+func (p *player) cpu(ctx context.Context) (time.Duration, error) {
+	before := rig.ChildrenCPU()
+	_, err := p.play(ctx, false)
+	return rig.ChildrenCPU() - before, err
+}
+
+// relativeCPU returns the CPU time of one player divided by that of another, as a geometric mean over pairs of runs.
+func relativeCPU(ctx context.Context, p, base *player, pairs int) (stat.Interval, error) {
 	ratios := make([]float64, pairs)
 	for i := range ratios {
-		_, cpu, err := timeCommand(ctx, filepath.Dir(program), program, args...)
-		_, baseCPU, baseErr := timeCommand(ctx, filepath.Dir(base), base, args...)
+		cpu, err := p.cpu(ctx)
+		baseCPU, baseErr := base.cpu(ctx)
 		if err := errors.Join(err, baseErr); err != nil {
 			return stat.Interval{}, err
 		}

@@ -58,6 +58,7 @@ func subcommands() (list []subcommand) {
 		{"finds", finds, "search for the inputs of shrink again"},
 		{"verdicts", verdicts, "check that no harmless trait of a small server hides a bug, or fails a search"},
 		{"determinism", determinism, "what it costs to make etcd/raft and dBFT deterministic"},
+		{"lock", lock, "how soon the search finds the liveness lock of dBFT, and how short it gets"},
 		{"overhead", overhead, "the CPU time and the memory that the harness of nodes takes on etcd/raft"},
 		{"clusters", clusters, "run random schedules of whole servers twice, compare them, and say what they cost"},
 		{"clones", clones, "replay runs of whole servers in another clone, as another user, and compare them"},

@@ -1,0 +1,55 @@
+package main
+
+import (
+	"slices"
+	"testing"
+)
+
+// Unmodified etcd/raft and dBFT give the same timelines and feedback in a second process, which plays the inputs in
+// the opposite order. No sidecar replaces anything.
+func TestDeterministicLibraries_Slow(t *testing.T) {
+	if testing.Short() {
+		t.Skip("downloads and builds modules")
+	}
+	for _, c := range []struct {
+		name    string
+		library library
+		sidecar string
+		inputs  int
+		differs bool
+	}{
+		{"raft", etcdRaft, etcdRaft.sidecar(), 200, false},
+		{"dbft", dBFT, dBFT.sidecar(), 200, false},
+		{"not in a sidecar", dBFT, "ijon 1\n", 20, false},
+		{"off", dBFT, "ijon 1\npackage " + dBFT.module + "\ndeterministic off\n", 20, true},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			p, err := newPlayer(t.Context(), "../"+c.library.example, c.sidecar, t.TempDir(), c.inputs)
+			if err != nil {
+				t.Fatal(err)
+			}
+			first, err := p.play(t.Context(), true)
+			if err != nil {
+				t.Fatal(err)
+			}
+			slices.Reverse(p.inputs)
+			second, err := p.play(t.Context(), true)
+			if err != nil {
+				t.Fatal(err)
+			}
+			slices.Reverse(second)
+			var differing []int
+			for i, o := range first {
+				if len(o.Timeline) == 0 {
+					t.Fatalf("input %d has no timeline: %s", i, o.Text)
+				}
+				if o.Hash != second[i].Hash || !slices.Equal(o.Timeline, second[i].Timeline) {
+					differing = append(differing, i)
+				}
+			}
+			if differs := len(differing) > 0; differs != c.differs {
+				t.Errorf("the runs of the inputs %v differ; want a difference: %v", differing, c.differs)
+			}
+		})
+	}
+}
