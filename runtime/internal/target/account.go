@@ -5,7 +5,6 @@ package target
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/step"
 )
@@ -17,9 +16,7 @@ const nothingJudged = "the checks had nothing to judge (let the nodes call env.D
 // doubts returns what the latest run has left unchecked, or nil.
 func (t *Target) doubts() *wire.Workloads {
 	tally := &t.world.Tally
-	t.conclusive = t.conclusive || tally.Conclusive()
-	// A search skips the recovery of some runs. Those cast no doubt on a harness that is known to work.
-	undecided := !tally.Conclusive() && !(t.conclusive && ijon.Hasty())
+	undecided := !tally.Conclusive()
 	if !undecided && tally.Excused == "" {
 		return nil
 	}

@@ -25,8 +25,6 @@ type Target struct {
 	layout  ijon.Layout
 	latest  *translation
 	account wire.Account
-
-	conclusive bool // some run has been
 }
 
 // New returns the target of a fuzz function.
