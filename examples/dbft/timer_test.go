@@ -14,7 +14,7 @@ type timer struct {
 	height  uint32
 	view    byte
 	due     time.Time
-	setting int // counts the calls of Extend, because only the last one may fire
+	pending nodes.Timer
 }
 
 func (t *timer) Now() time.Time      { return t.env.Now() }
@@ -31,11 +31,6 @@ func (t *timer) Reset(height uint32, view byte, d time.Duration) {
 
 func (t *timer) Extend(d time.Duration) {
 	t.due = t.due.Add(d)
-	t.setting++
-	setting := t.setting
-	t.env.After(t.due.Sub(t.Now()), func() {
-		if setting == t.setting {
-			t.fire(t.height, t.view)
-		}
-	})
+	t.pending.Stop()
+	t.pending = t.env.After(t.due.Sub(t.Now()), func() { t.fire(t.height, t.view) })
 }

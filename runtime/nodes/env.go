@@ -33,15 +33,30 @@ func (e *Env[M]) Broadcast(m M) {
 func (e *Env[M]) Now() time.Time { return e.process.Now() }
 
 // After calls f once d has passed on the node's clock, unless the node crashes first.
-func (e *Env[M]) After(d time.Duration, f func()) { e.process.After(d, 0, f) }
+func (e *Env[M]) After(d time.Duration, f func()) Timer {
+	return Timer{e.process, e.process.After(d, 0, f)}
+}
 
 // Every calls f each time that d has passed on the node's clock, until the node crashes.
-func (e *Env[M]) Every(d time.Duration, f func()) {
+func (e *Env[M]) Every(d time.Duration, f func()) Timer {
 	if d < time.Millisecond {
 		e.process.Refuse("Every with a period of %v (write at least time.Millisecond)", d)
-		return
+		return Timer{}
 	}
-	e.process.After(d, d, f)
+	return Timer{e.process, e.process.After(d, d, f)}
+}
+
+// A Timer is the result of [Env.After] or [Env.Every].
+type Timer struct {
+	process *world.Process
+	id      uint64
+}
+
+// Stop prevents further calls of the timer's function. On the zero Timer it does nothing.
+func (t Timer) Stop() {
+	if t.process != nil {
+		t.process.Stop(t.id)
+	}
 }
 
 // Decide reports that a slot of the replicated log has its final value. The run fails if any node has ever decided

@@ -132,7 +132,13 @@ func TestRulesOfTheNetwork(t *testing.T) {
 }
 
 func TestRulesOfTime(t *testing.T) {
+	stopping := withOp(func(p *puppet, _ Request) {
+		Timer{}.Stop()
+		p.After(time.Second, p.ring).Stop()
+		p.After(3*time.Second, p.Every(2*time.Second, p.ring).Stop)
+	})
 	testRules(t, []rule{
+		{"stop", stopping, "do x on a; after 9s: wait", "a rings at 2s"},
 		{"own clock", nil, "do once n=3 on a b; advance b by 3s", "b rings at 3s"},
 		{"order of time", nil, "do once n=3 on a; do once n=2 on b; after 4s: wait", "b rings at 2s; a rings at 3s"},
 		{"period", nil, "do every n=2 on a; after 5s: kill a", "a rings at 2s; a rings at 4s"},

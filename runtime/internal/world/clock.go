@@ -25,13 +25,24 @@ func (p *Process) Now() time.Time {
 }
 
 // After calls f after d on the node's clock, and from then on once in each period, unless that is 0.
-func (p *Process) After(d, period time.Duration, f func()) {
+// It returns the number of the timer.
+func (p *Process) After(d, period time.Duration, f func()) uint64 {
+	p.lastTimer++
 	if m := p.machine; !p.ended {
-		m.timers.add(timer{due: m.clock + min(max(d, 0), never), period: period, f: f})
+		m.timers.add(timer{id: p.lastTimer, due: m.clock + min(max(d, 0), never), period: min(period, never), f: f})
+	}
+	return p.lastTimer
+}
+
+// Stop removes a timer, if it has yet to fire.
+func (p *Process) Stop(id uint64) {
+	if m := p.machine; !p.ended {
+		m.timers = slices.DeleteFunc(m.timers, func(t timer) bool { return t.id == id })
 	}
 }
 
 type timer struct {
+	id     uint64
 	due    time.Duration
 	period time.Duration
 	f      func()
@@ -89,7 +100,8 @@ func (m *machine) fire() {
 		}
 		t := m.timers.pop()
 		if t.period > 0 {
-			m.process.After(t.period, t.period, t.f)
+			t.due = m.clock + t.period
+			m.timers.add(t)
 		}
 		m.run(task{kind: firing, timer: t.f})
 	}

@@ -13,8 +13,9 @@ import (
 // A Process is the life of a node from a start to a crash. Its methods are what the node can ask of the world.
 // They do nothing once it has ended.
 type Process struct {
-	machine *machine
-	ended   bool
+	machine   *machine
+	ended     bool
+	lastTimer uint64
 }
 
 // ID returns the number of the node.
