@@ -36,8 +36,8 @@ func FuzzRaft(f *testing.F) {
 		c.Describe = describe
 
 		peer := nodes.AnyNode("node")
-		role := nodes.OneOf("to", "removed", "voter", "learner")
-		c.Op("write", (*node).write)
+		role := nodes.OneOf("role", "removed", "voter", "learner")
+		c.Op("write", (*node).write, nodes.OneOf("padding", "0", "30"), nodes.Between("times", 1, 3))
 		c.Op("read", (*node).read)
 		c.Op("change", (*node).change, peer, role)
 		c.Op("joint", (*node).enterJoint, peer, role, nodes.AnyNode("add"), nodes.OneOf("leave", "auto", "manual"))
@@ -72,7 +72,7 @@ func chooseConfig(c *nodes.Cluster[*node, *pb.Message]) raft.Config {
 		CheckQuorum:               c.ChooseBool("checkquorum"),
 		AsyncStorageWrites:        c.ChooseBool("async"),
 		MaxInflightMsgs:           c.ChooseInt("inflight", 16, 2),
-		MaxUncommittedEntriesSize: uint64(c.ChooseInt("uncommitted", 0, 20)),
+		MaxUncommittedEntriesSize: uint64(c.ChooseInt("uncommitted", 0, 100, 20)),
 		MaxSizePerMsg:             size,
 		MaxInflightBytes:          10 * size,
 		Logger:                    &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)},
@@ -80,7 +80,11 @@ func chooseConfig(c *nodes.Cluster[*node, *pb.Message]) raft.Config {
 }
 
 func (n *node) write(r nodes.Request) {
-	n.finish(r, n.raft.Propose(binary.BigEndian.AppendUint64(nil, r.ID)))
+	data := make([]byte, 8+r.Int("padding"))
+	binary.BigEndian.PutUint64(data, r.ID)
+	for range r.Int("times") {
+		n.finish(r, n.raft.Propose(data))
+	}
 }
 
 // finish ends an operation. Raft refuses a proposal if it knows no leader, for example.
@@ -93,6 +97,7 @@ func (n *node) finish(r nodes.Request, err error) {
 
 func (n *node) read(r nodes.Request) {
 	if !n.readsTooEarly() {
+		//ijon:agree reader = n.id ; by r.ID
 		n.raft.ReadIndex(binary.BigEndian.AppendUint64(nil, r.ID))
 		n.work()
 	}
@@ -111,14 +116,14 @@ var changeTo = map[string]pb.ConfChangeType{
 }
 
 func (n *node) change(r nodes.Request) {
-	change := &pb.ConfChange{Type: new(changeTo[r.Text("to")]), NodeId: new(raftID(r.Int("node")))}
+	change := &pb.ConfChange{Type: new(changeTo[r.Text("role")]), NodeId: new(raftID(r.Int("node")))}
 	n.finish(r, n.raft.ProposeConfChange(change))
 }
 
 // enterJoint changes one node and adds a voter, both at once.
 func (n *node) enterJoint(r nodes.Request) {
 	change := &pb.ConfChangeV2{Changes: []*pb.ConfChangeSingle{
-		{Type: new(changeTo[r.Text("to")]), NodeId: new(raftID(r.Int("node")))},
+		{Type: new(changeTo[r.Text("role")]), NodeId: new(raftID(r.Int("node")))},
 		{Type: new(pb.ConfChangeAddNode), NodeId: new(raftID(r.Int("add")))},
 	}}
 	if r.Text("leave") == "manual" {

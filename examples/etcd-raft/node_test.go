@@ -87,6 +87,10 @@ func (n *node) Receive(_ int, m *pb.Message) {
 		return
 	}
 	_ = n.raft.Step(m) // it refuses the responses of a removed node, for example
+	isOutdated := 0 < m.GetTerm() && m.GetTerm() < n.status.GetTerm()
+	if isOutdated || m.GetType() == pb.MsgPreVote {
+		//ijon:always changesNothing = n.raft.BasicStatus().SoftState == n.status.SoftState ; pure
+	}
 	n.work()
 }
 
@@ -110,7 +114,8 @@ func (n *node) handle(rd raft.Ready) {
 		n.restore(rd.Snapshot) //ijon:cover installsSnapshot ; goal recovery
 	}
 	for _, read := range rd.ReadStates {
-		n.env.Answer(binary.BigEndian.Uint64(read.RequestCtx), read.Index)
+		request := binary.BigEndian.Uint64(read.RequestCtx) //ijon:agree reader = n.id ; by request
+		n.env.Answer(request, read.Index)
 	}
 	if n.config.AsyncStorageWrites {
 		n.route(rd.Messages)
@@ -225,6 +230,7 @@ func (n *node) apply(entries []*pb.Entry) {
 			continue
 		}
 		//ijon:always appliesInOrder = e.GetIndex() == n.applied+1
+		//ijon:always appliesFromDisk = e.GetTerm() == n.termAt(e.GetIndex()) ; pure
 		n.applied = e.GetIndex()
 		n.env.Decide(n.applied, e)
 		switch {
