@@ -43,7 +43,10 @@ func FuzzRaft(f *testing.F) {
 		c.Op("joint", (*node).enterJoint, peer, role, nodes.AnyNode("add"), nodes.OneOf("leave", "auto", "manual"))
 		c.Op("leave", (*node).leaveJoint)
 		c.Op("compact", (*node).compact)
-		c.Op("tell", (*node).tell, nodes.OneOf("what", "campaign", "transfer", "unreachable", "forget"), peer)
+		c.Op("transfer", (*node).transfer, peer)
+		c.Op("campaign", func(n *node, r nodes.Request) { n.finish(r, n.raft.Campaign()) })
+		c.Op("forget", func(n *node, r nodes.Request) { n.finish(r, n.raft.ForgetLeader()) })
+		c.Op("reconnect", (*node).reconnect)
 		c.Op("stall", (*node).stall, nodes.OneOf("queue", "writes", "applies", "acks"), nodes.OneOf("ticks", "1", "5", "20"))
 
 		// Without these two options, a node that is no longer a voter can stop the others for ever.
@@ -145,22 +148,19 @@ func (n *node) compact(nodes.Request) {
 	}
 }
 
-// tell passes on what an operator or the transport may say at any time.
-func (n *node) tell(r nodes.Request) {
-	switch peer := raftID(r.Int("node")); r.Text("what") {
-	case "campaign":
-		check(n.raft.Campaign())
-	case "transfer":
-		n.raft.TransferLeader(peer)
-	case "unreachable":
-		if peer != n.id {
-			n.raft.ReportUnreachable(peer)
-			n.raft.ReportSnapshot(peer, raft.SnapshotFinish)
-		}
-	case "forget":
-		check(n.raft.ForgetLeader())
-	}
+func (n *node) transfer(r nodes.Request) {
+	n.raft.TransferLeader(raftID(r.Int("node")))
 	n.work()
+}
+
+// reconnect tells raft what a transport would after a broken connection: all was sent, but may not have arrived.
+func (n *node) reconnect(nodes.Request) {
+	for _, peer := range n.nodes {
+		if peer != n {
+			n.raft.ReportSnapshot(peer.id, raft.SnapshotFinish)
+			n.raft.ReportUnreachable(peer.id)
+		}
+	}
 }
 
 // stall stops a queue for a while, as a slow disk would.
