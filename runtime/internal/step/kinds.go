@@ -56,7 +56,7 @@ var kinds = [...]kind{
 // opsWeight is shared by the operations, each of which gets at least leastOpWeight.
 const (
 	opsWeight     = 40
-	leastOpWeight = 2
+	leastOpWeight = 8
 )
 
 // A shape says how the bytes A and B of an event select nodes or links.
