@@ -12,7 +12,7 @@ import (
 func (n *node) checkStatus() {
 	old := n.status
 	now := n.raft.BasicStatus()
-	n.status = now
+	n.status = now //ijon:state role = now.RaftState, len(n.writes.jobs) > 0 ; by n.id ; goal election
 	//ijon:always neverGoesBack = now.GetTerm() >= old.GetTerm() && now.GetCommit() >= old.GetCommit()
 	//ijon:always keepsVote = now.GetVote() == old.GetVote() ; if now.GetTerm() == old.GetTerm() && old.GetVote() != 0
 
@@ -32,12 +32,13 @@ func (n *node) checkStatus() {
 	}
 }
 
-// checkLog checks entries that have just been written.
+// checkLog checks new entries: index and term identify a whole log, and members change one entry at a time.
 func (n *node) checkLog(entries []*pb.Entry) {
 	for _, e := range entries {
 		//ijon:agree logsMatch = string(e.Data), n.termAt(e.GetIndex()-1) ; by e.GetIndex(), e.GetTerm() ; pure
 		first := n.stored().GetCommit() + 1
-		if isChange(e) && first < e.GetIndex() && slices.ContainsFunc(must(n.Entries(first, e.GetIndex(), math.MaxUint64)), isChange) {
+		followsUncommitted := isChange(e) && first < e.GetIndex()
+		if followsUncommitted && slices.ContainsFunc(must(n.Entries(first, e.GetIndex(), math.MaxUint64)), isChange) {
 			//ijon:unreachable twoUncommittedChanges
 		}
 	}

@@ -27,20 +27,22 @@ func FuzzRaft(f *testing.F) {
 	nodes.Fuzz(f, func(c *nodes.Cluster[*node, *pb.Message]) {
 		c.Nodes = c.ChooseInt("nodes", 3, 4, 5)
 		run := &cluster{
-			voters:  []uint64{0xa, 0xb, 0xc, 0xd, 0xe}[:c.Nodes-c.ChooseInt("spare", 0, 1, 2)],
+			voters:  []uint64{0xa, 0xb, 0xc, 0xd, 0xe}[:min(c.ChooseInt("voters", 2, 3, 5), c.Nodes)],
 			config:  chooseConfig(c),
-			careful: c.Option("careful", "on", "off") == "on",
+			careful: c.Option("careful", "yes", "no") == "yes",
 			nodes:   make([]*node, c.Nodes),
 		}
 		c.Start = run.start
 		c.Describe = describe
 
 		peer := nodes.AnyNode("node")
-		role := nodes.OneOf("role", "removed", "voter", "learner")
 		c.Op("write", (*node).write, nodes.OneOf("padding", "0", "30"), nodes.Between("times", 1, 3))
 		c.Op("read", (*node).read)
-		c.Op("change", (*node).change, peer, role)
-		c.Op("joint", (*node).enterJoint, peer, role, nodes.AnyNode("add"), nodes.OneOf("leave", "auto", "manual"))
+		c.Op("add", change(pb.ConfChangeAddNode), peer)
+		c.Op("remove", change(pb.ConfChangeRemoveNode), peer)
+		c.Op("learner", change(pb.ConfChangeAddLearnerNode), peer)
+		c.Op("joint", (*node).enterJoint,
+			nodes.AnyNode("learner"), nodes.AnyNode("remove"), nodes.AnyNode("add"), nodes.OneOf("leave", "auto", "manual"))
 		c.Op("leave", (*node).leaveJoint)
 		c.Op("compact", (*node).compact)
 		c.Op("transfer", (*node).transfer, peer)
@@ -112,21 +114,18 @@ func (n *node) readsTooEarly() bool {
 	return n.careful && leadsAlone && n.termAt(n.status.GetCommit()) != n.status.GetTerm()
 }
 
-var changeTo = map[string]pb.ConfChangeType{
-	"removed": pb.ConfChangeRemoveNode,
-	"voter":   pb.ConfChangeAddNode,
-	"learner": pb.ConfChangeAddLearnerNode,
+// change returns an operation that changes the role of one node.
+func change(kind pb.ConfChangeType) func(*node, nodes.Request) {
+	return func(n *node, r nodes.Request) {
+		n.finish(r, n.raft.ProposeConfChange(&pb.ConfChange{Type: &kind, NodeId: new(raftID(r.Int("node")))}))
+	}
 }
 
-func (n *node) change(r nodes.Request) {
-	change := &pb.ConfChange{Type: new(changeTo[r.Text("role")]), NodeId: new(raftID(r.Int("node")))}
-	n.finish(r, n.raft.ProposeConfChange(change))
-}
-
-// enterJoint changes one node and adds a voter, both at once.
+// enterJoint makes several changes at once. If they name the same node, the last change counts.
 func (n *node) enterJoint(r nodes.Request) {
 	change := &pb.ConfChangeV2{Changes: []*pb.ConfChangeSingle{
-		{Type: new(changeTo[r.Text("role")]), NodeId: new(raftID(r.Int("node")))},
+		{Type: new(pb.ConfChangeAddLearnerNode), NodeId: new(raftID(r.Int("learner")))},
+		{Type: new(pb.ConfChangeRemoveNode), NodeId: new(raftID(r.Int("remove")))},
 		{Type: new(pb.ConfChangeAddNode), NodeId: new(raftID(r.Int("add")))},
 	}}
 	if r.Text("leave") == "manual" {

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/nodes"
@@ -58,7 +59,6 @@ func (c *cluster) start(env *nodes.Env[*pb.Message]) *node {
 	n := &node{cluster: c, MemoryStorage: raft.NewMemoryStorage(), id: raftID(env.ID), env: env}
 	c.nodes[env.ID] = n
 	n.wal = nodes.Open[record](env, "wal")
-	n.wal.Sync() // raft takes all that it loads for durable
 	if slices.Contains(c.voters, n.id) {
 		check(n.ApplySnapshot(snapshot(1, 1, &pb.ConfState{Voters: c.voters})))
 		check(n.SetHardState(&pb.HardState{Term: new(uint64(1)), Commit: new(uint64(1))}))
@@ -66,6 +66,7 @@ func (c *cluster) start(env *nodes.Env[*pb.Message]) *node {
 	for _, r := range n.wal.Records() {
 		n.load(r)
 	}
+	n.wal.Sync() // raft relies on all that it loads
 	n.restore(must(n.MemoryStorage.Snapshot()))
 
 	config := c.config
@@ -146,7 +147,7 @@ func (n *node) route(messages []*pb.Message) {
 			n.acks.add(func() { _ = n.raft.Step(m) })
 		case m.GetType() == pb.MsgVote && n.careful && n.config.AsyncStorageWrites:
 			// A node that asks for votes before its term is on disk can be elected twice in that term.
-			defer n.writes.add(func() { n.send(m) })
+			defer n.writes.add(func() { n.send(m) }) // after the write of this Ready
 		default:
 			n.send(m)
 		}
@@ -162,7 +163,8 @@ func (n *node) send(m *pb.Message) {
 
 // String and describe give diagrams their words.
 func (n *node) String() string {
-	return fmt.Sprintf("%v in term %d, voters %x", n.status.RaftState, n.status.GetTerm(), n.members.GetVoters())
+	role := strings.TrimPrefix(n.status.RaftState.String(), "State")
+	return fmt.Sprintf("%s in term %d, voters %x", role, n.status.GetTerm(), n.members.GetVoters())
 }
 
 func describe(m *pb.Message) string {
@@ -251,8 +253,8 @@ func (n *node) reconfigure(data []byte, change pb.ConfChangeI) {
 		return // the application must keep the last voter
 	}
 	n.members = n.raft.ApplyConfChange(change) //ijon:cover reconfigures ; goal membership
-	n.env.Agree("the members at index", n.applied, n.members)
-	n.checkStatus()
+	//ijon:agree members = raft.DescribeConfState(n.members) ; by n.applied ; pure
+	n.checkStatus() // the change may have committed entries
 }
 
 func must[T any](value T, err error) T {
