@@ -60,6 +60,7 @@ func subcommands() (list []subcommand) {
 		{"determinism", determinism, "what it costs to make etcd/raft and dBFT deterministic"},
 		{"lock", lock, "how soon the search finds the liveness lock of dBFT, and how short it gets"},
 		{"overhead", overhead, "the CPU time and the memory that the harness of nodes takes on etcd/raft"},
+		{"elections", elections, "count the elections of hashicorp/raft in a CPU second, as servers and as nodes"},
 		{"clusters", clusters, "run random schedules of whole servers twice, compare them, and say what they cost"},
 		{"clones", clones, "replay runs of whole servers in another clone, as another user, and compare them"},
 		{"branches", branches, "compare runs that continue snapshots, or are steered, with their replay"},
