@@ -65,20 +65,24 @@ func describePuppets(c *puppets, notes *[]string) {
 	op("reject", func(p *puppet, _ int, id uint64) { p.Reject(id) })
 }
 
-// playPuppets plays steps that are separated by semicolons. It returns the notes, and then the failure or the error.
-func playPuppets(change func(*puppets), steps string) string {
-	var notes []string
+// runPuppets plays steps that are separated by semicolons.
+func runPuppets(change func(*puppets), steps string) (notes []string, o run.Outcome, err error) {
 	h, err := world.NewHarness(describerOf(func(c *puppets) {
 		describePuppets(c, &notes)
 		if change != nil {
 			change(c)
 		}
 	}), nil)
-	var o run.Outcome
 	if err == nil {
 		text := "ijongo scenario 2\n" + strings.ReplaceAll(steps, "; ", "\n")
 		err = target.New("FuzzPuppets", world.New(h)).Run([]byte(text), &o)
 	}
+	return notes, o, err
+}
+
+// playPuppets returns the notes of a run, and then its failure or its error.
+func playPuppets(change func(*puppets), steps string) string {
+	notes, o, err := runPuppets(change, steps)
 	if err != nil {
 		notes = append(notes, "error: "+err.Error())
 	} else if f := o.Failure; f != nil {
@@ -236,6 +240,41 @@ func TestRulesOfChecks(t *testing.T) {
 	})
 }
 
+func TestRunsWithoutAVerdict(t *testing.T) {
+	noQuorum := func(c *puppets) {
+		c.Progress()
+		c.Quorum = func(*puppet, []int) bool { return false }
+	}
+	for _, r := range []rule{
+		{"judged", (*puppets).Durable, "do decide on all", ""},
+		{"nothing", nil, "do send on a", "the checks had nothing to judge"},
+		{"durable", (*puppets).Durable, "do answer on a", "c.Durable had nothing to judge"},
+		{"excused", noQuorum, "do decide on a", "the recovery was not checked, because c.Quorum was false with all nodes present"},
+	} {
+		_, o, err := runPuppets(r.change, r.steps)
+		got := ""
+		if o.Workloads != nil && o.Workloads.Undecided == 1 {
+			got, _, _ = strings.Cut(o.Workloads.Why, " (")
+		}
+		if got != r.want || err != nil || o.Failure != nil {
+			t.Errorf("%s: got %q, error %v and failure %v; want %q", r.name, got, err, o.Failure, r.want)
+		}
+	}
+}
+
+// usesFirstEnv adds the operation x, which sends with the Env that a node had at its first start.
+func usesFirstEnv(node int) func(*puppets) {
+	return func(c *puppets) {
+		var envs []*Env[[]int]
+		start := c.Start
+		c.Start = func(env *Env[[]int]) *puppet {
+			envs = append(envs, env)
+			return start(env)
+		}
+		c.Op("x", func(*puppet, Request) { envs[node].Send(2, []int{1}) })
+	}
+}
+
 func TestMistakesOfAHarness(t *testing.T) {
 	const position = `rules_test\.go:\d+(:\d+)?: `
 	for _, c := range []struct {
@@ -258,12 +297,14 @@ func TestMistakesOfAHarness(t *testing.T) {
 		{withOp(func(p *puppet, _ Request) { p.Every(10, p.ring) }), position + "Every with a period of 10ns"},
 		{withOp(func(_ *puppet, r Request) { r.Int("n") }), position + `the operation x has no argument "n"`},
 		{withOp(func(p *puppet, _ Request) { Open[func()](p.Env, "f").Append(p.ring) }), position + "in a record, .* cannot be copied"},
+		{usesFirstEnv(0), position + "node a uses an Env or a File from before a crash"},
+		{usesFirstEnv(1), position + "node a uses the Env or a File of node b"},
 		{func(c *puppets) {
 			c.Copy = func(m []int) []int { return m }
 			c.Op("x", func(p *puppet, _ Request) { p.Broadcast([]int{1}) })
 		}, `nodes share the memory of a \[\]int`},
 	} {
-		if got := playPuppets(c.change, "do x on a"); !regexp.MustCompile("error: .*" + c.want).MatchString(got) {
+		if got := playPuppets(c.change, "kill a for 0s; do x on a"); !regexp.MustCompile("error: .*" + c.want).MatchString(got) {
 			t.Errorf("got %q, want an error that matches %s", got, c.want)
 		}
 	}

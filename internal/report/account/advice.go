@@ -86,7 +86,10 @@ func (s *search) readAllMachines() string {
 
 func (s *search) decideRuns() string {
 	if s.account.Nodes != nil && s.Runs > 0 && s.Undecided() >= s.Runs { // the verdict has the details
-		return "give the checks something to judge: no node has decided or answered anything"
+		return "give the checks something to judge"
+	}
+	if s.account.Nodes != nil && s.Runs >= fewRuns && s.account.Nodes.Messages == 0 {
+		return "connect the library to env.Send: no node has received a message"
 	}
 	return when(4*s.Undecided() > s.Runs, "the checks could not decide %d of %s: %s", s.Undecided(), plural.Of(s.Runs, "run"), s.workloads.Why)
 }

@@ -3,6 +3,7 @@ package wire
 // A NodesAccount is what the runs of a harness of nodes have done, beside their faults and checks.
 type NodesAccount struct {
 	Decisions uint64         // slots and keys that got a value
+	Messages  uint64         // that have arrived
 	Away      uint64         `json:",omitempty"` // runs that have recovered while some nodes stayed away
 	Requests  []RequestCount `json:",omitempty"`
 }

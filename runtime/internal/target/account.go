@@ -9,22 +9,14 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/step"
 )
 
-// nothingJudged is why a run is not conclusive.
-const nothingJudged = "the checks had nothing to judge (let the nodes call env.Decide, env.Agree or env.Answer, or add c.Converge or c.Finally; " +
-	"if the harness does that, check that the nodes send messages, that their timers fire, and that c.Timeout suits them)"
-
 // doubts returns what the latest run has left unchecked, or nil.
 func (t *Target) doubts() *wire.Workloads {
 	tally := &t.world.Tally
-	undecided := !tally.Conclusive()
-	if !undecided && tally.Excused == "" {
+	why := t.world.Unjudged()
+	if why == "" {
 		return nil
 	}
-	w := new(wire.Workloads)
-	if undecided {
-		w.Undecided = 1
-		w.Why = nothingJudged
-	}
+	w := &wire.Workloads{Undecided: 1, Why: why}
 	if tally.Excused != "" {
 		w.Excused = []wire.Note{{Key: "the recovery, because " + tally.Excused, Runs: 1}}
 	}
@@ -43,6 +35,7 @@ func (t *Target) count() {
 		}
 	}
 	a.Nodes.Decisions += uint64(tally.Decisions)
+	a.Nodes.Messages += uint64(tally.Messages)
 	if tally.Away {
 		a.Nodes.Away++
 	}

@@ -28,7 +28,7 @@ func (p *Process) Now() time.Time {
 // It returns the number of the timer.
 func (p *Process) After(d, period time.Duration, f func()) uint64 {
 	p.lastTimer++
-	if m := p.machine; !p.ended {
+	if m := p.machine; p.acts() {
 		m.timers.add(timer{id: p.lastTimer, due: m.clock + min(max(d, 0), never), period: min(period, never), f: f})
 	}
 	return p.lastTimer
@@ -36,7 +36,7 @@ func (p *Process) After(d, period time.Duration, f func()) uint64 {
 
 // Stop removes a timer, if it has yet to fire.
 func (p *Process) Stop(id uint64) {
-	if m := p.machine; !p.ended {
+	if m := p.machine; p.acts() {
 		m.timers = slices.DeleteFunc(m.timers, func(t timer) bool { return t.id == id })
 	}
 }

@@ -76,7 +76,7 @@ func (l *decisionLog) missing(node, n int) *decision {
 
 // Decide checks that no node has ever decided another value for the slot.
 func (p *Process) Decide(slot uint64, value any) {
-	if p.ended {
+	if !p.acts() {
 		return
 	}
 	w := p.machine.w
@@ -102,7 +102,7 @@ func (p *Process) Decide(slot uint64, value any) {
 
 // Restored notes that the node has the effect of all decisions up to a slot.
 func (p *Process) Restored(slot uint64) {
-	if p.ended {
+	if !p.acts() {
 		return
 	}
 	if ijon.Tracing() {
@@ -120,7 +120,7 @@ type key struct {
 
 // Agree checks that no node has ever given the key another value.
 func (p *Process) Agree(name string, of, value any) {
-	if p.ended {
+	if !p.acts() {
 		return
 	}
 	w := p.machine.w

@@ -48,7 +48,7 @@ func (f *File) truncate(n int) {
 
 // Open returns a file of the node, which is empty if it is new.
 func (p *Process) Open(name string) *File {
-	if p.ended {
+	if !p.acts() {
 		return new(File)
 	}
 	d := &p.machine.disk

@@ -80,6 +80,11 @@ func (w *World) stateOf(id int) string {
 
 // explain says what is missing.
 func (w *World) explain(s stall) string {
+	for id := range w.recovery.present.Each {
+		if w.machines[id].node == nil {
+			return "c.Start has not returned on " + step.Name(id)
+		}
+	}
 	switch {
 	case s.err != nil:
 		return s.err.Error()

@@ -108,6 +108,7 @@ func (w *World) deliverFirst(from, to int) bool {
 	case m.serves():
 		message := w.network.links.Take(w.link(from, to))
 		w.traceMessage("", from, to, message)
+		w.Tally.Messages++
 		m.run(task{kind: receiving, from: from, message: message})
 	case m.process == nil && w.allows(step.Losses):
 		w.loseFirst(from, to)

@@ -28,14 +28,28 @@ func (p *Process) Refuse(format string, args ...any) {
 	}
 }
 
+// acts reports whether a call of the process takes effect. It is a mistake if another process makes the call.
+func (p *Process) acts() bool {
+	const advice = "(let c.Start make all of a node anew, and share nothing between nodes)"
+	switch running := p.machine.w.running; {
+	case running == p || running == nil:
+		return !p.ended
+	case p.ended:
+		running.Refuse("node %s uses an Env or a File from before a crash, or from an earlier run %s", step.Name(running.ID()), advice)
+	default:
+		running.Refuse("node %s uses the Env or a File of node %s %s", step.Name(running.ID()), step.Name(p.ID()), advice)
+	}
+	return false
+}
+
 // errCrash unwinds the stack of a node without goroutines that crashes in the middle of its work.
 var errCrash = errors.New("the node has crashed")
 
 // survives is called before a call takes effect. It reports whether the process is still there to make it.
 func (p *Process) survives(call step.Call) bool {
 	m := p.machine
-	if p.ended || m.coming.Before != call {
-		return !p.ended
+	if acts := p.acts(); !acts || m.coming.Before != call {
+		return acts
 	}
 	if m.coming.Nth--; m.coming.Nth > 0 {
 		return true
@@ -72,12 +86,14 @@ func (m *machine) run(t task) {
 	w := m.w
 	ijon.Node(m.id)
 	w.Tally.ran(m, t.kind, t.from)
+	w.running = m.process
 	if w.Scheduler == nil {
 		m.process.call(&t)
 		w.refuseStarted()
 	} else {
 		m.process.schedule(t)
 	}
+	w.running = nil
 	if ijon.Tracing() {
 		m.traceState()
 	}

@@ -81,7 +81,7 @@ func (p *Process) waiting(id uint64) *request {
 		p.Refuse("there is no request %d (pass the ID of a Request)", id)
 		return nil
 	}
-	if r := &requests[id-1]; !p.ended && r.outcome == pending {
+	if r := &requests[id-1]; p.acts() && r.outcome == pending {
 		return r
 	}
 	return nil

@@ -20,10 +20,11 @@ type Tally struct {
 	Excused   string    // why the recovery was not checked, or ""
 	Idle      []int     // the events that have had no effect, in order
 
-	Events int             // that have begun
-	Faults [step.Verbs]int // that have had an effect
-	Checks []string        // the keys of the checks that need no declaration, and that the run has made
-	Hash   uint64          // of which node has done what, and when
+	Messages int             // that have arrived
+	Events   int             // that have begun
+	Faults   [step.Verbs]int // that have had an effect
+	Checks   []string        // the keys of the checks that need no declaration, and that the run has made
+	Hash     uint64          // of which node has done what, and when
 }
 
 // An OpTally counts the requests of an operation.
@@ -37,6 +38,20 @@ func (t *Tally) Conclusive() bool {
 		}
 	}
 	return t.Decisions > 0 || t.Settled
+}
+
+// Unjudged says which checks the latest run has left without a verdict, and what to change. It is "" if there are none.
+func (w *World) Unjudged() string {
+	switch {
+	case !w.Tally.Conclusive():
+		return "the checks had nothing to judge (let the nodes call env.Decide, env.Agree or env.Answer, or add c.Converge or c.Finally; " +
+			"if the harness does that, check that the nodes send messages, that their timers fire, and that c.Timeout suits them)"
+	case w.Tally.Excused != "":
+		return "the recovery was not checked, because " + w.Tally.Excused + " (ijongo replay shows a run without faults)"
+	case w.spec.Durable && len(w.log.decisions) == 0:
+		return "c.Durable had nothing to judge (let the nodes call env.Decide)"
+	}
+	return ""
 }
 
 func (t *Tally) reset(ops int) {

@@ -34,6 +34,7 @@ type World struct {
 	started  bool // every node has had its first start
 	away     step.Set
 	machines []machine
+	running  *Process // nil between tasks
 	network  network
 	log      decisionLog
 	keys     map[key]statement
