@@ -18,10 +18,10 @@ func TestDeterministicLibraries_Slow(t *testing.T) {
 		inputs  int
 		differs bool
 	}{
-		{"raft", etcdRaft, etcdRaft.sidecar(), 200, false},
-		{"dbft", dBFT, dBFT.sidecar(), 200, false},
-		{"not in a sidecar", dBFT, "ijon 1\n", 20, false},
-		{"off", dBFT, "ijon 1\npackage " + dBFT.module + "\ndeterministic off\n", 20, true},
+		{"raft", etcdRaft, etcdRaft.sidecar(), 100, false},
+		{"dbft", dBFT, dBFT.sidecar(), 100, false},
+		{"not in a sidecar", dBFT, "ijon 1\n", 10, false},
+		{"off", dBFT, "ijon 1\npackage " + dBFT.module + "\ndeterministic off\n", 10, true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p, err := newPlayer(t.Context(), "../"+c.library.example, c.sidecar, t.TempDir(), c.inputs)

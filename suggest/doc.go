@@ -26,8 +26,8 @@
 // that install a snapshot or compact a log, are known by their names. Rare branches are known by
 // what they log, such as "stepping down".
 //
-// No suggestion makes a build warn. If a watch would miss a write, the statements that assign to
-// the field are annotated instead.
+// No suggestion makes a build warn. If a watch would miss a write, or the type is generic, the statements
+// that assign to the field are annotated instead.
 //
 // The package knows neither what a field means nor whether a state can be reached. A [Trial] tests
 // the suggestions on a cluster. It drops the states that no run visits, and the maxima that simply

@@ -16,6 +16,7 @@ import (
 type field struct {
 	*types.Var
 	owner   string                 // the type
+	generic bool                   // the type is generic, so a watch is not possible
 	decides int                    // places where it decides a branch
 	readers map[*ast.FuncDecl]bool // the functions around them
 	writers map[*ast.FuncDecl]bool
@@ -70,13 +71,12 @@ func gather(p *packages.Package) *facts {
 		if !ok || t.IsAlias() {
 			continue
 		}
-		if named, ok := t.Type().(*types.Named); ok && named.TypeParams().Len() > 0 {
-			continue // cannot be watched
-		}
+		named, ok := t.Type().(*types.Named)
+		generic := ok && named.TypeParams().Len() > 0
 		if s, ok := t.Type().Underlying().(*types.Struct); ok {
 			for v := range s.Fields() {
 				if f.fields[v] == nil && v.Name() != "_" && !v.Embedded() {
-					f.fields[v] = &field{Var: v, owner: name, readers: map[*ast.FuncDecl]bool{}, writers: map[*ast.FuncDecl]bool{}, special: map[string]*special{}}
+					f.fields[v] = &field{Var: v, owner: name, generic: generic, readers: map[*ast.FuncDecl]bool{}, writers: map[*ast.FuncDecl]bool{}, special: map[string]*special{}}
 					f.order = append(f.order, f.fields[v])
 				}
 			}
@@ -132,12 +132,12 @@ func (f *facts) of(e ast.Expr) *field {
 	switch e := ast.Unparen(e).(type) {
 	case *ast.SelectorExpr:
 		if v, ok := f.TypesInfo.Uses[e.Sel].(*types.Var); ok {
-			return f.fields[v]
+			return f.fields[v.Origin()]
 		}
 	case *ast.CallExpr:
 		if s, ok := ast.Unparen(e.Fun).(*ast.SelectorExpr); ok {
 			if m, ok := f.TypesInfo.Uses[s.Sel].(*types.Func); ok {
-				return f.getters[m]
+				return f.getters[m.Origin()]
 			}
 		}
 	}

@@ -11,9 +11,11 @@ const mostStandIns = 8
 
 // StandIns returns the best suggestions for loaded packages, unchecked and each as a sidecar,
 // for [rewrite.Plan.WithStandIns]. Steps and branches are left out: a search finds the rare
-// functions by its runs.
+// functions by its runs. So are the fields of generic types, which cannot be watched.
 func StandIns(loaded []*packages.Package) (sidecars []string) {
-	all := slices.DeleteFunc(ranked(loaded), func(s Suggestion) bool { return s.class != ofState })
+	all := slices.DeleteFunc(ranked(loaded), func(s Suggestion) bool {
+		return s.class != ofState || s.field != nil && s.field.generic
+	})
 	for _, s := range all[:min(len(all), mostStandIns)] {
 		s.Module = "" // its package is instrumented already
 		sidecars = append(sidecars, Sidecar([]Suggestion{s}))

@@ -144,6 +144,8 @@ func (f *facts) field(x *field) *Suggestion {
 	}
 	if s.field = x; x.setter != nil {
 		f.atSetter(x, s)
+	} else if x.generic {
+		return f.atWrites(*s)
 	} else {
 		s.unwatched = f.atWrites(*s)
 	}
