@@ -14,6 +14,16 @@ func aside(f func()) {
 	f()
 }
 
+// asideUncounted is aside for an f that calls instrumented code, such as a String method. A library's run with
+// a timeline then has the same coverage as one without.
+func asideUncounted(f func()) {
+	if Tracing() && draw.On() {
+		before := append([]byte(nil), Counters()...)
+		defer copy(Counters(), before)
+	}
+	aside(f)
+}
+
 // asideUnlessObserved is aside for taking notes. Those that an observer needs are part of the run.
 func asideUnlessObserved(f func()) {
 	if observer.Values {

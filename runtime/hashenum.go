@@ -27,7 +27,7 @@ func HashEnum(h uint64, v interface{}) uint64 {
 }
 
 func noteEnum(hash uint64, t reflect.Type, bits uint64) {
-	aside(func() { noteName(hash, nameOf(t, bits)) })
+	asideUncounted(func() { noteName(hash, nameOf(t, bits)) })
 }
 
 // naming is 1 during a call of String, which may have annotations itself.

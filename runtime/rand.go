@@ -45,11 +45,8 @@ func (Run) WatchNodes(f func(n int)) { nodeWatcher = f }
 // KeepRandom calls f and undoes its random draws. A timeline can thus call the String methods of
 // the code under test without changing the run.
 func (Run) KeepRandom(f func()) {
-	if draw.On() { // a library's run also has the same coverage, although f may be an instrumented String method
-		defer copy(Counters(), append([]byte(nil), Counters()...))
-	}
 	before := random
-	aside(f)
+	asideUncounted(f)
 	random = before
 }
 
