@@ -65,6 +65,7 @@ func (s *server) done(input []byte, o *wire.Outcome) {
 	}
 	o.Events, o.Hash, o.Timeline = ijon.Event(), s.feedback.hash(), s.timeline.Lines()
 	o.UsedClock = s.run.executor == nil && draw.UsedClock()
+	o.RecoveryHasAsked = s.run.nodes != nil && s.run.nodes.RecoveryHasAsked()
 	o.Played = s.run.outcome.Played
 	if s.played != nil {
 		s.run.nodes.Report(s.played)

@@ -66,7 +66,8 @@ func (c *Cluster[N, M]) Converge(state func(N) string) {
 	c.spec.State = func(n any) string { return state(n.(N)) }
 }
 
-// Always checks a condition each time that a node has acted. The function gets the nodes that are up, in order.
+// Always checks a condition each time that a node has acted. The function gets only the nodes that are up, so an
+// index is no ID. Like all functions of checks, it must not wait for a lock that a blocked goroutine holds.
 func (c *Cluster[N, M]) Always(name string, holds func(up []N) error) {
 	if c.declares("Always") {
 		c.spec.Always = append(c.spec.Always, c.check(name, holds))

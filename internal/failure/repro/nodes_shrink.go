@@ -6,6 +6,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -46,6 +47,16 @@ func (m *minimizer) nodes(ctx context.Context, s *scenario.Scenario) error {
 
 // alternate does the cheap work first, so that the result is good even if the time ends early.
 func (k *nodeShrinker) alternate(ctx context.Context) error {
+	first, err := k.Run(ctx, k.best.Input, false)
+	if err != nil {
+		return err
+	}
+	if same := k.lab.Same; !first.RecoveryHasAsked {
+		// A scenario that left its requests to the recovery would hide them from its reader, and would stop
+		// failing once the harness dropped an unrelated check of liveness.
+		k.lab.Same = func(o wire.Outcome) bool { return same(o) && !o.RecoveryHasAsked }
+		defer func() { k.lab.Same = same }()
+	}
 	if err := k.withBytes(ctx, func(b *byteShrinker) error { return b.shrink(roughRuns, b.failsTwice(ctx)) }); err != nil {
 		return err
 	}

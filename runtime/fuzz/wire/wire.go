@@ -324,6 +324,8 @@ type Outcome struct {
 	Played   *Played  `json:",omitempty"` // of a simulated cluster or of nodes; in a search, only what does not depend on the run
 
 	UsedClock bool `json:",omitempty"` // in answer to a Request: a library has used the clock that follows from its input
+
+	RecoveryHasAsked bool `json:",omitempty"` // in answer to a Request: nodes have had a request that is no step of the input
 }
 
 // FailsWith reports whether the run has failed, and with this key.

@@ -13,6 +13,8 @@ type Nodes interface {
 	Read(input []byte) (bytes []byte, p *wire.Played, err error)
 	// Report completes the result of Read after the run of its input.
 	Report(p *wire.Played)
+	// RecoveryHasAsked reports whether the latest run has got as far as a request of its recovery.
+	RecoveryHasAsked() bool
 	// TakeAccount returns what the runs since its last call have tested.
 	TakeAccount() *wire.Account
 }

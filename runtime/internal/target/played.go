@@ -54,6 +54,9 @@ func (t *Target) Report(p *wire.Played) {
 	}
 }
 
+// RecoveryHasAsked reports whether the latest run has got as far as a request of its recovery.
+func (t *Target) RecoveryHasAsked() bool { return t.world.Tally.RecoveryHasAsked }
+
 // hasAll reports whether a sorted set has all numbers of a range.
 func hasAll(set []int, from, to int) bool {
 	first, _ := slices.BinarySearch(set, from)

@@ -114,6 +114,7 @@ func (w *World) askNext(members step.Set) {
 	ops := w.spec.Repeated
 	first := int(r.random.Uint64() % step.MaxOps)
 	for i := range ops {
+		w.Tally.RecoveryHasAsked = true
 		w.take(step.Step{Verb: step.Do, Nodes: step.Only(r.asked), Op: ops[(first+i)%len(ops)]})
 	}
 }

@@ -63,7 +63,7 @@ func (w *World) scheduleChecks() {
 	}
 }
 
-const readCopy = "(read fields that need no lock, since no other goroutine runs meanwhile)"
+const readCopy = "(read fields without their lock, since no other goroutine runs meanwhile, or let the node keep a copy)"
 
 func ask[T any](w *World, name string, f func() T) (result T) {
 	if !w.over && !w.Scheduler.Ask(func() { result = f() }) {

@@ -25,6 +25,8 @@ type Tally struct {
 	Faults   [step.Verbs]int // that have had an effect
 	Checks   []string        // the keys of the checks that need no declaration, and that the run has made
 	Hash     uint64          // of which node has done what, and when
+
+	RecoveryHasAsked bool // it has called an operation
 }
 
 // An OpTally counts the requests of an operation.
