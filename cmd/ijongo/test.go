@@ -22,6 +22,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
+	fuzzargs "github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
@@ -123,7 +124,8 @@ func (f *testFlags) coverAndReplay(ctx context.Context, a *gotest.Args, r *regre
 	if done {
 		tested = refuseMisspelled(a.Rest)
 	} else if len(a.Packages) > 0 {
-		tested = f.cover(goenv.From(ctx).With(abi.EnvScenarios+"=1").Context(ctx), a, len(r.tests) > 0, stdout, stderr)
+		env := goenv.From(ctx).With(abi.EnvScenarios+"=1", fuzzargs.EnvSaved+"=skip") // the replays judge what go test cannot
+		tested = f.cover(env.Context(ctx), a, len(r.tests) > 0, stdout, stderr)
 	} else if f.gates != (gates{}) {
 		tested = errors.New("ijongo test: in another module no coverage is measured (run the command there, or leave out -fail-under and -fail-lost)")
 	} else {
