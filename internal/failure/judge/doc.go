@@ -7,6 +7,7 @@
 //	judge.go     the judge, and what it adds to the runs of any kind
 //	verdict.go   the results, and how the runs of a scenario add up to one
 //	redraw.go    the events of a library with other random numbers
+//	retime.go    the steps of nodes with other waits
 //	checks.go    whether the harness still has the check that a scenario expects
 //	nodes.go     the same for a harness of nodes
 //

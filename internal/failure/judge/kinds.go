@@ -106,7 +106,11 @@ func (s *Scenario) Runs(r repro.Rule, d *wire.Description) int {
 }
 
 func (s *Scenario) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
-	v, err := j.trySeeds(ctx, s.Scenario, n)
+	withOtherWaits := retimedRuns(s.Scenario, n)
+	v, err := j.trySeeds(ctx, s.Scenario, n-withOtherWaits)
+	if err == nil && v.Result == Fixed && withOtherWaits > 0 {
+		err = j.tryWaits(ctx, s.Scenario, withOtherWaits, v)
+	}
 	switch {
 	case err != nil || v.Failed():
 	case v.Departure != "":

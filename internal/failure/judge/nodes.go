@@ -13,9 +13,12 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
+// endsProcess matches the keys of the ways in which a process ends.
+var endsProcess = regexp.MustCompile(`^(fatal error|runtime|exit|signal|SIG[A-Z]+|hang|out of memory)\b| at \S+\.\S+$`)
+
 // needsNoCheck matches the keys of panics and of the ways in which a process ends. It also matches the annotations
 // that a fix may delete with their code.
-var needsNoCheck = regexp.MustCompile(`^(panic|failed|fatal error|runtime|exit|signal|SIG[A-Z]+|hang|out of memory|never|unreachable)\b| at \S+\.\S+$`)
+var needsNoCheck = regexp.MustCompile(`^(panic|failed|never|unreachable)\b|` + endsProcess.String())
 
 // nodesMayReport reports whether a harness of nodes can still fail as a scenario expects. Made has the checks of the
 // scenario's own run. The binary tells nothing, because it always contains the names of the stock checks.

@@ -40,6 +40,8 @@ type Verdict struct {
 	Pos       scenario.Pos // if Inapplicable: the position of that mistake; if Unrepeated: of the line "digest"
 	Departure string       // why the run with its own seed should have been the recorded one, or ""
 
+	Retimed *scenario.Scenario // the scenario of Outcome, if only other waits have made it fail
+
 	CheckIsGone bool // if Inapplicable: no seed could fail as expected
 }
 
@@ -156,7 +158,10 @@ func (v *Verdict) pass(idle []wire.Idle, mayIdle bool) {
 }
 
 // mayIdle reports whether a scenario can pass although some steps have no effect. A fix of a protocol often
-// removes the very message that a step delivers or loses.
-func mayIdle(s *scenario.Scenario) bool { return s.OfNodes || repro.Drawn(s) }
+// removes the very message that a step delivers or loses, but a scenario that has never failed may just be wrong.
+func mayIdle(s *scenario.Scenario) bool {
+	hasFailed := s.Seeds > 0 || endsProcess.MatchString(s.Expect) // such a run leaves no hash
+	return s.OfNodes && hasFailed || repro.Drawn(s)
+}
 
 func isFault(i wire.Idle) bool { return !i.Repair }

@@ -107,6 +107,8 @@ func Convert(ctx context.Context, r Runner, input []byte) (s *scenario.Scenario,
 	o, err = r.Run(ctx, s.Format(), false)
 	if err == nil && o.Fault != wire.OK && o.Played != nil {
 		s.Expect, s.Run = o.Key, o.Played.Hash
+	} else if s.OfNodes && o.Played != nil {
+		s.Run = o.Played.Hash // see Drawn
 	}
 	return s, o, err
 }

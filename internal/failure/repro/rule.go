@@ -38,14 +38,15 @@ var (
 )
 
 // Runs returns how many similar inputs have to pass, given the rate at which they failed before. A run of a
-// cluster takes a second, so for a cluster the rate raises the number to at most 1/Miss. Nodes get ten times that.
+// cluster takes a second, so for a cluster the rate raises the number to at most 1/Miss. Nodes get ten times that,
+// and as many runs again, in which the judge varies their waits.
 func (r Rule) Runs(before lab.Rate, d *wire.Description) int {
 	least, n := cmp.Or(r.Least, Others(d)), lab.Enough(before.Least(), r.Miss)
 	switch {
 	case before.Runs > 0 && d.IsCluster():
 		return max(min(n, int(math.Round(1/r.Miss))), least)
 	case before.Runs > 0 && d.IsNodes():
-		return max(min(n, int(math.Round(10/r.Miss))), least)
+		return max(2*min(n, int(math.Round(10/r.Miss))), least)
 	case before.Hits > 0:
 		return max(n, least)
 	}

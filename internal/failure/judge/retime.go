@@ -1,0 +1,118 @@
+package judge
+
+import (
+	"context"
+	"math"
+	"math/rand/v2"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/failure/lab"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// The steps of nodes act at fixed times, and another seed hardly moves their messages. So a harmless change of a
+// timeout can make a step miss its message with every seed. Other waits let the step meet the message again.
+
+// roundFactors are likely changes of a timeout. Some scenarios fail only if their waits follow such a change exactly.
+var roundFactors = []float64{2, 0.5, 1.5, 1.1, 1.2, 1.25, 0.9, 0.8, 0.75, 3, 4, 5, 10, 0.25, 0.2, 0.1}
+
+// retimedRuns returns how many of the n further runs of a scenario get other waits.
+func retimedRuns(s *scenario.Scenario, n int) int {
+	if !s.OfNodes || s.Expect == "" || len(waitsOf(s)) == 0 {
+		return 0
+	}
+	return n / 2
+}
+
+// tryWaits adds up to n runs with other waits to a verdict. Only the expected failure counts, because any other
+// failure is that of another scenario.
+func (j Judge) tryWaits(ctx context.Context, s *scenario.Scenario, n int, v *Verdict) error {
+	inputs := func(yield func([]byte) bool) {
+		for run := 0; run < n && yield(retimed(s, run).Format()); run++ {
+		}
+	}
+	run := 0
+	for o, err := range j.Each(ctx, inputs, false) {
+		if err != nil {
+			return err
+		}
+		v.count(o)
+		if repro.Expected(s, o) {
+			v.Retimed = retimed(s, run)
+			v.fail(Fails, v.Retimed.Seed, o)
+			if o.Played != nil {
+				v.Retimed.Run = o.Played.Hash
+			}
+			break
+		}
+		if o.Fault == wire.Hang { // each further run might cost the timeout
+			break
+		}
+		run++
+	}
+	return nil
+}
+
+// retimed returns the nth variant of a scenario that has waits. The variants take turns to scale all waits alike,
+// one wait, and each wait by a factor of its own.
+func retimed(s *scenario.Scenario, nth int) *scenario.Scenario {
+	const (
+		allAlike = iota
+		onlyOne
+		eachAlone
+		ways
+	)
+	random := rand.New(rand.NewPCG(0, uint64(nth)))
+	draw := func() float64 { return math.Pow(4, random.Float64()-random.Float64()) } // from 1/4 to 4, mostly near 1
+	c := withRelativeCues(lab.Verdict.Of(s, nth))
+	c.Run = 0
+	c.Fails = 0
+	c.Seeds = 0
+	waits := waitsOf(c)
+	factor := draw()
+	way := nth % ways
+	switch turn := nth / ways; {
+	case way == allAlike && turn < len(roundFactors):
+		factor = roundFactors[turn]
+		c.Seed = s.Seed // the failure may need both
+	case way == onlyOne:
+		waits = waits[turn%len(waits):][:1]
+	}
+	for _, wait := range waits {
+		if way == eachAlone {
+			factor = draw()
+		}
+		*wait = max(time.Duration(float64(*wait)*factor).Round(time.Millisecond), time.Millisecond)
+	}
+	return c
+}
+
+// withRelativeCues returns a copy of a scenario with after in place of at, whose steps keep their order with any waits.
+func withRelativeCues(s *scenario.Scenario) *scenario.Scenario {
+	c := s.Clone()
+	var now time.Duration
+	for i := range c.Steps {
+		step := &c.Steps[i]
+		if !step.Relative {
+			step.At -= now
+			step.Relative = true
+		}
+		now += step.At
+	}
+	return c
+}
+
+// waitsOf returns the positive durations in the steps of a scenario.
+func waitsOf(s *scenario.Scenario) (waits []*time.Duration) {
+	for i := range s.Steps {
+		step := &s.Steps[i]
+		for _, d := range []*time.Duration{&step.At, &step.For, &step.By} {
+			if *d > 0 {
+				waits = append(waits, d)
+			}
+		}
+	}
+	return waits
+}
