@@ -48,6 +48,26 @@ func random(d *wire.Description, seed uint64) (inputs [][]byte) {
 	return inputs
 }
 
+// decidesNothing reports whether the checks of nodes have nothing to judge in many random runs. These runs then count
+// as the search, which is inconclusive. afl-fuzz cannot tell such a run from a pass or from a stall.
+func (s *search) decidesNothing(ctx context.Context, r *Runner) (bool, error) {
+	const batches = 16
+	var sum *wire.Workloads
+	for batch := range uint64(batches) {
+		for _, input := range random(s.desc, s.Seed+batch) {
+			o, err := r.Census(ctx, input)
+			if err != nil || o.Played == nil || o.Played.Workloads == nil || o.Played.Workloads.Undecided == 0 {
+				return false, err
+			}
+			sum = sum.Plus(o.Played.Workloads)
+		}
+	}
+	s.tally.past.Execs += sum.Undecided
+	s.tally.past.Silent += sum.Undecided
+	s.tally.past.Workloads = sum
+	return true, nil
+}
+
 // seedInstances writes the inputs from which new instances of AFL++ start, and returns
 // how many there are. Inputs that fail or hang become suspects, because afl-fuzz refuses
 // to start with them.
@@ -58,6 +78,11 @@ func (s *search) seedInstances(ctx context.Context) (good int, err error) {
 	}
 	r := NewRunner(s.Target, 2*s.Timeout)
 	defer r.Fresh()
+	if s.desc.IsNodes() {
+		if undecided, err := s.decidesNothing(ctx, r); undecided || err != nil {
+			return 0, err
+		}
+	}
 	for _, inputs := range [][][]byte{Seeds(s.desc, s.Seed), random(s.desc, s.Seed+1)} {
 		for _, input := range inputs {
 			o, err := r.Run(ctx, input, false)

@@ -81,6 +81,9 @@ func (t *Target) Run(input []byte, o *run.Outcome) error {
 		o.Workloads = t.doubts()
 		return nil
 	}
+	if !w.Searching && w.NeverBegan(v.Oracle) { // a campaign with AFL++ excuses such runs itself
+		o.Workloads = t.doubts()
+	}
 	ijon.Logf("violated: %s: %s", v.Key(), v.Detail)
 	o.Failure = &run.Failure{Check: v.Oracle, State: v.State, Text: v.Detail}
 	return nil

@@ -21,6 +21,11 @@ type stall struct {
 
 func (s stall) needsDecision() bool { return s.check == checkProgress || s.check == checkAnswered }
 
+// NeverBegan reports whether a check has failed in the latest run because nothing at all was decided or answered.
+func (w *World) NeverBegan(check string) bool {
+	return stall{check: check}.needsDecision() && !w.Tally.Conclusive()
+}
+
 // unfinished returns the first check that waits for more requests.
 func (w *World) unfinished(members step.Set) stall {
 	r := &w.recovery
