@@ -140,6 +140,9 @@ func (f *Failure) Flaky() bool { return f.Hits != f.Runs }
 // a hang, because each run takes as long as the timeout.
 func (f *Failure) Shrinks() bool { return f.Hits > 0 && f.Fault != wire.Hang }
 
+// Final reports whether the failure is an earlier one that the campaign does not shrink again.
+func (f *Failure) Final() bool { return f.shrunk }
+
 // annotated reports whether an oracle is an annotation, which only the instrumented
 // copy has, and not a check of the harness.
 func annotated(oracle string, d *wire.Description) bool {

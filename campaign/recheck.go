@@ -240,6 +240,7 @@ func (s *search) reportScenario(ctx context.Context, name, file string, o wire.O
 
 // reportAgain adds a failure to the result that is recorded already.
 func (s *search) reportAgain(f *Failure) {
+	f.shrunk = true
 	s.addFailure(f)
 	s.write(line{Type: "failure", Failure: f})
 	s.Minimized(f)

@@ -8,10 +8,12 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 
 	"github.com/ijongo/ijongo/internal/base/fatal"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 )
 
@@ -48,13 +50,28 @@ func Read(path string) (*Profile, error) {
 		}
 	}
 	if len(raw) == 0 {
-		return nil, fmt.Errorf("%s: no coverage in this directory (name a campaign directory, a directory of ijongo test or IJONGO_COVERDIR, or a profile)", path)
+		return nil, fmt.Errorf("%s: no coverage in this directory (name %s)", path, insteadOf(path))
 	}
 	manifest := filepath.Join(path, manifestName)
 	if !exists(manifest) {
 		manifest = ""
 	}
 	return ReadRaw(path, manifest)
+}
+
+// insteadOf says what to name in place of a directory without coverage, which may be that of a package.
+func insteadOf(dir string) string {
+	below, _ := filepath.Glob(filepath.Join(quote.Glob(dir), ".ijongo", "*")) // the pattern is valid
+	var names []string
+	for _, path := range below {
+		if exists(ProfileIn(path)) {
+			names = append(names, quote.Shell(path))
+		}
+	}
+	if len(names) == 0 {
+		return "a campaign directory, a directory of ijongo test or IJONGO_COVERDIR, or a profile"
+	}
+	return strings.Join(names, " or ")
 }
 
 // campaignName is a file in the directory of a campaign.

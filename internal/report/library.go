@@ -97,7 +97,7 @@ func isDeed(r story.Row) bool {
 
 // Shrinking says why the report of a library's failure has to wait.
 func (o *Search) Shrinking(f *campaign.Failure) {
-	if f.Shrinks() && !o.Unshrunk {
+	if f.Shrinks() && !f.Final() && !o.Unshrunk {
 		o.logf("a run fails; shrinking its %s", f.Length())
 	}
 }
