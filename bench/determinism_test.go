@@ -16,31 +16,34 @@ func TestDeterministicLibraries_Slow(t *testing.T) {
 		library library
 		sidecar string
 		inputs  int
+		traced  bool // the timelines are compared too, which is slow
 		differs bool
 	}{
-		{"raft", etcdRaft, etcdRaft.sidecar(), 100, false},
-		{"dbft", dBFT, dBFT.sidecar(), 100, false},
-		{"not in a sidecar", dBFT, "ijon 1\n", 10, false},
-		{"off", dBFT, "ijon 1\npackage " + dBFT.module + "\ndeterministic off\n", 10, true},
+		{"raft", etcdRaft, etcdRaft.sidecar(), 100, true, false},
+		{"dbft", dBFT, dBFT.sidecar(), 100, true, false},
+		{"feedback of raft", etcdRaft, etcdRaft.sidecar(), 1000, false, false},
+		{"feedback of dbft", dBFT, dBFT.sidecar(), 1000, false, false},
+		{"not in a sidecar", dBFT, "ijon 1\n", 10, true, false},
+		{"off", dBFT, "ijon 1\npackage " + dBFT.module + "\ndeterministic off\n", 10, true, true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p, err := newPlayer(t.Context(), "../"+c.library.example, c.sidecar, t.TempDir(), c.inputs)
 			if err != nil {
 				t.Fatal(err)
 			}
-			first, err := p.play(t.Context(), true)
+			first, err := p.play(t.Context(), c.traced)
 			if err != nil {
 				t.Fatal(err)
 			}
 			slices.Reverse(p.inputs)
-			second, err := p.play(t.Context(), true)
+			second, err := p.play(t.Context(), c.traced)
 			if err != nil {
 				t.Fatal(err)
 			}
 			slices.Reverse(second)
 			var differing []int
 			for i, o := range first {
-				if len(o.Timeline) == 0 {
+				if c.traced && len(o.Timeline) == 0 {
 					t.Fatalf("input %d has no timeline: %s", i, o.Text)
 				}
 				if o.Hash != second[i].Hash || !slices.Equal(o.Timeline, second[i].Timeline) {
