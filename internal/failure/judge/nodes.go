@@ -20,12 +20,17 @@ var endsProcess = regexp.MustCompile(`^(fatal error|runtime|exit|signal|SIG[A-Z]
 // that a fix may delete with their code.
 var needsNoCheck = regexp.MustCompile(`^(panic|failed|never|unreachable)\b|` + endsProcess.String())
 
+// isExpected returns a function that reports whether a scenario of nodes expects a check to fail.
+func isExpected(s *scenario.Scenario) func(check string) bool {
+	return func(check string) bool {
+		return s.Expect != "" && (strings.HasPrefix(s.Expect, check) || strings.Contains(check, s.Expect))
+	}
+}
+
 // nodesMayReport reports whether a harness of nodes can still fail as a scenario expects. Made has the checks of the
 // scenario's own run. The binary tells nothing, because it always contains the names of the stock checks.
 func (j Judge) nodesMayReport(ctx context.Context, s *scenario.Scenario, made []string) (bool, error) {
-	expected := func(check string) bool {
-		return strings.HasPrefix(s.Expect, check) || strings.Contains(check, s.Expect)
-	}
+	expected := isExpected(s)
 	for _, item := range j.Items {
 		made = append(made, item.Kind+" "+item.Name)
 	}

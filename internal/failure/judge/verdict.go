@@ -2,6 +2,7 @@ package judge
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/failure/lab"
@@ -121,6 +122,9 @@ func (j Judge) trySeeds(ctx context.Context, s *scenario.Scenario, n int) (*Verd
 			return v, nil
 		case o.Played.Missed != nil:
 			blame(o.Played.Missed)
+		case slices.ContainsFunc(o.Played.Excused, isExpected(s)):
+			v.Why = fmt.Sprintf("no run has checked %q: %s", s.Expect, o.Played.Workloads.Why)
+			v.Pos = s.PosOf("expect", s.Expect)
 		default:
 			v.pass(o.Played.Idle, mayIdle(s))
 		}

@@ -29,7 +29,7 @@ func (h Hazard) named(code string) Hazard {
 }
 
 const (
-	moveIntoRun = "take the value in Begin or later"
+	moveIntoRun = "take the value once the run has begun"
 	useCluster  = ", or test the code in a simulated cluster"
 )
 
@@ -39,7 +39,7 @@ var (
 	earlyTime    = Hazard{What: "% outside a run", Kind: "clock", Remedy: moveIntoRun}
 	foreignTime  = Hazard{What: "% with a time from the real clock", Kind: "clock", Remedy: "if a dependency reads it, write deterministic on for its package; else use a simulated cluster"}
 	oldGenerator = Hazard{What: "%, whose generator outlives its run", Kind: "random", Remedy: "make it in every run, or before the first"}
-	equalKeys    = Hazard{What: "%, whose keys differ only in their addresses", Kind: "order", Remedy: "insert them by assignments, in Begin or later"}
+	equalKeys    = Hazard{What: "%, whose keys differ only in their addresses", Kind: "order", Remedy: "insert them by assignments, once the run has begun"}
 )
 
 // The hazards of code that cannot be edited.

@@ -36,7 +36,8 @@ type Played struct {
 
 	Workloads *Workloads `json:",omitempty"`
 
-	Checks []string `json:",omitempty"` // for a scenario that expects a failure: the names of the declared checks
+	Checks  []string `json:",omitempty"` // for a scenario that expects a failure: the names of the declared checks
+	Excused []string `json:",omitempty"` // the checks of a recovery of nodes that was excused
 
 	Cost *Cost `json:",omitempty"` // of a run that a search reports
 

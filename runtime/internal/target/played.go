@@ -36,6 +36,9 @@ func (t *Target) Report(p *wire.Played) {
 	tally := &t.world.Tally
 	p.Hash = tally.Hash
 	p.Checks = append(p.Checks, tally.Checks...)
+	if tally.Excused != "" {
+		p.Excused = t.world.Spec().AppendRecoveryChecks(nil)
+	}
 	var now time.Duration
 	for _, part := range t.latest.plan.Parts {
 		if part.From >= tally.Events {

@@ -54,6 +54,15 @@ const (
 
 // AppendChecks appends the names of the declared checks.
 func (s *Spec) AppendChecks(names []string) []string {
+	names = s.AppendRecoveryChecks(names)
+	for _, c := range s.Always {
+		names = append(names, c.Name)
+	}
+	return names
+}
+
+// AppendRecoveryChecks appends the names of the checks that the recovery makes.
+func (s *Spec) AppendRecoveryChecks(names []string) []string {
 	if s.Progress {
 		names = append(names, checkProgress)
 	}
@@ -66,10 +75,8 @@ func (s *Spec) AppendChecks(names []string) []string {
 	if s.State != nil {
 		names = append(names, checkConverged)
 	}
-	for _, checks := range [...][]Check{s.Always, s.Finally} {
-		for _, c := range checks {
-			names = append(names, c.Name)
-		}
+	for _, c := range s.Finally {
+		names = append(names, c.Name)
 	}
 	return names
 }
