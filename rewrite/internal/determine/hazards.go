@@ -57,7 +57,8 @@ var (
 
 // hazards has the functions of other packages that stay as they are and are not deterministic.
 var hazards = byFunction(map[Hazard]string{
-	goroutine: gocode.GoroutineFuncs + " runtime.SetFinalizer runtime.AddCleanup",
+	goroutine: gocode.GoroutineFuncs,
+	finalizer: `runtime.SetFinalizer runtime.AddCleanup`,
 	timer:     gocode.TimerFuncs,
 	realOrder: `(*reflect.MapIter).Reset`,
 	// The functions of the crypto packages ignore the reader that they are given.

@@ -39,7 +39,8 @@ func newMessage() *message {
 	n := func(x uint64) *uint64 { return &x }
 	return &message{
 		kind: new(int32(3)), to: n(1), from: n(2), term: n(3), logTerm: n(3), index: n(7), commit: n(6), reject: new(true),
-		entries: []*entry{{n(3), n(8), []byte("x")}, {n(3), n(9), nil}}, context: []byte{},
+		entries: []*entry{{term: n(3), index: n(8), data: []byte("x")}, {term: n(3), index: n(9)}},
+		context: []byte{}, responses: nil,
 	}
 }
 
