@@ -25,8 +25,8 @@ type electionSearch struct {
 }
 
 var electionSearches = []electionSearch{
-	{"examples/hashicorp-raft", 100, []string{"snapshots=off", "log=bbolt"}},
-	{"examples/hashicorp-raft/nodes", 3000, []string{"snapshots=false", "fastpath=false", "transfers=false", "membership=false"}},
+	{"examples/hashicorp-raft", 40, []string{"snapshots=off", "log=bbolt", "operator=off", "orders=scenarios"}},
+	{"examples/hashicorp-raft/nodes", 2000, []string{"snapshots=false", "fastpath=false", "transfers=false", "membership=false"}},
 }
 
 // elections compares how many leaders a search of hashicorp/raft elects in a CPU second, as servers and as nodes.
@@ -54,7 +54,7 @@ func (s electionSearch) count(ctx context.Context, ijongo, dir string, seed int)
 	if err := writeFiles(dir, map[string]string{"count.ijon": electionSidecar}); err != nil {
 		return 0, 0, err
 	}
-	args := []string{"fuzz", "-workers=1", fmt.Sprint("-seed=", seed), "-known=agree author",
+	args := []string{"fuzz", "-workers=1", "-shrink=off", fmt.Sprint("-seed=", seed), "-known=agree author",
 		"-annotations=raft.ijon", "-annotations=" + filepath.Join(dir, "count.ijon")}
 	for _, setting := range s.settings {
 		args = append(args, "-set="+setting)
