@@ -11,7 +11,6 @@ import (
 // TestFoundScenarios checks that the scenarios of docs/found.md parse and stay short.
 // Replaying them would build whole servers.
 func TestFoundScenarios(t *testing.T) {
-	const maxSteps = 10
 	files, err := filepath.Glob("../../../examples/*/found/*")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no scenarios in examples/*/found (error: %v)", err)
@@ -28,7 +27,13 @@ func TestFoundScenarios(t *testing.T) {
 		s, err := scenario.Parse(text)
 		if err != nil {
 			t.Errorf("%s:%v", file, err)
-		} else if n := len(s.Steps); n > maxSteps {
+			continue
+		}
+		maxSteps := 10
+		if s.OfNodes { // they have no clients, so each request is a step
+			maxSteps = 20
+		}
+		if n := len(s.Steps); n > maxSteps {
 			t.Errorf("%s has %d steps, want at most %d", file, n, maxSteps)
 		}
 	}

@@ -58,6 +58,7 @@ var badNews = map[string]string{
 	"all nodes agree":             "nodes disagree",
 	"no decision is lost":         "a decision is lost",
 	"every member makes progress": "a member makes no progress",
+	"goroutines block":            "the goroutines of a node never block",
 	"requests are answered":       "requests are not answered",
 
 	"an offset has one value":                 "an offset has two values",
