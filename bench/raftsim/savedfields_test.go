@@ -74,6 +74,7 @@ var savedAs = map[string]string{
 	"sim.Network.queues":   "copied",
 	"sim.Network.cut":      "copied",
 	"sim.Network.inFlight": "copied",
+	"sim.Network.extra":    "copied",
 
 	"raft.RawNode.raft":           "in place",
 	"raft.RawNode.prevSoftSt":     "shared: replaced as a whole",
