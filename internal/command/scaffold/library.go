@@ -2,9 +2,11 @@ package scaffold
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"go/ast"
 	"go/types"
+	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -30,10 +32,6 @@ type Library struct {
 
 // inspectLibrary reads a library that the go.mod in dir provides.
 func inspectLibrary(ctx context.Context, dir, importPath string) (*Library, error) {
-	// Nothing imports the library yet, so go.mod may lack its requirements.
-	if _, err := module.Go(ctx, dir, "list", "-e", "-mod=mod", "-deps", importPath); err != nil {
-		return nil, err
-	}
 	system, err := deps.Find(ctx, dir, []string{importPath})
 	if err != nil {
 		return nil, err
@@ -57,6 +55,17 @@ func inspectLibrary(ctx context.Context, dir, importPath string) (*Library, erro
 		}
 	}
 	return l, nil
+}
+
+// requireImports adds the modules that a library needs to the go.mod in dir. The go command does that only for a
+// package that the module imports, and there is no harness yet, so a temporary file imports it.
+func requireImports(ctx context.Context, dir, importPath string) error {
+	file := filepath.Join(dir, "imports.go")
+	if err := create(file, fmt.Sprintf("package harness\n\nimport _ %q\n", importPath)); err != nil {
+		return err
+	}
+	_, err := module.Go(ctx, dir, "list", "-e", "-mod=mod", "-deps", ".")
+	return errors.Join(err, os.Remove(file))
 }
 
 var backgroundFuncs = strings.Fields(gocode.GoroutineFuncs + " " + gocode.TimerFuncs + " time.Sleep")

@@ -146,12 +146,19 @@ func (m *Module) source(ctx context.Context) (_ string, err error) {
 	if !m.Server.isLibrary() {
 		return m.harness(unmeasured)
 	}
-	if m.Library, err = inspectLibrary(ctx, m.Dir, m.Server.Path); err != nil {
+	if err := requireImports(ctx, m.Dir, m.Server.Path); err != nil {
 		return "", err
 	}
 	if m.describesServer() {
-		err := fmt.Errorf("%s: not a main package (name the server's command; for a library, write nothing after the package, and leave out -args, -client, -env, -file and -ready)", m.Server.Path)
-		return "", offer(err, m.Server.Path, m.Library.Commands)
+		provider, err := module.Providing(ctx, m.Dir, m.Server.Path)
+		if err != nil {
+			return "", err
+		}
+		err = fmt.Errorf("%s: not a main package (name the server's command; for a library, write nothing after the package, and leave out -args, -client, -env, -file and -ready)", m.Server.Path)
+		return "", offer(err, m.Server.Path, commands(provider.Dir, provider.Path))
+	}
+	if m.Library, err = inspectLibrary(ctx, m.Dir, m.Server.Path); err != nil {
+		return "", err
 	}
 	return m.Library.harness(m.Machines)
 }
