@@ -13,7 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/world"
 )
 
-// Fuzz searches for a run in which a check fails or a node panics. It calls describe anew for each run, so the
+// Fuzz searches for a run in which a check fails or a node panics. It calls describe again for each run, so the
 // variables of that function can hold what a check remembers. It also calls describe without a run, to learn the
 // settings and operations, so the function should be cheap and have no other effect.
 //

@@ -30,7 +30,7 @@ func (p *Process) Refuse(format string, args ...any) {
 
 // acts reports whether a call of the process takes effect. It is a mistake if another process makes the call.
 func (p *Process) acts() bool {
-	const advice = "(let c.Start make all of a node anew, and share nothing between nodes)"
+	const advice = "(let c.Start create every part of a node, and share nothing between nodes)"
 	switch running := p.machine.w.running; {
 	case running == p || running == nil:
 		return !p.ended
