@@ -46,7 +46,7 @@ func (m *Mutant) Copy(ctx context.Context, root, harness, dir string) (raft, exa
 	if err := m.Apply(raft); err != nil {
 		return "", "", err
 	}
-	return raft, example, copyHarness(ctx, root, harness, example, raft)
+	return raft, example, CopyHarness(ctx, root, harness, example, Module, raft)
 }
 
 // CopyModule copies a module out of the module cache, so that it can be
@@ -66,8 +66,8 @@ func CopyModule(ctx context.Context, version, to string) error {
 	return os.CopyFS(to, os.DirFS(module.Dir))
 }
 
-// copyHarness copies a harness without the results of earlier campaigns.
-func copyHarness(ctx context.Context, root, harness, to, raft string) error {
+// CopyHarness copies a harness without the results of earlier campaigns. The copy takes a module from moduleDir.
+func CopyHarness(ctx context.Context, root, harness, to, module, moduleDir string) error {
 	root, err := filepath.Abs(root)
 	if err != nil {
 		return err
@@ -95,6 +95,6 @@ func copyHarness(ctx context.Context, root, harness, to, raft string) error {
 	if err != nil {
 		return fmt.Errorf("%w (run it in the root of ijongo)", err)
 	}
-	_, err = goenv.From(ctx).Go(ctx, to, "mod", "edit", "-replace=github.com/ijongo/ijongo/runtime="+filepath.Join(root, "runtime"), "-replace="+Module+"="+raft)
+	_, err = goenv.From(ctx).Go(ctx, to, "mod", "edit", "-replace=github.com/ijongo/ijongo/runtime="+filepath.Join(root, "runtime"), "-replace="+module+"="+moduleDir)
 	return err
 }

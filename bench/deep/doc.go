@@ -1,0 +1,17 @@
+// Package deep has the bugs of the figure deep, which measures how much sooner annotations find a bug in a library.
+//
+// LIBRARY.rules has the bugs of a library, in the format of package mutant. A build costs more than a search, so all
+// rules are applied to one copy, in their order, and the variable PLANTED_BUG=NAME turns one bug on:
+//
+//	mutant no-log-check-before-vote
+//	file library/raft.go
+//	find "r.raftLog.isUpToDate(candLastID)"
+//	replace "(BUG || r.raftLog.isUpToDate(candLastID))"
+//
+// A path begins with library/ or harness/. BUG is true if the rule's bug is on. The rule of a real bug adds a fix or a
+// workaround under !BUG, so the copy is correct without the variable. The rule named "always" is not a bug: it turns
+// off the checks of inner state, so that only harm to a client counts.
+//
+// LIBRARY.ijon has the only annotations of the copy. They were written without knowledge of the bugs.
+// The scenario witnesses/NAME.scenario fails with a bug and passes without it.
+package deep

@@ -1,0 +1,128 @@
+package deep
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"github.com/ijongo/ijongo/bench/mutant"
+)
+
+// Dir is the directory of this package, from the root of ijongo.
+const Dir = "bench/deep"
+
+// Variable is the environment variable that names the bug to turn on.
+const Variable = "PLANTED_BUG"
+
+// A Library is a module with a harness of nodes in examples/NAME.
+type Library struct {
+	Name       string
+	Module     string
+	Version    string
+	Package    string // of the harness, within the example
+	Goroutines bool   // the harness needs the simulator, so plain go test cannot run it
+}
+
+// Libraries are the libraries that have bugs.
+var Libraries = []Library{
+	{Name: "etcd-raft", Module: mutant.Module, Version: mutant.Version},
+	{Name: "hashicorp-raft", Module: "github.com/hashicorp/raft", Version: "v1.7.2", Package: "nodes", Goroutines: true},
+	{Name: "dbft", Module: "github.com/nspcc-dev/dbft", Version: "v0.4.0"},
+}
+
+// Plant copies the library with all its bugs, and its example, into dir. It returns the directory of the harness.
+// Root is that of ijongo.
+func (l Library) Plant(ctx context.Context, root, dir string) (string, error) {
+	library := filepath.Join(dir, "library")
+	if err := mutant.CopyModule(ctx, l.Module+"@"+l.Version, library); err != nil {
+		return "", err
+	}
+	example := filepath.Join(dir, "harness")
+	if err := mutant.CopyHarness(ctx, root, "examples/"+l.Name, example, l.Module, "../library"); err != nil {
+		return "", err
+	}
+	rules, err := l.rules(root)
+	if err != nil {
+		return "", err
+	}
+	if err := l.apply(rules, dir); err != nil {
+		return "", err
+	}
+	if err := removeAnnotations(example); err != nil {
+		return "", err
+	}
+	sidecar, err := os.ReadFile(filepath.Join(root, Dir, l.Name+".ijon"))
+	if err != nil {
+		return "", err
+	}
+	harness := filepath.Join(example, l.Package)
+	return harness, os.WriteFile(filepath.Join(harness, l.Name+".ijon"), sidecar, 0o666)
+}
+
+func (l Library) rules(root string) ([]mutant.Mutant, error) {
+	return mutant.ReadFile(filepath.Join(root, Dir, l.Name+".rules"))
+}
+
+var (
+	bugWord       = regexp.MustCompile(`\bBUG\b`)
+	packageClause = regexp.MustCompile(`(?m)^package \w+`)
+	annotation    = regexp.MustCompile(`//ijon:.*`)
+)
+
+// apply applies the rules, and adds the package planted to the library. That package has a switch for each rule.
+func (l Library) apply(rules []mutant.Mutant, dir string) error {
+	switches := bytes.NewBufferString("package planted\n\nimport \"os\"\n\n")
+	importers := map[string]bool{}
+	for _, rule := range rules {
+		name := "Bug_" + strings.ReplaceAll(rule.Name, "-", "_")
+		fmt.Fprintf(switches, "var %s = os.Getenv(%q) == %q\n", name, Variable, rule.Name)
+		for i, e := range rule.Edits {
+			if bugWord.MatchString(e.Replace) {
+				rule.Edits[i].Replace = bugWord.ReplaceAllString(e.Replace, "planted."+name)
+				importers[e.File] = true
+			}
+		}
+		if err := rule.Apply(dir); err != nil {
+			return err
+		}
+	}
+	for file := range importers {
+		// The import shares the line of the package clause, so that no line moves.
+		if err := replaceAll(filepath.Join(dir, file), packageClause, `$0; import "`+l.Module+`/planted"`); err != nil {
+			return err
+		}
+	}
+	planted := filepath.Join(dir, "library", "planted")
+	if err := os.Mkdir(planted, 0o777); err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(planted, "planted.go"), switches.Bytes(), 0o666)
+}
+
+// removeAnnotations removes the sidecars and the //ijon: comments below dir.
+func removeAnnotations(dir string) error {
+	return filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case filepath.Ext(path) == ".ijon":
+			return os.Remove(path)
+		case filepath.Ext(path) == ".go":
+			return replaceAll(path, annotation, "")
+		}
+		return nil
+	})
+}
+
+func replaceAll(file string, pattern *regexp.Regexp, replacement string) error {
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(file, pattern.ReplaceAll(text, []byte(replacement)), 0o666)
+}
