@@ -139,6 +139,9 @@ func (a Action) String() string {
 	if a.Everything {
 		words = append(words, "everything from")
 	}
+	if a.Every != "" {
+		words = append(words, "every", quote(a.Every), "from")
+	}
 	if !f.Bare {
 		words = append(words, a.Target.String())
 	}
@@ -155,11 +158,11 @@ func (a Action) String() string {
 		words = append(words, f.By, formatDuration(a.By))
 	}
 	switch {
-	case f.Lasts == "" || a.For == Open:
+	case a.lasts() == "" || a.For == Open:
 	case a.For == Ever:
-		words = append(words, f.Lasts, "ever")
+		words = append(words, a.lasts(), "ever")
 	default:
-		words = append(words, f.Lasts, formatDuration(a.For))
+		words = append(words, a.lasts(), formatDuration(a.For))
 	}
 	return strings.Join(words, " ") + a.losing() + a.Before.clause()
 }

@@ -63,9 +63,14 @@ func (p *parser) otherVersion(at Pos, word, instead string) {
 func (p *parser) nodeStep(s *Step) {
 	const example = "after 1s: kill a for 1s"
 	switch p.word() {
-	case "when", "from":
-		p.otherVersion(s.Pos, "a trigger", "write, for example: "+example)
+	case "from":
+		p.otherVersion(s.Pos, "a window", "write, for example: "+triggerExample)
+	case "when":
+		p.nodeTrigger(s)
 	case "at", "after":
+		if p.triggered && p.word() == "at" {
+			p.fail(s.Pos, "the time of a step after a trigger is not known in advance (write after in place of at)")
+		}
 		p.cue(s)
 		p.expect(":", example)
 	default:
@@ -85,27 +90,58 @@ func (p *parser) nodeStep(s *Step) {
 	}
 }
 
-// everything reads the words with which an action takes all messages that wait, and reports whether they are there.
-func (p *parser) everything(v Verb) bool {
-	const example = "deliver everything from a to b"
-	at := p.pos()
-	if !p.take("everything") {
-		return false
+const triggerExample = "when elected: partition it from peers for 1s"
+
+// nodeTrigger reads a cue that begins with "when", and its colon.
+func (p *parser) nodeTrigger(s *Step) {
+	p.take("when")
+	if word := p.word(); stateWords[word] != Annotation && stateWords[word] != Func {
+		p.otherVersion(p.pos(), "the trigger "+word, "write the name of an annotation")
 	}
-	if v != Deliver && v != Lose {
-		p.fail(at, "only deliver and lose take everything (write, for example: %s)", v.move().Example)
+	s.When = p.trigger()
+	p.expect(":", triggerExample)
+	if p.word() == "after" {
+		p.otherVersion(p.pos(), "a delay after a trigger", "end this step with wait, and begin the next step with after")
 	}
-	p.expect("from", example)
-	return true
+	p.triggered = true
+}
+
+// messages reads the words with which an action takes more than the first message of a link, if they are there.
+func (p *parser) messages(a *Action) {
+	switch at := p.pos(); {
+	case p.take("everything"):
+		if a.Verb != Deliver && a.Verb != Lose {
+			p.fail(at, "only deliver and lose take everything (write, for example: %s)", a.Verb.move().Example)
+		}
+		a.Everything = true
+		p.expect("from", "deliver everything from a to b")
+	case p.take("every"):
+		const example = "postpone every MsgApp from a to peers for 2s"
+		if a.Verb != Postpone && a.Verb != Lose {
+			p.fail(at, "only postpone and lose take every message of a kind (write, for example: %s)", example)
+		}
+		a.Every = p.name("a kind of message", example)
+		p.expect("from", example)
+	}
+}
+
+// lasts returns the word before the duration of an action, or "" if it can have no duration.
+func (a Action) lasts() string {
+	if a.Every != "" {
+		return "for"
+	}
+	return a.Verb.move().Lasts
 }
 
 // checkNodeTarget refuses the next word unless it begins a target of version 2.
 func (p *parser) checkNodeTarget(example string) {
 	switch word := p.word(); {
-	case word == "it" || word == "peer" || word == "whoever":
+	case word == "it" && !p.triggered:
+		p.fail(p.pos(), "it is the node of a trigger, and no trigger comes before it (write the name of a node, or for example: %s)", triggerExample)
+	case word == "peer" || word == "whoever":
 		p.otherVersion(p.pos(), "the target "+word, "write the name of a node")
 	case targetWords[word] == None && !p.atName():
-		p.missing("a node, peers or all", example)
+		p.missing("a node, it, peers or all", example)
 	}
 }
 

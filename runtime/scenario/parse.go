@@ -134,7 +134,7 @@ func (p *parser) setting() {
 	word := p.tokens[0].text
 	begins := []string{"at", "after", "when", "from"}
 	if p.s.OfNodes {
-		begins = append([]string{"at", "after"}, wordsOf(nodeVerbs)...)
+		begins = append([]string{"at", "after", "when"}, wordsOf(nodeVerbs)...)
 	}
 	p.fail(at, "unknown word %q (%sa step begins with %s; the settings are %s)",
 		shorten(word), spell.Hint(word, append(keys, begins...)), alternatives(begins), strings.Join(keys, ", "))
@@ -359,7 +359,9 @@ func (p *parser) action(a *Action) {
 		}
 		p.expect("on", f.Example)
 	}
-	a.Everything = p.s.OfNodes && p.everything(a.Verb)
+	if p.s.OfNodes {
+		p.messages(a)
+	}
 	if !f.Bare {
 		a.Target = p.target(f.Example)
 	}
@@ -374,7 +376,7 @@ func (p *parser) action(a *Action) {
 		p.amount(a, f.Example)
 	}
 	switch a.For = Open; {
-	case !p.take(f.Lasts):
+	case !p.take(a.lasts()):
 	case p.s.OfNodes && p.word() == "ever":
 		p.otherVersion(p.pos(), "for ever", "write, for example, the line: without a")
 	case f.Has(fault.Permanent) && p.take("ever"):

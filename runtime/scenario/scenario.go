@@ -197,8 +197,9 @@ type Action struct {
 	Losing, LosingOf string
 
 	// Only in version 2:
-	Everything bool // Deliver and Lose take all messages that wait, and not only the first of each link
-	Before     Call // for which a crash waits, while later steps go on
+	Everything bool   // Deliver and Lose take all messages that wait, and not only the first of each link
+	Every      string // Lose and Postpone take every message of this kind, for as long as they last
+	Before     Call   // for which a crash waits, while later steps go on
 }
 
 // Faults that have no duration.
