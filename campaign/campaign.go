@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -45,9 +46,12 @@ type Config struct {
 	scenarios []*judge.Scenario // the scenarios in testdata that the campaign runs
 	unread    []error           // an error for each scenario there that cannot be read
 
-	Steer wire.SteerMode // of a simulated cluster; the default is wire.SteerOn
+	Steer wire.SteerMode // of a simulated cluster, or of nodes; the default is wire.SteerOn
 
-	Without string // the mutators that the search of a cluster leaves out, as in "vary,trim"; for measurements
+	// AsBytes searches a harness of nodes as bytes, which Feedback guides; for measurements.
+	AsBytes bool
+
+	Without string // the mutators that the search of a cluster or of nodes leaves out, as in "vary,trim"; for measurements
 
 	AtOnce        bool // guide from the first run on
 	Unminimized   bool // failures stay as they were found, and each key is one
@@ -119,7 +123,7 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := c.checkGoal(d); err != nil {
+	if err := cmp.Or(c.checkGoal(d), c.checkSteering(d)); err != nil {
 		return nil, err
 	}
 	for line := range strings.Lines(d.Note) {

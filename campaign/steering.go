@@ -2,19 +2,51 @@ package campaign
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// chooseSteering decides how a target is searched. A simulated cluster has a search of its own, so no
-// channel of the engine guides it.
+// checkSteering returns an error if the target has no such search as the experiments ask for.
+func (c *Config) checkSteering(d *wire.Description) error {
+	isVariant := !slices.Contains([]wire.SteerMode{"", wire.SteerOn, wire.SteerOff}, c.Steer)
+	switch {
+	case !d.IsNodes() && c.Steer == wire.SteerMoments:
+		return fmt.Errorf("-x steer=moments is for a harness of nodes, and %s is none (-x feedback=none makes any search random)", c.Target.Name)
+	case !d.IsNodes():
+		return nil
+	case c.Steer == wire.SteerFaults:
+		return fmt.Errorf("-x steer=faults is for clusters, and %s is a harness of nodes (write on, off, blind, moments or check)", c.Target.Name)
+	case c.AsBytes && isVariant:
+		return fmt.Errorf("-x feedback searches nodes as bytes, and -x steer=%s draws their steps (leave out one of them)", c.Steer)
+	case c.AsBytes && c.Without != "":
+		return errors.New("-x feedback searches nodes as bytes, and -x without names a part of their default search (leave out one of them)")
+	}
+	for name := range strings.SplitSeq(c.Without, ",") {
+		if name != "" && !slices.Contains(wire.NodesMechanisms, name) {
+			return fmt.Errorf("-x without: the search of nodes has no mechanism %q (write some of %s)", name, strings.Join(wire.NodesMechanisms, ", "))
+		}
+	}
+	return nil
+}
+
+// drawsSteps reports whether the target has a search of its own, which draws scenarios instead of bytes.
+func (c *Config) drawsSteps(d *wire.Description) bool {
+	return c.AFL == nil && (d.Random > 0 || d.IsNodes() && !c.AsBytes)
+}
+
+// chooseSteering decides how a target is searched. No channel of the engine guides a search that draws steps.
 func (c *Config) chooseSteering(d *wire.Description) {
-	if d.Random == 0 || c.AFL != nil {
+	if !c.drawsSteps(d) {
 		if c.Without != "" {
-			c.Logf("-x without has no effect: it names mutators of the search of a cluster, and this harness has no cluster")
+			c.Logf("-x without has no effect: it names parts of the search of a cluster or of nodes, and this harness has neither")
+		}
+		if d.IsNodes() && c.AFL == nil && len(c.Feedback) == 0 {
+			c.Feedback = []string{wire.NoFeedback}
 		}
 		c.Steer = wire.SteerOff
 		return

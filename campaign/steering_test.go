@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"fmt"
 	"reflect"
 	"strings"
 	"testing"
@@ -69,5 +70,40 @@ func TestProgressLineOfACluster(t *testing.T) {
 	p := Progress{Runs: 30, Steering: &wire.Steering{States: 9, Struck: 7, Strikes: 27}, Best: []Best{{"max", "load", "0.3333333333333333"}, {"max", "index", "123456789"}}}
 	if got, want := p.String(), ", injected: 7/9 states, max load: 0.333333, max index: 123456789, failures: 0"; !strings.HasSuffix(got, want) {
 		t.Errorf("%q does not end in %q", got, want)
+	}
+}
+
+func TestSteeringOfNodes(t *testing.T) {
+	edges := []string{"edges"}
+	d := &wire.Description{Layout: wire.Layout{OfNodes: true}}
+	for _, test := range []struct {
+		config Config
+		want   string // the mode and the channels, or a part of the error
+	}{
+		{Config{Feedback: edges}, "on []"},
+		{Config{Feedback: edges, Steer: wire.SteerMoments}, "moments []"},
+		{Config{Feedback: edges, Steer: wire.SteerOff}, "off []"},
+		{Config{Feedback: edges, Steer: wire.SteerOn, AsBytes: true}, "off [edges]"},
+		{Config{AsBytes: true}, "off [none]"},
+		{Config{AFL: new(AFL)}, "off []"},
+		{Config{Steer: wire.SteerFaults}, "-x steer=faults is for clusters"},
+		{Config{Steer: wire.SteerBlind, AsBytes: true}, "-x steer=blind draws their steps"},
+		{Config{Without: "luck", AsBytes: true}, "-x without names a part of their default search"},
+		{Config{Without: "luck"}, `no mechanism "luck"`},
+	} {
+		c := test.config
+		c.fill()
+		err := c.checkSteering(d)
+		got := fmt.Sprint(err)
+		if err == nil {
+			c.chooseSteering(d)
+			got = fmt.Sprintf("%s %v", c.Steer, c.Feedback)
+		}
+		if !strings.Contains(got, test.want) {
+			t.Errorf("got %q, want %q", got, test.want)
+		}
+	}
+	if c := (Config{Steer: wire.SteerMoments}); c.checkSteering(new(wire.Description)) == nil {
+		t.Error("a harness without nodes accepts -x steer=moments")
 	}
 }

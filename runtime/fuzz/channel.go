@@ -83,8 +83,8 @@ const allPairs = "pairs"
 // parseChannels reads the channels that guide a search.
 func parseChannels(names []string) (c channels, pairs bool, err error) {
 	for _, name := range names {
-		known := name == allPairs
-		if known {
+		known := name == allPairs || name == wire.NoFeedback
+		if name == allPairs {
 			c[channelArchive], pairs = true, true
 		}
 		var all []string

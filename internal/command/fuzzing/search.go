@@ -42,8 +42,8 @@ func (s *Search) Check() error {
 		return fmt.Errorf("-x length=%d (at least 1)", c.Length)
 	case c.Time < 0 || c.Timeout < 0:
 		return errors.New("-time and -timeout must not be negative")
-	case !slices.Contains([]wire.SteerMode{wire.SteerOn, wire.SteerOff, wire.SteerBlind, wire.SteerFaults, wire.SteerCheck}, c.Steer):
-		return fmt.Errorf("-x steer: no mode %q (write on, off, blind, faults or check)", c.Steer)
+	case !slices.Contains([]wire.SteerMode{wire.SteerOn, wire.SteerOff, wire.SteerBlind, wire.SteerMoments, wire.SteerFaults, wire.SteerCheck}, c.Steer):
+		return fmt.Errorf("-x steer: no mode %q (write on, off, blind, moments, faults or check)", c.Steer)
 	}
 	if err := campaign.CheckName(s.Spec.Campaign); err != nil {
 		return fmt.Errorf("-name: %w", err)
@@ -59,7 +59,8 @@ func (s *Search) Prepare(ctx context.Context) (err error) {
 		return err
 	}
 	c.NoSnapshots = !s.Snapshots
-	c.AtOnce = c.AtOnce || s.Given["-goal"] || s.Given["-x feedback"]
+	c.AsBytes = s.Given["-x feedback"]
+	c.AtOnce = c.AtOnce || s.Given["-goal"] || c.AsBytes
 	if s.Feedback == "none" && !s.Given["-x steer"] { // no channel guides a cluster, so its mode has to say that
 		c.Steer = wire.SteerOff
 	}

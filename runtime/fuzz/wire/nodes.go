@@ -1,5 +1,12 @@
 package wire
 
+// NodesMechanisms are the parts of the search of nodes that [Config].Without can name.
+var NodesMechanisms = []string{}
+
+// NoFeedback, as the only channel in [Config].Feedback, selects random bytes for a harness of nodes. Without any
+// channel, the search draws the runs of such a harness step by step.
+const NoFeedback = "none"
+
 // A NodesAccount is what the runs of a harness of nodes have done, beside their faults and checks.
 type NodesAccount struct {
 	Decisions uint64         // slots and keys that got a value

@@ -1,6 +1,6 @@
 package wire
 
-// A SteerMode says what protocol states mean to the search of a simulated cluster.
+// A SteerMode says what protocol states mean to the search of a simulated cluster, or of nodes.
 type SteerMode string
 
 // The modes. The zero value is SteerOff.
@@ -10,9 +10,11 @@ const (
 	SteerFaults SteerMode = "faults" // as SteerOn, without operations, settings and interleavings; for measurements
 	SteerCheck  SteerMode = "check"  // as SteerOn, and each drawn run is compared with its replay; for tests
 	SteerOff    SteerMode = "off"    // nothing: each run draws its steps at random times
+
+	SteerMoments SteerMode = "moments" // only for nodes: the faults of SteerBlind at random moments; for measurements
 )
 
-// Steering is what the search of a cluster has reached and tried.
+// Steering is what the search of a cluster or of nodes has reached and tried.
 type Steering struct {
 	States  int    `sum:"max"` // known ones
 	Struck  int    `sum:"max"` // those at which a fault was injected
@@ -87,6 +89,7 @@ type Topic struct {
 	Struck  int    `sum:"max"`
 	Strikes uint64
 	Led     uint64 `json:",omitempty"` // new states that have come after those
+	Cost    uint64 `json:",omitempty"` // of nodes: the steps that were drawn after strikes at it, up to the next strike
 
 	// Of max and its like:
 	Best    string `json:",omitempty" sum:"ranked"` // the record of all runs, drawn or stored

@@ -73,12 +73,12 @@ type Config struct {
 	Execs       uint64   // runs to make; 0 is no limit
 	Events      uint64   // schedule records to play, the last run whole; 0 is no limit
 	Length      int      // of random inputs, in events or bytes; 0 is self-tuned
-	Feedback    []string // channels out of edges, set, max, bins, archive, and pairs; empty for random search
+	Feedback    []string // channels out of edges, set, max, bins, archive, and pairs; empty for random search, but see NoFeedback
 	Goal        string   // objective; empty for everything
 	MaxLen      int      // longest input in bytes
 	MemLimit    int64    `json:",omitempty"` // of the process, in bytes; 0 is no limit
 	AtOnce      bool     `json:",omitempty"` // feedback guides from the first run on, without random ones before
-	Without     string   `json:",omitempty"` // the mutators and rules that the search of a cluster leaves out, with commas between them
+	Without     string   `json:",omitempty"` // the mutators and rules that the search of a cluster or of nodes leaves out, with commas between them
 	KeepOn      bool     // continue after a failure
 	Which       Which    // failures count
 	NoSnapshots bool     `json:",omitempty"` // replay every run from its start
@@ -89,7 +89,7 @@ type Config struct {
 	Mutant int `json:",omitempty"` // in all runs; see ijon.Mutants.On
 
 	Near          NearConfig
-	Steer         SteerMode `json:",omitempty"` // of a simulated cluster
+	Steer         SteerMode `json:",omitempty"` // of a simulated cluster, or of nodes
 	Profile       string    `json:",omitempty"` // the path of the coverage so far, whose crosses say what the sweep has done
 	Shard, Shards int       `json:",omitempty"` // this campaign is one of several that share a corpus, and draws other runs than they
 
