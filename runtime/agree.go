@@ -21,6 +21,7 @@ func Agree(id ID, by, hash uint64) {
 	}
 	where, first, again := differs(id, by, some(hash))
 	if where == "" {
+		tell(id, 0)
 		nearAgreement(id, by, some(hash), again)
 		return
 	}

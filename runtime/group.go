@@ -88,6 +88,8 @@ func (g *Group) sample(by uint64, object interface{}, events uint64, bins []int)
 	switch {
 	case observer.Visit != nil && g.withinBudget(key) || observer.Sample != nil && len(g.meetings) > 0:
 		g.sampleObserved(by, object, events, bins)
+	case on && listener != nil:
+		bad = g.sampleListened(key, by, object, events, bins)
 	case on:
 		g.mu.Lock()
 		bad = g.count(key, bins)

@@ -139,7 +139,7 @@ func raise(id ID, by, ord uint64) {
 		if old == 0 {
 			slots.touched.add(uint64(i))
 		}
-		if tracing() || observer.Visit != nil {
+		if tracing() || observer.Visit != nil || listener != nil && by != nearKey {
 			reportRecord(i, id, by, ord)
 		}
 		return
@@ -157,7 +157,10 @@ func reportRecord(slot int, id ID, by, ord uint64) {
 	if tracing() {
 		traceSlot(id, by, ord)
 	}
-	if observer.Visit == nil || a.Verb.hasNearMisses() {
+	if a.Verb.hasNearMisses() {
+		return
+	}
+	if tell(id, ord); observer.Visit == nil {
 		return
 	}
 	// A fault at the visit may end the process, so the condition of until is evaluated first.

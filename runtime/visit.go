@@ -56,13 +56,14 @@ func (a *Annotation) StateName() string {
 }
 
 func visit(id ID) {
+	tell(id, 0)
 	if observer.Visit != nil {
 		visitWith(id, Visit{})
 	}
 }
 
 func visitValue(id ID, by, hash uint64) {
-	if trail.on || observer.Visit != nil || reported.to != nil {
+	if trail.on || listener != nil || observer.Visit != nil || reported.to != nil {
 		visitHash(id, by, hash)
 	}
 }
@@ -71,6 +72,7 @@ func visitHash(id ID, by, hash uint64) {
 	if trail.on {
 		listValue(id, hash, "")
 	}
+	tell(id, hash)
 	if reported.to != nil {
 		reportValue(id, hash)
 	}

@@ -29,6 +29,14 @@ func (v *Vocabulary) Format() *sim.Format {
 	return f
 }
 
+// VerbOf returns the verb of a kind of event.
+func VerbOf(kind int) Verb {
+	if kind >= len(kinds) {
+		return Do
+	}
+	return kinds[kind].verb
+}
+
 // Decode returns the step of an event.
 func (v *Vocabulary) Decode(e sim.Event, setup *Setup) Step {
 	if e.Kind >= len(kinds) {

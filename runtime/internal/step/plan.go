@@ -43,6 +43,7 @@ func (p *Part) String() string {
 // verbs has the word of a scenario for each verb. Kill also stands for a power cut.
 var verbs = [...]scenario.Verb{
 	Nothing: -1,
+	When:    scenario.Wait,
 	Wait:    scenario.Wait, Advance: scenario.Advance, Do: scenario.Do,
 	Deliver: scenario.Deliver, Lose: scenario.Lose, Duplicate: scenario.Duplicate, Reorder: scenario.Reorder, Postpone: scenario.Postpone,
 	Hold: scenario.Hold, Block: scenario.Block, Partition: scenario.Partition, Release: scenario.Release, Heal: scenario.Heal,

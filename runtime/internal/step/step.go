@@ -10,6 +10,15 @@ type Step struct {
 	Nodes Set // on which it acts, or the senders of its links
 	To    Set // the receivers of its links
 
+	NodesAre, ToAre Role
+
+	Ends bool          // the fault ends by itself
+	For  time.Duration // when that much time has passed in cues
+
+	Trigger Trigger // of When, which counts the visits of Nodes
+	AtVisit bool    // a Kill of It that follows a When counts from the visit, in the middle of the node's task
+	Kind    string  // Lose and Postpone take each message of this kind that is sent until Release or Heal
+
 	Time  time.Duration // of Wait and Advance, in whole milliseconds
 	All   bool          // Deliver and Lose take all messages that wait, and not only the first of each link
 	Crash Crash         // of Kill
@@ -40,6 +49,7 @@ const (
 	Kill                  // nodes crash
 	Start                 // nodes that are down start
 	Do                    // an operation is called
+	When                  // like Wait, until a node visits a state
 )
 
 // A Crash says how a node crashes.

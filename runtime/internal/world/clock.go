@@ -93,7 +93,7 @@ func (m *machine) untilTimer() time.Duration {
 
 // fire fires the timers that are due. As with a time.Ticker, the periods of a pause are not made up for.
 func (m *machine) fire() {
-	for !m.w.over && m.untilTimer() == 0 {
+	for !m.w.stops() && m.untilTimer() == 0 {
 		if m.timers.next() > m.clock {
 			m.run(task{kind: waking})
 			continue
@@ -142,10 +142,10 @@ func (w *World) advance(nodes step.Set, d time.Duration) {
 func (w *World) wait(d time.Duration) {
 	n := &w.network
 	latency := w.latency()
-	for d > 0 && !w.over {
-		limit := d
+	for d > 0 && !w.stops() {
+		limit := min(d, w.untilEnding())
 		if n.links.InFlight() > 0 {
-			limit = min(d, latency-n.clock%latency)
+			limit = min(limit, latency-n.clock%latency)
 		}
 		passed := w.tick(w.all(), limit)
 		d -= passed
@@ -154,5 +154,6 @@ func (w *World) wait(d time.Duration) {
 			w.deliver(w.senders(), w.all(), true)
 		}
 		w.fire(w.all())
+		w.endFaults()
 	}
 }

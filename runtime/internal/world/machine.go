@@ -23,6 +23,7 @@ type machine struct {
 
 	coming   step.Crash // waits for a call, unless Before is NoCall
 	comingOf int        // the event of that crash
+	doomed   bool       // that crash comes before the next call of any kind, or else at the end of the task
 	restarts bool       // it has crashed, and starts again as soon as the world is back in control
 	shown    string     // the state of the node in the timeline
 }
@@ -50,6 +51,7 @@ func (m *machine) start() bool {
 	}
 	m.process = &Process{machine: m}
 	m.restarts = false
+	clear(m.w.watch.latest[m.id])
 	m.trace("starts")
 	m.run(task{kind: starting})
 	return true
@@ -95,6 +97,15 @@ func (m *machine) spare() bool {
 	wasComing := m.coming.Before != step.NoCall
 	m.coming = step.Crash{}
 	return wasComing
+}
+
+// crashAsPlanned makes the crash that has been waiting.
+func (m *machine) crashAsPlanned() {
+	crash := m.coming
+	m.w.Tally.struck(m.comingOf, step.Kill)
+	m.spare()
+	m.doomed = false
+	m.crash(crash)
 }
 
 // crash ends the process. If a goroutine of the process calls it, it does not return.

@@ -23,6 +23,10 @@ type network struct {
 	held    [step.MaxNodes]step.Set // the link delivers nothing
 	blocked [step.MaxNodes]step.Set // it also loses new messages
 
+	filters      []filter
+	sent         int // messages, in all runs
+	latestSender int
+
 	due    []batch // memory for deliver
 	shared []sharedMessage
 }
@@ -36,6 +40,8 @@ func (n *network) reset(nodes int) {
 	n.postponed.Reset(nodes)
 	n.postponed.SetCapacity(maxWaiting)
 	n.clock = 0
+	n.latestSender = 0
+	n.filters = n.filters[:0]
 	clear(n.held[:])
 	clear(n.blocked[:])
 	n.shared = n.shared[:0]
@@ -55,7 +61,8 @@ func (p *Process) Send(to int, message any) {
 	case !p.survives(step.Send):
 	case w.network.blocked[from].Has(to):
 		w.traceMessage("lost ", from, to, message)
-	default:
+	case !w.filtered(from, to, message):
+		w.network.latestSender = from
 		w.enqueue(&w.network.links, from, to, w.copyMessage(message))
 	}
 }
@@ -85,7 +92,7 @@ func (w *World) deliver(senders, receivers step.Set, all bool) (acted bool) {
 	}
 	for _, b := range n.due {
 		for range b.messages {
-			if w.over || !w.deliverFirst(b.from, b.to) {
+			if w.stops() || !w.deliverFirst(b.from, b.to) {
 				break
 			}
 			acted = true
@@ -186,13 +193,16 @@ func (n *network) cut(senders, receivers step.Set, loses bool) (changed bool) {
 	return changed
 }
 
-// release ends the faults of some links, and reports whether there were any.
-func (w *World) release(senders, receivers step.Set) (changed bool) {
+// release ends the faults of some links, and reports whether there were any. With a kind of message, cut links stay cut.
+func (w *World) release(senders, receivers step.Set, kind string) bool {
 	n := &w.network
+	changed := n.removeFilters(senders, receivers, kind)
 	for from := range senders.Each {
-		changed = changed || n.held[from]&receivers != 0
-		n.held[from] &^= receivers
-		n.blocked[from] &^= receivers
+		if kind == "" {
+			changed = changed || n.held[from]&receivers != 0
+			n.held[from] &^= receivers
+			n.blocked[from] &^= receivers
+		}
 		for to := range receivers.Each {
 			for range n.postponed.Waiting(from, to) {
 				w.enqueue(&n.links, from, to, n.postponed.Take(w.link(from, to)))

@@ -48,16 +48,13 @@ var errCrash = errors.New("the node has crashed")
 // survives is called before a call takes effect. It reports whether the process is still there to make it.
 func (p *Process) survives(call step.Call) bool {
 	m := p.machine
-	if acts := p.acts(); !acts || m.coming.Before != call {
+	if acts := p.acts(); !acts || m.coming.Before != call && !m.doomed {
 		return acts
 	}
 	if m.coming.Nth--; m.coming.Nth > 0 {
 		return true
 	}
-	crash := m.coming
-	m.w.Tally.struck(m.comingOf)
-	m.spare()
-	m.crash(crash)
+	m.crashAsPlanned()
 	ijon.Run{}.Suspend()
 	panic(errCrash)
 }
@@ -94,6 +91,9 @@ func (m *machine) run(t task) {
 		m.process.schedule(t)
 	}
 	w.running = nil
+	if m.doomed {
+		m.crashAsPlanned()
+	}
 	if ijon.Tracing() {
 		m.traceState()
 	}

@@ -21,6 +21,7 @@ type Tally struct {
 	Idle      []int     // the events that have had no effect, in order
 
 	Messages int             // that have arrived
+	Tasks    int             // that nodes have done
 	Events   int             // that have begun
 	Faults   [step.Verbs]int // that have had an effect
 	Checks   []string        // the keys of the checks that need no declaration, and that the run has made
@@ -72,13 +73,14 @@ func (t *Tally) checked(check, state string) {
 
 // ran notes a task of a machine.
 func (t *Tally) ran(m *machine, kind taskKind, from int) {
+	t.Tasks++
 	t.Hash = hashing.Fold(t.Hash, uint64(m.clock)<<12|uint64(m.id)<<8|uint64(from)<<4|uint64(kind))
 }
 
-// struck notes that the crash of an earlier event has come.
-func (t *Tally) struck(event int) {
+// struck notes that the fault of an earlier event has had its effect.
+func (t *Tally) struck(event int, verb step.Verb) {
 	if i, wasIdle := slices.BinarySearch(t.Idle, event); wasIdle {
 		t.Idle = slices.Delete(t.Idle, i, i+1)
-		t.Faults[step.Kill]++
+		t.Faults[verb]++
 	}
 }

@@ -4,12 +4,14 @@ package world
 
 import (
 	"fmt"
+	"reflect"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/deep"
 	"github.com/ijongo/ijongo/runtime/internal/draw"
 	"github.com/ijongo/ijongo/runtime/internal/goroutines"
 	"github.com/ijongo/ijongo/runtime/internal/narrate"
+	"github.com/ijongo/ijongo/runtime/internal/states"
 	"github.com/ijongo/ijongo/runtime/internal/step"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
@@ -20,6 +22,10 @@ type World struct {
 	Scheduler *goroutines.Scheduler // nil for nodes without goroutines
 	Tally     Tally                 // of the latest run
 	Plan      *step.Plan            // of the next input, if its timeline is to name the steps
+	States    *states.Table
+
+	// OnDraw, if set, is called when a guided run begins, and whenever the guide has changed its steps from an index on.
+	OnDraw func(c *step.Course, from int)
 
 	// Searching excuses a stall until some run has been conclusive. A harness that never decides anything is more
 	// likely unfinished than a witness of a bug.
@@ -28,6 +34,12 @@ type World struct {
 
 	player *sim.Player
 	copier deep.Copier
+	kinds  messageKinds
+
+	course  *step.Course // nil in a run of bytes
+	guide   Guide        // or nil
+	watch   watch
+	endings []ending // the next one first
 
 	spec     *Spec
 	seed     uint64
@@ -50,6 +62,8 @@ type World struct {
 // New returns a world for a harness.
 func New(h *Harness) *World {
 	w := &World{Harness: h, machines: make([]machine, step.MaxNodes), keys: map[key]statement{}}
+	w.States = states.NewTable()
+	w.kinds = messageKinds{fields: map[reflect.Type]int{}, known: map[kindKey]string{}}
 	if h.goroutines {
 		w.Scheduler = new(goroutines.Scheduler)
 	}
@@ -59,11 +73,16 @@ func New(h *Harness) *World {
 
 // Run plays an input. The error is a mistake of the harness, and says nothing about the library.
 func (w *World) Run(input []byte) (*sim.Violation, error) {
-	w.seed = w.Format.Seed(input)
+	return w.host(w.Format.Seed(input), func() { w.player.Play(input) })
+}
+
+// host calls a function that plays a run, and returns the run's result.
+func (w *World) host(seed uint64, play func()) (*sim.Violation, error) {
+	w.seed = seed
 	if w.Scheduler == nil {
-		w.player.Play(input)
+		play()
 	} else {
-		w.Scheduler.Run(w.seed, func() { w.player.Play(input) })
+		w.Scheduler.Run(seed, play)
 	}
 	w.verifyShared()
 	if w.mistake == nil {
@@ -81,19 +100,31 @@ func (w *World) Spec() *Spec { return w.spec }
 
 // Begin starts all nodes with empty disks.
 func (w *World) Begin(header []byte) {
+	if w.prepare(w.SpecOf(header)) {
+		w.startAll(step.Header(header).Away(&w.spec.Setup))
+	}
+}
+
+// prepare forgets the previous run, and reports whether the next can begin.
+func (w *World) prepare(spec *Spec, mistake error) bool {
 	narrate.Verbatim()
 	w.violation = nil
-	w.spec, w.mistake = w.SpecOf(header)
-	w.over = w.mistake != nil
+	w.spec = spec
+	w.mistake = mistake
+	w.over = mistake != nil
 	if w.over {
-		return
+		return false
 	}
 	if w.Scheduler != nil {
 		w.scheduleChecks()
 	}
 	draw.TakeStarted() // no node has started it
 	w.reset()
-	w.away = step.Header(header).Away(&w.spec.Setup)
+	return true
+}
+
+func (w *World) startAll(away step.Set) {
+	w.away = away
 	w.started = false
 	w.onNodes(w.all(), (*machine).start)
 	w.started = true
@@ -107,6 +138,10 @@ func (w *World) reset() {
 	clear(w.keys)
 	w.clients = clients{requests: w.clients.requests[:0]}
 	w.recovery.begun = false
+	w.running = nil
+	w.endings = w.endings[:0]
+	w.watch.it = 0
+	w.watch.ended = false
 	w.machines = w.machines[:w.spec.Nodes]
 	for id := range w.machines {
 		w.machines[id].reset(w, id)
@@ -115,19 +150,27 @@ func (w *World) reset() {
 
 // Play takes the step of an event.
 func (w *World) Play(e sim.Event) *sim.Violation {
-	if w.over {
-		return w.violation
+	if !w.over {
+		w.playStep(w.Decode(e, &w.spec.Setup))
 	}
+	return w.violation
+}
+
+// playStep takes a step of the run, and counts it.
+func (w *World) playStep(s step.Step) {
 	event := w.Tally.Events
 	w.Tally.Events++
 	w.traceEvent(event)
-	switch s := w.Decode(e, &w.spec.Setup); {
+	s.Resolve(w.watch.it, w.all())
+	switch {
 	case !w.take(s):
 		w.Tally.Idle = append(w.Tally.Idle, event)
 	case s.Needs(w.spec.Nodes) != 0:
 		w.Tally.Faults[s.Verb]++
 	}
-	return w.violation
+	if s.Ends {
+		w.scheduleEnd(&s)
+	}
 }
 
 // take takes a step, and reports whether it has had an effect.
@@ -136,17 +179,23 @@ func (w *World) take(s step.Step) bool {
 	case step.Wait:
 		w.wait(s.Time)
 		return true
+	case step.When:
+		return w.await()
 	case step.Advance:
 		w.advance(s.Nodes, s.Time)
-		return true
+		return s.Nodes != 0
 	case step.Deliver:
 		return w.deliver(s.Nodes, s.To, s.All)
 	case step.Lose, step.Duplicate, step.Reorder, step.Postpone:
+		if s.Kind != "" {
+			w.addFilter(s)
+			return false // until such a message is sent
+		}
 		return w.disturb(s)
 	case step.Hold, step.Block, step.Partition:
 		return w.cut(s)
 	case step.Release:
-		return w.release(s.Nodes, s.To)
+		return w.release(s.Nodes, s.To, s.Kind)
 	case step.Heal:
 		return w.heal(w.all())
 	case step.Pause:
@@ -154,6 +203,9 @@ func (w *World) take(s step.Step) bool {
 	case step.Resume:
 		return w.onNodes(s.Nodes, (*machine).resume)
 	case step.Kill:
+		if s.AtVisit {
+			return w.onNodes(s.Nodes, func(m *machine) bool { return m.coming.Before == step.NoCall })
+		}
 		return w.onNodes(s.Nodes, func(m *machine) bool { return m.kill(s.Crash) })
 	case step.Start:
 		return w.onNodes(s.Nodes, (*machine).start)
@@ -175,7 +227,7 @@ func (w *World) onNodes(nodes step.Set, act func(*machine) bool) (acted bool) {
 
 // heal ends the faults of some nodes and of the links between them, and reports whether there were any.
 func (w *World) heal(nodes step.Set) bool {
-	released := w.release(nodes, nodes)
+	released := w.release(nodes, nodes, "")
 	spared := w.onNodes(nodes, (*machine).spare)
 	resumed := w.onNodes(nodes, (*machine).resume)
 	return released || spared || resumed

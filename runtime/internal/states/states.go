@@ -1,0 +1,181 @@
+//go:build go1.26
+
+package states
+
+import (
+	"cmp"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+)
+
+// A Topic is an annotation, or an item of a covergroup.
+type Topic struct {
+	ijon.Clauses
+	Index  int    // in Table.Topics
+	Name   string // in a trigger
+	Short  string // of an item: the name without its group
+	Kind   Kind
+	Item   *ijon.Item // or nil
+	States []*State   // in the order of their first visits
+
+	annotation ijon.Annotation
+	byValue    map[uint64]*State
+}
+
+// A Kind says what the values of a topic are.
+type Kind uint8
+
+// The kinds of topic.
+const (
+	Place   Kind = iota // a cover and its like has no values
+	Check               // neither has an always or an agree
+	Event               // a set, inc, transition or sequence has a value at each visit
+	Lasting             // a state, point or cross has a value until the next visit
+	Record              // a max and its like is visited when its value improves
+)
+
+// A State is a topic with one of its values.
+type State struct {
+	Topic *Topic
+	Index int    // in Table.States
+	Value string // as a trigger writes it, or ""
+	Plain string // Value with the numbers of enumerations in place of their names
+	Rank  uint64 // the number of a bin, or the order of a record
+
+	// Guides is false if the annotation only observes or has had too many values, and for a bin that is no goal.
+	Guides bool
+}
+
+const (
+	defaultCap = 256     // values of a topic that guide
+	maxValues  = 1 << 16 // values of a topic that get a name
+)
+
+// A Table has the topics of the program, and the states that have been visited.
+type Table struct {
+	Topics []*Topic
+	States []*State
+
+	annotations, items []*Topic // by ID
+}
+
+// NewTable returns a table of all that the program has declared so far.
+func NewTable() *Table {
+	t := new(Table)
+	byName := map[string]*Topic{} // a trigger cannot tell annotations of one name apart
+	for _, a := range ijon.Annotations() {
+		kind, isVisited := kindOf(a.Verb)
+		if a.Goal == ijon.ChangeGoal {
+			kind = Place
+		}
+		name := a.StateName()
+		switch {
+		case !isVisited:
+			t.annotations = append(t.annotations, nil)
+			continue
+		case byName[name] == nil:
+			byName[name] = t.add(&Topic{Clauses: a.Clauses, Name: name, Kind: kind, annotation: a})
+		}
+		t.annotations = append(t.annotations, byName[name])
+	}
+	items := ijon.Items()
+	t.items = make([]*Topic, len(items))
+	for i := range items {
+		if item := &items[i]; item.Group != "" {
+			kind, _ := kindOf(ijon.Verb(item.Kind))
+			t.items[i] = t.add(&Topic{Clauses: item.Clauses, Name: item.Title(), Short: item.Name, Kind: kind, Item: item})
+		}
+	}
+	return t
+}
+
+func (t *Table) add(topic *Topic) *Topic {
+	topic.Index = len(t.Topics)
+	topic.byValue = map[uint64]*State{}
+	t.Topics = append(t.Topics, topic)
+	return topic
+}
+
+func kindOf(verb ijon.Verb) (kind Kind, isVisited bool) {
+	switch verb {
+	case ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor, ijon.VerbWaive, ijon.VerbUnreachable:
+		return 0, false
+	case ijon.VerbAlways, ijon.VerbAgree:
+		return Check, true
+	case ijon.VerbSet, ijon.VerbInc, "trans", "seq":
+		return Event, true
+	case ijon.VerbState, "point", "cross":
+		return Lasting, true
+	case ijon.VerbMax, ijon.VerbMin, ijon.VerbDist, ijon.VerbCmp, ijon.VerbBits, ijon.VerbStrDist, ijon.VerbStackMax, ijon.VerbStackMin:
+		return Record, true
+	}
+	return Place, true
+}
+
+// Named returns the topics that a trigger may mean by a name. The group of an item can be left out.
+func (t *Table) Named(name string) (topics []*Topic) {
+	for _, topic := range t.Topics {
+		switch name {
+		case topic.Name:
+			return []*Topic{topic}
+		case topic.Short:
+			topics = append(topics, topic)
+		}
+	}
+	return topics
+}
+
+// TopicOf returns the topic of a visit that [ijon.Run.Listen] reports, or nil.
+func (t *Table) TopicOf(id ijon.ID) *Topic {
+	list := t.annotations
+	if id >= ijon.FirstItem {
+		list = t.items
+		id -= ijon.FirstItem
+	}
+	if uint(id) >= uint(len(list)) {
+		return nil
+	}
+	return list[id]
+}
+
+// StateOf returns the state of the visit that is being reported.
+func (t *Table) StateOf(topic *Topic, value uint64) *State {
+	if topic.Kind <= Check {
+		value = 0
+	}
+	if s := topic.byValue[value]; s != nil {
+		return s
+	}
+	if len(topic.States) > maxValues {
+		return topic.States[maxValues]
+	}
+	s := &State{Topic: topic, Index: len(t.States), Rank: value, Guides: !topic.Observe}
+	switch {
+	case topic.Kind <= Check:
+	case len(topic.States) == maxValues:
+		s.Guides = false
+	case topic.Item != nil:
+		bin := &topic.Item.Bins[int(value)-topic.Item.First]
+		s.Value = bin.Name
+		s.Guides = s.Guides && bin.Kind == ijon.Wanted
+	case topic.Kind == Record:
+		s.Value = topic.annotation.Format(value)
+	default:
+		s.Plain, s.Value = ijon.Run{}.ValueNames(value)
+		s.Guides = s.Guides && len(topic.States) < cmp.Or(topic.annotation.Cap, defaultCap)
+	}
+	topic.byValue[value] = s
+	topic.States = append(topic.States, s)
+	t.States = append(t.States, s)
+	return s
+}
+
+// Has reports whether a trigger's value means the state. The empty value means any.
+func (s *State) Has(value string) bool { return value == "" || value == s.Value || value == s.Plain }
+
+func (s *State) String() string {
+	if s.Value == "" {
+		return s.Topic.Name
+	}
+	return s.Topic.Name + " = " + s.Value
+}

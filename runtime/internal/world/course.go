@@ -1,0 +1,136 @@
+//go:build go1.26
+
+package world
+
+import (
+	"slices"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/draw"
+	"github.com/ijongo/ijongo/runtime/internal/states"
+	"github.com/ijongo/ijongo/runtime/internal/step"
+	"github.com/ijongo/ijongo/runtime/sim"
+)
+
+// A Guide continues a course while it is played. The course then replays the run without the guide.
+type Guide interface {
+	// Next appends steps to the course, all of whose steps have been taken. If it appends none, the recovery begins.
+	Next()
+	// Watches reports whether the guide wants to hear of visits.
+	Watches() bool
+	// Visit is called when a node visits a state, or for a lasting state when it enters it. It may call [World.Strike].
+	Visit(s *states.State, node int)
+}
+
+// Follow plays a course. The error is a mistake of the harness.
+func (w *World) Follow(c *step.Course) (*sim.Violation, error) { return w.Lead(c, nil) }
+
+// Lead plays a course, and then lets a guide continue it.
+func (w *World) Lead(c *step.Course, guide Guide) (*sim.Violation, error) {
+	return w.host(c.Seed, func() {
+		if !draw.On() { // a test is playing the course, and not the engine
+			draw.Begin(0)
+			defer draw.End()
+		}
+		w.course = c
+		w.guide = guide
+		defer w.leaveCourse()
+		ijon.Seed(c.Seed)
+		if w.prepare(w.SpecWith(c.Settings)) {
+			w.noteChange(0)
+			w.listen()
+			w.startAll(c.Away)
+			w.takeSteps()
+			w.Settle()
+		}
+	})
+}
+
+func (w *World) leaveCourse() {
+	ijon.Run{}.Listen(nil)
+	w.course = nil
+	w.guide = nil
+	w.watch.waits = false
+}
+
+func (w *World) takeSteps() {
+	c := w.course
+	for i := 0; !w.over; i++ {
+		if i == len(c.Steps) && w.guide != nil {
+			w.guide.Next()
+			w.noteChange(i)
+		}
+		if i == len(c.Steps) {
+			break
+		}
+		w.watch.waits = c.Steps[i].IsCue()
+		w.playStep(c.Steps[i])
+		if w.watch.waits {
+			w.watchNext()
+		}
+		ijon.Step()
+	}
+	w.watch.ended = true
+	if n := len(w.endings); n > 0 {
+		w.wait(w.endings[n-1].at - w.network.clock)
+	}
+}
+
+func (w *World) noteChange(from int) {
+	if w.guide != nil && w.OnDraw != nil {
+		w.OnDraw(w.course, from)
+	}
+}
+
+// An ending is a step that ends a fault, at a time on the network's clock.
+type ending struct {
+	at   time.Duration
+	step step.Step
+}
+
+// scheduleEnd ends a fault when its time is up.
+func (w *World) scheduleEnd(fault *step.Step) {
+	at := w.network.clock + fault.For
+	for s := range fault.Endings {
+		i := len(w.endings)
+		for i > 0 && w.endings[i-1].at > at {
+			i--
+		}
+		w.endings = slices.Insert(w.endings, i, ending{at, s})
+	}
+	w.endFaults()
+}
+
+func (w *World) untilEnding() time.Duration {
+	if len(w.endings) == 0 {
+		return never
+	}
+	return w.endings[0].at - w.network.clock
+}
+
+func (w *World) endFaults() {
+	for w.untilEnding() == 0 && !w.stops() {
+		s := w.endings[0].step
+		w.endings = slices.Delete(w.endings, 0, 1)
+		w.take(s)
+	}
+}
+
+// The following methods show a guide what any observer of the network and the machines could see.
+
+// Serving returns the nodes that take messages and requests.
+func (w *World) Serving() (nodes step.Set) {
+	for id := range w.machines {
+		if w.machines[id].serves() {
+			nodes |= step.Only(id)
+		}
+	}
+	return nodes
+}
+
+// LatestSender returns the node that has sent the latest message.
+func (w *World) LatestSender() int { return w.network.latestSender }
+
+// Kinds returns the kinds of message that guided runs have been seen to send.
+func (w *World) Kinds() []string { return w.kinds.names }

@@ -1,0 +1,67 @@
+//go:build go1.26
+
+package world
+
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/internal/step"
+)
+
+// A filter loses or postpones each message of one kind that is sent on some links.
+type filter struct {
+	verb      step.Verb
+	kind      string
+	receivers [step.MaxNodes]step.Set // by sender
+	event     int                     // of its step
+}
+
+// kindSample is how seldom a guided run looks at the kind of a message only to learn of it.
+const kindSample = 7
+
+func (w *World) addFilter(s step.Step) {
+	f := filter{verb: s.Verb, kind: s.Kind, event: w.Tally.Events - 1}
+	for from := range s.Nodes.Each {
+		f.receivers[from] = s.To &^ step.Only(from)
+	}
+	w.network.filters = append(w.network.filters, f)
+}
+
+// filtered reports whether a filter has taken a message that is being sent.
+func (w *World) filtered(from, to int, message any) bool {
+	n := &w.network
+	if n.sent++; w.guide != nil && n.sent%kindSample == 0 {
+		w.kinds.of(message)
+	}
+	for i := range n.filters {
+		f := &n.filters[i]
+		if !f.receivers[from].Has(to) || w.kinds.of(message) != f.kind {
+			continue
+		}
+		w.Tally.struck(f.event, f.verb)
+		if f.verb == step.Lose {
+			w.traceMessage("lost ", from, to, message)
+		} else {
+			w.traceMessage("postponed ", from, to, message)
+			w.enqueue(&n.postponed, from, to, w.copyMessage(message))
+		}
+		return true
+	}
+	return false
+}
+
+// removeFilters ends the filters of some links, for one kind or with "" for all. It reports whether there were any.
+func (n *network) removeFilters(senders, receivers step.Set, kind string) (changed bool) {
+	for i := range n.filters {
+		f := &n.filters[i]
+		if kind != "" && f.kind != kind {
+			continue
+		}
+		for from := range senders.Each {
+			changed = changed || f.receivers[from]&receivers != 0
+			f.receivers[from] &^= receivers
+		}
+	}
+	n.filters = slices.DeleteFunc(n.filters, func(f filter) bool { return f.receivers == [step.MaxNodes]step.Set{} })
+	return changed
+}
