@@ -200,7 +200,7 @@ func (c *Config) readCommitted(d *wire.Description) {
 	for _, err := range c.unread {
 		c.Logf("cannot read a scenario: %s", quote.Line(strings.Replace(err.Error(), dir, quote.ShortPath(dir), 1)))
 	}
-	var own scenario.Scenario
+	own := scenario.Scenario{OfNodes: d.IsNodes()}
 	c.Folder.info.Stamp(&own, c.Target.Dir, wire.Outcome{})
 	hasSettings := len(c.Folder.info.Set) > 0 // a scenario has its own
 	c.scenarios = slices.DeleteFunc(c.scenarios, func(s *judge.Scenario) bool {

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/rewrite/change"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -56,6 +57,9 @@ func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	s.Build = scenario.Build{Aims: i.Aims, Changed: i.Changed, Known: i.Passes, Env: i.Env, Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: b.With, Race: b.Race}
 	if revision.IsPatch(i.Changed) {
 		s.Build.Changed = relative(pkgDir, i.Changed)
+	}
+	if s.OfNodes && change.Module(i.Changed) == "" { // a build finds its places by name, also when the revision is gone
+		s.Build.Changed = ""
 	}
 	if o.Fault != wire.OK {
 		s.Expect = repro.Expectation(s, o.Key)

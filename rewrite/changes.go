@@ -24,7 +24,8 @@ const maxOperands = 6
 //	//ijon:set r.lead == None, r.checkQuorum ; goal changed
 //	//ijon:sometimes (r.checkQuorum && r.lead != None) != (r.checkQuorum) ; goal changed
 //
-// The second one says that old and new code differ, if the old condition only reads.
+// The second one says that old and new code differ, if the old condition only reads. A harness of nodes gets
+// a namedPlace instead of the first.
 func (prog *program) planChanges(p *pkg) error {
 	for _, f := range p.files {
 		if f.skipped != "" || f.cgo != nil || ast.IsGenerated(f.ast) || !prog.links(p.PkgPath) {
@@ -104,6 +105,12 @@ func (prog *program) planChange(f *file, c change.Change) {
 		at.Pos = c.Node.Pos()
 	}
 	d := &annot.Directive{Pos: prog.Fset.PositionFor(c.Node.Pos(), false), Verb: annot.Set, Clauses: ijon.Clauses{Goal: ijon.ChangeGoal}}
+	if prog.cfg.Nodes {
+		prog.planChangedPlaces(f, c)
+		d.Observe = true // no scenario may wait for the difference, which only this build knows
+		f.precede(c.Node, prog.differs(f, at, c, d))
+		return
+	}
 	for _, text := range c.Operands {
 		if e := prog.situation(at, text); e != nil && len(d.Args) < maxOperands {
 			d.Args = append(d.Args, *e)
@@ -123,9 +130,24 @@ func (prog *program) planChange(f *file, c change.Change) {
 	if differs := prog.differs(f, at, c, d); differs != "" {
 		stmt += "; " + differs
 	}
-	// The function makes the result of the comparison no constant, and its type any bool.
-	f.Insert(f.tok.Offset(c.Node.Pos()), "func() "+f.pkg.Use("int")+" { "+stmt+"; return 0 }() == 0 && (")
-	f.Insert(f.tok.Offset(c.Node.End()), ")")
+	f.precede(c.Node, stmt)
+}
+
+// precede lets statements, if there are any, run before each evaluation of a condition.
+func (f *file) precede(condition ast.Node, stmts string) {
+	if stmts != "" {
+		f.enclose(condition, f.asZero(stmts)+" == 0 && (", ")")
+	}
+}
+
+// asZero returns an expression that runs statements. A comparison with it is no constant, and has any boolean type.
+func (f *file) asZero(stmts string) string {
+	return "func() " + f.pkg.Use("int") + " { " + stmts + "; return 0 }()"
+}
+
+func (f *file) enclose(n ast.Node, before, after string) {
+	f.Insert(f.tok.Offset(n.Pos()), before)
+	f.Insert(f.tok.Offset(n.End()), after)
 }
 
 // differs is the statement that notes that the old condition says something else.

@@ -66,6 +66,13 @@ type Config struct {
 	// is a *scenario.Error.
 	Places []scenario.State
 
+	// Nodes says that the harness uses package nodes, whose scenarios name the places of Before and Aims.
+	Nodes bool
+
+	// Awaited are the states that scenarios of nodes wait for. The program gets such a state if an earlier build
+	// may have made it, from a changed place or in [Plan.WithGuesses].
+	Awaited []string
+
 	// Mutants puts faults into the servers' code, each behind a switch; see package mutant. With Before they
 	// are only in what has changed, and nothing aims the search at that.
 	Mutants bool

@@ -162,6 +162,7 @@ func (prog *program) manifest() *Manifest {
 	if prog.cfg.Hook {
 		m.Causes = prog.causes
 	}
+	m.Sought = m.Lacks(prog.cfg.Awaited)
 	m.Warnings = append(annot.Errors{}, prog.faults...)
 	m.Dictionary, m.Race = prog.words.Escaped(), prog.cfg.Race
 	return m

@@ -27,6 +27,7 @@ type Manifest struct {
 	Causes      []Cause `json:",omitempty"` // of what a search is told about runs that differ
 	Warnings    annot.Errors
 	StandIns    *StandIns       `json:",omitempty"` // if the program has no annotations of its own
+	Sought      []string        `json:",omitempty"` // the names in Config.Awaited that no state has
 	Mutants     []mutant.Mutant `json:",omitempty"` // by number; see Config.Mutants
 
 	Dictionary []string // what the code compares with constants, escaped as in AFL's dictionaries
@@ -61,7 +62,7 @@ func (m *Manifest) SkippedFiles() (n int) {
 // belongs to them. Stand-ins do not count.
 func (m *Manifest) Annotated() int {
 	if m.StandIns != nil {
-		return 0
+		return m.StandIns.Written
 	}
 	n := len(m.Annotations)
 	for _, g := range m.Groups {

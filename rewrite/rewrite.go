@@ -111,6 +111,7 @@ func (prog *program) plan(ctx context.Context) error {
 	if err := prog.planAims(); err != nil {
 		return err
 	}
+	prog.planAwaitedPlaces()
 	errs = append(errs, prog.planTestFiles()...)
 	errs = append(errs, prog.planSidecars()...)
 	added, err := prog.planAdds(ctx)
@@ -192,6 +193,14 @@ func (prog *program) planConstants() {
 }
 
 func load(ctx context.Context, c *Config) (*program, error) {
+	prog, err := newProgramWithSidecars(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	return prog, prog.loadPackages(ctx)
+}
+
+func newProgramWithSidecars(ctx context.Context, c *Config) (*program, error) {
 	prog := newProgram(c, token.NewFileSet())
 	var err error
 	if c.Dir, c.Patterns, err = module.Anchor(ctx, c.Dir, c.Patterns); err != nil {
@@ -200,16 +209,18 @@ func load(ctx context.Context, c *Config) (*program, error) {
 	if prog.Build, err = module.Find(ctx, c.Dir); err != nil {
 		return nil, err
 	}
-	if err := prog.readSidecars(); err != nil {
-		return nil, err
-	}
-	c.Logf("loading %s", strings.Join(c.Patterns, " "))
+	return prog, prog.readSidecars()
+}
+
+// loadPackages loads what the configuration and the sidecars select.
+func (prog *program) loadPackages(ctx context.Context) error {
+	prog.cfg.Logf("loading %s", strings.Join(prog.cfg.Patterns, " "))
 	sel, err := prog.selectPackages(ctx)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	if err := prog.loadTyped(ctx, sel); err != nil {
-		return nil, err
+		return err
 	}
 	byPath := func(a, b *pkg) int { return strings.Compare(a.ID, b.ID) }
 	slices.SortFunc(prog.pkgs, byPath)
@@ -217,5 +228,5 @@ func load(ctx context.Context, c *Config) (*program, error) {
 	slices.SortFunc(prog.tests, byPath)
 	slices.SortFunc(prog.sited, byPath)
 	slices.SortFunc(prog.seeded, byPath)
-	return prog, prog.markSkipped()
+	return prog.markSkipped()
 }

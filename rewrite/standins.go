@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"go/ast"
 	"path/filepath"
+	"regexp"
 	"slices"
 
 	"golang.org/x/tools/go/packages"
@@ -14,10 +15,11 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// StandIns are what steers the search of a cluster whose program has no annotations.
+// StandIns are what steers the search of a cluster or of nodes whose program has no annotations.
 type StandIns struct {
 	Functions int      // that report their entries; the search chooses rare ones
-	Suggested []string // the annotations and items of the manifest, which are all suggestions
+	Suggested []string // the annotations and items of the manifest that are suggestions, and guide
+	Written   int      `json:",omitempty"` // of nodes: the other annotations, such as checks
 }
 
 // WithStandIns returns p if its program has annotations, and else a plan with stand-ins, after
@@ -62,9 +64,12 @@ func (m *Manifest) onlyObserves() bool {
 	return !guides
 }
 
+// inSuggestion matches a position in one of the sidecars of planSuggested.
+var inSuggestion = regexp.MustCompile(`^suggestion \d+:`)
+
 // planSuggested plans a program again, with as many of the suggestions as have no errors.
 func planSuggested(ctx context.Context, c *Config, suggestions []string) (*Plan, error) {
-	prog, err := load(ctx, c)
+	prog, err := newProgramWithSidecars(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -76,10 +81,16 @@ func planSuggested(ctx context.Context, c *Config, suggestions []string) (*Plan,
 		parsed, errs := annot.ParseSidecar(name(i), []byte(text))
 		s := &sidecar{Sidecar: parsed}
 		if len(errs) == 0 && !slices.ContainsFunc(namesIn(s), func(key string) bool { return slices.Contains(taken, key) }) {
+			if c.Mutants { // each further package would get mutants too
+				s.Modules = nil
+			}
 			suggested = append(suggested, s)
 		}
 	}
 	prog.sidecars = append(suggested, prog.sidecars...)
+	if err := prog.loadPackages(ctx); err != nil {
+		return nil, err
+	}
 	p, err := prog.newPlan(ctx)
 	if err != nil || !p.Faults.Fatal(false) || len(suggestions) == 0 {
 		return p, err

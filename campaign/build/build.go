@@ -40,6 +40,9 @@ type Options struct {
 	Packages []string // that they annotate
 
 	Places []scenario.State // of kind Func, for which a cluster needs sites
+
+	// Awaited is as in rewrite.Config. It is no part of a build's key, so a new scenario seldom causes a build.
+	Awaited []string
 }
 
 // NoCounters instead of packages makes the annotations the only feedback.
@@ -72,7 +75,7 @@ func Build(ctx context.Context, p *Package, o Options, dir string, logf func(str
 	if err != nil {
 		return nil, err
 	}
-	if b, old := lastBuild(dir); b != nil && old == key {
+	if b, old := lastBuild(dir); old == key && o.suits(b) {
 		return b, logDrift(dir, logf)
 	}
 	whole, err := filepath.Abs(dir)
@@ -84,7 +87,7 @@ func Build(ctx context.Context, p *Package, o Options, dir string, logf func(str
 		return nil, err
 	}
 	var m *rewrite.Manifest
-	if peers := p.peers(ctx); adopt(peers, key, whole) {
+	if peers := p.peers(ctx); adopt(o.suitable(peers), key, whole) {
 		m, err = rewrite.ReadManifest(filepath.Join(dir, copyDir))
 		err = errors.Join(err, logDrift(dir, logf))
 	} else {
@@ -103,13 +106,27 @@ func Build(ctx context.Context, p *Package, o Options, dir string, logf func(str
 // Current returns the target in dir if it is up to date, or nil.
 func Current(ctx context.Context, p *Package, o Options, dir string) (*Binary, error) {
 	b, old := lastBuild(dir)
-	if b == nil {
+	if !o.suits(b) {
 		return nil, nil
 	}
 	if _, key, err := o.key(ctx, p); err != nil || key != old {
 		return nil, err
 	}
 	return b, nil
+}
+
+// suits reports whether there is a binary, and a new build would add no awaited state to it.
+func (o *Options) suits(b *Binary) bool { return b != nil && len(b.Manifest.Lacks(o.Awaited)) == 0 }
+
+// suitable leaves out the directories whose binary lacks an awaited state.
+func (o *Options) suitable(dirs []string) []string {
+	if len(o.Awaited) == 0 {
+		return dirs
+	}
+	return slices.DeleteFunc(slices.Clone(dirs), func(dir string) bool {
+		b, _ := lastBuild(dir)
+		return !o.suits(b)
+	})
 }
 
 // lastBuild returns the target in dir and its key, or nil if a part of it is missing.
@@ -192,6 +209,8 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 		Aims:       o.Aims,
 		Hide:       p.Simulated && goenv.From(ctx).Race(),
 		Places:     o.Places,
+		Nodes:      p.Nodes,
+		Awaited:    o.Awaited,
 		Mutants:    o.Mutants,
 		Compiler:   compiler,
 	}

@@ -25,6 +25,7 @@ type Package struct {
 	Module     struct{ Path, Dir, GoMod string } // the main module
 	Targets    []string                          // its fuzz functions, in the order of the source
 	Simulated  bool                              // its tests use package cluster
+	Nodes      bool                              `json:",omitempty"` // its tests use package nodes, and not package cluster
 	Programs   []string                          // that its clusters run: import paths of main packages
 
 	GoFiles, TestGoFiles, XTestGoFiles []string
@@ -111,6 +112,7 @@ func (p *Package) Scan() error {
 			}
 		}
 	}
+	p.Nodes = !p.Simulated && slices.ContainsFunc(files, usesNodes)
 	p.goroutines = hasGoroutines(files)
 	p.findPrograms(fset, files[:len(p.TestGoFiles)])
 	p.findPrograms(fset, files[len(p.TestGoFiles):])

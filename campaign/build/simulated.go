@@ -50,9 +50,10 @@ func (p *Package) findPrograms(fset *token.FileSet, files []*ast.File) {
 
 func isHarness(file *ast.File) bool { return imports(file, module.Runtime+"/cluster") }
 
+func usesNodes(file *ast.File) bool { return imports(file, module.Runtime+"/nodes") }
+
 // hasGoroutines reports whether test files use package nodes, and assign to the field Goroutines.
 func hasGoroutines(files []*ast.File) bool {
-	usesNodes := func(file *ast.File) bool { return imports(file, module.Runtime+"/nodes") }
 	return slices.ContainsFunc(files, usesNodes) && slices.ContainsFunc(files, setsGoroutines)
 }
 

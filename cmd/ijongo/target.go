@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/project/deps"
+	"github.com/ijongo/ijongo/internal/report"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/internal/target/bundle"
 )
@@ -67,6 +68,10 @@ func describeBinary(t *target.Target, b *build.Binary, stderr io.Writer) {
 	printWarnings(stderr, m.Warnings)
 	t.Logf("%s of %s: %s, %s in %s", t.Name, t.Package.ImportPath, plural.Of(len(m.Counters), "counter"), plural.Of(m.Annotated(), "annotation"), first(m.Packages, "packages"))
 	if m.StandIns == nil {
+		return
+	}
+	if t.Package.Nodes {
+		report.DescribeGuesses(t, m.StandIns.Suggested)
 		return
 	}
 	var parts []string

@@ -3,12 +3,22 @@ package report
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 const noDrawnRun = "the search has tried nothing new, because it repeats the saved runs first (give it more -execs or -time)"
+
+// DescribeGuesses names the states that ijongo has guessed for a harness of nodes, and says how to keep them.
+func DescribeGuesses(t *target.Target, states []string) {
+	if len(states) > 0 {
+		t.Logf("no annotation names a state, so these are guessed: %s", strings.Join(states, ", "))
+		t.Logf("your first annotation replaces the guesses (to keep them, save what this prints as a .ijon file beside the harness: %s)", suggestCommand(t.Package))
+	}
+}
 
 // steeringNotes says what has kept the search of a cluster from working as it should. Suggest is the
 // command that proposes annotations for the package.

@@ -125,6 +125,7 @@ func (t *Target) buildWithPlaces(ctx context.Context, dir string) (*build.Binary
 func (t *Target) options() build.Options {
 	i := &t.Info
 	o := build.Options{Annotations: i.Annotations, Skip: i.Skip, Changed: i.Changed, Aims: i.Aims, Dictionary: i.Dictionary, Mutants: t.Mutants}
+	o.Awaited = t.awaited()
 	if t.Standalone {
 		o.Target = t.Name
 	}

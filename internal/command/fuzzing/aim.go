@@ -38,9 +38,15 @@ func (a Aim) Missed(why *campaign.Why) (list []string) {
 	if why == nil { // AFL++ does not say
 		return nil
 	}
+	reached := map[string]bool{} // a condition has several annotations
 	for _, y := range why.Yields {
-		if slices.Contains(a.Annotations, y.Title()) && !y.Reached() && !slices.Contains(list, y.Pos) {
-			list = append(list, y.Pos)
+		if slices.Contains(a.Annotations, y.Title()) {
+			reached[y.Pos] = reached[y.Pos] || y.Reached()
+		}
+	}
+	for pos, isReached := range reached {
+		if !isReached {
+			list = append(list, pos)
 		}
 	}
 	slices.SortFunc(list, func(a, b string) int {

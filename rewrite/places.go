@@ -1,0 +1,147 @@
+package rewrite
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/rewrite/change"
+	ijon "github.com/ijongo/ijongo/runtime"
+)
+
+// A namedPlace is a statement, or a result of a condition, that is a state for a harness of nodes. Its name says
+// where it is, so that a later build can find it for a scenario, when the code no longer counts as changed:
+//
+//	raft.(*raft).Step: r.lead == None is true
+//	raft.(*raft).Step: return nil #2
+type namedPlace struct {
+	change.Change
+	name   string
+	result string // isTrue, isFalse, or "" for the place before a statement
+}
+
+const (
+	isTrue  = " is true"
+	isFalse = " is false"
+
+	longestPlace = 80 // characters of code in a name
+)
+
+// placesIn returns all places of the functions with a name. Only init can be declared twice.
+func (prog *program) placesIn(f *file, function string) (all []namedPlace) {
+	var parts []change.Change
+	for _, fn := range gocode.Funcs(f.ast) {
+		if annot.FuncName(fn) == function {
+			parts = append(parts, change.All(prog.Fset, fn, f.Src)...)
+		}
+	}
+	seen := map[string]int{}
+	for i, c := range parts {
+		if slices.ContainsFunc(parts[:i], func(earlier change.Change) bool { return earlier.Node == c.Node }) {
+			continue
+		}
+		code := strings.Fields(string(f.Src[f.tok.Offset(c.Node.Pos()):f.tok.Offset(c.Node.End())]))
+		name := strings.TrimSpace(fmt.Sprintf("%s.%s: %.*s", f.pkg.Name, function, longestPlace, strings.Join(code, " ")))
+		if seen[name]++; seen[name] > 1 {
+			name = fmt.Sprintf("%s #%d", name, seen[name])
+		}
+		all = append(all, namedPlace{c, name, ""})
+		if c.Condition {
+			all = append(all, namedPlace{c, name + isTrue, isTrue}, namedPlace{c, name + isFalse, isFalse})
+		}
+	}
+	return all
+}
+
+// planChangedPlaces makes states of the places of a change.
+func (prog *program) planChangedPlaces(f *file, c change.Change) {
+	for _, p := range prog.placesIn(f, c.Func) {
+		if p.Node == c.Node && c.Condition == (p.result != "") {
+			prog.planNamedPlace(f, p, ijon.Clauses{Goal: ijon.ChangeGoal})
+		}
+	}
+}
+
+// planAwaitedPlaces makes states of the places that scenarios wait for. They do not guide a search.
+func (prog *program) planAwaitedPlaces() {
+	for _, name := range prog.cfg.Awaited {
+		where, _, isPlace := strings.Cut(name, ": ")
+		pkgName, function, _ := strings.Cut(where, ".")
+		for _, f := range filesOf(prog.pkgs) {
+			if !isPlace || f.pkg.Name != pkgName || f.skipped != "" || f.cgo != nil {
+				continue
+			}
+			if p, found := nearestPlace(prog.placesIn(f, function), name); found && !f.excluded(p.Before) {
+				p.name = name
+				prog.planNamedPlace(f, p, ijon.Clauses{Observe: true, Rare: true})
+			}
+		}
+	}
+}
+
+// planNamedPlace inserts a cover, unless the package has one of that name.
+func (prog *program) planNamedPlace(f *file, p namedPlace, clauses ijon.Clauses) {
+	key := stateKey(f.pkg.PkgPath, p.name)
+	if _, planned := prog.annotations.ids[key]; planned {
+		return
+	}
+	d := &annot.Directive{Pos: prog.Fset.PositionFor(p.Node.Pos(), false), Verb: annot.Cover, Name: p.name, Clauses: clauses}
+	stmt, errs := prog.statement(f, f.spot(p.Func, p.In, p.Before), d, 1, false)
+	if len(errs) > 0 {
+		return // what is generated is no fault of the user's
+	}
+	prog.annotations.list[prog.annotations.ids[key]].Key = p.name // see ijon.Annotation.StateName
+	switch p.result {
+	case isTrue:
+		f.enclose(p.Node, "((", ") && "+f.asZero(stmt)+" == 0)")
+	case isFalse:
+		f.enclose(p.Node, "((", ") || "+f.asZero(stmt)+" != 0)")
+	default:
+		f.Insert(f.tok.Offset(p.Before), stmt+"; ")
+	}
+}
+
+// leastLikeness is the share of their words that a place and its edited form have in common.
+const leastLikeness = 0.5
+
+// nearestPlace returns the place with a name. If a fix has edited its code, it returns the most similar place of its kind.
+func nearestPlace(places []namedPlace, name string) (nearest namedPlace, found bool) {
+	result := ""
+	for _, r := range []string{isTrue, isFalse} {
+		if strings.HasSuffix(name, r) {
+			result = r
+		}
+	}
+	words := func(name string) []string {
+		_, code, _ := strings.Cut(strings.TrimSuffix(name, result), ": ")
+		return wordOfCode.FindAllString(code, -1)
+	}
+	best := 0.0
+	for _, p := range places {
+		if p.name == name {
+			return p, true
+		}
+		if l := likeness(words(name), words(p.name)); p.result == result && l > best {
+			nearest = p
+			best = l
+		}
+	}
+	return nearest, best >= leastLikeness
+}
+
+// wordOfCode matches an operand such as r.log.committed, or an operator.
+var wordOfCode = regexp.MustCompile(`[\pL\pN_.]+|[-+*/%&|^<>=!]+`)
+
+// likeness returns the share of all words that are in both lists.
+func likeness(a, b []string) float64 {
+	left := slices.Clone(b)
+	for _, word := range a {
+		if i := slices.Index(left, word); i >= 0 {
+			left = slices.Delete(left, i, i+1)
+		}
+	}
+	return float64(2*(len(b)-len(left))) / float64(max(1, len(a)+len(b)))
+}
