@@ -6,13 +6,14 @@ import (
 	"math/rand/v2"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// The steps of nodes act at fixed times, and another seed hardly moves their messages. So a harmless change of a
+// A step without a trigger acts at a fixed time, and another seed hardly moves messages. So a harmless change of a
 // timeout can make a step miss its message with every seed. Other waits let the step meet the message again.
 
 // roundFactors are likely changes of a timeout. Some scenarios fail only if their waits follow such a change exactly.
@@ -66,7 +67,7 @@ func retimed(s *scenario.Scenario, nth int) *scenario.Scenario {
 	)
 	random := rand.New(rand.NewPCG(0, uint64(nth)))
 	draw := func() float64 { return math.Pow(4, random.Float64()-random.Float64()) } // from 1/4 to 4, mostly near 1
-	c := withRelativeCues(lab.Verdict.Of(s, nth))
+	c := edit.WithRelativeCues(lab.Verdict.Of(s, nth))
 	c.Run = 0
 	c.Fails = 0
 	c.Seeds = 0
@@ -85,21 +86,6 @@ func retimed(s *scenario.Scenario, nth int) *scenario.Scenario {
 			factor = draw()
 		}
 		*wait = max(time.Duration(float64(*wait)*factor).Round(time.Millisecond), time.Millisecond)
-	}
-	return c
-}
-
-// withRelativeCues returns a copy of a scenario with after in place of at, whose steps keep their order with any waits.
-func withRelativeCues(s *scenario.Scenario) *scenario.Scenario {
-	c := s.Clone()
-	var now time.Duration
-	for i := range c.Steps {
-		step := &c.Steps[i]
-		if !step.Relative {
-			step.At -= now
-			step.Relative = true
-		}
-		now += step.At
 	}
 	return c
 }

@@ -29,8 +29,8 @@ var errFlaky = errors.New("the input is flaky")
 // A byteShrinker shrinks a byte input.
 type byteShrinker struct {
 	*minimizer
-	left int    // runs
-	text string // of the last run that has failed
+	left   int          // runs
+	failed wire.Outcome // the last run that has failed
 }
 
 // bytes looks for a smaller byte input that fails about as often.
@@ -44,7 +44,11 @@ func (m *minimizer) bytes(ctx context.Context) error {
 		}
 		m.publish(found) // it had failed in every run only because its many events gave it many chances
 	}
-	return s.flaky(ctx, runs)
+	accepts, err := s.failsAsOften(ctx)
+	if accepts == nil {
+		return err
+	}
+	return s.shrink(runs, accepts)
 }
 
 func (m *minimizer) byteRuns() int {
@@ -94,21 +98,21 @@ func (s *byteShrinker) failsAgain(ctx context.Context, input []byte, n int) erro
 	return nil
 }
 
-// flaky shrinks an input that fails in some runs. It compares each candidate with the first input, so that
-// small losses do not add up.
-func (s *byteShrinker) flaky(ctx context.Context, runs int) error {
+// failsAsOften is like failsTwice for an input that fails in some runs. It compares each candidate with the first
+// input, so that small losses do not add up. The function is nil if that input does not fail.
+func (s *byteShrinker) failsAsOften(ctx context.Context) (func(input []byte) (bool, error), error) {
 	var baseline lab.Rate
 	for range baselineRuns {
 		fails, err := s.fails(ctx, s.best.Input)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		baseline.Add(fails)
 	}
 	if baseline.Hits == 0 {
-		return nil
+		return nil, nil
 	}
-	return s.shrink(runs, func(input []byte) (bool, error) {
+	return func(input []byte) (bool, error) {
 		var rate lab.Rate
 		for {
 			s.left--
@@ -118,7 +122,7 @@ func (s *byteShrinker) flaky(ctx context.Context, runs int) error {
 				return keeps, err
 			}
 		}
-	})
+	}, nil
 }
 
 // shrink publishes each smaller input that accepts admits, until accepts has used up the runs or returns an error.
@@ -145,7 +149,7 @@ func (s *byteShrinker) shrink(runs int, accepts func(input []byte) (bool, error)
 // keep publishes the input of the last run that has failed.
 func (s *byteShrinker) keep(input []byte) {
 	s.credit(s.status.Size - Size(input, s.Description))
-	s.publish(Shrunk{Input: bytes.Clone(input), Text: s.text})
+	s.publish(Shrunk{Input: bytes.Clone(input), Text: s.failed.Text})
 }
 
 // fails reports whether one run of an input has the failure.
@@ -155,7 +159,7 @@ func (s *byteShrinker) fails(ctx context.Context, input []byte) (bool, error) {
 	if err != nil || !s.lab.Same(o) {
 		return false, err
 	}
-	s.text = o.Text
+	s.failed = o
 	return true, nil
 }
 

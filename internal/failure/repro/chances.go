@@ -23,15 +23,18 @@ func (h Harness) Chances(ctx context.Context, input []byte, key string, runs int
 	if h.IsCluster() {
 		most = mostPrefixes
 	}
+	var ends [][]scenario.Step
+	if s != nil {
+		ends, err = h.randomSteps(ctx, s, runs, mutate.Maker.Extend)
+	}
 	chances = bisect(h.events(input), most, runs, func(n int) int {
-		var rate lab.Rate
-		prefix := h.prefix(input, n)
-		if err == nil && s != nil {
-			prefix, err = h.ToBytes(ctx, firstSteps(s, n))
+		inputs := h.generate(runs, func(m mutate.Maker, buf []byte) []byte { return m.Extend(append(buf, h.prefix(input, n)...)) })
+		if s != nil {
+			inputs = continuations(s, n, ends)
 		}
+		var rate lab.Rate
 		if err == nil {
-			extend := func(m mutate.Maker, buf []byte) []byte { return m.Extend(append(buf, prefix...)) }
-			rate, err = count(h.Each(ctx, h.generate(runs, extend), false), withKey(key))
+			rate, err = count(h.Each(ctx, inputs, false), withKey(key))
 		}
 		return rate.Hits
 	})
@@ -44,8 +47,8 @@ func StepChances(l *lab.Lab, s *scenario.Scenario, runs int) []int {
 		if n == len(s.Steps) { // that is the failing run
 			return runs
 		}
-		continuations := lab.Series(runs, func(i int) lab.Variant { return lab.Branch(reseeded(s, n, uint64(i+1)), n+1) })
-		return l.Rate(continuations...).Hits
+		branches := lab.Series(runs, func(i int) lab.Variant { return lab.Branch(reseeded(s, n, uint64(i+1)), n+1) })
+		return l.Rate(branches...).Hits
 	})
 }
 

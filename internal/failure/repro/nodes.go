@@ -15,7 +15,7 @@ import (
 )
 
 // A failure of nodes is stored as a scenario, because bytes change their meaning when the harness gets another
-// operation. Only code that mutates an input needs its bytes, and asks the present harness for them.
+// operation.
 
 // HasScenarios reports whether the failures of a target are scenarios.
 func HasScenarios(d *wire.Description) bool { return d.IsCluster() || d.IsNodes() }
@@ -32,18 +32,34 @@ func (h Harness) Lasting(ctx context.Context, input []byte) ([]byte, error) {
 	return s.Format(), nil
 }
 
-// ToBytes returns the bytes of a scenario of nodes. If the harness refuses it, the error is a *[scenario.Error].
-func (h Harness) ToBytes(ctx context.Context, s *scenario.Scenario) ([]byte, error) {
-	o, err := read(ctx, h, s.Format())
-	switch {
-	case err != nil:
+// randomSteps returns n lists of steps that the harness allows with the settings of a scenario. Extend appends the
+// events of one list to the header of a byte input.
+func (h Harness) randomSteps(ctx context.Context, s *scenario.Scenario, n int, extend func(mutate.Maker, []byte) []byte) (all [][]scenario.Step, err error) {
+	header, err := read(ctx, h, firstSteps(s, 0).Format())
+	if err != nil {
 		return nil, err
-	case o.Played == nil:
-		return nil, errors.New("the harness cannot convert the scenario: " + o.Key)
-	case o.Played.Refused != nil:
-		return nil, PosOf(s, o.Played.Refused).Errorf("%s", o.Played.Refused.Text)
 	}
-	return o.Input, nil
+	for input := range h.generate(n, func(m mutate.Maker, buf []byte) []byte { return extend(m, append(buf, header.Input...)) }) {
+		random, _, err := Read(ctx, h, input)
+		if random == nil {
+			return nil, cmp.Or(err, errors.New("the harness does not work with the settings of the scenario"))
+		}
+		all = append(all, random.Steps)
+	}
+	return all, nil
+}
+
+// continuations yields the text of the first n steps of a scenario with each of some ends.
+func continuations(s *scenario.Scenario, n int, ends [][]scenario.Step) iter.Seq[[]byte] {
+	return func(yield func([]byte) bool) {
+		for _, end := range ends {
+			c := firstSteps(s, n)
+			c.Steps = append(c.Steps, end...)
+			if !yield(c.Format()) {
+				return
+			}
+		}
+	}
 }
 
 // firstSteps returns a scenario that ends after n steps.
@@ -75,13 +91,12 @@ func untilFatalStep(timeline []string, s *scenario.Scenario, n int) []string {
 func (h Harness) RandomChecks(ctx context.Context, s *scenario.Scenario, n int) iter.Seq2[[]string, error] {
 	const events = 400
 	return func(yield func([]string, error) bool) {
-		header, err := h.ToBytes(ctx, firstSteps(s, 0))
+		runs, err := h.randomSteps(ctx, s, n, func(m mutate.Maker, header []byte) []byte { return m.Grow(header, events) })
 		if err != nil {
 			yield(nil, err)
 			return
 		}
-		extend := func(m mutate.Maker, buf []byte) []byte { return m.Grow(append(buf, header...), events) }
-		for o, err := range h.Each(ctx, h.generate(n, extend), true) { // bytes report their checks only with a timeline
+		for o, err := range h.Each(ctx, continuations(s, 0, runs), false) {
 			played := cmp.Or(o.Played, new(wire.Played))
 			if !yield(played.Checks, err) || o.Fault == wire.Hang {
 				return

@@ -2,7 +2,6 @@ package repro
 
 import (
 	"context"
-	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -14,89 +13,70 @@ import (
 // This file edits the text of a scenario of nodes. Each edit makes it shorter or plainer, so editing ends.
 
 const (
+	mostEdited   = 40 // steps; a longer scenario is varied first, because each step takes many runs
 	mostMerged   = 8  // steps that one wait may replace
 	settingSeeds = 10 // that a simpler setting gets, because it changes the whole run
 )
 
 // edit tries all edits, until none keeps the failure.
-func (k *nodeShrinker) edit(ctx context.Context) error {
+func (k *nodeShrinker) edit(ctx context.Context) {
 	k.lab.Doing = "simplifying steps"
-	for _, edits := range []func(*scenario.Scenario, int) iter.Seq[*scenario.Scenario]{k.fewerSteps, k.anyEdit} {
-		for before := (*scenario.Scenario)(nil); before != k.current; {
-			before = k.current
-			if err := k.editHeader(ctx); err != nil {
-				return err
+	for _, edits := range []func(*scenario.Scenario, int) []*scenario.Scenario{k.fewerSteps, k.anyEdit} {
+		for before := (*scenario.Scenario)(nil); before != k.best.Scenario; {
+			before = k.best.Scenario
+			k.editHeader(ctx)
+			for i := len(k.best.Scenario.Steps) - 1; i >= 0 && k.err == nil; i-- {
+				k.tryFirst(edits(k.best.Scenario, i))
 			}
-			for i := len(k.current.Steps) - 1; i >= 0; i-- {
-				if err := k.adoptFirst(ctx, edits(k.current, i)); err != nil {
-					return err
-				}
-			}
+			k.tidy()
 		}
 	}
-	return nil
-}
-
-// adoptFirst adopts the first candidate that has the failure, if any has.
-func (k *nodeShrinker) adoptFirst(ctx context.Context, candidates iter.Seq[*scenario.Scenario]) error {
-	for c := range candidates {
-		fails, err := k.failsTwice(ctx)(c.Format())
-		if err != nil {
-			return err
-		}
-		if fails {
-			k.adopt(c, k.text)
-			break
-		}
-	}
-	return nil
 }
 
 // editHeader tries a recovery with all nodes, and the first value of each setting that the search has chosen.
-func (k *nodeShrinker) editHeader(ctx context.Context) error {
-	if k.current.Without.Kind != scenario.None {
-		c := k.current.Clone()
-		c.Without = scenario.Target{}
-		if err := k.adoptFirst(ctx, withSeeds(c, 0)); err != nil {
-			return err
+func (k *nodeShrinker) editHeader(ctx context.Context) {
+	all := k.best.Scenario.Clone()
+	all.Without = scenario.Target{}
+	k.try(all)
+	for _, setting := range slices.Backward(all.Set) { // later settings may depend on earlier ones
+		isFixed := slices.ContainsFunc(k.Fixed, func(fixed string) bool { return strings.HasPrefix(fixed, setting.Name+"=") })
+		if !isFixed && k.err == nil {
+			k.tryFirstValue(ctx, setting.Name)
 		}
 	}
-	for _, setting := range slices.Backward(k.current.Set) { // later settings may depend on earlier ones
-		if slices.ContainsFunc(k.Fixed, func(fixed string) bool { return strings.HasPrefix(fixed, setting.Name+"=") }) {
-			continue
-		}
-		header := scenario.Scenario{OfNodes: true, Set: k.current.Set.Without(setting.Name)}
-		_, played, err := Read(ctx, k, header.Format())
-		if err != nil {
-			return err
-		}
-		Complete(&header, played)
-		if played == nil || header.Set.String() == k.current.Set.String() {
-			continue
-		}
-		c := onMachines(k.current, played.Machines)
-		c.Set = header.Set
-		if err := k.adoptFirst(ctx, withSeeds(c, settingSeeds)); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
-// withSeeds yields a scenario with its own seed, and with n others.
-func withSeeds(s *scenario.Scenario, n uint64) iter.Seq[*scenario.Scenario] {
+func (k *nodeShrinker) tryFirstValue(ctx context.Context, setting string) {
+	s := k.best.Scenario
+	header := scenario.Scenario{OfNodes: true, Set: s.Set.Without(setting)}
+	_, played, err := Read(ctx, k, header.Format())
+	k.err = err
+	Complete(&header, played)
+	if played == nil || header.Set.String() == s.Set.String() {
+		return
+	}
+	c := onMachines(s, played.Machines)
+	c.Set = header.Set
+	k.tryFirst(withSeeds(c, settingSeeds))
+}
+
+// withSeeds returns a scenario with its own seed, and with n others.
+func withSeeds(s *scenario.Scenario, n uint64) []*scenario.Scenario {
 	all := []*scenario.Scenario{s}
 	for seed := range n {
 		all = append(all, edit.WithSeed(s, seed))
 	}
-	return slices.Values(all)
+	return all
 }
 
-// fewerSteps yields scenarios that lack step i, or several steps from there on. Time may pass in their place,
+// fewerSteps returns scenarios that lack step i, or several steps from there on. Time may pass in their place,
 // which delivers the messages and fires the timers that many single steps did.
-func (k *nodeShrinker) fewerSteps(s *scenario.Scenario, i int) iter.Seq[*scenario.Scenario] {
+func (k *nodeShrinker) fewerSteps(s *scenario.Scenario, i int) []*scenario.Scenario {
 	all := []*scenario.Scenario{withoutStep(s, i)}
 	for n := min(mostMerged, len(s.Steps)-i-1); n > 0; n-- {
+		if slices.ContainsFunc(s.Steps[i:i+n+1], edit.Triggered) {
+			continue
+		}
 		var taken time.Duration
 		for _, step := range s.Steps[i : i+n] {
 			taken += step.At + step.By
@@ -114,7 +94,7 @@ func (k *nodeShrinker) fewerSteps(s *scenario.Scenario, i int) iter.Seq[*scenari
 			all = append(all, c)
 		}
 	}
-	return slices.Values(all)
+	return all
 }
 
 // disturbs reports whether a step does anything that waiting does not.
@@ -122,15 +102,17 @@ func disturbs(s scenario.Step) bool {
 	return s.Verb != scenario.Wait && s.Verb != scenario.Deliver && s.Verb != scenario.Advance
 }
 
-// anyEdit yields the scenarios of fewerSteps, and then scenarios with a plainer step i.
-func (k *nodeShrinker) anyEdit(s *scenario.Scenario, i int) iter.Seq[*scenario.Scenario] {
-	all := slices.Collect(k.fewerSteps(s, i))
-	add := func(change func(*scenario.Step)) {
-		if c := edit.Steps(s, change, i); c.Steps[i].String() != s.Steps[i].String() {
-			all = append(all, c)
-		}
+// anyEdit returns the scenarios of fewerSteps, and then scenarios with a plainer step i.
+func (k *nodeShrinker) anyEdit(s *scenario.Scenario, i int) []*scenario.Scenario {
+	all := append(k.fewerSteps(s, i), plainerTriggers(s, i)...)
+	add := func(change func(*scenario.Step)) { all = append(all, changes(s, i, change)...) }
+	if s.Steps[i].At > 0 {
+		add(func(s *scenario.Step) { setWait(s, 0) })
 	}
-	add(func(s *scenario.Step) { setWait(s, 0) })
+	if s.Steps[i].For > 0 {
+		add(func(s *scenario.Step) { s.For = scenario.Open })
+		add(func(s *scenario.Step) { s.For = 0 })
+	}
 	add(func(s *scenario.Step) { s.Before = scenario.Call{} })
 	add(func(s *scenario.Step) { s.Losing = "" })
 	add(func(s *scenario.Step) {
@@ -144,7 +126,20 @@ func (k *nodeShrinker) anyEdit(s *scenario.Scenario, i int) iter.Seq[*scenario.S
 	for _, d := range roundTimes(s.Steps[i].By) {
 		add(func(s *scenario.Step) { s.By = d })
 	}
-	return slices.Values(all)
+	for _, d := range roundTimes(s.Steps[i].For) {
+		add(func(s *scenario.Step) { s.For = d })
+	}
+	return all
+}
+
+// changes returns a scenario for each function that changes step i.
+func changes(s *scenario.Scenario, i int, all ...func(*scenario.Step)) (changed []*scenario.Scenario) {
+	for _, change := range all {
+		if c := edit.Steps(s, change, i); c.Steps[i].String() != s.Steps[i].String() {
+			changed = append(changed, c)
+		}
+	}
+	return changed
 }
 
 func setWait(s *scenario.Step, d time.Duration) {

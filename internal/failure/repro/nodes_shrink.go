@@ -1,9 +1,10 @@
 package repro
 
 import (
-	"cmp"
+	"bytes"
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -13,15 +14,14 @@ import (
 // nodeRateSeeds is [RateSeeds] for nodes, whose runs are cheaper.
 const nodeRateSeeds = 100
 
-// A nodeShrinker shrinks a scenario of nodes. Its bytes are good for removing and varying many events, and its text
-// for the edits in nodes_edit.go, which have to know what a step means.
+// A nodeShrinker shrinks a scenario of nodes. No pass adds a step, so each goes on from the best scenario.
 type nodeShrinker struct {
 	byteShrinker
 
-	// current is the latest scenario that has failed. It is not always the best, because one step that a person
-	// has written may be several events.
-	current *scenario.Scenario
-	longest time.Duration // that a step of the input takes
+	accepts func(input []byte) (bool, error) // reports whether a candidate keeps the failure
+	err     error                            // the first; after it, no candidate runs
+	played  *wire.Played                     // of the best scenario; nil if its run ends the process, or varies
+	longest time.Duration                    // that a step of the input takes
 }
 
 // nodes shrinks a scenario of nodes, and records its rate.
@@ -29,15 +29,14 @@ func (m *minimizer) nodes(ctx context.Context, s *scenario.Scenario) error {
 	found := Shrunk{Input: s.Format(), Scenario: s}
 	m.best = found
 	m.lab.SetBudget(ctx)
-	k := &nodeShrinker{byteShrinker: byteShrinker{minimizer: m}, current: s, longest: longestTime(s)}
+	k := &nodeShrinker{byteShrinker: byteShrinker{minimizer: m}, longest: longestTime(s)}
 	err := errFlaky
 	if !m.Flaky {
-		err = k.alternate(ctx)
+		err = k.steadySteps(ctx)
 	}
 	if errors.Is(err, errFlaky) {
 		m.publish(found)
-		k.current = s
-		err = k.withBytes(ctx, func(b *byteShrinker) error { return b.flaky(ctx, m.byteRuns()) })
+		err = k.flakySteps(ctx)
 	}
 	if err != nil {
 		return err
@@ -45,66 +44,78 @@ func (m *minimizer) nodes(ctx context.Context, s *scenario.Scenario) error {
 	return k.finish(ctx)
 }
 
-// alternate does the cheap work first, so that the result is good even if the time ends early.
-func (k *nodeShrinker) alternate(ctx context.Context) error {
+// steadySteps does the cheap work first, so that the result is good even if the time ends early.
+func (k *nodeShrinker) steadySteps(ctx context.Context) error {
 	first, err := k.Run(ctx, k.best.Input, false)
 	if err != nil {
 		return err
 	}
-	if same := k.lab.Same; !first.RecoveryHasAsked {
+	same := k.lab.Same
+	defer func() { k.lab.Same = same }()
+	k.lab.Same = func(o wire.Outcome) bool {
 		// A scenario that left its requests to the recovery would hide them from its reader, and would stop
 		// failing once the harness dropped an unrelated check of liveness.
-		k.lab.Same = func(o wire.Outcome) bool { return same(o) && !o.RecoveryHasAsked }
-		defer func() { k.lab.Same = same }()
+		return same(o) && (first.RecoveryHasAsked || !o.RecoveryHasAsked)
 	}
-	if err := k.withBytes(ctx, func(b *byteShrinker) error { return b.shrink(roughRuns, b.failsTwice(ctx)) }); err != nil {
-		return err
+	k.played = first.Played
+	k.accepts = k.failsTwice(ctx)
+	k.tidy()
+	k.widenTriggers()
+	k.removeMost(roughRuns)
+	if len(k.best.Scenario.Steps) <= mostEdited {
+		k.edit(ctx)
 	}
-	if err := k.edit(ctx); err != nil {
-		return err
+	k.vary(ctx, k.byteRuns())
+	k.removeMost(k.byteRuns())
+	k.edit(ctx)
+	k.dropNeedlessTriggers()
+	k.tidy()
+	if k.err != nil {
+		return k.err
 	}
-	if err := k.withBytes(ctx, func(b *byteShrinker) error { return b.steady(ctx, k.byteRuns()) }); err != nil {
-		return err
-	}
-	return k.edit(ctx)
+	return k.failsAgain(ctx, k.best.Input, steadyRuns)
 }
 
-// withBytes runs a pass on the bytes of the current scenario, and adopts each of its results.
-func (k *nodeShrinker) withBytes(ctx context.Context, pass func(*byteShrinker) error) error {
-	k.lab.Doing = "leaving out events"
-	input, err := k.ToBytes(ctx, k.current)
-	if err != nil {
-		return err
+// flakySteps only removes steps, because each candidate takes many runs.
+func (k *nodeShrinker) flakySteps(ctx context.Context) error {
+	k.Flaky = true
+	k.played = nil
+	if k.accepts, k.err = k.failsAsOften(ctx); k.accepts != nil {
+		k.removeMost(k.byteRuns())
 	}
-	var unread error
-	adopt := func(smaller Shrunk) {
-		read, _, err := Read(ctx, k, smaller.Input)
-		unread = cmp.Or(unread, err)
-		if read == nil {
-			return
-		}
-		c := k.current.Clone() // it has the lines of the build
-		c.Seed = read.Seed
-		c.Set = read.Set
-		c.Without = read.Without
-		c.Steps = read.Steps
-		k.adopt(c, smaller.Text)
-	}
-	ofBytes := &minimizer{Harness: k.Harness, Goal: Goal{Fault: k.Fault, Better: adopt}, lab: k.lab, best: Shrunk{Input: input}}
-	err = pass(&byteShrinker{minimizer: ofBytes})
-	return cmp.Or(unread, err)
+	return k.err
 }
 
-// adopt goes on from a scenario that has failed with a message, and publishes it unless the best is shorter.
-func (k *nodeShrinker) adopt(s *scenario.Scenario, text string) {
-	s.Run = 0
-	s.Fails = 0
-	s.Seeds = 0
-	k.current = s
-	if saved := len(k.best.Scenario.Steps) - len(s.Steps); saved >= 0 {
-		k.credit(saved)
-		k.publish(Shrunk{Input: s.Format(), Scenario: s, Text: text})
+func (k *nodeShrinker) parts() []part { return partsOf(k.best.Scenario, k.played) }
+
+func (k *nodeShrinker) tryParts(parts []part) bool { return k.try(withParts(k.best.Scenario, parts)) }
+
+// tryFirst tries candidates until one has the failure, and reports whether one has.
+func (k *nodeShrinker) tryFirst(candidates []*scenario.Scenario) bool {
+	return slices.ContainsFunc(candidates, k.try)
+}
+
+// try reports whether a candidate has the failure, and then makes it the best.
+func (k *nodeShrinker) try(c *scenario.Scenario) (fails bool) {
+	if k.err != nil {
+		return false
 	}
+	c.Run = 0
+	c.Fails = 0
+	c.Seeds = 0
+	input := c.Format()
+	if bytes.Equal(input, k.best.Input) {
+		return true
+	}
+	if fails, k.err = k.accepts(input); !fails || k.err != nil {
+		return false
+	}
+	if !k.Flaky {
+		k.played = k.failed.Played
+	}
+	k.credit(len(k.best.Scenario.Steps) - len(c.Steps))
+	k.publish(Shrunk{Input: input, Scenario: c, Text: k.failed.Text})
+	return true
 }
 
 // finish records the run of the best scenario, and its rate.

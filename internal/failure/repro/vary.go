@@ -30,13 +30,9 @@ func (s *byteShrinker) vary(ctx context.Context, runs int) error {
 	layout := s.Declared()
 	current := s.best.Input
 	fruitless := 0
-	perEvent := patience
-	if s.IsNodes() { // edits of their text have done much of this work
-		perEvent /= 3
-	}
 	for range runs {
 		events := (len(current) - layout.Header) / layout.Record
-		if events < 2 || fruitless >= perEvent*min(events, manyEvents) {
+		if events < 2 || fruitless >= patience*min(events, manyEvents) {
 			break
 		}
 		fruitless++

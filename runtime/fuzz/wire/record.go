@@ -21,6 +21,7 @@ type Played struct {
 	Go       string   // the version that built it
 	Digest   Digest
 	Acted    []time.Duration `json:",omitempty"` // when each step did, as far as the run got
+	Came     map[int]string  `json:",omitempty"` // of nodes: who came for the trigger of each step
 	Manual   []int           `json:",omitempty"` // the steps that call an operation which is for scenarios only
 	Failed   []int           `json:",omitempty"` // the steps whose call has returned an error
 

@@ -1,0 +1,112 @@
+package repro
+
+import (
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A part is what shrinking removes from a scenario of nodes: a wait, an action, or a trigger with its action. So an
+// action can go while the later steps keep their times, and a trigger never gives its action to a time.
+type part struct {
+	scenario.Step
+	trigger *scenario.Trigger // the latest, which gives "it" its meaning
+	it      string            // the node that came for that trigger, or "" if that is not known
+	idle    bool              // the action has had no effect
+}
+
+func waitPart(d time.Duration) part {
+	return part{Step: scenario.Step{At: d, Relative: true, Action: scenario.Action{Verb: scenario.Wait, For: scenario.Open}}}
+}
+
+// partsOf returns the parts of a scenario, as far as its run got. A trigger that did not come has only let time pass,
+// and becomes a wait. Played is nil if the run has ended its process.
+func partsOf(s *scenario.Scenario, played *wire.Played) (parts []part) {
+	steps := edit.WithRelativeCues(s).Steps
+	idle := map[int]bool{}
+	if played != nil {
+		steps = steps[:len(played.Acted)]
+		for _, i := range played.Idle {
+			idle[i.Step] = true
+		}
+	}
+	var p part
+	for i, step := range steps {
+		p.Step = step
+		p.idle = idle[i]
+		switch {
+		case step.When == nil:
+			if step.At > 0 {
+				parts = append(parts, waitPart(step.At))
+			}
+			setWait(&p.Step, 0)
+		case played == nil:
+			p.trigger = step.When
+		case played.Came[i] == "":
+			parts = append(parts, waitPart(timeOfCue(played, i)))
+			continue
+		default:
+			p.trigger = step.When
+			p.it = played.Came[i]
+		}
+		if !isWait(p.Step) {
+			parts = append(parts, p)
+		}
+	}
+	return parts
+}
+
+// timeOfCue returns how long step i has waited, rounded up to what a scenario can say.
+func timeOfCue(played *wire.Played, i int) time.Duration {
+	d := played.Acted[i]
+	if i > 0 {
+		d -= played.Acted[i-1]
+	}
+	return (d + time.Millisecond - 1).Truncate(time.Millisecond)
+}
+
+// withParts returns a scenario whose steps are some parts. A part that has lost its trigger names its node.
+func withParts(s *scenario.Scenario, parts []part) *scenario.Scenario {
+	c := *s
+	c.Steps = make([]scenario.Step, 0, len(parts))
+	var latest *scenario.Trigger
+	for _, p := range parts {
+		if p.When != nil {
+			latest = p.When
+		}
+		if p.trigger != latest {
+			p = p.withName()
+		}
+		if last := len(c.Steps) - 1; p.When == nil && last >= 0 && isWait(c.Steps[last]) {
+			setWait(&p.Step, c.Steps[last].At+p.At)
+			c.Steps = c.Steps[:last]
+		}
+		c.Steps = append(c.Steps, p.Step)
+	}
+	return &c
+}
+
+// withName returns the part with the name of its trigger's node in place of "it".
+func (p part) withName() part {
+	for _, t := range []*scenario.Target{&p.Target, &p.Other} {
+		if t.Kind == scenario.It && p.it != "" {
+			*t = scenario.Machines(p.it)
+		}
+	}
+	return p
+}
+
+// withIt is the inverse of withName. The run stays the same, but the part now follows whichever node comes.
+func (p part) withIt() part {
+	for _, t := range []*scenario.Target{&p.Target, &p.Other} {
+		if slices.Equal(t.Names, []string{p.it}) {
+			*t = scenario.Target{Kind: scenario.It}
+		}
+	}
+	return p
+}
+
+func (p part) hasTrigger() bool { return p.When != nil }
