@@ -53,7 +53,7 @@ func (t *triage) note(f *Failure) (n args.Note) {
 // worthPlainBuild reports whether the result of plain go test is open, and is needed. With shrinking off, the
 // user wants no further work, but package sim refuses an input that has not been tried.
 func (r *refiner) worthPlainBuild(f *Failure) bool {
-	mayFail := f.GoFile != "" && f.Hits > 0 && !f.InCopy
+	mayFail := f.GoFile != "" && f.Hits > 0 && !f.InCopy && len(f.Chain) == 0 // a trigger needs its annotation
 	return r.Target.BuildPlain != nil && mayFail && (f.Events || !r.Unminimized)
 }
 

@@ -28,7 +28,7 @@ func (r *reader) beginPart(number, words string) {
 
 // passesTime reports whether an event is a cue or a phase of the recovery.
 func (e event) passesTime() bool {
-	return strings.HasPrefix(e.kind, "after ") || strings.HasPrefix(e.kind, wire.Recovery)
+	return strings.HasPrefix(e.kind, "after ") || strings.HasPrefix(e.kind, "when ") || strings.HasPrefix(e.kind, wire.Recovery)
 }
 
 // weighSteps adjusts the weights of the lines, and reports for each whether it is routine. Routine is the start of
@@ -50,6 +50,9 @@ func (s *Story) weighSteps(lines []line) (routine []bool) {
 		routine[i] = l.Event < 0 || counts[likes[i]] > rarely && l.weight < newState+newRole
 		switch {
 		case i == len(lines)-1 && l.Kind == Act: // such as the decision that violates a check
+			routine[i] = false
+			l.weight = heaviest
+		case strings.HasPrefix(l.Text, "reaches "): // a trigger comes
 			routine[i] = false
 			l.weight = heaviest
 		case routine[i], l.Kind == Lost && s.events[l.Event].passesTime():

@@ -12,6 +12,7 @@ import (
 
 // aflMode makes the runs that a tool of AFL++ asks for.
 type aflMode struct {
+	nodes run.Nodes // or nil
 	child *afl.Child
 	area  *aflMap
 	gauge gauge
@@ -41,7 +42,7 @@ func hostAFL(f *testing.F, fn interface{}, signature args.Signature, e run.Execu
 	}
 	atFirstSeed(f, fn, func(t *testing.T) {
 		ijon.Enable()
-		d := &aflMode{child: c, area: newAFLMap(c), gauge: newGauge(c.MemLimit)}
+		d := &aflMode{child: c, nodes: n, area: newAFLMap(c), gauge: newGauge(c.MemLimit)}
 		r := newRunner(caller(fn, signature), e, nil)
 		r.nodes = n
 		if err := r.loop(t, d); err != nil {
@@ -50,7 +51,13 @@ func hostAFL(f *testing.F, fn interface{}, signature args.Signature, e run.Execu
 	})
 }
 
-func (d *aflMode) next() ([]byte, bool) { return d.child.Next() }
+func (d *aflMode) next() ([]byte, bool) {
+	input, more := d.child.Next()
+	if d.nodes != nil && d.nodes.IsText(input) { // afl-fuzz imports the entries of other queues, and cannot mutate a scenario
+		return nil, more
+	}
+	return input, more
+}
 
 func (d *aflMode) done(_ []byte, o *wire.Outcome) {
 	d.runs++

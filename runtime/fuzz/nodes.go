@@ -45,16 +45,16 @@ func (s *server) readNodes(request *wire.Request) (answered bool, err error) {
 	if n == nil {
 		return false, nil
 	}
-	// Shrinking makes many runs of bytes, whose text would cost about as much as their run.
+	// The text of bytes would cost about as much as their run.
 	if wanted := request.Read || request.Trace || request.Census || n.IsText(request.Input); !wanted {
 		return false, nil
 	}
-	bytes, played, err := n.Read(request.Input)
+	header, played, err := n.Read(request.Input)
 	if err != nil {
 		return false, err
 	}
 	if request.Read || played.Refused != nil {
-		s.link.send(&wire.Message{Outcome: &wire.Outcome{Input: bytes, Played: played}})
+		s.link.send(&wire.Message{Outcome: &wire.Outcome{Input: header, Played: played}})
 		return true, nil
 	}
 	s.played = played

@@ -95,7 +95,7 @@ func (s *search) choose() *attempt {
 		s.saveStart(c)
 	default:
 		c.begin()
-		if s.store.take(&c.attempt) {
+		if s.takeBytes(&c.attempt) {
 			s.notes.ancestry.from(0, anyReason)
 		} else {
 			s.notes.begin()
@@ -109,6 +109,18 @@ func (s *search) choose() *attempt {
 	ijon.Run{}.Hurry(c.hasty)
 	s.account.beginLap(c.kind)
 	return &c.attempt
+}
+
+// takeBytes is like store.take. It skips the scenarios of nodes, which a mutation of bytes would spoil.
+func (s *search) takeBytes(a *attempt) bool {
+	fresh := *a
+	for s.store.take(a) {
+		if s.run.nodes == nil || !s.run.nodes.IsText(a.input) {
+			return true
+		}
+		*a = fresh
+	}
+	return false
 }
 
 // ran decides what becomes of the input that has just run. One that brings

@@ -73,7 +73,7 @@ func diarists(edited bool) world.Describer {
 // A translated is an input after its run, or after its refusal.
 type translated struct {
 	*wire.Played
-	bytes    []byte
+	header   []byte
 	timeline []string
 }
 
@@ -87,7 +87,7 @@ func diaryPlayer(t *testing.T, edited bool, set string) (ijon.Layout, func(input
 	return h.Format.Layout(), func(input string) (r translated) {
 		ijon.Trace(func(line string) { r.timeline = append(r.timeline, strings.TrimSpace(line)) })
 		defer ijon.Trace(nil)
-		r.bytes, r.Played, err = n.Read([]byte(input))
+		r.header, r.Played, err = n.Read([]byte(input))
 		if err == nil && r.Refused == nil {
 			err = n.Run([]byte(input), new(run.Outcome))
 			n.Report(r.Played)
@@ -108,10 +108,8 @@ func TestTextMakesTheSameRun(t *testing.T) {
 	for events := range 120 {
 		want := play(string(sim.Random(random, layout, events, nil)))
 		want.timeline = slices.DeleteFunc(want.timeline, listsArguments)
-		text := play(want.Scenario)
 		for name, got := range map[string]translated{
-			"text":              text,
-			"bytes of the text": play(string(text.bytes)),
+			"text":              play(want.Scenario),
 			"text against -set": playFixed(want.Scenario),
 			"edited harness":    playEdited(want.Scenario),
 		} {
@@ -131,26 +129,22 @@ func TestTextOfAPerson(t *testing.T) {
 		partition a from peers for 500ms
 		after 1s: do say on b
 		at 4.321s: pause all for 1s`)
-	const want = `ijongo scenario 2
-test FuzzDiary
-seed 0
-set nodes = 2
-set timeout = 1000
-set tcp = false
-
-after 1s: kill a
-partition a from b
-after 500ms: release a to b
-release b to a
-after 500ms: do say word=yes count=-1 "to"=a on b
-after 1s: start a
-after 1.321s: pause a
-pause b
-after 1s: resume a
-resume b
-`
-	if got := play(string(written.bytes)).Scenario; got != want {
-		t.Errorf("its bytes mean\n%s", got)
+	want := play(`ijongo scenario 2
+		after 1s: kill a
+		partition a from b
+		after 500ms: release a to b
+		release b to a
+		after 500ms: do say word=yes count=-1 "to"=a on b
+		after 1s: start a
+		after 1.321s: pause a
+		pause b
+		after 1s: resume a
+		resume b`)
+	if written.Hash != want.Hash || want.Refused != nil {
+		t.Errorf("the run is\n%s", strings.Join(written.timeline, "\n"))
+	}
+	if got := play(string(play("ijongo scenario 2\nset nodes = 5").header)).Machines; len(got) != 5 {
+		t.Errorf("against -set, the header of a scenario has the nodes %v", got)
 	}
 	if got := fmt.Sprint(written.Acted); got != "[1s 1s 2s 4.321s]" {
 		t.Errorf("the steps acted at %s", got)

@@ -82,8 +82,8 @@ func (p *parser) nodeStep(s *Step) {
 		p.fail(p.pos(), "the time of a wait is in its cue (write, for example: after 2s: wait)")
 	}
 	hasOtherEnd := s.Other.Kind != None && s.Other.Kind != Peers
-	if s.Target.Kind == Peers && !hasOtherEnd {
-		p.fail(s.Target.Pos, "peers needs a node at the other end of a link (write a name, or for example: block peers to a)")
+	if s.Target.Kind == Peers && !hasOtherEnd && !p.triggered {
+		p.fail(s.Target.Pos, "peers needs a node at the other end of a link, or a trigger (write a name, or for example: block peers to a)")
 	}
 	for p.take(",") {
 		p.crashClause(&s.Action)
@@ -95,7 +95,7 @@ const triggerExample = "when elected: partition it from peers for 1s"
 // nodeTrigger reads a cue that begins with "when", and its colon.
 func (p *parser) nodeTrigger(s *Step) {
 	p.take("when")
-	if word := p.word(); stateWords[word] != Annotation && stateWords[word] != Func {
+	if word := p.word(); stateWords[word] != Annotation {
 		p.otherVersion(p.pos(), "the trigger "+word, "write the name of an annotation")
 	}
 	s.When = p.trigger()

@@ -120,13 +120,13 @@ func (j Judge) trySeeds(ctx context.Context, s *scenario.Scenario, n int) (*Verd
 		case o.Played.Refused != nil:
 			v.Why, v.Pos = o.Played.Refused.Text, repro.PosOf(s, o.Played.Refused)
 			return v, nil
-		case o.Played.Missed != nil:
+		case o.Played.Missed != nil && !(s.OfNodes && mayIdle(s)):
 			blame(o.Played.Missed)
 		case slices.ContainsFunc(o.Played.Excused, isExpected(s)):
 			v.Why = fmt.Sprintf("no run has checked %q: %s", s.Expect, o.Played.Workloads.Why)
 			v.Pos = s.PosOf("expect", s.Expect)
 		default:
-			v.pass(o.Played.Idle, mayIdle(s))
+			v.pass(o.Played.Idle, mayIdle(s) && o.Played.Missed == nil)
 		}
 	}
 	return v, nil
@@ -162,7 +162,8 @@ func (v *Verdict) pass(idle []wire.Idle, mayIdle bool) {
 }
 
 // mayIdle reports whether a scenario can pass although some steps have no effect. A fix of a protocol often
-// removes the very message that a step delivers or loses, but a scenario that has never failed may just be wrong.
+// removes the very message that a step loses, or the state for which it waits. But
+// a scenario that has never failed may just be wrong.
 func mayIdle(s *scenario.Scenario) bool {
 	hasFailed := s.Seeds > 0 || endsProcess.MatchString(s.Expect) // such a run leaves no hash
 	return s.OfNodes && hasFailed || repro.Drawn(s)

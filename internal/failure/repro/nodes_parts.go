@@ -47,16 +47,26 @@ func partsOf(s *scenario.Scenario, played *wire.Played) (parts []part) {
 			p.trigger = step.When
 		case played.Came[i] == "":
 			parts = append(parts, waitPart(timeOfCue(played, i)))
-			continue
+			p.it = ""
+			p.idle = false
+			p.When = nil
+			setWait(&p.Step, 0)
 		default:
 			p.trigger = step.When
 			p.it = played.Came[i]
 		}
-		if !isWait(p.Step) {
+		lacksIt := played != nil && p.it == "" && usesIt(step.Action)
+		if !isWait(p.Step) && !lacksIt {
 			parts = append(parts, p)
 		}
 	}
 	return parts
+}
+
+// usesIt reports whether the nodes of an action depend on the latest trigger.
+func usesIt(a scenario.Action) bool {
+	has := func(k scenario.TargetKind) bool { return a.Target.Kind == k || a.Other.Kind == k }
+	return has(scenario.It) || has(scenario.Peers) && !has(scenario.Named)
 }
 
 // timeOfCue returns how long step i has waited, rounded up to what a scenario can say.
@@ -101,6 +111,9 @@ func (p part) withName() part {
 
 // withIt is the inverse of withName. The run stays the same, but the part now follows whichever node comes.
 func (p part) withIt() part {
+	if p.hasTrigger() && isCrash(p.Step) { // a crash of "it" would interrupt the node's task
+		return p
+	}
 	for _, t := range []*scenario.Target{&p.Target, &p.Other} {
 		if slices.Equal(t.Names, []string{p.it}) {
 			*t = scenario.Target{Kind: scenario.It}

@@ -25,17 +25,20 @@ func (k *nodeShrinker) removeMost(runs int) {
 // tidy makes the changes that leave the run as it is. It drops what had no effect or came after the failure, and
 // writes "it" where it can.
 func (k *nodeShrinker) tidy() {
-	var parts []part
+	var all, parts []part
 	for _, p := range k.parts() {
+		p = p.withIt()
+		all = append(all, p)
+		p.idle = p.idle && p.For <= 0 // the end of a fault also ends others
 		if p.idle {
 			p.Action = waitPart(0).Action
 		}
 		if !p.idle || p.hasTrigger() {
-			parts = append(parts, p.withIt())
+			parts = append(parts, p)
 		}
 	}
 	if !k.tryParts(parts) { // a crash that never came may still have called off another
-		k.tryParts(k.parts())
+		k.tryParts(all)
 	}
 }
 

@@ -61,7 +61,7 @@ type Played struct {
 	// Refused is a name in a scenario that the harness or the program does not have. There was no run.
 	Refused *Mistake `json:",omitempty"`
 
-	// Missed is the step of a scenario whose trigger never came. The steps after it were left out.
+	// Missed is the step of a scenario whose trigger never came. A cluster has left out the steps after it.
 	Missed *Mistake `json:",omitempty"`
 
 	// Idle has the steps of a scenario that have had no effect, or not the one that they name.

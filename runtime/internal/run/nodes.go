@@ -9,8 +9,8 @@ type Nodes interface {
 	Run(input []byte, o *Outcome) error
 	// IsText reports whether an input is a scenario.
 	IsText(input []byte) bool
-	// Read returns both forms of an input, without a run.
-	Read(input []byte) (bytes []byte, p *wire.Played, err error)
+	// Read returns the scenario of an input, and the header of a byte input with its settings. It makes no run.
+	Read(input []byte) (header []byte, p *wire.Played, err error)
 	// Report completes the result of Read after the run of its input.
 	Report(p *wire.Played)
 	// RecoveryHasAsked reports whether the latest run has got as far as a request of its recovery.

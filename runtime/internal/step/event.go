@@ -3,9 +3,6 @@
 package step
 
 import (
-	"fmt"
-	"slices"
-
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
@@ -69,67 +66,4 @@ func (v *Vocabulary) decodeCall(e sim.Event, setup *Setup) Step {
 	}
 	args := (int(e.B) | int(e.C)<<8) % setup.Ops[op].Combinations()
 	return Step{Verb: Do, Nodes: Only(int(e.A) % setup.Nodes), Op: op, Args: args}
-}
-
-// Encode appends the events of a step that the setup allows. A result of Decode takes one event. Another step is
-// split into shorter times, single nodes or single links.
-func (v *Vocabulary) Encode(events []sim.Event, s Step, setup *Setup) []sim.Event {
-	if s.Verb == Nothing {
-		return events
-	}
-	if s.Verb == Do && s.Nodes.Len() == 1 {
-		kind := len(kinds) + slices.Index(v.Ops, setup.Ops[s.Op].Name)
-		return append(events, sim.Event{Kind: kind, A: byte(s.Nodes.First()), B: byte(s.Args), C: byte(s.Args >> 8)})
-	}
-	for i, k := range kinds {
-		a, b := k.shape.bytes(s.Nodes, s.To)
-		if nodes, to := k.shape.selects(a, b, setup.Nodes); k.verb == s.Verb && nodes == s.Nodes && to == s.To {
-			return withAmount(events, sim.Event{Kind: i, A: a, B: b}, s, setup)
-		}
-	}
-	part := s
-	switch {
-	case s.Nodes.Len() > 1:
-		for node := range s.Nodes.Each {
-			part.Nodes = Only(node)
-			events = v.Encode(events, part, setup)
-		}
-	case s.To.Len() > 1:
-		for node := range s.To.Each {
-			part.To = Only(node)
-			events = v.Encode(events, part, setup)
-		}
-	}
-	return events
-}
-
-// withAmount completes an event that selects the nodes of a step, and appends it as often as the step needs.
-func withAmount(events []sim.Event, e sim.Event, s Step, setup *Setup) []sim.Event {
-	switch {
-	case s.Verb == Wait || s.Verb == Advance:
-		left := s.Time
-		for c := 255; c >= 0; c-- {
-			e.C = byte(c)
-			for d := duration(e.C, setup.Timeout); d <= left; left -= d {
-				events = append(events, e)
-			}
-		}
-		return events
-	case s.Verb == Kill:
-		e.B, e.C = crashBytes(s.Crash)
-	case s.All:
-		e.C = 1
-	}
-	return append(events, e)
-}
-
-func crashBytes(want Crash) (b, c byte) {
-	for b := range byte(8 * MaxNth) {
-		for c := range byte(16) {
-			if crash(b, c) == want {
-				return b, c
-			}
-		}
-	}
-	panic(fmt.Sprintf("step: no event has the crash %+v", want))
 }

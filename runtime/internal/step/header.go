@@ -19,13 +19,10 @@ const (
 	settingsAt = 7 // one byte for each setting of the vocabulary
 )
 
-// NewHeader returns a sealed header with the settings of a setup.
-func (v *Vocabulary) NewHeader(setup *Setup, away Set) Header {
+// NewHeader returns a sealed header with the settings of a setup. Random events after it suit a scenario with those
+// settings.
+func (v *Vocabulary) NewHeader(setup *Setup) Header {
 	h := make(Header, settingsAt+len(v.Settings))
-	if away != 0 {
-		h[awayAt] = 1
-		binary.LittleEndian.PutUint16(h[awayAt+1:], uint16(away))
-	}
 	for _, s := range setup.Settings {
 		h[settingsAt+slices.Index(v.Settings, s.Name)] = byte(s.Chosen)
 	}

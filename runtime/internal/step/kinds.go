@@ -97,21 +97,6 @@ func (s shape) selects(a, b byte, n int) (nodes, to Set) {
 	return 0, 0
 }
 
-// bytes returns the A and B that select the nodes, if any do.
-func (s shape) bytes(nodes, to Set) (a, b byte) {
-	switch s {
-	case oneNode, fromNode:
-		return byte(nodes.First()), 0
-	case oneLink:
-		return byte(nodes.First()), byte(to.First())
-	case toNode:
-		return byte(to.First()), 0
-	case halves:
-		return byte(nodes), byte(nodes >> 8)
-	}
-	return 0, 0
-}
-
 func (s shape) hasLinks() bool { return s >= oneLink }
 
 func (s shape) fields() []ijon.Field {
@@ -124,11 +109,10 @@ func (s shape) fields() []ijon.Field {
 	return nil
 }
 
-// tenths are the usual durations of events, in tenths of the protocol's timeout. They ascend, because shrinking
-// prefers small bytes.
+// tenths are the usual durations of events, in tenths of the protocol's timeout.
 var tenths = [...]time.Duration{1, 1, 1, 1, 1, 2, 2, 2, 3, 3, 5, 10, 10, 20, 20, 40}
 
-// duration returns the time that the byte C stands for. The first values are short enough to add up to any time.
+// duration returns the time that the byte C stands for.
 func duration(c byte, timeout time.Duration) time.Duration {
 	tenth := (timeout / 10).Truncate(time.Millisecond)
 	short := [...]time.Duration{time.Millisecond, 10 * time.Millisecond, 100 * time.Millisecond, time.Second}

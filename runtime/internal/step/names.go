@@ -23,7 +23,7 @@ var faultNames = map[Faults]string{
 func Names(n int) []string { return strings.Fields(AllOf(n).String()) }
 
 func (r *reader) stepOf(a *scenario.Action) Step {
-	s := Step{Verb: Kill, Time: r.duration(a.By), All: a.Everything}
+	s := Step{Verb: Kill, Time: r.duration(a.By), All: a.Everything, Kind: a.Every}
 	if a.Verb != scenario.PowerCut {
 		s.Verb = Verb(slices.Index(verbs[:], a.Verb))
 	}
@@ -43,23 +43,27 @@ func (r *reader) stepOf(a *scenario.Action) Step {
 }
 
 func (r *reader) targets(s *Step, a *scenario.Action) {
-	all := AllOf(r.setup.Nodes)
-	s.Nodes = r.nodes(a.Target)
-	s.To = r.nodes(a.Other)
-	switch {
-	case a.Other.Kind == scenario.None:
-		return
-	case a.Target.Kind == scenario.Peers:
-		s.Nodes = all &^ s.To
-	case a.Other.Kind == scenario.Peers:
-		s.To = all &^ s.Nodes
-	}
-	if s.Nodes == 0 || s.To == 0 || s.isLoop() {
+	s.Nodes, s.NodesAre = r.target(a.Target, a.Other)
+	s.To, s.ToAre = r.target(a.Other, a.Target)
+	if s.lacksLink() {
 		r.fail(a.Other.Pos, "%q has no link between two nodes (name different nodes at its ends)", a)
 	}
 }
 
-// nodes returns the nodes of a target other than peers.
+// target returns the nodes of a target, or their role. Opposite names, peers are the nodes with other names.
+func (r *reader) target(t, otherEnd scenario.Target) (Set, Role) {
+	switch {
+	case t.Kind == scenario.It:
+		return 0, It
+	case t.Kind != scenario.Peers:
+		return r.nodes(t), Named
+	case otherEnd.Kind != scenario.Named && r.triggered:
+		return 0, Peers
+	}
+	return AllOf(r.setup.Nodes) &^ r.nodes(otherEnd), Named
+}
+
+// nodes returns the nodes of a target other than it and peers.
 func (r *reader) nodes(t scenario.Target) (nodes Set) {
 	if t.Kind == scenario.All {
 		return AllOf(r.setup.Nodes)
@@ -88,11 +92,8 @@ func (r *reader) crash(a *scenario.Action) Crash {
 	case a.Losing == losingTail:
 		c.Loses = LosesTail
 	}
-	switch {
-	case c.Nth > MaxNth:
+	if c.Nth > MaxNth {
 		r.failStep("a crash can wait for at most %d calls (move the step closer to the call)", MaxNth)
-	case c.Before != NoCall && a.For > 0:
-		r.failStep("a crash that waits for a call has no fixed time to count from (write for 0s, or end it with a step: start %v)", a.Target)
 	}
 	return c
 }

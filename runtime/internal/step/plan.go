@@ -6,38 +6,35 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/scenario"
-	"github.com/ijongo/ijongo/runtime/sim"
 )
 
-// MaxEvents bounds the events of a run, so that each input has a scenario.
+// MaxEvents bounds the events of a byte input, so that each has a scenario.
 const MaxEvents = scenario.MaxNodeSteps
 
-// A Plan has the steps of a run in both forms.
+// A Plan relates the steps of a scenario to those of its course.
 type Plan struct {
-	Steps  []scenario.Step
-	Events []sim.Event
-	Parts  []Part // in order; an event that belongs to none does nothing
+	Steps []scenario.Step
+	Parts []Part // in order
 }
 
-// A Part is the events of a cue, of an action, or of the end of a fault that has a duration.
+// A Part is the cue or the action of a scenario's step.
 type Part struct {
-	Step     int // an index into Plan.Steps
-	From, To int // a range of Plan.Events
+	Step  int // an index into Plan.Steps
+	Event int // the index of its first step in the course
+	IsCue bool
 
-	Waits  time.Duration   // of a cue
-	Action scenario.Action // of the other parts
-	Ends   bool            // the action ends a fault, and is not written in the step
+	Waits time.Duration // of a cue without a trigger
 }
 
-// Acts reports whether the part is the action of its step.
-func (p *Part) Acts() bool { return p.Waits == 0 && !p.Ends }
-
-// String returns the part in the words of a scenario.
-func (p *Part) String() string {
-	if p.Waits > 0 {
-		return "after " + p.Waits.String() + ":"
+// Words returns a part as a scenario writes it.
+func (p *Plan) Words(part Part) string {
+	switch s := &p.Steps[part.Step]; {
+	case !part.IsCue:
+		return s.Action.String()
+	case s.When != nil:
+		return "when " + s.When.String() + ":"
 	}
-	return p.Action.String()
+	return "after " + part.Waits.String() + ":"
 }
 
 // verbs has the word of a scenario for each verb. Kill also stands for a power cut.
@@ -59,5 +56,12 @@ func (v Verb) Word() string { return verbs[v].String() }
 // losingTail is the word for LosesTail.
 const losingTail = "tail"
 
-// isLoop reports whether the step is about a fault of the link from a node to itself, which has no faults.
-func (s Step) isLoop() bool { return s.Verb != Deliver && s.Nodes.Len() == 1 && s.Nodes == s.To }
+// lacksLink reports whether a step on links names none that it could act on. The link from a node to itself has no faults.
+func (s Step) lacksLink() bool {
+	if s.Verb < Deliver || s.Verb > Release {
+		return false
+	}
+	isEmpty := s.NodesAre == Named && s.Nodes == 0 || s.ToAre == Named && s.To == 0
+	isLoop := s.NodesAre == s.ToAre && (s.NodesAre == It || s.NodesAre == Named && s.Nodes.Len() == 1 && s.Nodes == s.To)
+	return isEmpty || isLoop && s.Verb != Deliver
+}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A Setup is what a harness has declared for one choice of its settings.
@@ -21,6 +23,14 @@ type Setup struct {
 // OpNamed returns the index of an operation, or -1.
 func (s *Setup) OpNamed(name string) int {
 	return slices.IndexFunc(s.Ops, func(op Op) bool { return op.Name == name })
+}
+
+// Choices returns the value of each setting.
+func (s *Setup) Choices() (all scenario.Choices) {
+	for _, setting := range s.Settings {
+		all = append(all, scenario.Choice{Name: setting.Name, Value: setting.Values[setting.Chosen]})
+	}
+	return all
 }
 
 // A Setting is a named choice of a harness.

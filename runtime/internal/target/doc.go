@@ -2,6 +2,6 @@
 
 // Package target connects a harness of nodes to the engine and to go test.
 //
-// Package world plays only bytes. This package converts a scenario to bytes and back, words the results of a run by
-// the steps of its scenario, and adds up what the runs of a search have tested.
+// It converts a scenario to the course that package world follows, and bytes or a course to a scenario. It words the
+// results of a run by the steps of its scenario, and adds up what the runs of a search have tested.
 package target

@@ -74,6 +74,9 @@ func (g *goTest) replay(t *testing.T, path string) {
 	if why := g.unplayable(x); why != "" {
 		refuseUnjudged(t, why)
 	}
+	if x.refused != nil {
+		fuzz.Fatal(t, fmt.Sprintf("%s:%v", path, x.refused))
+	}
 	g.play(t, x.input, "\nijongo explain draws the run of "+path)
 	if why := g.unjudged(x); why != "" {
 		refuseUnjudged(t, why)
@@ -89,11 +92,7 @@ func (g *goTest) load(path string) (*translation, error) {
 	if _, err := scenario.Parse(text); err != nil { // without its first line it would pass for bytes
 		return nil, fmt.Errorf("%s:%w", path, err)
 	}
-	x, err := g.translate(text)
-	if err == nil && x.refused != nil {
-		err = fmt.Errorf("%s:%w", path, x.refused)
-	}
-	return x, err
+	return g.translate(text)
 }
 
 // unplayable says why this build cannot make the run of a scenario, or returns "".
@@ -101,17 +100,24 @@ func (g *goTest) unplayable(x *translation) string {
 	switch build := x.scenario.Build; {
 	case g.world.CanRun() != nil:
 		return "whose nodes have goroutines"
+	case !isInstrumented() && x.scenario.OfNodes && len(x.scenario.States()) > 0:
+		return "whose triggers wait for annotations"
 	case len(build.With) > 0 || len(build.Env) > 0:
 		return "which has a line with or env"
 	}
 	return ""
 }
 
+func isInstrumented() bool {
+	module, _ := ijon.Program()
+	return module != ""
+}
+
 // unjudged says why it proves nothing that the run of a scenario has passed, or returns "".
 func (g *goTest) unjudged(x *translation) string {
 	s := x.scenario
-	switch module, _ := ijon.Program(); {
-	case module != "": // the build is instrumented
+	switch {
+	case isInstrumented():
 		return ""
 	case s.NeedsCopy:
 		return "which is only known to fail in the instrumented build"

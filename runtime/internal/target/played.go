@@ -14,7 +14,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// Read returns both forms of an input, without a run.
+// Read returns the scenario of an input, and the header of a byte input with its settings. It makes no run.
 func (t *Target) Read(input []byte) ([]byte, *wire.Played, error) {
 	x, err := t.translate(input)
 	if err != nil {
@@ -28,7 +28,7 @@ func (t *Target) Read(input []byte) ([]byte, *wire.Played, error) {
 		p.Settings = append(p.Settings, wire.Choice{Name: s.Name, Value: s.Values[s.Chosen], Implied: s.Chosen == 0})
 	}
 	p.Checks = x.spec.AppendChecks(nil)
-	return x.bytes, p, nil
+	return t.world.Format.Header(x.course.Seed, t.world.NewHeader(&x.spec.Setup)...), p, nil
 }
 
 // Report completes the result of Read after the run of its input.
@@ -39,36 +39,79 @@ func (t *Target) Report(p *wire.Played) {
 	if tally.Excused != "" {
 		p.Excused = t.world.Spec().AppendRecoveryChecks(nil)
 	}
+	t.reportSteps(p)
+}
+
+// reportSteps says when each step of the latest run has acted, and which steps have had no effect.
+func (t *Target) reportSteps(p *wire.Played) {
+	tally := &t.world.Tally
+	plan := t.latest.plan
+	patience := step.Patience * t.latest.spec.Timeout
+	came := tally.Came
+	lacksIt := false // the latest trigger has not come
 	var now time.Duration
-	for _, part := range t.latest.plan.Parts {
-		if part.From >= tally.Events {
+	p.Came = map[int]string{}
+	for _, part := range plan.Parts {
+		if part.Event >= tally.Events {
 			break
 		}
 		for len(p.Acted) <= part.Step {
 			p.Acted = append(p.Acted, now)
 		}
-		now += part.Waits
-		if part.Acts() || t.latest.plan.Steps[part.Step].Verb == scenario.Wait {
-			p.Acted[part.Step] = now
+		_, isIdle := slices.BinarySearch(tally.Idle, part.Event)
+		switch s := &plan.Steps[part.Step]; {
+		case !part.IsCue:
+			event := &t.latest.course.Steps[part.Event]
+			needsTrigger := s.When != nil || event.NodesAre != step.Named || event.ToAre != step.Named
+			if isIdle && !(lacksIt && needsTrigger) { // which has been reported
+				p.Idle = append(p.Idle, t.idle(part.Step, s.Action))
+			}
+		case s.When == nil:
+			now += part.Waits
+		case len(came) > 0 && came[0].Event == part.Event:
+			p.Came[part.Step] = step.Name(came[0].Node)
+			now = came[0].At
+			came = came[1:]
+			lacksIt = false
+		default:
+			now += patience
+			lacksIt = true
+			t.reportMissed(p, part.Step, patience)
 		}
-		if part.Acts() && hasAll(tally.Idle, part.From, part.To) {
-			p.Idle = append(p.Idle, idle(part.Step, part.Action))
-		}
+		p.Acted[part.Step] = now
 	}
+}
+
+// reportMissed adds a trigger that has not come.
+func (t *Target) reportMissed(p *wire.Played, index int, patience time.Duration) {
+	trigger := t.latest.plan.Steps[index].When
+	mistake := trigger.Pos.Errorf("the trigger %q never came within %v%s", trigger, patience, t.otherValues(trigger))
+	p.Idle = append(p.Idle, wire.Idle{Step: index, Why: mistake.Msg})
+	if p.Missed == nil {
+		p.Missed = refusal.Mistake(t.latest.scenario, mistake)
+	}
+}
+
+// otherValues lists the values that nodes have had, if none was that of a trigger.
+func (t *Target) otherValues(trigger *scenario.Trigger) string {
+	var values []string
+	for _, s := range t.world.States.Named(trigger.Name)[0].States {
+		if s.Has(trigger.Value) {
+			return ""
+		}
+		values = append(values, s.Value)
+	}
+	if values == nil {
+		return ""
+	}
+	return " (" + refusal.Choices(trigger.Value, "the nodes had", values) + ")"
 }
 
 // RecoveryHasAsked reports whether the latest run has got as far as a request of its recovery.
 func (t *Target) RecoveryHasAsked() bool { return t.world.Tally.RecoveryHasAsked }
 
-// hasAll reports whether a sorted set has all numbers of a range.
-func hasAll(set []int, from, to int) bool {
-	first, _ := slices.BinarySearch(set, from)
-	end, _ := slices.BinarySearch(set, to)
-	return end-first == to-from
-}
-
 // idle says why an action has had no effect.
-func idle(step int, a scenario.Action) wire.Idle {
+func (t *Target) idle(step int, a scenario.Action) wire.Idle {
 	result := wire.Idle{Step: step}
 	switch a.Verb {
 	case scenario.Release, scenario.Heal, scenario.Resume, scenario.Start:
@@ -84,6 +127,12 @@ func idle(step int, a scenario.Action) wire.Idle {
 		result.Why = "the links are cut already"
 	default:
 		result.Why = "the node does not run"
+	}
+	if a.Every != "" {
+		result.Why = "no such message is sent there meanwhile"
+		if kinds := t.world.Kinds(); len(kinds) > 0 && !slices.Contains(kinds, a.Every) {
+			result.Why += " (" + refusal.Choices(a.Every, "the nodes send", kinds) + ")"
+		}
 	}
 	if a.Before.Nth > 0 {
 		result.Why = fmt.Sprintf("that %s does not come before the next heal, the next such step or the recovery", a.Before.Name)

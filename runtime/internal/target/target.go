@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/step"
 	"github.com/ijongo/ijongo/runtime/internal/world"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/sim"
 )
 
 // searchedEvents bounds the inputs that a search makes.
@@ -60,19 +61,7 @@ func (t *Target) Run(input []byte, o *run.Outcome) error {
 	if err := w.CanRun(); err != nil {
 		return err
 	}
-	w.Plan = nil
-	if t.IsText(input) || ijon.Tracing() {
-		x, err := t.translate(input)
-		if err != nil {
-			return err
-		}
-		if x.refused != nil { // a request and a saved file are checked before their run
-			return fmt.Errorf("a seed of the search is a scenario, or a mutation of one (move it to testdata/scenarios/%s): %w", t.name, x.refused)
-		}
-		input = x.bytes
-		w.Plan = x.plan
-	}
-	v, err := w.Run(t.bounded(input))
+	v, err := t.play(input)
 	if err != nil {
 		return err
 	}
@@ -87,6 +76,27 @@ func (t *Target) Run(input []byte, o *run.Outcome) error {
 	ijon.Logf("violated: %s: %s", v.Key(), v.Detail)
 	o.Failure = &run.Failure{Check: v.Oracle, State: v.State, Text: v.Detail}
 	return nil
+}
+
+// play translates an input only if it is a scenario, or if a timeline is to name its steps.
+func (t *Target) play(input []byte) (*sim.Violation, error) {
+	w := t.world
+	if !t.IsText(input) && !ijon.Tracing() {
+		return w.Run(t.bounded(input))
+	}
+	x, err := t.translate(input)
+	if err != nil {
+		return nil, err
+	}
+	if x.refused != nil { // a request and a saved file are checked before their run
+		return nil, fmt.Errorf("a seed of the search is a scenario, or a mutation of one (move it to testdata/scenarios/%s): %w", t.name, x.refused)
+	}
+	w.Plan = x.plan
+	defer func() { w.Plan = nil }()
+	if t.IsText(input) {
+		return w.Follow(x.course)
+	}
+	return w.Run(t.bounded(input))
 }
 
 // bounded returns as much of some bytes as a scenario can hold. Other fuzzers may make longer inputs.

@@ -11,18 +11,17 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/step"
 	"github.com/ijongo/ijongo/runtime/internal/world"
 	"github.com/ijongo/ijongo/runtime/scenario"
-	"github.com/ijongo/ijongo/runtime/sim"
 )
 
-// A translation is an input in both forms.
+// A translation is an input as a scenario and as a course.
 type translation struct {
 	input    []byte
 	scenario *scenario.Scenario // nil if the text is malformed
 	refused  *scenario.Error    // if set, the following fields are not
 
-	bytes []byte
-	spec  *world.Spec
-	plan  *step.Plan
+	course *step.Course
+	spec   *world.Spec
+	plan   *step.Plan
 }
 
 // translate converts an input. The error is a mistake of the harness. The latest result is kept, so that a run
@@ -45,29 +44,27 @@ func (t *Target) translate(input []byte) (*translation, error) {
 
 func (t *Target) fromBytes(x *translation) (err error) {
 	h := t.world.Harness
-	x.bytes = t.bounded(x.input)
+	input := t.bounded(x.input)
 	header := make(step.Header, h.Format.Config)
-	h.Format.Configuration(x.bytes, header)
+	h.Format.Configuration(input, header)
 	if x.spec, err = h.SpecOf(header); err != nil {
 		return err
 	}
 	setup := &x.spec.Setup
-	events := make([]sim.Event, h.Format.Events(x.bytes))
-	for i := range events {
-		events[i] = h.Format.Event(x.bytes, i)
+	x.course = &step.Course{Seed: h.Format.Seed(input), Settings: setup.Choices(), Away: header.Away(setup)}
+	for i := range h.Format.Events(input) {
+		x.course.Steps = append(x.course.Steps, h.Decode(h.Format.Event(input, i), setup))
 	}
-	x.plan = h.Write(events, setup)
-	x.scenario = &scenario.Scenario{
-		OfNodes: true,
-		Test:    t.name,
-		Seed:    h.Format.Seed(x.bytes),
-		Without: header.Away(setup).Target(0, setup.Nodes),
-		Steps:   x.plan.Steps,
-	}
-	for _, s := range setup.Settings {
-		x.scenario.Set = append(x.scenario.Set, scenario.Choice{Name: s.Name, Value: s.Values[s.Chosen]})
-	}
+	x.scenario, x.plan = x.course.Write(setup)
+	x.scenario.Test = t.name
 	return nil
+}
+
+// textOf returns the scenario of the latest run's course.
+func (t *Target) textOf(c *step.Course) []byte {
+	s, _ := c.Write(&t.world.Spec().Setup)
+	s.Test = t.name
+	return s.Format()
 }
 
 // fromText returns a *scenario.Error for a mistake in the text.
@@ -91,16 +88,13 @@ func (t *Target) fromText(x *translation) error {
 			return err
 		}
 	}
-	plan, away, mistake := h.Read(s, &spec.Setup)
+	course, plan, mistake := h.Read(s, &spec.Setup, t.world.States)
 	if mistake != nil {
 		return mistake
 	}
 	x.spec = spec
 	x.plan = plan
-	x.bytes = h.Format.Header(s.Seed, h.NewHeader(&spec.Setup, away)...)
-	for _, e := range plan.Events {
-		x.bytes = h.Format.Append(x.bytes, e)
-	}
+	x.course = course
 	return nil
 }
 

@@ -72,8 +72,10 @@ func (w *World) takeSteps() {
 		ijon.Step()
 	}
 	w.watch.ended = true
-	if n := len(w.endings); n > 0 {
-		w.wait(w.endings[n-1].at - w.network.clock)
+	if n := len(w.endings); n > 0 && !w.over {
+		left := w.endings[n-1].at - w.network.clock
+		w.traceLastWait(left)
+		w.wait(left)
 	}
 }
 
@@ -113,7 +115,9 @@ func (w *World) endFaults() {
 	for w.untilEnding() == 0 && !w.stops() {
 		s := w.endings[0].step
 		w.endings = slices.Delete(w.endings, 0, 1)
-		w.take(s)
+		if w.take(s) {
+			w.traceEnding(s)
+		}
 	}
 }
 

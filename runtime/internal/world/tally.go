@@ -5,6 +5,7 @@ package world
 import (
 	"slices"
 	"strings"
+	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/hashing"
@@ -19,6 +20,7 @@ type Tally struct {
 	Away      bool      // the others have recovered while some nodes stayed away
 	Excused   string    // why the recovery was not checked, or ""
 	Idle      []int     // the events that have had no effect, in order
+	Came      []Arrival // of the triggers, in order
 
 	Messages int             // that have arrived
 	Tasks    int             // that nodes have done
@@ -28,6 +30,12 @@ type Tally struct {
 	Hash     uint64          // of which node has done what, and when
 
 	RecoveryHasAsked bool // it has called an operation
+}
+
+// An Arrival is the visit for which a trigger has waited.
+type Arrival struct {
+	Event, Node int
+	At          time.Duration // that has passed in cues
 }
 
 // An OpTally counts the requests of an operation.
@@ -58,7 +66,7 @@ func (w *World) Unjudged() string {
 }
 
 func (t *Tally) reset(ops int) {
-	*t = Tally{Ops: append(t.Ops[:0], make([]OpTally, ops)...), Idle: t.Idle[:0], Checks: t.Checks[:0], Hash: 1}
+	*t = Tally{Ops: append(t.Ops[:0], make([]OpTally, ops)...), Idle: t.Idle[:0], Came: t.Came[:0], Checks: t.Checks[:0], Hash: 1}
 }
 
 // checked notes a check and its state, which may be empty. It allocates only for a new state.

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/step"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // This file writes the timeline, in the forms that ijon.Logf documents.
@@ -25,9 +26,32 @@ func (w *World) traceEvent(event int) {
 	if w.Plan == nil || !ijon.Tracing() {
 		return
 	}
-	if i, begins := slices.BinarySearchFunc(w.Plan.Parts, event, func(p step.Part, event int) int { return p.From - event }); begins {
-		part := &w.Plan.Parts[i]
-		ijon.Logf("%4d%s%v", part.Step, wire.StepMark, part)
+	if i, begins := slices.BinarySearchFunc(w.Plan.Parts, event, func(p step.Part, event int) int { return p.Event - event }); begins {
+		part := w.Plan.Parts[i]
+		ijon.Logf("%4d%s%s", part.Step, wire.StepMark, w.Plan.Words(part))
+	}
+}
+
+// traceArrival names the node that has come for the trigger of a cue.
+func (w *World) traceArrival(cue, node int) {
+	if !ijon.Tracing() {
+		return
+	}
+	t := w.course.Steps[cue].Trigger
+	w.machines[node].tracef("reaches %v", scenario.State{Name: t.Name, Value: t.Value})
+}
+
+// traceEnding logs the end of a fault of links. A node logs its own start, and the end of its pause.
+func (w *World) traceEnding(s step.Step) {
+	if s.Verb == step.Release && ijon.Tracing() {
+		tracef("time is up: %v", s.Action(&w.spec.Setup))
+	}
+}
+
+// traceLastWait names the time between the last step and the end of the last fault.
+func (w *World) traceLastWait(d time.Duration) {
+	if w.Plan != nil && ijon.Tracing() {
+		ijon.Logf("%4d%safter %v:", len(w.Plan.Steps)-1, wire.StepMark, d)
 	}
 }
 

@@ -124,6 +124,8 @@ func (w *World) match(s *states.State, node int, changed bool) {
 func (w *World) come(cue, node int) {
 	w.watch.next = -1
 	w.watch.came = step.Only(node)
+	w.Tally.Came = append(w.Tally.Came, Arrival{cue, node, w.network.clock})
+	w.traceArrival(cue, node)
 	if later := w.course.Steps[cue+1:]; len(later) > 0 && later[0].AtVisit {
 		m := &w.machines[node]
 		m.coming = later[0].Crash
