@@ -112,17 +112,22 @@ func kindOf(verb ijon.Verb) (kind Kind, isVisited bool) {
 	return Place, true
 }
 
-// Named returns the topics that a trigger may mean by a name. The group of an item can be left out.
-func (t *Table) Named(name string) (topics []*Topic) {
+// Named returns the topics that a trigger may mean by a name. The group of an item can be left out. A point and its
+// transitions may have the same name.
+func (t *Table) Named(name string) []*Topic {
+	var exact, short []*Topic
 	for _, topic := range t.Topics {
 		switch name {
 		case topic.Name:
-			return []*Topic{topic}
+			exact = append(exact, topic)
 		case topic.Short:
-			topics = append(topics, topic)
+			short = append(short, topic)
 		}
 	}
-	return topics
+	if exact != nil {
+		return exact
+	}
+	return short
 }
 
 // TopicOf returns the topic of a visit that [ijon.Run.Listen] reports, or nil.

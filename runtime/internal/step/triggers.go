@@ -5,7 +5,6 @@ package step
 import (
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/states"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -18,33 +17,38 @@ func (r *reader) trigger(t *scenario.Trigger) Step {
 	if t.On.Kind != scenario.None {
 		s.Nodes, s.NodesAre = r.target(t.On, scenario.Target{})
 	}
-	switch topics := r.states.Named(t.Name); len(topics) {
+	topics := r.states.Named(t.Name)
+	switch names, _ := namesOf(topics); len(names) {
 	case 0:
 		full, short := namesOf(r.states.Topics)
 		r.fail(t.Pos, "no annotation for %v (%s%s)", t.State, refusal.Hint(t.Name, append(short, full...)), refusal.Listed("the program has", full))
 	case 1:
-		s.Trigger.Name = topics[0].Name
-		r.checkValue(t, topics[0])
+		s.Trigger.Name = names[0]
+		r.checkValue(t, topics)
 	default:
-		full, _ := namesOf(topics)
-		r.fail(t.Pos, "%s is ambiguous (%s)", t.Name, refusal.Listed("write one of", full))
+		r.fail(t.Pos, "%s is ambiguous (%s)", t.Name, refusal.Listed("write one of", names))
 	}
 	return s
 }
 
-// checkValue refuses a value that a topic cannot have. Only the values of an item are known before a run.
-func (r *reader) checkValue(t *scenario.Trigger, topic *states.Topic) {
-	switch {
-	case t.Value == "":
-	case topic.Kind == states.Place || topic.Kind == states.Check:
-		r.fail(t.Pos, "%s has no values (write it alone, or name a point, set, state or max)", t.Name)
-	case topic.Item != nil && !slices.ContainsFunc(topic.Item.Bins, func(b ijon.Bin) bool { return b.Name == t.Value }):
-		var bins []string
-		for _, bin := range topic.Item.Bins {
-			if bin.Kind != ijon.Info {
+// checkValue refuses a value that none of some topics can have. Only the values of an item are known before a run.
+func (r *reader) checkValue(t *scenario.Trigger, topics []*states.Topic) {
+	var bins []string
+	for _, topic := range topics {
+		switch {
+		case topic.Item != nil:
+			for _, bin := range topic.Item.Bins {
 				bins = append(bins, bin.Name)
 			}
+		case topic.Kind != states.Place && topic.Kind != states.Check:
+			return
 		}
+	}
+	switch {
+	case t.Value == "" || slices.Contains(bins, t.Value):
+	case bins == nil:
+		r.fail(t.Pos, "%s has no values (write it alone, or name a point, set, state or max)", t.Name)
+	default:
 		r.fail(t.Pos, "%s has no bin %q (%s)", t.Name, t.Value, refusal.Choices(t.Value, "it has", bins))
 	}
 }
@@ -57,5 +61,5 @@ func namesOf(topics []*states.Topic) (full, short []string) {
 		}
 	}
 	slices.Sort(full)
-	return full, short
+	return slices.Compact(full), short
 }

@@ -95,11 +95,13 @@ func (t *Target) reportMissed(p *wire.Played, index int, patience time.Duration)
 // otherValues lists the values that nodes have had, if none was that of a trigger.
 func (t *Target) otherValues(trigger *scenario.Trigger) string {
 	var values []string
-	for _, s := range t.world.States.Named(trigger.Name)[0].States {
-		if s.Has(trigger.Value) {
-			return ""
+	for _, topic := range t.world.States.Named(trigger.Name) {
+		for _, s := range topic.States {
+			if s.Has(trigger.Value) {
+				return ""
+			}
+			values = append(values, s.Value)
 		}
-		values = append(values, s.Value)
 	}
 	if values == nil {
 		return ""
