@@ -107,7 +107,7 @@ func (w *worker) sendAside(a *wire.Aside) {
 // reported returns the outcome of the run in hand with all that a campaign needs to keep it.
 func (w *worker) reported(o *wire.Outcome) wire.Outcome {
 	found := *o
-	found.Input, found.Events, found.Hash = append([]byte(nil), w.attempt.input...), ijon.Event(), w.feedback.hash()
+	found.Input, found.Events, found.Hash = append([]byte(nil), w.input()...), ijon.Event(), w.feedback.hash()
 	if r := w.run.executor; r != nil {
 		found.Played = r.Read(found.Input)
 	}

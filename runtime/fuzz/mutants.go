@@ -19,7 +19,7 @@ func (r *runner) mutate(on int) {
 type mutantCount struct{ visited, differs uint64 }
 
 // reportMutants reports the run in hand if it is among those to try some mutant with.
-func (w *worker) reportMutants(input []byte, o *wire.Outcome) {
+func (w *worker) reportMutants(o *wire.Outcome) {
 	ran := &w.run.outcome
 	if len(ran.Mutants) == 0 || w.config.Mutant != 0 || o.Fault != wire.OK || ran.Withdrawn != nil || ran.Overrun != nil {
 		return
@@ -40,7 +40,7 @@ func (w *worker) reportMutants(input []byte, o *wire.Outcome) {
 		}
 	}
 	if len(reached) > 0 {
-		w.link.send(&wire.Message{Reach: &wire.MutantReach{Input: input, Work: ijon.Run{}.Work(), Mutants: reached}})
+		w.link.send(&wire.Message{Reach: &wire.MutantReach{Input: w.input(), Work: ijon.Run{}.Work(), Mutants: reached}})
 	}
 }
 

@@ -156,6 +156,8 @@ func (r *runner) invoke(t *testing.T) {
 	switch input := r.scratch[:len(r.scratch):len(r.scratch)]; {
 	case r.executor != nil:
 		r.execute(input)
+	case r.nodes != nil && r.request.Drawn:
+		r.aborted = r.nodes.Draw(&r.outcome)
 	case r.nodes != nil:
 		r.aborted = r.nodes.Run(input, &r.outcome)
 	default:

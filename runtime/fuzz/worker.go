@@ -5,7 +5,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// A driver chooses the runs of a worker. There are two: the search of a library, and that of a cluster.
+// A driver chooses the runs of a worker. There are three: the searches of bytes, of nodes and of a cluster.
 type driver interface {
 	// choose returns the next run, or nil if the worker's search is over.
 	choose() *attempt
@@ -70,10 +70,15 @@ func newWorker(r *runner, config wire.Config, link *link, cover *coverage) (w *w
 		stats: stats{memory: newGauge(config.MemLimit), runs: newRunCounter(ijon.Items())},
 		notes: newNotes(channels{}, config.Goal), keys: map[string]bool{}, violated: map[string]int{},
 	}
-	if r.executor != nil {
+	switch {
+	case r.executor != nil:
 		w.driver = newClusterSearch(w)
-	} else if w.driver, err = newSearch(w); err != nil {
-		return nil, err
+	case r.nodes != nil && len(config.Feedback) == 0:
+		w.driver = newNodesSearch(w)
+	default:
+		if w.driver, err = newSearch(w); err != nil {
+			return nil, err
+		}
 	}
 	if w.class, err = config.Which.Classes(); err != nil {
 		return nil, err
@@ -110,7 +115,7 @@ func (w *worker) done(_ []byte, o *wire.Outcome) {
 	w.count(a)
 	w.classify(o)
 	if !a.again {
-		w.reportMutants(a.input, o)
+		w.reportMutants(o)
 		if a.imported && !a.costly && o.Fault == wire.OK && w.config.Worker == 0 {
 			w.reportCovered(a.input)
 		}
@@ -120,6 +125,14 @@ func (w *worker) done(_ []byte, o *wire.Outcome) {
 		w.fail(o)
 	}
 	w.tick()
+}
+
+// input returns the input of the run in hand. A drawn run of nodes gets one only here, because few runs need their text.
+func (w *worker) input() []byte {
+	if a := w.attempt; w.run.nodes != nil && w.run.request.Drawn && len(a.input) == 0 {
+		a.input = w.run.nodes.Drawn()
+	}
+	return w.attempt.input
 }
 
 func (w *worker) err() error { return w.failed }
@@ -148,7 +161,9 @@ func (w *worker) count(a *attempt) {
 		units = (units - least(units, l.Header)) / l.Record
 	}
 	w.feedback.read(w.run.counters)
-	if w.feedback.units == 0 {
+	if w.run.nodes != nil { // the length of a text says nothing
+		units = w.feedback.units
+	} else if w.feedback.units == 0 {
 		w.feedback.at(units) // a harness that never calls Step: a cell needs the whole input
 	}
 	a.units = least(units, w.feedback.units) - a.resumed
@@ -164,7 +179,7 @@ func (w *worker) count(a *attempt) {
 	w.counts.Events += uint64(a.units)
 	w.stats.runs.add(&w.feedback)
 	if w.cover.add(&w.feedback) {
-		w.link.send(&wire.Message{Covered: w.cover.covered(a.input, w.counts.Execs), Spent: w.spent()})
+		w.link.send(&wire.Message{Covered: w.cover.covered(w.input(), w.counts.Execs), Spent: w.spent()})
 	}
 	w.notes.see(&w.feedback, w.counts.Execs)
 }

@@ -1,7 +1,7 @@
 package wire
 
 // NodesMechanisms are the parts of the search of nodes that [Config].Without can name.
-var NodesMechanisms = []string{}
+var NodesMechanisms = []string{"rare", "chains"}
 
 // NoFeedback, as the only channel in [Config].Feedback, selects random bytes for a harness of nodes. Without any
 // channel, the search draws the runs of such a harness step by step.

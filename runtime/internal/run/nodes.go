@@ -2,7 +2,7 @@ package run
 
 import "github.com/ijongo/ijongo/runtime/fuzz/wire"
 
-// Nodes is a harness of nodes. The engine searches it as any library, and its runs are in the engine's process.
+// Nodes is a harness of nodes. Its runs are in the engine's process.
 // An input is bytes or the text of a scenario.
 type Nodes interface {
 	// Run plays an input, and sets Failure and Workloads. The error is a mistake of the harness.
@@ -17,4 +17,13 @@ type Nodes interface {
 	RecoveryHasAsked() bool
 	// TakeAccount returns what the runs since its last call have tested.
 	TakeAccount() *wire.Account
+
+	// BeginSearch comes before the following methods.
+	BeginSearch(wire.Config)
+	// Draw is like Run for a run that the harness's own search chooses.
+	Draw(o *Outcome) error
+	// Drawn returns the scenario of that run.
+	Drawn() []byte
+	// Steering returns what the search has reached and tried.
+	Steering() *wire.Steering
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/step"
+	"github.com/ijongo/ijongo/runtime/internal/strike"
 	"github.com/ijongo/ijongo/runtime/internal/world"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/sim"
@@ -26,6 +27,7 @@ type Target struct {
 	layout  ijon.Layout
 	latest  *translation
 	account wire.Account
+	search  *strike.Search // nil unless the target draws its runs
 }
 
 // New returns the target of a fuzz function.
@@ -57,25 +59,30 @@ func (t *Target) IsText(input []byte) bool { return scenario.Is(input) }
 
 // Run plays an input. The error is a mistake of the harness.
 func (t *Target) Run(input []byte, o *run.Outcome) error {
-	w := t.world
-	if err := w.CanRun(); err != nil {
+	if err := t.world.CanRun(); err != nil {
 		return err
 	}
 	v, err := t.play(input)
 	if err != nil {
 		return err
 	}
+	t.conclude(v, o)
+	return nil
+}
+
+// conclude counts the latest run, and gives it its outcome.
+func (t *Target) conclude(v *sim.Violation, o *run.Outcome) {
+	w := t.world
 	t.count()
 	if v == nil {
 		o.Workloads = t.doubts()
-		return nil
+		return
 	}
 	if !w.Searching && w.NeverBegan(v.Oracle) { // a campaign with AFL++ excuses such runs itself
 		o.Workloads = t.doubts()
 	}
 	ijon.Logf("violated: %s: %s", v.Key(), v.Detail)
 	o.Failure = &run.Failure{Check: v.Oracle, State: v.State, Text: v.Detail}
-	return nil
 }
 
 // play translates an input only if it is a scenario, or if a timeline is to name its steps.
