@@ -36,6 +36,7 @@ func (o *Search) nodesFailure(d *doc.Document, f *campaign.Failure, s *scenario.
 	d.Gap()
 	d.Sources = o.Sources
 	o.drawEvents(d, f)
+	d.Fields("steps", triggeredSteps(s)...)
 	if len(s.Set) > 0 {
 		d.Field("settings", "%s", s.Set.String())
 	}
@@ -45,6 +46,20 @@ func (o *Search) nodesFailure(d *doc.Document, f *campaign.Failure, s *scenario.
 	d.Field("scenario", "%s, %s%s", near(fileOf(f)), f.Length(), doc.If(f.Found > f.Size, " (%d before shrinking)", f.Found))
 	o.regression(d, f)
 	d.Field("why", "%s", commandOn("explain", fileOf(f)))
+}
+
+// triggeredSteps returns the steps of a short scenario with triggers, because the diagram cuts long lines. Of a longer
+// scenario it returns the last steps that have a trigger.
+func triggeredSteps(s *scenario.Scenario) (lines []string) {
+	if len(s.States()) == 0 {
+		return nil
+	}
+	for i, step := range s.Steps {
+		if step.When != nil || len(s.Steps) <= reportedSteps {
+			lines = append(lines, fmt.Sprintf("%2d  %v", i, step))
+		}
+	}
+	return lines[max(len(lines)-reportedSteps, 0):]
 }
 
 // eventNumber is the margin of a diagram.

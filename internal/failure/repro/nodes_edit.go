@@ -109,6 +109,9 @@ func (k *nodeShrinker) anyEdit(s *scenario.Scenario, i int) []*scenario.Scenario
 	if s.Steps[i].At > 0 {
 		add(func(s *scenario.Step) { setWait(s, 0) })
 	}
+	if s.Steps[i].For > 0 && s.Steps[i].When == nil { // the fault may only delay the recovery
+		add(func(s *scenario.Step) { *s = waitPart(s.At + s.For).Step })
+	}
 	if s.Steps[i].For > 0 {
 		add(func(s *scenario.Step) { s.For = scenario.Open })
 		add(func(s *scenario.Step) { s.For = 0 })

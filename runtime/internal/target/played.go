@@ -73,6 +73,8 @@ func (t *Target) reportSteps(p *wire.Played) {
 			now = came[0].At
 			came = came[1:]
 			lacksIt = false
+		case t.world.Waited() < now+patience: // the run has ended first
+			now = t.world.Waited()
 		default:
 			now += patience
 			lacksIt = true

@@ -51,6 +51,9 @@ func (t *Tally) Conclusive() bool {
 	return t.Decisions > 0 || t.Settled
 }
 
+// Waited returns the time that has passed in the cues and the recovery of the latest run.
+func (w *World) Waited() time.Duration { return w.network.clock }
+
 // Unjudged says which checks the latest run has left without a verdict, and what to change. It is "" if there are none.
 func (w *World) Unjudged() string {
 	switch {
