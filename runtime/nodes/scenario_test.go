@@ -36,13 +36,16 @@ func startDiarist(env *Env[uint64]) *diarist {
 func (d *diarist) Receive(_ int, m uint64) {
 	ijon.Logf("at %d", d.Now().UnixNano())
 	d.file.Append(m % 100)
+	ijon.State(mood, uint64(d.ID), m%3)
 	if m%3 == 0 {
+		ijon.Set(heard, m%5)
 		d.file.Sync()
 	}
 }
 
 func (d *diarist) say(r Request) {
 	ijon.Logf("says %s %d", r.Text("word"), r.Int("count"))
+	ijon.Cover(speaks)
 	d.Send(r.Int("to"), r.ID)
 }
 
@@ -177,6 +180,10 @@ func TestMistakesOfAText(t *testing.T) {
 		"2\nwipe a":                          "2:1: wipe is only for clusters",
 		"2\nkill d":                          `2:6: no node "d" (with these settings the harness has a, b, c)`,
 		"2\ndeliver a to 1":                  `2:14: no node "1"`,
+		"2\nwhen speeks: kill it":            "2:6: no annotation for speeks (did you mean speaks? ",
+		"2\nwhen speaks = 1: kill it":        "2:6: speaks has no values",
+		"2\nwhen speaks on d: kill it":       `2:16: no node "d"`,
+		"2\nwhen speaks: block it to it":     `2:26: "block it to it" has no link`,
 		"2\nwithout d":                       `2:9: no node "d"`,
 		"2\nwithout a b":                     "2:9: the harness tolerates the absence of 1 of its nodes",
 		"2\nblock a to a":                    `2:12: "block a to a" has no link`,

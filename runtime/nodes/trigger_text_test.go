@@ -1,0 +1,81 @@
+//go:build go1.26
+
+package nodes
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/target"
+	"github.com/ijongo/ijongo/runtime/internal/world"
+)
+
+// The states of a diarist.
+var (
+	speaks = ijon.Declare(ijon.VerbCover, "speaks")
+	mood   = ijon.Declare(ijon.VerbState, "mood")
+	heard  = ijon.Declare(ijon.VerbSet, "heard")
+)
+
+func TestTextRepeatsADrawnRun(t *testing.T) {
+	h, err := world.NewHarness(diarists(false), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := world.New(h)
+	n := target.New("FuzzDiary", w)
+	n.BeginSearch(wire.Config{Seed: 1})
+	var all strings.Builder
+	for range 200 {
+		annotated(func() { err = n.Draw(new(run.Outcome)) })
+		if err != nil {
+			t.Fatal(err)
+		}
+		want := w.Tally.Hash
+		text := n.Drawn()
+		annotated(func() { err = n.Run(text, new(run.Outcome)) })
+		if err != nil || w.Tally.Hash != want {
+			t.Fatalf("another run (error: %v) for\n%s", err, text)
+		}
+		all.Write(text)
+	}
+	for _, words := range []string{"when speaks", "when mood becomes", "when heard =", " it ", " every "} {
+		if !strings.Contains(all.String(), words) {
+			t.Errorf("no scenario has %q", words)
+		}
+	}
+}
+
+// annotated calls f as the engine makes a run, in which annotations report their visits.
+func annotated(f func()) {
+	ijon.Enable()
+	ijon.Begin(0)
+	defer ijon.End()
+	f()
+}
+
+func TestReportOfTriggers(t *testing.T) {
+	_, play := diaryPlayer(t, false, "")
+	var got translated
+	annotated(func() {
+		got = play(`ijongo scenario 2
+			after 1s: do say on b
+			when speaks: lose every uint46 from it to peers
+			when speaks: kill it
+			pause it`)
+	})
+	const want = `map[1:b] [1s 1s 21s 21s] 4:9
+1 "lose every uint46 from it to peers" had no effect: no such message is sent there meanwhile (did you mean uint64? the nodes send uint64)
+2 the trigger "speaks" never came within 20s`
+	text := fmt.Sprintf("%v %v %d:%d", got.Came, got.Acted, got.Missed.Line, got.Missed.Col)
+	for _, idle := range got.Idle {
+		text += fmt.Sprintf("\n%d %s", idle.Step, idle.Why)
+	}
+	if text != want {
+		t.Errorf("got %s", text)
+	}
+}
