@@ -51,6 +51,9 @@ type Config struct {
 	// AsBytes searches a harness of nodes as bytes, which Feedback guides; for measurements.
 	AsBytes bool
 
+	// TestTriggers lets a search of nodes end with experiments on which triggers its failures need; see [Need].
+	TestTriggers bool
+
 	Without string // the mutators that the search of a cluster or of nodes leaves out, as in "vary,trim"; for measurements
 
 	AtOnce        bool // guide from the first run on

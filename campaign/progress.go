@@ -56,7 +56,7 @@ type Progress struct {
 	Unexamined  uint64          `json:",omitempty"` // those whose cause has not been found
 	Aside       []Aside         `json:",omitempty"` // failing runs that are no failures, nor ascribed to one
 	AFL         *Instances      `json:",omitempty"` // if afl-fuzz searches; Edges are then bytes of its map
-	Steering    *wire.Steering  `json:",omitempty"` // of a simulated cluster
+	Steering    *wire.Steering  `json:",omitempty"` // of a simulated cluster, or of nodes
 	Workloads   *wire.Workloads `json:",omitempty"` // its operations, and its runs that were not decided
 	Account     *wire.Account   `json:",omitempty"` // what it has tested, and where the CPU time has gone; nil if afl-fuzz searches
 	LastFind    time.Duration   // elapsed at the last find

@@ -76,6 +76,7 @@ type search struct {
 	busy        bool            // a suspect is being confirmed
 	seen        map[string]bool // keys that have been queued
 	found       []*Failure
+	needs       []Need              // of those failures, once the search has ended
 	unconfirmed map[string]*Failure // saved suspects, by key
 	gone        bool                // ctx has ended
 	ended       bool                // in order, and every run has its class
@@ -131,6 +132,9 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	s.reportUnconfirmed()
 	if ctx.Err() == nil && s.err == nil {
 		s.fail(unlessCanceled(s.recheck(confirming)))
+	}
+	if s.err == nil {
+		s.fail(s.findNeeds(forTask(ctx, wire.TaskExamine)))
 	}
 	s.ended, s.last = s.err == nil, true
 	s.fail(s.pending.close())
@@ -520,6 +524,7 @@ func (s *search) writeWhy() *Why {
 	}
 	why := s.tally.sumWhy()
 	why.noteGoal(s.desc, s.Goal)
+	why.creditNeeds(s.needs)
 	why.setDeprecated()
 	s.write(line{Type: "why", Why: why})
 	return why

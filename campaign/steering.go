@@ -62,7 +62,11 @@ func (p Progress) injected() string {
 	if p.Steering == nil || p.Steering.Strikes == 0 {
 		return ""
 	}
-	return fmt.Sprintf(", injected: %d/%d states", p.Steering.Struck, p.Steering.States)
+	verb := "injected"
+	if p.Steering.OfNodes() {
+		verb = "struck"
+	}
+	return fmt.Sprintf(", %s: %d/%d states", verb, p.Steering.Struck, p.Steering.States)
 }
 
 // creditSteering tells of each annotation that was a place for injections what came of that. The
@@ -71,29 +75,59 @@ func (w *Why) creditSteering(s *wire.Steering) {
 	if s == nil {
 		return
 	}
+	if w.Nodes = s.OfNodes(); w.Nodes {
+		w.dropNamesakes()
+	}
 	for i := range w.Yields {
 		y := &w.Yields[i]
-		k := slices.IndexFunc(s.Topics, func(t wire.Topic) bool { return t.Name == y.Name })
+		k := slices.IndexFunc(s.Topics, func(t wire.Topic) bool { return t.Name == y.state })
 		if k < 0 {
 			continue
 		}
 		t := s.Topics[k]
-		y.Observe, y.Admitted, y.Led, y.Runs = false, uint64(t.States), t.Led, t.Strikes
-		switch y.Advice = Keep; {
-		case t.Strikes > 0:
+		y.Observe = false
+		y.Admitted = uint64(t.States)
+		y.Led = t.Led
+		y.Runs = t.Strikes
+		if w.Nodes {
+			y.Cost = float64(t.Cost)
+			y.Share = y.Cost / max(w.Cost, 1)
+		} else if t.Strikes > 0 {
 			y.Share = float64(t.Strikes) / float64(s.Strikes)
-			y.Reason = fmt.Sprintf("%s at %d of its %s", plural.Of(t.Strikes, "fault"), t.Struck, plural.Of(t.States, "state"))
-			if t.Retired {
-				y.Reason += "; its until has been true"
-			}
-		case t.Retired:
-			y.Reason = "its until has been true"
-		case y.Reached():
-			y.Reason = "it was visited, but no fault was injected there yet"
-		default:
-			y.Advice = unreached
-			y.Reason = "it was never visited"
+		}
+		if !y.isCheck() {
+			y.Advice, y.Reason = y.judgeTopic(s, t)
 		}
 	}
 	slices.SortStableFunc(w.Yields, func(a, b Yield) int { return cmp.Compare(b.Share, a.Share) })
+}
+
+// judgeTopic gives advice on a place for injections. Only a failure can prove its worth; see creditNeeds.
+func (y *Yield) judgeTopic(s *wire.Steering, t wire.Topic) (Advice, string) {
+	strikes := fmt.Sprintf("%s at %d of its %s", plural.Of(t.Strikes, s.Strike()), t.Struck, plural.Of(t.States, "state"))
+	switch {
+	case t.Strikes > 0 && t.Retired:
+		return unproven, strikes + "; its until has been true"
+	case t.Strikes > 0:
+		return unproven, strikes
+	case t.Retired:
+		return unproven, "its until has been true"
+	case !y.Reached():
+		return unreached, "it was never visited"
+	case s.IgnoresStates():
+		return unused, "this search strikes at no state"
+	}
+	return unproven, "it was visited, but has had no " + s.Strike() + " yet"
+}
+
+// dropNamesakes leaves one row for a point and its transitions, which share their strikes. Edges guide no search of nodes.
+func (w *Why) dropNamesakes() {
+	var rows []Yield
+	for _, y := range w.Yields {
+		i := slices.IndexFunc(rows, func(first Yield) bool { return first.state == y.state && first.Pos == y.Pos })
+		if i < 0 && y.Verb != "edges" {
+			rows = append(rows, y)
+		}
+	}
+	w.Yields = rows
 }

@@ -124,6 +124,7 @@ func (t *tally) credit(w *wire.Why) { counts.Add(&t.past.Why, &w) }
 func (t *tally) sumWhy() *Why {
 	_, all := t.sums()
 	why := newWhy(all.Why)
+	why.nameStates(t.all)
 	if t.random() {
 		why.noteRandom()
 	}

@@ -18,6 +18,11 @@ type Why struct {
 	Cost   float64 // of all runs, in events or bytes and a constant for each run
 	Finds  uint64  // inputs that were kept
 	Yields []Yield
+	Needs  []Need `json:",omitempty"` // of each failure, once the search has ended
+
+	// Nodes says that the search has drawn the runs of nodes. Costs are then steps, and a yield has states
+	// in Admitted, strikes in Runs, and the new states that followed those strikes in Led.
+	Nodes bool `json:",omitempty"`
 }
 
 // A Yield says what an annotation or an item with bins found, and gives advice. An input
@@ -28,6 +33,7 @@ type Yield struct {
 	PerRun float64 // visits in a run; 0 for max and similar ones, which are not counted
 	Advice Advice
 	Reason string
+	state  string // its name in a trigger
 
 	// Deprecated: Wobbles is the earlier name of Unstable.
 	Wobbles uint64 `json:",omitempty"`
@@ -39,6 +45,11 @@ func (y *Yield) Title() string { return strings.TrimSpace(y.Verb + " " + y.Name)
 // Reached reports whether a run has come to the annotation.
 func (y *Yield) Reached() bool {
 	return y.Admitted+y.Known+y.Unstable+y.Visits+y.Failures > 0 || y.Seen || y.Muted
+}
+
+// isCheck reports whether the annotation could have failed a run.
+func (y *Yield) isCheck() bool {
+	return y.Verb == string(ijon.VerbUnreachable) || y.Reached() && slices.Contains(assertions, ijon.Verb(y.Verb))
 }
 
 // Advice says what to do about an annotation.
@@ -83,7 +94,7 @@ func newWhy(sum *wire.Why) *Why {
 	counts.Add(&w, sum) // an annotation and the item of the same name are one
 	out := &Why{Cost: w.Cost, Finds: w.Finds}
 	for _, y := range w.Yields {
-		e := Yield{Yield: y}
+		e := Yield{Yield: y, state: y.Name}
 		if w.Cost > 0 {
 			e.Share = y.Cost / w.Cost
 		}
@@ -97,6 +108,18 @@ func newWhy(sum *wire.Why) *Why {
 		return cmp.Or(cmp.Compare(b.Cost, a.Cost), cmp.Compare(b.Admitted+b.Known, a.Admitted+a.Known))
 	})
 	return out
+}
+
+// nameStates gives the annotations their names in triggers.
+func (w *Why) nameStates(all []ijon.Annotation) {
+	for _, a := range all {
+		if a.StateName() == a.Name {
+			continue
+		}
+		if i := slices.IndexFunc(w.Yields, func(y Yield) bool { return y.Name == a.Name && y.Pos == a.Pos }); i >= 0 {
+			w.Yields[i].state = a.StateName()
+		}
+	}
 }
 
 // noteRandom replaces the advice that a search without guided runs cannot give.
@@ -119,7 +142,7 @@ func (w *Why) noteGoal(d *wire.Description, goal string) {
 		inside[i.Pos] = inside[i.Pos] || i.Goal == goal
 	}
 	for i, y := range w.Yields {
-		if in, declared := inside[y.Pos]; goal != "" && y.Observe && y.Verb != "edges" && declared && !in {
+		if in, declared := inside[y.Pos]; goal != "" && y.Observe && y.Advice == unused && y.Verb != "edges" && declared && !in {
 			w.Yields[i].Reason = "it is outside the goal " + goal + ", so this search did not use it"
 		}
 	}
@@ -138,12 +161,14 @@ func (y *Yield) judge(finds uint64) (Advice, string) {
 	switch {
 	case y.Verb == string(ijon.VerbBuggify):
 		return unused, "it injects faults, and gives no feedback"
-	case y.Verb == string(ijon.VerbUnreachable), y.Reached() && y.Failures == 0 && slices.Contains(assertions, ijon.Verb(y.Verb)):
+	case y.isCheck():
 		return Keep, "it is a check"
+	case slices.Contains(assertions, ijon.Verb(y.Verb)):
+		return unreached, "it was never visited"
 	case y.Observe:
 		return unused, "it only observes"
 	case y.Unstable > 0 && 4*y.Unstable > kept && y.Verb == "edges":
-		return Keep, "they differed in " + plural.Of(y.Unstable, "second run") + ": the code is nondeterministic"
+		return unproven, "they differed in " + plural.Of(y.Unstable, "second run") + ": the code is nondeterministic"
 	case y.Unstable > 0 && 4*y.Unstable > kept:
 		return Coarsen, "it differed in " + plural.Of(y.Unstable, "second run") + ": it depends on more than the input"
 	case y.Muted && y.Values > 0 && y.Verb == "set" && !tuple(cmp.Or(y.Expr, y.Name)):
@@ -167,7 +192,7 @@ func (y *Yield) judge(finds uint64) (Advice, string) {
 	case y.Failures > 0:
 		return Keep, "it led to " + plural.Of(y.Failures, "kind") + " of failure"
 	case y.Gained > 0:
-		return Keep, "it led to " + plural.Of(y.Gained, "run") + " with a new edge or bin"
+		return unproven, "it led to " + plural.Of(y.Gained, "run") + " with a new edge or bin, but to no failure"
 	case y.Led > 0:
 		return unproven, "it led to " + plural.Of(y.Led, "find") + ", but to no new edge, bin or failure"
 	}

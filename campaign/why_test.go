@@ -32,7 +32,7 @@ func TestAdvice(t *testing.T) {
 		"edges":           {Delete, "20 % of the cost led to nothing (leave edges out of -x feedback)"},
 		"max dead end":    {Delete, "6 % of the cost led to nothing"},
 		"set poor":        {Coarsen, "12 % of the cost led to 0.5 % of the finds"},
-		"set role":        {Keep, "it led to 2 runs with a new edge or bin"},
+		"set role":        {unproven, "it led to 2 runs with a new edge or bin, but to no failure"},
 		"max term":        {unproven, "it led to 70 finds, but to no new edge, bin or failure"},
 		"set same":        {Delete, "it was visited, but was never new"},
 		"max deep":        {Keep, "it led to 1 kind of failure"},

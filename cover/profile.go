@@ -77,7 +77,7 @@ func (p *Profile) Bins() (n int) {
 // the runtime remembers.
 func (p *Profile) Forgotten() (groups []string) {
 	for _, i := range p.Items {
-		if i.Forgotten && !slices.Contains(groups, i.Group) {
+		if i.Forgotten && !wire.IsGuessed(i.Pos) && !slices.Contains(groups, i.Group) {
 			groups = append(groups, i.Group)
 		}
 	}

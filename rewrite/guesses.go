@@ -7,6 +7,7 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // mostGuesses is how many states are guessed for a harness of nodes, as many as ijongo suggest proposes.
@@ -36,12 +37,16 @@ func (p *Plan) WithGuesses(ctx context.Context, guess func(library []*packages.P
 	prog.faults = p.Faults // the user cannot act on warnings about suggestions
 	prog.markGuesses()
 	m := prog.manifest()
-	m.StandIns = &StandIns{Written: p.Annotated()}
+	in := &StandIns{Written: p.Annotated()}
 	for _, s := range m.states() {
 		if s.guides && !slices.Contains(written, s) {
-			m.StandIns.Suggested = append(m.StandIns.Suggested, s.name)
+			in.Suggested = append(in.Suggested, s.name)
+			in.Packages = append(in.Packages, s.pkg)
 		}
 	}
+	in.Suggested = slices.Compact(slices.Sorted(slices.Values(in.Suggested))) // a point shares its name with its transitions
+	in.Packages = slices.Compact(slices.Sorted(slices.Values(in.Packages)))
+	m.StandIns = in
 	return &Plan{m, prog.faults, prog}, nil
 }
 
@@ -56,13 +61,13 @@ func (prog *program) library() (list []*packages.Package) {
 // markGuesses tells the suggestions from what the user has written.
 func (prog *program) markGuesses() {
 	for _, a := range prog.annotations.list {
-		if slices.ContainsFunc(a.Pos, inSuggestion.MatchString) {
+		if slices.ContainsFunc(a.Pos, wire.IsGuessed) {
 			a.From = ijon.FromSuggest
 		}
 	}
 	for _, g := range prog.groups.Sampled {
-		isWritten := slices.ContainsFunc(g.Spec.Points, func(p ijon.PointSpec) bool { return !inSuggestion.MatchString(p.Pos) })
-		if !isWritten && inSuggestion.MatchString(g.Spec.Pos) {
+		isWritten := slices.ContainsFunc(g.Spec.Points, func(p ijon.PointSpec) bool { return !wire.IsGuessed(p.Pos) })
+		if !isWritten && wire.IsGuessed(g.Spec.Pos) {
 			g.Spec.Rare = true // no coverage gate fails for what nobody has asked for
 		}
 	}
@@ -70,8 +75,8 @@ func (prog *program) markGuesses() {
 
 // A state is an annotation or an item that a scenario can wait for.
 type state struct {
-	name   string
-	guides bool // it is no check, does not only observe, and is not there for -changed or -aim
+	pkg, name string
+	guides    bool // it is no check, does not only observe, and is not there for -changed or -aim
 }
 
 // unguidingVerbs check or disturb a program, and say nothing of the states that matter.
@@ -83,12 +88,12 @@ func (m *Manifest) states() (all []state) {
 	for _, g := range m.Groups {
 		items, _ := g.GroupSpec.Items() // the plan has reported a group that is in error
 		for _, item := range items {
-			all = append(all, state{item.Title(), !item.Observe})
+			all = append(all, state{item.Package, item.Title(), !item.Observe})
 		}
 	}
 	for _, a := range m.Annotations {
 		guides := !a.Observe && a.Goal != ijon.ChangeGoal && !slices.Contains(unguidingVerbs, a.Verb)
-		all = append(all, state{a.StateName(), guides})
+		all = append(all, state{a.Package, a.StateName(), guides})
 	}
 	return all
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"go/ast"
 	"path/filepath"
-	"regexp"
 	"slices"
 
 	"golang.org/x/tools/go/packages"
@@ -13,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/site"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // StandIns are what steers the search of a cluster or of nodes whose program has no annotations.
@@ -20,6 +20,7 @@ type StandIns struct {
 	Functions int      // that report their entries; the search chooses rare ones
 	Suggested []string // the annotations and items of the manifest that are suggestions, and guide
 	Written   int      `json:",omitempty"` // of nodes: the other annotations, such as checks
+	Packages  []string `json:",omitempty"` // of nodes: where the suggestions are
 }
 
 // WithStandIns returns p if its program has annotations, and else a plan with stand-ins, after
@@ -64,16 +65,13 @@ func (m *Manifest) onlyObserves() bool {
 	return !guides
 }
 
-// inSuggestion matches a position in one of the sidecars of planSuggested.
-var inSuggestion = regexp.MustCompile(`^suggestion \d+:`)
-
 // planSuggested plans a program again, with as many of the suggestions as have no errors.
 func planSuggested(ctx context.Context, c *Config, suggestions []string) (*Plan, error) {
 	prog, err := newProgramWithSidecars(ctx, c)
 	if err != nil {
 		return nil, err
 	}
-	name := func(i int) string { return filepath.Join(prog.Main.Dir, fmt.Sprintf("suggestion %d", 1+i)) }
+	name := func(i int) string { return filepath.Join(prog.Main.Dir, fmt.Sprint(wire.GuessedFile, 1+i)) }
 	// The suggestions come first, so that their IDs do not depend on the covers that observe beside them.
 	var suggested []*sidecar
 	taken := namesIn(prog.sidecars...)

@@ -220,6 +220,7 @@ func (f *fuzzFlags) prepare(ctx context.Context, args []string, stdout, stderr i
 	case memory != 0 && memory < leastMemory:
 		return fmt.Errorf("-memlimit %v (at least %v, or 0 for none)", memory, size(leastMemory))
 	}
+	f.Config.TestTriggers = f.why
 	if err := f.Check(); err != nil {
 		return err
 	}

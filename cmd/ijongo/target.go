@@ -71,7 +71,7 @@ func describeBinary(t *target.Target, b *build.Binary, stderr io.Writer) {
 		return
 	}
 	if t.Package.Nodes {
-		report.DescribeGuesses(t, m.StandIns.Suggested)
+		report.DescribeGuesses(t, m.StandIns)
 		return
 	}
 	var parts []string

@@ -121,6 +121,9 @@ func (o *Search) Shrinking(f *campaign.Failure) {
 func (o *Search) FailureNotes(r campaign.Result) {
 	r.Muted = nil
 	r.Forgotten = nil
+	if r.Steering.OfNodes() && r.Steering.Differed == 0 { // the failure may have come before the first strike
+		r.Steering = nil
+	}
 	o.Notes(&r)
 }
 

@@ -47,6 +47,10 @@ func resultRows(d *doc.Document, s *campaign.Status) {
 	if v := s.Verdict(); v != "" {
 		d.Row("  verdict\t%s", verdictText(v, s))
 	}
+	unit := "event"
+	if p.Steering.OfNodes() {
+		unit = "step"
+	}
 	const earlier = " after %v of earlier searches"
 	workers := p.Workers
 	rate := p.Rate()
@@ -55,7 +59,7 @@ func resultRows(d *doc.Document, s *campaign.Status) {
 		workers = s.Start.Workers
 	}
 	d.Row("  elapsed\t%v%s, last report %v ago", p.Elapsed.Round(time.Second), doc.If(s.Before.Elapsed > 0, earlier, s.Before.Elapsed.Round(time.Second)), time.Since(s.Updated).Round(time.Second))
-	d.Row("  runs\t%d%s, %s by %s, %s", p.Runs, doc.If(s.Before.Runs > 0, earlier, s.Before.Runs), rate, plural.Of(workers, "worker"), plural.Of(p.Events, "event"))
+	d.Row("  runs\t%d%s, %s by %s, %s", p.Runs, doc.If(s.Before.Runs > 0, earlier, s.Before.Runs), rate, plural.Of(workers, "worker"), plural.Of(p.Events, unit))
 	d.Row("  corpus\t%s%s%s", plural.Of(p.Corpus, "entry"), doc.If(p.LastFind > 0, ", the last after %v", p.LastFind.Round(time.Second)),
 		doc.If(p.Random, "; the search has made only random runs, and keeps none of those"))
 	if n := len(Current(s.Failures)); s.Ended && p.Failures != n {
@@ -80,8 +84,9 @@ func resultRows(d *doc.Document, s *campaign.Status) {
 
 func coverageRows(d *doc.Document, s *campaign.Status) {
 	p := s.Progress
-	d.Row("  covered\t%s%s%s", plural.Of(p.Edges, "edge"),
-		doc.If(p.AFL == nil, ", %s, %s", plural.Of(p.Values, "value"), plural.Of(p.Cells, "cell")),
+	d.Row("  covered\t%s%s%s%s", plural.Of(p.Edges, "edge"),
+		doc.If(p.AFL == nil, ", %s", plural.Of(p.Values, "value")),
+		doc.If(p.AFL == nil && !p.Steering.OfNodes(), ", %s", plural.Of(p.Cells, "cell")),
 		doc.If(p.Wanted > 0, ", %d of %s", p.Bins, plural.Of(p.Wanted, "bin")))
 	for _, g := range p.Groups {
 		d.Row("  \t%s %d of %d, %s", g.Title(), g.Covered, g.Wanted, plural.Of(g.Wanted-g.Covered, "hole"))
@@ -99,18 +104,20 @@ func engineRows(d *doc.Document, p *campaign.Progress) {
 		d.Row("  afl-fuzz\t%v, %s of the queue, %d imported", p.AFL, plural.Of(p.AFL.Cycles, "cycle"), p.AFL.Imported)
 		return
 	}
-	if p.Steering != nil {
+	if p.Steering != nil && !p.Steering.IgnoresStates() {
 		d.Row("  steering\t%s", account.Injections(p.Steering))
 	}
 	d.WrappedRow("best", orNone(best(p)...))
-	if !p.Random { // or no channel and no arm has had its turn
+	if !p.Random && !p.Steering.OfNodes() { // or no channel and no arm has had its turn
 		d.WrappedRow("finds", orNone(p.NewIn())+doc.If(len(p.Channels) > 0, "; an edge counts again if a run takes it more often").String())
 		d.WrappedRow("arms", orNone(arms(p.Arms)...))
 	}
 	accountRows(d, p.Account)
 	d.Row("  second runs\t%s%s", orNone(doc.If(p.Checked > 0, "%.1f %% the same", 100*p.Steady()).String()),
 		doc.If(len(p.Unstable) > 0, ", not: %s", strings.Join(p.Unstable, ", ")))
-	d.WrappedRow("muted", orNone(p.Muted...))
+	if !p.Steering.OfNodes() {
+		d.WrappedRow("muted", orNone(p.Muted...))
+	}
 	if len(p.Forgotten) > 0 {
 		d.Row("  forgotten\t%s: instances, because there were more than 256 at once", strings.Join(p.Forgotten, ", "))
 	}
@@ -184,26 +191,4 @@ func arms(all []wire.Arm) (list []string) {
 		list = append(list, fmt.Sprintf("%s %.0f %% (%s)", a.Name, 100*a.Share, plural.Of(a.Finds, "find")))
 	}
 	return list
-}
-
-// Why says which annotations helped, and what to do about the others.
-func Why(why *campaign.Why) string {
-	return doc.Text(func(d *doc.Document) {
-		d.Row("ANNOTATION\tADMITTED\tLED TO\tFAILURES\tCOST\tVISITS\tPOSITION\tADVICE")
-		for _, y := range why.Yields {
-			d.Row("%s\t%d\t%d\t%d\t%.1f %%\t%s\t%s\t%s: %s",
-				y.Title(), y.Admitted+y.Known, y.Led, y.Failures, 100*y.Share, visits(y.PerRun), cmp.Or(y.Pos, "-"), y.Advice, y.Reason)
-		}
-	})
-}
-
-// visits formats the number of visits in a run. Those of max and the like are not counted.
-func visits(n float64) string {
-	switch {
-	case n == 0:
-		return "-"
-	case n < 10:
-		return fmt.Sprintf("%.1f", n)
-	}
-	return fmt.Sprintf("%.0f", n)
 }

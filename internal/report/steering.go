@@ -6,21 +6,32 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 const noDrawnRun = "the search has tried nothing new, because it repeats the saved runs first (give it more -execs or -time)"
 
 // DescribeGuesses names the states that ijongo has guessed for a harness of nodes, and says how to keep them.
-func DescribeGuesses(t *target.Target, states []string) {
-	if len(states) > 0 {
-		t.Logf("no annotation names a state, so these are guessed: %s", strings.Join(states, ", "))
-		t.Logf("your first annotation replaces the guesses (to keep them, save what this prints as a .ijon file beside the harness: %s)", suggestCommand(t.Package))
+func DescribeGuesses(t *target.Target, guesses *rewrite.StandIns) {
+	if len(guesses.Suggested) > 0 {
+		t.Logf("no annotation names a state, so these are guessed: %s", strings.Join(guesses.Suggested, ", "))
+		t.Logf("your first annotation replaces the guesses; to keep and edit them: %s",
+			inDir(t.Package.Dir, Command(append([]string{"suggest", "-o", "suggested.ijon"}, guesses.Packages...)...)))
 	}
 }
 
-// steeringNotes says what has kept the search of a cluster from working as it should. Suggest is the
+// inDir returns a shell command that runs another in a directory.
+func inDir(dir, command string) string {
+	if dir := PathArg(dir); dir != "." {
+		return "cd " + quote.Shell(dir) + " && " + command
+	}
+	return command
+}
+
+// steeringNotes says what has kept the search of a cluster or of nodes from working as it should. Suggest is the
 // command that proposes annotations for the package.
 func steeringNotes(s *wire.Steering, suggest string) (lines []string) {
 	if s == nil {
@@ -31,6 +42,11 @@ func steeringNotes(s *wire.Steering, suggest string) (lines []string) {
 		lines = []string{noDrawnRun}
 	case s.Near != nil && s.Near.Kinds != nil: // a search of -near has no states and no snapshots
 		return nil
+	case s.IgnoresStates():
+	case s.OfNodes() && s.States == 0 && len(s.Topics) == 0:
+		lines = []string{"the library has no states to strike at, so all steps came at random moments (name some in //ijon: comments)"}
+	case s.OfNodes() && s.Strikes == 0:
+		lines = []string{fmt.Sprintf("the search has struck at no state in %s, so all steps came at random moments", runs)}
 	case s.States == 0 && !slices.ContainsFunc(s.Topics, func(t wire.Topic) bool { return t.Retired }):
 		lines = []string{fmt.Sprintf("no state of a machine was visited in %s, so all faults came at random times (annotate the servers: %s)", runs, suggest)}
 	case s.Strikes == 0:

@@ -92,10 +92,12 @@ func (g *gains) change(id ijon.ID) *wire.Reading {
 	return &g.readings[len(g.readings)-1]
 }
 
-// send reports the gain of the run in hand, if it has one. It may change the edge counters; see
-// [ijon.Run.NewValues].
-func (g *gains) send(to *link, c *coverage, runs uint64, causes []ijon.ID) {
+// send reports the gain of the run in hand, if it has one, and returns its size. It may change the edge counters;
+// see [ijon.Run.NewValues].
+func (g *gains) send(to *link, c *coverage, runs uint64, causes []ijon.ID) finds {
+	found := finds{channelEdges: len(c.newEdges), channelBins: len(c.newBins), channelMax: len(g.readings)}
 	ijon.Run{}.NewValues(func(id ijon.ID, text string) { g.change(id).Values = []string{strings.ToValidUTF8(text, "?")} })
+	found[channelSet] = len(g.readings) - found[channelMax]
 	for _, id := range g.watched {
 		if !g.panicked[id] && (ijon.Run{}).Skipped(id) > 0 {
 			g.panicked[id] = true
@@ -103,9 +105,10 @@ func (g *gains) send(to *link, c *coverage, runs uint64, causes []ijon.ID) {
 		}
 	}
 	if g.sent && len(g.readings)+len(c.newEdges)+len(c.newBins) == 0 {
-		return
+		return found
 	}
 	to.send(&wire.Message{Gain: &wire.Gain{Runs: runs, Edges: c.newEdges, Bins: c.newBins, Readings: g.readings, Causes: causes}})
 	g.readings = nil
 	g.sent = true
+	return found
 }

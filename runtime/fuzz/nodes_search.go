@@ -1,61 +1,121 @@
 package fuzz
 
-import "github.com/ijongo/ijongo/runtime/fuzz/wire"
+import (
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/counts"
+)
 
 // A nodesSearch is the driver for a harness of nodes, which draws its own runs. The driver replays the corpus, and
-// adds the runs that are the first to reach some code, value or bin.
+// adds the runs that are the first to reach an edge, a bin, a value or a record.
 type nodesSearch struct {
 	*worker
-	now     attempt
-	reached observer
-	gains   *gains
+	now    attempt
+	gains  *gains
+	learns bool   // the search has feedback, and so a corpus
+	drawn  uint64 // runs
+
+	// Some drawn runs are replayed from their text, which shows whether a failure would replay too.
+	replaysNext bool
+	drawnHash   uint64
+	differs     string // the first scenario whose replay was another run
 }
 
-// drawnRun is the kind of a run that the harness draws.
-const drawnRun = "drawn"
+// The kinds of run, beside fromCorpus.
+const (
+	drawnRun    = "drawn"
+	replayedRun = "replayed"
+)
 
 func newNodesSearch(w *worker) *nodesSearch {
-	w.run.nodes.BeginSearch(w.config)
-	return &nodesSearch{worker: w, reached: newObserver(len(w.run.counters), w.notes), gains: newGains()}
+	config := w.config
+	config.Seed += uint64(config.Shard) << 32
+	if config.Steer == wire.SteerCheck {
+		config.Steer = wire.SteerOn
+	}
+	w.run.nodes.BeginSearch(config, w.run.shared)
+	return &nodesSearch{worker: w, gains: newGains(), learns: config.Steer == wire.SteerOn}
 }
 
 func (s *nodesSearch) choose() *attempt {
-	s.now = attempt{kind: drawnRun}
+	if s.replaysNext {
+		s.now = attempt{kind: replayedRun, input: s.input(), again: true}
+	} else if !s.takeEntry() {
+		s.now = attempt{kind: drawnRun}
+	}
 	if s.over(&s.now) {
 		return nil
 	}
-	s.run.request.Drawn = !s.store.take(&s.now)
+	s.run.request.Drawn = s.now.kind == drawnRun
 	s.notes.begin()
 	s.account.beginLap(s.now.kind)
 	return &s.now
 }
 
-func (s *nodesSearch) ran(o *wire.Outcome) {
-	s.gains.noteRecords(&s.feedback)
-	if o.Fault == wire.OK {
-		s.keepIfNew()
+// takeEntry makes the next entry of the corpus the run in hand, and reports whether there was one that suits the harness.
+func (s *nodesSearch) takeEntry() bool {
+	s.now = attempt{}
+	for !s.ended && s.store.take(&s.now) {
+		why, err := s.run.nodes.LeavesOut(s.now.input)
+		if s.abortOn(err); why == "" {
+			return true
+		}
+		counts.Add(&s.counts.LeftOut, &why)
 	}
-	s.gains.send(s.link, s.cover, s.counts.Execs, nil)
+	return false
 }
 
-func (s *nodesSearch) keepIfNew() {
-	code := s.reached.channels[channelEdges].(*edges)
-	known := code.hit
-	found := s.reached.learn(&s.feedback)
-	found[channelEdges] = code.hit - known // nearly every long run has some new count
-	switch {
-	case s.now.checked:
-		s.counts.Corpus++
-	case found.any() && s.config.Steer == wire.SteerOn:
-		s.counts.Corpus++
+func (s *nodesSearch) ran(o *wire.Outcome) {
+	s.gains.noteRecords(&s.feedback)
+	found := s.gains.send(s.link, s.cover, s.counts.Execs, nil)
+	s.counts.Edges += found[channelEdges]
+	s.counts.Values += found[channelSet]
+	passed := o.Fault == wire.OK
+	isFind := passed && s.learns && found.any() && !s.now.checked && !s.now.again
+	if isFind {
+		s.reportCovered(s.input())
 		s.save(s.input(), found, nil)
+	}
+	if isFind || passed && s.now.checked {
+		s.counts.Corpus++
+	}
+	s.notes.charge(float64(s.now.units), isFind)
+
+	s.replaysNext = false
+	switch s.now.kind {
+	case replayedRun:
+		s.compare(passed)
+	case drawnRun:
+		s.drawn++
+		s.drawnHash = s.run.nodes.Hash()
+		isPowerOfTwo := s.drawn&(s.drawn-1) == 0
+		s.replaysNext = passed && (isPowerOfTwo && s.drawn >= firstReplay || s.config.Steer == wire.SteerCheck)
+	}
+}
+
+// firstReplay is the first drawn run that is replayed. Earlier replays would delay the bugs that nearly any run finds.
+const firstReplay = 16
+
+// compare counts the replay of a drawn run that has passed.
+func (s *nodesSearch) compare(passed bool) {
+	s.counts.Checked++
+	if passed && s.run.nodes.Hash() == s.drawnHash {
+		s.counts.Equal++
+		return
+	}
+	s.notes.unstable(wire.UnstableSteering)
+	if s.differs == "" {
+		s.differs = string(s.now.input)
 	}
 }
 
 func (s *nodesSearch) describe(r *wire.Stats) {
 	r.Length = s.config.Length
-	s.reached.describe(r)
+	r.Random = !s.learns
 	r.Steering = s.run.nodes.Steering()
+	r.Steering.Nodes = s.config.Steer
+	r.Steering.Compared = r.Checked
+	r.Steering.Differed = r.Checked - r.Equal
+	r.Steering.Differs = s.differs
 }
 
 func (s *nodesSearch) crosses() []wire.Cross { return nil }

@@ -19,7 +19,7 @@ import (
 // Of returns the account of a search, given its last report.
 func Of(p *campaign.Progress) doc.Sheet {
 	s := searchOf(p)
-	for _, add := range []func(){s.runs, s.near, s.faults, s.states, s.operations, s.writes, s.errors, s.checks, s.excused, s.code, s.annotations, s.sweep, s.goals, s.crosses, s.finds, s.timers} {
+	for _, add := range []func(){s.runs, s.near, s.faults, s.states, s.strikes, s.operations, s.writes, s.errors, s.checks, s.excused, s.code, s.annotations, s.sweep, s.goals, s.crosses, s.finds, s.timers} {
 		add()
 	}
 	s.say("improve", Advice(p), 0, 0, 0)
@@ -29,7 +29,7 @@ func Of(p *campaign.Progress) doc.Sheet {
 // Live returns the rows on what the runs have done, for a search that is still running.
 func Live(p *campaign.Progress) doc.Sheet {
 	s := searchOf(p)
-	for _, add := range []func(){s.near, s.faults, s.operations, s.errors, s.sweep} {
+	for _, add := range []func(){s.near, s.faults, s.strikes, s.operations, s.errors, s.sweep} {
 		add()
 	}
 	return s.rows
@@ -75,7 +75,9 @@ func searchOf(p *campaign.Progress) *search {
 func (s *search) isCluster() bool { return len(s.account.Machines) > 0 }
 
 // isLibrary reports whether nothing in the report is of a cluster. Early releases did not list the machines.
-func (s *search) isLibrary() bool { return !s.isCluster() && s.Steering == nil && len(s.Crosses) == 0 }
+func (s *search) isLibrary() bool {
+	return s.Steering.OfNodes() || !s.isCluster() && s.Steering == nil && len(s.Crosses) == 0
+}
 
 // say adds a row without a list.
 func (s *search) say(label, text string, ranks ...int) {

@@ -113,7 +113,7 @@ func (s *search) makeEnoughRuns() string {
 
 func (s *search) reachAnnotation() string {
 	for _, r := range s.tested.Readings {
-		if r.Unreached() {
+		if r.Unreached() && !wire.IsGuessed(r.Pos) {
 			return fmt.Sprintf("make the harness reach %s %s: an annotation that no run reaches guides nothing", r.Verb, r.Name)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 // states says at which states a search has injected faults, at which not, and how deep each max got.
 func (s *search) states() {
 	st := s.Steering
-	if edits, _ := s.singleEdits(); st == nil || edits > 0 {
+	if edits, _ := s.singleEdits(); st == nil || st.OfNodes() || edits > 0 {
 		return
 	}
 	n := nameTopics(st.Topics)
@@ -31,9 +31,18 @@ func (s *search) states() {
 	s.list(row{Label: "settings", Lead: "clusters started with: ", Items: settingCounts(st.Settings), Sep: "; "}, 4, 8)
 }
 
+// strikes is like states for nodes. The rows on annotations have their records, and those that were never reached.
+func (s *search) strikes() {
+	if st := s.Steering; st.OfNodes() && !st.IgnoresStates() {
+		n := nameTopics(st.Topics)
+		s.list(row{Label: "states", Lead: Injections(st) + ": ", Items: n.injected}, 0, 3, 8)
+		s.list(row{Label: "states", Lead: "visited, but no strike there yet: ", Items: n.waiting}, 3)
+	}
+}
+
 // Injections says how many faults were injected at how many states.
 func Injections(s *wire.Steering) string {
-	return fmt.Sprintf("%s at %d of %s", plural.Of(s.Strikes, "fault"), s.Struck, plural.Of(s.States, "state"))
+	return fmt.Sprintf("%s at %d of %s", plural.Of(s.Strikes, s.Strike()), s.Struck, plural.Of(s.States, "state"))
 }
 
 // topicNames has the items of each row on states.

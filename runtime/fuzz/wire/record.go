@@ -32,6 +32,8 @@ type Played struct {
 
 	Timeout time.Duration `json:"-"` // within which it had to end, or 0; the process that has asked for the run sets it
 
+	NodesTimeout time.Duration `json:",omitempty"` // c.Timeout of a harness of nodes
+
 	Settings []Choice         `json:",omitempty"` // all that the harness has declared, in order
 	Args     map[int][]Choice `json:",omitempty"` // all that a call uses, by the index of its step
 

@@ -107,8 +107,15 @@ func (s *Shared) Beat(input []byte) {
 
 // Update records the input of the run in progress, unless that is nil.
 func (s *Shared) Update(input []byte) {
-	if s != nil && input != nil {
-		binary.LittleEndian.PutUint64(s.mem[offLen:], uint64(copy(s.mem[offInput:offCauses], input)))
+	if input != nil {
+		s.UpdateFrom(0, input)
+	}
+}
+
+// UpdateFrom replaces the input of the run in progress from an offset on.
+func (s *Shared) UpdateFrom(offset int, tail []byte) {
+	if s != nil && offset <= MaxInput {
+		binary.LittleEndian.PutUint64(s.mem[offLen:], uint64(offset+copy(s.mem[offInput+offset:offCauses], tail)))
 	}
 }
 

@@ -1,5 +1,13 @@
 package wire
 
+import "strings"
+
+// GuessedFile and a number take the place of a file in the position of an annotation that ijongo has guessed.
+const GuessedFile = "suggestion "
+
+// IsGuessed reports whether a position is that of a guessed annotation.
+func IsGuessed(pos string) bool { return strings.HasPrefix(pos, GuessedFile) }
+
 // A SteerMode says what protocol states mean to the search of a simulated cluster, or of nodes.
 type SteerMode string
 
@@ -16,6 +24,8 @@ const (
 
 // Steering is what the search of a cluster or of nodes has reached and tried.
 type Steering struct {
+	Nodes SteerMode `json:",omitempty"` // the mode of a search of nodes; "" for a cluster
+
 	States  int    `sum:"max"` // known ones
 	Struck  int    `sum:"max"` // those at which a fault was injected
 	Strikes uint64 // such faults
@@ -45,6 +55,22 @@ type Steering struct {
 	Compared uint64 // drawn runs that were compared with their replay
 	Differed uint64 // those that were not equal to it
 	Differs  string `json:",omitempty"` // the scenario of the first one, with a comment on how
+}
+
+// OfNodes reports whether the search has drawn the runs of nodes. s may be nil.
+func (s *Steering) OfNodes() bool { return s != nil && s.Nodes != "" }
+
+// IgnoresStates reports whether the search is one of nodes that never strikes at a state. s may be nil.
+func (s *Steering) IgnoresStates() bool {
+	return s != nil && (s.Nodes == SteerOff || s.Nodes == SteerMoments)
+}
+
+// Strike returns what reports call an action at a state. For nodes it may be a call too.
+func (s *Steering) Strike() string {
+	if s.OfNodes() {
+		return "strike"
+	}
+	return "fault"
 }
 
 // Calls returns the calls of all operations, and how many of them have succeeded. s may be nil.

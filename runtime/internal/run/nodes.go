@@ -18,8 +18,12 @@ type Nodes interface {
 	// TakeAccount returns what the runs since its last call have tested.
 	TakeAccount() *wire.Account
 
-	// BeginSearch comes before the following methods.
-	BeginSearch(wire.Config)
+	// BeginSearch comes before the following methods. The scenario of a drawn run grows in the shared memory.
+	BeginSearch(wire.Config, *wire.Shared)
+	// LeavesOut says why the search must not run an entry of its corpus, or returns "".
+	LeavesOut(input []byte) (why string, err error)
+	// Hash identifies what the nodes have done in the latest run, and when.
+	Hash() uint64
 	// Draw is like Run for a run that the harness's own search chooses.
 	Draw(o *Outcome) error
 	// Drawn returns the scenario of that run.

@@ -27,6 +27,7 @@ func (t *Target) Read(input []byte) ([]byte, *wire.Played, error) {
 	for _, s := range x.spec.Settings {
 		p.Settings = append(p.Settings, wire.Choice{Name: s.Name, Value: s.Values[s.Chosen], Implied: s.Chosen == 0})
 	}
+	p.NodesTimeout = x.spec.Timeout
 	p.Checks = x.spec.AppendChecks(nil)
 	return t.world.Format.Header(x.course.Seed, t.world.NewHeader(&x.spec.Setup)...), p, nil
 }

@@ -3,16 +3,26 @@
 package target
 
 import (
+	"fmt"
+	"slices"
+
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/states"
 	"github.com/ijongo/ijongo/runtime/internal/strike"
 )
 
 // BeginSearch prepares the target for [Target.Draw].
-func (t *Target) BeginSearch(config wire.Config) { t.search = strike.New(t.world, config) }
+func (t *Target) BeginSearch(config wire.Config, shared *wire.Shared) {
+	t.search = strike.New(t.world, config)
+	t.goal = config.Goal
+	t.mirror = newMirror(t, shared)
+	t.world.OnDraw = t.mirror.update
+}
 
 // Draw is like [Target.Run] for a run that the search chooses.
 func (t *Target) Draw(o *run.Outcome) error {
+	t.mirror.reset()
 	v, err := t.search.Run()
 	if err == nil {
 		t.conclude(v, o)
@@ -23,5 +33,56 @@ func (t *Target) Draw(o *run.Outcome) error {
 // Drawn returns the scenario of the latest run, which was drawn.
 func (t *Target) Drawn() []byte { return t.textOf(&t.search.Course) }
 
-// Steering returns what the search has reached and tried.
-func (t *Target) Steering() *wire.Steering { return t.search.Steering() }
+// Hash identifies what the nodes have done in the latest run, and when.
+func (t *Target) Hash() uint64 { return t.world.Tally.Hash }
+
+// LeavesOut says why a search must not run an entry of its corpus, or returns "".
+func (t *Target) LeavesOut(input []byte) (why string, err error) {
+	if !t.IsText(input) { // bytes suit any harness
+		return "", nil
+	}
+	x, err := t.translate(input)
+	if err != nil {
+		return "", err
+	}
+	if x.refused != nil {
+		return "no longer applies: " + x.refused.Msg, nil
+	}
+	for _, s := range x.spec.Settings {
+		if pinned, isPinned := t.world.Pinned(s); isPinned && pinned != s.Chosen {
+			return fmt.Sprintf("has %s=%s, and this search has %[1]s=%[3]s", s.Name, s.Values[s.Chosen], s.Values[pinned]), nil
+		}
+	}
+	return "", nil
+}
+
+// Steering returns what the search has reached and tried, with one topic for each name at which it may strike.
+func (t *Target) Steering() *wire.Steering {
+	s := t.search.Steering()
+	all := s.Topics
+	s.Topics = nil
+	s.States = 0
+	for _, topic := range all {
+		if topic.Strikes == 0 && !slices.ContainsFunc(t.world.States.Named(topic.Name), t.isSought) {
+			continue
+		}
+		s.States += topic.States
+		i := slices.IndexFunc(s.Topics, func(other wire.Topic) bool { return other.Name == topic.Name })
+		if i < 0 {
+			s.Topics = append(s.Topics, topic)
+			continue
+		}
+		namesake := &s.Topics[i] // a point, and its transitions
+		namesake.States += topic.States
+		namesake.Struck += topic.Struck
+		namesake.Strikes += topic.Strikes
+		namesake.Led += topic.Led
+		namesake.Cost += topic.Cost
+	}
+	return s
+}
+
+// isSought reports whether the user expects strikes at a topic.
+func (t *Target) isSought(topic *states.Topic) bool {
+	return !topic.Observe && topic.Kind != states.Check && (t.goal == "" || t.goal == topic.Goal)
+}

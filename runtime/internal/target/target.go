@@ -27,7 +27,11 @@ type Target struct {
 	layout  ijon.Layout
 	latest  *translation
 	account wire.Account
-	search  *strike.Search // nil unless the target draws its runs
+
+	// Of a target that draws its runs:
+	search *strike.Search
+	mirror *mirror
+	goal   string
 }
 
 // New returns the target of a fuzz function.

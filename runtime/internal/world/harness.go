@@ -92,16 +92,20 @@ func (h *Harness) Knows(c scenario.Choice) error {
 	return nil
 }
 
+// Pinned returns the index of a setting's value, if the search does not vary the setting.
+func (h *Harness) Pinned(s step.Setting) (value int, isPinned bool) {
+	if fixed, isFixed := h.fixed.Lookup(s.Name); isFixed {
+		return max(slices.Index(s.Values, fixed), 0), true // the values may depend on another setting
+	}
+	return 0, s.Manual
+}
+
 // SpecOf describes the harness with the settings of a header.
 func (h *Harness) SpecOf(header step.Header) (*Spec, error) {
 	sealed := header.Sealed()
 	spec, err := h.Describe(func(s step.Setting) int {
-		value, isFixed := h.fixed.Lookup(s.Name)
-		switch {
-		case isFixed && !sealed:
-			return max(slices.Index(s.Values, value), 0) // the values may depend on another setting
-		case s.Manual && !sealed:
-			return 0
+		if value, isPinned := h.Pinned(s); isPinned && !sealed {
+			return value
 		}
 		return h.Choice(header, s)
 	})

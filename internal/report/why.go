@@ -1,0 +1,96 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/report/doc"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// Why says which annotations helped, and what to do about the others.
+func Why(why *campaign.Why) string {
+	return doc.Text(func(d *doc.Document) {
+		if why.Nodes {
+			strikeTable(d, why)
+			needs(d, why)
+			return
+		}
+		d.Row("ANNOTATION\tADMITTED\tLED TO\tFAILURES\tCOST\tVISITS\tPOSITION\tADVICE")
+		for _, y := range why.Yields {
+			d.Row("%s\t%d\t%d\t%d\t%.1f %%\t%s\t%s\t%s: %s",
+				y.Title(), y.Admitted+y.Known, y.Led, y.Failures, 100*y.Share, visits(y.PerRun), cmp.Or(y.Pos, "-"), y.Advice, y.Reason)
+		}
+	})
+}
+
+// visits formats the number of visits in a run. Those of max and the like are not counted.
+func visits(n float64) string {
+	switch {
+	case n == 0:
+		return "-"
+	case n < 10:
+		return fmt.Sprintf("%.1f", n)
+	}
+	return fmt.Sprintf("%.0f", n)
+}
+
+// strikeTable has a row for each annotation of nodes.
+func strikeTable(d *doc.Document, why *campaign.Why) {
+	d.Row("ANNOTATION\tSTATES\tSTRIKES\tLED TO\tCOST\tPOSITION\tADVICE")
+	for _, y := range why.Yields {
+		pos := cmp.Or(y.Pos, "-")
+		if wire.IsGuessed(pos) {
+			pos = "guessed"
+		}
+		d.Row("%s\t%d\t%d\t%d\t%.1f %%\t%s\t%s: %s", y.Title(), y.Admitted, y.Runs, y.Led, 100*y.Share, pos, y.Advice, y.Reason)
+	}
+	d.Gap()
+}
+
+// needs says which annotations each failure of nodes has needed, and what the others have cost.
+func needs(d *doc.Document, why *campaign.Why) {
+	if len(why.Needs) == 0 {
+		d.Line("Without a failure, the search cannot tell whether any annotation helps to find bugs.")
+		return
+	}
+	for _, n := range why.Needs {
+		d.Line("%s fails with: %s", n.Failure, n.Check)
+		switch {
+		case len(n.States) == 0:
+			d.Line("  It needs no trigger.")
+		case n.Untested != "":
+			d.Line("  Its triggers are not tested, because %s.", n.Untested)
+		}
+		for _, t := range n.Triggers {
+			d.Row("  %s\t%s\t%d of %d runs fail, and %d of %d at random moments",
+				verdictOn(t), t.Step, t.AtState.Hits, t.AtState.Runs, t.AtRandom.Hits, t.AtRandom.Runs)
+		}
+	}
+	var others int
+	var share float64
+	for _, y := range why.Yields {
+		if y.Runs > 0 && y.Failures == 0 {
+			others++
+			share += y.Share
+		}
+	}
+	allTested := !slices.ContainsFunc(why.Needs, func(n campaign.Need) bool { return n.Untested != "" })
+	if others > 0 && allTested {
+		d.Line("%.0f %% of the steps followed strikes at %s that no failure is known to need.", 100*share, plural.Of(others, "annotation"))
+	}
+}
+
+func verdictOn(t repro.TriggerTest) string {
+	switch {
+	case t.Needed():
+		return "needed"
+	case t.Needless():
+		return "not needed"
+	}
+	return "unclear"
+}

@@ -1,0 +1,59 @@
+//go:build go1.26 && unix
+
+package nodes
+
+import (
+	"bytes"
+	"path/filepath"
+	"testing"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/target"
+	"github.com/ijongo/ijongo/runtime/internal/world"
+)
+
+var whispered = ijon.Declare(ijon.VerbCover, "whispered")
+
+// When a drawn run ends its process, the campaign has only the text in shared memory.
+func TestSharedMemoryReplaysADrawnRun(t *testing.T) {
+	must := func(err error) {
+		if t.Helper(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	ijon.Enable()
+	h, err := world.NewHarness(describerOf(func(c *Cluster[*diarist, uint64]) {
+		c.Start = startDiarist
+		c.Nodes = c.ChooseInt("nodes", 2, 3)
+		if c.ChooseBool("loud") { // it changes the index of the other operation
+			c.Op("shout", func(d *diarist, r Request) { d.Broadcast(r.ID) })
+		}
+		c.Op("whisper", func(d *diarist, r Request) {
+			ijon.Cover(whispered)
+			d.Send(0, r.ID)
+		})
+	}), nil)
+	must(err)
+	shared, err := wire.CreateShared(filepath.Join(t.TempDir(), "shared"))
+	must(err)
+	defer shared.Close()
+	n := target.New("FuzzDiary", world.New(h))
+	n.BeginSearch(wire.Config{Steer: wire.SteerOn, Length: 60}, shared)
+	triggers := 0
+	for range 300 {
+		must(n.Draw(new(run.Outcome)))
+		drawn := n.Hash()
+		text, err := shared.Input()
+		must(err)
+		must(n.Run(text, new(run.Outcome)))
+		if n.Hash() != drawn {
+			t.Fatalf("another run for\n%s\nthan for\n%s", text, n.Drawn())
+		}
+		triggers += bytes.Count(text, []byte("\nwhen "))
+	}
+	if triggers == 0 {
+		t.Error("no run has a trigger")
+	}
+}
