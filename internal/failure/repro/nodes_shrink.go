@@ -22,6 +22,9 @@ type nodeShrinker struct {
 	err     error                            // the first; after it, no candidate runs
 	played  *wire.Played                     // of the best scenario; nil if its run ends the process, or varies
 	longest time.Duration                    // that a step of the input takes
+
+	mostHits  int  // of any result in keepsRate
+	slowSeeds bool // some other seed hangs or ends the process, so keepsRate measures nothing
 }
 
 // nodes shrinks a scenario of nodes, and records its rate.
@@ -59,6 +62,7 @@ func (k *nodeShrinker) steadySteps(ctx context.Context) error {
 	}
 	k.played = first.Played
 	k.accepts = k.failsTwice(ctx)
+	k.keepsRate(k.best.Scenario)
 	k.tidy()
 	k.widenTriggers()
 	k.removeMost(roughRuns)
@@ -107,7 +111,7 @@ func (k *nodeShrinker) try(c *scenario.Scenario) (fails bool) {
 	if bytes.Equal(input, k.best.Input) {
 		return true
 	}
-	if fails, k.err = k.accepts(input); !fails || k.err != nil {
+	if fails, k.err = k.accepts(input); !fails || k.err != nil || !k.keepsRate(c) {
 		return false
 	}
 	if !k.Flaky {

@@ -2,6 +2,7 @@ package repro
 
 import (
 	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -10,6 +11,30 @@ import (
 
 // triggerSeeds is how many other seeds a wider trigger gets, because another node may come first.
 const triggerSeeds = 10
+
+// guardSeeds is how many other seeds keepsRate tries.
+const guardSeeds = 24
+
+// keepsRate reports whether a candidate fails with at least half as many other seeds as any result has. Otherwise a
+// lucky seed could take the place of a trigger. A long scenario is not measured, since it fails only with its own seed.
+func (k *nodeShrinker) keepsRate(c *scenario.Scenario) bool {
+	if k.played == nil || k.slowSeeds || len(k.best.Scenario.States()) == 0 || len(c.Steps) > mostEdited {
+		return true
+	}
+	hits := 0
+	for n := range guardSeeds {
+		o := k.lab.One(lab.Variant{Scenario: lab.Trial.Of(c, n)})
+		if Fatal(o.Fault) {
+			k.slowSeeds = true
+			return true
+		}
+		if k.lab.Same(o) {
+			hits++
+		}
+	}
+	k.mostHits = max(k.mostHits, hits)
+	return hits >= k.mostHits/2
+}
 
 // widerTriggers returns scenarios in which the trigger of step i says less.
 func widerTriggers(s *scenario.Scenario, i int) []*scenario.Scenario {

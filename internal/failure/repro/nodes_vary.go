@@ -52,13 +52,19 @@ func (k *nodeShrinker) vary(ctx context.Context, runs int) {
 		if !k.lab.Same(o) {
 			continue
 		}
-		current = c
-		parts = partsOf(c, o.Played)
-		if len(parts) < fewest && k.try(c) {
+		switch left := partsOf(c, o.Played); {
+		case len(o.Played.Came) < len(k.played.Came) && c.Seed != current.Seed: // the seed has taken the place of a trigger
+		case len(left) >= fewest:
+			current = c
+			parts = left
+		case k.try(c):
 			k.tidy()
+			current = k.best.Scenario
 			parts = k.parts()
 			fewest = len(parts)
 			fruitless = 0
+		default:
+			fruitless += guardSeeds
 		}
 	}
 }
