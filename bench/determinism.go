@@ -26,7 +26,7 @@ var (
 	dBFT     = library{"examples/dbft", "github.com/nspcc-dev/dbft"}
 )
 
-// sidecar returns a sidecar that instruments the library, and has no annotations.
+// sidecar returns a sidecar that instruments the library, and has no annotations. Both builds guess the same states.
 func (l library) sidecar() string { return "ijon 1\nmodule " + l.module + "\n" }
 
 // determinism compares the CPU time of instrumented libraries with and without deterministic off.

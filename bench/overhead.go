@@ -125,7 +125,7 @@ const (
 var partFunctions = [inBackground]*regexp.Regexp{
 	inWorld:   regexp.MustCompile(`^github.com/ijongo/ijongo/runtime/(nodes|sim|internal/(world|step|target))\.`),
 	inCopies:  regexp.MustCompile(`^github.com/ijongo/ijongo/runtime/internal/deep\.\(\*Copier\)`),
-	inEngine:  regexp.MustCompile(`^github.com/ijongo/ijongo/runtime(\.|/fuzz|/seeded)`),
+	inEngine:  regexp.MustCompile(`^github.com/ijongo/ijongo/runtime(\.|/fuzz|/seeded|/internal/(strike|states))`),
 	inLibrary: regexp.MustCompile(`^(go.etcd.io|github.com/ijongo/ijongo/examples)/`),
 }
 
