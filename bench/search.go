@@ -40,7 +40,7 @@ func measureFigure(f figure.Figure) func(*flag.FlagSet) action {
 		flags.DurationVar(&m.cpu, "cpu", time.Duration(f.Limit.CPU*float64(time.Second)), "end a campaign after `D` of CPU time; 0 is no limit")
 		flags.Uint64Var(&m.Limit.Runs, "runs", f.Limit.Runs, "end a campaign after `N` runs; 0 is no limit")
 		flags.Uint64Var(&m.Limit.Events, "events", f.Limit.Events, "end a campaign after `N` events; 0 is no limit")
-		flags.IntVar(&m.seeds, "seeds", 5, "run `N` seeds")
+		flags.IntVar(&m.seeds, "seeds", cmp.Or(f.Seeds, 5), "run `N` seeds")
 		flags.Uint64Var(&m.first, "first", firstSeed, "begin with seed `N`; smaller ones are for tuning")
 		listFlag(flags, &m.Arms, "arms", "run the arms in `LIST`; ARM@N begins with seed N instead", describeArms())
 		listFlag(flags, &m.Sets, "sets", "run the subjects of the sets in `LIST`", "there are "+strings.Join(slices.Concat(f.Sets, f.Optional), ", "))
@@ -223,7 +223,7 @@ func (m *measurement) records(ctx context.Context, subjects []runner.Subject, en
 		for _, s := range subjects {
 			for _, e := range entrants {
 				if e.Fits(&s) {
-					jobs = append(jobs, runner.Job{Subject: s, Arm: e.Arm, Seed: e.first + n, Limit: m.Limit})
+					jobs = append(jobs, runner.Job{Subject: e.Searches(s), Arm: e.Arm, Seed: e.first + n, Limit: m.LimitOf(e.Name)})
 				}
 			}
 		}

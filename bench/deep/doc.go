@@ -8,10 +8,10 @@
 //	find "r.raftLog.isUpToDate(candLastID)"
 //	replace "(BUG || r.raftLog.isUpToDate(candLastID))"
 //
-// A path begins with library/ or harness/. BUG is true if the rule's bug is on. The rule of a real bug adds a fix or a
-// workaround under !BUG, so the copy is correct without the variable. The rule named "always" is not a bug: it turns
-// off the checks of inner state, so that only harm to a client counts.
+// A path begins with library/, harness/ or simulator/. BUG is true if the rule's bug is on. The rule of a real bug adds
+// a fix or a workaround under !BUG, so the copy passes without the variable. The rule named "always" is not a bug: it
+// turns off the checks of inner state, so that only harm to a client counts.
 //
-// LIBRARY.ijon has the only annotations of the copy. They were written without knowledge of the bugs.
+// LIBRARY.ijon has the only annotations of the harness. They were written without knowledge of the bugs.
 // The scenario witnesses/NAME.scenario fails with a bug and passes without it.
 package deep

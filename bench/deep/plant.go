@@ -16,6 +16,9 @@ import (
 // Dir is the directory of this package, from the root of ijongo.
 const Dir = "bench/deep"
 
+// SimulatorDir is the directory of the specialized simulator within a copy.
+const SimulatorDir = "simulator"
+
 // Variable is the environment variable that names the bug to turn on.
 const Variable = "PLANTED_BUG"
 
@@ -25,14 +28,16 @@ type Library struct {
 	Module     string
 	Version    string
 	Package    string // of the harness, within the example
-	Goroutines bool   // the harness needs the simulator, so plain go test cannot run it
+	Test       string // the fuzz function
+	Simulator  string // the directory of a specialized simulator, or ""
+	Goroutines bool   // the harness has goroutines, so plain go test cannot run it
 }
 
 // Libraries are the libraries that have bugs.
 var Libraries = []Library{
-	{Name: "etcd-raft", Module: mutant.Module, Version: mutant.Version},
-	{Name: "hashicorp-raft", Module: "github.com/hashicorp/raft", Version: "v1.7.2", Package: "nodes", Goroutines: true},
-	{Name: "dbft", Module: "github.com/nspcc-dev/dbft", Version: "v0.4.0"},
+	{Name: "etcd-raft", Module: mutant.Module, Version: mutant.Version, Test: "FuzzRaft", Simulator: mutant.Simulator},
+	{Name: "hashicorp-raft", Module: "github.com/hashicorp/raft", Version: "v1.7.2", Package: "nodes", Test: "FuzzRaft", Goroutines: true},
+	{Name: "dbft", Module: "github.com/nspcc-dev/dbft", Version: "v0.4.0", Test: "FuzzDBFT"},
 }
 
 // Plant copies the library with all its bugs, and its example, into dir. It returns the directory of the harness.
@@ -45,6 +50,11 @@ func (l Library) Plant(ctx context.Context, root, dir string) (string, error) {
 	example := filepath.Join(dir, "harness")
 	if err := mutant.CopyHarness(ctx, root, "examples/"+l.Name, example, l.Module, "../library"); err != nil {
 		return "", err
+	}
+	if l.Simulator != "" {
+		if err := mutant.CopyHarness(ctx, root, l.Simulator, filepath.Join(dir, SimulatorDir), l.Module, "../library"); err != nil {
+			return "", err
+		}
 	}
 	rules, err := l.rules(root)
 	if err != nil {

@@ -15,6 +15,8 @@ type Figure struct {
 	Optional []string    // further sets
 	Arms     []string    // the first is the base
 	Limit    runner.Cost // of a campaign
+	Brief    []string    // arms that get a third of its CPU time
+	Seeds    int         // 0 is five
 
 	list   func() ([]runner.Subject, error) // nil is Subjects
 	tables func(*report) []*table
@@ -24,6 +26,7 @@ var (
 	defaultAlone  = []string{runner.Default}
 	againstRandom = []string{runner.Random, runner.Default}
 	againstSwarm  = []string{runner.Swarm, runner.Default}
+	otherFuzzers  = []string{"edges", "simulator", "gofuzz", "afl"}
 	withGoals     = []string{runner.Default, "goal-election", "goal-recovery", "goal-membership"}
 
 	binsOfEtcd = bins(`: cross `, threshold{15, inCPU})
@@ -108,6 +111,12 @@ var Figures = []Figure{
 		Sets: []string{Unknown}, Arms: defaultAlone, Limit: seconds(900), tables: (*report).bugs,
 	},
 	{
+		Name: "deep", About: "deep bugs of three libraries, with annotations and in six other ways",
+		Sets: []string{Figure8, Reported}, Optional: []string{Tuning, Shallow, Spare}, Limit: seconds(3), Seeds: 10,
+		Arms: append([]string{runner.Random, runner.Default, "moments"}, otherFuzzers...), Brief: otherFuzzers,
+		list: deepSubjects, tables: (*report).deep,
+	},
+	{
 		Name: "raft-bins", About: "rare bins of the library etcd/raft",
 		Sets: []string{Unmodified}, Arms: againstSwarm, Limit: runner.Cost{Events: 12_000_000}, list: raftSubjects, tables: binsOfRaft,
 	},
@@ -129,6 +138,15 @@ var Figures = []Figure{
 	},
 }
 
+// LimitOf returns the limit of an arm's campaigns.
+func (f *Figure) LimitOf(arm string) runner.Cost {
+	limit := f.Limit
+	if slices.Contains(f.Brief, arm) {
+		limit.CPU /= 3
+	}
+	return limit
+}
+
 // Subjects returns those that keep accepts, ready to be built. What needs a copy gets it below dir.
 func (f *Figure) Subjects(ctx context.Context, dir string, keep func(*runner.Subject) bool) (list []runner.Subject, err error) {
 	list = slices.Clone(Subjects)
@@ -138,5 +156,8 @@ func (f *Figure) Subjects(ctx context.Context, dir string, keep func(*runner.Sub
 		}
 	}
 	list = slices.DeleteFunc(list, func(s runner.Subject) bool { return !keep(&s) })
+	if err := plantDeep(ctx, dir, list); err != nil {
+		return nil, err
+	}
 	return list, copyRaft(ctx, dir, list)
 }

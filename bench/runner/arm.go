@@ -18,6 +18,9 @@ type Arm struct {
 	Bare    bool     // the build has none of the subject's sidecars
 	Aimed   bool     // the search is told the subject's Aims, or without any its Changed
 	Changed bool     // the search is told the subject's Changed
+
+	Engine      Engine // "" is ijongo's own
+	Specialized bool   // it searches the subject's Specialized
 }
 
 // The names of arms that the figures refer to.
@@ -30,15 +33,19 @@ const (
 // Arms are all ways to search. To measure another, add a row.
 var Arms = []Arm{
 	{Name: Default, About: "ijongo fuzz without flags"},
-	{Name: Random, About: "random search of a cluster", X: []string{"steer=off"}},
+	{Name: Random, About: "random search of a cluster or of nodes", X: []string{"steer=off"}},
 	{Name: "default-bare", About: "default, without the sidecars", Bare: true},
 	{Name: "random-bare", About: "random, without the sidecars", X: []string{"steer=off"}, Bare: true},
 	{Name: "blind", About: "the generator of default, without feedback", X: []string{"steer=blind"}},
+	{Name: "moments", About: "nodes, with the faults of default at random moments", X: []string{"steer=moments"}},
 	{Name: "faults", About: "no operations, settings or interleavings", X: []string{"steer=faults"}},
 	{Name: "aimed", About: "aimed at the functions of the bug report, or else at the fix", Aimed: true},
 	{Name: "changed", About: "aimed at all that differs from the version without the bug", Changed: true},
 	{Name: Swarm, About: "random search of a library", X: []string{"feedback=none"}},
 	{Name: "edges", About: "a library, guided by code edges alone", X: []string{"feedback=edges"}},
+	{Name: "simulator", About: "default, in the library's specialized simulator", Specialized: true},
+	{Name: "gofuzz", About: "plain go test -fuzz", Engine: GoFuzz},
+	{Name: "afl", About: "AFL++ with IJON and ijongo's mutator", Engine: AFL},
 	{Name: "goal-election", About: "default, with -goal election", Goal: "election"},
 	{Name: "goal-recovery", About: "default, with -goal recovery", Goal: "recovery"},
 	{Name: "goal-membership", About: "default, with -goal membership", Goal: "membership"},
@@ -63,10 +70,21 @@ func ArmNamed(name string) (Arm, error) {
 	return Arm{}, fmt.Errorf("no arm %q (there are %s and %sMUTATOR)", name, strings.Join(names, ", "), without)
 }
 
-// Fits reports whether the subject has what the arm is to be told.
+// Fits reports whether the subject has what the arm needs.
 func (a *Arm) Fits(s *Subject) bool {
+	if a.Specialized && s.Specialized == nil || a.Engine == GoFuzz && !s.Plain {
+		return false
+	}
 	aims, changed := a.aim(s)
 	return !a.Aimed && !a.Changed || len(aims) > 0 || changed != ""
+}
+
+// Searches returns what the arm searches of a subject that fits it.
+func (a *Arm) Searches(s Subject) Subject {
+	if a.Specialized {
+		return *s.Specialized
+	}
+	return s
 }
 
 // aim returns the values of -aim and -changed.
@@ -83,6 +101,9 @@ func (a *Arm) aim(s *Subject) (aims []string, changed string) {
 // apply gives a search the flags of the arm that do not change the build.
 func (a *Arm) apply(s *fuzzing.Search) error {
 	s.Config.Goal, s.Given["-goal"] = a.Goal, a.Goal != ""
+	if a.Engine == AFL {
+		s.Engine = fuzzing.AFL
+	}
 	experiments := s.Experiments()
 	for _, x := range a.X {
 		name, value, _ := strings.Cut(x, "=")

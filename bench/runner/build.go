@@ -127,6 +127,7 @@ func (j *Job) identify() error {
 	binary, err := os.ReadFile(j.Config.Target.Binary)
 	subject, arm := j.Subject, j.Arm
 	subject.Hidden, subject.Control, arm.About = false, nil, "" // they change no run
+	subject.Specialized = nil
 	j.Setup = fmt.Sprintf("%.6x", sha256.Sum256(fmt.Append(binary, j.Config.Code, subject, arm)))
 	return err
 }

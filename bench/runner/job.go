@@ -63,6 +63,9 @@ func (j *Job) run(ctx context.Context) (*Record, error) {
 		defer control.Fresh()
 		w.control = func(input []byte) (wire.Outcome, error) { return control.Run(ctx, input, false) }
 	}
+	if j.Arm.Engine != "" {
+		return &w.Record, j.runEngine(ctx, w)
+	}
 	searching, stop := context.WithCancel(ctx)
 	defer stop()
 	c.Received = func(m wire.Message) {

@@ -82,8 +82,8 @@ func (r *Runner) buildAll(ctx context.Context, jobs []Job) (folders []*campaign.
 	for i := range jobs {
 		j := &jobs[i]
 		add(j)
-		if s := j.Subject; s.Control != nil {
-			controls[j] = &Job{Subject: Subject{Name: s.Control.Name, Build: *s.Control, Test: s.Test, Env: s.Env}}
+		if s := j.Subject.control(); s != nil {
+			controls[j] = &Job{Subject: *s}
 			add(controls[j])
 		}
 	}
@@ -116,6 +116,7 @@ func (r *Runner) buildAll(ctx context.Context, jobs []Job) (folders []*campaign.
 // build prepares jobs that have one binary, and returns its locked folder.
 func (r *Runner) build(ctx context.Context, jobs []*Job) (folder *campaign.Folder, err error) {
 	first := map[string]*Job{} // by subject and arm
+	byEngine := map[Engine]*Job{}
 	for _, j := range jobs {
 		j.Finds = filepath.Join(r.Dir, "finds")
 		key := fmt.Sprintf("%q %q %q", j.Subject.Name, j.Subject.Env, j.Arm.Name)
@@ -132,6 +133,12 @@ func (r *Runner) build(ctx context.Context, jobs []*Job) (folder *campaign.Folde
 			return nil, err
 		}
 		first[key] = j
+		byEngine[j.Arm.Engine] = j
+	}
+	for _, j := range byEngine {
+		if err := j.buildEngine(ctx); err != nil {
+			return nil, errors.Join(err, folder.Close())
+		}
 	}
 	return folder, nil
 }

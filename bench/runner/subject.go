@@ -24,6 +24,12 @@ type Subject struct {
 	// Control is the harness without the bugs, or nil. An input that violates the same check there is no find.
 	Control *Build
 
+	// ControlEnv turns the bugs off, if it is not nil. The control is then the same build, with it in place of Env.
+	ControlEnv []string
+
+	// Specialized is the subject in a simulator that was written for its library, or nil.
+	Specialized *Subject
+
 	// Mutant names one of ijongo mutants, which is on in all runs. The control is the same build with none on.
 	Mutant string
 
@@ -33,12 +39,24 @@ type Subject struct {
 	Near    string // as for -near
 	Removed int    // the index of the step of that scenario which the search is not given
 
+	Plain  bool // go test -fuzz can search it
 	Others bool // failures that are none of the bugs are recorded too; else the search skips them
 	Bins   bool // the first hit of each bin of a covergroup is recorded
 	Maxima bool // each new value of a max is recorded
 	Edges  bool // the number of edges is recorded as a max of the name Edges
 	Effort bool // a campaign goes on until its limit, and records what it has checked
 	Hidden bool // no name, stage or failure of it is to be shown to those who tune the search
+}
+
+// control returns the subject without its bugs, or nil.
+func (s *Subject) control() *Subject {
+	switch {
+	case s.ControlEnv != nil:
+		return &Subject{Name: s.Build.Name, Build: s.Build, Test: s.Test, Env: s.ControlEnv}
+	case s.Control != nil:
+		return &Subject{Name: s.Control.Name, Build: *s.Control, Test: s.Test, Env: s.Env}
+	}
+	return nil
 }
 
 // A Build is the code of a subject.

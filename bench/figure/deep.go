@@ -1,0 +1,131 @@
+package figure
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/ijongo/ijongo/bench/deep"
+	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/bench/stat"
+)
+
+// The sets of the figure deep, beside Tuning and Shallow.
+const (
+	Reported = "reported" // the half of the deep bugs on which the search is not tuned
+	Figure8  = "figure8"  // one bug of the tuning half, which the table shows too
+	Spare    = "spare"    // bugs that the freeze has left over
+)
+
+// deepSubjects returns a subject for each bug of package deep. Their builds get directories from plantDeep.
+func deepSubjects() (list []runner.Subject, err error) {
+	if os.Getenv(deep.Variable) != "" {
+		return nil, fmt.Errorf("$%s would replace the bug of every subject (unset it)", deep.Variable)
+	}
+	for _, l := range deep.Libraries {
+		bugs, err := l.Bugs(".")
+		if err != nil {
+			return nil, err
+		}
+		for _, b := range bugs {
+			s := deepSubject(l, b, "deep-")
+			if b.InSimulator {
+				s.Specialized = new(deepSubject(l, b, "deep-simulator-"))
+			}
+			list = append(list, s)
+		}
+	}
+	return list, nil
+}
+
+func deepSubject(l deep.Library, b deep.Bug, buildPrefix string) runner.Subject {
+	if b.Name == deep.Figure8 {
+		b.Set = Figure8
+	}
+	return runner.Subject{
+		Name: l.Name + ": " + b.Name, Set: b.Set, Build: runner.Build{Name: buildPrefix + l.Name}, Test: l.Test,
+		Env: []string{deep.Variable + "=" + b.Name}, ControlEnv: []string{deep.Variable + "=none"},
+		Bugs: []runner.Bug{{Name: b.Name, Failure: "."}}, Others: true, Plain: !l.Goroutines,
+	}
+}
+
+// plantDeep makes a new copy below dir of each library that the subjects need.
+func plantDeep(ctx context.Context, dir string, subjects []runner.Subject) error {
+	for _, l := range deep.Libraries {
+		needsCopy := func(s runner.Subject) bool { return s.Build.Name == "deep-"+l.Name }
+		if !slices.ContainsFunc(subjects, needsCopy) {
+			continue
+		}
+		copied := filepath.Join(dir, "copies", "deep-"+l.Name)
+		if err := os.RemoveAll(copied); err != nil {
+			return err
+		}
+		harness, err := l.Plant(ctx, ".", copied)
+		if err != nil {
+			return fmt.Errorf("copying %s: %w", l.Name, err)
+		}
+		for i, s := range subjects {
+			if !needsCopy(s) {
+				continue
+			}
+			subjects[i].Build.Dir = harness
+			if s.Specialized != nil {
+				s.Specialized.Build.Dir = filepath.Join(copied, deep.SimulatorDir)
+			}
+		}
+	}
+	return nil
+}
+
+// deep has a row for each bug, and after the bugs of a set their speedup.
+func (r *report) deep() []*table {
+	t := r.byArm("CPU seconds for a find, and campaigns with a find. A speedup is the geometric mean over the bugs that the arm\n"+
+		"or "+r.columns[0].Name+" has found, with its 95% interval and the number of those bugs.", "bug")
+	for _, set := range r.Sets {
+		subjects := slices.DeleteFunc(slices.Clone(r.subjects), func(s runner.Subject) bool { return s.Set != set })
+		if len(subjects) == 0 {
+			continue
+		}
+		for _, s := range subjects {
+			cell := func(list runner.Records) string { return costOfFind(costs(list, ofBugs.until, s.Bugs[0].Name)) }
+			t.row(r.cells(&s, cell, s.Name)...)
+		}
+		speedups := []any{"speedup, " + set, 1}
+		for _, c := range r.columns[1:] {
+			speedups = append(speedups, r.deepSpeedup(subjects, c))
+		}
+		t.row(speedups...)
+	}
+	return []*table{t}
+}
+
+// costOfFind is a cell with all CPU time divided by the finds. Without a find, it has all CPU time.
+func costOfFind(costs []runner.Until) string {
+	var cpu float64
+	for _, c := range costs {
+		cpu += c.CPU
+	}
+	n := finds(costs)
+	if n == 0 {
+		return fmt.Sprintf("over %.0f (0/%d)", cpu, len(costs))
+	}
+	return fmt.Sprintf("%.2f (%d/%d)", cpu/float64(n), n, len(costs))
+}
+
+// deepSpeedup is a cell that compares an arm with the base. The base is cut off at the arm's limit, because an arm
+// that finds nothing would otherwise seem the faster, the less time it gets.
+func (r *report) deepSpeedup(subjects []runner.Subject, c Column) string {
+	var contests []contest
+	for _, s := range subjects {
+		if arm := c.of(&s); len(arm) > 0 {
+			base := r.columns[0].of(&s).Latest(arm[0].Limit.CPU)
+			contests = append(contests, newContest(base, arm, ofBugs.until, r.bugNames(&s)))
+		}
+	}
+	if compared(contests) == 0 {
+		return "-"
+	}
+	return fmt.Sprintf("%v of %d", stat.SpeedupOf(inUnit(contests, inCPU), stat.PerFind), compared(contests))
+}
