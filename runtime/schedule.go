@@ -25,8 +25,7 @@ type Layout struct {
 	// Scenarios is set by a harness that also plays the text of a scenario as its input.
 	Scenarios bool
 
-	// OfNodes is set by package nodes. Its harness is a library's, whose bytes and scenarios convert
-	// into each other.
+	// OfNodes is set by package nodes. Its harness is a library's, which plays both bytes and scenarios.
 	OfNodes bool
 
 	// Unchecked is set by a cluster that has no clients and no checks.

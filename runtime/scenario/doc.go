@@ -18,7 +18,7 @@
 // described in docs/reference/scenarios.md in the repository.
 //
 // Version 2 is for a harness of package nodes. Its steps need no cue, and can act on single messages, as
-// "deliver a to b" does. It has no triggers.
+// "deliver a to b" does. Its triggers name only annotations.
 //
 // This package checks only the syntax. Packages cluster and nodes check the names against a harness and
 // play the steps.

@@ -111,7 +111,11 @@ func (in *Input) Inconclusive(v *judge.Verdict) error {
 
 // IdleSteps says which steps of the scenario have had no effect, and why.
 func (in *Input) IdleSteps(v *judge.Verdict) (errs []error) {
-	for _, idle := range v.Idle {
+	const mostOfNodes = 10 // a drawn run has thousands of steps
+	for i, idle := range v.Idle {
+		if in.Scenario.OfNodes && i == mostOfNodes {
+			return append(errs, in.Scenario.Errorf(in.Scenario.Steps[idle.Step].Pos, "from here on, %s had no effect", plural.Of(len(v.Idle)-i, "more step")))
+		}
 		errs = append(errs, in.Scenario.Errorf(in.Scenario.Steps[idle.Step].Pos, "%s", idle.Why))
 	}
 	return errs

@@ -7,7 +7,7 @@
 // seeds. For a byte input, they are its mutants. A [Rule] says how many of them package judge runs.
 //
 // [Shrink] of a byte input removes parts (bytes.go), and varies a library's events to remove more (vary.go).
-// A scenario of nodes gets both (nodes_shrink.go), and edits of its text in between (nodes_edit.go).
+// A scenario of nodes gets both for its steps, and edits in between (nodes_shrink.go). It keeps its triggers.
 //
 // [Shrink] of a cluster's scenario is a search for a short one with a high rate, in two stages:
 //

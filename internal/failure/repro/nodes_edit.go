@@ -106,6 +106,10 @@ func disturbs(s scenario.Step) bool {
 func (k *nodeShrinker) anyEdit(s *scenario.Scenario, i int) []*scenario.Scenario {
 	all := append(k.fewerSteps(s, i), plainerTriggers(s, i)...)
 	add := func(change func(*scenario.Step)) { all = append(all, changes(s, i, change)...) }
+	namesNodes := s.Steps[i].Target.Kind != scenario.None && !usesIt(s.Steps[i].Action)
+	if namesNodes && slices.ContainsFunc(s.Steps[:i+1], edit.Triggered) {
+		add(func(s *scenario.Step) { s.Target = scenario.Target{Kind: scenario.It} })
+	}
 	if s.Steps[i].At > 0 {
 		add(func(s *scenario.Step) { setWait(s, 0) })
 	}

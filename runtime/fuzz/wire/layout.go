@@ -22,8 +22,8 @@ type Layout struct {
 // Scenarios. No other field implies that.
 func (l *Layout) IsCluster() bool { return l.Scenarios }
 
-// IsNodes reports whether the target is a harness of package nodes. That is a library and no cluster: the
-// search works on its bytes. It also plays a scenario of version 2, and converts between the two; see Request.Read.
+// IsNodes reports whether the target is a harness of package nodes. That is a library and no cluster. It plays
+// bytes and scenarios of version 2, and converts bytes to a scenario; see Request.Read.
 func (l *Layout) IsNodes() bool { return l.OfNodes }
 
 // Nodes is the number of nodes in a run, as one byte of its header says.

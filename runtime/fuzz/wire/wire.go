@@ -263,8 +263,8 @@ type Request struct {
 
 	// Read asks a simulated cluster only for the scenario of the input, without a run.
 	//
-	// A harness of nodes answers with both forms, whichever the input has: Played.Scenario is the text, with
-	// the lines test, seed, set and without, and the steps. Outcome.Input is the bytes. A text with a mistake
+	// A harness of nodes answers with the text in Played.Scenario, which has the lines test, seed, set and
+	// without, and the steps. Outcome.Input is the header of a byte input with those settings. A text with a mistake
 	// gives only Played.Refused. EnvSet overrides the settings of bytes, but never a line of a text.
 	Read bool `json:",omitempty"`
 

@@ -48,7 +48,7 @@ func (m *mirror) update(c *step.Course, from int) {
 	if len(m.starts) == 0 {
 		empty := *c
 		empty.Steps = nil
-		header := m.target.textOf(&empty)
+		header := m.target.textOf(&empty, 0)
 		m.shared.Update(header)
 		m.starts = append(m.starts, len(header))
 	}

@@ -53,7 +53,7 @@ func (t *Target) reportSteps(p *wire.Played) {
 	var now time.Duration
 	p.Came = map[int]string{}
 	for _, part := range plan.Parts {
-		if part.Event >= tally.Events {
+		if part.Event >= tally.Events && len(came) == 0 { // a trigger can come, and crash its node, during an earlier step
 			break
 		}
 		for len(p.Acted) <= part.Step {

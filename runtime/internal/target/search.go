@@ -31,7 +31,7 @@ func (t *Target) Draw(o *run.Outcome) error {
 }
 
 // Drawn returns the scenario of the latest run, which was drawn.
-func (t *Target) Drawn() []byte { return t.textOf(&t.search.Course) }
+func (t *Target) Drawn() []byte { return t.textOf(&t.search.Course, t.Hash()) }
 
 // Hash identifies what the nodes have done in the latest run, and when.
 func (t *Target) Hash() uint64 { return t.world.Tally.Hash }

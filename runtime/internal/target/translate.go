@@ -60,10 +60,11 @@ func (t *Target) fromBytes(x *translation) (err error) {
 	return nil
 }
 
-// textOf returns the scenario of the latest run's course.
-func (t *Target) textOf(c *step.Course) []byte {
+// textOf returns the scenario of the latest run's course. It has no line test, so that it takes its build from its
+// campaign. A hash other than 0 marks a drawn run, whose steps need not all have an effect.
+func (t *Target) textOf(c *step.Course, hash uint64) []byte {
 	s, _ := c.Write(&t.world.Spec().Setup)
-	s.Test = t.name
+	s.Run = hash
 	return s.Format()
 }
 

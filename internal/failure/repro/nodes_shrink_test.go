@@ -1,0 +1,55 @@
+package repro
+
+import (
+	"context"
+	"iter"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/failure/lab"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A ballot is a harness of nodes that fails if its leader is paused. The leader comes for every trigger. The seed
+// decides who leads, and so does each step duplicate.
+type ballot struct{ Runner }
+
+func (ballot) Run(_ context.Context, input []byte, _ bool) (o wire.Outcome, _ error) {
+	o.Played = &wire.Played{Machines: strings.Fields("a b c d e"), Came: map[int]string{}}
+	s, err := scenario.Parse(input)
+	if err != nil {
+		o.Played.Refused = &wire.Mistake{Text: err.Error()}
+		return o, nil
+	}
+	leader := o.Played.Machines[(int(s.Seed)+strings.Count(string(input), "duplicate"))%5]
+	o.Played.Acted = make([]time.Duration, len(s.Steps))
+	for i, step := range s.Steps {
+		if step.When != nil {
+			o.Played.Came[i] = leader
+		}
+		if target := step.Target.String(); step.Verb == scenario.Pause && (target == "it" || target == leader) {
+			o.Fault = wire.Failed
+		}
+	}
+	return o, nil
+}
+
+func (b ballot) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Seq2[wire.Outcome, error] {
+	return func(yield func(wire.Outcome, error) bool) {
+		requests(func(r wire.Request) bool { return yield(b.Run(ctx, r.Input, false)) })
+	}
+}
+
+// With the scenario's own seed, a name would do as well as the trigger.
+func TestNodesKeepATriggerThatOtherSeedsNeed(t *testing.T) {
+	input := "ijongo scenario 2\n" + strings.Repeat("after 1s: duplicate a to b\n", 101) +
+		"when role becomes Leader on b, 2nd time: heal\nafter 1s: pause b for 2s\nwhen other: kill it\n"
+	d := &wire.Description{Layout: wire.Layout{OfNodes: true}}
+	l := lab.New(t.Context(), ballot{}, func(o wire.Outcome) bool { return o.Fault != wire.OK })
+	got, err := Shrink(t.Context(), Harness{ballot{}, d}, l, []byte(input), Goal{})
+	if err != nil || !strings.Contains(string(got.Input), "\n\nwhen role: pause it\n\nfails 100 of 100\n") {
+		t.Errorf("got %v and\n%s", err, got.Input)
+	}
+}
