@@ -125,6 +125,11 @@ var Figures = []Figure{
 		Sets: []string{Unmodified}, Arms: withGoals, Limit: runner.Cost{Events: 4_000_000}, list: raftSubjects, tables: binsOfRaft,
 	},
 	{
+		Name: "raft-crosses", About: "the rare bins of the five goals of the example of etcd/raft, beside the specialized simulator",
+		Sets: []string{Unmodified}, Limit: seconds(3), Seeds: 10, list: crossSubjects, tables: (*report).crosses,
+		Arms: []string{runner.Random, runner.Swarm, "simulator-swarm", "goal-election", "goal-membership", "goal-replication", "goal-reads", "goal-recovery"},
+	},
+	{
 		Name: "raft-depth", About: "the maxima of etcd/raft",
 		Sets: []string{Unmodified}, Arms: againstSwarm, Limit: runner.Cost{Events: 6_000_000}, list: raftSubjects, tables: (*report).depth,
 	},

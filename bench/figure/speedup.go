@@ -87,10 +87,15 @@ func newContest(base, arm runner.Records, until untilFunc, names []string) (c co
 
 // splitContests compares each half of the seeds by the names that are chosen by their cost in the base's
 // other half. Otherwise the base's bad luck would choose them, and count as the arm's merit.
-func splitContests(base, arm runner.Records, until untilFunc, names []string, chosen func([]runner.Until) bool) (list []contest) {
+func splitContests(base, arm runner.Records, until untilFunc, names []string, chosen func([]runner.Until) bool) []contest {
+	return judgedContests(base, base, arm, until, names, chosen)
+}
+
+// judgedContests is splitContests with the names chosen by their cost in a third arm, the judge.
+func judgedContests(judge, base, arm runner.Records, until untilFunc, names []string, chosen func([]runner.Until) bool) (list []contest) {
 	for parity := range uint64(2) {
 		half := func(r *runner.Record) bool { return r.Seed%2 == parity }
-		other := base.Filter(func(r *runner.Record) bool { return !half(r) })
+		other := judge.Filter(func(r *runner.Record) bool { return !half(r) })
 		some := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return len(other) == 0 || !chosen(costs(other, until, name)) })
 		list = append(list, newContest(base.Filter(half), arm.Filter(half), until, some))
 	}

@@ -44,11 +44,14 @@ var Arms = []Arm{
 	{Name: Swarm, About: "random search of a library", X: []string{"feedback=none"}},
 	{Name: "edges", About: "a library, guided by code edges alone", X: []string{"feedback=edges"}},
 	{Name: "simulator", About: "default, in the library's specialized simulator", Specialized: true},
+	{Name: "simulator-swarm", About: "swarm, in the library's specialized simulator", X: []string{"feedback=none"}, Specialized: true},
 	{Name: "gofuzz", About: "plain go test -fuzz", Engine: GoFuzz},
 	{Name: "afl", About: "AFL++ with IJON and ijongo's mutator", Engine: AFL},
 	{Name: "goal-election", About: "default, with -goal election", Goal: "election"},
 	{Name: "goal-recovery", About: "default, with -goal recovery", Goal: "recovery"},
 	{Name: "goal-membership", About: "default, with -goal membership", Goal: "membership"},
+	{Name: "goal-replication", About: "default, with -goal replication", Goal: "replication"},
+	{Name: "goal-reads", About: "default, with -goal reads", Goal: "reads"},
 	{Name: "goal-protocol", About: "default, with -goal protocol", Goal: "protocol"},
 }
 
