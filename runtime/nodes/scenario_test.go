@@ -92,7 +92,7 @@ func diaryPlayer(t *testing.T, edited bool, set string) (ijon.Layout, func(input
 		defer ijon.Trace(nil)
 		r.header, r.Played, err = n.Read([]byte(input))
 		if err == nil && r.Refused == nil {
-			err = n.Run([]byte(input), new(run.Outcome))
+			annotated(func() { err = n.Run([]byte(input), new(run.Outcome)) })
 			n.Report(r.Played)
 		}
 		if err != nil {

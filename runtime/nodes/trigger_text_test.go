@@ -28,7 +28,7 @@ func TestTextRepeatsADrawnRun(t *testing.T) {
 	}
 	w := world.New(h)
 	n := target.New("FuzzDiary", w)
-	n.BeginSearch(wire.Config{Seed: 1})
+	n.BeginSearch(wire.Config{Seed: 1}, nil)
 	var all strings.Builder
 	for range 200 {
 		annotated(func() { err = n.Draw(new(run.Outcome)) })
@@ -60,14 +60,11 @@ func annotated(f func()) {
 
 func TestReportOfTriggers(t *testing.T) {
 	_, play := diaryPlayer(t, false, "")
-	var got translated
-	annotated(func() {
-		got = play(`ijongo scenario 2
+	got := play(`ijongo scenario 2
 			after 1s: do say on b
 			when speaks: lose every uint46 from it to peers
 			when speaks: kill it
 			pause it`)
-	})
 	const want = `map[1:b] [1s 1s 21s 21s] 4:9
 1 "lose every uint46 from it to peers" had no effect: no such message is sent there meanwhile (did you mean uint64? the nodes send uint64)
 2 the trigger "speaks" never came within 20s`

@@ -110,6 +110,11 @@ func (k *nodeShrinker) anyEdit(s *scenario.Scenario, i int) []*scenario.Scenario
 	if namesNodes && slices.ContainsFunc(s.Steps[:i+1], edit.Triggered) {
 		add(func(s *scenario.Step) { s.Target = scenario.Target{Kind: scenario.It} })
 	}
+	if s.Steps[i].Target.Kind == scenario.All && disturbs(s.Steps[i]) && k.played != nil {
+		for _, node := range k.played.Machines {
+			add(func(s *scenario.Step) { s.Target = scenario.Machines(node) })
+		}
+	}
 	if s.Steps[i].At > 0 {
 		add(func(s *scenario.Step) { setWait(s, 0) })
 	}
