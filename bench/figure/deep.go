@@ -115,7 +115,7 @@ func costOfFind(costs []runner.Until) string {
 }
 
 // deepSpeedup is a cell that compares an arm with the base. The base is cut off at the arm's limit, because an arm
-// that finds nothing would otherwise seem the faster, the less time it gets.
+// without a find would otherwise seem faster than a base that has searched for longer.
 func (r *report) deepSpeedup(subjects []runner.Subject, c Column) string {
 	var contests []contest
 	for _, s := range subjects {

@@ -9,6 +9,8 @@
 // its limit or when it has found every bug of its subject. A find counts if a replay from the start
 // fails in the same way. The cost is that of the worker's processes; confirming a failure is free.
 //
+// An arm may use another [Engine] instead, which is charged the time of all its processes.
+//
 // The [Stage]s of a bug are covers that only observe. The campaign counts the runs that reach each,
 // and makes the same runs as without them. [Reaches] tells which of them a scenario reaches.
 //
