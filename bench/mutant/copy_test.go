@@ -25,7 +25,7 @@ func TestExampleIsCopiedWithoutFinds(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := copyHarness(t.Context(), root, Example, to, "/raft"); err != nil {
+	if err := CopyHarness(t.Context(), root, Example, to, Module, "/raft"); err != nil {
 		t.Fatal(err)
 	}
 	mod, err := os.ReadFile(filepath.Join(to, "go.mod"))
