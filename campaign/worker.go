@@ -106,7 +106,19 @@ func (w *worker) process(ctx context.Context, restarts int) (over bool, err erro
 	if runs == 0 {
 		return false, w.diedIdle(p)
 	}
+	if w.desc.IsNodes() && wire.IsDraft(input) {
+		if input, err = w.convertDraft(ctx, input); err != nil {
+			return true, err
+		}
+	}
 	return w.suspect(w.outcome(p, end, input), causes, runs)
+}
+
+// convertDraft returns the scenario of a drawn run that has ended its process, even if the search is ending.
+func (w *worker) convertDraft(ctx context.Context, draft []byte) ([]byte, error) {
+	r := NewRunner(w.Target, max(w.Timeout, DefaultTimeout))
+	defer r.Fresh()
+	return r.harness(w.desc).Lasting(forTask(context.WithoutCancel(ctx), wire.TaskConfirm), draft)
 }
 
 func (w *worker) wire(restarts int) wire.Config {

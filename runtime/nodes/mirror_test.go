@@ -16,7 +16,7 @@ import (
 
 var whispered = ijon.Declare(ijon.VerbCover, "whispered")
 
-// When a drawn run ends its process, the campaign has only the text in shared memory.
+// When a drawn run ends its process, the campaign has only the draft in shared memory.
 func TestSharedMemoryReplaysADrawnRun(t *testing.T) {
 	must := func(err error) {
 		if t.Helper(); err != nil {
@@ -45,8 +45,11 @@ func TestSharedMemoryReplaysADrawnRun(t *testing.T) {
 	for range 300 {
 		must(n.Draw(new(run.Outcome)))
 		drawn := n.Hash()
-		text, err := shared.Input()
+		draft, err := shared.Input()
 		must(err)
+		_, played, err := n.Read(draft)
+		must(err)
+		text := []byte(played.Scenario)
 		must(n.Run(text, new(run.Outcome)))
 		if n.Hash() != drawn {
 			t.Fatalf("another run for\n%s\nthan for\n%s", text, n.Drawn())

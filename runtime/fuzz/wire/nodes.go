@@ -1,5 +1,14 @@
 package wire
 
+import "bytes"
+
+// DraftMark begins the input in [Shared] during a drawn run of nodes. A [Request] with Read converts that draft to a
+// scenario. Only the same binary can do so, and so a draft is never stored.
+const DraftMark = "\x00ijongo draft\x00"
+
+// IsDraft reports whether an input begins with DraftMark.
+func IsDraft(input []byte) bool { return bytes.HasPrefix(input, []byte(DraftMark)) }
+
 // NodesMechanisms are the parts of the search of nodes that [Config].Without can name.
 var NodesMechanisms = []string{"rare", "chains"}
 

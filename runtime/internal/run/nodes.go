@@ -18,7 +18,7 @@ type Nodes interface {
 	// TakeAccount returns what the runs since its last call have tested.
 	TakeAccount() *wire.Account
 
-	// BeginSearch comes before the following methods. The scenario of a drawn run grows in the shared memory.
+	// BeginSearch comes before the following methods. The draft of a drawn run grows in the shared memory.
 	BeginSearch(wire.Config, *wire.Shared)
 	// LeavesOut says why the search must not run an entry of its corpus, or returns "".
 	LeavesOut(input []byte) (why string, err error)

@@ -10,14 +10,8 @@ import (
 
 // Write returns the scenario of a course that has run with a setup. Adjacent waits become one cue.
 func (c *Course) Write(setup *Setup) (*scenario.Scenario, *Plan) {
-	p := PlanOf(c.Steps, setup)
-	return &scenario.Scenario{OfNodes: true, Seed: c.Seed, Set: setup.Choices(), Without: c.Away.target(0, setup.Nodes), Steps: p.Steps}, p
-}
-
-// PlanOf returns some steps as a scenario has them.
-func PlanOf(steps []Step, setup *Setup) *Plan {
 	p := new(Plan)
-	for event, s := range steps {
+	for event, s := range c.Steps {
 		switch {
 		case s.Verb == Nothing || s.lacksLink():
 		case s.IsCue():
@@ -26,7 +20,7 @@ func PlanOf(steps []Step, setup *Setup) *Plan {
 			p.addAction(event, s, setup)
 		}
 	}
-	return p
+	return &scenario.Scenario{OfNodes: true, Seed: c.Seed, Set: setup.Choices(), Without: c.Away.target(0, setup.Nodes), Steps: p.Steps}, p
 }
 
 // bareCue returns the last step if it has no action yet, or else nil.

@@ -3,89 +3,126 @@
 package target
 
 import (
-	"strconv"
+	"encoding/binary"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/step"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A mirror keeps the scenario of a drawn run in shared memory, before each step is taken. So the campaign has the
-// scenario if the run hangs, or ends its process. Each step has a line of its own, and most lines are formatted only once.
+// A mirror keeps the draft of a drawn run in shared memory, before each step is taken. So the campaign can get the
+// scenario if the run hangs, or ends its process. To keep the text itself there would slow every run.
 type mirror struct {
-	target *Target
 	shared *wire.Shared
-	starts []int  // the offset of each step's line, and of the end
-	tail   []byte // memory for update
-
-	lines [step.MaxNodes + 1]map[step.Step]string // by the number of nodes
-	calls map[step.Step]string                    // of this run, because operations depend on the settings
-}
-
-// mostLines bounds each map of lines.
-const mostLines = 1 << 13
-
-func newMirror(t *Target, shared *wire.Shared) *mirror {
-	m := &mirror{target: t, shared: shared, calls: map[step.Step]string{}}
-	for i := range m.lines {
-		m.lines[i] = map[step.Step]string{}
-	}
-	return m
+	draft  draft
+	starts []int // the offset of each step, and of the end
 }
 
 // reset comes before each run.
-func (m *mirror) reset() {
-	m.starts = m.starts[:0]
-	clear(m.calls)
-	for _, lines := range m.lines {
-		if len(lines) > mostLines {
-			clear(lines)
-		}
-	}
-}
+func (m *mirror) reset() { m.starts = m.starts[:0] }
 
 // update writes the steps of a course from an index on.
 func (m *mirror) update(c *step.Course, from int) {
+	d := &m.draft
 	if len(m.starts) == 0 {
-		empty := *c
-		empty.Steps = nil
-		header := m.target.textOf(&empty, 0)
-		m.shared.Update(header)
-		m.starts = append(m.starts, len(header))
+		d.data = append(d.data[:0], wire.DraftMark...)
+		d.header(c)
+		m.shared.Update(d.data)
+		m.starts = append(m.starts, len(d.data))
 	}
 	m.starts = m.starts[:from+1]
-	m.tail = m.tail[:0]
+	offset := m.starts[from]
+	d.data = d.data[:0]
 	for i := from; i < len(c.Steps); i++ {
-		m.tail = m.appendLine(m.tail, c.Steps[i:])
-		m.starts = append(m.starts, m.starts[from]+len(m.tail))
+		d.step(&c.Steps[i])
+		m.starts = append(m.starts, offset+len(d.data))
 	}
-	m.shared.UpdateFrom(m.starts[from], m.tail)
+	m.shared.UpdateFrom(offset, d.data)
 }
 
-// appendLine appends the line of the first of some steps.
-func (m *mirror) appendLine(text []byte, steps []step.Step) []byte {
-	cache := m.lines[m.target.world.Spec().Nodes]
-	switch s := &steps[0]; {
-	case s.Verb == step.Wait: // few waits are equal
-		text = strconv.AppendInt(append(text, "after "...), s.Time.Milliseconds(), 10)
-		return append(text, "ms: wait\n"...)
-	case len(steps) > 1 && steps[1].AtVisit:
-		return append(text, m.format(steps[:2])...)
-	case s.AtVisit: // it is in the line of its trigger
-		return text
-	case s.Verb == step.Do:
-		cache = m.calls
+// fromDraft converts what a mirror has written in another process of this binary.
+func (t *Target) fromDraft(x *translation) (err error) {
+	d := draft{data: x.input[len(wire.DraftMark):], reads: true}
+	x.course = new(step.Course)
+	d.header(x.course)
+	for len(d.data) > 0 {
+		var s step.Step
+		d.step(&s)
+		x.course.Steps = append(x.course.Steps, s)
 	}
-	line, isKnown := cache[steps[0]]
-	if !isKnown {
-		line = m.format(steps[:1])
-		cache[steps[0]] = line
+	if x.spec, err = t.world.SpecWith(x.course.Settings); err != nil {
+		return err
 	}
-	return append(text, line...)
+	x.scenario, x.plan = x.course.Write(&x.spec.Setup)
+	return nil
 }
 
-func (m *mirror) format(steps []step.Step) (lines string) {
-	for _, s := range step.PlanOf(steps, &m.target.world.Spec().Setup).Steps {
-		lines += s.String() + "\n"
+// A draft is a course as a list of varints and strings. Each method both writes and reads, so the two cannot disagree.
+type draft struct {
+	data  []byte
+	reads bool
+}
+
+func (d *draft) header(c *step.Course) {
+	number(d, &c.Seed)
+	number(d, &c.Away)
+	settings := len(c.Settings)
+	if number(d, &settings); d.reads {
+		c.Settings = make(scenario.Choices, settings)
 	}
-	return lines
+	for i := range c.Settings {
+		d.text(&c.Settings[i].Name, &c.Settings[i].Value)
+	}
+}
+
+func (d *draft) step(s *step.Step) {
+	number(d, &s.Verb)
+	number(d, &s.Nodes, &s.To)
+	number(d, &s.NodesAre, &s.ToAre)
+	number(d, &s.For, &s.Time)
+	number(d, &s.Op, &s.Args, &s.Trigger.Nth, &s.Crash.Nth)
+	number(d, &s.Crash.Loses)
+	number(d, &s.Crash.Before)
+	d.flags(&s.Ends, &s.AtVisit, &s.All, &s.Trigger.Becomes, &s.Crash.Restart)
+	d.text(&s.Kind, &s.Trigger.Name, &s.Trigger.Value)
+}
+
+func number[T ~uint8 | ~uint16 | ~uint64 | ~int | ~int64](d *draft, fields ...*T) {
+	for _, field := range fields {
+		if !d.reads {
+			d.data = binary.AppendUvarint(d.data, uint64(*field))
+			continue
+		}
+		value, size := binary.Uvarint(d.data)
+		if size <= 0 { // the draft is cut short
+			size = len(d.data)
+		}
+		*field = T(value)
+		d.data = d.data[size:]
+	}
+}
+
+func (d *draft) flags(fields ...*bool) {
+	var bits uint64
+	for i, field := range fields {
+		if *field {
+			bits |= 1 << i
+		}
+	}
+	number(d, &bits)
+	for i, field := range fields {
+		*field = bits&(1<<i) != 0
+	}
+}
+
+func (d *draft) text(fields ...*string) {
+	for _, field := range fields {
+		size := len(*field)
+		if number(d, &size); !d.reads {
+			d.data = append(d.data, *field...)
+			continue
+		}
+		*field = string(d.data[:min(size, len(d.data))])
+		d.data = d.data[len(*field):]
+	}
 }

@@ -16,7 +16,7 @@ import (
 func (t *Target) BeginSearch(config wire.Config, shared *wire.Shared) {
 	t.search = strike.New(t.world, config)
 	t.goal = config.Goal
-	t.mirror = newMirror(t, shared)
+	t.mirror.shared = shared
 	t.world.OnDraw = t.mirror.update
 }
 
@@ -31,7 +31,7 @@ func (t *Target) Draw(o *run.Outcome) error {
 }
 
 // Drawn returns the scenario of the latest run, which was drawn.
-func (t *Target) Drawn() []byte { return t.textOf(&t.search.Course, t.Hash()) }
+func (t *Target) Drawn() []byte { return t.textOf(&t.search.Course) }
 
 // Hash identifies what the nodes have done in the latest run, and when.
 func (t *Target) Hash() uint64 { return t.world.Tally.Hash }

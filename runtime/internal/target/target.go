@@ -30,7 +30,7 @@ type Target struct {
 
 	// Of a target that draws its runs:
 	search *strike.Search
-	mirror *mirror
+	mirror mirror
 	goal   string
 }
 

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/step"
 	"github.com/ijongo/ijongo/runtime/internal/world"
@@ -34,6 +35,8 @@ func (t *Target) translate(input []byte) (*translation, error) {
 	convert := t.fromBytes
 	if t.IsText(input) {
 		convert = t.fromText
+	} else if wire.IsDraft(input) {
+		convert = t.fromDraft
 	}
 	if err := convert(x); err != nil && !errors.As(err, &x.refused) {
 		return nil, err
@@ -61,10 +64,10 @@ func (t *Target) fromBytes(x *translation) (err error) {
 }
 
 // textOf returns the scenario of the latest run's course. It has no line test, so that it takes its build from its
-// campaign. A hash other than 0 marks a drawn run, whose steps need not all have an effect.
-func (t *Target) textOf(c *step.Course, hash uint64) []byte {
+// campaign. The hash marks a drawn run, whose steps need not all have an effect.
+func (t *Target) textOf(c *step.Course) []byte {
 	s, _ := c.Write(&t.world.Spec().Setup)
-	s.Run = hash
+	s.Run = t.Hash()
 	return s.Format()
 }
 
