@@ -46,6 +46,7 @@ func (s *nodesSearch) choose() *attempt {
 		return nil
 	}
 	s.run.request.Drawn = s.now.kind == drawnRun
+	s.run.adopts = s.now.imported
 	s.notes.begin()
 	s.account.beginLap(s.now.kind)
 	return &s.now

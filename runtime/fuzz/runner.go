@@ -53,6 +53,7 @@ type runner struct {
 
 	// Of a target that has an executor, or is a harness of nodes:
 	nodes    run.Nodes
+	adopts   bool // the search of nodes learns from the run in progress
 	executor run.Executor
 	request  run.Request // of the run in progress; the mode fills it in
 	outcome  run.Outcome
@@ -158,6 +159,8 @@ func (r *runner) invoke(t *testing.T) {
 		r.execute(input)
 	case r.nodes != nil && r.request.Drawn:
 		r.aborted = r.nodes.Draw(&r.outcome)
+	case r.adopts:
+		r.aborted = r.nodes.Adopt(input, &r.outcome)
 	case r.nodes != nil:
 		r.aborted = r.nodes.Run(input, &r.outcome)
 	default:

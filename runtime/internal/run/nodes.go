@@ -24,6 +24,8 @@ type Nodes interface {
 	LeavesOut(input []byte) (why string, err error)
 	// Hash identifies what the nodes have done in the latest run, and when.
 	Hash() uint64
+	// Adopt is like Run for any other entry, from which the search learns.
+	Adopt(input []byte, o *Outcome) error
 	// Draw is like Run for a run that the harness's own search chooses.
 	Draw(o *Outcome) error
 	// Drawn returns the scenario of that run.

@@ -178,6 +178,28 @@ func (t *Table) StateOf(topic *Topic, value uint64) *State {
 // Has reports whether a trigger's value means the state. The empty value means any.
 func (s *State) Has(value string) bool { return value == "" || value == s.Value || value == s.Plain }
 
+// Neighbors yields the wanted bins of a cross that differ from the state in one point. A bin that has not been visited
+// is nil.
+func (s *State) Neighbors(yield func(*State) bool) {
+	item := s.Topic.Item
+	if item == nil || item.Kind != "cross" {
+		return
+	}
+	own := item.Bins[int(s.Rank)-item.First].At
+	for i := range item.Bins {
+		bin := &item.Bins[i]
+		differences := 0
+		for axis := range min(len(own), len(bin.At)) {
+			if own[axis] != bin.At[axis] {
+				differences++
+			}
+		}
+		if differences == 1 && bin.Kind == ijon.Wanted && !yield(s.Topic.byValue[uint64(item.First+i)]) {
+			return
+		}
+	}
+}
+
 func (s *State) String() string {
 	if s.Value == "" {
 		return s.Topic.Name

@@ -3,27 +3,29 @@
 package strike
 
 import (
+	"time"
+
 	"github.com/ijongo/ijongo/runtime/internal/step"
 )
 
-// An action is what a strike does. The peers and the exact times differ from one strike to the next.
+// An action is what a strike does to a node. The peers and the times are drawn each time that it is taken.
 type action struct {
 	sent   fate
 	fault  fault
 	sequel sequel
-	op     int     // of a sequel that calls one, modulo their number
-	span   float64 // the usual length of the fault, in timeouts
+	op     int // of a sequel that calls one, modulo their number
 }
 
 // A fate is what becomes of the messages that the node has just sent.
 type fate uint8
 
 const (
-	arrive fate = iota
+	untouched fate = iota
+	delivered      // before the fault
 	lost
 	reachOne // one peer gets them
 	late
-	fates
+	twice // the second time late
 )
 
 // A fault is what happens to the node.
@@ -31,14 +33,17 @@ type fault uint8
 
 const (
 	noFault     fault = iota
-	crashThere        // in the middle of its task
-	restart           // after its task
-	crash             // and stay down
-	isolate           // for a while
-	isolateOnly       // until the next strike of this kind, which first heals all faults
-	split             // with one peer, from the others
+	crashThere        // it crashes at the visit, and starts again
+	crashSoon         // likewise, before one of its next calls
+	restart           // likewise, after its task
+	crash             // it stays down for a while
+	flood             // all faults end, and what was held back arrives
+	isolate           // this fault and the following are partitions
+	isolatePeer       // another node is cut off
+	split             // it is cut off together with one peer
+	cutOne            // from one peer
 	deafen            // messages to it are held
-	faults
+	mute              // its messages are lost
 )
 
 // A sequel follows the fault.
@@ -49,8 +54,27 @@ const (
 	fireTimer        // of a peer
 	callIt
 	callPeer
-	sequels
+	callOften // several operations on the node
 )
+
+// Crashes have low weights, because they erase the memory in which earlier strikes have left their effects.
+var (
+	fateWeights  = []float64{untouched: 13, delivered: 7, lost: 15, reachOne: 7, late: 5, twice: 5}
+	faultWeights = []float64{
+		noFault: 22, crashThere: 1, crashSoon: 2, restart: 7, crash: 1, flood: 5,
+		isolate: 40, isolatePeer: 5, split: 4, cutOne: 5, deafen: 4, mute: 4,
+	}
+	sequelWeights = []float64{noSequel: 5, fireTimer: 1, callIt: 2, callPeer: 1, callOften: 3}
+)
+
+func (s *Search) drawAction() action {
+	return action{
+		sent:   fate(s.among(fateWeights)),
+		fault:  fault(s.among(faultWeights)),
+		sequel: sequel(s.among(sequelWeights)),
+		op:     s.Intn(1 << 30),
+	}
+}
 
 // A victim is the node that an action is about.
 type victim struct {
@@ -58,117 +82,149 @@ type victim struct {
 	isIt bool // a trigger has just come there
 }
 
-func (s *Search) drawAction() action {
-	return action{
-		sent:   oneOf(s.random, arrive, arrive, lost, lost, reachOne, late),
-		fault:  fault(s.Intn(int(faults))),
-		sequel: oneOf(s.random, noSequel, noSequel, fireTimer, callIt, callPeer),
-		op:     s.Intn(1 << 30),
-		span:   s.scale(1, mostSpan),
-	}
+// randomVictim needs no annotation. The node that sends most is usually the leader.
+func (s *Search) randomVictim() victim {
+	return victim{node: oneOf(s.random, s.world.Busiest(), s.world.Busiest(), s.Intn(s.setup().Nodes))}
+}
+
+// An actor turns one action into steps.
+type actor struct {
+	*Search
+	steps           []step.Step
+	it, peers, peer step.Set
+	afterTrigger    bool
+	span            time.Duration
 }
 
 // appendAction appends those steps of an action that the harness allows.
-func (s *Search) appendAction(steps []step.Step, a action, v victim) []step.Step {
-	setup := s.setup()
-	node := step.Only(v.node)
-	peers := step.AllOf(setup.Nodes) &^ node
-	peer := s.node(peers)
-	span := s.timeouts(a.span * s.scale(0.7, 1.4))
-	add := func(next step.Step) {
-		hasLinks := step.Deliver <= next.Verb && next.Verb <= step.Release
-		if next.Verb != step.Heal && next.Nodes == 0 || hasLinks && next.To == 0 {
-			return
-		}
-		if v.isIt {
-			next = withRoles(next, node, peers)
-		}
-		steps = s.appendAllowed(steps, next)
-	}
-	lasting := func(verb step.Verb, from, to step.Set) {
-		add(step.Step{Verb: verb, Nodes: from, To: to, Ends: true, For: span})
-	}
-
-	switch a.fault {
-	case crashThere:
-		c := step.Crash{Restart: true, Loses: s.loss(), Before: oneOf(s.random, step.NoCall, step.Send, step.Sync, step.Write)}
-		if c.Before != step.NoCall {
-			c.Nth = oneOf(s.random, 1, 1, 2, 3)
-		}
-		add(step.Step{Verb: step.Kill, Nodes: node, Crash: c, AtVisit: v.isIt})
-	case isolateOnly:
-		add(step.Step{Verb: step.Heal})
-	}
-	switch a.sent {
-	case arrive:
-		if a.fault >= isolate && s.chance(0.5) {
-			add(step.Step{Verb: step.Deliver, Nodes: node, To: peers, All: true})
-		}
-	case reachOne:
-		add(step.Step{Verb: step.Deliver, Nodes: node, To: peer, All: true})
-		fallthrough
-	case lost:
-		add(step.Step{Verb: step.Lose, Nodes: node, To: peers, All: true})
-	case late:
-		lasting(oneOf(s.random, step.Postpone, step.Hold), node, peers)
-	}
-	switch a.fault {
-	case restart:
-		add(step.Step{Verb: step.Kill, Nodes: node, Crash: step.Crash{Restart: true, Loses: s.loss()}})
-	case crash:
-		add(step.Step{Verb: step.Kill, Nodes: node, Crash: step.Crash{Loses: s.loss()}, Ends: true, For: span})
-	case isolate:
-		lasting(step.Partition, node, peers)
-	case isolateOnly:
-		span *= 3
-		lasting(step.Partition, node, peers)
-	case split:
-		lasting(step.Partition, node|peer, peers&^peer)
-	case deafen:
-		lasting(step.Hold, peers, node)
-	}
-	switch a.sequel {
-	case fireTimer:
-		add(step.Step{Verb: step.Advance, Nodes: s.node(peers), Time: s.timeouts(s.scale(1, 2))})
-	case callIt:
-		add(s.call(a.op, node))
-	case callPeer:
-		add(s.call(a.op, s.node(peers)))
-	}
-	return steps
+func (s *Search) appendAction(steps []step.Step, what action, v victim) []step.Step {
+	a := actor{Search: s, steps: steps, it: step.Only(v.node), afterTrigger: v.isIt, span: s.timeouts(s.scale(1, mostSpan))}
+	a.peers = step.AllOf(s.setup().Nodes) &^ a.it
+	a.peer = s.node(a.peers)
+	a.prepare(what.fault)
+	a.disturb(what.sent)
+	a.inflict(what.fault)
+	a.conclude(what.sequel, what.op)
+	return a.steps
 }
 
-// withRoles names a node and its peers by the trigger, so that the step follows the trigger to another node.
-func withRoles(s step.Step, node, peers step.Set) step.Step {
+// prepare adds the part of a fault that has to come first.
+func (a *actor) prepare(f fault) {
 	switch {
-	case s.Nodes == node && s.To == peers:
-		s.NodesAre = step.It
-		s.ToAre = step.Peers
-	case s.Nodes == peers && s.To == node:
-		s.NodesAre = step.Peers
-		s.ToAre = step.It
-	case s.Nodes == node:
-		s.NodesAre = step.It
+	case f == crashThere || f == crashSoon:
+		c := step.Crash{Restart: true, Loses: a.loss()}
+		if f == crashSoon {
+			c.Before = oneOf(a.random, step.Send, step.Sync, step.Write)
+			c.Nth = oneOf(a.random, 1, 1, 2, 3)
+		}
+		a.add(step.Step{Verb: step.Kill, Nodes: a.it, Crash: c, AtVisit: a.afterTrigger})
+	case f == flood || f >= isolate && a.chance(healShare):
+		a.steps = append(a.steps, step.Step{Verb: step.Heal})
 	}
-	if s.NodesAre != step.Named {
-		s.Nodes = 0
-	}
-	if s.ToAre != step.Named {
-		s.To = 0
-	}
-	return s
 }
 
-func (s *Search) loss() step.Loss {
-	return oneOf(s.random, step.LosesAll, step.LosesAll, step.LosesTail, step.LosesNothing)
+func (a *actor) disturb(sent fate) {
+	switch sent {
+	case delivered:
+		a.takeAll(step.Deliver, a.it, a.peers)
+	case lost:
+		a.takeAll(step.Lose, a.it, a.peers)
+	case reachOne:
+		a.takeAll(step.Deliver, a.it, a.peer)
+		a.takeAll(step.Lose, a.it, a.peers)
+	case late:
+		a.forAWhile(oneOf(a.random, step.Postpone, step.Hold), a.it, a.peers)
+	case twice:
+		a.addLinks(step.Step{Verb: step.Duplicate, Nodes: a.it, To: a.peers})
+		a.forAWhile(step.Postpone, a.it, a.peers)
+	}
 }
 
-// call returns a step that calls an operation with random arguments, or an empty step if there are no operations.
-func (s *Search) call(op int, node step.Set) step.Step {
-	ops := s.setup().Ops
-	if len(ops) == 0 {
-		return step.Step{}
+func (a *actor) inflict(f fault) {
+	switch f {
+	case restart:
+		a.add(step.Step{Verb: step.Kill, Nodes: a.it, Crash: step.Crash{Restart: true, Loses: a.loss()}})
+	case crash:
+		a.add(step.Step{Verb: step.Kill, Nodes: a.it, Crash: step.Crash{Loses: a.loss()}, Ends: true, For: a.span})
+	case flood:
+		a.takeAll(step.Deliver, a.peers, a.it)
+	case isolate:
+		a.forAWhile(step.Partition, a.it, a.peers)
+	case isolatePeer:
+		a.forAWhile(step.Partition, a.peer, a.it|a.peers&^a.peer)
+	case split:
+		a.forAWhile(step.Partition, a.it|a.peer, a.peers&^a.peer)
+	case cutOne:
+		a.forAWhile(step.Partition, a.it, a.peer)
+	case deafen:
+		a.forAWhile(step.Hold, a.peers, a.it)
+	case mute:
+		a.forAWhile(step.Block, a.it, a.peers)
 	}
-	op %= len(ops)
-	return step.Step{Verb: step.Do, Nodes: node, Op: op, Args: s.Intn(ops[op].Combinations())}
+}
+
+func (a *actor) conclude(then sequel, op int) {
+	switch then {
+	case fireTimer:
+		clocks := a.node(a.peers)
+		if a.setup().Faults&step.Drift == 0 {
+			clocks = a.it | a.peers
+		}
+		a.add(step.Step{Verb: step.Advance, Nodes: clocks, Time: a.timeouts(a.scale(1, 2))})
+	case callIt:
+		a.call(op, a.it)
+	case callPeer:
+		a.call(op, a.node(a.peers))
+	case callOften: // the first operation of a harness is usually its write
+		for range 2 + a.Intn(4) {
+			a.call(oneOf(a.random, 0, op, a.Intn(1<<30)), a.it)
+		}
+	}
+}
+
+func (a *actor) loss() step.Loss {
+	return oneOf(a.random, step.LosesAll, step.LosesAll, step.LosesTail, step.LosesNothing)
+}
+
+func (a *actor) call(op int, node step.Set) {
+	if ops := len(a.setup().Ops); ops > 0 {
+		a.add(step.Step{Verb: step.Do, Nodes: node, Op: op % ops, Args: a.drawArgs(op % ops)})
+	}
+}
+
+func (a *actor) takeAll(verb step.Verb, from, to step.Set) {
+	a.addLinks(step.Step{Verb: verb, Nodes: from, To: to, All: true})
+}
+
+func (a *actor) forAWhile(verb step.Verb, from, to step.Set) {
+	a.addLinks(step.Step{Verb: verb, Nodes: from, To: to, Ends: true, For: a.span})
+}
+
+func (a *actor) addLinks(s step.Step) {
+	if s.To != 0 {
+		a.add(s)
+	}
+}
+
+// add names the node and its peers by the trigger where it can, so that the step follows the trigger to another node.
+func (a *actor) add(s step.Step) {
+	if s.Nodes == 0 || !a.allows(&s) {
+		return
+	}
+	isAboutIt := s.Verb != step.Advance && (s.Nodes == a.it || s.To == a.it)
+	if a.afterTrigger && isAboutIt {
+		s.Nodes, s.NodesAre = a.role(s.Nodes)
+		s.To, s.ToAre = a.role(s.To)
+	}
+	a.steps = append(a.steps, s)
+}
+
+func (a *actor) role(nodes step.Set) (step.Set, step.Role) {
+	switch {
+	case nodes == a.it:
+		return 0, step.It
+	case nodes == a.peers && nodes != 0:
+		return 0, step.Peers
+	}
+	return nodes, step.Named
 }

@@ -1,5 +1,15 @@
 //go:build go1.26
 
 // Package strike is the search of a harness of nodes. It draws the steps of a run while the run goes on, so it can
-// act at the moment at which a node visits a state. Such an action is a strike.
+// act at the moment at which a node visits a state. Such an action is a strike. The run's course records each strike
+// as a trigger, and replays without the search.
+//
+// Start reading at [Search.Run]. Each run has a mixture of random steps (mixture.go), which is all that the search
+// has without annotations. Most runs also strike (strike.go), with the actions of action.go. The chance of a strike
+// is inversely proportional to how often earlier runs have visited the state. So a heartbeat is left alone, while an
+// election is interrupted again and again.
+//
+// The search keeps the way to each rare state (ways.go). Some runs replay such a way, strike at its end, and go on.
+//
+// No choice depends on time, so a seed and a number of runs repeat a search.
 package strike

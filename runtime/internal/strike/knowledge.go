@@ -3,97 +3,138 @@
 package strike
 
 import (
-	"slices"
-
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/states"
-	"github.com/ijongo/ijongo/runtime/internal/step"
 )
 
 // knowledge is what the runs so far have shown of the states.
 type knowledge struct {
+	table  *states.Table
 	topics []topicLog  // by index
 	states []*stateLog // by index
+	ends   []*stateLog // the states that have a way
+
+	runs, drawn, continued uint64
+	visits                 uint64
+	commonWeight           float64 // of the states that a usual run visits
+	risingUntil            uint64  // the run until which a max counts as rising
+
+	slots []ijon.Touch // memory for retireRecords
 }
 
 type topicLog struct {
-	visits uint64
-	led    uint64 // new states that have come after a strike at the topic
-	cost   uint64 // steps that were drawn after such a strike
+	weight float64   // 0 if the topic does not guide this search
+	best   *stateLog // of a record
+	led    uint64    // new states that have come after a strike at the topic
+	cost   uint64    // steps that were drawn after such a strike
 }
 
 type stateLog struct {
 	*states.State
+	topic *topicLog
+
 	visits, strikes uint64
 	runs            uint64 // that have visited it
 	latestRun       uint64
-	way             *way
-	chosen          uint64
+	tried           int // simple actions
+
+	way    *way
+	chosen uint64 // runs that have continued a way to it
+	holes  int    // bins of its cross that differ in one point, and that no run has reached
 }
 
-// A way is the start of a run, whose last step visits a state.
-type way struct {
-	course step.Course
-	to     *stateLog
-	tasks  int // up to that visit
-}
+func (l *stateLog) guides() bool { return l.Guides && l.topic.weight > 0 }
 
-func (s *Search) logOf(state *states.State) *stateLog {
-	for len(s.states) <= state.Index {
-		s.states = append(s.states, &stateLog{State: s.world.States.States[len(s.states)]})
-	}
-	return s.states[state.Index]
-}
-
-// learn counts a visit, and keeps the way to a rare state.
-func (s *Search) learn(log *stateLog) {
-	log.visits++
-	s.topics[log.Topic.Index].visits++
-	if log.latestRun == s.runs {
-		return
-	}
-	log.latestRun = s.runs
-	log.runs++
-	if log.runs == 1 && s.struck != nil {
-		s.topics[s.struck.Topic.Index].led++
-	}
-	if isRare := log.runs == 1 || 10*log.runs < s.runs; isRare && s.learns() {
-		log.way = &way{course: s.Course, to: log, tasks: s.world.Tally.Tasks}
-		log.way.course.Steps = slices.Clone(s.Course.Steps)
-	}
-}
-
-// chooseWay returns the way to a rare state, or nil.
-func (s *Search) chooseWay() *way {
-	i := s.weighted(len(s.states), func(i int) float64 {
-		if log := s.states[i]; log.way != nil && 10*log.runs < s.runs {
-			return 1 / float64(log.runs+log.chosen) / float64(log.way.tasks+300)
+func newKnowledge(table *states.Table, goal string) knowledge {
+	k := knowledge{table: table, topics: make([]topicLog, len(table.Topics))}
+	for i, topic := range table.Topics {
+		switch {
+		case goal != "" && topic.Goal != goal:
+		case topic.Kind == states.Check:
+			k.topics[i].weight = checkWeight
+		default:
+			k.topics[i].weight = float64(max(topic.Weight, 1))
 		}
-		return 0
-	})
-	if i < 0 {
-		return nil
 	}
-	s.states[i].chosen++
-	return s.states[i].way
+	return k
 }
 
-// follow begins a course with the steps of a way.
-func (s *Search) follow(w *way) {
-	steps := append(s.Course.Steps[:0], w.course.Steps...)
-	s.Course = w.course
-	s.Course.Steps = steps
-	s.tasks = w.tasks + s.tasks/2
-	s.continued++
+func (k *knowledge) logOf(state *states.State) *stateLog {
+	for len(k.states) <= state.Index {
+		next := k.table.States[len(k.states)]
+		k.states = append(k.states, &stateLog{State: next, topic: &k.topics[next.Topic.Index]})
+	}
+	return k.states[state.Index]
+}
+
+// recountEvery is the number of runs between two passes over all states, once the search has made as many.
+const recountEvery = 16
+
+func (k *knowledge) beginRun() {
+	if k.runs < recountEvery || k.runs%recountEvery == 0 {
+		k.commonWeight = 0
+		for _, l := range k.states {
+			k.commonWeight += l.topic.weight * min(1, float64(l.visits)/float64(max(k.runs, 1)))
+		}
+	}
+	k.runs++
+}
+
+// count counts a visit, and reports whether it is the state's first in this run. Struck is the state of the latest
+// strike, or nil.
+func (k *knowledge) count(at, struck *stateLog) (isFirst bool) {
+	k.visits++
+	at.visits++
+	if at.latestRun == k.runs {
+		return false
+	}
+	at.latestRun = k.runs
+	at.runs++
+	if at.runs == 1 {
+		k.discover(at, struck)
+	}
+	return true
+}
+
+// risingRuns is how many runs after a new record its max counts as rising.
+const risingRuns = 50
+
+// discover notes the first visit of a state.
+func (k *knowledge) discover(at, struck *stateLog) {
+	if struck != nil {
+		struck.topic.led++
+	}
+	if best := at.topic.best; at.Topic.Kind == states.Record && (best == nil || at.Rank > best.Rank) {
+		at.topic.best = at
+		k.risingUntil = k.runs + risingRuns
+	}
+	for neighbor := range at.Neighbors {
+		if neighbor == nil || k.logOf(neighbor).runs == 0 {
+			at.holes++
+		} else {
+			k.logOf(neighbor).holes--
+		}
+	}
+}
+
+// retireRecords ends the guidance of each max whose clause until has been true in the latest run.
+func (k *knowledge) retireRecords() {
+	k.slots = ijon.Run{}.Touched(ijon.Slots, k.slots[:0])
+	for _, slot := range k.slots {
+		if topic := k.table.TopicOf(slot.ID); slot.Retired && topic != nil && topic.Kind == states.Record {
+			k.topics[topic.Index].weight = 0
+		}
+	}
 }
 
 // Steering returns what the search has reached and tried.
-func (s *Search) Steering() *wire.Steering {
-	all := &wire.Steering{Runs: s.runs, Replays: s.continued}
-	for i, topic := range s.world.States.Topics {
-		t := wire.Topic{Name: topic.Name, States: len(topic.States), Led: s.topics[i].led, Cost: s.topics[i].cost}
+func (k *knowledge) Steering() *wire.Steering {
+	all := &wire.Steering{Runs: k.drawn, Replays: k.continued, Adopted: k.runs - min(k.drawn, k.runs)}
+	for i, topic := range k.table.Topics {
+		t := wire.Topic{Name: topic.Name, States: len(topic.States), Led: k.topics[i].led, Cost: k.topics[i].cost}
 		for _, state := range topic.States {
-			if strikes := s.logOf(state).strikes; strikes > 0 {
+			if strikes := k.logOf(state).strikes; strikes > 0 {
 				t.Struck++
 				t.Strikes += strikes
 			}

@@ -6,82 +6,119 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/hashing"
 	"github.com/ijongo/ijongo/runtime/internal/step"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
 
-// A mixture says how a run draws the steps that wait for no state. Each run has its own, because a run that lacks
-// some kinds of step and has much of others goes where the average run never does.
+// A mixture says how a run draws its steps. Each run has its own, because a run that lacks some kinds of step and has
+// much of others goes where the average run never does.
 type mixture struct {
-	upTo   []float64 // the cumulative weights of the kinds of event, then of filters, then of the action
-	timed  bool      // faults end by themselves, and not by random repairs
-	action action    // is taken at random moments
+	upTo    []float64 // the cumulative weights of the kinds of event, then of filters, then of actions
+	timed   bool      // faults end by themselves, and not only by random repairs
+	args    uint64    // selects the arguments that most calls of an operation get; 0 if all are random
+	strikes float64   // how many it would have in a run of the usual length
 }
 
-// mix draws the mixture of a run. A calm run has few random faults, which would undo what strikes have done.
-func (s *Search) mix(calm bool) {
-	m := &s.mixture
-	m.timed = calm || s.chance(timedShare)
-	m.action = s.drawAction()
-	ordering := 0.0
-	faults := s.scale(leastFaults, mostFaults)
-	switch {
-	case calm:
-		faults = oneOf(s.random, 0, leastFaults)
-	case s.chance(orderedShare):
-		ordering = s.scale(0.25, 4)
-	}
-	repairs := faults
-	if m.timed {
-		repairs /= 8
-	}
-	calls := s.scale(0.125, 2)
+// A style multiplies the weights of whole classes of steps. A noisy style has many faults, and moves single messages
+// and clocks. A calm style mostly lets time pass, so that the protocol advances between two actions.
+type style struct{ ordering, faults, repairs, actions float64 }
 
-	m.upTo = m.upTo[:0]
-	sum := 0.0
-	add := func(weight float64) {
-		sum += weight
-		m.upTo = append(m.upTo, sum)
+// filterWeight is that of a step for one kind of message, beside the weights of package step.
+const filterWeight = 4
+
+func (s *Search) drawMixture() mixture {
+	m := mixture{timed: true, args: oneOf(s.random, 0, s.RNG.Next(), s.RNG.Next())}
+	style := style{ordering: oneOf(s.random, 0, 0.3), faults: calmFaults, repairs: calmFaults}
+	switch hasStates := s.commonWeight >= 1; {
+	case s.visits > 0 && s.chance(strikingShare):
+		m.strikes = goalStrikes * s.scale(leastStrikes, mostStrikes)
+		if !hasStates { // something has to lead to the few that there are
+			style.actions = s.scale(1, 24)
+		}
+	case s.chance(noisyShare):
+		m.timed = s.chance(0.5)
+		style.ordering = oneOf(s.random, 0, 0.3, 1, 3)
+		style.faults = s.scale(0.1, 3)
+		if !m.timed {
+			style.repairs = style.faults
+		}
+	default:
+		style.actions = s.scale(2, 24)
 	}
+	m.upTo = s.drawWeights(style)
+	return m
+}
+
+func (s *Search) drawWeights(style style) []float64 {
+	kinds := s.world.Format.Kinds
 	varied := func() float64 { return oneOf(s.random, 0, 0.25, 1, 4) }
-	for i, kind := range s.world.Format.Kinds {
+	calls := s.scale(0.3, 2)
+	opShare := oneOf(s.random, 0.25, 0.5, 1, 1) // of the operations, that the run calls
+
+	upTo := make([]float64, 0, len(kinds)+2)
+	sum := 0.0
+	for i, kind := range kinds {
 		switch weight := float64(kind.Weight); step.VerbOf(i) {
 		case step.Wait:
-			add(3 * weight / (1 + 4*ordering))
+			sum += 3 * weight / (1 + 4*style.ordering)
 		case step.Advance, step.Deliver:
-			add(weight * varied() * ordering)
+			sum += weight * style.ordering * varied()
 		case step.Release, step.Heal, step.Resume, step.Start:
-			add(weight * oneOf(s.random, 0.25, 1, 4) * repairs)
+			sum += weight * style.repairs * max(varied(), 0.25)
 		case step.Do:
-			add(weight * varied() * calls)
+			if s.chance(opShare) {
+				sum += weight * calls / opShare
+			}
 		default:
-			add(weight * varied() * faults)
+			sum += weight * style.faults * varied()
 		}
+		upTo = append(upTo, sum)
 	}
-	add(filterWeight * varied() * faults)
-	add(actionWeight * varied() * faults)
+	sum += filterWeight * style.faults * varied()
+	return append(upTo, sum, sum+style.actions)
 }
 
 // appendRandom appends the next steps of the mixture, or none if the harness does not allow them.
 func (s *Search) appendRandom(steps []step.Step) []step.Step {
-	m := &s.mixture
-	kind, _ := slices.BinarySearch(m.upTo, s.Float64()*m.upTo[len(m.upTo)-1])
-	switch kind - len(s.world.Format.Kinds) {
-	case 0:
-		return s.appendFilter(steps)
-	case 1:
-		return s.appendAction(steps, m.action, victim{node: s.world.LatestSender()})
+	upTo := s.run.upTo
+	var next step.Step
+	switch kind, _ := slices.BinarySearch(upTo, s.Float64()*upTo[len(upTo)-1]); kind {
+	case len(upTo) - 1:
+		return s.appendAction(steps, s.drawAction(), s.randomVictim())
+	case len(upTo) - 2:
+		next = s.drawFilter()
+	default:
+		next = s.drawEvent(kind)
 	}
+	if !s.allows(&next) {
+		return steps
+	}
+	return append(steps, next)
+}
+
+func (s *Search) drawEvent(kind int) step.Step {
 	bits := s.RNG.Next()
 	next := s.world.Decode(sim.Event{Kind: kind, A: byte(bits), B: byte(bits >> 8), C: byte(bits >> 16)}, s.setup())
-	if m.timed && next.Crash.Before != step.NoCall {
+	switch {
+	case next.Verb == step.Do:
+		next.Args = s.drawArgs(next.Op)
+	case !s.run.timed:
+	case next.Crash.Before != step.NoCall: // nobody knows when it will come
 		next.Crash.Restart = true
-	}
-	if m.timed && lasts(&next) {
+	case lasts(&next):
 		next.Ends = true
 		next.For = s.timeouts(s.scale(leastSpan, mostSpan))
 	}
-	return s.appendAllowed(steps, next)
+	return next
+}
+
+func (s *Search) drawArgs(op int) int {
+	combinations := s.setup().Ops[op].Combinations()
+	if s.run.args == 0 || s.chance(0.3) {
+		return s.Intn(combinations)
+	}
+	return int(hashing.Mix(s.run.args+uint64(op)) % uint64(combinations))
 }
 
 // lasts reports whether a step begins a fault that another step has to end.
@@ -90,17 +127,17 @@ func lasts(s *step.Step) bool {
 	case step.Postpone, step.Hold, step.Block, step.Partition, step.Pause:
 		return true
 	}
-	return s.Verb == step.Kill && !s.Crash.Restart && s.Crash.Before == step.NoCall
+	return s.Verb == step.Kill && !s.Crash.Restart
 }
 
-// appendFilter appends a step that holds back or loses one kind of message for a while.
-func (s *Search) appendFilter(steps []step.Step) []step.Step {
+// drawFilter returns a step that holds back or loses one kind of message for a while.
+func (s *Search) drawFilter() step.Step {
 	kinds := s.world.Kinds()
 	if len(kinds) == 0 {
-		return steps
+		return step.Step{}
 	}
 	all := step.AllOf(s.setup().Nodes)
-	filter := step.Step{
+	return step.Step{
 		Verb:  oneOf(s.random, step.Postpone, step.Lose),
 		Kind:  oneOf(s.random, kinds...),
 		Nodes: oneOf(s.random, all, s.node(all)),
@@ -108,17 +145,13 @@ func (s *Search) appendFilter(steps []step.Step) []step.Step {
 		Ends:  true,
 		For:   s.timeouts(2 * s.scale(leastSpan, mostSpan)),
 	}
-	return s.appendAllowed(steps, filter)
 }
 
-// appendAllowed appends a step, unless the harness lacks its fault or it cannot have an effect.
-func (s *Search) appendAllowed(steps []step.Step, next step.Step) []step.Step {
+// allows reports whether the harness has the fault of a step, and the step can have an effect.
+func (s *Search) allows(next *step.Step) bool {
 	setup := s.setup()
 	isLoop := next.Verb != step.Deliver && next.Nodes.Len() == 1 && next.Nodes == next.To
-	if next.Verb == step.Nothing || isLoop || next.Needs(setup.Nodes)&^setup.Faults != 0 {
-		return steps
-	}
-	return append(steps, next)
+	return next.Verb != step.Nothing && !isLoop && next.Needs(setup.Nodes)&^setup.Faults == 0
 }
 
 // timeouts returns a multiple of the protocol's timeout, rounded up to a tenth of it so that scenarios read well.

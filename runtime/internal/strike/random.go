@@ -25,18 +25,24 @@ func (r random) node(nodes step.Set) step.Set {
 	return nodes & -nodes
 }
 
-// weighted returns a number below n in proportion to its weight, or -1 if all weights are 0.
+// weighted returns a number below n in proportion to its weight.
 func (r random) weighted(n int, weight func(i int) float64) int {
-	chosen := -1
 	sum := 0.0
 	for i := range n {
-		if w := weight(i); w > 0 {
-			if sum += w; r.chance(w / sum) {
-				chosen = i
-			}
+		sum += weight(i)
+	}
+	left := sum * r.Float64()
+	for i := range n - 1 {
+		if left -= weight(i); left < 0 {
+			return i
 		}
 	}
-	return chosen
+	return n - 1
+}
+
+// among returns the index of one of some weights.
+func (r random) among(weights []float64) int {
+	return r.weighted(len(weights), func(i int) float64 { return weights[i] })
 }
 
 func oneOf[T any](r random, values ...T) T { return values[r.Intn(len(values))] }

@@ -20,112 +20,122 @@ const maxSteps = 4000
 // A Search draws runs. It is a [world.Guide].
 type Search struct {
 	random
-	world   *world.World
-	config  wire.Config
-	without []string
-
-	runs, continued uint64
 	knowledge
+	world  *world.World
+	config wire.Config
+	uses   mechanisms
 
-	// Of the current run:
-	Course  step.Course
-	mixture mixture
-	rules   []rule
-	eager   bool // it also strikes at rare states without a rule
-	from    *way // that it continues, until it has got there
-	tasks   int  // after which the recovery begins
-	putOff  []action
-	struck  *stateLog // at the latest strike
-
-	header  step.Header // memory for begin
+	Course  step.Course // of the latest run
+	run     run
 	actions []step.Step // memory for strike
+}
+
+// mechanisms are the kinds of feedback, which a measurement can leave out.
+type mechanisms struct{ rare, untried, chains bool }
+
+// A run is what the search has chosen for the current run.
+type run struct {
+	mixture
+	steps  int      // after which the recovery begins
+	way    *way     // that it replays, until it has got to the end
+	repeat strike   // it repeats this strike at each state of the same topic
+	latest strike   // that it has made
+	putOff []action // for wire.SteerMoments
 }
 
 // New returns the search of a worker.
 func New(w *world.World, config wire.Config) *Search {
-	s := &Search{
-		random:  random{mutate.NewRNG(config.Seed, config.Worker, config.Restarts)},
-		world:   w,
-		config:  config,
-		without: strings.Split(config.Without, ","),
-		header:  make(step.Header, w.Format.Config),
+	uses := func(mechanism string) bool {
+		return config.Steer != wire.SteerBlind && !slices.Contains(strings.Split(config.Without, ","), mechanism)
 	}
-	s.topics = make([]topicLog, len(w.States.Topics))
-	return s
+	return &Search{
+		random:    random{mutate.NewRNG(config.Seed, config.Worker, config.Restarts)},
+		knowledge: newKnowledge(w.States, config.Goal),
+		world:     w,
+		config:    config,
+		uses:      mechanisms{rare: uses("rare"), untried: uses("untried"), chains: uses("chains") && config.Steer == wire.SteerOn},
+	}
 }
-
-func (s *Search) uses(mechanism string) bool { return !slices.Contains(s.without, mechanism) }
-
-func (s *Search) learns() bool { return s.config.Steer == wire.SteerOn }
 
 func (s *Search) setup() *step.Setup { return &s.world.Spec().Setup }
 
-// Run draws and plays a run, which s.Course then replays. The error is a mistake of the harness.
+// Run draws and plays a run. The error is a mistake of the harness.
 func (s *Search) Run() (*sim.Violation, error) {
-	s.runs++
-	s.tasks = int(s.scale(leastTasks, mostTasks))
-	s.rules = s.rules[:0]
-	s.putOff = s.putOff[:0]
-	s.struck = nil
-	s.from = nil
-	if s.learns() && s.uses("chains") && s.chance(continuedShare) {
-		s.from = s.chooseWay()
-	}
-	if s.from != nil {
-		s.follow(s.from)
+	s.drawn++
+	s.run = run{mixture: s.drawMixture()}
+	if way := s.chooseWay(); way != nil {
+		s.follow(way)
 	} else if err := s.begin(); err != nil {
 		return nil, err
 	}
-	strikes := s.Watches() && s.chance(strikingShare)
-	s.eager = strikes && s.config.Steer != wire.SteerBlind && s.uses("rare") && s.chance(rareShare)
-	if strikes {
-		s.drawRules()
-	}
-	s.mix(len(s.rules) > 0 && s.chance(calmShare))
-	return s.world.Lead(&s.Course, s)
+	return s.play()
 }
 
-// begin starts a course with random settings.
+// Adopt plays a course from the corpus as it is, and learns the ways to its states.
+func (s *Search) Adopt(c *step.Course) (*sim.Violation, error) {
+	s.run = run{mixture: s.drawMixture()}
+	s.setCourse(c)
+	return s.play()
+}
+
+func (s *Search) play() (*sim.Violation, error) {
+	s.beginRun()
+	v, err := s.world.Lead(&s.Course, s)
+	s.retireRecords()
+	return v, err
+}
+
+// setCourse copies a course, so that the run can change it.
+func (s *Search) setCourse(c *step.Course) {
+	steps := append(s.Course.Steps[:0], c.Steps...)
+	s.Course = *c
+	s.Course.Steps = steps
+}
+
+// begin starts an empty course with random settings.
 func (s *Search) begin() error {
-	s.Fill(s.header)
-	spec, err := s.world.SpecOf(s.header)
+	header := make(step.Header, s.world.Format.Config)
+	s.Fill(header)
+	spec, err := s.world.SpecOf(header)
 	if err != nil {
 		return err
 	}
-	c := &s.Course
-	*c = step.Course{Seed: s.RNG.Next() >> 40, Away: s.header.Away(&spec.Setup), Steps: c.Steps[:0]}
+	c := step.Course{Seed: uint64(s.Intn(1e7)), Away: header.Away(&spec.Setup)}
 	for _, setting := range spec.Settings {
 		c.Settings = append(c.Settings, scenario.Choice{Name: setting.Name, Value: setting.Values[setting.Chosen]})
 	}
+	s.setCourse(&c)
+	s.run.steps = s.drawLength()
 	return nil
+}
+
+func (s *Search) drawLength() int {
+	switch {
+	case s.config.Length > 0:
+		return min(s.config.Length, maxSteps)
+	case s.chance(longShare):
+		return int(s.scale(mostSteps, maxSteps))
+	case s.run.strikes > 0:
+		return int(strikingLength * s.scale(leastSteps, mostSteps))
+	}
+	return int(s.scale(leastSteps, mostSteps))
 }
 
 // Next appends random steps to the course, unless it is long enough.
 func (s *Search) Next() {
 	c := &s.Course
-	s.from = nil
+	s.run.way = nil
 	taken := len(c.Steps)
-	if s.isLongEnough() {
+	if taken >= s.run.steps {
 		return
 	}
-	if len(s.putOff) > 0 && s.chance(0.2) {
-		c.Steps = s.appendAction(c.Steps, s.putOff[0], victim{node: s.world.LatestSender()})
-		s.putOff = slices.Delete(s.putOff, 0, 1)
-	}
+	c.Steps = s.appendPutOff(c.Steps)
 	for len(c.Steps) == taken {
 		c.Steps = s.appendRandom(c.Steps)
 	}
-	if s.struck != nil {
-		s.topics[s.struck.Topic.Index].cost += uint64(len(c.Steps) - taken)
+	if at := s.run.latest.at; at != nil {
+		at.topic.cost += uint64(len(c.Steps) - taken)
 	}
-}
-
-func (s *Search) isLongEnough() bool {
-	steps := len(s.Course.Steps)
-	if s.config.Length > 0 {
-		return steps >= min(s.config.Length, maxSteps)
-	}
-	return steps >= maxSteps || s.world.Tally.Tasks+steps/4 >= s.tasks
 }
 
 // Watches reports whether the search uses states at all.

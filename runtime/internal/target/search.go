@@ -30,6 +30,24 @@ func (t *Target) Draw(o *run.Outcome) error {
 	return err
 }
 
+// Adopt is like [Target.Run] for an entry of the corpus that is not left out. The search learns from a scenario.
+func (t *Target) Adopt(input []byte, o *run.Outcome) error {
+	if !t.IsText(input) {
+		return t.Run(input, o)
+	}
+	x, err := t.translate(input)
+	if err != nil {
+		return err
+	}
+	t.world.OnDraw = nil // the campaign has this input already
+	defer func() { t.world.OnDraw = t.mirror.update }()
+	v, err := t.search.Adopt(x.course)
+	if err == nil {
+		t.conclude(v, o)
+	}
+	return err
+}
+
 // Drawn returns the scenario of the latest run, which was drawn.
 func (t *Target) Drawn() []byte { return t.textOf(&t.search.Course) }
 

@@ -121,20 +121,28 @@ func (w *World) endFaults() {
 	}
 }
 
-// The following methods show a guide what any observer of the network and the machines could see.
-
-// Serving returns the nodes that take messages and requests.
-func (w *World) Serving() (nodes step.Set) {
-	for id := range w.machines {
-		if w.machines[id].serves() {
-			nodes |= step.Only(id)
-		}
+// CourseSoFar returns a copy of the course whose last step makes the current visit. It reports false if all steps
+// are over.
+func (w *World) CourseSoFar() (c step.Course, ok bool) {
+	if w.watch.ended {
+		return c, false
 	}
-	return nodes
+	c = *w.course
+	c.Steps = slices.Clone(c.Steps[:w.Tally.Events])
+	if last := len(c.Steps) - 1; last >= 0 && c.Steps[last].Verb == step.When { // a strike can interrupt only a wait
+		c.Steps[last] = step.Step{Verb: step.Wait, Time: step.Patience * w.spec.Timeout}
+	}
+	return c, true
 }
 
-// LatestSender returns the node that has sent the latest message.
-func (w *World) LatestSender() int { return w.network.latestSender }
+// Busiest returns the node that has sent most of the latest messages.
+func (w *World) Busiest() int {
+	var sent [step.MaxNodes]int
+	for _, node := range w.network.senders {
+		sent[node]++
+	}
+	return slices.Index(sent[:], slices.Max(sent[:]))
+}
 
 // Kinds returns the kinds of message that guided runs have been seen to send.
 func (w *World) Kinds() []string { return w.kinds.names }

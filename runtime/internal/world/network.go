@@ -23,9 +23,9 @@ type network struct {
 	held    [step.MaxNodes]step.Set // the link delivers nothing
 	blocked [step.MaxNodes]step.Set // it also loses new messages
 
-	filters      []filter
-	sent         int // messages, in all runs
-	latestSender int
+	filters []filter
+	sent    int       // messages, in all runs
+	senders [16]uint8 // of the latest messages, in a ring
 
 	due    []batch // memory for deliver
 	shared []sharedMessage
@@ -40,7 +40,7 @@ func (n *network) reset(nodes int) {
 	n.postponed.Reset(nodes)
 	n.postponed.SetCapacity(maxWaiting)
 	n.clock = 0
-	n.latestSender = 0
+	clear(n.senders[:])
 	n.filters = n.filters[:0]
 	clear(n.held[:])
 	clear(n.blocked[:])
@@ -62,7 +62,7 @@ func (p *Process) Send(to int, message any) {
 	case w.network.blocked[from].Has(to):
 		w.traceMessage("lost ", from, to, message)
 	case !w.filtered(from, to, message):
-		w.network.latestSender = from
+		w.network.senders[w.network.sent%len(w.network.senders)] = uint8(from)
 		w.enqueue(&w.network.links, from, to, w.copyMessage(message))
 	}
 }
