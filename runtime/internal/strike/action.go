@@ -3,6 +3,7 @@
 package strike
 
 import (
+	"math"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/step"
@@ -55,25 +56,39 @@ const (
 	callIt
 	callPeer
 	callOften // several operations on the node
+	callAgain // one operation, several times
 )
 
 // Crashes have low weights, because they erase the memory in which earlier strikes have left their effects.
 var (
 	fateWeights  = []float64{untouched: 13, delivered: 7, lost: 15, reachOne: 7, late: 5, twice: 5}
 	faultWeights = []float64{
-		noFault: 22, crashThere: 1, crashSoon: 2, restart: 7, crash: 1, flood: 5,
+		noFault: 22, crashThere: 2, crashSoon: 2, restart: 7, crash: 1, flood: 5,
 		isolate: 40, isolatePeer: 5, split: 4, cutOne: 5, deafen: 4, mute: 4,
 	}
 	sequelWeights = []float64{noSequel: 5, fireTimer: 1, callIt: 2, callPeer: 1, callOften: 3}
 )
 
-func (s *Search) drawAction() action {
-	return action{
-		sent:   fate(s.among(fateWeights)),
-		fault:  fault(s.among(faultWeights)),
-		sequel: sequel(s.among(sequelWeights)),
-		op:     s.Intn(1 << 30),
+// turns bounds the number of a random action.
+const turns = 1 << 24
+
+func (s *Search) drawAction() action { return s.actionOf(s.Intn(turns)) }
+
+// actionOf returns an element of an endless sequence of actions. The multiples of an irrational number spread evenly
+// modulo 1, so a stretch of the sequence has each part of an action as often as its weight says. A state that takes
+// its actions in turn gets to the untried ones sooner than with random draws.
+func (s *Search) actionOf(turn int) action {
+	fraction := func(irrational float64) float64 { return math.Mod(float64(turn)*irrational, 1) }
+	a := action{
+		sent:   fate(indexAt(fraction(math.Sqrt2), fateWeights)),
+		fault:  fault(indexAt(fraction(math.Phi), faultWeights)),
+		sequel: sequel(indexAt(fraction(math.E), sequelWeights)),
+		op:     turn,
 	}
+	if s.run.crashing && a.fault >= isolate && s.chance(0.5) {
+		a.fault = oneOf(s.random, crashThere, crashSoon, crashSoon, restart)
+	}
+	return a
 }
 
 // A victim is the node that an action is about.
@@ -173,11 +188,15 @@ func (a *actor) conclude(then sequel, op int) {
 		a.add(step.Step{Verb: step.Advance, Nodes: clocks, Time: a.timeouts(a.scale(1, 2))})
 	case callIt:
 		a.call(op, a.it)
+	case callAgain:
+		for range 1 + a.Intn(6) {
+			a.call(op, a.it)
+		}
 	case callPeer:
 		a.call(op, a.node(a.peers))
 	case callOften: // the first operation of a harness is usually its write
 		for range 2 + a.Intn(4) {
-			a.call(oneOf(a.random, 0, op, a.Intn(1<<30)), a.it)
+			a.call(oneOf(a.random, 0, op, a.Intn(turns)), a.it)
 		}
 	}
 }

@@ -16,7 +16,7 @@ type knowledge struct {
 	ends   []*stateLog // the states that have a way
 
 	runs, drawn, continued uint64
-	visits                 uint64
+	visits, tasks          uint64
 	commonWeight           float64 // of the states that a usual run visits
 	risingUntil            uint64  // the run until which a max counts as rising
 
@@ -25,6 +25,8 @@ type knowledge struct {
 
 type topicLog struct {
 	weight float64   // 0 if the topic does not guide this search
+	ops    []float64 // the credit of each operation for its visits, or nil
+	common float64   // how many of its states a usual run visits
 	best   *stateLog // of a record
 	led    uint64    // new states that have come after a strike at the topic
 	cost   uint64    // steps that were drawn after such a strike
@@ -37,7 +39,7 @@ type stateLog struct {
 	visits, strikes uint64
 	runs            uint64 // that have visited it
 	latestRun       uint64
-	tried           int // simple actions
+	turn            int // of its latest action; see actionOf
 
 	way    *way
 	chosen uint64 // runs that have continued a way to it
@@ -73,12 +75,21 @@ const recountEvery = 16
 
 func (k *knowledge) beginRun() {
 	if k.runs < recountEvery || k.runs%recountEvery == 0 {
-		k.commonWeight = 0
-		for _, l := range k.states {
-			k.commonWeight += l.topic.weight * min(1, float64(l.visits)/float64(max(k.runs, 1)))
-		}
+		k.countCommon()
 	}
 	k.runs++
+}
+
+func (k *knowledge) countCommon() {
+	k.commonWeight = 0
+	for i, topic := range k.table.Topics {
+		t := &k.topics[i]
+		t.common = 0
+		for _, state := range topic.States {
+			t.common += min(1, float64(k.logOf(state).visits)/float64(max(k.runs, 1)))
+		}
+		k.commonWeight += t.weight * min(t.common, mostCommon)
+	}
 }
 
 // count counts a visit, and reports whether it is the state's first in this run. Struck is the state of the latest
@@ -97,9 +108,6 @@ func (k *knowledge) count(at, struck *stateLog) (isFirst bool) {
 	return true
 }
 
-// risingRuns is how many runs after a new record its max counts as rising.
-const risingRuns = 50
-
 // discover notes the first visit of a state.
 func (k *knowledge) discover(at, struck *stateLog) {
 	if struck != nil {
@@ -107,7 +115,6 @@ func (k *knowledge) discover(at, struck *stateLog) {
 	}
 	if best := at.topic.best; at.Topic.Kind == states.Record && (best == nil || at.Rank > best.Rank) {
 		at.topic.best = at
-		k.risingUntil = k.runs + risingRuns
 	}
 	for neighbor := range at.Neighbors {
 		if neighbor == nil || k.logOf(neighbor).runs == 0 {

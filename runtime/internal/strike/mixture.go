@@ -14,10 +14,12 @@ import (
 // A mixture says how a run draws its steps. Each run has its own, because a run that lacks some kinds of step and has
 // much of others goes where the average run never does.
 type mixture struct {
-	upTo    []float64 // the cumulative weights of the kinds of event, then of filters, then of actions
-	timed   bool      // faults end by themselves, and not only by random repairs
-	args    uint64    // selects the arguments that most calls of an operation get; 0 if all are random
-	strikes float64   // how many it would have in a run of the usual length
+	upTo     []float64 // the cumulative weights of the kinds of event, then of filters, then of actions
+	timed    bool      // faults end by themselves, and not only by random repairs
+	args     uint64    // selects the arguments that most calls of an operation get; 0 if all are random
+	strikes  float64   // for each task of a node
+	crashing bool      // its actions have many crashes
+	hasty    bool      // all waits are short
 }
 
 // A style multiplies the weights of whole classes of steps. A noisy style has many faults, and moves single messages
@@ -28,12 +30,20 @@ type style struct{ ordering, faults, repairs, actions float64 }
 const filterWeight = 4
 
 func (s *Search) drawMixture() mixture {
-	m := mixture{timed: true, args: oneOf(s.random, 0, s.RNG.Next(), s.RNG.Next())}
+	m := mixture{
+		timed:    true,
+		hasty:    s.chance(hastyShare),
+		crashing: s.chance(crashingShare),
+		args:     oneOf(s.random, 0, s.RNG.Next(), s.RNG.Next()),
+	}
 	style := style{ordering: oneOf(s.random, 0, 0.3), faults: calmFaults, repairs: calmFaults}
-	switch hasStates := s.commonWeight >= 1; {
+	switch {
 	case s.visits > 0 && s.chance(strikingShare):
-		m.strikes = goalStrikes * s.scale(leastStrikes, mostStrikes)
-		if !hasStates { // something has to lead to the few that there are
+		m.strikes = s.scale(leastStrikes, mostStrikes)
+		if s.seeksStates() {
+			m.strikes *= goalStrikes
+		}
+		if hasFewStates := s.commonWeight < mostCommon; hasFewStates && s.chance(0.5) { // something has to lead to them
 			style.actions = s.scale(1, 24)
 		}
 	case s.chance(noisyShare):
@@ -103,6 +113,8 @@ func (s *Search) drawEvent(kind int) step.Step {
 	switch {
 	case next.Verb == step.Do:
 		next.Args = s.drawArgs(next.Op)
+	case next.Verb == step.Wait && s.run.hasty:
+		next.Time = min(next.Time, s.timeouts(0.25))
 	case !s.run.timed:
 	case next.Crash.Before != step.NoCall: // nobody knows when it will come
 		next.Crash.Restart = true

@@ -25,24 +25,21 @@ func (r random) node(nodes step.Set) step.Set {
 	return nodes & -nodes
 }
 
-// weighted returns a number below n in proportion to its weight.
-func (r random) weighted(n int, weight func(i int) float64) int {
-	sum := 0.0
-	for i := range n {
-		sum += weight(i)
+// among returns an index in proportion to its weight.
+func (r random) among(weights []float64) int { return indexAt(r.Float64(), weights) }
+
+// indexAt returns the index at which some weights reach a fraction of their sum.
+func indexAt(fraction float64, weights []float64) int {
+	left := 0.0
+	for _, w := range weights {
+		left += fraction * w
 	}
-	left := sum * r.Float64()
-	for i := range n - 1 {
-		if left -= weight(i); left < 0 {
+	for i, w := range weights {
+		if left -= w; left < 0 {
 			return i
 		}
 	}
-	return n - 1
-}
-
-// among returns the index of one of some weights.
-func (r random) among(weights []float64) int {
-	return r.weighted(len(weights), func(i int) float64 { return weights[i] })
+	return len(weights) - 1
 }
 
 func oneOf[T any](r random, values ...T) T { return values[r.Intn(len(values))] }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/step"
@@ -25,9 +26,10 @@ type Search struct {
 	config wire.Config
 	uses   mechanisms
 
-	Course  step.Course // of the latest run
-	run     run
-	actions []step.Step // memory for strike
+	Course   step.Course // of the latest run
+	run      run
+	actions  []step.Step // memory for strike
+	promises []float64   // memory for chooseWay
 }
 
 // mechanisms are the kinds of feedback, which a measurement can leave out.
@@ -36,11 +38,13 @@ type mechanisms struct{ rare, untried, chains bool }
 // A run is what the search has chosen for the current run.
 type run struct {
 	mixture
-	steps  int      // after which the recovery begins
-	way    *way     // that it replays, until it has got to the end
-	repeat strike   // it repeats this strike at each state of the same topic
-	latest strike   // that it has made
-	putOff []action // for wire.SteerMoments
+	tasks    int                        // after which the recovery begins
+	replayed struct{ steps, tasks int } // of its way, which do not count for that
+	ended    bool                       // it gets no more steps
+	way      *way                       // that it replays, until it has got to the end
+	repeat   strike                     // it repeats this strike at each state of the same topic
+	latest   strike                     // that it has made
+	putOff   []action                   // for wire.SteerMoments
 }
 
 // New returns the search of a worker.
@@ -59,6 +63,9 @@ func New(w *world.World, config wire.Config) *Search {
 
 func (s *Search) setup() *step.Setup { return &s.world.Spec().Setup }
 
+// seeksStates reports whether the search has a goal whose states it is to reach. Changed code is mostly easy to reach.
+func (s *Search) seeksStates() bool { return s.config.Goal != "" && s.config.Goal != ijon.ChangeGoal }
+
 // Run draws and plays a run. The error is a mistake of the harness.
 func (s *Search) Run() (*sim.Violation, error) {
 	s.drawn++
@@ -73,7 +80,7 @@ func (s *Search) Run() (*sim.Violation, error) {
 
 // Adopt plays a course from the corpus as it is, and learns the ways to its states.
 func (s *Search) Adopt(c *step.Course) (*sim.Violation, error) {
-	s.run = run{mixture: s.drawMixture()}
+	s.run = run{mixture: s.drawMixture(), ended: true}
 	s.setCourse(c)
 	return s.play()
 }
@@ -81,6 +88,7 @@ func (s *Search) Adopt(c *step.Course) (*sim.Violation, error) {
 func (s *Search) play() (*sim.Violation, error) {
 	s.beginRun()
 	v, err := s.world.Lead(&s.Course, s)
+	s.tasks += uint64(max(s.world.Tally.Tasks-s.run.replayed.tasks, 0))
 	s.retireRecords()
 	return v, err
 }
@@ -105,20 +113,37 @@ func (s *Search) begin() error {
 		c.Settings = append(c.Settings, scenario.Choice{Name: setting.Name, Value: setting.Values[setting.Chosen]})
 	}
 	s.setCourse(&c)
-	s.run.steps = s.drawLength()
+	s.run.tasks = s.drawLength()
 	return nil
 }
 
 func (s *Search) drawLength() int {
 	switch {
-	case s.config.Length > 0:
-		return min(s.config.Length, maxSteps)
 	case s.chance(longShare):
-		return int(s.scale(mostSteps, maxSteps))
+		return int(s.scale(mostTasks, longTasks))
 	case s.run.strikes > 0:
-		return int(strikingLength * s.scale(leastSteps, mostSteps))
+		return int(strikingLength * s.scale(leastTasks, mostTasks))
 	}
-	return int(s.scale(leastSteps, mostSteps))
+	return int(s.scale(leastTasks, mostTasks))
+}
+
+// A run is measured in tasks, because they are what it costs. These bounds keep its steps in proportion, for nodes
+// that do very much or very little in a step.
+const (
+	mostTasksPerStep = 16
+	mostStepsPerTask = 2
+)
+
+func (s *Search) isLongEnough() bool {
+	steps := len(s.Course.Steps) - s.run.replayed.steps
+	tasks := s.world.Tally.Tasks - s.run.replayed.tasks
+	switch {
+	case len(s.Course.Steps) >= maxSteps:
+		return true
+	case s.config.Length > 0:
+		return steps >= s.config.Length
+	}
+	return max(steps/mostStepsPerTask, min(tasks, steps*mostTasksPerStep)) >= s.run.tasks
 }
 
 // Next appends random steps to the course, unless it is long enough.
@@ -126,7 +151,12 @@ func (s *Search) Next() {
 	c := &s.Course
 	s.run.way = nil
 	taken := len(c.Steps)
-	if taken >= s.run.steps {
+	if s.run.ended {
+		return
+	}
+	if s.isLongEnough() {
+		c.Steps = append(c.Steps, step.Step{Verb: step.Heal}) // or else the recovery would wait for the faults to end
+		s.run.ended = true
 		return
 	}
 	c.Steps = s.appendPutOff(c.Steps)

@@ -28,6 +28,7 @@ func (s *Search) Visit(state *states.State, node int) {
 	if s.count(at, r.latest.at) && s.uses.chains {
 		s.keepWay(at)
 	}
+	s.creditOperation(at)
 	switch {
 	case r.repeats(at):
 		if s.chance(repeatChance) && s.canStrike() {
@@ -47,35 +48,44 @@ func (r *run) repeats(at *stateLog) bool {
 	return first == at || first != nil && first.Topic == at.Topic && at.Topic.Kind == states.Record
 }
 
-func (s *Search) canStrike() bool { return len(s.Course.Steps) < s.run.steps && s.world.CanStrike() }
+func (s *Search) canStrike() bool { return !s.run.ended && !s.isLongEnough() && s.world.CanStrike() }
 
 // chanceAt returns the chance of a strike at a visit. It gives each common state the same number of strikes, however
 // often the state is visited.
 func (s *Search) chanceAt(at *stateLog) float64 {
-	allStrikes := s.run.strikes * float64(s.runs)
+	allStrikes := s.run.strikes * float64(s.tasks)
 	if !s.uses.rare {
 		return min(mostChance, allStrikes/float64(s.visits))
 	}
-	share := at.topic.weight / max(s.commonWeight, 1)
+	share := at.topic.weight / max(at.topic.common/mostCommon, 1) / max(s.commonWeight, 1)
 	return min(mostChance, share*allStrikes/float64(at.visits))
 }
 
-// simpleActions are tried once at each state, and so is a call of each operation.
-var simpleActions = [...]action{
-	{fault: crashThere}, {fault: isolate}, {sent: lost}, {sent: lost, fault: restart}, {sent: late}, {sequel: fireTimer},
+// chooseAction returns the next action for a state. A goal asks for states and not for bugs, so there it often repeats
+// an operation that has changed the state's topic.
+func (s *Search) chooseAction(at *stateLog) action {
+	switch {
+	case s.seeksStates() && len(at.topic.ops) > 0 && s.chance(leadingShare):
+		return action{sequel: callAgain, op: s.among(at.topic.ops)}
+	case !s.uses.untried:
+		return s.drawAction()
+	case at.turn == 0:
+		at.turn = s.Intn(turns)
+	}
+	at.turn++
+	return s.actionOf(at.turn)
 }
 
-func (s *Search) chooseAction(at *stateLog) action {
-	hasUntried := at.tried < len(simpleActions)+len(s.setup().Ops)
-	if !hasUntried || !s.uses.untried || !s.chance(untriedShare) {
-		return s.drawAction()
+// creditOperation notes the operation that has led to a visit, if any has. A rare state gives more credit.
+func (s *Search) creditOperation(at *stateLog) {
+	current := s.world.Tally.Events - 1
+	if current < 0 || s.Course.Steps[current].Verb != step.Do {
+		return
 	}
-	next := at.tried
-	at.tried++
-	if next < len(simpleActions) {
-		return simpleActions[next]
+	if at.topic.ops == nil {
+		at.topic.ops = make([]float64, len(s.world.Ops))
 	}
-	return action{sequel: callIt, op: next - len(simpleActions)}
+	at.topic.ops[s.Course.Steps[current].Op] += 1 / float64(at.visits)
 }
 
 // strike makes a strike at the current visit, unless the harness allows no part of it.

@@ -22,6 +22,7 @@ type way struct {
 const (
 	maxWays     = 1024
 	maxWaySteps = maxSteps / 2
+	risingRuns  = 200 // for which a max counts as rising after a record
 	runTasks    = 200 // is about what the start and the recovery of a run cost
 )
 
@@ -30,7 +31,7 @@ func (s *Search) deservesWay(at *stateLog) bool {
 	if at.Topic.Kind == states.Record {
 		return at == at.topic.best
 	}
-	return float64(at.runs) <= 1+rareShare*float64(s.runs) || s.config.Goal != "" && at.holes > 0
+	return float64(at.runs) <= 1+rareShare*float64(s.runs) || s.seeksStates() && at.holes > 0
 }
 
 // keepWay keeps the steps that have led to the current visit, if they are the shortest known. Sometimes it keeps
@@ -47,6 +48,9 @@ func (s *Search) keepWay(to *stateLog) {
 	if !ok {
 		return
 	}
+	if to.runs == 1 && to.Topic.Kind == states.Record {
+		s.risingUntil = s.runs + risingRuns
+	}
 	if to.way == nil {
 		s.ends = append(s.ends, to)
 	}
@@ -57,13 +61,17 @@ func (s *Search) keepWay(to *stateLog) {
 func (s *Search) chooseWay() *way {
 	s.dropWays()
 	share := continuedShare
-	if s.config.Goal != "" || s.runs < s.risingUntil {
+	if s.seeksStates() || s.runs < s.risingUntil {
 		share = aimedShare
 	}
 	if len(s.ends) == 0 || !s.chance(share) {
 		return nil
 	}
-	end := s.ends[s.weighted(len(s.ends), func(i int) float64 { return s.ends[i].promise() })]
+	s.promises = s.promises[:0]
+	for _, end := range s.ends {
+		s.promises = append(s.promises, end.promise())
+	}
+	end := s.ends[s.among(s.promises)]
 	end.chosen++
 	return end.way
 }
@@ -71,7 +79,7 @@ func (s *Search) chooseWay() *way {
 // promise is high for a state that is rare, little explored, beside holes and cheap to reach.
 func (l *stateLog) promise() float64 {
 	worth := l.topic.weight * (1 + holeWeight*float64(l.holes))
-	return worth / float64(l.runs+l.chosen) / math.Pow(float64(l.way.tasks+runTasks), costPower)
+	return worth / (math.Sqrt(float64(l.runs)) + float64(l.chosen)) / float64(l.way.tasks+runTasks)
 }
 
 // dropWays forgets the ways that are no longer of use, and the oldest if there are too many.
@@ -84,18 +92,20 @@ func (s *Search) dropWays() {
 	s.ends = slices.DeleteFunc(s.ends, func(end *stateLog) bool { return end.way == nil })
 }
 
-// follow begins a run with the steps of a way.
+// follow begins a run with the steps of a way, or only with the choices from which those were drawn.
 func (s *Search) follow(w *way) {
 	s.continued++
 	s.setCourse(&w.course)
 	if s.chance(againShare) {
 		s.Course.Steps = s.Course.Steps[:0]
 		s.run.mixture = w.mixture
-		s.run.steps = s.drawLength()
+		s.run.tasks = s.drawLength()
 		return
 	}
 	s.run.way = w
-	s.run.steps = len(w.course.Steps) + int(s.scale(leastTail, mostTail))
+	s.run.replayed.steps = len(w.course.Steps)
+	s.run.replayed.tasks = w.tasks
+	s.run.tasks = int(s.scale(leastTail, mostTail))
 	if s.chance(sameShare) {
 		s.run.mixture = w.mixture
 		s.run.repeat = w.cause
@@ -112,7 +122,7 @@ func (s *Search) arrive(at *stateLog, node int) {
 	switch {
 	case r.repeats(at):
 		s.strike(strike{at, r.repeat.action}, node)
-	case s.chance(arriveStrike):
+	case s.chance(endShare):
 		s.strike(strike{at, s.chooseAction(at)}, node)
 	default:
 		s.world.Strike(at.State, node, nil) // the random steps go on from this moment

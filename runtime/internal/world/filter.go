@@ -19,12 +19,35 @@ type filter struct {
 // kindSample is how seldom a guided run looks at the kind of a message only to learn of it.
 const kindSample = 7
 
-func (w *World) addFilter(s step.Step) {
+// addFilter also takes the messages that wait, and reports whether there were any.
+func (w *World) addFilter(s step.Step) (acted bool) {
+	n := &w.network
 	f := filter{verb: s.Verb, kind: s.Kind, event: w.Tally.Events - 1}
 	for from := range s.Nodes.Each {
 		f.receivers[from] = s.To &^ step.Only(from)
+		for to := range f.receivers[from].Each {
+			for range n.links.Waiting(from, to) {
+				if message := n.links.Take(w.link(from, to)); w.kinds.of(message) == f.kind {
+					w.withhold(f.verb, from, to, message)
+					acted = true
+				} else {
+					w.enqueue(&n.links, from, to, message)
+				}
+			}
+		}
 	}
-	w.network.filters = append(w.network.filters, f)
+	n.filters = append(n.filters, f)
+	return acted
+}
+
+// withhold loses or postpones a message that is on no link.
+func (w *World) withhold(verb step.Verb, from, to int, message any) {
+	if verb == step.Lose {
+		w.traceMessage("lost ", from, to, message)
+		return
+	}
+	w.traceMessage("postponed ", from, to, message)
+	w.enqueue(&w.network.postponed, from, to, message)
 }
 
 // filtered reports whether a filter has taken a message that is being sent.
@@ -39,12 +62,7 @@ func (w *World) filtered(from, to int, message any) bool {
 			continue
 		}
 		w.Tally.struck(f.event, f.verb)
-		if f.verb == step.Lose {
-			w.traceMessage("lost ", from, to, message)
-		} else {
-			w.traceMessage("postponed ", from, to, message)
-			w.enqueue(&n.postponed, from, to, w.copyMessage(message))
-		}
+		w.withhold(f.verb, from, to, w.copyMessage(message))
 		return true
 	}
 	return false

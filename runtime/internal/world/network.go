@@ -151,14 +151,11 @@ func (w *World) disturbFirst(verb step.Verb, from, to int) {
 	link := w.link(from, to)
 	message := n.links.Take(link)
 	switch verb {
-	case step.Lose:
-		w.traceMessage("lost ", from, to, message)
+	case step.Lose, step.Postpone:
+		w.withhold(verb, from, to, message)
 	case step.Reorder:
 		w.traceMessage("reordered ", from, to, message)
 		w.enqueue(&n.links, from, to, message)
-	case step.Postpone:
-		w.traceMessage("postponed ", from, to, message)
-		w.enqueue(&n.postponed, from, to, message)
 	case step.Duplicate: // the copy follows the original at once, which keeps the order of the link
 		w.traceMessage("duplicated ", from, to, message)
 		later := n.links.Waiting(from, to)

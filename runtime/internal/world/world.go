@@ -5,6 +5,7 @@ package world
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/deep"
@@ -188,8 +189,7 @@ func (w *World) take(s step.Step) bool {
 		return w.deliver(s.Nodes, s.To, s.All)
 	case step.Lose, step.Duplicate, step.Reorder, step.Postpone:
 		if s.Kind != "" {
-			w.addFilter(s)
-			return false // until such a message is sent
+			return w.addFilter(s)
 		}
 		return w.disturb(s)
 	case step.Hold, step.Block, step.Partition:
@@ -197,6 +197,7 @@ func (w *World) take(s step.Step) bool {
 	case step.Release:
 		return w.release(s.Nodes, s.To, s.Kind)
 	case step.Heal:
+		w.endings = slices.DeleteFunc(w.endings, func(e ending) bool { return e.step.Verb != step.Start })
 		return w.heal(w.all())
 	case step.Pause:
 		return w.onNodes(s.Nodes, (*machine).pause)

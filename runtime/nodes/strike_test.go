@@ -1,0 +1,169 @@
+//go:build go1.26
+
+package nodes
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/step"
+	"github.com/ijongo/ijongo/runtime/internal/strike"
+	"github.com/ijongo/ijongo/runtime/internal/world"
+)
+
+var (
+	beats = ijon.Declare(ijon.VerbCover, "beats")
+	opens = ijon.Declare(ijon.VerbCover, "opens")
+	rung  = ijon.Declare(ijon.VerbMax, "rung")
+)
+
+// A climber is open for a microsecond in each second, between the whole milliseconds at which random steps come.
+// The right request in that time takes it one rung up.
+type climber struct {
+	open bool
+	rung int
+}
+
+func (*climber) Receive(int, int) {}
+
+func (n *climber) climb(r Request) {
+	switch {
+	case !n.open:
+	case r.Int("foot") == n.rung%3:
+		n.rung++
+		ijon.MaxUint(rung, 0, uint64(n.rung))
+	default:
+		n.rung = 0
+	}
+	n.open = false
+}
+
+func startClimber(env *Env[int]) *climber {
+	n := new(climber)
+	shut := func() { n.open = false }
+	env.Every(50*time.Millisecond, func() { ijon.Cover(beats) })
+	env.After(100*time.Microsecond, func() {
+		env.Every(time.Second, func() {
+			n.open = true
+			ijon.Cover(opens)
+			env.After(time.Microsecond, shut)
+		})
+	})
+	return n
+}
+
+// A climb is a search of one climber.
+type climb struct {
+	*strike.Search
+	t    testing.TB
+	best int // rung, of all runs
+}
+
+func newClimb(t testing.TB, config wire.Config) *climb {
+	ijon.Enable()
+	x := &climb{t: t}
+	h, err := world.NewHarness(describerOf(func(c *Cluster[*climber, int]) {
+		c.Nodes = 1
+		c.Faults = 0
+		c.Start = startClimber
+		c.Op("climb", func(n *climber, r Request) {
+			n.climb(r)
+			x.best = max(x.best, n.rung)
+		}, Between("foot", 0, 2))
+	}), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	x.Search = strike.New(world.New(h), config)
+	return x
+}
+
+func (x *climb) run(runs int) *climb {
+	for range runs {
+		ijon.Begin(0)
+		if v, err := x.Run(); v != nil || err != nil {
+			x.t.Fatal(v, err)
+		}
+	}
+	return x
+}
+
+func TestOnlyStrikesHitAMoment(t *testing.T) {
+	for mode, hits := range map[wire.SteerMode]bool{wire.SteerOn: true, wire.SteerBlind: true, wire.SteerMoments: false, wire.SteerOff: false} {
+		if best := newClimb(t, wire.Config{Steer: mode}).run(200).best; best > 0 != hits {
+			t.Errorf("steer=%s reaches rung %d", mode, best)
+		}
+	}
+}
+
+func TestChainsGrow(t *testing.T) {
+	for seed := range uint64(3) {
+		with := newClimb(t, wire.Config{Seed: seed, Steer: wire.SteerOn}).run(500).best
+		without := newClimb(t, wire.Config{Seed: seed, Steer: wire.SteerOn, Without: "chains"}).run(500).best
+		if with < 3*without {
+			t.Errorf("seed %d: rung %d with chains, and %d without", seed, with, without)
+		}
+	}
+}
+
+// There are twenty visits of beats for each of opens.
+func TestRareStatesComeFirst(t *testing.T) {
+	shareOfOpens := func(without string) float64 {
+		all := newClimb(t, wire.Config{Steer: wire.SteerOn, Without: without}).run(200).Steering()
+		i := slices.IndexFunc(all.Topics, func(topic wire.Topic) bool { return topic.Name == "opens" })
+		return float64(all.Topics[i].Strikes) / float64(all.Strikes)
+	}
+	if with, without := shareOfOpens("chains"), shareOfOpens("chains,rare"); with < 0.3 || without > 0.1 {
+		t.Errorf("opens gets %.2f of the strikes, and %.2f without the preference", with, without)
+	}
+}
+
+func TestManyRunsHaveNoStrike(t *testing.T) {
+	x := newClimb(t, wire.Config{Steer: wire.SteerOn, Without: "chains"})
+	plain := 0
+	for range 400 {
+		if !slices.ContainsFunc(x.run(1).Course.Steps, func(s step.Step) bool { return s.Verb == step.When }) {
+			plain++
+		}
+	}
+	if plain < 70 || plain > 200 {
+		t.Errorf("%d of 400 runs have no strike", plain)
+	}
+}
+
+func TestSearchGoesOnFromItsCorpus(t *testing.T) {
+	const known = 30
+	first := newClimb(t, wire.Config{Steer: wire.SteerOn})
+	for i := 0; i < 2000 && first.best < known; i++ {
+		first.run(1)
+	}
+	second := newClimb(t, wire.Config{Seed: 1, Steer: wire.SteerOn})
+	ijon.Begin(0)
+	if v, err := second.Adopt(&first.Course); v != nil || err != nil || second.best < known {
+		t.Fatalf("the entry reaches rung %d: %v, %v", second.best, v, err)
+	}
+	if second.run(60); second.best <= first.best {
+		t.Errorf("the search stays at rung %d", second.best)
+	}
+}
+
+// A run allocates its settings and its mixture, however many steps, visits and strikes it has.
+func TestStrikesDoNotAllocate(t *testing.T) {
+	allocations := func(steps int) float64 {
+		x := newClimb(t, wire.Config{Steer: wire.SteerOn, Without: "chains", Length: steps}).run(50)
+		return testing.AllocsPerRun(50, func() { x.run(1) })
+	}
+	if short, long := allocations(100), allocations(1000); long > short+2 {
+		t.Errorf("%v allocations for 100 steps, and %v for 1000", short, long)
+	}
+}
+
+func BenchmarkThousandDrawnSteps(b *testing.B) {
+	x := newClimb(b, wire.Config{Steer: wire.SteerOn, Without: "chains", Length: 1000})
+	for b.Loop() {
+		x.run(1)
+	}
+}
