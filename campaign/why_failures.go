@@ -32,9 +32,9 @@ func (s *search) findNeeds(ctx context.Context) (err error) {
 			n.States = slices.Compact(slices.Sorted(slices.Values(n.States)))
 		}
 		switch {
-		case len(n.States) == 0:
 		case s.Unminimized || f.Unfinished || !f.Shrinks():
 			n.Untested = "it is not shrunk"
+		case len(n.States) == 0:
 		case !s.desc.IsNodes(): // the experiment would take a cluster many minutes
 		case repro.Fatal(f.Fault):
 			n.Untested = "it ends the process"

@@ -22,29 +22,51 @@ func (prog *program) enforcesChecks() bool {
 	return wire.HasWith(prog.Main.Runtime, wire.HarnessAnnotations)
 }
 
-// addChecking selects the imported packages that have checks, which would else pass in silence. As for a
-// sidecar, it selects all imported packages of such a dependency: any of them may write a watched field.
-func (prog *program) addChecking(sel *selection, loaded []*packages.Package) {
+// addAnnotated selects the imported packages that have checks, which would else pass in silence. For a harness of nodes
+// any annotation is enough. As for a sidecar, it selects all imported packages of such a dependency: any of them may
+// write a watched field.
+func (prog *program) addAnnotated(sel *selection, loaded []*packages.Package) {
 	if !prog.enforcesChecks() {
 		return
 	}
 	var rest []*packages.Package
-	checking := map[string]bool{} // by the path of a dependency
+	inNodes := linkedWithNodes(loaded)
+	annotated := map[string]bool{} // by the path of a dependency
 	for p := range packages.Postorder(loaded) {
 		switch {
 		case isTestOnly(p) || mayInstrument(p) != nil || sel.has(p.PkgPath):
-		case slices.ContainsFunc(p.GoFiles, hasCheck):
+		case slices.ContainsFunc(p.GoFiles, hasCheck), inNodes[p] && slices.ContainsFunc(p.GoFiles, hasDirective):
 			sel.add(p.PkgPath)
-			checking[p.Module.Path] = p.Module.Path != prog.Main.Path
+			annotated[p.Module.Path] = p.Module.Path != prog.Main.Path
 		default:
 			rest = append(rest, p)
 		}
 	}
 	for _, p := range rest {
-		if checking[p.Module.Path] {
+		if annotated[p.Module.Path] {
 			sel.add(p.PkgPath)
 		}
 	}
+}
+
+// linkedWithNodes returns the packages in the test binaries whose tests use package nodes, and not package cluster.
+func linkedWithNodes(loaded []*packages.Package) map[*packages.Package]bool {
+	testsUse := func(path, name string) bool {
+		return slices.ContainsFunc(loaded, func(p *packages.Package) bool {
+			return p.ForTest == path && p.Imports[module.Runtime+"/"+name] != nil
+		})
+	}
+	var tests []*packages.Package
+	for _, p := range loaded {
+		if p.ForTest != "" && testsUse(p.ForTest, "nodes") && !testsUse(p.ForTest, "cluster") {
+			tests = append(tests, p)
+		}
+	}
+	linked := map[*packages.Package]bool{}
+	for p := range packages.Postorder(tests) {
+		linked[p] = true
+	}
+	return linked
 }
 
 // refuseLostChecks turns the warnings about checks into errors, because a pass would claim that the checks hold.

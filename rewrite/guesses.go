@@ -47,7 +47,7 @@ func (p *Plan) WithGuesses(ctx context.Context, guess func(library []*packages.P
 	in.Suggested = slices.Compact(slices.Sorted(slices.Values(in.Suggested))) // a point shares its name with its transitions
 	in.Packages = slices.Compact(slices.Sorted(slices.Values(in.Packages)))
 	m.StandIns = in
-	return &Plan{m, prog.faults, prog}, nil
+	return &Plan{m, prog.faults, prog}, prog.beyond.err
 }
 
 // library returns the packages that a harness of nodes may be testing, including dependencies that are not instrumented yet.

@@ -28,6 +28,12 @@ func directivesIn(filename string) ([]*annot.Placed, annot.Errors) {
 	return annot.ParseFile(fset, tree, src)
 }
 
+// hasDirective reports whether a file has a comment that is meant as a directive, even if it is misspelled.
+func hasDirective(filename string) bool {
+	placed, faults := directivesIn(filename)
+	return len(placed)+len(faults) > 0
+}
+
 // hasCheck reports whether a file has a comment that is meant as a check.
 func hasCheck(filename string) bool {
 	placed, faults := directivesIn(filename)

@@ -84,7 +84,7 @@ func (prog *program) selectPackages(ctx context.Context) (*selection, error) {
 	if err := prog.addImported(sel, slices.Concat(roots, others, programs)); err != nil {
 		return nil, err
 	}
-	prog.addChecking(sel, slices.Concat(roots, programs))
+	prog.addAnnotated(sel, slices.Concat(roots, programs))
 	for _, p := range programs {
 		if err := prog.addProgram(sel, p); err != nil {
 			return nil, err

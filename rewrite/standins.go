@@ -100,6 +100,9 @@ func planSuggested(ctx context.Context, c *Config, suggestions []string) (*Plan,
 		}
 	}
 	if len(rest) == len(suggestions) { // it is not known which is to blame
+		if c.Nodes { // without its guesses the library would not be instrumented at all
+			return p, nil
+		}
 		rest = nil
 	}
 	return planSuggested(ctx, c, rest)

@@ -60,8 +60,7 @@ func (prog *program) hasAnnotatedTests(p *packages.Package) bool {
 		return true // loading the tests reports the error
 	}
 	return slices.ContainsFunc(names, func(name string) bool {
-		placed, faults := directivesIn(name)
-		return len(placed)+len(faults) > 0 || prog.sidecarsName(p.PkgPath, name)
+		return hasDirective(name) || prog.sidecarsName(p.PkgPath, name)
 	})
 }
 

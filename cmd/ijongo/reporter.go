@@ -178,7 +178,7 @@ func (o *reporter) end(r *campaign.Result) error {
 		return err
 	}
 	if o.why && !o.json && o.err == nil {
-		o.err = write(o.stdout, report.Why(r.Why))
+		o.err = write(o.stdout, report.Why(r.Why, o.Sources))
 	}
 	if o.err != nil {
 		return o.err

@@ -73,7 +73,7 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 			case *why && s.Why == nil:
 				err = fmt.Errorf("ijongo status: %s: it is not known yet which annotations helped", filepath.Join(s.Dir, s.Name))
 			case *why:
-				err = write(stdout, report.Why(s.Why))
+				err = printWhy(ctx, s, stdout)
 			default:
 				err = write(stdout, report.Status(s))
 			}
@@ -119,4 +119,12 @@ func printStoreStatus(ctx context.Context, url, job string, asJSON, markdown boo
 		return err
 	}
 	return exitBy(st.Verdict)
+}
+
+func printWhy(ctx context.Context, s *campaign.Status, w io.Writer) error {
+	sources, err := campaignSources(ctx, s.Dir)
+	if err != nil {
+		return err
+	}
+	return write(w, report.Why(s.Why, sources))
 }

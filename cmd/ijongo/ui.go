@@ -95,16 +95,24 @@ func liveliest(dir string) (*campaign.Status, error) {
 	return slices.MaxFunc(all, func(a, b *campaign.Status) int { return a.Updated.Compare(b.Updated) }), nil
 }
 
-func feed(ctx context.Context, s *screen.Screen, dir string) error {
+// campaignSources returns what finds the files that the positions in a campaign directory name.
+func campaignSources(ctx context.Context, dir string) (*source.Finder, error) {
 	info, err := campaign.ReadInfo(dir)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	pkg, err := filepath.Abs(info.PackageDir(dir))
 	if err != nil {
+		return nil, err
+	}
+	return source.New(ctx, nearest(pkg, "go.mod")), nil
+}
+
+func feed(ctx context.Context, s *screen.Screen, dir string) error {
+	sources, err := campaignSources(ctx, dir)
+	if err != nil {
 		return err
 	}
-	sources := source.New(ctx, nearest(pkg, "go.mod"))
 	tick := time.Tick(followEvery)
 	for {
 		status, err := liveliest(dir)

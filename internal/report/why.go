@@ -7,14 +7,16 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // Why says which annotations helped, and what to do about the others.
-func Why(why *campaign.Why) string {
+func Why(why *campaign.Why, sources *source.Finder) string {
 	return doc.Text(func(d *doc.Document) {
+		d.Sources = sources
 		if why.Nodes {
 			strikeTable(d, why)
 			needs(d, why)
@@ -61,10 +63,10 @@ func needs(d *doc.Document, why *campaign.Why) {
 	for _, n := range why.Needs {
 		d.Line("%s fails with: %s", n.Failure, n.Check)
 		switch {
-		case len(n.States) == 0:
-			d.Line("  It needs no trigger.")
 		case n.Untested != "":
-			d.Line("  Its triggers are not tested, because %s.", n.Untested)
+			d.Line("  It is not known whether it needs a trigger, because %s.", n.Untested)
+		case len(n.States) == 0:
+			d.Line("  Its shrunk scenario has no trigger.")
 		}
 		for _, t := range n.Triggers {
 			d.Row("  %s\t%s\t%d of %d runs fail, and %d of %d at random moments",

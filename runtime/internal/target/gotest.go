@@ -97,10 +97,13 @@ func (g *goTest) load(path string) (*translation, error) {
 
 // unplayable says why this build cannot make the run of a scenario, or returns "".
 func (g *goTest) unplayable(x *translation) string {
+	hasTriggers := x.scenario.OfNodes && len(x.scenario.States()) > 0
+	// The copy in which ijongo test measures coverage has no guessed states or changed places. Its replay has both.
+	mayLackStates := !isInstrumented() || x.refused != nil && isReplayedElsewhere()
 	switch build := x.scenario.Build; {
 	case g.world.CanRun() != nil:
 		return "whose nodes have goroutines"
-	case !isInstrumented() && x.scenario.OfNodes && len(x.scenario.States()) > 0:
+	case hasTriggers && mayLackStates:
 		return "whose triggers wait for annotations"
 	case len(build.With) > 0 || len(build.Env) > 0:
 		return "which has a line with or env"
@@ -112,6 +115,9 @@ func isInstrumented() bool {
 	module, _ := ijon.Program()
 	return module != ""
 }
+
+// isReplayedElsewhere reports whether ijongo test judges the saved scenarios too.
+func isReplayedElsewhere() bool { return os.Getenv(args.EnvSaved) == "skip" }
 
 // unjudged says why it proves nothing that the run of a scenario has passed, or returns "".
 func (g *goTest) unjudged(x *translation) string {
@@ -148,7 +154,7 @@ func (g *goTest) wouldNotice(x *translation) bool {
 // refuseUnjudged fails a test. A skip or a warning would not do, because go test ./... hides both.
 func refuseUnjudged(t *testing.T, why string) {
 	reason := "go test cannot judge this scenario, " + why
-	if os.Getenv(args.EnvSaved) == "skip" {
+	if isReplayedElsewhere() {
 		t.Skip(reason)
 	}
 	fuzz.Fatal(t, reason+" (run ijongo test; where that runs too, set "+args.EnvSaved+"=skip for go test)")
