@@ -10,7 +10,9 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/step"
+	"github.com/ijongo/ijongo/runtime/internal/strike"
 	"github.com/ijongo/ijongo/runtime/internal/testseed"
 	"github.com/ijongo/ijongo/runtime/internal/world"
 	"github.com/ijongo/ijongo/runtime/sim"
@@ -194,6 +196,42 @@ func TestVerdictOnCorrectProtocols(t *testing.T) {
 			}
 		})
 	}
+}
+
+// The search that draws its runs has faults that bytes lack, and has to give the same verdicts.
+func TestVerdictOfDrawnRuns(t *testing.T) {
+	for _, f := range families {
+		for _, b := range append([]bug{{name: noBug}}, f.bugs...) {
+			f.eachVariant(t, b, func(t *testing.T, v variant) {
+				runs := runsToFind
+				if b.name == noBug {
+					runs = runsToPass
+				}
+				if got := f.searchDrawn(t, v, runs); got.Oracle != b.check {
+					t.Errorf("got %q (%s), want %q", got.Oracle, got.Detail, b.check)
+				}
+			})
+		}
+	}
+}
+
+// searchDrawn returns the first violation of the search of package strike, or an empty one.
+func (f family) searchDrawn(t *testing.T, v variant, runs int) sim.Violation {
+	h, err := world.NewHarness(f.describe(v), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	search := strike.New(world.New(h), wire.Config{Seed: v.seed, Steer: wire.SteerOn})
+	for range runs {
+		violation, err := search.Run()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if violation != nil {
+			return *violation
+		}
+	}
+	return sim.Violation{}
 }
 
 func TestVerdictOnBugs(t *testing.T) {
