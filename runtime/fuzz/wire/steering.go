@@ -19,7 +19,7 @@ const (
 	SteerCheck  SteerMode = "check"  // as SteerOn, and each drawn run is compared with its replay; for tests
 	SteerOff    SteerMode = "off"    // nothing: each run draws its steps at random times
 
-	SteerMoments SteerMode = "moments" // only for nodes: the faults of SteerBlind at random moments; for measurements
+	SteerMoments SteerMode = "moments" // only for nodes: the actions of SteerOn at random moments; for measurements
 )
 
 // Steering is what the search of a cluster or of nodes has reached and tried.

@@ -11,5 +11,6 @@
 //
 // The search keeps the way to each rare state (ways.go). Some runs replay such a way, strike at its end, and go on.
 //
+// Costs are counted in tasks. A task is one call of a node: a start, a message, a timer or a request.
 // No choice depends on time, so a seed and a number of runs repeat a search.
 package strike

@@ -42,7 +42,7 @@ type run struct {
 	replayed struct{ steps, tasks int } // of its way, which do not count for that
 	ended    bool                       // it gets no more steps
 	way      *way                       // that it replays, until it has got to the end
-	repeat   strike                     // it repeats this strike at each state of the same topic
+	repeat   strike                     // that it makes again at most visits of its state
 	latest   strike                     // that it has made
 	putOff   []action                   // for wire.SteerMoments
 }

@@ -20,7 +20,7 @@ type way struct {
 }
 
 const (
-	maxWays     = 1024
+	maxWays     = 512
 	maxWaySteps = maxSteps / 2
 	risingRuns  = 200 // for which a max counts as rising after a record
 	runTasks    = 200 // is about what the start and the recovery of a run cost
