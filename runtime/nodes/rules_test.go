@@ -213,6 +213,19 @@ func TestRulesOfChecks(t *testing.T) {
 			return nil
 		})
 	}
+	slowUpTo := func(last uint64) func(*puppets) {
+		return func(c *puppets) {
+			c.Op("x", func(p *puppet, _ Request) {
+				slot := uint64(p.Now().Sub(p.began) / (40 * time.Second))
+				if p.ID == 0 {
+					p.Decide(min(slot, last), 0)
+				} else {
+					p.Decide(10+slot, 0)
+				}
+			})
+			c.Progress("x")
+		}
+	}
 	sameFiles := func(c *puppets) { c.Converge(func(p *puppet) string { return fmt.Sprint(p.file.Records()) }) }
 	testRules(t, []rule{
 		{"same decision", durable, "do decide n=1 on all", ""},
@@ -227,6 +240,9 @@ func TestRulesOfChecks(t *testing.T) {
 		{"concurrent", nil, "do late n=1 on b; do answer n=2 on a; after 2s: wait", ""},
 		{"progress", func(c *puppets) { c.Progress("next") }, "pause a; kill b", ""},
 		{"one last decision", func(c *puppets) { c.Progress("decide") }, "", "every member makes progress: no node gets beyond slot 0" + late},
+		{"stuck", slowUpTo(1), "do x on b", "every member makes progress: a stays at slot 1, while others are at slot 12" + late},
+		{"slow", slowUpTo(9), "do x on b", "every member makes progress: a is still catching up at slot 2, while others are at slot 12" +
+			late + " (if the protocol may be that slow, raise c.Recovery)"},
 		{"no response", func(c *puppets) { c.Answers("sync") }, "", "requests are answered: sync gets no response on a b c" + late},
 		{"only rejections", func(c *puppets) { c.Answers("reject") }, "", "requests are answered: all members reject reject" + late},
 		{"tolerated", onlyA, "without b", ""},

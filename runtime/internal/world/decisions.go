@@ -4,6 +4,7 @@ package world
 
 import (
 	"slices"
+	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/deep"
@@ -39,7 +40,8 @@ type decisionLog struct {
 
 	// For the current process of each node:
 	ends     [step.MaxNodes]uint64
-	restored [step.MaxNodes]uint64 // the end of its snapshot
+	restored [step.MaxNodes]uint64        // the end of its snapshot
+	grewAt   [step.MaxNodes]time.Duration // when its end has last grown
 }
 
 func (l *decisionLog) reset() {
@@ -59,8 +61,11 @@ func (l *decisionLog) forget(node int) {
 	}
 }
 
-func (l *decisionLog) reach(node int, slot uint64) {
-	l.ends[node] = max(l.ends[node], slot+1)
+func (l *decisionLog) reach(node int, slot uint64, now time.Duration) {
+	if slot+1 > l.ends[node] {
+		l.ends[node] = slot + 1
+		l.grewAt[node] = now
+	}
 	l.end = max(l.end, slot+1)
 }
 
@@ -94,7 +99,7 @@ func (p *Process) Decide(slot uint64, value any) {
 	}
 	first := &w.log.decisions[i]
 	first.knownBy |= step.Only(own.node)
-	w.log.reach(own.node, slot)
+	w.log.reach(own.node, slot, w.network.clock)
 	if first.hash != own.hash {
 		w.fail(checkAgreed, "", "in slot %d, %s decides %v, but %s has decided %v", slot, step.Name(own.node), own, step.Name(first.node), first.statement)
 	}
@@ -110,7 +115,7 @@ func (p *Process) Restored(slot uint64) {
 	}
 	l := &p.machine.w.log
 	l.restored[p.ID()] = max(l.restored[p.ID()], slot+1)
-	l.reach(p.ID(), slot)
+	l.reach(p.ID(), slot, p.machine.w.network.clock)
 }
 
 type key struct {

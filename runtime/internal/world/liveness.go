@@ -112,11 +112,27 @@ func (w *World) explain(s stall) string {
 	return fmt.Sprintf("%s has %q where %s has %q", step.Name(one), a, step.Name(other), b)
 }
 
+// advice returns what may end a stall of a correct protocol, or "".
+func (w *World) advice(s stall) string {
+	if s.check == checkProgress && s.nodes != 0 && w.catchesUp(s.nodes.First()) {
+		return " (if the protocol may be that slow, raise c.Recovery)"
+	}
+	return ""
+}
+
+// catchesUp reports whether a node is behind, but has reached a new slot in the last quarter of the time to recover.
+func (w *World) catchesUp(id int) bool {
+	own := w.log.ends[id]
+	return 0 < own && own < w.log.end && w.network.clock-w.log.grewAt[id] < w.spec.Recovery/4
+}
+
 func (w *World) explainProgress(behind int) string {
 	end := w.log.end
 	switch own := w.log.ends[behind]; {
 	case end == 0:
 		return "no node has decided anything"
+	case w.catchesUp(behind):
+		return fmt.Sprintf("%s is still catching up at slot %d, while others are at slot %d", step.Name(behind), own-1, end-1)
 	case end == w.recovery.end:
 		return fmt.Sprintf("no node gets beyond slot %d", end-1)
 	case own == 0:

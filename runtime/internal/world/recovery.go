@@ -157,9 +157,9 @@ func (w *World) givesUp(look int, s stall) bool {
 	case w.Searching && !w.conclusive && !w.Tally.Conclusive() && s.needsDecision():
 		w.excuse("no run had decided or answered anything yet")
 	case w.someAway():
-		w.fail(s.check, "with nodes away", "%s, after %v with %v away and no other fault", w.explain(s), w.spec.Recovery, w.away)
+		w.fail(s.check, "with nodes away", "%s, after %v with %v away and no other fault%s", w.explain(s), w.spec.Recovery, w.away, w.advice(s))
 	default:
-		w.fail(s.check, "", "%s, after %v without faults", w.explain(s), w.spec.Recovery)
+		w.fail(s.check, "", "%s, after %v without faults%s", w.explain(s), w.spec.Recovery, w.advice(s))
 	}
 	return true
 }
