@@ -49,7 +49,7 @@ func TestNodesKeepATriggerThatOtherSeedsNeed(t *testing.T) {
 	d := &wire.Description{Layout: wire.Layout{OfNodes: true}}
 	l := lab.New(t.Context(), ballot{}, func(o wire.Outcome) bool { return o.Fault != wire.OK })
 	got, err := Shrink(t.Context(), Harness{ballot{}, d}, l, []byte(input), Goal{})
-	if err != nil || !strings.Contains(string(got.Input), "\n\nwhen role: pause it\n\nfails 100 of 100\n") {
+	if err != nil || !strings.Contains(string(got.Input), "\n\nwhen role becomes Leader: pause it\n\nfails 100 of 100\n") {
 		t.Errorf("got %v and\n%s", err, got.Input)
 	}
 }

@@ -1,8 +1,11 @@
 package repro
 
 import (
+	"slices"
+
 	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/lab"
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -72,7 +75,7 @@ func plainerTriggers(s *scenario.Scenario, i int) (all []*scenario.Scenario) {
 	return append(all, changes(s, i, func(s *scenario.Step) { s.Action = waitPart(0).Action })...)
 }
 
-// dropNeedlessTriggers drops each trigger whose step fails as well without any cue, and else the value of the trigger.
+// dropNeedlessTriggers drops each trigger whose step fails as well without any cue, and else the value of an event.
 // It comes last, when the waits that could stand in for a trigger are gone.
 func (k *nodeShrinker) dropNeedlessTriggers() {
 	k.lab.Doing = "simplifying triggers"
@@ -86,16 +89,19 @@ func (k *nodeShrinker) dropNeedlessTriggers() {
 		k.tryParts(parts)
 	}
 	for i, step := range k.best.Scenario.Steps {
-		if step.When != nil {
-			k.tryFirst(changes(k.best.Scenario, i, withoutValue))
+		if step.When != nil && step.When.Nth <= 1 && k.isEvent(step.When) {
+			k.tryFirst(changes(k.best.Scenario, i, func(s *scenario.Step) { s.When.Value = "" }))
 		}
 	}
 }
 
+// isEvent reports whether the name of a trigger says what has happened. A state, point or cross always has some value,
+// so "when role" would say nothing.
+func (k *nodeShrinker) isEvent(t *scenario.Trigger) bool {
+	return !t.Becomes && slices.ContainsFunc(k.Annotations, func(a ijon.Annotation) bool {
+		return a.StateName() == t.Name && a.Verb != ijon.VerbState
+	})
+}
+
 // followsTime reports whether a step without a cue would follow a time, if it came after some parts.
 func followsTime(before []part) bool { return len(before) > 0 && isWait(before[len(before)-1].Step) }
-
-func withoutValue(s *scenario.Step) {
-	s.When.Value = ""
-	s.When.Becomes = false
-}
