@@ -78,6 +78,8 @@ func Verdict(s *scenario.Scenario, v *judge.Verdict) string {
 		return fmt.Sprintf("passes with %s, of which %d took all steps; %s\n", plural.Of(v.Tried, "seed"), v.Effective, failedBefore(s)) + Caveat(v.Workloads, v.Tried)
 	case v.Result == judge.FailsOtherwise:
 		return fmt.Sprintf("fails with seed %d, but not with %q: none of %s did\n", v.Seed, s.Expect, plural.Of(v.Tried, "seed"))
+	case v.Retimed != nil && v.Missed != nil:
+		return fmt.Sprintf("%s, but this variant fails (ijongo minimize -o FILE shrinks and saves it):\n\n%s", v.Why, v.Retimed.Format())
 	case v.Retimed != nil:
 		return fmt.Sprintf("passes as written, but fails with other waits, as in this scenario (ijongo minimize -o FILE shrinks and saves it):\n\n%s", v.Retimed.Format())
 	case v.Tried > 1:

@@ -96,13 +96,19 @@ func (in *Input) AccountOf(o wire.Outcome) verdict.Account {
 
 var errTriggerGone = errors.New(`ijongo: if a fix has removed that state, let the step wait for a state that remains: name fewer callers, or add //ijon:cover NAME and write "when NAME:"`)
 
+var errNodesTriggerGone = errors.New("ijongo: if the annotation or its values have changed, correct the trigger; if a fix has removed that state, delete the step or the scenario")
+
 // Inconclusive returns an error at the steps of the scenario if a verdict is neither a failure nor a pass.
 func (in *Input) Inconclusive(v *judge.Verdict) error {
 	switch {
 	case v.Result == judge.Inapplicable && (v.Tried == 1 || v.Effective > 0), v.Result == judge.Unrepeated:
 		return in.Scenario.Errorf(v.Pos, "%s", v.Doubt())
 	case v.Result == judge.Inapplicable:
-		return errors.Join(in.Scenario.Errorf(v.Pos, "%s (no run of %d took all steps)", v.Doubt(), v.Tried), errTriggerGone)
+		advice := errTriggerGone
+		if in.Scenario.OfNodes {
+			advice = errNodesTriggerGone
+		}
+		return errors.Join(in.Scenario.Errorf(v.Pos, "%s (no run of %d took all steps)", v.Doubt(), v.Tried), advice)
 	case v.Result == judge.Ineffective:
 		return errors.Join(append(in.IdleSteps(v), fmt.Errorf("ijongo: no run of %d fails, but that is no pass: the steps above did not act as written in any of them", v.Tried))...)
 	}
@@ -135,7 +141,7 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 		return v.Outcome, cmp.Or(in.Inconclusive(v), in.errorf("%s does not fail as it expects, with %s (ijongo replay -seeds N tries more)", in.Path, plural.Of(v.Tried, "seed")))
 	}
 	if v.Retimed != nil {
-		in.Target.Logf("the scenario passes as written, but fails with other waits")
+		in.Target.Logf("the scenario does not fail as written, but fails with other waits")
 		in.Scenario.Scenario = v.Retimed
 	}
 	in.Scenario.Seed = v.Seed

@@ -108,8 +108,11 @@ func (s *Scenario) Runs(r repro.Rule, d *wire.Description) int {
 func (s *Scenario) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
 	withOtherWaits := retimedRuns(s.Scenario, n)
 	v, err := j.trySeeds(ctx, s.Scenario, n-withOtherWaits)
-	if err == nil && v.Result == Fixed && withOtherWaits > 0 {
-		err = j.tryWaits(ctx, s.Scenario, withOtherWaits, v)
+	if err == nil && (v.Result == Fixed || v.lacksTrigger()) {
+		err = j.tryVariants(ctx, withOtherWaits, v, func(nth int) *scenario.Scenario { return retimed(s.Scenario, nth) })
+	}
+	if err == nil && s.OfNodes && s.Expect != "" && v.lacksTrigger() && v.Missed.Value != "" {
+		err = j.tryVariants(ctx, n/2, v, func(nth int) *scenario.Scenario { return withAnyValue(s.Scenario, v.Missed.Name, nth) })
 	}
 	switch {
 	case err != nil || v.Failed():

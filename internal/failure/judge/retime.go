@@ -27,11 +27,11 @@ func retimedRuns(s *scenario.Scenario, n int) int {
 	return n / 2
 }
 
-// tryWaits adds up to n runs with other waits to a verdict. Only the expected failure counts, because any other
+// tryVariants adds up to n runs with other waits to a verdict. Only the expected failure counts, because any other
 // failure is that of another scenario.
-func (j Judge) tryWaits(ctx context.Context, s *scenario.Scenario, n int, v *Verdict) error {
+func (j Judge) tryVariants(ctx context.Context, n int, v *Verdict, variant func(nth int) *scenario.Scenario) error {
 	inputs := func(yield func([]byte) bool) {
-		for run := 0; run < n && yield(retimed(s, run).Format()); run++ {
+		for run := 0; run < n && yield(variant(run).Format()); run++ {
 		}
 	}
 	run := 0
@@ -40,8 +40,8 @@ func (j Judge) tryWaits(ctx context.Context, s *scenario.Scenario, n int, v *Ver
 			return err
 		}
 		v.count(o)
-		if repro.Expected(s, o) {
-			v.Retimed = retimed(s, run)
+		if s := variant(run); repro.Expected(s, o) {
+			v.Retimed = s
 			v.fail(Fails, v.Retimed.Seed, o)
 			if o.Played != nil {
 				v.Retimed.Run = o.Played.Hash
@@ -67,10 +67,7 @@ func retimed(s *scenario.Scenario, nth int) *scenario.Scenario {
 	)
 	random := rand.New(rand.NewPCG(0, uint64(nth)))
 	draw := func() float64 { return math.Pow(4, random.Float64()-random.Float64()) } // from 1/4 to 4, mostly near 1
-	c := edit.WithRelativeCues(lab.Verdict.Of(s, nth))
-	c.Run = 0
-	c.Fails = 0
-	c.Seeds = 0
+	c := edit.WithRelativeCues(unrecorded(s, nth))
 	waits := waitsOf(c)
 	factor := draw()
 	way := nth % ways
@@ -87,6 +84,31 @@ func retimed(s *scenario.Scenario, nth int) *scenario.Scenario {
 		}
 		*wait = max(time.Duration(float64(*wait)*factor).Round(time.Millisecond), time.Millisecond)
 	}
+	return c
+}
+
+// withAnyValue returns the nth variant of a scenario whose triggers of one name take any value, because an edit may
+// have renamed the values. More visits count then, so the variants also wait for later visits.
+func withAnyValue(s *scenario.Scenario, name string, nth int) *scenario.Scenario {
+	const mostSkipped = 16
+	random := rand.New(rand.NewPCG(0, uint64(nth)))
+	c := unrecorded(s, nth)
+	for _, step := range c.Steps {
+		if t := step.When; t != nil && t.Name == name {
+			t.Value = ""
+			t.Becomes = false
+			t.Nth += random.IntN(1 + nth%mostSkipped)
+		}
+	}
+	return c
+}
+
+// unrecorded returns a copy of a scenario with its nth other seed, and without the results of earlier runs.
+func unrecorded(s *scenario.Scenario, nth int) *scenario.Scenario {
+	c := lab.Verdict.Of(s, nth).Clone()
+	c.Run = 0
+	c.Fails = 0
+	c.Seeds = 0
 	return c
 }
 

@@ -42,6 +42,7 @@ type Verdict struct {
 	Departure string       // why the run with its own seed should have been the recorded one, or ""
 
 	Retimed *scenario.Scenario // the scenario of Outcome, if only other waits have made it fail
+	Missed  *scenario.Trigger  // if no run has taken all steps: the furthest trigger that has not come
 
 	CheckIsGone bool // if Inapplicable: no seed could fail as expected
 }
@@ -61,6 +62,9 @@ func OfRun(o wire.Outcome, key string) *Verdict {
 
 // Failed reports whether a run has failed in a way that nobody has accepted.
 func (r Result) Failed() bool { return r == Fails || r == FailsOtherwise }
+
+// lacksTrigger reports whether a scenario no longer applies because a trigger has not come.
+func (v *Verdict) lacksTrigger() bool { return v.Result == Inapplicable && v.Missed != nil }
 
 // NoLongerApplies begins the message for a scenario that names what the harness or the code does not have.
 const NoLongerApplies = "the scenario no longer applies"
@@ -95,6 +99,9 @@ func (j Judge) trySeeds(ctx context.Context, s *scenario.Scenario, n int) (*Verd
 	blame := func(m *wire.Mistake) {
 		if m.Step > furthest {
 			furthest, v.Why, v.Pos = m.Step, m.Text, repro.PosOf(s, m)
+			if v.Result == Inapplicable && m.Step < len(s.Steps) {
+				v.Missed = s.Steps[m.Step].When
+			}
 		}
 	}
 	for o, err := range j.Each(ctx, inputs, false) {
@@ -120,7 +127,7 @@ func (j Judge) trySeeds(ctx context.Context, s *scenario.Scenario, n int) (*Verd
 		case o.Played.Refused != nil:
 			v.Why, v.Pos = o.Played.Refused.Text, repro.PosOf(s, o.Played.Refused)
 			return v, nil
-		case o.Played.Missed != nil && !(s.OfNodes && mayIdle(s)):
+		case o.Played.Missed != nil && !mayMiss(s):
 			blame(o.Played.Missed)
 		case slices.ContainsFunc(o.Played.Excused, isExpected(s)):
 			v.Why = fmt.Sprintf("no run has checked %q: %s", s.Expect, o.Played.Workloads.Why)
@@ -154,6 +161,7 @@ func (v *Verdict) pass(idle []wire.Idle, mayIdle bool) {
 	switch v.Result {
 	case Inapplicable:
 		v.Result, v.Idle = Fixed, slices.Clone(idle)
+		v.Missed = nil
 	case Fixed:
 		v.Idle = slices.DeleteFunc(v.Idle, func(before wire.Idle) bool {
 			return !slices.ContainsFunc(idle, func(now wire.Idle) bool { return now.Step == before.Step })
@@ -162,11 +170,14 @@ func (v *Verdict) pass(idle []wire.Idle, mayIdle bool) {
 }
 
 // mayIdle reports whether a scenario can pass although some steps have no effect. A fix of a protocol often
-// removes the very message that a step loses, or the state for which it waits. But
-// a scenario that has never failed may just be wrong.
+// removes the very message that a step loses. But a scenario that has never failed may just be wrong.
 func mayIdle(s *scenario.Scenario) bool {
 	hasFailed := s.Seeds > 0 || endsProcess.MatchString(s.Expect) // such a run leaves no hash
 	return s.OfNodes && hasFailed || repro.Drawn(s)
 }
+
+// mayMiss reports whether a scenario can pass although a trigger does not come. Only an entry of the corpus of nodes
+// can, because its pass does not say that a failure is fixed.
+func mayMiss(s *scenario.Scenario) bool { return s.OfNodes && repro.Drawn(s) && s.Expect == "" }
 
 func isFault(i wire.Idle) bool { return !i.Repair }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"runtime"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -103,13 +104,13 @@ func (t *Target) otherValues(trigger *scenario.Trigger) string {
 			if s.Has(trigger.Value) {
 				return ""
 			}
-			values = append(values, s.Value)
+			values = append(values, strconv.Quote(s.Value))
 		}
 	}
 	if values == nil {
 		return ""
 	}
-	return " (" + refusal.Choices(trigger.Value, "the nodes had", values) + ")"
+	return " (" + refusal.Listed("the nodes had", values) + ")"
 }
 
 // RecoveryHasAsked reports whether the latest run has got as far as a request of its recovery.
