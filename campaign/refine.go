@@ -96,6 +96,15 @@ func (r *refiner) limit(ctx context.Context, d time.Duration) (context.Context, 
 	return r.runner.target.pace.limit(ctx, d, r.runner)
 }
 
+// optional returns the context for repeating a shrunk failure, in the copy or in a plain build. For nodes that work
+// stops with the shrinking, because an unfinished scenario may be long and ijongo test judges it anyway.
+func (r *refiner) optional(ctx, limited context.Context) context.Context {
+	if r.desc.IsNodes() {
+		return limited
+	}
+	return ctx
+}
+
 func (r *refiner) setStatus(s repro.Status) { r.status.Store(&s) }
 
 // A refinement is a failure while it is shrunk and studied.
@@ -129,7 +138,7 @@ func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
 		changed = r.classify(f, c)
 	}
 	if err == nil {
-		err = unlessCanceled(r.tryPlain(ctx, f))
+		err = unlessCanceled(r.tryPlain(r.optional(ctx, limited), f))
 	}
 	if err == nil {
 		err = r.write(f)
@@ -168,7 +177,7 @@ func (r *refiner) refine(ctx, limited context.Context, w refinement) (c *cause.C
 		skip bool
 	}{
 		{shrinking, r.shrink, asFound || f.shrunk},
-		{ctx, func(ctx context.Context, _ refinement) error { return r.rateShrunk(ctx, f, &found) }, r.desc.IsCluster()},
+		{r.optional(ctx, limited), func(ctx context.Context, _ refinement) error { return r.rateShrunk(ctx, f, &found) }, r.desc.IsCluster()},
 		{ctx, func(ctx context.Context, _ refinement) error { return r.verify(ctx, f, &found) }, false},
 		{bounded, r.measure, asFound},
 		{bounded, r.rateUnfinished, asFound},

@@ -3,6 +3,7 @@ package campaign
 import (
 	"context"
 	"slices"
+	"time"
 
 	"github.com/ijongo/ijongo/internal/failure/repro"
 )
@@ -16,9 +17,17 @@ type Need struct {
 	Untested string              `json:",omitempty"` // why it is not known whether the failure needs those states
 }
 
+// triggerTestTime limits the tests of all triggers, if the search has a [Config.Time].
+const triggerTestTime = 10 * time.Second
+
 // findNeeds examines the failures of a search that has ended.
 func (s *search) findNeeds(ctx context.Context) (err error) {
 	defer s.triage.runner.Fresh()
+	limited, stop := context.WithCancel(ctx)
+	defer stop()
+	if s.Time > 0 {
+		defer time.AfterFunc(triggerTestTime, stop).Stop()
+	}
 	for _, f := range s.found {
 		n := Need{Failure: f.Name, Check: f.Key}
 		if f.Oracle != "" {
@@ -41,10 +50,14 @@ func (s *search) findNeeds(ctx context.Context) (err error) {
 		case !s.TestTriggers:
 			n.Untested = "the search ran without -why"
 		default:
-			n.Triggers, err = s.triage.runner.harness(s.desc).TestTriggers(ctx, steps, f.Key)
-			if ctx.Err() != nil {
+			n.Triggers, err = s.triage.runner.harness(s.desc).TestTriggers(limited, steps, f.Key)
+			switch {
+			case err == nil:
+			case ctx.Err() != nil:
 				n.Untested = "the search was interrupted"
-			} else if err != nil {
+			case limited.Err() != nil:
+				n.Untested = "the time was up"
+			default:
 				return err
 			}
 		}
