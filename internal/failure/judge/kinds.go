@@ -111,7 +111,7 @@ func (s *Scenario) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
 	if err == nil && (v.Result == Fixed || v.lacksTrigger()) {
 		err = j.tryVariants(ctx, withOtherWaits, v, func(nth int) *scenario.Scenario { return retimed(s.Scenario, nth) })
 	}
-	if err == nil && s.OfNodes && s.Expect != "" && v.lacksTrigger() && v.Missed.Value != "" {
+	if err == nil && s.Expect != "" && v.lacksTrigger() && v.Missed.Value != "" {
 		err = j.tryVariants(ctx, n/2, v, func(nth int) *scenario.Scenario { return withAnyValue(s.Scenario, v.Missed.Name, nth) })
 	}
 	switch {

@@ -42,7 +42,7 @@ type Verdict struct {
 	Departure string       // why the run with its own seed should have been the recorded one, or ""
 
 	Retimed *scenario.Scenario // the scenario of Outcome, if only other waits have made it fail
-	Missed  *scenario.Trigger  // if no run has taken all steps: the furthest trigger that has not come
+	Missed  *scenario.Trigger  // of nodes, if no run has taken all steps: the furthest trigger that has not come
 
 	CheckIsGone bool // if Inapplicable: no seed could fail as expected
 }
@@ -99,7 +99,7 @@ func (j Judge) trySeeds(ctx context.Context, s *scenario.Scenario, n int) (*Verd
 	blame := func(m *wire.Mistake) {
 		if m.Step > furthest {
 			furthest, v.Why, v.Pos = m.Step, m.Text, repro.PosOf(s, m)
-			if v.Result == Inapplicable && m.Step < len(s.Steps) {
+			if v.Result == Inapplicable && s.OfNodes {
 				v.Missed = s.Steps[m.Step].When
 			}
 		}
