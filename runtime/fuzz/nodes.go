@@ -42,7 +42,7 @@ func addNamed(f *testing.F, name string, seed []byte) {
 func (s *server) readNodes(request *wire.Request) (answered bool, err error) {
 	s.played = nil
 	n := s.run.nodes
-	if n == nil {
+	if n == nil || request.Redraw > 0 {
 		return false, nil
 	}
 	// The text of bytes would cost about as much as their run.

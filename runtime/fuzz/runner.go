@@ -159,6 +159,8 @@ func (r *runner) invoke(t *testing.T) {
 		r.execute(input)
 	case r.nodes != nil && r.request.Drawn:
 		r.aborted = r.nodes.Draw(&r.outcome)
+	case r.request.Redraw > 0:
+		r.aborted = r.nodes.Redraw(input, r.request.Redraw, &r.outcome)
 	case r.adopts:
 		r.aborted = r.nodes.Adopt(input, &r.outcome)
 	case r.nodes != nil:

@@ -25,7 +25,8 @@
 //	func (n *node) propose(r nodes.Request)           { n.Propose(r.ID) }
 //
 // A run has two parts. First the search takes steps: it lets time pass, delivers messages, calls operations and
-// injects faults. Then comes the recovery, in which there are no faults, and the checks of liveness have to come true.
+// injects faults, above all where a node passes a comment such as //ijon:cover elected. Then comes the recovery, in
+// which there are no faults, and the checks of liveness have to come true.
 // A failure is saved as a scenario, in which the nodes 0, 1, 2 are called a, b, c.
 //
 // In the repository, docs/guides/libraries.md is the guide, and docs/reference/nodes.md has the exact rules.

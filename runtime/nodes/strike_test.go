@@ -58,8 +58,9 @@ func startClimber(env *Env[int]) *climber {
 // A climb is a search of one climber.
 type climb struct {
 	*strike.Search
-	t    testing.TB
-	best int // rung, of all runs
+	world *world.World
+	t     testing.TB
+	best  int // rung, of all runs
 }
 
 func newClimb(t testing.TB, config wire.Config) *climb {
@@ -77,7 +78,8 @@ func newClimb(t testing.TB, config wire.Config) *climb {
 	if err != nil {
 		t.Fatal(err)
 	}
-	x.Search = strike.New(world.New(h), config)
+	x.world = world.New(h)
+	x.Search = strike.New(x.world, config)
 	return x
 }
 
@@ -147,6 +149,21 @@ func TestSearchGoesOnFromItsCorpus(t *testing.T) {
 	}
 	if second.run(60); second.best <= first.best {
 		t.Errorf("the search stays at rung %d", second.best)
+	}
+}
+
+func TestRedrawnRunsAreShortAndAlike(t *testing.T) {
+	x := newClimb(t, wire.Config{})
+	x.Search = strike.NewLike(x.world, &step.Course{Steps: []step.Step{{Verb: step.When, Trigger: step.Trigger{Name: "opens"}}, {Verb: step.Do}}}, 20)
+	for range 100 {
+		for i, s := range x.run(1).Course.Steps {
+			if i > 30 || s.Verb == step.Advance || s.Verb == step.When && s.Trigger.Name != "opens" {
+				t.Fatalf("step %d is %+v", i, s)
+			}
+		}
+	}
+	if x.best == 0 {
+		t.Error("no run has called the operation at the trigger")
 	}
 }
 

@@ -64,8 +64,11 @@ func (k *nodeShrinker) steadySteps(ctx context.Context) error {
 	k.accepts = k.failsTwice(ctx)
 	k.keepsRate(k.best.Scenario)
 	k.tidy()
-	k.widenTriggers()
-	k.removeMost(roughRuns)
+	k.redraw(ctx, redrawnSteps)
+	for again := true; again; again = k.redraw(ctx, mostEdited) {
+		k.widenTriggers()
+		k.removeMost(roughRuns)
+	}
 	if len(k.best.Scenario.Steps) <= mostEdited {
 		k.edit(ctx)
 	}

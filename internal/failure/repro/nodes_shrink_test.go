@@ -53,3 +53,43 @@ func TestNodesKeepATriggerThatOtherSeedsNeed(t *testing.T) {
 		t.Errorf("got %v and\n%s", err, got.Input)
 	}
 }
+
+// A chaos fails with one long scenario, with no part of it, and with the short scenario of its tenth redrawn run.
+type chaos struct {
+	ballot
+	redrawn *int
+}
+
+func (c chaos) Run(ctx context.Context, input []byte, _ bool) (wire.Outcome, error) {
+	o, err := c.ballot.Run(ctx, input, false)
+	if strings.Count(string(input), "kill a") == 200 || strings.Contains(string(input), "kill b") {
+		o.Fault = wire.Failed
+	}
+	return o, err
+}
+
+func (c chaos) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Seq2[wire.Outcome, error] {
+	answer := func(r wire.Request) (wire.Outcome, error) {
+		if r.Redraw == 0 {
+			return c.Run(ctx, r.Input, false)
+		}
+		if *c.redrawn++; *c.redrawn < 10 {
+			return wire.Outcome{}, nil
+		}
+		return wire.Outcome{Fault: wire.Failed, Input: []byte("ijongo scenario 2\nwhen elected: kill b\n")}, nil
+	}
+	return func(yield func(wire.Outcome, error) bool) {
+		requests(func(r wire.Request) bool { return yield(answer(r)) })
+	}
+}
+
+func TestNodesRedrawARunThatNeedsAllItsSteps(t *testing.T) {
+	input := "ijongo scenario 2\n" + strings.Repeat("when elected: kill a\n", 200)
+	d := &wire.Description{Layout: wire.Layout{OfNodes: true}}
+	runner := chaos{redrawn: new(int)}
+	l := lab.New(t.Context(), runner, func(o wire.Outcome) bool { return o.Fault != wire.OK })
+	got, err := Shrink(t.Context(), Harness{runner, d}, l, []byte(input), Goal{})
+	if err != nil || len(got.Scenario.Steps) != 1 {
+		t.Errorf("got %v and\n%s", err, got.Input)
+	}
+}

@@ -268,6 +268,10 @@ type Request struct {
 	// gives only Played.Refused. EnvSet overrides the settings of bytes, but never a line of a text.
 	Read bool `json:",omitempty"`
 
+	// Redraw asks a harness of nodes for a new run of about so many steps, with the settings and the kinds of step of
+	// the scenario in Input. Each repetition of a request gives another run. If it fails, Outcome.Input is its scenario.
+	Redraw int `json:",omitempty"`
+
 	// Spans, with Trace, asks a simulated cluster for its faults and operations, and for all its records.
 	Spans bool `json:",omitempty"`
 

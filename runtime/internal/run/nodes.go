@@ -15,6 +15,8 @@ type Nodes interface {
 	Report(p *wire.Played)
 	// RecoveryHasAsked reports whether the latest run has got as far as a request of its recovery.
 	RecoveryHasAsked() bool
+	// Redraw is like Draw outside a search; see [wire.Request].Redraw.
+	Redraw(input []byte, steps int, o *Outcome) error
 	// TakeAccount returns what the runs since its last call have tested.
 	TakeAccount() *wire.Account
 

@@ -54,7 +54,7 @@ func (s *Search) drawMixture() mixture {
 			style.repairs = style.faults
 		}
 	default:
-		style.actions = s.scale(2, 24)
+		style.actions = s.scale(leastActions, mostActions)
 	}
 	m.upTo = s.drawWeights(style)
 	return m
@@ -163,7 +163,7 @@ func (s *Search) drawFilter() step.Step {
 func (s *Search) allows(next *step.Step) bool {
 	setup := s.setup()
 	isLoop := next.Verb != step.Deliver && next.Nodes.Len() == 1 && next.Nodes == next.To
-	return next.Verb != step.Nothing && !isLoop && next.Needs(setup.Nodes)&^setup.Faults == 0
+	return next.Verb != step.Nothing && !isLoop && next.Needs(setup.Nodes)&^setup.Faults == 0 && s.model.has(next)
 }
 
 // timeouts returns a multiple of the protocol's timeout, rounded up to a tenth of it so that scenarios read well.

@@ -25,6 +25,7 @@ type Search struct {
 	world  *world.World
 	config wire.Config
 	uses   mechanisms
+	model  *model // or nil
 
 	Course   step.Course // of the latest run
 	run      run
@@ -100,7 +101,7 @@ func (s *Search) setCourse(c *step.Course) {
 	s.Course.Steps = steps
 }
 
-// begin starts an empty course with random settings.
+// begin starts an empty course with random settings, or with those of the model.
 func (s *Search) begin() error {
 	header := make(step.Header, s.world.Format.Config)
 	s.Fill(header)
@@ -111,6 +112,10 @@ func (s *Search) begin() error {
 	c := step.Course{Seed: uint64(s.Intn(1e7)), Away: header.Away(&spec.Setup)}
 	for _, setting := range spec.Settings {
 		c.Settings = append(c.Settings, scenario.Choice{Name: setting.Name, Value: setting.Values[setting.Chosen]})
+	}
+	if s.model != nil {
+		c.Settings = s.model.settings
+		c.Away = s.model.away
 	}
 	s.setCourse(&c)
 	s.run.tasks = s.drawLength()

@@ -14,7 +14,9 @@ const (
 	crashingShare = 0.15 // of runs, in whose actions crashes replace half of the partitions
 	noisyShare    = 0.5  // of runs without strikes; see style
 	calmFaults    = 0.12 // multiplies the weights of random faults in all other runs
-	leastSpan     = 0.3  // of a fault, in timeouts
+	leastActions  = 2.0  // the weight of actions at random moments, where that of waits is up to 48
+	mostActions   = 24.0
+	leastSpan     = 0.3 // of a fault, in timeouts
 	mostSpan      = 8.0
 	healShare     = 0.9 // of the partitions of actions, which first end all faults so that a majority can go on
 )

@@ -3,6 +3,7 @@
 package target
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 
@@ -28,6 +29,22 @@ func (t *Target) Draw(o *run.Outcome) error {
 		t.conclude(v, o)
 	}
 	return err
+}
+
+// Redraw draws a run of about so many steps that resembles a scenario.
+func (t *Target) Redraw(input []byte, steps int, o *run.Outcome) error {
+	if !bytes.Equal(input, t.redrawn.Input) || steps != t.redrawn.Redraw {
+		x, err := t.translate(input)
+		if err != nil {
+			return err
+		}
+		if x.refused != nil {
+			return x.refused
+		}
+		t.search = strike.NewLike(t.world, x.course, steps)
+		t.redrawn = wire.Request{Input: x.input, Redraw: steps}
+	}
+	return t.Draw(o)
 }
 
 // Adopt is like [Target.Run] for an entry of the corpus that is not left out. The search learns from a scenario.

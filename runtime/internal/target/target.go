@@ -29,9 +29,10 @@ type Target struct {
 	account wire.Account
 
 	// Of a target that draws its runs:
-	search *strike.Search
-	mirror mirror
-	goal   string
+	redrawn wire.Request // for which the search was made, in mode serve
+	search  *strike.Search
+	mirror  mirror
+	goal    string
 }
 
 // New returns the target of a fuzz function.
