@@ -140,9 +140,9 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 	if v.Result != judge.Fails {
 		return v.Outcome, cmp.Or(in.Inconclusive(v), in.errorf("%s does not fail as it expects, with %s (ijongo replay -seeds N tries more)", in.Path, plural.Of(v.Tried, "seed")))
 	}
-	if v.Retimed != nil {
-		in.Target.Logf("the scenario does not fail as written, but fails with other waits")
-		in.Scenario.Scenario = v.Retimed
+	if v.Variant != nil {
+		in.Target.Logf("the scenario does not fail as written, but fails %s", v.Variant.How)
+		in.Scenario.Scenario = v.Variant.Scenario
 	}
 	in.Scenario.Seed = v.Seed
 	repro.Complete(in.Scenario.Scenario, v.Outcome.Played)

@@ -106,22 +106,24 @@ func (s *Scenario) Runs(r repro.Rule, d *wire.Description) int {
 }
 
 func (s *Scenario) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
-	withOtherWaits := retimedRuns(s.Scenario, n)
-	v, err := j.trySeeds(ctx, s.Scenario, n-withOtherWaits)
-	if err == nil && (v.Result == Fixed || v.lacksTrigger()) {
-		err = j.tryVariants(ctx, withOtherWaits, v, func(nth int) *scenario.Scenario { return retimed(s.Scenario, nth) })
+	v, err := j.trySeeds(ctx, s.Scenario, n-retimedRuns(s.Scenario, n))
+	if err != nil || v.Failed() {
+		return v, err
 	}
-	if err == nil && s.Expect != "" && v.lacksTrigger() && v.Missed.Value != "" {
-		err = j.tryVariants(ctx, n/2, v, func(nth int) *scenario.Scenario { return withAnyValue(s.Scenario, v.Missed.Name, nth) })
+	if s.OfNodes {
+		near, err := j.nearNodes(ctx, s.Scenario, v, n)
+		if err == nil {
+			err = j.tryVariants(ctx, near, v)
+		}
+		if err != nil {
+			return nil, err
+		}
 	}
 	switch {
-	case err != nil || v.Failed():
+	case v.Failed():
 	case v.Departure != "":
 		v.Result, v.Pos = Unrepeated, s.PosOf("digest", "")
-	case v.Result != Fixed:
-	case !mayIdle(s.Scenario) && slices.ContainsFunc(v.Idle, isFault):
-		v.Result = Ineffective
-	default:
+	case v.Result == Fixed:
 		err = j.requireCheck(ctx, s.Scenario, v)
 	}
 	return v, err

@@ -8,8 +8,6 @@ import (
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/lab"
-	"github.com/ijongo/ijongo/internal/failure/repro"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -27,33 +25,24 @@ func retimedRuns(s *scenario.Scenario, n int) int {
 	return n / 2
 }
 
-// tryVariants adds up to n runs with other waits to a verdict. Only the expected failure counts, because any other
-// failure is that of another scenario.
-func (j Judge) tryVariants(ctx context.Context, n int, v *Verdict, variant func(nth int) *scenario.Scenario) error {
-	inputs := func(yield func([]byte) bool) {
-		for run := 0; run < n && yield(variant(run).Format()); run++ {
-		}
+// nearNodes returns the variants of a scenario of nodes that has n further runs in all. As written, it has the verdict v.
+func (j Judge) nearNodes(_ context.Context, s *scenario.Scenario, v *Verdict, n int) (near neighborhood, err error) {
+	if v.Result == Inapplicable && !v.lacksTrigger() {
+		return near, nil
 	}
-	run := 0
-	for o, err := range j.Each(ctx, inputs, false) {
-		if err != nil {
-			return err
-		}
-		v.count(o)
-		if s := variant(run); repro.Expected(s, o) {
-			v.Retimed = s
-			v.fail(Fails, v.Retimed.Seed, o)
-			if o.Played != nil {
-				v.Retimed.Run = o.Played.Hash
-			}
-			break
-		}
-		if o.Fault == wire.Hang { // each further run might cost the timeout
-			break
-		}
-		run++
+	withOtherWaits := retimedRuns(s, n)
+	missed := v.Missed
+	near.runs = withOtherWaits
+	if s.Expect != "" && v.lacksTrigger() && missed.Value != "" {
+		near.runs += n / 2
 	}
-	return nil
+	near.variant = func(nth int) Variant {
+		if nth < withOtherWaits {
+			return Variant{Scenario: retimed(s, nth), How: "with other waits"}
+		}
+		return Variant{Scenario: withAnyValue(s, missed.Name, nth-withOtherWaits), How: "with any value"}
+	}
+	return near, nil
 }
 
 // retimed returns the nth variant of a scenario that has waits. The variants take turns to scale all waits alike,

@@ -34,8 +34,8 @@ func TestOtherWaits(t *testing.T) {
 			t.Errorf("%s: got %+v, %v; want result %d", test.name, v, err, test.want)
 		case v.Result == Fixed && v.Tried != 201:
 			t.Errorf("%s: %d runs, want 201", test.name, v.Tried)
-		case v.Result == Fails && m.run(parse(string(v.Retimed.Format()))).Key != test.key:
-			t.Errorf("%s: the reported scenario passes:\n%s", test.name, v.Retimed.Format())
+		case v.Result == Fails && m.run(parse(string(v.Variant.Format()))).Key != test.key:
+			t.Errorf("%s: the reported scenario passes:\n%s", test.name, v.Variant.Format())
 		}
 	}
 }

@@ -41,8 +41,9 @@ type Verdict struct {
 	Pos       scenario.Pos // if Inapplicable: the position of that mistake; if Unrepeated: of the line "digest"
 	Departure string       // why the run with its own seed should have been the recorded one, or ""
 
-	Retimed *scenario.Scenario // the scenario of Outcome, if only other waits have made it fail
-	Missed  *scenario.Trigger  // of nodes, if no run has taken all steps: the furthest trigger that has not come
+	Variant *Variant          // the scenario of Outcome, if only a variant has failed
+	Remark  string            // if Fixed: why, although no run has taken the steps as written
+	Missed  *scenario.Trigger // if no run has taken all steps: the furthest trigger that has not come
 
 	CheckIsGone bool // if Inapplicable: no seed could fail as expected
 }
@@ -135,6 +136,9 @@ func (j Judge) trySeeds(ctx context.Context, s *scenario.Scenario, n int) (*Verd
 		default:
 			v.pass(o.Played.Idle, mayIdle(s) && o.Played.Missed == nil)
 		}
+	}
+	if v.Result == Fixed && !mayIdle(s) && slices.ContainsFunc(v.Idle, isFault) {
+		v.Result = Ineffective
 	}
 	return v, nil
 }
