@@ -22,6 +22,9 @@ func (s *Scenario) Format() []byte {
 	for i := range s.Steps {
 		step := &s.Steps[i]
 		b.WriteString(step.String())
+		if achieved := step.Achieved & step.Recordable(); achieved != 0 { // an edit may have changed the action
+			b.WriteString(", " + achieved.String())
+		}
 		if step.Seed != DefaultSeed(i) && !s.OfNodes {
 			fmt.Fprintf(&b, ", seed %d", step.Seed)
 		}
@@ -44,7 +47,7 @@ func (s *Scenario) formatSettings(results bool) (text string) {
 	return text
 }
 
-// String returns the step as it is written, without its seed.
+// String returns the step as it is written, without its effects and its seed.
 func (s Step) String() string {
 	cue := "at " + formatDuration(s.At)
 	switch {

@@ -54,6 +54,7 @@ var settings = []setting{
 	{key: "without", version: NodesVersion, example: "without c", field: func(s *Scenario) any { return absent{&s.Without} }},
 	{key: "expect", example: `expect "the members agree"`, result: true, field: func(s *Scenario) any { return &s.Expect }},
 	{key: "needs", version: NodesVersion, example: "needs ijongo test", result: true, field: func(s *Scenario) any { return phrase{&s.NeedsCopy, "ijongo test"} }},
+	{key: "ready", example: "ready 120ms", result: true, field: func(s *Scenario) any { return &s.Ready }},
 	{key: "limit", example: "limit 10s", result: true, field: func(s *Scenario) any { return &s.Limit }},
 	{key: "cause", example: `cause "powercut"`, result: true, field: func(s *Scenario) any { return &s.Cause }},
 	{key: "fails", example: "fails 17 of 20", result: true, field: func(s *Scenario) any { return rate{s} }},

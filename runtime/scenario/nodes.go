@@ -86,7 +86,9 @@ func (p *parser) nodeStep(s *Step) {
 		p.fail(s.Target.Pos, "peers needs a node at the other end of a link, or a trigger (write a name, or for example: block peers to a)")
 	}
 	for p.take(",") {
-		p.crashClause(&s.Action)
+		if !p.effect(s) {
+			p.crashClause(&s.Action)
+		}
 	}
 }
 

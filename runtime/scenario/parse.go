@@ -174,6 +174,9 @@ func (p *parser) clusterStep(s *Step) {
 	if s.Outage = more && p.take("outage"); s.Outage {
 		more = p.take(",")
 	}
+	for more && p.effect(s) {
+		more = p.take(",")
+	}
 	if more && p.word() == "before" {
 		p.otherVersion(p.pos(), "before", "write a trigger, such as: when syscall fsync")
 	}

@@ -42,6 +42,10 @@ type Scenario struct {
 	Timeout  time.Duration // how long a step waits for its trigger; 0 is the default
 	Watch    bool          // machines report all states, as in the search that wrote it, and not only those that it names
 
+	// Ready is when the cluster was ready in the recorded run, or 0. In a run in which it is ready sooner or later,
+	// all times from Ready on move by the difference.
+	Ready time.Duration
+
 	// NearSteps makes the clients work near the steps, and little in between. Together they make one
 	// operation when a step acts, and a few when a fault ends. Otherwise their pauses keep doubling.
 	NearSteps bool
@@ -144,6 +148,8 @@ type Step struct {
 	// down. Timeouts of later steps begin at its end, and the recovery has three times its length more.
 	Outage bool
 	Seed   uint64 // mixed with that of the scenario, it seeds the cluster from here on
+
+	Achieved Effects // in the run that failed
 }
 
 // A Trigger is the nth visit of a state after the step before.

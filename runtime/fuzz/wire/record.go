@@ -25,6 +25,9 @@ type Played struct {
 	Manual   []int           `json:",omitempty"` // the steps that call an operation which is for scenarios only
 	Failed   []int           `json:",omitempty"` // the steps whose call has returned an error
 
+	Ready    time.Duration `json:",omitempty"` // when the cluster was first ready, or 0
+	Achieved []uint        `json:",omitempty"` // the scenario.Effects of each step, as far as the run got
+
 	Recovering time.Duration `json:",omitempty"` // how long the run went on after its faults were over
 
 	Build   string   `json:",omitempty"` // identifies all that the run depends on beside its input; "" if that is not known
@@ -68,6 +71,10 @@ type Played struct {
 
 	// Idle has the steps of a scenario that have had no effect, or not the one that they name.
 	Idle []Idle `json:",omitempty"`
+
+	// Doubtful has the steps of a failure's scenario that records no effects, if they may have lost theirs: a call that
+	// has returned an error, or a step that has come before the cluster was ready.
+	Doubtful []Idle `json:",omitempty"`
 }
 
 // A Choice is the value of a setting, or of an argument of a call.
@@ -81,6 +88,7 @@ type Idle struct {
 	Step   int
 	Why    string
 	Repair bool `json:",omitempty"` // it was to end a fault, and there was none
+	Lost   bool `json:",omitempty"` // it has acted, but without an effect that the scenario records
 }
 
 // A Mistake is a place in a scenario, and what is wrong there.

@@ -1,0 +1,92 @@
+//go:build go1.26
+
+package scenario
+
+import (
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+)
+
+// Effects is a set of things that a step has achieved in a run. A scenario records those of the run that failed,
+// and a replay in which a step achieves less has not taken that step. So there are only effects that a fix of the
+// bug usually leaves alone. Lost data is not one of them.
+type Effects uint
+
+// The effects.
+const (
+	FollowedWork Effects = 1 << iota // an operation of a client had succeeded before the fault
+	WasReady                         // the machines of the step were running and ready
+	WasFelt                          // the fault of a link or a disk has met a message or a system call
+	Succeeded                        // the call has returned no error
+)
+
+// effectWords has the clause of each effect, in the order of the bits.
+var effectWords = [...]string{"followed work", "was ready", "was felt", "succeeded"}
+
+// String returns the effects as they are written, such as "was ready, succeeded".
+func (e Effects) String() string {
+	var clauses []string
+	for i, words := range effectWords {
+		if e&(1<<i) != 0 {
+			clauses = append(clauses, words)
+		}
+	}
+	return strings.Join(clauses, ", ")
+}
+
+// Recordable returns the effects that the step can have.
+func (s Step) Recordable() Effects {
+	switch s.Verb {
+	case Wait, View, Heal, Start, Join, Release, Resume, Advance:
+		return 0
+	case Do:
+		return WasReady | Succeeded
+	}
+	switch m := s.Verb.move(); {
+	case s.When.Window():
+		return 0
+	case m.Link != "" || m.Has(fault.OnDisk):
+		return FollowedWork | WasReady | WasFelt
+	}
+	return FollowedWork | WasReady
+}
+
+// Forget removes the line "ready" and the effects of all steps. They describe one run, and need not hold
+// once a step is edited.
+func (s *Scenario) Forget() {
+	s.Ready = 0
+	for i := range s.Steps {
+		s.Steps[i].Achieved = 0
+	}
+}
+
+// effect reads the clause of an effect, and reports whether there is one.
+func (p *parser) effect(s *Step) bool {
+	const example = "after 1s: kill a for 1s, followed work, was ready"
+	at := p.pos()
+	var e Effects
+	switch {
+	case p.take("succeeded"):
+		e = Succeeded
+	case p.take("followed"):
+		p.expect("work", example)
+		e = FollowedWork
+	case !p.take("was"):
+		return false
+	case p.take("ready"):
+		e = WasReady
+	case p.take("felt"):
+		e = WasFelt
+	default:
+		p.missing("ready or felt", example)
+	}
+	if s.Achieved&e != 0 {
+		p.fail(at, "a second %q (keep one)", e)
+	}
+	if s.Recordable()&e == 0 {
+		p.fail(at, "this step cannot have the effect %q (delete it and its comma)", e)
+	}
+	s.Achieved |= e
+	return true
+}
