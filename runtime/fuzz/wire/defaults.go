@@ -15,6 +15,7 @@ const (
 	PlainTests         = string(defaults.PlainTests)         // plain go test fails with a saved input that it cannot judge
 	HarnessAnnotations = string(defaults.HarnessAnnotations) // test files are annotated, and a check without effect is an error
 	Determinism        = string(defaults.Determinism)        // the code under a harness of events is made deterministic
+	ShippedServers     = string(defaults.ShippedServers)     // a server is built as go build builds it in its own module
 )
 
 // HasWith reports whether a target that requires a version of the runtime will have a default.

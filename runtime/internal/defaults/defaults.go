@@ -62,6 +62,7 @@ const (
 	Determinism        Default = "determinism"
 	HarnessAnnotations Default = "harness annotations"
 	PlainTests         Default = "plain tests"
+	ShippedServers     Default = "shipped servers"
 )
 
 // Each release has the highest version by which a go.mod can require it. Without a tag that is the
@@ -129,6 +130,7 @@ var table = []row{
 	{Default: Determinism, after: releaseC14fc5b, words: "random numbers, map order and time from the input of a harness of events", anyTarget: true},
 	{Default: HarnessAnnotations, after: releaseC14fc5b, words: "annotations in test files, and an error if a check cannot take effect", anyTarget: true},
 	{Default: PlainTests, after: releaseC14fc5b, words: "a failure if plain go test cannot judge a saved input", anyTarget: true},
+	{Default: ShippedServers, after: releaseC14fc5b, words: "the GODEBUG defaults and dependencies of the server's own module"},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets
