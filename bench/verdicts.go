@@ -19,6 +19,8 @@ import (
 	"text/template"
 
 	"golang.org/x/sync/errgroup"
+
+	"github.com/ijongo/ijongo/internal/failure/judge"
 )
 
 // This file tests a property: a search fails if a server has a bug, and passes if it has none, whatever harmless
@@ -48,6 +50,7 @@ type sample struct {
 	Machines int
 	Words    []string // its bug, if it has one, and its traits
 	bug      string
+	scenario *judge.Scenario // of its bug, once bench edits has found it
 }
 
 // newDraw returns the draw with a number. A third have no bug.
@@ -71,6 +74,9 @@ func newDraw(number int) *sample {
 }
 
 func (d *sample) Has(word string) bool { return slices.Contains(d.Words, word) }
+
+// Test returns the name of the draw's fuzz function.
+func (d *sample) Test() string { return fmt.Sprint("FuzzDraw", d.Number) }
 
 // Name returns what a method is called.
 func (d *sample) Name(method string) string {
@@ -105,7 +111,11 @@ func judgeDraws(ctx context.Context, dir, ijongo string, draws []*sample, w io.W
 		return err
 	}
 	for some := range slices.Chunk(draws, batch) {
-		results, err := searchDraws(ctx, module, ijongo, some)
+		p, err := writeDraws(module, some)
+		if err != nil {
+			return err
+		}
+		results, err := p.search(ctx, ijongo, "off")
 		if err != nil {
 			return err
 		}
@@ -139,53 +149,69 @@ func writeVerdictModule(dir string) error {
 		os.WriteFile(filepath.Join(dir, "go.mod"), fmt.Appendf(nil, gomod, "github.com/ijongo/ijongo/runtime", runtimeDir), 0o644))
 }
 
-// A searched is how the search of a draw has ended.
-type searched struct {
+// An ending is how a command has ended for a draw.
+type ending struct {
 	code   int
 	output []byte
 }
 
 var failLine = regexp.MustCompile(`(?m)^--- FAIL: \w+: (.*)`)
 
-func (s searched) verdict() string {
-	if m := failLine.FindSubmatch(s.output); m != nil {
+func (e ending) verdict() string {
+	if m := failLine.FindSubmatch(e.output); m != nil {
 		return string(m[1])
 	}
-	return fmt.Sprint("exit code ", s.code)
+	return fmt.Sprint("exit code ", e.code)
 }
 
-// searchDraws writes a package with the harnesses of some draws, and searches each.
-func searchDraws(ctx context.Context, module, ijongo string, draws []*sample) ([]searched, error) {
-	dir, text := filepath.Join(module, fmt.Sprint("from", draws[0].Number)), new(bytes.Buffer)
+// A drawnPackage is a package with the harnesses of some draws, which share a build.
+type drawnPackage struct {
+	dir   string
+	draws []*sample
+}
+
+func writeDraws(module string, draws []*sample) (*drawnPackage, error) {
 	t, err := template.ParseFiles(filepath.Join(module, "harness.go.tmpl"))
 	if err != nil {
 		return nil, err
 	}
-	if err := errors.Join(t.Execute(text, draws), os.Mkdir(dir, 0o755), os.WriteFile(filepath.Join(dir, "harness_test.go"), text.Bytes(), 0o644)); err != nil {
-		return nil, err
-	}
-	results := make([]searched, len(draws))
-	search := func(i int) error {
-		d, runs := draws[i], "30"
+	dir := filepath.Join(module, fmt.Sprint("from", draws[0].Number))
+	var text bytes.Buffer
+	err = errors.Join(t.Execute(&text, draws), os.Mkdir(dir, 0o755), os.WriteFile(filepath.Join(dir, "harness_test.go"), text.Bytes(), 0o644))
+	return &drawnPackage{dir, draws}, err
+}
+
+// search runs ijongo fuzz for each draw, with a value for -shrink.
+func (p *drawnPackage) search(ctx context.Context, ijongo, shrink string) ([]ending, error) {
+	return p.each(ctx, ijongo, func(d *sample) []string {
+		runs := "30"
 		if d.bug != "" {
 			runs = "300" // it ends at the first failure
 		}
-		cmd := exec.CommandContext(ctx, ijongo, "fuzz", "-run", fmt.Sprintf("^FuzzDraw%d$", d.Number), "-seed", fmt.Sprint(d.Number),
-			"-execs", runs, "-workers", "1", "-shrink", "off", "-timeout", "10m", dir)
-		out, err := cmd.CombinedOutput()
-		if cmd.ProcessState == nil || ctx.Err() != nil {
-			return errors.Join(err, ctx.Err())
-		}
-		results[i] = searched{cmd.ProcessState.ExitCode(), out}
-		return nil
-	}
-	if err := search(0); err != nil { // the others use its build
-		return nil, err
-	}
+		return []string{"fuzz", "-run", "^" + d.Test() + "$", "-seed", fmt.Sprint(d.Number),
+			"-execs", runs, "-workers", "1", "-shrink", shrink, "-timeout", "10m", "."}
+	})
+}
+
+// each runs a command of ijongo for each draw.
+func (p *drawnPackage) each(ctx context.Context, ijongo string, args func(*sample) []string) ([]ending, error) {
+	endings := make([]ending, len(p.draws))
 	var all errgroup.Group
 	all.SetLimit(runtime.GOMAXPROCS(0))
-	for i := 1; i < len(draws); i++ {
-		all.Go(func() error { return search(i) })
+	for i, d := range p.draws {
+		all.Go(func() error {
+			cmd := exec.CommandContext(ctx, ijongo, args(d)...)
+			cmd.Dir = p.dir
+			out, err := cmd.CombinedOutput()
+			if cmd.ProcessState == nil || ctx.Err() != nil {
+				return errors.Join(err, ctx.Err())
+			}
+			endings[i] = ending{cmd.ProcessState.ExitCode(), out}
+			return nil
+		})
+		if i == 0 && all.Wait() != nil { // the others use its build
+			break
+		}
 	}
-	return results, all.Wait()
+	return endings, all.Wait()
 }

@@ -49,21 +49,26 @@ func Serve(c Config) {
 	s := &server{Config: c, boot: rand.Text(), memory: map[string]Entry{}}
 	s.name, _ = os.Hostname()
 	s.claim()
+	if _, err := os.Stat("next"); err == nil && s.Has("leftover-file") {
+		log.Fatal("a temporary file is in the way")
+	}
 	if text, err := os.ReadFile("state"); err == nil && json.Unmarshal(text, &s.memory) != nil {
 		log.Print("the state is damaged")
 	}
 	s.syncDir() // the last process may have ended between its rename and its sync
 	s.disk = maps.Clone(s.memory)
-	for _, e := range s.memory {
-		if e.Deleted && s.Has("panic-at-restart") {
-			panic("a tombstone")
-		}
+	if s.hasDeleted() && s.Has("panic-at-restart") {
+		panic("a tombstone")
 	}
 	s.idle()
 	if s.name != "a" {
 		go s.follow()
 	}
 	s.listen()
+}
+
+func (s *server) hasDeleted() bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(s.memory)), func(e Entry) bool { return e.Deleted })
 }
 
 // claim refuses to start twice.
@@ -161,6 +166,12 @@ func (s *server) answer(r Request) ([]Entry, error) {
 		return Ask(s.Config, "a", r)
 	}
 	s.mu.Lock()
+	if r.Op == "put" && s.Has("stale-copy") {
+		copied := maps.Clone(s.memory)
+		s.mu.Unlock()
+		s.mu.Lock()
+		s.memory = copied
+	}
 	e, exists := s.memory[r.Key]
 	if r.Op == "delete" && e.Deleted && s.Has("lock-leak") {
 		return nil, s.missing()
@@ -236,12 +247,23 @@ func (s *server) store(e Entry, durable bool) {
 	e.Pinned = e.Pinned && !s.Has("flag-lost")
 	s.disk[e.Key] = e
 	text, _ := json.Marshal(s.disk)
+	s.save(text)
+}
+
+// save replaces the file of the map.
+func (s *server) save(text []byte) {
+	if s.Has("truncate-first") {
+		os.Truncate("state", 0)
+	}
 	f, err := os.Create("next")
 	check(err)
 	defer f.Close()
 	_, err = f.Write(text)
 	check(err)
 	s.sync(f)
+	if s.Has("unlink-first") {
+		os.Remove("state")
+	}
 	check(os.Rename("next", "state"))
 	s.syncDir()
 }

@@ -1,0 +1,214 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"io/fs"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/failure/judge"
+)
+
+// This file tests a property: after harmless edits, a shrunk scenario fails while its bug is there, and passes once
+// it is fixed. It may also say that it no longer applies, but seldom.
+
+// timingBugs need a crash or a delay at the right moment, while clients write. Their scenarios name places in
+// the code, which those of the other bugs seldom do.
+var timingBugs = []string{"truncate-first", "unlink-first", "leftover-file", "stale-copy", "no-fsync"}
+
+// drawsPerRound is how many draws get the same edits, so that they share their builds.
+const drawsPerRound = 4
+
+// newBuggyDraw returns the draw with a number, and gives it one of the timingBugs if it has no bug, and sometimes
+// in place of its own. So half of all draws have one.
+func newBuggyDraw(number int) *sample {
+	d := newDraw(number)
+	r := rand.New(rand.NewPCG(uint64(number), 1))
+	if d.bug == "" || r.IntN(4) == 0 {
+		d.Words = slices.DeleteFunc(d.Words, func(word string) bool { return word == d.bug })
+		d.bug = timingBugs[r.IntN(len(timingBugs))]
+		d.Words = append(d.Words, "set-workload", d.bug)
+	}
+	return d
+}
+
+// edits replays the scenarios of many draws after edits, and prints those with a wrong verdict.
+func edits(flags *flag.FlagSet) action {
+	rounds := flags.Int("rounds", 25, fmt.Sprintf("make `N` rounds of %d draws", drawsPerRound))
+	from := flags.Int("seed", 1, "begin with the round `N`")
+	keep := flags.String("keep", "", "save the scenarios in `DIR`, and do not search again for those that are there")
+	return withCommand(func(ctx context.Context, dir, ijongo string) error {
+		t := &editTrial{dir: dir, ijongo: ijongo, kept: cmp.Or(*keep, filepath.Join(dir, "kept")), w: os.Stdout}
+		return t.run(ctx, *from, *rounds)
+	})
+}
+
+// An editTrial counts the verdicts of ijongo replay on edited servers.
+type editTrial struct {
+	dir, ijongo string
+	kept        string // a directory with the testdata of each round that has been searched
+	w           io.Writer
+
+	missed           int // draws whose bug the search has not found
+	withBug, withFix exitCodes
+}
+
+// exitCodes counts the verdicts of commands.
+type exitCodes struct{ passed, failed, neither int }
+
+func (c *exitCodes) add(e ending) {
+	switch e.code {
+	case 0:
+		c.passed++
+	case 1:
+		c.failed++
+	default:
+		c.neither++
+	}
+}
+
+func (c exitCodes) String() string {
+	return fmt.Sprintf("%d fail, %d pass, %d are inconclusive", c.failed, c.passed, c.neither)
+}
+
+// run makes some rounds, and returns an error unless the property holds.
+func (t *editTrial) run(ctx context.Context, from, rounds int) error {
+	for number := from; number < from+rounds; number++ {
+		if err := t.round(ctx, number); err != nil {
+			return err
+		}
+	}
+	found := rounds*drawsPerRound - t.missed
+	fmt.Fprintf(t.w, "%d scenarios; bugs not found: %d\nwith the bug: %v\nwith the fix: %v\n", found, t.missed, t.withBug, t.withFix)
+	switch {
+	case t.withBug.passed > 0 || t.withFix.failed > 0:
+		return errors.New("some verdicts are wrong (repeat a round with -seed N -rounds 1)")
+	case 10*max(t.withBug.neither, t.withFix.neither) > found:
+		return errors.New("more than a tenth of the verdicts are inconclusive")
+	case t.missed > found:
+		return errors.New("the searches have missed most bugs, so little was tested")
+	}
+	return nil
+}
+
+// round finds the bugs of some draws, edits the server, and replays their scenarios before and after the fix.
+func (t *editTrial) round(ctx context.Context, number int) error {
+	module := filepath.Join(t.dir, "edits") // one path for all rounds, which then share Go's build cache
+	if err := errors.Join(os.RemoveAll(module), writeVerdictModule(module)); err != nil {
+		return err
+	}
+	p, err := t.find(ctx, module, number)
+	if err != nil {
+		return err
+	}
+	if err := t.edit(module, number); err != nil {
+		return err
+	}
+	replay := func(d *sample) []string { return []string{"replay", "-q", d.scenario.Path} }
+	withBug, err := p.each(ctx, t.ijongo, replay)
+	if err != nil {
+		return err
+	}
+	if err := fixBugs(module); err != nil {
+		return err
+	}
+	withFix, err := p.each(ctx, t.ijongo, replay)
+	if err != nil {
+		return err
+	}
+	for i, d := range p.draws {
+		t.record(d, withBug[i], withFix[i])
+	}
+	return nil
+}
+
+// find searches the draws of a round. It returns their package, with the draws that now have a scenario.
+func (t *editTrial) find(ctx context.Context, module string, round int) (*drawnPackage, error) {
+	var draws []*sample
+	for i := range drawsPerRound {
+		draws = append(draws, newBuggyDraw((round-1)*drawsPerRound+i+1))
+	}
+	p, err := writeDraws(module, draws)
+	if err != nil {
+		return nil, err
+	}
+	kept := filepath.Join(t.kept, fmt.Sprint(round))
+	if _, err = os.Stat(kept); errors.Is(err, fs.ErrNotExist) {
+		err = t.search(ctx, p, kept)
+	} else {
+		err = os.CopyFS(filepath.Join(p.dir, "testdata"), os.DirFS(kept))
+	}
+	if err != nil {
+		return nil, err
+	}
+	p.draws = nil
+	for _, d := range draws {
+		switch saved, unread := judge.Committed(p.dir, d.Test()); {
+		case len(unread) > 0:
+			return nil, errors.Join(unread...)
+		case len(saved) == 0:
+			t.missed++
+			fmt.Fprintf(t.w, "draw %d: the search has not found %s\n", d.Number, d.bug)
+		default:
+			d.scenario = saved[0]
+			p.draws = append(p.draws, d)
+		}
+	}
+	return p, nil
+}
+
+// search finds and shrinks the bugs of a package, and copies its testdata to the directory kept.
+func (t *editTrial) search(ctx context.Context, p *drawnPackage, kept string) error {
+	endings, err := p.search(ctx, t.ijongo, "10m") // shrinking ends by its own limit of runs
+	if err != nil {
+		return err
+	}
+	for i, e := range endings {
+		if e.code != 0 && e.code != 1 {
+			return fmt.Errorf("the search of draw %d:\n%s", p.draws[i].Number, e.output)
+		}
+	}
+	if err := os.RemoveAll(filepath.Join(p.dir, ".ijongo")); err != nil { // a clone has no campaigns
+		return err
+	}
+	return os.CopyFS(kept, os.DirFS(filepath.Join(p.dir, "testdata")))
+}
+
+// edit makes the edits of a round.
+func (t *editTrial) edit(module string, round int) error {
+	all, err := harmlessEdits()
+	if err != nil {
+		return err
+	}
+	var names []string
+	for _, e := range drawEdits(all, round) {
+		if err := e.apply(module); err != nil {
+			return err
+		}
+		names = append(names, e.name)
+	}
+	fmt.Fprintf(t.w, "round %d: %s\n", round, strings.Join(names, " "))
+	return nil
+}
+
+// record counts and prints the two verdicts on a draw.
+func (t *editTrial) record(d *sample, withBug, withFix ending) {
+	t.withBug.add(withBug)
+	t.withFix.add(withFix)
+	fmt.Fprintf(t.w, "  draw %d: %s, steps: %d, triggers: %d; exit code %d with the bug, %d with the fix\n",
+		d.Number, d.bug, len(d.scenario.Steps), len(d.scenario.States()), withBug.code, withFix.code)
+	if withBug.code != 1 {
+		fmt.Fprintf(t.w, "SHOULD FAIL:\n%s\n%s\n", d.scenario.Format(), withBug.output)
+	}
+	if withFix.code != 0 {
+		fmt.Fprintf(t.w, "SHOULD PASS:\n%s\n%s\n", d.scenario.Format(), withFix.output)
+	}
+}

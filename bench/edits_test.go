@@ -1,0 +1,46 @@
+package main
+
+import (
+	"bytes"
+	"runtime"
+	"testing"
+)
+
+// TestEditsCompile makes all edits at once, and then the fix.
+func TestEditsCompile(t *testing.T) {
+	module := t.TempDir()
+	t.Chdir("..")
+	if err := writeVerdictModule(module); err != nil {
+		t.Fatal(err)
+	}
+	all, err := harmlessEdits()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, e := range append(all, sourceEdit{"fix", fixBugs}) {
+		if err := e.apply(module); err != nil {
+			t.Fatalf("%s: %v", e.name, err)
+		}
+	}
+	if _, err := command(t.Context(), module, "go", "build", "./server"); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// TestEdits_Slow makes a few draws. The command makes a hundred.
+func TestEdits_Slow(t *testing.T) {
+	if testing.Short() || runtime.GOOS != "linux" {
+		t.Skip("searches simulated clusters")
+	}
+	dir := t.TempDir()
+	t.Chdir("..")
+	ijongo, err := buildCommand(t.Context(), dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var out bytes.Buffer
+	trial := &editTrial{dir: dir, ijongo: ijongo, kept: t.TempDir(), w: &out}
+	if err := trial.run(t.Context(), 1, 1); err != nil {
+		t.Fatalf("%v\n%s", err, &out)
+	}
+}

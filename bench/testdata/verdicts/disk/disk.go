@@ -1,0 +1,2 @@
+// Package disk is where an edit moves a function of the server.
+package disk
