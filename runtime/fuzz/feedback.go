@@ -123,6 +123,7 @@ func (f *feedback) touched() *wire.Touched {
 	for at, n := range f.counters {
 		if n != 0 {
 			add(saltEdge, uint64(at), uint64(classes[n]))
+			w.Edges = append(w.Edges, uint32(at))
 		}
 	}
 	for m, touches := range f.maps {

@@ -305,6 +305,7 @@ type Touched struct {
 	Features []uint64 // edges and cells with the class of their count, pairs and bins
 	Slots    []Reach  // max slots
 	Bins     []uint32 // by their numbers
+	Edges    []uint32 `json:",omitempty"` // the numbers of their counters, in order
 }
 
 // A Reach is the value that a run reached in a max slot.
