@@ -85,6 +85,7 @@ func (d *disk) suffers(kind FaultKind) *Fault {
 	n, now := d.f.k.net, d.f.k.net.now()
 	for i := range n.Faults {
 		if f := &n.Faults[i]; f.appliesTo(kind, n.Number, now) {
+			onFelt(i)
 			return f
 		}
 	}

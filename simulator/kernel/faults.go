@@ -57,6 +57,9 @@ func (f *Fault) appliesTo(kind FaultKind, from int, at instant) bool {
 	return f.Kind == kind && f.From>>uint(from)&1 != 0 && instant(f.At) <= at && at < instant(f.Until)
 }
 
+// onFelt is called with the index of a fault of a link or a disk, when that meets a packet or a call.
+var onFelt = func(fault int) {}
+
 // salt is mixed into what is drawn now, which so follows from the latest Reseed.
 func (n *Network) salt() (salt uint64) {
 	if len(n.Faults) == 0 {

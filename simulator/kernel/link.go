@@ -88,13 +88,17 @@ func (n *Network) link(from, to int) (slower instant, lost uint64) {
 		f := &n.Faults[i]
 		switch {
 		case f.To>>uint(to)&1 == 0, f.To&abi.Selective != 0 && !n.selected():
+			continue
 		case f.appliesTo(Slow, from, now):
 			slower += instant(f.Arg)
 		case f.appliesTo(Cut, from, now):
 			lost = allLost
 		case f.appliesTo(Lossy, from, now):
 			lost = max(lost, f.Arg)
+		default:
+			continue
 		}
+		onFelt(i)
 	}
 	return slower, lost
 }

@@ -51,7 +51,7 @@ const (
 const Synced = "/synced"
 
 // Version is that of the calls and layouts below.
-const Version = 15
+const Version = 16
 
 // Trap is a system call that Linux does not have. A program calls the simulator with
 // syscall.Syscall(Trap, op, a, b).
@@ -318,6 +318,16 @@ type Credit struct {
 	UsesDisk   [Machines]bool  // whether each server has made one of DiskCalls
 
 	Calls [Requests]uint8 // how many calls of each request have not returned; the harness counts them
+
+	Listened [Machines]int64 // when each server first waited for a connection or a datagram; the harness clears it at a start
+	Felt     [MaxFaults]bool // whether each fault of a link or a disk has met a packet or a call
+
+	// Files has the first names of files that servers have changed, without their directories.
+	Files [128]struct {
+		Key      uint64 // LoseBySeed.Seed of the name, in which digits do not count; 0 in a free entry
+		Machines uint64
+		Name     [48]byte // its beginning
+	}
 }
 
 // Effects say what servers have done for a request.

@@ -2,6 +2,7 @@ package kernel
 
 import (
 	abi "internal/runtime"
+	"path"
 	"syscall"
 	"time"
 	_ "unsafe"
@@ -22,7 +23,12 @@ func simWorkFor(request uint16)
 //go:linkname simWorkOnlyFor runtime.simWorkOnlyFor
 func simWorkOnlyFor(request uint16)
 
-func init() { callerRequest, workFor, onDiskError = senderRequest, simWorkFor, creditDiskError }
+func init() {
+	callerRequest = senderRequest
+	workFor = simWorkFor
+	onDiskError = creditDiskError
+	onFelt = creditFault
+}
 
 // senderRequest is called for the data that a goroutine writes to a socket.
 func senderRequest() uint16 {
@@ -48,6 +54,49 @@ func (m *member) creditDiskCall() {
 	if c := simSharedCredit(); c != nil && !m.ending {
 		c.Effects[simRequest()].Wrote = true
 		c.UsesDisk[m.number] = true
+		if op := &m.k.files.disk.latest; op.Call != "fsync" && op.Call != "sync" { // which may be of a directory
+			m.creditFile(c, op.Name)
+			m.creditFile(c, op.To)
+		}
+	}
+}
+
+// creditFile notes the name of a file that the server has changed, if there is room for it.
+func (m *member) creditFile(c *abi.Credit, name string) {
+	if name == "" {
+		return
+	}
+	key := abi.LoseBySeed.Seed(name)
+	for i := range c.Files {
+		f := &c.Files[i]
+		if f.Key == 0 {
+			f.Key = key
+			copy(f.Name[:], path.Base(name))
+		}
+		if f.Key == key {
+			f.Machines |= 1 << m.number
+			return
+		}
+	}
+}
+
+// creditListening is called before each system call of a server.
+func (m *member) creditListening(a Args) {
+	c := simSharedCredit()
+	if c == nil || c.Listened[m.number] != 0 || m.ending {
+		return
+	}
+	switch a.Trap {
+	case syscall.SYS_ACCEPT, syscall.SYS_ACCEPT4, syscall.SYS_RECVFROM, syscall.SYS_RECVMSG, syscall.SYS_RECVMMSG:
+		if d := m.k.descriptor(int(a.A)); d != nil && (d.tcp() && d.listener != nil || d.udp()) {
+			c.Listened[m.number] = max(simNow(), 1)
+		}
+	}
+}
+
+func creditFault(index int) {
+	if c := simSharedCredit(); c != nil {
+		c.Felt[index] = true
 	}
 }
 

@@ -122,6 +122,7 @@ func call(trap, a1, a2, a3, a4, a5, a6 uintptr) (uintptr, syscall.Errno, bool) {
 	var accepted *socket
 	if m.number > 0 {
 		accepted = m.k.accepted(a.A) // before a close
+		m.creditListening(a)
 	} else if m.plan != nil && m.k.asks(a) {
 		creditAsking()
 	}
