@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -168,12 +169,12 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 
 // RunInTemp is like [Run] in a directory that lasts as long as the campaign.
 func RunInTemp(ctx context.Context, c Config) (_ *Result, err error) {
-	dir, err := os.MkdirTemp("", "ijongo-campaign-")
+	temp, err := lease.Temp("campaign")
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	if c.Folder, err = Open(dir, "", Info{Target: c.Target.Name, Dir: c.Target.Dir}); err != nil {
+	defer func() { err = errors.Join(err, temp.Remove()) }()
+	if c.Folder, err = Open(temp.Dir, "", Info{Target: c.Target.Name, Dir: c.Target.Dir}); err != nil {
 		return nil, err
 	}
 	defer c.Folder.Close() // it only releases the lock

@@ -57,7 +57,7 @@ type past struct {
 // newCoverage returns the coverage at the start of a campaign.
 func newCoverage(c Config, d *wire.Description) (*coverage, error) {
 	if len(c.Edges) > 0 && len(c.Edges) != d.Counters {
-		return nil, fmt.Errorf("the test binary has %d counters, and the manifest of its copy %d (remove %s, so that both are built again)", d.Counters, len(c.Edges), c.Folder.Build())
+		return nil, fmt.Errorf("the test binary has %d counters, and the manifest of its copy %d (run ijongo clean, so that both are built again)", d.Counters, len(c.Edges))
 	}
 	v := &coverage{
 		folder: c.Folder, workers: c.Workers,

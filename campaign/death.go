@@ -98,7 +98,7 @@ var (
 	// The calls by which the engine starts a run and sees its end.
 	engineCalls = regexp.MustCompile(`(?m)^(?:(?:reflect\..*\n\t.*\n)*github\.com/ijongo/ijongo/(?:runtime/(?:fuzz|sim|nodes|internal/(?:run|target|world|step|goroutines))|sim)\.|panic\().*\n\t.*\n?`)
 	// What precedes the name of a file that is unchanged in the copy, and so has no line directive.
-	copyDir    = regexp.MustCompile(`(?m)^\t/.*/(?:build|ijongo-target-[0-9]+)/copy/(?:_ijongo/)?`)
+	copyDir    = regexp.MustCompile(`(?m)^\t/.*/(?:build|slots/[-0-9a-f]+)/copy/(?:_ijongo/)?`)
 	callOffset = regexp.MustCompile(`(?m) \+0x[0-9a-fN]+$`)
 
 	address   = regexp.MustCompile(`0x[0-9a-f]{2,}\??`)

@@ -103,7 +103,7 @@
 //	kept/near/             copies of the scenarios that the latest search has edited, and the list of its edits
 //	kept/dearest/          the scenarios of the runs that have cost the latest search most
 //	suspects/              inputs that ended a process, until they are confirmed; for good if they do not fail alone
-//	build/                 instrumented copy and binary; a cache
+//	build/                 links to the instrumented copy and the binary, in the user's cache
 //	coverage.json          what all campaigns here covered, see package cover
 //	coverage/code.json     a hash of the source that the latest campaign ran
 //	coverage/inputs/       the first input of each bin

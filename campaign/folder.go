@@ -165,8 +165,11 @@ func Open(dir, name string, info Info) (*Folder, error) {
 	return f, nil
 }
 
-// Build returns the directory of the instrumented copy and the binary.
+// Build returns the directory with links to the instrumented copy and the binary.
 func (f *Folder) Build() string { return filepath.Join(f.home(), "build") }
+
+// plainBinary returns the test binary without instrumentation, which each search builds if it needs it.
+func (f *Folder) plainBinary() string { return filepath.Join(f.Build(), "plain.test") }
 
 // home returns the directory of everything that the campaign does not share.
 func (f *Folder) home() string { return filepath.Join(f.Dir, f.name) }
@@ -246,8 +249,10 @@ func beneath(campaign, pkg string) string {
 	return up
 }
 
-// Close releases the lock.
-func (f *Folder) Close() error { return f.lock.Close() }
+// Close removes what only this search has needed, and releases the lock.
+func (f *Folder) Close() error {
+	return errors.Join(ignoreMissing(os.Remove(f.plainBinary())), f.lock.Close())
+}
 
 // cleared removes an input from suspects/.
 func (f *Folder) cleared(input []byte) error {

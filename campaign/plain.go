@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"syscall"
 	"time"
@@ -65,7 +64,7 @@ func (r *refiner) tryPlain(ctx context.Context, f *Failure) error {
 	if depends, err := r.mayDependOnClock(ctx, f); depends || err != nil {
 		return err
 	}
-	binary := filepath.Join(r.Folder.Build(), "plain.test")
+	binary := r.Folder.plainBinary()
 	if !r.builtPlain {
 		if err := r.Target.BuildPlain(ctx, binary); ctx.Err() != nil {
 			return ctx.Err()

@@ -9,7 +9,7 @@ github.com/ijongo/ijongo/runtime/fuzz.(*runner).leave(0xc000210000)
 panic({0x5, 0x6})
 	/usr/local/go/src/runtime/panic.go:860 +0x13a
 example.com/m/node.FuzzNode.func1(0xc0000b4000)
-	/home/u/m/node/.ijongo/FuzzNode/build/copy/node/node_test.go:42 +0x1d
+	/home/u/.cache/ijongo/slots/0123456789ab-ba9876543210-000/copy/node/node_test.go:42 +0x1d
 reflect.Value.Call({0x5, 0x6})
 	/usr/local/go/src/reflect/value.go:365 +0xb9
 github.com/ijongo/ijongo/runtime/fuzz.caller.func1(0xc000210000)

@@ -17,6 +17,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/simulator/abi"
@@ -121,7 +122,7 @@ func (b *Binary) removeTemp(p *process) error {
 	if p.orderly() {
 		return nil
 	}
-	return removeAll(filepath.Join(b.sharedTemp(), fmt.Sprint("ijongo-", 10_000_000+p.pid)))
+	return lease.RemoveAll(filepath.Join(b.sharedTemp(), fmt.Sprint("ijongo-", 10_000_000+p.pid)))
 }
 
 // start starts the process and waits until it is ready.
@@ -197,7 +198,7 @@ func (s *server) close() (err error) {
 	if s.dir == "" {
 		return err
 	}
-	return errors.Join(err, removeAll(s.dir))
+	return errors.Join(err, lease.RemoveAll(s.dir))
 }
 
 // fork makes a run in a fork of a server.

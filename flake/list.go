@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/lease"
 )
 
 // Tests lists the tests, examples and fuzz tests that run names and skip does
@@ -48,7 +50,7 @@ func (b *Binary) list(ctx context.Context) (lines []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, removeAll(dir)) }()
+	defer func() { err = errors.Join(err, lease.RemoveAll(dir)) }()
 	p := process{binary: b, log: filepath.Join(dir, "log")}
 	env := append(World{Date: b.Date}.Environment(), "TMPDIR="+dir)
 	if err := p.run(ctx, append([]string{"-test.list=."}, b.Args...), env); err != nil {

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
@@ -111,7 +112,7 @@ func (b *Binary) start(ctx context.Context, r *Run, j job) (err error) {
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, removeAll(dir)) }()
+	defer func() { err = errors.Join(err, lease.RemoveAll(dir)) }()
 	p := process{binary: b, log: filepath.Join(dir, "log"), simulated: j.world != nil}
 	tmp := filepath.Join(dir, "t")
 	if r.World.Shared {

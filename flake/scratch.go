@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"sync"
 
+	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 )
@@ -16,7 +17,7 @@ import (
 // A Scratch is a directory for test binaries and for what tests write. Tests see
 // its path, and may sort or hash it. So it is the same one each time, unless
 // another ijongo test is running: then it is the next one. What a process that
-// was killed has left in it is removed by the next.
+// was killed has left in it is removed by the next, or by [lease.TrimTemp].
 type Scratch struct {
 	Dir     string
 	lock    *os.File
@@ -51,24 +52,17 @@ func (s *Scratch) take() (ok bool, err error) {
 		return false, nil // it is another's, or has just been removed
 	}
 	f, err := os.Open(s.Dir)
+	if errors.Is(err, fs.ErrNotExist) {
+		return false, nil
+	}
 	if err != nil {
 		return false, err
 	}
-	if posix.Flock(f, posix.Exclusive|posix.NoWait) != nil || !s.is(f) {
+	if posix.Flock(f, posix.Exclusive|posix.NoWait) != nil || !lease.HasItsName(f) {
 		return false, f.Close()
 	}
 	s.lock, s.servers.refused = f, map[*Binary]bool{}
 	return true, s.clear()
-}
-
-// is reports whether f is still the directory of that name.
-func (s *Scratch) is(f *os.File) bool {
-	a, err := f.Stat()
-	if err != nil {
-		return false
-	}
-	b, err := os.Lstat(s.Dir)
-	return err == nil && os.SameFile(a, b)
 }
 
 func (s *Scratch) clear() error {
@@ -77,7 +71,7 @@ func (s *Scratch) clear() error {
 		return err
 	}
 	for _, e := range entries {
-		if err := removeAll(filepath.Join(s.Dir, e.Name())); err != nil {
+		if err := lease.RemoveAll(filepath.Join(s.Dir, e.Name())); err != nil {
 			return err
 		}
 	}
@@ -87,7 +81,7 @@ func (s *Scratch) clear() error {
 // Remove removes the directory.
 func (s *Scratch) Remove() error {
 	defer s.lock.Close() // it was only read
-	return errors.Join(s.servers.close(), removeAll(s.Dir))
+	return errors.Join(s.servers.close(), lease.RemoveAll(s.Dir))
 }
 
 // Folder makes a new directory, whose name depends on the key alone. It is short,
@@ -116,18 +110,4 @@ func (s *Scratch) reserve(key []any) (free func()) {
 		}
 		<-other.(chan struct{})
 	}
-}
-
-// removeAll removes a directory, also when a test has made parts of it read-only.
-func removeAll(dir string) error {
-	if os.RemoveAll(dir) == nil {
-		return nil
-	}
-	filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
-		if d != nil && d.IsDir() {
-			os.Chmod(path, 0o700) // RemoveAll says what is wrong
-		}
-		return nil
-	})
-	return os.RemoveAll(dir)
 }

@@ -12,6 +12,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/base/lease"
 )
 
 // A Turn is one line of a trace: a scheduling step in which a goroutine resumes.
@@ -39,7 +41,7 @@ func (t *Test) split(ctx context.Context, one, other World) (s *Split, err error
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, removeAll(dir)) }()
+	defer func() { err = errors.Join(err, lease.RemoveAll(dir)) }()
 	var traces [2]*bufio.Reader
 	for i, w := range []World{one, other} {
 		path := filepath.Join(dir, fmt.Sprint(i))

@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/base/slot"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -36,6 +37,7 @@ func (prog *program) complete(m *Manifest) (*module.Copy, error) {
 		q.declareCounters()
 	}
 	prog.copy.Portable = prog.cfg.Portable
+	prog.copy.Linked = !prog.cfg.Trimpath && slot.Owner(filepath.Dir(prog.cfg.Out)) != ""
 	if err := prog.copy.RequireFiles(runtime, prog.injectedFiles(data), prog.cfg.Share); err != nil {
 		return nil, err
 	}

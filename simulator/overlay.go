@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
@@ -61,9 +62,25 @@ func Prepare(ctx context.Context, dir string) (overlay string, env []string, err
 	}
 	files, err := tc.files()
 	if err == nil {
-		overlay, err = tc.write(cache, files)
+		overlay, err = tc.keep(cache, files)
 	}
 	return overlay, env, err
+}
+
+// keep is like write, and keeps the overlay from being trimmed while this process runs.
+func (tc *toolchain) keep(cache string, files map[string]string) (string, error) {
+	overlay, err := tc.write(cache, files)
+	if err != nil {
+		return "", err
+	}
+	l, err := lease.Await(filepath.Dir(overlay))
+	if errors.Is(err, lease.ErrBusy) { // it has just been trimmed
+		return tc.keep(cache, files)
+	}
+	if err == nil { // an overlay that is read-only, or of another user, works without a lease
+		l.Touch()
+	}
+	return overlay, nil
 }
 
 // Overlay is like [Prepare], but sets the variables in the environment of this process.

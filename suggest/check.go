@@ -8,18 +8,19 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/rewrite"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
 // check leaves out what cannot be instrumented. It replaces a watch of which each build would warn.
 func (o Options) check(ctx context.Context, loaded *rewrite.Loaded, dir string, patterns []string, list []Suggestion) (good []Suggestion, err error) {
-	temp, err := os.MkdirTemp("", "ijongo-suggest-")
+	temp, err := lease.Temp("suggest")
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
-	name, text := filepath.Join(temp, "suggested.ijon"), Sidecar(list)
+	defer func() { err = errors.Join(err, temp.Remove()) }()
+	name, text := filepath.Join(temp.Dir, "suggested.ijon"), Sidecar(list)
 	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
 		return nil, err
 	}

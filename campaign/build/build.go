@@ -5,13 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/lease"
+	"github.com/ijongo/ijongo/internal/base/slot"
 	position "github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/project/source"
@@ -43,15 +44,27 @@ type Options struct {
 
 	// Awaited is as in rewrite.Config. It is no part of a build's key, so a new scenario seldom causes a build.
 	Awaited []string
+
+	Versions []string // of dependencies, as the context has them from module.With; they only choose the slot
+	NoLinks  bool     // the directory may be that of a running search, and gets no links to the build
 }
 
 // NoCounters instead of packages makes the annotations the only feedback.
 const NoCounters = "none"
 
-// A Binary is a built target.
+// A Binary is a built target. Its files stay as they are until it is released, or the process ends.
 type Binary struct {
 	Path     string
 	Manifest *rewrite.Manifest
+
+	lease *lease.Lease // nil in a bundle
+}
+
+// Release lets other builds replace the files of b.
+func (b *Binary) Release() {
+	if b.lease != nil {
+		b.lease.Release()
+	}
 }
 
 // HasSites reports whether the binary can wait for all of some states of kind Func.
@@ -68,79 +81,46 @@ const (
 	driftFile   = "drift" // warnings, which hold as long as the build does
 )
 
-// Build makes the target in dir, unless the one there is up to date. If another directory has the same
-// build, it takes the files from there.
+// Build makes the target in the user's cache, unless that has it. It leaves links to the binary and the copy in dir.
 func Build(ctx context.Context, p *Package, o Options, dir string, logf func(string, ...any)) (*Binary, error) {
 	ctx, key, err := o.key(ctx, p)
 	if err != nil {
 		return nil, err
 	}
-	if b, old := lastBuild(dir); old == key && o.suits(b) {
-		return b, logDrift(dir, logf)
-	}
-	whole, err := filepath.Abs(dir)
+	store, err := storeFor(ctx, dir)
 	if err != nil {
 		return nil, err
 	}
-	// The key is removed first and written last, so that a build that is killed is not taken for a complete one.
-	if err := errors.Join(os.MkdirAll(dir, 0o755), os.RemoveAll(filepath.Join(dir, keyFile))); err != nil {
-		return nil, err
-	}
-	var m *rewrite.Manifest
-	if peers := p.peers(ctx); adopt(o.suitable(peers), key, whole) {
-		m, err = rewrite.ReadManifest(filepath.Join(dir, copyDir))
-		err = errors.Join(err, logDrift(dir, logf))
+	b := o.lookUp(store.Of(p.Dir), key)
+	if b != nil {
+		err = b.LogDrift(logf)
 	} else {
-		m, err = construct(ctx, p, o, whole, append(peers, whole), logf)
+		b, err = fill(ctx, p, o, store, key, logf)
 	}
-	if err == nil {
-		err = os.WriteFile(filepath.Join(dir, keyFile), []byte(key), 0o644)
+	if err != nil || o.NoLinks {
+		return b, err
 	}
-	if err != nil {
-		return nil, err
-	}
-	p.notePeer(ctx, whole)
-	return &Binary{filepath.Join(dir, binary), m}, nil
-}
-
-// Current returns the target in dir if it is up to date, or nil.
-func Current(ctx context.Context, p *Package, o Options, dir string) (*Binary, error) {
-	b, old := lastBuild(dir)
-	if !o.suits(b) {
-		return nil, nil
-	}
-	if _, key, err := o.key(ctx, p); err != nil || key != old {
-		return nil, err
+	if err := b.linkFrom(dir); err != nil { // not every file system has links, and only people need them
+		logf("the build is in %s: %v", filepath.Dir(b.Path), err)
 	}
 	return b, nil
 }
 
-// suits reports whether there is a binary, and a new build would add no awaited state to it.
-func (o *Options) suits(b *Binary) bool { return b != nil && len(b.Manifest.Lacks(o.Awaited)) == 0 }
-
-// suitable leaves out the directories whose binary lacks an awaited state.
-func (o *Options) suitable(dirs []string) []string {
-	if len(o.Awaited) == 0 {
-		return dirs
-	}
-	return slices.DeleteFunc(slices.Clone(dirs), func(dir string) bool {
-		b, _ := lastBuild(dir)
-		return !o.suits(b)
-	})
-}
-
-// lastBuild returns the target in dir and its key, or nil if a part of it is missing.
-func lastBuild(dir string) (b *Binary, key string) {
-	text, err := os.ReadFile(filepath.Join(dir, keyFile))
+// Current returns what [Build] would return without building, or nil.
+func Current(ctx context.Context, p *Package, o Options, dir string) (*Binary, error) {
+	store, err := storeFor(ctx, dir)
 	if err != nil {
-		return nil, ""
+		return nil, err
 	}
-	m, err := rewrite.ReadManifest(filepath.Join(dir, copyDir))
-	path := filepath.Join(dir, binary)
-	if _, missing := os.Stat(path); err != nil || missing != nil {
-		return nil, ""
+	slots := store.Of(p.Dir)
+	if len(slots) == 0 {
+		return nil, nil
 	}
-	return &Binary{path, m}, string(text)
+	_, key, err := o.key(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	return o.lookUp(slots, key), nil
 }
 
 // key completes the options, and returns the fingerprint of a build with them. The context has the
@@ -242,16 +222,16 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 		return nil, err
 	}
 	logf("building %s", p.ImportPath)
-	if err := p.compilePrograms(ctx, compiler, dir, peers, false); err != nil {
+	if err := p.compilePrograms(ctx, compiler, out, dir, peers, false); err != nil {
 		return nil, err
 	}
 	ldflags := linkTarget(goenv.From(ctx), o.Target, false)
-	return m, p.blameC(ctx, p.compile(ctx, compiler, ldflags, filepath.Join(dir, binary), lastLinked(peers, binary)))
+	return m, p.blameC(ctx, p.compile(ctx, compiler, ldflags, out, filepath.Join(dir, binary), lastLinked(peers, binary)))
 }
 
-// compile builds the test binary of the copy that is beside it.
-func (p *Package) compile(ctx context.Context, c rewrite.Compiler, ldflags, path, earlier string) error {
-	return p.localize(ctx, goBuild(ctx, c, filepath.Join(filepath.Dir(path), copyDir), p.ImportPath, path, earlier, "test", "-c", "-vet=off", ldflags))
+// compile builds the test binary of the copy in out.
+func (p *Package) compile(ctx context.Context, c rewrite.Compiler, ldflags, out, path, earlier string) error {
+	return p.localize(ctx, goBuild(ctx, c, out, p.ImportPath, path, earlier, "test", "-c", "-vet=off", ldflags))
 }
 
 // localize gives the positions in an error of the compiler the paths of the user's files.
@@ -312,22 +292,27 @@ const targetVariable = "github.com/ijongo/ijongo/runtime/afl.target"
 // Install copies what was built to where it is wanted.
 func Install(made, path string) error { return wholefile.Copy(path, made, 0o755) }
 
-// debugBinary is beside the target, so that it finds the same programs. Its name is as long,
-// so that the arguments of its processes take the same memory.
-const debugBinary = "symbol.test"
-
 // ForDebugger links the target at a path and its Programs once more, with what a debugger reads, and returns
 // the path of the new test binary. Both have the same code and data at the same addresses if target is
 // the [Options.Target] of the first.
 func ForDebugger(ctx context.Context, p *Package, target, path string) (string, error) {
 	dir := filepath.Dir(path)
-	path = filepath.Join(dir, debugBinary)
+	if slot.Owner(dir) == "" {
+		return "", fmt.Errorf("%s has no source to link it again (use a checkout)", path)
+	}
 	ctx, compiler, err := p.Compiler(ctx, nil)
 	if err != nil {
 		return "", err
 	}
-	if err := p.compilePrograms(ctx, compiler, dir, []string{dir}, true); err != nil {
+	// Other commands may run the Programs in dir. The new path is as long, so arguments take the same memory.
+	l, err := slot.Store(filepath.Dir(dir)).Take(p.Dir, "debugger")
+	if err != nil {
 		return "", err
 	}
-	return path, p.compile(ctx, compiler, linkTarget(goenv.From(ctx), target, true), path, path)
+	out := filepath.Join(dir, copyDir)
+	if err := p.compilePrograms(ctx, compiler, out, l.Dir, []string{l.Dir}, true); err != nil {
+		return "", err
+	}
+	path = filepath.Join(l.Dir, binary)
+	return path, p.compile(ctx, compiler, linkTarget(goenv.From(ctx), target, true), out, path, path)
 }

@@ -3,9 +3,9 @@
 //
 // This package is a part of the ijongo tool. A harness need not import it.
 //
-// Copy and binary are in one directory. They are made again if something changed: a source
-// file of the package or of its imports, a sidecar, a setting, the go command or ijongo
-// itself. The directory is a cache, and can be deleted at any time. Directories that need the
-// same build share its files. The runtime is not in the copy but in Go's build cache, so that
-// it is compiled for the first target only.
+// Copy and binary are in one directory of the user's cache, a slot. They are made again if something
+// changed: a source file of the package or of its imports, a sidecar, a setting, the go command or
+// ijongo itself. Commands that need the same build share its slot, and no build replaces one that a
+// command still uses. The runtime is not in the copy but in Go's build cache, so that it is compiled
+// for the first target only.
 package build

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -23,17 +24,17 @@ const mutatorPackage = "fuzz/mutate/custom/library"
 // Mutator builds the shared object with which afl-fuzz makes inputs of a layout. It
 // writes the sources to a temporary directory and downloads nothing.
 func Mutator(ctx context.Context, l *wire.Layout, out string) error {
-	dir, err := os.MkdirTemp("", "ijongo-mutator-")
+	temp, err := lease.Temp("mutator")
 	if err != nil {
 		return err
 	}
-	defer os.RemoveAll(dir)
-	if err := writeMutator(dir, l); err != nil {
+	defer temp.Remove()
+	if err := writeMutator(temp.Dir, l); err != nil {
 		return err
 	}
-	made := filepath.Join(dir, "mutator.so")
+	made := filepath.Join(temp.Dir, "mutator.so")
 	env := goenv.From(ctx).With("GOFLAGS=-mod=mod", "GOWORK=off", "GOPROXY=off", "CGO_ENABLED=1")
-	if _, err := env.Go(ctx, dir, "build", "-buildmode=c-shared", "-tags=ijongo_mutator", "-trimpath", "-o", made, "./"+mutatorPackage); err != nil {
+	if _, err := env.Go(ctx, temp.Dir, "build", "-buildmode=c-shared", "-tags=ijongo_mutator", "-trimpath", "-o", made, "./"+mutatorPackage); err != nil {
 		return notBuilt(ctx, "the mutator", err)
 	}
 	return Install(made, out)

@@ -81,9 +81,9 @@ func (p *Package) checkPrograms(ctx context.Context) error {
 	return p.blame(ctx, err)
 }
 
-// compilePrograms builds the programs of the clusters into a folder beside the target in dir, with or
+// compilePrograms builds the programs of the copy in out into a folder beside the target in dir, with or
 // without what a debugger reads. The peers may have executables that are up to date.
-func (p *Package) compilePrograms(ctx context.Context, c rewrite.Compiler, dir string, peers []string, dwarf bool) error {
+func (p *Package) compilePrograms(ctx context.Context, c rewrite.Compiler, out, dir string, peers []string, dwarf bool) error {
 	if len(p.Programs) == 0 {
 		return os.RemoveAll(filepath.Join(dir, programsDir))
 	}
@@ -99,7 +99,7 @@ func (p *Package) compilePrograms(ctx context.Context, c rewrite.Compiler, dir s
 			if err := compileVersion(ctx, c, path, file, earlier); err != nil {
 				return err
 			}
-		} else if err := goBuild(ctx, c, filepath.Join(dir, copyDir), path, file, earlier, "build", tags, linkTarget(goenv.From(ctx), "", dwarf)); err != nil {
+		} else if err := goBuild(ctx, c, out, path, file, earlier, "build", tags, linkTarget(goenv.From(ctx), "", dwarf)); err != nil {
 			return p.blame(ctx, p.localize(ctx, err))
 		}
 	}

@@ -2,91 +2,111 @@ package build
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/base/posix"
+	"github.com/ijongo/ijongo/internal/base/slot"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 )
 
-// The go command caches no executables, and that of a large server takes ten seconds to link. So the user's
-// cache has a list of the directories in which a package was built last. A build takes all its files from
-// one with the same key. Otherwise it gives the go command the latest executables, which that leaves as
-// they are if they have the right build ID. Without the list, each directory builds for itself.
+// The go command caches no executables, and that of a large server takes ten seconds to link. So commands share
+// the slot that has their key. A new build gives the go command the latest executables of the other slots, its peers,
+// which that leaves as they are if they have the right build ID.
 
-// mostPeers bounds the list of a package.
-const mostPeers = 32
-
-func (p *Package) peersFile(ctx context.Context) string {
-	cache, err := goenv.From(ctx).CacheDir()
-	if err != nil {
-		return ""
+// storeFor returns the slots in the user's cache, or in dir if no program can be written or run there.
+func storeFor(ctx context.Context, dir string) (slot.Store, error) {
+	if s, err := slot.InCache(ctx); err == nil && posix.CanCreate(string(s)) && !crash.Noexec(string(s)) {
+		return s, nil
 	}
-	return filepath.Join(cache, "ijongo", "builds", fmt.Sprintf("%.12x.txt", sha256.Sum256([]byte(p.Dir))))
+	dir, err := filepath.Abs(filepath.Join(dir, slot.Name))
+	return slot.Store(dir), err
 }
 
-// peers returns the directories that have a complete build of the package, the latest first. It leaves out
-// those of other users, who may have made a temporary directory with the same name.
-func (p *Package) peers(ctx context.Context) []string {
-	text, _ := os.ReadFile(p.peersFile(ctx)) // there may be none
-	return slices.DeleteFunc(strings.Split(string(text), "\x00"), func(dir string) bool {
-		info, err := os.Lstat(filepath.Join(dir, keyFile))
-		return dir == "" || err != nil || !posix.Owns(info)
-	})
-}
-
-// notePeer makes dir the first of the peers.
-func (p *Package) notePeer(ctx context.Context, dir string) {
-	others := slices.DeleteFunc(p.peers(ctx), func(other string) bool { return other == dir })
-	if file := p.peersFile(ctx); file != "" {
-		list := append([]string{dir}, others[:min(len(others), mostPeers-1)]...)
-		_ = wholefile.Cache(file, []byte(strings.Join(list, "\x00"))) // see above
-	}
-}
-
-// adopt fills dir with the files of a peer that has the key, and reports whether it has found one.
-func adopt(peers []string, key, dir string) bool {
-	for _, peer := range peers {
-		if b, has := lastBuild(peer); b == nil || has != key || peer == dir {
+// lookUp returns a build with a key to which a new build would add no awaited state, or nil.
+func (o *Options) lookUp(slots []string, key string) *Binary {
+	for _, dir := range slots {
+		if !hasKey(dir, key) { // a lease would keep a build out of its usual slot
 			continue
 		}
-		err := errors.Join(mirror(peer, dir, copyDir), mirror(peer, dir, binary), mirror(peer, dir, programsDir), mirror(peer, dir, driftFile))
-		if _, still := lastBuild(peer); err == nil && still == key { // or a build has begun there meanwhile
-			return true
+		l, err := lease.Share(dir)
+		if err != nil {
+			continue
 		}
+		m, err := rewrite.ReadManifest(filepath.Join(dir, copyDir))
+		path := filepath.Join(dir, binary)
+		_, missing := os.Stat(path)
+		isComplete := err == nil && missing == nil && hasKey(dir, key)
+		if isComplete && len(m.Lacks(o.Awaited)) == 0 {
+			l.Touch()
+			return &Binary{Path: path, Manifest: m, lease: l}
+		}
+		l.Release()
 	}
-	return false
+	return nil
 }
 
-// mirror replaces a file or tree in one directory by that of another. It makes hard links where it can: a
-// build replaces files, and never writes into one.
-func mirror(from, to, name string) error {
-	if err := os.RemoveAll(filepath.Join(to, name)); err != nil {
-		return err
+func hasKey(dir, key string) bool {
+	text, err := os.ReadFile(filepath.Join(dir, keyFile))
+	return err == nil && string(text) == key
+}
+
+// fill builds in a slot that no command uses.
+func fill(ctx context.Context, p *Package, o Options, store slot.Store, key string, logf func(string, ...any)) (*Binary, error) {
+	l, err := store.Take(p.Dir, o.purpose(goenv.From(ctx)))
+	if err != nil {
+		return nil, err
 	}
-	if _, err := os.Lstat(filepath.Join(from, name)); errors.Is(err, fs.ErrNotExist) {
-		return nil
+	b := &Binary{Path: filepath.Join(l.Dir, binary), lease: l}
+	// The key is removed first and written last, so that a build that is killed is not taken for a complete one.
+	err = os.RemoveAll(filepath.Join(l.Dir, keyFile))
+	if err == nil {
+		b.Manifest, err = construct(ctx, p, o, l.Dir, store.Of(p.Dir), logf)
 	}
-	return filepath.WalkDir(filepath.Join(from, name), func(path string, d fs.DirEntry, err error) error {
-		switch twin := filepath.Join(to, path[len(from):]); {
-		case err != nil:
-			return err
-		case d.IsDir():
-			return os.Mkdir(twin, 0o777)
-		case d.Type() == fs.ModeSymlink:
-			target, err := os.Readlink(path)
-			return errors.Join(err, os.Symlink(target, twin))
-		default:
-			return linkOrCopy(path, twin)
-		}
-	})
+	if err == nil {
+		err = os.WriteFile(filepath.Join(l.Dir, keyFile), []byte(key), 0o644)
+	}
+	if err == nil {
+		err = l.Downgrade()
+	}
+	if err == nil && hasKey(l.Dir, key) {
+		return b, nil
+	}
+	l.Release()
+	if err == nil || errors.Is(err, lease.ErrBusy) { // another build has come between
+		return fill(ctx, p, o, store, key, logf)
+	}
+	return nil, err
+}
+
+// purpose is what stays the same after an edit or a commit. Builds for different purposes do not replace each other.
+func (o *Options) purpose(env goenv.Env) string {
+	var sidecars []string
+	for _, path := range slices.Concat(o.Annotations, o.More) {
+		sidecars = append(sidecars, filepath.Base(path)) // the directory may be temporary
+	}
+	return fmt.Sprintln(sidecars, o.Instrument, o.Skip, o.Changed != "", o.Aims, o.Dictionary, o.Target, o.Mutants, o.Places,
+		env.Flag("tags"), env.Race(), o.Versions)
+}
+
+// linkFrom makes the links in dir. They replace the build that an earlier release has made there. The Programs
+// get no link, because such a release would write through it.
+func (b *Binary) linkFrom(dir string) (err error) {
+	for _, name := range []string{keyFile, driftFile, programsDir} {
+		err = errors.Join(err, os.RemoveAll(filepath.Join(dir, name)))
+	}
+	for _, name := range []string{binary, copyDir} {
+		err = errors.Join(err, slot.Link(filepath.Join(b.lease.Dir, name), filepath.Join(dir, name)))
+	}
+	return err
 }
 
 func linkOrCopy(from, to string) error {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -32,15 +33,15 @@ func compileVersion(ctx context.Context, c rewrite.Compiler, program, file, earl
 	if !fixedVersion.MatchString(version) {
 		return fmt.Errorf("%s: the version is not fixed (write a full one, such as v1.2.0, or a commit)", program)
 	}
-	dir, err := os.MkdirTemp("", "ijongo-program-")
+	temp, err := lease.Temp("program")
 	if err != nil {
 		return err
 	}
-	defer os.RemoveAll(dir)
+	defer temp.Remove()
 	// The overlay does not apply to another toolchain, whose program would run outside the simulator.
 	env := goenv.From(ctx).With("GOWORK=off", "GOTOOLCHAIN=local")
 	run := func(args ...string) error {
-		if _, err := env.Go(ctx, dir, args...); err != nil {
+		if _, err := env.Go(ctx, temp.Dir, args...); err != nil {
 			return notBuilt(ctx, program, err)
 		}
 		return nil
@@ -51,13 +52,13 @@ func compileVersion(ctx context.Context, c rewrite.Compiler, program, file, earl
 	if err := run("get", program); err != nil {
 		return err
 	}
-	m, err := module.Providing(ctx, dir, path)
+	m, err := module.Providing(ctx, temp.Dir, path)
 	if err != nil {
 		return err
 	}
-	if err := m.RepeatReplacements(dir); err != nil {
+	if err := m.RepeatReplacements(temp.Dir); err != nil {
 		return err
 	}
-	env = env.With("CGO_ENABLED="+os.Getenv("CGO_ENABLED")).ChooseCgo(ctx, dir, "-mod=mod", path) // whatever the harness has
-	return goBuild(env.Context(ctx), c, dir, path, file, earlier, "build", "-mod=mod", "-buildmode=exe")
+	env = env.With("CGO_ENABLED="+os.Getenv("CGO_ENABLED")).ChooseCgo(ctx, temp.Dir, "-mod=mod", path) // whatever the harness has
+	return goBuild(env.Context(ctx), c, temp.Dir, path, file, earlier, "build", "-mod=mod", "-buildmode=exe")
 }

@@ -54,3 +54,20 @@ func runClean(ctx context.Context, args []string, stdout, _ io.Writer) error {
 	_, err := fmt.Fprintln(stdout, "nothing to remove")
 	return err
 }
+
+// useCaches trims what earlier commands have left, and keeps ijongo clean out of the caches until release is called.
+// The command works without either, so errors are only logged.
+func useCaches(ctx context.Context, bundled bool, stderr io.Writer) (release func()) {
+	if err := clean.Trim(ctx); err != nil {
+		logTo(stderr, "cannot remove what earlier commands have left: %v", err)
+	}
+	if bundled { // it needs no caches
+		return func() {}
+	}
+	l, err := clean.Protect(ctx)
+	if err != nil {
+		logTo(stderr, "cannot lock the caches against ijongo clean: %v", err)
+		return func() {}
+	}
+	return l.Release
+}

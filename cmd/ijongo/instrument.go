@@ -1,16 +1,13 @@
 package main
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"io"
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/base/results"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -37,7 +34,12 @@ func runInstrument(ctx context.Context, args []string, stdout, stderr io.Writer)
 		if root, err = target.ModuleRoot(ctx, c.Patterns); err != nil {
 			return err
 		}
-		c.Out = filepath.Join(root, filepath.FromSlash(defaultCopy))
+		l, err := defaultSlot(ctx, root)
+		if err != nil {
+			return err
+		}
+		defer l.Release()
+		c.Out = filepath.Join(l.Dir, "copy")
 	}
 	defer func() { err = all.wrap(err) }()
 	if *verbose {
@@ -51,8 +53,8 @@ func runInstrument(ctx context.Context, args []string, stdout, stderr io.Writer)
 		return err
 	}
 	if root != "" {
-		if err := results.Make(filepath.Dir(c.Out)); err != nil {
-			return fmt.Errorf("ijongo instrument: %w (write -o DIR)", cmp.Or(errors.Unwrap(err), err))
+		if err := linkDefault(root, c.Out); err != nil {
+			return err
 		}
 	}
 	if err := carryOut(ctx, p, c.Out != "" && !*dry, *diff, *dry, stdout); err != nil {

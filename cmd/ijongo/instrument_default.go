@@ -1,7 +1,9 @@
 package main
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"go/build"
 	"os"
@@ -10,13 +12,41 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/results"
+	"github.com/ijongo/ijongo/internal/base/slot"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// defaultCopy is where instrument writes without -o, in the root of the module.
+// defaultCopy is where instrument writes without -o, in the root of the module. It is a link into the user's
+// cache, so that gofmt does not list the files.
 const defaultCopy = results.Home + "/instrumented"
+
+// defaultSlot leases the directory for the default copy of the module at root.
+func defaultSlot(ctx context.Context, root string) (*lease.Lease, error) {
+	store, err := slot.InCache(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("ijongo instrument: %w (write -o DIR)", err)
+	}
+	return store.Take(filepath.Join(root, results.Home), "instrument")
+}
+
+// linkDefault lets the default copy of the module at root lead to out.
+func linkDefault(root, out string) error {
+	name := filepath.Join(root, filepath.FromSlash(defaultCopy))
+	if err := module.CheckOut(name); err != nil {
+		return err
+	}
+	err := results.Make(filepath.Dir(name))
+	if err == nil {
+		err = slot.Link(out, name)
+	}
+	if err != nil {
+		return fmt.Errorf("ijongo instrument: %w (write -o DIR)", cmp.Or(errors.Unwrap(err), err))
+	}
+	return nil
+}
 
 // buildCommand returns the shell command that builds, in the copy at out of
 // the module at root, the packages that patterns match in the original.
@@ -25,7 +55,7 @@ func buildCommand(ctx context.Context, root, out string, patterns, instrumented 
 	if !ok {
 		args = instrumented
 	}
-	command := quote.Shell(append([]string{"go", "build", "-C", pathArg(out)}, args...)...)
+	command := quote.Shell(append([]string{"go", "build", "-C", pathArg(filepath.Join(root, filepath.FromSlash(defaultCopy)))}, args...)...)
 	// A workspace around the copy, or in GOWORK, does not have the copy in it.
 	have, err := goenv.From(ctx).Go(ctx, out, "env", "GOWORK")
 	if err != nil {

@@ -208,11 +208,16 @@ func (c command) start(ctx context.Context, args []string, stdout, stderr io.Wri
 	if err == nil && !asksHelp {
 		err = checkPlatform(c.name)
 	}
-	if err == nil && !asksHelp && !passive[c.name] {
+	isActive := !asksHelp && !passive[c.name]
+	if err == nil && isActive {
 		ctx, err = adapt(ctx, own != nil, stderr)
 	}
 	if err != nil {
 		return err
+	}
+	if isActive && c.name != "clean" {
+		release := useCaches(ctx, own != nil, stderr)
+		defer release()
 	}
 	return c.run(ctx, args, stdout, stderr)
 }

@@ -8,7 +8,8 @@
 // All results are in one directory, by default .ijongo/test in the root of the
 // module: the instrumented copy, raw/ with the counters of each test process, and
 // coverage.json. Each run replaces them, the profile only when the tests have
-// ended. A run that is killed leaves the profile of the run before.
+// ended. A run that is killed leaves the profile of the run before. The Go files
+// of the copy are removed after the tests.
 //
 // # The tests
 //

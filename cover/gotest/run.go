@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -69,7 +70,7 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if err := results.Make(c.Dir); err != nil {
 		return nil, err
 	}
-	lock, err := results.Lock(c.Dir, errors.New("tests are running in this directory (wait for them, or use another -dir)"))
+	lock, err := c.lock(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -82,10 +83,29 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 		return nil, err
 	}
 	code, err := r.test(ctx)
-	if err != nil {
+	if err := errors.Join(err, r.removeSource()); err != nil {
 		return nil, err
 	}
 	return r.collect(code)
+}
+
+// lock waits until no other tests run in the directory. It polls, because an interrupt does not end a blocked flock.
+func (c *Config) lock(ctx context.Context) (*os.File, error) {
+	busy := errors.New("waiting for the tests that are running in this directory (-dir names another)")
+	for first := true; ; first = false {
+		f, err := results.Lock(c.Dir, busy)
+		if !errors.Is(err, busy) {
+			return f, err
+		}
+		if first {
+			c.Logf("%v", err)
+		}
+		select {
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		case <-time.After(100 * time.Millisecond):
+		}
+	}
 }
 
 type runner struct {
@@ -187,6 +207,20 @@ func (r *runner) test(ctx context.Context) (code int, err error) {
 		return exit.ExitCode(), nil
 	}
 	return 0, err
+}
+
+// removeSource removes the Go files of the copy, which gofmt -l would list. The copy cannot be in the user's cache
+// instead, because tests may look for the repository around them.
+func (r *runner) removeSource() error {
+	return filepath.WalkDir(r.copy, func(path string, d fs.DirEntry, err error) error {
+		if err == nil && !d.IsDir() && filepath.Ext(path) == ".go" {
+			err = os.Remove(path)
+		}
+		if errors.Is(err, fs.ErrPermission) { // a test has made the directory
+			return nil
+		}
+		return err
+	})
 }
 
 // inCopy returns the folder of the copy that corresponds to a folder of the module.

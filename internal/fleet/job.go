@@ -14,6 +14,7 @@ import (
 	"golang.org/x/mod/module"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/results"
 	"github.com/ijongo/ijongo/internal/fleet/bucket/cloud"
@@ -55,11 +56,12 @@ func (j *Job) Profile(ctx context.Context) (p *cover.Profile, err error) {
 	if j.Target == shard.Tests {
 		return nil, nil
 	}
-	m := &mirror.Mirror{Result: j.Result}
-	if m.Dir, err = os.MkdirTemp("", "ijongo-status-"); err != nil {
+	temp, err := lease.Temp("status")
+	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, os.RemoveAll(m.Dir)) }()
+	defer func() { err = errors.Join(err, temp.Remove()) }()
+	m := &mirror.Mirror{Dir: temp.Dir, Result: j.Result}
 	homes, err := m.Coverage(ctx)
 	if j.addProblems(m); err != nil || len(homes) == 0 {
 		return nil, err

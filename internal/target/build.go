@@ -4,90 +4,70 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"os"
 	"path/filepath"
 	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/lease"
+	"github.com/ijongo/ijongo/internal/base/results"
 	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
-// Lock locks the campaign directory and builds the target in it.
+// Lock locks the campaign directory and builds the target for it.
 func (t *Target) Lock(ctx context.Context) (*campaign.Folder, *build.Binary, error) {
 	f, err := campaign.Open(t.Dir, t.Campaign, t.Info)
 	if err != nil {
 		return nil, nil, err
 	}
-	b, err := t.build(ctx, f.Build())
+	b, err := t.build(ctx, destination{dir: f.Build(), locked: true})
 	if err != nil {
 		return nil, nil, errors.Join(err, f.Close())
 	}
 	return f, b, nil
 }
 
-// Build builds the target in its campaign directory. If a campaign runs there, it returns the
-// binary of that campaign, as long as no source has changed.
-func (t *Target) Build(ctx context.Context) (*build.Binary, error) {
-	f, b, err := t.Lock(ctx)
-	if err == nil {
-		return b, f.Close()
-	}
-	if errors.Is(err, campaign.ErrLocked) {
-		if b, failed := t.current(ctx, t.Dir); b != nil || failed != nil {
-			return b, failed
-		}
-	}
-	return nil, err
+// A destination is the directory that [build.Build] gets. It is given links only if it is locked.
+type destination struct {
+	dir    string
+	locked bool
 }
 
-// Borrow calls use with a binary of the target, and leaves the campaign directory as it is. Unless
-// the binary there is up to date, it builds one that lasts until use returns.
+// Build builds the target, and makes its campaign directory. A search may be running there.
+func (t *Target) Build(ctx context.Context) (*build.Binary, error) {
+	if err := results.Make(t.Dir); err != nil {
+		return nil, err
+	}
+	return t.build(ctx, destination{dir: filepath.Join(t.Dir, t.Campaign, "build")})
+}
+
+// Borrow calls use with a binary of the target that lasts until use returns. It leaves the campaign directory as it is.
 func (t *Target) Borrow(ctx context.Context, use func(*build.Binary) error) (err error) {
-	var b *build.Binary
-	if t.Scenario == nil {
-		if b, err = t.current(ctx, t.Dir); err != nil {
-			return err
-		}
-	}
-	if b != nil {
-		return use(b)
-	}
-	dir, err := os.MkdirTemp("", "ijongo-target-")
+	temp, err := lease.Temp("target")
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	if b, err = t.build(ctx, dir); err != nil {
+	defer func() { err = errors.Join(err, temp.Remove()) }()
+	b, err := t.build(ctx, destination{dir: temp.Dir})
+	if err != nil {
 		return err
 	}
+	defer b.Release()
 	return use(b)
 }
 
-// current returns the binary of a campaign directory if it is up to date, or nil.
-func (t *Target) current(ctx context.Context, campaignDir string) (*build.Binary, error) {
-	if t.bundled != nil {
-		return t.bundledBinary()
-	}
-	b, err := build.Current(t.Context(ctx), t.Package, t.options(), filepath.Join(campaignDir, "build"))
-	if b != nil {
-		err = b.LogDrift(t.Logf)
-	}
-	return b, err
-}
-
-// build builds the target in dir. If C does not compile, and the user has not asked for cgo, it
+// build builds the target. If C does not compile, and the user has not asked for cgo, it
 // tries without: many packages have C only as an option.
-func (t *Target) build(ctx context.Context, dir string) (*build.Binary, error) {
-	b, err := t.buildWithPlaces(ctx, dir)
+func (t *Target) build(ctx context.Context, to destination) (*build.Binary, error) {
+	b, err := t.buildWithPlaces(ctx, to)
 	if !errors.Is(err, goenv.ErrC) || goenv.From(ctx).Get("CGO_ENABLED") != "" || t.env.Race() {
 		return b, err
 	}
 	t.env = t.env.With("CGO_ENABLED=0")
-	b, without := t.buildWithPlaces(ctx, dir)
+	b, without := t.buildWithPlaces(ctx, to)
 	if without != nil {
 		return nil, err
 	}
@@ -95,36 +75,39 @@ func (t *Target) build(ctx context.Context, dir string) (*build.Binary, error) {
 	return b, nil
 }
 
-// buildWithPlaces builds the target in dir, with the places that its scenario waits for.
-func (t *Target) buildWithPlaces(ctx context.Context, dir string) (*build.Binary, error) {
+// buildWithPlaces builds the target, with the places that its scenario waits for.
+func (t *Target) buildWithPlaces(ctx context.Context, to destination) (*build.Binary, error) {
 	o := t.options()
+	o.NoLinks = !to.locked
 	switch {
 	case t.bundled != nil:
 		return t.bundledBinary()
 	case t.Scenario == nil:
-		return build.Build(t.Context(ctx), t.Package, o, dir, t.Logf)
+		return build.Build(t.Context(ctx), t.Package, o, to.dir, t.Logf)
 	}
 	places, err := placesOf(t.Scenario)
 	if err != nil {
 		return nil, err
 	}
-	b, err := t.current(ctx, strings.Replace(t.Dir, scenarioSuffix, "", 1)) // the binary of the campaign may do
+	b, err := build.Current(t.Context(ctx), t.Package, o, to.dir) // the binary of a search may do
 	if err != nil {
 		return nil, err
 	}
 	if b != nil {
 		if has, err := b.HasSites(places); has || err != nil {
-			return b, err
+			return b, errors.Join(err, b.LogDrift(t.Logf))
 		}
+		b.Release()
 	}
 	o.Places = places
-	b, err = build.Build(t.Context(ctx), t.Package, o, dir, t.Logf)
+	b, err = build.Build(t.Context(ctx), t.Package, o, to.dir, t.Logf)
 	return b, blame(t.Scenario, err)
 }
 
 func (t *Target) options() build.Options {
 	i := &t.Info
 	o := build.Options{Annotations: i.Annotations, Skip: i.Skip, Changed: i.Changed, Aims: i.Aims, Dictionary: i.Dictionary, Mutants: t.Mutants}
+	o.Versions = i.With
 	o.Awaited = t.awaited()
 	if t.Standalone {
 		o.Target = t.Name

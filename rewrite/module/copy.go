@@ -33,6 +33,8 @@ type Copy struct {
 	// Portable keeps the directories of this host out of the build information of a binary, where their
 	// lengths would move all data. Set it before Require, for a build with -trimpath.
 	Portable bool
+	// Linked says that users reach the copy through a symbolic link, from which relative paths out of it lead elsewhere.
+	Linked bool
 
 	added  []*Module         // that the original does not have
 	shared *shared           // nil if the runtime is in the copy

@@ -175,7 +175,7 @@ func (c *Copy) movedReplace(r *modfile.Replace, m *Module) string {
 // outside names a directory that is not copied, as seen from one of the copy. A copy with a shared runtime
 // is for this host only, and has to build wherever it is moved.
 func (c *Copy) outside(at, dir string) string {
-	if c.shared != nil {
+	if c.shared != nil || c.Linked {
 		return dir
 	}
 	return fromFolder(filepath.Join(c.out, filepath.FromSlash(at)), dir)

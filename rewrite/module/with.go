@@ -14,6 +14,7 @@ import (
 	"golang.org/x/mod/semver"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 )
 
@@ -174,18 +175,18 @@ func replaceAll(m *modfile.File, f *modfile.WorkFile) error {
 // complete lets the go command add what the package in dir requires indirectly to a copy of
 // go.mod.
 func (b *Build) complete(ctx context.Context, m *modfile.File, dir string) (completed *modfile.File, err error) {
-	folder, err := os.MkdirTemp("", "ijongo-with-")
+	temp, err := lease.Temp("with")
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
+	defer func() { err = errors.Join(err, temp.Remove()) }()
 	m.Cleanup()
-	name := filepath.Join(folder, "go.mod")
+	name := filepath.Join(temp.Dir, "go.mod")
 	if err := os.WriteFile(name, modfile.Format(m.Syntax), 0o600); err != nil {
 		return nil, err
 	}
 	// Without the module's checksums, the go command would look up each of them again.
-	err = wholefile.Copy(filepath.Join(folder, "go.sum"), filepath.Join(b.Main.Dir, "go.sum"), 0o600)
+	err = wholefile.Copy(filepath.Join(temp.Dir, "go.sum"), filepath.Join(b.Main.Dir, "go.sum"), 0o600)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return nil, err
 	}

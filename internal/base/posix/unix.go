@@ -7,6 +7,9 @@ import (
 	"os"
 	"path/filepath"
 	"syscall"
+	"time"
+
+	"golang.org/x/sys/unix"
 )
 
 // Kill sends a signal to a process, or for a negative number to a process group.
@@ -32,6 +35,16 @@ func Private(info fs.FileInfo) bool {
 
 // Owns reports whether a file belongs to this user.
 func Owns(info fs.FileInfo) bool { return int(info.Sys().(*syscall.Stat_t).Uid) == os.Getuid() }
+
+// LastRead returns the access time of a file, or the zero time if it is missing. Linux updates it at least daily,
+// unless the file system is mounted noatime.
+func LastRead(name string) time.Time {
+	var stat unix.Stat_t
+	if unix.Stat(name, &stat) != nil {
+		return time.Time{}
+	}
+	return time.Unix(stat.Atim.Unix())
+}
 
 // View maps the beginning of a file for reading.
 func View(f *os.File, size int) ([]byte, error) {

@@ -7,14 +7,16 @@ package clean
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/base/results"
+	"github.com/ijongo/ijongo/internal/base/slot"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -23,16 +25,32 @@ import (
 type Cleaner struct {
 	DryRun bool                          // only report
 	Report func(path string, size int64) // called for each cache or build that is removed
+
+	removed []string // so that a dry run reports nothing twice
 }
 
+var errInUse = errors.New("in use, so it is kept (wait for the other ijongo command to end)")
+
 // Caches removes the caches that all modules of the user share: the edited standard library,
-// the notes on earlier builds, and the sources and types beside the go command's build cache.
+// the builds, the listings of packages, and the sources and types beside the go command's build cache.
+// It keeps them all while another command runs.
 func (c *Cleaner) Caches(ctx context.Context) error {
 	var errs []error
-	if user, err := goenv.From(ctx).CacheDir(); err == nil { // otherwise nothing was cached
-		for _, name := range []string{"goroot", "builds"} {
-			dir := filepath.Join(user, "ijongo", name)
+	if !c.DryRun {
+		errs = append(errs, lease.TrimTemp())
+	}
+	if cache, err := cacheDir(ctx); err == nil && isDir(cache+string(filepath.Separator)) { // otherwise nothing was cached
+		l, err := take(cache)
+		if err != nil {
+			return errors.Join(append(errs, err)...)
+		}
+		defer l.Release()
+		for _, name := range []string{overlaysDir, "builds"} {
+			dir := filepath.Join(cache, name)
 			errs = append(errs, c.remove(dir, dir))
+		}
+		for _, dir := range slot.Store(filepath.Join(cache, slot.Name)).All() {
+			errs = append(errs, c.removeSlot(dir))
 		}
 	}
 	out, err := module.Go(ctx, ".", "env", "GOCACHE")
@@ -57,17 +75,67 @@ func (c *Cleaner) Builds(ctx context.Context, root string) error {
 		case !d.IsDir():
 		case d.Name() == ".git" || isCopy(path):
 			return fs.SkipDir
+		case slot.Owner(path) != "": // the cache has not been usable
+			errs = append(errs, c.removeSlot(path))
+			return fs.SkipDir
 		default:
 			errs = append(errs, c.build(filepath.Clean(path)))
 		}
 		return ctx.Err()
 	})
-	return errors.Join(append(errs, err)...)
+	return errors.Join(append(errs, err, c.slotsBelow(ctx, root))...)
 }
 
-// built matches what package campaign/build writes. The key is first: without it the
-// rest is not taken for a complete build.
-var built = []string{"key", "drift", "target.test", "target.test.new", "plain.test", "programs", "copy", ".ijongo-copy-*"}
+// slotsBelow removes what the cache has of the packages in and below root.
+func (c *Cleaner) slotsBelow(ctx context.Context, root string) error {
+	store, err := slot.InCache(ctx)
+	if err != nil {
+		return nil // nothing was cached
+	}
+	if root, err = filepath.Abs(root); err != nil {
+		return err
+	}
+	for _, dir := range store.All() {
+		if rel, unrelated := filepath.Rel(root, slot.Owner(dir)); unrelated == nil && filepath.IsLocal(rel) {
+			err = errors.Join(err, c.removeSlot(dir))
+		}
+	}
+	return err
+}
+
+// removeSlot removes a build unless it is in use. The output of ijongo instrument is none.
+func (c *Cleaner) removeSlot(dir string) error {
+	dir, err := filepath.Abs(dir)
+	if err != nil || filepath.Base(slot.Owner(dir)) == results.Home || slices.Contains(c.removed, dir) {
+		return err
+	}
+	c.removed = append(c.removed, dir)
+	l, err := take(dir)
+	if err != nil {
+		return err
+	}
+	defer l.Release()
+	total, err := size(dir)
+	if err == nil && !c.DryRun {
+		err = l.Remove()
+	}
+	if err == nil {
+		c.Report(dir, total)
+	}
+	return err
+}
+
+func take(dir string) (*lease.Lease, error) {
+	l, err := lease.Take(dir)
+	if errors.Is(err, lease.ErrBusy) {
+		return nil, fmt.Errorf("%s: %w", dir, errInUse)
+	}
+	return l, err
+}
+
+// built is what package campaign/build writes, or has written in earlier releases. The key is first: without it
+// the rest is not taken for a complete build.
+var built = []string{"key", "drift", "target.test", "target.test.new", "plain.test", "programs", "copy"}
 
 // build removes the build of dir, if that is the directory of a campaign or of ijongo test.
 func (c *Cleaner) build(dir string) error {
@@ -85,14 +153,22 @@ func (c *Cleaner) build(dir string) error {
 }
 
 func (c *Cleaner) campaignBuild(dir string) error {
-	var paths []string
-	for _, pattern := range built {
-		names, err := fs.Glob(os.DirFS(dir), pattern)
-		if err != nil {
+	if linked, err := os.Readlink(filepath.Join(dir, "copy")); err == nil && slot.Owner(filepath.Dir(linked)) != "" {
+		if err := c.removeSlot(filepath.Dir(linked)); err != nil {
 			return err
 		}
-		for _, name := range names {
-			paths = append(paths, filepath.Join(dir, name))
+	}
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return err
+	}
+	var paths []string
+	for _, name := range built {
+		paths = append(paths, filepath.Join(dir, name))
+	}
+	for _, e := range entries {
+		if strings.HasPrefix(e.Name(), ".ijongo-copy-") {
+			paths = append(paths, filepath.Join(dir, e.Name()))
 		}
 	}
 	if err := c.remove(dir, paths...); err != nil || c.DryRun {

@@ -3,12 +3,12 @@ package scaffold
 import (
 	"context"
 	"errors"
-	"os"
 	"path/filepath"
 	"slices"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -69,12 +69,12 @@ func (t Times) Drop(ctx context.Context, census Census, b *build.Binary, schedul
 // Try builds a cluster with candidates and drops some, as [Times.Drop] does. It leaves the
 // package and its campaign as they are.
 func Try(ctx context.Context, t *target.Target, candidates []suggest.Suggestion, n int) (err error) {
-	temp, err := os.MkdirTemp("", "ijongo-suggest-")
+	temp, err := lease.Temp("suggest")
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
-	sidecar := filepath.Join(temp, SidecarFile)
+	defer func() { err = errors.Join(err, temp.Remove()) }()
+	sidecar := filepath.Join(temp.Dir, SidecarFile)
 	if err := create(sidecar, suggest.Sidecar(candidates)); err != nil {
 		return err
 	}

@@ -13,20 +13,21 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // Diff runs the input of a cluster twice. It returns the turns that it has compared, and the first
 // decision that differs or nil.
 func (in *Input) Diff(ctx context.Context) (turns int, first *Divergence, err error) {
-	dir, err := os.MkdirTemp("", "ijongo-diff-")
+	temp, err := lease.Temp("diff")
 	if err != nil {
 		return 0, nil, err
 	}
-	defer os.RemoveAll(dir)
+	defer temp.Remove()
 	var runs [2]string
 	for i := range runs {
-		runs[i] = filepath.Join(dir, strconv.Itoa(i))
+		runs[i] = filepath.Join(temp.Dir, strconv.Itoa(i))
 		if err := os.Mkdir(runs[i], 0o700); err != nil {
 			return 0, nil, err
 		}
