@@ -35,9 +35,10 @@ func withContainer(ctx context.Context, err error, args []string) error {
 	if wdErr != nil {
 		return errors.Join(err, wdErr)
 	}
-	version, what := installable(), "the same"
-	if version == "" {
-		version, what = "latest", "the same with the latest ijongo, as this build cannot be installed,"
+	install := installationOf(buildInfo())
+	what := "the same"
+	if install.what != "" {
+		what += " with " + install.what + ","
 	}
 	if hostOS == "windows" {
 		what += " from PowerShell"
@@ -49,7 +50,7 @@ func withContainer(ctx context.Context, err error, args []string) error {
 	}
 	return &containerError{err, what, container.Invocation{
 		GOOS: hostOS, Mounts: mounts, Git: git, Dir: dir, Settings: settings, ModCache: cache,
-		Version: version, Go: strings.TrimPrefix(simulator.NewestGo, "go"), Args: args, Exists: exists,
+		Install: install.script, Go: containerGo(mounts), Args: args, Exists: exists,
 	}.Command()}
 }
 
@@ -82,15 +83,6 @@ func (e *containerError) hint() string {
 			"Test a server that needs cgo on Linux for amd64, such as in CI.\n"
 	}
 	return text
-}
-
-// installable returns the version of this command if go install can get it, or "".
-func installable() string {
-	version, _ := versions(buildInfo())
-	if strings.HasPrefix(version, devel) || strings.HasSuffix(version, "+dirty") {
-		return ""
-	}
-	return version
 }
 
 // nearest returns the innermost directory around dir that has a file, or "".

@@ -26,10 +26,10 @@ func TestContainerCommand(t *testing.T) {
 	t.Setenv("GOWORK", "off")
 	defer func(goos string) { hostOS = goos }(hostOS)
 	for _, c := range []struct{ goos, args, want string }{
-		{"darwin", "test -ci .", " -v " + root + ":" + root + " -w " + root + "/a golang:1.27 sh -c '"},
+		{"darwin", "test -ci .", " -v " + root + ":" + root + " -w " + root + "/a golang:1.26 sh -c '"},
 		{"darwin", "overlay", `"$@"' ijongo overlay` + "\n"},
 		{"darwin", "init ./server", `"$@"' ijongo init ./server` + "\n"},
-		{"windows", "fuzz .", " -v " + root + ":/src -w /src/a golang:1.27 "},
+		{"windows", "fuzz .", " -v " + root + ":/src -w /src/a golang:1.26 "},
 	} {
 		hostOS = c.goos
 		t.Setenv("GOOS", c.goos)
@@ -93,9 +93,27 @@ func TestContainerSettings(t *testing.T) {
 	defer func(goos string) { hostOS = goos }(hostOS)
 	hostOS = "darwin"
 	e, _ := errors.AsType[*containerError](withContainer(t.Context(), simulator.ErrPlatform, []string{"fuzz", "-ui", "."}))
-	for _, want := range []string{" -it ", " -e 'GOPRIVATE=*.corp.example' ", "GOPROXY=off", "GOFLAGS=-mod=vendor", " -v " + dir + ":/go/pkg/mod ", "'GOFLAGS= go install "} {
+	for _, want := range []string{" -it ", " -e 'GOPRIVATE=*.corp.example' ", "GOPROXY=off", "GOFLAGS=-mod=vendor", " -v " + dir + ":/go/pkg/mod ", "'(unset GOFLAGS; "} {
 		if !strings.Contains(e.command, want) {
 			t.Errorf("want %q in %s", want, e.command)
+		}
+	}
+}
+
+func TestContainerGo(t *testing.T) {
+	for lines, want := range map[string]string{
+		"go 1.21": "1.26", "go 1.26.5": "1.26.5", "go 1.27.0": "1.27", "go 1.21\ntoolchain go1.27.1": "1.27.1",
+	} {
+		root := t.TempDir()
+		if err := os.CopyFS(root, fstest.MapFS{
+			"kv/go.mod":      {Data: []byte("module kv\n" + lines + "\n")},
+			"harness/go.mod": {Data: []byte("module h\ngo 1.26.0\nreplace kv => ../kv\n")},
+		}); err != nil {
+			t.Fatal(err)
+		}
+		mounts, _ := containerMounts(t.Context(), filepath.Join(root, "harness"), nil)
+		if got := containerGo(mounts); got != want {
+			t.Errorf("%q: got %s, want %s", lines, got, want)
 		}
 	}
 }

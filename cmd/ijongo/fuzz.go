@@ -72,6 +72,8 @@ func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) error
 			return f.runAll(ctx, functions, stdout, stderr)
 		}
 		f.Spec = f.Spec.For(functions[0])
+	} else if err := f.Source.CheckSaved(ctx, f.Spec); err != nil {
+		return err
 	}
 	r, err := f.run(ctx, &f.Search, stdout, stderr)
 	if f.markdown && r == nil && err != nil && !isVerdict(err) { // or the summary of a job would be empty

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
-	"runtime/debug"
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
@@ -39,6 +38,7 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	again := fs.Bool("measure", false, "measure and update Startup and Recovery of the existing harness in the current directory, or in -o DIR")
 	run := fs.String("run", "", "with -measure, use the harness whose name matches `REGEXP`")
 	workflow := fs.Bool("workflow", false, "also write a workflow for GitHub Actions; without PROGRAM, write only the workflow, for the harness in -o DIR (default ./harness, or the current directory)")
+	update := fs.Bool("runtime", false, "give the existing harness in -o DIR the runtime of this command, and so its default faults and checks")
 	timeout, out := timeoutFlag(fs), printer{Writer: stdout}
 	out.flag(fs)
 	if err := parseInOrder(fs, args); err != nil { // flags after PROGRAM are the server's
@@ -47,6 +47,10 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	m := &meter{timeout: *timeout, stdout: out, stderr: stderr}
 	describes := fs.NArg() > 0 || *ready != "" || *client != "" || *machines != usual || len(extras)+len(files)+len(variables) > 0
 	switch {
+	case *update && (describes || *again || *workflow || *run != ""):
+		return errors.New("ijongo init: -runtime updates an existing harness (write only -o DIR beside it)")
+	case *update:
+		return updateRuntime(ctx, existingHarness(*dir), stderr)
 	case *again && *workflow:
 		return errors.New("ijongo init: -measure and -workflow (write one of them)")
 	case *again && describes:
@@ -56,7 +60,7 @@ func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error
 	case *run != "":
 		return errors.New("ijongo init: -run is for -measure")
 	case *workflow && !describes:
-		return addWorkflow(ctx, *dir, stderr)
+		return addWorkflow(ctx, existingHarness(*dir), stderr)
 	case *machines < 1 || *machines > scaffold.MaxMachines:
 		return fmt.Errorf("ijongo init: -machines %d is out of range (write 1 to %d)", *machines, scaffold.MaxMachines)
 	case *dir == "" && scaffold.IsHarness("."):
@@ -170,11 +174,7 @@ func measureCommand(dir string) string {
 // writeHarness completes c from the client, if there is one, and from the server's command line. It
 // writes the module.
 func writeHarness(ctx context.Context, c scaffold.Config, client string, command []string, stderr io.Writer) (m *scaffold.Module, err error) {
-	if info, ok := debug.ReadBuildInfo(); ok {
-		if _, library := versions(info); library != devel {
-			c.Runtime = library
-		}
-	}
+	c.Runtime = ownRuntime(buildInfo())
 	if client != "" {
 		if c.Client, err = scaffold.FindClient(ctx, client); err != nil {
 			return nil, err

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -24,16 +23,9 @@ func planWorkflow(dir string) (*scaffold.Workflow, error) {
 	return w, nil
 }
 
-// addWorkflow writes the workflow of a harness that exists. Without a directory, that is the one
-// that init would have chosen.
+// addWorkflow writes the workflow of a harness that exists.
 func addWorkflow(ctx context.Context, dir string, stderr io.Writer) error {
-	source := checkoutSource(stderr)
-	if dir == "" {
-		if dir = "."; source.IsPackage(scaffold.DefaultDir) {
-			dir = scaffold.DefaultDir
-		}
-	}
-	pkg, err := source.Find(ctx, quote.LocalPath(dir))
+	pkg, err := checkoutSource(stderr).Find(ctx, quote.LocalPath(dir))
 	if err != nil {
 		return fmt.Errorf("ijongo init: -workflow: no harness in %s (name its directory with -o, or a PROGRAM to write one)\n%w", quote.Line(dir), err)
 	}
@@ -52,15 +44,14 @@ func addWorkflow(ctx context.Context, dir string, stderr io.Writer) error {
 func prepareForCI(ctx context.Context, dir string, w *scaffold.Workflow, stderr io.Writer) error {
 	var written []string
 	if w != nil {
-		if err := w.Write(ctx, cmp.Or(installable(), "latest")); err != nil {
+		install := installationOf(buildInfo())
+		if err := w.Write(install.script); err != nil {
 			return fmt.Errorf("ijongo init: -workflow: %w", err)
 		}
 		written = append(written, w.Path)
 		logTo(stderr, "wrote %s", quote.Line(near(w.Path)))
-		if installable() == "" {
-			logTo(stderr, "the workflow installs the latest ijongo, because this command was built from a checkout (to pin a version, replace @latest there)")
-		} else if buildInfo().Main.Sum == "" {
-			logTo(stderr, "the workflow installs the commit of ijongo that this command was built from (if that is not published, change the version there)")
+		if install.what != "" {
+			logTo(stderr, "the workflow installs %s (if that is not published, change the version there)", install.what)
 		}
 		if goals, _ := closure.In(dir); len(goals) > 0 {
 			logTo(stderr, "to fail when a saved goal loses its bins, add -keep-bins 60 to the workflow's ijongo test")

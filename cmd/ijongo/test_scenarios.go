@@ -82,6 +82,9 @@ func (r *regressions) addModule(ctx context.Context, m *patterns.Module, run, sk
 	if err != nil {
 		return fmt.Errorf("ijongo test: the module in %s: %w", m, err)
 	}
+	if err := target.CheckIdle(ctx, m); err != nil {
+		return err
+	}
 	r.logf("the module in %s has %s to replay", m, countTests(listed.Tests))
 	if m.HasTests {
 		r.logf("its other tests are left out (write %s)", there)

@@ -30,13 +30,17 @@ jobs:
         with:
           fetch-depth: 0 # a scenario that was found with -changed names a commit
           persist-credentials: false
+      - name: Choose the latest Go that a go or toolchain line asks for, or else the oldest that ijongo supports
+        run: |
+          awk -F. -v minor=26 '/^(go |toolchain go)1\./ && $2+0 > minor { minor = $2+0 } END { print "1." minor }' \
+            ./go.mod ../go.mod >"$RUNNER_TEMP/.go-version"
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version-file: ${{ runner.temp }}/.go-version
           check-latest: true # the patch release that the runner has may be older than go.mod requires
           cache-dependency-path: "harness/go.*"
-      - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
-      - run: go mod tidy -e # the server's go.mod may have changed since that of the harness
+      - name: Install ijongo
+        run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
       - run: ijongo test ./...
 
   search:
@@ -49,13 +53,17 @@ jobs:
         with:
           fetch-depth: 0 # a scenario that was found with -changed names a commit
           persist-credentials: false
+      - name: Choose the latest Go that a go or toolchain line asks for, or else the oldest that ijongo supports
+        run: |
+          awk -F. -v minor=26 '/^(go |toolchain go)1\./ && $2+0 > minor { minor = $2+0 } END { print "1." minor }' \
+            ./go.mod ../go.mod >"$RUNNER_TEMP/.go-version"
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version-file: ${{ runner.temp }}/.go-version
           check-latest: true # the patch release that the runner has may be older than go.mod requires
           cache-dependency-path: "harness/go.*"
-      - run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
-      - run: go mod tidy -e # the server's go.mod may have changed since that of the harness
+      - name: Install ijongo
+        run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
       - run: ijongo fuzz -time 10m -markdown ./... >>"$GITHUB_STEP_SUMMARY"
       - if: failure() || cancelled()
         uses: actions/upload-artifact@v6

@@ -120,6 +120,9 @@ func (p *packer) addTargets(ctx context.Context) error {
 		return err
 	}
 	all, err := p.source.Functions(ctx, p.Spec, p.Patterns)
+	if errors.As(err, new(loadError)) {
+		return err
+	}
 	if err != nil {
 		return fmt.Errorf("%w\nTo bundle tests for ijongo test -seeds, add -tests", err)
 	}

@@ -113,6 +113,11 @@ func (s Source) perModule(ctx context.Context, c rewrite.Config) (list []rewrite
 		list = append(list, c)
 	}
 	for _, m := range selected.Modules {
+		for _, dir := range m.Harnesses { // a plan reads only the test files that have annotations
+			if err := checkTypes(ctx, dir); err != nil {
+				return nil, err
+			}
+		}
 		c.Dir, c.Patterns = m.Dir, []string{m.Pattern()}
 		list = append(list, c)
 	}

@@ -41,8 +41,17 @@ func (s Source) Find(ctx context.Context, arg string) (*build.Package, error) {
 	return found[0], nil
 }
 
-// Select returns what the arguments of a command name, and logs what is left out.
+// Select returns what the arguments of a command name, and logs what is left out. It is an error if a harness
+// among that does not load.
 func (s Source) Select(ctx context.Context, args []string) (*patterns.Selection, error) {
+	selected, err := s.selectUnchecked(ctx, args)
+	if err != nil {
+		return nil, err
+	}
+	return selected, checkLoads(ctx, selected)
+}
+
+func (s Source) selectUnchecked(ctx context.Context, args []string) (*patterns.Selection, error) {
 	if s.Bundle != nil {
 		return &patterns.Selection{Own: args}, nil
 	}
@@ -59,7 +68,7 @@ func (s Source) Select(ctx context.Context, args []string) (*patterns.Selection,
 // OneModule returns the patterns for a command that works on one module, and logs the harnesses in
 // other modules that it leaves out.
 func (s Source) OneModule(ctx context.Context, args []string) ([]string, error) {
-	selected, err := s.Select(ctx, args)
+	selected, err := s.selectUnchecked(ctx, args)
 	if err != nil {
 		return nil, err
 	}

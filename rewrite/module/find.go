@@ -68,16 +68,23 @@ func mainModule(ctx context.Context, dir string) (*Module, error) {
 }
 
 // RequiredRuntime returns the version of the runtime that a go.mod requires, or "". The go command may
-// select another one, because of a replacement, a workspace or another module.
+// select another one, because of a replacement, a workspace or another module. If the requirement names no
+// release and the module has its own copy of the runtime, the result is the version of that copy.
 func RequiredRuntime(gomod string) (string, error) {
 	f, err := parseGoMod(gomod)
 	if err != nil {
 		return "", err
 	}
 	for _, r := range f.Require {
-		if r.Mod.Path == Runtime {
-			return r.Mod.Version, nil
+		if r.Mod.Path != Runtime {
+			continue
 		}
+		unnamed := r.Mod.Version == noVersion || r.Mod.Version == lowest
+		if unnamed && leadsTo(f, &Module{Path: Runtime, at: packed.Dir}) {
+			copied, err := packed.Version(filepath.Dir(gomod))
+			return cmp.Or(copied, r.Mod.Version), err
+		}
+		return r.Mod.Version, nil
 	}
 	return "", nil
 }
@@ -165,7 +172,7 @@ func Command(ctx context.Context, dir string, args ...string) *exec.Cmd {
 	}
 	cmd := env.Command(ctx, dir, args...)
 	for _, root := range mainRoots(env, dir) {
-		if cmd.Err == nil && packed.In(root) && !isCopy(root) {
+		if cmd.Err == nil && !isCopy(root) {
 			cmd.Err = packed.Unpack(root)
 		}
 	}

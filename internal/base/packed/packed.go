@@ -1,8 +1,3 @@
-// Package packed keeps a harness's copy of the runtime in one file, so that a commit does not gain hundreds.
-//
-// The [Archive] lies beside the harness's go.mod, and is committed. It unpacks to [Dir], which go.mod
-// names. Its first file is a .gitignore that keeps Dir out of git, and whose comment has the version of
-// the format and a hash of the other files. So plain tar unpacks it as well as [Unpack] does.
 package packed
 
 import (
@@ -17,29 +12,30 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/ijongo/ijongo/internal/base/posix"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
-)
-
-// The names of the copy in the root of a module.
-const (
-	Dir     = "_ijongo"
-	Archive = Dir + ".tar.gz"
 )
 
 const (
 	stampFile   = Dir + "/.gitignore"
-	stampPrefix = "# Do not edit this directory. It is unpacked from " + Archive + ", format 1, "
+	stampPrefix = "# Do not edit this directory. It is unpacked from " + Archive + ", format "
 	maxSize     = 256 << 20 // of an unpacked archive
 )
 
-// Write writes the archive of the module in root. The files have slash-separated names, relative to [Dir].
+// knownStamp matches the stamps of the formats that can be unpacked.
+var knownStamp = regexp.MustCompile("^" + regexp.QuoteMeta(stampPrefix) + "[12],")
+
+// writeArchive writes the archive of the module in root. The files have slash-separated names, relative to root.
 // Equal files give equal archives.
-func Write(root string, files map[string][]byte) (err error) {
-	names, hash := slices.Sorted(maps.Keys(files)), sha256.New()
+func writeArchive(root, version string, files map[string][]byte) (err error) {
+	names := slices.Sorted(maps.Keys(files))
+	hash := sha256.New()
 	for _, name := range names {
 		fmt.Fprintf(hash, "%q %d %s", name, len(files[name]), files[name])
 	}
@@ -53,9 +49,9 @@ func Write(root string, files map[string][]byte) (err error) {
 		_, err := w.Write(data)
 		return err
 	}
-	err = add(stampFile, fmt.Appendf(nil, "%s%x\n*\n", stampPrefix, hash.Sum(nil)))
+	err = add(stampFile, fmt.Appendf(nil, "%s2, runtime %s, %x\n%s", stampPrefix, version, hash.Sum(nil), ignoreRules))
 	for _, name := range names {
-		err = errors.Join(err, add(Dir+"/"+name, files[name]))
+		err = errors.Join(err, add(name, files[name]))
 	}
 	if err := errors.Join(err, w.Close(), z.Close()); err != nil {
 		return err
@@ -64,19 +60,34 @@ func Write(root string, files map[string][]byte) (err error) {
 }
 
 // In reports whether the module in root has an archive.
-func In(root string) bool {
-	_, err := os.Stat(filepath.Join(root, Archive))
-	return err == nil
-}
+func In(root string) bool { return exists(root, Archive) }
+
+// unpacked has the roots that this process has brought up to date.
+var unpacked sync.Map
 
 // Unpack brings [Dir] in root up to date, if there is an archive. A directory that does not come from
-// an archive is the user's, and stays.
+// an archive is the user's, and stays. After a success, further calls for root do nothing.
 func Unpack(root string) error {
-	if !In(root) {
+	if _, done := unpacked.Load(root); done {
 		return nil
+	}
+	if !In(root) {
+		return checkUnpacked(root)
 	}
 	if err := unpack(root); err != nil {
 		return fmt.Errorf("cannot unpack %s: %w (its directory must be writable; if the file is damaged, restore it from git)", filepath.Join(root, Archive), err)
+	}
+	if err := checkVendor(root); err != nil {
+		return err
+	}
+	unpacked.Store(root, true)
+	return nil
+}
+
+// checkUnpacked refuses a module without an archive that has only the declarations.
+func checkUnpacked(root string) error {
+	if Declared(root) && !exists(root, APIDir+"/ijongo/go.mod") {
+		return fmt.Errorf("%s is missing (commit it, or run ijongo init -runtime -o %s)", filepath.Join(root, Archive), quote.Shell(quote.ShortPath(root)))
 	}
 	return nil
 }
@@ -98,10 +109,10 @@ func unpack(root string) (err error) {
 	if err != nil {
 		return err
 	}
-	if name != stampFile || !bytes.HasPrefix(data, []byte(stampPrefix)) {
+	if name != stampFile || !knownStamp.Match(data) {
 		return errors.New("unknown format, perhaps of a newer ijongo")
 	}
-	if !outdated(root, data) {
+	if readStamp(root) == string(data) || isUsers(root) {
 		return nil
 	}
 	temp, err := os.MkdirTemp(root, "."+Dir) // an interrupted command must not leave half a runtime
@@ -127,13 +138,15 @@ func unpack(root string) (err error) {
 	return os.Rename(filepath.Join(temp, Dir), filepath.Join(root, Dir))
 }
 
-// outdated reports whether [Dir] in root is missing, or comes from an archive with another stamp.
-func outdated(root string, stamp []byte) bool {
-	if _, err := os.Lstat(filepath.Join(root, Dir)); err != nil {
-		return true
-	}
-	old, err := os.ReadFile(filepath.Join(root, stampFile))
-	return err == nil && bytes.HasPrefix(old, []byte(stampPrefix)) && !bytes.Equal(old, stamp)
+// readStamp returns the stamp of [Dir] in root, or "" if there is none to read.
+func readStamp(root string) string {
+	text, _ := os.ReadFile(filepath.Join(root, stampFile))
+	return string(text)
+}
+
+// isUsers reports whether root has a [Dir] that is neither unpacked from an archive nor the committed part of one.
+func isUsers(root string) bool {
+	return exists(root, Dir) && !strings.HasPrefix(readStamp(root), stampPrefix) && !Declared(root)
 }
 
 // next returns the next file of an archive.

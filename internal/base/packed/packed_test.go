@@ -2,10 +2,15 @@ package packed
 
 import (
 	"os"
+	"os/exec"
+	"path"
 	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
+	"testing/fstest"
+
+	ijon "github.com/ijongo/ijongo/runtime"
 )
 
 func check(t *testing.T, err error) {
@@ -22,7 +27,7 @@ func TestUnpack(t *testing.T) {
 		var commands sync.WaitGroup
 		for range 3 {
 			commands.Go(func() {
-				if err := Unpack(root); err != nil {
+				if err := unpack(root); err != nil {
 					t.Error(err)
 				}
 			})
@@ -35,12 +40,12 @@ func TestUnpack(t *testing.T) {
 	check(t, os.CopyFS(root, os.DirFS("testdata/format1")))
 	want("sim/first.go")
 
-	check(t, Write(root, map[string][]byte{"sim/second.go": nil}))
+	check(t, writeArchive(root, "v0.1.0", map[string][]byte{Dir + "/sim/second.go": nil}))
 	want("sim/second.go")
 
 	// Without the stamp, the directory is the user's.
 	check(t, os.Remove(filepath.Join(root, stampFile)))
-	check(t, Write(root, map[string][]byte{"sim/third.go": nil}))
+	check(t, writeArchive(root, "v0.1.0", map[string][]byte{Dir + "/sim/third.go": nil}))
 	want("sim/second.go")
 }
 
@@ -51,7 +56,7 @@ func TestBadArchive(t *testing.T) {
 		want string
 	}{{"../a.go", 0, "not a plain file in _ijongo"}, {"a.go", 4, "unexpected EOF"}, {"a.go", 100, "unexpected EOF"}} {
 		root := t.TempDir()
-		check(t, Write(root, map[string][]byte{c.file: nil}))
+		check(t, writeArchive(root, "v0.1.0", map[string][]byte{Dir + "/" + c.file: nil}))
 		info, err := os.Stat(filepath.Join(root, Archive))
 		check(t, err)
 		check(t, os.Truncate(filepath.Join(root, Archive), info.Size()-c.cut))
@@ -60,6 +65,58 @@ func TestBadArchive(t *testing.T) {
 		}
 		if left, err := os.ReadDir(root); err != nil || len(left) != 1 {
 			t.Errorf("%+v: left %v, %v", c, left, err)
+		}
+	}
+}
+
+func TestUnpackOnce(t *testing.T) {
+	root := t.TempDir()
+	check(t, os.CopyFS(root, os.DirFS("testdata/format2")))
+	check(t, Unpack(root))
+	check(t, os.Truncate(filepath.Join(root, Archive), 0))
+	if got, err := Version(root); got != "v0.1.0" || err != nil {
+		t.Errorf("got %q and %v, want v0.1.0 without another look at the archive", got, err)
+	}
+}
+
+func TestUnstampedVersions(t *testing.T) {
+	files := fstest.MapFS{}
+	for _, c := range []struct{ file, text, commit string }{ // each release adds to the one before
+		{"files.go", "package ijon", "1b1ab79"},
+		{"internal/harness/outage.go", "package harness", "3756d54"},
+		{defaultsFile, "release1b1ab79 release3756d54", "bc3f1db8"},
+		{defaultsFile, "release1b1ab79 release3756d54 releaseBc3f1db", "c14fc5ba"},
+	} {
+		root := t.TempDir()
+		files[Dir+"/"+c.file] = &fstest.MapFile{Data: []byte(c.text)}
+		check(t, os.CopyFS(root, files))
+		if got, err := Version(root); !strings.Contains(got, "-"+c.commit) || err != nil {
+			t.Errorf("got %q and %v, want the version of %s", got, err, c.commit)
+		}
+		if Remove(root) == nil {
+			t.Errorf("a committed copy of %s was removed", c.commit)
+		}
+	}
+}
+
+// TestDeclarations checks that the declarations compile, and have the same documentation as the runtime.
+func TestDeclarations(t *testing.T) {
+	root := t.TempDir()
+	check(t, Write(root, Runtime{Version: "v0.1.0", Files: ijon.Files}))
+	check(t, os.Remove(filepath.Join(root, APIDir, "ijongo", "go.mod")))
+	t.Setenv("GOWORK", "off")
+	run := func(dir string, args ...string) string {
+		out, err := exec.Command("go", append([]string{"-C", filepath.Join(root, dir)}, args...)...).CombinedOutput()
+		if err != nil {
+			t.Fatalf("go %s: %v\n%s", args, err, out)
+		}
+		return strings.Join(strings.Fields(string(out)), " ")
+	}
+	run(APIDir, "build", "./...")
+	for _, dir := range imported {
+		got := run(path.Join(APIDir, runtimeInAPI, dir), "doc", "-all")
+		if want := run(path.Join(Dir, dir), "doc", "-all"); got != want {
+			t.Errorf("%s:\ngot  %s\nwant %s", dir, got, want)
 		}
 	}
 }

@@ -8,7 +8,8 @@
 // is installed with the version of the runtime that go.mod names. Pin writes the
 // version of the last commit that changed the runtime to go.mod, and its hashes to
 // go.sum. Unlike go get it needs no network, so that commit need not be pushed yet.
-// It then commits those two files. With -m it first commits what is staged, with that message.
+// A command that is built in the checkout reads the version from cmd/ijongo/pinned.txt.
+// Pin commits those three files. With -m it first commits what is staged, with that message.
 //
 // With -check it changes nothing, and fails unless the required version has the
 // files that are checked out. That works without history too.
@@ -29,6 +30,7 @@ import (
 const (
 	runtimeModule = "github.com/ijongo/ijongo/runtime"
 	runtimeDir    = "runtime"
+	versionFile   = "cmd/ijongo/pinned.txt"
 	license       = "LICENSE" // the go command adds that of the root to a nested module
 
 	advice = "stage the change, and commit it with go run ./internal/cmd/pin -m MESSAGE"
@@ -63,10 +65,10 @@ func commit(message string) error {
 	if err := pin(); err != nil {
 		return err
 	}
-	if changed, err := git("status", "--porcelain", "--", "go.mod", "go.sum"); err != nil || changed == "" {
+	if changed, err := git("status", "--porcelain", "--", "go.mod", "go.sum", versionFile); err != nil || changed == "" {
 		return err
 	}
-	_, err := git("commit", "-m", "Require the latest runtime", "-m", "Go install builds the command with the version in go.mod.", "--", "go.mod", "go.sum")
+	_, err := git("commit", "-m", "Require the latest runtime", "-m", "Go install builds the command with the version in go.mod.", "--", "go.mod", "go.sum", versionFile)
 	return err
 }
 
@@ -97,6 +99,7 @@ func pin() error {
 	fmt.Println(runtimeModule, version)
 	return errors.Join(
 		os.WriteFile("go.mod", modfile.Format(gomod.Syntax), 0o666),
+		os.WriteFile(versionFile, []byte(version+"\n"), 0o666),
 		os.WriteFile("go.sum", []byte(strings.Join(replaceSums(gosum, lines), "")), 0o666),
 	)
 }
@@ -123,6 +126,13 @@ func check() error {
 		if !slices.Contains(gosum, line) {
 			return fmt.Errorf("runtime/ differs from %s, which go.mod requires (%s)", version, advice)
 		}
+	}
+	embedded, err := os.ReadFile(versionFile)
+	if err != nil {
+		return err
+	}
+	if strings.TrimSpace(string(embedded)) != version {
+		return fmt.Errorf("%s does not say %s, which go.mod requires (run go run ./internal/cmd/pin)", versionFile, version)
 	}
 	return checkHistory(version)
 }

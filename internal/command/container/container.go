@@ -19,7 +19,7 @@ type Invocation struct {
 	Mounts  []string // absolute directories that the command needs; some may be in others
 	Git     bool     // one of them is a git repository
 	Dir     string   // the working directory, in one of them
-	Version string   // of ijongo, as go install takes it
+	Install string   // the shell command that installs ijongo
 	Go      string   // the tag of the golang image, such as 1.27
 	Args    []string // after "ijongo"
 
@@ -40,10 +40,11 @@ var uiFlag = regexp.MustCompile(`^--?ui(=(?i:1|t|true))?$`)
 
 // Command returns a line for a POSIX shell, or on Windows for PowerShell.
 func (in Invocation) Command() string {
-	install := "go install github.com/ijongo/ijongo/cmd/ijongo@" + in.Version + " && exec ijongo "
+	install := in.Install
 	if in.Settings["GOFLAGS"] != "" { // a flag such as -mod=vendor is meant for the user's module
-		install = "GOFLAGS= " + install
+		install = "(unset GOFLAGS; " + install + ")"
 	}
+	install += " && exec ijongo "
 	if in.GOOS != "windows" {
 		// Under the same name, so that the paths in arguments and in the output hold on both sides.
 		return in.start(quote.Shell) + quote.Shell(append(append(in.docker(func(dir string) string { return dir }), install+`"$@"`, "ijongo"), in.Args...)...)

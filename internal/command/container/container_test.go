@@ -34,7 +34,7 @@ func TestCommand(t *testing.T) {
 		if c.goos == "windows" { // in PowerShell a comma makes an array
 			want = strings.Replace(want, shm, "'"+shm+"'", 1)
 		}
-		if got := (Invocation{c.goos, []string{c.root}, false, c.dir, "v0.3.0", "1.27", c.args, exists, nil, ""}).Command(); got != want {
+		if got := (Invocation{c.goos, []string{c.root}, false, c.dir, "go install github.com/ijongo/ijongo/cmd/ijongo@v0.3.0", "1.27", c.args, exists, nil, ""}).Command(); got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
 		}
 	}
@@ -71,7 +71,7 @@ func TestArgumentsArrive(t *testing.T) {
 	}
 	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
 	args := []string{"fuzz", "", "a b", `it's "so"`, "$(echo x)", "*", "a\nb", "\x1b"}
-	cmd := exec.Command("sh", "-c", Invocation{GOOS: "darwin", Mounts: []string{dir}, Git: true, Dir: dir, Version: "latest", Go: "1.27", Args: args}.Command())
+	cmd := exec.Command("sh", "-c", Invocation{GOOS: "darwin", Mounts: []string{dir}, Git: true, Dir: dir, Install: "go install", Go: "1.27", Args: args}.Command())
 	out, err := cmd.CombinedOutput()
 	if want := "[" + strings.Join(args, "][") + "]"; string(out) != want || cmd.ProcessState.ExitCode() != 7 {
 		t.Errorf("got %q and %v, want %q and exit status 7", out, err, want)

@@ -45,6 +45,9 @@ func MissingInClone(ctx context.Context, dir string, more ...string) (warnings [
 		files = slices.DeleteFunc(files, func(name string) bool { return within(filepath.Join(root, packed.Dir), name) })
 		files = append(files, filepath.Join(root, packed.Archive))
 	}
+	if packed.Declared(root) {
+		files = append(files, filepath.Join(root, packed.APIDir, "go.mod"))
+	}
 	ignored, err := revision.Ignored(ctx, top, files)
 	if len(ignored) > 0 {
 		name, others := quote.ShortPath(ignored[0]), ""

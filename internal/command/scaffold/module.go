@@ -27,7 +27,7 @@ type Config struct {
 	Extras   []Extra
 	Settings []Setting
 	Ready    string // for Cluster.Ready, or ""
-	Runtime  string // the version of the runtime to require; "" if this command has no released one
+	Runtime  Runtime
 
 	NoSimulator error // why this host cannot run servers, or nil
 }
@@ -86,7 +86,7 @@ func Write(ctx context.Context, c Config) (*Module, error) {
 	if err == nil {
 		return m, nil
 	}
-	for _, name := range []string{"go.mod", "go.sum", "go.work", HarnessFile, packed.Dir, packed.Archive} {
+	for _, name := range []string{"go.mod", "go.sum", "go.work", HarnessFile, packed.Dir, packed.Archive, packed.Imports} {
 		err = errors.Join(err, os.RemoveAll(m.path(name)))
 	}
 	if missing != nil {
@@ -98,7 +98,7 @@ func Write(ctx context.Context, c Config) (*Module, error) {
 func (m *Module) path(name string) string { return filepath.Join(m.Dir, name) }
 
 func (m *Module) fill(ctx context.Context) (err error) {
-	if _, err := module.Go(ctx, m.Dir, "mod", "edit", "-go="+leastGo); err != nil {
+	if _, err := module.Go(ctx, m.Dir, "mod", "edit", "-go="+LeastGo); err != nil {
 		return err
 	}
 	if err := m.Server.require(ctx, m.Dir); err != nil {
@@ -163,8 +163,8 @@ func (m *Module) source(ctx context.Context) (_ string, err error) {
 	return m.Library.harness(m.Machines)
 }
 
-// leastGo is the first version that the simulator supports.
-const leastGo = "1.26.0"
+// LeastGo is the first version that the simulator supports.
+const LeastGo = "1.26.0"
 
 // leaveWorkspace gives the module a go.work, if one above it would keep go commands from working.
 func (m *Module) leaveWorkspace(ctx context.Context) error {

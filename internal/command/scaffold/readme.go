@@ -33,6 +33,8 @@ func (m *Module) Files() []File {
 		{"go.sum", "has the checksums of the dependencies"},
 		{"go.work", "keeps this module out of the workspace around it"},
 		{packed.Archive, "has ijongo's runtime module, as it was when this harness was written"},
+		{packed.Dir, "has that module's declarations, so that the go command and editors can load a fresh clone"},
+		{packed.Imports, "keeps both in go.mod"},
 		{readmeFile, "says what to do next"},
 	}, func(f File) bool {
 		_, err := os.Stat(m.path(f.Name))
@@ -42,12 +44,8 @@ func (m *Module) Files() []File {
 
 // WriteReadme writes a page with the next commands and the files to commit.
 func (m *Module) WriteReadme() error {
-	unpack, err := unpackCommand(m.Dir, m.Dir)
-	if err != nil {
-		return err
-	}
 	var b strings.Builder
-	if err := readmeTemplate.Execute(&b, map[string]any{"Module": m, "Unpack": unpack}); err != nil {
+	if err := readmeTemplate.Execute(&b, map[string]any{"Module": m, "Packed": packed.In(m.Dir)}); err != nil {
 		return err
 	}
 	return create(m.path(readmeFile), b.String())

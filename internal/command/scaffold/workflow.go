@@ -1,17 +1,13 @@
 package scaffold
 
 import (
-	"context"
 	_ "embed"
 	"errors"
 	"fmt"
-	"go/version"
 	"io/fs"
 	"os"
-	"path"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"text/template"
 
@@ -80,31 +76,22 @@ func (w *Workflow) Vacant() error {
 	return err
 }
 
-// Write writes the file, which must not exist. Its jobs install a version of ijongo, and the Go
-// release that builds the harness now.
-func (w *Workflow) Write(ctx context.Context, ijongo string) error {
+// Write writes the file, which must not exist. Its jobs get ijongo with the shell command install.
+func (w *Workflow) Write(install string) error {
 	dir := filepath.Join(w.top, filepath.FromSlash(w.dir))
-	goVersion, err := module.Go(ctx, dir, "env", "GOVERSION")
-	if err != nil {
-		return err
-	}
 	root, replaced, err := replacedByDirs(dir)
 	if err != nil {
 		return err
 	}
-	unpack, err := unpackCommand(dir, root)
+	rel, err := filepath.Rel(w.top, root)
+	if err != nil || !filepath.IsLocal(rel) {
+		return fmt.Errorf("the go.mod of %s is outside its repository (give the harness a module in %s)", dir, w.top)
+	}
+	goMods, err := w.goMods(dir, root, replaced)
 	if err != nil {
 		return err
 	}
-	root, err = filepath.Rel(w.top, root)
-	if err != nil || !filepath.IsLocal(root) {
-		return fmt.Errorf("the go.mod of %s is outside its repository (give the harness a module in %s)", dir, w.top)
-	}
-	release, _, _ := strings.Cut(strings.TrimSpace(string(goVersion)), " ")
-	text, err := w.text(job{
-		Version: ijongo, Unpack: unpack, Go: strings.TrimPrefix(version.Lang(release), "go"), Module: prefix(filepath.ToSlash(root)),
-		Follows: slices.ContainsFunc(replaced, func(r *modfile.Replace) bool { return !isOurs(r.Old.Path) }),
-	})
+	text, err := w.text(job{Install: install, Module: prefix(filepath.ToSlash(rel)), GoMods: quote.Shell(goMods...)})
 	if err != nil {
 		return err
 	}
@@ -114,29 +101,38 @@ func (w *Workflow) Write(ctx context.Context, ijongo string) error {
 	return create(w.Path, text)
 }
 
-// unpackCommand returns what to run in dir before the go command can use the module in root, or "".
-func unpackCommand(dir, root string) (string, error) {
-	if !packed.In(root) {
-		return "", nil
+// goMods returns the go.mod files that choose the Go release, relative to dir: that of the harness's module in root,
+// and those of the modules that it builds from the repository, such as the server's.
+func (w *Workflow) goMods(dir, root string, replaced []*modfile.Replace) ([]string, error) {
+	names := []string{filepath.Join(root, "go.mod")}
+	for _, r := range replaced {
+		to := filepath.Join(root, r.New.Path)
+		if !isOurs(r.Old.Path) && within(w.top, to) && module.IsRoot(to) {
+			names = append(names, filepath.Join(to, "go.mod"))
+		}
 	}
-	up, err := filepath.Rel(dir, root)
-	return strings.TrimSuffix("tar -xzmf "+path.Join(up, packed.Archive)+" -C "+up, " -C ."), err
+	for i, name := range names {
+		names[i] = module.Relative(dir, name)
+		if !plainPath.MatchString(names[i]) {
+			return nil, fmt.Errorf("a workflow cannot name the file %q (use letters, digits, and _ . + -)", names[i])
+		}
+	}
+	return names, nil
 }
 
 // A job is what the template needs to know beside the directory of the harness.
 type job struct {
-	Version, Go string // of ijongo, and of Go
-	Module      string // the prefix of the files of the harness's module
-	Unpack      string // the command that unpacks its runtime, or ""
-	Follows     bool   // that module builds others from their directories
+	Install string // the command that installs ijongo
+	Module  string // the prefix of the files of the harness's module
+	GoMods  string // the files that choose the Go release, as words of a shell
 }
 
 func (w *Workflow) text(j job) (string, error) {
 	var b strings.Builder
 	err := workflowTemplate.Execute(&b, struct {
 		job
-		Name, Dir, Prefix string
-	}{j, w.name(), w.dir, prefix(w.dir)})
+		Name, Dir, Prefix, LeastMinor string
+	}{j, w.name(), w.dir, prefix(w.dir), strings.Split(LeastGo, ".")[1]})
 	return b.String(), err
 }
 
@@ -144,4 +140,4 @@ func (w *Workflow) text(j job) (string, error) {
 func prefix(dir string) string { return strings.TrimPrefix(dir+"/", "./") }
 
 // isOurs reports whether a module is one of ijongo's.
-func isOurs(modulePath string) bool { return path.Dir(modulePath) == path.Dir(module.Runtime) }
+func isOurs(modulePath string) bool { return strings.HasPrefix(modulePath+"/", packed.API+"/") }

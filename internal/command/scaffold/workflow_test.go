@@ -4,9 +4,13 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"golang.org/x/mod/modfile"
 
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -36,7 +40,7 @@ func TestWorkflowExample(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	got, err := (&Workflow{dir: DefaultDir}).text(job{Version: "latest", Go: "1.26", Module: "harness/", Follows: true})
+	got, err := (&Workflow{dir: DefaultDir}).text(job{Install: "go install github.com/ijongo/ijongo/cmd/ijongo@latest", Module: "harness/", GoMods: "./go.mod ../go.mod"})
 	if err != nil || got != string(want) {
 		t.Errorf("%s is not what init writes (error %v):\n%s", example, err, got)
 	}
@@ -50,7 +54,7 @@ func TestWorkflowPaths(t *testing.T) {
 	} {
 		w, err := NewWorkflow(filepath.Join(top, c.dir))
 		if err == nil {
-			err = w.Write(t.Context(), "v1.2.3")
+			err = w.Write("go install ijongo@v1.2.3")
 		}
 		if err != nil {
 			t.Fatal(err)
@@ -61,12 +65,41 @@ func TestWorkflowPaths(t *testing.T) {
 				t.Errorf("%s: %v; want %q and no go mod tidy in\n%s", c.dir, err, want, text)
 			}
 		}
-		if w.Vacant() == nil || w.Write(t.Context(), "latest") == nil {
+		if w.Vacant() == nil || w.Write("true") == nil {
 			t.Errorf("%s can be overwritten", c.file)
 		}
 	}
 	if _, err := NewWorkflow(filepath.Join(top, "${{ secrets }}")); err == nil {
 		t.Error("a directory can put an expression into the workflow")
+	}
+}
+
+// TestWorkflowFollowsGo runs the step that chooses Go, after later edits of the server's go.mod.
+func TestWorkflowFollowsGo(t *testing.T) {
+	top := repository(t, map[string]string{"my kv/go.mod": "", "harness/go.mod": "module h\ngo 1.21\nreplace kv => \"../my kv\"\n"})
+	w, err := NewWorkflow(filepath.Join(top, "harness"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := w.Write("true"); err != nil {
+		t.Fatal(err)
+	}
+	text, err := os.ReadFile(w.Path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	step := regexp.MustCompile(`awk .*\n.*\n`).FindString(string(text))
+	t.Setenv("RUNNER_TEMP", top)
+	for lines, want := range map[string]string{
+		"go 1.9": "1.26", "go 1.26.3": "1.26", "go 1.27 // why": "1.27", "go 1.28rc1": "1.28", "go 1.21\r\ntoolchain go1.27.1": "1.27",
+	} {
+		if err := os.WriteFile("my kv/go.mod", []byte("module kv\n"+lines+"\n"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		got, err := exec.Command("sh", "-ec", "cd harness\n"+step+"cat ../.go-version").CombinedOutput()
+		if err != nil || string(got) != want+"\n" {
+			t.Errorf("%q: got %q and %v, want %s", lines, got, err, want)
+		}
 	}
 }
 
@@ -100,14 +133,14 @@ func TestRuntimeInRepository(t *testing.T) {
 		t.Fatal(err)
 	}
 	top := repository(t, map[string]string{"go.mod": "module h\n"})
-	if err := requireRuntime(t.Context(), top, "", source); err != nil {
+	if err := requireRuntime(t.Context(), top, Runtime{Version: "v0.1.0"}, source); err != nil {
 		t.Fatal(err)
 	}
 	if warnings, err := MissingInClone(t.Context(), top); warnings != nil || err != nil {
 		t.Errorf("got %q and %v", warnings, err)
 	}
 	_, replaced, err := replacedByDirs(top)
-	if err != nil || len(replaced) != 2 || !module.IsRoot(replaced[0].New.Path) || !module.IsRoot(replaced[1].New.Path) {
-		t.Errorf("want copies of the runtime and of %s; got %d, and %v", linearizable, len(replaced), err)
+	if err != nil || len(replaced) != 3 || slices.ContainsFunc(replaced, func(r *modfile.Replace) bool { return !module.IsRoot(r.New.Path) }) {
+		t.Errorf("want copies of the runtime, of its declarations and of %s; got %d, and %v", linearizable, len(replaced), err)
 	}
 }

@@ -2,6 +2,6 @@
 //
 // They are patterns of the go command, with two additions. A directory may be written without a
 // leading "./". And a pattern that ends in "/..." also reaches the modules below it that require
-// ijongo's runtime, because ijongo init gives a harness a module of its own, at which the go
-// command stops.
+// or import ijongo's runtime, or have scenarios, because ijongo init gives a harness a module of its
+// own, at which the go command stops.
 package patterns

@@ -75,7 +75,7 @@ func TestSelect(t *testing.T) {
 		{"kv", "./tools", "./tools", "", ""},
 		{"kv", "kv/...", "kv/...", "harness", ""},
 		{"kv/harness", "./...", "./...", "", ""},
-		{"work", "./...", "./...", "harness", "cluster"},
+		{"work", "./...", "./...", "cluster harness", ""},
 		{"work", "./cluster", "", "cluster", ""},
 		{"work", "work", "work", "", ""},
 		{"work", "./harness", "./harness", "", ""},

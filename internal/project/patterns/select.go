@@ -16,6 +16,15 @@ type Selection struct {
 	Own     []string  // patterns for the go command in the current directory
 	Modules []*Module // with harnesses, which that go command does not reach
 	Notes   []string  // say what is left out, and why
+	Saved   []Package // of all those modules: the packages that may have saved failures
+}
+
+// A Package is a selected directory, which need not have a file that the go command builds.
+type Package struct {
+	Dir   string // absolute
+	Named bool   // an argument names it without "..."
+
+	module *Module // nil for that of the current directory
 }
 
 // A Module is the selected part of another module than that of the current directory.
@@ -26,11 +35,16 @@ type Module struct {
 	HasTests bool   // there are tests or examples
 	HasFuzz  bool   // there are fuzz functions
 
+	Harnesses []string // the directories that have scenarios, or tests that import the runtime
+
 	path    string // of the module
 	runtime bool   // it requires ijongo's runtime
 	cluster bool   // a test file imports package cluster
 	skipped bool   // the go command does not look into Dir
 }
+
+// isHarness reports whether the module is meant for ijongo, even if its go.mod no longer says so.
+func (m *Module) isHarness() bool { return m.runtime || len(m.Harnesses) > 0 }
 
 // Pattern returns the absolute pattern of the selected packages.
 func (m *Module) Pattern() string {
@@ -74,10 +88,23 @@ func (s *Selection) All() []string {
 }
 
 func (s *Selection) add(ctx context.Context, pattern string) error {
-	found, err := modulesOf(pattern)
+	reached, err := reach(pattern)
 	if err != nil {
 		return err
 	}
+	if err := s.addModules(ctx, pattern, reached.found); err != nil {
+		return err
+	}
+	for _, p := range reached.saved {
+		if p.module == nil || p.module.isHarness() {
+			s.Saved = append(s.Saved, p)
+		}
+	}
+	return nil
+}
+
+// addModules adds a pattern, given the other modules that it reaches.
+func (s *Selection) addModules(ctx context.Context, pattern string, found []*Module) error {
 	if len(found) == 0 {
 		s.Own = append(s.Own, pattern)
 		return nil
@@ -95,7 +122,7 @@ func (s *Selection) add(ctx context.Context, pattern string) error {
 		case slices.Contains(matched, m.path): // it is part of the workspace
 		case m.skipped:
 			s.note(m.LeftOut(quote.Line(pattern) + " does not look into that directory"))
-		case m.runtime && !m.Named, m.HasFuzz && m.Named:
+		case m.isHarness() && !m.Named, m.HasFuzz && m.Named:
 			s.include(m)
 			harnesses = true
 		case m.HasFuzz || m.HasTests && len(matched) == 0 && !m.Named:
@@ -131,20 +158,27 @@ func mainModules(ctx context.Context, pattern string) ([]string, error) {
 // ModuleDirs returns the directories of the modules with harnesses that a pattern reaches, as far
 // as they can be read. It does not run the go command.
 func ModuleDirs(pattern string) (dirs []string) {
-	found, _ := modulesOf(pattern)
-	for _, m := range found {
-		if m.runtime && !m.skipped {
+	reached, _ := reach(pattern)
+	for _, m := range reached.found {
+		if m.isHarness() && !m.skipped {
 			dirs = append(dirs, m.Dir)
 		}
 	}
 	return dirs
 }
 
-// modulesOf returns the modules that a pattern reaches, but for that of the current directory.
-func modulesOf(pattern string) ([]*Module, error) {
+// HasHarness reports whether the module around an absolute directory has a harness there or below, as far as it can
+// be read.
+func HasHarness(dir string) bool {
+	reached, _ := survey(dir, "", true)
+	return slices.ContainsFunc(reached.found, func(m *Module) bool { return m.Named && m.isHarness() })
+}
+
+// reach surveys the directories that a pattern reaches.
+func reach(pattern string) (findings, error) {
 	wd, err := filepath.Abs(".")
 	if err != nil {
-		return nil, err
+		return findings{}, err
 	}
 	own, inModule := module.Root(wd)
 	if !inModule {
@@ -155,14 +189,16 @@ func modulesOf(pattern string) ([]*Module, error) {
 	case isPath(pattern):
 		dir, err := filepath.Abs(prefix)
 		if err != nil {
-			return nil, err
+			return findings{}, err
 		}
 		return survey(dir, own, tree)
 	case pattern == "all" || pattern == "work":
 		return survey(own, own, true)
 	case tree:
-		found, err := survey(own, own, true)
-		return slices.DeleteFunc(found, func(m *Module) bool { return !strings.HasPrefix(m.path+"/", prefix+"/") }), err
+		all, err := survey(own, own, true)
+		all.found = slices.DeleteFunc(all.found, func(m *Module) bool { return !strings.HasPrefix(m.path+"/", prefix+"/") })
+		all.saved = slices.DeleteFunc(all.saved, func(p Package) bool { return !slices.Contains(all.found, p.module) })
+		return all, err
 	}
-	return nil, nil
+	return findings{}, nil
 }

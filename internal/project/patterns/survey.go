@@ -14,24 +14,29 @@ import (
 
 	"golang.org/x/mod/modfile"
 
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
 // A surveyor walks directories as the go command does for a pattern, but goes on into other modules.
 type surveyor struct {
-	tree  bool // also visit subdirectories
-	found []*Module
+	tree bool // also visit subdirectories
+	findings
+}
+
+// findings are the result of a survey.
+type findings struct {
+	found []*Module // without that of the current directory
+	saved []Package
 }
 
 // survey returns the module around dir unless its root is own, and for a tree the modules below.
-func survey(dir, own string, tree bool) (_ []*Module, err error) {
+func survey(dir, own string, tree bool) (_ findings, err error) {
 	s := surveyor{tree: tree}
 	var in scope
 	if root, ok := module.Root(dir); ok {
-		if in, err = open(root); err != nil {
-			return nil, nil // the go command reports it
-		}
+		in = open(root)
 		if root == own {
 			in.module = nil
 		} else {
@@ -40,7 +45,7 @@ func survey(dir, own string, tree bool) (_ []*Module, err error) {
 		}
 	}
 	err = s.visit(dir, in)
-	return s.found, err
+	return s.findings, err
 }
 
 // A scope is the module that a directory is in. The zero value is for a directory in none.
@@ -50,23 +55,23 @@ type scope struct {
 	ignored []*modfile.Ignore
 }
 
-// open reads the go.mod in root. After an error the module's path and requirements are unknown.
-func open(root string) (scope, error) {
+// open reads the go.mod in root. If the module is selected, the go command reports what is wrong with that file.
+func open(root string) scope {
 	in := scope{module: &Module{Dir: root, Below: true}, root: root}
 	name := filepath.Join(root, "go.mod")
 	text, err := os.ReadFile(name)
 	if err != nil {
-		return in, err
+		return in
 	}
 	in.module.path = modfile.ModulePath(text)
 	f, err := modfile.ParseLax(name, text, nil)
 	if err != nil { // a harness with a broken go.mod must not drop out
 		in.module.runtime = strings.Contains(string(text), module.Runtime)
-		return in, err
+		return in
 	}
 	in.module.runtime = slices.ContainsFunc(f.Require, func(r *modfile.Require) bool { return r.Mod.Path == module.Runtime })
 	in.ignored = f.Ignore
-	return in, nil
+	return in
 }
 
 // ignores reports whether an ignore directive of go.mod names a directory. One that does not begin
@@ -92,6 +97,8 @@ func (s *surveyor) visit(dir string, in scope) error {
 	}
 	for _, e := range entries {
 		switch name := filepath.Join(dir, e.Name()); {
+		case e.Name() == "testdata" && in.root != "" && !module.IsRoot(name):
+			s.noteSaved(dir, in.module)
 		case e.IsDir() && s.tree:
 			err = s.enter(name, in)
 		case !e.IsDir() && in.module != nil && strings.HasSuffix(name, "_test.go"):
@@ -104,6 +111,27 @@ func (s *surveyor) visit(dir string, in scope) error {
 	return nil
 }
 
+// noteSaved looks into the testdata of the package in dir.
+func (s *surveyor) noteSaved(dir string, m *Module) {
+	has := func(pattern string) bool {
+		found, _ := filepath.Glob(filepath.Join(quote.Glob(dir), "testdata", pattern)) // the pattern is well-formed
+		return len(found) > 0
+	}
+	scenarios := has("scenarios/Fuzz*/*.scenario")
+	if scenarios || has("fuzz") {
+		s.saved = append(s.saved, Package{Dir: dir, Named: !s.tree, module: m})
+	}
+	if scenarios && m != nil {
+		m.addHarness(dir)
+	}
+}
+
+func (m *Module) addHarness(dir string) {
+	if m.path != module.Runtime && !slices.Contains(m.Harnesses, dir) {
+		m.Harnesses = append(m.Harnesses, dir)
+	}
+}
+
 // enter visits a subdirectory. Of one that is skipped it only notes whether it is a harness.
 func (s *surveyor) enter(dir string, in scope) error {
 	skipped := isSkipped(filepath.Base(dir)) || in.ignores(dir)
@@ -111,7 +139,7 @@ func (s *surveyor) enter(dir string, in scope) error {
 		if _, err := rewrite.ReadManifest(dir); err == nil || strings.Contains(filepath.Base(dir), "@") {
 			return nil // an instrumented or a downloaded copy
 		}
-		in, _ = open(dir) // if the module is selected, the go command reports the error
+		in = open(dir)
 		in.module.skipped = skipped
 		if !skipped || in.module.runtime {
 			s.found = append(s.found, in.module)
@@ -126,6 +154,8 @@ func (s *surveyor) enter(dir string, in scope) error {
 var (
 	testFunc = regexp.MustCompile(`(?m)^func (Test\w*\(\w* ?\*(\w+\.)?T\)|Example\w*\(\))`)
 	fuzzFunc = regexp.MustCompile(`(?m)^func Fuzz`)
+
+	runtimeImport = regexp.MustCompile(`(?m)^(import)?\s+([\w.]+ )?"` + regexp.QuoteMeta(module.Runtime) + `[/\w]*"(\s|$)`)
 )
 
 // scan notes which kinds of tests a file has.
@@ -137,5 +167,8 @@ func (m *Module) scan(file string) error {
 	m.HasTests = m.HasTests || testFunc.Match(text)
 	m.HasFuzz = m.HasFuzz || fuzzFunc.Match(text)
 	m.cluster = m.cluster || bytes.Contains(text, []byte(strconv.Quote(module.Runtime+"/cluster")))
+	if runtimeImport.Match(text) {
+		m.addHarness(filepath.Dir(file))
+	}
 	return err
 }

@@ -1,0 +1,53 @@
+package main
+
+import (
+	_ "embed"
+	"fmt"
+	"runtime/debug"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/command/scaffold"
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+// pinned is the version of the runtime that the checkout's go.mod requires, as internal/cmd/pin has written it.
+// The build information of a workspace does not have it.
+//
+//go:embed pinned.txt
+var pinned string
+
+// ownRuntime returns the runtime of a command.
+func ownRuntime(info *debug.BuildInfo) scaffold.Runtime {
+	if _, library := versions(info); library != devel {
+		return scaffold.Runtime{Version: library, Published: true}
+	}
+	return scaffold.Runtime{Version: strings.TrimSpace(pinned)}
+}
+
+// An installation gets a command onto another machine.
+type installation struct {
+	script string // one line for sh, without double quotes, which Windows PowerShell would drop
+	what   string // what it installs, if that may differ from the command or may not be published
+}
+
+func installationOf(info *debug.BuildInfo) installation {
+	const command = "github.com/ijongo/ijongo/cmd/ijongo"
+	version, _ := versions(info)
+	if strings.HasPrefix(version, devel) {
+		// The go.mod of that commit still requires the runtime before it, so go install COMMAND@VERSION will not do.
+		const script = "(mkdir /tmp/ijongo-$$ && cd /tmp/ijongo-$$ && go mod init install && go get %[1]s@%[3]s %[2]s@%[3]s && go install %[1]s)"
+		return installation{
+			script: fmt.Sprintf(script, command, module.Runtime, ownRuntime(info).Version),
+			what:   "the last commit of ijongo that changed the runtime, as this command has not recorded its own",
+		}
+	}
+	version, dirty := strings.CutSuffix(version, "+dirty")
+	in := installation{script: "go install " + command + "@" + version}
+	if info.Main.Sum == "" {
+		in.what = "the commit of ijongo that this command was built from"
+	}
+	if dirty {
+		in.what += ", without your changes"
+	}
+	return in
+}
