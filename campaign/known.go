@@ -65,7 +65,7 @@ func (c *Config) study(ctx context.Context, r *Runner, d *wire.Description, k *K
 		return err
 	case v.Result == judge.Inapplicable, v.Result == judge.Unrepeated:
 		return k.Errorf(v.Pos, "%s", v.Doubt())
-	case v.Result != judge.Fails:
+	case !repro.Expected(s, v.Outcome), v.Result != judge.Fails:
 		c.logf("known %s no longer fails as it expects, in %s; it hides nothing", k.Path, plural.Of(v.Tried, "run"))
 		return nil
 	case repro.Fatal(v.Outcome.Fault):

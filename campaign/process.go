@@ -14,6 +14,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/posix"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -47,6 +48,9 @@ type Target struct {
 	// BuildPlain writes the package's test binary without instrumentation to a path. If it is nil, no failure
 	// is tried in plain go test.
 	BuildPlain func(ctx context.Context, path string) error
+
+	// Checks is what the build knows of the checks. If it is nil, a scenario passes although its check is gone.
+	Checks *judge.Code
 
 	pace  *pace  // holds back the runs of its Runners; may be nil
 	meter *meter // counts the CPU time of its processes; may be nil

@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"reflect"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -77,8 +76,8 @@ func longestOutage(s *scenario.Scenario) time.Duration {
 	return time.Minute
 }
 
-// recheck runs the failures of earlier campaigns that this one has not come across, and then the scenarios
-// in testdata. Only a search without a failure of its own reports those that fail.
+// recheck runs the failures of earlier campaigns that this one has not come across. Only a search without a
+// failure of its own reports those that fail.
 func (s *search) recheck(ctx context.Context) error {
 	passing := len(s.found) == 0
 	defer s.triage.runner.Fresh()
@@ -92,10 +91,7 @@ func (s *search) recheck(ctx context.Context) error {
 			}
 		}
 	}
-	if len(s.found) > 0 {
-		return nil
-	}
-	return s.recheckScenarios(ctx)
+	return nil
 }
 
 // dueAgain reports whether a run of an earlier failure would tell anything new. That it passes because it is
@@ -116,7 +112,7 @@ func (s *search) sameTarget(f *Failure) bool {
 func (s *search) judge() judge.Judge {
 	r := s.triage.runner
 	return judge.Judge{
-		Harness: r.harness(s.desc), Binary: s.Target.Binary, Dir: s.Target.Dir, Selects: s.triage.selects,
+		Harness: r.harness(s.desc), Code: s.Target.Checks, Selects: s.triage.selects,
 		IsKnown: func(ctx context.Context, o wire.Outcome) (bool, error) { return s.IsKnown(ctx, r, s.desc, o) },
 	}
 }
@@ -158,62 +154,6 @@ func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) er
 	err = f.settle(judge.Fails)
 	s.reportAgain(f)
 	return err
-}
-
-// recheckScenarios reports the first scenario in testdata that fails with its own seed. It leaves out those
-// that need another build, or faults that the harness does not allow. ijongo test judges them all.
-// The runs of nodes are cheap, so their scenarios get as many seeds as in ijongo test, and the same verdict.
-func (s *search) recheckScenarios(ctx context.Context) error {
-	j := s.judge()
-	j.Selects = func(o *wire.Outcome) bool {
-		allowed := s.desc.IsNodes() || o.Played != nil && !o.Played.BeyondLimits
-		return allowed && s.triage.selects(o)
-	}
-	for _, f := range s.scenarios {
-		seeds := 0
-		if s.desc.IsNodes() {
-			seeds = f.Runs(repro.ReplayRule, s.desc)
-		}
-		switch v, err := j.Decide(ctx, f, seeds); {
-		case err != nil:
-			return err
-		case v.Failed():
-			return s.reportScenario(ctx, judge.Scenarios.Name(f.Path), f.Path, v.Outcome)
-		case seeds > 0 && v.Doubt() != "":
-			mistake := (&judge.Scenario{Path: quote.ShortPath(f.Path)}).Errorf(v.Pos, "%s", v.Doubt())
-			s.stale = append(s.stale, quote.Line(mistake.Error()))
-		case v.Result == judge.Unrepeated, v.CheckIsGone: // the other doubts may be due to the one seed
-			s.noteDoubt(filepath.Base(f.Path), v)
-		}
-	}
-	return nil
-}
-
-// readCommitted reads the scenarios in testdata, and keeps those that have the campaign's build and are no
-// known bugs. It names those that it cannot read.
-func (c *Config) readCommitted(d *wire.Description) {
-	if !repro.HasScenarios(d) {
-		return
-	}
-	c.scenarios, c.unread = judge.Committed(c.Target.Dir, c.Target.Name)
-	dir := ScenarioDir(c.Target.Dir, c.Target.Name)
-	for _, err := range c.unread {
-		c.Logf("cannot read a scenario: %s", quote.Line(strings.Replace(err.Error(), dir, quote.ShortPath(dir), 1)))
-	}
-	own := scenario.Scenario{OfNodes: d.IsNodes()}
-	c.Folder.info.Stamp(&own, c.Target.Dir, wire.Outcome{})
-	hasSettings := len(c.Folder.info.Set) > 0 // a scenario has its own
-	c.scenarios = slices.DeleteFunc(c.scenarios, func(s *judge.Scenario) bool {
-		return hasSettings || !sameBuild(s.Build, own.Build) || c.isKnownScenario(string(s.Format()))
-	})
-}
-
-// sameBuild reports whether a scenario with some flags runs as it should in a campaign with others.
-func sameBuild(stored, own scenario.Build) bool {
-	if stored.Known == "" {
-		own.Known = ""
-	}
-	return string((&scenario.Scenario{Build: stored}).Format()) == string((&scenario.Scenario{Build: own}).Format())
 }
 
 // reportScenario reports the failing run of the scenario in a file, which stays as it is.

@@ -62,7 +62,7 @@ func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 		s.Build.Changed = ""
 	}
 	if o.Fault != wire.OK {
-		s.Expect = repro.Expectation(s, o.Key)
+		repro.Expect(s, o)
 	}
 	if o.Fault == wire.Hang {
 		s.Limit = i.Timeout

@@ -70,11 +70,12 @@ type search struct {
 	watching bool          // an observer is running
 	idle     chan struct{} // closed when the workers have ended
 
-	queue       []suspect       // to be confirmed
-	stale       []string        // why scenarios of nodes in testdata no longer apply
-	unrepeated  bool            // a stored failure has passed in another run than the recorded one, with the same code
-	busy        bool            // a suspect is being confirmed
-	seen        map[string]bool // keys that have been queued
+	queue       []suspect        // to be confirmed
+	stale       []string         // why scenarios in testdata neither fail nor pass
+	failing     *failingScenario // the first of them that fails, or nil
+	unrepeated  bool             // a stored failure has passed in another run than the recorded one, with the same code
+	busy        bool             // a suspect is being confirmed
+	seen        map[string]bool  // keys that have been queued
 	found       []*Failure
 	needs       []Need              // of those failures, once the search has ended
 	unconfirmed map[string]*Failure // saved suspects, by key
@@ -108,6 +109,9 @@ func newSearch(c Config, d *wire.Description, log *os.File, v *coverage) (*searc
 }
 
 func (s *search) run(ctx context.Context) (*Result, error) {
+	confirming := forTask(ctx, wire.TaskConfirm)
+	unjudged := s.judgeCommitted(confirming)
+	s.tally = newTally(s.desc.Annotations, s.Workers) // the time of the search begins here
 	working, halt := context.WithCancel(ctx)
 	defer halt()
 	if s.Time > 0 {
@@ -116,7 +120,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 		defer cancel()
 	}
 	s.halt = halt
-	confirming := forTask(ctx, wire.TaskConfirm)
+	s.fail(unjudged)
 	s.write(line{Type: "start", Start: &Start{time.Now().UTC().Truncate(time.Second), s.AFL.Name(), s.Seed, s.Workers, s.Feedback, s.Goal, s.desc.Defaults}})
 	for _, o := range s.Suspects {
 		s.addSuspect(suspect{Outcome: o}, false)
@@ -134,6 +138,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 		s.fail(unlessCanceled(s.recheck(confirming)))
 	}
 	if s.err == nil {
+		s.fail(s.reportCommitted(confirming))
 		s.fail(s.findNeeds(forTask(ctx, wire.TaskExamine)))
 	}
 	s.ended, s.last = s.err == nil, true

@@ -3,6 +3,7 @@ package rewrite
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"io/fs"
 	"maps"
 	"path"
@@ -43,6 +44,13 @@ func (prog *program) complete(m *Manifest) (*module.Copy, error) {
 	}
 	for _, q := range all {
 		prog.putPackage(q)
+	}
+	// The program has the hash of the manifest so far. The names of checks must not outdate its stored coverage.
+	if m.Checks = prog.statedChecks(); len(m.Checks) > 0 {
+		data, err = prog.encode(m)
+	}
+	if err := errors.Join(err, prog.beyond.err); err != nil {
+		return nil, err
 	}
 	prog.copy.Put(module.Manifest, data)
 	if len(prog.sites) > 0 {

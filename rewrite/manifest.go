@@ -32,6 +32,10 @@ type Manifest struct {
 
 	Dictionary []string // what the code compares with constants, escaped as in AFL's dictionaries
 	Race       bool     // as in Config
+
+	// Checks has, by fuzz function, regular expressions for the names of the checks that a harness states only
+	// during a run, such as in a call of Violated.
+	Checks map[string][]string `json:",omitempty"`
 }
 
 // An Annotation is one annotation of the program.

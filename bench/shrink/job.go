@@ -167,6 +167,7 @@ func (j *Job) rateEdited(ctx context.Context, s *scenario.Scenario) (r Rate, err
 func (j *Job) play(ctx context.Context, s *scenario.Scenario, seed uint64, flag string) (*replayed, error) {
 	s = s.Clone()
 	s.Seed, s.Expect, s.Run = seed, "", 0
+	s.Check = ""
 	if err := os.WriteFile(filepath.Join(j.Dir, trialFile), s.Format(), 0o644); err != nil {
 		return nil, err
 	}

@@ -13,7 +13,7 @@ import (
 func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	arg, flags := newInputArg("confirm", stderr)
 	n := flags.Int("n", 0, "try `N` runs (default enough that an unchanged bug is missed only once in 1000 times)")
-	withFlag(flags, (*list)(&arg.With))
+	arg.searchFlags()
 	out := printer{Writer: stdout}
 	out.flag(flags)
 	if err := arg.parse(argv); err != nil {

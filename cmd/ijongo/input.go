@@ -20,7 +20,18 @@ type inputArg struct {
 
 func newInputArg(command string, stderr io.Writer) (*inputArg, *flag.FlagSet) {
 	fs := flag.NewFlagSet(command, flag.ContinueOnError)
-	return &inputArg{stored.Options{Command: command, Source: ownSource(stderr)}, fs, timeoutFlag(fs), stderr}, fs
+	a := &inputArg{stored.Options{Command: command, Source: ownSource(stderr)}, fs, timeoutFlag(fs), stderr}
+	fs.StringVar(&a.Tags, "tags", "", "build with these `TAGS`, separated by commas, instead of the recorded ones")
+	return a, fs
+}
+
+// buildFlags replace the other recorded flags of the build.
+func (a *inputArg) buildFlags() {
+	a.fs.Var((*list)(&a.Annotations), "annotations", "read annotations from `FILE.ijon` instead of the recorded files; may be repeated")
+	a.fs.StringVar(&a.Instrument, "instrument", "", "also instrument the packages that match `PATTERNS`, separated by commas")
+	a.fs.BoolVar(&a.Race, "race", false, "build the servers of a cluster with the race detector")
+	skipFlag(a.fs, (*list)(&a.Skip))
+	withFlag(a.fs, (*list)(&a.With))
 }
 
 // timeoutFlag is the flag -timeout of commands that run inputs alone.
@@ -30,7 +41,7 @@ func timeoutFlag(fs *flag.FlagSet) *time.Duration {
 
 // searchFlags are those of the search that has found the input, for one that has left its campaign.
 func (a *inputArg) searchFlags() {
-	withFlag(a.fs, (*list)(&a.With))
+	a.buildFlags()
 	aimFlag(a.fs, (*list)(&a.Aims))
 	knownFlag(a.fs, &a.Known)
 }
@@ -48,14 +59,22 @@ func (a *inputArg) parse(argv []string) error {
 
 // command returns another command for a file, with the same build and the same known failures.
 func (a *inputArg) command(file string, words ...string) string {
-	for _, version := range a.With {
-		words = append(words, "-with", version)
+	add := func(flag string, values ...string) {
+		for _, value := range values {
+			if value != "" {
+				words = append(words, flag, value)
+			}
+		}
 	}
-	for _, function := range a.Aims {
-		words = append(words, "-aim", function)
-	}
-	if a.Known != "" {
-		words = append(words, "-known", a.Known)
+	add("-tags", a.Tags)
+	add("-annotations", a.Annotations...)
+	add("-instrument", a.Instrument)
+	add("-skip", a.Skip...)
+	add("-with", a.With...)
+	add("-aim", a.Aims...)
+	add("-known", a.Known)
+	if a.Race {
+		words = append(words, "-race")
 	}
 	return selfCommand(append(words, pathArg(file))...)
 }

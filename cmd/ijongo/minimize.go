@@ -25,6 +25,7 @@ type minimizedRecord struct {
 
 func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	arg, flags := newInputArg("minimize", stderr)
+	arg.buildFlags()
 	out := printer{Writer: stdout}
 	out.flag(flags)
 	file := flags.String("o", "", "write the result to `FILE` (default the original name with .min added)")

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"io"
+	"strconv"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/flake"
@@ -15,18 +17,12 @@ import (
 )
 
 func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
-	return replayWith(ctx, nil, argv, stdout, stderr)
-}
-
-// replayWith is ijongo replay with other sidecars than the recorded ones, if any are given.
-func replayWith(ctx context.Context, sidecars, argv []string, stdout, stderr io.Writer) error {
 	arg, flags := newInputArg("replay", stderr)
-	arg.Annotations = sidecars
 	arg.searchFlags()
 	n := flags.Int("n", 1, "repeat the run `N` times, and print how often it fails and whether all timelines are the same")
 	diff := flags.Bool("diff", false, "run a cluster twice, and print where the two runs first differ")
 	flags.BoolVar(&arg.Whole, "all", false, "print a cluster's whole timeline, including repetitive lines")
-	seeds := flags.Int("seeds", 0, "try `N` other seeds before reporting that a scenario passes (default 20 to 100, or ten times that for nodes, depending on how often it used to fail)")
+	seeds := otherSeedsFlag(flags)
 	rate := flags.Bool("rate", false, "only count how many other seeds make a scenario fail, and print the result as its \"fails\" line")
 	run := flags.String("run", "", "if FILE is a directory, use the harness whose name matches `REGEXP`")
 	quiet := flags.Bool("q", false, "print only the verdict, without the timeline")
@@ -37,14 +33,14 @@ func replayWith(ctx context.Context, sidecars, argv []string, stdout, stderr io.
 		return err
 	case *n < 1:
 		return fmt.Errorf("ijongo replay: -n %d (at least 1)", *n)
-	case *seeds < 0:
-		return fmt.Errorf("ijongo replay: -seeds %d (at least 1)", *seeds)
+	case *rate && *seeds == stored.NoOtherSeeds:
+		return errors.New("ijongo replay: -rate and -seeds none (a rate needs other seeds)")
 	case *diff && *rate:
 		return errors.New("ijongo replay: -diff and -rate (write one of them)")
 	case out.json && stop.Machine != "":
 		return errors.New("ijongo replay: -debug and -json (write one of them)")
 	case *seeds == 0 && givenFlags(flags)["seeds"]:
-		logTo(stderr, "-seeds 0 means the default (the fewest is -seeds 1)")
+		logTo(stderr, "-seeds 0 means the default (for no other seed, write -seeds none)")
 	case *diff && (*n > 1 || *seeds > 0):
 		logTo(stderr, "-diff makes two runs, whatever -n and -seeds say")
 	case *rate && *n > 1:
@@ -93,6 +89,24 @@ func replayWith(ctx context.Context, sidecars, argv []string, stdout, stderr io.
 	return nil
 }
 
+// otherSeedsFlag is the flag -seeds. Its value 0 has always been the default, so none needs a word.
+func otherSeedsFlag(fs *flag.FlagSet) *int {
+	seeds := new(int)
+	const usage = "try `N` other seeds, or none, before reporting that a scenario passes (0 is the default: 20 to 100, or ten times that for nodes, depending on how often it used to fail)"
+	fs.Func("seeds", usage, func(text string) error {
+		switch n, err := strconv.ParseInt(text, 0, 0); {
+		case text == "none":
+			*seeds = stored.NoOtherSeeds
+		case err != nil || n < 0:
+			return errors.New("not a number of seeds (write at least 1, or none)")
+		default:
+			*seeds = int(n)
+		}
+		return nil
+	})
+	return seeds
+}
+
 // openReplay opens the argument of replay: an input, or a package.
 func openReplay(ctx context.Context, arg *inputArg, run string) (*stored.Input, error) {
 	switch name := arg.fs.Arg(0); {
@@ -136,7 +150,11 @@ func replayRate(ctx context.Context, in *stored.Input, seeds int, out printer) e
 		record := rateRecord{rate.Hits, rate.Runs}
 		return cmp.Or(out.print("rate", record, fmt.Sprintf("fails %d of %d\n", rate.Hits, rate.Runs)), error(errFound))
 	}
-	in.Target.Logf("none of %s gives the failure that the scenario expects", plural.Of(rate.Runs, "other seed"))
+	failure := "the failure that the scenario expects"
+	if in.Scenario.Expect == "" {
+		failure = "a failure"
+	}
+	in.Target.Logf("none of %s gives %s", plural.Of(rate.Runs, "other seed"), failure)
 	v, err := in.JudgeScenario(ctx, rate.Runs) // perhaps it no longer applies
 	if err != nil {
 		return err

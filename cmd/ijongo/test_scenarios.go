@@ -180,7 +180,11 @@ func (r *regressions) replayOne(ctx context.Context, t stored.Test, w io.Writer)
 		_, err := recorded.WriteTo(w)
 		return cmp.Or(err, failed)
 	}
-	return replayWith(ctx, r.sidecars, argv, w, w)
+	var flags []string
+	for _, sidecar := range r.sidecars {
+		flags = append(flags, "-annotations", sidecar)
+	}
+	return runReplay(ctx, append(flags, argv...), w, w)
 }
 
 // withFlags returns the flags -with of a replay.

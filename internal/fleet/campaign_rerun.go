@@ -119,7 +119,7 @@ func (r *rerunner) decide(ctx context.Context, j judge.Judge, f *campaign.Failur
 	}
 	r.runner.Fresh()
 	j.Harness = repro.Harness{Runner: r.runner, Description: r.desc}
-	j.Binary, j.Dir = r.Target.Binary, r.Target.Dir
+	j.Code = r.Target.Checks
 	stored := f.Record()
 	return j.Decide(ctx, stored, stored.Runs(repro.ReplayRule, r.desc))
 }

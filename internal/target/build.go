@@ -128,7 +128,7 @@ func (t *Target) Process(b *build.Binary) campaign.Target {
 	if t.Package.Simulated {
 		env = env.With(t.hostVariable(b.Path, env))
 	}
-	process := campaign.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, MemLimit: t.Info.MemLimit, Env: env}
+	process := campaign.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, MemLimit: t.Info.MemLimit, Env: env, Checks: t.code(b)}
 	if !t.Package.Simulated {
 		process.BuildPlain = t.buildPlain
 	}

@@ -53,6 +53,7 @@ var settings = []setting{
 	{key: "set", example: "set compression = s2", field: func(s *Scenario) any { return &s.Set }},
 	{key: "without", version: NodesVersion, example: "without c", field: func(s *Scenario) any { return absent{&s.Without} }},
 	{key: "expect", example: `expect "the members agree"`, result: true, field: func(s *Scenario) any { return &s.Expect }},
+	{key: "check", example: `check "the members agree"`, result: true, field: func(s *Scenario) any { return &s.Check }},
 	{key: "needs", version: NodesVersion, example: "needs ijongo test", result: true, field: func(s *Scenario) any { return phrase{&s.NeedsCopy, "ijongo test"} }},
 	{key: "ready", example: "ready 120ms", result: true, field: func(s *Scenario) any { return &s.Ready }},
 	{key: "limit", example: "limit 10s", result: true, field: func(s *Scenario) any { return &s.Limit }},

@@ -56,6 +56,8 @@ func (s Bank) Attach(c Cluster) {
 	})
 	d.finallyWrites(write)
 	d.finally(checkBalance, func() error { return d.everywhere(b.settle) })
+	d.declare(checkTotal)
+	d.declareIf(s.Balance > 0, checkOverdraft)
 	d.conclude()
 }
 

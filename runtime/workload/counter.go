@@ -32,6 +32,8 @@ func (s Counter) Attach(c Cluster) {
 	d.alsoBeforeWrites(checkDurable, complete)
 	d.finallyWrites(n.increment)
 	d.finally(checkDurable, complete)
+	d.declare(checkWritten)
+	d.declareIf(!s.Eventual, checkFresh)
 	d.conclude()
 }
 

@@ -40,6 +40,8 @@ func (s Election) Attach(c Cluster) {
 	askers.demanding("no leader has answered", e.ask).offer(d.stepOf("ask", e.ask))
 	d.finally(checkElected, func() error { return d.somewhere(e.ask) })
 	d.finally(checkDecided, e.decide)
+	d.declareIf(!s.NoTokens, checkTerm, checkTokens)
+	d.declareIf(s.NoTokens || s.Exclusive, checkLeader)
 	d.conclude()
 }
 

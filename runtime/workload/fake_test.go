@@ -28,6 +28,9 @@ type fake struct {
 	failure string
 	values  []wire.Value // that it is about
 	log     strings.Builder
+
+	t        *testing.T
+	declared map[string]bool // the names of all checks
 }
 
 type check struct {
@@ -42,6 +45,11 @@ func newFake(t *testing.T, seed int64, bug string) *fake {
 	f := &fake{Rand: rand.New(rand.NewSource(seed)), bug: bug, parked: make(chan struct{})}
 	printLine, intn = func(a ...any) (int, error) { return fmt.Fprintln(&f.log, a...) }, f.Intn
 	sleep = func(d time.Duration) { f.now += d }
+	f.t = t
+	f.declared = map[string]bool{}
+	original := addCheckName
+	addCheckName = func(_ *driver, check string) { f.declared[check] = true }
+	t.Cleanup(func() { addCheckName = original })
 	t.Cleanup(func() { printLine, intn, sleep = fmt.Println, rand.Intn, time.Sleep })
 	return f
 }
@@ -52,9 +60,13 @@ func (f *fake) Client(do func())   { f.clients = append(f.clients, do) }
 
 func (f *fake) Finally(name string, holds func() error) {
 	f.checks = append(f.checks, check{name, holds})
+	f.declared[name] = true
 }
 
 func (f *fake) Violated(name, format string, args ...any) {
+	if !f.declared[name] {
+		f.t.Errorf("the workload has not declared its check %q", name)
+	}
 	if f.failure == "" {
 		f.failure, f.values = name+": "+fmt.Sprintf(format, args...), valuesOf(args)
 	}

@@ -50,6 +50,8 @@ func (s Sessions) Attach(c Cluster) {
 		}
 		return nil
 	})
+	l.declare(checkWritten)
+	l.declareIf(s.MonotonicReads, checkMonotonic)
 	l.conclude()
 }
 

@@ -21,6 +21,8 @@ func (s UniqueIDs) Attach(c Cluster) {
 	g := &ids{UniqueIDs: s, driver: d, issued: map[string]*op{}}
 	d.writers(g.next).offer(d.stepOf("next", g.next))
 	d.finallyWrites(g.next)
+	d.declare(checkUnique)
+	d.declareIf(s.Less != nil, checkRising)
 	d.conclude()
 }
 

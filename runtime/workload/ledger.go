@@ -133,6 +133,8 @@ func (c *collection) attach(write action) {
 	c.alsoBeforeWrites(checkDurable, complete)
 	c.finallyWrites(write)
 	c.finally(checkDurable, complete)
+	c.declare(checkWritten, checkOnce)
+	c.declareIf(!c.eventual, checkFresh)
 	c.conclude()
 }
 

@@ -26,6 +26,7 @@ func (s List) Attach(c Cluster) {
 	l := newLedger(newDriver(c, "List", s.Options))
 	l.require(s.Append != nil && s.Read != nil, "a function is missing (set Append and Read)")
 	l.require(s.Eventual || !s.MayForget, "MayForget is about stale reads (set Eventual too)")
+	l.declare(checkOrder, checkRealTime)
 	var longest order
 	inspect := func(read *op, entries []*entry) {
 		l.violated(checkOrder, longest.extend(read, entries))

@@ -83,6 +83,8 @@ func (s Lock) Attach(c Cluster) {
 		}
 		return nil
 	})
+	d.declare(checkExclusive)
+	d.declareIf(!s.NoTokens, checkTokens)
 	d.conclude()
 }
 

@@ -63,6 +63,8 @@ func (s Queue) Attach(c Cluster) {
 	if s.FIFO {
 		l.finally(checkRealTime, q.settleOrder)
 	}
+	l.declare(checkWritten)
+	l.declareIf(s.AtMostOnce, checkOnce)
 	l.conclude()
 }
 

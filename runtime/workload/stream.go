@@ -200,6 +200,12 @@ func (s *stream) addChecks() {
 		return nil
 	}))
 	s.finallyRemoves()
+	s.declare(checkWritten, checkOffset, checkRealTime)
+	s.declareIf(!s.Delivery.mayRepeat(), checkOnce)
+	if s.Poll != nil || s.Watch != nil {
+		s.declare(checkAscending, checkSkipped, checkNotified)
+		s.declareIf(!s.Eventual, checkRemoved)
+	}
 	s.conclude()
 }
 

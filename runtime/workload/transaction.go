@@ -143,6 +143,7 @@ func (s Transactions) Attach(c Cluster) {
 	d.finallyTries("read-write", func(at route) *op { return t.run(at, []intent{{t.live[0], false}, {t.live[0], true}}) })
 	d.finally(checkDurable, t.readAll)
 	d.finally(checkIsolated, func() error { t.check(); return nil })
+	t.declareAnomalies()
 	d.conclude()
 }
 

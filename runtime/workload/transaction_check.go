@@ -13,6 +13,14 @@ import (
 // checkIsolated only names the final checks: each anomaly fails under a name of its own.
 const checkIsolated = "transactions are isolated"
 
+func anomalyCheck(name string) string { return "there is no " + name + " anomaly" }
+
+func (t *transactor) declareAnomalies() {
+	for _, name := range isolation.Level(t.Level).Anomalies() {
+		t.declare(anomalyCheck(name))
+	}
+}
+
 // txnCost is what a transaction takes from the budget, each time that a known anomaly repeats a check.
 const txnCost = 100
 
@@ -23,7 +31,7 @@ func (t *transactor) check() {
 		if a == nil {
 			return
 		}
-		t.violated("there is no "+a.Name+" anomaly", t.explain(a))
+		t.violated(anomalyCheck(a.Name), t.explain(a))
 		if !t.disregard(a) {
 			t.cannotDecide("a known " + a.Name + " anomaly hides others (name a weaker Level)")
 		}

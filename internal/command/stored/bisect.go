@@ -142,8 +142,8 @@ func (b *Bisection) judge(ctx context.Context, in *Input, r *Release) (err error
 	if b.ByRule {
 		n = f.Runs(repro.BisectRule, in.Description)
 	}
-	// The judge gets no binary, since a release may well lack the message that a scenario expects.
-	r.Verdict, err = judge.Judge{Harness: in.Harness}.Decide(ctx, f, n)
+	code := &judge.Code{Checks: in.runner.Target().Checks.Checks} // a release may well lack the expected message
+	r.Verdict, err = judge.Judge{Harness: in.Harness, Code: code}.Decide(ctx, f, n)
 	if err != nil {
 		return err
 	}

@@ -55,6 +55,9 @@ func (in *Input) Confirm(ctx context.Context, n int) (v *judge.Verdict, ofScenar
 	return v, false, nil
 }
 
+// NoOtherSeeds is the number of seeds with which a scenario makes only its own run.
+const NoOtherSeeds = -1
+
 // JudgeScenario judges the scenario of the input with at most the given number of other seeds. If seeds is 0,
 // [repro.ReplayRule] decides the number.
 func (in *Input) JudgeScenario(ctx context.Context, seeds int) (*judge.Verdict, error) {
@@ -65,8 +68,7 @@ func (in *Input) judge(ctx context.Context, f judge.Failure, rule repro.Rule, n 
 	if n == 0 && (in.Kind != CampaignScenario || in.InFailure) { // an entry of the corpus stands for one run
 		n = f.Runs(rule, in.Description)
 	}
-	t := in.runner.Target()
-	return judge.Judge{Harness: in.Harness, Binary: t.Binary, Dir: t.Dir}.Decide(ctx, f, n)
+	return judge.Judge{Harness: in.Harness, Code: in.runner.Target().Checks}.Decide(ctx, f, max(n, 0))
 }
 
 // Account returns what decides the exit code of the runs behind a verdict.
@@ -144,6 +146,9 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 		in.Target.Logf("the scenario does not fail as written, but fails %s", v.Variant.How)
 		in.Scenario.Scenario = v.Variant.Scenario
 	}
+	if !repro.Expected(in.Scenario.Scenario, v.Outcome) { // its check fails with other words
+		repro.Expect(in.Scenario.Scenario, v.Outcome)
+	}
 	in.Scenario.Seed = v.Seed
 	repro.Complete(in.Scenario.Scenario, v.Outcome.Played)
 	in.Data = in.Scenario.Format()
@@ -172,9 +177,10 @@ func (in *Input) Redraw(ctx context.Context) error {
 }
 
 // SeedRate runs the scenario with the given number of other seeds, and returns how often it fails as it
-// expects.
+// expects. It takes the seeds of a verdict, so that the two cannot contradict each other.
 func (in *Input) SeedRate(ctx context.Context, seeds int) (lab.Rate, error) {
 	s := in.Scenario.Scenario
-	l := lab.New(ctx, in.Runner, func(o wire.Outcome) bool { return repro.Expected(s, o) })
-	return l.SeedRate(s, cmp.Or(seeds, repro.Others(in.Description))), l.Err()
+	l := lab.New(ctx, in.Runner, func(o wire.Outcome) bool { return repro.FailsCheck(s, o) })
+	nth := func(i int) lab.Variant { return lab.Variant{Scenario: lab.Verdict.Of(s, i)} }
+	return l.Rate(lab.Series(cmp.Or(seeds, repro.Others(in.Description)), nth)...), l.Err()
 }

@@ -7,10 +7,12 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
+	"reflect"
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/target"
@@ -22,13 +24,12 @@ import (
 type Options struct {
 	Command string // the command of ijongo that error messages name
 	Source  target.Source
-	With    []string      // other versions of dependencies
 	Aims    []string      // functions at which the search was aimed
 	Known   string        // failures that it has skipped
 	Whole   bool          // a long timeline is not shortened
 	Timeout time.Duration // of a run; 0 is twice that of the campaign
 
-	Annotations []string // other sidecars
+	campaign.BuildFlags // those that are set; the paths of sidecars are relative to the current directory
 }
 
 // An Input is a file with the harness that runs it.
@@ -43,6 +44,8 @@ type Input struct {
 
 	command string
 	runner  *campaign.Runner
+
+	hasOtherBuild bool // flags have replaced the recorded ones
 }
 
 // Open finds the target of a file, builds it and makes it ready to run. A failure has the setting
@@ -68,16 +71,20 @@ func (in *Input) errorf(format string, args ...any) error {
 
 // locate is the part of Open that builds nothing.
 func locate(ctx context.Context, f File, o Options) (*Input, error) {
-	in := &Input{File: f, command: o.Command}
+	in := &Input{File: f, command: o.Command, hasOtherBuild: !reflect.ValueOf(o.BuildFlags).IsZero()}
 	note, err := target.ReadNote(f.Path, f.text)
 	if err != nil {
 		return nil, err
 	}
 	ctx = note.Context(ctx)
-	if err := in.findTarget(ctx, o.Source); err != nil {
+	ctx = goenv.From(ctx).WithTags(o.Tags).Context(ctx) // without them the harness may not exist
+	if err := in.findTarget(ctx, o.Source, o.Tags); err != nil {
 		return nil, err
 	}
 	if err := in.Target.UseNote(ctx, note); err != nil {
+		return nil, err
+	}
+	if err := in.Target.UseFlags(ctx, o.BuildFlags); err != nil {
 		return nil, err
 	}
 	if err := in.Target.UseAnnotations(ctx, o.Annotations); err != nil {
@@ -94,7 +101,7 @@ func locate(ctx context.Context, f File, o Options) (*Input, error) {
 	return in, in.Target.UseVersions(ctx, o.With)
 }
 
-func (in *Input) findTarget(ctx context.Context, source target.Source) (err error) {
+func (in *Input) findTarget(ctx context.Context, source target.Source, tags string) (err error) {
 	if in.Kind == NoFaults {
 		in.Target, err = source.OpenPackage(ctx, in.Path, in.run)
 		return err
@@ -103,6 +110,7 @@ func (in *Input) findTarget(ctx context.Context, source target.Source) (err erro
 		return err
 	}
 	if in.Kind == Scenario || in.Kind == Bytes && in.Scenario != nil && !in.InFailure {
+		in.Scenario.Build.Tags = cmp.Or(tags, in.Scenario.Build.Tags)
 		in.Target, err = source.OpenScenario(ctx, in.Scenario)
 		return err
 	}

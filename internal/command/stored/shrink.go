@@ -89,10 +89,13 @@ func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (repro.Shrunk, e
 	in.Target.Logf("shrinking %s, with seed %d", quote.Line(o.Key), s.Seed)
 	if in.Kind == CampaignScenario { // the result leaves the campaign
 		in.Target.Info.Stamp(s, in.Target.Package.Dir, o)
+	} else if in.hasOtherBuild {
+		in.Target.Info.Stamp(s, in.Target.Package.Dir, wire.Outcome{})
 	}
 	stamped := func(r repro.Shrunk) repro.Shrunk {
 		c := r.Scenario.Clone()
 		c.Expect, c.Go, c.Tool = cmp.Or(c.Expect, repro.Expectation(c, o.Key)), "", ""
+		c.Check = repro.CheckOf(o)
 		if o.Played != nil {
 			c.Go, c.Tool = o.Played.Go, campaign.Version()
 		}

@@ -9,7 +9,7 @@
 //	redraw.go    the events of a library with other random numbers
 //	retime.go    the steps of nodes with other waits
 //	checks.go    whether the harness still has the check that a scenario expects
-//	nodes.go     the same for a harness of nodes
+//	expect.go    the same for a scenario that does not name its check
 //
 // Package campaign writes and decodes failure.json, and hands the judge a [Record]. It saves the result there,
 // so that ijongo status gets the record's [Standing] without a build.

@@ -11,9 +11,8 @@ import (
 type Judge struct {
 	repro.Harness
 
-	// Binary and Dir are the paths of the test binary and of its package. Without them the judge does
-	// not look for the check that a scenario expects.
-	Binary, Dir string
+	// Without Code the judge does not look for the check that a scenario expects.
+	Code *Code
 
 	Selects func(*wire.Outcome) bool                          // reports whether a failing run counts, by its text
 	IsKnown func(context.Context, wire.Outcome) (bool, error) // reports whether it has the cause of a known scenario
@@ -24,6 +23,9 @@ func (j Judge) Decide(ctx context.Context, f Failure, n int) (*Verdict, error) {
 	v, err := j.tryOnce(ctx, f, n)
 	if err != nil || !v.Failed() {
 		return v, err
+	}
+	if s, ok := f.(*Scenario); ok && s.Check != "" && repro.FailsCheck(s.Scenario, v.Outcome) {
+		v.Result = Fails // also if the failure has other words now
 	}
 	known := j.Selects != nil && !j.Selects(&v.Outcome)
 	if !known && j.IsKnown != nil {

@@ -1,20 +1,14 @@
 package judge
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"os"
-	"path/filepath"
 	"testing"
-	"testing/fstest"
 
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
-	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
-	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 func TestJudge(t *testing.T) {
@@ -156,53 +150,6 @@ func TestRecords(t *testing.T) {
 		}
 		if m.runs != test.runs {
 			t.Errorf("%s: %d runs, want %d", name, m.runs, test.runs)
-		}
-	}
-}
-
-func TestCheckIsGone(t *testing.T) {
-	const kept, failed = `"the value is kept"`, "\nfails 20 of 20"
-	for name, test := range map[string]struct {
-		expect, declared, binary, program, source string
-		earlierRuntime                            bool
-		want                                      Result
-	}{
-		"gone":                   {expect: kept + failed, source: `c.Violated("all is well", "")`, want: Inapplicable},
-		"gone, with a message":   {expect: `"the value is kept: v1"` + failed, want: Inapplicable},
-		"commented out":          {expect: kept + failed, source: `// c.Violated("the value is kept", "")`, want: Inapplicable},
-		"an annotation is gone":  {expect: `"always termsRise"` + failed, want: Inapplicable},
-		"Forbid is gone":         {expect: `"` + wire.ForbiddenCheck + `, torn"` + failed, binary: wire.ForbiddenCheck, want: Inapplicable},
-		"Forbid is there":        {expect: `"` + wire.ForbiddenCheck + `, torn"` + failed, declared: wire.ForbiddenCheck, want: Fixed},
-		"an earlier runtime":     {expect: kept + failed, earlierRuntime: true, want: Fixed},
-		"no failure is recorded": {expect: kept, want: Fixed},
-		"declared":               {expect: kept + failed, declared: "the value is kept", want: Fixed},
-		"shows only as it fails": {expect: kept + failed, binary: kept, want: Fixed},
-		"a server's message":     {expect: kept + failed, program: kept, want: Fixed},
-		"a formatted name":       {expect: kept + failed, source: `c.Violated(fmt.Sprintf("the %s is kept", x), "")`, want: Fixed},
-		"a name in a variable":   {expect: kept + failed, source: `c.Violated(name, "")`, want: Fixed},
-		"a message with values":  {expect: `"a lacks v3"` + failed, want: Fixed},
-		"an anomaly":             {expect: `"there is no internal anomaly"` + failed, want: Fixed},
-		"deleted by the fix":     {expect: `"unreachable reset"` + failed, want: Fixed},
-	} {
-		j := (&model{run: func(*scenario.Scenario) wire.Outcome {
-			return wire.Outcome{Played: &wire.Played{Checks: []string{cmp.Or(test.declared, "the server answers")}}}
-		}}).judge()
-		j.Dir = t.TempDir()
-		j.Binary = filepath.Join(j.Dir, "binary")
-		if !test.earlierRuntime {
-			j.Defaults = []string{StaleScenarios}
-		}
-		err := os.CopyFS(j.Dir, fstest.MapFS{
-			"go.mod": {}, "binary": {Data: []byte(test.binary)}, abi.ProgramLink + "/server": {Data: []byte(test.program)},
-			"_ijongo/workload/driver.go": {Data: []byte(module.Runtime + "/cluster\n\tc.Violated(check)")},
-			"a_test.go":                  {Data: []byte(module.Runtime + "/cluster\n\t" + test.source)},
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-		v, err := j.Decide(t.Context(), &Scenario{Scenario: parse("ijongo scenario 1\nexpect " + test.expect)}, 1)
-		if err != nil || v.Result != test.want {
-			t.Errorf("%s: got %+v, %v; want the result %d", name, v, err, test.want)
 		}
 	}
 }

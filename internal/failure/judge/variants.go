@@ -45,7 +45,7 @@ func (j Judge) tryVariants(ctx context.Context, near neighborhood, v *Verdict) e
 		run++
 		v.count(o)
 		switch {
-		case repro.Expected(variant.Scenario, o):
+		case repro.FailsCheck(variant.Scenario, o):
 			v.failIn(variant, o)
 			return nil
 		case o.Fault == wire.Hang: // each further run might cost the timeout

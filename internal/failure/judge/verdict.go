@@ -130,7 +130,7 @@ func (j Judge) trySeeds(ctx context.Context, s *scenario.Scenario, n int) (*Verd
 			return v, nil
 		case o.Played.Missed != nil && !mayMiss(s):
 			blame(o.Played.Missed)
-		case slices.ContainsFunc(o.Played.Excused, isExpected(s)):
+		case slices.ContainsFunc(o.Played.Excused, s.Expects):
 			v.Why = fmt.Sprintf("no run has checked %q: %s", s.Expect, o.Played.Workloads.Why)
 			v.Pos = s.PosOf("expect", s.Expect)
 		default:

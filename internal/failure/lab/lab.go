@@ -69,6 +69,7 @@ func Branch(s *scenario.Scenario, shared int) Variant {
 func (v Variant) text() []byte {
 	s := *v.Scenario
 	s.Expect, s.Cause, s.Fails, s.Seeds, s.Run, s.Digest = "", "", 0, 0, 0, 0
+	s.Check = ""
 	return s.Format()
 }
 

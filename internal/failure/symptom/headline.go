@@ -79,6 +79,13 @@ var (
 	annotation = regexp.MustCompile(`^(always|agree|never|unreachable|eventually) `)
 )
 
+// NamesOwnCheck reports whether a text begins with the name of an annotation, or of a check of ijongo.
+func NamesOwnCheck(text string) bool {
+	name, _, _ := strings.Cut(text, ": ")
+	name, _, _ = strings.Cut(name, ", ")
+	return badNews[name] != "" || anomaly.MatchString(name) || annotation.MatchString(name)
+}
+
 // durableCheck also fails for an error of its read, or for a value that was never acknowledged.
 const durableCheck = "what was written is there"
 

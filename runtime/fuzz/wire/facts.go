@@ -3,6 +3,9 @@ package wire
 // ForbiddenCheck is the check that fails when a machine prints a line that the harness has forbidden.
 const ForbiddenCheck = "no machine prints a forbidden line"
 
+// AgreeCheck is the check that fails when nodes pass different values to Env.Agree.
+const AgreeCheck = "all nodes agree"
+
 // Facts are what a run knows of its failure, beside the check. Reports use them, and never read the failure's
 // text: that is what patterns and the expect lines of scenarios match, so its words cannot change.
 type Facts struct {
@@ -15,6 +18,7 @@ type Facts struct {
 	Awaited   string  `json:",omitempty"` // the text that it had yet to print to be ready
 	Main      []Frame `json:",omitempty"` // the stack of its main function, if another goroutine has ended the process
 	Line      string  `json:",omitempty"` // the forbidden line
+	Forbidden string  `json:",omitempty"` // the text that it must not contain
 	Recovered bool    `json:",omitempty"` // that line is about a panic, whose stack the text has
 
 	Annotation bool `json:",omitempty"` // an annotation is violated; only a run with a timeline has its values

@@ -62,6 +62,7 @@ const (
 	Determinism        Default = "determinism"
 	HarnessAnnotations Default = "harness annotations"
 	PlainTests         Default = "plain tests"
+	StrictScenarios    Default = "strict scenarios"
 	ShippedServers     Default = "shipped servers"
 )
 
@@ -129,6 +130,7 @@ var table = []row{
 
 	{Default: Determinism, after: releaseC14fc5b, words: "random numbers, map order and time from the input of a harness of events", anyTarget: true},
 	{Default: HarnessAnnotations, after: releaseC14fc5b, words: "annotations in test files, and an error if a check cannot take effect", anyTarget: true},
+	{Default: StrictScenarios, after: releaseC14fc5b, words: "an error in a search too if a scenario no longer applies, and for any check that is gone"},
 	{Default: PlainTests, after: releaseC14fc5b, words: "a failure if plain go test cannot judge a saved input", anyTarget: true},
 	{Default: ShippedServers, after: releaseC14fc5b, words: "the GODEBUG defaults and dependencies of the server's own module"},
 }

@@ -9,7 +9,6 @@ import (
 	"hash/crc32"
 	"os"
 	"runtime"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -19,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/harness"
 	"github.com/ijongo/ijongo/runtime/internal/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
@@ -277,10 +277,10 @@ func (e *Executor) playInput(input []byte) (o run.Outcome, err error) {
 		return o, err
 	}
 	played.Settings, played.Args = choicesOf(j)
-	if j.Scenario.Expect != "" {
-		played.Checks = e.CheckNames()
-		if slices.ContainsFunc(e.Patterns, func(p spec.Pattern) bool { return p.Forbidden && !p.Recovered }) {
-			played.Checks = append(played.Checks, control.ForbiddenCheck)
+	if j.Scenario.Expect != "" || j.Scenario.Check != "" {
+		played.Checks = harness.Checks(e.Spec)
+		if (ijon.Run{}).Race() {
+			played.Checks = append(played.Checks, raceCheck)
 		}
 	}
 	if !e.DefaultOutage {

@@ -50,14 +50,16 @@ func (s *Scheduler) Run(seed uint64, play func()) {
 	play()
 }
 
+// Check is the name of the check that fails if the goroutines of a node stay busy.
+const Check = "goroutines block"
+
 // Go sets the clock of a node, fires the timers that are due, and starts f as a goroutine of the node, unless f is nil.
 // It returns when all goroutines are blocked.
 func (s *Scheduler) Go(id int, now time.Duration, f func()) {
 	s.now = s.origin(id) + int64(now)
 	if !s.event(id, f, maxTurns) {
-		const check = "goroutines block"
-		ijon.Violated(check)
-		panic(&ijon.Violation{Oracle: check, Detail: fmt.Sprintf("a node is still busy after %d turns of its goroutines, in which no time passes", maxTurns)})
+		ijon.Violated(Check)
+		panic(&ijon.Violation{Oracle: Check, Detail: fmt.Sprintf("a node is still busy after %d turns of its goroutines, in which no time passes", maxTurns)})
 	}
 }
 

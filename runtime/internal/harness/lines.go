@@ -64,7 +64,7 @@ func (h *Harness) checkLine(machine, line string, crashed bool) {
 			check = control.RecoveredCheck
 		}
 		key, plain := logline.Key(line, h.names), logline.Plain(line)
-		Fail(h.Spec, check, key, machine+": "+plain, wire.Facts{Machine: machine, Line: plain})
+		Fail(h.Spec, check, key, machine+": "+plain, wire.Facts{Machine: machine, Line: plain, Forbidden: s.Text})
 		return
 	}
 }

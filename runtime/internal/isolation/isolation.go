@@ -42,6 +42,21 @@ func (l Level) String() string {
 	return levels[l].name
 }
 
+// Anomalies returns the names of the anomalies that the level forbids. A name may be there twice.
+func (l Level) Anomalies() []string {
+	names := []string{"internal", "garbage read", "G1a", "G1b", "duplicate element", "incompatible order", "reordered appends"}
+	if l != ReadCommitted {
+		names = append(names, "lost update")
+	}
+	for _, c := range classes[:levels[l].worst+1] {
+		names = append(names, c.name)
+		if levels[l].realTime {
+			names = append(names, c.name+"-realtime")
+		}
+	}
+	return names
+}
+
 // A Kind is what an operation does. A key is either a register or a list.
 type Kind uint8
 

@@ -212,6 +212,7 @@ func (s *Search) Adopt(stored *scenario.Scenario) {
 // ForgetRun removes from a scenario the record of its run, which does not hold for what a search makes of it.
 func ForgetRun(s *scenario.Scenario) {
 	s.Build, s.Expect, s.Cause = scenario.Build{}, "", ""
+	s.Check = ""
 	s.Fails, s.Seeds, s.Run, s.Digest, s.Limit = 0, 0, 0, 0, 0
 }
 

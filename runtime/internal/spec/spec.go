@@ -57,6 +57,7 @@ type Spec struct {
 	Protocols                   []Protocol
 	Known                       *regexp.Regexp // failures that do not end the run, or nil
 	TurnedOff                   []string       // the checks that are left out because Known matches their names
+	ClientChecks                []string       // the checks that the clients of workloads make
 
 	Views          []view.Client
 	Viewed         Set  // the machines through which they make views
@@ -193,7 +194,7 @@ func (s *Spec) CheckNames() (names []string) {
 			names = append(names, c.Name)
 		}
 	}
-	return append(names, s.TurnedOff...)
+	return slices.Concat(names, s.TurnedOff, s.ClientChecks)
 }
 
 // hasOwnChecks reports whether there are other checks than those of package calls.

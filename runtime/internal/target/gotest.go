@@ -3,6 +3,7 @@
 package target
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -139,16 +140,14 @@ func (g *goTest) unjudged(x *translation) string {
 
 // wouldNotice reports whether the latest run could have failed as expected. An annotation is only a comment here.
 func (g *goTest) wouldNotice(x *translation) bool {
-	expected := x.scenario.Expect
+	expected := cmp.Or(x.scenario.Check, x.scenario.Expect)
 	for _, fault := range []wire.Fault{wire.Panic, wire.Crash, wire.Exit, wire.Hang} {
 		if strings.HasPrefix(expected+" ", string(fault)+" ") {
 			return true
 		}
 	}
 	checks := x.spec.AppendChecks(slices.Clone(g.world.Tally.Checks))
-	return slices.ContainsFunc(checks, func(check string) bool {
-		return strings.Contains(check, expected) || strings.HasPrefix(expected, check)
-	})
+	return slices.ContainsFunc(checks, x.scenario.Expects)
 }
 
 // refuseUnjudged fails a test. A skip or a warning would not do, because go test ./... hides both.

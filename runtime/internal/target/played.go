@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/goroutines"
 	"github.com/ijongo/ijongo/runtime/internal/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/step"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -30,6 +31,9 @@ func (t *Target) Read(input []byte) ([]byte, *wire.Played, error) {
 	}
 	p.NodesTimeout = x.spec.Timeout
 	p.Checks = x.spec.AppendChecks(nil)
+	if x.spec.Goroutines {
+		p.Checks = append(p.Checks, goroutines.Check)
+	}
 	return t.world.Format.Header(x.course.Seed, t.world.NewHeader(&x.spec.Setup)...), p, nil
 }
 

@@ -5,6 +5,7 @@ package world
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/step"
 )
 
@@ -43,7 +44,7 @@ type Check struct {
 // The names of the stock checks. Scenarios expect them, so they cannot change.
 const (
 	checkAgreed    = "all nodes decide the same"
-	checkKey       = "all nodes agree"
+	checkKey       = wire.AgreeCheck
 	checkDurable   = "no decision is lost"
 	checkFresh     = "reads never go back"
 	checkLinear    = "the history is linearizable"

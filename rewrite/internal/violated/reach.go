@@ -1,0 +1,102 @@
+package violated
+
+import (
+	"go/ast"
+	"go/types"
+	"slices"
+	"strings"
+
+	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/internal/base/gocode"
+)
+
+// A symbol identifies a function or a variable of a package, in each variant of that package. All methods with one
+// name have one symbol, without a path, because a call through an interface may reach any of them.
+type symbol struct{ path, name string }
+
+// implicit stands for the code that may run although nothing refers to it.
+var implicit symbol
+
+// A declaration is the code of a symbol.
+type declaration struct {
+	ast.Node
+	*types.Info
+}
+
+type program map[symbol][]declaration
+
+// Names returns regular expressions for the names, by fuzz function. It leaves out a function that has none.
+func Names(list []*packages.Package) map[string][]string {
+	p := program{}
+	for _, pkg := range list {
+		for _, file := range pkg.Syntax {
+			p.add(pkg, file)
+		}
+	}
+	all := map[string][]string{}
+	for s := range p {
+		if !strings.HasPrefix(s.name, "Fuzz") {
+			continue
+		}
+		if names := append(all[s.name], namesIn(p.reach(s))...); len(names) > 0 {
+			slices.Sort(names)
+			all[s.name] = slices.Compact(names)
+		}
+	}
+	return all
+}
+
+func (p program) add(pkg *packages.Package, file *ast.File) {
+	note := func(s symbol, n ast.Node) { p[s] = append(p[s], declaration{n, pkg.TypesInfo}) }
+	for _, decl := range file.Decls {
+		switch d := decl.(type) {
+		case *ast.FuncDecl:
+			switch name := d.Name.Name; {
+			case name == "init", name == "main", name == "TestMain", d.Recv != nil && d.Name.IsExported():
+				note(implicit, d)
+			case d.Recv != nil:
+				note(symbol{name: name}, d)
+			default:
+				note(symbol{pkg.PkgPath, name}, d)
+			}
+		case *ast.GenDecl:
+			for spec := range gocode.Nodes[*ast.ValueSpec](d) {
+				for _, name := range spec.Names {
+					note(symbol{pkg.PkgPath, name.Name}, spec)
+				}
+			}
+		}
+	}
+}
+
+// reach returns the code that may run if a function does.
+func (p program) reach(root symbol) []declaration {
+	reached := slices.Concat(p[implicit], p[root])
+	seen := map[symbol]bool{implicit: true, root: true}
+	for i := 0; i < len(reached); i++ {
+		for id := range gocode.Nodes[*ast.Ident](reached[i].Node) {
+			if s := symbolOf(reached[i].Uses[id]); !seen[s] {
+				seen[s] = true
+				reached = append(reached, p[s]...)
+			}
+		}
+	}
+	return reached
+}
+
+// symbolOf returns implicit for an object that has no code, such as a constant or a local variable.
+func symbolOf(object types.Object) symbol {
+	switch o := object.(type) {
+	case *types.Func:
+		if o.Signature().Recv() != nil {
+			return symbol{name: o.Name()}
+		}
+		return symbol{o.Pkg().Path(), o.Name()}
+	case *types.Var:
+		if o.Pkg() != nil && o.Parent() == o.Pkg().Scope() {
+			return symbol{o.Pkg().Path(), o.Name()}
+		}
+	}
+	return implicit
+}

@@ -1,0 +1,19 @@
+//go:build go1.26
+
+package scenario
+
+import "strings"
+
+// Names reports whether the scenario records a failure of the check with a name. Without a line "check", its
+// line "expect" has to begin with that name, as the key and the message of a failure do.
+func (s *Scenario) Names(check string) bool {
+	if s.Check != "" {
+		return s.Check == check
+	}
+	return s.Expect == check || strings.HasPrefix(s.Expect, check+", ") || strings.HasPrefix(s.Expect, check+": ")
+}
+
+// Expects is like [Scenario.Names], but the line "expect" may also be a part of the name.
+func (s *Scenario) Expects(check string) bool {
+	return s.Names(check) || s.Check == "" && s.Expect != "" && strings.Contains(check, s.Expect)
+}
