@@ -52,24 +52,32 @@ func (prog *program) planChanges(p *pkg) error {
 // planAims does the same for functions as a whole.
 func (prog *program) planAims() error {
 	for _, name := range prog.cfg.Aims {
-		path, function, _ := annot.SplitFunc(name)
-		p := prog.packageByPath(path)
-		if p == nil {
-			return fmt.Errorf("there is no package %s (write its import path)", path)
+		if err := prog.planAim(name); err != nil && !prog.cfg.Lenient {
+			return err
 		}
-		if !prog.links(path) {
-			return errors.New(prog.notImported(token.Position{}, "package "+path).Text())
-		}
-		f, fn := p.function(function)
-		switch {
-		case fn == nil:
-			return errors.New(p.stale(token.Position{}, function).Text())
-		case len(fn.Body.List) == 0 || f.skipped != "" || f.cgo != nil || f.excluded(fn.Pos()):
-			return fmt.Errorf("%s is empty or not instrumented", name)
-		}
-		for _, c := range change.All(prog.Fset, fn, f.Src) {
-			prog.planChange(f, c)
-		}
+	}
+	return nil
+}
+
+// planAim returns an error if the program does not have the function.
+func (prog *program) planAim(name string) error {
+	path, function, _ := annot.SplitFunc(name)
+	p := prog.packageByPath(path)
+	if p == nil {
+		return fmt.Errorf("there is no package %s (write its import path)", path)
+	}
+	if !prog.links(path) {
+		return errors.New(prog.notImported(token.Position{}, "package "+path).Text())
+	}
+	f, fn := p.function(function)
+	switch {
+	case fn == nil:
+		return errors.New(p.stale(token.Position{}, function).Text())
+	case len(fn.Body.List) == 0 || f.skipped != "" || f.cgo != nil || f.excluded(fn.Pos()):
+		return fmt.Errorf("%s is empty or not instrumented", name)
+	}
+	for _, c := range change.All(prog.Fset, fn, f.Src) {
+		prog.planChange(f, c)
 	}
 	return nil
 }

@@ -66,6 +66,10 @@ type Config struct {
 	// is a *scenario.Error.
 	Places []scenario.State
 
+	// Lenient leaves out the Places and Aims that the program does not have. A scenario that has failed before has
+	// no typo in them, and is judged by what has become of them.
+	Lenient bool
+
 	// Nodes says that the harness uses package nodes, whose scenarios name the places of Before and Aims.
 	Nodes bool
 

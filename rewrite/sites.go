@@ -102,7 +102,7 @@ func (prog *program) planSites() error {
 	}
 	// A text alone comes before the same with an ordinal, which would pass for it.
 	for _, s := range slices.SortedStableFunc(slices.Values(prog.cfg.Places), func(a, b scenario.State) int { return cmp.Compare(len(a.Value), len(b.Value)) }) {
-		if err := prog.planPlace(s); err != nil {
+		if err := prog.planPlace(s); err != nil && !prog.cfg.Lenient {
 			return err
 		}
 	}

@@ -24,6 +24,9 @@ func (p *Package) instrument(ctx context.Context, c rewrite.Config) (*rewrite.Ma
 	if err == nil && p.Simulated && !c.NoCounters {
 		plan, err = plan.WithStandIns(ctx, suggest.StandIns)
 	}
+	if err == nil && p.Simulated && !c.NoCounters {
+		plan, err = withAwaitedGuesses(ctx, plan)
+	}
 	if err == nil && p.Nodes && !c.NoCounters {
 		plan, err = plan.WithGuesses(ctx, suggest.Guesses)
 	}

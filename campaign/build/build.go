@@ -40,7 +40,8 @@ type Options struct {
 	More     []string // sidecar files beside Annotations
 	Packages []string // that they annotate
 
-	Places []scenario.State // of kind Func, for which a cluster needs sites
+	Places  []scenario.State // of kind Func, for which a cluster needs sites
+	Lenient bool             // as in rewrite.Config
 
 	// Awaited is as in rewrite.Config. It is no part of a build's key, so a new scenario seldom causes a build.
 	Awaited []string
@@ -189,6 +190,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 		Aims:       o.Aims,
 		Hide:       p.Simulated && goenv.From(ctx).Race(),
 		Places:     o.Places,
+		Lenient:    o.Lenient,
 		Nodes:      p.Nodes,
 		Awaited:    o.Awaited,
 		Mutants:    o.Mutants,
@@ -197,6 +199,11 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 	c.Sites = p.Simulated && !c.NoCounters
 	if c.Portable, err = p.portable(ctx); err != nil {
 		return nil, err
+	}
+	if o.Lenient {
+		if c.Aims, err = p.inPackages(ctx, o.Aims); err != nil {
+			return nil, err
+		}
 	}
 	if !c.NoCounters {
 		c.Patterns = append(c.Patterns, o.Instrument...)

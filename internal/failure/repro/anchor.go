@@ -52,10 +52,7 @@ const significant = 0.01
 
 // visitsWithout returns the visits of a run that is like w up to step i, in which step i does nothing.
 func (k *shrinker) visitsWithout(w witness, i int) *visitLog {
-	c := w.Clone()
-	c.Steps[i].Action, c.Steps[i].Outage = scenario.Action{}, false
-	c.Steps, c.Until = append(c.Steps[:i+1], waitStep(settle)), time.Millisecond
-	return k.visitsOf(c, true)
+	return k.visitsOf(edit.Watching(w.Scenario, i, settle), true)
 }
 
 // anchors returns the visits before step i that the step could wait for.

@@ -68,24 +68,62 @@ func (k *shrinker) withFewerCallers() change {
 	})
 }
 
-// leastCallers is how many callers a trigger keeps in any case, so that a reader can find the call.
-const leastCallers = 3
-
-// fewerCallers returns callers that match the same calls of the run.
-func (l *visitLog) fewerCallers(name, callers string) string {
-	same := func(fewer []string) bool {
-		text := strings.Join(fewer, scenario.CallersFrom)
-		return !slices.ContainsFunc(l.visits, func(r wire.Record) bool { return matchesCall(name, text, r) != matchesCall(name, callers, r) })
-	}
-	kept := strings.Split(callers, scenario.CallersFrom)
-	for len(kept) > leastCallers && same(kept[:len(kept)-1]) {
-		kept = kept[:len(kept)-1]
-	}
-	for i, caller := range kept {
-		kept[i], _, _ = strings.Cut(caller, " line ")
-		if !same(kept) {
-			kept[i] = caller
+// withFunctions returns a change that names the function of each system call without callers. Any new call of that
+// kind would take the place of such a trigger, and nothing would say where the old one was.
+func (k *shrinker) withFunctions() change {
+	return func(c *scenario.Scenario) {
+		for i, step := range c.Steps {
+			if t := step.When; t != nil && t.Kind == scenario.Syscall && t.Value == "" {
+				c.Steps[i].When = k.visits().withFunction(step, i)
+			}
 		}
+	}
+}
+
+// withFunction returns the trigger of step i with callers, if the run shows them.
+func (l *visitLog) withFunction(s scenario.Step, i int) *scenario.Trigger {
+	came := l.acted[i] - s.Delay
+	for _, r := range l.visits {
+		if matchesCall(s.When.Name, "", r) && r.At > l.armed(i) && (came-reaction-r.At).Abs() <= reaction/2 {
+			return l.triggerAtCall(r, i, s.When.On)
+		}
+	}
+	return s.When
+}
+
+// triggerAtCall returns the shortest trigger with which step i acts at a disk call.
+func (l *visitLog) triggerAtCall(call wire.Record, i int, on scenario.Target) *scenario.Trigger {
+	t := l.triggerFor(call, l.armed(i), on.Kind == scenario.None)
+	t.Value = l.fewerCallers(t.Name, t.Value)
+	t.On = on
+	return t
+}
+
+// fewerCallers returns callers that match the same calls of the run. The innermost one stays in any case, so that
+// a reader can find the call.
+func (l *visitLog) fewerCallers(name, callers string) string {
+	calls := firstVisits(l.visits, hasCallers)
+	kept := strings.Split(callers, scenario.CallersFrom)
+	try := func(i int, instead ...string) {
+		fewer := slices.Concat(kept[:i], instead, kept[i+1:])
+		text := strings.Join(fewer, scenario.CallersFrom)
+		if !slices.ContainsFunc(calls, func(r wire.Record) bool { return matchesCall(name, text, r) != matchesCall(name, callers, r) }) {
+			kept = fewer
+		}
+	}
+	if !slices.ContainsFunc(calls, func(r wire.Record) bool { return matchesCall(name, callers, r) }) {
+		return callers // recording has changed the run
+	}
+	// Lines and the numbers of calls and literals change most often, so they go first.
+	for i, caller := range slices.Backward(kept) {
+		function, _, _ := strings.Cut(caller, " ")
+		try(i, function)
+		if i > 0 && strings.Contains(function, ".func") {
+			try(i)
+		}
+	}
+	for i := len(kept) - 1; i > 0; i-- {
+		try(i)
 	}
 	return strings.Join(kept, scenario.CallersFrom)
 }

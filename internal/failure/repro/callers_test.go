@@ -27,7 +27,7 @@ func saves(*scenario.Scenario) (records []wire.Record) {
 }
 
 func TestShrinkCallers(t *testing.T) {
-	const short = "m.sync from m.save from m.Store from m.vote call 1"
+	const short = "m.sync from m.vote call 1"
 	for _, c := range []struct {
 		failsAt map[string]bool
 		want    string

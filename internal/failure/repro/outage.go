@@ -4,26 +4,24 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// ordinaryFault is how long a fault of a search lasts at most, unless it is an outage.
-const ordinaryFault = 4 * time.Second
-
 // isLong reports whether a step is an outage with a duration. Such a step is shortened before it is
 // removed: without it the clients would work at full pace for all its time.
-func isLong(s scenario.Step) bool { return s.Outage && s.For > ordinaryFault }
+func isLong(s scenario.Step) bool { return s.Outage && s.For > edit.OrdinaryFault }
 
 // shortenOutages turns each long outage into an ordinary fault if try accepts the result. Otherwise it halves
 // the outage for as long as try accepts.
 func (k *shrinker) shortenOutages(try func(*scenario.Scenario) bool) {
 	for i := 0; i < min(len(k.best.Steps), len(k.best.acted)); i++ {
-		if !isLong(k.best.Steps[i]) || try(k.best.shortened(i, ordinaryFault)) {
+		if !isLong(k.best.Steps[i]) || try(k.best.shortened(i, edit.OrdinaryFault)) {
 			continue
 		}
 		for {
 			half := (k.best.Steps[i].For / 2).Round(time.Second)
-			if half <= ordinaryFault || i >= len(k.best.acted) || !try(k.best.shortened(i, half)) {
+			if half <= edit.OrdinaryFault || i >= len(k.best.acted) || !try(k.best.shortened(i, half)) {
 				break
 			}
 		}
@@ -35,7 +33,7 @@ func (w witness) shortened(i int, to time.Duration) *scenario.Scenario {
 	c := w.Clone()
 	s := &c.Steps[i]
 	end, saved := w.acted[i]+s.For, s.For-to
-	s.For, s.Outage = to, to > ordinaryFault
+	s.For, s.Outage = to, to > edit.OrdinaryFault
 	later := c.Steps[i+1:]
 	for j := range later {
 		if !later[j].Relative && later[j].At+time.Millisecond >= end { // a step acts a little after its time

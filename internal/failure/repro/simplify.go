@@ -26,7 +26,7 @@ func (k *shrinker) simplify() {
 	k.lab.Doing = "simplifying"
 	k.dropSettings()
 	k.preferSyncs()
-	seldomNeeded := []change{withDefaults, withSteadyClients, k.withFewerCallers(), eachStep(withoutOrdinal), eachStep(rounded)}
+	seldomNeeded := []change{withDefaults, withSteadyClients, k.withFewerCallers(), k.withFunctions(), eachStep(withoutOrdinal), eachStep(rounded)}
 	if !k.change(seldomNeeded...) {
 		for _, c := range seldomNeeded {
 			k.change(c)

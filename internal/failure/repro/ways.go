@@ -81,7 +81,7 @@ func (r *reducer) within(most time.Duration, step scenario.Step, head int, rest 
 		gap := max(r.origin.before(head)-r.since(n), 0)
 		kept := min(gap, most)
 		if slices.ContainsFunc(r.origin.Steps[n:head], isLong) { // the clients would work at full pace all that time
-			kept = min(kept, ordinaryFault)
+			kept = min(kept, edit.OrdinaryFault)
 		}
 		s := step
 		if s.When == nil {

@@ -1,0 +1,43 @@
+package build
+
+import (
+	"context"
+	"strings"
+
+	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/suggest"
+)
+
+// This file builds a cluster for a scenario that is older than the code.
+
+// inPackages leaves out the functions whose package no longer exists, and so cannot be loaded.
+func (p *Package) inPackages(ctx context.Context, functions []string) (kept []string, err error) {
+	for _, function := range functions {
+		path, _, ok := annot.SplitFunc(function)
+		if ok && path != "main" {
+			name, err := goenv.From(ctx).Go(ctx, p.Dir, "list", "-e", "-find", "-f", "{{.Name}}", "--", path)
+			if err != nil {
+				return nil, err
+			}
+			if strings.TrimSpace(string(name)) == "" {
+				continue
+			}
+		}
+		kept = append(kept, function)
+	}
+	return kept, nil
+}
+
+// withAwaitedGuesses adds the guessed states that a scenario waits for. A cluster loses them with its first annotation.
+func withAwaitedGuesses(ctx context.Context, plan *rewrite.Plan) (*rewrite.Plan, error) {
+	if len(plan.Sought) == 0 || plan.StandIns != nil {
+		return plan, nil
+	}
+	return plan.WithGuesses(ctx, func(library []*packages.Package, _ int, awaited []string) []string {
+		return suggest.Guesses(library, 0, awaited)
+	})
+}

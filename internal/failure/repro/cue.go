@@ -1,0 +1,163 @@
+package repro
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Cue has what a run has visited since one of its steps began to wait. The step could wait for any of that.
+type Cue struct {
+	log     *visitLog
+	step    scenario.Step
+	index   int
+	visits  []wire.Record
+	sites   []scenario.State // in the order of their first visits
+	reached map[scenario.State]bool
+}
+
+// CueOf returns the cue of step i in a census. The run has had the steps of s up to that one.
+func CueOf(s *scenario.Scenario, i int, p *wire.Played) Cue {
+	c := Cue{log: newVisitLog(p), step: s.Steps[i], index: i, reached: map[scenario.State]bool{}}
+	counts := func(r wire.Record) bool {
+		if t := c.step.When; t != nil && t.On.Kind == scenario.Named {
+			return slices.Contains(t.On.Names, r.Machine)
+		}
+		return r.Machine != scenario.Clients
+	}
+	for _, r := range c.log.visits {
+		if r.At > c.log.armed(i) && counts(r) {
+			c.visits = append(c.visits, r)
+		}
+	}
+	for _, r := range c.log.sites {
+		state := scenario.State{Kind: scenario.Func, Name: r.Name, Value: r.Text}
+		mayBeLater := r.Step >= i || len(s.Steps) >= wire.CensusSteps // a long run records only first visits
+		if r.Kind == wire.Reached && mayBeLater && counts(r) && !c.reached[state] {
+			c.reached[state] = true
+			c.sites = append(c.sites, state)
+		}
+	}
+	return c
+}
+
+func hasCallers(r wire.Record) bool { return r.Kind == wire.Called && r.Text != "" }
+
+// firstVisits returns the first of the selected records for each state and value, on any machine.
+func firstVisits(records []wire.Record, selects func(wire.Record) bool) (first []wire.Record) {
+	seen := map[place]bool{}
+	for _, r := range records {
+		if p := (place{name: r.Name, value: r.Text}); selects(r) && !seen[p] {
+			seen[p] = true
+			first = append(first, r)
+		}
+	}
+	return first
+}
+
+// Calls returns the first disk call with each list of callers.
+func (c Cue) Calls() []wire.Record { return firstVisits(c.visits, hasCallers) }
+
+// States returns the first visit of each annotation with each value.
+func (c Cue) States() []wire.Record {
+	return firstVisits(c.visits, func(r wire.Record) bool { return r.Kind != wire.Called })
+}
+
+// Reaches reports whether the run has visited a state of the kind Func.
+func (c Cue) Reaches(s scenario.State) bool { return c.reached[s] }
+
+// TriggerAt returns the trigger with which the step acts at a disk call.
+func (c Cue) TriggerAt(call wire.Record) *scenario.Trigger {
+	on := c.step.Target
+	if c.step.When != nil {
+		on = c.step.When.On
+	}
+	return c.log.triggerAtCall(call, c.index, on)
+}
+
+// Around returns up to n triggers next to the place at which the step was due, the nearest first. The step must
+// have done nothing in the run, or what follows its place would be missing.
+func (c Cue) Around(n int) (triggers []*scenario.Trigger) {
+	if t := c.step.When; t != nil && t.Kind == scenario.Func {
+		for _, state := range c.sitesAround(t.State) {
+			triggers = append(triggers, &scenario.Trigger{State: state, On: t.On, Nth: t.Nth})
+		}
+		return triggers[:min(len(triggers), n)]
+	}
+	calls := c.callsAround()
+	for _, call := range calls[:min(len(calls), n)] {
+		triggers = append(triggers, c.TriggerAt(call))
+	}
+	return triggers
+}
+
+// sitesAround returns the other sites. Those of the same function come first.
+func (c Cue) sitesAround(own scenario.State) []scenario.State {
+	at := slices.IndexFunc(c.sites, func(s scenario.State) bool {
+		text, _ := scenario.SplitStatement(s.Value)
+		return s.Name == own.Name && (s.Value == own.Value || text == own.Value)
+	})
+	if at < 0 {
+		return nil
+	}
+	return preferring(outward(c.sites, at)[1:], func(s scenario.State) bool { return s.Name == own.Name })
+}
+
+// callsAround returns the different disk calls of the step's machine. Those that the trigger matches come first,
+// because a new call may have taken the place of one of them, and then the others of its function.
+func (c Cue) callsAround() []wire.Record {
+	acts, acted := c.log.acted[c.index]
+	victim := c.log.victim(c.step, acts)
+	calls := slices.DeleteFunc(slices.Clone(c.visits), func(r wire.Record) bool { return !hasCallers(r) || r.Machine != cmp.Or(victim, r.Machine) })
+	if !acted || len(calls) == 0 {
+		return nil
+	}
+	at := 0
+	for i, r := range calls {
+		if r.At <= acts-reaction/2 {
+			at = i
+		}
+	}
+	calls = firstVisits(outward(calls, at), hasCallers)
+	if !byCallers(c.step) {
+		return calls
+	}
+	t := c.step.When
+	if c.step.Delay == 0 && matchesCall(t.Name, t.Value, calls[0]) {
+		calls = calls[1:] // the step is there already
+	}
+	calls = preferring(calls, func(r wire.Record) bool { return scenario.MatchCallers(t.Value, r.Text) })
+	return preferring(calls, func(r wire.Record) bool { return matchesCall(t.Name, t.Value, r) })
+}
+
+// outward returns the elements in the order at, at+1, at-1, at+2 and so on.
+func outward[E any](all []E, at int) (ordered []E) {
+	for d := range len(all) {
+		if at-d >= 0 {
+			ordered = append(ordered, all[at-d])
+		}
+		if at+d+1 < len(all) {
+			ordered = append(ordered, all[at+d+1])
+		}
+	}
+	return ordered
+}
+
+// preferring returns the selected elements, and then the others.
+func preferring[E any](all []E, selects func(E) bool) []E {
+	first := slices.DeleteFunc(slices.Clone(all), func(e E) bool { return !selects(e) })
+	return append(first, slices.DeleteFunc(all, selects)...)
+}
+
+// MayMove reports whether step i could act at a neighboring place in the code.
+func MayMove(s *scenario.Scenario, i int) bool {
+	step := s.Steps[i]
+	if edit.Triggered(step) {
+		return step.When.Kind != scenario.Annotation || isCrash(step)
+	}
+	// A new trigger would change what "it" means to the steps that follow an old one.
+	return isCrash(step) && single(step.Target) != "" && !slices.ContainsFunc(s.Steps[:i], edit.Triggered)
+}

@@ -1,0 +1,71 @@
+package rewrite
+
+import (
+	"encoding/json"
+	"go/ast"
+	"slices"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/outline"
+)
+
+// putOutline adds the outline to the copy of a harness that has scenarios.
+func (prog *program) putOutline() error {
+	if !prog.cfg.Sites && !prog.cfg.Nodes {
+		return nil
+	}
+	all := prog.outline()
+	byName := map[string]*outline.Function{}
+	for _, f := range all {
+		byName[f.Name] = f
+	}
+	for id, e := range prog.counters { // a literal has another name, and cannot run unless its function has
+		if f := byName[qualified(e.Package, e.Func)]; f != nil {
+			f.Counters = append(f.Counters, uint32(id))
+		}
+	}
+	for _, s := range prog.sites {
+		if f := byName[s.Func]; f != nil {
+			f.Sites = append(f.Sites, s.After)
+		}
+	}
+	data, err := json.Marshal(all)
+	prog.copy.Put(outline.File, data)
+	return err
+}
+
+// outline returns the functions that a harness may run, without their counters and sites.
+func (prog *program) outline() (all outline.Program) {
+	for _, f := range filesOf(slices.Concat(prog.pkgs, prog.sited, prog.tests)) {
+		shown := prog.Show(f.name)
+		for _, d := range f.ast.Decls {
+			fn, ok := d.(*ast.FuncDecl)
+			if !ok || f.pkg.ForTest != "" && notInCluster.MatchString(fn.Name.Name) {
+				continue
+			}
+			all = append(all, &outline.Function{
+				Name:   qualified(f.pkg.PkgPath, annot.FuncName(fn)),
+				InMain: f.ast.Name.Name == "main",
+				File:   shown,
+				First:  f.tok.PositionFor(fn.Pos(), false).Line,
+				Last:   f.tok.PositionFor(fn.End(), false).Line,
+				Calls:  f.callsIn(fn),
+			})
+		}
+	}
+	return all
+}
+
+func (f *file) callsIn(fn *ast.FuncDecl) (calls []outline.Call) {
+	for call := range gocode.Nodes[*ast.CallExpr](fn) {
+		callee := call.Fun
+		if selector, ok := callee.(*ast.SelectorExpr); ok {
+			callee = selector.Sel
+		}
+		if name, ok := callee.(*ast.Ident); ok {
+			calls = append(calls, outline.Call{Name: name.Name, Line: f.tok.PositionFor(call.Pos(), false).Line})
+		}
+	}
+	return calls
+}
