@@ -177,6 +177,7 @@ func (r *refiner) refine(ctx, limited context.Context, w refinement) (c *cause.C
 		skip bool
 	}{
 		{shrinking, r.shrink, asFound || f.shrunk},
+		{ctx, r.dropUntaken, !r.desc.IsCluster()},
 		{r.optional(ctx, limited), func(ctx context.Context, _ refinement) error { return r.rateShrunk(ctx, f, &found) }, r.desc.IsCluster()},
 		{ctx, func(ctx context.Context, _ refinement) error { return r.verify(ctx, f, &found) }, false},
 		{bounded, r.measure, asFound},
@@ -271,6 +272,26 @@ func (r *refiner) shrink(ctx context.Context, f refinement) error {
 	})
 	set(f.Failure, smaller)
 	return cmp.Or(unsaved, err, unchecked)
+}
+
+// dropUntaken takes the triggers that have not come out of a scenario that is not shrunk, if it fails without them.
+func (r *refiner) dropUntaken(ctx context.Context, f refinement) error {
+	s := repro.ScenarioOf(f.Input, r.desc)
+	if s == nil || !f.Shrinks() || !repro.Drawn(s) || len(s.States()) == 0 {
+		return nil
+	}
+	o, err := r.runner.Run(ctx, f.Input, false)
+	if err != nil || o.Played == nil {
+		return err
+	}
+	if s = repro.WithoutUntaken(s, o.Played); s == nil {
+		return nil
+	}
+	if o, err = r.runner.Run(ctx, s.Format(), false); err == nil && o.FailsWith(f.Key) {
+		r.Folder.info.Stamp(s, r.Target.Dir, o)
+		f.setInput(s.Format(), r.desc)
+	}
+	return err
 }
 
 // keepsItsWay reports whether a smaller input of a failure has not turned into one of a known cause.

@@ -11,7 +11,7 @@ import (
 )
 
 func (r *Runner) harness(d *wire.Description) repro.Harness {
-	return repro.Harness{Runner: r, Description: d}
+	return repro.Harness{Runner: r, Description: d, Executable: r.target.Binary}
 }
 
 // Replay runs input for its outcome and its timeline. If the process dies, the timeline is that of

@@ -56,6 +56,9 @@ func (prog *program) complete(m *Manifest) (*module.Copy, error) {
 	if len(prog.sites) > 0 {
 		prog.copy.Put(sitesFile, []byte(ijon.EncodeSites(prog.sites)))
 	}
+	if err := prog.putOutline(); err != nil {
+		return nil, err
+	}
 	prog.completed = true
 	return prog.copy, nil
 }

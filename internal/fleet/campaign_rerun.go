@@ -118,7 +118,7 @@ func (r *rerunner) decide(ctx context.Context, j judge.Judge, f *campaign.Failur
 		return nil, err
 	}
 	r.runner.Fresh()
-	j.Harness = repro.Harness{Runner: r.runner, Description: r.desc}
+	j.Harness = repro.Harness{Runner: r.runner, Description: r.desc, Executable: r.runner.Target().Binary}
 	j.Code = r.Target.Checks
 	stored := f.Record()
 	return j.Decide(ctx, stored, stored.Runs(repro.ReplayRule, r.desc))

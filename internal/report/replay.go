@@ -72,16 +72,14 @@ func Changes(s *scenario.Scenario, v *judge.Verdict) (lines []string) {
 // Verdict says what the runs have shown.
 func Verdict(s *scenario.Scenario, v *judge.Verdict) string {
 	switch {
-	case v.Result == judge.Fixed && v.Remark != "":
-		return fmt.Sprintf("passes with %s; %s\n%s\n", plural.Of(v.Tried, "seed"), failedBefore(s), quote.Line(v.Remark)) + Caveat(v.Workloads, v.Tried)
-	case v.Result == judge.Fixed && s.OfNodes && len(s.States()) == 0: // no step waits for a trigger
-		return fmt.Sprintf("passes with %s; %s\n", plural.Of(v.Tried, "seed"), failedBefore(s)) + Caveat(v.Workloads, v.Tried)
+	case v.Result == judge.Fixed && (v.Remark != "" || s.OfNodes && len(s.States()) == 0): // no step waits for a trigger as written
+		return fmt.Sprintf("passes with %s; %s\n", plural.Of(v.Tried, "seed"), failedBefore(s)) + remarks(v) + Caveat(v.Workloads, v.Tried)
 	case v.Result == judge.Fixed:
-		return fmt.Sprintf("passes with %s, of which %d took all steps; %s\n", plural.Of(v.Tried, "seed"), v.Effective, failedBefore(s)) + Caveat(v.Workloads, v.Tried)
+		return fmt.Sprintf("passes with %s, of which %d took all steps; %s\n", plural.Of(v.Tried, "seed"), v.Effective, failedBefore(s)) + remarks(v) + Caveat(v.Workloads, v.Tried)
 	case v.Result == judge.FailsOtherwise:
 		return fmt.Sprintf("fails with seed %d, but not with %q: none of %s did\n", v.Seed, s.Expect, plural.Of(v.Tried, "seed"))
-	case v.Variant != nil && v.Missed != nil:
-		return fmt.Sprintf("%s, but this variant fails (ijongo minimize -o FILE shrinks and saves it):\n\n%s", v.Why, v.Variant.Format())
+	case v.Variant != nil && v.Why != "":
+		return fmt.Sprintf("%s, but this variant fails (ijongo minimize -o FILE shrinks and saves it):\n\n%s", quote.Line(v.Why), v.Variant.Format())
 	case v.Variant != nil:
 		return fmt.Sprintf("passes as written, but fails %s, as in this scenario (ijongo minimize -o FILE shrinks and saves it):\n\n%s", v.Variant.How, v.Variant.Format())
 	case v.Tried > 1:
@@ -90,6 +88,17 @@ func Verdict(s *scenario.Scenario, v *judge.Verdict) string {
 		return "fails in the very run that was recorded\n"
 	}
 	return fmt.Sprintf("fails with seed %d\n", v.Seed)
+}
+
+// remarks returns the lines that say where a pass has departed from the steps, or may have.
+func remarks(v *judge.Verdict) (text string) {
+	for line := range strings.Lines(v.Remark) {
+		text += quote.Line(strings.TrimSuffix(line, "\n")) + "\n"
+	}
+	for _, doubt := range v.Doubtful {
+		text += fmt.Sprintf("step %d: %s\n", doubt.Step, quote.Line(doubt.Why))
+	}
+	return text
 }
 
 // failedBefore says what a pass is worth.

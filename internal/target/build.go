@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/base/results"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/simulator/abi"
@@ -100,6 +101,7 @@ func (t *Target) buildWithPlaces(ctx context.Context, to destination) (*build.Bi
 		b.Release()
 	}
 	o.Places = places
+	o.Lenient = len(places)+len(o.Aims) > 0 && repro.RecordsFailure(t.Scenario.Scenario)
 	b, err = build.Build(t.Context(ctx), t.Package, o, to.dir, t.Logf)
 	return b, blame(t.Scenario, err)
 }

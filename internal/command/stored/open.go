@@ -147,6 +147,7 @@ func (in *Input) start(ctx context.Context, b *build.Binary, o Options) (err err
 		t.Env = append(t.Env, wire.EnvWholeTimeline+"=1")
 	}
 	in.Binary, in.runner = b, campaign.NewRunner(t, timeout)
+	in.Executable = t.Binary
 	in.Runner, in.runner.Note = in.runner, func(text string) { in.Target.Logf("%s", text) }
 	if in.Description, err = campaign.Describe(ctx, t, timeout); err != nil {
 		return err

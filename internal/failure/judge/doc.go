@@ -6,6 +6,9 @@
 //	scenario.go  a scenario in a file
 //	judge.go     the judge, and what it adds to the runs of any kind
 //	verdict.go   the results, and how the runs of a scenario add up to one
+//	variants.go  changed forms of a scenario, in which an edit of the code may have left its failure
+//	cluster.go   those of a cluster, and how they share the runs
+//	follow.go    the scenario of a cluster at what has become of its places
 //	redraw.go    the events of a library with other random numbers
 //	retime.go    the steps of nodes with other waits
 //	checks.go    whether the harness still has the check that a scenario expects

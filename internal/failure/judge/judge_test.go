@@ -51,7 +51,7 @@ func TestJudge(t *testing.T) {
 				}
 				return idle(wire.Idle{Step: 0}, wire.Idle{Step: 1})
 			},
-			Verdict{Result: Ineffective, Seed: 2, Exact: true, Tried: 6, Idle: []wire.Idle{{Step: 1}}},
+			Verdict{Result: Ineffective, Seed: 2, Exact: true, Tried: 6, Idle: []wire.Idle{{Step: 1}}, Pos: scenario.Pos{Line: 5, Col: 3}},
 		},
 		"there is nothing to repair": {
 			func(*scenario.Scenario) wire.Outcome { return idle(wire.Idle{Step: 1, Repair: true}) },
@@ -66,6 +66,8 @@ func TestJudge(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		got.progress = progress{}
+		got.Missed = nil
 		if got.Outcome = (wire.Outcome{}); fmt.Sprint(*got) != fmt.Sprint(test.want) {
 			t.Errorf("%s:\n got %+v\nwant %+v", name, *got, test.want)
 		}

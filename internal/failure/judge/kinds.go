@@ -106,20 +106,15 @@ func (s *Scenario) Runs(r repro.Rule, d *wire.Description) int {
 }
 
 func (s *Scenario) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
-	v, err := j.trySeeds(ctx, s.Scenario, n-retimedRuns(s.Scenario, n))
-	if err != nil || v.Failed() {
-		return v, err
-	}
+	v := &Verdict{Result: Inapplicable, Seed: s.Seed}
+	try := j.tryCluster
 	if s.OfNodes {
-		near, err := j.nearNodes(ctx, s.Scenario, v, n)
-		if err == nil {
-			err = j.tryVariants(ctx, near, v)
-		}
-		if err != nil {
-			return nil, err
-		}
+		try = j.tryNodes
 	}
+	err := try(ctx, s.Scenario, v, n)
 	switch {
+	case err != nil:
+		return nil, err
 	case v.Failed():
 	case v.Departure != "":
 		v.Result, v.Pos = Unrepeated, s.PosOf("digest", "")
@@ -127,6 +122,28 @@ func (s *Scenario) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
 		err = j.requireCheck(ctx, s.Scenario, v)
 	}
 	return v, err
+}
+
+// tryNodes runs a scenario of nodes as written, and then its variants.
+func (j Judge) tryNodes(ctx context.Context, s *scenario.Scenario, v *Verdict, n int) error {
+	if err := j.trySeeds(ctx, s, v, n-retimedRuns(s, n)); err != nil || v.Failed() {
+		return err
+	}
+	near, err := j.nearNodes(ctx, s, v, n)
+	if err != nil {
+		return err
+	}
+	variants := make([]Variant, near.runs)
+	for i := range variants {
+		variants[i] = near.variant(i)
+	}
+	return j.tryVariants(ctx, s, variants, v)
+}
+
+// A neighborhood is the variants of a scenario of nodes.
+type neighborhood struct {
+	runs    int
+	variant func(nth int) Variant
 }
 
 // An Input is a failure as bytes.

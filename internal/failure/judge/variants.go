@@ -19,55 +19,53 @@ type Variant struct {
 	StandsIn string
 }
 
-// A neighborhood is what the judge tries after a scenario has not failed as written.
-type neighborhood struct {
-	runs    int
-	variant func(nth int) Variant // depends only on nth
-
-	// removed is set if the trigger that has not come is a state that a fix has removed, and says so. The
-	// scenario then passes unless a variant fails.
-	removed string
-}
-
-// tryVariants adds the runs of a neighborhood to a verdict. Only the expected failure counts, because any other
-// failure is that of another scenario.
-func (j Judge) tryVariants(ctx context.Context, near neighborhood, v *Verdict) error {
-	inputs := func(yield func([]byte) bool) {
-		for run := 0; run < near.runs && yield(near.variant(run).Format()); run++ {
-		}
+// tryVariants adds a run of each variant of s to its verdict. Only the expected failure counts, because any other
+// failure is that of another scenario. Nor does a run count whose faults are worse than both s and the harness allow.
+func (j Judge) tryVariants(ctx context.Context, s *scenario.Scenario, variants []Variant, v *Verdict) error {
+	var inputs [][]byte
+	for _, variant := range variants {
+		inputs = append(inputs, variant.Format())
 	}
-	run := 0
-	for o, err := range j.Each(ctx, inputs, false) {
+	for o, err := range j.Each(ctx, slices.Values(inputs), false) {
 		if err != nil {
 			return err
 		}
-		variant := near.variant(run)
-		run++
+		variant := variants[0]
+		variants = variants[1:]
 		v.count(o)
+		isTooHarsh := o.Played != nil && o.Played.BeyondLimits && !v.beyondLimits
 		switch {
-		case repro.FailsCheck(variant.Scenario, o):
+		case repro.FailsCheck(s, o) && !isTooHarsh:
 			v.failIn(variant, o)
 			return nil
 		case o.Fault == wire.Hang: // each further run might cost the timeout
 			return nil
-		case variant.StandsIn != "" && tookAllSteps(o):
+		case !tookAllSteps(s, o):
+		case v.Result == Fixed:
 			v.Effective++
+		case variant.StandsIn != "":
+			v.Effective++
+			v.Outcome = o
+			v.Seed = variant.Seed
 			v.passInstead(variant.StandsIn)
 		}
-	}
-	if near.removed != "" && v.lacksTrigger() {
-		v.passInstead(near.removed)
 	}
 	return nil
 }
 
-// tookAllSteps reports whether a run has passed, and each of its faults has had an effect.
-func tookAllSteps(o wire.Outcome) bool {
+// tookAllSteps reports whether a run of s or of a variant has passed, and its steps have had their effects.
+func tookAllSteps(s *scenario.Scenario, o wire.Outcome) bool {
 	p := o.Played
-	return o.Fault == wire.OK && p.Refused == nil && p.Missed == nil && !slices.ContainsFunc(p.Idle, isFault)
+	if o.Fault != wire.OK || p.Refused != nil || p.Missed != nil || slices.ContainsFunc(p.Idle, isLost) {
+		return false
+	}
+	return mayIdle(s) || !slices.ContainsFunc(p.Idle, isFault)
 }
 
 func (v *Verdict) failIn(variant Variant, o wire.Outcome) {
+	if v.Result == Fixed && v.Remark == "" { // it passes as written
+		v.Why = ""
+	}
 	v.fail(Fails, variant.Seed, o)
 	v.Variant = &variant
 	if o.Played != nil {

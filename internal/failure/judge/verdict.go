@@ -37,8 +37,8 @@ type Verdict struct {
 	Exact     bool         // the run with the scenario's own seed is the recorded one
 	Effective int          // runs that passed, and in which all faults had an effect
 	Idle      []wire.Idle  // the steps that had no effect in any run that passed, or in the run that failed
-	Why       string       // if Inapplicable: what is wrong with the furthest step
-	Pos       scenario.Pos // if Inapplicable: the position of that mistake; if Unrepeated: of the line "digest"
+	Why       string       // if it does not pass as written: what is wrong with the furthest step
+	Pos       scenario.Pos // if Inapplicable or Ineffective: the position of the mistake; if Unrepeated: of the line "digest"
 	Departure string       // why the run with its own seed should have been the recorded one, or ""
 
 	Variant *Variant          // the scenario of Outcome, if only a variant has failed
@@ -46,6 +46,19 @@ type Verdict struct {
 	Missed  *scenario.Trigger // if no run has taken all steps: the furthest trigger that has not come
 
 	CheckIsGone bool // if Inapplicable: no seed could fail as expected
+
+	Doubtful []wire.Idle // the steps without recorded effects that may have lost theirs, in every run that passed
+
+	progress
+}
+
+// progress is what the judge remembers of the runs of a scenario as written.
+type progress struct {
+	passes       int
+	blamed       int    // 1 + the step of Why
+	furthestSeed uint64 // of a run that has got to that step
+	refused      bool   // the harness makes no run of the scenario
+	beyondLimits bool   // its faults are not among those that a search may choose
 }
 
 // OfRun returns the verdict of a single run, on a failure with a key. An empty key stands for any failure.
@@ -83,10 +96,9 @@ func (v *Verdict) Doubt() string {
 	return ""
 }
 
-// trySeeds runs a scenario with its own seed, and with up to n others.
-func (j Judge) trySeeds(ctx context.Context, s *scenario.Scenario, n int) (*Verdict, error) {
-	v := &Verdict{Result: Inapplicable, Seed: s.Seed}
-	furthest := -1
+// trySeeds adds runs of a scenario to its verdict, until it has had its own seed and n others.
+func (j Judge) trySeeds(ctx context.Context, s *scenario.Scenario, v *Verdict, n int) error {
+	first := v.Tried
 	nth := func(run int) *scenario.Scenario {
 		if run == 0 {
 			return s
@@ -94,23 +106,16 @@ func (j Judge) trySeeds(ctx context.Context, s *scenario.Scenario, n int) (*Verd
 		return lab.Verdict.Of(s, run-1)
 	}
 	inputs := func(yield func([]byte) bool) {
-		for run := 0; run <= n && yield(nth(run).Format()); run++ {
-		}
-	}
-	blame := func(m *wire.Mistake) {
-		if m.Step > furthest {
-			furthest, v.Why, v.Pos = m.Step, m.Text, repro.PosOf(s, m)
-			if v.Result == Inapplicable && s.OfNodes {
-				v.Missed = s.Steps[m.Step].When
-			}
+		for run := first; run <= n && yield(nth(run).Format()); run++ {
 		}
 	}
 	for o, err := range j.Each(ctx, inputs, false) {
 		if err != nil {
-			return nil, err
+			return err
 		}
 		seed := nth(v.Tried).Seed
 		v.count(o)
+		v.beyondLimits = v.beyondLimits || o.Played != nil && o.Played.BeyondLimits
 		if v.Tried == 1 {
 			v.Outcome, v.Exact = o, o.Played != nil && o.Played.Hash == s.Run
 			v.Departure = repro.Departure(s, o)
@@ -118,29 +123,45 @@ func (j Judge) trySeeds(ctx context.Context, s *scenario.Scenario, n int) (*Verd
 		switch {
 		case repro.Expected(s, o):
 			v.fail(Fails, seed, o)
-			return v, nil
+			return nil
 		case o.Fault == wire.Hang && s.OfNodes: // each of its many seeds might cost the timeout
 			v.fail(FailsOtherwise, seed, o)
-			return v, nil
+			return nil
 		case o.Fault != wire.OK && v.Result != FailsOtherwise:
 			v.fail(FailsOtherwise, seed, o)
 		case o.Fault != wire.OK:
 		case o.Played.Refused != nil:
-			v.Why, v.Pos = o.Played.Refused.Text, repro.PosOf(s, o.Played.Refused)
-			return v, nil
+			v.refused = true
+			v.blame(s, o.Played.Refused, seed)
+			return nil
 		case o.Played.Missed != nil && !mayMiss(s):
-			blame(o.Played.Missed)
+			v.blame(s, o.Played.Missed, seed)
 		case slices.ContainsFunc(o.Played.Excused, s.Expects):
 			v.Why = fmt.Sprintf("no run has checked %q: %s", s.Expect, o.Played.Workloads.Why)
 			v.Pos = s.PosOf("expect", s.Expect)
 		default:
-			v.pass(o.Played.Idle, mayIdle(s) && o.Played.Missed == nil)
+			v.pass(s, o)
 		}
 	}
-	if v.Result == Fixed && !mayIdle(s) && slices.ContainsFunc(v.Idle, isFault) {
-		v.Result = Ineffective
+	if v.Result == Ineffective {
+		v.Why = v.Idle[0].Why
+		v.Pos = s.Steps[v.Idle[0].Step].Pos
 	}
-	return v, nil
+	return nil
+}
+
+// blame notes the mistake of a run, unless an earlier run has got as far.
+func (v *Verdict) blame(s *scenario.Scenario, m *wire.Mistake, seed uint64) {
+	if m.Step < v.blamed && !v.refused {
+		return
+	}
+	v.blamed = 1 + m.Step
+	v.furthestSeed = seed
+	v.Why = m.Text
+	v.Pos = repro.PosOf(s, m)
+	if v.Result == Inapplicable && m.Step >= 0 && !(v.refused && s.OfNodes) {
+		v.Missed = s.Steps[m.Step].When
+	}
 }
 
 func (v *Verdict) count(o wire.Outcome) {
@@ -157,20 +178,42 @@ func (v *Verdict) fail(r Result, seed uint64, o wire.Outcome) {
 	}
 }
 
-// pass counts a run that has passed, with some steps that had no effect.
-func (v *Verdict) pass(idle []wire.Idle, mayIdle bool) {
-	if mayIdle || !slices.ContainsFunc(idle, isFault) {
+// pass counts a run that has passed. The recorded effects must all come in one run, and any other step must act
+// in some run.
+func (v *Verdict) pass(s *scenario.Scenario, o wire.Outcome) {
+	if tookAllSteps(s, o) {
 		v.Effective++
 	}
-	switch v.Result {
-	case Inapplicable:
-		v.Result, v.Idle = Fixed, slices.Clone(idle)
-		v.Missed = nil
-	case Fixed:
-		v.Idle = slices.DeleteFunc(v.Idle, func(before wire.Idle) bool {
-			return !slices.ContainsFunc(idle, func(now wire.Idle) bool { return now.Step == before.Step })
-		})
+	if v.Failed() {
+		return
 	}
+	v.Missed = nil
+	switch lost := slices.DeleteFunc(slices.Clone(o.Played.Idle), func(i wire.Idle) bool { return !i.Lost }); {
+	case len(lost) > 0:
+		if v.passes == 0 {
+			v.Result = Ineffective
+			v.Idle = lost
+		}
+		return
+	case v.passes == 0:
+		v.Idle = o.Played.Idle
+		v.Doubtful = o.Played.Doubtful
+	default:
+		v.Idle = inBoth(v.Idle, o.Played.Idle)
+		v.Doubtful = inBoth(v.Doubtful, o.Played.Doubtful)
+	}
+	v.passes++
+	v.Result = Fixed
+	if !mayIdle(s) && slices.ContainsFunc(v.Idle, isFault) {
+		v.Result = Ineffective
+	}
+}
+
+// inBoth returns the elements of a whose steps are also in b.
+func inBoth(a, b []wire.Idle) []wire.Idle {
+	return slices.DeleteFunc(slices.Clone(a), func(ours wire.Idle) bool {
+		return !slices.ContainsFunc(b, func(theirs wire.Idle) bool { return theirs.Step == ours.Step })
+	})
 }
 
 // mayIdle reports whether a scenario can pass although some steps have no effect. A fix of a protocol often
@@ -185,3 +228,5 @@ func mayIdle(s *scenario.Scenario) bool {
 func mayMiss(s *scenario.Scenario) bool { return s.OfNodes && repro.Drawn(s) && s.Expect == "" }
 
 func isFault(i wire.Idle) bool { return !i.Repair }
+
+func isLost(i wire.Idle) bool { return i.Lost }

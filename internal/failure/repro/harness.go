@@ -25,6 +25,8 @@ type Runner interface {
 type Harness struct {
 	Runner
 	*wire.Description
+
+	Executable string // the path of the test binary, or ""
 }
 
 // Trace runs input and returns its outcome with the timeline. If the process dies, the timeline is lost, and

@@ -1,0 +1,224 @@
+package judge
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/outline"
+	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/place"
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A follower rewrites the scenario of a cluster for today's code, one trigger after the other.
+type follower struct {
+	Judge
+	program outline.Program
+	runs    int
+
+	scenario     *scenario.Scenario // with the likeliest place for each trigger so far
+	moves        []move
+	remarks      []string // on each change
+	hasWaited    bool     // a longer timeout has been tried
+	beyondLimits bool     // as in wire.Played, in some census
+}
+
+// A move is the fate of the trigger of a step.
+type move struct {
+	step int
+	place.Fate
+}
+
+// census makes a run that records its visits. It is no part of a verdict, because recording may change a run.
+func (f *follower) census(ctx context.Context, s *scenario.Scenario, by *wire.Shortcut) (o wire.Outcome, err error) {
+	request := wire.Request{Input: s.Format(), Census: true, Touch: true, Shortcut: by}
+	for o, err = range f.Ask(ctx, slices.Values([]wire.Request{request})) {
+		if o.Played == nil || o.Played.Refused == nil {
+			f.runs++
+		}
+		f.beyondLimits = f.beyondLimits || o.Played != nil && o.Played.BeyondLimits
+	}
+	return o, err
+}
+
+// rewrite changes what has kept the scenario from passing in its verdict so far.
+func (f *follower) rewrite(ctx context.Context, v *Verdict) (err error) {
+	s := f.scenario
+	if v.lacksTrigger() {
+		f.scenario = edit.WithSeed(s, v.furthestSeed)
+		err = f.follow(ctx)
+		f.scenario.Seed = s.Seed
+	} else if v.Result == Ineffective {
+		f.dropFiles(v.Idle)
+	}
+	return err
+}
+
+// dropFiles lets the power cuts hit all files if one of them is idle, because its file may have another name now.
+func (f *follower) dropFiles(idle []wire.Idle) {
+	for _, i := range idle {
+		if file := f.scenario.Steps[i.Step].LosingOf; file != "" {
+			f.scenario = withAnyFile(f.scenario)
+			f.remark(i.Step, "the power cut has no effect on a file %q, so it has hit all files", file)
+		}
+	}
+}
+
+// hasHeirs reports whether the scenario was changed, and can pass in that form.
+func (f *follower) hasHeirs() bool {
+	return len(f.remarks) > 0 && !slices.ContainsFunc(f.moves, func(m move) bool { return m.Heirs == 0 })
+}
+
+// follow replaces the triggers that do not come, until the scenario takes all steps or a trigger has no successor.
+func (f *follower) follow(ctx context.Context) (err error) {
+	const mostRuns = 20 // one or two for each trigger, of which only a scenario that is not shrunk has many
+	if f.program, err = outline.Read(f.Executable); err != nil {
+		return err
+	}
+	for goesOn := true; goesOn && f.runs < mostRuns; {
+		step, o, err := f.firstLost(ctx)
+		if step < 0 && o.Fault == wire.OK && o.Played != nil {
+			f.dropFiles(o.Played.Idle)
+		}
+		if err != nil || step < 0 || slices.ContainsFunc(f.moves, func(m move) bool { return m.step == step }) {
+			return err
+		}
+		fate := place.NewSurvey(f.scenario, step, o, f.Description, f.program).Follow()
+		if mayBeLate := o.Played.Missed != nil && !fate.Needless && (fate.Heirs == 0 || fate.Removed); mayBeLate {
+			if came, err := f.waitLonger(ctx, step); err != nil {
+				return err
+			} else if came {
+				continue
+			}
+		}
+		goesOn = f.apply(move{step, fate})
+	}
+	return nil
+}
+
+// lostStep returns the step of s whose trigger a run has refused or missed, or -1.
+func lostStep(s *scenario.Scenario, o wire.Outcome) int {
+	if o.Played == nil {
+		return -1
+	}
+	m := cmp.Or(o.Played.Refused, o.Played.Missed)
+	if m == nil || m.Step < 0 || s.Steps[m.Step].When == nil || repro.PosOf(s, m) != s.Steps[m.Step].When.Pos {
+		return -1
+	}
+	return m.Step
+}
+
+// firstLost returns the first step whose trigger does not come, or -1. The census shows what has come instead.
+func (f *follower) firstLost(ctx context.Context) (int, wire.Outcome, error) {
+	o, err := f.census(ctx, f.scenario, nil)
+	step := lostStep(f.scenario, o)
+	if err != nil || step < 0 || o.Played.Refused == nil {
+		return step, o, err
+	}
+	waiting := f.scenario.Clone()
+	waiting.Steps = append(waiting.Steps[:step], scenario.Step{At: cmp.Or(waiting.Timeout, scenario.DefaultTimeout), Relative: true})
+	if o, err = f.census(ctx, waiting, nil); err != nil || o.Played == nil || o.Played.Refused != nil || o.Played.Missed != nil {
+		step = lostStep(waiting, o)
+	}
+	return step, o, err
+}
+
+// waitLonger keeps a longer timeout if the trigger of a step comes then, as after a change of a timer or a threshold.
+func (f *follower) waitLonger(ctx context.Context, step int) (came bool, err error) {
+	const patience = 4
+	if f.hasWaited {
+		return false, nil
+	}
+	f.hasWaited = true
+	patient := f.scenario.Clone()
+	patient.Timeout = min(patience*cmp.Or(patient.Timeout, scenario.DefaultTimeout), scenario.MaxDuration)
+	f.runs++
+	o, err := f.Run(ctx, patient.Format(), false)
+	if err != nil || o.Played == nil || len(o.Played.Acted) <= step {
+		return false, err
+	}
+	f.scenario = patient
+	f.remark(step, "the trigger came late, so the steps waited for up to %v", patient.Timeout)
+	return true, nil
+}
+
+// apply changes the scenario by a move, and reports whether there was anything to change.
+func (f *follower) apply(m move) bool {
+	old := f.scenario.Steps[m.step].When
+	switch {
+	case m.Needless:
+		f.scenario = withoutStep(f.scenario, m.step)
+		f.remark(m.step, "%q no longer comes, so the step was left out", old)
+		return true
+	case len(m.Triggers) == 0:
+		return false
+	case m.Removed:
+		f.remark(m.step, "%q no longer comes although its code runs, so the step acted nearby, as at %q", old, m.Triggers[0])
+	case m.Heirs > 1:
+		f.remark(m.step, "%q is gone, so the step acted at %d places like it, such as %q", old, m.Heirs, m.Triggers[0])
+	default:
+		f.remark(m.step, "%q is gone, so the step acted at %q", old, m.Triggers[0])
+	}
+	f.scenario = edit.Recued(f.scenario, m.step, m.Triggers[0])
+	f.moves = append(f.moves, m)
+	return true
+}
+
+// withoutStep returns s with an empty step in place of one that has a trigger. So it does with the steps after it
+// that act on the machine of that trigger.
+func withoutStep(s *scenario.Scenario, i int) *scenario.Scenario {
+	c := s.Clone()
+	c.Steps[i] = scenario.Step{Relative: true, Seed: s.Steps[i].Seed}
+	for i++; i < len(c.Steps) && c.Steps[i].When == nil; i++ {
+		step := c.Steps[i]
+		if slices.Contains([]scenario.TargetKind{scenario.It, scenario.Peer, scenario.Peers}, step.Target.Kind) || step.Other.Kind == scenario.It {
+			c.Steps[i] = scenario.Step{At: step.At, Relative: step.Relative, Seed: step.Seed}
+		}
+	}
+	return c
+}
+
+func (f *follower) remark(step int, format string, args ...any) {
+	f.remarks = append(f.remarks, fmt.Sprintf("step %d: ", step)+fmt.Sprintf(format, args...))
+}
+
+// heirs returns the scenario with each combination of the heirs of its triggers, and at most n of them. They stand
+// in for it if every trigger has heirs, and no combination is left out.
+func (f *follower) heirs(n int) []Variant {
+	all := []*scenario.Scenario{f.scenario}
+	standsIn := strings.Join(f.remarks, "\n")
+	for _, m := range f.moves {
+		before := all
+		for _, t := range m.Triggers[1:max(m.Heirs, 1)] {
+			for _, s := range before {
+				all = append(all, edit.Recued(s, m.step, t))
+			}
+		}
+		if m.Heirs == 0 || len(all) > n {
+			standsIn = ""
+		}
+		all = all[:min(len(all), n)]
+	}
+	variants := variantsOf(atAnotherPlace, all...)
+	for i := range variants {
+		variants[i].StandsIn = standsIn
+	}
+	return variants
+}
+
+// lookalikes returns the scenario with each of the places that are like a lost one, but no heirs.
+func (f *follower) lookalikes() (all []Variant) {
+	const most = 20 // more than there are runs for
+	for _, m := range slices.Backward(f.moves) {
+		rest := m.Triggers[max(m.Heirs, 1):]
+		for _, t := range rest[:min(len(rest), most)] {
+			all = append(all, Variant{Scenario: edit.Recued(f.scenario, m.step, t), How: atAnotherPlace})
+		}
+	}
+	return all
+}
