@@ -53,6 +53,9 @@ func (f *follower) rewrite(ctx context.Context, v *Verdict) (err error) {
 		f.scenario = edit.WithSeed(s, v.furthestSeed)
 		err = f.follow(ctx)
 		f.scenario.Seed = s.Seed
+		if v.refused && v.Missed.Kind == scenario.Func && v.Pos == v.Missed.Pos && f.program != nil { // the build has looked for it
+			v.Why = fmt.Sprintf("the code no longer has %q", v.Missed.State)
+		}
 	} else if v.Result == Ineffective {
 		f.dropFiles(v.Idle)
 	}
@@ -139,7 +142,7 @@ func (f *follower) waitLonger(ctx context.Context, step int) (came bool, err err
 	patient.Timeout = min(patience*cmp.Or(patient.Timeout, scenario.DefaultTimeout), scenario.MaxDuration)
 	f.runs++
 	o, err := f.Run(ctx, patient.Format(), false)
-	if err != nil || o.Played == nil || len(o.Played.Acted) <= step {
+	if err != nil || o.Played == nil || o.Played.Missed != nil && o.Played.Missed.Step <= step {
 		return false, err
 	}
 	f.scenario = patient
