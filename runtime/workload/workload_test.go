@@ -219,6 +219,7 @@ func TestHungDequeue(t *testing.T) {
 	} {
 		f, hung := newFake(t, 1, ""), make(chan struct{})
 		q := &queue{ledger: newLedger(newDriver(f, "Queue", patient))}
+		q.declare(checkDelivered, checkRealTime)
 		at, values := route{q.checker, "a"}, strings.Fields(c.delivered)
 		for range 3 {
 			q.writer("enqueue", func(_, _ string) error { return nil })(at)

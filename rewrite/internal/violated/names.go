@@ -26,6 +26,7 @@ const anyText = ".*"
 var (
 	formatVerb = regexp.MustCompile(`%[^a-zA-Z%]*[a-zA-Z%]`)
 	word       = regexp.MustCompile(`\pL{3}`)
+	letter     = regexp.MustCompile(`\pL`)
 )
 
 // A collector gathers the names in some code.
@@ -61,8 +62,8 @@ func (c *collector) visit(n ast.Node, stack []ast.Node) bool {
 	case *ast.CallExpr:
 		c.visitCall(n, stack)
 	}
-	if x, ok := n.(ast.Expr); ok && !c.isClusterCall(stack[len(stack)-1]) {
-		if name, ok := c.name(x); ok {
+	if x, ok := n.(ast.Expr); ok && !c.consumes(stack[len(stack)-1]) {
+		if name, ok := c.name(x, word); ok {
 			c.others = append(c.others, name)
 		}
 	}
@@ -84,7 +85,7 @@ func (c *collector) visitCall(call *ast.CallExpr, stack []ast.Node) {
 }
 
 func (c *collector) settle(argument ast.Expr) {
-	if name, ok := c.name(argument); ok {
+	if name, ok := c.name(argument, letter); ok {
 		c.names = append(c.names, name)
 		c.settled++
 	}
@@ -100,6 +101,16 @@ func addsCheck(f *types.Func) bool {
 	return slices.Contains([]string{"Always", "Finally", "WithoutOne"}, f.Name())
 }
 
+// consumes reports whether a node is a call whose arguments do not come back as names.
+func (c *collector) consumes(n ast.Node) bool {
+	call, ok := n.(*ast.CallExpr)
+	if !ok {
+		return false
+	}
+	f := typeutil.StaticCallee(c.Info, call)
+	return f != nil && slices.Contains([]string{"fmt", "log", "log/slog", "os", module.Runtime + "/cluster"}, f.Pkg().Path())
+}
+
 // isClusterCall reports whether a node calls a method of package cluster.
 func (c *collector) isClusterCall(n ast.Node) bool {
 	call, ok := n.(*ast.CallExpr)
@@ -110,11 +121,12 @@ func (c *collector) isClusterCall(n ast.Node) bool {
 	return f != nil && f.Signature().Recv() != nil && f.Pkg().Path() == module.Runtime+"/cluster"
 }
 
-// name returns the pattern of an expression, unless that would match almost any name.
-func (c *collector) name(x ast.Expr) (string, bool) {
+// name returns the pattern of an expression, and reports whether it is constant or has some least text. A pattern
+// without that would match almost any name.
+func (c *collector) name(x ast.Expr, least *regexp.Regexp) (string, bool) {
 	pattern := c.pattern(x)
 	_, isConstant := c.text(x)
-	return pattern, isConstant || word.MatchString(pattern)
+	return pattern, isConstant || least.MatchString(pattern)
 }
 
 // pattern returns a regular expression for the values of an expression.
