@@ -71,7 +71,10 @@ func (c *Config) study(ctx context.Context, r *Runner, d *wire.Description, k *K
 	case repro.Fatal(v.Outcome.Fault):
 		return k.Errorf(scenario.Pos{}, "its run does not end in order: %s (give -known a regular expression)", v.Outcome.Key)
 	}
-	s.Seed = v.Seed
+	s, v.Outcome, err = judge.Judge{Harness: h}.Editable(ctx, s, v)
+	if err != nil {
+		return err
+	}
 	c.logf("measuring what the known %s needs, which takes dozens of runs (a regular expression for -known takes none)", k.Path)
 	l := lab.New(ctx, r, (&Failure{Key: v.Outcome.Key, Text: v.Outcome.Text}).Same())
 	found, err := cause.Of(l, s, v.Outcome.Key)

@@ -42,7 +42,8 @@ func (c *Config) prepareNear(ctx context.Context, d *wire.Description) error {
 	return err
 }
 
-// checkNear returns an error if the scenario of Near does not fit the harness.
+// checkNear returns an error if the scenario of Near does not fit the harness. If the servers have changed their
+// pace, Near gets the times at which its steps act now.
 func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 	f, s := c.Near, c.Near.Scenario
 	if d.IsNodes() {
@@ -78,7 +79,12 @@ func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 			c.Logf("%v", f.Errorf(s.Steps[idle.Step].Pos, "%s", idle.Why))
 		}
 	}
-	return nil
+	moved, err := repro.Moved(o)
+	if moved != nil {
+		moved.Build = f.Build
+		c.Near = &judge.Scenario{Scenario: moved, Path: f.Path}
+	}
+	return err
 }
 
 // blameLimits returns an error at the first step of a scenario that exceeds the harness's faults. It

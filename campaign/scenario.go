@@ -77,6 +77,7 @@ func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 		s.Machines = o.Played.Machines
 	}
 	if o.Fault != wire.OK {
+		repro.Record(s, o.Played)
 		s.Run, s.Digest = o.Played.Hash, repro.Digest(s, o.Played)
 	}
 }

@@ -16,7 +16,7 @@ type Effects uint
 // The effects.
 const (
 	FollowedWork Effects = 1 << iota // an operation of a client had succeeded before the fault
-	WasReady                         // the machines of the step were running and ready
+	WasReady                         // a machine of the step was running and ready, and none was starting
 	WasFelt                          // the fault of a link or a disk has met a message or a system call
 	Succeeded                        // the call has returned no error
 )
@@ -46,7 +46,7 @@ func (s Step) Recordable() Effects {
 	switch m := s.Verb.move(); {
 	case s.When.Window():
 		return 0
-	case m.Link != "" || m.Has(fault.OnDisk):
+	case m.Link != "" && s.Verb != Reset, m.Has(fault.OnDisk):
 		return FollowedWork | WasReady | WasFelt
 	}
 	return FollowedWork | WasReady

@@ -144,15 +144,18 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 	}
 	if v.Variant != nil {
 		in.Target.Logf("the scenario does not fail as written, but fails %s", v.Variant.How)
-		in.Scenario.Scenario = v.Variant.Scenario
 	}
-	if !repro.Expected(in.Scenario.Scenario, v.Outcome) { // its check fails with other words
-		repro.Expect(in.Scenario.Scenario, v.Outcome)
+	s, o, err := judge.Judge{Harness: in.Harness}.Editable(ctx, in.Scenario.Scenario, v)
+	if err != nil {
+		return o, err
 	}
-	in.Scenario.Seed = v.Seed
-	repro.Complete(in.Scenario.Scenario, v.Outcome.Played)
-	in.Data = in.Scenario.Format()
-	return v.Outcome, nil
+	if !repro.Expected(s, o) { // its check fails with other words
+		repro.Expect(s, o)
+	}
+	repro.Complete(s, o.Played)
+	in.Scenario.Scenario = s
+	in.Data = s.Format()
+	return o, nil
 }
 
 // Redraw gives the saved failure of a library another seed if only that makes it fail; see [judge.Judge.Redraw].

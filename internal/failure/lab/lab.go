@@ -58,6 +58,8 @@ type Variant struct {
 	Shortcut   *wire.Shortcut
 	Experiment *wire.Experiment
 	Census     bool
+
+	unedited bool // its records of readiness and effects still hold
 }
 
 // Branch returns a variant that takes and uses snapshots at the first steps, which it shares with other variants.
@@ -67,7 +69,10 @@ func Branch(s *scenario.Scenario, shared int) Variant {
 
 // text returns the scenario without what it records of earlier runs.
 func (v Variant) text() []byte {
-	s := *v.Scenario
+	s := v.Clone()
+	if !v.unedited && !s.OfNodes {
+		s.Forget()
+	}
 	s.Expect, s.Cause, s.Fails, s.Seeds, s.Run, s.Digest = "", "", 0, 0, 0, 0
 	s.Check = ""
 	return s.Format()

@@ -28,5 +28,5 @@ func (r Seeds) Of(s *scenario.Scenario, n int) *scenario.Scenario {
 // SeedRate returns with how many of n other seeds a scenario has the failure.
 func (l *Lab) SeedRate(s *scenario.Scenario, n int) Rate {
 	l.Doing = "measuring the rate"
-	return l.Rate(Series(n, func(i int) Variant { return Variant{Scenario: Rating.Of(s, i)} })...)
+	return l.Rate(Series(n, func(i int) Variant { return Variant{Scenario: Rating.Of(s, i), unedited: true} })...)
 }

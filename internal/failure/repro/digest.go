@@ -19,6 +19,7 @@ func Digest(s *scenario.Scenario, p *wire.Played) uint64 {
 	played := scenario.Scenario{
 		Test: s.Test, Seed: s.Seed, Date: s.Date, Think: s.Think, Until: s.Until, Timeout: s.Timeout, Watch: s.Watch,
 		NearSteps: s.NearSteps, Sticky: s.Sticky, QuietOutages: s.QuietOutages, Views: s.Views, Set: s.Set, Steps: s.Steps, Limit: s.Limit,
+		Ready: s.Ready,
 	}
 	sum := sha256.Sum256(append(played.Format(), p.Build...))
 	return binary.BigEndian.Uint64(sum[:])

@@ -94,6 +94,7 @@ func (m *minimizer) rate(seeds int) {
 // begin runs s and reports whether it fails. If it does, the brief form of s becomes the input and the best
 // scenario.
 func (k *shrinker) begin(s *scenario.Scenario, recovery time.Duration) bool {
+	s.Forget()
 	k.lab.Doing = "recording the states of the run"
 	o := k.lab.Census(s)
 	fails := k.shows(s, o)
@@ -203,6 +204,7 @@ func (k *shrinker) publishWitness(w witness) {
 		s.Fails, s.Seeds = k.input.Fails, k.input.Seeds
 	}
 	Complete(s, w.choices)
+	Record(s, w.choices)
 	s.Digest = Digest(s, w.choices)
 	k.publish(Shrunk{Input: s.Format(), Scenario: s, Text: w.text})
 }

@@ -19,7 +19,7 @@ type witness struct {
 	late   bool   // the failure has come in the final checks
 	text   string // the message of the failure
 
-	choices *wire.Played // only Settings, Args and Build are set
+	choices *wire.Played // only Settings, Args, Build, Ready and Achieved are set
 }
 
 func witnessOf(s *scenario.Scenario, o wire.Outcome) witness {
@@ -28,7 +28,7 @@ func witnessOf(s *scenario.Scenario, o wire.Outcome) witness {
 		s.Machines = o.Played.Machines
 	}
 	p := o.Played
-	return witness{s, p.Acted, p.Failed, time.Duration(p.Digest.Length), p.Missed != nil, p.Recovering >= time.Second, o.Text, &wire.Played{Settings: p.Settings, Args: p.Args, Build: p.Build}}
+	return witness{s, p.Acted, p.Failed, time.Duration(p.Digest.Length), p.Missed != nil, p.Recovering >= time.Second, o.Text, &wire.Played{Settings: p.Settings, Args: p.Args, Build: p.Build, Ready: p.Ready, Achieved: p.Achieved}}
 }
 
 // reached returns how many steps have acted.

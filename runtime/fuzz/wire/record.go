@@ -28,6 +28,10 @@ type Played struct {
 	Ready    time.Duration `json:",omitempty"` // when the cluster was first ready, or 0
 	Achieved []uint        `json:",omitempty"` // the scenario.Effects of each step, as far as the run got
 
+	// Moved is set if the records of the scenario have changed the run. It is the scenario without them, and with
+	// the times of this run.
+	Moved string `json:",omitempty"`
+
 	Recovering time.Duration `json:",omitempty"` // how long the run went on after its faults were over
 
 	Build   string   `json:",omitempty"` // identifies all that the run depends on beside its input; "" if that is not known

@@ -42,6 +42,15 @@ type status struct {
 	Served  [scenario.MaxSteps]bool          // a call or an operation has succeeded during the step's fault
 	Worked  [scenario.MaxSteps + 1]bool      // one has succeeded between the step before and this one
 
+	Ready     time.Duration                       // when the cluster was first ready, or 0
+	Achieved  [scenario.MaxSteps]scenario.Effects // all but WasFelt, which is in the Credit
+	Disturbed [scenario.MaxSteps]bool             // a fault has overlapped the call of the step
+
+	// What the records of the scenario have done to the run:
+	Departed bool                                 // they have changed it
+	Moved    [scenario.MaxSteps + 1]time.Duration // what they have added to the time of each step, and then to "until"
+	Extended time.Duration                        // the most that they have added to a timeout
+
 	Phase Phase
 
 	// Why the run pauses. The executor clears both.

@@ -328,6 +328,7 @@ func (e *Executor) playInput(input []byte) (o run.Outcome, err error) {
 			played.Scenario = string(j.Scenario.Format())
 		}
 	}
+	e.audit(j).report(played, o.Failure == nil)
 	if e.request.Trace && !j.Watch.Census {
 		o.Timeline, played.Spans, err = e.trace(j, o.Failure, output)
 		played.Records = o.Timeline

@@ -26,6 +26,8 @@ type Harness struct {
 	permits
 	hangs
 	views
+	readiness
+	following
 	head     *abi.Head
 	block    *control.Block
 	script   *script.Script
@@ -62,6 +64,7 @@ func (h *Harness) Run() {
 	h.closeOutages(h.end)
 	h.watchdog = time.AfterFunc(h.untilStuck(), h.stuck)
 	sleepUntil(h.end - lead)
+	h.prolong()
 	h.healAll()
 	h.measure()
 	sleepUntil(h.end)
@@ -220,6 +223,9 @@ func (h *Harness) work(client int, needsPermits bool) {
 	h.awaitSetup()
 	for first := true; first || !h.block.Status.Healed && !h.quiet; first = false {
 		h.operating[client] = Now()
+		if h.block.Credit.LastAnswered != 0 {
+			h.noteServed(h.operating[client])
+		}
 		do()
 		h.operating[client], h.returned = 0, true
 		h.check(h.Always)
@@ -263,7 +269,7 @@ func (h *Harness) listen() {
 		case abi.MailExamined:
 			h.examined(from, at-abi.MinLatency, text)
 		case abi.MailLine:
-			h.sawLine(from, text)
+			h.sawLine(from, at, text)
 		default:
 			h.received(from, at, text)
 		}

@@ -36,6 +36,9 @@ type life struct {
 	provided int      // how many of the cluster's files it has had
 	awaited  []string // what it has yet to print to be ready
 
+	announced time.Duration // when its process had printed all that, or 0
+	wasReady  bool          // in an earlier process
+
 	forbidden map[string]int // how many lines of its process have had each such text
 }
 
@@ -67,6 +70,11 @@ func (h *Harness) boot(m int) {
 		h.prepareRestart(m)
 	}
 	h.writeFiles(m)
+	if len(l.starts) > 0 || l.back > 0 { // the first machines start together
+		h.ready()
+	}
+	l.announced = 0
+	h.block.Credit.Listened[m] = 0
 	l.up, l.began, l.awaited, l.forbidden = true, Now(), machine.Readiness, nil
 	l.starts = append(l.starts, l.began)
 	must(boot(m, &l.program))
@@ -120,6 +128,8 @@ func (h *Harness) release(machines spec.Set, at time.Duration) {
 func (h *Harness) ended(m int, at time.Duration, cause string) {
 	l, how := &h.lives[m], strings.SplitN(cause, " ", 2)[0]
 	own := h.plan.since(l.began)
+	h.ready()
+	l.wasReady = l.wasReady || h.readySince(m) != 0
 	l.up, l.ended, l.back, l.lostPower = false, at, own.back(m, at), how == "power"
 	h.forget(m)
 	h.countEnd(m)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
@@ -16,7 +17,7 @@ import (
 )
 
 // sawLine takes a line that has a pattern.
-func (h *Harness) sawLine(m int, line string) {
+func (h *Harness) sawLine(m int, at time.Duration, line string) {
 	name, l := h.names[m], &h.lives[m]
 	h.checkLine(name, line, false)
 	h.countLine(m, line)
@@ -28,9 +29,11 @@ func (h *Harness) sawLine(m int, line string) {
 	}
 	if len(l.awaited) > 0 && len(awaited) == 0 {
 		record(abi.Record{Kind: abi.RecordLifecycle}, name, name+" is ready")
+		l.announced = at
 		h.notify()
 	}
 	l.awaited = awaited
+	h.ready()
 }
 
 // mostLines is how many lines with one text the kernel of a process passes on.

@@ -36,6 +36,8 @@ func (h *Harness) meterEnd() {
 func (h *Harness) Succeeded(at time.Duration) {
 	status := &h.block.Status
 	status.Worked[status.Step] = true
+	h.worked = true
+	h.noteServed(at)
 	if !h.block.Metered || status.Phase != control.Acting {
 		return
 	}

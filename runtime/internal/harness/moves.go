@@ -55,6 +55,7 @@ func (h *Harness) setUp() {
 		h.makeUp(&b)
 	}
 	h.begun, h.block.Status.SetUp = true, Now()
+	h.ready()
 	h.notify()
 }
 
@@ -108,6 +109,7 @@ func (h *Harness) call(c *call) {
 		now := Now()
 		result.Succeed(now - began)
 		h.Succeeded(now)
+		h.block.Status.Achieved[c.step.Number] |= scenario.Succeeded
 		record(abi.Record{Kind: abi.RecordLifecycle}, "", text)
 	case spec.NotCalled:
 		result.Fail(err.Error())

@@ -66,6 +66,14 @@ func (h *Harness) awaitTrigger(s *script.Step, deadline time.Duration) bool {
 		t.Open, t.Calls = int64(deadline-claimMargin), h.block.Monitor.Calls
 	}
 	awaitCue(deadline)
+	for waited := deadline; !h.came && s.Cue == script.Triggered; {
+		next := h.extended(s, deadline)
+		if next <= waited || h.came {
+			break
+		}
+		awaitCue(next)
+		waited = next
+	}
 	h.disarm()
 	return h.came
 }

@@ -37,6 +37,11 @@ func (h *Harness) play() (end time.Duration) {
 		if !came {
 			break
 		}
+		at = h.catchUp(s, from, at)
+		h.noteEffects(s, from, at)
+		if s.Cue >= script.RareWindow {
+			s.Closes = h.moved(s.Closes)
+		}
 		if h.checkCostAtStep(i); s.Verb != scenario.Wait {
 			h.enter(control.Acting)
 		}
@@ -89,9 +94,7 @@ func (h *Harness) cue(s *script.Step, last time.Duration) (at time.Duration, cam
 	if h.block.Experiment.Moves(s.Number) {
 		return h.cueAtPoint(s)
 	}
-	if at = s.At; s.Relative {
-		at += last
-	}
+	at, _ = h.dueTime(s, last)
 	deadline := at - lead
 	if s.Cue == script.Triggered && !s.Open {
 		deadline = h.stepDeadline()
@@ -100,6 +103,9 @@ func (h *Harness) cue(s *script.Step, last time.Duration) (at time.Duration, cam
 	if !came && s.Cue == script.Triggered && !s.Open {
 		record(abi.Record{Kind: abi.RecordMissed, Step: int32(s.Number), Count: uint32(h.visits)}, "", "")
 		return 0, false
+	}
+	if s.Cue != script.Triggered && !s.Open {
+		at = h.awaitTime(s, last, at)
 	}
 	h.pause(s, at, came)
 	if !came {
@@ -152,14 +158,19 @@ func (h *Harness) aim(s *script.Step) (from, to spec.Set, ok bool) {
 	if h.block.Experiment.Moves(s.Number) {
 		return h.movedTarget(s), 0, true
 	}
-	for deadline := h.stepDeadline(); ; h.awaitChange(deadline) {
+	usual := h.stepDeadline()
+	for deadline := usual; ; h.awaitChange(deadline) {
 		from = h.choose(s.Target, spec.Only(h.it), s.Seed)
 		to = h.choose(s.Other, from, s.Seed)
 		if (from != 0 || s.Target.Kind != scenario.Holder) && (to != 0 || s.Other.Kind != scenario.Holder) {
 			return from, to, true
 		}
 		h.resume(soonest(), 0)
-		if Now() >= deadline {
+		now := Now()
+		if now >= deadline {
+			deadline = h.extended(s, usual)
+		}
+		if now >= deadline {
 			record(abi.Record{Kind: abi.RecordVacant, Step: int32(s.Number)}, "", "")
 			return 0, 0, false
 		}

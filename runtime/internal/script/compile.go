@@ -42,7 +42,7 @@ func Compile(c *spec.Spec, s *scenario.Scenario) (*Script, *scenario.Error) {
 	k.out = new(Script)
 	k.out.Settings = Settings{
 		Seed: s.Seed, Watch: abi.Watch{Visits: s.Watch, Values: s.Watch}, Callers: s.Watch, Budgeted: s.Watch,
-		NearSteps: s.NearSteps, Sticky: s.Sticky, QuietOutages: s.QuietOutages,
+		NearSteps: s.NearSteps, Sticky: s.Sticky, QuietOutages: s.QuietOutages, Ready: s.Ready,
 		Think: or(s.Think, defaultThink), Until: or(s.Until, c.Startup+schedule.LeastTime), Timeout: TimeoutOf(s),
 	}
 	k.choices(&k.out.Chosen, c.BriefSettings(s.Set), "settings")
@@ -137,6 +137,7 @@ func (c *Compiler) fail(at scenario.Pos, format string, args ...any) {
 
 func (c *Compiler) step(out *Step, s *scenario.Step) {
 	out.At, out.Relative, out.Delay, out.Outage = s.At, s.Relative, s.Delay, s.Outage
+	out.Achieved = s.Achieved
 	if t := s.When; t != nil {
 		if out.On, out.Nth, out.Closes = c.target(t.On), t.Nth, t.Until; t.Window() || t.Kind == scenario.Syscall {
 			out.On = c.servers(t.On)

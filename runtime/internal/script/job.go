@@ -87,7 +87,7 @@ func (j *Job) PrefixKeys() []string {
 				cue.Seed = step.Seed
 			}
 		}
-		fmt.Fprintln(h, cue, cue.Seed)
+		fmt.Fprintln(h, cue, cue.Seed, step.Achieved)
 		keys[i] = string(h.Sum(nil))
 		fmt.Fprintln(h, step, step.Seed)
 	}

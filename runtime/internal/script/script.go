@@ -27,6 +27,7 @@ type Script struct {
 type Settings struct {
 	Seed                  uint64
 	Think, Until, Timeout time.Duration
+	Ready                 time.Duration // in the recorded run, or 0
 	Recovery              time.Duration // see wire.Shortcut
 	Watch                 abi.Watch
 	Chosen                Packed      // the settings of the harness
@@ -67,6 +68,7 @@ type Step struct {
 	Args          Packed
 	Lasts         time.Duration
 	Outage        bool
+	Achieved      scenario.Effects // in the recorded run
 	Seed          uint64
 }
 

@@ -214,6 +214,7 @@ func ForgetRun(s *scenario.Scenario) {
 	s.Build, s.Expect, s.Cause = scenario.Build{}, "", ""
 	s.Check = ""
 	s.Fails, s.Seeds, s.Run, s.Digest, s.Limit = 0, 0, 0, 0, 0
+	s.Forget()
 }
 
 // CouldMake reports whether the search could have made a stored scenario.

@@ -1,0 +1,178 @@
+//go:build go1.26
+
+package executor
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/internal/refusal"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// An audit compares what the steps of a run have achieved with what their scenario records.
+type audit struct {
+	*control.Block
+	scenario *scenario.Scenario
+	names    spec.Roster
+	faults   []abi.Fault
+}
+
+// audit returns that of the run which has just ended.
+func (e *Executor) audit(j *script.Job) audit {
+	plan := &e.head.Plan
+	return audit{control.BlockOf(e.head), j.Scenario, e.Roster(), plan.Faults[:plan.Planned]}
+}
+
+// report adds the effects to what is known of a run. Only one that has passed can have lost any: a failure may cut a
+// step short.
+func (a audit) report(p *wire.Played, passed bool) {
+	p.Ready = a.Status.Ready
+	if a.Status.Departed {
+		p.Moved = string(a.moved().Format())
+	}
+	for i := range p.Acted {
+		p.Achieved = append(p.Achieved, uint(a.lasting(i)))
+		if !passed {
+			continue
+		}
+		loss := a.loss(i)
+		if known := slices.IndexFunc(p.Idle, func(idle wire.Idle) bool { return idle.Step == i }); known >= 0 {
+			p.Idle[known].Lost = loss != ""
+		} else if why := cmp.Or(loss, a.missingFile(i)); why != "" {
+			p.Idle = append(p.Idle, wire.Idle{Step: i, Why: why, Lost: loss != ""})
+		} else if why := a.doubt(i); why != "" {
+			p.Doubtful = append(p.Doubtful, wire.Idle{Step: i, Why: why})
+		}
+	}
+	slices.SortFunc(p.Idle, func(a, b wire.Idle) int { return a.Step - b.Step })
+}
+
+// achieved returns the effects of a step.
+func (a audit) achieved(step int) scenario.Effects {
+	all := a.Status.Achieved[step]
+	for i, f := range a.faults {
+		if int(f.Step) == step && a.Credit.Felt[i] {
+			all |= scenario.WasFelt
+		}
+	}
+	return all & a.scenario.Steps[step].Recordable()
+}
+
+// lasting returns the effects of a step that a fix should leave alone. The success of a call that has met a fault may
+// be the very bug.
+func (a audit) lasting(step int) scenario.Effects {
+	if a.Status.Disturbed[step] {
+		return a.achieved(step) &^ scenario.Succeeded
+	}
+	return a.achieved(step)
+}
+
+// loss says which recorded effect a step has lost, and what to do about it, or returns "".
+func (a audit) loss(step int) string {
+	s := &a.scenario.Steps[step]
+	words := func(e scenario.Effects, what, advice string) string {
+		return fmt.Sprintf("the step has lost its effect: %s (%s, delete %q from this line)", what, advice, ", "+e.String())
+	}
+	switch lost := s.Achieved &^ a.achieved(step); {
+	case lost&scenario.WasReady != 0:
+		return words(scenario.WasReady, "its machine is not ready, or a server is still starting", "give it a cue that comes after the start; if that does not matter")
+	case lost&scenario.FollowedWork != 0:
+		return words(scenario.FollowedWork, "no operation of a client succeeds before it", "give it a later cue, or repair the clients; if that does not matter")
+	case lost&scenario.WasFelt != 0:
+		return words(scenario.WasFelt, "its fault meets no packet and no call of the disk", "move it, or let it last longer; if your fix avoids them")
+	case lost&scenario.Succeeded != 0:
+		return words(scenario.Succeeded, a.failureOfCall(step), "correct the call; if your fix is to reject it")
+	}
+	return ""
+}
+
+func (a audit) failureOfCall(step int) string {
+	name := a.scenario.Steps[step].Name
+	if result := &a.Status.Results[step]; result.Status == operation.Failed {
+		return fmt.Sprintf("%s returns the error %q", name, result.Message())
+	}
+	return name + " has no result"
+}
+
+// doubt says why a step of a failure may have lost an effect that is not recorded, or returns "".
+func (a audit) doubt(step int) string {
+	s := &a.scenario.Steps[step]
+	switch lacks := s.Recordable() &^ a.achieved(step); {
+	case a.scenario.Expect == "":
+	case lacks&scenario.Succeeded != 0 && a.Status.Results[step].Status == operation.Failed:
+		return a.failureOfCall(step) + ` (if the failure needs its success, correct the call and add ", succeeded")`
+	case a.scenario.Ready != 0: // the step has not had the other effects in the recorded run either
+	case lacks&scenario.WasReady != 0 && a.Status.Acted[step] < a.Status.Ready:
+		return fmt.Sprintf(`the step comes before the cluster is ready, at %v (to count all times from then, add the line "ready 1ms")`, a.Status.Ready)
+	case lacks&scenario.WasFelt != 0:
+		return "the fault meets no packet and no call of the disk (move it, or let it last longer)"
+	}
+	return ""
+}
+
+// missingFile says that a power cut is to lose a file which its machines never write, or returns "". The whole run
+// counts, because a fix may well leave nothing to lose at the time of the cut.
+func (a audit) missingFile(step int) string {
+	name := a.scenario.Steps[step].LosingOf
+	files := &a.Credit.Files
+	if mayLackNames := files[len(files)-1].Key != 0; name == "" || mayLackNames {
+		return ""
+	}
+	var machines uint64
+	for _, f := range a.faults {
+		if int(f.Step) == step && f.Kind == abi.PowerCut {
+			machines |= f.From
+		}
+	}
+	var others []string
+	for _, f := range files {
+		switch {
+		case f.Machines&machines == 0:
+		case f.Key == abi.LoseBySeed.Seed(name):
+			return ""
+		default:
+			others = append(others, script.TextOf(f.Name[:]))
+		}
+	}
+	slices.Sort(others)
+	hint := refusal.Hint(name, others)
+	for i := range others {
+		others[i] = fmt.Sprintf("%q", others[i])
+	}
+	return fmt.Sprintf("the step has no effect: no file that %s writes is named %q (%s%s; write one of these after \"of\")",
+		a.names.List(spec.Set(machines)), name, hint, refusal.Listed("it writes", others))
+}
+
+// moved returns the scenario without its records, and with the times that these have given to the run.
+func (a audit) moved() *scenario.Scenario {
+	c := a.scenario.Clone()
+	c.Forget()
+	c.Run = 0
+	c.Digest = 0
+	for i := range c.Steps {
+		s := &c.Steps[i]
+		if s.When != nil && !s.When.Window() {
+			s.Delay += a.Status.Moved[i]
+			continue
+		}
+		s.At = max(s.At+a.Status.Moved[i], 0)
+		if s.When.Window() {
+			s.When.Until = max(a.Script.Steps[i].Closes, s.At)
+		}
+	}
+	if by := max(a.Status.Moved[len(c.Steps)], a.Status.Ready-cmp.Or(a.scenario.Ready, a.Status.Ready)); by > 0 {
+		c.Until = a.Script.Until + by
+	}
+	if by := a.Status.Extended; by > 0 {
+		c.Timeout = a.Script.Timeout + by
+	}
+	return c
+}

@@ -1,0 +1,236 @@
+//go:build go1.26
+
+package harness
+
+import (
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// following moves the times of a scenario whose servers start, restart or answer at another pace than in the run
+// that it records. That run was made without the records, and has to repeat with them. So nothing here makes a system
+// call or allocates until the run departs from a record.
+type following struct {
+	late   time.Duration // how long steps have waited, beside the shift of the start
+	gaveUp bool          // a wait was in vain, so later steps do not wait
+}
+
+const (
+	// A step waits for longPatience at most, or for shortPatience if a fault lasts that only a later step ends.
+	longPatience  = 2 * time.Minute
+	shortPatience = 5 * time.Second
+
+	// followPause is the time between two looks at what sends the harness no message.
+	followPause = 5 * time.Millisecond
+)
+
+// shift returns how much later than recorded the cluster was ready, or 0 while that is not known.
+func (h *Harness) shift() time.Duration {
+	if h.script.Ready == 0 || h.ready() == 0 {
+		return 0
+	}
+	return h.ready() - h.script.Ready
+}
+
+// countsFromReady reports whether a time of the scenario came after the start in the recorded run.
+func (h *Harness) countsFromReady(at time.Duration) bool {
+	return h.script.Ready != 0 && at >= h.script.Ready
+}
+
+// moved returns what has become of a time of the scenario, as far as that is known.
+func (h *Harness) moved(at time.Duration) time.Duration {
+	if h.countsFromReady(at) {
+		at += h.shift()
+	}
+	return at + h.late
+}
+
+// followStart is called when the cluster is found to be ready.
+func (h *Harness) followStart() {
+	shift := h.shift()
+	if shift == 0 {
+		return
+	}
+	h.block.Status.Departed = true
+	if shift < 0 && h.waiting != nil && h.waiting.Cue != script.Triggered {
+		giveCue() // its step may be due
+	}
+	if shift > firstIdlePause { // the pauses of the clients have grown meanwhile
+		h.givePermits(permitsAfterFault)
+	}
+	if shift > 0 && !h.block.Status.Healed {
+		h.prolongWindows(shift)
+	}
+}
+
+// prolongWindows moves the end of the windows that have opened during the start, and were to outlast it.
+func (h *Harness) prolongWindows(by time.Duration) {
+	for i := range h.faults {
+		f := &h.faults[i]
+		shared := &h.shared.Faults[i]
+		hasStruck := shared.Until != int64(f.Until)
+		if f.Window && !hasStruck && h.countsFromReady(f.Until) {
+			f.Until += by
+			shared.Until = int64(f.Until)
+			h.script.Steps[shared.Step].Closes = f.Until
+			must(publish(soonest()))
+		}
+	}
+}
+
+// dueTime returns the time of a step without a trigger, as far as it is known, given when the step before has acted.
+// It reports whether that time depends on when the cluster is ready.
+func (h *Harness) dueTime(s *script.Step, last time.Duration) (at time.Duration, follows bool) {
+	if !s.Relative {
+		return h.moved(s.At), h.countsFromReady(s.At)
+	}
+	at = last + s.At
+	beganInStart := last < h.script.Ready+min(h.shift(), 0)
+	if beganInStart && h.countsFromReady(at) {
+		return at + h.shift(), true
+	}
+	return at, false
+}
+
+// awaitTime is called when the wait for a step that was due at some time has ended. It waits on if the start has moved
+// that time, and returns the true one.
+func (h *Harness) awaitTime(s *script.Step, last, due time.Duration) time.Duration {
+	if h.ready() == 0 {
+		h.tooEarly = due
+	}
+	if _, follows := h.dueTime(s, last); follows {
+		h.awaitStart()
+	}
+	at, _ := h.dueTime(s, last)
+	if h.block.Status.Departed {
+		sleepUntil(at - lead)
+	}
+	if at > due { // the harness may have noticed the start too late for this step
+		h.late += max(soonest()-at, 0)
+	}
+	written := s.At
+	if s.Relative {
+		written += last
+	}
+	h.block.Status.Moved[s.Number] = at - written
+	return at
+}
+
+// awaitStart waits until the cluster is ready.
+func (h *Harness) awaitStart() { h.awaitRecorded(func() bool { return h.ready() != 0 }) }
+
+// awaitRecorded waits for something that was so in the recorded run, and reports whether it has come.
+func (h *Harness) awaitRecorded(holds func() bool) bool {
+	if holds() || h.gaveUp {
+		return holds()
+	}
+	h.block.Status.Departed = true
+	patience := longPatience
+	if slices.ContainsFunc(h.faults, func(f script.Injection) bool { return f.Kind != abi.Reseed && f.Until >= script.Open }) {
+		patience = shortPatience
+	}
+	for deadline := Now() + patience; !holds() && Now() < deadline; {
+		h.block.Status.Progress++
+		h.awaitChange(Now() + followPause)
+	}
+	h.gaveUp = !holds()
+	return !h.gaveUp
+}
+
+// catchUp holds back a step that is due at some time until it finds what it has found in the recorded run, and returns
+// its new time. Whatever it waits for then gets as much time as it can have had in that run.
+func (h *Harness) catchUp(s *script.Step, on spec.Set, due time.Duration) time.Duration {
+	atTrigger := s.Cue == script.Triggered && s.Delay == 0
+	if atTrigger || h.gaveUp {
+		return due
+	}
+	hasStarted := h.ready() != 0
+	at := due
+	wait := func(since time.Duration, holds func() bool) {
+		if !holds() && h.awaitRecorded(holds) {
+			h.givePermits(permitsAfterFault)
+			at = soonest() + max(due-since, 0)
+			sleepUntil(at - lead)
+		}
+	}
+	if s.Achieved&^h.situation(on, due)&scenario.WasReady != 0 {
+		wait(h.latestStart(), func() bool { return h.situation(on, max(due, soonest()))&scenario.WasReady != 0 })
+	}
+	if s.Achieved&scenario.FollowedWork != 0 {
+		wait(h.latestStart(), func() bool { return h.worked })
+	}
+	if s.Move().Kind != 0 {
+		wait(h.acted, func() bool { return !slices.ContainsFunc(h.running, (*call).isToSucceed) })
+	}
+	if hasStarted { // otherwise the shift has this time
+		h.late += at - due
+	}
+	h.block.Status.Moved[s.Number] += at - due
+	return at
+}
+
+// isToSucceed reports whether a call has succeeded in the recorded run, and so has returned before the next fault.
+func (c *call) isToSucceed() bool { return c.step.Achieved&scenario.Succeeded != 0 }
+
+// latestStart returns when the cluster was first ready, or when a server has started since.
+func (h *Harness) latestStart() time.Duration {
+	latest := h.ready()
+	for m := 1; m < len(h.names); m++ {
+		latest = max(latest, h.lives[m].began)
+	}
+	return latest
+}
+
+// extended returns until when a step waits for its trigger or its machines, given its usual deadline. The time
+// that a slower start or restart takes does not count.
+func (h *Harness) extended(s *script.Step, usual time.Duration) time.Duration {
+	deadline := usual
+	if h.countsFromReady(usual) && h.ready() == 0 {
+		deadline = Now() + time.Second
+	} else if h.shift() > 0 {
+		deadline = h.ready() + h.script.Timeout
+	}
+	for m := 1; m < len(h.names) && s.Achieved != 0; m++ { // in the recorded run this step has not timed out
+		if h.isStarting(m) {
+			deadline = max(deadline, Now()+time.Second)
+		}
+		deadline = max(deadline, h.readySince(m)+h.script.Timeout)
+	}
+	if deadline <= usual {
+		return usual
+	}
+	deadline = min(deadline, usual+longPatience)
+	status := &h.block.Status
+	status.Departed = true
+	status.Extended = max(status.Extended, deadline-usual)
+	status.Progress++
+	return deadline
+}
+
+// prolong is called when the faults would be over. It lets the clients work, and windows stay open, for as long after
+// the start as in the recorded run.
+func (h *Harness) prolong() {
+	isStartLate := h.countsFromReady(h.end) && h.ready() == 0
+	if !isStartLate && !h.block.Status.Departed {
+		return
+	}
+	h.watchdog.Stop()
+	if isStartLate {
+		h.awaitStart()
+	}
+	h.end = max(h.end, soonest(), h.moved(h.script.Until))
+	for _, f := range h.faults {
+		if f.Window {
+			h.end = max(h.end, f.Until)
+		}
+	}
+	h.block.Status.FaultsEnd = h.end
+	h.block.Status.Moved[h.script.Length] = max(h.moved(h.script.Until)-h.script.Until, 0)
+	h.watchdog.Reset(h.untilStuck())
+	sleepUntil(h.end - lead)
+}

@@ -1,0 +1,137 @@
+//go:build go1.26
+
+package harness
+
+import (
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/script"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// This file observes when the cluster is ready, and what steps achieve. That only reads and writes memory, and so
+// leaves no trace in a run.
+
+// readiness is what the harness has seen of the start.
+type readiness struct {
+	served time.Duration // when they first knew that a server answers, or 0
+	worked bool          // a call or an operation has succeeded
+
+	tooEarly time.Duration // the time of the latest step that has found the cluster starting
+}
+
+// readySince returns when the process of a machine became ready, or 0. Without a text of Cluster.Ready, that is when
+// it began to listen.
+func (h *Harness) readySince(m int) time.Duration {
+	switch l := &h.lives[m]; {
+	case !l.up:
+		return 0
+	case announces(h.Machines[m-1]):
+		return l.announced
+	}
+	return time.Duration(h.block.Credit.Listened[m])
+}
+
+func announces(m spec.Machine) bool { return len(m.Readiness) > 0 }
+
+// isStarting reports whether a machine is up, and is yet to become ready. One that has never listened may be no
+// server at all.
+func (h *Harness) isStarting(m int) bool {
+	l := &h.lives[m]
+	getsReady := announces(h.Machines[m-1]) || l.wasReady
+	return l.up && !l.leaves && getsReady && h.readySince(m) == 0
+}
+
+// clusterReadySince returns since when all running servers are ready and the set-up is done, or 0. A machine that does
+// not listen counts only while there is no better sign: a text of Cluster.Ready, or an answer to a client.
+func (h *Harness) clusterReadySince() time.Duration {
+	since := h.block.Status.SetUp
+	if len(h.Setup) > 0 && since == 0 {
+		return 0
+	}
+	byText := slices.ContainsFunc(h.Machines, announces)
+	someReady := false
+	for m := 1; m < len(h.names); m++ {
+		if byText && !announces(h.Machines[m-1]) {
+			continue
+		}
+		if l := &h.lives[m]; !l.up {
+			since = max(since, l.ended)
+			continue
+		}
+		ready := h.readySince(m)
+		if ready == 0 && !byText {
+			ready = h.served
+		}
+		if ready == 0 {
+			return 0
+		}
+		since = max(since, ready)
+		someReady = true
+	}
+	if !someReady {
+		return 0
+	}
+	return since
+}
+
+// ready returns when the cluster was first ready, or 0. Nothing tells the harness that a server listens, so this has
+// to be called before a machine starts or ends.
+func (h *Harness) ready() time.Duration {
+	status := &h.block.Status
+	if status.Ready != 0 {
+		return status.Ready
+	}
+	if since := h.clusterReadySince(); since != 0 {
+		// It is rounded up so far that a step at this time, whose cue comes a little earlier, finds the cluster ready.
+		status.Ready = max(since+3*lead, h.tooEarly).Truncate(time.Millisecond) + time.Millisecond
+		h.followStart()
+	}
+	return status.Ready
+}
+
+// noteServed is called with the present time if a server has answered a client.
+func (h *Harness) noteServed(now time.Duration) {
+	if h.served == 0 {
+		h.served = now
+	}
+	h.ready()
+}
+
+// noteEffects is called when a step is about to act on some machines.
+func (h *Harness) noteEffects(s *script.Step, on spec.Set, at time.Duration) {
+	status := &h.block.Status
+	status.Achieved[s.Number] = h.situation(on, at)
+	status.Disturbed[s.Number] = slices.ContainsFunc(h.faults, func(f script.Injection) bool { return f.Kind != abi.Reseed && f.Over() > at })
+	if s.Move().Kind != 0 {
+		for _, c := range h.running {
+			status.Disturbed[c.step.Number] = true
+		}
+	}
+}
+
+// situation returns what a step achieves merely by acting on some machines at a time.
+func (h *Harness) situation(on spec.Set, at time.Duration) (e scenario.Effects) {
+	if h.worked {
+		e |= scenario.FollowedWork
+	}
+	if h.ready() != 0 && h.meetsReady(on, at) {
+		e |= scenario.WasReady
+	}
+	return e
+}
+
+// meetsReady reports whether one of some machines is ready at a time, while no server is starting.
+func (h *Harness) meetsReady(on spec.Set, at time.Duration) bool {
+	meets := on == spec.Clients
+	for m := 1; m < len(h.names); m++ {
+		if h.isStarting(m) {
+			return false
+		}
+		meets = meets || on.Has(m) && h.readySince(m) != 0 && h.held(m, at) <= at
+	}
+	return meets
+}
