@@ -135,6 +135,8 @@ func (c *Config) knownCauses(key string) (all []*cause.Cause) {
 // cause may be too vague to recognize its own runs by.
 func (c *Config) isKnownScenario(text string) bool {
 	moves := func(s *scenario.Scenario) string {
+		s = s.Clone()
+		s.Forget()
 		return string((&scenario.Scenario{Set: s.Set, Steps: s.Steps}).Format())
 	}
 	s, err := scenario.Parse([]byte(text))

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/spell"
 )
 
 // Effects is a set of things that a step has achieved in a run. A scenario records those of the run that failed,
@@ -89,4 +90,11 @@ func (p *parser) effect(s *Step) bool {
 	}
 	s.Achieved |= e
 	return true
+}
+
+// misspelledEffect refuses the next word if it almost begins an effect.
+func (p *parser) misspelledEffect() {
+	if hint := spell.Hint(p.word(), []string{"followed", "was", "succeeded"}); hint != "" && p.word() != "seed" {
+		p.fail(p.pos(), "unknown word %q (%sthe effects are %s)", p.word(), hint, strings.Join(effectWords[:], ", "))
+	}
 }

@@ -182,6 +182,7 @@ func (p *parser) clusterStep(s *Step) {
 	}
 	if more {
 		const example = "at 1s: kill a, seed 7"
+		p.misspelledEffect()
 		p.expect("seed", example)
 		s.Seed = p.number(10, example)
 	}
