@@ -18,6 +18,8 @@ import (
 type following struct {
 	late   time.Duration // how long steps have waited, beside the shift of the start
 	gaveUp bool          // a wait was in vain, so later steps do not wait
+
+	prolonged time.Duration // what prolongWindows has added
 }
 
 const (
@@ -68,8 +70,11 @@ func (h *Harness) followStart() {
 	}
 }
 
-// prolongWindows moves the end of the windows that have opened during the start, and were to outlast it.
-func (h *Harness) prolongWindows(by time.Duration) {
+// prolongWindows moves the end of the windows that have opened during the start, and were to outlast it, to some
+// time after the written end.
+func (h *Harness) prolongWindows(total time.Duration) {
+	by := total - h.prolonged
+	h.prolonged = total
 	for i := range h.faults {
 		f := &h.faults[i]
 		shared := &h.shared.Faults[i]
@@ -121,8 +126,15 @@ func (h *Harness) awaitTime(s *script.Step, last, due time.Duration) time.Durati
 	return at
 }
 
-// awaitStart waits until the cluster is ready.
-func (h *Harness) awaitStart() { h.awaitRecorded(func() bool { return h.ready() != 0 }) }
+// awaitStart waits until the cluster is ready. Windows stay open meanwhile.
+func (h *Harness) awaitStart() {
+	if h.ready() != 0 || h.gaveUp {
+		return
+	}
+	h.prolongWindows(longPatience)
+	h.awaitRecorded(func() bool { return h.ready() != 0 })
+	h.prolongWindows(h.shift())
+}
 
 // awaitRecorded waits for something that was so in the recorded run, and reports whether it has come.
 func (h *Harness) awaitRecorded(holds func() bool) bool {
