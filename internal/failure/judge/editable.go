@@ -19,7 +19,8 @@ func (j Judge) Editable(ctx context.Context, s *scenario.Scenario, v *Verdict) (
 		return nil, v.Outcome, err
 	}
 	if moved != nil {
-		again, err := j.trySeeds(ctx, moved, (&Scenario{Scenario: moved}).Runs(repro.ReplayRule, j.Description))
+		again := &Verdict{Result: Inapplicable}
+		err := j.trySeeds(ctx, moved, again, (&Scenario{Scenario: moved}).Runs(repro.ReplayRule, j.Description))
 		if err != nil {
 			return nil, v.Outcome, err
 		}
