@@ -95,7 +95,11 @@ func remarks(v *judge.Verdict) (text string) {
 	for line := range strings.Lines(v.Remark) {
 		text += quote.Line(strings.TrimSuffix(line, "\n")) + "\n"
 	}
-	for _, doubt := range v.Doubtful {
+	const mostDoubts = 3 // a scenario that is not shrunk has dozens
+	for i, doubt := range v.Doubtful {
+		if i == mostDoubts {
+			return text + fmt.Sprintf("and %s\n", plural.Of(len(v.Doubtful)-i, "more such step"))
+		}
 		text += fmt.Sprintf("step %d: %s\n", doubt.Step, quote.Line(doubt.Why))
 	}
 	return text

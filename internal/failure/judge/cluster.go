@@ -21,7 +21,10 @@ const (
 	fewestToFollow = 20 // the n of a scenario whose place is gone, at least
 )
 
-const atAnotherPlace = "at a neighboring place"
+const (
+	atAnotherPlace  = "at a neighboring place"
+	ifFromReadiness = "if its times count from readiness"
+)
 
 // seedsAsWritten returns how many of n other seeds show the failure of a cluster, if it is as frequent as before.
 func seedsAsWritten(s *scenario.Scenario, n int) int {
@@ -59,6 +62,9 @@ func (j Judge) tryCluster(ctx context.Context, s *scenario.Scenario, v *Verdict,
 		f.scenario = s
 		f.moves = nil
 		return f.tryNeighbors(ctx, s, v, max(1+n-v.Tried, n*2/3))
+	case mayFollow && v.Result == Fixed && len(v.Doubtful) > 0: // however few the seeds, a later start is no fix
+		later := variantsOf(ifFromReadiness, fromReadiness(s, v.Outcome.Played)...)
+		return j.tryVariants(ctx, s, withSeeds(later, v, len(later)), v)
 	}
 	return nil
 }
@@ -98,7 +104,8 @@ func (f *follower) neighbors(ctx context.Context, p *wire.Played) ([]Variant, er
 	const nearest = 3 // places that come before all other kinds
 	head := min(len(places), nearest)
 	all := slices.Concat(
-		variantsOf("if its times count from readiness", fromReadiness(s, p)...),
+		variantsOf(ifFromReadiness, fromReadiness(s, p)...),
+		variantsOf("if its times count from the start", fromStart(s, p)...),
 		variantsOf("if its power cut hits all files", withAnyFile(s)),
 		places[:head],
 		inTurns(f.lookalikes(), places[head:], otherVisits(s), otherTimes(s, p)),
@@ -202,6 +209,17 @@ func fromReadiness(s *scenario.Scenario, p *wire.Played) []*scenario.Scenario {
 		return nil
 	}
 	return []*scenario.Scenario{shifted, waiting}
+}
+
+// fromStart returns the scenario without its records, if those have moved its steps. The failure may depend on a timer
+// that begins with the process.
+func fromStart(s *scenario.Scenario, p *wire.Played) []*scenario.Scenario {
+	if p.Moved == "" {
+		return nil
+	}
+	c := s.Clone()
+	c.Forget()
+	return []*scenario.Scenario{c}
 }
 
 // withAnyFile returns the scenario with power cuts that name no file.
