@@ -10,7 +10,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 )
 
@@ -33,34 +32,6 @@ func (e Env) Context(ctx context.Context) context.Context {
 
 // With returns e with more variables, each NAME=VALUE.
 func (e Env) With(variables ...string) Env { return slices.Concat(e, variables) }
-
-// WithTags returns e with build tags, separated by commas, in place of those in GOFLAGS.
-// Without tags it returns e.
-func (e Env) WithTags(tags string) Env {
-	if tags == "" {
-		return e
-	}
-	return e.With("GOFLAGS=" + strings.TrimSpace(e.Get("GOFLAGS")+" -tags="+tags))
-}
-
-// WithRace returns e with the race detector.
-func (e Env) WithRace() Env {
-	if e.Race() {
-		return e
-	}
-	return e.With("GOFLAGS=" + strings.TrimSpace(e.Get("GOFLAGS")+" -race"))
-}
-
-// Race reports whether GOFLAGS turns the race detector on.
-func (e Env) Race() (on bool) {
-	for flag := range strings.FieldsSeq(e.Get("GOFLAGS")) {
-		if name, value, valued := strings.Cut(strings.TrimLeft(flag, "-"), "="); name == "race" {
-			on, _ = strconv.ParseBool(value) // the go command reports another value
-			on = on || !valued
-		}
-	}
-	return on
-}
 
 // Get returns the value of a variable, which is empty if it is not set.
 func (e Env) Get(name string) string {
@@ -88,18 +59,16 @@ func (e Env) CacheDir() (string, error) {
 	return os.UserCacheDir()
 }
 
-// Flag returns the last value that GOFLAGS gives a flag of the go command, or "".
-func (e Env) Flag(name string) (value string) {
-	for flag := range strings.FieldsSeq(e.Get("GOFLAGS")) {
-		if v, ok := strings.CutPrefix(strings.TrimLeft(flag, "-"), name+"="); ok {
-			value = v
-		}
-	}
-	return value
-}
-
 // List returns the whole environment, as [exec.Cmd] takes it.
 func (e Env) List() []string { return append(os.Environ(), e...) }
+
+// WithToolchain returns e with a release of Go, unless that is "" or e has chosen one by its GOROOT.
+func (e Env) WithToolchain(release string) Env {
+	if _, isChosen := e.own("GOROOT"); isChosen || release == "" {
+		return e
+	}
+	return e.With("GOTOOLCHAIN=" + release)
+}
 
 // WithoutToolchain returns e for code that can only run the go command in this process's PATH, as
 // go/packages does. That command must not get another's GOROOT; it switches toolchains by itself.
@@ -122,7 +91,7 @@ func (e Env) Command(ctx context.Context, dir string, args ...string) *exec.Cmd 
 	}
 	cmd := exec.CommandContext(ctx, name, args...)
 	cmd.Dir = dir
-	cmd.Env = append(cmd.Environ(), e...) // with PWD, so that paths through a symbolic link stay as they are
+	cmd.Env = append(cmd.Environ(), e.withoutJSON()...) // with PWD, so that paths through a symbolic link stay as they are
 	return cmd
 }
 
@@ -132,7 +101,7 @@ func (e Env) Go(ctx context.Context, dir string, args ...string) ([]byte, error)
 }
 
 // Output runs a command of the context, and returns its standard output. The error is the
-// context's, or else what the command has printed to standard error.
+// context's, or else what the command has printed to standard error, with its advice as [Relocate] gives it.
 func Output(ctx context.Context, cmd *exec.Cmd) ([]byte, error) {
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
@@ -141,7 +110,7 @@ func Output(ctx context.Context, cmd *exec.Cmd) ([]byte, error) {
 	case ctx.Err() != nil:
 		return nil, ctx.Err()
 	case err != nil && text != "":
-		return nil, errors.New(text)
+		return nil, errors.New(Relocate(text, cmd.Dir))
 	}
 	return out, err
 }

@@ -11,6 +11,7 @@ import (
 )
 
 func TestSettings(t *testing.T) {
+	t.Setenv("GOENV", "off")
 	t.Setenv("GOFLAGS", "-mod=mod")
 	t.Setenv("CGO_ENABLED", "")
 	for _, c := range []struct {
@@ -58,6 +59,7 @@ func TestContext(t *testing.T) {
 }
 
 func TestGo(t *testing.T) {
+	t.Setenv("GOENV", "off")
 	before := os.Environ()
 	env := Env{"GOFLAGS=", "GOWORK=off"}.WithTags("a")
 	if out, err := env.Go(t.Context(), t.TempDir(), "env", "GOFLAGS", "GOWORK"); err != nil || string(out) != "-tags=a\noff\n" {

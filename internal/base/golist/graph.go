@@ -2,10 +2,11 @@ package golist
 
 import (
 	"context"
-	"path/filepath"
 	"slices"
 
 	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 )
 
 type contextKey struct{}
@@ -59,7 +60,7 @@ func (l *Listing) Graph(dir string, tests bool, patterns []string) (roots []*pac
 func (p *Package) metadata(byID map[string]*packages.Package) *packages.Package {
 	absolute := func(lists ...[]string) (names []string) {
 		for _, name := range slices.Concat(lists...) {
-			names = append(names, inDir(p.Dir, filepath.FromSlash(name)))
+			names = append(names, modfiles.Resolve(p.Dir, name))
 		}
 		return names
 	}

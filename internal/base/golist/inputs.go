@@ -15,6 +15,7 @@ import (
 
 	"golang.org/x/mod/modfile"
 
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/base/results"
 )
 
@@ -45,7 +46,7 @@ func (l *Listing) inputs() *inputs {
 	in.addModules(l.Settings["GOMOD"], l.Settings["GOWORK"])
 	for _, flag := range []string{"modfile", "overlay", "pgo"} {
 		if name := l.Settings.Flag(flag); name != "" {
-			in.files[inDir(l.Dir, name)] = true
+			in.files[modfiles.Resolve(l.Dir, name)] = true
 		}
 	}
 	return in
@@ -59,6 +60,11 @@ func (in *inputs) addPackage(p *Package) {
 	if p.Module != nil && p.Module.GoMod != "" {
 		in.files[p.Module.GoMod] = true
 	}
+	if p.Name == "main" { // a Program has the GODEBUG defaults of its own workspace
+		if w, _ := modfiles.FindWorkspace(nil, filepath.Dir(modfiles.Above(p.Dir, "go.mod"))); w != nil {
+			in.files[w.Name] = true
+		}
+	}
 }
 
 // addModules adds the files that decide which versions are built. A module in a directory takes part in
@@ -70,7 +76,7 @@ func (in *inputs) addModules(gomod, gowork string) {
 		in.files[gowork], in.files[gowork+".sum"], in.files[filepath.Join(dir, "vendor", "modules.txt")] = true, true, true
 		if f, err := modfile.ParseWork(gowork, text, nil); err == nil { // the go command reports an error
 			for _, u := range f.Use {
-				mains = append(mains, inDir(dir, u.Path))
+				mains = append(mains, modfiles.Resolve(dir, u.Path))
 			}
 			in.addReplaced(dir, f.Replace)
 		}
@@ -89,16 +95,9 @@ func (in *inputs) addModules(gomod, gowork string) {
 func (in *inputs) addReplaced(dir string, lines []*modfile.Replace) {
 	for _, r := range lines {
 		if r.New.Version == "" {
-			in.files[filepath.Join(inDir(dir, r.New.Path), "go.mod")] = true
+			in.files[filepath.Join(modfiles.Resolve(dir, r.New.Path), "go.mod")] = true
 		}
 	}
-}
-
-func inDir(dir, name string) string {
-	if filepath.IsAbs(name) {
-		return name
-	}
-	return filepath.Join(dir, name)
 }
 
 func (in *inputs) sum() string {

@@ -1,0 +1,34 @@
+package goenv
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+
+	"github.com/ijongo/ijongo/internal/base/quote"
+)
+
+// GoIn returns how the user, who is in the current directory, starts the go command in dir: "go" or
+// "go -C DIR".
+func GoIn(dir string) string {
+	if wd, err := os.Getwd(); err == nil {
+		if rel, err := filepath.Rel(wd, dir); err == nil && len(rel) < len(dir) {
+			dir = rel
+		}
+	}
+	if dir = filepath.Clean(dir); dir == "." {
+		return "go"
+	}
+	return quote.Shell("go", "-C", dir)
+}
+
+// advice matches a command that the go command tells the user to run.
+var advice = regexp.MustCompile(`(\t|[Rr]un:? '?|use ")go( (?:mod|get|work) )`)
+
+// Relocate returns what a go command has printed in dir, with advice that works in the current directory.
+func Relocate(printed, dir string) string {
+	return advice.ReplaceAllStringFunc(printed, func(command string) string {
+		parts := advice.FindStringSubmatch(command)
+		return parts[1] + GoIn(dir) + parts[2]
+	})
+}

@@ -1,0 +1,121 @@
+package modfiles
+
+import (
+	"cmp"
+	"os"
+	"path/filepath"
+
+	"golang.org/x/mod/modfile"
+
+	"github.com/ijongo/ijongo/internal/base/goenv"
+)
+
+// Above returns the file with a name in an absolute directory, or in the nearest one above it that has such
+// a file. It returns "" if there is none.
+func Above(dir, base string) string {
+	for ; ; dir = filepath.Dir(dir) {
+		name := filepath.Join(dir, base)
+		if info, err := os.Stat(name); err == nil && !info.IsDir() {
+			return name
+		}
+		if dir == filepath.Dir(dir) {
+			return ""
+		}
+	}
+}
+
+// Same reports whether two paths name one file or directory.
+func Same(a, b string) bool {
+	x, err := os.Stat(a)
+	if err != nil {
+		return false
+	}
+	y, err := os.Stat(b)
+	return err == nil && os.SameFile(x, y)
+}
+
+// Resolve returns where a path leads from dir, such as one in a go.mod there.
+func Resolve(dir, path string) string {
+	if path = filepath.FromSlash(path); filepath.IsAbs(path) {
+		return path
+	}
+	return filepath.Join(dir, path)
+}
+
+// Parse reads a go.mod.
+func Parse(name string) (*modfile.File, error) {
+	src, err := os.ReadFile(name)
+	if err != nil {
+		return nil, err
+	}
+	return modfile.Parse(name, src, nil)
+}
+
+// HasVendor reports whether the module or workspace in dir has a vendor directory.
+func HasVendor(dir string) bool {
+	info, err := os.Stat(filepath.Join(dir, "vendor"))
+	return err == nil && info.IsDir()
+}
+
+// A Workspace is a go.work.
+type Workspace struct {
+	Dir  string
+	Name string
+	File *modfile.WorkFile
+}
+
+// Path returns where a path of the go.work leads.
+func (w *Workspace) Path(path string) string { return Resolve(w.Dir, path) }
+
+// FindWorkspace returns the workspace that uses the module in root, or nil.
+func FindWorkspace(env goenv.Env, root string) (*Workspace, error) {
+	name := env.Get("GOWORK")
+	if name == "" || name == "auto" {
+		name = Above(root, "go.work")
+	}
+	if name == "" || name == "off" {
+		return nil, nil
+	}
+	src, err := os.ReadFile(name)
+	if err != nil {
+		return nil, err
+	}
+	f, err := modfile.ParseWork(name, src, nil)
+	if err != nil {
+		return nil, err
+	}
+	w := &Workspace{Dir: filepath.Dir(name), Name: name, File: f}
+	for _, use := range f.Use {
+		if Same(w.Path(use.Path), root) {
+			return w, nil
+		}
+	}
+	return nil, nil
+}
+
+// Env returns env for go commands in the module in root, whose workspace is w or nil. It leaves out what is
+// meant for another module, and would keep the go command from loading this one: a go.work that is only
+// further up, -mod=vendor without a vendor directory, and -mod=mod in a workspace.
+func Env(env goenv.Env, root string, w *Workspace) goenv.Env {
+	in := cmp.Or(w, &Workspace{Dir: root, Name: "off"})
+	mode := env.Flag("mod")
+	if mode == "vendor" && !HasVendor(in.Dir) || mode == "mod" && w != nil {
+		env = env.WithFlags("-mod=readonly")
+	}
+	return env.With("GOWORK=" + in.Name)
+}
+
+// Godebug returns the godebug lines that give another module the GODEBUG defaults of the module with the
+// go.mod f, whose workspace is w or nil. Of two lines with one key the later counts.
+func Godebug(f *modfile.File, w *Workspace) []*modfile.Godebug {
+	if w != nil { // the go command then ignores go.mod
+		return withDefault(w.File.Godebug, w.File.Go, "1.18")
+	}
+	return withDefault(f.Godebug, f.Go, "1.16")
+}
+
+// withDefault adds what a go line means. Without that line the go command assumes a version.
+func withDefault(lines []*modfile.Godebug, goLine *modfile.Go, assumed string) []*modfile.Godebug {
+	goLine = cmp.Or(goLine, &modfile.Go{Version: assumed})
+	return append([]*modfile.Godebug{{Key: "default", Value: "go" + goLine.Version}}, lines...)
+}

@@ -1,0 +1,160 @@
+package shipped
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"golang.org/x/mod/modfile"
+	"golang.org/x/mod/module"
+
+	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
+)
+
+// A draft is a copy of the harness's go.mod and go.sum that is being edited.
+type draft struct {
+	*modfile.File
+	sums []byte
+}
+
+// newDraft returns the harness's files with the versions, replacements and checksums of its servers.
+func (f *follower) newDraft() (*draft, error) {
+	file, err := modfiles.Parse(f.gomod.Syntax.Name)
+	if err != nil {
+		return nil, err
+	}
+	d := &draft{File: file}
+	errs := []error{d.addSums(filepath.Join(f.root, "go.sum")), d.dropMissing()}
+	for _, s := range f.followed {
+		errs = append(errs, d.addSums(s.sumFiles()...), f.inherit(d, s))
+	}
+	for _, want := range f.want.sorted() {
+		if !f.differsOnPurpose(want.Path) {
+			errs = append(errs, d.take(want))
+		}
+	}
+	for _, line := range f.godebug {
+		errs = append(errs, d.AddGodebug(line.Key, line.Value))
+	}
+	if f.Toolchain != "" { // for the instrumented copy
+		errs = append(errs, d.AddToolchainStmt(f.Toolchain))
+	}
+	return d, errors.Join(errs...)
+}
+
+func (d *draft) addSums(names ...string) error {
+	for _, name := range names {
+		text, err := os.ReadFile(name)
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+		d.sums = slices.Concat(d.sums, text, []byte("\n"))
+	}
+	return nil
+}
+
+// dropMissing removes the modules whose directories are gone, as a server has moved or deleted them.
+func (d *draft) dropMissing() (err error) {
+	for _, r := range d.Replace {
+		old := r.Old
+		isGone := r.New.Version == "" && !exists(filepath.Join(modfiles.Resolve(dirOf(d.File), r.New.Path), "go.mod"))
+		if isGone && !isTool(old.Path) && r.Syntax != nil && !IsOnPurpose(r.Syntax) {
+			err = errors.Join(err, d.DropRequire(old.Path), d.DropReplace(old.Path, old.Version))
+		}
+	}
+	return err
+}
+
+// inherit adds the exclude and replace lines of a server about which the harness says nothing. Even those for
+// modules that are not built may be needed to load the graph of modules.
+func (f *follower) inherit(d *draft, s *server) (err error) {
+	isFree := func(path string) bool { return !isTool(path) && !f.differsOnPurpose(path) && path != d.Module.Mod.Path }
+	for _, r := range s.replacements() {
+		isTaken := slices.ContainsFunc(d.Replace, func(have *modfile.Replace) bool {
+			return have.Old == r.Old || have.Old.Path == r.Old.Path && (have.Old.Version == "" || r.Old.Version == "")
+		})
+		if isFree(r.Old.Path) && !isTaken {
+			err = errors.Join(err, d.AddReplace(r.Old.Path, r.Old.Version, r.New.Path, r.New.Version))
+		}
+	}
+	for _, member := range s.members {
+		for _, x := range member.Exclude {
+			// The go command would look up the latest version in place of a required one that is excluded.
+			isNeeded := f.want[x.Mod.Path] == nil && required(d.File, x.Mod.Path) == x.Mod.Version
+			if isFree(x.Mod.Path) && !isNeeded {
+				err = errors.Join(err, d.AddExclude(x.Mod.Path, x.Mod.Version))
+			}
+		}
+	}
+	return err
+}
+
+// take gives a module the version and the source that it has in a server's build.
+func (d *draft) take(want *part) (err error) {
+	switch {
+	case want.Main: // it has no version, and the go command makes one up
+	case required(d.File, want.Path) == "":
+		d.AddNewRequire(want.Path, want.Version, true)
+	default:
+		err = d.AddRequire(want.Path, want.Version)
+	}
+	err = errors.Join(err, d.DropExclude(want.Path, want.Version))
+	isInPlace := func(r *modfile.Replace) bool {
+		return r.Old == module.Version{Path: want.Path} && absolute(dirOf(d.File), r.New) == want.source
+	}
+	for _, r := range d.Replace {
+		if r.Old.Path == want.Path && !isInPlace(r) {
+			err = errors.Join(err, d.DropReplace(r.Old.Path, r.Old.Version))
+		}
+	}
+	if (want.Main || want.Replace != nil) && !replaces(d.File, want.Path) {
+		err = errors.Join(err, d.AddReplace(want.Path, "", want.source.Path, want.source.Version))
+	}
+	return err
+}
+
+// publish lets the go command complete the draft, and makes the result the plan's go.mod and go.sum.
+func (f *follower) publish(ctx context.Context, d *draft) error {
+	d.Cleanup()
+	files := map[string][]byte{"go.mod": modfile.Format(d.Syntax), "go.sum": d.sums}
+	err := f.cache.withFiles(files, func(dir string) error {
+		env := Plan{Dir: dir, Toolchain: f.Toolchain}.apply(f.env)
+		// The tests of the servers are not built, and may need further modules.
+		for _, args := range [][]string{f.packages, {"-test", "./..."}} {
+			if _, err := env.Go(ctx, f.root, append([]string{"list", "-e", "-mod=mod", "-deps", "-json=ImportPath"}, args...)...); err != nil {
+				return err
+			}
+		}
+		return readInto(files, "", dir, "go.mod", "go.sum")
+	})
+	if err != nil {
+		return err
+	}
+	if err := f.refuseLookups(d, files["go.mod"]); err != nil {
+		return err
+	}
+	f.Dir, err = f.cache.put(files)
+	f.Made = append(f.Made, f.Dir)
+	return err
+}
+
+// refuseLookups refuses a module that the go command has added for an import of the harness. No file of the
+// user's says which version that has.
+func (f *follower) refuseLookups(d *draft, completed []byte) error {
+	file, err := modfile.Parse("go.mod", completed, nil)
+	if err != nil {
+		return err
+	}
+	for _, r := range file.Require {
+		path := r.Mod.Path
+		if !r.Indirect && required(d.File, path) == "" && !replaces(file, path) {
+			return fmt.Errorf("%s: the harness imports %s, but does not require it (run %s mod tidy)", f.position(path), path, goenv.GoIn(f.root))
+		}
+	}
+	return nil
+}

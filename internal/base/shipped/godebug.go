@@ -1,0 +1,133 @@
+package shipped
+
+import (
+	"context"
+	"fmt"
+	"go/version"
+	"maps"
+	"slices"
+
+	"golang.org/x/mod/modfile"
+	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/golist"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
+)
+
+// chooseGodebug gives the test binary the GODEBUG defaults of the servers that run in it. The harness's own
+// godebug lines override them.
+func (f *follower) chooseGodebug() error {
+	work, err := modfiles.FindWorkspace(f.env, f.root)
+	if err != nil {
+		return err
+	}
+	current := modfiles.Godebug(f.gomod, work)
+	own := slices.Concat(f.gomod.Godebug, current[1:])
+	chosen := slices.Concat(current, own)
+	var first *server
+	for _, s := range f.followed {
+		if !f.runsFunctions || len(s.libraries) == 0 {
+			continue
+		}
+		lines := slices.Concat(modfiles.Godebug(s.gomod, s.work), own)
+		if first != nil && !maps.Equal(settings(lines), settings(chosen)) {
+			return fmt.Errorf("%s: %s and %s have different GODEBUG defaults, but run in one test binary (choose with godebug lines, such as godebug default=%s)",
+				f.position(s.path), first.path, s.path, settings(chosen)["default"])
+		}
+		first = s
+		chosen = lines
+	}
+	// A plan turns the harness's go.work off, so the lines of that file have to move too.
+	if !maps.Equal(settings(chosen), settings(current)) || work != nil && len(own) > 0 {
+		f.godebug = chosen
+	}
+	return nil
+}
+
+// settings returns what some godebug lines amount to.
+func settings(lines []*modfile.Godebug) map[string]string {
+	values := map[string]string{}
+	for _, line := range lines {
+		values[line.Key] = line.Value
+	}
+	values["default"] = version.Lang(values["default"]) // no default depends on the patch release
+	return values
+}
+
+// A program is a main package as go list describes it.
+type program struct {
+	Dir, DefaultGODEBUG string
+	GoFiles, CgoFiles   []string
+	Module              *packages.Module
+}
+
+func findProgram(run golist.Go, path string) (program, error) {
+	return goenv.DecodeOne[program](run("list", "-e", "-find", "-json=Dir,DefaultGODEBUG,GoFiles,CgoFiles,Module", "--", path))
+}
+
+// LinkerFlags returns the flags that give a main package the GODEBUG defaults that it has in its own module, or
+// "" if it has them anyway. Each flag follows a space. Run has to run the go command in the module that builds it.
+func LinkerFlags(ctx context.Context, run golist.Go, path string) (string, error) {
+	p, err := findProgram(run, path)
+	if err != nil || p.Module == nil || p.Module.Main { // the build reports a missing package
+		return "", err
+	}
+	own, err := p.ownDefaults(ctx)
+	if err != nil {
+		return "", fmt.Errorf("the GODEBUG defaults of %s: %w", path, err)
+	}
+	if own == p.DefaultGODEBUG {
+		return "", nil
+	}
+	// The go command sets this variable with the same flag, and the linker takes the last value.
+	return " -X=runtime.godebugDefault=" + own, nil
+}
+
+// ownDefaults asks the go command about a module that has only the program's files, for their //go:debug lines.
+// The real module need not load: a download lacks the directories that its replace lines name.
+func (p *program) ownDefaults(ctx context.Context) (defaults string, err error) {
+	env := goenv.From(ctx).With("GOWORK=off").WithFlags("-mod=mod")
+	lines, err := godebugOf(p.Module)
+	if err != nil {
+		return "", err
+	}
+	files := map[string][]byte{"go.mod": []byte("module program\n")}
+	for key, value := range settings(lines) {
+		files["go.mod"] = fmt.Appendf(files["go.mod"], "godebug %s=%s\n", key, value)
+	}
+	if err := readInto(files, "", p.Dir, slices.Concat(p.GoFiles, p.CgoFiles)...); err != nil {
+		return "", err
+	}
+	c, err := openCache(env)
+	if err != nil {
+		return "", err
+	}
+	err = c.withFiles(files, func(dir string) error {
+		alone, err := findProgram(func(args ...string) ([]byte, error) { return env.Go(ctx, dir, args...) }, ".")
+		defaults = alone.DefaultGODEBUG
+		return err
+	})
+	return defaults, err
+}
+
+// godebugOf returns the lines that decide the GODEBUG defaults where a module is the main one.
+func godebugOf(m *packages.Module) (_ []*modfile.Godebug, err error) {
+	f := new(modfile.File)
+	if m.GoVersion != "" { // a vendor directory keeps no more of a release's go.mod
+		f.Go = &modfile.Go{Version: m.GoVersion}
+	}
+	if m.Replace != nil {
+		m = m.Replace
+	}
+	if m.GoMod != "" {
+		if f, err = modfiles.Parse(m.GoMod); err != nil {
+			return nil, err
+		}
+	}
+	var work *modfiles.Workspace
+	if m.Version == "" { // with the user's own GOWORK, and not that of -with
+		work, err = modfiles.FindWorkspace(nil, m.Dir)
+	}
+	return modfiles.Godebug(f, work), err
+}

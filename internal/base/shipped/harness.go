@@ -1,0 +1,260 @@
+package shipped
+
+import (
+	"errors"
+	"go/build"
+	"go/scanner"
+	"go/token"
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"golang.org/x/mod/modfile"
+
+	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// HarnessName is the last element of the module path that ijongo init gives the harness of a local server.
+const HarnessName = "ijongo-harness"
+
+// OnPurpose is the comment of a line in a harness's go.mod that is meant to differ from the server's.
+const OnPurpose = "differs on purpose"
+
+const runtimeModule = "github.com/ijongo/ijongo/runtime"
+
+// isTool reports whether a module or package is ijongo's, and so never a part of a server.
+func isTool(path string) bool { return strings.HasPrefix(path+"/", "github.com/ijongo/") }
+
+// A harness is a harness module.
+type harness struct {
+	root    string
+	env     goenv.Env
+	gomod   *modfile.File
+	follows bool              // it requires a runtime with which servers are followed
+	local   map[string]string // the directories that replace modules, by module path
+
+	literals      map[string]bool // the strings in its source, among them its imports and Programs
+	runsFunctions bool            // it has nodes or calls Machine, so a server may be in the test binary
+}
+
+// openHarness returns the module in root, or nil unless it is a harness module that may have a server to follow.
+func openHarness(env goenv.Env, root string) (*harness, error) {
+	f, err := modfiles.Parse(filepath.Join(root, "go.mod"))
+	if err != nil || f.Module == nil {
+		return nil, nil // the go command reports it
+	}
+	h := &harness{root: root, env: env, gomod: f, local: map[string]string{}, literals: map[string]bool{}}
+	for _, r := range f.Replace {
+		if r.New.Version == "" && !isTool(r.Old.Path) {
+			h.local[r.Old.Path] = modfiles.Resolve(root, r.New.Path)
+		}
+	}
+	runtime := required(f, runtimeModule)
+	h.follows = wire.HasWith(runtime, wire.ShippedServers)
+	isCopy := required(f, runtimeModule+"/injected") != ""
+	if runtime == "" || isCopy || len(h.local) == 0 || h.isOverridden() || !h.follows && !modfiles.HasVendor(root) {
+		return nil, nil
+	}
+	files, hasOwnCode := h.sources()
+	if hasOwnCode {
+		return nil, nil
+	}
+	for _, name := range files {
+		if err := h.scan(name); err != nil {
+			return nil, err
+		}
+	}
+	if h.literals[runtimeModule+"/nodes"] {
+		h.runsFunctions = true
+	} else if !h.literals[runtimeModule+"/cluster"] {
+		return nil, nil
+	}
+	for _, tool := range f.Tool { // the path of a Program need not be one literal
+		h.literals[tool.Path] = true
+	}
+	return h, nil
+}
+
+// required returns the version of a module that a go.mod requires, or "".
+func required(f *modfile.File, path string) string {
+	for _, r := range f.Require {
+		if r.Mod.Path == path {
+			return r.Mod.Version
+		}
+	}
+	return ""
+}
+
+// isOverridden reports whether the user has chosen the build with -modfile or with a workspace. The go.work that
+// ijongo init writes has the harness alone, and chooses nothing.
+func (h *harness) isOverridden() bool {
+	w, err := modfiles.FindWorkspace(h.env, h.root) // the go command reports an error
+	return err != nil || h.env.Flag("modfile") != "" || w != nil && len(w.File.Use)+len(w.File.Replace) > 1
+}
+
+func (h *harness) isFromInit() bool { return path.Base(h.gomod.Module.Mod.Path) == HarnessName }
+
+// sources returns the Go files of the module. It stops at the first one that is not part of a harness.
+func (h *harness) sources() (files []string, hasOwnCode bool) {
+	// The go command reports a directory that cannot be read.
+	_ = fs.WalkDir(os.DirFS(h.root), ".", func(name string, d fs.DirEntry, err error) error {
+		base := path.Base(name)
+		file := filepath.Join(h.root, name)
+		isHidden := base[0] == '.' || base[0] == '_'
+		switch {
+		case err != nil || name == ".":
+		case d.IsDir() && (isHidden || base == "testdata" || base == "vendor" || exists(filepath.Join(file, "go.mod"))):
+			return fs.SkipDir
+		case d.IsDir() || isHidden || path.Ext(base) != ".go":
+		case h.isFromInit() || base == "doc.go" || strings.HasSuffix(base, "_test.go"):
+			files = append(files, file)
+		default:
+			hasOwnCode = true
+			return fs.SkipAll
+		}
+		return nil
+	})
+	return files, hasOwnCode
+}
+
+func exists(name string) bool {
+	_, err := os.Stat(name)
+	return err == nil
+}
+
+// scan notes what a file names. The go command cannot say that while go.mod is out of date.
+func (h *harness) scan(name string) error {
+	src, err := os.ReadFile(name)
+	if err != nil {
+		return err
+	}
+	var s scanner.Scanner
+	s.Init(token.NewFileSet().AddFile(name, -1, len(src)), src, nil, 0)
+	for previous := ""; ; {
+		_, kind, text := s.Scan()
+		switch kind {
+		case token.EOF:
+			return nil
+		case token.LPAREN:
+			h.runsFunctions = h.runsFunctions || previous == "Machine"
+		case token.STRING:
+			value, _ := strconv.Unquote(text) // the compiler reports a bad one
+			h.literals[value] = true
+		}
+		previous = text
+	}
+}
+
+// provider returns the path of the local module that a package would be in, or "".
+func (h *harness) provider(pkg string) (module string) {
+	for path := range h.local {
+		if strings.HasPrefix(pkg+"/", path+"/") && len(path) > len(module) {
+			module = path
+		}
+	}
+	return module
+}
+
+// named returns the local modules whose packages the harness names.
+func (h *harness) named() (list []*server) {
+	byPath := map[string]*server{}
+	for _, pkg := range slices.Sorted(maps.Keys(h.literals)) {
+		module := h.provider(pkg)
+		if module == "" {
+			continue
+		}
+		root := h.local[module]
+		dir := filepath.Join(root, strings.TrimPrefix(pkg, module))
+		if !exists(dir) || modfiles.Above(dir, "go.mod") != filepath.Join(root, "go.mod") {
+			continue
+		}
+		p, err := build.ImportDir(dir, 0) // the build reports what is wrong with its files
+		if _, isEmpty := errors.AsType[*build.NoGoError](err); isEmpty && len(p.IgnoredGoFiles) == 0 {
+			continue
+		}
+		s := byPath[module]
+		if s == nil {
+			s = &server{path: module, root: root}
+			byPath[module] = s
+			list = append(list, s)
+		}
+		if p.IsCommand() {
+			s.programs = append(s.programs, pkg)
+		} else {
+			s.libraries = append(s.libraries, pkg)
+		}
+	}
+	return list
+}
+
+// servers returns the named modules without the clients of Programs, and without the dependencies of others.
+func (h *harness) servers() (list []*server, err error) {
+	named := h.named()
+	wrapsLibrary := h.isFromInit() && !slices.ContainsFunc(named, (*server).hasPrograms) // in a Program of its own
+	if !h.runsFunctions && !wrapsLibrary {
+		named = slices.DeleteFunc(named, func(s *server) bool { return !s.hasPrograms() })
+	}
+	for _, s := range named {
+		if err := s.open(h.env); err != nil {
+			return nil, err
+		}
+	}
+	for _, s := range named {
+		isDependency := slices.ContainsFunc(named, func(other *server) bool { return other.requires(s) && !s.requires(other) })
+		if s.hasPrograms() || !isDependency {
+			list = append(list, s)
+		}
+	}
+	return list, nil
+}
+
+// lines returns the require and replace lines of go.mod for a module.
+func (h *harness) lines(module string) (lines []*modfile.Line) {
+	for _, r := range h.gomod.Require {
+		if r.Mod.Path == module {
+			lines = append(lines, r.Syntax)
+		}
+	}
+	for _, r := range h.gomod.Replace {
+		if r.Old.Path == module {
+			lines = append(lines, r.Syntax)
+		}
+	}
+	return lines
+}
+
+// differsOnPurpose reports whether go.mod says that of a module.
+func (h *harness) differsOnPurpose(module string) bool {
+	return slices.ContainsFunc(h.lines(module), IsOnPurpose)
+}
+
+// IsOnPurpose reports whether a line has the comment [OnPurpose].
+func IsOnPurpose(line *modfile.Line) bool {
+	return slices.ContainsFunc(line.Suffix, func(c modfile.Comment) bool { return strings.Contains(c.Token, OnPurpose) })
+}
+
+// position returns where an error about a module belongs in go.mod.
+func (h *harness) position(module string) token.Position {
+	start := append(h.lines(module), h.gomod.Module.Syntax)[0].Start
+	return token.Position{Filename: h.gomod.Syntax.Name, Line: start.Line, Column: start.LineRune}
+}
+
+// supplies reports whether a server fails to load for lack of a module that only the harness replaces. Such a
+// server has no build of its own.
+func (h *harness) supplies(s *server, failure error) bool {
+	return slices.ContainsFunc(h.gomod.Replace, func(r *modfile.Replace) bool {
+		isOwn := strings.HasPrefix(s.path, r.Old.Path) || replaces(s.gomod, r.Old.Path)
+		return r.New.Version == "" && !isOwn && strings.Contains(failure.Error(), r.Old.Path)
+	})
+}
+
+func replaces(f *modfile.File, module string) bool {
+	return slices.ContainsFunc(f.Replace, func(r *modfile.Replace) bool { return r.Old.Path == module })
+}

@@ -1,0 +1,139 @@
+package shipped
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"golang.org/x/mod/module"
+	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/golist"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
+)
+
+// A part is a module in a build.
+type part struct {
+	*packages.Module
+	source   module.Version             // of its code: a release, or an absolute directory without a version
+	packages map[string]*golist.Package // by import path
+}
+
+// parts are the modules of a build, by path.
+type parts map[string]*part
+
+// A missingPackage is the error of go list for a package that it has not found.
+type missingPackage struct{ Pos, Err string }
+
+// at returns the error for a listing in dir, with advice for the module in root.
+func (m *missingPackage) at(dir, root string) error {
+	text := goenv.Relocate(m.Err, root)
+	if m.Pos != "" {
+		text = modfiles.Resolve(dir, m.Pos) + ": " + text
+	}
+	return errors.New(text)
+}
+
+const fields = "-json=ImportPath,Dir,Module,Error,GoFiles,CgoFiles,CFiles,CXXFiles,MFiles,HFiles,FFiles,SFiles,SysoFiles,EmbedFiles"
+
+// listParts returns what the go command in the root of a module or workspace builds some packages of, and one
+// of the packages that it cannot find. It leaves other errors in packages to the build.
+func listParts(ctx context.Context, env goenv.Env, top string, paths []string) (list parts, missing *missingPackage, err error) {
+	if env.Flag("mod") == "mod" { // which would change the user's files
+		env = env.WithFlags("-mod=readonly")
+	}
+	listed, err := goenv.Decode[struct {
+		golist.Package
+		Error *missingPackage
+	}](env.Go(ctx, top, append([]string{"list", "-e", "-deps", "-pgo=off", fields, "--"}, paths...)...))
+	list = parts{}
+	for _, p := range listed {
+		switch m := p.Module; {
+		case isTool(p.ImportPath):
+		case m == nil && p.Dir == "":
+			missing = p.Error
+		case m != nil:
+			if list[m.Path] == nil {
+				list[m.Path] = &part{Module: m, source: sourceOf(m, top), packages: map[string]*golist.Package{}}
+			}
+			list[m.Path].packages[p.ImportPath] = &p.Package
+		}
+	}
+	return list, missing, err
+}
+
+func sourceOf(m *packages.Module, top string) module.Version {
+	switch {
+	case m.Main:
+		return module.Version{Path: m.Dir}
+	case m.Replace != nil:
+		return absolute(top, module.Version{Path: m.Replace.Path, Version: m.Replace.Version})
+	}
+	return module.Version{Path: m.Path, Version: m.Version}
+}
+
+func (list parts) sorted() []*part {
+	return slices.SortedFunc(maps.Values(list), func(a, b *part) int { return strings.Compare(a.Path, b.Path) })
+}
+
+// dirs returns the directories that have files of the build, outside the module cache.
+func (list parts) dirs() (dirs []string) {
+	for _, p := range list {
+		if golist.InCache(p.Module) {
+			continue
+		}
+		for _, pkg := range p.packages {
+			dirs = append(dirs, pkg.Dir)
+			for _, name := range pkg.EmbedFiles {
+				dirs = append(dirs, filepath.Dir(filepath.Join(pkg.Dir, name)))
+			}
+		}
+	}
+	return dirs
+}
+
+func (p *part) isVendored() bool { return p.Dir == "" }
+
+// describe names the source as the go.mod in dir would.
+func (p *part) describe(dir string) string {
+	if p.source.Path == p.Path {
+		return p.source.Version
+	}
+	if rel, err := filepath.Rel(dir, p.source.Path); err == nil {
+		return filepath.ToSlash(rel)
+	}
+	return p.source.String()
+}
+
+func (p *part) hasSourceOf(other *part) bool {
+	return p.source == other.source || p.source.Version == "" && modfiles.Same(p.source.Path, other.source.Path)
+}
+
+// hasCodeOf reports whether the packages that both have are the same. With one source that is not certain, as
+// a vendor directory may be edited or out of date.
+func (p *part) hasCodeOf(other *part) bool {
+	if p.GoVersion != other.GoVersion && p.GoVersion != "" && other.GoVersion != "" {
+		return false
+	}
+	for path, pkg := range p.packages {
+		if twin := other.packages[path]; twin != nil && !sameFiles(pkg, twin) {
+			return false
+		}
+	}
+	return true
+}
+
+func sameFiles(a, b *golist.Package) bool {
+	differs := func(name string) bool {
+		x, errX := os.ReadFile(filepath.Join(a.Dir, name))
+		y, errY := os.ReadFile(filepath.Join(b.Dir, name))
+		return errX != nil || errY != nil || !bytes.Equal(x, y)
+	}
+	return a.Dir == b.Dir || slices.Equal(a.Files(), b.Files()) && !slices.ContainsFunc(a.Files(), differs)
+}
