@@ -103,6 +103,7 @@ func loadPackages(c *packages.Config, patterns []string) ([]*packages.Package, e
 	}
 	for p := range packages.Postorder(loaded) {
 		for i, e := range p.Errors {
+			p.Errors[i].Msg = goenv.Relocate(e.Msg, c.Dir)
 			if isListError(e) && parsePosition(e.Pos).Line > 0 && !filepath.IsAbs(e.Pos) { // as seen from where go list has run
 				if p.Errors[i].Pos, err = filepath.Abs(filepath.Join(c.Dir, e.Pos)); err != nil {
 					return nil, err

@@ -58,11 +58,14 @@ func (prog *program) selectPackages(ctx context.Context) (*selection, error) {
 	if err != nil {
 		return nil, err
 	}
-	others, err := prog.match(ctx, more, false)
+	programs, err := prog.loadPrograms(ctx)
 	if err != nil {
 		return nil, err
 	}
-	programs, err := prog.loadPrograms(ctx)
+	if c.Harness {
+		prog.noteLinked(slices.Concat(roots, programs))
+	}
+	others, err := prog.match(ctx, more, false)
 	if err != nil {
 		return nil, err
 	}
@@ -77,9 +80,6 @@ func (prog *program) selectPackages(ctx context.Context) (*selection, error) {
 	}
 	for _, p := range others {
 		sel.add(p.PkgPath)
-	}
-	if c.Harness {
-		prog.noteLinked(slices.Concat(roots, programs))
 	}
 	if err := prog.addImported(sel, slices.Concat(roots, others, programs)); err != nil {
 		return nil, err
@@ -105,6 +105,13 @@ func (prog *program) match(ctx context.Context, patterns []string, tests bool) (
 	if err != nil {
 		return nil, err
 	}
+	// A wildcard also matches packages that nothing imports, whose dependencies go.mod need not have.
+	if slices.ContainsFunc(patterns, isWildcard) {
+		loaded = slices.DeleteFunc(loaded, func(p *packages.Package) bool {
+			isNamed := slices.Contains(patterns, p.PkgPath) || prog.annotated(p.PkgPath)
+			return p.Module != nil && !prog.links(p.PkgPath) && !isNamed
+		})
+	}
 	if errs := loadErrors(loaded); len(errs) > 0 {
 		return nil, errs
 	}
@@ -115,6 +122,8 @@ func (prog *program) match(ctx context.Context, patterns []string, tests bool) (
 	}
 	return loaded, nil
 }
+
+func isWildcard(pattern string) bool { return strings.Contains(pattern, "...") }
 
 func isTest(p *packages.Package) bool { return p.ForTest != "" || strings.HasSuffix(p.ID, ".test") }
 

@@ -338,7 +338,7 @@ func (c *checker) compile(ctx context.Context, paths []string) (files map[string
 		case e.Error != nil && p == nil: // an overlay has added it
 			return nil, errors.New(e.Error.Err)
 		case e.Error != nil:
-			p.Errors = append(p.Errors, packages.Error{Pos: e.Error.Pos, Msg: e.Error.Err, Kind: packages.ListError})
+			p.Errors = append(p.Errors, packages.Error{Pos: e.Error.Pos, Msg: goenv.Relocate(e.Error.Err, c.dir), Kind: packages.ListError})
 		case e.Export != "":
 			files[e.ImportPath] = e.Export
 		}

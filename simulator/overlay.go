@@ -28,6 +28,7 @@ var ErrPlatform = errors.New("a process can be simulated on linux/amd64 and linu
 // A toolchain is the Go that builds what is in a folder.
 type toolchain struct {
 	GOROOT, GOVERSION, GOOS, GOARCH, GOMODCACHE string
+	GOMOD, GOWORK                               string
 
 	untested bool // the user has set envUntested
 }
@@ -123,7 +124,7 @@ func (tc *toolchain) link(name string) error {
 }
 
 func toolchainOf(ctx context.Context, dir string) (*toolchain, error) {
-	tc, err := goenv.DecodeOne[*toolchain](goenv.From(ctx).Go(ctx, dir, "env", "-json", "GOROOT", "GOVERSION", "GOOS", "GOARCH", "GOMODCACHE"))
+	tc, err := goenv.DecodeOne[*toolchain](goenv.From(ctx).Go(ctx, dir, "env", "-json", "GOROOT", "GOVERSION", "GOOS", "GOARCH", "GOMODCACHE", "GOMOD", "GOWORK"))
 	if err != nil {
 		return nil, fmt.Errorf("go env: %w", err)
 	}
@@ -155,7 +156,7 @@ func (tc *toolchain) files() (map[string]string, error) {
 		files[e.file] = edited
 	}
 	if moved != nil {
-		return nil, fmt.Errorf("%s cannot be simulated, as its sources are not those of Go 1.26 or 1.27 (use one of these: GOTOOLCHAIN=go1.26.0)\n%w", tc.GOVERSION, errors.Join(moved...))
+		return nil, fmt.Errorf("%s cannot be simulated, as its sources are not those of Go 1.26 or 1.27 (%s)\n%w", tc.GOVERSION, tc.useInstead(oldest), errors.Join(moved...))
 	}
 	err := fs.WalkDir(added, ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || strings.HasSuffix(name, "_test.go") {

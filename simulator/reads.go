@@ -73,7 +73,7 @@ func (tc *toolchain) checkReads() error {
 		}
 	}
 	if unknown != nil {
-		return fmt.Errorf("the sources of %s read the real clock or randomness where the simulator does not expect it (%s)\n%w", tc.GOVERSION, remedy, errors.Join(unknown...))
+		return fmt.Errorf("the sources of %s read the real clock or randomness where the simulator does not expect it (%s)\n%w", tc.GOVERSION, tc.remedy(), errors.Join(unknown...))
 	}
 	return nil
 }

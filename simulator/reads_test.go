@@ -124,3 +124,19 @@ func TestReleases(t *testing.T) {
 		}
 	}
 }
+
+func TestAdviceSuitsTheGoLine(t *testing.T) {
+	tc := &toolchain{GOVERSION: "go1.99.0", GOMOD: filepath.Join(t.TempDir(), "go.mod")}
+	for line, want := range map[string]string{
+		"1.26.0":            "GOTOOLCHAIN=" + NewestGo + ".0,",
+		NewestGo[2:] + ".3": "GOTOOLCHAIN=" + NewestGo + ".3,",
+		"1.99":              "needs go1.99, so upgrade ijongo",
+	} {
+		if err := os.WriteFile(tc.GOMOD, []byte("module m\n\ngo "+line+"\n"), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		if err := tc.checkRelease(); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("go %s: %v, want %q", line, err, want)
+		}
+	}
+}

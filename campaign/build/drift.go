@@ -10,9 +10,10 @@ import (
 	"slices"
 	"strings"
 
-	"golang.org/x/mod/modfile"
-
+	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/shipped"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -20,9 +21,20 @@ import (
 
 // checkVersions names the releases of the Programs, and the dependencies of the servers that the harness has
 // upgraded. A go get of a client library can change either, and with them what is tested. It refuses a dependency
-// that a replace line takes from somewhere else, since that is other code altogether.
+// that a replace line takes from somewhere else, since that is other code altogether. For local servers that
+// the harness follows, it passes on the notes of the plan instead.
 func (p *Package) checkVersions(ctx context.Context, dir string, logf func(string, ...any)) error {
+	plan, err := shipped.For(ctx, p.Dir)
+	if err != nil {
+		return err
+	}
+	if plan.Outdated {
+		logf("the harness's go.mod is behind the server's (for go vet and editors, repeat any new replace line and run %s mod tidy)", goenv.GoIn(p.Module.Dir))
+	}
 	var warnings []byte
+	for _, note := range plan.Notes {
+		warnings = fmt.Appendln(warnings, note)
+	}
 	programs, seen := p.RequiredPrograms(), map[string]bool{}
 	for _, server := range slices.Concat(programs, p.imports) {
 		if !p.Simulated || slices.Contains(p.OwnPrograms(), server) {
@@ -33,13 +45,16 @@ func (p *Package) checkVersions(ctx context.Context, dir string, logf func(strin
 			logf("cannot check the dependencies of %s: %v", server, err)
 			continue
 		}
+		if isLocal := m.Replace != nil && m.Replace.Version == ""; isLocal && plan.Followed {
+			continue
+		}
 		advice := "give the harness's go.mod the same replace lines and versions as the server's"
 		switch released := m.Version != "" && m.Replace == nil; {
 		case !slices.Contains(programs, server): // it may be a client, whose versions do not matter
 			drifts = slices.DeleteFunc(drifts, func(d module.Drift) bool { return !d.Replaced || seen[d.Path] })
 		case released:
 			logf("%s is at %s", server, m.Version)
-			advice = fmt.Sprintf("go get those versions, which may downgrade a client library; or write %s@%s in the harness, which has no annotations", server, m.Version)
+			advice = fmt.Sprintf("go get those versions in the harness's module, which may downgrade a client library; or write %s@%s in the harness, which has no annotations", server, m.Version)
 		}
 		for _, d := range drifts {
 			if seen[d.Path] = true; d.Replaced {
@@ -56,9 +71,6 @@ func (p *Package) checkVersions(ctx context.Context, dir string, logf func(strin
 	return cmp.Or(wholefile.Write(filepath.Join(dir, driftFile), warnings, 0o644), logDrift(dir, logf))
 }
 
-// onPurpose is the comment of a replace line that is meant to differ from the server's.
-const onPurpose = "// differs on purpose"
-
 // refuseReplacement returns the error for a dependency that only the harness or only its server replaces so, or nil
 // if that is allowed.
 func (p *Package) refuseReplacement(server *module.Listed, d module.Drift) error {
@@ -67,11 +79,7 @@ func (p *Package) refuseReplacement(server *module.Listed, d module.Drift) error
 	if err != nil || !wire.HasWith(required, wire.SameReplacements) {
 		return err
 	}
-	text, err := os.ReadFile(name)
-	if err != nil {
-		return err
-	}
-	f, err := modfile.Parse(name, text, nil)
+	f, err := modfiles.Parse(name)
 	if err != nil {
 		return err
 	}
@@ -80,13 +88,13 @@ func (p *Package) refuseReplacement(server *module.Listed, d module.Drift) error
 		if r.Old.Path != d.Path {
 			continue
 		}
-		if slices.ContainsFunc(r.Syntax.Suffix, func(c modfile.Comment) bool { return strings.HasPrefix(c.Token, onPurpose) }) {
+		if shipped.IsOnPurpose(r.Syntax) {
 			return nil
 		}
 		if at = r.Syntax.Start; d.Line == "" {
 			advice = "delete this line"
 		}
-		advice += ", or end the line with " + onPurpose
+		advice += ", or end the line with // " + shipped.OnPurpose
 	}
 	return fmt.Errorf("%s:%d:%d: the harness builds %s from %s, but the go.mod of %s takes it from %s (%s)",
 		name, at.Line, at.LineRune, d.Path, d.Built, server.Path, d.Required, advice)

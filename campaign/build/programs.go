@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/golist"
+	"github.com/ijongo/ijongo/internal/base/shipped"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -25,8 +26,12 @@ func (p *Package) Compiler(ctx context.Context, logf func(string, ...any)) (cont
 	if !p.needsOverlay() {
 		return ctx, c, nil
 	}
-	c.Progress = logf // servers and the simulated standard library take minutes, unlike a library
-	overlay, env, err := simulator.Prepare(ctx, p.Dir)
+	c.Progress = logf                        // servers and the simulated standard library take minutes, unlike a library
+	inModule, err := shipped.Env(ctx, p.Dir) // a server may select another Go
+	if err != nil {
+		return ctx, c, err
+	}
+	overlay, env, err := simulator.Prepare(inModule.Context(ctx), p.Dir)
 	if err != nil && !p.Simulated {
 		err = fmt.Errorf("nodes with Goroutines need the simulator: %w", err)
 	}
@@ -74,8 +79,8 @@ func (p *Package) checkPrograms(ctx context.Context) error {
 		return nil
 	}
 	for _, path := range programs {
-		if strings.Contains(err.Error(), "no required module provides package "+path+";") {
-			return fmt.Errorf("%s: go.mod does not require its module (write go get -tool %s)", path, path)
+		if mentions(err, "no required module provides package "+path+";", "cannot find module providing package "+path+":") {
+			return fmt.Errorf("%s: go.mod does not require its module (write %s get -tool %s)", path, goenv.GoIn(p.Module.Dir), path)
 		}
 	}
 	return p.blame(ctx, err)
@@ -96,14 +101,30 @@ func (p *Package) compilePrograms(ctx context.Context, c rewrite.Compiler, out, 
 		name := filepath.Join(programsDir, filepath.FromSlash(path))
 		file, earlier := filepath.Join(dir, name), lastLinked(peers, name)
 		if isVersioned(path) {
-			if err := compileVersion(ctx, c, path, file, earlier); err != nil {
+			if err := p.compileVersion(ctx, c, path, file, earlier); err != nil {
 				return err
 			}
-		} else if err := goBuild(ctx, c, out, path, file, earlier, "build", tags, linkTarget(goenv.From(ctx), "", dwarf)); err != nil {
+			continue
+		}
+		godebug, err := p.linkGodebug(ctx, p.Dir, path)
+		if err != nil {
+			return err
+		}
+		if err := goBuild(ctx, c, out, path, file, earlier, "build", tags, linkTarget(goenv.From(ctx), "", dwarf)+godebug); err != nil {
 			return p.blame(ctx, p.localize(ctx, err))
 		}
 	}
 	return nil
+}
+
+// linkGodebug returns [shipped.LinkerFlags] for a program of the module around dir, unless the package
+// requires an earlier runtime.
+func (p *Package) linkGodebug(ctx context.Context, dir, program string) (string, error) {
+	required, err := module.RequiredRuntime(filepath.Join(p.Module.Dir, "go.mod"))
+	if err != nil || !wire.HasWith(required, wire.ShippedServers) {
+		return "", err
+	}
+	return shipped.LinkerFlags(ctx, module.Runner(ctx, dir), program)
 }
 
 // portable reports whether the binaries are to have nothing of this host. That takes -trimpath.

@@ -28,7 +28,7 @@ var fixedVersion = regexp.MustCompile(`^(v[0-9]+\.[0-9]+\.[0-9]+([-+][-+.0-9A-Za
 
 // compileVersion builds PATH@VERSION in a module of its own, with the dependencies that this
 // version requires or replaces. go install refuses a module with replace directives.
-func compileVersion(ctx context.Context, c rewrite.Compiler, program, file, earlier string) error {
+func (p *Package) compileVersion(ctx context.Context, c rewrite.Compiler, program, file, earlier string) error {
 	path, version, _ := strings.Cut(program, "@")
 	if !fixedVersion.MatchString(version) {
 		return fmt.Errorf("%s: the version is not fixed (write a full one, such as v1.2.0, or a commit)", program)
@@ -56,9 +56,17 @@ func compileVersion(ctx context.Context, c rewrite.Compiler, program, file, earl
 	if err != nil {
 		return err
 	}
+	godebug, err := p.linkGodebug(env.Context(ctx), temp.Dir, path)
+	if err != nil {
+		return err
+	}
+	args := []string{"build", "-mod=mod", "-buildmode=exe"}
+	if godebug != "" {
+		args = append(args, "-ldflags="+strings.TrimSpace(env.Flag("ldflags")+godebug))
+	}
 	if err := m.RepeatReplacements(temp.Dir); err != nil {
 		return err
 	}
 	env = env.With("CGO_ENABLED="+os.Getenv("CGO_ENABLED")).ChooseCgo(ctx, temp.Dir, "-mod=mod", path) // whatever the harness has
-	return goBuild(env.Context(ctx), c, temp.Dir, path, file, earlier, "build", "-mod=mod", "-buildmode=exe")
+	return goBuild(env.Context(ctx), c, temp.Dir, path, file, earlier, args...)
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/posix"
+	"github.com/ijongo/ijongo/internal/base/shipped"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 )
@@ -20,6 +21,7 @@ var passive = map[string]bool{"version": true, "completion": true, "status": tru
 
 // adapt returns the context in which a command runs on this host.
 func adapt(ctx context.Context, bundled bool, stderr io.Writer) (context.Context, error) {
+	ctx = shipped.Remember(ctx)
 	env := goenv.From(ctx).With(fitCPUs(stderr)...)
 	if runtime.GOOS != "linux" || bundled { // a bundle needs no caches
 		return env.Context(ctx), nil

@@ -71,7 +71,7 @@ func (c *Config) list(ctx context.Context) (*listing, error) {
 
 // goCommand runs the go command. What it says on standard error becomes the error.
 func (c *Config) goCommand(ctx context.Context, args ...string) ([]byte, error) {
-	return goenv.From(ctx).With(c.Env...).Go(ctx, c.Dir, args...)
+	return module.Go(goenv.From(ctx).With(c.Env...).Context(ctx), c.Dir, args...)
 }
 
 // affected are the packages whose tests a change since the base can reach.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 )
 
 // Anchor returns a directory within a module, and patterns that mean there
@@ -14,7 +15,7 @@ import (
 // that of the first package, and the patterns are import paths.
 func Anchor(ctx context.Context, dir string, patterns []string) (string, []string, error) {
 	work := goenv.From(ctx).Get("GOWORK")
-	if above(dir, "go.mod") != "" || work == "off" || work == "" && above(dir, "go.work") == "" {
+	if modfiles.Above(dir, "go.mod") != "" || work == "off" || work == "" && modfiles.Above(dir, "go.work") == "" {
 		return dir, patterns, nil
 	}
 	const format = "{{.ImportPath}} {{with .Module}}{{if .Main}}{{.Dir}}{{end}}{{end}}"

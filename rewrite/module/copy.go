@@ -57,6 +57,9 @@ func (b *Build) Copy(out string) (*Copy, error) {
 	if err := w.walk(b.Main.Dir, ""); err != nil {
 		return nil, err
 	}
+	if b.derived != "" {
+		c.Files["go.sum"] = File{from: b.file("go.sum"), mode: 0o644}
+	}
 	for _, dep := range b.deps {
 		if b.nested(dep) {
 			continue
@@ -122,6 +125,9 @@ func (w *walker) visit(name, at string) error {
 	base := filepath.Base(name)
 	if w.work != nil && (base == "go.work" || base == "go.work.sum") {
 		return nil // the copy has its own
+	}
+	if w.derived != "" && (at == "go.work" || at == "vendor") {
+		return nil // they belong to the module's own go.mod
 	}
 	if base == ".git" || base == ".ijongo" || strings.HasPrefix(base, scratchPrefix) || name == w.out {
 		return nil

@@ -14,6 +14,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/golist"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 )
 
 // A Drift is a dependency of a program that is built at another version than the program's
@@ -114,7 +115,7 @@ func localReplacements(program *Listed, dir string) (theirs, ours []Replacement,
 }
 
 // InWorkspace reports whether an absolute directory, or any above it, has a go.work.
-func InWorkspace(dir string) bool { return above(dir, "go.work") != "" }
+func InWorkspace(dir string) bool { return modfiles.Above(dir, "go.work") != "" }
 
 // sourceOf says where some replace lines take a module from: a version, another module, or a path from dir.
 // It also returns the line that applies, for the go.mod in dir.

@@ -17,7 +17,9 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/base/packed"
+	"github.com/ijongo/ijongo/internal/base/shipped"
 )
 
 // Find finds the module around dir.
@@ -27,11 +29,15 @@ func Find(ctx context.Context, dir string) (*Build, error) {
 		return nil, err
 	}
 	b := &Build{Main: main, env: goenv.From(ctx)}
-	if b.work, err = findWorkspace(b.env, main.Dir); err != nil {
+	plan, err := shipped.For(ctx, main.Dir)
+	if b.derived = plan.Dir; err != nil || b.derived != "" {
+		return b, err
+	}
+	if b.work, err = modfiles.FindWorkspace(b.env, main.Dir); err != nil {
 		return nil, err
 	}
 	if b.work != nil {
-		return b, b.work.checkVendor()
+		return b, checkVendor(b.work)
 	}
 	b.vendored = usesVendor(b.env, main)
 	return b, nil
@@ -46,11 +52,14 @@ func mainModule(ctx context.Context, dir string) (*Module, error) {
 	if err := checkGoVersion(gomod); err != nil {
 		return nil, err
 	}
-	list, err := goenv.Decode[struct{ Path, Dir, GoMod, GoVersion string }](Go(ctx, dir, "list", "-m", "-json"))
+	if err := goenv.From(ctx).RefuseModfile(); err != nil {
+		return nil, err
+	}
+	list, err := goenv.Decode[struct{ Path, Dir, GoVersion string }](Go(ctx, dir, "list", "-m", "-json"))
 	if err != nil {
 		return nil, fmt.Errorf("go list -m: %w", err)
 	}
-	for len(list) > 0 && !sameFile(list[0].GoMod, gomod) { // a workspace has several
+	for len(list) > 0 && !modfiles.Same(list[0].Dir, filepath.Dir(gomod)) { // a workspace has several
 		list = list[1:]
 	}
 	if len(list) == 0 {
@@ -71,22 +80,11 @@ func mainModule(ctx context.Context, dir string) (*Module, error) {
 // select another one, because of a replacement, a workspace or another module. If the requirement names no
 // release and the module has its own copy of the runtime, the result is the version of that copy.
 func RequiredRuntime(gomod string) (string, error) {
-	f, err := parseGoMod(gomod)
+	f, err := modfiles.Parse(gomod)
 	if err != nil {
 		return "", err
 	}
-	for _, r := range f.Require {
-		if r.Mod.Path != Runtime {
-			continue
-		}
-		unnamed := r.Mod.Version == noVersion || r.Mod.Version == lowest
-		if unnamed && leadsTo(f, &Module{Path: Runtime, at: packed.Dir}) {
-			copied, err := packed.Version(filepath.Dir(gomod))
-			return cmp.Or(copied, r.Mod.Version), err
-		}
-		return r.Mod.Version, nil
-	}
-	return "", nil
+	return modfiles.RuntimeVersion(f)
 }
 
 // IsRoot reports whether dir has a go.mod.
@@ -97,7 +95,7 @@ func IsRoot(dir string) bool {
 
 // Root returns the directory of the module around dir, which is absolute and need not exist.
 func Root(dir string) (root string, ok bool) {
-	name := above(dir, "go.mod")
+	name := modfiles.Above(dir, "go.mod")
 	return filepath.Dir(name), name != ""
 }
 
@@ -105,23 +103,23 @@ func findGoMod(dir string) (string, error) {
 	if _, err := os.Stat(dir); err != nil {
 		return "", err
 	}
-	if name := above(dir, "go.mod"); name != "" {
+	if name := modfiles.Above(dir, "go.mod"); name != "" {
 		return name, nil
 	}
-	if work := above(dir, "go.work"); work != "" {
+	if work := modfiles.Above(dir, "go.work"); work != "" {
 		return "", fmt.Errorf("%s is in none of the modules that %s uses (work on one at a time, in its directory)", dir, work)
 	}
 	return "", fmt.Errorf("%s is not in a module: no go.mod there or above", dir)
 }
 
 // checkGoVersion refuses a module that this program's type checker may not
-// understand.
+// understand. A patch release does not change the language.
 func checkGoVersion(gomod string) error {
-	f, err := parseGoMod(gomod)
+	f, err := modfiles.Parse(gomod)
 	if err != nil {
 		return err
 	}
-	if f.Go == nil || version.Compare("go"+f.Go.Version, languageOf(runtime.Version())) <= 0 {
+	if f.Go == nil || version.Compare(version.Lang("go"+f.Go.Version), languageOf(runtime.Version())) <= 0 {
 		return nil
 	}
 	return annot.Errors{{
@@ -137,14 +135,6 @@ func languageOf(v string) string {
 	return v
 }
 
-func parseGoMod(name string) (*modfile.File, error) {
-	src, err := os.ReadFile(name)
-	if err != nil {
-		return nil, err
-	}
-	return modfile.Parse(name, src, nil)
-}
-
 func modPosition(name string, line *modfile.Line) token.Position {
 	return token.Position{Filename: name, Line: line.Start.Line, Column: line.Start.LineRune}
 }
@@ -156,27 +146,33 @@ func Env(dir string) []string { return Command(context.Background(), dir).Env }
 
 // Command returns a go command about the module around dir. It has the environment of [Env], with
 // the settings of the context, such as those of [With]. It first unpacks a harness's copy of the runtime,
-// which a fresh clone has only as an archive.
+// which a fresh clone has only as an archive. In a harness module it builds the server as its own module does.
 func Command(ctx context.Context, dir string, args ...string) *exec.Cmd {
 	if abs, err := filepath.Abs(dir); err == nil { // else the go command fails as well
 		dir = abs
 	}
 	env := goenv.From(ctx)
-	switch w, err := findWorkspace(env, dir); {
-	case above(dir, "go.mod") == "": // perhaps the root of a workspace
-	case err != nil: // the go command says the same, with more words
-	case w != nil:
-		env = env.With("GOWORK=" + w.name)
-	default:
-		env = env.With("GOWORK=off")
+	if root, ok := Root(dir); ok && isCopy(root) && env.Get("GOWORK") != "off" {
+		env = env.With("GOWORK=") // it has a workspace of its own
+	}
+	unpacked := unpack(env, dir)
+	env, followed := shipped.Env(env.Context(ctx), dir)
+	if len(args) > 0 && args[0] == "env" { // which works in a module that does not load
+		followed = nil
 	}
 	cmd := env.Command(ctx, dir, args...)
+	cmd.Err = cmp.Or(cmd.Err, unpacked, followed)
+	return cmd
+}
+
+// unpack unpacks the copies of the runtime that a go command in dir needs.
+func unpack(env goenv.Env, dir string) (err error) {
 	for _, root := range mainRoots(env, dir) {
-		if cmd.Err == nil && !isCopy(root) {
-			cmd.Err = packed.Unpack(root)
+		if err == nil && !isCopy(root) {
+			err = packed.Unpack(root)
 		}
 	}
-	return cmd
+	return err
 }
 
 // mainRoots returns the directories of the modules whose replace lines apply to a go command in dir.
@@ -185,15 +181,14 @@ func mainRoots(env goenv.Env, dir string) (roots []string) {
 	if root, ok := Root(dir); ok {
 		roots = append(roots, root)
 	}
-	name := cmp.Or(env.Get("GOWORK"), above(dir, "go.work"))
+	name := cmp.Or(env.Get("GOWORK"), modfiles.Above(dir, "go.work"))
 	if name == "off" || name == "" {
 		return roots
 	}
 	text, _ := os.ReadFile(name)
 	if f, err := modfile.ParseWork(name, text, nil); err == nil {
-		w := workspace{dir: filepath.Dir(name)}
 		for _, use := range f.Use {
-			roots = append(roots, w.path(use.Path))
+			roots = append(roots, modfiles.Resolve(filepath.Dir(name), use.Path))
 		}
 	}
 	return roots
@@ -209,65 +204,10 @@ func Runner(ctx context.Context, dir string) func(args ...string) ([]byte, error
 	return func(args ...string) ([]byte, error) { return Go(ctx, dir, args...) }
 }
 
-// findWorkspace finds the workspace of the module around dir. It is nil
-// without one.
-func findWorkspace(env goenv.Env, dir string) (*workspace, error) {
-	gomod, err := findGoMod(dir)
-	if err != nil {
-		return nil, nil // so there is no module to be part of one
-	}
-	name := env.Get("GOWORK")
-	switch {
-	case name == "off":
-		return nil, nil
-	case name == "" || isCopy(filepath.Dir(gomod)): // which has a workspace of its own
-		if name = above(filepath.Dir(gomod), "go.work"); name == "" {
-			return nil, nil
-		}
-	}
-	src, err := os.ReadFile(name)
-	if err != nil {
-		return nil, err
-	}
-	f, err := modfile.ParseWork(name, src, nil)
-	if err != nil {
-		return nil, err
-	}
-	w := &workspace{filepath.Dir(name), name, f}
-	for _, u := range f.Use {
-		if sameFile(w.path(u.Path), filepath.Dir(gomod)) {
-			return w, nil
-		}
-	}
-	return nil, nil
-}
-
-// above finds a file in dir or the nearest folder above that has one.
-func above(dir, base string) string {
-	for ; ; dir = filepath.Dir(dir) {
-		name := filepath.Join(dir, base)
-		if info, err := os.Stat(name); err == nil && !info.IsDir() {
-			return name
-		}
-		if dir == filepath.Dir(dir) {
-			return ""
-		}
-	}
-}
-
-func sameFile(a, b string) bool {
-	x, err := os.Stat(a)
-	if err != nil {
-		return false
-	}
-	y, err := os.Stat(b)
-	return err == nil && os.SameFile(x, y)
-}
-
 // checkVendor refuses a workspace that is built from its vendor folder.
-func (w *workspace) checkVendor() error {
-	if _, err := os.Stat(filepath.Join(w.dir, "vendor", "modules.txt")); err == nil {
-		return fmt.Errorf("%s: a vendored workspace is not supported (set GOWORK=off to instrument the module alone)", w.name)
+func checkVendor(w *modfiles.Workspace) error {
+	if _, err := os.Stat(filepath.Join(w.Dir, "vendor", "modules.txt")); err == nil {
+		return fmt.Errorf("%s: a vendored workspace is not supported (set GOWORK=off to instrument the module alone)", w.Name)
 	}
 	return nil
 }
@@ -286,10 +226,10 @@ func (b *Build) Patterns(ctx context.Context, in string, patterns []string) ([]s
 			dir = filepath.Join(in, filepath.FromSlash(dir))
 		}
 		gomod, err := findGoMod(dir)
-		if err != nil || sameFile(filepath.Dir(gomod), b.Main.Dir) || !inside(b.Main.Dir, dir) {
+		if err != nil || modfiles.Same(filepath.Dir(gomod), b.Main.Dir) || !inside(b.Main.Dir, dir) {
 			continue
 		}
-		f, err := parseGoMod(gomod)
+		f, err := modfiles.Parse(gomod)
 		if err != nil {
 			return nil, err
 		}
@@ -313,13 +253,13 @@ func (b *Build) Patterns(ctx context.Context, in string, patterns []string) ([]s
 // another one.
 func requires(ctx context.Context, in, path, dir string) bool {
 	out, err := Go(ctx, in, "list", "-m", "-f", "{{.Dir}}", path)
-	return err == nil && sameFile(strings.TrimSpace(string(out)), dir)
+	return err == nil && modfiles.Same(strings.TrimSpace(string(out)), dir)
 }
 
 // usesVendor reports whether the go command builds the module from its vendor
 // folder: it does by itself since go 1.14, unless told not to.
 func usesVendor(env goenv.Env, m *Module) bool {
-	if info, err := os.Stat(filepath.Join(m.Dir, "vendor")); err != nil || !info.IsDir() {
+	if !modfiles.HasVendor(m.Dir) {
 		return false
 	}
 	if mode := env.Flag("mod"); mode != "" {

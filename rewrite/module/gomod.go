@@ -11,6 +11,8 @@ import (
 
 	"golang.org/x/mod/modfile"
 	"golang.org/x/mod/semver"
+
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 )
 
 // Require lets the modules of the copy require the runtime and the package that tells
@@ -81,7 +83,7 @@ func addedGoMod(module, goVersion string, requires ...string) []byte {
 // mainGoMod adds the requirement and the replacements, and keeps relative
 // replacements valid.
 func (c *Copy) mainGoMod() (*modfile.File, error) {
-	f, err := parseGoMod(filepath.Join(c.Main.Dir, "go.mod"))
+	f, err := modfiles.Parse(c.file("go.mod"))
 	if err != nil {
 		return nil, err
 	}
@@ -109,7 +111,7 @@ func (c *Copy) mainGoMod() (*modfile.File, error) {
 		}
 	}
 	for _, m := range slices.Concat(c.added, c.deps) {
-		if leadsTo(f, m) {
+		if modfiles.LeadsTo(f, m.Path, m.at) {
 			continue
 		}
 		if err := f.AddReplace(m.Path, m.Version, m.seenFrom(""), ""); err != nil {
@@ -136,13 +138,6 @@ func (c *Copy) putModFile(name string, f *modfile.File) error {
 	return err
 }
 
-// leadsTo reports whether a replacement in f leads to the copy of m.
-func leadsTo(f *modfile.File, m *Module) bool {
-	return slices.ContainsFunc(f.Replace, func(r *modfile.Replace) bool {
-		return r.Old.Path == m.Path && r.Old.Version == "" && r.New.Version == "" && path.Clean(r.New.Path) == m.at
-	})
-}
-
 func (c *Copy) addRequires(f *modfile.File, version string) {
 	for _, m := range c.added {
 		if !slices.ContainsFunc(f.Require, func(r *modfile.Require) bool { return r.Mod.Path == m.Path }) {
@@ -164,7 +159,7 @@ func (c *Copy) movedReplace(r *modfile.Replace, m *Module) string {
 		return r.New.Path
 	case !absolute && (inside(m.Dir, target) || c.nested(m) && inside(c.Main.Dir, target)):
 		return r.New.Path
-	case c.Portable && m == c.Main && (c.work == nil || len(c.work.file.Use) == 1): // the modules of a workspace have to agree
+	case c.Portable && m == c.Main && (c.work == nil || len(c.work.File.Use) == 1): // the modules of a workspace have to agree
 		return "./" + c.link(target)
 	case absolute:
 		return r.New.Path
@@ -195,7 +190,7 @@ func (c *Copy) link(dir string) string {
 // The go command reads replacements there only when it builds that module for
 // itself.
 func (c *Copy) requireIn(m *Module) error {
-	f, err := parseGoMod(filepath.Join(m.Dir, "go.mod"))
+	f, err := modfiles.Parse(filepath.Join(m.Dir, "go.mod"))
 	if errors.Is(err, fs.ErrNotExist) { // from before modules: the go command makes one up
 		f = &modfile.File{Syntax: new(modfile.FileSyntax)}
 		err = f.AddModuleStmt(m.Path)

@@ -10,15 +10,14 @@ import (
 	"slices"
 	"strings"
 
-	"golang.org/x/mod/modfile"
-
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 )
 
 // The copy requires two modules beside those of the original: Runtime is the same in
 // all copies, and Injected tells it what is in this program.
 const (
-	Runtime  = "github.com/ijongo/ijongo/runtime"
+	Runtime  = modfiles.Runtime
 	Injected = Runtime + "/injected"
 )
 
@@ -35,11 +34,15 @@ type Module struct {
 // A Build is a main module with what the go command builds it from.
 type Build struct {
 	Main     *Module
-	deps     []*Module  // that are copied beside it, by path
-	vendored bool       // built from the vendor directory
-	work     *workspace // nil without one
-	env      goenv.Env  // in which it was found
+	deps     []*Module           // that are copied beside it, by path
+	vendored bool                // built from the vendor directory
+	work     *modfiles.Workspace // nil without one
+	env      goenv.Env           // in which it was found
+	derived  string              // the directory with the go.mod and go.sum by which a harness follows its server, or ""
 }
+
+// file returns the path of the go.mod or go.sum with which the main module is built.
+func (b *Build) file(base string) string { return filepath.Join(cmp.Or(b.derived, b.Main.Dir), base) }
 
 // Holding is the module that holds the packages of a dependency in the copy. With
 // a vendor directory it is the main one. Built is the version that replaces the one that is
@@ -91,21 +94,6 @@ func Sources(dir, suffix string) ([]string, error) {
 		}
 	}
 	return names, err
-}
-
-// workspace is a go.work that the main module is part of.
-type workspace struct {
-	dir  string
-	name string
-	file *modfile.WorkFile
-}
-
-// path is where a path of the go.work leads.
-func (w *workspace) path(p string) string {
-	if p = filepath.FromSlash(p); filepath.IsAbs(p) {
-		return p
-	}
-	return filepath.Join(w.dir, p)
 }
 
 // fromFolder is the path of a file or directory as seen from another directory.

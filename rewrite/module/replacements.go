@@ -12,6 +12,7 @@ import (
 	"golang.org/x/mod/module"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 )
 
 // A Listed is a module as go list describes it.
@@ -46,21 +47,14 @@ type Replacement struct {
 // Replacements returns those of m that another module can repeat. A directory may be missing
 // from the download of a module; its release then stands in for it.
 func (m *Listed) Replacements() (list []Replacement, err error) {
-	f, err := parseGoMod(m.GoMod)
+	f, err := modfiles.Parse(m.GoMod)
 	if err != nil {
 		return nil, err
 	}
 	for _, r := range f.Replace {
-		to := r.New
-		if to.Version == "" {
-			if !filepath.IsAbs(to.Path) {
-				to.Path = filepath.Join(m.Dir, filepath.FromSlash(to.Path))
-			}
-			if !IsRoot(to.Path) {
-				continue
-			}
+		if to := modfiles.Target(m.Dir, r.New); to.Version != "" || IsRoot(to.Path) {
+			list = append(list, Replacement{r.Old, to})
 		}
-		list = append(list, Replacement{r.Old, to})
 	}
 	return list, nil
 }
@@ -72,7 +66,7 @@ func (m *Listed) RepeatReplacements(dir string) error {
 		return err
 	}
 	name := filepath.Join(dir, "go.mod")
-	f, err := parseGoMod(name)
+	f, err := modfiles.Parse(name)
 	if err != nil {
 		return err
 	}
@@ -94,7 +88,7 @@ func (m *Listed) MissingReplacements(ctx context.Context, dir string) ([]Replace
 		case r.Old.Version != "" && r.Old.Version != have.Version || r.Old.Path == Runtime:
 			return true
 		case r.New.Version == "":
-			return sameFile(have.Dir, r.New.Path)
+			return modfiles.Same(have.Dir, r.New.Path)
 		default:
 			return have.Replace != nil && have.Replace.Path == r.New.Path && have.Replace.Version == r.New.Version
 		}

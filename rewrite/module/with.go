@@ -15,6 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/lease"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 )
 
@@ -49,6 +50,9 @@ func with(ctx context.Context, dir string, versions []string) (gowork string, er
 	if err != nil {
 		return "", err
 	}
+	if err := b.keepSettings(f); err != nil {
+		return "", err
+	}
 	for _, v := range versions {
 		if err := b.exchange(ctx, f, v); err != nil {
 			return "", fmt.Errorf("%s: %w", v, err)
@@ -70,7 +74,7 @@ func with(ctx context.Context, dir string, versions []string) (gowork string, er
 // folders have absolute names.
 func (b *Build) workspaceElsewhere() (*modfile.WorkFile, error) {
 	if b.work != nil {
-		return b.work.moved(func(dir string) string { return dir })
+		return moveWorkspace(b.work, func(dir string) string { return dir })
 	}
 	f := &modfile.WorkFile{Syntax: new(modfile.FileSyntax)}
 	if err := f.AddGoStmt("1.18"); err != nil { // the first with workspaces
@@ -80,6 +84,28 @@ func (b *Build) workspaceElsewhere() (*modfile.WorkFile, error) {
 		return nil, err
 	}
 	return f, f.AddUse(b.Main.Dir, "")
+}
+
+// keepSettings gives a new workspace what the module would lose in it: its GODEBUG defaults, and the lines
+// by which a harness follows its server.
+func (b *Build) keepSettings(f *modfile.WorkFile) error {
+	m, err := modfiles.Parse(b.file("go.mod"))
+	if err != nil {
+		return err
+	}
+	for _, line := range modfiles.Godebug(m, b.work) {
+		err = errors.Join(err, f.AddGodebug(line.Key, line.Value))
+	}
+	if b.derived == "" {
+		return err
+	}
+	for _, r := range m.Replace {
+		if r.Old.Path != Runtime {
+			to := modfiles.Target(b.Main.Dir, r.New)
+			err = errors.Join(err, f.AddReplace(r.Old.Path, r.Old.Version, to.Path, to.Version))
+		}
+	}
+	return err
 }
 
 // exchange lets MODULE@VERSION replace the version that is required.
@@ -120,13 +146,13 @@ func replaceVersion(f *modfile.WorkFile, path, version string) error {
 // if go.mod had been written for this workspace. Those of golang.org/x only get newer, as old
 // ones do not build with a new Go.
 func (b *Build) follow(ctx context.Context, f *modfile.WorkFile, dir string) error {
-	m, err := parseGoMod(filepath.Join(b.Main.Dir, "go.mod"))
+	m, err := modfiles.Parse(b.file("go.mod"))
 	if err != nil {
 		return err
 	}
 	was := map[string]string{}
 	for _, r := range slices.Clone(m.Require) {
-		if r.Indirect {
+		if r.Indirect && !modfiles.Replaces(m, r.Mod.Path) {
 			was[r.Mod.Path] = r.Mod.Version
 			if err := m.DropRequire(r.Mod.Path); err != nil {
 				return err
@@ -141,7 +167,7 @@ func (b *Build) follow(ctx context.Context, f *modfile.WorkFile, dir string) err
 	}
 	for _, r := range m.Require {
 		path, v := r.Mod.Path, r.Mod.Version
-		if !r.Indirect || strings.HasPrefix(path, "golang.org/x/") && semver.Compare(v, was[path]) < 0 {
+		if !r.Indirect || modfiles.Replaces(m, path) || strings.HasPrefix(path, "golang.org/x/") && semver.Compare(v, was[path]) < 0 {
 			continue
 		}
 		if err := replaceVersion(f, path, v); err != nil {
@@ -154,7 +180,7 @@ func (b *Build) follow(ctx context.Context, f *modfile.WorkFile, dir string) err
 // replaceAll lets a go.mod have the modules that a workspace has.
 func replaceAll(m *modfile.File, f *modfile.WorkFile) error {
 	for _, u := range f.Use {
-		other, err := parseGoMod(filepath.Join(u.Path, "go.mod"))
+		other, err := modfiles.Parse(filepath.Join(u.Path, "go.mod"))
 		if err != nil {
 			return err
 		}
@@ -186,14 +212,14 @@ func (b *Build) complete(ctx context.Context, m *modfile.File, dir string) (comp
 		return nil, err
 	}
 	// Without the module's checksums, the go command would look up each of them again.
-	err = wholefile.Copy(filepath.Join(temp.Dir, "go.sum"), filepath.Join(b.Main.Dir, "go.sum"), 0o600)
+	err = wholefile.Copy(filepath.Join(temp.Dir, "go.sum"), b.file("go.sum"), 0o600)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return nil, err
 	}
 	if _, err := goenv.From(ctx).With("GOWORK=off").Go(ctx, dir, "list", "-e", "-mod=mod", "-modfile="+name, "-deps", "-test", "."); err != nil {
 		return nil, err
 	}
-	return parseGoMod(name)
+	return modfiles.Parse(name)
 }
 
 // raiseGo lets the workspace have modules for a version of Go.

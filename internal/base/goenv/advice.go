@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
 )
@@ -27,6 +28,9 @@ var advice = regexp.MustCompile(`(\t|[Rr]un:? '?|use ")go( (?:mod|get|work) )`)
 
 // Relocate returns what a go command has printed in dir, with advice that works in the current directory.
 func Relocate(printed, dir string) string {
+	if strings.Contains(printed, "\n\tcd ") { // in a workspace the go command may name the directory itself
+		return printed
+	}
 	return advice.ReplaceAllStringFunc(printed, func(command string) string {
 		parts := advice.FindStringSubmatch(command)
 		return parts[1] + GoIn(dir) + parts[2]

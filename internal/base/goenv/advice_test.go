@@ -14,6 +14,7 @@ func TestRelocate(t *testing.T) {
 		{"run:\n\t\tgo work vendor", "a $1", "run:\n\t\tgo -C 'a $1' work vendor"},
 		{"\tgo mod tidy", wd, "\tgo mod tidy"},
 		{"\tgo mod tidy", "", "\tgo mod tidy"},
+		{"to add it:\n\tcd /api\n\tgo get x", "harness", "to add it:\n\tcd /api\n\tgo get x"},
 		{"go mod tidy has failed", "harness", "go mod tidy has failed"},
 	} {
 		if got := Relocate(c.printed, c.dir); got != c.want {

@@ -1,6 +1,7 @@
 package goenv
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -103,4 +104,13 @@ func (e Env) Race() (on bool) {
 		}
 	}
 	return on
+}
+
+// RefuseModfile returns an error if GOFLAGS names another go.mod. That would also apply to the other modules in
+// which ijongo runs the go command.
+func (e Env) RefuseModfile() error {
+	if name := e.Flag("modfile"); name != "" && filepath.Clean(name) != "go.mod" {
+		return fmt.Errorf("GOFLAGS has -modfile=%s, which ijongo does not support (remove the flag; a go.work or -with can choose other versions)", name)
+	}
+	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 
 	"golang.org/x/mod/modfile"
+	"golang.org/x/mod/module"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
 )
@@ -40,6 +41,14 @@ func Resolve(dir, path string) string {
 		return path
 	}
 	return filepath.Join(dir, path)
+}
+
+// Target returns the right side of a replace line in dir for use elsewhere: a directory becomes absolute.
+func Target(dir string, target module.Version) module.Version {
+	if target.Version == "" {
+		target.Path = Resolve(dir, target.Path)
+	}
+	return target
 }
 
 // Parse reads a go.mod.

@@ -85,7 +85,7 @@ func (f *follower) inherit(d *draft, s *server) (err error) {
 	for _, member := range s.members {
 		for _, x := range member.Exclude {
 			// The go command would look up the latest version in place of a required one that is excluded.
-			isNeeded := f.want[x.Mod.Path] == nil && required(d.File, x.Mod.Path) == x.Mod.Version
+			isNeeded := f.want[x.Mod.Path] == nil && modfiles.Required(d.File, x.Mod.Path) == x.Mod.Version
 			if isFree(x.Mod.Path) && !isNeeded {
 				err = errors.Join(err, d.AddExclude(x.Mod.Path, x.Mod.Version))
 			}
@@ -98,21 +98,21 @@ func (f *follower) inherit(d *draft, s *server) (err error) {
 func (d *draft) take(want *part) (err error) {
 	switch {
 	case want.Main: // it has no version, and the go command makes one up
-	case required(d.File, want.Path) == "":
+	case modfiles.Required(d.File, want.Path) == "":
 		d.AddNewRequire(want.Path, want.Version, true)
 	default:
 		err = d.AddRequire(want.Path, want.Version)
 	}
 	err = errors.Join(err, d.DropExclude(want.Path, want.Version))
 	isInPlace := func(r *modfile.Replace) bool {
-		return r.Old == module.Version{Path: want.Path} && absolute(dirOf(d.File), r.New) == want.source
+		return r.Old == module.Version{Path: want.Path} && modfiles.Target(dirOf(d.File), r.New) == want.source
 	}
 	for _, r := range d.Replace {
 		if r.Old.Path == want.Path && !isInPlace(r) {
 			err = errors.Join(err, d.DropReplace(r.Old.Path, r.Old.Version))
 		}
 	}
-	if (want.Main || want.Replace != nil) && !replaces(d.File, want.Path) {
+	if (want.Main || want.Replace != nil) && !modfiles.Replaces(d.File, want.Path) {
 		err = errors.Join(err, d.AddReplace(want.Path, "", want.source.Path, want.source.Version))
 	}
 	return err
@@ -152,7 +152,7 @@ func (f *follower) refuseLookups(d *draft, completed []byte) error {
 	}
 	for _, r := range file.Require {
 		path := r.Mod.Path
-		if !r.Indirect && required(d.File, path) == "" && !replaces(file, path) {
+		if !r.Indirect && modfiles.Required(d.File, path) == "" && !modfiles.Replaces(file, path) {
 			return fmt.Errorf("%s: the harness imports %s, but does not require it (run %s mod tidy)", f.position(path), path, goenv.GoIn(f.root))
 		}
 	}

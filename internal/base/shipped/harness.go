@@ -27,8 +27,6 @@ const HarnessName = "ijongo-harness"
 // OnPurpose is the comment of a line in a harness's go.mod that is meant to differ from the server's.
 const OnPurpose = "differs on purpose"
 
-const runtimeModule = "github.com/ijongo/ijongo/runtime"
-
 // isTool reports whether a module or package is ijongo's, and so never a part of a server.
 func isTool(path string) bool { return strings.HasPrefix(path+"/", "github.com/ijongo/") }
 
@@ -56,40 +54,40 @@ func openHarness(env goenv.Env, root string) (*harness, error) {
 			h.local[r.Old.Path] = modfiles.Resolve(root, r.New.Path)
 		}
 	}
-	runtime := required(f, runtimeModule)
+	if isCopy := modfiles.Required(f, modfiles.Runtime+"/injected") != ""; isCopy || len(h.local) == 0 {
+		return nil, nil
+	}
+	runtime, err := modfiles.RuntimeVersion(f)
+	if err != nil {
+		return nil, err
+	}
 	h.follows = wire.HasWith(runtime, wire.ShippedServers)
-	isCopy := required(f, runtimeModule+"/injected") != ""
-	if runtime == "" || isCopy || len(h.local) == 0 || h.isOverridden() || !h.follows && !modfiles.HasVendor(root) {
+	if runtime == "" || h.isOverridden() || !h.follows && !modfiles.HasVendor(root) {
 		return nil, nil
 	}
-	files, hasOwnCode := h.sources()
-	if hasOwnCode {
-		return nil, nil
-	}
-	for _, name := range files {
-		if err := h.scan(name); err != nil {
-			return nil, err
-		}
-	}
-	if h.literals[runtimeModule+"/nodes"] {
-		h.runsFunctions = true
-	} else if !h.literals[runtimeModule+"/cluster"] {
-		return nil, nil
-	}
-	for _, tool := range f.Tool { // the path of a Program need not be one literal
-		h.literals[tool.Path] = true
+	if isHarness, err := h.readSources(); !isHarness {
+		return nil, err
 	}
 	return h, nil
 }
 
-// required returns the version of a module that a go.mod requires, or "".
-func required(f *modfile.File, path string) string {
-	for _, r := range f.Require {
-		if r.Mod.Path == path {
-			return r.Mod.Version
+// readSources notes what the module names, and reports whether it is a harness module.
+func (h *harness) readSources() (isHarness bool, err error) {
+	files, hasOwnCode := h.sources()
+	if hasOwnCode {
+		return false, nil
+	}
+	for _, name := range files {
+		if err := h.scan(name); err != nil {
+			return false, err
 		}
 	}
-	return ""
+	for _, tool := range h.gomod.Tool { // the path of a Program need not be one literal
+		h.literals[tool.Path] = true
+	}
+	hasNodes := h.literals[modfiles.Runtime+"/nodes"]
+	h.runsFunctions = h.runsFunctions || hasNodes
+	return hasNodes || h.literals[modfiles.Runtime+"/cluster"], nil
 }
 
 // isOverridden reports whether the user has chosen the build with -modfile or with a workspace. The go.work that
@@ -250,11 +248,7 @@ func (h *harness) position(module string) token.Position {
 // server has no build of its own.
 func (h *harness) supplies(s *server, failure error) bool {
 	return slices.ContainsFunc(h.gomod.Replace, func(r *modfile.Replace) bool {
-		isOwn := strings.HasPrefix(s.path, r.Old.Path) || replaces(s.gomod, r.Old.Path)
+		isOwn := strings.HasPrefix(s.path, r.Old.Path) || modfiles.Replaces(s.gomod, r.Old.Path)
 		return r.New.Version == "" && !isOwn && strings.Contains(failure.Error(), r.Old.Path)
 	})
-}
-
-func replaces(f *modfile.File, module string) bool {
-	return slices.ContainsFunc(f.Replace, func(r *modfile.Replace) bool { return r.Old.Path == module })
 }

@@ -73,7 +73,7 @@ func sourceOf(m *packages.Module, top string) module.Version {
 	case m.Main:
 		return module.Version{Path: m.Dir}
 	case m.Replace != nil:
-		return absolute(top, module.Version{Path: m.Replace.Path, Version: m.Replace.Version})
+		return modfiles.Target(top, module.Version{Path: m.Replace.Path, Version: m.Replace.Version})
 	}
 	return module.Version{Path: m.Path, Version: m.Version}
 }

@@ -111,7 +111,7 @@ func load(ctx context.Context, env goenv.Env, root string) (Plan, error) {
 	if err != nil {
 		return Plan{}, err
 	}
-	key := fmt.Sprint(keyOf(env, root), h.runsFunctions)
+	key := fmt.Sprint(keyOf(env, root), h.follows, h.runsFunctions)
 	for _, s := range servers {
 		key += fmt.Sprintf("%q %q %q", s.programs, s.libraries, s.env.Get("GOWORK"))
 	}

@@ -27,7 +27,7 @@ func (s *server) hasPrograms() bool { return len(s.programs) > 0 }
 
 func (s *server) packages() []string { return slices.Concat(s.programs, s.libraries) }
 
-func (s *server) requires(other *server) bool { return required(s.gomod, other.path) != "" }
+func (s *server) requires(other *server) bool { return modfiles.Required(s.gomod, other.path) != "" }
 
 // open reads the module and its workspace.
 func (s *server) open(env goenv.Env) (err error) {
@@ -75,7 +75,7 @@ func (s *server) list(ctx context.Context) (parts, error) {
 func (s *server) replacements() (list []modfile.Replace) {
 	add := func(dir string, lines []*modfile.Replace) {
 		for _, r := range lines {
-			list = append(list, modfile.Replace{Old: r.Old, New: absolute(dir, r.New)})
+			list = append(list, modfile.Replace{Old: r.Old, New: modfiles.Target(dir, r.New)})
 		}
 	}
 	for _, f := range s.members {
@@ -118,11 +118,3 @@ func (s *server) inputs() []string {
 }
 
 func dirOf(f *modfile.File) string { return filepath.Dir(f.Syntax.Name) }
-
-// absolute returns the right side of a replace line in dir for use elsewhere.
-func absolute(dir string, target module.Version) module.Version {
-	if target.Version == "" {
-		target.Path = modfiles.Resolve(dir, target.Path)
-	}
-	return target
-}

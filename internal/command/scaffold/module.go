@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/packed"
+	"github.com/ijongo/ijongo/internal/base/shipped"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
@@ -82,7 +83,7 @@ func Write(ctx context.Context, c Config) (*Module, error) {
 		return nil, err
 	}
 	m := &Module{Config: c}
-	err := m.fill(ctx)
+	err := m.fill(shipped.Ignore(ctx))
 	if err == nil {
 		return m, nil
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/packed"
 	"github.com/ijongo/ijongo/internal/base/revision"
+	"github.com/ijongo/ijongo/internal/base/shipped"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -22,6 +23,7 @@ type Runtime struct {
 
 // UpdateRuntime makes the harness module in root use r in place of the runtime that it has, or has lost.
 func UpdateRuntime(ctx context.Context, root string, r Runtime) error {
+	ctx = shipped.Ignore(ctx)
 	_, replaced, err := replacedByDirs(root)
 	if err != nil {
 		return err

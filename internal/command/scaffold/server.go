@@ -15,6 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/shipped"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -31,6 +32,9 @@ type Server struct {
 // optional @VERSION. Without one it is the version that the module in the current directory
 // builds, or else the latest.
 func FindServer(ctx context.Context, arg string) (*Server, error) {
+	if err := goenv.From(ctx).RefuseModfile(); err != nil { // go mod edit would change that file
+		return nil, err
+	}
 	info, err := os.Stat(arg)
 	switch {
 	case err == nil && info.IsDir():
@@ -105,7 +109,7 @@ func (s *Server) harnessModule() string {
 	if i := strings.LastIndex(s.Path+"/", "/internal/"); s.isLibrary() && i > len(parent) {
 		parent = s.Path[:i] // no package outside it may import the library
 	}
-	return parent + "/ijongo-harness"
+	return parent + "/" + shipped.HarnessName
 }
 
 func (s *Server) isLibrary() bool { return s.name != "" && s.name != "main" }

@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/golist"
+	"github.com/ijongo/ijongo/internal/base/shipped"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -25,13 +26,16 @@ func List(ctx context.Context, dir string, flags, patterns []string) (*golist.Li
 // shows this is the one that their build needs.
 func ChooseCgo(ctx context.Context, dir string, patterns []string) goenv.Env {
 	env := goenv.From(ctx)
-	if env.Get("CGO_ENABLED") == "" && !env.Race() {
-		without := env.With("CGO_ENABLED=0")
-		if l, err := List(without.Context(ctx), dir, nil, patterns); err == nil && !l.MayHaveC() {
-			return without
-		}
+	if env.Get("CGO_ENABLED") != "" || env.Race() {
+		return env
 	}
-	return env.ChooseCgo(ctx, dir, append([]string{"-test"}, patterns...)...)
+	without := env.With("CGO_ENABLED=0")
+	if l, err := List(without.Context(ctx), dir, nil, patterns); err == nil && !l.MayHaveC() {
+		return without
+	}
+	inModule, _ := shipped.Env(ctx, dir) // the build reports the error
+	chosen := inModule.ChooseCgo(ctx, dir, append([]string{"-test"}, patterns...)...)
+	return env.With("CGO_ENABLED=" + chosen.Get("CGO_ENABLED"))
 }
 
 // Sidecars returns the *.ijon files in the directory of a package, sorted, which all commands use
