@@ -97,7 +97,7 @@ func loadPackages(c *packages.Config, patterns []string) ([]*packages.Package, e
 	}
 	if err != nil {
 		if _, said, ok := strings.Cut(err.Error(), "stderr: "); ok {
-			err = errors.New(strings.TrimSpace(said))
+			err = errors.New(goenv.Relocate(strings.TrimSpace(said), c.Dir))
 		}
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/shipped"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/suggest"
@@ -41,7 +42,15 @@ func (p *Package) instrument(ctx context.Context, c rewrite.Config) (*rewrite.Ma
 
 // blame adds likely causes to an error of the compiler.
 func (p *Package) blame(ctx context.Context, err error) error {
-	return errors.Join(append([]error{p.blameC(ctx, err)}, p.missingReplacements(ctx, err)...)...)
+	causes := []error{p.blameC(ctx, err)}
+	plan, _ := shipped.For(ctx, p.Dir) // or else err says the same
+	for _, note := range plan.Notes {  // a client may not compile with the server's versions
+		causes = append(causes, errors.New(note))
+	}
+	if !plan.Followed {
+		causes = append(causes, p.missingReplacements(ctx, err)...)
+	}
+	return errors.Join(causes...)
 }
 
 // blameC adds to an error of the compiler the packages in it that have C, and how to build them.
@@ -49,7 +58,7 @@ func (p *Package) blameC(ctx context.Context, err error) error {
 	if err == nil || !p.Simulated {
 		return err
 	}
-	env := goenv.From(ctx)
+	env, _ := shipped.Env(ctx, p.Dir) // or else err says the same
 	var blamed []string
 	for _, c := range env.With("CGO_ENABLED=1").PackagesInC(ctx, p.Dir, append([]string{"-test"}, p.patterns()...)...) {
 		if !strings.Contains(c.ImportPath, " ") && mentions(err, c.ImportPath, c.Name+".", c.Dir) {

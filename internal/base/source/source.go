@@ -21,7 +21,9 @@ import (
 	"golang.org/x/mod/module"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/shipped"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -37,17 +39,19 @@ type Finder struct {
 func New(ctx context.Context, root string) *Finder {
 	out, _ := goenv.From(ctx).Go(ctx, ".", "env", "GOMODCACHE")
 	f := &Finder{root: root, cache: string(bytes.TrimSpace(out)), dirs: map[string]string{}}
-	text, err := os.ReadFile(filepath.Join(root, "go.mod"))
-	if root == "" || err != nil {
+	if root == "" {
+		return f
+	}
+	plan, _ := shipped.For(ctx, root)
+	text, err := os.ReadFile(filepath.Join(cmp.Or(plan.Dir, root), "go.mod"))
+	if err != nil {
 		return f
 	}
 	f.dirs[modfile.ModulePath(text)] = root
 	if mod, err := modfile.Parse("go.mod", text, nil); err == nil {
 		for _, r := range mod.Replace {
-			if dir := r.New.Path; r.New.Version == "" && filepath.IsAbs(dir) {
-				f.dirs[r.Old.Path] = dir
-			} else if r.New.Version == "" {
-				f.dirs[r.Old.Path] = filepath.Join(root, dir)
+			if r.New.Version == "" {
+				f.dirs[r.Old.Path] = modfiles.Resolve(root, r.New.Path)
 			}
 		}
 	}
