@@ -14,6 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rogpeppe/go-internal/testscript"
+
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/cover"
@@ -142,6 +144,29 @@ func TestPromisedJSON(t *testing.T) {
 		if !fields[line] {
 			t.Errorf("no longer written: %s", line)
 		}
+	}
+}
+
+// promisedFields checks the real output of a script's last command: promised COMMAND:TYPE [FIELD...]. Its line of
+// that type must have each top-level field of testdata/api/json.txt, except the named ones, which do not apply to the run.
+// TestPromisedJSON sees only types, and so misses a field that no code fills any more.
+func promisedFields(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) == 0 {
+		ts.Fatalf("usage: promised COMMAND:TYPE [FIELD...]")
+	}
+	_, kind, _ := strings.Cut(args[0], ":")
+	var line struct{ Data map[string]any }
+	ts.Check(json.Unmarshal([]byte(regexp.MustCompile(`(?m)^\{"Type":"`+kind+`".*`).FindString(ts.ReadFile("stdout"))), &line))
+	list := ts.ReadFile(ts.Getenv("ROOT") + "/testdata/api/json.txt")
+	fields := regexp.MustCompile(`(?m)^`+args[0]+` \.(\w+)`).FindAllStringSubmatch(list, -1)
+	var missing []string
+	for _, field := range fields {
+		if name := field[1]; line.Data[name] == nil && !slices.Contains(args[1:], name) {
+			missing = append(missing, name)
+		}
+	}
+	if len(fields) == 0 || len(missing) > 0 {
+		ts.Fatalf("of %d promises for %s, no longer written: %v", len(fields), args[0], slices.Compact(missing))
 	}
 }
 

@@ -103,7 +103,7 @@ func runScripts(t *testing.T, files []string) {
 		RequireExplicitExec: true,
 		Setup:               goEnvironment,
 		Condition:           condition,
-		Cmds:                map[string]func(ts *testscript.TestScript, neg bool, args []string){"exits": exits, "bins": bins, "release": release, "drawsearches": drawSearches},
+		Cmds:                map[string]func(ts *testscript.TestScript, neg bool, args []string){"exits": exits, "bins": bins, "promised": promisedFields, "release": release, "drawsearches": drawSearches},
 	})
 }
 

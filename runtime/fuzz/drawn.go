@@ -57,6 +57,7 @@ func (s *clusterSearch) describe(r *wire.Stats) {
 	r.Length = s.config.Length
 	s.reached.describe(r)
 	s.searcher.Describe(r)
+	r.Mutators = r.Arms // each arm of this search is one mutator
 }
 
 func (s *clusterSearch) crosses() []wire.Cross { return s.searcher.Crosses() }
