@@ -47,6 +47,8 @@ type Info struct {
 	Timeout     time.Duration // of one run, in nanoseconds
 	MemLimit    int64         `json:",omitempty"` // of a process, in bytes
 	Setting
+
+	ChangedFuncs []string `json:"-"` // of a cluster: the functions in which -changed has found places
 }
 
 // A Setting is what else decides what happens in a schedule of faults.

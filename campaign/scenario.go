@@ -6,12 +6,12 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
-	"github.com/ijongo/ijongo/rewrite/change"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -54,13 +54,8 @@ func (i *Info) Scenario(ctx context.Context, r *Runner, pkgDir string, input []b
 func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	s.Test = i.Target
 	b := i.buildFlags(pkgDir)
-	s.Build = scenario.Build{Aims: i.Aims, Changed: i.Changed, Known: i.Passes, Env: i.Env, Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: b.With, Race: b.Race}
-	if revision.IsPatch(i.Changed) {
-		s.Build.Changed = relative(pkgDir, i.Changed)
-	}
-	if s.OfNodes && change.Module(i.Changed) == "" { // a build finds its places by name, also when the revision is gone
-		s.Build.Changed = ""
-	}
+	s.Build = scenario.Build{Aims: i.Aims, Known: i.Passes, Env: i.Env, Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: b.With, Race: b.Race}
+	i.stampChange(s, pkgDir)
 	if o.Fault != wire.OK {
 		repro.Expect(s, o)
 	}
@@ -104,7 +99,7 @@ type BuildFlags struct {
 }
 
 func (i *Info) buildFlags(pkgDir string) *BuildFlags {
-	b := &BuildFlags{nil, i.Instrument, i.Skip, i.Tags, i.With, i.Race}
+	b := &BuildFlags{nil, relativePatterns(pkgDir, i.Instrument), i.Skip, i.Tags, i.With, i.Race}
 	for _, sidecar := range i.Annotations {
 		b.Annotations = append(b.Annotations, relative(pkgDir, sidecar))
 	}
@@ -125,6 +120,17 @@ func relative(dir, path string) string {
 		return filepath.ToSlash(rel)
 	}
 	return path
+}
+
+// relativePatterns does the same for the directories in a list of package patterns.
+func relativePatterns(dir, list string) string {
+	patterns := strings.Split(list, ",")
+	for i, pattern := range patterns {
+		if filepath.IsAbs(pattern) {
+			patterns[i] = "./" + relative(dir, pattern)
+		}
+	}
+	return strings.Join(patterns, ",")
 }
 
 func absolute(dir, path string) string {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/rewrite/change"
 	"github.com/ijongo/ijongo/rewrite/expr"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -43,7 +44,7 @@ func (prog *program) planChanges(p *pkg) error {
 			return err
 		}
 		for _, c := range list {
-			prog.planChange(f, c)
+			prog.planChange(f, c, prog.nameOfChange(f, c))
 		}
 	}
 	return nil
@@ -77,7 +78,7 @@ func (prog *program) planAim(name string) error {
 		return fmt.Errorf("%s is empty or not instrumented", name)
 	}
 	for _, c := range change.All(prog.Fset, fn, f.Src) {
-		prog.planChange(f, c)
+		prog.planChange(f, c, "")
 	}
 	return nil
 }
@@ -99,7 +100,8 @@ func (prog *program) changedCounters() (list []int) {
 	return list
 }
 
-func (prog *program) planChange(f *file, c change.Change) {
+// planChange plans one place. The name is that of its state in a cluster; without one, it is numbered.
+func (prog *program) planChange(f *file, c change.Change, name string) {
 	if f.excluded(c.Before) {
 		return
 	}
@@ -127,9 +129,15 @@ func (prog *program) planChange(f *file, c change.Change) {
 	if len(d.Args) == 0 {
 		d.Verb, d.Name = annot.Cover, fmt.Sprintf("change in %s, line %d", c.Func, d.Pos.Line)
 	}
+	if _, planned := prog.annotations.ids[stateKey(f.pkg.PkgPath, name)]; planned && name != "" {
+		return // a scenario would count its visits twice
+	}
 	stmt, errs := prog.statement(f, at, d, 1, false)
 	if len(errs) > 0 {
 		return // what is generated is no fault of the user's
+	}
+	if name != "" {
+		prog.annotations.nameLast(name)
 	}
 	if !c.Condition {
 		f.Insert(f.tok.Offset(c.Before), stmt+"; ")
@@ -167,7 +175,7 @@ func (prog *program) differs(f *file, at expr.Spot, c change.Change, like *annot
 	if e == nil {
 		return ""
 	}
-	d := &annot.Directive{Pos: like.Pos, Verb: annot.Sometimes, Name: "old and new differ in " + c.Func, Args: []annot.Expr{*e}, Clauses: like.Clauses}
+	d := &annot.Directive{Pos: like.Pos, Verb: annot.Sometimes, Name: revision.Difference + c.Func, Args: []annot.Expr{*e}, Clauses: like.Clauses}
 	stmt, errs := prog.statement(f, at, d, 1, false)
 	if len(errs) > 0 {
 		return ""

@@ -108,6 +108,7 @@ type Config struct {
 
 	loaded  *Loaded  // or nil
 	checked *checked // or nil
+	stale   staleHints
 }
 
 // knowsBinaries reports whether only a harness and its Programs are built from the copy. Then no other

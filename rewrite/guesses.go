@@ -107,5 +107,8 @@ func (m *Manifest) Lacks(names []string) []string {
 	for _, s := range m.states() {
 		known = append(known, s.name)
 	}
+	for _, a := range m.Annotations {
+		known = append(known, a.NearName(), a.AntecedentName())
+	}
 	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return slices.Contains(known, name) })
 }

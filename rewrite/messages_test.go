@@ -36,6 +36,10 @@ var unreached = map[string]bool{
 	"without its directives the file would mean something else, from %q at byte %d on": true,
 
 	"%w (ijongo was built with %s: if this build uses a newer Go, reinstall ijongo with that)": true, // see TestExportDataOfANewerGo
+
+	// Only a fault of package suggest leads to these.
+	"no suggested state guides the search, because one of them causes an error: %s": true,
+	"write annotations; ijongo suggest proposes some":                               true,
 }
 
 // TestEveryMessage looks for every message of these packages and of annot in the

@@ -8,11 +8,12 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/rewrite/change"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// A namedPlace is a statement, or a result of a condition, that is a state for a harness of nodes. Its name says
+// A namedPlace is a statement, or a result of a condition, that is a state of a scenario. Its name says
 // where it is, so that a later build can find it for a scenario, when the code no longer counts as changed:
 //
 //	raft.(*raft).Step: r.lead == None is true
@@ -20,12 +21,13 @@ import (
 type namedPlace struct {
 	change.Change
 	name   string
-	result string // isTrue, isFalse, or "" for the place before a statement
+	result string // isTrue, isFalse, isTested, or "" for the place before a statement
 }
 
 const (
-	isTrue  = " is true"
-	isFalse = " is false"
+	isTrue   = " is true"
+	isFalse  = " is false"
+	isTested = " is tested" // before each evaluation; only clusters wait for it
 
 	longestPlace = 80 // characters of code in a name
 )
@@ -50,7 +52,7 @@ func (prog *program) placesIn(f *file, function string) (all []namedPlace) {
 		}
 		all = append(all, namedPlace{c, name, ""})
 		if c.Condition {
-			all = append(all, namedPlace{c, name + isTrue, isTrue}, namedPlace{c, name + isFalse, isFalse})
+			all = append(all, namedPlace{c, name + isTrue, isTrue}, namedPlace{c, name + isFalse, isFalse}, namedPlace{c, name + isTested, isTested})
 		}
 	}
 	return all
@@ -59,10 +61,34 @@ func (prog *program) placesIn(f *file, function string) (all []namedPlace) {
 // planChangedPlaces makes states of the places of a change.
 func (prog *program) planChangedPlaces(f *file, c change.Change) {
 	for _, p := range prog.placesIn(f, c.Func) {
-		if p.Node == c.Node && c.Condition == (p.result != "") {
+		if p.Node == c.Node && c.Condition == (p.result != "") && p.result != isTested {
 			prog.planNamedPlace(f, p, ijon.Clauses{Goal: ijon.ChangeGoal})
 		}
 	}
+}
+
+// nameOfChange returns the name of a change as a state of a cluster. It returns "" for other harnesses, and for
+// a scenario of an earlier release, which waits for numbered places.
+func (prog *program) nameOfChange(f *file, c change.Change) string {
+	isNumbered := func(state string) bool { return revision.NumberedPlace(state) != "" }
+	if len(prog.harness) == 0 || slices.ContainsFunc(prog.cfg.Awaited, isNumbered) {
+		return ""
+	}
+	for _, p := range prog.placesIn(f, c.Func) {
+		if p.Node == c.Node && (!c.Condition || p.result == isTested) {
+			return p.name
+		}
+	}
+	return ""
+}
+
+// nameLast gives the latest annotation the name of a place as its key; see ijon.Annotation.StateName.
+func (l *annotations) nameLast(name string) {
+	id := len(l.list) - 1
+	a := l.list[id]
+	delete(l.ids, a.Key)
+	a.Key = name
+	l.ids[stateKey(a.Package, name)] = id
 }
 
 // planAwaitedPlaces makes states of the places that scenarios wait for. They do not guide a search.
@@ -70,6 +96,9 @@ func (prog *program) planAwaitedPlaces() {
 	for _, name := range prog.cfg.Awaited {
 		where, _, isPlace := strings.Cut(name, ": ")
 		pkgName, function, _ := strings.Cut(where, ".")
+		if isPlace {
+			function = prog.successor(pkgName, function, strings.TrimPrefix(name, where))
+		}
 		for _, f := range filesOf(prog.pkgs) {
 			if !isPlace || f.pkg.Name != pkgName || f.skipped != "" || f.cgo != nil {
 				continue
@@ -80,6 +109,29 @@ func (prog *program) planAwaitedPlaces() {
 			}
 		}
 	}
+}
+
+// successor returns a function, or if that is gone the only one of its package with a place whose name has a suffix.
+func (prog *program) successor(pkgName, function, suffix string) string {
+	inPackage := slices.DeleteFunc(slices.Clone(prog.pkgs), func(p *pkg) bool { return p.Name != pkgName })
+	for _, p := range inPackage {
+		if _, fn := p.function(function); fn != nil {
+			return function
+		}
+	}
+	var heirs []string
+	for _, f := range filesOf(inPackage) {
+		for _, fn := range gocode.Funcs(f.ast) {
+			heir := annot.FuncName(fn)
+			if slices.ContainsFunc(prog.placesIn(f, heir), func(p namedPlace) bool { return p.name == pkgName+"."+heir+suffix }) {
+				heirs = append(heirs, heir)
+			}
+		}
+	}
+	if len(heirs) != 1 {
+		return function
+	}
+	return heirs[0]
 }
 
 // planNamedPlace inserts a cover, unless the package has one of that name.
@@ -99,6 +151,8 @@ func (prog *program) planNamedPlace(f *file, p namedPlace, clauses ijon.Clauses)
 		f.enclose(p.Node, "((", ") && "+f.asZero(stmt)+" == 0)")
 	case isFalse:
 		f.enclose(p.Node, "((", ") || "+f.asZero(stmt)+" != 0)")
+	case isTested:
+		f.precede(p.Node, stmt)
 	default:
 		f.Insert(f.tok.Offset(p.Before), stmt+"; ")
 	}
@@ -110,7 +164,7 @@ const leastLikeness = 0.5
 // nearestPlace returns the place with a name. If a fix has edited its code, it returns the most similar place of its kind.
 func nearestPlace(places []namedPlace, name string) (nearest namedPlace, found bool) {
 	result := ""
-	for _, r := range []string{isTrue, isFalse} {
+	for _, r := range []string{isTrue, isFalse, isTested} {
 		if strings.HasSuffix(name, r) {
 			result = r
 		}
@@ -121,7 +175,7 @@ func nearestPlace(places []namedPlace, name string) (nearest namedPlace, found b
 	}
 	best := 0.0
 	for _, p := range places {
-		if p.name == name {
+		if _, code, _ := strings.Cut(name, ": "); strings.HasSuffix(p.name, p.Func+": "+code) {
 			return p, true
 		}
 		if l := likeness(words(name), words(p.name)); p.result == result && l > best {

@@ -69,6 +69,8 @@ type program struct {
 	*sources
 	checker *checker // that has given the packages their types
 	beyond  *beyond
+
+	unsuggested *annot.Error // why all suggestions were dropped, or nil
 }
 
 // pkg is a package to instrument, or one of test files.

@@ -54,7 +54,7 @@ func NewPlan(ctx context.Context, c Config) (*Plan, error) {
 			return nil, err
 		}
 		more := prog.beyond.counterparts()
-		if len(more) == 0 {
+		if len(more) == 0 && !prog.reviseHints() {
 			return p, prog.beyond.err
 		}
 		c.Patterns = slices.Concat(c.Patterns, more)
@@ -209,7 +209,12 @@ func newProgramWithSidecars(ctx context.Context, c *Config) (*program, error) {
 	if prog.Build, err = module.Find(ctx, c.Dir); err != nil {
 		return nil, err
 	}
-	return prog, prog.readSidecars()
+	err = prog.readSidecars()
+	for _, s := range prog.sidecars {
+		c.stale.apply(s.Sidecar)
+	}
+	prog.faults = append(prog.faults, c.stale.warnings...)
+	return prog, err
 }
 
 // loadPackages loads what the configuration and the sidecars select.

@@ -51,7 +51,7 @@ func (p *Plan) WithStandIns(ctx context.Context, suggest func([]*packages.Packag
 			return nil, err
 		}
 	}
-	with.prog.faults = p.Faults // the user cannot act on warnings about suggestions
+	with.prog.faults = slices.Concat(p.Faults, errorsOf(with.prog.unsuggested)) // the user cannot act on other warnings about suggestions
 	return with.prog.standingIn(), nil
 }
 
@@ -103,9 +103,22 @@ func planSuggested(ctx context.Context, c *Config, suggestions []string) (*Plan,
 		if c.Nodes { // without its guesses the library would not be instrumented at all
 			return p, nil
 		}
-		rest = nil
+		return planUnsuggested(ctx, c, p.Faults)
 	}
 	return planSuggested(ctx, c, rest)
+}
+
+// planUnsuggested plans a program without any suggestion, and warns of the first error that they have caused.
+func planUnsuggested(ctx context.Context, c *Config, faults annot.Errors) (*Plan, error) {
+	p, err := planSuggested(ctx, c, nil)
+	if err != nil {
+		return nil, err
+	}
+	cause := faults[slices.IndexFunc(faults, func(e *annot.Error) bool { return !e.Warning })]
+	p.prog.unsuggested = &annot.Error{Pos: cause.Pos, Warning: true,
+		Msg:  fmt.Sprintf("no suggested state guides the search, because one of them causes an error: %s", cause.Msg),
+		Hint: "write annotations; ijongo suggest proposes some"}
+	return p, nil
 }
 
 // namesIn returns the keys of the annotations that have a name in some sidecars.

@@ -20,7 +20,7 @@ func (o Options) check(ctx context.Context, loaded *rewrite.Loaded, dir string, 
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, temp.Remove()) }()
-	name, text := filepath.Join(temp.Dir, "suggested.ijon"), Sidecar(list)
+	name, text := filepath.Join(temp.Dir, "candidates.ijon"), Sidecar(list)
 	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
 		return nil, err
 	}

@@ -37,7 +37,11 @@ func withAwaitedGuesses(ctx context.Context, plan *rewrite.Plan) (*rewrite.Plan,
 	if len(plan.Sought) == 0 || plan.StandIns != nil {
 		return plan, nil
 	}
-	return plan.WithGuesses(ctx, func(library []*packages.Package, _ int, awaited []string) []string {
+	plan, err := plan.WithGuesses(ctx, func(library []*packages.Package, _ int, awaited []string) []string {
 		return suggest.Guesses(library, 0, awaited)
 	})
+	if err == nil {
+		plan.StandIns = nil // these only observe, and a search may use the same build
+	}
+	return plan, err
 }

@@ -6,11 +6,13 @@ import (
 	"errors"
 	"path/filepath"
 	"strings"
+	"sync"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/lease"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/results"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/project/source"
@@ -28,6 +30,7 @@ func (t *Target) Lock(ctx context.Context) (*campaign.Folder, *build.Binary, err
 	if err != nil {
 		return nil, nil, errors.Join(err, f.Close())
 	}
+	f.SetChangedFuncs(t.Info.ChangedFuncs)
 	return f, b, nil
 }
 
@@ -42,7 +45,31 @@ func (t *Target) Build(ctx context.Context) (*build.Binary, error) {
 	if err := results.Make(t.Dir); err != nil {
 		return nil, err
 	}
-	return t.build(ctx, destination{dir: filepath.Join(t.Dir, t.Campaign, "build")})
+	b, err := t.build(ctx, destination{dir: filepath.Join(t.Dir, t.Campaign, "build")})
+	if err == nil {
+		t.logStaleHints(b)
+	}
+	return b, err
+}
+
+// loggedHints keeps a command that replays many scenarios from repeating a warning.
+var loggedHints sync.Map
+
+// logStaleHints logs the warnings about the hints of init. They explain why a scenario lacks its state.
+func (t *Target) logStaleHints(b *build.Binary) {
+	for _, w := range b.Manifest.Warnings {
+		if filepath.Base(w.Pos.Filename) != results.HintsFile {
+			continue
+		}
+		shown := *w
+		if !filepath.IsAbs(w.Pos.Filename) { // as in a stored manifest
+			shown.Pos.Filename = filepath.Join(t.Package.Module.Dir, w.Pos.Filename)
+		}
+		shown.Pos.Filename = quote.ShortPath(shown.Pos.Filename)
+		if _, logged := loggedHints.LoadOrStore(shown.Error(), nil); !logged {
+			t.Logf("%s", quote.Line(shown.Error()))
+		}
+	}
 }
 
 // Borrow calls use with a binary of the target that lasts until use returns. It leaves the campaign directory as it is.
@@ -60,9 +87,19 @@ func (t *Target) Borrow(ctx context.Context, use func(*build.Binary) error) (err
 	return use(b)
 }
 
-// build builds the target. If C does not compile, and the user has not asked for cgo, it
-// tries without: many packages have C only as an option.
+// build builds the target, and completes its Info.
 func (t *Target) build(ctx context.Context, to destination) (*build.Binary, error) {
+	t.forgetLostChange(ctx)
+	b, err := t.buildWithC(ctx, to)
+	if err == nil {
+		t.Info.ChangedFuncs = changedFuncs(b.Manifest)
+	}
+	return b, err
+}
+
+// buildWithC builds the target. If C does not compile, and the user has not asked for cgo, it
+// tries without: many packages have C only as an option.
+func (t *Target) buildWithC(ctx context.Context, to destination) (*build.Binary, error) {
 	b, err := t.buildWithPlaces(ctx, to)
 	if !errors.Is(err, goenv.ErrC) || goenv.From(ctx).Get("CGO_ENABLED") != "" || t.env.Race() {
 		return b, err
@@ -90,7 +127,10 @@ func (t *Target) buildWithPlaces(ctx context.Context, to destination) (*build.Bi
 	if err != nil {
 		return nil, err
 	}
-	b, err := build.Current(t.Context(ctx), t.Package, o, to.dir) // the binary of a search may do
+	b, err := t.buildOfSearch(ctx, o, to.dir)
+	if b == nil && err == nil {
+		b, err = build.Current(t.Context(ctx), t.Package, o, to.dir) // the binary of any search may do
+	}
 	if err != nil {
 		return nil, err
 	}

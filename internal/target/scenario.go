@@ -85,6 +85,7 @@ func (s Source) openScenarioOf(ctx context.Context, f *judge.Scenario, dir, impo
 		return nil, err
 	}
 	t.Scenario = f
+	t.forgetLostChange(ctx)
 	t.noteVariables()
 	return t, nil
 }
@@ -143,7 +144,7 @@ func checkFiles(f *judge.Scenario, info *campaign.Info, pkgDir string) error {
 	for i, name := range f.Build.Annotations {
 		check("annotations", name, info.Annotations[i])
 	}
-	if revision.IsPatch(f.Build.Changed) {
+	if _, gone := os.Stat(info.Changed); gone == nil && revision.IsPatch(f.Build.Changed) { // see forgetLostChange
 		check("changed", f.Build.Changed, info.Changed)
 	}
 	return errors.Join(errs...)

@@ -54,6 +54,8 @@ type Target struct {
 
 	env     goenv.Env       // of its go commands and its processes
 	bundled *bundle.Package // nil in a checkout
+
+	validChange string // the value of Info.Changed, if it was given as a flag or has been checked
 }
 
 // Open returns the target of a spec. It builds nothing.
@@ -91,6 +93,7 @@ func (s Source) Open(ctx context.Context, spec Spec) (*Target, error) {
 		}
 	}
 	t.Campaign, t.Mutants = spec.Campaign, spec.Mutants
+	t.validChange = t.Info.Changed
 	t.adoptSettings()
 	return t, nil
 }

@@ -16,6 +16,9 @@ import (
 // Home is the directory beside the user's code that has all others, unless -dir names one.
 const Home = ".ijongo"
 
+// HintsFile is the sidecar that ijongo init writes beside a harness.
+const HintsFile = "suggested.ijon"
+
 // Make makes a directory. If it is in Home, git will ignore that.
 func Make(dir string) error {
 	err := os.MkdirAll(dir, 0o755)

@@ -2,19 +2,16 @@ package place
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/outline"
+	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/failure/edit"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
-
-// aimedState matches the name of a state that a line "aim" has made: a function, and a number within it.
-var aimedState = regexp.MustCompile(`^(\S+\.\S+)#[0-9]+$`)
 
 // followState follows a trigger that names an annotation.
 func (v *Survey) followState() Fate {
@@ -27,15 +24,15 @@ func (v *Survey) followState() Fate {
 	}
 	visits := filter(v.cue.States(), func(r wire.Record) bool { return v.isNamed(r.Name) })
 	annotation := slices.IndexFunc(v.harness.Annotations, func(a ijon.Annotation) bool { return a.StateName() == t.Name })
-	switch aimed := aimedState.FindStringSubmatch(t.Name); {
+	switch aimed := cmp.Or(revision.NumberedPlace(t.Name), revision.NamedPlace(t.Name)); {
 	case slices.ContainsFunc(visits, func(r wire.Record) bool { return t.Value == "" || r.Text == t.Value }):
 		return v.tooSeldom()
 	case len(visits) > 0: // the value is gone, or has another name
 		return Fate{Triggers: v.atStates(visits), Heirs: len(visits), Removed: true}
 	case annotation >= 0:
 		return v.followAnnotation(v.harness.Annotations[annotation])
-	case aimed != nil:
-		return v.followFunction(nameOf(aimed[1]))
+	case aimed != "":
+		return v.followFunction(nameOf(aimed))
 	}
 	return v.followRenamed()
 }

@@ -1,8 +1,10 @@
 package repro
 
 import (
+	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -62,6 +64,9 @@ func newVisitLog(p *wire.Played) *visitLog {
 		case wire.Reached, wire.LastSite:
 			l.sites = append(l.sites, r)
 		case wire.Visited, wire.Changed, wire.Called:
+			if strings.Contains(r.Name, revision.Difference) { // no scenario may need the revision
+				continue
+			}
 			l.visits = append(l.visits, r)
 			latest[r.Machine] = len(l.visits)
 		}

@@ -1,0 +1,178 @@
+package rewrite
+
+import (
+	"fmt"
+	"go/token"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/results"
+)
+
+// The sidecar that ijongo init writes has hints: lines that only guide a search. Nobody has asked for them, so they
+// must not stop a build after an edit. A plan whose hints have errors is made again without those, from the
+// same types.
+
+// A sidecarLine identifies a line of a sidecar.
+type sidecarLine struct {
+	file string
+	line int
+}
+
+func sidecarLineAt(pos token.Position) sidecarLine { return sidecarLine{pos.Filename, pos.Line} }
+
+// staleHints are what earlier plans have found out.
+type staleHints struct {
+	dropped  []sidecarLine
+	moved    map[sidecarLine]string // to the function that has the statement now
+	warnings annot.Errors
+}
+
+// apply edits a sidecar that has just been parsed.
+func (h *staleHints) apply(s *annot.Sidecar) {
+	dropped := func(pos token.Position) bool { return slices.Contains(h.dropped, sidecarLineAt(pos)) }
+	s.Modules = slices.DeleteFunc(s.Modules, func(m *annot.SidecarModule) bool { return dropped(m.Pos) })
+	s.Packages = slices.DeleteFunc(s.Packages, func(p *annot.SidecarPackage) bool { return dropped(p.Pos) })
+	for _, p := range s.Packages {
+		p.Anchors = slices.DeleteFunc(p.Anchors, func(a *annot.Anchor) bool { return dropped(a.Pos) })
+		p.After = slices.DeleteFunc(p.After, func(a *annot.AfterStmt) bool { return dropped(a.Pos) })
+		p.Watches = slices.DeleteFunc(p.Watches, func(w *annot.Watch) bool { return dropped(w.Pos) })
+		for _, a := range p.After {
+			if function, ok := h.moved[sidecarLineAt(a.Pos)]; ok {
+				a.Func = function
+			}
+		}
+	}
+}
+
+// reviseHints notes the hints that have errors, and reports whether there are any.
+func (prog *program) reviseHints() bool {
+	before := len(prog.cfg.stale.warnings)
+	for _, s := range prog.sidecars {
+		if filepath.Base(s.File) != results.HintsFile {
+			continue
+		}
+		for _, m := range s.Modules {
+			if m.Versions == "" { // a range is the user's
+				prog.dropIfFaulty(m.Pos)
+			}
+		}
+		for _, p := range s.Packages {
+			prog.reviseHintsOf(p)
+		}
+	}
+	return len(prog.cfg.stale.warnings) > before
+}
+
+func (prog *program) reviseHintsOf(p *annot.SidecarPackage) {
+	hasOtherLines := len(p.Replaces)+len(p.Adds)+len(p.Quiets)+len(p.Skips) > 0 || p.Deterministic != nil
+	if !hasOtherLines && areHints(p.Directives()) {
+		prog.dropIfFaulty(p.Pos)
+	}
+	for _, unit := range unitsOf(p) {
+		if !areHints(unit) || prog.followStatements(p, unit) {
+			continue
+		}
+		var lines []token.Position
+		for _, d := range unit {
+			lines = append(lines, d.Pos)
+		}
+		prog.dropIfFaulty(lines...)
+	}
+}
+
+// areHints reports whether some directives have the verbs of suggestions, and none is a check.
+func areHints(list []*annot.Directive) bool {
+	return !slices.ContainsFunc(list, func(d *annot.Directive) bool {
+		isSuggested := d.Verb.Member() || slices.Contains([]annot.Verb{annot.Group, annot.Max, annot.Min, annot.Cover}, d.Verb)
+		return d.IsCheck() || !isSuggested
+	})
+}
+
+// unitsOf returns the directives that are dropped together: each group with its members, and all others alone.
+func unitsOf(p *annot.SidecarPackage) (units [][]*annot.Directive) {
+	groupOf, _ := p.Groups() // the plan has these faults
+	index := map[string]int{}
+	for _, d := range p.Directives() {
+		group := groupOf[d]
+		if d.Verb == annot.Group {
+			group = d.Name
+		}
+		if i, ok := index[group]; ok && group != "" {
+			units[i] = append(units[i], d)
+			continue
+		}
+		index[group] = len(units)
+		units = append(units, []*annot.Directive{d})
+	}
+	return units
+}
+
+// errorOf returns an error that is in a line of a sidecar, or names it, as for a name that is used twice.
+func (prog *program) errorOf(pos token.Position) *annot.Error {
+	named := fmt.Sprintf("%s:%d:", pos.Filename, pos.Line)
+	for _, e := range prog.faults {
+		if !e.Warning && (sidecarLineAt(e.Pos) == sidecarLineAt(pos) || strings.Contains(e.Msg, named)) {
+			return e
+		}
+	}
+	return nil
+}
+
+// dropIfFaulty drops some lines if one of them has an error.
+func (prog *program) dropIfFaulty(lines ...token.Position) {
+	i := slices.IndexFunc(lines, func(pos token.Position) bool { return prog.errorOf(pos) != nil })
+	if i < 0 {
+		return
+	}
+	h := &prog.cfg.stale
+	for _, pos := range lines {
+		h.dropped = append(h.dropped, sidecarLineAt(pos))
+	}
+	h.warnings = append(h.warnings, &annot.Error{Pos: lines[i], Warning: true,
+		Msg:  fmt.Sprintf("the hint is left out: %s", prog.errorOf(lines[i]).Msg),
+		Hint: "correct or delete it; ijongo suggest proposes hints for today's code"})
+}
+
+// followStatements moves the after lines of a unit whose statement is in another function now, and reports whether
+// there are any. That keeps a scenario's state when its function is renamed, extracted or inlined.
+func (prog *program) followStatements(sp *annot.SidecarPackage, unit []*annot.Directive) (moved bool) {
+	h := &prog.cfg.stale
+	p := prog.sidecarPackage(sp.Path)
+	for _, a := range sp.After {
+		if p == nil || !slices.Contains(unit, a.Directive) || prog.errorOf(a.Pos) == nil {
+			continue
+		}
+		functions := prog.functionsWith(p, a)
+		if len(functions) != 1 || functions[0] == a.Func {
+			continue
+		}
+		if h.moved == nil {
+			h.moved = map[sidecarLine]string{}
+		}
+		h.moved[sidecarLineAt(a.Pos)] = functions[0]
+		h.warnings = append(h.warnings, &annot.Error{Pos: a.Pos, Warning: true,
+			Msg: fmt.Sprintf("the hint follows its statement from %s to %s", a.Func, functions[0]), Hint: "write the new name"})
+		moved = true
+	}
+	return moved
+}
+
+// functionsWith returns the functions of a package that have the statement of a line.
+func (prog *program) functionsWith(p *pkg, line *annot.AfterStmt) (names []string) {
+	want, err := formatted(token.NewFileSet(), line.Stmt)
+	if err != nil {
+		return nil // that is the error of the line
+	}
+	for _, f := range p.files {
+		for _, fn := range gocode.Funcs(f.ast) {
+			if len(statements(prog.Fset, fn, want)) > 0 {
+				names = append(names, annot.FuncName(fn))
+			}
+		}
+	}
+	return names
+}
