@@ -108,7 +108,7 @@ func (l *Lease) Remove() error {
 	gone := filepath.Join(filepath.Dir(l.Dir), fmt.Sprintf("%sremoved-%x", tempPrefix, rand.Uint64()))
 	err := os.Rename(l.Dir, gone)
 	l.Release()
-	if err != nil {
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	return RemoveAll(gone)

@@ -14,9 +14,19 @@ const tempPrefix = "ijongo-"
 
 // Temp makes a temporary directory with a word in its name, which the caller removes with [Lease.Remove].
 // If the process is killed, [TrimTemp] removes it.
-func Temp(word string) (*Lease, error) {
+func Temp(word string) (*Lease, error) { return makeTemp("", tempPrefix+word+"-") }
+
+// TempIn is like [Temp] in another directory. It removes what killed processes have left there with the same prefix.
+func TempIn(parent, prefix string) (*Lease, error) {
+	if err := trimIn(parent, prefix); err != nil {
+		return nil, err
+	}
+	return makeTemp(parent, prefix)
+}
+
+func makeTemp(parent, prefix string) (*Lease, error) {
 	for {
-		dir, err := os.MkdirTemp("", tempPrefix+word+"-")
+		dir, err := os.MkdirTemp(parent, prefix)
 		if err != nil {
 			return nil, err
 		}
@@ -28,10 +38,12 @@ func Temp(word string) (*Lease, error) {
 
 // TrimTemp removes the temporary directories of this user's processes that have died. It leaves those without a
 // lock, because an earlier release may be running in them.
-func TrimTemp() error {
-	names, err := fs.Glob(os.DirFS(os.TempDir()), tempPrefix+"*")
+func TrimTemp() error { return trimIn(os.TempDir(), tempPrefix) }
+
+func trimIn(parent, prefix string) error {
+	names, err := fs.Glob(os.DirFS(parent), prefix+"*")
 	for _, name := range names {
-		if failed := trimTemp(filepath.Join(os.TempDir(), name)); !errors.Is(failed, ErrBusy) && !errors.Is(failed, fs.ErrNotExist) {
+		if failed := trimTemp(filepath.Join(parent, name)); !errors.Is(failed, ErrBusy) && !errors.Is(failed, fs.ErrNotExist) {
 			err = errors.Join(err, failed)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/packed"
+	"github.com/ijongo/ijongo/internal/base/results"
 	"github.com/ijongo/ijongo/internal/base/shipped"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/rewrite"
@@ -49,7 +50,7 @@ type Module struct {
 // The files of a module that users edit.
 const (
 	HarnessFile = "harness_test.go"
-	SidecarFile = "suggested.ijon"
+	SidecarFile = results.HintsFile
 )
 
 // Vacant reports whether dir is missing, or has only hidden files such as .git.

@@ -9,13 +9,15 @@ import (
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 )
 
 // A Writer makes a bundle beside its destination, so that a failure leaves the old one intact.
 type Writer struct {
 	Bundle
-	dest, temp string
+	dest string
+	temp *lease.Lease
 }
 
 // Create begins a bundle with a copy of command. Dest may be missing, empty, or a bundle
@@ -34,11 +36,11 @@ func Create(dest, command string, tests *Tests) (*Writer, error) {
 	if err := os.MkdirAll(filepath.Dir(dest), 0o755); err != nil {
 		return nil, err
 	}
-	temp, err := os.MkdirTemp(filepath.Dir(dest), ".ijongo-bundle-")
+	temp, err := lease.TempIn(filepath.Dir(dest), ".ijongo-bundle-")
 	if err != nil {
 		return nil, err
 	}
-	w := &Writer{Bundle{Format: Format, Tests: tests, Dir: filepath.Join(temp, "new")}, dest, temp}
+	w := &Writer{Bundle{Format: Format, Tests: tests, Dir: filepath.Join(temp.Dir, "new")}, dest, temp}
 	if err := w.copy(command, filepath.Join(w.Dir, Command)); err != nil {
 		return nil, errors.Join(err, w.Close())
 	}
@@ -120,14 +122,14 @@ func (w *Writer) Commit() (err error) {
 	if err := errors.Join(wholefile.WriteJSON(filepath.Join(w.Dir, Index), w.Bundle), replaceable(w.dest)); err != nil {
 		return err
 	}
-	if err := os.Rename(w.dest, filepath.Join(w.temp, "old")); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := os.Rename(w.dest, filepath.Join(w.temp.Dir, "old")); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	return os.Rename(w.Dir, w.dest)
 }
 
 // Close removes what Commit has not moved, or has replaced.
-func (w *Writer) Close() error { return os.RemoveAll(w.temp) }
+func (w *Writer) Close() error { return w.temp.Remove() }
 
 func (w *Writer) copyIfThere(from, to string) error {
 	if _, err := os.Stat(from); errors.Is(err, fs.ErrNotExist) {
@@ -174,7 +176,7 @@ func (w *Writer) copyBelow(fromRoot, toRoot, rel string) error {
 
 // isOwn reports whether a directory is the bundle, old or new, which must not be copied into itself.
 func (w *Writer) isOwn(dir fs.FileInfo) bool {
-	for _, own := range []string{w.temp, w.dest} {
+	for _, own := range []string{w.temp.Dir, w.dest} {
 		if info, err := os.Stat(own); err == nil && os.SameFile(info, dir) {
 			return true
 		}
