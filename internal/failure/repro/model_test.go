@@ -23,7 +23,7 @@ type model struct {
 }
 
 func (m *model) harness() Harness {
-	return Harness{m, &wire.Description{Layout: wire.Layout{Record: 1, Scenarios: m.bytes == nil}}}
+	return Harness{Runner: m, Description: &wire.Description{Layout: wire.Layout{Record: 1, Scenarios: m.bytes == nil}}}
 }
 
 func (m *model) Run(ctx context.Context, input []byte, _ bool) (o wire.Outcome, _ error) {
