@@ -65,6 +65,9 @@ func (c *Config) study(ctx context.Context, r *Runner, d *wire.Description, k *K
 		return err
 	case v.Result == judge.Inapplicable, v.Result == judge.Unrepeated:
 		return k.Errorf(v.Pos, "%s", v.Doubt())
+	case v.Variant != nil: // it may be another bug, which nobody has accepted
+		c.logf("known %s fails only %s; it hides nothing (if that is the same bug, save it with ijongo minimize -o FILE)", k.Path, v.Variant.How)
+		return nil
 	case !repro.Expected(s, v.Outcome), v.Result != judge.Fails:
 		c.logf("known %s no longer fails as it expects, in %s; it hides nothing", k.Path, plural.Of(v.Tried, "run"))
 		return nil

@@ -72,7 +72,7 @@ func Changes(s *scenario.Scenario, v *judge.Verdict) (lines []string) {
 // Verdict says what the runs have shown.
 func Verdict(s *scenario.Scenario, v *judge.Verdict) string {
 	switch {
-	case v.Result == judge.Fixed && (v.Remark != "" || s.OfNodes && len(s.States()) == 0): // no step waits for a trigger as written
+	case v.Result == judge.Fixed && s.OfNodes && (v.Remark != "" || len(s.States()) == 0): // no step waits for a trigger as written
 		return fmt.Sprintf("passes with %s; %s\n", plural.Of(v.Tried, "seed"), failedBefore(s)) + remarks(v) + Caveat(v.Workloads, v.Tried)
 	case v.Result == judge.Fixed:
 		return fmt.Sprintf("passes with %s, of which %d took all steps; %s\n", plural.Of(v.Tried, "seed"), v.Effective, failedBefore(s)) + remarks(v) + Caveat(v.Workloads, v.Tried)

@@ -98,6 +98,8 @@ func (in *Input) AccountOf(o wire.Outcome) verdict.Account {
 
 var errTriggerGone = errors.New(`ijongo: if a fix has removed that state, let the step wait for a state that remains: name fewer callers, or add //ijon:cover NAME and write "when NAME:"`)
 
+var errNotReached = errors.New("ijongo: no place that the runs reach can stand in for that one: let the harness reach its code again, correct the step, or delete the scenario")
+
 var errNodesTriggerGone = errors.New("ijongo: if the annotation or its values have changed, correct the trigger; if a fix has removed that state, delete the step or the scenario")
 
 // Inconclusive returns an error at the steps of the scenario if a verdict is neither a failure nor a pass.
@@ -109,6 +111,8 @@ func (in *Input) Inconclusive(v *judge.Verdict) error {
 		advice := errTriggerGone
 		if in.Scenario.OfNodes {
 			advice = errNodesTriggerGone
+		} else if repro.RecordsFailure(in.Scenario.Scenario) {
+			advice = errNotReached
 		}
 		return errors.Join(in.Scenario.Errorf(v.Pos, "%s (no run of %d took all steps)", v.Doubt(), v.Tried), advice)
 	case v.Result == judge.Ineffective:
