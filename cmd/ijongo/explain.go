@@ -12,7 +12,6 @@ import (
 
 func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
 	arg, flags := newInputArg("explain", stderr)
-	arg.buildFlags()
 	runs := flags.Int("n", 0, "use up to `N` runs to measure each failure rate (default 200, or 20 for a cluster)")
 	long := flags.Bool("long", false, "also print the failure rates with other seeds, all suspects, the history of the values involved, and a sequence diagram")
 	out := printer{Writer: stdout}

@@ -14,7 +14,8 @@ func (t *Target) code(b *build.Binary) *judge.Code {
 	if b.Manifest != nil {
 		c.Checks = b.Manifest.Checks[t.Name]
 	}
-	if t.bundled == nil {
+	hasAllSource := t.bundled == nil && len(t.Package.Programs) == len(t.Package.RequiredPrograms())
+	if hasAllSource {
 		c.HasMessage = t.hasMessage
 	}
 	return c

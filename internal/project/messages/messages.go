@@ -33,7 +33,7 @@ func Has(packages []*golist.Package, phrase string, anyString bool) (bool, error
 		if isWord && !isOwn && p.Path() != module.Runtime+"/workload" {
 			continue
 		}
-		for _, name := range slices.Concat(p.GoFiles, p.CgoFiles) {
+		for _, name := range slices.Concat(p.GoFiles, p.CgoFiles, p.CFiles, p.CXXFiles) {
 			if filepath.IsAbs(name) { // the go command has generated it
 				continue
 			}
@@ -59,6 +59,9 @@ func (q query) inFile(path string) (found bool, err error) {
 	text, err := os.ReadFile(path)
 	if err != nil || !bytes.Contains(text, []byte(q.phrase)) {
 		return false, err
+	}
+	if filepath.Ext(path) != ".go" { // C is not parsed, so all its text counts
+		return !q.onlyErrors, nil
 	}
 	file, err := parser.ParseFile(token.NewFileSet(), path, text, parser.SkipObjectResolution)
 	if err != nil {
