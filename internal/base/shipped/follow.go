@@ -109,8 +109,10 @@ func (f *follower) add(ctx context.Context, s *server) error {
 	f.Files = append(f.Files, s.inputs()...)
 	f.Dirs = append(f.Dirs, own.dirs()...)
 	if err != nil && f.supplies(s, err) {
+		f.Notes = append(f.Notes, s.path+" does not load in its own module, so it is built as the harness's go.mod says")
 		return nil
-	} else if err != nil {
+	}
+	if err != nil {
 		return err
 	}
 	f.followed = append(f.followed, s)

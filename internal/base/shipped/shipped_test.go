@@ -17,8 +17,11 @@ import (
 	"github.com/ijongo/ijongo/internal/base/modfiles"
 )
 
-// TestScripts runs each script on the files of testdata/project.txt, in the directory of the server.
-func TestScripts(t *testing.T) {
+// TestScripts_Slow runs each script on the files of testdata/project.txt, in the directory of the server.
+func TestScripts_Slow(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs hundreds of go commands")
+	}
 	testscript.Run(t, testscript.Params{
 		Dir:   "testdata/script",
 		Setup: setUp,
