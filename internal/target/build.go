@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/results"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/project/source"
+	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
@@ -179,7 +180,7 @@ func (t *Target) Process(b *build.Binary) campaign.Target {
 
 // buildPlain builds the tests of the package as go test does.
 func (t *Target) buildPlain(ctx context.Context, path string) error {
-	_, err := t.env.Go(ctx, t.Package.Dir, "test", "-c", "-vet=off", "-o", path, ".")
+	_, err := module.Go(t.Context(ctx), t.Package.Dir, "test", "-c", "-vet=off", "-o", path, ".")
 	return err
 }
 
