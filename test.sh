@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Checks the format of all code, vets it, and tests every package and command. It prints how long each stage takes.
 # With arguments it runs other stages: ./test.sh lint slow
-# ./test.sh rest runs what CI adds to that. The stages extra and found build the real servers of the examples.
+# ./test.sh rest runs what CI adds to that. The stages extra, found and releases build real servers.
 set -euo pipefail
 cd "$(dirname "$0")"
 
 stages=(format pin vet simulator tests)
 rest=(lint api platforms examples std race browser slow)
-named=(times extra found cross)
+named=(times extra found releases cross)
 # By default the other examples are only formatted.
 small=(dbft dependencies etcd-raft hashicorp-raft memberlist-nodes register small-raft)
 all=(./... ./runtime/... ./linearizable/... ./bench/...)
@@ -176,6 +176,37 @@ stage_times() {
 		sed -nE 's/^ {0,4}--- (PASS|FAIL): ([^ ]+) \(([0-9.]+)s\)$/\3 s  \1  \2/p' | sort -n | tail -n 40
 }
 
+# replay_all replays scenarios. Each line of its input has the right verdict, which is fails or passes, the path
+# of a scenario, and optionally a release for -with.
+replay_all() {
+	bin=$(mktemp -d)
+	trap 'rm -r "$bin"' EXIT
+	go build -o "$bin" ./cmd/ijongo
+	# Another failure than the expected one exits with 1 too, but has another last line.
+	declare -A ending=(
+		[fails]='^1 fails (with seed [0-9]+(, after [0-9]+ that did not)?|in the very run that was recorded)$'
+		[passes]='^0 '
+	)
+	wrong=0
+	while read -r right scenario release; do
+		start=$SECONDS code=0
+		"$bin/ijongo" replay -q ${release:+-with "$release"} "$scenario" </dev/null >"$bin/stdout" 2>"$bin/stderr" || code=$?
+		verdict=$(tail -n 1 "$bin/stdout")
+		if [[ "$code $verdict" =~ ${ending[$right]} ]] && grep -q '^expect ' "$scenario"; then
+			printf 'ok   %-64s %4d s  %s\n' "$scenario ${release#*@}" $((SECONDS - start)) "$verdict"
+		else
+			printf 'FAIL %-64s %4d s  exit code %d\n' "$scenario ${release#*@}" $((SECONDS - start)) $code
+			grep -q '^expect ' "$scenario" || echo '    it has no line "expect"'
+			sed 's/^/    /' "$bin/stderr" "$bin/stdout"
+			wrong=$((wrong + 1))
+		fi
+	done
+	if [ $wrong -gt 0 ]; then
+		echo "test.sh: scenarios with a wrong verdict: $wrong" >&2
+		exit 1
+	fi
+}
+
 # Each scenario of a real bug must fail as its line "expect" says. FOUND is a regular
 # expression that selects among their paths: FOUND='serf|lease' ./test.sh found
 stage_found() {
@@ -183,29 +214,12 @@ stage_found() {
 		echo "test.sh: FOUND=$FOUND matches no file of examples/*/found" >&2
 		exit 2
 	}
-	bin=$(mktemp -d)
-	trap 'rm -r "$bin"' EXIT
-	go build -o "$bin" ./cmd/ijongo
-	# Another failure than the expected one exits with 1 too, but has another verdict.
-	expected='^fails (with seed [0-9]+(, after [0-9]+ that did not)?|in the very run that was recorded)$'
-	missed=0
-	for scenario in $scenarios; do
-		start=$SECONDS code=0
-		"$bin/ijongo" replay -q "$scenario" >"$bin/stdout" 2>"$bin/stderr" || code=$?
-		verdict=$(tail -n 1 "$bin/stdout")
-		if [[ $code = 1 && $verdict =~ $expected ]] && grep -q '^expect ' "$scenario"; then
-			printf 'ok   %-56s %4d s  %s\n' "$scenario" $((SECONDS - start)) "$verdict"
-		else
-			printf 'FAIL %-56s %4d s  exit code %d\n' "$scenario" $((SECONDS - start)) $code
-			grep -q '^expect ' "$scenario" || echo '    it has no line "expect"'
-			sed 's/^/    /' "$bin/stderr" "$bin/stdout"
-			missed=$((missed + 1))
-		fi
-	done
-	if [ $missed -gt 0 ]; then
-		echo "test.sh: scenarios that do not fail as they expect: $missed" >&2
-		exit 1
-	fi
+	sed 's/^/fails /' <<<"$scenarios" | replay_all
+}
+
+# On another release of its system, a scenario must fail if that release has the bug, and pass if it has the fix.
+stage_releases() {
+	awk -F '\t' '!/^#/ { print $3, "examples/" $1 ".scenario", $2 }' examples/releases.tsv | replay_all
 }
 
 [ "$*" != rest ] || set -- "${rest[@]}"
