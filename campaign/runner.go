@@ -101,7 +101,7 @@ func (r *Runner) ask(ctx context.Context, q wire.Request) (wire.Outcome, error) 
 	for again := 1; again < maxIdleDeaths && r.retries(err); again++ {
 		o, err = r.once(ctx, q)
 	}
-	if !q.Read { // which answers with the bytes of a scenario
+	if answersWithInput := q.Read || q.Redraw > 0; !answersWithInput {
 		o.Input = q.Input
 	}
 	return o, err

@@ -1,5 +1,7 @@
 package ijon
 
+import "sync/atomic"
+
 // propertyBin is the first bin of each annotation that is a property.
 var propertyBin [maxIDs]uint32
 
@@ -96,6 +98,12 @@ func evaluated(id ID, ok bool) {
 	if ok {
 		wasTrue(id)
 	}
+}
+
+// Evaluated reports whether the run has evaluated a sometimes, or has found a maybe to be false.
+func (Run) Evaluated(id ID) bool {
+	verb := describe(id).Verb
+	return counting && (verb == VerbSometimes || verb == VerbMaybe) && atomic.LoadUint64(&hits[propertyBin[id]+1]) > 0
 }
 
 // decided counts a property of which both outcomes have a bin.

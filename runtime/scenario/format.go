@@ -21,7 +21,7 @@ func (s *Scenario) Format() []byte {
 	}
 	for i := range s.Steps {
 		step := &s.Steps[i]
-		b.WriteString(step.String())
+		b.WriteString(step.String() + step.metClause())
 		if achieved := step.Achieved & step.Recordable(); achieved != 0 { // an edit may have changed the action
 			b.WriteString(", " + achieved.String())
 		}

@@ -56,6 +56,7 @@ var settings = []setting{
 	{key: "check", example: `check "the members agree"`, result: true, field: func(s *Scenario) any { return &s.Check }},
 	{key: "needs", version: NodesVersion, example: "needs ijongo test", result: true, field: func(s *Scenario) any { return phrase{&s.NeedsCopy, "ijongo test"} }},
 	{key: "ready", example: "ready 120ms", result: true, field: func(s *Scenario) any { return &s.Ready }},
+	{key: "saw", version: NodesVersion, example: "saw MsgApp wal", result: true, field: func(s *Scenario) any { return (*names)(&s.Saw) }},
 	{key: "limit", example: "limit 10s", result: true, field: func(s *Scenario) any { return &s.Limit }},
 	{key: "cause", example: `cause "powercut"`, result: true, field: func(s *Scenario) any { return &s.Cause }},
 	{key: "fails", example: "fails 17 of 20", result: true, field: func(s *Scenario) any { return rate{s} }},

@@ -86,7 +86,7 @@ func (p *parser) nodeStep(s *Step) {
 		p.fail(s.Target.Pos, "peers needs a node at the other end of a link, or a trigger (write a name, or for example: block peers to a)")
 	}
 	for p.take(",") {
-		if !p.effect(s) {
+		if !p.effect(s) && !p.met(&s.Action) {
 			p.crashClause(&s.Action)
 		}
 	}

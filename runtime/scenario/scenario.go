@@ -74,6 +74,9 @@ type Scenario struct {
 	Go, Tool     string // the versions of Go and ijongo
 	Digest       uint64 // of the binaries, variables and steps that made that run; 0 is unknown
 
+	// Saw has the kinds of message and the files of a failing run of nodes. Any other name may be a new one for these.
+	Saw []string
+
 	// NeedsCopy says that a scenario of nodes is only known to fail in the instrumented build, so that plain
 	// go test cannot judge it.
 	NeedsCopy bool
@@ -207,6 +210,10 @@ type Action struct {
 	Everything bool   // Deliver and Lose take all messages that wait, and not only the first of each link
 	Every      string // Lose and Postpone take every message of this kind, for as long as they last
 	Before     Call   // for which a crash waits, while later steps go on
+
+	// Met is the kind of message on which the step has acted in a failing run, or the kind or file of the call Before.
+	// Unlike the effects it takes part in the run, because the messages ahead of that kind arrive first.
+	Met string
 }
 
 // Faults that have no duration.

@@ -2,7 +2,6 @@ package edit
 
 import (
 	"slices"
-	"time"
 
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -30,18 +29,3 @@ func IsFault(s scenario.Step) bool {
 
 // Triggered reports whether a step holds up the later ones until a state comes. A step with a window does not.
 func Triggered(s scenario.Step) bool { return s.When != nil && !s.When.Window() }
-
-// WithRelativeCues returns a scenario of nodes with after in place of at, whose steps keep their order with any waits.
-func WithRelativeCues(s *scenario.Scenario) *scenario.Scenario {
-	c := s.Clone()
-	var now time.Duration
-	for i := range c.Steps {
-		step := &c.Steps[i]
-		if !step.Relative && step.When == nil { // no trigger comes before it
-			step.At -= now
-			step.Relative = true
-		}
-		now += step.At
-	}
-	return c
-}

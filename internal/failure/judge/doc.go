@@ -10,7 +10,7 @@
 //	cluster.go   those of a cluster, and how they share the runs
 //	follow.go    the scenario of a cluster at what has become of its places
 //	redraw.go    the events of a library with other random numbers
-//	retime.go    the steps of nodes with other waits
+//	nodes.go     the neighbors of a scenario of nodes
 //	checks.go    whether the harness still has the check that a scenario expects
 //	expect.go    the same for a scenario that does not name its check
 //

@@ -124,28 +124,6 @@ func (s *Scenario) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
 	return v, err
 }
 
-// tryNodes runs a scenario of nodes as written, and then its variants.
-func (j Judge) tryNodes(ctx context.Context, s *scenario.Scenario, v *Verdict, n int) error {
-	if err := j.trySeeds(ctx, s, v, n-retimedRuns(s, n)); err != nil || v.Failed() {
-		return err
-	}
-	near, err := j.nearNodes(ctx, s, v, n)
-	if err != nil {
-		return err
-	}
-	variants := make([]Variant, near.runs)
-	for i := range variants {
-		variants[i] = near.variant(i)
-	}
-	return j.tryVariants(ctx, s, variants, v)
-}
-
-// A neighborhood is the variants of a scenario of nodes.
-type neighborhood struct {
-	runs    int
-	variant func(nth int) Variant
-}
-
 // An Input is a failure as bytes.
 type Input struct {
 	Data []byte

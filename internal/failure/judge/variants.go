@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -80,4 +81,13 @@ func (v *Verdict) passInstead(remark string) {
 		v.Remark = remark
 		v.Idle = nil
 	}
+}
+
+// unrecorded returns a copy of a scenario with its nth other seed, and without the results of earlier runs.
+func unrecorded(s *scenario.Scenario, nth int) *scenario.Scenario {
+	c := lab.Verdict.Of(s, nth).Clone()
+	c.Run = 0
+	c.Fails = 0
+	c.Seeds = 0
+	return c
 }

@@ -190,7 +190,7 @@ func (v *Verdict) pass(s *scenario.Scenario, o wire.Outcome) {
 	v.Missed = nil
 	switch lost := slices.DeleteFunc(slices.Clone(o.Played.Idle), func(i wire.Idle) bool { return !i.Lost }); {
 	case len(lost) > 0:
-		if v.passes == 0 {
+		if v.passes == 0 && (len(v.Idle) == 0 || lost[0].Step >= v.Idle[0].Step) { // the run that got furthest says most
 			v.Result = Ineffective
 			v.Idle = lost
 		}
@@ -216,8 +216,8 @@ func inBoth(a, b []wire.Idle) []wire.Idle {
 	})
 }
 
-// mayIdle reports whether a scenario can pass although some steps have no effect. A fix of a protocol often
-// removes the very message that a step loses. But a scenario that has never failed may just be wrong.
+// mayIdle reports whether a scenario can pass although some steps have no effect. In a failure of nodes, the
+// harness marks the steps that must not be idle as lost. A scenario that has never failed may just be wrong.
 func mayIdle(s *scenario.Scenario) bool {
 	hasFailed := s.Seeds > 0 || endsProcess.MatchString(s.Expect) // such a run leaves no hash
 	return s.OfNodes && hasFailed || repro.Drawn(s)

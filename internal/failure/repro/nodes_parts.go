@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -25,7 +24,7 @@ func waitPart(d time.Duration) part {
 // partsOf returns the parts of a scenario, as far as its run got. A trigger that did not come has only let time pass,
 // and becomes a wait. Played is nil if the run has ended its process.
 func partsOf(s *scenario.Scenario, played *wire.Played) (parts []part) {
-	steps := edit.WithRelativeCues(s).Steps
+	steps := s.WithRelativeCues().Steps
 	idle := map[int]bool{}
 	if played != nil {
 		steps = steps[:len(played.Acted)]

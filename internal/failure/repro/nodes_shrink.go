@@ -107,6 +107,7 @@ func (k *nodeShrinker) try(c *scenario.Scenario) (fails bool) {
 	if k.err != nil {
 		return false
 	}
+	c.Forget()
 	c.Run = 0
 	c.Fails = 0
 	c.Seeds = 0
@@ -142,5 +143,10 @@ func (k *nodeShrinker) finish(ctx context.Context) error {
 		k.best.Text = o.Text
 	}
 	k.rate(nodeRateSeeds)
+	if k.lab.Same(o) {
+		s := k.best.Scenario.Clone()
+		recordNodes(s, o.Played)
+		k.publish(Shrunk{Input: s.Format(), Scenario: s, Text: o.Text})
+	}
 	return k.lab.Err()
 }

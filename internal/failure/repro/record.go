@@ -10,6 +10,10 @@ import (
 // Record writes into a scenario when its cluster was ready in the failing run p, and what its steps have achieved.
 // With these records the scenario makes the same run.
 func Record(s *scenario.Scenario, p *wire.Played) {
+	if s.OfNodes {
+		recordNodes(s, p)
+		return
+	}
 	if p.Moved != "" { // the run depends on the records that it has
 		return
 	}
@@ -18,7 +22,7 @@ func Record(s *scenario.Scenario, p *wire.Played) {
 	for i := range min(len(s.Steps), len(p.Achieved)) {
 		s.Steps[i].Achieved = scenario.Effects(p.Achieved[i])
 	}
-	if !s.OfNodes && Drawn(s) {
+	if Drawn(s) {
 		forgetLuck(s, p.Failed)
 	}
 }

@@ -41,6 +41,13 @@ type Played struct {
 
 	NodesTimeout time.Duration `json:",omitempty"` // c.Timeout of a harness of nodes
 
+	// For a scenario of nodes, whose Ready is the time of the first message:
+	Met       map[int]string  `json:",omitempty"` // the clause "met" of each step
+	Saw       []string        `json:",omitempty"` // the line "saw"
+	Misses    []time.Duration `json:",omitempty"` // from the first step that is Lost to the nearest messages for it
+	Sends     []time.Duration `json:",omitempty"` // when the first few messages after each step were sent
+	Evaluated map[string]bool `json:",omitempty"` // has each awaited state whose annotation has run; true if it was visited
+
 	Settings []Choice         `json:",omitempty"` // all that the harness has declared, in order
 	Args     map[int][]Choice `json:",omitempty"` // all that a call uses, by the index of its step
 

@@ -4,6 +4,7 @@ package states
 
 import (
 	"cmp"
+	"slices"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -19,8 +20,12 @@ type Topic struct {
 	States []*State   // in the order of their first visits
 
 	annotation ijon.Annotation
+	ids        []ijon.ID // of the annotations with its name
 	byValue    map[uint64]*State
 }
+
+// Evaluated reports whether the topic is a condition that this run has evaluated. Only a true one is visited.
+func (t *Topic) Evaluated() bool { return slices.ContainsFunc(t.ids, ijon.Run{}.Evaluated) }
 
 // A Kind says what the values of a topic are.
 type Kind uint8
@@ -76,6 +81,7 @@ func NewTable() *Table {
 		case byName[name] == nil:
 			byName[name] = t.add(&Topic{Clauses: a.Clauses, Name: name, Kind: kind, annotation: a})
 		}
+		byName[name].ids = append(byName[name].ids, ijon.ID(len(t.annotations)))
 		t.annotations = append(t.annotations, byName[name])
 	}
 	items := ijon.Items()

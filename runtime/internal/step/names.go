@@ -31,6 +31,8 @@ func (r *reader) stepOf(a *scenario.Action) Step {
 	switch {
 	case s.Verb == Kill:
 		s.Crash = r.crash(a)
+	case a.Verb.TakesMessages() && !a.Everything:
+		s.Meets = a.Met
 	case s.Verb == Do:
 		r.call(&s, a)
 	case s.Verb == Advance && s.Time == 0:

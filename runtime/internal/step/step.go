@@ -18,6 +18,7 @@ type Step struct {
 	Trigger Trigger // of When, which counts the visits of Nodes
 	AtVisit bool    // a Kill of It that follows a When counts from the visit, in the middle of the node's task
 	Kind    string  // Lose and Postpone take each message of this kind until Release or Heal
+	Meets   string  // the messages that are ahead of the first one of this kind arrive before the step acts
 
 	Time  time.Duration // of Wait and Advance, in whole milliseconds
 	All   bool          // Deliver and Lose take all messages that wait, and not only the first of each link

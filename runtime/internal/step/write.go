@@ -75,6 +75,7 @@ func (s Step) Action(setup *Setup) scenario.Action {
 		By:         s.Time,
 		Everything: s.All && s.Kind == "",
 		Every:      s.Kind,
+		Met:        s.Meets,
 		For:        scenario.Open,
 	}
 	if s.Ends {

@@ -63,7 +63,7 @@ func (g *goTest) play(t *testing.T, input []byte, advice string) {
 		fuzz.Fatal(t, err.Error())
 	}
 	if f := o.Failure; f != nil {
-		fuzz.Fatal(t, fmt.Sprintf("violated: %s: %s%s", ijon.ViolationKey(f.Check, f.State), f.Text, advice))
+		fuzz.Fatal(t, violationText(f)+advice)
 	}
 }
 
@@ -81,6 +81,9 @@ func (g *goTest) replay(t *testing.T, path string) {
 	g.play(t, x.input, "\nijongo explain draws the run of "+path)
 	if why := g.unjudged(x); why != "" {
 		refuseUnjudged(t, why)
+	}
+	if !isReplayedElsewhere() {
+		g.tryFurther(t, path, x.scenario)
 	}
 }
 
@@ -140,14 +143,16 @@ func (g *goTest) unjudged(x *translation) string {
 
 // wouldNotice reports whether the latest run could have failed as expected. An annotation is only a comment here.
 func (g *goTest) wouldNotice(x *translation) bool {
-	expected := cmp.Or(x.scenario.Check, x.scenario.Expect)
-	for _, fault := range []wire.Fault{wire.Panic, wire.Crash, wire.Exit, wire.Hang} {
-		if strings.HasPrefix(expected+" ", string(fault)+" ") {
-			return true
-		}
+	if expectsFault(x.scenario, wire.Panic, wire.Crash, wire.Exit, wire.Hang) {
+		return true
 	}
 	checks := x.spec.AppendChecks(slices.Clone(g.world.Tally.Checks))
 	return slices.ContainsFunc(checks, x.scenario.Expects)
+}
+
+func expectsFault(s *scenario.Scenario, faults ...wire.Fault) bool {
+	expected := cmp.Or(s.Check, s.Expect)
+	return slices.ContainsFunc(faults, func(f wire.Fault) bool { return strings.HasPrefix(expected+" ", string(f)+" ") })
 }
 
 // refuseUnjudged fails a test. A skip or a warning would not do, because go test ./... hides both.

@@ -84,7 +84,7 @@ func (d *draft) step(s *step.Step) {
 	number(d, &s.Crash.Loses)
 	number(d, &s.Crash.Before)
 	d.flags(&s.Ends, &s.AtVisit, &s.All, &s.Trigger.Becomes, &s.Crash.Restart)
-	d.text(&s.Kind, &s.Trigger.Name, &s.Trigger.Value)
+	d.text(&s.Kind, &s.Meets, &s.Trigger.Name, &s.Trigger.Value)
 }
 
 func number[T ~uint8 | ~uint16 | ~uint64 | ~int | ~int64](d *draft, fields ...*T) {

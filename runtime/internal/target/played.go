@@ -45,7 +45,9 @@ func (t *Target) Report(p *wire.Played) {
 	if tally.Excused != "" {
 		p.Excused = t.world.Spec().AppendRecoveryChecks(nil)
 	}
+	t.reportLedger(p)
 	t.reportSteps(p)
+	p.Sends = t.world.Ledger.SendsAfter(p.Acted)
 }
 
 // reportSteps says when each step of the latest run has acted, and which steps have had no effect.
@@ -69,8 +71,8 @@ func (t *Target) reportSteps(p *wire.Played) {
 		case !part.IsCue:
 			event := &t.latest.course.Steps[part.Event]
 			needsTrigger := s.When != nil || event.NodesAre != step.Named || event.ToAre != step.Named
-			if isIdle && !(lacksIt && needsTrigger) { // which has been reported
-				p.Idle = append(p.Idle, t.idle(part.Step, s.Action))
+			if !(lacksIt && needsTrigger) { // which has been reported
+				t.reportAction(p, part, isIdle)
 			}
 		case s.When == nil:
 			now += part.Waits

@@ -29,6 +29,7 @@ func (p *Process) Now() time.Time {
 func (p *Process) After(d, period time.Duration, f func()) uint64 {
 	p.lastTimer++
 	if m := p.machine; p.acts() {
+		m.w.Ledger.acts++
 		m.timers.add(timer{id: p.lastTimer, due: m.clock + min(max(d, 0), never), period: min(period, never), f: f})
 	}
 	return p.lastTimer

@@ -38,6 +38,10 @@ func (w *World) Lead(c *step.Course, guide Guide) (*sim.Violation, error) {
 		defer w.leaveCourse()
 		ijon.Seed(c.Seed)
 		if w.prepare(w.SpecWith(c.Settings)) {
+			if guide == nil {
+				w.Ledger.open(len(c.Steps))
+				defer w.noteRequests()
+			}
 			w.noteChange(0)
 			w.listen()
 			w.startAll(c.Away)

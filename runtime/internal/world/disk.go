@@ -68,14 +68,14 @@ func (p *Process) Open(name string) *File {
 
 // Append adds a copy of a record to a file.
 func (p *Process) Append(f *File, record any) {
-	if p.survives(step.Write) {
+	if p.survives(step.Write, f) {
 		f.records = append(f.records, p.copyRecord(record))
 	}
 }
 
 // Sync makes the records of a file survive a power cut.
 func (p *Process) Sync(f *File) {
-	if p.survives(step.Sync) {
+	if p.survives(step.Sync, f) {
 		f.synced = len(f.records)
 	}
 }

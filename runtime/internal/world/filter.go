@@ -83,3 +83,27 @@ func (n *network) removeFilters(senders, receivers step.Set, kind string) (chang
 	n.filters = slices.DeleteFunc(n.filters, func(f filter) bool { return f.receivers == [step.MaxNodes]step.Set{} })
 	return changed
 }
+
+// clearWay delivers the messages that are ahead of the one that a step has met before. So a new greeting or heartbeat
+// does not take its place.
+func (w *World) clearWay(s *step.Step) {
+	for from := range s.Nodes.Each {
+		for to := range (s.To &^ w.network.held[from]).Each {
+			for range slices.Index(w.waitingKinds(from, to), s.Meets) {
+				if w.stops() || !w.deliverFirst(from, to) {
+					break
+				}
+			}
+		}
+	}
+}
+
+func (w *World) waitingKinds(from, to int) (kinds []string) {
+	links := &w.network.links
+	for range links.Waiting(from, to) {
+		message := links.Take(w.link(from, to))
+		kinds = append(kinds, w.kinds.of(message))
+		w.enqueue(links, from, to, message)
+	}
+	return kinds
+}

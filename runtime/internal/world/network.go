@@ -58,7 +58,14 @@ func (p *Process) Send(to int, message any) {
 		p.Refuse("Send to node %d (the nodes are numbered from 0 to %d)", to, len(w.machines)-1)
 	case message == nil:
 		p.Refuse("Send of a nil message (send a value)")
-	case !p.survives(step.Send):
+	case p.survives(step.Send, message):
+		w.send(from, to, message)
+	}
+}
+
+func (w *World) send(from, to int, message any) {
+	w.noteSend(from, to, message)
+	switch {
 	case w.network.blocked[from].Has(to):
 		w.traceMessage("lost ", from, to, message)
 	case !w.filtered(from, to, message):
@@ -116,6 +123,7 @@ func (w *World) deliverFirst(from, to int) bool {
 		message := w.network.links.Take(w.link(from, to))
 		w.traceMessage("", from, to, message)
 		w.Tally.Messages++
+		w.noteMessage(message)
 		m.run(task{kind: receiving, from: from, message: message})
 	case m.process == nil && w.allows(step.Losses):
 		w.loseFirst(from, to)
@@ -126,7 +134,9 @@ func (w *World) deliverFirst(from, to int) bool {
 }
 
 func (w *World) loseFirst(from, to int) {
-	w.traceMessage("lost ", from, to, w.network.links.Take(w.link(from, to)))
+	message := w.network.links.Take(w.link(from, to))
+	w.noteMessage(message)
+	w.traceMessage("lost ", from, to, message)
 }
 
 // disturb loses, duplicates or moves messages, and reports whether there were any.
@@ -150,6 +160,7 @@ func (w *World) disturbFirst(verb step.Verb, from, to int) {
 	n := &w.network
 	link := w.link(from, to)
 	message := n.links.Take(link)
+	w.noteMessage(message)
 	switch verb {
 	case step.Lose, step.Postpone:
 		w.withhold(verb, from, to, message)

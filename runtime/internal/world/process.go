@@ -46,13 +46,22 @@ func (p *Process) acts() bool {
 var errCrash = errors.New("the node has crashed")
 
 // survives is called before a call takes effect. It reports whether the process is still there to make it.
-func (p *Process) survives(call step.Call) bool {
+// The object of the call is a message or a *File.
+func (p *Process) survives(call step.Call, object any) bool {
+	if !p.acts() {
+		return false
+	}
 	m := p.machine
-	if acts := p.acts(); !acts || m.coming.Before != call && !m.doomed {
-		return acts
+	name := m.w.noteCall(object)
+	if m.coming.Before != call && !m.doomed {
+		return true
 	}
 	if m.coming.Nth--; m.coming.Nth > 0 {
 		return true
+	}
+	if name != "" {
+		a := &m.w.Ledger.Steps[m.comingOf]
+		a.Met = appendNew(a.Met, name)
 	}
 	m.crashAsPlanned()
 	ijon.Run{}.Suspend()

@@ -43,6 +43,9 @@ type request struct {
 	before  answer // the newest when the request was made
 	outcome outcome
 	access  access
+
+	step     *Achievement // of the step that has made it, or nil
+	hasActed bool         // the node has done something when it got the request
 }
 
 type answer struct {
@@ -64,13 +67,15 @@ func (w *World) request(m *machine, op, args int) bool {
 		return false
 	}
 	c := &w.clients
-	c.requests = append(c.requests, request{op: op, node: m.id, before: c.newest})
+	c.requests = append(c.requests, request{op: op, node: m.id, before: c.newest, step: w.achievement()})
 	w.Tally.Ops[op].Called++
 	r := Request{ID: uint64(len(c.requests)), w: w, op: op, args: args}
 	if ijon.Tracing() {
 		m.traceRequest(r)
 	}
+	before := w.activity()
 	m.run(task{kind: serving, request: r})
+	c.requests[r.ID-1].hasActed = w.activity() > before
 	return true
 }
 

@@ -82,6 +82,7 @@ func (w *World) hear(id ijon.ID, value uint64) {
 		s := w.States.StateOf(topic, value)
 		changed = s != *latest
 		*latest = s
+		w.Ledger.noteVisit(s)
 	}
 	if w.watch.next >= 0 {
 		w.match(*latest, node, changed)

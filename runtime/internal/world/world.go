@@ -22,6 +22,7 @@ type World struct {
 	*Harness
 	Scheduler *goroutines.Scheduler // nil for nodes without goroutines
 	Tally     Tally                 // of the latest run
+	Ledger    Ledger                // of the latest run
 	Plan      *step.Plan            // of the next input, if its timeline is to name the steps
 	States    *states.Table
 
@@ -134,6 +135,7 @@ func (w *World) startAll(away step.Set) {
 
 func (w *World) reset() {
 	w.Tally.reset(len(w.spec.Ops))
+	w.Ledger.reset()
 	w.network.reset(w.spec.Nodes)
 	w.log.reset()
 	clear(w.keys)
@@ -163,6 +165,10 @@ func (w *World) playStep(s step.Step) {
 	w.Tally.Events++
 	w.traceEvent(event)
 	s.Resolve(w.watch.it, w.all())
+	w.noteStep(&s)
+	if s.Meets != "" {
+		w.clearWay(&s)
+	}
 	switch {
 	case !w.take(s):
 		w.Tally.Idle = append(w.Tally.Idle, event)

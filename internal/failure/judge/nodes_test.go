@@ -4,7 +4,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -23,7 +22,7 @@ func TestOtherWaits(t *testing.T) {
 		{"another bug", "stale", func(a, _ time.Duration) bool { return a != 200*ms }, Fixed},
 	} {
 		m := &model{run: func(s *scenario.Scenario) wire.Outcome {
-			if steps := edit.WithRelativeCues(s).Steps; test.fails(steps[0].At, steps[1].At) {
+			if steps := s.WithRelativeCues().Steps; test.fails(steps[0].At, steps[1].At) {
 				return outcome(test.key)
 			}
 			return idle(wire.Idle{Step: 1})

@@ -1,0 +1,16 @@
+//go:build go1.26
+
+// Package neighbor looks for the failure of a scenario of nodes after an edit of the code may have moved it. The
+// ijongo command and plain go test share it, so that they agree. Harnesses do not need it.
+//
+// A neighbor has the faults and operations of its scenario, at other times, calls, visits or nodes. A new search would
+// find more, but also any other bug that fails the same check, and so would keep a fixed scenario failing.
+//
+// If steps have lost their effect, the search goes on from the neighbor that has lost least. So it can follow several
+// edits, such as a later start and a further sync.
+//
+//	search.go   the order of the runs
+//	changes.go  the neighbors of any scenario
+//	repairs.go  the neighbors that may give a step its effect back
+//	fixed.go    whether a fix explains the effects that no neighbor has
+package neighbor
