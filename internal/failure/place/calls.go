@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -77,7 +78,11 @@ func (v *Survey) tooSeldom() (fate Fate) {
 // atCalls returns the fate in which some calls are the heirs. Those come first whose callers are most like the
 // functions that are gone. If there are many, the least related are no heirs.
 func (v *Survey) atCalls(calls []call, gone []name) Fate {
+	depth := len(namesOf(v.trigger.Value))
 	rank := func(c call) (sum kinship) {
+		if repro.Drawn(v.scenario) && len(c.callers) == depth { // a search names all callers
+			sum++
+		}
 		for _, n := range gone {
 			sum += n.kinship(slices.MaxFunc(c.callers, func(a, b name) int { return cmp.Compare(n.kinship(a), n.kinship(b)) }))
 		}
@@ -85,15 +90,23 @@ func (v *Survey) atCalls(calls []call, gone []name) Fate {
 	}
 	calls = slices.SortedStableFunc(slices.Values(calls), func(a, b call) int { return cmp.Compare(rank(b), rank(a)) })
 	fate := Fate{Removed: !slices.ContainsFunc(calls, func(c call) bool { return c.Name == v.trigger.Name })}
+	triesAll := len(calls) <= fewHeirs && !v.hasOtherCall() // the heirs of several steps multiply
 	for _, c := range calls {
 		t := v.cue.TriggerAt(c.Record)
 		t.Nth = max(t.Nth, v.trigger.Nth)
 		fate.Triggers = append(fate.Triggers, t)
-		if len(calls) <= fewHeirs || rank(c) == rank(calls[0]) {
+		if triesAll || rank(c) == rank(calls[0]) {
 			fate.Heirs++
 		}
 	}
 	return fate
+}
+
+// hasOtherCall reports whether some step waits for another system call than this one does.
+func (v *Survey) hasOtherCall() bool {
+	return slices.ContainsFunc(v.scenario.States(), func(s scenario.State) bool {
+		return s.Kind == scenario.Syscall && s.String() != v.trigger.State.String()
+	})
 }
 
 // fewHeirs is how many places can all be tried, however unlikely some are.

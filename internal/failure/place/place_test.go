@@ -77,6 +77,8 @@ func TestFollow(t *testing.T) {
 		{"renumbered literal", "when syscall fsync in kv.save.func1", "func kv.save Sync; fsync kv.save.func2" + logs, "syscall fsync in kv.save.func2"},
 		{"renamed function", inSave, "func kv.put; func kv.keep Sync; fsync kv.keep from kv.put" + logs, "syscall fsync in kv.keep; syscall fsync in kv.log"},
 		{"moved function", inSave, "func kv.put" + logs + "; fsync disk.Save from kv.put", "syscall fsync in disk.Save; syscall fsync in kv.log"},
+		{"as a search wrote it", "machines a\nwatch all\nwhen syscall rename: wait\n" + inSave,
+			"func kv.put; func kv.keep; fsync kv.dir from kv.log from kv.put; fsync kv.keep from kv.put", "syscall fsync in kv.keep"},
 		{"inlined function", inSave, "func kv.put Sync; fsync kv.put", "syscall fsync in kv.put"},
 		{"other caller", inSave, "func kv.put; func kv.save Sync; fsync kv.save from kv.loop", "syscall fsync in kv.save"},
 		{"unreached function", inSave, "func kv.put save; idle kv.save Sync" + logs, none},
