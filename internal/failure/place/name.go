@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -35,8 +36,9 @@ func nameOf(caller string) name {
 
 // namesOf parses the callers of a system call, innermost first.
 func namesOf(callers string) (names []name) {
-	for caller := range strings.SplitSeq(callers, scenario.CallersFrom) {
-		if caller != "" {
+	all := strings.Split(callers, scenario.CallersFrom)
+	for i, caller := range all {
+		if caller != "" && !repro.IsLiteralOfNext(all[i:]) {
 			names = append(names, nameOf(caller))
 		}
 	}

@@ -90,6 +90,7 @@ func TestFollow(t *testing.T) {
 
 		{"removed call", truncate, "func kv.save Create Rename; create kv.save; rename kv.save" + logs, "syscall create in kv.save; syscall rename in kv.save"},
 		{"removed bare call", "when syscall truncate", "func kv.save Rename; rename kv.save", "syscall rename in kv.save"},
+		{"literal of inlined function", "when syscall truncate", "func kv.save; unlink kv.save.Remove.func1 from kv.save", "syscall unlink in kv.save"},
 		{"removed only call", truncate, "func kv.save; site", "func kv.save"},
 		{"skipped call", truncate, "func kv.save Truncate Write; write kv.save", none},
 		{"skipped bare call", "when syscall truncate", "idle kv.save WriteFile" + logs, none},

@@ -99,8 +99,8 @@ func (l *visitLog) triggerAtCall(call wire.Record, i int, on scenario.Target) *s
 	return t
 }
 
-// fewerCallers returns callers that match the same calls of the run. The innermost one stays in any case, so that
-// a reader can find the call.
+// fewerCallers returns callers that match the same calls of the run. The innermost function stays in any case, so
+// that a reader can find the call.
 func (l *visitLog) fewerCallers(name, callers string) string {
 	calls := firstVisits(l.visits, hasCallers)
 	kept := strings.Split(callers, scenario.CallersFrom)
@@ -118,7 +118,7 @@ func (l *visitLog) fewerCallers(name, callers string) string {
 	for i, caller := range slices.Backward(kept) {
 		function, _, _ := strings.Cut(caller, " ")
 		try(i, function)
-		if i > 0 && strings.Contains(function, ".func") {
+		if i > 0 && strings.Contains(function, ".func") || IsLiteralOfNext(kept[i:]) {
 			try(i)
 		}
 	}
@@ -126,4 +126,14 @@ func (l *visitLog) fewerCallers(name, callers string) string {
 		try(i)
 	}
 	return strings.Join(kept, scenario.CallersFrom)
+}
+
+// IsLiteralOfNext reports whether the first of some callers is a literal in the second. The compiler also names the
+// literals of an inlined function in that way, as in kv.save.Truncate.func1.
+func IsLiteralOfNext(callers []string) bool {
+	if len(callers) < 2 {
+		return false
+	}
+	outer, _, _ := strings.Cut(callers[1], " ")
+	return strings.HasPrefix(callers[0], outer+".")
 }

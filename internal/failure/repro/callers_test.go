@@ -49,3 +49,11 @@ func TestShrinkCallers(t *testing.T) {
 		}
 	}
 }
+
+func TestLiteralGivesWayToItsFunction(t *testing.T) {
+	const callers = "m.save.Truncate.func1 from m.save call 2 from m.run.func3 from m.main"
+	l := &visitLog{visits: []wire.Record{{Kind: wire.Called, Name: "truncate", Text: callers}}}
+	if got := l.fewerCallers("truncate", callers); got != "m.save" {
+		t.Errorf("got %q, want m.save", got)
+	}
+}
