@@ -6,10 +6,12 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"path/filepath"
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/command/stored"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/report"
 )
@@ -64,6 +66,9 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 	}
 	if err := in.Save(path, smaller.Input); err != nil {
 		return err
+	}
+	if _, _, isCommitted := judge.Owner(filepath.Dir(path)); isCommitted && *file == "" {
+		in.Target.Logf("the result is a second file in testdata (rename it to %s, or delete it)", filepath.Base(in.Path))
 	}
 	record.File = path
 	return out.print("minimized", record, fmt.Sprintf("%s, %d before: %s\n", size, before, near(path)))

@@ -101,9 +101,12 @@ func TestFailuresOfNodesOutliveEdits_Slow(t *testing.T) {
 			fix = " fix"
 		}
 		var right lab.Rate
-		for _, edit := range harmlessEdits {
+		for turn, edit := range harmlessEdits {
 			h := editedLog(t, edit+fix)
 			for i, text := range saved {
+				if want == judge.Fixed && i%perBug != turn%perBug { // a pass takes hundreds of runs
+					continue
+				}
 				v := decide(t, h, text)
 				right.Add(v.Result == want)
 				if v.Doubt() != "" {
