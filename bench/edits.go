@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ijongo/ijongo/internal/failure/judge"
 )
@@ -44,9 +45,10 @@ func newBuggyDraw(number int) *sample {
 func edits(flags *flag.FlagSet) action {
 	rounds := flags.Int("rounds", 25, fmt.Sprintf("make `N` rounds of %d draws", drawsPerRound))
 	from := flags.Int("seed", 1, "begin with the round `N`")
+	shrink := flags.Duration("shrink", 5*time.Second, "shrink each failure for at most this `time`")
 	keep := flags.String("keep", "", "save the scenarios in `DIR`, and do not search again for those that are there")
 	return withCommand(func(ctx context.Context, dir, ijongo string) error {
-		t := &editTrial{dir: dir, ijongo: ijongo, kept: cmp.Or(*keep, filepath.Join(dir, "kept")), w: os.Stdout}
+		t := &editTrial{dir: dir, ijongo: ijongo, kept: cmp.Or(*keep, filepath.Join(dir, "kept")), shrink: *shrink, w: os.Stdout}
 		return t.run(ctx, *from, *rounds)
 	})
 }
@@ -55,6 +57,7 @@ func edits(flags *flag.FlagSet) action {
 type editTrial struct {
 	dir, ijongo string
 	kept        string // a directory with the testdata of each round that has been searched
+	shrink      time.Duration
 	w           io.Writer
 
 	missed           int // draws whose bug the search has not found
@@ -167,7 +170,7 @@ func (t *editTrial) find(ctx context.Context, module string, round int) (*drawnP
 
 // search finds and shrinks the bugs of a package, and copies its testdata to the directory kept.
 func (t *editTrial) search(ctx context.Context, p *drawnPackage, kept string) error {
-	endings, err := p.search(ctx, t.ijongo, "10m") // shrinking ends by its own limit of runs
+	endings, err := p.search(ctx, t.ijongo, t.shrink.String())
 	if err != nil {
 		return err
 	}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"runtime"
 	"testing"
+	"time"
 )
 
 // TestEditsCompile makes all edits at once, and then the fix.
@@ -39,7 +40,7 @@ func TestEdits_Slow(t *testing.T) {
 		t.Fatal(err)
 	}
 	var out bytes.Buffer
-	trial := &editTrial{dir: dir, ijongo: ijongo, kept: t.TempDir(), w: &out}
+	trial := &editTrial{dir: dir, ijongo: ijongo, kept: t.TempDir(), shrink: time.Hour, w: &out} // shrinking has a limit of runs too
 	if err := trial.run(t.Context(), 1, 1); err != nil {
 		t.Fatalf("%v\n%s", err, &out)
 	}
