@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"go/build"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -160,17 +161,27 @@ func (s *Server) require(ctx context.Context, dir string) error {
 // copySums starts the go.sum in dir with those of a local server. The go command would otherwise ask the
 // checksum database about every dependency again, which fails without a network.
 func (s *Server) copySums(dir string) error {
-	var sums []byte
+	hashes := map[xmodule.Version]string{}
 	for _, m := range s.local {
 		text, err := os.ReadFile(filepath.Join(m.Dir, "go.sum"))
-		if err == nil {
-			sums = append(append(sums, text...), '\n')
-		} else if !errors.Is(err, fs.ErrNotExist) {
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
+		for line := range strings.Lines(string(text)) {
+			if words := strings.Fields(line); len(words) == 3 { // the go command allows no other lines but empty ones
+				hashes[xmodule.Version{Path: words[0], Version: words[1]}] = words[2]
+			}
+		}
 	}
-	if len(sums) == 0 {
+	if len(hashes) == 0 {
 		return nil
 	}
-	return create(filepath.Join(dir, "go.sum"), string(sums))
+	// The go command leaves a complete file as it is, but go mod tidy -diff wants its own form.
+	modules := slices.Collect(maps.Keys(hashes))
+	xmodule.Sort(modules)
+	var sums strings.Builder
+	for _, m := range modules {
+		fmt.Fprintln(&sums, m.Path, m.Version, hashes[m])
+	}
+	return create(filepath.Join(dir, "go.sum"), sums.String())
 }

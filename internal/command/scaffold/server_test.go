@@ -10,7 +10,7 @@ import (
 
 func TestCopySums(t *testing.T) {
 	var s Server
-	for _, sums := range []string{"a v1 h1:a", "", "b v1 h1:b"} {
+	for _, sums := range []string{"b v1 h1:b", "", "a v1 h1:a\r\nb v1 h1:b\n\n"} {
 		m := new(module.Listed)
 		m.Dir = t.TempDir()
 		if s.local = append(s.local, m); sums == "" {
