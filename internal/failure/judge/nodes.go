@@ -2,6 +2,7 @@ package judge
 
 import (
 	"context"
+	"fmt"
 	"iter"
 	"slices"
 
@@ -32,6 +33,9 @@ func (j Judge) tryNodes(ctx context.Context, s *scenario.Scenario, v *Verdict, n
 	}.Run()
 	switch {
 	case r.Failed != nil:
+		if v.Result == Ineffective { // without the advice to delete the step
+			v.Why = fmt.Sprintf("%q has lost its effect", s.Steps[v.Idle[0].Step].Action)
+		}
 		v.failIn(Variant{Scenario: r.Failed, How: r.How}, r.Outcome)
 		v.Idle = nil // the neighbor may have other steps
 	case r.Remark != "":
