@@ -38,7 +38,7 @@ func (s *search) nearest(t *trial) (all []change) {
 	for _, factor := range roundFactors {
 		scales = append(scales, scale(func() float64 { return factor }))
 	}
-	lists := [][]change{scales, s.delays(0, 1, 2, 5), s.swaps()}
+	lists := [][]change{scales, s.delays(0, 1, 2, 5), s.swaps(), moreLinks(t)}
 	for i := len(t.Steps) - 1; i >= max(len(t.Steps)-s.left, 0); i-- {
 		lists = append(lists, s.changesAt(t, i))
 	}
@@ -227,6 +227,30 @@ func exchange(name *string, a, b string) {
 	case b:
 		*name = a
 	}
+}
+
+// moreLinks lets the steps on links also act on the nodes that none of them names, at one end or at the other.
+// A node that the harness has gained may carry messages around a fault.
+func moreLinks(t *trial) (all []change) {
+	namesLinks := func(s *scenario.Step) bool { return s.Other.Kind == scenario.Named }
+	unnamed := slices.DeleteFunc(slices.Clone(t.played.Machines), func(node string) bool {
+		return slices.ContainsFunc(t.Steps, func(s scenario.Step) bool {
+			return namesLinks(&s) && slices.Contains(slices.Concat(s.Target.Names, s.Other.Names), node)
+		})
+	})
+	for _, endOf := range []func(*scenario.Step) *scenario.Target{
+		func(s *scenario.Step) *scenario.Target { return &s.Other },
+		func(s *scenario.Step) *scenario.Target { return &s.Target },
+	} {
+		all = append(all, change{how: "more links", guesses: true, apply: func(t *trial) {
+			for i := range t.Steps {
+				if end := endOf(&t.Steps[i]); namesLinks(&t.Steps[i]) && end.Kind == scenario.Named {
+					end.Names = slices.Concat(end.Names, unnamed)
+				}
+			}
+		}})
+	}
+	return all
 }
 
 // scale multiplies each wait by the next factor.
