@@ -115,7 +115,7 @@ func (h *Harness) unready() error {
 		switch {
 		case l.leaves:
 		case l.starting():
-			return fmt.Errorf("%s has not printed %q%s", name, l.awaited[0], h.lastMessage(m).Quote(name))
+			return fmt.Errorf("%s has not printed %q within c.Recovery%s", name, l.awaited[0], h.lastMessage(m).Quote(name))
 		case !l.up && len(h.Machines[m-1].Readiness) > 0:
 			return fmt.Errorf("%s is down after start number %d%s", name, len(l.starts), h.lastMessage(m).Quote(name))
 		}
