@@ -45,7 +45,7 @@ func newBuggyDraw(number int) *sample {
 func edits(flags *flag.FlagSet) action {
 	rounds := flags.Int("rounds", 25, fmt.Sprintf("make `N` rounds of %d draws", drawsPerRound))
 	from := flags.Int("seed", 1, "begin with the round `N`")
-	shrink := flags.Duration("shrink", 5*time.Second, "shrink each failure for at most this `time`")
+	shrink := flags.Duration("shrink", 30*time.Second, "shrink each failure for at most this `time`")
 	keep := flags.String("keep", "", "save the scenarios in `DIR`, and do not search again for those that are there")
 	return withCommand(func(ctx context.Context, dir, ijongo string) error {
 		t := &editTrial{dir: dir, ijongo: ijongo, kept: cmp.Or(*keep, filepath.Join(dir, "kept")), shrink: *shrink, w: os.Stdout}
