@@ -26,6 +26,7 @@ func checkout(t *testing.T) (Source, string) {
 	for _, name := range []string{"GOFLAGS", "GOWORK", "CGO_ENABLED"} {
 		t.Setenv(name, "")
 	}
+	t.Setenv("GOENV", "off") // an empty GOFLAGS stands for what go env -w has written
 	for name, text := range map[string]string{
 		"go.mod":             "module m\n",
 		"plain/a_test.go":    "package p\nfunc FuzzA(f *testing.F) {}",
