@@ -25,8 +25,11 @@ import (
 // the code, which those of the other bugs seldom do.
 var timingBugs = []string{"truncate-first", "unlink-first", "leftover-file", "stale-copy", "no-fsync"}
 
-// drawsPerRound is how many draws get the same edits, so that they share their builds.
-const drawsPerRound = 4
+// Builds and searches take most of the time, so both are shared.
+const (
+	drawsPerRound  = 4 // a group of draws, which get the same edits
+	roundsPerGroup = 5 // rounds that replay the same scenarios
+)
 
 // newBuggyDraw returns the draw with a number, and gives it one of the timingBugs if it has no bug, and sometimes
 // in place of its own. So half of all draws have one.
@@ -56,7 +59,7 @@ func edits(flags *flag.FlagSet) action {
 // An editTrial counts the verdicts of ijongo replay on edited servers.
 type editTrial struct {
 	dir, ijongo string
-	kept        string // a directory with the testdata of each round that has been searched
+	kept        string // a directory with the testdata of each group that has been searched
 	shrink      time.Duration
 	w           io.Writer
 
@@ -90,7 +93,7 @@ func (t *editTrial) run(ctx context.Context, from, rounds int) error {
 		}
 	}
 	found := rounds*drawsPerRound - t.missed
-	fmt.Fprintf(t.w, "%d scenarios; bugs not found: %d\nwith the bug: %v\nwith the fix: %v\n", found, t.missed, t.withBug, t.withFix)
+	fmt.Fprintf(t.w, "%d cases; left out because the bug was not found: %d\nwith the bug: %v\nwith the fix: %v\n", found, t.missed, t.withBug, t.withFix)
 	switch {
 	case t.withBug.passed > 0 || t.withFix.failed > 0:
 		return errors.New("some verdicts are wrong (repeat a round with -seed N -rounds 1)")
@@ -108,7 +111,7 @@ func (t *editTrial) round(ctx context.Context, number int) error {
 	if err := errors.Join(os.RemoveAll(module), writeVerdictModule(module)); err != nil {
 		return err
 	}
-	p, err := t.find(ctx, module, number)
+	p, err := t.find(ctx, module, (number-1)/roundsPerGroup)
 	if err != nil {
 		return err
 	}
@@ -133,17 +136,18 @@ func (t *editTrial) round(ctx context.Context, number int) error {
 	return nil
 }
 
-// find searches the draws of a round. It returns their package, with the draws that now have a scenario.
-func (t *editTrial) find(ctx context.Context, module string, round int) (*drawnPackage, error) {
+// find searches the draws of a group, unless that has been done. It returns their package, with the draws that
+// have a scenario.
+func (t *editTrial) find(ctx context.Context, module string, group int) (*drawnPackage, error) {
 	var draws []*sample
 	for i := range drawsPerRound {
-		draws = append(draws, newBuggyDraw((round-1)*drawsPerRound+i+1))
+		draws = append(draws, newBuggyDraw(group*drawsPerRound+i+1))
 	}
 	p, err := writeDraws(module, draws)
 	if err != nil {
 		return nil, err
 	}
-	kept := filepath.Join(t.kept, fmt.Sprint(round))
+	kept := filepath.Join(t.kept, fmt.Sprint(group))
 	if _, err = os.Stat(kept); errors.Is(err, fs.ErrNotExist) {
 		err = t.search(ctx, p, kept)
 	} else {
