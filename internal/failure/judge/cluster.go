@@ -49,7 +49,7 @@ func (j Judge) tryCluster(ctx context.Context, s *scenario.Scenario, v *Verdict,
 			return err
 		}
 	}
-	if isSettled := v.refused || mayHaveMoved && v.Result == Fixed || f.hasHeirs(); !isSettled {
+	if isSettled := v.refused || mayHaveMoved && v.Result == Fixed || f.hasReplacements(); !isSettled {
 		if err := j.trySeeds(ctx, s, v, n); err != nil || v.Failed() {
 			return err
 		}
@@ -69,19 +69,19 @@ func (j Judge) tryCluster(ctx context.Context, s *scenario.Scenario, v *Verdict,
 	return nil
 }
 
-// tryRewritten adds the heirs of s to its verdict, and then their neighbors.
+// tryRewritten adds the replacements of s to its verdict, and then their neighbors.
 func (f *follower) tryRewritten(ctx context.Context, s *scenario.Scenario, v *Verdict, n int) error {
 	if v.refused { // that was no run
 		v.Tried = 0
 	}
 	runs := max(n*5/3-v.Tried-f.runs, n*2/3)
 	most := runs * 3 / 4
-	heirs := f.heirs(most)
-	heirs = withSeeds(heirs, v, min(len(heirs)*seedsAsWritten(s, n), most))
-	if err := f.tryVariants(ctx, s, heirs, v); err != nil || v.Failed() {
+	replacements := f.replacements(most)
+	replacements = withSeeds(replacements, v, min(len(replacements)*seedsAsWritten(s, n), most))
+	if err := f.tryVariants(ctx, s, replacements, v); err != nil || v.Failed() {
 		return err
 	}
-	return f.tryNeighbors(ctx, s, v, runs-len(heirs))
+	return f.tryNeighbors(ctx, s, v, runs-len(replacements))
 }
 
 func (f *follower) tryNeighbors(ctx context.Context, s *scenario.Scenario, v *Verdict, runs int) error {

@@ -28,10 +28,10 @@ type follower struct {
 	beyondLimits bool     // as in wire.Played, in some census
 }
 
-// A move is the fate of the trigger of a step.
+// A move says what has become of the trigger of a step.
 type move struct {
 	step int
-	place.Fate
+	place.Result
 }
 
 // census makes a run that records its visits. It is no part of a verdict, because recording may change a run.
@@ -72,12 +72,12 @@ func (f *follower) dropFiles(idle []wire.Idle) {
 	}
 }
 
-// hasHeirs reports whether the scenario was changed, and can pass in that form.
-func (f *follower) hasHeirs() bool {
-	return len(f.remarks) > 0 && !slices.ContainsFunc(f.moves, func(m move) bool { return m.Heirs == 0 })
+// hasReplacements reports whether the scenario was changed, and can pass in that form.
+func (f *follower) hasReplacements() bool {
+	return len(f.remarks) > 0 && !slices.ContainsFunc(f.moves, func(m move) bool { return m.Replacements == 0 })
 }
 
-// follow replaces the triggers that do not come, until the scenario takes all steps or a trigger has no successor.
+// follow replaces the triggers that do not come, until the scenario takes all steps or a trigger has no replacement.
 func (f *follower) follow(ctx context.Context) (err error) {
 	const mostRuns = 20 // one or two for each trigger, of which only a scenario that is not shrunk has many
 	if f.program, err = outline.Read(f.Executable); err != nil {
@@ -91,15 +91,15 @@ func (f *follower) follow(ctx context.Context) (err error) {
 		if err != nil || step < 0 || slices.ContainsFunc(f.moves, func(m move) bool { return m.step == step }) {
 			return err
 		}
-		fate := place.NewSurvey(f.scenario, step, o, f.Description, f.program).Follow()
-		if mayBeLate := o.Played.Missed != nil && !fate.Needless && (fate.Heirs == 0 || fate.Removed); mayBeLate {
+		result := place.NewSurvey(f.scenario, step, o, f.Description, f.program).Follow()
+		if mayBeLate := o.Played.Missed != nil && !result.Needless && (result.Replacements == 0 || result.Removed); mayBeLate {
 			if came, err := f.waitLonger(ctx, step); err != nil {
 				return err
 			} else if came {
 				continue
 			}
 		}
-		goesOn = f.apply(move{step, fate})
+		goesOn = f.apply(move{step, result})
 	}
 	return nil
 }
@@ -162,8 +162,8 @@ func (f *follower) apply(m move) bool {
 		return false
 	case m.Removed:
 		f.remark(m.step, "%q no longer comes although its code runs, so the step acted nearby, as at %q", old, m.Triggers[0])
-	case m.Heirs > 1:
-		f.remark(m.step, "%q is gone, so the step acted at %d places like it, such as %q", old, m.Heirs, m.Triggers[0])
+	case m.Replacements > 1:
+		f.remark(m.step, "%q is gone, so the step acted at %d places like it, such as %q", old, m.Replacements, m.Triggers[0])
 	default:
 		f.remark(m.step, "%q is gone, so the step acted at %q", old, m.Triggers[0])
 	}
@@ -190,19 +190,19 @@ func (f *follower) remark(step int, format string, args ...any) {
 	f.remarks = append(f.remarks, fmt.Sprintf("step %d: ", step)+fmt.Sprintf(format, args...))
 }
 
-// heirs returns the scenario with each combination of the heirs of its triggers, and at most n of them. They stand
-// in for it if every trigger has heirs, and no combination is left out.
-func (f *follower) heirs(n int) []Variant {
+// replacements returns the scenario with each combination of the replacements of its triggers, and at most n of them. They stand
+// in for it if every trigger has replacements, and no combination is left out.
+func (f *follower) replacements(n int) []Variant {
 	all := []*scenario.Scenario{f.scenario}
 	standsIn := strings.Join(f.remarks, "\n")
 	for _, m := range f.moves {
 		before := all
-		for _, t := range m.Triggers[1:max(m.Heirs, 1)] {
+		for _, t := range m.Triggers[1:max(m.Replacements, 1)] {
 			for _, s := range before {
 				all = append(all, edit.Recued(s, m.step, t))
 			}
 		}
-		if m.Heirs == 0 || len(all) > n {
+		if m.Replacements == 0 || len(all) > n {
 			standsIn = ""
 		}
 		all = all[:min(len(all), n)]
@@ -214,11 +214,11 @@ func (f *follower) heirs(n int) []Variant {
 	return variants
 }
 
-// lookalikes returns the scenario with each of the places that are like a lost one, but no heirs.
+// lookalikes returns the scenario with each of the places that are like a lost one, but do not replace it.
 func (f *follower) lookalikes() (all []Variant) {
 	const most = 20 // more than there are runs for
 	for _, m := range slices.Backward(f.moves) {
-		rest := m.Triggers[max(m.Heirs, 1):]
+		rest := m.Triggers[max(m.Replacements, 1):]
 		for _, t := range rest[:min(len(rest), most)] {
 			all = append(all, Variant{Scenario: edit.Recued(f.scenario, m.step, t), How: atAnotherPlace})
 		}

@@ -32,7 +32,7 @@ func (c call) isUnder(callers ...name) bool {
 }
 
 // followCall follows a trigger of the kind Syscall.
-func (v *Survey) followCall() Fate {
+func (v *Survey) followCall() Result {
 	alike := filter(v.calls, func(c call) bool { return c.Name == v.trigger.Name })
 	named := namesOf(v.trigger.Value)
 	if len(named) > 0 && slices.ContainsFunc(alike, func(c call) bool { return scenario.MatchCallers(v.trigger.Value, c.Text) }) {
@@ -40,66 +40,66 @@ func (v *Survey) followCall() Fate {
 	}
 	kept := filter(named, func(n name) bool { return v.lookUp(n) != nil })
 	gone := filter(named, func(n name) bool { return v.lookUp(n) == nil })
-	heirs := filter(alike, func(c call) bool { return c.isUnder(kept...) })
-	isReached := v.allRun(named) && !v.skipsCallSite(heirs)
-	if len(heirs) == 0 {
+	replacements := filter(alike, func(c call) bool { return c.isUnder(kept...) })
+	isReached := v.allRun(named) && !v.skipsCallSite(replacements)
+	if len(replacements) == 0 {
 		isReached = isReached && !v.stillLeadsToCall(named)
-		heirs = filter(v.calls, func(c call) bool { return c.isUnder(kept...) })
+		replacements = filter(v.calls, func(c call) bool { return c.isUnder(kept...) })
 	}
-	if len(heirs) == 0 && len(kept) > 1 { // one function no longer calls the other
-		heirs = filter(v.calls, func(c call) bool { return c.isUnder(kept[1:]...) || c.Name == v.trigger.Name && c.isUnder(kept[0]) })
+	if len(replacements) == 0 && len(kept) > 1 { // one function no longer calls the other
+		replacements = filter(v.calls, func(c call) bool { return c.isUnder(kept[1:]...) || c.Name == v.trigger.Name && c.isUnder(kept[0]) })
 	}
-	fate := v.atCalls(heirs, gone)
+	result := v.atCalls(replacements, gone)
 	switch {
-	case len(heirs) == 0 && len(kept) > 0:
-		fate = v.within(v.lookUp(kept[0]))
-	case !fate.Removed && len(kept) > 0 && kept[0] == named[0]:
-		fate = v.preferLoosened(fate, heirs, kept)
+	case len(replacements) == 0 && len(kept) > 0:
+		result = v.within(v.lookUp(kept[0]))
+	case !result.Removed && len(kept) > 0 && kept[0] == named[0]:
+		result = v.preferLoosened(result, replacements, kept)
 	}
-	if fate.Removed || !isReached { // the call may now be made by a caller of its function
-		fate.Triggers = append(fate.Triggers, v.atCalls(alike, named).Triggers...)
+	if result.Removed || !isReached { // the call may now be made by a caller of its function
+		result.Triggers = append(result.Triggers, v.atCalls(alike, named).Triggers...)
 	}
 	if !isReached {
-		fate.Heirs = 0
+		result.Replacements = 0
 	}
-	return fate
+	return result
 }
 
-// tooSeldom returns the fate of a trigger whose place is visited, but not often enough or on other machines.
-func (v *Survey) tooSeldom() (fate Fate) {
+// tooSeldom returns the result for a trigger whose place is visited, but not often enough or on other machines.
+func (v *Survey) tooSeldom() (result Result) {
 	for nth := v.trigger.Nth / 2; nth > 0; nth /= 2 {
 		sooner := v.trigger
 		sooner.Nth = nth
-		fate.Triggers = append(fate.Triggers, &sooner)
+		result.Triggers = append(result.Triggers, &sooner)
 	}
-	return fate
+	return result
 }
 
-// atCalls returns the fate in which some calls are the heirs. Those come first whose callers are most like the
-// functions that are gone. If there are many, the least related are no heirs.
-func (v *Survey) atCalls(calls []call, gone []name) Fate {
+// atCalls returns the result in which some calls are the replacements. Those come first whose callers are most like the
+// functions that are gone. If there are many, the least related do not count as replacements.
+func (v *Survey) atCalls(calls []call, gone []name) Result {
 	depth := len(namesOf(v.trigger.Value))
-	rank := func(c call) (sum kinship) {
+	rank := func(c call) (sum relation) {
 		if repro.Drawn(v.scenario) && len(c.callers) == depth { // a search names all callers
 			sum++
 		}
 		for _, n := range gone {
-			sum += n.kinship(slices.MaxFunc(c.callers, func(a, b name) int { return cmp.Compare(n.kinship(a), n.kinship(b)) }))
+			sum += n.relation(slices.MaxFunc(c.callers, func(a, b name) int { return cmp.Compare(n.relation(a), n.relation(b)) }))
 		}
 		return sum
 	}
 	calls = slices.SortedStableFunc(slices.Values(calls), func(a, b call) int { return cmp.Compare(rank(b), rank(a)) })
-	fate := Fate{Removed: !slices.ContainsFunc(calls, func(c call) bool { return c.Name == v.trigger.Name })}
-	triesAll := len(calls) <= fewHeirs && !v.hasOtherCall() // the heirs of several steps multiply
+	result := Result{Removed: !slices.ContainsFunc(calls, func(c call) bool { return c.Name == v.trigger.Name })}
+	triesAll := len(calls) <= fewReplacements && !v.hasOtherCall() // the replacements of several steps multiply
 	for _, c := range calls {
 		t := v.cue.TriggerAt(c.Record)
 		t.Nth = max(t.Nth, v.trigger.Nth)
-		fate.Triggers = append(fate.Triggers, t)
+		result.Triggers = append(result.Triggers, t)
 		if triesAll || rank(c) == rank(calls[0]) {
-			fate.Heirs++
+			result.Replacements++
 		}
 	}
-	return fate
+	return result
 }
 
 // hasOtherCall reports whether some step waits for another system call than this one does.
@@ -109,17 +109,17 @@ func (v *Survey) hasOtherCall() bool {
 	})
 }
 
-// fewHeirs is how many places can all be tried, however unlikely some are.
-const fewHeirs = 8
+// fewReplacements is how many places can all be tried, however unlikely some are.
+const fewReplacements = 8
 
 // preferLoosened puts the trigger first that has only the callers which remain. It counts visits as the old one did.
-// It is the only heir if those callers are always called in the same way.
-func (v *Survey) preferLoosened(fate Fate, heirs []call, kept []name) Fate {
+// It is the only replacement if those callers are always called in the same way.
+func (v *Survey) preferLoosened(result Result, replacements []call, kept []name) Result {
 	var callers []string
 	for caller := range strings.SplitSeq(v.trigger.Value, scenario.CallersFrom) {
 		function, _, _ := strings.Cut(caller, " ")
 		for _, form := range []string{caller, function} {
-			if slices.ContainsFunc(heirs, func(c call) bool { return scenario.MatchCallers(form, c.Text) }) {
+			if slices.ContainsFunc(replacements, func(c call) bool { return scenario.MatchCallers(form, c.Text) }) {
 				callers = append(callers, form)
 				break
 			}
@@ -127,7 +127,7 @@ func (v *Survey) preferLoosened(fate Fate, heirs []call, kept []name) Fate {
 	}
 	loosened := v.triggerAt(scenario.State{Kind: scenario.Syscall, Name: v.trigger.Name, Value: strings.Join(callers, scenario.CallersFrom)})
 	ways := map[string]bool{}
-	for _, c := range heirs {
+	for _, c := range replacements {
 		if len(callers) > 0 && scenario.MatchCallers(loosened.Value, c.Text) {
 			_, outer, _ := strings.Cut(c.Text, kept[0].base)
 			_, outer, _ = strings.Cut(outer, scenario.CallersFrom)
@@ -135,9 +135,9 @@ func (v *Survey) preferLoosened(fate Fate, heirs []call, kept []name) Fate {
 		}
 	}
 	if len(ways) != 1 || nameOf(callers[0]) != kept[0] {
-		return fate
+		return result
 	}
-	return Fate{Triggers: slices.Insert(fate.Triggers, 0, loosened), Heirs: 1}
+	return Result{Triggers: slices.Insert(result.Triggers, 0, loosened), Replacements: 1}
 }
 
 // calleesOf returns the names by which the ith of some callers may lead to the system call.
@@ -159,18 +159,18 @@ func (v *Survey) calleesOf(named []name, i int) []string {
 // allRun reports whether each of the named callers has run, under its own name or, if that is gone, under another.
 func (v *Survey) allRun(named []name) bool {
 	for i, n := range named {
-		if f := v.lookUp(n); f != nil && !f.ran || f == nil && v.mayBeDormant(n, v.calleesOf(named, i)) {
+		if f := v.lookUp(n); f != nil && !f.ran || f == nil && v.mayBeUnreached(n, v.calleesOf(named, i)) {
 			return false
 		}
 	}
 	return true
 }
 
-// mayBeDormant reports whether a function that seems gone may be one that has not run. It has called one of callees.
-func (v *Survey) mayBeDormant(gone name, callees []string) bool {
+// mayBeUnreached reports whether a function that seems gone may be one that has not run. It has called one of callees.
+func (v *Survey) mayBeUnreached(gone name, callees []string) bool {
 	nearest := unrelated
 	for _, f := range v.functions {
-		if k := gone.kinship(f.name); f.source != nil && (k < sameName || f.calls(callees...)) {
+		if k := gone.relation(f.name); f.source != nil && (k < sameName || f.calls(callees...)) {
 			nearest = max(nearest, k)
 		}
 	}
@@ -178,7 +178,7 @@ func (v *Survey) mayBeDormant(gone name, callees []string) bool {
 		return !slices.ContainsFunc(v.functions, func(f *function) bool { return f.ran && f.base == gone.base && f.receiver == gone.receiver })
 	}
 	return slices.ContainsFunc(v.functions, func(f *function) bool {
-		return !f.ran && gone.kinship(f.name) >= nearest && f.calls(callees...)
+		return !f.ran && gone.relation(f.name) >= nearest && f.calls(callees...)
 	})
 }
 
@@ -215,7 +215,7 @@ func (v *Survey) stillLeadsToCall(named []name) bool {
 			leadsOn = v.mayMakeCall(f)
 		}
 		isSeen := slices.ContainsFunc(v.calls, func(c call) bool { return c.Name == v.trigger.Name && c.isUnder(named[:i+1]...) })
-		isDelegated := slices.ContainsFunc(v.dormantCallees(f), func(g *function) bool { return g.calls(callees...) })
+		isDelegated := slices.ContainsFunc(v.unreachedCallees(f), func(g *function) bool { return g.calls(callees...) })
 		if !isSeen { // this is where the chain of callers breaks
 			return f.source == nil || leadsOn || isDelegated
 		}

@@ -50,17 +50,17 @@ func (n name) means(full name) bool {
 	return n == full || n.pkg == "" && n.base == full.base && (n.receiver == "" || n.receiver == full.receiver)
 }
 
-// A kinship says how likely a function is to have the code of one that is gone.
-type kinship int
+// A relation says how likely a function is to have the code of one that is gone.
+type relation int
 
 const (
-	unrelated kinship = iota
+	unrelated relation = iota
 	samePackage
 	sameType // both are methods of one type, or plain functions of one package
 	sameName // the function has moved to another package or type
 )
 
-func (n name) kinship(other name) kinship {
+func (n name) relation(other name) relation {
 	switch {
 	case strings.EqualFold(n.base, other.base):
 		return sameName

@@ -71,7 +71,7 @@ func TestFollow(t *testing.T) {
 		logs     = "; func kv.log Sync; fsync kv.log from kv.put"
 		none     = ""
 	)
-	for _, test := range []struct{ name, steps, code, heirs string }{
+	for _, test := range []struct{ name, steps, code, replacements string }{
 		{"renamed caller", inSave, "func kv.save Sync; func kv.set save; fsync kv.save from kv.set", "syscall fsync in kv.save"},
 		{"moved line", inSave + " line +3", "func kv.save; func kv.put; fsync kv.save from kv.put line +4", "syscall fsync in kv.save from kv.put"},
 		{"renumbered literal", "when syscall fsync in kv.save.func1", "func kv.save Sync; fsync kv.save.func2" + logs, "syscall fsync in kv.save.func2"},
@@ -116,16 +116,16 @@ func TestFollow(t *testing.T) {
 		{"renamed annotation", "when node.role = Leader", "state node.kind Leader", none},
 		{"renamed field", "when node.role = Leader", "guess node.kind Leader", "node.kind = Leader"},
 	} {
-		fate := surveyOf(t, test.steps, test.code).Follow()
-		var heirs []string
-		for _, trigger := range fate.Triggers[:fate.Heirs] {
-			heirs = append(heirs, trigger.String())
+		result := surveyOf(t, test.steps, test.code).Follow()
+		var replacements []string
+		for _, trigger := range result.Triggers[:result.Replacements] {
+			replacements = append(replacements, trigger.String())
 		}
-		if fate.Needless {
-			heirs = append(heirs, "needless")
+		if result.Needless {
+			replacements = append(replacements, "needless")
 		}
-		if got := strings.Join(heirs, "; "); got != test.heirs {
-			t.Errorf("%s: the heirs are %q, want %q", test.name, got, test.heirs)
+		if got := strings.Join(replacements, "; "); got != test.replacements {
+			t.Errorf("%s: the replacements are %q, want %q", test.name, got, test.replacements)
 		}
 	}
 }

@@ -29,67 +29,67 @@ func (v *Survey) sitesOf(f *function) (sites []site) {
 	return sites
 }
 
-// within returns the fate of a state that is gone from f: the statements of f stand in for it.
-func (v *Survey) within(f *function) Fate {
-	fate := Fate{Removed: true}
+// within returns the result for a state that is gone from f: the statements of f stand in for it.
+func (v *Survey) within(f *function) Result {
+	result := Result{Removed: true}
 	for _, s := range v.sitesOf(f) {
 		if s.reached {
-			fate.Triggers = append(fate.Triggers, v.triggerAt(s.State))
+			result.Triggers = append(result.Triggers, v.triggerAt(s.State))
 		}
 	}
-	fate.Heirs = min(len(fate.Triggers), fewHeirs)
-	return fate
+	result.Replacements = min(len(result.Triggers), fewReplacements)
+	return result
 }
 
 // followSite follows the place after a statement of a function. An empty statement is the function's entry.
-func (v *Survey) followSite(n name, statement string) Fate {
+func (v *Survey) followSite(n name, statement string) Result {
 	own := v.lookUp(n)
 	text, _ := scenario.SplitStatement(statement)
 	sites := v.sitesLike(n, text)
-	var fate Fate
+	var result Result
 	reached := filter(sites, func(s site) bool { return s.reached })
 	if len(reached) == 0 {
-		return fate
+		return result
 	}
 	best := reached[0]
 	bestText, _ := scenario.SplitStatement(best.Value)
 	isDeleted := likeness(text, bestText) < alike
 	for _, s := range reached {
-		fate.Triggers = append(fate.Triggers, v.triggerAt(s.State))
-		if s.likeness == best.likeness || isDeleted && fate.Heirs < fewHeirs {
-			fate.Heirs++
+		result.Triggers = append(result.Triggers, v.triggerAt(s.State))
+		if s.likeness == best.likeness || isDeleted && result.Replacements < fewReplacements {
+			result.Replacements++
 		}
 	}
-	fate.Removed = isDeleted
+	result.Removed = isDeleted
 	isThere := own != nil && slices.ContainsFunc(v.sitesOf(own), func(s site) bool {
 		withoutOrdinal, _ := scenario.SplitStatement(s.Value)
 		return s.Name == v.trigger.Name && (s.Value == statement || withoutOrdinal == statement)
 	})
-	mayBeDormant := slices.ContainsFunc(sites, func(s site) bool {
+	mayBeUnreached := slices.ContainsFunc(sites, func(s site) bool {
 		return !s.reached && s.likeness >= best.likeness && (own == nil || likeness(text, s.Value) >= alike)
 	})
-	if isThere || mayBeDormant || own != nil && !own.ran {
-		fate.Heirs = 0
+	if isThere || mayBeUnreached || own != nil && !own.ran {
+		result.Replacements = 0
 	}
-	return fate
+	return result
 }
 
 // sitesLike returns the sites that may be the one after a statement of a function, the likeliest first. If the
 // function is still there, the statement is in it or in a function that it calls.
 func (v *Survey) sitesLike(n name, statement string) (sites []site) {
-	const kinWeight = 0.1 // so that the text counts more than the function
+	const relationWeight = 0.1 // so that the text counts more than the function
 	own := v.lookUp(n)
 	for _, f := range v.functions {
 		if own != nil && f != own && !own.calls(f.base) {
 			continue
 		}
-		kin := n.kinship(f.name)
+		relation := n.relation(f.name)
 		for _, s := range v.sitesOf(f) {
 			text, _ := scenario.SplitStatement(s.Value)
 			s.likeness = likeness(statement, text)
-			isRelated := kin == sameName || own == nil && kin == sameType
-			if isRelated || s.likeness >= alike && (statement != "" || kin > unrelated) {
-				s.likeness += kinWeight * (float64(kin) + likeness(n.base, f.base))
+			isRelated := relation == sameName || own == nil && relation == sameType
+			if isRelated || s.likeness >= alike && (statement != "" || relation > unrelated) {
+				s.likeness += relationWeight * (float64(relation) + likeness(n.base, f.base))
 				sites = append(sites, s)
 			}
 		}
@@ -98,36 +98,36 @@ func (v *Survey) sitesLike(n name, statement string) (sites []site) {
 	return sites
 }
 
-// followFunction follows a place of which only the function is known: all statements of its heirs stand in for it.
-func (v *Survey) followFunction(n name) (fate Fate) {
+// followFunction follows a place of which only the function is known: all statements of its replacements stand in for it.
+func (v *Survey) followFunction(n name) (result Result) {
 	if f := v.lookUp(n); f != nil {
 		return v.within(f)
 	}
 	entries := v.followSite(n, "")
 	for i, entry := range entries.Triggers {
 		if entry.Value == "" {
-			fate.Triggers = append(fate.Triggers, v.within(v.lookUp(nameOf(entry.Name))).Triggers...)
+			result.Triggers = append(result.Triggers, v.within(v.lookUp(nameOf(entry.Name))).Triggers...)
 		}
-		if i < entries.Heirs {
-			fate.Heirs = len(fate.Triggers)
+		if i < entries.Replacements {
+			result.Replacements = len(result.Triggers)
 		}
 	}
-	return fate
+	return result
 }
 
 // followAims follows a window at the functions of the lines "aim", all of which are gone.
-func (v *Survey) followAims() Fate {
-	var heirs, others []*scenario.Trigger
+func (v *Survey) followAims() Result {
+	var replacements, others []*scenario.Trigger
 	allRun := true
 	for _, aim := range v.scenario.Build.Aims {
-		fate := v.followFunction(nameOf(aim))
-		heirs = append(heirs, fate.Triggers[:fate.Heirs]...)
-		others = append(others, fate.Triggers[fate.Heirs:]...)
-		allRun = allRun && fate.Heirs > 0
+		result := v.followFunction(nameOf(aim))
+		replacements = append(replacements, result.Triggers[:result.Replacements]...)
+		others = append(others, result.Triggers[result.Replacements:]...)
+		allRun = allRun && result.Replacements > 0
 	}
-	fate := Fate{Triggers: slices.Concat(heirs, others)}
+	result := Result{Triggers: slices.Concat(replacements, others)}
 	if allRun {
-		fate.Heirs = len(heirs)
+		result.Replacements = len(replacements)
 	}
-	return fate
+	return result
 }

@@ -14,13 +14,13 @@ import (
 )
 
 // followState follows a trigger that names an annotation.
-func (v *Survey) followState() Fate {
+func (v *Survey) followState() Result {
 	t := v.trigger
 	if function, ok := strings.CutPrefix(t.Name, ijon.FuncPrefix); ok {
 		return v.followSite(nameOf(function), "")
 	}
 	if v.isViolation() {
-		return Fate{Needless: true, Removed: true}
+		return Result{Needless: true, Removed: true}
 	}
 	visits := filter(v.cue.States(), func(r wire.Record) bool { return v.isNamed(r.Name) })
 	annotation := slices.IndexFunc(v.harness.Annotations, func(a ijon.Annotation) bool { return a.StateName() == t.Name })
@@ -28,7 +28,7 @@ func (v *Survey) followState() Fate {
 	case slices.ContainsFunc(visits, func(r wire.Record) bool { return t.Value == "" || r.Text == t.Value }):
 		return v.tooSeldom()
 	case len(visits) > 0: // the value is gone, or has another name
-		return Fate{Triggers: v.atStates(visits), Heirs: len(visits), Removed: true}
+		return Result{Triggers: v.atStates(visits), Replacements: len(visits), Removed: true}
 	case annotation >= 0:
 		return v.followAnnotation(v.harness.Annotations[annotation])
 	case aimed != "":
@@ -49,16 +49,16 @@ func (v *Survey) isViolation() bool {
 }
 
 // followAnnotation follows an annotation that the program has, and that the run has not visited.
-func (v *Survey) followAnnotation(a ijon.Annotation) Fate {
+func (v *Survey) followAnnotation(a ijon.Annotation) Result {
 	if a.Verb == ijon.VerbUnreachable { // no correct run visits it
-		return Fate{Needless: true, Removed: true}
+		return Result{Needless: true, Removed: true}
 	}
 	source := v.program.At(a.Pos)
 	if source == nil {
-		return Fate{}
+		return Result{}
 	}
 	f := v.lookUp(nameOf(source.Name))
-	fate := v.within(f)
+	result := v.within(f)
 
 	// A bad state is one that a fault has left, or one that the code only observes. Any other annotation marks
 	// work, such as a compaction, that the run no longer does.
@@ -66,25 +66,25 @@ func (v *Survey) followAnnotation(a ijon.Annotation) Fate {
 	marksWork := a.Expr == "" && slices.ContainsFunc(source.Calls, func(c outline.Call) bool { return c.Line == line || c.Line == line+1 })
 	followsFault := slices.ContainsFunc(v.scenario.Steps[:v.step], edit.IsFault)
 	if !f.ran || marksWork && !followsFault {
-		return Fate{Triggers: fate.Triggers}
+		return Result{Triggers: result.Triggers}
 	}
-	fate.Needless = len(fate.Triggers) == 0 && followsFault
-	return fate
+	result.Needless = len(result.Triggers) == 0 && followsFault
+	return result
 }
 
 // followRenamed follows a state that the program does not have, to the states that take its value. Only a guessed
-// state can be an heir, since it is named after a field. Whoever renames an annotation has to correct its scenarios.
-func (v *Survey) followRenamed() Fate {
+// state can be a replacement, since it is named after a field. Whoever renames an annotation has to correct its scenarios.
+func (v *Survey) followRenamed() Result {
 	visits := filter(v.cue.States(), func(r wire.Record) bool { return r.Text == v.trigger.Value })
 	isGuessed := func(r wire.Record) bool {
 		return slices.ContainsFunc(v.harness.Items, func(i ijon.Item) bool { return i.Title() == r.Name && wire.IsGuessed(i.Pos) })
 	}
 	isDeclared := slices.ContainsFunc(v.harness.Items, func(i ijon.Item) bool { return v.isNamed(i.Title()) })
-	heirs := filter(visits, func(r wire.Record) bool { return !isDeclared && isGuessed(r) && likeness(r.Name, v.trigger.Name) > 0 })
-	if len(heirs) > 0 {
-		return Fate{Triggers: v.atStates(heirs), Heirs: len(heirs)}
+	replacements := filter(visits, func(r wire.Record) bool { return !isDeclared && isGuessed(r) && likeness(r.Name, v.trigger.Name) > 0 })
+	if len(replacements) > 0 {
+		return Result{Triggers: v.atStates(replacements), Replacements: len(replacements)}
 	}
-	return Fate{Triggers: v.atStates(visits)}
+	return Result{Triggers: v.atStates(visits)}
 }
 
 // atStates returns triggers for some visits. Those that read most like the step's trigger come first.

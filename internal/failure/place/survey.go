@@ -102,9 +102,9 @@ func (f *function) calls(names ...string) bool {
 	return f.source != nil && slices.ContainsFunc(f.source.Calls, func(c outline.Call) bool { return slices.Contains(names, c.Name) })
 }
 
-// dormantCallees returns the functions that f calls and that have not run. The outline has only the names of
+// unreachedCallees returns the functions that f calls and that have not run. The outline has only the names of
 // callees, so a name does not count if any function of that name has run.
-func (v *Survey) dormantCallees(f *function) (callees []*function) {
+func (v *Survey) unreachedCallees(f *function) (callees []*function) {
 	if f.source == nil {
 		return nil
 	}
@@ -116,23 +116,23 @@ func (v *Survey) dormantCallees(f *function) (callees []*function) {
 	return callees
 }
 
-// A Fate is what has become of a trigger.
-type Fate struct {
+// A Result says what has become of a trigger.
+type Result struct {
 	// Triggers has the places that may have taken its place, the likeliest first.
 	Triggers []*scenario.Trigger
 
-	// Heirs is how many of the first Triggers stand in for it together: if the scenario passes at each of them,
+	// Replacements is how many of the first Triggers stand in for it together: if the scenario passes at each of them,
 	// its failure is fixed. It is 0 if the code may just no longer be reached.
-	Heirs int
+	Replacements int
 
 	Removed  bool // the state is gone from code that still runs, and has not moved
 	Needless bool // the scenario tests as much without the trigger and its action
 }
 
-// Follow returns the fate of the step's trigger.
-func (v *Survey) Follow() Fate {
+// Follow returns the result for the step's trigger.
+func (v *Survey) Follow() Result {
 	if v.isPadding() {
-		return Fate{Needless: true}
+		return Result{Needless: true}
 	}
 	switch t := v.trigger; t.Kind {
 	case scenario.Syscall:
