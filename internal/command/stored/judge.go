@@ -98,7 +98,7 @@ func (in *Input) AccountOf(o wire.Outcome) verdict.Account {
 
 var errTriggerGone = errors.New(`ijongo: if a fix has removed that state, let the step wait for a state that remains: name fewer callers, or add //ijon:cover NAME and write "when NAME:"`)
 
-var errNotReached = errors.New("ijongo: no place that the runs reach can stand in for that one: let the harness reach its code again, correct the step, or delete the scenario")
+var errNotReached = errors.New(`ijongo: no place that the runs reach can stand in for that one: let the harness reach its code again, mark the new place with //ijon:cover NAME and write "when NAME:", or delete the scenario`)
 
 var errNodesTriggerGone = errors.New("ijongo: if the annotation or its values have changed, correct the trigger; if a fix has removed that state, delete the step or the scenario")
 

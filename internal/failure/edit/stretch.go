@@ -1,6 +1,7 @@
 package edit
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -35,6 +36,72 @@ func WithLongerFaults(s *scenario.Scenario, factor float64, longestOutage time.D
 	return c
 }
 
+// isOpen reports whether a step is a fault without a duration.
+func isOpen(s scenario.Step) bool {
+	return s.For == scenario.Open && !slices.Contains(momentary, s.Verb)
+}
+
+// WithLongestFaults returns s with each fault at least as long as [OrdinaryFault]. Faults without a duration get one,
+// and a step that would end them comes that much later.
+func WithLongestFaults(s *scenario.Scenario) *scenario.Scenario {
+	c := s.Clone()
+	for _, i := range Acting(s) {
+		if step := s.Steps[i]; isOpen(step) || 0 < step.For && step.For < OrdinaryFault {
+			c = lengthened(c, i, OrdinaryFault)
+		}
+	}
+	return c
+}
+
+// lengthened returns s with a longer fault at step i.
+func lengthened(s *scenario.Scenario, i int, to time.Duration) *scenario.Scenario {
+	c := Steps(s, func(s *scenario.Step) { s.For = to }, i)
+	repair := slices.IndexFunc(s.Steps[i:], func(s scenario.Step) bool { return s.Verb == scenario.Heal || s.Verb == scenario.Start })
+	if repair >= 0 && isOpen(s.Steps[i]) {
+		return Delayed(c, to, i+repair)
+	}
+	return c
+}
+
+// lasting are the verbs that may be an outage.
+var lasting = []scenario.Verb{scenario.Kill, scenario.PowerCut, scenario.Stop, scenario.Pause, scenario.Partition, scenario.Block}
+
+// OutageStep returns the step that is best made a long outage, or -1. A search makes at most one outage in a run. So
+// it is the step that is one already, or else the longest fault that can be one.
+func OutageStep(s *scenario.Scenario) int {
+	best := -1
+	var longest time.Duration
+	for _, i := range Acting(s) {
+		step := s.Steps[i]
+		if isOpen(step) {
+			step.For = openTime
+		}
+		switch {
+		case step.For == scenario.Ever:
+			return -1
+		case step.Outage:
+			return i
+		case slices.Contains(lasting, step.Verb) && !step.When.Window() && step.Target.Kind != scenario.All && step.For >= longest:
+			best = i
+			longest = step.For
+		}
+	}
+	return best
+}
+
+// WithOutage returns s with an outage of some length at step i. Other faults without a duration would last as long,
+// so they get one.
+func WithOutage(s *scenario.Scenario, i int, length time.Duration) *scenario.Scenario {
+	c := lengthened(s, i, length)
+	c.Steps[i].Outage = true
+	for j, step := range c.Steps {
+		if isOpen(step) {
+			c.Steps[j].For = openTime
+		}
+	}
+	return c
+}
+
 // WithLongerWaits is like [WithLongerFaults], for the times between the steps.
 func WithLongerWaits(s *scenario.Scenario, factor float64) *scenario.Scenario {
 	const longestRun = time.Minute // waiting costs CPU time
@@ -46,7 +113,7 @@ func WithLongerWaits(s *scenario.Scenario, factor float64) *scenario.Scenario {
 		} else {
 			total = max(total, step.At)
 		}
-		if step.For == scenario.Open && !slices.Contains(momentary, step.Verb) && i+1 < len(s.Steps) { // it lasts as long as the waits
+		if isOpen(step) && i+1 < len(s.Steps) { // it lasts as long as the waits
 			limit = OrdinaryFault
 		}
 	}
@@ -58,6 +125,52 @@ func WithLongerWaits(s *scenario.Scenario, factor float64) *scenario.Scenario {
 		scale(&step.Delay, factor, scenario.MaxDuration)
 		if step.When.Window() {
 			scale(&step.When.Until, factor, scenario.MaxDuration)
+		}
+	}
+	return c
+}
+
+// WithWait returns s with a step that only waits before step i. It returns s if there is no room for that step.
+func WithWait(s *scenario.Scenario, i int, wait scenario.Step) *scenario.Scenario {
+	if len(s.Steps) >= scenario.MaxSteps {
+		return s
+	}
+	c := s.Clone()
+	c.Steps = slices.Insert(c.Steps, i, wait)
+	return c
+}
+
+// Postponed returns s with all steps later by a time, except for the late starts of machines. Visits before that time
+// do not count for any trigger.
+func Postponed(s *scenario.Scenario, by time.Duration) *scenario.Scenario {
+	first := 0
+	for i, step := range s.Steps {
+		if step.Verb == scenario.Join {
+			first = i + 1
+		}
+	}
+	return Delayed(WithWait(s, first, scenario.Step{Relative: true}), by, first)
+}
+
+// Swapped returns s with two machines exchanged in its triggers and faults. Calls keep their machines, because an
+// operation may be meant for only some of them.
+func Swapped(s *scenario.Scenario, a, b string) *scenario.Scenario {
+	other := map[string]string{a: b, b: a}
+	swap := func(t *scenario.Target) {
+		t.Names = slices.Clone(t.Names)
+		for i, name := range t.Names {
+			t.Names[i] = cmp.Or(other[name], name)
+		}
+	}
+	c := s.Clone()
+	for i := range c.Steps {
+		step := &c.Steps[i]
+		if step.When != nil {
+			swap(&step.When.On)
+		}
+		if IsFault(*step) {
+			swap(&step.Target)
+			swap(&step.Other)
 		}
 	}
 	return c

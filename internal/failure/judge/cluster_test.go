@@ -1,9 +1,13 @@
 package judge
 
 import (
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/place"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -11,6 +15,7 @@ import (
 func TestNeighborsOfCluster(t *testing.T) {
 	const text = "ijongo scenario 1\nat 1s: pause a for 1s\nwhen saved, 2nd time: powercut it for 1s, losing writes of wal\nexpect lost\nfails 20 of 20"
 	isLonger := func(s *scenario.Scenario) bool { return s.Steps[0].For == 2*time.Second }
+	cut := func(s *scenario.Scenario) scenario.Step { return s.Steps[slices.IndexFunc(s.Steps, edit.Triggered)] }
 	tooHarsh := outcome("lost")
 	tooHarsh.Played.BeyondLimits = true
 	for _, test := range []struct {
@@ -19,10 +24,12 @@ func TestNeighborsOfCluster(t *testing.T) {
 		failure wire.Outcome
 		how     string // "" if the scenario passes
 	}{
-		{"next visit", func(s *scenario.Scenario) bool { return s.Steps[1].When.Nth == 3 }, outcome("lost"), "at another visit"},
-		{"previous visit", func(s *scenario.Scenario) bool { return s.Steps[1].When.Nth == 1 }, outcome("lost"), "at another visit"},
+		{"next visit", func(s *scenario.Scenario) bool { return cut(s).When.Nth == 3 }, outcome("lost"), "at another visit"},
+		{"previous visit", func(s *scenario.Scenario) bool { return cut(s).When.Nth == 1 }, outcome("lost"), "at another visit"},
+		{"idle at first", func(s *scenario.Scenario) bool { return s.Steps[0].At > 10*time.Second }, outcome("lost"), "at a later visit"},
+		{"unused machine", func(s *scenario.Scenario) bool { return slices.Contains(s.Steps[0].Target.Names, "c") }, outcome("lost"), "on another machine"},
 		{"later start", func(s *scenario.Scenario) bool { return s.Ready > 0 }, outcome("lost"), "if its times count from readiness"},
-		{"other file", func(s *scenario.Scenario) bool { return s.Steps[1].LosingOf == "" }, outcome("lost"), "if its power cut hits all files"},
+		{"other file", func(s *scenario.Scenario) bool { return cut(s).LosingOf == "" }, outcome("lost"), "if its power cut hits all files"},
 		{"longer timeout", isLonger, outcome("lost"), "with other waits"},
 		{"another bug", isLonger, outcome("stale"), ""},
 		{"too many machines down", isLonger, tooHarsh, ""},
@@ -34,6 +41,8 @@ func TestNeighborsOfCluster(t *testing.T) {
 			}
 			o := outcome("")
 			o.Played.Ready = time.Second
+			o.Played.Machines = []string{"a", "b", "c"}
+			o.Played.LongestOutage = -1
 			return o
 		}}
 		switch v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: parse(text)}, 20); {
@@ -43,6 +52,84 @@ func TestNeighborsOfCluster(t *testing.T) {
 			t.Errorf("%s: got %+v, want a pass", test.name, v)
 		case test.how != "" && (v.Variant == nil || v.Variant.How != test.how || !test.fails(v.Variant.Scenario)):
 			t.Errorf("%s: got %+v, want a failure %s", test.name, v, test.how)
+		}
+	}
+}
+
+func TestLongerFaults(t *testing.T) {
+	const open = "at 1s: kill b, outage\nready 5ms"
+	for _, test := range []struct {
+		steps        string
+		limit, needs time.Duration // in seconds
+		want         Result
+	}{
+		{open, 0, 10, Fails},
+		{open, 0, 30, Inapplicable},
+		{open, 30, 30, Fails},
+		{open, 29, 30, Fixed},
+		{open, 6, 7, Fixed},
+		{open, -1, 4, Fails},
+		{open, -1, 5, Fixed},
+		{"at 1s: kill b", 0, 30, Fixed},
+		{"at 1s: kill b for 20ms", 300, 60, Fails},
+		{"at 1s: partition a from b\nafter 1s: heal", 0, 10, Fails},
+		{"at 1s: faildisk b", 300, 4, Fails},
+		{"at 1s: faildisk b", 300, 5, Fixed},
+		{"at 1s: kill b for 1s\nat 3s: wipe a for 1s", 300, 2, Fixed},
+	} {
+		m := &model{run: func(s *scenario.Scenario) wire.Outcome {
+			lasts := s.Steps[0].For
+			if last := s.Steps[len(s.Steps)-1]; last.Verb == scenario.Heal {
+				lasts = min(lasts, last.At)
+			}
+			if lasts >= test.needs*time.Second {
+				return outcome("lost")
+			}
+			o := outcome("")
+			o.Played.LongestOutage = test.limit * time.Second
+			return o
+		}}
+		s := parse("ijongo scenario 1\n" + test.steps + "\nexpect lost\nfails 20 of 20")
+		v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: s}, 20)
+		if err != nil || v.Result != test.want || v.Tried > 21 || strings.Contains(v.Doubt(), "set Cluster.LongestOutage") != (test.want == Inapplicable) {
+			t.Errorf("%+v: got %+v, %v", test, v, err)
+		}
+	}
+}
+
+func TestNewMachines(t *testing.T) {
+	for _, fault := range []string{"block b to a c", "block b c to a"} {
+		m := &model{run: func(s *scenario.Scenario) wire.Outcome {
+			if strings.Contains(string(s.Format()), fault) {
+				return outcome("lost")
+			}
+			return wire.Outcome{Played: &wire.Played{Machines: []string{"a", "b", "c"}}}
+		}}
+		s := parse("ijongo scenario 1\nmachines a b\nat 1s: block b to a for 1s\nexpect lost\nfails 20 of 20")
+		if v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: s}, 20); err != nil || v.Result != Fails {
+			t.Errorf("%s: got %+v, %v; want a failure", fault, v, err)
+		}
+	}
+}
+
+// The model panics at a text that is no scenario.
+func TestNeighborsAreScenarios(t *testing.T) {
+	for _, steps := range []string{
+		"at 0s: join c in 1s\nwhen saved on a: kill it\nafter 1s: start it",
+		"from 1s to 2s when rare on a: kill it for 1s\nat 3s: pause b\nwhen saved: delay it by 1ms",
+		"at 1s: kill a\nat 2s: skew b by 1s\nat 3s: start a\nat 4s: reset a to b\nwhen saved: do put on it\nafter 1s: view",
+		"when saved: kill it for ever\nafter 1s: block harness to b for 1s",
+	} {
+		for _, limit := range []time.Duration{-1, time.Hour} {
+			m := &model{run: func(*scenario.Scenario) wire.Outcome {
+				return wire.Outcome{Played: &wire.Played{Machines: []string{"a", "b", "c"}, LongestOutage: limit}}
+			}}
+			s := parse("ijongo scenario 1\n" + steps + "\nexpect lost\nfails 20 of 20")
+			before := string(s.Format())
+			v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: s}, 100)
+			if err != nil || v.Result != Fixed || string(s.Format()) != before {
+				t.Errorf("%q: got %+v, %v, and the scenario is now\n%s", steps, v, err, s.Format())
+			}
 		}
 	}
 }
@@ -74,10 +161,10 @@ func TestLostSteps(t *testing.T) {
 		run  func(*scenario.Scenario) wire.Outcome
 		want Result
 	}{
-		"the trigger never comes": {func(s *scenario.Scenario) wire.Outcome { return missed(s, 0) }, Inapplicable},
+		"the trigger never comes": {func(s *scenario.Scenario) wire.Outcome { return missed(s, slices.IndexFunc(s.Steps, edit.Triggered)) }, Inapplicable},
 		"the trigger comes late": {func(s *scenario.Scenario) wire.Outcome {
 			if s.Timeout < time.Minute {
-				return missed(s, 0)
+				return missed(s, slices.IndexFunc(s.Steps, edit.Triggered))
 			}
 			return outcome("")
 		}, Fixed},
@@ -95,5 +182,33 @@ func TestLostSteps(t *testing.T) {
 		if err != nil || v.Result != test.want || (v.Remark != "") != (test.want == Fixed) {
 			t.Errorf("%s: got %+v, %v; want the result %d, and a remark on a pass", name, v, err, test.want)
 		}
+	}
+}
+
+func TestWaitsForFormerCallers(t *testing.T) {
+	s := parse("ijongo scenario 1\nwhen syscall fsync in kv.save on b: kill it")
+	entries := []scenario.State{{Kind: scenario.Func, Name: "kv.move"}, {Kind: scenario.Func, Name: "kv.put"}}
+	f := &follower{scenario: s}
+	f.apply(move{0, place.Result{Triggers: []*scenario.Trigger{s.Steps[0].When}, Replacements: 1, After: entries}})
+	f.insertWaits()
+	var got []string
+	for _, step := range parse(string(f.scenario.Format())).Steps {
+		got = append(got, step.When.String())
+	}
+	if want := []string{"func kv.move on b", "func kv.put on it", "syscall fsync in kv.save on it"}; !slices.Equal(got, want) || f.moves[0].step != 2 {
+		t.Errorf("got %q and a move of step %d, want %q and step 2", got, f.moves[0].step, want)
+	}
+}
+
+func TestLongListOfCallers(t *testing.T) {
+	m := &model{run: func(s *scenario.Scenario) wire.Outcome {
+		o := missed(s, slices.IndexFunc(s.Steps, edit.Triggered))
+		o.Played.Missed.Text = "never (fsync was called in " + strings.Repeat("kv.log, ", 20) + "kv.open)"
+		return o
+	}}
+	s := parse("ijongo scenario 1\nwhen syscall fsync in kv.save: kill it\nexpect lost\nfails 20 of 20")
+	v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: s}, 20)
+	if want := "never (fsync had only other callers)"; err != nil || v.Why != want {
+		t.Errorf("got %+v, %v; want the reason %q", v, err, want)
 	}
 }

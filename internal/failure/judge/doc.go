@@ -7,7 +7,9 @@
 //	judge.go     the judge, and what it adds to the runs of any kind
 //	verdict.go   the results, and how the runs of a scenario add up to one
 //	variants.go  changed forms of a scenario, in which an edit of the code may have left its failure
-//	cluster.go   those of a cluster, and how they share the runs
+//	cluster.go   how those of a cluster share the runs
+//	neighbors.go the scenario of a cluster at other places, visits, times and machines
+//	outage.go    the same with longer faults
 //	follow.go    the scenario of a cluster at what has become of its places
 //	redraw.go    the events of a library with other random numbers
 //	nodes.go     the neighbors of a scenario of nodes

@@ -34,6 +34,13 @@ type move struct {
 	place.Result
 }
 
+func (f *follower) readOutline() (err error) {
+	if f.program == nil {
+		f.program, err = outline.Read(f.Executable)
+	}
+	return err
+}
+
 // census makes a run that records its visits. It is no part of a verdict, because recording may change a run.
 func (f *follower) census(ctx context.Context, s *scenario.Scenario, by *wire.Shortcut) (o wire.Outcome, err error) {
 	request := wire.Request{Input: s.Format(), Census: true, Touch: true, Shortcut: by}
@@ -62,6 +69,16 @@ func (f *follower) rewrite(ctx context.Context, v *Verdict) (err error) {
 	return err
 }
 
+// withoutLongList shortens the reason why a trigger has not come. The harness lists all callers of its system call,
+// which helps with a typo, but a scenario that has failed before has none.
+func withoutLongList(why string, t *scenario.Trigger) string {
+	const longest = 120
+	if head, list, _ := strings.Cut(why, t.Name+" was called in "); len(list) > longest {
+		return head + t.Name + " had only other callers)"
+	}
+	return why
+}
+
 // dropFiles lets the power cuts hit all files if one of them is idle, because its file may have another name now.
 func (f *follower) dropFiles(idle []wire.Idle) {
 	for _, i := range idle {
@@ -78,9 +95,9 @@ func (f *follower) hasReplacements() bool {
 }
 
 // follow replaces the triggers that do not come, until the scenario takes all steps or a trigger has no replacement.
-func (f *follower) follow(ctx context.Context) (err error) {
+func (f *follower) follow(ctx context.Context) error {
 	const mostRuns = 20 // one or two for each trigger, of which only a scenario that is not shrunk has many
-	if f.program, err = outline.Read(f.Executable); err != nil {
+	if err := f.readOutline(); err != nil {
 		return err
 	}
 	for goesOn := true; goesOn && f.runs < mostRuns; {
@@ -162,6 +179,8 @@ func (f *follower) apply(m move) bool {
 		return false
 	case m.Removed:
 		f.remark(m.step, "%q no longer comes although its code runs, so the step acted nearby, as at %q", old, m.Triggers[0])
+	case len(m.After) > 0:
+		f.remark(m.step, "%q is gone, so the step waited for %q, and then acted at %q", old, m.After[0], m.Triggers[0])
 	case m.Replacements > 1:
 		f.remark(m.step, "%q is gone, so the step acted at %d places like it, such as %q", old, m.Replacements, m.Triggers[0])
 	default:
@@ -170,6 +189,33 @@ func (f *follower) apply(m move) bool {
 	f.scenario = edit.Recued(f.scenario, m.step, m.Triggers[0])
 	f.moves = append(f.moves, m)
 	return true
+}
+
+// insertWaits adds the steps that wait for the former callers of each moved trigger. It comes after all remarks,
+// because it changes the numbers of the steps.
+func (f *follower) insertWaits() {
+	it := scenario.Target{Kind: scenario.It}
+	for i := range f.moves {
+		m := &f.moves[i]
+		if len(m.After) == 0 || len(f.scenario.Steps)+len(m.After) > scenario.MaxSteps {
+			continue
+		}
+		on := m.Triggers[0].On
+		for _, entry := range m.After {
+			at := m.step
+			f.scenario = edit.WithWait(f.scenario, at, scenario.Step{When: &scenario.Trigger{State: entry, On: on, Nth: 1}})
+			for j := range f.moves {
+				if f.moves[j].step >= at {
+					f.moves[j].step++
+				}
+			}
+			on = it
+		}
+		for _, t := range m.Triggers {
+			t.On = it
+		}
+		f.scenario = edit.Recued(f.scenario, m.step, m.Triggers[0])
+	}
 }
 
 // withoutStep returns s with an empty step in place of one that has a trigger. So it does with the steps after it
@@ -190,8 +236,8 @@ func (f *follower) remark(step int, format string, args ...any) {
 	f.remarks = append(f.remarks, fmt.Sprintf("step %d: ", step)+fmt.Sprintf(format, args...))
 }
 
-// replacements returns the scenario with each combination of the replacements of its triggers, and at most n of them. They stand
-// in for it if every trigger has replacements, and no combination is left out.
+// replacements returns the scenario with each combination of the replacements of its triggers, and at most n of
+// them. They stand in for it if every trigger has replacements, and no combination is left out.
 func (f *follower) replacements(n int) []Variant {
 	all := []*scenario.Scenario{f.scenario}
 	standsIn := strings.Join(f.remarks, "\n")

@@ -21,7 +21,7 @@ type Variant struct {
 }
 
 // tryVariants adds a run of each variant of s to its verdict. Only the expected failure counts, because any other
-// failure is that of another scenario. Nor does a run count whose faults are worse than both s and the harness allow.
+// failure is that of another scenario.
 func (j Judge) tryVariants(ctx context.Context, s *scenario.Scenario, variants []Variant, v *Verdict) error {
 	var inputs [][]byte
 	for _, variant := range variants {
@@ -34,9 +34,8 @@ func (j Judge) tryVariants(ctx context.Context, s *scenario.Scenario, variants [
 		variant := variants[0]
 		variants = variants[1:]
 		v.count(o)
-		isTooHarsh := o.Played != nil && o.Played.BeyondLimits && !v.beyondLimits
 		switch {
-		case repro.FailsCheck(s, o) && !isTooHarsh:
+		case repro.FailsCheck(s, o) && !v.isTooHarsh(o):
 			v.failIn(variant, o)
 			return nil
 		case o.Fault == wire.Hang: // each further run might cost the timeout
@@ -52,6 +51,11 @@ func (j Judge) tryVariants(ctx context.Context, s *scenario.Scenario, variants [
 		}
 	}
 	return nil
+}
+
+// isTooHarsh reports whether the faults of a run are worse than both the scenario and the harness allow.
+func (v *Verdict) isTooHarsh(o wire.Outcome) bool {
+	return o.Played != nil && o.Played.BeyondLimits && !v.beyondLimits
 }
 
 // tookAllSteps reports whether a run of s or of a variant has passed, and its steps have had their effects.

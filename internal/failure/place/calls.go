@@ -46,7 +46,8 @@ func (v *Survey) followCall() Result {
 		isReached = isReached && !v.stillLeadsToCall(named)
 		replacements = filter(v.calls, func(c call) bool { return c.isUnder(kept...) })
 	}
-	if len(replacements) == 0 && len(kept) > 1 { // one function no longer calls the other
+	isSplit := len(replacements) == 0 && len(kept) > 1 // one function no longer calls the other
+	if isSplit {
 		replacements = filter(v.calls, func(c call) bool { return c.isUnder(kept[1:]...) || c.Name == v.trigger.Name && c.isUnder(kept[0]) })
 	}
 	result := v.atCalls(replacements, gone)
@@ -56,6 +57,11 @@ func (v *Survey) followCall() Result {
 	case !result.Removed && len(kept) > 0 && kept[0] == named[0]:
 		result = v.preferLoosened(result, replacements, kept)
 	}
+	if isSplit && len(replacements) > 0 {
+		entries, isExact := v.entriesBefore(replacements, kept)
+		result.After = entries
+		isReached = isReached && (isExact || repro.Drawn(v.scenario)) // a search also names callers that do not matter
+	}
 	if result.Removed || !isReached { // the call may now be made by a caller of its function
 		result.Triggers = append(result.Triggers, v.atCalls(alike, named).Triggers...)
 	}
@@ -63,6 +69,29 @@ func (v *Survey) followCall() Result {
 		result.Replacements = 0
 	}
 	return result
+}
+
+// entriesBefore returns a site for each of the outer callers that none of some calls has any more. A short function
+// has no site, so that of a callee is taken. Then the sites are not exact, because others may call it too.
+func (v *Survey) entriesBefore(calls []call, callers []name) (entries []scenario.State, isExact bool) {
+	isExact = true
+	for _, n := range slices.Backward(callers) {
+		f := v.lookUp(n)
+		if f.source == nil || slices.ContainsFunc(calls, func(c call) bool { return c.isUnder(n) }) {
+			break
+		}
+		sites := v.within(f).Triggers
+		isExact = isExact && len(sites) > 0
+		for _, c := range f.source.Calls {
+			for _, callee := range filter(v.byBase[c.Name], func(g *function) bool { return g.pkg == f.pkg }) {
+				sites = append(sites, v.within(callee).Triggers...)
+			}
+		}
+		if len(sites) > 0 {
+			entries = append(entries, sites[0].State)
+		}
+	}
+	return slices.Compact(entries), isExact
 }
 
 // tooSeldom returns the result for a trigger whose place is visited, but not often enough or on other machines.

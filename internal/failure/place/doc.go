@@ -9,4 +9,6 @@
 //
 // In the first two cases other places stand in for the old one. In the third a scenario tests nothing, so the places
 // that look like the old one may show its failure, but cannot make it pass. In doubt, it is the third case.
+//
+// A trigger that still comes may come while its code has nothing to do. [Survey.LaterWork] finds where it works.
 package place

@@ -1,6 +1,7 @@
 package place
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -17,6 +18,7 @@ import (
 //	site TEXT              a site of that function that is reached; "skip" is one that is not
 //	cover NAME             an annotation before the calls of that function
 //	state NAME VALUE       a visit; "guess" is one of a guessed state
+//	acts                   the step is due
 //	fsync CALLERS          a disk call
 func surveyOf(t *testing.T, steps, code string) *Survey {
 	s, err := scenario.Parse([]byte("ijongo scenario 1\n" + steps + ": kill it\nexpect \"unreachable bad\""))
@@ -49,6 +51,8 @@ func surveyOf(t *testing.T, steps, code string) *Survey {
 			fallthrough
 		case "skip":
 			f.Sites = append(f.Sites, text)
+		case "acts":
+			record(wire.Acted, "", "")
 		case "cover":
 			d.Annotations = append(d.Annotations, ijon.Annotation{Verb: ijon.VerbCover, Name: text, Pos: f.File + ":2:1"})
 		case "guess":
@@ -80,7 +84,10 @@ func TestFollow(t *testing.T) {
 		{"as a search wrote it", "machines a\nwatch all\nwhen syscall rename: wait\n" + inSave,
 			"func kv.put; func kv.keep; fsync kv.dir from kv.log from kv.put; fsync kv.keep from kv.put", "syscall fsync in kv.keep"},
 		{"inlined function", inSave, "func kv.put Sync; fsync kv.put", "syscall fsync in kv.put"},
-		{"other caller", inSave, "func kv.put; func kv.save Sync; fsync kv.save from kv.loop", "syscall fsync in kv.save"},
+		{"other caller", inSave, "func kv.put; site; func kv.save Sync; fsync kv.save from kv.loop", "after func kv.put; syscall fsync in kv.save"},
+		{"former caller without sites", inSave, "func kv.put del; func kv.del; site; func kv.save Sync; fsync kv.save from kv.loop", "after func kv.del"},
+		{"other goroutine", inSave + " from kv.move", "func kv.move put; site; site n++; func kv.put; site; func kv.save Sync; fsync kv.save from kv.loop",
+			"after func kv.move; after func kv.put; syscall fsync in kv.save"},
 		{"unreached function", inSave, "func kv.put save; idle kv.save Sync" + logs, none},
 		{"renamed and unreached", inSave, "func kv.put keep; idle kv.keep Sync" + logs, none},
 		{"unreached under its caller", inSave, "func kv.put save; func kv.save Sync; fsync kv.save from kv.open", none},
@@ -118,6 +125,9 @@ func TestFollow(t *testing.T) {
 	} {
 		result := surveyOf(t, test.steps, test.code).Follow()
 		var replacements []string
+		for _, entry := range result.After {
+			replacements = append(replacements, "after "+entry.String())
+		}
 		for _, trigger := range result.Triggers[:result.Replacements] {
 			replacements = append(replacements, trigger.String())
 		}
@@ -126,6 +136,15 @@ func TestFollow(t *testing.T) {
 		}
 		if got := strings.Join(replacements, "; "); got != test.replacements {
 			t.Errorf("%s: the replacements are %q, want %q", test.name, got, test.replacements)
+		}
+	}
+}
+
+func TestLaterWork(t *testing.T) {
+	const code = "func kv.move del; cover moves; site; acts; site n++; func kv.del; site; func kv.get; site"
+	for _, cue := range []string{"when syscall fsync in kv.move", "when func kv.move", "when moves"} {
+		if got, want := fmt.Sprint(surveyOf(t, cue, code).LaterWork()), "[func kv.move after `n++` func kv.del]"; got != want {
+			t.Errorf("%s: got %s, want %s", cue, got, want)
 		}
 	}
 }

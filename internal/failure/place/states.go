@@ -73,7 +73,8 @@ func (v *Survey) followAnnotation(a ijon.Annotation) Result {
 }
 
 // followRenamed follows a state that the program does not have, to the states that take its value. Only a guessed
-// state can be a replacement, since it is named after a field. Whoever renames an annotation has to correct its scenarios.
+// state can be a replacement, since it is named after a field. Whoever renames an annotation has to correct its
+// scenarios.
 func (v *Survey) followRenamed() Result {
 	visits := filter(v.cue.States(), func(r wire.Record) bool { return r.Text == v.trigger.Value })
 	isGuessed := func(r wire.Record) bool {

@@ -9,7 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A Survey is what a run has visited while one step of a scenario waited in vain.
+// A Survey is what a run has visited since one step of a scenario began to wait.
 type Survey struct {
 	scenario *scenario.Scenario
 	step     int
@@ -124,6 +124,10 @@ type Result struct {
 	// Replacements is how many of the first Triggers stand in for it together: if the scenario passes at each of them,
 	// its failure is fixed. It is 0 if the code may just no longer be reached.
 	Replacements int
+
+	// After has the entries of former callers, outermost first, for which the step has to wait before any of Triggers.
+	// Another goroutine now makes the system call for them, and its stack does not show whose work it does.
+	After []scenario.State
 
 	Removed  bool // the state is gone from code that still runs, and has not moved
 	Needless bool // the scenario tests as much without the trigger and its action

@@ -3,6 +3,7 @@ package repro
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -16,6 +17,7 @@ type Cue struct {
 	index   int
 	visits  []wire.Record
 	sites   []scenario.State // in the order of their first visits
+	later   []scenario.State // those of them that were first visited well after the step
 	reached map[scenario.State]bool
 }
 
@@ -33,12 +35,17 @@ func CueOf(s *scenario.Scenario, i int, p *wire.Played) Cue {
 			c.visits = append(c.visits, r)
 		}
 	}
+	const sameVisit = 50 * time.Millisecond // the code at a trigger may go on for a few disk calls
+	acts, acted := c.log.acted[i]
 	for _, r := range c.log.sites {
 		state := scenario.State{Kind: scenario.Func, Name: r.Name, Value: r.Text}
 		mayBeLater := r.Step >= i || len(s.Steps) >= wire.CensusSteps // a long run records only first visits
 		if r.Kind == wire.Reached && mayBeLater && counts(r) && !c.reached[state] {
 			c.reached[state] = true
 			c.sites = append(c.sites, state)
+			if acted && r.At > acts+sameVisit {
+				c.later = append(c.later, state)
+			}
 		}
 	}
 	return c
@@ -68,6 +75,9 @@ func (c Cue) States() []wire.Record {
 
 // Reaches reports whether the run has visited a state of the kind Func.
 func (c Cue) Reaches(s scenario.State) bool { return c.reached[s] }
+
+// LaterSites returns the states of the kind Func that the run has visited only well after the step was due.
+func (c Cue) LaterSites() []scenario.State { return c.later }
 
 // TriggerAt returns the trigger with which the step acts at a disk call.
 func (c Cue) TriggerAt(call wire.Record) *scenario.Trigger {

@@ -1,0 +1,45 @@
+package place
+
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// LaterWork returns triggers for the statements that the trigger's functions, or those that they call, first reach
+// after the step was due. The step has then met an idle visit, such as that of a ticker which finds nothing to do.
+func (v *Survey) LaterWork() (triggers []*scenario.Trigger) {
+	own := v.functionsOfTrigger()
+	for _, state := range v.cue.LaterSites() {
+		isNear := func(f *function) bool {
+			return f.source != nil && f.source.Name == state.Name || f.calls(nameOf(state.Name).base)
+		}
+		if slices.ContainsFunc(own, isNear) {
+			triggers = append(triggers, &scenario.Trigger{State: state, On: v.trigger.On, Nth: 1})
+		}
+	}
+	return triggers
+}
+
+// functionsOfTrigger returns the functions that the trigger names, or that have its annotation.
+func (v *Survey) functionsOfTrigger() (all []*function) {
+	var names []name
+	switch t := v.trigger; t.Kind {
+	case scenario.Syscall:
+		names = namesOf(t.Value)
+	case scenario.Func:
+		names = namesOf(t.Name)
+	default:
+		for _, a := range v.harness.Annotations {
+			if source := v.program.At(a.Pos); source != nil && v.isNamed(a.StateName()) {
+				names = append(names, nameOf(source.Name))
+			}
+		}
+	}
+	for _, n := range names {
+		if f := v.lookUp(n); f != nil {
+			all = append(all, f)
+		}
+	}
+	return all
+}
