@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"runtime"
 	"testing"
 	"time"
 )
@@ -30,15 +29,7 @@ func TestEditsCompile(t *testing.T) {
 
 // TestEdits_Slow makes a few draws. The command makes a hundred.
 func TestEdits_Slow(t *testing.T) {
-	if testing.Short() || runtime.GOOS != "linux" {
-		t.Skip("searches simulated clusters")
-	}
-	dir := t.TempDir()
-	t.Chdir("..")
-	ijongo, err := buildCommand(t.Context(), dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	dir, ijongo := prepareDraws(t)
 	var out bytes.Buffer
 	trial := &editTrial{dir: dir, ijongo: ijongo, kept: t.TempDir(), shrink: time.Hour, w: &out} // shrinking has a limit of runs too
 	if err := trial.run(t.Context(), 1, 1); err != nil {
