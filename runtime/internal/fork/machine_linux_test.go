@@ -126,7 +126,8 @@ func sleepOn(word *uint32, value uint32) {
 
 // next waits until a word has another value, and returns that. The machine ends with the tests.
 func (m *machine) next(word *uint32, value uint32) uint32 {
-	for ; running(m.test); sleepOn(word, value) {
+	// A look into /proc would open a descriptor, perhaps while the test inspects the machine.
+	for ; syscall.Kill(m.test, 0) == nil; sleepOn(word, value) {
 		if now := atomic.LoadUint32(word); now != value {
 			return now
 		}
