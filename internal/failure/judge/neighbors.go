@@ -56,8 +56,8 @@ func lastSteps(s *scenario.Scenario, varies func(step int) bool) (steps []int) {
 	return steps
 }
 
-// otherPlaces returns the scenario with one step at each of the disk calls or statements around its own. If the
-// step has met an idle visit, it also returns variants in which the code has work.
+// otherPlaces returns the scenario with one step at each of the disk calls or statements around its own. It also
+// returns variants in which the step meets other work: see atWork and delayedAt.
 func (f *follower) otherPlaces(ctx context.Context) (around, working []Variant, err error) {
 	const (
 		most      = 12
@@ -82,7 +82,8 @@ func (f *follower) otherPlaces(ctx context.Context) (around, working []Variant, 
 			continue
 		}
 		if seeksWork {
-			working = atWork(s, i, place.NewSurvey(s, i, o, f.Description, f.program).LaterWork())
+			survey := place.NewSurvey(s, i, o, f.Description, f.program)
+			working = inTurns(delayedAt(s, i, survey.Unlocks()), atWork(s, i, survey.LaterWork()))
 		}
 		var moved []Variant
 		for _, t := range repro.CueOf(s, i, o.Played).Around(most) {
@@ -102,6 +103,22 @@ func atWork(s *scenario.Scenario, i int, statements []*scenario.Trigger) (all []
 	for _, t := range statements {
 		waiting := edit.WithWait(s, i, scenario.Step{When: t})
 		all = append(all, Variant{Scenario: waiting, How: atLaterVisit}, Variant{Scenario: edit.Recued(s, i, t), How: atAnotherPlace})
+	}
+	return all
+}
+
+// delayedAt returns the scenario with a delay at each of some statements in place of step i, if that step is a pause
+// or a delay. It may have caused a race only by letting requests queue up, which depends on the clients' timeouts.
+func delayedAt(s *scenario.Scenario, i int, statements []*scenario.Trigger) (all []Variant) {
+	if verb := s.Steps[i].Verb; verb != scenario.Pause && verb != scenario.Delay {
+		return nil
+	}
+	delay := scenario.Action{Verb: scenario.Delay, Target: scenario.Target{Kind: scenario.It}, By: time.Second}
+	for _, t := range statements {
+		c := s.Clone()
+		c.Steps[i] = scenario.Step{When: t, Action: delay}
+		c.Cause = ""
+		all = append(all, Variant{Scenario: c, How: "with a delay after an unlock"})
 	}
 	return all
 }

@@ -42,6 +42,10 @@ func (v *Survey) followCall() Result {
 	gone := filter(named, func(n name) bool { return v.lookUp(n) == nil })
 	replacements := filter(alike, func(c call) bool { return c.isUnder(kept...) })
 	isReached := v.allRun(named) && !v.skipsCallSite(replacements)
+	deeper := filter(alike, func(c call) bool { return v.withOuterCallers(c).isUnder(kept...) })
+	if len(replacements) == 0 && len(deeper) > 0 && isReached {
+		return v.atCalls(deeper, gone)
+	}
 	if len(replacements) == 0 {
 		isReached = isReached && !v.stillLeadsToCall(named)
 		replacements = filter(v.calls, func(c call) bool { return c.isUnder(kept...) })
@@ -69,6 +73,24 @@ func (v *Survey) followCall() Result {
 		result.Replacements = 0
 	}
 	return result
+}
+
+// recordedCallers is how many callers of a disk call a run records.
+const recordedCallers = 5
+
+// withOuterCallers adds the callers that a run has left out, as long as only one function can be the next. An
+// extracted function may have pushed the caller that a trigger names out of the record.
+func (v *Survey) withOuterCallers(c call) call {
+	isCut := strings.Count(c.Text, scenario.CallersFrom)+1 >= recordedCallers
+	for isCut && len(c.callers) < 2*recordedCallers {
+		outermost := c.callers[len(c.callers)-1]
+		next := filter(v.functions, func(f *function) bool { return f.ran && f.calls(outermost.base) })
+		if len(next) != 1 {
+			break
+		}
+		c.callers = append(slices.Clip(c.callers), next[0].name)
+	}
+	return c
 }
 
 // entriesBefore returns a site for each of the outer callers that none of some calls has any more. A short function

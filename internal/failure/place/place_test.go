@@ -84,6 +84,7 @@ func TestFollow(t *testing.T) {
 		{"as a search wrote it", "machines a\nwatch all\nwhen syscall rename: wait\n" + inSave,
 			"func kv.put; func kv.keep; fsync kv.dir from kv.log from kv.put; fsync kv.keep from kv.put", "syscall fsync in kv.keep"},
 		{"inlined function", inSave, "func kv.put Sync; fsync kv.put", "syscall fsync in kv.put"},
+		{"caller beyond the record", inSave, "func kv.put d; func kv.save Sync; fsync kv.save from kv.a from kv.b from kv.c from kv.d", "syscall fsync in kv.save"},
 		{"other caller", inSave, "func kv.put; site; func kv.save Sync; fsync kv.save from kv.loop", "after func kv.put; syscall fsync in kv.save"},
 		{"former caller without sites", inSave, "func kv.put del; func kv.del; site; func kv.save Sync; fsync kv.save from kv.loop", "after func kv.del"},
 		{"other goroutine", inSave + " from kv.move", "func kv.move put; site; site n++; func kv.put; site; func kv.save Sync; fsync kv.save from kv.loop",
@@ -144,6 +145,15 @@ func TestLaterWork(t *testing.T) {
 	const code = "func kv.move del; cover moves; site; acts; site n++; func kv.del; site; func kv.get; site"
 	for _, cue := range []string{"when syscall fsync in kv.move", "when func kv.move", "when moves"} {
 		if got, want := fmt.Sprint(surveyOf(t, cue, code).LaterWork()), "[func kv.move after `n++` func kv.del]"; got != want {
+			t.Errorf("%s: got %s, want %s", cue, got, want)
+		}
+	}
+}
+
+func TestUnlocks(t *testing.T) {
+	const code = "func kv.put save; site n++; site mu.Unlock(); func kv.get; site mu.Unlock(); fsync kv.save from kv.put"
+	for _, cue := range []string{"when syscall fsync in kv.save", "when func kv.put"} {
+		if got, want := fmt.Sprint(surveyOf(t, cue, code).Unlocks()), "[func kv.put after `mu.Unlock()`]"; got != want {
 			t.Errorf("%s: got %s, want %s", cue, got, want)
 		}
 	}

@@ -2,6 +2,7 @@ package place
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -19,6 +20,19 @@ func (v *Survey) LaterWork() (triggers []*scenario.Trigger) {
 		}
 	}
 	return triggers
+}
+
+// Unlocks returns triggers for the statements that release a lock, in the trigger's functions and in the other
+// callers of its system call.
+func (v *Survey) Unlocks() (triggers []*scenario.Trigger) {
+	own := v.functionsOfTrigger()
+	calls := filter(v.calls, func(c call) bool { return c.Name == v.trigger.Name && scenario.MatchCallers(v.trigger.Value, c.Text) })
+	for _, f := range v.functions {
+		if slices.Contains(own, f) || slices.ContainsFunc(calls, func(c call) bool { return c.isUnder(f.name) }) {
+			triggers = append(triggers, v.within(f).Triggers...)
+		}
+	}
+	return filter(triggers, func(t *scenario.Trigger) bool { return strings.Contains(t.Value, "Unlock()") })
 }
 
 // functionsOfTrigger returns the functions that the trigger names, or that have its annotation.
