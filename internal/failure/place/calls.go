@@ -75,14 +75,17 @@ func (v *Survey) followCall() Result {
 	return result
 }
 
-// recordedCallers is how many callers of a disk call a run records.
-const recordedCallers = 5
-
 // withOuterCallers adds the callers that a run has left out, as long as only one function can be the next. An
 // extracted function may have pushed the caller that a trigger names out of the record.
 func (v *Survey) withOuterCallers(c call) call {
-	isCut := strings.Count(c.Text, scenario.CallersFrom)+1 >= recordedCallers
-	for isCut && len(c.callers) < 2*recordedCallers {
+	const (
+		nearlyFull = 100 // bytes; a record has the callers that fit into 160
+		mostAdded  = 5
+	)
+	if len(c.Text) < nearlyFull {
+		return c
+	}
+	for range mostAdded {
 		outermost := c.callers[len(c.callers)-1]
 		next := filter(v.functions, func(f *function) bool { return f.ran && f.calls(outermost.base) })
 		if len(next) != 1 {

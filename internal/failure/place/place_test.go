@@ -84,7 +84,7 @@ func TestFollow(t *testing.T) {
 		{"as a search wrote it", "machines a\nwatch all\nwhen syscall rename: wait\n" + inSave,
 			"func kv.put; func kv.keep; fsync kv.dir from kv.log from kv.put; fsync kv.keep from kv.put", "syscall fsync in kv.keep"},
 		{"inlined function", inSave, "func kv.put Sync; fsync kv.put", "syscall fsync in kv.put"},
-		{"caller beyond the record", inSave, "func kv.put d; func kv.save Sync; fsync kv.save from kv.a from kv.b from kv.c from kv.d", "syscall fsync in kv.save"},
+		{"caller beyond the record", inSave, "func kv.put d; func kv.save Sync; fsync kv.save from kv." + strings.Repeat("long", 30) + " from kv.d", "syscall fsync in kv.save"},
 		{"other caller", inSave, "func kv.put; site; func kv.save Sync; fsync kv.save from kv.loop", "after func kv.put; syscall fsync in kv.save"},
 		{"former caller without sites", inSave, "func kv.put del; func kv.del; site; func kv.save Sync; fsync kv.save from kv.loop", "after func kv.del"},
 		{"other goroutine", inSave + " from kv.move", "func kv.move put; site; site n++; func kv.put; site; func kv.save Sync; fsync kv.save from kv.loop",
