@@ -244,7 +244,11 @@ func (s *soakTest) check() error {
 func (s *soakTest) measure(supervisor int) (workers []int) {
 	sum := resident(supervisor)
 	s.supervisor = max(s.supervisor, sum)
-	for _, pid := range rig.Running(func(program string) bool { return strings.HasPrefix(program, s.dir) }) {
+	binary, err := filepath.EvalSymlinks(filepath.Join(s.dir, "build", "target.test"))
+	if err != nil { // the supervisor is still building it
+		return nil
+	}
+	for _, pid := range rig.Running(func(program string) bool { return strings.HasPrefix(program, filepath.Dir(binary)) }) {
 		if rig.Parent(pid) == supervisor {
 			workers = append(workers, pid)
 		}
