@@ -29,7 +29,7 @@ func TestOrder(t *testing.T) {
 }
 
 func TestOn(t *testing.T) {
-	oneOfEachRelease := []Default{StopAndJoin, Outages, DeviceSync, SealedHost, Determinism}
+	oneOfEachRelease := []Default{StopAndJoin, Outages, DeviceSync, SealedHost, Determinism, Jitter}
 	for version, has := range map[string]int{
 		"v0.0.0-20261226010804-b4a9dbfd38e3": 0,
 		"v0.0.0-20261226160128-e4f03505021a": 1, // what 1b1ab79 pins
@@ -43,10 +43,12 @@ func TestOn(t *testing.T) {
 		"v0.0.0-20270102023345-717b8f69fd39": 4, // what c14fc5ba pins
 		"v0.0.0-20270102023346-c14fc5ba0c5f": 4,
 		"v0.0.0-20270102080000-0123456789ab": 5,
-		"v0.1.0":                             5,
-		"v0.0.0-00010101000000-000000000000": 5,
-		"v0.0.0":                             5,
-		"":                                   5,
+		"v0.0.0-20270102215236-f66fe03ed8e5": 5,
+		"v0.0.0-20270102230000-0123456789ab": 6,
+		"v0.1.0":                             6,
+		"v0.0.0-00010101000000-000000000000": 6,
+		"v0.0.0":                             6,
+		"":                                   6,
 	} {
 		require(t, version)
 		for i, d := range oneOfEachRelease {
