@@ -21,6 +21,10 @@ type Group struct {
 	meetings []meeting
 	trans    []transitions
 	seqs     []sequence
+
+	// For an observer:
+	collected []uint32 // the bins that the latest sample has hit
+	copies    sampleCopies
 }
 
 // DeclareGroup declares a covergroup of a harness. Call it from a package-level
@@ -87,7 +91,7 @@ func (g *Group) sample(by uint64, object interface{}, events uint64, bins []int)
 	bad := noBin
 	switch {
 	case observer.Visit != nil && g.withinBudget(key) || observer.Sample != nil && len(g.meetings) > 0:
-		g.sampleObserved(by, object, events, bins)
+		g.sampleObserved(key, by, object, events, bins)
 	case on && listener != nil:
 		bad = g.sampleListened(key, by, object, events, bins)
 	case on:

@@ -10,7 +10,7 @@ import (
 type Sample struct {
 	Group uint64 // the same in each process
 	By    uint64
-	Bins  []int
+	Bins  []int // read-only, since equal samples share them
 }
 
 // Meetings crosses the instances of different processes, which no process can do by itself.
@@ -47,10 +47,12 @@ func (x *Meetings) Add(process int, s Sample) ([]Visit, *Violation) {
 	if !known {
 		x.latest = append(x.latest, processSample{process, s})
 	}
+	var visits []Visit
+	visitBins(hit, s.By, func(v Visit) { visits = append(visits, v) })
 	if bad != noBin {
-		return visitsOf(hit, s.By), violationOf(bad)
+		return visits, violationOf(bad)
 	}
-	return visitsOf(hit, s.By), nil
+	return visits, nil
 }
 
 // Remove forgets the instances of a process that has ended.

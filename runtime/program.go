@@ -18,7 +18,8 @@ type registry struct {
 	sync.Mutex
 	loaded   bool
 	items    []Item
-	owner    []int32 // index in items, of each bin
+	titles   []string // of the items, so that a visit need not build one
+	owner    []int32  // index in items, of each bin
 	groups   []*Group
 	injected []*Group // the first of them, which SampleGroup reads without a lock
 	byKey    map[string]*Group
@@ -48,6 +49,7 @@ func (r *registry) add(item Item) {
 		r.owner = append(r.owner, int32(len(r.items)))
 	}
 	r.items = append(r.items, item)
+	r.titles = append(r.titles, item.Title())
 }
 
 // room is an error when the program cannot have n more bins.
@@ -116,6 +118,16 @@ func (r *registry) find(bin uint32) (*Item, *Bin) {
 	defer r.Unlock()
 	item := &r.items[r.owner[bin]]
 	return item, &item.Bins[int(bin)-item.First]
+}
+
+// visitOf returns the visit of a bin, without an instance. A bin that is just for information does not count.
+func (r *registry) visitOf(bin uint32) (v Visit, counts bool) {
+	r.Lock()
+	defer r.Unlock()
+	owner := r.owner[bin]
+	item := &r.items[owner]
+	info := &item.Bins[int(bin)-item.First]
+	return Visit{Name: r.titles[owner], Value: info.Name, Holds: item.Kind == "point"}, info.Kind != Info
 }
 
 // allGroups returns the groups so far, for use without the lock.

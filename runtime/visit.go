@@ -146,37 +146,61 @@ func (b *budget) spend(key uint64, period int) bool {
 var collected *[]uint32
 
 // sampleObserved is sample for a program that has an observer.
-func (g *Group) sampleObserved(by uint64, object interface{}, events uint64, bins []int) {
-	var hit []uint32
+func (g *Group) sampleObserved(key, by uint64, object interface{}, events uint64, bins []int) {
+	const usualHits = 64 // more than these do not fit on the stack
 	if g.spec.By == "" {
 		by = 0
 	}
+	meets := observer.Sample != nil && len(g.meetings) > 0
 	g.mu.Lock()
-	collected = &hit
+	g.collected = g.collected[:0]
+	collected = &g.collected
 	bad := g.hit(bins)
 	if g.live.words > 0 {
 		bad = g.sampleInstance(by, object, events, bins, bad)
 	}
 	collected = nil
+	// The observer may block, and another goroutine may sample the group meanwhile.
+	hit := append(make([]uint32, 0, usualHits), g.collected...)
+	var shared []int
+	if meets {
+		shared = g.copies.of(key, bins)
+	}
 	g.mu.Unlock()
 	if bad != noBin {
 		g.fail(bad)
 	}
-	if observer.Sample != nil && len(g.meetings) > 0 {
-		observer.Sample(Sample{g.identity(), by, append([]int(nil), bins...)})
+	if meets {
+		observer.Sample(Sample{g.identity(), by, shared})
 	}
 	if observer.Visit != nil {
-		for _, v := range visitsOf(hit, by) {
-			observer.Visit(v)
+		visitBins(hit, by, observer.Visit)
+	}
+}
+
+// visitBins calls a function with the visit of each bin that is not just for information.
+func visitBins(bins []uint32, by uint64, visit func(Visit)) {
+	for _, bin := range bins {
+		if v, counts := program.visitOf(bin); counts {
+			v.By = by
+			visit(v)
 		}
 	}
 }
 
-func visitsOf(bins []uint32, by uint64) (visits []Visit) {
-	for _, bin := range bins {
-		if item, info := program.find(bin); info.Kind != Info {
-			visits = append(visits, Visit{Name: item.Title(), Value: info.Name, By: by, Holds: item.Kind == "point"})
-		}
+// sampleCopies is a cache of the bins of samples. An observer may keep the bins that it gets, so it needs a copy,
+// but equal samples can share one. The length is a prime, which spreads the keys.
+type sampleCopies [127][]int
+
+// of returns a copy of the bins that never changes.
+func (c *sampleCopies) of(key uint64, bins []int) []int {
+	kept := &c[key%uint64(len(c))]
+	same := len(*kept) == len(bins)
+	for i := 0; same && i < len(bins); i++ {
+		same = (*kept)[i] == bins[i]
 	}
-	return visits
+	if !same {
+		*kept = append([]int(nil), bins...)
+	}
+	return *kept
 }

@@ -114,16 +114,12 @@ func TestMeetingsCrossProcesses(t *testing.T) {
 func guess(t testing.TB, period *int) (heard *int) {
 	heard, before := new(int), program.injected
 	injected.Guessed, program.injected = true, []*Group{visitedGroup}
-	Enable()
-	Begin(0)
-	Run{}.Observe(Observer{Period: period, Visit: func(v Visit) {
+	observe(t, Observer{Period: period, Visit: func(v Visit) {
 		if v.Holds {
 			*heard++
 		}
 	}})
 	t.Cleanup(func() {
-		Run{}.Observe(Observer{})
-		End()
 		injected.Guessed, program.injected = false, before
 	})
 	return heard
@@ -166,5 +162,53 @@ func BenchmarkGuessedSample(b *testing.B) {
 				visitedGroup.Sample(1, 0, 0)
 			}
 		})
+	}
+}
+
+// observe sets an observer for a run that lasts until the end of the test.
+func observe(t testing.TB, o Observer) {
+	Enable()
+	Begin(0)
+	Run{}.Observe(o)
+	t.Cleanup(func() {
+		Run{}.Observe(Observer{})
+		End()
+	})
+}
+
+func TestObservedSamplesDoNotAllocate(t *testing.T) {
+	var visits, samples int
+	observe(t, Observer{Visit: func(Visit) { visits++ }, Sample: func(Sample) { samples++ }})
+	allocations := testing.AllocsPerRun(10, func() {
+		visitedGroup.Sample(1, 0, 0)
+		visitedGroup.Sample(1, 0, 1)
+	})
+	if allocations != 0 || visits == 0 || samples == 0 {
+		t.Errorf("%v allocations, with %d visits and %d samples", allocations, visits, samples)
+	}
+}
+
+// While an observer delays a goroutine at one bin, other goroutines sample the same group.
+func TestASampleDuringAVisitLeavesTheOtherVisits(t *testing.T) {
+	var got []string
+	observe(t, Observer{Visit: func(v Visit) {
+		got = append(got, v.Value)
+		if v.Value == "leader" {
+			visitedGroup.Sample(1, 0, 0)
+		}
+	}})
+	visitedGroup.Sample(1, 0, 0)
+	visitedGroup.Sample(1, 0, 1)
+	want := []string{"follower", "leader", "follower", "leader=>follower", "follower=>leader"}
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func BenchmarkObservedSample(b *testing.B) {
+	observe(b, Observer{Visit: func(Visit) {}, Sample: func(Sample) {}})
+	b.ReportAllocs()
+	for i := 0; i < b.N; i++ {
+		visitedGroup.Sample(1, 0, i&1)
 	}
 }
