@@ -3,6 +3,8 @@
 package search
 
 import (
+	"slices"
+
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 )
 
@@ -38,6 +40,9 @@ func (s *Search) underGoal(m *share) float64 {
 	}
 	if m.Goals {
 		factor *= s.closing(m)
+	}
+	if slices.Contains(s.Without, adaptive) {
+		return factor
 	}
 	return factor * m.paid()
 }

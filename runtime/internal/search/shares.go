@@ -42,6 +42,9 @@ const (
 // retired is a mutator of earlier releases, whose users may still leave it out.
 const retired = "trim"
 
+// adaptive is the name by which a user leaves out the adaptation of the shares.
+const adaptive = "adaptive"
+
 // RulesIn returns the rules among the names that a search leaves out. The other names have to be of mutators.
 func RulesIn(names []string) (rules generate.Rule, err error) {
 	var mutators []string
@@ -51,7 +54,7 @@ func RulesIn(names []string) (rules generate.Rule, err error) {
 	for _, name := range names {
 		if i := slices.Index(generate.RuleNames, name); i >= 0 {
 			rules |= 1 << i
-		} else if !slices.Contains(mutators, name) && name != retired {
+		} else if !slices.Contains(mutators, name) && name != retired && name != adaptive {
 			return 0, fmt.Errorf("-x without: no mutator %q (write some of %s; or of the rules %s)", name, strings.Join(mutators, ", "), strings.Join(generate.RuleNames, ", "))
 		}
 	}
@@ -104,6 +107,8 @@ func (s *Search) weight(m *share) float64 {
 		return weight * s.underGoal(m)
 	case m.Goals && !s.table.HasHoles():
 		return 0
+	case slices.Contains(s.Without, adaptive):
+		return weight * s.fixedFactor(m)
 	case m.Goals:
 		return weight * s.sweepEnding()
 	case m.Climbs():
@@ -112,6 +117,19 @@ func (s *Search) weight(m *share) float64 {
 		return weight * max(sweptWeight, math.Sqrt(1-s.swept(m.Sweeps...)))
 	}
 	return weight
+}
+
+// fixedFactor returns the factor for the weight of a mutator if the shares do not adapt.
+func (s *Search) fixedFactor(m *share) float64 {
+	switch {
+	case m.Goals:
+		return 0.25
+	case m.Climbs() && len(s.table.All(feature.Written)) == 0:
+		return 0.25
+	case m.Sweeps != nil && s.swept(m.Sweeps...) == 1:
+		return sweptWeight
+	}
+	return 1
 }
 
 // swept returns the mean share that is done of those lists that have cases.
