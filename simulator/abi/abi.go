@@ -325,6 +325,20 @@ type Credit struct {
 		Machines uint64
 		Name     [48]byte // its beginning
 	}
+
+	// Interrupted has the longest wait of each sort. If there are more sorts, it has the longest of those waits.
+	Interrupted [32]InterruptedWait
+}
+
+// An InterruptedWait is a wait that was in progress when a fault crashed or stopped its server, and that might
+// never have ended. Its goroutine waited for a lock, for a receiver, or in a request.
+type InterruptedWait struct {
+	Sort      uint64 // a hash of the calls of the goroutine, and of the lock holders that it waited for; 0 in a free entry
+	At        int64  // the time of the crash, in nanoseconds since the run began
+	Lasted    int64  // until then
+	Fault     int32  // the index of the crash in the Plan
+	AtLock    bool
+	Abandoned bool // it was in a request whose client had gone
 }
 
 // Effects say what servers have done for a request.
