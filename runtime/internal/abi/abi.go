@@ -512,7 +512,8 @@ const (
 //	holder GOROUTINE USE FUNCTION FILE:LINE
 //
 // A lock may have any number of holders. One that has ended is goroutine 0, and the position is where
-// it has taken the lock. A goroutine that waits for a channel, a WaitGroup or a Cond has these lines:
+// it has taken the lock. The line "heir GOROUTINE" follows an ended holder, and names the goroutine that has
+// started it. A goroutine that waits for a channel, a WaitGroup or a Cond has these lines:
 //
 //	blocked GOROUTINE SINCE OWES-AN-ANSWER
 //	partner GOROUTINE ROLE FUNCTION FILE:LINE

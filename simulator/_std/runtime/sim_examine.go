@@ -130,6 +130,9 @@ func simPrintWait(gp *g) {
 		u, frame := newInlineUnwinder(findfunc(l.pc), l.pc-1)
 		file, line := u.fileLine(frame)
 		print("holder ", holder, " ", l.use(gp), " ", u.srcFunc(frame).name(), " ", file, ":", line, "\n")
+		if holder == 0 {
+			print("heir ", l.starter, "\n")
+		}
 	}
 }
 

@@ -22,6 +22,7 @@ type simHeldLock struct {
 	address uintptr
 	pc      uintptr // of the code that has taken it
 	holder  guintptr
+	starter uint64 // the ID of the goroutine that has started the holder
 	number  uint32 // of the holder, whose g may be that of another goroutine by now
 	shared  bool
 	crashed bool // the holder's machine has ended, in a process that goes on
@@ -87,7 +88,7 @@ func simHolds(lock any, shared bool) {
 	if !simLocksCount(gp) {
 		return
 	}
-	taken := simHeldLock{address: uintptr(efaceOf(&lock).data), pc: simCaller(getfp()), number: gp.sim, shared: shared, latest: true}
+	taken := simHeldLock{address: uintptr(efaceOf(&lock).data), pc: simCaller(getfp()), starter: gp.parentGoid, number: gp.sim, shared: shared, latest: true}
 	taken.holder.set(gp)
 	for i := t.n - 1; i >= 0; i-- {
 		switch l := &t.locks[i]; {

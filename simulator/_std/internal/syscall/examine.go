@@ -33,6 +33,9 @@ func simFindAbandoned(is func(c *client, handler bool) bool) bool
 //go:linkname simFindLeaked runtime.simFindLeaked
 func simFindLeaked()
 
+//go:linkname simNoteInterrupted runtime.simNoteInterrupted
+func simNoteInterrupted(fault int32)
+
 // noteRequest notes whether the goroutine of a server owes an answer, after a system call with some result.
 // Accepted is the connection on which it was made, or nil.
 func noteRequest(a Args, accepted *socket, n uintptr, errno syscall.Errno) {
@@ -85,8 +88,7 @@ func (m *member) examine(occasion byte) {
 	if occasion == abi.ExaminedAtFault || occasion == abi.ExaminedAtCycle {
 		least = m.plan.Examines.LeastWait
 	}
-	now := instant(simNow())
-	abandoned := simFindAbandoned(func(c *client, handler bool) bool { return c.isAbandoned(handler, now) })
+	abandoned := findAbandoned()
 	var text []byte
 	if simFindWaiters(least) || overdue || abandoned && occasion == abi.ExaminedAsAsked && m.plan.Examines.Requests {
 		text = make([]byte, abi.MaxExamination)
@@ -99,6 +101,22 @@ func (m *member) examine(occasion byte) {
 	if len(text) > 0 || occasion == abi.ExaminedAsAsked {
 		m.post(0, at, abi.MailExamined, append([]byte{occasion}, text...))
 	}
+}
+
+// findAbandoned marks the blocked requests whose clients have gone, and reports whether there are any.
+func findAbandoned() bool {
+	now := instant(simNow())
+	return simFindAbandoned(func(c *client, handler bool) bool { return c.isAbandoned(handler, now) })
+}
+
+// noteInterrupted is called before the fault with some index crashes or stops the process. It lists the waits that
+// the fault cuts short, and leaves no trace in the run. A process that shuts down already has no duty to end them.
+func (m *member) noteInterrupted(fault int) {
+	if m.ending || m.deadline != 0 || m.plan.Examines.LeastWait == 0 {
+		return
+	}
+	findAbandoned()
+	simNoteInterrupted(int32(fault))
 }
 
 // examineAtFault is called before a fault ends the process, which would erase a deadlock.

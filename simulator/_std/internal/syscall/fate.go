@@ -57,7 +57,7 @@ func (m *member) begin(now time.Duration) (next time.Duration) {
 			next = min(next, f.At)
 		default:
 			m.begun[i] = true
-			m.inject(f)
+			m.inject(i, f)
 		}
 	}
 	if m.deadline == 0 || m.ending {
@@ -70,11 +70,14 @@ func (m *member) begin(now time.Duration) (next time.Duration) {
 	return min(next, m.deadline)
 }
 
-func (m *member) inject(f Fault) {
+// inject begins the fault that has some index in the plan.
+func (m *member) inject(i int, f Fault) {
 	switch f.Kind {
 	case Kill, PowerCut:
+		m.noteInterrupted(i)
 		m.crash(f)
 	case FaultKind(abi.Terminate):
+		m.noteInterrupted(i)
 		m.examineAtFault()
 		if m.k.Signal == nil || !m.k.Signal(syscall.SIGTERM) {
 			m.die("kill", m.leave) // the default action
@@ -177,12 +180,14 @@ func (m *member) rare(place uint64, call bool) {
 		m.over(i)
 		if f.Arg == 0 { // at once: the program does nothing more
 			simKeeps()
+			m.noteInterrupted(i)
 			m.crash(*f)
 			return
 		}
 		go func(f Fault) {
 			simKeeps()
 			time.Sleep(time.Duration(f.Arg))
+			m.noteInterrupted(i)
 			m.crash(f)
 		}(*f)
 	}
