@@ -5,19 +5,23 @@ package control
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 )
 
 // A Result is what has come of the call of a step. It has no pointers.
 type Result struct {
-	Took time.Duration // if it has succeeded
+	Took  time.Duration // if it has succeeded
+	Turns uint64        // of all machines during that time
 	operation.Status
 	message [script.MaxText - 1]byte
 }
 
 // Succeed notes that the call has returned nil.
-func (r *Result) Succeed(took time.Duration) { *r = Result{Took: took, Status: operation.Succeeded} }
+func (r *Result) Succeed(took time.Duration, turns uint64) {
+	*r = Result{Took: took, Turns: turns, Status: operation.Succeeded}
+}
 
 // Fail notes that it has returned an error.
 func (r *Result) Fail(message string) {
@@ -36,4 +40,13 @@ func (s *status) Failed() (steps []int) {
 		}
 	}
 	return steps
+}
+
+// TurnsMade returns a number that grows by one with each turn of any machine. Outside the run, it may be a few
+// turns old.
+func TurnsMade(head *abi.Head) (sum uint64) {
+	for m := range head.State {
+		sum += head.State[m].Made
+	}
+	return sum
 }

@@ -236,7 +236,7 @@ func (c *drawnCluster) observe(stop *generate.Stop) {
 	b, head := c.current.block, c.current.head
 	stop.Result = func(step int) generate.Result {
 		r, effects := &b.Status.Results[step], b.Effects(step)
-		return generate.Result{Status: r.Status, Took: r.Took, Error: r.Message, Wrote: effects.Wrote, Sent: effects.Sent}
+		return generate.Result{Status: r.Status, Took: r.Took, Cost: float64(r.Turns), Error: r.Message, Wrote: effects.Wrote, Sent: effects.Sent}
 	}
 	stop.Sites.Counts = b.SiteCounts()
 	stop.Sites.Details = func(site int) (request int, onServer, gap bool) {

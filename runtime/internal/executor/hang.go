@@ -14,6 +14,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/timeline"
 )
@@ -36,12 +37,7 @@ func (x *execution) advance(input []byte) {
 }
 
 // turns returns a number that grows with each turn of any machine.
-func (x *execution) turns() (sum uint64) {
-	for m := range x.head.State {
-		sum += x.head.State[m].Made // a value that is a few turns old will do
-	}
-	return sum
-}
+func (x *execution) turns() uint64 { return control.TurnsMade(x.head) }
 
 // noteProgress calls advance if an outage has got further.
 func (x *execution) noteProgress() {

@@ -136,6 +136,7 @@ func (r *run) noteResults(at feature.Point) {
 		case c.Status == operation.Succeeded:
 			if r.faults.undisturbedSince(r.at.Times[c.step]) || c.usualTime > result.Took {
 				c.noteLatency(result.Took)
+				c.cost.add(result.Cost)
 			}
 			r.Table.NoteResult(c.Name, at)
 		case c.Status == operation.Failed:

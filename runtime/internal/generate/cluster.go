@@ -69,6 +69,7 @@ type Stop struct {
 type Result struct {
 	operation.Status
 	Took  time.Duration // if it has succeeded
+	Cost  float64       // the scheduling steps of all machines during that time
 	Error func() string // if it has failed
 	Wrote bool          // a server has written to its disk for it
 	Sent  bool          // a server has sent to another one for it

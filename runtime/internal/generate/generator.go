@@ -57,16 +57,15 @@ type Generator struct {
 	episodeCost mean
 	episodes    int // that runs have played
 
-	usesDisk            uint64  // the servers that have written to their disk
-	usesPeers           bool    // a server has sent to another one
-	leanCost, heavyCost float64 // of all runs of a new cluster
+	usesDisk  uint64 // the servers that have written to their disk
+	usesPeers bool   // a server has sent to another one
 
 	succeeded   int // the calls of all operations
 	wrote, sent int // the successes for which a server has written to its disk, and has sent to another
 	setUp       time.Duration
 
-	// The usual costs of the start of a cluster and of its recovery, in scheduling steps.
-	start, recovery mean
+	budget budget
+	trunk  trunk
 }
 
 // New returns a generator that knows nothing yet.
@@ -91,12 +90,6 @@ func (m *mean) add(x float64) {
 	}
 	m.value += (x - m.value) / m.count
 }
-
-// FixedCost is what a run costs outside the simulator, in scheduling steps.
-const FixedCost = 500
-
-// overhead returns the cost of a run that has no steps.
-func (g *Generator) overhead() float64 { return g.start.value + g.recovery.value + FixedCost }
 
 // noteSetUp takes the time at which a run was set up. Faults delay that, so a later time counts little.
 func (g *Generator) noteSetUp(at time.Duration) {
@@ -151,6 +144,7 @@ type Outcome struct {
 	Scenario  *scenario.Scenario
 	Settings  []schedule.Setting
 	Snapshots bool // it has gone on from one
+	Short     bool // the cluster is costly, so the run had few steps
 }
 
 // A Workload says how much of a cluster's work is up to the search.
@@ -187,17 +181,28 @@ func (g *Generator) drawSetting(s schedule.Setting) string {
 	return s.Values[g.RNG.Intn(n)]
 }
 
+// sizeOf returns the size of the run of a plan.
+func (g *Generator) sizeOf(p *Plan) size {
+	if !g.uses(leanRule) {
+		return heavyRun
+	}
+	return g.budget.next(g.uses(shortRule) && !g.Goal && !p.Long)
+}
+
 // Play makes the run of a plan.
 func (g *Generator) Play(p *Plan) (Outcome, error) {
+	size := g.sizeOf(p)
 	choose := g.drawSetting
 	if p.Prefix != nil {
 		choose = schedule.SettingsIn(p.Prefix.Set)
+	} else if size == shortRun && g.trunk.Scenario != nil {
+		choose = schedule.SettingsIn(g.trunk.Set)
 	}
 	v, err := g.variant(choose)
 	if err != nil {
 		return Outcome{}, err
 	}
-	r := newRun(g, v, p)
+	r := newRun(g, v, p, size)
 	r.play()
 	if r.err != nil {
 		return Outcome{}, r.err

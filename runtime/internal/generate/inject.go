@@ -24,7 +24,7 @@ func (r *run) rewatch() { r.watch, r.left, r.watched = r.plan.Watch, r.plan.Inje
 // wants returns the states that may claim the next step.
 func (r *run) wants() monitor.Wants {
 	const stepsPerChoice = 8
-	if r.left <= 0 {
+	if r.left <= 0 || r.exhausted() && r.watch != RareStates { // a rare state is worth any cost
 		return monitor.Wants{}
 	}
 	if r.watched != nil && r.watch != Sites && len(r.s.Steps)%stepsPerChoice != 0 {

@@ -26,6 +26,7 @@ type method struct {
 	followed, survived int
 
 	usualTime time.Duration   // within which most calls succeed
+	cost      mean            // of a call that succeeds, in scheduling steps
 	errors    map[string]bool // without their digits
 
 	aimed [2]feature.Bin // the sweep's calls and successes, by whether the call was an update

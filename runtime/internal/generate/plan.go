@@ -60,6 +60,7 @@ type Profile struct {
 	Quiet   bool // clients do nothing during an outage
 	Thrifty bool // the run may end without the recovery, if it has nothing new and that would be most of its cost
 
+	Long      bool // its scenes are of no use in part, so it is never a short run
 	Faultless bool // no machine joins late
 	Views     Viewing
 }

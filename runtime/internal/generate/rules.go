@@ -17,6 +17,7 @@ const (
 	expiriesRule                     // delays and calls wait for a timer that a request has set
 	untouchedRule                    // no fault is drawn for a disk that has never been used
 	leanRule                         // most runs have little load and short waits
+	shortRule                        // most runs of a costly cluster are short, and begin at a snapshot
 	checksRule                       // a run that has reached something new gets all checks
 	neighborsRule                    // most episodes are edits of one that has reached a bin next to a hole
 	leversRule                       // an edit is preferred if it has moved the point in which the hole differs
@@ -28,7 +29,7 @@ const (
 // RuleNames has the name of each rule, by the number of its bit.
 var RuleNames = []string{
 	"recipes", "examples", "values", "readers", "balance", "annotations",
-	"removers", "expiries", "untouched", "lean", "checks", "neighbors", "levers",
+	"removers", "expiries", "untouched", "lean", "short", "checks", "neighbors", "levers",
 }
 
 func (g *Generator) uses(r Rule) bool { return g.Without&r == 0 }

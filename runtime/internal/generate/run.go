@@ -18,6 +18,7 @@ type run struct {
 	*Generator
 	*variant
 	plan *Plan
+	size size
 	style
 
 	s         *scenario.Scenario // so far
@@ -26,6 +27,7 @@ type run struct {
 	prefix    int     // the steps of the prefix that keep their action
 	begun     float64 // the cost at the end of the prefix
 	missed    bool
+	onTrunk   bool
 	disturbed bool // it has had a fault or a delay, or a prefix that may have one
 
 	begunAt time.Duration // the time at the end of the prefix
@@ -50,7 +52,6 @@ type run struct {
 
 // A style is the random choices that hold for a whole run.
 type style struct {
-	heavy    bool          // it may have much load and long waits
 	think    time.Duration // the mean pause of the clients, in a new cluster
 	settling time.Duration // the longest wait for what comes of a fault
 	tempo    uint          // each doubles the times between faults, and their lengths
@@ -67,6 +68,7 @@ const (
 	tempos       = 5
 	leastThink   = 4 * time.Millisecond
 	leanThink    = 64 * time.Millisecond
+	shortThink   = 256 * time.Millisecond
 	longestPause = 128 * time.Millisecond
 	longestFault = 250 * time.Millisecond
 )
@@ -84,8 +86,8 @@ const densityScale = 16
 // densities has those that a run draws from, by what else makes the servers work.
 var densities = [...][]int{NoCalls: {0}, Background: {0, 0, 4, 8}, SomeCalls: {0, 3, 8, 11}, AllCalls: {4, 8, 12, 14}}
 
-func newRun(g *Generator, v *variant, p *Plan) *run {
-	r := &run{Generator: g, variant: v, plan: p, at: Stop{It: -1}, leader: leader{machine: -1}}
+func newRun(g *Generator, v *variant, p *Plan, s size) *run {
+	r := &run{Generator: g, variant: v, plan: p, size: s, at: Stop{It: -1}, leader: leader{machine: -1}}
 	r.sweeping = sweeping{rivalNames: map[*op][]string{}, hindered: map[opOn]int{}}
 	r.style = style{
 		pace: paces[r.RNG.Intn(len(paces))], density: r.oneOf(densities[WorkloadOf(v.Spec)]...),
@@ -101,19 +103,22 @@ func newRun(g *Generator, v *variant, p *Plan) *run {
 // drawLoad chooses how much the clients work, and how long the run waits. Most of the cost of a heavy run is
 // requests between its faults, but some bugs need that volume.
 func (r *run) drawLoad() {
-	const leanPerHeavy, thinkTimes = 2, 3
+	const thinkTimes = 3
 	if r.bringsLoad() {
 		r.tempo, r.settling, r.think = 1, 400*time.Millisecond, r.drawThink()
 		return
 	}
-	r.heavy = leanPerHeavy*r.heavyCost < r.leanCost || !r.uses(leanRule)
-	if r.heavy {
+	if r.size == heavyRun {
 		r.tempo, r.settling = uint(r.RNG.Intn(tempos)), 2*time.Second
 		r.think = leastThink << r.tempo << uint(r.RNG.Intn(thinkTimes))
 		return
 	}
 	r.tempo, r.settling = uint(r.oneOf(0, 0, 1, 1, 2, 2, 2, 4)), 400*time.Millisecond
 	r.think, r.spaced = leanThink<<uint(r.oneOf(0, 1, 2, 2, 2)), r.oneIn(2)
+	if r.size == shortRun {
+		r.tempo = min(r.tempo, 1)
+		r.think = shortThink
+	}
 }
 
 func (r *run) oneIn(n int) bool         { return r.RNG.Intn(n) == 0 }
@@ -140,9 +145,9 @@ func (r *run) pick(n int, weight func(i int) float64) int {
 	return drawn
 }
 
-// pickOp draws one of some operations by their weights. It returns nil if those are all 0.
+// pickOp draws one of some operations by their weights and their cost. It returns nil if all weights are 0.
 func (r *run) pickOp(from []*op, weight func(i int, o *op) float64) *op {
-	if i := r.pick(len(from), func(i int) float64 { return weight(i, from[i]) }); i >= 0 {
+	if i := r.pick(len(from), func(i int) float64 { return weight(i, from[i]) * r.size.thrift(from[i]) }); i >= 0 {
 		return from[i]
 	}
 	return nil
@@ -194,7 +199,7 @@ func (r *run) affordsRecovery() bool {
 	if !r.plan.Thrifty || r.faults.outage || r.oneIn(anywayOneIn) {
 		return true
 	}
-	return r.cost() > r.recovery.value*(0.5+r.RNG.Float64())
+	return r.cost() > r.budget.recovery.value*(0.5+r.RNG.Float64())
 }
 
 // prefixTimeout is how long the last step of a prefix waits for its trigger.
@@ -207,7 +212,7 @@ func (r *run) begin() {
 		r.disturbed = len(r.s.Steps) > 1 // a machine joins later
 		r.advance(&monitor.Wants{})
 		r.begun, r.begunAt = r.at.Cost, r.at.Now
-		r.start.add(r.begun)
+		r.budget.start.add(r.begun)
 		return
 	}
 	r.s, r.prefix = r.plan.Prefix, len(r.plan.Prefix.Steps)-1
@@ -243,9 +248,12 @@ func (r *run) newScenario() *scenario.Scenario {
 	if r.setUp > ready && len(r.ops) > 0 { // calls that wait for the set-up would all be made at once
 		ready = r.setUp.Round(time.Millisecond)
 	}
-	if r.plan.Calls && WorkloadOf(r.Spec) >= SomeCalls {
+	forCalls := r.plan.Calls && WorkloadOf(r.Spec) >= SomeCalls
+	if forCalls || r.size == shortRun {
 		s.NearSteps = r.Paced && defaults.NearSteps.On() && !r.oneIn(4)
-	} else if r.oneIn(earlyOneIn) {
+	}
+	early := !forCalls && r.oneIn(earlyOneIn)
+	if early {
 		ready = 0
 	}
 	first := waitStep(ready + r.between(time.Millisecond, longestPause<<r.tempo))
@@ -260,6 +268,10 @@ func (r *run) newScenario() *scenario.Scenario {
 		s.Steps[0].Action, s.Steps[0].Seed = join, r.stepSeed()
 		s.Steps = append(s.Steps, waitStep(r.between(time.Millisecond, longestPause<<r.tempo)))
 		r.faults.note(&s.Steps[0], first.At, 0)
+	}
+	r.onTrunk = r.size == shortRun && !early && len(s.Steps) == 1
+	if r.onTrunk {
+		return r.trunk.share(s)
 	}
 	return s
 }
@@ -296,7 +308,12 @@ func (r *run) tooLong() bool { return !r.faults.outage && r.at.Now-r.begunAt > l
 // spent reports whether the steps after the prefix have cost as much as so many starts with their recovery,
 // or have taken too long. It is always true for 0, since a scene may have no steps.
 func (r *run) spent(times float64) bool {
-	return r.tooLong() || r.at.Cost-r.begun-r.faults.outageCost >= times*r.overhead()
+	return r.tooLong() || r.exhausted() || r.at.Cost-r.begun-r.faults.outageCost >= times*r.budget.overhead()
+}
+
+// exhausted reports whether the steps of a short run have cost as much as its beginning and its ending.
+func (r *run) exhausted() bool {
+	return r.size == shortRun && r.at.Cost-r.begun >= r.begun-r.at.Saved+r.budget.ending.value
 }
 
 // act gives the last step an action, and plays until the next one. That comes after some time, or after
@@ -355,8 +372,12 @@ func (r *run) end(recover bool) {
 	}
 	before := r.at.Cost
 	r.observe(r.Cluster.End(r.s, &monitor.Wants{Known: &r.Table.Known}, recover))
-	if recover && !r.at.Failed && !r.faults.outage && !r.viewing {
-		r.recovery.add(r.at.Cost - before)
+	if !recover || r.at.Failed || r.faults.outage {
+		return
+	}
+	r.budget.ending.add(r.at.Cost - before)
+	if !r.viewing {
+		r.budget.recovery.add(r.at.Cost - before)
 	}
 }
 
@@ -408,7 +429,7 @@ func (r *run) outcome() Outcome {
 	}
 	o := Outcome{
 		Ending: feature.Ending{Run: played, Usable: len(r.s.Steps), Failed: r.at.Failed, Checked: r.checked()}, Scenario: r.s, Settings: r.Settings,
-		Cost: r.cost() + FixedCost, Snapshots: r.at.Saved > 0, Missed: r.missed, Workload: WorkloadOf(r.Spec),
+		Cost: r.cost() + FixedCost, Snapshots: r.at.Saved > 0, Short: r.size == shortRun, Missed: r.missed, Workload: WorkloadOf(r.Spec),
 	}
 	if r.faults.outage { // each run from there would pay for it again, or lack its machine
 		o.Usable = r.faults.outageStep
@@ -416,12 +437,11 @@ func (r *run) outcome() Outcome {
 	if r.viewStep > 0 && r.viewStep < o.Usable { // the clients do no more from there on
 		o.Usable = r.viewStep
 	}
-	switch {
-	case r.plan.Prefix != nil, r.bringsLoad(): // it has the load of an earlier run, or of its episodes
-	case r.heavy:
-		r.heavyCost += o.Cost - r.faults.outageCost
-	default:
-		r.leanCost += o.Cost - r.faults.outageCost
+	if r.plan.Prefix == nil && !r.bringsLoad() { // any other run has the load of an earlier run, or of its episodes
+		r.budget.charge(r.size, o.Cost-r.faults.outageCost)
+	}
+	if r.onTrunk {
+		r.trunk.charge(&o, r.budget.start.value)
 	}
 	if r.missed {
 		o.Usable = r.prefix

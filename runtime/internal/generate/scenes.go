@@ -47,7 +47,7 @@ func (r *run) faultScene() {
 
 // faultOrCall takes the next steps of a scene of faults.
 func (r *run) faultOrCall() {
-	for r.swarm != nil && r.RNG.Intn(densityScale) < r.density && r.going() {
+	for r.swarm != nil && r.RNG.Intn(densityScale) < r.density && r.going() && !r.exhausted() {
 		r.callNext()
 	}
 	pause := r.between(longestPause<<r.tempo/64, longestPause<<r.tempo)
@@ -120,6 +120,9 @@ func (r *run) fewCallScene() {
 
 // callMany makes about so many calls, or as many as begin before some time if that is not 0.
 func (r *run) callMany(n int, until time.Duration) {
+	if r.size == shortRun {
+		n = (n + 3) / 4
+	}
 	for end := len(r.calls.all) + n; len(r.calls.all) < end && r.going() && (until == 0 || r.at.Now < until); {
 		r.callNext()
 	}

@@ -285,6 +285,9 @@ func (r *run) rivals(f *feature.Feature, n int) (drawn []*op) {
 	const closedWeight = 0.1
 	weights, annotated, last := make([]float64, len(r.ops)), r.annotationShares(), r.calls.last()
 	for i, o := range r.ops {
+		if thrift := r.size.thrift(o); thrift < 1 && r.RNG.Float64() > thrift { // a weight would only put it last
+			continue
+		}
 		weights[i] = o.Weight * r.effect(o) * (0.25 + r.chance(o))
 		if last != nil && !o.meets(last.op) {
 			weights[i] *= strangerWeight

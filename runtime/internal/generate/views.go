@@ -95,5 +95,5 @@ func (r *run) simpleScene() {
 
 // SimplePlan returns the plan of a run with calls and no faults.
 func SimplePlan(views Viewing) *Plan {
-	return &Plan{Profile: Profile{Scenes: []Scene{(*run).simpleScene}, Calls: true, Faultless: true, Views: views}}
+	return &Plan{Profile: Profile{Scenes: []Scene{(*run).simpleScene}, Calls: true, Long: true, Faultless: true, Views: views}}
 }

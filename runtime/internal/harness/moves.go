@@ -103,11 +103,12 @@ func (h *Harness) call(c *call) {
 	}
 	result, text := &h.block.Status.Results[c.step.Number], c.Name+" on "+c.machine+" returns"
 	began, how := Now(), control.Succeeded
+	turns := control.TurnsMade(h.head)
 	invocation := Invoke(c.Name, c.machine)
 	switch err := h.attempt(c).(type) {
 	case nil:
 		now := Now()
-		result.Succeed(now - began)
+		result.Succeed(now-began, control.TurnsMade(h.head)-turns)
 		h.Succeeded(now)
 		h.block.Status.Achieved[c.step.Number] |= scenario.Succeeded
 		record(abi.Record{Kind: abi.RecordLifecycle}, "", text)

@@ -138,14 +138,14 @@ func sites(in Input) *generate.Plan { return in.fresh(generate.Sites, 32) }
 // outage keeps a server away for longer than its timers, and injects at what comes of that.
 func outage(in Input) *generate.Plan {
 	return &generate.Plan{Profile: generate.Profile{
-		Scenes: []generate.Scene{generate.Outage}, Length: 4, Watch: generate.RareStates, Injections: 1, Quiet: in.Intn(3) > 0,
+		Scenes: []generate.Scene{generate.Outage}, Length: 4, Long: true, Watch: generate.RareStates, Injections: 1, Quiet: in.Intn(3) > 0,
 	}}
 }
 
 // episodes repeats the steps that lead to the states of a goal, and edits them to reach its holes. Some runs
 // also inject at the rare ones.
 func episodes(in Input) *generate.Plan {
-	p := &generate.Plan{Profile: generate.Profile{Scenes: []generate.Scene{generate.Episodes}, Length: 8, Goal: in.Turn, Calls: true, Faultless: true}}
+	p := &generate.Plan{Profile: generate.Profile{Scenes: []generate.Scene{generate.Episodes}, Length: 8, Long: true, Goal: in.Turn, Calls: true, Faultless: true}}
 	if in.Intn(6) == 0 {
 		p.Watch, p.Injections = generate.RareStates, 2
 	}

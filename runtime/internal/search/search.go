@@ -71,6 +71,7 @@ type Search struct {
 	climbing, others yield
 	gains            yield // of all mutators, in written states
 
+	fan   fan
 	runs  int
 	usual float64 // the mean cost of a run of a new cluster
 	fresh int     // such runs
@@ -146,6 +147,7 @@ func (s *Search) Run() (Result, error) {
 	s.cluster.Ended(s.table)
 	if from != nil {
 		s.table.Charge(from, entry, feature.Try{Effort: o.Cost / s.usualCost(o.Cost), Missed: o.Missed, Failed: o.Failed})
+		s.fan.note(from, entry, &o)
 	}
 	store, found := s.table.End(o.Ending)
 	s.charge(m, o.Cost, found)
@@ -172,14 +174,14 @@ func (s *Search) usualCost(otherwise float64) float64 {
 // note counts a run for the reports.
 func (s *Search) note(p *generate.Plan, o *generate.Outcome) {
 	s.workload = max(s.workload, o.Workload)
-	switch {
-	case p.Prefix == nil:
+	if p.Prefix == nil {
 		s.fresh++
 		s.usual += (o.Cost - s.usual) / float64(s.fresh)
 		s.countSettings(o.Settings)
-	case o.Snapshots:
+	}
+	if o.Snapshots {
 		s.stats.Branches++
-	default:
+	} else if p.Prefix != nil {
 		s.stats.Replays++
 	}
 	if p.Unplayed && !o.Missed {

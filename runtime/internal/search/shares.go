@@ -206,6 +206,9 @@ func (s *Search) next() (*share, *feature.Feature) {
 			return due, nil
 		}
 		suits := func(f *feature.Feature) bool { return (s.Delays || f.Kind != feature.Gap) && due.Suits(f) }
+		if f := s.fan.next(); f != nil && suits(f) && (due.Climbs() || f.Cases.Need() > 0) {
+			return due, f
+		}
 		pick := s.table.PickOpen
 		if due.Climbs() {
 			pick = s.table.Pick

@@ -3,6 +3,7 @@
 package testcluster
 
 import (
+	"slices"
 	"strconv"
 	"time"
 
@@ -27,16 +28,19 @@ type Cluster struct {
 	Busy      bool   // the ticks visit the background sites in turn
 	Timers    uint64 // the classes of the servers' long timers
 	Codecs    bool   // the setting codecs = on gives Put a further argument
-	Snapshots bool   // a prefix costs nothing
+	Snapshots bool   // a prefix costs nothing, nor does a start with the seed of an earlier run
 	Diskless  string // the server that never writes
 	Untraced  bool   // hardly any call is seen to write
 	FailOneIn int    // one run in so many fails, at any time
+
+	CallCosts map[string]float64 // what the results of some operations report
 
 	Record int // the highest value of "step" in any run
 	Runs   int
 
 	world   *world
 	monitor monitor.Monitor
+	seeds   []uint64 // of the runs so far
 }
 
 // Servers returns a cluster of n servers, a, b and so on, that allows some faults.
@@ -149,8 +153,11 @@ func (c *Cluster) Play(s *scenario.Scenario, wants *monitor.Wants) (generate.Sto
 	w := c.world
 	w.want(wants)
 	err := w.playUntil(s, len(s.Steps)-1, true)
-	if begins && c.Snapshots && len(s.Steps) > 1 {
-		w.saved = w.cost()
+	if begins && c.Snapshots {
+		if len(s.Steps) > 1 || slices.Contains(c.seeds, s.Seed) {
+			w.saved = w.cost()
+		}
+		c.seeds = append(c.seeds, s.Seed)
 	}
 	return w.stop(), err
 }

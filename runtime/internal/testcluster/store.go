@@ -115,5 +115,5 @@ func (w *world) result(step int) generate.Result {
 	}
 	const byChance = 3 // the step of the call that coincides with a write
 	wrote := w.played[step].Name != "Get" && (!w.cluster.Untraced || step == byChance)
-	return generate.Result{Status: operation.Succeeded, Took: callTime, Wrote: wrote}
+	return generate.Result{Status: operation.Succeeded, Took: callTime, Cost: w.cluster.CallCosts[w.played[step].Name], Wrote: wrote}
 }
