@@ -339,6 +339,7 @@ type InterruptedWait struct {
 	Fault     int32  // the index of the crash in the Plan
 	AtLock    bool
 	Abandoned bool // it was in a request whose client had gone
+	Owes      bool // it had read a request, and had not answered
 }
 
 // Effects say what servers have done for a request.

@@ -23,7 +23,7 @@ func simNoteInterrupted(fault int32) {
 			}
 			simListInterrupted(simabi.InterruptedWait{
 				Sort: simSortOfWait(gp), At: simNow(), Lasted: simNow() - *simWaitsSince(gp), Fault: fault,
-				AtLock: simLockWaitOf(gp).address != 0, Abandoned: gp.simClient.abandoned,
+				AtLock: simLockWaitOf(gp).address != 0, Abandoned: gp.simClient.abandoned, Owes: gp.simWorker.owes,
 			})
 		})
 	})
