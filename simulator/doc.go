@@ -45,7 +45,7 @@
 // 50 ns later than with Go 1.27 when it begins. And keys of hash functions are drawn in another
 // order, which changes that of maps.
 //
-// What does not follow from the seed: code that links to runtime.nanotime, and goroutines that
+// What does not follow from the seed: code that links to runtime.cputicks, and goroutines that
 // wait for each other without blocking for more than three seconds. The report says so where it can.
 //
 // # C

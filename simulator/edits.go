@@ -107,6 +107,20 @@ var edits = []edit{
 		why: "gettimeofday goes past the kernel, to the vDSO; what stands in its place is in sim_linux_amd64.go"},
 	{file: "syscall/asm_linux_amd64.s", replace: "TEXT ·gettimeofday(", with: "TEXT ·simRealTimeofday(", why: "the same"},
 
+	// The names by which libraries link to the clock.
+	{file: "runtime/time_nofake.go", replace: "//go:linkname nanotime\n", with: "//go:linkname nanotime runtime.simRealNanotime\n",
+		why: "the runtime keeps the real clock under other names; what takes the old names is in sim_linked.go"},
+	{file: "runtime/timeasm.go", replace: " time_now time.now\n", with: " time_now time.simRealNow\n", why: "the same"},
+	{file: "runtime/timestub.go", replace: " time_now time.now\n", with: " time_now time.simRealNow\n", why: "the same"},
+	{file: "runtime/time_linux_amd64.s", replace: "TEXT time·now<", with: "TEXT time·simRealNow<", why: "the same"},
+	{file: "runtime/time_nofake.go", replace: "return nanotime1()", with: "return simRealNanotime1()", why: "the same"},
+	{file: "runtime/stubs3.go", replace: "func nanotime1(", with: "func simRealNanotime1(", why: "the same"},
+	{file: "runtime/sys_linux_amd64.s", replace: "TEXT runtime·nanotime1(", with: "TEXT runtime·simRealNanotime1(", why: "the same"},
+	{file: "runtime/sys_linux_arm64.s", replace: "TEXT runtime·nanotime1(", with: "TEXT runtime·simRealNanotime1(", why: "the same"},
+	{file: "runtime/timestub.go", replace: "= walltime()", with: "= simRealWalltime()", why: "the same"},
+	{file: "runtime/timestub2.go", replace: "func walltime(", with: "func simRealWalltime(", why: "the same"},
+	{file: "runtime/sys_linux_arm64.s", replace: "TEXT runtime·walltime(", with: "TEXT runtime·simRealWalltime(", why: "the same"},
+
 	// Random numbers.
 	{file: "runtime/rand.go", in: "func randinit() {", before: "\tglobalRand.state.Init(*seed)\n", add: "\tsimSeed(seed)\n",
 		why: "keys of hash functions"},

@@ -34,6 +34,7 @@ var sources = []struct {
 	{"maphash", func() any { return maphash.String(maphash.MakeSeed(), "x") }},
 	{"temporary file", temporary},
 	{"timers", timers},
+	{"linked clocks", linked},
 	{"pull", pull},
 	{"pool", pool},
 	{"finalizers", finalizers},
