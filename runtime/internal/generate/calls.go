@@ -119,8 +119,8 @@ func (r *run) noteCall(step int) {
 	r.faults.latest = 1 + c.machine
 }
 
-func (r *run) indexOf(machine string) int {
-	return slices.Index(r.Machines, machine)
+func (v *variant) indexOf(machine string) int {
+	return slices.Index(v.Machines, machine)
 }
 
 // noteResults takes the results of the calls that have returned before a point.

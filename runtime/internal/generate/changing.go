@@ -50,89 +50,112 @@ func ownSetting(c *call) float64 {
 	return oneIf(given && c.aim.changesAfter(c.updated))
 }
 
-func (r *run) changeScene() {
+// A changer makes the calls of one scene of changes.
+type changer struct {
+	dice
+	*variant
+	run   *run
+	calls *callLog
+
+	keeps    [2]bool         // no call erases the creation of a resource; none erases an update
+	skipped  map[string]bool // the resources that the scene does not change
+	hindered map[opOn]int    // the calls that have failed whatever their change
+}
+
+// An opOn is an operation on one object.
+type opOn struct {
+	*op
+	object int
+}
+
+func changeScene(r *run) {
 	if len(r.ops) == 0 {
 		r.faultScene()
 		return
 	}
-	across, n := r.across[r.RNG.Intn(len(r.across))], 8+len(r.ops)/r.oneOf(2, 3) // a call costs little beside the checks
-	r.skipResources()
+	s := changer{dice: r.dice, variant: r.variant, run: r, calls: &r.calls, hindered: map[opOn]int{}}
+	s.play()
+}
+
+func (s *changer) play() {
+	across, n := s.across[s.RNG.Intn(len(s.across))], 8+len(s.ops)/s.oneOf(2, 3) // a call costs little beside the checks
+	s.skipResources()
 	// A series of updates finds a bad one sooner, but only its last one counts as checked.
-	r.keeps = [][2]bool{{false, false}, {false, false}, {false, true}, {true, true}}[r.RNG.Intn(4)]
-	r.stock(r.RNG.Intn(1 + n/4))
+	s.keeps = [][2]bool{{false, false}, {false, false}, {false, true}, {true, true}}[s.RNG.Intn(4)]
+	s.stock(s.RNG.Intn(1 + n/4))
 	back := time.Duration(0)
 	if across == acrossAbsence {
-		follower := r.pick(len(r.Machines), func(m int) float64 { return oneIf(m != r.leader.machine) }) // or no call would be answered
-		back = r.takeAway(follower, time.Duration(n)*100*time.Millisecond)
+		follower := s.pick(len(s.Machines), func(m int) float64 { return oneIf(m != s.run.leader.machine) }) // or no call would be answered
+		back = s.run.takeAway(follower, time.Duration(n)*100*time.Millisecond)
 	}
-	for ; n > 0 && !r.tooLong(); n-- {
-		if across == acrossAbsence && r.at.Now >= back {
+	for ; n > 0 && !s.run.tooLong(); n-- {
+		if across == acrossAbsence && s.run.at.Now >= back {
 			across = noRestart
 		}
-		changed := r.oneIn(4) && r.changeNext(across, ownSetting) || r.changeNext(across, anyChange)
+		changed := s.oneIn(4) && s.changeNext(across, ownSetting) || s.changeNext(across, anyChange)
 		if !changed { // nearly any call would erase evidence
 			n /= 2
 		}
 	}
-	if r.at.Now < back { // a snapshot decides how the server catches up
-		r.callGlobals(r.RNG.Intn(3))
+	if s.run.at.Now < back { // a snapshot decides how the server catches up
+		s.run.callGlobals(s.RNG.Intn(3))
 	}
-	r.letClientsWork()
-	if across == acrossRestart && !r.Views {
-		r.restart()
+	s.letClientsWork()
+	if across == acrossRestart && !s.Views {
+		s.run.restart()
 	}
 }
 
 // stock makes about so many resources, and lets the clients fill them. Some runs then restart the servers,
 // since what a server has read from its disk may differ from what it has just made.
-func (r *run) stock(n int) {
+func (s *changer) stock(n int) {
 	const restartOneIn, writes = 4, 8
 	for ; n > 0; n-- {
-		r.changeNext(noRestart, newResource)
+		s.changeNext(noRestart, newResource)
 	}
-	if r.oneIn(restartOneIn) {
-		r.swarm = r.newSwarm()
-		r.callMany(writes, 0)
-		r.restart()
+	if s.oneIn(restartOneIn) {
+		s.run.swarm = s.run.newSwarm()
+		s.run.callMany(writes, 0)
+		s.run.restart()
 	}
-	r.letClientsWork()
+	s.letClientsWork()
 }
 
 // skipResources lets the run change only about half of the kinds of resource. A run ends at its first failure,
 // so one bug that is easy to reach would otherwise keep all other changes from their check.
-func (r *run) skipResources() {
-	r.skipped = map[string]bool{}
-	for _, o := range r.ops {
-		r.skipped[o.subject()] = r.oneIn(2)
+func (s *changer) skipResources() {
+	s.skipped = map[string]bool{}
+	for _, o := range s.ops {
+		s.skipped[o.subject()] = s.oneIn(2)
 	}
-	r.skipped[r.ops[r.RNG.Intn(len(r.ops))].subject()] = false
+	s.skipped[s.ops[s.RNG.Intn(len(s.ops))].subject()] = false
 }
 
-func (r *run) letClientsWork() {
-	if r.Clients {
-		r.waitUntil(r.at.Now + r.between(200*time.Millisecond, 2*time.Second))
+func (s *changer) letClientsWork() {
+	if s.Clients {
+		s.run.waitUntil(s.run.at.Now + s.between(200*time.Millisecond, 2*time.Second))
 	}
 }
 
 // changeNext makes the change that needs it most in a column, and reports whether a filter has left any.
-func (r *run) changeNext(across string, admits filter) bool {
-	for n := 0; n < maxRedraws && r.going(); n++ {
-		c := r.drawChange(across, admits)
+func (s *changer) changeNext(across string, admits filter) bool {
+	for n := 0; n < maxRedraws && s.run.going(); n++ {
+		c := s.drawChange(across, admits)
 		if c == nil {
 			return false
 		}
-		r.calls.focus = c.object
+		s.calls.focus = c.object
 		b := c.aim.Find(across)
-		retry := b.Open() && b.Tries > 0 && r.oneIn(2) // the plain call may lack an argument or an earlier call
+		retry := b.Open() && b.Tries > 0 && s.oneIn(2) // the plain call may lack an argument or an earlier call
 		if retry && len(c.recipe.calls) <= shortRecipe {
-			r.prepare(c.op, c.object, 0)
+			s.run.prepare(c.op, c.object, 0)
 		}
-		r.provide(c.op, c.object, 0)
-		c.updated = c.updateOf(r.calls.configured(c.object))
-		c.args = c.aim.applyTo(r.argumentsBefore(c, retry))
+		s.provide(c.op, c.object, 0)
+		c.updated = c.updateOf(s.calls.configured(c.object))
+		c.args = c.aim.applyTo(s.argumentsBefore(c, retry))
 		c.names = c.namesIn(c.args)
-		if !r.erasesEvidence(c) {
-			r.makeChange(c, across)
+		if !s.erasesEvidence(c) {
+			s.makeChange(c, across)
 			return true
 		}
 	}
@@ -140,12 +163,12 @@ func (r *run) changeNext(across string, admits filter) bool {
 }
 
 // provide makes the resource that an operation needs on an object, with only the required arguments.
-func (r *run) provide(o *op, object, depth int) {
+func (s *changer) provide(o *op, object, depth int) {
 	const tries = 2
-	for n := 0; n < tries && depth < maxDepth && !o.hasResource(r.calls.configured(object)); n++ {
-		if maker := r.makerFor(o); maker != nil {
-			r.provide(maker, object, depth+1)
-			r.callToEnd(maker, r.derive(maker, nil, object))
+	for n := 0; n < tries && depth < maxDepth && !o.hasResource(s.calls.configured(object)); n++ {
+		if maker := s.run.makerFor(o); maker != nil {
+			s.provide(maker, object, depth+1)
+			s.callToEnd(maker, s.run.derive(maker, nil, object))
 		}
 	}
 }
@@ -161,19 +184,19 @@ func (o *op) hasResource(configured []*call) bool {
 }
 
 // drawChange returns a call on some object, with its aim and without arguments, or nil.
-func (r *run) drawChange(across string, admits filter) *call {
+func (s *changer) drawChange(across string, admits filter) *call {
 	const closedNeed, unpreparedWeight = 0.01, 0.1
 	var c, drawn call
-	c.object = r.RNG.Intn(r.objects)
-	configured, sum := r.calls.configured(c.object), 0.0
-	for _, c.op = range r.ops {
-		if !c.writes && !r.changes(c.method) || r.skipped[c.subject()] {
+	c.object = s.RNG.Intn(s.objects)
+	configured, sum := s.calls.configured(c.object), 0.0
+	for _, c.op = range s.ops {
+		if !c.writes && !s.run.changes(c.method) || s.skipped[c.subject()] {
 			continue
 		}
 		c.updated = c.updateOf(configured)
 		tried := &c.aimed[c.mode()]
 		accepted := math.Min(1, float64(3*tried.Hits+1)/float64(tried.Tries+1)) // it is usual that most values are refused
-		base := math.Ldexp(c.Weight*accepted*accepted, -2*r.hindered[opOn{c.op, c.object}])
+		base := math.Ldexp(c.Weight*accepted*accepted, -2*s.hindered[opOn{c.op, c.object}])
 		if !c.hasResource(configured) {
 			base *= unpreparedWeight
 		}
@@ -184,7 +207,7 @@ func (r *run) drawChange(across string, admits filter) *call {
 				weight *= unpreparedWeight
 			}
 			sum += weight
-			if weight > 0 && r.RNG.Float64()*sum < weight {
+			if weight > 0 && s.RNG.Float64()*sum < weight {
 				drawn = c
 			}
 		}
@@ -200,14 +223,14 @@ func (c *call) mode() int { return int(oneIf(c.updated != nil)) }
 
 // argumentsBefore returns the arguments to which a call applies its change: those of the resource that it
 // updates, or else only the required ones.
-func (r *run) argumentsBefore(c *call, retry bool) scenario.Choices {
+func (s *changer) argumentsBefore(c *call, retry bool) scenario.Choices {
 	switch {
 	case c.updated != nil:
-		return r.derive(c.op, c.updated.args, c.object)
+		return s.run.derive(c.op, c.updated.args, c.object)
 	case retry:
-		return r.argumentsFor(c.op, c.object)
+		return s.run.argumentsFor(c.op, c.object)
 	}
-	return r.derive(c.op, nil, c.object)
+	return s.run.derive(c.op, nil, c.object)
 }
 
 func (c *change) applyTo(args scenario.Choices) scenario.Choices {
@@ -221,55 +244,55 @@ func (c *change) applyTo(args scenario.Choices) scenario.Choices {
 }
 
 // erasesEvidence reports whether a call would erase a change that the run keeps for its check.
-func (r *run) erasesEvidence(c *call) bool {
-	return slices.ContainsFunc(r.calls.all, func(earlier *call) bool {
-		return earlier.aim != nil && (!earlier.configures() || r.keeps[earlier.mode()]) && c.erases(earlier) && r.acted(earlier)
+func (s *changer) erasesEvidence(c *call) bool {
+	return slices.ContainsFunc(s.calls.all, func(earlier *call) bool {
+		return earlier.aim != nil && (!earlier.configures() || s.keeps[earlier.mode()]) && c.erases(earlier) && s.run.acted(earlier)
 	})
 }
 
 // makeChange makes a call that has been drawn. If the resource is already as the change would leave it, a call
 // with another value comes first.
-func (r *run) makeChange(c *call, across string) {
+func (s *changer) makeChange(c *call, across string) {
 	if a := c.aim.arg; !c.aim.changesAfter(c.updated) {
-		other := change{arg: a, value: a.Values[r.RNG.Intn(len(a.Values))]}
+		other := change{arg: a, value: a.Values[s.RNG.Intn(len(a.Values))]}
 		if c.aim.after != nil {
 			other = *c.aim.after
 		} else if other.value == c.aim.value {
 			other.value = a.Values[int(oneIf(a.Values[0] == c.aim.value))%len(a.Values)]
 			other.lifts = a.Optional
 		}
-		r.callToEnd(c.op, other.applyTo(c.args))
+		s.callToEnd(c.op, other.applyTo(c.args))
 	}
-	made := r.callToEnd(c.op, c.args)
+	made := s.callToEnd(c.op, c.args)
 	if made == nil {
 		return
 	}
 	made.aim = c.aim
 	c.aimed[c.mode()].Count(made.Status == operation.Succeeded)
-	if !r.acted(made) && (made.Status == operation.Running || r.plainErrors[made.failure]) {
+	if !s.run.acted(made) && (made.Status == operation.Running || s.run.plainErrors[made.failure]) {
 		// The call would have failed without its change too. That seldom counts, but the sweep has to end.
-		r.hindered[opOn{c.op, c.object}]++
+		s.hindered[opOn{c.op, c.object}]++
 		needsOtherMode := c.aimed[1-c.mode()].Hits > c.aimed[c.mode()].Hits && c.aim.changesAfter(nil)
-		if needsOtherMode || !r.oneIn(4) {
+		if needsOtherMode || !s.oneIn(4) {
 			return
 		}
 	}
 	c.aim.effort.tries[c.mode()]++
 	for _, b := range c.aim.Bins {
 		switch {
-		case made.Status == operation.Failed && !r.acted(made): // it would be refused in any column
+		case made.Status == operation.Failed && !s.run.acted(made): // it would be refused in any column
 			b.Try(false)
 		case b.Column == across:
-			b.Pending, r.aims = true, append(r.aims, b)
+			b.Pending, s.run.aims = true, append(s.run.aims, b)
 		}
 	}
 }
 
 // callToEnd is like call, but waits for the result unless that takes very long.
-func (r *run) callToEnd(o *op, args scenario.Choices) *call {
-	c := r.callFor(o, args, o.latency()+r.pace.Time(r.RNG))
+func (s *changer) callToEnd(o *op, args scenario.Choices) *call {
+	c := s.run.callFor(o, args, o.latency()+s.run.pace.Time(s.RNG))
 	for wait := unknownLatency; c != nil && c.Status == operation.Running && wait < longestLatency; wait *= 4 {
-		r.act(nothing, wait)
+		s.run.act(nothing, wait)
 	}
 	return c
 }

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
-	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -65,122 +64,121 @@ func (e *episode) lengthFrom(first int) (sum time.Duration) {
 	return sum
 }
 
-// episodeBefore returns the last steps of an entry as an episode, or a new one if it has none.
-func (r *run) episodeBefore(entry *feature.Entry) *episode {
-	e := &episode{leader: r.RNG.Intn(len(r.Machines)), rest: r.drawPause()}
-	for i := entry.Length - 1; i >= 0 && len(e.phases) < mostPhases && e.lengthFrom(0) < longestOrdinary; i-- {
-		step := &entry.Steps[i]
-		if step.When.Window() {
-			continue
-		}
-		p := phase{Action: step.Action, when: step.When, times: 1, gap: time.Millisecond, pause: entry.After(i + 1)}
-		if len(e.phases) > 0 && p.when == nil && p.Verb == scenario.Do && e.phases[0].when == nil && e.phases[0].Name == p.Name {
-			e.phases[0].times++
-		} else {
-			e.phases = append([]phase{p}, e.phases...)
-		}
-	}
-	if e.phases == nil {
-		return r.newEpisode()
-	}
-	return e
-}
-
 // playEpisode takes the steps of an episode, and waits for what comes of them.
-func (r *run) playEpisode(e *episode) {
+func (s *series) playEpisode(e *episode) {
 	for i := range e.phases {
 		p := e.phases[i]
 		if p.holds && p.For > 0 {
 			p.For = e.lengthFrom(i).Round(time.Millisecond) + time.Millisecond
 		}
 		p.For = min(p.For, longestOrdinary)
-		if p.when == nil || !r.tooLong() && r.awaitTrigger(p.when) {
-			r.playPhase(e, &p)
+		if p.when == nil || !s.run.tooLong() && s.awaitTrigger(p.when) {
+			s.playPhase(e, &p)
 		}
 	}
-	if !r.isBusy() {
-		r.act(nothing, e.rest)
+	if !s.isBusy() {
+		s.run.act(nothing, e.rest)
 	}
 }
 
 // isBusy reports whether the current episode has cost far more than a usual one. The servers may be in a
 // livelock, which only the final checks can tell.
-func (r *run) isBusy() bool {
+func (s *series) isBusy() bool {
 	const times, leastEpisodes = 4, 4
-	return r.episodeCost.count >= leastEpisodes && r.at.Cost-r.series.began > times*r.episodeCost.value
+	return s.episodeCost.count >= leastEpisodes && s.run.at.Cost-s.began > times*s.episodeCost.value
 }
 
 // shiftTo returns by how many servers the present leader comes after that of an episode.
-func (r *run) shiftTo(e *episode) int {
-	if r.leader.machine < 0 {
+func (s *series) shiftTo(e *episode) int {
+	if s.run.leader.machine < 0 {
 		return 0
 	}
-	return r.leader.machine + len(r.Machines) - e.leader%len(r.Machines)
+	return s.run.leader.machine + len(s.Machines) - e.leader%len(s.Machines)
 }
 
 // awaitTrigger waits a while for the state of a trigger, and reports whether it has come.
-func (r *run) awaitTrigger(t *scenario.Trigger) bool {
+func (s *series) awaitTrigger(t *scenario.Trigger) bool {
 	var w monitor.Wants
-	r.Table.WatchTrigger(t, &w)
-	return r.await(nothing, time.Second, w) != nil
+	s.table.WatchTrigger(t, &w)
+	return s.run.await(nothing, time.Second, w) != nil
 }
 
-func (r *run) playPhase(e *episode, p *phase) {
-	o, shift := r.variant.named[p.Name], e.shift
+func (s *series) playPhase(e *episode, p *phase) {
+	o, shift := s.variant.named[p.Name], e.shift
 	calls := p.Verb == scenario.Do && o != nil
 	if calls && p.when == nil && (o.Needs != "" || !o.isGlobal() && !o.Background) {
-		r.prepare(o, o.objectOf(p.Args, r.calls.focus), 0)
+		s.run.prepare(o, o.objectOf(p.Args, s.run.calls.focus), 0)
 	}
-	for n := 0; n < p.times && r.going() && !r.isBusy() && !r.tooLong(); n++ {
+	for n := 0; n < p.times && s.run.going() && !s.isBusy() && !s.run.tooLong(); n++ {
 		a, wait := p.Action, p.gap
 		if p.roams && !calls {
-			shift = r.shiftTo(e)
+			shift = s.shiftTo(e)
 		}
-		a.Target, a.Other = r.shifted(a.Target, shift), r.shifted(a.Other, shift)
+		a.Target, a.Other = s.shifted(a.Target, shift), s.shifted(a.Other, shift)
 		if calls && p.roams {
-			a.Target = r.machine(r.roamTo(o))
+			a.Target = s.machine(s.roamTo(o))
 		}
 		if calls && n > 0 {
-			a.Args = o.Written(r.argumentsFor(o, o.objectOf(p.Args, r.calls.focus)))
+			a.Args = o.Written(s.run.argumentsFor(o, o.objectOf(p.Args, s.run.calls.focus)))
 		}
 		if n == p.times-1 {
 			wait += p.pause
 		}
-		r.act(r.repeated(a), wait)
+		s.run.act(s.run.repeated(a), wait)
 	}
 }
 
 // shifted returns a target in which each server is replaced by the one that comes so many after it.
-func (r *run) shifted(t scenario.Target, by int) scenario.Target {
+func (v *variant) shifted(t scenario.Target, by int) scenario.Target {
 	if t.Kind != scenario.Named {
 		return t
 	}
 	var names []string
 	for _, name := range t.Names {
-		if i := r.indexOf(name); i >= 0 {
-			names = append(names, r.Machines[(i+by)%len(r.Machines)])
+		if i := v.indexOf(name); i >= 0 {
+			names = append(names, v.Machines[(i+by)%len(v.Machines)])
 		} else if name == scenario.Clients {
 			names = append(names, name)
 		}
 	}
 	if names == nil { // the episode is of a larger cluster
-		return r.machine(by % len(r.Machines))
+		return v.machine(by % len(v.Machines))
 	}
 	return scenario.Machines(names...)
 }
 
 // roamTo returns the server for the next call of an operation, which is not away if any is not. The load stays
 // with a server until that refuses it, and other calls go to the servers in turn.
-func (r *run) roamTo(o *op) int {
-	machine, away := r.faults.latest%len(r.Machines), r.faults.away(r.at.Now)|r.at.Off
-	for i := len(r.calls.all) - 1; i >= 0 && o.Background; i-- {
-		if c := r.calls.all[i]; c.op == o && c.machine >= 0 {
-			machine = (c.machine + int(oneIf(c.Status == operation.Failed))) % len(r.Machines)
+func (s *series) roamTo(o *op) int {
+	machine, away := s.run.faults.latest%len(s.Machines), s.run.faults.away(s.run.at.Now)|s.run.at.Off
+	for i := len(s.run.calls.all) - 1; i >= 0 && o.Background; i-- {
+		if c := s.run.calls.all[i]; c.op == o && c.machine >= 0 {
+			machine = (c.machine + int(oneIf(c.Status == operation.Failed))) % len(s.Machines)
 			break
 		}
 	}
-	for n := 0; n < len(r.Machines) && away>>uint(machine)&1 != 0; n++ {
-		machine = (machine + 1) % len(r.Machines)
+	for n := 0; n < len(s.Machines) && away>>uint(machine)&1 != 0; n++ {
+		machine = (machine + 1) % len(s.Machines)
 	}
 	return machine
+}
+
+// awaitService calls the servers of a new cluster in turn until one of them answers, or until some elections have
+// passed. That one is taken for the leader, unless the packets show one.
+func (s *series) awaitService() {
+	o := s.composer.loadOp()
+	for n, until := 0, s.run.at.Now+3*s.composer.electionTime(); o != nil && s.run.going() && s.run.at.Now < until; n++ {
+		step, machine := len(s.run.s.Steps)-1, n%len(s.Machines)
+		s.run.act(s.run.callOf(o, s.run.argumentsFor(o, s.run.calls.focus), machine), 2*o.latency()+time.Millisecond)
+		if c := s.run.calls.byStep[step]; c != nil && c.Status == operation.Succeeded {
+			s.firstAnswer.add(float64(s.run.at.Now))
+			if s.run.leader.machine < 0 {
+				s.run.leader.machine = machine
+			}
+			return
+		}
+		if machine == len(s.Machines)-1 {
+			s.run.act(nothing, (s.composer.electionTime() / 4).Round(time.Millisecond))
+		}
+	}
 }

@@ -4,52 +4,61 @@ package generate
 
 import (
 	"math"
-	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
-	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
+// A composer draws new episodes and edits of episodes. It takes no step.
+type composer struct {
+	dice
+	*variant
+	run         *run
+	leader      *leader
+	firstAnswer *mean  // the time of the first success of a run
+	omitted     uint64 // the operations that new phases leave out, by their index modulo 64
+}
+
 // newEpisode draws an episode. In most of them a server is away while the others go on. It may not know that
 // yet, so it gets some of the load too. The others are a few short faults.
-func (r *run) newEpisode() *episode {
-	e := &episode{leader: r.leader.machine + int(oneIf(r.leader.machine < 0)), rest: r.drawPause()}
-	if r.oneIn(10) {
-		for n := 2 + r.RNG.Intn(4); n > 0; n-- {
-			e.phases = append(e.phases, r.faultPhase())
+func (c *composer) newEpisode() *episode {
+	e := &episode{leader: c.leader.machine + int(oneIf(c.leader.machine < 0)), rest: c.drawPause()}
+	if c.oneIn(10) {
+		for n := 2 + c.RNG.Intn(4); n > 0; n-- {
+			e.phases = append(e.phases, c.faultPhase())
 		}
 		return e
 	}
-	victim, load := r.drawMember(), r.loadOp()
-	if len(r.Machines) > 1 && !r.oneIn(16) {
-		e.phases = []phase{{Action: r.timedFault(victim, fallsBehind), times: 1, gap: time.Millisecond, pause: r.between(r.electionTime()/16, 2*r.electionTime()), holds: true}}
-		if victim == e.leader && load != nil && !r.oneIn(4) {
-			p := r.callPhase(load)
-			p.Target, p.roams, e.phases[0].pause = r.machine(victim), false, 0
+	victim, load := c.drawMember(), c.loadOp()
+	if len(c.Machines) > 1 && !c.oneIn(16) {
+		e.phases = []phase{{Action: c.run.timedFault(victim, fallsBehind), times: 1, gap: time.Millisecond, pause: c.between(c.electionTime()/16, 2*c.electionTime()), holds: true}}
+		if victim == e.leader && load != nil && !c.oneIn(4) {
+			p := c.callPhase(load)
+			p.Target, p.roams, e.phases[0].pause = c.machine(victim), false, 0
 			e.phases = append(e.phases, p)
 		}
 		if victim == e.leader {
-			e.phases[len(e.phases)-1].pause = r.between(r.electionTime(), 3*r.electionTime()/2)
+			e.phases[len(e.phases)-1].pause = c.between(c.electionTime(), 3*c.electionTime()/2)
 		}
 	}
-	for n := r.RNG.Intn(3); n > 0; n-- {
-		e.phases = append(e.phases, r.newPhase())
+	for n := c.RNG.Intn(3); n > 0; n-- {
+		e.phases = append(e.phases, c.newPhase())
 	}
-	if load != nil && !r.oneIn(8) {
-		e.phases = append(e.phases, r.callPhase(load))
+	if load != nil && !c.oneIn(8) {
+		e.phases = append(e.phases, c.callPhase(load))
 	}
-	for n := 1 + r.RNG.Intn(4); n > 0; n-- {
-		e.phases = append(e.phases, r.newPhase())
+	for n := 1 + c.RNG.Intn(4); n > 0; n-- {
+		e.phases = append(e.phases, c.newPhase())
 	}
 	return e
 }
 
 // drawMember draws a server. It seldom takes one that has sent nothing to the others, such as a spare.
-func (r *run) drawMember() int {
+func (c *composer) drawMember() int {
 	const silentWeight = 0.1
-	return r.pick(len(r.Machines), func(m int) float64 { return silentWeight + oneIf(r.leader.sent[m] > 0) })
+	return c.pick(len(c.Machines), func(m int) float64 { return silentWeight + oneIf(c.leader.sent[m] > 0) })
 }
 
 // fallsBehind is like isAway. It prefers the faults after which a server is soon back, with its messages still
@@ -67,104 +76,91 @@ func fallsBehind(w *way) float64 {
 
 // electionTime draws about how long the cluster needs for an election. It goes by the first answer of each run,
 // which is only an upper bound if the start takes long.
-func (r *run) electionTime() time.Duration {
+func (c *composer) electionTime() time.Duration {
 	const least, sure, most = 200 * time.Millisecond, 400 * time.Millisecond, longestOrdinary / 3
-	first := math.Max(r.firstAnswer.value, float64(r.Startup))
+	first := math.Max(c.firstAnswer.value, float64(c.Startup))
 	d := time.Duration(math.Max(float64(least), math.Min(first, float64(most)))).Round(time.Millisecond)
 	if d > sure {
-		return r.between(sure, d)
+		return c.between(sure, d)
 	}
 	return d
 }
 
-// drawThink draws the pauses of the clients for a run whose episodes bring their own load. Some states need
-// requests that are under way, so the model learns whether busy clients are worth their cost.
-func (r *run) drawThink() time.Duration {
-	thinks, weights := []time.Duration{4 * leastThink, 4 * leanThink, 16 * leanThink}, []float64{1, 2, 3}
-	return thinks[r.pick(len(thinks), func(i int) float64 {
-		return weights[i] * math.Pow(r.model().predict([]trait{thinkTrait(thinks[i])}), 2*greed)
-	})]
-}
-
-func (r *run) drawPause() time.Duration { return r.between(r.electionTime()/32, r.electionTime()) }
-
-// bringsLoad reports whether the run has episodes that call the clients' operations, so that those can rest.
-func (r *run) bringsLoad() bool {
-	return slices.ContainsFunc(r.ops, func(o *op) bool { return o.Background && r.plan.Goal != "" })
-}
+func (c *composer) drawPause() time.Duration { return c.between(c.electionTime()/32, c.electionTime()) }
 
 // loadOp draws an operation that clients call all the time, and that changes state. It prefers those that succeed
 // quickly, and returns nil if there is none.
-func (r *run) loadOp() *op {
-	return r.pickOp(r.ops, func(_ int, o *op) float64 {
-		return oneIf(o.Background && r.effect(o) == 1) * o.Weight * r.chance(o) / (o.latency() + time.Millisecond).Seconds()
+func (c *composer) loadOp() *op {
+	return c.pickOp(c.ops, func(_ int, o *op) float64 {
+		return oneIf(o.Background && c.run.effect(o) == 1) * o.Weight * c.run.chance(o) / (o.latency() + time.Millisecond).Seconds()
 	})
-}
-
-// awaitService calls the servers of a new cluster in turn until one of them answers, or until some elections have
-// passed. That one is taken for the leader, unless the packets show one.
-func (r *run) awaitService() {
-	o := r.loadOp()
-	for n, until := 0, r.at.Now+3*r.electionTime(); o != nil && r.going() && r.at.Now < until; n++ {
-		step, machine := len(r.s.Steps)-1, n%len(r.Machines)
-		r.act(r.callOf(o, r.argumentsFor(o, r.calls.focus), machine), 2*o.latency()+time.Millisecond)
-		if c := r.calls.byStep[step]; c != nil && c.Status == operation.Succeeded {
-			r.firstAnswer.add(float64(r.at.Now))
-			if r.leader.machine < 0 {
-				r.leader.machine = machine
-			}
-			return
-		}
-		if machine == len(r.Machines)-1 {
-			r.act(nothing, (r.electionTime() / 4).Round(time.Millisecond))
-		}
-	}
 }
 
 // newPhase draws some calls, or now and then a further fault.
-func (r *run) newPhase() phase {
-	annotated := r.annotationShares()
-	o := r.pickOp(r.ops, func(i int, o *op) float64 {
-		weight := o.claim() * r.effect(o)
-		if r.series.omitted>>uint(i%64)&1 != 0 {
+func (c *composer) newPhase() phase {
+	annotated := c.run.annotationShares()
+	o := c.pickOp(c.ops, func(i int, o *op) float64 {
+		weight := o.claim() * c.run.effect(o)
+		if c.omitted>>uint(i%64)&1 != 0 {
 			return 0
 		}
 		if annotated != nil {
-			weight *= 1 + annotated[i]*float64(len(r.ops))/8
+			weight *= 1 + annotated[i]*float64(len(c.ops))/8
 		}
 		return weight
 	})
-	if o != nil && !r.oneIn(8) {
-		return r.callPhase(o)
+	if o != nil && !c.oneIn(8) {
+		return c.callPhase(o)
 	}
-	return r.faultPhase()
+	return c.faultPhase()
 }
 
-func (r *run) faultPhase() phase {
+func (c *composer) faultPhase() phase {
 	factor := isAway
-	if r.oneIn(2) {
+	if c.oneIn(2) {
 		factor = func(*way) float64 { return 1 }
 	}
-	p := phase{Action: r.timedFault(r.drawMember(), factor), times: 1, gap: r.drawPause(), roams: r.oneIn(2), holds: r.oneIn(8)}
+	p := phase{Action: c.run.timedFault(c.drawMember(), factor), times: 1, gap: c.drawPause(), roams: c.oneIn(2), holds: c.oneIn(8)}
 	if p.For > 0 {
-		p.For = r.drawPause()
+		p.For = c.drawPause()
 	}
 	return p
 }
 
-func (r *run) callPhase(o *op) phase {
+func (c *composer) callPhase(o *op) phase {
 	p := phase{
-		Action: r.callOf(o, r.argumentsFor(o, r.calls.focus), r.RNG.Intn(len(r.Machines))),
-		times:  r.oneOf(1, 1, 2, 2, 4, 6), gap: r.between(o.latency(), 5*o.latency()) + time.Millisecond, roams: !r.oneIn(4),
+		Action: c.run.callOf(o, c.run.argumentsFor(o, c.run.calls.focus), c.RNG.Intn(len(c.Machines))),
+		times:  c.oneOf(1, 1, 2, 2, 4, 6), gap: c.between(o.latency(), 5*o.latency()) + time.Millisecond, roams: !c.oneIn(4),
 	}
 	switch {
 	case o.Background:
-		p.times, p.gap = r.oneOf(2, 5, 10, 10, 20, 20), r.between(harnessActs+o.latency()/2, o.latency())
+		p.times, p.gap = c.oneOf(2, 5, 10, 10, 20, 20), c.between(harnessActs+o.latency()/2, o.latency())
 	case !p.roams:
 		p.times = 1
 	}
-	if most := r.electionTime() / time.Duration(p.times); p.gap > most { // slow calls overlap
+	if most := c.electionTime() / time.Duration(p.times); p.gap > most { // slow calls overlap
 		p.gap = most.Round(time.Millisecond)
 	}
 	return p
+}
+
+// episodeBefore returns the last steps of an entry as an episode, or a new one if it has none.
+func (c *composer) episodeBefore(entry *feature.Entry) *episode {
+	e := &episode{leader: c.RNG.Intn(len(c.Machines)), rest: c.drawPause()}
+	for i := entry.Length - 1; i >= 0 && len(e.phases) < mostPhases && e.lengthFrom(0) < longestOrdinary; i-- {
+		step := &entry.Steps[i]
+		if step.When.Window() {
+			continue
+		}
+		p := phase{Action: step.Action, when: step.When, times: 1, gap: time.Millisecond, pause: entry.After(i + 1)}
+		if len(e.phases) > 0 && p.when == nil && p.Verb == scenario.Do && e.phases[0].when == nil && e.phases[0].Name == p.Name {
+			e.phases[0].times++
+		} else {
+			e.phases = append([]phase{p}, e.phases...)
+		}
+	}
+	if e.phases == nil {
+		return c.newEpisode()
+	}
+	return e
 }

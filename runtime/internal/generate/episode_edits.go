@@ -11,7 +11,7 @@ import (
 
 // An episodeEdit changes an episode at one of its phases. It returns the phase that it has changed, added or
 // removed, or nil if it does not apply there.
-type episodeEdit func(r *run, e *episode, i int) *phase
+type episodeEdit func(c *composer, e *episode, i int) *phase
 
 // episodeEdits are those that a run draws from, with their weights.
 var episodeEdits = []struct {
@@ -22,76 +22,76 @@ var episodeEdits = []struct {
 	{2, otherAction}, {5, addPhase}, {3, removePhase}, {1, swapPhases}, {2, otherRest},
 }
 
-func moreTimes(r *run, e *episode, i int) *phase {
+func moreTimes(c *composer, e *episode, i int) *phase {
 	p := &e.phases[i]
 	if p.holds || p.Verb == scenario.Wait || 2*p.times > mostTimes {
 		return nil
 	}
-	p.times += r.oneOf(1, p.times, p.times)
+	p.times += c.oneOf(1, p.times, p.times)
 	return p
 }
 
-func fewerTimes(r *run, e *episode, i int) *phase {
+func fewerTimes(c *composer, e *episode, i int) *phase {
 	p := &e.phases[i]
 	if p.times == 1 {
 		return nil
 	}
-	p.times = r.oneOf(p.times-1, p.times/2, p.times/2)
+	p.times = c.oneOf(p.times-1, p.times/2, p.times/2)
 	return p
 }
 
-func longerPause(r *run, e *episode, i int) *phase {
+func longerPause(c *composer, e *episode, i int) *phase {
 	if e.lengthFrom(0) > longestOrdinary {
 		return nil
 	}
-	e.phases[i].pause += r.drawPause()
+	e.phases[i].pause += c.drawPause()
 	return &e.phases[i]
 }
 
-func shorterPause(r *run, e *episode, i int) *phase {
+func shorterPause(c *composer, e *episode, i int) *phase {
 	p := &e.phases[i]
 	if p.pause > p.gap {
-		p.pause = r.between(p.pause/4, p.pause)
+		p.pause = c.between(p.pause/4, p.pause)
 	} else {
-		p.gap = r.between(harnessActs+p.gap/4, p.gap)
+		p.gap = c.between(harnessActs+p.gap/4, p.gap)
 	}
 	return p
 }
 
-func otherMachine(r *run, e *episode, i int) *phase {
-	if len(r.Machines) == 1 {
+func otherMachine(c *composer, e *episode, i int) *phase {
+	if len(c.Machines) == 1 {
 		return nil
 	}
-	p, by := &e.phases[i], 1+r.RNG.Intn(len(r.Machines)-1)
-	p.Target, p.Other, p.roams = r.shifted(p.Target, by), r.shifted(p.Other, by), !p.roams && r.oneIn(2)
+	p, by := &e.phases[i], 1+c.RNG.Intn(len(c.Machines)-1)
+	p.Target, p.Other, p.roams = c.shifted(p.Target, by), c.shifted(p.Other, by), !p.roams && c.oneIn(2)
 	return p
 }
 
 // otherAction gives a call another argument, and a fault another length or kind.
-func otherAction(r *run, e *episode, i int) *phase {
+func otherAction(c *composer, e *episode, i int) *phase {
 	switch p := &e.phases[i]; {
 	case p.Verb == scenario.Do:
-		p.Action = r.variedCall(p.Action)
-	case p.For > 0 && r.oneIn(2):
-		p.For, p.holds = r.between(10*time.Millisecond, 2*e.lengthFrom(i)), !p.holds && r.oneIn(2)
-	case len(p.Target.Names) > 0 && r.indexOf(p.Target.Names[0]) >= 0:
-		p.Action = r.timedFault(r.indexOf(p.Target.Names[0]), func(w *way) float64 { return oneIf(w.target == scenario.It) / w.weight })
+		p.Action = c.run.variedCall(p.Action)
+	case p.For > 0 && c.oneIn(2):
+		p.For, p.holds = c.between(10*time.Millisecond, 2*e.lengthFrom(i)), !p.holds && c.oneIn(2)
+	case len(p.Target.Names) > 0 && c.indexOf(p.Target.Names[0]) >= 0:
+		p.Action = c.run.timedFault(c.indexOf(p.Target.Names[0]), func(w *way) float64 { return oneIf(w.target == scenario.It) / w.weight })
 	default:
 		return nil
 	}
 	return &e.phases[i]
 }
 
-func addPhase(r *run, e *episode, i int) *phase {
+func addPhase(c *composer, e *episode, i int) *phase {
 	if len(e.phases) == mostPhases {
 		return nil
 	}
-	i += r.RNG.Intn(2)
-	e.phases = slices.Insert(e.phases, i, r.newPhase())
+	i += c.RNG.Intn(2)
+	e.phases = slices.Insert(e.phases, i, c.newPhase())
 	return &e.phases[i]
 }
 
-func removePhase(_ *run, e *episode, i int) *phase {
+func removePhase(_ *composer, e *episode, i int) *phase {
 	if len(e.phases) == 1 {
 		return nil
 	}
@@ -100,7 +100,7 @@ func removePhase(_ *run, e *episode, i int) *phase {
 	return &removed
 }
 
-func swapPhases(_ *run, e *episode, i int) *phase {
+func swapPhases(_ *composer, e *episode, i int) *phase {
 	if i == 0 {
 		return nil
 	}
@@ -108,8 +108,8 @@ func swapPhases(_ *run, e *episode, i int) *phase {
 	return &e.phases[i-1]
 }
 
-func otherRest(r *run, e *episode, _ int) *phase {
-	e.rest = r.drawPause()
+func otherRest(c *composer, e *episode, _ int) *phase {
+	e.rest = c.drawPause()
 	return &phase{Action: nothing}
 }
 
@@ -120,10 +120,10 @@ type editKind struct {
 }
 
 // edited returns a copy of an episode with a random edit.
-func (r *run) edited(e *episode) (*episode, editKind) {
+func (c *composer) edited(e *episode) (*episode, editKind) {
 	for e = e.clone(); ; { // some edits apply to any phase
-		row := r.pick(len(episodeEdits), func(i int) float64 { return episodeEdits[i].weight })
-		if p := episodeEdits[row].apply(r, e, r.RNG.Intn(len(e.phases))); p != nil {
+		row := c.pick(len(episodeEdits), func(i int) float64 { return episodeEdits[i].weight })
+		if p := episodeEdits[row].apply(c, e, c.RNG.Intn(len(e.phases))); p != nil {
 			return e, editKind{row, p.subject()}
 		}
 	}

@@ -18,7 +18,7 @@ type trait struct {
 }
 
 // traitsOf returns those of an episode, each once.
-func (r *run) traitsOf(e *episode) (all []trait) {
+func (s *series) traitsOf(e *episode) (all []trait) {
 	seen := map[trait]bool{}
 	add := func(aspect, subject string, amount int) {
 		if t := (trait{aspect, subject, bits.Len(uint(amount))}); !seen[t] {
@@ -26,17 +26,17 @@ func (r *run) traitsOf(e *episode) (all []trait) {
 		}
 	}
 	add("length", "", int(e.lengthFrom(0)/(128*time.Millisecond)))
-	for _, subject := range r.series.subjects { // their effect may last, as when a member is removed
+	for _, subject := range s.subjects { // their effect may last, as when a member is removed
 		add("in the run", subject, 0)
 	}
 	stage, load := "before the load", 0
 	for i := range e.phases {
 		p := &e.phases[i]
 		add("in the run", p.subject(), 0)
-		switch o := r.variant.named[p.Name]; {
+		switch o := s.variant.named[p.Name]; {
 		case p.holds:
 			add("holds", p.subject(), 0)
-			add("holds the leader", "", int(oneIf(len(p.Target.Names) > 0 && r.indexOf(p.Target.Names[0]) == e.leader)))
+			add("holds the leader", "", int(oneIf(len(p.Target.Names) > 0 && s.indexOf(p.Target.Names[0]) == e.leader)))
 		case p.Verb == scenario.Do && !p.roams:
 			add("on one server", p.Name, 0)
 		case p.Verb == scenario.Do && o != nil && o.Background:
@@ -47,7 +47,7 @@ func (r *run) traitsOf(e *episode) (all []trait) {
 		}
 	}
 	add("load", "", load)
-	return append(all, thinkTrait(r.think))
+	return append(all, thinkTrait(s.run.think))
 }
 
 func thinkTrait(think time.Duration) trait {
@@ -87,4 +87,13 @@ func (m *model) learn(traits []trait, gain, cost float64) {
 	for _, t := range traits {
 		m.with[t] = m.with[t].plus(worth{gain, cost})
 	}
+}
+
+// drawThink draws the pauses of the clients for a run whose episodes bring their own load. Some states need
+// requests that are under way, so the model learns whether busy clients are worth their cost.
+func (m *model) drawThink(d dice) time.Duration {
+	thinks, weights := []time.Duration{4 * leastThink, 4 * leanThink, 16 * leanThink}, []float64{1, 2, 3}
+	return thinks[d.pick(len(thinks), func(i int) float64 {
+		return weights[i] * math.Pow(m.predict([]trait{thinkTrait(thinks[i])}), 2*greed)
+	})]
 }

@@ -40,6 +40,7 @@ type Generator struct {
 	named    map[string]*method
 	variants map[string]*variant // by their settings
 	outages  outages
+	goals    *goals
 
 	seen    map[string]bool // the situations and actions that some run has had
 	actions []string        // those actions, in the order of their first try
@@ -49,13 +50,6 @@ type Generator struct {
 	efforts     map[string]*effort       // by the resource and the argument of some changes
 	plainErrors map[string]bool          // the classes of error that calls without an optional argument have had
 	owners      map[*feature.Feature]*op // by site: the operation whose request has been the first to visit it
-
-	leads       map[*feature.Feature]*lead
-	levers      map[lever]leverage
-	models      map[string]*model // by goal
-	firstAnswer mean              // the time of the first success of a run
-	episodeCost mean
-	episodes    int // that runs have played
 
 	usesDisk  uint64 // the servers that have written to their disk
 	usesPeers bool   // a server has sent to another one
@@ -76,7 +70,7 @@ func New(c Config) *Generator {
 	return &Generator{
 		Config: c, crosses: newCrosses(), lists: newLists(&c), named: map[string]*method{}, variants: map[string]*variant{},
 		seen: map[string]bool{}, plainErrors: map[string]bool{}, efforts: map[string]*effort{}, owners: map[*feature.Feature]*op{},
-		leads: map[*feature.Feature]*lead{}, levers: map[lever]leverage{}, models: map[string]*model{},
+		goals: newGoals(),
 	}
 }
 

@@ -11,6 +11,20 @@ import (
 // This file chooses the episodes of a run for a goal. Each state of the goal keeps an episode that has led to it.
 // What decides a bin happens before its sample, so a hole is closed by an edit of a neighbor's episode.
 
+// goals holds what the episodes of all runs have shown.
+type goals struct {
+	leads       map[*feature.Feature]*lead
+	levers      map[lever]leverage
+	models      map[string]*model // by goal
+	firstAnswer mean              // the time of the first success of a run
+	episodeCost mean
+	episodes    int // that runs have played
+}
+
+func newGoals() *goals {
+	return &goals{leads: map[*feature.Feature]*lead{}, levers: map[lever]leverage{}, models: map[string]*model{}}
+}
+
 // A lead is what a generator knows of the way to a state of a goal.
 type lead struct {
 	episodes []*episode // the one during which it came, after the one before; nil if only other runs have reached it
@@ -33,42 +47,53 @@ func (l leverage) rate() float64 {
 	return (l.moves + priorMoves) / (l.tries + priorTries)
 }
 
-func (g *Generator) leadTo(f *feature.Feature) *lead {
+func (g *goals) leadTo(f *feature.Feature) *lead {
 	if g.leads[f] == nil {
 		g.leads[f] = new(lead)
 	}
 	return g.leads[f]
 }
 
-// A series is the episodes of a run.
+// A series chooses and plays the episodes of one run.
 type series struct {
+	dice
+	*variant
+	*goals
+	run      *run
+	table    *feature.Table
+	composer composer
+	goal     string
+
 	previous *episode // or nil
-	gain     float64  // during that one
-	began    float64  // the cost of the run before the current one
-	subjects []string // of the episodes before that one
-	omitted  uint64   // the operations that its new phases leave out, by their index modulo 64
-	inVain   int      // so many in a row have reached no state of the goal
-	over     bool     // the series has ended, and so must its run
+	gain     float64  // during the previous episode
+	began    float64  // the cost of the run before the current episode
+	subjects []string // of the episodes before the previous one
+	inVain   int      // so many episodes in a row have reached no state of the goal
 }
 
-// goalScene plays episodes until the run is long enough, or until they no longer reach the goal. The cluster may
+func goalScene(r *run) {
+	s := series{dice: r.dice, variant: r.variant, goals: r.goals, run: r, table: r.Table, goal: r.plan.Goal, began: r.at.Cost}
+	s.composer = composer{dice: r.dice, variant: r.variant, run: r, leader: &r.leader, firstAnswer: &r.goals.firstAnswer}
+	s.play()
+}
+
+// play plays episodes until the run is long enough, or until they no longer reach the goal. The cluster may
 // then be in a state that it cannot leave.
-func (r *run) goalScene() {
+func (s *series) play() {
 	const mostInVain = 4
-	defer func() { r.series.over = true }()
-	r.focusOnNewObject()
-	r.Table.Sampled(r.plan.Goal)
-	r.series.began, r.series.omitted = r.at.Cost, r.RNG.Next()
-	r.series.omitted &= r.RNG.Next() // so that it leaves out a quarter of them
-	r.awaitService()
-	for r.series.inVain < mostInVain && r.going() && !r.spent(r.plan.Length) && !r.isBusy() && len(r.s.Steps) < feature.MaxSteps-mostTimes {
-		unchecked := r.Table.Unchecked()
-		if from := r.neighborOfHole(); from != nil {
-			r.varyLead(from)
+	s.run.focusOnNewObject()
+	s.table.Sampled(s.goal)
+	s.composer.omitted = s.RNG.Next()
+	s.composer.omitted &= s.RNG.Next() // so that it leaves out a quarter of them
+	s.awaitService()
+	for s.inVain < mostInVain && s.run.going() && !s.run.spent(s.run.plan.Length) && !s.isBusy() && len(s.run.s.Steps) < feature.MaxSteps-mostTimes {
+		unchecked := s.table.Unchecked()
+		if from := s.neighborOfHole(); from != nil {
+			s.varyLead(from)
 		} else {
-			r.sample(r.promisingEpisode())
+			s.sample(s.promisingEpisode())
 		}
-		if WorkloadOf(r.Spec) == AllCalls && r.Table.Unchecked() > unchecked { // further calls could erase its evidence
+		if WorkloadOf(s.run.Spec) == AllCalls && s.table.Unchecked() > unchecked { // further calls could erase its evidence
 			return
 		}
 	}
@@ -76,28 +101,27 @@ func (r *run) goalScene() {
 
 // sample plays an episode, and returns the states of the goal that have come meanwhile. Some of those are due to
 // the episode before, since a server that is back needs a while to catch up.
-func (r *run) sample(e *episode) []*feature.Feature {
-	s := &r.series
-	s.began = r.at.Cost
-	r.playEpisode(e)
-	e.cost = r.at.Cost - s.began
-	r.episodes++
-	r.episodeCost.add(e.cost)
+func (s *series) sample(e *episode) []*feature.Feature {
+	s.began = s.run.at.Cost
+	s.playEpisode(e)
+	e.cost = s.run.at.Cost - s.began
+	s.episodes++
+	s.episodeCost.add(e.cost)
 	way := []*episode{s.previous, e}
 	if s.previous == nil {
 		way = way[1:]
 	}
-	sampled, gain := r.Table.Sampled(r.plan.Goal), 0.0
+	sampled, gain := s.table.Sampled(s.goal), 0.0
 	for _, f := range sampled {
-		l := r.leadTo(f)
+		l := s.leadTo(f)
 		l.samples++
 		gain += 1 / math.Sqrt(l.samples)
-		if l.episodes == nil || costOf(way) < costOf(l.episodes)*2*r.RNG.Float64() { // the cheapest may have been lucky
+		if l.episodes == nil || costOf(way) < costOf(l.episodes)*2*s.RNG.Float64() { // the cheapest may have been lucky
 			l.episodes = way
 		}
 	}
 	if s.previous != nil {
-		r.model().learn(r.traitsOf(s.previous), math.Sqrt(s.gain)+math.Sqrt(gain), costOf(way)/2/(1+r.episodeCost.value))
+		s.model(s.goal).learn(s.traitsOf(s.previous), math.Sqrt(s.gain)+math.Sqrt(gain), costOf(way)/2/(1+s.episodeCost.value))
 		for i := range s.previous.phases {
 			s.subjects = append(s.subjects, s.previous.phases[i].subject())
 		}
@@ -116,70 +140,70 @@ func costOf(episodes []*episode) (sum float64) {
 	return sum
 }
 
-func (r *run) model() *model {
-	if r.models[r.plan.Goal] == nil {
-		r.models[r.plan.Goal] = &model{with: map[trait]worth{}}
+func (g *goals) model(goal string) *model {
+	if g.models[goal] == nil {
+		g.models[goal] = &model{with: map[trait]worth{}}
 	}
-	return r.models[r.plan.Goal]
+	return g.models[goal]
 }
 
 // promisingEpisode draws some new episodes, and prefers those for which the model predicts most.
-func (r *run) promisingEpisode() *episode {
+func (s *series) promisingEpisode() *episode {
 	var drawn [24]*episode
-	return drawn[r.pick(len(drawn), func(i int) float64 {
-		drawn[i] = r.newEpisode()
-		return r.promise(drawn[i])
+	return drawn[s.pick(len(drawn), func(i int) float64 {
+		drawn[i] = s.composer.newEpisode()
+		return s.promise(drawn[i])
 	})]
 }
 
 // varyLead plays the episodes that have led to a state, with a few edits that may move one of its points to a hole.
-func (r *run) varyLead(from *feature.Feature) {
-	l := r.leadTo(from)
+func (s *series) varyLead(from *feature.Feature) {
+	l := s.leadTo(from)
 	l.tries++
 	var way []*episode
 	for _, e := range l.episodes {
 		way = append(way, e.clone())
 	}
 	if way == nil { // the last steps of another run are seldom all that has led there
-		way, l.tries = []*episode{r.episodeBefore(from.Entry)}, 4*l.tries
+		way, l.tries = []*episode{s.composer.episodeBefore(from.Entry)}, 4*l.tries
 	}
-	holes, edits := from.Holes(), make([]editKind, r.oneOf(1, 2, 3))
-	point := r.pick(len(holes), func(i int) float64 { return holes[i] })
+	holes, edits := from.Holes(), make([]editKind, s.oneOf(1, 2, 3))
+	point := s.pick(len(holes), func(i int) float64 { return holes[i] })
 	for i := range edits {
-		k := r.RNG.Intn(len(way))
-		way[k], edits[i] = r.editFor(way[k], from.Topic, point)
+		k := s.RNG.Intn(len(way))
+		way[k], edits[i] = s.editFor(way[k], from.Topic, point)
 	}
 	var sampled []*feature.Feature
-	further := r.shiftTo(way[0]) + len(r.Machines) - way[0].shift%len(r.Machines)
-	for i := 0; i < len(way) && r.going() && !r.isBusy(); i++ {
-		way[i].shift = (way[i].shift + further) % len(r.Machines)
-		sampled = append(sampled, r.sample(way[i])...)
+	further := s.shiftTo(way[0]) + len(s.Machines) - way[0].shift%len(s.Machines)
+	for i := 0; i < len(way) && s.run.going() && !s.isBusy(); i++ {
+		way[i].shift = (way[i].shift + further) % len(s.Machines)
+		sampled = append(sampled, s.sample(way[i])...)
 	}
 	for _, edit := range edits {
-		r.creditEdit(edit, from, sampled)
+		s.creditEdit(edit, from, sampled)
 	}
 }
 
 // neighborOfHole draws a state of the goal, or returns nil if the next episode is to be a new one, as most are at
 // first. It prefers states that are next to holes, rare, little tried and cheap to reach.
-func (r *run) neighborOfHole() *feature.Feature {
+func (s *series) neighborOfHole() *feature.Feature {
 	const anyway = 0.05 // holes; the values of a set have no neighbors
 	const newOneIn, firstNew = 3, 200
-	if r.RNG.Intn(firstNew+r.episodes) < firstNew || r.oneIn(newOneIn) || !r.uses(neighborsRule) {
+	if s.RNG.Intn(firstNew+s.episodes) < firstNew || s.oneIn(newOneIn) || !s.run.uses(neighborsRule) {
 		return nil
 	}
-	all := r.Table.All(feature.Written)
-	drawn := r.pick(len(all), func(i int) float64 {
+	all := s.table.All(feature.Written)
+	drawn := s.pick(len(all), func(i int) float64 {
 		f, holes := all[i], anyway
-		if !f.IsOf(r.plan.Goal) || f.Entry == nil && r.leadTo(f).episodes == nil {
+		if !f.IsOf(s.goal) || f.Entry == nil && s.leadTo(f).episodes == nil {
 			return 0
 		}
 		for _, n := range f.Holes() {
 			holes += n
 		}
-		l := r.leadTo(f)
+		l := s.leadTo(f)
 		if l.episodes != nil {
-			holes *= 2 * r.episodeCost.value / (1 + costOf(l.episodes)/2 + r.episodeCost.value)
+			holes *= 2 * s.episodeCost.value / (1 + costOf(l.episodes)/2 + s.episodeCost.value)
 		}
 		return f.Topic.Weight * holes / (1 + l.samples + l.tries)
 	})
@@ -190,32 +214,32 @@ func (r *run) neighborOfHole() *feature.Feature {
 }
 
 // editFor draws a few edits of an episode, and prefers those of them that have moved a point before.
-func (r *run) editFor(e *episode, topic *feature.Topic, point int) (*episode, editKind) {
+func (s *series) editFor(e *episode, topic *feature.Topic, point int) (*episode, editKind) {
 	const drawn = 6
-	if !r.uses(leversRule) {
-		return r.edited(e)
+	if !s.run.uses(leversRule) {
+		return s.composer.edited(e)
 	}
 	var episodes [drawn]*episode
 	var kinds [drawn]editKind
-	i := r.pick(drawn, func(i int) float64 {
-		episodes[i], kinds[i] = r.edited(e)
-		rate := r.levers[lever{topic, point, kinds[i]}].rate()
-		return rate * rate * r.promise(episodes[i])
+	i := s.pick(drawn, func(i int) float64 {
+		episodes[i], kinds[i] = s.composer.edited(e)
+		rate := s.levers[lever{topic, point, kinds[i]}].rate()
+		return rate * rate * s.promise(episodes[i])
 	})
 	return episodes[i], kinds[i]
 }
 
 // creditEdit notes which points of a bin an edit of its episode has moved. A move to a common bin says little,
 // since most episodes get there.
-func (r *run) creditEdit(edit editKind, from *feature.Feature, sampled []*feature.Feature) {
+func (s *series) creditEdit(edit editKind, from *feature.Feature, sampled []*feature.Feature) {
 	for point := range from.Holes() {
 		key, moved := lever{from.Topic, point, edit}, 0.0
 		for _, f := range sampled {
 			if from.DiffersIn(f) == point {
-				moved = math.Max(moved, 1/math.Sqrt(r.leads[f].samples))
+				moved = math.Max(moved, 1/math.Sqrt(s.leads[f].samples))
 			}
 		}
-		r.levers[key] = leverage{r.levers[key].tries + 1, r.levers[key].moves + moved}
+		s.levers[key] = leverage{s.levers[key].tries + 1, s.levers[key].moves + moved}
 	}
 }
 
@@ -223,6 +247,6 @@ func (r *run) creditEdit(edit editKind, from *feature.Feature, sampled []*featur
 const greed = 3
 
 // promise returns the weight of an episode among others that have been drawn.
-func (r *run) promise(e *episode) float64 {
-	return math.Pow(r.model().predict(r.traitsOf(e)), greed) + math.SmallestNonzeroFloat32
+func (s *series) promise(e *episode) float64 {
+	return math.Pow(s.model(s.goal).predict(s.traitsOf(e)), greed) + math.SmallestNonzeroFloat32
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// outages decides how long the outages of a search are. The zero value is ready for use.
+// outages plays the outages of a search, and decides how long they are. The zero value is ready for use.
 //
 // An outage outlasts a class of durations (abi.TimerClass). That is one in which a server has set a timer,
 // or one of a series that doubles up to Spec.LongestOutage, since a server may also just compare times. The
@@ -110,29 +110,29 @@ func (o *outages) note(timers uint64, cost, whole float64) {
 	}
 }
 
-// listTimers adds the cases of the timers that an outage can outlast.
-func (r *run) listTimers() {
+// list adds the cases of the timers that an outage can outlast.
+func (o *outages) list(r *run) {
 	for class := 0; class < classesBelow(r.OutageLimit()); class++ {
-		for i := 0; i < len(r.ways) && r.outages.timers>>uint(class)&1 != 0; i++ {
+		for i := 0; i < len(r.ways) && o.timers>>uint(class)&1 != 0; i++ {
 			if w := &r.ways[i]; r.isKind(w) && (w.verb == scenario.Kill || w.verb == scenario.Pause || w.verb == scenario.Partition) {
-				r.outages.cases[class] = r.lists[Timers].Row("just under " + bound(class).String())
-				r.outages.cases[class].Bin(w.move.Verb)
+				o.cases[class] = r.lists[Timers].Row("just under " + bound(class).String())
+				o.cases[class].Bin(w.move.Verb)
 			}
 		}
 	}
 }
 
-// drawOutage waits for the moment of an outage. It returns the fault and its length, which is 0 if there can be none.
-func (r *run) drawOutage() (scenario.Action, time.Duration) {
+// awaitStart waits for the moment of an outage. It returns the fault and its length, which is 0 if there can be none.
+func (o *outages) awaitStart(r *run) (scenario.Action, time.Duration) {
 	sweeps := r.s.QuietOutages || !defaults.QuietOutages.On()
-	lasts := r.outages.draw(r.RNG, r.Spec, sweeps)
-	cases := r.outages.cases[r.outages.class]
+	lasts := o.draw(r.RNG, r.Spec, sweeps)
+	cases := o.cases[o.class]
 	sweeps = sweeps && cases.Need() > 0
 	// An outage outlasts a timer only if that has been set, as by the first heartbeat of a peer.
-	for pause := time.Second; pause <= longestOrdinary && lasts > 0 && r.outages.awaitsTimer(r.at.TimerClasses) && r.going(); pause *= 2 {
+	for pause := time.Second; pause <= longestOrdinary && lasts > 0 && o.awaitsTimer(r.at.TimerClasses) && r.going(); pause *= 2 {
 		r.waitUntil(r.at.Now + pause)
 	}
-	victim := r.outages.victim(r.RNG.Intn(len(r.Machines)), r.at.TimersOf)
+	victim := o.victim(r.RNG.Intn(len(r.Machines)), r.at.TimersOf)
 	if r.watch != Nothing && r.oneIn(2) { // it begins at a state
 		var w monitor.Wants
 		r.Table.Watch(r.RNG, &w)
@@ -150,16 +150,54 @@ func (r *run) drawOutage() (scenario.Action, time.Duration) {
 		}
 		return oneIf(w.move.Has(fault.Lasting) && w.target != scenario.All)
 	})
-	if sweeps && (a.Verb == scenario.Wait || r.outages.awaitsTimer(r.at.TimerClasses)) {
+	if sweeps && (a.Verb == scenario.Wait || o.awaitsTimer(r.at.TimerClasses)) {
 		cases.Miss()
 	}
 	if lasts == 0 || a.Verb == scenario.Wait || !r.going() || r.faults.outage {
 		return a, 0
 	}
-	for class := 0; class <= r.outages.class && sweeps; class++ { // it outlasts the shorter timers too
+	for class := 0; class <= o.class && sweeps; class++ { // it outlasts the shorter timers too
 		if r.at.TimerClasses>>uint(class)&1 != 0 {
-			r.attempt(r.outages.cases[class].Find(a.Verb.String()), nil)
+			r.attempt(o.cases[class].Find(a.Verb.String()), nil)
 		}
 	}
 	return a, lasts
+}
+
+// warmUp is how long a new cluster has worked before an outage, at least.
+const warmUp = time.Second
+
+func outageScene(r *run) { r.outages.play(r) }
+
+// play lets the cluster work, keeps a server away, and watches it come back.
+func (o *outages) play(r *run) {
+	if len(r.ops) > 0 {
+		r.swarm = r.newSwarm()
+		r.callMany(r.oneOf(2, 6, 12), 0)
+	}
+	for n := r.oneOf(0, 0, 2, 8); n > 0; n-- {
+		r.faultOrCall()
+	}
+	r.settle()
+	r.waitUntil(r.Startup + warmUp)
+	a, lasts := o.awaitStart(r)
+	if lasts == 0 {
+		return
+	}
+	a.For, r.last().Outage = lasts, true
+	r.faults.beginOutage(len(r.s.Steps)-1, r.at.Now)
+	back, before := r.at.Now+lasts, r.at.Cost
+	r.left = 0
+	r.act(a, r.between(time.Millisecond, 100*time.Millisecond))
+	if r.swarm != nil && !r.s.QuietOutages {
+		r.callMany(r.oneOf(0, 4, 16), back)
+	}
+	r.waitUntil(back)
+	r.faults.outageCost = r.at.Cost - before
+	r.rewatch()
+	for n := r.oneOf(0, 0, 4, 16); n > 0; n-- {
+		r.faultOrCall()
+	}
+	// Clients see what comes of its end. Servers with long timeouts also have slow heartbeats, so they get longer.
+	r.waitUntil(back + 2*time.Second + lasts/50)
 }

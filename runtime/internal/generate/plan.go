@@ -49,7 +49,7 @@ type Profile struct {
 	// from this list. If the list is not empty, there is at least one.
 	Scenes []Scene
 	Length float64
-	Goal   string // of the scene Episodes
+	Goal   string // of the scene Episodes, which a run has only once
 
 	Watch      Watch
 	Injections int // at most so many steps of a scene are claimed

@@ -3,6 +3,7 @@
 package generate
 
 import (
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
@@ -17,8 +18,8 @@ import (
 type run struct {
 	*Generator
 	*variant
+	dice
 	plan *Plan
-	size size
 	style
 
 	s         *scenario.Scenario // so far
@@ -42,7 +43,6 @@ type run struct {
 
 	waitedInVain bool // no state of the goal has come during the latest wait, so those seem to need a fault
 
-	series series
 	sweeping
 	faults faultLog
 	calls  callLog
@@ -87,8 +87,8 @@ const densityScale = 16
 var densities = [...][]int{NoCalls: {0}, Background: {0, 0, 4, 8}, SomeCalls: {0, 3, 8, 11}, AllCalls: {4, 8, 12, 14}}
 
 func newRun(g *Generator, v *variant, p *Plan, s size) *run {
-	r := &run{Generator: g, variant: v, plan: p, size: s, at: Stop{It: -1}, leader: leader{machine: -1}}
-	r.sweeping = sweeping{rivalNames: map[*op][]string{}, hindered: map[opOn]int{}}
+	r := &run{Generator: g, variant: v, plan: p, dice: dice{g.RNG, s}, at: Stop{It: -1}, leader: leader{machine: -1}}
+	r.sweeping = sweeping{rivalNames: map[*op][]string{}}
 	r.style = style{
 		pace: paces[r.RNG.Intn(len(paces))], density: r.oneOf(densities[WorkloadOf(v.Spec)]...),
 		resets: r.oneIn(2), spares: r.oneIn(3) != (p.Watch == Gaps),
@@ -105,7 +105,7 @@ func newRun(g *Generator, v *variant, p *Plan, s size) *run {
 func (r *run) drawLoad() {
 	const thinkTimes = 3
 	if r.bringsLoad() {
-		r.tempo, r.settling, r.think = 1, 400*time.Millisecond, r.drawThink()
+		r.tempo, r.settling, r.think = 1, 400*time.Millisecond, r.goals.model(r.plan.Goal).drawThink(r.dice)
 		return
 	}
 	if r.size == heavyRun {
@@ -119,38 +119,6 @@ func (r *run) drawLoad() {
 		r.tempo = min(r.tempo, 1)
 		r.think = shortThink
 	}
-}
-
-func (r *run) oneIn(n int) bool         { return r.RNG.Intn(n) == 0 }
-func (r *run) oneOf(choices ...int) int { return choices[r.RNG.Intn(len(choices))] }
-
-// between returns a time whose logarithm is uniform.
-func (r *run) between(least, most time.Duration) time.Duration {
-	if most <= least {
-		return least
-	}
-	return fault.Times(least, most).Time(r.RNG)
-}
-
-// pick draws an index below n, by the weights that a function returns. It returns -1 if those are all 0.
-func (r *run) pick(n int, weight func(i int) float64) int {
-	drawn, sum := -1, 0.0
-	for i := range n {
-		w := weight(i)
-		sum += w
-		if w > 0 && r.RNG.Float64()*sum < w {
-			drawn = i
-		}
-	}
-	return drawn
-}
-
-// pickOp draws one of some operations by their weights and their cost. It returns nil if all weights are 0.
-func (r *run) pickOp(from []*op, weight func(i int, o *op) float64) *op {
-	if i := r.pick(len(from), func(i int) float64 { return weight(i, from[i]) * r.size.thrift(from[i]) }); i >= 0 {
-		return from[i]
-	}
-	return nil
 }
 
 // play makes the whole run.
@@ -180,7 +148,7 @@ func (r *run) play() {
 		}
 		// Later calls could erase the evidence of a new state or result, before the final checks see it.
 		hasEvidence := r.Table.Unchecked() > unchecked && len(r.calls.all) > 0 && !r.Blind
-		if hasEvidence || r.faults.outage || r.series.over || r.spent(p.Length) {
+		if hasEvidence || r.faults.outage || p.Goal != "" || r.spent(p.Length) {
 			break
 		}
 	}
@@ -288,7 +256,7 @@ func (r *run) stepSeed() uint64 { return uint64(r.RNG.Intn(1 << 16)) }
 
 func (r *run) last() *scenario.Step { return &r.s.Steps[len(r.s.Steps)-1] }
 
-func (r *run) machine(index int) scenario.Target { return scenario.Machines(r.Machines[index]) }
+func (v *variant) machine(index int) scenario.Target { return scenario.Machines(v.Machines[index]) }
 
 // going reports whether the run can take another step.
 func (r *run) going() bool {
@@ -447,4 +415,9 @@ func (r *run) outcome() Outcome {
 		o.Usable = r.prefix
 	}
 	return o
+}
+
+// bringsLoad reports whether the run has episodes that call the clients' operations, so that those can rest.
+func (r *run) bringsLoad() bool {
+	return slices.ContainsFunc(r.ops, func(o *op) bool { return o.Background && r.plan.Goal != "" })
 }

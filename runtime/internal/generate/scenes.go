@@ -21,9 +21,9 @@ var (
 	Calls    Scene = (*run).callScene    // calls without a fault; after some, a restart
 	FewCalls Scene = (*run).fewCallScene // a few calls on the object of the latest one; after some, a restart
 	Away     Scene = (*run).awayScene    // calls before, while and after a server is away
-	OneByOne Scene = (*run).changeScene  // changes of one argument, across a restart or an absence
-	Episodes Scene = (*run).goalScene    // the few steps that lead to the states of a goal, many times and each time otherwise
-	Outage   Scene = (*run).outageScene  // a server is away for longer than some of its timers
+	OneByOne Scene = changeScene         // changes of one argument, across a restart or an absence
+	Episodes Scene = goalScene           // the few steps that lead to the states of a goal, many times and each time otherwise
+	Outage   Scene = outageScene         // a server is away for longer than some of its timers
 )
 
 // A run that has cost overspentTimes its length ends its scene early.
@@ -212,52 +212,10 @@ func (r *run) restart() {
 	}
 }
 
-func oneIf(condition bool) float64 {
-	if condition {
-		return 1
-	}
-	return 0
-}
-
 // settle waits until the faults are over, and then for what comes of them, such as an election or a catch-up.
 func (r *run) settle() {
 	for r.faults.settled < r.faults.end && r.going() {
 		r.faults.settled = r.faults.end
 		r.waitUntil(r.faults.end + r.between(120*time.Millisecond, r.settling))
 	}
-}
-
-// warmUp is how long a new cluster has worked before an outage, at least.
-const warmUp = time.Second
-
-func (r *run) outageScene() {
-	if len(r.ops) > 0 {
-		r.swarm = r.newSwarm()
-		r.callMany(r.oneOf(2, 6, 12), 0)
-	}
-	for n := r.oneOf(0, 0, 2, 8); n > 0; n-- {
-		r.faultOrCall()
-	}
-	r.settle()
-	r.waitUntil(r.Startup + warmUp)
-	a, lasts := r.drawOutage()
-	if lasts == 0 {
-		return
-	}
-	a.For, r.last().Outage = lasts, true
-	r.faults.beginOutage(len(r.s.Steps)-1, r.at.Now)
-	back, before := r.at.Now+lasts, r.at.Cost
-	r.left = 0
-	r.act(a, r.between(time.Millisecond, 100*time.Millisecond))
-	if r.swarm != nil && !r.s.QuietOutages {
-		r.callMany(r.oneOf(0, 4, 16), back)
-	}
-	r.waitUntil(back)
-	r.faults.outageCost = r.at.Cost - before
-	r.rewatch()
-	for n := r.oneOf(0, 0, 4, 16); n > 0; n-- {
-		r.faultOrCall()
-	}
-	// Clients see what comes of its end. Servers with long timeouts also have slow heartbeats, so they get longer.
-	r.waitUntil(back + 2*time.Second + lasts/50)
 }

@@ -59,17 +59,8 @@ func (g *Generator) Review(l List) (cases, open int) {
 type sweeping struct {
 	kinds      []string         // the columns of a place
 	rivalNames map[*op][]string // the results of rivalsOf
-	keeps      [2]bool          // no call erases the creation of a resource; none erases an update
-	skipped    map[string]bool  // the resources that the run does not change
-	hindered   map[opOn]int     // the calls that have failed whatever their change
 	attempts   []attempt
 	aims       []*feature.Bin // of the changes that the run has aimed for
-}
-
-// An opOn is an operation on one object.
-type opOn struct {
-	*op
-	object int
 }
 
 // An attempt is a bin that a run has aimed for. It is hit once the run has passed its checks.
@@ -133,7 +124,7 @@ func (r *run) listCases() {
 			r.list(f, false)
 		}
 	}
-	r.listTimers()
+	r.outages.list(r)
 }
 
 // list adds the cases of a feature, if it is a place or a gap. Present says that it has claimed the last step.
