@@ -128,6 +128,9 @@ func (w *way) isTimedFault() bool {
 	return w.verb != scenario.Wait && w.verb != scenario.Do && w.verb != scenario.Delay && !w.soon
 }
 
+// sparesProcess reports whether the way is a timed fault that is no crash.
+func sparesProcess(w way) bool { return w.isTimedFault() && !w.move.Has(fault.Crashes) }
+
 // String returns the name of the way's column.
 func (w *way) String() string {
 	near, far := targetNames[w.target], farNames[w.far]
@@ -230,7 +233,7 @@ func (r *run) permit(a scenario.Action) (scenario.Action, bool) {
 
 // permitAround is permit for a fault whose target "it" is some machine.
 func (r *run) permitAround(a scenario.Action, it int) (scenario.Action, bool) {
-	if fault.Moves[a.Verb].Has(fault.Crashes) && r.crashMayKeepLock() {
+	if fault.Moves[a.Verb].Has(fault.Crashes) && (r.crashless || r.crashMayKeepLock()) {
 		return a, false
 	}
 	a, ok := r.Permit(a, it, r.at.State)

@@ -52,15 +52,16 @@ type run struct {
 
 // A style is the random choices that hold for a whole run.
 type style struct {
-	think    time.Duration // the mean pause of the clients, in a new cluster
-	settling time.Duration // the longest wait for what comes of a fault
-	tempo    uint          // each doubles the times between faults, and their lengths
-	pace     fault.Range   // from the return of a call to the next step
-	density  int           // of densityScale steps among faults, so many are calls
-	omitted  uint64        // the verbs that the run leaves out, a bit for each
-	spaced   bool          // random faults are short and seldom overlap, so that each meets a cluster that works
-	spares   bool          // no restart ends a scene, and no rival removes its object, since both may erase evidence
-	resets   bool          // partitions also reset their connections
+	think     time.Duration // the mean pause of the clients, in a new cluster
+	settling  time.Duration // the longest wait for what comes of a fault
+	tempo     uint          // each doubles the times between faults, and their lengths
+	pace      fault.Range   // from the return of a call to the next step
+	density   int           // of densityScale steps among faults, so many are calls
+	omitted   uint64        // the verbs that the run leaves out, a bit for each
+	spaced    bool          // random faults are short and seldom overlap, so that each meets a cluster that works
+	spares    bool          // no restart ends a scene, and no rival removes its object, since both may erase evidence
+	crashless bool          // no step crashes a server, since that repairs what other faults have done to its memory
+	resets    bool          // partitions also reset their connections
 }
 
 // The times of a run at the fastest tempo.
@@ -94,9 +95,11 @@ func newRun(g *Generator, v *variant, p *Plan, s size) *run {
 		resets: r.oneIn(2), spares: r.oneIn(3) != (p.Watch == Gaps),
 	}
 	r.drawLoad()
-	if r.oneIn(2) { // a crash, above all, repairs what other faults have done to the memory of a process
+	if r.oneIn(2) {
 		r.omitted = r.RNG.Next()
 	}
+	needsCrashes := p.Prefix != nil || p.Sweeps || p.Long || p.Faultless || !slices.ContainsFunc(v.ways, sparesProcess)
+	r.crashless = !needsCrashes && r.oneIn(3)
 	return r
 }
 

@@ -79,7 +79,7 @@ func (r *run) aimedWindow(pause time.Duration) {
 	machine := r.RNG.Intn(len(r.Machines))
 	a := scenario.Action{Verb: scenario.Delay, Target: r.machine(machine), By: r.between(16*time.Millisecond, 250*time.Millisecond), For: scenario.Open}
 	var after time.Duration
-	if !r.oneIn(3) {
+	if !r.crashless && !r.oneIn(3) {
 		a.Verb, a.By = []scenario.Verb{scenario.Kill, scenario.PowerCut}[r.RNG.Intn(2)], 0
 		after = time.Duration(r.oneOf(0, 1, 1, 1)) * r.between(500*time.Microsecond, 250*time.Millisecond)
 	}
