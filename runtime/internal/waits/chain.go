@@ -98,7 +98,20 @@ func (c *Chain) partners(g int) []Partner {
 	case awaited(c.stacks[g]) == "a WaitGroup":
 		return c.members(w)
 	}
-	return w.Partners
+	return c.withHeirs(w.Partners)
+}
+
+// withHeirs replaces each holder that has ended by the goroutine that has started it, if that goroutine waits too. A
+// worker may take a lock for its starter to release, and earlier releases by another goroutine show that it does.
+func (c *Chain) withHeirs(partners []Partner) []Partner {
+	partners = slices.Clone(partners)
+	for i, p := range partners {
+		if p.Signal && c.waits[p.heir] != nil {
+			partners[i].Goroutine = p.heir
+			partners[i].Role = roleHeir
+		}
+	}
+	return partners
 }
 
 // members returns the goroutines for which a WaitGroup waits. The simulator takes those that are started after an
@@ -148,6 +161,7 @@ func (c *Chain) name(g int) string {
 var roles = map[string]string{
 	roleHolds:        " that %s has taken %s",
 	roleQueued:       " that %s has asked for first %s",
+	roleHeir:         " that an ended goroutine has taken %[2]s and left to %[1]s",
 	roleAdds:         " to which %s has added %s",
 	roleServes:       "; there %s serves that connection%.0s",
 	roleAccepts:      "; there %s accepts the connections%.0s",
@@ -207,7 +221,7 @@ func (c *Chain) Lines(machines ...string) (positions, sentences string) {
 	var places, lines []string
 	for _, g := range c.links {
 		f, _ := Innermost(c.stacks[g])
-		if p := c.partners(g); AtLock(c.stacks[g]) && len(p) > 0 && p[0].Role == roleHolds {
+		if p := c.partners(g); AtLock(c.stacks[g]) && len(p) > 0 && (p[0].Role == roleHolds || p[0].Role == roleHeir) {
 			f.Pos = LockMark + f.Pos
 		}
 		places, lines = append(places, f.Pos), append(lines, "on "+machines[g/perMachine]+", "+c.Line(g))

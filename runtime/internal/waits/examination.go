@@ -44,11 +44,14 @@ type Partner struct {
 	Signal    bool   // another goroutine may be meant to release the lock
 
 	Calls []crash.Frame // where it has taken that role, innermost first
+
+	heir int // the goroutine that has started a holder which has ended, or 0
 }
 
 const (
 	roleHolds   = "holds"
 	roleQueued  = "queued"  // it waits for the same RWMutex as a writer
+	roleHeir    = "heir"    // it has started the holder, which has ended
 	roleAdds    = "adds"    // it has called Add
 	roleServes  = "serves"  // it has a request of the connection
 	roleAccepts = "accepts" // it would have to accept the connection
@@ -87,6 +90,8 @@ func (e *Examination) read(text string, base int) {
 			}
 		case len(words) == 2 && (kind == "abandoned" || kind == "leaked"):
 			w.Abandoned, w.Leaked = w.Abandoned || kind == "abandoned", w.Leaked || kind == "leaked"
+		case len(words) == 2 && kind == "heir" && len(w.Partners) > 0:
+			w.Partners[len(w.Partners)-1].heir = g
 		case len(words) == 5 && (kind == "holder" || kind == "partner" || kind == "adder"):
 			w.add(kind, g, words[2], frameOf(words[3]+" "+words[4]))
 		case len(words) > 2 && e.uses[kind] != nil:
@@ -110,7 +115,7 @@ func frameOf(text string) crash.Frame {
 
 // add takes the line of a holder, a partner or an adder.
 func (w *Wait) add(kind string, goroutine int, word string, call crash.Frame) {
-	list, p := &w.Partners, Partner{goroutine, word, word == abi.LockInCycle, word == abi.LockIsSignal, []crash.Frame{call}}
+	list, p := &w.Partners, Partner{Goroutine: goroutine, Role: word, InCycle: word == abi.LockInCycle, Signal: word == abi.LockIsSignal, Calls: []crash.Frame{call}}
 	switch kind {
 	case "holder":
 		p.Role = roleHolds
