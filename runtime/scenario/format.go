@@ -167,7 +167,15 @@ func (a Action) String() string {
 	default:
 		words = append(words, a.lasts(), formatDuration(a.For))
 	}
-	return strings.Join(words, " ") + a.losing() + a.Before.clause()
+	return strings.Join(words, " ") + a.losing() + a.onlyPacket() + a.Before.clause()
+}
+
+// onlyPacket returns the clause that says which packet is slow, or "".
+func (a Action) onlyPacket() string {
+	if a.Verb != Slow || a.Packet == 0 {
+		return ""
+	}
+	return ", only " + ordinal(a.Packet) + " packet"
 }
 
 // losing returns the clause that says what a power cut loses, or "".

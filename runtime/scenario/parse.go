@@ -171,6 +171,10 @@ func (p *parser) clusterStep(s *Step) {
 		p.losing(&s.Action)
 		more = p.take(",")
 	}
+	if more && p.word() == "only" {
+		p.onlyPacket(&s.Action)
+		more = p.take(",")
+	}
 	if s.Outage = more && p.take("outage"); s.Outage {
 		more = p.take(",")
 	}
@@ -208,6 +212,21 @@ func (p *parser) losing(a *Action) {
 			p.fail(at, "want the name of a file, without a directory or a pattern (write, for example: %s)", losingExample)
 		}
 	}
+}
+
+// onlyPacket reads which packet is slow.
+func (p *parser) onlyPacket(a *Action) {
+	const example = "at 1s: slow a to b by 50ms for 1s, only 3rd packet"
+	if a.Verb != Slow {
+		p.fail(p.pos(), "%v cannot act on a single packet (write, for example: %s)", a.Verb, example)
+	}
+	p.expect("only", example)
+	at := p.pos()
+	a.Packet = p.ordinal(example)
+	if a.Packet > math.MaxUint16 {
+		p.fail(at, "a step counts at most %d packets (let it begin later)", math.MaxUint16)
+	}
+	p.expect("packet", example)
 }
 
 // DefaultSeed returns the seed of step i, from 0, if the step names none.

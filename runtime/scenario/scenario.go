@@ -202,6 +202,9 @@ type Action struct {
 	Loss   int           // of Drop: packets of 256
 	For    time.Duration // how long it lasts, or Open or Ever
 
+	// Packet limits Slow to one packet of each link, counted from 1 when the step acts. With 0 all are delayed.
+	Packet int
+
 	// Losing is what a PowerCut loses: "writes", "all", "names", "tail" or "head". With "" the seed decides.
 	// LosingOf limits the loss to the files of one name, in which digits do not count.
 	Losing, LosingOf string

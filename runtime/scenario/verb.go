@@ -33,6 +33,7 @@ const (
 	Do                     // an operation of the harness is called
 	FillBlocks             // FillDisk, but inodes are left: empty files can be created
 	View                   // the answers of the quiet cluster are noted, and have to be the same after the later steps
+	Jitter                 // each packet has a delay of its own, of at most By
 )
 
 // move returns the verb's row in the table of moves.

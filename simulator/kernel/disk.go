@@ -84,7 +84,11 @@ func (d *disk) suffers(kind FaultKind) *Fault {
 	}
 	n, now := d.f.k.net, d.f.k.net.now()
 	for i := range n.Faults {
-		if f := &n.Faults[i]; f.appliesTo(kind, n.Number, now) {
+		f := &n.Faults[i]
+		if f.To&abi.Selective != 0 && !d.spares(abi.Selected) {
+			continue
+		}
+		if f.appliesTo(kind, n.Number, now) {
 			onFelt(i)
 			return f
 		}

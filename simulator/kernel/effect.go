@@ -27,12 +27,14 @@ func (k *Kernel) effectOf(a Args, did string, errno syscall.Errno) abi.Call {
 	c, fd := abi.Call{Errno: int(errno)}, int(int32(a.A))
 	switch d, o := k.descriptor(fd), k.files.open[fd]; {
 	case errno == syscall.EINPROGRESS && d != nil:
-		c = abi.Call{Kind: "connect", Name: k.peerOf(d)}
+		c = abi.Call{Kind: "connect"}
+		k.describePacket(&c, d)
 	case errno == syscall.EAGAIN || errno == syscall.EINPROGRESS || errno == syscall.EINTR:
 	case did != "":
 		c.Kind, c.Name, c.To = did, k.files.disk.latest.Name, k.files.disk.latest.To
 	case isWrite(a.Trap) && d != nil && d.inet():
-		c.Kind, c.Name = abi.CallSend, k.peerOf(d)
+		c.Kind = abi.CallSend
+		k.describePacket(&c, d)
 		if errno == 0 && k.net.selected() && (a.Trap == syscall.SYS_WRITE || a.Trap == syscall.SYS_SENDTO) {
 			c.To = unsafe.String((*byte)(pointer(a.B)), a.C)
 		}
@@ -52,16 +54,20 @@ func (d *disk) spares(kind abi.Spare) bool {
 	return k.Spared != nil && k.Spared()&kind != 0
 }
 
-// peerOf returns the name of the remote machine to which a socket has just sent something, or "".
-func (k *Kernel) peerOf(d *descriptor) string {
+// describePacket adds the remote machine to which a socket has just sent something, if any, and how late that is.
+func (k *Kernel) describePacket(c *abi.Call, d *descriptor) {
 	to := k.net.wire.addressee
 	if d.stream() {
 		to = k.net.at(d.peer.IP)
 	}
 	if to == nil || to.remote == nil {
-		return ""
+		return
 	}
-	return to.name
+	c.Name = to.name
+	if c.Errno == 0 {
+		c.Packet = int(k.net.wire.nth)
+		c.Late = int64(k.net.wire.late + to.remote.line.slower())
+	}
 }
 
 // selected reports whether what is sent now meets the selective faults.

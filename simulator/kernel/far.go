@@ -53,9 +53,10 @@ func (r *remote) ask(s *socket, first bool) {
 		s.other.other = s
 	}
 	now := n.now()
+	late := r.jitter()
 	if !r.line.loses() {
 		l, o := n.line(s.local, s.peer), s.other
-		o.connected = now + l.takes()
+		o.connected = now + l.takes() + late
 		r.post(packet{kind: packetConnect, from: s.local.Port, to: s.peer.Port, stream: o.far.stream, n: s.buffers()}, o.connected)
 	}
 }

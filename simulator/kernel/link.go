@@ -80,7 +80,7 @@ func (l *line) sent(bytes int, now instant) instant {
 const allLost = 256
 
 // link reports how much longer packets from one machine to another take, and how many of
-// allLost are lost. It is the only place where the network looks at faults, and it knows
+// allLost are lost. Like [remote.jitter], the other place where the network looks at faults, it knows
 // only the present. So faults may be added, and those in force ended, during a run.
 func (n *Network) link(from, to int) (slower instant, lost uint64) {
 	now := n.present()

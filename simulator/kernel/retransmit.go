@@ -51,12 +51,16 @@ const lookahead = instant(time.Millisecond)
 func (t *sender) send(p packet, leaves instant) {
 	n := t.line.net
 	idle, due := len(t.queue) == 0, leaves <= n.present()+lookahead
+	var late instant
+	if p.kind == packetData && !t.inbound {
+		late = t.line.to.jitter()
+	}
 	if idle && due && !t.loses() {
-		t.transmit(p, leaves)
+		t.transmit(p, leaves+late)
 		return
 	}
 	p.data = append([]byte(nil), p.data...)
-	t.queue, t.selected = append(t.queue, queued{p, leaves}), t.selected || n.selected()
+	t.queue, t.selected = append(t.queue, queued{p, leaves + late}), t.selected || n.selected()
 	switch {
 	case !idle:
 		return

@@ -29,6 +29,8 @@ type remote struct {
 	since  instant   // when it was started, or has ended
 	down   bool      // its program has ended
 	off    bool      // it has lost power
+
+	met *packetCounts // nil until a packet meets jitter
 }
 
 // wire is what a Network needs for remote machines.
@@ -39,6 +41,8 @@ type wire struct {
 	packet  []byte             // memory for one
 
 	resending bool    // what a selected call has sent is being sent again
+	nth       int32   // the number of the latest packet in a fault that counts packets, or 0
+	late      instant // the jitter of that packet
 	addressee *Kernel // the machine of the latest datagram, or nil
 }
 
@@ -282,6 +286,7 @@ func (r *remote) mailbox(to Addr) *socket {
 func (o *socket) forwardMail() {
 	r, m := o.far.remote, &o.mail
 	for _, l := range m.letters {
+		late := r.jitter()
 		if r.line.loses() {
 			r.journalDatagram(abi.EntryDrop, l.data)
 			continue
@@ -291,7 +296,7 @@ func (o *socket) forwardMail() {
 		if o.local.IP != r.k.ip {
 			p.n = uint64(binary.BigEndian.Uint32(o.local.IP.AsSlice()))
 		}
-		r.post(p, l.at)
+		r.post(p, l.at+late)
 		if r.line.loses() { // as many come twice
 			r.post(p, l.at+r.line.takes())
 		}

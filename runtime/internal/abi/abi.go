@@ -51,7 +51,7 @@ const (
 const Synced = "/synced"
 
 // Version is that of the calls and layouts below.
-const Version = 16
+const Version = 17
 
 // Trap is a system call that Linux does not have. A program calls the simulator with
 // syscall.Syscall(Trap, op, a, b).
@@ -139,7 +139,44 @@ const (
 	Disconnect                      // streams are reset, as when a firewall forgets them
 	Late                            // a goroutine is delayed by Arg after each such operation or place
 	Terminate                       // SIGTERM, and Kill if the process still runs Arg later
+	Jitter                          // each packet has a delay of its own; Arg is a Lateness, whose key is a seed
+	SlowPacket                      // one packet is delayed; Arg is a Lateness, whose key is the packet's number
 )
+
+// A Lateness says which packets a fault delays, and by how much. It has a key in its upper 16 bits, and the
+// longest delay in the rest. Each link numbers its packets from 1, from the beginning of the fault on.
+type Lateness uint64
+
+const latenessBits = 48
+
+// NewLateness returns the Lateness with a key and a longest delay in nanoseconds, which is less than three days.
+func NewLateness(key uint16, longest int64) Lateness {
+	return Lateness(key)<<latenessBits | Lateness(longest)
+}
+
+// Longest returns the longest delay.
+func (l Lateness) Longest() int64 { return int64(l & (1<<latenessBits - 1)) }
+
+// Delay returns by how much a Jitter or SlowPacket fault delays the nth packet from one machine to another.
+// It depends on nothing else, so a fault on fewer links, or a shorter fault, keeps the remaining delays.
+func (l Lateness) Delay(kind FaultKind, from, to, nth int) int64 {
+	key := uint64(l >> latenessBits)
+	if kind == SlowPacket {
+		if uint64(nth) != key {
+			return 0
+		}
+		return l.Longest()
+	}
+	x := (key<<48 | uint64(from)<<40 | uint64(to)<<32 | uint64(uint32(nth))) * 0x9e3779b97f4a7c15 // splitmix64
+	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
+	x = (x ^ x>>27) * 0x94d049bb133111eb
+	x ^= x >> 31
+	if x&1 == 0 { // half of the packets are on time, so that the protocol goes on and overtakes the rest
+		return 0
+	}
+	const levels = 1000 // a round longest delay gives round delays
+	return l.Longest() * int64(1+x>>1%levels) / levels
+}
 
 // A Loss is what a power cut loses of all that was not synced. The rest survives.
 type Loss uint64
@@ -277,6 +314,10 @@ type Call struct {
 	Kind     string // one of DiskCalls, CallSend or CallPrint; of another call that has failed, its name
 	Name, To string // the file or the other machine, if that is known; a rename's new name, or what a Selected call sends
 	Errno    int
+
+	// Of the last packet that a send or a connect has made:
+	Packet int   // its number in a Jitter or SlowPacket fault, or 0
+	Late   int64 // by how many nanoseconds faults delay it
 }
 
 // The kinds of Call that are not about a disk.
@@ -297,7 +338,8 @@ const (
 	Selected // the opposite of being spared: what the call sends meets the Selective faults too
 )
 
-// Selective in the To of a Cut, Slow or Lossy fault limits that fault to what Selected calls send.
+// Selective in the To of a fault that loses or delays packets limits that fault to what Selected calls send.
+// It limits a fault of a disk to Selected calls.
 const Selective = 1 << 63
 
 // Requests is the bound of a request's number. The request 0 is background work.
@@ -316,11 +358,19 @@ type Credit struct {
 
 	DiskFailed [Machines]int64 // when a call of each server last failed with EIO or ENOSPC
 	UsesDisk   [Machines]bool  // whether each server has made one of DiskCalls
+	Syncs      [Machines]bool  // whether each server has synced a file or a directory
 
 	Calls [Requests]uint8 // how many calls of each request have not returned; the harness counts them
 
 	Listened [Machines]int64 // when each server first waited for a connection or a datagram; the harness clears it at a start
 	Felt     [MaxFaults]bool // whether each fault of a link or a disk has met a packet or a call
+
+	// For each machine, the set of machines:
+	SentTo    [Machines]uint64 // to which it has sent a datagram, a packet of a stream, or a message in memory
+	Connected [Machines]uint64 // from which it has accepted a TCP connection
+
+	// Timeouts has bit n if a server has set a timer, sleep or deadline of 2ⁿ to 2ⁿ⁺¹ nanoseconds.
+	Timeouts uint64
 
 	// Files has the first names of files that servers have changed, without their directories.
 	Files [128]struct {

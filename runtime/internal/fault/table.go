@@ -27,7 +27,7 @@ var (
 	drawnDelay   = Times(10*ms, 6*time.Second) // beyond most election timeouts
 	drawnLatency = Times(2*ms, time.Second)    // or deadline
 	drawnSkew    = Times(10*ms, 8*time.Second)
-	drawnLoss    = Range{16, 128}
+	drawnLoss    = Range{16, loss.Max}
 )
 
 // Moves is indexed by scenario.Verb, whose values are released: a new row goes last.
@@ -174,4 +174,10 @@ var Moves = [...]Move{{
 }, {
 	Syntax: Syntax{Verb: "view", Bare: true, Example: "view"},
 	Effect: "stops the clients and records [a view](views.md), which later faults must not change",
+}, {
+	// It has no event, since a new position would change the meaning of stored schedules.
+	Syntax: Syntax{Verb: "jitter", Link: "to", By: "by", Lasts: "for", Example: "jitter all to all by 300ms for 2s"},
+	Effect: "delays half of the packets, each by [a time of its own](#late-packets) up to that amount",
+	Class:  Slow, Kind: abi.Jitter, Default: defaults.Jitter,
+	Search: Search{Skip: "it lasts while other steps go on"},
 }}

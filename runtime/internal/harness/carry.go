@@ -12,7 +12,7 @@ import (
 
 // Carry waits as long as a message takes between two machines, and reports whether it arrives.
 func (h *Harness) Carry(from, to string) bool {
-	takes, arrives := h.carry(h.bit(from), h.bit(to), Now())
+	takes, arrives := h.carry(h.number(from), h.number(to), Now(), &h.block.Credit)
 	if from == spec.HarnessName {
 		h.block.Credit.LastAsked = int64(Now())
 	}
@@ -26,24 +26,58 @@ func (h *Harness) Carry(from, to string) bool {
 // latency is the least that a message takes, and half of the most while nothing is slow.
 const latency = 100 * time.Microsecond
 
-func (p *plan) carry(from, to spec.Set, at time.Duration) (takes time.Duration, arrives bool) {
-	takes, arrives = latency+time.Duration(rand.Int63n(int64(latency))), true
+// carry returns the fate of a message that is sent at some time. It notes the link, and the faults that the message meets.
+func (p *plan) carry(from, to int, at time.Duration, credit *abi.Credit) (takes time.Duration, arrives bool) {
+	credit.SentTo[from] |= 1 << to
+	takes = latency + time.Duration(rand.Int63n(int64(latency)))
+	arrives = true
+	var jitter int64
 	for i := range p.faults {
-		switch f := &p.faults[i]; {
-		case f.From&from == 0 || f.To&to == 0 || at < f.At || f.Until <= at:
-		case f.Kind == abi.Slow:
-			takes += time.Duration(f.Arg)
-		case f.Kind == abi.Cut, f.Kind == abi.Lossy && uint64(rand.Intn(256)) < f.Arg:
-			arrives = false
+		f := &p.faults[i]
+		if !f.From.Has(from) || !f.To.Has(to) || at < f.At || f.Until <= at {
+			continue
 		}
+		switch f.Kind {
+		case abi.Slow:
+			takes += time.Duration(f.Arg)
+		case abi.Cut:
+			arrives = false
+		case abi.Lossy:
+			lost := uint64(rand.Intn(256)) < f.Arg
+			arrives = arrives && !lost
+		case abi.Jitter, abi.SlowPacket:
+			delay := abi.Lateness(f.Arg).Delay(f.Kind, from, to, p.count(i, from, to))
+			if delay == 0 || from == to {
+				continue
+			}
+			jitter = max(jitter, delay)
+		default:
+			continue
+		}
+		credit.Felt[i] = true
 	}
-	return takes, arrives
+	return takes + time.Duration(jitter), arrives
 }
 
-// bit is the set of one machine.
-func (p *plan) bit(name string) spec.Set {
+// linkCounts has a count for each link, by the numbers of its two machines.
+type linkCounts [1 + spec.MaxMachines][1 + spec.MaxMachines]int32
+
+// count returns the number of the next message that meets a fault on a link.
+func (p *plan) count(fault, from, to int) int {
+	if p.carried == nil {
+		p.carried = new([abi.MaxFaults]*linkCounts)
+	}
+	if p.carried[fault] == nil {
+		p.carried[fault] = new(linkCounts)
+	}
+	p.carried[fault][from][to]++
+	return int(p.carried[fault][from][to])
+}
+
+// number returns the number of a machine.
+func (p *plan) number(name string) int {
 	if k := p.names.Number(name); k >= 0 {
-		return spec.Only(k)
+		return k
 	}
 	panic("cluster: Carry: there is no machine " + name + " (name one that was added)")
 }

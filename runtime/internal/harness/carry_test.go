@@ -3,8 +3,12 @@
 package harness
 
 import (
+	"maps"
+	"slices"
 	"testing"
 	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 )
 
 // TestCarry: a fault touches the messages on its link, one way and while it lasts.
@@ -26,9 +30,43 @@ func TestCarry(t *testing.T) {
 		{input: slow, from: "a", to: "b"},
 	} {
 		p := planOf(c, test.input)
-		takes, arrives := p.carry(p.bit(test.from), p.bit(test.to), test.at)
+		takes, arrives := p.carry(p.number(test.from), p.number(test.to), test.at, new(abi.Credit))
 		if arrives == test.lost || takes < latency || takes >= 2*latency != test.slower {
 			t.Errorf("%+v: takes %v, arrives: %t", test, takes, arrives)
 		}
+	}
+}
+
+// lateMessages returns the delays of the late messages among the first hundred from a to b, by their numbers.
+func lateMessages(t *testing.T, step string) map[int]time.Duration {
+	p := planOf(three(), steps(step))
+	credit := new(abi.Credit)
+	late := map[int]time.Duration{}
+	for n := 1; n <= 100; n++ {
+		p.carry(p.number("a"), p.number("c"), 0, credit)
+		takes, arrives := p.carry(p.number("a"), p.number("b"), 0, credit)
+		if !arrives || takes > time.Second+2*latency {
+			t.Errorf("%s: message %d takes %v, arrives: %t", step, n, takes, arrives)
+		}
+		if takes >= 2*latency {
+			late[n] = takes.Truncate(time.Millisecond)
+		}
+	}
+	if !credit.Felt[len(p.faults)-1] {
+		t.Errorf("%s was not felt", step)
+	}
+	return late
+}
+
+func TestCarryWithJitter(t *testing.T) {
+	all := lateMessages(t, "at 0s: jitter a b c to a b c by 1s for 1s")
+	if delays := slices.Compact(slices.Sorted(maps.Values(all))); len(delays) < 30 || len(all) > 70 {
+		t.Errorf("want about 50 different delays, got %v", all)
+	}
+	if narrow := lateMessages(t, "at 0s: jitter a to b by 1s for 1s"); !maps.Equal(narrow, all) {
+		t.Errorf("jitter on one link gives the delays %v, and on all links %v", narrow, all)
+	}
+	if one := lateMessages(t, "at 0s: slow a to b c by 1s for 1s, only 3rd packet"); len(one) != 1 || one[3] != time.Second {
+		t.Errorf("want only the third message to be a second late, got %v", one)
 	}
 }

@@ -16,6 +16,8 @@ import (
 type plan struct {
 	names  spec.Roster
 	faults []script.Injection
+
+	carried *[abi.MaxFaults]*linkCounts // the messages in memory that have met each fault; nil without jitter
 }
 
 // since returns the plan of a process that has begun at some time. An earlier shutdown was that of

@@ -172,6 +172,7 @@ func (c *Compiler) action(out *Step, a *scenario.Action, at scenario.Pos) {
 	} else if a.Verb == scenario.Upgrade && c.Grace > m.Deadline { // its step cannot name a deadline
 		out.Amount = int64(c.Grace)
 	}
+	out.Packet = uint16(a.Packet)
 	if a.Other.Kind == scenario.None {
 		out.Target = c.servers(a.Target)
 	} else {

@@ -53,6 +53,11 @@ func (s *Step) Faults(at time.Duration, from, to spec.Set) []Injection {
 		return nil
 	case m.Has(fault.Crashes):
 		return s.crashes(f)
+	case m.Kind == abi.Jitter:
+		f.Arg = uint64(abi.NewLateness(uint16(s.Seed), s.Amount))
+	case m.Kind == abi.Slow && s.Packet != 0:
+		f.Kind = abi.SlowPacket
+		f.Arg = uint64(abi.NewLateness(s.Packet, s.Amount))
 	case m.Lasts == "":
 		f.Until, f.Lasts = at, 0
 	case m.Has(fault.Symmetric):
@@ -96,8 +101,11 @@ func (f *Injection) Delay() time.Duration {
 
 // Over returns when the fault has had its last effect. What it has delayed comes later than its end.
 func (f *Injection) Over() time.Duration {
-	if f.Kind == abi.Slow || f.Kind == abi.DiskSlow || f.Kind == abi.Late {
+	switch f.Kind {
+	case abi.Slow, abi.DiskSlow, abi.Late:
 		return f.Until + time.Duration(f.Arg)
+	case abi.Jitter, abi.SlowPacket:
+		return f.Until + time.Duration(abi.Lateness(f.Arg).Longest())
 	}
 	return f.Until + f.Delay()
 }

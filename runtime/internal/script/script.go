@@ -68,6 +68,7 @@ type Step struct {
 	Args          Packed
 	Lasts         time.Duration
 	Outage        bool
+	Packet        uint16           // the only one that is slow, or 0
 	Achieved      scenario.Effects // in the recorded run
 	Seed          uint64
 }

@@ -29,6 +29,7 @@ type Run struct {
 // the machine starts, which only the records tell.
 var spanKinds = map[abi.FaultKind]wire.SpanKind{
 	abi.Cut: wire.SpanPartitioned, abi.Slow: wire.SpanNetwork, abi.Lossy: wire.SpanNetwork, abi.Disconnect: wire.SpanNetwork,
+	abi.Jitter: wire.SpanNetwork, abi.SlowPacket: wire.SpanNetwork,
 	abi.Pause: wire.SpanPaused, abi.ClockSkew: wire.SpanClock,
 	abi.DiskError: wire.SpanDisk, abi.DiskFull: wire.SpanDisk, abi.DiskSlow: wire.SpanDisk,
 }

@@ -3,6 +3,7 @@ package runtime
 import (
 	"internal/abi"
 	simabi "internal/runtime"
+	"internal/runtime/sys"
 	"internal/stringslite"
 	_ "unsafe"
 )
@@ -106,8 +107,8 @@ func simTimers(local *timers) *timers {
 func simNoteTimer(when int64) {
 	if class, ok := simTimerClass(when - simClock.now); ok {
 		simCluster.shared.State[simCluster.machine].Timers |= 1 << class
-		simNameTimer(when - simClock.now)
 	}
+	simNameTimer(when - simClock.now)
 }
 
 // simTimerClass returns the class of a timer, if that is long and the calling goroutine is a server's.
@@ -119,9 +120,13 @@ func simTimerClass(lasts int64) (class int, ok bool) {
 }
 
 // simNameTimer describes a timer or deadline that the calling goroutine sets, if it is the first of its class.
+// It notes the magnitude of every timer.
 //
 //go:linkname simNameTimer
 func simNameTimer(lasts int64) {
+	if gp := getg(); lasts > 0 && simFollowed(gp) && gp.bubble == nil && gp.simMachineNumber() != 0 {
+		simCredit.Timeouts |= 1 << (sys.Len64(uint64(lasts)) - 1)
+	}
 	class, ok := simTimerClass(lasts)
 	if !ok || simCluster.shared.LongTimers[class].Lasts != 0 || getg().simWorker.inKernel > 0 {
 		return

@@ -54,6 +54,9 @@ func (m *member) creditDiskCall() {
 	if c := simSharedCredit(); c != nil && !m.ending {
 		c.Effects[simRequest()].Wrote = true
 		c.UsesDisk[m.number] = true
+		if m.k.files.disk.synced != 0 {
+			c.Syncs[m.number] = true
+		}
 		if op := &m.k.files.disk.latest; op.Call != "fsync" && op.Call != "sync" { // which may be of a directory
 			m.creditFile(c, op.Name)
 			m.creditFile(c, op.To)
@@ -124,8 +127,18 @@ func creditAsking() {
 
 // creditPacket is called for each packet that gets through to another machine, where it arrives at some time.
 func (m *member) creditPacket(to int, at time.Duration, p *packet) {
-	switch c := simSharedCredit(); {
-	case c == nil || m.number == 0 || len(p.data) == 0:
+	c := simSharedCredit()
+	if c == nil {
+		return
+	}
+	if p.stream != 0 || p.kind == packetDatagram {
+		c.SentTo[m.number] |= 1 << to
+	}
+	if p.kind == packetAccept {
+		c.Connected[m.number] |= 1 << to
+	}
+	switch {
+	case m.number == 0 || len(p.data) == 0:
 	case to == 0:
 		c.Answers[m.number]++
 		c.LastAnswered = int64(at)
