@@ -98,6 +98,9 @@ type Config struct {
 
 	// Source returns the text of a file that the position of an edge names. It may be nil.
 	Source func(file string) ([]byte, error)
+
+	// Dependencies are the counted packages whose functions a harness need not run.
+	Dependencies []string
 }
 
 // Result is the end of a campaign.

@@ -26,6 +26,20 @@ func worthRunning(missed []cover.Function, read func(file string) ([]byte, error
 	return nil
 }
 
+// worthCalling is worthRunning for a cluster, which runs goroutines too. It leaves out the functions of dependencies.
+func worthCalling(missed []cover.Function, dependencies []string, read func(file string) ([]byte, error)) *cover.Function {
+	for i, f := range missed {
+		if slices.Contains(dependencies, f.Package) {
+			continue
+		}
+		d := declarations(missed[i:i+1], read)[f] // a server has too many files to parse all
+		if d == nil || !returnsText(d) {
+			return &f
+		}
+	}
+	return nil
+}
+
 // declarations finds functions in their source. It leaves out literals, and files that cannot be read: without
 // the source there is no advice.
 func declarations(list []cover.Function, read func(file string) ([]byte, error)) map[cover.Function]*ast.FuncDecl {

@@ -29,3 +29,19 @@ func (r *raft) restore() {}
 		t.Errorf("without the source: got %v", f)
 	}
 }
+
+func TestWorthCalling(t *testing.T) {
+	const source = `package kv
+func (m mode) String() string { return "" }
+func compact() { go work() }
+`
+	missed := []cover.Function{
+		{Package: "example.com/rpc", Name: "parseConfig", Pos: "rpc.go:1:1"},
+		{Package: "example.com/kv", Name: "(mode).String", Pos: "kv.go:2:1"},
+		{Package: "example.com/kv", Name: "compact", Pos: "kv.go:3:1"},
+	}
+	f := worthCalling(missed, []string{"example.com/rpc"}, func(string) ([]byte, error) { return []byte(source), nil })
+	if f == nil || f.Name != "compact" {
+		t.Errorf("got %v, want compact", f)
+	}
+}

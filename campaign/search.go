@@ -500,7 +500,7 @@ func (s *search) report() Progress {
 	}
 	addVerdict(&p, s.desc, s.ended)
 	if s.last {
-		p.Tested = testedOf(s.cover.profile, s.desc, s.Source)
+		p.Tested = testedOf(s.cover.profile, s.desc, s.Dependencies, s.Source)
 	}
 	p.Goal = s.Goal
 	if s.Goal == "" && s.Near == nil && s.Steer != wire.SteerOff && s.Steer != wire.SteerBlind {

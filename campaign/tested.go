@@ -17,6 +17,7 @@ type Tested struct {
 
 	Missed     int              // functions that have never run
 	Largest    []cover.Function `json:",omitempty"` // of those, the ones with most edges
+	Next       *cover.Function  `json:",omitempty"` // the largest function that never ran and that the harness should run
 	Assertions int              // annotations that can fail a run
 	Vacuous    []string         `json:",omitempty"` // those that were never evaluated
 	Annotated  bool             // the user has written an annotation that guides
@@ -26,7 +27,6 @@ type Tested struct {
 	// Of a library:
 	Readings []wire.Reading     `json:",omitempty"` // the annotations without bins
 	Items    []table.ItemReport `json:",omitempty"` // the annotations with bins, named with their groups
-	Next     *cover.Function    `json:",omitempty"` // the largest function that never ran and that the harness should run
 }
 
 // mostMissed bounds Tested.Largest.
@@ -36,7 +36,7 @@ const mostMissed = 100
 var assertions = []ijon.Verb{ijon.VerbAlways, ijon.VerbAgree, ijon.VerbEventually}
 
 // testedOf sums up a profile of the target.
-func testedOf(p *cover.Profile, d *wire.Description, source func(file string) ([]byte, error)) *Tested {
+func testedOf(p *cover.Profile, d *wire.Description, dependencies []string, source func(file string) ([]byte, error)) *Tested {
 	t := &Tested{Goals: goalsOf(p)}
 	servers := map[string]bool{}
 	for _, path := range d.Servers {
@@ -60,12 +60,16 @@ func testedOf(p *cover.Profile, d *wire.Description, source func(file string) ([
 		}
 	}
 	slices.SortStableFunc(t.Largest, func(a, b cover.Function) int { return cmp.Compare(b.Edges, a.Edges) })
+	switch {
+	case source == nil:
+	case d.IsCluster():
+		t.Next = worthCalling(t.Largest, dependencies, source)
+	default:
+		t.Next = worthRunning(t.Largest, source)
+	}
 	if !d.IsCluster() {
 		t.Readings = p.Readings
 		t.Items = itemReports(p)
-		if source != nil {
-			t.Next = worthRunning(t.Largest, source)
-		}
 	}
 	t.Missed, t.Largest = len(t.Largest), t.Largest[:min(len(t.Largest), mostMissed)]
 	for _, i := range p.Items {

@@ -106,6 +106,10 @@ type Config struct {
 
 	expanded string // the base name of the file that Expand has been given
 
+	// guessedIn has the packages that take suggestions without being instrumented. That would give them
+	// further sites, and so change the runs of stored scenarios.
+	guessedIn []string
+
 	loaded  *Loaded  // or nil
 	checked *checked // or nil
 	stale   staleHints

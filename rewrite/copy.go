@@ -45,8 +45,10 @@ func (prog *program) complete(m *Manifest) (*module.Copy, error) {
 	for _, q := range all {
 		prog.putPackage(q)
 	}
-	// The program has the hash of the manifest so far. The names of checks must not outdate its stored coverage.
-	if m.Checks = prog.statedChecks(); len(m.Checks) > 0 {
+	// The program has the hash of the manifest so far. These names must not outdate its stored coverage.
+	m.Checks = prog.statedChecks()
+	m.Dependencies = prog.dependencies()
+	if len(m.Checks)+len(m.Dependencies) > 0 {
 		data, err = prog.encode(m)
 	}
 	if err := errors.Join(err, prog.beyond.err); err != nil {

@@ -36,6 +36,9 @@ type Manifest struct {
 	// Checks has, by fuzz function, regular expressions for the names of the checks that a harness states only
 	// during a run, such as in a call of Violated.
 	Checks map[string][]string `json:",omitempty"`
+
+	// Dependencies are the counted packages that both the harness and a server merely use, such as gRPC.
+	Dependencies []string `json:",omitempty"`
 }
 
 // An Annotation is one annotation of the program.

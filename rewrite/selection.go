@@ -184,8 +184,11 @@ func (prog *program) addImported(sel *selection, loaded []*packages.Package) err
 	return errors.Join(errs...)
 }
 
-// annotated reports whether a sidecar has lines for a package.
+// annotated reports whether a package has to be instrumented for the lines of a sidecar.
 func (prog *program) annotated(path string) bool {
+	if slices.Contains(prog.cfg.guessedIn, path) {
+		return false
+	}
 	return slices.ContainsFunc(prog.sidecars, func(s *sidecar) bool {
 		return slices.ContainsFunc(s.Packages, func(p *annot.SidecarPackage) bool { return p.Path == path })
 	})

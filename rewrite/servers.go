@@ -42,6 +42,31 @@ func (prog *program) serverPaths() (paths []string) {
 	return paths
 }
 
+// dependencies returns the packages that count as code under test only because the harness imports their module,
+// although a server is built on that module. An example is gRPC, with which the harness connects.
+func (prog *program) dependencies() (paths []string) {
+	servers := prog.servers()
+	builtOn := map[string]bool{} // by the path of a module
+	for _, p := range servers {
+		for _, f := range prog.serverFiles(p) {
+			for _, spec := range f.ast.Imports {
+				path, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
+				q := p.Package.Package.Imports[path]
+				if q != nil && q.Module != nil && q.Module.Path != p.Module.Path {
+					builtOn[q.Module.Path] = true
+				}
+			}
+		}
+	}
+	for _, p := range servers {
+		isChosen := slices.Contains(prog.pkgs, p) || prog.serving[p.PkgPath] || isUsersOwn(p.Module)
+		if !isChosen && builtOn[p.Module.Path] {
+			paths = append(paths, p.PkgPath)
+		}
+	}
+	return paths
+}
+
 // countServers gives counters to the servers that nobody has asked to instrument, so that a search can say
 // how much of their code has run. It comes first, so these are the first counters.
 func (prog *program) countServers() {

@@ -27,11 +27,16 @@ func (prog *program) selectSited(sel *selection, roots, programs []*packages.Pac
 			sited = append(sited, p.PkgPath)
 		}
 	}
+	var sequential []string // the libraries without goroutines, which need no sites
 	for p := range packages.Postorder(roots) {
 		if isHarness(p) {
 			prog.harness = append(prog.harness, strings.TrimSuffix(qualified(p.PkgPath, ""), "."))
 			for _, library := range prog.libraries(p) {
-				add(library)
+				if slices.ContainsFunc(library.GoFiles, startsGoroutines) {
+					add(library)
+				} else if !sel.has(library.PkgPath) {
+					sequential = append(sequential, library.PkgPath)
+				}
 			}
 		}
 		if prog.hasPlace(p) {
@@ -49,7 +54,7 @@ func (prog *program) selectSited(sel *selection, roots, programs []*packages.Pac
 		}
 	}
 	if len(programs) == 0 && prog.cfg.Sites && wire.HasWith(prog.Main.Runtime, wire.WholeModules) {
-		for _, p := range serverPackages(roots, sited) {
+		for _, p := range serverPackages(roots, slices.Concat(sited, sequential)) {
 			before := len(sited)
 			add(p)
 			prog.counted[p.PkgPath] = prog.counted[p.PkgPath] || len(sited) > before
@@ -72,18 +77,26 @@ func serverPackages(roots []*packages.Package, libraries []string) (list []*pack
 			case m == nil || p.Module == nil || m.Path == p.Module.Path:
 			case !p.Module.Main:
 				imported[m.Path] = true
-			case isHarness(p) && (slices.Contains(libraries, q.PkgPath) || m.Main || m.Replace != nil && m.Replace.Version == ""):
+			case isHarness(p) && (slices.Contains(libraries, q.PkgPath) || isUsersOwn(m)):
 				candidates[m.Path] = true
 			}
 		}
 	}
 	for p := range packages.Postorder(roots) {
-		if m := p.Module; m != nil && !isTest(p) && (m.Main || candidates[m.Path] && !imported[m.Path] && path.Dir(m.Path) != path.Dir(module.Runtime)) {
+		if m := p.Module; m != nil && !isTest(p) && (m.Main || candidates[m.Path] && !imported[m.Path] && !isTool(m)) {
 			list = append(list, p)
 		}
 	}
 	return list
 }
+
+// isUsersOwn reports whether a module is in a directory of the user's, and not in the module cache.
+func isUsersOwn(m *packages.Module) bool {
+	return m.Main || m.Replace != nil && m.Replace.Version == "" && !isTool(m)
+}
+
+// isTool reports whether a module is a part of ijongo with which harnesses are written.
+func isTool(m *packages.Module) bool { return path.Dir(m.Path) == path.Dir(module.Runtime) }
 
 // isHarness reports whether a package may have code that describes a cluster, or its clients.
 func isHarness(p *packages.Package) bool {
@@ -99,7 +112,7 @@ func (prog *program) hasPlace(p *packages.Package) bool {
 	return false
 }
 
-// libraries returns the packages with a go statement that a harness imports. Of a package under
+// libraries returns the packages that a harness imports. Of a package under
 // test only the test files count: the others may be a server, with many imports.
 func (prog *program) libraries(harness *packages.Package) (list []*packages.Package) {
 	if !prog.cfg.Sites {
@@ -116,7 +129,7 @@ func (prog *program) libraries(harness *packages.Package) (list []*packages.Pack
 		}
 		for _, spec := range f.Imports {
 			path, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
-			if p := harness.Imports[path]; !seen[p] && mayInstrument(p) == nil && slices.ContainsFunc(p.GoFiles, startsGoroutines) {
+			if p := harness.Imports[path]; !seen[p] && mayInstrument(p) == nil {
 				seen[p], list = true, append(list, p)
 			}
 		}

@@ -43,6 +43,12 @@ func (p *Plan) WithStandIns(ctx context.Context, suggest func([]*packages.Packag
 			linked = append(linked, q.Package.Package)
 		}
 	}
+	for _, q := range p.prog.servers() {
+		if slices.Contains(p.prog.sited, q) && isUsersOwn(q.Module) {
+			linked = append(linked, q.Package.Package)
+			p.prog.cfg.guessedIn = append(p.prog.cfg.guessedIn, q.PkgPath)
+		}
+	}
 	with := p
 	if suggestions := suggest(linked); len(suggestions) > 0 || !p.prog.cfg.Sites {
 		p.prog.cfg.Sites = true
@@ -53,6 +59,17 @@ func (p *Plan) WithStandIns(ctx context.Context, suggest func([]*packages.Packag
 	}
 	with.prog.faults = slices.Concat(p.Faults, errorsOf(with.prog.unsuggested)) // the user cannot act on other warnings about suggestions
 	return with.prog.standingIn(), nil
+}
+
+// annotatable returns the packages in which the lines of a sidecar take effect.
+func (prog *program) annotatable() []*pkg {
+	all := slices.Concat(prog.pkgs, prog.annotatedTests())
+	for _, p := range prog.sited {
+		if slices.Contains(prog.cfg.guessedIn, p.PkgPath) {
+			all = append(all, p)
+		}
+	}
+	return all
 }
 
 // onlyObserves reports whether none of the annotations guides, as when all suggestions were dropped.
@@ -160,7 +177,7 @@ func (prog *program) standingIn() *Plan {
 // mayStandIn reports whether the entry of a function may be a step of a protocol.
 func (prog *program) mayStandIn(p *pkg, d ast.Decl) bool {
 	fn, ok := d.(*ast.FuncDecl)
-	isLibrary := slices.Contains(prog.sited, p) && !prog.serving[p.PkgPath]
+	isLibrary := slices.Contains(prog.sited, p) && !prog.serving[p.PkgPath] && !isUsersOwn(p.Module)
 	isHarness := p.ForTest != "" || len(prog.cfg.Programs) > 0 && prog.order[p.ID] == 0 // its edits must not renumber a Program
 	return ok && !isHarness && !isLibrary && fn.Name.Name != "String" && fn.Name.Name != "Error" && site.Substantial(fn.Body)
 }

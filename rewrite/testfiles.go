@@ -102,7 +102,7 @@ func declares(tree *ast.File, name string) bool {
 
 // sidecarPackage returns the package that the package line of a sidecar names, or nil.
 func (prog *program) sidecarPackage(path string) *pkg {
-	for _, p := range slices.Concat(prog.pkgs, prog.annotatedTests()) {
+	for _, p := range prog.annotatable() {
 		if p.PkgPath == path {
 			return p
 		}

@@ -18,7 +18,7 @@ func (prog *program) planWrites() annot.Errors {
 		return nil
 	}
 	var errs annot.Errors
-	for _, f := range filesOf(slices.Concat(prog.pkgs, prog.annotatedTests())) {
+	for _, f := range filesOf(prog.annotatable()) {
 		w := writer{prog: prog, file: f, info: f.pkg.TypesInfo, watches: prog.watchesIn(f)}
 		if f.skipped != "" || len(w.watches) == 0 {
 			continue

@@ -17,7 +17,7 @@ func StandIns(loaded []*packages.Package) (sidecars []string) {
 		return s.class != ofState || s.field != nil && s.field.generic
 	})
 	for _, s := range all[:min(len(all), mostStandIns)] {
-		s.Module = "" // its package is instrumented already
+		s.Module = "" // its package is loaded already
 		sidecars = append(sidecars, Sidecar([]Suggestion{s}))
 	}
 	return sidecars

@@ -138,7 +138,8 @@ func TestAdvice(t *testing.T) {
 		"the checks could not decide 60 of":    func(p *campaign.Progress) { p.Workloads.Undecided = 60 },
 		"90 % of the calls of add":             func(p *campaign.Progress) { p.Workloads.Kinds[0].Indeterminate = 4000 },
 		"search longer: after only 9 runs":     func(p *campaign.Progress) { p.Runs, p.Tested.Largest[0].Edges = 9, 30 },
-		"add an operation or a setting that runs kv.Len, the largest function that never ran (kv.go:7)": func(p *campaign.Progress) {
+		"add an operation or a setting that runs kv.Len (kv.go:7), whose 30 edges never ran": func(p *campaign.Progress) {
+			p.Tested.Next = &p.Tested.Largest[0]
 			p.Tested.Largest[0].Edges, p.LateFinds = 30, 1
 		},
 		"shorten the timer of 1m30s":  func(p *campaign.Progress) { p.Account.OutageLimit = time.Minute },

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -120,18 +119,10 @@ func (s *search) reachAnnotation() string {
 	return ""
 }
 
-// missed returns the largest function that never ran and that the harness should run, or nil.
-func (s *search) missed() *cover.Function {
-	if s.isLibrary() || len(s.tested.Largest) == 0 {
-		return s.tested.Next
-	}
-	return &s.tested.Largest[0]
-}
-
 func (s *search) reachMuchCode() string {
 	const manyEdges = 20 // one in so many
 	t := s.tested
-	if f := s.missed(); f == nil || 2*t.Covered >= t.Edges && f.Edges*manyEdges < t.Edges {
+	if f := t.Next; f == nil || 2*t.Covered >= t.Edges && f.Edges*manyEdges < t.Edges {
 		return ""
 	}
 	return s.reachFunction()
@@ -139,14 +130,14 @@ func (s *search) reachMuchCode() string {
 
 func (s *search) reachFunction() string {
 	const leastEdges = 2 // a function without a branch is mostly an accessor
-	f := s.missed()
+	f := s.tested.Next
 	if f == nil || f.Edges < leastEdges {
 		return ""
 	}
 	if s.isLibrary() {
 		return fmt.Sprintf("make the harness run %s (%s), whose %s never ran", nameOf(*f), lineOf(f.Pos), plural.Of(f.Edges, "edge"))
 	}
-	return fmt.Sprintf("add an operation or a setting that runs %s, the largest function that never ran (%s)", nameOf(*f), lineOf(f.Pos))
+	return fmt.Sprintf("add an operation or a setting that runs %s (%s), whose %s never ran", nameOf(*f), lineOf(f.Pos), plural.Of(f.Edges, "edge"))
 }
 
 // lineOf returns the name of a position's file, and its line.
