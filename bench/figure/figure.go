@@ -62,6 +62,10 @@ var Figures = []Figure{
 		Sets: []string{Effort}, Arms: againstRandom, Limit: seconds(90), tables: (*report).effort,
 	},
 	{
+		Name: "cost", About: "the runs and the checked cases of etcd in a CPU second",
+		Sets: []string{Costly}, Arms: []string{"without-short", "default"}, Seeds: 3, Limit: seconds(40), tables: (*report).throughput,
+	},
+	{
 		Name: "api", About: "two failures of nats-server, by calls of its whole client API",
 		Sets: []string{API}, Arms: againstRandom, Limit: seconds(300), tables: (*report).bugs,
 	},

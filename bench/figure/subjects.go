@@ -32,6 +32,7 @@ const (
 	Extra      = "extra"   // bugs that only the benchmark of shrinking searches for
 	Field      = "field"   // bugs without an upstream report, in the newest releases
 	Effort     = "effort"  // servers on which a search is judged by what it has checked
+	Costly     = "costly"  // servers whose runs cost much
 	Depth      = "depth"
 	Goals      = "goals"
 	Closure    = "closure" // hashicorp/raft with two goals
@@ -54,6 +55,8 @@ var (
 	etcdTerm  = runner.Build{Name: "etcd-term", Dir: "examples/etcd", Sidecars: frozen("term.ijon")}
 	raftGoals = runner.Build{Name: "hashicorp-goals", Dir: "examples/hashicorp-raft", Sidecars: frozen("hashicorp-goals.ijon")}
 	etcdGoals = runner.Build{Name: "etcd-goals", Dir: "examples/etcd", Sidecars: frozen("goals.ijon")}
+
+	etcdExample = runner.Build{Name: "etcd-example", Dir: "examples/etcd"}
 )
 
 // example is a harness with the annotations that lie beside it.
@@ -176,6 +179,7 @@ var Subjects = slices.Concat([]runner.Subject{
 	recentNATS,
 	recentEtcd,
 
+	{Name: "etcd-cost", Set: Costly, Effort: true, Build: etcdExample, Test: "FuzzEtcd", Known: "revoked"},
 	{Name: "etcd-term", Set: Depth, Build: etcdTerm, Test: "FuzzEtcd", Settings: lightLoad, Known: "revoked", Maxima: true},
 	{Name: "etcd-members", Set: Goals, Build: etcdGoals, Test: "FuzzMembers", Bins: true},
 	{Name: "raft-goals", Set: Closure, Build: raftGoals, Test: "FuzzServers", Env: []string{"KV=operator"}, Known: ".", Bins: true},

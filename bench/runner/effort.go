@@ -11,6 +11,7 @@ import (
 // so a few short campaigns tell two searches apart.
 type Effort struct {
 	Changes int    // distinct ones that were checked across a restart
+	Cases   int    // of places and gaps, that have passed the checks
 	Live    uint64 // faults after a successful request
 	Bugs    map[string]Attempts
 }
@@ -31,8 +32,11 @@ func effortOf(bugs []Bug, crosses []cover.Cross, account *wire.Account, failed m
 	}
 	var changes []wire.CrossRow
 	for _, c := range crosses {
-		if c.Name == "changes" {
+		switch c.Name {
+		case "changes":
 			changes = c.Rows
+		case "places", "gaps":
+			e.Cases += cover.TotalOf(c).Hit
 		}
 	}
 	for _, row := range changes {

@@ -59,6 +59,9 @@ func binNames(items []ijon.Item) (names []string) {
 func (w *watcher) receive(m wire.Message) {
 	cpu := round(m.Spent.CPU.Seconds())
 	w.Charged = max(w.Charged, cpu)
+	if m.Crosses != nil && w.subject.Effort { // they are sent seldom, so the last message counts even after the limit
+		w.covered.AddCrosses(*m.Crosses)
+	}
 	if w.over {
 		return
 	}
@@ -69,9 +72,6 @@ func (w *watcher) receive(m wire.Message) {
 	}
 	if m.Spent.Since != nil {
 		w.count(m.Spent.Since)
-	}
-	if m.Crosses != nil && w.subject.Effort {
-		w.covered.AddCrosses(*m.Crosses)
 	}
 	if m.Stats != nil {
 		w.climb(m.Stats)
