@@ -22,6 +22,11 @@ type Cluster struct {
 	// If go.mod requires the runtime of release bc3f1db8 or earlier, it starts as 0, which then means the default.
 	Faults Faults
 
+	// NoJitter takes jitter out of the fault Slow. Jitter gives each packet a delay of its own, near the
+	// servers' timeouts and of at most six seconds. Set NoJitter if the system relies on a bound for
+	// the delay of a message.
+	NoJitter bool
+
 	// LongestOutage is how long the search may keep a machine down, paused or partitioned. It can be at
 	// most an hour. The default is five minutes, extended up to an hour if that outlasts a timer that a
 	// server has set. Runs with an outage of many seconds get a tenth of the search. If the limit is a

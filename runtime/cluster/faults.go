@@ -31,7 +31,7 @@ const (
 	Power     = Faults(fault.Power)     // like Kill, and writes that were not synced may be lost
 	Pause     = Faults(fault.Pause)     // a machine, or one of its goroutines, stands still for a while
 	Cut       = Faults(fault.Cut)       // packets are lost, all or some, between some machines, perhaps one way only; connections break
-	Slow      = Faults(fault.Slow)      // packets or disks take longer
+	Slow      = Faults(fault.Slow)      // packets or disks take longer; see also [Cluster.NoJitter]
 	Disk      = Faults(fault.Disk)      // a disk is full, or fails to write
 	Clock     = Faults(fault.Clock)     // a wall clock is wrong; few systems promise anything then
 	Stop      = Faults(fault.Stop)      // a process gets SIGTERM, and is killed if it has not exited by a deadline
@@ -95,9 +95,10 @@ func (c *Cluster) FaultsOn(machine string, faults Faults) {
 	c.spec.OwnFaults[machine] = fault.Class(faults.meant())
 }
 
-// limitFaults checks the machines of FaultsOn, and sets the limit of outages.
+// limitFaults checks the machines of FaultsOn, and sets the limits of jitter and outages.
 func (c *Cluster) limitFaults() error {
 	s := &c.spec
+	s.NoJitter = c.NoJitter
 	var unknown []string
 	for name := range s.OwnFaults {
 		if s.Roster().Number(name) < 0 {
@@ -128,5 +129,6 @@ func (c *Cluster) overridden() map[defaults.Default]bool {
 		defaults.TimerOutages:       c.LongestOutage != 0,
 		defaults.CutRuns:            c.CostLimit != 0,
 		defaults.ClientLinks:        ownLinks,
+		defaults.Jitter:             c.NoJitter,
 	}
 }

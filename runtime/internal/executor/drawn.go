@@ -8,6 +8,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/generate"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/run"
@@ -244,7 +245,8 @@ func (c *drawnCluster) observe(stop *generate.Stop) {
 		return int(b.Sites.Requests[site]), marks&abi.MarkServer != 0, marks&abi.MarkGap != 0
 	}
 	stop.Sent = b.Credit.Packets[1 : 1+len(c.Machines)]
-	stop.UsesDisk = b.Credit.UsesDisk[1 : 1+len(c.Machines)]
+	stop.Usage = schedule.UsageOf(&b.Credit)
+	stop.Timeouts = fault.Timeouts(b.Credit.Timeouts)
 	stop.Timers = func() (all []generate.Timer) {
 		for _, t := range b.AppendTimers(nil, b.Status.Now) {
 			all = append(all, generate.Timer{Machine: int(t.Machine) - 1, Step: control.StepOf(int(t.Request)), Due: time.Duration(t.Due)})

@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/generate"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/near"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/view"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -20,14 +21,15 @@ import (
 // survey returns what a scenario and its probe pass.
 func (e *editor) survey(s *scenario.Scenario) (survey near.Survey, err error) {
 	survey.KeepsLocks = e.OneProcess
-	if survey.Passed, err = e.placesOf(s); err != nil {
+	survey.Usage = new(schedule.Usage)
+	if survey.Passed, err = e.placesOf(s, survey.Usage); err != nil {
 		return survey, err
 	}
 	probe := near.NewProbe(s, e.searched(e.Spec))
 	if probe == nil {
 		return survey, nil
 	}
-	passed, err := e.placesOf(probe.Scenario)
+	passed, err := e.placesOf(probe.Scenario, survey.Usage)
 	survey.Reach = probe.Reach(passed)
 	if len(passed) <= len(probe.Steps) {
 		survey.Fatal = probe
@@ -36,8 +38,8 @@ func (e *editor) survey(s *scenario.Scenario) (survey near.Survey, err error) {
 }
 
 // placesOf plays a scenario with a pause at each step. It returns the states and sites that have come before each
-// step, and soon after the last. The run counts for nothing else.
-func (e *editor) placesOf(s *scenario.Scenario) (passed [][]*feature.Feature, err error) {
+// step, and soon after the last, and adds to a usage. The run counts for nothing else.
+func (e *editor) placesOf(s *scenario.Scenario, usage *schedule.Usage) (passed [][]*feature.Feature, err error) {
 	const aftermath = 2 * time.Second
 	j := &script.Job{Scenario: s.Clone(), Written: true}
 	j.Scenario.Watch, j.Scenario.Views = true, []string{view.None}
@@ -67,6 +69,7 @@ func (e *editor) placesOf(s *scenario.Scenario) (passed [][]*feature.Feature, er
 		if len(passed) < j.Length && (!paused || x.block.Status.Step == len(passed)) {
 			var stop generate.Stop
 			e.observe(&stop)
+			usage.Add(&stop.Usage)
 			passed = append(passed, table.Places(&x.block.Monitor, stop.Sites))
 			x.block.Want(wants)
 		}

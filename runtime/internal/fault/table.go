@@ -26,6 +26,7 @@ var (
 var (
 	drawnDelay   = Times(10*ms, 6*time.Second) // beyond most election timeouts
 	drawnLatency = Times(2*ms, time.Second)    // or deadline
+	drawnJitter  = Times(30*ms, 3*time.Second) // unless timers suggest an amount
 	drawnSkew    = Times(10*ms, 8*time.Second)
 	drawnLoss    = Range{16, loss.Max}
 )
@@ -179,5 +180,5 @@ var Moves = [...]Move{{
 	Syntax: Syntax{Verb: "jitter", Link: "to", By: "by", Lasts: "for", Example: "jitter all to all by 300ms for 2s"},
 	Effect: "delays half of the packets, each by [a time of its own](#late-packets) up to that amount",
 	Class:  Slow, Kind: abi.Jitter, Default: defaults.Jitter,
-	Search: Search{Skip: "it lasts while other steps go on"},
+	Search: Search{Amount: drawnJitter, Clients: true, Skip: "it lasts while other steps go on"},
 }}

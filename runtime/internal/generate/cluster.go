@@ -5,6 +5,7 @@ package generate
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
@@ -56,8 +57,9 @@ type Stop struct {
 	Times    []time.Duration       // when each step has acted, or 0
 	Result   func(step int) Result // of the call of a step
 	Sent     []uint64              // the packets that each server has sent to other servers
-	UsesDisk []bool                // whether each server has written to its disk
-	Timers   func() []Timer        // that requests have set on servers
+	Usage    schedule.Usage
+	Timeouts fault.Timeouts
+	Timers   func() []Timer // that requests have set on servers
 
 	TimerClasses uint64   // of all timers of the servers, as in abi.State
 	TimersOf     []uint64 // the same for each server, if it has a process of its own

@@ -237,14 +237,13 @@ func (r *run) permitAround(a scenario.Action, it int) (scenario.Action, bool) {
 		return a, false
 	}
 	a, ok := r.Permit(a, it, r.at.State)
-	near, _ := r.Ends(&a, it)
-	return a, ok && r.touches(&fault.Moves[a.Verb], near)
+	near, far := r.Ends(&a, it)
+	return a, ok && r.touches(&fault.Moves[a.Verb], near, far)
 }
 
-// touches reports whether a fault can have an effect on some machines. That of a disk cannot if they have not
-// written in any run so far. No such rule holds for a link, which may have only an idle connection.
-func (g *Generator) touches(m *fault.Move, machines uint64) bool {
-	return !m.Has(fault.OnDisk) || machines&g.usesDisk != 0 || !g.uses(untouchedRule)
+// touches reports whether a fault with two ends can have an effect, judged by all runs so far.
+func (g *Generator) touches(m *fault.Move, near, far uint64) bool {
+	return g.usage.Feels(m, near, far) || !g.uses(untouchedRule)
 }
 
 // crashMayKeepLock reports whether a crash might now end a goroutine inside a critical section, and leave its mutex
@@ -403,8 +402,11 @@ type absence struct {
 // note takes the action of a step, which acts at some time.
 func (l *faultLog) note(s *scenario.Step, at time.Duration, victims uint64) {
 	lasts := s.For
-	if s.Verb == scenario.Delay {
+	switch s.Verb {
+	case scenario.Delay:
 		lasts = s.By
+	case scenario.Jitter: // until its last packet has arrived
+		lasts += s.By
 	}
 	if fault.Moves[s.Verb].Has(fault.Crashes) {
 		l.crashes = append(l.crashes, at)

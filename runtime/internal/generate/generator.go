@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -51,8 +52,8 @@ type Generator struct {
 	plainErrors map[string]bool          // the classes of error that calls without an optional argument have had
 	owners      map[*feature.Feature]*op // by site: the operation whose request has been the first to visit it
 
-	usesDisk  uint64 // the servers that have written to their disk
-	usesPeers bool   // a server has sent to another one
+	usage    schedule.Usage // of all runs
+	timeouts fault.Timeouts // that servers have set before any fault
 
 	succeeded   int // the calls of all operations
 	wrote, sent int // the successes for which a server has written to its disk, and has sent to another

@@ -347,5 +347,5 @@ func (g *Generator) Learning() bool {
 // Describe adds to a report how many calls were seen to write.
 func (g *Generator) Describe(s *wire.Steering) {
 	const enough = 50 // successes, to say that their effects are rare
-	s.Wrote, s.WritesUnseen = uint64(g.wrote), g.succeeded >= enough && g.usesDisk != 0 && !g.isCommon(g.wrote)
+	s.Wrote, s.WritesUnseen = uint64(g.wrote), g.succeeded >= enough && g.usage.Writes != 0 && !g.isCommon(g.wrote)
 }

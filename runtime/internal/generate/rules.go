@@ -15,7 +15,7 @@ const (
 	annotationsRule                  // operations that reach annotations are preferred
 	removersRule                     // results, and not only names, tell which operations remove their object
 	expiriesRule                     // delays and calls wait for a timer that a request has set
-	untouchedRule                    // no fault is drawn for a disk that has never been used
+	untouchedRule                    // no fault is drawn for a disk or a link that has never been used
 	leanRule                         // most runs have little load and short waits
 	shortRule                        // most runs of a costly cluster are short, and begin at a snapshot
 	checksRule                       // a run that has reached something new gets all checks

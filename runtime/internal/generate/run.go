@@ -44,10 +44,11 @@ type run struct {
 	waitedInVain bool // no state of the goal has come during the latest wait, so those seem to need a fault
 
 	sweeping
-	faults faultLog
-	calls  callLog
-	swarm  *swarm
-	leader leader
+	network badNetwork
+	faults  faultLog
+	calls   callLog
+	swarm   *swarm
+	leader  leader
 }
 
 // A style is the random choices that hold for a whole run.
@@ -95,6 +96,7 @@ func newRun(g *Generator, v *variant, p *Plan, s size) *run {
 		resets: r.oneIn(2), spares: r.oneIn(3) != (p.Watch == Gaps),
 	}
 	r.drawLoad()
+	r.network = drawNetwork(r.dice, p)
 	if r.oneIn(2) {
 		r.omitted = r.RNG.Next()
 	}
@@ -143,6 +145,7 @@ func (r *run) play() {
 		}
 	}
 	for r.going() && len(p.Scenes) > 0 {
+		r.network.renew(r)
 		unchecked, steps := r.Table.Unchecked(), len(r.s.Steps)
 		r.rewatch()
 		p.Scenes[r.RNG.Intn(len(p.Scenes))](r)
@@ -377,9 +380,9 @@ func (r *run) observe(stop Stop, err error) {
 	}
 	r.noteResults(at)
 	r.leader.note(&stop)
-	for m := range r.Machines {
-		r.usesDisk |= uint64(oneIf(stop.UsesDisk[m])) << uint(m)
-		r.usesPeers = r.usesPeers || stop.Sent[m] > 0
+	r.usage.Add(&stop.Usage)
+	if !r.disturbed { // a delayed message in memory sets a timer too
+		r.timeouts |= stop.Timeouts
 	}
 	r.Table.NoteStates(stop.Monitor, at, r.creditTopic)
 	r.Table.NoteSites(stop.Sites, at, r.creditSite)

@@ -41,6 +41,7 @@ func (r *run) faultScene() {
 		r.left = 0
 	}
 	for ; n > 0 && r.going() && !r.spent(overspentTimes*math.Max(1, r.plan.Length)); n-- {
+		r.network.renew(r)
 		r.faultOrCall()
 	}
 }

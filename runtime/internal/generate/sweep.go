@@ -6,6 +6,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -156,13 +157,15 @@ func (r *run) rivalsOf(owner *op) []string {
 }
 
 // isKind reports whether a way stands for its kind of fault in the sweep: it acts at once on the machine of
-// the trigger. The fault of a link is on those to its peers, or to the clients if no server uses those.
+// the trigger. The fault of a link is towards its peers, or towards the clients if no peer would feel it.
 func (r *run) isKind(w *way) bool {
 	far := toPeers
-	if len(r.Machines) == 1 || !r.usesPeers && (r.Clients || len(r.ops) > 0) {
+	ends := r.Servers()
+	if !r.usage.Feels(w.move, r.Servers(), ends) {
 		far = toClients
+		ends = schedule.ClientsBit
 	}
-	return w.startsAtIt() && !w.soon && w.verb != scenario.Do && (w.far == nowhere || w.far == far) && r.touches(w.move, r.Servers())
+	return w.startsAtIt() && !w.soon && w.verb != scenario.Do && (w.far == nowhere || w.far == far) && r.touches(w.move, r.Servers(), ends)
 }
 
 // openWay draws a kind of fault that a place has not had yet, or returns nil. Crashes come first, since a

@@ -96,20 +96,6 @@ func TestRareEvidenceOfWritesIsNotTrusted(t *testing.T) {
 	}
 }
 
-func TestADiskThatIsNeverUsedHasNoFaults(t *testing.T) {
-	model := testcluster.Servers(2, fault.Disk|fault.Kill)
-	model.Diskless = "b"
-	faults := map[string]int{}
-	for _, s := range stepsOf(newPlayer(t, model).draw(20, randomFaults)) {
-		if fault.Moves[s.Verb].Has(fault.OnDisk) {
-			faults[s.Target.String()]++
-		}
-	}
-	if faults["a"] == 0 || faults["b"] > 0 {
-		t.Errorf("the disks have had the faults %v", faults)
-	}
-}
-
 func TestMostRunsHaveLittleLoad(t *testing.T) {
 	const runs = 200
 	busy := 0

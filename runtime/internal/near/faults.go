@@ -16,7 +16,11 @@ import (
 // brief is how long a short fault lasts.
 const brief = 50 * time.Millisecond
 
-var it, peers = scenario.Target{Kind: scenario.It}, scenario.Target{Kind: scenario.Peers}
+var (
+	it      = scenario.Target{Kind: scenario.It}
+	peers   = scenario.Target{Kind: scenario.Peers}
+	servers = scenario.Target{Kind: scenario.All}
+)
 
 // verbWeights has the faults that matter most often. The others have otherVerbWeight.
 var verbWeights = map[scenario.Verb]float64{scenario.Kill: 1, scenario.Partition: 1, scenario.PowerCut: 0.6, scenario.Stop: 0.3, scenario.Pause: 0.25}
@@ -52,6 +56,10 @@ func (n *Neighborhood) faultsOn(target scenario.Target, lasts time.Duration, add
 func (n *Neighborhood) ifAllowed(weight float64, a scenario.Action, add func(float64, scenario.Action)) {
 	m, toClients := &fault.Moves[a.Verb], len(a.Other.Names) > 0 && a.Other.Names[0] == scenario.Clients
 	if m.Has(fault.Crashes) && n.mayKeepLock() || toClients && m.Search.Clients && !n.cluster.DegradesClientLinks() {
+		return
+	}
+	anyMachine := n.cluster.Servers() | schedule.ClientsBit // an edit may give the servers other roles
+	if n.survey.Usage != nil && !n.survey.Usage.Feels(m, anyMachine, anyMachine) {
 		return
 	}
 	for machine := range n.cluster.Machines { // any of them may turn out to be "it"
@@ -109,9 +117,10 @@ func (n *Neighborhood) addFaults(i int) {
 		for _, name := range n.cluster.Machines {
 			n.faultsOn(scenario.Machines(name), t.lasts, add)
 		}
+		n.ifAllowed(otherVerbWeight, scenario.Action{Verb: scenario.Jitter, Target: servers, Other: servers, By: t.lasts / 4, For: t.lasts}, add)
 		for _, verb := range []scenario.Verb{scenario.Kill, scenario.PowerCut} {
 			if len(n.cluster.Machines) > 1 {
-				n.ifAllowed(verbWeights[verb]/2, scenario.Action{Verb: verb, Target: scenario.Target{Kind: scenario.All}, For: t.lasts}, add)
+				n.ifAllowed(verbWeights[verb]/2, scenario.Action{Verb: verb, Target: servers, For: t.lasts}, add)
 			}
 		}
 	}

@@ -32,6 +32,8 @@ type Survey struct {
 	Reach  []float64            // of its [Probe], or nil
 	Fatal  *Probe               // the probe, if its run has ended before its last step
 
+	Usage *schedule.Usage // by the scenario and its probe, or nil if that is not known
+
 	KeepsLocks bool // a mutex may outlast a crash, since the machines share their memory
 }
 

@@ -62,6 +62,12 @@ func (n *Neighborhood) varyFault(a scenario.Action, add func(factor float64, a s
 		*length = d
 		add(0.5, other)
 	}
+	if a.Verb == scenario.Jitter {
+		other = a
+		for _, other.By = range otherLengths(a.By) {
+			n.ifAllowed(0.5, other, add)
+		}
+	}
 	if a.Verb == scenario.Delay || a.For <= 0 || a.Target.Kind != scenario.It && len(a.Target.Names) != 1 {
 		return
 	}

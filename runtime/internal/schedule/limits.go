@@ -110,6 +110,9 @@ func (c *Spec) Exceeds(steps []scenario.Step, injected []abi.Fault) bool {
 		if !c.allows(m, (f.From|linkEnd(m, f))>>1) { // machine 0 is that of the clients
 			return true
 		}
+		if f.Kind == abi.Jitter && c.NoJitter {
+			return true
+		}
 		if c.MostDown == 0 || !m.Has(fault.Stops) || f.Kind != m.Kind { // a window may stay without effect
 			continue
 		}

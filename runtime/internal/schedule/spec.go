@@ -6,6 +6,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
@@ -21,6 +22,7 @@ type Spec struct {
 	Versions   [MaxMachines][]string // that each can run, the oldest first
 	Faults     fault.Class
 	Own        map[string]fault.Class // in place of Faults, by the name of a machine
+	NoJitter   bool
 	MostDown   int
 	Startup    time.Duration
 	Grace      time.Duration
@@ -52,6 +54,9 @@ func (c *Spec) OutageLimit() time.Duration {
 func (c *Spec) Allows(m *fault.Move) bool {
 	if m.Name == fault.Operation {
 		return len(c.Operations) > 0
+	}
+	if m.Kind == abi.Jitter && c.NoJitter {
+		return false
 	}
 	allowed := c.anyFaults()&m.Class != 0 && (m.Default == "" || m.Default.On())
 	if m.Name != fault.Version {

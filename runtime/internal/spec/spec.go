@@ -34,6 +34,7 @@ type Spec struct {
 	DefaultOutage bool                   // the harness names no limit
 	CostLimit     int                    // in usual runs; none if negative
 	CutsRuns      bool                   // a run may be ended at that limit
+	NoJitter      bool
 	MostDown      int
 	Startup       time.Duration
 	Grace         time.Duration
@@ -236,6 +237,7 @@ func (c *Spec) Schedules() *schedule.Spec {
 		Machines: c.Roster()[1:], Faults: c.Faults, Own: c.OwnFaults, MostDown: c.MostDown, Startup: c.Startup, Grace: c.Grace, LongestOutage: c.LongestOutage,
 		WithoutOne: len(c.WithoutOne) > 0, Aimed: len(Aims()) > 0, Settings: c.Settings, Clients: len(c.Clients) > 0, Paced: len(c.Paced) > 0,
 	}
+	s.NoJitter = c.NoJitter
 	s.OutlastsTimers = c.DefaultOutage && defaults.TimerOutages.On()
 	s.Views, s.ViewSteps = c.ViewsByDefault, len(c.Clients) == 0 || !c.hasOwnChecks()
 	for _, client := range c.Views {

@@ -29,11 +29,13 @@ type Cluster struct {
 	Timers    uint64 // the classes of the servers' long timers
 	Codecs    bool   // the setting codecs = on gives Put a further argument
 	Snapshots bool   // a prefix costs nothing, nor does a start with the seed of an earlier run
-	Diskless  string // the server that never writes
 	Untraced  bool   // hardly any call is seen to write
 	FailOneIn int    // one run in so many fails, at any time
 
 	CallCosts map[string]float64 // what the results of some operations report
+
+	Usage    *schedule.Usage // nil if all disks and links are used
+	Timeouts fault.Timeouts
 
 	Record int // the highest value of "step" in any run
 	Runs   int
@@ -184,4 +186,15 @@ func (c *Cluster) End(s *scenario.Scenario, wants *monitor.Wants, recover bool) 
 		stop.Viewed |= view.Named(name)
 	}
 	return stop, w.checkRun(s, missed)
+}
+
+func (c *Cluster) usage() schedule.Usage {
+	if c.Usage != nil {
+		return *c.Usage
+	}
+	var all schedule.Links
+	for m := range all {
+		all[m] = c.Spec.Servers() | schedule.ClientsBit
+	}
+	return schedule.Usage{Writes: c.Spec.Servers(), Syncs: c.Spec.Servers(), Sends: all, Connects: all}
 }

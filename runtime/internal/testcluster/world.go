@@ -318,9 +318,8 @@ func (w *world) stop() generate.Stop {
 			Details: func(site int) (int, bool, bool) { return w.requests[site], true, false },
 		},
 	}
-	for _, name := range w.spec.Machines {
-		stop.UsesDisk = append(stop.UsesDisk, name != w.cluster.Diskless)
-	}
+	stop.Usage = w.cluster.usage()
+	stop.Timeouts = w.cluster.Timeouts
 	if w.claimed && w.trigger.kind == scenario.Syscall {
 		stop.RareCall = w.trigger.Name
 	}

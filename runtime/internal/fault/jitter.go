@@ -1,0 +1,27 @@
+//go:build go1.26
+
+package fault
+
+import "time"
+
+// Timeouts has the magnitudes of the servers' timers, as in abi.Credit.
+type Timeouts uint64
+
+// DrawJitter returns a longest delay with which some packets come before one of the timeouts, and others after it.
+// It leaves out timers that are too short to wait for a packet, or longer than a limit. If none is left, the delay
+// is of any magnitude, since a server may also just compare times.
+func (t Timeouts) DrawJitter(from Source, limit time.Duration) time.Duration {
+	const shortest, spread = 4 * ms, 8
+	var timers []time.Duration
+	for d := time.Duration(1); d <= limit; d *= 2 {
+		if d >= shortest && t&Timeouts(d) != 0 {
+			timers = append(timers, d)
+		}
+	}
+	amounts := drawnJitter
+	if len(timers) > 0 {
+		timer := timers[from.Intn(len(timers))]
+		amounts = Times(timer, spread*timer)
+	}
+	return min(amounts.Time(from), limit)
+}

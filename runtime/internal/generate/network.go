@@ -1,0 +1,105 @@
+//go:build go1.26
+
+package generate
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/monitor"
+	"github.com/ijongo/ijongo/runtime/internal/schedule"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A badNetwork keeps several links faulty while the other steps of a run go on. The zero value does nothing.
+type badNetwork struct {
+	on    bool
+	scale time.Duration // the longest delay of a packet; it is drawn once the servers have set their timers
+	until time.Duration // when the faults end
+}
+
+// longestJitter is beyond most timeouts. The last packet still comes within ten seconds of its step, and only an
+// outage may last longer.
+const longestJitter = 10*time.Second - longestOrdinary
+
+// drawNetwork decides whether a run has a bad network. The sweep's changes and rivals count only if their calls
+// succeed in time, so their runs never have one.
+func drawNetwork(d dice, p *Plan) badNetwork {
+	switch {
+	case p.Faultless || p.Watch == Gaps:
+		return badNetwork{}
+	case p.Calls || d.size == shortRun:
+		return badNetwork{on: d.oneIn(3)}
+	}
+	return badNetwork{on: d.oneIn(2)}
+}
+
+// renew injects faults, unless the previous faults still last.
+func (n *badNetwork) renew(r *run) {
+	if !n.on || r.at.Now < n.until || r.faults.outage {
+		return
+	}
+	latest := longestJitter
+	longest := longestOrdinary
+	if r.size == shortRun {
+		latest = longestFault
+		longest = 2 * longestFault
+	}
+	if r.LongestOutage > 0 {
+		latest = min(latest, r.LongestOutage)
+	}
+	if n.scale == 0 {
+		n.scale = (r.timeouts | r.at.Timeouts).DrawJitter(r.RNG, latest)
+	}
+	lasts := min(r.between(4*n.scale, 32*n.scale), longest)
+	faults := []scenario.Action{n.onAllLinks(r)}
+	single := r.oneIn(4) || r.plan.Calls && r.oneIn(2)
+	if single && len(r.Machines) > 1 {
+		faults = n.onSingleLinks(r)
+	}
+	spreadsCalls := r.oneIn(2) // so that what one call has sent can arrive before the next call
+	for _, a := range faults {
+		a.For = lasts
+		a, permitted := r.permit(a)
+		if !permitted {
+			continue
+		}
+		n.until = r.at.Now + lasts
+		r.await(a, harnessActs, monitor.Wants{})
+		if spreadsCalls {
+			r.pace = fault.Times(lasts/128, lasts/8)
+		}
+	}
+}
+
+// onAllLinks returns jitter among the servers. It includes the clients now and then, and if only they get packets.
+func (n *badNetwork) onAllLinks(r *run) scenario.Action {
+	machines := r.Servers()
+	hasPeers := r.usage.Feels(&fault.Moves[scenario.Jitter], machines, machines)
+	hasClients := r.usage.Feels(&fault.Moves[scenario.Jitter], schedule.ClientsBit, machines)
+	if hasClients && r.DegradesClientLinks() && (!hasPeers || r.oneIn(4)) {
+		machines |= schedule.ClientsBit
+	}
+	return scenario.Action{Verb: scenario.Jitter, Target: r.Target(machines), Other: r.Target(machines), By: n.scale}
+}
+
+// onSingleLinks returns a fault for each of a few links, so that servers learn of the same calls in different orders.
+func (n *badNetwork) onSingleLinks(r *run) (faults []scenario.Action) {
+	servers := len(r.Machines)
+	taken := map[int]bool{}
+	for range min(r.oneOf(2, 2, 3, 4), servers*(servers-1)) {
+		link := r.pick(servers*servers, func(i int) float64 { return oneIf(i/servers != i%servers && !taken[i]) })
+		taken[link] = true
+		a := scenario.Action{Verb: scenario.Block, Target: r.machine(link / servers), Other: r.machine(link % servers)}
+		switch r.RNG.Intn(4) {
+		case 0:
+			a.Verb = scenario.Jitter
+			a.By = n.scale
+		case 1:
+			a.Verb = scenario.Slow
+			a.By = min(n.scale, time.Duration(fault.Moves[a.Verb].Search.Amount.Max))
+		}
+		faults = append(faults, a)
+	}
+	return faults
+}
