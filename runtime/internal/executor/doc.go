@@ -9,6 +9,7 @@
 //	execution.go  pauses a run, so that its script can be rewritten
 //	snapshot.go   freezes a paused run and branches from it; cache.go keeps snapshots
 //	prefix.go     continues a scenario from the snapshot of its longest known prefix
+//	recheck.go    repeats a run without a crash that may have erased a failure
 //	limit.go      bounds the cost of the runs of a search
 //	meter.go      measures those runs for the account of the search
 //	search.go     joins package search to the engine; drawn.go makes its runs, and check.go compares them with replays

@@ -52,6 +52,9 @@ type Executor struct {
 
 	unrepeated *run.Withdrawal // its failure, if that has not happened in a new process
 
+	withheld *suspectCrash // the crash that its run leaves out, or nil
+	rechecks recheckBudget
+
 	callSites abi.CallSites // what earlier runs have read from the machine code
 
 	limiter limiter // of a search
@@ -197,8 +200,27 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 			return run.Outcome{}, crash.Explain(fmt.Errorf("cluster.Fuzz: %w", err))
 		}
 	}
+	o, err = e.serve(request, nil)
+	if err == nil {
+		o, err = e.recheck(o)
+	}
+	if err == nil && (e.process == nil || !e.searches) {
+		err = e.clear()
+	}
+	if err == nil {
+		err = e.countInput()
+	}
+	if err != nil {
+		return run.Outcome{}, crash.Explain(fmt.Errorf("cluster.Fuzz: %w", err))
+	}
+	return o, nil
+}
+
+// serve returns the outcome of a request. Its run leaves out a crash, unless that is nil.
+func (e *Executor) serve(request *run.Request, withheld *suspectCrash) (o run.Outcome, err error) {
 	e.request, e.unstable, e.unrepeated, e.workloads, e.passed, e.viewed = request, "", nil, nil, nil, nil
 	e.violated = ""
+	e.withheld = withheld
 	play := e.play
 	if e.searcher != nil {
 		play = e.searcher.play
@@ -232,16 +254,7 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 		o.Failure.Check, o.Failure.State, o.Failure.Facts.Annotation = e.violated, "", true
 	}
 	o.Unstable = e.unstable
-	if err == nil && (e.process == nil || !e.searches) {
-		err = e.clear()
-	}
-	if err == nil {
-		err = e.countInput()
-	}
-	if err != nil {
-		return run.Outcome{}, crash.Explain(fmt.Errorf("cluster.Fuzz: %w", err))
-	}
-	return o, nil
+	return o, err
 }
 
 // Read returns what is known of an input without a run, or nil if it does not apply.
@@ -290,6 +303,9 @@ func (e *Executor) playInput(input []byte) (o run.Outcome, err error) {
 		}
 	}
 	e.played, j.Watch.Census, j.Experiment = j.Scenario, e.request.Census, e.request.Experiment
+	if e.withheld != nil {
+		e.withheld.withhold(j.Script)
+	}
 	var output []byte
 	if o.Failure, output, err = e.onceBy(e.request.Shortcut, j, played); err != nil {
 		return o, err

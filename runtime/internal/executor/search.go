@@ -30,6 +30,9 @@ type searcher struct {
 	cluster *drawnCluster
 	editor  *editor
 	checker checker
+
+	sequel   *sequel // the next drawn run, or nil
+	inSequel bool    // the latest run is a sequel
 }
 
 func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
@@ -147,6 +150,10 @@ func topics(goal string) (all []feature.Topic) {
 // play makes the run of a request. If the engine has read its input, the search may vary that from then on.
 func (s *searcher) play() (o run.Outcome, err error) {
 	c := s.cluster
+	s.inSequel = c.request.Drawn && s.sequel != nil
+	if s.inSequel {
+		return s.playSequel()
+	}
 	if c.request.Drawn {
 		return s.draw()
 	}

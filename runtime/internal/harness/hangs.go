@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -42,6 +43,8 @@ var chained = wire.Facts{Stalled: true, Chained: true}
 type hangs struct {
 	parts   [1 + spec.MaxMachines]string             // of an examination that has not wholly come
 	answers [1 + spec.MaxMachines]*waits.Examination // to the latest question, or nil
+
+	withheldEnd sync.Once
 }
 
 // examines returns when machines are to report without being asked.
@@ -168,6 +171,10 @@ func (h *Harness) CheckLocks() {
 func (h *Harness) checkWaits(locks, requests bool) {
 	const provesFrom = 2 // a proof that a wait never ends costs a garbage collection, and most waits end at once
 	began, suspects := Now(), h.upServers()
+	since := began + answerTime // later waits do not count
+	if h.withholds() {
+		since = h.script.Withheld + answerTime
+	}
 	for round, pause := 0, answerTime; suspects != 0 && Now() < began+2*h.lockPatience(); round, pause = round+1, 4*pause {
 		for _, m := range (suspects & h.upServers()).Numbers() {
 			must(askForExamination(m, round >= provesFrom))
@@ -184,8 +191,8 @@ func (h *Harness) checkWaits(locks, requests bool) {
 			if round > 0 {
 				e.Continue(earlier[m])
 			}
-			e.Keep(func(w *waits.Wait) bool { return locks && w.Since <= began+answerTime })
-			if h.settlesLocks(m, e, began+answerTime, round >= provesFrom) && (!requests || h.settlesRequests(m, e, began+answerTime)) {
+			e.Keep(func(w *waits.Wait) bool { return locks && w.Since <= since })
+			if h.settlesLocks(m, e, since, round >= provesFrom) && (!requests || h.settlesRequests(m, e, since)) {
 				suspects &^= spec.Only(m)
 			}
 		}

@@ -151,6 +151,9 @@ func (h *Harness) recover() {
 		h.await(check)
 	}
 	h.check(h.Always)
+	if h.withholds() {
+		h.endWithheld()
+	}
 	h.checkHangs()
 	h.compareViews()
 }
@@ -199,7 +202,9 @@ func (h *Harness) await(c spec.Check) {
 		}
 		if Now() >= h.Deadline() && !b.owesLastTry(h.Deadline()) {
 			b.explain(c.Name)
-			Fail(h.Spec, c.Name, "", err.Error(), err)
+			if !h.withholds() { // the check may rely on the crash
+				Fail(h.Spec, c.Name, "", err.Error(), err)
+			}
 			return
 		}
 		h.checkCost(c.Name)

@@ -30,6 +30,12 @@ func (h *Harness) stepOf(a scenario.Action) *script.Step {
 
 // TakeDown kills or stops some machines at once, and returns when they are down.
 func (h *Harness) TakeDown(verb scenario.Verb, machines ...string) {
+	if h.withholds() {
+		if h.block.Status.Healed {
+			h.endWithheld()
+		}
+		return
+	}
 	a := scenario.Action{Verb: verb, Target: scenario.Machines(machines...)}
 	if schedule.Hurries(&a, h.Grace) {
 		a.By = h.Grace

@@ -40,6 +40,10 @@ type Settings struct {
 	QuietOutages          bool        // clients begin nothing during an outage
 	Views                 view.Change // at the end of the run
 	Cut                   bool        // the run ends when the pause does
+
+	// Withheld is the time from which the run has no crashes, or 0. Such a run only checks that the waits of that
+	// time end.
+	Withheld time.Duration
 }
 
 // A Step is a scenario.Step.
