@@ -14,6 +14,7 @@ import (
 // A badNetwork keeps several links faulty while the other steps of a run go on. The zero value does nothing.
 type badNetwork struct {
 	on    bool
+	alone bool          // few other faults come meanwhile, since partitions and crashes leave few packets to race
 	scale time.Duration // the longest delay of a packet; it is drawn once the servers have set their timers
 	until time.Duration // when the faults end
 }
@@ -31,7 +32,7 @@ func drawNetwork(d dice, p *Plan) badNetwork {
 	case p.Calls || d.size == shortRun:
 		return badNetwork{on: d.oneIn(3)}
 	}
-	return badNetwork{on: d.oneIn(2)}
+	return badNetwork{on: d.oneIn(2), alone: d.oneIn(2)}
 }
 
 // renew injects faults, unless the previous faults still last.
@@ -69,6 +70,12 @@ func (n *badNetwork) renew(r *run) {
 		if spreadsCalls {
 			r.pace = fault.Times(lasts/128, lasts/8)
 		}
+	}
+	if n.alone && r.at.Now < n.until {
+		if r.swarm != nil {
+			r.callMany(r.density, n.until)
+		}
+		r.waitUntil(n.until)
 	}
 }
 
