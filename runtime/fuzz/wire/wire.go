@@ -91,6 +91,7 @@ type Config struct {
 	Near          NearConfig
 	Steer         SteerMode `json:",omitempty"` // of a simulated cluster, or of nodes
 	Profile       string    `json:",omitempty"` // the path of the coverage so far, whose crosses say what the sweep has done
+	Edited        []string  `json:",omitempty"` // the sweep begins with these places and gaps, and with these functions, as PACKAGE.NAME
 	Shard, Shards int       `json:",omitempty"` // this campaign is one of several that share a corpus, and draws other runs than they
 
 	// Deprecated: Unmuted has no effect.

@@ -48,6 +48,7 @@ func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
 		Goal: config.Goal != "", AtOnce: config.AtOnce || config.Restarts > 0, OneProcess: e.OneProcess,
 		Part: feature.Part{Shard: config.Shard, Shards: config.Shards, Worker: config.Worker, Workers: config.Workers}, Swept: swept,
 	}
+	c.Features.IsEdited = func(t *scenario.Trigger) bool { return isEdited(t.String(), config.Edited) }
 	switch config.Goal {
 	case "":
 		c.Features.StandIns = len(ijon.Functions())
@@ -63,6 +64,19 @@ func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
 	}
 	edits.suits = s.CouldMake
 	return &searcher{Search: s, cluster: cluster, editor: edits, checker: checker{next: firstCheck, all: config.Steer == wire.SteerCheck}}, edits.load()
+}
+
+// isEdited reports whether the sorted list wire.Config.Edited has a trigger, or a function that the trigger names.
+func isEdited(trigger string, edited []string) bool {
+	names := []string{trigger}
+	for word := range strings.FieldsSeq(trigger) {
+		function, _, _ := strings.Cut(path.Base(word), ".func")
+		names = append(names, function)
+	}
+	return slices.ContainsFunc(names, func(name string) bool {
+		_, found := slices.BinarySearch(edited, name)
+		return found
+	})
 }
 
 // readCrosses returns the automatic crosses of a profile. The path may be "".

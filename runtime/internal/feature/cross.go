@@ -17,8 +17,7 @@ type Cross struct {
 
 	rows    []*Row
 	named   map[string]*Row
-	earlier map[[2]string]bool // by row and column: the bins that earlier searches have hit or given up
-	left    [][2]string        // the other bins of those searches
+	earlier map[[2]string]bool // by row and column: the bins of earlier searches, and whether each is hit or given up
 }
 
 // A Part is the rows of a cross that one worker of one shard tries first. The zero value has all rows.
@@ -36,23 +35,19 @@ func (c *Cross) Resume(earlier wire.Cross) {
 	c.earlier = map[[2]string]bool{}
 	for _, r := range earlier.Rows {
 		for _, b := range r.Bins {
-			if b.Hits > 0 || b.GivenUp {
-				c.earlier[[2]string{r.Name, b.Column}] = true
-			} else {
-				c.left = append(c.left, [2]string{r.Name, b.Column})
-			}
+			c.earlier[[2]string{r.Name, b.Column}] = b.Hits > 0 || b.GivenUp
 		}
 	}
 }
 
 // GiveUpLeft gives up the holes of earlier searches that this one has not come across.
 func (c *Cross) GiveUpLeft() {
-	for _, hole := range c.left {
-		if row := c.Row(hole[0]); !row.foreign && row.Find(hole[1]) == nil {
-			row.Bin(hole[1]).misses = c.Patience
+	for name, closed := range c.earlier {
+		row := c.Row(name[0])
+		if !closed && !row.foreign && row.Find(name[1]) == nil {
+			row.Bin(name[1]).misses = c.Patience
 		}
 	}
-	c.left = nil
 }
 
 // A Row has a bin for each of its columns.

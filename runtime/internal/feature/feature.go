@@ -40,6 +40,7 @@ type Feature struct {
 
 	swept   float64 // the share of those that do not need a try
 	listed  int     // how many columns List has last been given
+	edited  bool    // its code has changed since an earlier search
 	checked bool    // a run that has reached it has passed its checks
 
 	id     int     // its number in the monitor, that of its site, or its index in abi.RareCalls
@@ -81,9 +82,21 @@ func (f *Feature) tried() float64 {
 // IsSwept reports whether all its cases are done, or are those of another worker.
 func (f *Feature) IsSwept() bool { return f.swept > 1-2*foreignNeed }
 
-// delays is tried for a gap. The gaps of one function mostly have the same state around them, so each of nine
-// gets a third of what a single one gets.
-func (f *Feature) delays() float64 { return f.tried() * math.Sqrt(math.Max(1, float64(f.gapsBeside))) }
+// isUrgent reports whether the feature is in changed code, and has open cases.
+func (f *Feature) isUrgent() bool { return f.edited && f.Cases != nil && !f.IsSwept() }
+
+// crowding divides the effort for a gap. The gaps of one function mostly have the same state around them, so each of
+// nine gets a third of what a single gap gets.
+func (f *Feature) crowding() float64 { return math.Sqrt(math.Max(1, float64(f.gapsBeside))) }
+
+// delays is tried for a gap.
+func (f *Feature) delays() float64 { return f.tried() * f.crowding() }
+
+// sweepLoad orders the features that have open cases. Each gets its first visit before any gets its second.
+func (f *Feature) sweepLoad() float64 {
+	const unvisited = 0.1
+	return max(unvisited, math.Ceil(f.tried())) * f.crowding() / f.weight() / f.Cases.Need()
+}
 
 // List gives a state or a gap its cases in a list of the sweep, if a step can wait for it: the present one, or
 // one after its entry.
@@ -93,7 +106,11 @@ func (f *Feature) List(list *Cross, columns []string, present bool) {
 		return
 	}
 	if f.Cases == nil {
-		f.Cases = list.Row(f.Trigger.String())
+		name := f.Trigger.String()
+		if _, known := list.earlier[[2]string{name, columns[0]}]; !known && !present && f.Entry.Unplayed {
+			return // the corpus on disk may have it from code that is gone
+		}
+		f.Cases = list.Row(name)
 	}
 	if len(columns) != f.listed {
 		for _, column := range columns {
@@ -106,8 +123,11 @@ func (f *Feature) List(list *Cross, columns []string, present bool) {
 
 // weight returns the claim of a feature to effort. A cross of a hundred bins gets ten times that of a cover.
 func (f *Feature) weight() float64 {
+	const urgentWeight = 64
 	t := f.Topic
 	switch {
+	case f.isUrgent():
+		return urgentWeight
 	case t == nil:
 		return 1
 	case f.rank != 0:

@@ -3,6 +3,7 @@
 package feature
 
 import (
+	"math"
 	"slices"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -21,6 +22,8 @@ type Config struct {
 	Symptoms bool            // log calls and error paths are states
 	Code     bool            // gaps, new code and new results are features; a goal has only its own
 	Blind    bool            // no feature keeps a scenario
+
+	IsEdited func(*scenario.Trigger) bool // reports whether a state or a gap is in changed code; may be nil
 }
 
 // A Table is all features that the runs of a search have reached.
@@ -93,6 +96,7 @@ func (t *Table) add(f *Feature) *Feature {
 	if f.Kind != Plain {
 		t.kinds[f.Kind] = append(t.kinds[f.Kind], f)
 		t.found[f.Kind]++
+		f.edited = t.IsEdited != nil && f.Trigger != nil && t.IsEdited(f.Trigger)
 	}
 	return f
 }
@@ -280,44 +284,34 @@ func (t *Table) store(list []*Feature, f *Feature) []*Feature {
 
 // Pick returns the feature whose turn it is, among those that have an entry and suit. It returns nil if
 // there is none.
-func (t *Table) Pick(r *mutate.RNG, suits func(*Feature) bool) (picked *Feature) {
+func (t *Table) Pick(r *mutate.RNG, suits func(*Feature) bool) *Feature {
+	return t.pick(r, suits, (*Feature).load, func(f *Feature) float64 { return shares[f.Kind] })
+}
+
+// PickOpen is like Pick for the sweep. It returns only a feature that has open cases.
+func (t *Table) PickOpen(r *mutate.RNG, suits func(*Feature) bool) *Feature {
+	isOpen := func(f *Feature) bool { return suits(f) && f.Cases.Need() > 0 }
+	return t.pick(r, isOpen, (*Feature).sweepLoad, func(f *Feature) float64 { return 1 / f.sweepLoad() })
+}
+
+// pick takes the feature with the least load of each kind, and draws one of these features by its share.
+func (t *Table) pick(r *mutate.RNG, suits func(*Feature) bool, load, share func(*Feature) float64) (picked *Feature) {
 	sum := 0.0
-	for kind, all := range t.kinds {
+	for _, all := range t.kinds {
 		var best *Feature
-		least := 0.0
+		least := math.Inf(1)
 		for _, f := range all {
-			if f.Entry == nil || !suits(f) {
-				continue
-			}
-			if load := f.load(); best == nil || load <= least {
-				best, least = f, load
+			if f.Entry != nil && suits(f) && load(f) <= least {
+				best = f
+				least = load(f)
 			}
 		}
 		if best == nil {
 			continue
 		}
-		sum += shares[kind]
-		if r.Float64()*sum < shares[kind] {
+		sum += share(best)
+		if r.Float64()*sum < share(best) {
 			picked = best
-		}
-	}
-	return picked
-}
-
-// PickOpen draws a feature that suits and has open cases, or returns nil. It prefers those that few runs
-// reach, since the others get their turn in passing.
-func (t *Table) PickOpen(r *mutate.RNG, suits func(*Feature) bool) (picked *Feature) {
-	sum := 0.0
-	for _, all := range t.kinds {
-		for _, f := range all {
-			if f.Entry == nil || !suits(f) {
-				continue
-			}
-			weight := f.Cases.Need() / f.watchLoad() / (f.runs + 1) / float64(len(all))
-			sum += weight
-			if weight > 0 && r.Float64()*sum < weight {
-				picked = f
-			}
 		}
 	}
 	return picked

@@ -122,7 +122,7 @@ func (t *Table) WatchGaps(r *mutate.RNG, w *monitor.Wants) {
 		most = math.Min(all[r.Intn(len(all))].delays(), all[r.Intn(len(all))].delays())
 	}
 	for _, site := range t.gaps {
-		if f := t.bySite[site]; f == nil || f.delays() <= most {
+		if f := t.bySite[site]; f == nil || f.isUrgent() || f.delays() <= most {
 			w.Sites = append(w.Sites, site)
 		}
 	}

@@ -124,10 +124,9 @@ func (o *outages) list(r *run) {
 
 // awaitStart waits for the moment of an outage. It returns the fault and its length, which is 0 if there can be none.
 func (o *outages) awaitStart(r *run) (scenario.Action, time.Duration) {
-	sweeps := r.s.QuietOutages || !defaults.QuietOutages.On()
-	lasts := o.draw(r.RNG, r.Spec, sweeps)
+	lasts := o.draw(r.RNG, r.Spec, sweepsTimers(r.s))
 	cases := o.cases[o.class]
-	sweeps = sweeps && cases.Need() > 0
+	sweeps := sweepsTimers(r.s) && cases.Need() > 0
 	// An outage outlasts a timer only if that has been set, as by the first heartbeat of a peer.
 	for pause := time.Second; pause <= longestOrdinary && lasts > 0 && o.awaitsTimer(r.at.TimerClasses) && r.going(); pause *= 2 {
 		r.waitUntil(r.at.Now + pause)
@@ -150,18 +149,35 @@ func (o *outages) awaitStart(r *run) (scenario.Action, time.Duration) {
 		}
 		return oneIf(w.move.Has(fault.Lasting) && w.target != scenario.All)
 	})
-	if sweeps && (a.Verb == scenario.Wait || o.awaitsTimer(r.at.TimerClasses)) {
+	if sweeps && a.Verb == scenario.Wait {
 		cases.Miss()
 	}
 	if lasts == 0 || a.Verb == scenario.Wait || !r.going() || r.faults.outage {
 		return a, 0
 	}
-	for class := 0; class <= o.class && sweeps; class++ { // it outlasts the shorter timers too
-		if r.at.TimerClasses>>uint(class)&1 != 0 {
-			r.attempt(o.cases[class].Find(a.Verb.String()), nil)
-		}
+	if sweeps && o.awaitsTimer(r.at.TimerClasses) { // a server may set it only when it notices the outage
+		lasts = max(lasts, min(2*lasts, r.LongestOutage))
 	}
 	return a, lasts
+}
+
+// sweepsTimers reports whether the outage of a scenario counts for the sweep. Working clients keep resetting timers.
+func sweepsTimers(s *scenario.Scenario) bool { return s.QuietOutages || !defaults.QuietOutages.On() }
+
+// attemptCases notes the cases of an outage that ends at some time: the timers that are set soon enough to fire in it.
+func (o *outages) attemptCases(r *run, verb scenario.Verb, back time.Duration) {
+	aim := o.cases[o.class].Find(verb.String())
+	if aim.Open() && o.awaitsTimer(r.at.TimerClasses) {
+		r.waitUntil(back - bound(o.class))
+	}
+	if aim.Open() && o.awaitsTimer(r.at.TimerClasses) {
+		aim.Miss()
+	}
+	for class := range o.class + 1 {
+		if r.at.TimerClasses>>class&1 != 0 {
+			r.attempt(o.cases[class].Find(verb.String()), nil)
+		}
+	}
 }
 
 // warmUp is how long a new cluster has worked before an outage, at least.
@@ -189,6 +205,9 @@ func (o *outages) play(r *run) {
 	back, before := r.at.Now+lasts, r.at.Cost
 	r.left = 0
 	r.act(a, r.between(time.Millisecond, 100*time.Millisecond))
+	if sweepsTimers(r.s) {
+		o.attemptCases(r, a.Verb, back)
+	}
 	if r.swarm != nil && !r.s.QuietOutages {
 		r.callMany(r.oneOf(0, 4, 16), back)
 	}

@@ -172,10 +172,13 @@ func inject(in Input) *generate.Plan {
 	return p
 }
 
-// revisit tries an open case of a place or a gap that runs seldom pass, and those of the places that follow.
+// revisit tries an open case of a place or a gap, and open cases of the places or gaps that follow.
 func revisit(in Input) *generate.Plan {
 	p := in.from()
 	p.At, p.Watch, p.Injections, p.Sweeps = in.From, generate.States, in.Intn(4), true
+	if in.From.Kind == feature.Gap { // a fault at a place could erase what the rivals have broken
+		p.Watch = generate.Gaps
+	}
 	return p
 }
 
