@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -20,25 +21,26 @@ import (
 
 // Config says what to search, and how.
 type Config struct {
-	Target    Target
-	Folder    *Folder       // for everything that the campaign keeps
-	Testdata  string        // directory for failing inputs in go test's format, "" for none
-	Time      time.Duration // of the search, and a few seconds more for minimizing; 0 is no limit
-	Execs     uint64        // runs of all workers together; 0 is no limit
-	Events    uint64        // of schedules that they play together, to the end of a run; 0 is no limit
-	Length    int           // of random inputs, in events or bytes; 0 is self-tuned
-	Seed      uint64
-	Workers   int
-	Feedback  []string      // channels out of edges, set, max, bins, archive, and pairs; for AFL those of package runtime/afl, nil for the default
-	Goal      string        // the annotations that the search is for; "" for all
-	Edges     []*cover.Edge // of the target's counters; nil to leave them out of the coverage
-	Code      string        // a hash of the target's source, which tells whether earlier violations still count; may be ""
-	Timeout   time.Duration // of one run; 0 is none
-	KeepGoing bool          // go on after a failure
-	Which     wire.Which    // failures count; the search skips the others
-	Known     []*Known      // scenarios of a cluster whose causes do not count
-	Shrink    time.Duration // for shrinking each failure and finding its cause; 0 is no limit
-	AFL       *AFL          // searches instead of the target's own engine if it is not nil
+	Target      Target
+	Folder      *Folder       // for everything that the campaign keeps
+	Testdata    string        // directory for failing inputs in go test's format, "" for none
+	Time        time.Duration // of the search, and a few seconds more for minimizing; 0 is no limit
+	Execs       uint64        // runs of all workers together; 0 is no limit
+	Events      uint64        // of schedules that they play together, to the end of a run; 0 is no limit
+	Length      int           // of random inputs, in events or bytes; 0 is self-tuned
+	Seed        uint64
+	Workers     int
+	Feedback    []string             // channels out of edges, set, max, bins, archive, and pairs; for AFL those of package runtime/afl, nil for the default
+	Goal        string               // the annotations that the search is for; "" for all
+	Edges       []*cover.Edge        // of the target's counters; nil to leave them out of the coverage
+	Code        string               // a hash of the target's source, which tells whether earlier violations still count; may be ""
+	Fingerprint *fingerprint.Program // of a cluster's source; without it, any edit begins the sweep again
+	Timeout     time.Duration        // of one run; 0 is none
+	KeepGoing   bool                 // go on after a failure
+	Which       wire.Which           // failures count; the search skips the others
+	Known       []*Known             // scenarios of a cluster whose causes do not count
+	Shrink      time.Duration        // for shrinking each failure and finding its cause; 0 is no limit
+	AFL         *AFL                 // searches instead of the target's own engine if it is not nil
 
 	// Near is a scenario of a cluster, or nil. The search then tries only edits of it.
 	Near *judge.Scenario

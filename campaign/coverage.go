@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/base/outline"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -38,6 +39,9 @@ type coverage struct {
 	past    past
 	inputs  map[string][]int // bins that each input covers, by its name
 
+	functions outline.Program // of a cluster
+	edited    []string        // as in fingerprint.Program
+
 	saved time.Time
 	took  time.Duration // to write it
 }
@@ -50,7 +54,7 @@ type past struct {
 	edges []uint64 // runs that took each
 	stale []bool   // whether the first input of each bin ran with other code
 
-	totals  []cover.CrossTotal           // of the automatic crosses, if the code is the same
+	totals  []cover.CrossTotal           // of the automatic crosses, as far as they still count
 	crosses map[crossPlace]wire.CrossBin // bins of other code that no worker has reported again
 }
 
@@ -75,6 +79,14 @@ func newCoverage(c Config, d *wire.Description) (*coverage, error) {
 	}
 	v.past = past{bins: make([]uint64, len(v.bins)), edges: make([]uint64, len(c.Edges)), stale: make([]bool, len(v.bins))}
 	code := cover.Code{Sum: c.Code, Began: time.Now().UTC(), Tool: Version()}
+	if c.Fingerprint != nil {
+		functions, err := outline.Read(c.Target.Binary)
+		if err != nil {
+			return nil, err
+		}
+		v.functions = functions
+		code.Fingerprint = withAnnotations(*c.Fingerprint, d, functions)
+	}
 	if err := v.resume(code, c.Logf); err != nil {
 		return nil, err
 	}
@@ -107,9 +119,15 @@ func (v *coverage) resume(code cover.Code, logf func(string, ...any)) error {
 		return fmt.Errorf("%w (delete it; the search writes a new one)", err)
 	}
 	changed := before.Differs(code) || !same && (before.Sum == "" || code.Sum == "")
-	// A new runtime changes the sum by itself. So after an upgrade the manifest decides whether the sweep goes on.
+	// A new runtime changes the sum by itself. So after an upgrade the manifest decides whether the code is the same.
 	isUpgrade := before.Tool != code.Tool
-	v.resumeCrosses(old.Crosses, changed && !isUpgrade || !same || v.folder.otherSettings)
+	otherCode := changed && !isUpgrade || !same || v.folder.otherSettings
+	if before.Fingerprint != nil && code.Fingerprint != nil {
+		v.followEdit(old, before.Fingerprint, code.Fingerprint, logf)
+	} else if otherCode {
+		restartSweep(old, "the code or the settings have changed", logf)
+	}
+	v.resumeCrosses(old.Crosses, otherCode)
 	if changed {
 		for _, i := range old.ForgetViolations() {
 			logf("earlier code has violated %s %s; the coverage counts that only if it happens again", i.Kind, i.Title())

@@ -11,8 +11,10 @@ import (
 // sweepLists are the automatic crosses whose bins are the cases of the sweep.
 var sweepLists = []string{"changes", "places", "gaps", "timers"}
 
-// A Sweep says how far the search of a cluster is with the cases that it tries once each. A case is done when
-// it has a hit or is given up. The counts include earlier campaigns of the same code in the directory.
+func isSweepList(c cover.Cross) bool { return slices.Contains(sweepLists, c.Name) }
+
+// A Sweep says how far the search of a cluster is with the cases that it tries once each. A case is done when it has
+// a hit. The counts include earlier campaigns in the directory, as far as their code is unchanged.
 type Sweep struct {
 	Lists []cover.CrossTotal
 
@@ -20,7 +22,8 @@ type Sweep struct {
 	Rest time.Duration `json:",omitempty"`
 }
 
-func doneOf(t cover.CrossTotal) int { return t.Hit + t.GivenUp }
+// closedOf returns how many cases will take no more time.
+func closedOf(t cover.CrossTotal) int { return t.Hit + t.GivenUp }
 
 // sweepOf returns the sweep of a campaign, given the totals of its crosses at its start and after some time. It
 // returns nil if there is no case yet. The lists advance side by side, so the slowest decides. One that has not
@@ -33,8 +36,8 @@ func sweepOf(before, now []cover.CrossTotal, elapsed time.Duration, shards int) 
 			continue
 		}
 		s.Lists = append(s.Lists, t)
-		open := max(0, t.Bins/max(shards, 1)-doneOf(t)) // the other shards do the rest
-		gained := doneOf(t) - doneOf(totalNamed(before, name))
+		open := max(0, t.Bins/max(shards, 1)-closedOf(t)) // the other shards do the rest
+		gained := closedOf(t) - closedOf(totalNamed(before, name))
 		s.Rest = max(s.Rest, elapsed/time.Duration(max(gained, 1))*time.Duration(open))
 	}
 	if s.Lists == nil {
@@ -53,7 +56,7 @@ func totalNamed(all []cover.CrossTotal, name string) cover.CrossTotal {
 // String returns how much is done and how long the rest will take, as in "12 % (about 40m left)".
 func (s *Sweep) String() string {
 	sum := cover.SumTotals(s.Lists)
-	text := fmt.Sprint(100*doneOf(sum)/max(sum.Bins, 1), " %")
+	text := fmt.Sprint(100*sum.Hit/max(sum.Bins, 1), " %")
 	switch {
 	case s.Rest >= 2*time.Hour:
 		return fmt.Sprintf("%s (about %.0fh left)", text, s.Rest.Hours())
@@ -61,6 +64,8 @@ func (s *Sweep) String() string {
 		return fmt.Sprintf("%s (about %.0fm left)", text, s.Rest.Minutes())
 	case s.Rest > 0:
 		return fmt.Sprintf("%s (about %.0fs left)", text, max(1, s.Rest.Seconds()))
+	case sum.GivenUp > 0 && closedOf(sum) == sum.Bins:
+		return text + " (gave up on the rest)"
 	}
 	return text
 }

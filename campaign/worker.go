@@ -129,6 +129,7 @@ func (w *worker) wire(restarts int) wire.Config {
 	}
 	c.Which.AllApart, c.Which.KnownCauses = c.Which.AllApart || w.triage.apart, w.pastKnown()
 	c.Profile = cover.ProfileIn(w.Folder.home())
+	c.Edited = w.cover.edited
 	if c.Near = w.near; c.Near.Only { // the first run of each process is without an edit
 		c.Near.Done = w.ran - min(w.ran, uint64(restarts))
 	}

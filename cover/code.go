@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/go-json-experiment/json"
+	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -19,15 +21,18 @@ type Code struct {
 
 	// Tool is the version of ijongo, or "" if that was c14fc5ba or earlier. Sum covers its runtime too.
 	Tool string `json:",omitempty"`
+
+	// Fingerprint says which parts of a cluster's source a later edit has changed. It is nil for other targets.
+	Fingerprint *fingerprint.Program `json:",omitempty"`
 }
 
 // Differs reports whether both codes are known, and are not the same.
 func (c Code) Differs(other Code) bool { return c.Sum != "" && other.Sum != "" && c.Sum != other.Sum }
 
-// codeName is the path of a Code in the directory of a campaign, and codeFormat its Format.
+// The formats of a Code, without and with a fingerprint.
 const (
-	codeName   = "coverage/code.json"
-	codeFormat = "ijongo code 1"
+	codeFormat        = "ijongo code 1"
+	fingerprintFormat = "ijongo code 2"
 )
 
 // A codeFile is a Code as it is written.
@@ -38,11 +43,15 @@ type codeFile struct {
 
 // WriteCode records the code of the campaign that keeps its profile in home.
 func WriteCode(home string, c Code) error {
-	text, err := encode(codeFile{codeFormat, c})
+	format := codeFormat
+	if c.Fingerprint != nil {
+		format = fingerprintFormat
+	}
+	text, err := encode(codeFile{format, c})
 	if err != nil {
 		return err
 	}
-	path := filepath.Join(home, codeName)
+	path := filepath.Join(home, fingerprint.File)
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		return err
 	}
@@ -53,17 +62,21 @@ func WriteCode(home string, c Code) error {
 // if none has recorded its code.
 func ReadCode(homes ...string) (latest Code, _ error) {
 	for _, home := range homes {
-		path := filepath.Join(home, codeName)
+		path := filepath.Join(home, fingerprint.File)
 		text, err := os.ReadFile(path)
 		if errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
-		var f codeFile
-		if err == nil {
-			err = decode(path, text, codeFormat, &f.Format, &f)
-		}
 		if err != nil {
 			return Code{}, err
+		}
+		var f codeFile
+		err = json.Unmarshal(text, &f, options)
+		if f.Format != codeFormat && f.Format != fingerprintFormat {
+			return Code{}, wrongFormat(path, codeFormat, fingerprintFormat)
+		}
+		if err != nil {
+			return Code{}, located(path, text, err)
 		}
 		if f.Began.After(latest.Began) {
 			latest = f.Code

@@ -105,7 +105,10 @@ func (m *Tests) report() (shard.Files, error) {
 	return shard.Files{doneFile: text}, err
 }
 
-func (m *Tests) restore(report shard.Files) error {
+func (m *Tests) restore(report shard.Files, sameBuild bool) error {
+	if !sameBuild {
+		return nil
+	}
 	var done map[string]int
 	if json.Unmarshal(report[doneFile], &done) == nil && done != nil { // or all seeds run again
 		m.done = done

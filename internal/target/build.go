@@ -10,6 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -201,4 +202,23 @@ func (t *Target) Sum(ctx context.Context) (_ string, err error) {
 		}
 	}
 	return source.Sum(t.Context(ctx), t.Package.Dir, nil, t.patterns(), sidecars)
+}
+
+// Fingerprint returns the fingerprint of a cluster's source. It returns nil for any other target.
+func (t *Target) Fingerprint(ctx context.Context) (*fingerprint.Program, error) {
+	if t.bundled != nil {
+		return t.bundled.Fuzz.Fingerprint, nil
+	}
+	return t.fingerprintOf(ctx, []string{t.Name})
+}
+
+func (t *Target) fingerprintOf(ctx context.Context, fuzzFunctions []string) (*fingerprint.Program, error) {
+	if !t.Package.Simulated {
+		return nil, nil
+	}
+	l, err := t.Listing(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return source.Fingerprint(l.Built(), fuzzFunctions)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/suite"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/project/baseline"
@@ -126,29 +127,34 @@ func (p *packer) addTargets(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("%w\nTo bundle tests for ijongo test -seeds, add -tests", err)
 	}
-	for i, fn := range all {
-		if i > 0 && all[i-1].Package == fn.Package {
-			last := p.w.Packages[len(p.w.Packages)-1].Fuzz
-			last.Targets = append(last.Targets, fn.Name)
-		} else if err := p.addTarget(ctx, fn); err != nil {
+	for _, functions := range ordered.Groups(all, func(fn Function) *build.Package { return fn.Package }) {
+		if err := p.addPackage(ctx, functions); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (p *packer) addTarget(ctx context.Context, fn Function) error {
-	t, err := p.source.Open(ctx, p.Spec.For(fn))
+// addPackage adds the fuzz functions of one package, which share a binary.
+func (p *packer) addPackage(ctx context.Context, functions []Function) error {
+	t, err := p.source.Open(ctx, p.Spec.For(functions[0]))
 	if err != nil {
 		return err
 	}
 	return t.Borrow(ctx, func(b *build.Binary) (err error) {
 		p.Built(t, b)
 		fuzz := &bundle.Fuzz{Targets: []string{t.Name}, Simulated: t.Package.Simulated, Built: t.Info}
+		for _, fn := range functions[1:] {
+			fuzz.Targets = append(fuzz.Targets, fn.Name)
+		}
 		if fuzz.Variables, err = t.variables(); err != nil {
 			return err
 		}
 		if fuzz.Sum, err = t.Sum(ctx); err != nil {
+			return err
+		}
+		fuzz.Fingerprint, err = t.fingerprintOf(ctx, fuzz.Targets)
+		if err != nil {
 			return err
 		}
 		return p.w.AddTarget(&bundle.Package{ImportPath: t.Package.ImportPath, Local: fromHere(t.Package.Dir), Fuzz: fuzz}, t.Package.Dir, b)

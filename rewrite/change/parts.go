@@ -2,10 +2,11 @@ package change
 
 import (
 	"go/ast"
-	"go/scanner"
 	"go/token"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // A Part is a condition, or a statement without others in it.
@@ -125,22 +126,13 @@ func (w *walker) words(n ast.Node, literals []*ast.FuncLit) string {
 	file := w.fset.File(n.Pos())
 	from := file.Offset(n.Pos())
 	text := w.text[from:file.Offset(n.End())]
-	var s scanner.Scanner
-	own := token.NewFileSet().AddFile("", -1, len(text))
-	s.Init(own, text, func(token.Position, string) {}, 0)
 	var b strings.Builder
-	for {
-		pos, tok, lit := s.Scan()
-		switch {
-		case tok == token.EOF:
-			return b.String()
-		case tok == token.SEMICOLON && lit == "\n" || inBody(literals, file.Pos(from+own.Offset(pos))):
-		case lit != "":
-			b.WriteString(lit + " ")
-		default:
-			b.WriteString(tok.String() + " ")
+	for offset, word := range gocode.Tokens(text) {
+		if !inBody(literals, file.Pos(from+offset)) {
+			b.WriteString(word + " ")
 		}
 	}
+	return b.String()
 }
 
 func inBody(literals []*ast.FuncLit, pos token.Pos) bool {

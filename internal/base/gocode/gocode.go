@@ -1,7 +1,10 @@
 package gocode
 
 import (
+	"cmp"
 	"go/ast"
+	"go/scanner"
+	"go/token"
 	"go/types"
 	"iter"
 	"slices"
@@ -78,4 +81,18 @@ func Is[T types.Type](t types.Type) bool {
 	}
 	_, ok := t.Underlying().(T)
 	return ok
+}
+
+// Tokens returns the offset and the text of each token in some code, without comments and automatic semicolons.
+func Tokens(code []byte) iter.Seq2[int, string] {
+	return func(yield func(int, string) bool) {
+		var s scanner.Scanner
+		file := token.NewFileSet().AddFile("", -1, len(code))
+		s.Init(file, code, nil, 0)
+		for pos, kind, text := s.Scan(); kind != token.EOF; pos, kind, text = s.Scan() {
+			if text != "\n" && !yield(file.Offset(pos), cmp.Or(text, kind.String())) {
+				return
+			}
+		}
+	}
 }

@@ -113,6 +113,10 @@ func (s *Search) Open(ctx context.Context) (*Campaign, error) {
 	if c.Code, err = t.Sum(ctx); err != nil {
 		return nil, errors.Join(err, folder.Close())
 	}
+	c.Fingerprint, err = t.Fingerprint(ctx)
+	if err != nil {
+		return nil, errors.Join(err, folder.Close())
+	}
 	c.Target, c.Folder, c.Edges, c.Logf = t.Process(bin), folder, bin.Manifest.Counters, t.Logf
 	c.Source = t.Sources(ctx).Read
 	c.Dependencies = bin.Manifest.Dependencies

@@ -86,7 +86,7 @@ func TestBadFilesAreLeftOut(t *testing.T) {
 
 func TestRestoreWritesOnlyCoverage(t *testing.T) {
 	dir := t.TempDir()
-	err := Restore(dir, campaign.Info{}, shard.Files{"build/key": nil, infoFile: nil, "coverage/inputs/0123456789abcdef": []byte("other")})
+	err := Restore(dir, campaign.Info{}, shard.Files{"build/key": nil, infoFile: nil, "coverage/inputs/0123456789abcdef": []byte("other")}, true)
 	for _, pattern := range []string{"*.json", "build", "coverage/inputs/*"} {
 		if found, _ := filepath.Glob(filepath.Join(dir, pattern)); err != nil || found != nil {
 			t.Errorf("%v, and %v is written", err, found)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
@@ -40,7 +41,7 @@ func Report(dir string, info campaign.Info) (shard.Files, error) {
 	if ignoreMissing(err) != nil {
 		return nil, err
 	}
-	names, room := []string{cover.FileName, cover.InputsName}, int64(firstInputBytes)
+	names, room := []string{cover.FileName, cover.InputsName, fingerprint.File}, int64(firstInputBytes)
 	for _, e := range firsts {
 		if stat, err := e.Info(); err == nil && corpus.IsName(e.Name()) && stat.Size() <= room && len(names) < shard.MaxFiles-1 {
 			names, room = append(names, path.Join(cover.InputsDir, e.Name())), room-stat.Size()
@@ -58,8 +59,15 @@ func Report(dir string, info campaign.Info) (shard.Files, error) {
 }
 
 // Restore writes the coverage of a report into the campaign directory dir, unless that
-// has its own, or the report is of other settings.
-func Restore(dir string, info campaign.Info, report shard.Files) error {
+// has its own, or the report is of other settings. A report of another build needs a fingerprint, by which the campaign
+// finds what has changed.
+func Restore(dir string, info campaign.Info, report shard.Files, sameBuild bool) error {
+	var code cover.Code
+	err := json.Unmarshal(report[fingerprint.File], &code)
+	hasFingerprint := err == nil && code.Fingerprint != nil
+	if !sameBuild && !hasFingerprint {
+		return nil
+	}
 	var old campaign.Info
 	if json.Unmarshal(report[infoFile], &old) == nil && !(slices.Equal(old.Set, info.Set) && slices.Equal(old.Env, info.Env)) {
 		return nil
@@ -69,6 +77,11 @@ func Restore(dir string, info campaign.Info, report shard.Files) error {
 	}
 	if checkCoverage(report) != nil {
 		return nil // the campaign would refuse to start; the corpus brings most of it back
+	}
+	if hasFingerprint {
+		if err := cover.WriteCode(dir, code); err != nil {
+			return err
+		}
 	}
 	return writeCoverage(dir, report)
 }

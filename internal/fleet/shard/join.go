@@ -47,6 +47,9 @@ func (s *Shard) join(ctx context.Context) error {
 	if i := slices.IndexFunc(last, s.sameBuild); i >= 0 && resumed == nil { // its coverage says how far the sweep is
 		reporter = last[i]
 	}
+	if reporter == nil && len(last) > 0 && !s.Restart { // most of a sweep outlasts an edit
+		reporter = last[0]
+	}
 	if err := s.restoreReport(ctx, reporter); err != nil {
 		return err
 	}
@@ -124,7 +127,7 @@ func (s *Shard) restoreReport(ctx context.Context, old *State) error {
 	if err != nil {
 		return s.skip(err)
 	}
-	return s.Restore(files)
+	return s.Restore(files, s.sameBuild(old))
 }
 
 // resume continues the counts of an earlier start.

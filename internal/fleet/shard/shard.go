@@ -49,10 +49,10 @@ type Config struct {
 	Patience time.Duration // the longest that any call retries a store that is down; 0 for the default
 	Writer   string        // tells this process from all others; empty for a random name
 
-	Report  func() (Files, error) // returns what readers need besides failures; may be nil
-	Restore func(Files) error     // gets the last report if that is of the same build; may be nil
-	Notify  func(Event)           // one call at a time
-	Now     func() time.Time      // nil for time.Now
+	Report  func() (Files, error)                    // returns what readers need besides failures; may be nil
+	Restore func(report Files, sameBuild bool) error // gets the last report; may be nil
+	Notify  func(Event)                              // one call at a time
+	Now     func() time.Time                         // nil for time.Now
 }
 
 // An Event is something that a shard has done or noticed.

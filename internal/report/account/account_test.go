@@ -84,9 +84,9 @@ func TestTheSweepAndItsEvidence(t *testing.T) {
 	p.Sweep = &campaign.Sweep{Lists: []cover.CrossTotal{{Name: "changes", Bins: 40, Hit: 8, GivenUp: 2}}, Rest: 5 * time.Minute}
 	p.Steering.Operations, p.Steering.Wrote, p.Steering.WritesUnseen = []wire.Operation{{Succeeded: 4046}}, 1, true
 	for _, want := range []string{
-		"sweep       25 % (about 5m left); checked cases: changes 8 of 40 (gave up on 2)\n",
+		"sweep       20 % (about 5m left); checked cases: changes 8 of 40 (gave up on 2)\n",
 		"writes      only 1 of 4046 successful calls were seen to write",
-		"improve     search longer: the sweep is at 25 %",
+		"improve     search longer: the sweep is at 20 %",
 	} {
 		if got := Of(p).Long(); !strings.Contains(got, want) {
 			t.Errorf("no %q in\n%s", want, got)

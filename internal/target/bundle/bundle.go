@@ -15,6 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/rewrite"
@@ -68,6 +69,8 @@ type Fuzz struct {
 	Variables []string      `json:",omitempty"` // that its harness reads
 	Sum       string        `json:",omitempty"` // of its sources, which names the build in a store
 	Built     campaign.Info // the settings of the build; paths are those of the machine that made it
+
+	Fingerprint *fingerprint.Program `json:",omitempty"` // of a cluster's source
 }
 
 // Tests says how the tests of a bundle were built.

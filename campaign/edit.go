@@ -1,0 +1,265 @@
+package campaign
+
+import (
+	"fmt"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/base/fingerprint"
+	"github.com/ijongo/ijongo/internal/base/outline"
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// This file decides what an edit of a cluster's source leaves of its coverage and its sweep.
+
+// withAnnotations returns a fingerprint that also covers what only the binary knows: its states, the checks among its
+// annotations, and the faults and checks that its go.mod turns on.
+func withAnnotations(p fingerprint.Program, d *wire.Description, functions outline.Program) *fingerprint.Program {
+	p.States = map[string]fingerprint.State{}
+	addState := func(name, expr, pos string) {
+		state := fingerprint.State{Sum: fingerprint.Sum(p.States[name].Sum, expr)} // packages may use the same name
+		if f := functions.At(pos); f != nil {
+			state.Function = f.Name
+		}
+		p.States[name] = state
+	}
+	for _, a := range d.Annotations {
+		addState(a.StateName(), a.Expr, a.Pos)
+		if a.Verb == ijon.VerbEventually {
+			addState(a.AntecedentName(), a.Expr, a.Pos)
+		}
+	}
+	checks := append([]string{p.Harness}, d.Defaults...)
+	for _, item := range d.Items {
+		if item.Group != "" {
+			addState(item.Title(), item.Expr, item.Pos)
+		}
+		if slices.ContainsFunc(item.Bins, func(b ijon.Bin) bool { return b.Kind == ijon.Never }) {
+			checks = append(checks, fmt.Sprintln(item.Kind, item.Name, item.Expr))
+		}
+	}
+	p.Harness = fingerprint.Sum(checks...)
+	return &p
+}
+
+// A sourceEdit is the difference between the code of the previous campaign and the code of this campaign.
+type sourceEdit struct {
+	before, after *fingerprint.Program
+	sites         map[string][]string // by function, after the edit; a bundle has none
+
+	functions   []string // that are new or have changed, as PACKAGE.NAME
+	affectsRuns bool     // it has changed code that earlier runs may have used
+}
+
+// newSourceEdit compares two fingerprints. The edges are the coverage before the edit.
+func newSourceEdit(before, after *fingerprint.Program, edges []*cover.Edge, functions outline.Program) *sourceEdit {
+	e := &sourceEdit{before: before, after: after, sites: map[string][]string{}}
+	for _, f := range functions {
+		e.sites[f.Name] = append(e.sites[f.Name], f.Sites...)
+	}
+	hits := map[string]uint64{}
+	for _, edge := range edges {
+		hits[edge.Package+"."+declarationOf(edge)] += edge.Hits
+	}
+	for importPath, p := range before.Packages {
+		now := after.Packages[importPath]
+		e.affectsRuns = e.affectsRuns || p.Version != now.Version || p.Rest != now.Rest
+		for name := range p.Functions {
+			n, hasCounters := hits[importPath+"."+name]
+			mayHaveRun := n > 0 || !hasCounters
+			e.affectsRuns = e.affectsRuns || mayHaveRun && e.changes(importPath, name)
+		}
+	}
+	for importPath, p := range after.Packages {
+		for name := range p.Functions {
+			if e.changes(importPath, name) {
+				e.functions = append(e.functions, path.Base(importPath)+"."+name)
+			}
+		}
+	}
+	return e
+}
+
+// declarationOf returns the function that has an edge, or that has the literal with the edge.
+func declarationOf(edge *cover.Edge) string {
+	name, _, _ := strings.Cut(edge.Func+".", ".func.")
+	return strings.TrimSuffix(name, ".")
+}
+
+func (e *sourceEdit) changes(importPath, function string) bool {
+	return e.before.Packages[importPath].Function(function).Sum != e.after.Packages[importPath].Function(function).Sum
+}
+
+// A fate is what an edit makes of a row of the sweep. Of several fates, the greatest applies.
+type fate int
+
+const (
+	rowKept     fate = iota
+	rowReopened      // its cases have to be tried again
+	rowDropped       // it may no longer exist; if a run comes across it, its cases are open
+)
+
+// apply removes from a profile what the edit has outdated. It returns the names of the rows that it has reopened.
+func (e *sourceEdit) apply(p *cover.Profile) (reopened []string) {
+	for _, edge := range p.Edges {
+		if e.changes(edge.Package, declarationOf(edge)) {
+			edge.Hits = 0
+		}
+	}
+	for i, cross := range p.Crosses {
+		if !isSweepList(cross) {
+			continue
+		}
+		var rows []wire.CrossRow
+		for _, row := range cross.Rows {
+			name, fate := e.follow(cross.Name, row)
+			if fate == rowDropped {
+				continue
+			}
+			if fate == rowReopened {
+				reopened = append(reopened, name)
+				for k, b := range row.Bins {
+					row.Bins[k] = wire.CrossBin{Column: b.Column}
+				}
+			}
+			rows = append(rows, wire.CrossRow{Name: name, Bins: row.Bins})
+		}
+		p.Crosses[i].Rows = rows
+	}
+	return reopened
+}
+
+// follow returns the name and the fate of a row after the edit.
+func (e *sourceEdit) follow(list string, row wire.CrossRow) (string, fate) {
+	isUnreachable := !slices.ContainsFunc(row.Bins, func(b wire.CrossBin) bool { return b.Tries > 0 || !b.GivenUp })
+	namesNoCode := list == "changes" || list == "timers"
+	if e.affectsRuns && (namesNoCode || isUnreachable) {
+		return "", rowDropped
+	}
+	if namesNoCode {
+		return row.Name, rowKept
+	}
+	s, err := scenario.Parse([]byte("ijongo scenario 1\nwhen " + row.Name + ": kill it"))
+	if err != nil { // no step could wait for it
+		return "", rowDropped
+	}
+	trigger := s.Steps[0].When
+	switch {
+	case trigger.Kind == scenario.Func:
+		return row.Name, e.siteFate(trigger.State)
+	case trigger.Kind == scenario.Annotation:
+		return row.Name, e.stateFate(trigger.Name)
+	case trigger.Value == "": // a system call, whatever its callers
+		return row.Name, e.anywhereFate()
+	}
+	callers := strings.Split(trigger.Value, scenario.CallersFrom)
+	worst := rowKept
+	for i := range callers {
+		caller, fate := e.followCaller(callers[i])
+		callers[i] = caller
+		worst = max(worst, fate)
+	}
+	trigger.Value = strings.Join(callers, scenario.CallersFrom)
+	return trigger.String(), worst
+}
+
+// anywhereFate returns the fate of a row whose function is not known.
+func (e *sourceEdit) anywhereFate() fate {
+	if e.affectsRuns {
+		return rowReopened
+	}
+	return rowKept
+}
+
+func (e *sourceEdit) siteFate(site scenario.State) fate {
+	fate := e.functionFate(e.lookUp(site.Name))
+	if fate == rowReopened && !slices.Contains(e.sites[site.Name], site.Value) {
+		return rowDropped
+	}
+	return fate
+}
+
+func (e *sourceEdit) stateFate(name string) fate {
+	before := e.before.States[name]
+	after := e.after.States[name]
+	switch {
+	case before.Sum != after.Sum:
+		return rowDropped
+	case before.Function != after.Function:
+		return rowReopened
+	}
+	return e.functionFate(e.lookUp(after.Function))
+}
+
+// followCaller is follow for one caller of a system call, such as "kv.put line +7".
+func (e *sourceEdit) followCaller(caller string) (string, fate) {
+	name, _, _ := strings.Cut(caller, " ")
+	f := e.lookUp(name)
+	before, after := f.before.Calls, f.after.Calls
+	if f.isLiteral {
+		before, after = f.before.LiteralCalls, f.after.LiteralCalls
+	}
+	if len(after) < len(before) { // the call may be among the deleted calls
+		return "", rowDropped
+	}
+	const linePrefix = " line +"
+	_, digits, _ := strings.Cut(caller, linePrefix)
+	if line, err := strconv.Atoi(digits); err == nil {
+		moved, certain := fingerprint.MovedLine(line, before, after)
+		if !certain {
+			return "", rowDropped
+		}
+		caller = name + linePrefix + strconv.Itoa(moved)
+	}
+	return caller, e.functionFate(f)
+}
+
+// A functionEdit is a declared function before and after the edit.
+type functionEdit struct {
+	before, after fingerprint.Function
+	isLiteral     bool // it was looked up by the name of a literal in it
+}
+
+func (e *sourceEdit) functionFate(f functionEdit) fate {
+	switch {
+	case f.before.Sum == "":
+		return e.anywhereFate()
+	case f.after.Sum == "":
+		return rowDropped
+	case f.after.Sum != f.before.Sum:
+		return rowReopened
+	}
+	return rowKept
+}
+
+// wrappers spells the functions that the compiler makes for some statements as if they were literals.
+var wrappers = strings.NewReplacer(".gowrap", ".func", ".deferwrap", ".func", "-range", ".func")
+
+// lookUp returns the function that a trigger names, or the zero value. Callers have only the end of their import
+// path. If that fits several functions, a changed function is preferred.
+func (e *sourceEdit) lookUp(name string) (found functionEdit) {
+	name = wrappers.Replace(name)
+	end, function, ok := annot.SplitFunc(name)
+	if !ok {
+		return found
+	}
+	for importPath, p := range e.before.Packages {
+		fits := importPath == end || p.Name == end || strings.HasSuffix(importPath, "/"+end)
+		if !fits || p.Function(function).Sum == "" {
+			continue
+		}
+		saysNothing := found.before.Sum == found.after.Sum && found.before.Calls == nil // as of a downloaded package
+		if saysNothing || e.changes(importPath, function) {
+			found.before = p.Function(function)
+			found.after = e.after.Packages[importPath].Function(function)
+		}
+	}
+	found.isLiteral = strings.Contains(name, ".func")
+	return found
+}

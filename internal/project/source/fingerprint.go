@@ -1,0 +1,228 @@
+package source
+
+import (
+	"cmp"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/fingerprint"
+	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/golist"
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+// Fingerprint returns the fingerprint of the packages of a build. The harness is some fuzz functions and the declarations that
+// they lead to, as far as these are in test files, or in files that import package cluster, workload or calls.
+func Fingerprint(packages []*golist.Package, fuzzFunctions []string) (*fingerprint.Program, error) {
+	program := &fingerprint.Program{Packages: map[string]fingerprint.Package{}}
+	x := index{named: map[string][]*declaration{}, read: map[string]bool{}}
+	for _, p := range packages {
+		isRuntime := p.Module != nil && p.Module.Path == module.Runtime
+		if p.Standard || isRuntime {
+			continue
+		}
+		version := versionOf(p)
+		program.Packages[p.Path()] = fingerprint.Package{Name: p.Name, Version: version, Functions: map[string]fingerprint.Function{}}
+		if version != "" {
+			continue
+		}
+		if err := x.addPackage(p); err != nil {
+			return nil, err
+		}
+	}
+
+	var roots []*declaration
+	for _, d := range x.all {
+		isRoot := slices.Contains(fuzzFunctions, d.function) || d.function == "init" || d.function == "TestMain"
+		if isRoot && d.inHarnessFile {
+			roots = append(roots, d)
+		}
+	}
+	harness := x.reach(roots, func(d *declaration) bool { return d.inHarnessFile || d.isValue })
+	program.Harness = sumOf(harness)
+
+	slices.SortFunc(x.all, func(a, b *declaration) int { return cmp.Compare(a.Sum, b.Sum) })
+	for _, d := range x.all {
+		p := program.Packages[d.path]
+		switch {
+		case d.inTestFile && !harness[d]:
+		case d.function == "":
+			p.Rest = fingerprint.Sum(p.Rest, d.Sum)
+			program.Packages[d.path] = p
+		default:
+			withValues := x.reach([]*declaration{d}, func(d *declaration) bool { return d.isValue })
+			f := d.Function
+			f.Sum = fingerprint.Sum(p.Functions[d.function].Sum, sumOf(withValues)) // several may be named init
+			p.Functions[d.function] = f
+		}
+	}
+	return program, nil
+}
+
+// versionOf returns the version of a downloaded or vendored package, and "" for any other.
+func versionOf(p *golist.Package) string {
+	if p.Module == nil {
+		return ""
+	}
+	return cmp.Or(p.Module.Replace, p.Module).Version
+}
+
+// A declaration is a function, a type, some constants or variables, or a whole file that is not Go.
+type declaration struct {
+	fingerprint.Function          // its Sum covers only its own text
+	path                 string   // of its package
+	function             string   // the name of its code in a stack trace, or ""
+	uses                 []string // keys of index.named
+
+	isValue, inTestFile, inHarnessFile bool
+}
+
+// An index has the declarations of the local packages. It goes by names and not by types, so it may take a local
+// variable for a declaration of the same name.
+type index struct {
+	all   []*declaration
+	named map[string][]*declaration // by PACKAGE.NAME; a method has the name of its type
+	read  map[string]bool           // the files so far, since a package is listed again for its tests
+}
+
+func (x *index) addPackage(p *golist.Package) error {
+	goFiles := slices.Concat(p.GoFiles, p.CgoFiles)
+	for _, name := range slices.Concat(goFiles, p.CFiles, p.CXXFiles, p.HFiles, p.SFiles, p.EmbedFiles) {
+		file := filepath.Join(p.Dir, name)
+		isTestMain := filepath.IsAbs(name) // the go command has generated it
+		if isTestMain || x.read[file] {
+			continue
+		}
+		x.read[file] = true
+		text, err := os.ReadFile(file)
+		if err != nil {
+			return err
+		}
+		if !slices.Contains(goFiles, name) {
+			x.all = append(x.all, &declaration{path: p.Path(), Function: fingerprint.Function{Sum: fingerprint.Sum(string(text))}})
+		} else if err := x.addGoFile(p, file, text); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (x *index) addGoFile(p *golist.Package, name string, text []byte) error {
+	fset := token.NewFileSet()
+	file, err := parser.ParseFile(fset, name, text, parser.SkipObjectResolution)
+	if err != nil {
+		return err
+	}
+	lines := fset.File(file.Pos())
+	add := func(node ast.Node, names ...string) *declaration {
+		d := &declaration{path: p.Path(), inTestFile: strings.HasSuffix(name, "_test.go")}
+		d.inHarnessFile = d.inTestFile || slices.ContainsFunc(file.Imports, isHarnessPackage)
+		d.scan(p.Name, text[lines.Offset(node.Pos()):lines.Offset(node.End())])
+		d.addCalls(lines, node, &d.Calls)
+		x.all = append(x.all, d)
+		for _, name := range names {
+			key := p.Name + "." + name
+			x.named[key] = append(x.named[key], d)
+		}
+		return d
+	}
+	for _, fn := range gocode.Funcs(file) {
+		owner := fn.Name.Name
+		if fn.Recv.NumFields() > 0 {
+			owner = annot.TypeName(fn.Recv.List[0].Type)
+		}
+		add(fn, owner).function = annot.FuncName(fn)
+	}
+	for _, spec := range gocode.Specs[*ast.TypeSpec](file) {
+		add(spec, spec.Name.Name)
+	}
+	for group, spec := range gocode.Specs[*ast.ValueSpec](file) {
+		var names []string
+		for _, name := range spec.Names {
+			names = append(names, name.Name)
+		}
+		d := add(spec, names...)
+		d.isValue = true
+		if at := slices.Index(group.Specs, ast.Spec(spec)); group.Tok == token.CONST && spec.Values == nil && at > 0 {
+			previous := group.Specs[at-1].(*ast.ValueSpec) // with iota, the value follows from it
+			d.uses = append(d.uses, p.Name+"."+previous.Names[0].Name)
+		}
+		if len(d.LiteralCalls) > 0 {
+			d.function = "init"
+		}
+	}
+	return nil
+}
+
+func isHarnessPackage(spec *ast.ImportSpec) bool {
+	name, isRuntime := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), module.Runtime+"/")
+	return isRuntime && slices.Contains([]string{"cluster", "workload", "calls"}, name)
+}
+
+// scan takes the sum and the uses of a declaration from its text.
+func (d *declaration) scan(packageName string, text []byte) {
+	var words []string
+	for _, word := range gocode.Tokens(text) {
+		switch n := len(words); {
+		case word == "," || word == ";": // they come and go with line breaks
+			continue
+		case word == "_" || !token.IsIdentifier(word):
+		case n >= 2 && words[n-1] == ".":
+			d.uses = append(d.uses, words[n-2]+"."+word)
+		default:
+			d.uses = append(d.uses, packageName+"."+word)
+		}
+		words = append(words, word)
+	}
+	d.Sum = fingerprint.Sum(strings.Join(words, " "))
+}
+
+// addCalls adds the lines of a function's own calls to a list, and those in its literals to d.LiteralCalls.
+func (d *declaration) addCalls(lines *token.File, function ast.Node, list *[]int) {
+	ast.Inspect(function, func(node ast.Node) bool {
+		switch node := node.(type) {
+		case *ast.CallExpr:
+			*list = append(*list, lines.Line(node.Lparen)-lines.Line(function.Pos()))
+		case *ast.FuncLit:
+			if node != function {
+				d.addCalls(lines, node, &d.LiteralCalls)
+				return false
+			}
+		}
+		return true
+	})
+}
+
+// reach returns the roots, and all declarations that they lead to by way of admitted declarations.
+func (x *index) reach(roots []*declaration, admits func(*declaration) bool) map[*declaration]bool {
+	reached := map[*declaration]bool{}
+	var visit func(*declaration)
+	visit = func(d *declaration) {
+		reached[d] = true
+		for _, name := range d.uses {
+			for _, used := range x.named[name] {
+				if admits(used) && !reached[used] {
+					visit(used)
+				}
+			}
+		}
+	}
+	for _, d := range roots {
+		visit(d)
+	}
+	return reached
+}
+
+func sumOf(declarations map[*declaration]bool) string {
+	var sums []string
+	for d := range declarations {
+		sums = append(sums, d.Sum)
+	}
+	return fingerprint.Sum(sums...)
+}
