@@ -1,5 +1,5 @@
 # Written by ijongo init -workflow. One job replays the committed scenarios as regression tests.
-# The other searches for new failures, and keeps them as an artifact.
+# The other searches for new failures, and keeps them as an artifact. Each search continues the last.
 name: ijongo-harness
 on:
   pull_request:
@@ -64,6 +64,11 @@ jobs:
           cache-dependency-path: "harness/go.*"
       - name: Install ijongo
         run: go install github.com/ijongo/ijongo/cmd/ijongo@latest
+      - uses: actions/cache/restore@v5
+        with:
+          path: "harness/**/.ijongo"
+          key: ijongo-harness/${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: ijongo-harness/
       - run: ijongo fuzz -time 10m -markdown ./... >>"$GITHUB_STEP_SUMMARY"
       - if: failure() || cancelled()
         uses: actions/upload-artifact@v6
@@ -77,3 +82,15 @@ jobs:
             harness/**/.ijongo/*/kept
             !harness/**/.ijongo/*/build
           include-hidden-files: true
+      - name: Bound the size of the campaigns
+        if: always()
+        run: |
+          find . -regex '.*/[.]ijongo/[^/]*/\(build\|stats.jsonl\)' -prune -exec rm -r {} +
+          find . -regex '.*/[.]ijongo/.*/\(queue\|coverage/inputs\)' | while read -r dir; do
+            find "$dir" -type f -printf '%T@ %p\n' | sort -rn | sed '1,2000d; s/[^ ]* //' | xargs -r -d '\n' rm
+          done
+      - if: always() && github.event_name != 'pull_request'
+        uses: actions/cache/save@v5
+        with:
+          path: "harness/**/.ijongo"
+          key: ijongo-harness/${{ github.run_id }}-${{ github.run_attempt }}

@@ -58,6 +58,8 @@ func TestWorkflows(t *testing.T) {
 
 // needs has the permissions that each action needs, if it stays within its own workflow run.
 var needs = map[string]map[string]string{
+	"actions/cache/restore":                 {},
+	"actions/cache/save":                    {},
 	"actions/checkout":                      {"contents": "read"},
 	"actions/download-artifact":             {},
 	"actions/setup-go":                      {},
