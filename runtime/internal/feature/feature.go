@@ -4,6 +4,7 @@ package feature
 
 import (
 	"math"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -192,24 +193,19 @@ func (e *Entry) After(i int) time.Duration {
 	return (e.Times[i] - e.Times[i-1]).Round(time.Microsecond)
 }
 
-// Cue returns a step that only waits, until the moment at which the feature's entry ends.
-func (f *Feature) Cue() scenario.Step {
-	step := scenario.Step{Action: scenario.Action{For: scenario.Open}}
-	if f.Entry.Waits {
+// Prefix returns the scenario of the feature's entry. Its last step only waits, until the moment at which the
+// entry ends.
+func (f *Feature) Prefix() *scenario.Scenario {
+	e := f.Entry
+	cue := scenario.Step{Action: scenario.Action{For: scenario.Open}}
+	if e.Waits {
 		trigger := *f.Trigger
-		step.When = &trigger
+		cue.When = &trigger
 	} else {
-		step.At, step.Relative = f.Entry.After(f.Entry.Length), true
+		cue.At = e.After(e.Length)
+		cue.Relative = true
 	}
-	return step
-}
-
-// Prefix returns the scenario of the feature's entry. Its last step is the feature's [Feature.Cue].
-func (f *Feature) Prefix() *scenario.Scenario { return f.Entry.Until(f.Entry.Length, f.Cue()) }
-
-// Until returns a scenario with the first n steps of the entry, and one more.
-func (e *Entry) Until(n int, last scenario.Step) *scenario.Scenario {
 	s := *e.Scenario
-	s.Steps = append(append(make([]scenario.Step, 0, 2*n+1), e.Steps[:n]...), last)
+	s.Steps = append(slices.Clone(e.Steps[:e.Length]), cue)
 	return &s
 }

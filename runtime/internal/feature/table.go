@@ -69,7 +69,7 @@ type offer struct {
 // MaxSteps is the length of the longest entry. It leaves room for the steps that end a run.
 const MaxSteps = scenario.MaxSteps - 20
 
-// stepCost is added to the cost of an entry for each step. A short scenario is easier to vary.
+// stepCost is added to the cost of an entry for each step. A short scenario leaves more room for further steps.
 const stepCost = 50
 
 // maxKind bounds the features of a kind that keep a scenario.

@@ -340,18 +340,6 @@ func (r *run) usualLatency() (sum time.Duration) {
 	return sum / time.Duration(len(r.swarm.ops))
 }
 
-// insertedCall returns a new call among planned steps.
-func (r *run) insertedCall() scenario.Action {
-	o, object := r.swarm.next(), r.calls.focus
-	if c := r.calls.last(); c != nil {
-		object = c.object
-	}
-	if r.objects > 1 && (r.oneIn(6) || o.isRoot() && r.calls.made(object, o.Makes[0])) {
-		object = (object + 1 + r.RNG.Intn(r.objects-1)) % r.objects
-	}
-	return r.callOf(o, r.argumentsFor(o, object), r.callee(o))
-}
-
 // variedCall returns a call with another argument, or on another machine.
 func (r *run) variedCall(a scenario.Action) scenario.Action {
 	switch o := r.variant.named[a.Name]; {
@@ -360,15 +348,6 @@ func (r *run) variedCall(a scenario.Action) scenario.Action {
 		a = r.callOf(o, a.Args, r.RNG.Intn(len(r.Machines)))
 	default:
 		a.Args = o.Written(r.vary(o, a.Args))
-	}
-	return a
-}
-
-// movedCall returns a call whose object has changed places with the next one.
-func (r *run) movedCall(a scenario.Action) scenario.Action {
-	if o := r.variant.named[a.Name]; o != nil {
-		object := o.objectOf(a.Args, 0)
-		a.Args = o.withObjects(a.Args, object, (object+1)%r.objects)
 	}
 	return a
 }

@@ -1,8 +1,8 @@
 //go:build go1.26
 
 // Package generate draws the steps of a run while the run is in progress. A [Generator] plays a [Plan]:
-// a prefix exactly as it was, then some planned steps, and then steps that it draws by a [Profile]. All of it
-// becomes a scenario, whose replay is the same run.
+// a prefix exactly as it was, and then steps that it draws by a [Profile]. All of it becomes a scenario,
+// whose replay is the same run.
 //
 // # Steps
 //

@@ -182,3 +182,34 @@ func (s *series) awaitService() {
 		}
 	}
 }
+
+// repeated returns an action of another run as this one can take it now, which may be not at all.
+func (r *run) repeated(a scenario.Action) scenario.Action {
+	if !r.mayRepeat(&a) {
+		return nothing
+	}
+	a, permitted := r.permit(a)
+	if !permitted {
+		return nothing
+	}
+	return a
+}
+
+// mayRepeat reports whether the run can take an action of another run. A call may be of a variant with other
+// arguments. A machine that has started cannot join, since it would not have started in the replay.
+func (v *variant) mayRepeat(a *scenario.Action) bool {
+	if a.Verb != scenario.Do {
+		return !fault.Moves[a.Verb].Has(fault.AtStart)
+	}
+	o := v.named[a.Name]
+	if o == nil {
+		return false
+	}
+	for _, given := range a.Args {
+		arg := o.Arg(given.Name)
+		if arg == nil || !arg.Draws(given.Value) && (arg.Check == nil || arg.Check(given.Value) != nil) {
+			return false
+		}
+	}
+	return true
+}

@@ -2,7 +2,12 @@
 
 package generate
 
-import "github.com/ijongo/ijongo/runtime/fuzz/wire"
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
 
 // Learnt returns what the generator knows of an operation: whether it changes state, whether it removes its
 // object, and the operations of its recipe. The cluster has no settings.
@@ -20,4 +25,13 @@ func (g *Generator) Operations() (all []wire.Operation) {
 		all = append(all, wire.Operation{Name: m.name, Calls: uint64(m.calls), Succeeded: uint64(m.succeeded)})
 	}
 	return all
+}
+
+// Repeating returns a scene that takes the actions of some steps, as an episode would.
+func Repeating(steps ...scenario.Step) Scene {
+	return func(r *run) {
+		for _, step := range steps {
+			r.act(r.repeated(step.Action), 10*time.Millisecond)
+		}
+	}
 }

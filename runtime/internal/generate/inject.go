@@ -84,15 +84,15 @@ func (r *run) inject(f *feature.Feature) {
 const breadth = 1.5
 
 // faultAt chooses the action at a trigger, and gives the step its delay. It takes the way that the feature
-// has had least for its weight, and counts that. Without a feature it takes any fault.
+// has had least for its weight, and counts that.
 func (r *run) faultAt(f *feature.Feature) (scenario.Action, *way) {
 	var row *feature.Row
-	if f != nil && !r.Blind {
+	if !r.Blind {
 		row = f.Actions
 	}
 	refused := map[*way]bool{}
 	for len(refused) < len(r.ways)-1 {
-		suits := func(w *way) bool { return !refused[w] && (f != nil || w.verb != scenario.Do) }
+		suits := func(w *way) bool { return !refused[w] }
 		w, rounds := r.leastTried(row, suits)
 		if row != nil && r.plan.Sweeps {
 			if open := r.openWay(f, suits); open != nil {
@@ -109,7 +109,7 @@ func (r *run) faultAt(f *feature.Feature) (scenario.Action, *way) {
 			refused[w] = true
 			continue
 		}
-		if f != nil && f.Actions != nil {
+		if f.Actions != nil {
 			f.Actions.Bin(w.column).Try(true)
 		}
 		if !r.seen[w.column] {
@@ -120,7 +120,7 @@ func (r *run) faultAt(f *feature.Feature) (scenario.Action, *way) {
 		} else if rounds > 0 || row == nil {
 			r.last().Delay = r.delayBefore(w.move)
 		}
-		if f != nil && f.Kind != feature.Gap && r.isKind(w) && r.last().Delay == 0 {
+		if f.Kind != feature.Gap && r.isKind(w) && r.last().Delay == 0 {
 			r.attempt(f.Cases.Find(w.move.Verb), nil)
 		}
 		return a, w

@@ -14,34 +14,11 @@ type Plan struct {
 	// Unplayed says that the search has not learnt from the calls of the prefix yet.
 	Unplayed bool
 
-	// Steps follow the prefix. The first one has the cue of the prefix's last step, and of the last one only
-	// the cue counts.
-	Steps []Step
-
-	// At is a feature that gets an injection, or nil. The last planned step waits for it, or else the prefix.
+	// At is a feature that gets an injection, or nil. The last step of the prefix waits for it.
 	At *feature.Feature
 
 	Profile
 }
-
-// A Step is a planned one. Its time is relative. If it has a trigger, that time is how long it waits for it.
-// Its action is left out if the trigger does not come, or if the cluster's limits forbid it then.
-type Step struct {
-	scenario.Step
-	Edit Edit
-}
-
-// An Edit says how the generator changes the action of a planned step.
-type Edit int
-
-// The edits.
-const (
-	Same     Edit = iota
-	Varied        // a call gets another argument or machine, and a fault is drawn again
-	Moved         // a call is on the next object
-	NewCall       // the action is a call, mostly of an operation that the run has
-	NewFault      // the action is a fault
-)
 
 // A Profile holds the choices by which a run draws its steps.
 type Profile struct {

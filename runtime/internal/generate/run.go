@@ -136,8 +136,7 @@ func (r *run) play() {
 		return
 	}
 	r.rewatch()
-	came := r.follow(p.Steps)
-	if came && p.At != nil {
+	if p.At != nil {
 		need := p.At.Cases.Need()
 		r.inject(p.At)
 		if p.Sweeps && p.At.Cases.Need() == need { // its open cases are not possible there

@@ -8,7 +8,6 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
-	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A swarm is the operations that a scene calls.
@@ -98,7 +97,7 @@ func (r *run) rename(o *op) {
 	}
 }
 
-// addCalled adds the operations of the run's latest calls, and of its planned ones.
+// addCalled adds the operations of the run's latest calls.
 func (w *swarm) addCalled() {
 	const latest = 16
 	annotated := w.r.annotated()
@@ -106,11 +105,6 @@ func (w *swarm) addCalled() {
 	for i, c := range w.r.calls.all {
 		if i >= len(w.r.calls.all)-latest && c.Status != operation.Failed && suits(c.op) {
 			w.add(c.op)
-		}
-	}
-	for _, step := range w.r.plan.Steps {
-		if o := w.r.variant.named[step.Name]; step.Verb == scenario.Do && o != nil && suits(o) {
-			w.add(o)
 		}
 	}
 }

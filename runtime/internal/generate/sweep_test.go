@@ -24,11 +24,7 @@ func planOf(t *testing.T, calls string, views generate.Viewing) *generate.Plan {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := &generate.Plan{Profile: generate.Profile{Views: views, Faultless: true}}
-	for _, step := range s.Steps {
-		p.Steps = append(p.Steps, generate.Step{Step: step})
-	}
-	return p
+	return &generate.Plan{Profile: generate.Profile{Scenes: scenes(generate.Repeating(s.Steps...)), Views: views, Faultless: true}}
 }
 
 func TestAChangeCountsIfItIsKeptAndChecked(t *testing.T) {

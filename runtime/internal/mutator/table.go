@@ -61,7 +61,6 @@ var All = []Mutator{
 
 	{Name: "inject", Weights: weights{30, 28, 22, 20}, Plan: inject, Suits: hasTrigger},
 	{Name: "continue", Weights: weights{2, 3, 5, 5}, Plan: goOn, Suits: func(*feature.Feature) bool { return true }},
-	{Name: "vary", Weights: weights{2, 2, 8, 26}, Plan: vary, Suits: hasSteps},
 	{Name: "episodes", Weights: weights{60, 60, 60, 60}, Plan: episodes, Goals: true},
 }
 
@@ -69,7 +68,6 @@ var All = []Mutator{
 func (m *Mutator) Climbs() bool { return m.Suits != nil && m.Sweeps == nil || m.Goals }
 
 func hasTrigger(f *feature.Feature) bool { return f.Entry.Waits }
-func hasSteps(f *feature.Feature) bool   { return f.Entry.Length > 1 && !f.IsRecord() }
 
 // Lists of scenes.
 var (

@@ -54,7 +54,7 @@ func RulesIn(names []string) (rules generate.Rule, err error) {
 	for _, name := range names {
 		if i := slices.Index(generate.RuleNames, name); i >= 0 {
 			rules |= 1 << i
-		} else if !slices.Contains(mutators, name) && name != retired && name != adaptive {
+		} else if !slices.Contains(mutators, name) && name != retired && name != adaptive && name != "vary" {
 			return 0, fmt.Errorf("-x without: no mutator %q (write some of %s; or of the rules %s)", name, strings.Join(mutators, ", "), strings.Join(generate.RuleNames, ", "))
 		}
 	}

@@ -4,7 +4,6 @@ package generate_test
 
 import (
 	"testing"
-	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/generate"
@@ -21,21 +20,20 @@ func parse(t *testing.T, steps string) *scenario.Scenario {
 	return s
 }
 
-// follow plays one planned step, while b is down, and returns its action as it was played.
-func follow(t *testing.T, planned string, edit generate.Edit) scenario.Action {
+// repeat plays a step of another run, while b is down, and returns its action as it was played.
+func repeat(t *testing.T, planned string) scenario.Action {
 	t.Helper()
 	model := testcluster.Store()
 	model.Spec.Faults, model.Spec.MostDown, model.Codecs = fault.Kill|fault.Join|fault.Cut|fault.Pause, 1, true
 	step := parse(t, "when often: wait\nwhen often: "+planned).Steps[1]
-	step.When = nil
 	plan := &generate.Plan{
-		Prefix: parse(t, "at 1s: kill b for 1s\nafter 1ms: wait"),
-		Steps:  []generate.Step{{Step: step, Edit: edit}, {Step: scenario.Step{At: time.Millisecond, Relative: true}}},
+		Prefix:  parse(t, "at 1s: kill b for 1s\nafter 1ms: wait"),
+		Profile: generate.Profile{Scenes: scenes(generate.Repeating(step)), Faultless: true},
 	}
 	return newPlayer(t, model).play(plan).Scenario.Steps[1].Action
 }
 
-func TestAPlannedStepIsCheckedAgainstTheRun(t *testing.T) {
+func TestARepeatedStepIsCheckedAgainstTheRun(t *testing.T) {
 	for planned, want := range map[string]string{
 		"partition a from c for 1s":       "partition a from c for 1s",
 		"do Put bucket=red size=1 on a":   "do Put bucket=red size=1 on a",
@@ -47,26 +45,9 @@ func TestAPlannedStepIsCheckedAgainstTheRun(t *testing.T) {
 		"do Rename on a":                  "wait",
 		"do Put bucket=red codec=s2 on a": "wait",
 	} {
-		if got := follow(t, planned, generate.Same).String(); got != want {
+		if got := repeat(t, planned).String(); got != want {
 			t.Errorf("%q is played as %q, want %q", planned, got, want)
 		}
-	}
-}
-
-func TestEdits(t *testing.T) {
-	const put = "do Put bucket=red size=1 on a"
-	if got := follow(t, put, generate.Moved).String(); got != "do Put bucket=green size=1 on a" {
-		t.Errorf("the moved call is %q", got)
-	}
-	varied := follow(t, put, generate.Varied)
-	if bucket, _ := varied.Args.Lookup("bucket"); varied.Name != "Put" || bucket != "red" {
-		t.Errorf("the varied call is %q", varied)
-	}
-	if got := follow(t, "wait", generate.NewCall); got.Verb != scenario.Do {
-		t.Errorf("the new call is %q", got)
-	}
-	if got := follow(t, put, generate.NewFault); got.Verb == scenario.Do {
-		t.Errorf("the new fault is %q", got)
 	}
 }
 
