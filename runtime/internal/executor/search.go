@@ -17,7 +17,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/feature"
-	"github.com/ijongo/ijongo/runtime/internal/mutator"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/search"
@@ -191,7 +190,7 @@ func (s *searcher) draw() (o run.Outcome, err error) {
 	if err != nil {
 		return o, err
 	}
-	if r.Mutator == mutator.Near {
+	if r.Mutator == search.Near {
 		c.Ended(s.Table())
 		s.editor.outcome.Cost.Kind = r.Mutator
 		return s.editor.outcome, nil

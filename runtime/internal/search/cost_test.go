@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/mutator"
 	"github.com/ijongo/ijongo/runtime/internal/testcluster"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -43,7 +42,7 @@ func TestShortRunsLeaveRoomForOtherRuns(t *testing.T) {
 	settings := map[string]bool{}
 	var early, busy int
 	for _, r := range start(t, model, 1).run(runs).played[opening:] {
-		if r.Mutator != mutator.Random {
+		if r.Mutator != "random" {
 			continue
 		}
 		seeds[r.Scenario.Seed] = true
@@ -65,7 +64,7 @@ func TestRunsShareFewSeedsWithoutSnapshots(t *testing.T) {
 	model.Snapshots = false
 	runs := map[uint64]int{}
 	for _, r := range start(t, model, 1).run(100).played {
-		if r.Mutator == mutator.Random {
+		if r.Mutator == "random" {
 			runs[r.Scenario.Seed]++
 		}
 		if n := runs[r.Scenario.Seed]; n > 3 {

@@ -3,65 +3,51 @@
 package search
 
 import (
-	"slices"
-
 	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/generate"
 )
 
-// This file weighs the mutators of a search with a goal.
-
-// A pay is what the runs of a mutator have gained in states of the goal.
-type pay struct {
-	recent   yield  // its cost is the gain that any mutator would have had
-	lastGain uint64 // how many runs it had made at its latest gain
+// goalEpisodes is the source that closes the holes of goals. The goals take turns.
+type goalEpisodes struct {
+	runs     int
+	lastGain int // the latest of its runs that has reached a new state
 }
 
-// notePay takes the gain of a run, whose cost is so many times the usual.
-func (s *Search) notePay(ran *share, cost float64) {
-	gained := float64(s.table.Found(feature.Written))
-	if gained > 0 {
-		ran.lastGain = ran.runs
-	}
-	if s.runs > goalOpeningRuns { // the first runs find much, whatever they do
-		s.gains.add(gained, cost)
-		ran.recent.add(gained, cost*s.gains.rate())
-	}
-}
-
-// underGoal returns the factor for the weight of a mutator.
-func (s *Search) underGoal(m *share) float64 {
-	const climbWeight = 2
-	factor := 1.0
-	if m.Climbs() {
-		factor = climbWeight
-	}
-	if len(s.goals) == 0 { // the search is aimed at code, or at records
-		return factor
-	}
-	if m.Goals {
-		factor *= s.closing(m)
-	}
-	if slices.Contains(s.Without, adaptive) {
-		return factor
-	}
-	return factor * m.paid()
-}
-
-// paid returns the square of a mutator's gain for its cost, relative to all mutators. It is bounded, because one
-// that reaches no new state may still find a bug.
-func (p *pay) paid() float64 {
-	const least, most, prior = 0.25, 4, 4
-	ratio := (p.recent.finds + prior) / (p.recent.cost + prior)
-	return max(least, min(most, ratio*ratio))
-}
-
-// closing returns the factor for the mutator that closes holes. It has most of the cost while it does. After that,
-// the others need the time for faults at the states that it has reached.
-func (s *Search) closing(m *share) float64 {
+// demand gives the source most of a search with a goal, as long as it closes holes. After that, the other
+// sources need the time for faults at the states that it has reached.
+func (s *goalEpisodes) demand(b *board) float64 {
 	const least, most, patience = 0.25, 10, 8
-	if !s.table.HasHoles() {
-		return least
+	holes := b.table.HasHoles()
+	switch {
+	case b.Goal && holes:
+		hope := (patience + float64(s.lastGain)/2) / float64(1+s.runs-s.lastGain)
+		return goalDemand * max(least, most*min(1, hope*hope))
+	case b.Goal:
+		return goalDemand * least
+	case holes && !b.opening():
+		return unchosenDemand
 	}
-	hope := (patience + float64(m.lastGain)/2) / float64(1+m.runs-m.lastGain)
-	return max(least, most*min(1, hope*hope))
+	return 0
+}
+
+func (s *goalEpisodes) next(b *board) *request {
+	goals := b.table.Goals()
+	turn := s.runs + b.Part.Worker + b.Part.Shard
+	done := func() {
+		s.runs++
+		if b.table.Found(feature.Written) > 0 {
+			s.lastGain = s.runs
+		}
+	}
+	return &request{plan: episodes(b, goals[turn%len(goals)]), done: done}
+}
+
+// episodes repeats the steps that lead to the states of a goal, and edits them to reach its holes. Some runs
+// also inject at the rare ones.
+func episodes(b *board, goal string) *generate.Plan {
+	p := &generate.Plan{Profile: generate.Profile{Scenes: []generate.Scene{generate.Episodes}, Length: 8, Long: true, Goal: goal, Calls: true, Faultless: true}}
+	if b.RNG.Intn(6) == 0 {
+		p.Watch, p.Injections = generate.RareStates, 2
+	}
+	return p
 }

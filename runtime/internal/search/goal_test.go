@@ -46,7 +46,7 @@ func TestEpisodesYieldWhenTheyCloseNoHoles(t *testing.T) {
 	}
 }
 
-func TestGoalsGetTurnsAsTheSweepEnds(t *testing.T) {
+func TestGoalsGetTurnsAfterTheOpening(t *testing.T) {
 	c := start(t, testcluster.Lock(0), 1, tagged(false, true))
 	if early, late := c.run(3).arm("episodes").Execs, c.run(300).arm("episodes").Share; early > 0 || late < 0.1 {
 		t.Errorf("episodes have %d of the first runs, and later %.2f of the cost", early, late)

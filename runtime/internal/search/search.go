@@ -11,7 +11,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/generate"
-	"github.com/ijongo/ijongo/runtime/internal/mutator"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -24,14 +23,6 @@ type Cluster interface {
 	Applies(s *scenario.Scenario) bool
 	// Ended is called when a run is over. It gives the table what only the end of a run shows.
 	Ended(t *feature.Table)
-}
-
-// An Editor makes the runs of [mutator.Near].
-type Editor interface {
-	// Due reports whether it has a scenario to edit.
-	Due() bool
-	// Edit makes a run, and returns its cost.
-	Edit() (cost float64, err error)
 }
 
 // A Config describes a search.
@@ -59,20 +50,11 @@ type Config struct {
 
 // A Search is that of one worker.
 type Search struct {
-	Config
+	board
 	cluster   Cluster
-	table     *feature.Table
 	generator *generate.Generator
-	shares    []share
-	goals     []string          // that take turns
-	workload  generate.Workload // the greatest of any variant so far
+	mutators  []*mutator
 
-	cases, open      [generate.NumLists]int // of each list of the sweep
-	climbing, others yield
-	gains            yield // of all mutators, in written states
-
-	fan   fan
-	runs  int
 	usual float64 // the mean cost of a run of a new cluster
 	fresh int     // such runs
 	stats wire.Steering
@@ -86,15 +68,14 @@ func New(cluster Cluster, c Config) (*Search, error) {
 	}
 	blind := c.Mode == wire.SteerBlind || c.Mode == wire.SteerOff
 	c.Features.Blind = blind
-	s := &Search{Config: c, cluster: cluster, table: feature.New(c.Features), workload: generate.WorkloadOf(c.Spec)}
+	s := &Search{cluster: cluster, board: board{Config: c, table: feature.New(c.Features), workload: generate.WorkloadOf(c.Spec)}}
 	s.generator = generate.New(generate.Config{
 		Cluster: cluster, Table: s.table, RNG: c.RNG, Date: c.Date, Faults: c.Faults, OneProcess: c.OneProcess, Goal: c.Goal,
 		Blind: blind, Without: rules, Part: c.Part, Swept: c.Swept,
 	})
-	s.goals = s.table.Goals()
-	for i := range mutator.All {
-		if m := &mutator.All[i]; s.uses(m) {
-			s.shares = append(s.shares, share{Mutator: m})
+	for _, m := range newMutators() {
+		if s.uses(m) {
+			s.mutators = append(s.mutators, m)
 		}
 	}
 	return s, nil
@@ -118,26 +99,22 @@ type Find struct {
 
 // Run makes the next run.
 func (s *Search) Run() (Result, error) {
-	m, from := s.next()
-	if m.Name == mutator.Near {
-		s.runs++
+	m, req := s.next()
+	s.runs++
+	plan := req.plan
+	if plan == nil {
 		cost, err := s.Editor.Edit()
 		s.charge(m, cost, false)
-		return Result{Mutator: m.Name}, err
+		return Result{Mutator: m.name}, err
 	}
-	in := mutator.Input{RNG: s.RNG, Workload: s.workload, From: from, Goal: s.Goal}
-	if m.Goals {
-		in.Turn = s.goals[(int(m.runs)+s.Part.Worker+s.Part.Shard)%len(s.goals)]
-	}
-	plan := m.Plan(in)
 	if s.Mode == wire.SteerOff {
 		plan.Watch = generate.Nothing
 	}
+	from := req.from
 	var entry *feature.Entry
 	if from != nil {
 		entry = from.Entry // the run may replace it
 	}
-	s.runs++
 	s.table.Begin(from)
 	o, err := s.generator.Play(plan)
 	if err != nil {
@@ -151,10 +128,15 @@ func (s *Search) Run() (Result, error) {
 	}
 	store, found := s.table.End(o.Ending)
 	s.charge(m, o.Cost, found)
-	s.review(m, o.Cost)
-	r := Result{Scenario: o.Scenario, Mutator: m.Name}
+	if req.done != nil {
+		req.done()
+	}
+	for list := range generate.NumLists {
+		s.cases[list], s.open[list] = s.generator.Review(list)
+	}
+	r := Result{Scenario: o.Scenario, Mutator: m.name}
 	for _, f := range store {
-		find := Find{For: m.Name, Scenario: f.Prefix()}
+		find := Find{For: m.name, Scenario: f.Prefix()}
 		if f.Topic != nil && f.Trigger != nil {
 			find.For = f.Trigger.String()
 		}
@@ -250,12 +232,12 @@ func (s *Search) CouldMake(stored *scenario.Scenario) bool {
 // Describe adds the state of the search to a report.
 func (s *Search) Describe(r *wire.Stats) {
 	total := 1.0
-	for i := range s.shares {
-		total += s.shares[i].cost
+	for _, m := range s.mutators {
+		total += m.cost
 	}
-	for i := range s.shares {
-		if m := &s.shares[i]; m.Weights[s.workload] > 0 && (m.Name != mutator.Near || m.runs > 0) {
-			r.Arms = append(r.Arms, wire.Arm{Name: m.Name, Share: m.cost / total, Execs: m.runs, Finds: m.finds})
+	for _, m := range s.mutators {
+		if m.weights[s.workload] > 0 && (m.name != Near || m.runs > 0) {
+			r.Arms = append(r.Arms, wire.Arm{Name: m.name, Share: m.cost / total, Execs: m.runs, Finds: m.finds})
 		}
 	}
 	if s.Mode == wire.SteerOff {

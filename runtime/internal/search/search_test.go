@@ -11,7 +11,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/generate"
-	"github.com/ijongo/ijongo/runtime/internal/mutator"
 	"github.com/ijongo/ijongo/runtime/internal/testcluster"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -119,14 +118,16 @@ func TestMutatorsGetTheirShares(t *testing.T) {
 			model.Spec.Operations = testcluster.Operations()
 		}
 		c, sum := start(t, model, 1).run(500), 0.0
-		for _, m := range c.shares {
-			sum += m.Weights[workload]
+		for _, m := range c.mutators {
+			sum += m.weights[workload]
 		}
-		for _, m := range c.shares {
+		for _, m := range c.mutators {
 			// A mutator that starts from a feature loses its turn while none suits it, and the sweep ends.
-			got, want := c.arm(m.Name).Share, m.Weights[workload]/sum
-			if got > 2*want+0.03 || m.Sweeps == nil && (m.Suits == nil && got < want/2-0.01 || want > 0.05 && got == 0) {
-				t.Errorf("with the workload %d, %s has %.3f of the cost, want about %.3f", workload, m.Name, got, want)
+			got, want := c.arm(m.name).Share, m.weights[workload]/sum
+			_, sweeps := m.source.(openCases)
+			_, fresh := m.source.(freshRuns)
+			if got > 2*want+0.03 || !sweeps && (fresh && got < want/2-0.01 || want > 0.05 && got == 0) {
+				t.Errorf("with the workload %d, %s has %.3f of the cost, want about %.3f", workload, m.name, got, want)
 			}
 		}
 	}
@@ -134,19 +135,20 @@ func TestMutatorsGetTheirShares(t *testing.T) {
 
 func TestWithout(t *testing.T) {
 	var all []string
-	for _, m := range mutator.All {
-		all = append(all, m.Name)
-		c := start(t, shaped(shapes["no limits"]), 1, func(c *Config) { c.Without = []string{m.Name} }).run(30)
+	for _, m := range newMutators() {
+		all = append(all, m.name)
+		c := start(t, shaped(shapes["no limits"]), 1, func(c *Config) { c.Without = []string{m.name} }).run(30)
 		for _, r := range c.played {
-			if r.Mutator == m.Name {
-				t.Fatalf("%s has made a run", m.Name)
+			if r.Mutator == m.name {
+				t.Fatalf("%s has made a run", m.name)
 			}
 		}
 	}
-	if c := start(t, testcluster.Store(), 1, func(c *Config) { c.Without = all }).run(3); c.played[2].Mutator != mutator.Random {
+	if c := start(t, testcluster.Store(), 1, func(c *Config) { c.Without = all }).run(3); c.played[2].Mutator != "random" {
 		t.Errorf("without all mutators %s makes the runs", c.played[2].Mutator)
 	}
-	start(t, testcluster.Store(), 1, func(c *Config) { c.Without = append([]string{retired}, generate.RuleNames...) }).run(30)
+	former := strings.Fields("trim vary adaptive recipes examples values readers balance removers expiries")
+	start(t, testcluster.Store(), 1, func(c *Config) { c.Without = append(former, generate.RuleNames...) }).run(30)
 	if _, err := New(testcluster.Store(), Config{Without: []string{"splce"}}); err == nil || !strings.Contains(err.Error(), `no mutator "splce"`) {
 		t.Errorf("the error for an unknown name is %v", err)
 	}
@@ -157,10 +159,10 @@ func TestOutagesKeepToTheirShare(t *testing.T) {
 	model := testcluster.Lock(100)
 	model.Spec.LongestOutage = time.Minute
 	c, weight, sum := start(t, model, 1).run(600), 0.0, 0.0
-	for _, m := range c.shares {
-		sum += m.Weights[generate.NoCalls]
-		if m.Outages {
-			weight = m.Weights[generate.NoCalls]
+	for _, m := range c.mutators {
+		sum += m.weights[generate.NoCalls]
+		if m.makesOutages() {
+			weight = m.weights[generate.NoCalls]
 		}
 	}
 	if got := c.arm("outage").Share; math.Abs(got-weight/sum) > 0.6*weight/sum {

@@ -32,7 +32,6 @@ func TestTheSweepEnds(t *testing.T) {
 	model := testcluster.Store()
 	model.Busy, model.Timers, model.Spec.LongestOutage = true, 1<<uint(class), 20*time.Second
 	c := start(t, model, 1).run(openingRuns)
-	early := c.climb()
 	if !c.runUntil(3000, func() bool { return c.open == [generate.NumLists]int{} }) {
 		t.Fatalf("of the cases %v, %v are open", c.cases, c.open)
 	}
@@ -41,13 +40,10 @@ func TestTheSweepEnds(t *testing.T) {
 			t.Errorf("%d of %d %s are checked", n, c.cases[l], list)
 		}
 	}
-	for _, m := range c.shares {
-		if m.Sweeps != nil && m.runs == 0 {
-			t.Errorf("%s has made no run", m.Name)
+	for _, m := range c.mutators {
+		if _, sweeps := m.source.(openCases); sweeps && (m.runs == 0 || m.demand(&c.board) > 0.5) {
+			t.Errorf("%s has made %d runs, and its demand is %.2f", m.name, m.runs, m.demand(&c.board))
 		}
-	}
-	if late := c.climb(); late < 1 || late < 2*early {
-		t.Errorf("the factor for the corpus goes from %.2f to %.2f", early, late)
 	}
 }
 

@@ -1,0 +1,57 @@
+//go:build go1.26
+
+package search
+
+import (
+	"github.com/ijongo/ijongo/runtime/internal/feature"
+	"github.com/ijongo/ijongo/runtime/internal/generate"
+)
+
+// A source plans the runs of one mutator.
+type source interface {
+	// demand returns a factor for the mutator's weight. It is 0 while the source has no work.
+	demand(b *board) float64
+	// next returns the next run, or nil if no feature suits the source.
+	next(b *board) *request
+}
+
+// A request is a run that a source asks for.
+type request struct {
+	plan *generate.Plan   // or nil, if the Editor makes the run
+	from *feature.Feature // whose scenario is the prefix of the plan, or nil
+	done func()           // is called after the run, unless it is nil
+}
+
+// A board is what a search shows to its sources.
+type board struct {
+	Config
+	table    *feature.Table
+	workload generate.Workload // the greatest of any variant so far
+	runs     int
+	fan      fan
+
+	cases, open [generate.NumLists]int // of each list of the sweep
+}
+
+const (
+	// openingRuns start a new cluster. Most bugs are shallow, and nothing is rare before there were some runs.
+	openingRuns     = 12
+	goalOpeningRuns = 4 // the user has said what is rare
+)
+
+// opening reports whether it is too early for a run to go on from a feature.
+func (b *board) opening() bool {
+	switch {
+	case b.AtOnce:
+		return false
+	case b.Goal:
+		return b.runs < goalOpeningRuns
+	}
+	return b.runs < openingRuns
+}
+
+// mayContinue reports whether a run may go on from a feature.
+func (b *board) mayContinue(f *feature.Feature) bool { return b.Delays || f.Kind != feature.Gap }
+
+// mayInject reports whether a run may wait for a feature after its scenario, and act there.
+func (b *board) mayInject(f *feature.Feature) bool { return b.mayContinue(f) && f.Entry.Waits }
