@@ -247,12 +247,6 @@ func (c *drawnCluster) observe(stop *generate.Stop) {
 	stop.Sent = b.Credit.Packets[1 : 1+len(c.Machines)]
 	stop.Usage = schedule.UsageOf(&b.Credit)
 	stop.Timeouts = fault.Timeouts(b.Credit.Timeouts)
-	stop.Timers = func() (all []generate.Timer) {
-		for _, t := range b.AppendTimers(nil, b.Status.Now) {
-			all = append(all, generate.Timer{Machine: int(t.Machine) - 1, Step: control.StepOf(int(t.Request)), Due: time.Duration(t.Due)})
-		}
-		return all
-	}
 	for m := range head.State[:1+len(c.Machines)] {
 		stop.TimerClasses |= head.State[m].Timers
 		if m > 0 {

@@ -69,7 +69,7 @@ func (l *callLog) uses(object int) bool { return l.used>>uint(object)&1 != 0 }
 func history(calls []*call, object int, visit func(*call) bool) {
 	for i := len(calls) - 1; i >= 0; i-- {
 		c := calls[i]
-		if c.object == object && (c.Status == operation.Succeeded && c.removes() || !visit(c)) {
+		if c.object == object && (c.Status == operation.Succeeded && c.removes || !visit(c)) {
 			return
 		}
 	}
@@ -155,17 +155,6 @@ func (r *run) noteResults(at feature.Point) {
 	}
 }
 
-// creditTopic notes that the request of a step has visited a written topic.
-func (r *run) creditTopic(request int, t *feature.Topic) {
-	c := r.calls.byStep[request-1]
-	if c == nil {
-		return
-	}
-	if !slices.Contains(c.topics, t) {
-		c.topics = append(c.topics, t)
-	}
-}
-
 // creditSite notes that the request of a step has been the first to visit a site.
 func (r *run) creditSite(request int, site *feature.Feature) {
 	if c := r.calls.byStep[request-1]; c != nil {
@@ -185,7 +174,7 @@ func (r *run) callNext() {
 		return
 	}
 	c.prepared = prepared
-	if c.Status == operation.Succeeded && o.removes() && maker != nil && !r.oneIn(3) {
+	if c.Status == operation.Succeeded && o.removes && maker != nil && !r.oneIn(3) {
 		r.call(maker.op, r.argumentsFor(maker.op, object))
 	}
 }
@@ -194,7 +183,7 @@ func (r *run) callNext() {
 // earlier scene may have left evidence on another one, so that is not removed.
 func (r *run) objectFor(o *op) int {
 	focus := r.calls.focus
-	if r.objects < 2 || o.objectArg == nil || o.removes() {
+	if r.objects < 2 || o.objectArg == nil || o.removes {
 		return focus
 	}
 	other := (focus + 1 + r.RNG.Intn(r.objects-1)) % r.objects
@@ -256,7 +245,7 @@ func (r *run) hasCalled(o *op, object int, failed *call) bool {
 
 // makerFor draws an operation that makes what another one needs, or may need. It returns nil if there is none.
 func (r *run) makerFor(user *op) *op {
-	return r.pickOp(r.ops, func(_ int, o *op) float64 { return oneIf(o.mayMakeFor(user)) * o.Weight * r.chance(o) * r.effect(o) })
+	return r.pickOp(r.ops, func(_ int, o *op) float64 { return oneIf(o.mayMakeFor(user)) * o.Weight * r.chance(o) })
 }
 
 // call makes a call, and plays until the next step. It returns nil if the run cannot go on.
@@ -264,11 +253,9 @@ func (r *run) call(o *op, args scenario.Choices) *call {
 	if !r.going() {
 		return nil
 	}
-	const overlapOneIn, pauseOneIn, timerOneIn = 16, 64, 12
+	const overlapOneIn, pauseOneIn = 16, 64
 	wait := r.pace.Time(r.RNG)
-	switch timer := r.untilTimer(-1); {
-	case timer > 0 && r.faults.end <= r.at.Now && r.oneIn(timerOneIn): // the next call races with what the timer does
-		wait += timer - r.between(timer/256, timer/2)
+	switch {
 	case r.oneIn(pauseOneIn): // for what servers do later, by a ticker or a sleep
 		wait = r.between(200*time.Millisecond, 3*time.Second)
 	case !r.oneIn(overlapOneIn):
@@ -359,4 +346,24 @@ func withoutDigits(text string) string {
 		}
 		return r
 	}, text)
+}
+
+// learn takes the calls of a run that is over. The calls of its prefix have been counted by an earlier run.
+func (r *run) learn() {
+	for i, c := range r.calls.all {
+		if c.Status == operation.Running || c.step < r.prefix && !r.plan.Unplayed {
+			continue
+		}
+		if c.Status == operation.Succeeded {
+			result := r.at.Result(c.step)
+			c.effects.add(result)
+			r.effects.add(result)
+			r.noteRecipe(c, r.calls.all[:i])
+		} else if c.prepared && !c.late {
+			c.recipe.misses++
+		}
+		c.calls++
+		c.noteTopics()
+		r.count(c, r.calls.all[:i])
+	}
 }

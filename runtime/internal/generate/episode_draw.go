@@ -92,15 +92,19 @@ func (c *composer) drawPause() time.Duration { return c.between(c.electionTime()
 // quickly, and returns nil if there is none.
 func (c *composer) loadOp() *op {
 	return c.pickOp(c.ops, func(_ int, o *op) float64 {
-		return oneIf(o.Background && c.run.effect(o) == 1) * o.Weight * c.run.chance(o) / (o.latency() + time.Millisecond).Seconds()
+		return oneIf(o.Background && c.run.changes(o.method)) * o.Weight * c.run.chance(o) / (o.latency() + time.Millisecond).Seconds()
 	})
 }
 
 // newPhase draws some calls, or now and then a further fault.
 func (c *composer) newPhase() phase {
+	const readerWeight = 0.25
 	annotated := c.run.annotationShares()
 	o := c.pickOp(c.ops, func(i int, o *op) float64 {
-		weight := o.claim() * c.run.effect(o)
+		weight := o.claim()
+		if !c.run.changes(o.method) {
+			weight *= readerWeight
+		}
 		if c.omitted>>uint(i%64)&1 != 0 {
 			return 0
 		}

@@ -55,9 +55,8 @@ type Generator struct {
 	usage    schedule.Usage // of all runs
 	timeouts fault.Timeouts // that servers have set before any fault
 
-	succeeded   int // the calls of all operations
-	wrote, sent int // the successes for which a server has written to its disk, and has sent to another
-	setUp       time.Duration
+	effects // of all operations
+	setUp   time.Duration
 
 	budget budget
 	trunk  trunk
@@ -66,7 +65,7 @@ type Generator struct {
 // New returns a generator that knows nothing yet.
 func New(c Config) *Generator {
 	if c.Blind {
-		c.Without |= feedbackRules
+		c.Without |= recipesRule | annotationsRule
 	}
 	return &Generator{
 		Config: c, crosses: newCrosses(), lists: newLists(&c), named: map[string]*method{}, variants: map[string]*variant{},
@@ -169,6 +168,7 @@ func WorkloadOf(c *schedule.Spec) Workload {
 
 // drawSetting draws a value for a new cluster. Of more than two, the first is preferred.
 func (g *Generator) drawSetting(s schedule.Setting) string {
+	const usualWeight = 2
 	n := len(s.Values)
 	if n > 2 {
 		return s.Values[g.RNG.Intn(n+usualWeight-1)%n]

@@ -11,7 +11,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
-	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -202,7 +201,7 @@ func (r *run) callAt(f *feature.Feature, on scenario.Target) {
 }
 
 // hold delays the goroutine that has come to a feature. Meanwhile other calls are made on its object, or
-// its server gets a SIGTERM or another fault, or a timer fires.
+// its server gets a SIGTERM or another fault.
 func (r *run) hold(f *feature.Feature) {
 	rivals := r.rivalsOfDelay(f)
 	further := 0
@@ -248,7 +247,7 @@ func (r *run) holdFurther(first *feature.Feature, calls, machine int, end time.D
 	held := []*feature.Feature{first}
 	for ; calls > 0 && r.going(); calls-- {
 		o := r.swarm.next()
-		if o.removes() {
+		if o.removes {
 			continue
 		}
 		var w monitor.Wants
@@ -286,9 +285,6 @@ func (r *run) delayFor(f *feature.Feature, busy time.Duration) time.Duration {
 		return r.between(20*time.Microsecond, preemption)
 	}
 	lasts := busy + r.between(time.Millisecond, 20*time.Millisecond)
-	if timer := r.untilTimer(r.at.It); timer > 0 && !r.at.Clients && !r.oneIn(4) {
-		return timer + r.between(200*time.Microsecond, 5*time.Millisecond)
-	}
 	switch {
 	case busy > 0 && lasts < longestOrdinary:
 		return lasts.Round(100 * time.Microsecond)
@@ -296,27 +292,6 @@ func (r *run) delayFor(f *feature.Feature, busy time.Duration) time.Duration {
 		return r.between(200*time.Microsecond, 500*time.Millisecond) // another request, a shutdown or an election
 	}
 	return fault.Moves[scenario.Delay].Search.Amount.Time(r.RNG)
-}
-
-// untilTimer returns the time until a timer of a machine fires, or 0 if there is none. The machine -1 is any. It
-// draws from the timers that outlast the call which has set them, such as that of a lease.
-func (r *run) untilTimer(machine int) time.Duration {
-	if r.at.Timers == nil || !r.uses(expiriesRule) {
-		return 0
-	}
-	timers, latest := r.at.Timers(), r.calls.last()
-	drawn := r.pick(len(timers), func(i int) float64 {
-		left, c := timers[i].Due-r.at.Now, r.calls.byStep[timers[i].Step]
-		if c == nil || c.Status != operation.Succeeded || left <= 0 || left >= longestOrdinary {
-			return 0
-		}
-		// The latest call has also reset the timers of heartbeats and elections.
-		return oneIf(timers[i].Machine == machine || machine < 0 && c != latest)
-	})
-	if drawn < 0 {
-		return 0
-	}
-	return (timers[drawn].Due - r.at.Now).Round(100 * time.Microsecond)
 }
 
 // faultDuringDelay returns a fault for the time until a delay on a machine ends. Half are a SIGTERM, which

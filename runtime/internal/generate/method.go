@@ -16,14 +16,11 @@ import (
 
 // A method is what the generator has learnt of the operations with one name. Settings may change their arguments.
 type method struct {
-	name             string
-	declared         *op  // its operation in the first variant that has it
-	writes           bool // it has been seen to change state, so the sweep has cases for it
-	calls, succeeded int
-	wrote, sent      int // the successes for which a server has written to its disk, and has sent to another
-
-	// The calls that have followed a success on its object, and those of them that have found the object.
-	followed, survived int
+	name     string
+	declared *op  // its operation in the first variant that has it
+	writes   bool // it has been seen to change state, so the sweep has cases for it
+	calls    int
+	effects
 
 	usualTime time.Duration   // within which most calls succeed
 	cost      mean            // of a call that succeeds, in scheduling steps
@@ -31,38 +28,39 @@ type method struct {
 
 	aimed [2]feature.Bin // the sweep's calls and successes, by whether the call was an update
 
-	recipe   recipe
-	examples []example // the latest calls that have succeeded with a new value of an argument
-	topics   []topicVisits
+	recipe recipe
+	topics []topicVisits
 
 	arguments, situations, pairs *feature.Row
 }
 
-// An example is a call that has succeeded.
-type example struct {
-	name   string
-	args   scenario.Choices
-	object int
+// effects counts the calls that have succeeded, and what servers have done for them.
+type effects struct {
+	succeeded int
+	wrote     int // a server has written to its disk
+	sent      int // a server has sent to another one
 }
 
-// topicVisits counts the calls whose request has visited a written topic.
-type topicVisits struct {
-	*feature.Topic
-	calls int
+func (e *effects) add(success Result) {
+	e.succeeded++
+	if success.Wrote {
+		e.wrote++
+	}
+	if success.Sent {
+		e.sent++
+	}
 }
 
 // An op is an operation of one variant of the cluster.
 type op struct {
 	*operation.Operation
 	*method
-	objectArg    *operation.Arg // the argument that names its object, or nil
-	firstNames   map[string]bool
-	resource     string           // that it needs, or that its name has, or ""
-	namedRemover bool             // it has an object, and its name says that it removes that
-	namedUpdater bool             // likewise, that it changes the settings of that
-	values       [][]*feature.Bin // in its row of the cross of arguments, by argument and value; the rare values follow the others
-	changes      []*change
-	alike        map[*operation.Operation]bool // the results of resembles
+	objectArg  *operation.Arg // the argument that names its object, or nil
+	firstNames map[string]bool
+	resource   string // that it needs, or that its name has, or ""
+	removes    bool   // it has an object, and its name says that it removes that
+	changes    []*change
+	alike      map[*operation.Operation]bool // the results of resembles
 }
 
 // maxObjects bounds those that a run works on.
@@ -76,19 +74,15 @@ func (g *Generator) addOperations(v *variant) {
 		o := &op{Operation: declared, method: g.method(declared.Name), firstNames: names, alike: map[*operation.Operation]bool{}}
 		for i := range o.Args {
 			a := &o.Args[i]
-			var bins []*feature.Bin
 			for _, value := range slices.Concat(a.Values, a.Rare) {
-				bins = append(bins, o.arguments.Bin(argumentColumn(a.Name, value)))
+				o.arguments.Bin(argumentColumn(a.Name, value)) // a hole, until a call has succeeded with it
 			}
-			o.values = append(o.values, bins)
 			if o.objectArg == nil && !a.Optional && o.namesObject(a) {
 				o.objectArg = a
 			}
 		}
 		o.resource = resourceOf(declared, v.Operations)
-		if o.objectArg != nil {
-			o.namedRemover, o.namedUpdater = removing.MatchString(o.Name), updating.MatchString(o.Name)
-		}
+		o.removes = o.objectArg != nil && removing.MatchString(o.Name)
 		if a := o.objectArg; a != nil && v.objects == 1 {
 			v.objects = len(a.Values)
 		}
@@ -160,15 +154,6 @@ func firstName(o *operation.Operation) *operation.Arg {
 }
 
 func (o *op) namesObject(a *operation.Arg) bool { return o.firstNames[a.Values[0]] }
-
-func (o *op) indexOf(a *operation.Arg) int {
-	for i := range o.Args {
-		if &o.Args[i] == a {
-			return i
-		}
-	}
-	return -1
-}
 
 // objectOf returns the object of a call, which is the index of its name among the argument's values, or else
 // maxObjects. A call that names none is taken to work on the object of its scene.
@@ -276,22 +261,9 @@ func (g *Generator) isCommon(successes int) bool {
 // enoughSuccesses show whether an operation changes state.
 const enoughSuccesses = 3
 
-// removes reports whether an operation removes its object, so that few calls find that afterwards. Until
-// there have been some, its name decides.
-func (o *op) removes() bool {
-	const enough = 6
-	if o.followed < enough {
-		return o.namedRemover && 2*o.survived <= o.followed
-	}
-	return 3*o.survived < o.followed
-}
-
-// The words that begin the names of operations which remove their object, or change its settings. A short
-// name of a service may come first, as in KV.Delete.
-var (
-	removing = regexp.MustCompile(`^(\w{1,3}\.)?(?i:delete|remove|drop|destroy)([^a-z]|$)`)
-	updating = regexp.MustCompile(`^(\w{1,3}\.)?(?i:update|alter|modify|configure|reconfigure)([^a-z]|$)`)
-)
+// removing matches the names of operations that probably remove their object. A short name of a service may come
+// first, as in KV.Delete.
+var removing = regexp.MustCompile(`^(\w{1,3}\.)?(?i:delete|remove|drop|destroy)([^a-z]|$)`)
 
 // The latency of an operation that has never succeeded, and the most that a run waits for one.
 const (

@@ -20,12 +20,7 @@ type swarm struct {
 // Factors for the weight of an operation.
 const (
 	backgroundWeight = 0.25 // clients call it all the time
-	readerWeight     = 0.25 // it has never changed state
-	holeWeight       = 3    // it has never succeeded
 	strangerWeight   = 0.25 // it works on another kind of resource
-
-	// An operation that has never succeeded has half its weight after so many calls.
-	halvingCalls = 64
 
 	// In a swarm for the annotations, an operation has this weight if it reaches none of them.
 	unannotatedWeight = 0.003
@@ -51,7 +46,7 @@ func (r *run) newSwarm() *swarm {
 		w.draw(r.globalWeight)
 	}
 	if r.oneIn(2) { // an object that is made again differs from the one before in ways that servers overlook
-		w.draw(func(_ int, o *op) float64 { return oneIf(o.removes()) * o.Weight * r.chance(o) * w.kinship(o) })
+		w.draw(func(_ int, o *op) float64 { return oneIf(o.removes) * o.Weight * r.chance(o) * w.kinship(o) })
 	}
 	if !r.calls.uses(r.calls.focus) && r.oneIn(renameOneIn) {
 		r.rename(w.ops[0])
@@ -69,7 +64,7 @@ func (r *run) newSwarm() *swarm {
 // globalWeight returns the weight of an operation among those that are about no object. One that removes all
 // objects is left out, because it would erase the evidence.
 func (r *run) globalWeight(_ int, o *op) float64 {
-	return oneIf(o.isGlobal() && !o.removes()) * o.Weight * r.effect(o) * r.chance(o)
+	return oneIf(o.isGlobal() && !o.removes) * o.Weight * r.chance(o)
 }
 
 // focusOnNewObject lets the scene work on an object that no call has named, if there is one.
@@ -90,7 +85,7 @@ func (r *run) rename(o *op) {
 		if v < r.objects {
 			return 0
 		}
-		return r.rareWeight(o, o.indexOf(a), v) / float64(v) // the first are the most promising
+		return 1 / float64(v) // the first are the most promising
 	})
 	if drawn >= 0 {
 		r.calls.renamed[r.calls.focus] = names[drawn]
@@ -122,84 +117,22 @@ func (w *swarm) has(o *op) bool {
 	return slices.Contains(w.ops, o)
 }
 
-// weights returns the claim of each operation to be in the next swarm. Effort is shared by successes, so an
-// operation that seldom succeeds is called more often. Half of all swarms are for the user's annotations.
+// weights returns the claim of each operation to be in the next swarm. Half of all swarms are for the user's
+// annotations, and prefer the operations that reach them and have had few successes.
 func (r *run) weights() []float64 {
-	weights, usual := make([]float64, len(r.ops)), 1.0
-	for _, o := range r.ops {
-		usual += float64(o.succeeded) / float64(len(r.ops))
-	}
 	annotated := r.annotationShares()
 	if r.oneIn(2) && !r.plan.Related {
 		annotated = nil
 	}
+	usual := 1 + float64(r.succeeded)/float64(len(r.methods))
+	weights := make([]float64, len(r.ops))
 	for i, o := range r.ops {
-		w := o.claim()
-		switch {
-		case annotated != nil:
-			w *= (unannotatedWeight + annotated[i]) * r.effect(o) * math.Sqrt(usual/(usual+float64(o.succeeded)))
-		case !r.uses(balanceRule):
-			w *= r.effect(o)
-		case o.succeeded == 0:
-			w *= holeWeight / (1 + float64(o.calls)/halvingCalls)
-		default:
-			w *= r.effect(o) * usual / (usual + float64(o.succeeded))
+		weights[i] = o.claim()
+		if annotated != nil {
+			weights[i] *= (unannotatedWeight + annotated[i]) * math.Sqrt(usual/(usual+float64(o.succeeded)))
 		}
-		weights[i] = w
 	}
 	return weights
-}
-
-// annotationShares returns how much each operation has to do with the user's annotations, or nil if no
-// request has visited one. Each topic is divided among the operations by the share of their calls that visit it.
-func (r *run) annotationShares() []float64 {
-	rate := func(o *op, t topicVisits) float64 {
-		const byChance = 0.1 // a replica catches up during any call
-		if rate := float64(t.calls) / float64(o.calls+2); t.calls > 1 && rate > byChance {
-			return rate
-		}
-		return 0
-	}
-	sums := map[*feature.Topic]float64{}
-	for _, o := range r.ops {
-		for _, t := range o.topics {
-			if rate(o, t) > 0 {
-				sums[t.Topic] += rate(o, t)
-			}
-		}
-	}
-	if len(sums) == 0 || !r.uses(annotationsRule) {
-		return nil
-	}
-	shares := make([]float64, len(r.ops))
-	for i, o := range r.ops {
-		for _, t := range o.topics {
-			shares[i] += t.Weight * rate(o, t) / (0.5 + sums[t.Topic])
-		}
-		shares[i] = math.Sqrt(shares[i])
-	}
-	return shares
-}
-
-// annotated returns the operations that often visit the user's annotations, and those of their recipes. It
-// returns nil if there are none.
-func (r *run) annotated() (all map[*op]bool) {
-	const often = 0.1
-	for i, share := range r.annotationShares() {
-		if share < often {
-			continue
-		}
-		if all == nil {
-			all = map[*op]bool{}
-		}
-		all[r.ops[i]] = true
-		for _, needed := range r.ops[i].recipe.calls {
-			if o := r.variant.named[needed.name]; len(r.ops[i].recipe.calls) <= shortRecipe || o != nil && len(o.Makes) > 0 {
-				all[o] = true
-			}
-		}
-	}
-	return all
 }
 
 // claim returns the weight of an operation, which is less if clients call it all the time.
@@ -208,14 +141,6 @@ func (o *op) claim() float64 {
 		return backgroundWeight * o.Weight
 	}
 	return o.Weight
-}
-
-// effect returns a factor for the weight of an operation, which is small if that only reads.
-func (r *run) effect(o *op) float64 {
-	if !r.uses(readersRule) || r.changes(o.method) {
-		return 1
-	}
-	return readerWeight
 }
 
 // kinship returns a factor for an operation that is to join the swarm. It is low if that works on another kind
@@ -242,17 +167,17 @@ func (w *swarm) next() *op {
 
 // mayRepeat reports whether the operation of a call is worth calling again at once.
 func (w *swarm) mayRepeat(c *call) bool {
-	return c.Status != operation.Failed && !c.isRoot() && !c.removes() && w.has(c.op)
+	return c.Status != operation.Failed && !c.isRoot() && !c.removes && w.has(c.op)
 }
 
 // nextWeight returns the claim of an operation to be the next on the scene's object.
 func (r *run) nextWeight(_ int, o *op) float64 {
 	const removerWeight, makerWeight = 0.7, 0.7
-	weight := math.Sqrt(o.claim() * r.effect(o))
+	weight := math.Sqrt(o.claim())
 	switch {
-	case o.removes() && r.watch == Gaps && r.spares && r.injected != nil: // it would erase what the rivals have broken
+	case o.removes && r.watch == Gaps && r.spares && r.injected != nil: // it would erase what the rivals have broken
 		return 0
-	case o.removes():
+	case o.removes:
 		weight *= removerWeight
 	case o.isRoot():
 		weight *= makerWeight
@@ -273,7 +198,7 @@ func (r *run) failures(o *op) (n int) {
 }
 
 // rivals returns some operations to call at a feature, or while a goroutine is delayed there. They are
-// mostly holes of its row, change state, and have to do with the latest call. One that removes its object
+// mostly holes of its row, and have to do with the latest call. One that removes its object
 // comes last, or the others would fail.
 func (r *run) rivals(f *feature.Feature, n int) (drawn []*op) {
 	const closedWeight = 0.1
@@ -282,7 +207,7 @@ func (r *run) rivals(f *feature.Feature, n int) (drawn []*op) {
 		if thrift := r.size.thrift(o); thrift < 1 && r.RNG.Float64() > thrift { // a weight would only put it last
 			continue
 		}
-		weights[i] = o.Weight * r.effect(o) * (0.25 + r.chance(o))
+		weights[i] = o.Weight * (0.25 + r.chance(o))
 		if last != nil && !o.meets(last.op) {
 			weights[i] *= strangerWeight
 		}
@@ -307,7 +232,7 @@ func (r *run) rivals(f *feature.Feature, n int) (drawn []*op) {
 			break
 		}
 		weights[winner] = 0
-		if !r.ops[winner].removes() {
+		if !r.ops[winner].removes {
 			drawn = append(drawn, r.ops[winner])
 		} else if !r.spares && (len(drawn) < 2 && n == 1 || r.oneIn(3)) { // it may erase what the others have broken
 			remover = []*op{r.ops[winner]}

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A recipe is the shortest known calls after which an operation has succeeded.
@@ -19,11 +20,17 @@ type recipe struct {
 	misses int // calls in a row that have failed although they followed it
 }
 
+// An example is a call that has succeeded.
+type example struct {
+	name   string
+	args   scenario.Choices
+	object int
+}
+
 const (
 	maxRecipe   = 12 // calls
 	shortRecipe = 4  // calls, or fewer, are probably all needed
 	maxMisses   = 4  // after which any success makes a new recipe
-	maxExamples = 16
 )
 
 // objectFor returns the object of one of the recipe's calls, when the recipe is for some object.
@@ -43,60 +50,6 @@ func (p *recipe) doubt() float64 { return math.Max(0.1, 0.5-float64(p.held)/32) 
 // freedom returns the chance that a call of the operation's recipe gets new arguments. Most operations work
 // with any, and would otherwise always meet the same object.
 func (m *method) freedom() float64 { return 0.1 + 0.7*m.chance()*m.chance() }
-
-// learn takes the calls of a run that is over. Those of its prefix have been counted by an earlier run.
-func (r *run) learn() {
-	for i, c := range r.calls.all {
-		if c.Status == operation.Running || c.step < r.prefix && !r.plan.Unplayed {
-			continue
-		}
-		before := r.calls.all[:i]
-		if c.Status == operation.Succeeded {
-			r.noteExample(c)
-			r.noteRecipe(c, before)
-			r.noteEffects(c)
-		} else if c.prepared && !c.late {
-			c.recipe.misses++
-		}
-		c.calls++
-		c.noteTopics()
-		if r.uses(removersRule) {
-			r.noteSurvival(c, before)
-		}
-		r.count(c, before)
-	}
-}
-
-// noteEffects counts a call that has succeeded, and what servers have done for it.
-func (r *run) noteEffects(c *call) {
-	result := r.at.Result(c.step)
-	c.succeeded++
-	r.succeeded++
-	if result.Wrote {
-		c.wrote++
-		r.wrote++
-	}
-	if result.Sent {
-		c.sent++
-		r.sent++
-	}
-}
-
-// noteExample keeps a call that has succeeded, if it is the first, or the first with a value.
-func (r *run) noteExample(c *call) {
-	news := len(c.examples) == 0
-	for _, given := range c.args {
-		news = news || c.arguments.Find(argumentColumn(given.Name, given.Value)).Open()
-	}
-	e := example{c.Name, c.args, c.object}
-	switch {
-	case !news || c.object == maxObjects:
-	case len(c.examples) < maxExamples:
-		c.examples = append(c.examples, e)
-	default:
-		c.examples[1+r.RNG.Intn(maxExamples-1)] = e // the first is mostly the plainest
-	}
-}
 
 // noteRecipe takes a call that has succeeded. The successes on its objects before it are its recipe, unless
 // a shorter one is known.
@@ -158,40 +111,4 @@ func (r *run) successesOn(calls []*call, object int) (all []example) {
 	})
 	slices.Reverse(all)
 	return all
-}
-
-func (c *call) noteTopics() {
-	for _, visited := range c.topics {
-		i := 0
-		for i < len(c.method.topics) && c.method.topics[i].Topic != visited {
-			i++
-		}
-		if i == len(c.method.topics) {
-			c.method.topics = append(c.method.topics, topicVisits{Topic: visited})
-		}
-		c.method.topics[i].calls++
-	}
-}
-
-// noteSurvival takes what a call shows of the success before it on its object. The object is still there if
-// a call that needs it succeeds, or one that makes it fails. Other calls, and those during faults, show nothing.
-func (r *run) noteSurvival(c *call, before []*call) {
-	var previous *call
-	for i := len(before) - 1; i >= 0 && previous == nil; i-- {
-		if before[i].object == c.object && before[i].Status != operation.Failed {
-			previous = before[i]
-		}
-	}
-	if previous == nil || previous.Status != operation.Succeeded || len(previous.Makes) > 0 || c.late || !c.meets(previous.op) {
-		return
-	}
-	succeeded := c.Status == operation.Succeeded
-	switch {
-	case c.isRoot() && previous.removes():
-		previous.followed++
-		previous.survived += int(oneIf(!succeeded))
-	case !c.isRoot() && c.objectArg != nil && (succeeded || c.method.chance() > 0.5):
-		previous.followed++
-		previous.survived += int(oneIf(succeeded))
-	}
 }
