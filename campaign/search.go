@@ -498,6 +498,9 @@ func (s *search) report() Progress {
 		p.Untested++
 		p.Doubts = append(p.Doubts, doubt)
 	}
+	if s.Near == nil && !s.hasAssertions() { // the user's scenario says whether its edits have views
+		doubtViews(&p)
+	}
 	addVerdict(&p, s.desc, s.ended)
 	if s.last {
 		p.Tested = testedOf(s.cover.profile, s.desc, s.Dependencies, s.Source)

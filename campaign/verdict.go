@@ -7,6 +7,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/verdict"
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -54,6 +55,31 @@ func addVerdict(p *Progress, d *wire.Description, ended bool) {
 	default:
 		p.Verdict, p.Doubts = pendingVerdict, nil
 	}
+}
+
+// doubtViews counts all runs as silent if the harness relies on its views, and no view has had any data. Unlike
+// something untested, silent runs do not keep the other shards of a search from passing.
+func doubtViews(p *Progress) {
+	if p.Account == nil || !p.Account.OnlyViews || p.Silent >= p.Runs {
+		return
+	}
+	var why string
+	switch w := p.Workloads; {
+	case w == nil || w.Views == nil || w.Views.Runs == 0:
+		why = "no run has got as far as a view (search longer, or remove what the account lists as excused"
+	case len(w.Views.Fields) == 0:
+		why = "no view has had data outside the masks (give the client a method that returns what is stored, and name it in Reads of calls.Client"
+	default:
+		return
+	}
+	p.Silent = p.Runs
+	p.Doubts = append(p.Doubts, "the search has compared nothing: "+why+"; to look only for crashes and hangs, set NoViews)")
+}
+
+// hasAssertions reports whether an annotation or a call of Violated can fail a run.
+func (s *search) hasAssertions() bool {
+	callsViolated := s.Target.Checks != nil && len(s.Target.Checks.Checks) > 0
+	return callsViolated || slices.ContainsFunc(s.desc.Annotations, func(a ijon.Annotation) bool { return slices.Contains(assertions, a.Verb) })
 }
 
 // runsOf returns the number of failing runs of a class.

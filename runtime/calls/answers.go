@@ -51,21 +51,32 @@ func (m *move) required() (n int) {
 // the probe's object vanish, or turned on authentication. But a Connect that never works is a
 // mistake in the harness.
 func (s *session) everyServerAnswers() error {
-	for ; s.asked < len(s.machines); s.asked++ {
-		machine := s.machines[s.asked]
-		err := s.ask(machine)
-		if errors.Is(err, errLocal) && len(s.probe.list) == 0 {
-			fmt.Printf("%s: not decided: no method that reads waits for an answer of %s (name a Probe)\n", spec.AnswersCheck, machine)
-			s.excuse("no probe, since no method that reads waits for a server")
-			s.doubtAddress(err)
-			continue
+	var known error // it must not hide the silence of a later machine
+	for _, machine := range s.machines[s.asked:] {
+		switch err := s.demandAnswer(machine); {
+		case err == nil && known == nil:
+			s.asked++
+		case err == nil:
+		case s.cluster.IsKnown(spec.AnswersCheck + ": " + err.Error()):
+			known = err
+		default:
+			return err
 		}
-		if err == nil || !isSilence(err) && !errors.Is(err, errLocal) && s.hasConnected() {
-			continue
-		}
-		if s.cluster.Reshaped == "" {
-			return fmt.Errorf("%s: %v", machine, err)
-		}
+	}
+	return known
+}
+
+// demandAnswer returns an error if a machine is silent without an excuse.
+func (s *session) demandAnswer(machine string) error {
+	switch err := s.ask(machine); {
+	case errors.Is(err, errLocal) && len(s.probe.list) == 0:
+		fmt.Printf("%s: not decided: no method that reads waits for an answer of %s (name a Probe)\n", spec.AnswersCheck, machine)
+		s.excuse("no probe, since no method that reads waits for a server")
+		s.doubtAddress(err)
+	case err == nil, !isSilence(err) && !errors.Is(err, errLocal) && s.hasConnected():
+	case s.cluster.Reshaped == "":
+		return fmt.Errorf("%s: %v", machine, err)
+	default:
 		fmt.Printf("%s: not decided: %s does not answer, after %s\n", spec.AnswersCheck, machine, s.cluster.Reshaped)
 		s.excuse("a silent server after " + s.cluster.Reshaped)
 	}

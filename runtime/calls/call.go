@@ -81,6 +81,7 @@ func (s *session) do(m *move, machine string, lookup func(name string) (string, 
 	if err = c.run(m, receiver); !errors.As(err, new(spec.NotCalled)) {
 		err = s.judge(err, began)
 	}
+	s.noteWrite(m, c, err)
 	mayHaveActed := err == nil || isSilence(err)
 	if s.noteArguments(m, c.arguments, mayHaveActed); mayHaveActed {
 		s.noteValues(m, c)

@@ -91,13 +91,13 @@ func (r reader) scalar(n *view.Node, v reflect.Value) {
 		if time.Until(x) > 0 {
 			n.Traits |= view.Deadline
 		}
-		if r.sent[n.Text] {
-			n.Sent = n.Text
-		}
 	case time.Duration:
-		if x%time.Millisecond != 0 {
+		if looksMeasured(x) {
 			n.Traits |= view.Clock
 		}
+	}
+	if n.Has(view.Clock) && r.sent[n.Text] {
+		n.Sent = n.Text
 	}
 	if isText(v.Type()) && !isEmpty(v) {
 		text := textIn(v)
@@ -108,6 +108,8 @@ func (r reader) scalar(n *view.Node, v reflect.Value) {
 		}
 	}
 }
+
+func looksMeasured(d time.Duration) bool { return d%time.Millisecond != 0 }
 
 // scalarText returns a scalar as a view has it.
 func scalarText(v reflect.Value) string {

@@ -5,6 +5,7 @@ package calls
 import (
 	"encoding/base64"
 	"encoding/hex"
+	"fmt"
 	"reflect"
 	"slices"
 	"strconv"
@@ -73,9 +74,71 @@ func (s *session) noteValues(m *move, c *call) {
 				if s.latest[source{name, c.label}] = text; v.Type() == timeType && !v.IsZero() {
 					s.sent[text] = true
 				}
+				if defaults.SentValues.On() && m.role != reads && m.role != movesLeader {
+					s.keepValue(c, v)
+				}
 			})
 		}
 	}
+}
+
+// A sentValue is a scalar that a call about an object has sent, as plainValue returns it.
+type sentValue struct{ object, text string }
+
+// keepValue keeps a scalar that a call has sent, in each unit in which a server may return it. It leaves out the
+// names of machines and of the object, which also occur in noise such as the name of a leader.
+func (s *session) keepValue(c *call, v reflect.Value) {
+	text := plainValue(scalarText(v))
+	if text == c.label || slices.Contains(s.machines, text) || s.isEcho(c, text) {
+		return
+	}
+	forms := []any{text}
+	switch x := v.Interface().(type) {
+	case time.Time:
+		forms = append(forms, x.Unix(), x.UnixMilli(), x.UnixNano(), x.UTC().Format(time.RFC3339))
+	case time.Duration:
+		forms = append(forms, x.Seconds(), x.Milliseconds(), x.Nanoseconds())
+		if looksMeasured(x) {
+			s.sent[text] = true
+		}
+	}
+	for _, form := range forms {
+		value := sentValue{c.label, plainValue(fmt.Sprint(form))}
+		if !slices.Contains(s.values, value) {
+			s.values = append(s.values, value)
+		}
+	}
+}
+
+// isEcho reports whether a call has only sent back an ID or a counter that a server has chosen.
+func (s *session) isEcho(c *call, text string) bool {
+	return slices.ContainsFunc(c.texts, func(arg string) bool {
+		r, _ := s.referenceIn(arg) // a text that is no reference has no pool
+		return r.pool != nil && slices.ContainsFunc(s.identifiers[r.pool], func(id string) bool { return plainValue(id) == text })
+	})
+}
+
+// HasSent is part of [view.Client].
+func (s *session) HasSent(place, value string) bool {
+	var ofObject, ofAny, namesObject bool
+	text := plainValue(value)
+	for _, sent := range s.values {
+		isSent := sent.text == text
+		isAbout := strings.Contains(place, sent.object)
+		ofAny = ofAny || isSent
+		ofObject = ofObject || isSent && isAbout
+		namesObject = namesObject || isAbout && sent.object != ""
+	}
+	return ofObject || ofAny && !namesObject // as with the elements of a list that have no names
+}
+
+// plainValue returns the same text for a number of any type, and for a string with that number.
+func plainValue(text string) string {
+	text = strings.Trim(text, `"`)
+	if x, err := strconv.ParseFloat(text, 64); err == nil {
+		return strconv.FormatFloat(x, 'f', -1, 64)
+	}
+	return text
 }
 
 // eachScalar calls f for the scalars in a value, with the names of the fields on their way.
@@ -87,6 +150,15 @@ func eachScalar(v reflect.Value, name string, f func(name string, v reflect.Valu
 		f(name, v)
 	case isPlainPointer(t):
 		eachScalar(v.Elem(), name, f)
+	case (t.Kind() == reflect.Slice || t.Kind() == reflect.Array) && defaults.SentValues.On():
+		for i := v.Len() - 1; i >= 0; i-- { // so the first element counts as the latest value
+			eachScalar(v.Index(i), name+".", f)
+		}
+	case t.Kind() == reflect.Map && defaults.SentValues.On():
+		for key, value := range v.Seq2() {
+			eachScalar(key, name+".key", f)
+			eachScalar(value, name+".", f)
+		}
 	case t.Kind() == reflect.Slice && v.Len() > 0:
 		eachScalar(v.Index(0), name+".", f)
 	case t.Kind() == reflect.Map && v.Len() == 1:
@@ -101,17 +173,10 @@ func eachScalar(v reflect.Value, name string, f func(name string, v reflect.Valu
 // Sources is part of [view.Client].
 func (s *session) Sources(place, value string) (all []string) {
 	for from, text := range s.latest {
-		if (text == value || isSameNumber(text, value)) && strings.Contains(place, from.object) {
+		if plainValue(text) == plainValue(value) && strings.Contains(place, from.object) {
 			all = union(all, from.name)
 		}
 	}
 	slices.Sort(all)
 	return all
-}
-
-// isSameNumber reports whether two scalars of a view are one number, which either may have as a text.
-func isSameNumber(a, b string) bool {
-	x, errA := strconv.ParseFloat(strings.Trim(a, `"`), 64)
-	y, errB := strconv.ParseFloat(strings.Trim(b, `"`), 64)
-	return errA == nil && errB == nil && x == y
 }

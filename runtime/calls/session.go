@@ -38,6 +38,8 @@ type session struct {
 	usedGiven map[string][]string // the values of arguments that have the harness's, by givenKey
 	sent      view.Set            // the texts of all arguments, as views have them
 	latest    map[source]string   // the value that was sent last, as views have it
+	values    []sentValue         // all, each once
+	streaks   []*streak           // one for each object
 	expiry    time.Time           // when the durations among the arguments are over
 }
 

@@ -4,6 +4,8 @@ package workload
 
 import (
 	"fmt"
+	"slices"
+	"strconv"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
@@ -114,7 +116,28 @@ func (b *bank) transfer(at route, t transfer) *op {
 	t.op = b.begin(at, fmt.Sprintf("transfer %d from %d to %d", t.amount, t.from, t.to))
 	b.transfers = append(b.transfers, t)
 	b.perform(t.op, func() (string, error) { return "", b.Transfer(at.machine, t.from, t.to, t.amount) })
+	b.writables.note(t.op, strconv.Itoa(t.from), func(at route) *op { return b.coveredTransfer(at, t.from, t.to) })
+	b.writables.note(t.op, strconv.Itoa(t.to), func(at route) *op { return b.coveredTransfer(at, t.to, t.from) })
 	return t.op
+}
+
+// coveredTransfer changes an account by a transfer that does not lack the funds, if possible with a certain partner.
+func (b *bank) coveredTransfer(at route, account, partner int) *op {
+	t := transfer{from: account, to: partner, amount: 1}
+	var balances []int
+	for _, machine := range b.machines() { // the machine that writes may reject reads
+		if balances == nil {
+			_, balances = b.read(route{at.client, machine})
+		}
+	}
+	if balances != nil && b.Balance > 0 && balances[account] <= 0 {
+		t.from = partner
+		t.to = account
+		if balances[partner] <= 0 {
+			t.from = slices.Index(balances, slices.Max(balances))
+		}
+	}
+	return b.transfer(at, t)
 }
 
 // audit is the read of a client.

@@ -59,6 +59,7 @@ func (c *counter) increment(at route) *op {
 	} else if o.rejected() {
 		c.possible--
 	}
+	c.writables.note(o, "increment", c.increment)
 	return o
 }
 

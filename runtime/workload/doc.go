@@ -78,6 +78,10 @@
 // replica that would never have caught up by itself. That does not hold with [Options.Progress],
 // which goes on writing, or if go.mod requires the runtime of bc3f1db8 or earlier.
 //
+// After all final checks, each key, partition and account that has accepted a write has to accept
+// another, and a swap or a removal has to succeed again. If the run has shown that several machines
+// accept writes side by side, that holds through each of them, unless it returns [Rejected].
+//
 // By default, a read must reflect all operations that ended before it began. If the workload's
 // field Eventual is set, that applies only to the final reads, which are retried until they have
 // caught up.

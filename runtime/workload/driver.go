@@ -34,6 +34,7 @@ type driver struct {
 	ops, values int
 	clock       int64
 	busy        int // clients that are in an operation
+	writables   writables
 	verdict
 	progress
 }
@@ -181,12 +182,14 @@ const grace = 3 * time.Second
 
 // finally adds a check that waits for the last operations of the clients.
 func (d *driver) finally(name string, holds func() error) {
-	d.cluster.Finally(name, d.patiently(holds))
+	d.cluster.Finally(name, d.patiently(name, holds))
 }
 
-func (d *driver) patiently(holds func() error) func() error {
+func (d *driver) patiently(check string, holds func() error) func() error {
 	var until time.Duration
+	isKnown := func(err error) bool { return d.inside != nil && d.inside.IsKnown(check+": "+err.Error()) }
 	return func() error {
+		d.checker.isKnown = isKnown
 		for d.busy > 0 {
 			sleep(10 * time.Millisecond)
 		}
@@ -212,7 +215,7 @@ func (d *driver) alsoBeforeWrites(name string, holds func() error) {
 	if !defaults.EarlyReads.On() {
 		return
 	}
-	read := d.patiently(holds)
+	read := d.patiently(name, holds)
 	d.early(func() {
 		d.cluster.Finally(name, func() error {
 			err := read()
@@ -250,7 +253,10 @@ func (d *driver) finallyWrites(write action) {
 	d.finalWrite = write
 	d.finally(checkWrites, func() error {
 		d.finalWrite = nil
-		return d.somewhere(write)
+		d.writables.recovering = true
+		err := d.somewhere(write)
+		d.writables.recovered = err == nil
+		return err
 	})
 }
 
@@ -276,20 +282,37 @@ func (d *driver) everywhere(read func(at route) (*op, error)) error {
 
 func (c *client) everywhere(machines []string, read func(at route) (*op, error)) error {
 	var rejected []*op
-	for _, machine := range machines {
+	err := checkEach(c, machines, func(machine string) error {
 		switch o, err := read(route{c, machine}); {
 		case o.declined():
 			rejected = append(rejected, o)
+			return nil
 		case !o.ok():
 			return &conflict{summary: machine + " does not answer", ops: []*op{o}, unanswered: true}
-		case err != nil:
+		default:
 			return err
 		}
-	}
+	})
 	if len(rejected) == len(machines) {
 		return conflictOf("every machine rejects the read", rejected...)
 	}
-	return nil
+	return err
+}
+
+// checkEach checks machines, keys or partitions, and returns the first error. It goes on after a known error,
+// which would otherwise hide the errors of the later parts.
+func checkEach[T any](c *client, parts []T, check func(T) error) error {
+	var known error
+	for _, part := range parts {
+		switch err := check(part); {
+		case err == nil:
+		case c.isKnown == nil || !c.isKnown(err):
+			return err
+		case known == nil:
+			known = err
+		}
+	}
+	return known
 }
 
 // violated fails the run if err is not nil. It returns if the failure is known.

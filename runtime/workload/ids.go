@@ -37,10 +37,12 @@ type ids struct {
 func (g *ids) next(at route) *op {
 	o, before := g.begin(at, "next"), g.greatest
 	var id string
-	if !g.perform(o, func() (_ string, err error) {
+	g.perform(o, func() (_ string, err error) {
 		id, err = g.Next(at.machine)
 		return id, err
-	}) {
+	})
+	g.writables.note(o, "next", g.next)
+	if !o.ok() {
 		return o
 	}
 	if other := g.issued[id]; other != nil {

@@ -39,6 +39,7 @@ func (l *ledger) writer(verb string, write func(machine, value string) error) ac
 			l.acked = append(l.acked, e)
 		}
 		l.violated(checkWritten, l.resurrected(e))
+		l.writables.note(e.write, verb, l.writer(verb, write))
 		return e.write
 	}
 }

@@ -63,7 +63,7 @@ func (s Register) Attach(c Cluster) {
 	d.beforeWrites(checkDurable, r.readAll)
 	d.finallyWrites(func(at route) *op { return r.write(at, r.anyKey()) })
 	if s.CompareAndSwap != nil {
-		d.finallyTries("swap", r.uncontendedSwap)
+		d.finallyTries("swap", func(at route) *op { return r.uncontendedSwap(at, r.keys[0]) })
 	}
 	d.finally(checkLinear, r.check)
 	d.conclude()
@@ -139,8 +139,7 @@ func (r *register) replace(at route) *op {
 }
 
 // uncontendedSwap replaces a value that it has just written.
-func (r *register) uncontendedSwap(at route) *op {
-	k := r.keys[0]
+func (r *register) uncontendedSwap(at route, k *key) *op {
 	if o := r.write(at, k); !o.ok() {
 		return o
 	}
@@ -150,36 +149,36 @@ func (r *register) uncontendedSwap(at route) *op {
 func (r *register) swap(at route, k *key, old string) *op {
 	a := &access{reads: true, old: old, value: r.newValue()}
 	a.op = r.begin(at, fmt.Sprintf("swap %s from %s to %s", k.name, clip(a.old), a.value))
-	return r.store(k, a, func() error {
+	r.store(k, a, func() error {
 		swapped, err := r.CompareAndSwap(at.machine, k.name, a.old, a.value)
 		if err == nil && !swapped {
 			return ErrRejected
 		}
 		return err
 	})
+	r.writables.note(a.op, "swap", func(at route) *op { return r.uncontendedSwap(at, k) })
+	return a.op
 }
 
 func (r *register) write(at route, k *key) *op {
 	a := &access{value: r.newValue()}
 	a.op = r.begin(at, fmt.Sprintf("write %s = %s", k.name, a.value))
-	return r.store(k, a, func() error { return r.Write(at.machine, k.name, a.value) })
+	r.store(k, a, func() error { return r.Write(at.machine, k.name, a.value) })
+	r.writables.note(a.op, k.name, func(at route) *op { return r.write(at, k) })
+	return a.op
 }
 
-func (r *register) store(k *key, a *access, f func() error) *op {
+func (r *register) store(k *key, a *access, f func() error) {
 	k.history = append(k.history, a)
 	if r.perform(a.op, func() (string, error) { return "", f() }) {
 		k.latest = a.value
 	}
-	return a.op
 }
 
 func (r *register) readAll() error {
-	for _, k := range r.keys {
-		if err := r.everywhere(func(at route) (*op, error) { return r.read(at, k), nil }); err != nil {
-			return err
-		}
-	}
-	return nil
+	return checkEach(r.checker, r.keys, func(k *key) error {
+		return r.everywhere(func(at route) (*op, error) { return r.read(at, k), nil })
+	})
 }
 
 // check takes time n log n, and needs no budget.

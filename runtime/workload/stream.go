@@ -210,14 +210,7 @@ func (s *stream) addChecks() {
 }
 
 func (s *stream) eachPartition(check func(*partition) error) func() error {
-	return func() error {
-		for _, p := range s.partitions {
-			if err := check(p); err != nil {
-				return err
-			}
-		}
-		return nil
-	}
+	return func() error { return checkEach(s.checker, s.partitions, check) }
 }
 
 func (s *stream) anyPartition() *partition { return s.partitions[intn(len(s.partitions))] }

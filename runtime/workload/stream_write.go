@@ -4,6 +4,7 @@ package workload
 
 import (
 	"fmt"
+	"strconv"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
@@ -116,6 +117,7 @@ func (s *stream) publish(at route, p *partition) *op {
 		s.place(m, offset, e.write)
 	}
 	s.violated(checkWritten, s.resurrected(e))
+	s.writables.note(e.write, strconv.Itoa(p.number), func(at route) *op { return s.publish(at, p) })
 	return e.write
 }
 

@@ -22,6 +22,8 @@ type client struct {
 	taken   bool        // it is in an operation, or in the pause after one
 	claim   *claim      // of a lock, which it has yet to release
 
+	isKnown func(error) bool // as a failure of the final check that the client makes; nil for other clients
+
 	asked      int  // the index of the machine of its latest operation
 	redirected bool // a rejection has led it to a machine that has answered ever since
 }

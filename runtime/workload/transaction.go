@@ -198,6 +198,7 @@ func (t *transactor) run(at route, plan []intent) *op {
 	if !o.rejected() {
 		t.wear(plan)
 	}
+	t.noteWritable(o, plan)
 	if n := len(t.history); n >= t.due {
 		t.due = n + n/4
 		t.check()

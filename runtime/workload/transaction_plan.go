@@ -56,6 +56,20 @@ func (t *transactor) wear(plan []intent) {
 	}
 }
 
+// noteWritable notes the keys that a transaction has tried to write. A long run retires many keys, so such a key is
+// written after the faults only if its last write has failed.
+func (t *transactor) noteWritable(o *op, plan []intent) {
+	for _, in := range plan {
+		if !in.writes {
+			continue
+		}
+		t.writables.note(o, in.name, func(at route) *op { return t.run(at, []intent{in}) })
+		if o.ok() && in.worn >= mostWrites {
+			t.writables.named(in.name).retired = true
+		}
+	}
+}
+
 // planned returns a step whose arguments are the operations of a transaction. They name keys by their
 // places among those in use, which stay the same when a scenario shrinks.
 func (t *transactor) planned(name string, writes bool) step {

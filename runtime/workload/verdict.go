@@ -107,6 +107,7 @@ func (d *driver) doubtUnproven() {
 
 // conclude adds the last check, which gives the verdict on a history without a failure.
 func (d *driver) conclude() {
+	d.finallyRewrites()
 	d.finally(checkDecided, func() error {
 		for _, k := range d.done.Kinds {
 			if write := d.finalWrite; write != nil && k.OK == 0 {

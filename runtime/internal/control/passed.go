@@ -9,6 +9,8 @@ const mostPassed = 8
 
 // Passed lists the known failures that a run has gone past, one of each key.
 type Passed struct {
+	Checks int // how often a check has failed as known, also with a key that is listed
+
 	n    int
 	list [mostPassed]struct{ check, state, detail shortText }
 }

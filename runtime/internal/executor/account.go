@@ -26,6 +26,7 @@ func (e *Executor) account() *wire.Account {
 		a.Simulated -= block.Status.Acted[e.meter.from-1]
 	}
 	a.BuiltIn = e.builtIn()
+	a.OnlyViews = e.ViewsByDefault && !e.HasOwnChecks() && defaults.NothingCompared.On()
 	e.listMethods(a)
 	e.listFaults(a)
 	e.listTimers(a)

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -30,6 +31,7 @@ import (
 type viewing struct {
 	order     view.Order   // of the next run
 	masksText []byte       // as the file of masks has it; nil until they have been read or learnt
+	outdated  []byte       // a file whose masks have to be revised first, or nil
 	learnt    bool         // by this process
 	unsaved   error        // why learnt masks are not in their file
 	viewed    *view.Report // of the latest run, or nil
@@ -57,6 +59,11 @@ func (e *Executor) readMasks() error {
 	if e.order.Masks, err = view.Parse(text); err != nil {
 		return fmt.Errorf("%s:%v", e.order.File, err)
 	}
+	if suspects := view.Suspects(text); len(suspects) > 0 && defaults.SentValues.On() {
+		e.outdated = text
+		e.order.Fields = slices.DeleteFunc(e.order.Fields, func(mask string) bool { return suspects[mask] })
+		return nil
+	}
 	e.masksText = text
 	return nil
 }
@@ -65,6 +72,9 @@ func (e *Executor) readMasks() error {
 func (e *Executor) masksNote() string {
 	if !e.ViewsByDefault {
 		return ""
+	}
+	if e.outdated != nil {
+		return "\nthe first runs check that no mask hides numbers that calls have sent, and update " + e.order.File + " (that takes as long as some 100 runs; commit the file)"
 	}
 	if e.masksText == nil {
 		return "\nthe first runs learn which fields of the answers are noise, and write " + e.order.File + " (that takes as long as some 100 runs; read the file, and commit it)"
@@ -108,9 +118,11 @@ func (e *Executor) learnMasks(alive func([]byte)) error {
 		Table:   table, RNG: mutate.NewRNG(1, 0, 0), OneProcess: e.OneProcess,
 	})
 	l := e.newLearner()
+	stored := e.order.Masks
 	play := func(p *generate.Plan) error {
 		e.order.Reads, e.order.Doubted = l.Reads()
-		e.order.Refusals = l.Refusals
+		e.order.Reads = slices.Concat(e.order.Reads, stored.Reads)
+		e.order.Refusals = slices.Concat(l.Refusals, stored.Refusals)
 		table.Begin(nil)
 		o, err := g.Play(p)
 		if err == nil {
@@ -148,7 +160,7 @@ func (e *Executor) learnMasks(alive func([]byte)) error {
 }
 
 func (e *Executor) newLearner() *view.Learner {
-	l := &view.Learner{Wide: !defaults.NarrowMasks.On(), Alone: len(e.Viewed.Numbers()) == 1}
+	l := &view.Learner{Wide: !defaults.NarrowMasks.On(), Narrow: !defaults.SentValues.On(), Alone: len(e.Viewed.Numbers()) == 1}
 	for _, client := range e.Views {
 		l.Spots = append(l.Spots, client.Spots()...)
 	}
@@ -177,6 +189,9 @@ func (e *Executor) guess(method string) view.Guess {
 
 // adoptMasks takes those of a learner, and writes their file. A search goes on without the file, and says why.
 func (e *Executor) adoptMasks(l *view.Learner) (err error) {
+	if e.outdated != nil {
+		return e.reviseMasks(l)
+	}
 	text := l.Format()
 	if e.order.Masks, err = view.Parse(text); err != nil {
 		return fmt.Errorf("the masks that were learnt: %w", err)
@@ -189,6 +204,20 @@ func (e *Executor) adoptMasks(l *view.Learner) (err error) {
 		e.unsaved = replaceFile(e.order.File, text)
 	}
 	return nil
+}
+
+// reviseMasks is adoptMasks for an outdated file.
+func (e *Executor) reviseMasks(l *view.Learner) (err error) {
+	e.masksText = l.Revise(e.outdated)
+	e.outdated = nil
+	e.order.Doubted = nil
+	if l.Runs() < leastViewRuns {
+		e.unsaved = fmt.Errorf("only %d of the %d runs that check them got as far as a view with an answer", l.Runs(), viewRuns)
+	} else {
+		e.unsaved = replaceFile(e.order.File, e.masksText)
+	}
+	e.order.Masks, err = view.Parse(e.masksText)
+	return err
 }
 
 // replaceFile writes a file so that no other worker reads a part of it.
@@ -224,6 +253,9 @@ func (e *Executor) takeViews() (err error) {
 	if e.viewed, err = e.dir.Views(); err != nil {
 		return err
 	}
+	if len(e.order.Expired) > 0 {
+		e.workloads = e.workloads.Plus(&wire.Workloads{Excused: []wire.Note{{Key: "a difference that time alone makes", Runs: 1}}})
+	}
 	v := &wire.Views{Masks: e.order.Fields, Refusals: e.order.Refusals, Learnt: e.learnt, File: e.order.File, Partial: e.order.Unsure}
 	if e.viewed != nil && e.viewed.Made != 0 {
 		v.Runs, v.Methods, v.Fields = 1, e.viewed.Methods, e.viewed.Fields
@@ -246,12 +278,7 @@ const mostTwins = 3
 // discountTime repeats a run whose views differ, if a twin that only waits has differences too. The
 // repetition does not compare those places.
 func (e *Executor) discountTime(o run.Outcome) (_ run.Outcome, err error) {
-	defer func() {
-		if len(e.order.Expired) > 0 {
-			e.workloads = e.workloads.Plus(&wire.Workloads{Excused: []wire.Note{{Key: "a difference that time alone makes", Runs: 1}}})
-		}
-		e.order.Expired = nil
-	}()
+	defer func() { e.order.Expired = nil }()
 	input := e.request.Input
 	if e.request.Drawn {
 		input = o.Input

@@ -25,7 +25,9 @@ import (
 func Fail(c *spec.Spec, check, state, detail string, causes ...any) {
 	if isKnown(c, check, state, detail) {
 		record(abi.Record{Kind: abi.RecordSaid}, "", check+": "+detail)
-		ownBlock().Status.Passed.Add(run.Failure{Check: check, State: state, Text: detail})
+		passed := &ownBlock().Status.Passed
+		passed.Checks++
+		passed.Add(run.Failure{Check: check, State: state, Text: detail})
 		return
 	}
 	detail += c.Hint

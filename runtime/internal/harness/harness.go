@@ -27,6 +27,7 @@ type Harness struct {
 	hangs
 	views
 	readiness
+	extension
 	following
 	head     *abi.Head
 	block    *control.Block
@@ -150,6 +151,7 @@ func (h *Harness) recover() {
 	for _, check := range h.Finally {
 		h.await(check)
 	}
+	h.awaitRewrites()
 	h.check(h.Always)
 	if h.withholds() {
 		h.endWithheld()
@@ -182,11 +184,14 @@ func (h *Harness) awaitChange(until time.Duration) {
 }
 
 // Deadline returns when the time to recover is over.
-func (h *Harness) Deadline() time.Duration { return h.end + h.recovery() + h.overslept }
+func (h *Harness) Deadline() time.Duration {
+	return max(h.end+h.recovery(), h.extendedTo) + h.overslept
+}
 
 // await makes a check until it holds, or until the cluster had all the time that it has
 // to recover.
 func (h *Harness) await(c spec.Check) {
+	defer h.refundIfKnown(h.block.Status.Passed.Checks, h.Deadline()-Now())
 	var b backoff
 	for {
 		h.doing = c.Name

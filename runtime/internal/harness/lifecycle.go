@@ -158,6 +158,7 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 			h.Excuse(excuse)
 		} else {
 			h.failEnd(m, how, cause)
+			h.recoverFromKnownEnd(m)
 		}
 		if how == "panic" {
 			h.checkCrash(m)

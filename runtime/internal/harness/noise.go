@@ -4,9 +4,11 @@ package harness
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 	"github.com/ijongo/ijongo/runtime/internal/view"
 )
@@ -20,7 +22,11 @@ func (h *Harness) playTwin(base *baseline, t *view.Moment) {
 		h.block.Status.Progress++
 		time.Sleep(max(0, min(t.At-Now(), progressTime)))
 	}
-	if base != nil {
+	if t.Writes {
+		for _, w := range repeatAll(h.writes()) {
+			h.viewed.Noise = append(h.viewed.Noise, view.Noise{Difference: view.Difference{Place: w.Text}, By: view.Time})
+		}
+	} else if base != nil {
 		for _, d := range h.diff(base.of[t.Machine], h.takeView(t.Machine), view.Time) {
 			h.viewed.Noise = append(h.viewed.Noise, view.Noise{Difference: d, By: view.Time})
 		}
@@ -103,6 +109,9 @@ func (h *Harness) noteNoise(before, after *view.Node, c view.Change) *view.Node 
 			d.Data, d.About = false, false
 		}
 		n := view.Noise{Difference: d, By: c}
+		if c != view.Time && defaults.SentValues.On() {
+			n.Scalars = h.lostScalars(d)
+		}
 		for _, client := range h.Views {
 			if n.Sources = append(n.Sources, client.Sources(d.Place, d.Was)...); c == view.Machines {
 				n.Sources = append(n.Sources, client.Sources(d.Place, d.Is)...)
@@ -124,4 +133,13 @@ func (h *Harness) noteNoise(before, after *view.Node, c view.Change) *view.Node 
 		}
 	}
 	return after
+}
+
+// lostScalars returns the scalars of a difference, and marks each that a call has sent.
+func (h *Harness) lostScalars(d view.Difference) []view.Scalar {
+	all := d.Lost()
+	for i, s := range all {
+		all[i].Sent = slices.ContainsFunc(h.Views, func(client view.Client) bool { return client.HasSent(d.Place, s.Text) })
+	}
+	return all
 }

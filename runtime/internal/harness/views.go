@@ -42,6 +42,7 @@ type views struct {
 	filled          map[view.Spot]bool
 	flags           view.Flags
 	viewed          view.Report
+	hasDiffered     bool // a change has made a difference that is known
 }
 
 // A baseline is the views with which later ones are compared: one for each machine, since the harness may
@@ -110,6 +111,7 @@ func (h *Harness) compareViews() {
 				c.do(h, base)
 			}
 		}
+		h.repeatWrites()
 	}
 	h.endViews(control.Recovering)
 }
@@ -182,7 +184,7 @@ func (h *Harness) hangUp(machine string) {
 	}
 }
 
-// takeView makes one through a machine. Its cost is the harness's choice, and does not count for the run's limit.
+// takeView makes one through a machine.
 func (h *Harness) takeView(machine string) *view.Node {
 	root := new(view.Node)
 	for _, client := range h.Views {
@@ -191,9 +193,14 @@ func (h *Harness) takeView(machine string) *view.Node {
 	if h.noteFields(root); h.order.Learn {
 		h.viewed.Unset = h.flags.Note(root)
 	}
+	h.discountViewing()
+	return root
+}
+
+// discountViewing keeps the latest calls out of the run's limits, because their cost is the harness's choice.
+func (h *Harness) discountViewing() {
 	h.block.Status.Progress++
 	h.block.Limit.Counted = h.turns()
-	return root
 }
 
 // noteFields adds what is compared of a view to the report.
@@ -342,6 +349,7 @@ func (h *Harness) expect(base *baseline, c view.Change, machine, happened string
 		uncovered := h.failViews(checkOf(c), found, func(found []view.Difference) string {
 			return fmt.Sprintf("%s has changed after %s\n%s", found[0].Place, happened, view.Format(caption(machine, base.at), caption(machine, Now()), found))
 		}, c)
+		h.hasDiffered = true
 		if h.viewed.Failed = nil; !uncovered {
 			return
 		}

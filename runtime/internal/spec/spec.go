@@ -49,6 +49,7 @@ type Spec struct {
 	Clients                     []func()
 	Paced                       []int // the indexes of the clients that a scenario may keep near its steps; the others may send heartbeats
 	Always, WithoutOne, Finally []Check
+	Rewrites                    []Check // follow Finally, whose evidence their writes would erase
 	Setup                       []func() error
 	AtEnd                       []func() // are called when all checks have passed
 	Operations                  []Operation
@@ -198,8 +199,8 @@ func (s *Spec) CheckNames() (names []string) {
 	return slices.Concat(names, s.TurnedOff, s.ClientChecks)
 }
 
-// hasOwnChecks reports whether there are other checks than those of package calls.
-func (s *Spec) hasOwnChecks() bool {
+// HasOwnChecks reports whether there are other checks than those of package calls.
+func (s *Spec) HasOwnChecks() bool {
 	for _, c := range s.Finally {
 		if c.Name != DeadlockCheck && c.Name != AnswersCheck {
 			return true
@@ -239,7 +240,7 @@ func (c *Spec) Schedules() *schedule.Spec {
 	}
 	s.NoJitter = c.NoJitter
 	s.OutlastsTimers = c.DefaultOutage && defaults.TimerOutages.On()
-	s.Views, s.ViewSteps = c.ViewsByDefault, len(c.Clients) == 0 || !c.hasOwnChecks()
+	s.Views, s.ViewSteps = c.ViewsByDefault, len(c.Clients) == 0 || !c.HasOwnChecks()
 	for _, client := range c.Views {
 		s.MovesLeader = s.MovesLeader || client.MovesLeader()
 	}

@@ -21,6 +21,9 @@ type Difference struct {
 	Around bool // it is between two texts, which have the same of what calls have sent
 	Failed bool // only one of the views has an error there
 	Silent bool // the second view has no answer there
+
+	holder *Node // that differs: of the first view, unless that has nothing or zero there
+	inBoth bool  // both views have the place
 }
 
 // Field returns the one that differs.
@@ -91,6 +94,11 @@ func (d *differ) nodes(a, b *Node, at Difference) {
 		at.Path, at.Data = n.Path, n.Has(About) || at.SentWas != at.SentIs
 		at.Failed = a != nil && b != nil && a.Has(Failed) != b.Has(Failed)
 		at.Around = a.hasText() && b.hasText() && a.Sent == b.Sent
+		at.inBoth = a != nil && b != nil
+		at.holder = n
+		if a != nil && !a.Has(Zero) {
+			at.holder = a
+		}
 		if at.Data && !at.Around || at.Silent || !d.inNoise {
 			d.found = append(d.found, at)
 		}

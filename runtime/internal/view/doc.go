@@ -10,6 +10,7 @@
 //   - [Masks] name the paths in the results of methods that are not compared. A [Learner] finds them in
 //     simple runs, which have calls and no faults. A path is noise if it differs in nearly all of those.
 //     What a call has sent is never noise, however often it differs, and neither is a missing answer.
+//     A text shows in one run that it was sent, and a number only in many.
 //   - Two times never differ, and neither do two measured durations or a past time and none,
 //     unless a call has sent the time.
 //   - A run that has found a difference is repeated by a twin, which only waits in place of the change.

@@ -9,6 +9,7 @@ import (
 // A Learner finds the masks of a client, from simple runs.
 type Learner struct {
 	Wide     bool   // it learns masks of version 1, for a harness that requires an earlier runtime
+	Narrow   bool   // likewise of version 2, unless Wide is set
 	Alone    bool   // the cluster has one machine
 	Spots    []Spot // that the client's results may have
 	Refusals []string
@@ -124,9 +125,12 @@ func (l *Learner) Format() []byte {
 		}
 	}
 	var b strings.Builder
-	if l.Wide {
+	switch {
+	case l.Wide:
 		b.WriteString(wideHeader + "\n" + preamble)
-	} else {
+	case l.Narrow:
+		b.WriteString(narrowHeader + "\n" + preamble)
+	default:
 		b.WriteString(header + "\n" + preamble)
 	}
 	for _, line := range lines {

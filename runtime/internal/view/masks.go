@@ -19,8 +19,9 @@ type Masks struct {
 
 // The first line of a file of masks has the version of the format.
 const (
-	header     = "ijongo masks 2"
-	wideHeader = "ijongo masks 1"
+	header       = "ijongo masks 3"
+	narrowHeader = "ijongo masks 2" // its learnt masks may hide sent numbers; see [Suspects]
+	wideHeader   = "ijongo masks 1"
 )
 
 // A Filter says which parts of views are compared.
@@ -52,15 +53,20 @@ const MaxSize = 16 << 10
 // A line is one of a file of masks that has words beside its comment.
 type line struct {
 	place string // line:col
+	text  string
 	words []string
 }
 
-func linesOf(text []byte) (lines []line) {
+func splitLines(text []byte) []string {
 	text = bytes.TrimPrefix(text, []byte("\ufeff"))
-	for i, whole := range strings.Split(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(text)), "\n") {
+	return strings.Split(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(text)), "\n")
+}
+
+func linesOf(text []byte) (lines []line) {
+	for i, whole := range splitLines(text) {
 		if words := wordsOf(whole); len(words) > 0 {
 			indent := len(whole) - len(strings.TrimLeftFunc(whole, unicode.IsSpace))
-			lines = append(lines, line{fmt.Sprintf("%d:%d", i+1, 1+indent), words})
+			lines = append(lines, line{fmt.Sprintf("%d:%d", i+1, 1+indent), whole, words})
 		}
 	}
 	return lines
@@ -107,8 +113,8 @@ func Parse(text []byte) (m Masks, err error) {
 
 // checkHeader says what is wrong with the words of the first line, or returns "".
 func checkHeader(words []string) (wrong string) {
-	switch {
-	case strings.Join(words, " ") == header, strings.Join(words, " ") == wideHeader:
+	switch first := strings.Join(words, " "); {
+	case first == header, first == narrowHeader, first == wideHeader:
 		return ""
 	case len(words) == 3 && words[0] == "ijongo" && words[1] == "masks":
 		return fmt.Sprintf("masks of version %s (upgrade ijongo, or delete the file to learn them again)", words[2])

@@ -22,7 +22,8 @@ func (e evidence) names() []string {
 // so only the runs in which it has a value say anything about it.
 type history struct {
 	filled int
-	noise  []Noise // the first of each run that has some
+	noise  []Noise  // the first of each run that has some
+	lost   []Scalar // of all its noise
 }
 
 const leastNoisyRuns = 2
@@ -32,8 +33,8 @@ func (h *history) isNoisy() bool {
 	return len(h.noise) >= leastNoisyRuns && 4*len(h.noise) >= 3*h.filled && !h.isSent()
 }
 
-// isSent reports whether what has differed was mostly the value that one argument had sent last. Unlike a text, a
-// number does not show by itself where it comes from, and a counter may meet it by chance.
+// isSent reports whether what has differed was mostly the value that one argument had sent last, or nearly
+// always a value that any call had sent.
 func (h *history) isSent() bool {
 	runs, values := map[string]int{}, map[string]Set{}
 	for _, n := range h.noise {
@@ -50,7 +51,7 @@ func (h *history) isSent() bool {
 			return true
 		}
 	}
-	return false
+	return h.hasLostSent()
 }
 
 // reasons completes "it differs", by the name of a change.
@@ -84,6 +85,12 @@ func (l *Learner) histories(name func(Spot) string, counts func(Noise) bool) map
 			h := all[key]
 			if h.filled++; noise[key].By != 0 {
 				h.noise = append(h.noise, noise[key])
+			}
+		}
+		for _, n := range r.Noise {
+			if counts(n) {
+				h := all[name(Spot{n.Path, n.Field()})]
+				h.lost = append(h.lost, n.Scalars...)
 			}
 		}
 	}

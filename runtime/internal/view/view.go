@@ -70,6 +70,10 @@ type Client interface {
 	// Sources returns the arguments, as "Method.name", with which the latest calls about the object of a place
 	// have sent a value.
 	Sources(place, value string) []string
+	// HasSent reports whether any call that may have changed the object of a place has sent a value.
+	HasSent(place, value string) bool
+	// Writes returns the calls that are likely to succeed again.
+	Writes(o *Order) []Write
 
 	// Guess says what the name of a method suggests, if it returns data and is not known to read.
 	Guess(method string) Guess
@@ -97,6 +101,12 @@ type Move struct {
 	Sent         []string // its arguments, as views have them
 }
 
+// A Write is a call of the run that has succeeded more than once.
+type Write struct {
+	Method, Text string
+	Repeat       func() error // through each machine, until it succeeds
+}
+
 // An Order tells a run how to make its views.
 type Order struct {
 	Masks
@@ -115,6 +125,7 @@ type Moment struct {
 	At        time.Duration
 	Machine   string
 	AfterStep bool // the view is compared with that of a step
+	Writes    bool `json:",omitempty"` // no view has differed, but writes have failed
 }
 
 // A Report is what the views of a run have shown.
@@ -138,4 +149,5 @@ type Noise struct {
 	Difference
 	By      Change
 	Sources []string `json:",omitempty"` // that have sent the value which was lost
+	Scalars []Scalar `json:",omitempty"` // see [Difference.Lost]
 }

@@ -135,6 +135,56 @@ func TestNumbersThatWereSentAreNoNoise(t *testing.T) {
 	}
 }
 
+func TestLostScalars(t *testing.T) {
+	for _, c := range []struct {
+		lost, sent string // in the runs by turns; in every run
+		isNoise    bool
+	}{
+		{"1 1 1 10", "1 2 10", false},
+		{"50", "50", false},
+		{"3 5", "3 5", false},
+		{"1s 200ms", "1s 200ms", false},
+		{"1h0m0s", "1h0m0s", false},
+		{"1 2", "1 2 10", true},
+		{"2 10 7 10", "1 2 10", true},
+		{"3", "1 2 3", true},
+		{"1s", "1s 200ms", true},
+	} {
+		lost := strings.Fields(c.lost)
+		got, _ := learn(t, new(Learner), func(n int, r *Report) {
+			d := Diff(list(element("", leaf("Limit", lost[n%len(lost)], 0), leaf("Version", "77", 0))), list(), new(Filter))[0]
+			scalars := d.Lost()
+			for i, s := range scalars {
+				scalars[i].Sent = SetOf(strings.Fields(c.sent))[s.Text]
+			}
+			r.Noise = []Noise{{Difference: d, By: Kill, Scalars: scalars}}
+		})
+		if isNoise := got != ""; isNoise != c.isNoise {
+			t.Errorf("%+v: the masks are %q", c, got)
+		}
+	}
+}
+
+func TestRevise(t *testing.T) {
+	const (
+		limit = "mask Get().Limit # differed in 12 of 12 runs; after a kill: 50, then 0\n"
+		rest  = "mask Get().Hits # differed in 12 of 12 runs; after a kill: 50, then 0\n\n# mine\nmask Get().Left\n"
+	)
+	l := new(Learner)
+	learn(t, l, func(_ int, r *Report) {
+		for _, field := range []string{"Limit", "Hits", "Left"} {
+			n := noise("Get()."+field, "Quota."+field, Kill)
+			n.Scalars = []Scalar{{Path: n.Path, Text: "50", Sent: field != "Hits"}}
+			r.Noise = append(r.Noise, n)
+		}
+	})
+	got := l.Revise([]byte("ijongo masks 2\n" + limit + rest))
+	want := "ijongo masks 3\n# Get().Limit is no longer masked, since calls have sent its values.\n" + rest
+	if string(got) != want || len(Suspects(got)) > 0 {
+		t.Errorf("got the suspects %v in:\n%s", Suspects(got), got)
+	}
+}
+
 func TestNoiseOfSeveralMethodsCoversUnseenPaths(t *testing.T) {
 	l := &Learner{Spots: []Spot{{"Role().Header.Term", "Header.Term"}, {"Saved().Term", "Header.Term"}}}
 	got, _ := learn(t, l, func(_ int, r *Report) {
@@ -221,7 +271,7 @@ func TestParseRefuses(t *testing.T) {
 		"":                                             "1:1: the file is empty",
 		"\xff\xfei\x00":                                "1:1: the text is not UTF-8",
 		"mask A.B":                                     "1:1: not a file of masks",
-		"ijongo masks 3":                               "1:1: masks of version 3",
+		"ijongo masks 4":                               "1:1: masks of version 4",
 		"ijongo masks 2\nrefusal not leader":           "2:1: a refusal needs a part of the error's text in double quotes",
 		"ijongo masks 2\nrefusal \"\"":                 "2:1: a refusal needs",
 		"ijongo masks 1\n  mask A.B A.C":               `2:3: unexpected "mask A.B A.C"`,

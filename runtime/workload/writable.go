@@ -1,0 +1,163 @@
+//go:build go1.26
+
+package workload
+
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/spec"
+)
+
+// writables are what has accepted a write in the run, and so has to accept another write after the faults.
+// They use no maps, because a map draws a random number, which would change the runs of stored scenarios.
+type writables struct {
+	all []*writable // in the order of their first successes
+	gateways
+
+	recovering bool       // the first write after the faults has begun
+	recovered  bool       // the check of that write has passed
+	control    func() *op // repeats the latest write that has succeeded since then
+	isPartial  bool       // the control has succeeded after another write has failed
+}
+
+// A writable is a key, a partition or an account, or a kind of write such as a removal.
+type writable struct {
+	name     string
+	again    action
+	latest   *op      // success
+	accepted []*op    // the first success at each machine
+	renewed  []string // the machines that have accepted a write after the faults
+	retired  bool     // the workload has stopped using it after a success
+}
+
+// gateways finds the machines that accept writes side by side, as in a system that forwards them to its leader. In
+// other systems a machine rightly stops accepting writes when it loses the leadership.
+type gateways struct {
+	streak []string // the machines of the successes since the latest failure, without immediate repetitions
+	proven []string
+}
+
+// leastStreak is more changes of the machine than new leaders or lucky choices of a shard's owner can explain.
+const leastStreak = 13
+
+func (g *gateways) observe(write *op) {
+	n := len(g.streak)
+	switch {
+	case !write.ok():
+		g.streak = g.streak[:0]
+	case n == 0 || g.streak[n-1] != write.machine:
+		g.streak = append(g.streak, write.machine)
+	}
+	if len(g.streak) == leastStreak {
+		for _, machine := range g.streak {
+			if !slices.Contains(g.proven, machine) {
+				g.proven = append(g.proven, machine)
+			}
+		}
+		g.streak = g.streak[:0]
+	}
+}
+
+// named returns the writable with a name, which it adds if there is none.
+func (ws *writables) named(name string) *writable {
+	for _, w := range slices.Backward(ws.all) {
+		if w.name == name {
+			return w
+		}
+	}
+	w := &writable{name: name}
+	ws.all = append(ws.all, w)
+	return w
+}
+
+// acceptedAt returns the first success at a machine, or nil.
+func (w *writable) acceptedAt(machine string) *op {
+	for _, o := range w.accepted {
+		if o.machine == machine {
+			return o
+		}
+	}
+	return nil
+}
+
+// note takes a write that has ended, the name of what it has written, and an action that writes the same again.
+func (ws *writables) note(write *op, name string, again action) {
+	if !ws.recovering {
+		ws.observe(write)
+	}
+	if !write.ok() {
+		return
+	}
+	w := ws.named(name)
+	w.again = again
+	w.latest = write
+	if w.acceptedAt(write.machine) == nil {
+		w.accepted = append(w.accepted, write)
+	}
+	if ws.recovering {
+		w.renewed = append(w.renewed, write.machine)
+		ws.control = func() *op { return again(write.route) }
+	}
+}
+
+// finallyRewrites adds the check that all that was writable is writable again. In a cluster it follows all other
+// final checks, because its writes would erase their evidence.
+func (d *driver) finallyRewrites() {
+	switch {
+	case !defaults.WritableAgain.On() || d.finalWrite == nil:
+	case d.inside == nil:
+		d.finally(checkWrites, d.rewriteAll)
+	case !d.inside.TurnsOff(checkWrites):
+		d.inside.Rewrites = append(d.inside.Rewrites, spec.Check{Name: checkWrites, Holds: d.patiently(checkWrites, d.rewriteAll)})
+	}
+}
+
+// rewriteAll fails only while some other write succeeds. If no write succeeds any more, a bounded queue is full, or
+// a final check of the harness has closed the client.
+func (d *driver) rewriteAll() error {
+	ws := &d.writables
+	if !ws.recovered { // a known failure
+		return nil
+	}
+	err := checkEach(d.checker, ws.all, d.rewrite)
+	if err == nil || ws.isPartial && !d.lastAttempt() {
+		return err
+	}
+	ws.isPartial = ws.control().ok()
+	if ws.isPartial {
+		return err
+	}
+	if run := d.run(); run != nil {
+		run.Excuse("no further writes, since none succeeds after the final checks")
+	}
+	return nil
+}
+
+// rewrite writes through each gateway that has accepted the writable before, and through one machine at least.
+func (d *driver) rewrite(w *writable) error {
+	if w.retired {
+		return nil
+	}
+	var failed []*op
+	err := checkEach(d.checker, d.machines(), func(machine string) error {
+		earlier := w.acceptedAt(machine)
+		isOwed := slices.Contains(d.writables.proven, machine) && earlier != nil && !slices.Contains(w.renewed, machine)
+		if !isOwed && len(w.renewed) > 0 {
+			return nil
+		}
+		o := w.again(route{d.checker, machine})
+		if o.ok() {
+			return nil
+		}
+		failed = append(failed, o)
+		if isOwed && !o.declined() {
+			return conflictOf(machine+" no longer accepts a write that has succeeded before", earlier, o)
+		}
+		return nil
+	})
+	if err == nil && len(w.renewed) == 0 {
+		return conflictOf("no machine accepts a write that has succeeded before", append(failed, w.latest)...)
+	}
+	return err
+}
