@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -113,5 +114,16 @@ func TestOnlyATextWithoutFactsIsRead(t *testing.T) {
 	o.Facts = new(wire.Facts)
 	if s := Of(o); s.Panicked || s.Missing {
 		t.Errorf("with facts: %+v", s)
+	}
+}
+
+func TestWaitBeforeTheEndHasItsTime(t *testing.T) {
+	const sentence = "on a, goroutine A waits in get for a lock"
+	got, _ := Of(wire.Outcome{}).Waits([]wire.Record{
+		{At: 6 * time.Second, Kind: wire.Remark, Name: wire.RemarkWaiters, Locked: true, Bare: sentence},
+		{At: 9 * time.Second, Kind: wire.Violation},
+	})
+	if want := []string{"earlier, at 6.000000: " + sentence}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

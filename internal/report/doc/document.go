@@ -34,6 +34,7 @@ type block struct {
 	kind    kind
 	sources *source.Finder
 	lines   []line
+	uncut   bool // see Document.Uncut
 }
 
 type line struct {
@@ -128,6 +129,14 @@ func (d *Document) Code(lines ...Phrase) { d.add(code, "", lines...) }
 
 // Quote adds a text of several lines as code.
 func (d *Document) Quote(text string) { d.Code(F("%s", Verbatim(text))) }
+
+// Uncut keeps the long lines of the latest code or paragraph whole. It is for sentences that end with their point,
+// such as who holds a lock. A log line, in contrast, can lose its end.
+func (d *Document) Uncut() {
+	if n := len(d.blocks); n > 0 {
+		d.blocks[n-1].uncut = true
+	}
+}
 
 // Draw adds code that has its own margin.
 func (d *Document) Draw(format string, args ...any) { d.add(drawing, "", F(format, args...)) }

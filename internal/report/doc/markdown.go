@@ -65,8 +65,12 @@ func (m markdown) paragraphs(b block) []string {
 		return []string{quote.Fence(b.lines[0].label, m.hide(b.text(nil)))}
 	}
 	lines := split(b.text(nil))
+	longest := longestLine
+	if b.uncut {
+		longest = MaxIssue
+	}
 	for i, line := range lines {
-		lines[i] = m.public(line, longestLine)
+		lines[i] = m.public(line, longest)
 	}
 	return []string{quote.Fence("text", m.join(lines, "\n"))}
 }

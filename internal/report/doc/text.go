@@ -8,12 +8,11 @@ import (
 	"unicode/utf8"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/base/source"
 )
 
 // Text returns a report for a terminal or a log.
 func Text(r Report) string {
-	return strings.Join(append(textLines(r, MostDetail, (*source.Finder).Localize), ""), "\n")
+	return strings.Join(append(textLines(r, MostDetail, block.inLog), ""), "\n")
 }
 
 // The size of what [Screen] returns.
@@ -28,8 +27,8 @@ func Screen(r Report, more string) string {
 	const room = ScreenLines - 2
 	var lines []string
 	for detail := MostDetail; detail >= 0; detail-- {
-		lines = textLines(func(d *Document) { r(d); d.Gap() }, detail, (*source.Finder).Abbreviate)
-		lines = narrow(lines[:max(len(lines)-1, 0)]) // without the gap
+		lines = textLines(func(d *Document) { r(d); d.Gap() }, detail, block.onScreen)
+		lines = lines[:max(len(lines)-1, 0)] // without the gap
 		if len(lines) <= room {
 			break
 		}
@@ -37,8 +36,28 @@ func Screen(r Report, more string) string {
 	return strings.Join(append(lines[:min(len(lines), room)], "", more, ""), "\n")
 }
 
-// narrow wraps the lines that are wider than a screen. What exceeds three lines is cut.
-func narrow(wide []string) (lines []string) {
+// inLog returns the lines of a block at their full length.
+func (b block) inLog() []string { return b.indented(b.sources.Localize(b.text(textForms))) }
+
+// onScreen returns the lines of a block, wrapped and with short paths.
+func (b block) onScreen() []string {
+	rows := 3
+	if b.uncut {
+		rows = ScreenLines
+	}
+	return narrow(b.indented(b.sources.Abbreviate(b.text(textForms))), rows)
+}
+
+// indented splits the text of a block into lines, and indents them if they are code.
+func (b block) indented(text string) []string {
+	if b.kind == code {
+		text = Indent(text)
+	}
+	return split(text)
+}
+
+// narrow wraps each line that is wider than a screen into at most so many rows, and cuts the rest.
+func narrow(wide []string, rows int) (lines []string) {
 	for _, line := range wide {
 		if utf8.RuneCountInString(line) <= ScreenColumns {
 			lines = append(lines, line)
@@ -47,25 +66,21 @@ func narrow(wide []string) (lines []string) {
 		text := strings.TrimLeft(line, " ")
 		margin := line[:min(len(line)-len(text), ScreenColumns/2)]
 		width := ScreenColumns - len(margin) - len(indent)
-		for i, part := range firstLines(3, wrap(text, width), width) {
+		for i, part := range firstLines(rows, wrap(text, width), width) {
 			lines = append(lines, margin+strings.Repeat(indent, min(i, 1))+strings.TrimRight(part, " "))
 		}
 	}
 	return lines
 }
 
-// textLines returns the lines of a report, in which a function has replaced the positions.
-func textLines(r Report, detail int, positions func(*source.Finder, string) string) (lines []string) {
+// textLines returns the lines of a report, given those of each block.
+func textLines(r Report, detail int, linesOf func(block) []string) (lines []string) {
 	d := Document{Detail: detail}
 	r(&d)
 	for _, b := range d.blocks {
 		switch {
 		case b.kind != gap && b.kind != heading:
-			text := positions(b.sources, b.text(textForms))
-			if b.kind == code {
-				text = Indent(text)
-			}
-			lines = append(lines, split(text)...)
+			lines = append(lines, linesOf(b)...)
 		case len(lines) > 0 && lines[len(lines)-1] != "":
 			lines = append(lines, "")
 		}

@@ -70,6 +70,7 @@ func (r sections) causeWith(d *doc.Document, callers int) {
 	}
 	for _, c := range causes {
 		d.Line("%s", c.Sentence)
+		d.Uncut()
 		d.Code(c.Code...)
 	}
 	if last := r.Diagnosis.LastWords; last != nil {

@@ -2,6 +2,8 @@ package explanation
 
 import (
 	"fmt"
+	"math"
+	"slices"
 
 	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
@@ -26,15 +28,28 @@ func (r sections) briefFailure(d *doc.Document) {
 		detail = WithoutKey(r.Key, detail)
 	}
 	d.Code(doc.AtMost(6+3*d.Detail, r.withSource(symptom.Lines(detail, 3+d.Detail)))...)
+	r.keepChain(d)
 	for _, l := range s.Circumstances(2 + d.Detail/2) {
 		d.Code(doc.F("%.300s", l.Text))
 	}
 }
 
+// keepChain keeps the lines of the message whole if they say who waits for whom.
+func (r sections) keepChain(d *doc.Document) {
+	if r.Symptom().Chained {
+		d.Uncut()
+	}
+}
+
 func (r sections) withSource(message []symptom.Line) (lines []doc.Phrase) {
 	sourced := false
+	chained := r.Symptom().Chained
 	for _, l := range message {
-		lines = append(lines, doc.F("%.300s", l.Text))
+		line := doc.F("%.300s", l.Text)
+		if chained {
+			line = doc.F("%s", l.Text)
+		}
+		lines = append(lines, line)
 		if l.Pos != "" && !sourced {
 			lines, sourced = append(lines, sourceLine(r.Sources, l.Pos, "      ")...), true
 		}
@@ -82,21 +97,30 @@ func (r sections) reproduced(d *doc.Document) {
 	}
 	d.Line("[ijongo](https://github.com/ijongo/ijongo), %s, reproduces this failure:", how)
 	d.Quote(r.Message())
+	r.keepChain(d)
 }
 
+func (r sections) allWaits(d *doc.Document) { r.waitsWithin(d, math.MaxInt) }
+
 func (r sections) waits(d *doc.Document) {
-	var lines []doc.Phrase
-	s, most := r.Symptom(), 3+d.Detail
-	if s.Deadlocked != nil { // a part of a cycle explains nothing
+	most := 3 + d.Detail
+	if r.Symptom().Deadlocked != nil { // a part of a cycle explains nothing
 		most = 10
 	}
-	sentences, first := s.Waits(r.Records)
-	for i, sentence := range sentences {
-		lines = append(lines, doc.F("%s", sentence))
-		if i == 0 {
-			d.Line("Who waits for whom:")
-			lines = append(lines, sourceLine(r.Sources, first, "  ")...)
-		}
+	r.waitsWithin(d, most)
+}
+
+// waitsWithin says who waits for whom, in at most so many lines.
+func (r sections) waitsWithin(d *doc.Document, most int) {
+	sentences, first := r.Symptom().Waits(r.Records)
+	if len(sentences) == 0 {
+		return
 	}
-	d.Code(doc.AtMost(most, lines)...)
+	var lines []doc.Phrase
+	for _, sentence := range sentences {
+		lines = append(lines, doc.F("%s", sentence))
+	}
+	d.Line("Who waits for whom:")
+	d.Code(doc.AtMost(most, slices.Insert(lines, 1, sourceLine(r.Sources, first, "  ")...))...)
+	d.Uncut()
 }

@@ -20,7 +20,7 @@ func Screen(report *explain.Report, more string) string {
 // Long returns all of an explanation. Unless whole is set, a long diagram is shortened.
 func Long(report *explain.Report, whole bool) string {
 	r := sections{report}
-	return doc.Text(r.join(r.failure, r.cause, r.cycle, r.study, r.shared, r.lives, r.diagram(whole)))
+	return doc.Text(r.join(r.failure, r.cause, r.allWaits, r.cycle, r.study, r.shared, r.lives, r.diagram(whole)))
 }
 
 // BugReport returns Markdown that has no path of this machine, and fits into an issue.

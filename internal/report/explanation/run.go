@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/explain"
 	"github.com/ijongo/ijongo/internal/report/doc"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/story"
 )
 
@@ -94,11 +95,13 @@ func (r sections) margin(event int) string {
 // diagram draws the run, with the chance of failure beside each event.
 func (r sections) diagram(whole bool) doc.Report {
 	return func(d *doc.Document) {
+		// The waits for locks have a section, and a diagram would cut them short.
+		records := slices.DeleteFunc(slices.Clone(r.Records), func(rec wire.Record) bool { return rec.Locked })
 		switch {
 		case r.Cluster && whole:
-			Draw(d, story.Of(r.Records, r.Timeline), r.margin)
+			Draw(d, story.Of(records, r.Timeline), r.margin)
 		case r.Cluster:
-			Draw(d, story.Of(r.Records, r.Timeline).Brief(FirstRows, LastRows), r.margin)
+			Draw(d, story.Of(records, r.Timeline).Brief(FirstRows, LastRows), r.margin)
 		case whole:
 			DrawEvents(d, r.Timeline, 0, r.margin)
 		default:
@@ -129,6 +132,9 @@ func (r sections) keyLines(d *doc.Document) {
 		for _, l := range lines {
 			l.Text, _, _ = strings.Cut(l.Text, "\n")
 			d.Quote(l.String())
+			if l.Locked {
+				d.Uncut()
+			}
 		}
 	}
 }

@@ -17,7 +17,8 @@ func (r sections) value(d *doc.Document) {
 		return
 	}
 	l := r.Lives[0]
-	d.Line("%s is %s. %.300s", l.Value, l.State(), l.Conclusion)
+	d.Line("%s is %s. %s", l.Value, l.State(), l.Conclusion)
+	d.Uncut()
 	if e := l.Loss; e != nil && d.Detail > 1 {
 		d.Code(doc.F("%s %s, at %.6f", e.Machine, e.Text, e.At.Seconds()))
 		d.Code(stackLines(trait.Shorten(e.Callers), r.Sources, 1)...)

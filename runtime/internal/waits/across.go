@@ -84,10 +84,25 @@ func Across(now time.Duration, machines, texts []string) *Chain {
 		}
 	}
 	starts := append(c.AtLocks(), c.Select(c.isStuckInRequest)...)
-	for m := range machines {
+	for _, m := range c.lockedFirst(len(machines)) {
 		c.start(slices.DeleteFunc(slices.Clone(starts), func(g int) bool { return g/perMachine != m }))
 	}
 	return c
+}
+
+// lockedFirst returns the numbers of the machines, beginning with those on which a goroutine is stuck at a lock.
+// A report has room for few waits, and every machine that serves streams has idle handlers.
+func (c *Chain) lockedFirst(machines int) []int {
+	var locked, others []int
+	for m := range machines {
+		isStuck := func(w *Wait) bool { return w.Goroutine/perMachine == m && c.now-w.Since >= Stuck }
+		if slices.ContainsFunc(c.Locks, isStuck) {
+			locked = append(locked, m)
+		} else {
+			others = append(others, m)
+		}
+	}
+	return append(locked, others...)
 }
 
 func (c *Chain) isStuckInRequest(stack string, w *Wait) bool {

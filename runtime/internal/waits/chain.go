@@ -141,7 +141,23 @@ func (c *Chain) named(g int) []Partner {
 		next := c.links[(slices.Index(c.links, g)+1)%len(c.links)]
 		return partners[slices.IndexFunc(partners, func(p Partner) bool { return p.Goroutine == next }):][:1]
 	}
+	if AtLock(c.stacks[g]) { // a lock may have more readers than a sentence names
+		partners = slices.SortedStableFunc(slices.Values(partners), func(p, q Partner) int {
+			return cmp.Compare(c.hope(g, p), c.hope(g, q))
+		})
+	}
 	return partners[:min(len(partners), mostPartners)]
+}
+
+// hope ranks the holders of a lock for which g waits, from the least likely to release it.
+func (c *Chain) hope(g int, holder Partner) int {
+	switch {
+	case holder.Goroutine == g:
+		return 0
+	case holder.Goroutine == 0 || AtLock(c.stacks[holder.Goroutine]):
+		return 1
+	}
+	return 2
 }
 
 // name returns what a goroutine is called.
@@ -188,6 +204,8 @@ func (c *Chain) sentence(g int, callers string) string {
 			place = at(calls[0])
 		} else if p.Role != roleHolds && p.Goroutine == 0 {
 			continue // such as a timer
+		} else if p.Role == roleHolds {
+			place = "in " + p.Calls[0].Short() // such as sync.(*Once).doSlow
 		}
 		if other := c.stacks[p.Goroutine]; p.Role == roleHolds && p.Goroutine != g && strings.Contains(header(other), "[sync.RWMutex.Lock") && isAt(other, p.Calls[0].Pos) {
 			p.Role = roleQueued

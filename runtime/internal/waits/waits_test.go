@@ -136,3 +136,31 @@ func TestAcross(t *testing.T) {
 		}
 	}
 }
+
+func TestHolders(t *testing.T) {
+	const readers = "holder 2 false example.com/kv.scan kv.go:2\nholder 3 false example.com/kv.scan kv.go:2\n"
+	stacks := stack(1, "sync.RWMutex.Lock", "put") + stack(2, "sleep", "scan") + stack(3, "sleep", "scan")
+	for holders, want := range map[string]string{
+		readers + "holder 1 false example.com/kv.get kv.go:5": "for a lock that it has taken in kv.get (kv.go:5), and ",
+		readers + "holder 0 false example.com/kv.get kv.go:5": "for a lock that a goroutine that has ended has taken in kv.get (kv.go:5), and ",
+		"holder 1 false sync.(*Once).doSlow sync/once.go:74":  "for a lock that it has taken in sync.(*Once).doSlow",
+	} {
+		got := Read("waiter 1 10\n"+holders+"\n\n"+stacks).Chain(time.Minute, 1).Line(1)
+		if !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q in it", got, want)
+		}
+	}
+}
+
+func TestLocksPrecedeTheStreamsOfOtherMachines(t *testing.T) {
+	machines := []string{"a", "b"}
+	_, got := Across(time.Minute, machines, []string{
+		"blocked 1 5 true\n\n" + stack(1, "select", "watch"),
+		"waiter 1 10\nholder 1 false example.com/kv.open kv.go:5\n\n" + stack(1, lock, "get"),
+	}).Lines(machines...)
+	const want = "on b, goroutine A waits in kv.get (kv.go:1) for a lock that it has taken in kv.open (kv.go:5)\n" +
+		"on a, goroutine B waits in kv.watch (kv.go:1) for a channel"
+	if got != want {
+		t.Errorf("got:\n%s", got)
+	}
+}
