@@ -36,7 +36,7 @@ func (j *Job) Run(ctx context.Context) (r Result, err error) {
 		return r, fmt.Errorf("the scenario does not fail (%v):\n%s", err, output)
 	}
 	var stderr strings.Builder
-	cmd, before := exec.CommandContext(ctx, j.Command, "explain", timeout, "-markdown", j.Out+".md", j.Scenario), rig.CPU(os.Getpid())
+	cmd, before := exec.CommandContext(ctx, j.Command, "explain", timeout, "-time=0", "-markdown", j.Out+".md", j.Scenario), rig.CPU(os.Getpid())
 	cmd.Stderr = &stderr
 	screen, err := cmd.Output()
 	if rig.Reap(); err != nil {

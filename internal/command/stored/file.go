@@ -102,6 +102,22 @@ func (f *File) scenario() (*judge.Scenario, error) {
 	return s, err
 }
 
+// Expected returns the key and the text of the failure that the file records, without a build. Both may be empty.
+func (f *File) Expected() (key, text string, err error) {
+	if f.InFailure {
+		failure, err := campaign.LoadFailure(filepath.Dir(f.Path))
+		if err != nil {
+			return "", "", err
+		}
+		return failure.Key, failure.Text, nil
+	}
+	s, err := f.scenario()
+	if s == nil || err != nil {
+		return "", "", err
+	}
+	return s.Expect, "", nil
+}
+
 // inCampaign reports whether a file is below a campaign directory.
 func inCampaign(path string) bool {
 	for dir := filepath.Dir(path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {

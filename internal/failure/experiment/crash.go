@@ -126,7 +126,7 @@ func (s *slide) answersEarly(w window) bool {
 
 // needsLoss reports whether the step is a power cut that does no harm at a point if it is only a kill.
 func (s *slide) needsLoss(point int) bool {
-	return s.free.scenario.Steps[s.step].Verb == scenario.PowerCut && !s.fails(s.at(point).edited(s.step, func(step *scenario.Step) { step.Verb = scenario.Kill }))
+	return s.free.scenario.Steps[s.step].Verb == scenario.PowerCut && s.isHarmless(s.at(point).edited(s.step, func(step *scenario.Step) { step.Verb = scenario.Kill }))
 }
 
 // failsIfLonger reports whether a crash after a harmless point does harm if the machine stays down for longer. What
@@ -142,7 +142,11 @@ func (s *slide) restart(w window) *Cause {
 	c := &Cause{Kind: Restart, Step: s.step, Sentence: fmt.Sprintf("no later system call was found that makes a restart of %s harmless", s.free.Machine)}
 	if w.begins {
 		c.Places = []Place{s.trail.place("after", s.points[w.first])}
-		c.Sentence += ". It is harmless before this call"
+		if s.isHarmless(s.at(w.first - 1)) {
+			c.Sentence += ". It is harmless before this call"
+		} else {
+			c.Sentence += ". Before this call it fails in another way"
+		}
 		s.twins = append(s.twins, twins{s.step, s.at(w.first), []variant{s.at(w.first - 1)}})
 	}
 	return c
@@ -152,7 +156,7 @@ func (s *slide) restart(w window) *Cause {
 // the call that happens to prevent that is not named: the stack of its end says more.
 func (s *slide) anyRestart(w window) *Cause {
 	c := &Cause{Kind: Restart, Step: s.step, Sentence: fmt.Sprintf("almost any restart of %s does it", s.free.Machine)}
-	if !s.base.exits {
+	if !s.base.exits && s.isHarmless(s.at(w.last+1)) {
 		c.Places = []Place{s.trail.place("harmless", s.points[w.last+1])}
 		c.Sentence += ", but not one right after this call"
 	}

@@ -2,6 +2,7 @@ package experiment
 
 import (
 	"cmp"
+	"fmt"
 	"reflect"
 	"slices"
 	"sort"
@@ -45,14 +46,17 @@ const (
 // result has what is known by then, and there is no error.
 func Diagnose(l *lab.Lab, s *scenario.Scenario, depth Depth) (*Diagnosis, error) {
 	q, before := &inquiry{Scenario: s, lab: l}, l.Runs
-	l.Doing = "recording the run"
-	q.base = q.trail(q.unchanged())
-	if q.base.fails {
+	q.try("recording the run", func() { q.base = q.trail(q.unchanged()) })
+	if q.base.fails || l.Spent() {
 		q.LastWords = q.base.lastWords()
-		q.findNeeded()
-		q.findCauses()
+		q.try("leaving out steps", q.findNeeded)
+		if l.Spent() { // the experiments depend on which steps are needed
+			q.Untried = append(q.Untried, "examining the needed steps")
+		} else {
+			q.findCauses()
+		}
 		if depth == WithSuspects {
-			q.findSuspects()
+			q.try("comparing failing and passing runs", q.findSuspects)
 		}
 	}
 	q.Runs, q.Unfinished = l.Runs-before, l.Spent()
@@ -60,6 +64,17 @@ func Diagnose(l *lab.Lab, s *scenario.Scenario, depth Depth) (*Diagnosis, error)
 		return new(q.Diagnosis), nil
 	}
 	return new(q.Diagnosis), l.Err()
+}
+
+// try makes an experiment, and records it as untried if the lab stops before its end.
+func (q *inquiry) try(doing string, experiment func()) {
+	if q.lab.Err() == nil {
+		q.lab.Doing = doing
+		experiment()
+	}
+	if q.lab.Err() != nil {
+		q.Untried = append(q.Untried, doing)
+	}
 }
 
 // dropLast takes the actions from the last steps, as far as the run still fails. They would give a run from which
@@ -75,7 +90,6 @@ func (q *inquiry) dropLast() {
 
 // findNeeded leaves out each step that acts. Of a long scenario only the last one is known to be needed.
 func (q *inquiry) findNeeded() {
-	q.lab.Doing = "leaving out steps"
 	q.dropLast()
 	steps := slices.DeleteFunc(edit.Acting(q.Scenario), func(i int) bool { return i >= len(q.base.Acted) || slices.Contains(q.Needless, i) })
 	if len(steps) > cause.MostSteps {
@@ -108,9 +122,10 @@ func (q *inquiry) findCauses() {
 			if len(q.Confirmed()) == mostCauses || slices.ContainsFunc(q.Confirmed(), func(c Cause) bool { return c.Step == i }) {
 				continue
 			}
-			q.lab.Doing = e.doing
+			var c *Cause
+			q.try(fmt.Sprintf("%s (step %d)", e.doing, i), func() { c = e.examine(q, i) })
 			// What is not confirmed of an earlier step is mostly luck.
-			if c := e.examine(q, i); c != nil && q.lab.Err() == nil && (c.Confirmed || i == steps[len(steps)-1]) && !q.has(c) {
+			if c != nil && q.lab.Err() == nil && (c.Confirmed || i == steps[len(steps)-1]) && !q.has(c) {
 				q.Causes = append(q.Causes, *c)
 			}
 		}

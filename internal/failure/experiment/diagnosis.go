@@ -25,6 +25,8 @@ type Diagnosis struct {
 
 	Runs       int
 	Unfinished bool `json:",omitempty"` // the time was over
+
+	Untried []string `json:"-"` // the experiments that were then cut short or never begun
 }
 
 // Confirmed returns the causes that are.

@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"slices"
@@ -121,7 +122,7 @@ func (q *inquiry) describeLoss(c *Cause, lost, changes []wire.Point) (text strin
 	if sync, ok := syncAfter(uncut.Trail, last); ok && len(lost) == 1 {
 		return "the power fails between " + what + " and its fsync" + with("would sync", uncut, sync), true
 	}
-	text += ", which nothing has synced"
+	text += ", " + whyUnsynced(last, q.base.Trail, q.base.acted(c.Step)[0].At)
 	if next, ok := reliesOn(changes, last); ok {
 		text += " before the " + next.Kind + with("then", q.base, next)
 	}
@@ -129,6 +130,28 @@ func (q *inquiry) describeLoss(c *Cause, lost, changes []wire.Point) (text strin
 		text += " (changes of one file are lost together, so one of them may be harmless)"
 	}
 	return text, false
+}
+
+// whyUnsynced returns the clause on a change that a power cut loses at some time. It accounts for any fsync of the
+// file in between, because the reader sees that call in the code.
+func whyUnsynced(change wire.Point, trail []wire.Point, cut time.Duration) string {
+	file := cmp.Or(change.To, change.Name)
+	toSync := file
+	if slices.Contains([]string{"create", "rename", "unlink"}, change.Kind) {
+		toSync = path.Dir(file)
+	}
+	clause := "which nothing has synced"
+	for _, p := range trail {
+		follows := p.Machine == change.Machine && change.At <= p.At && p.At <= cut
+		switch {
+		case !follows || !strings.HasSuffix(p.Kind, "sync"):
+		case p.Err != "" && p.Name == toSync:
+			return "which a failed fsync has left unsynced"
+		case p.Name == file && file != toSync:
+			clause = "whose directory is not synced"
+		}
+	}
+	return clause
 }
 
 // functionsOf returns those of some places, each once.

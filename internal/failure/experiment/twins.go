@@ -115,6 +115,11 @@ func (p probe) fails(v variant) bool {
 	return false
 }
 
+// isHarmless reports whether a variant has no failure at all. A variant that lacks this failure may have another.
+func (p probe) isHarmless(v variant) bool {
+	return !p.fails(v) && p.lab.One(v.salted(p.step, 0).inLab()).Fault == wire.OK
+}
+
 // twins are variants that differ in one thing.
 type twins struct {
 	step    int

@@ -93,10 +93,18 @@ func (r *Report) Verdict() (sentences []string) {
 		sentences = append(sentences, "Cause: "+c.Sentence+". "+strings.Join(Confirmation(c), " "))
 	}
 	if len(sentences) == 0 {
-		sentences = []string{NoCause}
+		sentences = []string{r.NoCause()}
 	}
 	return append(sentences, r.Diagnosis.Controls...)
 }
 
-// NoCause is the sentence on a diagnosis without a confirmed cause.
-const NoCause = "No experiment has confirmed a cause."
+// NoCause returns the sentence on the failure of a cluster that has no confirmed cause.
+func (r *Report) NoCause() string {
+	switch {
+	case r.Unfinished != nil && (r.Diagnosis == nil || r.Diagnosis.Unfinished):
+		return "No cause is known yet."
+	case r.Diagnosis == nil:
+		return "No cause is known: a run that does not end in order allows no experiment."
+	}
+	return "No experiment has confirmed a cause."
+}

@@ -20,24 +20,30 @@ type Details struct {
 }
 
 // AddDetails makes the runs for the details, and replaces a shortened timeline by the whole.
-// Tool is the version of the command.
+// Tool is the version of the command. If ctx ends, it adds the details that need no run.
 func (r *Report) AddDetails(ctx context.Context, in *stored.Input, tool string) (err error) {
 	if in.IsCluster() && len(r.Records) > 0 { // a run that hangs has none
 		if err := r.addSpans(ctx, in); err != nil {
 			return err
 		}
 	}
-	r.Origin, err = r.origin(ctx, in, tool)
+	r.Origin, err = r.origin(context.WithoutCancel(ctx), in, tool)
 	return err
 }
 
+const withoutSpans = "faults, states and operations are not plotted, and a long timeline is shortened."
+
 func (r *Report) addSpans(ctx context.Context, in *stored.Input) error {
 	o, err := in.Spans(ctx)
+	if err != nil && ctx.Err() != nil {
+		r.Missing = append(r.Missing, "The command was interrupted, so "+withoutSpans)
+		return nil
+	}
 	if err != nil {
 		return err
 	}
 	if !o.FailsWith(r.Key) || o.Played == nil {
-		r.Missing = append(r.Missing, "The run did not fail again in the same way, so faults, states and operations are not plotted, and a long timeline is shortened.")
+		r.Missing = append(r.Missing, "The run did not fail again in the same way, so "+withoutSpans)
 		return nil
 	}
 	r.Records, r.Timeline = o.Records(), o.Timeline

@@ -11,6 +11,8 @@ import (
 type Record struct {
 	Test, Key, Headline, Text string
 
+	Unfinished *Unfinished `json:",omitempty"`
+
 	Scenario string   `json:",omitempty"`
 	Steps    []string `json:",omitempty"`
 	Needed   []int    `json:",omitempty"`
@@ -32,7 +34,7 @@ type Record struct {
 // Record returns the report for programs.
 func (r *Report) Record() Record {
 	rec := Record{
-		Test: r.Test, Key: r.Key, Headline: r.Headline(), Text: r.Text,
+		Test: r.Test, Key: r.Key, Headline: r.Headline(), Text: r.Text, Unfinished: r.Unfinished,
 		Suspects: r.Shared, Waits: r.Waits(), Lives: r.Lives, Cycle: r.Cycle, Summary: append(r.Conclusion(), r.Summary...), Chances: r.Chances,
 	}
 	if len(r.Chances) > 0 {

@@ -196,7 +196,7 @@ func dropDigit(r rune) rune {
 // Needed reports whether the failure is clearly less frequent without a step. Without a study it reports
 // whether the run passes then.
 func (r *Report) Needed(step int) bool {
-	if len(r.Summary) == 0 && r.Diagnosis != nil {
+	if r.Study == nil && r.Diagnosis != nil {
 		return slices.Contains(r.Diagnosis.Needed, step)
 	}
 	return r.Study != nil && r.Study.NeedsStep(step)

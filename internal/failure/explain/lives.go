@@ -11,9 +11,6 @@ import (
 // follow adds the lives of the values that the failure of a cluster is about, and its cycle. They
 // come from a further run, which should be the same as the failing one.
 func (r *Report) follow(ctx context.Context, in *stored.Input, failing wire.Outcome) error {
-	if failing.Oracle == wire.ExitCheck { // no check has looked at values
-		return nil
-	}
 	o, err := in.Journal(ctx)
 	if err != nil {
 		return err

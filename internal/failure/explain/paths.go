@@ -37,10 +37,15 @@ func pathsOf(ctx context.Context, t *target.Target, modules []*target.Module) (p
 			p.Add(dirs[name], "$"+name)
 		}
 	}
+	p.addEnvironment()
+	return p, nil
+}
+
+// addEnvironment adds the directories that are known without a build.
+func (p *LocalPaths) addEnvironment() {
 	for _, name := range []string{"HOME", "PWD", "TMPDIR", "XDG_CACHE_HOME"} {
 		p.Add(os.Getenv(name), "$"+name)
 	}
-	return p, nil
 }
 
 // Add adds a directory, unless it has a name, or is one that every machine has.

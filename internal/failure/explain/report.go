@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"iter"
+	"time"
 
 	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/command/stored"
@@ -27,9 +28,11 @@ type Report struct {
 
 	Sources *source.Finder
 
+	Unfinished *Unfinished // nil if all runs were made
+
 	// Of a cluster:
 	Cluster   bool
-	Diagnosis *experiment.Diagnosis // nil if the run has ended its executor
+	Diagnosis *experiment.Diagnosis // nil if the run has ended its executor, or if there was no time for it
 	Scenario  *scenario.Scenario    // that makes the failing run; nodes have one too
 	Summary   []string              // sentences on what the failure needs with other seeds, and on the main suspect
 	Study     *cause.Study          // nil if none was made
@@ -68,53 +71,97 @@ type Options struct {
 	// Long asks a cluster for the chances of its failure and for a study with other seeds, which take many runs.
 	Long bool
 
+	// Time limits the runs, unless it is 0. The one run that shows the failure may go beyond it.
+	Time time.Duration
+
 	Progress func(doing string, runs int) // is called after each run
 }
 
 // ErrPasses is the error of [Of] for an input that does not fail.
 var ErrPasses = errors.New("the input does not fail")
 
-// Of explains the failure of an input. A scenario gets a seed with which it fails.
+// Of explains the failure of an input. A scenario gets a seed with which it fails. If ctx or the time ends, the
+// report has what is known by then, and there is no error.
 func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
+	budget, stop := withLimit(ctx, opt.Time)
+	defer stop()
 	r := &Report{Test: in.Target.Name, Runs: cmp.Or(opt.Runs, repro.Others(in.Description)), Spare: -1, Cluster: in.IsCluster()}
-	l, runner := lab.New(ctx, in.Runner, r.isFailure), in.Runner
+	l, runner := lab.New(budget, in.Runner, r.isFailure), in.Runner
 	l.Progress, l.Doing = opt.Progress, "looking for a seed that fails"
 	in.Runner = counter{runner, l}
 	defer func() { in.Runner = runner }()
-	var err error
-	if in.IsScenario() {
-		_, err = in.Reseed(ctx)
-	} else if in.Draws && !in.IsNodes() {
-		err = in.Redraw(ctx)
-	} else { // bytes stand for one run, so their scenario keeps its seed
-		err = in.UseScenario(ctx)
-	}
-	if err != nil {
+
+	o, err := reproduce(ctx, budget, in)
+	switch {
+	case err != nil && budget.Err() != nil:
+		return Unreproduced(budget, in.File)
+	case err != nil:
 		return nil, err
+	case o.Fault == wire.OK:
+		return nil, ErrPasses
 	}
 	if in.IsScenario() {
 		r.Scenario = in.Scenario.Scenario
 	}
-	o, err := in.Trace(ctx, in.Data)
-	if err != nil {
-		return nil, err
-	}
-	if o.Fault == wire.OK {
-		return nil, ErrPasses
-	}
 	r.Key, r.Text, r.Check, r.Records, r.Timeline = o.Key, o.Text, o.Oracle, o.Records(), o.Timeline
-	r.Facts, r.Sources = o.Facts, in.Target.Sources(ctx)
+	r.Facts = o.Facts
+	r.Sources = in.Target.Sources(context.WithoutCancel(ctx))
+	return r, r.complete(budget, r.tasks(budget, in, o, opt, l))
+}
+
+// reproduce makes the failing run of an input, with its timeline. The search for a seed ends with budget, and the
+// input then still gets one run as it is.
+func reproduce(ctx, budget context.Context, in *stored.Input) (wire.Outcome, error) {
+	var seen wire.Outcome // it has no timeline
+	var unseeded error
 	switch {
-	case o.Fault == wire.Hang: // each other run would take as long as the timeout
-	case !r.Cluster:
-		l.Doing = "continuing the run after each " + r.Unit()
-		err = r.measureEvents(ctx, in)
-	case repro.Fatal(o.Fault):
-		r.measureSteps(l)
-	default:
-		err = r.findCause(ctx, in, o, opt, l)
+	case in.IsScenario():
+		seen, unseeded = in.Reseed(budget)
+	case in.Draws && !in.IsNodes():
+		unseeded = in.Redraw(budget)
+	default: // bytes stand for one run, so their scenario keeps its seed
+		unseeded = in.UseScenario(budget)
 	}
-	return r, cmp.Or(err, l.Err())
+	if unseeded != nil && budget.Err() == nil {
+		return seen, unseeded
+	}
+	o, err := in.Trace(ctx, in.Data)
+	if err != nil && ctx.Err() != nil && unseeded == nil && seen.Fault != wire.OK {
+		return seen, nil
+	}
+	isExpected := o.Fault != wire.OK && (!in.IsScenario() || repro.Expected(in.Scenario.Scenario, o))
+	if err == nil && !isExpected {
+		return o, unseeded
+	}
+	return o, err
+}
+
+// tasks returns the work that explains a failing run. Cheap tasks come first, in case the time ends.
+func (r *Report) tasks(budget context.Context, in *stored.Input, failing wire.Outcome, opt Options, l *lab.Lab) (all []task) {
+	add := func(doing string, do func() error) {
+		all = append(all, task{doing, func() error {
+			l.Doing = doing
+			return do()
+		}})
+	}
+	continuing := "continuing the run after each " + r.Unit()
+	switch {
+	case failing.Fault == wire.Hang: // each other run would take as long as the timeout
+	case !r.Cluster && in.Record == 0: // the input has no events
+	case !r.Cluster:
+		add(continuing, func() error { return r.measureEvents(budget, in) })
+	case repro.Fatal(failing.Fault):
+		add(continuing, func() error { return r.measureSteps(l) })
+	default:
+		if failing.Oracle != wire.ExitCheck { // or else no check has looked at values
+			add("following the values", func() error { return r.follow(budget, in, failing) })
+		}
+		add("looking for the cause", func() error { return r.findCause(l, failing) })
+		if opt.Long {
+			add("measuring the rates with other seeds", func() error { return r.study(l, failing, opt) })
+		}
+	}
+	return all
 }
 
 // A counter adds the runs that are not made in a lab to its count, so that they show progress too.
@@ -132,38 +179,43 @@ func (c counter) Each(ctx context.Context, inputs iter.Seq[[]byte], trace bool) 
 	}, trace)
 }
 
-// findCause adds what experiments say of the failure of a cluster. A study follows if it is asked for.
-func (r *Report) findCause(ctx context.Context, in *stored.Input, failing wire.Outcome, opt Options, l *lab.Lab) (err error) {
+// findCause adds what experiments say of the failure of a cluster.
+func (r *Report) findCause(l *lab.Lab, failing wire.Outcome) (err error) {
 	r.Diagnosis, err = experiment.Diagnose(l, r.Scenario, experiment.WithSuspects)
 	if err != nil {
 		return err
 	}
 	r.takeSuspects(failing.Played)
-	if opt.Long {
-		if err := r.study(l, failing, opt); err != nil {
-			return err
-		}
+	if r.Diagnosis.Unfinished {
+		return partlyDone(r.Diagnosis.Untried)
 	}
-	return r.follow(ctx, in, failing)
+	return nil
 }
 
-// measureSteps adds the chances of a scenario.
-func (r *Report) measureSteps(l *lab.Lab) {
+// measureSteps adds the chances of a scenario, if it has steps.
+func (r *Report) measureSteps(l *lab.Lab) error {
 	l.Doing, r.Events = "continuing the run after each step", len(r.Scenario.Steps)
-	r.Chances = repro.StepChances(l, r.Scenario, r.Runs)
+	chances := repro.StepChances(l, r.Scenario, r.Runs)
+	if l.Err() == nil && r.Events > 0 {
+		r.Chances = chances
+	}
+	return l.Err()
 }
 
-// measureEvents adds the chances of a library's input, if it has events or steps.
-func (r *Report) measureEvents(ctx context.Context, in *stored.Input) (err error) {
-	if in.Record == 0 {
-		return nil
-	}
+// measureEvents adds the chances of a library's input that has events or steps.
+func (r *Report) measureEvents(ctx context.Context, in *stored.Input) error {
 	r.Events = repro.Size(in.Data, in.Description)
 	if r.Events <= r.Runs {
-		if r.Spare, err = in.Spare(ctx, in.Data, r.Key); err != nil {
+		spare, err := in.Spare(ctx, in.Data, r.Key)
+		if err != nil {
 			return err
 		}
+		r.Spare = spare
 	}
-	r.Chances, err = in.Chances(ctx, in.Data, r.Key, r.Runs)
-	return err
+	chances, err := in.Chances(ctx, in.Data, r.Key, r.Runs)
+	if err != nil {
+		return err
+	}
+	r.Chances = chances
+	return nil
 }

@@ -55,11 +55,13 @@ func (r *Report) study(l *lab.Lab, failing wire.Outcome, opt Options) (err error
 	if opt.Runs == 0 && isLong(r.Scenario) {
 		r.Runs /= 2
 	}
-	r.measureSteps(l)
+	if err := r.measureSteps(l); err != nil {
+		return err
+	}
 	r.Study, err = cause.Measure(l, r.Scenario, r.seeds(failing), r.worthRemoving())
 	if err != nil {
 		return err
 	}
-	r.Summary = r.summarize()
+	r.Summary = append(r.summarize(), r.Summary...)
 	return nil
 }

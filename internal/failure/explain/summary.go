@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -42,9 +43,12 @@ func (r *Report) frequency() string {
 const restartCheck = "a restart changes no answer"
 
 func (r *Report) withoutFaults() string {
+	unplanned := r.unplannedFault()
 	switch st := r.Study; {
 	case strings.Contains(r.Key, restartCheck) && (st.Faultless.Hits > 0 || !slices.ContainsFunc(r.Scenario.Steps, edit.IsFault)):
 		return "It needs no other fault than the restart between the views."
+	case unplanned != nil && (st.Faultless.Hits > 0 || !slices.ContainsFunc(r.Scenario.Steps, edit.IsFault)):
+		return fmt.Sprintf("It needs no step that is a fault, but may need what happens at %.6f (%s).", unplanned.At.Seconds(), unplanned.Text)
 	case !slices.ContainsFunc(r.Scenario.Steps, edit.IsFault):
 		return "No fault is needed: the run has none."
 	case st.Faultless.Hits > 0 && st.NeedsFaults(r.Scenario):
@@ -55,6 +59,20 @@ func (r *Report) withoutFaults() string {
 		return fmt.Sprintf("It needs a fault, but none of those that were removed in turn: without any, %s runs fail.", of(st.Faultless))
 	}
 	return ""
+}
+
+// unplannedFault returns the first record of a fault that is no step, or nil. The code of a harness can inject
+// faults, and views restart machines.
+func (r *Report) unplannedFault() *wire.Record {
+	hasFaults := slices.ContainsFunc(r.Scenario.Steps, edit.IsFault)
+	for i, rec := range r.Records {
+		byHarness := strings.HasPrefix(rec.Text, "the harness: ")
+		isDown := strings.HasPrefix(rec.Text, rec.Name+" is down")
+		if rec.Kind == wire.Lifecycle && (byHarness || isDown && !hasFaults) {
+			return &r.Records[i]
+		}
+	}
+	return nil
 }
 
 // mostNamed is how many steps that are not clearly needed get a sentence each.
@@ -85,12 +103,17 @@ func (r *Report) needs() (sentences []string) {
 	}
 	for _, n := range spare {
 		format := "It does not need %s: %s."
-		if 2*n.Without.Hits*n.With.Runs <= n.With.Hits*n.Without.Runs && n.With.Hits > 0 {
+		if isHalved(n.Without, n.With) {
 			format = "It may be likelier with %s: %s."
 		}
 		sentences = append(sentences, fmt.Sprintf(format, r.name(n), r.rates(n)))
 	}
 	return sentences
+}
+
+// isHalved reports whether a rate is at most half of another, even if the runs are too few to be sure.
+func isHalved(low, high lab.Rate) bool {
+	return high.Hits > 0 && 2*low.Hits*high.Runs <= high.Hits*low.Runs
 }
 
 // need returns the sentence about a step or setting that is clearly needed.
@@ -103,6 +126,8 @@ func (r *Report) need(n cause.Need) string {
 	case n.Elsewhere.Runs == 0:
 	case n.AtState:
 		text += fmt.Sprintf(" The state matters: if the step acts up to 2s later, %s fail.", of(n.Elsewhere))
+	case isHalved(n.Elsewhere, n.With):
+		text += fmt.Sprintf(" The state may matter: if the step acts up to 2s later, %s fail.", of(n.Elsewhere))
 	default:
 		text += fmt.Sprintf(" The state matters little: if the step acts up to 2s later, %s fail.", of(n.Elsewhere))
 	}

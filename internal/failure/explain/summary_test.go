@@ -7,6 +7,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/cause"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -24,6 +25,19 @@ func TestRestartOfViewsIsAFault(t *testing.T) {
 	r := &Report{Key: "violated: a restart changes no answer, Get()", Scenario: new(scenario.Scenario), Study: new(cause.Study)}
 	if got, want := r.withoutFaults(), "It needs no other fault than the restart between the views."; got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestFaultsThatAreNoSteps(t *testing.T) {
+	for text, want := range map[string]string{
+		"the harness: kill a": "It needs no step that is a fault, but may need what happens at 0.000000 (the harness: kill a).",
+		"a is down":           "It needs no step that is a fault, but may need what happens at 0.000000 (a is down).",
+		"a has ended: exit 1": "No fault is needed: the run has none.",
+	} {
+		r := &Report{Scenario: new(scenario.Scenario), Study: new(cause.Study), Records: []wire.Record{{Kind: wire.Lifecycle, Name: "a", Text: text}}}
+		if got := r.withoutFaults(); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
 	}
 }
 
@@ -50,6 +64,9 @@ func TestSummary(t *testing.T) {
 		{"helps", kill, cause.Study{Rate: rate(10), Faultless: rate(4), Needs: []cause.Need{{With: rate(10), Without: rate(4)}}},
 			"It fails with 10 of 10 other seeds.\nNo fault is needed: without any, 4 of 10 runs fail.\n" +
 				"It may be likelier with step 0 (after 1s: kill a): without it, 4 of 10 runs fail."},
+		{"an unclear state", kill, cause.Study{Rate: rate(5), Needs: []cause.Need{{With: rate(5), Without: rate(0), Elsewhere: rate(1), Needed: true}}},
+			"It fails with 5 of 10 other seeds.\nIt needs step 0 (after 1s: kill a): without it, 0 of 10 runs fail. " +
+				"The state may matter: if the step acts up to 2s later, 1 of 10 fail."},
 		{"repeated", kill + kill + kill, cause.Study{Rate: rate(9), Faultless: rate(0), Needs: []cause.Need{{Repeats: []int{1, 2}, Without: rate(0), Needed: true}}},
 			"It fails with 9 of 10 other seeds.\nIt needs step 0 (after 1s: kill a) or its 2 repetitions: without any, 0 of 10 runs fail."},
 		{"not shrunk", strings.Repeat(kill, 7), cause.Study{Rate: rate(9), Faultless: rate(0), Skipped: 3, Needs: []cause.Need{

@@ -53,13 +53,13 @@ func (r sections) causeWith(d *doc.Document, callers int) {
 	}
 	d.Heading(2, "Cause")
 	if r.Diagnosis == nil {
-		d.Line("No cause is known: a run that does not end in order allows no experiment.")
+		d.Line("%s", r.NoCause())
 		return
 	}
 	causes := Causes(r.Diagnosis, r.Sources, callers)
 	switch {
 	case len(r.Diagnosis.Confirmed()) == 0:
-		d.Line(explain.NoCause)
+		d.Line("%s", r.NoCause())
 		if r.Scenario != nil && len(edit.Acting(r.Scenario)) > manySteps && !d.Markdown {
 			d.Line("A shorter scenario is easier to explain: shrink this one with ijongo minimize, and try again.")
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/report/doc"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 func (r sections) failure(d *doc.Document) {
@@ -31,6 +32,14 @@ func (r sections) briefFailure(d *doc.Document) {
 	r.keepChain(d)
 	for _, l := range s.Circumstances(2 + d.Detail/2) {
 		d.Code(doc.F("%.300s", l.Text))
+	}
+}
+
+// unfinished precedes all results, so that a full screen still has it.
+func (r sections) unfinished(d *doc.Document) {
+	for _, sentence := range r.Unfinished.Sentences() {
+		d.Line("%s", sentence)
+		d.Uncut()
 	}
 }
 
@@ -83,7 +92,21 @@ func (r sections) occasion() string {
 	if occasions[causes[0].Kind] == "" || len(places[0].Stack) == 0 || len(places) > 1 && places[1].Role == places[0].Role { // none of several stands for all
 		return ""
 	}
-	return fmt.Sprintf(occasions[causes[0].Kind], places[0].Callers()[0].Func)
+	function := places[0].Callers()[0].Func
+	if !windowStaysIn(causes[0], function) {
+		return fmt.Sprintf(", after a %s that follows a statement of %s", causes[0].Kind, function)
+	}
+	return fmt.Sprintf(occasions[causes[0].Kind], function)
+}
+
+// windowStaysIn reports whether the window of a crash or a delay also closes in the function in which it opens.
+// Otherwise the fault of the failing run may come when that function has returned.
+func windowStaysIn(c experiment.Cause, function string) bool {
+	if c.Kind != experiment.Crash && c.Kind != experiment.Delay {
+		return true
+	}
+	last := c.Places[len(c.Places)-1]
+	return last.Prevented() && slices.ContainsFunc(last.Stack, func(f wire.Frame) bool { return f.Func == function })
 }
 
 // reproduced introduces the failure to a reader who does not know ijongo.

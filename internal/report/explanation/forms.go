@@ -12,21 +12,24 @@ type sections struct{ *explain.Report }
 func Screen(report *explain.Report, more string) string {
 	r := sections{report}
 	if !r.Cluster {
-		return doc.Screen(r.join(r.briefFailure, r.events, r.conclusion), more)
+		return doc.Screen(r.join(r.briefFailure, r.unfinished, r.events, r.conclusion), more)
 	}
-	return doc.Screen(r.join(r.briefFailure, r.briefCause, r.waits, r.value, r.suspects, r.steps), more)
+	return doc.Screen(r.join(r.briefFailure, r.unfinished, r.briefCause, r.waits, r.value, r.suspects, r.steps), more)
 }
 
 // Long returns all of an explanation. Unless whole is set, a long diagram is shortened.
 func Long(report *explain.Report, whole bool) string {
 	r := sections{report}
-	return doc.Text(r.join(r.failure, r.cause, r.allWaits, r.cycle, r.study, r.shared, r.lives, r.diagram(whole)))
+	return doc.Text(r.join(r.failure, r.unfinished, r.cause, r.allWaits, r.cycle, r.study, r.shared, r.lives, r.diagram(whole)))
 }
 
 // BugReport returns Markdown that has no path of this machine, and fits into an issue.
 func BugReport(report *explain.Report) string {
 	r := sections{report}
-	return doc.Issue(r.join(r.title, r.cause, r.waits, r.suspects, r.reproduced, r.cycle, r.input, r.study, r.lives,
+	if !r.Reproduced() {
+		return doc.Issue(r.join(r.title, r.unfinished), r.Paths.Hide)
+	}
+	return doc.Issue(r.join(r.title, r.unfinished, r.cause, r.waits, r.suspects, r.reproduced, r.cycle, r.input, r.study, r.lives,
 		r.keyLines, r.versions, r.replay), r.Paths.Hide)
 }
 

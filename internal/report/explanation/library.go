@@ -34,7 +34,7 @@ func (r sections) events(d *doc.Document) {
 	)
 	others := doc.Text(func(rest *doc.Document) {
 		rest.Detail = d.Detail
-		r.join(r.briefFailure, r.conclusion)(rest)
+		r.join(r.briefFailure, r.unfinished, r.conclusion)(rest)
 	})
 	wrapped := 2 * (doc.MostDetail - d.Detail) // the screen lowers the detail if other lines wrap
 	DrawEvents(d, r.Timeline, max(doc.ScreenLines-frame-strings.Count(others, "\n")-wrapped, least), r.margin)

@@ -21,13 +21,19 @@ func (r sections) suspects(d *doc.Document) {
 		if i == 0 {
 			d.Line("Suspects, which the failing runs have and the nearest passing ones lack:")
 		}
-		d.Code(doc.F("%.6f %s| %s", s.At.Seconds(), s.Machine, doc.If(s.Phase == trait.AfterRestart, "%s, ", s.Phase).Plus("%.90s", s.Deed())))
+		deed := doc.If(s.Phase == trait.AfterRestart, "%s, ", s.Phase).Plus("%.90s", s.Deed())
+		hasExceptions := s.Failing < s.OfFailing || s.Passing > 0
+		counts := doc.If(hasExceptions, " (in %d of %d failing and %d of %d passing runs)", s.Failing, s.OfFailing, s.Passing, s.OfPassing)
+		d.Code(doc.F("%.6f %s| %s%s", s.At.Seconds(), s.Machine, deed, counts))
 		switch {
 		case len(s.Onward) > 0:
 			d.Code(doc.F("  in %s  %s", s.Func, s.Pos), doc.F("  %s", onward(s)))
 		case s.Func != "":
 			d.Code(doc.F("  in %s", withCallers(s.Frames())))
 		}
+	}
+	if len(all) > 0 && r.OtherRun && !r.NearRun {
+		d.Code(doc.F("(these times and machines are of another failing run)"))
 	}
 }
 

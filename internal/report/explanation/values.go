@@ -23,6 +23,9 @@ func (r sections) value(d *doc.Document) {
 		d.Code(doc.F("%s %s, at %.6f", e.Machine, e.Text, e.At.Seconds()))
 		d.Code(stackLines(trait.Shorten(e.Callers), r.Sources, 1)...)
 	}
+	if r.OtherLives {
+		d.Code(doc.F("(this value and its times are of another failing run)"))
+	}
 }
 
 func (r sections) lives(d *doc.Document) {

@@ -22,7 +22,7 @@ func (t *trail) conclusion() string {
 	case t.overflow != nil:
 		return fmt.Sprintf("What became of it is not known: from %s on, %s has moved too many bytes to record.", seconds(t.overflow.At), t.overflow.Machine)
 	case t.value.Fate == wire.Lost && len(t.later) > 0:
-		return strings.TrimSpace(t.reader() + " The read was stale: after it, the value was still sent or written by " + list(t.later) + ".")
+		return strings.TrimSpace(t.reader() + " It was not gone: after the read, it was still sent or written by " + list(t.later) + ".")
 	case len(hosts) == 0:
 		return t.nowhere()
 	case t.value.Fate == wire.Duplicated && t.requests > 0:
@@ -124,7 +124,7 @@ func (t *trail) whereabouts(hosts []*host) string {
 	case len(memories) > 0:
 		return t.inMemory(hosts, memories)
 	case last.lost != nil:
-		return t.lastCopy(last)
+		return t.lastCopy(lastToLose(hosts, last))
 	}
 	return fmt.Sprintf("It was last seen in the memory of %s, which %s at %s%s.", last.name, endings[last.forgot.Note][1], seconds(last.forgot.At), t.neverWritten(last))
 }
@@ -179,12 +179,7 @@ func (t *trail) unread() string {
 // inMemory is the conclusion for a value that is in no file, but that running processes have had.
 func (t *trail) inMemory(hosts []*host, names []string) string {
 	text := fmt.Sprintf("It was last seen in the memory of %s, with no crash since", list(names))
-	h := t.host(names[0])
-	for _, other := range hosts { // a proxy has had the value, but another machine was to keep it
-		if other.lost != nil && (h.lost == nil || other.lost.At > h.lost.At) {
-			h = other
-		}
-	}
+	h := lastToLose(hosts, t.host(names[0])) // a proxy has had the value, but another machine was to keep it
 	if len(hosts) == 1 && !h.sent && t.shows(func(p place) bool { return p.machine == h.name && inMessages(p) }) {
 		text += "; " + h.name + " never sent it on, as it did other values"
 	} else if len(names) == 1 && h.lost == nil {
@@ -194,6 +189,16 @@ func (t *trail) inMemory(hosts []*host, names []string) string {
 		return t.lastCopy(h) + " " + text + "."
 	}
 	return text + "."
+}
+
+// lastToLose returns the machine whose last copy in a file was destroyed latest, or h if there is none.
+func lastToLose(hosts []*host, h *host) *host {
+	for _, other := range hosts {
+		if other.lost != nil && (h.lost == nil || other.lost.At > h.lost.At) {
+			h = other
+		}
+	}
+	return h
 }
 
 // lastCopy says what has destroyed that of a machine.
@@ -210,7 +215,12 @@ func (t *trail) lastCopy(h *host) string {
 		last = "last visible"
 	}
 	if h.unsynced != nil {
-		text = "Its " + last + " synced copy was destroyed at " + told(h.unsynced.Event) + " "
+		what := " synced copy"
+		outlasts := func(other *host) bool { return other != h && other.lost != nil && other.lost.At > h.unsynced.At }
+		if slices.ContainsFunc(t.hosts, outlasts) {
+			what += " on " + h.name
+		}
+		text = "Its " + last + what + " was destroyed at " + told(h.unsynced.Event) + " "
 	}
 	return text + "Its " + last + " copy in a file was destroyed at " + told(h.lost.Event)
 }

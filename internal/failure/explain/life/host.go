@@ -37,6 +37,7 @@ type stored struct {
 
 	cached  bool // a failed fsync has left it only in the page cache
 	skipped bool // the next sync does not write it, for that reason
+	ignored bool // the server has synced it, but the disk has ignored that
 }
 
 // overlaps reports whether the copy has bytes in a part of a file.
@@ -85,6 +86,7 @@ func (t *trail) sync(h *host, s *step) {
 		}
 		c.synced = s.Kind == wire.EntrySync && s.Err == "" && !skipped
 		c.cached = skipped
+		c.ignored = s.Kind == wire.EntryIdleSync && s.Err == ""
 		if told[c.file] {
 			continue
 		}

@@ -446,3 +446,46 @@ func TestOnlyWhatIsGoneIsLost(t *testing.T) {
 		}
 	}
 }
+
+func TestIgnoredSyncIsNotCalledMissing(t *testing.T) {
+	r := lose()
+	r.write("log", line("v1"))
+	r.on("log", wire.Entry{Kind: wire.EntryIdleSync, Size: 99})
+	r.revert("log", "", "")
+	r.end("power")
+	if got := r.told(t); !strings.Contains(got, "which this disk ignores\na| loses power\n") {
+		t.Errorf("got%s", got)
+	}
+}
+
+func TestLastCopyIsNotThatOfTheLastCrash(t *testing.T) {
+	r := lose()
+	r.write("log", line("v1"))
+	r.deliver("a", "b", line("v1"))
+	r.add(wire.Entry{Kind: wire.EntryCreate, Machine: "b", ID: 99, Name: "copy"})
+	r.add(wire.Entry{Kind: wire.EntryWrite, Machine: "b", ID: 99, Name: "copy", Data: []byte(line("v1"))})
+	r.change(wire.EntryUnlink, "log", "")
+	r.add(wire.Entry{Kind: wire.EntryUnlink, Machine: "b", Name: "copy"})
+	r.add(wire.Entry{Kind: wire.EntryEnd, Machine: "b", Note: "kill"})
+	r.end("kill")
+	if got := r.told(t); !strings.HasSuffix(got, "Its last copy in a file was destroyed at 108: b removes copy.") {
+		t.Errorf("got%s", got)
+	}
+}
+
+func TestValueAfterTheRead(t *testing.T) {
+	for resent, want := range map[bool]string{
+		false: "It was not gone: after the read, it was still sent or written by a.",
+		true:  "It was last seen in the memory of a",
+	} {
+		r := lose()
+		r.Values[len(r.Values)-1].Noticed = r.now
+		if resent {
+			r.deliver(clients, "a", line("v1"))
+		}
+		r.write("log", line("v1"))
+		if got := r.told(t); !strings.Contains(got, want) {
+			t.Errorf("got%s\n\nwant %q", got, want)
+		}
+	}
+}

@@ -52,16 +52,29 @@ func (s *search) follow(v *value) Life {
 	for i := 0; i < len(s.steps) && s.steps[i].At <= until && t.overflow == nil; i++ {
 		t.play(&s.steps[i], i)
 	}
-	for _, o := range spots {
-		if at := &s.steps[o.step]; at.At > until && at.Machine != clients && !o.unsure {
-			t.later = append(t.later, at.Machine)
-		}
-	}
-	t.later = slices.Compact(slices.Sorted(slices.Values(t.later)))
+	t.later = s.holdersAfter(until, spots)
 	t.addOperations()
 	l := Life{Value: v.Text, Fate: v.Fate, Events: fold(t.events), Doubts: t.doubts(), Conclusion: t.conclusion()}
 	l.Loss, l.Gone = t.loss, t.isGone()
 	return l
+}
+
+// holdersAfter returns the servers that send or write a value after some time. Once a client has sent the value
+// again, that no longer shows that they had kept it.
+func (s *search) holdersAfter(from time.Duration, spots []*spot) (servers []string) {
+	inOrder := slices.SortedFunc(slices.Values(spots), func(a, b *spot) int { return a.step - b.step })
+	for _, o := range inOrder {
+		at := &s.steps[o.step]
+		if at.At <= from || o.unsure {
+			continue
+		}
+		if at.Machine == clients {
+			break
+		}
+		servers = append(servers, at.Machine)
+	}
+	slices.Sort(servers)
+	return slices.Compact(servers)
 }
 
 func (t *trail) play(s *step, i int) {
@@ -184,7 +197,7 @@ func (t *trail) end(h *host, s *step) {
 		return
 	}
 	switch live := h.live(); {
-	case len(live) > 0 && !h.durable() && !live[0].cached:
+	case len(live) > 0 && !h.durable() && !live[0].cached && !live[0].ignored:
 		t.add(s, Crashed, ending[0]+" before it has synced %s", live[0].name)
 	case len(live) > 0:
 		t.add(s, Crashed, "%s", ending[0])
