@@ -102,11 +102,12 @@ func (c *Chain) partners(g int) []Partner {
 }
 
 // withHeirs replaces each holder that has ended by the goroutine that has started it, if that goroutine waits too. A
-// worker may take a lock for its starter to release, and earlier releases by another goroutine show that it does.
+// worker may take a lock for its starter to release when all workers are done.
 func (c *Chain) withHeirs(partners []Partner) []Partner {
 	partners = slices.Clone(partners)
 	for i, p := range partners {
-		if p.Signal && c.waits[p.heir] != nil {
+		mayRelease := p.Signal || awaited(c.stacks[p.heir]) == "a WaitGroup"
+		if mayRelease && c.waits[p.heir] != nil {
 			partners[i].Goroutine = p.heir
 			partners[i].Role = roleHeir
 		}
@@ -128,10 +129,26 @@ func (c *Chain) members(w *Wait) []Partner {
 	living := slices.DeleteFunc(started, func(p Partner) bool {
 		return p.Goroutine == 0 || slices.ContainsFunc(adders, func(a Partner) bool { return a.Goroutine == p.Goroutine })
 	})
+	if len(w.Partners)+len(adders) == 0 { // the simulator remembers only the latest goroutines
+		living = c.startedBy(w.Goroutine)
+	}
 	if len(living)+len(adders) == 0 {
 		return w.adders
 	}
 	return append(living, adders...)
+}
+
+// startedBy returns the goroutines that g has started, and that are stuck at a lock.
+func (c *Chain) startedBy(g int) (started []Partner) {
+	for _, child := range c.Select(func(stack string, _ *Wait) bool { return AtLock(stack) }) {
+		if _, parent := starter(c.stacks[child]); child/perMachine*perMachine+parent == g {
+			frames := crash.Frames(c.stacks[child])
+			statement := frames[len(frames)-1]
+			calls := []crash.Frame{{Func: statement.Func, Pos: statement.Pos}}
+			started = append(started, Partner{Goroutine: child, Role: abi.RoleStarted, Calls: calls})
+		}
+	}
+	return started
 }
 
 // named returns the partners that the sentence about a goroutine has. In a cycle that is the next member.
@@ -177,7 +194,7 @@ func (c *Chain) name(g int) string {
 var roles = map[string]string{
 	roleHolds:        " that %s has taken %s",
 	roleQueued:       " that %s has asked for first %s",
-	roleHeir:         " that an ended goroutine has taken %[2]s and left to %[1]s",
+	roleHeir:         " that an ended goroutine has taken %[2]s; %[1]s had started that goroutine",
 	roleAdds:         " to which %s has added %s",
 	roleServes:       "; there %s serves that connection%.0s",
 	roleAccepts:      "; there %s accepts the connections%.0s",
