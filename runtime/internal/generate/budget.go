@@ -29,25 +29,42 @@ const FixedCost = 500
 // overhead returns the cost of a run that has no steps.
 func (b *budget) overhead() float64 { return b.start.value + b.recovery.value + FixedCost }
 
+const (
+	costlyStart = 5_000  // about 120 ms of CPU time
+	costlyRun   = 20_000 // about 500 ms
+)
+
 // tight reports whether the cluster needs short runs. A cheap cluster gets many runs anyway, and one that starts
 // quickly gains little by a snapshot.
 func (b *budget) tight() bool {
-	const costlyStart, costlyRun = 5_000, 20_000 // about an eighth and a half of a CPU second
 	return b.start.value > costlyStart && b.total() > costlyRun*b.runs
 }
 
 func (b *budget) total() float64 { return b.spent[leanRun] + b.spent[heavyRun] + b.spent[shortRun] }
 
-// next returns the size of the next run.
-func (b *budget) next(mayBeShort bool) size {
-	const leanPerHeavy, shortPerHeavy = 2, 5
+// next returns the size of the run of a plan. Among short runs, a heavy run waits until the others have paid for
+// it. It is then no run of the sweep, whose cases need no volume.
+func (b *budget) next(p *Plan, mayBeShort bool) size {
+	const leanPerHeavy, shortPerHeavy, overheadsPerHeavy = 2, 5, 4
+	owed := b.spent[leanRun]/leanPerHeavy + b.spent[shortRun]/shortPerHeavy - b.spent[heavyRun]
+	affordsHeavy := owed > overheadsPerHeavy*b.overhead() && p.Prefix == nil && !p.seeksCases()
 	switch {
-	case b.spent[heavyRun] < b.spent[leanRun]/leanPerHeavy+b.spent[shortRun]/shortPerHeavy:
-		return heavyRun
-	case mayBeShort && b.tight():
+	case mayBeShort && b.tight() && !affordsHeavy:
 		return shortRun
+	case owed > 0:
+		return heavyRun
 	}
 	return leanRun
+}
+
+// allowance returns what the steps of a short run may cost. One ending checks all cases of the sweep that a run
+// has tried, so such a run gets more.
+func (b *budget) allowance(p *Plan) float64 {
+	allowance := max(b.ending.value, costlyStart)
+	if p.seeksCases() {
+		return 3 * allowance
+	}
+	return allowance
 }
 
 func (b *budget) charge(s size, cost float64) {
@@ -84,7 +101,7 @@ func (t *trunk) share(beginning *scenario.Scenario) *scenario.Scenario {
 // charge books a run from the trunk. Once its start is a small part of the cost, the trunk gives way to another
 // seed and other settings. It does so sooner if it has got no snapshot.
 func (t *trunk) charge(o *Outcome, start float64) {
-	const startsPerTrunk, runsUntilSnapshot = 24, 2
+	const startsPerTrunk, runsUntilSnapshot = 32, 2
 	t.runs++
 	t.cost += o.Cost
 	if t.cost > startsPerTrunk*start || t.runs > runsUntilSnapshot && !o.Snapshots {

@@ -181,7 +181,8 @@ func (g *Generator) sizeOf(p *Plan) size {
 	if !g.uses(leanRule) {
 		return heavyRun
 	}
-	return g.budget.next(g.uses(shortRule) && !g.Goal && !p.Long)
+	learnsMasks := p.Views != SomeViews
+	return g.budget.next(p, g.uses(shortRule) && !g.Goal && !learnsMasks)
 }
 
 // Play makes the run of a plan.

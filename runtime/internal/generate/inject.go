@@ -18,7 +18,14 @@ import (
 const harnessActs = 250 * time.Microsecond
 
 // rewatch gives the run the injections of another scene.
-func (r *run) rewatch() { r.watch, r.left, r.watched = r.plan.Watch, r.plan.Injections, nil }
+func (r *run) rewatch() {
+	r.watch = r.plan.Watch
+	r.watched = nil
+	r.left = r.plan.Injections
+	if r.size == shortRun && r.plan.seeksCases() { // its allowance limits them
+		r.left = scenario.MaxSteps
+	}
+}
 
 // wants returns the states that may claim the next step.
 func (r *run) wants() monitor.Wants {

@@ -37,10 +37,13 @@ type Profile struct {
 	Quiet   bool // clients do nothing during an outage
 	Thrifty bool // the run may end without the recovery, if it has nothing new and that would be most of its cost
 
-	Long      bool // its scenes are of no use in part, so it is never a short run
+	Long      bool // it has one long scene, and a cluster that is set up for that scene
 	Faultless bool // no machine joins late
 	Views     Viewing
 }
+
+// seeksCases reports whether the run is for the places or the gaps of the sweep.
+func (p *Profile) seeksCases() bool { return p.Sweeps || p.Watch == Gaps }
 
 // A Viewing says whether a run ends with views.
 type Viewing int

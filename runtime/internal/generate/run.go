@@ -223,7 +223,7 @@ func (r *run) newScenario() *scenario.Scenario {
 	}
 	forCalls := r.plan.Calls && WorkloadOf(r.Spec) >= SomeCalls
 	if forCalls || r.size == shortRun {
-		s.NearSteps = r.Paced && defaults.NearSteps.On() && !r.oneIn(4)
+		s.NearSteps = r.Paced && defaults.NearSteps.On() && (r.size == shortRun || !r.oneIn(4))
 	}
 	early := !forCalls && r.oneIn(earlyOneIn)
 	if early {
@@ -242,7 +242,7 @@ func (r *run) newScenario() *scenario.Scenario {
 		s.Steps = append(s.Steps, waitStep(r.between(time.Millisecond, longestPause<<r.tempo)))
 		r.faults.note(&s.Steps[0], first.At, 0)
 	}
-	r.onTrunk = r.size == shortRun && !early && len(s.Steps) == 1
+	r.onTrunk = r.size == shortRun && !r.plan.Long && !early && len(s.Steps) == 1
 	if r.onTrunk {
 		return r.trunk.share(s)
 	}
@@ -281,12 +281,15 @@ func (r *run) tooLong() bool { return !r.faults.outage && r.at.Now-r.begunAt > l
 // spent reports whether the steps after the prefix have cost as much as so many starts with their recovery,
 // or have taken too long. It is always true for 0, since a scene may have no steps.
 func (r *run) spent(times float64) bool {
-	return r.tooLong() || r.exhausted() || r.at.Cost-r.begun-r.faults.outageCost >= times*r.budget.overhead()
+	if r.size == shortRun && times > 0 {
+		return r.tooLong() || r.exhausted()
+	}
+	return r.tooLong() || r.at.Cost-r.begun-r.faults.outageCost >= times*r.budget.overhead()
 }
 
-// exhausted reports whether the steps of a short run have cost as much as its beginning and its ending.
+// exhausted reports whether the steps of a short run have used up their allowance.
 func (r *run) exhausted() bool {
-	return r.size == shortRun && r.at.Cost-r.begun >= r.begun-r.at.Saved+r.budget.ending.value
+	return r.size == shortRun && r.at.Cost-r.begun >= r.budget.allowance(r.plan)
 }
 
 // act gives the last step an action, and plays until the next one. That comes after some time, or after

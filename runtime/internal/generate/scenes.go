@@ -121,10 +121,10 @@ func (r *run) fewCallScene() {
 
 // callMany makes about so many calls, or as many as begin before some time if that is not 0.
 func (r *run) callMany(n int, until time.Duration) {
-	if r.size == shortRun {
+	if r.size == shortRun && !r.plan.seeksCases() {
 		n = (n + 3) / 4
 	}
-	for end := len(r.calls.all) + n; len(r.calls.all) < end && r.going() && (until == 0 || r.at.Now < until); {
+	for end := len(r.calls.all) + n; len(r.calls.all) < end && r.going() && !r.exhausted() && (until == 0 || r.at.Now < until); {
 		r.callNext()
 	}
 }
