@@ -247,8 +247,14 @@ func (c *drawnCluster) observe(stop *generate.Stop) {
 	stop.Sent = b.Credit.Packets[1 : 1+len(c.Machines)]
 	stop.Usage = schedule.UsageOf(&b.Credit)
 	stop.Timeouts = fault.Timeouts(b.Credit.Timeouts)
+	var named uint64 // the other classes have only the simulator's own timers, as for an injected delay
+	for class := range head.LongTimers {
+		if head.LongTimers[class].Lasts != 0 {
+			named |= 1 << class
+		}
+	}
 	for m := range head.State[:1+len(c.Machines)] {
-		stop.TimerClasses |= head.State[m].Timers
+		stop.TimerClasses |= head.State[m].Timers & named
 		if m > 0 {
 			stop.TimersOf = append(stop.TimersOf, head.State[m].Timers)
 		}
