@@ -18,8 +18,8 @@ type topicVisits struct {
 }
 
 // creditTopic notes that the request of a step has visited a written topic.
-func (r *run) creditTopic(request int, t *feature.Topic) {
-	c := r.calls.byStep[request-1]
+func (l *callLog) creditTopic(request int, t *feature.Topic) {
+	c := l.byStep[request-1]
 	if c == nil {
 		return
 	}
@@ -43,7 +43,7 @@ func (c *call) noteTopics() {
 
 // annotationShares returns how much each operation has to do with the user's annotations, or nil if no
 // request has visited one. Each topic is divided among the operations by the share of their calls that visit it.
-func (r *run) annotationShares() []float64 {
+func (r *runState) annotationShares() []float64 {
 	rate := func(o *op, t topicVisits) float64 {
 		const byChance = 0.1 // a replica catches up during any call
 		if rate := float64(t.calls) / float64(o.calls+2); t.calls > 1 && rate > byChance {
@@ -74,7 +74,7 @@ func (r *run) annotationShares() []float64 {
 
 // annotated returns the operations that often visit the user's annotations, and those of their recipes. It
 // returns nil if there are none.
-func (r *run) annotated() (all map[*op]bool) {
+func (r *runState) annotated() (all map[*op]bool) {
 	const often = 0.1
 	for i, share := range r.annotationShares() {
 		if share < often {

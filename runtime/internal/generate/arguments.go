@@ -10,18 +10,26 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// argumentsFor draws the arguments of a call on an object. They are new, or vary the arguments of the latest
+// An argumentDrawer draws the arguments of calls.
+type argumentDrawer struct {
+	dice
+	calls   *callLog
+	objects int                      // how many the run can work on
+	options map[*op][]*operation.Arg // the optional arguments that the scene uses; nil without a swarm
+}
+
+// draw draws the arguments of a call on an object. They are new, or vary the arguments of the latest
 // success on that object, as an update would.
-func (r *run) argumentsFor(o *op, object int) scenario.Choices {
-	model := r.calls.latestOn(object, func(c *call) bool { return c.Status == operation.Succeeded && o.sharesArguments(c) })
-	if model == nil || !r.oneIn(3) {
-		return r.newArguments(o, object)
+func (d *argumentDrawer) draw(o *op, object int) scenario.Choices {
+	model := d.calls.latestOn(object, func(c *call) bool { return c.Status == operation.Succeeded && o.sharesArguments(c) })
+	if model == nil || !d.oneIn(3) {
+		return d.newArguments(o, object)
 	}
-	args := r.derive(o, model.args, object)
-	if r.oneIn(4) {
+	args := d.derive(o, model.args, object)
+	if d.oneIn(4) {
 		return args
 	}
-	return r.vary(o, args)
+	return d.vary(o, args)
 }
 
 // sharesArguments reports whether a call has an argument of the operation, other than the name of an object.
@@ -35,18 +43,18 @@ func (o *op) sharesArguments(c *call) bool {
 }
 
 // newArguments draws all required arguments, and some of the optional ones that the scene uses.
-func (r *run) newArguments(o *op, object int) scenario.Choices {
-	args := r.derive(o, nil, object)
-	for _, a := range r.optionsOf(o) {
-		if r.oneIn(2) {
-			args = append(args, scenario.Choice{Name: a.Name, Value: r.value(o, a, object)})
+func (d *argumentDrawer) newArguments(o *op, object int) scenario.Choices {
+	args := d.derive(o, nil, object)
+	for _, a := range d.optionsOf(o) {
+		if d.oneIn(2) {
+			args = append(args, scenario.Choice{Name: a.Name, Value: d.value(o, a, object)})
 		}
 	}
 	return args
 }
 
 // derive returns arguments that have the values of some others, as far as the operation takes those.
-func (r *run) derive(o *op, from scenario.Choices, object int) (args scenario.Choices) {
+func (d *argumentDrawer) derive(o *op, from scenario.Choices, object int) (args scenario.Choices) {
 	for i := range o.Args {
 		a := &o.Args[i]
 		value, ok := from.Lookup(a.Name)
@@ -54,7 +62,7 @@ func (r *run) derive(o *op, from scenario.Choices, object int) (args scenario.Ch
 			if a.Optional {
 				continue
 			}
-			value = r.value(o, a, object)
+			value = d.value(o, a, object)
 		}
 		args = append(args, scenario.Choice{Name: a.Name, Value: value})
 	}
@@ -62,8 +70,8 @@ func (r *run) derive(o *op, from scenario.Choices, object int) (args scenario.Ch
 }
 
 // pickArg draws one of the arguments that suit, each with the weight 1, or nil with the weight none.
-func (r *run) pickArg(o *op, none float64, suits func(*operation.Arg) bool) *operation.Arg {
-	drawn := r.pick(len(o.Args)+1, func(i int) float64 {
+func (d *argumentDrawer) pickArg(o *op, none float64, suits func(*operation.Arg) bool) *operation.Arg {
+	drawn := d.pick(len(o.Args)+1, func(i int) float64 {
 		if i == len(o.Args) {
 			return none
 		}
@@ -76,14 +84,14 @@ func (r *run) pickArg(o *op, none float64, suits func(*operation.Arg) bool) *ope
 }
 
 // vary changes, adds or removes one argument. It keeps the object.
-func (r *run) vary(o *op, args scenario.Choices) scenario.Choices {
+func (d *argumentDrawer) vary(o *op, args scenario.Choices) scenario.Choices {
 	isGiven := func(a *operation.Arg) bool {
 		_, given := args.Lookup(a.Name)
 		return given
 	}
-	chosen := r.pickArg(o, 0, func(a *operation.Arg) bool { return isGiven(a) && a != o.objectArg })
-	if chosen == nil || r.oneIn(2) {
-		option := r.pickArg(o, 1, func(a *operation.Arg) bool { return a.Optional && !isGiven(a) })
+	chosen := d.pickArg(o, 0, func(a *operation.Arg) bool { return isGiven(a) && a != o.objectArg })
+	if chosen == nil || d.oneIn(2) {
+		option := d.pickArg(o, 1, func(a *operation.Arg) bool { return a.Optional && !isGiven(a) })
 		chosen = cmp.Or(option, chosen)
 	}
 	if chosen == nil {
@@ -91,45 +99,45 @@ func (r *run) vary(o *op, args scenario.Choices) scenario.Choices {
 	}
 	old, given := args.Lookup(chosen.Name)
 	args = args.Without(chosen.Name)
-	if given && chosen.Optional && r.oneIn(3) {
+	if given && chosen.Optional && d.oneIn(3) {
 		return args
 	}
 	value := old
 	for n := 0; n < maxRedraws && value == old; n++ {
-		value = r.value(o, chosen, r.RNG.Intn(r.objects))
+		value = d.value(o, chosen, d.RNG.Intn(d.objects))
 	}
 	return append(args, scenario.Choice{Name: chosen.Name, Value: value})
 }
 
 // optionsOf returns the optional arguments that the scene gives to an operation. Many of them in one call
 // are seldom valid.
-func (r *run) optionsOf(o *op) []*operation.Arg {
-	if r.swarm == nil {
+func (d *argumentDrawer) optionsOf(o *op) []*operation.Arg {
+	if d.options == nil {
 		return nil
 	}
-	options, ok := r.swarm.options[o]
-	for n := r.oneOf(0, 1, 2, 2, 3, 4, 6); n > 0 && !ok; n-- {
-		a := r.pickArg(o, 1, func(a *operation.Arg) bool { return a.Optional && !slices.Contains(options, a) })
+	options, ok := d.options[o]
+	for n := d.oneOf(0, 1, 2, 2, 3, 4, 6); n > 0 && !ok; n-- {
+		a := d.pickArg(o, 1, func(a *operation.Arg) bool { return a.Optional && !slices.Contains(options, a) })
 		if a != nil {
 			options = append(options, a)
 		}
 	}
-	r.swarm.options[o] = options
+	d.options[o] = options
 	return options
 }
 
 // value draws a value for an argument. One that names an object mostly names the given one.
-func (r *run) value(o *op, a *operation.Arg, object int) string {
-	if o.namesObject(a) && object < len(a.Values) && (a == o.objectArg || r.oneIn(2)) {
-		if name := r.calls.renamed[object]; name != "" && a.Draws(name) {
+func (d *argumentDrawer) value(o *op, a *operation.Arg, object int) string {
+	if o.namesObject(a) && object < len(a.Values) && (a == o.objectArg || d.oneIn(2)) {
+		if name := d.calls.renamed[object]; name != "" && a.Draws(name) {
 			return name
 		}
 		return a.Values[object]
 	}
 	const rareWeight = 0.05 // of all rare values together, where each other value has 1
 	values := a.Values
-	if len(a.Rare) > 0 && r.RNG.Float64()*(rareWeight+float64(len(values))) < rareWeight {
+	if len(a.Rare) > 0 && d.RNG.Float64()*(rareWeight+float64(len(values))) < rareWeight {
 		values = a.Rare
 	}
-	return values[r.RNG.Intn(len(values))]
+	return values[d.RNG.Intn(len(values))]
 }

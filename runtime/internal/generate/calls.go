@@ -4,12 +4,10 @@ package generate
 
 import (
 	"math/bits"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/feature"
-	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -91,62 +89,70 @@ func (l *callLog) made(object int, resource string) bool {
 	return l.latestOn(object, func(c *call) bool { return c.Status != operation.Failed && c.makes(resource) }) != nil
 }
 
+// A caller draws and makes the calls of a run.
+type caller struct {
+	*runState
+	run    stepper
+	calls  *callLog
+	faults *faultLog
+	args   argumentDrawer
+	swarm  *swarm // of the present scene, or nil
+
+	keepsObject bool // a removal would erase what the rivals of a delay have broken
+}
+
 // noteCall adds the call of a step to the log, if it has one.
-func (r *run) noteCall(step int) {
-	s := &r.s.Steps[step]
-	o := r.variant.named[s.Name]
+func (cr *caller) noteCall(step int) {
+	s := &cr.s.Steps[step]
+	o := cr.variant.named[s.Name]
 	if s.Verb != scenario.Do || o == nil {
 		return
 	}
-	c := &call{op: o, args: s.Args, object: o.objectOf(s.Args, r.calls.focus), machine: r.at.It, step: step}
-	for object, name := range r.calls.renamed {
+	c := &call{op: o, args: s.Args, object: o.objectOf(s.Args, cr.calls.focus), machine: cr.at.It, step: step}
+	for object, name := range cr.calls.renamed {
 		if c.object == maxObjects && name != "" && name == o.objectName(s.Args) {
 			c.object = object
 		}
 	}
-	if free := bits.TrailingZeros64(^r.calls.used); c.object == maxObjects && step < r.prefix && free < r.objects {
-		c.object, r.calls.renamed[free] = free, o.objectName(s.Args) // the run of the prefix has renamed it
+	if free := bits.TrailingZeros64(^cr.calls.used); c.object == maxObjects && step < cr.prefix && free < cr.objects {
+		c.object, cr.calls.renamed[free] = free, o.objectName(s.Args) // the run of the prefix has renamed it
 	}
 	if len(s.Target.Names) > 0 {
-		c.machine = r.indexOf(s.Target.Names[0])
+		c.machine = cr.indexOf(s.Target.Names[0])
 	}
-	if step < r.prefix {
-		r.calls.focus = c.object
+	if step < cr.prefix {
+		cr.calls.focus = c.object
 	}
-	c.updated, c.names = o.updateOf(r.calls.configured(c.object)), o.namesIn(c.args)
-	r.calls.all, r.calls.byStep[step] = append(r.calls.all, c), c
-	r.calls.used |= 1 << uint(c.object)
-	r.faults.latest = 1 + c.machine
-}
-
-func (v *variant) indexOf(machine string) int {
-	return slices.Index(v.Machines, machine)
+	c.updated, c.names = o.updateOf(cr.calls.configured(c.object)), o.namesIn(c.args)
+	cr.calls.all, cr.calls.byStep[step] = append(cr.calls.all, c), c
+	cr.calls.used |= 1 << uint(c.object)
+	cr.faults.latest = 1 + c.machine
 }
 
 // noteResults takes the results of the calls that have returned before a point.
-func (r *run) noteResults(at feature.Point) {
-	l := &r.calls
+func (cr *caller) noteResults(at feature.Point) {
+	l := cr.calls
 	for _, c := range l.all[l.returned:] {
 		if c.Status != operation.Running {
 			continue
 		}
-		result := r.at.Result(c.step)
+		result := cr.at.Result(c.step)
 		c.Status, c.late = result.Status, c.late || result.Status == operation.Running
 		switch {
 		case c.Status == operation.Succeeded:
-			if r.faults.undisturbedSince(r.at.Times[c.step]) || c.usualTime > result.Took {
+			if cr.faults.undisturbedSince(cr.at.Times[c.step]) || c.usualTime > result.Took {
 				c.noteLatency(result.Took)
 				c.cost.add(result.Cost)
 			}
-			r.Table.NoteResult(c.Name, at)
+			cr.Table.NoteResult(c.Name, at)
 		case c.Status == operation.Failed:
 			class, ok := c.noteError(result.Error())
 			c.failure = class
 			if ok && !c.late {
-				r.Table.NoteResult(c.Name+": "+class, at)
+				cr.Table.NoteResult(c.Name+": "+class, at)
 			}
 			if ok && c.isPlain() {
-				r.plainErrors[class] = true
+				cr.plainErrors[class] = true
 			}
 		}
 	}
@@ -156,38 +162,38 @@ func (r *run) noteResults(at feature.Point) {
 }
 
 // creditSite notes that the request of a step has been the first to visit a site.
-func (r *run) creditSite(request int, site *feature.Feature) {
-	if c := r.calls.byStep[request-1]; c != nil {
-		r.owners[site] = c.declared // c.op would keep each variant in memory
+func (cr *caller) creditSite(request int, site *feature.Feature) {
+	if c := cr.calls.byStep[request-1]; c != nil {
+		cr.owners[site] = c.declared // c.op would keep each variant in memory
 	}
 }
 
 // callNext makes the next call of the swarm, after the calls that it needs. An object that it removes is mostly
 // made again at once.
-func (r *run) callNext() {
-	o := r.swarm.next()
-	object := r.objectFor(o)
-	prepared := r.prepare(o, object, 0)
-	maker := r.calls.latestOn(object, func(c *call) bool { return c.Status == operation.Succeeded && c.isRoot() && r.changes(c.method) })
-	c := r.call(o, r.argumentsFor(o, object))
+func (cr *caller) callNext() {
+	o := cr.swarm.next(cr.keepsObject)
+	object := cr.objectFor(o)
+	prepared := cr.prepare(o, object, 0)
+	maker := cr.calls.latestOn(object, func(c *call) bool { return c.Status == operation.Succeeded && c.isRoot() && cr.changes(c.method) })
+	c := cr.call(o, cr.args.draw(o, object))
 	if c == nil {
 		return
 	}
 	c.prepared = prepared
-	if c.Status == operation.Succeeded && o.removes && maker != nil && !r.oneIn(3) {
-		r.call(maker.op, r.argumentsFor(maker.op, object))
+	if c.Status == operation.Succeeded && o.removes && maker != nil && !cr.oneIn(3) {
+		cr.call(maker.op, cr.args.draw(maker.op, object))
 	}
 }
 
 // objectFor returns the object of the next call of an operation. That is mostly the one of the scene. An
 // earlier scene may have left evidence on another one, so that is not removed.
-func (r *run) objectFor(o *op) int {
-	focus := r.calls.focus
-	if r.objects < 2 || o.objectArg == nil || o.removes {
+func (cr *caller) objectFor(o *op) int {
+	focus := cr.calls.focus
+	if cr.objects < 2 || o.objectArg == nil || o.removes {
 		return focus
 	}
-	other := (focus + 1 + r.RNG.Intn(r.objects-1)) % r.objects
-	if o.isRoot() && r.calls.made(focus, o.Makes[0]) && !r.calls.made(other, o.Makes[0]) && !r.oneIn(3) || r.oneIn(8) {
+	other := (focus + 1 + cr.RNG.Intn(cr.objects-1)) % cr.objects
+	if o.isRoot() && cr.calls.made(focus, o.Makes[0]) && !cr.calls.made(other, o.Makes[0]) && !cr.oneIn(3) || cr.oneIn(8) {
 		return other
 	}
 	return focus
@@ -198,36 +204,36 @@ const maxDepth = 3
 
 // prepare makes the calls that an operation needs on an object, as far as the run has not made them. It
 // reports whether those were all that the operation's recipe has.
-func (r *run) prepare(o *op, object, depth int) (complete bool) {
-	failed := r.calls.latestOn(object, func(c *call) bool { return c.method == o.method })
+func (cr *caller) prepare(o *op, object, depth int) (complete bool) {
+	failed := cr.calls.latestOn(object, func(c *call) bool { return c.method == o.method })
 	if failed != nil && failed.Status != operation.Failed {
 		failed = nil
 	}
-	complete = r.uses(recipesRule)
-	for i := 0; i < len(o.recipe.calls) && r.uses(recipesRule); i++ {
+	complete = cr.uses(recipesRule)
+	for i := 0; i < len(o.recipe.calls) && cr.uses(recipesRule); i++ {
 		p := &o.recipe.calls[i]
-		needed, at := r.variant.named[p.name], o.recipe.objectFor(p, object)
-		if needed == nil || r.hasCalled(needed, at, failed) {
+		needed, at := cr.variant.named[p.name], o.recipe.objectFor(p, object)
+		if needed == nil || cr.calls.hasCalled(needed, at, failed) {
 			continue
 		}
 		// A call that is left out may turn out to be needless, and the recipe is then shorter.
-		if (i > 0 || len(o.recipe.calls) > shortRecipe) && r.RNG.Float64() < o.recipe.doubt() {
+		if (i > 0 || len(o.recipe.calls) > shortRecipe) && cr.RNG.Float64() < o.recipe.doubt() {
 			complete = false
 			continue
 		}
-		args := r.derive(needed, needed.withObjects(p.args, o.recipe.object, object), at)
-		if r.RNG.Float64() < o.freedom() {
-			args, complete = r.argumentsFor(needed, at), false
+		args := cr.args.derive(needed, needed.withObjects(p.args, o.recipe.object, object), at)
+		if cr.RNG.Float64() < o.freedom() {
+			args, complete = cr.args.draw(needed, at), false
 		}
-		r.call(needed, args)
+		cr.call(needed, args)
 	}
 	// An operation that needs nothing may still find its object by a name, which no field says.
 	mayNeed := o.Needs != "" || o.succeeded == 0 && len(o.Makes) == 0
-	made := r.calls.latestOn(object, func(c *call) bool { return c.Status != operation.Failed && c.mayMakeFor(o) })
+	made := cr.calls.latestOn(object, func(c *call) bool { return c.Status != operation.Failed && c.mayMakeFor(o) })
 	if mayNeed && made == nil && depth < maxDepth {
-		if maker := r.makerFor(o); maker != nil {
-			r.prepare(maker, object, depth+1)
-			r.call(maker, r.argumentsFor(maker, object))
+		if maker := cr.makerFor(o); maker != nil {
+			cr.prepare(maker, object, depth+1)
+			cr.call(maker, cr.args.draw(maker, object))
 		}
 	}
 	return complete
@@ -235,106 +241,75 @@ func (r *run) prepare(o *op, object, depth int) (complete bool) {
 
 // hasCalled reports whether a call of an operation on an object has not failed. If the call that needs it
 // has failed, only later calls count, unless they make a resource.
-func (r *run) hasCalled(o *op, object int, failed *call) bool {
-	if len(o.Makes) > 0 && r.calls.made(object, o.Makes[0]) {
+func (l *callLog) hasCalled(o *op, object int, failed *call) bool {
+	if len(o.Makes) > 0 && l.made(object, o.Makes[0]) {
 		return true
 	}
-	c := r.calls.latestOn(object, func(c *call) bool { return c.method == o.method && c.Status != operation.Failed })
+	c := l.latestOn(object, func(c *call) bool { return c.method == o.method && c.Status != operation.Failed })
 	return c != nil && (failed == nil || c.step > failed.step)
 }
 
 // makerFor draws an operation that makes what another one needs, or may need. It returns nil if there is none.
-func (r *run) makerFor(user *op) *op {
-	return r.pickOp(r.ops, func(_ int, o *op) float64 { return oneIf(o.mayMakeFor(user)) * o.Weight * r.chance(o) })
+func (cr *caller) makerFor(user *op) *op {
+	return cr.pickOp(cr.ops, func(_ int, o *op) float64 { return oneIf(o.mayMakeFor(user)) * o.Weight * cr.chance(o) })
 }
 
 // call makes a call, and plays until the next step. It returns nil if the run cannot go on.
-func (r *run) call(o *op, args scenario.Choices) *call {
-	if !r.going() {
+func (cr *caller) call(o *op, args scenario.Choices) *call {
+	if !cr.run.going() {
 		return nil
 	}
 	const overlapOneIn, pauseOneIn = 16, 64
-	wait := r.pace.Time(r.RNG)
+	wait := cr.pace.Time(cr.RNG)
 	switch {
-	case r.oneIn(pauseOneIn): // for what servers do later, by a ticker or a sleep
-		wait = r.between(200*time.Millisecond, 3*time.Second)
-	case !r.oneIn(overlapOneIn):
+	case cr.oneIn(pauseOneIn): // for what servers do later, by a ticker or a sleep
+		wait = cr.between(200*time.Millisecond, 3*time.Second)
+	case !cr.oneIn(overlapOneIn):
 		wait += o.latency()
 	}
-	return r.callFor(o, args, wait)
+	return cr.callFor(o, args, wait)
 }
 
 // callFor is like call, with some time until the next step.
-func (r *run) callFor(o *op, args scenario.Choices, wait time.Duration) *call {
-	step := len(r.s.Steps) - 1
-	r.act(r.callOf(o, args, r.callee(o)), wait)
-	return r.calls.byStep[step]
-}
-
-// rivalCall makes a call at a state, or while goroutines are delayed at some features. It is on the object
-// of the call before, and needs no other call. It returns the wanted feature that has claimed the next step, or nil.
-func (r *run) rivalCall(during []*feature.Feature, o *op, machine int, wait time.Duration, w monitor.Wants) *feature.Feature {
-	object, step := r.calls.focus, len(r.s.Steps)-1
-	if c := r.calls.last(); c != nil {
-		object = c.object
-	}
-	claimant := r.await(r.callOf(o, r.argumentsFor(o, object), machine), wait, w)
-	if c := r.calls.byStep[step]; c != nil {
-		for _, f := range during {
-			if f.Kind == feature.Gap {
-				r.attempt(f.Cases.Find(o.Name), c)
-			} else if f.Actions != nil {
-				r.attempt(f.Actions.Bin(callPrefix+o.Name), c)
-			}
-		}
-	}
-	return claimant
+func (cr *caller) callFor(o *op, args scenario.Choices, wait time.Duration) *call {
+	step := len(cr.s.Steps) - 1
+	cr.run.act(cr.callOf(o, args, cr.callee(o)), wait)
+	return cr.calls.byStep[step]
 }
 
 // callOf returns the action of a call. It is on another machine if the operation is not for that one.
-func (r *run) callOf(o *op, args scenario.Choices, machine int) scenario.Action {
-	if !o.IsServedBy(r.Machines[machine]) {
-		if server := r.indexOf(o.Servers[r.RNG.Intn(len(o.Servers))]); server >= 0 {
+func (cr *caller) callOf(o *op, args scenario.Choices, machine int) scenario.Action {
+	if !o.IsServedBy(cr.Machines[machine]) {
+		if server := cr.indexOf(o.Servers[cr.RNG.Intn(len(o.Servers))]); server >= 0 {
 			machine = server
 		}
 	}
-	a := scenario.Action{Verb: scenario.Do, Name: o.Name, Args: o.Written(args), Target: r.machine(machine), For: scenario.Open}
-	r.Restrict(&a, machine)
+	a := scenario.Action{Verb: scenario.Do, Name: o.Name, Args: o.Written(args), Target: cr.machine(machine), For: scenario.Open}
+	cr.Restrict(&a, machine)
 	return a
 }
 
 // callee returns the machine of a call. That is mostly the one of the latest call that has succeeded, since
 // some operations work only on a leader or where their object is. It is seldom one that is away.
-func (r *run) callee(o *op) int {
-	machine, away := r.RNG.Intn(len(r.Machines)), r.faults.away(r.at.Now)|r.at.Off
-	if c := r.calls.last(); c != nil && c.Status == operation.Succeeded && c.machine >= 0 && !r.oneIn(4) {
+func (cr *caller) callee(o *op) int {
+	machine, away := cr.RNG.Intn(len(cr.Machines)), cr.faults.away(cr.at.Now)|cr.at.Off
+	if c := cr.calls.last(); c != nil && c.Status == operation.Succeeded && c.machine >= 0 && !cr.oneIn(4) {
 		machine = c.machine
 	}
-	for n := 0; n < maxRedraws && away>>uint(machine)&1 != 0 && !r.oneIn(16); n++ {
-		machine = r.RNG.Intn(len(r.Machines))
+	for n := 0; n < maxRedraws && away>>uint(machine)&1 != 0 && !cr.oneIn(16); n++ {
+		machine = cr.RNG.Intn(len(cr.Machines))
 	}
 	return machine
 }
 
-// usualLatency returns about how long a call of the swarm takes.
-func (r *run) usualLatency() (sum time.Duration) {
-	if r.swarm == nil {
-		return 0
-	}
-	for _, o := range r.swarm.ops {
-		sum += o.latency()
-	}
-	return sum / time.Duration(len(r.swarm.ops))
-}
-
 // variedCall returns a call with another argument, or on another machine.
-func (r *run) variedCall(a scenario.Action) scenario.Action {
-	switch o := r.variant.named[a.Name]; {
+func (cr *caller) variedCall(a scenario.Action) scenario.Action {
+	switch o := cr.variant.named[a.Name]; {
 	case o == nil:
-	case len(o.Args) < 2 && o.objectArg != nil || len(o.Args) == 0 || r.oneIn(6):
-		a = r.callOf(o, a.Args, r.RNG.Intn(len(r.Machines)))
+	case len(o.Args) < 2 && o.objectArg != nil || len(o.Args) == 0 || cr.oneIn(6):
+		a = cr.callOf(o, a.Args, cr.RNG.Intn(len(cr.Machines)))
 	default:
-		a.Args = o.Written(r.vary(o, a.Args))
+		a.Args = o.Written(cr.args.vary(o, a.Args))
 	}
 	return a
 }
@@ -348,22 +323,33 @@ func withoutDigits(text string) string {
 	}, text)
 }
 
-// learn takes the calls of a run that is over. The calls of its prefix have been counted by an earlier run.
-func (r *run) learn() {
-	for i, c := range r.calls.all {
-		if c.Status == operation.Running || c.step < r.prefix && !r.plan.Unplayed {
-			continue
-		}
-		if c.Status == operation.Succeeded {
-			result := r.at.Result(c.step)
-			c.effects.add(result)
-			r.effects.add(result)
-			r.noteRecipe(c, r.calls.all[:i])
-		} else if c.prepared && !c.late {
-			c.recipe.misses++
-		}
-		c.calls++
-		c.noteTopics()
-		r.count(c, r.calls.all[:i])
+// callMany makes about so many calls, or as many as begin before some time if that is not 0.
+func (cr *caller) callMany(n int, until time.Duration) {
+	if cr.size == shortRun && !cr.plan.seeksCases() {
+		n = (n + 3) / 4
 	}
+	for end := len(cr.calls.all) + n; len(cr.calls.all) < end && cr.run.going() && !cr.run.exhausted() && (until == 0 || cr.at.Now < until); {
+		cr.callNext()
+	}
+}
+
+// callGlobals calls some operations that are about no object. A snapshot, a compaction or a change of the leader
+// decides how a server learns what it has missed, whichever calls those were.
+func (cr *caller) callGlobals(n int) {
+	for ; n > 0; n-- {
+		if o := cr.pickOp(cr.ops, cr.globalWeight); o != nil {
+			cr.call(o, cr.args.draw(o, cr.calls.focus))
+		}
+	}
+}
+
+// failures returns how often in a row an operation has failed on the object of the scene.
+func (l *callLog) failures(o *op) (n int) {
+	history(l.all, l.focus, func(c *call) bool {
+		if c.op == o && c.Status == operation.Failed {
+			n++
+		}
+		return c.op != o || c.Status == operation.Failed
+	})
+	return n
 }

@@ -165,7 +165,7 @@ func (c *change) changesAfter(updated *call) bool {
 }
 
 // acted reports whether a call may have changed state. One that has failed may, if a server has written for it.
-func (r *run) acted(c *call) bool {
+func (r *runState) acted(c *call) bool {
 	return r.changes(c.method) && (c.Status == operation.Succeeded || r.at.Result(c.step).Wrote)
 }
 
@@ -180,14 +180,14 @@ func (later *call) erases(earlier *call) bool {
 
 // eachChange calls a function with each change that a call of the run has made, beyond those of its prefix.
 // Kept says that no later call has erased it.
-func (r *run) eachChange(visit func(made *call, c *change, kept bool)) {
-	for i, made := range r.calls.all {
-		if made.step < r.prefix || !r.acted(made) {
+func (cl *caseLog) eachChange(visit func(made *call, c *change, kept bool)) {
+	for i, made := range cl.calls.all {
+		if made.step < cl.prefix || !cl.acted(made) {
 			continue
 		}
 		kept := true
-		for _, later := range r.calls.all[i+1:] {
-			kept = kept && !(later.erases(made) && r.acted(later))
+		for _, later := range cl.calls.all[i+1:] {
+			kept = kept && !(later.erases(made) && cl.acted(later))
 		}
 		for _, c := range made.changes {
 			if c.holdsIn(made.args) && c.changesAfter(made.updated) {
@@ -199,12 +199,12 @@ func (r *run) eachChange(visit func(made *call, c *change, kept bool)) {
 
 // countChanges counts the changes of a run that is over, each of them once. Only one that was kept counts
 // as tried across a restart.
-func (r *run) countChanges() {
+func (cl *caseLog) countChanges(checked bool, situationsOf func(*call) situationSet) {
 	hits := map[*feature.Bin]bool{}
-	r.eachChange(func(made *call, c *change, kept bool) {
+	cl.eachChange(func(made *call, c *change, kept bool) {
 		try := func(column string, tried, hit bool) {
 			if b := c.Find(column); b != nil && tried {
-				hits[b] = hits[b] || hit && kept && r.checked()
+				hits[b] = hits[b] || hit && kept && checked
 			}
 		}
 		if made.aim == c && !kept { // that is no fault of the change
@@ -212,9 +212,9 @@ func (r *run) countChanges() {
 				b.Pending = false
 			}
 		}
-		in := r.situationsOf(made)
+		in := situationsOf(made)
 		try(noRestart, true, !in[restartAfter])
-		try(acrossRestart, kept, r.at.Viewed&restartViews != 0 || !r.Views && in[restartAfter])
+		try(acrossRestart, kept, cl.at.Viewed&restartViews != 0 || !cl.Views && in[restartAfter])
 		try(acrossAbsence, in[replicaAway], true)
 	})
 	for b, hit := range hits {

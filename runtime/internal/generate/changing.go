@@ -52,10 +52,10 @@ func ownSetting(c *call) float64 {
 
 // A changer makes the calls of one scene of changes.
 type changer struct {
-	dice
-	*variant
-	run   *run
-	calls *callLog
+	*runState
+	run    *run
+	caller *caller
+	calls  *callLog
 
 	keeps    [2]bool         // no call erases the creation of a resource; none erases an update
 	skipped  map[string]bool // the resources that the scene does not change
@@ -68,12 +68,13 @@ type opOn struct {
 	object int
 }
 
-func changeScene(r *run) {
+// OneByOne is the scene of changes of one argument, across a restart or an absence.
+func OneByOne(r *run) {
 	if len(r.ops) == 0 {
-		r.faultScene()
+		Faults(r)
 		return
 	}
-	s := changer{dice: r.dice, variant: r.variant, run: r, calls: &r.calls, hindered: map[opOn]int{}}
+	s := changer{runState: r.runState, caller: &r.caller, run: r, calls: &r.calls, hindered: map[opOn]int{}}
 	s.play()
 }
 
@@ -89,7 +90,7 @@ func (s *changer) play() {
 		back = s.run.takeAway(follower, time.Duration(n)*100*time.Millisecond)
 	}
 	for ; n > 0 && !s.run.tooLong(); n-- {
-		if across == acrossAbsence && s.run.at.Now >= back {
+		if across == acrossAbsence && s.at.Now >= back {
 			across = noRestart
 		}
 		changed := s.oneIn(4) && s.changeNext(across, ownSetting) || s.changeNext(across, anyChange)
@@ -97,8 +98,8 @@ func (s *changer) play() {
 			n /= 2
 		}
 	}
-	if s.run.at.Now < back { // a snapshot decides how the server catches up
-		s.run.callGlobals(s.RNG.Intn(3))
+	if s.at.Now < back { // a snapshot decides how the server catches up
+		s.caller.callGlobals(s.RNG.Intn(3))
 	}
 	s.letClientsWork()
 	if across == acrossRestart && !s.Views {
@@ -114,8 +115,8 @@ func (s *changer) stock(n int) {
 		s.changeNext(noRestart, newResource)
 	}
 	if s.oneIn(restartOneIn) {
-		s.run.swarm = s.run.newSwarm()
-		s.run.callMany(writes, 0)
+		s.caller.newSwarm()
+		s.caller.callMany(writes, 0)
 		s.run.restart()
 	}
 	s.letClientsWork()
@@ -133,7 +134,7 @@ func (s *changer) skipResources() {
 
 func (s *changer) letClientsWork() {
 	if s.Clients {
-		s.run.waitUntil(s.run.at.Now + s.between(200*time.Millisecond, 2*time.Second))
+		s.run.waitUntil(s.at.Now + s.between(200*time.Millisecond, 2*time.Second))
 	}
 }
 
@@ -148,7 +149,7 @@ func (s *changer) changeNext(across string, admits filter) bool {
 		b := c.aim.Find(across)
 		retry := b.Open() && b.Tries > 0 && s.oneIn(2) // the plain call may lack an argument or an earlier call
 		if retry && len(c.recipe.calls) <= shortRecipe {
-			s.run.prepare(c.op, c.object, 0)
+			s.caller.prepare(c.op, c.object, 0)
 		}
 		s.provide(c.op, c.object, 0)
 		c.updated = c.updateOf(s.calls.configured(c.object))
@@ -166,9 +167,9 @@ func (s *changer) changeNext(across string, admits filter) bool {
 func (s *changer) provide(o *op, object, depth int) {
 	const tries = 2
 	for n := 0; n < tries && depth < maxDepth && !o.hasResource(s.calls.configured(object)); n++ {
-		if maker := s.run.makerFor(o); maker != nil {
+		if maker := s.caller.makerFor(o); maker != nil {
 			s.provide(maker, object, depth+1)
-			s.callToEnd(maker, s.run.derive(maker, nil, object))
+			s.callToEnd(maker, s.caller.args.derive(maker, nil, object))
 		}
 	}
 }
@@ -190,7 +191,7 @@ func (s *changer) drawChange(across string, admits filter) *call {
 	c.object = s.RNG.Intn(s.objects)
 	configured, sum := s.calls.configured(c.object), 0.0
 	for _, c.op = range s.ops {
-		if !c.writes && !s.run.changes(c.method) || s.skipped[c.subject()] {
+		if !c.writes && !s.changes(c.method) || s.skipped[c.subject()] {
 			continue
 		}
 		c.updated = c.updateOf(configured)
@@ -226,11 +227,11 @@ func (c *call) mode() int { return int(oneIf(c.updated != nil)) }
 func (s *changer) argumentsBefore(c *call, retry bool) scenario.Choices {
 	switch {
 	case c.updated != nil:
-		return s.run.derive(c.op, c.updated.args, c.object)
+		return s.caller.args.derive(c.op, c.updated.args, c.object)
 	case retry:
-		return s.run.argumentsFor(c.op, c.object)
+		return s.caller.args.draw(c.op, c.object)
 	}
-	return s.run.derive(c.op, nil, c.object)
+	return s.caller.args.derive(c.op, nil, c.object)
 }
 
 func (c *change) applyTo(args scenario.Choices) scenario.Choices {
@@ -246,7 +247,7 @@ func (c *change) applyTo(args scenario.Choices) scenario.Choices {
 // erasesEvidence reports whether a call would erase a change that the run keeps for its check.
 func (s *changer) erasesEvidence(c *call) bool {
 	return slices.ContainsFunc(s.calls.all, func(earlier *call) bool {
-		return earlier.aim != nil && (!earlier.configures() || s.keeps[earlier.mode()]) && c.erases(earlier) && s.run.acted(earlier)
+		return earlier.aim != nil && (!earlier.configures() || s.keeps[earlier.mode()]) && c.erases(earlier) && s.acted(earlier)
 	})
 }
 
@@ -269,7 +270,7 @@ func (s *changer) makeChange(c *call, across string) {
 	}
 	made.aim = c.aim
 	c.aimed[c.mode()].Count(made.Status == operation.Succeeded)
-	if !s.run.acted(made) && (made.Status == operation.Running || s.run.plainErrors[made.failure]) {
+	if !s.acted(made) && (made.Status == operation.Running || s.plainErrors[made.failure]) {
 		// The call would have failed without its change too. That seldom counts, but the sweep has to end.
 		s.hindered[opOn{c.op, c.object}]++
 		needsOtherMode := c.aimed[1-c.mode()].Hits > c.aimed[c.mode()].Hits && c.aim.changesAfter(nil)
@@ -280,17 +281,17 @@ func (s *changer) makeChange(c *call, across string) {
 	c.aim.effort.tries[c.mode()]++
 	for _, b := range c.aim.Bins {
 		switch {
-		case made.Status == operation.Failed && !s.run.acted(made): // it would be refused in any column
+		case made.Status == operation.Failed && !s.acted(made): // it would be refused in any column
 			b.Try(false)
 		case b.Column == across:
-			b.Pending, s.run.aims = true, append(s.run.aims, b)
+			b.Pending, s.run.cases.aims = true, append(s.run.cases.aims, b)
 		}
 	}
 }
 
 // callToEnd is like call, but waits for the result unless that takes very long.
 func (s *changer) callToEnd(o *op, args scenario.Choices) *call {
-	c := s.run.callFor(o, args, o.latency()+s.run.pace.Time(s.RNG))
+	c := s.caller.callFor(o, args, o.latency()+s.pace.Time(s.RNG))
 	for wait := unknownLatency; c != nil && c.Status == operation.Running && wait < longestLatency; wait *= 4 {
 		s.run.act(nothing, wait)
 	}

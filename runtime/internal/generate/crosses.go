@@ -25,6 +25,8 @@ const (
 	numSituations
 )
 
+type situationSet [numSituations]bool
+
 var situationNames = [numSituations]string{"no fault", "a replica away", "a replica catching up", "a new leader", "a restart after it"}
 
 // A replica catches up for catchUpTime after an absence, and a leader is new for newLeaderTime.
@@ -84,13 +86,13 @@ func (r *run) count(c *call, before []*call) {
 
 // previous returns the call that has changed the object of another one last. It returns nil if that is not
 // certain, because calls have overlapped or one has had no answer in time.
-func (r *run) previous(c *call, before []*call) *call {
+func (g *Generator) previous(c *call, before []*call) *call {
 	for i := len(before) - 1; i >= 0 && !c.late; i-- {
 		switch earlier := before[i]; {
 		case earlier.object != c.object:
 		case earlier.late:
 			return nil
-		case earlier.Status == operation.Succeeded && r.changes(earlier.method):
+		case earlier.Status == operation.Succeeded && g.changes(earlier.method):
 			return earlier
 		}
 	}
@@ -98,7 +100,7 @@ func (r *run) previous(c *call, before []*call) *call {
 }
 
 // situationsOf returns the situations of a call that has returned.
-func (r *run) situationsOf(c *call) (in [numSituations]bool) {
+func (r *run) situationsOf(c *call) (in situationSet) {
 	at := r.at.Times[c.step]
 	returned := at + r.at.Result(c.step).Took
 	disturbed := false
@@ -112,7 +114,7 @@ func (r *run) situationsOf(c *call) (in [numSituations]bool) {
 	for _, change := range r.leader.changes {
 		in[newLeader] = in[newLeader] || change-newLeaderTime/8 <= at && at < change+newLeaderTime // it is noticed late
 	}
-	in[noFault] = !disturbed && in == [numSituations]bool{}
+	in[noFault] = !disturbed && in == situationSet{}
 	in[restartAfter] = len(r.faults.crashes) > 0 && at < r.faults.crashes[len(r.faults.crashes)-1]
 	return in
 }
@@ -163,5 +165,25 @@ func (c *crosses) addRow(f *feature.Feature) {
 		f.Actions = (&feature.Cross{Patience: c.states.Patience}).Row("")
 	case f.Kind == feature.Written || f.Kind == feature.Unwritten:
 		f.Actions = c.states.Row(f.Trigger.String())
+	}
+}
+
+// learn takes the calls of a run that is over. The calls of its prefix have been counted by an earlier run.
+func (r *run) learn() {
+	for i, c := range r.calls.all {
+		if c.Status == operation.Running || c.step < r.prefix && !r.plan.Unplayed {
+			continue
+		}
+		if c.Status == operation.Succeeded {
+			result := r.at.Result(c.step)
+			c.effects.add(result)
+			r.effects.add(result)
+			r.noteRecipe(c, r.calls.all[:i])
+		} else if c.prepared && !c.late {
+			c.recipe.misses++
+		}
+		c.calls++
+		c.noteTopics()
+		r.count(c, r.calls.all[:i])
 	}
 }

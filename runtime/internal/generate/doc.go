@@ -14,6 +14,9 @@
 // The other steps come in scenes (scenes.go): faults at random times, calls, calls while a server is away, or
 // changes of one argument at a time (changing.go).
 //
+// The run itself only takes steps. Its faulter draws faults (faults.go), its caller makes calls (calls.go), its
+// injector acts at states (inject.go), and its caseLog counts for the sweep (sweep.go).
+//
 // # Calls
 //
 // Calls that are drawn uniformly seldom meet, and most name an object that is not there. So each scene

@@ -85,7 +85,7 @@ func (s *series) playEpisode(e *episode) {
 // livelock, which only the final checks can tell.
 func (s *series) isBusy() bool {
 	const times, leastEpisodes = 4, 4
-	return s.episodeCost.count >= leastEpisodes && s.run.at.Cost-s.began > times*s.episodeCost.value
+	return s.episodeCost.count >= leastEpisodes && s.at.Cost-s.began > times*s.episodeCost.value
 }
 
 // shiftTo returns by how many servers the present leader comes after that of an episode.
@@ -99,7 +99,7 @@ func (s *series) shiftTo(e *episode) int {
 // awaitTrigger waits a while for the state of a trigger, and reports whether it has come.
 func (s *series) awaitTrigger(t *scenario.Trigger) bool {
 	var w monitor.Wants
-	s.table.WatchTrigger(t, &w)
+	s.Table.WatchTrigger(t, &w)
 	return s.run.await(nothing, time.Second, w) != nil
 }
 
@@ -107,7 +107,7 @@ func (s *series) playPhase(e *episode, p *phase) {
 	o, shift := s.variant.named[p.Name], e.shift
 	calls := p.Verb == scenario.Do && o != nil
 	if calls && p.when == nil && (o.Needs != "" || !o.isGlobal() && !o.Background) {
-		s.run.prepare(o, o.objectOf(p.Args, s.run.calls.focus), 0)
+		s.caller.prepare(o, o.objectOf(p.Args, s.run.calls.focus), 0)
 	}
 	for n := 0; n < p.times && s.run.going() && !s.isBusy() && !s.run.tooLong(); n++ {
 		a, wait := p.Action, p.gap
@@ -119,12 +119,12 @@ func (s *series) playPhase(e *episode, p *phase) {
 			a.Target = s.machine(s.roamTo(o))
 		}
 		if calls && n > 0 {
-			a.Args = o.Written(s.run.argumentsFor(o, o.objectOf(p.Args, s.run.calls.focus)))
+			a.Args = o.Written(s.caller.args.draw(o, o.objectOf(p.Args, s.run.calls.focus)))
 		}
 		if n == p.times-1 {
 			wait += p.pause
 		}
-		s.run.act(s.run.repeated(a), wait)
+		s.run.act(s.run.faults.repeated(a), wait)
 	}
 }
 
@@ -150,7 +150,7 @@ func (v *variant) shifted(t scenario.Target, by int) scenario.Target {
 // roamTo returns the server for the next call of an operation, which is not away if any is not. The load stays
 // with a server until that refuses it, and other calls go to the servers in turn.
 func (s *series) roamTo(o *op) int {
-	machine, away := s.run.faults.latest%len(s.Machines), s.run.faults.away(s.run.at.Now)|s.run.at.Off
+	machine, away := s.run.faults.latest%len(s.Machines), s.run.faults.away(s.at.Now)|s.at.Off
 	for i := len(s.run.calls.all) - 1; i >= 0 && o.Background; i-- {
 		if c := s.run.calls.all[i]; c.op == o && c.machine >= 0 {
 			machine = (c.machine + int(oneIf(c.Status == operation.Failed))) % len(s.Machines)
@@ -167,11 +167,11 @@ func (s *series) roamTo(o *op) int {
 // passed. That one is taken for the leader, unless the packets show one.
 func (s *series) awaitService() {
 	o := s.composer.loadOp()
-	for n, until := 0, s.run.at.Now+3*s.composer.electionTime(); o != nil && s.run.going() && s.run.at.Now < until; n++ {
-		step, machine := len(s.run.s.Steps)-1, n%len(s.Machines)
-		s.run.act(s.run.callOf(o, s.run.argumentsFor(o, s.run.calls.focus), machine), 2*o.latency()+time.Millisecond)
+	for n, until := 0, s.at.Now+3*s.composer.electionTime(); o != nil && s.run.going() && s.at.Now < until; n++ {
+		step, machine := len(s.s.Steps)-1, n%len(s.Machines)
+		s.run.act(s.caller.callOf(o, s.caller.args.draw(o, s.run.calls.focus), machine), 2*o.latency()+time.Millisecond)
 		if c := s.run.calls.byStep[step]; c != nil && c.Status == operation.Succeeded {
-			s.firstAnswer.add(float64(s.run.at.Now))
+			s.firstAnswer.add(float64(s.at.Now))
 			if s.run.leader.machine < 0 {
 				s.run.leader.machine = machine
 			}
@@ -181,35 +181,4 @@ func (s *series) awaitService() {
 			s.run.act(nothing, (s.composer.electionTime() / 4).Round(time.Millisecond))
 		}
 	}
-}
-
-// repeated returns an action of another run as this one can take it now, which may be not at all.
-func (r *run) repeated(a scenario.Action) scenario.Action {
-	if !r.mayRepeat(&a) {
-		return nothing
-	}
-	a, permitted := r.permit(a)
-	if !permitted {
-		return nothing
-	}
-	return a
-}
-
-// mayRepeat reports whether the run can take an action of another run. A call may be of a variant with other
-// arguments. A machine that has started cannot join, since it would not have started in the replay.
-func (v *variant) mayRepeat(a *scenario.Action) bool {
-	if a.Verb != scenario.Do {
-		return !fault.Moves[a.Verb].Has(fault.AtStart)
-	}
-	o := v.named[a.Name]
-	if o == nil {
-		return false
-	}
-	for _, given := range a.Args {
-		arg := o.Arg(given.Name)
-		if arg == nil || !arg.Draws(given.Value) && (arg.Check == nil || arg.Check(given.Value) != nil) {
-			return false
-		}
-	}
-	return true
 }

@@ -13,12 +13,11 @@ import (
 
 // A composer draws new episodes and edits of episodes. It takes no step.
 type composer struct {
-	dice
-	*variant
-	run         *run
-	leader      *leader
-	firstAnswer *mean  // the time of the first success of a run
-	omitted     uint64 // the operations that new phases leave out, by their index modulo 64
+	*runState
+	caller  *caller
+	faults  *faulter
+	leader  *leader
+	skipped uint64 // the operations that new phases leave out, by their index modulo 64
 }
 
 // newEpisode draws an episode. In most of them a server is away while the others go on. It may not know that
@@ -33,7 +32,7 @@ func (c *composer) newEpisode() *episode {
 	}
 	victim, load := c.drawMember(), c.loadOp()
 	if len(c.Machines) > 1 && !c.oneIn(16) {
-		e.phases = []phase{{Action: c.run.timedFault(victim, fallsBehind), times: 1, gap: time.Millisecond, pause: c.between(c.electionTime()/16, 2*c.electionTime()), holds: true}}
+		e.phases = []phase{{Action: c.faults.timedFault(victim, fallsBehind), times: 1, gap: time.Millisecond, pause: c.between(c.electionTime()/16, 2*c.electionTime()), holds: true}}
 		if victim == e.leader && load != nil && !c.oneIn(4) {
 			p := c.callPhase(load)
 			p.Target, p.roams, e.phases[0].pause = c.machine(victim), false, 0
@@ -78,7 +77,7 @@ func fallsBehind(w *way) float64 {
 // which is only an upper bound if the start takes long.
 func (c *composer) electionTime() time.Duration {
 	const least, sure, most = 200 * time.Millisecond, 400 * time.Millisecond, longestOrdinary / 3
-	first := math.Max(c.firstAnswer.value, float64(c.Startup))
+	first := math.Max(c.goals.firstAnswer.value, float64(c.Startup))
 	d := time.Duration(math.Max(float64(least), math.Min(first, float64(most)))).Round(time.Millisecond)
 	if d > sure {
 		return c.between(sure, d)
@@ -92,20 +91,20 @@ func (c *composer) drawPause() time.Duration { return c.between(c.electionTime()
 // quickly, and returns nil if there is none.
 func (c *composer) loadOp() *op {
 	return c.pickOp(c.ops, func(_ int, o *op) float64 {
-		return oneIf(o.Background && c.run.changes(o.method)) * o.Weight * c.run.chance(o) / (o.latency() + time.Millisecond).Seconds()
+		return oneIf(o.Background && c.changes(o.method)) * o.Weight * c.chance(o) / (o.latency() + time.Millisecond).Seconds()
 	})
 }
 
 // newPhase draws some calls, or now and then a further fault.
 func (c *composer) newPhase() phase {
 	const readerWeight = 0.25
-	annotated := c.run.annotationShares()
+	annotated := c.annotationShares()
 	o := c.pickOp(c.ops, func(i int, o *op) float64 {
 		weight := o.claim()
-		if !c.run.changes(o.method) {
+		if !c.changes(o.method) {
 			weight *= readerWeight
 		}
-		if c.omitted>>uint(i%64)&1 != 0 {
+		if c.skipped>>uint(i%64)&1 != 0 {
 			return 0
 		}
 		if annotated != nil {
@@ -124,7 +123,7 @@ func (c *composer) faultPhase() phase {
 	if c.oneIn(2) {
 		factor = func(*way) float64 { return 1 }
 	}
-	p := phase{Action: c.run.timedFault(c.drawMember(), factor), times: 1, gap: c.drawPause(), roams: c.oneIn(2), holds: c.oneIn(8)}
+	p := phase{Action: c.faults.timedFault(c.drawMember(), factor), times: 1, gap: c.drawPause(), roams: c.oneIn(2), holds: c.oneIn(8)}
 	if p.For > 0 {
 		p.For = c.drawPause()
 	}
@@ -133,7 +132,7 @@ func (c *composer) faultPhase() phase {
 
 func (c *composer) callPhase(o *op) phase {
 	p := phase{
-		Action: c.run.callOf(o, c.run.argumentsFor(o, c.run.calls.focus), c.RNG.Intn(len(c.Machines))),
+		Action: c.caller.callOf(o, c.caller.args.draw(o, c.caller.calls.focus), c.RNG.Intn(len(c.Machines))),
 		times:  c.oneOf(1, 1, 2, 2, 4, 6), gap: c.between(o.latency(), 5*o.latency()) + time.Millisecond, roams: !c.oneIn(4),
 	}
 	switch {

@@ -71,11 +71,11 @@ func otherMachine(c *composer, e *episode, i int) *phase {
 func otherAction(c *composer, e *episode, i int) *phase {
 	switch p := &e.phases[i]; {
 	case p.Verb == scenario.Do:
-		p.Action = c.run.variedCall(p.Action)
+		p.Action = c.caller.variedCall(p.Action)
 	case p.For > 0 && c.oneIn(2):
 		p.For, p.holds = c.between(10*time.Millisecond, 2*e.lengthFrom(i)), !p.holds && c.oneIn(2)
 	case len(p.Target.Names) > 0 && c.indexOf(p.Target.Names[0]) >= 0:
-		p.Action = c.run.timedFault(c.indexOf(p.Target.Names[0]), func(w *way) float64 { return oneIf(w.target == scenario.It) / w.weight })
+		p.Action = c.faults.timedFault(c.indexOf(p.Target.Names[0]), func(w *way) float64 { return oneIf(w.target == scenario.It) / w.weight })
 	default:
 		return nil
 	}

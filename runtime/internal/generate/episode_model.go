@@ -47,7 +47,7 @@ func (s *series) traitsOf(e *episode) (all []trait) {
 		}
 	}
 	add("load", "", load)
-	return append(all, thinkTrait(s.run.think))
+	return append(all, thinkTrait(s.think))
 }
 
 func thinkTrait(think time.Duration) trait {

@@ -32,7 +32,7 @@ func (g *Generator) Operations() (all []wire.Operation) {
 func Repeating(steps ...scenario.Step) Scene {
 	return func(r *run) {
 		for _, step := range steps {
-			r.act(r.repeated(step.Action), 10*time.Millisecond)
+			r.act(r.faults.repeated(step.Action), 10*time.Millisecond)
 		}
 	}
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
-	"github.com/ijongo/ijongo/runtime/internal/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -152,93 +151,99 @@ func (w *way) String() string {
 // longestOrdinary is how long a fault lasts at most, unless it is an outage.
 const longestOrdinary = longestFault << (tempos - 1)
 
+// A faulter draws the faults that a run may have where it is, and logs the faults that it has had. It takes no step.
+type faulter struct {
+	*runState
+	faultLog
+}
+
 // faultLength draws how long a fault lasts. Short faults allow more of them for the cost, and long ones let
 // machines fall behind.
-func (r *run) faultLength() time.Duration {
-	return r.between(25*time.Millisecond, longestFault<<r.tempo)
+func (fr *faulter) faultLength() time.Duration {
+	return fr.between(25*time.Millisecond, longestFault<<fr.tempo)
 }
 
 // action returns the action of a way, with random amounts. The parameter it is the index of a machine, and
 // the way's peer is so many machines after the next one.
-func (r *run) action(w *way, it, peer int) scenario.Action {
+func (fr *faulter) action(w *way, it, peer int) scenario.Action {
 	a := scenario.Action{Verb: w.verb, For: scenario.Open}
 	if w.move.Bare {
 		return a
 	}
-	n := len(r.Machines)
+	n := len(fr.Machines)
 	near := uint64(1) << uint(it)
 	switch w.target {
 	case scenario.Peer:
 		it = (it + 1 + peer%(n-1)) % n
 		near = 1 << uint(it)
 	case scenario.Peers:
-		near = r.Servers() &^ near
+		near = fr.Servers() &^ near
 	case scenario.All:
-		near = r.Servers()
+		near = fr.Servers()
 	}
 	var far uint64
-	switch other := func() uint64 { return 1 << uint((it+1+r.RNG.Intn(n-1))%n) }; w.far {
+	switch other := func() uint64 { return 1 << uint((it+1+fr.RNG.Intn(n-1))%n) }; w.far {
 	case toPeers:
-		far = r.Servers() &^ near
+		far = fr.Servers() &^ near
 	case toOnePeer:
 		far = other()
 	case toClients:
 		far = schedule.ClientsBit
 	case toAll:
-		far = r.Servers()&^near | schedule.ClientsBit
+		far = fr.Servers()&^near | schedule.ClientsBit
 	case toOthers:
 		near |= other()
-		far = r.Servers() &^ near
+		far = fr.Servers() &^ near
 	}
 	if w.inbound {
 		near, far = far, near
 	}
-	a.Target = r.Target(near)
+	a.Target = fr.Target(near)
 	if far != 0 {
-		a.Other = r.Target(far)
+		a.Other = fr.Target(far)
 	}
-	r.drawAmounts(&a, it)
+	fr.drawAmounts(&a, it)
 	return a
 }
 
-func (r *run) drawAmounts(a *scenario.Action, machine int) {
+func (fr *faulter) drawAmounts(a *scenario.Action, machine int) {
 	m := &fault.Moves[a.Verb]
-	if amount := m.Search.Amount.Draw(r.RNG, m.Unit); m.Unit == fault.Share {
+	if amount := m.Search.Amount.Draw(fr.RNG, m.Unit); m.Unit == fault.Share {
 		a.Loss = int(amount)
 	} else {
 		a.By = time.Duration(amount)
 	}
 	if m.Lasts != "" {
-		a.For = r.faultLength()
+		a.For = fr.faultLength()
 	}
 	if m.Name != fault.Version {
 		return
 	}
-	if v, ok := r.NextVersion(machine, r.at.Versions[machine], r.oneIn(2)); ok {
-		a.Name = r.Versions[machine][v]
+	if v, ok := fr.NextVersion(machine, fr.at.Versions[machine], fr.oneIn(2)); ok {
+		a.Name = fr.Versions[machine][v]
 	}
 }
 
 // permit returns an action as the cluster's limits have it, and reports whether the last step may take it.
-func (r *run) permit(a scenario.Action) (scenario.Action, bool) {
+func (fr *faulter) permit(a scenario.Action) (scenario.Action, bool) {
 	if a.Verb == scenario.Delay {
-		return a, r.mayDelay(a.By)
+		return a, fr.mayDelay(a.By)
 	}
 	relative := a.Target.Kind != scenario.Named && !fault.Moves[a.Verb].Bare || a.Other.Kind == scenario.It
-	if relative && (r.at.It < 0 || r.at.Clients) { // no server is "it"
+	if relative && (fr.at.It < 0 || fr.at.Clients) { // no server is "it"
 		return a, false
 	}
-	return r.permitAround(a, r.at.It)
+	return fr.permitAround(a, fr.at.It)
 }
 
 // permitAround is permit for a fault whose target "it" is some machine.
-func (r *run) permitAround(a scenario.Action, it int) (scenario.Action, bool) {
-	if fault.Moves[a.Verb].Has(fault.Crashes) && (r.crashless || r.crashMayKeepLock()) {
+func (fr *faulter) permitAround(a scenario.Action, it int) (scenario.Action, bool) {
+	if fault.Moves[a.Verb].Has(fault.Crashes) && (fr.crashless || fr.crashMayKeepLock()) {
 		return a, false
 	}
-	a, ok := r.Permit(a, it, r.at.State)
-	near, far := r.Ends(&a, it)
-	return a, ok && r.touches(&fault.Moves[a.Verb], near, far)
+	a, ok := fr.Permit(a, it, fr.at.State)
+	near, far := fr.Ends(&a, it)
+	return a, ok && fr.touches(&fault.Moves[a.Verb], near, far)
 }
 
 // touches reports whether a fault with two ends can have an effect, judged by all runs so far.
@@ -248,19 +253,19 @@ func (g *Generator) touches(m *fault.Move, near, far uint64) bool {
 
 // crashMayKeepLock reports whether a crash might now end a goroutine inside a critical section, and leave its mutex
 // locked. In one process the mutex may be that of a store that outlasts the crash, and the restart would then hang.
-func (r *run) crashMayKeepLock() bool {
-	return r.OneProcess && (r.at.Now <= r.faults.lockedUntil || r.Table.IsPlainSite(r.last().When))
+func (fr *faulter) crashMayKeepLock() bool {
+	return fr.OneProcess && (fr.at.Now <= fr.lockedUntil || fr.Table.IsPlainSite(fr.last().When))
 }
 
 // noteFault takes the action of a step, which acts at some time. The parameter it is as for victims.
-func (r *run) noteFault(s *scenario.Step, at time.Duration, it int) {
-	l := &r.faults
-	l.note(s, at, r.victims(&s.Action, it))
+func (fr *faulter) noteFault(s *scenario.Step, at time.Duration, it int) {
+	l := &fr.faultLog
+	l.note(s, at, fr.victims(&s.Action, it))
 	lasts := time.Duration(0)
 	switch {
-	case s.Verb == scenario.Delay && r.Table.IsPlainSite(s.When):
+	case s.Verb == scenario.Delay && fr.Table.IsPlainSite(s.When):
 		lasts = s.By
-	case s.Verb == scenario.Pause && (at <= l.lockedUntil || r.Table.IsPlainSite(s.When)): // it prolongs the delay
+	case s.Verb == scenario.Pause && (at <= l.lockedUntil || fr.Table.IsPlainSite(s.When)): // it prolongs the delay
 		lasts = s.For
 	}
 	if end := at + lasts + harnessActs; lasts > 0 && end > l.lockedUntil {
@@ -269,14 +274,14 @@ func (r *run) noteFault(s *scenario.Step, at time.Duration, it int) {
 }
 
 // mayDelay reports whether the last step may delay the goroutine of its trigger for so long.
-func (r *run) mayDelay(by time.Duration) bool {
+func (fr *faulter) mayDelay(by time.Duration) bool {
 	switch {
-	case !r.at.Triggered || !r.at.Waits || r.at.Clients && !defaults.Preemptions.On():
+	case !fr.at.Triggered || !fr.at.Waits || fr.at.Clients && !defaults.Preemptions.On():
 		return false
 	case by <= preemption:
-		return r.last().When.Kind == scenario.Func || r.mayPause()
+		return fr.last().When.Kind == scenario.Func || fr.mayPause()
 	}
-	return r.mayPause()
+	return fr.mayPause()
 }
 
 // preemption is the longest delay that every correct system survives. A longer one is a pause, which a
@@ -284,13 +289,13 @@ func (r *run) mayDelay(by time.Duration) bool {
 const preemption = time.Millisecond
 
 // mayPause reports whether the harness allows pauses on the machine of the trigger.
-func (r *run) mayPause() bool {
-	if r.at.Clients {
-		return r.Spec.Faults&fault.Pause != 0
+func (fr *faulter) mayPause() bool {
+	if fr.at.Clients {
+		return fr.Spec.Faults&fault.Pause != 0
 	}
-	a := scenario.Action{Verb: scenario.Pause, Target: r.machine(r.at.It)}
-	possible := r.Restrict(&a, r.at.It)
-	return possible && r.Allows(&fault.Moves[a.Verb])
+	a := scenario.Action{Verb: scenario.Pause, Target: fr.machine(fr.at.It)}
+	possible := fr.Restrict(&a, fr.at.It)
+	return possible && fr.Allows(&fault.Moves[a.Verb])
 }
 
 // maxRedraws bounds the draws of a fault that the cluster's limits allow.
@@ -298,10 +303,10 @@ const maxRedraws = 8
 
 // timedFault draws a fault for a step without a trigger, around a machine. A function returns a factor for
 // the weight of each way. The step only waits if no fault is allowed.
-func (r *run) timedFault(it int, factor func(*way) float64) scenario.Action {
+func (fr *faulter) timedFault(it int, factor func(*way) float64) scenario.Action {
 	for range maxRedraws {
-		drawn := r.pick(len(r.ways), func(i int) float64 {
-			if w := &r.ways[i]; w.isTimedFault() {
+		drawn := fr.pick(len(fr.ways), func(i int) float64 {
+			if w := &fr.ways[i]; w.isTimedFault() {
 				return w.weight * factor(w)
 			}
 			return 0
@@ -309,7 +314,7 @@ func (r *run) timedFault(it int, factor func(*way) float64) scenario.Action {
 		if drawn < 0 {
 			break
 		}
-		if a, ok := r.permitAround(r.action(&r.ways[drawn], it, r.RNG.Intn(len(r.Machines))), it); ok {
+		if a, ok := fr.permitAround(fr.action(&fr.ways[drawn], it, fr.RNG.Intn(len(fr.Machines))), it); ok {
 			return a
 		}
 	}
@@ -318,61 +323,31 @@ func (r *run) timedFault(it int, factor func(*way) float64) scenario.Action {
 
 // randomFault draws any fault that the run does not omit. Half of them are around the machine of the
 // latest step that has one.
-func (r *run) randomFault() scenario.Action {
-	it := r.faults.latest - 1
-	if it < 0 || r.oneIn(2) {
-		it = r.RNG.Intn(len(r.Machines))
+func (fr *faulter) randomFault() scenario.Action {
+	it := fr.latest - 1
+	if it < 0 || fr.oneIn(2) {
+		it = fr.RNG.Intn(len(fr.Machines))
 	}
-	return r.timedFault(it, func(w *way) float64 {
-		if r.omitted>>uint(w.verb)&1 != 0 {
+	return fr.timedFault(it, func(w *way) float64 {
+		if fr.omitted>>uint(w.verb)&1 != 0 {
 			return 0.01 // in case it omits all that the cluster has
 		}
 		return 1
 	})
 }
 
-// injectFault is act for a fault. Some crashes last until the other faults are over. TCP delivers after a
-// partition what was sent during it, so some partitions also reset their connections.
-func (r *run) injectFault(a scenario.Action, wait time.Duration) {
-	const stayDownOneIn = 32
-	if !r.going() {
-		return
-	}
-	step := r.last()
-	step.Action = a
-	mayStay := r.plan.Prefix == nil && !r.faults.outage && (r.LosesOne(r.s.Seed) || r.oneIn(stayDownOneIn))
-	if mayStay {
-		mayStay = r.StayDown(step, r.at.It, r.s.Seed, r.at.State)
-	}
-	if mayStay {
-		r.faults.beginOutage(len(r.s.Steps)-1, r.at.Now)
-		r.faults.staysDown = step.Outage
-	}
-	reset := scenario.Action{Verb: scenario.Reset, Target: a.Target, Other: a.Other, For: scenario.Open}
-	if a.Verb != scenario.Partition || !r.resets || !r.oneIn(2) {
-		r.act(step.Action, wait)
-		return
-	}
-	r.await(a, r.between(harnessActs, a.For/2), monitor.Wants{})
-	reset, permitted := r.permit(reset)
-	if !permitted {
-		reset = nothing
-	}
-	r.act(reset, wait)
-}
-
 // victims returns the servers that an action takes away from the others, a bit for each index. The
 // parameter it is the machine of the latest trigger, or -1 if that is not known.
-func (r *run) victims(a *scenario.Action, it int) uint64 {
+func (v *variant) victims(a *scenario.Action, it int) uint64 {
 	if awayVerbs[a.Verb] == 0 || (a.Target.Kind != scenario.Named || a.Other.Kind == scenario.It) && it < 0 {
 		return 0
 	}
 	it = max(it, 0) // the action does not refer to it
-	near, far := r.Ends(a, it)
-	if a.Verb == scenario.Partition && near|far&r.Servers() != r.Servers() {
+	near, far := v.Ends(a, it)
+	if a.Verb == scenario.Partition && near|far&v.Servers() != v.Servers() {
 		return 0
 	}
-	return near & r.Servers()
+	return near & v.Servers()
 }
 
 // A faultLog is what a run knows of its own faults.
@@ -440,4 +415,35 @@ func (l *faultLog) away(at time.Duration) (servers uint64) {
 		}
 	}
 	return servers
+}
+
+// repeated returns an action of another run as this one can take it now, which may be not at all.
+func (fr *faulter) repeated(a scenario.Action) scenario.Action {
+	if !fr.mayRepeat(&a) {
+		return nothing
+	}
+	a, permitted := fr.permit(a)
+	if !permitted {
+		return nothing
+	}
+	return a
+}
+
+// mayRepeat reports whether the run can take an action of another run. A call may be of a variant with other
+// arguments. A machine that has started cannot join, since it would not have started in the replay.
+func (v *variant) mayRepeat(a *scenario.Action) bool {
+	if a.Verb != scenario.Do {
+		return !fault.Moves[a.Verb].Has(fault.AtStart)
+	}
+	o := v.named[a.Name]
+	if o == nil {
+		return false
+	}
+	for _, given := range a.Args {
+		arg := o.Arg(given.Name)
+		if arg == nil || !arg.Draws(given.Value) && (arg.Check == nil || arg.Check(given.Value) != nil) {
+			return false
+		}
+	}
+	return true
 }

@@ -3,6 +3,7 @@
 package generate
 
 import (
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
@@ -204,4 +205,10 @@ func (g *Generator) Play(p *Plan) (Outcome, error) {
 		return Outcome{}, r.err
 	}
 	return r.outcome(), nil
+}
+
+func (v *variant) machine(index int) scenario.Target { return scenario.Machines(v.Machines[index]) }
+
+func (v *variant) indexOf(machine string) int {
+	return slices.Index(v.Machines, machine)
 }

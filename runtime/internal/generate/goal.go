@@ -56,11 +56,10 @@ func (g *goals) leadTo(f *feature.Feature) *lead {
 
 // A series chooses and plays the episodes of one run.
 type series struct {
-	dice
-	*variant
+	*runState
 	*goals
 	run      *run
-	table    *feature.Table
+	caller   *caller
 	composer composer
 	goal     string
 
@@ -71,9 +70,10 @@ type series struct {
 	inVain   int      // so many episodes in a row have reached no state of the goal
 }
 
-func goalScene(r *run) {
-	s := series{dice: r.dice, variant: r.variant, goals: r.goals, run: r, table: r.Table, goal: r.plan.Goal, began: r.at.Cost}
-	s.composer = composer{dice: r.dice, variant: r.variant, run: r, leader: &r.leader, firstAnswer: &r.goals.firstAnswer}
+// Episodes is the scene of the few steps that lead to the states of a goal, repeated with edits.
+func Episodes(r *run) {
+	s := series{runState: r.runState, caller: &r.caller, goals: r.goals, run: r, goal: r.plan.Goal, began: r.at.Cost}
+	s.composer = composer{runState: r.runState, caller: &r.caller, faults: &r.faults, leader: &r.leader}
 	s.play()
 }
 
@@ -81,19 +81,19 @@ func goalScene(r *run) {
 // then be in a state that it cannot leave.
 func (s *series) play() {
 	const mostInVain = 4
-	s.run.focusOnNewObject()
-	s.table.Sampled(s.goal)
-	s.composer.omitted = s.RNG.Next()
-	s.composer.omitted &= s.RNG.Next() // so that it leaves out a quarter of them
+	s.caller.focusOnNewObject()
+	s.Table.Sampled(s.goal)
+	s.composer.skipped = s.RNG.Next()
+	s.composer.skipped &= s.RNG.Next() // so that it leaves out a quarter of them
 	s.awaitService()
-	for s.inVain < mostInVain && s.run.going() && !s.run.spent(s.run.plan.Length) && !s.isBusy() && len(s.run.s.Steps) < feature.MaxSteps-mostTimes {
-		unchecked := s.table.Unchecked()
+	for s.inVain < mostInVain && s.run.going() && !s.run.spent(s.plan.Length) && !s.isBusy() && len(s.s.Steps) < feature.MaxSteps-mostTimes {
+		unchecked := s.Table.Unchecked()
 		if from := s.neighborOfHole(); from != nil {
 			s.varyLead(from)
 		} else {
 			s.sample(s.promisingEpisode())
 		}
-		if WorkloadOf(s.run.Spec) == AllCalls && s.table.Unchecked() > unchecked { // further calls could erase its evidence
+		if WorkloadOf(s.run.Spec) == AllCalls && s.Table.Unchecked() > unchecked { // further calls could erase its evidence
 			return
 		}
 	}
@@ -102,16 +102,16 @@ func (s *series) play() {
 // sample plays an episode, and returns the states of the goal that have come meanwhile. Some of those are due to
 // the episode before, since a server that is back needs a while to catch up.
 func (s *series) sample(e *episode) []*feature.Feature {
-	s.began = s.run.at.Cost
+	s.began = s.at.Cost
 	s.playEpisode(e)
-	e.cost = s.run.at.Cost - s.began
+	e.cost = s.at.Cost - s.began
 	s.episodes++
 	s.episodeCost.add(e.cost)
 	way := []*episode{s.previous, e}
 	if s.previous == nil {
 		way = way[1:]
 	}
-	sampled, gain := s.table.Sampled(s.goal), 0.0
+	sampled, gain := s.Table.Sampled(s.goal), 0.0
 	for _, f := range sampled {
 		l := s.leadTo(f)
 		l.samples++
@@ -189,10 +189,10 @@ func (s *series) varyLead(from *feature.Feature) {
 func (s *series) neighborOfHole() *feature.Feature {
 	const anyway = 0.05 // holes; the values of a set have no neighbors
 	const newOneIn, firstNew = 3, 200
-	if s.RNG.Intn(firstNew+s.episodes) < firstNew || s.oneIn(newOneIn) || !s.run.uses(neighborsRule) {
+	if s.RNG.Intn(firstNew+s.episodes) < firstNew || s.oneIn(newOneIn) || !s.uses(neighborsRule) {
 		return nil
 	}
-	all := s.table.All(feature.Written)
+	all := s.Table.All(feature.Written)
 	drawn := s.pick(len(all), func(i int) float64 {
 		f, holes := all[i], anyway
 		if !f.IsOf(s.goal) || f.Entry == nil && s.leadTo(f).episodes == nil {
@@ -216,7 +216,7 @@ func (s *series) neighborOfHole() *feature.Feature {
 // editFor draws a few edits of an episode, and prefers those of them that have moved a point before.
 func (s *series) editFor(e *episode, topic *feature.Topic, point int) (*episode, editKind) {
 	const drawn = 6
-	if !s.run.uses(leversRule) {
+	if !s.uses(leversRule) {
 		return s.composer.edited(e)
 	}
 	var episodes [drawn]*episode

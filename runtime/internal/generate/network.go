@@ -61,7 +61,7 @@ func (n *badNetwork) renew(r *run) {
 	spreadsCalls := r.oneIn(2) // so that what one call has sent can arrive before the next call
 	for _, a := range faults {
 		a.For = lasts
-		a, permitted := r.permit(a)
+		a, permitted := r.faults.permit(a)
 		if !permitted {
 			continue
 		}
@@ -72,8 +72,8 @@ func (n *badNetwork) renew(r *run) {
 		}
 	}
 	if n.alone && r.at.Now < n.until {
-		if r.swarm != nil {
-			r.callMany(r.density, n.until)
+		if r.caller.swarm != nil {
+			r.caller.callMany(r.density, n.until)
 		}
 		r.waitUntil(n.until)
 	}

@@ -111,11 +111,11 @@ func (o *outages) note(timers uint64, cost, whole float64) {
 }
 
 // list adds the cases of the timers that an outage can outlast.
-func (o *outages) list(r *run) {
-	for class := 0; class < classesBelow(r.OutageLimit()); class++ {
-		for i := 0; i < len(r.ways) && o.timers>>uint(class)&1 != 0; i++ {
-			if w := &r.ways[i]; r.isKind(w) && (w.verb == scenario.Kill || w.verb == scenario.Pause || w.verb == scenario.Partition) {
-				o.cases[class] = r.lists[Timers].Row("just under " + bound(class).String())
+func (o *outages) list(cl *caseLog) {
+	for class := 0; class < classesBelow(cl.OutageLimit()); class++ {
+		for i := 0; i < len(cl.ways) && o.timers>>uint(class)&1 != 0; i++ {
+			if w := &cl.ways[i]; cl.isKind(w) && (w.verb == scenario.Kill || w.verb == scenario.Pause || w.verb == scenario.Partition) {
+				o.cases[class] = cl.lists[Timers].Row("just under " + bound(class).String())
 				o.cases[class].Bin(w.move.Verb)
 			}
 		}
@@ -132,7 +132,7 @@ func (o *outages) awaitStart(r *run) (scenario.Action, time.Duration) {
 		r.waitUntil(r.at.Now + pause)
 	}
 	victim := o.victim(r.RNG.Intn(len(r.Machines)), r.at.TimersOf)
-	if r.watch != Nothing && r.oneIn(2) { // it begins at a state
+	if r.injector.watch != Nothing && r.oneIn(2) { // it begins at a state
 		var w monitor.Wants
 		r.Table.Watch(r.RNG, &w)
 		w.Sites = nil
@@ -140,9 +140,9 @@ func (o *outages) awaitStart(r *run) (scenario.Action, time.Duration) {
 			victim = r.at.It
 		}
 	}
-	a := r.timedFault(victim, func(w *way) float64 {
+	a := r.faults.timedFault(victim, func(w *way) float64 {
 		if sweeps {
-			return oneIf(r.isKind(w)) * cases.Find(w.move.Verb).Need()
+			return oneIf(r.cases.isKind(w)) * cases.Find(w.move.Verb).Need()
 		}
 		if w.verb == scenario.Block { // it outlasts the timers of one side only
 			return 0.25
@@ -175,7 +175,7 @@ func (o *outages) attemptCases(r *run, verb scenario.Verb, back time.Duration) {
 	}
 	for class := range o.class + 1 {
 		if r.at.TimerClasses>>class&1 != 0 {
-			r.attempt(o.cases[class].Find(verb.String()), nil)
+			r.cases.attempt(o.cases[class].Find(verb.String()), nil)
 		}
 	}
 }
@@ -183,13 +183,14 @@ func (o *outages) attemptCases(r *run, verb scenario.Verb, back time.Duration) {
 // warmUp is how long a new cluster has worked before an outage, at least.
 const warmUp = time.Second
 
-func outageScene(r *run) { r.outages.play(r) }
+// Outage is the scene of a server that is away for longer than some of its timers.
+func Outage(r *run) { r.outages.play(r) }
 
 // play lets the cluster work, keeps a server away, and watches it come back.
 func (o *outages) play(r *run) {
 	if len(r.ops) > 0 {
-		r.swarm = r.newSwarm()
-		r.callMany(r.oneOf(2, 6, 12), 0)
+		r.caller.newSwarm()
+		r.caller.callMany(r.oneOf(2, 6, 12), 0)
 	}
 	for n := r.oneOf(0, 0, 2, 8); n > 0; n-- {
 		r.faultOrCall()
@@ -203,17 +204,17 @@ func (o *outages) play(r *run) {
 	a.For, r.last().Outage = lasts, true
 	r.faults.beginOutage(len(r.s.Steps)-1, r.at.Now)
 	back, before := r.at.Now+lasts, r.at.Cost
-	r.left = 0
+	r.injector.left = 0
 	r.act(a, r.between(time.Millisecond, 100*time.Millisecond))
 	if sweepsTimers(r.s) {
 		o.attemptCases(r, a.Verb, back)
 	}
-	if r.swarm != nil && !r.s.QuietOutages {
-		r.callMany(r.oneOf(0, 4, 16), back)
+	if r.caller.swarm != nil && !r.s.QuietOutages {
+		r.caller.callMany(r.oneOf(0, 4, 16), back)
 	}
 	r.waitUntil(back)
 	r.faults.outageCost = r.at.Cost - before
-	r.rewatch()
+	r.injector.rewatch()
 	for n := r.oneOf(0, 0, 4, 16); n > 0; n-- {
 		r.faultOrCall()
 	}

@@ -53,7 +53,7 @@ func (m *method) freedom() float64 { return 0.1 + 0.7*m.chance()*m.chance() }
 
 // noteRecipe takes a call that has succeeded. The successes on its objects before it are its recipe, unless
 // a shorter one is known.
-func (r *run) noteRecipe(c *call, before []*call) {
+func (g *Generator) noteRecipe(c *call, before []*call) {
 	if c.object == maxObjects {
 		return
 	}
@@ -69,7 +69,7 @@ func (r *run) noteRecipe(c *call, before []*call) {
 	}
 	var calls []example
 	for _, object := range objects {
-		calls = append(r.successesOn(before, object), calls...)
+		calls = append(g.successesOn(before, object), calls...)
 	}
 	p := &c.recipe
 	switch {
@@ -100,11 +100,11 @@ func (p *recipe) keepOnly(other []example) {
 
 // successesOn returns the calls that have changed or made an object. Of many it keeps the latest, those that
 // have made a resource, and one of each operation. An operation that is missing would count as needless.
-func (r *run) successesOn(calls []*call, object int) (all []example) {
+func (g *Generator) successesOn(calls []*call, object int) (all []example) {
 	kept := map[*method]bool{}
 	history(calls, object, func(c *call) bool {
 		fits := len(all) < maxRecipe || !kept[c.method] || len(c.Makes) > 0 && len(all) < 2*maxRecipe
-		if c.Status == operation.Succeeded && (r.changes(c.method) || len(c.Makes) > 0) && fits {
+		if c.Status == operation.Succeeded && (g.changes(c.method) || len(c.Makes) > 0) && fits {
 			all, kept[c.method] = append(all, example{c.Name, c.args, c.object}), true
 		}
 		return true

@@ -16,16 +16,16 @@ import (
 // A run is one execution of the cluster. Between the calls of its methods it is paused at a step whose
 // action is still to be chosen. Once it cannot go on, those methods do nothing.
 type run struct {
-	*Generator
-	*variant
-	dice
-	plan *Plan
-	style
+	*runState
+	calls    callLog
+	cases    caseLog
+	faults   faulter
+	caller   caller
+	injector injector
+	network  badNetwork
+	leader   leader
 
-	s         *scenario.Scenario // so far
-	at        Stop
 	err       error
-	prefix    int     // the steps of the prefix that keep their action
 	begun     float64 // the cost at the end of the prefix
 	missed    bool
 	onTrunk   bool
@@ -36,19 +36,28 @@ type run struct {
 	viewing  bool // it ends with views
 	viewStep int  // the index of its step "view", or 0
 
-	watch    Watch
-	watched  *monitor.Wants   // or nil, if they are to be chosen again
-	left     int              // the injections that the scene may still have
-	injected *feature.Feature // the feature of the latest injection
-
 	waitedInVain bool // no state of the goal has come during the latest wait, so those seem to need a fault
+}
 
-	sweeping
-	network badNetwork
-	faults  faultLog
-	calls   callLog
-	swarm   *swarm
-	leader  leader
+// A runState is what all parts of a run may look at. It cannot make the run go on.
+type runState struct {
+	*Generator
+	*variant
+	dice
+	style
+	plan   *Plan
+	s      *scenario.Scenario // so far
+	prefix int                // the steps of the prefix that keep their action
+	at     Stop
+}
+
+// A stepper is a run, as far as its caller and its injector use it.
+type stepper interface {
+	going() bool
+	exhausted() bool
+	act(a scenario.Action, wait time.Duration)
+	await(a scenario.Action, wait time.Duration, w monitor.Wants) *feature.Feature
+	injectFault(a scenario.Action, wait time.Duration)
 }
 
 // A style is the random choices that hold for a whole run.
@@ -89,8 +98,12 @@ const densityScale = 16
 var densities = [...][]int{NoCalls: {0}, Background: {0, 0, 4, 8}, SomeCalls: {0, 3, 8, 11}, AllCalls: {4, 8, 12, 14}}
 
 func newRun(g *Generator, v *variant, p *Plan, s size) *run {
-	r := &run{Generator: g, variant: v, plan: p, dice: dice{g.RNG, s}, at: Stop{It: -1}, leader: leader{machine: -1}}
-	r.sweeping = sweeping{rivalNames: map[*op][]string{}}
+	state := &runState{Generator: g, variant: v, plan: p, dice: dice{g.RNG, s}, at: Stop{It: -1}}
+	r := &run{runState: state, faults: faulter{runState: state}, leader: leader{machine: -1}}
+	r.cases = caseLog{runState: state, calls: &r.calls, rivalNames: map[*op][]string{}}
+	r.caller = caller{runState: state, run: r, calls: &r.calls, faults: &r.faults.faultLog}
+	r.caller.args = argumentDrawer{dice: r.dice, calls: &r.calls, objects: v.objects}
+	r.injector = injector{runState: state, run: r, calls: &r.calls, cases: &r.cases, faults: &r.faults, caller: &r.caller}
 	r.style = style{
 		pace: paces[r.RNG.Intn(len(paces))], density: r.oneOf(densities[WorkloadOf(v.Spec)]...),
 		resets: r.oneIn(2), spares: r.oneIn(3) != (p.Watch == Gaps),
@@ -129,16 +142,16 @@ func (r *run) drawLoad() {
 // play makes the whole run.
 func (r *run) play() {
 	p := r.plan
-	r.listCases()
+	r.cases.listCases()
 	r.begin()
 	if r.missed {
 		r.end(false)
 		return
 	}
-	r.rewatch()
+	r.injector.rewatch()
 	if p.At != nil {
 		need := p.At.Cases.Need()
-		r.inject(p.At)
+		r.injector.inject(p.At)
 		if p.Sweeps && p.At.Cases.Need() == need { // its open cases are not possible there
 			p.At.Cases.Miss()
 		}
@@ -146,7 +159,7 @@ func (r *run) play() {
 	for r.going() && len(p.Scenes) > 0 {
 		r.network.renew(r)
 		unchecked, steps := r.Table.Unchecked(), len(r.s.Steps)
-		r.rewatch()
+		r.injector.rewatch()
 		p.Scenes[r.RNG.Intn(len(p.Scenes))](r)
 		if len(r.s.Steps) == steps { // such a scene costs nothing, so the run might never be spent
 			break
@@ -158,7 +171,7 @@ func (r *run) play() {
 		}
 	}
 	r.settle()
-	needed := r.err == nil && r.needsCheck()
+	needed := r.err == nil && r.cases.needsCheck()
 	if r.endsWithViews(needed) {
 		r.chooseViews(needed)
 	}
@@ -191,7 +204,7 @@ func (r *run) begin() {
 	r.s, r.prefix = r.plan.Prefix, len(r.plan.Prefix.Steps)-1
 	r.s.Machines, r.s.Watch, r.s.Views, r.disturbed = r.Machines, true, r.noViews(), true
 	for i := range r.s.Steps[:r.prefix] {
-		r.noteCall(i)
+		r.caller.noteCall(i)
 	}
 	last := r.last()
 	if last.When != nil {
@@ -204,7 +217,7 @@ func (r *run) begin() {
 	}
 	r.begun, r.begunAt = r.at.Cost, r.at.Now
 	for i := 0; i < r.prefix && i < len(r.at.Times); i++ {
-		r.noteFault(&r.s.Steps[i], r.at.Times[i], -1)
+		r.faults.noteFault(&r.s.Steps[i], r.at.Times[i], -1)
 	}
 }
 
@@ -235,7 +248,7 @@ func (r *run) newScenario() *scenario.Scenario {
 	if !r.Clients {
 		s.Until = first.At
 	}
-	join := scenario.Action{Verb: scenario.Join, Target: r.machine(r.RNG.Intn(len(r.Machines))), For: r.faultLength()}
+	join := scenario.Action{Verb: scenario.Join, Target: r.machine(r.RNG.Intn(len(r.Machines))), For: r.faults.faultLength()}
 	join, permitted := r.Permit(join, 0, r.at.State)
 	if permitted && len(r.Machines) > 1 && r.oneIn(joinOneIn) && !r.plan.Faultless {
 		s.Steps[0].Action, s.Steps[0].Seed = join, r.stepSeed()
@@ -259,9 +272,7 @@ func waitStep(after time.Duration) scenario.Step {
 // stepSeed returns a seed that is short enough for a reader.
 func (r *run) stepSeed() uint64 { return uint64(r.RNG.Intn(1 << 16)) }
 
-func (r *run) last() *scenario.Step { return &r.s.Steps[len(r.s.Steps)-1] }
-
-func (v *variant) machine(index int) scenario.Target { return scenario.Machines(v.Machines[index]) }
+func (r *runState) last() *scenario.Step { return &r.s.Steps[len(r.s.Steps)-1] }
 
 // going reports whether the run can take another step.
 func (r *run) going() bool {
@@ -295,9 +306,9 @@ func (r *run) exhausted() bool {
 // act gives the last step an action, and plays until the next one. That comes after some time, or after
 // the injection at a watched state that comes before.
 func (r *run) act(a scenario.Action, wait time.Duration) {
-	if f := r.await(a, wait, r.wants()); f != nil {
-		r.left--
-		r.inject(f)
+	if f := r.await(a, wait, r.injector.wants()); f != nil {
+		r.injector.left--
+		r.injector.inject(f)
 	}
 }
 
@@ -309,16 +320,16 @@ func (r *run) await(a scenario.Action, wait time.Duration, w monitor.Wants) *fea
 	step := r.last()
 	step.Action, step.Seed = a, r.stepSeed()
 	r.disturbed = r.disturbed || a.Verb != scenario.Wait && a.Verb != scenario.Do
-	r.noteCall(len(r.s.Steps) - 1)
-	r.noteFault(step, r.at.Now+step.Delay, r.at.It)
+	r.caller.noteCall(len(r.s.Steps) - 1)
+	r.faults.noteFault(step, r.at.Now+step.Delay, r.at.It)
 	if step.When != nil && !step.When.Window() {
 		r.Table.Unwatch(step.When, &w)
 	}
 	r.s.Steps = append(r.s.Steps, waitStep(wait))
 	found := r.Table.Found(feature.Written)
 	r.advance(&w)
-	if r.injected != nil && r.injected.Topic != nil && r.Table.Found(feature.Written) > found {
-		r.injected.Topic.Led++
+	if r.injector.injected != nil && r.injector.injected.Topic != nil && r.Table.Found(feature.Written) > found {
+		r.injector.injected.Topic.Led++
 	}
 	if r.err != nil || !r.at.Claimed {
 		return nil
@@ -380,14 +391,14 @@ func (r *run) observe(stop Stop, err error) {
 	if at.Over {
 		at.Step++
 	}
-	r.noteResults(at)
+	r.caller.noteResults(at)
 	r.leader.note(&stop)
 	r.usage.Add(&stop.Usage)
 	if !r.disturbed { // a delayed message in memory sets a timer too
 		r.timeouts |= stop.Timeouts
 	}
-	r.Table.NoteStates(stop.Monitor, at, r.creditTopic)
-	r.Table.NoteSites(stop.Sites, at, r.creditSite)
+	r.Table.NoteStates(stop.Monitor, at, r.calls.creditTopic)
+	r.Table.NoteSites(stop.Sites, at, r.caller.creditSite)
 	if at.Over {
 		r.Table.NoteEdges(stop.Edges, at)
 	}
@@ -398,7 +409,7 @@ func (r *run) outcome() Outcome {
 	r.noteSetUp(r.at.SetUp)
 	r.outages.note(r.at.TimerClasses, r.faults.outageCost, r.cost())
 	r.learn()
-	r.countCases()
+	r.cases.countCases(r.checked(), r.situationsOf)
 	played := &feature.Run{Scenario: r.s}
 	for i := 0; i < len(r.s.Steps) && i < len(r.at.Times) && r.at.Times[i] != 0; i++ {
 		played.Times = append(played.Times, r.at.Times[i])
@@ -426,6 +437,6 @@ func (r *run) outcome() Outcome {
 }
 
 // bringsLoad reports whether the run has episodes that call the clients' operations, so that those can rest.
-func (r *run) bringsLoad() bool {
+func (r *runState) bringsLoad() bool {
 	return slices.ContainsFunc(r.ops, func(o *op) bool { return o.Background && r.plan.Goal != "" })
 }

@@ -15,30 +15,20 @@ import (
 // is one of faults in any other.
 type Scene func(*run)
 
-// The scenes.
-var (
-	Faults   Scene = (*run).faultScene   // faults at random times, which overlap, and some calls among them
-	Calls    Scene = (*run).callScene    // calls without a fault; after some, a restart
-	FewCalls Scene = (*run).fewCallScene // a few calls on the object of the latest one; after some, a restart
-	Away     Scene = (*run).awayScene    // calls before, while and after a server is away
-	OneByOne Scene = changeScene         // changes of one argument, across a restart or an absence
-	Episodes Scene = goalScene           // the few steps that lead to the states of a goal, many times and each time otherwise
-	Outage   Scene = outageScene         // a server is away for longer than some of its timers
-)
-
 // A run that has cost overspentTimes its length ends its scene early.
 const overspentTimes = 3
 
-func (r *run) faultScene() {
+// Faults is the scene of faults at random times, which overlap, and of some calls among them.
+func Faults(r *run) {
 	n := r.Generator.Faults
 	if n == 0 {
 		n = r.oneOf(8, 25)
 	}
 	if len(r.ops) > 0 {
-		r.swarm = r.newSwarm()
+		r.caller.newSwarm()
 	}
-	if r.watch == RareCalls { // the other faults would seldom have a turn
-		r.left = 0
+	if r.injector.watch == RareCalls { // the other faults would seldom have a turn
+		r.injector.left = 0
 	}
 	for ; n > 0 && r.going() && !r.spent(overspentTimes*math.Max(1, r.plan.Length)); n-- {
 		r.network.renew(r)
@@ -48,24 +38,24 @@ func (r *run) faultScene() {
 
 // faultOrCall takes the next steps of a scene of faults.
 func (r *run) faultOrCall() {
-	for r.swarm != nil && r.RNG.Intn(densityScale) < r.density && r.going() && !r.exhausted() {
-		r.callNext()
+	for r.caller.swarm != nil && r.RNG.Intn(densityScale) < r.density && r.going() && !r.exhausted() {
+		r.caller.callNext()
 	}
 	pause := r.between(longestPause<<r.tempo/64, longestPause<<r.tempo)
-	switch watching := r.left > 0; {
-	case r.watch == RareCalls && r.Aimed && r.oneIn(2):
+	switch watching := r.injector.left > 0; {
+	case r.injector.watch == RareCalls && r.Aimed && r.oneIn(2):
 		r.aimedWindow(pause)
-	case r.watch == RareCalls && r.oneIn(4): // what a crash breaks was mostly done just before
-		r.left = 1
-		r.act(nothing, r.faultLength())
-		r.left = 0
-	case watching && r.watch != RareStates && !r.waitedInVain && !r.oneIn(3):
-		left := r.left
+	case r.injector.watch == RareCalls && r.oneIn(4): // what a crash breaks was mostly done just before
+		r.injector.left = 1
+		r.act(nothing, r.faults.faultLength())
+		r.injector.left = 0
+	case watching && r.injector.watch != RareStates && !r.waitedInVain && !r.oneIn(3):
+		left := r.injector.left
 		r.act(nothing, r.between(20*time.Millisecond, time.Second))
-		r.waitedInVain = r.Goal && r.left == left
+		r.waitedInVain = r.Goal && r.injector.left == left
 	default:
 		r.waitedInVain = false
-		a := r.randomFault()
+		a := r.faults.randomFault()
 		if r.spaced && a.For > 0 {
 			a.For /= 2
 			pause += a.For
@@ -96,36 +86,28 @@ func (r *run) aimedWindow(pause time.Duration) {
 	r.await(a, pause, monitor.Wants{})
 }
 
-func (r *run) callScene() {
+// Calls is the scene of calls without a fault. Some end with a restart.
+func Calls(r *run) {
 	if len(r.ops) == 0 {
-		r.faultScene()
+		Faults(r)
 		return
 	}
-	r.swarm = r.newSwarm()
-	r.callMany(r.oneOf(8, 16, 24, 32), 0)
+	r.caller.newSwarm()
+	r.caller.callMany(r.oneOf(8, 16, 24, 32), 0)
 	if !r.spares && !r.oneIn(4) {
 		r.restart()
 	}
 }
 
-func (r *run) fewCallScene() {
+// FewCalls is the scene of a few calls on the object of the latest call. Some end with a restart.
+func FewCalls(r *run) {
 	if len(r.ops) > 0 {
-		r.swarm = r.newSwarm()
-		r.callMany(r.oneOf(0, 0, 1, 2, 4, 8), 0)
+		r.caller.newSwarm()
+		r.caller.callMany(r.oneOf(0, 0, 1, 2, 4, 8), 0)
 	}
 	if len(r.ops) > 0 && !r.spares && r.oneIn(2) {
 		r.settle()
 		r.restart()
-	}
-}
-
-// callMany makes about so many calls, or as many as begin before some time if that is not 0.
-func (r *run) callMany(n int, until time.Duration) {
-	if r.size == shortRun && !r.plan.seeksCases() {
-		n = (n + 3) / 4
-	}
-	for end := len(r.calls.all) + n; len(r.calls.all) < end && r.going() && !r.exhausted() && (until == 0 || r.at.Now < until); {
-		r.callNext()
 	}
 }
 
@@ -139,20 +121,21 @@ func isAway(w *way) float64 {
 	return awayVerbs[w.verb] / w.weight
 }
 
-func (r *run) awayScene() {
+// Away is the scene of calls before, while and after a server is away.
+func Away(r *run) {
 	if len(r.ops) == 0 || len(r.Machines) == 1 {
-		r.callScene()
+		Calls(r)
 		return
 	}
-	r.swarm = r.newSwarm()
-	for _, o := range r.swarm.ops { // the server is to know the objects that change while it is away
+	r.caller.newSwarm()
+	for _, o := range r.caller.swarm.members { // the server is to know the objects that change while it is away
 		if !r.oneIn(4) {
-			r.prepare(o, r.calls.focus, 0)
+			r.caller.prepare(o, r.calls.focus, 0)
 		}
 	}
-	r.callMany(r.oneOf(2, 4, 8), 0)
+	r.caller.callMany(r.oneOf(2, 4, 8), 0)
 	victim, n, globals := r.RNG.Intn(len(r.Machines)), r.oneOf(6, 12, 24, 48), r.oneOf(0, 1, 2, 3)
-	lasts := time.Duration(n+2*globals)*(r.usualLatency()+time.Duration(r.pace.Max)/3) + r.between(10*time.Millisecond, 500*time.Millisecond)
+	lasts := time.Duration(n+2*globals)*(r.caller.swarm.usualLatency()+time.Duration(r.pace.Max)/3) + r.between(10*time.Millisecond, 500*time.Millisecond)
 	if victim == r.leader.machine || r.oneIn(4) { // time for an election
 		lasts += r.between(time.Second, 3*time.Second)
 	}
@@ -160,10 +143,10 @@ func (r *run) awayScene() {
 	if back == 0 {
 		return
 	}
-	r.callMany(n, back)
-	r.callGlobals(globals)
+	r.caller.callMany(n, back)
+	r.caller.callGlobals(globals)
 	r.waitUntil(back)
-	r.callMany(r.oneOf(0, 0, 2, 6), 0)
+	r.caller.callMany(r.oneOf(0, 0, 2, 6), 0)
 	r.settle()
 	if !r.spares && r.oneIn(3) {
 		r.restart()
@@ -173,7 +156,7 @@ func (r *run) awayScene() {
 // takeAway crashes, pauses or partitions a server for about some time. It returns when the server will be back,
 // or 0 if no such fault is allowed.
 func (r *run) takeAway(victim int, lasts time.Duration) (back time.Duration) {
-	a := r.timedFault(victim, isAway)
+	a := r.faults.timedFault(victim, isAway)
 	if a.Verb == scenario.Wait {
 		return 0
 	}
@@ -183,16 +166,6 @@ func (r *run) takeAway(victim int, lasts time.Duration) (back time.Duration) {
 	return back
 }
 
-// callGlobals calls some operations that are about no object. A snapshot, a compaction or a change of the leader
-// decides how a server learns what it has missed, whichever calls those were.
-func (r *run) callGlobals(n int) {
-	for ; n > 0; n-- {
-		if o := r.pickOp(r.ops, r.globalWeight); o != nil {
-			r.call(o, r.argumentsFor(o, r.calls.focus))
-		}
-	}
-}
-
 // restart crashes or stops a server for a moment, or all of them, and waits until they work again.
 func (r *run) restart() {
 	victim := r.RNG.Intn(len(r.Machines))
@@ -200,7 +173,7 @@ func (r *run) restart() {
 		victim = r.at.It
 	}
 	const allWeight = 8 // such a way is rare among random faults, but here no other server may repair the damage
-	a := r.timedFault(victim, func(w *way) float64 {
+	a := r.faults.timedFault(victim, func(w *way) float64 {
 		if w.target == scenario.All {
 			return allWeight
 		}
@@ -219,4 +192,34 @@ func (r *run) settle() {
 		r.faults.settled = r.faults.end
 		r.waitUntil(r.faults.end + r.between(120*time.Millisecond, r.settling))
 	}
+}
+
+// injectFault is act for a fault. Some crashes last until the other faults are over. TCP delivers after a
+// partition what was sent during it, so some partitions also reset their connections.
+func (r *run) injectFault(a scenario.Action, wait time.Duration) {
+	const stayDownOneIn = 32
+	if !r.going() {
+		return
+	}
+	step := r.last()
+	step.Action = a
+	mayStay := r.plan.Prefix == nil && !r.faults.outage && (r.LosesOne(r.s.Seed) || r.oneIn(stayDownOneIn))
+	if mayStay {
+		mayStay = r.StayDown(step, r.at.It, r.s.Seed, r.at.State)
+	}
+	if mayStay {
+		r.faults.beginOutage(len(r.s.Steps)-1, r.at.Now)
+		r.faults.staysDown = step.Outage
+	}
+	reset := scenario.Action{Verb: scenario.Reset, Target: a.Target, Other: a.Other, For: scenario.Open}
+	if a.Verb != scenario.Partition || !r.resets || !r.oneIn(2) {
+		r.act(step.Action, wait)
+		return
+	}
+	r.await(a, r.between(harnessActs, a.For/2), monitor.Wants{})
+	reset, permitted := r.faults.permit(reset)
+	if !permitted {
+		reset = nothing
+	}
+	r.act(reset, wait)
 }

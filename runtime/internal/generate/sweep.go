@@ -56,8 +56,10 @@ func (g *Generator) Review(l List) (cases, open int) {
 	return cases, open
 }
 
-// sweeping is what a run knows of the sweep.
-type sweeping struct {
+// A caseLog lists the cases of the sweep that a run can try, and counts the cases that it has tried.
+type caseLog struct {
+	*runState
+	calls      *callLog
 	kinds      []string         // the columns of a place
 	rivalNames map[*op][]string // the results of rivalsOf
 	attempts   []attempt
@@ -71,9 +73,9 @@ type attempt struct {
 }
 
 // attempt notes that the run tries a bin, unless that is nil.
-func (r *run) attempt(b *feature.Bin, c *call) {
+func (cl *caseLog) attempt(b *feature.Bin, c *call) {
 	if b != nil {
-		b.Pending, r.attempts = true, append(r.attempts, attempt{b, c})
+		b.Pending, cl.attempts = true, append(cl.attempts, attempt{b, c})
 	}
 }
 
@@ -83,101 +85,87 @@ func (a attempt) succeeded() bool { return a.call == nil || a.call.Status == ope
 func (r *run) checked() bool { return r.at.Passed && (!r.mayView() || r.at.Viewed != 0) }
 
 // needsCheck reports whether the run has reached something that no check has followed yet.
-func (r *run) needsCheck() bool {
-	needs := r.Table.Unchecked() > 0
-	for _, a := range r.attempts {
+func (cl *caseLog) needsCheck() bool {
+	needs := cl.Table.Unchecked() > 0
+	for _, a := range cl.attempts {
 		needs = needs || a.Open() && a.succeeded()
 	}
-	r.eachChange(func(made *call, c *change, kept bool) {
-		needs = needs || kept && (made.aim != nil || c.Find(acrossRestart).Open() && r.Views || c.Find(noRestart).Open())
+	cl.eachChange(func(made *call, c *change, kept bool) {
+		needs = needs || kept && (made.aim != nil || c.Find(acrossRestart).Open() && cl.Views || c.Find(noRestart).Open())
 	})
-	return needs && r.uses(checksRule)
+	return needs && cl.uses(checksRule)
 }
 
 // countCases counts the cases that a run has tried, when it is over.
-func (r *run) countCases() {
-	r.countChanges()
-	for _, b := range r.aims {
+func (cl *caseLog) countCases(checked bool, situationsOf func(*call) situationSet) {
+	cl.countChanges(checked, situationsOf)
+	for _, b := range cl.aims {
 		if b.Pending {
 			b.Miss()
 		}
 	}
-	for _, a := range r.attempts {
-		a.Try(a.succeeded() && r.checked())
+	for _, a := range cl.attempts {
+		a.Try(a.succeeded() && checked)
 	}
 }
 
 // listCases adds the cases that earlier runs have shown to exist, as far as the run's variant has them.
-func (r *run) listCases() {
-	for _, o := range r.ops {
-		o.writes = o.writes || o.succeeded >= enoughSuccesses && r.changes(o.method)
+func (cl *caseLog) listCases() {
+	for _, o := range cl.ops {
+		o.writes = o.writes || o.succeeded >= enoughSuccesses && cl.changes(o.method)
 		for _, c := range o.changes {
 			c.Hidden = !o.writes
 		}
 	}
-	for i := range r.ways {
-		if r.isKind(&r.ways[i]) {
-			r.kinds = append(r.kinds, r.ways[i].move.Verb)
+	for i := range cl.ways {
+		if cl.isKind(&cl.ways[i]) {
+			cl.kinds = append(cl.kinds, cl.ways[i].move.Verb)
 		}
 	}
 	for kind := feature.Written; kind <= feature.Gap; kind++ {
-		for _, f := range r.Table.All(kind) {
-			r.list(f, false)
+		for _, f := range cl.Table.All(kind) {
+			cl.list(f, false)
 		}
 	}
-	r.outages.list(r)
+	cl.outages.list(cl)
 }
 
 // list adds the cases of a feature, if it is a place or a gap. Present says that it has claimed the last step.
-func (r *run) list(f *feature.Feature, present bool) {
+func (cl *caseLog) list(f *feature.Feature, present bool) {
 	switch f.Kind {
 	case feature.Written, feature.Unwritten:
 		if !feature.IsOnClients(f.Trigger) { // their machine has no faults
-			f.List(r.lists[Places], r.kinds, present)
+			f.List(cl.lists[Places], cl.kinds, present)
 		}
 	case feature.Gap:
 		if defaults.Preemptions.On() {
-			f.List(r.lists[Rivals], r.rivalsOf(r.owners[f]), present)
+			f.List(cl.lists[Rivals], cl.rivalsOf(cl.owners[f]), present)
 		}
 	}
 }
 
 // rivalsOf returns the columns of a gap in an operation. That is nil for a gap in background work.
-func (r *run) rivalsOf(owner *op) []string {
-	if r.rivalNames[owner] == nil {
+func (cl *caseLog) rivalsOf(owner *op) []string {
+	if cl.rivalNames[owner] == nil {
 		columns := []string{anyRival}
-		for _, o := range r.ops {
+		for _, o := range cl.ops {
 			if o.writes && (owner == nil || owner.meets(o)) {
 				columns = append(columns, o.Name)
 			}
 		}
-		r.rivalNames[owner] = columns
+		cl.rivalNames[owner] = columns
 	}
-	return r.rivalNames[owner]
+	return cl.rivalNames[owner]
 }
 
 // isKind reports whether a way stands for its kind of fault in the sweep: it acts at once on the machine of
 // the trigger. The fault of a link is towards its peers, or towards the clients if no peer would feel it.
-func (r *run) isKind(w *way) bool {
+func (cl *caseLog) isKind(w *way) bool {
 	far := toPeers
-	ends := r.Servers()
-	if !r.usage.Feels(w.move, r.Servers(), ends) {
+	ends := cl.Servers()
+	if !cl.usage.Feels(w.move, cl.Servers(), ends) {
 		far = toClients
 		ends = schedule.ClientsBit
 	}
-	return w.startsAtIt() && !w.soon && w.verb != scenario.Do && (w.far == nowhere || w.far == far) && r.touches(w.move, r.Servers(), ends)
-}
-
-// openWay draws a kind of fault that a place has not had yet, or returns nil. Crashes come first, since a
-// machine that is in the middle of something has the most to lose by them.
-func (r *run) openWay(f *feature.Feature, suits func(*way) bool) *way {
-	const crashWeight = 4
-	drawn := r.pick(len(r.ways), func(i int) float64 {
-		w := &r.ways[i]
-		return oneIf(r.isKind(w) && suits(w)) * f.Cases.Find(w.move.Verb).Need() * w.weight * (1 + crashWeight*oneIf(abrupt(w.move)))
-	})
-	if drawn < 0 {
-		return nil
-	}
-	return &r.ways[drawn]
+	return w.startsAtIt() && !w.soon && w.verb != scenario.Do && (w.far == nowhere || w.far == far) && cl.touches(w.move, cl.Servers(), ends)
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // noViews returns the line "views" of a scenario that makes none.
-func (r *run) noViews() []string {
+func (r *runState) noViews() []string {
 	if !r.Views {
 		return nil
 	}
@@ -46,7 +46,7 @@ func (r *run) chooseViews(needed bool) {
 		if changes&restartViews != view.Rolling {
 			changes &^= view.Rolling
 		}
-		if len(r.faults.absences) == 0 || len(r.aims) == 0 {
+		if len(r.faults.absences) == 0 || len(r.cases.aims) == 0 {
 			changes &^= view.Leader
 		}
 		r.s.Views = withHardestRestart(changes).Names()
@@ -74,8 +74,11 @@ func withHardestRestart(c view.Change) view.Change {
 
 // faultsAfterView adds a step "view" and some faults. Some of them crash a server while it recovers.
 func (r *run) faultsAfterView() {
-	r.viewStep, r.swarm, r.left = len(r.s.Steps)-1, nil, 0
-	r.watch, r.watched = RareCalls, nil
+	r.viewStep = len(r.s.Steps) - 1
+	r.caller.swarm = nil
+	r.injector.left = 0
+	r.injector.watch = RareCalls
+	r.injector.watched = nil
 	r.act(scenario.Action{Verb: scenario.View, For: scenario.Open}, time.Millisecond)
 	r.restart()
 	for n := r.oneOf(2, 4, 8); n > 0 && r.going(); n-- {
@@ -85,15 +88,15 @@ func (r *run) faultsAfterView() {
 }
 
 // simpleScene makes many calls of several swarms, so that the servers have objects of many kinds.
-func (r *run) simpleScene() {
+func simpleScene(r *run) {
 	const swarms, calls = 3, 16
 	for i := 0; i < swarms && len(r.ops) > 0; i++ {
-		r.swarm = r.newSwarm()
-		r.callMany(calls, 0)
+		r.caller.newSwarm()
+		r.caller.callMany(calls, 0)
 	}
 }
 
 // SimplePlan returns the plan of a run with calls and no faults.
 func SimplePlan(views Viewing) *Plan {
-	return &Plan{Profile: Profile{Scenes: []Scene{(*run).simpleScene}, Calls: true, Long: true, Faultless: true, Views: views}}
+	return &Plan{Profile: Profile{Scenes: []Scene{simpleScene}, Calls: true, Long: true, Faultless: true, Views: views}}
 }
