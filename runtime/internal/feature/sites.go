@@ -95,9 +95,6 @@ func (t *Table) site(site int) *Feature {
 
 // IsPlainSite reports whether a trigger waits for a site that is neither a gap nor a state. The trigger may be nil.
 func (t *Table) IsPlainSite(trigger *scenario.Trigger) bool {
-	if trigger == nil || trigger.Kind != scenario.Func {
-		return false
-	}
 	site, known := t.siteOf(trigger)
 	if !known {
 		return false
@@ -165,7 +162,11 @@ func (t *Table) reclassify(f *Feature, k Kind) {
 }
 
 // siteOf returns the number of the site that a trigger waits for, and reports whether the program has it.
+// The trigger may be nil.
 func (t *Table) siteOf(trigger *scenario.Trigger) (site int, ok bool) {
+	if trigger == nil || trigger.Kind != scenario.Func {
+		return 0, false
+	}
 	if t.numbered == nil {
 		t.numbered = make(map[scenario.State]int, len(t.Sites))
 		for i, s := range t.Sites {
@@ -174,15 +175,6 @@ func (t *Table) siteOf(trigger *scenario.Trigger) (site int, ok bool) {
 	}
 	site, ok = t.numbered[scenario.State{Name: trigger.Name, Value: trigger.Value}]
 	return site, ok
-}
-
-// stateSiteOf is like siteOf, for a site that is a state. The trigger may be nil.
-func (t *Table) stateSiteOf(trigger *scenario.Trigger) (site int, ok bool) {
-	if trigger == nil || trigger.Kind != scenario.Func {
-		return 0, false
-	}
-	site, ok = t.siteOf(trigger)
-	return site, ok && t.topicAt(site) != nil
 }
 
 // describeSites lists the sites that are states and have had an injection. The others count as preempted.

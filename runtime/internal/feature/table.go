@@ -31,11 +31,11 @@ type Table struct {
 	Config
 	Known monitor.Known
 
-	kinds  [numKinds][]*Feature // in the order in which they were found
-	topics []*Topic
-	named  map[string]*Topic
-	states []*Feature          // by their number in Known
-	others map[string]*Feature // the features of results
+	kinds   [numKinds][]*Feature // in the order in which they were found
+	topics  []*Topic
+	named   map[string]*Topic
+	states  []*Feature          // by their number in Known
+	results map[string]*Feature // by their text
 	siteTable
 	edges     []bool
 	edgeLeads []*Feature
@@ -77,7 +77,7 @@ const maxKind = 4096
 
 // New returns an empty table.
 func New(c Config) *Table {
-	t := &Table{Config: c, named: map[string]*Topic{}, others: map[string]*Feature{}}
+	t := &Table{Config: c, named: map[string]*Topic{}, results: map[string]*Feature{}}
 	for i := range c.Topics {
 		t.addTopic(c.Topics[i])
 	}
@@ -102,13 +102,7 @@ func (t *Table) add(f *Feature) *Feature {
 }
 
 func (t *Table) remove(f *Feature) {
-	all := t.kinds[f.Kind]
-	for i := range all {
-		if all[i] == f {
-			t.kinds[f.Kind] = append(all[:i], all[i+1:]...)
-			break
-		}
-	}
+	t.kinds[f.Kind] = slices.DeleteFunc(t.kinds[f.Kind], func(other *Feature) bool { return other == f })
 	if f.Cases != nil {
 		f.Cases.lost = true
 	}
@@ -170,16 +164,13 @@ func (t *Table) reach(f *Feature, at Point, waits bool) {
 
 // NoteResult notes that the call before a point has had a result, which a text tells from all others.
 func (t *Table) NoteResult(text string, at Point) {
-	if t.Code {
-		t.reach(t.other(Result, text), at, false)
+	if !t.Code {
+		return
 	}
-}
-
-func (t *Table) other(k Kind, text string) *Feature {
-	if t.others[text] == nil {
-		t.others[text] = t.add(&Feature{Kind: k})
+	if t.results[text] == nil {
+		t.results[text] = t.add(&Feature{Kind: Result})
 	}
-	return t.others[text]
+	t.reach(t.results[text], at, false)
 }
 
 // NoteEdges notes the edges of a run that is over. They cannot be credited to a step, so a new one is a
@@ -352,7 +343,8 @@ func (t *Table) Adopt(s *scenario.Scenario) {
 	e := &Entry{Run: &Run{Scenario: s}, Length: len(s.Steps), Unplayed: true, cost: unknownCost}
 	last := &s.Steps[len(s.Steps)-1]
 	topic := t.topicOf(last.When)
-	site, atSite := t.stateSiteOf(last.When)
+	site, atSite := t.siteOf(last.When)
+	atSite = atSite && t.topicAt(site) != nil
 	if topic == nil && !atSite || last.Verb != scenario.Wait {
 		if t.Code {
 			t.add(&Feature{Kind: Stored, Entry: e, once: true})

@@ -127,10 +127,8 @@ func TestFullTablesIgnoreNewStates(t *testing.T) {
 		t.Errorf("there are %d states, of the topics %+v", report.States, report.Topics)
 	}
 
-	// A planned step may still wait for such a state.
-	var wants monitor.Wants
-	table.WatchTrigger(&scenario.Trigger{State: scenario.State{Name: "key", Value: "late"}}, &wants)
-	shared.Claim(new(abi.Trigger), &abi.Visit{Name: monitor.Key(wants.Name)}, &ijon.Visit{Name: wants.Name, Value: wants.Value}, monitor.Moment{})
+	// A step that wants any new state may be claimed by such a state.
+	shared.Claim(new(abi.Trigger), &abi.Visit{Name: monitor.Key("key")}, &ijon.Visit{Name: "key", Value: "late"}, monitor.Moment{})
 	if f, trigger := table.Claimant(&shared, "", Point{}); f.Kind != Plain || trigger.String() != "key = late" {
 		t.Errorf("the claimant is %+v, at %v", f, trigger)
 	}
@@ -197,10 +195,10 @@ func TestTheStateOfTheStepBeforeIsNotWanted(t *testing.T) {
 	table := newTable()
 	trial{}.play(table, role("Leader"), role("Follower"))
 	leader, follower := table.All(Written)[0], table.All(Written)[1]
-	wants := monitor.Wants{States: []int{leader.id, follower.id}}
-	table.WatchTrigger(leader.Trigger, &wants)
+	wants := monitor.Wants{States: []int{leader.id}}
+	table.WatchTrigger(follower.Trigger, &wants)
 	before := wants
-	if table.Unwatch(leader.Trigger, &wants); len(wants.States) != 1 || wants.States[0] != follower.id || wants.Name != "" {
+	if table.Unwatch(leader.Trigger, &wants); len(wants.States) != 1 || wants.States[0] != follower.id {
 		t.Errorf("the wants are %+v", wants)
 	}
 	if before.States[0] != leader.id {

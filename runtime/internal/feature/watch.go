@@ -60,9 +60,9 @@ func (t *Table) candidates(r *mutate.RNG) []*Feature {
 	return all
 }
 
-// Watch adds the states with the fewest injections to some wants. It adds so many that a usual run
-// reaches a random share of all states among them: with fewer a step mostly waits in vain, and with more
-// it gets only the most frequent.
+// Watch lets the states with the fewest injections claim the next step. Together they make up an eighth to a half
+// of the states that a usual run reaches. With fewer states a step mostly waits in vain, and with more it gets
+// only the most frequent state.
 func (t *Table) Watch(r *mutate.RNG, w *monitor.Wants) {
 	all, expected := t.candidates(r), 0.0
 	loads := make(map[*Feature]float64, len(all))
@@ -82,7 +82,7 @@ func (t *Table) Watch(r *mutate.RNG, w *monitor.Wants) {
 	}
 }
 
-// WatchRare adds the rare states that the user has written to some wants, and any new state.
+// WatchRare adds the rare states that the user has written to w, and any new state.
 func (t *Table) WatchRare(w *monitor.Wants) {
 	if t.Blind {
 		return
@@ -95,7 +95,7 @@ func (t *Table) WatchRare(w *monitor.Wants) {
 	}
 }
 
-// WatchRareCalls adds the rare system calls to some wants.
+// WatchRareCalls adds the rare system calls to w.
 func (t *Table) WatchRareCalls(w *monitor.Wants) {
 	for _, topic := range t.topics {
 		if topic.RareCall != "" {
@@ -115,7 +115,7 @@ func (f *Feature) want(w *monitor.Wants) {
 	}
 }
 
-// WatchGaps adds the gaps with few delays to some wants, also those that no run has visited yet.
+// WatchGaps adds the gaps with few delays to w, also those that no run has visited yet.
 func (t *Table) WatchGaps(r *mutate.RNG, w *monitor.Wants) {
 	most := 0.0
 	if all := t.kinds[Gap]; len(all) > 0 {
@@ -128,7 +128,7 @@ func (t *Table) WatchGaps(r *mutate.RNG, w *monitor.Wants) {
 	}
 }
 
-// WatchSites adds a few sites to some wants. They are of one pool, since statements would come before all
+// WatchSites adds a few sites to w. They are of one pool, since statements would come before all
 // others. Those that are delayed and reached least are preferred.
 func (t *Table) WatchSites(r *mutate.RNG, w *monitor.Wants) {
 	const drawn, compared = 12, 6
@@ -160,38 +160,38 @@ func (t *Table) drawPool(r *mutate.RNG) (drawn []*Feature) {
 	return drawn
 }
 
-// WatchTrigger adds the state of a trigger to some wants.
+// WatchTrigger adds the state of a trigger to w.
 func (t *Table) WatchTrigger(trigger *scenario.Trigger, w *monitor.Wants) {
-	switch topic := t.topicOf(trigger); {
-	case trigger.Kind == scenario.Func:
-		if site, ok := t.siteOf(trigger); ok {
-			w.Sites = append(w.Sites, int32(site))
-		}
-	case topic == nil:
-	case topic.RareCall != "":
-		topic.values[valueOn{}].want(w)
-	default:
-		w.Name, w.Value, w.Clients = topic.Name, trigger.Value, IsOnClients(trigger)
+	if f := t.featureOf(trigger); f != nil {
+		f.want(w)
 	}
 }
 
-// Unwatch removes the state of a trigger from some wants. That of the step before must not claim the next
+// Unwatch removes the state of a trigger from w. The state of the step before must not claim the next
 // one, because other machines may still be reporting it.
 func (t *Table) Unwatch(trigger *scenario.Trigger, w *monitor.Wants) {
-	topic := t.topicOf(trigger)
-	switch {
-	case trigger.Kind == scenario.Func:
-		site, _ := t.siteOf(trigger)
-		w.Sites = slices.DeleteFunc(slices.Clone(w.Sites), func(s int32) bool { return int(s) == site })
-		return
-	case topic == nil:
-		return
-	case topic.RareCall != "":
-		w.Calls &^= 1 << uint(topic.values[valueOn{}].id)
-		return
-	case w.Name == topic.Name && w.Value == trigger.Value:
-		w.Name = ""
+	switch f := t.featureOf(trigger); {
+	case f == nil:
+	case f.isSite():
+		w.Sites = slices.DeleteFunc(slices.Clone(w.Sites), func(site int32) bool { return int(site) == f.id })
+	case f.Topic.RareCall != "":
+		w.Calls &^= 1 << uint(f.id)
+	case !f.Topic.Ranked: // the next record is another state
+		w.States = slices.DeleteFunc(slices.Clone(w.States), func(id int) bool { return id == f.id })
 	}
-	f := topic.values[valueOn{trigger.Value, IsOnClients(trigger)}]
-	w.States = slices.DeleteFunc(slices.Clone(w.States), func(id int) bool { return t.states[id] == f })
+}
+
+// featureOf returns the feature that a trigger waits for, or nil if the table lacks it. A record stands for any record.
+func (t *Table) featureOf(trigger *scenario.Trigger) *Feature {
+	site, isSite := t.siteOf(trigger)
+	switch topic := t.topicOf(trigger); {
+	case isSite:
+		return t.bySite[site]
+	case topic == nil:
+		return nil
+	case topic.Ranked:
+		return topic.anyRecord
+	default:
+		return topic.values[valueOn{trigger.Value, IsOnClients(trigger)}]
+	}
 }

@@ -20,10 +20,7 @@ type topicVisits struct {
 // creditTopic notes that the request of a step has visited a written topic.
 func (l *callLog) creditTopic(request int, t *feature.Topic) {
 	c := l.byStep[request-1]
-	if c == nil {
-		return
-	}
-	if !slices.Contains(c.topics, t) {
+	if c != nil && !slices.Contains(c.topics, t) {
 		c.topics = append(c.topics, t)
 	}
 }
@@ -70,25 +67,4 @@ func (r *runState) annotationShares() []float64 {
 		shares[i] = math.Sqrt(shares[i])
 	}
 	return shares
-}
-
-// annotated returns the operations that often visit the user's annotations, and those of their recipes. It
-// returns nil if there are none.
-func (r *runState) annotated() (all map[*op]bool) {
-	const often = 0.1
-	for i, share := range r.annotationShares() {
-		if share < often {
-			continue
-		}
-		if all == nil {
-			all = map[*op]bool{}
-		}
-		all[r.ops[i]] = true
-		for _, needed := range r.ops[i].recipe.calls {
-			if o := r.variant.named[needed.name]; len(r.ops[i].recipe.calls) <= shortRecipe || o != nil && len(o.Makes) > 0 {
-				all[o] = true
-			}
-		}
-	}
-	return all
 }

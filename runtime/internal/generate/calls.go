@@ -4,7 +4,6 @@ package generate
 
 import (
 	"math/bits"
-	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/feature"
@@ -43,11 +42,10 @@ func (c *call) isPlain() bool {
 
 // A callLog is the calls of a run.
 type callLog struct {
-	all      []*call
-	byStep   [scenario.MaxSteps]*call
-	returned int    // all calls before this index have returned
-	focus    int    // the object that the scene works on
-	used     uint64 // the objects that calls have named, a bit for each
+	all    []*call
+	byStep [scenario.MaxSteps]*call
+	focus  int    // the object that the scene works on
+	used   uint64 // the objects that calls have named, a bit for each
 
 	renamed [maxObjects + 1]string // the rare name that an object has in this run, or ""
 }
@@ -131,8 +129,7 @@ func (cr *caller) noteCall(step int) {
 
 // noteResults takes the results of the calls that have returned before a point.
 func (cr *caller) noteResults(at feature.Point) {
-	l := cr.calls
-	for _, c := range l.all[l.returned:] {
+	for _, c := range cr.calls.all {
 		if c.Status != operation.Running {
 			continue
 		}
@@ -155,9 +152,6 @@ func (cr *caller) noteResults(at feature.Point) {
 				cr.plainErrors[class] = true
 			}
 		}
-	}
-	for l.returned < len(l.all) && l.all[l.returned].Status != operation.Running {
-		l.returned++
 	}
 }
 
@@ -273,7 +267,7 @@ func (cr *caller) call(o *op, args scenario.Choices) *call {
 // callFor is like call, with some time until the next step.
 func (cr *caller) callFor(o *op, args scenario.Choices, wait time.Duration) *call {
 	step := len(cr.s.Steps) - 1
-	cr.run.act(cr.callOf(o, args, cr.callee(o)), wait)
+	cr.run.act(cr.callOf(o, args, cr.callee()), wait)
 	return cr.calls.byStep[step]
 }
 
@@ -291,7 +285,7 @@ func (cr *caller) callOf(o *op, args scenario.Choices, machine int) scenario.Act
 
 // callee returns the machine of a call. That is mostly the one of the latest call that has succeeded, since
 // some operations work only on a leader or where their object is. It is seldom one that is away.
-func (cr *caller) callee(o *op) int {
+func (cr *caller) callee() int {
 	machine, away := cr.RNG.Intn(len(cr.Machines)), cr.faults.away(cr.at.Now)|cr.at.Off
 	if c := cr.calls.last(); c != nil && c.Status == operation.Succeeded && c.machine >= 0 && !cr.oneIn(4) {
 		machine = c.machine
@@ -312,15 +306,6 @@ func (cr *caller) variedCall(a scenario.Action) scenario.Action {
 		a.Args = o.Written(cr.args.vary(o, a.Args))
 	}
 	return a
-}
-
-func withoutDigits(text string) string {
-	return strings.Map(func(r rune) rune {
-		if '0' <= r && r <= '9' {
-			return -1
-		}
-		return r
-	}, text)
 }
 
 // callMany makes about so many calls, or as many as begin before some time if that is not 0.

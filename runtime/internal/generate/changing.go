@@ -176,12 +176,7 @@ func (s *changer) provide(o *op, object, depth int) {
 
 // hasResource reports whether some calls have made what the operation needs.
 func (o *op) hasResource(configured []*call) bool {
-	for _, c := range configured {
-		if c.makes(o.resource) {
-			return true
-		}
-	}
-	return o.resource == ""
+	return o.resource == "" || slices.ContainsFunc(configured, func(c *call) bool { return c.makes(o.resource) })
 }
 
 // drawChange returns a call on some object, with its aim and without arguments, or nil.

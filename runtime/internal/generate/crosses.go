@@ -115,7 +115,7 @@ func (r *run) situationsOf(c *call) (in situationSet) {
 		in[newLeader] = in[newLeader] || change-newLeaderTime/8 <= at && at < change+newLeaderTime // it is noticed late
 	}
 	in[noFault] = !disturbed && in == situationSet{}
-	in[restartAfter] = len(r.faults.crashes) > 0 && at < r.faults.crashes[len(r.faults.crashes)-1]
+	in[restartAfter] = at < r.faults.lastCrash
 	return in
 }
 

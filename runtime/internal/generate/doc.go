@@ -42,8 +42,8 @@
 // A case is hit only when its run has passed the checks. So a run that has tried an open case, or has reached a
 // new state or result, always ends with the recovery and the views (views.go).
 //
-// Four more crosses have no end (crosses.go). Those of arguments and states guide the choice of values and of
-// injections. Those of situations and pairs are only reported.
+// Four more crosses have no end (crosses.go). The cross of states guides the choice of injections. The crosses
+// of arguments, situations and pairs are only reported.
 //
 // Cost is counted in scheduling steps and never in time, so the same seed draws the same runs.
 package generate

@@ -150,7 +150,8 @@ func (v *variant) shifted(t scenario.Target, by int) scenario.Target {
 // roamTo returns the server for the next call of an operation, which is not away if any is not. The load stays
 // with a server until that refuses it, and other calls go to the servers in turn.
 func (s *series) roamTo(o *op) int {
-	machine, away := s.run.faults.latest%len(s.Machines), s.run.faults.away(s.at.Now)|s.at.Off
+	machine := s.run.faults.latest % len(s.Machines)
+	away := s.run.faults.away(s.at.Now) | s.at.Off
 	for i := len(s.run.calls.all) - 1; i >= 0 && o.Background; i-- {
 		if c := s.run.calls.all[i]; c.op == o && c.machine >= 0 {
 			machine = (c.machine + int(oneIf(c.Status == operation.Failed))) % len(s.Machines)

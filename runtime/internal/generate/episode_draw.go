@@ -32,10 +32,13 @@ func (c *composer) newEpisode() *episode {
 	}
 	victim, load := c.drawMember(), c.loadOp()
 	if len(c.Machines) > 1 && !c.oneIn(16) {
-		e.phases = []phase{{Action: c.faults.timedFault(victim, fallsBehind), times: 1, gap: time.Millisecond, pause: c.between(c.electionTime()/16, 2*c.electionTime()), holds: true}}
+		away := c.faults.timedFault(victim, fallsBehind)
+		e.phases = []phase{{Action: away, times: 1, gap: time.Millisecond, pause: c.between(c.electionTime()/16, 2*c.electionTime()), holds: true}}
 		if victim == e.leader && load != nil && !c.oneIn(4) {
 			p := c.callPhase(load)
-			p.Target, p.roams, e.phases[0].pause = c.machine(victim), false, 0
+			p.Target = c.machine(victim)
+			p.roams = false
+			e.phases[0].pause = 0
 			e.phases = append(e.phases, p)
 		}
 		if victim == e.leader {
@@ -137,7 +140,8 @@ func (c *composer) callPhase(o *op) phase {
 	}
 	switch {
 	case o.Background:
-		p.times, p.gap = c.oneOf(2, 5, 10, 10, 20, 20), c.between(harnessActs+o.latency()/2, o.latency())
+		p.times = c.oneOf(2, 5, 10, 10, 20, 20)
+		p.gap = c.between(harnessActs+o.latency()/2, o.latency())
 	case !p.roams:
 		p.times = 1
 	}

@@ -63,7 +63,9 @@ func otherMachine(c *composer, e *episode, i int) *phase {
 		return nil
 	}
 	p, by := &e.phases[i], 1+c.RNG.Intn(len(c.Machines)-1)
-	p.Target, p.Other, p.roams = c.shifted(p.Target, by), c.shifted(p.Other, by), !p.roams && c.oneIn(2)
+	p.Target = c.shifted(p.Target, by)
+	p.Other = c.shifted(p.Other, by)
+	p.roams = !p.roams && c.oneIn(2)
 	return p
 }
 
@@ -73,7 +75,8 @@ func otherAction(c *composer, e *episode, i int) *phase {
 	case p.Verb == scenario.Do:
 		p.Action = c.caller.variedCall(p.Action)
 	case p.For > 0 && c.oneIn(2):
-		p.For, p.holds = c.between(10*time.Millisecond, 2*e.lengthFrom(i)), !p.holds && c.oneIn(2)
+		p.For = c.between(10*time.Millisecond, 2*e.lengthFrom(i))
+		p.holds = !p.holds && c.oneIn(2)
 	case len(p.Target.Names) > 0 && c.indexOf(p.Target.Names[0]) >= 0:
 		p.Action = c.faults.timedFault(c.indexOf(p.Target.Names[0]), func(w *way) float64 { return oneIf(w.target == scenario.It) / w.weight })
 	default:

@@ -53,7 +53,9 @@ func waysOf(c *schedule.Spec) (all []way) {
 		}
 		for _, target := range targetsOf(m, len(c.Machines)) {
 			for _, w := range linksOf(c, m) {
-				w.verb, w.move, w.target = scenario.Verb(v), m, target
+				w.verb = scenario.Verb(v)
+				w.move = m
+				w.target = target
 				w.weight = m.Search.Weight * targetWeights[target] * farWeights[w.far]
 				if w.verb == scenario.Do && !c.HasWorkload() { // clients make the same calls all the time
 					w.weight *= backgroundWeight
@@ -353,7 +355,7 @@ func (v *variant) victims(a *scenario.Action, it int) uint64 {
 // A faultLog is what a run knows of its own faults.
 type faultLog struct {
 	absences  []absence
-	crashes   []time.Duration
+	lastCrash time.Duration
 	end       time.Duration // when all are over, but for an outage
 	disturbed time.Duration // when all faults and delays are over
 	settled   time.Duration // the end that the run has waited for
@@ -384,7 +386,7 @@ func (l *faultLog) note(s *scenario.Step, at time.Duration, victims uint64) {
 		lasts += s.By
 	}
 	if fault.Moves[s.Verb].Has(fault.Crashes) {
-		l.crashes = append(l.crashes, at)
+		l.lastCrash = at
 	}
 	if lasts <= 0 {
 		return
@@ -404,7 +406,9 @@ func (l *faultLog) undisturbedSince(at time.Duration) bool {
 }
 
 func (l *faultLog) beginOutage(step int, at time.Duration) {
-	l.outage, l.outageStep, l.outageAt = true, step, at
+	l.outage = true
+	l.outageStep = step
+	l.outageAt = at
 }
 
 // away returns the servers that are known to be away at some time.

@@ -126,7 +126,9 @@ func (s *series) sample(e *episode) []*feature.Feature {
 			s.subjects = append(s.subjects, s.previous.phases[i].subject())
 		}
 	}
-	s.previous, s.gain, s.inVain = e, gain, s.inVain+1
+	s.previous = e
+	s.gain = gain
+	s.inVain = s.inVain + 1
 	if gain > 0 {
 		s.inVain = 0
 	}

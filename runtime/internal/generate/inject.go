@@ -154,15 +154,8 @@ func (in *injector) faultAt(f *feature.Feature) (scenario.Action, *way) {
 // suitsAnyServer reports whether an action may have the target "it". A change of version may only if all servers
 // have that version.
 func (v *variant) suitsAnyServer(a *scenario.Action) bool {
-	if fault.Moves[a.Verb].Name != fault.Version {
-		return true
-	}
-	for _, versions := range v.Versions[:len(v.Machines)] {
-		if !slices.Contains(versions, a.Name) {
-			return false
-		}
-	}
-	return true
+	lacksVersion := func(versions []string) bool { return !slices.Contains(versions, a.Name) }
+	return fault.Moves[a.Verb].Name != fault.Version || !slices.ContainsFunc(v.Versions[:len(v.Machines)], lacksVersion)
 }
 
 // leastTried returns the way that is due in a row of the cross of states, and how often it has been
@@ -181,7 +174,9 @@ func (in *injector) leastTried(row *feature.Row, suits func(*way) bool) (due *wa
 			turn = -math.Log(1-in.RNG.Float64()) / w.weight
 		}
 		if turn < least && suits(w) {
-			due, rounds, least = w, n, turn
+			due = w
+			rounds = n
+			least = turn
 		}
 	}
 	return due, rounds
@@ -242,7 +237,9 @@ func (in *injector) hold(f *feature.Feature) {
 		return
 	}
 	in.cases.attempt(f.Cases.Find(anyRival), nil)
-	machine, callee, end := in.at.It, in.at.It, in.at.Now+a.By
+	machine := in.at.It
+	callee := in.at.It
+	end := in.at.Now + a.By
 	if c := in.calls.last(); c != nil && c.machine >= 0 && in.oneIn(2) { // the delayed server may be one that only follows
 		callee = c.machine
 	}
@@ -334,7 +331,9 @@ func (in *injector) faultDuringDelay(machine int, end time.Duration) scenario.Ac
 // comes last, or the others would fail.
 func (in *injector) rivals(f *feature.Feature, n int) (drawn []*op) {
 	const closedWeight = 0.1
-	weights, annotated, last := make([]float64, len(in.ops)), in.annotationShares(), in.calls.last()
+	weights := make([]float64, len(in.ops))
+	annotated := in.annotationShares()
+	last := in.calls.last()
 	for i, o := range in.ops {
 		if thrift := in.size.thrift(o); thrift < 1 && in.RNG.Float64() > thrift { // a weight would only put it last
 			continue

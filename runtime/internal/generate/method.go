@@ -3,6 +3,7 @@
 package generate
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -161,13 +162,11 @@ func (o *op) objectOf(args scenario.Choices, focus int) int {
 	if o.objectArg == nil {
 		return focus
 	}
-	name := o.objectName(args)
-	for i, value := range o.objectArg.Values {
-		if value == name && i < maxObjects {
-			return i
-		}
+	i := slices.Index(o.objectArg.Values, o.objectName(args))
+	if i < 0 {
+		return maxObjects
 	}
-	return maxObjects
+	return min(i, maxObjects)
 }
 
 // objectName returns the name that a call gives its object. The operation has an argument for that.
@@ -273,13 +272,7 @@ const (
 
 // latency returns a time within which most calls of the operation succeed.
 func (m *method) latency() time.Duration {
-	switch {
-	case m.usualTime == 0:
-		return unknownLatency
-	case m.usualTime < longestLatency:
-		return m.usualTime.Round(100 * time.Microsecond)
-	}
-	return longestLatency
+	return min(cmp.Or(m.usualTime, unknownLatency), longestLatency).Round(100 * time.Microsecond)
 }
 
 // noteLatency moves the estimate up faster than down, so that it settles where one call in eight is slower.
@@ -297,9 +290,11 @@ func (m *method) noteLatency(took time.Duration) {
 // maxErrors bounds the classes of an operation's errors. If there are more, they probably quote the input.
 const maxErrors = 32
 
+var digits = regexp.MustCompile(`[0-9]+`)
+
 // noteError returns the class of an error, and reports whether the operation has room for that.
 func (m *method) noteError(text string) (class string, ok bool) {
-	class = withoutDigits(text)
+	class = digits.ReplaceAllString(text, "")
 	if len(m.errors) < maxErrors {
 		m.errors[class] = true
 	}

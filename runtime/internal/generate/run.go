@@ -123,7 +123,9 @@ func newRun(g *Generator, v *variant, p *Plan, s size) *run {
 func (r *run) drawLoad() {
 	const thinkTimes = 3
 	if r.bringsLoad() {
-		r.tempo, r.settling, r.think = 1, 400*time.Millisecond, r.goals.model(r.plan.Goal).drawThink(r.dice)
+		r.tempo = 1
+		r.settling = 400 * time.Millisecond
+		r.think = r.goals.model(r.plan.Goal).drawThink(r.dice)
 		return
 	}
 	if r.size == heavyRun {
@@ -202,7 +204,10 @@ func (r *run) begin() {
 		return
 	}
 	r.s, r.prefix = r.plan.Prefix, len(r.plan.Prefix.Steps)-1
-	r.s.Machines, r.s.Watch, r.s.Views, r.disturbed = r.Machines, true, r.noViews(), true
+	r.s.Machines = r.Machines
+	r.s.Watch = true
+	r.s.Views = r.noViews()
+	r.disturbed = true
 	for i := range r.s.Steps[:r.prefix] {
 		r.caller.noteCall(i)
 	}

@@ -81,7 +81,9 @@ func (r *run) aimedWindow(pause time.Duration) {
 	}
 	step, opens := r.last(), r.at.Now
 	step.When = &scenario.Trigger{State: scenario.State{Kind: scenario.Aimed}, On: a.Target, Nth: 1, Until: opens + r.between(longestFault, longestFault<<(tempos-1))}
-	step.At, step.Relative, step.Delay = opens, false, after
+	step.At = opens
+	step.Relative = false
+	step.Delay = after
 	a.Target = scenario.Target{Kind: scenario.It}
 	r.await(a, pause, monitor.Wants{})
 }
@@ -134,7 +136,9 @@ func Away(r *run) {
 		}
 	}
 	r.caller.callMany(r.oneOf(2, 4, 8), 0)
-	victim, n, globals := r.RNG.Intn(len(r.Machines)), r.oneOf(6, 12, 24, 48), r.oneOf(0, 1, 2, 3)
+	victim := r.RNG.Intn(len(r.Machines))
+	n := r.oneOf(6, 12, 24, 48)
+	globals := r.oneOf(0, 1, 2, 3)
 	lasts := time.Duration(n+2*globals)*(r.caller.swarm.usualLatency()+time.Duration(r.pace.Max)/3) + r.between(10*time.Millisecond, 500*time.Millisecond)
 	if victim == r.leader.machine || r.oneIn(4) { // time for an election
 		lasts += r.between(time.Second, 3*time.Second)

@@ -94,11 +94,14 @@ func (cr *caller) rename(o *op) {
 	}
 }
 
-// addCalled adds the operations of the run's latest calls.
+// addCalled adds the operations of the run's latest calls, above all the operations that often reach annotations.
 func (w *swarm) addCalled() {
 	const latest = 16
-	annotated := w.annotated()
-	suits := func(o *op) bool { return annotated == nil || annotated[o] || o.isGlobal() || w.oneIn(16) }
+	const often = 0.1
+	annotated := w.annotationShares()
+	suits := func(o *op) bool {
+		return annotated == nil || annotated[slices.Index(w.ops, o)] >= often || o.isGlobal() || w.oneIn(16)
+	}
 	for i, c := range w.calls.all {
 		if i >= len(w.calls.all)-latest && c.Status != operation.Failed && suits(c.op) {
 			w.add(c.op)
@@ -110,13 +113,9 @@ func (w *swarm) addCalled() {
 func (w *swarm) draw(weight func(i int, o *op) float64) { w.add(w.pickOp(w.ops, weight)) }
 
 func (w *swarm) add(o *op) {
-	if o != nil && !w.has(o) {
+	if o != nil && !slices.Contains(w.members, o) {
 		w.members = append(w.members, o)
 	}
-}
-
-func (w *swarm) has(o *op) bool {
-	return slices.Contains(w.members, o)
 }
 
 // weights returns the claim of each operation to be in the next swarm. Half of all swarms are for the user's
@@ -166,7 +165,7 @@ func (w *swarm) next(keepsObject bool) *op {
 
 // mayRepeat reports whether the operation of a call is worth calling again at once.
 func (w *swarm) mayRepeat(c *call) bool {
-	return c.Status != operation.Failed && !c.isRoot() && !c.removes && w.has(c.op)
+	return c.Status != operation.Failed && !c.isRoot() && !c.removes && slices.Contains(w.members, c.op)
 }
 
 // nextWeight returns the claim of an operation to be the next on the scene's object.

@@ -16,7 +16,6 @@ type Monitor struct {
 	// The rest is about the time since the last pause.
 	Calls  uint32 // the wanted rare system calls, as in abi.Trigger
 	novel  bool
-	named  namedState
 	wanted stateSet
 	sites  wantedSites
 
@@ -39,19 +38,6 @@ type Wants struct {
 	Sites  []int32 // by their number in ijon.Sites
 	Calls  uint32  // rare system calls, as in abi.Trigger
 	Novel  bool    // any state that is not known, and any record that is better than the known ones
-
-	// Name and Value are one further state, which need not be known. The value "" is any.
-	Name, Value string
-	Clients     bool
-}
-
-type namedState struct {
-	name, value uint64
-	clients     bool
-}
-
-func (n *namedState) is(v *abi.Visit, at Moment) bool {
-	return n.name == v.Name && (n.value == 0 || n.value == v.Value) && n.clients == at.Clients
 }
 
 type stateSet [MaxStates / 64]uint64
@@ -101,7 +87,9 @@ func (m *Monitor) Want(w *Wants) {
 	if m.known.version != w.Known.version {
 		m.known = *w.Known
 	}
-	m.on, m.Calls, m.novel, m.named = true, w.Calls, w.Novel, namedState{Key(w.Name), Key(w.Value), w.Clients}
+	m.on = true
+	m.Calls = w.Calls
+	m.novel = w.Novel
 	m.wanted, m.seen, m.numVisits, m.numNews = stateSet{}, stateSet{}, 0, 0
 	for _, id := range w.States {
 		m.wanted.add(id)
@@ -135,7 +123,7 @@ func (m *Monitor) See(v *abi.Visit, seen *ijon.Visit, at Moment) bool {
 		m.report(key, seen, at)
 		wanted = m.novel
 	}
-	return (wanted || m.named.is(v, at)) && !t.Spans
+	return wanted && !t.Spans
 }
 
 // seeRecord is See for the topic in a slot, whose values are records.
@@ -149,7 +137,7 @@ func (m *Monitor) seeRecord(slot int, v *abi.Visit, seen *ijon.Visit, at Moment)
 		m.report(v.Name, seen, at)
 	}
 	_, wanted := m.visit(stateKey(v.Name, 0, false), at)
-	return wanted || m.novel && seen.Rank > t.Best || m.named.is(v, at)
+	return wanted || m.novel && seen.Rank > t.Best
 }
 
 // visit notes the visit of a state, if that is known.

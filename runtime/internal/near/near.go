@@ -156,7 +156,7 @@ func (n *Neighborhood) Draw(r *mutate.RNG, count int) (drawn Edits) {
 		var next *Edit
 		sum := 0.0
 		for _, e := range n.Edits {
-			if drawn.overlap(e) {
+			if slices.ContainsFunc(drawn, e.overlaps) {
 				continue
 			}
 			sum += e.weight
@@ -169,8 +169,4 @@ func (n *Neighborhood) Draw(r *mutate.RNG, count int) (drawn Edits) {
 		}
 	}
 	return drawn
-}
-
-func (all Edits) overlap(e *Edit) bool {
-	return slices.ContainsFunc(all, e.overlaps)
 }
