@@ -57,7 +57,7 @@ type Config struct {
 	// TestTriggers lets a search of nodes end with experiments on which triggers its failures need; see [Need].
 	TestTriggers bool
 
-	Without string // the mutators that the search of a cluster or of nodes leaves out, as in "vary,trim"; for measurements
+	Without string // the mutators that the search of a cluster or of nodes leaves out, as in "gaps,sites"; for measurements
 
 	AtOnce        bool // guide from the first run on
 	Unminimized   bool // failures stay as they were found, and each key is one

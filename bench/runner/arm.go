@@ -55,7 +55,7 @@ var Arms = []Arm{
 	{Name: "goal-protocol", About: "default, with -goal protocol", Goal: "protocol"},
 }
 
-// without begins the name of an arm that leaves out some mutators or rules, as in without-vary-recipes.
+// without begins the name of an arm that leaves out some mutators or rules, as in without-gaps-recipes.
 const without = "without-"
 
 // ArmNamed returns a row of [Arms], or an arm that leaves out some mutators.
