@@ -11,8 +11,7 @@ type Timeouts uint64
 // It leaves out timers that are too short to wait for a packet, or longer than a limit. If none is left, the delay
 // is of any magnitude, since a server may also just compare times.
 func (t Timeouts) DrawJitter(from Source, limit time.Duration) time.Duration {
-	const shortest = 4 * ms
-	const spread = 32 // a timer may be a tick, and the timeout ten or twenty ticks
+	const shortest, longestTick = 4 * ms, 100 * ms
 	var timers []time.Duration
 	for d := time.Duration(1); d <= limit; d *= 2 {
 		if d >= shortest && t&Timeouts(d) != 0 {
@@ -22,7 +21,10 @@ func (t Timeouts) DrawJitter(from Source, limit time.Duration) time.Duration {
 	amounts := drawnJitter
 	if len(timers) > 0 {
 		timer := timers[from.Intn(len(timers))]
-		amounts = Times(2*timer, spread*timer)
+		amounts = Times(timer, 8*timer)
+		if timer <= longestTick { // the timeout may be ten or twenty ticks
+			amounts = Times(2*timer, min(32*timer, time.Second))
+		}
 	}
 	return min(amounts.Time(from), limit)
 }

@@ -30,7 +30,7 @@ func TestJitterIsNearTheTimeouts(t *testing.T) {
 		}
 		runs := newPlayer(t, model).draw(100, randomFaults)
 		for _, s := range jitterOf(runs...) {
-			if s.By < timeout || s.By > 32*timeout || s.For <= 0 || s.For+s.By > 10*time.Second {
+			if s.By < timeout/2 || s.By > 32*timeout || s.For <= 0 || s.For+s.By > 10*time.Second {
 				t.Errorf("with a timeout of %v: %v", timeout, s)
 			}
 		}
