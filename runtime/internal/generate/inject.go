@@ -296,6 +296,9 @@ func (in *injector) rivalsOfDelay(f *feature.Feature) []*op {
 		return in.rivals(f, 1)
 	case f.Kind == feature.Written:
 		return in.rivals(f, in.oneOf(1, 2, 3, 6))
+	case in.plan.Sweeps && f == in.plan.At: // a rival costs less than another run to this gap
+		const mostRivals = 64
+		return in.rivals(f, mostRivals)
 	}
 	return in.rivals(f, in.oneOf(3, 8, 16, 32))
 }
