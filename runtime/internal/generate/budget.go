@@ -45,7 +45,7 @@ func (b *budget) total() float64 { return b.spent[leanRun] + b.spent[heavyRun] +
 // next returns the size of the run of a plan. Among short runs, a heavy run waits until the others have paid for
 // it. It is then no run of the sweep, whose cases need no volume.
 func (b *budget) next(p *Plan, mayBeShort bool) size {
-	const leanPerHeavy, shortPerHeavy, overheadsPerHeavy = 2, 5, 4
+	const leanPerHeavy, shortPerHeavy, overheadsPerHeavy = 2, 7, 6
 	owed := b.spent[leanRun]/leanPerHeavy + b.spent[shortRun]/shortPerHeavy - b.spent[heavyRun]
 	affordsHeavy := owed > overheadsPerHeavy*b.overhead() && p.Prefix == nil && !p.seeksCases()
 	switch {
@@ -58,13 +58,13 @@ func (b *budget) next(p *Plan, mayBeShort bool) size {
 }
 
 // allowance returns what the steps of a short run may cost. One ending checks all cases of the sweep that a run
-// has tried, so such a run gets more.
+// has tried, so such a run gets more. The faults that are under way then still have to end.
 func (b *budget) allowance(p *Plan) float64 {
-	allowance := max(b.ending.value, costlyStart)
+	ending := max(b.ending.value, costlyStart)
 	if p.seeksCases() {
-		return 3 * allowance
+		return 2 * ending
 	}
-	return allowance
+	return ending / 2
 }
 
 func (b *budget) charge(s size, cost float64) {

@@ -243,7 +243,8 @@ func (r *run) newScenario() *scenario.Scenario {
 	if forCalls || r.size == shortRun {
 		s.NearSteps = r.Paced && defaults.NearSteps.On() && (r.size == shortRun || !r.oneIn(4))
 	}
-	early := !forCalls && r.oneIn(earlyOneIn)
+	mayDisturb := r.size != shortRun || r.oneIn(2) // a start of its own doubles the cost of a short run
+	early := mayDisturb && !forCalls && r.oneIn(earlyOneIn)
 	if early {
 		ready = 0
 	}
@@ -255,7 +256,7 @@ func (r *run) newScenario() *scenario.Scenario {
 	}
 	join := scenario.Action{Verb: scenario.Join, Target: r.machine(r.RNG.Intn(len(r.Machines))), For: r.faults.faultLength()}
 	join, permitted := r.Permit(join, 0, r.at.State)
-	if permitted && len(r.Machines) > 1 && r.oneIn(joinOneIn) && !r.plan.Faultless {
+	if mayDisturb && permitted && len(r.Machines) > 1 && r.oneIn(joinOneIn) && !r.plan.Faultless {
 		s.Steps[0].Action, s.Steps[0].Seed = join, r.stepSeed()
 		s.Steps = append(s.Steps, waitStep(r.between(time.Millisecond, longestPause<<r.tempo)))
 		r.faults.note(&s.Steps[0], first.At, 0)
@@ -367,7 +368,9 @@ func (r *run) end(recover bool) {
 	if !recover || r.at.Failed || r.faults.outage {
 		return
 	}
-	r.budget.ending.add(r.at.Cost - before)
+	if r.size != heavyRun && !r.plan.seeksCases() { // their endings cost more, so the allowance would raise itself
+		r.budget.ending.add(r.at.Cost - before)
+	}
 	if !r.viewing {
 		r.budget.recovery.add(r.at.Cost - before)
 	}
