@@ -79,8 +79,8 @@
 // which goes on writing, or if go.mod requires the runtime of bc3f1db8 or earlier.
 //
 // After all final checks, each key, partition and account that has accepted a write has to accept
-// another, and a swap or a removal has to succeed again. If the run has shown that several machines
-// accept writes side by side, that holds through each of them, unless it returns [Rejected].
+// another. If the run has shown that several machines accept writes side by side, that holds through
+// each of them, unless it returns [Rejected]. Swaps and removals may have conditions, and are left out.
 //
 // By default, a read must reflect all operations that ended before it began. If the workload's
 // field Eventual is set, that applies only to the final reads, which are retried until they have

@@ -63,7 +63,7 @@ func (s Register) Attach(c Cluster) {
 	d.beforeWrites(checkDurable, r.readAll)
 	d.finallyWrites(func(at route) *op { return r.write(at, r.anyKey()) })
 	if s.CompareAndSwap != nil {
-		d.finallyTries("swap", func(at route) *op { return r.uncontendedSwap(at, r.keys[0]) })
+		d.finallyTries("swap", r.uncontendedSwap)
 	}
 	d.finally(checkLinear, r.check)
 	d.conclude()
@@ -139,7 +139,8 @@ func (r *register) replace(at route) *op {
 }
 
 // uncontendedSwap replaces a value that it has just written.
-func (r *register) uncontendedSwap(at route, k *key) *op {
+func (r *register) uncontendedSwap(at route) *op {
+	k := r.keys[0]
 	if o := r.write(at, k); !o.ok() {
 		return o
 	}
@@ -156,7 +157,6 @@ func (r *register) swap(at route, k *key, old string) *op {
 		}
 		return err
 	})
-	r.writables.note(a.op, "swap", func(at route) *op { return r.uncontendedSwap(at, k) })
 	return a.op
 }
 

@@ -79,6 +79,5 @@ func (s Set) remove(l *ledger, at route, e *entry) *op {
 	} else if o.rejected() {
 		e.removals--
 	}
-	l.writables.note(o, "remove", func(at route) *op { return s.remove(l, at, l.acked[len(l.acked)-1]) })
 	return o
 }

@@ -21,7 +21,7 @@ type writables struct {
 	isPartial  bool       // the control has succeeded after another write has failed
 }
 
-// A writable is a key, a partition or an account, or a kind of write such as a removal.
+// A writable is a key, a partition, an account, or the one collection of a workload.
 type writable struct {
 	name     string
 	again    action

@@ -108,7 +108,7 @@ func refusing(err error, names ...string) gate {
 
 func TestWhatStaysReadOnlyFails(t *testing.T) {
 	for workload, parts := range map[string]string{
-		"register": "key0 key2 c", "sessions": "key1 b", "counter": "a c", "ids": "b", "set": "remove c", "bank": "account3", "transactions": "list2 c",
+		"register": "key0 key2 c", "sessions": "key1 b", "counter": "a c", "ids": "b", "set": "c", "bank": "account3", "transactions": "list2 c",
 	} {
 		for part := range strings.FieldsSeq(parts) {
 			failure := playGated(t, workload, refusing(nil), refusing(errReadOnly, part))
@@ -124,7 +124,8 @@ func TestWhatNeedNotBeWritablePasses(t *testing.T) {
 		for name, c := range map[string]struct{ during, after gate }{
 			"a new leader":           {refusing(errReadOnly, "b", "c"), refusing(errReadOnly, "a", "b")},
 			"a machine that rejects": {refusing(nil), refusing(ErrRejected, "b")},
-			"never writable":         {refusing(errReadOnly, "key1", "remove"), refusing(errReadOnly, "key1", "remove")},
+			"never writable":         {refusing(errReadOnly, "key1"), refusing(errReadOnly, "key1")},
+			"a removal":              {refusing(nil), refusing(errReadOnly, "remove")},
 		} {
 			if failure := playGated(t, workload, c.during, c.after); failure != "" {
 				t.Errorf("%s, %s: %s", workload, name, failure)
