@@ -149,6 +149,7 @@ func of(l *lab.Lab, s *scenario.Scenario, key string, seedLimit int) (*Cause, er
 			return other, nil
 		}
 	}
+	c.Moves = joinLate(s, c.Moves)
 	c.testInstant(l)
 	c.preferKills(l)
 	return c, l.Err()

@@ -15,7 +15,8 @@
 // any crash. A powercut, stop or wipe is a kill if that fails as well, and a delay that only holds a
 // machine at its state for the next move is that move at the state. [Cause.Detail] adds how soon
 // after its state each move has to come, and the rare traits: those that failing runs share and
-// passing ones lack (package trait), but for the last 5 ms before the violation.
+// passing ones lack (package trait), but for the last 5 ms before the violation. Jitter is the move "slow", and so is
+// any number of late packets in a row.
 //
 // [Compare] needs positive evidence to tell two failures of one check apart. They have one cause if
 //

@@ -39,10 +39,28 @@ func (m Move) String() string {
 // moveOf returns the move of a step, at any time.
 func moveOf(s scenario.Step) Move {
 	m := Move{Verb: s.Verb}
-	if s.Verb == scenario.Do {
+	switch s.Verb {
+	case scenario.Do:
 		m.Operation = s.Name
+	case scenario.Jitter: // shrinking turns it into slow packets, which must not change the cause
+		m.Verb = scenario.Slow
 	}
 	return m
+}
+
+// joinLate makes one move of the late packets that follow each other. Their number differs between the scenarios of
+// one bug, and a single step with jitter makes them all.
+func joinLate(s *scenario.Scenario, moves []Move) (joined []Move) {
+	for _, m := range moves {
+		last := len(joined) - 1
+		isPacket := s.Steps[m.need.Step].Packet > 0 && m.When == nil
+		if isPacket && last >= 0 && joined[last].Verb == scenario.Slow {
+			joined[last].timed = joined[last].timed || m.timed
+			continue
+		}
+		joined = append(joined, m)
+	}
+	return joined
 }
 
 // crashes are the verbs that do all that a kill does.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -51,8 +52,8 @@ func (s *slide) windowAt(point int) (w window, ok bool) {
 			return w, false
 		}
 	}
-	w.first, w.begins = edge(w.known, -1, fails)
-	w.last, w.ends = edge(w.known, len(s.points), fails)
+	w.first, w.begins = lab.Edge(w.known, -1, fails)
+	w.last, w.ends = lab.Edge(w.known, len(s.points), fails)
 	return w, true
 }
 

@@ -25,7 +25,9 @@ var examinations = []struct {
 	{"moving the delay", []scenario.Verb{scenario.Delay}, (*inquiry).delay},
 	{"letting messages seem sent", []scenario.Verb{scenario.Reset, scenario.Kill, scenario.PowerCut, scenario.Stop}, (*inquiry).brokenPipe},
 	{"moving the crash", []scenario.Verb{scenario.Kill, scenario.PowerCut, scenario.Stop}, (*inquiry).crash},
-	{"letting messages pass", []scenario.Verb{scenario.Partition, scenario.Block, scenario.Drop, scenario.Slow, scenario.Pause}, (*inquiry).message},
+	{"letting messages pass", []scenario.Verb{scenario.Partition, scenario.Block, scenario.Drop, scenario.Pause}, (*inquiry).lostMessage},
+	{"letting messages be on time", []scenario.Verb{scenario.Slow, scenario.Jitter}, (*inquiry).lateMessages},
+	{"letting fsyncs be quick", []scenario.Verb{scenario.SlowDisk}, (*inquiry).slowSyncs},
 	{"leaving out arguments", []scenario.Verb{scenario.Do}, (*inquiry).argument},
 }
 
@@ -82,7 +84,7 @@ func (q *inquiry) try(doing string, experiment func()) {
 func (q *inquiry) dropLast() {
 	steps := edit.Acting(q.Scenario)
 	played := sort.SearchInts(steps, len(q.base.Acted))
-	kept, _ := edge(played, -1, func(n int) bool { return q.failsOnce(q.without(steps[n:]...)) })
+	kept, _ := lab.Edge(played, -1, func(n int) bool { return q.failsOnce(q.without(steps[n:]...)) })
 	if kept < len(steps) && q.adopt(edit.Without(q.Scenario, steps[kept:]...)) {
 		q.Needless = steps[kept:]
 	}

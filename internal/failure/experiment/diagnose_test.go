@@ -138,20 +138,6 @@ func TestDiagnoseEndsWithItsContext(t *testing.T) {
 	}
 }
 
-func TestEdge(t *testing.T) {
-	const end = 40
-	for want := range end {
-		last, found := edge(0, end, func(i int) bool { return i <= want })
-		if last != want || found != (want < end-1) {
-			t.Errorf("upwards to %d: got %d, %v", want, last, found)
-		}
-		last, found = edge(end-1, -1, func(i int) bool { return i >= want })
-		if last != want || found != (want > 0) {
-			t.Errorf("downwards to %d: got %d, %v", want, last, found)
-		}
-	}
-}
-
 func TestFewest(t *testing.T) {
 	candidates := []int{1, 2, 3, 4, 5, 6, 7, 8, 9}
 	for _, test := range []struct{ needs, want []int }{

@@ -48,6 +48,7 @@ const (
 	Crash Kind = "crash"
 
 	Message  Kind = "message"
+	SlowSync Kind = "slow fsync"
 	Argument Kind = "argument"
 
 	// Restart is a crash that also does harm at most of the other moments that were tried. That locates no fault, so it is

@@ -10,7 +10,9 @@
 //	a power cut         lets the writes of some stacks survive    the writes that had to be synced (spare.go)
 //	a delay             moves and shortens it                     its window, and what runs in it (delay.go)
 //	a crash             moves it from one system call to another  the calls between which it does harm (crash.go)
-//	a partition, pause  lets all but some messages pass           the message that is lost or late (message.go)
+//	a partition, pause  lets all but some messages pass           the message that is lost or late (lasting.go)
+//	slow links, jitter  lets all but some messages be on time     the few messages that are late (lasting.go)
+//	a slow disk         lets all but some fsyncs be quick         the few fsyncs that are slow (lasting.go)
 //	a call              gives each argument its first value       the argument, and its code (argument.go)
 //
 // Before a cause is confirmed, something weaker is tried in its place (control.go).

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -61,7 +62,12 @@ func (q *inquiry) failedCalls(step int, spare wire.Spare, errors ...syscall.Errn
 	if len(culprits) > 1 {
 		c.Sentence = fmt.Sprintf("the %s in %s fails (%s), and then the other calls below", culprits[0].Kind, c.Places[0].function(), culprits[0].Err)
 	}
-	return q.confirm(c, only, spared)
+	q.confirm(c, only, spared)
+	isRepeated := slices.ContainsFunc(failed, func(p wire.Point) bool { return p.Hash == culprits[0].Hash && p != culprits[0] })
+	if c.Confirmed && spare == wire.SpareDiskError && len(culprits) == 1 && isRepeated {
+		q.countErrors(c, culprits[0])
+	}
+	return c
 }
 
 // lostWrite finds the changes of the disk that a power cut has to lose.
@@ -246,7 +252,7 @@ func (q *inquiry) culprits(step int, spared variant, candidates []wire.Point) ([
 // All candidates fail together. Each round bisects for the last one that the subset needs.
 func fewest[T any](candidates []T, most int, fails func([]T) bool) (needed []T) {
 	for len(needed) < most {
-		n, _ := edge(0, len(candidates), func(n int) bool { return !fails(slices.Concat(needed, candidates[:n])) })
+		n, _ := lab.Edge(0, len(candidates), func(n int) bool { return !fails(slices.Concat(needed, candidates[:n])) })
 		needed, candidates = append(needed, candidates[n]), candidates[:n]
 		if len(candidates) == 0 || fails(needed) {
 			return needed

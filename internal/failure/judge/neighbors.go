@@ -29,7 +29,7 @@ func (f *follower) neighbors(ctx context.Context, p *wire.Played) ([]Variant, er
 		variantsOf("if its times count from the start", fromStart(s, p)...),
 		variantsOf("if its power cut hits all files", withAnyFile(s)),
 		variantsOf("if its faults also hit the links of new machines", withNewMachines(s, p)...),
-		inTurns(places[:head], lookalikes[:likeliest]),
+		inTurns(places[:head], lookalikes[:likeliest], otherPackets(s, p)),
 		variantsOf(withLongerFaults, longestFaults(s, p)),
 		inTurns(lookalikes[likeliest:], working, places[head:], inTurns(otherVisits(s), laterVisits(s)), otherTimes(s, p), otherMachines(s, p)),
 	)
@@ -132,6 +132,20 @@ func laterVisits(s *scenario.Scenario) (all []Variant) {
 		}
 	}
 	return all
+}
+
+// otherPackets returns the scenario with other packets late, and with longer delays. One more message in the protocol
+// changes the numbers of packets, and a longer timeout needs a longer delay, but neither fixes a bug.
+func otherPackets(s *scenario.Scenario, p *wire.Played) []Variant {
+	if isHarsh(s, p) {
+		return nil
+	}
+	shifted := func(by int) *scenario.Scenario { return edit.Renumbered(s, func(n int) int { return n + by }) }
+	doubled := func(less int) *scenario.Scenario { return edit.Renumbered(s, func(n int) int { return 2*n - less }) }
+	return inTurns(
+		variantsOf("with other late packets", shifted(1), edit.WithJitter(s), shifted(-1), doubled(0), edit.WithSlowLinks(s), shifted(2), doubled(1)),
+		variantsOf("with longer delays of packets", edit.WithLaterPackets(s, 2), edit.WithLaterPackets(s, 8)),
+	)
 }
 
 // otherMachines returns the scenario with each other server in place of the last one that a fault names. The clients

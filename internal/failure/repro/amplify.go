@@ -71,10 +71,10 @@ const longestDelay = time.Second
 func (k *shrinker) longer(w witness, i int) (all []*scenario.Scenario) {
 	for _, least := range []time.Duration{time.Second, 0} {
 		all = append(all, w.changed(i, func(s *scenario.Step) {
-			if s.For > 0 && s.For < edit.OrdinaryFault {
+			if s.Packet == 0 && s.For > 0 && s.For < edit.OrdinaryFault {
 				s.For = round(min(max(4*s.For, least), edit.OrdinaryFault))
 			}
-			if slices.Contains([]scenario.Verb{scenario.Delay, scenario.Slow, scenario.SlowDisk}, s.Verb) && s.By < longestDelay {
+			if slices.Contains([]scenario.Verb{scenario.Delay, scenario.Slow, scenario.Jitter, scenario.SlowDisk}, s.Verb) && s.By < longestDelay {
 				s.By = round(min(max(4*s.By, longestDelay/5), longestDelay))
 			}
 		}))

@@ -16,6 +16,7 @@
 //	ways.go      tries these on a new cluster, at the states that anchor.go finds around them
 //	race.go      replaces a race that came by luck with delays
 //	crash.go     names what a power cut loses, and the disk call after which a crash comes
+//	late.go      replaces jitter by the packets that have to be late; jitter.go drops or narrows it otherwise
 //	improve.go   edits the few steps that are left; trial.go compares the edits by their rates
 //	amplify.go   has the edits for a higher rate, with roles.go; simplify.go those for a plainer text
 //	weaken.go    replaces a step by a weaker one that fails as often

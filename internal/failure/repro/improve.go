@@ -47,6 +47,7 @@ const mostRounds = 4
 // says no more than it has to. One edit often opens the way for another, so it makes rounds of them.
 func (k *shrinker) improve() {
 	k.nameLosses()
+	k.reduceJitter()
 	k.apply(likelier, lastCalls)
 	if k.chance < rare/2 && k.apply(likelier, fromNothing) {
 		k.fallBackTo(k.tallyOf(k.best.Scenario))
@@ -75,6 +76,9 @@ func (k *shrinker) improve() {
 	k.apply(asLikely, namings...)
 	k.simplify()
 	k.apply(asLikely, needless...) // the other edits may have taken their place
+	if k.narrowJitter() {
+		k.nameLatePackets() // the run is simpler now
+	}
 	k.repeat()
 	k.spent = 0
 	k.apply(noWorse, weakerFaults, plainTimes)
@@ -98,6 +102,11 @@ func (k *shrinker) tryFurtherSeeds() {
 		return
 	}
 	k.lab.Doing, k.spent = "trying further seeds", 0
+	k.findSeed(c)
+}
+
+// findSeed makes c the best scenario if it fails with one of furtherSeeds seeds.
+func (k *shrinker) findSeed(c *scenario.Scenario) {
 	t := k.tallyOf(c)
 	for t.first == nil && len(t.fails) < furtherSeeds {
 		if !k.sample(t, trialSeeds) {

@@ -50,22 +50,17 @@ const (
 // reduce removes most steps of a long scenario. A short scenario that was written or shrunk before is left to
 // improve, because it may have steps that only make its failure likelier.
 func (k *shrinker) reduce() {
-	keep := func(c *scenario.Scenario) bool {
-		w := k.once(c)
-		if w != nil {
-			k.adopt(*w)
-		}
-		return w != nil
-	}
 	k.lab.Doing = "shortening the end and the outages"
 	if r := k.newReducer(); r.end+1 < len(k.best.Steps) && !k.best.missed { // the failure comes before some steps
 		c := k.best.Clone()
 		c.Steps, c.Until = append(c.Steps[:r.end], r.needed...), 0
-		if keep(c) {
+		if k.keep(c) {
 			k.log = r.log // it is the same run
 		}
 	}
-	k.shortenOutages(keep)
+	k.shortenOutages(k.keep)
+	k.dropJitter()
+	k.relyOnJitter()
 	if k.isShort() && !Drawn(k.best.Scenario) {
 		return
 	}

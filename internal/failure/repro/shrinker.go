@@ -160,6 +160,9 @@ func (k *shrinker) once(c *scenario.Scenario) *witness {
 	return nil
 }
 
+// keep makes c the best scenario if it fails with its own seed, and reports whether it does.
+func (k *shrinker) keep(c *scenario.Scenario) bool { return k.adoptFirst([]lab.Variant{k.branch(c)}) }
+
 // adoptFirst runs candidates, makes the first one that fails the best scenario, and reports whether there is one.
 func (k *shrinker) adoptFirst(wave []lab.Variant) bool {
 	for _, w := range k.play(wave...) {

@@ -63,7 +63,7 @@ func rounded(s *scenario.Step) {
 	for _, d := range []*time.Duration{&s.Delay, &s.For, &s.By} {
 		*d = round(*d)
 	}
-	if !s.When.Window() {
+	if !s.When.Window() && s.Packet == 0 { // a count of packets has to begin between two of them
 		s.At = round(s.At)
 	}
 }

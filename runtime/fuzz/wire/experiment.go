@@ -29,9 +29,15 @@ type Experiment struct {
 	Spare  Spare    `json:",omitempty"`
 	Except []uint32 `json:",omitempty"`
 
-	// Selective lets all messages pass the network fault of Step, apart from those that are sent in the window. If
-	// Machine is set, these have to be from that machine and from a stack in Except.
-	Selective bool `json:",omitempty"`
+	// Selective spares all calls the faults of links and disks by Step and by the steps in Also, apart from the calls
+	// that begin in the window. If Machine is set, these have to be from that machine and from a stack in Except.
+	// The faults also meet each call whose Point.Began is among the first MaxExceptions of Chosen.
+	Selective bool            `json:",omitempty"`
+	Also      []int           `json:",omitempty"`
+	Chosen    []time.Duration `json:",omitempty"`
+
+	// If runs share a process, a Selective run is the first of its process. With Warm it follows a plain run.
+	Warm bool `json:",omitempty"`
 
 	// Held is a goroutine of Machine. Once it reaches a point or a system call in the window, it sleeps until the
 	// window ends.
@@ -61,7 +67,7 @@ const (
 // A Point is something that a goroutine has just done in the run of an [Experiment], or a mark of a step.
 type Point struct {
 	At        time.Duration
-	Began     time.Duration `json:",omitempty"` // when the call of a message began
+	Began     time.Duration `json:",omitempty"` // when a system call began; some nanoseconds are added to make it unique
 	Kind      string        // one of the constants below, "connect", a call that changes or syncs a disk, or another that has failed
 	Machine   string
 	Goroutine uint32 `json:",omitempty"`
@@ -76,6 +82,15 @@ type Point struct {
 	Stack    int    `json:",omitempty"` // 1 + an index into Played.Stacks
 	Hash     uint32 `json:",omitempty"` // of that stack
 	Step     int    `json:",omitempty"` // of a mark
+
+	// Of a message:
+	Packet int           `json:",omitempty"` // its number on its link, while a step counts packets
+	Late   time.Duration `json:",omitempty"` // by how much faults delay it
+}
+
+// IsMessage reports whether a point has sent something to another machine, or has asked it for a connection.
+func (p Point) IsMessage() bool {
+	return (p.Kind == PointSend || p.Kind == "connect") && p.Name != "" && p.Err == ""
 }
 
 // The kinds of Point that are not named after a system call.

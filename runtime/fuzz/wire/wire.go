@@ -281,7 +281,7 @@ type Request struct {
 
 	Shortcut *Shortcut `json:",omitempty"` // nil is a run from the start
 
-	Experiment *Experiment `json:",omitempty"` // without a Shortcut
+	Experiment *Experiment `json:",omitempty"` // of a Shortcut, only Recovery applies then
 
 	Stop *Stop `json:",omitempty"` // for a debugger
 }

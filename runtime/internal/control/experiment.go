@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // RecordPoint is the kind of record for a wire.Point. Count is the hash of its stack, Step is its number or
@@ -19,6 +20,8 @@ const RecordPoint = 176
 // A PointHead is what a record of a point has beyond the fields of an abi.Record.
 type PointHead struct {
 	Began     time.Duration
+	Late      time.Duration
+	Packet    int64
 	Goroutine uint32
 	Errno     int32
 	Site      int32 // 1 + its number, or 0
@@ -49,6 +52,11 @@ type Experiment struct {
 
 	exceptions int
 	except     [wire.MaxExceptions]uint32
+	choices    int
+	chosen     [wire.MaxExceptions]time.Duration
+	also       [scenario.MaxSteps]bool
+
+	latest [1 + spec.MaxMachines]time.Duration // the latest stamp of each machine
 
 	Points  [1 + spec.MaxMachines]int // of each machine so far
 	Records int                       // of points so far
@@ -64,6 +72,10 @@ func (b *Block) Prepare(x *wire.Experiment, names spec.Roster) {
 		On: true, Machine: names.Number(x.Machine), It: names.Number(x.It), From: x.From, Until: x.Until,
 		Sites: x.Sites, Step: x.Step, Point: x.Point, Spare: x.Spare, Salt: x.Salt, SaltAt: x.SaltAt,
 		Selective: x.Selective, Held: x.Held,
+	}
+	e.choices = copy(e.chosen[:], x.Chosen)
+	for _, step := range x.Also {
+		e.also[step] = true
 	}
 	if b.Script.Watch.Census {
 		for i, s := range ijon.Sites() {
@@ -83,18 +95,32 @@ func (e *Experiment) Within(at time.Duration) bool { return e.From <= at && at <
 // Moves reports whether a step acts at a point, and not at its cue.
 func (e *Experiment) Moves(step int) bool { return e.On && e.Point != 0 && e.Step == step }
 
-// Spares returns the faults that a system call is spared, given its machine, its time and the hash of its stack.
-func (e *Experiment) Spares(machine int, at time.Duration, stack uint32) wire.Spare {
+// Narrows reports whether the fault of a step meets only the selected calls.
+func (e *Experiment) Narrows(step int) bool {
+	return e.On && e.Selective && step >= 0 && (step == e.Step || e.also[step])
+}
+
+// Begin is called when a machine begins a system call, with the hash of its stack. It returns the wire.Point.Began of
+// the call, and the faults that the call is spared.
+func (e *Experiment) Begin(machine int, now time.Duration, stack uint32) (time.Duration, wire.Spare) {
+	began := e.stamp(max(machine, 0), now)
 	listed := slices.Contains(e.except[:e.exceptions], stack)
+	inWindow := e.Within(began) && (e.Machine < 0 || e.Machine == machine && listed)
 	switch {
-	case !e.Within(at):
-		return 0
-	case e.Selective && (e.Machine < 0 || e.Machine == machine && listed):
-		return abi.Selected
-	case listed:
-		return 0
+	case e.Selective && (inWindow || slices.Contains(e.chosen[:e.choices], began)):
+		return began, abi.Selected
+	case listed || !e.Within(now):
+		return began, 0
 	}
-	return e.Spare
+	return began, e.Spare
+}
+
+// stamp returns an instant just after now that no other call has. Calls can take no time, and the messages of one
+// broadcast have to be told apart. Each machine has its own remainder, so its stamps do not depend on the others.
+func (e *Experiment) stamp(machine int, now time.Duration) time.Duration {
+	const machines = time.Duration(len(e.latest))
+	e.latest[machine] = max(now, e.latest[machine]).Truncate(machines) + machines + time.Duration(machine)
+	return e.latest[machine]
 }
 
 // Seed returns what seeds the cluster from a step on, given the step's time and its own seed.

@@ -73,7 +73,7 @@ func (e *Executor) onceBy(by *wire.Shortcut, j *script.Job, played *wire.Played)
 	}
 	defer func() { played.NoSnapshots = e.cache.off() }()
 	j.Recovery = by.Recovery
-	if e.OneProcess {
+	if e.OneProcess || j.Experiment != nil { // a snapshot lacks the experiment
 		return e.once(j)
 	}
 	p := &prefixRun{Executor: e, Shortcut: *by, job: j, keys: j.PrefixKeys()}

@@ -95,6 +95,9 @@ func (e *Executor) inOne(j *script.Job) (f *run.Failure, output []byte, err erro
 			return nil, nil, err
 		}
 	}
+	if j.Experiment != nil && j.Experiment.Selective {
+		return e.verdict(e.selective(j))
+	}
 	var first *run.Failure
 	if e.searches && !e.alone {
 		first, output, err = e.verdict(e.whole(j))
@@ -103,6 +106,23 @@ func (e *Executor) inOne(j *script.Job) (f *run.Failure, output []byte, err erro
 		}
 	}
 	return e.inNewProcess(j, first)
+}
+
+// selective makes the run of an experiment that selects calls by their instants. Warm caches change those instants, so
+// the runs that come before it in its process must not depend on whether it fails, as they do in [Executor.settle].
+func (e *Executor) selective(j *script.Job) (*os.ProcessState, error) {
+	if err := e.clear(); err != nil {
+		return nil, err
+	}
+	if j.Experiment.Warm && !e.alone {
+		plain := *j
+		plain.Experiment = nil
+		ended, err := e.whole(&plain)
+		if ended != nil || err != nil {
+			return ended, err
+		}
+	}
+	return e.whole(j)
 }
 
 // inNewProcess makes a run in a new process. First is how it has failed after other runs, or nil.

@@ -12,7 +12,10 @@ import (
 
 // Carry waits as long as a message takes between two machines, and reports whether it arrives.
 func (h *Harness) Carry(from, to string) bool {
-	takes, arrives := h.carry(h.number(from), h.number(to), Now(), &h.block.Credit)
+	m := message{from: h.number(from), to: h.number(to), at: Now()}
+	h.beginMessage(&m)
+	takes, arrives := h.carry(&m, &h.block.Credit)
+	h.recordMessage(&m)
 	if from == spec.HarnessName {
 		h.block.Credit.LastAsked = int64(Now())
 	}
@@ -23,40 +26,75 @@ func (h *Harness) Carry(from, to string) bool {
 	return arrives
 }
 
+// A message is one call of Carry.
+type message struct {
+	from, to int
+	at       time.Duration
+	late     time.Duration // by how much faults delay it; set by carry
+
+	// In an experiment:
+	where  abi.Where
+	faults *[abi.MaxFaults]abi.Fault // if not nil, the message is spared those that are selective
+}
+
+// beginMessage lets an experiment select a message, as it selects a system call.
+func (h *Harness) beginMessage(m *message) {
+	if !h.block.Experiment.On {
+		return
+	}
+	m.where = where()
+	began, spared := h.block.Experiment.Begin(m.from, m.at, uint32(m.where.Stack))
+	*callBegan(m.where.Goroutine) = began
+	if spared&abi.Selected == 0 {
+		m.faults = &h.shared.Faults
+	}
+}
+
+// recordMessage makes a message a point of an experiment.
+func (h *Harness) recordMessage(m *message) {
+	if h.block.Experiment.On {
+		h.reporter.point(m.from, abi.Call{Where: m.where, Kind: abi.CallSend, Name: h.names[m.to], Late: int64(m.late)}, 0, false)
+	}
+}
+
 // latency is the least that a message takes, and half of the most while nothing is slow.
 const latency = 100 * time.Microsecond
 
-// carry returns the fate of a message that is sent at some time. It notes the link, and the faults that the message meets.
-func (p *plan) carry(from, to int, at time.Duration, credit *abi.Credit) (takes time.Duration, arrives bool) {
-	credit.SentTo[from] |= 1 << to
+// carry returns the fate of a message. It notes the link, and the faults that the message meets.
+func (p *plan) carry(m *message, credit *abi.Credit) (takes time.Duration, arrives bool) {
+	credit.SentTo[m.from] |= 1 << m.to
 	takes = latency + time.Duration(rand.Int63n(int64(latency)))
 	arrives = true
 	var jitter int64
 	for i := range p.faults {
 		f := &p.faults[i]
-		if !f.From.Has(from) || !f.To.Has(to) || at < f.At || f.Until <= at {
+		if !f.From.Has(m.from) || !f.To.Has(m.to) || m.at < f.At || f.Until <= m.at {
 			continue
 		}
-		switch f.Kind {
-		case abi.Slow:
-			takes += time.Duration(f.Arg)
-		case abi.Cut:
-			arrives = false
-		case abi.Lossy:
-			lost := uint64(rand.Intn(256)) < f.Arg
-			arrives = arrives && !lost
-		case abi.Jitter, abi.SlowPacket:
-			delay := abi.Lateness(f.Arg).Delay(f.Kind, from, to, p.count(i, from, to))
-			if delay == 0 || from == to {
+		isSpared := m.faults != nil && m.faults[i].To&abi.Selective != 0
+		switch {
+		case f.Kind == abi.Jitter || f.Kind == abi.SlowPacket: // a spared message counts too
+			delay := abi.Lateness(f.Arg).Delay(f.Kind, m.from, m.to, p.count(i, m.from, m.to))
+			if delay == 0 || m.from == m.to || isSpared {
 				continue
 			}
 			jitter = max(jitter, delay)
+		case isSpared:
+			continue
+		case f.Kind == abi.Slow:
+			m.late += time.Duration(f.Arg)
+		case f.Kind == abi.Cut:
+			arrives = false
+		case f.Kind == abi.Lossy:
+			lost := uint64(rand.Intn(256)) < f.Arg
+			arrives = arrives && !lost
 		default:
 			continue
 		}
 		credit.Felt[i] = true
 	}
-	return takes + time.Duration(jitter), arrives
+	m.late += time.Duration(jitter)
+	return takes + m.late, arrives
 }
 
 // linkCounts has a count for each link, by the numbers of its two machines.

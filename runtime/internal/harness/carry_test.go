@@ -30,7 +30,7 @@ func TestCarry(t *testing.T) {
 		{input: slow, from: "a", to: "b"},
 	} {
 		p := planOf(c, test.input)
-		takes, arrives := p.carry(p.number(test.from), p.number(test.to), test.at, new(abi.Credit))
+		takes, arrives := p.carry(&message{from: p.number(test.from), to: p.number(test.to), at: test.at}, new(abi.Credit))
 		if arrives == test.lost || takes < latency || takes >= 2*latency != test.slower {
 			t.Errorf("%+v: takes %v, arrives: %t", test, takes, arrives)
 		}
@@ -43,8 +43,8 @@ func lateMessages(t *testing.T, step string) map[int]time.Duration {
 	credit := new(abi.Credit)
 	late := map[int]time.Duration{}
 	for n := 1; n <= 100; n++ {
-		p.carry(p.number("a"), p.number("c"), 0, credit)
-		takes, arrives := p.carry(p.number("a"), p.number("b"), 0, credit)
+		p.carry(&message{from: p.number("a"), to: p.number("c")}, credit)
+		takes, arrives := p.carry(&message{from: p.number("a"), to: p.number("b")}, credit)
 		if !arrives || takes > time.Second+2*latency {
 			t.Errorf("%s: message %d takes %v, arrives: %t", step, n, takes, arrives)
 		}

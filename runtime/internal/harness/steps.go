@@ -267,7 +267,7 @@ func (h *Harness) inject(s *script.Step, f script.Injection) {
 	h.shared.Faults[len(h.faults)] = abi.Fault{
 		Kind: f.Kind, From: uint64(f.From), To: uint64(f.To), At: int64(f.At), Until: int64(f.Until), Arg: f.Arg, Step: int64(s.Number),
 	}
-	if x := &h.block.Experiment; x.On && x.Selective && x.Step == s.Number && f.To != 0 {
+	if h.block.Experiment.Narrows(s.Number) && f.Kind != abi.Reseed {
 		h.shared.Faults[len(h.faults)].To |= abi.Selective
 	}
 	h.faults = append(h.faults, f)

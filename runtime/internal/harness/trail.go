@@ -38,16 +38,21 @@ func (r *reporter) beginTrail() {
 	must(onCalls(r.systemCall))
 }
 
-// callBegan is when the latest system call of this process began. One that sends a message does not block.
-var callBegan time.Duration
+// callsBegan has when the latest system call of each goroutine began. Other goroutines make calls during an fsync.
+var callsBegan [1 << 12]time.Duration
+
+func callBegan(goroutine uint32) *time.Duration {
+	return &callsBegan[goroutine%uint32(len(callsBegan))]
+}
 
 // systemCall is the function of abi.OpCalls.
 func (r *reporter) systemCall(c abi.Call) abi.Spare {
 	m, _ := Machine()
 	if c.Kind == "" {
 		r.hold(m, c.Goroutine)
-		callBegan = Now()
-		return r.block.Experiment.Spares(m, callBegan, uint32(c.Stack))
+		began, spared := r.block.Experiment.Begin(m, Now(), uint32(c.Stack))
+		*callBegan(c.Goroutine) = began
+		return spared
 	}
 	if m >= 0 {
 		r.point(m, c, 0, c.Errno == 0 && c.Kind != abi.CallPrint && c.Kind != "connect")
@@ -106,7 +111,7 @@ func (r *reporter) point(m int, c abi.Call, site int, counts bool) {
 		number = x.Points[m]
 	}
 	if x.Records++; x.Records <= mostPoints {
-		recordPoint(abi.Record{Step: int32(number)}, c, site)
+		recordPoint(abi.Record{Machine: uint8(m), Step: int32(number)}, c, site)
 	}
 	if m != x.Machine || number != x.Point || !x.Moves(r.block.Status.Step) {
 		return
@@ -157,7 +162,10 @@ var pointText [2048]byte
 // recordPoint completes and writes the record of a point, after that of its stack if this is new.
 func recordPoint(r abi.Record, c abi.Call, site int) {
 	r.Kind, r.Count = control.RecordPoint, recordStackOnce(c.Stack)
-	head := control.PointHead{Began: callBegan, Goroutine: c.Goroutine, Errno: int32(c.Errno), Site: int32(site)}
+	head := control.PointHead{
+		Began: *callBegan(c.Goroutine), Late: time.Duration(c.Late), Packet: int64(c.Packet),
+		Goroutine: c.Goroutine, Errno: int32(c.Errno), Site: int32(site),
+	}
 	const headSize = int(unsafe.Sizeof(head))
 	head.NameSize = int32(copy(pointText[headSize:len(pointText)/2], c.Name))
 	size := headSize + int(head.NameSize)

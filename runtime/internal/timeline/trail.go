@@ -36,8 +36,15 @@ func (t *transcript) point(f *abi.Record, kind, text string) {
 			t.Records[last].Stack = p.Stack
 		}
 	case head.Errno == 0 && (kind == wire.PointSend || kind == "connect"):
-		p.Began, p.Data, p.To = head.Began, excerpt(p.To), ""
-	case head.Errno != 0:
+		p.Began = head.Began
+		p.Late = head.Late
+		p.Packet = int(head.Packet)
+		p.Data = excerpt(p.To)
+		p.To = ""
+	case head.Errno == 0:
+		p.Began = head.Began
+	default:
+		p.Began = head.Began
 		p.Err = syscall.Errno(head.Errno).Error()
 		t.Records = append(t.Records, wire.Record{At: p.At, Kind: wire.RecordFailed, Machine: p.Machine, Name: kind, Text: p.Err, Stack: p.Stack})
 	}
@@ -47,7 +54,7 @@ func (t *transcript) point(f *abi.Record, kind, text string) {
 // Trail returns the points of an experiment in order of time, and their stacks. The names of files are relative to wd.
 func (t *transcript) Trail(wd string) ([]wire.Point, [][]wire.Frame) {
 	for i := range t.trail {
-		if p := &t.trail[i]; p.Kind != wire.PointSite && p.Kind != wire.PointSend && p.Began == 0 && p.Kind != wire.PointActed && p.Name != "" {
+		if p := &t.trail[i]; p.Kind != wire.PointSite && p.Kind != wire.PointSend && !p.IsMessage() && p.Kind != wire.PointActed && p.Name != "" {
 			if p.Name = relative([]byte(p.Name), wd); p.To != "" {
 				p.To = relative([]byte(p.To), wd)
 			}

@@ -1,0 +1,178 @@
+package repro
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/lab"
+	"github.com/ijongo/ijongo/internal/failure/narrow"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// With another seed, jitter delays other packets, so a failure that needs jitter is mostly rare. A step for each packet
+// that has to be late takes that luck away, and tells the reader what has happened.
+
+// mostLate is how many late packets are worth a step each. Later edits remove many of these steps.
+const mostLate = 32
+
+// nameLatePackets replaces the jitter of the best scenario by the packets that have to be late, unless fewer seeds
+// fail then.
+func (k *shrinker) nameLatePackets() {
+	jitters := edit.Jitters(k.best.Scenario)
+	if len(jitters) == 0 {
+		return
+	}
+	k.lab.Doing = "finding the packets that have to be late"
+	run := lab.Variant{Scenario: k.best.Scenario, Shortcut: &wire.Shortcut{Recovery: k.recovery}}
+	search := narrow.Search{Lab: k.lab, Run: run, Steps: jitters, Most: mostLate, Earliest: true}
+	found := search.Find()
+	if !found.Fails {
+		return
+	}
+	k.spent = 0
+	best := k.likeliest(lateRun{k.best.Scenario, found}.scenarios())
+	if best == nil || best.estimate() < min(k.chance, likely) {
+		return
+	}
+	k.take(best)
+	k.apply(asLikely, needless...)
+	k.apply(asLikely, proposer{"merging late packets", (*shrinker).mergedPackets, true})
+	k.spent = 0
+}
+
+// likeliest returns the runs of the candidate that fails with most seeds, or nil if none fails.
+func (k *shrinker) likeliest(candidates []*scenario.Scenario) (best *tally) {
+	for _, c := range candidates {
+		c = tidy(c)
+		if !valid(c) {
+			continue
+		}
+		t := k.tallyOf(c)
+		k.firm(t)
+		if t.first != nil && (best == nil || t.estimate() > best.estimate()) {
+			best = t
+		}
+		if best != nil && best.estimate() >= likely {
+			break
+		}
+	}
+	return best
+}
+
+// mergedPackets proposes that an earlier step also delay the packet of step i, if the two look like one broadcast.
+func (k *shrinker) mergedPackets(w witness, i int) (all []*scenario.Scenario) {
+	step := w.Steps[i]
+	for j, earlier := range w.Steps[:i] {
+		isAlike := step.Packet > 0 && earlier.Packet == step.Packet && slices.Equal(earlier.Target.Names, step.Target.Names)
+		if !isAlike || len(earlier.Other.Names) == 0 || w.span(j+1, i+1) > time.Millisecond {
+			continue
+		}
+		receivers := slices.Concat(earlier.Other.Names, step.Other.Names)
+		slices.Sort(receivers)
+		for _, by := range []time.Duration{earlier.By, step.By} {
+			merged := w
+			merged.Scenario = w.changed(j, func(s *scenario.Step) {
+				s.Other = scenario.Machines(receivers...)
+				s.By = by
+			})
+			all = append(all, merged.remove(keepTimes, func(n int) bool { return n == i }))
+		}
+	}
+	return all
+}
+
+// A lateRun is a failing run in which the jitter of a scenario delays only a few packets.
+type lateRun struct {
+	of *scenario.Scenario
+	narrow.Result
+}
+
+// scenarios returns the ways to write the run without jitter. Whether a packet is best known by its number or by its
+// time depends on the system: a protocol sends the same packets with every seed, but random clients do not.
+func (r lateRun) scenarios() []*scenario.Scenario {
+	if len(r.Calls) == 0 {
+		return []*scenario.Scenario{r.with(nil)}
+	}
+	jitterBegan := r.Played.Acted[edit.Jitters(r.of)[0]]
+	beforeAll := r.lullBefore(r.Calls[0], jitterBegan, r.Calls)
+	var together, fromStart, apart, spans []scenario.Step
+	for _, m := range r.Calls {
+		together = append(together, r.stepFor(m, beforeAll))
+		fromStart = append(fromStart, r.stepFor(m, jitterBegan))
+		own := r.stepFor(m, r.lullBefore(m, jitterBegan, []narrow.Call{m}))
+		apart = append(apart, own)
+		own.Packet = 0
+		own.For = round(max(2*(m.Began-own.At), time.Millisecond))
+		spans = append(spans, own)
+	}
+	return []*scenario.Scenario{r.with(together), r.with(fromStart), r.with(apart), r.with(spans)}
+}
+
+// sentOn returns the messages on the links of some messages, from one instant up to and including another.
+func (r lateRun) sentOn(links []narrow.Call, from, until time.Duration) (sent []wire.Point) {
+	for _, p := range r.Played.Trail {
+		isOnLink := func(m narrow.Call) bool { return m.Machine == p.Machine && m.Name == p.Name }
+		if p.IsMessage() && from <= p.Began && p.Began <= until && slices.ContainsFunc(links, isOnLink) {
+			sent = append(sent, p)
+		}
+	}
+	return sent
+}
+
+// lullBefore returns the middle of the last pause of the traffic on some links before a message, or else the earliest
+// instant. Another seed moves each packet a little, so a count that begins in a burst would begin at another packet.
+func (r lateRun) lullBefore(m narrow.Call, earliest time.Duration, links []narrow.Call) time.Duration {
+	const lull = 4 * time.Millisecond
+	next := m.Began
+	for _, p := range slices.Backward(r.sentOn(links, earliest, m.Began)) {
+		if next-p.Began >= lull {
+			return ((p.Began + next) / 2).Round(time.Millisecond)
+		}
+		next = p.Began
+	}
+	return earliest
+}
+
+// stepFor returns the step that delays a message, and counts packets from some instant on.
+func (r lateRun) stepFor(m narrow.Call, from time.Duration) scenario.Step {
+	action := scenario.Action{Verb: scenario.Slow, Target: scenario.Machines(m.Machine), Other: scenario.Machines(m.Name), By: round(m.Late)}
+	previous := 0
+	for _, p := range r.sentOn([]narrow.Call{m}, 0, m.Began) {
+		if p.Began >= from {
+			action.Packet += max(p.Packet-previous, 1) // a long write is several packets
+		}
+		previous = p.Packet
+	}
+	action.For = (m.Began + m.Late - from + settle).Truncate(time.Second) + time.Second
+	return scenario.Step{At: from, Action: action}
+}
+
+// with returns the scenario with some steps in place of its jitter. They have instants, and come between the other
+// steps, which keep their times.
+func (r lateRun) with(added []scenario.Step) *scenario.Scenario {
+	slices.SortStableFunc(added, func(a, b scenario.Step) int { return cmp.Compare(a.At, b.At) })
+	c := edit.Steps(r.of, func(s *scenario.Step) { s.Action = scenario.Action{} }, edit.Jitters(r.of)...)
+	steps := c.Steps
+	c.Steps = nil
+	acted := r.Played.Acted
+	var taken time.Duration // by the added steps since the last original step
+	for i, step := range steps {
+		if step.Relative {
+			step.At = max(step.At-taken, 0)
+		}
+		c.Steps = append(c.Steps, step)
+		taken = 0
+		for len(added) > 0 && (i+1 >= len(acted) || added[0].At < acted[i+1]) {
+			next := added[0]
+			added = added[1:]
+			next.At = (next.At - acted[i]).Round(time.Microsecond) - taken
+			next.Relative = true
+			taken += next.At
+			c.Steps = append(c.Steps, next)
+		}
+	}
+	return c
+}
