@@ -62,7 +62,7 @@ func (b *budget) next(p *Plan, mayBeShort bool) size {
 func (b *budget) allowance(p *Plan) float64 {
 	ending := max(b.ending.value, costlyStart)
 	if p.seeksCases() {
-		return 2 * ending
+		return 1.5 * ending
 	}
 	return ending / 2
 }

@@ -133,8 +133,12 @@ func (s *changer) skipResources() {
 }
 
 func (s *changer) letClientsWork() {
+	longest := 2 * time.Second
+	if s.size == shortRun { // its clients do little between steps
+		longest = shortThink
+	}
 	if s.Clients {
-		s.run.waitUntil(s.at.Now + s.between(200*time.Millisecond, 2*time.Second))
+		s.run.waitUntil(s.at.Now + s.between(200*time.Millisecond, longest))
 	}
 }
 
