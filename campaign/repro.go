@@ -74,7 +74,8 @@ func Chances(ctx context.Context, r *Runner, input []byte, d *wire.Description, 
 // Spare counts the events of a failing schedule without which it fails all the same, each of
 // them left out alone.
 func Spare(ctx context.Context, r *Runner, input []byte, d *wire.Description, key string) (spare int, err error) {
-	return r.harness(d).Spare(ctx, input, key)
+	spare, _, err = r.harness(d).Spare(ctx, input, key)
+	return spare, err
 }
 
 // A Neighborhood is how many of the inputs like a failing one fail in the same way.

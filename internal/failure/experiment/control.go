@@ -111,12 +111,13 @@ func (s *slide) closesByClock(w window) bool {
 }
 
 // failsWithout reports whether a delay also does harm if the goroutine of a point is held back, from an instant
-// until well after the delay has ended at another.
-func (p probe) failsWithout(rival wire.Point, delay variant, from, ends time.Duration) bool {
+// until well after the delay has ended at another. If it does not, passes says whether the run has no other failure.
+func (p probe) failsWithout(rival wire.Point, delay variant, from, ends time.Duration) (fails, passes bool) {
 	delay.Experiment = wire.Experiment{Machine: rival.Machine, Held: rival.Goroutine, From: from, Until: ends + 5*nearby, Sites: true}
 	if p.failsOnce(delay) {
-		return true
+		return true, false
 	}
+	passes = p.lab.One(delay.inLab()).Fault == wire.OK
 	delay.SaltAt = ends // with earlier salt, another goroutine could have that number
-	return p.tries > 1 && p.fails(delay)
+	return p.tries > 1 && p.fails(delay), passes
 }

@@ -39,7 +39,8 @@ func (q *inquiry) delay(step int) *Cause {
 		return l.outlasts(c)
 	}
 	point, rival := t.telling(rivals, q.base.place("", trigger))
-	needed := !p.failsWithout(point, l.until(l.enough), l.short, l.enough)
+	failsAlone, passesAlone := p.failsWithout(point, l.until(l.enough), l.short, l.enough)
+	needed := !failsAlone
 	if !needed && !l.turnsAt(rivals[0]) {
 		c.Control = "No single goroutine was found that has to run meanwhile."
 		return l.outlasts(c)
@@ -50,6 +51,9 @@ func (q *inquiry) delay(step int) *Cause {
 		return c
 	}
 	c.Control = "The same delay is harmless if that other goroutine is held back."
+	if !passesAlone {
+		c.Control = "The run fails in another way if that other goroutine is held back."
+	}
 	if exact := q.confirm(new(*c), l.until(l.enough), l.until(l.short)); exact.Confirmed {
 		return exact
 	}

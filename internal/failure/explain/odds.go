@@ -47,6 +47,8 @@ func (r *Report) Odds() (sentences []string) {
 	switch {
 	case r.Events == 0:
 		say("It takes no %s.", unit)
+	case r.Spare == 0 && r.failsOtherwise:
+		say("It takes %s: with one %s less, this %s passes or fails in another way.", plural.Of(r.Events, unit), unit, whole)
 	case r.Spare == 0 && r.Events == 1:
 		say("It takes 1 %s: without it this %s passes.", unit, whole)
 	case r.Spare == 0:

@@ -58,6 +58,8 @@ type Report struct {
 	Events int // the number of events of a schedule, or of steps of a scenario
 	Spare  int // events of a schedule that can be left out; -1 if that is not known
 
+	failsOtherwise bool // without one of its events, the schedule has another failure
+
 	Records  []wire.Record // of a cluster's run
 	Timeline []string
 
@@ -206,11 +208,12 @@ func (r *Report) measureSteps(l *lab.Lab) error {
 func (r *Report) measureEvents(ctx context.Context, in *stored.Input) error {
 	r.Events = repro.Size(in.Data, in.Description)
 	if r.Events <= r.Runs {
-		spare, err := in.Spare(ctx, in.Data, r.Key)
+		spare, other, err := in.Spare(ctx, in.Data, r.Key)
 		if err != nil {
 			return err
 		}
 		r.Spare = spare
+		r.failsOtherwise = other > 0
 	}
 	chances, err := in.Chances(ctx, in.Data, r.Key, r.Runs)
 	if err != nil {

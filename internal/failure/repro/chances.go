@@ -8,6 +8,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -83,16 +84,27 @@ func bisect(last, most, runs int, measure func(prefix int) int) []int {
 	return hits
 }
 
-// Spare leaves out each event of a failing schedule in turn, and counts the runs that still fail with key.
-func (h Harness) Spare(ctx context.Context, input []byte, key string) (int, error) {
-	rate, err := count(h.Each(ctx, func(yield func([]byte) bool) {
+// Spare leaves out each event of a failing schedule in turn, and counts the runs that still fail with key, and the
+// runs that fail in another way.
+func (h Harness) Spare(ctx context.Context, input []byte, key string) (same, other int, _ error) {
+	runs := h.Each(ctx, func(yield func([]byte) bool) {
 		for i := range h.events(input) {
 			if !h.idle(input, i) && !yield(h.leaveOut(input, i)) {
 				return
 			}
 		}
-	}, false), withKey(key))
-	return rate.Hits, err
+	}, false)
+	for o, err := range runs {
+		switch {
+		case err != nil:
+			return 0, 0, err
+		case o.FailsWith(key):
+			same++
+		case o.Fault != wire.OK:
+			other++
+		}
+	}
+	return same, other, nil
 }
 
 // leaveOut returns input without event i. As in shrinking, an idle event takes its place if the harness has
