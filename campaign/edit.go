@@ -55,6 +55,7 @@ type sourceEdit struct {
 
 	functions   []string // that are new or have changed, as PACKAGE.NAME
 	affectsRuns bool     // it has changed code that earlier runs may have used
+	redeclares  bool     // it has changed more than functions, so other arguments and timers may exist
 }
 
 // newSourceEdit compares two fingerprints. The edges are the coverage before the edit.
@@ -69,7 +70,8 @@ func newSourceEdit(before, after *fingerprint.Program, edges []*cover.Edge, func
 	}
 	for importPath, p := range before.Packages {
 		now := after.Packages[importPath]
-		e.affectsRuns = e.affectsRuns || p.Version != now.Version || p.Rest != now.Rest
+		e.redeclares = e.redeclares || p.Version != now.Version || p.Rest != now.Rest
+		e.affectsRuns = e.affectsRuns || e.redeclares
 		for name := range p.Functions {
 			n, hasCounters := hits[importPath+"."+name]
 			mayHaveRun := n > 0 || !hasCounters
@@ -139,7 +141,10 @@ func (e *sourceEdit) apply(p *cover.Profile) (reopened []string) {
 func (e *sourceEdit) follow(list string, row wire.CrossRow) (string, fate) {
 	isUnreachable := !slices.ContainsFunc(row.Bins, func(b wire.CrossBin) bool { return b.Tries > 0 || !b.GivenUp })
 	namesNoCode := list == "changes" || list == "timers"
-	if e.affectsRuns && (namesNoCode || isUnreachable) {
+	if e.affectsRuns && isUnreachable || e.redeclares && namesNoCode {
+		return "", rowDropped
+	}
+	if list == "changes" && e.affectsRuns && e.changesOperation(row.Name) {
 		return "", rowDropped
 	}
 	if namesNoCode {
@@ -167,6 +172,14 @@ func (e *sourceEdit) follow(list string, row wire.CrossRow) (string, fate) {
 	}
 	trigger.Value = strings.Join(callers, scenario.CallersFrom)
 	return trigger.String(), worst
+}
+
+// changesOperation reports whether the name of a changed function ends with the operation of a change, as handlePut
+// ends with Put. The coverage does not record which further functions an operation reaches.
+func (e *sourceEdit) changesOperation(change string) bool {
+	operation, _, _ := strings.Cut(strings.ToLower(change), " ")
+	method := operation[strings.LastIndexByte(operation, '.')+1:]
+	return slices.ContainsFunc(e.functions, func(name string) bool { return strings.HasSuffix(strings.ToLower(name), method) })
 }
 
 // anywhereFate returns the fate of a row whose function is not known.
