@@ -23,6 +23,17 @@ import (
 // debugPoll is the time between two looks at a process that waits for a debugger, or has one.
 const debugPoll = 20 * time.Millisecond
 
+// debug serves a request with a stop. It stops only in the run that gives the verdict, which may leave out a crash.
+func (e *Executor) debug(request *run.Request) (run.Outcome, error) {
+	plain := *request
+	plain.Stop = nil
+	o, err := e.serveAndRecheck(&plain)
+	if err != nil {
+		return o, err
+	}
+	return e.serve(request, e.withheld)
+}
+
 // onceOrDebug is once, with the stop that the campaign may have asked for.
 func (e *Executor) onceOrDebug(j *script.Job) (*run.Failure, []byte, error) {
 	f, output, err := e.once(j)

@@ -200,9 +200,10 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 			return run.Outcome{}, crash.Explain(fmt.Errorf("cluster.Fuzz: %w", err))
 		}
 	}
-	o, err = e.serve(request, nil)
-	if err == nil {
-		o, err = e.recheck(o)
+	if request.Stop != nil {
+		o, err = e.debug(request)
+	} else {
+		o, err = e.serveAndRecheck(request)
 	}
 	if err == nil && (e.process == nil || !e.searches) {
 		err = e.clear()
@@ -214,6 +215,14 @@ func (e *Executor) Run(request *run.Request) (o run.Outcome, err error) {
 		return run.Outcome{}, crash.Explain(fmt.Errorf("cluster.Fuzz: %w", err))
 	}
 	return o, nil
+}
+
+func (e *Executor) serveAndRecheck(request *run.Request) (run.Outcome, error) {
+	o, err := e.serve(request, nil)
+	if err != nil {
+		return o, err
+	}
+	return e.recheck(o)
 }
 
 // serve returns the outcome of a request. Its run leaves out a crash, unless that is nil.
