@@ -247,6 +247,12 @@ func (c *drawnCluster) observe(stop *generate.Stop) {
 	stop.Sent = b.Credit.Packets[1 : 1+len(c.Machines)]
 	stop.Usage = schedule.UsageOf(&b.Credit)
 	stop.Timeouts = fault.Timeouts(b.Credit.Timeouts)
+	stop.Timers = func() (all []generate.Timer) {
+		for _, t := range b.AppendTimers(nil, b.Status.Now) {
+			all = append(all, generate.Timer{Machine: int(t.Machine) - 1, Step: control.StepOf(int(t.Request)), Due: time.Duration(t.Due)})
+		}
+		return all
+	}
 	var named uint64 // the other classes have only the simulator's own timers, as for an injected delay
 	for class := range head.LongTimers {
 		if head.LongTimers[class].Lasts != 0 {

@@ -4,6 +4,7 @@ package generate
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/operation"
@@ -12,24 +13,43 @@ import (
 
 // An argumentDrawer draws the arguments of calls.
 type argumentDrawer struct {
-	dice
+	*runState
 	calls   *callLog
-	objects int                      // how many the run can work on
 	options map[*op][]*operation.Arg // the optional arguments that the scene uses; nil without a swarm
 }
 
-// draw draws the arguments of a call on an object. They are new, or vary the arguments of the latest
-// success on that object, as an update would.
+// draw draws the arguments of a call on an object. They are new, or vary those of a call that has
+// succeeded: of the latest on that object, as an update would, or of an earlier run.
 func (d *argumentDrawer) draw(o *op, object int) scenario.Choices {
+	var args scenario.Choices
 	model := d.calls.latestOn(object, func(c *call) bool { return c.Status == operation.Succeeded && o.sharesArguments(c) })
-	if model == nil || !d.oneIn(3) {
+	switch {
+	case model != nil && d.oneIn(3):
+		args = d.derive(o, model.args, object)
+	case len(o.examples) > 0 && d.uses(examplesRule) && d.RNG.Float64() < math.Max(0.2, math.Min(0.7, 1-d.chance(o))):
+		e := o.examples[d.RNG.Intn(len(o.examples))]
+		args = d.derive(o, o.withObjects(e.args, e.object, object), object)
+		if len(o.Makes) > 0 && d.oneIn(2) {
+			args = d.redrawRequired(o, args, object)
+		}
+	default:
 		return d.newArguments(o, object)
 	}
-	args := d.derive(o, model.args, object)
-	if d.oneIn(4) {
-		return args
+	if !d.oneIn(4) {
+		args = d.vary(o, args)
 	}
-	return d.vary(o, args)
+	return args
+}
+
+// redrawRequired gives new values to the required arguments. Examples have the values that succeed most easily,
+// and most objects would otherwise be of the simplest kind.
+func (d *argumentDrawer) redrawRequired(o *op, args scenario.Choices, object int) scenario.Choices {
+	for i := range args {
+		if a := o.Arg(args[i].Name); !a.Optional {
+			args[i].Value = d.value(o, a, object)
+		}
+	}
+	return args
 }
 
 // sharesArguments reports whether a call has an argument of the operation, other than the name of an object.
@@ -69,13 +89,13 @@ func (d *argumentDrawer) derive(o *op, from scenario.Choices, object int) (args 
 	return args
 }
 
-// pickArg draws one of the arguments that suit, each with the weight 1, or nil with the weight none.
-func (d *argumentDrawer) pickArg(o *op, none float64, suits func(*operation.Arg) bool) *operation.Arg {
+// pickArg draws an argument of an operation by some weights, or nil by another weight.
+func (d *argumentDrawer) pickArg(o *op, none float64, weight func(i int, a *operation.Arg) float64) *operation.Arg {
 	drawn := d.pick(len(o.Args)+1, func(i int) float64 {
 		if i == len(o.Args) {
 			return none
 		}
-		return oneIf(suits(&o.Args[i]))
+		return weight(i, &o.Args[i])
 	})
 	if drawn < 0 || drawn == len(o.Args) {
 		return nil
@@ -89,9 +109,9 @@ func (d *argumentDrawer) vary(o *op, args scenario.Choices) scenario.Choices {
 		_, given := args.Lookup(a.Name)
 		return given
 	}
-	chosen := d.pickArg(o, 0, func(a *operation.Arg) bool { return isGiven(a) && a != o.objectArg })
+	chosen := d.pickArg(o, 0, func(_ int, a *operation.Arg) float64 { return oneIf(isGiven(a) && a != o.objectArg) })
 	if chosen == nil || d.oneIn(2) {
-		option := d.pickArg(o, 1, func(a *operation.Arg) bool { return a.Optional && !isGiven(a) })
+		option := d.drawOption(o, func(a *operation.Arg) bool { return !isGiven(a) })
 		chosen = cmp.Or(option, chosen)
 	}
 	if chosen == nil {
@@ -117,13 +137,27 @@ func (d *argumentDrawer) optionsOf(o *op) []*operation.Arg {
 	}
 	options, ok := d.options[o]
 	for n := d.oneOf(0, 1, 2, 2, 3, 4, 6); n > 0 && !ok; n-- {
-		a := d.pickArg(o, 1, func(a *operation.Arg) bool { return a.Optional && !slices.Contains(options, a) })
+		a := d.drawOption(o, func(a *operation.Arg) bool { return !slices.Contains(options, a) })
 		if a != nil {
 			options = append(options, a)
 		}
 	}
 	d.options[o] = options
 	return options
+}
+
+// drawOption draws one of the optional arguments that suit, by the weights of its values. It may return nil,
+// above all if those are few and mostly fail.
+func (d *argumentDrawer) drawOption(o *op, suits func(*operation.Arg) bool) *operation.Arg {
+	return d.pickArg(o, 1, func(i int, a *operation.Arg) (weight float64) {
+		if !a.Optional || !suits(a) {
+			return 0
+		}
+		for v := range a.Values {
+			weight += d.valueWeight(o, i, v) / float64(len(a.Values))
+		}
+		return weight
+	})
 }
 
 // value draws a value for an argument. One that names an object mostly names the given one.
@@ -134,10 +168,45 @@ func (d *argumentDrawer) value(o *op, a *operation.Arg, object int) string {
 		}
 		return a.Values[object]
 	}
-	const rareWeight = 0.05 // of all rare values together, where each other value has 1
-	values := a.Values
-	if len(a.Rare) > 0 && d.RNG.Float64()*(rareWeight+float64(len(values))) < rareWeight {
-		values = a.Rare
+	arg := o.indexOf(a)
+	drawn := d.pick(len(a.Values)+len(a.Rare), func(v int) float64 {
+		if v < len(a.Values) {
+			return d.valueWeight(o, arg, v)
+		}
+		return d.rareWeight(o, arg, v) / float64(len(a.Rare))
+	})
+	if drawn < len(a.Values) {
+		return a.Values[drawn]
 	}
-	return values[d.RNG.Intn(len(values))]
+	return a.Rare[drawn-len(a.Values)]
+}
+
+// usualWeight is that of the first value of a setting or a required argument, which is the usual one.
+const usualWeight = 2
+
+// valueWeight returns the claim of a value to be drawn, by the indexes of its argument and of itself. It is
+// highest while the value is a hole, and then follows the share of its calls that succeed.
+func (d *argumentDrawer) valueWeight(o *op, arg, value int) float64 {
+	const leastWeight = 0.15
+	if !d.uses(valuesRule) {
+		return 1
+	}
+	bin := o.values[arg][value]
+	if need := bin.Need(); need > 0 {
+		return holeWeight * need
+	}
+	weight := math.Max(leastWeight, math.Min(1, float64(bin.Hits+1)/float64(bin.Tries+2)/d.chance(o)))
+	if value == 0 && !o.Args[arg].Optional { // three replicas succeed less often than one, because faults matter to them
+		return usualWeight * math.Sqrt(weight)
+	}
+	return weight
+}
+
+// rareWeight is valueWeight for all of an argument's rare values together.
+func (d *argumentDrawer) rareWeight(o *op, arg, value int) float64 {
+	const closedWeight = 0.05
+	if !d.uses(valuesRule) {
+		return closedWeight
+	}
+	return closedWeight + o.values[arg][value].Need()/2
 }

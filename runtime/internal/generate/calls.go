@@ -65,7 +65,7 @@ func (l *callLog) uses(object int) bool { return l.used>>uint(object)&1 != 0 }
 func history(calls []*call, object int, visit func(*call) bool) {
 	for i := len(calls) - 1; i >= 0; i-- {
 		c := calls[i]
-		if c.object == object && (c.Status == operation.Succeeded && c.removes || !visit(c)) {
+		if c.object == object && (c.Status == operation.Succeeded && c.removes() || !visit(c)) {
 			return
 		}
 	}
@@ -174,7 +174,7 @@ func (cr *caller) callNext() {
 		return
 	}
 	c.prepared = prepared
-	if c.Status == operation.Succeeded && o.removes && maker != nil && !cr.oneIn(3) {
+	if c.Status == operation.Succeeded && o.removes() && maker != nil && !cr.oneIn(3) {
 		cr.call(maker.op, cr.args.draw(maker.op, object))
 	}
 }
@@ -183,7 +183,7 @@ func (cr *caller) callNext() {
 // earlier scene may have left evidence on another one, so that is not removed.
 func (cr *caller) objectFor(o *op) int {
 	focus := cr.calls.focus
-	if cr.objects < 2 || o.objectArg == nil || o.removes {
+	if cr.objects < 2 || o.objectArg == nil || o.removes() {
 		return focus
 	}
 	other := (focus + 1 + cr.RNG.Intn(cr.objects-1)) % cr.objects
@@ -245,7 +245,7 @@ func (l *callLog) hasCalled(o *op, object int, failed *call) bool {
 
 // makerFor draws an operation that makes what another one needs, or may need. It returns nil if there is none.
 func (cr *caller) makerFor(user *op) *op {
-	return cr.pickOp(cr.ops, func(_ int, o *op) float64 { return oneIf(o.mayMakeFor(user)) * o.Weight * cr.chance(o) })
+	return cr.pickOp(cr.ops, func(_ int, o *op) float64 { return oneIf(o.mayMakeFor(user)) * o.Weight * cr.chance(o) * cr.effect(o) })
 }
 
 // call makes a call, and plays until the next step. It returns nil if the run cannot go on.
@@ -254,8 +254,12 @@ func (cr *caller) call(o *op, args scenario.Choices) *call {
 		return nil
 	}
 	const overlapOneIn, pauseOneIn = 16, 64
+	const timerOneIn = 12
 	wait := cr.pace.Time(cr.RNG)
+	timer := cr.untilTimer(-1)
 	switch {
+	case timer > 0 && cr.faults.end <= cr.at.Now && cr.oneIn(timerOneIn): // the next call races with what the timer does
+		wait += timer - cr.between(timer/256, timer/2)
 	case cr.oneIn(pauseOneIn): // for what servers do later, by a ticker or a sleep
 		wait = cr.between(200*time.Millisecond, 3*time.Second)
 	case !cr.oneIn(overlapOneIn):
@@ -269,6 +273,27 @@ func (cr *caller) callFor(o *op, args scenario.Choices, wait time.Duration) *cal
 	step := len(cr.s.Steps) - 1
 	cr.run.act(cr.callOf(o, args, cr.callee()), wait)
 	return cr.calls.byStep[step]
+}
+
+// untilTimer returns the time until a timer of a machine fires, or 0 if there is none. The machine -1 is any. It
+// draws from the timers that outlast the call which has set them, such as that of a lease.
+func (cr *caller) untilTimer(machine int) time.Duration {
+	if cr.at.Timers == nil || !cr.uses(expiriesRule) {
+		return 0
+	}
+	timers, latest := cr.at.Timers(), cr.calls.last()
+	drawn := cr.pick(len(timers), func(i int) float64 {
+		left, c := timers[i].Due-cr.at.Now, cr.calls.byStep[timers[i].Step]
+		if c == nil || c.Status != operation.Succeeded || left <= 0 || left >= longestOrdinary {
+			return 0
+		}
+		// The latest call has also reset the timers of heartbeats and elections.
+		return oneIf(timers[i].Machine == machine || machine < 0 && c != latest)
+	})
+	if drawn < 0 {
+		return 0
+	}
+	return (timers[drawn].Due - cr.at.Now).Round(100 * time.Microsecond)
 }
 
 // callOf returns the action of a call. It is on another machine if the operation is not for that one.

@@ -175,7 +175,7 @@ func (later *call) erases(earlier *call) bool {
 	if later.object != earlier.object || !later.meets(earlier.op) {
 		return false
 	}
-	return later.removes || later.names == earlier.names && later.names != "" && (later.updated != nil || !earlier.configures())
+	return later.removes() || later.names == earlier.names && later.names != "" && (later.updated != nil || !earlier.configures())
 }
 
 // eachChange calls a function with each change that a call of the run has made, beyond those of its prefix.

@@ -59,6 +59,7 @@ type Stop struct {
 	Sent     []uint64              // the packets that each server has sent to other servers
 	Usage    schedule.Usage
 	Timeouts fault.Timeouts
+	Timers   func() []Timer // that requests have set on servers
 
 	TimerClasses uint64   // of all timers of the servers, as in abi.State
 	TimersOf     []uint64 // the same for each server, if it has a process of its own
@@ -74,4 +75,11 @@ type Result struct {
 	Error func() string // if it has failed
 	Wrote bool          // a server has written to its disk for it
 	Sent  bool          // a server has sent to another one for it
+}
+
+// A Timer is one that has not fired yet.
+type Timer struct {
+	Machine int // its index
+	Step    int // whose call has set it
+	Due     time.Duration
 }

@@ -167,23 +167,3 @@ func (c *crosses) addRow(f *feature.Feature) {
 		f.Actions = c.states.Row(f.Trigger.String())
 	}
 }
-
-// learn takes the calls of a run that is over. The calls of its prefix have been counted by an earlier run.
-func (r *run) learn() {
-	for i, c := range r.calls.all {
-		if c.Status == operation.Running || c.step < r.prefix && !r.plan.Unplayed {
-			continue
-		}
-		if c.Status == operation.Succeeded {
-			result := r.at.Result(c.step)
-			c.effects.add(result)
-			r.effects.add(result)
-			r.noteRecipe(c, r.calls.all[:i])
-		} else if c.prepared && !c.late {
-			c.recipe.misses++
-		}
-		c.calls++
-		c.noteTopics()
-		r.count(c, r.calls.all[:i])
-	}
-}

@@ -21,8 +21,9 @@
 //
 // Calls that are drawn uniformly seldom meet, and most name an object that is not there. So each scene
 // keeps to one object and to a swarm of a few operations (swarm.go; Groce et al., Swarm Testing, ISSTA
-// 2012). From the results the generator learns which operations change state (method.go), which reach the user's
-// annotations (annotations.go), and the shortest calls after which each succeeds (recipe.go). It makes those calls first.
+// 2012). From the results the generator learns (method.go) which operations change state, which remove
+// their object, which reach the user's annotations, and the shortest calls after which each succeeds. It
+// makes those calls first. Each such rule has a name (rules.go).
 //
 // # Goals
 //

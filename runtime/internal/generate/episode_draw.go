@@ -94,19 +94,15 @@ func (c *composer) drawPause() time.Duration { return c.between(c.electionTime()
 // quickly, and returns nil if there is none.
 func (c *composer) loadOp() *op {
 	return c.pickOp(c.ops, func(_ int, o *op) float64 {
-		return oneIf(o.Background && c.changes(o.method)) * o.Weight * c.chance(o) / (o.latency() + time.Millisecond).Seconds()
+		return oneIf(o.Background && c.effect(o) == 1) * o.Weight * c.chance(o) / (o.latency() + time.Millisecond).Seconds()
 	})
 }
 
 // newPhase draws some calls, or now and then a further fault.
 func (c *composer) newPhase() phase {
-	const readerWeight = 0.25
 	annotated := c.annotationShares()
 	o := c.pickOp(c.ops, func(i int, o *op) float64 {
-		weight := o.claim()
-		if !c.changes(o.method) {
-			weight *= readerWeight
-		}
+		weight := o.claim() * c.effect(o)
 		if c.skipped>>uint(i%64)&1 != 0 {
 			return 0
 		}

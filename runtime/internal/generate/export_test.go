@@ -9,15 +9,14 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// ChangesState reports whether the generator takes an operation to change state.
-func (g *Generator) ChangesState(name string) bool { return g.changes(g.named[name]) }
-
-// Recipe returns the operations in the recipe of an operation.
-func (g *Generator) Recipe(name string) (recipe []string) {
-	for _, c := range g.named[name].recipe.calls {
+// Learnt returns what the generator knows of an operation: whether it changes state, whether it removes its
+// object, and the operations of its recipe. The cluster has no settings.
+func (g *Generator) Learnt(name string) (changes, removes bool, recipe []string) {
+	o := g.variants[""].named[name]
+	for _, c := range o.recipe.calls {
 		recipe = append(recipe, c.name)
 	}
-	return recipe
+	return g.changes(o.method), o.removes(), recipe
 }
 
 // Operations returns the calls from which the generator has learnt.

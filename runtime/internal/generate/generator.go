@@ -66,7 +66,7 @@ type Generator struct {
 // New returns a generator that knows nothing yet.
 func New(c Config) *Generator {
 	if c.Blind {
-		c.Without |= recipesRule | annotationsRule
+		c.Without |= feedbackRules
 	}
 	return &Generator{
 		Config: c, crosses: newCrosses(), lists: newLists(&c), named: map[string]*method{}, variants: map[string]*variant{},
@@ -169,7 +169,6 @@ func WorkloadOf(c *schedule.Spec) Workload {
 
 // drawSetting draws a value for a new cluster. Of more than two, the first is preferred.
 func (g *Generator) drawSetting(s schedule.Setting) string {
-	const usualWeight = 2
 	n := len(s.Values)
 	if n > 2 {
 		return s.Values[g.RNG.Intn(n+usualWeight-1)%n]

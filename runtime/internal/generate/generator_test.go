@@ -223,6 +223,31 @@ func TestOutagesOutlastTimers(t *testing.T) {
 	}
 }
 
+// The end of such a delay is at most 6 ms after the timer, which other delays seldom hit.
+func TestADelayLastsUntilATimerFires(t *testing.T) {
+	delays, until := 0, 0
+	for _, o := range newPlayer(t, testcluster.Store()).draw(150, atGaps) {
+		var due []time.Duration
+		for i, at := range o.Times {
+			switch s := &o.Scenario.Steps[i]; {
+			case s.Name == "Lease":
+				due = append(due, at+testcluster.LeaseTime)
+			case s.Verb == scenario.Delay && len(due) > 0:
+				delays++
+				for _, timer := range due {
+					if late := at + s.By - timer; 0 < late && late < 6*time.Millisecond && s.By > 500*time.Millisecond {
+						until++
+						break
+					}
+				}
+			}
+		}
+	}
+	if until < 3 || until < delays/50 {
+		t.Errorf("%d of %d delays after a lease last until its timer", until, delays)
+	}
+}
+
 // bin returns one of a cross, and reports whether there is such a bin.
 func bin(all []wire.Cross, cross, row, column string) (wire.CrossBin, bool) {
 	for _, c := range all {
@@ -289,12 +314,13 @@ func TestOperationsThatNeedOtherCallsSucceed(t *testing.T) {
 	}
 }
 
-func TestReadersAreRecognized(t *testing.T) {
+func TestReadersAndRemoversAreRecognized(t *testing.T) {
 	p := newPlayer(t, testcluster.Store())
 	p.draw(300, manyCalls)
 	for _, o := range p.Operations() {
-		if changes := p.ChangesState(o.Name); changes != (o.Name != "Get") {
-			t.Errorf("%s changes state: %v", o.Name, changes)
+		changes, removes, _ := p.Learnt(o.Name)
+		if changes != (o.Name != "Get") || removes != (o.Name == "Discard") {
+			t.Errorf("%s changes state: %v, and removes its object: %v", o.Name, changes, removes)
 		}
 	}
 }
@@ -304,12 +330,12 @@ func TestRecipesGetShort(t *testing.T) {
 	var recipe []string
 	for round := 0; round < 50 && len(recipe) != 3; round++ {
 		p.draw(20, manyCalls)
-		recipe = p.Recipe("Export")
+		_, _, recipe = p.Learnt("Export")
 	}
 	if got := fmt.Sprint(recipe); got != "[Create Put Seal]" && got != "[Create Seal Put]" {
 		t.Errorf("the recipe of Export is %s", got)
 	}
-	if recipe = p.Recipe("Put"); fmt.Sprint(recipe) != "[Create]" {
+	if _, _, recipe = p.Learnt("Put"); fmt.Sprint(recipe) != "[Create]" {
 		t.Errorf("the recipe of Put is %v", recipe)
 	}
 }

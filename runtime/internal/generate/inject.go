@@ -220,7 +220,7 @@ func (in *injector) callAt(f *feature.Feature, on scenario.Target) {
 }
 
 // hold delays the goroutine that has come to a feature. Meanwhile other calls are made on its object, or
-// its server gets a SIGTERM or another fault.
+// its server gets a SIGTERM or another fault, or a timer fires.
 func (in *injector) hold(f *feature.Feature) {
 	rivals := in.rivalsOfDelay(f)
 	further := 0
@@ -268,7 +268,7 @@ func (in *injector) holdFurther(first *feature.Feature, calls, machine int, end 
 	held := []*feature.Feature{first}
 	for ; calls > 0 && in.run.going(); calls-- {
 		o := in.caller.swarm.next(in.caller.keepsObject)
-		if o.removes {
+		if o.removes() {
 			continue
 		}
 		var w monitor.Wants
@@ -309,7 +309,10 @@ func (in *injector) delayFor(f *feature.Feature, busy time.Duration) time.Durati
 		return in.between(20*time.Microsecond, preemption)
 	}
 	lasts := busy + in.between(time.Millisecond, 20*time.Millisecond)
+	timer := in.caller.untilTimer(in.at.It)
 	switch {
+	case timer > 0 && !in.at.Clients && !in.oneIn(4):
+		return timer + in.between(200*time.Microsecond, 5*time.Millisecond)
 	case busy > 0 && lasts < longestOrdinary:
 		return lasts.Round(100 * time.Microsecond)
 	case f.Topic == nil && (f.Kind != feature.Gap || in.oneIn(2)):
@@ -330,7 +333,7 @@ func (in *injector) faultDuringDelay(machine int, end time.Duration) scenario.Ac
 }
 
 // rivals returns some operations to call at a feature, or while a goroutine is delayed there. They are
-// mostly holes of its row, and have to do with the latest call. One that removes its object
+// mostly holes of its row, change state, and have to do with the latest call. One that removes its object
 // comes last, or the others would fail.
 func (in *injector) rivals(f *feature.Feature, n int) (drawn []*op) {
 	const closedWeight = 0.1
@@ -341,7 +344,7 @@ func (in *injector) rivals(f *feature.Feature, n int) (drawn []*op) {
 		if thrift := in.size.thrift(o); thrift < 1 && in.RNG.Float64() > thrift { // a weight would only put it last
 			continue
 		}
-		weights[i] = o.Weight * (0.25 + in.chance(o))
+		weights[i] = o.Weight * in.effect(o) * (0.25 + in.chance(o))
 		if last != nil && !o.meets(last.op) {
 			weights[i] *= strangerWeight
 		}
@@ -366,7 +369,7 @@ func (in *injector) rivals(f *feature.Feature, n int) (drawn []*op) {
 			break
 		}
 		weights[winner] = 0
-		if !in.ops[winner].removes {
+		if !in.ops[winner].removes() {
 			drawn = append(drawn, in.ops[winner])
 		} else if !in.spares && (len(drawn) < 2 && n == 1 || in.oneIn(3)) { // it may erase what the others have broken
 			remover = []*op{in.ops[winner]}

@@ -23,14 +23,18 @@ type method struct {
 	calls    int
 	effects
 
+	// The calls that have followed a success on its object, and those of them that have found the object.
+	followed, survived int
+
 	usualTime time.Duration   // within which most calls succeed
 	cost      mean            // of a call that succeeds, in scheduling steps
 	errors    map[string]bool // without their digits
 
 	aimed [2]feature.Bin // the sweep's calls and successes, by whether the call was an update
 
-	recipe recipe
-	topics []topicVisits
+	recipe   recipe
+	examples []example // the latest calls that have succeeded with a new value of an argument
+	topics   []topicVisits
 
 	arguments, situations, pairs *feature.Row
 }
@@ -56,12 +60,14 @@ func (e *effects) add(success Result) {
 type op struct {
 	*operation.Operation
 	*method
-	objectArg  *operation.Arg // the argument that names its object, or nil
-	firstNames map[string]bool
-	resource   string // that it needs, or that its name has, or ""
-	removes    bool   // it has an object, and its name says that it removes that
-	changes    []*change
-	alike      map[*operation.Operation]bool // the results of resembles
+	objectArg    *operation.Arg // the argument that names its object, or nil
+	firstNames   map[string]bool
+	resource     string           // that it needs, or that its name has, or ""
+	namedRemover bool             // it has an object, and its name says that it removes that
+	namedUpdater bool             // likewise, that it changes the settings of that
+	values       [][]*feature.Bin // in its row of the cross of arguments, by argument and value; the rare values follow the others
+	changes      []*change
+	alike        map[*operation.Operation]bool // the results of resembles
 }
 
 // maxObjects bounds those that a run works on.
@@ -75,15 +81,19 @@ func (g *Generator) addOperations(v *variant) {
 		o := &op{Operation: declared, method: g.method(declared.Name), firstNames: names, alike: map[*operation.Operation]bool{}}
 		for i := range o.Args {
 			a := &o.Args[i]
+			var bins []*feature.Bin
 			for _, value := range slices.Concat(a.Values, a.Rare) {
-				o.arguments.Bin(argumentColumn(a.Name, value)) // a hole, until a call has succeeded with it
+				bins = append(bins, o.arguments.Bin(argumentColumn(a.Name, value)))
 			}
+			o.values = append(o.values, bins)
 			if o.objectArg == nil && !a.Optional && o.namesObject(a) {
 				o.objectArg = a
 			}
 		}
 		o.resource = resourceOf(declared, v.Operations)
-		o.removes = o.objectArg != nil && removing.MatchString(o.Name)
+		if o.objectArg != nil {
+			o.namedRemover, o.namedUpdater = removing.MatchString(o.Name), updating.MatchString(o.Name)
+		}
 		if a := o.objectArg; a != nil && v.objects == 1 {
 			v.objects = len(a.Values)
 		}
@@ -155,6 +165,15 @@ func firstName(o *operation.Operation) *operation.Arg {
 }
 
 func (o *op) namesObject(a *operation.Arg) bool { return o.firstNames[a.Values[0]] }
+
+func (o *op) indexOf(a *operation.Arg) int {
+	for i := range o.Args {
+		if &o.Args[i] == a {
+			return i
+		}
+	}
+	return -1
+}
 
 // objectOf returns the object of a call, which is the index of its name among the argument's values, or else
 // maxObjects. A call that names none is taken to work on the object of its scene.
@@ -260,9 +279,22 @@ func (g *Generator) isCommon(successes int) bool {
 // enoughSuccesses show whether an operation changes state.
 const enoughSuccesses = 3
 
-// removing matches the names of operations that probably remove their object. A short name of a service may come
-// first, as in KV.Delete.
-var removing = regexp.MustCompile(`^(\w{1,3}\.)?(?i:delete|remove|drop|destroy)([^a-z]|$)`)
+// removes reports whether an operation removes its object, so that few calls find that afterwards. Until
+// there have been some, its name decides.
+func (o *op) removes() bool {
+	const enough = 6
+	if o.followed < enough {
+		return o.namedRemover && 2*o.survived <= o.followed
+	}
+	return 3*o.survived < o.followed
+}
+
+// The words that begin the names of operations which remove their object, or change its settings. A short
+// name of a service may come first, as in KV.Delete.
+var (
+	removing = regexp.MustCompile(`^(\w{1,3}\.)?(?i:delete|remove|drop|destroy)([^a-z]|$)`)
+	updating = regexp.MustCompile(`^(\w{1,3}\.)?(?i:update|alter|modify|configure|reconfigure)([^a-z]|$)`)
+)
 
 // The latency of an operation that has never succeeded, and the most that a run waits for one.
 const (

@@ -102,7 +102,7 @@ func newRun(g *Generator, v *variant, p *Plan, s size) *run {
 	r := &run{runState: state, faults: faulter{runState: state}, leader: leader{machine: -1}}
 	r.cases = caseLog{runState: state, calls: &r.calls, rivalNames: map[*op][]string{}}
 	r.caller = caller{runState: state, run: r, calls: &r.calls, faults: &r.faults.faultLog}
-	r.caller.args = argumentDrawer{dice: r.dice, calls: &r.calls, objects: v.objects}
+	r.caller.args = argumentDrawer{runState: state, calls: &r.calls}
 	r.injector = injector{runState: state, run: r, calls: &r.calls, cases: &r.cases, faults: &r.faults, caller: &r.caller}
 	r.style = style{
 		pace: paces[r.RNG.Intn(len(paces))], density: r.oneOf(densities[WorkloadOf(v.Spec)]...),

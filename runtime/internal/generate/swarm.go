@@ -21,7 +21,12 @@ type swarm struct {
 // Factors for the weight of an operation.
 const (
 	backgroundWeight = 0.25 // clients call it all the time
+	readerWeight     = 0.25 // it has never changed state
+	holeWeight       = 3    // it has never succeeded
 	strangerWeight   = 0.25 // it works on another kind of resource
+
+	// An operation that has never succeeded has half its weight after so many calls.
+	halvingCalls = 64
 
 	// In a swarm for the annotations, an operation has this weight if it reaches none of them.
 	unannotatedWeight = 0.003
@@ -49,7 +54,7 @@ func (cr *caller) newSwarm() {
 		w.draw(cr.globalWeight)
 	}
 	if cr.oneIn(2) { // an object that is made again differs from the one before in ways that servers overlook
-		w.draw(func(_ int, o *op) float64 { return oneIf(o.removes) * o.Weight * cr.chance(o) * w.kinship(o) })
+		w.draw(func(_ int, o *op) float64 { return oneIf(o.removes()) * o.Weight * cr.chance(o) * w.kinship(o) })
 	}
 	if !cr.calls.uses(cr.calls.focus) && cr.oneIn(renameOneIn) {
 		cr.rename(w.members[0])
@@ -66,7 +71,7 @@ func (cr *caller) newSwarm() {
 // globalWeight returns the weight of an operation among those that are about no object. One that removes all
 // objects is left out, because it would erase the evidence.
 func (cr *caller) globalWeight(_ int, o *op) float64 {
-	return oneIf(o.isGlobal() && !o.removes) * o.Weight * cr.chance(o)
+	return oneIf(o.isGlobal() && !o.removes()) * o.Weight * cr.effect(o) * cr.chance(o)
 }
 
 // focusOnNewObject lets the scene work on an object that no call has named, if there is one.
@@ -87,7 +92,7 @@ func (cr *caller) rename(o *op) {
 		if v < cr.objects {
 			return 0
 		}
-		return 1 / float64(v) // the first are the most promising
+		return cr.args.rareWeight(o, o.indexOf(a), v) / float64(v) // the first are the most promising
 	})
 	if drawn >= 0 {
 		cr.calls.renamed[cr.calls.focus] = names[drawn]
@@ -118,20 +123,30 @@ func (w *swarm) add(o *op) {
 	}
 }
 
-// weights returns the claim of each operation to be in the next swarm. Half of all swarms are for the user's
-// annotations, and prefer the operations that reach them and have had few successes.
+// weights returns the claim of each operation to be in the next swarm. Effort is shared by successes, so an
+// operation that seldom succeeds is called more often. Half of all swarms are for the user's annotations.
 func (cr *caller) weights() []float64 {
+	weights, usual := make([]float64, len(cr.ops)), 1.0
+	for _, o := range cr.ops {
+		usual += float64(o.succeeded) / float64(len(cr.ops))
+	}
 	annotated := cr.annotationShares()
 	if cr.oneIn(2) && !cr.plan.Related {
 		annotated = nil
 	}
-	usual := 1 + float64(cr.succeeded)/float64(len(cr.methods))
-	weights := make([]float64, len(cr.ops))
 	for i, o := range cr.ops {
-		weights[i] = o.claim()
-		if annotated != nil {
-			weights[i] *= (unannotatedWeight + annotated[i]) * math.Sqrt(usual/(usual+float64(o.succeeded)))
+		w := o.claim()
+		switch {
+		case annotated != nil:
+			w *= (unannotatedWeight + annotated[i]) * cr.effect(o) * math.Sqrt(usual/(usual+float64(o.succeeded)))
+		case !cr.uses(balanceRule):
+			w *= cr.effect(o)
+		case o.succeeded == 0:
+			w *= holeWeight / (1 + float64(o.calls)/halvingCalls)
+		default:
+			w *= cr.effect(o) * usual / (usual + float64(o.succeeded))
 		}
+		weights[i] = w
 	}
 	return weights
 }
@@ -142,6 +157,14 @@ func (o *op) claim() float64 {
 		return backgroundWeight * o.Weight
 	}
 	return o.Weight
+}
+
+// effect returns a factor for the weight of an operation, which is small if that only reads.
+func (g *Generator) effect(o *op) float64 {
+	if !g.uses(readersRule) || g.changes(o.method) {
+		return 1
+	}
+	return readerWeight
 }
 
 // kinship returns a factor for an operation that is to join the swarm. It is low if that works on another kind
@@ -165,17 +188,17 @@ func (w *swarm) next(keepsObject bool) *op {
 
 // mayRepeat reports whether the operation of a call is worth calling again at once.
 func (w *swarm) mayRepeat(c *call) bool {
-	return c.Status != operation.Failed && !c.isRoot() && !c.removes && slices.Contains(w.members, c.op)
+	return c.Status != operation.Failed && !c.isRoot() && !c.removes() && slices.Contains(w.members, c.op)
 }
 
 // nextWeight returns the claim of an operation to be the next on the scene's object.
 func (w *swarm) nextWeight(o *op, keepsObject bool) float64 {
 	const removerWeight, makerWeight = 0.7, 0.7
-	weight := math.Sqrt(o.claim())
+	weight := math.Sqrt(o.claim() * w.effect(o))
 	switch {
-	case o.removes && keepsObject:
+	case o.removes() && keepsObject:
 		return 0
-	case o.removes:
+	case o.removes():
 		weight *= removerWeight
 	case o.isRoot():
 		weight *= makerWeight

@@ -86,7 +86,7 @@ func TestRareEvidenceOfWritesIsNotTrusted(t *testing.T) {
 		p.draw(60, manyCalls)
 		var s wire.Steering
 		p.Describe(&s)
-		if changes := p.ChangesState("Put"); !changes || s.Wrote == 0 || s.WritesUnseen != untraced {
+		if changes, _, _ := p.Learnt("Put"); !changes || s.Wrote == 0 || s.WritesUnseen != untraced {
 			t.Errorf("with %d writes, Put changes state: %v; the report doubts them: %v", s.Wrote, changes, s.WritesUnseen)
 		}
 	}

@@ -81,7 +81,7 @@ func (b *board) uses(m *mutator) bool {
 }
 
 // retired has the mutators and rules that no longer exist. Their users may still leave them out.
-var retired = []string{"trim", "vary", "adaptive", "examples", "values", "readers", "balance", "removers", "expiries"}
+var retired = []string{"trim", "vary", "adaptive"}
 
 // RulesIn returns the rules among the names that a search leaves out. The other names have to be of mutators.
 func RulesIn(names []string) (rules generate.Rule, err error) {

@@ -147,7 +147,7 @@ func TestWithout(t *testing.T) {
 	if c := start(t, testcluster.Store(), 1, func(c *Config) { c.Without = all }).run(3); c.played[2].Mutator != "random" {
 		t.Errorf("without all mutators %s makes the runs", c.played[2].Mutator)
 	}
-	former := strings.Fields("trim vary adaptive examples values readers balance removers expiries")
+	former := strings.Fields("trim vary adaptive")
 	start(t, testcluster.Store(), 1, func(c *Config) { c.Without = append(former, generate.RuleNames...) }).run(30)
 	if _, err := New(testcluster.Store(), Config{Without: []string{"splce"}}); err == nil || !strings.Contains(err.Error(), `no mutator "splce"`) {
 		t.Errorf("the error for an unknown name is %v", err)

@@ -19,8 +19,8 @@ import (
 //	Put       fills a bucket, and visits a gap
 //	Seal      seals a bucket, and visits a gap
 //	Export    succeeds for a bucket that is filled and sealed, and visits "exported"
-//	Lease     changes a bucket in a way that nothing depends on
-//	Tag, Mark do the same
+//	Lease     sets a timer of LeaseTime
+//	Tag, Mark change a bucket in ways that nothing depends on
 //	Get       only reads
 //	Discard   removes a bucket, which its name does not say
 //	Repair    always fails
@@ -55,12 +55,16 @@ func withCodecs(ops []*operation.Operation) (all []*operation.Operation) {
 	return all
 }
 
-// Every call takes callTime.
-const callTime = 2 * time.Millisecond
+// Every call takes callTime, and a lease lasts for LeaseTime.
+const (
+	callTime  = 2 * time.Millisecond
+	LeaseTime = 1700 * time.Millisecond
+)
 
 type store struct {
 	buckets map[string]*bucket
 	errors  [scenario.MaxSteps]string // by the step of the call
+	timers  []generate.Timer
 }
 
 type bucket struct{ filled, sealed bool }
@@ -95,6 +99,8 @@ func (w *world) call(s *scenario.Step, machine int) {
 	case s.Name == "Seal":
 		b.sealed, v.kind, v.site = true, scenario.Func, SealGap
 		w.expect(v)
+	case s.Name == "Lease":
+		w.timers = append(w.timers, generate.Timer{Machine: machine, Step: w.step, Due: w.now + LeaseTime})
 	case s.Name == "Discard":
 		delete(w.buckets, name)
 	}

@@ -311,7 +311,7 @@ func (w *world) stop() generate.Stop {
 		Over: w.over, Failed: w.failed, Cost: w.cost(), Saved: w.saved, Monitor: w.monitor,
 		Claimed: w.claimed, Triggered: w.triggered && !w.over, It: w.trigger.machine, Waits: w.triggered,
 		Clients: w.trigger.machine < 0 && w.trigger.Name != "",
-		Times:   w.times[:], Result: w.result, Sent: w.sent,
+		Times:   w.times[:], Result: w.result, Sent: w.sent, Timers: func() []generate.Timer { return w.timers },
 		TimerClasses: w.cluster.Timers, State: w.state(),
 		Sites: feature.SiteVisits{
 			Counts:  w.counts[:],
