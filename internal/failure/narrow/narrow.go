@@ -70,6 +70,16 @@ func (s *Search) All() Result {
 	return r
 }
 
+// UntilHarm is like All, but leaves out the last calls, which the failure does not need.
+func (s *Search) UntilHarm() Result {
+	all := s.All()
+	if all.Fails {
+		end := s.earliestEnd(all)
+		all.Calls = slices.DeleteFunc(all.Calls, func(c Call) bool { return c.Began >= end })
+	}
+	return all
+}
+
 // Find returns a run that fails with few calls. It has no calls if the run fails without the faults. If Find gives
 // up, the run does not fail, and has the first calls that are needed.
 func (s *Search) Find() Result {

@@ -15,32 +15,52 @@ import (
 // With another seed, jitter delays other packets, so a failure that needs jitter is mostly rare. A step for each packet
 // that has to be late takes that luck away, and tells the reader what has happened.
 
-// mostLate is how many late packets are worth a step each. Later edits remove many of these steps.
-const mostLate = 32
+const (
+	fewLate  = 8  // how many late packets are looked for in a long run, before a brief run is sought
+	mostLate = 32 // how many late packets are worth a step each; later edits remove many of these steps
+)
 
 // nameLatePackets replaces the jitter of the best scenario by the packets that have to be late, unless fewer seeds
 // fail then.
 func (k *shrinker) nameLatePackets() {
-	jitters := edit.Jitters(k.best.Scenario)
-	if len(jitters) == 0 {
+	s := k.best.Scenario
+	if len(edit.Jitters(s)) == 0 {
 		return
 	}
-	k.lab.Doing = "finding the packets that have to be late"
-	run := lab.Variant{Scenario: k.best.Scenario, Shortcut: &wire.Shortcut{Recovery: k.recovery}}
-	search := narrow.Search{Lab: k.lab, Run: run, Steps: jitters, Most: mostLate, Earliest: true}
+	search := k.lateSearch(s, fewLate)
 	found := search.Find()
 	if !found.Fails {
-		return
+		named := k.nameInBriefRuns(lateRun{s, search.UntilHarm()})
+		if named {
+			return
+		}
+		found = k.lateSearch(s, mostLate).Find()
+	}
+	k.takeLate(lateRun{s, found})
+}
+
+// lateSearch returns the search for the packets that the jitter of a failing scenario has to delay.
+func (k *shrinker) lateSearch(s *scenario.Scenario, most int) *narrow.Search {
+	k.lab.Doing = "finding the packets that have to be late"
+	run := lab.Variant{Scenario: s, Shortcut: &wire.Shortcut{Recovery: k.recovery}}
+	return &narrow.Search{Lab: k.lab, Run: run, Steps: edit.Jitters(s), Most: most, Earliest: true}
+}
+
+// takeLate makes the late packets of a run the best scenario, unless fewer seeds fail then. It reports whether it has.
+func (k *shrinker) takeLate(r lateRun) bool {
+	if !r.Fails {
+		return false
 	}
 	k.spent = 0
-	best := k.likeliest(lateRun{k.best.Scenario, found}.scenarios())
+	best := k.likeliest(r.scenarios())
 	if best == nil || best.estimate() < min(k.chance, likely) {
-		return
+		return false
 	}
 	k.take(best)
 	k.apply(asLikely, needless...)
 	k.apply(asLikely, proposer{"merging late packets", (*shrinker).mergedPackets, true})
 	k.spent = 0
+	return true
 }
 
 // likeliest returns the runs of the candidate that fails with most seeds, or nil if none fails.
