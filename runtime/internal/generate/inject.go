@@ -268,7 +268,8 @@ func (in *injector) holdFurther(first *feature.Feature, calls, machine int, end 
 	held := []*feature.Feature{first}
 	for ; calls > 0 && in.run.going(); calls-- {
 		o := in.caller.swarm.next(in.caller.keepsObject)
-		if o.removes() {
+		isHeld := slices.ContainsFunc(held, func(f *feature.Feature) bool { return in.owners[f] == o.declared })
+		if o.removes() || isHeld {
 			continue
 		}
 		var w monitor.Wants
@@ -333,8 +334,8 @@ func (in *injector) faultDuringDelay(machine int, end time.Duration) scenario.Ac
 }
 
 // rivals returns some operations to call at a feature, or while a goroutine is delayed there. They are
-// mostly holes of its row, change state, and have to do with the latest call. One that removes its object
-// comes last, or the others would fail.
+// mostly holes of its row, change state, and have to do with the latest call. The feature's own operation comes
+// late, since it may finish the work of the delayed call. A removal comes last, or the others would fail.
 func (in *injector) rivals(f *feature.Feature, n int) (drawn []*op) {
 	const closedWeight = 0.1
 	weights := make([]float64, len(in.ops))
@@ -362,14 +363,16 @@ func (in *injector) rivals(f *feature.Feature, n int) (drawn []*op) {
 		}
 		weights[i] *= closedWeight + need
 	}
-	var remover []*op
+	var own, remover []*op
 	for ; n > 0; n-- {
 		winner := in.pick(len(weights), func(i int) float64 { return weights[i] })
 		if winner < 0 {
 			break
 		}
 		weights[winner] = 0
-		if !in.ops[winner].removes() {
+		if in.ops[winner].declared == in.owners[f] && !in.ops[winner].removes() {
+			own = []*op{in.ops[winner]}
+		} else if !in.ops[winner].removes() {
 			drawn = append(drawn, in.ops[winner])
 		} else if !in.spares && (len(drawn) < 2 && n == 1 || in.oneIn(3)) { // it may erase what the others have broken
 			remover = []*op{in.ops[winner]}
@@ -379,7 +382,7 @@ func (in *injector) rivals(f *feature.Feature, n int) (drawn []*op) {
 		j := in.RNG.Intn(i + 1)
 		drawn[i], drawn[j] = drawn[j], drawn[i]
 	}
-	return append(drawn, remover...)
+	return slices.Concat(drawn, own, remover)
 }
 
 // rivalCall makes a call at a state, or while goroutines are delayed at some features. It is on the object
@@ -389,7 +392,11 @@ func (in *injector) rivalCall(during []*feature.Feature, o *op, machine int, wai
 	if c := in.calls.last(); c != nil {
 		object = c.object
 	}
-	claimant := in.run.await(in.caller.callOf(o, in.caller.args.draw(o, object), machine), wait, w)
+	args := in.caller.args.draw(o, object)
+	if c := in.calls.configured(object); len(c) > 0 && slices.Equal(args, c[0].args) { // the rival would change nothing
+		args = in.caller.args.draw(o, object)
+	}
+	claimant := in.run.await(in.caller.callOf(o, args, machine), wait, w)
 	if c := in.calls.byStep[step]; c != nil {
 		for _, f := range during {
 			if f.Kind == feature.Gap {
