@@ -20,10 +20,10 @@ func (t Timeouts) DrawJitter(from Source, limit time.Duration) time.Duration {
 	}
 	amounts := drawnJitter
 	if len(timers) > 0 {
-		timer := timers[from.Intn(len(timers))]
-		amounts = Times(timer, 8*timer)
+		timer := timers[from.Intn(len(timers))] // the real timer is up to twice as long
+		amounts = Times(2*timer, 8*timer)
 		if timer <= longestTick { // the timeout may be ten or twenty ticks
-			amounts = Times(2*timer, min(32*timer, time.Second))
+			amounts = Times(8*timer, min(32*timer, time.Second))
 		}
 	}
 	return min(amounts.Time(from), limit)

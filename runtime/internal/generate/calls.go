@@ -312,7 +312,7 @@ func (cr *caller) callOf(o *op, args scenario.Choices, machine int) scenario.Act
 // some operations work only on a leader or where their object is. It is seldom one that is away.
 func (cr *caller) callee() int {
 	machine, away := cr.RNG.Intn(len(cr.Machines)), cr.faults.away(cr.at.Now)|cr.at.Off
-	if c := cr.calls.last(); c != nil && c.Status == operation.Succeeded && c.machine >= 0 && !cr.oneIn(4) {
+	if c := cr.calls.last(); c != nil && c.Status == operation.Succeeded && c.machine >= 0 && !cr.roams && !cr.oneIn(4) {
 		machine = c.machine
 	}
 	for n := 0; n < maxRedraws && away>>uint(machine)&1 != 0 && !cr.oneIn(16); n++ {

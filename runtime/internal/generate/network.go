@@ -14,7 +14,7 @@ import (
 // A badNetwork keeps several links faulty while the other steps of a run go on. The zero value does nothing.
 type badNetwork struct {
 	on    bool
-	alone bool          // few other faults come meanwhile, since partitions and crashes leave few packets to race
+	alone bool          // it replaces the scenes, since partitions and crashes leave few packets to race
 	scale time.Duration // the longest delay of a packet; it is drawn once the servers have set their timers
 	until time.Duration // when the faults end
 }
@@ -25,14 +25,38 @@ const longestJitter = 10*time.Second - longestOrdinary
 
 // drawNetwork decides whether a run has a bad network. The sweep's changes and rivals count only if their calls
 // succeed in time, so their runs never have one.
-func drawNetwork(d dice, p *Plan) badNetwork {
+func drawNetwork(r *runState) badNetwork {
+	p := r.plan
+	alone := len(r.Machines) > 1 && r.size != shortRun && !p.Long && p.Goal == "" && r.oneIn(2)
 	switch {
 	case p.Faultless || p.Watch == Gaps:
 		return badNetwork{}
-	case p.Calls || d.size == shortRun:
-		return badNetwork{on: d.oneIn(3)}
+	case p.Calls || r.size == shortRun:
+		return badNetwork{on: r.oneIn(3), alone: alone}
 	}
-	return badNetwork{on: d.oneIn(2), alone: d.oneIn(2)}
+	return badNetwork{on: r.oneIn(2), alone: alone}
+}
+
+// play plays a scene on the network. A network that is alone instead has rounds of a few calls. Each round takes a
+// new object, since a later call would repair what the servers disagree on.
+func (n *badNetwork) play(r *run, scene Scene) {
+	n.renew(r)
+	if !n.alone || r.at.Now >= n.until {
+		scene(r)
+		return
+	}
+	r.roams = true
+	r.injector.left = 0
+	for r.going() && r.at.Now < n.until {
+		if len(r.ops) > 0 {
+			r.caller.newSwarm()
+			r.caller.callMany(r.oneOf(4, 8, 12), n.until)
+		}
+		r.waitUntil(n.until)
+		if !r.spent(overspentTimes * r.plan.Length) {
+			n.renew(r)
+		}
+	}
 }
 
 // renew injects faults, unless the previous faults still last.
@@ -71,12 +95,6 @@ func (n *badNetwork) renew(r *run) {
 			r.pace = fault.Times(lasts/128, lasts/8)
 		}
 	}
-	if n.alone && r.at.Now < n.until {
-		if r.caller.swarm != nil {
-			r.caller.callMany(r.density, n.until)
-		}
-		r.waitUntil(n.until)
-	}
 }
 
 // onAllLinks returns jitter among the servers. It includes the clients now and then, and if only they get packets.
@@ -94,8 +112,11 @@ func (n *badNetwork) onAllLinks(r *run) scenario.Action {
 func (n *badNetwork) onSingleLinks(r *run) (faults []scenario.Action) {
 	servers := len(r.Machines)
 	taken := map[int]bool{}
+	receiver := r.RNG.Intn(servers) // of most links, since only messages to the same server can overtake each other
 	for range min(r.oneOf(2, 2, 3, 4), servers*(servers-1)) {
-		link := r.pick(servers*servers, func(i int) float64 { return oneIf(i/servers != i%servers && !taken[i]) })
+		link := r.pick(servers*servers, func(i int) float64 {
+			return oneIf(i/servers != i%servers && !taken[i]) * (1 + float64(servers)*oneIf(i%servers == receiver))
+		})
 		taken[link] = true
 		a := scenario.Action{Verb: scenario.Block, Target: r.machine(link / servers), Other: r.machine(link % servers)}
 		switch r.RNG.Intn(4) {

@@ -71,6 +71,7 @@ type style struct {
 	spaced    bool          // random faults are short and seldom overlap, so that each meets a cluster that works
 	spares    bool          // no restart ends a scene, and no rival removes its object, since both may erase evidence
 	crashless bool          // no step crashes a server, since that repairs what other faults have done to its memory
+	roams     bool          // each call goes to any server, so that their messages take different links
 	resets    bool          // partitions also reset their connections
 }
 
@@ -109,12 +110,12 @@ func newRun(g *Generator, v *variant, p *Plan, s size) *run {
 		resets: r.oneIn(2), spares: r.oneIn(3) != (p.Watch == Gaps),
 	}
 	r.drawLoad()
-	r.network = drawNetwork(r.dice, p)
+	r.network = drawNetwork(state)
 	if r.oneIn(2) {
 		r.omitted = r.RNG.Next()
 	}
 	needsCrashes := p.Prefix != nil || p.Sweeps || p.Long || p.Faultless || !slices.ContainsFunc(v.ways, sparesProcess)
-	r.crashless = !needsCrashes && r.oneIn(3)
+	r.crashless = !needsCrashes && r.oneIn(3) != (p.Watch == Gaps)
 	return r
 }
 
@@ -159,10 +160,9 @@ func (r *run) play() {
 		}
 	}
 	for r.going() && len(p.Scenes) > 0 {
-		r.network.renew(r)
 		unchecked, steps := r.Table.Unchecked(), len(r.s.Steps)
 		r.injector.rewatch()
-		p.Scenes[r.RNG.Intn(len(p.Scenes))](r)
+		r.network.play(r, p.Scenes[r.RNG.Intn(len(p.Scenes))])
 		if len(r.s.Steps) == steps { // such a scene costs nothing, so the run might never be spent
 			break
 		}
