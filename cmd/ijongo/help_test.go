@@ -137,6 +137,7 @@ Output:
   -markdown   a report
   -json       for programs
 Runs:
+  -time D     stop after D
   -n N        try N random continuations after each event, and do so at such length that the line is
               broken (default 200)
   -tags T     build with T
@@ -151,6 +152,7 @@ Runs:
 	fs.Bool("html", false, "a page")
 	fs.Bool("markdown", false, "a report")
 	fs.Int("n", 200, "try `N` random continuations after each event, and do so at such length that the line is broken")
+	fs.Duration("time", 0, "stop after `D`")
 	fs.String("tags", "", "build with `T`")
 	fs.Duration("timeout", 0, "first `D`:\n  a=1: an indented line that is too long for what remains of one hundred columns after the flag")
 	fs.Bool("no-longer-advertised", false, deprecated)
