@@ -71,7 +71,7 @@ func (f *Feature) load() float64 {
 	if f.Kind == Gap {
 		effort += f.delays()
 	}
-	return (effort + 1) * (f.runs + 1) / f.weight() / (1 + math.Min(float64(f.rung), highestRung))
+	return (effort + 1) * (f.runs + 1) / f.weight() / (1 + min(float64(f.rung), highestRung))
 }
 
 // tried returns how much a state or a gap has been tried, also by earlier searches and other workers.
@@ -88,7 +88,7 @@ func (f *Feature) isUrgent() bool { return f.edited && f.Cases != nil && !f.IsSw
 
 // crowding divides the effort for a gap. The gaps of one function mostly have the same state around them, so each of
 // nine gets a third of what a single gap gets.
-func (f *Feature) crowding() float64 { return math.Sqrt(math.Max(1, float64(f.gapsBeside))) }
+func (f *Feature) crowding() float64 { return math.Sqrt(max(1, float64(f.gapsBeside))) }
 
 // delays is tried for a gap.
 func (f *Feature) delays() float64 { return f.tried() * f.crowding() }
@@ -134,7 +134,7 @@ func (f *Feature) weight() float64 {
 	case f.rank != 0:
 		return t.Weight * t.levelWeight(f)
 	}
-	return t.Weight / math.Sqrt(math.Max(1, float64(t.states)))
+	return t.Weight / math.Sqrt(max(1, float64(t.states)))
 }
 
 // IsRecord reports whether the feature is a value of a max or its like.

@@ -18,9 +18,7 @@ type records struct {
 	anyRecord *Feature   // stands for each record of a run, whatever the search has reached before
 	adopted   *Feature   // the best from the corpus on disk; its rank is not known until it has been played
 
-	// These include the levels that have been forgotten.
-	struck  int
-	strikes uint64
+	forgotten wire.Topic // the strikes at former levels
 
 	best    string // of all runs and instances
 	rank    uint64
@@ -87,9 +85,7 @@ func (t *Table) keepLevels(topic *Topic, keep func(i int) bool) {
 			kept = append(kept, f)
 			continue
 		}
-		if f.Injections > 0 {
-			topic.struck, topic.strikes = topic.struck+1, topic.strikes+uint64(f.Injections)
-		}
+		f.countStrikes(&topic.forgotten)
 		t.remove(f)
 	}
 	topic.levels, topic.Least, topic.Best = kept, 0, 0
@@ -155,11 +151,9 @@ func (t *Topic) better(a, b string) bool {
 
 func (r *records) describeRecords(d *wire.Topic) {
 	d.Best, d.Rank, d.Retired = r.best, r.rank, r.retired
-	d.Struck, d.Strikes = r.struck, r.strikes+uint64(r.anyRecord.Injections)
+	d.Strikes += uint64(r.anyRecord.Injections)
 	for _, f := range r.levels {
-		if f.Injections > 0 {
-			d.Struck, d.Strikes = d.Struck+1, d.Strikes+uint64(f.Injections)
-		}
+		f.countStrikes(d)
 		if f.rank == r.rank && f.Entry != nil {
 			d.Steps = f.Entry.Length + 1
 		}

@@ -13,7 +13,7 @@ import (
 // A siteTable has a feature for each site that a run has visited.
 type siteTable struct {
 	bySite   []*Feature
-	pools    [numPools][]*Feature
+	pools    [numPools]pool
 	gaps     []int32        // those that the build knows, visited or not, and those that runs have shown
 	gapsIn   map[string]int // how many the build knows in each function
 	numbered map[scenario.State]int
@@ -23,21 +23,24 @@ type siteTable struct {
 }
 
 // A pool is the sites of some kinds. Each pool has its share of the delays, however many sites it has.
-type pool int
+type pool struct {
+	sites []*Feature
+	share float64 // 0 while it has no site
+}
 
 const (
-	locks pool = iota
+	locks = iota
 	signals
 	statements
 	numPools
 )
 
 var (
-	poolOf = [...]pool{
+	poolOf = [...]int{
 		ijon.SiteGap: locks, ijon.SiteLock: locks, ijon.SiteChannel: signals, ijon.SiteAtomic: signals,
 		ijon.SiteStatement: statements, ijon.SiteError: statements, ijon.SiteLog: statements,
 	}
-	poolShares = [numPools]int{locks: 2, signals: 1, statements: 1}
+	poolShares = [numPools]float64{locks: 2, signals: 1, statements: 1}
 )
 
 // SiteVisits are the visits of all sites between two pauses, by the number of the site.
@@ -89,7 +92,8 @@ func (t *Table) site(site int) *Feature {
 		f.Kind = Gap
 	}
 	p := poolOf[t.Sites[site].Kind]
-	t.bySite[site], t.pools[p] = t.add(f), append(t.pools[p], f)
+	t.pools[p] = pool{append(t.pools[p].sites, f), poolShares[p]}
+	t.bySite[site] = t.add(f)
 	return f
 }
 
@@ -154,9 +158,7 @@ func (t *Table) NoteSites(v SiteVisits, at Point, credit func(request int, site 
 }
 
 func (t *Table) reclassify(f *Feature, k Kind) {
-	if f.Kind != Plain {
-		t.remove(f)
-	}
+	t.remove(f)
 	f.Kind = k
 	t.add(f)
 }
@@ -180,8 +182,8 @@ func (t *Table) siteOf(trigger *scenario.Trigger) (site int, ok bool) {
 // describeSites lists the sites that are states and have had an injection. The others count as preempted.
 func (t *Table) describeSites(s *wire.Steering) {
 	for _, pool := range t.pools {
-		s.Sites += len(pool)
-		for _, f := range pool {
+		s.Sites += len(pool.sites)
+		for _, f := range pool.sites {
 			switch {
 			case f.Injections == 0:
 			case f.Topic != nil:

@@ -3,6 +3,8 @@
 package feature
 
 import (
+	"slices"
+
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/monitor"
@@ -79,11 +81,8 @@ func (t *Table) addTopic(topic Topic) {
 
 // addRareCall adds the one state of a rare system call. Only a claim shows that it has come.
 func (t *Table) addRareCall(topic *Topic) {
-	f := t.add(&Feature{Kind: Unwritten, Topic: topic, Trigger: topic.trigger("", false)})
-	for abi.RareCalls[f.id] != topic.RareCall {
-		f.id++
-	}
-	topic.values[valueOn{}] = f
+	call := slices.Index(abi.RareCalls[:], topic.RareCall)
+	topic.values[valueOn{}] = t.add(&Feature{Kind: Unwritten, Topic: topic, Trigger: topic.trigger("", false), id: call})
 }
 
 // number makes a state known to the monitor.
@@ -222,14 +221,17 @@ func addTopic(s *wire.Steering, t wire.Topic) {
 }
 
 func (t *Topic) describe() wire.Topic {
-	d := wire.Topic{Name: t.Name, States: t.states, Led: t.Led}
+	d := wire.Topic{Name: t.Name, States: t.states, Led: t.Led, Struck: t.forgotten.Struck, Strikes: t.forgotten.Strikes}
 	for _, f := range t.values {
-		if f.Injections > 0 {
-			d.Struck, d.Strikes = d.Struck+1, d.Strikes+uint64(f.Injections)
-		}
+		f.countStrikes(&d)
 	}
 	if t.Ranked {
 		t.describeRecords(&d)
 	}
 	return d
+}
+
+func (f *Feature) countStrikes(d *wire.Topic) {
+	d.Struck += min(f.Injections, 1)
+	d.Strikes += uint64(f.Injections)
 }

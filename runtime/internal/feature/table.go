@@ -218,7 +218,8 @@ func (t *Table) End(e Ending) (store []*Feature, found bool) {
 			continue
 		}
 		if run == nil {
-			run = e.Run.first(t.longestOffer())
+			longest := slices.MaxFunc(t.offers, func(a, b offer) int { return a.Step - b.Step })
+			run = e.Run.first(longest.Step)
 		}
 		f.Entry = &Entry{Run: run, Length: o.Step, Waits: o.waits, cost: o.Cost}
 		if e.Failed {
@@ -243,20 +244,10 @@ func (t *Table) End(e Ending) (store []*Feature, found bool) {
 // failedEffort is charged to a feature for a run that fails after it, which is likely to happen again.
 const failedEffort = 4
 
-func (t *Table) longestOffer() (steps int) {
-	for _, o := range t.offers {
-		steps = max(steps, o.Step)
-	}
-	return steps
-}
-
 // first returns a copy of a run with n steps and the one after those. It lets go of the later ones.
 func (r *Run) first(n int) *Run {
 	s := *r.Scenario
-	if n < len(s.Steps) {
-		s.Steps = s.Steps[:n+1]
-	}
-	s.Steps = slices.Clone(s.Steps)
+	s.Steps = slices.Clone(s.Steps[:min(n+1, len(s.Steps))])
 	return &Run{Scenario: &s, Times: r.Times}
 }
 
@@ -286,8 +277,8 @@ func (t *Table) PickOpen(r *mutate.RNG, suits func(*Feature) bool) *Feature {
 }
 
 // pick takes the feature with the least load of each kind, and draws one of these features by its share.
-func (t *Table) pick(r *mutate.RNG, suits func(*Feature) bool, load, share func(*Feature) float64) (picked *Feature) {
-	sum := 0.0
+func (t *Table) pick(r *mutate.RNG, suits func(*Feature) bool, load, share func(*Feature) float64) *Feature {
+	var due []*Feature
 	for _, all := range t.kinds {
 		var best *Feature
 		least := math.Inf(1)
@@ -297,15 +288,32 @@ func (t *Table) pick(r *mutate.RNG, suits func(*Feature) bool, load, share func(
 				least = load(f)
 			}
 		}
-		if best == nil {
-			continue
-		}
-		sum += share(best)
-		if r.Float64()*sum < share(best) {
-			picked = best
+		if best != nil {
+			due = append(due, best)
 		}
 	}
-	return picked
+	return Draw(r, due, share)
+}
+
+// Draw draws an element of a list by its weight. It returns the zero value if all weights are 0.
+func Draw[T any](r *mutate.RNG, from []T, weight func(T) float64) (drawn T) {
+	if i := DrawIndex(r, len(from), func(i int) float64 { return weight(from[i]) }); i >= 0 {
+		drawn = from[i]
+	}
+	return drawn
+}
+
+// DrawIndex draws an index below n by its weight. It returns -1 if all weights are 0.
+func DrawIndex(r *mutate.RNG, n int, weight func(i int) float64) int {
+	drawn, sum := -1, 0.0
+	for i := range n {
+		w := weight(i)
+		sum += w
+		if w > 0 && r.Float64()*sum < w {
+			drawn = i
+		}
+	}
+	return drawn
 }
 
 // A Try is what has come of a run from the entry of a feature.

@@ -74,7 +74,7 @@ func (t *Table) Watch(r *mutate.RNG, w *monitor.Wants) {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b *Feature) int { return cmp.Compare(loads[a], loads[b]) })
-	quota := math.Max(1, expected/float64(int(2)<<uint(r.Intn(3))))
+	quota := max(1, expected/float64(int(2)<<uint(r.Intn(3))))
 	for i := 0; i < len(all) && quota > 0; i++ {
 		quota -= t.frequency(all[i])
 		all[i].asked += t.frequency(all[i])
@@ -119,7 +119,7 @@ func (f *Feature) want(w *monitor.Wants) {
 func (t *Table) WatchGaps(r *mutate.RNG, w *monitor.Wants) {
 	most := 0.0
 	if all := t.kinds[Gap]; len(all) > 0 {
-		most = math.Min(all[r.Intn(len(all))].delays(), all[r.Intn(len(all))].delays())
+		most = min(all[r.Intn(len(all))].delays(), all[r.Intn(len(all))].delays())
 	}
 	for _, site := range t.gaps {
 		if f := t.bySite[site]; f == nil || f.isUrgent() || f.delays() <= most {
@@ -132,7 +132,7 @@ func (t *Table) WatchGaps(r *mutate.RNG, w *monitor.Wants) {
 // others. Those that are delayed and reached least are preferred.
 func (t *Table) WatchSites(r *mutate.RNG, w *monitor.Wants) {
 	const drawn, compared = 12, 6
-	from := t.drawPool(r)
+	from := Draw(r, t.pools[:], func(p pool) float64 { return p.share }).sites
 	load := func(f *Feature) float64 { return f.watchLoad() * math.Log2(8+f.runs) }
 	for n := 0; n < drawn && n*compared < len(from); n++ {
 		best := from[r.Intn(len(from))]
@@ -144,20 +144,6 @@ func (t *Table) WatchSites(r *mutate.RNG, w *monitor.Wants) {
 		best.asked++
 		best.want(w)
 	}
-}
-
-func (t *Table) drawPool(r *mutate.RNG) (drawn []*Feature) {
-	sum := 0
-	for p, share := range poolShares {
-		if len(t.pools[p]) == 0 {
-			continue
-		}
-		sum += share
-		if r.Intn(sum) < share {
-			drawn = t.pools[p]
-		}
-	}
-	return drawn
 }
 
 // WatchTrigger adds the state of a trigger to w.

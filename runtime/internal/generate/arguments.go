@@ -26,7 +26,7 @@ func (d *argumentDrawer) draw(o *op, object int) scenario.Choices {
 	switch {
 	case model != nil && d.oneIn(3):
 		args = d.derive(o, model.args, object)
-	case len(o.examples) > 0 && d.uses(examplesRule) && d.RNG.Float64() < math.Max(0.2, math.Min(0.7, 1-d.chance(o))):
+	case len(o.examples) > 0 && d.uses(examplesRule) && d.RNG.Float64() < max(0.2, min(0.7, 1-d.chance(o))):
 		e := o.examples[d.RNG.Intn(len(o.examples))]
 		args = d.derive(o, o.withObjects(e.args, e.object, object), object)
 		if len(o.Makes) > 0 && d.oneIn(2) {
@@ -90,12 +90,12 @@ func (d *argumentDrawer) derive(o *op, from scenario.Choices, object int) (args 
 }
 
 // pickArg draws an argument of an operation by some weights, or nil by another weight.
-func (d *argumentDrawer) pickArg(o *op, none float64, weight func(i int, a *operation.Arg) float64) *operation.Arg {
+func (d *argumentDrawer) pickArg(o *op, none float64, weight func(a *operation.Arg) float64) *operation.Arg {
 	drawn := d.pick(len(o.Args)+1, func(i int) float64 {
 		if i == len(o.Args) {
 			return none
 		}
-		return weight(i, &o.Args[i])
+		return weight(&o.Args[i])
 	})
 	if drawn < 0 || drawn == len(o.Args) {
 		return nil
@@ -109,7 +109,7 @@ func (d *argumentDrawer) vary(o *op, args scenario.Choices) scenario.Choices {
 		_, given := args.Lookup(a.Name)
 		return given
 	}
-	chosen := d.pickArg(o, 0, func(_ int, a *operation.Arg) float64 { return oneIf(isGiven(a) && a != o.objectArg) })
+	chosen := d.pickArg(o, 0, func(a *operation.Arg) float64 { return oneIf(isGiven(a) && a != o.objectArg) })
 	if chosen == nil || d.oneIn(2) {
 		option := d.drawOption(o, func(a *operation.Arg) bool { return !isGiven(a) })
 		chosen = cmp.Or(option, chosen)
@@ -149,12 +149,12 @@ func (d *argumentDrawer) optionsOf(o *op) []*operation.Arg {
 // drawOption draws one of the optional arguments that suit, by the weights of its values. It may return nil,
 // above all if those are few and mostly fail.
 func (d *argumentDrawer) drawOption(o *op, suits func(*operation.Arg) bool) *operation.Arg {
-	return d.pickArg(o, 1, func(i int, a *operation.Arg) (weight float64) {
+	return d.pickArg(o, 1, func(a *operation.Arg) (weight float64) {
 		if !a.Optional || !suits(a) {
 			return 0
 		}
 		for v := range a.Values {
-			weight += d.valueWeight(o, i, v) / float64(len(a.Values))
+			weight += d.valueWeight(o, a, v) / float64(len(a.Values))
 		}
 		return weight
 	})
@@ -168,12 +168,11 @@ func (d *argumentDrawer) value(o *op, a *operation.Arg, object int) string {
 		}
 		return a.Values[object]
 	}
-	arg := o.indexOf(a)
 	drawn := d.pick(len(a.Values)+len(a.Rare), func(v int) float64 {
 		if v < len(a.Values) {
-			return d.valueWeight(o, arg, v)
+			return d.valueWeight(o, a, v)
 		}
-		return d.rareWeight(o, arg, v) / float64(len(a.Rare))
+		return d.rareWeight(o, a, v) / float64(len(a.Rare))
 	})
 	if drawn < len(a.Values) {
 		return a.Values[drawn]
@@ -184,29 +183,29 @@ func (d *argumentDrawer) value(o *op, a *operation.Arg, object int) string {
 // usualWeight is that of the first value of a setting or a required argument, which is the usual one.
 const usualWeight = 2
 
-// valueWeight returns the claim of a value to be drawn, by the indexes of its argument and of itself. It is
+// valueWeight returns the claim of a value to be drawn, by its index. It is
 // highest while the value is a hole, and then follows the share of its calls that succeed.
-func (d *argumentDrawer) valueWeight(o *op, arg, value int) float64 {
+func (d *argumentDrawer) valueWeight(o *op, a *operation.Arg, value int) float64 {
 	const leastWeight = 0.15
 	if !d.uses(valuesRule) {
 		return 1
 	}
-	bin := o.values[arg][value]
+	bin := o.values[a][value]
 	if need := bin.Need(); need > 0 {
 		return holeWeight * need
 	}
-	weight := math.Max(leastWeight, math.Min(1, float64(bin.Hits+1)/float64(bin.Tries+2)/d.chance(o)))
-	if value == 0 && !o.Args[arg].Optional { // three replicas succeed less often than one, because faults matter to them
+	weight := max(leastWeight, min(1, float64(bin.Hits+1)/float64(bin.Tries+2)/d.chance(o)))
+	if value == 0 && !a.Optional { // three replicas succeed less often than one, because faults matter to them
 		return usualWeight * math.Sqrt(weight)
 	}
 	return weight
 }
 
 // rareWeight is valueWeight for all of an argument's rare values together.
-func (d *argumentDrawer) rareWeight(o *op, arg, value int) float64 {
+func (d *argumentDrawer) rareWeight(o *op, a *operation.Arg, value int) float64 {
 	const closedWeight = 0.05
 	if !d.uses(valuesRule) {
 		return closedWeight
 	}
-	return closedWeight + o.values[arg][value].Need()/2
+	return closedWeight + o.values[a][value].Need()/2
 }

@@ -4,6 +4,7 @@ package generate
 
 import (
 	"math/bits"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/feature"
@@ -32,12 +33,10 @@ type call struct {
 
 // isPlain reports whether the call has only required arguments.
 func (c *call) isPlain() bool {
-	for _, given := range c.args {
-		if a := c.Arg(given.Name); a == nil || a.Optional {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(c.args, func(given scenario.Choice) bool {
+		a := c.Arg(given.Name)
+		return a == nil || a.Optional
+	})
 }
 
 // A callLog is the calls of a run.
@@ -82,7 +81,7 @@ func (l *callLog) latestOn(object int, has func(*call) bool) (found *call) {
 	return found
 }
 
-// made reports whether a call on an object has made a resource, or is about to. The resource "" is any.
+// made reports whether a call on an object has made a resource, or is about to.
 func (l *callLog) made(object int, resource string) bool {
 	return l.latestOn(object, func(c *call) bool { return c.Status != operation.Failed && c.makes(resource) }) != nil
 }
@@ -206,7 +205,7 @@ func (cr *caller) prepare(o *op, object, depth int) (complete bool) {
 	complete = cr.uses(recipesRule)
 	for i := 0; i < len(o.recipe.calls) && cr.uses(recipesRule); i++ {
 		p := &o.recipe.calls[i]
-		needed, at := cr.variant.named[p.name], o.recipe.objectFor(p, object)
+		needed, at := cr.variant.named[p.name], exchange(p.object, o.recipe.object, object)
 		if needed == nil || cr.calls.hasCalled(needed, at, failed) {
 			continue
 		}
@@ -245,7 +244,7 @@ func (l *callLog) hasCalled(o *op, object int, failed *call) bool {
 
 // makerFor draws an operation that makes what another one needs, or may need. It returns nil if there is none.
 func (cr *caller) makerFor(user *op) *op {
-	return cr.pickOp(cr.ops, func(_ int, o *op) float64 { return oneIf(o.mayMakeFor(user)) * o.Weight * cr.chance(o) * cr.effect(o) })
+	return cr.pickOp(cr.ops, func(o *op) float64 { return oneIf(o.mayMakeFor(user)) * o.Weight * cr.chance(o) * cr.effect(o) })
 }
 
 // call makes a call, and plays until the next step. It returns nil if the run cannot go on.

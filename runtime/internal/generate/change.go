@@ -3,6 +3,8 @@
 package generate
 
 import (
+	"slices"
+
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/view"
@@ -38,7 +40,6 @@ func (g *Generator) addChanges(o *op, v *variant) {
 		c.Row = g.lists[Changes].Row(o.Name + name)
 		c.effort = g.effortFor(o, c.arg)
 		c.effort.changes += oneIf(len(c.Bins) == 0)
-		c.Hidden = !o.writes
 		for _, column := range v.across {
 			c.Bin(column)
 		}
@@ -70,10 +71,8 @@ func (v *variant) columnsOfChanges() []string {
 	if v.Changes()&restartViews != 0 {
 		columns = append(columns, acrossRestart)
 	}
-	for i := range v.ways {
-		if len(v.Machines) > 1 && isAway(&v.ways[i]) > 0 {
-			return append(columns, acrossAbsence)
-		}
+	if len(v.Machines) > 1 && slices.ContainsFunc(v.ways, func(w *way) bool { return isAway(w) > 0 }) {
+		columns = append(columns, acrossAbsence)
 	}
 	return columns
 }
@@ -88,12 +87,9 @@ func (o *op) subject() string {
 
 // updates reports whether an argument is one with which another operation makes the operation's subject.
 func (o *op) updates(a *operation.Arg, all []*operation.Operation) bool {
-	for _, maker := range all {
-		if maker != o.Operation && len(maker.Makes) > 0 && maker.Makes[0] == o.subject() && maker.Arg(a.Name) != nil && o.resembles(maker) {
-			return !o.namesObject(a)
-		}
-	}
-	return false
+	return !o.namesObject(a) && slices.ContainsFunc(all, func(maker *operation.Operation) bool {
+		return maker != o.Operation && len(maker.Makes) > 0 && maker.Makes[0] == o.subject() && maker.Arg(a.Name) != nil && o.resembles(maker)
+	})
 }
 
 // namesIn returns the values of those arguments that name objects.
@@ -185,10 +181,7 @@ func (cl *caseLog) eachChange(visit func(made *call, c *change, kept bool)) {
 		if made.step < cl.prefix || !cl.acted(made) {
 			continue
 		}
-		kept := true
-		for _, later := range cl.calls.all[i+1:] {
-			kept = kept && !(later.erases(made) && cl.acted(later))
-		}
+		kept := !slices.ContainsFunc(cl.calls.all[i+1:], func(later *call) bool { return later.erases(made) && cl.acted(later) })
 		for _, c := range made.changes {
 			if c.holdsIn(made.args) && c.changesAfter(made.updated) {
 				visit(made, c, kept)

@@ -75,10 +75,6 @@ func OneByOne(r *run) {
 		return
 	}
 	s := changer{runState: r.runState, caller: &r.caller, run: r, calls: &r.calls, hindered: map[opOn]int{}}
-	s.play()
-}
-
-func (s *changer) play() {
 	across, n := s.across[s.RNG.Intn(len(s.across))], 8+len(s.ops)/s.oneOf(2, 3) // a call costs little beside the checks
 	s.skipResources()
 	// A series of updates finds a bad one sooner, but only its last one counts as checked.
@@ -86,10 +82,10 @@ func (s *changer) play() {
 	s.stock(s.RNG.Intn(1 + n/4))
 	back := time.Duration(0)
 	if across == acrossAbsence {
-		follower := s.pick(len(s.Machines), func(m int) float64 { return oneIf(m != s.run.leader.machine) }) // or no call would be answered
-		back = s.run.takeAway(follower, time.Duration(n)*100*time.Millisecond)
+		follower := s.pick(len(s.Machines), func(m int) float64 { return oneIf(m != r.leader.machine) }) // or no call would be answered
+		back = r.takeAway(follower, time.Duration(n)*100*time.Millisecond)
 	}
-	for ; n > 0 && !s.run.tooLong(); n-- {
+	for ; n > 0 && !r.tooLong(); n-- {
 		if across == acrossAbsence && s.at.Now >= back {
 			across = noRestart
 		}
@@ -103,7 +99,7 @@ func (s *changer) play() {
 	}
 	s.letClientsWork()
 	if across == acrossRestart && !s.Views {
-		s.run.restart()
+		r.restart()
 	}
 }
 
@@ -195,7 +191,7 @@ func (s *changer) drawChange(across string, admits filter) *call {
 		}
 		c.updated = c.updateOf(configured)
 		tried := &c.aimed[c.mode()]
-		accepted := math.Min(1, float64(3*tried.Hits+1)/float64(tried.Tries+1)) // it is usual that most values are refused
+		accepted := min(1, float64(3*tried.Hits+1)/float64(tried.Tries+1)) // it is usual that most values are refused
 		base := math.Ldexp(c.Weight*accepted*accepted, -2*s.hindered[opOn{c.op, c.object}])
 		if !c.hasResource(configured) {
 			base *= unpreparedWeight

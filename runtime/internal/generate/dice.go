@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/feature"
 )
 
 // dice make the random choices of a run.
@@ -29,23 +30,12 @@ func (d dice) between(least, most time.Duration) time.Duration {
 
 // pick draws an index below n, by the weights that a function returns. It returns -1 if the weights are all 0.
 func (d dice) pick(n int, weight func(i int) float64) int {
-	drawn, sum := -1, 0.0
-	for i := range n {
-		w := weight(i)
-		sum += w
-		if w > 0 && d.RNG.Float64()*sum < w {
-			drawn = i
-		}
-	}
-	return drawn
+	return feature.DrawIndex(d.RNG, n, weight)
 }
 
 // pickOp draws one of some operations by their weights and their cost. It returns nil if all weights are 0.
-func (d dice) pickOp(from []*op, weight func(i int, o *op) float64) *op {
-	if i := d.pick(len(from), func(i int) float64 { return weight(i, from[i]) * d.size.thrift(from[i]) }); i >= 0 {
-		return from[i]
-	}
-	return nil
+func (d dice) pickOp(from []*op, weight func(*op) float64) *op {
+	return feature.Draw(d.RNG, from, func(o *op) float64 { return weight(o) * d.size.thrift(o) })
 }
 
 func oneIf(condition bool) float64 {

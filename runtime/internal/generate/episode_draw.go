@@ -3,7 +3,6 @@
 package generate
 
 import (
-	"math"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
@@ -80,12 +79,9 @@ func fallsBehind(w *way) float64 {
 // which is only an upper bound if the start takes long.
 func (c *composer) electionTime() time.Duration {
 	const least, sure, most = 200 * time.Millisecond, 400 * time.Millisecond, longestOrdinary / 3
-	first := math.Max(c.goals.firstAnswer.value, float64(c.Startup))
-	d := time.Duration(math.Max(float64(least), math.Min(first, float64(most)))).Round(time.Millisecond)
-	if d > sure {
-		return c.between(sure, d)
-	}
-	return d
+	first := max(time.Duration(c.goals.firstAnswer.value), c.Startup)
+	d := max(least, min(first, most)).Round(time.Millisecond)
+	return c.between(min(sure, d), d)
 }
 
 func (c *composer) drawPause() time.Duration { return c.between(c.electionTime()/32, c.electionTime()) }
@@ -93,7 +89,7 @@ func (c *composer) drawPause() time.Duration { return c.between(c.electionTime()
 // loadOp draws an operation that clients call all the time, and that changes state. It prefers those that succeed
 // quickly, and returns nil if there is none.
 func (c *composer) loadOp() *op {
-	return c.pickOp(c.ops, func(_ int, o *op) float64 {
+	return c.pickOp(c.ops, func(o *op) float64 {
 		return oneIf(o.Background && c.effect(o) == 1) * o.Weight * c.chance(o) / (o.latency() + time.Millisecond).Seconds()
 	})
 }
@@ -101,13 +97,13 @@ func (c *composer) loadOp() *op {
 // newPhase draws some calls, or now and then a further fault.
 func (c *composer) newPhase() phase {
 	annotated := c.annotationShares()
-	o := c.pickOp(c.ops, func(i int, o *op) float64 {
+	o := c.pickOp(c.ops, func(o *op) float64 {
 		weight := o.claim() * c.effect(o)
-		if c.skipped>>uint(i%64)&1 != 0 {
+		if c.skipped>>uint(o.index%64)&1 != 0 {
 			return 0
 		}
 		if annotated != nil {
-			weight *= 1 + annotated[i]*float64(len(c.ops))/8
+			weight *= 1 + annotated[o.index]*float64(len(c.ops))/8
 		}
 		return weight
 	})

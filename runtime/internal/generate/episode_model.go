@@ -5,6 +5,7 @@ package generate
 import (
 	"math"
 	"math/bits"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -19,10 +20,9 @@ type trait struct {
 
 // traitsOf returns those of an episode, each once.
 func (s *series) traitsOf(e *episode) (all []trait) {
-	seen := map[trait]bool{}
 	add := func(aspect, subject string, amount int) {
-		if t := (trait{aspect, subject, bits.Len(uint(amount))}); !seen[t] {
-			seen[t], all = true, append(all, t)
+		if t := (trait{aspect, subject, bits.Len(uint(amount))}); !slices.Contains(all, t) {
+			all = append(all, t)
 		}
 	}
 	add("length", "", int(e.lengthFrom(0)/(128*time.Millisecond)))
@@ -79,7 +79,7 @@ func (m *model) predict(traits []trait) float64 {
 // learn takes the gain of an episode, whose cost is so many times the usual.
 func (m *model) learn(traits []trait, gain, cost float64) {
 	const remembered = 100
-	m.recent += (gain - m.recent) / math.Min(1+m.all.cost, remembered)
+	m.recent += (gain - m.recent) / min(1+m.all.cost, remembered)
 	if gain > 0 {
 		gain /= m.recent
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -45,7 +46,7 @@ var (
 )
 
 // waysOf returns the ways of all moves that a search may make in a cluster. The first one waits.
-func waysOf(c *schedule.Spec) (all []way) {
+func waysOf(c *schedule.Spec) (all []*way) {
 	for v := range fault.Moves {
 		m := &fault.Moves[v]
 		if scenario.Verb(v) != scenario.Wait && !c.Allows(m) || m.Search.Skip != "" {
@@ -61,11 +62,13 @@ func waysOf(c *schedule.Spec) (all []way) {
 					w.weight *= backgroundWeight
 				}
 				w.column = w.String()
-				all = append(all, w)
+				all = append(all, &w)
 				if abrupt(m) && target == scenario.It {
-					w.soon, w.weight = true, soonWeight*w.weight
-					w.column = w.String()
-					all = append(all, w)
+					later := w
+					later.soon = true
+					later.weight *= soonWeight
+					later.column = later.String()
+					all = append(all, &later)
 				}
 			}
 		}
@@ -130,7 +133,7 @@ func (w *way) isTimedFault() bool {
 }
 
 // sparesProcess reports whether the way is a timed fault that is no crash.
-func sparesProcess(w way) bool { return w.isTimedFault() && !w.move.Has(fault.Crashes) }
+func sparesProcess(w *way) bool { return w.isTimedFault() && !w.move.Has(fault.Crashes) }
 
 // String returns the name of the way's column.
 func (w *way) String() string {
@@ -261,29 +264,38 @@ func (fr *faulter) crashMayKeepLock() bool {
 
 // noteFault takes the action of a step, which acts at some time. The parameter it is as for victims.
 func (fr *faulter) noteFault(s *scenario.Step, at time.Duration, it int) {
-	l := &fr.faultLog
-	l.note(s, at, fr.victims(&s.Action, it))
-	lasts := time.Duration(0)
-	switch {
-	case s.Verb == scenario.Delay && fr.Table.IsPlainSite(s.When):
+	lasts := s.For
+	switch s.Verb {
+	case scenario.Delay:
 		lasts = s.By
-	case s.Verb == scenario.Pause && (at <= l.lockedUntil || fr.Table.IsPlainSite(s.When)): // it prolongs the delay
-		lasts = s.For
+	case scenario.Jitter: // until its last packet has arrived
+		lasts += s.By
 	}
-	if end := at + lasts + harnessActs; lasts > 0 && end > l.lockedUntil {
-		l.lockedUntil = end
+	if fault.Moves[s.Verb].Has(fault.Crashes) {
+		fr.lastCrash = at
+	}
+	if lasts <= 0 {
+		return
+	}
+	atSite := fr.Table.IsPlainSite(s.When)
+	prolongsDelay := s.Verb == scenario.Pause && (atSite || at <= fr.lockedUntil)
+	if s.Verb == scenario.Delay && atSite || prolongsDelay {
+		fr.lockedUntil = max(fr.lockedUntil, at+lasts+harnessActs)
+	}
+	victims := fr.victims(&s.Action, it)
+	if awayVerbs[s.Verb] > 0 && (s.Verb != scenario.Partition || victims != 0) { // other partitions leave the servers connected
+		fr.absences = append(fr.absences, absence{victims, at, at + lasts})
+	}
+	fr.disturbed = max(fr.disturbed, at+lasts)
+	if at+lasts > fr.end && !s.Outage && s.Verb != scenario.Delay {
+		fr.end = at + lasts
 	}
 }
 
 // mayDelay reports whether the last step may delay the goroutine of its trigger for so long.
 func (fr *faulter) mayDelay(by time.Duration) bool {
-	switch {
-	case !fr.at.Triggered || !fr.at.Waits || fr.at.Clients && !defaults.Preemptions.On():
-		return false
-	case by <= preemption:
-		return fr.last().When.Kind == scenario.Func || fr.mayPause()
-	}
-	return fr.mayPause()
+	canWait := fr.at.Triggered && fr.at.Waits && (!fr.at.Clients || defaults.Preemptions.On())
+	return canWait && (by <= preemption && fr.last().When.Kind == scenario.Func || fr.mayPause())
 }
 
 // preemption is the longest delay that every correct system survives. A longer one is a pause, which a
@@ -307,16 +319,16 @@ const maxRedraws = 8
 // the weight of each way. The step only waits if no fault is allowed.
 func (fr *faulter) timedFault(it int, factor func(*way) float64) scenario.Action {
 	for range maxRedraws {
-		drawn := fr.pick(len(fr.ways), func(i int) float64 {
-			if w := &fr.ways[i]; w.isTimedFault() {
-				return w.weight * factor(w)
+		drawn := feature.Draw(fr.RNG, fr.ways, func(w *way) float64 {
+			if !w.isTimedFault() {
+				return 0
 			}
-			return 0
+			return w.weight * factor(w)
 		})
-		if drawn < 0 {
+		if drawn == nil {
 			break
 		}
-		if a, ok := fr.permitAround(fr.action(&fr.ways[drawn], it, fr.RNG.Intn(len(fr.Machines))), it); ok {
+		if a, ok := fr.permitAround(fr.action(drawn, it, fr.RNG.Intn(len(fr.Machines))), it); ok {
 			return a
 		}
 	}
@@ -376,30 +388,6 @@ type absence struct {
 	from, until time.Duration
 }
 
-// note takes the action of a step, which acts at some time.
-func (l *faultLog) note(s *scenario.Step, at time.Duration, victims uint64) {
-	lasts := s.For
-	switch s.Verb {
-	case scenario.Delay:
-		lasts = s.By
-	case scenario.Jitter: // until its last packet has arrived
-		lasts += s.By
-	}
-	if fault.Moves[s.Verb].Has(fault.Crashes) {
-		l.lastCrash = at
-	}
-	if lasts <= 0 {
-		return
-	}
-	if awayVerbs[s.Verb] > 0 && (s.Verb != scenario.Partition || victims != 0) { // other partitions leave the servers connected
-		l.absences = append(l.absences, absence{victims, at, at + lasts})
-	}
-	l.disturbed = max(l.disturbed, at+lasts)
-	if at+lasts > l.end && !s.Outage && s.Verb != scenario.Delay {
-		l.end = at + lasts
-	}
-}
-
 // undisturbedSince reports whether no fault or delay has been in force since shortly before some time.
 func (l *faultLog) undisturbedSince(at time.Duration) bool {
 	return l.disturbed == 0 || at > l.disturbed+catchUpTime
@@ -421,7 +409,7 @@ func (l *faultLog) away(at time.Duration) (servers uint64) {
 	return servers
 }
 
-// repeated returns an action of another run as this one can take it now, which may be not at all.
+// repeated returns an action that was drawn earlier as the run can take it now, which may be not at all.
 func (fr *faulter) repeated(a scenario.Action) scenario.Action {
 	if !fr.mayRepeat(&a) {
 		return nothing

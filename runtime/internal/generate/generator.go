@@ -3,6 +3,7 @@
 package generate
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -71,7 +72,7 @@ func New(c Config) *Generator {
 	return &Generator{
 		Config: c, crosses: newCrosses(), lists: newLists(&c), named: map[string]*method{}, variants: map[string]*variant{},
 		seen: map[string]bool{}, plainErrors: map[string]bool{}, efforts: map[string]*effort{}, owners: map[*feature.Feature]*op{},
-		goals: newGoals(),
+		goals: &goals{leads: map[*feature.Feature]*lead{}, levers: map[lever]leverage{}, models: map[string]*model{}},
 	}
 }
 
@@ -80,28 +81,23 @@ type mean struct{ value, count float64 }
 
 func (m *mean) add(x float64) {
 	const recent = 16
-	if m.count < recent {
-		m.count++
-	}
+	m.count = min(m.count+1, recent)
 	m.value += (x - m.value) / m.count
 }
 
 // noteSetUp takes the time at which a run was set up. Faults delay that, so a later time counts little.
 func (g *Generator) noteSetUp(at time.Duration) {
 	const drift = 16
-	switch {
-	case at == 0:
-	case g.setUp == 0 || at < g.setUp+g.setUp/drift:
-		g.setUp = at
-	default:
-		g.setUp += g.setUp / drift
+	if at != 0 {
+		latest := cmp.Or(g.setUp+g.setUp/drift, at)
+		g.setUp = min(at, latest)
 	}
 }
 
 // A variant is the cluster with some settings, and what a run can do there.
 type variant struct {
 	*schedule.Spec
-	ways    []way
+	ways    []*way
 	ops     []*op
 	named   map[string]*op
 	across  []string // the columns of its changes
@@ -136,7 +132,6 @@ type Outcome struct {
 	Cost      float64 // in scheduling steps
 	Missed    bool    // the trigger at the end of the prefix has not come
 	Workload  Workload
-	Scenario  *scenario.Scenario
 	Settings  []schedule.Setting
 	Snapshots bool // it has gone on from one
 	Short     bool // the cluster is costly, so the run had few steps

@@ -21,10 +21,6 @@ type goals struct {
 	episodes    int // that runs have played
 }
 
-func newGoals() *goals {
-	return &goals{leads: map[*feature.Feature]*lead{}, levers: map[lever]leverage{}, models: map[string]*model{}}
-}
-
 // A lead is what a generator knows of the way to a state of a goal.
 type lead struct {
 	episodes []*episode // the one during which it came, after the one before; nil if only other runs have reached it
@@ -61,8 +57,6 @@ type series struct {
 	run      *run
 	caller   *caller
 	composer composer
-	goal     string
-
 	previous *episode // or nil
 	gain     float64  // during the previous episode
 	began    float64  // the cost of the run before the current episode
@@ -71,29 +65,25 @@ type series struct {
 }
 
 // Episodes is the scene of the few steps that lead to the states of a goal, repeated with edits.
+// It ends when the run is long enough, or when the episodes no longer reach the goal. The cluster may then be in
+// a state that it cannot leave.
 func Episodes(r *run) {
-	s := series{runState: r.runState, caller: &r.caller, goals: r.goals, run: r, goal: r.plan.Goal, began: r.at.Cost}
+	s := series{runState: r.runState, caller: &r.caller, goals: r.goals, run: r, began: r.at.Cost}
 	s.composer = composer{runState: r.runState, caller: &r.caller, faults: &r.faults, leader: &r.leader}
-	s.play()
-}
-
-// play plays episodes until the run is long enough, or until they no longer reach the goal. The cluster may
-// then be in a state that it cannot leave.
-func (s *series) play() {
 	const mostInVain = 4
 	s.caller.focusOnNewObject()
-	s.Table.Sampled(s.goal)
+	s.Table.Sampled(s.plan.Goal)
 	s.composer.skipped = s.RNG.Next()
 	s.composer.skipped &= s.RNG.Next() // so that it leaves out a quarter of them
 	s.awaitService()
-	for s.inVain < mostInVain && s.run.going() && !s.run.spent(s.plan.Length) && !s.isBusy() && len(s.s.Steps) < feature.MaxSteps-mostTimes {
+	for s.inVain < mostInVain && r.going() && !r.spent(s.plan.Length) && !s.isBusy() && len(s.s.Steps) < feature.MaxSteps-mostTimes {
 		unchecked := s.Table.Unchecked()
 		if from := s.neighborOfHole(); from != nil {
 			s.varyLead(from)
 		} else {
 			s.sample(s.promisingEpisode())
 		}
-		if WorkloadOf(s.run.Spec) == AllCalls && s.Table.Unchecked() > unchecked { // further calls could erase its evidence
+		if WorkloadOf(r.Spec) == AllCalls && s.Table.Unchecked() > unchecked { // further calls could erase its evidence
 			return
 		}
 	}
@@ -111,7 +101,7 @@ func (s *series) sample(e *episode) []*feature.Feature {
 	if s.previous == nil {
 		way = way[1:]
 	}
-	sampled, gain := s.Table.Sampled(s.goal), 0.0
+	sampled, gain := s.Table.Sampled(s.plan.Goal), 0.0
 	for _, f := range sampled {
 		l := s.leadTo(f)
 		l.samples++
@@ -121,14 +111,14 @@ func (s *series) sample(e *episode) []*feature.Feature {
 		}
 	}
 	if s.previous != nil {
-		s.model(s.goal).learn(s.traitsOf(s.previous), math.Sqrt(s.gain)+math.Sqrt(gain), costOf(way)/2/(1+s.episodeCost.value))
+		s.model(s.plan.Goal).learn(s.traitsOf(s.previous), math.Sqrt(s.gain)+math.Sqrt(gain), costOf(way)/2/(1+s.episodeCost.value))
 		for i := range s.previous.phases {
 			s.subjects = append(s.subjects, s.previous.phases[i].subject())
 		}
 	}
 	s.previous = e
 	s.gain = gain
-	s.inVain = s.inVain + 1
+	s.inVain++
 	if gain > 0 {
 		s.inVain = 0
 	}
@@ -194,10 +184,9 @@ func (s *series) neighborOfHole() *feature.Feature {
 	if s.RNG.Intn(firstNew+s.episodes) < firstNew || s.oneIn(newOneIn) || !s.uses(neighborsRule) {
 		return nil
 	}
-	all := s.Table.All(feature.Written)
-	drawn := s.pick(len(all), func(i int) float64 {
-		f, holes := all[i], anyway
-		if !f.IsOf(s.goal) || f.Entry == nil && s.leadTo(f).episodes == nil {
+	return feature.Draw(s.RNG, s.Table.All(feature.Written), func(f *feature.Feature) float64 {
+		holes := anyway
+		if !f.IsOf(s.plan.Goal) || f.Entry == nil && s.leadTo(f).episodes == nil {
 			return 0
 		}
 		for _, n := range f.Holes() {
@@ -209,10 +198,6 @@ func (s *series) neighborOfHole() *feature.Feature {
 		}
 		return f.Topic.Weight * holes / (1 + l.samples + l.tries)
 	})
-	if drawn < 0 {
-		return nil
-	}
-	return all[drawn]
 }
 
 // editFor draws a few edits of an episode, and prefers those of them that have moved a point before.
@@ -238,7 +223,7 @@ func (s *series) creditEdit(edit editKind, from *feature.Feature, sampled []*fea
 		key, moved := lever{from.Topic, point, edit}, 0.0
 		for _, f := range sampled {
 			if from.DiffersIn(f) == point {
-				moved = math.Max(moved, 1/math.Sqrt(s.leads[f].samples))
+				moved = max(moved, 1/math.Sqrt(s.leads[f].samples))
 			}
 		}
 		s.levers[key] = leverage{s.levers[key].tries + 1, s.levers[key].moves + moved}
@@ -250,5 +235,5 @@ const greed = 3
 
 // promise returns the weight of an episode among others that have been drawn.
 func (s *series) promise(e *episode) float64 {
-	return math.Pow(s.model(s.goal).predict(s.traitsOf(e)), greed) + math.SmallestNonzeroFloat32
+	return math.Pow(s.model(s.plan.Goal).predict(s.traitsOf(e)), greed) + math.SmallestNonzeroFloat32
 }

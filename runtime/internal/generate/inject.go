@@ -148,7 +148,7 @@ func (in *injector) faultAt(f *feature.Feature) (scenario.Action, *way) {
 		}
 		return a, w
 	}
-	return nothing, &in.ways[0]
+	return nothing, in.ways[0]
 }
 
 // suitsAnyServer reports whether an action may have the target "it". A change of version may only if all servers
@@ -161,9 +161,8 @@ func (v *variant) suitsAnyServer(a *scenario.Action) bool {
 // leastTried returns the way that is due in a row of the cross of states, and how often it has been
 // tried there on each of its machines. Without a row it draws by weight.
 func (in *injector) leastTried(row *feature.Row, suits func(*way) bool) (due *way, rounds int) {
-	due, least := &in.ways[0], math.Inf(1)
-	for i := range in.ways {
-		w := &in.ways[i]
+	due, least := in.ways[0], math.Inf(1)
+	for _, w := range in.ways {
 		machines := 1
 		if w.target == scenario.Peer {
 			machines = len(in.Machines) - 1
@@ -365,17 +364,17 @@ func (in *injector) rivals(f *feature.Feature, n int) (drawn []*op) {
 	}
 	var own, remover []*op
 	for ; n > 0; n-- {
-		winner := in.pick(len(weights), func(i int) float64 { return weights[i] })
-		if winner < 0 {
+		winner := feature.Draw(in.RNG, in.ops, func(o *op) float64 { return weights[o.index] })
+		if winner == nil {
 			break
 		}
-		weights[winner] = 0
-		if in.ops[winner].declared == in.owners[f] && !in.ops[winner].removes() {
-			own = []*op{in.ops[winner]}
-		} else if !in.ops[winner].removes() {
-			drawn = append(drawn, in.ops[winner])
+		weights[winner.index] = 0
+		if winner.declared == in.owners[f] && !winner.removes() {
+			own = []*op{winner}
+		} else if !winner.removes() {
+			drawn = append(drawn, winner)
 		} else if !in.spares && (len(drawn) < 2 && n == 1 || in.oneIn(3)) { // it may erase what the others have broken
-			remover = []*op{in.ops[winner]}
+			remover = []*op{winner}
 		}
 	}
 	for i := range drawn { // one rival may undo what another would break, so the heaviest must not always be first
@@ -413,12 +412,7 @@ func (in *injector) rivalCall(during []*feature.Feature, o *op, machine int, wai
 // machine that is in the middle of something has the most to lose by them.
 func (in *injector) openWay(f *feature.Feature, suits func(*way) bool) *way {
 	const crashWeight = 4
-	drawn := in.pick(len(in.ways), func(i int) float64 {
-		w := &in.ways[i]
+	return feature.Draw(in.RNG, in.ways, func(w *way) float64 {
 		return oneIf(in.cases.isKind(w) && suits(w)) * f.Cases.Find(w.move.Verb).Need() * w.weight * (1 + crashWeight*oneIf(abrupt(w.move)))
 	})
-	if drawn < 0 {
-		return nil
-	}
-	return &in.ways[drawn]
 }

@@ -60,12 +60,13 @@ func (e *effects) add(success Result) {
 type op struct {
 	*operation.Operation
 	*method
+	index        int            // among the operations of its variant
 	objectArg    *operation.Arg // the argument that names its object, or nil
 	firstNames   map[string]bool
-	resource     string           // that it needs, or that its name has, or ""
-	namedRemover bool             // it has an object, and its name says that it removes that
-	namedUpdater bool             // likewise, that it changes the settings of that
-	values       [][]*feature.Bin // in its row of the cross of arguments, by argument and value; the rare values follow the others
+	resource     string                            // that it needs, or that its name has, or ""
+	namedRemover bool                              // it has an object, and its name says that it removes that
+	namedUpdater bool                              // likewise, that it changes the settings of that
+	values       map[*operation.Arg][]*feature.Bin // in its row of the cross of arguments, by argument and value; the rare values follow the others
 	changes      []*change
 	alike        map[*operation.Operation]bool // the results of resembles
 }
@@ -78,14 +79,13 @@ func (g *Generator) addOperations(v *variant) {
 	v.named, v.objects = map[string]*op{}, 1
 	names := firstNamesOf(v.Operations)
 	for _, declared := range v.Operations {
-		o := &op{Operation: declared, method: g.method(declared.Name), firstNames: names, alike: map[*operation.Operation]bool{}}
+		o := &op{Operation: declared, index: len(v.ops), method: g.method(declared.Name), firstNames: names, alike: map[*operation.Operation]bool{}}
+		o.values = map[*operation.Arg][]*feature.Bin{}
 		for i := range o.Args {
 			a := &o.Args[i]
-			var bins []*feature.Bin
 			for _, value := range slices.Concat(a.Values, a.Rare) {
-				bins = append(bins, o.arguments.Bin(argumentColumn(a.Name, value)))
+				o.values[a] = append(o.values[a], o.arguments.Bin(argumentColumn(a.Name, value)))
 			}
-			o.values = append(o.values, bins)
 			if o.objectArg == nil && !a.Optional && o.namesObject(a) {
 				o.objectArg = a
 			}
@@ -97,9 +97,7 @@ func (g *Generator) addOperations(v *variant) {
 		if a := o.objectArg; a != nil && v.objects == 1 {
 			v.objects = len(a.Values)
 		}
-		if o.declared == nil {
-			o.declared = o
-		}
+		o.declared = cmp.Or(o.declared, o)
 		g.addChanges(o, v)
 		v.ops, v.named[o.Name] = append(v.ops, o), o
 	}
@@ -166,15 +164,6 @@ func firstName(o *operation.Operation) *operation.Arg {
 
 func (o *op) namesObject(a *operation.Arg) bool { return o.firstNames[a.Values[0]] }
 
-func (o *op) indexOf(a *operation.Arg) int {
-	for i := range o.Args {
-		if &o.Args[i] == a {
-			return i
-		}
-	}
-	return -1
-}
-
 // objectOf returns the object of a call, which is the index of its name among the argument's values, or else
 // maxObjects. A call that names none is taken to work on the object of its scene.
 func (o *op) objectOf(args scenario.Choices, focus int) int {
@@ -203,22 +192,26 @@ func (o *op) withObjects(args scenario.Choices, a, b int) (swapped scenario.Choi
 		if arg == nil || !arg.Draws(given.Value) { // it was of another variant
 			continue
 		}
-		switch names := arg.Values; {
-		case !o.namesObject(arg) || a >= len(names) || b >= len(names):
-		case given.Value == names[a]:
-			given.Value = names[b]
-		case given.Value == names[b]:
-			given.Value = names[a]
+		if o.namesObject(arg) && max(a, b) < len(arg.Values) {
+			given.Value = exchange(given.Value, arg.Values[a], arg.Values[b])
 		}
 		swapped = append(swapped, given)
 	}
 	return swapped
 }
 
-// makes reports whether the operation makes a resource. The resource "" is any.
-func (o *op) makes(resource string) bool {
-	return slices.ContainsFunc(o.Makes, func(made string) bool { return made == resource || resource == "" })
+// exchange returns b for a, a for b, and any other value as it is.
+func exchange[T comparable](value, a, b T) T {
+	switch value {
+	case a:
+		return b
+	case b:
+		return a
+	}
+	return value
 }
+
+func (o *op) makes(resource string) bool { return slices.Contains(o.Makes, resource) }
 
 // isRoot reports whether the operation makes an object from nothing.
 func (o *op) isRoot() bool { return len(o.Makes) > 0 && o.Needs == "" && o.objectArg != nil }

@@ -84,7 +84,7 @@ func (o *outages) victim(drawn int, timersOf []uint64) int {
 func (o *outages) next(c *schedule.Spec, sweeps bool) (next int, ok bool) {
 	series, least, open := classesBelow(c.LongestOutage), math.Inf(1), 0.0
 	for class := 0; class < classesBelow(c.OutageLimit()); class++ {
-		after := o.spent[class] + FixedCost + o.rest/math.Max(o.runs, 1) + (o.cost+1)/(o.seconds+1)*bound(class).Seconds()
+		after := o.spent[class] + FixedCost + o.rest/max(o.runs, 1) + (o.cost+1)/(o.seconds+1)*bound(class).Seconds()
 		inSeries := class < series && (series-1-class)%classesPerDoubling == 0 && bound(class) >= shortestOutage
 		if o.timers>>uint(class)&1 != 0 {
 			need := o.cases[class].Need()
@@ -114,7 +114,7 @@ func (o *outages) note(timers uint64, cost, whole float64) {
 func (o *outages) list(cl *caseLog) {
 	for class := 0; class < classesBelow(cl.OutageLimit()); class++ {
 		for i := 0; i < len(cl.ways) && o.timers>>uint(class)&1 != 0; i++ {
-			if w := &cl.ways[i]; cl.isKind(w) && (w.verb == scenario.Kill || w.verb == scenario.Pause || w.verb == scenario.Partition) {
+			if w := cl.ways[i]; cl.isKind(w) && (w.verb == scenario.Kill || w.verb == scenario.Pause || w.verb == scenario.Partition) {
 				o.cases[class] = cl.lists[Timers].Row("just under " + bound(class).String())
 				o.cases[class].Bin(w.move.Verb)
 			}
@@ -184,10 +184,8 @@ func (o *outages) attemptCases(r *run, verb scenario.Verb, back time.Duration) {
 const warmUp = time.Second
 
 // Outage is the scene of a server that is away for longer than some of its timers.
-func Outage(r *run) { r.outages.play(r) }
-
-// play lets the cluster work, keeps a server away, and watches it come back.
-func (o *outages) play(r *run) {
+// It lets the cluster work, keeps a server away, and watches it come back.
+func Outage(r *run) {
 	if len(r.ops) > 0 {
 		r.caller.newSwarm()
 		r.caller.callMany(r.oneOf(2, 6, 12), 0)
@@ -197,7 +195,7 @@ func (o *outages) play(r *run) {
 	}
 	r.settle()
 	r.waitUntil(r.Startup + warmUp)
-	a, lasts := o.awaitStart(r)
+	a, lasts := r.outages.awaitStart(r)
 	if lasts == 0 {
 		return
 	}
@@ -207,7 +205,7 @@ func (o *outages) play(r *run) {
 	r.injector.left = 0
 	r.act(a, r.between(time.Millisecond, 100*time.Millisecond))
 	if sweepsTimers(r.s) {
-		o.attemptCases(r, a.Verb, back)
+		r.outages.attemptCases(r, a.Verb, back)
 	}
 	if r.caller.swarm != nil && !r.s.QuietOutages {
 		r.caller.callMany(r.oneOf(0, 4, 16), back)

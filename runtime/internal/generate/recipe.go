@@ -3,7 +3,6 @@
 package generate
 
 import (
-	"math"
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/operation"
@@ -33,19 +32,8 @@ const (
 	maxMisses   = 4  // after which any success makes a new recipe
 )
 
-// objectFor returns the object of one of the recipe's calls, when the recipe is for some object.
-func (p *recipe) objectFor(c *example, object int) int {
-	switch c.object {
-	case p.object:
-		return object
-	case object:
-		return p.object
-	}
-	return c.object
-}
-
 // doubt returns the chance that a call of the recipe is left out. It falls while the recipe gets no shorter.
-func (p *recipe) doubt() float64 { return math.Max(0.1, 0.5-float64(p.held)/32) }
+func (p *recipe) doubt() float64 { return max(0.1, 0.5-float64(p.held)/32) }
 
 // freedom returns the chance that a call of the operation's recipe gets new arguments. Most operations work
 // with any, and would otherwise always meet the same object.
@@ -60,10 +48,8 @@ func (g *Generator) noteRecipe(c *call, before []*call) {
 	objects := []int{c.object}
 	for _, given := range c.args {
 		if a := c.Arg(given.Name); a != nil && a != c.objectArg && c.namesObject(a) {
-			for object, name := range a.Values {
-				if name == given.Value && object != c.object && len(objects) == 1 {
-					objects = append(objects, object)
-				}
+			if object := slices.Index(a.Values, given.Value); object >= 0 && object != c.object && len(objects) == 1 {
+				objects = append(objects, object)
 			}
 		}
 	}
@@ -87,12 +73,9 @@ func (g *Generator) noteRecipe(c *call, before []*call) {
 // keepOnly removes the calls of the operations that another success has done without. If the two have
 // nothing in common, either will do.
 func (p *recipe) keepOnly(other []example) {
-	var kept []example
-	for _, c := range p.calls {
-		if slices.ContainsFunc(other, func(o example) bool { return o.name == c.name }) {
-			kept = append(kept, c)
-		}
-	}
+	kept := slices.DeleteFunc(slices.Clone(p.calls), func(c example) bool {
+		return !slices.ContainsFunc(other, func(o example) bool { return o.name == c.name })
+	})
 	if len(kept) < len(p.calls) && len(kept) > 0 {
 		p.calls, p.held = kept, 0
 	}

@@ -259,7 +259,7 @@ func (r *run) newScenario() *scenario.Scenario {
 	if mayDisturb && permitted && len(r.Machines) > 1 && r.oneIn(joinOneIn) && !r.plan.Faultless {
 		s.Steps[0].Action, s.Steps[0].Seed = join, r.stepSeed()
 		s.Steps = append(s.Steps, waitStep(r.between(time.Millisecond, longestPause<<r.tempo)))
-		r.faults.note(&s.Steps[0], first.At, 0)
+		r.faults.noteFault(&s.Steps[0], first.At, -1)
 	}
 	r.onTrunk = r.size == shortRun && !r.plan.Long && !early && len(s.Steps) == 1
 	if r.onTrunk {
@@ -423,7 +423,7 @@ func (r *run) outcome() Outcome {
 		played.Times = append(played.Times, r.at.Times[i])
 	}
 	o := Outcome{
-		Ending: feature.Ending{Run: played, Usable: len(r.s.Steps), Failed: r.at.Failed, Checked: r.checked()}, Scenario: r.s, Settings: r.Settings,
+		Ending: feature.Ending{Run: played, Usable: len(r.s.Steps), Failed: r.at.Failed, Checked: r.checked()}, Settings: r.Settings,
 		Cost: r.cost() + FixedCost, Snapshots: r.at.Saved > 0, Short: r.size == shortRun, Missed: r.missed, Workload: WorkloadOf(r.Spec),
 	}
 	if r.faults.outage { // each run from there would pay for it again, or lack its machine

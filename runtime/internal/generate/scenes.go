@@ -3,7 +3,6 @@
 package generate
 
 import (
-	"math"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/fault"
@@ -30,7 +29,7 @@ func Faults(r *run) {
 	if r.injector.watch == RareCalls { // the other faults would seldom have a turn
 		r.injector.left = 0
 	}
-	for ; n > 0 && r.going() && !r.spent(overspentTimes*math.Max(1, r.plan.Length)); n-- {
+	for ; n > 0 && r.going() && !r.spent(overspentTimes*max(1, r.plan.Length)); n-- {
 		r.network.renew(r)
 		r.faultOrCall()
 	}
@@ -221,9 +220,5 @@ func (r *run) injectFault(a scenario.Action, wait time.Duration) {
 		return
 	}
 	r.await(a, r.between(harnessActs, a.For/2), monitor.Wants{})
-	reset, permitted := r.faults.permit(reset)
-	if !permitted {
-		reset = nothing
-	}
-	r.act(reset, wait)
+	r.act(r.faults.repeated(reset), wait)
 }

@@ -48,13 +48,13 @@ func (cr *caller) newSwarm() {
 	}
 	weights := cr.weights()
 	for ; size > 0 || len(w.members) == 0; size-- { // an operation may be drawn twice, so few heavy ones stay among themselves
-		w.draw(func(i int, o *op) float64 { return weights[i] * w.kinship(o) })
+		w.draw(func(o *op) float64 { return weights[o.index] * w.kinship(o) })
 	}
 	if cr.oneIn(2) {
 		w.draw(cr.globalWeight)
 	}
 	if cr.oneIn(2) { // an object that is made again differs from the one before in ways that servers overlook
-		w.draw(func(_ int, o *op) float64 { return oneIf(o.removes()) * o.Weight * cr.chance(o) * w.kinship(o) })
+		w.draw(func(o *op) float64 { return oneIf(o.removes()) * o.Weight * cr.chance(o) * w.kinship(o) })
 	}
 	if !cr.calls.uses(cr.calls.focus) && cr.oneIn(renameOneIn) {
 		cr.rename(w.members[0])
@@ -70,7 +70,7 @@ func (cr *caller) newSwarm() {
 
 // globalWeight returns the weight of an operation among those that are about no object. One that removes all
 // objects is left out, because it would erase the evidence.
-func (cr *caller) globalWeight(_ int, o *op) float64 {
+func (cr *caller) globalWeight(o *op) float64 {
 	return oneIf(o.isGlobal() && !o.removes()) * o.Weight * cr.effect(o) * cr.chance(o)
 }
 
@@ -92,7 +92,7 @@ func (cr *caller) rename(o *op) {
 		if v < cr.objects {
 			return 0
 		}
-		return cr.args.rareWeight(o, o.indexOf(a), v) / float64(v) // the first are the most promising
+		return cr.args.rareWeight(o, a, v) / float64(v) // the first are the most promising
 	})
 	if drawn >= 0 {
 		cr.calls.renamed[cr.calls.focus] = names[drawn]
@@ -105,7 +105,7 @@ func (w *swarm) addCalled() {
 	const often = 0.1
 	annotated := w.annotationShares()
 	suits := func(o *op) bool {
-		return annotated == nil || annotated[slices.Index(w.ops, o)] >= often || o.isGlobal() || w.oneIn(16)
+		return annotated == nil || annotated[o.index] >= often || o.isGlobal() || w.oneIn(16)
 	}
 	for i, c := range w.calls.all {
 		if i >= len(w.calls.all)-latest && c.Status != operation.Failed && suits(c.op) {
@@ -115,7 +115,7 @@ func (w *swarm) addCalled() {
 }
 
 // draw adds an operation by some weights, unless those are all 0.
-func (w *swarm) draw(weight func(i int, o *op) float64) { w.add(w.pickOp(w.ops, weight)) }
+func (w *swarm) draw(weight func(o *op) float64) { w.add(w.pickOp(w.ops, weight)) }
 
 func (w *swarm) add(o *op) {
 	if o != nil && !slices.Contains(w.members, o) {
@@ -182,7 +182,7 @@ func (w *swarm) next(keepsObject bool) *op {
 	if c := w.calls.last(); c != nil && w.mayRepeat(c) && w.oneIn(repeatOneIn) {
 		return c.op
 	}
-	drawn := w.pickOp(w.members, func(_ int, o *op) float64 { return w.nextWeight(o, keepsObject) })
+	drawn := w.pickOp(w.members, func(o *op) float64 { return w.nextWeight(o, keepsObject) })
 	return cmp.Or(drawn, w.members[0])
 }
 

@@ -117,9 +117,9 @@ func (cl *caseLog) listCases() {
 			c.Hidden = !o.writes
 		}
 	}
-	for i := range cl.ways {
-		if cl.isKind(&cl.ways[i]) {
-			cl.kinds = append(cl.kinds, cl.ways[i].move.Verb)
+	for _, w := range cl.ways {
+		if cl.isKind(w) {
+			cl.kinds = append(cl.kinds, w.move.Verb)
 		}
 	}
 	for kind := feature.Written; kind <= feature.Gap; kind++ {

@@ -51,10 +51,8 @@ func (n *Neighborhood) addEverywhere() {
 
 // callable returns the operations that a new step may call before step i.
 func (n *Neighborhood) callable(i int) []*operation.Operation {
-	for _, step := range n.base.Steps[:i] {
-		if step.Verb == scenario.View {
-			return nil
-		}
+	if slices.ContainsFunc(n.base.Steps[:i], func(s scenario.Step) bool { return s.Verb == scenario.View }) {
+		return nil
 	}
 	return n.cluster.Operations
 }
@@ -69,22 +67,20 @@ func (n *Neighborhood) operationOf(a *scenario.Action) *operation.Operation {
 
 // isMade reports whether a step before step i makes a kind of resource.
 func (n *Neighborhood) isMade(resource string, i int) bool {
-	for k := range n.base.Steps[:i] {
-		if o := n.operationOf(&n.base.Steps[k].Action); o != nil && slices.Contains(o.Makes, resource) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(n.base.Steps[:i], func(s scenario.Step) bool {
+		o := n.operationOf(&s.Action)
+		return o != nil && slices.Contains(o.Makes, resource)
+	})
 }
 
 // callWeight returns the weight of a new call before step i.
 func (n *Neighborhood) callWeight(o *operation.Operation, i int) float64 {
 	const called, lacking, wanted = 0.7, 0.02, 4
-	weight := n.shares[o]
+	weight := n.shareOf(slices.Index(n.cluster.Operations, o))
 	for k := range n.base.Steps {
 		switch other := n.operationOf(&n.base.Steps[k].Action); {
 		case other == o:
-			weight = math.Max(weight, called)
+			weight = max(weight, called)
 		case other != nil && k >= i && slices.Contains(o.Makes, other.Needs) && !n.isMade(other.Needs, k):
 			weight = wanted
 		}

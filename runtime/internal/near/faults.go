@@ -4,6 +4,7 @@ package near
 
 import (
 	"math"
+	"slices"
 	"strings"
 	"time"
 
@@ -42,7 +43,7 @@ func (n *Neighborhood) faultsOn(target scenario.Target, lasts time.Duration, add
 		} else {
 			a.By = time.Duration(amount.Max / 4)
 		}
-		weight := math.Max(verbWeights[a.Verb], otherVerbWeight)
+		weight := max(verbWeights[a.Verb], otherVerbWeight)
 		if m.Link != "" {
 			a.Other = scenario.Machines(scenario.Clients)
 			n.ifAllowed(otherVerbWeight/float64(len(n.cluster.Machines)), a, add)
@@ -72,12 +73,8 @@ func (n *Neighborhood) ifAllowed(weight float64, a scenario.Action, add func(flo
 
 // mayKeepLock reports whether a crash might end a goroutine that a step has delayed inside a critical section.
 func (n *Neighborhood) mayKeepLock() bool {
-	for i := 0; i < len(n.base.Steps) && n.survey.KeepsLocks; i++ {
-		if t := n.base.Steps[i].When; t != nil && t.Kind == scenario.Func {
-			return true
-		}
-	}
-	return false
+	atSite := func(s scenario.Step) bool { return s.When != nil && s.When.Kind == scenario.Func }
+	return n.survey.KeepsLocks && slices.ContainsFunc(n.base.Steps, atSite)
 }
 
 // untilEnd returns how long a fault before step i has to last so that all later steps happen meanwhile.
@@ -105,10 +102,14 @@ func (n *Neighborhood) addFaults(i int) {
 		{settled, 3 * time.Second, 0.15, 0.15},
 		{2 * time.Second, brief, 0.1, 0.02},
 	}
+	crashWeight := 1.0
+	if i == len(n.base.Steps) { // a restart at the end shows what any of the steps has left on the disks
+		crashWeight = 2.5
+	}
 	for _, t := range timings {
 		add := func(weight float64, a scenario.Action) {
 			if fault.Moves[a.Verb].Has(fault.Crashes) {
-				weight *= t.crash * n.crashWeight(i)
+				weight *= t.crash * crashWeight
 			} else {
 				weight *= t.another
 			}
@@ -124,15 +125,6 @@ func (n *Neighborhood) addFaults(i int) {
 			}
 		}
 	}
-}
-
-// crashWeight returns the factor for a crash before step i. A restart at the end shows what
-// any of the steps has left on the disks.
-func (n *Neighborhood) crashWeight(i int) float64 {
-	if i == len(n.base.Steps) {
-		return 2.5
-	}
-	return 1
 }
 
 // stateWeights has the weight of all states of a kind that come between two steps.

@@ -9,7 +9,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/feature"
-	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/view"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -45,8 +44,7 @@ type Neighborhood struct {
 	cluster *schedule.Spec
 	survey  Survey
 	times   map[*feature.Feature]float64 // before how many steps each has come
-	shares  map[*operation.Operation]float64
-	trouble int // the first step that has not acted or whose call has failed, or -1
+	trouble int                          // the first step that has not acted or whose call has failed, or -1
 
 	named map[string]*Edit
 	floor float64 // lighter edits are beyond the limit
@@ -54,14 +52,11 @@ type Neighborhood struct {
 
 // Of returns the neighborhood of a scenario in a cluster with its settings.
 func Of(s *scenario.Scenario, c *schedule.Spec, survey Survey) *Neighborhood {
-	n := &Neighborhood{base: Checked(s), cluster: c, survey: survey, shares: map[*operation.Operation]float64{}, trouble: -1, named: map[string]*Edit{}}
+	n := &Neighborhood{base: Checked(s), cluster: c, survey: survey, trouble: -1, named: map[string]*Edit{}}
 	if len(survey.Failed) > 0 {
 		n.trouble = survey.Failed[0]
 	} else if len(survey.Acted) < len(s.Steps) {
 		n.trouble = len(survey.Acted)
-	}
-	for i, o := range c.Operations {
-		n.shares[o] = n.shareOf(i)
 	}
 	n.times = map[*feature.Feature]float64{}
 	for _, passed := range survey.Passed {
@@ -153,17 +148,8 @@ func isFixed(s *scenario.Step) bool {
 // Draw draws so many edits by their weights, no two of which overlap.
 func (n *Neighborhood) Draw(r *mutate.RNG, count int) (drawn Edits) {
 	for ; count > 0; count-- {
-		var next *Edit
-		sum := 0.0
-		for _, e := range n.Edits {
-			if slices.ContainsFunc(drawn, e.overlaps) {
-				continue
-			}
-			sum += e.weight
-			if r.Float64()*sum < e.weight {
-				next = e
-			}
-		}
+		free := slices.DeleteFunc(slices.Clone(n.Edits), func(e *Edit) bool { return slices.ContainsFunc(drawn, e.overlaps) })
+		next := feature.Draw(r, free, func(e *Edit) float64 { return e.weight })
 		if next != nil {
 			drawn = append(drawn, next)
 		}

@@ -3,8 +3,6 @@
 package near
 
 import (
-	"math"
-
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/schedule"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -74,7 +72,7 @@ func (p *Probe) Reach(passed [][]*feature.Feature) (reach []float64) {
 				sites += 1 / (n * n)
 			}
 		}
-		reach = append(reach, math.Min(sites, mostSites)+annotationSites*math.Min(annotations, 1))
+		reach = append(reach, min(sites, mostSites)+annotationSites*min(annotations, 1))
 	}
 	return reach
 }
@@ -90,5 +88,5 @@ func (n *Neighborhood) shareOf(index int) float64 {
 	if index < len(reach) {
 		share *= (least + reach[index]) * float64(len(reach)) / sum
 	}
-	return math.Min(share, 1)
+	return min(share, 1)
 }

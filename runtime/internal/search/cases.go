@@ -9,15 +9,15 @@ import (
 
 // openCases is a source that tries the open cases of some lists of the sweep.
 type openCases struct {
-	lists []generate.List
-	fresh freshRuns // plans a run of a new cluster; if it is nil, a run revisits the feature of a case
+	source // plans the runs
+	lists  []generate.List
 }
 
-func casesOf(fresh freshRuns, lists ...generate.List) openCases { return openCases{lists, fresh} }
+func casesOf(s source, lists ...generate.List) openCases { return openCases{s, lists} }
 
 func (s openCases) demand(b *board) float64 {
 	const sweptDemand = 0.2 // a case that has passed once may still fail with more luck
-	if s.fresh == nil && b.opening() {
+	if s.source.demand(b) == 0 {
 		return 0
 	}
 	var cases, open int
@@ -29,20 +29,6 @@ func (s openCases) demand(b *board) float64 {
 		return sweptDemand
 	}
 	return 1
-}
-
-func (s openCases) next(b *board) *request {
-	if s.fresh != nil {
-		return s.fresh.next(b)
-	}
-	f := b.fan.next()
-	if f == nil || !b.mayInject(f) || f.Cases.Need() == 0 {
-		f = b.table.PickOpen(b.RNG, b.mayInject)
-	}
-	if f == nil {
-		return nil
-	}
-	return &request{plan: revisit(b, f), from: f}
 }
 
 // changes calls operations with one changed argument each, and leaves what they have done for the checks.

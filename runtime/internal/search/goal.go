@@ -30,6 +30,7 @@ func (s *goalEpisodes) demand(b *board) float64 {
 	return 0
 }
 
+// next plans a run that repeats the steps that lead to the states of a goal, and edits them to reach its holes.
 func (s *goalEpisodes) next(b *board) *request {
 	goals := b.table.Goals()
 	turn := s.runs + b.Part.Worker + b.Part.Shard
@@ -39,15 +40,10 @@ func (s *goalEpisodes) next(b *board) *request {
 			s.lastGain = s.runs
 		}
 	}
-	return &request{plan: episodes(b, goals[turn%len(goals)]), done: done}
-}
-
-// episodes repeats the steps that lead to the states of a goal, and edits them to reach its holes. Some runs
-// also inject at the rare ones.
-func episodes(b *board, goal string) *generate.Plan {
+	goal := goals[turn%len(goals)]
 	p := &generate.Plan{Profile: generate.Profile{Scenes: []generate.Scene{generate.Episodes}, Length: 8, Long: true, Goal: goal, Calls: true, Faultless: true}}
-	if b.RNG.Intn(6) == 0 {
+	if b.RNG.Intn(6) == 0 { // some runs also inject at the rare states
 		p.Watch, p.Injections = generate.RareStates, 2
 	}
-	return p
+	return &request{plan: p, done: done}
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/generate"
 )
 
@@ -29,18 +30,19 @@ type weights [generate.AllCalls + 1]float64
 // newMutators returns all mutators. One stays only if a benchmark is worse without it, which "-x without=NAME"
 // measures (bench/README.md).
 func newMutators() []*mutator {
+	revisits := rareFeatures{(*feature.Table).PickOpen, (*board).mayRevisit, revisit}
 	return []*mutator{
 		{name: "random", weights: weights{30, 30, 24, 6}, source: freshRuns(random)},
 		{name: "scatter", weights: weights{24, 22, 18, 10}, needs: steers, source: freshRuns(scatter)},
-		{name: "changes", weights: weights{0, 2, 10, 40}, needs: learns | sweeps, source: casesOf(changes, generate.Changes)},
+		{name: "changes", weights: weights{0, 2, 10, 40}, needs: learns | sweeps, source: casesOf(freshRuns(changes), generate.Changes)},
 		{name: "calls", weights: weights{0, 4, 14, 18}, needs: steers, source: freshRuns(calls)},
-		{name: "gaps", weights: weights{5, 5, 6, 10}, needs: steers | sweeps | delays, source: casesOf(gaps, generate.Rivals)},
+		{name: "gaps", weights: weights{5, 5, 6, 10}, needs: steers | sweeps | delays, source: casesOf(freshRuns(gaps), generate.Rivals)},
 		{name: "sites", weights: weights{8, 8, 6, 2}, needs: steers | sweeps | delays, source: freshRuns(sites)},
 		{name: "outage", weights: weights{8, 8, 6, 4}, needs: hasOutages, source: freshRuns(outage)},
 		{name: Near, weights: weights{5, 5, 5, 5}, needs: learns | hasEditor, source: nearScenarios{}},
-		{name: "revisit", weights: weights{12, 12, 8, 4}, needs: learns | sweeps, source: casesOf(nil, generate.Places, generate.Rivals)},
-		{name: "inject", weights: weights{30, 28, 22, 20}, needs: learns, source: rareFeatures{(*board).mayInject, inject}},
-		{name: "continue", weights: weights{2, 3, 5, 5}, needs: learns, source: rareFeatures{(*board).mayContinue, goOn}},
+		{name: "revisit", weights: weights{12, 12, 8, 4}, needs: learns | sweeps, source: casesOf(revisits, generate.Places, generate.Rivals)},
+		{name: "inject", weights: weights{30, 28, 22, 20}, needs: learns, source: rareFeatures{(*feature.Table).Pick, (*board).mayInject, inject}},
+		{name: "continue", weights: weights{2, 3, 5, 5}, needs: learns, source: rareFeatures{(*feature.Table).Pick, (*board).mayContinue, goOn}},
 		{name: "episodes", weights: weights{60, 60, 60, 60}, needs: learns | hasGoals, source: new(goalEpisodes)},
 	}
 }

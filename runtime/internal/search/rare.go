@@ -3,12 +3,14 @@
 package search
 
 import (
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/generate"
 )
 
 // rareFeatures is a source that goes on from the scenario of a rare feature.
 type rareFeatures struct {
+	pick  func(*feature.Table, *mutate.RNG, func(*feature.Feature) bool) *feature.Feature
 	suits func(*board, *feature.Feature) bool
 	plan  func(*board, *feature.Feature) *generate.Plan
 }
@@ -35,7 +37,7 @@ func (s rareFeatures) next(b *board) *request {
 	suits := func(f *feature.Feature) bool { return s.suits(b, f) }
 	f := b.fan.next()
 	if f == nil || !suits(f) {
-		f = b.table.Pick(b.RNG, suits)
+		f = s.pick(b.table, b.RNG, suits)
 	}
 	if f == nil {
 		return nil

@@ -3,6 +3,7 @@
 package search
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
@@ -55,7 +56,7 @@ type Search struct {
 	generator *generate.Generator
 	mutators  []*mutator
 
-	usual float64 // the mean cost of a run of a new cluster
+	usual float64 // the mean cost of a run of a new cluster, or 0 before the first
 	fresh int     // such runs
 	stats wire.Steering
 }
@@ -73,11 +74,7 @@ func New(cluster Cluster, c Config) (*Search, error) {
 		Cluster: cluster, Table: s.table, RNG: c.RNG, Date: c.Date, Faults: c.Faults, OneProcess: c.OneProcess, Goal: c.Goal,
 		Blind: blind, Without: rules, Part: c.Part, Swept: c.Swept,
 	})
-	for _, m := range newMutators() {
-		if s.uses(m) {
-			s.mutators = append(s.mutators, m)
-		}
-	}
+	s.mutators = slices.DeleteFunc(newMutators(), func(m *mutator) bool { return !s.uses(m) })
 	return s, nil
 }
 
@@ -123,7 +120,7 @@ func (s *Search) Run() (Result, error) {
 	s.note(plan, &o)
 	s.cluster.Ended(s.table)
 	if from != nil {
-		s.table.Charge(from, entry, feature.Try{Effort: o.Cost / s.usualCost(o.Cost), Missed: o.Missed, Failed: o.Failed})
+		s.table.Charge(from, entry, feature.Try{Effort: o.Cost / cmp.Or(s.usual, o.Cost), Missed: o.Missed, Failed: o.Failed})
 		s.fan.note(from, entry, &o)
 	}
 	store, found := s.table.End(o.Ending)
@@ -145,21 +142,17 @@ func (s *Search) Run() (Result, error) {
 	return r, nil
 }
 
-// usualCost returns the mean cost of a run of a new cluster, or another cost if there has been none.
-func (s *Search) usualCost(otherwise float64) float64 {
-	if s.fresh == 0 {
-		return otherwise
-	}
-	return s.usual
-}
-
 // note counts a run for the reports.
 func (s *Search) note(p *generate.Plan, o *generate.Outcome) {
 	s.workload = max(s.workload, o.Workload)
 	if p.Prefix == nil {
 		s.fresh++
 		s.usual += (o.Cost - s.usual) / float64(s.fresh)
-		s.countSettings(o.Settings)
+		for _, setting := range o.Settings {
+			if !setting.Manual {
+				counts.Add(&s.stats.Settings, &[]wire.Setting{{Name: setting.Name, Value: setting.Value, Runs: 1}})
+			}
+		}
 	}
 	if o.Snapshots {
 		s.stats.Branches++
@@ -168,14 +161,6 @@ func (s *Search) note(p *generate.Plan, o *generate.Outcome) {
 	}
 	if p.Unplayed && !o.Missed {
 		s.stats.Adopted++
-	}
-}
-
-func (s *Search) countSettings(settings []schedule.Setting) {
-	for _, setting := range settings {
-		if !setting.Manual {
-			counts.Add(&s.stats.Settings, &[]wire.Setting{{Name: setting.Name, Value: setting.Value, Runs: 1}})
-		}
 	}
 }
 

@@ -47,7 +47,7 @@ func (s *Search) charge(ran *mutator, cost float64, found bool) {
 	const mostUsualRuns = 3
 	ran.cost += cost
 	if !ran.makesOutages() {
-		cost = min(cost, mostUsualRuns*s.usualCost(cost))
+		cost = min(cost, mostUsualRuns*cmp.Or(s.usual, cost))
 	}
 	sum := 0.0
 	for _, m := range s.mutators {

@@ -55,3 +55,5 @@ func (b *board) mayContinue(f *feature.Feature) bool { return b.Delays || f.Kind
 
 // mayInject reports whether a run may wait for a feature after its scenario, and act there.
 func (b *board) mayInject(f *feature.Feature) bool { return b.mayContinue(f) && f.Entry.Waits }
+
+func (b *board) mayRevisit(f *feature.Feature) bool { return b.mayInject(f) && f.Cases.Need() > 0 }
