@@ -52,7 +52,7 @@ func (k *shrinker) takeLate(r lateRun) bool {
 		return false
 	}
 	k.spent = 0
-	best := k.likeliest(r.scenarios())
+	best := k.likeliest(slices.Concat(r.scenarios(), r.stretched().scenarios()))
 	if best == nil || best.estimate() < min(k.chance, likely) {
 		return false
 	}
@@ -129,6 +129,23 @@ func (r lateRun) scenarios() []*scenario.Scenario {
 		spans = append(spans, own)
 	}
 	return []*scenario.Scenario{r.with(together), r.with(fromStart), r.with(apart), r.with(spans)}
+}
+
+// stretched returns the run with longer delays, up to the longest that its jitter could have given. With another seed,
+// random clients may take longer to send the message that has to overtake a late packet.
+func (r lateRun) stretched() lateRun {
+	var limit, longest time.Duration
+	for _, i := range edit.Jitters(r.of) {
+		limit = max(limit, r.of.Steps[i].By)
+	}
+	for _, m := range r.Calls {
+		longest = max(longest, m.Late)
+	}
+	r.Calls = slices.Clone(r.Calls)
+	for i := range r.Calls {
+		r.Calls[i].Late += limit - longest // the same for all, so that they arrive in the same order
+	}
+	return r
 }
 
 // sentOn returns the messages on the links of some messages, from one instant up to and including another.
