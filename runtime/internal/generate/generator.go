@@ -134,7 +134,6 @@ type Outcome struct {
 	Workload  Workload
 	Settings  []schedule.Setting
 	Snapshots bool // it has gone on from one
-	Short     bool // the cluster is costly, so the run had few steps
 }
 
 // A Workload says how much of a cluster's work is up to the search.

@@ -2,7 +2,11 @@
 
 package monitor
 
-import "github.com/ijongo/ijongo/runtime/internal/abi"
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/internal/abi"
+)
 
 // callersNames has the name of a topic for each of abi.DiskCalls. Its values are the callers of that call.
 var callersNames = [len(abi.DiskCalls)]string{
@@ -13,20 +17,16 @@ var callersNames = [len(abi.DiskCalls)]string{
 // CallersName returns the name of the topic whose values are the callers of a system call, or "". It
 // does not allocate.
 func CallersName(call string) string {
-	for i := range abi.DiskCalls {
-		if abi.DiskCalls[i] == call {
-			return callersNames[i]
-		}
+	if i := slices.Index(abi.DiskCalls[:], call); i >= 0 {
+		return callersNames[i]
 	}
 	return ""
 }
 
 // CallOf is the inverse of [CallersName].
 func CallOf(name string) string {
-	for i := range callersNames {
-		if callersNames[i] == name {
-			return abi.DiskCalls[i]
-		}
+	if i := slices.Index(callersNames[:], name); i >= 0 {
+		return abi.DiskCalls[i]
 	}
 	return ""
 }

@@ -20,7 +20,4 @@ func (t *Text) Set(s string) { t.size = copy(t.bytes[:], s) }
 func (t *Text) String() string { return string(t.bytes[:t.size]) }
 
 // View returns the text without allocating. It is valid until the next Set.
-func (t *Text) View() string {
-	b := t.bytes[:t.size]
-	return *(*string)(unsafe.Pointer(&b))
-}
+func (t *Text) View() string { return unsafe.String(&t.bytes[0], t.size) }

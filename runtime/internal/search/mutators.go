@@ -30,7 +30,7 @@ type weights [generate.AllCalls + 1]float64
 // newMutators returns all mutators. One stays only if a benchmark is worse without it, which "-x without=NAME"
 // measures (bench/README.md).
 func newMutators() []*mutator {
-	revisits := rareFeatures{(*feature.Table).PickOpen, (*board).mayRevisit, revisit}
+	revisits := rareFeatures{(*feature.Table).PickOpen, hasTrigger, revisit}
 	return []*mutator{
 		{name: "random", weights: weights{30, 30, 24, 6}, source: freshRuns(random)},
 		{name: "scatter", weights: weights{24, 22, 18, 10}, needs: steers, source: freshRuns(scatter)},
@@ -41,8 +41,8 @@ func newMutators() []*mutator {
 		{name: "outage", weights: weights{8, 8, 6, 4}, needs: hasOutages, source: freshRuns(outage)},
 		{name: Near, weights: weights{5, 5, 5, 5}, needs: learns | hasEditor, source: nearScenarios{}},
 		{name: "revisit", weights: weights{12, 12, 8, 4}, needs: learns | sweeps, source: casesOf(revisits, generate.Places, generate.Rivals)},
-		{name: "inject", weights: weights{30, 28, 22, 20}, needs: learns, source: rareFeatures{(*feature.Table).Pick, (*board).mayInject, inject}},
-		{name: "continue", weights: weights{2, 3, 5, 5}, needs: learns, source: rareFeatures{(*feature.Table).Pick, (*board).mayContinue, goOn}},
+		{name: "inject", weights: weights{30, 28, 22, 20}, needs: learns, source: rareFeatures{(*feature.Table).Pick, hasTrigger, inject}},
+		{name: "continue", weights: weights{2, 3, 5, 5}, needs: learns, source: rareFeatures{(*feature.Table).Pick, anyFeature, goOn}},
 		{name: "episodes", weights: weights{60, 60, 60, 60}, needs: learns | hasGoals, source: new(goalEpisodes)},
 	}
 }

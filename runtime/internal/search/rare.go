@@ -11,9 +11,12 @@ import (
 // rareFeatures is a source that goes on from the scenario of a rare feature.
 type rareFeatures struct {
 	pick  func(*feature.Table, *mutate.RNG, func(*feature.Feature) bool) *feature.Feature
-	suits func(*board, *feature.Feature) bool
+	suits func(*feature.Feature) bool
 	plan  func(*board, *feature.Feature) *generate.Plan
 }
+
+func hasTrigger(f *feature.Feature) bool { return f.Entry.Waits }
+func anyFeature(*feature.Feature) bool   { return true }
 
 // The demands of the sources that follow the corpus.
 const (
@@ -34,11 +37,8 @@ func (rareFeatures) demand(b *board) float64 {
 }
 
 func (s rareFeatures) next(b *board) *request {
-	suits := func(f *feature.Feature) bool { return s.suits(b, f) }
-	f := b.fan.next()
-	if f == nil || !suits(f) {
-		f = s.pick(b.table, b.RNG, suits)
-	}
+	suits := func(f *feature.Feature) bool { return s.suits(f) && (b.Delays || f.Kind != feature.Gap) }
+	f := s.pick(b.table, b.RNG, suits)
 	if f == nil {
 		return nil
 	}

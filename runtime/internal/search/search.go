@@ -121,7 +121,6 @@ func (s *Search) Run() (Result, error) {
 	s.cluster.Ended(s.table)
 	if from != nil {
 		s.table.Charge(from, entry, feature.Try{Effort: o.Cost / cmp.Or(s.usual, o.Cost), Missed: o.Missed, Failed: o.Failed})
-		s.fan.note(from, entry, &o)
 	}
 	store, found := s.table.End(o.Ending)
 	s.charge(m, o.Cost, found)

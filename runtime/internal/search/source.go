@@ -28,7 +28,6 @@ type board struct {
 	table    *feature.Table
 	workload generate.Workload // the greatest of any variant so far
 	runs     int
-	fan      fan
 
 	cases, open [generate.NumLists]int // of each list of the sweep
 }
@@ -49,11 +48,3 @@ func (b *board) opening() bool {
 	}
 	return b.runs < openingRuns
 }
-
-// mayContinue reports whether a run may go on from a feature.
-func (b *board) mayContinue(f *feature.Feature) bool { return b.Delays || f.Kind != feature.Gap }
-
-// mayInject reports whether a run may wait for a feature after its scenario, and act there.
-func (b *board) mayInject(f *feature.Feature) bool { return b.mayContinue(f) && f.Entry.Waits }
-
-func (b *board) mayRevisit(f *feature.Feature) bool { return b.mayInject(f) && f.Cases.Need() > 0 }
