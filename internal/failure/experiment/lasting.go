@@ -127,7 +127,7 @@ func (n *narrowing) messages(r narrow.Result, fate string) *Cause {
 	default:
 		c.Sentence = fmt.Sprintf("%d messages%s are %s", len(calls), link, fate)
 	}
-	n.addEffect(c, "instead", func(s trait.Shared) bool { return s.Machine == calls[len(calls)-1].Name })
+	n.addEffect(c, "instead", func(s trait.Shared) bool { return s.Machine == calls[len(calls)-1].Name && !s.Observed() })
 	return c
 }
 
