@@ -74,6 +74,27 @@ func fingerprintOf(t *testing.T, archive string) (*fingerprint.Program, outline.
 	return withAnnotations(*p, d, functions), functions
 }
 
+func TestTheOrderOfConstantsCountsOnlyWithIota(t *testing.T) {
+	sumOfPut := func(constants string) string {
+		p, _ := fingerprintOf(t, strings.Replace(editedServer, "limit = 4", "("+constants+")", 1))
+		return p.Packages["example.com/kv"].Function("(*store).put").Sum
+	}
+	for _, c := range []struct {
+		before, after string
+		differs       bool
+	}{
+		{"a = iota; limit = iota", "limit = iota; a = iota", true},
+		{"a = 7; limit = 1 << iota", "limit = 1 << iota", true},
+		{"a = iota; _; limit; _", "a = iota; _; _; limit", true},
+		{"limit = iota", "limit = iota; a", false},
+		{"a = 1; limit = 2", "limit = 2; a = 1", false},
+	} {
+		if differs := sumOfPut(c.before) != sumOfPut(c.after); differs != c.differs {
+			t.Errorf("from %q to %q: the function differs: %v, want %v", c.before, c.after, differs, c.differs)
+		}
+	}
+}
+
 func TestWhatAnEditLeavesOfTheSweep(t *testing.T) {
 	rows := [][2]string{
 		{"changes", "Put"},

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
@@ -149,9 +150,14 @@ func (x *index) addGoFile(p *golist.Package, name string, text []byte) error {
 		}
 		d := add(spec, names...)
 		d.isValue = true
-		if at := slices.Index(group.Specs, ast.Spec(spec)); group.Tok == token.CONST && spec.Values == nil && at > 0 {
-			previous := group.Specs[at-1].(*ast.ValueSpec) // with iota, the value follows from it
+		at := slices.Index(group.Specs, ast.Spec(spec))
+		repeatsPrevious := group.Tok == token.CONST && spec.Values == nil && at > 0
+		if repeatsPrevious {
+			previous := group.Specs[at-1].(*ast.ValueSpec)
 			d.uses = append(d.uses, p.Name+"."+previous.Names[0].Name)
+		}
+		if repeatsPrevious || slices.Contains(d.uses, p.Name+".iota") { // the value may depend on the position
+			d.Sum = fingerprint.Sum(d.Sum, strconv.Itoa(at))
 		}
 		if len(d.LiteralCalls) > 0 {
 			d.function = "init"
