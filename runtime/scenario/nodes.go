@@ -176,7 +176,7 @@ func (p *parser) crashClause(a *Action) {
 func (p *parser) call(example string) Call {
 	c := Call{Nth: 1}
 	if strings.ContainsAny(p.word(), "0123456789") {
-		c.Nth = p.ordinal(example)
+		c.Nth = p.ordinal(maxNth, example)
 	}
 	c.Name = p.word()
 	if !slices.Contains(callNames, c.Name) {

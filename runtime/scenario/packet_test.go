@@ -15,8 +15,8 @@ func TestLatePackets(t *testing.T) {
 	}
 	for text, want := range map[string]string{
 		"1\nat 1s: jitter a to b by 1s, only 3rd packet":   "2:29: jitter cannot act on a single packet",
-		"1\nat 1s: slow a to b by 1s, only 0th packet":     "2:32: ",
-		"1\nat 1s: slow a to b by 1s, only 65536th packet": "2:32: a step counts at most 65535 packets",
+		"1\nat 1s: slow a to b by 1s, only 0th packet":     "2:32: want a count from 1st to 65535th",
+		"1\nat 1s: slow a to b by 1s, only 65536th packet": "2:32: want a count from 1st to 65535th",
 		"2\nat 1s: jitter a to b by 1s":                    "2:8: jitter",
 	} {
 		_, err := Parse([]byte("ijongo scenario " + text))

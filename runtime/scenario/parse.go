@@ -221,11 +221,7 @@ func (p *parser) onlyPacket(a *Action) {
 		p.fail(p.pos(), "%v cannot act on a single packet (write, for example: %s)", a.Verb, example)
 	}
 	p.expect("only", example)
-	at := p.pos()
-	a.Packet = p.ordinal(example)
-	if a.Packet > math.MaxUint16 {
-		p.fail(at, "a step counts at most %d packets (let it begin later)", math.MaxUint16)
-	}
+	a.Packet = p.ordinal(math.MaxUint16, example)
 	p.expect("packet", example)
 }
 
@@ -311,17 +307,20 @@ func (p *parser) trigger() *Trigger {
 		}
 	}
 	if p.take(",") {
-		t.Nth = p.ordinal(example)
+		t.Nth = p.ordinal(maxNth, example)
 		p.expect("time", example)
 	}
 	return t
 }
 
+// maxNth is the highest count of visits or calls.
+const maxNth = 1_000_000
+
 // ordinal reads a count such as 2nd.
-func (p *parser) ordinal(example string) int {
+func (p *parser) ordinal(most int, example string) int {
 	n, err := strconv.Atoi(strings.TrimRight(p.word(), "stndrh"))
-	if err != nil || n < 1 || n > 1e6 {
-		p.missing("a count from 1st to 1000000th", example)
+	if err != nil || n < 1 || n > most {
+		p.missing("a count from 1st to "+ordinal(most), example)
 	}
 	p.take(p.word())
 	return n
