@@ -17,7 +17,7 @@ type Cross struct {
 
 	rows    []*Row
 	named   map[string]*Row
-	earlier map[[2]string]bool // by row and column: the bins of earlier searches, and whether each is hit or given up
+	earlier map[[2]string]bool // by row and column: the bins of earlier searches, and whether each is closed for good
 }
 
 // A Part is the rows of a cross that one worker of one shard tries first. The zero value has all rows.
@@ -35,7 +35,7 @@ func (c *Cross) Resume(earlier wire.Cross) {
 	c.earlier = map[[2]string]bool{}
 	for _, r := range earlier.Rows {
 		for _, b := range r.Bins {
-			c.earlier[[2]string{r.Name, b.Column}] = b.Hits > 0 || b.GivenUp
+			c.earlier[[2]string{r.Name, b.Column}] = b.Hits > 0 || b.GivenUp && b.Tries > 0
 		}
 	}
 }
@@ -58,7 +58,7 @@ type Row struct {
 
 	cross   *Cross
 	named   map[string]*Bin
-	lost    bool // no run is known to lead to it, so its holes count as given up
+	lost    bool // no run is known to lead to it, so its holes are given up once no other bin is open
 	foreign bool // it is in the part of another worker
 }
 
@@ -115,16 +115,14 @@ type Bin struct {
 	Pending     bool // the current run has tried it, and its checks are still to come
 
 	misses  uint8
-	earlier bool // an earlier search has hit it or given it up
+	earlier bool // an earlier search has hit it, or has tried it and given it up
 	row     *Row
 }
 
-// Open reports whether the bin is a hole that no search has given up. The bin may be nil.
+// Open reports whether the bin is a hole that the search still aims for. The bin may be nil.
 func (b *Bin) Open() bool {
-	return b != nil && b.Hits == 0 && !b.earlier && !b.resists()
+	return b != nil && b.Hits == 0 && !b.earlier && !b.row.lost && b.misses != b.row.cross.Patience
 }
-
-func (b *Bin) resists() bool { return b.row.lost || b.misses == b.row.cross.Patience }
 
 // foreignNeed is that of an open bin of another worker, which may never get there.
 const foreignNeed = 1e-4
@@ -179,10 +177,11 @@ func (c *Cross) Progress() (bins, open int) {
 // Describe returns the cross for a report.
 func (c *Cross) Describe() wire.Cross {
 	d := wire.Cross{Name: c.Name, Points: c.Points}
+	_, open := c.Progress()
 	for _, r := range c.rows {
 		row := wire.CrossRow{Name: r.Name}
 		for _, b := range r.Bins {
-			givenUp := b.Hits == 0 && b.resists()
+			givenUp := b.Hits == 0 && (b.misses == c.Patience || r.lost && open == 0)
 			row.Bins = append(row.Bins, wire.CrossBin{Column: b.Column, Hits: uint64(b.Hits), Tries: uint64(b.Tries), GivenUp: givenUp})
 		}
 		if len(row.Bins) > 0 && !r.Hidden {

@@ -43,6 +43,25 @@ func TestAResumedCrossNeedsOnlyItsHoles(t *testing.T) {
 	}
 }
 
+func TestALostRowIsGivenUpLastAndOnlyForOneSearch(t *testing.T) {
+	c := Cross{Patience: 3}
+	c.Row("lost").Bin("kill")
+	c.Row("lost").lost = true
+	other := c.Row("other").Bin("kill")
+	if c.Describe().Rows[0].Bins[0].GivenUp {
+		t.Error("the row is given up while another row is open")
+	}
+	other.Try(true)
+	if !c.Describe().Rows[0].Bins[0].GivenUp {
+		t.Error("the row keeps the sweep from ending")
+	}
+	later := Cross{Patience: 3}
+	later.Resume(c.Describe())
+	if !later.Row("lost").Bin("kill").Open() {
+		t.Error("a later search does not try the row")
+	}
+}
+
 func TestEachRowHasOneWorker(t *testing.T) {
 	const rows = 600
 	parts := map[Part]int{}
