@@ -46,7 +46,7 @@ func (a audit) report(p *wire.Played, passed bool) {
 		loss := a.loss(i)
 		if known := slices.IndexFunc(p.Idle, func(idle wire.Idle) bool { return idle.Step == i }); known >= 0 {
 			p.Idle[known].Lost = loss != ""
-		} else if why := cmp.Or(loss, a.missingFile(i)); why != "" {
+		} else if why := cmp.Or(loss, a.missingFile(i), a.missingPacket(i)); why != "" {
 			p.Idle = append(p.Idle, wire.Idle{Step: i, Why: why, Lost: loss != ""})
 		} else if why := a.doubt(i); why != "" {
 			p.Doubtful = append(p.Doubtful, wire.Idle{Step: i, Why: why})
@@ -114,6 +114,21 @@ func (a audit) doubt(step int) string {
 		return fmt.Sprintf(`the step comes before the cluster is ready, at %v (to count all times from then, add the line "ready 1ms")`, a.Status.Ready)
 	case lacks&scenario.WasFelt != 0:
 		return "the fault meets no packet and no call of the disk (move it, or let it last longer)"
+	}
+	return ""
+}
+
+// missingPacket says that handwritten jitter, or a step for a single packet, has delayed nothing, or returns "". In a
+// scenario that ijongo has written, only the record "was felt" says that a step needs a packet.
+func (a audit) missingPacket(step int) string {
+	s := a.scenario
+	isHandwritten := len(s.Machines) == 0 && s.Ready == 0 && s.Seeds == 0 && !s.Watch
+	switch {
+	case !isHandwritten || a.achieved(step)&scenario.WasFelt != 0:
+	case s.Steps[step].Verb == scenario.Jitter:
+		return "the step has no effect: it delays no packet (name a link that is in use, or let the step last longer)"
+	case s.Steps[step].Packet > 0:
+		return "the step has no effect: its packet is never sent (write a lower number, or let the step last longer)"
 	}
 	return ""
 }
