@@ -4,13 +4,17 @@ package executor
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/abi"
 	"github.com/ijongo/ijongo/runtime/internal/control"
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/harness"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/script"
 	"github.com/ijongo/ijongo/runtime/internal/spec"
@@ -191,11 +195,15 @@ func (e *Executor) recheck(o run.Outcome) (run.Outcome, error) {
 			e.searcher.sequel = &sequel{input: crash.before(j.Scenario).Format(), mutator: o.Cost.Kind}
 			continue
 		}
+		if !slices.ContainsFunc(crash.waits, holdsUpWork) {
+			continue
+		}
 		failure, err := e.hangBefore(&crash, j)
 		switch {
 		case err != nil:
 			return o, err
 		case failure == nil:
+			crash.restoreNotes(&o, e.workloads)
 			continue
 		case e.request.Drawn:
 			o.Failure = failure
@@ -210,9 +218,6 @@ func (e *Executor) recheck(o run.Outcome) (run.Outcome, error) {
 // hangBefore plays a job without a crash, and returns its failure if that is a deadlock or a stuck request. Any
 // other check may fail only because it relies on the crash.
 func (e *Executor) hangBefore(crash *suspectCrash, j *script.Job) (*run.Failure, error) {
-	if !slices.ContainsFunc(crash.waits, holdsUpWork) {
-		return nil, nil
-	}
 	crash.withhold(j.Script)
 	j.Experiment = e.request.Experiment
 	f, _, err := e.once(j)
@@ -220,6 +225,24 @@ func (e *Executor) hangBefore(crash *suspectCrash, j *script.Job) (*run.Failure,
 		return nil, err
 	}
 	return f, err
+}
+
+// restoreNotes adds to an outcome the notes about requests that still wait in the run without the crash.
+func (c *suspectCrash) restoreNotes(o *run.Outcome, rechecked *wire.Workloads) {
+	if rechecked == nil {
+		return
+	}
+	for _, note := range rechecked.Notes {
+		isNoted := o.Workloads != nil && slices.ContainsFunc(o.Workloads.Notes, func(n wire.Note) bool { return n.Key == note.Key })
+		if isNoted || !strings.HasPrefix(note.Key, harness.RequestNote) {
+			continue
+		}
+		note.Text = fmt.Sprintf("without the crash at %v, %s", c.at.Round(time.Millisecond), note.Text)
+		o.Workloads = o.Workloads.Plus(&wire.Workloads{Notes: []wire.Note{note}})
+		if o.Played != nil {
+			o.Played.Workloads = o.Workloads
+		}
+	}
 }
 
 // A sequel is a recheck that the search makes as its next run.

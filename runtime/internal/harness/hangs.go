@@ -25,6 +25,9 @@ import (
 // shutdownCheck fails if a process has not exited within the cluster's Grace.
 const shutdownCheck = "every shutdown ends within its grace"
 
+// RequestNote begins the key of a note about a request that still waits.
+const RequestNote = "request "
+
 const (
 	// remarkableTime is the least wait for a lock that a crash reports. It is also the least deadline
 	// of a shutdown that is reported without a Grace.
@@ -234,7 +237,7 @@ func (h *Harness) settlesRequests(m int, e *waits.Examination, since time.Durati
 	case w.Leaked:
 		Fail(h.Spec, spec.RequestCheck, f.Short(), fmt.Sprintf("%s: the client of a request has gone, and nothing can end its wait\n%v", h.names[m], chain), chained)
 	case waited >= h.lockPatience():
-		h.block.Status.Tally.Note("request "+f.Func, fmt.Sprintf("a request on %s still waits %v after the faults, although its client has gone: %s",
+		h.block.Status.Tally.Note(RequestNote+f.Func, fmt.Sprintf("a request on %s still waits %v after the faults, although its client has gone: %s",
 			h.names[m], waited.Round(time.Second), chain.Line(w.Goroutine)))
 		h.Excuse("a request that still waits in " + f.Short())
 		recordChain(h.names[m], chain)
