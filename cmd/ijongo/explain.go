@@ -7,8 +7,8 @@ import (
 	"io"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/command/explain"
 	"github.com/ijongo/ijongo/internal/command/stored"
-	"github.com/ijongo/ijongo/internal/failure/explain"
 	"github.com/ijongo/ijongo/internal/report/explanation"
 )
 

@@ -11,7 +11,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/base/wholefile"
-	"github.com/ijongo/ijongo/internal/failure/explain"
+	"github.com/ijongo/ijongo/internal/command/explain"
 	"github.com/ijongo/ijongo/internal/report/explanation"
 	"github.com/ijongo/ijongo/internal/report/page"
 )

@@ -13,7 +13,7 @@ var layers = [][]string{
 	{"cmd", "bench", "internal/cmd", "fuzz", "sim"}, // programs, and earlier import paths
 	{"internal/report"},
 	{"internal/fleet"},
-	{"internal/command", "internal/failure/explain"}, // explain builds targets, as the commands do
+	{"internal/command"},
 	{"internal/target"},
 	{"campaign"},
 	{"internal/failure"},

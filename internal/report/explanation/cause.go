@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/source"
+	"github.com/ijongo/ijongo/internal/command/explain"
 	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/experiment"
-	"github.com/ijongo/ijongo/internal/failure/explain"
 	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/failure/explain"
+	"github.com/ijongo/ijongo/internal/command/explain"
 	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )

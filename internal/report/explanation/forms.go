@@ -1,7 +1,7 @@
 package explanation
 
 import (
-	"github.com/ijongo/ijongo/internal/failure/explain"
+	"github.com/ijongo/ijongo/internal/command/explain"
 	"github.com/ijongo/ijongo/internal/report/doc"
 )
 

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/ijongo/ijongo/internal/command/explain"
+	"github.com/ijongo/ijongo/internal/command/explain/life"
 	"github.com/ijongo/ijongo/internal/failure/experiment"
-	"github.com/ijongo/ijongo/internal/failure/explain"
-	"github.com/ijongo/ijongo/internal/failure/explain/life"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/failure/explain"
+	"github.com/ijongo/ijongo/internal/command/explain"
 	"github.com/ijongo/ijongo/internal/report/doc"
 )
 

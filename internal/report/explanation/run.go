@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/command/explain"
 	"github.com/ijongo/ijongo/internal/failure/edit"
-	"github.com/ijongo/ijongo/internal/failure/explain"
 	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/story"

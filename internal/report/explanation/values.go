@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/failure/explain"
-	"github.com/ijongo/ijongo/internal/failure/explain/life"
+	"github.com/ijongo/ijongo/internal/command/explain"
+	"github.com/ijongo/ijongo/internal/command/explain/life"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/internal/report/doc"
 )

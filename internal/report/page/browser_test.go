@@ -17,8 +17,8 @@ import (
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/base/web/browsertest"
+	"github.com/ijongo/ijongo/internal/command/explain"
 	"github.com/ijongo/ijongo/internal/failure/experiment"
-	"github.com/ijongo/ijongo/internal/failure/explain"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

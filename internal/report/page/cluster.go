@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/failure/explain"
+	"github.com/ijongo/ijongo/internal/command/explain"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )

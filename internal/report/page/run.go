@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/failure/explain"
+	"github.com/ijongo/ijongo/internal/command/explain"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/command/explain"
+	"github.com/ijongo/ijongo/internal/command/explain/life"
 	"github.com/ijongo/ijongo/internal/failure/cause"
-	"github.com/ijongo/ijongo/internal/failure/explain"
-	"github.com/ijongo/ijongo/internal/failure/explain/life"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"

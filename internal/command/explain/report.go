@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/source"
+	"github.com/ijongo/ijongo/internal/command/explain/life"
 	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/internal/failure/cause"
 	"github.com/ijongo/ijongo/internal/failure/experiment"
-	"github.com/ijongo/ijongo/internal/failure/explain/life"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/failure/trait"

@@ -3,8 +3,8 @@ package explain
 import (
 	"context"
 
+	"github.com/ijongo/ijongo/internal/command/explain/life"
 	"github.com/ijongo/ijongo/internal/command/stored"
-	"github.com/ijongo/ijongo/internal/failure/explain/life"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 

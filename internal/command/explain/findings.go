@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/failure/explain/life"
+	"github.com/ijongo/ijongo/internal/command/explain/life"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"

@@ -1,8 +1,8 @@
 package explain
 
 import (
+	"github.com/ijongo/ijongo/internal/command/explain/life"
 	"github.com/ijongo/ijongo/internal/failure/experiment"
-	"github.com/ijongo/ijongo/internal/failure/explain/life"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
