@@ -162,6 +162,7 @@ stage_browser() {
 }
 
 stage_slow() {
+	export IJONGO_SLOW=1
 	simulated GOFLAGS="$GOFLAGS -trimpath=false" # as ijongo test builds it
 	dirs=$(declaring '\w+_Slow\(')
 	# Both commands run at once. They form a pipeline because a job in the background, and every process

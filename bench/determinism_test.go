@@ -3,14 +3,14 @@ package main
 import (
 	"slices"
 	"testing"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // Unmodified etcd/raft and dBFT give the same timelines and feedback in a second process, which plays the inputs in
 // the opposite order. No sidecar replaces anything.
 func TestDeterministicLibraries_Slow(t *testing.T) {
-	if testing.Short() {
-		t.Skip("downloads and builds modules")
-	}
+	testslow.SkipUnlessAsked(t)
 	for _, c := range []struct {
 		name    string
 		library library

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"testing"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // TestEditsCompile makes all edits at once, and then the fix.
@@ -29,6 +31,7 @@ func TestEditsCompile(t *testing.T) {
 
 // TestEdits_Slow makes a few draws. The command makes a hundred.
 func TestEdits_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	dir, ijongo := prepareDraws(t)
 	var out bytes.Buffer
 	trial := &editTrial{dir: dir, ijongo: ijongo, kept: t.TempDir(), shrink: time.Hour, w: &out} // shrinking has a limit of runs too

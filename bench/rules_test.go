@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/bench/mutant"
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 func ourRules(t *testing.T) []mutant.Mutant {
@@ -71,9 +72,7 @@ var witnesses = flag.String("witnesses", "^(H33-stableto-ignores-term|vote-forgo
 
 // TestWitnessesKill_Slow puts bugs into copies of etcd/raft, and plays the input that should detect each.
 func TestWitnessesKill_Slow(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds etcd/raft for each bug")
-	}
+	testslow.SkipUnlessAsked(t)
 	t.Setenv("GOWORK", "off") // the copies are in no workspace
 	wanted := regexp.MustCompile(*witnesses)
 	for _, m := range ourRules(t) {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/bench/isolate"
 	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 func TestMain(m *testing.M) {
@@ -80,9 +81,7 @@ func TestNothingIsNotSaved(t *testing.T) {
 // With this fault a node votes for a candidate whose log is behind, which any search soon finds. The records
 // that are saved then serve as the base of other seeds.
 func TestSearchAndCompare_Slow(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it builds two targets")
-	}
+	testslow.SkipUnlessAsked(t)
 	t.Chdir("..")
 	dir := t.TempDir()
 	saved := filepath.Join(dir, "saved.jsonl")

@@ -7,14 +7,14 @@ import (
 	"regexp"
 	"testing"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // TestSoak_Slow kills a campaign a few times, on a target that fails in several ways. The
 // command does it for half an hour.
 func TestSoak_Slow(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds a target, and kills campaigns")
-	}
+	testslow.SkipUnlessAsked(t)
 	dir := t.TempDir()
 	t.Chdir("..")
 	ijongo, err := buildCommand(context.Background(), dir)

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"runtime"
 	"testing"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // prepareDraws changes to the root of the repository, and builds the command into a temporary directory.
@@ -22,6 +24,7 @@ func prepareDraws(t *testing.T) (dir, ijongo string) {
 
 // TestVerdicts_Slow searches a few draws. The command searches hundreds.
 func TestVerdicts_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	dir, ijongo := prepareDraws(t)
 	var draws []*sample
 	for number := 1; number <= 9; number++ {

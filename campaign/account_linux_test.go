@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/testseed"
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -54,6 +55,7 @@ func accountOf(t *testing.T, c Config) *Result {
 }
 
 func TestTheAccountOfAClusterAddsUp_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	runner := buildCluster(t, "./testdata/branch")
 	adoptOrphans(t)
 	// The first has a process for each machine, and snapshots. The second makes all runs in one process.

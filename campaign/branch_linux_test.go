@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/testseed"
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -92,10 +93,12 @@ func growTree(t *testing.T, r *Runner, n int) {
 }
 
 func TestBranchesOfTheRegister_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	growTree(t, buildCluster(t, "../examples/register")("FuzzRepaired"), 8)
 }
 
 func TestBranches_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	runner := buildCluster(t, "./testdata/branch")
 	steps := []string{"at 500ms: kill a for 1ms", "at 700ms: wait", "at 900ms: wait"}
 	t.Run("files", func(t *testing.T) { growTree(t, runner("FuzzFiles"), 16) })

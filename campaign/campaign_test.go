@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/testseed"
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -211,6 +212,7 @@ func TestHang(t *testing.T) {
 // A run that is slow under load but not alone, and a process that another program
 // kills, are news and not failures.
 func TestWhatIsNoFailure_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	slow(t)
 	for how, want := range map[string]string{
 		"is slow once":           "slower than 200ms but not when it ran alone",

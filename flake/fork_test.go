@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/simulator"
 )
 
@@ -105,6 +106,7 @@ func TestForks(t *testing.T) {
 
 // With package net a binary is linked with the C library, which starts its threads.
 func TestForksWithCgo_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	if out, err := exec.Command("go", "env", "CGO_ENABLED").Output(); err != nil || string(out) != "1\n" {
 		t.Skip("no cgo")
 	}

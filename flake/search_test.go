@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 )
 
@@ -59,6 +60,7 @@ func search(t *testing.T, n int, tests ...*Test) (shown string, flakes []*Flake)
 
 // Each test fails for a reason of its own, and the search says which.
 func TestWhy_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	for _, c := range []struct{ test, want string }{
 		{"TestFine", ""},
 		{"TestSkip", ""},

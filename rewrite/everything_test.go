@@ -19,15 +19,16 @@ import (
 	"golang.org/x/mod/modfile"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
 var (
 	everything = flag.String("packages", "",
-		"what TestEverything instruments, separated by spaces: PATTERN[@VERSION] of any module, or std[/PATTERN] for what can be copied out of the standard library")
+		"what TestEverything_Slow instruments, separated by spaces: PATTERN[@VERSION] of any module, or std[/PATTERN] for what can be copied out of the standard library")
 	cross  = flag.String("cross", "", "systems to build copies for too, such as windows/amd64, separated by spaces")
-	suites = flag.Bool("suites", false, "let TestEverything run the tests of the packages too")
+	suites = flag.Bool("suites", false, "let TestEverything_Slow run the tests of the packages too")
 )
 
 // TestEverything_Slow instruments modules that nobody wrote for it. Each is copied,
@@ -36,13 +37,11 @@ var (
 // agree: they are what a panic, runtime.Caller and a debugger print. An error
 // with a position is as good, if the module is at fault.
 //
-//	go test ./rewrite -run Everything -packages 'go.etcd.io/raft/v3/... std' -v
+//	go test ./rewrite -run Everything_Slow -packages 'go.etcd.io/raft/v3/... std' -v
 func TestEverything_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	patterns := strings.Fields(*everything)
 	if len(patterns) == 0 {
-		if testing.Short() {
-			t.Skip("builds packages of the standard library twice")
-		}
 		patterns = []string{"std/container/...", "std/text/...", "std/encoding/..."}
 	}
 	// What was compiled in the directory of another run is found again.

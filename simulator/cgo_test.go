@@ -8,11 +8,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // TestC_Slow runs the tests of testdata/c, on Linux and in the simulator.
 func TestC_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	if out, err := exec.Command("go", "env", "CGO_ENABLED").Output(); err != nil || string(out) != "1\n" || runtime.GOARCH != "amd64" {
 		t.Skip("needs cgo and amd64")
 	}

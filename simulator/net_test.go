@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // testBinary builds the tests of a folder of testdata with the overlay.
@@ -29,9 +31,7 @@ func testBinary(t *testing.T, dir string) string {
 // TestNetwork_Slow runs tests that use the network, files and processes. Two runs at
 // once do not see each other, and say the same to the last digit of each time.
 func TestNetwork_Slow(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds the standard library")
-	}
+	testslow.SkipUnlessAsked(t)
 	binary := testBinary(t, "net")
 	for _, seed := range []string{"1", "2", "3"} {
 		var runs [2]strings.Builder

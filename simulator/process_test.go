@@ -10,11 +10,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // TestProcess_Slow runs the tests of testdata/process, which are about clocks, descriptors and children.
 func TestProcess_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	binary := build(t, "process", true, "test", "-c")
 	t.Run("clocks", func(t *testing.T) { testClocks(t, binary) })
 	t.Run("date", func(t *testing.T) { testDate(t, binary) })

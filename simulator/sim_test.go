@@ -12,6 +12,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // build builds what is in a folder of testdata, a program or a test, with the
@@ -140,6 +142,7 @@ func sameRuns(t *testing.T, binary string, times int) (first result) {
 // TestOrdinary_Slow runs a small test suite in three ways that have to look the same: as
 // go test has built it, with the overlay, and with a seed too.
 func TestOrdinary_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	args := []string{"-test.v", "-test.timeout=30s", "-test.count=2", "-greeting=hi"}
 	want := run(t, build(t, "suite", false, "test", "-c"), "", "", args...)
 	suite := build(t, "suite", true, "test", "-c")
@@ -192,6 +195,7 @@ func TestEnds(t *testing.T) {
 // TestSpinning_Slow checks that a goroutine which waits without blocking, as atomics allow,
 // ends in spite of that, and that the report does not promise the same run again.
 func TestSpinning_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	t.Setenv("FOREVER", "1")
 	r := run(t, build(t, "suite", true, "test", "-c"), "1", "", "-test.run=TestForeverSpins")
 	if r.code != 0 || !strings.HasPrefix(r.report, "leak\tcomputes for three seconds without blocking") || strings.Count(r.report, "leak\t") != 1 {

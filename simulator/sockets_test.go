@@ -7,13 +7,13 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // TestSockets_Slow runs testdata/sockets, which includes golang.org/x/net/nettest.
 func TestSockets_Slow(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds the standard library")
-	}
+	testslow.SkipUnlessAsked(t)
 	binary := testBinary(t, "sockets")
 	t.Run("under a seed", func(t *testing.T) {
 		for _, seed := range []string{"0", "1"} {

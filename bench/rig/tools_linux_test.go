@@ -19,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/bench/rig"
 	aflfuzz "github.com/ijongo/ijongo/campaign/afl"
 	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // These tests have the real tools search testdata/target: the version in PATH
@@ -161,6 +162,7 @@ func found(t *testing.T, i *rig.Instance, folder, pattern string) (contents [][]
 }
 
 func TestMazeIsFound_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	eachTool(t, func(t *testing.T, tool rig.Tool) {
 		i := instance(t, tool, "", "AFL_BENCH_UNTIL_CRASH=1")
 		i.Args = []string{"-s", "1", "-t", "1000", "-E", "1500000"}
@@ -175,6 +177,7 @@ func TestMazeIsFound_Slow(t *testing.T) {
 // TestWaysToFail_Slow gives afl-fuzz one input for each way to fail, as finds of
 // another instance.
 func TestWaysToFail_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	// What is a crash, what a hang, and what may be either on a slow machine.
 	const crash, hang, either = "pngdx", "l", "msv"
 	eachSync(t, func(t *testing.T, tool rig.Tool, sync string) {
@@ -218,6 +221,7 @@ func firsts(inputs [][]byte) string {
 
 // TestMemoryThatIsKept_Slow has a process replaced before it holds too much.
 func TestMemoryThatIsKept_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	eachTool(t, func(t *testing.T, tool rig.Tool) {
 		dir := t.TempDir()
 		i := instance(t, tool, "FuzzKeep", "IJONGO_AFL_MEMLIMIT=134217728", "IJONGO_AFL_TALLY="+filepath.Join(dir, "tally"))
@@ -239,6 +243,7 @@ func TestMemoryThatIsKept_Slow(t *testing.T) {
 
 // TestWordsOfTheCode_Slow has the tool find a word that it is told in the handshake.
 func TestWordsOfTheCode_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	eachTool(t, func(t *testing.T, tool rig.Tool) {
 		i := instance(t, tool, "FuzzWord", "AFL_BENCH_UNTIL_CRASH=1")
 		i.Args = []string{"-s", "1", "-t", "1000", "-E", "200000"}
@@ -252,6 +257,7 @@ func TestWordsOfTheCode_Slow(t *testing.T) {
 // TestMaximaAreIJONs_Slow looks into the directory in which the tool keeps the best
 // input of each slot.
 func TestMaximaAreIJONs_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	eachTool(t, func(t *testing.T, tool rig.Tool) {
 		if !tool.IJON() {
 			t.Skip("it has no IJON")
@@ -291,6 +297,7 @@ func sum(in []byte) (sum int) {
 
 // TestKilledTool_Slow: nothing outlives a tool that has no time to end anything.
 func TestKilledTool_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	eachSync(t, func(t *testing.T, tool rig.Tool, sync string) {
 		i := instance(t, tool, "FuzzMaze", "IJONGO_AFL_SYNC="+sync)
 		c, err := i.Start(context.Background(), []byte("aaaa"))
@@ -339,6 +346,7 @@ func command(t *testing.T, i *rig.Instance, name, input string, args ...string) 
 }
 
 func TestOtherTools_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	eachTool(t, func(t *testing.T, tool rig.Tool) {
 		i := instance(t, tool, "FuzzMaze")
 		file := func(name, text string) string {
@@ -388,6 +396,7 @@ func TestOtherTools_Slow(t *testing.T) {
 
 // TestWithoutForkServer_Slow starts a process for each run.
 func TestWithoutForkServer_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	eachTool(t, func(t *testing.T, tool rig.Tool) {
 		i := instance(t, tool, "FuzzMaze", "AFL_NO_FORKSRV=1")
 		i.Args = []string{"-s", "1", "-t", "2000", "-E", "30"}

@@ -17,6 +17,7 @@ import (
 	"github.com/ijongo/ijongo/bench/isolate"
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/testseed"
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -132,7 +133,7 @@ func prepared(t *testing.T, s Subject, arm Arm, runs uint64) Job {
 // One run in eight of the telling variant fails with a hash of all its answers and their nanoseconds.
 // The other runs show in the totals, and in the inputs that the search derives from them.
 func TestStagesChangeNoRun_Slow(t *testing.T) {
-	skipIfShort(t)
+	testslow.SkipUnlessAsked(t)
 	staged := ledger
 	staged.Settings = []string{"variant=telling"}
 	runs := map[string]uint64{Default: 60, Random: 20}
@@ -161,7 +162,7 @@ func TestStagesChangeNoRun_Slow(t *testing.T) {
 
 // The machine starts at the beginning of each run, and often again later. A search with a goal soon branches.
 func TestStagesCountRunsAndBranches_Slow(t *testing.T) {
-	skipIfShort(t)
+	testslow.SkipUnlessAsked(t)
 	s := ledger
 	s.Settings, s.Env = []string{"variant=fixed"}, []string{"PROCESSES=several"}
 	all, reached := traceOf(t, prepared(t, s, Arm{Goal: "savings", X: []string{"without=lean"}}, 60)) // a lean prefix needs no snapshot
@@ -171,7 +172,7 @@ func TestStagesCountRunsAndBranches_Slow(t *testing.T) {
 }
 
 func TestScenarioReachesStages_Slow(t *testing.T) {
-	skipIfShort(t)
+	testslow.SkipUnlessAsked(t)
 	b := ledger.Bugs[0]
 	check := func(failed bool, reached, missed string) {
 		t.Helper()

@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/bench/figure"
 	"github.com/ijongo/ijongo/bench/runner"
 	"github.com/ijongo/ijongo/bench/small/kit"
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/rewrite/site"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -105,6 +106,7 @@ func TestHaystack(t *testing.T) {
 }
 
 func TestScenarios_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	for _, s := range servers(t) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()

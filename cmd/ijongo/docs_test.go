@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // TestDocs follows the pages of the reference that show commands with their exact output.
@@ -19,6 +21,7 @@ func TestDocs(t *testing.T) {
 
 // TestTutorial_Slow follows the tutorial from an empty directory.
 func TestTutorial_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	const setup = `env SEED_SHIFT= GIT_CONFIG_NOSYSTEM=1 GIT_CONFIG_GLOBAL=$WORK/gitconfig
 exec git config --global user.name test
 exec git config --global user.email test@example.com`
@@ -28,6 +31,7 @@ exec git config --global user.email test@example.com`
 
 // TestGuideToInstrumenting_Slow also checks that the search finds the bug only with the annotation.
 func TestGuideToInstrumenting_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	t.Parallel()
 	edits := []string{"ijongo fuzz", "ijongo fuzz -workers 1 -seed 1"}
 	walk{page: "guides/instrument.md", commands: 9, edits: edits, matches: resembles}.run(t)
@@ -35,6 +39,7 @@ func TestGuideToInstrumenting_Slow(t *testing.T) {
 
 // TestGuideToGoals_Slow follows the guide in a copy of the example, with very short searches.
 func TestGuideToGoals_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	const setup = `env CGO_ENABLED=
 mkdir m/examples
 exec sh -c 'cp -R "$ROOT/examples/hashicorp-raft" m/examples && chmod -R u+w m'

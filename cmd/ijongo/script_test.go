@@ -15,6 +15,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"golang.org/x/tools/txtar"
 
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 
@@ -46,9 +47,7 @@ func TestScript(t *testing.T) {
 
 // TestScript_Slow runs all other scripts.
 func TestScript_Slow(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds programs")
-	}
+	testslow.SkipUnlessAsked(t)
 	_, files := scripts(t)
 	runScripts(t, files)
 }

@@ -19,6 +19,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/internal/fleet/bucket/s3test"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
@@ -27,9 +28,7 @@ import (
 // TestScriptedShards_Slow runs shards as processes, with an S3 server.
 // It waits for their exchanges in real time.
 func TestScriptedShards_Slow(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds targets")
-	}
+	testslow.SkipUnlessAsked(t)
 	t.Run("faults", testShardFaults)
 	t.Run("cluster", testShardCluster)
 }

@@ -9,14 +9,14 @@ import (
 	"testing"
 
 	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // TestPlatforms_Slow type-checks the workspace for the other platforms that it builds on. Compiling it
 // would take minutes for each, nearly all of them for dependencies.
 func TestPlatforms_Slow(t *testing.T) {
-	if testing.Short() {
-		t.Skip("reads all dependencies")
-	}
+	testslow.SkipUnlessAsked(t)
 	for _, platform := range []string{"darwin/arm64", "linux/arm64"} {
 		goos, goarch, _ := strings.Cut(platform, "/")
 		loaded, err := packages.Load(&packages.Config{

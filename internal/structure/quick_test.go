@@ -1,8 +1,7 @@
 package structure
 
 import (
-	"io/fs"
-	"os"
+	"go/ast"
 	"path"
 	"regexp"
 	"slices"
@@ -10,16 +9,18 @@ import (
 	"testing"
 )
 
-var testFunction = regexp.MustCompile(`(?m)^func ((?:Test|Example|Fuzz)\w*)\(`)
+var testName = regexp.MustCompile(`^(Test|Example|Fuzz)`)
 
 // TestEveryPackageHasAQuickTest keeps ./test.sh from leaving a package out. It does so if all the
 // package's tests are slow, or are fuzz functions.
 func TestEveryPackageHasAQuickTest(t *testing.T) {
-	functions := testFunctions(t)
-	if len(functions["cmd/ijongo"]) == 0 {
-		t.Fatal("no tests of the command found")
-	}
-	for dir, names := range functions {
+	for dir, functions := range testFunctions(t) {
+		var names []string
+		for _, fn := range functions {
+			if fn.Recv == nil && testName.MatchString(fn.Name.Name) {
+				names = append(names, fn.Name.Name)
+			}
+		}
 		// Only ijongo can run the fuzz function of a small server, and the tests of bench/small let it.
 		isSmallServer := strings.HasPrefix(dir, "bench/small/") && slices.Equal(names, []string{"FuzzServer"})
 		if !isSmallServer && !slices.ContainsFunc(names, isQuick) {
@@ -32,26 +33,46 @@ func isQuick(name string) bool {
 	return name != "TestMain" && !strings.HasPrefix(name, "Fuzz") && !strings.HasSuffix(name, "_Slow")
 }
 
-// testFunctions returns the names of the tests, examples and fuzz functions, by directory.
-func testFunctions(t *testing.T) map[string][]string {
-	root, functions := os.DirFS("../.."), map[string][]string{}
-	err := fs.WalkDir(root, ".", func(name string, d fs.DirEntry, err error) error {
-		switch {
-		case err != nil:
-			return err
-		case isLeftOut(name, d):
-			return fs.SkipDir
-		case !strings.HasSuffix(name, "_test.go"):
-			return nil
+// TestSlowTestsAreMarked checks that every test runs in exactly one suite. ./test.sh slow selects tests
+// by their suffix, so a test that called testslow without the suffix would never run.
+func TestSlowTestsAreMarked(t *testing.T) {
+	for dir, functions := range testFunctions(t) {
+		for _, fn := range functions {
+			slow := strings.HasSuffix(fn.Name.Name, "_Slow")
+			switch {
+			case slow && (len(fn.Body.List) == 0 || !callsTestslow(fn.Body.List[0])):
+				t.Errorf("%s: plain go test runs %s (begin it with testslow.SkipUnlessAsked(t))", dir, fn.Name)
+			case !slow && callsTestslow(fn) && dir != "internal/base/testslow":
+				t.Errorf("%s: %s calls testslow (only a test whose name ends in _Slow may)", dir, fn.Name)
+			}
 		}
-		text, err := fs.ReadFile(root, name)
-		for _, m := range testFunction.FindAllStringSubmatch(string(text), -1) {
-			functions[path.Dir(name)] = append(functions[path.Dir(name)], m[1])
+	}
+}
+
+func callsTestslow(code ast.Node) bool {
+	for n := range ast.Preorder(code) {
+		if s, ok := n.(*ast.SelectorExpr); ok && s.Sel.Name == "SkipUnlessAsked" {
+			return true
 		}
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
+	}
+	return false
+}
+
+// testFunctions returns all functions of the test files, by directory.
+func testFunctions(t *testing.T) map[string][]*ast.FuncDecl {
+	t.Helper()
+	files, err := testSources()
+	if err != nil || files["cmd/ijongo/script_test.go"] == nil {
+		t.Fatalf("%d files without the tests of the command, or an error: %v", len(files), err)
+	}
+	functions := map[string][]*ast.FuncDecl{}
+	for name, file := range files {
+		dir := path.Dir(name)
+		for _, d := range file.Decls {
+			if fn, ok := d.(*ast.FuncDecl); ok {
+				functions[dir] = append(functions[dir], fn)
+			}
+		}
 	}
 	return functions
 }

@@ -12,9 +12,15 @@ import (
 	"testing"
 )
 
-// sources are the Go files of all modules, by path from the root. Tests, their data and the
-// examples are left out.
-var sources = sync.OnceValues(func() (map[string]*ast.File, error) {
+// sources are the Go files of all modules, by path from the root, and testSources are their tests.
+// Test data and the examples are left out.
+var (
+	sources     = sync.OnceValues(func() (map[string]*ast.File, error) { return parseFiles(false) })
+	testSources = sync.OnceValues(func() (map[string]*ast.File, error) { return parseFiles(true) })
+)
+
+// parseFiles parses either the test files or all other Go files.
+func parseFiles(tests bool) (map[string]*ast.File, error) {
 	root, files := os.DirFS("../.."), map[string]*ast.File{}
 	return files, fs.WalkDir(root, ".", func(path string, d fs.DirEntry, err error) error {
 		switch {
@@ -22,7 +28,7 @@ var sources = sync.OnceValues(func() (map[string]*ast.File, error) {
 			return err
 		case isLeftOut(path, d):
 			return fs.SkipDir
-		case !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go"):
+		case !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") != tests:
 			return nil
 		}
 		text, err := fs.ReadFile(root, path)
@@ -31,7 +37,7 @@ var sources = sync.OnceValues(func() (map[string]*ast.File, error) {
 		}
 		return err
 	})
-})
+}
 
 // isLeftOut reports whether d is a hidden directory, or one with test data or the examples.
 func isLeftOut(path string, d fs.DirEntry) bool {

@@ -7,14 +7,13 @@ import (
 	"testing/fstest"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // TestWithFollows_Slow builds a harness for etcd v3.5.5 with v3.5.1, which imports packages that
 // its dependencies do not have any more.
 func TestWithFollows_Slow(t *testing.T) {
-	if testing.Short() {
-		t.Skip("downloads modules")
-	}
+	testslow.SkipUnlessAsked(t)
 	name, err := with(t.Context(), "../../examples/etcd/v3.5", []string{"go.etcd.io/etcd/server/v3@v3.5.1"})
 	if err != nil {
 		t.Fatal(err)

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/ijongo/ijongo/runtime/internal/testslow"
 )
 
 // A model is a sequential specification.
@@ -205,6 +207,7 @@ func electionOf(e Election) func(*forgetful) attacher {
 // TestChecksAgreeWithBruteForce_Slow wants no false alarm, and all violations found where a check is exact.
 // The others check less than the definition, and have to find a share of its violations.
 func TestChecksAgreeWithBruteForce_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	for _, c := range []struct {
 		name     string
 		model    model

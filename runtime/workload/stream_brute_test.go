@@ -6,6 +6,8 @@ import (
 	"context"
 	"errors"
 	"testing"
+
+	"github.com/ijongo/ijongo/runtime/internal/testslow"
 )
 
 // A tape records the calls of a stream's functions, for checks that are written from the definitions
@@ -262,6 +264,7 @@ func (t *tape) anomaly() string {
 // TestStreamAgreesWithBruteForce_Slow has short histories of each style with each bug. It leaves out Retain
 // and Eventual, which only excuse, and a bug that needs the name of a machine.
 func TestStreamAgreesWithBruteForce_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	var verdicts [2]int
 	seed := int64(0)
 	for _, name := range []string{"kafka", "kafka, retrying", "kafka, blind", "kafka group", "jetstream", "mqtt", "mqtt, qos 2", "redis", "lossy log", "etcd"} {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/testslow"
 )
 
 func playStream(t *testing.T, name, bug string, seed int64) *fake {
@@ -22,6 +23,7 @@ func playStream(t *testing.T, name, bug string, seed int64) *fake {
 
 // TestCorrectBrokers_Slow plays many histories, for which the race detector takes long.
 func TestCorrectBrokers_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	for name := range styles {
 		for seed := range int64(15) {
 			f := playStream(t, name, "", seed)

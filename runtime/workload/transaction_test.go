@@ -13,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/harness"
+	"github.com/ijongo/ijongo/runtime/internal/testslow"
 )
 
 // A witness is a fake that keeps the names of all violations, and the first cycle.
@@ -45,6 +46,7 @@ func playTransactions(f *fake, s Transactions, store Level, known string) *witne
 
 // TestStoresPassTheirLevel_Slow plays many histories, for which the race detector takes long.
 func TestStoresPassTheirLevel_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	for level := ReadCommitted; level <= StrictSerializable; level++ {
 		for seed := range int64(40) {
 			s := Transactions{Level: level, Registers: seed%2 == 0, Keys: int(seed % 5), Options: Options{NoReaders: seed%7 == 0}}

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/testslow"
 )
 
 var workloads = map[string]func(f *fake, o Options, eventual bool) attacher{
@@ -34,6 +35,7 @@ func play(t *testing.T, name, bug string, seed int64, o Options) (failure, timel
 
 // TestCorrectStores_Slow plays many histories, for which the race detector takes long.
 func TestCorrectStores_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	cases := map[string]string{"eventual set": "stale", "eventual list": "stale", "eventual counter": "stale", "eventual bank": "stale"}
 	cases["eventual shrinking set"] = "stale"
 	for name := range workloads {
@@ -55,6 +57,7 @@ func TestCorrectStores_Slow(t *testing.T) {
 // TestPlantedFaults_Slow wants each bug found by the right check, with the operations that show it.
 // It plays many histories, for which the race detector takes long.
 func TestPlantedFaults_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	for _, c := range []struct{ workload, bug, check, report string }{
 		{"set", "loses", checkFresh, `#\d+ lacks v\d+.*\n#\d+ add v\d+ at .: ok .*\n#\d+ read at .: \d+ values? \(.*\)$`},
 		{"set", "stale", checkFresh, `#\d+ lacks v`},

@@ -11,6 +11,8 @@ import (
 	"testing/synctest"
 	"time"
 	"unsafe"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 func fsync(t *testing.T, k *Kernel, fd int) {
@@ -168,6 +170,7 @@ func TestPowerCut(t *testing.T) {
 // Names last when any file was synced, with names=btrfs when it or its folder was, and
 // with names=strict when its folder was.
 func TestNamesAfterPowerCut_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	sync := func(t *testing.T, k *Kernel, name string) {
 		t.Helper()
 		fd := must[int](t)(call(k, syscall.SYS_OPENAT, cwd, name, syscall.O_RDONLY, 0))

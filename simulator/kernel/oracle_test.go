@@ -15,6 +15,8 @@ import (
 	"testing/synctest"
 	"time"
 	"unsafe"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 var socketSeeds = flag.Int("socketseeds", 100, "compare `N` random sequences of each kind of socket with Linux")
@@ -47,6 +49,7 @@ var socketMixes = []socketMix{
 // TestSocketsAgainstLinux_Slow makes seeded random calls on the real kernel and on the simulated
 // one. Each must have the same result on both, and after each poll must say the same of all sockets.
 func TestSocketsAgainstLinux_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	if !ownNetwork(t) {
 		return
 	}

@@ -15,13 +15,12 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/modfiles"
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // TestScripts_Slow runs each script on the files of testdata/project.txt, in the directory of the server.
 func TestScripts_Slow(t *testing.T) {
-	if testing.Short() {
-		t.Skip("runs hundreds of go commands")
-	}
+	testslow.SkipUnlessAsked(t)
 	testscript.Run(t, testscript.Params{
 		Dir:   "testdata/script",
 		Setup: setUp,

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
@@ -86,6 +87,7 @@ func decide(t *testing.T, h repro.Harness, text string) *judge.Verdict {
 }
 
 func TestFailuresOfNodesOutliveEdits_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	const perBug = 2
 	var saved []string
 	original := editedLog(t, "")

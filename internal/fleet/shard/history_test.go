@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/fleet/shard/shardtest"
@@ -23,6 +24,7 @@ var histories = flag.Int("histories", 100, "play `N` random histories of a fleet
 // the exit code with a model that sees what the processes have done, and never reads the store.
 // With the race detector its histories take a minute.
 func TestRandomHistories_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	seen := make(map[string]int)
 	for seed := range uint64(*histories) {
 		h := &history{Fleet: shardtest.New(1), t: t, seed: seed, random: rand.New(rand.NewPCG(seed, 0)), seen: seen}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/internal/fleet/bucket/s3test"
 )
@@ -60,6 +61,7 @@ func TestServersOfOtherMakers(t *testing.T) {
 }
 
 func TestErrorsNameTheirRemedy_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	listing := func(r *http.Request) bool { return r.URL.Query().Has("list-type") }
 	for _, c := range []struct {
 		status  int
@@ -96,6 +98,7 @@ func TestErrorsNameTheirRemedy_Slow(t *testing.T) {
 }
 
 func TestMistakesWithTLS_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	plain := rejecting(t, 0, "", method(""))
 	unknown := httptest.NewUnstartedServer(plain)
 	unknown.Config.ErrorLog = log.New(io.Discard, "", 0)
