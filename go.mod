@@ -17,7 +17,7 @@ require (
 	github.com/creack/pty v1.1.24
 	github.com/dave/dst v0.28.0
 	github.com/go-json-experiment/json v1.27.2
-	github.com/ijongo/ijongo/runtime v0.0.0-20270103004805-8fe25d628016
+	github.com/ijongo/ijongo/runtime v0.0.0-20270103024209-6415a09661cb
 	github.com/johannesboyne/gofakes3 v1.2.0
 	github.com/rogpeppe/go-internal v1.16.0
 	gocloud.dev v0.49.0
