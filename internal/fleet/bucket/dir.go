@@ -14,10 +14,8 @@ import (
 )
 
 // A Dir is a bucket in a directory, which several machines may have mounted.
-//
-// The fileblob driver of gocloud.dev does not suffice: its listings skip what they
-// cannot read, its writes are not synced, and they exclude each other only within
-// a process.
+// Its listings fail if they cannot read the directory, its writes are synced, and
+// Create excludes other processes too.
 type Dir string
 
 func (d Dir) String() string { return (&url.URL{Scheme: "file", Path: string(d)}).String() }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"net/http"
-	"net/url"
 	"os"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -14,9 +13,9 @@ import (
 )
 
 // makePortable turns off those defaults of the SDK that servers other than Amazon's reject.
-func makePortable(o *s3.Options, query url.Values) {
+func makePortable(o *s3.Options, p *parameters) {
 	// Over TLS the optional checksum is sent as a trailer, which Ceph 18 takes for content.
-	if !query.Has("request_checksum_calculation") && os.Getenv("AWS_REQUEST_CHECKSUM_CALCULATION") == "" {
+	if p.requestChecksum == aws.RequestChecksumCalculationUnset && os.Getenv("AWS_REQUEST_CHECKSUM_CALCULATION") == "" {
 		o.RequestChecksumCalculation = aws.RequestChecksumCalculationWhenRequired
 	}
 	o.APIOptions = append(o.APIOptions, unsignedEncoding)

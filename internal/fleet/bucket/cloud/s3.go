@@ -1,6 +1,7 @@
 package cloud
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -11,11 +12,10 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/s3"
-	"gocloud.dev/blob"
-	"gocloud.dev/blob/s3blob"
 
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
 )
@@ -27,43 +27,40 @@ const (
 
 // An s3Bucket is a prefix in an S3 bucket.
 type s3Bucket struct {
-	blobs   *blob.Bucket
+	client  *s3.Client
+	params  *parameters
+	bucket  string
 	prefix  string
-	name    string
-	secrets []string
+	name    string   // the URL, safe to print
+	secrets []string // cut from errors
 }
 
 func openS3(ctx context.Context, u *url.URL, query url.Values) (bucket.Bucket, error) {
 	if u.Host == "" {
 		return nil, errors.New("the store's URL has no bucket (write s3://BUCKET/PREFIX)")
 	}
-	b := &s3Bucket{prefix: strings.Trim(u.Path, "/"), name: printable(*u), secrets: []string{query.Get("role_external_id")}}
+	if !utf8.ValidString(u.Path) {
+		return nil, errors.New("the store's prefix is not UTF-8 (write %25 if a % is part of a name)")
+	}
+	params, err := parseParameters(query)
+	if err != nil {
+		return nil, fmt.Errorf("the store's URL: %w", err)
+	}
+	b := &s3Bucket{
+		params:  params,
+		bucket:  u.Host,
+		prefix:  strings.Trim(u.Path, "/"),
+		name:    printable(*u),
+		secrets: []string{params.role.externalID},
+	}
 	for _, name := range secretVariables {
 		b.secrets = append(b.secrets, os.Getenv(name))
 	}
-	// With the default, the SDK logs each response that has no checksum. Keys hold one.
-	if !query.Has("response_checksum_validation") {
-		query.Set("response_checksum_validation", "when_required")
+	b.client, err = newClient(ctx, params)
+	if err != nil {
+		return nil, fmt.Errorf("s3://%s: %s", b.bucket, b.redact(err.Error()))
 	}
-	root := &url.URL{Scheme: u.Scheme, Host: u.Host, RawQuery: query.Encode()}
-	var opener s3blob.URLOpener
-	var err error
-	if b.blobs, err = opener.OpenBucketURL(ctx, root); err != nil {
-		return nil, errors.New(b.redact(strings.ReplaceAll(err.Error(), root.String(), "s3://"+u.Host)))
-	}
-	var client *s3.Client
-	if !b.blobs.As(&client) {
-		return nil, errors.New("the S3 driver has no client")
-	}
-	o := client.Options()
-	if query.Has("endpoint") || o.BaseEndpoint != nil {
-		makePortable(&o, query)
-		opener.Options.RequestChecksumCalculation = o.RequestChecksumCalculation
-		if b.blobs, err = s3blob.OpenBucket(ctx, s3.New(o), u.Host, &opener.Options); err != nil {
-			return nil, err
-		}
-	}
-	return b, b.checkSettings(ctx, o)
+	return b, b.checkSettings(ctx)
 }
 
 // printable returns a URL without its one parameter that may be confidential.
@@ -75,7 +72,8 @@ func printable(u url.URL) string {
 }
 
 // checkSettings finds the mistakes that would otherwise look like an outage.
-func (b *s3Bucket) checkSettings(ctx context.Context, o s3.Options) error {
+func (b *s3Bucket) checkSettings(ctx context.Context) error {
+	o := b.client.Options()
 	if o.Region == "" {
 		return fmt.Errorf("%s: no region (set AWS_REGION; most other servers than Amazon's take us-east-1)", b)
 	}
@@ -94,15 +92,20 @@ func (b *s3Bucket) checkSettings(ctx context.Context, o s3.Options) error {
 
 func (b *s3Bucket) String() string { return b.name }
 
+// storedKey returns the full name of an object in S3.
+func (b *s3Bucket) storedKey(key string) *string {
+	return aws.String(escape(path.Join(b.prefix, key)))
+}
+
 func (b *s3Bucket) Get(ctx context.Context, key string, limit int64) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	r, err := b.blobs.NewReader(ctx, path.Join(b.prefix, key), nil)
+	object, err := b.client.GetObject(ctx, &s3.GetObjectInput{Bucket: &b.bucket, Key: b.storedKey(key)})
 	if err != nil {
 		return nil, b.translate(getObject, err)
 	}
-	defer r.Close()
-	data, err := bucket.ReadAll(r, limit)
+	defer object.Body.Close()
+	data, err := bucket.ReadAll(object.Body, limit)
 	return data, b.translate(getObject, err)
 }
 
@@ -118,41 +121,80 @@ func (b *s3Bucket) Create(ctx context.Context, key string, data []byte) error {
 	return err
 }
 
+// write sends an object in one request. S3 allows 5 GB, far more than any object of a store.
 func (b *s3Bucket) write(ctx context.Context, key string, data []byte, ifNotExist bool) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	o := &blob.WriterOptions{ContentType: "application/octet-stream", IfNotExist: ifNotExist}
-	return b.translate(putObject, b.blobs.WriteAll(ctx, path.Join(b.prefix, key), data, o))
+	input := &s3.PutObjectInput{
+		Bucket:               &b.bucket,
+		Key:                  b.storedKey(key),
+		Body:                 bytes.NewReader(data),
+		ContentType:          aws.String("application/octet-stream"),
+		ServerSideEncryption: b.params.encryption,
+		SSEKMSKeyId:          optional(b.params.kmsKey),
+	}
+	if ifNotExist {
+		input.IfNoneMatch = aws.String("*")
+	}
+	_, err := b.client.PutObject(ctx, input)
+	return b.translate(putObject, err)
 }
 
 func (b *s3Bucket) Delete(ctx context.Context, key string) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	if err := b.translate(deleteObject, b.blobs.Delete(ctx, path.Join(b.prefix, key))); !errors.Is(err, fs.ErrNotExist) {
-		return err
+	_, err := b.client.DeleteObject(ctx, &s3.DeleteObjectInput{Bucket: &b.bucket, Key: b.storedKey(key)})
+	err = b.translate(deleteObject, err)
+	if errors.Is(err, fs.ErrNotExist) { // Amazon reports success, but other servers may not
+		return nil
 	}
-	return nil
+	return err
 }
 
-func (b *s3Bucket) List(ctx context.Context, dir string) (names []string, err error) {
-	o := &blob.ListOptions{Prefix: path.Join(b.prefix, dir) + "/", Delimiter: "/"}
-	for token, pages := blob.FirstPageToken, 0; len(token) > 0; pages++ {
-		if len(names) > bucket.MaxList || pages > bucket.MaxList {
-			return nil, fmt.Errorf("%w: more than %d objects in %s", bucket.ErrTooLarge, bucket.MaxList, dir)
-		}
-		var page []*blob.ListObject
-		timed, cancel := context.WithTimeout(ctx, requestTimeout)
-		page, token, err = b.blobs.ListPage(timed, token, pageSize, o)
-		cancel()
+func (b *s3Bucket) List(ctx context.Context, dir string) ([]string, error) {
+	prefix := path.Join(b.prefix, dir) + "/"
+	var names []string
+	var token string
+	for pages := 0; pages <= bucket.MaxList && len(names) <= bucket.MaxList; pages++ {
+		keys, next, err := b.listPage(ctx, escape(prefix), token)
 		if err != nil {
 			return nil, b.translate(listBucket, err)
 		}
-		for _, object := range page {
-			if name := strings.TrimSuffix(strings.TrimPrefix(object.Key, o.Prefix), "/"); name != "" {
+		for _, key := range keys {
+			name := strings.TrimSuffix(strings.TrimPrefix(unescape(key), prefix), "/")
+			if name != "" {
 				names = append(names, name)
 			}
 		}
+		if next == "" {
+			slices.Sort(names)
+			return slices.Compact(names), nil
+		}
+		token = next
 	}
-	slices.Sort(names)
-	return slices.Compact(names), nil
+	return nil, fmt.Errorf("%w: more than %d objects in %s", bucket.ErrTooLarge, bucket.MaxList, dir)
+}
+
+// listPage returns the stored keys of the objects and directories on one page of a listing,
+// and the token of the next page. The token is empty before the first page and after the last.
+func (b *s3Bucket) listPage(ctx context.Context, prefix, token string) (keys []string, next string, err error) {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	page, err := b.client.ListObjectsV2(ctx, &s3.ListObjectsV2Input{
+		Bucket:            &b.bucket,
+		Prefix:            &prefix,
+		Delimiter:         aws.String("/"),
+		MaxKeys:           aws.Int32(pageSize),
+		ContinuationToken: optional(token),
+	})
+	if err != nil {
+		return nil, "", err
+	}
+	for _, object := range page.Contents {
+		keys = append(keys, aws.ToString(object.Key))
+	}
+	for _, dir := range page.CommonPrefixes {
+		keys = append(keys, aws.ToString(dir.Prefix))
+	}
+	return keys, aws.ToString(page.NextContinuationToken), nil
 }
