@@ -11,6 +11,10 @@ import (
 
 // servers returns the packages of the code under test, each after its imports. Those are the packages that
 // have sites or counters: of the Programs if a harness has some, and else all but its own.
+//
+// Without Programs, a cluster's code under test includes all linked packages of the harness's module and of the
+// servers' modules. A module is a server's if the harness imports it in a test file or replaces it by a directory,
+// and no other module imports it. A file that imports a package such as cluster or sim belongs to the harness.
 func (prog *program) servers() []*pkg {
 	all := slices.DeleteFunc(slices.Concat(prog.pkgs, prog.sited), func(p *pkg) bool {
 		return !prog.links(p.PkgPath) || len(prog.cfg.Programs) > 0 && prog.order[p.ID] == 0 || len(prog.serverFiles(p)) == 0

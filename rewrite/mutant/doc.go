@@ -13,6 +13,13 @@
 //	a == b              ijongo_negate(6, a == b)                     a negated comparison
 //	a < b               ijongo_lti(7, ijongo_i64(a), ijongo_i64(b))  a comparison that is off by one
 //
+// An assignment is a write to a field, a map or a package variable, an atomic write, or a delete. It is dropped with
+// any call in it. A send is a send on a channel, or a call whose name begins like send, notify or respond. An fsync
+// may also be a call of Fdatasync. Only a comparison of integers can be off by one.
+//
+// The name of a mutant has a hash of its statement. For "if err != nil", the hash includes the call above. The name
+// also changes if the function gains or loses an identical statement.
+//
 // With the switch off the code does what it did, in the same order and the same frames.
 //
 // It leaves out what would say little about a harness: assignments to local variables, comparisons with nil,

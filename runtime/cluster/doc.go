@@ -39,7 +39,20 @@
 // links to the servers can fail. Clients and checks may share variables without locks, because each
 // runs alone until it blocks.
 //
-// For small systems, [Cluster.OneProcess] saves time by putting all machines in one process.
+// # One process
+//
+// For small systems, [Cluster.OneProcess] saves time by putting all machines in one process. It has these
+// restrictions:
+//
+//   - Package variables and the state of C code are shared, and survive crashes. Only http.DefaultTransport is per
+//     machine, so a server that calls http.HandleFunc needs its own process.
+//   - A crash ends goroutines without running deferred calls. An in-memory store that survives crashes may then stay
+//     locked, and a correct system fails. So do not annotate or -aim at the methods of such a store.
+//   - A goroutine belongs to the machine that started it. So a check can read a server's memory, but cannot use its
+//     connections or files.
+//   - Program, Setenv, os.Chdir, finalizers and -race do not work, and a Stop is only a kill.
+//   - The process is reused if the run without faults repeats exactly in it. A failure counts only if it also happens
+//     in a fresh process, and replays exactly only with OneProcess.
 //
 // # A run
 //

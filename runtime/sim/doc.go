@@ -58,6 +58,12 @@
 // later runs reuse. To test a Saver, play each input both from the start and from a snapshot, and
 // compare everything observable.
 //
+// A snapshot may still be incomplete, so the search keeps a result only if a replay from the start agrees. If one
+// replay in twenty disagrees, the search reports that and stops using snapshots.
+//
+// Pointers that are keys of a map are told apart by when the run first inserted them. If Load copies such a key, call
+// [ijon.Moved].
+//
 // # Determinism
 //
 // In the builds of the ijongo command, random numbers, map order and the clock follow from the input;

@@ -7,27 +7,42 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// A Record is a report for programs. docs/reference/failures.md describes its fields.
+// A Record is what ijongo explain -json prints. Its steps count from 0.
 type Record struct {
+	// The fuzz function, and the failure's key, first line and message.
 	Test, Key, Headline, Text string
 
+	// Unfinished is nil unless explain has stopped early. It says whether explain was Interrupted, whether the
+	// failure was Reproduced, and which work is Untried.
 	Unfinished *Unfinished `json:",omitempty"`
 
-	Scenario string   `json:",omitempty"`
-	Steps    []string `json:",omitempty"`
-	Needed   []int    `json:",omitempty"`
-	Needless []int    `json:",omitempty"`
+	Scenario string   `json:",omitempty"` // the text of the scenario
+	Steps    []string `json:",omitempty"` // the text of each step
+	Needed   []int    `json:",omitempty"` // the steps without which the run lacks this failure
+	Needless []int    `json:",omitempty"` // the steps without which it still fails
 
-	Causes    []experiment.Cause `json:",omitempty"`
-	Controls  []string           `json:",omitempty"`
-	Suspects  []trait.Shared     `json:",omitempty"`
-	LastWords *experiment.Place  `json:",omitempty"`
-	Waits     []string           `json:",omitempty"`
-	Lives     []life.Life        `json:",omitempty"`
-	Cycle     *wire.Cycle        `json:",omitempty"`
+	// Each cause has Kind, Step, Sentence, Places, Control and Confirmed. With and Without count the failing runs
+	// of its experiment. A place has Role, At, Machine, What and Stack.
+	//
+	// The kinds are "loss", "error", "crash", "delay", "message", "slow fsync", "argument" and "restart". A restart
+	// is a crash that also does harm at other moments, so it has no place in the code, and is never confirmed.
+	Causes []experiment.Cause `json:",omitempty"`
 
-	Summary []string `json:",omitempty"`
-	Chances []int    `json:",omitempty"`
+	// Controls are sentences on the weaker faults that were tried, such as a kill in place of a power cut.
+	Controls []string `json:",omitempty"`
+
+	// Each suspect has At, Machine, Func, Pos and Text, and the numbers of Failing and Passing runs that have it.
+	// An error has the error paths of its callers in Onward.
+	Suspects []trait.Shared `json:",omitempty"`
+
+	LastWords *experiment.Place `json:",omitempty"` // where a machine has printed the line that the failure quotes
+	Waits     []string          `json:",omitempty"` // who waits for whom
+	Lives     []life.Life       `json:",omitempty"` // where each value has been; a lost value has Gone
+	Cycle     *wire.Cycle       `json:",omitempty"` // the cycle of transactions
+
+	// For a cluster, these fields need -long.
+	Summary []string `json:",omitempty"` // the conclusions, as sentences
+	Chances []int    `json:",omitempty"` // how many of Runs continuations fail after each step or event
 	Runs    int      `json:",omitempty"`
 }
 

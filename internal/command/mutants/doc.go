@@ -10,4 +10,14 @@
 // A failure catches a mutant only if the same input passes without it. Every step is bounded by runs and has one
 // worker, so a seed gives the same verdicts on any machine and in any order. That is why they can be stored one
 // by one, for a session that resumes and for shards.
+//
+// # Limits
+//
+//   - Verdicts repeat only if the runs replay, and none is near the timeout.
+//   - A mutant that is not reached in a third of its runs is given up.
+//   - A committed scenario gets one run. It is left out with -set, if it has other tags, and if it has a line known,
+//     env or with.
+//   - A check that has failed in the baseline catches mutants only in runs without faults.
+//   - A dropped lock is not scored if other code then unlocks that mutex.
+//   - A dependency may have most of the mutants, so the report also scores each module.
 package mutants

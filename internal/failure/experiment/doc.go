@@ -35,5 +35,6 @@
 //   - Calls with the same stack are spared together, and the stack includes only the innermost 64 calls.
 //   - Only errors of the disk, and writes to a connection that has been reset, can be made to succeed.
 //   - A message is what one write or connect sends. On a stream it holds up the later ones.
+//   - The message that a cause names comes from another run, so it may carry another value.
 //   - Statements are known only in instrumented code. Elsewhere a delay is known by its system calls.
 package experiment

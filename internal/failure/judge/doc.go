@@ -21,4 +21,35 @@
 //
 // One failing run proves that a failure is there. One passing run proves nothing once the code has changed,
 // because the same input then makes another run. [Failure.Runs] says how many further runs have to pass.
+//
+// A flaky input of a library is repeated until an unchanged bug is missed once in 1,000 times.
+//
+// A search judges the committed scenarios before its -time begins, and remembers a cluster's passes until the build
+// changes. It makes one run of each failure that is already fixed.
+//
+// # Steps without an effect
+//
+// A scenario passes only if each step has had an effect with some seed. These are the exceptions:
+//
+//   - A heal, start, release or resume may be needless.
+//   - So may any step of a corpus entry, or of converted bytes that are not shrunk.
+//   - A fault of a link or a disk has to meet a packet or a call only if its step says "was felt". But jitter and
+//     "only 3rd packet" have to delay a packet if a person has written the scenario, which then has none of the lines
+//     machines, ready, fails and watch.
+//
+// The effect "succeeded" is not recorded during a fault of a cluster, where success may be the bug.
+//
+// # Neighbors
+//
+// Neighbors stay within the limits of the harness. For a cluster they get the runs that its rate can spare, or else
+// up to two thirds more. For nodes they get at least half of the runs, and the runs double if a step has lost its
+// effect.
+//
+// # The expected check
+//
+// Each annotation, each call of Forbid and each check of a workload counts by itself. The build finds the names in
+// calls of Violated. If such a name is a variable, the other strings of the harness count as names too.
+//
+// Without a line "check", a cluster's expected text is looked up only if the scenario has a line "fails" or "run".
+// Bundles and ijongo bisect assume that any message exists.
 package judge

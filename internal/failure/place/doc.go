@@ -11,4 +11,17 @@
 // that look like the old one may show its failure, but cannot make it pass. In doubt, it is the third case.
 //
 // A trigger that still comes may come while its code has nothing to do. [Survey.LaterWork] finds where it works.
+//
+// # What becomes of a step
+//
+// Only a scenario with a line "fails" or "run" is followed, because any other scenario may have a typo.
+//
+//   - If its place has moved, the step acts at each place that may be the old one.
+//   - If its state or system call is gone, the step acts at other places in that function.
+//   - If another goroutine now makes the system call, the step waits for the former callers, and then for the call.
+//   - If the step waits for an unreachable annotation that is no longer violated, it is left out.
+//   - If its code does not run within four times the scenario's timeout, the scenario no longer applies.
+//
+// A missing function may have been renamed to any similar function. So if a similar function does not run, the
+// scenario can fail but cannot pass. That is always so in a bundle, and in a dependency that is not instrumented.
 package place

@@ -9,6 +9,10 @@
 // [Shrink] of a byte input removes parts (bytes.go), and varies a library's events to remove more (vary.go).
 // A scenario of nodes gets both for its steps, and edits in between (nodes_shrink.go). It keeps its triggers.
 //
+// Nodes lose a trigger only if its step fails as well without any cue. A long run of nodes is first replaced by a
+// short run with the same settings and the same failed check, if a few thousand runs find one. Shrinking the flaky
+// input of a library may lose about a quarter of its rate.
+//
 // [Shrink] of a cluster's scenario is a search for a short one with a high rate, in two stages:
 //
 //	thin.go      leaves out the operations that a long run does not need, all their calls at once

@@ -13,4 +13,10 @@
 //	limit.go      bounds the cost of the runs of a search
 //	meter.go      measures those runs for the account of the search
 //	search.go     joins package search to the engine; drawn.go makes its runs, and check.go compares them with replays
+//
+// A recheck also covers the restarts that checks and views make. A request that still waits in the recheck, but may
+// yet end, gets only a note.
+//
+// For the limit of cost, a run's count begins again during an outage, and at each step of a stored or randomly
+// drawn scenario.
 package executor
