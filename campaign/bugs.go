@@ -164,17 +164,18 @@ func (r *refiner) mayPass() bool { return len(r.reported) == 0 && !r.doubtful }
 // examine ascribes a failing run to a bug, reports it as a failure with another cause, or sets it aside.
 func (r *refiner) examine(ctx, limited context.Context, j suspect) error {
 	to, settled, err := r.findBug(ctx, limited, &j)
-	var result refined
 	switch {
 	case !settled:
-		r.doubtful, result.aside = true, new(j.left("and the search could not tell whether it has another cause"))
-	case to == nil:
+		r.doubtful = true
+		left := j.left("and the search could not tell whether it has another cause")
+		r.out <- runExamined{aside: &left}
+	case to == nil: // findBug has reported the run as a new failure
 	case to.known != nil:
-		result.ascribed, result.aside = to.ascription(), new(aside(wire.Known, "with the cause of a known scenario", j.Outcome))
+		known := aside(wire.Known, "with the cause of a known scenario", j.Outcome)
+		r.out <- runExamined{ascribed: to.ascription(), aside: &known}
 	default:
-		result.ascribed = to.ascription()
+		r.out <- runExamined{ascribed: to.ascription()}
 	}
-	r.out <- result
 	return err
 }
 
@@ -289,8 +290,8 @@ func (r *refiner) report(f *Failure) error {
 		return err
 	}
 	r.reported[f.Name] = true
-	r.out <- refined{found: f.clone()}
-	r.out <- refined{minimized: f.clone()}
+	r.out <- failureFound{f.clone()}
+	r.out <- failureMinimized{f.clone()}
 	return nil
 }
 
@@ -319,7 +320,7 @@ func (r *refiner) learn(b *bug, f *Failure, c *cause.Cause) error {
 // update records a failure again that has been reported.
 func (r *refiner) update(f *Failure) error {
 	err := r.write(f)
-	r.out <- refined{updated: f.clone()}
+	r.out <- failureUpdated{f.clone()}
 	return err
 }
 

@@ -58,7 +58,7 @@ func (i *instance) run(ctx context.Context) error {
 		if over || err != nil {
 			return err
 		}
-		i.events <- event{worker: i.index, again: true}
+		i.events <- instanceRestarted{}
 	}
 	return nil
 }
@@ -74,7 +74,7 @@ func (i *instance) session(ctx context.Context) (over bool, err error) {
 	i.report(p)
 	err = p.tally.Close()
 	i.ran += runs
-	i.events <- event{worker: i.index, ended: true, runs: runs}
+	i.events <- processEnded{worker: i.index, runs: runs}
 	state := p.cmd.ProcessState
 	switch {
 	case err != nil:
@@ -245,7 +245,7 @@ func (i *instance) watch(ctx context.Context, p *aflProcess) (stopped bool) {
 			p.scan()
 			if p.count > count && count > 0 {
 				name := filepath.Base(p.newest.Path)
-				i.events <- event{worker: i.index, Message: wire.Message{Find: &wire.Find{File: name, Why: madeBy(name)}}}
+				i.events <- inputKept{i.index, &wire.Find{File: name, Why: madeBy(name)}}
 			}
 		}
 	}
@@ -307,6 +307,6 @@ func saved(dir, kind string) (n int) {
 // report reports the counts.
 func (i *instance) report(p *aflProcess) {
 	s := p.stats
-	stats := &wire.Stats{Execs: p.runs(), Events: p.tally.Events(), Corpus: p.count, Edges: s.Edges}
-	i.events <- event{worker: i.index, afl: &s, Message: wire.Message{Stats: stats}}
+	stats := wire.Stats{Execs: p.runs(), Events: p.tally.Events(), Corpus: p.count, Edges: s.Edges}
+	i.events <- statsReported{worker: i.index, stats: stats, afl: &s}
 }

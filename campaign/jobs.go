@@ -1,23 +1,12 @@
 package campaign
 
 import (
-	"context"
-	"errors"
 	"math/bits"
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
-
-// A refined is a message of the refiner to the search. Apart from aside, err and last, one field is set.
-type refined struct {
-	found, minimized, updated *Failure
-	ascribed                  *Ascription // of one run
-	aside                     *wire.Aside // that run, if it is known or its cause was not found
-	err                       error
-	last                      bool // the job is done
-}
 
 // An Ascription counts the failing runs that have the cause of an earlier one.
 type Ascription struct {
@@ -158,30 +147,6 @@ func (q *jobs) shortest() (i int) {
 		}
 	}
 	return i
-}
-
-// refined takes a result of the refiner.
-func (s *search) refined(r refined) {
-	s.jobs.refining = !r.last
-	if !errors.Is(r.err, context.Canceled) {
-		s.fail(r.err)
-	}
-	switch {
-	case r.found != nil:
-		s.seen[r.found.Key] = true
-		s.addFailure(r.found)
-	case r.minimized != nil:
-		s.replace(r.minimized)
-		s.Minimized(r.minimized)
-	case r.updated != nil:
-		s.replace(r.updated)
-		s.Updated(r.updated)
-	case r.ascribed != nil:
-		s.jobs.ascribe(*r.ascribed)
-	}
-	if r.aside != nil {
-		s.setAside(*r.aside)
-	}
 }
 
 // replace takes a later state of a failure.

@@ -15,18 +15,8 @@ import (
 type observer struct {
 	*search
 	runner *Runner
-	seen   seenFiles // of files that were run
-	news   watched
-}
-
-// watched is a report of an observer: the number of runs, and what the last one covered
-// first.
-type watched struct {
-	runs     uint64
-	first    *wire.Covered
-	readings []wire.Reading
-	over     bool
-	err      error
+	seen   seenFiles     // of files that were run
+	news   inputObserved // what the current run has covered
 }
 
 const (
@@ -51,20 +41,8 @@ func (s *search) observe(ctx context.Context) {
 			err = nil
 		}
 		o.runner.Fresh()
-		s.events <- event{watched: &watched{runs: o.news.runs, over: true, err: err}}
+		s.events <- observerEnded{err}
 	}()
-}
-
-func (s *search) receiveObserver(w *watched) {
-	s.cover.watched = w.runs
-	if w.first != nil {
-		s.fail(s.cover.receive(w.first, time.Since(s.tally.begin)))
-	}
-	for _, r := range w.readings {
-		s.cover.profile.AddReading(r)
-	}
-	s.watching = s.watching && !w.over
-	s.fail(w.err)
 }
 
 func (o *observer) run(ctx context.Context) error {
@@ -117,10 +95,7 @@ func (o *observer) play(ctx context.Context, f corpus.File) error {
 	if err != nil {
 		return err
 	}
-	o.news.runs++
-	news := o.news
-	o.news.first = nil
-	o.news.readings = nil
-	o.events <- event{watched: &news}
+	o.events <- o.news
+	o.news = inputObserved{}
 	return nil
 }

@@ -38,7 +38,7 @@ type refiner struct {
 	builtPlain bool // the test binary without instrumentation
 
 	in    chan suspect
-	out   chan refined
+	out   chan event
 	ended chan struct{}
 }
 
@@ -47,7 +47,7 @@ func newRefiner(t *triage, searched <-chan struct{}) *refiner {
 	r := &refiner{
 		triage: t, runner: NewRunner(t.Target, 2*t.Timeout),
 		backoffs: map[string]*backoff{}, reported: map[string]bool{},
-		in: make(chan suspect), out: make(chan refined), ended: make(chan struct{}),
+		in: make(chan suspect), out: make(chan event), ended: make(chan struct{}),
 	}
 	r.runner.Note = func(text string) { t.Logf("%s", text) }
 	if t.goesOn() {
@@ -81,7 +81,7 @@ func (r *refiner) work(ctx context.Context) {
 			err = r.examine(ctx, limited, j)
 		}
 		r.status.Store(nil)
-		r.out <- refined{err: err, last: true}
+		r.out <- jobEnded{err}
 	}
 }
 
@@ -125,7 +125,7 @@ func (r *refiner) begin(ctx context.Context, f *Failure) refinement {
 func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
 	r.reported[f.Name] = true
 	if !r.Unminimized && r.MayShrink != nil && !r.MayShrink(ctx, f) {
-		r.out <- refined{minimized: f}
+		r.out <- failureMinimized{f}
 		return nil
 	}
 	changed, err := r.recognize(limited, f)
@@ -143,7 +143,7 @@ func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
 	if err == nil {
 		err = r.write(f)
 	}
-	r.out <- refined{minimized: f.clone()}
+	r.out <- failureMinimized{f.clone()}
 	if err == nil && c == nil && r.apart && r.studies(f) { // the report has not waited, but later runs need the cause
 		if c, err = r.studyAgain(limited, w); c != nil {
 			changed, err = r.classify(f, c), r.update(f)

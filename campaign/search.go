@@ -12,11 +12,9 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ijongo/ijongo/campaign/afl"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/failure/judge"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -28,26 +26,6 @@ const (
 	methodsEvery = 60 // of the reports, one in so many has each method and state, and so does the last
 	whyFirst     = 60 // reports before the first one on the annotations; the next comes after a quarter more, and so on
 )
-
-// An event is a message of a worker to the search. Apart from worker, Spent and the
-// fields of a failure, one field is set.
-type event struct {
-	wire.Message // its Spent is that of all processes of the worker until now
-
-	worker  int
-	afl     *afl.Stats  // the report of an instance of AFL++, with Stats
-	stop    chan<- bool // with a failure that ended its process: says whether to stop
-	causes  []ijon.ID   // of that failure
-	ended   bool        // the process has ended, after runs
-	runs    uint64
-	cut     bool   // the search has ended during the last of them
-	again   bool   // another process follows one that was killed
-	held    int64  // the process has ended because it held so many bytes; a new one follows
-	over    bool   // the worker has ended
-	note    string // for the user
-	watched *watched
-	err     error
-}
 
 // A search is the state of a running campaign. It belongs to the goroutine of run.
 type search struct {
@@ -80,7 +58,7 @@ type search struct {
 	needs       []Need              // of those failures, once the search has ended
 	unconfirmed map[string]*Failure // saved suspects, by key
 	gone        bool                // ctx has ended
-	ended       bool                // in order, and every run has its class
+	ended       bool                // the search has ended without an error, and every run has its class
 	last        bool                // the next report is the last
 	lines       int
 	why         int   // number of lines at which to write the next report on the annotations
@@ -141,10 +119,12 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 		s.fail(s.reportCommitted(confirming))
 		s.fail(s.findNeeds(forTask(ctx, wire.TaskExamine)))
 	}
-	s.ended, s.last = s.err == nil, true
+	s.ended = s.err == nil
+	s.last = true
 	s.fail(s.pending.close())
 	s.fail(s.keepDearest())
-	p, why := s.report(), s.writeWhy()
+	p := s.report()
+	why := s.writeWhy()
 	s.fail(s.shortenDifferences(ctx))
 	s.fail(s.cover.save(p))
 	s.write(line{Type: "end", Interrupted: ctx.Err() != nil})
@@ -152,9 +132,9 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	return &Result{Progress: p, Why: why, Found: found, Interrupted: ctx.Err() != nil}, s.result()
 }
 
-// startWorkers starts the workers, which run until ctx ends, and an observer for those of
-// AFL++, which runs until all ends.
-func (s *search) startWorkers(all, ctx context.Context) error {
+// startWorkers starts the workers, which run until ctx ends. With AFL++ it also starts an observer, which runs until
+// observing ends.
+func (s *search) startWorkers(observing, ctx context.Context) error {
 	if s.AFL != nil {
 		if good, err := s.seedInstances(ctx); good == 0 || err != nil {
 			s.tally.alive = 0
@@ -163,13 +143,13 @@ func (s *search) startWorkers(all, ctx context.Context) error {
 			}
 			return err
 		}
-		s.observe(all)
+		s.observe(observing)
 	}
 	for i := range s.Workers {
 		run := s.worker(i)
 		go func() {
 			defer fatal.OnPanic()
-			s.events <- event{worker: i, over: true, err: run(ctx)}
+			s.events <- workerEnded{run(ctx)}
 		}()
 	}
 	return nil
@@ -178,7 +158,8 @@ func (s *search) startWorkers(all, ctx context.Context) error {
 // worker returns the function of worker i. It returns when the worker has done its share
 // or ctx ends.
 func (s *search) worker(i int) func(ctx context.Context) error {
-	runs, events := share(s.Execs, s.Workers, i), share(s.Events, s.Workers, i)
+	runs := share(s.Execs, s.Workers, i)
+	events := share(s.Events, s.Workers, i)
 	if s.AFL != nil {
 		return (&instance{search: s, index: i, quota: runs}).run
 	}
@@ -200,30 +181,34 @@ func (s *search) loop(ctx context.Context) {
 	for {
 		s.dropKnown()
 		s.holdWorkers()
-		var refine chan<- suspect
-		var due suspect
-		i := s.nextJob()
-		if i >= 0 {
-			refine, due = s.refiner.in, s.jobs.waiting[i]
-		} else if s.tally.alive == 0 && !s.busy && len(s.queue) == 0 && !s.watching && !s.jobs.refining {
+		job := s.nextJob()
+		if job < 0 && s.isIdle() {
 			return
 		}
-		var next chan<- suspect
-		var first suspect
+		// A channel stays nil, which disables its case, while there is nothing to send on it.
+		var toRefiner, toTriage chan<- suspect
+		var nextJob, nextSuspect suspect
+		if job >= 0 {
+			toRefiner = s.refiner.in
+			nextJob = s.jobs.waiting[job]
+		}
 		if len(s.queue) > 0 && !s.busy {
-			next, first = s.triage.in, s.queue[0]
+			toTriage = s.triage.in
+			nextSuspect = s.queue[0]
 		}
 		select {
 		case e := <-s.events:
 			s.receive(e)
-		case next <- first:
-			s.queue, s.busy = s.queue[1:], true
+		case toTriage <- nextSuspect:
+			s.queue = s.queue[1:]
+			s.busy = true
 		case v := <-s.triage.out:
 			s.confirmed(v)
-		case refine <- due:
-			s.jobs.waiting, s.jobs.refining = slices.Delete(s.jobs.waiting, i, i+1), true
-		case r := <-s.refiner.out:
-			s.refined(r)
+		case toRefiner <- nextJob:
+			s.jobs.waiting = slices.Delete(s.jobs.waiting, job, job+1)
+			s.jobs.refining = true
+		case e := <-s.refiner.out:
+			s.receive(e)
 		case <-second:
 			p := s.report()
 			if s.cover.due() {
@@ -238,66 +223,10 @@ func (s *search) loop(ctx context.Context) {
 	}
 }
 
-func (s *search) receive(e event) {
-	if e.Spent != nil {
-		s.Received(e.Message)
-	}
-	switch {
-	case e.Stats != nil:
-		s.cover.forgot(e.Stats.Forgotten)
-		s.noteUntested(e)
-		s.tally.receive(e.worker, *e.Stats)
-		s.tally.receiveAFL(e.worker, e.afl)
-	case e.Aside != nil:
-		s.addAside(*e.Aside)
-	case e.Crosses != nil:
-		s.cover.receiveCrosses(*e.Crosses)
-	case e.Find != nil:
-		s.tally.found(e.worker, e.Find)
-	case e.Gain != nil:
-		s.receiveGain(e.worker, e.Gain)
-	case e.Reach != nil:
-		s.Reached(e.Reach)
-	case e.watched != nil:
-		s.receiveObserver(e.watched)
-	case e.Covered != nil:
-		s.tally.ran(e.worker, e.Covered.Runs)
-		s.fail(s.cover.receive(e.Covered, time.Since(s.tally.begin)))
-	case e.ended:
-		s.tally.ended(e.worker, e.runs)
-		s.cover.ended(e.worker)
-		if e.cut {
-			s.tally.past.Silent++
-		}
-	case e.held > 0:
-		s.renewed(e.held)
-	case e.note != "":
-		s.Logf("%s", e.note)
-	case e.again:
-		s.tally.restarts++
-	case e.Failure != nil:
-		s.addSuspect(suspect{Outcome: *e.Failure, died: e.stop != nil, causes: e.causes, stop: e.stop}, e.stop == nil)
-	case e.over:
-		if s.tally.alive--; s.tally.alive == 0 {
-			close(s.idle)
-		}
-		s.fail(e.err)
-		s.fail(s.addPending()) // crashes of the last instance
-	}
-}
-
-// noteUntested warns if the first worker ends without a run that was not skipped.
-func (s *search) noteUntested(e event) {
-	if e.worker == 0 && e.Stats.Done && e.Stats.Untested {
-		s.Logf("the fuzz function has skipped all %s of a worker (add an input that it accepts with f.Add)", plural.Of(e.Stats.Execs, "run"))
-	}
-}
-
-// renewed notes that a process was replaced because it held too much memory.
-func (s *search) renewed(held int64) {
-	if s.tally.renewed++; s.tally.renewed == 1 {
-		s.Logf("a worker holds %d MB between runs, more than half of the limit, and is restarted: it keeps memory from run to run", held>>20)
-	}
+// isIdle reports whether the workers and the observer have ended, and the triage and the refiner are not at work.
+func (s *search) isIdle() bool {
+	confirming := s.busy || len(s.queue) > 0
+	return s.tally.alive == 0 && !s.watching && !confirming && !s.jobs.refining
 }
 
 // addSuspect queues a failing run, unless one with the same key has been queued. A worker
@@ -305,7 +234,8 @@ func (s *search) renewed(held int64) {
 // compared with the failures of its key instead.
 func (s *search) addSuspect(c suspect, reported bool) {
 	s.jobs.heard++
-	if c.order = s.jobs.heard; c.died {
+	c.order = s.jobs.heard
+	if c.died {
 		s.tally.restarts++
 	}
 	if class := s.triage.class(&c.Outcome); class != "" {
@@ -346,7 +276,7 @@ func (s *search) dropSuspect(c suspect) {
 	c.answer(!s.KeepGoing)
 }
 
-// clear is what becomes of the file of a suspect that ended its process, if it is not confirmed.
+// clear removes the file of a dropped suspect from suspects/, unless its input was an entry of the corpus.
 func (s *search) clear(c suspect) {
 	if !c.died {
 		return
@@ -363,8 +293,8 @@ func (s *search) index(key string) int {
 	return slices.IndexFunc(s.found, func(f *Failure) bool { return f.Key == key || f.former != "" && f.former == key })
 }
 
-// dropSuspects drops the waiting suspects after an interrupt. Those that ended their
-// process stay in suspects/.
+// dropSuspects drops the waiting suspects after an interrupt. A suspect that ended its
+// process stays in suspects/.
 func (s *search) dropSuspects() {
 	for _, c := range s.queue {
 		s.leaveSuspect(c)
@@ -381,11 +311,10 @@ func (s *search) leaveSuspect(c suspect) {
 	}
 }
 
+// confirmed takes a suspect back from the triage, with its failure or the reason why it has none.
 func (s *search) confirmed(v suspect) {
 	s.busy = false
-	if !errors.Is(v.err, context.Canceled) {
-		s.fail(v.err)
-	}
+	s.fail(unlessCanceled(v.err))
 	if v.failure != nil {
 		s.tally.credit(creditTo(s.desc, v.causes, wire.Yield{Failures: 1}))
 		s.seen[v.failure.Key] = true

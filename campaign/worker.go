@@ -59,12 +59,14 @@ func (w *worker) run(ctx context.Context) error {
 		over, err := w.process(ctx, restarts)
 		if again, note := spill(err); again && !w.spilled && ctx.Err() == nil {
 			if note != "" {
-				w.events <- event{worker: w.index, note: note}
+				w.events <- workerNote{note}
 			}
-			w.spilled, w.ran = true, w.ran-min(w.ran, 1) // the last run is made again
-			if over, err = w.exhausted(), nil; !over {
-				over, err = w.process(ctx, restarts)
+			w.spilled = true
+			w.ran -= min(w.ran, 1) // the last run is made again
+			if w.exhausted() {
+				return nil
 			}
+			over, err = w.process(ctx, restarts)
 		}
 		if over || err != nil || ctx.Err() != nil {
 			return err
@@ -79,7 +81,8 @@ func (w *worker) process(ctx context.Context, restarts int) (over bool, err erro
 		return true, err
 	}
 	end := w.watch(ctx, p)
-	runs, cut := p.shared.Execs(), end.stopped && p.shared.Running()
+	runs := p.shared.Execs()
+	unfinished := end.stopped && p.shared.Running()
 	input, inputErr := p.shared.Input()
 	causes, causesErr := p.shared.Causes()
 	err = errors.Join(p.unreadable, inputErr, causesErr, p.release())
@@ -88,7 +91,7 @@ func (w *worker) process(ctx context.Context, restarts int) (over bool, err erro
 	// A process that is killed has not reaped its snapshots.
 	w.spent.CPU += max(p.cmd.ProcessState.UserTime()+p.cmd.ProcessState.SystemTime(), w.now.CPU)
 	w.now = wire.Spent{}
-	w.events <- event{worker: w.index, ended: true, runs: runs, cut: cut}
+	w.events <- processEnded{w.index, runs, unfinished}
 	switch {
 	case end.problem != nil:
 		return true, end.problem
@@ -97,7 +100,7 @@ func (w *worker) process(ctx context.Context, restarts int) (over bool, err erro
 	case end.done, end.stopped:
 		return true, nil
 	case end.held > 0:
-		w.events <- event{worker: w.index, held: end.held}
+		w.events <- processRenewed{end.held}
 		return w.exhausted(), nil
 	}
 	if err := p.ownFault(); err != nil {
@@ -127,14 +130,17 @@ func (w *worker) wire(restarts int) wire.Config {
 		Restarts: restarts, Feedback: w.Feedback, Goal: w.Goal, MaxLen: wire.MaxInput, KeepOn: w.goesOn(), Which: w.Which,
 		Cover: w.cover.size(), Length: w.Length, AtOnce: w.AtOnce, NoSnapshots: w.NoSnapshots, Steer: w.Steer, Without: w.Without,
 	}
-	c.Which.AllApart, c.Which.KnownCauses = c.Which.AllApart || w.triage.apart, w.pastKnown()
+	c.Which.AllApart = c.Which.AllApart || w.triage.apart
+	c.Which.KnownCauses = w.pastKnown()
 	c.Profile = cover.ProfileIn(w.Folder.home())
 	c.Edited = w.cover.edited
-	if c.Near = w.near; c.Near.Only { // the first run of each process is without an edit
+	c.Near = w.near
+	if c.Near.Only { // the first run of each process is without an edit
 		c.Near.Done = w.ran - min(w.ran, uint64(restarts))
 	}
 	if w.Shards > 0 {
-		c.Shard, c.Shards = w.Shard-1, w.Shards
+		c.Shard = w.Shard - 1
+		c.Shards = w.Shards
 	}
 	if w.quota.runs > 0 {
 		c.Execs = w.quota.runs - w.ran
@@ -174,11 +180,13 @@ func (w *worker) watch(ctx context.Context, p *process) (end ending) {
 	}
 }
 
+// receive turns a message of the process into events, and notes in end what it says about the end of the process.
 func (w *worker) receive(m wire.Message, end *ending) {
 	if m.Spent != nil {
 		w.now = *m.Spent
 		m.Spent.Events += w.spent.Events
 		m.Spent.CPU += w.spent.CPU
+		w.events <- costReported{m}
 	}
 	switch {
 	case m.InCorpus:
@@ -187,11 +195,24 @@ func (w *worker) receive(m wire.Message, end *ending) {
 		end.problem = crash.Explain(errors.New(m.Error))
 	case m.Failure != nil:
 		end.done = end.done || !w.goesOn()
+		w.events <- runFailed{*m.Failure}
 	case m.Stats != nil:
 		end.done = end.done || m.Stats.Done
 		end.held = m.Stats.Held
+		w.events <- statsReported{worker: w.index, stats: *m.Stats}
+	case m.Find != nil:
+		w.events <- inputKept{w.index, m.Find}
+	case m.Covered != nil:
+		w.events <- inputCovered{w.index, m.Covered}
+	case m.Gain != nil:
+		w.events <- coverageGained{w.index, m.Gain}
+	case m.Crosses != nil:
+		w.events <- crossesChanged{*m.Crosses}
+	case m.Reach != nil:
+		w.events <- mutantsReached{m.Reach}
+	case m.Aside != nil:
+		w.events <- runsSetAside{*m.Aside}
 	}
-	w.events <- event{worker: w.index, Message: m}
 }
 
 // outcome returns the outcome of the run in which the process died.
@@ -214,7 +235,8 @@ func (w *worker) suspect(o wire.Outcome, causes []ijon.ID, runs uint64) (over bo
 	}
 	stop := make(chan bool, 1)
 	spent := w.spent
-	w.events <- event{worker: w.index, Message: wire.Message{Failure: &o, Spent: &spent}, causes: causes, stop: stop}
+	w.events <- costReported{wire.Message{Failure: &o, Spent: &spent}}
+	w.events <- processDied{o, causes, stop}
 	if !w.KeepGoing && <-stop {
 		return true, nil
 	}
