@@ -2,12 +2,9 @@ package campaign
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -20,6 +17,9 @@ type Aside struct {
 	Runs  uint64
 	File  string `json:",omitempty"` // the scenario or input of one of them, relative to the campaign directory
 }
+
+// asideClasses are all classes, in the order in which reports list them.
+var asideClasses = []wire.Class{wire.Known, wire.Unsought, wire.Dismissed, wire.Costly, wire.Excused, wire.Unexamined, wire.Cut}
 
 // asideWords say what has become of the runs of each class.
 var asideWords = map[wire.Class]string{
@@ -49,7 +49,8 @@ func aside(class wire.Class, why string, o wire.Outcome) wire.Aside {
 // setAside counts failing runs, and keeps the first example of each class and key.
 func (s *search) setAside(more wire.Aside) {
 	a, added := s.aside.counts.Of(more.Class, more.Key)
-	if a.Runs += more.Runs; !added {
+	a.Runs += more.Runs
+	if !added {
 		return
 	}
 	a.Why = more.Why
@@ -65,48 +66,6 @@ func (s *search) setAsideEnded(a wire.Aside) {
 	s.setAside(a)
 }
 
-// keep writes the example of a count as a failure that is not confirmed, and returns the file to replay.
-func (s *search) keep(a wire.Aside) string {
-	e := a.Example
-	if e == nil {
-		return ""
-	}
-	input := e.Input
-	if e.Played != nil && e.Played.Scenario != "" {
-		input = []byte(e.Played.Scenario)
-	}
-	f := s.triage.newFailure(e.Outcome, input)
-	f.Name, f.Unconfirmed = s.keptName(a.Class, a.Key), true
-	if a.Class == wire.Known && a.Why == "" { // the pattern that has matched it would let its replay pass
-		s.passOnly(f, e.Before)
-	}
-	if a.Class == wire.Cut {
-		f.CutCode = s.Code
-	}
-	s.fail(f.save(s.Folder.kept(), s.desc))
-	return relative(s.Folder.Dir, cmp.Or(f.ScenarioPath(), f.inputPath()))
-}
-
-func (s *search) keptName(class wire.Class, key string) string {
-	return nameOf(s.Folder.name+"\x00"+key, string(class)+" "+key)
-}
-
-// passOnly makes the replay of a failure go past some keys, and no others.
-func (s *search) passOnly(f *Failure, keys []string) {
-	var patterns []string
-	for _, key := range keys {
-		if !strings.Contains(f.Key, key) {
-			patterns = append(patterns, regexp.QuoteMeta(key))
-		}
-	}
-	f.Passes = strings.Join(patterns, "|")
-	if scenario := repro.ScenarioOf(f.Input, s.desc); scenario != nil {
-		scenario.Build.Known = f.Passes
-		f.setInput(scenario.Format(), s.desc)
-		f.Original = f.Input
-	}
-}
-
 // show adds the counts to a report, class by class.
 func (all *asides) show(p *Progress) {
 	for i, a := range all.counts {
@@ -115,6 +74,7 @@ func (all *asides) show(p *Progress) {
 			p.Unexamined += a.Runs
 		}
 	}
-	order := []wire.Class{wire.Known, wire.Unsought, wire.Dismissed, wire.Costly, wire.Excused, wire.Unexamined, wire.Cut}
-	slices.SortStableFunc(p.Aside, func(a, b Aside) int { return slices.Index(order, a.Class) - slices.Index(order, b.Class) })
+	slices.SortStableFunc(p.Aside, func(a, b Aside) int {
+		return slices.Index(asideClasses, a.Class) - slices.Index(asideClasses, b.Class)
+	})
 }

@@ -27,6 +27,7 @@ const failureFormat = 1
 type failureRecord struct {
 	Format int
 	*Failure
+	Kept  *keptReason       `json:",omitempty"` // stores Failure.kept
 	Files map[string]digest `json:",omitempty"` // the other files, by name; empty while they are being replaced
 }
 
@@ -72,6 +73,7 @@ func (r *failureRecord) decode(path string, text []byte, advice string) error {
 	case r.Name == "":
 		return &Damage{path, "the failure has no Name" + advice}
 	}
+	r.Failure.kept = r.Kept
 	return nil
 }
 

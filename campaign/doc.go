@@ -100,7 +100,7 @@
 //	corpus/                inputs of the user, which enter a queue when a campaign starts
 //	failures/NAME/         input, original, input.go-fuzz, text, timeline, failure.json
 //	passed/NAME            a hash of a scenario in testdata and of the build with which it has passed
-//	kept/NAME/             a failing run that was set aside, with the files of a failure
+//	kept/NAME/             a failing run that was set aside, with the files of a failure; failure.json says why
 //	kept/near/             copies of the scenarios that the latest search has edited, and the list of its edits
 //	kept/dearest/          the scenarios of the runs that have cost the latest search most
 //	suspects/              inputs that ended a process, until they are confirmed; for good if they do not fail alone

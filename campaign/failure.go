@@ -99,6 +99,8 @@ type Failure struct {
 	former    string // see wire.Outcome.Former
 	shrunk    bool   // by an earlier campaign, to the end
 	committed bool   // testdata has a scenario with its name, which stays as it is
+
+	kept *keptReason // why the run is in kept/; nil for a failure, and for a run that an earlier release has kept
 }
 
 // clone returns a copy for another goroutine. Slices are replaced, and never changed.
@@ -230,7 +232,7 @@ func (f *Failure) save(failures string, d *wire.Description) error {
 		}
 	}
 	return replaceFailure(f.Dir, func() error {
-		r := failureRecord{Failure: f, Files: make(map[string]digest)}
+		r := failureRecord{Failure: f, Kept: f.kept, Files: make(map[string]digest)}
 		for _, name := range slices.Sorted(maps.Keys(files)) {
 			if err := wholefile.Write(filepath.Join(f.Dir, name), files[name], 0o644); err != nil {
 				return err

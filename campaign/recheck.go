@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"maps"
-	"os"
-	"path/filepath"
 	"reflect"
 	"slices"
 	"time"
@@ -14,79 +12,23 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A search must not pass by missing what is already known to fail. So it also runs the failures of earlier
-// campaigns, the runs that those could not account for, and the scenarios in testdata.
+// searches (this file), the runs that those searches could not account for (resume.go), and the scenarios in
+// testdata (committed.go).
 
-// resumeKept takes up the runs that have made an earlier search inconclusive, if they still fail.
-func (s *search) resumeKept(ctx context.Context) error {
-	defer s.triage.runner.Fresh()
-	entries, err := os.ReadDir(s.Folder.kept())
-	for _, e := range entries {
-		f, err := LoadFailure(filepath.Join(s.Folder.kept(), e.Name()))
-		if err != nil || !f.Steps || len(f.Damaged) > 0 || !s.sameTarget(f) { // it is only an example
-			continue
-		}
-		excused, cut := f.Name == s.keptName(wire.Excused, f.Key), f.Name == s.keptName(wire.Cut, f.Key)
-		if !excused && !cut && (f.Name != s.keptName(wire.Unexamined, f.Key) || len(s.knownCauses(f.Key)) == 0) {
-			continue
-		}
-		o, err := s.triage.runner.Run(ctx, f.Input, false)
-		if err == nil {
-			err = os.RemoveAll(f.Dir) // it is kept again if the doubt remains
-		}
-		switch {
-		case err != nil:
-			return err
-		case cut:
-			s.resumeCut(f, o)
-		case !o.FailsWith(f.Key) || o.Played == nil || !s.triage.selects(&o):
-		case !excused:
-			s.addRepeat(suspect{Outcome: o})
-		case o.Played.LongestOutage == 0:
-			s.addAside(aside(wire.Excused, "after a long outage, as in an earlier search (set Cluster.LongestOutage to the longest that the harness tolerates)", o))
-		case longestOutage(repro.ScenarioOf(f.Input, s.desc)) <= o.Played.LongestOutage:
-			s.addSuspect(suspect{Outcome: o}, true)
-		}
-	}
-	return ignoreMissing(err)
-}
-
-// resumeCut takes up a run that was cut, which has now been played to its end. That says nothing of the
-// others that were cut with it, so the doubt lasts until the source changes, as it does with a higher limit.
-func (s *search) resumeCut(f *Failure, o wire.Outcome) {
-	if o.Fault != wire.OK {
-		s.addSuspect(suspect{Outcome: o}, true)
-	}
-	if f.CutCode != "" && f.CutCode == s.Code {
-		s.setAside(aside(wire.Cut, "in an earlier search", wire.Outcome{Key: f.Key, Text: f.Text, Input: f.Input}))
-	}
-}
-
-// longestOutage returns how long the outage of a scenario lasts. One until the recovery counts as the shortest
-// limit with which a search makes those.
-func longestOutage(s *scenario.Scenario) time.Duration {
-	for _, step := range s.Steps {
-		if step.Outage && step.For > 0 {
-			return step.For
-		}
-	}
-	return time.Minute
-}
-
-// recheck runs the failures of earlier campaigns that this one has not come across. Only a search without a
-// failure of its own reports those that fail.
+// recheck runs the failures of earlier searches that this search has not come across. A failure that still fails is
+// reported only if the search has found no failure of its own.
 func (s *search) recheck(ctx context.Context) error {
-	passing := len(s.found) == 0
+	mayPass := len(s.found) == 0
 	defer s.triage.runner.Fresh()
 	for _, key := range slices.Sorted(maps.Keys(s.triage.known)) {
 		for _, f := range s.triage.known[key] {
-			if !s.dueAgain(f) || !passing && (f.Fault == wire.Hang || !f.Fixed.IsZero()) { // a hang costs the timeout
+			if !s.needsRecheck(f, mayPass) {
 				continue
 			}
-			if err := s.recheckFailure(ctx, f, passing); err != nil {
+			if err := s.recheckFailure(ctx, f, mayPass); err != nil {
 				return err
 			}
 		}
@@ -94,18 +36,31 @@ func (s *search) recheck(ctx context.Context) error {
 	return nil
 }
 
-// dueAgain reports whether a run of an earlier failure would tell anything new. That it passes because it is
-// known now does not make it fixed.
-func (s *search) dueAgain(f *Failure) bool {
-	return f.Hits > 0 && len(f.Damaged) == 0 && s.sameTarget(f) && s.triage.counts(f)(f.Text) && !s.isKnownScenario(f.Scenario) &&
-		!slices.ContainsFunc(s.found, func(found *Failure) bool { return found.Name == f.Name })
+// needsRecheck reports whether an earlier failure is worth running again.
+func (s *search) needsRecheck(f *Failure, mayPass bool) bool {
+	isReplayable := f.Hits > 0 && len(f.Damaged) == 0 && s.sameTarget(f)
+	isFoundAgain := slices.ContainsFunc(s.found, func(found *Failure) bool { return found.Name == f.Name })
+	if !isReplayable || isFoundAgain {
+		return false
+	}
+	// A failure that is now known, or not sought, would pass without being fixed.
+	if !s.triage.counts(f)(f.Text) || s.isKnownScenario(f.Scenario) {
+		return false
+	}
+	if mayPass {
+		return true
+	}
+	// The search has failed already, so it skips fixed failures, and hangs, which each cost the timeout.
+	return f.Fixed.IsZero() && f.Fault != wire.Hang
 }
 
 // sameTarget reports whether a failure was found with the build flags and the settings of this campaign.
 func (s *search) sameTarget(f *Failure) bool {
 	now := &s.Folder.info
-	return f.Changed == now.Changed && slices.Equal(f.Aims, now.Aims) && slices.Equal(f.Env, now.Env) && slices.Equal(f.Set, now.Set) &&
-		(f.Build == nil || reflect.DeepEqual(f.Build, now.buildFlags(s.Target.Dir)))
+	sameAims := f.Changed == now.Changed && slices.Equal(f.Aims, now.Aims)
+	sameSettings := slices.Equal(f.Env, now.Env) && slices.Equal(f.Set, now.Set)
+	sameFlags := f.Build == nil || reflect.DeepEqual(f.Build, now.buildFlags(s.Target.Dir))
+	return sameAims && sameSettings && sameFlags
 }
 
 // judge returns the judge of the campaign's stored failures.
@@ -123,35 +78,44 @@ func (s *search) noteDoubt(name string, v *judge.Verdict) {
 	s.Logf("cannot tell whether %s is fixed: %s", quote.Line(name), quote.Line(v.Doubt()))
 }
 
-// recheckFailure records whether an earlier failure is fixed. One that was gets a single run, which notices
-// that the fix has been reverted.
+// recheckFailure records whether an earlier failure is fixed. If it still fails and report is set, the search
+// reports it again.
 func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) error {
-	stored, runs := f.Record(), 0
+	stored := f.Record()
 	wasFixed := stored.Result == judge.Fixed
+	runs := 0 // the judge always makes one run, which is enough to notice that a fix has been reverted
 	if !wasFixed {
 		runs = stored.Runs(repro.ReplayRule, s.desc)
 	}
 	s.triage.runner.Fresh()
 	v, err := s.judge().Decide(ctx, stored, runs)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
+	}
+	isNewlyFixed := v.Result == judge.Fixed && !wasFixed && !v.Outcome.Skipped
+	switch {
 	case v.Doubt() != "":
 		s.noteDoubt(f.Name, v)
 		return f.settle(v.Result)
-	case v.Result == judge.Fixed && !wasFixed && !v.Outcome.Skipped:
+	case isNewlyFixed:
 		s.Logf("%s is fixed, unless its check was changed or removed: it passes now", f.Name)
 		return f.settle(judge.Fixed)
-	case !v.Failed():
-		return nil
-	case !report:
+	case v.Failed() && report:
+		return s.reportEarlier(f, v.Outcome)
+	case v.Failed():
 		return f.settle(judge.Fails)
 	}
-	if o := v.Outcome; !o.FailsWith(f.Key) {
-		s.setAside(aside(wire.Unexamined, "with the input of the earlier failure "+f.Name, o))
+	return nil
+}
+
+// reportEarlier reports an earlier failure whose input has failed again. If the run has failed with another key,
+// it is set aside instead.
+func (s *search) reportEarlier(f *Failure, run wire.Outcome) error {
+	if !run.FailsWith(f.Key) {
+		s.setAside(aside(wire.Unexamined, "with the input of the earlier failure "+f.Name, run))
 		return nil
 	}
-	err = f.settle(judge.Fails)
+	err := f.settle(judge.Fails)
 	s.reportAgain(f)
 	return err
 }
@@ -163,7 +127,9 @@ func (s *search) reportScenario(ctx context.Context, name, file string, o wire.O
 		s.setAside(aside(wire.Unexamined, "with the scenario "+quote.Line(name)+", but not again", o))
 		return err
 	}
-	f.Name, f.ScenarioFile, f.committed = nameOf(f.Key+"\x00"+name, f.Key), file, true
+	f.Name = nameOf(f.Key+"\x00"+name, f.Key)
+	f.ScenarioFile = file
+	f.committed = true
 	if s.desc.IsNodes() && f.Shrinks() { // their report is a diagram
 		traced, err := s.judge().Trace(ctx, f.Input)
 		if err != nil {
@@ -178,7 +144,7 @@ func (s *search) reportScenario(ctx context.Context, name, file string, o wire.O
 	return nil
 }
 
-// reportAgain adds a failure to the result that is recorded already.
+// reportAgain adds a failure that is already stored to the result of the search.
 func (s *search) reportAgain(f *Failure) {
 	f.shrunk = true
 	s.addFailure(f)
@@ -198,7 +164,8 @@ func (f *Failure) settle(result judge.Result) error {
 	if result == f.Record().Result {
 		return nil
 	}
-	f.Fixed, f.Inapplicable = time.Time{}, result == judge.Inapplicable || result == judge.Ineffective
+	f.Inapplicable = result == judge.Inapplicable || result == judge.Ineffective
+	f.Fixed = time.Time{}
 	if result == judge.Fixed {
 		f.Fixed = time.Now().UTC().Truncate(time.Second)
 	}
@@ -206,6 +173,7 @@ func (f *Failure) settle(result judge.Result) error {
 	if err != nil {
 		return ignoreMissing(err) // the user has removed it meanwhile
 	}
-	r.Fixed, r.Inapplicable = f.Fixed, f.Inapplicable
+	r.Fixed = f.Fixed
+	r.Inapplicable = f.Inapplicable
 	return replaceFailure(f.Dir, func() error { return r.write(f.Dir) })
 }

@@ -1,0 +1,91 @@
+package campaign
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
+
+// A keptReason says why a run is in kept/: it is the example of the runs that a campaign has set aside under one
+// class and key. It is stored in the run's failure.json.
+type keptReason struct {
+	Campaign string `json:",omitempty"` // the name of the campaign, since several campaigns can share kept/
+	Class    wire.Class
+	Key      string // the key of the run, or [wire.OtherKeys]
+}
+
+// dirName returns the name of the run's directory in kept/.
+func (r keptReason) dirName() string {
+	return nameOf(r.Campaign+"\x00"+r.Key, string(r.Class)+" "+r.Key)
+}
+
+// keptClass returns the class with which the named campaign has kept f as the example of f's key. It returns ""
+// if another campaign has kept f, or if f stands for runs of many keys.
+func keptClass(f *Failure, campaign string) wire.Class {
+	reason := f.kept
+	if reason == nil {
+		reason = reasonFromName(f, campaign)
+	}
+	if reason == nil || reason.Campaign != campaign || reason.Key != f.Key {
+		return ""
+	}
+	return reason.Class
+}
+
+// reasonFromName recovers the reason of a run that an earlier release has kept without storing a reason. The name
+// of the run contains a hash, so it can only be compared with each name that the campaign could have chosen.
+// The result is nil if none matches.
+func reasonFromName(f *Failure, campaign string) *keptReason {
+	for _, class := range asideClasses {
+		reason := keptReason{Campaign: campaign, Class: class, Key: f.Key}
+		if reason.dirName() == f.Name {
+			return &reason
+		}
+	}
+	return nil
+}
+
+// keep writes the example of runs that are set aside to kept/, with the files of an unconfirmed failure. It returns
+// the file to replay, or "" if there is no example.
+func (s *search) keep(a wire.Aside) string {
+	e := a.Example
+	if e == nil {
+		return ""
+	}
+	input := e.Input
+	if e.Played != nil && e.Played.Scenario != "" {
+		input = []byte(e.Played.Scenario)
+	}
+	f := s.triage.newFailure(e.Outcome, input)
+	f.kept = &keptReason{Campaign: s.Folder.name, Class: a.Class, Key: a.Key}
+	f.Name = f.kept.dirName()
+	f.Unconfirmed = true
+	isKnownByPattern := a.Class == wire.Known && a.Why == ""
+	if isKnownByPattern { // with that pattern, the replay would go past the failure
+		s.passOnly(f, e.Before)
+	}
+	if a.Class == wire.Cut {
+		f.CutCode = s.Code
+	}
+	s.fail(f.save(s.Folder.kept(), s.desc))
+	return relative(s.Folder.Dir, cmp.Or(f.ScenarioPath(), f.inputPath()))
+}
+
+// passOnly makes the replay of a failure go past only the known failures with the given keys.
+func (s *search) passOnly(f *Failure, keys []string) {
+	var patterns []string
+	for _, key := range keys {
+		if !strings.Contains(f.Key, key) {
+			patterns = append(patterns, regexp.QuoteMeta(key))
+		}
+	}
+	f.Passes = strings.Join(patterns, "|")
+	if scenario := repro.ScenarioOf(f.Input, s.desc); scenario != nil {
+		scenario.Build.Known = f.Passes
+		f.setInput(scenario.Format(), s.desc)
+		f.Original = f.Input
+	}
+}
