@@ -141,7 +141,7 @@ func lacksPlace(f *judge.Scenario, o wire.Outcome) bool {
 	})
 }
 
-// addStale makes the search inconclusive because of a scenario.
+// addStale records, for the verdict of the search, why a scenario neither fails nor passes.
 func (s *search) addStale(f *judge.Scenario, at scenario.Pos, why string) {
 	mistake := (&judge.Scenario{Path: quote.ShortPath(f.Path)}).Errorf(at, "%s", why)
 	s.stale = append(s.stale, quote.Line(mistake.Error()))

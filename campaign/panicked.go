@@ -1,22 +1,22 @@
 package campaign
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/base/quote"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// panickedChecks returns a sentence for each check that this search has reached but never evaluated, because its
-// expression panicked. Hits of earlier searches do not count, since their code may have been different.
-func (s *search) panickedChecks() (list []string) {
-	if !s.ended || !s.desc.Has(wire.HarnessAnnotations) {
-		return nil
-	}
+// A panickedCheck is a check that a search has reached but never evaluated, because its expression panicked.
+type panickedCheck struct {
+	pos, verb, title string
+	visits           uint64
+}
+
+// panickedChecks returns the checks that have panicked on every visit of this search. Hits of earlier searches do
+// not count, since their code may have been different.
+func (s *search) panickedChecks() (list []panickedCheck) {
 	evaluated := map[*cover.Item]bool{}
 	panics := map[*cover.Item]uint64{}
 	for k, bin := range s.cover.bins {
@@ -35,8 +35,7 @@ func (s *search) panickedChecks() (list []string) {
 			continue
 		}
 		if visits := panics[item] + s.skippedVisits(item, all.Skipped); visits > 0 {
-			list = append(list, fmt.Sprintf("%s: %s %s has checked nothing, because its expression panicked in %s (correct it, or move it to where it has a value)",
-				quote.Line(item.Pos), item.Kind, quote.Line(item.Title()), plural.Of(visits, "visit")))
+			list = append(list, panickedCheck{item.Pos, item.Kind, item.Title(), visits})
 		}
 	}
 	return list

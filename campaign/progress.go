@@ -79,7 +79,7 @@ type Progress struct {
 	Verdict     string   `json:",omitempty"`
 	Silent      uint64   `json:",omitempty"` // runs that have told nothing
 	Unaccounted uint64   `json:",omitempty"` // failing runs that are neither reported nor accepted
-	Untested    int      `json:",omitempty"` // kinds of operation that have never succeeded
+	Untested    int      `json:",omitempty"` // operations, checks and scenarios that have tested nothing
 	Doubts      []string `json:",omitempty"` // why it is inconclusive, and what to change
 	Unchecked   bool     `json:",omitempty"` // the cluster has no clients and no checks
 

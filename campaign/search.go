@@ -3,7 +3,6 @@ package campaign
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -13,18 +12,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/fatal"
-	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-)
-
-// Progress is reported once a second. stats.jsonl gets only some of the reports, and
-// fewer of those on the annotations, because they are long.
-const (
-	statsDense   = 60 // reports at the start that are all written
-	statsEvery   = 5  // of the later ones, one of these is written
-	methodsEvery = 60 // of the reports, one in so many has each method and state, and so does the last
-	whyFirst     = 60 // reports before the first one on the annotations; the next comes after a quarter more, and so on
 )
 
 // A search is the state of a running campaign. It belongs to the goroutine of run.
@@ -60,9 +48,9 @@ type search struct {
 	gone        bool                // ctx has ended
 	ended       bool                // the search has ended without an error, and every run has its class
 	last        bool                // the next report is the last
-	lines       int
-	why         int   // number of lines at which to write the next report on the annotations
-	err         error // the first error
+	reports     int                 // the number of progress reports so far
+	nextWhy     int                 // the number of reports at which to write the next report on the annotations
+	err         error               // the first error
 }
 
 func newSearch(c Config, d *wire.Description, log *os.File, v *coverage) (*search, error) {
@@ -372,116 +360,4 @@ func (s *search) result() error {
 		return fmt.Errorf("%w (%s)", s.err, resume(s.Folder.Dir))
 	}
 	return s.err
-}
-
-// A line is one line of stats.jsonl.
-type line struct {
-	Type     string    // start, progress, failure, why or end
-	Start    *Start    `json:",omitempty"`
-	Progress *Progress `json:",omitempty"`
-	Failure  *Failure  `json:",omitempty"`
-	Why      *Why      `json:",omitempty"`
-
-	Interrupted bool `json:",omitempty"` // of an end
-
-	Format int
-}
-
-// A Start is how a campaign began.
-type Start struct {
-	Time     time.Time
-	Engine   string `json:",omitempty"` // empty for the target's own
-	Seed     uint64
-	Workers  int
-	Feedback []string
-	Goal     string   `json:",omitempty"`
-	Defaults []string `json:",omitempty"` // see [wire.Description.Has]
-}
-
-func (s *search) report() Progress {
-	p := s.tally.progress()
-	if status := s.refiner.status.Load(); status != nil {
-		p.Minimising, p.Shrinking = status.Size, status.String()
-	}
-	s.jobs.show(&p)
-	s.aside.show(&p)
-	s.growth.show(&p)
-	if s.AFL == nil { // afl-fuzz starts its targets itself
-		p.Account = s.Target.meter.account()
-	}
-	if p.Steering != nil && s.Near == nil { // the calls of a user's scenario may be meant to fail
-		p.Steering.Operations = p.Account.Calls
-	}
-	if s.unrepeated {
-		p.Untested, p.Doubts = 1, []string{"an earlier failure did not repeat, although the code is the same (replay its scenario, and do what that says)"}
-	}
-	if len(s.unread) > 0 && s.desc.Has(judge.StaleScenarios) {
-		p.Untested++
-		p.Doubts = append(p.Doubts, plural.Of(len(s.unread), "scenario")+" in testdata cannot be read (correct the line that ijongo test names, or delete the file)")
-	}
-	if st := p.Steering; s.Near != nil && st != nil && st.Near != nil && st.Near.Whole == 0 {
-		p.Untested, p.Doubts = p.Untested+1, append(p.Doubts, "no edit has passed with all steps of the scenario (correct a step that never comes or has no effect, or search longer)")
-	}
-	s.cover.show(&p)
-	for _, doubt := range append(s.panickedChecks(), s.stale...) {
-		p.Untested++
-		p.Doubts = append(p.Doubts, doubt)
-	}
-	if s.Near == nil && !s.hasAssertions() { // the user's scenario says whether its edits have views
-		doubtViews(&p)
-	}
-	addVerdict(&p, s.desc, s.ended)
-	if s.last {
-		p.Tested = testedOf(s.cover.profile, s.desc, s.Dependencies, s.Source)
-	}
-	p.Goal = s.Goal
-	if s.Goal == "" && s.Near == nil && s.Steer != wire.SteerOff && s.Steer != wire.SteerBlind {
-		p.Sweep = sweepOf(s.cover.past.totals, p.Crosses, p.Elapsed, s.Shards)
-	}
-	s.locate(p.Unstable)
-	p.setDeprecated()
-	if s.lines < statsDense || s.lines%statsEvery == 0 || s.tally.alive == 0 {
-		s.write(line{Type: "progress", Progress: p.brief(s.lines%methodsEvery == statsEvery || s.last)})
-	}
-	if s.lines++; s.lines >= s.why {
-		s.why = max(whyFirst, s.lines+s.lines/4)
-		if s.lines > 1 {
-			s.writeWhy()
-		}
-	}
-	s.Progress(p)
-	return p
-}
-
-// writeWhy writes the report on the annotations. It returns nil with AFL++, which does
-// not say why it keeps an input.
-func (s *search) writeWhy() *Why {
-	if s.AFL != nil {
-		return nil
-	}
-	why := s.tally.sumWhy()
-	why.noteGoal(s.desc, s.Goal)
-	why.creditNeeds(s.needs)
-	why.setDeprecated()
-	s.write(line{Type: "why", Why: why})
-	return why
-}
-
-// locate replaces numbers of counters by their positions in the source.
-func (s *search) locate(names []string) {
-	for i, name := range names {
-		var n int
-		if k, _ := fmt.Sscanf(name, "counter %d", &n); k == 1 && n < len(s.Edges) {
-			names[i] = "counter at " + s.Edges[n].Pos
-		}
-	}
-}
-
-func (s *search) write(l line) {
-	l.Format = statsFormat
-	text, err := json.Marshal(l)
-	if err == nil {
-		_, err = s.log.Write(append(text, '\n'))
-	}
-	s.fail(err)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/verdict"
+	"github.com/ijongo/ijongo/internal/failure/judge"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -14,72 +15,149 @@ import (
 // pendingVerdict is the verdict of a search that has not ended, and has no failure so far.
 const pendingVerdict = "pending"
 
-// So many operations or calls cannot all have met a fault, or each other.
+// If this many operations or calls have all failed, faults and contention cannot be the reason.
 const (
 	enoughOperations = 20
 	enoughCalls      = 200
 )
 
-// addVerdict adds the verdict to a report, and what it rests on. Some doubts are defaults that the
-// harness has only from a version of the runtime on.
-func addVerdict(p *Progress, d *wire.Description, ended bool) {
-	p.Unchecked, p.Unaccounted = d.Unchecked, p.Unexamined
-	if p.Unexamined > 0 {
-		p.Doubts = append(p.Doubts, fmt.Sprintf("%s may have another cause than the known ones (replay the run that was kept; search again with more -time or -shrink)",
-			plural.Of(p.Unexamined, "failing run")))
-	}
-	if excused := p.runsOf(wire.Excused); excused > 0 && d.Has(wire.InconclusiveOutage) {
-		p.Unaccounted += excused
-		p.Doubts = append(p.Doubts, fmt.Sprintf("%s failed after a long outage, which a correct system may or may not have to survive (set Cluster.LongestOutage to the longest that it must, or to -1 for none)",
-			plural.Of(excused, "run")))
-	}
-	if cut := p.runsOf(wire.Cut); cut > 0 {
-		p.Unaccounted += cut
-		p.Doubts = append(p.Doubts, fmt.Sprintf("the limit of cost has cut %s short of the final checks (to have such runs played to their end, raise Cluster.CostLimit)",
-			plural.Of(cut, "run")))
-	}
-	if !d.Has(wire.UndecidedSearches) {
-		p.Silent = 0
-	}
-	untested := untested(p, d)
-	p.Untested, p.Doubts = p.Untested+len(untested), append(p.Doubts, untested...)
-	account := verdict.Account{Runs: p.Runs, Silent: p.Silent, Failures: p.Failures, Unaccounted: p.Unaccounted, Untested: p.Untested}
-	if account.ToldNothing() && len(p.Doubts) == 0 {
-		p.Doubts = append(p.Doubts, toldNothing(p))
-	}
-	switch v := account.Verdict(); {
-	case v == verdict.Failed:
-		p.Verdict, p.Doubts = string(v), nil
-	case ended:
-		p.Verdict = string(v)
-	default:
-		p.Verdict, p.Doubts = pendingVerdict, nil
-	}
+// searchFacts are what the verdict of a search depends on, besides the counts in its [Progress].
+type searchFacts struct {
+	harness       *wire.Description // its defaults say which doubts apply, so that an older harness keeps passing
+	ended         bool              // the search has ended without an error
+	near          bool              // the search tries only edits of the user's scenario
+	hasAssertions bool              // an annotation or a call of Violated can fail a run
+	unrepeated    bool              // a stored failure has not repeated, although the code is the same
+	unreadable    int               // the number of scenarios in testdata that cannot be read
+	stale         []string          // for each scenario in testdata that neither fails nor passes, its position and the reason
+	panicked      []panickedCheck
 }
 
-// doubtViews counts all runs as silent if the harness relies on its views, and no view has had any data. Unlike
-// something untested, silent runs do not keep the other shards of a search from passing.
-func doubtViews(p *Progress) {
-	if p.Account == nil || !p.Account.OnlyViews || p.Silent >= p.Runs {
-		return
+// facts collects what the search has recorded for its verdict.
+func (s *search) facts() searchFacts {
+	facts := searchFacts{
+		harness:       s.desc,
+		ended:         s.ended,
+		near:          s.Near != nil,
+		hasAssertions: s.hasAssertions(),
+		unrepeated:    s.unrepeated,
+		unreadable:    len(s.unread),
+		stale:         s.stale,
 	}
-	var why string
-	switch w := p.Workloads; {
-	case w == nil || w.Views == nil || w.Views.Runs == 0:
-		why = "no run has got as far as a view (search longer, or remove what the account lists as excused"
-	case len(w.Views.Fields) == 0:
-		why = "no view has had data outside the masks (give the client a method that returns what is stored, and name it in Reads of calls.Client"
-	default:
-		return
+	if s.ended { // until then, a later run may still evaluate a check
+		facts.panicked = s.panickedChecks()
 	}
-	p.Silent = p.Runs
-	p.Doubts = append(p.Doubts, "the search has compared nothing: "+why+"; to look only for crashes and hangs, set NoViews)")
+	return facts
 }
 
 // hasAssertions reports whether an annotation or a call of Violated can fail a run.
 func (s *search) hasAssertions() bool {
 	callsViolated := s.Target.Checks != nil && len(s.Target.Checks.Checks) > 0
 	return callsViolated || slices.ContainsFunc(s.desc.Annotations, func(a ijon.Annotation) bool { return slices.Contains(assertions, a.Verb) })
+}
+
+// addVerdict decides the verdict of a search, and adds it to a report. It also adds the doubts, each of which tells
+// the user why the search cannot pass and what to change. It reads nothing but its arguments.
+func addVerdict(p *Progress, facts searchFacts) {
+	p.Unchecked = facts.harness.Unchecked
+	doubtScenariosAndChecks(p, facts)
+	doubtViews(p, facts)
+	doubtRunsSetAside(p, facts)
+	doubtOperations(p, facts)
+	if !facts.harness.Has(wire.UndecidedSearches) {
+		p.Silent = 0
+	}
+	account := verdict.Account{Runs: p.Runs, Silent: p.Silent, Failures: p.Failures, Unaccounted: p.Unaccounted, Untested: p.Untested}
+	if account.ToldNothing() && len(p.Doubts) == 0 {
+		p.Doubts = append(p.Doubts, toldNothing(p))
+	}
+	switch v := account.Verdict(); {
+	case v == verdict.Failed:
+		p.Verdict = string(v)
+		p.Doubts = nil
+	case facts.ended:
+		p.Verdict = string(v)
+	default:
+		p.Verdict = pendingVerdict
+		p.Doubts = nil
+	}
+}
+
+// addUntested adds a doubt about something that the search was to test, and has not tested.
+func (p *Progress) addUntested(doubt string) {
+	p.Untested++
+	p.Doubts = append(p.Doubts, doubt)
+}
+
+// addUnaccounted adds a doubt about runs that may have failed, and are neither reported nor accepted.
+func (p *Progress) addUnaccounted(runs uint64, doubt string) {
+	p.Unaccounted += runs
+	p.Doubts = append(p.Doubts, doubt)
+}
+
+// doubtScenariosAndChecks adds the doubts about stored failures, scenarios and checks that have tested nothing.
+func doubtScenariosAndChecks(p *Progress, facts searchFacts) {
+	if facts.unrepeated {
+		p.addUntested("an earlier failure did not repeat, although the code is the same (replay its scenario, and do what that says)")
+	}
+	if facts.unreadable > 0 && facts.harness.Has(judge.StaleScenarios) {
+		p.addUntested(plural.Of(facts.unreadable, "scenario") + " in testdata cannot be read (correct the line that ijongo test names, or delete the file)")
+	}
+	hasEdits := p.Steering != nil && p.Steering.Near != nil
+	if facts.near && hasEdits && p.Steering.Near.Whole == 0 {
+		p.addUntested("no edit has passed with all steps of the scenario (correct a step that never comes or has no effect, or search longer)")
+	}
+	if facts.harness.Has(wire.HarnessAnnotations) {
+		for _, check := range facts.panicked {
+			p.addUntested(fmt.Sprintf("%s: %s %s has checked nothing, because its expression panicked in %s (correct it, or move it to where it has a value)",
+				quote.Line(check.pos), check.verb, quote.Line(check.title), plural.Of(check.visits, "visit")))
+		}
+	}
+	for _, reason := range facts.stale {
+		p.addUntested(reason)
+	}
+}
+
+// doubtViews counts all runs as silent if the harness relies on its views, and no view has had any data. Unlike
+// something untested, silent runs do not keep the other shards of a search from passing.
+func doubtViews(p *Progress, facts searchFacts) {
+	if facts.near { // the user's scenario says whether its edits have views
+		return
+	}
+	reliesOnViews := p.Account != nil && p.Account.OnlyViews && !facts.hasAssertions
+	allSilent := p.Silent >= p.Runs
+	if !reliesOnViews || allSilent {
+		return
+	}
+	var why, advice string
+	switch w := p.Workloads; {
+	case w == nil || w.Views == nil || w.Views.Runs == 0:
+		why = "no run has got as far as a view"
+		advice = "search longer, or remove what the account lists as excused"
+	case len(w.Views.Fields) == 0:
+		why = "no view has had data outside the masks"
+		advice = "give the client a method that returns what is stored, and name it in Reads of calls.Client"
+	default:
+		return
+	}
+	p.Silent = p.Runs
+	p.Doubts = append(p.Doubts, fmt.Sprintf("the search has compared nothing: %s (%s; to look only for crashes and hangs, set NoViews)", why, advice))
+}
+
+// doubtRunsSetAside adds a doubt for each class of runs that were set aside and may hide a bug.
+func doubtRunsSetAside(p *Progress, facts searchFacts) {
+	if p.Unexamined > 0 {
+		p.addUnaccounted(p.Unexamined, fmt.Sprintf("%s may have another cause than the known ones (replay the run that was kept; search again with more -time or -shrink)",
+			plural.Of(p.Unexamined, "failing run")))
+	}
+	if excused := p.runsOf(wire.Excused); excused > 0 && facts.harness.Has(wire.InconclusiveOutage) {
+		p.addUnaccounted(excused, fmt.Sprintf("%s failed after a long outage, which a correct system may or may not have to survive (set Cluster.LongestOutage to the longest that it must, or to -1 for none)",
+			plural.Of(excused, "run")))
+	}
+	if cut := p.runsOf(wire.Cut); cut > 0 {
+		p.addUnaccounted(cut, fmt.Sprintf("the limit of cost has cut %s short of the final checks (to have such runs played to their end, raise Cluster.CostLimit)",
+			plural.Of(cut, "run")))
+	}
 }
 
 // runsOf returns the number of failing runs of a class.
@@ -92,24 +170,26 @@ func (p *Progress) runsOf(class wire.Class) (n uint64) {
 	return n
 }
 
-// untested returns a sentence for each kind of operation that a search has tried in vain.
-func untested(p *Progress, d *wire.Description) (list []string) {
-	if calls, succeeded := p.Steering.Calls(); calls >= enoughCalls && succeeded == 0 && !p.workloadSucceeds() {
-		return []string{"no call of an operation has succeeded, so the search has tested nothing (fix the harness: ijongo replay shows a run, and its errors)"}
+// doubtOperations adds a doubt for each kind of operation that was tried often and has never succeeded.
+func doubtOperations(p *Progress, facts searchFacts) {
+	calls, succeeded := p.Steering.Calls()
+	if calls >= enoughCalls && succeeded == 0 && !p.workloadSucceeds() {
+		p.addUntested("no call of an operation has succeeded, so the search has tested nothing (fix the harness: ijongo replay shows a run, and its errors)")
+		return
 	}
-	if p.Workloads == nil || !d.Has(wire.FailingOperations) {
-		return nil
+	if p.Workloads == nil || !facts.harness.Has(wire.FailingOperations) {
+		return
 	}
 	for _, k := range p.Workloads.Kinds {
 		if k.OK == 0 && k.Total() >= enoughOperations {
-			list = append(list, fmt.Sprintf("workload.%s: none of %d calls of %s has succeeded, so it is not tested; the first failed with: %s (fix that function of the harness, or set it to nil if it is optional)",
+			p.addUntested(fmt.Sprintf("workload.%s: none of %d calls of %s has succeeded, so it is not tested; the first failed with: %s (fix that function of the harness, or set it to nil if it is optional)",
 				k.Workload, k.Total(), k.Name, quote.Line(k.Error)))
 		}
 	}
-	return list
 }
 
-// workloadSucceeds reports whether any operation of a workload has. Its steps may all have found its clients busy.
+// workloadSucceeds reports whether any operation of a workload has succeeded. The calls that steps make
+// may all have failed even then, because they found the workload's clients busy.
 func (p *Progress) workloadSucceeds() bool {
 	return p.Workloads != nil && slices.ContainsFunc(p.Workloads.Kinds, func(k wire.OpKind) bool { return k.OK > 0 })
 }
