@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/internal/fleet/bucket/s3test"
 )
@@ -60,8 +59,7 @@ func TestServersOfOtherMakers(t *testing.T) {
 	}
 }
 
-func TestErrorsNameTheirRemedy_Slow(t *testing.T) {
-	testslow.SkipUnlessAsked(t)
+func TestErrorsNameTheirRemedy(t *testing.T) {
 	listing := func(r *http.Request) bool { return r.URL.Query().Has("list-type") }
 	for _, c := range []struct {
 		status  int
@@ -97,8 +95,7 @@ func TestErrorsNameTheirRemedy_Slow(t *testing.T) {
 	}
 }
 
-func TestMistakesWithTLS_Slow(t *testing.T) {
-	testslow.SkipUnlessAsked(t)
+func TestMistakesWithTLS(t *testing.T) {
 	plain := rejecting(t, 0, "", method(""))
 	unknown := httptest.NewUnstartedServer(plain)
 	unknown.Config.ErrorLog = log.New(io.Discard, "", 0)
