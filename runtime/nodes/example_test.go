@@ -49,16 +49,20 @@ func (r *replica) apply(value uint64) {
 	r.env.Decide(uint64(len(r.log)), value)
 }
 
-// This is a whole harness. In a test file, the function would be called FuzzLog.
+func describeLog(c *nodes.Cluster[*replica, []uint64]) {
+	c.Nodes = c.ChooseInt("nodes", 2, 3)
+	c.Start = startReplica
+	c.Op("write", (*replica).write)
+	c.Progress("write")
+	c.Answers("write")
+	c.Durable()
+}
+
+func fuzzLog(f *testing.F) { nodes.Fuzz(f, describeLog) }
+
+// A harness is a fuzz test. Copy this code to a test file, rename fuzzLog to FuzzLog, and run
+//
+//	ijongo fuzz .
 func Example() {
-	_ = func(f *testing.F) {
-		nodes.Fuzz(f, func(c *nodes.Cluster[*replica, []uint64]) {
-			c.Nodes = c.ChooseInt("nodes", 2, 3)
-			c.Start = startReplica
-			c.Op("write", (*replica).write)
-			c.Progress("write")
-			c.Answers("write")
-			c.Durable()
-		})
-	}
+	_ = fuzzLog
 }

@@ -30,6 +30,32 @@ func (c *cluster) Violated(name, format string, args ...any) {
 	fmt.Printf("FAIL: "+name+": "+format+"\n", args...)
 }
 
+// This store never updates a key once it has a value, so its history is not linearizable.
+func ExampleRegister() {
+	values := map[string]string{}
+	workload.Register{
+		Write: func(machine, key, value string) error {
+			if values[key] == "" {
+				values[key] = value
+			}
+			return nil
+		},
+		Read:    func(machine, key string) (string, error) { return values[key], nil },
+		Keys:    1,
+		Options: workload.Options{Readers: 1},
+	}.Attach(new(cluster))
+	// Output:
+	// #1 write key0 = v1 at a: ok (0.000s to 0.000s)
+	// #2 write key0 = v2 at a: ok (0.000s to 0.000s)
+	// #3 read key0 at a: "v1" (0.000s to 0.000s)
+	// #4 read key0 at a: "v1" (0.000s to 0.000s)
+	// #5 write key0 = v3 at a: ok (0.000s to 0.000s)
+	// FAIL: the history is linearizable: no order explains these operations on key0
+	// #1 write key0 = v1 at a: ok (0.000s to 0.000s)
+	// #2 write key0 = v2 at a: ok (0.000s to 0.000s)
+	// #4 read key0 at a: "v1" (0.000s to 0.000s)
+}
+
 // This store acknowledges every value, and keeps only the last.
 func ExampleSet() {
 	var last string

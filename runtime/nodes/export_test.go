@@ -1,0 +1,10 @@
+//go:build go1.26
+
+package nodes
+
+import "github.com/ijongo/ijongo/runtime/internal/world"
+
+// NewHarness lets the examples play a scenario, although they have no *testing.F for Fuzz.
+func NewHarness[N Node[M], M any](describe func(*Cluster[N, M])) (*world.Harness, error) {
+	return world.NewHarness(describerOf(describe), nil)
+}
