@@ -4,7 +4,7 @@
 //	go run ./bench
 //	go run ./bench search small
 //
-// README.md has the methods.
+// README.md has the methods of the published figures.
 package main
 
 import (
@@ -45,7 +45,7 @@ type subcommand struct {
 	about   string
 }
 
-// subcommands returns all, in the order of the README.
+// subcommands returns all commands, in the order in which the usage lists them.
 func subcommands() (list []subcommand) {
 	for _, f := range figure.Figures {
 		list = append(list, subcommand{"search " + f.Name, measureFigure(f), f.About})

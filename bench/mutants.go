@@ -14,6 +14,8 @@ import (
 )
 
 // scoring scores the harness of hashicorp/raft with ijongo mutants, in an empty directory each time.
+// Two known bugs remain in raft, so a mutant may seem to be caught when one of them has failed the run.
+// testdata/survivors.tsv has model-labelled reasons why mutants survive.
 func scoring(flags *flag.FlagSet) action {
 	checks := []string{"data", "all"}
 	listFlag(flags, &checks, "checks", "score the harness with the values in `LIST` of its setting checks", "")

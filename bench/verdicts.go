@@ -24,7 +24,8 @@ import (
 )
 
 // This file tests a property: a search fails if a server has a bug, and passes if it has none, whatever harmless
-// traits it has. The server in testdata/verdicts has a switch for each of these words.
+// traits it has. The server in testdata/verdicts has a switch for each of these words. When a real system gets a wrong
+// verdict, add its trait to harmlessTraits.
 
 var (
 	bugs        = []string{"overwrite-lost", "delete-lost", "count-lost", "flag-lost", "no-fsync", "exit", "panic-at-restart", "read-hangs", "write-hangs", "lock-leak", "lock-twice"}

@@ -7,7 +7,13 @@ import (
 	"github.com/ijongo/ijongo/bench/runner"
 )
 
-// effort has a server whose bugs need calls, and one whose bugs need faults.
+// effort has a server whose bugs need calls, and one whose bugs need faults. Its figure counts what does not
+// depend on the luck of a find:
+//
+//   - the distinct changes of the sweep that were checked across a restart;
+//   - the live faults in a CPU second;
+//   - for each known bug, the runs that drew a change which it needs, kept it to the end, passed a check of it, and
+//     had its failure. The last count goes by the message alone, so it includes other bugs with that message.
 var effort = []runner.Subject{
 	{Name: "nats-same", Set: Effort, Effort: true, Build: example("nats"), Test: "FuzzSame", Known: "last msgid mismatch", Bugs: []runner.Bug{
 		{

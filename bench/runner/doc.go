@@ -9,6 +9,9 @@
 // its limit or when it has found every bug of its subject. A find counts if a replay from the start
 // fails in the same way. The cost is that of the worker's processes; confirming a failure is free.
 //
+// Each finished campaign is appended to results.jsonl, and the directory finds gets the input and timeline of each
+// find. A record is reused only for the same binary, source and settings.
+//
 // An arm may use another [Engine] instead, which is charged the time of all its processes.
 //
 // The [Stage]s of a bug are covers that only observe. The campaign counts the runs that reach each,

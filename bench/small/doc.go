@@ -1,5 +1,6 @@
 // Package small has the small servers by which a change to the search of clusters is judged.
-// bench/README.md has the method.
+// They are applications of one small Raft library, package kit, which also supplies what hides a bug in a real
+// system: dozens of correct methods, elections, snapshots and catch-ups.
 //
 // Each server has one bug, in the shape of a real one, and is a directory with these files:
 //
@@ -12,4 +13,10 @@
 //
 // A model that saw only the fixed source wrote the files states.ijon. Do not improve them with
 // knowledge of the bug, and do not read the servers in the directory apart.
+//
+// In a server this small, five annotations often come close to the bug, so they help more than in a real system.
+//
+// "bench search small" has three sets. The set tuning is for work on the search. Another model wrote the servers of
+// the set apart, which are held out from tuning, so the command prints only their totals unless it gets -reveal. The
+// set fixed is the control, and any failure there is an error.
 package small

@@ -12,7 +12,7 @@ import (
 //
 // For faults, to go back alone brings little, because what follows from one situation is much
 // alike: on those of etcd/raft recipes made the difference. Situations that a goal declares
-// are found by going on from those that are near (bench/README.md).
+// are found by going on from those that are near.
 //
 // The edges of a function that has changed belong to the aim: inputs that are new there are kept
 // and mutated. Plain bytes have no recipes, so that is most of what helps them. And random bytes

@@ -82,6 +82,15 @@
 // time, so that the search is deterministic. A find is worth less the more its channel
 // finds, so a noisy channel cannot drown the others.
 //
+// # Reasons
+//
+// These choices rest on measurements with few seeds, so measure again before you build on one.
+//
+//   - A search begins at random, because a guided event costs more, and shallow bugs come sooner without guidance.
+//   - A goal keeps several paths to each state, because runs from one start are too alike.
+//   - Not every find gets a second run at once, because that would cost more than it saves.
+//   - Edge counters are bytes because AFL++ reads bytes, although wider counters are faster in tight loops.
+//
 // # Attribution
 //
 // Each corpus entry records its parent and the annotations for which it was kept. A

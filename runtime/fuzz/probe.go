@@ -8,7 +8,7 @@ package fuzz
 //	goes on           a b c d e f|x y z
 //	or steps back     a b c|d x f y z      the state is saved at |
 //
-// Other searches make no probes, because those find fewer faults (bench/README.md).
+// Other searches make no probes, because the quiet phase finds many of the bugs.
 const (
 	probes      = 12 // of a burst
 	probeRivals = 64 // cells that compete for a burst: most are found and never tried otherwise

@@ -128,7 +128,7 @@ func (c *Spec) Layout() ijon.Layout {
 		Nodes: func([]byte) int { return len(c.Machines) },
 	}
 	if !c.Aimed {
-		// Some bugs come three times sooner with the one, and some with the other (bench/README.md).
+		// Runs have both few and many faults, because no length is best for all bugs.
 		l.Lengths = []int{25, 100}
 	}
 	for i := range kinds {

@@ -13,4 +13,16 @@
 //
 // Costs are counted in tasks. A task is one call of a node: a start, a message, a timer or a request.
 // No choice depends on time, so a seed and a number of runs repeat a search.
+//
+// # Reasons
+//
+// These choices rest on measurements with few seeds, so measure again before you build on one.
+//
+//   - A run strikes at all states by their rarity, because a few fixed rules seldom name all the states that a bug needs.
+//   - A new partition usually replaces the previous one, and crashes are few, so that the cluster keeps making progress.
+//   - Runs are short, because a bug is no more likely late in a run than early.
+//   - Few runs continue a way, unless there is a goal or a rising max. Ways help to reach states, and have not been
+//     shown to find bugs sooner.
+//   - The search does not count pairs of states, prefer the leader's visits, act when nothing is visited, or end a run
+//     that finds nothing new, because none of that finds bugs sooner.
 package strike
