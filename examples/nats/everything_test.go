@@ -21,6 +21,17 @@ import (
 
 // FuzzEverything calls all of the client's and the operator's API under many configurations, and
 // checks what JetStream promises whatever the calls are.
+//
+// This command tests v2.15.4, which needs Go 1.27 and an ijongo that was built with it:
+//
+//	ijongo fuzz -run FuzzEverything -timeout 3m -keep-going -known 'is still there' \
+//		-with github.com/nats-io/nats-server/v2@v2.15.4 ./examples/nats
+//
+// These failures are false alarms (model-labelled):
+//
+//   - "agree committed", after "Reload change=jetstream" has deleted the metadata of two servers.
+//   - A stream with fewer peers than replicas, after EvacuateServer without a spare server.
+//   - With views, an ObjectStore.Get that follows a link to itself: the search has made up the argument of AddLink.
 func FuzzEverything(f *testing.F) {
 	cluster.Fuzz(f, func(c *cluster.Cluster) {
 		d := deploy(c)

@@ -26,7 +26,7 @@ func (q *Queue) Push(value string, _ *int) error {
 	return nil
 }
 
-// Drop has a bug: it does not check that the queue has count values.
+// Drop has a bug: it does not check that count is in range.
 func (q *Queue) Drop(count int, _ *int) error {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -34,10 +34,10 @@ func (q *Queue) Drop(count int, _ *int) error {
 	return nil
 }
 
-func (q *Queue) Count(_ int, count *int) error {
+func (q *Queue) GetLength(_ int, length *int) error {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	*count = len(q.values)
+	*length = len(q.values)
 	return nil
 }
 
@@ -66,9 +66,9 @@ func dial(host string) (*QueueClient, error) {
 func (c *QueueClient) Push(value string) error { return c.conn.Call("Queue.Push", value, nil) }
 func (c *QueueClient) Drop(count int) error    { return c.conn.Call("Queue.Drop", count, nil) }
 
-func (c *QueueClient) Count() (count int, err error) {
-	err = c.conn.Call("Queue.Count", 0, &count)
-	return count, err
+func (c *QueueClient) GetLength() (length int, err error) {
+	err = c.conn.Call("Queue.GetLength", 0, &length)
+	return length, err
 }
 
 // fuzzQueue has no operation or check of its own, and finds a call of Drop that crashes the server.
