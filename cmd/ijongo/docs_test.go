@@ -19,14 +19,23 @@ func TestDocs(t *testing.T) {
 	}
 }
 
+// newcomer sets up a reader who keeps the seeds of a page, and can commit with git.
+const newcomer = `env SEED_SHIFT= GIT_CONFIG_NOSYSTEM=1 GIT_CONFIG_GLOBAL=$WORK/gitconfig
+exec git config --global user.name test
+exec git config --global user.email test@example.com`
+
 // TestTutorial_Slow follows the tutorial from an empty directory.
 func TestTutorial_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
-	const setup = `env SEED_SHIFT= GIT_CONFIG_NOSYSTEM=1 GIT_CONFIG_GLOBAL=$WORK/gitconfig
-exec git config --global user.name test
-exec git config --global user.email test@example.com`
 	t.Parallel()
-	walk{page: "tutorial.md", commands: 21, setup: setup, matches: resembles}.run(t)
+	walk{page: "tutorial.md", commands: 21, setup: newcomer, matches: resembles}.run(t)
+}
+
+// TestGuideToLibraries_Slow follows the guide from an empty directory.
+func TestGuideToLibraries_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
+	t.Parallel()
+	walk{page: "guides/libraries.md", commands: 13, setup: newcomer, matches: resembles}.run(t)
 }
 
 // TestGuideToInstrumenting_Slow also checks that the search finds the bug only with the annotation.
