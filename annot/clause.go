@@ -31,7 +31,7 @@ var clauses = []clauseRule{
 	{"observe", "observe", slices.Concat(slotVerbs, cellVerbs, binVerbs, []Verb{Always, Agree}), "reports the annotation, but never lets it guide the search"},
 	{"rare", "rare", binVerbs, "exempts the annotation from [coverage gates](coverage.md#gates), so it may stay uncovered"},
 	{"atleast", "atleast N", binVerbs, "counts a bin as covered only after N hits"},
-	{"weight", "weight N", binVerbs, "sets the annotation's weight in coverage totals, and in the effort of a cluster's search"},
+	{"weight", "weight N", binVerbs, "sets the annotation's weight in coverage totals, and in the effort of the search"},
 	{"goal", "goal TAG", slices.Concat(slotVerbs, cellVerbs, binVerbs), "tags the annotation, so that `ijongo fuzz -goal TAG` can concentrate on it"},
 	{"pure", "pure", nil, "is your guarantee that the calls in the expressions have no side effects"},
 	{"doc", `doc "TEXT"`, nil, "describes the annotation in reports"},

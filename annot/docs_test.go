@@ -52,15 +52,14 @@ func TestPageOfCoverageLanguage(t *testing.T) {
 	}
 }
 
-// TestTablesOfCoverageLanguage checks that the tests which the tables of
-// docs/reference/coverage-language.md name are there, and that every construct has one
-// that is not left out.
+// TestTablesOfCoverageLanguage checks that the scripts which ieee1800.md names exist, and that every
+// construct that is not left out has a script.
 func TestTablesOfCoverageLanguage(t *testing.T) {
-	page, err := os.ReadFile("../docs/reference/coverage-language.md")
+	page, err := os.ReadFile("ieee1800.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, tables, ok := strings.Cut(string(page), "## Compared with IEEE 1800")
+	_, tables, ok := strings.Cut(string(page), "# Compared with IEEE 1800")
 	if !ok {
 		t.Fatal("no tables")
 	}

@@ -16,7 +16,7 @@ func TestManual(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := replaceTable(t, string(page), texts(verbs, verbRow), "verb", "meaning", "clauses")
+	want := replaceTable(t, string(page), texts(verbs, verbRow), "verb", "meaning")
 	want = replaceTable(t, want, texts(clauses, clauseRow), "clause", "meaning")
 	if want == string(page) {
 		return
@@ -43,16 +43,10 @@ func replaceTable(t *testing.T, page string, rows []string, columns ...string) s
 
 func verbRow(r verbRule) string {
 	if r.verb.Control() {
-		return tableRow(codeSpan(string(r.verb)), r.meaning, "none")
-	}
-	var taken []string
-	for _, c := range clauses {
-		if c.isFor(r.verb) && r.refuses(c.name) == "" {
-			taken = append(taken, c.name)
-		}
+		return tableRow(codeSpan(string(r.verb)), r.meaning)
 	}
 	form, _, _ := strings.Cut(r.form, ", or ") // the meaning explains a second form
-	return tableRow(codeSpan(string(r.verb)+" "+form), r.meaning, strings.Join(taken, ", "))
+	return tableRow(codeSpan(string(r.verb)+" "+form), r.meaning)
 }
 
 func clauseRow(c clauseRule) string { return tableRow(codeSpan(c.form), c.meaning) }

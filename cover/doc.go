@@ -12,11 +12,33 @@
 // counted together with bins: an edge says that code was reached, a bin that a
 // situation occurred.
 //
-// The search of a cluster adds automatic crosses, which nobody has declared; see
-// [Cross]. They have bins and holes as the items do, and are counted separately too.
-//
 // The search of a library adds a reading for each annotation without bins: the record of a max,
-// or the values of a set. Readings are part of no percentage.
+// or the values of a set. A struct appears as its type and a hash. A reading begins again when the
+// text of its annotation changes. Readings are part of no percentage.
+//
+// # Automatic crosses
+//
+// The search of a cluster adds crosses that no annotation has declared; see [Cross]. They have bins
+// and holes as the items do, and are counted separately too.
+//
+// In the cross "situations", a replica is away while it is down, paused or partitioned from all other
+// servers. It is then catching up for half a second. A leader is new for a second. A call counts for
+// an absence only if it returns before the replica is back. In the cross "pairs", both calls have to
+// return before the next step.
+//
+// A situation or fault that no run has had is not a hole, because the harness may rule it out. After
+// a change of the code, a cross keeps only the bins that the search meets again, so that a removed
+// operation leaves no holes.
+//
+// # Files
+//
+// A campaign directory has three files of coverage:
+//
+//   - coverage.json is the profile, as [Profile.Encode] writes it. The fields of a bin are those of
+//     [Bin]. An automatic cross has Columns and Rows. In a row, At, Hits and Tries have one number for
+//     each bin, and At is the index of the bin's column. GivenUp lists bins by their index in At.
+//   - coverage/inputs.json lists the bins that each [Input] covers.
+//   - coverage/code.json identifies the [Code] that the search has run.
 //
 // # What counts
 //

@@ -18,7 +18,8 @@
 // # Recipes
 //
 // Each run reports the statements that its goroutines reached. A guided search adds a
-// [Recipe] to every second seed, which delays a goroutine at one of them (guide.go).
+// [Recipe] to every second seed, which delays a goroutine at one of them (guide.go). It prefers statements
+// that were rarely delayed, because random delays miss code that seldom runs.
 //
 // # Explaining a failure
 //
@@ -38,7 +39,8 @@
 //
 // Last, the package looks for the two statements whose order decides (race.go). It finds the last
 // statement at which holding a goroutine saves the test, and then moves that statement alone among
-// those of the others, until one swap turns the failure into a pass.
+// those of the others, until one swap turns the failure into a pass, also with ten other seeds. A
+// deferred Unlock or Done counts as part of the statement before it.
 //
 // A run that a bug of the simulator or a lack of the host's resources has spoiled is an error, and
 // ends the search (blame.go).
@@ -46,10 +48,10 @@
 // # Forks
 //
 // Most runs are forks of a process that has initialized its packages (fork.go). A new process
-// with the same [World] makes the same run.
+// with the same [World] makes the same run, and confirms each finding. Runs are not forked if the test
+// starts a child process, or if initialization starts one, parses flags, or leaves open or temporary files.
 //
-// The CPU time of a short seed is mostly that of Linux: page faults, exit and fork take about a
-// fifth each, and this package a sixth. So the binary's mappings are kept few (world.go) and cheap
-// to fill (suite/pagecache.go). Keeping the log and the report in memory would save another
-// twentieth, but a test that prints without end would fill it.
+// The CPU time of a short seed is mostly that of Linux, for page faults, exit and fork. So the binary's
+// mappings are kept few (world.go) and cheap to fill (suite/pagecache.go). Keeping the log and the
+// report in memory would save a little more, but a test that prints without end would fill it.
 package flake

@@ -56,7 +56,7 @@ var commandGroups = []commandGroup{
 	}},
 	{"Failures:", []command{
 		{"minimize", "[flags] FILE", "shrink a failing scenario or input", runMinimize},
-		{"convert", "[flags] FILE", "turn a cluster's run from bytes into a scenario", runConvert},
+		{"convert", "[flags] FILE", "turn a run from bytes into a scenario", runConvert},
 		{"confirm", "[flags] FILE", "test a fix with the run that failed and with similar runs", runConfirm},
 		{"bisect", "-module MODULE FILE", "find the versions of a dependency that have a bug", runBisect},
 	}},
