@@ -11,7 +11,7 @@ import (
 // Progress checks that every member decides new slots once the faults have ended; see [Env.Decide]. Meanwhile the
 // given operations are called on one member after the other. A protocol that decides by itself needs none.
 func (c *Cluster[N, M]) Progress(ops ...string) {
-	if !c.declares("Progress") {
+	if !c.mayDeclare("Progress") {
 		return
 	}
 	c.spec.Progress = true
@@ -23,7 +23,7 @@ func (c *Cluster[N, M]) Progress(ops ...string) {
 // Answers checks that the operations work once the faults have ended, for clients that keep trying. Some member has
 // to answer a request of each, and every member has to answer or reject one; see [Env.Answer].
 func (c *Cluster[N, M]) Answers(ops ...string) {
-	if !c.declares("Answers") {
+	if !c.mayDeclare("Answers") {
 		return
 	}
 	if len(ops) == 0 {
@@ -49,7 +49,7 @@ func (c *Cluster[N, M]) repeat(name string) int {
 // Durable checks that no decision is lost: once the faults have ended, every member gets each slot that any node
 // has decided. After a crash a node has to report its slots again, with [Env.Decide] or [Env.Restored].
 func (c *Cluster[N, M]) Durable() {
-	if c.declares("Durable") {
+	if c.mayDeclare("Durable") {
 		c.spec.Durable = true
 	}
 }
@@ -57,7 +57,7 @@ func (c *Cluster[N, M]) Durable() {
 // Converge checks that all members come to the same state once the faults and the requests have ended. Equal states
 // must give equal text, so sort anything unordered. An empty state should give "", which counts as nothing checked.
 func (c *Cluster[N, M]) Converge(state func(N) string) {
-	if !c.declares("Converge") {
+	if !c.mayDeclare("Converge") {
 		return
 	}
 	if c.spec.State != nil || state == nil {
@@ -66,17 +66,18 @@ func (c *Cluster[N, M]) Converge(state func(N) string) {
 	c.spec.State = func(n any) string { return state(n.(N)) }
 }
 
-// Always checks a condition each time that a node has acted. The function gets only the nodes that are up, so an
-// index is no ID. Like all functions of checks, it must not wait for a lock that a blocked goroutine holds.
+// Always checks a condition each time that a node has acted. The function gets only the nodes that are up, so a node's
+// index may differ from its ID. Like the function of any check, it must not wait for a lock that a blocked goroutine
+// holds.
 func (c *Cluster[N, M]) Always(name string, holds func(up []N) error) {
-	if c.declares("Always") {
+	if c.mayDeclare("Always") {
 		c.spec.Always = append(c.spec.Always, c.check(name, holds))
 	}
 }
 
 // Finally checks that a condition comes true once the faults and the requests have ended, and all nodes are back.
 func (c *Cluster[N, M]) Finally(name string, holds func(up []N) error) {
-	if c.declares("Finally") {
+	if c.mayDeclare("Finally") {
 		c.spec.Finally = append(c.spec.Finally, c.check(name, holds))
 	}
 }

@@ -34,7 +34,7 @@ type Cluster[N Node[M], M any] struct {
 	// Recovery is how long each check of liveness may take to come true. The default is 100 timeouts.
 	Recovery time.Duration
 
-	// Tolerated is how many nodes the protocol can do without. In about half of the runs, up to so many stay away
+	// Tolerated is how many nodes the protocol can do without. In about half of the runs, up to that many stay away
 	// until the others have recovered.
 	Tolerated int
 
@@ -77,7 +77,7 @@ const (
 	maxTimeout = time.Hour
 )
 
-// describerOf returns a function that calls the user's function, and removes the types from the result.
+// describerOf adapts the user's function to package world, which has no type parameters.
 func describerOf[N Node[M], M any](describe func(*Cluster[N, M])) world.Describer {
 	return func(choose func(step.Setting) int) (*world.Spec, error) {
 		c := &Cluster[N, M]{Nodes: 3, Faults: Faults(step.AllFaults), Timeout: time.Second, choose: choose}
@@ -139,8 +139,8 @@ func (c *Cluster[N, M]) refuse(format string, args ...any) {
 	}
 }
 
-// declares reports whether a method may still add to the description. If not, the run ends with a mistake.
-func (c *Cluster[N, M]) declares(method string) bool {
+// mayDeclare reports whether a method may still add to the description. If not, the run ends with a mistake.
+func (c *Cluster[N, M]) mayDeclare(method string) bool {
 	if c.finished && c.spec.Late == nil {
 		c.spec.Late = world.Mistakef("c.%s is called during a run (call it in the function for Fuzz, outside of c.Start)", method)
 	}

@@ -15,7 +15,7 @@ import (
 //
 //	c.Op("transfer", (*node).transfer, nodes.AnyNode("target"))
 func (c *Cluster[N, M]) Op(name string, do func(N, Request), args ...Arg) {
-	if !c.declares("Op") {
+	if !c.mayDeclare("Op") {
 		return
 	}
 	if !isName(name) || c.spec.OpNamed(name) >= 0 || do == nil {

@@ -50,7 +50,7 @@ func (c *Cluster[N, M]) setting(s step.Setting) string {
 		}
 		return known.Values[known.Chosen]
 	}
-	if c.declares("Choose") {
+	if c.mayDeclare("Choose") {
 		s.Chosen = c.choose(s)
 		c.spec.Settings = append(c.spec.Settings, s)
 	}

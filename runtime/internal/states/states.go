@@ -13,18 +13,19 @@ import (
 type Topic struct {
 	ijon.Clauses
 	Index  int    // in Table.Topics
-	Name   string // in a trigger
-	Short  string // of an item: the name without its group
+	Name   string // the name by which a trigger refers to the topic
+	Short  string // the name of an item without its group
 	Kind   Kind
-	Item   *ijon.Item // or nil
+	Item   *ijon.Item // nil for an annotation
 	States []*State   // in the order of their first visits
 
 	annotation ijon.Annotation
-	ids        []ijon.ID // of the annotations with its name
+	ids        []ijon.ID // all annotations that have this name
 	byValue    map[uint64]*State
 }
 
-// Evaluated reports whether the topic is a condition that this run has evaluated. Only a true one is visited.
+// Evaluated reports whether the topic is a condition that this run has evaluated. A condition that was always false is
+// evaluated, but not visited.
 func (t *Topic) Evaluated() bool { return slices.ContainsFunc(t.ids, ijon.Run{}.Evaluated) }
 
 // A Kind says what the values of a topic are.
@@ -32,12 +33,14 @@ type Kind uint8
 
 // The kinds of topic.
 const (
-	Place   Kind = iota // a cover and its like has no values
-	Check               // neither has an always or an agree
-	Event               // a set, inc, transition or sequence has a value at each visit
-	Lasting             // a state, point or cross has a value until the next visit
-	Record              // a max and its like is visited when its value improves
+	Place   Kind = iota // an annotation such as "cover" has no values
+	Check               // "always" and "agree" have no values either
+	Event               // "set", "inc", a transition or a sequence has a value at each visit
+	Lasting             // "state", a point or a cross keeps its value until the next visit
+	Record              // an annotation such as "max" is visited when its value improves
 )
+
+func (k Kind) hasValues() bool { return k != Place && k != Check }
 
 // A State is a topic with one of its values.
 type State struct {
@@ -45,15 +48,16 @@ type State struct {
 	Index int    // in Table.States
 	Value string // as a trigger writes it, or ""
 	Plain string // Value with the numbers of enumerations in place of their names
-	Rank  uint64 // the number of a bin, or the order of a record
+	Rank  uint64 // the value as the runtime reports it; for a Record, a higher rank is better
 
-	// Guides is false if the annotation only observes or has had too many values, and for a bin that is no goal.
+	// Guides says whether the search may use the state. It is false if the annotation only observes or has had too many
+	// values, and for a bin that is not wanted.
 	Guides bool
 }
 
 const (
-	defaultCap = 256     // values of a topic that guide
-	maxValues  = 1 << 16 // values of a topic that get a name
+	defaultCap = 256     // how many values of a topic guide the search, unless its annotation sets a cap
+	maxValues  = 1 << 16 // how many values of a topic get their own state; all further values share one
 )
 
 // A Table has the topics of the program, and the states that have been visited.
@@ -73,12 +77,12 @@ func NewTable() *Table {
 		if a.Goal == ijon.ChangeGoal {
 			kind = Place
 		}
-		name := a.StateName()
-		switch {
-		case !isVisited:
+		if !isVisited {
 			t.annotations = append(t.annotations, nil)
 			continue
-		case byName[name] == nil:
+		}
+		name := a.StateName()
+		if byName[name] == nil {
 			byName[name] = t.add(&Topic{Clauses: a.Clauses, Name: name, Kind: kind, annotation: a})
 		}
 		byName[name].ids = append(byName[name].ids, ijon.ID(len(t.annotations)))
@@ -102,6 +106,7 @@ func (t *Table) add(topic *Topic) *Topic {
 	return topic
 }
 
+// kindOf returns the kind of topic for a verb. It reports false for a verb that has no states to visit.
 func kindOf(verb ijon.Verb) (kind Kind, isVisited bool) {
 	switch verb {
 	case ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor, ijon.VerbWaive, ijon.VerbUnreachable:
@@ -151,7 +156,7 @@ func (t *Table) TopicOf(id ijon.ID) *Topic {
 
 // StateOf returns the state of the visit that is being reported.
 func (t *Table) StateOf(topic *Topic, value uint64) *State {
-	if topic.Kind <= Check {
+	if !topic.Kind.hasValues() {
 		value = 0
 	}
 	if s := topic.byValue[value]; s != nil {
@@ -161,9 +166,20 @@ func (t *Table) StateOf(topic *Topic, value uint64) *State {
 		return topic.States[maxValues]
 	}
 	s := &State{Topic: topic, Index: len(t.States), Rank: value, Guides: !topic.Observe}
+	if topic.Kind.hasValues() {
+		s.describe(value)
+	}
+	topic.byValue[value] = s
+	topic.States = append(topic.States, s)
+	t.States = append(t.States, s)
+	return s
+}
+
+// describe names the value of a new state, and decides whether the state guides the search.
+func (s *State) describe(value uint64) {
+	topic := s.Topic
 	switch {
-	case topic.Kind <= Check:
-	case len(topic.States) == maxValues:
+	case len(topic.States) == maxValues: // the state that all further values share
 		s.Guides = false
 	case topic.Item != nil:
 		bin := &topic.Item.Bins[int(value)-topic.Item.First]
@@ -175,17 +191,13 @@ func (t *Table) StateOf(topic *Topic, value uint64) *State {
 		s.Plain, s.Value = ijon.Run{}.ValueNames(value)
 		s.Guides = s.Guides && len(topic.States) < cmp.Or(topic.annotation.Cap, defaultCap)
 	}
-	topic.byValue[value] = s
-	topic.States = append(topic.States, s)
-	t.States = append(t.States, s)
-	return s
 }
 
 // Has reports whether a trigger's value means the state. The empty value means any.
 func (s *State) Has(value string) bool { return value == "" || value == s.Value || value == s.Plain }
 
-// Neighbors yields the wanted bins of a cross that differ from the state in one point. A bin that has not been visited
-// is nil.
+// Neighbors yields the wanted bins of a cross that differ from the state in exactly one of the crossed points. It
+// yields nil for a bin that has not been visited.
 func (s *State) Neighbors(yield func(*State) bool) {
 	item := s.Topic.Item
 	if item == nil || item.Kind != "cross" {
@@ -200,7 +212,8 @@ func (s *State) Neighbors(yield func(*State) bool) {
 				differences++
 			}
 		}
-		if differences == 1 && bin.Kind == ijon.Wanted && !yield(s.Topic.byValue[uint64(item.First+i)]) {
+		isNeighbor := differences == 1 && bin.Kind == ijon.Wanted
+		if isNeighbor && !yield(s.Topic.byValue[uint64(item.First+i)]) {
 			return
 		}
 	}

@@ -7,7 +7,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/sim"
 )
 
-// A Vocabulary has the names that a harness declares with any of its settings. It gives each a place in the bytes.
+// A Vocabulary has the names of all settings and operations that a harness can declare. Their order defines the byte
+// inputs: each setting has one byte of the header, and each operation has one kind of event.
 type Vocabulary struct {
 	Settings []string
 	Ops      []string
@@ -34,7 +35,8 @@ func VerbOf(kind int) Verb {
 	return kinds[kind].verb
 }
 
-// Decode returns the step of an event.
+// Decode returns the step of an event. Its verb is Nothing if the harness does not allow the step, or if the event
+// selects no link on which the step could act.
 func (v *Vocabulary) Decode(e sim.Event, setup *Setup) Step {
 	if e.Kind >= len(kinds) {
 		return v.decodeCall(e, setup)
@@ -53,12 +55,14 @@ func (v *Vocabulary) Decode(e sim.Event, setup *Setup) Step {
 	needs := s.Needs(setup.Nodes)
 	hasNoLink := k.shape.hasLinks() && (s.Nodes == 0 || s.To == 0)
 	cutsItself := needs == Partitions && s.Nodes == s.To
-	if needs&^setup.Faults != 0 || hasNoLink || cutsItself {
+	isTurnedOff := needs&^setup.Faults != 0
+	if isTurnedOff || hasNoLink || cutsItself {
 		return Step{}
 	}
 	return s
 }
 
+// decodeCall returns the call of an operation. Byte A selects the node, and B and C select the arguments.
 func (v *Vocabulary) decodeCall(e sim.Event, setup *Setup) Step {
 	op := setup.OpNamed(v.Ops[e.Kind-len(kinds)])
 	if op < 0 {

@@ -12,15 +12,15 @@ import (
 // A Header is the configuration bytes of an input.
 type Header []byte
 
-// The parts of a header.
+// The offsets of the parts of a header.
 const (
 	awayAt     = 0 // one byte that says whether nodes stay away, and two for their set
 	sealAt     = 3 // four bytes, see Sealed
 	settingsAt = 7 // one byte for each setting of the vocabulary
 )
 
-// NewHeader returns a sealed header with the settings of a setup. Random events after it suit a scenario with those
-// settings.
+// NewHeader returns a sealed header with the settings of a setup. A byte input that begins with it runs with exactly
+// these settings.
 func (v *Vocabulary) NewHeader(setup *Setup) Header {
 	h := make(Header, settingsAt+len(v.Settings))
 	for _, s := range setup.Settings {
@@ -30,8 +30,8 @@ func (v *Vocabulary) NewHeader(setup *Setup) Header {
 	return h
 }
 
-// Sealed reports whether the settings are those of a scenario. They then hold even against -set, and for settings
-// that the search does not vary. The seal is a checksum, so no mutation reaches other values that way.
+// Sealed reports whether the header comes from NewHeader. Its settings then override -set, and also apply to settings
+// that the search does not vary. The seal is a checksum of the settings, so a fuzzer that mutates them breaks it.
 func (h Header) Sealed() bool { return binary.LittleEndian.Uint32(h[sealAt:]) == h.seal() }
 
 func (h Header) seal() uint32 {
@@ -51,12 +51,14 @@ func (v *Vocabulary) Choice(h Header, s Setting) int {
 	return int(h[settingsAt+i]) % len(s.Values)
 }
 
-// Away returns the nodes that stay away in the first phase of the recovery.
+// Away returns the nodes that stay away in the first phase of the recovery. The lowest bit of the byte at awayAt says
+// whether any node does.
 func (h Header) Away(setup *Setup) Set {
 	if h[awayAt]%2 == 0 {
 		return 0
 	}
 	away := Set(binary.LittleEndian.Uint16(h[awayAt+1:])) & AllOf(setup.Nodes)
+	// Remove nodes until the protocol tolerates the set. The byte's other bits select the first node to remove.
 	for node := int(h[awayAt] / 2); away.Len() > setup.Tolerated; node++ {
 		away &^= Only(node % setup.Nodes)
 	}

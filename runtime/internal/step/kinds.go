@@ -8,17 +8,19 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// A kind is a kind of event. A verb has several kinds, so that a run can have much of one and nothing of another.
-type kind struct {
+// An eventKind says which step an event of a byte input stands for. One verb can have several kinds, so that a run can,
+// for example, often isolate a node and never cut a single link.
+type eventKind struct {
 	name   string
 	verb   Verb
 	shape  shape
-	weight int
+	weight int // the relative frequency of the kind among random events
 }
 
-// kinds are followed by one kind for each operation. Faults end about twice as often as they begin, because a
-// cluster that makes no progress reaches no deep state.
-var kinds = [...]kind{
+// kinds lists the events that every harness has. [Vocabulary.Format] appends one kind for each of the harness's
+// operations. The weights let faults end about twice as often as they begin, because a cluster that makes no progress
+// reaches no deep state.
+var kinds = [...]eventKind{
 	{"wait", Wait, noNode, 16},
 	{"advance", Advance, oneNode, 14},
 	{"advance-all", Advance, allNodes, 2},
@@ -70,7 +72,7 @@ const (
 	fromNode       // from A to its peers
 	toNode         // to A from its peers
 	allLinks       // every link, including that of a node to itself
-	halves         // from the set A, B to all other nodes
+	halves         // from the nodes in the bit mask A | B<<8 to all other nodes
 )
 
 // selects returns Step.Nodes and Step.To for a run with n nodes.
@@ -99,6 +101,7 @@ func (s shape) selects(a, b byte, n int) (nodes, to Set) {
 
 func (s shape) hasLinks() bool { return s >= oneLink }
 
+// fields tells the mutators which bytes of an event are node numbers.
 func (s shape) fields() []ijon.Field {
 	switch s {
 	case oneNode, fromNode, toNode:
@@ -109,10 +112,12 @@ func (s shape) fields() []ijon.Field {
 	return nil
 }
 
-// tenths are the usual durations of events, in tenths of the protocol's timeout.
+// tenths are the usual durations of events, in tenths of the protocol's timeout. Repeating a value makes it more
+// likely.
 var tenths = [...]time.Duration{1, 1, 1, 1, 1, 2, 2, 2, 3, 3, 5, 10, 10, 20, 20, 40}
 
-// duration returns the time that the byte C stands for.
+// duration returns the time that the byte C stands for. The four lowest values are round times of at most a tenth of
+// the timeout. All other values select an element of tenths.
 func duration(c byte, timeout time.Duration) time.Duration {
 	tenth := (timeout / 10).Truncate(time.Millisecond)
 	short := [...]time.Duration{time.Millisecond, 10 * time.Millisecond, 100 * time.Millisecond, time.Second}
@@ -122,15 +127,27 @@ func duration(c byte, timeout time.Duration) time.Duration {
 	return tenth * tenths[int(c)*len(tenths)/256]
 }
 
-// crash returns the crash that the bytes B and C stand for.
+// crash returns the crash that the bytes B and C stand for:
+//
+//	C, bits 0-1: whether the node restarts at once, as it does in three of four crashes
+//	C, bits 2-3: what its disk loses
+//	B, bits 0-2: the kind of call for which the crash waits
+//	B, bits 3-6: which call of that kind it prevents
 func crash(b, c byte) Crash {
 	result := Crash{
-		Restart: c%4 != 1,
-		Loses:   [...]Loss{LosesNothing, LosesAll, LosesAll, LosesTail}[c/4%4],
-		Before:  [...]Call{NoCall, Send, Sync, Write, NoCall, Send, Sync, NoCall}[b%8],
+		Restart: c&0b11 != 1,
+		Loses:   crashLosses[(c>>2)&0b11],
+		Before:  crashCalls[b&0b111],
 	}
 	if result.Before != NoCall {
-		result.Nth = [...]int{1, 2, 3, 4, 5, 6, 7, MaxNth, 1, 1, 1, 1, 1, 1, 2, 2}[b/8%16]
+		result.Nth = crashNths[(b>>3)&0b1111]
 	}
 	return result
 }
+
+// These tables have the values of the fields of a [Crash]. Repeating a value makes it more likely.
+var (
+	crashLosses = [4]Loss{LosesNothing, LosesAll, LosesAll, LosesTail}
+	crashCalls  = [8]Call{NoCall, Send, Sync, Write, NoCall, Send, Sync, NoCall}
+	crashNths   = [16]int{1, 2, 3, 4, 5, 6, 7, MaxNth, 1, 1, 1, 1, 1, 1, 2, 2}
+)

@@ -11,7 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// This file looks up the names of an action in the harness.
+// This file converts the action of a scenario to a step. It looks up the names of nodes, operations and arguments.
 
 // faultNames has the name of each fault in package nodes.
 var faultNames = map[Faults]string{
@@ -23,28 +23,31 @@ var faultNames = map[Faults]string{
 func Names(n int) []string { return strings.Fields(AllOf(n).String()) }
 
 func (r *reader) stepOf(a *scenario.Action) Step {
-	s := Step{Verb: Kill, Time: r.duration(a.By), All: a.Everything, Kind: a.Every}
-	if a.Verb != scenario.PowerCut {
+	s := Step{Time: r.duration(a.By), All: a.Everything, Kind: a.Every}
+	if a.Verb == scenario.PowerCut {
+		s.Verb = Kill // s.Crash tells the two apart
+	} else {
 		s.Verb = Verb(slices.Index(verbs[:], a.Verb))
 	}
-	r.targets(&s, a)
+	r.setTargets(&s, a)
 	switch {
 	case s.Verb == Kill:
 		s.Crash = r.crash(a)
 	case a.Verb.TakesMessages() && !a.Everything:
 		s.Meets = a.Met
 	case s.Verb == Do:
-		r.call(&s, a)
+		r.setOperation(&s, a)
 	case s.Verb == Advance && s.Time == 0:
 		r.failStep("no time passes (write, for example: advance %v by %v)", a.Target, r.setup.Timeout)
 	}
-	if off := s.Needs(r.setup.Nodes) &^ r.setup.Faults; off != 0 {
-		r.failStep("%q needs nodes.%s, which the harness has turned off (delete the step, or leave that fault in c.Faults)", a, faultNames[off])
+	turnedOff := s.Needs(r.setup.Nodes) &^ r.setup.Faults
+	if turnedOff != 0 {
+		r.failStep("%q needs nodes.%s, which the harness has turned off (delete the step, or leave that fault in c.Faults)", a, faultNames[turnedOff])
 	}
 	return s
 }
 
-func (r *reader) targets(s *Step, a *scenario.Action) {
+func (r *reader) setTargets(s *Step, a *scenario.Action) {
 	s.Nodes, s.NodesAre = r.target(a.Target, a.Other)
 	s.To, s.ToAre = r.target(a.Other, a.Target)
 	if s.lacksLink() {
@@ -52,7 +55,9 @@ func (r *reader) targets(s *Step, a *scenario.Action) {
 	}
 }
 
-// target returns the nodes of a target, or their role. Opposite names, peers are the nodes with other names.
+// target returns the nodes of a target, or their role if a trigger selects them during the run. The meaning of "peers"
+// depends on the other end of the link. In "partition a from peers" it is all nodes but a. In "partition it from peers"
+// it is the role Peers.
 func (r *reader) target(t, otherEnd scenario.Target) (Set, Role) {
 	switch {
 	case t.Kind == scenario.It:
@@ -65,7 +70,7 @@ func (r *reader) target(t, otherEnd scenario.Target) (Set, Role) {
 	return AllOf(r.setup.Nodes) &^ r.nodes(otherEnd), Named
 }
 
-// nodes returns the nodes of a target other than it and peers.
+// nodes returns the nodes of a target other than "it" and "peers".
 func (r *reader) nodes(t scenario.Target) (nodes Set) {
 	if t.Kind == scenario.All {
 		return AllOf(r.setup.Nodes)
@@ -100,15 +105,14 @@ func (r *reader) crash(a *scenario.Action) Crash {
 	return c
 }
 
-// call looks up an operation. An argument that the step leaves out has its first value.
-func (r *reader) call(s *Step, a *scenario.Action) {
+// setOperation sets s.Op and s.Args. An argument that the step leaves out has its first value.
+func (r *reader) setOperation(s *Step, a *scenario.Action) {
 	s.Op = r.setup.OpNamed(a.Name)
 	switch {
-	case s.Op >= 0:
-	case slices.Contains(r.Ops, a.Name):
+	case s.Op < 0 && slices.Contains(r.Ops, a.Name):
 		r.failStep("the harness has the operation %q only with other settings (add the line set that it needs)", a.Name)
 		return
-	default:
+	case s.Op < 0:
 		r.failStep("no operation %q (%s; c.Op adds one)", a.Name, refusal.Choices(a.Name, "the harness has", r.Ops))
 		return
 	}

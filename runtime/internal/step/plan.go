@@ -8,27 +8,29 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// MaxEvents bounds the events of a byte input, so that each has a scenario.
+// MaxEvents bounds the events of a byte input, so that every input can be written as a scenario.
 const MaxEvents = scenario.MaxNodeSteps
 
-// A Plan relates the steps of a scenario to those of its course.
+// A Plan maps the steps of a scenario to the steps of its course, so that reports can use the scenario's words.
 type Plan struct {
 	Steps []scenario.Step
 	Parts []Part // in order
 }
 
-// A Part is the cue or the action of a scenario's step.
+// A Part is one half of a scenario's step. For example, "after 1s: kill a" has the cue "after 1s" and the action "kill
+// a". In a course they are separate steps.
 type Part struct {
 	Step  int // an index into Plan.Steps
-	Event int // the index of its first step in the course
+	Event int // the index in Course.Steps at which the part begins
 	IsCue bool
 
-	Waits time.Duration // of a cue without a trigger
+	Waits time.Duration // how long a cue without a trigger waits
 }
 
 // Words returns a part as a scenario writes it.
 func (p *Plan) Words(part Part) string {
-	switch s := &p.Steps[part.Step]; {
+	s := &p.Steps[part.Step]
+	switch {
 	case !part.IsCue:
 		return s.Action.String()
 	case s.When != nil:
@@ -39,29 +41,55 @@ func (p *Plan) Words(part Part) string {
 
 // verbs has the word of a scenario for each verb. Kill also stands for a power cut.
 var verbs = [...]scenario.Verb{
-	Nothing: -1,
-	When:    scenario.Wait,
-	Wait:    scenario.Wait, Advance: scenario.Advance, Do: scenario.Do,
-	Deliver: scenario.Deliver, Lose: scenario.Lose, Duplicate: scenario.Duplicate, Reorder: scenario.Reorder, Postpone: scenario.Postpone,
-	Hold: scenario.Hold, Block: scenario.Block, Partition: scenario.Partition, Release: scenario.Release, Heal: scenario.Heal,
-	Pause: scenario.Pause, Resume: scenario.Resume, Kill: scenario.Kill, Start: scenario.Start,
+	Nothing:   -1,
+	When:      scenario.Wait,
+	Wait:      scenario.Wait,
+	Advance:   scenario.Advance,
+	Do:        scenario.Do,
+	Deliver:   scenario.Deliver,
+	Lose:      scenario.Lose,
+	Duplicate: scenario.Duplicate,
+	Reorder:   scenario.Reorder,
+	Postpone:  scenario.Postpone,
+	Hold:      scenario.Hold,
+	Block:     scenario.Block,
+	Partition: scenario.Partition,
+	Release:   scenario.Release,
+	Heal:      scenario.Heal,
+	Pause:     scenario.Pause,
+	Resume:    scenario.Resume,
+	Kill:      scenario.Kill,
+	Start:     scenario.Start,
 }
 
 // Verbs is the number of verbs.
 const Verbs = Verb(len(verbs))
 
-// Word returns the verb as a scenario writes it. Nothing has no word.
+// Word returns the verb as a scenario writes it. The verb [Nothing] has no word.
 func (v Verb) Word() string { return verbs[v].String() }
 
 // losingTail is the word for LosesTail.
 const losingTail = "tail"
 
-// lacksLink reports whether a step on links names none that it could act on. The link from a node to itself has no faults.
+// lacksLink reports whether a step acts on links, but selects no link that it could act on. Only Deliver can act on the
+// link from a node to itself, because that link has no faults.
 func (s Step) lacksLink() bool {
-	if s.Verb < Deliver || s.Verb > Release {
+	actsOnLinks := Deliver <= s.Verb && s.Verb <= Release
+	if !actsOnLinks {
 		return false
 	}
-	isEmpty := s.NodesAre == Named && s.Nodes == 0 || s.ToAre == Named && s.To == 0
-	isLoop := s.NodesAre == s.ToAre && (s.NodesAre == It || s.NodesAre == Named && s.Nodes.Len() == 1 && s.Nodes == s.To)
-	return isEmpty || isLoop && s.Verb != Deliver
+	hasNoSender := s.NodesAre == Named && s.Nodes == 0
+	hasNoReceiver := s.ToAre == Named && s.To == 0
+	if hasNoSender || hasNoReceiver {
+		return true
+	}
+	return s.isLoop() && s.Verb != Deliver
+}
+
+// isLoop reports whether the step selects only the link from one node to itself.
+func (s Step) isLoop() bool {
+	if s.NodesAre == Named && s.ToAre == Named {
+		return s.Nodes.Len() == 1 && s.Nodes == s.To
+	}
+	return s.NodesAre == It && s.ToAre == It
 }

@@ -12,7 +12,7 @@ import (
 // maxTimeouts bounds the time that the steps of a scenario let pass, in timeouts of the protocol.
 const maxTimeouts = 4 * MaxEvents
 
-// A reader makes a course of a scenario. It keeps the first mistake.
+// A reader converts a scenario to a course. It keeps the first mistake that it finds in the scenario.
 type reader struct {
 	*Vocabulary
 	setup     *Setup
@@ -20,9 +20,9 @@ type reader struct {
 	names     []string // of the nodes
 	course    *Course
 	plan      *Plan
-	step      int           // that is being read
+	step      int           // the index of the scenario's step that is being read
 	now       time.Duration // the sum of all waits
-	advanced  time.Duration // the sum of all steps advance
+	advanced  time.Duration // the sum of the times of all Advance steps
 	triggered bool          // some step so far has a trigger
 	mistake   *scenario.Error
 }
@@ -37,8 +37,8 @@ func (v *Vocabulary) Read(s *scenario.Scenario, setup *Setup, table *states.Tabl
 	}
 	for i := 0; i < len(s.Steps) && r.mistake == nil; i++ {
 		r.step = i
-		r.cue(&s.Steps[i])
-		r.act(&s.Steps[i])
+		r.readCue(&s.Steps[i])
+		r.readAction(&s.Steps[i])
 	}
 	return r.course, r.plan, r.mistake
 }
@@ -54,7 +54,8 @@ func (r *reader) failStep(format string, args ...any) {
 	r.fail(r.plan.Steps[r.step].Pos, format, args...)
 }
 
-func (r *reader) cue(s *scenario.Step) {
+// readCue adds the step that waits for the trigger or the time of s, if s has either.
+func (r *reader) readCue(s *scenario.Step) {
 	switch {
 	case s.When != nil:
 		r.add(r.trigger(s.When), Part{IsCue: true})
@@ -72,26 +73,31 @@ func (r *reader) cue(s *scenario.Step) {
 	}
 }
 
-func (r *reader) act(written *scenario.Step) {
+// readAction adds the step for the action of a scenario's step, if it has an action.
+func (r *reader) readAction(written *scenario.Step) {
 	if written.Verb == scenario.Wait {
 		return
 	}
 	s := r.stepOf(&written.Action)
-	s.AtVisit = written.When != nil && s.Verb == Kill && s.NodesAre == It
-	if written.For != scenario.Open && !s.Crash.Restart {
+	s.AtVisit = written.When != nil && s.Verb == Kill && s.NodesAre == It // "when ...: kill it"
+	hasDuration := written.For != scenario.Open
+	if hasDuration && !s.Crash.Restart {
 		s.Ends = true
 		s.For = r.duration(written.For)
 	}
-	if s.Ends && s.Crash.Before != NoCall && !s.AtVisit {
+	beginsAtUnknownTime := s.Crash.Before != NoCall && !s.AtVisit
+	if s.Ends && beginsAtUnknownTime {
 		r.failStep("a crash that waits for a call has no fixed time to count from (write for 0s, or end it with a step: start %v)", written.Target)
 	}
 	r.advanced += s.Time
 	r.add(s, Part{})
 }
 
-// add appends a step and its part. A long time becomes several steps, because a step that takes too long is a hang.
+// add appends a step to the course, and its part to the plan. It splits a long Wait or Advance into several steps,
+// because a single step that takes too long would be reported as a hang.
 func (r *reader) add(s Step, part Part) {
-	if (r.now+r.advanced+s.For)/r.setup.Timeout > maxTimeouts {
+	total := r.now + r.advanced + s.For
+	if total/r.setup.Timeout > maxTimeouts {
 		r.failStep("the run is too long: it lasts more than %d times c.Timeout (write shorter times)", maxTimeouts)
 	}
 	if r.mistake != nil {
@@ -102,7 +108,8 @@ func (r *reader) add(s Step, part Part) {
 	r.plan.Parts = append(r.plan.Parts, part)
 	piece := s
 	piece.Time = (Patience * r.setup.Timeout).Truncate(time.Millisecond)
-	for ; s.Time > piece.Time; s.Time -= piece.Time {
+	for s.Time > piece.Time {
+		s.Time -= piece.Time
 		r.course.Steps = append(r.course.Steps, piece)
 	}
 	r.course.Steps = append(r.course.Steps, s)

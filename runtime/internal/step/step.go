@@ -7,24 +7,35 @@ import "time"
 // A Step is one action of a run.
 type Step struct {
 	Verb  Verb
-	Nodes Set // on which it acts, or the senders of its links
+	Nodes Set // the nodes on which the step acts, or the senders of its links
 	To    Set // the receivers of its links
 
+	// A role other than Named replaces Nodes or To during the run; see [Step.Resolve].
 	NodesAre, ToAre Role
 
-	Ends bool          // the fault ends by itself
-	For  time.Duration // when that much time has passed in cues
+	// If Ends is set, the fault ends by itself once the time For has passed in Wait and When steps.
+	Ends bool
+	For  time.Duration
 
-	Trigger Trigger // of When, which counts the visits of Nodes
-	AtVisit bool    // a Kill of It that follows a When counts from the visit, in the middle of the node's task
-	Kind    string  // Lose and Postpone take each message of this kind until Release or Heal
-	Meets   string  // the messages that are ahead of the first one of this kind arrive before the step acts
+	// Trigger is the visit for which a When step waits. Only visits by Nodes count.
+	Trigger Trigger
 
-	Time  time.Duration // of Wait and Advance, in whole milliseconds
+	// AtVisit marks the Kill in "when ...: kill it". It takes effect from the visit on, and so can interrupt the node
+	// in the middle of its work. Other steps act only after the node has returned.
+	AtVisit bool
+
+	// Kind, if set, makes Lose and Postpone take every message of that kind, until a Release or Heal.
+	Kind string
+
+	// Meets, if set, is the kind of message on which the step is meant to act. The messages that are ahead of it on
+	// the link are delivered first.
+	Meets string
+
+	Time  time.Duration // how long Wait and Advance last, in whole milliseconds
 	All   bool          // Deliver and Lose take all messages that wait, and not only the first of each link
-	Crash Crash         // of Kill
-	Op    int           // of Do: an index into Setup.Ops
-	Args  int           // of Do: see Op.Value
+	Crash Crash         // how Kill crashes the nodes
+	Op    int           // the operation that Do calls, as an index into Setup.Ops
+	Args  int           // the arguments of that call; see Op.Value
 }
 
 // A Verb is a kind of step.
@@ -58,7 +69,7 @@ type Crash struct {
 	Loses   Loss
 	Restart bool // the node starts again at once
 	Before  Call // the crash waits for this call of the node
-	Nth     int  // which of those calls it waits for, from 1 to MaxNth
+	Nth     int  // the number of the call that the crash prevents, from 1 to MaxNth
 }
 
 // MaxNth bounds [Crash.Nth].

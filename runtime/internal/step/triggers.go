@@ -12,16 +12,19 @@ import (
 
 // This file looks up the state of a trigger in the program.
 
+// trigger returns the When step for a trigger, whose name has to mean exactly one full name of a topic.
 func (r *reader) trigger(t *scenario.Trigger) Step {
 	s := Step{Verb: When, Nodes: AllOf(r.setup.Nodes), Trigger: Trigger{Value: t.Value, Becomes: t.Becomes, Nth: t.Nth}}
 	if t.On.Kind != scenario.None {
 		s.Nodes, s.NodesAre = r.target(t.On, scenario.Target{})
 	}
 	topics := r.states.Named(t.Name)
-	switch names, _ := namesOf(topics); len(names) {
+	names, _ := namesOf(topics)
+	switch len(names) {
 	case 0:
 		full, short := namesOf(r.states.Topics)
-		r.fail(t.Pos, "no annotation for %v (%s%s)", t.State, refusal.Hint(t.Name, append(short, full...)), refusal.Listed("the program has", full))
+		hint := refusal.Hint(t.Name, append(short, full...))
+		r.fail(t.Pos, "no annotation for %v (%s%s)", t.State, hint, refusal.Listed("the program has", full))
 	case 1:
 		s.Trigger.Name = names[0]
 		r.checkValue(t, topics)
@@ -31,7 +34,8 @@ func (r *reader) trigger(t *scenario.Trigger) Step {
 	return s
 }
 
-// checkValue refuses a value that none of some topics can have. Only the values of an item are known before a run.
+// checkValue refuses a trigger whose value none of the topics can have. The values of a covergroup's item are its bins,
+// and a Place or Check has no values.
 func (r *reader) checkValue(t *scenario.Trigger, topics []*states.Topic) {
 	var bins []string
 	for _, topic := range topics {
@@ -41,18 +45,20 @@ func (r *reader) checkValue(t *scenario.Trigger, topics []*states.Topic) {
 				bins = append(bins, bin.Name)
 			}
 		case topic.Kind != states.Place && topic.Kind != states.Check:
-			return
+			return // the values of this annotation are not known before a run
 		}
 	}
-	switch {
-	case t.Value == "" || slices.Contains(bins, t.Value):
-	case bins == nil:
+	if t.Value == "" || slices.Contains(bins, t.Value) {
+		return
+	}
+	if bins == nil {
 		r.fail(t.Pos, "%s has no values (write it alone, or name a point, set, state or max)", t.Name)
-	default:
+	} else {
 		r.fail(t.Pos, "%s has no bin %q (%s)", t.Name, t.Value, refusal.Choices(t.Value, "it has", bins))
 	}
 }
 
+// namesOf returns the distinct full names of the topics, and the names of items without their groups.
 func namesOf(topics []*states.Topic) (full, short []string) {
 	for _, topic := range topics {
 		full = append(full, topic.Name)

@@ -12,15 +12,17 @@ import (
 func (c *Course) Write(setup *Setup) (*scenario.Scenario, *Plan) {
 	p := new(Plan)
 	for event, s := range c.Steps {
-		switch {
-		case s.Verb == Nothing || s.lacksLink():
-		case s.IsCue():
+		if s.Verb == Nothing || s.lacksLink() {
+			continue
+		}
+		if s.IsCue() {
 			p.addCue(event, s, setup)
-		default:
+		} else {
 			p.addAction(event, s, setup)
 		}
 	}
-	return &scenario.Scenario{OfNodes: true, Seed: c.Seed, Set: setup.Choices(), Without: c.Away.target(0, setup.Nodes), Steps: p.Steps}, p
+	away := c.Away.target(0, setup.Nodes)
+	return &scenario.Scenario{OfNodes: true, Seed: c.Seed, Set: setup.Choices(), Without: away, Steps: p.Steps}, p
 }
 
 // bareCue returns the last step if it has no action yet, or else nil.
@@ -31,8 +33,11 @@ func (p *Plan) bareCue() *scenario.Step {
 	return nil
 }
 
+// addCue begins a step of the scenario with a wait or a trigger. Event is the index of s in the course.
 func (p *Plan) addCue(event int, s Step, setup *Setup) {
-	if last := p.bareCue(); last != nil && last.When == nil && s.Verb == Wait && last.At+s.Time <= scenario.MaxDuration {
+	last := p.bareCue()
+	followsWait := last != nil && last.When == nil
+	if followsWait && s.Verb == Wait && last.At+s.Time <= scenario.MaxDuration {
 		last.At += s.Time
 		p.Parts[len(p.Parts)-1].Waits = last.At
 		return
@@ -48,9 +53,13 @@ func (p *Plan) addCue(event int, s Step, setup *Setup) {
 	p.Steps = append(p.Steps, written)
 }
 
+// addAction gives the latest cue its action, or else adds a step without a cue.
 func (p *Plan) addAction(event int, s Step, setup *Setup) {
-	crashesAfterTask := s.Verb == Kill && s.NodesAre == It && !s.AtVisit // in a trigger's step it would come sooner
-	if last := p.bareCue(); last == nil || last.When != nil && crashesAfterTask {
+	last := p.bareCue()
+	followsTrigger := last != nil && last.When != nil
+	// "when ...: kill it" means a crash at the visit, so a later crash of that node needs a line of its own.
+	crashesAfterTask := s.Verb == Kill && s.NodesAre == It && !s.AtVisit
+	if last == nil || (followsTrigger && crashesAfterTask) {
 		p.Steps = append(p.Steps, scenario.Step{Relative: true, AtOnce: true})
 	}
 	p.Steps[len(p.Steps)-1].Action = s.Action(setup)
@@ -66,7 +75,8 @@ func (s Step) trigger(setup *Setup) *scenario.Trigger {
 	return written
 }
 
-// Action returns the step as a scenario has it. It names every argument, so that a new first value changes nothing.
+// Action returns the step as the action of a scenario. It names every argument of an operation, so that the scenario
+// keeps its meaning if the harness changes an argument's default.
 func (s Step) Action(setup *Setup) scenario.Action {
 	a := scenario.Action{
 		Verb:       verbs[s.Verb],
@@ -118,9 +128,11 @@ func (r Role) target(named, otherEnd Set, n int) scenario.Target {
 	return named.target(otherEnd, n)
 }
 
-// target returns the set as a scenario of n nodes writes it. The other end is 0 unless the set is one end of links.
+// target returns the set as a scenario of n nodes writes it: as "all", as "peers" or by names. For a step on links,
+// otherEnd has the nodes at their other end. For other steps it is empty.
 func (s Set) target(otherEnd Set, n int) scenario.Target {
-	switch several := s.Len() > 1; {
+	several := s.Len() > 1
+	switch {
 	case s == 0:
 		return scenario.Target{}
 	case several && s == AllOf(n):

@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/step"
 )
 
-// never is later than any run lasts, and leaves room to add a clock.
+// never is later than any run lasts. Adding a clock's time to it does not overflow.
 const never = time.Duration(math.MaxInt64 / 2)
 
 // Now returns the time on the node's clock.
@@ -24,20 +24,23 @@ func (p *Process) Now() time.Time {
 	return draw.TimeOf(m.w.seed, m.clock)
 }
 
-// After calls f after d on the node's clock, and from then on once in each period, unless that is 0.
-// It returns the number of the timer.
+// After calls f once d has passed on the node's clock. If period is not 0, it repeats the call at that interval. It
+// returns the ID of the timer.
 func (p *Process) After(d, period time.Duration, f func()) uint64 {
 	p.lastTimer++
-	if m := p.machine; p.acts() {
+	m := p.machine
+	if p.mayAct() {
 		m.w.Ledger.acts++
-		m.timers.add(timer{id: p.lastTimer, due: m.clock + min(max(d, 0), never), period: min(period, never), f: f})
+		due := m.clock + min(max(d, 0), never)
+		m.timers.add(timer{id: p.lastTimer, due: due, period: min(period, never), f: f})
 	}
 	return p.lastTimer
 }
 
 // Stop removes a timer, if it has yet to fire.
 func (p *Process) Stop(id uint64) {
-	if m := p.machine; p.acts() {
+	m := p.machine
+	if p.mayAct() {
 		m.timers = slices.DeleteFunc(m.timers, func(t timer) bool { return t.id == id })
 	}
 }
@@ -49,7 +52,8 @@ type timer struct {
 	f      func()
 }
 
-// timers are sorted so that the next one is last. Timers of one time fire in the order in which they were set.
+// timers are sorted so that the next timer is last. Timers that are due together fire in the order in which they were
+// set.
 type timers []timer
 
 func (ts *timers) add(t timer) {
@@ -78,24 +82,25 @@ func (ts *timers) pop() timer {
 
 func (ts *timers) clear() { *ts = slices.Delete(*ts, 0, len(*ts)) }
 
-// untilTimer returns how long it is until a timer of the machine fires.
+// untilTimer returns how long it is until a timer of the machine fires. For nodes with goroutines, that includes the
+// timers of package time, which the scheduler keeps.
 func (m *machine) untilTimer() time.Duration {
 	if !m.runs() {
 		return never
 	}
 	due := m.timers.next()
 	if s := m.w.Scheduler; s != nil {
-		if own, ok := s.NextTimer(m.id); ok {
-			due = min(due, own)
+		if scheduled, ok := s.NextTimer(m.id); ok {
+			due = min(due, scheduled)
 		}
 	}
 	return max(due-m.clock, 0)
 }
 
-// fire fires the timers that are due. As with a time.Ticker, the periods of a pause are not made up for.
+// fire fires the timers that are due. Like a time.Ticker, a periodic timer drops the ticks that it has missed.
 func (m *machine) fire() {
-	for !m.w.stops() && m.untilTimer() == 0 {
-		if m.timers.next() > m.clock {
+	for !m.w.mustStop() && m.untilTimer() == 0 {
+		if m.timers.next() > m.clock { // the timer that is due belongs to the scheduler
 			m.run(task{kind: waking})
 			continue
 		}
@@ -108,7 +113,7 @@ func (m *machine) fire() {
 	}
 }
 
-// tick moves some clocks up to their next timer, but at most by limit. It returns how far they have moved.
+// tick advances the clocks of the nodes until a timer is due, but at most by limit. It returns the time that passed.
 func (w *World) tick(nodes step.Set, limit time.Duration) time.Duration {
 	for id := range nodes.Each {
 		limit = min(limit, w.machines[id].untilTimer())
@@ -121,7 +126,9 @@ func (w *World) tick(nodes step.Set, limit time.Duration) time.Duration {
 
 func (w *World) fire(nodes step.Set) {
 	for id := range nodes.Each {
-		if m := &w.machines[id]; m.timers.next() <= m.clock || w.Scheduler != nil { // saves most calls
+		m := &w.machines[id]
+		mayBeDue := m.timers.next() <= m.clock || w.Scheduler != nil
+		if mayBeDue { // this cheap test saves most calls
 			m.fire()
 		}
 	}
@@ -143,7 +150,7 @@ func (w *World) advance(nodes step.Set, d time.Duration) {
 func (w *World) wait(d time.Duration) {
 	n := &w.network
 	latency := w.latency()
-	for d > 0 && !w.stops() {
+	for d > 0 && !w.mustStop() {
 		limit := min(d, w.untilEnding())
 		if n.links.InFlight() > 0 {
 			limit = min(limit, latency-n.clock%latency)

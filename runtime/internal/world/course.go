@@ -19,7 +19,8 @@ type Guide interface {
 	Next()
 	// Watches reports whether the guide wants to hear of visits.
 	Watches() bool
-	// Visit is called when a node visits a state, or for a lasting state when it enters it. It may call [World.Strike].
+	// Visit is called when a node visits a state. For a [states.Lasting] topic, it is called only when the node's value
+	// changes. It may call [World.Strike].
 	Visit(s *states.State, node int)
 }
 
@@ -55,9 +56,11 @@ func (w *World) leaveCourse() {
 	ijon.Run{}.Listen(nil)
 	w.course = nil
 	w.guide = nil
-	w.watch.waits = false
+	w.watch.inCue = false
 }
 
+// takeSteps plays the steps of the course, and asks the guide for more when they run out. Then it waits for the end of
+// all faults that have a duration.
 func (w *World) takeSteps() {
 	c := w.course
 	for i := 0; !w.over; i++ {
@@ -68,9 +71,9 @@ func (w *World) takeSteps() {
 		if i == len(c.Steps) {
 			break
 		}
-		w.watch.waits = c.Steps[i].IsCue()
+		w.watch.inCue = c.Steps[i].IsCue()
 		w.playStep(c.Steps[i])
-		if w.watch.waits {
+		if w.watch.inCue {
 			w.watchNext()
 		}
 		ijon.Step()
@@ -83,6 +86,7 @@ func (w *World) takeSteps() {
 	}
 }
 
+// noteChange tells OnDraw that the guide has changed the steps from an index on.
 func (w *World) noteChange(from int) {
 	if w.guide != nil && w.OnDraw != nil {
 		w.OnDraw(w.course, from)
@@ -95,7 +99,7 @@ type ending struct {
 	step step.Step
 }
 
-// scheduleEnd ends a fault when its time is up.
+// scheduleEnd schedules the steps that end a fault after its duration. It keeps w.endings sorted by time.
 func (w *World) scheduleEnd(fault *step.Step) {
 	at := w.network.clock + fault.For
 	for s := range fault.Endings {
@@ -115,8 +119,9 @@ func (w *World) untilEnding() time.Duration {
 	return w.endings[0].at - w.network.clock
 }
 
+// endFaults takes the scheduled steps that are due.
 func (w *World) endFaults() {
-	for w.untilEnding() == 0 && !w.stops() {
+	for w.untilEnding() == 0 && !w.mustStop() {
 		s := w.endings[0].step
 		w.endings = slices.Delete(w.endings, 0, 1)
 		if w.take(s) {
@@ -125,15 +130,17 @@ func (w *World) endFaults() {
 	}
 }
 
-// CourseSoFar returns a copy of the course whose last step makes the current visit. It reports false if all steps
-// are over.
+// CourseSoFar returns a copy of the course up to and including the current step. A guide calls it during a visit, to
+// return to that visit in a later run. It reports false if all steps are over.
 func (w *World) CourseSoFar() (c step.Course, ok bool) {
 	if w.watch.ended {
 		return c, false
 	}
 	c = *w.course
 	c.Steps = slices.Clone(c.Steps[:w.Tally.Events])
-	if last := len(c.Steps) - 1; last >= 0 && c.Steps[last].Verb == step.When { // a strike can interrupt only a wait
+	last := len(c.Steps) - 1
+	if last >= 0 && c.Steps[last].Verb == step.When {
+		// The later run may call Strike at this visit, which can interrupt a Wait but not a When.
 		c.Steps[last] = step.Step{Verb: step.Wait, Time: step.Patience * w.spec.Timeout}
 	}
 	return c, true

@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/step"
 )
 
-// A statement is the first value that a node has given a slot or a key.
+// A statement says that a node has given a value to a slot of the replicated log, or to a key of [Process.Agree].
 type statement struct {
 	node  int
 	hash  uint64
@@ -26,20 +26,22 @@ func (s statement) String() string {
 	return narrate.Describe(s.value)
 }
 
+// A decision is the first statement about a slot. All later statements have to match it.
 type decision struct {
 	statement
 	slot    uint64
-	knownBy step.Set // since their latest start
+	knownBy step.Set // the nodes that have decided the slot since their latest start
 }
 
-// A decisionLog has what the nodes have decided. An end is a slot plus one, so that 0 stands for no slot.
+// A decisionLog has what the nodes have decided. As with a slice, the end of a log is its highest slot plus one, and 0
+// if the log is empty.
 type decisionLog struct {
 	decisions []decision
 	bySlot    map[uint64]int // an index into decisions
-	end       uint64
+	end       uint64         // the highest end that any node has reached
 
 	// For the current process of each node:
-	ends     [step.MaxNodes]uint64
+	ends     [step.MaxNodes]uint64        // the end of its log
 	restored [step.MaxNodes]uint64        // the end of its snapshot
 	grewAt   [step.MaxNodes]time.Duration // when its end has last grown
 }
@@ -61,6 +63,7 @@ func (l *decisionLog) forget(node int) {
 	}
 }
 
+// reach notes that the log of a node extends at least to a slot.
 func (l *decisionLog) reach(node int, slot uint64, now time.Duration) {
 	if slot+1 > l.ends[node] {
 		l.ends[node] = slot + 1
@@ -69,10 +72,11 @@ func (l *decisionLog) reach(node int, slot uint64, now time.Duration) {
 	l.end = max(l.end, slot+1)
 }
 
-// missing returns a decision that a node lacks among the first n, or nil.
+// missing returns one of the first n decisions that a node has neither decided nor restored, or nil.
 func (l *decisionLog) missing(node, n int) *decision {
 	for i := range n {
-		if d := &l.decisions[i]; !d.knownBy.Has(node) && d.slot >= l.restored[node] {
+		d := &l.decisions[i]
+		if !d.knownBy.Has(node) && d.slot >= l.restored[node] {
 			return d
 		}
 	}
@@ -81,7 +85,7 @@ func (l *decisionLog) missing(node, n int) *decision {
 
 // Decide checks that no node has ever decided another value for the slot.
 func (p *Process) Decide(slot uint64, value any) {
-	if !p.acts() {
+	if !p.mayAct() {
 		return
 	}
 	w := p.machine.w
@@ -95,7 +99,7 @@ func (p *Process) Decide(slot uint64, value any) {
 		w.log.bySlot[slot] = i
 		w.log.decisions = append(w.log.decisions, decision{statement: own, slot: slot})
 		w.Tally.Decisions++
-		w.Tally.checked(checkAgreed, "")
+		w.Tally.noteCheck(checkAgreed, "")
 	}
 	first := &w.log.decisions[i]
 	first.knownBy |= step.Only(own.node)
@@ -107,7 +111,7 @@ func (p *Process) Decide(slot uint64, value any) {
 
 // Restored notes that the node has the effect of all decisions up to a slot.
 func (p *Process) Restored(slot uint64) {
-	if !p.acts() {
+	if !p.mayAct() {
 		return
 	}
 	if ijon.Tracing() {
@@ -118,31 +122,32 @@ func (p *Process) Restored(slot uint64) {
 	l.reach(p.ID(), slot, p.machine.w.network.clock)
 }
 
+// A key identifies something on which nodes have to agree, such as "the leader of term" 3.
 type key struct {
 	name string
 	hash uint64
 }
 
 // Agree checks that no node has ever given the key another value.
-func (p *Process) Agree(name string, of, value any) {
-	if !p.acts() {
+func (p *Process) Agree(name string, subject, value any) {
+	if !p.mayAct() {
 		return
 	}
 	w := p.machine.w
-	k := key{name, deep.Hash(of)}
+	k := key{name, deep.Hash(subject)}
 	own := statement{p.ID(), deep.Hash(value), value}
 	first, known := w.keys[k]
 	if known && first.hash == own.hash {
 		return
 	}
 	if ijon.Tracing() {
-		p.machine.tracef("says that %s %s is %v", name, narrate.Describe(of), own)
+		p.machine.tracef("says that %s %s is %v", name, narrate.Describe(subject), own)
 	}
 	if known {
-		w.fail(checkKey, name, "for %s %s, %s has %v, but %s had %v", name, narrate.Describe(of), step.Name(own.node), own, step.Name(first.node), first)
+		w.fail(checkKey, name, "for %s %s, %s has %v, but %s had %v", name, narrate.Describe(subject), step.Name(own.node), own, step.Name(first.node), first)
 		return
 	}
 	w.keys[k] = own
-	w.Tally.checked(checkKey, name)
+	w.Tally.noteCheck(checkKey, name)
 	w.Tally.Decisions++
 }

@@ -15,7 +15,8 @@ type File struct {
 	synced  int // how many of the records survive a power cut
 }
 
-// A disk has the files of a machine. The files of earlier runs lie beyond its length, so that their memory is reused.
+// A disk has the files of a machine. The spare capacity of the slice keeps the emptied files of earlier runs, which
+// Open reuses to avoid allocations.
 type disk []*File
 
 func (d *disk) erase() {
@@ -25,7 +26,7 @@ func (d *disk) erase() {
 	*d = (*d)[:0]
 }
 
-// crash returns how many records are lost. What the next process finds counts as synced.
+// crash drops the unsynced records that a crash loses, and returns their number. The remaining records count as synced.
 func (d *disk) crash(loses step.Loss) (lost int) {
 	for _, f := range *d {
 		kept := len(f.records)
@@ -48,7 +49,7 @@ func (f *File) truncate(n int) {
 
 // Open returns a file of the node, which is empty if it is new.
 func (p *Process) Open(name string) *File {
-	if !p.acts() {
+	if !p.mayAct() {
 		return new(File)
 	}
 	d := &p.machine.disk
@@ -58,7 +59,7 @@ func (p *Process) Open(name string) *File {
 		}
 	}
 	last := len(*d)
-	*d = slices.Grow(*d, 1)[:last+1]
+	*d = slices.Grow(*d, 1)[:last+1] // unlike append, this keeps a file of an earlier run
 	if (*d)[last] == nil {
 		(*d)[last] = new(File)
 	}

@@ -13,13 +13,15 @@ type filter struct {
 	verb      step.Verb
 	kind      string
 	receivers [step.MaxNodes]step.Set // by sender
-	event     int                     // of its step
+	event     int                     // the index of the step that has added the filter
 }
 
-// kindSample is how seldom a guided run looks at the kind of a message only to learn of it.
+// A guide needs to know the kinds of message, in order to draw filters. Finding a kind takes reflection, so a guided
+// run samples only one in kindSample messages.
 const kindSample = 7
 
-// addFilter also takes the messages that wait, and reports whether there were any.
+// addFilter adds the filter of a step, and applies it to the messages that already wait on its links. It reports
+// whether the filter has taken any of them.
 func (w *World) addFilter(s step.Step) (acted bool) {
 	n := &w.network
 	f := filter{verb: s.Verb, kind: s.Kind, event: w.Tally.Events - 1}
@@ -27,7 +29,8 @@ func (w *World) addFilter(s step.Step) (acted bool) {
 		f.receivers[from] = s.To &^ step.Only(from)
 		for to := range f.receivers[from].Each {
 			for range n.links.Waiting(from, to) {
-				if message := n.links.Take(w.link(from, to)); w.kinds.of(message) == f.kind {
+				message := n.links.Take(w.link(from, to))
+				if w.kinds.of(message) == f.kind {
 					w.withhold(f.verb, from, to, message)
 					acted = true
 				} else {
@@ -40,7 +43,7 @@ func (w *World) addFilter(s step.Step) (acted bool) {
 	return acted
 }
 
-// withhold loses or postpones a message that is on no link.
+// withhold loses or postpones a message that was taken from its link, or was about to enter it.
 func (w *World) withhold(verb step.Verb, from, to int, message any) {
 	if verb == step.Lose {
 		w.traceMessage("lost ", from, to, message)
@@ -50,25 +53,27 @@ func (w *World) withhold(verb step.Verb, from, to int, message any) {
 	w.enqueue(&w.network.postponed, from, to, message)
 }
 
-// filtered reports whether a filter has taken a message that is being sent.
-func (w *World) filtered(from, to int, message any) bool {
+// applyFilters offers a new message to the filters, and reports whether a filter has taken it.
+func (w *World) applyFilters(from, to int, message any) bool {
 	n := &w.network
-	if n.sent++; w.guide != nil && n.sent%kindSample == 0 {
-		w.kinds.of(message)
+	n.sent++
+	if w.guide != nil && n.sent%kindSample == 0 {
+		w.kinds.of(message) // remembers the kind for World.Kinds
 	}
 	for i := range n.filters {
 		f := &n.filters[i]
 		if !f.receivers[from].Has(to) || w.kinds.of(message) != f.kind {
 			continue
 		}
-		w.Tally.struck(f.event, f.verb)
+		w.Tally.noteLateEffect(f.event, f.verb)
 		w.withhold(f.verb, from, to, w.copyMessage(message))
 		return true
 	}
 	return false
 }
 
-// removeFilters ends the filters of some links, for one kind or with "" for all. It reports whether there were any.
+// removeFilters stops filtering a kind of message on the links from the senders to the receivers. The kind "" means all
+// kinds. It reports whether any of these links had such a filter.
 func (n *network) removeFilters(senders, receivers step.Set, kind string) (changed bool) {
 	for i := range n.filters {
 		f := &n.filters[i]
@@ -84,13 +89,15 @@ func (n *network) removeFilters(senders, receivers step.Set, kind string) (chang
 	return changed
 }
 
-// clearWay delivers the messages that are ahead of the one that a step has met before. So a new greeting or heartbeat
-// does not take its place.
-func (w *World) clearWay(s *step.Step) {
+// deliverAhead delivers the messages that wait ahead of the first message of the kind s.Meets. So the step "lose a to
+// b, met MsgApp" still loses a MsgApp if a newer version of the library sends a heartbeat first.
+func (w *World) deliverAhead(s *step.Step) {
 	for from := range s.Nodes.Each {
-		for to := range (s.To &^ w.network.held[from]).Each {
-			for range slices.Index(w.waitingKinds(from, to), s.Meets) {
-				if w.stops() || !w.deliverFirst(from, to) {
+		reachable := s.To &^ w.network.held[from]
+		for to := range reachable.Each {
+			ahead := slices.Index(w.waitingKinds(from, to), s.Meets) // -1 if no such message waits
+			for range ahead {
+				if w.mustStop() || !w.deliverFirst(from, to) {
 					break
 				}
 			}
@@ -98,6 +105,8 @@ func (w *World) clearWay(s *step.Step) {
 	}
 }
 
+// waitingKinds returns the kind of each message on a link. It takes every message and queues it again, which leaves
+// their order unchanged.
 func (w *World) waitingKinds(from, to int) (kinds []string) {
 	links := &w.network.links
 	for range links.Waiting(from, to) {

@@ -27,7 +27,7 @@ type Harness struct {
 	values map[string][]string // of each setting
 	fixed  scenario.Choices
 
-	goroutines bool // with some settings; all runs then have the scheduler
+	goroutines bool // at least one choice of settings has goroutines, so all runs use the scheduler
 }
 
 // surveys is how many random choices of settings NewHarness tries. An operation or a setting may be declared only
@@ -39,6 +39,7 @@ func NewHarness(describe Describer, fixed scenario.Choices) (*Harness, error) {
 	h := &Harness{Describe: describe, values: map[string][]string{}, fixed: fixed}
 	random := rand.New(rand.NewPCG(0, 0))
 	for i := range surveys {
+		// Survey i chooses no index above i, so the first survey has the first value of every setting.
 		spec, err := describe(func(s step.Setting) int { return min(i, random.IntN(len(s.Values))) })
 		if err != nil {
 			return nil, err

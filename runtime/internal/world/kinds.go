@@ -11,14 +11,18 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/narrate"
 )
 
-// messageKinds names the kind of a message. That is the value of a field such as Type or Kind, or else the kind of
-// what an interface in the message holds, or else the name of the message's type.
+// messageKinds names the kind of a message, so that a step can say "lose every MsgApp". The first rule that applies
+// gives the name:
+//   - A struct with a tag, which is a field such as Type or Kind, has the tag's value as its kind.
+//   - A struct with a field of an interface type has the kind of the value in that field.
+//   - Any other message has the name of its type.
 type messageKinds struct {
-	fields map[reflect.Type]int // the index of that field, or -1
-	known  map[kindKey]string
-	names  []string
+	fields map[reflect.Type]int // caches fieldOf
+	known  map[kindKey]string   // caches the name of each key
+	names  []string             // the distinct names, in order of discovery
 }
 
+// A kindKey identifies a kind without the cost of formatting its name. It is a type, and for a tag also the value.
 type kindKey struct {
 	t      reflect.Type
 	number uint64
@@ -26,10 +30,11 @@ type kindKey struct {
 }
 
 const (
-	maxKinds     = 256 // that a guide is told of
-	maxKindDepth = 8   // of pointers, interfaces and fields, which may form a cycle
+	maxKinds     = 256 // bounds the kinds that are remembered
+	maxKindDepth = 8   // bounds the pointers, interfaces and fields that keyOf follows, since they may form a cycle
 )
 
+// of returns the kind of a message, and remembers it.
 func (k *messageKinds) of(message any) string {
 	key, isTag := k.keyOf(reflect.ValueOf(message))
 	name, ok := k.known[key]
@@ -44,34 +49,42 @@ func (k *messageKinds) of(message any) string {
 	return name
 }
 
-// keyOf also reports whether the key has the value of a field, and not only a type.
+// keyOf descends into a message until it finds a tag, or a value that only its type describes.
 func (k *messageKinds) keyOf(v reflect.Value) (key kindKey, isTag bool) {
+	var outer reflect.Type // the struct that contains v
 	for range maxKindDepth {
-		switch kind := v.Kind(); {
+		kind := v.Kind()
+		switch {
 		case kind == reflect.Interface && v.IsNil():
-			return key, false
+			return kindKey{t: outer}, false
 		case kind == reflect.Pointer && v.IsNil():
 			v = reflect.Zero(v.Type().Elem())
 		case kind == reflect.Pointer || kind == reflect.Interface:
 			v = v.Elem()
-		case isTag && v.CanInt():
-			return kindKey{t: v.Type(), number: uint64(v.Int())}, true
-		case isTag && v.CanUint():
-			return kindKey{t: v.Type(), number: v.Uint()}, true
 		case isTag:
-			return kindKey{t: v.Type(), text: v.String()}, true
+			return keyOfTag(v), true
 		case kind != reflect.Struct || k.fieldOf(v.Type()) < 0:
 			return kindKey{t: v.Type()}, false
-		default:
-			key.t = v.Type()
-			v = v.Field(k.fieldOf(key.t))
+		default: // a struct with a tag or an interface
+			outer = v.Type()
+			v = v.Field(k.fieldOf(outer))
 			isTag = v.Kind() != reflect.Interface
 		}
 	}
 	return kindKey{t: v.Type()}, false
 }
 
-// fieldOf returns the index of the field that tells the kinds of a struct apart, or -1.
+func keyOfTag(v reflect.Value) kindKey {
+	switch {
+	case v.CanInt():
+		return kindKey{t: v.Type(), number: uint64(v.Int())}
+	case v.CanUint():
+		return kindKey{t: v.Type(), number: v.Uint()}
+	}
+	return kindKey{t: v.Type(), text: v.String()}
+}
+
+// fieldOf returns the index of a struct's tag, or else of its first interface other than an error, or else -1.
 func (k *messageKinds) fieldOf(t reflect.Type) int {
 	index, ok := k.fields[t]
 	if ok {
@@ -92,13 +105,15 @@ func (k *messageKinds) fieldOf(t reflect.Type) int {
 	return index
 }
 
+// isTagField reports whether a field is an integer or a string with a name such as Type, Kind or MsgType.
 func isTagField(f reflect.StructField) bool {
 	t := f.Type
 	if t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
 	name := strings.TrimPrefix(strings.TrimPrefix(strings.ToLower(f.Name), "msg"), "message")
-	isScalar := reflect.Int <= t.Kind() && t.Kind() <= reflect.Uint64 || t.Kind() == reflect.String
+	isInteger := reflect.Int <= t.Kind() && t.Kind() <= reflect.Uint64
+	isScalar := isInteger || t.Kind() == reflect.String
 	return isScalar && (name == "type" || name == "typ" || name == "kind")
 }
 
@@ -110,5 +125,6 @@ func (key kindKey) name(isTag bool) string {
 	case key.t.Kind() == reflect.String:
 		return cmp.Or(key.text, typeName)
 	}
-	return cmp.Or(narrate.Describe(reflect.ValueOf(key.number).Convert(key.t).Interface()), strconv.FormatUint(key.number, 10))
+	tag := reflect.ValueOf(key.number).Convert(key.t).Interface() // its own type may have a String method
+	return cmp.Or(narrate.Describe(tag), strconv.FormatUint(key.number, 10))
 }

@@ -10,26 +10,32 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A Ledger says what the steps of a run have achieved. Only [World.Follow] keeps it, so a search does not pay for it.
+// A Ledger says what the steps of a run have achieved, for example that a partition has stopped a message. Comparing it
+// with a saved scenario shows whether the steps still test the same thing. Only [World.Follow] keeps a ledger, so a
+// search does not pay for it.
 type Ledger struct {
 	Steps []Achievement // for each step of the course
-	Names []string      // of the kinds of message that were sent, and of the files that were written or synced
+	Names []string      // the kinds of message that were sent, and the files that were written or synced
 
-	on      bool
-	acts    int // how often nodes have sent, written, synced or set a timer
-	sent    []sending
-	visited []bool                                     // by state
+	on      bool                                       // this run keeps the ledger
+	acts    int                                        // how often nodes have sent, written, synced or set a timer
+	sent    []sending                                  // in order of time
+	visited []bool                                     // indexed by State.Index
 	cutBy   [step.MaxNodes][step.MaxNodes]*Achievement // the latest step that has cut each link
 }
 
 // An Achievement is what one step has achieved.
 type Achievement struct {
-	Effects  scenario.Effects
-	Met      []string // the kinds of its messages, or the kind or file of the call that its crash has prevented
-	Rejected bool     // a node has rejected its request
+	Effects scenario.Effects
 
-	at       time.Duration
-	from, to step.Set
+	// Met names what the step has acted on: kinds of message, such as "MsgApp". For a crash that has prevented a
+	// write or a sync, it has the name of the file.
+	Met []string
+
+	Rejected bool // a node has rejected the step's request
+
+	at       time.Duration // when the step acted
+	from, to step.Set      // the senders and receivers of its links
 }
 
 type sending struct {
@@ -60,39 +66,56 @@ func (l *Ledger) FirstSend() time.Duration {
 	return l.sent[0].at
 }
 
-// Misses returns by how much a step has missed the previous and the next message of a kind on its links. The kind ""
-// is any.
-func (l *Ledger) Misses(event int, kind string) (by []time.Duration) {
-	a := &l.Steps[event]
+// Misses returns how far the step at an index would have to move in time to meet a message of a kind on its links. The
+// result has the negative distance to the previous message and then the distance to the next, if these exist. The kind
+// "" matches any message.
+func (l *Ledger) Misses(index int, kind string) (distances []time.Duration) {
+	a := &l.Steps[index]
+	var toPrevious, toNext time.Duration
 	for _, s := range l.sent {
-		switch {
-		case !a.from.Has(s.from) || !a.to.Has(s.to) || kind != "" && s.kind != kind:
-		case s.at < a.at:
-			by = append(by[:0], s.at-a.at)
-		case s.at > a.at:
-			return append(by, s.at-a.at)
+		isOnLink := a.from.Has(s.from) && a.to.Has(s.to)
+		hasKind := kind == "" || s.kind == kind
+		if !isOnLink || !hasKind {
+			continue
+		}
+		if s.at < a.at {
+			toPrevious = s.at - a.at
+		}
+		if s.at > a.at {
+			toNext = s.at - a.at
+			break
 		}
 	}
-	return by
+	if toPrevious != 0 {
+		distances = append(distances, toPrevious)
+	}
+	if toNext != 0 {
+		distances = append(distances, toNext)
+	}
+	return distances
 }
 
-// SendsAfter returns the next few times at which messages were sent, after each of some ascending times.
-func (l *Ledger) SendsAfter(times []time.Duration) (sends []time.Duration) {
-	const few = 4
-	left := 0
+// SendsAfter returns the first four times after each step at which messages were sent, as one sorted list without
+// duplicates. The times of the steps have to be sorted.
+func (l *Ledger) SendsAfter(stepTimes []time.Duration) (sends []time.Duration) {
+	const sendsPerStep = 4
+	nextStep := 0
+	wanted := 0 // how many more times to collect for the latest step
 	for i, s := range l.sent {
-		for ; len(times) > 0 && times[0] < s.at; times = times[1:] {
-			left = few
+		for nextStep < len(stepTimes) && stepTimes[nextStep] < s.at {
+			nextStep++
+			wanted = sendsPerStep
 		}
-		if left > 0 && (i == 0 || l.sent[i-1].at < s.at) {
+		isNewTime := i == 0 || l.sent[i-1].at < s.at
+		if wanted > 0 && isNewTime {
 			sends = append(sends, s.at)
-			left--
+			wanted--
 		}
 	}
 	return sends
 }
 
-// Visited reports whether some node has visited a state, in a run that has triggers.
+// Visited reports whether any node has visited a state. Only a run with triggers notes visits.
 func (l *Ledger) Visited(s *states.State) bool { return s.Index < len(l.visited) && l.visited[s.Index] }
 
 func (l *Ledger) noteVisit(s *states.State) {
@@ -105,15 +128,16 @@ func (l *Ledger) noteVisit(s *states.State) {
 	l.visited[s.Index] = true
 }
 
-// achievement returns that of the current step. It is nil without a ledger, during a cue, and after the last step.
+// achievement returns the ledger's entry for the current step. It returns nil without a ledger, during a step that only
+// waits, and after the last step.
 func (w *World) achievement() *Achievement {
-	if !w.Ledger.on || w.watch.waits || w.watch.ended {
+	if !w.Ledger.on || w.watch.inCue || w.watch.ended {
 		return nil
 	}
 	return &w.Ledger.Steps[w.Tally.Events-1]
 }
 
-// noteStep comes before a step acts.
+// noteStep fills in the entry of a step that is about to act.
 func (w *World) noteStep(s *step.Step) {
 	a := w.achievement()
 	if a == nil {
@@ -122,17 +146,20 @@ func (w *World) noteStep(s *step.Step) {
 	a.at = w.network.clock
 	a.from = s.Nodes
 	a.to = s.To
-	if s.Needs(w.spec.Nodes) != 0 && w.Tally.Conclusive() {
+	fault := s.Needs(w.spec.Nodes)
+	nodesHaveWorked := w.Tally.Conclusive() // they have decided or answered something
+	if fault != 0 && nodesHaveWorked {
 		a.Effects |= scenario.FollowedWork
 	}
-	if s.Needs(w.spec.Nodes) == step.Partitions {
+	if fault == step.Partitions { // the verb is Hold, Block or Partition
 		w.noteCut(a, s.Nodes, s.To)
 	}
-	if s.Verb == step.Partition {
+	if s.Verb == step.Partition { // only this verb also cuts the opposite direction
 		w.noteCut(a, s.To, s.Nodes)
 	}
 }
 
+// noteCut notes that a step cuts links. The cut is felt if a message waits there now, or is sent there later.
 func (w *World) noteCut(a *Achievement, senders, receivers step.Set) {
 	for from := range senders.Each {
 		for to := range (receivers &^ step.Only(from)).Each {
@@ -186,12 +213,15 @@ func (w *World) noteSend(from, to int, message any) {
 // activity grows whenever a node does something that the world can see.
 func (w *World) activity() int { return w.Ledger.acts + w.Tally.Decisions }
 
-// noteRequests comes at the end of a run, because a response may come at any time. A node need not respond at all, so
-// it also counts as ready if a request has made it do something.
+// noteRequests notes the outcome of each step's request. It is called at the end of a run, because a response may come
+// at any time. A node need not respond at all, so it also counts as ready if the request has made it do something.
 func (w *World) noteRequests() {
 	for _, r := range w.clients.requests {
-		switch a := r.step; {
-		case a == nil:
+		a := r.achievement
+		if a == nil { // the recovery has made the request
+			continue
+		}
+		switch {
 		case r.outcome == answered:
 			a.Effects |= scenario.WasReady | scenario.Succeeded
 		case r.outcome == rejected:

@@ -9,16 +9,18 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/step"
 )
 
-// A stall is a check of liveness that does not hold yet. Most stalls end, so only explain puts one into words.
+// A stall is a check of liveness that does not hold yet. Most stalls end by themselves, so a stall has only the facts,
+// from which [World.explain] makes a message if the run fails.
 type stall struct {
 	check string   // "" if all checks hold
-	nodes step.Set // for which it does not hold
+	nodes step.Set // the nodes for which the check does not hold
 
-	decision *decision // of checkDurable
-	op       int       // of checkAnswered
-	err      error     // of the user's check
+	decision *decision // for checkDurable: the decision that the node lacks
+	op       int       // for checkAnswered: the operation that lacks a response
+	err      error     // for a check of c.Finally: its error
 }
 
+// needsDecision reports whether the check can only hold once the nodes decide or answer something.
 func (s stall) needsDecision() bool { return s.check == checkProgress || s.check == checkAnswered }
 
 // NeverBegan reports whether a check has failed in the latest run because nothing at all was decided or answered.
@@ -26,7 +28,8 @@ func (w *World) NeverBegan(check string) bool {
 	return stall{check: check}.needsDecision() && !w.Tally.Conclusive()
 }
 
-// unfinished returns the first check that waits for more requests.
+// unfinished evaluates the checks for which the recovery keeps making requests: progress, answers and durability. It
+// returns the first check that does not hold, or the zero stall.
 func (w *World) unfinished(members step.Set) stall {
 	r := &w.recovery
 	if w.spec.Progress {
@@ -42,7 +45,8 @@ func (w *World) unfinished(members step.Set) stall {
 	}
 	for _, op := range w.spec.Answered {
 		answeredAt, rejectedAt := w.clients.responses(op, r.requests)
-		if silent := members &^ answeredAt &^ rejectedAt; silent != 0 || answeredAt == 0 {
+		silent := members &^ (answeredAt | rejectedAt)
+		if silent != 0 || answeredAt == 0 {
 			return stall{check: checkAnswered, nodes: silent, op: op}
 		}
 	}
@@ -56,7 +60,8 @@ func (w *World) unfinished(members step.Set) stall {
 	return stall{}
 }
 
-// unsettled returns the first final check that does not hold. It reports whether the checks had anything to judge.
+// unsettled evaluates the checks that have to hold once the requests have ended: c.Converge and c.Finally. It returns
+// the first check that does not hold, or the zero stall. It also reports whether the checks had anything to judge.
 func (w *World) unsettled(members step.Set) (s stall, compared bool) {
 	if w.spec.State != nil && members.Len() > 1 {
 		first := step.Only(members.First())
@@ -68,7 +73,7 @@ func (w *World) unsettled(members step.Set) (s stall, compared bool) {
 		}
 		compared = state != ""
 	}
-	if w.someAway() {
+	if w.someAway() { // c.Finally applies only when all nodes are back
 		return stall{}, compared
 	}
 	name, err := w.firstFailing(w.spec.Finally)
@@ -83,7 +88,7 @@ func (w *World) stateOf(id int) string {
 	return w.spec.State(node)
 }
 
-// explain says what is missing.
+// explain returns the message of the failure for a stall.
 func (w *World) explain(s stall) string {
 	for id := range w.recovery.present.Each {
 		if w.machines[id].node == nil {
@@ -106,13 +111,14 @@ func (w *World) explain(s stall) string {
 		return fmt.Sprintf("%s has decided %v in slot %d, but %v has neither decided nor restored that slot since its start",
 			step.Name(d.node), d.statement, d.slot, s.nodes)
 	}
+	// Only checkConverged is left, for which s.nodes has two nodes that differ.
 	one := s.nodes.First()
 	other := (s.nodes &^ step.Only(one)).First()
 	a, b := consistency.FirstDifference(w.stateOf(one), w.stateOf(other))
 	return fmt.Sprintf("%s has %q where %s has %q", step.Name(one), a, step.Name(other), b)
 }
 
-// advice returns what may end a stall of a correct protocol, or "".
+// advice returns a hint for the message of a stall if the protocol may only be slow, or else "".
 func (w *World) advice(s stall) string {
 	if s.check == checkProgress && s.nodes != 0 && w.catchesUp(s.nodes.First()) {
 		return " (if the protocol may be that slow, raise c.Recovery)"
@@ -122,22 +128,25 @@ func (w *World) advice(s stall) string {
 
 // catchesUp reports whether a node is behind, but has reached a new slot in the last quarter of the time to recover.
 func (w *World) catchesUp(id int) bool {
-	own := w.log.ends[id]
-	return 0 < own && own < w.log.end && w.network.clock-w.log.grewAt[id] < w.spec.Recovery/4
+	nodeEnd := w.log.ends[id]
+	isBehind := 0 < nodeEnd && nodeEnd < w.log.end
+	sinceGrowth := w.network.clock - w.log.grewAt[id]
+	return isBehind && sinceGrowth < w.spec.Recovery/4
 }
 
 func (w *World) explainProgress(behind int) string {
 	end := w.log.end
-	switch own := w.log.ends[behind]; {
+	nodeEnd := w.log.ends[behind]
+	switch {
 	case end == 0:
 		return "no node has decided anything"
 	case w.catchesUp(behind):
-		return fmt.Sprintf("%s is still catching up at slot %d, while others are at slot %d", step.Name(behind), own-1, end-1)
+		return fmt.Sprintf("%s is still catching up at slot %d, while others are at slot %d", step.Name(behind), nodeEnd-1, end-1)
 	case end == w.recovery.end:
 		return fmt.Sprintf("no node gets beyond slot %d", end-1)
-	case own == 0:
+	case nodeEnd == 0:
 		return fmt.Sprintf("%s has decided nothing, while others are at slot %d", step.Name(behind), end-1)
 	default:
-		return fmt.Sprintf("%s stays at slot %d, while others are at slot %d", step.Name(behind), own-1, end-1)
+		return fmt.Sprintf("%s stays at slot %d, while others are at slot %d", step.Name(behind), nodeEnd-1, end-1)
 	}
 }

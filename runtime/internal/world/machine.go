@@ -9,7 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/step"
 )
 
-// A machine is the place of a node. Its clock and its disk outlast a crash.
+// A machine hosts one node. Its clock and its disk outlast a crash.
 type machine struct {
 	w     *World
 	id    int
@@ -21,11 +21,13 @@ type machine struct {
 	timers  timers
 	paused  bool
 
-	coming   step.Crash // waits for a call, unless Before is NoCall
-	comingOf int        // the event of that crash
-	doomed   bool       // that crash comes before the next call of any kind, or else at the end of the task
-	restarts bool       // it has crashed, and starts again as soon as the world is back in control
-	shown    string     // the state of the node in the timeline
+	// A step can plan a crash that interrupts the node later, for example before its second sync.
+	planned    step.Crash // pending if its Before names a call, or if crashIsDue is set
+	plannedBy  int        // the index of that step
+	crashIsDue bool       // the crash comes before the next send, write or sync, or else when the node returns
+
+	restarts bool   // the node has crashed, and starts again as soon as the world is back in control
+	shown    string // the state of the node that the timeline has shown last
 }
 
 func (m *machine) reset(w *World, id int) {
@@ -51,7 +53,7 @@ func (m *machine) start() bool {
 	}
 	m.process = &Process{machine: m}
 	m.restarts = false
-	clear(m.w.watch.latest[m.id])
+	clear(m.w.watch.latest[m.id]) // the new process has visited no state
 	m.trace("starts")
 	m.run(task{kind: starting})
 	return true
@@ -66,7 +68,7 @@ func (m *machine) pause() bool {
 	return true
 }
 
-// resume leaves the timers that are overdue to the next step that lets time pass, so that a request can come first.
+// resume ends a pause. Overdue timers fire only in the next step that lets time pass, so a request can come first.
 func (m *machine) resume() bool {
 	if !m.paused {
 		return false
@@ -76,12 +78,13 @@ func (m *machine) resume() bool {
 	return true
 }
 
+// kill crashes the node now, or plans a crash before one of its calls.
 func (m *machine) kill(c step.Crash) bool {
 	switch {
-	case c.Before != step.NoCall: // on a machine that is down, it can interrupt the next start
-		m.coming = c
-		m.comingOf = m.w.Tally.Events - 1
-		return false // until the call comes
+	case c.Before != step.NoCall: // if the machine is down, the crash can interrupt its next start
+		m.planned = c
+		m.plannedBy = m.w.Tally.Events - 1
+		return false // crashAsPlanned counts the effect
 	case m.process == nil:
 		return false
 	}
@@ -92,19 +95,19 @@ func (m *machine) kill(c step.Crash) bool {
 	return true
 }
 
-// spare calls off a crash that waits for a call.
-func (m *machine) spare() bool {
-	wasComing := m.coming.Before != step.NoCall
-	m.coming = step.Crash{}
-	return wasComing
+// cancelCrash calls off a crash that waits for a call.
+func (m *machine) cancelCrash() bool {
+	wasPlanned := m.planned.Before != step.NoCall
+	m.planned = step.Crash{}
+	return wasPlanned
 }
 
-// crashAsPlanned makes the crash that has been waiting.
+// crashAsPlanned carries out the planned crash.
 func (m *machine) crashAsPlanned() {
-	crash := m.coming
-	m.w.Tally.struck(m.comingOf, step.Kill)
-	m.spare()
-	m.doomed = false
+	crash := m.planned
+	m.w.Tally.noteLateEffect(m.plannedBy, step.Kill)
+	m.cancelCrash()
+	m.crashIsDue = false
 	m.crash(crash)
 }
 

@@ -18,20 +18,20 @@ type network struct {
 	postponed sim.Network
 	clock     time.Duration
 
-	// These sets have the receivers of each sender.
+	// Each of these arrays is a set of links. For example, held[from].Has(to) says that a link is held.
 	busy    [step.MaxNodes]step.Set // the link may have messages
 	held    [step.MaxNodes]step.Set // the link delivers nothing
 	blocked [step.MaxNodes]step.Set // it also loses new messages
 
 	filters []filter
-	sent    int       // messages, in all runs
-	senders [16]uint8 // of the latest messages, in a ring
+	sent    int       // counts the messages of all runs
+	senders [16]uint8 // a ring buffer with the senders of the latest messages
 
-	due    []batch // memory for deliver
+	due    []batch // a buffer that deliver reuses
 	shared []sharedMessage
 }
 
-// A batch is the first messages of a link.
+// A batch says how many messages to deliver from one link.
 type batch struct{ from, to, messages int }
 
 func (n *network) reset(nodes int) {
@@ -65,13 +65,16 @@ func (p *Process) Send(to int, message any) {
 
 func (w *World) send(from, to int, message any) {
 	w.noteSend(from, to, message)
-	switch {
-	case w.network.blocked[from].Has(to):
+	n := &w.network
+	if n.blocked[from].Has(to) {
 		w.traceMessage("lost ", from, to, message)
-	case !w.filtered(from, to, message):
-		w.network.senders[w.network.sent%len(w.network.senders)] = uint8(from)
-		w.enqueue(&w.network.links, from, to, w.copyMessage(message))
+		return
 	}
+	if w.applyFilters(from, to, message) {
+		return
+	}
+	n.senders[n.sent%len(n.senders)] = uint8(from)
+	w.enqueue(&n.links, from, to, w.copyMessage(message))
 }
 
 func (w *World) enqueue(links *sim.Network, from, to int, message any) {
@@ -81,15 +84,18 @@ func (w *World) enqueue(links *sim.Network, from, to int, message any) {
 	}
 }
 
-// deliver delivers the first message of some links, or all that wait now. It reports whether there were any.
+// deliver delivers the first message of each link from the senders to the receivers, or all their messages. It reports
+// whether any message has left its link.
 func (w *World) deliver(senders, receivers step.Set, all bool) (acted bool) {
 	n := &w.network
 	if n.links.InFlight() == 0 {
 		return false
 	}
+	// Count the messages before delivering any, so that their replies wait for the next delivery.
 	n.due = n.due[:0]
 	for from := range senders.Each {
-		for to := range (receivers & n.busy[from] &^ n.held[from]).Each {
+		reachable := receivers &^ n.held[from]
+		for to := range (reachable & n.busy[from]).Each {
 			if count := n.count(from, to, all); count > 0 {
 				n.due = append(n.due, batch{from, to, count})
 			} else {
@@ -99,7 +105,7 @@ func (w *World) deliver(senders, receivers step.Set, all bool) (acted bool) {
 	}
 	for _, b := range n.due {
 		for range b.messages {
-			if w.stops() || !w.deliverFirst(b.from, b.to) {
+			if w.mustStop() || !w.deliverFirst(b.from, b.to) {
 				break
 			}
 			acted = true
@@ -116,9 +122,11 @@ func (n *network) count(from, to int, all bool) int {
 	return min(n.links.Waiting(from, to), 1)
 }
 
-// deliverFirst reports whether the first message has left its link.
+// deliverFirst delivers the first message of a link, and reports whether the message has left the link. A message to a
+// node that is down is lost, if the harness allows losses. Otherwise it waits until the node can take it.
 func (w *World) deliverFirst(from, to int) bool {
-	switch m := &w.machines[to]; {
+	m := &w.machines[to]
+	switch {
 	case m.serves():
 		message := w.network.links.Take(w.link(from, to))
 		w.traceMessage("", from, to, message)
@@ -172,18 +180,20 @@ func (w *World) disturbFirst(verb step.Verb, from, to int) {
 		later := n.links.Waiting(from, to)
 		w.enqueue(&n.links, from, to, message)
 		w.enqueue(&n.links, from, to, w.copyMessage(message))
-		for range later {
+		for range later { // move the other messages behind the two
 			w.enqueue(&n.links, from, to, n.links.Take(link))
 		}
 	}
 }
 
-// cut holds or blocks links, and reports whether that changes any. A network that must not lose messages only holds.
+// cut holds or blocks the links of a step, and reports whether any link has changed. If the harness allows no losses,
+// it holds the links that it would otherwise block.
 func (w *World) cut(s step.Step) bool {
 	loses := s.Verb != step.Hold && w.allows(step.Losses)
 	changed := w.network.cut(s.Nodes, s.To, loses)
-	if s.Verb == step.Partition && w.network.cut(s.To, s.Nodes, loses) {
-		changed = true
+	if s.Verb == step.Partition {
+		changedReverse := w.network.cut(s.To, s.Nodes, loses)
+		changed = changed || changedReverse
 	}
 	return changed
 }
@@ -201,7 +211,8 @@ func (n *network) cut(senders, receivers step.Set, loses bool) (changed bool) {
 	return changed
 }
 
-// release ends the faults of some links, and reports whether there were any. With a kind of message, cut links stay cut.
+// release ends the faults of the links from the senders to the receivers, and queues their postponed messages again. If
+// kind is not "", the only faults that end are the filters for that kind. It reports whether anything has changed.
 func (w *World) release(senders, receivers step.Set, kind string) bool {
 	n := &w.network
 	changed := n.removeFilters(senders, receivers, kind)

@@ -28,10 +28,11 @@ func (p *Process) Refuse(format string, args ...any) {
 	}
 }
 
-// acts reports whether a call of the process takes effect. It is a mistake if another process makes the call.
-func (p *Process) acts() bool {
+// mayAct reports whether a call of the process takes effect. It is a mistake if another process makes the call.
+func (p *Process) mayAct() bool {
 	const advice = "(let c.Start create every part of a node, and share nothing between nodes)"
-	switch running := p.machine.w.running; {
+	running := p.machine.w.running
+	switch {
 	case running == p || running == nil:
 		return !p.ended
 	case p.ended:
@@ -45,30 +46,31 @@ func (p *Process) acts() bool {
 // errCrash unwinds the stack of a node without goroutines that crashes in the middle of its work.
 var errCrash = errors.New("the node has crashed")
 
-// survives is called before a call takes effect. It reports whether the process is still there to make it.
-// The object of the call is a message or a *File.
+// survives is called before a send, write or sync, and reports whether the call takes effect. If a crash is planned for
+// this call, survives crashes the node and does not return. The object of the call is a message or a *File.
 func (p *Process) survives(call step.Call, object any) bool {
-	if !p.acts() {
+	if !p.mayAct() {
 		return false
 	}
 	m := p.machine
 	name := m.w.noteCall(object)
-	if m.coming.Before != call && !m.doomed {
+	if m.planned.Before != call && !m.crashIsDue {
 		return true
 	}
-	if m.coming.Nth--; m.coming.Nth > 0 {
+	m.planned.Nth--
+	if m.planned.Nth > 0 {
 		return true
 	}
-	if name != "" {
-		a := &m.w.Ledger.Steps[m.comingOf]
+	if name != "" { // the run keeps a ledger
+		a := &m.w.Ledger.Steps[m.plannedBy]
 		a.Met = appendNew(a.Met, name)
 	}
 	m.crashAsPlanned()
-	ijon.Run{}.Suspend()
+	ijon.Run{}.Suspend() // the panic runs the node's deferred calls, whose annotations must not count
 	panic(errCrash)
 }
 
-// A task is one call of the user's code. It is no closure, because that would allocate.
+// A task is one call of the user's code. It is a struct because a closure would allocate.
 type task struct {
 	kind    taskKind
 	from    int
@@ -91,7 +93,7 @@ const (
 func (m *machine) run(t task) {
 	w := m.w
 	ijon.Node(m.id)
-	w.Tally.ran(m, t.kind, t.from)
+	w.Tally.noteTask(m, t.kind, t.from)
 	w.running = m.process
 	if w.Scheduler == nil {
 		m.process.call(&t)
@@ -100,7 +102,7 @@ func (m *machine) run(t task) {
 		m.process.schedule(t)
 	}
 	w.running = nil
-	if m.doomed {
+	if m.crashIsDue {
 		m.crashAsPlanned()
 	}
 	if ijon.Tracing() {
@@ -115,7 +117,8 @@ func (m *machine) run(t task) {
 // call does a task on the world's goroutine.
 func (p *Process) call(t *task) {
 	defer func() {
-		if p.ended { // any panic follows from errCrash, and a real crash would not have run that code
+		// After a crash, the panic is errCrash or comes from a deferred call that a real crash would not have run.
+		if p.ended {
 			_ = recover()
 			ijon.Run{}.Continue()
 		}
@@ -129,7 +132,8 @@ func (p *Process) do(t *task) {
 	spec := m.w.spec
 	switch t.kind {
 	case starting:
-		if node := spec.Start(p); !p.ended {
+		node := spec.Start(p)
+		if !p.ended {
 			m.node = node
 		}
 	case receiving:

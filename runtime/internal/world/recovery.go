@@ -10,23 +10,25 @@ import (
 	"github.com/ijongo/ijongo/runtime/sim"
 )
 
-// A recovery is the end of a run. It has a phase in which some nodes stay away, if the input names any, and then a
-// phase with all nodes. The first phase finds stalls that the return of a node would hide.
+// A recovery is the end of a run, in which the faults are over and the checks of liveness have to come true. If the
+// input names nodes that stay away, the other nodes first have to recover without them. That finds stalls which the
+// return of a node would hide. The last phase has all nodes.
 type recovery struct {
 	begun   bool
 	random  rand.PCG
-	present step.Set
-	ids     []int // of the present nodes
+	present step.Set // the nodes that take part in the current phase
+	ids     []int    // the same nodes, as a list for c.Quorum
 
-	// What the current wait demands:
-	end       uint64 // members decide a slot from here on
-	decisions int    // members have so many of the first decisions
-	requests  int    // requests after so many are answered
-	asked     int    // the node that has had the latest requests
+	// These fields separate earlier work from the new work that awaitWork demands.
+	end       uint64 // each member has to decide this slot or a later slot
+	decisions int    // the number of earlier decisions, all of which each member has to know
+	requests  int    // the number of earlier requests, whose answers do not count
+
+	asked int // the node that askNext has chosen last, or -1
 }
 
-// looksPerTimeout is how often the recovery evaluates its checks.
-const looksPerTimeout = 4
+// pollsPerTimeout is how often the recovery evaluates its checks.
+const pollsPerTimeout = 4
 
 // Settle ends the faults, and waits for the checks of liveness.
 func (w *World) Settle() *sim.Violation {
@@ -74,43 +76,44 @@ func (w *World) recoverWith(present step.Set) bool {
 
 // awaitWork makes requests until the members have done their work, and reports whether they have.
 func (w *World) awaitWork() bool {
-	next := 0 // the look at which a node gets requests
-	for look := 0; !w.over; look++ {
+	next := 0 // the poll at which to make the next requests
+	for poll := 0; !w.over; poll++ {
 		members := w.members()
 		stall := w.unfinished(members)
 		if stall.check == "" {
 			return true
 		}
-		if w.givesUp(look, stall) {
+		if w.givesUp(poll, stall) {
 			break
 		}
-		if look == next {
+		if poll == next {
 			w.askNext(members)
-			next += w.pauseAfter(look)
+			next += w.pauseAfter(poll)
 		}
-		w.wait(w.spec.Timeout / looksPerTimeout)
+		w.wait(w.spec.Timeout / pollsPerTimeout)
 	}
 	return false
 }
 
-// pauseAfter returns the looks until the next requests. Clients back off at random, up to three timeouts, because
-// steady requests can keep proposers interrupting each other for ever.
-func (w *World) pauseAfter(look int) int {
-	longest := min(1+look/(2*len(w.machines)), 3*looksPerTimeout)
+// pauseAfter returns the number of polls until the next requests. Clients back off at random, because steady requests
+// can keep proposers interrupting each other for ever. The longest pause grows with time, up to three timeouts.
+func (w *World) pauseAfter(poll int) int {
+	longest := min(1+poll/(2*len(w.machines)), 3*pollsPerTimeout)
 	return 1 + int(w.recovery.random.Uint64()%uint64(longest))
 }
 
 // askNext calls the repeated operations on the member whose turn it is, with the first value of each argument.
 func (w *World) askNext(members step.Set) {
 	r := &w.recovery
-	if later := members &^ step.AllOf(r.asked+1); later != 0 {
+	later := members &^ step.AllOf(r.asked+1) // the members with a higher number
+	if later != 0 {
 		members = later
 	}
 	if members == 0 {
 		return
 	}
 	r.asked = members.First()
-	// An operation may cancel the one before it on its node, so each comes last at times.
+	// An operation may cancel the previous operation on its node. Rotate their order, so that each is sometimes last.
 	ops := w.spec.Repeated
 	first := int(r.random.Uint64() % step.MaxOps)
 	for i := range ops {
@@ -120,41 +123,45 @@ func (w *World) askNext(members step.Set) {
 }
 
 // awaitRest waits without requests until the final checks have held for a whole timeout, and reports whether they
-// have. A single look could come before a message that makes the replicas differ again.
+// have. A single poll could come before a message that makes the replicas differ again.
 func (w *World) awaitRest() bool {
 	hasFinalChecks := w.spec.State != nil || len(w.spec.Finally) > 0
 	if !hasFinalChecks && w.spec.Progress {
-		return true // the messages that were in flight have arrived
+		return true // awaitWork has already given the messages in flight time to arrive
 	}
-	held := 0
-	for look := 0; !w.over; look++ {
+	held := 0 // the number of polls in a row at which the checks have held
+	for poll := 0; !w.over; poll++ {
 		stall, compared := w.unsettled(w.members())
 		switch {
-		case stall.check == "" && held == looksPerTimeout:
+		case stall.check == "" && held == pollsPerTimeout:
 			w.Tally.Settled = w.Tally.Settled || compared
 			return true
 		case stall.check == "":
 			held++
-		case w.givesUp(look, stall):
+		case w.givesUp(poll, stall):
 			return false
 		default:
 			held = 0
 		}
-		w.wait(w.spec.Timeout / looksPerTimeout)
+		w.wait(w.spec.Timeout / pollsPerTimeout)
 	}
 	return false
 }
 
-// givesUp reports whether a wait ends although a check does not hold. It gives the run its verdict.
-func (w *World) givesUp(look int, s stall) bool {
-	isLate := time.Duration(look)*w.spec.Timeout/looksPerTimeout >= w.spec.Recovery
-	switch {
-	case w.someAway() && !w.hasQuorum(): // the protocol promises nothing, so the others return
-	case !isLate:
+// givesUp reports whether to stop waiting for a check that does not hold. If the time to recover is over, it also fails
+// or excuses the run.
+func (w *World) givesUp(poll int, s stall) bool {
+	if w.someAway() && !w.hasQuorum() {
+		return true // the protocol promises nothing, so go on to the phase with all nodes
+	}
+	waited := time.Duration(poll) * w.spec.Timeout / pollsPerTimeout
+	if waited < w.spec.Recovery {
 		return false
+	}
+	switch {
 	case !w.hasQuorum():
 		w.excuse("c.Quorum was false with all nodes present")
-	case w.Searching && !w.conclusive && !w.Tally.Conclusive() && s.needsDecision():
+	case w.Searching && !w.anyRunConclusive() && s.needsDecision():
 		w.excuse("no run had decided or answered anything yet")
 	case w.someAway():
 		w.fail(s.check, "with nodes away", "%s, after %v with %v away and no other fault%s", w.explain(s), w.spec.Recovery, w.away, w.advice(s))
@@ -163,6 +170,8 @@ func (w *World) givesUp(look int, s stall) bool {
 	}
 	return true
 }
+
+func (w *World) anyRunConclusive() bool { return w.conclusive || w.Tally.Conclusive() }
 
 func (w *World) someAway() bool { return w.recovery.present != w.all() }
 
@@ -179,7 +188,7 @@ func (w *World) hasQuorum() bool {
 	return true
 }
 
-// members returns the present nodes that belong to the cluster, in the view of the one that has decided most.
+// members returns the present nodes that belong to the cluster, in the view of the node with the longest log.
 func (w *World) members() step.Set {
 	members := w.recovery.present
 	if w.spec.Member == nil {
@@ -187,7 +196,8 @@ func (w *World) members() step.Set {
 	}
 	ahead := -1
 	for id := range members.Each {
-		if w.machines[id].node != nil && (ahead < 0 || w.log.ends[id] > w.log.ends[ahead]) {
+		isLongest := ahead < 0 || w.log.ends[id] > w.log.ends[ahead]
+		if isLongest && w.machines[id].node != nil {
 			ahead = id
 		}
 	}
@@ -200,7 +210,7 @@ func (w *World) members() step.Set {
 }
 
 // senders returns the nodes whose messages arrive now. In the recovery, one node is sometimes a little late, because
-// nodes in perfect step can split their votes for ever, as no real ones do.
+// nodes in perfect step can split their votes for ever. Real networks have enough jitter to prevent that.
 func (w *World) senders() step.Set {
 	if !w.recovery.begun {
 		return w.all()
@@ -209,5 +219,6 @@ func (w *World) senders() step.Set {
 	if !isOddRound {
 		return w.all()
 	}
-	return w.all() &^ step.Only(int(w.recovery.random.Uint64()%uint64(len(w.machines))))
+	late := int(w.recovery.random.Uint64() % uint64(len(w.machines)))
+	return w.all() &^ step.Only(late)
 }

@@ -13,18 +13,21 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/consistency"
 )
 
-// An access is what a request has done to a register. Time is counted in requests, so a request begins at its ID.
+// An access is the read or write of a key that a request has made. Each write stores the ID of its request, so the
+// result of a read identifies a write, even if that write has not been answered.
+//
+// Times are logical: the time is the number of requests that have begun. So request 7 begins at time 7.
 type access struct {
 	key   string
 	reads bool
 	value uint64 // the ID of the write, or 0 for the initial value
-	seen  uint64 // when a client first saw its effect, or 0 if the request is no known access
-	ended uint64 // when it was answered, or 0 for a write that has only been read
+	seen  uint64 // when a client first saw its effect; 0 if the request is not known to read or write
+	ended uint64 // when it was answered; 0 for a write that is only known from a read
 }
 
 // Wrote answers a request that has stored its ID under a key.
 func (p *Process) Wrote(id uint64, key string) {
-	r := p.answering(id)
+	r := p.markAnswered(id)
 	if r == nil {
 		return
 	}
@@ -41,7 +44,7 @@ func (p *Process) Wrote(id uint64, key string) {
 // Read answers a request with the value of a key, and checks that the key's history is still linearizable.
 // The answer to a write needs no such check, because it only constrains later requests.
 func (p *Process) Read(id uint64, key string, value uint64) {
-	r := p.answering(id)
+	r := p.markAnswered(id)
 	if r == nil {
 		return
 	}
@@ -50,8 +53,8 @@ func (p *Process) Read(id uint64, key string, value uint64) {
 	if ijon.Tracing() {
 		p.machine.tracef("answers %s: %q is %d", w.requestName(id), key, value)
 	}
-	w.Tally.checked(checkLinear, "")
-	if takenForWrite := r.access.seen != 0; takenForWrite {
+	w.Tally.noteCheck(checkLinear, "")
+	if r.access.seen != 0 { // an earlier read has returned this request's ID, as if it were a write
 		w.failUnwritten(r.access.key, id)
 	}
 	r.access = access{key: key, reads: true, value: value, seen: c.now(), ended: c.now()}
@@ -65,7 +68,8 @@ func (p *Process) Read(id uint64, key string, value uint64) {
 
 func (c *clients) now() uint64 { return uint64(len(c.requests)) }
 
-// seeWrite notes that a request has written a key, and reports whether that is possible.
+// seeWrite notes that a request has written a key. It reports false if that is impossible, because the request does not
+// exist, is a read, or has written another key.
 func (c *clients) seeWrite(id uint64, key string) bool {
 	if id > c.now() {
 		return false
@@ -82,17 +86,19 @@ func (c *clients) seeWrite(id uint64, key string) bool {
 func (c *clients) hasRival(key string, value uint64) bool {
 	later := c.requests
 	if value != 0 {
-		later = later[c.requests[value-1].access.seen:]
+		firstSeen := c.requests[value-1].access.seen
+		later = later[firstSeen:]
 	}
 	for i := range later {
-		if a := &later[i].access; a.seen != 0 && a.key == key && a.value != value {
+		a := &later[i].access
+		if a.seen != 0 && a.key == key && a.value != value {
 			return true
 		}
 	}
 	return false
 }
 
-// history returns the known accesses to a key.
+// history returns the known accesses to a key. It doubles their times, so that an answer fits between two calls.
 func (c *clients) history(key string) (history consistency.History) {
 	for i, r := range c.requests {
 		a := r.access
@@ -102,7 +108,7 @@ func (c *clients) history(key string) (history consistency.History) {
 		id := i + 1
 		entry := &consistency.Access{ID: id, Call: 2 * int64(id), Ack: consistency.Never, Reads: a.reads}
 		if a.ended != 0 {
-			entry.Ack = 2*int64(a.ended) + 1 // between two calls
+			entry.Ack = 2*int64(a.ended) + 1
 		}
 		switch {
 		case !a.reads:
@@ -115,6 +121,8 @@ func (c *clients) history(key string) (history consistency.History) {
 	return history
 }
 
+// checkRegister fails the run unless the history of a key is linearizable. The message lists a witness: accesses that
+// contradict each other, and the writes whose values they have read.
 func (w *World) checkRegister(key string) {
 	history := w.clients.history(key).Effective()
 	witness := history.Unlinearizable()

@@ -33,21 +33,22 @@ func (r Request) Refuse(format string, args ...any) { r.w.Refuse(Mistakef(format
 
 // clients is what the callers of operations have seen.
 type clients struct {
-	requests []request // at their ID minus 1
-	newest   answer
+	requests []request // indexed by ID-1
+	newest   answer    // the answer with the highest slot so far
 }
 
 type request struct {
 	op      int
 	node    int
-	before  answer // the newest when the request was made
+	before  answer // the value of clients.newest when the request was made
 	outcome outcome
 	access  access
 
-	step     *Achievement // of the step that has made it, or nil
-	hasActed bool         // the node has done something when it got the request
+	achievement *Achievement // the ledger's entry for the step that has made the request, or nil
+	hasActed    bool         // the node has done something when it got the request
 }
 
+// An answer says as of which slot of the replicated log a request was answered.
 type answer struct {
 	request uint64
 	slot    uint64
@@ -67,7 +68,7 @@ func (w *World) request(m *machine, op, args int) bool {
 		return false
 	}
 	c := &w.clients
-	c.requests = append(c.requests, request{op: op, node: m.id, before: c.newest, step: w.achievement()})
+	c.requests = append(c.requests, request{op: op, node: m.id, before: c.newest, achievement: w.achievement()})
 	w.Tally.Ops[op].Called++
 	r := Request{ID: uint64(len(c.requests)), w: w, op: op, args: args}
 	if ijon.Tracing() {
@@ -79,22 +80,23 @@ func (w *World) request(m *machine, op, args int) bool {
 	return true
 }
 
-// waiting returns a request that has had no response yet, or nil. A client takes only the first response.
-func (p *Process) waiting(id uint64) *request {
+// pendingRequest returns the request with an ID, or nil if it has had a response. A client takes only the first.
+func (p *Process) pendingRequest(id uint64) *request {
 	requests := p.machine.w.clients.requests
 	if id == 0 || id > uint64(len(requests)) {
 		p.Refuse("there is no request %d (pass the ID of a Request)", id)
 		return nil
 	}
-	if r := &requests[id-1]; p.acts() && r.outcome == pending {
+	r := &requests[id-1]
+	if p.mayAct() && r.outcome == pending {
 		return r
 	}
 	return nil
 }
 
-// answering is like waiting, but also counts the request as answered.
-func (p *Process) answering(id uint64) *request {
-	r := p.waiting(id)
+// markAnswered is like pendingRequest, but also counts the request as answered.
+func (p *Process) markAnswered(id uint64) *request {
+	r := p.pendingRequest(id)
 	if r != nil {
 		r.outcome = answered
 		p.machine.w.Tally.Ops[r.op].Answered++
@@ -102,9 +104,9 @@ func (p *Process) answering(id uint64) *request {
 	return r
 }
 
-// Answer checks that an answer is no older than those that clients had when they made the request.
+// Answer answers a request as of a slot. The run fails if a client had seen a later slot before the request was made.
 func (p *Process) Answer(id, slot uint64) {
-	r := p.answering(id)
+	r := p.markAnswered(id)
 	if r == nil {
 		return
 	}
@@ -112,7 +114,7 @@ func (p *Process) Answer(id, slot uint64) {
 	if ijon.Tracing() {
 		p.machine.tracef("answers %s as of slot %d", w.requestName(id), slot)
 	}
-	w.Tally.checked(checkFresh, "")
+	w.Tally.noteCheck(checkFresh, "")
 	if slot < r.before.slot {
 		w.fail(checkFresh, "", "%s answers %s as of slot %d, but %s was answered as of slot %d before that request was made",
 			step.Name(p.ID()), w.requestName(id), slot, w.requestName(r.before.request), r.before.slot)
@@ -124,7 +126,7 @@ func (p *Process) Answer(id, slot uint64) {
 
 // Reject notes that a request has ended with an error.
 func (p *Process) Reject(id uint64) {
-	r := p.waiting(id)
+	r := p.pendingRequest(id)
 	if r == nil {
 		return
 	}
@@ -136,15 +138,17 @@ func (p *Process) Reject(id uint64) {
 	}
 }
 
-// responses returns the nodes at which the requests of an operation were answered, and those at which they were
-// rejected. It skips the given number of requests.
+// responses returns the nodes whose requests for an operation were answered, and the nodes whose requests were
+// rejected. It ignores the first skip requests of the run.
 func (c *clients) responses(op, skip int) (answeredAt, rejectedAt step.Set) {
 	for _, r := range c.requests[skip:] {
-		switch {
-		case r.op != op:
-		case r.outcome == answered:
+		if r.op != op {
+			continue
+		}
+		switch r.outcome {
+		case answered:
 			answeredAt |= step.Only(r.node)
-		case r.outcome == rejected:
+		case rejected:
 			rejectedAt |= step.Only(r.node)
 		}
 	}

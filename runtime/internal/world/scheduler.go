@@ -17,8 +17,10 @@ import (
 
 // CanRun returns an error if this build cannot run the harness.
 func (h *Harness) CanRun() error {
+	if !h.goroutines {
+		return nil
+	}
 	switch {
-	case !h.goroutines:
 	case !goroutines.Available():
 		return errors.New("nodes with Goroutines need the simulator's scheduler (assign c.Goroutines in a _test.go file, and run ijongo fuzz or ijongo test on Linux)")
 	case ijon.Run{}.Race():
@@ -27,7 +29,7 @@ func (h *Harness) CanRun() error {
 	return nil
 }
 
-// schedule does a task on a new goroutine of the node, beside the timers that are due.
+// schedule does a task on a new goroutine of the node. The node's timers of package time also fire if they are due.
 func (p *Process) schedule(t task) {
 	var do func()
 	if t.kind != waking {
@@ -43,8 +45,8 @@ func (w *World) refuseStarted() {
 	}
 }
 
-// scheduleChecks lets the scheduler run the user's functions that read nodes. They can then ask a goroutine of a
-// node, and a lock that stays taken does not make the run hang.
+// scheduleChecks wraps the user's functions that inspect nodes, so that they run under the scheduler. Such a function
+// can then talk to a goroutine of a node. If it blocks for ever, the run ends with an error and does not hang.
 func (w *World) scheduleChecks() {
 	s := w.spec
 	if f := s.State; f != nil {
@@ -63,11 +65,16 @@ func (w *World) scheduleChecks() {
 	}
 }
 
-const readCopy = "(read fields without their lock, since no other goroutine runs meanwhile, or let the node keep a copy)"
+const blockedAdvice = "(read fields without their lock, since no other goroutine runs meanwhile, or let the node keep a copy)"
 
+// ask calls f under the scheduler. If f stays blocked, the run ends with a mistake of the harness.
 func ask[T any](w *World, name string, f func() T) (result T) {
-	if !w.over && !w.Scheduler.Ask(func() { result = f() }) {
-		w.Refuse(fmt.Errorf("the function for %q waits for a node that is blocked %s", name, readCopy))
+	if w.over {
+		return result
+	}
+	returned := w.Scheduler.Ask(func() { result = f() })
+	if !returned {
+		w.Refuse(fmt.Errorf("the function for %q waits for a node that is blocked %s", name, blockedAdvice))
 	}
 	return result
 }
@@ -78,8 +85,9 @@ func (m *machine) describe(node fmt.Stringer) (text string) {
 	if s == nil {
 		return narrate.Describe(node)
 	}
-	if !s.Peek(func() { text = narrate.Describe(node) }) {
-		m.w.Refuse(fmt.Errorf("the String method of node %s blocks, so a timeline would change the run %s", step.Name(m.id), readCopy))
+	returned := s.Peek(func() { text = narrate.Describe(node) })
+	if !returned {
+		m.w.Refuse(fmt.Errorf("the String method of node %s blocks, so a timeline would change the run %s", step.Name(m.id), blockedAdvice))
 	}
 	return text
 }

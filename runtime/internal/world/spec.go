@@ -27,7 +27,7 @@ type Spec struct {
 	Progress bool
 	Durable  bool
 	Repeated []int                 // the operations that the recovery calls
-	Answered []int                 // those among them that need an answer
+	Answered []int                 // the repeated operations that need an answer
 	State    func(node any) string // on which the members have to converge, or nil
 	Always   []Check
 	Finally  []Check

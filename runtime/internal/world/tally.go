@@ -17,25 +17,25 @@ type Tally struct {
 	Decisions int       // slots and keys that got a value
 	Ops       []OpTally // for each of Spec.Ops
 	Settled   bool      // replicas have converged on a state that is not empty, or a final check has held
-	Away      bool      // the others have recovered while some nodes stayed away
+	Away      bool      // nodes have stayed away, and the remaining nodes have recovered without them
 	Excused   string    // why the recovery was not checked, or ""
-	Idle      []int     // the events that have had no effect, in order
-	Came      []Arrival // of the triggers, in order
+	Idle      []int     // the indexes of the steps that have had no effect, in order
+	Came      []Arrival // the triggers that have come, in order
 
-	Messages int             // that have arrived
-	Tasks    int             // that nodes have done
-	Events   int             // that have begun
-	Faults   [step.Verbs]int // that have had an effect
-	Checks   []string        // the keys of the checks that need no declaration, and that the run has made
-	Hash     uint64          // of which node has done what, and when
+	Messages int             // messages that have arrived
+	Tasks    int             // calls of a node: starts, messages, requests and timers
+	Events   int             // steps that have begun
+	Faults   [step.Verbs]int // faults that have had an effect, by verb
+	Checks   []string        // the checks that nodes have made through their Env, as keys of ijon.ViolationKey
+	Hash     uint64          // a hash of which node has done what, and when
 
-	RecoveryHasAsked bool // it has called an operation
+	RecoveryHasAsked bool // the recovery has called an operation
 }
 
 // An Arrival is the visit for which a trigger has waited.
 type Arrival struct {
-	Event, Node int
-	At          time.Duration // that has passed in cues
+	Event, Node int           // the index of the trigger's step, and the node that has made the visit
+	At          time.Duration // the time on the network's clock
 }
 
 // An OpTally counts the requests of an operation.
@@ -51,7 +51,7 @@ func (t *Tally) Conclusive() bool {
 	return t.Decisions > 0 || t.Settled
 }
 
-// Waited returns the time that has passed in the cues and the recovery of the latest run.
+// Waited returns the time on the network's clock: how long the steps and the recovery of the latest run have waited.
 func (w *World) Waited() time.Duration { return w.network.clock }
 
 // Unjudged says which checks the latest run has left without a verdict, and what to change. It is "" if there are none.
@@ -69,27 +69,36 @@ func (w *World) Unjudged() string {
 }
 
 func (t *Tally) reset(ops int) {
-	*t = Tally{Ops: append(t.Ops[:0], make([]OpTally, ops)...), Idle: t.Idle[:0], Came: t.Came[:0], Checks: t.Checks[:0], Hash: 1}
+	*t = Tally{
+		Ops:    append(t.Ops[:0], make([]OpTally, ops)...),
+		Idle:   t.Idle[:0],
+		Came:   t.Came[:0],
+		Checks: t.Checks[:0],
+		Hash:   1,
+	}
 }
 
-// checked notes a check and its state, which may be empty. It allocates only for a new state.
-func (t *Tally) checked(check, state string) {
+// noteCheck adds a key to t.Checks unless it is there already. A key is "check" or "check, state". The loop compares
+// the parts separately, because joining them would allocate at every call.
+func (t *Tally) noteCheck(check, state string) {
 	for _, key := range t.Checks {
-		if rest, ok := strings.CutPrefix(key, check); ok && strings.TrimPrefix(rest, ", ") == state {
+		rest, ok := strings.CutPrefix(key, check)
+		if ok && strings.TrimPrefix(rest, ", ") == state {
 			return
 		}
 	}
 	t.Checks = append(t.Checks, ijon.ViolationKey(check, state))
 }
 
-// ran notes a task of a machine.
-func (t *Tally) ran(m *machine, kind taskKind, from int) {
+// noteTask counts a task, and adds it to the hash. The node, the sender and the kind take four bits each.
+func (t *Tally) noteTask(m *machine, kind taskKind, from int) {
 	t.Tasks++
 	t.Hash = hashing.Fold(t.Hash, uint64(m.clock)<<12|uint64(m.id)<<8|uint64(from)<<4|uint64(kind))
 }
 
-// struck notes that the fault of an earlier event has had its effect.
-func (t *Tally) struck(event int, verb step.Verb) {
+// noteLateEffect notes that an earlier step is no longer idle. For example, the call for which its crash has waited has
+// come.
+func (t *Tally) noteLateEffect(event int, verb step.Verb) {
 	if i, wasIdle := slices.BinarySearch(t.Idle, event); wasIdle {
 		t.Idle = slices.Delete(t.Idle, i, i+1)
 		t.Faults[verb]++

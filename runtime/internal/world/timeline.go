@@ -21,18 +21,20 @@ func tracef(format string, args ...any) { ijon.Logf(narrate.Indent+format, args.
 // LogsItsCaptions makes the world a [narrate.Captioner].
 func (*World) LogsItsCaptions() {}
 
-// traceEvent names the part of a step that begins with an event, if any does.
+// traceEvent logs the cue or action of the scenario that begins at an index of the course, if any does.
 func (w *World) traceEvent(event int) {
 	if w.Plan == nil || !ijon.Tracing() {
 		return
 	}
-	if i, begins := slices.BinarySearchFunc(w.Plan.Parts, event, func(p step.Part, event int) int { return p.Event - event }); begins {
+	byEvent := func(p step.Part, event int) int { return p.Event - event }
+	i, begins := slices.BinarySearchFunc(w.Plan.Parts, event, byEvent)
+	if begins {
 		part := w.Plan.Parts[i]
 		ijon.Logf("%4d%s%s", part.Step, wire.StepMark, w.Plan.Words(part))
 	}
 }
 
-// traceArrival names the node that has come for the trigger of a cue.
+// traceArrival logs that a node has reached the state for which the step at index cue waits.
 func (w *World) traceArrival(cue, node int) {
 	if !ijon.Tracing() {
 		return

@@ -10,23 +10,24 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/step"
 )
 
-// A watch follows the visits of states between one cue and the next.
+// A watch counts the visits of protocol states for triggers, such as "when role becomes Leader, 2nd time". The counts
+// restart at the end of each cue, which is a Wait or When step. A trigger "comes" at the visit for which it waits.
 type watch struct {
-	next  int      // the index of the next cue if that is a trigger that has yet to come, or -1
-	left  int      // visits until it comes
-	came  step.Set // the node at which it has come
-	it    step.Set // the node of the latest trigger whose step has been taken
-	waits bool     // the current step is a cue, which ends when the trigger comes
-	ended bool     // all steps have been taken
+	pending    int      // the index of the When step whose visits are being counted, or -1
+	visitsLeft int      // how many more visits its trigger needs
+	cameAt     step.Set // the node at which that trigger has come; empty until then
+	it         step.Set // the node that steps mean by "it": cameAt of the latest When step that has ended
+	inCue      bool     // the current step is a cue
+	ended      bool     // all steps have been taken
 
-	cues   uint64                         // in the life of the world
-	visits []visitCount                   // by state
-	latest [step.MaxNodes][]*states.State // of each node's process, by topic
+	epoch  uint64                         // increases whenever the counts restart
+	visits []visitCount                   // indexed by State.Index
+	latest [step.MaxNodes][]*states.State // the state that each node has visited last, indexed by Topic.Index
 }
 
-// A visitCount counts the visits of a state that a guide has heard of since a cue.
+// A visitCount counts the visits of one state since the latest cue, so that Strike can write a trigger for a visit.
 type visitCount struct {
-	cue    uint64
+	epoch  uint64 // the counts are stale unless this equals watch.epoch
 	byNode [step.MaxNodes]int32
 }
 
@@ -34,7 +35,8 @@ type visitCount struct {
 func (w *World) listen() {
 	w.watchNext()
 	hasTrigger := slices.ContainsFunc(w.course.Steps, func(s step.Step) bool { return s.Verb == step.When })
-	if !hasTrigger && (w.guide == nil || !w.guide.Watches()) {
+	needsVisits := hasTrigger || (w.guide != nil && w.guide.Watches())
+	if !needsVisits {
 		return
 	}
 	for id := range w.machines {
@@ -42,19 +44,19 @@ func (w *World) listen() {
 			w.watch.latest[id] = make([]*states.State, len(w.States.Topics))
 		}
 	}
-	ijon.Run{}.Listen(w.hear)
+	ijon.Run{}.Listen(w.onVisit)
 }
 
-// watchNext begins to count visits for the next cue. The steps before that cue may make them already.
+// watchNext restarts the counts for the next cue. Visits during the actions before that cue count too.
 func (w *World) watchNext() {
-	x := &w.watch
-	x.cues++
-	x.waits = false
-	x.came = 0
-	x.next = -1
-	if i := w.nextCue(); i >= 0 && w.course.Steps[i].Verb == step.When {
-		x.next = i
-		x.left = w.course.Steps[i].Trigger.Nth
+	w.watch.epoch++
+	w.watch.inCue = false
+	w.watch.cameAt = 0
+	w.watch.pending = -1
+	i := w.nextCue()
+	if i >= 0 && w.course.Steps[i].Verb == step.When {
+		w.watch.pending = i
+		w.watch.visitsLeft = w.course.Steps[i].Trigger.Nth
 	}
 }
 
@@ -68,95 +70,109 @@ func (w *World) nextCue() int {
 	return -1
 }
 
-// hear takes a visit. It ignores the visits of checks and String methods, which belong to no node.
-func (w *World) hear(id ijon.ID, value uint64) {
+// onVisit is called when the program passes an annotation. It ignores calls from checks and String methods, which
+// belong to no node.
+func (w *World) onVisit(id ijon.ID, value uint64) {
 	p := w.running
 	topic := w.States.TopicOf(id)
 	if p == nil || p.ended || topic == nil {
 		return
 	}
 	node := p.ID()
-	latest := &w.watch.latest[node][topic.Index]
-	changed := false
-	if *latest == nil || (*latest).Rank != value {
-		s := w.States.StateOf(topic, value)
-		changed = s != *latest
-		*latest = s
-		w.Ledger.noteVisit(s)
+	previous := w.watch.latest[node][topic.Index]
+	state := previous
+	if previous == nil || previous.Rank != value { // a repeated value needs no lookup
+		state = w.States.StateOf(topic, value)
+		w.watch.latest[node][topic.Index] = state
+		w.Ledger.noteVisit(state)
 	}
-	if w.watch.next >= 0 {
-		w.match(*latest, node, changed)
+	changed := state != previous
+	if w.watch.pending >= 0 {
+		w.match(state, node, changed)
 	}
 	if w.guide != nil && (changed || topic.Kind != states.Lasting) {
-		*w.watch.count(*latest, node)++
-		w.guide.Visit(*latest, node)
+		visits := w.watch.counter(state, node)
+		*visits++
+		w.guide.Visit(state, node)
 	}
 }
 
-// count returns how often a node has visited a state since the latest cue.
-func (x *watch) count(s *states.State, node int) *int32 {
-	for len(x.visits) <= s.Index {
-		x.visits = append(x.visits, visitCount{})
+// counter returns the counter of a node's visits to a state since the latest cue.
+func (wa *watch) counter(s *states.State, node int) *int32 {
+	for len(wa.visits) <= s.Index {
+		wa.visits = append(wa.visits, visitCount{})
 	}
-	v := &x.visits[s.Index]
-	if v.cue != x.cues {
-		*v = visitCount{cue: x.cues}
+	v := &wa.visits[s.Index]
+	if v.epoch != wa.epoch {
+		*v = visitCount{epoch: wa.epoch}
 	}
 	return &v.byNode[node]
 }
 
-// match counts a visit for the next trigger.
+// match counts a visit if it matches the pending trigger. Changed says whether the node had another value before.
 func (w *World) match(s *states.State, node int, changed bool) {
-	x := &w.watch
-	cue := &w.course.Steps[x.next]
-	if t := &cue.Trigger; t.Name != s.Topic.Name || !s.Has(t.Value) || t.Becomes && !changed {
+	cue := &w.course.Steps[w.watch.pending]
+	if cue.Trigger.Name != s.Topic.Name || !s.Has(cue.Trigger.Value) {
 		return
 	}
-	on := *cue
-	if on.Resolve(x.it, w.all()); !on.Nodes.Has(node) {
+	if cue.Trigger.Becomes && !changed {
 		return
 	}
-	if x.left--; x.left <= 0 {
-		w.come(x.next, node)
+	resolved := *cue
+	resolved.Resolve(w.watch.it, w.all())
+	if !resolved.Nodes.Has(node) {
+		return
+	}
+	w.watch.visitsLeft--
+	if w.watch.visitsLeft <= 0 {
+		w.fireTrigger(w.watch.pending, node)
 	}
 }
 
-// come notes that the trigger of a step has come. The node's task goes on, unless the next step crashes it there.
-func (w *World) come(cue, node int) {
-	w.watch.next = -1
-	w.watch.came = step.Only(node)
+// fireTrigger notes that the trigger of the step at index cue has come. The following steps act only after the node has
+// returned, so a crash that is to interrupt the node has to be planned here.
+func (w *World) fireTrigger(cue, node int) {
+	w.watch.pending = -1
+	w.watch.cameAt = step.Only(node)
 	w.Tally.Came = append(w.Tally.Came, Arrival{cue, node, w.network.clock})
 	w.traceArrival(cue, node)
-	if later := w.course.Steps[cue+1:]; len(later) > 0 && later[0].AtVisit {
+	later := w.course.Steps[cue+1:]
+	if len(later) > 0 && later[0].AtVisit {
 		m := &w.machines[node]
-		m.coming = later[0].Crash
-		m.comingOf = cue + 1
-		m.doomed = m.coming.Before == step.NoCall
+		m.planned = later[0].Crash
+		m.plannedBy = cue + 1
+		m.crashIsDue = m.planned.Before == step.NoCall
 	}
 }
 
-// stops reports whether a step has to end before the next task of a node.
-func (w *World) stops() bool { return w.over || w.watch.waits && w.watch.came != 0 }
+// mustStop reports whether the current step has to end early, because the run is over or the step's trigger has come.
+func (w *World) mustStop() bool { return w.over || (w.watch.inCue && w.watch.cameAt != 0) }
 
 // await lets time pass until the trigger of the current step has come, and reports whether it has.
 func (w *World) await() bool {
 	w.wait(step.Patience * w.spec.Timeout)
-	w.watch.it = w.watch.came
+	w.watch.it = w.watch.cameAt
 	return w.watch.it != 0
 }
 
-// CanStrike reports whether the current visit can become the trigger of the next cue.
+// CanStrike reports whether the current visit can become the trigger of the next cue. No other cue may lie between the
+// visit and the end of the course, because it would restart the counts in a replay.
 func (w *World) CanStrike() bool {
-	x := &w.watch
-	isLastStep := w.Tally.Events == len(w.course.Steps)
-	return !w.over && !x.ended && x.came == 0 && x.next < 0 && (isLastStep || !x.waits && w.nextCue() < 0)
+	hasTrigger := w.watch.cameAt != 0 || w.watch.pending >= 0
+	if w.over || w.watch.ended || hasTrigger {
+		return false
+	}
+	if w.watch.inCue { // Strike can replace this wait only if it is the last step
+		return w.Tally.Events == len(w.course.Steps)
+	}
+	return w.nextCue() < 0
 }
 
-// Strike appends a trigger for the current visit to the course, and then some actions. If the visit interrupts a
+// Strike appends a trigger for the current visit to the course, and then the actions. If the visit interrupts a
 // wait, the trigger takes the place of that wait.
 func (w *World) Strike(s *states.State, node int, actions []step.Step) {
 	c := w.course
-	if w.watch.waits {
+	if w.watch.inCue {
 		c.Steps = c.Steps[:len(c.Steps)-1]
 		w.watch.it = step.Only(node)
 	}
@@ -165,9 +181,9 @@ func (w *World) Strike(s *states.State, node int, actions []step.Step) {
 		Name:    s.Topic.Name,
 		Value:   s.Value,
 		Becomes: s.Topic.Kind == states.Lasting,
-		Nth:     int(*w.watch.count(s, node)),
+		Nth:     int(*w.watch.counter(s, node)),
 	}})
 	c.Steps = append(c.Steps, actions...)
 	w.noteChange(cue)
-	w.come(cue, node)
+	w.fireTrigger(cue, node)
 }

@@ -23,16 +23,17 @@ type World struct {
 	Scheduler *goroutines.Scheduler // nil for nodes without goroutines
 	Tally     Tally                 // of the latest run
 	Ledger    Ledger                // of the latest run
-	Plan      *step.Plan            // of the next input, if its timeline is to name the steps
+	Plan      *step.Plan            // if set, the timeline of the next run names the steps of this plan
 	States    *states.Table
 
-	// OnDraw, if set, is called when a guided run begins, and whenever the guide has changed its steps from an index on.
+	// OnDraw, if set, is called when a guided run begins, and whenever the guide has changed c.Steps[from:].
 	OnDraw func(c *step.Course, from int)
 
-	// Searching excuses a stall until some run has been conclusive. A harness that never decides anything is more
-	// likely unfinished than a witness of a bug.
+	// Searching is set during a search. A run that decides and answers nothing then fails a check of progress only
+	// after an earlier run has been conclusive. Until then, the harness is more likely unfinished than the library
+	// wrong.
 	Searching  bool
-	conclusive bool
+	conclusive bool // the checks have had something to judge in at least one run
 
 	player *sim.Player
 	copier deep.Copier
@@ -41,20 +42,20 @@ type World struct {
 	course  *step.Course // nil in a run of bytes
 	guide   Guide        // or nil
 	watch   watch
-	endings []ending // the next one first
+	endings []ending // the scheduled ends of faults, the earliest first
 
 	spec     *Spec
 	seed     uint64
-	started  bool // every node has had its first start
-	away     step.Set
+	started  bool     // every node has had its first start
+	away     step.Set // the nodes that stay cut off in the first phase of the recovery
 	machines []machine
-	running  *Process // nil between tasks
+	running  *Process // the process whose code is running, or nil
 	network  network
 	log      decisionLog
 	keys     map[key]statement
 	clients  clients
 	recovery recovery
-	upNodes  []any // memory for checks
+	upNodes  []any // a buffer that firstFailing reuses
 
 	violation *sim.Violation
 	mistake   error // of the harness
@@ -120,7 +121,7 @@ func (w *World) prepare(spec *Spec, mistake error) bool {
 	if w.Scheduler != nil {
 		w.scheduleChecks()
 	}
-	draw.TakeStarted() // no node has started it
+	draw.TakeStarted() // forget goroutines and timers that were started before this run
 	w.reset()
 	return true
 }
@@ -167,12 +168,14 @@ func (w *World) playStep(s step.Step) {
 	s.Resolve(w.watch.it, w.all())
 	w.noteStep(&s)
 	if s.Meets != "" {
-		w.clearWay(&s)
+		w.deliverAhead(&s)
 	}
+	hadEffect := w.take(s)
+	isFault := s.Needs(w.spec.Nodes) != 0
 	switch {
-	case !w.take(s):
+	case !hadEffect:
 		w.Tally.Idle = append(w.Tally.Idle, event)
-	case s.Needs(w.spec.Nodes) != 0:
+	case isFault:
 		w.Tally.Faults[s.Verb]++
 	}
 	if s.Ends {
@@ -203,6 +206,7 @@ func (w *World) take(s step.Step) bool {
 	case step.Release:
 		return w.release(s.Nodes, s.To, s.Kind)
 	case step.Heal:
+		// Heal starts no node, so only the scheduled restarts are still needed.
 		w.endings = slices.DeleteFunc(w.endings, func(e ending) bool { return e.step.Verb != step.Start })
 		return w.heal(w.all())
 	case step.Pause:
@@ -210,8 +214,8 @@ func (w *World) take(s step.Step) bool {
 	case step.Resume:
 		return w.onNodes(s.Nodes, (*machine).resume)
 	case step.Kill:
-		if s.AtVisit {
-			return w.onNodes(s.Nodes, func(m *machine) bool { return m.coming.Before == step.NoCall })
+		if s.AtVisit { // the trigger has planned the crash already, so only report whether it has happened
+			return w.onNodes(s.Nodes, func(m *machine) bool { return m.planned.Before == step.NoCall })
 		}
 		return w.onNodes(s.Nodes, func(m *machine) bool { return m.kill(s.Crash) })
 	case step.Start:
@@ -222,7 +226,7 @@ func (w *World) take(s step.Step) bool {
 	return false
 }
 
-// onNodes calls act for some machines, and reports whether any call has returned true.
+// onNodes calls act for the machine of each node, and reports whether any call has returned true.
 func (w *World) onNodes(nodes step.Set, act func(*machine) bool) (acted bool) {
 	for id := range nodes.Each {
 		if !w.over && act(&w.machines[id]) {
@@ -232,12 +236,12 @@ func (w *World) onNodes(nodes step.Set, act func(*machine) bool) (acted bool) {
 	return acted
 }
 
-// heal ends the faults of some nodes and of the links between them, and reports whether there were any.
+// heal ends the faults of the nodes and of the links between them, and reports whether there were any.
 func (w *World) heal(nodes step.Set) bool {
 	released := w.release(nodes, nodes, "")
-	spared := w.onNodes(nodes, (*machine).spare)
+	canceled := w.onNodes(nodes, (*machine).cancelCrash)
 	resumed := w.onNodes(nodes, (*machine).resume)
-	return released || spared || resumed
+	return released || canceled || resumed
 }
 
 func (w *World) all() step.Set { return step.AllOf(len(w.machines)) }
