@@ -9,12 +9,13 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/step"
 )
 
-// An action is what a strike does to a node. The peers and the times are drawn each time that it is taken.
+// An action is what a strike does to a node, in three parts. For example: lose the messages that the node has just
+// sent, isolate it, and then fire a timer of a peer. The peers and the durations are drawn each time that it is taken.
 type action struct {
 	sent   fate
 	fault  fault
 	sequel sequel
-	op     int // of a sequel that calls one, modulo their number
+	op     int // the operation that the sequel calls, modulo the number of operations
 }
 
 // A fate is what becomes of the messages that the node has just sent.
@@ -22,11 +23,11 @@ type fate uint8
 
 const (
 	untouched fate = iota
-	delivered      // before the fault
+	delivered      // they arrive before the fault
 	lost
 	reachOne // one peer gets them
 	late
-	twice // the second time late
+	twice // they are duplicated, and one copy arrives late
 )
 
 // A fault is what happens to the node.
@@ -35,28 +36,30 @@ type fault uint8
 const (
 	noFault     fault = iota
 	crashThere        // it crashes at the visit, and starts again
-	crashSoon         // likewise, before one of its next calls
-	restart           // likewise, after its task
-	crash             // it stays down for a while
+	crashSoon         // it crashes before one of its next sends, writes or syncs, and starts again
+	restart           // it finishes its task, crashes, and starts again
+	crash             // it crashes, and stays down for a while
 	flood             // all faults end, and what was held back arrives
-	isolate           // this fault and the following are partitions
+	isolate           // it is cut off from all peers
 	isolatePeer       // another node is cut off
 	split             // it is cut off together with one peer
-	cutOne            // from one peer
+	cutOne            // it is cut off from one peer
 	deafen            // messages to it are held
 	mute              // its messages are lost
 )
 
-// A sequel follows the fault.
+func (f fault) isPartition() bool { return f >= isolate }
+
+// A sequel is what follows the fault.
 type sequel uint8
 
 const (
 	noSequel  sequel = iota
-	fireTimer        // of a peer
-	callIt
-	callPeer
-	callOften // several operations on the node
-	callAgain // one operation, several times
+	fireTimer        // the clock of a peer advances by at least a timeout
+	callIt           // one operation is called on the node
+	callPeer         // one operation is called on a peer
+	callOften        // several operations are called on the node
+	callAgain        // one operation is called repeatedly on the node; only chooseAction selects this
 )
 
 // Crashes have low weights, because they erase the memory in which earlier strikes have left their effects.
@@ -69,14 +72,14 @@ var (
 	sequelWeights = []float64{noSequel: 5, fireTimer: 1, callIt: 2, callPeer: 1, callOften: 3}
 )
 
-// turns bounds the number of a random action.
+// turns bounds a random position in the sequence of actionOf.
 const turns = 1 << 24
 
 func (s *Search) drawAction() action { return s.actionOf(s.Intn(turns)) }
 
-// actionOf returns an element of an endless sequence of actions. The multiples of an irrational number spread evenly
-// modulo 1, so a stretch of the sequence has each part of an action as often as its weight says. A state that takes
-// its actions in turn gets to the untried ones sooner than with random draws.
+// actionOf returns the action at a position, or turn, of a low-discrepancy sequence. The multiples of an irrational
+// number spread evenly modulo 1, so even a few consecutive turns have each fate, fault and sequel about as often as its
+// weight says. They reach untried actions sooner than independent random draws would.
 func (s *Search) actionOf(turn int) action {
 	fraction := func(irrational float64) float64 { return math.Mod(float64(turn)*irrational, 1) }
 	a := action{
@@ -85,7 +88,7 @@ func (s *Search) actionOf(turn int) action {
 		sequel: sequel(indexAt(fraction(math.E), sequelWeights)),
 		op:     turn,
 	}
-	if s.run.crashing && a.fault >= isolate && s.chance(0.5) {
+	if s.run.crashing && a.fault.isPartition() && s.chance(0.5) {
 		a.fault = oneOf(s.random, crashThere, crashSoon, crashSoon, restart)
 	}
 	return a
@@ -94,10 +97,11 @@ func (s *Search) actionOf(turn int) action {
 // A victim is the node that an action is about.
 type victim struct {
 	node int
-	isIt bool // a trigger has just come there
+	isIt bool // the action follows a trigger at this node, so its steps can call the node "it"
 }
 
-// randomVictim needs no annotation. The node that sends most is usually the leader.
+// randomVictim chooses a node without the help of annotations. It prefers the node that sends most, which is usually
+// the leader.
 func (s *Search) randomVictim() victim {
 	return victim{node: oneOf(s.random, s.world.Busiest(), s.world.Busiest(), s.Intn(s.setup().Nodes))}
 }
@@ -105,25 +109,28 @@ func (s *Search) randomVictim() victim {
 // An actor turns one action into steps.
 type actor struct {
 	*Search
-	steps           []step.Step
-	it, peers, peer step.Set
-	afterTrigger    bool
-	span            time.Duration
+	steps        []step.Step
+	it           step.Set // the victim
+	peers        step.Set // all other nodes
+	peer         step.Set // one of the peers, chosen at random
+	afterTrigger bool
+	span         time.Duration // how long the faults last
 }
 
-// appendAction appends those steps of an action that the harness allows.
+// appendAction appends the steps of an action, as far as the harness allows them.
 func (s *Search) appendAction(steps []step.Step, what action, v victim) []step.Step {
-	a := actor{Search: s, steps: steps, it: step.Only(v.node), afterTrigger: v.isIt, span: s.timeouts(s.scale(1, mostSpan))}
+	a := actor{Search: s, steps: steps, it: step.Only(v.node), afterTrigger: v.isIt}
+	a.span = s.timeouts(s.logUniform(1, mostSpan))
 	a.peers = step.AllOf(s.setup().Nodes) &^ a.it
 	a.peer = s.node(a.peers)
 	a.prepare(what.fault)
-	a.disturb(what.sent)
-	a.inflict(what.fault)
-	a.conclude(what.sequel, what.op)
+	a.addFate(what.sent)
+	a.addFault(what.fault)
+	a.addSequel(what.sequel, what.op)
 	return a.steps
 }
 
-// prepare adds the part of a fault that has to come first.
+// prepare adds the step that has to come first: a crash that interrupts the node, or the end of earlier faults.
 func (a *actor) prepare(f fault) {
 	switch {
 	case f == crashThere || f == crashSoon:
@@ -133,12 +140,12 @@ func (a *actor) prepare(f fault) {
 			c.Nth = oneOf(a.random, 1, 1, 2, 3)
 		}
 		a.add(step.Step{Verb: step.Kill, Nodes: a.it, Crash: c, AtVisit: a.afterTrigger})
-	case f == flood || f >= isolate && a.chance(healShare):
+	case f == flood || (f.isPartition() && a.chance(healShare)):
 		a.steps = append(a.steps, step.Step{Verb: step.Heal})
 	}
 }
 
-func (a *actor) disturb(sent fate) {
+func (a *actor) addFate(sent fate) {
 	switch sent {
 	case delivered:
 		a.takeAll(step.Deliver, a.it, a.peers)
@@ -155,7 +162,7 @@ func (a *actor) disturb(sent fate) {
 	}
 }
 
-func (a *actor) inflict(f fault) {
+func (a *actor) addFault(f fault) {
 	switch f {
 	case restart:
 		a.add(step.Step{Verb: step.Kill, Nodes: a.it, Crash: step.Crash{Restart: true, Loses: a.loss()}})
@@ -166,7 +173,7 @@ func (a *actor) inflict(f fault) {
 	case isolate:
 		a.forAWhile(step.Partition, a.it, a.peers)
 	case isolatePeer:
-		a.forAWhile(step.Partition, a.peer, a.it|a.peers&^a.peer)
+		a.forAWhile(step.Partition, a.peer, a.it|(a.peers&^a.peer))
 	case split:
 		a.forAWhile(step.Partition, a.it|a.peer, a.peers&^a.peer)
 	case cutOne:
@@ -178,14 +185,14 @@ func (a *actor) inflict(f fault) {
 	}
 }
 
-func (a *actor) conclude(then sequel, op int) {
+func (a *actor) addSequel(then sequel, op int) {
 	switch then {
 	case fireTimer:
 		clocks := a.node(a.peers)
-		if a.setup().Faults&step.Drift == 0 {
+		if a.setup().Faults&step.Drift == 0 { // all clocks have to advance together
 			clocks = a.it | a.peers
 		}
-		a.add(step.Step{Verb: step.Advance, Nodes: clocks, Time: a.timeouts(a.scale(1, 2))})
+		a.add(step.Step{Verb: step.Advance, Nodes: clocks, Time: a.timeouts(a.logUniform(1, 2))})
 	case callIt:
 		a.call(op, a.it)
 	case callAgain:
@@ -225,7 +232,8 @@ func (a *actor) addLinks(s step.Step) {
 	}
 }
 
-// add names the node and its peers by the trigger where it can, so that the step follows the trigger to another node.
+// add appends a step if the harness allows it. After a trigger it writes "it" and "peers" in place of names, so that
+// the step still fits if the trigger comes at another node in a replay.
 func (a *actor) add(s step.Step) {
 	if s.Nodes == 0 || !a.allows(&s) {
 		return

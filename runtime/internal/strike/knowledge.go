@@ -11,39 +11,45 @@ import (
 // knowledge is what the runs so far have shown of the states.
 type knowledge struct {
 	table  *states.Table
-	topics []topicLog  // by index
-	states []*stateLog // by index
-	ends   []*stateLog // the states that have a way
+	topics []topicLog  // indexed by Topic.Index
+	states []*stateLog // indexed by State.Index
+	ends   []*stateLog // the states to which a way is kept; see ways.go
 
-	runs, drawn, continued uint64
-	visits, tasks          uint64
-	commonWeight           float64 // of the states that a usual run visits
-	risingUntil            uint64  // the run until which a max counts as rising
+	runs      uint64 // all runs, including the current run
+	drawn     uint64 // the runs that the search has drawn; the rest come from the corpus
+	continued uint64 // the drawn runs that have used a way
+	visits    uint64 // the visits of all states
+	tasks     uint64 // the tasks of the nodes, without the replayed parts of runs
 
-	slots []ijon.Touch // memory for retireRecords
+	commonWeight float64 // the total weight of the states that a typical run visits
+	risingUntil  uint64  // until this run ways are used more often, because a max has recently improved
+
+	slots []ijon.Touch // a buffer that retireRecords reuses
 }
 
+// A topicLog has the statistics of one annotation, or of one item of a covergroup.
 type topicLog struct {
 	weight float64   // 0 if the topic does not guide this search
-	ops    []float64 // the credit of each operation for its visits, or nil
-	common float64   // how many of its states a usual run visits
-	best   *stateLog // of a record
+	ops    []float64 // how much each operation has contributed to visits of the topic, or nil
+	common float64   // how many of the topic's states a typical run visits
+	best   *stateLog // for a topic such as a max: the state with the best value
 	led    uint64    // new states that have come after a strike at the topic
 	cost   uint64    // steps that were drawn after such a strike
 }
 
+// A stateLog has the statistics of one state.
 type stateLog struct {
 	*states.State
 	topic *topicLog
 
 	visits, strikes uint64
-	runs            uint64 // that have visited it
-	latestRun       uint64
-	turn            int // of its latest action; see actionOf
+	runs            uint64 // the number of runs that have visited the state
+	latestRun       uint64 // the latest of these runs
+	turn            int    // the position of the state's latest action in the sequence of actionOf
 
-	way    *way
+	way    *way   // steps that lead to the state, or nil
 	chosen uint64 // runs that have continued a way to it
-	holes  int    // bins of its cross that differ in one point, and that no run has reached
+	holes  int    // for a bin of a cross: how many neighboring bins no run has reached
 }
 
 func (l *stateLog) guides() bool { return l.Guides && l.topic.weight > 0 }
@@ -51,11 +57,12 @@ func (l *stateLog) guides() bool { return l.Guides && l.topic.weight > 0 }
 func newKnowledge(table *states.Table, goal string) knowledge {
 	k := knowledge{table: table, topics: make([]topicLog, len(table.Topics))}
 	for i, topic := range table.Topics {
-		switch {
-		case goal != "" && topic.Goal != goal:
-		case topic.Kind == states.Check:
+		if goal != "" && topic.Goal != goal {
+			continue
+		}
+		if topic.Kind == states.Check {
 			k.topics[i].weight = checkWeight
-		default:
+		} else {
 			k.topics[i].weight = float64(max(topic.Weight, 1))
 		}
 	}
@@ -70,7 +77,8 @@ func (k *knowledge) logOf(state *states.State) *stateLog {
 	return k.states[state.Index]
 }
 
-// recountEvery is the number of runs between two passes over all states, once the search has made as many.
+// recountEvery is the number of runs between two calls of countCommon, which passes over all states. At the start of a
+// search the counts change quickly, so every run calls it.
 const recountEvery = 16
 
 func (k *knowledge) beginRun() {
@@ -80,13 +88,16 @@ func (k *knowledge) beginRun() {
 	k.runs++
 }
 
+// countCommon estimates how many states a typical run visits. A state with at least one visit per run counts fully, and
+// a state with one visit in ten runs counts as a tenth.
 func (k *knowledge) countCommon() {
 	k.commonWeight = 0
 	for i, topic := range k.table.Topics {
 		t := &k.topics[i]
 		t.common = 0
 		for _, state := range topic.States {
-			t.common += min(1, float64(k.logOf(state).visits)/float64(max(k.runs, 1)))
+			visitsPerRun := float64(k.logOf(state).visits) / float64(max(k.runs, 1))
+			t.common += min(1, visitsPerRun)
 		}
 		k.commonWeight += t.weight * min(t.common, mostCommon)
 	}
@@ -113,23 +124,25 @@ func (k *knowledge) discover(at, struck *stateLog) {
 	if struck != nil {
 		struck.topic.led++
 	}
-	if best := at.topic.best; at.Topic.Kind == states.Record && (best == nil || at.Rank > best.Rank) {
+	isBest := at.topic.best == nil || at.Rank > at.topic.best.Rank
+	if isBest && at.Topic.Kind == states.Record {
 		at.topic.best = at
 	}
 	for neighbor := range at.Neighbors {
 		if neighbor == nil || k.logOf(neighbor).runs == 0 {
 			at.holes++
 		} else {
-			k.logOf(neighbor).holes--
+			k.logOf(neighbor).holes-- // the new state was one of the neighbor's holes
 		}
 	}
 }
 
-// retireRecords ends the guidance of each max whose clause until has been true in the latest run.
+// retireRecords stops a topic such as a max from guiding the search once its "until" condition has been true.
 func (k *knowledge) retireRecords() {
 	k.slots = ijon.Run{}.Touched(ijon.Slots, k.slots[:0])
 	for _, slot := range k.slots {
-		if topic := k.table.TopicOf(slot.ID); slot.Retired && topic != nil && topic.Kind == states.Record {
+		topic := k.table.TopicOf(slot.ID)
+		if slot.Retired && topic != nil && topic.Kind == states.Record {
 			k.topics[topic.Index].weight = 0
 		}
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A model is a failing course, of which a search seeks a shorter version.
+// A model says what a failing course has used. A search for a shorter version of the failure uses nothing else.
 type model struct {
 	settings scenario.Choices
 	away     step.Set
@@ -19,8 +19,9 @@ type model struct {
 	ops      [step.MaxOps]bool
 }
 
-// NewLike returns a search whose runs have about so many steps, and only the settings, verbs, operations and triggers'
-// topics of a course. Those are known to suffice for the course's failure.
+// NewLike returns a search for a shorter version of the failing course c. Its runs have about the given number of
+// steps. They use only the settings, verbs and operations of c, and strike only at the topics of its triggers, because
+// that is known to suffice for the failure.
 func NewLike(w *world.World, c *step.Course, steps int) *Search {
 	s := New(w, wire.Config{Seed: c.Seed, Steer: wire.SteerOn, Without: "chains", Length: steps})
 	s.model = &model{settings: c.Settings, away: c.Away}
@@ -32,14 +33,18 @@ func NewLike(w *world.World, c *step.Course, steps int) *Search {
 		}
 	}
 	for i, topic := range w.States.Topics {
-		if !slices.ContainsFunc(c.Steps, func(taken step.Step) bool { return taken.Trigger.Name == topic.Name }) {
+		awaitsTopic := func(taken step.Step) bool { return taken.Trigger.Name == topic.Name }
+		if !slices.ContainsFunc(c.Steps, awaitsTopic) {
 			s.topics[i].weight = 0
 		}
 	}
 	return s
 }
 
-// has reports whether the course has a step of the same kind. A nil model has all kinds.
+// has reports whether the failing course has a step with the same verb and operation as s. A nil model has every step.
 func (m *model) has(s *step.Step) bool {
-	return m == nil || m.verbs[s.Verb] && (s.Verb != step.Do || m.ops[s.Op])
+	if m == nil {
+		return true
+	}
+	return m.verbs[s.Verb] && (s.Verb != step.Do || m.ops[s.Op])
 }

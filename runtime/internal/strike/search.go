@@ -25,27 +25,31 @@ type Search struct {
 	world  *world.World
 	config wire.Config
 	uses   mechanisms
-	model  *model // or nil
+	model  *model // nil unless NewLike has made the search
 
 	Course   step.Course // of the latest run
 	run      run
-	actions  []step.Step // memory for strike
-	promises []float64   // memory for chooseWay
+	actions  []step.Step // a buffer that strike reuses
+	promises []float64   // a buffer that chooseWay reuses
 }
 
 // mechanisms are the kinds of feedback, which a measurement can leave out.
-type mechanisms struct{ rare, untried, chains bool }
+type mechanisms struct {
+	rare    bool // a visit of a rare state is more likely to get a strike
+	untried bool // each state goes through the actions in turn, instead of drawing them
+	chains  bool // runs replay the way to a rare state, and go on from there
+}
 
 // A run is what the search has chosen for the current run.
 type run struct {
 	mixture
-	tasks    int                        // after which the recovery begins
-	replayed struct{ steps, tasks int } // of its way, which do not count for that
-	ended    bool                       // it gets no more steps
-	way      *way                       // that it replays, until it has got to the end
-	repeat   strike                     // that it makes again at most visits of its state
-	latest   strike                     // that it has made
-	putOff   []action                   // for wire.SteerMoments
+	tasks    int                        // the length of the run: the recovery begins after this many tasks
+	replayed struct{ steps, tasks int } // the size of the replayed way, which does not count towards the length
+	ended    bool                       // the run gets no more steps
+	way      *way                       // the way that is being replayed; nil once its end is reached
+	repeat   strike                     // a strike that the run makes again at most visits of its state
+	latest   strike                     // the latest strike of the run
+	putOff   []action                   // actions that wire.SteerMoments has put off to a random moment
 }
 
 // New returns the search of a worker.
@@ -58,13 +62,18 @@ func New(w *world.World, config wire.Config) *Search {
 		knowledge: newKnowledge(w.States, config.Goal),
 		world:     w,
 		config:    config,
-		uses:      mechanisms{rare: uses("rare"), untried: uses("untried"), chains: uses("chains") && config.Steer == wire.SteerOn},
+		uses: mechanisms{
+			rare:    uses("rare"),
+			untried: uses("untried"),
+			chains:  uses("chains") && config.Steer == wire.SteerOn,
+		},
 	}
 }
 
 func (s *Search) setup() *step.Setup { return &s.world.Spec().Setup }
 
-// seeksStates reports whether the search has a goal whose states it is to reach. Changed code is mostly easy to reach.
+// seeksStates reports whether the search has a goal whose states it has to reach. The goal of changed code does not
+// count, because most changed code is easy to reach.
 func (s *Search) seeksStates() bool { return s.config.Goal != "" && s.config.Goal != ijon.ChangeGoal }
 
 // Run draws and plays a run. The error is a mistake of the harness.
@@ -101,7 +110,7 @@ func (s *Search) setCourse(c *step.Course) {
 	s.Course.Steps = steps
 }
 
-// begin starts an empty course with random settings, or with those of the model.
+// begin starts an empty course with random settings, or with the settings of the model.
 func (s *Search) begin() error {
 	header := make(step.Header, s.world.Format.Config)
 	s.Fill(header)
@@ -125,11 +134,11 @@ func (s *Search) begin() error {
 func (s *Search) drawLength() int {
 	switch {
 	case s.chance(longShare):
-		return int(s.scale(mostTasks, longTasks))
-	case s.run.strikes > 0:
-		return int(strikingLength * s.scale(leastTasks, mostTasks))
+		return int(s.logUniform(mostTasks, longTasks))
+	case s.run.strikeRate > 0:
+		return int(strikingLength * s.logUniform(leastTasks, mostTasks))
 	}
-	return int(s.scale(leastTasks, mostTasks))
+	return int(s.logUniform(leastTasks, mostTasks))
 }
 
 // A run is measured in tasks, because they are what it costs. These bounds keep its steps in proportion, for nodes
@@ -148,13 +157,15 @@ func (s *Search) isLongEnough() bool {
 	case s.config.Length > 0:
 		return steps >= s.config.Length
 	}
-	return max(steps/mostStepsPerTask, min(tasks, steps*mostTasksPerStep)) >= s.run.tasks
+	length := min(tasks, steps*mostTasksPerStep)
+	length = max(length, steps/mostStepsPerTask)
+	return length >= s.run.tasks
 }
 
 // Next appends random steps to the course, unless it is long enough.
 func (s *Search) Next() {
 	c := &s.Course
-	s.run.way = nil
+	s.run.way = nil // all steps have been taken, so any replay is over
 	taken := len(c.Steps)
 	if s.run.ended {
 		return

@@ -4,46 +4,62 @@ package strike
 
 // These numbers were tuned on the sets figure8, tuning and shallow of bench/deep, and on the goals of examples/etcd-raft.
 
-// Of all runs:
+// The length of a run is the number of tasks that its nodes do before the recovery. A task is one call of a node.
 const (
-	leastTasks    = 150.0 // that the nodes do before the recovery
-	mostTasks     = 1200.0
-	longShare     = 0.01 // of runs, which have up to longTasks
-	longTasks     = 16000.0
-	hastyShare    = 0.3  // of runs, which have only short waits
-	crashingShare = 0.15 // of runs, in whose actions crashes replace half of the partitions
-	noisyShare    = 0.5  // of runs without strikes; see style
-	calmFaults    = 0.12 // multiplies the weights of random faults in all other runs
-	leastActions  = 2.0  // the weight of actions at random moments, where that of waits is up to 48
-	mostActions   = 24.0
-	leastSpan     = 0.3 // of a fault, in timeouts
-	mostSpan      = 8.0
-	healShare     = 0.9 // of the partitions of actions, which first end all faults so that a majority can go on
+	leastTasks = 150.0
+	mostTasks  = 1200.0
+	longShare  = 0.01 // the share of runs that have from mostTasks to longTasks
+	longTasks  = 16000.0
 )
 
-// Of strikes:
+// These numbers shape the random steps of a run; see mixture.go.
 const (
-	strikingShare  = 0.75  // of runs
-	strikingLength = 1.7   // multiplies their tasks
-	leastStrikes   = 0.035 // for each task, if there are enough visits
-	mostStrikes    = 0.2
-	mostChance     = 0.55 // at a visit, so that runs also get past a rare state
-	checkWeight    = 0.1  // of an always or agree, whose place was not chosen for faults
-	mostCommon     = 8.0  // a topic with more common states gets no more strikes
-	goalStrikes    = 0.3  // multiplies the strikes with a goal, which has fewer states
-	leadingShare   = 0.3  // of those strikes, which repeat an operation that has led to the topic
+	hastyShare    = 0.3  // the share of runs that have only short waits
+	crashingShare = 0.15 // the share of runs in whose actions crashes replace half of the partitions
+	noisyShare    = 0.5  // the chance that a run without strikes is noisy, which means that it has many random faults
+	calmFaults    = 0.12 // multiplies the weights of random faults in runs that are not noisy
+
+	// The weight of actions at random moments lies in this range. For comparison, waits have a weight of up to 48.
+	leastActions = 2.0
+	mostActions  = 24.0
+
+	// The duration of a fault lies in this range, in timeouts of the protocol.
+	leastSpan = 0.3
+	mostSpan  = 8.0
+
+	// healShare is the chance that an action ends all earlier faults before its partition, so that a majority can go on.
+	healShare = 0.9
 )
 
-// Of ways:
+// These numbers say how often the search strikes, that is, acts at the visit of a state; see strike.go.
+const (
+	strikingShare  = 0.75 // the share of runs that strike
+	strikingLength = 1.7  // multiplies the length of these runs
+
+	// The number of strikes per task lies in this range, if there are enough visits.
+	leastStrikes = 0.035
+	mostStrikes  = 0.2
+
+	mostChance   = 0.55 // bounds the chance of a strike at one visit, so that runs also get past a rare state
+	checkWeight  = 0.1  // the weight of an "always" or "agree", which the user has not placed to attract faults
+	mostCommon   = 8.0  // a topic gets at most the strikes of this many states, even if a typical run visits more
+	goalStrikes  = 0.3  // multiplies the number of strikes in a search with a goal, which has fewer states
+	leadingShare = 0.3  // with a goal, the chance that a strike repeats an operation that has led to the topic
+)
+
+// These numbers say how the search uses ways, which are the saved steps that lead to a rare state; see ways.go.
 const (
 	rareShare      = 0.1  // a state is rare if at most this share of runs visits it
-	continuedShare = 0.1  // of runs, which use a way
-	aimedShare     = 0.75 // the same with a goal, or while a max is rising
-	againShare     = 0.4  // of those runs, which take only the way's settings and mixture
-	sameShare      = 0.7  // of the other runs, which keep the mixture and repeat the last strike
-	endShare       = 0.7  // of the other runs, which strike at the end of the way
-	leastTail      = 30.0 // tasks after a way
-	mostTail       = 400.0
-	holeWeight     = 4.0 // of each bin beside a state that no run has reached
-	replaceShare   = 0.2 // of longer ways to a state, which replace the known way
+	continuedShare = 0.1  // the share of runs that use a way
+	aimedShare     = 0.75 // replaces continuedShare with a goal, or if a max has recently improved
+	againShare     = 0.4  // the chance that such a run takes the way's settings and mixture, but does not replay it
+	sameShare      = 0.7  // the chance that a run that replays a way keeps its mixture, and repeats its last strike
+	endShare       = 0.7  // the chance that a run that replays a way strikes at its end
+
+	// The number of tasks after the end of a way lies in this range.
+	leastTail = 30.0
+	mostTail  = 400.0
+
+	holeWeight   = 4.0 // how much each unreached neighbor of a cross's bin adds to the weight of the way to that bin
+	replaceShare = 0.2 // the chance that a new way to a state replaces the known way although it is not shorter
 )

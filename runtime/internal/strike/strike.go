@@ -21,11 +21,12 @@ func (s *Search) Visit(state *states.State, node int) {
 	if !at.guides() {
 		return
 	}
-	if r.way != nil {
+	if r.way != nil { // the run is still replaying steps whose visits have been counted before
 		s.arrive(at, node)
 		return
 	}
-	if s.count(at, r.latest.at) && s.uses.chains {
+	isFirstInRun := s.count(at, r.latest.at)
+	if isFirstInRun && s.uses.chains {
 		s.keepWay(at)
 	}
 	s.creditOperation(at)
@@ -34,7 +35,7 @@ func (s *Search) Visit(state *states.State, node int) {
 		if s.chance(repeatChance) && s.canStrike() {
 			s.strike(strike{at, r.repeat.action}, node)
 		}
-	case r.strikes > 0 && s.chance(s.chanceAt(at)) && s.canStrike():
+	case r.strikeRate > 0 && s.chance(s.chanceAt(at)) && s.canStrike():
 		s.strike(strike{at, s.chooseAction(at)}, node)
 	}
 }
@@ -42,34 +43,40 @@ func (s *Search) Visit(state *states.State, node int) {
 // repeatChance is below 1, so that a run can get past the state whose strike it repeats.
 const repeatChance = 0.8
 
-// repeats reports whether the run repeats a strike at a state. A record has another value each time.
+// repeats reports whether r.repeat applies to a state. A topic such as a max has a new value at each visit, so there it
+// applies to all states of the topic.
 func (r *run) repeats(at *stateLog) bool {
-	first := r.repeat.at
-	return first == at || first != nil && first.Topic == at.Topic && at.Topic.Kind == states.Record
+	struck := r.repeat.at
+	if struck != nil && at.Topic.Kind == states.Record {
+		return struck.Topic == at.Topic
+	}
+	return struck == at
 }
 
 func (s *Search) canStrike() bool { return !s.run.ended && !s.isLongEnough() && s.world.CanStrike() }
 
-// chanceAt returns the chance of a strike at a visit. It gives each common state the same number of strikes, however
-// often the state is visited.
+// chanceAt returns the chance of a strike at a visit. It divides a budget of strikes among the states by their weights,
+// and spreads a state's share over its visits. So a frequent heartbeat gets no more strikes than an election.
 func (s *Search) chanceAt(at *stateLog) float64 {
-	allStrikes := s.run.strikes * float64(s.tasks)
+	budget := s.run.strikeRate * float64(s.tasks) // the strikes that all runs so far would have made at this rate
 	if !s.uses.rare {
-		return min(mostChance, allStrikes/float64(s.visits))
+		return min(mostChance, budget/float64(s.visits))
 	}
-	share := at.topic.weight / max(at.topic.common/mostCommon, 1) / max(s.commonWeight, 1)
-	return min(mostChance, share*allStrikes/float64(at.visits))
+	// A topic with very many states must not take the whole budget.
+	stateWeight := at.topic.weight / max(at.topic.common/mostCommon, 1)
+	share := stateWeight / max(s.commonWeight, 1)
+	return min(mostChance, share*budget/float64(at.visits))
 }
 
-// chooseAction returns the next action for a state. A goal asks for states and not for bugs, so there it often repeats
-// an operation that has changed the state's topic.
+// chooseAction returns the next action for a state. A search with a goal looks for new states rather than bugs, so it
+// often repeats an operation that has led to visits of the same topic.
 func (s *Search) chooseAction(at *stateLog) action {
 	switch {
 	case s.seeksStates() && len(at.topic.ops) > 0 && s.chance(leadingShare):
-		return action{sequel: callAgain, op: s.among(at.topic.ops)}
+		return action{sequel: callAgain, op: s.weightedIndex(at.topic.ops)}
 	case !s.uses.untried:
 		return s.drawAction()
-	case at.turn == 0:
+	case at.turn == 0: // each state begins at a random position in the sequence of actions
 		at.turn = s.Intn(turns)
 	}
 	at.turn++
@@ -85,7 +92,8 @@ func (s *Search) creditOperation(at *stateLog) {
 	if at.topic.ops == nil {
 		at.topic.ops = make([]float64, len(s.world.Ops))
 	}
-	at.topic.ops[s.Course.Steps[current].Op] += 1 / float64(at.visits)
+	op := s.Course.Steps[current].Op
+	at.topic.ops[op] += 1 / float64(at.visits)
 }
 
 // strike makes a strike at the current visit, unless the harness allows no part of it.
@@ -103,10 +111,11 @@ func (s *Search) strike(x strike, node int) {
 	s.run.latest = x
 }
 
-// putOffSteps is the mean number of random steps by which wire.SteerMoments puts an action off.
+// The mode wire.SteerMoments measures what the timing of strikes is worth: it takes the same actions, but at random
+// later moments. putOffSteps is the mean number of random steps by which it puts an action off.
 const putOffSteps = 10
 
-// appendPutOff sometimes appends the oldest action that was put off.
+// appendPutOff appends the oldest action that was put off, with a chance that grows with the number of such actions.
 func (s *Search) appendPutOff(steps []step.Step) []step.Step {
 	r := &s.run
 	if len(r.putOff) == 0 || s.Intn(putOffSteps) >= len(r.putOff) {

@@ -46,14 +46,17 @@ func (t *Target) count() {
 		sum.Rejected += uint64(op.Rejected)
 	}
 	for verb := range step.Verbs {
-		if fault := (step.Step{Verb: verb}).Needs(spec.Nodes); fault != 0 {
+		fault := step.Step{Verb: verb}.Needs(spec.Nodes)
+		if fault != 0 {
 			sum := a.Fault(verb.Word())
 			sum.Allowed = sum.Allowed || spec.Faults&fault != 0
 			sum.Injected += uint64(tally.Faults[verb])
 		}
 	}
-	var room [16]string
-	for _, name := range spec.AppendChecks(append(room[:0], tally.Checks...)) {
+	var buffer [16]string // saves an allocation in each run
+	checks := append(buffer[:0], tally.Checks...)
+	checks = spec.AppendChecks(checks)
+	for _, name := range checks {
 		a.Check(name)
 	}
 }

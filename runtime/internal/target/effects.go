@@ -19,7 +19,8 @@ import (
 
 const lostAdvice = "if the code has changed, adapt the step or search again; if a fix has removed what it needs, delete the step or the scenario"
 
-// reportLedger adds what the nodes have done in the whole run.
+// reportLedger adds to p what the nodes have done in the whole run. For each state that a trigger awaits, p.Evaluated
+// gets an entry if the state's annotation has run. The entry is true if the annotation has had the awaited value.
 func (t *Target) reportLedger(p *wire.Played) {
 	ledger := &t.world.Ledger
 	p.Ready = ledger.FirstSend()
@@ -31,14 +32,16 @@ func (t *Target) reportLedger(p *wire.Played) {
 		name := awaited.String()
 		hasCome := func(s *states.State) bool { return ledger.Visited(s) && s.Has(awaited.Value) }
 		for _, topic := range t.world.States.Named(awaited.Name) {
-			if topic.Evaluated() || slices.ContainsFunc(topic.States, ledger.Visited) {
+			hasRun := topic.Evaluated() || slices.ContainsFunc(topic.States, ledger.Visited)
+			if hasRun {
 				p.Evaluated[name] = p.Evaluated[name] || slices.ContainsFunc(topic.States, hasCome)
 			}
 		}
 	}
 }
 
-// reportAction adds what the action of a step has achieved, and what it lacks.
+// reportAction adds to p what the action of a step has achieved. It lists the step in p.Idle if the step is idle, which
+// means that it has done nothing, or if it has achieved less than the scenario records.
 func (t *Target) reportAction(p *wire.Played, part step.Part, isIdle bool) {
 	s := &t.latest.plan.Steps[part.Step]
 	ledger := &t.world.Ledger
@@ -54,15 +57,19 @@ func (t *Target) reportAction(p *wire.Played, part step.Part, isIdle bool) {
 	var idle wire.Idle
 	if isIdle {
 		idle = t.idle(part.Step, s.Action)
-		idle.Lost = !idle.Repair && (s.HasRecord() || t.latest.scenario.IsShrunk())
-	} else if lack := t.lackOf(s, a); lack != "" {
-		idle = wire.Idle{Step: part.Step, Lost: true, Why: fmt.Sprintf("%q has lost its effect: %s", s.Action, lack)}
+		onceHadEffect := s.HasRecord() || t.latest.scenario.IsShrunk()
+		idle.Lost = onceHadEffect && !idle.Repair
 	} else {
-		return
+		lack := t.lackOf(s, a)
+		if lack == "" {
+			return
+		}
+		idle = wire.Idle{Step: part.Step, Lost: true, Why: fmt.Sprintf("%q has lost its effect: %s", s.Action, lack)}
 	}
 	if idle.Lost {
 		idle.Why += " (" + lostAdvice + ")"
-		if isFirst := !slices.ContainsFunc(p.Idle, func(i wire.Idle) bool { return i.Lost }); isFirst {
+		isFirstLoss := !slices.ContainsFunc(p.Idle, func(i wire.Idle) bool { return i.Lost })
+		if isFirstLoss {
 			p.Misses = ledger.Misses(part.Event, cmp.Or(s.Met, s.Every))
 		}
 	}
@@ -80,7 +87,9 @@ func effectOfActing(v scenario.Verb) scenario.Effects {
 	return 0
 }
 
-// metBy returns the name that a step can record without changing its run, or "".
+// metBy chooses the name for a step's clause "met", as in "lose a to b, met MsgApp", among the names that the step has
+// acted on. A replay first delivers the messages ahead of that kind. So metBy returns "" if the step has taken
+// different kinds from the heads of its links, where a new clause could change the run.
 func metBy(s *scenario.Step, met []string) string {
 	switch {
 	case !s.CanMeet() || len(met) == 0:
@@ -95,8 +104,9 @@ func metBy(s *scenario.Step, met []string) string {
 
 // lackOf says what a step has not achieved although it has acted, or returns "".
 func (t *Target) lackOf(s *scenario.Step, a world.Achievement) string {
-	switch lost := s.Achieved &^ a.Effects; {
-	case a.Rejected && (lost != 0 || lacksRecords(t.latest.scenario) && a.Effects == 0):
+	lost := s.Achieved &^ a.Effects
+	switch {
+	case a.Rejected && t.wasAccepted(s, a):
 		return "the node rejects the request"
 	case lost&scenario.Succeeded != 0:
 		return "the request gets no answer"
@@ -112,8 +122,13 @@ func (t *Target) lackOf(s *scenario.Step, a world.Achievement) string {
 	return ""
 }
 
-// lacksRecords reports whether a scenario is a shrunk failure without records. Its requests were probably accepted
-// then, or shrinking would have removed them.
-func lacksRecords(s *scenario.Scenario) bool {
-	return s.IsShrunk() && !slices.ContainsFunc(s.Steps, scenario.Step.HasRecord)
+// wasAccepted reports whether the request of a step, which a node has now rejected, got further in the failing run.
+func (t *Target) wasAccepted(s *scenario.Step, now world.Achievement) bool {
+	if s.Achieved&^now.Effects != 0 {
+		return true
+	}
+	// A shrunk failure may record no effects. Its requests were probably accepted, or shrinking would have removed them.
+	saved := t.latest.scenario
+	isShrunkWithoutRecords := saved.IsShrunk() && !slices.ContainsFunc(saved.Steps, scenario.Step.HasRecord)
+	return isShrunkWithoutRecords && now.Effects == 0
 }

@@ -21,14 +21,15 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A goTest runs a harness outside a campaign.
+// A goTest runs a harness under plain go test.
 type goTest struct {
 	*Target
 	f     *testing.F
 	saved []string // the paths of its scenarios
 }
 
-// addSaved adds a seed for each saved scenario. The seed is the path, since go test -fuzz would spoil the text.
+// addSaved adds a seed input for each saved scenario. The input is the file's path, because go test -fuzz would mutate
+// a scenario's text into invalid scenarios.
 func (g *goTest) addSaved(add func(name string, seed []byte)) {
 	dir := filepath.Join("testdata", "scenarios", g.name)
 	files, err := os.ReadDir(dir)
@@ -56,7 +57,7 @@ func (g *goTest) run(t *testing.T, seed []byte) {
 	}
 }
 
-// play fails the test if the run fails. The advice follows the message.
+// play runs an input, and fails the test if the run fails. It appends the advice to the failure's message.
 func (g *goTest) play(t *testing.T, input []byte, advice string) {
 	var o run.Outcome
 	if err := g.Run(input, &o); err != nil {
@@ -67,6 +68,7 @@ func (g *goTest) play(t *testing.T, input []byte, advice string) {
 	}
 }
 
+// replay tests a saved scenario. The test also fails if this build could not have shown the scenario's bug.
 func (g *goTest) replay(t *testing.T, path string) {
 	x, err := g.load(path)
 	if err != nil {
@@ -87,24 +89,28 @@ func (g *goTest) replay(t *testing.T, path string) {
 	}
 }
 
-// load reads a file. An error has its path.
+// load reads and translates a saved scenario.
 func (g *goTest) load(path string) (*translation, error) {
 	text, err := os.ReadFile(path)
 	if err != nil {
 		return nil, err
 	}
-	if _, err := scenario.Parse(text); err != nil { // without its first line it would pass for bytes
+	// Parse the text here, because translate would take a scenario without its first line for a byte input.
+	if _, err := scenario.Parse(text); err != nil {
 		return nil, fmt.Errorf("%s:%w", path, err)
 	}
 	return g.translate(text)
 }
 
-// unplayable says why this build cannot make the run of a scenario, or returns "".
+// unplayable says why this build cannot run a scenario, as a clause for refuseUnjudged, or returns "".
 func (g *goTest) unplayable(x *translation) string {
 	hasTriggers := x.scenario.OfNodes && len(x.scenario.States()) > 0
-	// The copy in which ijongo test measures coverage has no guessed states or changed places. Its replay has both.
-	mayLackStates := !isInstrumented() || x.refused != nil && isReplayedElsewhere()
-	switch build := x.scenario.Build; {
+	// ijongo test measures coverage in a build without the annotations that ijongo adds automatically. That build
+	// refuses their triggers, and leaves the scenario to a separate replay that has them.
+	isLeftToReplay := x.refused != nil && isReplayedElsewhere()
+	mayLackStates := !isInstrumented() || isLeftToReplay
+	build := x.scenario.Build
+	switch {
 	case g.world.CanRun() != nil:
 		return "whose nodes have goroutines"
 	case hasTriggers && mayLackStates:
@@ -123,7 +129,7 @@ func isInstrumented() bool {
 // isReplayedElsewhere reports whether ijongo test judges the saved scenarios too.
 func isReplayedElsewhere() bool { return os.Getenv(args.EnvSaved) == "skip" }
 
-// unjudged says why it proves nothing that the run of a scenario has passed, or returns "".
+// unjudged says why the pass of a scenario proves nothing, as a clause for refuseUnjudged, or returns "".
 func (g *goTest) unjudged(x *translation) string {
 	s := x.scenario
 	switch {
@@ -141,7 +147,8 @@ func (g *goTest) unjudged(x *translation) string {
 	return ""
 }
 
-// wouldNotice reports whether the latest run could have failed as expected. An annotation is only a comment here.
+// wouldNotice reports whether the latest run could have failed as the scenario expects. It could not if the expected
+// check is an annotation, which is only a comment in a build without instrumentation.
 func (g *goTest) wouldNotice(x *translation) bool {
 	if expectsFault(x.scenario, wire.Panic, wire.Crash, wire.Exit, wire.Hang) {
 		return true
@@ -150,12 +157,14 @@ func (g *goTest) wouldNotice(x *translation) bool {
 	return slices.ContainsFunc(checks, x.scenario.Expects)
 }
 
+// expectsFault reports whether the expected failure begins with the word for one of the faults, such as "panic".
 func expectsFault(s *scenario.Scenario, faults ...wire.Fault) bool {
 	expected := cmp.Or(s.Check, s.Expect)
 	return slices.ContainsFunc(faults, func(f wire.Fault) bool { return strings.HasPrefix(expected+" ", string(f)+" ") })
 }
 
-// refuseUnjudged fails a test. A skip or a warning would not do, because go test ./... hides both.
+// refuseUnjudged fails the test of a scenario that go test cannot judge, unless ijongo test judges it. A skip or a
+// warning alone would go unnoticed, because go test ./... hides both.
 func refuseUnjudged(t *testing.T, why string) {
 	reason := "go test cannot judge this scenario, " + why
 	if isReplayedElsewhere() {

@@ -18,24 +18,32 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// furtherRuns is as many as ijongo test makes for a failure that is not rare.
+// furtherRuns is the number of runs with other seeds and neighbors. It is the number that ijongo test uses for a
+// failure that is not rare.
 const furtherRuns = 200
 
-// tryFurther gives a scenario that has just passed the other seeds and the neighbors that ijongo test would.
+// tryFurther checks that a scenario has not passed by luck. Like ijongo test, it plays the scenario with other seeds,
+// and then tries its neighbors, which are small variations of its steps.
 func (g *goTest) tryFurther(t *testing.T, path string, s *scenario.Scenario) {
 	own := g.playedLatest(t)
 	lost := lostStep(s, own)
 	search := neighbor.Search{
-		Scenario: s, Own: own, Taken: lost == nil, Runs: furtherRuns, Play: g.playEach,
+		Scenario: s,
+		Own:      own,
+		Taken:    lost == nil,
+		Runs:     furtherRuns,
+		Play:     g.playEach,
 		Expected: func(o wire.Outcome) bool { return isExpected(s, o) },
 	}
 	other := s.Clone()
-	for seed := range furtherRuns - neighbor.Share(s, furtherRuns) {
+	seeds := furtherRuns - neighbor.Share(s, furtherRuns)
+	for seed := range seeds {
 		other.Seed = uint64(1 + seed)
 		g.play(t, other.Format(), fmt.Sprintf("\n%s fails with seed %d", path, other.Seed))
 		search.Taken = search.Taken || lostStep(s, g.playedLatest(t)) == nil
 	}
-	switch r, err := search.Run(); {
+	r, err := search.Run()
+	switch {
 	case err != nil:
 		fuzz.Fatal(t, err.Error())
 	case r.Failed != nil:
@@ -47,12 +55,16 @@ func (g *goTest) tryFurther(t *testing.T, path string, s *scenario.Scenario) {
 	}
 }
 
-// lostStep returns the first step that keeps a run from counting, or nil.
+// lostStep returns the first step that has lacked a required effect in a run, or nil. A run with such a step has not
+// tested what the scenario describes.
 func lostStep(s *scenario.Scenario, p *wire.Played) *wire.Idle {
+	// A scenario that a search has written may have steps that never had an effect. It is recognized by its recorded
+	// results, or by a failure that has ended the process before results could be recorded.
 	mayIdle := s.Seeds > 0 || s.Run != 0 || expectsFault(s, wire.Crash, wire.Exit, wire.Hang)
 	i := slices.IndexFunc(p.Idle, func(idle wire.Idle) bool {
 		isMissed := p.Missed != nil && p.Missed.Step == idle.Step
-		return idle.Lost || isMissed || !idle.Repair && !mayIdle
+		mustAct := !idle.Repair && !mayIdle
+		return idle.Lost || isMissed || mustAct
 	})
 	if i < 0 {
 		return nil
@@ -60,10 +72,16 @@ func lostStep(s *scenario.Scenario, p *wire.Played) *wire.Idle {
 	return &p.Idle[i]
 }
 
+// isExpected reports whether an outcome is the failure that a scenario expects.
 func isExpected(s *scenario.Scenario, o wire.Outcome) bool {
-	return o.Fault != wire.OK && (strings.Contains(o.Text, s.Expect) || s.Names(o.Oracle) || s.Names(o.Key) || expectsFault(s, o.Fault))
+	if o.Fault == wire.OK {
+		return false
+	}
+	namesCheck := s.Names(o.Oracle) || s.Names(o.Key)
+	return namesCheck || strings.Contains(o.Text, s.Expect) || expectsFault(s, o.Fault)
 }
 
+// playedLatest returns the report of the latest run.
 func (g *goTest) playedLatest(t *testing.T) *wire.Played {
 	_, p, err := g.Read(g.latest.input)
 	if err != nil {
@@ -83,9 +101,10 @@ func (g *goTest) playEach(inputs [][]byte) iter.Seq2[wire.Outcome, error] {
 	}
 }
 
-// outcomeOf makes a run that does not fail the test, because a neighbor may have another bug.
+// outcomeOf runs an input. A violation or a panic does not fail the test, because a neighbor may show another bug.
 func (g *goTest) outcomeOf(input []byte) (o wire.Outcome, err error) {
-	if _, o.Played, err = g.Read(input); err != nil || o.Played.Refused != nil {
+	_, o.Played, err = g.Read(input)
+	if err != nil || o.Played.Refused != nil {
 		return o, err
 	}
 	defer func() {
@@ -96,7 +115,8 @@ func (g *goTest) outcomeOf(input []byte) (o wire.Outcome, err error) {
 		g.Report(o.Played)
 	}()
 	var result run.Outcome
-	if err = g.Run(input, &result); result.Failure != nil {
+	err = g.Run(input, &result)
+	if result.Failure != nil {
 		o.Fault = wire.Violated
 		o.Oracle = result.Failure.Check
 		o.Key = ijon.ViolationKey(o.Oracle, result.Failure.State)

@@ -10,18 +10,19 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A mirror keeps the draft of a drawn run in shared memory, before each step is taken. So the campaign can get the
-// scenario if the run hangs, or ends its process. To keep the text itself there would slow every run.
+// A mirror copies each step that the search draws to shared memory, before the step is taken. So the campaign can
+// recover the scenario if the run hangs or ends its process. The copy is in a binary encoding, called a draft, because
+// formatting the scenario's text would slow every run.
 type mirror struct {
 	shared *wire.Shared
 	draft  draft
-	starts []int // the offset of each step, and of the end
+	starts []int // the offset of each step in shared memory, and then the offset of the end
 }
 
-// reset comes before each run.
+// reset prepares the mirror for a new run.
 func (m *mirror) reset() { m.starts = m.starts[:0] }
 
-// update writes the steps of a course from an index on.
+// update writes c.Steps[from:] over any earlier version of these steps. Its first call in a run also writes the header.
 func (m *mirror) update(c *step.Course, from int) {
 	d := &m.draft
 	if len(m.starts) == 0 {
@@ -57,17 +58,19 @@ func (t *Target) fromDraft(x *translation) (err error) {
 	return nil
 }
 
-// A draft is a course as a list of varints and strings. Each method both writes and reads, so the two cannot disagree.
+// A draft encodes a course as a list of varints and strings. The same methods encode and decode, so that the two
+// directions cannot disagree.
 type draft struct {
 	data  []byte
-	reads bool
+	reads bool // the methods consume data and set their arguments; otherwise they append their arguments to data
 }
 
 func (d *draft) header(c *step.Course) {
 	number(d, &c.Seed)
 	number(d, &c.Away)
 	settings := len(c.Settings)
-	if number(d, &settings); d.reads {
+	number(d, &settings)
+	if d.reads {
 		c.Settings = make(scenario.Choices, settings)
 	}
 	for i := range c.Settings {
@@ -87,6 +90,7 @@ func (d *draft) step(s *step.Step) {
 	d.text(&s.Kind, &s.Meets, &s.Trigger.Name, &s.Trigger.Value)
 }
 
+// number encodes or decodes each field as a varint.
 func number[T ~uint8 | ~uint16 | ~uint64 | ~int | ~int64](d *draft, fields ...*T) {
 	for _, field := range fields {
 		if !d.reads {
@@ -102,6 +106,7 @@ func number[T ~uint8 | ~uint16 | ~uint64 | ~int | ~int64](d *draft, fields ...*T
 	}
 }
 
+// flags encodes or decodes the fields as the bits of one number.
 func (d *draft) flags(fields ...*bool) {
 	var bits uint64
 	for i, field := range fields {
@@ -115,10 +120,12 @@ func (d *draft) flags(fields ...*bool) {
 	}
 }
 
+// text encodes or decodes each field as its length and its bytes.
 func (d *draft) text(fields ...*string) {
 	for _, field := range fields {
 		size := len(*field)
-		if number(d, &size); !d.reads {
+		number(d, &size)
+		if !d.reads {
 			d.data = append(d.data, *field...)
 			continue
 		}

@@ -16,7 +16,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// Read returns the scenario of an input, and the header of a byte input with its settings. It makes no run.
+// Read describes an input without running it. It returns the header of a byte input that has the same seed and
+// settings, and a report with the input's scenario.
 func (t *Target) Read(input []byte) ([]byte, *wire.Played, error) {
 	x, err := t.translate(input)
 	if err != nil {
@@ -55,37 +56,41 @@ func (t *Target) reportSteps(p *wire.Played) {
 	tally := &t.world.Tally
 	plan := t.latest.plan
 	patience := step.Patience * t.latest.spec.Timeout
-	came := tally.Came
-	lacksIt := false // the latest trigger has not come
+	arrivals := tally.Came // the triggers that have come, and that the loop has yet to report
+	triggerMissed := false // the latest trigger has not come
 	var now time.Duration
 	p.Came = map[int]string{}
 	for _, part := range plan.Parts {
-		if part.Event >= tally.Events && len(came) == 0 { // a trigger can come, and crash its node, during an earlier step
+		// Stop where the run has ended. But a trigger can come, and crash its node, before its own step has begun.
+		hasBegun := part.Event < tally.Events
+		if !hasBegun && len(arrivals) == 0 {
 			break
 		}
 		for len(p.Acted) <= part.Step {
 			p.Acted = append(p.Acted, now)
 		}
 		_, isIdle := slices.BinarySearch(tally.Idle, part.Event)
-		switch s := &plan.Steps[part.Step]; {
-		case !part.IsCue:
+		s := &plan.Steps[part.Step]
+		switch {
+		case !part.IsCue: // an action
 			event := &t.latest.course.Steps[part.Event]
 			needsTrigger := s.When != nil || event.NodesAre != step.Named || event.ToAre != step.Named
-			if !(lacksIt && needsTrigger) { // which has been reported
+			isExplained := triggerMissed && needsTrigger // by the report of the missed trigger
+			if !isExplained {
 				t.reportAction(p, part, isIdle)
 			}
-		case s.When == nil:
+		case s.When == nil: // a wait
 			now += part.Waits
-		case len(came) > 0 && came[0].Event == part.Event:
-			p.Came[part.Step] = step.Name(came[0].Node)
-			now = came[0].At
-			came = came[1:]
-			lacksIt = false
-		case t.world.Waited() < now+patience: // the run has ended first
+		case len(arrivals) > 0 && arrivals[0].Event == part.Event: // a trigger that has come
+			p.Came[part.Step] = step.Name(arrivals[0].Node)
+			now = arrivals[0].At
+			arrivals = arrivals[1:]
+			triggerMissed = false
+		case t.world.Waited() < now+patience: // a trigger that was still waiting when the run ended
 			now = t.world.Waited()
-		default:
+		default: // a trigger that has timed out
 			now += patience
-			lacksIt = true
+			triggerMissed = true
 			t.reportMissed(p, part.Step, patience)
 		}
 		p.Acted[part.Step] = now
@@ -102,7 +107,7 @@ func (t *Target) reportMissed(p *wire.Played, index int, patience time.Duration)
 	}
 }
 
-// otherValues lists the values that nodes have had, if none was that of a trigger.
+// otherValues returns a hint that lists the values of a trigger's annotation, if no node has had the awaited value.
 func (t *Target) otherValues(trigger *scenario.Trigger) string {
 	var values []string
 	for _, topic := range t.world.States.Named(trigger.Name) {

@@ -31,7 +31,8 @@ func (t *Target) Draw(o *run.Outcome) error {
 	return err
 }
 
-// Redraw draws a run of about so many steps that resembles a scenario.
+// Redraw draws a run that resembles a failing scenario, but has about the given number of steps; see [strike.NewLike].
+// Calls with the same arguments continue one search.
 func (t *Target) Redraw(input []byte, steps int, o *run.Outcome) error {
 	if !bytes.Equal(input, t.redrawn.Input) || steps != t.redrawn.Redraw {
 		x, err := t.translate(input)
@@ -47,7 +48,8 @@ func (t *Target) Redraw(input []byte, steps int, o *run.Outcome) error {
 	return t.Draw(o)
 }
 
-// Adopt is like [Target.Run] for an entry of the corpus that is not left out. The search learns from a scenario.
+// Adopt is like [Target.Run] for an entry of the corpus that [Target.LeavesOut] has accepted. If the entry is a
+// scenario, the search also learns how it reaches its states.
 func (t *Target) Adopt(input []byte, o *run.Outcome) error {
 	if !t.IsText(input) {
 		return t.Run(input, o)
@@ -65,7 +67,7 @@ func (t *Target) Adopt(input []byte, o *run.Outcome) error {
 	return err
 }
 
-// Drawn returns the scenario of the latest run, which was drawn.
+// Drawn returns the scenario of the latest call of [Target.Draw].
 func (t *Target) Drawn() []byte { return t.textOf(&t.search.Course) }
 
 // Hash identifies what the nodes have done in the latest run, and when.
@@ -84,14 +86,16 @@ func (t *Target) LeavesOut(input []byte) (why string, err error) {
 		return "no longer applies: " + x.refused.Msg, nil
 	}
 	for _, s := range x.spec.Settings {
-		if pinned, isPinned := t.world.Pinned(s); isPinned && pinned != s.Chosen {
+		pinned, isPinned := t.world.Pinned(s)
+		if isPinned && pinned != s.Chosen {
 			return fmt.Sprintf("has %s=%s, and this search has %[1]s=%[3]s", s.Name, s.Values[s.Chosen], s.Values[pinned]), nil
 		}
 	}
 	return "", nil
 }
 
-// Steering returns what the search has reached and tried, with one topic for each name at which it may strike.
+// Steering returns what the search has reached and tried. It lists only the topics that have had strikes or at which
+// the user expects strikes. Topics with the same name, such as a point and its transitions, are added up.
 func (t *Target) Steering() *wire.Steering {
 	s := t.search.Steering()
 	all := s.Topics
@@ -107,12 +111,12 @@ func (t *Target) Steering() *wire.Steering {
 			s.Topics = append(s.Topics, topic)
 			continue
 		}
-		namesake := &s.Topics[i] // a point, and its transitions
-		namesake.States += topic.States
-		namesake.Struck += topic.Struck
-		namesake.Strikes += topic.Strikes
-		namesake.Led += topic.Led
-		namesake.Cost += topic.Cost
+		sum := &s.Topics[i]
+		sum.States += topic.States
+		sum.Struck += topic.Struck
+		sum.Strikes += topic.Strikes
+		sum.Led += topic.Led
+		sum.Cost += topic.Cost
 	}
 	return s
 }

@@ -17,10 +17,10 @@ import (
 	"github.com/ijongo/ijongo/runtime/sim"
 )
 
-// searchedEvents bounds the inputs that a search makes.
+// searchedEvents bounds the number of events in the byte inputs that a search makes.
 const searchedEvents = 4000
 
-// A Target is a [run.Nodes].
+// A Target runs the inputs of one fuzz function for the engine. It implements [run.Nodes].
 type Target struct {
 	name    string // of the fuzz function
 	world   *world.World
@@ -28,8 +28,8 @@ type Target struct {
 	latest  *translation
 	account wire.Account
 
-	// Of a target that draws its runs:
-	redrawn wire.Request // for which the search was made, in mode serve
+	// These fields are used only if the target draws its own runs.
+	redrawn wire.Request // the arguments of the call of Redraw that has created the search
 	search  *strike.Search
 	mirror  mirror
 	goal    string
@@ -83,14 +83,16 @@ func (t *Target) conclude(v *sim.Violation, o *run.Outcome) {
 		o.Workloads = t.doubts()
 		return
 	}
-	if !w.Searching && w.NeverBegan(v.Oracle) { // a campaign with AFL++ excuses such runs itself
+	// The run has failed only because nothing was ever decided or answered. A searching world excuses such runs itself.
+	// A campaign with AFL++ needs the doubts to do the same.
+	if !w.Searching && w.NeverBegan(v.Oracle) {
 		o.Workloads = t.doubts()
 	}
 	ijon.Logf("violated: %s: %s", v.Key(), v.Detail)
 	o.Failure = &run.Failure{Check: v.Oracle, State: v.State, Text: v.Detail}
 }
 
-// play translates an input only if it is a scenario, or if a timeline is to name its steps.
+// play runs a scenario or a byte input. A byte input needs no translation, unless a timeline has to name its steps.
 func (t *Target) play(input []byte) (*sim.Violation, error) {
 	w := t.world
 	if !t.IsText(input) && !ijon.Tracing() {
@@ -100,7 +102,7 @@ func (t *Target) play(input []byte) (*sim.Violation, error) {
 	if err != nil {
 		return nil, err
 	}
-	if x.refused != nil { // a request and a saved file are checked before their run
+	if x.refused != nil { // only a seed gets here, because all other scenarios are checked before their run
 		return nil, fmt.Errorf("a seed of the search is a scenario, or a mutation of one (move it to testdata/scenarios/%s): %w", t.name, x.refused)
 	}
 	w.Plan = x.plan
@@ -111,7 +113,7 @@ func (t *Target) play(input []byte) (*sim.Violation, error) {
 	return w.Run(t.bounded(input))
 }
 
-// bounded returns as much of some bytes as a scenario can hold. Other fuzzers may make longer inputs.
+// bounded cuts a byte input to the number of events that a scenario can hold. Other fuzzers may make longer inputs.
 func (t *Target) bounded(input []byte) []byte {
 	return input[:min(len(input), t.layout.Header+step.MaxEvents*t.layout.Record)]
 }

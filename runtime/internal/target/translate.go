@@ -18,15 +18,17 @@ import (
 type translation struct {
 	input    []byte
 	scenario *scenario.Scenario // nil if the text is malformed
-	refused  *scenario.Error    // if set, the following fields are not
+	refused  *scenario.Error    // a mistake in the scenario; if it is set, the following fields are nil
 
 	course *step.Course
 	spec   *world.Spec
 	plan   *step.Plan
 }
 
-// translate converts an input. The error is a mistake of the harness. The latest result is kept, so that a run
-// after [Target.Read] does not count the conversion's call of the user's function as its own coverage.
+// translate converts an input. The error is a mistake of the harness.
+//
+// It caches the latest result. Converting calls the user's function, and doing so again in the run that follows
+// [Target.Read] would add to the coverage of that run.
 func (t *Target) translate(input []byte) (*translation, error) {
 	if t.latest != nil && bytes.Equal(t.latest.input, input) {
 		return t.latest, nil
@@ -38,7 +40,9 @@ func (t *Target) translate(input []byte) (*translation, error) {
 	} else if wire.IsDraft(input) {
 		convert = t.fromDraft
 	}
-	if err := convert(x); err != nil && !errors.As(err, &x.refused) {
+	err := convert(x)
+	isRefused := errors.As(err, &x.refused)
+	if err != nil && !isRefused {
 		return nil, err
 	}
 	t.latest = x
@@ -63,8 +67,8 @@ func (t *Target) fromBytes(x *translation) (err error) {
 	return nil
 }
 
-// textOf returns the scenario of the latest run's course. It has no line test, so that it takes its build from its
-// campaign. The hash marks a drawn run, whose steps need not all have an effect.
+// textOf returns the scenario of the latest run's course. The scenario has no "test" line, so that a replay takes the
+// build from its campaign. The hash marks it as drawn by a search, so its steps need not all have an effect.
 func (t *Target) textOf(c *step.Course) []byte {
 	s, _ := c.Write(&t.world.Spec().Setup)
 	s.Run = t.Hash()
@@ -102,7 +106,7 @@ func (t *Target) fromText(x *translation) error {
 	return nil
 }
 
-// checkSetting returns a *scenario.Error unless the harness has taken a line set.
+// checkSetting returns a *scenario.Error unless the harness has declared the setting and the value of a "set" line.
 func (t *Target) checkSetting(c scenario.Choice, declared []step.Setting) error {
 	i := slices.IndexFunc(declared, func(s step.Setting) bool { return s.Name == c.Name })
 	if i >= 0 && slices.Contains(declared[i].Values, c.Value) {

@@ -11,15 +11,25 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A change makes a neighbor.
+// A change is an edit that turns a scenario into one of its neighbors.
 type change struct {
-	how   string // completes "with"
+	how   string // describes the change in a report, as in "fails with other waits"
 	apply func(*trial)
 
-	// guesses is set if the neighbor may test something else. Its failure counts, but its pass proves nothing.
-	guesses bool
+	// speculative is set if the neighbor may test something else than the scenario did. Its failure counts, but its
+	// pass proves nothing.
+	speculative bool
 }
 
+// asSpeculative marks the changes as speculative, and returns them.
+func asSpeculative(changes []change) []change {
+	for i := range changes {
+		changes[i].speculative = true
+	}
+	return changes
+}
+
+// These values of change.how are shared by several changes.
 const (
 	otherWaits = "other waits"
 	otherCall  = "a crash at another call"
@@ -29,19 +39,27 @@ const (
 // roundFactors are likely changes of a timeout. Some scenarios fail only if their waits follow such a change exactly.
 var roundFactors = []float64{2, 0.5, 1.5, 1.1, 1.2, 1.25, 0.9, 0.8, 0.75, 3, 4, 5, 10, 0.25, 0.2, 0.1}
 
-// latency is the time of a message, in timeouts.
+// latency is the time that a message takes, as a multiple of the protocol's timeout.
 const latency = 0.05
 
-// nearest returns the changes that follow a single edit. The steps take turns, each with its likeliest change first.
-func (s *search) nearest(t *trial) (all []change) {
+// nearest returns the changes that may make up for a single edit of the code, the likeliest first.
+func (s *search) nearest(t *trial) []change {
 	var scales []change
 	for _, factor := range roundFactors {
 		scales = append(scales, scale(func() float64 { return factor }))
 	}
-	lists := [][]change{scales, s.delays(0, 1, 2, 5), s.swaps(), moreLinks(t)}
-	for i := len(t.Steps) - 1; i >= max(len(t.Steps)-s.left, 0); i-- {
+	const firstStep = 0
+	laterStarts := s.delays(firstStep, 1, 2, 5)
+	lists := [][]change{scales, laterStarts, s.swaps(), moreLinks(t)}
+	earliest := max(len(t.Steps)-s.runsLeft, 0) // no run would be left for the steps before it
+	for i := len(t.Steps) - 1; i >= earliest; i-- {
 		lists = append(lists, s.changesAt(t, i))
 	}
+	return interleave(lists)
+}
+
+// interleave returns the first change of each list, then the second change of each list, and so on.
+func interleave(lists [][]change) (all []change) {
 	for turn := 0; len(lists) > 0; turn++ {
 		lists = slices.DeleteFunc(lists, func(list []change) bool { return len(list) == turn })
 		for _, list := range lists {
@@ -51,17 +69,19 @@ func (s *search) nearest(t *trial) (all []change) {
 	return all
 }
 
-func (s *search) anyChange(t *trial) change {
-	draw := func() float64 { return math.Pow(4, s.random.Float64()-s.random.Float64()) } // from 1/4 to 4, mostly near 1
-	factor := draw()
+// randomChange returns either one of the changes of a random step, or a random change of the waits.
+func (s *search) randomChange(t *trial) change {
+	// A factor lies between 1/4 and 4, and mostly near 1.
+	drawFactor := func() float64 { return math.Pow(4, s.random.Float64()-s.random.Float64()) }
+	factor := drawFactor()
 	i := s.random.IntN(len(t.Steps))
 	if s.random.IntN(2) == 0 {
 		return s.oneOf(s.changesAt(t, i)...)
 	}
 	return s.oneOf(
-		scale(func() float64 { return factor }),
-		scale(draw),
-		ofStep(otherWaits, i, func(s *scenario.Step) { scaleStep(s, draw) }),
+		scale(func() float64 { return factor }), // one factor for all waits
+		scale(drawFactor),                       // a new factor for each wait
+		editStep(otherWaits, i, func(s *scenario.Step) { scaleStep(s, drawFactor) }),
 		delay(i, s.timeouts(factor*s.random.Float64())),
 	)
 }
@@ -75,28 +95,28 @@ func (s *search) otherSeed() change {
 
 // changesAt returns the changes of step i.
 func (s *search) changesAt(t *trial, i int) (all []change) {
-	own := &t.Steps[i]
-	if own.When != nil {
-		all = visits(own.When, i)
+	original := &t.Steps[i]
+	if original.When != nil {
+		all = otherVisits(original.When, i)
 	}
 	switch {
-	case own.Verb == scenario.Kill || own.Verb == scenario.PowerCut:
-		all = append(all, crashes(t, i)...)
-	case own.Verb.TakesMessages() && own.Every == "":
-		all = append(all, repeat(i, own.Action))
-		all = append(all, insert("a further delivery", i, scenario.Action{Verb: scenario.Deliver, Target: own.Target, Other: own.Other}))
+	case original.Verb == scenario.Kill || original.Verb == scenario.PowerCut:
+		all = append(all, otherCrashes(t, i)...)
+	case original.Verb.TakesMessages() && original.Every == "":
+		deliver := scenario.Action{Verb: scenario.Deliver, Target: original.Target, Other: original.Other}
+		all = append(all, repeat(i, original.Action), insert("a further delivery", i, deliver))
 	}
-	if own.Verb == scenario.Lose || own.Verb == scenario.Deliver {
-		all = append(all, ofStep("all messages of a link", i, func(s *scenario.Step) { s.Everything = s.Every == "" }))
+	if original.Verb == scenario.Lose || original.Verb == scenario.Deliver {
+		all = append(all, editStep("all messages of a link", i, func(s *scenario.Step) { s.Everything = s.Every == "" }))
 	}
 	return append(all, s.delays(i, latency, 2*latency)...)
 }
 
-func ofStep(how string, i int, edit func(*scenario.Step)) change {
+func editStep(how string, i int, edit func(*scenario.Step)) change {
 	return change{how: how, apply: func(t *trial) { edit(&t.Steps[i]) }}
 }
 
-// around returns the numbers from 1 to a limit, the nearest to n first. It leaves out n.
+// around returns n+1, n-1, n+2, n-2 and so on, up to a distance of step.MaxNth. It keeps only numbers from 1 to most.
 func around(n, most int) (others []int) {
 	for d := 1; d <= step.MaxNth; d++ {
 		for _, other := range []int{n + d, n - d} {
@@ -108,22 +128,26 @@ func around(n, most int) (others []int) {
 	return others
 }
 
-func visits(own *scenario.Trigger, i int) (all []change) {
+// otherVisits lets the trigger of step i wait for a nearby visit, for twice as many visits, for the first visit, or for
+// a visit on any node.
+func otherVisits(original *scenario.Trigger, i int) (all []change) {
 	const further = 5
-	for _, nth := range append(around(own.Nth, own.Nth+further), 2*own.Nth, 1) {
-		all = append(all, ofStep(otherVisit, i, func(s *scenario.Step) { s.When.Nth = nth }))
+	nths := around(original.Nth, original.Nth+further)
+	nths = append(nths, 2*original.Nth, 1)
+	for _, nth := range nths {
+		all = append(all, editStep(otherVisit, i, func(s *scenario.Step) { s.When.Nth = nth }))
 	}
-	return append(all, ofStep(otherVisit, i, func(s *scenario.Step) { s.When.On = scenario.Target{} }))
+	return append(all, editStep(otherVisit, i, func(s *scenario.Step) { s.When.On = scenario.Target{} }))
 }
 
-// crashes moves the crash of step i to other calls.
-func crashes(t *trial, i int) (all []change) {
+// otherCrashes moves the crash of step i to nearby calls of the same kind, and to the first calls of every kind.
+func otherCrashes(t *trial, i int) (all []change) {
 	const firstCalls = 4
-	own := &t.Steps[i]
+	original := &t.Steps[i]
 	var calls []scenario.Call
-	if own.Before.Nth > 0 {
-		for _, nth := range around(own.Before.Nth, step.MaxNth) {
-			calls = append(calls, scenario.Call{Name: own.Before.Name, Nth: nth})
+	if original.Before.Nth > 0 {
+		for _, nth := range around(original.Before.Nth, step.MaxNth) {
+			calls = append(calls, scenario.Call{Name: original.Before.Name, Nth: nth})
 		}
 	}
 	for nth := 1; nth <= firstCalls; nth++ {
@@ -132,28 +156,35 @@ func crashes(t *trial, i int) (all []change) {
 		}
 	}
 	for _, call := range calls {
-		all = append(all, change{how: otherCall, guesses: call.Name != own.Before.Name, apply: func(t *trial) { t.crashBefore(i, call) }})
+		all = append(all, change{
+			how:         otherCall,
+			speculative: call.Name != original.Before.Name,
+			apply:       func(t *trial) { t.crashBefore(i, call) },
+		})
 	}
-	if isAtVisit(own) {
-		all = append(all, change{how: otherCall, guesses: true, apply: func(t *trial) { t.crashAfterTask(i) }})
+	if isAtVisit(original) {
+		all = append(all, change{how: otherCall, speculative: true, apply: func(t *trial) { t.crashAfterTask(i) }})
 	}
-	if own.Losing != "" { // a further write is the tail now
-		all = slices.Insert(all, 0, ofStep("a power cut that loses more", i, func(s *scenario.Step) { s.Losing = "" }))
+	if original.Losing != "" { // if the code has gained a write, the record that matters is no longer the last
+		all = slices.Insert(all, 0, editStep("a power cut that loses more", i, func(s *scenario.Step) { s.Losing = "" }))
 	}
 	return all
 }
 
+// isAtVisit reports whether a crash has the form "when ...: kill it", which interrupts the node at the visit.
 func isAtVisit(crash *scenario.Step) bool {
 	return crash.When != nil && crash.Target.Kind == scenario.It
 }
 
-// crashBefore lets the crash of step i wait for a call. A crash that came right after an action now interrupts it.
+// crashBefore lets the crash of step i wait for a call. A crash that came right after an action changes places with
+// that action, so that it can interrupt the calls that the action causes.
 func (t *trial) crashBefore(i int, call scenario.Call) {
 	crash := &t.Steps[i]
 	followsAction := crash.Before.Nth == 0 && crash.AtOnce && i > 0
 	crash.Before = call
 	if !isAtVisit(crash) {
-		crash.For = min(crash.For, 0) // it has no fixed time to count from
+		// A crash that waits for a call cannot have a duration. This keeps scenario.Open, which is negative.
+		crash.For = min(crash.For, 0)
 	}
 	if followsAction {
 		previous := t.Steps[i-1]
@@ -164,6 +195,7 @@ func (t *trial) crashBefore(i int, call scenario.Call) {
 	}
 }
 
+// crashAfterTask separates the crash of step i from its trigger, so that the node finishes its work first.
 func (t *trial) crashAfterTask(i int) {
 	t.Steps[i].Before = scenario.Call{}
 	t.insert(i, scenario.Action{Verb: scenario.Wait})
@@ -171,11 +203,17 @@ func (t *trial) crashAfterTask(i int) {
 
 // insert puts an action between the cue and the action of step i.
 func (t *trial) insert(i int, a scenario.Action) {
-	own := t.Steps[i]
+	original := t.Steps[i]
 	a.For = scenario.Open
 	t.Steps[i].Action = a
 	t.Steps[i].Achieved = 0
-	t.Steps = slices.Insert(t.Steps, i+1, scenario.Step{Pos: own.Pos, Relative: true, AtOnce: true, Action: own.Action, Achieved: own.Achieved})
+	t.Steps = slices.Insert(t.Steps, i+1, scenario.Step{
+		Pos:      original.Pos,
+		Relative: true,
+		AtOnce:   true,
+		Action:   original.Action,
+		Achieved: original.Achieved,
+	})
 }
 
 func insert(how string, i int, a scenario.Action) change {
@@ -188,12 +226,13 @@ func repeat(i int, a scenario.Action) change {
 	return insert("a repeated step", i, a)
 }
 
-// swaps exchanges the names of two nodes, because another node may lead now. Only records can show that it does.
+// swaps returns a change for each pair of nodes that exchanges their names, because another node may lead now. Unless
+// the scenario records the effects of its steps, nothing can confirm that a swap is right.
 func (s *search) swaps() (all []change) {
 	names := s.best.played.Machines
 	for i, a := range names {
 		for _, b := range names[:i] {
-			all = append(all, change{how: "other nodes", guesses: !hasRecords(s.Scenario), apply: func(t *trial) { t.swap(a, b) }})
+			all = append(all, change{how: "other nodes", speculative: !recordsEffects(s.Scenario), apply: func(t *trial) { t.swap(a, b) }})
 		}
 	}
 	return all
@@ -229,31 +268,38 @@ func exchange(name *string, a, b string) {
 	}
 }
 
-// moreLinks lets the steps on links also act on the nodes that none of them names, at one end or at the other.
-// A node that the harness has gained may carry messages around a fault.
-func moreLinks(t *trial) (all []change) {
-	namesLinks := func(s *scenario.Step) bool { return s.Other.Kind == scenario.Named }
-	unnamed := slices.DeleteFunc(slices.Clone(t.played.Machines), func(node string) bool {
-		return slices.ContainsFunc(t.Steps, func(s scenario.Step) bool {
-			return namesLinks(&s) && slices.Contains(slices.Concat(s.Target.Names, s.Other.Names), node)
-		})
-	})
-	for _, endOf := range []func(*scenario.Step) *scenario.Target{
-		func(s *scenario.Step) *scenario.Target { return &s.Other },
-		func(s *scenario.Step) *scenario.Target { return &s.Target },
-	} {
-		all = append(all, change{how: "more links", guesses: true, apply: func(t *trial) {
-			for i := range t.Steps {
-				if end := endOf(&t.Steps[i]); namesLinks(&t.Steps[i]) && end.Kind == scenario.Named {
-					end.Names = slices.Concat(end.Names, unnamed)
-				}
-			}
-		}})
-	}
-	return all
+// moreLinks returns two changes for a harness that has gained nodes, which may carry messages around a fault. With a
+// new node c, "block b to a" becomes "block b to a c" or "block b c to a".
+func moreLinks(t *trial) []change {
+	newNodes := slices.DeleteFunc(slices.Clone(t.played.Machines), t.namesLinkOf)
+	receivers := func(s *scenario.Step) *scenario.Target { return &s.Other }
+	senders := func(s *scenario.Step) *scenario.Target { return &s.Target }
+	return []change{addToLinks(newNodes, receivers), addToLinks(newNodes, senders)}
 }
 
-// scale multiplies each wait by the next factor.
+func namesLinks(s *scenario.Step) bool { return s.Other.Kind == scenario.Named }
+
+// namesLinkOf reports whether any step names a link from or to a node.
+func (t *trial) namesLinkOf(node string) bool {
+	return slices.ContainsFunc(t.Steps, func(s scenario.Step) bool {
+		return namesLinks(&s) && slices.Contains(slices.Concat(s.Target.Names, s.Other.Names), node)
+	})
+}
+
+// addToLinks adds nodes to one end of every step that names links.
+func addToLinks(nodes []string, endOf func(*scenario.Step) *scenario.Target) change {
+	return change{how: "more links", speculative: true, apply: func(t *trial) {
+		for i := range t.Steps {
+			s := &t.Steps[i]
+			end := endOf(s)
+			if namesLinks(s) && end.Kind == scenario.Named {
+				end.Names = slices.Concat(end.Names, nodes)
+			}
+		}
+	}}
+}
+
+// scale multiplies every duration in a scenario. It calls factor once for each duration.
 func scale(factor func() float64) change {
 	return change{how: otherWaits, apply: func(t *trial) {
 		for i := range t.Steps {
@@ -290,7 +336,7 @@ func delay(i int, d time.Duration) change {
 			t.Steps = slices.Insert(t.Steps, i, wait)
 		}
 		s := &t.Steps[i]
-		s.At = (max(s.At+d, 0) + time.Millisecond - 1).Truncate(time.Millisecond)
+		s.At = (max(s.At+d, 0) + time.Millisecond - 1).Truncate(time.Millisecond) // rounds up
 		s.AtOnce = false
 	}}
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"time"
 	"unicode"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -14,60 +15,82 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// repairSeeds is how many other seeds a trial gets, because a further random number changes who leads.
+// This file proposes repairs. A repair is a change to a scenario that may give a step back the effect that it has lost
+// through an edit of the code. For example, if a message is now sent later, the step that loses it has to come later.
+
+// repairSeeds is how many other seeds are tried as repairs. If edited code draws one more random number, the old seed
+// may elect another leader, while a new seed may elect the old leader again.
 const repairSeeds = 6
 
-// repairsOf returns the changes that may undo the first loss of a trial, the likeliest first.
+// These delays are tried as repairs. They are multiples of the protocol's timeout.
+var (
+	startDelays = []float64{0.25, 0.5, 1, 2, 3, 5, 10, 20, 50} // before the first step
+	stepDelays  = []float64{0.25, 0.5, 1, 2, 5, 20}            // before the step that has lost its effect
+)
+
+// repairsOf returns the repairs for the first step of a trial that has lost its effect, the likeliest repair first.
 func (s *search) repairsOf(t *trial) (all []change) {
 	if t == s.written {
-		all = followReadiness(t)
+		all = followFirstSend(t)
 	}
 	if len(t.losses) == 0 {
 		return all
 	}
 	i := t.losses[0].Step
 	all = append(all, s.renames(t, i)...)
+	// Move the step to the nearest messages on its links, by changing a wait at the step, before it or at the start.
 	for _, by := range slices.Backward(t.played.Misses) {
 		all = append(all, delayAction(i, by), delay(t.cueOf(i), by), delay(0, by))
 	}
 	if t.missed(i) && t.Steps[i].When.Value != "" {
-		all = append(all, anyValues(t.Steps[i].When.State, true)...)
+		all = append(all, asSpeculative(anyValues(t.Steps[i].When.State))...)
 	}
 	for range repairSeeds {
 		all = append(all, s.otherSeed())
 	}
-	all = append(all, s.delays(0, 0.25, 0.5, 1, 2, 3, 5, 10, 20, 50)...)
-	all = append(all, s.delays(i, 0.25, 0.5, 1, 2, 5, 20)...)
+	all = append(all, s.delays(0, startDelays...)...)
+	all = append(all, s.delays(i, stepDelays...)...)
 	return append(all, s.changesAt(t, i)...)
 }
 
-// followReadiness moves the steps as far as the first message has moved, by a later start or by another timeout.
-func followReadiness(t *trial) (all []change) {
-	today := t.played.Ready
-	if today == t.Ready {
+// followFirstSend returns repairs for nodes that send their first message at another time than the scenario records. If
+// their start has moved, all steps have to shift. If a timeout has changed, all waits have to scale.
+func followFirstSend(t *trial) (all []change) {
+	recorded := t.Ready
+	actual := t.played.Ready
+	if actual == recorded {
 		return nil
 	}
-	all = append(all, delay(0, today-t.Ready))
-	if today > 0 && t.Ready > 0 {
-		all = append(all, scale(func() float64 { return float64(today) / float64(t.Ready) }))
+	all = append(all, delay(0, actual-recorded))
+	if actual > 0 && recorded > 0 {
+		all = append(all, scale(func() float64 { return float64(actual) / float64(recorded) }))
 	}
 	return all
 }
 
-// toSends delays each of the last steps of a run until one of the next messages is sent.
-func toSends(p *wire.Played) (all []change) {
-	const steps, sends = 6, 4
-	for nth := range sends {
-		for i := len(p.Acted) - 1; i >= max(len(p.Acted)-steps, 0); i-- {
-			if next, _ := slices.BinarySearch(p.Sends, p.Acted[i]+1); next+nth < len(p.Sends) {
-				all = append(all, delayAction(i, p.Sends[next+nth]-p.Acted[i]))
+// delaysUntilSends delays each of the last steps of a run until one of the next messages is sent.
+func delaysUntilSends(p *wire.Played) (all []change) {
+	const lastSteps = 6
+	const sendsPerStep = 4
+	first := max(len(p.Acted)-lastSteps, 0)
+	for nth := range sendsPerStep {
+		for i := len(p.Acted) - 1; i >= first; i-- {
+			sends := timesAfter(p.Sends, p.Acted[i])
+			if nth < len(sends) {
+				all = append(all, delayAction(i, sends[nth]-p.Acted[i]))
 			}
 		}
 	}
 	return all
 }
 
-// cueOf returns the latest step up to step i that has a cue, or else 0.
+// timesAfter returns the part of a sorted list that is later than t.
+func timesAfter(times []time.Duration, t time.Duration) []time.Duration {
+	first, _ := slices.BinarySearch(times, t+time.Nanosecond)
+	return times[first:]
+}
+
+// cueOf returns the index of the latest step up to step i that waits for a time or a trigger, or else 0.
 func (t *trial) cueOf(i int) int {
 	for i > 0 && t.Steps[i].AtOnce {
 		i--
@@ -75,25 +98,34 @@ func (t *trial) cueOf(i int) int {
 	return i
 }
 
-// renames replaces a kind or file of step i that the nodes no longer use, by each one that they did not use before.
+// renames returns repairs for step i if it names a kind of message or a file that the nodes no longer use. Each name
+// that has appeared since the scenario was recorded may be the new name.
 func (s *search) renames(t *trial, i int) (all []change) {
 	old := nameIn(&t.Steps[i])
-	if old == "" || s.saw[old] {
+	if old == "" || s.namesInUse[old] {
 		return nil
 	}
-	for _, name := range t.played.Saw {
-		if slices.Contains(t.Saw, name) {
+	recordedNames := t.Scenario.Saw
+	currentNames := t.played.Saw
+	for _, name := range currentNames {
+		if slices.Contains(recordedNames, name) {
 			continue
 		}
-		all = append(all, change{how: inPlaceOf(name, old), guesses: !slices.Contains(t.Saw, old), apply: func(t *trial) {
-			t.replaced = append(t.replaced, old)
-			for i := range t.Steps {
-				exchange(&t.Steps[i].Met, old, name)
-				exchange(&t.Steps[i].Every, old, name)
-			}
-		}})
+		c := renameInSteps(old, name)
+		c.speculative = !slices.Contains(recordedNames, old) // nothing shows that the old name was ever in use
+		all = append(all, c)
 	}
 	return all
+}
+
+func renameInSteps(old, name string) change {
+	return change{how: inPlaceOf(name, old), apply: func(t *trial) {
+		t.replaced = append(t.replaced, old)
+		for i := range t.Steps {
+			exchange(&t.Steps[i].Met, old, name)
+			exchange(&t.Steps[i].Every, old, name)
+		}
+	}}
 }
 
 // nameIn returns the kind of message or the file that a step names, or "".
@@ -101,12 +133,12 @@ func nameIn(s *scenario.Step) string { return cmp.Or(s.Every, s.Met) }
 
 func inPlaceOf(name, old string) string { return fmt.Sprintf("%q in place of %q", name, old) }
 
-// anyValues lets the triggers of an annotation take any value, because an edit may have renamed the values. More
-// visits count then, so the neighbors also wait for later visits.
-func anyValues(state scenario.State, guesses bool) (all []change) {
+// anyValues returns repairs that drop the value from the triggers of a state, because an edit may have renamed the
+// value. "when role" matches more visits than "when role becomes Leader", so the repairs also try later visits.
+func anyValues(state scenario.State) (all []change) {
 	const mostSkipped = 16
 	for skipped := range mostSkipped {
-		all = append(all, ofTriggers("any value", state.Name, guesses, func(t *scenario.Trigger) {
+		all = append(all, editTriggers("any value", state.Name, func(t *scenario.Trigger) {
 			t.Value = ""
 			t.Becomes = false
 			t.Nth += skipped
@@ -115,8 +147,9 @@ func anyValues(state scenario.State, guesses bool) (all []change) {
 	return all
 }
 
-func ofTriggers(how, name string, guesses bool, edit func(*scenario.Trigger)) change {
-	return change{how: how, guesses: guesses, apply: func(t *trial) {
+// editTriggers returns the change that edits every trigger with a name.
+func editTriggers(how, name string, edit func(*scenario.Trigger)) change {
+	return change{how: how, apply: func(t *trial) {
 		for _, s := range t.Steps {
 			if s.When != nil && s.When.Name == name {
 				edit(s.When)
@@ -125,52 +158,66 @@ func ofTriggers(how, name string, guesses bool, edit func(*scenario.Trigger)) ch
 	}}
 }
 
-// otherStates returns what a state may have become, if the harness has refused a trial because it lacks that state.
+// otherStates returns repairs for a trial that the harness has refused because a trigger names an unknown state. If the
+// trigger's item of a covergroup still exists, they try other values. Otherwise they try other names.
 func (s *search) otherStates(t *trial) []change {
-	m := t.played.Refused
-	if m.Step < 0 || !hasFailed(s.Scenario) {
+	mistake := t.played.Refused
+	if mistake.Step < 0 || !recordsFailure(s.Scenario) {
 		return nil
 	}
-	refused := t.Steps[m.Step]
-	if refused.When == nil || refused.Positions()[m.Part] != refused.When.Pos {
+	refused := t.Steps[mistake.Step]
+	mistakeIsInTrigger := refused.When != nil && refused.Positions()[mistake.Part] == refused.When.Pos
+	if !mistakeIsInTrigger {
 		return nil
 	}
 	state := refused.When.State
 	for _, item := range s.Items {
 		if item.Group != "" && (item.Title() == state.Name || item.Name == state.Name) {
-			return append(otherBins(state, item), anyValues(state, false)...)
+			return append(otherBins(state, item), anyValues(state)...)
 		}
 	}
 	return s.otherNames(state)
 }
 
+// otherBins returns repairs that replace the value of a state by each bin of its item.
 func otherBins(state scenario.State, item ijon.Item) (all []change) {
 	for _, bin := range item.Bins {
-		all = append(all, ofTriggers(inPlaceOf(bin.Name, state.Value), state.Name, false, func(t *scenario.Trigger) {
+		all = append(all, editTriggers(inPlaceOf(bin.Name, state.Value), state.Name, func(t *scenario.Trigger) {
 			exchange(&t.Value, state.Value, bin.Name)
 		}))
 	}
 	return all
 }
 
-// otherNames tries each annotation that can have the value of a state. Whoever renames an annotation can correct its
-// scenarios. But a guessed state changes its name with the code, so it is known by a constant that only it has.
+// otherNames returns repairs that replace the name of a state by the name of each annotation that may have its value.
+//
+// These repairs are speculative, because a user who renames an annotation can correct its scenarios. The exception is
+// an annotation that ijongo has added automatically, whose name follows the code. If it is the only item whose values
+// include the awaited constant, such as StateLeader, it counts as the same annotation.
 func (s *search) otherNames(state scenario.State) (all []change) {
-	rename := func(name string, guesses bool) {
-		all = append(all, ofTriggers(inPlaceOf(name, state.Name), state.Name, guesses, func(t *scenario.Trigger) { t.Name = name }))
-	}
 	hasValue := func(b ijon.Bin) bool { return state.Value == "" || b.Name == state.Value }
-	items := slices.DeleteFunc(slices.Clone(s.Items), func(item ijon.Item) bool {
-		return item.Group == "" || !slices.ContainsFunc(item.Bins, hasValue)
-	})
-	for _, item := range items {
-		isSame := len(items) == 1 && wire.IsGuessed(item.Pos) && isConstant(state.Value)
-		rename(item.Title(), !isSame)
+	var candidates []ijon.Item
+	for _, item := range s.Items {
+		if item.Group != "" && slices.ContainsFunc(item.Bins, hasValue) {
+			candidates = append(candidates, item)
+		}
+	}
+	for _, item := range candidates {
+		isSame := len(candidates) == 1 && wire.IsGuessed(item.Pos) && isConstant(state.Value)
+		c := renameInTriggers(state.Name, item.Title())
+		c.speculative = !isSame
+		all = append(all, c)
 	}
 	for _, a := range s.Annotations {
-		rename(a.StateName(), true)
+		c := renameInTriggers(state.Name, a.StateName())
+		c.speculative = true
+		all = append(all, c)
 	}
 	return all
+}
+
+func renameInTriggers(old, name string) change {
+	return editTriggers(inPlaceOf(name, old), old, func(t *scenario.Trigger) { t.Name = name })
 }
 
 // isConstant reports whether a value is a name from the code, and not a number or a truth value.

@@ -20,7 +20,7 @@ func Share(s *scenario.Scenario, n int) int {
 	switch {
 	case !s.OfNodes || s.Expect == "" || len(s.Steps) == 0:
 		return 0
-	case 2*s.Fails > s.Seeds: // a few seeds are enough
+	case 2*s.Fails > s.Seeds: // most seeds have failed, so a few seeds are enough
 		return n * 3 / 4
 	}
 	return n / 2
@@ -29,15 +29,18 @@ func Share(s *scenario.Scenario, n int) int {
 // A Search tries the neighbors of a scenario that has not failed as written.
 type Search struct {
 	Scenario *scenario.Scenario
-	Own      *wire.Played // its run with its own seed
-	Taken    bool         // some seed has taken all its steps
+	Own      *wire.Played // the run of the scenario with its own seed
+	Taken    bool         // with at least one seed, all steps have had their effects
 	Runs     int          // the n of [Share]; unless Taken, the search makes that many runs beyond its share
 
 	Annotations []ijon.Annotation
 	Items       []ijon.Item
 
-	Play     func(inputs [][]byte) iter.Seq2[wire.Outcome, error]
-	Expected func(wire.Outcome) bool // any other failure is that of another scenario
+	// Play runs the inputs, and yields their outcomes in order.
+	Play func(inputs [][]byte) iter.Seq2[wire.Outcome, error]
+
+	// Expected reports whether an outcome is the scenario's failure. The search does not report other failures.
+	Expected func(wire.Outcome) bool
 
 	// IsRemoved may be nil. It reports whether a fix explains that no run reaches the annotation of a step.
 	IsRemoved func(s *scenario.Scenario, step int) (bool, error)
@@ -46,8 +49,8 @@ type Search struct {
 // A Result is what the neighbors have shown.
 type Result struct {
 	Failed  *scenario.Scenario // the neighbor that fails as expected, or nil
-	How     string             // it differs, as in "with other waits"
-	Outcome wire.Outcome       // of its run, or of the run that Remark is about
+	How     string             // how that neighbor differs from the scenario, as in "with other waits"
+	Outcome wire.Outcome       // the outcome of that neighbor, or of the run that Remark is about
 
 	Remark string // if set, why the scenario passes although no seed has taken its steps as written
 }
@@ -55,12 +58,12 @@ type Result struct {
 // A trial is a neighbor, and its run.
 type trial struct {
 	*scenario.Scenario
-	hows     []string
-	guessed  bool     // see change
-	replaced []string // the kinds and files that it takes to be renamed
+	hows        []string // the descriptions of the changes that have made it
+	speculative bool     // one of these changes is speculative
+	replaced    []string // the old names of the messages and files that it assumes to be renamed
 
 	played *wire.Played
-	losses []wire.Idle
+	losses []wire.Idle // the steps that have lacked their effect in the run, in order
 }
 
 // A plan is a neighbor that has not been made yet.
@@ -72,20 +75,25 @@ type plan struct {
 type search struct {
 	Search
 	Result
-	random        *rand.Rand
-	left          int // runs
-	hung          bool
-	written, best *trial
-	scouted       *trial
-	repairs, near []plan
-	tried         map[string]bool
+	random   *rand.Rand
+	runsLeft int
+	hung     bool // a run has hung, which ends the search
 
-	// What any run has shown:
-	saw       map[string]bool
-	evaluated map[string]bool // as in wire.Played
+	written *trial // the scenario without changes
+	best    *trial // the trial with the least distance, from which the search goes on
+	scouted *trial // the latest trial for which scout was called
+
+	repairs []plan          // the queue of neighbors that may restore a lost effect
+	near    []plan          // the queue of the other systematic neighbors
+	tried   map[string]bool // the texts of the neighbors so far
+
+	// These fields combine the results of all runs.
+	namesInUse map[string]bool // the kinds of message and the files that nodes have used
+	evaluated  map[string]bool // has each awaited state whose annotation has run; true if the state was visited
 }
 
-// A batch has repairs, then the nearest neighbors, and then random ones, up to these sizes. Slow runs share the CPUs.
+// Neighbors are played in batches, so that they can run in parallel. A batch is filled with repairs up to the first
+// size, with the nearest neighbors up to the second, and with random neighbors up to the third.
 const (
 	upToRepairs = 6
 	upToNear    = 9
@@ -95,14 +103,18 @@ const (
 // Run makes the search. Its result depends only on the outcomes of its runs.
 func (config Search) Run() (Result, error) {
 	s := &search{
-		Search: config, random: rand.New(rand.NewPCG(0, 0)), left: Share(config.Scenario, config.Runs),
-		tried: map[string]bool{}, saw: map[string]bool{}, evaluated: map[string]bool{},
+		Search:     config,
+		random:     rand.New(rand.NewPCG(0, 0)),
+		runsLeft:   Share(config.Scenario, config.Runs),
+		tried:      map[string]bool{},
+		namesInUse: map[string]bool{},
+		evaluated:  map[string]bool{},
 	}
-	if s.left == 0 {
+	if s.runsLeft == 0 {
 		return Result{}, nil
 	}
 	if !s.Taken {
-		s.left += max(s.Runs-controls-1, 0) // IsRemoved may make a run too
+		s.runsLeft += max(s.Runs-controlRuns-1, 0) // conclude needs the control runs, and one run for IsRemoved
 	}
 	s.written = &trial{Scenario: s.Scenario.WithRelativeCues()}
 	s.learn(s.written, s.Own)
@@ -126,7 +138,7 @@ func (config Search) Run() (Result, error) {
 	return s.Result, nil
 }
 
-// adopt puts the neighbors of a trial first.
+// adopt makes t the best trial, and puts its neighbors at the front of the queues.
 func (s *search) adopt(t *trial) {
 	s.best = t
 	if t.played.Refused != nil {
@@ -137,18 +149,18 @@ func (s *search) adopt(t *trial) {
 	s.near = append(plans(t, s.nearest(t)), s.near...)
 }
 
-// scout finds out when the nodes send if no fault stops them, and moves the steps of the best trial there. After an
-// edit, a timer may do what a request did at once.
+// scout plays the best trial without its faults, to learn when the nodes send messages. It queues repairs that move the
+// steps to these times. That helps if, for example, a message that was sent at once now waits for a timer.
 func (s *search) scout() error {
 	t := s.best
 	s.scouted = t
-	if s.left == 0 || t.played.Refused != nil {
+	if s.runsLeft == 0 || t.played.Refused != nil {
 		return nil
 	}
-	s.left--
-	return s.play([]*trial{t.calm(false)}, func(_ *trial, o wire.Outcome) bool {
+	s.runsLeft--
+	return s.play([]*trial{t.withoutFaults()}, func(_ *trial, o wire.Outcome) bool {
 		if o.Played != nil {
-			s.repairs = append(s.repairs, plans(t, toSends(o.Played))...)
+			s.repairs = append(s.repairs, plans(t, delaysUntilSends(o.Played))...)
 		}
 		return true
 	})
@@ -164,46 +176,50 @@ func plans(from *trial, changes []change) (all []plan) {
 func (s *search) nextBatch() []*trial {
 	batch := s.fill(nil, &s.repairs, upToRepairs)
 	batch = s.fill(batch, &s.near, upToNear)
-	for len(batch) < min(batchSize, s.left) && s.best.played.Refused == nil {
-		batch = append(batch, s.drawn())
+	for len(batch) < min(batchSize, s.runsLeft) && s.best.played.Refused == nil {
+		batch = append(batch, s.randomNeighbor())
 	}
-	s.left -= len(batch)
+	s.runsLeft -= len(batch)
 	return batch
 }
 
-// fill moves new neighbors from a queue to a batch, until that has some size.
+// fill moves new neighbors from a queue to a batch, until the batch has the given size.
 func (s *search) fill(batch []*trial, queue *[]plan, size int) []*trial {
-	for ; len(*queue) > 0 && len(batch) < min(size, s.left); *queue = (*queue)[1:] {
+	for len(*queue) > 0 && len(batch) < min(size, s.runsLeft) {
 		next := (*queue)[0]
-		if t := next.from.with(next.change); s.isNew(t) {
+		*queue = (*queue)[1:]
+		t := next.from.with(next.change)
+		if s.markTried(t) {
 			batch = append(batch, t)
 		}
 	}
 	return batch
 }
 
-func (s *search) isNew(t *trial) bool {
+// markTried notes that a neighbor is being tried, and reports whether it is new.
+func (s *search) markTried(t *trial) bool {
 	text := string(t.Format())
 	isNew := !s.tried[text]
 	s.tried[text] = true
 	return isNew
 }
 
-// drawn returns a neighbor with a few random changes.
-func (s *search) drawn() *trial {
+// randomNeighbor returns a neighbor with a few random changes.
+func (s *search) randomNeighbor() *trial {
 	t := s.best
 	if s.Own.Refused == nil && s.random.IntN(4) == 0 { // the best trial may have gone the wrong way
 		t = s.written
 	}
 	for range 1 + s.random.IntN(2) {
-		t = t.with(s.anyChange(t))
+		t = t.with(s.randomChange(t))
 	}
-	if s.random.IntN(2) == 0 || !s.isNew(t) {
+	if s.random.IntN(2) == 0 || !s.markTried(t) {
 		t = t.with(s.otherSeed())
 	}
 	return t
 }
 
+// try plays a batch until a neighbor fails as expected. It adopts the best trial that has passed.
 func (s *search) try(batch []*trial) error {
 	best := s.best
 	err := s.play(batch, func(t *trial, o wire.Outcome) bool {
@@ -211,8 +227,9 @@ func (s *search) try(batch []*trial) error {
 			s.Result = Result{Failed: t.unrecorded(), How: t.how(), Outcome: o}
 			return false
 		}
-		mayLead := !t.guessed || best.guessed || best.played.Refused != nil
-		if o.Fault == wire.OK && mayLead && s.distance(t) < s.distance(best) {
+		// The pass of a speculative trial proves nothing, so it must not replace a trial that could prove something.
+		mayReplace := !t.speculative || best.speculative || best.played.Refused != nil
+		if o.Fault == wire.OK && mayReplace && s.distance(t) < s.distance(best) {
 			best = t
 		}
 		return true
@@ -223,8 +240,9 @@ func (s *search) try(batch []*trial) error {
 	return err
 }
 
-// play runs trials until ran returns false. It also stops at a hang, because each further run might cost the timeout.
-func (s *search) play(batch []*trial, ran func(*trial, wire.Outcome) bool) error {
+// play runs the trials, and calls yield with each outcome until yield returns false. It also stops at a hang, because
+// each further run might cost the whole timeout.
+func (s *search) play(batch []*trial, yield func(*trial, wire.Outcome) bool) error {
 	var inputs [][]byte
 	for _, t := range batch {
 		inputs = append(inputs, t.Format())
@@ -239,22 +257,25 @@ func (s *search) play(batch []*trial, ran func(*trial, wire.Outcome) bool) error
 			s.learn(t, o.Played)
 		}
 		s.hung = o.Fault == wire.Hang
-		if !ran(t, o) || s.hung {
+		if !yield(t, o) || s.hung {
 			break
 		}
 	}
 	return nil
 }
 
+// learn stores the result of a trial's run, and adds it to the combined results.
 func (s *search) learn(t *trial, p *wire.Played) {
 	t.played = p
 	for _, idle := range p.Idle {
-		if idle.Lost || t.missed(idle.Step) || !idle.Repair && !hasFailed(s.Scenario) {
+		// If the scenario records nothing, every step has to have an effect, unless it only ends a fault.
+		mustAct := !idle.Repair && !recordsFailure(s.Scenario)
+		if idle.Lost || t.missed(idle.Step) || mustAct {
 			t.losses = append(t.losses, idle)
 		}
 	}
 	for _, name := range p.Saw {
-		s.saw[name] = true
+		s.namesInUse[name] = true
 	}
 	for state, hasCome := range p.Evaluated {
 		s.evaluated[state] = s.evaluated[state] || hasCome
@@ -264,23 +285,31 @@ func (s *search) learn(t *trial, p *wire.Played) {
 // useless is the distance of a trial that proves nothing.
 const useless = math.MaxInt
 
-// distance is 0 if a trial has taken all steps. An early loss counts most, because it causes later ones.
+// distance says how far a trial is from having all its effects, and is 0 if it has them. The earlier the first loss,
+// the greater the distance, because one loss causes more. The number of losses only breaks ties.
 func (s *search) distance(t *trial) int {
-	wasNotRenamed := slices.ContainsFunc(t.replaced, func(name string) bool { return s.saw[name] })
+	wasNotRenamed := slices.ContainsFunc(t.replaced, func(name string) bool { return s.namesInUse[name] })
 	switch {
-	case t.played.Refused != nil, len(t.played.Excused) > 0, wasNotRenamed:
+	case t.played.Refused != nil || len(t.played.Excused) > 0 || wasNotRenamed:
 		return useless
 	case len(t.losses) == 0:
 		return 0
 	}
-	return (len(t.Steps)-t.losses[0].Step)*scenario.MaxNodeSteps + len(t.losses)
+	stepsFromFirstLoss := len(t.Steps) - t.losses[0].Step
+	return stepsFromFirstLoss*scenario.MaxNodeSteps + len(t.losses)
 }
 
 // timeouts returns a multiple of the protocol's timeout.
 func (s *search) timeouts(n float64) time.Duration { return scaled(s.best.played.NodesTimeout, n) }
 
+// with returns a copy of the trial with one more change.
 func (t *trial) with(c change) *trial {
-	next := &trial{Scenario: t.Clone(), hows: slices.Clip(t.hows), guessed: t.guessed || c.guesses, replaced: slices.Clip(t.replaced)}
+	next := &trial{
+		Scenario:    t.Clone(),
+		hows:        slices.Clip(t.hows),
+		speculative: t.speculative || c.speculative,
+		replaced:    slices.Clip(t.replaced),
+	}
 	c.apply(next)
 	if c.how != "" && !slices.Contains(next.hows, c.how) {
 		next.hows = append(next.hows, c.how)
@@ -298,7 +327,8 @@ func (t *trial) how() string {
 // missed reports whether the trigger of step i has not come.
 func (t *trial) missed(i int) bool { return t.Steps[i].When != nil && t.played.Came[i] == "" }
 
-// unrecorded returns the scenario without the results of earlier runs.
+// unrecorded returns the scenario without the results of earlier runs. The clauses "met" influence the run, so they
+// stay, with the values of this trial's run.
 func (t *trial) unrecorded() *scenario.Scenario {
 	c := t.Clone()
 	c.Forget()
