@@ -45,7 +45,8 @@ func (s *Story) Diagram(height int, margin func(event int) string) string {
 	return b.String()
 }
 
-// A drawing has the columns of a diagram: margin, kind of event, lanes and label.
+// A drawing has the layout of a diagram. From left to right, a line has the margin with the event's number, the kind of
+// the event, a vertical lane for each machine, and a label that says what happens.
 type drawing struct {
 	*Story
 	margin     func(event int) string
@@ -60,7 +61,7 @@ func (s *Story) newDrawing(folds []fold, margin func(event int) string) *drawing
 	left := width(margin(-1))
 	for _, f := range folds {
 		if f.lastEvent() >= 0 {
-			left = max(left, width(d.beside(f, -1))+2)
+			left = max(left, width(d.caption(f, -1))+2)
 		}
 	}
 	d.blank = strings.Repeat(" ", left)
@@ -71,9 +72,10 @@ func (s *Story) newDrawing(folds []fold, margin func(event int) string) *drawing
 	return d
 }
 
-// beside returns the margin of a fold's first event, and then its kind or the fold's last event.
-// The action of a step has no margin if the previous event, its cue, has had it.
-func (d *drawing) beside(f fold, previous int) string {
+// caption returns the text to the left of a fold's lanes: the number and kind of its event, as in "4 tick", or a range
+// of events, as in "4 to 9". The number is omitted if the previous event has the same number, as the cue and the action
+// of one step do.
+func (d *drawing) caption(f fold, previous int) string {
 	margin := d.margin(d.numberOf(f.event()))
 	if d.spansNumbers(f) {
 		return fmt.Sprintf("%sto %d", margin, d.numberOf(f.lastEvent()))
@@ -106,7 +108,7 @@ func (d *drawing) draw(folds []fold, wrap bool) (text []string) {
 	for _, f := range folds {
 		var left string
 		if f.lastEvent() != last {
-			left = d.beside(f, last)
+			left = d.caption(f, last)
 			last = f.lastEvent()
 		}
 		left += d.blank[width(left):]
@@ -114,7 +116,8 @@ func (d *drawing) draw(folds []fold, wrap bool) (text []string) {
 		lanes := idle
 		what := d.summary(f)
 		subject := -1
-		if row, alike := f.drawn(); alike && len(d.lanes.at) > 0 {
+		row, alike := f.commonRow()
+		if alike && len(d.lanes.at) > 0 {
 			lanes = d.lanes.draw(&row)
 			subject = row.subject()
 		} else if alike {
@@ -142,8 +145,8 @@ func (s *Story) address(row Row) string {
 	return "node " + s.Machines[row.Machine] + " "
 }
 
-// changes returns how a fold has changed the states. It names each machine but the subject, at
-// which the lanes already point.
+// changes describes how a fold has changed the states of the machines, and notes the new states as shown. Each change
+// begins with the machine's name, except for the machine subject, at which the lanes already point.
 func (d *drawing) changes(f fold, subject int) string {
 	states := map[int]string{}
 	for _, l := range f {
@@ -154,14 +157,15 @@ func (d *drawing) changes(f fold, subject int) string {
 	var all []string
 	for machine, name := range d.Machines {
 		state := cmp.Or(states[machine], d.shown[machine])
-		switch text := changed(d.shown[machine], state); {
-		case text == "":
-		case machine == subject:
-			all = append(all, text)
-		default:
-			all = append(all, name+": "+text)
-		}
+		text := changed(d.shown[machine], state)
 		d.shown[machine] = state
+		if text == "" {
+			continue
+		}
+		if machine != subject {
+			text = name + ": " + text
+		}
+		all = append(all, text)
 	}
 	return strings.Join(all, "; ")
 }
@@ -179,7 +183,8 @@ func (d *drawing) label(what, changes string, wrap bool) (lines []string) {
 	}
 	room := d.labelWidth
 	if !wrap {
-		return []string{cut(cut(what, max(room-width(changes), room/2))+changes, room)}
+		what = cut(what, max(room-width(changes), room/2))
+		return []string{cut(what+changes, room)}
 	}
 	text := what + changes
 	for width(text) > room {

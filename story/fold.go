@@ -9,6 +9,9 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 )
 
+// This file fits a long run into a diagram of limited height. It folds adjacent lines into one line that summarizes
+// them, as in "tick, deliver ×3", and begins with the lines that matter least.
+
 // A line is a row, with the state in which the row leaves its machine.
 type line struct {
 	Row
@@ -18,11 +21,11 @@ type line struct {
 // A weight says how much a line matters. The lightest lines are folded first.
 type weight int
 
-// A line weighs the sum of what it has. A message or an output alone weighs nothing.
+// The weight of a line is the sum of the weights that apply to it. A message or an output alone weighs nothing.
 const (
-	action   weight = 1 // or a fault
+	action   weight = 1 // a machine acts, or a fault occurs
 	newState weight = 2
-	newRole  weight = 2 // the first part of the state has changed
+	newRole  weight = 2 // the first part of the state, such as "leader", has changed
 	heaviest        = action + newState + newRole
 )
 
@@ -44,7 +47,8 @@ func (s *Story) lines() (lines []line) {
 	latest := map[int]int{} // the index of the last line of each machine
 	violation := false
 	for _, row := range s.Rows {
-		violation = row.Kind == Violated || violation && row.continues
+		continuesViolation := violation && row.continues
+		violation = row.Kind == Violated || continuesViolation
 		if violation {
 			continue
 		}
@@ -53,7 +57,7 @@ func (s *Story) lines() (lines []line) {
 			continue
 		}
 		if s.hasSteps && row.Event >= 0 {
-			row.Event = row.part
+			row.Event = row.part // the cue and the action of a step are separate events
 		}
 		l := line{row, action}
 		switch row.Kind {
@@ -66,7 +70,9 @@ func (s *Story) lines() (lines []line) {
 				l.weight += newRole
 			}
 			roles[row.Machine] = role
-			if i, ok := latest[row.Machine]; ok && lines[i].Event == row.Event && lines[i].state == "" {
+			i, ok := latest[row.Machine]
+			joinsLatest := ok && lines[i].Event == row.Event && lines[i].state == ""
+			if joinsLatest {
 				lines[i].state = row.state
 				lines[i].weight += l.weight
 				continue
@@ -88,8 +94,9 @@ func (f fold) lastEvent() int { return f[len(f)-1].Event }
 // spansNumbers reports whether a fold has several events, or several steps of nodes.
 func (s *Story) spansNumbers(f fold) bool { return s.numberOf(f.event()) != s.numberOf(f.lastEvent()) }
 
-// drawn returns the first row of a fold, and reports whether its lanes stand for all rows.
-func (f fold) drawn() (Row, bool) {
+// commonRow returns the first row of a fold, and reports whether all rows are alike: of the same kind, and on the same
+// machines. One arrow or mark in the lanes then stands for all of them.
+func (f fold) commonRow() (Row, bool) {
 	first := f[0].Row
 	differs := func(l line) bool { return l.Kind != first.Kind || l.Machine != first.Machine || l.To != first.To }
 	return first, !slices.ContainsFunc(f, differs)
@@ -99,7 +106,7 @@ func (f fold) drawn() (Row, bool) {
 // It folds within events before it folds several events, and early lines before late lines.
 func (s *Story) fold(lines []line, height int) (folds []fold) {
 	routine := s.routine(lines)
-	var starts []int // of the folds after the first
+	var starts []int // the index at which each fold after the first begins
 	for i := 1; i < len(lines); i++ {
 		goesOn := routine[i-1] && routine[i] && lines[i-1].Event == lines[i].Event
 		if height <= 0 || !goesOn {
@@ -107,8 +114,11 @@ func (s *Story) fold(lines []line, height int) (folds []fold) {
 		}
 	}
 	if height > 0 && len(starts) >= height {
-		recent := lines[len(lines)-1].Event - height*4/3
-		slices.SortStableFunc(starts, func(i, j int) int { return cmp.Compare(cost(lines, i, recent), cost(lines, j, recent)) })
+		// There are too many folds. Keep the height-1 boundaries that would cost most to remove.
+		recent := lines[len(lines)-1].Event - height*4/3 // a few more events than would fit
+		slices.SortStableFunc(starts, func(i, j int) int {
+			return cmp.Compare(foldingCost(lines, i, recent), foldingCost(lines, j, recent))
+		})
 		starts = starts[len(starts)-height+1:]
 		slices.Sort(starts)
 	}
@@ -120,12 +130,12 @@ func (s *Story) fold(lines []line, height int) (folds []fold) {
 	return folds
 }
 
-// cost returns how much a reader loses if line i is folded with the line before it. The events before
-// recent count least, because of a long run the end is what leads to the failure.
-func cost(lines []line, i, recent int) weight {
+// foldingCost returns how much a reader loses if line i is folded with the line before it. Events before the event
+// recent are cheaper to fold than later events, because the end of a run is what leads to the failure.
+func foldingCost(lines []line, i, recent int) weight {
 	const (
-		betweenEvents = 2*heaviest + 1 // more than any two lines of one event
-		atEnds        = 2 * betweenEvents
+		betweenEvents = 2*heaviest + 1    // more than any two lines of one event
+		atEnds        = 2 * betweenEvents // keeps the set-up and the last event apart from the rest
 	)
 	a := lines[i-1]
 	b := lines[i]
@@ -140,14 +150,14 @@ func cost(lines []line, i, recent int) weight {
 	return betweenEvents + a.weight + b.weight
 }
 
-// What is drawn of a quiet phase.
+// The quiet phase follows the last event of an input, and is mostly folded.
 const (
-	shortQuiet = 6 // all of it, up to so many lines
-	quietTail  = 3 // or else its last lines,
-	rarely     = 3 // unless their like occurs more often than this, as heartbeats do
+	shortQuiet  = 6 // a phase of up to this many lines is drawn whole
+	quietTail   = 3 // of a longer phase, at most this many last lines are drawn
+	mostRepeats = 3 // a line whose shape occurs more often than this is routine, as a heartbeat is
 )
 
-// routine reports for each line whether it is always folded with adjacent lines of that sort.
+// routine reports for each line whether it is routine. Adjacent routine lines of an event are folded even if they fit.
 func (s *Story) routine(lines []line) []bool {
 	if s.hasSteps {
 		return s.weighSteps(lines)
@@ -166,9 +176,9 @@ func (s *Story) quietRoutine(lines []line) (from, to int) {
 	if from < 0 || len(lines)-from <= shortQuiet {
 		return 0, 0
 	}
-	like := shapes(lines[from:])
+	counts := shapes(lines[from:])
 	to = len(lines)
-	for to > len(lines)-quietTail && like[lines[to-1].shape()] <= rarely {
+	for to > len(lines)-quietTail && counts[lines[to-1].shape()] <= mostRepeats {
 		to--
 	}
 	return from, to
@@ -179,27 +189,30 @@ func (l line) shape() string { return number.ReplaceAllString(l.Text, "N") }
 
 // shapes counts the lines of each shape.
 func shapes(lines []line) map[string]int {
-	like := map[string]int{}
+	counts := map[string]int{}
 	for _, l := range lines {
-		like[l.shape()]++
+		counts[l.shape()]++
 	}
-	return like
+	return counts
 }
 
 // summary says what happens in a fold.
 func (s *Story) summary(f fold) string {
-	actionIsCut := f.event() != f.lastEvent() && width(s.eventsOf(f)) > widestStep // behind its cue
-	switch e := s.events[f.event()]; {
+	// If a step's cue and action do not both fit in the caption, the label repeats them.
+	actionIsCut := f.event() != f.lastEvent() && width(s.eventsOf(f)) > widestStep
+	e := s.events[f.event()]
+	onlyNamesEvent := f[0].Kind == Begin || f[0].Kind == Act && f[0].Text == e.kind
+	switch {
 	case s.spansNumbers(f), actionIsCut:
 		return s.eventsOf(f)
 	case len(f) > 1 && s.hasSteps:
-		return s.digest(f)
+		return s.stepSummary(f)
 	case len(f) > 1 && e.kind == quietPhase:
-		return s.endOf(f)
+		return s.quietSummary(f)
 	case len(f) > 1:
-		_, alike := f.drawn()
+		_, alike := f.commonRow()
 		return s.rowsOf(f, alike)
-	case f[0].Kind == Begin || f[0].Kind == Act && f[0].Text == e.kind: // the kind is beside it
+	case onlyNamesEvent: // the caption already shows the kind
 		return e.arguments
 	}
 	return f[0].Text
@@ -221,13 +234,13 @@ func (s *Story) eventsOf(f fold) string {
 	return tally(kinds)
 }
 
-// endOf lists the rows of a quiet phase, and begins with the last rare row near its end. That row is the
+// quietSummary lists the rows of a quiet phase, and begins with the last rare row near its end. That row is the
 // likeliest to have led to the failure, and a long label is cut on the right.
-func (s *Story) endOf(f fold) string {
-	_, alike := f.drawn()
-	like := shapes(f)
+func (s *Story) quietSummary(f fold) string {
+	_, alike := f.commonRow()
+	counts := shapes(f)
 	for i := len(f) - 1; i > 0 && i >= len(f)-shortQuiet; i-- {
-		if f[i].Text == "" || like[f[i].shape()] > rarely {
+		if f[i].Text == "" || counts[f[i].shape()] > mostRepeats {
 			continue
 		}
 		text := s.address(f[i].Row) + f[i].Text
@@ -251,6 +264,7 @@ func (s *Story) rowsOf(f fold, alike bool) string {
 		case l.Kind == Message || l.Kind == Lost:
 			messages = append(messages, l.messageName())
 		case l.Text == "":
+			continue
 		case l.Machine >= 0 && !alike:
 			others = append(others, "node "+s.Machines[l.Machine]+" "+l.Text)
 		default:
@@ -267,7 +281,7 @@ func (s *Story) rowsOf(f fold, alike bool) string {
 	return strings.Join(parts, "; ")
 }
 
-// messageName returns the first word of a message, and its fate.
+// messageName returns the first word of a message, as in "Vote" or "lost Vote".
 func (l line) messageName() string {
 	word, _, _ := strings.Cut(l.Text, " ")
 	if l.Kind == Lost {
@@ -284,7 +298,8 @@ func tally(texts []string) string {
 	counts := map[string]int{}
 	var distinct []string
 	for _, text := range texts {
-		if counts[text]++; counts[text] == 1 {
+		counts[text]++
+		if counts[text] == 1 {
 			distinct = append(distinct, text)
 		}
 	}

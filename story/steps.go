@@ -10,12 +10,12 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// This file has what differs for a harness of nodes. Its events are the cues and the actions of a scenario, and a
-// single cue can have thousands of rows.
+// This file adapts diagrams to a harness of nodes. There, a step such as "after 2s: kill a" makes two events: its cue
+// "after 2s", and its action "kill a". The nodes run during a cue, so a single cue can have thousands of rows.
 
 var stepLine = regexp.MustCompile(`^ {0,3}([0-9]+)` + wire.StepMark + `(.*)$`)
 
-// widestStep takes the place of widestKind.
+// widestStep is the most columns for the text of a step, to the left of the lanes.
 const widestStep = 36
 
 // beginPart begins the cue or the action of a step.
@@ -31,109 +31,114 @@ func (e event) passesTime() bool {
 	return strings.HasPrefix(e.kind, "after ") || strings.HasPrefix(e.kind, "when ") || strings.HasPrefix(e.kind, wire.Recovery)
 }
 
-// weighSteps adjusts the weights of the lines, and reports for each whether it is routine. Routine is the start of
-// the nodes, and what occurs again and again in one event, as heartbeats do.
+// weighSteps adjusts the weights of the lines, and reports for each line whether it is routine. A line is routine if it
+// precedes the first step, or if it recurs often in one event without changing a role, as a heartbeat does.
 func (s *Story) weighSteps(lines []line) (routine []bool) {
-	type likeness struct {
+	type pattern struct {
 		event, machine, to int
 		shape              string
 	}
-	likes := make([]likeness, len(lines))
-	counts := map[likeness]int{}
+	patterns := make([]pattern, len(lines))
+	counts := map[pattern]int{}
 	for i, l := range lines {
-		likes[i] = likeness{l.Event, l.Machine, l.To, l.shape()}
-		counts[likes[i]]++
+		patterns[i] = pattern{l.Event, l.Machine, l.To, l.shape()}
+		counts[patterns[i]]++
 	}
 	routine = make([]bool, len(lines))
 	for i := range lines {
 		l := &lines[i]
-		routine[i] = l.Event < 0 || counts[likes[i]] > rarely && l.weight < newState+newRole
-		switch {
-		case i == len(lines)-1 && l.Kind == Act: // such as the decision that violates a check
-			routine[i] = false
+		isLastAction := i == len(lines)-1 && l.Kind == Act // such as the decision that violates a check
+		firesTrigger := strings.HasPrefix(l.Text, "reaches ")
+		if isLastAction || firesTrigger {
 			l.weight = heaviest
-		case strings.HasPrefix(l.Text, "reaches "): // a trigger comes
-			routine[i] = false
-			l.weight = heaviest
-		case routine[i], l.Kind == Lost && s.events[l.Event].passesTime():
+			continue
+		}
+		recurs := counts[patterns[i]] > mostRepeats
+		changesRole := l.weight >= newState+newRole
+		routine[i] = l.Event < 0 || recurs && !changesRole
+		lostToEarlierFault := l.Kind == Lost && s.events[l.Event].passesTime()
+		if routine[i] || lostToEarlierFault {
 			l.weight = 0
 		}
 	}
 	return routine
 }
 
-// digest lists the rows of a fold within one step: what the nodes do, and their messages.
-func (s *Story) digest(f fold) string {
-	_, alike := f.drawn()
-	var deeds []deed
+// stepSummary lists the rows of a fold within one step: what the nodes do, and their messages.
+func (s *Story) stepSummary(f fold) string {
+	_, alike := f.commonRow()
+	var groups []lineGroup
 	var messages []string
 	for _, l := range f {
 		switch {
 		case l.Kind == Message || l.Kind == Lost:
 			messages = append(messages, l.messageName())
 		case l.Text != "" && l.Kind != Begin:
-			deeds = addDeed(deeds, l)
+			groups = addToGroup(groups, l)
 		}
 	}
 	var parts []string
-	for _, d := range deeds {
-		parts = append(parts, s.deedText(d, !alike))
+	for _, g := range groups {
+		parts = append(parts, s.groupText(g, !alike))
 	}
 	if len(messages) > 0 {
 		at := len(parts)
-		if strings.HasPrefix(s.events[f.event()].kind, wire.Recovery) { // of a stall, the messages say most
-			at = 0
+		if strings.HasPrefix(s.events[f.event()].kind, wire.Recovery) {
+			at = 0 // the messages come first, since they best explain a recovery that stalls
 		}
 		parts = slices.Insert(parts, at, plural.Of(len(messages), "message")+": "+tally(messages))
 	}
 	return strings.Join(parts, "; ")
 }
 
-// A deed stands for the lines that differ only in their numbers and after a colon, as in "decides slot 3: x".
-type deed struct {
+// A lineGroup stands for lines that differ only in their numbers and in the text after a colon, such as "decides slot
+// 2: x" and "decides slot 3: y".
+type lineGroup struct {
 	shape    string
-	latest   string
-	machines []int // that have the latest text
-	earlier  []string
+	latest   string   // the newest text, up to its colon
+	machines []int    // the machines that have logged the newest text
+	earlier  []string // the other distinct texts
 }
 
-func addDeed(deeds []deed, l line) []deed {
+// addToGroup adds a line to the group of its shape, which it appends if there is none.
+func addToGroup(groups []lineGroup, l line) []lineGroup {
 	l.Text, _, _ = strings.Cut(l.Text, ": ")
 	shape := l.shape()
-	i := slices.IndexFunc(deeds, func(d deed) bool { return d.shape == shape })
+	i := slices.IndexFunc(groups, func(g lineGroup) bool { return g.shape == shape })
 	if i < 0 {
-		return append(deeds, deed{shape: shape, latest: l.Text, machines: []int{l.Machine}})
+		return append(groups, lineGroup{shape: shape, latest: l.Text, machines: []int{l.Machine}})
 	}
-	switch d := &deeds[i]; {
-	case l.Text == d.latest:
-		d.machines = append(d.machines, l.Machine)
-	case !slices.Contains(d.earlier, l.Text):
-		d.earlier = append(d.earlier, d.latest)
-		d.latest = l.Text
-		d.machines = []int{l.Machine}
+	g := &groups[i]
+	switch {
+	case l.Text == g.latest:
+		g.machines = append(g.machines, l.Machine)
+	case !slices.Contains(g.earlier, l.Text):
+		g.earlier = append(g.earlier, g.latest)
+		g.latest = l.Text
+		g.machines = []int{l.Machine}
 	}
-	return deeds
+	return groups
 }
 
-// deedText returns a text such as "a b: decides slot 3 (and 2 earlier)".
-func (s *Story) deedText(d deed, named bool) string {
+// groupText returns a text such as "a b: decides slot 3 (and 2 earlier)".
+func (s *Story) groupText(g lineGroup, named bool) string {
 	var names []string
 	for machine, name := range s.Machines {
-		if named && slices.Contains(d.machines, machine) {
+		if named && slices.Contains(g.machines, machine) {
 			names = append(names, name)
 		}
 	}
-	text := d.latest
+	text := g.latest
 	if len(names) > 0 {
 		text = strings.Join(names, " ") + ": " + text
 	}
-	if len(d.earlier) > 0 {
-		text += fmt.Sprintf(" (and %d earlier)", len(d.earlier))
+	if len(g.earlier) > 0 {
+		text += fmt.Sprintf(" (and %d earlier)", len(g.earlier))
 	}
 	return text
 }
 
-// stepsOf lists the steps of a fold in their order.
+// stepsOf joins cues and actions, as in "after 2s: kill a; heal". A cue ends in a colon, and needs no semicolon.
 func stepsOf(parts []string) string {
 	const most = 2 * mostTallied
 	text := strings.ReplaceAll(strings.Join(parts[:min(len(parts), most)], "; "), ":; ", ": ")
