@@ -12,15 +12,16 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/view"
 )
 
-// This file finds the calls that should succeed again after a restart. Many calls rightly succeed only once, and each
-// that fails costs two further runs. So it takes only the calls that the run has already repeated with success.
+// This file finds the calls that should succeed again after a restart. Many calls rightly succeed only once, such as
+// creating a table, and each false alarm costs two further runs. So a call qualifies only if it has already succeeded
+// twice with the same arguments.
 
 // A streak is the latest successful calls about one object, which are all of one method.
 type streak struct {
 	object   string
-	move     *move        // nil after a failure
+	move     *move        // the method, or nil after a failure
 	calls    []string     // as text
-	repeated *combination // the latest call that has occurred before, or nil
+	repeated *combination // the arguments of the latest call that has repeated an earlier call, or nil
 }
 
 func (s *session) streakOf(object string) *streak {
@@ -34,7 +35,7 @@ func (s *session) streakOf(object string) *streak {
 	return st
 }
 
-// noteWrite takes a call that has ended.
+// noteWrite updates the streak of a call's object when the call has ended with err.
 func (s *session) noteWrite(m *move, c *call, err error) {
 	if m.role == reads {
 		return
@@ -44,7 +45,7 @@ func (s *session) noteWrite(m *move, c *call, err error) {
 	st := s.streakOf(c.label)
 	isSameMethod := st.move == m
 	if err != nil {
-		if isSameMethod || isSilence(err) {
+		if isSameMethod || isSilence(err) { // a call without an answer may have changed the object
 			*st = streak{object: c.label}
 		}
 		return
@@ -68,7 +69,8 @@ func (s *session) noteWrite(m *move, c *call, err error) {
 	st.calls = append(st.calls, text)
 }
 
-// Writes is part of [view.Client]. Any call may need what is Volatile, so a harness with that field has none.
+// Writes returns the calls to repeat after a restart, for [view.Client]. If the harness lists anything as Volatile, it
+// returns no call, because any call may depend on state that a restart is allowed to lose.
 func (s *session) Writes(o *view.Order) (all []view.Write) {
 	if len(s.volatile.list) > 0 {
 		return nil
@@ -78,9 +80,14 @@ func (s *session) Writes(o *view.Order) (all []view.Write) {
 			continue
 		}
 		m := st.move
-		isPlain := m.kind == nil && m.role != movesLeader && !m.lasting && !m.last().ends()
-		if isPlain && !slices.Contains(o.Fields, m.name+"()") {
-			all = append(all, view.Write{Method: m.name, Text: st.repeated.describe(m), Repeat: func() error { return s.repeat(st, o) }})
+		isOfClient := m.kind == nil // and not of a handle that another call has returned
+		isRepeatable := isOfClient && m.role != movesLeader && !m.lasting && !m.last().ends()
+		if isRepeatable && !slices.Contains(o.Fields, m.name+"()") { // the method is not masked
+			all = append(all, view.Write{
+				Method: m.name,
+				Text:   st.repeated.describe(m),
+				Repeat: func() error { return s.repeat(st, o) },
+			})
 		}
 	}
 	return all
@@ -95,7 +102,8 @@ func (s *session) repeat(st *streak, o *view.Order) (err error) {
 			client := &handle{value: conn.client, connection: conn}
 			err = s.newCrawl(machine, o).call(st.move, client, *st.repeated, func(*call, []reflect.Value) error { return nil })
 		}
-		if err == nil || errors.As(err, new(spec.NotCalled)) { // the handles among its arguments are gone
+		// NotCalled means that a handle among the arguments is gone, which is not the server's failure.
+		if err == nil || errors.As(err, new(spec.NotCalled)) {
 			return nil
 		}
 		s.HangUp(machine)

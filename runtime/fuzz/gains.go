@@ -7,15 +7,16 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// gains finds what each run of a library adds to the reports. Unlike a channel it sees every run, also a random
-// or failing one, and guides nothing.
+// gains finds the edges, bins, values and records that a run of a library is the first to reach, and sends them to the
+// campaign as a [wire.Gain]. They serve the reports. Unlike a feedback channel, gains also sees random and failing
+// runs.
 type gains struct {
 	annotations []ijon.Annotation
-	watched     []ijon.ID // the annotations that have a reading
-	ranks       []uint64  // of the record of each annotation
-	panicked    []bool    // by annotation
-	readings    []wire.Reading
-	sent        bool // a gain has been sent
+	watched     []ijon.ID      // the annotations that have a [wire.Reading]
+	ranks       []uint64       // by annotation: the rank of its best value so far
+	panicked    []bool         // by annotation: a panic of its expression has been reported
+	readings    []wire.Reading // for the next gain
+	sent        bool           // a gain has been sent
 }
 
 func newGains() *gains {
@@ -35,6 +36,7 @@ func newGains() *gains {
 	return g
 }
 
+// hasRecord reports whether a verb keeps its best value, as max does, and not a set of values.
 func hasRecord(v ijon.Verb) bool {
 	switch v {
 	case ijon.VerbMax, ijon.VerbMin, ijon.VerbStackMax, ijon.VerbStackMin, ijon.VerbDist, ijon.VerbCmp, ijon.VerbBits, ijon.VerbStrDist:
@@ -43,7 +45,8 @@ func hasRecord(v ijon.Verb) bool {
 	return false
 }
 
-// hasReading reports whether an annotation has no bins, and is not one of those that aim a search.
+// hasReading reports whether the reports show an annotation's record or values. They do not if it has bins, or if
+// ijongo has inserted it to aim the search at changed code or at a mutant.
 func hasReading(a *ijon.Annotation) bool {
 	if a.Goal == ijon.ChangeGoal || a.Goal == ijon.MutantGoal {
 		return false
@@ -52,7 +55,7 @@ func hasReading(a *ijon.Annotation) bool {
 	case ijon.VerbSet, ijon.VerbInc, ijon.VerbState, ijon.VerbBuggify:
 		return true
 	case ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor:
-		return a.Pos != "" // the functions that a harness calls do not take their ID
+		return a.Pos != "" // only as a comment: the functions of these verbs do not take an annotation's ID
 	}
 	return hasRecord(a.Verb)
 }
@@ -71,7 +74,7 @@ func emptyReadings(all []ijon.Annotation) (list []wire.Reading) {
 	return list
 }
 
-// noteRecords notes the records of the run in hand.
+// noteRecords adds the records that the current run has broken to the next gain.
 func (g *gains) noteRecords(f *feedback) {
 	for _, t := range f.maps[ijon.Slots] {
 		if int(t.ID) >= len(g.ranks) || t.Value <= g.ranks[t.ID] {
@@ -79,32 +82,35 @@ func (g *gains) noteRecords(f *feedback) {
 		}
 		g.ranks[t.ID] = t.Value
 		if a := &g.annotations[t.ID]; hasReading(a) {
-			r := g.change(t.ID)
+			r := g.addReading(t.ID)
 			r.Rank = t.Value
 			r.Record = a.Format(t.Value)
 		}
 	}
 }
 
-// change adds an empty reading of an annotation to the next gain.
-func (g *gains) change(id ijon.ID) *wire.Reading {
+// addReading adds an empty reading of an annotation to the next gain.
+func (g *gains) addReading(id ijon.ID) *wire.Reading {
 	g.readings = append(g.readings, emptyReading(&g.annotations[id]))
 	return &g.readings[len(g.readings)-1]
 }
 
-// send reports the gain of the run in hand, if it has one, and returns its size. It may change the edge counters;
-// see [ijon.Run.NewValues].
+// send reports the gain of the current run, if there is any, and returns the number of finds in each channel. It may
+// change the edge counters; see [ijon.Run.NewValues].
 func (g *gains) send(to *link, c *coverage, runs uint64, causes []ijon.ID) finds {
 	found := finds{channelEdges: len(c.newEdges), channelBins: len(c.newBins), channelMax: len(g.readings)}
-	ijon.Run{}.NewValues(func(id ijon.ID, text string) { g.change(id).Values = []string{strings.ToValidUTF8(text, "?")} })
-	found[channelSet] = len(g.readings) - found[channelMax]
+	ijon.Run{}.NewValues(func(id ijon.ID, text string) {
+		g.addReading(id).Values = []string{strings.ToValidUTF8(text, "?")}
+	})
+	found[channelSet] = len(g.readings) - found[channelMax] // the readings that were just added
 	for _, id := range g.watched {
 		if !g.panicked[id] && (ijon.Run{}).Skipped(id) > 0 {
 			g.panicked[id] = true
-			g.change(id).Panicked = true
+			g.addReading(id).Panicked = true
 		}
 	}
-	if g.sent && len(g.readings)+len(c.newEdges)+len(c.newBins) == 0 {
+	isEmpty := len(g.readings)+len(c.newEdges)+len(c.newBins) == 0
+	if isEmpty && g.sent { // the first gain is sent even if it is empty
 		return found
 	}
 	to.send(&wire.Message{Gain: &wire.Gain{Runs: runs, Edges: c.newEdges, Bins: c.newBins, Readings: g.readings, Causes: causes}})

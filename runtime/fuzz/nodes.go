@@ -8,11 +8,11 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/run"
 )
 
-// HookNodes is [Hook] for package nodes. Outside a campaign it calls test for each seed. That includes the seeds that
-// saved adds, which run under their names. A campaign never sees those seeds.
-func HookNodes(f *testing.F, n run.Nodes, config wire.Config, saved func(add func(name string, seed []byte)), test func(*testing.T, []byte)) {
+// HookNodes is [Hook] for package nodes. Outside a campaign it calls test for each seed, and addSaved can supply
+// further seeds, which run as subtests with the given names. In a campaign addSaved is not called.
+func HookNodes(f *testing.F, n run.Nodes, config wire.Config, addSaved func(add func(name string, seed []byte)), test func(*testing.T, []byte)) {
 	if config.Target != f.Name() && !isAFLTarget(f) {
-		saved(func(name string, seed []byte) { addNamed(f, name, seed) })
+		addSaved(func(name string, seed []byte) { addNamed(f, name, seed) })
 	}
 	hook(f, nil, n, config)(test)
 }
@@ -27,26 +27,31 @@ func Refuse(f *testing.F, mistake error) {
 	Fatal(f, mistake.Error())
 }
 
-// addNamed is like f.Add, and names the subtest, for which testing has no function. If this version of Go lacks the
-// field, the subtest is called seed#N.
+// addNamed is like f.Add, but also names the seed's subtest. Package testing has no function for that, so addNamed sets
+// an unexported field. If this version of Go lacks the field, the subtest is called seed#N.
 func addNamed(f *testing.F, name string, seed []byte) {
 	f.Add(seed)
-	if seeds := field(reflect.ValueOf(f), reflect.Slice, "corpus"); seeds.IsValid() {
-		if path := field(seeds.Index(seeds.Len()-1), reflect.String, "Path"); path.IsValid() {
-			settable(path).SetString(name)
-		}
+	seeds := field(reflect.ValueOf(f), reflect.Slice, "corpus")
+	if !seeds.IsValid() {
+		return
+	}
+	path := field(seeds.Index(seeds.Len()-1), reflect.String, "Path")
+	if path.IsValid() {
+		settable(path).SetString(name)
 	}
 }
 
-// readNodes converts the input of a request, if the answer needs that. It reports whether the request is answered.
+// readNodes converts the input of a request to a scenario of nodes, and keeps it in s.played for the answer. If the
+// request asks only for the conversion, or the scenario is refused, no run is needed, and readNodes answers it.
 func (s *server) readNodes(request *wire.Request) (answered bool, err error) {
 	s.played = nil
 	n := s.run.nodes
 	if n == nil || request.Redraw > 0 {
 		return false, nil
 	}
-	// The text of bytes would cost about as much as their run.
-	if wanted := request.Read || request.Trace || request.Census || n.IsText(request.Input); !wanted {
+	// Converting a byte input costs about as much as running it, so it is done only on demand.
+	needsScenario := request.Read || request.Trace || request.Census || n.IsText(request.Input)
+	if !needsScenario {
 		return false, nil
 	}
 	header, played, err := n.Read(request.Input)

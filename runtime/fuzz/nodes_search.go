@@ -9,15 +9,15 @@ import (
 // adds the runs that are the first to reach an edge, a bin, a value or a record.
 type nodesSearch struct {
 	*worker
-	now    attempt
+	now    attempt // the current run
 	gains  *gains
 	learns bool   // the search has feedback, and so a corpus
-	drawn  uint64 // runs
+	drawn  uint64 // the number of drawn runs so far
 
 	// Some drawn runs are replayed from their text, which shows whether a failure would replay too.
-	replaysNext bool
-	drawnHash   uint64
-	differs     string // the first scenario whose replay was another run
+	replaysNext bool   // the next run replays the latest drawn run
+	drawnHash   uint64 // the hash of the latest drawn run
+	differs     string // the first scenario whose replay has differed from its drawn run
 }
 
 // The kinds of run, beside fromCorpus.
@@ -36,6 +36,8 @@ func newNodesSearch(w *worker) *nodesSearch {
 	return &nodesSearch{worker: w, gains: newGains(), learns: config.Steer == wire.SteerOn}
 }
 
+// choose returns the next run: a replay that is due, an entry of the corpus, or else a drawn run. It returns nil when
+// the search is over.
 func (s *nodesSearch) choose() *attempt {
 	if s.replaysNext {
 		s.now = attempt{kind: replayedRun, input: s.input(), again: true}
@@ -52,12 +54,13 @@ func (s *nodesSearch) choose() *attempt {
 	return &s.now
 }
 
-// takeEntry makes the next entry of the corpus the run in hand, and reports whether there was one that suits the harness.
+// takeEntry puts the next entry of the corpus that suits the harness into s.now, and reports whether there was one.
 func (s *nodesSearch) takeEntry() bool {
 	s.now = attempt{}
 	for !s.ended && s.store.take(&s.now) {
 		why, err := s.run.nodes.LeavesOut(s.now.input)
-		if s.abortOn(err); why == "" {
+		s.abortOn(err)
+		if why == "" {
 			return true
 		}
 		counts.Add(&s.counts.LeftOut, &why)
@@ -65,18 +68,21 @@ func (s *nodesSearch) takeEntry() bool {
 	return false
 }
 
+// ran counts the run that has just ended, saves its input if it has found anything, and decides whether to replay it.
 func (s *nodesSearch) ran(o *wire.Outcome) {
 	s.gains.noteRecords(&s.feedback)
 	found := s.gains.send(s.link, s.cover, s.counts.Execs, nil)
 	s.counts.Edges += found[channelEdges]
 	s.counts.Values += found[channelSet]
 	passed := o.Fault == wire.OK
-	isFind := passed && s.learns && found.any() && !s.now.checked && !s.now.again
+	inCorpus := s.now.checked
+	isNewInput := !inCorpus && !s.now.again
+	isFind := passed && s.learns && found.any() && isNewInput
 	if isFind {
 		s.reportCovered(s.input())
 		s.save(s.input(), found, nil)
 	}
-	if isFind || passed && s.now.checked {
+	if isFind || passed && inCorpus {
 		s.counts.Corpus++
 	}
 	s.notes.charge(float64(s.now.units), isFind)
@@ -89,14 +95,16 @@ func (s *nodesSearch) ran(o *wire.Outcome) {
 		s.drawn++
 		s.drawnHash = s.run.nodes.Hash()
 		isPowerOfTwo := s.drawn&(s.drawn-1) == 0
-		s.replaysNext = passed && (isPowerOfTwo && s.drawn >= firstReplay || s.config.Steer == wire.SteerCheck)
+		isSample := isPowerOfTwo && s.drawn >= firstReplay
+		replaysAll := s.config.Steer == wire.SteerCheck
+		s.replaysNext = passed && (isSample || replaysAll)
 	}
 }
 
 // firstReplay is the first drawn run that is replayed. Earlier replays would delay the bugs that nearly any run finds.
 const firstReplay = 16
 
-// compare counts the replay of a drawn run that has passed.
+// compare notes whether a replay has repeated its drawn run, which had passed.
 func (s *nodesSearch) compare(passed bool) {
 	s.counts.Checked++
 	if passed && s.run.nodes.Hash() == s.drawnHash {

@@ -4,8 +4,8 @@ package scenario
 
 import "strings"
 
-// Names reports whether the scenario records a failure of the check with a name. Without a line "check", its
-// line "expect" has to begin with that name, as the key and the message of a failure do.
+// Names reports whether the scenario records a failure of the given check. The line "check" decides, if there is one.
+// Otherwise the line "expect" has to begin with the check's name, as in "agreement: slot 3 differs".
 func (s *Scenario) Names(check string) bool {
 	if s.Check != "" {
 		return s.Check == check

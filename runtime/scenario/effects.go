@@ -9,9 +9,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/spell"
 )
 
-// Effects is a set of things that a step has achieved in a run. A scenario records those of the run that failed,
-// and a replay in which a step achieves less has not taken that step. So there are only effects that a fix of the
-// bug usually leaves alone. Lost data is not one of them.
+// Effects is a set of things that a step has achieved in a run, as in "kill a, was ready". A scenario records the
+// effects of the run that failed. If a step lacks one of them in a replay, the step counts as not taken. So an effect
+// must be something that still happens after the bug is fixed, which the loss of data, for example, is not.
 type Effects uint
 
 // The effects.
@@ -44,10 +44,12 @@ func (s Step) Recordable() Effects {
 	case Do:
 		return WasReady | Succeeded
 	}
-	switch m := s.Verb.move(); {
-	case s.When.Window():
+	if s.When.Window() {
 		return 0
-	case m.Link != "" && s.Verb != Reset, m.Has(fault.OnDisk):
+	}
+	m := s.Verb.move()
+	affectsPackets := m.Link != "" && s.Verb != Reset
+	if affectsPackets || m.Has(fault.OnDisk) {
 		return FollowedWork | WasReady | WasFelt
 	}
 	return FollowedWork | WasReady
@@ -92,9 +94,10 @@ func (p *parser) effect(s *Step) bool {
 	return true
 }
 
-// misspelledEffect refuses the next word if it almost begins an effect.
+// misspelledEffect refuses the next word if it looks like a misspelling of an effect's first word.
 func (p *parser) misspelledEffect() {
-	if hint := spell.Hint(p.word(), []string{"followed", "was", "succeeded"}); hint != "" && p.word() != "seed" {
+	hint := spell.Hint(p.word(), []string{"followed", "was", "succeeded"})
+	if hint != "" && p.word() != "seed" { // "seed" begins another valid clause
 		p.fail(p.pos(), "unknown word %q (%sthe effects are %s)", p.word(), hint, strings.Join(effectWords[:], ", "))
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 )
 
-// This file has what version 2, for a harness of nodes, adds to the language and takes from it.
+// This file parses the steps of version 2 of the language, which is for a harness of nodes.
 
 // The verbs that only nodes have. They are not in the table of moves, from which the search of a cluster draws.
 const (
@@ -108,7 +108,8 @@ func (p *parser) nodeTrigger(s *Step) {
 	p.triggered = true
 }
 
-// messages reads the words with which an action takes more than the first message of a link, if they are there.
+// messages reads an optional "everything from" or "every KIND from". Without these words, an action applies only to the
+// first message of a link.
 func (p *parser) messages(a *Action) {
 	switch at := p.pos(); {
 	case p.take("everything"):
@@ -147,7 +148,7 @@ func (p *parser) checkNodeTarget(example string) {
 	}
 }
 
-// crashClause reads what follows a comma.
+// crashClause reads a clause of a crash after its comma: "losing tail", or a call as in "before 2nd send".
 func (p *parser) crashClause(a *Action) {
 	const example = "powercut a for 0s, losing tail, before 2nd send"
 	at := p.pos()
@@ -194,7 +195,7 @@ func (c Call) clause() string {
 	return ", before " + ordinal(c.Nth) + " " + c.Name
 }
 
-// absent is the line "without".
+// absent reads the names in the line "without" into a target.
 type absent struct{ *Target }
 
 func (a absent) read(l *line, example string) {

@@ -4,9 +4,11 @@ package scenario
 
 import "time"
 
-// This file has what only a failure of nodes records.
+// This file has the records that only a scenario of nodes keeps of its failing run. The clause "met" names the kind of
+// message or the file that a step has affected, as in "lose a to b, met MsgApp".
 
-// mostShrunkSteps is the length beyond which shrinking has not got far, so that many steps matter only by chance.
+// mostShrunkSteps is the most steps of a scenario that counts as shrunk. In a longer scenario, many steps matter only
+// by chance.
 const mostShrunkSteps = 40
 
 // IsShrunk reports whether a scenario of nodes is a failure that is likely to need each of its steps.
@@ -19,7 +21,11 @@ func (s Step) HasRecord() bool { return s.Achieved != 0 || s.Met != "" }
 func (v Verb) TakesMessages() bool { return Deliver <= v && v <= Postpone }
 
 // CanMeet reports whether the action can have the clause "met".
-func (a Action) CanMeet() bool { return a.Verb.TakesMessages() && a.Every == "" || a.Before.Nth > 0 }
+func (a Action) CanMeet() bool {
+	takesWaitingMessage := a.Verb.TakesMessages() && a.Every == ""
+	crashesBeforeCall := a.Before.Nth > 0
+	return takesWaitingMessage || crashesBeforeCall
+}
 
 // met reads the clause "met", and reports whether there is one.
 func (p *parser) met(a *Action) bool {
@@ -37,7 +43,8 @@ func (p *parser) met(a *Action) bool {
 	return true
 }
 
-// metClause returns the text of the clause "met", or "". An edit may have changed the action.
+// metClause returns the text of the clause "met", or "". It omits the clause if the action has been edited into one
+// that cannot have it.
 func (a Action) metClause() string {
 	if a.Met == "" || !a.CanMeet() {
 		return ""
@@ -51,7 +58,7 @@ func (s *Scenario) WithRelativeCues() *Scenario {
 	var now time.Duration
 	for i := range c.Steps {
 		step := &c.Steps[i]
-		if !step.Relative && step.When == nil { // no trigger comes before it
+		if !step.Relative && step.When == nil { // an absolute time never follows a trigger, so now is exact
 			step.At -= now
 			step.Relative = true
 		}

@@ -13,7 +13,7 @@ func (p *Place) Now() time.Time {
 	if !p.inRun() {
 		return time.Now()
 	}
-	if draw.Scheduled() {
+	if draw.Scheduled() { // the node's goroutines are simulated, and so is time.Now
 		return time.Now().UTC()
 	}
 	return p.stream.Now()
@@ -35,6 +35,8 @@ func (p *Place) Until(t time.Time) time.Duration {
 	return p.fromReal(t).Sub(p.stream.Now())
 }
 
+// fromReal converts a time of the real clock to the run's clock. If the result does not follow from the input, it
+// reports the place as a cause of nondeterminism.
 func (p *Place) fromReal(t time.Time) time.Time {
 	own, deterministic := draw.FromReal(t)
 	if !deterministic {
@@ -43,8 +45,8 @@ func (p *Place) fromReal(t time.Time) time.Time {
 	return own
 }
 
-// Time returns a value whose methods replace those of t that compare it with another time. If only one of
-// the two times is of the run, the other may be real, and then lies decades earlier.
+// Time wraps t, to replace its methods Sub, After, Before and Compare. The run's clock is decades ahead of the real
+// clock, so a real time has to be converted before it is compared with a time of the run.
 func (p *Place) Time(t time.Time) instant { return instant{p, t} }
 
 type instant struct {
@@ -57,6 +59,7 @@ func (i instant) After(u time.Time) bool        { return time.Time.After(i.onOne
 func (i instant) Before(u time.Time) bool       { return time.Time.Before(i.onOneClock(u)) }
 func (i instant) Compare(u time.Time) int       { return time.Time.Compare(i.onOneClock(u)) }
 
+// onOneClock returns i.t and u. If only one of them is from the run's clock, it converts the other.
 func (i instant) onOneClock(u time.Time) (time.Time, time.Time) {
 	if !draw.KeepsTime() || draw.IsOwn(i.t) == draw.IsOwn(u) {
 		return i.t, u
@@ -64,7 +67,7 @@ func (i instant) onOneClock(u time.Time) (time.Time, time.Time) {
 	return i.place.fromReal(i.t), i.place.fromReal(u)
 }
 
-// Timer returns d, which is the duration of a real timer.
+// Timer notes that the code under test sets a real timer, and returns its duration d unchanged.
 func (*Place) Timer(d time.Duration) time.Duration {
 	draw.Timer(d)
 	return d

@@ -9,8 +9,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/draw"
 )
 
-// Generators returns a value whose methods replace the functions that make generators. Lasting says that the
-// place makes one for all later runs, as under a sync.Once.
+// Generators returns a value whose methods replace rand.New and rand.NewSource. If lasting is set, the generator that
+// the place makes is kept for all later runs, as under a sync.Once.
 func (p *Place) Generators(lasting bool) generators { return generators{p, lasting} }
 
 type generators struct {
@@ -18,15 +18,15 @@ type generators struct {
 	lasting bool
 }
 
-// A source is the source of a generator that the code under test has made.
+// A source wraps the source of a random generator that the code under test has made.
 //
-// In the run that has seeded it, it gives its real numbers: the seed follows from the input, and a protocol may
-// rely on equal numbers from equal seeds. In any other run its state would depend on the runs before, so there
-// it gives the numbers of its place.
+// In the run that has seeded it, it returns the numbers of the real source: the seed follows from the input, and a
+// protocol may rely on equal numbers from equal seeds. In any other run the state of the real source would depend on
+// earlier runs, so it is replaced by the random stream of the place.
 type source struct {
 	real     rand.Source
 	place    *Place
-	seededIn uint64 // a run, or 0
+	seededIn uint64 // the number of the run that has seeded it; 0 if it is lasting, or was seeded outside a run
 }
 
 func (g generators) source(real rand.Source) source {
@@ -37,6 +37,7 @@ func (g generators) source(real rand.Source) source {
 	return s
 }
 
+// isReplaced reports whether the numbers now come from the place's stream.
 func (s *source) isReplaced() bool {
 	run := draw.Run()
 	isFromSnapshot := s.seededIn != 0 && draw.Resumed()
@@ -47,7 +48,8 @@ func (s *source) Uint64() uint64 {
 	if !s.isReplaced() {
 		return s.real.Uint64()
 	}
-	if s.seededIn != 0 { // in a new process, this run would have seeded it
+	if s.seededIn != 0 {
+		// A replay in a new process would seed the source itself, and get other numbers. Report that nondeterminism.
 		s.place.cause.Ran()
 	}
 	return s.place.stream.Next()
@@ -58,7 +60,8 @@ func (g generators) New2(real rand.Source) *rand.Rand {
 	return rand.New(new(g.source(real)))
 }
 
-// A source1 is a source of math/rand.
+// A source1 is a source for version 1 of math/rand. There, Rand.Read keeps unused bytes for its next call, so they have
+// to be flushed before the next run.
 type source1 struct {
 	source
 	flush     func() // makes its Rand forget the bytes that Read has left over; nil without a Rand
@@ -85,7 +88,7 @@ func (s *source1) Seed(seed int64) {
 	s.real.(mathrand.Source).Seed(seed)
 }
 
-// Int63 is also what Rand.Read calls.
+// Int63 also arranges the flush at the end of the run, because Rand.Read gets its bytes from this method.
 func (s *source1) Int63() int64 {
 	if s.flush != nil && s.isReplaced() && s.flushedIn != draw.Run() {
 		s.flushedIn = draw.Run()

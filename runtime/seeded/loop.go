@@ -17,7 +17,7 @@ type Loop[K comparable, V any] struct {
 	small [smallMap]ranked[K]
 	large []ranked[K]
 
-	nans     *nanList[K, V] // or nil
+	nans     *nanList[K, V] // the entries whose keys are NaN, or nil
 	hasGrown bool           // the keys that were added during the loop are listed
 }
 
@@ -53,7 +53,7 @@ func (l *Loop[K, V]) Start(p *Place) (_ *Loop[K, V], key K, value V) {
 		l.order = p.newOrder()
 		rank(l.order, l.keys())
 	}
-	if l.count < len(l.m) {
+	if l.count < len(l.m) { // the remaining keys are NaN
 		l.addNaNs()
 	}
 	if l.order.isDrawn {
@@ -80,7 +80,8 @@ func (l *Loop[K, V]) add(r ranked[K]) {
 
 // Next stores the next entry, and reports whether there is one.
 func (l *Loop[K, V]) Next(key *K, value *V) bool {
-	for l.next < l.count || len(l.m) > l.count && l.grow() {
+	// When the listed keys are used up and the map has grown, the loop goes on with the added keys.
+	for l.next < l.count || len(l.m) > l.count && l.listAddedKeys() {
 		r := &l.keys()[l.next]
 		l.next++
 		v, ok := l.m[r.key]
@@ -96,9 +97,9 @@ func (l *Loop[K, V]) Next(key *K, value *V) bool {
 	return false
 }
 
-// grow lists about half of the keys that were added during the loop, and reports whether there are any. It does
-// so only once, so that a loop which keeps adding ends.
-func (l *Loop[K, V]) grow() bool {
+// listAddedKeys replaces the list by a random subset of the keys that were added during the loop, and reports whether
+// that subset has any key. It does so only once, so that a loop which keeps adding keys ends.
+func (l *Loop[K, V]) listAddedKeys() bool {
 	if l.hasGrown || !draw.On() {
 		return false
 	}

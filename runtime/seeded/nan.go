@@ -8,7 +8,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/hashing"
 )
 
-// A nanEntry has a key that is not equal to itself, so it cannot be looked up.
+// A nanEntry is an entry of a map whose key is or contains a NaN. Such a key is not equal to itself, so a [Loop] cannot
+// look it up, and has to remember the value.
 type nanEntry[K comparable, V any] struct {
 	key   K
 	value V
@@ -20,13 +21,14 @@ func isNaN[K comparable](key K) bool {
 	return key != same
 }
 
-// A nanList has the entries with such keys that a map had when a loop started.
+// A nanList has the NaN entries that a map had when a loop started.
 type nanList[K comparable, V any] struct {
 	all  []nanEntry[K, V]
 	rest []ranked[V] // the values that are still to come, in the order of their keys in the loop
 }
 
-// addNaNs lists those entries. Their values count for their ranks, because nothing else tells them apart.
+// addNaNs adds the map's NaN entries to the loop. Their ranks depend on their values too, because their keys look
+// alike.
 func (l *Loop[K, V]) addNaNs() {
 	l.nans = &nanList[K, V]{all: l.currentNaNs()}
 	for _, e := range l.nans.all {
@@ -42,9 +44,9 @@ func (l *Loop[K, V]) addNaNs() {
 	}
 }
 
-// nextNaN returns the value of the next of those entries, and reports whether the map still has it.
+// nextNaN returns the value of the next NaN entry, and reports whether the map still has it.
 func (l *Loop[K, V]) nextNaN() (value V, ok bool) {
-	value = l.nans.rest[0].key
+	value = l.nans.rest[0].key // the field key holds whatever is ranked, here a value
 	l.nans.rest = l.nans.rest[1:]
 	return value, containsAll(l.currentNaNs(), l.nans.all)
 }
@@ -60,7 +62,8 @@ func (l *Loop[K, V]) currentNaNs() (list []nanEntry[K, V]) {
 
 func (e nanEntry[K, V]) identity() uint64 { return identity(0, reflect.ValueOf(e)) }
 
-// identity folds into h what all copies of a value share in this process, whatever happens to what they point to.
+// identity folds a shallow hash of v into h. A pointer counts by its address, so the hash stays the same when the
+// loop's body changes the pointer's target.
 func identity(h uint64, v reflect.Value) uint64 {
 	h = hashing.Value(h, v, false)
 	eachReference(v, func(ref reflect.Value) { h = hashing.Fold(h, uint64(ref.Pointer())) })
@@ -68,7 +71,7 @@ func identity(h uint64, v reflect.Value) uint64 {
 }
 
 // containsAll reports whether a map still has all the entries with NaN keys that it had before. Only clear
-// can remove such an entry, so otherwise it has none of them.
+// can remove such an entry, so if one entry is gone, all are.
 func containsAll[E interface{ identity() uint64 }](now, before []E) bool {
 	counts := map[uint64]int{}
 	for _, e := range now {

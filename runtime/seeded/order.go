@@ -68,8 +68,9 @@ func bitsOf[K any](key K) uint64 {
 	return *(*uint64)(p)
 }
 
-// rankOf returns the rank of any key. A pointer counts by the number that [Key] has given it. One that was
-// inserted before the run, or by other code, counts by what it points to.
+// rankOf returns the rank of a key of any type. Addresses differ between processes, so a pointer is hashed by the
+// number that [Key] has given it. A pointer without a number was inserted before the run or by uninstrumented code, and
+// is hashed by its target.
 func (o order) rankOf(key reflect.Value) uint64 {
 	h := hashing.Value(o.salt, key, false)
 	eachReference(key, func(ref reflect.Value) {
@@ -110,11 +111,12 @@ func Key[K any](key K) K {
 	return key
 }
 
-// sortRanked sorts keys by rank. Keys with equal ranks stay in Go's random order, which it reports.
+// sortRanked sorts keys by rank. Keys with equal ranks stay in Go's random order, so the place is then reported as a
+// cause of nondeterminism.
 func sortRanked[K any](o order, keys []ranked[K]) {
 	if len(keys) > smallMap {
 		slices.SortFunc(keys, func(a, b ranked[K]) int { return cmp.Compare(a.rank, b.rank) })
-	} else { // without a call for each comparison
+	} else { // an insertion sort, which needs no call for each comparison
 		for i := 1; i < len(keys); i++ {
 			for k := i; k > 0 && keys[k].rank < keys[k-1].rank; k-- {
 				keys[k], keys[k-1] = keys[k-1], keys[k]

@@ -9,15 +9,16 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/draw"
 )
 
-// A Place is one expression or loop of the code under test.
+// A Place is an expression or a loop of the code under test that has been rewritten to be deterministic, such as a call
+// of time.Now. Each place has its own stream of random numbers.
 type Place struct {
 	stream *draw.Stream
-	cause  draw.Cause // runs if the place cannot be deterministic after all
+	cause  draw.Cause // cause.Ran reports that the place has been nondeterministic after all
 	rand1  *mathrand.Rand
 	rand2  *rand.Rand
 }
 
-// NewPlace returns the place at a position. Its numbers depend on the key and not on the position, which
+// NewPlace returns the place at a position. Its stream depends on the key and not on the position, which
 // changes with every edit.
 func NewPlace(key uint64, pos string) *Place {
 	p := &Place{stream: draw.NewStream(key), cause: draw.Cause{Pos: pos}}
@@ -26,7 +27,8 @@ func NewPlace(key uint64, pos string) *Place {
 	return p
 }
 
-// inRun reports whether a run is in progress. If not, the caller returns a real value, on which later runs may depend.
+// inRun reports whether a run is in progress. Outside a run the caller uses the real clock or real randomness. Later
+// runs may depend on that value, so inRun then reports the place as a cause of nondeterminism.
 func (p *Place) inRun() bool {
 	if draw.On() {
 		return true

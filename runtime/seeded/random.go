@@ -29,7 +29,8 @@ type rand1 struct {
 // seededRun is the latest run in which the program has seeded the global generator of math/rand.
 var seededRun atomic.Uint64
 
-// replacesRand1 reports whether the run has to supply the numbers of that generator.
+// replacesRand1 reports whether the place's stream replaces the global generator of math/rand. It does in every run
+// that has not seeded that generator itself.
 func (p *Place) replacesRand1() bool { return p.inRun() && seededRun.Load() != draw.Run() }
 
 //lint:file-ignore SA1019 The code under test may call the deprecated functions of math/rand.
@@ -49,7 +50,7 @@ func (rand1) Seed(seed int64) {
 	mathrand.Seed(seed)
 }
 
-// Read hides the method of the Rand, which keeps unused bytes from one run for the next.
+// Read overrides Rand.Read, which would carry unused bytes from one run into the next.
 func (r rand1) Read(b []byte) (int, error) {
 	if !r.place.replacesRand1() {
 		return mathrand.Read(b)
@@ -130,8 +131,8 @@ func (c crypto) Text() string {
 	return base32.StdEncoding.EncodeToString(b[:])[:26] // without the padding
 }
 
-// Reader returns a reader that decides at each call whether it is real, because the caller may keep it.
-// All places return the same reader, so that comparisons hold.
+// Reader replaces the variable crypto/rand.Reader. The caller may keep the result, so each Read checks whether a run is
+// in progress. All places return the same reader, so that two readers compare as equal.
 func (c crypto) Reader() io.Reader {
 	if cryptorand.Reader != realReader {
 		return cryptorand.Reader

@@ -9,7 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/draw"
 )
 
-// Reflected returns a value whose methods replace those of v that iterate over a map.
+// Reflected returns a value whose methods replace v.MapKeys, v.MapRange, v.Seq and v.Seq2.
 func (p *Place) Reflected(v reflect.Value) reflected { return reflected{p, v} }
 
 type reflected struct {
@@ -31,15 +31,16 @@ func nansOf(m reflect.Value) (list []reflectedEntry) {
 	return list
 }
 
-// isReplaced reports whether the run decides an order. For another kind than a map, reflect iterates or panics.
+// isReplaced reports whether the run decides the order of iteration. A value that is no map is left to package reflect.
 func (r reflected) isReplaced() bool { return draw.On() && r.v.Kind() == reflect.Map }
 
+// entries returns the entries of the map in an order that the run draws.
 func (r reflected) entries() (list []ranked[reflectedEntry]) {
 	order := r.place.newOrder()
 	for k, v := range r.v.Seq2() {
 		rank := order.rankOf(k)
 		if !k.Equal(k) {
-			rank += order.rankOf(v)
+			rank += order.rankOf(v) // NaN keys look alike, so their values tell them apart
 		}
 		list = append(list, ranked[reflectedEntry]{rank: rank, key: reflectedEntry{k, v}})
 	}
@@ -79,7 +80,7 @@ func (r reflected) Seq2() iter.Seq2[reflect.Value, reflect.Value] {
 	}
 }
 
-// A mapIter is a part of *reflect.MapIter. The rewriter replaces MapRange only where that part suffices.
+// A mapIter has three methods of *reflect.MapIter. The rewriter replaces MapRange only where they suffice.
 type mapIter interface {
 	Next() bool
 	Key() reflect.Value
@@ -103,6 +104,7 @@ type orderedIter struct {
 func (it *orderedIter) Key() reflect.Value   { return it.entry.key }
 func (it *orderedIter) Value() reflect.Value { return it.entry.value }
 
+// Next looks each key up again, so that it skips deleted entries and sees the latest values.
 func (it *orderedIter) Next() bool {
 	for len(it.rest) > 0 {
 		it.entry = it.rest[0].key
@@ -110,7 +112,7 @@ func (it *orderedIter) Next() bool {
 		if key := it.entry.key; key.Equal(key) {
 			it.entry.value = it.m.MapIndex(key)
 		} else if !containsAll(nansOf(it.m), it.nans) {
-			continue
+			continue // a NaN key cannot be looked up, but the map has been cleared
 		}
 		if it.entry.value.IsValid() {
 			return true

@@ -24,16 +24,18 @@ func (p *Place) Sleep(d time.Duration) {
 	end := time.Now().Add(min(d, longestWait))
 	awaitGoroutines(end)
 	if d <= longestWait && draw.TimerWithin(time.Until(end)) {
-		time.Sleep(d) // once a timer has fired, real time counts for the clock
+		// A real timer is due during this sleep. Once it has fired, the run's clock follows real time.
+		time.Sleep(d)
 		return
 	}
 	draw.Advance(d)
 }
 
-// isHarness reports whether the calling goroutine is that of a test or of a main function.
+// isHarness reports whether the calling goroutine runs a test or the main function, by its outermost frame.
 func isHarness() bool {
 	var stack [128]uintptr
 	n := runtime.Callers(0, stack[:])
+	// If the stack does not fit, skip inner frames until its outer end does.
 	for skip := len(stack) / 2; n == len(stack); skip += len(stack) / 2 {
 		n = runtime.Callers(skip, stack[:])
 	}
@@ -46,7 +48,7 @@ var (
 	goroutines   = []metrics.Sample{{Name: "/sched/goroutines/running:goroutines"}, {Name: "/sched/goroutines/runnable:goroutines"}}
 )
 
-// awaitGoroutines returns when all other goroutines are blocked, or at the end.
+// awaitGoroutines returns when all other goroutines are blocked, or when the real clock reaches end.
 func awaitGoroutines(end time.Time) {
 	goroutinesMu.Lock()
 	defer goroutinesMu.Unlock()
@@ -55,7 +57,7 @@ func awaitGoroutines(end time.Time) {
 		running := goroutines[0].Value.Uint64()
 		runnable := goroutines[1].Value.Uint64()
 		if runnable > 0 {
-			runtime.Gosched() // only then, because it wakes an idle thread, which counts as running
+			runtime.Gosched() // not in every round, because it wakes an idle thread, which counts as running
 		} else if running <= 1 {
 			return
 		}

@@ -11,17 +11,17 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 )
 
-// refuseUnjudged fails a test of plain go test whose saved input is only known to fail in the instrumented
-// copy. A skip or a warning would not do, because go test ./... hides both.
+// refuseUnjudged fails the test of a saved input if the input needs the instrumented build, and this is plain go test.
+// A pass would prove nothing then. A skip or a warning would not do, because go test ./... hides both.
 func refuseUnjudged(t T) {
-	if module, _ := ijon.Program(); module != "" {
+	if module, _ := ijon.Program(); module != "" { // the build is instrumented
 		return
 	}
 	test, ok := t.(*testing.T)
-	if !ok || strings.Count(test.Name(), "/") != 1 {
+	if !ok || strings.Count(test.Name(), "/") != 1 { // the test of an input is named FuzzX/FILE
 		return
 	}
-	file, _ := os.ReadFile(filepath.Join("testdata", "fuzz", test.Name())) // an input of f.Add has none
+	file, _ := os.ReadFile(filepath.Join("testdata", "fuzz", test.Name())) // an input of f.Add has no file
 	if !args.NoteOf(file).NeedsCopy {
 		return
 	}

@@ -31,7 +31,7 @@ func traceQuiet(n int) {
 	}
 }
 
-// picked returns the node that A selects, if the kind of the event declares that.
+// picked returns the node that the argument e.A selects, or NoNode if the event's kind does not declare A as a node.
 func (p *Player) picked(e Event) int {
 	fields := p.format.Kinds[e.Kind].Fields
 	if p.format.Nodes != nil && len(fields) > 0 && fields[0] == ijon.FieldNode {

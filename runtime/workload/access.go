@@ -7,13 +7,14 @@ import "github.com/ijongo/ijongo/runtime/internal/consistency"
 // An access is an operation on a register: a read, a write, or both.
 type access struct {
 	*op
-	reads      bool
-	old, value string // what it has read, and what it writes unless that is ""
+	reads bool
+	old   string // the value that it has read
+	value string // the value that it writes, or "" if it only reads
 }
 
 type accesses []*access
 
-// writes returns those that write, by their values.
+// writes returns the accesses that write, by the value written.
 func (all accesses) writes() map[string]*access {
 	writes := map[string]*access{}
 	for _, a := range all {
@@ -34,10 +35,10 @@ func (all accesses) checkable() (history consistency.History) {
 	return history
 }
 
-// among returns the accesses that are in a part of all.checkable().
-func (all accesses) among(part consistency.History) (some accesses) {
+// among converts a part of the history from [accesses.checkable] back to accesses.
+func (all accesses) among(part consistency.History) (found accesses) {
 	for _, a := range part {
-		some = append(some, all[a.ID])
+		found = append(found, all[a.ID])
 	}
-	return some
+	return found
 }

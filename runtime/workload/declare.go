@@ -4,8 +4,9 @@ package workload
 
 import "github.com/ijongo/ijongo/runtime/internal/harness"
 
-// declare names checks that the clients make, so that a scenario does not pass after an option has turned off its
-// check. The final checks need no declaration.
+// declare registers the names of checks that the clients make. A saved scenario names the check that it has failed. If
+// an option later turns that check off, the missing name keeps the scenario from passing. The final checks need no
+// declaration.
 func (d *driver) declare(checks ...string) {
 	for _, check := range checks {
 		addCheckName(d, check)
@@ -19,7 +20,8 @@ func (d *driver) declareIf(isOn bool, checks ...string) {
 	}
 }
 
-// addCheckName is a variable for tests. The processes of a run have no use for the names.
+// addCheckName adds a name to the description of the cluster, except in the processes of a run, which do not need it.
+// It is a variable so that tests can replace it.
 var addCheckName = func(d *driver, check string) {
 	if _, inRun := harness.Machine(); d.inside != nil && !inRun {
 		d.inside.ClientChecks = append(d.inside.ClientChecks, check)

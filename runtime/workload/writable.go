@@ -9,36 +9,39 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
-// writables are what has accepted a write in the run, and so has to accept another write after the faults.
+// writables are the objects that have accepted a write in the run, and so must accept another after the faults.
 // They use no maps, because a map draws a random number, which would change the runs of stored scenarios.
 type writables struct {
 	all []*writable // in the order of their first successes
 	gateways
 
-	recovering bool       // the first write after the faults has begun
-	recovered  bool       // the check of that write has passed
-	control    func() *op // repeats the latest write that has succeeded since then
-	isPartial  bool       // the control has succeeded after another write has failed
+	recovering bool // the first write after the faults has begun
+	recovered  bool // the check of that write has passed
+
+	// control repeats the latest write that has succeeded after the faults. It shows whether any write still works.
+	control       func() *op
+	othersSucceed bool // control has succeeded after another write has failed
 }
 
 // A writable is a key, a partition, an account, or the one collection of a workload.
 type writable struct {
 	name     string
-	again    action
-	latest   *op      // success
+	again    action   // writes to it once more
+	latest   *op      // the latest successful write
 	accepted []*op    // the first success at each machine
 	renewed  []string // the machines that have accepted a write after the faults
 	retired  bool     // the workload has stopped using it after a success
 }
 
-// gateways finds the machines that accept writes side by side, as in a system that forwards them to its leader. In
-// other systems a machine rightly stops accepting writes when it loses the leadership.
+// gateways finds the machines that accept writes whoever leads, as in a system that forwards writes to its leader. Only
+// such a gateway must accept writes again. Any other machine may rightly refuse them after losing the leadership.
 type gateways struct {
 	streak []string // the machines of the successes since the latest failure, without immediate repetitions
-	proven []string
+	proven []string // the machines that are known to be gateways
 }
 
-// leastStreak is more changes of the machine than new leaders or lucky choices of a shard's owner can explain.
+// leastStreak is the length at which a streak proves that its machines are gateways. Neither elections nor lucky
+// choices of a shard's owner explain so many changes of the machine without a failure.
 const leastStreak = 13
 
 func (g *gateways) observe(write *op) {
@@ -113,19 +116,22 @@ func (d *driver) finallyRewrites() {
 	}
 }
 
-// rewriteAll fails only while some other write succeeds. If no write succeeds any more, a bounded queue is full, or
-// a final check of the harness has closed the client.
+// rewriteAll writes to every writable again. A failed write counts only if the control write succeeds. If no write
+// succeeds any more, the cause is probably harmless: a bounded queue is full, or a final check has closed the client.
 func (d *driver) rewriteAll() error {
 	ws := &d.writables
-	if !ws.recovered { // a known failure
+	if !ws.recovered { // the first write after the faults has already failed, as a known failure
 		return nil
 	}
 	err := checkEach(d.checker, ws.all, d.rewrite)
-	if err == nil || ws.isPartial && !d.lastAttempt() {
+	if err == nil {
+		return nil
+	}
+	if ws.othersSucceed && !d.lastAttempt() { // the check is retried, and its last attempt repeats the control
 		return err
 	}
-	ws.isPartial = ws.control().ok()
-	if ws.isPartial {
+	ws.othersSucceed = ws.control().ok()
+	if ws.othersSucceed {
 		return err
 	}
 	if run := d.run(); run != nil {
@@ -142,8 +148,9 @@ func (d *driver) rewrite(w *writable) error {
 	var failed []*op
 	err := checkEach(d.checker, d.machines(), func(machine string) error {
 		earlier := w.acceptedAt(machine)
-		isOwed := slices.Contains(d.writables.proven, machine) && earlier != nil && !slices.Contains(w.renewed, machine)
-		if !isOwed && len(w.renewed) > 0 {
+		isGateway := slices.Contains(d.writables.proven, machine)
+		mustAccept := isGateway && earlier != nil && !slices.Contains(w.renewed, machine)
+		if !mustAccept && len(w.renewed) > 0 {
 			return nil
 		}
 		o := w.again(route{d.checker, machine})
@@ -151,7 +158,7 @@ func (d *driver) rewrite(w *writable) error {
 			return nil
 		}
 		failed = append(failed, o)
-		if isOwed && !o.declined() {
+		if mustAccept && !o.declined() {
 			return conflictOf(machine+" no longer accepts a write that has succeeded before", earlier, o)
 		}
 		return nil

@@ -5,9 +5,9 @@ import (
 	"strings"
 )
 
-// Culprit returns the place that has given up in the report of a panic, as in "example.com/m.F (f.go:12)", or "".
-// That is the innermost call outside the standard library, ijongo, loggers and helpers such as must. Those
-// panic for many callers, so their own place would make one failure of unrelated bugs.
+// Culprit returns the function and line that caused the panic in a report, as in "example.com/m.F (f.go:12)", or "".
+// That is the innermost call outside the standard library, ijongo, loggers and helpers such as must. Such code panics
+// on behalf of many callers, so its own position would merge unrelated bugs into one failure.
 func Culprit(report string) string {
 	stacks := Stacks(report)
 	if len(stacks) == 0 {
@@ -20,8 +20,10 @@ func Culprit(report string) string {
 		frames = belowLogger(frames)
 	}
 	for _, f := range frames {
-		foreign := f.Standard() || f.Own() || strings.Contains(strings.ToLower(f.Func), ".ijongo_") || containsAny(f.Func+f.Pos, relayingModules[:]...)
-		if !f.Creator && !foreign && !(deliberate && f.isHelper()) {
+		isGenerated := strings.Contains(strings.ToLower(f.Func), ".ijongo_")
+		isUserCode := !f.Standard() && !f.Own() && !isGenerated
+		panicsForCaller := containsAny(f.Func+f.Pos, relayingModules[:]...) || deliberate && f.isHelper()
+		if isUserCode && !panicsForCaller && !f.Creator {
 			return f.Func + " (" + path.Base(f.Pos) + ")"
 		}
 	}
@@ -35,7 +37,7 @@ var relayingModules = [...]string{
 }
 
 // The name of a helper is a verb and any qualifiers, as in Panicf or assertNoError. A name that says what
-// is checked, such as mustCheckOutOfBounds, is that of the code which gives up.
+// is checked, such as mustCheckOutOfBounds, belongs to a culprit and not to a helper.
 const (
 	loggerVerbs = "panic dpanic fatal logpanic logfatal"
 	helperVerbs = loggerVerbs + " abort assert bug crash crit critical die fail invariant log must require throw unreachable"
@@ -63,8 +65,9 @@ func (f Frame) isHelper() bool {
 	name := f.name()
 	isMethod := strings.Count(strings.TrimSuffix(f.lasting(), ".func"), ".") > 1
 	hasOwnChecks := isMethod || strings.Contains(f.Pos, "_test.go:")
-	return isPhrase(name, helperVerbs) || isPhrase(name, probeVerbs) && !hasOwnChecks ||
-		strings.Contains(helperPackages, " "+path.Base(f.pkg())+" ")
+	hasHelperName := isPhrase(name, helperVerbs) || isPhrase(name, probeVerbs) && !hasOwnChecks
+	inHelperPackage := strings.Contains(helperPackages, " "+path.Base(f.pkg())+" ")
+	return hasHelperName || inHelperPackage
 }
 
 // name returns the bare name of the function in lower case. A closure has the name of the function around it.
@@ -73,7 +76,7 @@ func (f Frame) name() string {
 	return strings.ToLower(name[strings.LastIndexByte(name, '.')+1:])
 }
 
-// isPhrase reports whether a name is one of some words, followed by nothing but qualifiers.
+// isPhrase reports whether a name is one of the space-separated words, followed by nothing but qualifiers.
 func isPhrase(name, words string) bool {
 	for _, word := range strings.Fields(words) {
 		if name == word || strings.HasPrefix(name, word) && isPhrase(name[len(word):], qualifiers) {

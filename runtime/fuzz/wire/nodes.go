@@ -2,8 +2,8 @@ package wire
 
 import "bytes"
 
-// DraftMark begins the input in [Shared] during a drawn run of nodes. A [Request] with Read converts that draft to a
-// scenario. Only the same binary can do so, and so a draft is never stored.
+// DraftMark begins a draft: the binary form in which a run of nodes writes its steps to [Shared] while it draws them. A
+// [Request] with Read converts a draft to a scenario. Only the same binary can do so, so a draft is never stored.
 const DraftMark = "\x00ijongo draft\x00"
 
 // IsDraft reports whether an input begins with DraftMark.
@@ -34,5 +34,5 @@ type RequestCount struct {
 // has a line of its own, with the same number.
 const StepMark = " > "
 
-// Recovery takes the place of a step where a phase of the recovery begins.
+// Recovery follows StepMark in the timeline, in place of a step, where a phase of the recovery begins.
 const Recovery = "recovery"

@@ -8,8 +8,8 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// A Reading is what the runs of a library have seen of an annotation without bins: the record of a max and its
-// like, or the values of a set and its like. Both are over all keys of a by clause.
+// A Reading is what the runs of a library have seen of an annotation without bins. For a verb such as max that is the
+// record, its best value. For a verb such as set it is the list of values. All keys of a by clause share one Reading.
 type Reading struct {
 	Verb    ijon.Verb
 	Package string `json:",omitempty"`
@@ -37,6 +37,7 @@ func (r *Reading) Empty() bool { return r.Record == "" && len(r.Values) == 0 }
 // Unreached reports whether no run has come to the annotation, as far as that is known.
 func (r *Reading) Unreached() bool { return r.Empty() && !r.Panicked && !r.conditional() }
 
+// conditional reports whether the annotation has an if clause, so that a visit may leave no value.
 func (r *Reading) conditional() bool {
 	for _, clause := range strings.Split(r.Expr, ";")[1:] {
 		if strings.HasPrefix(strings.TrimSpace(clause), "if ") {
@@ -82,7 +83,8 @@ func (r *Reading) Matches(other *Reading) bool {
 
 // Add adds a reading that matches r. It reports whether r has gained a value, and whether it has a better record.
 func (r *Reading) Add(other *Reading) (newValue, newRecord bool) {
-	if newRecord = other.Rank > r.Rank; newRecord {
+	newRecord = other.Rank > r.Rank
+	if newRecord {
 		r.Rank = other.Rank
 		r.Record = other.Record
 	}
@@ -90,12 +92,14 @@ func (r *Reading) Add(other *Reading) (newValue, newRecord bool) {
 	r.Panicked = r.Panicked || other.Panicked
 	for _, v := range other.Values {
 		at := sort.Search(len(r.Values), func(i int) bool { return !sortsBefore(r.Values[i], v) })
-		switch {
-		case at < len(r.Values) && r.Values[at] == v:
-		case len(r.Values) >= MaxValues:
+		if at < len(r.Values) && r.Values[at] == v {
+			continue
+		}
+		if len(r.Values) >= MaxValues {
 			r.More = true
-		default:
-			r.Values = append(append(r.Values[:at:at], v), r.Values[at:]...) // a copy of r keeps its values
+		} else {
+			// Insert into a new array, because a copy of r may share the old array.
+			r.Values = append(append(r.Values[:at:at], v), r.Values[at:]...)
 			newValue = true
 		}
 	}

@@ -4,13 +4,16 @@ package consistency
 
 import "strings"
 
-// FirstDifference returns the lines in which two texts first differ, or parts of them.
+// FirstDifference returns the line of each text in which the two first differ. A long line is cut to the bytes around
+// the difference. If one text only has further lines, the result is the first further line, and "" for the other text.
 func FirstDifference(a, b string) (string, string) {
 	const context = 60
 	if strings.HasPrefix(a, b+"\n") && len(a) > len(b)+1 {
-		a, b = a[len(b)+1:], ""
+		a = a[len(b)+1:]
+		b = ""
 	} else if strings.HasPrefix(b, a+"\n") && len(b) > len(a)+1 {
-		a, b = "", b[len(a)+1:]
+		b = b[len(a)+1:]
+		a = ""
 	}
 	at := 0
 	for at < len(a) && at < len(b) && a[at] == b[at] {

@@ -13,7 +13,8 @@ import (
 type Copier struct {
 	copies visits[unsafe.Pointer] // of the objects that may lie on a cycle
 	heap   heap
-	recent [2]*plan // of the arguments of Copy, which are mostly one type of message and one type of record
+	// recent caches the plans of the last two types given to Copy: mostly a type of message and a type of record.
+	recent [2]*plan
 }
 
 // Copy returns a copy of v that shares no mutable memory with v. Unexported fields are copied too.
@@ -43,10 +44,10 @@ func (c *Copier) planOf(t reflect.Type) *plan {
 	return c.recent[0]
 }
 
-// copyValue copies a value of p from src to dst, which is zero.
+// copyValue copies a value of p's type from src to dst, which must be zeroed.
 func (c *Copier) copyValue(p *plan, dst, src unsafe.Pointer) *copyError {
-	for _, offset := range p.toWords {
-		if word := pointed(unsafe.Add(src, offset)); word != nil {
+	for _, offset := range p.wordPointers {
+		if word := pointerAt(unsafe.Add(src, offset)); word != nil {
 			copied := c.heap.newWord()
 			*copied = *(*uint64)(word)
 			*(**uint64)(unsafe.Add(dst, offset)) = copied
@@ -55,7 +56,8 @@ func (c *Copier) copyValue(p *plan, dst, src unsafe.Pointer) *copyError {
 	for _, f := range p.others {
 		to := unsafe.Add(dst, f.offset)
 		from := unsafe.Add(src, f.offset)
-		if f.kind >= pointerKind && pointed(from) == nil {
+		isNil := f.kind >= pointerKind && pointerAt(from) == nil
+		if isNil {
 			continue
 		}
 		var err *copyError
@@ -80,9 +82,10 @@ func (c *Copier) copyValue(p *plan, dst, src unsafe.Pointer) *copyError {
 				err = c.copyInterface(dynamic(f.kind, from), to, from)
 			}
 		default:
-			target := pointed(from)
+			target := pointerAt(from)
 			switch {
 			case f.shared:
+				// The target is immutable, so the copy points to it too.
 			case f.kind == pointerKind:
 				target, err = c.copyObject(f, object{target, f.elem, 1})
 			case f.kind == mapKind:
@@ -99,6 +102,7 @@ func (c *Copier) copyValue(p *plan, dst, src unsafe.Pointer) *copyError {
 	return nil
 }
 
+// copyBytes copies memory without pointers. The common sizes need no call of memmove.
 func copyBytes(dst, src unsafe.Pointer, size uintptr) {
 	switch size {
 	case 4:
@@ -144,7 +148,8 @@ func (c *Copier) copyObject(f *field, o object) (unsafe.Pointer, *copyError) {
 	if f.kind == sliceKind {
 		return copied, c.copyElements(p, copied, o.at, o.n)
 	}
-	// The elements of a list.List, for example, point to a field of the list.
+	// A cycle may lead back to a struct inside the object, so the copies of such structs are recorded too. The elements
+	// of a list.List, for example, point to a field of the list.
 	for i := range p.nested {
 		if inner := &p.nested[i]; inner.elem.cyclic {
 			c.copies.add(object{unsafe.Add(o.at, inner.offset), inner.elem, 1}, unsafe.Add(copied, inner.offset))

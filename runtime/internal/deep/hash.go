@@ -38,10 +38,10 @@ const (
 const rememberAfter = 256
 
 type hasher struct {
-	path    visits[int] // the depth of each object that is being hashed
-	known   map[object]uint64
-	objects int // how many were entered
-	cycles  int // how many were found
+	path    visits[int]       // the depth of each object that is being hashed
+	known   map[object]uint64 // the hashes of finished objects; nil until rememberAfter objects were entered
+	objects int               // how many were entered
+	cycles  int               // how many were found
 }
 
 func mix(sum, x uint64) uint64 {
@@ -49,7 +49,7 @@ func mix(sum, x uint64) uint64 {
 }
 
 func (h *hasher) hashValue(p *plan, at unsafe.Pointer) uint64 {
-	if p.name == 0 && len(p.fields) == 1 {
+	if p.name == 0 && len(p.fields) == 1 { // not a struct
 		return h.hashField(&p.fields[0], at)
 	}
 	sum := p.name
@@ -66,7 +66,7 @@ func (h *hasher) hashField(f *field, at unsafe.Pointer) uint64 {
 	case unsignedKind:
 		return mix(0, unsignedAt(at, f.size))
 	case signedKind:
-		unused := 64 - 8*f.size
+		unused := 64 - 8*f.size // the shifts extend the sign
 		return mix(0, uint64(int64(unsignedAt(at, f.size))<<unused>>unused))
 	case stringKind:
 		return hashString(*(*string)(at))
@@ -82,11 +82,11 @@ func (h *hasher) hashField(f *field, at unsafe.Pointer) uint64 {
 		}
 		return h.hashObject(f, object{s.data, f.elem, s.len})
 	case mapKind:
-		return h.hashObject(f, object{at: pointed(at)})
+		return h.hashObject(f, object{at: pointerAt(at)})
 	case anyKind, interfaceKind:
 		return h.hashInterface(f.kind, at)
 	}
-	switch target := pointed(at); {
+	switch target := pointerAt(at); {
 	case target == nil:
 		return nilHash
 	case f.kind == pointerKind && f.elem.flat:
@@ -107,7 +107,8 @@ func (h *hasher) hashInterface(k kind, at unsafe.Pointer) uint64 {
 	return h.hashValue(p, p.within(at))
 }
 
-// hashObject returns the hash of o, to which f refers. A reference back to an object on the path counts by its distance.
+// hashObject returns the hash of o, to which f refers. If o is already being hashed, f closes a cycle, and the length
+// of that cycle is hashed in place of o.
 func (h *hasher) hashObject(f *field, o object) uint64 {
 	if f.kind != mapKind && !f.elem.cyclic {
 		return h.hashContent(f, o)
@@ -142,7 +143,7 @@ func (h *hasher) hashContent(f *field, o object) uint64 {
 	case sliceKind:
 		return h.hashElements(o.elem, o.at, o.n)
 	}
-	var sum uint64
+	var sum uint64 // of a map's entries; addition ignores their order
 	for key, elem := range f.entries(o.at) {
 		sum += mix(h.hashValue(f.key, key), h.hashValue(f.elem, elem))
 	}

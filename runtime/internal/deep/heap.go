@@ -7,26 +7,27 @@ import (
 	"unsafe"
 )
 
-// A heap cuts small objects from chunks, because a message of protobuf has a pointer for each of its numbers.
-// No memory is used twice: the garbage collector frees a chunk when all of its objects are dead.
+// A heap allocates small objects by cutting them from larger chunks. That saves many allocations, because a protobuf
+// message has a pointer for each of its numbers. No memory is used twice: the garbage collector frees a chunk when all
+// of its objects are dead.
 type heap struct {
 	words  chunk   // for objects without pointers
 	typed  []chunk // by plan.number
 	chunks int     // how many have been made
 }
 
-// A chunk is an array of which the first bytes are free.
+// A chunk is an array from whose end objects are cut.
 type chunk struct {
 	array unsafe.Pointer
-	free  uintptr
+	free  uintptr // the number of unused bytes at its start
 }
 
 const (
 	chunkSize = 4096 - 8 // Go's allocator may add a word
 	smallSize = 512      // of the largest object in a chunk
 
-	// A dead object in a live chunk keeps other chunks alive, and so on.
-	// To end such chains, a heap gives up its unfinished chunks whenever it has made so many.
+	// A dead object in a live chunk keeps the chunks that it points to alive, and so on. To end such chains, a heap
+	// abandons its partly used chunks each time it has made this many chunks.
 	chunksInGeneration = 256
 )
 

@@ -32,7 +32,7 @@ func dynamic(k kind, at unsafe.Pointer) *plan {
 	return planOf(reflect.TypeOf(*(*error)(at)))
 }
 
-// within returns the address of the value of p that the interface at the given address holds.
+// within takes the address of an interface that holds a value of p's type, and returns the address of that value.
 func (p *plan) within(at unsafe.Pointer) unsafe.Pointer {
 	header := (*interfaceHeader)(at)
 	if p.direct {
@@ -46,8 +46,8 @@ func (p *plan) index(array unsafe.Pointer, i int) unsafe.Pointer {
 	return unsafe.Add(array, uintptr(i)*p.size)
 }
 
-// pointed returns the pointer at the given address. A map, a channel and a function are pointers too.
-func pointed(at unsafe.Pointer) unsafe.Pointer { return *(*unsafe.Pointer)(at) }
+// pointerAt returns the pointer at the given address. A map, a channel and a function are pointers too.
+func pointerAt(at unsafe.Pointer) unsafe.Pointer { return *(*unsafe.Pointer)(at) }
 
 func bytesAt(at unsafe.Pointer, size uintptr) []byte { return unsafe.Slice((*byte)(at), size) }
 

@@ -10,10 +10,10 @@ import (
 	"unsafe"
 )
 
-// A plan describes the memory of a type.
+// A plan describes the memory layout of a type, so that copying and hashing its values need little reflection.
 type plan struct {
 	typ    reflect.Type
-	slice  reflect.Type // of a slice of typ
+	slice  reflect.Type // []typ
 	number int          // plans are numbered from 0
 	size   uintptr
 	fields []field // with nested structs flattened
@@ -21,8 +21,8 @@ type plan struct {
 	name   uint64  // the hash of a struct's name, or 0
 
 	// For copying, the fields are divided into two groups.
-	toWords []uintptr // the offsets of pointers to 64-bit numbers, which are most of a protobuf message
-	others  []*field
+	wordPointers []uintptr // the offsets of pointers to 64-bit numbers, which are most of a protobuf message
+	others       []*field
 
 	flat   bool // the type has no pointers and no mutexes
 	direct bool // an interface holds the value itself, and not its address
@@ -33,7 +33,7 @@ type plan struct {
 type field struct {
 	kind     kind
 	shared   bool // what the field refers to is immutable
-	unhashed bool // the field is not content
+	unhashed bool // Hash skips the field, because it is protobuf's bookkeeping
 	offset   uintptr
 	size     uintptr
 	elem     *plan // of a pointer, array, slice or map
@@ -68,6 +68,7 @@ var (
 	planCount int
 )
 
+// planOf returns the plan of t. The first call for a type also makes the plans of all types that it refers to.
 func planOf(t reflect.Type) *plan {
 	if p, ok := plans.Load(t); ok {
 		return p.(*plan)
@@ -105,7 +106,7 @@ func (made planner) plan(t reflect.Type) *plan {
 	for i := range p.fields {
 		f := &p.fields[i]
 		if f.kind == pointerKind && !f.shared && isWord(f.elem.typ) {
-			p.toWords = append(p.toWords, f.offset)
+			p.wordPointers = append(p.wordPointers, f.offset)
 		} else {
 			p.others = append(p.others, f)
 		}
@@ -150,9 +151,9 @@ func (made planner) add(p *plan, t reflect.Type, f field) {
 		f.elem = made.plan(t.Elem())
 	case reflect.Pointer:
 		switch {
-		case f.shared && f.unhashed:
+		case f.shared && f.unhashed: // neither Copy nor Hash follows the pointer
 			f.kind = opaqueKind
-		case t == reflect.TypeFor[*time.Location](), t == reflect.TypeOf(t):
+		case t == reflect.TypeFor[*time.Location](), t == reflect.TypeOf(t): // the latter implements reflect.Type
 			f.kind = namedKind
 			f.shared = true
 		default:
@@ -170,14 +171,15 @@ func (made planner) add(p *plan, t reflect.Type, f field) {
 	p.fields = append(p.fields, f)
 }
 
+// addStruct is add for a struct, whose members it appends one by one.
 func (made planner) addStruct(p *plan, t reflect.Type, f field) {
 	switch {
 	case isLock(t):
 		return // A copy is unlocked.
-	case is(t, "sync/atomic", "Pointer"):
+	case isNamed(t, "sync/atomic", "Pointer"):
 		made.add(p, t.Field(0).Type.Elem(), f) // The first field has type [0]*T.
 		return
-	case is(t, "google.golang.org/protobuf/internal/impl", "MessageState"):
+	case isNamed(t, "google.golang.org/protobuf/internal/impl", "MessageState"):
 		f.shared = true
 		f.unhashed = true
 	case t != p.typ && !f.shared && !isFlat(t):
@@ -208,16 +210,17 @@ func (p *plan) reaches(target *plan, tried map[*plan]bool) bool {
 	return false
 }
 
-// is reports whether t is the named type, with any type arguments.
-func is(t reflect.Type, pkg, name string) bool {
+// isNamed reports whether t is the named type, with any type arguments.
+func isNamed(t reflect.Type, pkg, name string) bool {
 	generic, _, _ := strings.Cut(t.Name(), "[")
 	return t.PkgPath() == pkg && generic == name
 }
 
+// isWord reports whether t is an integer or a float of 64 bits.
 func isWord(t reflect.Type) bool { return t.Size() == 8 && t.Kind() <= reflect.Float64 }
 
 func isLock(t reflect.Type) bool {
-	return is(t, "sync", "Mutex") || is(t, "sync", "RWMutex")
+	return isNamed(t, "sync", "Mutex") || isNamed(t, "sync", "RWMutex")
 }
 
 // isImmutable reports whether nobody changes what a value of t refers to.
@@ -227,7 +230,7 @@ func isImmutable(t reflect.Type) bool {
 		pkg := t.Elem().PkgPath()
 		return pkg == "errors" || pkg == "fmt" || pkg == "crypto/elliptic"
 	}
-	return t == reflect.TypeFor[error]() || is(t, "crypto/elliptic", "Curve") || is(t, "unique", "Handle")
+	return t == reflect.TypeFor[error]() || isNamed(t, "crypto/elliptic", "Curve") || isNamed(t, "unique", "Handle")
 }
 
 // isFlat reports whether copying the bytes of t is enough.
@@ -245,9 +248,11 @@ func isFlat(t reflect.Type) bool {
 		}
 		return !isLock(t)
 	}
-	return t.Kind() <= reflect.Complex128
+	return t.Kind() <= reflect.Complex128 // a bool or a number
 }
 
+// isDirect reports whether an interface stores a value of t in its data word, as it does a pointer. Only then does the
+// zero value leave that word nil.
 func isDirect(t reflect.Type) bool {
 	if t.Size() != unsafe.Sizeof(uintptr(0)) {
 		return false

@@ -37,12 +37,13 @@ func objectsOf(v any) []object {
 func (o object) start() uintptr { return uintptr(o.at) }
 
 func (o object) end() uintptr {
-	if isMap := o.elem == nil; isMap {
+	if o.elem == nil { // a map is identified by its address alone
 		return o.start() + 1
 	}
 	return o.start() + uintptr(o.n)*o.elem.size
 }
 
+// reached is the set of objects that a walk through a value has found.
 type reached map[object]bool
 
 // add adds o unless it is empty, and reports whether it is new.
@@ -72,16 +73,17 @@ func (r reached) addField(f *field, at unsafe.Pointer) {
 	case arrayKind:
 		r.addElements(f.elem, at, f.typ.Len())
 	case pointerKind:
-		if r.add(object{pointed(at), f.elem, 1}) {
-			r.addElements(f.elem, pointed(at), 1)
+		if r.add(object{pointerAt(at), f.elem, 1}) {
+			r.addElements(f.elem, pointerAt(at), 1)
 		}
 	case sliceKind:
-		if s := (*sliceHeader)(at); r.add(object{s.data, f.elem, s.len}) {
+		s := (*sliceHeader)(at)
+		if r.add(object{s.data, f.elem, s.len}) {
 			r.addElements(f.elem, s.data, s.len)
 		}
 	case mapKind:
-		if r.add(object{at: pointed(at)}) {
-			for key, elem := range f.entries(pointed(at)) {
+		if r.add(object{at: pointerAt(at)}) {
+			for key, elem := range f.entries(pointerAt(at)) {
 				r.addElements(f.key, key, 1)
 				r.addElements(f.elem, elem, 1)
 			}

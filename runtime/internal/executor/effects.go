@@ -17,7 +17,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// An audit compares what the steps of a run have achieved with what their scenario records.
+// An audit compares the effects that the steps of a run have had with the effects that their scenario records. For
+// example, "block a to b, was felt" records that the fault met a packet. If it meets no packet in a replay, the step
+// has lost its effect, and a pass of that replay proves nothing.
 type audit struct {
 	*control.Block
 	scenario *scenario.Scenario
@@ -25,34 +27,44 @@ type audit struct {
 	faults   []abi.Fault
 }
 
-// audit returns that of the run which has just ended.
+// audit returns the audit of the run that has just ended.
 func (e *Executor) audit(j *script.Job) audit {
 	plan := &e.head.Plan
 	return audit{control.BlockOf(e.head), j.Scenario, e.Roster(), plan.Faults[:plan.Planned]}
 }
 
-// report adds the effects to what is known of a run. Only one that has passed can have lost any: a failure may cut a
-// step short.
+// report adds the effects of each step to p. It looks for lost effects only if the run has passed, because a failure
+// may cut a step short.
 func (a audit) report(p *wire.Played, passed bool) {
 	p.Ready = a.Status.Ready
 	if a.Status.Departed {
 		p.Moved = string(a.moved().Format())
 	}
 	for i := range p.Acted {
-		p.Achieved = append(p.Achieved, uint(a.lasting(i)))
-		if !passed {
-			continue
-		}
-		loss := a.loss(i)
-		if known := slices.IndexFunc(p.Idle, func(idle wire.Idle) bool { return idle.Step == i }); known >= 0 {
-			p.Idle[known].Lost = loss != ""
-		} else if why := cmp.Or(loss, a.missingFile(i), a.missingPacket(i)); why != "" {
-			p.Idle = append(p.Idle, wire.Idle{Step: i, Why: why, Lost: loss != ""})
-		} else if why := a.doubt(i); why != "" {
-			p.Doubtful = append(p.Doubtful, wire.Idle{Step: i, Why: why})
+		p.Achieved = append(p.Achieved, uint(a.effectsToRecord(i)))
+		if passed {
+			a.reportIfIdle(p, i)
 		}
 	}
 	slices.SortFunc(p.Idle, func(a, b wire.Idle) int { return a.Step - b.Step })
+}
+
+// reportIfIdle lists a step in p.Idle if it lacks an effect that it needs, or in p.Doubtful if that is uncertain.
+func (a audit) reportIfIdle(p *wire.Played, step int) {
+	loss := a.loss(step)
+	listed := slices.IndexFunc(p.Idle, func(idle wire.Idle) bool { return idle.Step == step })
+	if listed >= 0 {
+		p.Idle[listed].Lost = loss != ""
+		return
+	}
+	why := cmp.Or(loss, a.missingFile(step), a.missingPacket(step))
+	if why != "" {
+		p.Idle = append(p.Idle, wire.Idle{Step: step, Why: why, Lost: loss != ""})
+		return
+	}
+	if doubt := a.doubt(step); doubt != "" {
+		p.Doubtful = append(p.Doubtful, wire.Idle{Step: step, Why: doubt})
+	}
 }
 
 // achieved returns the effects of a step.
@@ -66,9 +78,9 @@ func (a audit) achieved(step int) scenario.Effects {
 	return all & a.scenario.Steps[step].Recordable()
 }
 
-// lasting returns the effects of a step that a fix should leave alone. The success of a call that has met a fault may
-// be the very bug.
-func (a audit) lasting(step int) scenario.Effects {
+// effectsToRecord returns the effects of a step that a fix of the bug should not change. It omits the success of a call
+// that has overlapped a fault, because that success may itself be the bug.
+func (a audit) effectsToRecord(step int) scenario.Effects {
 	if a.Status.Disturbed[step] {
 		return a.achieved(step) &^ scenario.Succeeded
 	}
@@ -81,7 +93,8 @@ func (a audit) loss(step int) string {
 	words := func(e scenario.Effects, what, advice string) string {
 		return fmt.Sprintf("the step has lost its effect: %s (%s, delete %q from this line)", what, advice, ", "+e.String())
 	}
-	switch lost := s.Achieved &^ a.achieved(step); {
+	lost := s.Achieved &^ a.achieved(step)
+	switch {
 	case lost&scenario.WasReady != 0:
 		return words(scenario.WasReady, "its machine is not ready, or a server is still starting", "give it a cue that comes after the start; if that does not matter")
 	case lost&scenario.FollowedWork != 0:
@@ -102,14 +115,19 @@ func (a audit) failureOfCall(step int) string {
 	return name + " has no result"
 }
 
-// doubt says why a step of a failure may have lost an effect that is not recorded, or returns "".
+// doubt returns a warning if a step lacks an effect that the scenario does not record, but that its expected failure
+// may need. Otherwise it returns "".
 func (a audit) doubt(step int) string {
 	s := &a.scenario.Steps[step]
-	switch lacks := s.Recordable() &^ a.achieved(step); {
+	lacks := s.Recordable() &^ a.achieved(step)
+	hasRecords := a.scenario.Ready != 0
+	switch {
 	case a.scenario.Expect == "":
+		return ""
 	case lacks&scenario.Succeeded != 0 && a.Status.Results[step].Status == operation.Failed:
 		return a.failureOfCall(step) + ` (if the failure needs its success, correct the call and add ", succeeded")`
-	case a.scenario.Ready != 0: // the step has not had the other effects in the recorded run either
+	case hasRecords:
+		return "" // the step lacked the other effects in the recorded run too
 	case lacks&scenario.WasReady != 0 && a.Status.Acted[step] < a.Status.Ready:
 		return fmt.Sprintf(`the step comes before the cluster is ready, at %v (to count all times from then, add the line "ready 1ms")`, a.Status.Ready)
 	case lacks&scenario.WasFelt != 0:
@@ -125,6 +143,7 @@ func (a audit) missingPacket(step int) string {
 	isHandwritten := len(s.Machines) == 0 && s.Ready == 0 && s.Seeds == 0 && !s.Watch
 	switch {
 	case !isHandwritten || a.achieved(step)&scenario.WasFelt != 0:
+		return ""
 	case s.Steps[step].Verb == scenario.Jitter:
 		return "the step has no effect: it delays no packet (name a link that is in use, or let the step last longer)"
 	case s.Steps[step].Packet > 0:
@@ -138,7 +157,8 @@ func (a audit) missingPacket(step int) string {
 func (a audit) missingFile(step int) string {
 	name := a.scenario.Steps[step].LosingOf
 	files := &a.Credit.Files
-	if mayLackNames := files[len(files)-1].Key != 0; name == "" || mayLackNames {
+	isListFull := files[len(files)-1].Key != 0 // so the file may be written but not listed
+	if name == "" || isListFull {
 		return ""
 	}
 	var machines uint64
@@ -149,13 +169,13 @@ func (a audit) missingFile(step int) string {
 	}
 	var others []string
 	for _, f := range files {
-		switch {
-		case f.Machines&machines == 0:
-		case f.Key == abi.LoseBySeed.Seed(name):
-			return ""
-		default:
-			others = append(others, script.TextOf(f.Name[:]))
+		if f.Machines&machines == 0 {
+			continue
 		}
+		if f.Key == abi.LoseBySeed.Seed(name) { // the key of a file is a hash of its name
+			return ""
+		}
+		others = append(others, script.TextOf(f.Name[:]))
 	}
 	slices.Sort(others)
 	hint := refusal.Hint(name, others)
@@ -166,7 +186,8 @@ func (a audit) missingFile(step int) string {
 		a.names.List(spec.Set(machines)), name, hint, refusal.Listed("it writes", others))
 }
 
-// moved returns the scenario without its records, and with the times that these have given to the run.
+// moved returns a copy of the scenario with the times that the run has really used, and without recorded effects. The
+// times differ when the harness has moved steps to preserve their effects, as after a slower start.
 func (a audit) moved() *scenario.Scenario {
 	c := a.scenario.Clone()
 	c.Forget()
@@ -183,8 +204,13 @@ func (a audit) moved() *scenario.Scenario {
 			s.When.Until = max(a.Script.Steps[i].Closes, s.At)
 		}
 	}
-	if by := max(a.Status.Moved[len(c.Steps)], a.Status.Ready-cmp.Or(a.scenario.Ready, a.Status.Ready)); by > 0 {
-		c.Until = a.Script.Until + by
+	endDelay := a.Status.Moved[len(c.Steps)]
+	if a.scenario.Ready != 0 {
+		startDelay := a.Status.Ready - a.scenario.Ready
+		endDelay = max(endDelay, startDelay)
+	}
+	if endDelay > 0 {
+		c.Until = a.Script.Until + endDelay
 	}
 	if by := a.Status.Extended; by > 0 {
 		c.Timeout = a.Script.Timeout + by

@@ -33,7 +33,7 @@ const leastSuspectWait = 20 * time.Millisecond
 // A suspectCrash is a crash that may have erased a failure.
 type suspectCrash struct {
 	at    time.Duration
-	step  int // that has caused it, or -1 if the harness has
+	step  int // the step that has caused the crash, or -1 if the harness has
 	next  int // the first step that has acted after it
 	waits []abi.InterruptedWait
 }
@@ -67,7 +67,7 @@ func suspectCrashes(head *abi.Head) (crashes []suspectCrash) {
 	return crashes
 }
 
-// holdsUpWork reports whether a wait is for a lock, or delays an answer. Most other waits are those of idle streams.
+// holdsUpWork reports whether a wait is for a lock, or delays an answer. Most other waits belong to idle streams.
 func holdsUpWork(w abi.InterruptedWait) bool { return w.AtLock || w.Abandoned || w.Owes }
 
 // withhold removes the crash and all later crashes from a script. The other steps stay, since a later call may
@@ -76,13 +76,14 @@ func (c *suspectCrash) withhold(s *script.Script) {
 	s.Withheld = c.at
 	for i := range s.Steps[:s.Length] {
 		step := &s.Steps[i]
-		if i != c.step && i < c.next || !step.Move().Has(fault.Crashes) {
+		isEarlier := i != c.step && i < c.next
+		if isEarlier || !step.Move().Has(fault.Crashes) {
 			continue
 		}
 		step.Verb = scenario.Wait
 		step.Lasts = scenario.Open
 		step.Outage = false
-		if step.Cue >= script.RareWindow {
+		if step.Cue >= script.RareWindow { // a plain wait cannot have a window
 			step.Cue = script.Timed
 		}
 	}
@@ -106,18 +107,19 @@ func (c *suspectCrash) before(drawn *scenario.Scenario) *scenario.Scenario {
 	return s
 }
 
-// A recheckBudget keeps rechecks rare where many runs are made. A correct server has the same few sorts of wait
-// at most of its crashes.
+// A recheckBudget limits the rechecks of a search or a shrinker. A correct server has the same few sorts of wait at
+// most of its crashes, where two waits are of one sort if their stacks are equal.
 type recheckBudget struct {
-	met, rechecked map[uint64]int // by the sort of wait
-	earned, spent  float64        // in scheduling steps
+	met, rechecked map[uint64]int // how often each sort of wait was interrupted, and rechecked
+	earned, spent  float64        // what rechecks may cost, and have cost, in scheduling steps
 }
 
 // recheckShare is the part of the cost of all runs that rechecks may have, beyond the first of each sort of wait.
 const recheckShare = 0.05
 
-// choose returns the crash of a run that is to be rechecked, or nil. A sort of wait is due when runs have met it
-// 1, 4, 16, ... times. The run has cost so much without the part that a snapshot has saved, and so much in all.
+// choose returns the crash of a run that is to be rechecked, or nil. A sort of wait is due when runs have met it 1, 4,
+// 16, ... times. The argument whole is the cost of the run from its start, which a recheck costs too. The argument paid
+// is less if the run has begun at a snapshot.
 func (b *recheckBudget) choose(crashes []suspectCrash, paid, whole float64) (chosen *suspectCrash) {
 	if b.met == nil {
 		b.met = map[uint64]int{}
@@ -162,10 +164,12 @@ func (e *Executor) dueRechecks(o *run.Outcome) []suspectCrash {
 		return nil
 	}
 	crashes := suspectCrashes(e.head)
-	if isReplay := !r.Drawn && r.Shortcut == nil && r.Experiment == nil; isReplay {
+	isReplay := !r.Drawn && r.Shortcut == nil && r.Experiment == nil
+	if isReplay {
 		return crashes
 	}
-	if r.Drawn && e.searcher.inSequel { // a restart in a final check may have interrupted the same waits
+	if r.Drawn && e.searcher.inSequel {
+		// This run is itself a recheck, but a restart in a final check may have interrupted the same waits again.
 		return slices.DeleteFunc(crashes, func(c suspectCrash) bool { return c.step >= 0 })
 	}
 	whole := costOf(e.head, false)
@@ -191,7 +195,8 @@ func (e *Executor) recheck(o run.Outcome) (run.Outcome, error) {
 		if mistake != nil {
 			return o, mistake
 		}
-		if drawnCrash := e.request.Drawn && o.Played == nil && crash.step >= 0; drawnCrash {
+		isDrawnCrash := e.request.Drawn && o.Played == nil && crash.step >= 0
+		if isDrawnCrash {
 			e.searcher.sequel = &sequel{input: crash.before(j.Scenario).Format(), mutator: o.Cost.Kind}
 			continue
 		}
@@ -221,7 +226,8 @@ func (e *Executor) hangBefore(crash *suspectCrash, j *script.Job) (*run.Failure,
 	crash.withhold(j.Script)
 	j.Experiment = e.request.Experiment
 	f, _, err := e.once(j)
-	if f == nil || f.Check != spec.DeadlockCheck && f.Check != spec.RequestCheck {
+	isHang := f != nil && (f.Check == spec.DeadlockCheck || f.Check == spec.RequestCheck)
+	if !isHang {
 		return nil, err
 	}
 	return f, err

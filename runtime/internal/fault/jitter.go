@@ -4,12 +4,14 @@ package fault
 
 import "time"
 
-// Timeouts has the magnitudes of the servers' timers, as in abi.Credit.
+// Timeouts is a bit set of the durations of the servers' timers. Bit n stands for 2ⁿ to 2ⁿ⁺¹ nanoseconds.
 type Timeouts uint64
 
-// DrawJitter returns a longest delay with which some packets come before one of the timeouts, and others after it.
-// It leaves out timers that are too short to wait for a packet, or longer than a limit. If none is left, the delay
-// is of any magnitude, since a server may also just compare times.
+// DrawJitter draws the longest delay of a jitter fault, up to limit. It picks one of the timers and returns a multiple
+// of it, so that packets arrive both before and after that timeout.
+//
+// It ignores timers that are longer than limit, or too short to be waiting for a packet. If no timer is left, the delay
+// is of any magnitude, since a server may also detect a timeout by comparing times.
 func (t Timeouts) DrawJitter(from Source, limit time.Duration) time.Duration {
 	const shortest, longestTick = 4 * ms, 100 * ms
 	var timers []time.Duration
@@ -22,7 +24,7 @@ func (t Timeouts) DrawJitter(from Source, limit time.Duration) time.Duration {
 	if len(timers) > 0 {
 		timer := timers[from.Intn(len(timers))] // the real timer is up to twice as long
 		amounts = Times(2*timer, 8*timer)
-		if timer <= longestTick { // the timeout may be ten or twenty ticks
+		if timer <= longestTick { // probably a ticker, and the timeout may be ten or twenty ticks
 			amounts = Times(8*timer, min(32*timer, time.Second))
 		}
 	}

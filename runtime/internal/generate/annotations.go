@@ -9,15 +9,13 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 )
 
-// This file learns which operations reach the annotations of the user.
-
-// topicVisits counts the calls whose request has visited a written topic.
+// topicVisits counts the calls of one operation that have reached a topic, which here is an annotation of the user.
 type topicVisits struct {
 	*feature.Topic
 	calls int
 }
 
-// creditTopic notes that the request of a step has visited a written topic.
+// creditTopic notes that a call has reached a topic. Its request is the number of its step, counted from 1.
 func (l *callLog) creditTopic(request int, t *feature.Topic) {
 	c := l.byStep[request-1]
 	if c != nil && !slices.Contains(c.topics, t) {
@@ -25,34 +23,34 @@ func (l *callLog) creditTopic(request int, t *feature.Topic) {
 	}
 }
 
+// noteTopics adds the topics that a call has reached to the counts of its operation.
 func (c *call) noteTopics() {
 	for _, visited := range c.topics {
-		i := 0
-		for i < len(c.method.topics) && c.method.topics[i].Topic != visited {
-			i++
-		}
-		if i == len(c.method.topics) {
+		i := slices.IndexFunc(c.method.topics, func(t topicVisits) bool { return t.Topic == visited })
+		if i < 0 {
+			i = len(c.method.topics)
 			c.method.topics = append(c.method.topics, topicVisits{Topic: visited})
 		}
 		c.method.topics[i].calls++
 	}
 }
 
+// visitRate estimates the share of an operation's calls that reach a topic. It returns 0 if the visits may be
+// coincidence, as when a replica catches up during an unrelated call.
+func visitRate(o *op, t topicVisits) float64 {
+	const byChance = 0.1
+	rate := float64(t.calls) / float64(o.calls+2) // the 2 lowers an estimate from few calls
+	return rate * oneIf(t.calls > 1 && rate > byChance)
+}
+
 // annotationShares returns how much each operation has to do with the user's annotations, or nil if no
-// request has visited one. Each topic is divided among the operations by the share of their calls that visit it.
+// call has reached one. The weight of each topic is divided among the operations by their visit rates.
 func (r *runState) annotationShares() []float64 {
-	rate := func(o *op, t topicVisits) float64 {
-		const byChance = 0.1 // a replica catches up during any call
-		if rate := float64(t.calls) / float64(o.calls+2); t.calls > 1 && rate > byChance {
-			return rate
-		}
-		return 0
-	}
 	sums := map[*feature.Topic]float64{}
 	for _, o := range r.ops {
 		for _, t := range o.topics {
-			if rate(o, t) > 0 {
-				sums[t.Topic] += rate(o, t)
+			if rate := visitRate(o, t); rate > 0 {
+				sums[t.Topic] += rate
 			}
 		}
 	}
@@ -62,9 +60,9 @@ func (r *runState) annotationShares() []float64 {
 	shares := make([]float64, len(r.ops))
 	for i, o := range r.ops {
 		for _, t := range o.topics {
-			shares[i] += t.Weight * rate(o, t) / (0.5 + sums[t.Topic])
+			shares[i] += t.Weight * visitRate(o, t) / (0.5 + sums[t.Topic]) // the 0.5 discounts a seldom reached topic
 		}
-		shares[i] = math.Sqrt(shares[i])
+		shares[i] = math.Sqrt(shares[i]) // so that an operation with many topics does not crowd out the others
 	}
 	return shares
 }

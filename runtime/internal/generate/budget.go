@@ -34,31 +34,31 @@ const (
 	costlyRun   = 20_000 // about 500 ms
 )
 
-// tight reports whether the cluster needs short runs. A cheap cluster gets many runs anyway, and one that starts
-// quickly gains little by a snapshot.
-func (b *budget) tight() bool {
+// needsShortRuns reports whether both the start and the average run are costly. A cheap cluster gets many runs anyway,
+// and a cluster that starts quickly gains little by a snapshot.
+func (b *budget) needsShortRuns() bool {
 	return b.start.value > costlyStart && b.total() > costlyRun*b.runs
 }
 
 func (b *budget) total() float64 { return b.spent[leanRun] + b.spent[heavyRun] + b.spent[shortRun] }
 
-// next returns the size of the run of a plan. Among short runs, a heavy run waits until the others have paid for
-// it. It is then no run of the sweep, whose cases need no volume.
+// next returns the size of a plan's run. Lean and short runs save up a fraction of their cost, which heavy runs spend.
+// In place of a short run, a heavy run needs larger savings, and a fresh plan that is not for the sweep.
 func (b *budget) next(p *Plan, mayBeShort bool) size {
 	const leanPerHeavy, shortPerHeavy, overheadsPerHeavy = 2, 7, 6
-	owed := b.spent[leanRun]/leanPerHeavy + b.spent[shortRun]/shortPerHeavy - b.spent[heavyRun]
-	affordsHeavy := owed > overheadsPerHeavy*b.overhead() && p.Prefix == nil && !p.seeksCases()
+	savings := b.spent[leanRun]/leanPerHeavy + b.spent[shortRun]/shortPerHeavy - b.spent[heavyRun]
+	affordsHeavy := savings > overheadsPerHeavy*b.overhead() && p.Prefix == nil && !p.seeksCases()
 	switch {
-	case mayBeShort && b.tight() && !affordsHeavy:
+	case mayBeShort && b.needsShortRuns() && !affordsHeavy:
 		return shortRun
-	case owed > 0:
+	case savings > 0:
 		return heavyRun
 	}
 	return leanRun
 }
 
-// allowance returns what the steps of a short run may cost. One ending checks all cases of the sweep that a run
-// has tried, so such a run gets more. The faults that are under way then still have to end.
+// allowance returns what the steps of a short run may cost, relative to its ending. A run of the sweep gets more,
+// because it can try many cases and check them all with one ending.
 func (b *budget) allowance(p *Plan) float64 {
 	ending := max(b.ending.value, costlyStart)
 	if p.seeksCases() {
@@ -72,25 +72,25 @@ func (b *budget) charge(s size, cost float64) {
 	b.runs++
 }
 
-// thrift returns a factor for the weight of an operation. Beyond some cost, an operation that costs twice as
-// much is called half as often.
+// thrift returns a factor for the weight of an operation. Above a threshold, an operation that costs twice as much is
+// called half as often.
 func (s size) thrift(o *op) float64 {
-	free := [numSizes]float64{leanRun: 4000, shortRun: 250}[s]
-	if s == heavyRun || o.cost.value <= free {
+	threshold := [numSizes]float64{leanRun: 4000, shortRun: 250}[s]
+	if s == heavyRun || o.cost.value <= threshold {
 		return 1
 	}
-	return free / o.cost.value
+	return threshold / o.cost.value
 }
 
-// A trunk is the beginning that short runs share: a new cluster until it works. The executor takes a snapshot of a
-// beginning that it plays for the second time. The zero value has no beginning.
+// A trunk is the prefix that short runs share: the start of a cluster, until it works. The executor takes a snapshot
+// when it plays a prefix for the second time, so later runs skip the start. The zero value has no prefix yet.
 type trunk struct {
 	*scenario.Scenario
 	runs int
 	cost float64 // of these runs
 }
 
-// share returns the trunk in place of a new beginning. If there is no trunk, the beginning becomes it.
+// share returns a copy of the trunk's scenario. An empty trunk first adopts the given beginning.
 func (t *trunk) share(beginning *scenario.Scenario) *scenario.Scenario {
 	if t.Scenario == nil {
 		t.Scenario = beginning
@@ -98,8 +98,8 @@ func (t *trunk) share(beginning *scenario.Scenario) *scenario.Scenario {
 	return t.Clone()
 }
 
-// charge books a run from the trunk. Once its start is a small part of the cost, the trunk gives way to another
-// seed and other settings. It does so sooner if it has got no snapshot.
+// charge counts a run from the trunk. It drops the trunk, to vary the seed and the settings, once its runs have cost
+// many times as much as a start, or if the executor has taken no snapshot of it.
 func (t *trunk) charge(o *Outcome, start float64) {
 	const startsPerTrunk, runsUntilSnapshot = 32, 2
 	t.runs++

@@ -210,12 +210,12 @@ func (cr *caller) prepare(o *op, object, depth int) (complete bool) {
 			continue
 		}
 		// A call that is left out may turn out to be needless, and the recipe is then shorter.
-		if (i > 0 || len(o.recipe.calls) > shortRecipe) && cr.RNG.Float64() < o.recipe.doubt() {
+		if (i > 0 || len(o.recipe.calls) > shortRecipe) && cr.RNG.Float64() < o.recipe.omitChance() {
 			complete = false
 			continue
 		}
 		args := cr.args.derive(needed, needed.withObjects(p.args, o.recipe.object, object), at)
-		if cr.RNG.Float64() < o.freedom() {
+		if cr.RNG.Float64() < o.newArgsChance() {
 			args, complete = cr.args.draw(needed, at), false
 		}
 		cr.call(needed, args)

@@ -33,7 +33,7 @@ func (d dice) pick(n int, weight func(i int) float64) int {
 	return feature.DrawIndex(d.RNG, n, weight)
 }
 
-// pickOp draws one of some operations by their weights and their cost. It returns nil if all weights are 0.
+// pickOp draws an operation by weight, and a costly operation less often. It returns nil if all weights are 0.
 func (d dice) pickOp(from []*op, weight func(*op) float64) *op {
 	return feature.Draw(d.RNG, from, func(o *op) float64 { return weight(o) * d.size.thrift(o) })
 }

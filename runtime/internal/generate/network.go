@@ -13,35 +13,35 @@ import (
 
 // A badNetwork keeps several links faulty while the other steps of a run go on. The zero value does nothing.
 type badNetwork struct {
-	on    bool
-	alone bool          // it replaces the scenes, since partitions and crashes leave few packets to race
-	scale time.Duration // the longest delay of a packet; it is drawn once the servers have set their timers
-	until time.Duration // when the faults end
+	on             bool
+	replacesScenes bool          // the run plays no scenes, whose partitions and crashes leave few packets to race
+	delay          time.Duration // the longest delay of a packet; it is drawn once the servers have set their timers
+	until          time.Duration // when the faults end
 }
 
-// longestJitter is beyond most timeouts. The last packet still comes within ten seconds of its step, and only an
-// outage may last longer.
+// longestJitter exceeds most timeouts. With it, the last delayed packet still arrives within ten seconds of the fault's
+// start, which is the limit for every fault but an outage.
 const longestJitter = 10*time.Second - longestOrdinary
 
-// drawNetwork decides whether a run has a bad network. The sweep's changes and rivals count only if their calls
-// succeed in time, so their runs never have one.
+// drawNetwork decides whether a run has a bad network. A run that tries changed arguments or gaps between locks never
+// has one, because its cases count only if their calls succeed in time.
 func drawNetwork(r *runState) badNetwork {
 	p := r.plan
-	alone := len(r.Machines) > 1 && r.size != shortRun && !p.Long && p.Goal == "" && r.oneIn(2)
+	replacesScenes := len(r.Machines) > 1 && r.size != shortRun && !p.Long && p.Goal == "" && r.oneIn(2)
 	switch {
 	case p.Faultless || p.Watch == Gaps:
 		return badNetwork{}
 	case p.Calls || r.size == shortRun:
-		return badNetwork{on: r.oneIn(3), alone: alone}
+		return badNetwork{on: r.oneIn(3), replacesScenes: replacesScenes}
 	}
-	return badNetwork{on: r.oneIn(2), alone: alone}
+	return badNetwork{on: r.oneIn(2), replacesScenes: replacesScenes}
 }
 
-// play plays a scene on the network. A network that is alone instead has rounds of a few calls. Each round takes a
-// new object, since a later call would repair what the servers disagree on.
+// play renews the faults and plays a scene, or in its place rounds of a few calls. Each round works on a new object,
+// since a later call on the same object would repair what the servers disagree on.
 func (n *badNetwork) play(r *run, scene Scene) {
 	n.renew(r)
-	if !n.alone || r.at.Now >= n.until {
+	if !n.replacesScenes || r.at.Now >= n.until {
 		scene(r)
 		return
 	}
@@ -64,19 +64,19 @@ func (n *badNetwork) renew(r *run) {
 	if !n.on || r.at.Now < n.until || r.faults.outage {
 		return
 	}
-	latest := longestJitter
-	longest := longestOrdinary
+	maxDelay := longestJitter
+	maxDuration := longestOrdinary
 	if r.size == shortRun {
-		latest = longestFault
-		longest = 2 * longestFault
+		maxDelay = longestFault
+		maxDuration = 2 * longestFault
 	}
 	if r.LongestOutage > 0 {
-		latest = min(latest, r.LongestOutage)
+		maxDelay = min(maxDelay, r.LongestOutage)
 	}
-	if n.scale == 0 {
-		n.scale = (r.timeouts | r.at.Timeouts).DrawJitter(r.RNG, latest)
+	if n.delay == 0 {
+		n.delay = (r.timeouts | r.at.Timeouts).DrawJitter(r.RNG, maxDelay)
 	}
-	lasts := min(r.between(4*n.scale, 32*n.scale), longest)
+	lasts := min(r.between(4*n.delay, 32*n.delay), maxDuration)
 	faults := []scenario.Action{n.onAllLinks(r)}
 	single := r.oneIn(4) || r.plan.Calls && r.oneIn(2)
 	if single && len(r.Machines) > 1 {
@@ -97,7 +97,7 @@ func (n *badNetwork) renew(r *run) {
 	}
 }
 
-// onAllLinks returns jitter among the servers. It includes the clients now and then, and if only they get packets.
+// onAllLinks returns jitter among the servers. It includes the clients now and then, or if no server talks to another.
 func (n *badNetwork) onAllLinks(r *run) scenario.Action {
 	machines := r.Servers()
 	hasPeers := r.usage.Feels(&fault.Moves[scenario.Jitter], machines, machines)
@@ -105,13 +105,13 @@ func (n *badNetwork) onAllLinks(r *run) scenario.Action {
 	if hasClients && r.DegradesClientLinks() && (!hasPeers || r.oneIn(4)) {
 		machines |= schedule.ClientsBit
 	}
-	return scenario.Action{Verb: scenario.Jitter, Target: r.Target(machines), Other: r.Target(machines), By: n.scale}
+	return scenario.Action{Verb: scenario.Jitter, Target: r.Target(machines), Other: r.Target(machines), By: n.delay}
 }
 
 // onSingleLinks returns a fault for each of a few links, so that servers learn of the same calls in different orders.
 func (n *badNetwork) onSingleLinks(r *run) (faults []scenario.Action) {
 	servers := len(r.Machines)
-	taken := map[int]bool{}
+	taken := map[int]bool{}         // by link, which is sender*servers + receiver
 	receiver := r.RNG.Intn(servers) // of most links, since only messages to the same server can overtake each other
 	for range min(r.oneOf(2, 2, 3, 4), servers*(servers-1)) {
 		link := r.pick(servers*servers, func(i int) float64 {
@@ -122,10 +122,10 @@ func (n *badNetwork) onSingleLinks(r *run) (faults []scenario.Action) {
 		switch r.RNG.Intn(4) {
 		case 0:
 			a.Verb = scenario.Jitter
-			a.By = n.scale
+			a.By = n.delay
 		case 1:
 			a.Verb = scenario.Slow
-			a.By = min(n.scale, time.Duration(fault.Moves[a.Verb].Search.Amount.Max))
+			a.By = min(n.delay, time.Duration(fault.Moves[a.Verb].Search.Amount.Max))
 		}
 		faults = append(faults, a)
 	}

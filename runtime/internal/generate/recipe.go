@@ -9,14 +9,14 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A recipe is the shortest known calls after which an operation has succeeded.
+// A recipe is the shortest known list of calls that lets an operation succeed, such as CreateBucket and Put for Get.
 type recipe struct {
 	known  bool
 	calls  []example
 	object int // of the call that has succeeded
 
-	held   int // successes after it, since it has last become shorter
-	misses int // calls in a row that have failed although they followed it
+	confirmed int // successes of the operation since the recipe last became shorter
+	misses    int // calls in a row that have failed although they followed it
 }
 
 // An example is a call that has succeeded.
@@ -28,21 +28,21 @@ type example struct {
 
 const (
 	maxRecipe   = 12 // calls
-	shortRecipe = 4  // calls, or fewer, are probably all needed
-	maxMisses   = 4  // after which any success makes a new recipe
+	shortRecipe = 4  // a recipe of up to this many calls probably needs them all
+	maxMisses   = 4  // after this many misses, any success makes a new recipe
 )
 
-// doubt returns the chance that a call of the recipe is left out. It falls while the recipe gets no shorter.
-func (p *recipe) doubt() float64 { return max(0.1, 0.5-float64(p.held)/32) }
+// omitChance returns the chance that a call of the recipe is left out. It falls while the recipe gets no shorter.
+func (p *recipe) omitChance() float64 { return max(0.1, 0.5-float64(p.confirmed)/32) }
 
-// freedom returns the chance that a call of the operation's recipe gets new arguments. Most operations work
-// with any, and would otherwise always meet the same object.
-func (m *method) freedom() float64 { return 0.1 + 0.7*m.chance()*m.chance() }
+// newArgsChance returns the chance that a call of the recipe gets new arguments. It rises with the operation's rate of
+// success, since an operation that works with any arguments should not always meet the same object.
+func (m *method) newArgsChance() float64 { return 0.1 + 0.7*m.chance()*m.chance() }
 
-// noteRecipe takes a call that has succeeded. The successes on its objects before it are its recipe, unless
-// a shorter one is known.
+// noteRecipe learns from a successful call. The earlier successes on its object, and on a second object that an
+// argument names, become the operation's recipe, unless a shorter recipe is known.
 func (g *Generator) noteRecipe(c *call, before []*call) {
-	if c.object == maxObjects {
+	if c.object == maxObjects { // the call's object is not tracked
 		return
 	}
 	objects := []int{c.object}
@@ -65,24 +65,24 @@ func (g *Generator) noteRecipe(c *call, before []*call) {
 		p.calls, p.object = calls, c.object
 		fallthrough
 	default:
-		p.held, p.misses = p.held+1, 0
+		p.confirmed, p.misses = p.confirmed+1, 0
 		p.keepOnly(calls)
 	}
 }
 
-// keepOnly removes the calls of the operations that another success has done without. If the two have
-// nothing in common, either will do.
+// keepOnly removes each call whose operation is missing from other, a second list of calls that has led to success. If
+// the lists have no operation in common, they are alternatives, and the recipe stays as it is.
 func (p *recipe) keepOnly(other []example) {
 	kept := slices.DeleteFunc(slices.Clone(p.calls), func(c example) bool {
 		return !slices.ContainsFunc(other, func(o example) bool { return o.name == c.name })
 	})
 	if len(kept) < len(p.calls) && len(kept) > 0 {
-		p.calls, p.held = kept, 0
+		p.calls, p.confirmed = kept, 0
 	}
 }
 
-// successesOn returns the calls that have changed or made an object. Of many it keeps the latest, those that
-// have made a resource, and one of each operation. An operation that is missing would count as needless.
+// successesOn returns the successful calls that have changed or made an object. Beyond the latest maxRecipe calls, it
+// keeps only calls that make a resource, and one call of each operation, which keepOnly would otherwise drop.
 func (g *Generator) successesOn(calls []*call, object int) (all []example) {
 	kept := map[*method]bool{}
 	history(calls, object, func(c *call) bool {

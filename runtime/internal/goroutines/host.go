@@ -12,9 +12,9 @@ var host struct {
 	beginRun func(seed uint64)
 	endRun   func()
 
-	// newNode returns a group without goroutines, whose choices follow from the seed and the name. A goroutine
-	// that does not recover from a panic calls panics, which must not return.
-	newNode func(name uint32, panics func(value any)) unsafe.Pointer
+	// newNode returns an empty group of goroutines, whose scheduling follows from the seed and the name. A goroutine
+	// that does not recover from a panic calls onPanic, which must not return.
+	newNode func(name uint32, onPanic func(value any)) unsafe.Pointer
 
 	// event sets the node's clock, and starts f unless it is nil. It reports whether all goroutines have
 	// blocked within a number of turns.

@@ -16,21 +16,22 @@ import (
 // maxTurns is how often the goroutines of a node may take turns in one event.
 const maxTurns = 1_000_000
 
-// A Scheduler runs nodes, if they are [Available]. A process makes one run at a time. If a goroutine of a node
-// panics, the node is killed, and the method that waits for it panics with a [run.Panic].
+// A Scheduler runs the goroutines of nodes deterministically. It works only if [Available] reports true, and a process
+// makes one run at a time. If a goroutine of a node panics, the node is killed, and the method that waits for it panics
+// with a [run.Panic].
 type Scheduler struct {
 	nodes    [groups]node
 	epoch    time.Time // when the run begins
-	now      int64     // on the clock of the latest node
+	now      int64     // the time of the latest call of Go, in nanoseconds since 1970
 	panicked *run.Panic
 }
 
 type node struct {
 	group  unsafe.Pointer // nil before the first goroutine, and after Kill
-	starts uint64
+	starts uint64         // how many groups the node has had
 }
 
-// The goroutines of Ask and Peek have groups behind those of the nodes.
+// Ask and Peek each have their own group of goroutines, numbered after the nodes.
 const (
 	asker = draw.Nodes + iota
 	peeker
@@ -78,11 +79,14 @@ func (s *Scheduler) call(id int, f func(), turns int) (returned bool) {
 	return returned
 }
 
+// event starts f in a group, which it creates if necessary. It reports whether all goroutines have blocked within the
+// given number of turns.
 func (s *Scheduler) event(id int, f func(), turns int) (blocked bool) {
 	n := &s.nodes[id]
 	if n.group == nil {
 		n.starts++
-		n.group = host.newNode(uint32(hashing.Fold(hashing.Mix(n.starts), uint64(id))), func(value any) {
+		name := uint32(hashing.Fold(hashing.Mix(n.starts), uint64(id))) // differs after each restart
+		n.group = host.newNode(name, func(value any) {
 			s.panicked = run.PanicOf(value)
 			s.Kill(id)
 		})

@@ -12,11 +12,17 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// following moves the times of a scenario whose servers start, restart or answer at another pace than in the run
-// that it records. That run was made without the records, and has to repeat with them. So nothing here makes a system
-// call or allocates until the run departs from a record.
+// This file keeps a saved scenario meaningful when the servers start, restart or answer at another pace than in the
+// recorded run, the run from which it was saved. For example, a scenario has "ready 2s" and kills a server at 3s. If
+// the cluster now takes 5s to become ready, the kill moves to 6s. Windows, the periods in which a fault waits for its
+// moment to strike, move likewise.
+//
+// The recorded run itself had no records to follow, and its replay must repeat it exactly. So nothing here makes a
+// system call or allocates until the run departs from a record.
+
+// following is how far a run has moved the times of its scenario.
 type following struct {
-	late   time.Duration // how long steps have waited, beside the shift of the start
+	late   time.Duration // the total delay of the steps so far, in addition to [Harness.shift]
 	gaveUp bool          // a wait was in vain, so later steps do not wait
 
 	prolonged time.Duration // what prolongWindows has added
@@ -27,7 +33,7 @@ const (
 	longPatience  = 2 * time.Minute
 	shortPatience = 5 * time.Second
 
-	// followPause is the time between two looks at what sends the harness no message.
+	// followPause is the interval for polling a condition of which the harness is not notified.
 	followPause = 5 * time.Millisecond
 )
 
@@ -44,7 +50,7 @@ func (h *Harness) countsFromReady(at time.Duration) bool {
 	return h.script.Ready != 0 && at >= h.script.Ready
 }
 
-// moved returns what has become of a time of the scenario, as far as that is known.
+// moved converts a time of the scenario to a time of this run, by the delays that are known so far.
 func (h *Harness) moved(at time.Duration) time.Duration {
 	if h.countsFromReady(at) {
 		at += h.shift()
@@ -52,7 +58,7 @@ func (h *Harness) moved(at time.Duration) time.Duration {
 	return at + h.late
 }
 
-// followStart is called when the cluster is found to be ready.
+// followStart adjusts the waiting step, the clients and the windows once the cluster is found to be ready.
 func (h *Harness) followStart() {
 	shift := h.shift()
 	if shift == 0 {
@@ -60,7 +66,7 @@ func (h *Harness) followStart() {
 	}
 	h.block.Status.Departed = true
 	if shift < 0 && h.waiting != nil && h.waiting.Cue != script.Triggered {
-		giveCue() // its step may be due
+		giveCue() // wake the waiting step, which may be due already
 	}
 	if shift > firstIdlePause { // the pauses of the clients have grown meanwhile
 		h.givePermits(permitsAfterFault)
@@ -70,8 +76,8 @@ func (h *Harness) followStart() {
 	}
 }
 
-// prolongWindows moves the end of the windows that have opened during the start, and were to outlast it, to some
-// time after the written end.
+// prolongWindows makes the open windows end later than written, by total. It applies to the windows that have opened
+// while the cluster was starting, and that outlasted the start in the recorded run.
 func (h *Harness) prolongWindows(total time.Duration) {
 	by := total - h.prolonged
 	h.prolonged = total
@@ -88,9 +94,9 @@ func (h *Harness) prolongWindows(total time.Duration) {
 	}
 }
 
-// dueTime returns the time of a step without a trigger, as far as it is known, given when the step before has acted.
-// It reports whether that time depends on when the cluster is ready.
-func (h *Harness) dueTime(s *script.Step, last time.Duration) (at time.Duration, follows bool) {
+// dueTime returns the time of a step without a trigger, by the delays that are known so far. The previous step has
+// acted at last. The second result reports whether the time depends on when the cluster is ready.
+func (h *Harness) dueTime(s *script.Step, last time.Duration) (at time.Duration, dependsOnReady bool) {
 	if !s.Relative {
 		return h.moved(s.At), h.countsFromReady(s.At)
 	}
@@ -102,13 +108,13 @@ func (h *Harness) dueTime(s *script.Step, last time.Duration) (at time.Duration,
 	return at, false
 }
 
-// awaitTime is called when the wait for a step that was due at some time has ended. It waits on if the start has moved
-// that time, and returns the true one.
+// awaitTime is called after the harness has waited until a step was due. If a slower start has moved the step
+// meanwhile, it waits longer. It returns the final time of the step.
 func (h *Harness) awaitTime(s *script.Step, last, due time.Duration) time.Duration {
 	if h.ready() == 0 {
 		h.tooEarly = due
 	}
-	if _, follows := h.dueTime(s, last); follows {
+	if _, dependsOnReady := h.dueTime(s, last); dependsOnReady {
 		h.awaitStart()
 	}
 	at, _ := h.dueTime(s, last)
@@ -136,14 +142,15 @@ func (h *Harness) awaitStart() {
 	h.prolongWindows(h.shift())
 }
 
-// awaitRecorded waits for something that was so in the recorded run, and reports whether it has come.
+// awaitRecorded waits for a condition that held in the recorded run, and reports whether it holds before the timeout.
 func (h *Harness) awaitRecorded(holds func() bool) bool {
 	if holds() || h.gaveUp {
 		return holds()
 	}
 	h.block.Status.Departed = true
 	patience := longPatience
-	if slices.ContainsFunc(h.faults, func(f script.Injection) bool { return f.Kind != abi.Reseed && f.Until >= script.Open }) {
+	isOpenEnded := func(f script.Injection) bool { return f.Kind != abi.Reseed && f.Until >= script.Open }
+	if slices.ContainsFunc(h.faults, isOpenEnded) {
 		patience = shortPatience
 	}
 	for deadline := Now() + patience; !holds() && Now() < deadline; {
@@ -154,8 +161,8 @@ func (h *Harness) awaitRecorded(holds func() bool) bool {
 	return !h.gaveUp
 }
 
-// catchUp holds back a step that is due at some time until it finds what it has found in the recorded run, and returns
-// its new time. Whatever it waits for then gets as much time as it can have had in that run.
+// catchUp delays a step until the cluster is as the step found it in the recorded run, and returns the step's new time.
+// The step acts on the given machines.
 func (h *Harness) catchUp(s *script.Step, on spec.Set, due time.Duration) time.Duration {
 	atTrigger := s.Cue == script.Triggered && s.Delay == 0
 	if atTrigger || h.gaveUp {
@@ -163,6 +170,8 @@ func (h *Harness) catchUp(s *script.Step, on spec.Set, due time.Duration) time.D
 	}
 	hasStarted := h.ready() != 0
 	at := due
+	// wait awaits a condition. In the recorded run that may have held from since until due, so the step then waits that
+	// long too.
 	wait := func(since time.Duration, holds func() bool) {
 		if !holds() && h.awaitRecorded(holds) {
 			h.givePermits(permitsAfterFault)
@@ -170,24 +179,25 @@ func (h *Harness) catchUp(s *script.Step, on spec.Set, due time.Duration) time.D
 			sleepUntil(at - lead)
 		}
 	}
-	if s.Achieved&^h.situation(on, due)&scenario.WasReady != 0 {
+	missing := s.Achieved &^ h.situation(on, due)
+	if missing&scenario.WasReady != 0 {
 		wait(h.latestStart(), func() bool { return h.situation(on, max(due, soonest()))&scenario.WasReady != 0 })
 	}
 	if s.Achieved&scenario.FollowedWork != 0 {
 		wait(h.latestStart(), func() bool { return h.worked })
 	}
-	if s.Move().Kind != 0 {
-		wait(h.acted, func() bool { return !slices.ContainsFunc(h.running, (*call).isToSucceed) })
+	if s.Move().Kind != 0 { // the step is a fault
+		wait(h.acted, func() bool { return !slices.ContainsFunc(h.running, (*call).succeededWhenRecorded) })
 	}
-	if hasStarted { // otherwise the shift has this time
+	if hasStarted { // otherwise the delay is already a part of h.shift()
 		h.late += at - due
 	}
 	h.block.Status.Moved[s.Number] += at - due
 	return at
 }
 
-// isToSucceed reports whether a call has succeeded in the recorded run, and so has returned before the next fault.
-func (c *call) isToSucceed() bool { return c.step.Achieved&scenario.Succeeded != 0 }
+// succeededWhenRecorded reports whether a call succeeded in the recorded run, and so returned before the next fault.
+func (c *call) succeededWhenRecorded() bool { return c.step.Achieved&scenario.Succeeded != 0 }
 
 // latestStart returns when the cluster was first ready, or when a server has started since.
 func (h *Harness) latestStart() time.Duration {
@@ -207,7 +217,8 @@ func (h *Harness) extended(s *script.Step, usual time.Duration) time.Duration {
 	} else if h.shift() > 0 {
 		deadline = h.ready() + h.script.Timeout
 	}
-	for m := 1; m < len(h.names) && s.Achieved != 0; m++ { // in the recorded run this step has not timed out
+	actedWhenRecorded := s.Achieved != 0 // so the step is not meant to time out
+	for m := 1; m < len(h.names) && actedWhenRecorded; m++ {
 		if h.isStarting(m) {
 			deadline = max(deadline, Now()+time.Second)
 		}
@@ -224,8 +235,8 @@ func (h *Harness) extended(s *script.Step, usual time.Duration) time.Duration {
 	return deadline
 }
 
-// prolong is called when the faults would be over. It lets the clients work, and windows stay open, for as long after
-// the start as in the recorded run.
+// prolong delays the end of the phase of faults, so that the phase lasts as long after the cluster's start as in the
+// recorded run. It is called at the written end.
 func (h *Harness) prolong() {
 	isStartLate := h.countsFromReady(h.end) && h.ready() == 0
 	if !isStartLate && !h.block.Status.Departed {

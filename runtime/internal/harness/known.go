@@ -8,16 +8,17 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/spec"
 )
 
-// An extension keeps known failures from using up the time to recover, which all final checks share.
+// An extension moves the deadline of the recovery. All final checks share that deadline, so a failure that the user has
+// marked as known could otherwise use up the time of the later checks.
 type extension struct {
-	extendedTo  time.Duration
-	extendedFor spec.Set // the machines whose known end has begun the recovery again
+	extendedTo  time.Duration // the new deadline, or 0
+	extendedFor spec.Set      // the machines whose known exit or panic has already moved it
 }
 
-// refundIfKnown is called after a final check, with the number of known failures and the time to recover that
-// there were before it. After a further known failure, the later checks get all of that time.
-func (h *Harness) refundIfKnown(known int, left time.Duration) {
-	if h.block.Status.Passed.Checks > known {
+// refundIfKnown gives back the time that a final check has taken, if the check has ended in a known failure. The
+// arguments are from before the check: the number of known failures, and the time that was left to recover.
+func (h *Harness) refundIfKnown(knownBefore int, left time.Duration) {
+	if h.block.Status.Passed.Checks > knownBefore {
 		h.extendRecovery(left)
 	}
 }
@@ -31,10 +32,10 @@ func (h *Harness) recoverFromKnownEnd(m int) {
 	}
 }
 
-// extendRecovery leaves at least some time to recover, from now on.
+// extendRecovery moves the deadline so that at least the given time is left.
 func (h *Harness) extendRecovery(left time.Duration) {
 	h.extendedTo = max(h.extendedTo, Now()+left-h.overslept)
-	isWatched := h.watchdog.Stop() // not during views
+	isWatched := h.watchdog.Stop() // the watchdog is off while views are compared, and must stay off
 	if isWatched {
 		h.watchdog.Reset(h.untilStuck())
 	}

@@ -17,45 +17,47 @@ import (
 
 // readiness is what the harness has seen of the start.
 type readiness struct {
-	served time.Duration // when they first knew that a server answers, or 0
+	served time.Duration // when a server was first known to have answered a client, or 0
 	worked bool          // a call or an operation has succeeded
 
 	tooEarly time.Duration // the time of the latest step that has found the cluster starting
 }
 
-// readySince returns when the process of a machine became ready, or 0. Without a text of Cluster.Ready, that is when
-// it began to listen.
+// readySince returns when the process of a machine became ready, or 0. That is when it printed the text that the
+// harness has given to Cluster.Ready, or without such a text, when it began to listen.
 func (h *Harness) readySince(m int) time.Duration {
-	switch l := &h.lives[m]; {
+	l := &h.lives[m]
+	switch {
 	case !l.up:
 		return 0
-	case announces(h.Machines[m-1]):
+	case hasReadyText(h.Machines[m-1]):
 		return l.announced
 	}
 	return time.Duration(h.block.Credit.Listened[m])
 }
 
-func announces(m spec.Machine) bool { return len(m.Readiness) > 0 }
+func hasReadyText(m spec.Machine) bool { return len(m.Readiness) > 0 }
 
-// isStarting reports whether a machine is up, and is yet to become ready. One that has never listened may be no
-// server at all.
+// isStarting reports whether a machine is up, and is yet to become ready. A machine that has no ready text and has
+// never listened does not count, because it may be no server at all.
 func (h *Harness) isStarting(m int) bool {
 	l := &h.lives[m]
-	getsReady := announces(h.Machines[m-1]) || l.wasReady
+	getsReady := hasReadyText(h.Machines[m-1]) || l.wasReady
 	return l.up && !l.leaves && getsReady && h.readySince(m) == 0
 }
 
-// clusterReadySince returns since when all running servers are ready and the set-up is done, or 0. A machine that does
-// not listen counts only while there is no better sign: a text of Cluster.Ready, or an answer to a client.
+// clusterReadySince returns since when all running servers are ready and the set-up is done, or 0. If any machine has a
+// ready text, only such machines count. Otherwise a machine that does not listen is taken to be ready once a client has
+// got an answer.
 func (h *Harness) clusterReadySince() time.Duration {
 	since := h.block.Status.SetUp
 	if len(h.Setup) > 0 && since == 0 {
 		return 0
 	}
-	byText := slices.ContainsFunc(h.Machines, announces)
+	byText := slices.ContainsFunc(h.Machines, hasReadyText)
 	someReady := false
 	for m := 1; m < len(h.names); m++ {
-		if byText && !announces(h.Machines[m-1]) {
+		if byText && !hasReadyText(h.Machines[m-1]) {
 			continue
 		}
 		if l := &h.lives[m]; !l.up {
@@ -101,19 +103,21 @@ func (h *Harness) noteServed(now time.Duration) {
 	h.ready()
 }
 
-// noteEffects is called when a step is about to act on some machines.
+// noteEffects records the effects of a step that is about to act on the given machines. It also marks the steps that
+// overlap a fault as disturbed.
 func (h *Harness) noteEffects(s *script.Step, on spec.Set, at time.Duration) {
 	status := &h.block.Status
 	status.Achieved[s.Number] = h.situation(on, at)
-	status.Disturbed[s.Number] = slices.ContainsFunc(h.faults, func(f script.Injection) bool { return f.Kind != abi.Reseed && f.Over() > at })
-	if s.Move().Kind != 0 {
+	isActive := func(f script.Injection) bool { return f.Kind != abi.Reseed && f.Over() > at }
+	status.Disturbed[s.Number] = slices.ContainsFunc(h.faults, isActive)
+	if s.Move().Kind != 0 { // the step is a fault
 		for _, c := range h.running {
 			status.Disturbed[c.step.Number] = true
 		}
 	}
 }
 
-// situation returns what a step achieves merely by acting on some machines at a time.
+// situation returns the effects of a step that depend only on the state in which it finds the cluster.
 func (h *Harness) situation(on spec.Set, at time.Duration) (e scenario.Effects) {
 	if h.worked {
 		e |= scenario.FollowedWork
@@ -124,14 +128,16 @@ func (h *Harness) situation(on spec.Set, at time.Duration) (e scenario.Effects) 
 	return e
 }
 
-// meetsReady reports whether one of some machines is ready at a time, while no server is starting.
+// meetsReady reports whether one of the given machines is ready at a time, while no server is starting.
 func (h *Harness) meetsReady(on spec.Set, at time.Duration) bool {
 	meets := on == spec.Clients
 	for m := 1; m < len(h.names); m++ {
 		if h.isStarting(m) {
 			return false
 		}
-		meets = meets || on.Has(m) && h.readySince(m) != 0 && h.held(m, at) <= at
+		if !meets && on.Has(m) {
+			meets = h.readySince(m) != 0 && h.held(m, at) <= at // no crash keeps it down
+		}
 	}
 	return meets
 }

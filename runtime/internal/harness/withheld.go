@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// This file ends a run that the executor repeats without a crash, to see whether the waits that the crash has
-// interrupted would have ended. See script.Settings.Withheld.
+// A crash can hide a deadlock, because it ends the waiting goroutines. So the executor may repeat a run with the crash
+// withheld, to see whether they would have waited for ever. This file ends such a run. See script.Settings.Withheld.
 
 // withholds reports whether the run has come to the crash that it leaves out.
 func (h *Harness) withholds() bool { return h.script.Withheld != 0 && soonest() >= h.script.Withheld }

@@ -9,9 +9,10 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/view"
 )
 
-// This file checks that what was writable is writable again. Writes erase evidence, so they follow the reads.
+// This file checks that writes which succeeded earlier in a run still succeed after its faults and restarts. A write
+// can cover up lost data, so these checks come after the checks that read.
 
-// awaitRewrites makes the last checks of the workloads.
+// awaitRewrites runs the checks in which the workloads repeat their writes.
 func (h *Harness) awaitRewrites() {
 	if len(h.Rewrites) > 0 && (h.reshaped() != "" || len(h.Crashed()) > 0) {
 		h.Excuse("no further writes, since a server is down or may have left")
@@ -28,7 +29,8 @@ type write struct {
 	err error
 }
 
-// writes returns the calls to repeat, except those that a twin has seen fail.
+// writes returns the calls to repeat. It omits a call that has also failed in the twin, which is the same run with
+// waits in place of the restarts.
 func (h *Harness) writes() (all []write) {
 	for _, client := range h.Views {
 		for _, w := range client.Writes(h.order) {
@@ -40,7 +42,7 @@ func (h *Harness) writes() (all []write) {
 	return all
 }
 
-// repeatAll repeats some writes, and returns those that have failed.
+// repeatAll repeats each write once, and returns the writes that have failed.
 func repeatAll(writes []write) (failed []write) {
 	for _, w := range writes {
 		w.err = w.Repeat()
@@ -54,8 +56,11 @@ func repeatAll(writes []write) (failed []write) {
 // repeatWrites demands that calls succeed again after the restarts between views. A correct server may refuse a
 // call, for example because a quota is used up. So the failure counts only if the call succeeds in a twin.
 func (h *Harness) repeatWrites() {
-	// A known difference may have cost the call its object.
-	if !defaults.WritableAgain.On() || h.order.Learn || h.viewed.Made&view.Restarts == 0 || h.hasDiffered {
+	if !defaults.WritableAgain.On() || h.order.Learn {
+		return
+	}
+	hasRestarted := h.viewed.Made&view.Restarts != 0
+	if !hasRestarted || h.hasDiffered { // if the views have differed, the object of a call may be lost
 		return
 	}
 	began := Now()

@@ -18,21 +18,22 @@ func (t *Timeline) Lines() (lines []string) {
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	add := func(row string) { // its further lines are marked, so that none passes for a row
+	// A row may have several lines. Each line after the first is marked, so that it is not read as a new row.
+	add := func(row string) {
 		row = strings.ReplaceAll(strings.TrimSuffix(row, "\n"), "\n", "\n"+wire.Continued)
 		lines = append(lines, strings.Split(row, "\n")...)
 	}
 	n := t.narrator()
 	for i, e := range t.events {
-		s := e.said()
+		s := e.harnessLog()
 		if node := n.actor(e, s); node != "" {
 			add(Indent + "node " + node + " " + e.kind)
 		}
 		for _, x := range e.entries {
 			if x.action == logged {
 				add(x.text)
-			} else if i > 0 && n.isNews(x, s) {
-				add(Indent + n.word(x, e.kind))
+			} else if i > 0 && n.isNews(x, s) { // facts before the first event are left out
+				add(Indent + n.factLine(x, e.kind))
 			}
 		}
 	}
@@ -41,7 +42,7 @@ func (t *Timeline) Lines() (lines []string) {
 
 // actor returns the name of the one node on which an event happens. It returns "" if there is no
 // such node, or if other lines say what the event does.
-func (n *narrator) actor(e *event, s said) string {
+func (n *narrator) actor(e *event, s harnessLog) string {
 	if e.kind == "" || s.acts || len(s.arrows) > 0 {
 		return ""
 	}
@@ -59,8 +60,8 @@ func (n *narrator) actor(e *event, s said) string {
 	return ""
 }
 
-// isNews reports whether a fact adds to what the harness has said of its event.
-func (n *narrator) isNews(x entry, s said) bool {
+// isNews reports whether the fact x needs a line, given what the harness has logged in the same event.
+func (n *narrator) isNews(x entry, s harnessLog) bool {
 	switch x.action {
 	case Take:
 		return len(s.arrows) == 0
@@ -70,17 +71,17 @@ func (n *narrator) isNews(x entry, s said) bool {
 	return !s.notes && len(s.arrows) == 0
 }
 
-// losing matches the kinds of event that take a message in order to drop it. The network cannot
+// droppingKind matches the kinds of event that take a message in order to drop it. The network cannot
 // tell that from a delivery.
-var losing = regexp.MustCompile(`(^|[^a-z])(los[est]|drop|discard|omit|crash|kill)|Los[est]|Drop|Discard|Omit|Crash|Kill`)
+var droppingKind = regexp.MustCompile(`(^|[^a-z])(los[est]|drop|discard|omit|crash|kill)|Los[est]|Drop|Discard|Omit|Crash|Kill`)
 
-// word returns the line of a fact in an event of the given kind.
-func (n *narrator) word(x entry, kind string) string {
+// factLine returns the line of a fact in an event of the given kind.
+func (n *narrator) factLine(x entry, kind string) string {
 	switch x.action {
 	case Cut:
-		return fmt.Sprintf("cut from %v to %v", n.set(x.from), n.set(x.to))
+		return fmt.Sprintf("cut from %v to %v", n.namesIn(x.from), n.namesIn(x.to))
 	case cutBothWays:
-		return fmt.Sprintf("cut between %v and %v", n.set(x.from), n.set(x.to))
+		return fmt.Sprintf("cut between %v and %v", n.namesIn(x.from), n.namesIn(x.to))
 	case Heal:
 		return "all links heal"
 	case Clear:
@@ -92,16 +93,18 @@ func (n *narrator) word(x entry, kind string) string {
 		return "duplicated " + message
 	case x.action == Reorder:
 		return "postponed " + message
-	case x.action == Refuse || losing.MatchString(kind):
+	case x.action == Refuse || droppingKind.MatchString(kind):
 		return "lost " + message
-	case n.logsArrows: // the receiver may be down, or the harness has drawn the message when it was sent
+	case n.logsArrows:
+		// The harness logs messages, but not this one, so it need not be a delivery. The receiver may be down, or
+		// the harness may have logged the message when it was sent.
 		return "dequeued " + message
 	}
 	return message
 }
 
-// set returns the names of the nodes in a bit mask.
-func (n *narrator) set(mask int) (names []string) {
+// namesIn returns the names of the nodes in a bit mask.
+func (n *narrator) namesIn(mask int) (names []string) {
 	for i := 0; mask>>i != 0; i++ {
 		if mask>>i&1 != 0 {
 			names = append(names, n.indexes.name(i))

@@ -9,9 +9,9 @@ import "strconv"
 // A naming translates one numbering of the nodes to the names in the timeline.
 type naming struct {
 	names       map[int]string
-	offset      int  // from a number to its name
-	numeric     bool // offset is known
-	conflicting bool
+	offset      int  // a node's name minus its number, if names are numeric
+	numeric     bool // a name is an integer, so offset is valid
+	conflicting bool // two observations disagree, so the naming is not used
 }
 
 func (m *naming) learn(node int, name string) {
@@ -23,13 +23,18 @@ func (m *naming) learn(node int, name string) {
 	}
 	m.names[node] = name
 	if n, err := strconv.Atoi(name); err == nil {
-		m.conflicting = m.conflicting || m.numeric && m.offset != n-node
+		if m.numeric && m.offset != n-node {
+			m.conflicting = true
+		}
 		m.offset = n - node
 		m.numeric = true
 	}
 }
 
 func (m *naming) known() bool { return len(m.names) > 0 && !m.conflicting }
+
+// hasOffset reports whether adding m.offset to a node's number gives its name.
+func (m *naming) hasOffset() bool { return m.known() && m.numeric }
 
 // assume counts the nodes from first, unless the run has shown their names.
 func (m *naming) assume(first int) {
@@ -45,7 +50,7 @@ func (m *naming) name(node int) string {
 	switch {
 	case m.known() && m.names[node] != "":
 		return m.names[node]
-	case m.known() && m.numeric && node+m.offset >= 0:
+	case m.hasOffset() && node+m.offset >= 0:
 		return strconv.Itoa(node + m.offset)
 	}
 	return "#" + strconv.Itoa(node)
@@ -58,12 +63,13 @@ type narrator struct {
 	logsArrows bool   // the harness logs messages itself
 }
 
+// narrator returns a narrator that has learnt the names of the nodes from all events of the run.
 func (t *Timeline) narrator() *narrator {
 	n := new(narrator)
-	entered := t.numbering()
-	named := map[string]bool{}
+	indexToNumber := t.numbering()
+	named := map[string]bool{} // the names in the harness's lines
 	for _, e := range t.events {
-		s := e.said()
+		s := e.harnessLog()
 		n.learn(s, e)
 		for name := range s.nodes {
 			named[name] = true
@@ -73,25 +79,32 @@ func (t *Timeline) narrator() *narrator {
 			named[a.to] = true
 		}
 	}
-	if n.indexes.offset < 0 { // a line was about another node than the receiver
+	if n.indexes.offset < 0 { // no node has a negative name, so a line was matched with the wrong node
 		n.indexes.conflicting = true
 		n.numbers.conflicting = true
 	}
+	n.guessMissing(&indexToNumber, named, t.size)
+	return n
+}
+
+// guessMissing fills in each naming that no event has shown. It derives one naming from the other if it can, and
+// otherwise guesses from the logged names whether the harness counts its size nodes from 0 or from 1.
+func (n *narrator) guessMissing(indexToNumber *naming, named map[string]bool, size int) {
 	if len(named) == 0 {
 		n.numbers.assume(0)
 	}
+	firstName := indexToNumber.offset + n.numbers.offset // of the node with index 0
 	switch {
-	case entered.known() && n.numbers.known() && n.numbers.numeric && entered.offset+n.numbers.offset >= 0:
-		n.indexes.assume(entered.offset + n.numbers.offset)
+	case indexToNumber.known() && n.numbers.hasOffset() && firstName >= 0:
+		n.indexes.assume(firstName)
 	case len(named) == 0 || named["0"]:
 		n.indexes.assume(0)
-	case named[strconv.Itoa(t.size)]:
+	case named[strconv.Itoa(size)]: // only a count from 1 gets that far
 		n.indexes.assume(1)
 	}
-	if entered.known() && n.indexes.known() && n.indexes.numeric {
-		n.numbers.assume(n.indexes.offset - entered.offset)
+	if indexToNumber.known() && n.indexes.hasOffset() {
+		n.numbers.assume(n.indexes.offset - indexToNumber.offset)
 	}
-	return n
 }
 
 // numbering returns the translation from the indexes of the network to the numbers of ijon.Node. It is not
@@ -107,7 +120,7 @@ func (t *Timeline) numbering() (m naming) {
 			m.learn(to, strconv.Itoa(e.nodes[0]))
 		}
 	}
-	if t.size > 0 && numbers[t.size] && !m.numeric {
+	if t.size > 0 && numbers[t.size] && !m.numeric { // of three nodes, one has the number 3
 		m.assume(1)
 	}
 	for number := range numbers {
@@ -122,14 +135,14 @@ func (t *Timeline) numbering() (m naming) {
 
 // receiver returns the index of the node to which the event delivers its only message, or NoNode.
 func (e *event) receiver() int {
-	if taken := e.taken(); len(taken) == 1 && !losing.MatchString(e.kind) {
+	if taken := e.taken(); len(taken) == 1 && !droppingKind.MatchString(e.kind) {
 		return taken[0].to
 	}
 	return NoNode
 }
 
-// learn compares what the harness has said of an event with the event's messages and nodes.
-func (n *narrator) learn(s said, e *event) {
+// learn matches the names that the harness has logged in an event with the event's messages and calls of ijon.Node.
+func (n *narrator) learn(s harnessLog, e *event) {
 	n.logsArrows = n.logsArrows || len(s.arrows) > 0
 	if taken := e.taken(); len(s.arrows) == len(taken) {
 		for i, a := range s.arrows {

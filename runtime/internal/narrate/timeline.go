@@ -8,7 +8,8 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// A Timeline collects the lines and the facts of one run.
+// A Timeline collects the lines that the harness logs in one run, and the facts that package sim reports, such as the
+// delivery of a message.
 type Timeline struct {
 	mu     sync.Mutex // the code under test may log from several goroutines
 	events []*event   // the first has what precedes event 0
@@ -36,9 +37,9 @@ type entry struct {
 // An Action is something that happens to the network.
 type Action int
 
-// The actions. Those up to Reorder have a message.
+// The actions. Take, Refuse, Duplicate and Reorder apply to one message.
 const (
-	logged Action = iota
+	logged Action = iota // no action: the entry is a line of the harness
 	Take
 	Refuse
 	Duplicate
@@ -67,7 +68,7 @@ func Stop() {
 	ijon.Run{}.WatchNodes(nil)
 }
 
-// On reports whether the run has a timeline that wants facts. [Event], [Message] and [Change] need one.
+// On reports whether a timeline is collecting facts. Call [Event], [Message] and [Change] only if it is.
 func On() bool { return current != nil }
 
 // A Captioner is a harness that logs the line of each event and of the quiet phase itself.
@@ -144,15 +145,16 @@ func (e *event) taken() (messages []entry) {
 
 // The forms of line, as package story reads them.
 var (
-	arrowLine  = regexp.MustCompile(`^(?:lost )?(\w+)->(\w+) `)
-	nodeLine   = regexp.MustCompile(`^node (\w+)(:?) `)
-	outputLine = regexp.MustCompile(`^(\w+)\| `)
+	arrowLine  = regexp.MustCompile(`^(?:lost )?(\w+)->(\w+) `) // "a->b Vote"
+	nodeLine   = regexp.MustCompile(`^node (\w+)(:?) `)         // "node a ticks", or the state "node a: leader"
+	outputLine = regexp.MustCompile(`^(\w+)\| `)                // "a| text"
+	// The engine's own lines are annotations, violations and the captions of events.
 	engineLine = regexp.MustCompile(`^(?: {4}ijon |violated: | {0,3}[0-9]+ (?:quiet phase|.*(?: [0-9a-f]{2}){3})$)`)
 )
 
-// A said is what the harness has logged during an event.
-type said struct {
-	arrows []arrow
+// A harnessLog summarizes what the harness has logged during an event.
+type harnessLog struct {
+	arrows []arrow         // the messages, from lines such as "a->b Vote"
 	nodes  map[string]bool // the nodes that its other lines are about
 	acts   bool            // a line says what a node does
 	notes  bool            // a line belongs to no node
@@ -160,8 +162,8 @@ type said struct {
 
 type arrow struct{ from, to string }
 
-func (e *event) said() said {
-	s := said{nodes: map[string]bool{}}
+func (e *event) harnessLog() harnessLog {
+	s := harnessLog{nodes: map[string]bool{}}
 	for _, x := range e.entries {
 		if x.action != logged || engineLine.MatchString(x.text) {
 			continue

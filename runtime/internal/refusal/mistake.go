@@ -9,20 +9,25 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// Mistake returns an error in s with its step. s is nil if it could not be parsed.
+// Mistake converts an error in the scenario s to a [wire.Mistake]. It adds the step and the part of the step at the
+// error's position, which stay valid if the scenario is formatted differently. s is nil if it could not be parsed.
 func Mistake(s *scenario.Scenario, e *scenario.Error) *wire.Mistake {
 	m := &wire.Mistake{Line: e.Line, Col: e.Col, Text: e.Msg, Step: -1}
 	if s == nil {
 		return m
 	}
-	if i := slices.Index(s.Positions(), e.Pos); i >= 0 && e.Line > 0 {
-		m.Part = 1 + i
+	inHeader := slices.Index(s.Positions(), e.Pos)
+	if inHeader >= 0 && e.Line > 0 {
+		m.Part = 1 + inHeader
 		return m
 	}
 	for i := 0; i < len(s.Steps) && s.Steps[i].Pos.Line <= e.Line; i++ {
 		for part, pos := range s.Steps[i].Positions() {
-			if pos == e.Pos || part == 0 && pos.Line == e.Line {
-				m.Step, m.Part = i, part
+			// Part 0 is the whole step, which is blamed unless a later part matches exactly.
+			isStepOfLine := part == 0 && pos.Line == e.Line
+			if pos == e.Pos || isStepOfLine {
+				m.Step = i
+				m.Part = part
 			}
 		}
 	}

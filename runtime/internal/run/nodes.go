@@ -2,35 +2,37 @@ package run
 
 import "github.com/ijongo/ijongo/runtime/fuzz/wire"
 
-// Nodes is a harness of nodes. Its runs are in the engine's process.
-// An input is bytes or the text of a scenario.
+// Nodes is what the engine needs of a harness of nodes. Unlike a cluster, such a harness runs in the engine's own
+// process. An input is either bytes or the text of a scenario.
 type Nodes interface {
 	// Run plays an input, and sets Failure and Workloads. The error is a mistake of the harness.
 	Run(input []byte, o *Outcome) error
 	// IsText reports whether an input is a scenario.
 	IsText(input []byte) bool
-	// Read returns the scenario of an input, and the header of a byte input with its settings. It makes no run.
+	// Read converts an input to a scenario without running it. It also returns the input's settings, encoded as the
+	// header of a byte input.
 	Read(input []byte) (header []byte, p *wire.Played, err error)
 	// Report completes the result of Read after the run of its input.
 	Report(p *wire.Played)
-	// RecoveryHasAsked reports whether the latest run has got as far as a request of its recovery.
+	// RecoveryHasAsked reports whether the latest run has made a request in its recovery, the phase after the faults.
 	RecoveryHasAsked() bool
-	// Redraw is like Draw outside a search; see [wire.Request].Redraw.
+	// Redraw draws a run that is based on the scenario in input, outside a search; see [wire.Request].Redraw.
 	Redraw(input []byte, steps int, o *Outcome) error
 	// TakeAccount returns what the runs since its last call have tested.
 	TakeAccount() *wire.Account
 
-	// BeginSearch comes before the following methods. The draft of a drawn run grows in the shared memory.
+	// BeginSearch must be called before the methods below. A drawn run writes its steps to the shared memory, where
+	// they survive a crash of the process.
 	BeginSearch(wire.Config, *wire.Shared)
 	// LeavesOut says why the search must not run an entry of its corpus, or returns "".
 	LeavesOut(input []byte) (why string, err error)
 	// Hash identifies what the nodes have done in the latest run, and when.
 	Hash() uint64
-	// Adopt is like Run for any other entry, from which the search learns.
+	// Adopt is like Run for an entry of the corpus, and lets the search learn from that run.
 	Adopt(input []byte, o *Outcome) error
 	// Draw is like Run for a run that the harness's own search chooses.
 	Draw(o *Outcome) error
-	// Drawn returns the scenario of that run.
+	// Drawn returns the scenario of the latest call of Draw.
 	Drawn() []byte
 	// Steering returns what the search has reached and tried.
 	Steering() *wire.Steering

@@ -6,14 +6,15 @@ import (
 	"runtime/debug"
 )
 
-// A Panic is a panic with its stack. Another goroutine can panic with it, and the failure keeps its place.
+// A Panic is a recovered panic with its stack. If another goroutine panics with it, the failure is still reported at
+// the original position.
 type Panic struct {
 	Value   interface{}
 	Callers []uintptr
 	Stack   []byte
 }
 
-// PanicOf returns the panic with a value. Call it while the frames that have panicked are still there.
+// PanicOf adds the current stack to a recovered value. Call it before the frames that have panicked are unwound.
 func PanicOf(value interface{}) *Panic {
 	if p, ok := value.(*Panic); ok {
 		return p

@@ -13,13 +13,15 @@ type Usage struct {
 	Sends, Connects Links
 }
 
-// Links has the far ends of some links, by the index of the near end. The clients come last.
+// Links is a set of directed links: element m has the machines to which a link leads from machine m. The last element
+// stands for the clients.
 type Links [MaxMachines + 1]set
 
 // joins reports whether a link leads from one set of machines to another.
 func (l *Links) joins(from, to set) bool {
 	for m, ends := range l {
-		if from>>m&1 != 0 && ends&to&^(1<<m) != 0 {
+		otherEnds := ends &^ (1 << m) // a link of m to itself does not count
+		if from&(1<<m) != 0 && otherEnds&to != 0 {
 			return true
 		}
 	}
@@ -30,7 +32,7 @@ func (l *Links) joins(from, to set) bool {
 func UsageOf(c *abi.Credit) Usage {
 	u := Usage{Sends: linksOf(&c.SentTo), Connects: linksOf(&c.Connected)}
 	for m := range MaxMachines {
-		if c.UsesDisk[1+m] {
+		if c.UsesDisk[1+m] { // the simulator counts the servers from 1
 			u.Writes |= 1 << m
 		}
 		if c.Syncs[1+m] {
@@ -40,7 +42,8 @@ func UsageOf(c *abi.Credit) Usage {
 	return u
 }
 
-// linksOf converts the simulator's sets, in which the clients come first.
+// linksOf converts links from the simulator's numbering, in which the clients are machine 0. So it rotates both the
+// indexes and the bits by one.
 func linksOf(numbered *[abi.Machines]uint64) (l Links) {
 	for m := range l {
 		ends := numbered[(m+1)%len(l)]
@@ -62,7 +65,8 @@ func (u *Usage) Add(more *Usage) {
 	}
 }
 
-// Feels reports whether a move can meet anything that is used. Its ends are as [Spec.Ends] returns them.
+// Feels reports whether the fault m would affect a disk or a link that is in use. The fault strikes the machines in
+// near, and for a fault of links, far has the other ends. [Spec.Ends] returns both sets.
 func (u *Usage) Feels(m *fault.Move, near, far set) bool {
 	switch {
 	case m.Kind == abi.DiskSlow:

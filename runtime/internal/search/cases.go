@@ -7,7 +7,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/generate"
 )
 
-// openCases is a source that tries the open cases of some lists of the sweep.
+// openCases wraps a source that tries the cases in lists of the sweep. Its demand falls when no case is left open.
 type openCases struct {
 	source // plans the runs
 	lists  []generate.List
@@ -45,11 +45,14 @@ func gaps(b *board) *generate.Plan {
 	return p
 }
 
-// revisit tries an open case of a place or a gap, and open cases of the places or gaps that follow.
+// revisit replays the scenario of f, tries an open case there, and then tries cases at the features that follow.
 func revisit(b *board, f *feature.Feature) *generate.Plan {
 	p := planFrom(f)
-	p.At, p.Watch, p.Injections, p.Sweeps = f, generate.States, b.RNG.Intn(4), true
-	if f.Kind == feature.Gap { // a fault at a place could erase what the rivals have broken
+	p.At = f
+	p.Watch = generate.States
+	p.Injections = b.RNG.Intn(4)
+	p.Sweeps = true
+	if f.Kind == feature.Gap { // inject no fault, which could erase the damage of the race
 		p.Watch = generate.Gaps
 	}
 	return p

@@ -11,13 +11,12 @@ func (freshRuns) demand(*board) float64 { return 1 }
 
 func (plan freshRuns) next(b *board) *request { return &request{plan: plan(b)} }
 
-// Lists of scenes.
 var (
 	faults    = []generate.Scene{generate.Faults}
 	someCalls = []generate.Scene{generate.Calls, generate.Calls, generate.Away}
 )
 
-// fresh returns the plan of a new cluster with some watch. Its scenes are those that make the servers work.
+// fresh returns the plan of a run on a new cluster. Its scenes are of faults or of calls, as the workload needs.
 func (b *board) fresh(watch generate.Watch, injections int) *generate.Plan {
 	p := &generate.Plan{Profile: generate.Profile{Scenes: faults, Length: []float64{1, 2, 4, 8}[b.RNG.Intn(4)], Watch: watch, Injections: injections}}
 	if b.needsCalls() {
@@ -26,8 +25,8 @@ func (b *board) fresh(watch generate.Watch, injections int) *generate.Plan {
 	return p
 }
 
-// callLength draws the length of a run of calls. Its later scenes find their objects used, and may erase what
-// the earlier ones have broken, so it is shorter than one of faults.
+// callLength draws the length of a run of calls. It is shorter than a run of faults, because later scenes reuse the
+// objects of earlier scenes, and may erase the damage there.
 func (b *board) callLength() float64 { return []float64{0.5, 1, 2, 4}[b.RNG.Intn(4)] }
 
 // needsCalls reports whether a run is to have scenes of calls, and not of faults.
@@ -50,7 +49,7 @@ func scatter(b *board) *generate.Plan {
 	return p
 }
 
-// calls makes sequences of a few operations, with several options at once. It has few faults but those of its scenes.
+// calls makes sequences of a few operations, with several options at once. It adds few faults to its scenes.
 func calls(b *board) *generate.Plan {
 	p := b.fresh(generate.RareStates, b.RNG.Intn(2))
 	p.Scenes, p.Calls = []generate.Scene{generate.Calls, generate.Away, generate.Away}, true
@@ -61,7 +60,7 @@ func calls(b *board) *generate.Plan {
 // sites delays goroutines at many statements, each for a moment.
 func sites(b *board) *generate.Plan { return b.fresh(generate.Sites, 32) }
 
-// outage keeps a server away for longer than its timers, and injects at what comes of that.
+// outage keeps a server away for longer than its timers, and injects at a rare state that results.
 func outage(b *board) *generate.Plan {
 	return &generate.Plan{Profile: generate.Profile{
 		Scenes: []generate.Scene{generate.Outage}, Length: 4, Long: true, Watch: generate.RareStates, Injections: 1, Quiet: b.RNG.Intn(3) > 0,

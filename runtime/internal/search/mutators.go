@@ -23,11 +23,11 @@ type mutator struct {
 	runs, finds uint64
 }
 
-// weights are shares of the cost: for a cluster without calls, with only the calls of its clients, with some
-// moves, and with many.
+// weights has a mutator's share of the cost for each [generate.Workload]: a cluster without calls, with only the calls
+// of its clients, with a few operations that the search can call, and with many.
 type weights [generate.AllCalls + 1]float64
 
-// newMutators returns all mutators. One stays only if a benchmark is worse without it, which "-x without=NAME"
+// newMutators returns all mutators. Each must improve a benchmark, which "-x without=NAME"
 // measures (bench/README.md).
 func newMutators() []*mutator {
 	revisits := rareFeatures{(*feature.Table).PickOpen, hasTrigger, revisit}
@@ -82,7 +82,7 @@ func (b *board) uses(m *mutator) bool {
 	return !slices.Contains(b.Without, m.name)
 }
 
-// retired has the mutators and rules that no longer exist. Their users may still leave them out.
+// retired has the mutators and rules that no longer exist. "-x without" still accepts their names.
 var retired = []string{"trim", "vary", "adaptive"}
 
 // RulesIn returns the rules among the names that a search leaves out. The other names have to be of mutators.

@@ -10,7 +10,7 @@ import (
 
 // rareFeatures is a source that goes on from the scenario of a rare feature.
 type rareFeatures struct {
-	pick  func(*feature.Table, *mutate.RNG, func(*feature.Feature) bool) *feature.Feature
+	pick  func(*feature.Table, *mutate.RNG, func(*feature.Feature) bool) *feature.Feature // draws a feature that suits
 	suits func(*feature.Feature) bool
 	plan  func(*board, *feature.Feature) *generate.Plan
 }
@@ -21,7 +21,7 @@ func anyFeature(*feature.Feature) bool   { return true }
 // The demands of the sources that follow the corpus.
 const (
 	goalDemand     = 2    // the user has said where to look
-	unchosenDemand = 0.25 // states that the user has not chosen say less
+	unchosenDemand = 0.25 // without annotations, a rare state is a weaker hint
 )
 
 func (rareFeatures) demand(b *board) float64 {
@@ -50,13 +50,13 @@ func planFrom(f *feature.Feature) *generate.Plan {
 	return &generate.Plan{Prefix: f.Prefix(), Unplayed: f.Entry.Unplayed, Profile: generate.Profile{Related: true}}
 }
 
-// inject tries the next fault or call at a state, and goes on at the rare states that follow. So a chain of
-// rare steps costs their sum, and not their product.
+// inject tries the next fault or call at the state f, and goes on at the rare states that follow. Replaying the way to
+// f makes the cost of a chain of rare steps the sum of their costs, and not the product.
 func inject(b *board, f *feature.Feature) *generate.Plan {
 	p := planFrom(f)
 	p.At, p.Watch, p.Injections, p.Thrifty = f, generate.RareStates, []int{0, 1, 1, 3}[b.RNG.Intn(4)], true
 	switch {
-	case f.IsRecord() && b.RNG.Intn(4) > 0:
+	case f.IsRecord() && b.RNG.Intn(4) > 0: // at the record of a max or min, mostly no scene follows
 	case b.workload >= generate.SomeCalls:
 		p.Scenes = []generate.Scene{generate.FewCalls}
 	case b.RNG.Intn(3) == 0 || b.Goal:

@@ -22,18 +22,18 @@ type request struct {
 	done func()           // is called after the run, unless it is nil
 }
 
-// A board is what a search shows to its sources.
+// A board is the state of a search that its sources can read.
 type board struct {
 	Config
 	table    *feature.Table
 	workload generate.Workload // the greatest of any variant so far
 	runs     int
 
-	cases, open [generate.NumLists]int // of each list of the sweep
+	cases, open [generate.NumLists]int // the numbers of all cases and of open cases, in each list of the sweep
 }
 
 const (
-	// openingRuns start a new cluster. Most bugs are shallow, and nothing is rare before there were some runs.
+	// The first runs each start a new cluster, since most bugs are shallow, and rarity is not yet known.
 	openingRuns     = 12
 	goalOpeningRuns = 4 // the user has said what is rare
 )

@@ -51,7 +51,7 @@ func (h *history) isSent() bool {
 			return true
 		}
 	}
-	return h.hasLostSent()
+	return h.losesSentValues()
 }
 
 // reasons completes "it differs", by the name of a change.

@@ -6,25 +6,24 @@ import (
 	"time"
 )
 
-// This file keeps the numbers that calls have sent out of the masks. Unlike a text, a number does not show where it
-// comes from, so only many runs can tell it from a counter.
+// This file keeps the learner from masking a number that a client has stored. Suppose that a call sets a limit to 50,
+// and a restart resets it. In one run that looks like a counter of requests, which is noise. But if the lost number
+// equals an argument of a call in run after run, the server loses data, and the path must not be masked.
 
 // A Scalar is a value in a view, or the key of an element.
 type Scalar struct {
 	Path, Text string
-	Sent       bool `json:",omitempty"` // a call about the object of its place has sent an equal value
+	Sent       bool `json:",omitempty"` // a call on the same object had this value as an argument
 }
 
 // mostScalars bounds the scalars of one difference.
 const mostScalars = 32
 
-// Lost returns the scalars of the first view at the place of a difference, or else those of the second view. It
-// leaves out bools and the numbers up to 2, which nearly every run sends and nearly every counter passes.
+// Lost returns the scalars at and below the place where two views differ. They come from the first view, so they are
+// the values that the change may have lost. If that view has nothing or zero there, they come from the second view.
 func (d *Difference) Lost() (all []Scalar) {
 	add := func(path, text string) {
-		switch strings.Trim(text, `"`) {
-		case "", "0", "1", "2", "true", "false":
-		default:
+		if !isTrivial(text) {
 			all = append(all, Scalar{Path: withoutKeys(path), Text: text})
 		}
 	}
@@ -35,16 +34,29 @@ func (d *Difference) Lost() (all []Scalar) {
 		if !n.Has(Zero) {
 			add(n.Path, n.Text)
 		}
-		isOwnKey := n == d.holder && d.inBoth // which both views have
-		if strings.HasPrefix(n.Key, "[") && !n.Has(Keyed) && !isOwnKey {
+		// The key of an element, as in "[50]", may be a sent number too.
+		isElement := strings.HasPrefix(n.Key, "[")
+		keyIsName := n.Has(Keyed)
+		keyIsInBothViews := n == d.holder && d.inBoth
+		if isElement && !keyIsName && !keyIsInBothViews {
 			add(n.Path+" key", n.Key[1:len(n.Key)-1])
 		}
 	})
 	return all
 }
 
-// hasLostSent reports whether the lost scalars at some path have equaled sent values too often for chance. H may be nil.
-func (h *history) hasLostSent() bool {
+// isTrivial reports whether a scalar is so common that nearly every run sends it, which therefore proves nothing.
+func isTrivial(text string) bool {
+	switch strings.Trim(text, `"`) {
+	case "", "0", "1", "2", "true", "false":
+		return true
+	}
+	return false
+}
+
+// losesSentValues reports whether the lost scalars at any path have equaled the arguments of calls too often for
+// chance. The history may be nil.
+func (h *history) losesSentValues() bool {
 	if h == nil {
 		return false
 	}
@@ -57,9 +69,11 @@ func (h *history) hasLostSent() bool {
 		}
 	}
 	for path, texts := range sent {
-		isRule := len(texts) > 1 && 10*len(texts) >= 9*total[path]
-		mayBeConstant := len(SetOf(texts)) == 1 && !isLarge(texts[0]) // as are 3 replicas, or a pause of 1s
-		if isRule && !mayBeConstant {
+		const leastPercent = 90
+		nearlyAlwaysSent := len(texts) > 1 && 100*len(texts) >= leastPercent*total[path]
+		// A single small value may be a constant of the server, such as 3 replicas or a pause of 1s.
+		mayBeConstant := len(SetOf(texts)) == 1 && !isLarge(texts[0])
+		if nearlyAlwaysSent && !mayBeConstant {
 			return true
 		}
 	}
@@ -77,37 +91,50 @@ func isLarge(text string) bool {
 	return err == nil && n >= large
 }
 
-// Suspects returns the masks in a valid file that may hide sent numbers, because they were learnt for version 2.
-// The comment of a mask shows that it was learnt. What the user has masked is never a suspect.
+// Suspects returns the masks in a valid file that may hide sent numbers. Only a file of version 2 has such masks,
+// because its learner took every differing number for noise. A learnt mask is recognized by its comment, so a mask that
+// the user has written is never a suspect.
 func Suspects(text []byte) Set {
 	lines := linesOf(text)
 	suspects := Set{}
-	if strings.Join(lines[0].words, " ") != narrowHeader {
+	isVersion2 := strings.Join(lines[0].words, " ") == narrowHeader
+	if !isVersion2 {
 		return suspects
 	}
 	for _, l := range lines[1:] {
-		isPath := l.words[0] == "mask" && l.words[1] != methodOf(l.words[1])
+		if l.words[0] != "mask" {
+			continue
+		}
+		path := l.words[1]
+		isWholeMethod := path == methodOf(path) // as in "Status()"
 		isLearnt := strings.Contains(l.text, "# differed in ") || strings.Contains(l.text, "# too few runs ")
-		if isPath && isLearnt && !strings.Contains(l.text, reasons[Time]) {
-			suspects[l.words[1]] = true
+		changesByItself := strings.Contains(l.text, reasons[Time]) // so no restart is to blame
+		if isLearnt && !isWholeMethod && !changesByItself {
+			suspects[path] = true
 		}
 	}
 	return suspects
 }
 
-// Revise returns a valid file of version 2 as one of version 3. The suspects that hide sent values become comments,
+// Revise converts a valid file from version 2 to version 3. The suspects that hide sent values become comments,
 // and all else stays as it is.
 func (l *Learner) Revise(text []byte) []byte {
 	suspects := Suspects(text)
 	paths := l.histories(byPath, mayBeNoise)
 	elements := l.histories(byElements, mayBeNoise)
+	hidesSentValues := func(path string) bool {
+		return suspects[path] && (paths[path].losesSentValues() || elements[path].losesSentValues())
+	}
 	all := splitLines(text)
 	for i, line := range all {
-		switch words := wordsOf(line); {
-		case len(words) == 0:
+		words := wordsOf(line)
+		if len(words) == 0 {
+			continue
+		}
+		switch {
 		case words[0] == "ijongo":
 			all[i] = header
-		case words[0] == "mask" && suspects[words[1]] && (paths[words[1]].hasLostSent() || elements[words[1]].hasLostSent()):
+		case words[0] == "mask" && hidesSentValues(words[1]):
 			all[i] = "# " + words[1] + " is no longer masked, since calls have sent its values."
 		}
 	}
