@@ -22,7 +22,9 @@ import (
 // Compiler returns the context and the flags with which go commands compile for the package. Those
 // that use them share one compilation of each dependency. Logf may be nil.
 func (p *Package) Compiler(ctx context.Context, logf func(string, ...any)) (context.Context, rewrite.Compiler, error) {
-	ctx, c := p.context(ctx), rewrite.Compiler{ImportsOnly: true}
+	ctx = p.context(ctx)
+	ctx = collectLess(goenv.From(ctx), freeMemory()).Context(ctx)
+	c := rewrite.Compiler{ImportsOnly: true}
 	if !p.needsOverlay() {
 		return ctx, c, nil
 	}
@@ -41,7 +43,7 @@ func (p *Package) Compiler(ctx context.Context, logf func(string, ...any)) (cont
 	if goenv.From(ctx).Flag("trimpath") == "" {
 		c.Flags = append(c.Flags, "-trimpath")
 	}
-	return collectLess(goenv.From(ctx), freeMemory()).With(env...).Context(ctx), c, err
+	return goenv.From(ctx).With(env...).Context(ctx), c, err
 }
 
 // Servers returns the packages in which the code of a cluster's machines begins: the Programs that
