@@ -22,14 +22,13 @@ func (r keptReason) dirName() string {
 	return nameOf(r.Campaign+"\x00"+r.Key, string(r.Class)+" "+r.Key)
 }
 
-// keptClass returns the class with which the named campaign has kept f as the example of f's key. It returns ""
-// if another campaign has kept f, or if f stands for runs of many keys.
+// keptClass returns the class with which the named campaign has kept f, or "" if another campaign has kept it.
 func keptClass(f *Failure, campaign string) wire.Class {
 	reason := f.kept
 	if reason == nil {
 		reason = reasonFromName(f, campaign)
 	}
-	if reason == nil || reason.Campaign != campaign || reason.Key != f.Key {
+	if reason == nil || reason.Campaign != campaign {
 		return ""
 	}
 	return reason.Class
@@ -40,9 +39,11 @@ func keptClass(f *Failure, campaign string) wire.Class {
 // The result is nil if none matches.
 func reasonFromName(f *Failure, campaign string) *keptReason {
 	for _, class := range asideClasses {
-		reason := keptReason{Campaign: campaign, Class: class, Key: f.Key}
-		if reason.dirName() == f.Name {
-			return &reason
+		for _, key := range []string{f.Key, wire.OtherKeys} {
+			reason := keptReason{Campaign: campaign, Class: class, Key: key}
+			if reason.dirName() == f.Name {
+				return &reason
+			}
 		}
 	}
 	return nil

@@ -43,7 +43,7 @@ func TestKeptClass(t *testing.T) {
 			{"night", "lost", class},
 			{"day", "lost", ""},
 			{"", "lost", ""},
-			{"night", wire.OtherKeys, ""},
+			{"night", wire.OtherKeys, class},
 		} {
 			f := keepAndLoad(t, class, test.key)
 			onlyName := f.clone()
