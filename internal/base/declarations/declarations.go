@@ -17,8 +17,8 @@ type Module struct {
 	Guard  string // a package that each file of the result imports, and that can keep a program from starting
 }
 
-// Of reduces the packages in some directories of m. It returns a Go file for each directory, and for each other
-// directory of m that they refer to.
+// Of reduces the packages in the given directories of m. It returns a Go file for each directory, and for each other
+// directory of m that the packages refer to.
 func Of(m Module, dirs ...string) (map[string][]byte, error) {
 	r := &reducer{Module: m, packages: map[string]*index{}}
 	for _, dir := range dirs {
@@ -47,7 +47,7 @@ func Of(m Module, dirs ...string) (map[string][]byte, error) {
 type reducer struct {
 	Module
 	packages map[string]*index // by directory
-	err      error             // the first
+	err      error             // the first error of reading a package
 }
 
 // open returns the package in dir. After an error it is empty.
@@ -75,6 +75,7 @@ func (r *reducer) follow(p *index, f *file, node ast.Node) {
 	ast.Inspect(node, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.BlockStmt:
+			return false // bodies are left out
 		case *ast.FuncDecl:
 			r.follow(p, f, n.Type)
 		case *ast.Field:

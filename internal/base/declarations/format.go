@@ -29,6 +29,7 @@ func (p *index) format(m Module) ([]byte, error) {
 }
 
 // text returns the source of d, without bodies and private fields.
+// It copies the source from left to right; done is the position that it has reached.
 func (d *decl) text() string {
 	var b strings.Builder
 	done, end := extent(d.Decl)
@@ -43,7 +44,8 @@ func (d *decl) text() string {
 		case *ast.BlockStmt:
 			replacements[n] = "{ panic(0) }"
 		case *ast.StructType:
-			blank := "_ struct{}" // so that literals still need keys
+			// One blank field replaces all private fields, so that literals of the struct still need keys.
+			blank := "_ struct{}"
 			for _, field := range n.Fields.List {
 				if isPrivate(field) {
 					replacements[field] = blank

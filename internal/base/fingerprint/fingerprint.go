@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// File is the file of a campaign directory that says which code has run, and so has the fingerprint.
+// File is the file of a campaign directory that describes the code that has run. It contains the fingerprint.
 const File = "coverage/code.json"
 
 // A Program is the fingerprint of a harness and its servers.
@@ -22,7 +22,7 @@ type Program struct {
 // A State is the fingerprint of an annotation, or of an item of a covergroup.
 type State struct {
 	Sum      string
-	Function string `json:",omitempty"` // that has it, with its import path, if that is known
+	Function string `json:",omitempty"` // the enclosing function with its import path, or "" if that is unknown
 }
 
 // A Package is the fingerprint of a package outside the standard library.
@@ -33,7 +33,7 @@ type Package struct {
 	Rest      string              `json:",omitempty"` // the hash of everything but the functions
 }
 
-// A Function is the fingerprint of a declared function, with the literals in it.
+// A Function is the fingerprint of a declared function, including the function literals in it.
 type Function struct {
 	Sum string // covers the constants and variables that the function names
 
@@ -42,7 +42,7 @@ type Function struct {
 	Calls, LiteralCalls []int `json:",omitempty"`
 }
 
-// Sum returns a hash of some texts, whatever their order.
+// Sum returns a hash of the texts that does not depend on their order.
 func Sum(texts ...string) string {
 	h := sha256.New()
 	for _, text := range slices.Sorted(slices.Values(texts)) {
@@ -60,8 +60,9 @@ func (p Package) Function(name string) Function {
 	return p.Functions[name]
 }
 
-// MovedLine returns the new line of a call, given the lines of all calls before and after an edit. It returns false
-// if that is not certain.
+// MovedLine returns the line to which an edit has moved a call. Before and after have the line of each call in the
+// function, and are matched by index: with [2 5] and [2 7], line 5 has moved to line 7. It returns false if the match
+// is uncertain, because the number of calls has changed, or because the line was split or joined with another line.
 func MovedLine(line int, before, after []int) (int, bool) {
 	if slices.Equal(before, after) {
 		return line, true
@@ -71,7 +72,9 @@ func MovedLine(line int, before, after []int) (int, bool) {
 		return 0, false
 	}
 	for i := range before {
-		if (before[i] == line) != (after[i] == after[first]) {
+		wasOnLine := before[i] == line
+		isOnNewLine := after[i] == after[first]
+		if wasOnLine != isOnNewLine {
 			return 0, false
 		}
 	}

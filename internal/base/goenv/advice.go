@@ -17,7 +17,8 @@ func GoIn(dir string) string {
 			dir = rel
 		}
 	}
-	if dir = filepath.Clean(dir); dir == "." {
+	dir = filepath.Clean(dir)
+	if dir == "." {
 		return "go"
 	}
 	return quote.Shell("go", "-C", dir)
@@ -26,7 +27,8 @@ func GoIn(dir string) string {
 // advice matches a command that the go command tells the user to run.
 var advice = regexp.MustCompile(`(\t|[Rr]un:? '?|use ")go( (?:mod|get|work) )`)
 
-// Relocate returns what a go command has printed in dir, with advice that works in the current directory.
+// Relocate edits the output of a go command that ran in dir, so that its advice works in the current directory.
+// For example, "run go mod tidy" becomes "run go -C DIR mod tidy".
 func Relocate(printed, dir string) string {
 	if strings.Contains(printed, "\n\tcd ") { // in a workspace the go command may name the directory itself
 		return printed

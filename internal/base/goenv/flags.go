@@ -13,7 +13,7 @@ import (
 // flagWord matches one flag of GOFLAGS. A flag with spaces stands between quotes as a whole.
 var flagWord = regexp.MustCompile(`'[^']*'|"[^"]*"|\S+`)
 
-// flags returns the words of GOFLAGS. An empty variable stands for what go env -w has written.
+// flags returns the words of GOFLAGS. If the variable is empty, the value from go env -w applies.
 func (e Env) flags() []string {
 	text := e.Get("GOFLAGS")
 	if text == "" {
@@ -31,7 +31,7 @@ func (e Env) written(name string) string {
 	if file == "off" {
 		return ""
 	}
-	text, _ := os.ReadFile(file) // the go command does without it too
+	text, _ := os.ReadFile(file) // the go command also ignores a file that it cannot read
 	value, _ := Env(strings.Split(string(text), "\n")).own(name)
 	return value
 }
@@ -53,7 +53,7 @@ func (e Env) Flag(name string) (last string) {
 	return last
 }
 
-// WithFlags returns e with more flags in GOFLAGS, which override those that it has.
+// WithFlags returns e with the flags appended to GOFLAGS, where they override earlier flags.
 func (e Env) WithFlags(flags ...string) Env {
 	words := e.flags()
 	for _, flag := range flags {
@@ -75,10 +75,11 @@ func (e Env) withoutJSON() Env {
 	if len(rest) == len(all) {
 		return e
 	}
-	return e.With("GOFLAGS= " + strings.Join(rest, " ")) // the space keeps it from being empty
+	// The space keeps the variable from being empty, in which case the value from go env -w would apply.
+	return e.With("GOFLAGS= " + strings.Join(rest, " "))
 }
 
-// WithTags returns e with build tags, separated by commas, in place of those in GOFLAGS.
+// WithTags returns e with the given build tags, separated by commas, in place of the tags in GOFLAGS.
 // Without tags it returns e.
 func (e Env) WithTags(tags string) Env {
 	if tags == "" {
@@ -99,7 +100,7 @@ func (e Env) WithRace() Env {
 func (e Env) Race() (on bool) {
 	for _, word := range e.flags() {
 		if name, value, hasValue := parseFlag(word); name == "race" {
-			on, _ = strconv.ParseBool(value) // the go command reports another value
+			on, _ = strconv.ParseBool(value) // the go command reports an invalid value
 			on = on || !hasValue
 		}
 	}

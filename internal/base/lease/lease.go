@@ -17,7 +17,7 @@ import (
 // File is the file that is locked. Over NFS, a lock on the directory itself would not reach other hosts.
 const File = "ijongo.lock"
 
-// ErrBusy means that somebody else uses the directory, or has just removed it.
+// ErrBusy means that the directory has a conflicting lease, or has just been removed.
 var ErrBusy = errors.New("in use")
 
 // A Lease lasts until it is released, or until the process ends.
@@ -55,10 +55,11 @@ func acquire(dir string, how int) (*Lease, error) {
 	return l, nil
 }
 
-// lock releases the lease if it fails.
+// lock locks the lease's file in the given mode. After an error the lease is released.
 func (l *Lease) lock(how int) error {
 	err := posix.Flock(l.file, how)
-	if errors.Is(err, syscall.EWOULDBLOCK) || err == nil && !HasItsName(l.file) {
+	wasRemoved := err == nil && !HasItsName(l.file) // by the previous holder of the lock
+	if errors.Is(err, syscall.EWOULDBLOCK) || wasRemoved {
 		err = ErrBusy
 	}
 	if err != nil {
@@ -78,13 +79,14 @@ func HasItsName(f *os.File) bool {
 	return err == nil && os.SameFile(opened, named)
 }
 
-// Downgrade lets readers in. That need not be atomic, so the caller has to check that no writer came between.
+// Downgrade turns a lease for writing into a lease for reading. The change need not be atomic, so the caller has to
+// check that no other writer has had the directory in between.
 func (l *Lease) Downgrade() error { return l.lock(posix.Shared | posix.NoWait) }
 
 // Touch records that the directory is used now; see [LastUse].
 func (l *Lease) Touch() {
 	now := time.Now()
-	_ = os.Chtimes(l.Dir, now, now) // or else it is trimmed sooner, and made again
+	_ = os.Chtimes(l.Dir, now, now) // after an error the directory is merely trimmed sooner
 }
 
 // LastUse returns when a directory was last changed or touched, or the zero time if it is gone.
@@ -103,7 +105,7 @@ func (l *Lease) Release() {
 }
 
 // Remove removes a directory that was leased for writing, and ends the lease. It renames the directory first, so
-// that nobody finds a part of it.
+// that no other process finds it half removed.
 func (l *Lease) Remove() error {
 	gone := filepath.Join(filepath.Dir(l.Dir), fmt.Sprintf("%sremoved-%x", tempPrefix, rand.Uint64()))
 	err := os.Rename(l.Dir, gone)
@@ -123,7 +125,7 @@ func Remove(dir string) error {
 	return l.Remove()
 }
 
-// RemoveAll is like [os.RemoveAll], also for a directory of which a test has made parts read-only.
+// RemoveAll is like [os.RemoveAll], but also removes subdirectories that a test has made read-only.
 func RemoveAll(dir string) error {
 	if os.RemoveAll(dir) == nil {
 		return nil

@@ -30,35 +30,39 @@ func makeTemp(parent, prefix string) (*Lease, error) {
 		if err != nil {
 			return nil, err
 		}
-		if l, err := Take(dir); !errors.Is(err, ErrBusy) { // or else TrimTemp has locked the new file first
+		// A concurrent TrimTemp may lock the new directory first. It then removes it, so make another.
+		l, err := Take(dir)
+		if !errors.Is(err, ErrBusy) {
 			return l, err
 		}
 	}
 }
 
-// TrimTemp removes the temporary directories of this user's processes that have died. It leaves those without a
-// lock, because an earlier release may be running in them.
+// TrimTemp removes the temporary directories that this user's dead processes have left. It keeps a directory without
+// a lock file, because an earlier release of ijongo may be running in it.
 func TrimTemp() error { return trimIn(os.TempDir(), tempPrefix) }
 
 func trimIn(parent, prefix string) error {
 	names, err := fs.Glob(os.DirFS(parent), prefix+"*")
 	for _, name := range names {
-		if failed := trimTemp(filepath.Join(parent, name)); !errors.Is(failed, ErrBusy) && !errors.Is(failed, fs.ErrNotExist) {
-			err = errors.Join(err, failed)
+		removeErr := removeAbandoned(filepath.Join(parent, name))
+		if !errors.Is(removeErr, ErrBusy) && !errors.Is(removeErr, fs.ErrNotExist) {
+			err = errors.Join(err, removeErr)
 		}
 	}
 	return err
 }
 
-// scratchName matches the directories of flake.Scratch. Every release locks those themselves, and no file in them.
+// scratchName matches the directories of flake.Scratch. They have no lock file: their user locks the directory itself.
 var scratchName = regexp.MustCompile(`^` + tempPrefix + `\d\d$`)
 
-func trimTemp(dir string) error {
+// removeAbandoned removes a temporary directory if it belongs to this user and no process has locked it.
+func removeAbandoned(dir string) error {
 	if info, err := os.Lstat(dir); err != nil || !posix.Private(info) {
 		return err
 	}
 	if scratchName.MatchString(filepath.Base(dir)) {
-		return trimScratch(dir)
+		return removeAbandonedScratch(dir)
 	}
 	if _, err := os.Lstat(filepath.Join(dir, File)); err != nil {
 		return err
@@ -66,8 +70,9 @@ func trimTemp(dir string) error {
 	return Remove(dir)
 }
 
-func trimScratch(dir string) error {
-	if entries, err := os.ReadDir(dir); len(entries) == 0 { // its maker may be about to lock it
+func removeAbandonedScratch(dir string) error {
+	entries, err := os.ReadDir(dir)
+	if len(entries) == 0 { // the process that has made the directory may be about to lock it
 		return err
 	}
 	f, err := os.Open(dir)

@@ -11,8 +11,8 @@ import (
 	"github.com/ijongo/ijongo/internal/base/goenv"
 )
 
-// Above returns the file with a name in an absolute directory, or in the nearest one above it that has such
-// a file. It returns "" if there is none.
+// Above looks for a file named base in the absolute directory dir, and then in its parents. It returns the path of
+// the nearest such file, or "" if there is none.
 func Above(dir, base string) string {
 	for ; ; dir = filepath.Dir(dir) {
 		name := filepath.Join(dir, base)
@@ -35,9 +35,10 @@ func Same(a, b string) bool {
 	return err == nil && os.SameFile(x, y)
 }
 
-// Resolve returns where a path leads from dir, such as one in a go.mod there.
+// Resolve interprets a path from the go.mod or go.work in dir: it joins a relative path to dir.
 func Resolve(dir, path string) string {
-	if path = filepath.FromSlash(path); filepath.IsAbs(path) {
+	path = filepath.FromSlash(path)
+	if filepath.IsAbs(path) {
 		return path
 	}
 	return filepath.Join(dir, path)
@@ -106,16 +107,18 @@ func FindWorkspace(env goenv.Env, root string) (*Workspace, error) {
 // meant for another module, and would keep the go command from loading this one: a go.work that is only
 // further up, -mod=vendor without a vendor directory, and -mod=mod in a workspace.
 func Env(env goenv.Env, root string, w *Workspace) goenv.Env {
-	in := cmp.Or(w, &Workspace{Dir: root, Name: "off"})
+	workspace := cmp.Or(w, &Workspace{Dir: root, Name: "off"})
 	mode := env.Flag("mod")
-	if mode == "vendor" && !HasVendor(in.Dir) || mode == "mod" && w != nil {
+	lacksVendor := mode == "vendor" && !HasVendor(workspace.Dir)
+	editsWorkspace := mode == "mod" && w != nil
+	if lacksVendor || editsWorkspace {
 		env = env.WithFlags("-mod=readonly")
 	}
-	return env.With("GOWORK=" + in.Name)
+	return env.With("GOWORK=" + workspace.Name)
 }
 
-// Godebug returns the godebug lines that give another module the GODEBUG defaults of the module with the
-// go.mod f, whose workspace is w or nil. Of two lines with one key the later counts.
+// Godebug returns the GODEBUG defaults of a module as godebug lines, for use in another go.mod. The module has the
+// go.mod f, and the workspace w or nil. If two lines have the same key, the later line applies.
 func Godebug(f *modfile.File, w *Workspace) []*modfile.Godebug {
 	if w != nil { // the go command then ignores go.mod
 		return withDefault(w.File.Godebug, w.File.Go, "1.18")
@@ -123,7 +126,8 @@ func Godebug(f *modfile.File, w *Workspace) []*modfile.Godebug {
 	return withDefault(f.Godebug, f.Go, "1.16")
 }
 
-// withDefault adds what a go line means. Without that line the go command assumes a version.
+// withDefault prepends the godebug line that a go line implies: default=go1.21 for go 1.21. Assumed is the version
+// that the go command assumes if there is no go line.
 func withDefault(lines []*modfile.Godebug, goLine *modfile.Go, assumed string) []*modfile.Godebug {
 	goLine = cmp.Or(goLine, &modfile.Go{Version: assumed})
 	return append([]*modfile.Godebug{{Key: "default", Value: "go" + goLine.Version}}, lines...)

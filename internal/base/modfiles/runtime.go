@@ -37,12 +37,13 @@ func LeadsTo(f *modfile.File, modulePath, dir string) bool {
 	})
 }
 
-// RuntimeVersion returns the version of the runtime whose defaults a module has, or "". That is the required
-// one, or that of the module's own copy if the requirement names no release.
+// RuntimeVersion returns the version of the runtime that decides a module's defaults, or "". That is usually the
+// required version. If go.mod requires a placeholder such as v0.0.0, and replaces the runtime by a copy in the
+// module, it is the version of the copy.
 func RuntimeVersion(f *modfile.File) (string, error) {
 	version := Required(f, Runtime)
-	unnamed := version == "v0.0.0" || module.IsZeroPseudoVersion(version)
-	if !unnamed || !LeadsTo(f, Runtime, packed.Dir) {
+	isPlaceholder := version == "v0.0.0" || module.IsZeroPseudoVersion(version)
+	if !isPlaceholder || !LeadsTo(f, Runtime, packed.Dir) {
 		return version, nil
 	}
 	copied, err := packed.Version(filepath.Dir(f.Syntax.Name))

@@ -74,7 +74,7 @@ func (f *Function) LineOf(pos string) int {
 	return -1
 }
 
-// Ran reports whether f has one of the counters that a run has hit. They are sorted, and f may be nil.
+// Ran reports whether f ran, given the sorted counters that a run has hit. It returns false if f is nil.
 func (f *Function) Ran(hit []uint32) bool {
 	return f != nil && slices.ContainsFunc(f.Counters, func(counter uint32) bool {
 		_, found := slices.BinarySearch(hit, counter)

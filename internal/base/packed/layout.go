@@ -102,7 +102,7 @@ func Remove(root string) (err error) {
 
 // layout returns the files of the archive.
 func (r Runtime) layout() (map[string][]byte, error) {
-	// The go lines are low, so that they never raise that of the harness.
+	// The go lines name an old release, so that they never raise the go line of the harness.
 	files := map[string][]byte{
 		Dir + "/go.mod":           []byte("module " + runtimeModule + "\n\ngo 1.17\n"),
 		Dir + "/packed/packed.go": []byte(generated + "// Package packed is all that this module has until " + Archive + " is unpacked.\npackage packed\n"),

@@ -28,16 +28,16 @@ func openCache(env goenv.Env) (cache, error) {
 // recordFormat is a part of the name of each record. Raise it when the same files get another plan.
 const recordFormat = 1
 
-// A record is a plan with what it was made from.
+// A record is a stored plan, with the inputs from which it was made.
 type record struct {
 	Plan
-	Files []string // whose contents count
-	Dirs  []string // whose files count by their sizes and times, as a vendor directory takes long to read
-	Made  []string // directories in the cache
-	Stamp string
+	Files []string // inputs that are compared by their contents
+	Dirs  []string // inputs whose files are compared by size and time, because a vendor directory takes long to read
+	Made  []string // the directories in the cache that the plan needs
+	Stamp string   // the hash of the inputs when the plan was made
 }
 
-// stamp returns a text that changes with the record's inputs, and the time of their last change.
+// stamp returns a hash of the record's inputs as they are now, and the time of their last change.
 func (r *record) stamp() (stamp string, newest time.Time) {
 	h := sha256.New()
 	times := []time.Time{{}}
@@ -57,6 +57,7 @@ func (r *record) stamp() (stamp string, newest time.Time) {
 	return fmt.Sprintf("%x", h.Sum(nil)), slices.MaxFunc(times, time.Time.Compare)
 }
 
+// isCurrent reports whether the inputs are unchanged, and the plan's directories still exist. It marks them as used.
 func (r *record) isCurrent() bool {
 	stamp, _ := r.stamp()
 	return stamp == r.Stamp && !slices.ContainsFunc(r.Made, func(dir string) bool { return touch(dir) != nil })
@@ -65,11 +66,12 @@ func (r *record) isCurrent() bool {
 // touch keeps a directory from being trimmed.
 func touch(dir string) error { return os.Chtimes(dir, time.Time{}, time.Now()) }
 
-// plan returns the plan with a key, and calls build unless that is up to date.
+// plan returns the plan that is stored under key. If there is no current plan, it calls build and stores the result.
 func (c cache) plan(key string, build func() (*record, error)) (Plan, error) {
 	name := filepath.Join(string(c), fmt.Sprintf("%.12x.plan%d", sha256.Sum256([]byte(key)), recordFormat))
 	var stored record
-	if text, err := os.ReadFile(name); err == nil && json.Unmarshal(text, &stored) == nil && stored.isCurrent() {
+	text, err := os.ReadFile(name)
+	if err == nil && json.Unmarshal(text, &stored) == nil && stored.isCurrent() {
 		return stored.Plan, nil
 	}
 	began := time.Now()
@@ -79,16 +81,17 @@ func (c cache) plan(key string, build func() (*record, error)) (Plan, error) {
 	}
 	slices.Sort(r.Dirs)
 	r.Dirs = slices.Compact(r.Dirs)
-	stamp, changed := r.stamp()
+	stamp, lastChange := r.stamp()
 	r.Stamp = stamp
-	text, err := json.Marshal(r)
-	if err == nil && changed.Before(began) { // or else the plan may lack that change
-		_ = wholefile.Cache(name, text) // without the file, the next command lists again
+	text, err = json.Marshal(r)
+	// If an input changed while the plan was being made, the plan may be outdated already, and is not stored.
+	if err == nil && lastChange.Before(began) {
+		_ = wholefile.Cache(name, text) // after an error the next command makes the plan again
 	}
 	return r.Plan, err
 }
 
-// put returns a directory with some files. Equal files get the same directory, so that builds stay up to date.
+// put stores the files in a directory of the cache. Equal files get the same directory, so that builds stay up to date.
 func (c cache) put(files map[string][]byte) (dir string, err error) {
 	h := sha256.New()
 	for _, name := range slices.Sorted(maps.Keys(files)) {
@@ -99,14 +102,15 @@ func (c cache) put(files map[string][]byte) (dir string, err error) {
 		return dir, nil
 	}
 	return dir, c.withFiles(files, func(temp string) error {
-		if err := os.Rename(temp, dir); !errors.Is(err, fs.ErrExist) { // or another process was faster
-			return err
+		err := os.Rename(temp, dir)
+		if errors.Is(err, fs.ErrExist) { // another process has stored the same files
+			return nil
 		}
-		return nil
+		return err
 	})
 }
 
-// withFiles calls use with a temporary directory that has some files.
+// withFiles writes the files to a temporary directory, calls use, and removes the directory.
 func (c cache) withFiles(files map[string][]byte, use func(dir string) error) (err error) {
 	if err := os.MkdirAll(string(c), 0o777); err != nil {
 		return err
@@ -118,17 +122,19 @@ func (c cache) withFiles(files map[string][]byte, use func(dir string) error) (e
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	for name, data := range files {
 		file := filepath.Join(dir, name)
-		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o777), os.WriteFile(file, data, 0o666)); err != nil {
+		err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o777), os.WriteFile(file, data, 0o666))
+		if err != nil {
 			return err
 		}
 	}
 	return use(dir)
 }
 
-// readInto adds the files with some names in dir to a set of files, below a prefix.
+// readInto reads the named files of dir, and adds each to files under the key prefix/name.
 func readInto(files map[string][]byte, prefix, dir string, names ...string) (err error) {
 	for _, name := range names {
-		if files[filepath.Join(prefix, name)], err = os.ReadFile(filepath.Join(dir, name)); err != nil {
+		files[filepath.Join(prefix, name)], err = os.ReadFile(filepath.Join(dir, name))
+		if err != nil {
 			return err
 		}
 	}

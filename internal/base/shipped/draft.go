@@ -30,7 +30,7 @@ func (f *follower) newDraft() (*draft, error) {
 	}
 	d := &draft{File: file}
 	errs := []error{d.addSums(filepath.Join(f.root, "go.sum")), d.dropMissing()}
-	for _, s := range f.followed {
+	for _, s := range f.loaded {
 		errs = append(errs, d.addSums(s.sumFiles()...), f.inherit(d, s))
 	}
 	for _, want := range f.want.sorted() {
@@ -70,23 +70,21 @@ func (d *draft) dropMissing() (err error) {
 	return err
 }
 
-// inherit adds the exclude and replace lines of a server about which the harness says nothing. Even those for
-// modules that are not built may be needed to load the graph of modules.
+// inherit copies the replace and exclude lines of a server to the draft, unless they conflict with its own lines.
+// It includes the lines for modules that are not built, because the go command may need them to load the module graph.
 func (f *follower) inherit(d *draft, s *server) (err error) {
-	isFree := func(path string) bool { return !isTool(path) && !f.differsOnPurpose(path) && path != d.Module.Mod.Path }
+	mayInherit := func(path string) bool { return !isTool(path) && !f.differsOnPurpose(path) && path != d.Module.Mod.Path }
 	for _, r := range s.replacements() {
-		isTaken := slices.ContainsFunc(d.Replace, func(have *modfile.Replace) bool {
-			return have.Old == r.Old || have.Old.Path == r.Old.Path && (have.Old.Version == "" || r.Old.Version == "")
-		})
-		if isFree(r.Old.Path) && !isTaken {
+		isReplaced := slices.ContainsFunc(d.Replace, func(have *modfile.Replace) bool { return overlap(have.Old, r.Old) })
+		if mayInherit(r.Old.Path) && !isReplaced {
 			err = errors.Join(err, d.AddReplace(r.Old.Path, r.Old.Version, r.New.Path, r.New.Version))
 		}
 	}
 	for _, member := range s.members {
 		for _, x := range member.Exclude {
-			// The go command would look up the latest version in place of a required one that is excluded.
+			// If a required version were excluded, the go command would look up the latest version instead.
 			isNeeded := f.want[x.Mod.Path] == nil && modfiles.Required(d.File, x.Mod.Path) == x.Mod.Version
-			if isFree(x.Mod.Path) && !isNeeded {
+			if mayInherit(x.Mod.Path) && !isNeeded {
 				err = errors.Join(err, d.AddExclude(x.Mod.Path, x.Mod.Version))
 			}
 		}
@@ -94,28 +92,40 @@ func (f *follower) inherit(d *draft, s *server) (err error) {
 	return err
 }
 
+// overlap reports whether the left sides of two replace lines apply to a common version of a module.
+// A side without a version applies to all versions.
+func overlap(a, b module.Version) bool {
+	return a.Path == b.Path && (a.Version == b.Version || a.Version == "" || b.Version == "")
+}
+
 // take gives a module the version and the source that it has in a server's build.
 func (d *draft) take(want *part) (err error) {
-	switch {
-	case want.Main: // it has no version, and the go command makes one up
-	case modfiles.Required(d.File, want.Path) == "":
-		d.AddNewRequire(want.Path, want.Version, true)
-	default:
-		err = d.AddRequire(want.Path, want.Version)
+	if !want.Main { // a main module has no version; the go command makes one up
+		err = d.require(want.Path, want.Version)
 	}
 	err = errors.Join(err, d.DropExclude(want.Path, want.Version))
-	isInPlace := func(r *modfile.Replace) bool {
+	leadsToSource := func(r *modfile.Replace) bool {
 		return r.Old == module.Version{Path: want.Path} && modfiles.Target(dirOf(d.File), r.New) == want.source
 	}
 	for _, r := range d.Replace {
-		if r.Old.Path == want.Path && !isInPlace(r) {
+		if r.Old.Path == want.Path && !leadsToSource(r) {
 			err = errors.Join(err, d.DropReplace(r.Old.Path, r.Old.Version))
 		}
 	}
-	if (want.Main || want.Replace != nil) && !modfiles.Replaces(d.File, want.Path) {
+	needsReplace := want.Main || want.Replace != nil
+	if needsReplace && !modfiles.Replaces(d.File, want.Path) {
 		err = errors.Join(err, d.AddReplace(want.Path, "", want.source.Path, want.source.Version))
 	}
 	return err
+}
+
+// require sets the required version of a module. A new requirement is marked as indirect.
+func (d *draft) require(path, version string) error {
+	if modfiles.Required(d.File, path) == "" {
+		d.AddNewRequire(path, version, true)
+		return nil
+	}
+	return d.AddRequire(path, version)
 }
 
 // publish lets the go command complete the draft, and makes the result the plan's go.mod and go.sum.
@@ -124,9 +134,11 @@ func (f *follower) publish(ctx context.Context, d *draft) error {
 	files := map[string][]byte{"go.mod": modfile.Format(d.Syntax), "go.sum": d.sums}
 	err := f.cache.withFiles(files, func(dir string) error {
 		env := Plan{Dir: dir, Toolchain: f.Toolchain}.apply(f.env)
-		// The tests of the servers are not built, and may need further modules.
+		// With -mod=mod, go list adds the missing requirements. Only the harness is listed with its tests:
+		// the servers' tests are not built, and may need further modules.
+		list := []string{"list", "-e", "-mod=mod", "-deps", "-json=ImportPath"}
 		for _, args := range [][]string{f.packages, {"-test", "./..."}} {
-			if _, err := env.Go(ctx, f.root, append([]string{"list", "-e", "-mod=mod", "-deps", "-json=ImportPath"}, args...)...); err != nil {
+			if _, err := env.Go(ctx, f.root, slices.Concat(list, args)...); err != nil {
 				return err
 			}
 		}
@@ -143,8 +155,8 @@ func (f *follower) publish(ctx context.Context, d *draft) error {
 	return err
 }
 
-// refuseLookups refuses a module that the go command has added for an import of the harness. No file of the
-// user's says which version that has.
+// refuseLookups returns an error if the go command, in completing the draft, has added a module that the harness
+// imports. None of the user's files says which version that module should have.
 func (f *follower) refuseLookups(d *draft, completed []byte) error {
 	file, err := modfile.Parse("go.mod", completed, nil)
 	if err != nil {

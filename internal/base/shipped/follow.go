@@ -18,20 +18,22 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 )
 
-// A follower makes the plan of a harness.
+// A follower makes the plan with which a harness follows its servers: it builds them from the same modules as
+// go build does in each server's own directory.
 type follower struct {
 	*harness
 	record
 	cache cache
 
-	followed []*server
-	packages []string           // of those servers, that the harness names
-	want     parts              // their own builds
-	users    map[string]*server // the first server that has a module in its build
-	godebug  []*modfile.Godebug // for the test binary, if it needs other lines than the harness has
+	loaded   []*server          // the servers that the go command can load in their own modules
+	packages []string           // the servers' packages that the harness imports or runs
+	want     parts              // the modules that the servers are built from in their own directories
+	users    map[string]*server // for each wanted module, the first server that uses it
+	godebug  []*modfile.Godebug // the lines that the test binary needs, or nil if the harness has them already
 	patched  []string           // the modules that are taken from a server's vendor directory
 }
 
+// run fills in the record: the plan, and the files that it depends on.
 func (f *follower) run(ctx context.Context, servers []*server) error {
 	for _, name := range []string{"go.mod", "go.sum", "go.work", "vendor/modules.txt"} {
 		f.Files = append(f.Files, filepath.Join(f.root, name))
@@ -39,7 +41,7 @@ func (f *follower) run(ctx context.Context, servers []*server) error {
 	for _, dir := range f.local {
 		f.Files = append(f.Files, filepath.Join(dir, "go.mod"))
 	}
-	if !f.follows {
+	if !f.mayFollow {
 		return f.checkVendor(ctx, servers)
 	}
 	for _, s := range servers {
@@ -47,8 +49,8 @@ func (f *follower) run(ctx context.Context, servers []*server) error {
 			return err
 		}
 	}
-	if len(f.followed) < len(servers) {
-		return nil
+	if len(f.loaded) < len(servers) {
+		return nil // a server has no build of its own to follow, so the harness's go.mod applies; add has left a note
 	}
 	f.Followed = true
 	if err := f.chooseToolchain(ctx); err != nil {
@@ -57,20 +59,22 @@ func (f *follower) run(ctx context.Context, servers []*server) error {
 	if err := f.chooseGodebug(); err != nil {
 		return err
 	}
-	before, unloaded := f.list(ctx, f.packages)
-	f.Outdated = unloaded != nil
+	before, err := f.list(ctx, f.packages)
+	f.Outdated = err != nil // not an error yet, because an edited go.mod may load
 	after := before
-	if f.Outdated || len(f.differing(before)) > 0 || f.godebug != nil || f.Toolchain != "" {
-		var err error
-		if after, err = f.converge(ctx); err != nil {
+	needsOtherModules := f.Outdated || len(f.differing(before)) > 0
+	needsOtherSettings := f.godebug != nil || f.Toolchain != ""
+	if needsOtherModules || needsOtherSettings {
+		after, err = f.converge(ctx)
+		if err != nil {
 			return err
 		}
 	}
-	f.explain(before, after)
+	f.noteDifferences(before, after)
 	return nil
 }
 
-// list returns what the harness builds some packages of, with the plan so far.
+// list returns the modules from which the harness would build the packages, with the plan as it is so far.
 func (f *follower) list(ctx context.Context, packages []string) (parts, error) {
 	have, missing, err := listParts(ctx, f.apply(modfiles.Env(f.env, f.root, nil)), f.root, packages)
 	for _, dir := range have.dirs() {
@@ -84,18 +88,20 @@ func (f *follower) list(ctx context.Context, packages []string) (parts, error) {
 	return have, err
 }
 
-// checkVendor refuses a vendored copy of a server that lacks the user's edits. With any runtime, a pass of
-// that copy would be wrong.
+// checkVendor returns an error if the harness's vendor directory has an outdated copy of a server, because the tests
+// would then pass without running the user's edits. It is for harnesses that do not follow their servers.
 func (f *follower) checkVendor(ctx context.Context, servers []*server) error {
 	for _, s := range servers {
 		have, err := f.list(ctx, s.packages())
 		if err != nil {
 			return err
 		}
-		own, _ := s.list(ctx) // with this runtime, a server need not load by itself
+		own, _ := s.list(ctx) // a server that is not followed need not load in its own module
 		f.Files = append(f.Files, s.inputs()...)
 		f.Dirs = append(f.Dirs, own.dirs()...)
-		if p := own[s.path]; p != nil && have[s.path] != nil && !p.hasCodeOf(have[s.path]) {
+		original := own[s.path]
+		copied := have[s.path]
+		if original != nil && copied != nil && !original.hasCodeOf(copied) {
 			return fmt.Errorf("%s: the harness's vendor directory has an outdated copy of %s (run %s mod vendor, or delete that directory)",
 				f.position(s.path), s.path, goenv.GoIn(f.root))
 		}
@@ -103,7 +109,7 @@ func (f *follower) checkVendor(ctx context.Context, servers []*server) error {
 	return ctx.Err()
 }
 
-// add adds the build of a server to what is wanted, if it has one.
+// add lists a server in its own module, and adds the modules of that build to f.want.
 func (f *follower) add(ctx context.Context, s *server) error {
 	own, err := s.list(ctx)
 	f.Files = append(f.Files, s.inputs()...)
@@ -115,19 +121,22 @@ func (f *follower) add(ctx context.Context, s *server) error {
 	if err != nil {
 		return err
 	}
-	f.followed = append(f.followed, s)
+	f.loaded = append(f.loaded, s)
 	f.packages = append(f.packages, s.packages()...)
 	for _, p := range own.sorted() {
-		switch first := f.want[p.Path]; {
-		case first == nil:
+		first := f.want[p.Path]
+		if first == nil {
 			f.want[p.Path] = p
 			f.users[p.Path] = s
-		case f.differsOnPurpose(p.Path):
-		case first.hasSourceOf(p) && first.hasCodeOf(p):
-			maps.Copy(first.packages, p.packages)
-		default:
+			continue
+		}
+		if f.differsOnPurpose(p.Path) {
+			continue // the harness chooses the version, so the servers need not agree
+		}
+		if !first.hasSourceOf(p) || !first.hasCodeOf(p) {
 			return f.conflict(first, p, s)
 		}
+		maps.Copy(first.packages, p.packages)
 	}
 	return nil
 }
@@ -136,8 +145,9 @@ func (f *follower) add(ctx context.Context, s *server) error {
 func (f *follower) conflict(first, second *part, s *server) error {
 	user := f.users[first.Path]
 	advice := "give both the same code"
-	areReleases := first.source.Path == first.Path && second.source.Path == second.Path
-	if order := semver.Compare(first.Version, second.Version); areReleases && order < 0 {
+	areReleases := first.isRelease() && second.isRelease()
+	order := semver.Compare(first.Version, second.Version)
+	if areReleases && order < 0 {
 		advice = fmt.Sprintf("run %s get %s", goenv.GoIn(user.root), second.source)
 	} else if areReleases && order > 0 {
 		advice = fmt.Sprintf("run %s get %s", goenv.GoIn(s.root), first.source)
@@ -152,7 +162,7 @@ func (f *follower) chooseToolchain(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	for _, s := range f.followed {
+	for _, s := range f.loaded {
 		selected, err := f.goVersion(ctx, s.env, s.root)
 		if err != nil {
 			return err
@@ -172,16 +182,20 @@ func (f *follower) goVersion(ctx context.Context, env goenv.Env, dir string) (st
 	return release, err
 }
 
-// differing returns the wanted modules that a build has with other code. A module that it lacks is no
-// difference by itself: either the build does not load, or a module that should import it differs.
-func (f *follower) differing(have parts) []*part {
-	return slices.DeleteFunc(f.want.sorted(), func(want *part) bool {
+// differing returns the wanted modules that have another source or other code in the harness's build. It ignores
+// a module that the build lacks: then either the build does not load, or the module that should import it differs.
+func (f *follower) differing(have parts) (list []*part) {
+	for _, want := range f.want.sorted() {
 		p := have[want.Path]
 		if p == nil || f.differsOnPurpose(p.Path) {
-			return true
+			continue
 		}
-		return (p.hasSourceOf(want) || slices.Contains(f.patched, p.Path)) && p.hasCodeOf(want)
-	})
+		hasRightSource := p.hasSourceOf(want) || slices.Contains(f.patched, p.Path)
+		if !hasRightSource || !p.hasCodeOf(want) {
+			list = append(list, want)
+		}
+	}
+	return list
 }
 
 // converge edits a copy of go.mod until it gives the wanted build, and returns that build.
@@ -190,17 +204,19 @@ func (f *follower) converge(ctx context.Context) (parts, error) {
 	if err != nil {
 		return nil, err
 	}
-	for tried := map[module.Version]bool{}; ; {
+	tried := map[module.Version]bool{}
+	for {
 		if err := f.publish(ctx, d); err != nil {
 			return nil, err
 		}
 		have, err := f.list(ctx, f.packages)
 		differing := f.differing(have)
 		if len(differing) == 0 {
+			// Only now does an error count. Until now, a module that differed may have caused it.
 			return have, err
 		}
 		for _, want := range differing {
-			source, err := f.remedy(want, have[want.Path])
+			source, err := f.replacementFor(want, have[want.Path])
 			if err != nil {
 				return nil, err
 			}
@@ -216,12 +232,13 @@ func (f *follower) converge(ctx context.Context) (parts, error) {
 	}
 }
 
-// remedy returns what has to replace a module that differs. A lower requirement would have no effect if
-// a client needs a later version.
-func (f *follower) remedy(want, have *part) (module.Version, error) {
+// replacementFor returns the right side of the replace line that corrects a module. A require line is not enough,
+// because it cannot lower a version that another dependency of the harness requires.
+func (f *follower) replacementFor(want, have *part) (module.Version, error) {
 	if !have.hasSourceOf(want) {
 		return want.source, nil
 	}
+	// The source is the same and the code is not, so the server has edited the module in its vendor directory.
 	files, err := patchedModule(want, have)
 	if err != nil {
 		return module.Version{}, err
@@ -232,29 +249,48 @@ func (f *follower) remedy(want, have *part) (module.Version, error) {
 	return module.Version{Path: dir}, err
 }
 
-// explain writes the notes. Before is the build with the harness's own files, as far as that loads.
-func (f *follower) explain(before, after parts) {
+// noteDifferences tells the user which modules the plan has changed, and which still differ from the server's.
+// Before is the harness's build without the plan, as far as it loads, and after is its build with the plan.
+func (f *follower) noteDifferences(before, after parts) {
 	var changed, kept []string
 	for _, want := range f.want.sorted() {
-		old := before[want.Path]
-		now := after[want.Path]
+		built := after[want.Path]
+		if built == nil {
+			continue
+		}
 		switch {
-		case now == nil:
 		case slices.Contains(f.patched, want.Path):
 			changed = append(changed, want.Path+" from the server's vendor directory")
-		case !now.hasSourceOf(want):
-			kept = append(kept, f.instead(now, want))
-		case old == nil && now.Version != want.Version && now.source.Path == now.Path:
-			changed = append(changed, fmt.Sprintf("%s %s instead of %s", want.Path, want.source.Version, now.Version))
-		case old == nil:
-		case !old.hasSourceOf(want):
-			changed = append(changed, f.instead(want, old))
-		case old.isVendored() && !old.hasCodeOf(now):
-			changed = append(changed, want.Path+" instead of its outdated copy in the harness's vendor directory")
+		case !built.hasSourceOf(want): // it differs on purpose
+			kept = append(kept, f.instead(built, want))
+		default:
+			if change := f.describeChange(want, before[want.Path], built); change != "" {
+				changed = append(changed, change)
+			}
 		}
 	}
 	f.note("the server is built as in its own module, with %s (a line of the harness's go.mod overrides that if it ends with // "+OnPurpose+")", changed)
 	f.note("the server is built with other dependencies than its go.mod requires: %s", kept)
+}
+
+// describeChange says how the plan has changed a module that now has the wanted source, or returns "".
+// Before is nil if the module did not load without the plan.
+func (f *follower) describeChange(want, before, after *part) string {
+	if before == nil {
+		// For a replaced module, go list still reports the version that the requirements select.
+		selected := after.Version
+		if selected != want.Version && after.isRelease() {
+			return fmt.Sprintf("%s %s instead of %s", want.Path, want.source.Version, selected)
+		}
+		return ""
+	}
+	if !before.hasSourceOf(want) {
+		return f.instead(want, before)
+	}
+	if before.isVendored() && !before.hasCodeOf(after) {
+		return want.Path + " instead of its outdated copy in the harness's vendor directory"
+	}
+	return ""
 }
 
 func (f *follower) instead(built, other *part) string {

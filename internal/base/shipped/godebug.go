@@ -23,29 +23,31 @@ func (f *follower) chooseGodebug() error {
 		return err
 	}
 	current := modfiles.Godebug(f.gomod, work)
-	own := slices.Concat(f.gomod.Godebug, current[1:])
-	chosen := slices.Concat(current, own)
-	var first *server
-	for _, s := range f.followed {
-		if !f.runsFunctions || len(s.libraries) == 0 {
+	explicit := slices.Concat(f.gomod.Godebug, current[1:]) // current[0] is only implied, by the go line
+	chosen := slices.Concat(current, explicit)
+	var previous *server
+	for _, s := range f.loaded {
+		isInTestBinary := f.runsFunctions && len(s.libraries) > 0
+		if !isInTestBinary {
 			continue
 		}
-		lines := slices.Concat(modfiles.Godebug(s.gomod, s.work), own)
-		if first != nil && !maps.Equal(settings(lines), settings(chosen)) {
+		lines := slices.Concat(modfiles.Godebug(s.gomod, s.work), explicit)
+		if previous != nil && !maps.Equal(settings(lines), settings(chosen)) {
 			return fmt.Errorf("%s: %s and %s have different GODEBUG defaults, but run in one test binary (choose with godebug lines, such as godebug default=%s)",
-				f.position(s.path), first.path, s.path, settings(chosen)["default"])
+				f.position(s.path), previous.path, s.path, settings(chosen)["default"])
 		}
-		first = s
+		previous = s
 		chosen = lines
 	}
-	// A plan turns the harness's go.work off, so the lines of that file have to move too.
-	if !maps.Equal(settings(chosen), settings(current)) || work != nil && len(own) > 0 {
+	// A plan turns the harness's go.work off, so the godebug lines of that file have to move to the plan's go.mod.
+	mayLoseLines := work != nil && len(explicit) > 0
+	if !maps.Equal(settings(chosen), settings(current)) || mayLoseLines {
 		f.godebug = chosen
 	}
 	return nil
 }
 
-// settings returns what some godebug lines amount to.
+// settings returns the value that the godebug lines give each key.
 func settings(lines []*modfile.Godebug) map[string]string {
 	values := map[string]string{}
 	for _, line := range lines {
@@ -84,8 +86,9 @@ func LinkerFlags(ctx context.Context, run golist.Go, path string) (string, error
 	return " -X=runtime.godebugDefault=" + own, nil
 }
 
-// ownDefaults asks the go command about a module that has only the program's files, for their //go:debug lines.
-// The real module need not load: a download lacks the directories that its replace lines name.
+// ownDefaults returns the GODEBUG defaults that the program has in its own module. That module may not load, because
+// a download lacks the directories that its replace lines name. So it asks the go command about a temporary module
+// with the same godebug lines and with the program's files, which may have //go:debug lines.
 func (p *program) ownDefaults(ctx context.Context) (defaults string, err error) {
 	env := goenv.From(ctx).With("GOWORK=off").WithFlags("-mod=mod")
 	lines, err := godebugOf(p.Module)
@@ -111,10 +114,10 @@ func (p *program) ownDefaults(ctx context.Context) (defaults string, err error) 
 	return defaults, err
 }
 
-// godebugOf returns the lines that decide the GODEBUG defaults where a module is the main one.
+// godebugOf returns the godebug lines that apply when m is the main module.
 func godebugOf(m *packages.Module) (_ []*modfile.Godebug, err error) {
 	f := new(modfile.File)
-	if m.GoVersion != "" { // a vendor directory keeps no more of a release's go.mod
+	if m.GoVersion != "" { // a vendored release has no go.mod, so only its go line is known
 		f.Go = &modfile.Go{Version: m.GoVersion}
 	}
 	if m.Replace != nil {
@@ -126,7 +129,8 @@ func godebugOf(m *packages.Module) (_ []*modfile.Godebug, err error) {
 		}
 	}
 	var work *modfiles.Workspace
-	if m.Version == "" { // with the user's own GOWORK, and not that of -with
+	if m.Version == "" {
+		// A local module may be in a workspace. The nil environment has the user's GOWORK, which -with overrides.
 		work, err = modfiles.FindWorkspace(nil, m.Dir)
 	}
 	return modfiles.Godebug(f, work), err

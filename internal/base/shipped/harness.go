@@ -32,11 +32,11 @@ func isTool(path string) bool { return strings.HasPrefix(path+"/", "github.com/i
 
 // A harness is a harness module.
 type harness struct {
-	root    string
-	env     goenv.Env
-	gomod   *modfile.File
-	follows bool              // it requires a runtime with which servers are followed
-	local   map[string]string // the directories that replace modules, by module path
+	root      string
+	env       goenv.Env
+	gomod     *modfile.File
+	mayFollow bool              // the required runtime is recent enough to build servers as in their own modules
+	local     map[string]string // the directories that replace modules, by module path
 
 	literals      map[string]bool // the strings in its source, among them its imports and Programs
 	runsFunctions bool            // it has nodes or calls Machine, so a server may be in the test binary
@@ -54,24 +54,29 @@ func openHarness(env goenv.Env, root string) (*harness, error) {
 			h.local[r.Old.Path] = modfiles.Resolve(root, r.New.Path)
 		}
 	}
-	if isCopy := modfiles.Required(f, modfiles.Runtime+"/injected") != ""; isCopy || len(h.local) == 0 {
+	isInstrumentedCopy := modfiles.Required(f, modfiles.Runtime+"/injected") != ""
+	if isInstrumentedCopy || len(h.local) == 0 {
 		return nil, nil
 	}
 	runtime, err := modfiles.RuntimeVersion(f)
 	if err != nil {
 		return nil, err
 	}
-	h.follows = wire.HasWith(runtime, wire.ShippedServers)
-	if runtime == "" || h.isOverridden() || !h.follows && !modfiles.HasVendor(root) {
+	h.mayFollow = wire.HasWith(runtime, wire.ShippedServers)
+	if runtime == "" || h.isOverridden() {
 		return nil, nil
 	}
-	if isHarness, err := h.readSources(); !isHarness {
+	if !h.mayFollow && !modfiles.HasVendor(root) { // with an older runtime, only a vendor directory is checked
+		return nil, nil
+	}
+	isHarness, err := h.readSources()
+	if !isHarness {
 		return nil, err
 	}
 	return h, nil
 }
 
-// readSources notes what the module names, and reports whether it is a harness module.
+// readSources sets h.literals and h.runsFunctions, and reports whether the module is a harness module.
 func (h *harness) readSources() (isHarness bool, err error) {
 	files, hasOwnCode := h.sources()
 	if hasOwnCode {
@@ -94,7 +99,8 @@ func (h *harness) readSources() (isHarness bool, err error) {
 // ijongo init writes has the harness alone, and chooses nothing.
 func (h *harness) isOverridden() bool {
 	w, err := modfiles.FindWorkspace(h.env, h.root) // the go command reports an error
-	return err != nil || h.env.Flag("modfile") != "" || w != nil && len(w.File.Use)+len(w.File.Replace) > 1
+	hasOwnWorkspace := w != nil && len(w.File.Use)+len(w.File.Replace) > 1
+	return err != nil || h.env.Flag("modfile") != "" || hasOwnWorkspace
 }
 
 func (h *harness) isFromInit() bool { return path.Base(h.gomod.Module.Mod.Path) == HarnessName }
@@ -103,20 +109,28 @@ func (h *harness) isFromInit() bool { return path.Base(h.gomod.Module.Mod.Path) 
 func (h *harness) sources() (files []string, hasOwnCode bool) {
 	// The go command reports a directory that cannot be read.
 	_ = fs.WalkDir(os.DirFS(h.root), ".", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || name == "." {
+			return nil
+		}
 		base := path.Base(name)
 		file := filepath.Join(h.root, name)
 		isHidden := base[0] == '.' || base[0] == '_'
-		switch {
-		case err != nil || name == ".":
-		case d.IsDir() && (isHidden || base == "testdata" || base == "vendor" || exists(filepath.Join(file, "go.mod"))):
-			return fs.SkipDir
-		case d.IsDir() || isHidden || path.Ext(base) != ".go":
-		case h.isFromInit() || base == "doc.go" || strings.HasSuffix(base, "_test.go"):
-			files = append(files, file)
-		default:
+		if d.IsDir() {
+			isIgnored := isHidden || base == "testdata" || base == "vendor"
+			if isIgnored || exists(filepath.Join(file, "go.mod")) {
+				return fs.SkipDir
+			}
+			return nil
+		}
+		if isHidden || path.Ext(base) != ".go" {
+			return nil
+		}
+		isHarnessFile := h.isFromInit() || base == "doc.go" || strings.HasSuffix(base, "_test.go")
+		if !isHarnessFile {
 			hasOwnCode = true
 			return fs.SkipAll
 		}
+		files = append(files, file)
 		return nil
 	})
 	return files, hasOwnCode
@@ -127,7 +141,8 @@ func exists(name string) bool {
 	return err == nil
 }
 
-// scan notes what a file names. The go command cannot say that while go.mod is out of date.
+// scan records the string literals of a file, and whether it calls Machine. It reads the tokens itself, because the
+// go command cannot list imports while go.mod is out of date.
 func (h *harness) scan(name string) error {
 	src, err := os.ReadFile(name)
 	if err != nil {
@@ -135,7 +150,8 @@ func (h *harness) scan(name string) error {
 	}
 	var s scanner.Scanner
 	s.Init(token.NewFileSet().AddFile(name, -1, len(src)), src, nil, 0)
-	for previous := ""; ; {
+	previous := ""
+	for {
 		_, kind, text := s.Scan()
 		switch kind {
 		case token.EOF:
@@ -160,8 +176,8 @@ func (h *harness) provider(pkg string) (module string) {
 	return module
 }
 
-// named returns the local modules whose packages the harness names.
-func (h *harness) named() (list []*server) {
+// candidates returns the local modules that have a package whose import path is a string in the harness's source.
+func (h *harness) candidates() (list []*server) {
 	byPath := map[string]*server{}
 	for _, pkg := range slices.Sorted(maps.Keys(h.literals)) {
 		module := h.provider(pkg)
@@ -170,7 +186,8 @@ func (h *harness) named() (list []*server) {
 		}
 		root := h.local[module]
 		dir := filepath.Join(root, strings.TrimPrefix(pkg, module))
-		if !exists(dir) || modfiles.Above(dir, "go.mod") != filepath.Join(root, "go.mod") {
+		isInModule := exists(dir) && modfiles.Above(dir, "go.mod") == filepath.Join(root, "go.mod")
+		if !isInModule {
 			continue
 		}
 		p, err := build.ImportDir(dir, 0) // the build reports what is wrong with its files
@@ -192,20 +209,23 @@ func (h *harness) named() (list []*server) {
 	return list
 }
 
-// servers returns the named modules without the clients of Programs, and without the dependencies of others.
+// servers returns the candidates that are servers. A module with a main package always is. A module with only
+// libraries is a server if the harness may run it as one, and it is not just a dependency of another candidate.
 func (h *harness) servers() (list []*server, err error) {
-	named := h.named()
-	wrapsLibrary := h.isFromInit() && !slices.ContainsFunc(named, (*server).hasPrograms) // in a Program of its own
-	if !h.runsFunctions && !wrapsLibrary {
-		named = slices.DeleteFunc(named, func(s *server) bool { return !s.hasPrograms() })
+	candidates := h.candidates()
+	// If no candidate has a main package, a harness from ijongo init runs a library in a main package of its own.
+	wrapsLibrary := h.isFromInit() && !slices.ContainsFunc(candidates, (*server).hasPrograms)
+	librariesAreClients := !h.runsFunctions && !wrapsLibrary
+	if librariesAreClients {
+		candidates = slices.DeleteFunc(candidates, func(s *server) bool { return !s.hasPrograms() })
 	}
-	for _, s := range named {
+	for _, s := range candidates {
 		if err := s.open(h.env); err != nil {
 			return nil, err
 		}
 	}
-	for _, s := range named {
-		isDependency := slices.ContainsFunc(named, func(other *server) bool { return other.requires(s) && !s.requires(other) })
+	for _, s := range candidates {
+		isDependency := slices.ContainsFunc(candidates, func(other *server) bool { return other.requires(s) && !s.requires(other) })
 		if s.hasPrograms() || !isDependency {
 			list = append(list, s)
 		}
@@ -228,7 +248,7 @@ func (h *harness) lines(module string) (lines []*modfile.Line) {
 	return lines
 }
 
-// differsOnPurpose reports whether go.mod says that of a module.
+// differsOnPurpose reports whether a line of go.mod for the module has the comment [OnPurpose].
 func (h *harness) differsOnPurpose(module string) bool {
 	return slices.ContainsFunc(h.lines(module), IsOnPurpose)
 }
@@ -238,7 +258,7 @@ func IsOnPurpose(line *modfile.Line) bool {
 	return slices.ContainsFunc(line.Suffix, func(c modfile.Comment) bool { return strings.Contains(c.Token, OnPurpose) })
 }
 
-// position returns where an error about a module belongs in go.mod.
+// position returns the position for an error about a module: its first line in go.mod, or else the module line.
 func (h *harness) position(module string) token.Position {
 	start := append(h.lines(module), h.gomod.Module.Syntax)[0].Start
 	return token.Position{Filename: h.gomod.Syntax.Name, Line: start.Line, Column: start.LineRune}

@@ -21,7 +21,7 @@ import (
 // A part is a module in a build.
 type part struct {
 	*packages.Module
-	source   module.Version             // of its code: a release, or an absolute directory without a version
+	source   module.Version             // where its code comes from: a release, or an absolute directory without a version
 	packages map[string]*golist.Package // by import path
 }
 
@@ -42,28 +42,34 @@ func (m *missingPackage) at(dir, root string) error {
 
 const fields = "-json=ImportPath,Dir,Module,Error,GoFiles,CgoFiles,CFiles,CXXFiles,MFiles,HFiles,FFiles,SFiles,SysoFiles,EmbedFiles"
 
-// listParts returns what the go command in the root of a module or workspace builds some packages of, and one
-// of the packages that it cannot find. It leaves other errors in packages to the build.
+// listParts returns the modules from which the go command builds the packages in paths. Top is the root of a module
+// or workspace. If packages cannot be found, missing describes one of them. The build reports their other errors.
 func listParts(ctx context.Context, env goenv.Env, top string, paths []string) (list parts, missing *missingPackage, err error) {
 	if env.Flag("mod") == "mod" { // which would change the user's files
 		env = env.WithFlags("-mod=readonly")
 	}
-	listed, err := goenv.Decode[struct {
+	type listedPackage struct {
 		golist.Package
 		Error *missingPackage
-	}](env.Go(ctx, top, append([]string{"list", "-e", "-deps", "-pgo=off", fields, "--"}, paths...)...))
+	}
+	args := append([]string{"list", "-e", "-deps", "-pgo=off", fields, "--"}, paths...)
+	listed, err := goenv.Decode[listedPackage](env.Go(ctx, top, args...))
 	list = parts{}
 	for _, p := range listed {
-		switch m := p.Module; {
-		case isTool(p.ImportPath):
-		case m == nil && p.Dir == "":
-			missing = p.Error
-		case m != nil:
-			if list[m.Path] == nil {
-				list[m.Path] = &part{Module: m, source: sourceOf(m, top), packages: map[string]*golist.Package{}}
-			}
-			list[m.Path].packages[p.ImportPath] = &p.Package
+		if isTool(p.ImportPath) {
+			continue
 		}
+		m := p.Module
+		if m == nil { // the package is missing, or in the standard library
+			if p.Dir == "" {
+				missing = p.Error
+			}
+			continue
+		}
+		if list[m.Path] == nil {
+			list[m.Path] = &part{Module: m, source: sourceOf(m, top), packages: map[string]*golist.Package{}}
+		}
+		list[m.Path].packages[p.ImportPath] = &p.Package
 	}
 	return list, missing, err
 }
@@ -100,9 +106,12 @@ func (list parts) dirs() (dirs []string) {
 
 func (p *part) isVendored() bool { return p.Dir == "" }
 
+// isRelease reports whether the code comes from a version of the module itself, and not from a fork or a directory.
+func (p *part) isRelease() bool { return p.source.Path == p.Path }
+
 // describe names the source as the go.mod in dir would.
 func (p *part) describe(dir string) string {
-	if p.source.Path == p.Path {
+	if p.isRelease() {
 		return p.source.Version
 	}
 	if rel, err := filepath.Rel(dir, p.source.Path); err == nil {
@@ -115,8 +124,8 @@ func (p *part) hasSourceOf(other *part) bool {
 	return p.source == other.source || p.source.Version == "" && modfiles.Same(p.source.Path, other.source.Path)
 }
 
-// hasCodeOf reports whether the packages that both have are the same. With one source that is not certain, as
-// a vendor directory may be edited or out of date.
+// hasCodeOf reports whether the packages that both parts have consist of the same files. They may differ although the
+// source is the same, because a vendor directory may be edited or out of date.
 func (p *part) hasCodeOf(other *part) bool {
 	if p.GoVersion != other.GoVersion && p.GoVersion != "" && other.GoVersion != "" {
 		return false

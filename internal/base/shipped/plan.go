@@ -14,13 +14,13 @@ import (
 type Plan struct {
 	Followed  bool     // its servers are built as in their own modules
 	Outdated  bool     // the go command cannot load them with its own go.mod
-	Dir       string   // with the go.mod and go.sum that take the place of its own, or ""
+	Dir       string   // the directory with the go.mod and go.sum to use instead of the module's own, or ""
 	Toolchain string   // the release of Go that a server selects, if that is newer than the module's
 	Notes     []string // for the user, about each difference from the module's own files
 }
 
-// Env returns the context's environment for go commands in an absolute directory: with the workspace and the
-// plan of the module around it. After an error it has no plan.
+// Env returns the environment for go commands in an absolute directory. It is the context's environment, adjusted to
+// the workspace and the plan of the enclosing module. Together with an error, it is returned without the plan.
 func Env(ctx context.Context, dir string) (goenv.Env, error) {
 	env := goenv.From(ctx)
 	gomod := modfiles.Above(dir, "go.mod")
@@ -29,7 +29,7 @@ func Env(ctx context.Context, dir string) (goenv.Env, error) {
 	}
 	root := filepath.Dir(gomod)
 	work, err := modfiles.FindWorkspace(env, root)
-	if err != nil { // the go command says the same, with more words
+	if err != nil { // the go command reports it in more detail
 		return env, nil
 	}
 	plan, err := For(ctx, root)
@@ -79,16 +79,17 @@ func For(ctx context.Context, dir string) (Plan, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	key := keyOf(env, root)
-	plan, ok := m.plans[key]
-	if !ok {
-		if plan, err = load(ctx, env, root); err == nil {
-			m.plans[key] = plan
-		}
+	if plan, ok := m.plans[key]; ok {
+		return plan, nil
+	}
+	plan, err := load(ctx, env, root)
+	if err == nil {
+		m.plans[key] = plan
 	}
 	return plan, err
 }
 
-// keyOf names a module with the settings that choose its packages.
+// keyOf returns a cache key for the module in root and the settings that decide which packages are built.
 func keyOf(env goenv.Env, root string) string {
 	facts := []string{root, env.Flag("mod"), env.Flag("modfile"), env.Flag("tags")}
 	for _, name := range []string{"GOWORK", "GOTOOLCHAIN", "GOMODCACHE", "GOOS", "GOARCH", "CGO_ENABLED"} {
@@ -111,7 +112,7 @@ func load(ctx context.Context, env goenv.Env, root string) (Plan, error) {
 	if err != nil {
 		return Plan{}, err
 	}
-	key := fmt.Sprint(keyOf(env, root), h.follows, h.runsFunctions)
+	key := fmt.Sprint(keyOf(env, root), h.mayFollow, h.runsFunctions)
 	for _, s := range servers {
 		key += fmt.Sprintf("%q %q %q", s.programs, s.libraries, s.env.Get("GOWORK"))
 	}

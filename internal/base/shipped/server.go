@@ -64,14 +64,15 @@ func (s *server) top() string {
 func (s *server) list(ctx context.Context) (parts, error) {
 	list, missing, err := listParts(ctx, s.env, s.top(), s.packages())
 	if err == nil && missing != nil {
-		// Its advice holds for the module, and not for the workspace.
+		// The error's advice, such as go get, has to be followed in the module, and not at the top of the workspace.
 		err = missing.at(s.top(), s.root)
 	}
 	return list, err
 }
 
-// replacements returns the lines that give another module the server's workspace and its replace lines, with
-// absolute directories. Of two lines for one module the first counts.
+// replacements returns the replace lines that another module needs in order to build the server: a line for each
+// main module, and then the lines of go.work and of each go.mod. Directories are absolute. If two lines replace the
+// same module, the first line applies.
 func (s *server) replacements() (list []modfile.Replace) {
 	add := func(dir string, lines []*modfile.Replace) {
 		for _, r := range lines {

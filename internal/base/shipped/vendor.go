@@ -11,8 +11,8 @@ import (
 	"github.com/ijongo/ijongo/internal/base/modfiles"
 )
 
-// patchedModule returns the files of a module with the packages that a server has in its vendor directory. It
-// keeps the other packages of the original, which a client may import.
+// patchedModule returns the files of the original module, overlaid with the packages from a server's vendor
+// directory. It keeps the packages that are not vendored, because a client in the harness may import them.
 func patchedModule(vendored, original *part) (map[string][]byte, error) {
 	files := map[string][]byte{}
 	err := fs.WalkDir(os.DirFS(original.Dir), ".", func(name string, d fs.DirEntry, err error) error {

@@ -47,7 +47,8 @@ func (s Store) Take(owner, purpose string) (*lease.Lease, error) {
 			return nil, err
 		}
 		l, err := lease.Take(dir)
-		if errors.Is(err, lease.ErrBusy) || errors.Is(err, fs.ErrPermission) && Owner(dir) != "" { // or made with sudo
+		isOfOtherUser := errors.Is(err, fs.ErrPermission) && Owner(dir) != "" // for example, made with sudo
+		if errors.Is(err, lease.ErrBusy) || isOfOtherUser {
 			continue
 		}
 		if err != nil {
@@ -62,7 +63,7 @@ func (s Store) Take(owner, purpose string) (*lease.Lease, error) {
 	}
 }
 
-// Of returns the slots of an owner, the one that was used last first.
+// Of returns the slots of an owner, starting with the most recently used.
 func (s Store) Of(owner string) []string { return s.list(digest(owner)) }
 
 // All is like [Store.Of] for all owners.
@@ -82,20 +83,21 @@ func (s Store) list(prefix string) (dirs []string) {
 	return dirs
 }
 
-// Owner returns the owner of a slot, or "" if the directory is none.
+// Owner returns the owner of a slot, or "" if dir is not a slot.
 func Owner(dir string) string {
 	if filepath.Base(filepath.Dir(dir)) != Name {
 		return ""
 	}
-	text, _ := os.ReadFile(filepath.Join(dir, ownerFile)) // then the digest differs
+	text, _ := os.ReadFile(filepath.Join(dir, ownerFile)) // after an error the digest does not match
 	if !strings.HasPrefix(filepath.Base(dir), digest(string(text))) {
 		return ""
 	}
 	return string(text)
 }
 
-// Stale returns the slots that were last used before a time, or whose owner is gone. Of an owner with many slots, it also
-// returns those that have been idle for a day. A limit without that would make a test of many scenarios build each time.
+// Stale returns the slots that were last used before the given time, or whose owner is gone. It also returns an
+// owner's slots beyond the latest mostPerOwner, once they have been idle for a day. Without that delay, a test whose
+// scenarios need many builds would repeat them every time.
 func (s Store) Stale(before time.Time) (dirs []string) {
 	count := map[string]int{}
 	for _, dir := range s.All() {
