@@ -9,7 +9,7 @@ type Deterministic struct {
 	On  bool
 }
 
-// deterministic parses on, or off.
+// deterministic parses the line "deterministic on" or "deterministic off".
 func (p *sidecarParser) deterministic(s span, args []span) {
 	const usage = "write deterministic on or deterministic off"
 	switch {
@@ -18,6 +18,7 @@ func (p *sidecarParser) deterministic(s span, args []span) {
 	case p.text(args[0]) != "on" && p.text(args[0]) != "off":
 		p.errorf(args[0].lo, usage, "%s is neither on nor off", p.text(args[0]))
 	case !p.inPackage(s):
+		return // inPackage has reported the error
 	case p.pkg.Deterministic != nil:
 		p.errorf(s.lo, "leave one out", "package %s has two deterministic lines", p.pkg.Path)
 	default:

@@ -12,7 +12,8 @@ func (i *Item) Label(b *Bin) string {
 	if !i.hasPoints(b) {
 		return b.Name
 	}
-	return i.points(b, ^uint(0))
+	const allAxes = ^uint(0)
+	return i.points(b, allAxes)
 }
 
 // FullLabel is like Label, with the title of the item.
@@ -45,7 +46,7 @@ func (i *Item) hasPoints(b *Bin) bool {
 	return i.Kind == "cross" && len(b.At) > 0 && len(b.At) == len(i.Axes)
 }
 
-// points names the coordinates of b on the axes of mask.
+// points returns "POINT=BIN" for each axis of a cross. Mask has a bit for each axis; where that is 0, BIN is "any".
 func (i *Item) points(b *Bin, mask uint) string {
 	parts := i.coordinates(b, mask)
 	for axis := range parts {

@@ -13,14 +13,14 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// beyond looks at the code that the patterns do not match, so that they do not decide whether an annotation
-// is valid. It loads only what an annotation asks for.
+// beyond loads packages that the patterns do not match. An annotation may depend on such a package, for example by
+// calling one of its functions, and its validity must not depend on the patterns. Packages are loaded on demand.
 type beyond struct {
 	ctx    context.Context
 	prog   *program
-	listed []*packages.Package          // the main module; nil until it is asked for
-	typed  map[string]*packages.Package // by path; nil for a package that is never looked into
-	err    error                        // of all loads
+	listed []*packages.Package          // the packages of the main module; nil until find needs them
+	typed  map[string]*packages.Package // by import path; the value is nil if load has returned no package
+	err    error                        // the errors of all loads so far
 }
 
 // find returns the paths of the packages of the main module that meet a condition.
@@ -48,15 +48,16 @@ func (b *beyond) source(path string) *packages.Package {
 	return p
 }
 
+// load type-checks a package. It returns nil for the standard library and for ijongo's runtime.
 func (b *beyond) load(path string) (*packages.Package, error) {
-	if p := b.prog.checker.byID[path]; p != nil && mayInstrument(p) != nil {
+	if p := b.prog.checker.byID[path]; p != nil && !isInstrumentable(p) {
 		return nil, nil
 	}
 	k := newChecker(b.prog.cfg.Compiler, b.prog.cfg.Dir)
 	k.ImportsOnly = true
 	k.fset = b.prog.Fset
 	loaded, err := k.load(b.ctx, []string{path}, false)
-	if err != nil || len(loaded) == 0 || mayInstrument(loaded[0]) != nil {
+	if err != nil || len(loaded) == 0 || !isInstrumentable(loaded[0]) {
 		return nil, err
 	}
 	if err := k.check(b.ctx); err != nil {
@@ -74,7 +75,7 @@ func (b *beyond) withMethod(name string) []string {
 	return b.find(func(p *packages.Package) bool { return anyMatches(p.GoFiles, method) })
 }
 
-// withDirective returns the packages that have a directive, in their test files too.
+// withDirective returns the packages that have a directive with the verb and the name. Test files count too.
 func (b *beyond) withDirective(verb annot.Verb, name string) []string {
 	return b.find(func(p *packages.Package) bool {
 		tests, err := module.Sources(p.Dir, "_test.go")
@@ -86,8 +87,9 @@ func (b *beyond) withDirective(verb annot.Verb, name string) []string {
 	})
 }
 
-// counterparts returns the packages that have what an annotation of the plan lacks: the other part of an
-// eventually, or a write to a watched field. A harness has no use for them, as it does not link them.
+// counterparts returns the further packages that the plan needs to complete its annotations: they have the missing
+// half of an eventually and its fulfill, or may write a watched field. It returns nothing for the build of a harness,
+// which does not link such packages.
 func (b *beyond) counterparts() (paths []string) {
 	prog := b.prog
 	if prog.cfg.Harness || !prog.enforcesChecks() {
@@ -102,10 +104,12 @@ func (b *beyond) counterparts() (paths []string) {
 	}
 	for _, w := range prog.watches {
 		if w.writes == 0 {
-			paths = append(paths, b.find(func(p *packages.Package) bool {
+			mayWrite := func(p *packages.Package) bool {
 				return p.Imports[w.pkg.PkgPath] != nil && anyMatches(p.GoFiles, w.mention())
-			})...)
+			}
+			paths = append(paths, b.find(mayWrite)...)
 		}
 	}
-	return slices.DeleteFunc(paths, func(path string) bool { return slices.Contains(prog.cfg.checked.selection.roots, path) })
+	isMatched := func(path string) bool { return slices.Contains(prog.cfg.checked.selection.roots, path) }
+	return slices.DeleteFunc(paths, isMatched)
 }

@@ -17,33 +17,47 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// enforcesChecks reports whether every check has to take effect, in test files too. That follows go.mod.
+// A check is an annotation that can fail a run, such as //ijon:always. If a build left one out, the tests would pass
+// without evaluating it. This file makes sure that each check is either built or reported as an error.
+
+// enforcesChecks reports whether every check has to take effect, in test files too. That depends on the version of
+// the runtime that the user's go.mod requires.
 func (prog *program) enforcesChecks() bool {
 	return wire.HasWith(prog.Main.Runtime, wire.HarnessAnnotations)
 }
 
-// addAnnotated selects the imported packages that have checks, which would else pass in silence. For a harness of nodes
-// any annotation is enough. As for a sidecar, it selects all imported packages of such a dependency: any of them may
-// write a watched field.
+// isInstrumentable reports whether p is outside the standard library and ijongo's runtime.
+func isInstrumentable(p *packages.Package) bool { return mayInstrument(p) == nil }
+
+// addAnnotated selects the imported packages that have checks. If a harness of nodes imports a package, any annotation
+// is enough. When a selected package is in a dependency, the other imported packages of that module are selected too,
+// because any of them may write a watched field.
 func (prog *program) addAnnotated(sel *selection, loaded []*packages.Package) {
 	if !prog.enforcesChecks() {
 		return
 	}
 	var rest []*packages.Package
 	inNodes := linkedWithNodes(loaded)
-	annotated := map[string]bool{} // by the path of a dependency
+	annotatedDependencies := map[string]bool{} // by module path
 	for p := range packages.Postorder(loaded) {
-		switch {
-		case isTestOnly(p) || mayInstrument(p) != nil || sel.has(p.PkgPath):
-		case slices.ContainsFunc(p.GoFiles, hasCheck), inNodes[p] && slices.ContainsFunc(p.GoFiles, hasDirective):
-			sel.add(p.PkgPath)
-			annotated[p.Module.Path] = p.Module.Path != prog.Main.Path
-		default:
+		if isTestOnly(p) || !isInstrumentable(p) || sel.has(p.PkgPath) {
+			continue
+		}
+		isNeeded := slices.ContainsFunc(p.GoFiles, hasCheck)
+		if !isNeeded && inNodes[p] {
+			isNeeded = slices.ContainsFunc(p.GoFiles, hasDirective)
+		}
+		if !isNeeded {
 			rest = append(rest, p)
+			continue
+		}
+		sel.add(p.PkgPath)
+		if p.Module.Path != prog.Main.Path {
+			annotatedDependencies[p.Module.Path] = true
 		}
 	}
 	for _, p := range rest {
-		if annotated[p.Module.Path] {
+		if annotatedDependencies[p.Module.Path] {
 			sel.add(p.PkgPath)
 		}
 	}
@@ -89,33 +103,42 @@ func (prog *program) editable(filename string) bool {
 	})
 }
 
-// onlyEventsReach reports whether the user's directive is built for a harness of events, and there is no cluster for
-// which it may be meant. The harness of a cluster is often a module of its own, below that of its server.
+// onlyEventsReach reports whether the user's directive can only run under a harness of events: such a harness is
+// being built, and no test below the main module's directory uses a cluster. The search includes nested modules,
+// because the harness of a cluster is often a separate module inside the server's directory.
 func (prog *program) onlyEventsReach(d *annot.Directive) bool {
-	if !prog.cfg.Harness || !prog.hasEvents || len(prog.harness) > 0 || !prog.editable(d.Pos.Filename) {
+	buildsEvents := prog.cfg.Harness && prog.hasEvents
+	buildsCluster := len(prog.harness) > 0
+	if !buildsEvents || buildsCluster || !prog.editable(d.Pos.Filename) {
 		return false
 	}
 	hasCluster := false
 	err := filepath.WalkDir(prog.Main.Dir, func(name string, entry fs.DirEntry, err error) error {
-		if err == nil && entry.IsDir() && name != prog.Main.Dir && strings.ContainsAny(entry.Name()[:1], "._") {
+		if err != nil {
+			return err
+		}
+		isHidden := name != prog.Main.Dir && strings.ContainsAny(entry.Name()[:1], "._")
+		if entry.IsDir() && isHidden {
 			return fs.SkipDir // as the go command does
 		}
-		hasCluster = hasCluster || isTestFile(name) && mentions(name, module.Runtime+`/cluster"`)
-		return err
+		if !hasCluster && isTestFile(name) {
+			hasCluster = mentions(name, module.Runtime+`/cluster"`)
+		}
+		return nil
 	})
 	return err == nil && !hasCluster // copying the module reports the error
 }
 
-// about marks the faults of a sidecar's line if that is a check.
-func about(d *annot.Directive, faults annot.Errors) annot.Errors {
+// markIfCheck sets Check in the faults of a directive if the directive is a check, and returns the faults.
+func markIfCheck(d *annot.Directive, faults annot.Errors) annot.Errors {
 	for _, e := range faults {
 		e.Check = e.Check || d.IsCheck()
 	}
 	return faults
 }
 
-// leaveOutExcluded is leaveOut for a file that this build excludes. A check for another platform is
-// not lost, as no build here can run its code. A check behind a tag is: the user may have forgotten the tag.
+// leaveOutExcluded is leaveOut for a file that this build excludes. A check in the file counts as lost only if build
+// tags would include it, because the user may have forgotten them. A check for another platform could never run here.
 func (prog *program) leaveOutExcluded(name string, tree *ast.File, placed []*annot.Placed, errs annot.Errors, why string) annot.Errors {
 	errs = leaveOut(placed, errs, why)
 	for _, e := range errs {
@@ -123,8 +146,12 @@ func (prog *program) leaveOutExcluded(name string, tree *ast.File, placed []*ann
 			continue
 		}
 		tags := missingTags(name, tree)
-		e.Check = why == notInBuild && len(tags) > 0
-		if e.Check && prog.enforcesChecks() {
+		isLost := why == notInBuild && len(tags) > 0
+		if !isLost {
+			e.Check = false // so that refuseLostChecks leaves it a warning
+			continue
+		}
+		if prog.enforcesChecks() {
 			e.Hint = cmp.Or(e.Hint, "a check has to take effect: set GOFLAGS=-tags="+strings.Join(tags, ","))
 		}
 	}
@@ -136,19 +163,21 @@ var builtinTags = slices.Concat(knownOS, knownArch, strings.Fields("unix cgo gc 
 
 // missingTags returns the user's own tags if they would make an excluded file a part of the build.
 func missingTags(name string, tree *ast.File) []string {
-	with := build.Default
-	with.BuildTags = nil
+	tagged := build.Default
+	tagged.BuildTags = nil
 	for _, x := range constraints(tree) {
+		// Eval only serves to visit the tags: it calls the function for each of them, whatever the results are.
 		x.Eval(func(tag string) bool {
 			isVersion := strings.Contains(tag, ".") // go1.30, amd64.v3 or goexperiment.arenas
 			if !isVersion && !slices.Contains(builtinTags, tag) {
-				with.BuildTags = append(with.BuildTags, tag)
+				tagged.BuildTags = append(tagged.BuildTags, tag)
 			}
 			return true
 		})
 	}
-	if ok, _ := with.MatchFile(filepath.Split(name)); !ok { // the file has been read and parsed before
+	isBuilt, _ := tagged.MatchFile(filepath.Split(name)) // the file has already been read and parsed without an error
+	if !isBuilt {
 		return nil
 	}
-	return with.BuildTags
+	return tagged.BuildTags
 }

@@ -21,22 +21,25 @@ import (
 
 // determinism says which packages are made deterministic; see package determine.
 type determinism struct {
-	on        map[string]bool              // by import path; the tests of a package follow it
+	on        map[string]bool              // by import path; the entry of a package also applies to its tests
 	imported  map[string]*packages.Package // all packages of the program that could be edited
 	realClock bool                         // the harness uses testing/synctest, which has a clock of its own
 }
 
-// selectDeterministic decides that, and returns the packages that have no other reason to be edited.
+// selectDeterministic decides which packages are made deterministic. For a harness of events, the default is the
+// instrumented packages, the local modules and the libraries under test. It returns the chosen packages that sel lacks.
 func (prog *program) selectDeterministic(sel *selection) (more []string) {
 	d := &prog.determinism
 	d.on = map[string]bool{}
 	d.imported = map[string]*packages.Package{}
 	for p := range packages.Postorder(sel.listed) {
-		if mayInstrument(p) != nil || p.Module.Path == path.Dir(module.Runtime) {
+		if !isInstrumentable(p) || p.Module.Path == path.Dir(module.Runtime) {
 			continue
 		}
 		prog.hasEvents = prog.hasEvents || prog.playsEvents(p)
-		d.realClock = d.realClock || p.Imports["testing/synctest"] != nil && slices.ContainsFunc(p.GoFiles, harnessUsesSynctest)
+		if !d.realClock && p.Imports["testing/synctest"] != nil {
+			d.realClock = slices.ContainsFunc(p.GoFiles, harnessUsesSynctest)
+		}
 		if !isTestOnly(p) {
 			d.imported[p.PkgPath] = p
 		}
@@ -64,8 +67,11 @@ func (prog *program) applyDeterministicLines() {
 	for _, s := range prog.sidecars {
 		for _, sp := range s.Packages {
 			line := sp.Deterministic
-			switch other := earlier[sp.Path]; {
-			case line == nil:
+			if line == nil {
+				continue
+			}
+			other := earlier[sp.Path]
+			switch {
 			case prog.determinism.imported[sp.Path] == nil:
 				prog.faults = append(prog.faults, &annot.Error{Pos: line.Pos, Msg: fmt.Sprintf("package %s is not among the packages that can be rewritten", sp.Path),
 					Hint: "name an imported package outside the standard library"})
@@ -111,10 +117,15 @@ func harnessUsesSynctest(name string) bool {
 	return mentions(name, `"testing/synctest"`) && !isOrdinaryTest
 }
 
-// mentions reports whether a file contains all of some texts.
+// mentions reports whether a file contains all of the texts.
 func mentions(name string, texts ...string) bool {
 	src, _ := os.ReadFile(name) // compiling it reports the error
-	return !slices.ContainsFunc(texts, func(text string) bool { return !bytes.Contains(src, []byte(text)) })
+	for _, text := range texts {
+		if !bytes.Contains(src, []byte(text)) {
+			return false
+		}
+	}
+	return true
 }
 
 // isLocal reports whether a module is in a directory of the user's, and not in the module cache.
@@ -123,19 +134,21 @@ func isLocal(m *packages.Module) bool { return m.Main || m.Replace != nil && m.R
 // testTools are modules that tests import, and that are never what they test.
 var testTools = []string{"github.com/google/go-cmp", "github.com/stretchr/testify", "pgregory.net/rapid"}
 
-// libraryModules returns the modules that a harness may be testing, although no sidecar names them: the modules that
-// the user's packages import. One that another dependency imports too, as a library does its logger, is left
-// out, because each of them is copied and compiled again.
+// libraryModules guesses which modules a harness is testing: the modules that the user's packages import directly.
+// It leaves out a module that another dependency imports too. Such a module is probably a utility, such as a logger,
+// and every edited module has to be copied and compiled again.
 func libraryModules(roots []*packages.Package) map[string]bool {
 	libraries := map[string]bool{}
 	utilities := slices.Clone(testTools)
 	for p := range packages.Postorder(roots) {
 		for _, q := range p.Imports {
-			switch {
-			case p.Module == nil || q.Module == nil || p.Module.Path == q.Module.Path:
-			case p.Module.Main:
+			crossesModules := p.Module != nil && q.Module != nil && p.Module.Path != q.Module.Path
+			if !crossesModules {
+				continue
+			}
+			if p.Module.Main {
 				libraries[q.Module.Path] = true
-			default:
+			} else {
 				utilities = append(utilities, q.Module.Path)
 			}
 		}
@@ -146,7 +159,7 @@ func libraryModules(roots []*packages.Package) map[string]bool {
 	return libraries
 }
 
-// isRandom reports whether a package draws random numbers that stay real.
+// isRandom reports whether a package imports a source of random numbers, and is not made deterministic.
 func (d *determinism) isRandom(path string) bool {
 	p := d.imported[path]
 	if p == nil || d.on[path] {
@@ -189,7 +202,8 @@ func (prog *program) makeDeterministic(p *pkg, d *determine.Package) {
 			continue
 		}
 		language := p.TypesInfo.FileVersions[f.ast]
-		if needsGenerics := d.Edit(f.forDeterminism()); needsGenerics && version.Compare(language, genericGo) < 0 {
+		needsGenerics := d.Edit(f.forDeterminism())
+		if needsGenerics && version.Compare(language, genericGo) < 0 {
 			f.raiseLanguage()
 		}
 	}
@@ -202,7 +216,8 @@ func (f *file) forDeterminism() determine.File {
 	return determine.File{Buffer: &f.Buffer, AST: f.ast, Tok: f.tok, Replaced: f.replaced, Quiet: f.quiet}
 }
 
-// genericGo has generics, and gives every older program the meaning that it had. Go 1.22 changed the variables of loops.
+// genericGo is the language version for an older file whose edits need generics. A later version could change the
+// meaning of the file, because Go 1.22 gave each iteration of a loop its own variables.
 const genericGo = "go1.21"
 
 // raiseLanguage replaces the build constraints of a file by one that also selects genericGo.

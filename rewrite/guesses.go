@@ -13,40 +13,43 @@ import (
 // mostGuesses is how many states are guessed for a harness of nodes, as many as ijongo suggest proposes.
 const mostGuesses = 10
 
-// WithGuesses is like [Plan.WithStandIns] for a harness of nodes. If the program has no annotations but checks, its
-// library gets the best suggestions. In any case it gets the suggestions that Config.Awaited names, so that
-// a scenario outlasts the user's first annotation. Guess has the meaning of suggest.Guesses.
+// WithGuesses returns the plan with suggested annotations added, as [Plan.WithStandIns] does for a cluster.
+// If none of the user's annotations guides the search, the library under test gets the best suggestions.
+// It always gets the suggestions that Config.Awaited names, so that a scenario that waits for a guessed state still
+// runs after the user has written an annotation. Callers pass suggest.Guesses as guess.
 func (p *Plan) WithGuesses(ctx context.Context, guess func(library []*packages.Package, best int, awaited []string) []string) (*Plan, error) {
 	written := p.states()
 	best := mostGuesses
 	if slices.ContainsFunc(written, func(s state) bool { return s.guides }) {
 		best = 0
 	}
-	if p.Err() != nil || best+len(p.Sought) == 0 {
+	needsGuesses := best > 0 || len(p.Sought) > 0
+	if p.Err() != nil || !needsGuesses {
 		return p, nil
 	}
 	suggestions := guess(p.prog.library(), best, p.Sought)
 	if len(suggestions) == 0 {
 		return p, nil
 	}
-	with, err := planSuggested(ctx, p.prog.cfg, suggestions)
-	if err != nil || with.Err() != nil {
-		return with, err
+	extended, err := planSuggested(ctx, p.prog.cfg, suggestions)
+	if err != nil || extended.Err() != nil {
+		return extended, err
 	}
-	prog := with.prog
+	prog := extended.prog
 	prog.faults = p.Faults // the user cannot act on warnings about suggestions
 	prog.markGuesses()
 	m := prog.manifest()
-	in := &StandIns{Written: p.Annotated()}
+	added := &StandIns{Written: p.Annotated()}
 	for _, s := range m.states() {
 		if s.guides && !slices.Contains(written, s) {
-			in.Suggested = append(in.Suggested, s.name)
-			in.Packages = append(in.Packages, s.pkg)
+			added.Suggested = append(added.Suggested, s.name)
+			added.Packages = append(added.Packages, s.pkg)
 		}
 	}
-	in.Suggested = slices.Compact(slices.Sorted(slices.Values(in.Suggested))) // a point shares its name with its transitions
-	in.Packages = slices.Compact(slices.Sorted(slices.Values(in.Packages)))
-	m.StandIns = in
+	// Names can repeat, because a point shares its name with its transitions.
+	added.Suggested = slices.Compact(slices.Sorted(slices.Values(added.Suggested)))
+	added.Packages = slices.Compact(slices.Sorted(slices.Values(added.Packages)))
+	m.StandIns = added
 	return &Plan{m, prog.faults, prog}, prog.beyond.err
 }
 
@@ -58,7 +61,7 @@ func (prog *program) library() (list []*packages.Package) {
 	return list
 }
 
-// markGuesses tells the suggestions from what the user has written.
+// markGuesses marks the annotations and covergroups that come from suggestions, and not from the user.
 func (prog *program) markGuesses() {
 	for _, a := range prog.annotations.list {
 		if slices.ContainsFunc(a.Pos, wire.IsGuessed) {
@@ -68,15 +71,15 @@ func (prog *program) markGuesses() {
 	for _, g := range prog.groups.Sampled {
 		isWritten := slices.ContainsFunc(g.Spec.Points, func(p ijon.PointSpec) bool { return !wire.IsGuessed(p.Pos) })
 		if !isWritten && wire.IsGuessed(g.Spec.Pos) {
-			g.Spec.Rare = true // no coverage gate fails for what nobody has asked for
+			g.Spec.Rare = true // a coverage gate must not fail for a group that the user has not written
 		}
 	}
 }
 
-// A state is an annotation or an item that a scenario can wait for.
+// A state is an annotation, or an item of a covergroup, that a scenario can wait for.
 type state struct {
 	pkg, name string
-	guides    bool // it is no check, does not only observe, and is not there for -changed or -aim
+	guides    bool // false for unguidingVerbs, for a state that only observes, and for a state of -changed or -aim
 }
 
 // unguidingVerbs check or disturb a program, and say nothing of the states that matter.
@@ -98,7 +101,8 @@ func (m *Manifest) states() (all []state) {
 	return all
 }
 
-// Lacks returns the names that no state of the program has, and for which its plan has not looked.
+// Lacks returns the names that are not states of the program. It leaves out the names in m.Sought, for which this
+// build has already looked in vain.
 func (m *Manifest) Lacks(names []string) []string {
 	if len(names) == 0 {
 		return nil

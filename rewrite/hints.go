@@ -12,9 +12,8 @@ import (
 	"github.com/ijongo/ijongo/internal/base/results"
 )
 
-// The sidecar that ijongo init writes has hints: lines that only guide a search. Nobody has asked for them, so they
-// must not stop a build after an edit. A plan whose hints have errors is made again without those, from the
-// same types.
+// The sidecar that ijongo init writes has hints: lines that only guide a search. The user has not written them, so
+// they must not break the build when the code changes. If hints have errors, the plan is made again without them.
 
 // A sidecarLine identifies a line of a sidecar.
 type sidecarLine struct {
@@ -24,14 +23,14 @@ type sidecarLine struct {
 
 func sidecarLineAt(pos token.Position) sidecarLine { return sidecarLine{pos.Filename, pos.Line} }
 
-// staleHints are what earlier plans have found out.
+// staleHints records the hints that had errors in earlier attempts at the plan, and what to do with them.
 type staleHints struct {
 	dropped  []sidecarLine
-	moved    map[sidecarLine]string // to the function that has the statement now
+	moved    map[sidecarLine]string // for an "after" line, the function that has its statement now
 	warnings annot.Errors
 }
 
-// apply edits a sidecar that has just been parsed.
+// apply drops and moves the stale hints in a sidecar that has just been parsed.
 func (h *staleHints) apply(s *annot.Sidecar) {
 	dropped := func(pos token.Position) bool { return slices.Contains(h.dropped, sidecarLineAt(pos)) }
 	s.Modules = slices.DeleteFunc(s.Modules, func(m *annot.SidecarModule) bool { return dropped(m.Pos) })
@@ -56,7 +55,7 @@ func (prog *program) reviseHints() bool {
 			continue
 		}
 		for _, m := range s.Modules {
-			if m.Versions == "" { // a range is the user's
+			if m.Versions == "" { // a line with a range of versions was written by the user
 				prog.dropIfFaulty(m.Pos)
 			}
 		}
@@ -73,7 +72,11 @@ func (prog *program) reviseHintsOf(p *annot.SidecarPackage) {
 		prog.dropIfFaulty(p.Pos)
 	}
 	for _, unit := range unitsOf(p) {
-		if !areHints(unit) || prog.followStatements(p, unit) {
+		if !areHints(unit) {
+			continue
+		}
+		moved := prog.followStatements(p, unit)
+		if moved {
 			continue
 		}
 		var lines []token.Position
@@ -84,18 +87,22 @@ func (prog *program) reviseHintsOf(p *annot.SidecarPackage) {
 	}
 }
 
-// areHints reports whether some directives have the verbs of suggestions, and none is a check.
+// areHints reports whether all directives have verbs that ijongo suggest writes, and none is a check.
 func areHints(list []*annot.Directive) bool {
-	return !slices.ContainsFunc(list, func(d *annot.Directive) bool {
+	for _, d := range list {
 		isSuggested := d.Verb.Member() || slices.Contains([]annot.Verb{annot.Group, annot.Max, annot.Min, annot.Cover}, d.Verb)
-		return d.IsCheck() || !isSuggested
-	})
+		if d.IsCheck() || !isSuggested {
+			return false
+		}
+	}
+	return true
 }
 
-// unitsOf returns the directives that are dropped together: each group with its members, and all others alone.
+// unitsOf divides the directives of p into units, which are kept or dropped as a whole. A covergroup and its members
+// are one unit, and every other directive is a unit by itself.
 func unitsOf(p *annot.SidecarPackage) (units [][]*annot.Directive) {
-	groupOf, _ := p.Groups() // the plan has these faults
-	index := map[string]int{}
+	groupOf, _ := p.Groups()  // the plan has already reported these errors
+	index := map[string]int{} // the index in units of each covergroup
 	for _, d := range p.Directives() {
 		group := groupOf[d]
 		if d.Verb == annot.Group {
@@ -111,7 +118,8 @@ func unitsOf(p *annot.SidecarPackage) (units [][]*annot.Directive) {
 	return units
 }
 
-// errorOf returns an error that is in a line of a sidecar, or names it, as for a name that is used twice.
+// errorOf returns an error about the sidecar's line at pos, or nil. The error may be at another line and only mention
+// this line, as the error for a duplicate name does.
 func (prog *program) errorOf(pos token.Position) *annot.Error {
 	named := fmt.Sprintf("%s:%d:", pos.Filename, pos.Line)
 	for _, e := range prog.faults {
@@ -122,7 +130,7 @@ func (prog *program) errorOf(pos token.Position) *annot.Error {
 	return nil
 }
 
-// dropIfFaulty drops some lines if one of them has an error.
+// dropIfFaulty drops all of the lines, with a warning, if one of them has an error.
 func (prog *program) dropIfFaulty(lines ...token.Position) {
 	i := slices.IndexFunc(lines, func(pos token.Position) bool { return prog.errorOf(pos) != nil })
 	if i < 0 {
@@ -137,8 +145,9 @@ func (prog *program) dropIfFaulty(lines ...token.Position) {
 		Hint: "correct or delete it; ijongo suggest proposes hints for today's code"})
 }
 
-// followStatements moves the after lines of a unit whose statement is in another function now, and reports whether
-// there are any. That keeps a scenario's state when its function is renamed, extracted or inlined.
+// followStatements repairs each "after" line of a unit whose statement has moved to another function, and reports
+// whether there was such a line. So a state that a scenario waits for survives when its function is renamed,
+// extracted or inlined.
 func (prog *program) followStatements(sp *annot.SidecarPackage, unit []*annot.Directive) (moved bool) {
 	h := &prog.cfg.stale
 	p := prog.sidecarPackage(sp.Path)
@@ -165,7 +174,7 @@ func (prog *program) followStatements(sp *annot.SidecarPackage, unit []*annot.Di
 func (prog *program) functionsWith(p *pkg, line *annot.AfterStmt) (names []string) {
 	want, err := formatted(token.NewFileSet(), line.Stmt)
 	if err != nil {
-		return nil // that is the error of the line
+		return nil // the plan has already reported this error
 	}
 	for _, f := range p.files {
 		for _, fn := range gocode.Funcs(f.ast) {

@@ -20,7 +20,9 @@ func (prog *program) putOutline() error {
 	for _, f := range all {
 		byName[f.Name] = f
 	}
-	for id, e := range prog.counters { // a literal has another name, and cannot run unless its function has
+	// The counters of function literals match no name. They are not needed, because a literal can only run after
+	// the function around it has run.
+	for id, e := range prog.counters {
 		if f := byName[qualified(e.Package, e.Func)]; f != nil {
 			f.Counters = append(f.Counters, uint32(id))
 		}

@@ -46,7 +46,7 @@ func declarationsIn(filename string) *ast.File {
 	return tree
 }
 
-// anyMatches reports whether one of some files has a text.
+// anyMatches reports whether the contents of any of the files match text.
 func anyMatches(filenames []string, text *regexp.Regexp) bool {
 	return slices.ContainsFunc(filenames, func(name string) bool {
 		src, err := os.ReadFile(name)

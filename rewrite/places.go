@@ -32,7 +32,7 @@ const (
 	longestPlace = 80 // characters of code in a name
 )
 
-// placesIn returns all places of the functions with a name. Only init can be declared twice.
+// placesIn returns all places of the named function in f. For init, it returns the places of all its declarations.
 func (prog *program) placesIn(f *file, function string) (all []namedPlace) {
 	var parts []change.Change
 	for _, fn := range gocode.Funcs(f.ast) {
@@ -47,7 +47,8 @@ func (prog *program) placesIn(f *file, function string) (all []namedPlace) {
 		}
 		code := strings.Fields(string(f.Src[f.tok.Offset(c.Node.Pos()):f.tok.Offset(c.Node.End())]))
 		name := strings.TrimSpace(fmt.Sprintf("%s.%s: %.*s", f.pkg.Name, function, longestPlace, strings.Join(code, " ")))
-		if seen[name]++; seen[name] > 1 {
+		seen[name]++
+		if seen[name] > 1 {
 			name = fmt.Sprintf("%s #%d", name, seen[name])
 		}
 		all = append(all, namedPlace{c, name, ""})
@@ -58,10 +59,14 @@ func (prog *program) placesIn(f *file, function string) (all []namedPlace) {
 	return all
 }
 
-// planChangedPlaces makes states of the places of a change.
+// planChangedPlaces adds the states of a change: one for a statement, or one for each result of a condition.
 func (prog *program) planChangedPlaces(f *file, c change.Change) {
+	results := []string{""}
+	if c.Condition {
+		results = []string{isTrue, isFalse}
+	}
 	for _, p := range prog.placesIn(f, c.Func) {
-		if p.Node == c.Node && c.Condition == (p.result != "") && p.result != isTested {
+		if p.Node == c.Node && slices.Contains(results, p.result) {
 			prog.planNamedPlace(f, p, ijon.Clauses{Goal: ijon.ChangeGoal})
 		}
 	}
@@ -94,16 +99,18 @@ func (l *annotations) nameLast(name string) {
 // planAwaitedPlaces makes states of the places that scenarios wait for. They do not guide a search.
 func (prog *program) planAwaitedPlaces() {
 	for _, name := range prog.cfg.Awaited {
-		where, _, isPlace := strings.Cut(name, ": ")
-		pkgName, function, _ := strings.Cut(where, ".")
-		if isPlace {
-			function = prog.successor(pkgName, function, strings.TrimPrefix(name, where))
+		qualifiedFunc, code, isPlace := strings.Cut(name, ": ")
+		if !isPlace {
+			continue
 		}
+		pkgName, function, _ := strings.Cut(qualifiedFunc, ".")
+		function = prog.currentFunction(pkgName, function, code)
 		for _, f := range filesOf(prog.pkgs) {
-			if !isPlace || f.pkg.Name != pkgName || f.skipped != "" || f.cgo != nil {
+			if f.pkg.Name != pkgName || f.skipped != "" || f.cgo != nil {
 				continue
 			}
-			if p, found := nearestPlace(prog.placesIn(f, function), name); found && !f.excluded(p.Before) {
+			p, found := nearestPlace(prog.placesIn(f, function), name)
+			if found && !f.excluded(p.Before) {
 				p.name = name
 				prog.planNamedPlace(f, p, ijon.Clauses{Observe: true, Rare: true})
 			}
@@ -111,30 +118,35 @@ func (prog *program) planAwaitedPlaces() {
 	}
 }
 
-// successor returns a function, or if that is gone the only one of its package with a place whose name has a suffix.
-func (prog *program) successor(pkgName, function, suffix string) string {
+// currentFunction returns the function in which to look for a place. If the named function no longer exists, and
+// exactly one function of the package has a place with the same code, the place is taken to have moved there.
+func (prog *program) currentFunction(pkgName, function, code string) string {
 	inPackage := slices.DeleteFunc(slices.Clone(prog.pkgs), func(p *pkg) bool { return p.Name != pkgName })
 	for _, p := range inPackage {
 		if _, fn := p.function(function); fn != nil {
 			return function
 		}
 	}
-	var heirs []string
+	var candidates []string
 	for _, f := range filesOf(inPackage) {
 		for _, fn := range gocode.Funcs(f.ast) {
-			heir := annot.FuncName(fn)
-			if slices.ContainsFunc(prog.placesIn(f, heir), func(p namedPlace) bool { return p.name == pkgName+"."+heir+suffix }) {
-				heirs = append(heirs, heir)
+			candidate := annot.FuncName(fn)
+			hasCode := func(p namedPlace) bool { return p.name == pkgName+"."+candidate+": "+code }
+			if slices.ContainsFunc(prog.placesIn(f, candidate), hasCode) {
+				candidates = append(candidates, candidate)
 			}
 		}
 	}
-	if len(heirs) != 1 {
+	if len(candidates) != 1 {
 		return function
 	}
-	return heirs[0]
+	return candidates[0]
 }
 
-// planNamedPlace inserts a cover, unless the package has one of that name.
+// planNamedPlace inserts a cover annotation at p, unless the package has a state of that name. For the result of a
+// condition, it adds an operand that runs only with that result, and does not change it:
+//
+//	((cond) && func() int { COVER; return 0 }() == 0)
 func (prog *program) planNamedPlace(f *file, p namedPlace, clauses ijon.Clauses) {
 	key := stateKey(f.pkg.PkgPath, p.name)
 	if _, planned := prog.annotations.ids[key]; planned {
@@ -143,7 +155,7 @@ func (prog *program) planNamedPlace(f *file, p namedPlace, clauses ijon.Clauses)
 	d := &annot.Directive{Pos: prog.Fset.PositionFor(p.Node.Pos(), false), Verb: annot.Cover, Name: p.name, Clauses: clauses}
 	stmt, errs := prog.statement(f, f.spot(p.Func, p.In, p.Before), d, 1, false)
 	if len(errs) > 0 {
-		return // what is generated is no fault of the user's
+		return // the user has not written this annotation, and could not correct it
 	}
 	prog.annotations.list[prog.annotations.ids[key]].Key = p.name // see ijon.Annotation.StateName
 	switch p.result {
@@ -158,7 +170,7 @@ func (prog *program) planNamedPlace(f *file, p namedPlace, clauses ijon.Clauses)
 	}
 }
 
-// leastLikeness is the share of their words that a place and its edited form have in common.
+// leastLikeness is the share of words that an edited place must have in common with its old name to be recognized.
 const leastLikeness = 0.5
 
 // nearestPlace returns the place with a name. If a fix has edited its code, it returns the most similar place of its kind.
@@ -173,14 +185,16 @@ func nearestPlace(places []namedPlace, name string) (nearest namedPlace, found b
 		_, code, _ := strings.Cut(strings.TrimSuffix(name, result), ": ")
 		return wordOfCode.FindAllString(code, -1)
 	}
+	_, code, _ := strings.Cut(name, ": ")
 	best := 0.0
 	for _, p := range places {
-		if _, code, _ := strings.Cut(name, ": "); strings.HasSuffix(p.name, p.Func+": "+code) {
+		if strings.HasSuffix(p.name, p.Func+": "+code) {
 			return p, true
 		}
-		if l := likeness(words(name), words(p.name)); p.result == result && l > best {
+		score := likeness(words(name), words(p.name))
+		if p.result == result && score > best {
 			nearest = p
-			best = l
+			best = score
 		}
 	}
 	return nearest, best >= leastLikeness
@@ -191,11 +205,12 @@ var wordOfCode = regexp.MustCompile(`[\pL\pN_.]+|[-+*/%&|^<>=!]+`)
 
 // likeness returns the share of all words that are in both lists.
 func likeness(a, b []string) float64 {
-	left := slices.Clone(b)
+	unmatched := slices.Clone(b)
 	for _, word := range a {
-		if i := slices.Index(left, word); i >= 0 {
-			left = slices.Delete(left, i, i+1)
+		if i := slices.Index(unmatched, word); i >= 0 {
+			unmatched = slices.Delete(unmatched, i, i+1)
 		}
 	}
-	return float64(2*(len(b)-len(left))) / float64(max(1, len(a)+len(b)))
+	common := len(b) - len(unmatched)
+	return float64(2*common) / float64(max(1, len(a)+len(b)))
 }

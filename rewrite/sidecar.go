@@ -64,13 +64,13 @@ func (prog *program) planSidecarPackage(sp *annot.SidecarPackage) annot.Errors {
 		errs = append(errs, errorsOf(p.checkOmission(o))...)
 	}
 	for _, a := range sp.Anchors {
-		errs = append(errs, about(a.Directive, prog.planAnchor(prog.declaring(p, a.Func), a, of[a.Directive]))...)
+		errs = append(errs, markIfCheck(a.Directive, prog.planAnchor(prog.declaring(p, a.Func), a, of[a.Directive]))...)
 	}
 	for _, a := range sp.After {
-		errs = append(errs, about(a.Directive, prog.planAfter(prog.declaring(p, a.Func), a, of[a.Directive]))...)
+		errs = append(errs, markIfCheck(a.Directive, prog.planAfter(prog.declaring(p, a.Func), a, of[a.Directive]))...)
 	}
 	for _, w := range sp.Watches {
-		errs = append(errs, about(w.Directive, prog.planSidecarWatch(prog.declaring(p, w.Type), w, of[w.Directive]))...)
+		errs = append(errs, markIfCheck(w.Directive, prog.planSidecarWatch(prog.declaring(p, w.Type), w, of[w.Directive]))...)
 	}
 	for _, r := range sp.Replaces {
 		errs = append(errs, errorsOf(prog.planReplace(p, r))...)

@@ -35,8 +35,7 @@ func (prog *program) matchRoots(ctx context.Context, patterns []string) (roots [
 		return nil, nil, err
 	}
 	for _, p := range roots {
-		isExpanded := isTestFile(prog.cfg.expanded) && declarationsIn(filepath.Join(p.Dir, prog.cfg.expanded)) != nil
-		if !isTest(p) && (prog.cfg.loadsAllTests() || isExpanded || prog.hasAnnotatedTests(p) || prog.testsPlayEvents(p)) {
+		if !isTest(p) && prog.needsTestsOf(p) {
 			tested = append(tested, p.PkgPath)
 		}
 	}
@@ -50,6 +49,13 @@ func (prog *program) matchRoots(ctx context.Context, patterns []string) (roots [
 	return roots, tested, nil
 }
 
+// needsTestsOf reports whether the test files of p have to be type-checked.
+func (prog *program) needsTestsOf(p *packages.Package) bool {
+	expanded := prog.cfg.expanded // the file that Expand is to show
+	expandsTest := isTestFile(expanded) && declarationsIn(filepath.Join(p.Dir, expanded)) != nil
+	return prog.cfg.loadsAllTests() || expandsTest || prog.hasAnnotatedTests(p) || prog.testsPlayEvents(p)
+}
+
 // hasAnnotatedTests reports whether a comment or a sidecar annotates a test file of p.
 func (prog *program) hasAnnotatedTests(p *packages.Package) bool {
 	if !prog.enforcesChecks() || !p.Module.Main {
@@ -60,12 +66,12 @@ func (prog *program) hasAnnotatedTests(p *packages.Package) bool {
 		return true // loading the tests reports the error
 	}
 	return slices.ContainsFunc(names, func(name string) bool {
-		return hasDirective(name) || prog.sidecarsName(p.PkgPath, name)
+		return hasDirective(name) || prog.sidecarAnnotates(p.PkgPath, name)
 	})
 }
 
-// sidecarsName reports whether a sidecar annotates a function or a type in a file of a package.
-func (prog *program) sidecarsName(path, filename string) bool {
+// sidecarAnnotates reports whether a sidecar annotates a function or a type in a file of the package at path.
+func (prog *program) sidecarAnnotates(path, filename string) bool {
 	var names []string
 	for _, s := range prog.sidecars {
 		for _, sp := range s.Packages {
@@ -90,7 +96,7 @@ func (prog *program) sidecarsName(path, filename string) bool {
 	return tree != nil && slices.ContainsFunc(names, func(name string) bool { return declares(tree, name) })
 }
 
-// declares reports whether a file has the function or the type of a name.
+// declares reports whether a file declares a function or a type with the given name.
 func declares(tree *ast.File, name string) bool {
 	for _, spec := range gocode.Specs[*ast.TypeSpec](tree) {
 		if spec.Name.Name == name {
@@ -110,7 +116,7 @@ func (prog *program) sidecarPackage(path string) *pkg {
 	return nil
 }
 
-// declaring returns p, or the tests of p if only they declare the function or the type of a name.
+// declaring returns the package of p's test files if only they declare the named function or type, and otherwise p.
 func (prog *program) declaring(p *pkg, name string) *pkg {
 	for _, f := range slices.Concat(p.files, filesOf(prog.annotatedTests())) {
 		if (f.pkg == p || f.pkg.ForTest == p.PkgPath) && declares(f.ast, name) {
@@ -120,8 +126,8 @@ func (prog *program) declaring(p *pkg, name string) *pkg {
 	return p
 }
 
-// planTestFiles plans the annotations of test files. A file without any leaves no trace in the manifest,
-// whose hash decides whether stored coverage is of the same program.
+// planTestFiles plans the annotations of test files. It skips a file without annotations, so that an ordinary test
+// does not change the manifest. The manifest's hash decides whether stored coverage belongs to the same program.
 func (prog *program) planTestFiles() (errs annot.Errors) {
 	for _, f := range filesOf(prog.annotatedTests()) {
 		placed, faults := annot.ParseFile(prog.Fset, f.ast, f.Src)

@@ -2,7 +2,6 @@ package rewrite
 
 import (
 	"regexp"
-	"slices"
 
 	"golang.org/x/tools/go/packages"
 
@@ -12,31 +11,57 @@ import (
 
 var mentionsViolated = regexp.MustCompile(`\bViolated(In)?\b`)
 
-// statedChecks returns [Manifest.Checks].
+// statedChecks returns [Manifest.Checks]: the names of the checks that each fuzz function may report during a run.
 func (prog *program) statedChecks() map[string][]string {
-	if !prog.cfg.Harness || len(prog.harness) == 0 && !prog.cfg.Nodes {
+	hasClusterOrNodes := len(prog.harness) > 0 || prog.cfg.Nodes
+	if !prog.cfg.Harness || !hasClusterOrNodes {
 		return nil
 	}
-	var code []*packages.Package
-	typed := map[string]bool{}
-	for _, p := range prog.cfg.checked.list {
-		typed[p.PkgPath] = true
-	}
-	usesRuntime := map[string]bool{}
-	for p := range packages.Postorder(prog.cfg.checked.selection.listed) {
-		isUser := mayInstrument(p) == nil && (isHarness(p) || p.Imports[module.Runtime] != nil)
-		if isUser && !typed[p.PkgPath] && anyMatches(p.GoFiles, mentionsViolated) { // a helper in another module
-			code = append(code, prog.beyond.source(p.PkgPath))
-		}
-		for _, q := range p.Imports {
-			isUser = isUser || usesRuntime[q.PkgPath]
-		}
-		usesRuntime[p.PkgPath] = usesRuntime[p.PkgPath] || isUser
-	}
+	code := prog.loadReportingHelpers()
+	usesRuntime := runtimeUsers(prog.cfg.checked.selection.listed)
 	for _, p := range prog.cfg.checked.list {
 		if p.Module.Main || usesRuntime[p.PkgPath] {
 			code = append(code, p)
 		}
 	}
-	return violated.Names(slices.DeleteFunc(code, func(p *packages.Package) bool { return p == nil })) // beyond has the error
+	return violated.Names(code)
+}
+
+// loadReportingHelpers type-checks the packages that may call Violated and have no types yet, such as a helper of the
+// harness in another module. It leaves errors in prog.beyond.err.
+func (prog *program) loadReportingHelpers() (helpers []*packages.Package) {
+	typed := map[string]bool{}
+	for _, p := range prog.cfg.checked.list {
+		typed[p.PkgPath] = true
+	}
+	for p := range packages.Postorder(prog.cfg.checked.selection.listed) {
+		if typed[p.PkgPath] || !importsRuntime(p) || !anyMatches(p.GoFiles, mentionsViolated) {
+			continue
+		}
+		helper := prog.beyond.source(p.PkgPath)
+		if helper != nil {
+			helpers = append(helpers, helper)
+		}
+	}
+	return helpers
+}
+
+// runtimeUsers returns the paths of the packages that import the runtime, directly or through other packages.
+func runtimeUsers(roots []*packages.Package) map[string]bool {
+	users := map[string]bool{}
+	for p := range packages.Postorder(roots) { // a package comes after its imports
+		isUser := importsRuntime(p)
+		for _, q := range p.Imports {
+			isUser = isUser || users[q.PkgPath]
+		}
+		if isUser {
+			users[p.PkgPath] = true
+		}
+	}
+	return users
+}
+
+// importsRuntime reports whether p is outside the runtime, and imports its root package, cluster or workload.
+func importsRuntime(p *packages.Package) bool {
+	return isInstrumentable(p) && (isHarness(p) || p.Imports[module.Runtime] != nil)
 }

@@ -9,19 +9,22 @@ import (
 	"golang.org/x/tools/go/packages"
 )
 
-// Guesses returns suggestions for a library, unchecked and each as a sidecar, for [rewrite.Plan.WithGuesses]. So many
-// of the best guide the search. Others only observe, and are returned if they declare one of the awaited states.
+// Guesses returns suggestions for a library, for [rewrite.Plan.WithGuesses]. Each is the text of a sidecar, and has
+// not been type-checked. Best is the number of top suggestions that guide the search. A further suggestion only
+// observes, and is returned only if it declares one of the awaited states, which scenarios wait for.
 func Guesses(library []*packages.Package, best int, awaited []string) (sidecars []string) {
 	var taken []string
 	for _, s := range inTurns(ranked(library)) {
 		name := cmp.Or(s.name(), strings.TrimPrefix(s.Place, "watch "))
-		if slices.Contains(taken, name) { // to rename both would make a name depend on the other suggestions
-			continue
+		if slices.Contains(taken, name) {
+			continue // renaming duplicates would make the name of a state depend on the other suggestions
 		}
-		if taken = append(taken, name); len(taken) > best {
-			s.Dropped = "only a scenario waits for it"
+		taken = append(taken, name)
+		if len(taken) > best {
+			s.Dropped = "only a scenario waits for it" // a dropped suggestion only observes
 		}
-		declares := regexp.MustCompile(`^` + regexp.QuoteMeta(name) + `($|[^\pL\pN_])`) // also the items of a group
+		// The name has to be the first word of the state, so that the items of a covergroup match too.
+		declares := regexp.MustCompile(`^` + regexp.QuoteMeta(name) + `($|[^\pL\pN_])`)
 		if s.Dropped == "" || slices.ContainsFunc(awaited, declares.MatchString) {
 			sidecars = append(sidecars, Sidecar([]Suggestion{s}))
 		}

@@ -9,10 +9,11 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// A search runs an input without a timeline, and a replay runs it with one. Both have to be the same run, although
-// logging may call a function that ranges over a map. So code that only logs draws its numbers aside.
+// A search runs an input without recording a timeline, and a replay records one, so only the replay runs the code
+// that logs. That code may draw random numbers, for example by ranging over a map, which would change the rest of
+// the run. This file puts it between calls of BeginAside and EndAside, where its draws do not affect the run.
 
-// quiet handles a statement that a sidecar may have made quiet.
+// quiet sets a statement aside if a "quiet" line of a sidecar makes it run only for a timeline.
 func (e *editor) quiet(s ast.Stmt) {
 	if slices.Contains(e.Quiet, s) {
 		e.Insert(e.offset(s.Pos()), e.sharedPlace()+".BeginAside(); ")
@@ -25,8 +26,10 @@ func (e *editor) quiet(s ast.Stmt) {
 //	if ijon.Tracing() { … }
 //	if !ijon.Tracing() { return }; …
 func (e *editor) ifTracing(s *ast.IfStmt) {
+	if s.Else != nil {
+		return
+	}
 	switch {
-	case s.Else != nil:
 	case e.needsTracing(s.Cond) && !mayLeave(s.Body):
 		e.InsertFirst(e.offset(s.Body.Lbrace)+1, e.sharedPlace()+".BeginAside(); ")
 		e.Insert(e.offset(s.Body.Rbrace), "; "+e.sharedPlace()+".EndAside()")
@@ -44,13 +47,14 @@ func (e *editor) needsTracing(cond ast.Expr) bool {
 	return e.calls(cond, module.Runtime+".Tracing")
 }
 
+// returnsUnlessTracing reports whether s is "if !ijon.Tracing() { return }", directly in the body of a function.
 func (e *editor) returnsUnlessTracing(s *ast.IfStmt) bool {
 	not, ok := s.Cond.(*ast.UnaryExpr)
 	if !ok || !e.needsTracing(not.X) || len(s.Body.List) != 1 {
 		return false
 	}
 	exit, ok := s.Body.List[0].(*ast.ReturnStmt)
-	isAtTop := gocode.EnclosingFunc(e.parents) == e.parents[len(e.parents)-2]
+	isAtTop := gocode.EnclosingFunc(e.parents) == e.grandparent() // the parent is the function's body
 	return ok && len(exit.Results) == 0 && isAtTop
 }
 

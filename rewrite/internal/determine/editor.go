@@ -14,11 +14,11 @@ import (
 type editor struct {
 	*Package
 	File
-	function string     // the one that is being visited, or "init"
+	function string     // the name of the function that is being visited, or "init" outside of functions
 	parents  []ast.Node // of the node that is being visited
-	loops    []mapLoop
-	kept     []string // expressions that keep imports in use
-	generic  bool     // an edit calls a generic function
+	loops    []mapLoop  // the loops over maps, which are edited after all other nodes
+	kept     []string   // expressions such as time.Now, which keep an import in use after its uses were replaced
+	generic  bool       // an edit calls a generic function
 }
 
 // Edit edits a file, and reports whether it then needs generics, which its version of Go may lack.
@@ -31,7 +31,8 @@ func (p *Package) Edit(f File) (generic bool) {
 		}
 		ast.PreorderStack(decl, nil, e.visit)
 	}
-	for _, l := range slices.Backward(e.loops) { // a loop moves text, with the edits that are in it
+	// Editing a loop moves text, so the edits within that text must have been made. Inner loops come first.
+	for _, l := range slices.Backward(e.loops) {
 		e.editLoop(l)
 	}
 	for _, use := range e.kept {
@@ -69,7 +70,7 @@ func (e *editor) visit(n ast.Node, parents []ast.Node) (descend bool) {
 			e.imported(n, e.Info.Uses[n.Sel])
 		}
 		return false
-	case *ast.Ident: // after an import with a dot
+	case *ast.Ident: // it may come from a dot import
 		e.imported(n, e.Info.Uses[n])
 	}
 	return true
@@ -86,6 +87,9 @@ func (e *editor) parent() ast.Node {
 	}
 	return nil
 }
+
+// grandparent returns the node two levels above the visited node. Unlike parent, it counts parentheses.
+func (e *editor) grandparent() ast.Node { return e.parents[len(e.parents)-2] }
 
 // callOf returns the call whose function is the visited expression, or nil.
 func (e *editor) callOf(x ast.Expr) *ast.CallExpr {
@@ -111,7 +115,8 @@ func (e *editor) isWritten(x ast.Expr) bool {
 	return false
 }
 
-// wrapOperand passes an argument or an index through a function, around all other edits of it.
+// wrapOperand turns an argument or an index x into function(x). The call encloses all other edits of x.
+// It leaves x alone if that is a call with several results.
 func (e *editor) wrapOperand(x ast.Expr, function string) {
 	if _, several := e.Info.TypeOf(x).(*types.Tuple); !several {
 		e.InsertFirst(e.offset(x.Pos()), function+"(")
@@ -119,7 +124,8 @@ func (e *editor) wrapOperand(x ast.Expr, function string) {
 	}
 }
 
-// newPlace declares the place of a node. The hazard, unless it is zero, says what is wrong if the runtime reports the place.
+// newPlace declares a seeded.Place for the code at pos, and returns the name of the variable. Unless h is zero, it is
+// the explanation for the user if the runtime finds that this code is still not deterministic.
 func (e *editor) newPlace(pos token.Pos, kind string, h Hazard) string {
 	if h != (Hazard{}) {
 		e.Causes = append(e.Causes, Cause{e.At(pos), e.function, h})
@@ -127,7 +133,7 @@ func (e *editor) newPlace(pos token.Pos, kind string, h Hazard) string {
 	return e.place(pos, e.function, kind)
 }
 
-// sharedPlace returns a place for calls that draw nothing.
+// sharedPlace returns the name of the package's seeded.Place for calls that draw no random numbers.
 func (e *editor) sharedPlace() string {
 	return e.declare("shared", `var NAME = ijongo_seeded.NewPlace(0, "")`)
 }

@@ -13,16 +13,19 @@ import (
 
 // A Hazard says why some code is not deterministic, and what to do about it.
 type Hazard struct {
-	What   string // in a template, % stands for the code
+	What   string // describes the code; named replaces the % in it
 	Kind   string // a rewrite.CauseKind
 	Remedy string
 
 	// Doubtful hazards are mostly harmless. They are named only if runs are seen to differ.
 	Doubtful bool
 
-	method string // of the runtime's Cause, if the hazard does not apply to nodes with goroutines
+	// method is the method of the runtime's Cause that is called when the code runs; "" means Ran.
+	// Starts and Selects are for hazards that do not apply to nodes with goroutines.
+	method string
 }
 
+// named returns h with code in place of the % in its description.
 func (h Hazard) named(code string) Hazard {
 	h.What = strings.Replace(h.What, "%", code, 1)
 	return h
@@ -33,7 +36,7 @@ const (
 	useCluster  = ", or test the code in a simulated cluster"
 )
 
-// The hazards that the runtime reports of code that has been edited.
+// The hazards that remain in edited code. The runtime detects when they apply.
 var (
 	earlyNumber  = Hazard{What: "% outside a run", Kind: "random", Remedy: moveIntoRun}
 	earlyTime    = Hazard{What: "% outside a run", Kind: "clock", Remedy: moveIntoRun}
@@ -70,6 +73,7 @@ var hazards = byFunction(map[Hazard]string{
 	reusedItem: `(*sync.Pool).Get`,
 })
 
+// byFunction inverts a table that has, for each hazard, the names of functions separated by white space.
 func byFunction(lists map[Hazard]string) map[string]Hazard {
 	m := map[string]Hazard{}
 	for h, list := range lists {
@@ -83,19 +87,37 @@ func byFunction(lists map[Hazard]string) map[string]Hazard {
 // unreplaced marks the use of another package's function, if that is not deterministic.
 func (e *editor) unreplaced(x ast.Expr, obj types.Object) {
 	h := e.hazardOf(x, obj)
-	isHarmless := h == Hazard{} || h == timer && e.RealClock || h == ownSource && slices.ContainsFunc(e.parents, e.makesPrivateGenerator)
-	if isHarmless {
+	if e.isHarmless(h) {
 		return
 	}
 	e.mark(x, h.named(types.ExprString(x)))
 	if call := e.callOf(x); call != nil && h == timer {
-		for _, arg := range call.Args {
-			switch types.TypeString(types.Unalias(e.Info.TypeOf(arg)), nil) {
-			case "time.Duration":
-				e.wrapOperand(arg, e.sharedPlace()+".Timer")
-			case "time.Time":
-				e.wrapOperand(arg, e.sharedPlace()+".Deadline")
-			}
+		e.wrapTimerArguments(call)
+	}
+}
+
+// isHarmless reports whether the visited node needs no mark for the hazard h.
+func (e *editor) isHarmless(h Hazard) bool {
+	switch h {
+	case Hazard{}:
+		return true
+	case timer:
+		return e.RealClock
+	case ownSource:
+		return slices.ContainsFunc(e.parents, e.makesPrivateGenerator)
+	}
+	return false
+}
+
+// wrapTimerArguments passes the duration or the deadline of a timer through the runtime, because the timer uses the
+// real clock and the code around it does not.
+func (e *editor) wrapTimerArguments(call *ast.CallExpr) {
+	for _, arg := range call.Args {
+		switch types.TypeString(types.Unalias(e.Info.TypeOf(arg)), nil) {
+		case "time.Duration":
+			e.wrapOperand(arg, e.sharedPlace()+".Timer")
+		case "time.Time":
+			e.wrapOperand(arg, e.sharedPlace()+".Deadline")
 		}
 	}
 }
@@ -134,7 +156,8 @@ func (e *editor) selectStmt(s *ast.SelectStmt) {
 	}
 }
 
-// MarkCgo marks the functions of a file with cgo. It cannot be edited, because only its translation has types.
+// MarkCgo marks each function of a file that uses cgo as a possible hazard. Such a file cannot be made deterministic,
+// because types are known only for the code that cgo generates from it.
 func (p *Package) MarkCgo(f File) {
 	for _, fn := range gocode.Funcs(f.AST) {
 		if len(fn.Body.List) > 0 {

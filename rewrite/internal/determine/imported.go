@@ -26,13 +26,16 @@ func (e *editor) imported(x ast.Expr, obj types.Object) {
 		return
 	}
 	e.Replace(e.offset(x.Pos()), e.offset(x.End()), text)
+
+	// That may have been the last use of the import, and an unused import does not compile.
 	qualifier := strings.TrimSuffix(types.ExprString(x), obj.Name())
-	if use := qualifier + anyValue[obj.Pkg().Name()]; !slices.Contains(e.kept, use) {
+	use := qualifier + anyValue[obj.Pkg().Name()]
+	if !slices.Contains(e.kept, use) {
 		e.kept = append(e.kept, use)
 	}
 }
 
-// anyValue has a value of each package whose names are replaced.
+// anyValue names an arbitrary value in each package whose uses are replaced, for a declaration "var _ = time.Now".
 var anyValue = map[string]string{"rand": "Int", "time": "Now", "maps": "Clone[map[struct{}]struct{}]"}
 
 func fullName(obj types.Object) string {
@@ -49,7 +52,8 @@ func (e *editor) replacement(x ast.Expr, obj types.Object) string {
 	name := obj.Name()
 	place := func(h Hazard) string {
 		if h.Remedy == moveIntoRun && e.isSeed() {
-			h = Hazard{} // in a run, that generator does not depend on its seed
+			// A seed may be computed outside a run, because during a run the generator ignores its seed.
+			h = Hazard{}
 		}
 		return e.newPlace(x.Pos(), shortName(obj), h.named(shortName(obj)))
 	}
@@ -60,7 +64,9 @@ func (e *editor) replacement(x ast.Expr, obj types.Object) string {
 	case "time.Now":
 		if !e.RealClock {
 			h := earlyTime
-			h.Doubtful = !e.isTakenApart(x) // as a whole, such a time counts as the start of each run
+			// A time.Time from outside a run counts as the start of each run, so it is mostly harmless.
+			// A number that was taken from it, as by time.Now().Unix(), cannot be corrected like that.
+			h.Doubtful = !e.isTakenApart(x)
 			return place(h) + ".Now"
 		}
 	case "time.Since", "time.Until", "time.Sleep":
@@ -89,6 +95,7 @@ func (e *editor) replacement(x ast.Expr, obj types.Object) string {
 	return ""
 }
 
+// globalGenerators has, for each package, the call of a place's method that replaces the package's global generator.
 var globalGenerators = map[string]string{"math/rand": ".Rand1().", "math/rand/v2": ".Rand2()."}
 
 // IsMethodOfRand reports whether a package has a type Rand with an exported method of that name.
@@ -101,7 +108,7 @@ func IsMethodOfRand(p *types.Package, name string) bool {
 	return method != nil && method.Exported()
 }
 
-// calls reports whether a node is a call of one of some functions.
+// calls reports whether n is a call of one of the functions, which are given by their full names.
 func (e *editor) calls(n ast.Node, functions ...string) bool {
 	call, ok := n.(*ast.CallExpr)
 	if !ok || call == nil {
@@ -113,7 +120,7 @@ func (e *editor) calls(n ast.Node, functions ...string) bool {
 
 // isTakenApart reports whether a method is called on the result of the visited function, as in time.Now().Unix().
 func (e *editor) isTakenApart(function ast.Expr) bool {
-	_, isSelected := e.parents[len(e.parents)-2].(*ast.SelectorExpr)
+	_, isSelected := e.grandparent().(*ast.SelectorExpr)
 	return isSelected && e.callOf(function) != nil
 }
 
@@ -129,13 +136,14 @@ func (e *editor) makesPrivateGenerator(n ast.Node) bool {
 	return e.calls(n, "math/rand/v2.New") && e.calls(n.(*ast.CallExpr).Args[0], "math/rand/v2.NewPCG", "math/rand/v2.NewChaCha8")
 }
 
-// generators returns the text before the name of a function that makes a generator at the visited node.
+// generators returns the text that replaces "rand." in a call that makes a generator, such as rand.New.
 func (e *editor) generators(place string) string {
-	return fmt.Sprintf("%s.Generators(%d == 1).", place, bit(slices.ContainsFunc(e.parents, e.keepsForLaterRuns)))
+	outlivesRun := slices.ContainsFunc(e.parents, e.keepsForLaterRuns)
+	return fmt.Sprintf("%s.Generators(%s).", place, boolExpr(outlivesRun))
 }
 
-// keepsForLaterRuns reports whether a node makes what is in it only once in a process: it is a sync.Pool, uses
-// a sync.Once of a package, or tests a variable of a package for nil.
+// keepsForLaterRuns reports whether a value that is made inside n is reused by later runs. It recognizes the literal
+// of a sync.Pool, a global sync.Once or its like, and "if global == nil { … }".
 func (e *editor) keepsForLaterRuns(n ast.Node) bool {
 	switch n := n.(type) {
 	case *ast.CompositeLit:

@@ -10,7 +10,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
-// Generic functions cannot be values, so the added file forwards to them.
+// These functions are declared in the added file, and forward to package seeded, which edited files do not import.
 const (
 	rangeFunc = `func NAME[K ijongo_seeded.Comparable, V interface{}](m map[K]V) *ijongo_seeded.Loop[K, V] { return ijongo_seeded.Range(m) }`
 	keyFunc   = `func NAME[K interface{}](key K) K { return ijongo_seeded.Key(key) }`
@@ -29,14 +29,15 @@ func (e *editor) rangeStmt(s *ast.RangeStmt) {
 	}
 }
 
-// editLoop replaces the head of a loop. One that assigns does so at the start of its body:
+// editLoop replaces the head of a loop over a map. If the loop assigns to existing variables, the assignment moves
+// to the start of its body:
 //
 //	for x.key = range m {
 //	for ijongo_l, ijongo_k, ijongo_v := ijongo_prange(m).Start(ijongo_p0); ijongo_l.Next(&ijongo_k, &ijongo_v); { x.key = ijongo_k;
 func (e *editor) editLoop(l mapLoop) {
 	e.generic = true
-	names := []string{e.Prefix + "k", e.Prefix + "v"}
-	var targets []string
+	names := []string{e.Prefix + "k", e.Prefix + "v"} // the variables that the new head declares
+	var targets []string                              // the expressions that the old head assigns to
 	for i, x := range []ast.Expr{l.Key, l.Value} {
 		if x == nil {
 			continue
@@ -50,8 +51,10 @@ func (e *editor) editLoop(l mapLoop) {
 	}
 	loop := e.Prefix + "l"
 	brace := e.offset(l.Body.Lbrace)
-	e.Replace(e.offset(l.For)+len("for"), e.offset(l.X.Pos()), fmt.Sprintf(" %s, %s, %s := %s(", loop, names[0], names[1], e.declare("range", rangeFunc)))
-	e.Insert(brace, fmt.Sprintf(").Start(%s); %s.Next(&%s, &%s); ", l.place, loop, names[0], names[1]))
+	beforeMap := fmt.Sprintf(" %s, %s, %s := %s(", loop, names[0], names[1], e.declare("range", rangeFunc))
+	afterMap := fmt.Sprintf(").Start(%s); %s.Next(&%s, &%s); ", l.place, loop, names[0], names[1])
+	e.Replace(e.offset(l.For)+len("for"), e.offset(l.X.Pos()), beforeMap)
+	e.Insert(brace, afterMap)
 	if len(targets) > 0 {
 		e.InsertFirst(brace+1, strings.Join(targets, ", ")+" = "+strings.Join(names[:len(targets)], ", ")+"; ")
 	}
@@ -66,6 +69,7 @@ func isMap(t types.Type) bool {
 	if !ok {
 		return gocode.Is[*types.Map](t)
 	}
+	// A type parameter is a map if it satisfies interface{ ~M } for one of the map types M in its constraint.
 	for _, m := range mapsIn(constraint) {
 		only := types.NewUnion([]*types.Term{types.NewTerm(true, m)})
 		if types.Implements(t, types.NewInterfaceType(nil, []types.Type{only}).Complete()) {
@@ -105,12 +109,13 @@ func (e *editor) literal(lit *ast.CompositeLit) {
 	for _, element := range lit.Elts {
 		key := element.(*ast.KeyValueExpr).Key
 		inner, ok := key.(*ast.CompositeLit)
-		if lacksType := ok && inner.Type == nil; lacksType {
+		lacksType := ok && inner.Type == nil
+		if lacksType {
 			name := elidedKeyType(lit)
 			if name == "" {
 				continue
 			}
-			e.Insert(e.offset(key.Pos()), name) // an argument needs its type
+			e.Insert(e.offset(key.Pos()), name) // the key becomes an argument, which cannot leave out its type
 		}
 		e.insertedKey(key)
 	}
@@ -127,7 +132,8 @@ func elidedKeyType(lit *ast.CompositeLit) string {
 	return ""
 }
 
-// insertedKey lets the runtime number the addresses in a key, because it cannot sort by them.
+// insertedKey passes a key that is inserted into a map through seeded.Key, if it may contain addresses. Addresses
+// differ between runs, so the runtime numbers them as they are inserted, and sorts the keys by these numbers.
 func (e *editor) insertedKey(key ast.Expr) {
 	if tv := e.Info.Types[key]; tv.Value == nil && !tv.IsNil() && mayHoldAddress(tv.Type) {
 		e.generic = true

@@ -43,18 +43,20 @@ func (e *editor) method(sel *ast.SelectorExpr, s *types.Selection) {
 	}
 }
 
-// mayBeSyncMapRange reports whether fn is the method of an interface that Range of a sync.Map can implement.
+// mayBeSyncMapRange reports whether fn is an interface's method Range(func(any, any) bool), so that the value behind
+// the interface may be a sync.Map.
 func mayBeSyncMapRange(fn *types.Func) bool {
-	signature := func(results *types.Tuple, params ...*types.Var) *types.Signature {
-		return types.NewSignatureType(nil, nil, nil, types.NewTuple(params...), results, false)
-	}
-	of := func(t types.Type) *types.Var { return types.NewParam(token.NoPos, nil, "", t) }
 	if fn.Name() != "Range" || !types.IsInterface(fn.Signature().Recv().Type()) {
 		return false
 	}
-	anything := of(types.Universe.Lookup("any").Type())
-	callback := signature(types.NewTuple(of(types.Typ[types.Bool])), anything, anything)
-	return types.Identical(fn.Type(), signature(nil, of(callback)))
+	signature := func(results *types.Tuple, params ...*types.Var) *types.Signature {
+		return types.NewSignatureType(nil, nil, nil, types.NewTuple(params...), results, false)
+	}
+	param := func(t types.Type) *types.Var { return types.NewParam(token.NoPos, nil, "", t) }
+	anyParam := param(types.Universe.Lookup("any").Type())
+	boolResult := types.NewTuple(param(types.Typ[types.Bool]))
+	callback := signature(boolResult, anyParam, anyParam)
+	return types.Identical(fn.Type(), signature(nil, param(callback)))
 }
 
 // wrapIteration is wrapReceiver for a method that iterates over a map.
@@ -66,13 +68,14 @@ func (e *editor) wrapIteration(sel *ast.SelectorExpr, s *types.Selection, wrappe
 	}
 }
 
-// canNameReceiver reports whether a selection has a receiver that is not a private field of another package.
+// canNameReceiver reports whether an edit can write the receiver of a method as an expression. It cannot for a method
+// expression, or if the method is promoted through an unexported field of another package.
 func (e *editor) canNameReceiver(s *types.Selection) bool {
 	isHidden := func(f *types.Var) bool { return !f.Exported() && f.Pkg() != e.Types }
 	return s.Kind() == types.MethodVal && !slices.ContainsFunc(gocode.Embedded(s), isHidden)
 }
 
-// wrapReceiver selects a method from another value, which a method of a place makes of the receiver:
+// wrapReceiver passes the receiver of a method through wrapper, which is a method of seeded.Place. For "SyncMap":
 //
 //	n.peers.Range(f)
 //	ijongo_p0.SyncMap(&n.peers).Range(f)
@@ -97,12 +100,12 @@ func (e *editor) wrapReceiver(sel *ast.SelectorExpr, s *types.Selection, wrapper
 }
 
 // onlyIterates reports whether the visited MapRange is in a statement like it := v.MapRange(), and only Next, Key
-// and Value of that variable are used. Then its type does not matter.
+// and Value of that variable are used. Then an iterator of another type can replace the reflect.MapIter.
 func (e *editor) onlyIterates(sel *ast.SelectorExpr) bool {
 	if e.callOf(sel) == nil {
 		return false
 	}
-	assign, ok := e.parents[len(e.parents)-2].(*ast.AssignStmt)
+	assign, ok := e.grandparent().(*ast.AssignStmt)
 	if !ok || len(assign.Lhs) != 1 {
 		return false
 	}

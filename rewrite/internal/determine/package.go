@@ -23,16 +23,16 @@ const seededPath = module.Runtime + "/seeded"
 type Package struct {
 	Types  *types.Package
 	Info   *types.Info
-	Prefix string                 // of added names
+	Prefix string                 // begins each added name
 	Stem   string                 // follows the prefix, and differs between a package and its test files
-	At     func(token.Pos) string // spells a position
+	At     func(token.Pos) string // formats a position
 
 	RealClock bool                   // the clock and timers are left alone
 	IsRandom  func(path string) bool // reports whether an imported package draws random numbers and is not edited
 
 	Causes []Cause // what Edit has found
 
-	declarations []string // with ijongo_ for the prefix
+	declarations []string // the source of the added file, in which ijongo_ stands for Prefix
 	imports      map[string]bool
 	places       map[string]int // how many there are of each kind in each function
 }
@@ -53,7 +53,7 @@ type Cause struct {
 	Hazard
 }
 
-// Text returns the added file from its imports on, or "" if none is needed. It has ijongo_ for the prefix.
+// Text returns the added file without its package clause, or "" if none is needed. In it, ijongo_ stands for Prefix.
 func (p *Package) Text() string {
 	if len(p.declarations) == 0 {
 		return ""
@@ -65,7 +65,8 @@ func (p *Package) Text() string {
 	return b.String() + "\n" + strings.Join(p.declarations, "\n\n") + "\n"
 }
 
-// declare adds a declaration in which NAME stands for its name, unless the package has it. It returns the name.
+// declare adds the declaration in text, unless the package has it already, and returns the declared name.
+// That name consists of Prefix, Stem and suffix, and replaces the word NAME in text.
 func (p *Package) declare(suffix, text string) string {
 	text = strings.Replace(text, "NAME", "ijongo_"+p.Stem+suffix, 1)
 	if !slices.Contains(p.declarations, text) {
@@ -82,13 +83,14 @@ func (p *Package) declare(suffix, text string) string {
 	return p.Prefix + p.Stem + suffix
 }
 
-// declareNext is like declare, for a declaration that serves one place.
+// declareNext is like declare, with a new number as the suffix.
 func (p *Package) declareNext(text string) string {
 	return p.declare(strconv.Itoa(len(p.declarations)), text)
 }
 
-// place declares a seeded.Place, and returns its name. Saved inputs depend on its key. So the key is made of
-// what most edits keep: the function, the kind of place, and how many of that kind precede it in the function.
+// place declares a seeded.Place, and returns its name. A saved input replays only while the keys of its places stay
+// the same. So the key does not depend on the line, but on what survives most changes of the source: the function,
+// the kind of place, and how many places of that kind precede it in the function.
 func (p *Package) place(pos token.Pos, function, kind string) string {
 	if p.places == nil {
 		p.places = map[string]int{}
@@ -115,15 +117,16 @@ func (p *Package) markWith(method string, f File, n ast.Node, parents []ast.Node
 		}
 		n = parent
 	}
-	p.declarations = append(p.declarations, "func init() { "+cause+".Ran() }") // it initializes a variable
+	// No statement encloses the node, so it is in the initializer of a global variable, which always runs.
+	p.declarations = append(p.declarations, "func init() { "+cause+".Ran() }")
 }
 
-// bit spells a boolean without true and false, which the package may have declared otherwise.
-func bit(b bool) int {
+// boolExpr returns an expression with the value b. It avoids true and false, which the package may have redeclared.
+func boolExpr(b bool) string {
 	if b {
-		return 1
+		return "1 == 1"
 	}
-	return 0
+	return "0 == 1"
 }
 
 func isClause(s ast.Stmt) bool {

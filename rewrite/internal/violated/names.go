@@ -13,7 +13,7 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// historyChecks are those that package history passes to the function that it is given.
+// historyChecks are the names of the checks that package history reports, in a harness that calls history.New.
 var historyChecks = []string{
 	"revisions do not go back",
 	"a watch gets each revision once, in order",
@@ -29,23 +29,24 @@ var (
 	letter     = regexp.MustCompile(`\pL`)
 )
 
-// A collector gathers the names in some code.
+// A collector gathers the names of the checks that declarations may report. Each name is a regular expression.
 type collector struct {
 	*types.Info // of the current declaration
 
-	names   []string
-	others  []string // the strings that may reach Violated by a variable
-	uses    int      // of functions that state a check
-	settled int      // the uses whose name is known
+	names    []string // the names that are passed directly, as in Violated("no lost writes")
+	others   []string // the strings that may reach Violated through a variable
+	uses     int      // the number of uses of functions that state a check
+	resolved int      // how many of these uses have added to names
 }
 
+// namesIn returns the names of the checks in code. If the name of a check is unknown, any string may be that name.
 func namesIn(code []declaration) []string {
 	var c collector
 	for _, d := range code {
 		c.Info = d.Info
 		ast.PreorderStack(d.Node, nil, c.visit)
 	}
-	if c.settled < c.uses {
+	if c.resolved < c.uses {
 		return append(c.names, c.others...)
 	}
 	return c.names
@@ -72,26 +73,31 @@ func (c *collector) visit(n ast.Node, stack []ast.Node) bool {
 
 func (c *collector) visitCall(call *ast.CallExpr, stack []ast.Node) {
 	f, ok := typeutil.Callee(c.Info, call).(*types.Func)
+	if !ok || len(call.Args) == 0 {
+		return
+	}
 	switch {
-	case !ok || len(call.Args) == 0:
 	case f.FullName() == module.Runtime+"/history.New":
 		c.names = append(c.names, historyChecks...)
-	case isViolated(f):
-		c.settle(call.Args[0])
+	case isViolated(f): // visit counts the use, at the function's name
+		c.resolve(call.Args[0])
 	case c.isClusterCall(call) && addsCheck(f) && slices.ContainsFunc(stack, c.isClusterCall):
+		// The check is added inside a callback, such as a client, so it exists only during a run.
 		c.uses++
-		c.settle(call.Args[0])
+		c.resolve(call.Args[0])
 	}
 }
 
-func (c *collector) settle(argument ast.Expr) {
+// resolve records the name that an argument gives a check, if the source shows enough of it.
+func (c *collector) resolve(argument ast.Expr) {
 	if name, ok := c.name(argument, letter); ok {
 		c.names = append(c.names, name)
-		c.settled++
+		c.resolved++
 	}
 }
 
-// isViolated goes by the name alone, because the user's own interface may stand for a cluster.
+// isViolated reports whether o is a function that reports a violation. It compares only the name, because the user
+// may call the cluster through an interface.
 func isViolated(o types.Object) bool {
 	f, ok := o.(*types.Func)
 	return ok && (f.Name() == "Violated" || f.Name() == "ViolatedIn")
@@ -101,7 +107,7 @@ func addsCheck(f *types.Func) bool {
 	return slices.Contains([]string{"Always", "Finally", "WithoutOne"}, f.Name())
 }
 
-// consumes reports whether a node is a call whose arguments do not come back as names.
+// consumes reports whether n is a call, such as log.Print, whose arguments need not be considered as names of checks.
 func (c *collector) consumes(n ast.Node) bool {
 	call, ok := n.(*ast.CallExpr)
 	if !ok {
@@ -121,12 +127,12 @@ func (c *collector) isClusterCall(n ast.Node) bool {
 	return f != nil && f.Signature().Recv() != nil && f.Pkg().Path() == module.Runtime+"/cluster"
 }
 
-// name returns the pattern of an expression, and reports whether it is constant or has some least text. A pattern
-// without that would match almost any name.
-func (c *collector) name(x ast.Expr, least *regexp.Regexp) (string, bool) {
+// name returns the pattern of an expression, and reports whether it is specific enough: it is a constant, or it
+// contains the required text, a letter or a word. A pattern such as ".*: .*" would match almost any name.
+func (c *collector) name(x ast.Expr, required *regexp.Regexp) (string, bool) {
 	pattern := c.pattern(x)
 	_, isConstant := c.text(x)
-	return pattern, isConstant || least.MatchString(pattern)
+	return pattern, isConstant || required.MatchString(pattern)
 }
 
 // pattern returns a regular expression for the values of an expression.
@@ -145,11 +151,16 @@ func (c *collector) pattern(x ast.Expr) string {
 	return anyText
 }
 
+// formatted returns the pattern for the result of a call: "key .* is lost" for fmt.Sprintf("key %d is lost", k).
 func (c *collector) formatted(call *ast.CallExpr) (pattern string) {
-	switch f := typeutil.StaticCallee(c.Info, call); {
-	case f != nil && f.FullName() == "fmt.Sprintf":
+	f := typeutil.StaticCallee(c.Info, call)
+	if f == nil {
+		return anyText
+	}
+	switch f.FullName() {
+	case "fmt.Sprintf":
 		return formatVerb.ReplaceAllString(c.pattern(call.Args[0]), anyText)
-	case f != nil && f.FullName() == "fmt.Sprint":
+	case "fmt.Sprint":
 		for _, arg := range call.Args {
 			pattern += c.pattern(arg)
 		}
@@ -158,7 +169,7 @@ func (c *collector) formatted(call *ast.CallExpr) (pattern string) {
 	return anyText
 }
 
-// text returns the value of a constant string. Each byte that is no UTF-8 is replaced, as it is in a failure's key.
+// text returns the value of a constant string. Invalid UTF-8 is replaced, as it is in a failure's key.
 func (c *collector) text(x ast.Expr) (string, bool) {
 	value := c.Types[x].Value
 	if value == nil || value.Kind() != constant.String {

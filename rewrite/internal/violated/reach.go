@@ -26,7 +26,8 @@ type declaration struct {
 
 type program map[symbol][]declaration
 
-// Names returns regular expressions for the names, by fuzz function. It leaves out a function that has none.
+// Names returns, for each fuzz function, regular expressions for the names of the checks that it may report.
+// It leaves out a function without such checks.
 func Names(list []*packages.Package) map[string][]string {
 	p := program{}
 	for _, pkg := range list {
@@ -39,7 +40,8 @@ func Names(list []*packages.Package) map[string][]string {
 		if !strings.HasPrefix(s.name, "Fuzz") {
 			continue
 		}
-		if names := append(all[s.name], namesIn(p.reach(s))...); len(names) > 0 {
+		names := append(all[s.name], namesIn(p.reach(s))...) // several packages may have a function of this name
+		if len(names) > 0 {
 			slices.Sort(names)
 			all[s.name] = slices.Compact(names)
 		}
@@ -52,8 +54,11 @@ func (p program) add(pkg *packages.Package, file *ast.File) {
 	for _, decl := range file.Decls {
 		switch d := decl.(type) {
 		case *ast.FuncDecl:
-			switch name := d.Name.Name; {
-			case name == "init", name == "main", name == "TestMain", d.Recv != nil && d.Name.IsExported():
+			name := d.Name.Name
+			isEntryPoint := name == "init" || name == "main" || name == "TestMain"
+			isExportedMethod := d.Recv != nil && d.Name.IsExported() // a dependency may call it through an interface
+			switch {
+			case isEntryPoint || isExportedMethod:
 				note(implicit, d)
 			case d.Recv != nil:
 				note(symbol{name: name}, d)
@@ -70,7 +75,7 @@ func (p program) add(pkg *packages.Package, file *ast.File) {
 	}
 }
 
-// reach returns the code that may run if a function does.
+// reach returns the declarations that root or the implicit code refers to, directly or indirectly, and their own.
 func (p program) reach(root symbol) []declaration {
 	reached := slices.Concat(p[implicit], p[root])
 	seen := map[symbol]bool{implicit: true, root: true}
