@@ -20,19 +20,22 @@ import (
 
 // This file tests a property: after harmless edits, a shrunk scenario fails while its bug is there, and passes once
 // it is fixed. It may also say that it no longer applies, but seldom.
+//
+// A draw is a test server with a random bug and random traits; see newDraw. A round edits the server's source, and
+// replays the scenarios of a group of draws.
 
-// timingBugs need a crash or a delay at the right moment, while clients write. Their scenarios name places in
-// the code, which those of the other bugs seldom do.
+// timingBugs need a crash or a delay at the right moment, while clients write. So their scenarios name places in
+// the code, which an edit can move. The scenarios of other bugs seldom do.
 var timingBugs = []string{"truncate-first", "unlink-first", "leftover-file", "stale-copy", "no-fsync"}
 
 // Builds and searches take most of the time, so both are shared.
 const (
-	drawsPerRound  = 4 // a group of draws, which get the same edits
+	drawsPerRound  = 4 // the size of a group of draws, which share a build and get the same edits
 	roundsPerGroup = 5 // rounds that replay the same scenarios
 )
 
-// newBuggyDraw returns the draw with a number, and gives it one of the timingBugs if it has no bug, and sometimes
-// in place of its own. So half of all draws have one.
+// newBuggyDraw is like newDraw, but the draw always has a bug. A draw without a bug gets one of the timingBugs,
+// and so does a quarter of the other draws. In all, half of the draws have a timing bug.
 func newBuggyDraw(number int) *sample {
 	d := newDraw(number)
 	r := rand.New(rand.NewPCG(uint64(number), 1))
@@ -44,7 +47,7 @@ func newBuggyDraw(number int) *sample {
 	return d
 }
 
-// edits replays the scenarios of many draws after edits, and prints those with a wrong verdict.
+// edits replays the scenarios of many draws after edits, and prints each scenario that gets a wrong verdict.
 func edits(flags *flag.FlagSet) action {
 	rounds := flags.Int("rounds", 25, fmt.Sprintf("make `N` rounds of %d draws", drawsPerRound))
 	from := flags.Int("seed", 1, "begin with the round `N`")
@@ -85,7 +88,7 @@ func (c exitCodes) String() string {
 	return fmt.Sprintf("%d fail, %d pass, %d are inconclusive", c.failed, c.passed, c.neither)
 }
 
-// run makes some rounds, and returns an error unless the property holds.
+// run makes the rounds, starting with the number from, and returns an error unless the property holds.
 func (t *editTrial) run(ctx context.Context, from, rounds int) error {
 	for number := from; number < from+rounds; number++ {
 		if err := t.round(ctx, number); err != nil {
@@ -105,7 +108,7 @@ func (t *editTrial) run(ctx context.Context, from, rounds int) error {
 	return nil
 }
 
-// round finds the bugs of some draws, edits the server, and replays their scenarios before and after the fix.
+// round finds the bugs of a group of draws, edits the server, and replays their scenarios before and after the fix.
 func (t *editTrial) round(ctx context.Context, number int) error {
 	module := filepath.Join(t.dir, "edits") // one path for all rounds, which then share Go's build cache
 	if err := errors.Join(os.RemoveAll(module), writeVerdictModule(module)); err != nil {
@@ -158,7 +161,8 @@ func (t *editTrial) find(ctx context.Context, module string, group int) (*drawnP
 	}
 	p.draws = nil
 	for _, d := range draws {
-		switch saved, unread := judge.Committed(p.dir, d.Test()); {
+		saved, unread := judge.Committed(p.dir, d.Test())
+		switch {
 		case len(unread) > 0:
 			return nil, errors.Join(unread...)
 		case len(saved) == 0:

@@ -24,8 +24,8 @@ type sourceEdit struct {
 	apply func(module string) error
 }
 
-// harmlessEdits returns the edits that neither add a bug nor fix one. Renames come last, because the rules have
-// the first names.
+// harmlessEdits returns the edits that neither add a bug nor fix one. Renames come last, because the rules match
+// the original names.
 func harmlessEdits() ([]sourceEdit, error) {
 	rules, err := mutant.Parse("bench/edits.rules", strings.NewReader(editRules))
 	var all []sourceEdit
@@ -42,18 +42,20 @@ func harmlessEdits() ([]sourceEdit, error) {
 }
 
 // drawEdits returns two to six of the edits, in their order.
-func drawEdits(all []sourceEdit, seed int) (some []sourceEdit) {
+func drawEdits(all []sourceEdit, seed int) (drawn []sourceEdit) {
 	r := rand.New(rand.NewPCG(uint64(seed), 2))
 	chosen := r.Perm(len(all))[:2+r.IntN(5)]
 	slices.Sort(chosen)
 	for _, i := range chosen {
-		some = append(some, all[i])
+		drawn = append(drawn, all[i])
 	}
-	return some
+	return drawn
 }
 
 // fixBugs removes all bugs. Like a real fix it deletes statements, so that a scenario may lose its place.
 func fixBugs(module string) error {
+	// The server guards each bug with s.Has("NAME"). An if statement without inner blocks whose condition ends with
+	// such a call is deleted. The remaining calls become false.
 	isOn := `s\.Has\("(` + strings.Join(slices.Concat(bugs, replicaBugs, timingBugs), "|") + `)"\)`
 	deleteBlocks := replaceAll(`(?m)^\t+if ([^{}\n]* && )?`+isOn+` \{[^{}]*\}\n`, "")
 	if err := deleteBlocks(module); err != nil {
@@ -62,7 +64,7 @@ func fixBugs(module string) error {
 	return replaceAll(isOn, "false")(module)
 }
 
-// replaceAll returns a function that replaces all matches of a pattern in the server. There must be some.
+// replaceAll returns a function that replaces all matches of a pattern in the server, and fails if nothing matches.
 func replaceAll(pattern, template string) func(module string) error {
 	matches := regexp.MustCompile(pattern)
 	return func(module string) error {

@@ -60,7 +60,8 @@ func (s electionSearch) count(ctx context.Context, ijongo, dir string, seed int)
 		args = append(args, "-set="+setting)
 	}
 	var campaign string
-	for _, runs := range []int{5, s.runs} { // the second search takes the build of the first
+	// A short search comes first and makes the build, so that the measured search does not pay for it.
+	for _, runs := range []int{5, s.runs} {
 		campaign = filepath.Join(dir, fmt.Sprint(runs))
 		own := []string{fmt.Sprint("-execs=", runs), "-dir=" + campaign, "."}
 		if _, cpu, err = timeCommand(ctx, s.dir, ijongo, slices.Concat(args, own)...); err != nil {

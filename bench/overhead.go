@@ -65,13 +65,14 @@ func (p probedExample) printCPU(ctx context.Context, runs int) error {
 		return err
 	}
 	fmt.Println("| raft | runs in a CPU second | world | copies | search, annotations and determinism | raft and its node |\n|---|---|---|---|---|---|")
-	for _, row := range []struct {
+	rows := []struct {
 		name  string
 		flags []string
 	}{
 		{"with its sidecar", nil},
 		{"without a sidecar", []string{"-annotations", filepath.Join(p.results, "empty.ijon")}},
-	} {
+	}
+	for _, row := range rows {
 		if err := p.search(ctx, runs, true, row.flags...); err != nil {
 			return err
 		}
@@ -84,8 +85,9 @@ func (p probedExample) printCPU(ctx context.Context, runs int) error {
 			return err
 		}
 		fmt.Printf("| %s | %.0f |", row.name, float64(runs)/total.Seconds())
+		foreground := total - times[inBackground]
 		for _, t := range times[:inBackground] {
-			fmt.Printf(" %.1f%% |", 100*float64(t)/float64(total-times[inBackground]))
+			fmt.Printf(" %.1f%% |", 100*float64(t)/float64(foreground))
 		}
 		fmt.Println()
 	}
@@ -131,7 +133,9 @@ var partFunctions = [inBackground]*regexp.Regexp{
 
 // divideProfile adds up the output of pprof -traces for each part.
 func divideProfile(traces string) (times [inBackground + 1]time.Duration, total time.Duration, err error) {
-	for _, sample := range regexp.MustCompile(`-+\+-+\n`).Split(traces, -1)[1:] {
+	separator := regexp.MustCompile(`-+\+-+\n`) // a line such as -----+-----
+	samples := separator.Split(traces, -1)[1:]  // a header comes first
+	for _, sample := range samples {
 		amount, stack, ok := strings.Cut(strings.TrimSpace(sample), " ")
 		if !ok {
 			continue

@@ -16,7 +16,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// This file decides what an edit of a cluster's source leaves of its coverage and its sweep.
+// This file decides which results of earlier campaigns still hold after the user has edited a cluster's source.
+// The results are the coverage of edges, and the [Sweep]: the lists of cases that a search tries once each.
+// A row of such a list has the cases of one subject, such as the faults at one place in the code.
 
 // withAnnotations returns a fingerprint that also covers what only the binary knows: its states, the checks among its
 // annotations, and the faults and checks that its go.mod turns on.
@@ -51,11 +53,11 @@ func withAnnotations(p fingerprint.Program, d *wire.Description, functions outli
 // A sourceEdit is the difference between the code of the previous campaign and the code of this campaign.
 type sourceEdit struct {
 	before, after *fingerprint.Program
-	sites         map[string][]string // by function, after the edit; a bundle has none
+	sites         map[string][]string // the sites of each function after the edit; empty for a bundle, which has no source
 
-	functions   []string // that are new or have changed, as PACKAGE.NAME
-	affectsRuns bool     // it has changed code that earlier runs may have used
-	redeclares  bool     // it has changed more than functions, so other arguments and timers may exist
+	functions   []string // the functions that are new or have changed, as PACKAGE.NAME
+	affectsRuns bool     // the edit has changed code that earlier runs may have used
+	redeclares  bool     // the edit has changed more than functions, so other arguments and timers may exist
 }
 
 // newSourceEdit compares two fingerprints. The edges are the coverage before the edit.
@@ -70,12 +72,16 @@ func newSourceEdit(before, after *fingerprint.Program, edges []*cover.Edge, func
 	}
 	for importPath, p := range before.Packages {
 		now := after.Packages[importPath]
-		e.redeclares = e.redeclares || p.Version != now.Version || p.Rest != now.Rest
-		e.affectsRuns = e.affectsRuns || e.redeclares
+		if p.Version != now.Version || p.Rest != now.Rest {
+			e.redeclares = true
+			e.affectsRuns = true
+		}
 		for name := range p.Functions {
 			n, hasCounters := hits[importPath+"."+name]
 			mayHaveRun := n > 0 || !hasCounters
-			e.affectsRuns = e.affectsRuns || mayHaveRun && e.changes(importPath, name)
+			if mayHaveRun && e.changes(importPath, name) {
+				e.affectsRuns = true
+			}
 		}
 	}
 	for importPath, p := range after.Packages {
@@ -88,7 +94,7 @@ func newSourceEdit(before, after *fingerprint.Program, edges []*cover.Edge, func
 	return e
 }
 
-// declarationOf returns the function that has an edge, or that has the literal with the edge.
+// declarationOf returns the declared function around an edge, which may be in one of its function literals.
 func declarationOf(edge *cover.Edge) string {
 	name, _, _ := strings.Cut(edge.Func+".", ".func.")
 	return strings.TrimSuffix(name, ".")
@@ -98,7 +104,7 @@ func (e *sourceEdit) changes(importPath, function string) bool {
 	return e.before.Packages[importPath].Function(function).Sum != e.after.Packages[importPath].Function(function).Sum
 }
 
-// A fate is what an edit makes of a row of the sweep. Of several fates, the greatest applies.
+// A fate is what happens to a row of the sweep after an edit. If a row has several fates, the greatest applies.
 type fate int
 
 const (
@@ -137,19 +143,27 @@ func (e *sourceEdit) apply(p *cover.Profile) (reopened []string) {
 	return reopened
 }
 
-// follow returns the name and the fate of a row after the edit.
+// follow returns the name and the fate of a row after the edit. The name changes if it has a line that has moved.
 func (e *sourceEdit) follow(list string, row wire.CrossRow) (string, fate) {
-	isUnreachable := !slices.ContainsFunc(row.Bins, func(b wire.CrossBin) bool { return b.Tries > 0 || !b.GivenUp })
-	namesNoCode := list == "changes" || list == "timers"
-	if e.affectsRuns && isUnreachable || e.redeclares && namesNoCode {
+	mayBeReachable := func(b wire.CrossBin) bool { return b.Tries > 0 || !b.GivenUp }
+	wasUnreachable := !slices.ContainsFunc(row.Bins, mayBeReachable)
+	if wasUnreachable && e.affectsRuns { // the edit may have made it reachable
 		return "", rowDropped
 	}
-	if list == "changes" && e.affectsRuns && e.changesOperation(row.Name) {
+	namesCode := list != "changes" && list != "timers"
+	if namesCode {
+		return e.followTrigger(row)
+	}
+	hasEditedOperation := list == "changes" && e.affectsRuns && e.changesOperation(row.Name)
+	if e.redeclares || hasEditedOperation {
 		return "", rowDropped
 	}
-	if namesNoCode {
-		return row.Name, rowKept
-	}
+	return row.Name, rowKept
+}
+
+// followTrigger is follow for a row whose name is the trigger of a step, and so refers to a place in the code.
+func (e *sourceEdit) followTrigger(row wire.CrossRow) (string, fate) {
+	// The parser takes only whole scenarios, so give the trigger an arbitrary action.
 	s, err := scenario.Parse([]byte("ijongo scenario 1\nwhen " + row.Name + ": kill it"))
 	if err != nil { // no step could wait for it
 		return "", rowDropped
@@ -174,10 +188,10 @@ func (e *sourceEdit) follow(list string, row wire.CrossRow) (string, fate) {
 	return trigger.String(), worst
 }
 
-// changesOperation reports whether the name of a changed function ends with the operation of a change, as handlePut
-// ends with Put. The coverage does not record which further functions an operation reaches.
-func (e *sourceEdit) changesOperation(change string) bool {
-	operation, _, _ := strings.Cut(strings.ToLower(change), " ")
+// changesOperation guesses whether the edit affects the operation in a row of the list "changes". The coverage does not
+// record which functions an operation reaches, so it goes by their names: an edit of handlePut affects Put.
+func (e *sourceEdit) changesOperation(rowName string) bool {
+	operation, _, _ := strings.Cut(strings.ToLower(rowName), " ")
 	method := operation[strings.LastIndexByte(operation, '.')+1:]
 	return slices.ContainsFunc(e.functions, func(name string) bool { return strings.HasSuffix(strings.ToLower(name), method) })
 }
@@ -214,9 +228,11 @@ func (e *sourceEdit) stateFate(name string) fate {
 func (e *sourceEdit) followCaller(caller string) (string, fate) {
 	name, _, _ := strings.Cut(caller, " ")
 	f := e.lookUp(name)
-	before, after := f.before.Calls, f.after.Calls
+	before := f.before.Calls
+	after := f.after.Calls
 	if f.isLiteral {
-		before, after = f.before.LiteralCalls, f.after.LiteralCalls
+		before = f.before.LiteralCalls
+		after = f.after.LiteralCalls
 	}
 	if len(after) < len(before) { // the call may be among the deleted calls
 		return "", rowDropped
@@ -251,11 +267,11 @@ func (e *sourceEdit) functionFate(f functionEdit) fate {
 	return rowKept
 }
 
-// wrappers spells the functions that the compiler makes for some statements as if they were literals.
+// wrappers renames the functions that the compiler makes for go, defer and range statements, as if they were literals.
 var wrappers = strings.NewReplacer(".gowrap", ".func", ".deferwrap", ".func", "-range", ".func")
 
-// lookUp returns the function that a trigger names, or the zero value. Callers have only the end of their import
-// path. If that fits several functions, a changed function is preferred.
+// lookUp returns the function that a trigger names, or the zero value. The name of a system call's caller has only the
+// end of its import path. If that fits several functions, a changed function is preferred.
 func (e *sourceEdit) lookUp(name string) (found functionEdit) {
 	name = wrappers.Replace(name)
 	end, function, ok := annot.SplitFunc(name)
@@ -267,8 +283,9 @@ func (e *sourceEdit) lookUp(name string) (found functionEdit) {
 		if !fits || p.Function(function).Sum == "" {
 			continue
 		}
-		saysNothing := found.before.Sum == found.after.Sum && found.before.Calls == nil // as of a downloaded package
-		if saysNothing || e.changes(importPath, function) {
+		// A downloaded package claims to have every function, without calls. Any other match is better than that.
+		isWeakMatch := found.before.Sum == found.after.Sum && found.before.Calls == nil
+		if isWeakMatch || e.changes(importPath, function) {
 			found.before = p.Function(function)
 			found.after = e.after.Packages[importPath].Function(function)
 		}

@@ -11,19 +11,19 @@ import (
 // Growth says when the search of a library has reached an edge, a bin or a value that no search in its directory
 // had reached. With a goal, only the bins and values of the goal count.
 //
-// A [Find] is something else. The search keeps no input of its first random runs, and later it also keeps an
-// input that only takes a loop more often.
+// Growth differs from a [Find], which is an input that the search keeps. The first random runs reach new code but are
+// not kept, and a later input may be kept although it only takes a loop more often.
 type Growth struct {
 	Run       uint64        // the last run that has reached something new, or 0
 	When      time.Duration // elapsed at that run
 	What      string        `json:",omitempty"` // one thing that was new in that run
 	Late      int           // the number of such runs in the last quarter of all runs
-	RecordRun uint64        `json:",omitempty"` // the last run that has improved the record of a max or its like
+	RecordRun uint64        `json:",omitempty"` // the last run that has improved the record of an annotation such as max
 }
 
 // A growthLog collects the gains of all workers.
 type growthLog struct {
-	last  *Growth  // nil until a worker reports a gain, which that of a cluster never does
+	last  *Growth  // nil until a worker reports a gain; the workers of a cluster never do
 	runs  []uint64 // each run that has reached something new
 	edges map[uint32]bool
 	bins  map[uint32]bool
@@ -42,7 +42,8 @@ func (s *search) receiveGain(worker int, g *wire.Gain) {
 		log.last = new(Growth)
 	}
 	news := slices.Concat(s.newBins(g.Bins), s.newEdges(g.Edges))
-	if len(news) > 0 { // values do not count here, or every set would prove its own worth
+	// Only new bins and edges earn credit. If new values did, every //ijon:set would seem useful for its own values.
+	if len(news) > 0 {
 		s.tally.credit(creditTo(s.desc, g.Causes, wire.Yield{Gained: 1}))
 	}
 	for _, r := range g.Readings {
@@ -66,7 +67,7 @@ func (s *search) receiveGain(worker int, g *wire.Gain) {
 // aimsAt reports whether an annotation with a goal counts for this search.
 func (s *search) aimsAt(goal string) bool { return s.Goal == "" || s.Goal == goal }
 
-// newEdges notes edges that a worker has taken, and describes those that no run had taken.
+// newEdges records the edges that a worker has taken, and describes each edge that no earlier run had taken.
 func (s *search) newEdges(edges []uint32) (news []string) {
 	for _, n := range edges {
 		known := s.growth.edges[n] || s.cover.past.edges[n] > 0
@@ -98,10 +99,10 @@ func (l *growthLog) show(p *Progress) {
 	}
 	p.Growth = new(*l.last)
 	p.Growth.Late = inLastQuarter(l.runs, p.Runs)
-	p.Edges = max(p.Edges, len(l.edges)) // a worker counts neither failing runs nor those of other workers
+	p.Edges = max(p.Edges, len(l.edges)) // a worker's own count lacks the edges of failing runs and of other workers
 }
 
-// inLastQuarter returns how many of some sorted runs are in the last quarter of all runs.
+// inLastQuarter returns how many of the run numbers, which are sorted, are in the last quarter of all runs.
 func inLastQuarter(runs []uint64, all uint64) int {
 	early, _ := slices.BinarySearch(runs, all-all/4+1)
 	return len(runs) - early

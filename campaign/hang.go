@@ -16,7 +16,7 @@ const hangKey = "hang"
 // hung returns the outcome of a run that was ended after the timeout.
 func hung(timeout time.Duration, printed string) wire.Outcome {
 	stacks := stacksOfRun(printed)
-	if stacks == "" { // a cluster has selected them itself
+	if stacks == "" { // a cluster prints only the relevant stacks
 		stacks = steady(printed)
 	}
 	text := fmt.Sprintf("the run takes longer than %v; the target's goroutines are:\n%s", timeout, stacks)
@@ -27,13 +27,16 @@ func hung(timeout time.Duration, printed string) wire.Outcome {
 // user's other goroutines follow, because the run may be waiting for one of them.
 func stacksOfRun(dump string) string {
 	const engine = "\ngithub.com/ijongo/ijongo/runtime/fuzz."
-	stacks := []string{""}
+	stacks := []string{""} // the first is reserved for the run
 	for _, stack := range crash.Stacks(dump) {
-		switch calls := userCalls(stack); {
-		case strings.Contains(stack, engine+"(*runner).invoke("):
+		calls := userCalls(stack)
+		isRun := strings.Contains(stack, engine+"(*runner).invoke(")
+		if isRun {
 			stacks[0] = calls
-		case calls == "" || strings.Contains(stack, engine) || strings.Contains(stack, "\ntesting.(*M).Run("):
-		case !slices.Contains(stacks, calls):
+			continue
+		}
+		isFramework := strings.Contains(stack, engine) || strings.Contains(stack, "\ntesting.(*M).Run(")
+		if calls != "" && !isFramework && !slices.Contains(stacks, calls) {
 			stacks = append(stacks, calls)
 		}
 	}

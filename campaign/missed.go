@@ -13,8 +13,9 @@ import (
 	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
-// worthRunning returns the first of some functions that never ran which the harness of a library should run, or
-// nil. Such a harness has to avoid goroutines, and gains nothing from a function that only returns a text.
+// worthRunning chooses a function to recommend to the author of a library's harness, or returns nil. Missed are the
+// functions that never ran. It skips concurrent functions, because such a harness has to avoid goroutines, and
+// functions that only return a string, such as String methods.
 func worthRunning(missed []cover.Function, read func(file string) ([]byte, error)) *cover.Function {
 	decls := declarations(missed, read)
 	concurrent := concurrentNames(slices.Collect(maps.Values(decls)))
@@ -90,7 +91,7 @@ func concurrentNames(decls []*ast.FuncDecl) map[string]bool {
 	return names
 }
 
-// reachable returns some names, and all names to which next leads from them.
+// reachable returns the names in from, and all names to which next leads from them, directly or indirectly.
 func reachable(from []string, next map[string][]string) map[string]bool {
 	seen := map[string]bool{}
 	for queue := slices.Clone(from); len(queue) > 0; queue = queue[1:] {

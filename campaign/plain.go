@@ -22,17 +22,18 @@ import (
 // numbers and map orders that follow from the input. Plain go test then passes, or fails by luck. So it counts
 // as a regression test only after the saved input has failed in a build without instrumentation.
 
-// That build runs an input as often as its confirmation has, and then up to these limits.
+// The plain build runs an input at least as often as it was run to confirm the failure. It then continues until it
+// reaches one of these limits.
 const (
 	plainRuns = 100
 	plainTime = 2 * time.Second
 )
 
-// A sleep takes no time in the copy, but may take hours in that build. These limits end the trials. A hang
-// gets its timeout in addition.
+// A sleep takes no time in the instrumented copy, but may take hours in the plain build. These limits end the trials.
+// For a hang, the timeout of each run is added.
 const (
-	plainRunLimit = 3 * time.Second
-	plainLimit    = 10 * time.Second
+	plainRunLimit = 3 * time.Second  // for one run
+	plainLimit    = 10 * time.Second // for all runs
 )
 
 // note returns the note for the input of a failure in testdata.
@@ -49,11 +50,13 @@ func (t *triage) note(f *Failure) (n args.Note) {
 	return n
 }
 
-// worthPlainBuild reports whether the result of plain go test is open, and is needed. With shrinking off, the
-// user wants no further work, but package sim refuses an input that has not been tried.
+// worthPlainBuild reports whether plain go test may fail with the input, and it is worth a build to find out.
 func (r *refiner) worthPlainBuild(f *Failure) bool {
-	mayFail := f.GoFile != "" && f.Hits > 0 && !f.InCopy && len(f.Chain) == 0 // a trigger needs its annotation
-	return r.Target.BuildPlain != nil && mayFail && (f.Events || !r.Unminimized)
+	isReproducible := f.GoFile != "" && f.Hits > 0
+	needsCopy := f.InCopy || len(f.Chain) > 0 // a trigger needs its annotation
+	// With shrinking off, the user wants no further work. But package sim refuses events that have not been tried.
+	isWanted := !r.Unminimized || f.Events
+	return r.Target.BuildPlain != nil && isReproducible && !needsCopy && isWanted
 }
 
 // tryPlain sets GoTestCount if plain go test fails with the saved input as reliably as the copy does.
@@ -66,9 +69,11 @@ func (r *refiner) tryPlain(ctx context.Context, f *Failure) error {
 	}
 	binary := r.Folder.plainBinary()
 	if !r.builtPlain {
-		if err := r.Target.BuildPlain(ctx, binary); ctx.Err() != nil {
+		err := r.Target.BuildPlain(ctx, binary)
+		if ctx.Err() != nil {
 			return ctx.Err()
-		} else if err != nil { // the harness may need what a sidecar adds
+		}
+		if err != nil { // the harness may need what a sidecar adds
 			r.Logf("plain go test does not build: %s", quote.Line(err.Error()))
 			return nil
 		}
@@ -89,7 +94,7 @@ func (r *refiner) mayDependOnClock(ctx context.Context, f *Failure) (bool, error
 		return false, nil
 	}
 	own, err := r.runner.Run(ctx, f.Input, false)
-	mayHaveUsed := own.UsedClock || repro.Fatal(own.Fault) // a dead process does not tell
+	mayHaveUsed := own.UsedClock || repro.Fatal(own.Fault) // a process that has died cannot report UsedClock
 	if err != nil || !mayHaveUsed {
 		return false, err
 	}
@@ -117,10 +122,15 @@ func (r *refiner) countPlain(ctx context.Context, binary string, f *Failure) err
 	ctx, cancel := context.WithTimeout(ctx, plainLimit+time.Duration(f.Runs)*r.hangTime(f))
 	defer cancel()
 	var rate lab.Rate
-	for began := time.Now(); rate.Runs < f.Runs || rate.Runs < plainRuns && time.Since(began) < plainTime; {
+	began := time.Now()
+	hasBudget := func() bool { return rate.Runs < plainRuns && time.Since(began) < plainTime }
+	for rate.Runs < f.Runs || hasBudget() {
 		fails, err := r.failsPlain(ctx, binary, f)
-		if err != nil || !fails && !f.Flaky() {
+		if err != nil {
 			return err
+		}
+		if !fails && !f.Flaky() {
+			return nil // the copy fails every time, so the plain build is less reliable
 		}
 		rate.Add(fails)
 	}
@@ -133,7 +143,7 @@ func (r *refiner) countPlain(ctx context.Context, binary string, f *Failure) err
 // failsPlain reports whether one run of a plain test binary has a failure.
 func (r *refiner) failsPlain(ctx context.Context, binary string, f *Failure) (bool, error) {
 	test := r.Target.Name + "/" + f.Name
-	timeout := r.hangTime(f) // 0 is none
+	timeout := r.hangTime(f) // for go test, 0 means no timeout
 	ctx, cancel := context.WithTimeout(ctx, timeout+plainRunLimit)
 	defer cancel()
 	var printed output
@@ -158,12 +168,17 @@ func (f *Failure) shownBy(printed, test string) bool {
 	_, printed, ran := strings.Cut(printed, "=== RUN   "+test+"\n")
 	passed := strings.Contains(printed, "--- PASS: "+test) || strings.Contains(printed, "--- SKIP: "+test)
 	hung := strings.Contains(printed, "panic: test timed out")
-	if !ran || passed || hung != (f.Fault == wire.Hang) {
+	shouldHang := f.Fault == wire.Hang
+	if !ran || passed || hung != shouldHang {
 		return false
 	}
 	if f.Fault == wire.Panic {
 		return strings.Contains(printed, "panic: ")
 	}
 	_, message, _ := strings.Cut(f.Text, "\n") // the first line is the engine's
-	return !strings.Contains(message, f.Oracle) || strings.Contains(printed, f.Oracle)
+	namesCheck := strings.Contains(message, f.Oracle)
+	if !namesCheck {
+		return true // there is no name to look for, so any failure of the test counts
+	}
+	return strings.Contains(printed, f.Oracle)
 }

@@ -11,48 +11,28 @@ import (
 // A Need says which annotations a failure has needed.
 type Need struct {
 	Failure  string              // its name
-	Check    string              // that has failed, or else the failure's key
+	Check    string              // the check that has failed, or else the failure's key
 	States   []string            `json:",omitempty"` // the names that its scenario waits for
-	Triggers []repro.TriggerTest `json:",omitempty"` // of nodes
+	Triggers []repro.TriggerTest `json:",omitempty"` // only for nodes: how often it fails with and without each trigger
 	Untested string              `json:",omitempty"` // why it is not known whether the failure needs those states
 }
 
 // triggerTestTime limits the tests of all triggers, if the search has a [Config.Time].
 const triggerTestTime = 10 * time.Second
 
-// findNeeds examines the failures of a search that has ended.
-func (s *search) findNeeds(ctx context.Context) (err error) {
+// findNeeds sets s.needs for the failures of a search that has ended.
+func (s *search) findNeeds(ctx context.Context) error {
 	defer s.triage.runner.Fresh()
 	limited, stop := context.WithCancel(ctx)
 	defer stop()
 	if s.Time > 0 {
-		defer time.AfterFunc(triggerTestTime, stop).Stop()
+		timer := time.AfterFunc(triggerTestTime, stop)
+		defer timer.Stop()
 	}
 	for _, f := range s.found {
-		n := Need{Failure: f.Name, Check: f.Key}
-		if f.Oracle != "" {
-			n.Check = f.Oracle
-		}
-		steps := repro.ScenarioOf(f.Input, s.desc)
-		if steps != nil {
-			for _, state := range steps.States() {
-				n.States = append(n.States, state.Name)
-			}
-			n.States = slices.Compact(slices.Sorted(slices.Values(n.States)))
-		}
-		switch {
-		case s.Unminimized || f.Unfinished || !f.Shrinks():
-			n.Untested = "it is not shrunk"
-		case len(n.States) == 0:
-		case !s.desc.IsNodes(): // the experiment would take a cluster many minutes
-		case repro.Fatal(f.Fault):
-			n.Untested = "it ends the process"
-		case !s.TestTriggers:
-			n.Untested = "the search ran without -why"
-		default:
-			n.Triggers, err = s.triage.runner.harness(s.desc).TestTriggers(limited, steps, f.Key)
+		n, err := s.needOf(limited, f)
+		if err != nil {
 			switch {
-			case err == nil:
 			case ctx.Err() != nil:
 				n.Untested = "the search was interrupted"
 			case limited.Err() != nil:
@@ -66,6 +46,38 @@ func (s *search) findNeeds(ctx context.Context) (err error) {
 	return nil
 }
 
+// needOf returns the states that a failure waits for. If possible, it tests whether the failure needs them, or also
+// happens at random moments. After an error, only n.Triggers is incomplete.
+func (s *search) needOf(ctx context.Context, f *Failure) (n Need, err error) {
+	n = Need{Failure: f.Name, Check: f.Key}
+	if f.Oracle != "" {
+		n.Check = f.Oracle
+	}
+	steps := repro.ScenarioOf(f.Input, s.desc)
+	if steps != nil {
+		for _, state := range steps.States() {
+			n.States = append(n.States, state.Name)
+		}
+		n.States = slices.Compact(slices.Sorted(slices.Values(n.States)))
+	}
+	if s.Unminimized || f.Unfinished || !f.Shrinks() {
+		n.Untested = "it is not shrunk"
+		return n, nil
+	}
+	if len(n.States) == 0 || !s.desc.IsNodes() { // the test would take a cluster many minutes
+		return n, nil
+	}
+	switch {
+	case repro.Fatal(f.Fault):
+		n.Untested = "it ends the process"
+	case !s.TestTriggers:
+		n.Untested = "the search ran without -why"
+	default:
+		n.Triggers, err = s.triage.runner.harness(s.desc).TestTriggers(ctx, steps, f.Key)
+	}
+	return n, err
+}
+
 // creditNeeds advises keeping the annotations that the failures have needed.
 func (w *Why) creditNeeds(needs []Need) {
 	w.Needs = needs
@@ -74,16 +86,23 @@ func (w *Why) creditNeeds(needs []Need) {
 	}
 }
 
+// creditNeeds advises keeping y's annotation if a failure has needed it, as its check or as a trigger. If failures
+// wait for it without proof that they need to, the advice stays, and its reason mentions them.
 func (y *Yield) creditNeeds(needs []Need) {
 	var failures uint64
 	var proof, doubt string
 	for _, n := range needs {
-		tests := slices.DeleteFunc(slices.Clone(n.Triggers), func(t repro.TriggerTest) bool { return t.State != y.state })
-		switch {
-		case n.Check == y.Title():
+		if n.Check == y.Title() {
 			failures++
 			proof = "this check has failed"
-		case !slices.Contains(n.States, y.state):
+			continue
+		}
+		if !slices.Contains(n.States, y.state) {
+			continue
+		}
+		tests := slices.DeleteFunc(slices.Clone(n.Triggers), func(t repro.TriggerTest) bool { return t.State != y.state })
+		mayBeNeeded := func(t repro.TriggerTest) bool { return !t.Needless() }
+		switch {
 		case n.Untested != "":
 			doubt = "; a failure waits for it, but may not need to"
 		case len(tests) == 0:
@@ -92,10 +111,10 @@ func (y *Yield) creditNeeds(needs []Need) {
 		case slices.ContainsFunc(tests, repro.TriggerTest.Needed):
 			failures++
 			proof = "a failure needs it as a trigger"
-		case len(slices.DeleteFunc(tests, repro.TriggerTest.Needless)) == 0:
-			doubt = "; a failure waits for it, but also comes at random moments"
-		default:
+		case slices.ContainsFunc(tests, mayBeNeeded):
 			doubt = "; a failure waits for it, but is too rare to test that"
+		default:
+			doubt = "; a failure waits for it, but also comes at random moments"
 		}
 	}
 	if failures == 0 {

@@ -17,8 +17,8 @@ const Figure8 = "commit-counts-earlier-term"
 type Bug struct {
 	Name  string
 	Set   string    // reported, tuning, shallow, or spare for a bug that is not measured
-	Steps Screening // by -x steer=off
-	Bytes Screening // by -x feedback=none
+	Steps Screening // the random searches over steps, with -x steer=off
+	Bytes Screening // the random searches over bytes, with -x feedback=none
 
 	InSimulator bool // the specialized simulator has the bug too
 }
@@ -29,7 +29,7 @@ type Screening struct {
 	Finds int
 }
 
-// Bugs returns the frozen table of the library. Root is that of ijongo.
+// Bugs returns the frozen table of the library. Root is the root of ijongo's repository.
 func (l Library) Bugs(root string) ([]Bug, error) {
 	rules, err := l.rules(root)
 	if err != nil {

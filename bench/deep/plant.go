@@ -41,7 +41,7 @@ var Libraries = []Library{
 }
 
 // Plant copies the library with all its bugs, and its example, into dir. It returns the directory of the harness.
-// Root is that of ijongo.
+// Root is the root of ijongo's repository.
 func (l Library) Plant(ctx context.Context, root, dir string) (string, error) {
 	library := filepath.Join(dir, "library")
 	if err := mutant.CopyModule(ctx, l.Module+"@"+l.Version, library); err != nil {
@@ -84,7 +84,8 @@ var (
 	annotation    = regexp.MustCompile(`//ijon:.*`)
 )
 
-// apply applies the rules, and adds the package planted to the library. That package has a switch for each rule.
+// apply applies the rules, and adds a package named planted to the library. That package has a boolean variable for
+// each rule, which turns its bug on, and which replaces the word BUG in the rule's edits.
 func (l Library) apply(rules []mutant.Mutant, dir string) error {
 	switches := bytes.NewBufferString("package planted\n\nimport \"os\"\n\n")
 	importers := map[string]bool{}

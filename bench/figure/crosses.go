@@ -15,11 +15,12 @@ import (
 const crossesFile = "bench/figure/testdata/crosses.ijon"
 
 var (
-	crossOfExample = regexp.MustCompile(`: cross node\.`)
-	rareInExample  = threshold{1, inCPU}
+	crossOfExample = regexp.MustCompile(`: cross node\.`) // matches the bins of the example's crosses
+	rareInExample  = threshold{cost: 1, unit: inCPU}      // a bin is rare if it takes more than a CPU second to hit
 )
 
-// crossSubjects returns the example of etcd/raft, with the simulator as its specialized subject.
+// crossSubjects returns one subject, the example of etcd/raft. Its Specialized field has the simulator that was
+// written for Raft alone, with the same covergroup.
 func crossSubjects() ([]runner.Subject, error) {
 	example := runner.Subject{Name: "etcd/raft, crosses", Set: Unmodified, Test: "FuzzRaft", Others: true, Bins: true}
 
@@ -34,26 +35,29 @@ func crossSubjects() ([]runner.Subject, error) {
 	return []runner.Subject{example}, nil
 }
 
-// crosses compares each arm that has a goal with each arm that has none, by the rare bins of that goal.
-// The base decides for all rows which bins are rare.
+// crosses compares the arms, which are the configurations of the search. Each row shows how much sooner an arm with
+// a goal hits the rare bins of that goal than an arm without a goal. The first arm, the base, decides which bins
+// are rare.
 func (r *report) crosses() []*table {
 	base := r.columns[0]
 	title := fmt.Sprintf("Speedups of -goal in CPU time with 95%% intervals, on the rare bins that either arm hit. The restricted one counts\n"+
 		"the limit as a hit. A bin is rare if the other half of the seeds of %s needs %v.", base.Name, rareInExample)
 	t := newTable(title, "goal", "over", "rare bins", "speedup", "restricted", "bins of -goal alone", "of the other alone")
-	for _, c := range r.columns {
+	for _, aimed := range r.columns {
 		for _, rival := range r.columns {
-			if c.Goal == "" || rival.Goal != "" {
+			if aimed.Goal == "" || rival.Goal != "" {
 				continue
 			}
-			either := binsOf(slices.Concat(c.Records, rival.Records), crossOfExample, c.Goal)
-			missedBy := func(arm Column) int { return len(either) - len(binsOf(arm.Records, crossOfExample, c.Goal)) }
-			contests := judgedContests(base.Records, rival.Records, c.Records, (*runner.Record).UntilBin, either, rareInExample.exceeded)
-			speedups := [2]any{"-", "-"}
+			hitByEither := binsOf(slices.Concat(aimed.Records, rival.Records), crossOfExample, aimed.Goal)
+			missedBy := func(arm Column) int { return len(hitByEither) - len(binsOf(arm.Records, crossOfExample, aimed.Goal)) }
+			contests := judgedContests(base.Records, rival.Records, aimed.Records, (*runner.Record).UntilBin, hitByEither, rareInExample.exceeded)
+			var speedup any = "-"
+			var restrictedSpeedup any = "-"
 			if cpu := inUnit(contests, inCPU); len(cpu) > 0 {
-				speedups = [2]any{stat.SpeedupOf(cpu, stat.PerFind), stat.SpeedupOf(cpu, restricted)}
+				speedup = stat.SpeedupOf(cpu, stat.PerFind)
+				restrictedSpeedup = stat.SpeedupOf(cpu, restricted)
 			}
-			t.row(c.Goal, rival.Name, compared(contests), speedups[0], speedups[1], missedBy(rival), missedBy(c))
+			t.row(aimed.Goal, rival.Name, compared(contests), speedup, restrictedSpeedup, missedBy(rival), missedBy(aimed))
 		}
 	}
 	return []*table{t}

@@ -12,11 +12,11 @@ import (
 	"github.com/ijongo/ijongo/bench/stat"
 )
 
-// The sets of the figure deep, beside Tuning and Shallow.
+// The figure "deep" divides its bugs into these sets, and into Tuning and Shallow.
 const (
 	Reported = "reported" // the half of the deep bugs on which the search is not tuned
 	Figure8  = "figure8"  // one bug of the tuning half, which the table shows too
-	Spare    = "spare"    // bugs that the freeze has left over
+	Spare    = "spare"    // bugs that were not chosen for any other set
 )
 
 // deepSubjects returns a subject for each bug of package deep. Their builds get directories from plantDeep.
@@ -79,7 +79,7 @@ func plantDeep(ctx context.Context, dir string, subjects []runner.Subject) error
 	return nil
 }
 
-// deep has a row for each bug, and after the bugs of a set their speedup.
+// deep returns a table with a row for each bug, and a column for each arm. A row of speedups follows each set of bugs.
 func (r *report) deep() []*table {
 	t := r.byArm("CPU seconds for a find, and campaigns with a find. A speedup is the geometric mean over the bugs that the arm\n"+
 		"or "+r.columns[0].Name+" has found, with its 95% interval and the number of those bugs.", "bug")
@@ -101,7 +101,8 @@ func (r *report) deep() []*table {
 	return []*table{t}
 }
 
-// costOfFind is a cell with all CPU time divided by the finds. Without a find, it has all CPU time.
+// costOfFind formats the CPU time of all campaigns divided by the number of finds, as in "1.25 (8/10)".
+// If no campaign has found the bug, it gives the total as a lower bound.
 func costOfFind(costs []runner.Until) string {
 	var cpu float64
 	for _, c := range costs {
@@ -114,7 +115,7 @@ func costOfFind(costs []runner.Until) string {
 	return fmt.Sprintf("%.2f (%d/%d)", cpu/float64(n), n, len(costs))
 }
 
-// deepSpeedup is a cell that compares an arm with the base. The base is cut off at the arm's limit, because an arm
+// deepSpeedup formats the speedup of an arm over the base. The base is cut off at the arm's limit, because an arm
 // without a find would otherwise seem faster than a base that has searched for longer.
 func (r *report) deepSpeedup(subjects []runner.Subject, c Column) string {
 	var contests []contest

@@ -67,7 +67,8 @@ type engineRun struct {
 
 // runEngine searches until the watcher has seen enough.
 func (j *Job) runEngine(ctx context.Context, w *watcher) (err error) {
-	if j.Limit != (Cost{CPU: j.Limit.CPU}) {
+	limitsOnlyCPU := j.Limit == Cost{CPU: j.Limit.CPU}
+	if !limitsOnlyCPU {
 		return errors.New("this arm counts no runs or events (limit it with -cpu alone)")
 	}
 	e := &engineRun{Job: j, watcher: w}
@@ -81,7 +82,8 @@ func (j *Job) runEngine(ctx context.Context, w *watcher) (err error) {
 	return e.runGoFuzz(ctx)
 }
 
-// runGoFuzz starts the test again after a failure that is no find, because each failure ends it. It takes no seed.
+// runGoFuzz runs Go's own fuzzer, which cannot be given a seed. That fuzzer exits at every failure, so it is started
+// again until the watcher has seen enough.
 func (e *engineRun) runGoFuzz(ctx context.Context) error {
 	test := e.Subject.Test
 	for !e.watcher.over {
@@ -129,7 +131,7 @@ func (e *engineRun) watch(cmd *exec.Cmd, pattern string) error {
 	}
 	ended := make(chan struct{})
 	go func() {
-		cmd.Wait() // a find is an error too, so the files decide
+		cmd.Wait() // the engine also exits with an error after a find, so only its failing inputs count
 		close(ended)
 	}()
 	defer func() {
@@ -169,7 +171,7 @@ func (e *engineRun) collect(pattern string, spent *wire.Spent) (n int, err error
 	}
 	for _, file := range files {
 		input, err := os.ReadFile(file)
-		if err != nil || len(input) == 0 { // the engine has yet to write an empty file
+		if err != nil || len(input) == 0 { // an empty file is still being written, and the next call collects it
 			return n, err
 		}
 		if e.Arm.Engine == GoFuzz {

@@ -32,7 +32,8 @@ func (p *Package) inPackages(ctx context.Context, functions []string) (kept []st
 	return kept, nil
 }
 
-// withAwaitedGuesses adds the guessed states that a scenario waits for. A cluster loses them with its first annotation.
+// withAwaitedGuesses adds the guessed states that a scenario waits for. States are guessed only for a cluster without
+// annotations, so the user's first annotation would otherwise break the scenarios that were saved before it.
 func withAwaitedGuesses(ctx context.Context, plan *rewrite.Plan) (*rewrite.Plan, error) {
 	if len(plan.Sought) == 0 || plan.StandIns != nil {
 		return plan, nil
@@ -41,7 +42,8 @@ func withAwaitedGuesses(ctx context.Context, plan *rewrite.Plan) (*rewrite.Plan,
 		return suggest.Guesses(library, 0, awaited)
 	})
 	if err == nil {
-		plan.StandIns = nil // these only observe, and a search may use the same build
+		// These states only observe. A search that uses the same build must not report that they guide it.
+		plan.StandIns = nil
 	}
 	return plan, err
 }
