@@ -11,7 +11,8 @@ import (
 // OrdinaryFault is how long a fault of a search lasts at most, unless it is an outage.
 const OrdinaryFault = 4 * time.Second
 
-// scale multiplies a duration that is positive. It does not let it grow beyond a limit.
+// scale multiplies *d by factor, if *d is positive. The result is at least a microsecond, and does not grow beyond
+// limit.
 func scale(d *time.Duration, factor float64, limit time.Duration) {
 	if *d > 0 {
 		scaled := time.Duration(float64(*d) * factor).Round(time.Microsecond)
@@ -24,7 +25,8 @@ func scale(d *time.Duration, factor float64, limit time.Duration) {
 func WithLongerFaults(s *scenario.Scenario, factor float64, longestOutage time.Duration) *scenario.Scenario {
 	c := s.Clone()
 	for i := range c.Steps {
-		switch step := &c.Steps[i]; {
+		step := &c.Steps[i]
+		switch {
 		case step.Outage:
 			scale(&step.For, factor, longestOutage)
 		case step.Verb == scenario.Delay:
@@ -46,14 +48,17 @@ func isOpen(s scenario.Step) bool {
 func WithLongestFaults(s *scenario.Scenario) *scenario.Scenario {
 	c := s.Clone()
 	for _, i := range Acting(s) {
-		if step := s.Steps[i]; isOpen(step) || 0 < step.For && step.For < OrdinaryFault {
+		step := s.Steps[i]
+		isShort := 0 < step.For && step.For < OrdinaryFault
+		if isOpen(step) || isShort {
 			c = lengthened(c, i, OrdinaryFault)
 		}
 	}
 	return c
 }
 
-// lengthened returns s with a longer fault at step i.
+// lengthened returns s with a new duration for the fault at step i. If the fault had no duration, the next heal or
+// start would end it, so that step is delayed.
 func lengthened(s *scenario.Scenario, i int, to time.Duration) *scenario.Scenario {
 	c := Steps(s, func(s *scenario.Step) { s.For = to }, i)
 	repair := slices.IndexFunc(s.Steps[i:], func(s scenario.Step) bool { return s.Verb == scenario.Heal || s.Verb == scenario.Start })
@@ -66,8 +71,8 @@ func lengthened(s *scenario.Scenario, i int, to time.Duration) *scenario.Scenari
 // lasting are the verbs that may be an outage.
 var lasting = []scenario.Verb{scenario.Kill, scenario.PowerCut, scenario.Stop, scenario.Pause, scenario.Partition, scenario.Block}
 
-// OutageStep returns the step that is best made a long outage, or -1. A search makes at most one outage in a run. So
-// it is the step that is one already, or else the longest fault that can be one.
+// OutageStep returns the step that is best made a long outage, or -1. A search makes at most one outage in a run, so
+// an existing outage is chosen first. Otherwise it chooses the longest fault that can become an outage.
 func OutageStep(s *scenario.Scenario) int {
 	best := -1
 	var longest time.Duration
@@ -76,12 +81,13 @@ func OutageStep(s *scenario.Scenario) int {
 		if isOpen(step) {
 			step.For = openTime
 		}
+		canBeOutage := slices.Contains(lasting, step.Verb) && !step.When.Window() && step.Target.Kind != scenario.All
 		switch {
 		case step.For == scenario.Ever:
 			return -1
 		case step.Outage:
 			return i
-		case slices.Contains(lasting, step.Verb) && !step.When.Window() && step.Target.Kind != scenario.All && step.For >= longest:
+		case canBeOutage && step.For >= longest:
 			best = i
 			longest = step.For
 		}
@@ -89,8 +95,8 @@ func OutageStep(s *scenario.Scenario) int {
 	return best
 }
 
-// WithOutage returns s with an outage of some length at step i. Other faults without a duration would last as long,
-// so they get one.
+// WithOutage returns s with an outage of the given length at step i. Other faults without a duration would last
+// throughout the outage, so they get a short duration.
 func WithOutage(s *scenario.Scenario, i int, length time.Duration) *scenario.Scenario {
 	c := lengthened(s, i, length)
 	c.Steps[i].Outage = true
@@ -113,11 +119,12 @@ func WithLongerWaits(s *scenario.Scenario, factor float64) *scenario.Scenario {
 		} else {
 			total = max(total, step.At)
 		}
-		if isOpen(step) && i+1 < len(s.Steps) { // it lasts as long as the waits
+		if isOpen(step) && i+1 < len(s.Steps) { // longer waits would lengthen this fault too
 			limit = OrdinaryFault
 		}
 	}
-	factor = min(factor, max(1, float64(limit)/float64(total+1)))
+	largestFactor := max(1, float64(limit)/float64(total+1)) // total may be 0
+	factor = min(factor, largestFactor)
 	c := s.Clone()
 	for i := range c.Steps {
 		step := &c.Steps[i]
@@ -130,7 +137,7 @@ func WithLongerWaits(s *scenario.Scenario, factor float64) *scenario.Scenario {
 	return c
 }
 
-// WithWait returns s with a step that only waits before step i. It returns s if there is no room for that step.
+// WithWait returns a copy of s with wait inserted before step i. It returns s itself if s has the most steps allowed.
 func WithWait(s *scenario.Scenario, i int, wait scenario.Step) *scenario.Scenario {
 	if len(s.Steps) >= scenario.MaxSteps {
 		return s
@@ -189,13 +196,12 @@ func Recued(s *scenario.Scenario, i int, t *scenario.Trigger) *scenario.Scenario
 	return c
 }
 
-// SameTrigger reports whether two steps have triggers, and those are written alike.
+// SameTrigger reports whether both steps have a trigger, and the triggers have the same text.
 func SameTrigger(a, b scenario.Step) bool {
 	return a.When != nil && b.When != nil && a.When.String() == b.When.String()
 }
 
-// Watching returns the steps of s before step i, and then only the cue of that step and a wait. Its run shows what
-// the code does at that place if nothing disturbs it.
+// Watching returns a scenario that follows s until step i is due, and then waits instead of acting. Its run shows what
 func Watching(s *scenario.Scenario, i int, wait time.Duration) *scenario.Scenario {
 	c := s.Clone()
 	c.Steps[i].Action = scenario.Action{}

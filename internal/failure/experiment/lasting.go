@@ -14,7 +14,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// The experiments of this file narrow a fault that lasts to the few calls that it has to meet.
+// A fault that lasts, such as a partition or a slow disk, affects many system calls. The experiments of this file use
+// package narrow to find the few calls that the failure needs, and describe these calls as its cause.
 
 const (
 	never = narrow.Never
@@ -23,13 +24,13 @@ const (
 	mostCalls = 8
 )
 
-// A narrowing is the search for the calls of some steps.
+// A narrowing searches for the calls that the faults of certain steps have to affect.
 type narrowing struct {
 	*inquiry
 	narrow.Search
 }
 
-// narrowingOf returns the narrowing of some steps of a scenario, or nil if the failure needs too much luck.
+// narrowingOf returns the narrowing for the given steps of s, or nil if the failure is too rare for experiments.
 func (q *inquiry) narrowingOf(s *scenario.Scenario, steps ...int) *narrowing {
 	p, steady := q.probeOf(q.unchanged(), steps[len(steps)-1])
 	if !steady {
@@ -44,11 +45,12 @@ func (q *inquiry) narrowingOf(s *scenario.Scenario, steps ...int) *narrowing {
 		}
 		return false
 	}
-	return &narrowing{q, narrow.Search{Lab: q.lab, Run: lab.Variant{Scenario: s}, Steps: steps, Most: mostCalls, Earliest: true, Retry: retry}}
+	search := narrow.Search{Lab: q.lab, Run: lab.Variant{Scenario: s}, Steps: steps, Most: mostCalls, Earliest: true, Retry: retry}
+	return &narrowing{q, search}
 }
 
-// jointNarrowing returns the narrowing of all steps with some verbs, since their delays do one harm together. It
-// returns nil unless the given step is the last of them that is needed.
+// jointNarrowing returns one narrowing for all steps with the given verbs, since their delays cause the failure
+// together. So that this is done only once, it returns nil if the failure needs such a step after the given step.
 func (q *inquiry) jointNarrowing(step int, verbs ...scenario.Verb) *narrowing {
 	steps := slices.DeleteFunc(edit.Acting(q.Scenario), func(i int) bool {
 		return !slices.Contains(verbs, q.Scenario.Steps[i].Verb) || len(q.base.acted(i)) == 0
@@ -105,14 +107,15 @@ func (q *inquiry) lateMessages(step int) *Cause {
 	return n.messages(n.All(), "late")
 }
 
-// messages returns the cause that names the messages of a result, or nil if that is not confirmed.
+// messages returns the cause that blames the messages of r, or nil if further runs do not confirm it. Fate says what
+// happens to the messages, such as "late".
 func (n *narrowing) messages(r narrow.Result, fate string) *Cause {
 	c := &Cause{Kind: Message, Change: "if every message is on time", Control: "No other message has to be " + fate + "."}
 	calls := n.confirmed(c, r, "message")
 	if calls == nil {
 		return nil
 	}
-	link := " from " + calls[0].Machine + " to " + calls[0].Name
+	link := " from " + calls[0].Machine + " to " + calls[0].Name // named only if all messages share it
 	for _, m := range calls {
 		if m.Machine != calls[0].Machine || m.Name != calls[0].Name {
 			link = ""
@@ -127,12 +130,13 @@ func (n *narrowing) messages(r narrow.Result, fate string) *Cause {
 	default:
 		c.Sentence = fmt.Sprintf("%d messages%s are %s", len(calls), link, fate)
 	}
-	n.addEffect(c, "instead", func(s trait.Shared) bool { return s.Machine == calls[len(calls)-1].Name && !s.Observed() })
+	receiver := calls[len(calls)-1].Name
+	n.addEffect(c, "instead", func(s trait.Shared) bool { return s.Machine == receiver && !s.Observed() })
 	return c
 }
 
-// origin returns where a message of a result is sent. If the standard library sends it in a goroutine of its own, as
-// net/http does, the machine's last statement comes first.
+// origin returns the place in the code that sends the message m of r. If the standard library sends it in a goroutine
+// of its own, as net/http does, the statement that the machine ran last is returned before that place.
 func (n *narrowing) origin(r narrow.Result, m narrow.Call) []Place {
 	sent := placeOf("message", m)
 	if m.Data != "" {
@@ -144,6 +148,7 @@ func (n *narrowing) origin(r narrow.Result, m narrow.Call) []Place {
 	if len(sent.Stack) > 0 {
 		return []Place{sent}
 	}
+	// Repeat the run, and record the statements that the sender runs just before the message.
 	v := variant{n.Run.Scenario, n.None()}
 	for _, call := range r.Calls {
 		v.Chosen = append(v.Chosen, call.Began)
@@ -190,8 +195,8 @@ func (q *inquiry) slowSyncs(step int) *Cause {
 	return c
 }
 
-// countErrors corrects a cause that blames the failing disk calls of one stack. The call that matters may not be the
-// first, and the code may survive all errors but the third in a row.
+// countErrors refines a cause that blames a failing disk call, first, by finding out how many calls with that stack
+// have to fail. For example, the code may survive two errors in a row, but not a third.
 func (q *inquiry) countErrors(c *Cause, first wire.Point) {
 	n := q.narrowingOf(q.Scenario, c.Step)
 	if n == nil {
@@ -215,8 +220,11 @@ func (q *inquiry) countErrors(c *Cause, first wire.Point) {
 	}
 }
 
-// confirmed runs the twins of a result, and returns the calls that the cause can name, or nil. If the result does not
-// fail, that is its first call, which then stands for the later calls with its stack too.
+// confirmed checks with other seeds that runs fail if the faults affect the calls of r, and pass if they affect no
+// call. It records that in c, and returns the calls to blame, or nil.
+//
+// If r does not fail, the search has given up. Then the faults affect the first call of r and all later calls with the
+// same stack, and only that first call is returned.
 func (n *narrowing) confirmed(c *Cause, r narrow.Result, noun string) []narrow.Call {
 	if len(r.Calls) == 0 {
 		return nil
@@ -233,7 +241,8 @@ func (n *narrowing) confirmed(c *Cause, r narrow.Result, noun string) []narrow.C
 		failing.From = calls[0].Began
 		failing.Until = never
 	}
-	luckFrom := calls[len(calls)-1].Began + time.Microsecond // with earlier luck, they would be other calls
+	// The random numbers may change only after the last call, or the runs would make other calls.
+	luckFrom := calls[len(calls)-1].Began + time.Microsecond
 	if !r.Fails && !n.failsOnce(failing) && !n.Retry(failing.Experiment, luckFrom) {
 		n.note("No single %s was found that does the harm of step %d.", noun, c.Step)
 		return nil
@@ -241,7 +250,7 @@ func (n *narrowing) confirmed(c *Cause, r narrow.Result, noun string) []narrow.C
 	failing.SaltAt = luckFrom
 	passing.SaltAt = luckFrom
 	n.confirm(c, failing, passing)
-	if !c.Confirmed { // among hundreds of calls, luck always points to some
+	if !c.Confirmed { // among hundreds of calls, a few always seem to matter by chance
 		return nil
 	}
 	return calls

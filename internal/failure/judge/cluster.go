@@ -8,14 +8,16 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A run of a cluster is costly, and a fixed scenario is replayed every day. So its variants get those of its n
-// further runs that the recorded rate can spare. With them it takes at most two thirds more runs.
+// The scenario of a cluster has a budget of n runs after the run with its own seed. These runs are costly, so the
+// scenario as written gets only as many seeds as its recorded rate of failure requires. Its variants get the rest of
+// the budget, and may exceed the budget by two thirds.
 
 const (
-	fewestToShare  = 10 // with a smaller n, a scenario that passes as written gets no variants
-	fewestToFollow = 20 // the n of a scenario whose place is gone, at least
+	fewestToShare  = 10 // with a smaller budget, a scenario that passes as written gets no neighbors
+	fewestToFollow = 20 // the smallest budget for a scenario that had to be rewritten
 )
 
+// These are values of [Variant.How].
 const (
 	atAnotherPlace   = "at a neighboring place"
 	atLaterVisit     = "at a later visit"
@@ -23,7 +25,8 @@ const (
 	ifFromReadiness  = "if its times count from readiness"
 )
 
-// seedsAsWritten returns how many of n other seeds show the failure of a cluster, if it is as frequent as before.
+// seedsAsWritten returns how many of n runs go to the unchanged scenario. That is enough runs to show a failure that
+// is as frequent as recorded, and at least a quarter of n.
 func seedsAsWritten(s *scenario.Scenario, n int) int {
 	if s.Expect == "" || len(s.Steps) == 0 || n < fewestToShare {
 		return n
@@ -32,21 +35,26 @@ func seedsAsWritten(s *scenario.Scenario, n int) int {
 	return min(max(enough, n/4), n)
 }
 
-// tryCluster runs the scenario of a cluster as written, then at what has become of its places, and then at the
-// places around those.
+// tryCluster adds the runs of a cluster's scenario to v. It runs the scenario as written, then rewritten if a trigger
+// no longer comes, and then its neighbors.
 func (j Judge) tryCluster(ctx context.Context, s *scenario.Scenario, v *Verdict, n int) error {
 	if err := j.trySeeds(ctx, s, v, seedsAsWritten(s, n)); err != nil || v.Result == Fails {
 		return err
 	}
+	// An edit of the code may have moved the expected failure. But only a scenario that is known to have failed is
+	// rewritten: in any other scenario, a trigger that does not come may be a typo.
 	mayHaveMoved := s.Expect != "" && len(s.Steps) > 0 && v.Departure == ""
-	mayFollow := mayHaveMoved && repro.RecordsFailure(s) // any other scenario may just have a mistake
+	mayFollow := mayHaveMoved && repro.RecordsFailure(s)
 	f := &follower{Judge: j, scenario: s}
 	if mayFollow {
 		if err := f.rewrite(ctx, v); err != nil {
 			return err
 		}
 	}
-	if isSettled := v.refused || mayHaveMoved && v.Result == Fixed || f.hasReplacements(); !isSettled {
+
+	// The remaining seeds are tried as written, unless the harness refuses the scenario or variants need the runs.
+	variantsNeedRuns := (mayHaveMoved && v.Result == Fixed) || f.hasReplacements()
+	if !v.refused && !variantsNeedRuns {
 		if err := j.trySeeds(ctx, s, v, n); err != nil || v.Failed() {
 			return err
 		}
@@ -55,44 +63,53 @@ func (j Judge) tryCluster(ctx context.Context, s *scenario.Scenario, v *Verdict,
 		v.Why = withoutLongList(v.Why, v.Missed)
 	}
 	v.beyondLimits = v.beyondLimits || f.beyondLimits
+
+	passes := v.Result == Fixed
+	isRewritten := len(f.remarks) > 0
+	needsNeighbors := (mayHaveMoved && passes) || (mayFollow && !v.refused)
 	switch {
-	case v.Result != Fixed && len(f.remarks) > 0:
+	case isRewritten && !passes:
 		return f.tryRewritten(ctx, s, v, max(n, fewestToFollow))
-	case n >= fewestToShare && (mayHaveMoved && v.Result == Fixed || mayFollow && !v.refused):
-		f.scenario = s
+	case needsNeighbors && n >= fewestToShare:
+		f.scenario = s // discard any rewriting
 		f.moves = nil
-		return f.tryNeighbors(ctx, s, v, max(1+n-v.Tried, n*2/3))
-	case mayFollow && v.Result == Fixed && len(v.Doubtful) > 0: // however few the seeds, a later start is no fix
+		unspent := 1 + n - v.Tried
+		return f.tryNeighbors(ctx, s, v, max(unspent, n*2/3))
+	case mayFollow && passes && len(v.Doubtful) > 0:
+		// Even a small budget must rule out that the scenario passes only because the servers now start later.
 		later := variantsOf(ifFromReadiness, fromReadiness(s, v.Outcome.Played)...)
 		return j.tryVariants(ctx, s, withSeeds(later, v, len(later)), v)
 	}
 	return nil
 }
 
-// tryRewritten adds the replacements of s to its verdict, and then their neighbors.
+// tryRewritten adds the runs of the rewritten forms of s to v, and then the runs of their neighbors.
 func (f *follower) tryRewritten(ctx context.Context, s *scenario.Scenario, v *Verdict, n int) error {
-	if v.refused { // that was no run
+	if v.refused { // the harness has not run the scenario, so nothing is spent
 		v.Tried = 0
 	}
 	f.insertWaits()
-	runs := max(n*5/3-v.Tried-f.runs, n*2/3)
-	most := runs * 3 / 4
-	replacements := f.replacements(most)
-	replacements = withSeeds(replacements, v, min(len(replacements)*seedsAsWritten(s, n), most))
+	spent := v.Tried + f.runs
+	runs := max(n*5/3-spent, n*2/3)
+	mostReplacements := runs * 3 / 4 // the neighbors get the rest
+	replacements := f.replacements(mostReplacements)
+	wanted := len(replacements) * seedsAsWritten(s, n)
+	replacements = withSeeds(replacements, v, min(wanted, mostReplacements))
 	if err := f.tryVariants(ctx, s, replacements, v); err != nil || v.Failed() {
 		return err
 	}
 	return f.tryNeighbors(ctx, s, v, runs-len(replacements))
 }
 
+// tryNeighbors spends the given number of runs on the neighbors of f.scenario, and adds them to the verdict on s.
 func (f *follower) tryNeighbors(ctx context.Context, s *scenario.Scenario, v *Verdict, runs int) error {
-	today := *v.Outcome.Played
-	today.BeyondLimits = v.beyondLimits
-	neighbors, err := f.neighbors(ctx, &today)
+	played := *v.Outcome.Played
+	played.BeyondLimits = v.beyondLimits
+	neighbors, err := f.neighbors(ctx, &played)
 	if err != nil {
 		return err
 	}
-	outage := longOutageOf(f.scenario, &today)
+	outage := longOutageOf(f.scenario, &played)
 	if outage == nil {
 		return f.tryVariants(ctx, s, withSeeds(neighbors, v, runs), v)
 	}
@@ -102,11 +119,12 @@ func (f *follower) tryNeighbors(ctx context.Context, s *scenario.Scenario, v *Ve
 	return f.tryOutage(ctx, s, outage, v) // it comes last, because it costs most
 }
 
-// withSeeds returns n variants with seeds that a verdict has not had yet. It starts the list again as often as needed.
+// withSeeds returns n variants, each with a seed that v has not tried yet. It repeats the list as often as needed.
 func withSeeds(variants []Variant, v *Verdict, n int) (all []Variant) {
+	usedSeeds := max(v.Tried, 1) - 1 // the first run has had the scenario's own seed
 	for i := range n {
 		variant := variants[i%len(variants)]
-		variant.Scenario = unrecorded(variant.Scenario, max(v.Tried, 1)-1+i)
+		variant.Scenario = unrecorded(variant.Scenario, usedSeeds+i)
 		variant.Digest = 0
 		all = append(all, variant)
 	}

@@ -8,8 +8,12 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// Editable returns the scenario and the run behind the verdict that s fails. Edits run without records, so if those
-// have moved the steps, it looks for a seed with which the moved steps fail by themselves.
+// Editable returns a failing scenario from which edits, such as shrinking, can start, and the run of that scenario.
+// The verdict v must say that s fails.
+//
+// A stored scenario records when its cluster was ready, and what each step achieved. If the servers now start more
+// slowly, a replay uses these records to postpone the steps. An edited scenario has no records, so Editable then
+// looks for a seed that fails with the postponed times written into the steps.
 func (j Judge) Editable(ctx context.Context, s *scenario.Scenario, v *Verdict) (*scenario.Scenario, wire.Outcome, error) {
 	if v.Variant != nil {
 		s = v.Variant.Scenario
@@ -19,14 +23,14 @@ func (j Judge) Editable(ctx context.Context, s *scenario.Scenario, v *Verdict) (
 		return nil, v.Outcome, err
 	}
 	if moved != nil {
-		again := &Verdict{Result: Inapplicable}
-		err := j.trySeeds(ctx, moved, again, (&Scenario{Scenario: moved}).Runs(repro.ReplayRule, j.Description))
-		if err != nil {
+		seeds := (&Scenario{Scenario: moved}).Runs(repro.ReplayRule, j.Description)
+		movedVerdict := &Verdict{Result: Inapplicable} // the result until a run passes or fails
+		if err := j.trySeeds(ctx, moved, movedVerdict, seeds); err != nil {
 			return nil, v.Outcome, err
 		}
-		if again.Result == Fails {
+		if movedVerdict.Result == Fails {
 			s = moved
-			v = again
+			v = movedVerdict
 		}
 	}
 	s = s.Clone()

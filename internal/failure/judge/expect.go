@@ -12,16 +12,18 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A scenario that a person or an earlier release has written has no line "check". Its line "expect" may be the name
-// of a check, or any part of a message.
+// A scenario must not pass just because the check that it expects to fail has been deleted. The line "check" names
+// that check, but a scenario that a person or an earlier release has written lacks the line. This file guesses from
+// the line "expect" instead, which may hold the name of a check or any part of a message.
 
 var (
-	// endsProcess matches the keys of the ways in which a process ends.
+	// endsProcess matches the key of a failure that ends the process, such as "fatal error" or "SIGSEGV".
 	endsProcess = regexp.MustCompile(`^(fatal error|runtime|exit|signal|SIG[A-Z]+|hang|out of memory)\b| at \S+\.\S+$`)
 
-	// plainName matches a text that begins with plain words, and removable one whose check a correct setup may lack
-	// without [StrictScenarios].
+	// plainName matches the words at the start of a text, such as "lost write: " in "lost write: key 7".
 	plainName = regexp.MustCompile(`^[\pL' -]+($|[,:] )`)
+
+	// removable matches the failures whose checks a harness may drop, unless it has [StrictScenarios].
 	removable = regexp.MustCompile(`^(never |unreachable |panic\b|` + wire.ExitCheck + `)| anomaly\b`)
 
 	// codeName matches a name from a stack or a view, such as go.etcd.io/bbolt or (*Log).Append.
@@ -31,39 +33,49 @@ var (
 	// single letters, which may be machines, and words with a digit, a dot or a slash.
 	variable = regexp.MustCompile(`[,:]( |$)|".*?"|(^| )\pL[,:]?( |$)|\S*[0-9./]\S*|\S*'( |$)`)
 
-	// notInKey matches a forbidden text that the key of its line may lack, such as a level or a number.
+	// notInKey matches the parts of a log line that the key of its failure may omit, such as a level or a number.
 	notInKey = regexp.MustCompile(`(?i)[^\pL ]|err|warn|fatal|panic|crit`)
 )
 
-// expectNeedsCheck is needsCheck for a scenario without a line "check".
+// expectNeedsCheck reports whether s may pass only while the harness still has the check in its line "expect".
 func (j Judge) expectNeedsCheck(s *scenario.Scenario) bool {
 	hasFailed := s.Run != 0 || s.Seeds > 0
 	switch {
 	case s.OfNodes:
-		return !repro.ExpectsPanic(s) && !endsProcess.MatchString(s.Expect) && !strings.HasPrefix(s.Expect, string(wire.Failed)+" ")
-	case !hasFailed, strings.HasPrefix(s.Expect, "out of memory"):
+		isTestFailure := strings.HasPrefix(s.Expect, string(wire.Failed)+" ")
+		return !repro.ExpectsPanic(s) && !endsProcess.MatchString(s.Expect) && !isTestFailure
+	case !hasFailed || strings.HasPrefix(s.Expect, "out of memory"):
 		return false
 	case j.Has(StrictScenarios):
 		return true
 	case removable.MatchString(s.Expect):
 		return false
 	}
-	return j.lacksAllChecks(s) || j.Has(StaleScenarios) && plainName.MatchString(s.Expect)
+	mayNameCheck := j.Has(StaleScenarios) && plainName.MatchString(s.Expect)
+	return j.lacksAllChecks(s) || mayNameCheck
 }
 
-// impliesCheck reports whether a scenario expects a panic or a line that one of the declared checks would report.
+// impliesCheck reports whether s expects a panic or a forbidden log line that one of the declared checks would report.
 func (j Judge) impliesCheck(s *scenario.Scenario, declared []string) bool {
-	return s.Check == "" && slices.ContainsFunc(declared, func(check string) bool {
-		text, isForbid := strings.CutPrefix(check, wire.ForbiddenCheck+", ")
+	if s.Check != "" {
+		return false
+	}
+	return slices.ContainsFunc(declared, func(check string) bool {
+		forbidden, isForbid := strings.CutPrefix(check, wire.ForbiddenCheck+", ")
 		if !isForbid {
 			return check == wire.ExitCheck && repro.ExpectsPanic(s)
 		}
-		line, isKey := strings.CutPrefix(s.Expect, wire.ForbiddenCheck)
-		return strings.Contains(line, text) || isKey && (notInKey.MatchString(text) || !j.Has(StrictScenarios))
+		line, expectsKey := strings.CutPrefix(s.Expect, wire.ForbiddenCheck)
+		if strings.Contains(line, forbidden) {
+			return true
+		}
+		keyMayOmitText := notInKey.MatchString(forbidden) || !j.Has(StrictScenarios)
+		return expectsKey && keyMayOmitText
 	})
 }
 
-// hasMessage reports whether the text that a scenario expects can be a part of a message. In doubt it can.
+// hasMessage reports whether the code can still fail with a message that contains the text that s expects. It returns
+// true if that cannot be decided.
 func (j Judge) hasMessage(ctx context.Context, s *scenario.Scenario) (bool, error) {
 	if symptom.NamesOwnCheck(s.Expect) {
 		return false, nil
@@ -71,11 +83,13 @@ func (j Judge) hasMessage(ctx context.Context, s *scenario.Scenario) (bool, erro
 	if j.Code.HasMessage == nil || codeName.MatchString(s.Expect) {
 		return true, nil
 	}
-	if !j.Has(StrictScenarios) {
-		return j.Code.HasMessage(ctx, strings.TrimRight(plainName.FindString(s.Expect), ",: "), true)
+	anyString := !j.Has(StrictScenarios) // any string literal counts, and not only a message
+	if anyString {
+		firstWords := strings.TrimRight(plainName.FindString(s.Expect), ",: ")
+		return j.Code.HasMessage(ctx, firstWords, anyString)
 	}
 	for _, phrase := range phrasesOf(s.Expect) {
-		if found, err := j.Code.HasMessage(ctx, phrase, false); !found || err != nil {
+		if found, err := j.Code.HasMessage(ctx, phrase, anyString); !found || err != nil {
 			return false, err
 		}
 	}
@@ -87,7 +101,8 @@ func (j Judge) hasMessage(ctx context.Context, s *scenario.Scenario) (bool, erro
 func phrasesOf(message string) []string {
 	var phrases, words []string
 	for _, part := range variable.Split(message, -1) {
-		if part = strings.TrimSpace(part); strings.Contains(part, " ") {
+		part = strings.TrimSpace(part)
+		if strings.Contains(part, " ") {
 			phrases = append(phrases, part)
 		} else if part != "" {
 			words = append(words, part)

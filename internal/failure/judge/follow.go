@@ -15,20 +15,21 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A follower rewrites the scenario of a cluster for today's code, one trigger after the other.
+// A follower rewrites the scenario of a cluster after the code has changed. A trigger is lost if it no longer comes,
+// for example because its function was renamed. The follower replaces the lost triggers one after the other.
 type follower struct {
 	Judge
-	program outline.Program
-	runs    int
+	program outline.Program // nil until readOutline is called
+	runs    int             // how many runs the rewriting has cost
 
-	scenario     *scenario.Scenario // with the likeliest place for each trigger so far
+	scenario     *scenario.Scenario // has the likeliest replacement for each lost trigger so far
 	moves        []move
-	remarks      []string // on each change
+	remarks      []string // explain each change to the user
 	hasWaited    bool     // a longer timeout has been tried
-	beyondLimits bool     // as in wire.Played, in some census
+	beyondLimits bool     // a census has had worse faults than the harness lets a search choose
 }
 
-// A move says what has become of the trigger of a step.
+// A move has the candidates for the lost trigger of a step.
 type move struct {
 	step int
 	place.Result
@@ -41,26 +42,30 @@ func (f *follower) readOutline() (err error) {
 	return err
 }
 
-// census makes a run that records its visits. It is no part of a verdict, because recording may change a run.
+// census runs s, and records the states and places that it visits. The run does not count for a verdict, because
+// recording may change a run.
 func (f *follower) census(ctx context.Context, s *scenario.Scenario, by *wire.Shortcut) (o wire.Outcome, err error) {
 	request := wire.Request{Input: s.Format(), Census: true, Touch: true, Shortcut: by}
 	for o, err = range f.Ask(ctx, slices.Values([]wire.Request{request})) {
 		if o.Played == nil || o.Played.Refused == nil {
 			f.runs++
 		}
-		f.beyondLimits = f.beyondLimits || o.Played != nil && o.Played.BeyondLimits
+		if o.Played != nil && o.Played.BeyondLimits {
+			f.beyondLimits = true
+		}
 	}
 	return o, err
 }
 
-// rewrite changes what has kept the scenario from passing in its verdict so far.
+// rewrite adapts f.scenario to the obstacle that v reports: a lost trigger, or a step without an effect.
 func (f *follower) rewrite(ctx context.Context, v *Verdict) (err error) {
 	s := f.scenario
 	if v.lacksTrigger() {
 		f.scenario = edit.WithSeed(s, v.furthestSeed)
 		err = f.follow(ctx)
 		f.scenario.Seed = s.Seed
-		if v.refused && v.Missed.Kind == scenario.Func && v.Pos == v.Missed.Pos && f.program != nil { // the build has looked for it
+		isFunctionRefused := v.refused && v.Missed.Kind == scenario.Func && v.Pos == v.Missed.Pos
+		if isFunctionRefused && f.program != nil { // the build has looked for the function in vain
 			v.Why = fmt.Sprintf("the code no longer has %q", v.Missed.State)
 		}
 	} else if v.Result == Ineffective {
@@ -70,7 +75,7 @@ func (f *follower) rewrite(ctx context.Context, v *Verdict) (err error) {
 }
 
 // withoutLongList shortens the reason why a trigger has not come. The harness lists all callers of its system call,
-// which helps with a typo, but a scenario that has failed before has none.
+// which helps to find a typo, but a scenario that has failed before has no typo.
 func withoutLongList(why string, t *scenario.Trigger) string {
 	const longest = 120
 	if head, list, _ := strings.Cut(why, t.Name+" was called in "); len(list) > longest {
@@ -79,7 +84,8 @@ func withoutLongList(why string, t *scenario.Trigger) string {
 	return why
 }
 
-// dropFiles lets the power cuts hit all files if one of them is idle, because its file may have another name now.
+// dropFiles lets the power cuts hit all files if a power cut has had no effect on its file, which may have been
+// renamed.
 func (f *follower) dropFiles(idle []wire.Idle) {
 	for _, i := range idle {
 		if file := f.scenario.Steps[i.Step].LosingOf; file != "" {
@@ -100,23 +106,31 @@ func (f *follower) follow(ctx context.Context) error {
 	if err := f.readOutline(); err != nil {
 		return err
 	}
-	for goesOn := true; goesOn && f.runs < mostRuns; {
+	for f.runs < mostRuns {
 		step, o, err := f.firstLost(ctx)
-		if step < 0 && o.Fault == wire.OK && o.Played != nil {
+		if step < 0 && o.Fault == wire.OK && o.Played != nil { // all triggers come, but a file may be gone
 			f.dropFiles(o.Played.Idle)
 		}
-		if err != nil || step < 0 || slices.ContainsFunc(f.moves, func(m move) bool { return m.step == step }) {
+		isLostAgain := slices.ContainsFunc(f.moves, func(m move) bool { return m.step == step })
+		if err != nil || step < 0 || isLostAgain {
 			return err
 		}
 		result := place.NewSurvey(f.scenario, step, o, f.Description, f.program).Follow()
-		if mayBeLate := o.Played.Missed != nil && !result.Needless && (result.Replacements == 0 || result.Removed); mayBeLate {
-			if came, err := f.waitLonger(ctx, step); err != nil {
+		hasMoved := result.Replacements != 0 && !result.Removed
+		mayBeLate := o.Played.Missed != nil && !result.Needless && !hasMoved
+		if mayBeLate {
+			came, err := f.waitLonger(ctx, step)
+			if err != nil {
 				return err
-			} else if came {
+			}
+			if came {
 				continue
 			}
 		}
-		goesOn = f.apply(move{step, result})
+		changed := f.apply(move{step, result})
+		if !changed {
+			break
+		}
 	}
 	return nil
 }
@@ -127,28 +141,36 @@ func lostStep(s *scenario.Scenario, o wire.Outcome) int {
 		return -1
 	}
 	m := cmp.Or(o.Played.Refused, o.Played.Missed)
-	if m == nil || m.Step < 0 || s.Steps[m.Step].When == nil || repro.PosOf(s, m) != s.Steps[m.Step].When.Pos {
+	if m == nil || m.Step < 0 {
+		return -1
+	}
+	trigger := s.Steps[m.Step].When
+	if trigger == nil || repro.PosOf(s, m) != trigger.Pos { // the mistake is elsewhere in the step
 		return -1
 	}
 	return m.Step
 }
 
-// firstLost returns the first step whose trigger does not come, or -1. The census shows what has come instead.
+// firstLost returns the first step whose trigger does not come, or -1, and a census that shows what has come instead.
 func (f *follower) firstLost(ctx context.Context) (int, wire.Outcome, error) {
 	o, err := f.census(ctx, f.scenario, nil)
 	step := lostStep(f.scenario, o)
 	if err != nil || step < 0 || o.Played.Refused == nil {
 		return step, o, err
 	}
+	// The harness has refused to run the scenario. For a census, a plain wait takes the place of the step.
 	waiting := f.scenario.Clone()
 	waiting.Steps = append(waiting.Steps[:step], scenario.Step{At: cmp.Or(waiting.Timeout, scenario.DefaultTimeout), Relative: true})
-	if o, err = f.census(ctx, waiting, nil); err != nil || o.Played == nil || o.Played.Refused != nil || o.Played.Missed != nil {
+	o, err = f.census(ctx, waiting, nil)
+	reachesStep := err == nil && o.Played != nil && o.Played.Refused == nil && o.Played.Missed == nil
+	if !reachesStep {
 		step = lostStep(waiting, o)
 	}
 	return step, o, err
 }
 
-// waitLonger keeps a longer timeout if the trigger of a step comes then, as after a change of a timer or a threshold.
+// waitLonger reports whether the trigger of a step comes with a longer timeout, as it may after a timer has changed.
+// If so, f.scenario keeps that timeout. Only the first call makes a run.
 func (f *follower) waitLonger(ctx context.Context, step int) (came bool, err error) {
 	const patience = 4
 	if f.hasWaited {
@@ -159,8 +181,11 @@ func (f *follower) waitLonger(ctx context.Context, step int) (came bool, err err
 	patient.Timeout = min(patience*cmp.Or(patient.Timeout, scenario.DefaultTimeout), scenario.MaxDuration)
 	f.runs++
 	o, err := f.Run(ctx, patient.Format(), false)
-	if err != nil || o.Played == nil || o.Played.Missed != nil && o.Played.Missed.Step <= step {
+	if err != nil || o.Played == nil {
 		return false, err
+	}
+	if missed := o.Played.Missed; missed != nil && missed.Step <= step {
+		return false, nil
 	}
 	f.scenario = patient
 	f.remark(step, "the trigger came late, so the steps waited for up to %v", patient.Timeout)
@@ -191,10 +216,10 @@ func (f *follower) apply(m move) bool {
 	return true
 }
 
-// insertWaits adds the steps that wait for the former callers of each moved trigger. It comes after all remarks,
-// because it changes the numbers of the steps.
+// insertWaits handles system calls that have moved to another goroutine. Before each such trigger, it inserts steps
+// that wait for the former callers; see [place.Result.After]. That renumbers the steps, so it must follow all remarks.
 func (f *follower) insertWaits() {
-	it := scenario.Target{Kind: scenario.It}
+	it := scenario.Target{Kind: scenario.It} // the machine on which the previous trigger has come
 	for i := range f.moves {
 		m := &f.moves[i]
 		if len(m.After) == 0 || len(f.scenario.Steps)+len(m.After) > scenario.MaxSteps {
@@ -218,15 +243,16 @@ func (f *follower) insertWaits() {
 	}
 }
 
-// withoutStep returns s with an empty step in place of one that has a trigger. So it does with the steps after it
-// that act on the machine of that trigger.
+// withoutStep returns s with an empty step in place of step i, which has a trigger. It also empties the later steps
+// that refer to the machine of that trigger.
 func withoutStep(s *scenario.Scenario, i int) *scenario.Scenario {
 	c := s.Clone()
 	c.Steps[i] = scenario.Step{Relative: true, Seed: s.Steps[i].Seed}
-	for i++; i < len(c.Steps) && c.Steps[i].When == nil; i++ {
-		step := c.Steps[i]
-		if slices.Contains([]scenario.TargetKind{scenario.It, scenario.Peer, scenario.Peers}, step.Target.Kind) || step.Other.Kind == scenario.It {
-			c.Steps[i] = scenario.Step{At: step.At, Relative: step.Relative, Seed: step.Seed}
+	relativeToTrigger := []scenario.TargetKind{scenario.It, scenario.Peer, scenario.Peers}
+	for j := i + 1; j < len(c.Steps) && c.Steps[j].When == nil; j++ {
+		step := c.Steps[j]
+		if slices.Contains(relativeToTrigger, step.Target.Kind) || step.Other.Kind == scenario.It {
+			c.Steps[j] = scenario.Step{At: step.At, Relative: step.Relative, Seed: step.Seed}
 		}
 	}
 	return c
@@ -236,14 +262,14 @@ func (f *follower) remark(step int, format string, args ...any) {
 	f.remarks = append(f.remarks, fmt.Sprintf("step %d: ", step)+fmt.Sprintf(format, args...))
 }
 
-// replacements returns the scenario with each combination of the replacements of its triggers, and at most n of
-// them. They stand in for it if every trigger has replacements, and no combination is left out.
+// replacements returns at most n variants, one for each combination of the replacements of the lost triggers. They
+// can pass for the scenario only if every lost trigger has a replacement, and no combination is left out.
 func (f *follower) replacements(n int) []Variant {
 	all := []*scenario.Scenario{f.scenario}
 	standsIn := strings.Join(f.remarks, "\n")
 	for _, m := range f.moves {
 		before := all
-		for _, t := range m.Triggers[1:max(m.Replacements, 1)] {
+		for _, t := range m.Triggers[1:max(m.Replacements, 1)] { // f.scenario has the first replacement already
 			for _, s := range before {
 				all = append(all, edit.Recued(s, m.step, t))
 			}
@@ -260,7 +286,7 @@ func (f *follower) replacements(n int) []Variant {
 	return variants
 }
 
-// lookalikes returns the scenario with each of the places that are like a lost one, but do not replace it.
+// lookalikes returns a variant for each place that resembles a lost trigger, but is not one of its replacements.
 func (f *follower) lookalikes() (all []Variant) {
 	const most = 20 // more than there are runs for
 	for _, m := range slices.Backward(f.moves) {

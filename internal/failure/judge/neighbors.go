@@ -13,25 +13,35 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// neighbors returns the variants of the scenario, the likeliest to fail first. P is a run of today's code.
+// A neighbor of a scenario differs from it a little: a step comes at another place, visit, time or machine. After a
+// harmless edit of the code, a bug may show only in a neighbor. In this file, p is a run of the current code.
+
+// neighbors returns the neighbors of f.scenario without duplicates, the likeliest to fail first.
 func (f *follower) neighbors(ctx context.Context, p *wire.Played) ([]Variant, error) {
 	s := f.scenario
 	places, working, err := f.otherPlaces(ctx)
 	if err != nil {
 		return nil, err
 	}
-	const nearest = 3 // places that come before all other kinds
-	head := min(len(places), nearest)
+	const early = 3 // this many places and lookalikes are tried before longer faults
 	lookalikes := f.lookalikes()
-	likeliest := min(len(lookalikes), nearest)
+	earlyPlaces := min(len(places), early)
+	earlyLookalikes := min(len(lookalikes), early)
 	all := slices.Concat(
 		variantsOf(ifFromReadiness, fromReadiness(s, p)...),
 		variantsOf("if its times count from the start", fromStart(s, p)...),
 		variantsOf("if its power cut hits all files", withAnyFile(s)),
 		variantsOf("if its faults also hit the links of new machines", withNewMachines(s, p)...),
-		inTurns(places[:head], lookalikes[:likeliest], otherPackets(s, p)),
+		inTurns(places[:earlyPlaces], lookalikes[:earlyLookalikes], otherPackets(s, p)),
 		variantsOf(withLongerFaults, longestFaults(s, p)),
-		inTurns(lookalikes[likeliest:], working, places[head:], inTurns(otherVisits(s), laterVisits(s)), otherTimes(s, p), otherMachines(s, p)),
+		inTurns(
+			lookalikes[earlyLookalikes:],
+			working,
+			places[earlyPlaces:],
+			inTurns(otherVisits(s), laterVisits(s)),
+			otherTimes(s, p),
+			otherMachines(s, p),
+		),
 	)
 	seen := map[string]bool{string(s.Format()): true}
 	all = slices.DeleteFunc(all, func(v Variant) bool {
@@ -43,12 +53,14 @@ func (f *follower) neighbors(ctx context.Context, p *wire.Played) ([]Variant, er
 	return append(all, Variant{Scenario: s, How: "with another seed"}), nil
 }
 
-// lastSteps returns the steps whose cues are varied: the last few that act and that varies selects, the last one
-// first. A step that repeats a trigger is varied together with the first that has it.
+// lastSteps returns the indexes of the last two steps that have an action and that varies accepts, in reverse order.
+// It skips a step that repeats an earlier trigger, because [edit.Recued] changes both steps together.
 func lastSteps(s *scenario.Scenario, varies func(step int) bool) (steps []int) {
 	const most = 2
 	for _, i := range slices.Backward(edit.Acting(s)) {
-		repeats := slices.ContainsFunc(s.Steps[:i], func(earlier scenario.Step) bool { return edit.Acts(earlier) && edit.SameTrigger(earlier, s.Steps[i]) })
+		repeats := slices.ContainsFunc(s.Steps[:i], func(earlier scenario.Step) bool {
+			return edit.Acts(earlier) && edit.SameTrigger(earlier, s.Steps[i])
+		})
 		if len(steps) < most && !repeats && varies(i) {
 			steps = append(steps, i)
 		}
@@ -56,12 +68,12 @@ func lastSteps(s *scenario.Scenario, varies func(step int) bool) (steps []int) {
 	return steps
 }
 
-// otherPlaces returns the scenario with one step at each of the disk calls or statements around its own. It also
-// returns variants in which the step meets other work: see atWork and delayedAt.
+// otherPlaces returns variants that move one step in the code. In around, the step acts at a nearby disk call or
+// statement. In working, it acts while the code at its trigger has work to do; see atWork and delayedAt.
 func (f *follower) otherPlaces(ctx context.Context) (around, working []Variant, err error) {
 	const (
-		most      = 12
-		untilWork = 10 * time.Second
+		most      = 12               // places for each step
+		untilWork = 10 * time.Second // how long a census waits for idle code to get work
 	)
 	if err := f.readOutline(); err != nil {
 		return nil, nil, err
@@ -88,7 +100,7 @@ func (f *follower) otherPlaces(ctx context.Context) (around, working []Variant, 
 		var moved []Variant
 		for _, t := range repro.CueOf(s, i, o.Played).Around(most) {
 			c := edit.Recued(s, i, t)
-			if t.Kind == scenario.Syscall { // these are around the action, and not around its trigger
+			if t.Kind == scenario.Syscall { // the call is near the time of the action, which includes the delay
 				c.Steps[i].Delay = 0
 			}
 			moved = append(moved, Variant{Scenario: c, How: atAnotherPlace})
@@ -98,7 +110,8 @@ func (f *follower) otherPlaces(ctx context.Context) (around, working []Variant, 
 	return inTurns(lists...), working, nil
 }
 
-// atWork returns the scenario with step i at the first visit after each of some statements, and at that statement.
+// atWork returns two variants for each statement. In the first, step i waits for the statement and then for its own
+// trigger. In the second, the step acts at the statement.
 func atWork(s *scenario.Scenario, i int, statements []*scenario.Trigger) (all []Variant) {
 	for _, t := range statements {
 		waiting := edit.WithWait(s, i, scenario.Step{When: t})
@@ -107,8 +120,8 @@ func atWork(s *scenario.Scenario, i int, statements []*scenario.Trigger) (all []
 	return all
 }
 
-// delayedAt returns the scenario with a delay at each of some statements in place of step i, if that step is a pause
-// or a delay. It may have caused a race only by letting requests queue up, which depends on the clients' timeouts.
+// delayedAt returns a variant for each statement, which replaces the pause or delay of step i by a delay there. The
+// step may have caused a race only by letting requests queue up, which depends on the clients' timeouts.
 func delayedAt(s *scenario.Scenario, i int, statements []*scenario.Trigger) (all []Variant) {
 	if verb := s.Steps[i].Verb; verb != scenario.Pause && verb != scenario.Delay {
 		return nil
@@ -123,8 +136,7 @@ func delayedAt(s *scenario.Scenario, i int, statements []*scenario.Trigger) (all
 	return all
 }
 
-// laterVisits returns a scenario with triggers as it would be in a cluster that has worked for a while. A wait skips
-// the first visits however many there are.
+// laterVisits postpones a scenario with triggers, so that its steps meet a cluster that has worked for a while.
 func laterVisits(s *scenario.Scenario) (all []Variant) {
 	if slices.ContainsFunc(s.Steps, edit.Triggered) {
 		for _, wait := range []time.Duration{12 * time.Second, 5 * time.Second, 25 * time.Second} {
@@ -141,6 +153,7 @@ func otherPackets(s *scenario.Scenario, p *wire.Played) []Variant {
 		return nil
 	}
 	shifted := func(by int) *scenario.Scenario { return edit.Renumbered(s, func(n int) int { return n + by }) }
+	// If the protocol now sends two packets for each former packet, packet n has become 2n or 2n-1.
 	doubled := func(less int) *scenario.Scenario { return edit.Renumbered(s, func(n int) int { return 2*n - less }) }
 	return inTurns(
 		variantsOf("with other late packets", shifted(1), edit.WithJitter(s), shifted(-1), doubled(0), edit.WithSlowLinks(s), shifted(2), doubled(1)),
@@ -148,13 +161,13 @@ func otherPackets(s *scenario.Scenario, p *wire.Played) []Variant {
 	)
 }
 
-// otherMachines returns the scenario with each other server in place of the last one that a fault names. The clients
-// may no longer use that one, or another may have its role.
+// otherMachines returns variants that swap the victim, which is the last server that a fault names, with each other
+// server. The clients may no longer use the victim, or another server may have its role.
 func otherMachines(s *scenario.Scenario, p *wire.Played) (all []Variant) {
 	if isHarsh(s, p) || len(p.Manual) > 0 { // only its author knows which machines can bear such steps
 		return nil
 	}
-	var own string
+	var victim string
 	for _, step := range s.Steps {
 		names := slices.Concat(step.Target.Names, step.Other.Names)
 		if step.When != nil {
@@ -162,19 +175,19 @@ func otherMachines(s *scenario.Scenario, p *wire.Played) (all []Variant) {
 		}
 		isServer := func(name string) bool { return name != scenario.Clients }
 		if at := slices.IndexFunc(names, isServer); at >= 0 && edit.IsFault(step) {
-			own = names[at]
+			victim = names[at]
 		}
 	}
 	for _, other := range p.Machines {
-		if own != "" && other != own {
-			all = append(all, Variant{Scenario: edit.Swapped(s, own, other), How: "on another machine"})
+		if victim != "" && other != victim {
+			all = append(all, Variant{Scenario: edit.Swapped(s, victim, other), How: "on another machine"})
 		}
 	}
 	return all
 }
 
-// withNewMachines returns the scenario with the machines that the harness has gained at the far end of each faulty
-// link, and then at its near end. Otherwise they would be a way around a partition.
+// withNewMachines handles machines that were added to the harness after s was saved, and that could route around a
+// partition. It returns two scenarios, which add these machines to one or the other end of each faulty link.
 func withNewMachines(s *scenario.Scenario, p *wire.Played) []*scenario.Scenario {
 	added := slices.DeleteFunc(slices.Clone(p.Machines), func(name string) bool { return slices.Contains(s.Machines, name) })
 	if len(s.Machines) == 0 || len(added) == 0 || isHarsh(s, p) {
@@ -182,7 +195,8 @@ func withNewMachines(s *scenario.Scenario, p *wire.Played) []*scenario.Scenario 
 	}
 	widen := func(step *scenario.Step, end *scenario.Target) {
 		for _, name := range added {
-			if end.Kind == scenario.Named && !slices.Contains(step.Target.Names, name) && !slices.Contains(step.Other.Names, name) {
+			isOnLink := slices.Contains(step.Target.Names, name) || slices.Contains(step.Other.Names, name)
+			if end.Kind == scenario.Named && !isOnLink {
 				end.Names = append(slices.Clip(end.Names), name)
 			}
 		}
@@ -194,10 +208,11 @@ func withNewMachines(s *scenario.Scenario, p *wire.Played) []*scenario.Scenario 
 	}
 }
 
-// isHarsh reports whether a scenario has faults for which the harness sets no limits. A correct system may need all
-// the time that it had between them.
+// isHarsh reports whether s destroys data, or has worse faults than the harness lets a search choose. The neighbors of
+// such a scenario must not be harsher still, or a correct system might fail them.
 func isHarsh(s *scenario.Scenario, p *wire.Played) bool {
-	return p.BeyondLimits || slices.ContainsFunc(s.Steps, func(s scenario.Step) bool { return s.Verb == scenario.Wipe || s.Verb == scenario.Corrupt })
+	destroysData := func(step scenario.Step) bool { return step.Verb == scenario.Wipe || step.Verb == scenario.Corrupt }
+	return p.BeyondLimits || slices.ContainsFunc(s.Steps, destroysData)
 }
 
 // otherVisits returns the scenario with one step at earlier and later visits of its trigger.
@@ -206,8 +221,11 @@ func otherVisits(s *scenario.Scenario) []Variant {
 	for _, i := range lastSteps(s, func(i int) bool { return edit.Triggered(s.Steps[i]) }) {
 		var moved []Variant
 		t := *s.Steps[i].When
-		for _, t.Nth = range []int{t.Nth + 1, t.Nth - 1, 10*t.Nth + 30, 2 * t.Nth, t.Nth + 2, 3 * t.Nth, t.Nth / 2, 4*t.Nth + 1} {
-			if t.Nth > 0 {
+		n := t.Nth
+		// Near and far visits are mixed, because only the first few may get a run.
+		for _, nth := range []int{n + 1, n - 1, 10*n + 30, 2 * n, n + 2, 3 * n, n / 2, 4*n + 1} {
+			if nth > 0 {
+				t.Nth = nth
 				moved = append(moved, Variant{Scenario: edit.Recued(s, i, &t), How: "at another visit"})
 			}
 		}
@@ -231,27 +249,28 @@ func otherTimes(s *scenario.Scenario, p *wire.Played) (all []Variant) {
 	return all
 }
 
-// fromReadiness returns the scenario with its steps held back until the servers are ready, if it does not record
-// when they were.
+// fromReadiness handles a scenario that does not record when its servers were ready. It returns one scenario whose
+// times count from readiness, and one in which each timed step also waits until its machine is ready.
 func fromReadiness(s *scenario.Scenario, p *wire.Played) []*scenario.Scenario {
 	if s.Ready != 0 || p.Ready == 0 {
 		return nil
 	}
 	shifted := s.Clone()
-	shifted.Ready = time.Nanosecond
+	shifted.Ready = time.Nanosecond // as if the servers had been ready at once
 	waiting := edit.Steps(shifted, func(s *scenario.Step) {
 		if s.When == nil {
 			s.Achieved |= scenario.WasReady
 		}
 	}, edit.Acting(s)...)
-	if hasTimedSteps := !bytes.Equal(shifted.Format(), waiting.Format()); !hasTimedSteps && edit.Triggered(s.Steps[0]) {
+	hasTimedSteps := !bytes.Equal(shifted.Format(), waiting.Format())
+	if !hasTimedSteps && edit.Triggered(s.Steps[0]) {
 		return nil
 	}
 	return []*scenario.Scenario{shifted, waiting}
 }
 
-// fromStart returns the scenario without its records, if those have moved its steps. The failure may depend on a timer
-// that begins with the process.
+// fromStart returns s with its times exactly as written, if the run p has moved the steps to match the recorded
+// readiness and effects. The failure may depend on a timer that starts with the process.
 func fromStart(s *scenario.Scenario, p *wire.Played) []*scenario.Scenario {
 	if p.Moved == "" {
 		return nil

@@ -14,13 +14,14 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// tryNodes runs a scenario of nodes as written, and then its neighbors.
+// tryNodes adds the runs of a scenario of nodes to v. The scenario as written shares n runs with its neighbors,
+// which are slightly changed copies.
 func (j Judge) tryNodes(ctx context.Context, s *scenario.Scenario, v *Verdict, n int) error {
 	if err := j.trySeeds(ctx, s, v, n-neighbor.Share(s, n)); err != nil || v.Failed() {
 		return err
 	}
-	written := *v
-	r, err := neighbor.Search{
+	asWritten := *v
+	search := neighbor.Search{
 		Scenario:    s,
 		Own:         v.Outcome.Played,
 		Taken:       v.Result == Fixed,
@@ -30,41 +31,45 @@ func (j Judge) tryNodes(ctx context.Context, s *scenario.Scenario, v *Verdict, n
 		Play:        func(inputs [][]byte) iter.Seq2[wire.Outcome, error] { return j.counted(ctx, inputs, v) },
 		Expected:    func(o wire.Outcome) bool { return repro.FailsCheck(s, o) },
 		IsRemoved:   func(s *scenario.Scenario, step int) (bool, error) { return j.isRemoved(ctx, s, step) },
-	}.Run()
+	}
+	r, err := search.Run()
 	switch {
-	case r.Failed != nil:
-		if v.Result == Ineffective { // without the advice to delete the step
+	case r.Failed != nil: // a neighbor fails as expected
+		if v.Result == Ineffective { // the usual reason advises to delete the step, which would now be wrong
 			v.Why = fmt.Sprintf("%q has lost its effect", s.Steps[v.Idle[0].Step].Action)
 		}
 		v.failIn(Variant{Scenario: r.Failed, How: r.How}, r.Outcome)
 		v.Idle = nil // the neighbor may have other steps
-	case r.Remark != "":
+	case r.Remark != "": // a neighbor passes in place of the scenario
 		v.Outcome = r.Outcome
 		v.passInstead(r.Remark)
-	case v.Result != Fixed: // its message is about the runs as written
-		*v = written
+	case v.Result != Fixed: // the neighbors have shown nothing, so the report must not count their runs
+		*v = asWritten
 	}
 	return err
 }
 
-// counted is like Each, and adds the runs to a verdict.
+// counted runs the inputs and yields their outcomes. It counts each run in v.
 func (j Judge) counted(ctx context.Context, inputs [][]byte, v *Verdict) iter.Seq2[wire.Outcome, error] {
 	return func(yield func(wire.Outcome, error) bool) {
 		for o, err := range j.Each(ctx, slices.Values(inputs), false) {
-			if v.count(o); !yield(o, err) {
+			v.count(o)
+			if !yield(o, err) {
 				return
 			}
 		}
 	}
 }
 
-// isRemoved reports whether the annotation that a step waits for marks a bad state in a function that still runs.
+// isRemoved reports whether a fix explains that the trigger of a step no longer comes. That is so if its annotation
+// marks a bad state, in a function that still runs.
 func (j Judge) isRemoved(ctx context.Context, s *scenario.Scenario, step int) (bool, error) {
 	program, err := outline.Read(j.Executable)
 	if err != nil {
 		return false, err
 	}
-	for o, err := range j.Ask(ctx, slices.Values([]wire.Request{{Input: s.Format(), Touch: true}})) {
+	request := wire.Request{Input: s.Format(), Touch: true}
+	for o, err := range j.Ask(ctx, slices.Values([]wire.Request{request})) {
 		if err != nil || o.Played == nil {
 			return false, err
 		}

@@ -12,19 +12,22 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// More retries or a slower ticker only make a bug need a longer fault. So two neighbors have an outage: one that any
-// harness tolerates, and a long one.
+// An edit that adds retries or slows a ticker does not fix a bug: the bug just needs a longer fault. So the judge also
+// tries a scenario with an outage, in which a machine is down or cut off for a long time. It tries a short outage,
+// which every system has to survive, and a long outage.
 
 // toleratedOutage is the longest outage after which a search reports every failure, if the harness sets no limit.
 const toleratedOutage = 10 * time.Second
 
-// longestFaults returns the scenario with a short outage, or else with the longest ordinary faults.
+// longestFaults returns s with one fault extended to a short outage. If that is not possible, it extends all faults to
+// [edit.OrdinaryFault]. The run p gives the limits of the harness.
 func longestFaults(s *scenario.Scenario, p *wire.Played) *scenario.Scenario {
-	length := min(cmp.Or(p.LongestOutage, toleratedOutage), toleratedOutage)
-	switch i := edit.OutageStep(s); {
-	case isHarsh(s, p):
+	if isHarsh(s, p) {
 		return s
-	case i >= 0 && length > max(s.Steps[i].For, edit.OrdinaryFault):
+	}
+	length := min(cmp.Or(p.LongestOutage, toleratedOutage), toleratedOutage)
+	i := edit.OutageStep(s)
+	if i >= 0 && length > max(s.Steps[i].For, edit.OrdinaryFault) {
 		return edit.WithOutage(s, i, length)
 	}
 	return edit.WithLongestFaults(s)
@@ -40,9 +43,14 @@ type longOutage struct {
 // longOutageOf returns the scenario with as long an outage as the harness allows and a replay can afford, or nil.
 func longOutageOf(s *scenario.Scenario, p *wire.Played) *longOutage {
 	i := edit.OutageStep(s)
+	if i < 0 || isHarsh(s, p) {
+		return nil
+	}
+	// Unless the harness allows the outage, a failure makes the verdict inconclusive. That must not happen to the
+	// scenarios of earlier releases, which have no line "ready".
 	isAllowed := p.LongestOutage > 0
-	mayDoubt := s.Ready > 0 // a scenario from before the line "ready" must not become inconclusive
-	if i < 0 || isHarsh(s, p) || !isAllowed && !mayDoubt {
+	hasReadyLine := s.Ready > 0
+	if !isAllowed && !hasReadyLine {
 		return nil
 	}
 	affordable := max(time.Minute, 4*s.Steps[i].For)
@@ -66,14 +74,13 @@ func (j Judge) tryOutage(ctx context.Context, s *scenario.Scenario, outage *long
 	switch {
 	case fails && outage.isAllowed:
 		v.failIn(variant, o)
-	case v.Result != Fixed:
-	case fails:
+	case fails && v.Result == Fixed:
 		v.Result = Inapplicable
 		v.Remark = ""
 		v.Pos = outage.Steps[outage.step].Pos
 		v.Why = fmt.Sprintf("it now fails only with a longer fault, such as one of %v, which a correct system may or may not have to survive "+
 			"(set Cluster.LongestOutage to the longest that it must, or to -1 for none)", outage.Steps[outage.step].For)
-	case tookAllSteps(s, o):
+	case v.Result == Fixed && tookAllSteps(s, o):
 		v.Effective++
 	}
 	return nil

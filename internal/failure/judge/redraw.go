@@ -13,16 +13,17 @@ import (
 // Redraw plays the events of a library's input with other seeds, and returns the first run that fails as
 // expected, or nil.
 //
-// An input that passes may still lead to its bug. An edit can give it other random numbers and map orders, and
-// one that was saved before its library was deterministic has never recorded them.
+// An input that passes may still lead to its bug, because an edit of the code can change the random numbers and map
+// orders that the run gets. An input that was saved before its library was deterministic has never determined them.
 func (j Judge) Redraw(ctx context.Context, input []byte, expected func(wire.Outcome) bool) (*wire.Outcome, error) {
-	for o, err := range j.Reseeded(ctx, input, 1000) {
+	const mostSeeds = 1000
+	for o, err := range j.Reseeded(ctx, input, mostSeeds) {
 		switch {
 		case err != nil:
 			return nil, err
 		case o.Fault != wire.OK && expected(o):
 			return &o, nil
-		case o.Fault == wire.Hang: // each further one would cost the timeout
+		case o.Fault == wire.Hang: // each further run might cost the timeout
 			return nil, nil
 		}
 	}
@@ -30,11 +31,11 @@ func (j Judge) Redraw(ctx context.Context, input []byte, expected func(wire.Outc
 }
 
 // Reseeded plays the events of a library's input with up to n other seeds. It makes no run if the library
-// draws nothing, or if its inputs have no seed.
+// uses no randomness, or if its inputs have no seed.
 func (j Judge) Reseeded(ctx context.Context, input []byte, n int) iter.Seq2[wire.Outcome, error] {
 	const (
-		seedBytes  = 8 // at the start of the header
-		mostEvents = 50_000
+		seedBytes  = 8      // the seed is at the start of the input's header
+		mostEvents = 50_000 // limits the events of all runs together
 	)
 	if repro.ScenarioOf(input, j.Description) != nil {
 		return j.Similar(ctx, input, n)
@@ -42,12 +43,13 @@ func (j Judge) Reseeded(ctx context.Context, input []byte, n int) iter.Seq2[wire
 	if !j.Draws || j.Header == 0 || j.Record == 0 {
 		return func(func(wire.Outcome, error) bool) {}
 	}
-	whole := append(bytes.Clone(input), make([]byte, max(0, j.Header-len(input)))...)
-	events := 1 + (len(whole)-j.Header)/j.Record
+	// An input is a header of j.Header bytes, followed by events of j.Record bytes each.
+	padded := append(bytes.Clone(input), make([]byte, max(0, j.Header-len(input)))...)
+	events := 1 + (len(padded)-j.Header)/j.Record
 	seeds := rand.NewChaCha8([32]byte{})
 	inputs := func(yield func([]byte) bool) {
 		for range min(n, mostEvents/events) {
-			other := bytes.Clone(whole)
+			other := bytes.Clone(padded)
 			seeds.Read(other[:min(seedBytes, j.Header)]) // it never fails
 			if !yield(other) {
 				return

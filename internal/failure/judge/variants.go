@@ -13,15 +13,15 @@ import (
 // A Variant is a scenario that has been changed, because an edit of the code may have moved its failure.
 type Variant struct {
 	*scenario.Scenario
-	How string // completes "but fails", as "with other waits" does
+	How string // describes the change in a report, such as "with other waits"
 
-	// StandsIn is set if the variant is what has become of a scenario that no longer applies as written. It says
-	// what the variant uses instead. If such a variant passes and takes all steps, the scenario passes.
+	// StandsIn is set if the variant replaces a scenario that no longer applies as written. It tells the user what
+	// was replaced. If such a variant passes and takes all steps, the scenario passes.
 	StandsIn string
 }
 
-// tryVariants adds a run of each variant of s to its verdict. Only the expected failure counts, because any other
-// failure is that of another scenario.
+// tryVariants runs each variant of s once, and adds the runs to v. It ignores failures other than the expected one,
+// because they say nothing about the bug that s tests.
 func (j Judge) tryVariants(ctx context.Context, s *scenario.Scenario, variants []Variant, v *Verdict) error {
 	var inputs [][]byte
 	for _, variant := range variants {
@@ -41,6 +41,7 @@ func (j Judge) tryVariants(ctx context.Context, s *scenario.Scenario, variants [
 		case o.Fault == wire.Hang: // each further run might cost the timeout
 			return nil
 		case !tookAllSteps(s, o):
+			continue
 		case v.Result == Fixed:
 			v.Effective++
 		case variant.StandsIn != "":
@@ -61,12 +62,16 @@ func (v *Verdict) isTooHarsh(o wire.Outcome) bool {
 // tookAllSteps reports whether a run of s or of a variant has passed, and its steps have had their effects.
 func tookAllSteps(s *scenario.Scenario, o wire.Outcome) bool {
 	p := o.Played
-	if o.Fault != wire.OK || p.Refused != nil || p.Missed != nil || slices.ContainsFunc(p.Idle, isLost) {
+	if o.Fault != wire.OK {
+		return false
+	}
+	if p.Refused != nil || p.Missed != nil || slices.ContainsFunc(p.Idle, isLost) {
 		return false
 	}
 	return mayIdle(s) || !slices.ContainsFunc(p.Idle, isFault)
 }
 
+// failIn records that a variant has failed as expected in the run o.
 func (v *Verdict) failIn(variant Variant, o wire.Outcome) {
 	if v.Result == Fixed && v.Remark == "" { // it passes as written
 		v.Why = ""
@@ -78,7 +83,7 @@ func (v *Verdict) failIn(variant Variant, o wire.Outcome) {
 	}
 }
 
-// passInstead makes a pass of a scenario that has not taken its steps as written. The remark says why that is one.
+// passInstead lets a scenario pass although no run has taken its steps as written. The remark gives the reason.
 func (v *Verdict) passInstead(remark string) {
 	if v.Result != Fixed {
 		v.Result = Fixed

@@ -14,32 +14,35 @@ import (
 // Never is an instant that no run reaches.
 const Never = 10_000 * time.Hour
 
-// A Search narrows the faults of some steps of a failing scenario.
+// A Search finds the few system calls that the faults of a failing scenario have to affect. A fault meets a call if it
+// delays the call, loses its message or makes it fail. An experiment can spare a call, which then works as usual.
 type Search struct {
 	Lab   *lab.Lab
 	Run   lab.Variant // the failing run
-	Steps []int       // in order
+	Steps []int       // the indexes of the steps with the faults, in ascending order
 
-	Most int // it gives up after this many calls
+	Most int // Find gives up if the failure needs more calls than this
 
-	// Earliest prefers the first calls that are enough, as in the failing run. Otherwise the last calls are preferred.
+	// Earliest chooses among several sets of calls that each cause the failure. If it is set, Find prefers early
+	// calls, which have done the harm in the failing run. Otherwise Find prefers late calls.
 	Earliest bool
 
-	// Retry reports whether an experiment that has passed fails with other luck from some instant on. It may be nil.
+	// Retry reports whether an experiment that has passed fails with other random numbers after the instant from.
+	// It may be nil.
 	Retry func(x wire.Experiment, from time.Duration) bool
 
 	warm bool // the run fails only after another run in its process
 }
 
-// A Result is a run in which the faults meet only some calls.
+// A Result is a run in which the faults meet only chosen calls.
 type Result struct {
 	wire.Experiment
-	Played *wire.Played // with the trail
-	Calls  []Call       // in order of time
+	Played *wire.Played // its Trail lists the system calls of the run
+	Calls  []Call       // the chosen calls, in order of time
 	Fails  bool
 }
 
-// A Call is a system call that a fault has met.
+// A Call is a system call that a fault has met. Its time Began is unique, and so identifies it.
 type Call struct {
 	wire.Point
 	In *wire.Played // the run that has its stack
@@ -55,7 +58,7 @@ func (s *Search) All() Result {
 	x := s.None()
 	x.Until = Never
 	r := s.record(x)
-	if !r.Fails {
+	if !r.Fails { // the failure may need a process that has made a run before
 		x.Warm = true
 		r = s.record(x)
 		s.warm = r.Fails && len(r.Played.Trail) > 0
@@ -94,6 +97,7 @@ func (s *Search) Find() Result {
 	}
 	var from time.Duration
 	for !r.Fails && len(r.Calls) < s.Most {
+		// Find the last call from which on the faults still cause the failure. The failure needs that call.
 		rest := slices.DeleteFunc(s.exposed(r.Played), func(p wire.Point) bool { return p.Began < from || p.Began >= until })
 		failsFrom := func(i int) bool {
 			x := r.Experiment
@@ -101,7 +105,10 @@ func (s *Search) Find() Result {
 			x.Until = until
 			return s.fails(x) || s.failsByLuck(x, rest[i])
 		}
-		if len(rest) == 0 || len(r.Calls) == 0 && !failsFrom(0) {
+		if len(rest) == 0 {
+			break
+		}
+		if len(r.Calls) == 0 && !failsFrom(0) { // the run passes even if no call is spared
 			break
 		}
 		i, _ := lab.Edge(0, len(rest), failsFrom)
@@ -125,14 +132,14 @@ func (s *Search) earliestEnd(all Result) time.Duration {
 	if found {
 		return all.Calls[last+1].Began + slack
 	}
-	// The run has failed during a slow call, which therefore has no point.
+	// The run has failed before a slow call returned, so the trail lacks that call. Bisect the time instead.
 	length := time.Duration(all.Played.Digest.Length)
 	n := sort.Search(int(length/slack), func(n int) bool { return !passesUntil(time.Duration(n) * slack) })
 	return time.Duration(n+1) * slack
 }
 
-// keepFirst is like keep for the last of some calls. If that call completes the failure, the calls just before it may
-// do so too, and the first of them has done the harm in the failing run.
+// keepFirst adds the last of calls to r, as keep does. If the run then fails, a call just before it may cause the
+// failure too. With s.Earliest, keepFirst adds the first such call instead.
 func (s *Search) keepFirst(r Result, calls []wire.Point) Result {
 	last := calls[len(calls)-1]
 	next := s.keep(r, last)
@@ -155,10 +162,10 @@ func (s *Search) keep(r Result, call wire.Point) Result {
 	x.Chosen = append(slices.Clip(x.Chosen), call.Began)
 	next := s.record(x)
 	next.Fails = next.Fails || s.failsByLuck(x, call)
-	met := Call{call, r.Played} // a slow call has no point if the run ends before it returns
+	met := Call{call, r.Played} // the new trail lacks a slow call if the run ends before the call returns
 	if i := slices.IndexFunc(next.Played.Trail, func(p wire.Point) bool { return p.Began == call.Began }); i >= 0 {
 		met = Call{next.Played.Trail[i], next.Played}
-		met.Late -= call.Late // the delay by other steps
+		met.Late -= call.Late // subtract the delay that other steps cause
 	}
 	next.Calls = append(slices.Clip(r.Calls), met)
 	return next
@@ -166,7 +173,7 @@ func (s *Search) keep(r Result, call wire.Point) Result {
 
 // exposed returns the calls of a run that the faults may meet, in the order in which they began.
 func (s *Search) exposed(p *wire.Played) (calls []wire.Point) {
-	var marks []wire.Point
+	var marks []wire.Point // when and where each fault has begun
 	for _, point := range p.Trail {
 		if point.Kind == wire.PointActed && slices.Contains(s.Steps, point.Step) {
 			marks = append(marks, point)
@@ -187,27 +194,28 @@ func mayMeet(fault scenario.Action, mark, call wire.Point) bool {
 	switch {
 	case call.Began == 0 || call.At < mark.At || isOver:
 		return false
-	case fault.Verb == scenario.Partition:
+	case fault.Verb == scenario.Partition: // it works in both directions; call.Name is the receiver
 		return call.IsMessage() && (call.Machine == mark.Machine || call.Name == mark.Machine)
 	case call.Machine != mark.Machine:
 		return false
-	case fault.Other.Kind != scenario.None:
+	case fault.Other.Kind != scenario.None: // any other fault of a link
 		return call.IsMessage()
 	case fault.Verb == scenario.SlowDisk:
 		return call.Kind == "fsync"
 	}
-	return !call.IsMessage()
+	return !call.IsMessage() // any other fault of a disk
 }
 
-func (s *Search) one(x wire.Experiment) wire.Outcome {
+func (s *Search) play(x wire.Experiment) wire.Outcome {
 	v := s.Run
 	v.Experiment = &x
 	return s.Lab.One(v)
 }
 
-func (s *Search) fails(x wire.Experiment) bool { return s.Lab.Same(s.one(x)) }
+func (s *Search) fails(x wire.Experiment) bool { return s.Lab.Same(s.play(x)) }
 
-// failsByLuck tries other luck only after a call, or that would be another call.
+// failsByLuck reports whether x fails with other random numbers after a call. Changing them any earlier would change
+// the call itself.
 func (s *Search) failsByLuck(x wire.Experiment, after wire.Point) bool {
 	return s.Retry != nil && s.Retry(x, after.Began+time.Microsecond)
 }
@@ -216,7 +224,7 @@ func (s *Search) failsByLuck(x wire.Experiment, after wire.Point) bool {
 func (s *Search) record(x wire.Experiment) Result {
 	recorded := x
 	recorded.Trail = true
-	o := s.one(recorded)
+	o := s.play(recorded)
 	if o.Played == nil {
 		return Result{Experiment: x, Played: new(wire.Played)}
 	}

@@ -10,7 +10,11 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// makers has the functions of the standard library that always make a disk call, and those that may.
+// This file follows a trigger that waits for a disk call with certain callers, such as an fsync in save. Lists of
+// callers begin with the innermost function. The callers in the trigger are called named. A named caller is kept if
+// the code still has a function of that name, and gone otherwise.
+
+// makers lists, for each disk call, the functions of the standard library that always make it or that may make it.
 var makers = map[string]struct{ always, maybe []string }{
 	"fsync":    {always: []string{"Sync", "Fsync", "Fdatasync"}},
 	"rename":   {always: []string{"Rename", "Renameat"}},
@@ -20,45 +24,55 @@ var makers = map[string]struct{ always, maybe []string }{
 	"write":    {maybe: []string{"Write", "WriteAt", "WriteString", "WriteFile", "Flush", "Fprint", "Fprintf", "Fprintln", "Encode", "Copy"}},
 }
 
-// A call is the first disk call with some callers.
+// A call is a disk call of the run. Among calls with the same name and callers, a survey keeps only the first.
 type call struct {
 	wire.Record
 	callers []name
 }
 
-// isUnder reports whether the call has all of some callers.
+// isUnder reports whether all the given functions are among the callers of c.
 func (c call) isUnder(callers ...name) bool {
 	return !slices.ContainsFunc(callers, func(n name) bool { return !slices.ContainsFunc(c.callers, n.means) })
 }
 
-// followCall follows a trigger of the kind Syscall.
+// followCall finds replacements for a trigger of the kind Syscall. It tries ever looser matches.
 func (v *Survey) followCall() Result {
-	alike := filter(v.calls, func(c call) bool { return c.Name == v.trigger.Name })
+	sameSyscall := filter(v.calls, func(c call) bool { return c.Name == v.trigger.Name })
 	named := namesOf(v.trigger.Value)
-	if len(named) > 0 && slices.ContainsFunc(alike, func(c call) bool { return scenario.MatchCallers(v.trigger.Value, c.Text) }) {
+	matchesTrigger := func(c call) bool { return scenario.MatchCallers(v.trigger.Value, c.Text) }
+	if len(named) > 0 && slices.ContainsFunc(sameSyscall, matchesTrigger) {
 		return v.tooSeldom()
 	}
 	kept := filter(named, func(n name) bool { return v.lookUp(n) != nil })
 	gone := filter(named, func(n name) bool { return v.lookUp(n) == nil })
-	replacements := filter(alike, func(c call) bool { return c.isUnder(kept...) })
+
+	// First, look for the same system call under the kept callers. No match counts as a replacement unless the run
+	// has reached the code that the trigger was meant for.
+	replacements := filter(sameSyscall, func(c call) bool { return c.isUnder(kept...) })
 	isReached := v.allRun(named) && !v.skipsCallSite(replacements)
-	deeper := filter(alike, func(c call) bool { return v.withOuterCallers(c).isUnder(kept...) })
+	deeper := filter(sameSyscall, func(c call) bool { return v.withOuterCallers(c).isUnder(kept...) })
 	if len(replacements) == 0 && len(deeper) > 0 && isReached {
 		return v.atCalls(deeper, gone)
 	}
+	// Second, a fix may have removed the system call. Take any disk call under the kept callers.
 	if len(replacements) == 0 {
 		isReached = isReached && !v.stillLeadsToCall(named)
 		replacements = filter(v.calls, func(c call) bool { return c.isUnder(kept...) })
 	}
-	isSplit := len(replacements) == 0 && len(kept) > 1 // one function no longer calls the other
+	// Third, the outer callers may no longer call the innermost one. Take the calls under either half of the stack.
+	isSplit := len(replacements) == 0 && len(kept) > 1
 	if isSplit {
-		replacements = filter(v.calls, func(c call) bool { return c.isUnder(kept[1:]...) || c.Name == v.trigger.Name && c.isUnder(kept[0]) })
+		replacements = filter(v.calls, func(c call) bool {
+			return c.isUnder(kept[1:]...) || (c.Name == v.trigger.Name && c.isUnder(kept[0]))
+		})
 	}
+
 	result := v.atCalls(replacements, gone)
+	keepsInnermost := len(kept) > 0 && kept[0] == named[0]
 	switch {
-	case len(replacements) == 0 && len(kept) > 0:
+	case len(replacements) == 0 && len(kept) > 0: // no disk call is left, so take the statements of the caller
 		result = v.within(v.lookUp(kept[0]))
-	case !result.Removed && len(kept) > 0 && kept[0] == named[0]:
+	case keepsInnermost && !result.Removed:
 		result = v.preferLoosened(result, replacements, kept)
 	}
 	if isSplit && len(replacements) > 0 {
@@ -67,7 +81,7 @@ func (v *Survey) followCall() Result {
 		isReached = isReached && (isExact || repro.Drawn(v.scenario)) // a search also names callers that do not matter
 	}
 	if result.Removed || !isReached { // the call may now be made by a caller of its function
-		result.Triggers = append(result.Triggers, v.atCalls(alike, named).Triggers...)
+		result.Triggers = append(result.Triggers, v.atCalls(sameSyscall, named).Triggers...)
 	}
 	if !isReached {
 		result.Replacements = 0
@@ -75,8 +89,8 @@ func (v *Survey) followCall() Result {
 	return result
 }
 
-// withOuterCallers adds the callers that a run has left out, as long as only one function can be the next. An
-// extracted function may have pushed the caller that a trigger names out of the record.
+// withOuterCallers extends a stack that the run has truncated, for as long as the source shows only one possible
+// caller. After a function was extracted, the stack is deeper, and the record may lack a named caller.
 func (v *Survey) withOuterCallers(c call) call {
 	const (
 		nearlyFull = 100 // bytes; a record has the callers that fit into 160
@@ -96,8 +110,9 @@ func (v *Survey) withOuterCallers(c call) call {
 	return c
 }
 
-// entriesBefore returns a site for each of the outer callers that none of some calls has any more. A short function
-// has no site, so that of a callee is taken. Then the sites are not exact, because others may call it too.
+// entriesBefore returns the first site of each outer caller that is no longer on the stack of any of calls. A short
+// function has no site, so the site of a callee is taken. Then isExact is false, because the callee may have other
+// callers too.
 func (v *Survey) entriesBefore(calls []call, callers []name) (entries []scenario.State, isExact bool) {
 	isExact = true
 	for _, n := range slices.Backward(callers) {
@@ -129,8 +144,8 @@ func (v *Survey) tooSeldom() (result Result) {
 	return result
 }
 
-// atCalls returns the result in which some calls are the replacements. Those come first whose callers are most like the
-// functions that are gone. If there are many, the least related do not count as replacements.
+// atCalls returns a result with a trigger for each call. The calls are ranked by how much their callers resemble the
+// functions that are gone. If there are too many calls to try, only the best rank counts as replacements.
 func (v *Survey) atCalls(calls []call, gone []name) Result {
 	depth := len(namesOf(v.trigger.Value))
 	rank := func(c call) (sum relation) {
@@ -138,7 +153,8 @@ func (v *Survey) atCalls(calls []call, gone []name) Result {
 			sum++
 		}
 		for _, n := range gone {
-			sum += n.relation(slices.MaxFunc(c.callers, func(a, b name) int { return cmp.Compare(n.relation(a), n.relation(b)) }))
+			closest := slices.MaxFunc(c.callers, func(a, b name) int { return cmp.Compare(n.relation(a), n.relation(b)) })
+			sum += n.relation(closest)
 		}
 		return sum
 	}
@@ -156,23 +172,24 @@ func (v *Survey) atCalls(calls []call, gone []name) Result {
 	return result
 }
 
-// hasOtherCall reports whether some step waits for another system call than this one does.
+// hasOtherCall reports whether another step waits for a different system call, or for different callers.
 func (v *Survey) hasOtherCall() bool {
 	return slices.ContainsFunc(v.scenario.States(), func(s scenario.State) bool {
 		return s.Kind == scenario.Syscall && s.String() != v.trigger.State.String()
 	})
 }
 
-// fewReplacements is how many places can all be tried, however unlikely some are.
+// fewReplacements is the largest number of candidates that are all tried, including the unlikely candidates.
 const fewReplacements = 8
 
-// preferLoosened puts the trigger first that has only the callers which remain. It counts visits as the old one did.
-// It is the only replacement if those callers are always called in the same way.
+// preferLoosened loosens the old trigger by dropping the callers that no longer match. If only one stack leads to the
+// innermost caller, the loosened trigger counts the same visits as the old trigger, and becomes the only replacement.
+// Otherwise result is returned unchanged.
 func (v *Survey) preferLoosened(result Result, replacements []call, kept []name) Result {
 	var callers []string
 	for caller := range strings.SplitSeq(v.trigger.Value, scenario.CallersFrom) {
 		function, _, _ := strings.Cut(caller, " ")
-		for _, form := range []string{caller, function} {
+		for _, form := range []string{caller, function} { // such as "save call 2", and then "save"
 			if slices.ContainsFunc(replacements, func(c call) bool { return scenario.MatchCallers(form, c.Text) }) {
 				callers = append(callers, form)
 				break
@@ -180,28 +197,29 @@ func (v *Survey) preferLoosened(result Result, replacements []call, kept []name)
 		}
 	}
 	loosened := v.triggerAt(scenario.State{Kind: scenario.Syscall, Name: v.trigger.Name, Value: strings.Join(callers, scenario.CallersFrom)})
-	ways := map[string]bool{}
+	outerStacks := map[string]bool{}
 	for _, c := range replacements {
 		if len(callers) > 0 && scenario.MatchCallers(loosened.Value, c.Text) {
 			_, outer, _ := strings.Cut(c.Text, kept[0].base)
 			_, outer, _ = strings.Cut(outer, scenario.CallersFrom)
-			ways[outer] = true
+			outerStacks[outer] = true
 		}
 	}
-	if len(ways) != 1 || nameOf(callers[0]) != kept[0] {
+	if len(outerStacks) != 1 || nameOf(callers[0]) != kept[0] {
 		return result
 	}
 	return Result{Triggers: slices.Insert(result.Triggers, 0, loosened), Replacements: 1}
 }
 
-// calleesOf returns the names by which the ith of some callers may lead to the system call.
+// calleesOf returns the names of the functions through which named[i] may reach the system call.
 func (v *Survey) calleesOf(named []name, i int) []string {
 	if i == 0 {
 		return slices.Concat(makers[v.trigger.Name].always, makers[v.trigger.Name].maybe)
 	}
 	callees := []string{named[i-1].base}
 	for _, c := range v.calls { // the trigger may have left out callers between the two
-		if at := slices.IndexFunc(c.callers, named[i-1].means); at >= 0 && c.Name == v.trigger.Name && c.isUnder(named[:i]...) {
+		at := slices.IndexFunc(c.callers, named[i-1].means)
+		if at >= 0 && c.Name == v.trigger.Name && c.isUnder(named[:i]...) {
 			for _, n := range c.callers[at+1:] {
 				callees = append(callees, n.base)
 			}
@@ -213,19 +231,26 @@ func (v *Survey) calleesOf(named []name, i int) []string {
 // allRun reports whether each of the named callers has run, under its own name or, if that is gone, under another.
 func (v *Survey) allRun(named []name) bool {
 	for i, n := range named {
-		if f := v.lookUp(n); f != nil && !f.ran || f == nil && v.mayBeUnreached(n, v.calleesOf(named, i)) {
+		f := v.lookUp(n)
+		if f != nil && !f.ran {
+			return false
+		}
+		if f == nil && v.mayBeUnreached(n, v.calleesOf(named, i)) {
 			return false
 		}
 	}
 	return true
 }
 
-// mayBeUnreached reports whether a function that seems gone may be one that has not run. It has called one of callees.
+// mayBeUnreached reports whether the function gone may have been renamed to a function that has not run. A candidate
+// has to call one of callees, as the old function did, and to be among the closest relatives of the old name.
 func (v *Survey) mayBeUnreached(gone name, callees []string) bool {
 	nearest := unrelated
 	for _, f := range v.functions {
-		if k := gone.relation(f.name); f.source != nil && (k < sameName || f.calls(callees...)) {
-			nearest = max(nearest, k)
+		r := gone.relation(f.name)
+		sharesOnlyName := r == sameName && !f.calls(callees...)
+		if f.source != nil && !sharesOnlyName {
+			nearest = max(nearest, r)
 		}
 	}
 	if nearest == unrelated { // the outline lacks its package, so only a stack can show that it has moved
@@ -277,10 +302,17 @@ func (v *Survey) stillLeadsToCall(named []name) bool {
 	return slices.ContainsFunc(v.functions, func(f *function) bool { return f.pkg == named[0].pkg && v.mayMakeCall(f) })
 }
 
-// mayMakeCall reports whether the source of f has a call that may be the missing system call. A call such as
-// os.Create does not count if it has made other system calls, or if f has run and the trigger does not name it.
+// mayMakeCall reports whether the source of f has a call that may be the missing system call.
 func (v *Survey) mayMakeCall(f *function) bool {
 	m := makers[v.trigger.Name]
+	if f.calls(m.always...) {
+		return true
+	}
+	// A call such as os.Create makes different system calls in different circumstances. It does not count if f has
+	// made other disk calls, or if f has run and the trigger does not name it.
 	isNamed := slices.ContainsFunc(namesOf(v.trigger.Value), func(n name) bool { return n.means(f.name) })
-	return f.calls(m.always...) || f.calls(m.maybe...) && (isNamed || !f.ran) && !slices.ContainsFunc(v.calls, func(c call) bool { return c.isUnder(f.name) })
+	if !f.calls(m.maybe...) || (f.ran && !isNamed) {
+		return false
+	}
+	return !slices.ContainsFunc(v.calls, func(c call) bool { return c.isUnder(f.name) })
 }

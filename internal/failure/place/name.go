@@ -11,16 +11,18 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A name is that of a declared function. A function literal has the name of the function around it.
+// A name identifies a declared function. For example, wal.(*Log).Append has the package wal, the receiver Log and the
+// base Append. A function literal has the name of the function around it.
 type name struct{ pkg, receiver, base string }
 
 // literalSuffix matches what the compiler adds to a name for a literal or a wrapper.
 var literalSuffix = regexp.MustCompile(`((\.(func|gowrap|deferwrap)?|-range)[0-9]+|-fm)+$`)
 
-// nameOf parses a function or a caller as a scenario has it. The package may be left out.
+// nameOf parses a function as a scenario writes it, such as "wal.(*Log).Append" or "save call 2".
 func nameOf(caller string) name {
 	function, _, _ := strings.Cut(caller, " ")
-	dir, rest := path.Split(literalSuffix.ReplaceAllString(crash.Frame{Func: function}.Short(), ""))
+	short := crash.Frame{Func: function}.Short()
+	dir, rest := path.Split(literalSuffix.ReplaceAllString(short, ""))
 	parts := strings.Split(rest, ".")
 	n := name{base: parts[len(parts)-1]}
 	parts = parts[:len(parts)-1]
@@ -45,12 +47,17 @@ func namesOf(callers string) (names []name) {
 	return slices.Compact(names)
 }
 
-// means reports whether n, which may be abbreviated, is the name of a function.
+// means reports whether n refers to the function full. The name n may omit the package, or the package and the
+// receiver.
 func (n name) means(full name) bool {
-	return n == full || n.pkg == "" && n.base == full.base && (n.receiver == "" || n.receiver == full.receiver)
+	if n.pkg != "" {
+		return n == full
+	}
+	return n.base == full.base && (n.receiver == "" || n.receiver == full.receiver)
 }
 
-// A relation says how likely a function is to have the code of one that is gone.
+// A relation says how close the names of two functions are. If one function is gone, a higher value makes it likelier
+// that the other function now has its code.
 type relation int
 
 const (

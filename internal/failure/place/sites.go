@@ -7,15 +7,15 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A site is a place in a function, and how much it is like the one that is followed.
+// A site is the entry of a function, or the place after one of its statements. Its Value is the text of the statement.
 type site struct {
 	scenario.State
-	reached  bool
-	likeness float64
+	reached  bool    // the run has visited it
+	likeness float64 // higher if it is more like the site of the old trigger
 }
 
-// alike is the least likeness of a statement to its reworded form.
-const alike = 0.7
+// rewordedLikeness is the least likeness at which a statement counts as a reworded form of another.
+const rewordedLikeness = 0.7
 
 // sitesOf returns the sites of f, in the order of the outline.
 func (v *Survey) sitesOf(f *function) (sites []site) {
@@ -29,7 +29,7 @@ func (v *Survey) sitesOf(f *function) (sites []site) {
 	return sites
 }
 
-// within returns the result for a state that is gone from f: the statements of f stand in for it.
+// within returns the result for a state that was removed from f. The sites of f that the run has reached replace it.
 func (v *Survey) within(f *function) Result {
 	result := Result{Removed: true}
 	for _, s := range v.sitesOf(f) {
@@ -41,9 +41,9 @@ func (v *Survey) within(f *function) Result {
 	return result
 }
 
-// followSite follows the place after a statement of a function. An empty statement is the function's entry.
+// followSite finds replacements for the site after a statement of the function n. An empty statement means its entry.
 func (v *Survey) followSite(n name, statement string) Result {
-	own := v.lookUp(n)
+	original := v.lookUp(n)
 	text, _ := scenario.SplitStatement(statement)
 	sites := v.sitesLike(n, text)
 	var result Result
@@ -53,42 +53,50 @@ func (v *Survey) followSite(n name, statement string) Result {
 	}
 	best := reached[0]
 	bestText, _ := scenario.SplitStatement(best.Value)
-	isDeleted := likeness(text, bestText) < alike
+	isDeleted := likeness(text, bestText) < rewordedLikeness
 	for _, s := range reached {
 		result.Triggers = append(result.Triggers, v.triggerAt(s.State))
-		if s.likeness == best.likeness || isDeleted && result.Replacements < fewReplacements {
+		if s.likeness == best.likeness || (isDeleted && result.Replacements < fewReplacements) {
 			result.Replacements++
 		}
 	}
 	result.Removed = isDeleted
-	isThere := own != nil && slices.ContainsFunc(v.sitesOf(own), func(s site) bool {
+
+	// Nothing replaces the old site if it may still exist in code that the run has not reached.
+	stillExists := original != nil && slices.ContainsFunc(v.sitesOf(original), func(s site) bool {
 		withoutOrdinal, _ := scenario.SplitStatement(s.Value)
 		return s.Name == v.trigger.Name && (s.Value == statement || withoutOrdinal == statement)
 	})
 	mayBeUnreached := slices.ContainsFunc(sites, func(s site) bool {
-		return !s.reached && s.likeness >= best.likeness && (own == nil || likeness(text, s.Value) >= alike)
+		if s.reached || s.likeness < best.likeness {
+			return false
+		}
+		return original == nil || likeness(text, s.Value) >= rewordedLikeness
 	})
-	if isThere || mayBeUnreached || own != nil && !own.ran {
+	functionHasNotRun := original != nil && !original.ran
+	if stillExists || mayBeUnreached || functionHasNotRun {
 		result.Replacements = 0
 	}
 	return result
 }
 
-// sitesLike returns the sites that may be the one after a statement of a function, the likeliest first. If the
-// function is still there, the statement is in it or in a function that it calls.
+// sitesLike returns the sites to which a statement of the function n may have moved, the likeliest first. If that
+// function still exists, only the function itself and its callees are searched.
 func (v *Survey) sitesLike(n name, statement string) (sites []site) {
 	const relationWeight = 0.1 // so that the text counts more than the function
-	own := v.lookUp(n)
+	original := v.lookUp(n)
 	for _, f := range v.functions {
-		if own != nil && f != own && !own.calls(f.base) {
+		if original != nil && f != original && !original.calls(f.base) {
 			continue
 		}
 		relation := n.relation(f.name)
+		isRelated := relation == sameName || (original == nil && relation == sameType)
+		textCounts := statement != "" || relation > unrelated // the entries of all functions have the same empty text
 		for _, s := range v.sitesOf(f) {
 			text, _ := scenario.SplitStatement(s.Value)
 			s.likeness = likeness(statement, text)
-			isRelated := relation == sameName || own == nil && relation == sameType
-			if isRelated || s.likeness >= alike && (statement != "" || relation > unrelated) {
+			isReworded := textCounts && s.likeness >= rewordedLikeness
+			if isRelated || isReworded {
 				s.likeness += relationWeight * (float64(relation) + likeness(n.base, f.base))
 				sites = append(sites, s)
 			}
@@ -98,7 +106,8 @@ func (v *Survey) sitesLike(n name, statement string) (sites []site) {
 	return sites
 }
 
-// followFunction follows a place of which only the function is known: all statements of its replacements stand in for it.
+// followFunction finds replacements for a place of which only the function n is known. They are the sites of that
+// function or, if it is gone, the sites of the functions to which it may have been renamed.
 func (v *Survey) followFunction(n name) (result Result) {
 	if f := v.lookUp(n); f != nil {
 		return v.within(f)
@@ -115,7 +124,8 @@ func (v *Survey) followFunction(n name) (result Result) {
 	return result
 }
 
-// followAims follows a window at the functions of the lines "aim", all of which are gone.
+// followAims finds replacements for a trigger that waits for any function in the scenario's lines "aim". The scenario
+// can pass only if each of these functions has a replacement.
 func (v *Survey) followAims() Result {
 	var replacements, others []*scenario.Trigger
 	allRun := true

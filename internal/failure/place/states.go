@@ -13,7 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// followState follows a trigger that names an annotation.
+// followState finds replacements for a trigger that names an annotation.
 func (v *Survey) followState() Result {
 	t := v.trigger
 	if function, ok := strings.CutPrefix(t.Name, ijon.FuncPrefix); ok {
@@ -24,15 +24,17 @@ func (v *Survey) followState() Result {
 	}
 	visits := filter(v.cue.States(), func(r wire.Record) bool { return v.isNamed(r.Name) })
 	annotation := slices.IndexFunc(v.harness.Annotations, func(a ijon.Annotation) bool { return a.StateName() == t.Name })
-	switch aimed := cmp.Or(revision.NumberedPlace(t.Name), revision.NamedPlace(t.Name)); {
-	case slices.ContainsFunc(visits, func(r wire.Record) bool { return t.Value == "" || r.Text == t.Value }):
+	function := cmp.Or(revision.NumberedPlace(t.Name), revision.NamedPlace(t.Name))
+	hasAwaitedValue := func(r wire.Record) bool { return t.Value == "" || r.Text == t.Value }
+	switch {
+	case slices.ContainsFunc(visits, hasAwaitedValue):
 		return v.tooSeldom()
 	case len(visits) > 0: // the value is gone, or has another name
 		return Result{Triggers: v.atStates(visits), Replacements: len(visits), Removed: true}
-	case annotation >= 0:
+	case annotation >= 0: // the annotation exists, but the run has not visited it
 		return v.followAnnotation(v.harness.Annotations[annotation])
-	case aimed != "":
-		return v.followFunction(nameOf(aimed))
+	case function != "": // the name is that of a place in a function, such as "kv.open: n++"
+		return v.followFunction(nameOf(function))
 	}
 	return v.followRenamed()
 }
@@ -60,21 +62,23 @@ func (v *Survey) followAnnotation(a ijon.Annotation) Result {
 	f := v.lookUp(nameOf(source.Name))
 	result := v.within(f)
 
-	// A bad state is one that a fault has left, or one that the code only observes. Any other annotation marks
-	// work, such as a compaction, that the run no longer does.
+	// A fix may rightly make a bad state unreachable. But if the annotation marks work, such as a compaction, a run
+	// without that work tests nothing. An annotation is taken to mark work if it has no expression, stands just before
+	// a call, and is awaited before any fault.
 	line := source.LineOf(a.Pos)
-	marksWork := a.Expr == "" && slices.ContainsFunc(source.Calls, func(c outline.Call) bool { return c.Line == line || c.Line == line+1 })
+	precedesCall := slices.ContainsFunc(source.Calls, func(c outline.Call) bool { return c.Line == line || c.Line == line+1 })
 	followsFault := slices.ContainsFunc(v.scenario.Steps[:v.step], edit.IsFault)
-	if !f.ran || marksWork && !followsFault {
-		return Result{Triggers: result.Triggers}
+	marksWork := a.Expr == "" && precedesCall && !followsFault
+	if !f.ran || marksWork {
+		return Result{Triggers: result.Triggers} // without replacements, the scenario cannot pass
 	}
 	result.Needless = len(result.Triggers) == 0 && followsFault
 	return result
 }
 
-// followRenamed follows a state that the program does not have, to the states that take its value. Only a guessed
-// state can be a replacement, since it is named after a field. Whoever renames an annotation has to correct its
-// scenarios.
+// followRenamed handles a state that the program no longer has. The candidates are the states that take the awaited
+// value. Only a state that ijongo has guessed can be a replacement, since its name changes whenever a field is renamed.
+// A user who renames an annotation has to correct its scenarios.
 func (v *Survey) followRenamed() Result {
 	visits := filter(v.cue.States(), func(r wire.Record) bool { return r.Text == v.trigger.Value })
 	isGuessed := func(r wire.Record) bool {
@@ -88,7 +92,7 @@ func (v *Survey) followRenamed() Result {
 	return Result{Triggers: v.atStates(visits)}
 }
 
-// atStates returns triggers for some visits. Those that read most like the step's trigger come first.
+// atStates returns a trigger for each visit, sorted by how much its text resembles the old trigger.
 func (v *Survey) atStates(visits []wire.Record) (triggers []*scenario.Trigger) {
 	for _, r := range visits {
 		t := v.triggerAt(scenario.State{Name: r.Name, Value: r.Text})

@@ -9,28 +9,30 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A Survey is what a run has visited since one step of a scenario began to wait.
+// A Survey has the facts that are needed to replace the trigger of one step: the functions of the current code, and
+// what a run has visited since the step began to wait.
 type Survey struct {
 	scenario *scenario.Scenario
 	step     int
 	trigger  scenario.Trigger
 
-	cue       repro.Cue
-	calls     []call
+	cue       repro.Cue // the visits of the run
+	calls     []call    // the disk calls among these visits
 	harness   *wire.Description
-	program   outline.Program
+	program   outline.Program // the outline, which lists the functions of the source with their calls and sites
 	functions []*function
-	byBase    map[string][]*function
+	byBase    map[string][]*function // by name, without package and receiver
 }
 
-// A function is one of the outline, or one that only a stack has.
+// A function is known from the outline of the source, or from a stack of the run.
 type function struct {
 	name
 	source *outline.Function // nil outside the outline
 	ran    bool
 }
 
-// NewSurvey returns the survey for a step that has a trigger. The run o has a census, and what it has touched.
+// NewSurvey returns the survey for a step that has a trigger. It takes the visits and the coverage from the run o;
+// see Census and Touch in [wire.Request].
 func NewSurvey(s *scenario.Scenario, step int, o wire.Outcome, d *wire.Description, p outline.Program) *Survey {
 	v := &Survey{
 		scenario: s, step: step, trigger: *s.Steps[step].When,
@@ -42,13 +44,15 @@ func NewSurvey(s *scenario.Scenario, step int, o wire.Outcome, d *wire.Descripti
 	for _, source := range p {
 		n := nameOf(source.Name)
 		if source.InMain && v.trigger.Kind == scenario.Syscall && !v.namesPackage(n.pkg) {
-			n.pkg = "main"
+			n.pkg = "main" // as in the stack of a system call
 		}
 		v.add(&function{name: n, source: source, ran: o.Touched != nil && source.Ran(o.Touched.Edges)})
 	}
+	// Test files and most dependencies have no coverage counters, so only the records show that their functions ran.
 	noted := map[string]bool{}
-	for _, r := range o.Played.Records { // test files and most dependencies have no counters
-		if functions := functionsOf(r); !noted[functions] {
+	for _, r := range o.Played.Records {
+		functions := functionsOf(r)
+		if !noted[functions] {
 			noted[functions] = true
 			v.noteRun(namesOf(functions))
 		}
@@ -56,7 +60,7 @@ func NewSurvey(s *scenario.Scenario, step int, o wire.Outcome, d *wire.Descripti
 	return v
 }
 
-// functionsOf returns the functions that a record shows to have run, in the form of callers.
+// functionsOf returns the functions that a record shows to have run, as a text for namesOf.
 func functionsOf(r wire.Record) string {
 	switch r.Kind {
 	case wire.Called:
@@ -67,7 +71,8 @@ func functionsOf(r wire.Record) string {
 	return ""
 }
 
-// namesPackage reports whether the trigger's callers name a package. A program that is under test keeps its import path.
+// namesPackage reports whether one of the trigger's callers is in pkg. That can be so even for a main package, because
+// stacks show the package under test by its import path.
 func (v *Survey) namesPackage(pkg string) bool {
 	return slices.ContainsFunc(namesOf(v.trigger.Value), func(n name) bool { return n.pkg == pkg })
 }
@@ -77,6 +82,7 @@ func (v *Survey) add(f *function) {
 	v.byBase[f.base] = append(v.byBase[f.base], f)
 }
 
+// noteRun records that the named functions have run.
 func (v *Survey) noteRun(names []name) {
 	for _, n := range names {
 		if f := v.lookUp(n); f != nil {
@@ -97,7 +103,7 @@ func (v *Survey) lookUp(n name) *function {
 	return nil
 }
 
-// calls reports whether the source of f has a call with one of some names.
+// calls reports whether the source of f calls a function with one of the given names.
 func (f *function) calls(names ...string) bool {
 	return f.source != nil && slices.ContainsFunc(f.source.Calls, func(c outline.Call) bool { return slices.Contains(names, c.Name) })
 }
@@ -109,7 +115,8 @@ func (v *Survey) unreachedCallees(f *function) (callees []*function) {
 		return nil
 	}
 	for _, call := range f.source.Calls {
-		if named := v.byBase[call.Name]; !slices.ContainsFunc(named, func(g *function) bool { return g.ran }) {
+		named := v.byBase[call.Name]
+		if !slices.ContainsFunc(named, func(g *function) bool { return g.ran }) {
 			callees = append(callees, named...)
 		}
 	}
@@ -118,15 +125,15 @@ func (v *Survey) unreachedCallees(f *function) (callees []*function) {
 
 // A Result says what has become of a trigger.
 type Result struct {
-	// Triggers has the places that may have taken its place, the likeliest first.
+	// Triggers are the candidates for replacing the old trigger, the likeliest first.
 	Triggers []*scenario.Trigger
 
-	// Replacements is how many of the first Triggers stand in for it together: if the scenario passes at each of them,
-	// its failure is fixed. It is 0 if the code may just no longer be reached.
+	// Replacements counts the candidates that replace the old trigger: if the scenario passes with each of
+	// Triggers[:Replacements], its failure is fixed. It is 0 if the run may just no longer reach the old code.
 	Replacements int
 
-	// After has the entries of former callers, outermost first, for which the step has to wait before any of Triggers.
-	// Another goroutine now makes the system call for them, and its stack does not show whose work it does.
+	// After is set if the system call has moved to another goroutine, whose stack lacks the former callers. It has
+	// the entries of these callers, outermost first. The step has to wait for them before it waits for a candidate.
 	After []scenario.State
 
 	Removed  bool // the state is gone from code that still runs, and has not moved
@@ -149,7 +156,8 @@ func (v *Survey) Follow() Result {
 	return v.followState()
 }
 
-// isPadding reports whether a search has drawn the step, and nothing acts between its trigger and the next one.
+// isPadding reports whether the step is a leftover in a scenario that was never shrunk: no action comes between its
+// trigger and the next trigger.
 func (v *Survey) isPadding() bool {
 	for i, s := range v.scenario.Steps[v.step:] {
 		if i > 0 && s.When != nil {

@@ -7,15 +7,17 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// LaterWork returns triggers for the statements that the trigger's functions, or those that they call, first reach
-// after the step was due. The step has then met an idle visit, such as that of a ticker which finds nothing to do.
+// LaterWork handles a trigger that comes while its code has nothing to do, such as a ticker that finds an empty queue.
+// It returns triggers for the statements that first run well after the step was due, in the trigger's functions or in
+// their callees.
 func (v *Survey) LaterWork() (triggers []*scenario.Trigger) {
-	own := v.functionsOfTrigger()
+	functions := v.functionsOfTrigger()
 	for _, state := range v.cue.LaterSites() {
-		isNear := func(f *function) bool {
-			return f.source != nil && f.source.Name == state.Name || f.calls(nameOf(state.Name).base)
+		hasOrCallsSite := func(f *function) bool {
+			hasSite := f.source != nil && f.source.Name == state.Name
+			return hasSite || f.calls(nameOf(state.Name).base)
 		}
-		if slices.ContainsFunc(own, isNear) {
+		if slices.ContainsFunc(functions, hasOrCallsSite) {
 			triggers = append(triggers, &scenario.Trigger{State: state, On: v.trigger.On, Nth: 1})
 		}
 	}
@@ -25,10 +27,11 @@ func (v *Survey) LaterWork() (triggers []*scenario.Trigger) {
 // Unlocks returns triggers for the statements that release a lock, in the trigger's functions and in the other
 // callers of its system call.
 func (v *Survey) Unlocks() (triggers []*scenario.Trigger) {
-	own := v.functionsOfTrigger()
+	functions := v.functionsOfTrigger()
 	calls := filter(v.calls, func(c call) bool { return c.Name == v.trigger.Name && scenario.MatchCallers(v.trigger.Value, c.Text) })
 	for _, f := range v.functions {
-		if slices.Contains(own, f) || slices.ContainsFunc(calls, func(c call) bool { return c.isUnder(f.name) }) {
+		isCaller := slices.ContainsFunc(calls, func(c call) bool { return c.isUnder(f.name) })
+		if isCaller || slices.Contains(functions, f) {
 			triggers = append(triggers, v.within(f).Triggers...)
 		}
 	}

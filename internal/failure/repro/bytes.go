@@ -10,26 +10,25 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// These constants limit the runs that shrink a byte input. Shrinking gets as many again if they have halved
-// the input.
+// These constants limit the runs of one round of shrinking. A round that halves the input earns another round.
 const (
 	shrinkRuns      = 20000
-	shrinkFatalRuns = 1000 // if failing runs end the process
-	roughRuns       = 300  // before a schedule is varied
+	shrinkFatalRuns = 1000 // if each failing run ends the process
+	roughRuns       = 300  // for a quick round before the events are varied
 )
 
 const (
-	baselineRuns = 200 // measure the rate that a flaky input has to keep
-	steadyRuns   = 20  // have to fail before a result counts as not flaky
+	baselineRuns = 200 // this many runs measure the rate of failure that a flaky input has to keep
+	steadyRuns   = 20  // this many runs have to fail before a result counts as not flaky
 )
 
-// errFlaky is an input that has passed after it had failed.
+// errFlaky reports that an input has passed after it had failed.
 var errFlaky = errors.New("the input is flaky")
 
 // A byteShrinker shrinks a byte input.
 type byteShrinker struct {
 	*minimizer
-	left   int          // runs
+	left   int          // the runs that are left in this round
 	failed wire.Outcome // the last run that has failed
 }
 
@@ -38,11 +37,13 @@ func (m *minimizer) bytes(ctx context.Context) error {
 	m.lab.Doing = "leaving out parts"
 	s := &byteShrinker{minimizer: m}
 	runs := m.byteRuns()
-	if found := m.best; !m.Flaky {
+	original := m.best
+	if !m.Flaky {
 		if err := s.steady(ctx, runs); !errors.Is(err, errFlaky) {
 			return err
 		}
-		m.publish(found) // it had failed in every run only because its many events gave it many chances
+		// The bug is flaky after all, and the long input only gave it many chances. Start again.
+		m.publish(original)
 	}
 	accepts, err := s.failsAsOften(ctx)
 	if accepts == nil {
@@ -89,17 +90,19 @@ func (s *byteShrinker) failsTwice(ctx context.Context) func(input []byte) (bool,
 // failsAgain returns errFlaky unless n runs of an input fail.
 func (s *byteShrinker) failsAgain(ctx context.Context, input []byte, n int) error {
 	for range n {
-		if fails, err := s.fails(ctx, input); err != nil {
+		fails, err := s.fails(ctx, input)
+		if err != nil {
 			return err
-		} else if !fails {
+		}
+		if !fails {
 			return errFlaky
 		}
 	}
 	return nil
 }
 
-// failsAsOften is like failsTwice for an input that fails in some runs. It compares each candidate with the first
-// input, so that small losses do not add up. The function is nil if that input does not fail.
+// failsAsOften returns a function that reports whether a candidate fails about as often as the input that is now the
+// best. That baseline stays fixed, so that small losses do not add up. The function is nil if the input never fails.
 func (s *byteShrinker) failsAsOften(ctx context.Context) (func(input []byte) (bool, error), error) {
 	var baseline lab.Rate
 	for range baselineRuns {
@@ -125,7 +128,8 @@ func (s *byteShrinker) failsAsOften(ctx context.Context) (func(input []byte) (bo
 	}, nil
 }
 
-// shrink publishes each smaller input that accepts admits, until accepts has used up the runs or returns an error.
+// shrink tries ever smaller inputs, and publishes each input for which accepts returns true. The function accepts
+// has to subtract its runs from s.left.
 func (s *byteShrinker) shrink(runs int, accepts func(input []byte) (bool, error)) (err error) {
 	for {
 		before := len(s.best.Input)
@@ -134,13 +138,15 @@ func (s *byteShrinker) shrink(runs int, accepts func(input []byte) (bool, error)
 			if err != nil || s.left <= 0 {
 				return false
 			}
-			if accepted, err = accepts(input); !accepted || err != nil {
+			accepted, err = accepts(input)
+			if !accepted || err != nil {
 				return false
 			}
 			s.keep(input)
 			return true
 		})
-		if s.left > 0 || 2*len(s.best.Input) > before || err != nil {
+		isHalved := 2*len(s.best.Input) <= before
+		if err != nil || s.left > 0 || !isHalved {
 			return err
 		}
 	}
@@ -163,10 +169,10 @@ func (s *byteShrinker) fails(ctx context.Context, input []byte) (bool, error) {
 	return true, nil
 }
 
-// Rate measures how often a byte input has a failure. It makes n runs, and more if only some of them fail.
+// Rate measures how often a byte input has a failure. It makes n runs, and at least 100 if one of them passes.
 func (h Harness) Rate(ctx context.Context, input []byte, n int, same func(wire.Outcome) bool) (rate lab.Rate, err error) {
 	const flakyRuns = 100
-	for rate.Runs < n || rate.Hits < rate.Runs && rate.Runs < flakyRuns {
+	for rate.Runs < n || (rate.Hits < rate.Runs && rate.Runs < flakyRuns) {
 		o, err := h.Run(ctx, input, false)
 		if err != nil {
 			return rate, err

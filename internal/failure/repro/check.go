@@ -15,9 +15,9 @@ func CheckOf(o wire.Outcome) string {
 	switch {
 	case o.Oracle == wire.ForbiddenCheck && o.Facts != nil:
 		return ijon.ViolationKey(o.Oracle, o.Facts.Forbidden)
-	case o.Oracle == wire.AgreeCheck: // its state is the name that Env.Agree was given
+	case o.Oracle == wire.AgreeCheck: // the key includes the name that was passed to Env.Agree
 		return o.Key
-	case o.Oracle != "", o.Fault == wire.Violated:
+	case o.Oracle != "" || o.Fault == wire.Violated:
 		return o.Oracle
 	}
 	return string(o.Fault)
@@ -36,9 +36,11 @@ func FailsCheck(s *scenario.Scenario, o wire.Outcome) bool {
 	case o.Fault == wire.OK:
 		return false
 	case s.Check != "":
-		return s.Check == CheckOf(o) || s.Expect != "" && Expected(s, o)
+		return s.Check == CheckOf(o) || (s.Expect != "" && Expected(s, o))
+	case Expected(s, o) || s.Names(CheckOf(o)): // without a line "check", the line "expect" may name the check
+		return true
 	}
-	return Expected(s, o) || s.Names(CheckOf(o)) || ExpectsPanic(s) && isPanic(o)
+	return ExpectsPanic(s) && isPanic(o)
 }
 
 var panicMessage = regexp.MustCompile(`^(panic\b|fatal error\b|runtime error\b)`)

@@ -1,7 +1,6 @@
 package repro
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -10,42 +9,47 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A Cue has what a run has visited since one of its steps began to wait. The step could wait for any of that.
+// A Cue lists the places that a run has visited since one of its steps began to wait. Each of them is a possible
+// trigger for that step.
 type Cue struct {
 	log     *visitLog
 	step    scenario.Step
-	index   int
-	visits  []wire.Record
-	sites   []scenario.State // in the order of their first visits
-	later   []scenario.State // those of them that were first visited well after the step
-	reached map[scenario.State]bool
+	index   int                     // of the step in its scenario
+	visits  []wire.Record           // of annotations and system calls
+	sites   []scenario.State        // places between statements, in the order of their first visits
+	later   []scenario.State        // the sites that were first visited well after the step was due
+	reached map[scenario.State]bool // the sites as a set
 }
 
-// CueOf returns the cue of step i in a census. The run has had the steps of s up to that one.
+// CueOf returns the cue of step i. The run p must have recorded its visits, and followed s up to that step.
 func CueOf(s *scenario.Scenario, i int, p *wire.Played) Cue {
 	c := Cue{log: newVisitLog(p), step: s.Steps[i], index: i, reached: map[scenario.State]bool{}}
-	counts := func(r wire.Record) bool {
+	isOnAwaitedMachine := func(r wire.Record) bool {
 		if t := c.step.When; t != nil && t.On.Kind == scenario.Named {
 			return slices.Contains(t.On.Names, r.Machine)
 		}
 		return r.Machine != scenario.Clients
 	}
 	for _, r := range c.log.visits {
-		if r.At > c.log.armed(i) && counts(r) {
+		if r.At > c.log.armed(i) && isOnAwaitedMachine(r) {
 			c.visits = append(c.visits, r)
 		}
 	}
 	const sameVisit = 50 * time.Millisecond // the code at a trigger may go on for a few disk calls
-	acts, acted := c.log.acted[i]
+	actedAt, acted := c.log.acted[i]
 	for _, r := range c.log.sites {
 		state := scenario.State{Kind: scenario.Func, Name: r.Name, Value: r.Text}
-		mayBeLater := r.Step >= i || len(s.Steps) >= wire.CensusSteps // a long run records only first visits
-		if r.Kind == wire.Reached && mayBeLater && counts(r) && !c.reached[state] {
-			c.reached[state] = true
-			c.sites = append(c.sites, state)
-			if acted && r.At > acts+sameVisit {
-				c.later = append(c.later, state)
-			}
+		mayFollowStep := r.Step >= i || len(s.Steps) >= wire.CensusSteps // a long run records only first visits
+		if r.Kind != wire.Reached || c.reached[state] {
+			continue
+		}
+		if !mayFollowStep || !isOnAwaitedMachine(r) {
+			continue
+		}
+		c.reached[state] = true
+		c.sites = append(c.sites, state)
+		if acted && r.At > actedAt+sameVisit {
+			c.later = append(c.later, state)
 		}
 	}
 	return c
@@ -57,7 +61,8 @@ func hasCallers(r wire.Record) bool { return r.Kind == wire.Called && r.Text != 
 func firstVisits(records []wire.Record, selects func(wire.Record) bool) (first []wire.Record) {
 	seen := map[place]bool{}
 	for _, r := range records {
-		if p := (place{name: r.Name, value: r.Text}); selects(r) && !seen[p] {
+		p := place{name: r.Name, value: r.Text}
+		if selects(r) && !seen[p] {
 			seen[p] = true
 			first = append(first, r)
 		}
@@ -104,7 +109,7 @@ func (c Cue) Around(n int) (triggers []*scenario.Trigger) {
 	return triggers
 }
 
-// sitesAround returns the other sites. Those of the same function come first.
+// sitesAround returns the sites other than own, the nearest first. Sites of the same function precede all others.
 func (c Cue) sitesAround(own scenario.State) []scenario.State {
 	at := slices.IndexFunc(c.sites, func(s scenario.State) bool {
 		text, _ := scenario.SplitStatement(s.Value)
@@ -116,18 +121,21 @@ func (c Cue) sitesAround(own scenario.State) []scenario.State {
 	return preferring(outward(c.sites, at)[1:], func(s scenario.State) bool { return s.Name == own.Name })
 }
 
-// callsAround returns the different disk calls of the step's machine. Those that the trigger matches come first,
-// because a new call may have taken the place of one of them, and then the others of its function.
+// callsAround returns the distinct disk calls of the step's machine, the nearest in time first. Calls that match the
+// trigger go to the front, because a new call may have shifted its count. Other calls with its callers come next.
 func (c Cue) callsAround() []wire.Record {
-	acts, acted := c.log.acted[c.index]
-	victim := c.log.victim(c.step, acts)
-	calls := slices.DeleteFunc(slices.Clone(c.visits), func(r wire.Record) bool { return !hasCallers(r) || r.Machine != cmp.Or(victim, r.Machine) })
+	actedAt, acted := c.log.acted[c.index]
+	victim := c.log.victim(c.step, actedAt)
+	calls := slices.DeleteFunc(slices.Clone(c.visits), func(r wire.Record) bool {
+		isElsewhere := victim != "" && r.Machine != victim
+		return !hasCallers(r) || isElsewhere
+	})
 	if !acted || len(calls) == 0 {
 		return nil
 	}
-	at := 0
+	at := 0 // the last call before the step, which needs a short time to react to its trigger
 	for i, r := range calls {
-		if r.At <= acts-reaction/2 {
+		if r.At <= actedAt-reaction/2 {
 			at = i
 		}
 	}
@@ -168,6 +176,6 @@ func MayMove(s *scenario.Scenario, i int) bool {
 	if edit.Triggered(step) {
 		return step.When.Kind != scenario.Annotation || isCrash(step)
 	}
-	// A new trigger would change what "it" means to the steps that follow an old one.
+	// A timed crash can get a trigger. But after an earlier trigger, that would change which machine "it" means.
 	return isCrash(step) && single(step.Target) != "" && !slices.ContainsFunc(s.Steps[:i], edit.Triggered)
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// dropJitter tries the failing run without its jitter. Many runs of a search have jitter that they do not need, and it
-// would add luck to every later candidate.
+// dropJitter tries the failing run without its jitter, which delays packets by random times. Many runs of a search have
+// jitter that they do not need, and it would make every later candidate depend on its seed.
 func (k *shrinker) dropJitter() {
 	if jitters := edit.Jitters(k.best.Scenario); len(jitters) > 0 {
 		k.lab.Doing = "leaving out the jitter"
@@ -17,26 +17,28 @@ func (k *shrinker) dropJitter() {
 	}
 }
 
-// delaying are the verbs that may do no more harm than to make messages late.
+// delaying lists the verbs whose only effect may be that messages arrive late.
 var delaying = []scenario.Verb{scenario.Partition, scenario.Block, scenario.Drop, scenario.Slow, scenario.Pause, scenario.Delay, scenario.Wait}
 
-// relyOnJitter looks for a seed with which jitter does the work of all other delays, if those are most of a long
-// scenario. Each of them changes which packets race, so leaving them out one by one would lose the failure.
+// relyOnJitter shortens a long scenario that has jitter, and consists mostly of other delaying steps. It removes all of
+// these steps, and looks for a seed with which the rest fails. Removing them one by one would lose the failure,
+// because each step changes which packets race.
 func (k *shrinker) relyOnJitter() {
 	if len(edit.Jitters(k.best.Scenario)) == 0 || k.isShort() {
 		return
 	}
 	w := k.best.draft()
 	c := w.remove(keepTimes, func(i int) bool { return slices.Contains(delaying, w.Steps[i].Verb) })
-	if c != nil && 2*len(c.Steps) < len(w.Steps) && valid(c) {
+	isHalved := c != nil && 2*len(c.Steps) < len(w.Steps)
+	if isHalved && valid(c) {
 		k.lab.Doing = "trying jitter without other delays"
 		k.findSeed(tidy(c))
-		k.spent = 0
+		k.spent = 0 // later edits get a fresh budget
 	}
 }
 
-// reduceJitter replaces jitter by late packets. That takes many runs, so cheaper edits come first if the failure is
-// frequent enough for them.
+// reduceJitter replaces jitter by steps that delay single packets. That takes many runs, so it first shortens the
+// scenario, if the failure is frequent enough to compare candidates.
 func (k *shrinker) reduceJitter() {
 	if len(edit.Jitters(k.best.Scenario)) > 0 && k.chance >= rare {
 		k.shorten()
@@ -44,10 +46,11 @@ func (k *shrinker) reduceJitter() {
 	k.nameLatePackets()
 }
 
-// narrowJitter gives the jitter that is left fewer links, less time and shorter delays. It reports whether it has.
+// narrowJitter tries each step of jitter with fewer links, a shorter duration and shorter delays. It reports whether
+// the best scenario has changed.
 func (k *shrinker) narrowJitter() (changed bool) {
 	accept := func(c *scenario.Scenario) bool { return k.try(c, noWorse) }
-	if k.chance < rare/2 { // there is no rate to lose, and none to compare
+	if k.chance < rare/2 { // the failure is too rare to compare rates, so one failing run is enough
 		accept = k.keep
 	}
 	for n := range edit.Jitters(k.best.Scenario) {
@@ -66,9 +69,10 @@ func (k *shrinker) narrowJitter() (changed bool) {
 	return changed
 }
 
-// A narrowing makes the jitter of step i smaller, and reports whether there was room for that.
+// A narrowing reduces the jitter of step i in place. If it returns false, c must be discarded.
 type narrowing func(c *scenario.Scenario, i int) bool
 
+// narrowings returns all ways to reduce jitter, in the order in which they are tried.
 func narrowings(servers []string) (all []narrowing) {
 	for _, name := range append([]string{scenario.Clients}, servers...) {
 		all = append(all,
@@ -95,6 +99,7 @@ func leaveOut(t *scenario.Target, name string, servers []string) bool {
 	return true
 }
 
+// halve halves a duration of at least 2ms, and reports whether it has done so.
 func halve(d *time.Duration) bool {
 	if *d < 2*time.Millisecond {
 		return false

@@ -12,11 +12,11 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// With another seed, jitter delays other packets, so a failure that needs jitter is mostly rare. A step for each packet
-// that has to be late takes that luck away, and tells the reader what has happened.
+// With another seed, jitter delays other packets, so a failure that needs jitter is usually rare. This file replaces
+// the jitter by one step for each packet that has to be late. These steps fail with more seeds, and show the cause.
 
 const (
-	fewLate  = 8  // how many late packets are looked for in a long run, before a brief run is sought
+	fewLate  = 8  // if a run needs more late packets, another run is sought first; see late_brief.go
 	mostLate = 32 // how many late packets are worth a step each; later edits remove many of these steps
 )
 
@@ -46,24 +46,26 @@ func (k *shrinker) lateSearch(s *scenario.Scenario, most int) *narrow.Search {
 	return &narrow.Search{Lab: k.lab, Run: run, Steps: edit.Jitters(s), Most: most, Earliest: true}
 }
 
-// takeLate makes the late packets of a run the best scenario, unless fewer seeds fail then. It reports whether it has.
+// takeLate writes the late packets of r as steps, and makes the result the best scenario unless it fails too rarely.
+// It reports whether the best scenario has changed.
 func (k *shrinker) takeLate(r lateRun) bool {
 	if !r.Fails {
 		return false
 	}
-	k.spent = 0
+	k.spent = 0 // the comparison gets a fresh budget
 	best := k.likeliest(slices.Concat(r.scenarios(), r.stretched().scenarios()))
 	if best == nil || best.estimate() < min(k.chance, likely) {
 		return false
 	}
 	k.take(best)
 	k.apply(asLikely, needless...)
-	k.apply(asLikely, proposer{"merging late packets", (*shrinker).mergedPackets, true})
+	k.apply(asLikely, proposer{doing: "merging late packets", of: (*shrinker).mergedPackets, perStep: true})
 	k.spent = 0
 	return true
 }
 
-// likeliest returns the runs of the candidate that fails with most seeds, or nil if none fails.
+// likeliest returns the tally of the candidate that fails with most seeds, or nil if none fails. It stops at the first
+// candidate that fails often enough.
 func (k *shrinker) likeliest(candidates []*scenario.Scenario) (best *tally) {
 	for _, c := range candidates {
 		c = tidy(c)
@@ -106,19 +108,24 @@ func (k *shrinker) mergedPackets(w witness, i int) (all []*scenario.Scenario) {
 
 // A lateRun is a failing run in which the jitter of a scenario delays only a few packets.
 type lateRun struct {
-	of *scenario.Scenario
+	original *scenario.Scenario
 	narrow.Result
 }
 
-// scenarios returns the ways to write the run without jitter. Whether a packet is best known by its number or by its
-// time depends on the system: a protocol sends the same packets with every seed, but random clients do not.
+// scenarios returns several ways to write the run without jitter. A step can select its packet by counting or by time.
+// Which is better depends on the system: a protocol sends the same packets with every seed, but random clients do not.
 func (r lateRun) scenarios() []*scenario.Scenario {
 	if len(r.Calls) == 0 {
-		return []*scenario.Scenario{r.with(nil)}
+		return []*scenario.Scenario{r.replaceJitter(nil)}
 	}
-	jitterBegan := r.Played.Acted[edit.Jitters(r.of)[0]]
+	jitterBegan := r.Played.Acted[edit.Jitters(r.original)[0]]
 	beforeAll := r.lullBefore(r.Calls[0], jitterBegan, r.Calls)
-	var together, fromStart, apart, spans []scenario.Step
+	var (
+		together  []scenario.Step // all count from the lull before the first late packet
+		fromStart []scenario.Step // all count from the start of the jitter
+		apart     []scenario.Step // each counts from the lull before its own packet
+		spans     []scenario.Step // each delays all packets around the time of its own packet
+	)
 	for _, m := range r.Calls {
 		together = append(together, r.stepFor(m, beforeAll))
 		fromStart = append(fromStart, r.stepFor(m, jitterBegan))
@@ -128,15 +135,15 @@ func (r lateRun) scenarios() []*scenario.Scenario {
 		own.For = round(max(2*(m.Began-own.At), time.Millisecond))
 		spans = append(spans, own)
 	}
-	return []*scenario.Scenario{r.with(together), r.with(fromStart), r.with(apart), r.with(spans)}
+	return []*scenario.Scenario{r.replaceJitter(together), r.replaceJitter(fromStart), r.replaceJitter(apart), r.replaceJitter(spans)}
 }
 
 // stretched returns the run with longer delays, up to the longest that its jitter could have given. With another seed,
 // random clients may take longer to send the message that has to overtake a late packet.
 func (r lateRun) stretched() lateRun {
 	var limit, longest time.Duration
-	for _, i := range edit.Jitters(r.of) {
-		limit = max(limit, r.of.Steps[i].By)
+	for _, i := range edit.Jitters(r.original) {
+		limit = max(limit, r.original.Steps[i].By)
 	}
 	for _, m := range r.Calls {
 		longest = max(longest, m.Late)
@@ -148,7 +155,7 @@ func (r lateRun) stretched() lateRun {
 	return r
 }
 
-// sentOn returns the messages on the links of some messages, from one instant up to and including another.
+// sentOn returns the messages in the interval [from, until] that have the sender and the receiver of one of links.
 func (r lateRun) sentOn(links []narrow.Call, from, until time.Duration) (sent []wire.Point) {
 	for _, p := range r.Played.Trail {
 		isOnLink := func(m narrow.Call) bool { return m.Machine == p.Machine && m.Name == p.Name }
@@ -159,8 +166,8 @@ func (r lateRun) sentOn(links []narrow.Call, from, until time.Duration) (sent []
 	return sent
 }
 
-// lullBefore returns the middle of the last pause of the traffic on some links before a message, or else the earliest
-// instant. Another seed moves each packet a little, so a count that begins in a burst would begin at another packet.
+// lullBefore returns the middle of the last pause in the traffic on links before the message m, or else earliest.
+// Another seed moves each packet a little, so a count that begins within a burst would begin at another packet.
 func (r lateRun) lullBefore(m narrow.Call, earliest time.Duration, links []narrow.Call) time.Duration {
 	const lull = 4 * time.Millisecond
 	next := m.Began
@@ -173,7 +180,7 @@ func (r lateRun) lullBefore(m narrow.Call, earliest time.Duration, links []narro
 	return earliest
 }
 
-// stepFor returns the step that delays a message, and counts packets from some instant on.
+// stepFor returns a step that begins at from, and delays only the message m, which it selects by counting packets.
 func (r lateRun) stepFor(m narrow.Call, from time.Duration) scenario.Step {
 	action := scenario.Action{Verb: scenario.Slow, Target: scenario.Machines(m.Machine), Other: scenario.Machines(m.Name), By: round(m.Late)}
 	previous := 0
@@ -183,26 +190,28 @@ func (r lateRun) stepFor(m narrow.Call, from time.Duration) scenario.Step {
 		}
 		previous = p.Packet
 	}
-	action.For = (m.Began + m.Late - from + settle).Truncate(time.Second) + time.Second
+	needed := m.Began + m.Late - from + settle
+	action.For = needed.Truncate(time.Second) + time.Second
 	return scenario.Step{At: from, Action: action}
 }
 
-// with returns the scenario with some steps in place of its jitter. They have instants, and come between the other
-// steps, which keep their times.
-func (r lateRun) with(added []scenario.Step) *scenario.Scenario {
+// replaceJitter returns the original scenario with the added steps in place of its jitter. The times of the added steps
+// count from the start of the run. They are merged among the other steps, which act when they did before.
+func (r lateRun) replaceJitter(added []scenario.Step) *scenario.Scenario {
 	slices.SortStableFunc(added, func(a, b scenario.Step) int { return cmp.Compare(a.At, b.At) })
-	c := edit.Steps(r.of, func(s *scenario.Step) { s.Action = scenario.Action{} }, edit.Jitters(r.of)...)
+	c := edit.Steps(r.original, func(s *scenario.Step) { s.Action = scenario.Action{} }, edit.Jitters(r.original)...)
 	steps := c.Steps
 	c.Steps = nil
 	acted := r.Played.Acted
-	var taken time.Duration // by the added steps since the last original step
+	var taken time.Duration // how long the added steps have waited since the last original step
 	for i, step := range steps {
 		if step.Relative {
 			step.At = max(step.At-taken, 0)
 		}
 		c.Steps = append(c.Steps, step)
 		taken = 0
-		for len(added) > 0 && (i+1 >= len(acted) || added[0].At < acted[i+1]) {
+		isLast := i+1 >= len(acted)
+		for len(added) > 0 && (isLast || added[0].At < acted[i+1]) {
 			next := added[0]
 			added = added[1:]
 			next.At = (next.At - acted[i]).Round(time.Microsecond) - taken

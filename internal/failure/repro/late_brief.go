@@ -10,30 +10,34 @@ import (
 )
 
 // In a protocol such as consensus, one late message changes all later messages. A run that fails after hundreds of late
-// packets then needs most of them, though only the last few do the harm: the others have only led to that luck. No
-// subset of that run is short, so this file looks for another run, in which brief jitter does the harm at once.
+// packets then needs most of them, although the early delays only lead to the state in which the last few do the harm.
+// Such a run cannot be shortened, so this file looks for another run, in which brief jitter causes the failure at once.
 
 // briefSeeds is how many seeds are tried with each length of brief jitter.
 const briefSeeds = 256
 
-// nameInBriefRuns looks for runs that fail with a small part of the jitter of a long run, and names their late packets.
-// It reports whether the best scenario has changed.
+// nameInBriefRuns looks for runs that fail with a small part of the jitter of a long run, and writes a step for each
+// of their late packets. It reports whether the best scenario has changed.
 func (k *shrinker) nameInBriefRuns(long lateRun) (changed bool) {
 	if !long.Fails {
 		return false
 	}
 	for n, packets := range []int{2 * mostLate, 3 * mostLate, 4 * mostLate} {
+		// Assume that the chance of a failure is proportional to the number of delayed packets.
 		share := float64(packets) / float64(len(long.Calls))
 		expectedFailures := briefSeeds * share * k.chance
 		if share >= 1 || expectedFailures < 1 {
 			continue
 		}
-		w := k.failingBriefRun(tidy(long.withBriefJitter(packets)), lab.Trial+lab.Seeds(n*briefSeeds))
+		seeds := lab.Trial + lab.Seeds(n*briefSeeds) // each length gets its own seeds
+		w := k.failingBriefRun(tidy(long.withBriefJitter(packets)), seeds)
 		if w == nil {
 			continue
 		}
 		found := k.lateSearch(w.Scenario, packets/2).Find()
-		changed = k.takeLate(lateRun{w.Scenario, found}) || changed
+		if k.takeLate(lateRun{w.Scenario, found}) {
+			changed = true
+		}
 		if changed && k.chance >= likelyEnough {
 			break
 		}
@@ -58,19 +62,19 @@ func (k *shrinker) failingBriefRun(brief *scenario.Scenario, seeds lab.Seeds) *w
 	return nil
 }
 
-// withBriefJitter returns the scenario with only the part of its jitter that has delayed the last few packets. If there
-// are no other steps, that part moves to where the jitter began, which makes each run cheaper.
+// withBriefJitter returns the scenario with its jitter cut to the time of the given number of last late packets. If
+// there are no other steps, that part moves to the time at which the jitter began, which makes each run cheaper.
 func (r lateRun) withBriefJitter(packets int) *scenario.Scenario {
 	from := r.Calls[len(r.Calls)-packets].Began
 	until := r.Calls[len(r.Calls)-1].Began + time.Millisecond
-	jitters := edit.Jitters(r.of)
+	jitters := edit.Jitters(r.original)
 	var parts []scenario.Step
 	for _, i := range jitters {
 		if i >= len(r.Played.Acted) {
 			break
 		}
 		began := r.Played.Acted[i]
-		part := scenario.Step{At: max(began, from), Action: r.of.Steps[i].Action}
+		part := scenario.Step{At: max(began, from), Action: r.original.Steps[i].Action}
 		end := until
 		if part.For > 0 {
 			end = min(began+part.For, until)
@@ -80,13 +84,14 @@ func (r lateRun) withBriefJitter(packets int) *scenario.Scenario {
 			parts = append(parts, part)
 		}
 	}
-	if len(jitters) < len(edit.Acting(r.of)) {
-		return r.with(parts)
+	hasOtherSteps := len(jitters) < len(edit.Acting(r.original))
+	if hasOtherSteps {
+		return r.replaceJitter(parts)
 	}
 	for i := range parts {
 		parts[i].At = round(parts[i].At - from + r.Played.Acted[jitters[0]])
 	}
-	c := r.of.Clone()
+	c := r.original.Clone()
 	c.Steps = parts
 	return c
 }

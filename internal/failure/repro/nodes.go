@@ -20,7 +20,8 @@ import (
 // HasScenarios reports whether the failures of a target are scenarios.
 func HasScenarios(d *wire.Description) bool { return d.IsCluster() || d.IsNodes() }
 
-// Lasting returns the bytes of nodes as the text of their scenario, and any other input as it is.
+// Lasting returns an input in the form in which it is stored. For a harness of nodes, that is the text of its scenario.
+// Any other input is returned unchanged.
 func (h Harness) Lasting(ctx context.Context, input []byte) ([]byte, error) {
 	if !h.IsNodes() {
 		return input, nil
@@ -32,14 +33,15 @@ func (h Harness) Lasting(ctx context.Context, input []byte) ([]byte, error) {
 	return s.Format(), nil
 }
 
-// randomSteps returns n lists of steps that the harness allows with the settings of a scenario. Extend appends the
-// events of one list to the header of a byte input.
+// randomSteps returns n random lists of steps that the harness allows with the settings of s. Each list is decoded
+// from a byte input: a header with these settings, to which extend appends random events.
 func (h Harness) randomSteps(ctx context.Context, s *scenario.Scenario, n int, extend func(mutate.Maker, []byte) []byte) (all [][]scenario.Step, err error) {
 	header, err := read(ctx, h, firstSteps(s, 0).Format())
 	if err != nil {
 		return nil, err
 	}
-	for input := range h.generate(n, func(m mutate.Maker, buf []byte) []byte { return extend(m, append(buf, header.Input...)) }) {
+	makeInput := func(m mutate.Maker, buf []byte) []byte { return extend(m, append(buf, header.Input...)) }
+	for input := range h.generate(n, makeInput) {
 		random, _, err := Read(ctx, h, input)
 		if random == nil {
 			return nil, cmp.Or(err, errors.New("the harness does not work with the settings of the scenario"))
@@ -49,7 +51,7 @@ func (h Harness) randomSteps(ctx context.Context, s *scenario.Scenario, n int, e
 	return all, nil
 }
 
-// continuations yields the text of the first n steps of a scenario with each of some ends.
+// continuations yields the text of one scenario for each of ends: the first n steps of s, followed by that end.
 func continuations(s *scenario.Scenario, n int, ends [][]scenario.Step) iter.Seq[[]byte] {
 	return func(yield func([]byte) bool) {
 		for _, end := range ends {
@@ -69,15 +71,15 @@ func firstSteps(s *scenario.Scenario, n int) *scenario.Scenario {
 	return c
 }
 
-// withoutStep returns a scenario that lacks step i, and the time that the step waits.
+// withoutStep returns a copy of s without step i. The time for which that step waits is removed too.
 func withoutStep(s *scenario.Scenario, i int) *scenario.Scenario {
 	c := s.Clone()
 	c.Steps = slices.Delete(c.Steps, i, i+1)
 	return c
 }
 
-// untilFatalStep turns the timeline of the first n steps into that of the run which dies in step n. That step takes
-// the place of the recovery.
+// untilFatalStep makes a timeline for a run whose process dies in step n, and so reports none. It takes the timeline
+// of a run of the first n steps, and replaces the recovery at its end by step n.
 func untilFatalStep(timeline []string, s *scenario.Scenario, n int) []string {
 	lead := fmt.Sprintf("%4d > ", n)
 	recovery := slices.IndexFunc(timeline, func(line string) bool { return strings.HasPrefix(line, lead) })
@@ -87,7 +89,7 @@ func untilFatalStep(timeline []string, s *scenario.Scenario, n int) []string {
 	return append(timeline[:recovery], lead+s.Steps[n].String())
 }
 
-// RandomChecks makes up to n random runs with the settings of a scenario, and yields the checks of each.
+// RandomChecks makes up to n random runs with the settings of s, and yields the names of the checks of each run.
 func (h Harness) RandomChecks(ctx context.Context, s *scenario.Scenario, n int) iter.Seq2[[]string, error] {
 	const events = 400
 	return func(yield func([]string, error) bool) {

@@ -10,26 +10,32 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// This file edits the text of a scenario of nodes. Each edit makes it shorter or plainer, so editing ends.
+// This file edits single steps and settings of a scenario of nodes. Each edit makes the scenario shorter or simpler,
+// so the edits cannot go on forever.
 
 const (
-	mostEdited   = 40 // steps; a longer scenario is varied first, because each step takes many runs
-	mostMerged   = 8  // steps that one wait may replace
-	settingSeeds = 10 // that a simpler setting gets, because it changes the whole run
+	mostEdited   = 40 // a scenario with more steps is varied first, because editing takes many runs for each step
+	mostMerged   = 8  // one wait may replace up to this many steps
+	settingSeeds = 10 // a changed setting is tried with this many other seeds, because it changes the whole run
 )
 
-// edit tries all edits, until none keeps the failure.
+// edit removes steps, and then also simplifies them, for as long as the scenario still fails.
 func (k *nodeShrinker) edit(ctx context.Context) {
 	k.lab.Doing = "simplifying steps"
-	for _, edits := range []func(*scenario.Scenario, int) []*scenario.Scenario{k.fewerSteps, k.anyEdit} {
-		for before := (*scenario.Scenario)(nil); before != k.best.Scenario; {
-			before = k.best.Scenario
-			k.editHeader(ctx)
-			for i := len(k.best.Scenario.Steps) - 1; i >= 0 && k.err == nil; i-- {
-				k.tryFirst(edits(k.best.Scenario, i))
-			}
-			k.tidy()
+	k.repeatEdits(ctx, k.fewerSteps)
+	k.repeatEdits(ctx, k.anyEdit)
+}
+
+// repeatEdits tries the edits of each step, from the last step to the first, until a whole pass changes nothing.
+func (k *nodeShrinker) repeatEdits(ctx context.Context, edits func(s *scenario.Scenario, step int) []*scenario.Scenario) {
+	var before *scenario.Scenario
+	for before != k.best.Scenario {
+		before = k.best.Scenario
+		k.editHeader(ctx)
+		for i := len(k.best.Scenario.Steps) - 1; i >= 0 && k.err == nil; i-- {
+			k.tryFirst(edits(k.best.Scenario, i))
 		}
+		k.tidy()
 	}
 }
 
@@ -46,6 +52,8 @@ func (k *nodeShrinker) editHeader(ctx context.Context) {
 	}
 }
 
+// tryFirstValue tries the best scenario with the first value of a setting. It learns that value by letting the harness
+// read a header that omits the setting.
 func (k *nodeShrinker) tryFirstValue(ctx context.Context, setting string) {
 	s := k.best.Scenario
 	header := scenario.Scenario{OfNodes: true, Set: s.Set.Without(setting)}
@@ -81,13 +89,13 @@ func (k *nodeShrinker) fewerSteps(s *scenario.Scenario, i int) []*scenario.Scena
 		for _, step := range s.Steps[i : i+n] {
 			taken += step.At + step.By
 		}
-		more := []time.Duration{0}
+		extraWaits := []time.Duration{0}
 		if !slices.ContainsFunc(s.Steps[i:i+n], disturbs) {
-			more = append(more, k.longest/20, k.longest/4, k.longest)
-		} else if n > 1 || taken == 0 {
+			extraWaits = append(extraWaits, k.longest/20, k.longest/4, k.longest)
+		} else if n > 1 || taken == 0 { // a fault or an operation is replaced only alone, and by its own time
 			continue
 		}
-		for _, d := range more {
+		for _, d := range extraWaits {
 			c := s.Clone()
 			c.Steps = slices.Delete(c.Steps, i, i+n)
 			setWait(&c.Steps[i], c.Steps[i].At+taken+d.Truncate(time.Millisecond))
@@ -107,6 +115,7 @@ func (k *nodeShrinker) anyEdit(s *scenario.Scenario, i int) []*scenario.Scenario
 	all := append(k.fewerSteps(s, i), plainerTriggers(s, i)...)
 	add := func(change func(*scenario.Step)) { all = append(all, changes(s, i, change)...) }
 	namesNodes := s.Steps[i].Target.Kind != scenario.None && !usesIt(s.Steps[i].Action)
+	// "It" is the node of the latest trigger, and so depends less on the seed than a name does.
 	if namesNodes && slices.ContainsFunc(s.Steps[:i+1], edit.Triggered) {
 		add(func(s *scenario.Step) { s.Target = scenario.Target{Kind: scenario.It} })
 	}
@@ -144,7 +153,7 @@ func (k *nodeShrinker) anyEdit(s *scenario.Scenario, i int) []*scenario.Scenario
 	return all
 }
 
-// changes returns a scenario for each function that changes step i.
+// changes applies each function to step i of a copy of s, and returns the copies that differ from s.
 func changes(s *scenario.Scenario, i int, all ...func(*scenario.Step)) (changed []*scenario.Scenario) {
 	for _, change := range all {
 		if c := edit.Steps(s, change, i); c.Steps[i].String() != s.Steps[i].String() {
@@ -154,13 +163,14 @@ func changes(s *scenario.Scenario, i int, all ...func(*scenario.Step)) (changed 
 	return changed
 }
 
+// setWait makes a step come d after the previous step.
 func setWait(s *scenario.Step, d time.Duration) {
 	s.At = d
 	s.Relative = true
 	s.AtOnce = d == 0
 }
 
-// roundTimes returns some times below a limit, such as 200ms, 500ms and 1s, the shortest first.
+// roundTimes returns the round times from a tenth of limit to just below it. For 2s, they are 200ms, 500ms and 1s.
 func roundTimes(limit time.Duration) (times []time.Duration) {
 	for unit := time.Millisecond; unit < limit; unit *= 10 {
 		for _, d := range []time.Duration{unit, 2 * unit, 5 * unit} {

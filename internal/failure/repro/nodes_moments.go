@@ -11,17 +11,18 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A TriggerTest compares a scenario of nodes with one in which a step comes at random moments, instead of at its trigger.
+// A TriggerTest shows whether a failure of nodes needs a trigger. It compares how often the scenario fails as written,
+// and how often it fails if the step comes at a random moment instead.
 type TriggerTest struct {
 	State    string   // the name that the trigger waits for
-	Step     string   // as the scenario has it
-	AtState  lab.Rate // of the failure, with other seeds than the scenario's
-	AtRandom lab.Rate // the same, with the step at a random moment
+	Step     string   // the text of the step
+	AtState  lab.Rate // how often other seeds fail with the trigger
+	AtRandom lab.Rate // how often the same seeds fail with the step at a random moment
 }
 
 const (
-	momentSeeds = 100
-	enoughHits  = 10 // with fewer failing runs, equal rates prove nothing
+	momentSeeds = 100 // the number of runs for each rate
+	enoughHits  = 10  // with fewer failing runs, equal rates prove nothing
 )
 
 // Needed reports whether the failure is clearly rarer without the trigger.
@@ -30,7 +31,8 @@ func (t TriggerTest) Needed() bool { return lab.ClearlyBelow(t.AtRandom, t.AtSta
 // Needless reports whether random moments do about as well as the trigger.
 func (t TriggerTest) Needless() bool { return !t.Needed() && t.AtRandom.Hits >= enoughHits }
 
-// TestTriggers tests each trigger of a scenario of nodes, which fails with a key and does not end its process.
+// TestTriggers tests each trigger of a scenario of nodes. The key identifies its failure, which must not end the
+// process.
 func (h Harness) TestTriggers(ctx context.Context, s *scenario.Scenario, key string) (tests []TriggerTest, err error) {
 	if len(s.States()) == 0 {
 		return nil, nil
@@ -61,7 +63,7 @@ func (h Harness) TestTriggers(ctx context.Context, s *scenario.Scenario, key str
 	return tests, nil
 }
 
-// playAll runs scenarios until one hangs, and counts those that fail with a key.
+// playAll runs the scenarios, and returns how many fail with the given key. It stops at the first run that hangs.
 func (h Harness) playAll(ctx context.Context, all []*scenario.Scenario, key string) (rate lab.Rate, runs []*wire.Played, err error) {
 	var inputs [][]byte
 	for _, s := range all {
@@ -79,18 +81,19 @@ func (h Harness) playAll(ctx context.Context, all []*scenario.Scenario, key stri
 	return rate, runs, nil
 }
 
-// atRandomMoment returns a scenario whose step i waits for a random time: up to twice as long as for its trigger in
-// a run, or up to a timeout if that is longer. Only the moment changes, so "it" stays the node that came in that run.
+// atRandomMoment returns a copy of s whose step i waits for a random time instead of its trigger. The limit is twice
+// the time that the trigger took in the run played, or the protocol's timeout if that is longer.
 func atRandomMoment(s *scenario.Scenario, i int, played *wire.Played, random *rand.Rand) *scenario.Scenario {
 	if played == nil || i >= len(played.Acted) { // the run does not get that far
 		return s
 	}
+	// "It" is the node on which the trigger has come. Without the trigger, the steps have to name that node.
 	it := played.Came[i]
 	if it == "" {
 		it = played.Machines[random.IntN(len(played.Machines))]
 	}
 	peers := slices.DeleteFunc(slices.Clone(played.Machines), func(name string) bool { return name == it })
-	name := func(t *scenario.Target) {
+	resolve := func(t *scenario.Target) {
 		switch t.Kind {
 		case scenario.It:
 			*t = scenario.Machines(it)
@@ -102,14 +105,16 @@ func atRandomMoment(s *scenario.Scenario, i int, played *wire.Played, random *ra
 	longest := max(2*timeOfCue(played, i), played.NodesTimeout)
 	c.Steps[i].When = nil
 	setWait(&c.Steps[i], time.Duration(random.Int64N(int64(longest)+1)).Truncate(time.Millisecond))
-	for ; i < len(c.Steps) && c.Steps[i].When == nil; i++ {
-		if step := &c.Steps[i]; usesIt(step.Action) {
-			name(&step.Target)
-			name(&step.Other)
+	next := i // ends at the next step with a trigger, which gives "it" a new meaning
+	for ; next < len(c.Steps) && c.Steps[next].When == nil; next++ {
+		step := &c.Steps[next]
+		if usesIt(step.Action) {
+			resolve(&step.Target)
+			resolve(&step.Other)
 		}
 	}
-	if i < len(c.Steps) {
-		name(&c.Steps[i].When.On)
+	if next < len(c.Steps) {
+		resolve(&c.Steps[next].When.On)
 	}
 	return c
 }

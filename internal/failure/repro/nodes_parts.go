@@ -8,12 +8,15 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A part is what shrinking removes from a scenario of nodes: a wait, an action, or a trigger with its action. So an
-// action can go while the later steps keep their times, and a trigger never gives its action to a time.
+// A part is the unit that shrinking removes from a scenario of nodes. A timed step is two parts, a wait and an action,
+// so that the action can be removed while later steps keep their times. A step with a trigger is a single part, so
+// that its action never comes to depend on a time instead.
+//
+// In a step, "it" means the node on which the latest trigger has come.
 type part struct {
 	scenario.Step
-	trigger *scenario.Trigger // the latest, which gives "it" its meaning
-	it      string            // the node that came for that trigger, or "" if that is not known
+	trigger *scenario.Trigger // the latest trigger, in this part or before it
+	it      string            // the node on which that trigger has come, or "" if that is not known
 	idle    bool              // the action has had no effect
 }
 
@@ -32,7 +35,7 @@ func partsOf(s *scenario.Scenario, played *wire.Played) (parts []part) {
 			idle[i.Step] = true
 		}
 	}
-	var p part
+	var p part // p.trigger and p.it carry over to the next step
 	for i, step := range steps {
 		p.Step = step
 		p.idle = idle[i]
@@ -44,7 +47,7 @@ func partsOf(s *scenario.Scenario, played *wire.Played) (parts []part) {
 			setWait(&p.Step, 0)
 		case played == nil:
 			p.trigger = step.When
-		case played.Came[i] == "":
+		case played.Came[i] == "": // the trigger has not come
 			parts = append(parts, waitPart(timeOfCue(played, i)))
 			p.it = ""
 			p.idle = false
@@ -65,10 +68,10 @@ func partsOf(s *scenario.Scenario, played *wire.Played) (parts []part) {
 // usesIt reports whether the nodes of an action depend on the latest trigger.
 func usesIt(a scenario.Action) bool {
 	has := func(k scenario.TargetKind) bool { return a.Target.Kind == k || a.Other.Kind == k }
-	return has(scenario.It) || has(scenario.Peers) && !has(scenario.Named)
+	return has(scenario.It) || (has(scenario.Peers) && !has(scenario.Named))
 }
 
-// timeOfCue returns how long step i has waited, rounded up to what a scenario can say.
+// timeOfCue returns how long step i has waited in a run, rounded up to a millisecond.
 func timeOfCue(played *wire.Played, i int) time.Duration {
 	d := played.Acted[i]
 	if i > 0 {
@@ -77,7 +80,8 @@ func timeOfCue(played *wire.Played, i int) time.Duration {
 	return (d + time.Millisecond - 1).Truncate(time.Millisecond)
 }
 
-// withParts returns a scenario whose steps are some parts. A part that has lost its trigger names its node.
+// withParts returns s with steps that are made of parts. If a trigger was removed, the parts that depended on it name
+// their node. A wait is merged into the next part, unless that part has a trigger.
 func withParts(s *scenario.Scenario, parts []part) *scenario.Scenario {
 	c := *s
 	c.Steps = make([]scenario.Step, 0, len(parts))
@@ -89,7 +93,9 @@ func withParts(s *scenario.Scenario, parts []part) *scenario.Scenario {
 		if p.trigger != latest {
 			p = p.withName()
 		}
-		if last := len(c.Steps) - 1; p.When == nil && last >= 0 && isWait(c.Steps[last]) {
+		last := len(c.Steps) - 1
+		followsWait := last >= 0 && isWait(c.Steps[last])
+		if followsWait && p.When == nil {
 			setWait(&p.Step, c.Steps[last].At+p.At)
 			c.Steps = c.Steps[:last]
 		}
@@ -108,7 +114,7 @@ func (p part) withName() part {
 	return p
 }
 
-// withIt is the inverse of withName. The run stays the same, but the part now follows whichever node comes.
+// withIt is the inverse of withName. The run stays the same, but with another seed the part acts on the right node.
 func (p part) withIt() part {
 	if p.hasTrigger() && isCrash(p.Step) { // a crash of "it" would interrupt the node's task
 		return p

@@ -8,20 +8,22 @@ import (
 )
 
 const (
-	redrawnSteps = 150  // of the runs that redraw tries first
-	redrawRuns   = 4000 // without a shorter failure, after which redraw gives up
+	redrawnSteps = 150  // the greatest length of the runs that redraw tries first
+	redrawRuns   = 4000 // redraw gives up on a length after this many runs
 )
 
-// redraw replaces a scenario of more than some steps by a shorter run with the same failure, and reports whether it
-// has found one. In a long run nearly every step decides who leads later, so hardly any can be removed. A new search
-// is then faster, because it has the settings and the kinds of step that are known to work.
-func (k *nodeShrinker) redraw(ctx context.Context, enough int) bool {
+// redraw searches for a new, shorter run with the same failure, if the best scenario has more than maxSteps steps. It
+// reports whether it has found such a run.
+//
+// In a long run, nearly every step influences which node leads later, so hardly any step can be removed. A new search
+// is then faster, because it uses the settings and the kinds of step that are known to cause the failure.
+func (k *nodeShrinker) redraw(ctx context.Context, maxSteps int) bool {
 	steps := len(k.best.Scenario.Steps)
-	if steps <= enough || k.played == nil {
+	if steps <= maxSteps || k.played == nil {
 		return false
 	}
 	k.lab.Doing = "seeking a shorter run"
-	// A cue counts as a step of a drawn run, but not of its scenario.
+	// The search counts a wait or a trigger as a step of its own, so the same run has more steps there.
 	if k.redrawWith(ctx, min(steps*5/4, redrawnSteps)) {
 		return true
 	}
@@ -34,7 +36,8 @@ func (k *nodeShrinker) redrawWith(ctx context.Context, steps int) bool {
 	for run := 0; run < redrawRuns && k.err == nil; run++ {
 		for o, err := range k.Ask(ctx, slices.Values(request)) { // one at a time, so that one process learns the states
 			k.lab.Count()
-			if k.err = err; err != nil || Fatal(o.Fault) {
+			k.err = err
+			if err != nil || Fatal(o.Fault) {
 				return false
 			}
 			if k.lab.Same(o) && k.tryRedrawn(o.Input) {
@@ -45,6 +48,7 @@ func (k *nodeShrinker) redrawWith(ctx context.Context, steps int) bool {
 	return false
 }
 
+// tryRedrawn tries the seed and the steps of a new run, if it is shorter. It reports whether that run is now the best.
 func (k *nodeShrinker) tryRedrawn(input []byte) bool {
 	drawn := ScenarioOf(input, k.Description)
 	if drawn == nil || len(drawn.Steps) >= len(k.best.Scenario.Steps) {

@@ -11,7 +11,8 @@ import (
 
 // This file removes many parts of a scenario of nodes at once.
 
-// removeMost shortens a long run. The triggers go last, because until then many waits could take their place.
+// removeMost shortens a long run. It removes triggers last, because a long run has many waits, which could replace
+// a trigger by chance.
 func (k *nodeShrinker) removeMost(runs int) {
 	k.lab.Doing = "leaving out steps"
 	k.tidy()
@@ -22,22 +23,24 @@ func (k *nodeShrinker) removeMost(runs int) {
 	k.remove(runs, func(part) bool { return true })
 }
 
-// tidy makes the changes that leave the run as it is. It drops what had no effect or came after the failure, and
-// writes "it" where it can.
+// tidy makes the changes that should leave the run as it is. It drops the actions that had no effect or came after the
+// failure, and writes "it" for the node of the latest trigger.
 func (k *nodeShrinker) tidy() {
-	var all, parts []part
+	var all, effective []part
 	for _, p := range k.parts() {
 		p = p.withIt()
 		all = append(all, p)
-		p.idle = p.idle && p.For <= 0 // the end of a fault also ends others
+		if p.For > 0 { // the end of this fault also ends other faults, which is an effect
+			p.idle = false
+		}
 		if p.idle {
 			p.Action = waitPart(0).Action
 		}
 		if !p.idle || p.hasTrigger() {
-			parts = append(parts, p)
+			effective = append(effective, p)
 		}
 	}
-	if !k.tryParts(parts) { // a crash that never came may still have called off another
+	if !k.tryParts(effective) { // a crash that never happened may still have canceled another crash
 		k.tryParts(all)
 	}
 }
@@ -50,41 +53,46 @@ func (k *nodeShrinker) removeAlike() {
 	}
 	tried := map[kind]bool{}
 	for _, first := range k.parts() {
-		if gone := (kind{first.Verb, first.Name}); !tried[gone] {
-			tried[gone] = true
-			k.tryParts(slices.DeleteFunc(k.parts(), func(p part) bool { return !p.hasTrigger() && kind{p.Verb, p.Name} == gone }))
+		removed := kind{first.Verb, first.Name}
+		if tried[removed] {
+			continue
 		}
+		tried[removed] = true
+		isRemoved := func(p part) bool { return !p.hasTrigger() && kind{p.Verb, p.Name} == removed }
+		k.tryParts(slices.DeleteFunc(k.parts(), isRemoved))
 	}
 }
 
-// remove removes parts that may go, by delta debugging. It gets as many runs again if they have halved the scenario.
-func (k *nodeShrinker) remove(runs int, mayGo func(part) bool) {
+// remove uses delta debugging on the parts that removable selects. If it uses up its runs but halves the scenario, it
+// gets another round.
+func (k *nodeShrinker) remove(runs int, removable func(part) bool) {
 	for {
 		before := len(k.best.Scenario.Steps)
 		k.left = runs
-		sublists(k.parts(), mayGo, k.tryParts, func() bool { return k.left > 0 && k.err == nil })
+		sublists(k.parts(), removable, k.tryParts, func() bool { return k.left > 0 && k.err == nil })
 		exhausted := k.left <= 0
 		k.tidy()
-		if !exhausted || 2*len(k.best.Scenario.Steps) >= before {
+		isHalved := 2*len(k.best.Scenario.Steps) < before
+		if !exhausted || !isHalved {
 			return
 		}
 	}
 }
 
-// sublists tries ever shorter lists, while goOn allows it. [fuzz.Minimize] chooses them, as events that are the
-// indexes of the parts that may go.
-func sublists(parts []part, mayGo func(part) bool, try func([]part) bool, goOn func() bool) {
+// sublists calls try with ever shorter sublists of parts, while goOn returns true. To reuse [fuzz.Minimize], which
+// shrinks bytes, it encodes the indexes of the removable parts as a byte input, and decodes each candidate.
+func sublists(parts []part, removable func(part) bool, try func([]part) bool, goOn func() bool) {
 	const indexSize = 2 // a scenario has at most twice MaxNodeSteps parts
 	var all []byte
 	for i, p := range parts {
-		if mayGo(p) {
+		if removable(p) {
 			all = binary.BigEndian.AppendUint16(all, uint16(i))
 		}
 	}
 	shortest := len(all)
 	fuzz.Minimize(all, ijon.Layout{Record: indexSize}, 4*shrinkRuns, func(indexes []byte) bool {
 		size := len(indexes)
-		if size == shortest || !goOn() { // Minimize also tries smaller bytes, which would be other parts
+		if size == shortest || !goOn() { // a candidate of the same size has altered indexes, and is no sublist
 			return false
 		}
 		var kept []part
@@ -93,7 +101,7 @@ func sublists(parts []part, mayGo func(part) bool, try func([]part) bool, goOn f
 			if listed {
 				indexes = indexes[indexSize:]
 			}
-			if listed || !mayGo(p) {
+			if listed || !removable(p) {
 				kept = append(kept, p)
 			}
 		}

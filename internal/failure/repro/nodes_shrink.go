@@ -14,16 +14,16 @@ import (
 // nodeRateSeeds is [RateSeeds] for nodes, whose runs are cheaper.
 const nodeRateSeeds = 100
 
-// A nodeShrinker shrinks a scenario of nodes. No pass adds a step, so each goes on from the best scenario.
+// A nodeShrinker shrinks a scenario of nodes in several passes. Each pass starts from the best scenario so far.
 type nodeShrinker struct {
 	byteShrinker
 
 	accepts func(input []byte) (bool, error) // reports whether a candidate keeps the failure
-	err     error                            // the first; after it, no candidate runs
-	played  *wire.Played                     // of the best scenario; nil if its run ends the process, or varies
-	longest time.Duration                    // that a step of the input takes
+	err     error                            // the first error, after which no candidate runs
+	played  *wire.Played                     // the run of the best scenario; nil if it ends the process, or is flaky
+	longest time.Duration                    // the longest time that a step of the original scenario takes
 
-	mostHits  int  // of any result in keepsRate
+	mostHits  int  // the most failing seeds that keepsRate has counted for a candidate
 	slowSeeds bool // some other seed hangs or ends the process, so keepsRate measures nothing
 }
 
@@ -33,12 +33,14 @@ func (m *minimizer) nodes(ctx context.Context, s *scenario.Scenario) error {
 	m.best = found
 	m.lab.SetBudget(ctx)
 	k := &nodeShrinker{byteShrinker: byteShrinker{minimizer: m}, longest: longestTime(s)}
-	err := errFlaky
-	if !m.Flaky {
+	var err error
+	isFlaky := m.Flaky
+	if !isFlaky {
 		err = k.steadySteps(ctx)
+		isFlaky = errors.Is(err, errFlaky)
 	}
-	if errors.Is(err, errFlaky) {
-		m.publish(found)
+	if isFlaky {
+		m.publish(found) // start from the original scenario
 		err = k.flakySteps(ctx)
 	}
 	if err != nil {
@@ -47,7 +49,8 @@ func (m *minimizer) nodes(ctx context.Context, s *scenario.Scenario) error {
 	return k.finish(ctx)
 }
 
-// steadySteps does the cheap work first, so that the result is good even if the time ends early.
+// steadySteps shrinks a scenario that fails in every run, and returns errFlaky if a candidate fails only sometimes.
+// The cheap passes come first, so that the result is good even if time runs out.
 func (k *nodeShrinker) steadySteps(ctx context.Context) error {
 	first, err := k.Run(ctx, k.best.Input, false)
 	if err != nil {
@@ -56,18 +59,22 @@ func (k *nodeShrinker) steadySteps(ctx context.Context) error {
 	same := k.lab.Same
 	defer func() { k.lab.Same = same }()
 	k.lab.Same = func(o wire.Outcome) bool {
-		// A scenario that left its requests to the recovery would hide them from its reader, and would stop
-		// failing once the harness dropped an unrelated check of liveness.
+		// The recovery after the last step sends requests of its own. A candidate must not come to rely on them: its
+		// reader would not see them, and it would stop failing once the harness dropped its check of liveness.
 		return same(o) && (first.RecoveryHasAsked || !o.RecoveryHasAsked)
 	}
 	k.played = first.Played
 	k.accepts = k.failsTwice(ctx)
-	k.keepsRate(k.best.Scenario)
+	k.keepsRate(k.best.Scenario) // sets the first k.mostHits
 	k.tidy()
 	k.redraw(ctx, redrawnSteps)
-	for again := true; again; again = k.redraw(ctx, mostEdited) {
+	for {
 		k.widenTriggers()
 		k.removeMost(roughRuns)
+		isRedrawn := k.redraw(ctx, mostEdited)
+		if !isRedrawn {
+			break
+		}
 	}
 	if len(k.best.Scenario.Steps) <= mostEdited {
 		k.edit(ctx)
@@ -83,11 +90,12 @@ func (k *nodeShrinker) steadySteps(ctx context.Context) error {
 	return k.failsAgain(ctx, k.best.Input, steadyRuns)
 }
 
-// flakySteps only removes steps, because each candidate takes many runs.
+// flakySteps shrinks a flaky scenario. It only removes steps, because each candidate takes many runs.
 func (k *nodeShrinker) flakySteps(ctx context.Context) error {
 	k.Flaky = true
 	k.played = nil
-	if k.accepts, k.err = k.failsAsOften(ctx); k.accepts != nil {
+	k.accepts, k.err = k.failsAsOften(ctx)
+	if k.accepts != nil {
 		k.removeMost(k.byteRuns())
 	}
 	return k.err
@@ -107,6 +115,7 @@ func (k *nodeShrinker) try(c *scenario.Scenario) (fails bool) {
 	if k.err != nil {
 		return false
 	}
+	// The records of earlier runs do not hold for an edited scenario.
 	c.Forget()
 	c.Run = 0
 	c.Fails = 0
@@ -115,7 +124,8 @@ func (k *nodeShrinker) try(c *scenario.Scenario) (fails bool) {
 	if bytes.Equal(input, k.best.Input) {
 		return true
 	}
-	if fails, k.err = k.accepts(input); !fails || k.err != nil || !k.keepsRate(c) {
+	fails, k.err = k.accepts(input)
+	if !fails || k.err != nil || !k.keepsRate(c) {
 		return false
 	}
 	if !k.Flaky {
@@ -132,7 +142,7 @@ func (k *nodeShrinker) finish(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if o.Played == nil { // each run costs a process
+	if o.Played == nil { // each run ends its process, so fewer seeds are tried
 		k.rate(RateSeeds)
 		return k.lab.Err()
 	}
@@ -143,7 +153,7 @@ func (k *nodeShrinker) finish(ctx context.Context) error {
 		k.best.Text = o.Text
 	}
 	k.rate(nodeRateSeeds)
-	if k.lab.Same(o) {
+	if k.lab.Same(o) { // only a scenario that has its rate gets the effects of its steps
 		s := k.best.Scenario.Clone()
 		recordNodes(s, o.Played)
 		k.publish(Shrunk{Input: s.Format(), Scenario: s, Text: o.Text})

@@ -9,19 +9,23 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// This file edits the triggers of a scenario of nodes. They say why the run fails, and still come after a timeout has
-// changed. So no edit replaces a trigger by a time.
+// This file edits the triggers of a scenario of nodes. A trigger shows why the run fails, and unlike a time it still
+// works after a timeout of the protocol has changed. So no edit replaces a trigger by a time.
 
-// triggerSeeds is how many other seeds a wider trigger gets, because another node may come first.
+// triggerSeeds is how many other seeds are tried with a wider trigger, which may come on another node first.
 const triggerSeeds = 10
 
 // guardSeeds is how many other seeds keepsRate tries.
 const guardSeeds = 24
 
-// keepsRate reports whether a candidate fails with at least half as many other seeds as any result has. Otherwise a
-// lucky seed could take the place of a trigger. A long scenario is not measured, since it fails only with its own seed.
+// keepsRate reports whether c fails with at least half as many seeds as the most reliable candidate so far. Without
+// this test, a trigger could be removed just because one seed happens to fail without it.
 func (k *nodeShrinker) keepsRate(c *scenario.Scenario) bool {
-	if k.played == nil || k.slowSeeds || len(k.best.Scenario.States()) == 0 || len(c.Steps) > mostEdited {
+	if k.played == nil || k.slowSeeds {
+		return true
+	}
+	hasTriggers := len(k.best.Scenario.States()) > 0
+	if !hasTriggers || len(c.Steps) > mostEdited { // a long scenario fails only with its own seed
 		return true
 	}
 	hits := 0
@@ -39,7 +43,7 @@ func (k *nodeShrinker) keepsRate(c *scenario.Scenario) bool {
 	return hits >= k.mostHits/2
 }
 
-// widerTriggers returns scenarios in which the trigger of step i says less.
+// widerTriggers returns scenarios in which the trigger of step i accepts any node, or waits for fewer visits.
 func widerTriggers(s *scenario.Scenario, i int) []*scenario.Scenario {
 	if s.Steps[i].When == nil {
 		return nil
@@ -51,8 +55,8 @@ func widerTriggers(s *scenario.Scenario, i int) []*scenario.Scenario {
 	)
 }
 
-// widenTriggers drops the nodes and the counts that triggers do not need. That comes before any removal, which may
-// change the node that comes.
+// widenTriggers drops the nodes and the counts that triggers do not need. It runs before steps are removed, because
+// a removal may change the node on which a trigger comes.
 func (k *nodeShrinker) widenTriggers() {
 	k.lab.Doing = "simplifying triggers"
 	for i := range k.best.Scenario.Steps {
@@ -60,13 +64,15 @@ func (k *nodeShrinker) widenTriggers() {
 	}
 }
 
-// plainerTriggers returns scenarios with a plainer trigger in step i.
+// plainerTriggers returns scenarios in which step i, if it has a trigger, is merged with the next step, has a wider
+// trigger, or has no action.
 func plainerTriggers(s *scenario.Scenario, i int) (all []*scenario.Scenario) {
 	step := s.Steps[i]
 	if step.When == nil {
 		return nil
 	}
-	if step.Verb == scenario.Wait && i+1 < len(s.Steps) && s.Steps[i+1].AtOnce {
+	actsInNextStep := step.Verb == scenario.Wait && i+1 < len(s.Steps) && s.Steps[i+1].AtOnce
+	if actsInNextStep {
 		all = append(all, edit.Steps(withoutStep(s, i+1), func(folded *scenario.Step) { folded.Action = s.Steps[i+1].Action }, i))
 	}
 	for _, c := range widerTriggers(s, i) {
@@ -75,13 +81,13 @@ func plainerTriggers(s *scenario.Scenario, i int) (all []*scenario.Scenario) {
 	return append(all, changes(s, i, func(s *scenario.Step) { s.Action = waitPart(0).Action })...)
 }
 
-// dropNeedlessTriggers drops each trigger whose step fails as well without any cue, and else the value of an event.
-// It comes last, when the waits that could stand in for a trigger are gone.
+// dropNeedlessTriggers drops a trigger if the scenario also fails when its step acts at once. It then tries the
+// remaining triggers on events without their values. It runs last, when few waits are left to replace a trigger.
 func (k *nodeShrinker) dropNeedlessTriggers() {
 	k.lab.Doing = "simplifying triggers"
 	for i := len(k.parts()) - 1; i >= 0; i-- {
 		parts := k.parts()
-		if i >= len(parts) || !parts[i].hasTrigger() || followsTime(parts[:i]) {
+		if i >= len(parts) || !parts[i].hasTrigger() || endsWithWait(parts[:i]) {
 			continue
 		}
 		parts[i].When = nil
@@ -95,13 +101,13 @@ func (k *nodeShrinker) dropNeedlessTriggers() {
 	}
 }
 
-// isEvent reports whether the name of a trigger says what has happened. A state, point or cross always has some value,
-// so "when role" would say nothing.
+// isEvent reports whether a trigger is meaningful without a value, as "when elected" is. A state, point or cross always
+// has a value, so "when role" would say nothing.
 func (k *nodeShrinker) isEvent(t *scenario.Trigger) bool {
 	return !t.Becomes && slices.ContainsFunc(k.Annotations, func(a ijon.Annotation) bool {
 		return a.StateName() == t.Name && a.Verb != ijon.VerbState
 	})
 }
 
-// followsTime reports whether a step without a cue would follow a time, if it came after some parts.
-func followsTime(before []part) bool { return len(before) > 0 && isWait(before[len(before)-1].Step) }
+// endsWithWait reports whether the last part is a wait. A step that lost its trigger there would depend on that time.
+func endsWithWait(before []part) bool { return len(before) > 0 && isWait(before[len(before)-1].Step) }

@@ -14,18 +14,18 @@ import (
 // steps name the wrong node. So this file removes parts together with a repair, which is another seed or an exchange
 // of two nodes. As in vary.go, it also moves among failing scenarios of the same length.
 
-// nodePatience is patience for nodes, where edits do much of the work.
+// nodePatience limits the runs of vary, as patience does for bytes. It is lower, because edits do much of the work.
 const nodePatience = patience / 3
 
 // A varier changes scenarios of nodes at random.
 type varier struct {
 	*rand.Rand
 	nodes []string
-	fresh []part // may replace other parts; empty if the scenario has triggers, whose place they could take
+	fresh []part // random replacements for parts; empty if the scenario has triggers, which must not be replaced
 }
 
-// vary goes on from each variant that fails, and adopts each shorter variant. It gives up if a variant hangs or ends
-// the process, because such runs are slow.
+// vary changes the scenario at random, and continues from each variant that fails. A shorter variant becomes the best
+// scenario. It gives up if a variant hangs or ends the process, because such runs are slow.
 func (k *nodeShrinker) vary(ctx context.Context, runs int) {
 	if k.err != nil || k.played == nil {
 		return
@@ -38,7 +38,11 @@ func (k *nodeShrinker) vary(ctx context.Context, runs int) {
 		v.fresh, k.err = k.randomParts(ctx)
 	}
 	fewest := len(parts)
-	for fruitless := 0; runs > 0 && k.err == nil && len(parts) > 1 && fruitless < nodePatience*min(fewest, manyEvents); runs-- {
+	fruitless := 0 // attempts since the last shorter scenario
+	for range runs {
+		if k.err != nil || len(parts) < 2 || fruitless >= nodePatience*min(fewest, manyEvents) {
+			return
+		}
 		fruitless++
 		c := v.variant(current, parts)
 		if len(c.Steps) > len(k.best.Scenario.Steps) {
@@ -46,26 +50,32 @@ func (k *nodeShrinker) vary(ctx context.Context, runs int) {
 		}
 		o, err := k.Run(ctx, c.Format(), false)
 		k.lab.Count()
-		if k.err = err; err != nil || Fatal(o.Fault) {
+		k.err = err
+		if err != nil || Fatal(o.Fault) {
 			return
 		}
 		if !k.lab.Same(o) {
 			continue
 		}
-		switch left := partsOf(c, o.Played); {
-		case len(o.Played.Came) < len(k.played.Came) && c.Seed != current.Seed: // the seed has taken the place of a trigger
-		case len(left) >= fewest:
-			current = c
-			parts = left
-		case k.try(c):
-			k.tidy()
-			current = k.best.Scenario
-			parts = k.parts()
-			fewest = len(parts)
-			fruitless = 0
-		default:
-			fruitless += guardSeeds
+		remaining := partsOf(c, o.Played)
+		seedReplacesTrigger := len(o.Played.Came) < len(k.played.Came) && c.Seed != current.Seed
+		if seedReplacesTrigger {
+			continue
 		}
+		if len(remaining) >= fewest {
+			current = c
+			parts = remaining
+			continue
+		}
+		if !k.try(c) {
+			fruitless += guardSeeds // the runs that have measured its rate
+			continue
+		}
+		k.tidy()
+		current = k.best.Scenario
+		parts = k.parts()
+		fewest = len(parts)
+		fruitless = 0
 	}
 }
 
@@ -80,12 +90,16 @@ func (k *nodeShrinker) randomParts(ctx context.Context) (parts []part, err error
 func (v varier) variant(s *scenario.Scenario, parts []part) *scenario.Scenario {
 	parts = slices.Clone(parts)
 	seed := s.Seed
+	// After each change, another change follows with a chance of one in four.
 	for more := true; more && len(parts) > 0; more = v.IntN(4) == 0 {
 		i := v.IntN(len(parts))
 		p := parts[i]
-		switch choice := v.IntN(8); {
-		case choice <= 2 || v.IntN(len(parts)) >= manyEvents:
-			n := 1 + v.IntN(max(len(parts)>>(1+v.IntN(6)), 1))
+		choice := v.IntN(8)
+		removes := choice <= 2 || v.IntN(len(parts)) >= manyEvents // a long scenario mostly gets removals
+		switch {
+		case removes: // remove a range of parts, and perhaps repair the rest
+			longest := len(parts) >> (1 + v.IntN(6)) // from 1/2 to 1/64 of the parts
+			n := 1 + v.IntN(max(longest, 1))
 			parts = slices.Delete(parts, i, min(i+n, len(parts)))
 			switch v.IntN(3) {
 			case 0:
@@ -93,7 +107,7 @@ func (v varier) variant(s *scenario.Scenario, parts []part) *scenario.Scenario {
 			case 1:
 				v.exchangeNodes(parts[i:])
 			}
-		case choice == 3:
+		case choice == 3: // move a part
 			parts = slices.Insert(slices.Delete(parts, i, i+1), v.IntN(len(parts)), p)
 		case choice == 4:
 			seed = v.seed()
@@ -122,7 +136,7 @@ func (v varier) near(d time.Duration) time.Duration {
 	return time.Duration(1+v.Int64N(2*d.Milliseconds())) * time.Millisecond
 }
 
-// exchangeNodes lets two nodes take each other's place in the actions of some parts.
+// exchangeNodes swaps two random nodes in the targets and arguments of parts.
 func (v varier) exchangeNodes(parts []part) {
 	order := v.Perm(len(v.nodes))
 	a := v.nodes[order[0]]

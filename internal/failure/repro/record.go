@@ -7,14 +7,15 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// Record writes into a scenario when its cluster was ready in the failing run p, and what its steps have achieved.
-// With these records the scenario makes the same run.
+// Record writes into a scenario when its cluster was ready in the failing run p, and what its steps have achieved,
+// such as "succeeded". These records do not change that run. After an edit of the code, a replay uses them to move the
+// steps to the right times, and to notice that a step has lost its effect.
 func Record(s *scenario.Scenario, p *wire.Played) {
 	if s.OfNodes {
 		recordNodes(s, p)
 		return
 	}
-	if p.Moved != "" { // the run depends on the records that it has
+	if p.Moved != "" { // the old records have moved the steps of this run, so they must stay
 		return
 	}
 	s.Forget()
@@ -27,8 +28,8 @@ func Record(s *scenario.Scenario, p *wire.Played) {
 	}
 }
 
-// forgetLuck removes the effects that depend on the seed from a scenario whose calls at some steps have failed. A drawn
-// scenario has so many steps that no other run would have all their effects.
+// forgetLuck removes the recorded effects that depend on the seed. A scenario that was never shrunk has so many steps
+// that no other run would have all their effects. Failed lists the steps whose operation has returned an error.
 func forgetLuck(s *scenario.Scenario, failed []int) {
 	unreliable := map[string]bool{}
 	for _, i := range failed {
@@ -40,14 +41,15 @@ func forgetLuck(s *scenario.Scenario, failed []int) {
 		if unreliable[step.Name] {
 			step.Achieved &^= scenario.Succeeded
 		}
-		if cannotWait := step.When != nil && step.Delay == 0; cannotWait {
+		actsAtTrigger := step.When != nil && step.Delay == 0
+		if actsAtTrigger { // it cannot wait until its machine is ready
 			step.Achieved &^= scenario.WasReady
 		}
 	}
 }
 
-// Moved returns the scenario of a run with the times at which its steps have acted, if its records have moved them, and
-// otherwise nil. Edits have to begin with that scenario, because they run without records.
+// Moved returns nil unless the records of a scenario have moved its steps in the run o; see [Record]. Otherwise it
+// returns the scenario with the times of that run. Edits have to start from there, because they run without records.
 func Moved(o wire.Outcome) (*scenario.Scenario, error) {
 	if o.Played == nil || o.Played.Moved == "" {
 		return nil, nil

@@ -10,28 +10,29 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// RecordsFailure reports whether a scenario is known to have failed as it expects. Then all its names were right once.
+// RecordsFailure reports whether a scenario is known to have failed as it expects. If so, its names have no typos.
 func RecordsFailure(s *scenario.Scenario) bool {
 	return s.Expect != "" && (s.Seeds > 0 || s.Run != 0 || s.Digest != 0)
 }
 
-// WithoutUntaken returns the scenario of a cluster with a wait in place of the steps that its failing run has not
-// taken. It returns nil if none of those has a trigger. Such a trigger need not come once the failure is fixed.
+// WithoutUntaken cuts the scenario of a cluster at the first trigger that has not come in the failing run p, and ends
+// it with a wait. It returns nil if there is no such trigger. The failure does not need that trigger, which might never
+// come and would then keep the fixed scenario from passing.
 func WithoutUntaken(s *scenario.Scenario, p *wire.Played) *scenario.Scenario {
 	taken := min(len(p.Acted), len(s.Steps))
-	untaken := slices.IndexFunc(s.Steps[taken:], edit.Triggered)
-	if untaken < 0 {
+	offset := slices.IndexFunc(s.Steps[taken:], edit.Triggered)
+	if offset < 0 {
 		return nil
 	}
 	c := s.Clone()
 	wait := settle
-	if untaken == 0 { // the run has waited there until it failed
+	if offset == 0 { // the run has failed while it waited for this trigger, so the wait must be as long
 		waited := time.Duration(p.Digest.Length)
 		if taken > 0 {
 			waited -= p.Acted[taken-1]
 		}
 		wait = min(round(waited+settle), cmp.Or(s.Timeout, scenario.DefaultTimeout))
 	}
-	c.Steps = append(c.Steps[:taken+untaken], scenario.Step{At: wait, Relative: true})
+	c.Steps = append(c.Steps[:taken+offset], scenario.Step{At: wait, Relative: true})
 	return c
 }

@@ -9,16 +9,18 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// Removing events gets stuck where the events depend on each other. For example, "deliver the next message"
-// needs every earlier delivery, although another argument would pick the message at once. Many schedules of
-// the same length fail too, and some of them have an event to spare.
+// A schedule is a byte input that consists of a header and events of one size. Removing its events gets stuck where
+// they depend on each other. For example, "deliver the next message" needs every earlier delivery, although another
+// argument would pick the message at once. So this file moves at random among failing schedules of the same length,
+// until it finds a schedule from which an event can be removed.
 
 const (
-	patience   = 300 // runs without a shorter schedule, for each of up to manyEvents events
-	manyEvents = 32  // a longer schedule mostly loses ranges of events, which makes its runs cheaper
+	patience   = 300 // vary gives up after this many fruitless runs for each event, counting at most manyEvents
+	manyEvents = 32  // a longer schedule mostly gets removals, which make its runs cheaper
 )
 
-// canVary reports whether the inputs are schedules that get shorter as they shrink.
+// canVary reports whether the inputs are schedules that get shorter as they shrink. If there is an idle kind of event,
+// shrinking replaces events by that kind instead.
 func canVary(l ijon.Layout) bool {
 	return l.Record > 1 && !slices.ContainsFunc(l.Kinds, func(k ijon.Kind) bool { return k.Idle })
 }
@@ -62,18 +64,22 @@ func variant(r *rand.Rand, input []byte, l ijon.Layout) []byte {
 	input = bytes.Clone(input)
 	header := input[:l.Header]
 	events := slices.Collect(slices.Chunk(input[l.Header:], l.Record))
+	// After each change, another change follows with a chance of one in four.
 	for more := true; more && len(events) > 0; more = r.IntN(4) == 0 {
 		i := r.IntN(len(events))
 		event := events[i]
 		kind := event[0]
-		switch choice := r.IntN(8); {
-		case choice == 0 || r.IntN(len(events)) >= manyEvents:
-			n := 1 + r.IntN(max(len(events)>>r.IntN(5), 1))
+		choice := r.IntN(8)
+		removesRange := choice == 0 || r.IntN(len(events)) >= manyEvents
+		switch {
+		case removesRange:
+			longest := len(events) >> r.IntN(5) // from all events to 1/16 of them
+			n := 1 + r.IntN(max(longest, 1))
 			from := r.IntN(len(events) - n + 1)
 			events = slices.Delete(events, from, from+n)
 		case choice == 1:
 			events = slices.Delete(events, i, i+1)
-		case choice == 2:
+		case choice == 2: // move the event
 			to := r.IntN(len(events))
 			events = slices.Insert(slices.Delete(events, i, i+1), to, event)
 		case choice == 3:
@@ -87,7 +93,8 @@ func variant(r *rand.Rand, input []byte, l ijon.Layout) []byte {
 		default:
 			event[r.IntN(len(event))] = byte(r.Uint32())
 		}
-		if len(l.Kinds) > 0 && l.Kinds[int(event[0])%len(l.Kinds)].Share() == 0 { // the harness has turned it off
+		isKindDisabled := len(l.Kinds) > 0 && l.Kinds[int(event[0])%len(l.Kinds)].Share() == 0
+		if isKindDisabled {
 			event[0] = kind
 		}
 	}
