@@ -13,8 +13,8 @@ import (
 // goLine matches the go and toolchain lines of a go.mod or go.work.
 var goLine = regexp.MustCompile(`(?m)^\s*(?:go\s+|toolchain\s+go)(1\.[\w.]+)`)
 
-// containerGo returns the tag of the golang image for the modules and workspaces in some directories: the latest
-// Go that one of them asks for, and at least the one that ijongo needs. The image does not switch toolchains.
+// containerGo returns the tag of the golang image that can build the modules and workspaces in dirs. The image does not
+// switch toolchains, so this is the latest version of Go that they or ijongo require.
 func containerGo(dirs []string) string {
 	latest := scaffold.LeastGo
 	for _, dir := range dirs {

@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// updateRuntime gives a harness that exists the runtime of this command.
+// updateRuntime makes the existing harness in dir require the version of the runtime that this command was built with.
 func updateRuntime(ctx context.Context, dir string, stderr io.Writer) error {
 	abs, err := filepath.Abs(dir)
 	if err != nil {
@@ -31,8 +31,8 @@ func updateRuntime(ctx context.Context, dir string, stderr io.Writer) error {
 	return prepareForCI(ctx, abs, nil, stderr)
 }
 
-// existingHarness returns the directory of a harness that exists, given the value of -o. Without one, that is the
-// directory that init would have chosen.
+// existingHarness returns the directory of an existing harness, given the value of -o. If the flag is not set, it
+// returns the directory that init would have chosen.
 func existingHarness(dir string) string {
 	switch {
 	case dir != "":

@@ -16,7 +16,7 @@ import (
 //go:embed pinned.txt
 var pinned string
 
-// ownRuntime returns the runtime of a command.
+// ownRuntime returns the version of the runtime that this command was built with.
 func ownRuntime(info *debug.BuildInfo) scaffold.Runtime {
 	if _, library := versions(info); library != devel {
 		return scaffold.Runtime{Version: library, Published: true}
@@ -24,17 +24,19 @@ func ownRuntime(info *debug.BuildInfo) scaffold.Runtime {
 	return scaffold.Runtime{Version: strings.TrimSpace(pinned)}
 }
 
-// An installation gets a command onto another machine.
+// An installation says how to install this version of ijongo on another machine, such as a container or a CI runner.
 type installation struct {
 	script string // one line for sh, without double quotes, which Windows PowerShell would drop
-	what   string // what it installs, if that may differ from the command or may not be published
+	what   string // describes the installed version if it may differ from this command or be unpublished; otherwise ""
 }
 
+// installationOf returns the installation for the command with the given build information.
 func installationOf(info *debug.BuildInfo) installation {
 	const command = "github.com/ijongo/ijongo/cmd/ijongo"
 	version, _ := versions(info)
 	if strings.HasPrefix(version, devel) {
-		// The go.mod of that commit still requires the runtime before it, so go install COMMAND@VERSION will not do.
+		// The command does not know its own commit, so it installs the commit of the pinned runtime. The go.mod of that
+		// commit still requires the previous runtime, so a temporary module has to require both modules at that commit.
 		const script = "(mkdir /tmp/ijongo-$$ && cd /tmp/ijongo-$$ && go mod init install && go get %[1]s@%[3]s %[2]s@%[3]s && go install %[1]s)"
 		return installation{
 			script: fmt.Sprintf(script, command, module.Runtime, ownRuntime(info).Version),
@@ -43,7 +45,7 @@ func installationOf(info *debug.BuildInfo) installation {
 	}
 	version, dirty := strings.CutSuffix(version, "+dirty")
 	in := installation{script: "go install " + command + "@" + version}
-	if info.Main.Sum == "" {
+	if info.Main.Sum == "" { // built from a checkout, and not downloaded
 		in.what = "the commit of ijongo that this command was built from"
 	}
 	if dirty {

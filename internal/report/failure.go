@@ -76,12 +76,12 @@ func (o *Search) inputFailure(d *doc.Document, f *campaign.Failure) {
 		o.drawEvents(d, f)
 	}
 	d.Field(what, "%s%s", f.Length(), doc.If(f.Found > f.Size, ", %d before shrinking", f.Found))
-	flakiness(d, f)
+	addFlakyRate(d, f)
 	o.remarks(d, f)
 	if !f.Events { // the report of a schedule needs the room, and has the file in two commands
 		d.Field("file", "%s", near(file))
 	}
-	o.regression(d, f)
+	o.addTestCommand(d, f)
 	d.Field("replay", "%s", commandOn("replay", file))
 	if f.Events {
 		d.Field("why", "%s", commandOn("explain", file))
@@ -111,7 +111,7 @@ func (o *Search) evidence(d *doc.Document, f *campaign.Failure, s *scenario.Scen
 		noCause(d, f)
 	}
 	causeRemarks(d, f)
-	flakiness(d, f)
+	addFlakyRate(d, f)
 }
 
 // Finding returns the report of a failure without advice and commands, for the live view and the coverage page.
@@ -126,7 +126,7 @@ func Finding(f *campaign.Failure, sources *source.Finder) string {
 			d.Sources = sources
 			d.Quote(f.Text)
 			d.Gap()
-			flakiness(d, f)
+			addFlakyRate(d, f)
 		}
 		d.Field("file", "%s, %s%s", near(fileOf(f)), f.Length(), doc.If(f.SymptomOf != "", ", a symptom of %s", f.SymptomOf))
 	})
@@ -286,7 +286,7 @@ func ScenarioSize(s *scenario.Scenario) string {
 // remark qualifies the report of a failure.
 func remark(d *doc.Document, label, text string) { d.Field(label, "%s", doc.Name(text)) }
 
-func flakiness(d *doc.Document, f *campaign.Failure) {
+func addFlakyRate(d *doc.Document, f *campaign.Failure) {
 	if f.Flaky() {
 		d.Field("flaky", "fails in %s runs", f.Rate())
 	}
@@ -336,7 +336,7 @@ func causeRemarks(d *doc.Document, f *campaign.Failure) {
 }
 
 func (o *Search) scenarioRemarks(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
-	o.unpublished(d)
+	o.noteUnpublished(d)
 	if !f.Unfinished && f.Diagnosis != nil && len(f.Diagnosis.Needless) > 0 {
 		remark(d, "note", "this run does not need every step; they make the failure likelier with other seeds")
 	}
@@ -345,7 +345,7 @@ func (o *Search) scenarioRemarks(d *doc.Document, f *campaign.Failure, s *scenar
 	}
 }
 
-func (o *Search) unpublished(d *doc.Document) {
+func (o *Search) noteUnpublished(d *doc.Document) {
 	if o.Unpublished {
 		remark(d, "note", "it is not written to testdata/scenarios, where -known would take it for a known bug; to accept it, copy it there")
 	}

@@ -19,12 +19,13 @@ import (
 const (
 	diagramHeight = 16
 	leastHeight   = 8
-	freeProgress  = 1 // each further line of progress in a log shortens the diagram
 )
 
-// drawEvents adds the diagram of a failing schedule.
+// drawEvents adds the diagram of a failing run. The screen has room for one line of progress above the report, and
+// each further line shortens the diagram.
 func (o *Search) drawEvents(d *doc.Document, f *campaign.Failure) {
-	height := max(diagramHeight-max(o.ProgressLines-freeProgress, 0), leastHeight)
+	extraLines := max(o.ProgressLines-1, 0)
+	height := max(diagramHeight-extraLines, leastHeight)
 	explanation.DrawEvents(d, f.Timeline, height, eventNumber)
 	d.Gap()
 }
@@ -40,16 +41,17 @@ func (o *Search) nodesFailure(d *doc.Document, f *campaign.Failure, s *scenario.
 	if len(s.Set) > 0 {
 		d.Field("settings", "%s", s.Set.String())
 	}
-	flakiness(d, f)
+	addFlakyRate(d, f)
 	o.remarks(d, f)
-	o.unpublished(d)
-	d.Field("scenario", "%s, %s%s", near(fileOf(f)), f.Length(), doc.If(f.Found > f.Size, " (%d before shrinking)", f.Found))
-	o.regression(d, f)
+	o.noteUnpublished(d)
+	path := near(fileOf(f)) // shortened for printing
+	d.Field("scenario", "%s, %s%s", path, f.Length(), doc.If(f.Found > f.Size, " (%d before shrinking)", f.Found))
+	o.addTestCommand(d, f)
 	d.Field("why", "%s", commandOn("explain", fileOf(f)))
 }
 
-// triggeredSteps returns the steps of a short scenario with triggers, because the diagram cuts long lines. Of a longer
-// scenario it returns the last steps that have a trigger.
+// triggeredSteps returns the steps to print in full below the diagram, which cuts long triggers short. It returns
+// nothing if s has no trigger, all steps if s is short, and otherwise the last steps that have a trigger.
 func triggeredSteps(s *scenario.Scenario) (lines []string) {
 	if len(s.States()) == 0 {
 		return nil
@@ -62,7 +64,7 @@ func triggeredSteps(s *scenario.Scenario) (lines []string) {
 	return lines[max(len(lines)-reportedSteps, 0):]
 }
 
-// eventNumber is the margin of a diagram.
+// eventNumber formats the number of an event for the left margin of a diagram. A negative number leaves it blank.
 func eventNumber(event int) string {
 	if event < 0 {
 		return "        "
@@ -70,7 +72,8 @@ func eventNumber(event int) string {
 	return fmt.Sprintf("%6d  ", event)
 }
 
-// inputMessage returns the text of a failure for the place below its key. A text with a stack gets short paths.
+// inputMessage returns the text of a failure without its key, which the title has shown. It shortens the paths in
+// a stack.
 func inputMessage(key, text string, sources *source.Finder) string {
 	text = explanation.WithoutKey(key, text)
 	if len(crash.Frames(text)) > 0 {
@@ -79,34 +82,39 @@ func inputMessage(key, text string, sources *source.Finder) string {
 	return text
 }
 
-// NameEvents returns a library's timeline for people. In the place of its bytes, an event has the line that
-// says what it did, as in "5 deliver  1->0 Vote Term:2". Without such a line it has its nonzero arguments.
+// NameEvents makes a library's timeline readable. It merges the line that begins an event with the next line, if that
+// line says what the event did, as in "5 deliver  1->0 Vote Term:2". Any other event shows its nonzero arguments.
 func NameEvents(timeline []string) (lines []string) {
 	s := story.ReadAll(timeline)
 	if s.HasSteps() {
 		return timeline
 	}
-	for i := 0; i < len(timeline); i++ {
-		row := s.Rows[i]
-		if row.Kind != story.Begin {
-			lines = append(lines, timeline[i])
+	merged := -1 // the index of the last line that was merged into its event
+	for i, line := range timeline {
+		if i == merged {
 			continue
 		}
-		kind, what := s.Event(row.Event)
-		if i+1 < len(timeline) && isDeed(s.Rows[i+1]) {
-			i++
-			if s.Rows[i].Text != kind { // "node 1 tick" still needs the arguments
-				what = ""
-			}
-			what = strings.TrimSpace(timeline[i]) + " " + what
+		row := s.Rows[i]
+		if row.Kind != story.Begin {
+			lines = append(lines, line)
+			continue
 		}
-		lines = append(lines, strings.TrimRight(fmt.Sprintf("%4d %s  %s", row.Event, kind, what), " "))
+		kind, arguments := s.Event(row.Event)
+		detail := arguments
+		if i+1 < len(timeline) && describesEvent(s.Rows[i+1]) {
+			merged = i + 1
+			detail = strings.TrimSpace(timeline[merged])
+			if s.Rows[merged].Text == kind { // a line such as "node 1 tick" says too little by itself
+				detail += " " + arguments
+			}
+		}
+		lines = append(lines, strings.TrimRight(fmt.Sprintf("%4d %s  %s", row.Event, kind, detail), " "))
 	}
 	return lines
 }
 
-// isDeed reports whether a row says what its event does, and not what follows from that.
-func isDeed(r story.Row) bool {
+// describesEvent reports whether a row says what its event does, as opposed to a consequence of the event.
+func describesEvent(r story.Row) bool {
 	return r.Kind == story.Message || r.Kind == story.Lost || r.Kind == story.Act || r.Kind == story.Note
 }
 
@@ -121,7 +129,9 @@ func (o *Search) Shrinking(f *campaign.Failure) {
 func (o *Search) FailureNotes(r campaign.Result) {
 	r.Muted = nil
 	r.Forgotten = nil
-	if r.Steering.OfNodes() && r.Steering.Differed == 0 { // the failure may have come before the first strike
+	// An early failure may end the search before it injects a fault at any state, so a note on that would mislead.
+	// Only runs that have differed from their replays are still worth a note.
+	if r.Steering.OfNodes() && r.Steering.Differed == 0 {
 		r.Steering = nil
 	}
 	o.Notes(&r)

@@ -9,21 +9,26 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// regression adds the command that runs the saved input of a failure in a build where it has been seen to fail.
-func (o *Search) regression(d *doc.Document, f *campaign.Failure) {
-	switch {
-	case f.GoFile == "" || f.Hits == 0:
-	case f.GoTestCount > 0:
-		d.Field("go test", "%s", o.goTest(f, goTest(o.Target.Package.Dir)))
-	default:
-		if !f.Events && f.Scenario == "" && (f.InCopy || !o.Unshrunk) { // packages sim and nodes say so in go test itself
-			remark(d, "note", "plain go test may pass this input while the bug is there")
-		}
-		d.Field("test", "%s", o.ijongoTest(f))
+// addTestCommand adds the command that replays a saved failure as a regression test. That is plain go test if the input
+// has been seen to fail there, and otherwise ijongo test.
+func (o *Search) addTestCommand(d *doc.Document, f *campaign.Failure) {
+	if f.GoFile == "" || f.Hits == 0 { // the input is not saved, or has never failed again
+		return
 	}
+	if f.GoTestCount > 0 {
+		d.Field("go test", "%s", o.goTest(f, goTest(o.Target.Package.Dir)))
+		return
+	}
+	// Plain go test cannot fail an annotation. With any other check, it was tried in vain, unless shrinking is off.
+	goTestMayPass := f.InCopy || !o.Unshrunk
+	harnessWarns := f.Events || f.Scenario != "" // packages sim and nodes print this note in go test itself
+	if goTestMayPass && !harnessWarns {
+		remark(d, "note", "plain go test may pass this input while the bug is there")
+	}
+	d.Field("test", "%s", o.ijongoTest(f))
 }
 
-// goTest completes a command of go test, so that it fails with the input of a failure.
+// goTest appends to a go test command the flags that it needs to reproduce f.
 func (o *Search) goTest(f *campaign.Failure, command string) doc.Verbatim {
 	flags := o.testFlags(f)
 	if o.Target.Race() {

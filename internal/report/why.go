@@ -19,7 +19,7 @@ func Why(why *campaign.Why, sources *source.Finder) string {
 		d.Sources = sources
 		if why.Nodes {
 			strikeTable(d, why)
-			needs(d, why)
+			addNeeds(d, why)
 			return
 		}
 		d.Row("ANNOTATION\tADMITTED\tLED TO\tFAILURES\tCOST\tVISITS\tPOSITION\tADVICE")
@@ -30,7 +30,7 @@ func Why(why *campaign.Why, sources *source.Finder) string {
 	})
 }
 
-// visits formats the number of visits in a run. Those of max and the like are not counted.
+// visits formats how often a run visits an annotation. It is 0 for verbs such as max, whose visits are not counted.
 func visits(n float64) string {
 	switch {
 	case n == 0:
@@ -41,7 +41,8 @@ func visits(n float64) string {
 	return fmt.Sprintf("%.0f", n)
 }
 
-// strikeTable has a row for each annotation of nodes.
+// strikeTable adds a row for each annotation of a harness of nodes. A strike is a fault or an operation that the search
+// injects when a node visits a state of the annotation.
 func strikeTable(d *doc.Document, why *campaign.Why) {
 	d.Row("ANNOTATION\tSTATES\tSTRIKES\tLED TO\tCOST\tPOSITION\tADVICE")
 	for _, y := range why.Yields {
@@ -54,8 +55,8 @@ func strikeTable(d *doc.Document, why *campaign.Why) {
 	d.Gap()
 }
 
-// needs says which annotations each failure of nodes has needed, and what the others have cost.
-func needs(d *doc.Document, why *campaign.Why) {
+// addNeeds says which triggers each failure of nodes needs, and what the search has spent on the other annotations.
+func addNeeds(d *doc.Document, why *campaign.Why) {
 	if len(why.Needs) == 0 {
 		d.Line("Without a failure, the search cannot tell whether any annotation helps to find bugs.")
 		return

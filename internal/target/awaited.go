@@ -13,8 +13,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// awaited returns the names of the states that scenarios wait for: the target's own scenario, those in
-// testdata, and those of the campaign's failures. The commands that run a scenario report it if it cannot be read.
+// awaited returns the names of the states that scenarios wait for, so that the build can provide these states. It reads
+// the target's own scenario, the scenarios in testdata, and the campaign's failures. It skips a scenario that cannot be
+// read, because the command that runs the scenario reports that.
 func (t *Target) awaited() (names []string) {
 	if !t.Package.Nodes && !t.Package.Simulated {
 		return nil
@@ -40,14 +41,17 @@ func (t *Target) awaited() (names []string) {
 	return slices.Compact(names)
 }
 
-// mayLack reports whether the build of a cluster may have a state of s only if it is asked for it.
+// mayLack reports whether the build of a cluster may lack a state of s unless it is asked for that state. That is so
+// for states that ijongo has generated: places in changed code, and guessed annotations.
 func (t *Target) mayLack(s *judge.Scenario, state scenario.State) bool {
-	switch {
-	case state.Kind != scenario.Annotation || strings.HasPrefix(state.Name, ijon.FuncPrefix):
+	if state.Kind != scenario.Annotation || strings.HasPrefix(state.Name, ijon.FuncPrefix) {
 		return false
-	case revision.NumberedPlace(state.Name) != "":
-		return t.Info.Changed != "" && (s == t.Scenario || s.Build.Changed != "" && strings.HasPrefix(s.Path, t.Dir))
 	}
+	if revision.NumberedPlace(state.Name) != "" { // such as kv.open#2, whose number depends on the change
+		isFromSearchOfChange := s.Build.Changed != "" && strings.HasPrefix(s.Path, t.Dir)
+		return t.Info.Changed != "" && (s == t.Scenario || isFromSearchOfChange)
+	}
+	isNamedPlace := revision.NamedPlace(state.Name) != "" // such as "kv.open: n++"
 	mayBeGuessed := t.Scenario != nil && repro.RecordsFailure(s.Scenario)
-	return mayBeGuessed || revision.NamedPlace(state.Name) != ""
+	return isNamedPlace || mayBeGuessed
 }

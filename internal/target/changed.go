@@ -17,11 +17,14 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// forgetLostChange lets a stored scenario, failure or campaign do without a commit that is gone, or a patch that
-// no longer applies. They have only guided its search.
+// forgetLostChange clears the recorded flag -changed if its commit is gone, or its patch no longer applies. The
+// flag has only guided a search, so a stored scenario, failure or campaign still works without it.
 func (t *Target) forgetLostChange(ctx context.Context) {
 	changed := t.Info.Changed
-	if changed == "" || changed == t.validChange || t.bundled != nil || change.Module(changed) != "" {
+	if changed == "" || changed == t.validChange {
+		return
+	}
+	if t.bundled != nil || change.Module(changed) != "" { // a bundle and a MODULE@VERSION need no history
 		return
 	}
 	if canCompare(t.Context(ctx), t.Package.Dir, changed) {
@@ -34,8 +37,9 @@ func (t *Target) forgetLostChange(ctx context.Context) {
 
 var commitHash = regexp.MustCompile(`^[0-9a-f]{40,}$`)
 
-// canCompare reports whether the code in dir comes from a revision or a patch. An amended commit may still
-// exist, but it is no ancestor.
+// canCompare reports whether the code in dir can be compared with changed, which is a revision or a patch. A
+// commit hash must be an ancestor of the checkout. It is not enough that it exists, as a commit still does after
+// it was amended.
 func canCompare(ctx context.Context, dir, changed string) bool {
 	if revision.IsPatch(changed) {
 		_, err := revision.Since(ctx, dir, changed)
@@ -45,22 +49,26 @@ func canCompare(ctx context.Context, dir, changed string) bool {
 	return err == nil && (base == changed || !commitHash.MatchString(changed))
 }
 
-// changedFuncs returns the functions in which a build has places for -changed.
+// changedFuncs returns the functions that a build has annotated because of -changed.
 func changedFuncs(m *rewrite.Manifest) (names []string) {
 	for _, a := range m.Annotations {
-		if function := revision.NamedPlace(a.Key); a.Goal == ijon.ChangeGoal && function != "" {
+		function := revision.NamedPlace(a.Key)
+		if a.Goal == ijon.ChangeGoal && function != "" {
 			names = append(names, a.Package+"."+function)
 		}
 	}
 	return slices.Compact(names)
 }
 
-// buildOfSearch returns the binary in which a search with -changed has found the target's scenario, or nil unless that
-// is up to date. Only this binary repeats the very run, because the annotations of changes take simulated time.
+// buildOfSearch returns the binary with which a search with -changed has found the target's scenario. It returns nil if
+// there is no such binary, or if it is out of date. Only this binary repeats the run exactly, because the annotations
+// that -changed adds take simulated time.
 func (t *Target) buildOfSearch(ctx context.Context, o build.Options, dir string) (*build.Binary, error) {
 	name := strings.TrimSuffix(filepath.Base(t.Scenario.Path), judge.ScenarioExt)
-	f, unknown := campaign.LoadFailure(filepath.Join(strings.Replace(t.Dir, scenarioSuffix, "", 1), "failures", name))
-	if unknown != nil || f.Changed == "" || f.Scenario != string(t.Scenario.Format()) {
+	campaignDir := strings.Replace(t.Dir, scenarioSuffix, "", 1)
+	f, err := campaign.LoadFailure(filepath.Join(campaignDir, "failures", name))
+	isFromSearch := err == nil && f.Changed != "" && f.Scenario == string(t.Scenario.Format())
+	if !isFromSearch {
 		return nil, nil
 	}
 	o.Changed = f.Changed

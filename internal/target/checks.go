@@ -8,7 +8,8 @@ import (
 	"github.com/ijongo/ijongo/internal/project/messages"
 )
 
-// code returns what the build of a binary knows of the target's checks.
+// code returns the facts with which the judge finds out whether an expected check still exists: the names of checks
+// that the build b has found and, if all source is available, a way to search it for a message.
 func (t *Target) code(b *build.Binary) *judge.Code {
 	c := new(judge.Code)
 	if b.Manifest != nil {

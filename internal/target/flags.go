@@ -8,8 +8,8 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 )
 
-// UseFlags replaces the recorded build flags of t by those that are set. It ignores the sidecars and the versions;
-// see [Target.UseAnnotations] and [Target.UseVersions].
+// UseFlags overrides the recorded build flags of t with the nonzero flags in given. It ignores the sidecars and the
+// versions; see [Target.UseAnnotations] and [Target.UseVersions].
 func (t *Target) UseFlags(ctx context.Context, given campaign.BuildFlags) error {
 	recorded := t.Info
 	t.Info.Tags = cmp.Or(given.Tags, recorded.Tags)

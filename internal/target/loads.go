@@ -23,7 +23,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 )
 
-// A loadError says why a harness cannot run. The go command would pass over it in silence.
+// A loadError says why a harness or a saved failure cannot run. The go command would skip it silently, and pass.
 type loadError struct{ error }
 
 const tagsAdvice = "name the tags of its //go:build line with -tags, or with GOFLAGS=-tags=TAG"
@@ -52,16 +52,22 @@ func checkModule(ctx context.Context, m *patterns.Module) error {
 		return err
 	}
 	for _, dir := range m.Harnesses {
-		if len(savedIn(dir)) > 0 { // those may name the tags themselves
+		if len(savedIn(dir)) > 0 { // a saved failure may name the build tags that it needs
 			return nil
 		}
-		if p, err := scanDir(ctx, dir); err != nil || !p.excludes("Fuzz") || len(p.Targets) > 0 {
+		p, err := scanDir(ctx, dir)
+		if err != nil {
 			return err
+		}
+		allExcluded := p.excludes("Fuzz") && len(p.Targets) == 0
+		if !allExcluded {
+			return nil
 		}
 	}
 	return fmt.Errorf("build constraints exclude the harness in %s (%s)", m, tagsAdvice)
 }
 
+// checkRuntime returns an error if the module m cannot import the runtime.
 func checkRuntime(ctx context.Context, m *patterns.Module) error {
 	root, _ := module.Root(m.Dir)
 	required, err := module.RequiredRuntime(filepath.Join(root, "go.mod"))
@@ -100,13 +106,17 @@ func checkSaved(ctx context.Context, in patterns.Package) error {
 	if err != nil {
 		return err
 	}
-	matched := in.Named || len(p.GoFiles)+len(p.TestGoFiles)+len(p.XTestGoFiles) > 0
+	// A pattern such as ./... skips a package whose files are all excluded.
+	isSelected := in.Named || len(p.GoFiles)+len(p.TestGoFiles)+len(p.XTestGoFiles) > 0
 	for _, f := range failures {
-		switch {
-		case slices.Contains(p.Targets, f.test):
-		case !p.excludes(f.test + "("):
+		if slices.Contains(p.Targets, f.test) {
+			continue
+		}
+		if !p.excludes(f.test + "(") {
 			return f.orphaned(p.Targets)
-		case f.tags == "" || !matched: // or else its replay sets the tags
+		}
+		replaySetsTags := f.tags != "" && isSelected
+		if !replaySetsTags {
 			return fmt.Errorf("%s: build constraints exclude %s (%s)", quote.Line(f.Path), quote.Line(f.test), tagsAdvice)
 		}
 	}
@@ -116,11 +126,13 @@ func checkSaved(ctx context.Context, in patterns.Package) error {
 // A savedFailure is a scenario in testdata, or an input that a search has saved there.
 type savedFailure struct {
 	judge.File
-	test, tags string          // with which it is replayed
-	scenario   *judge.Scenario // nil for an input
+	test     string          // the fuzz function that replays it; File.Test is the name of its directory
+	tags     string          // the build tags of that replay
+	scenario *judge.Scenario // nil for an input
 }
 
-// savedIn returns the saved failures of the package in dir. It leaves those that it cannot read to their replays.
+// savedIn returns the saved failures of the package in dir. It skips an unreadable file, whose replay reports the
+// error.
 func savedIn(dir string) (list []savedFailure) {
 	for _, f := range judge.List(dir) {
 		if f.Place == judge.Inputs {
@@ -135,16 +147,17 @@ func savedIn(dir string) (list []savedFailure) {
 	return list
 }
 
-// orphaned returns the error for a failure whose fuzz function is gone, given those that there are.
+// orphaned returns the error for a failure whose fuzz function is gone. Targets are the package's fuzz functions.
 func (f savedFailure) orphaned(targets []string) error {
 	successor := "FuzzNewName"
 	if len(targets) == 1 {
 		successor = targets[0]
 	}
 	var steps []string
-	if dir := filepath.Dir(f.Path); slices.Contains(targets, f.Test) {
+	if slices.Contains(targets, f.Test) { // the directory has the new name already
 		successor = f.Test
 	} else {
+		dir := filepath.Dir(f.Path)
 		steps = append(steps, "run mv "+shellPath(dir)+" "+shellPath(filepath.Join(dir, "..", successor)))
 	}
 	const format = "no fuzz function %q in this package (if it was renamed, %s; or else move or delete the file)"
@@ -170,7 +183,7 @@ func scanDir(ctx context.Context, dir string) (*listedDir, error) {
 	return &p, p.Scan()
 }
 
-// excludes reports whether build constraints exclude a function of p whose declaration begins with a text.
+// excludes reports whether build constraints exclude a file of p that has a line beginning with "func " and prefix.
 func (p *listedDir) excludes(prefix string) bool {
 	return slices.ContainsFunc(p.IgnoredGoFiles, func(name string) bool {
 		text, _ := os.ReadFile(filepath.Join(p.Dir, name)) // go list has just read it
@@ -178,7 +191,7 @@ func (p *listedDir) excludes(prefix string) bool {
 	})
 }
 
-// CheckIdle returns the errors in those harnesses of m that have nothing to replay, so that no build reports them.
+// CheckIdle type-checks the harnesses of m that have nothing to replay. No build would report their errors.
 func CheckIdle(ctx context.Context, m *patterns.Module) error {
 	for _, dir := range m.Harnesses {
 		if len(savedIn(dir)) > 0 {

@@ -19,23 +19,24 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A Note is the build that the saved input of a library asks for; see [args.Note].
+// A Note has the build settings that the saved input of a library needs. They are in a comment after the input's last
+// value; see [args.Note].
 type Note struct {
 	build scenario.Build
-	at    string // file:line:col
+	at    string // the position of the comment, as file:line:col
 }
 
 // ReadNote returns the note in the text of a file, or nil if it has none.
 func ReadNote(path string, text []byte) (*Note, error) {
-	said := args.NoteOf(text)
-	if said.IsZero() {
+	parsed := args.NoteOf(text)
+	if parsed.IsZero() {
 		return nil, nil
 	}
-	values := text[:bytes.LastIndex(text, []byte(") //"))+len(") ")]
-	line := 1 + bytes.Count(values, []byte("\n"))
-	column := len(values) - bytes.LastIndexByte(values, '\n')
+	beforeComment := text[:bytes.LastIndex(text, []byte(") //"))+len(") ")]
+	line := 1 + bytes.Count(beforeComment, []byte("\n"))
+	column := len(beforeComment) - bytes.LastIndexByte(beforeComment, '\n')
 	n := &Note{
-		build: scenario.Build{Annotations: said.Annotations, Instrument: said.Instrument, Skip: said.Skip, Tags: said.Tags, Race: said.Race},
+		build: scenario.Build{Annotations: parsed.Annotations, Instrument: parsed.Instrument, Skip: parsed.Skip, Tags: parsed.Tags, Race: parsed.Race},
 		at:    fmt.Sprintf("%s:%d:%d", path, line, column),
 	}
 	if r := untrusted.Check(n.build); r != nil {
@@ -44,7 +45,7 @@ func ReadNote(path string, text []byte) (*Note, error) {
 	return n, nil
 }
 
-// Context returns the context in which to open the input's target. Without the tags it may not exist.
+// Context returns ctx with the note's build tags and -race. Without the tags, the fuzz function may not be found.
 func (n *Note) Context(ctx context.Context) context.Context {
 	if n == nil {
 		return ctx
@@ -55,7 +56,8 @@ func (n *Note) Context(ctx context.Context) context.Context {
 	return withTags(ctx, n.build.Tags)
 }
 
-// UseNote makes t the build that a note asks for, whatever the last search has used. A nil Note changes nothing.
+// UseNote gives t the build settings of a note, in place of the settings of the last search. A nil Note changes
+// nothing.
 func (t *Target) UseNote(ctx context.Context, n *Note) error {
 	if n == nil {
 		return nil
@@ -64,7 +66,7 @@ func (t *Target) UseNote(ctx context.Context, n *Note) error {
 	before := t.options()
 	tags := t.Info.Tags
 	t.Info.UseBuildFlags(&campaign.BuildFlags{Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: t.Info.With}, t.Package.Dir)
-	if t.bundled != nil { // it has no source, and compares the settings with its own
+	if t.bundled != nil { // a bundle is built already, and checks by itself that the settings match
 		return nil
 	}
 	for i, name := range b.Annotations {
@@ -87,7 +89,8 @@ func (t *Target) UseAnnotations(ctx context.Context, sidecars []string) error {
 		if err != nil {
 			return err
 		}
-		switch foreign, err := t.foreignPackage(ctx, path); {
+		foreign, err := t.foreignPackage(ctx, path)
+		switch {
 		case err != nil:
 			return err
 		case foreign != "":
@@ -103,7 +106,7 @@ func (t *Target) UseAnnotations(ctx context.Context, sidecars []string) error {
 	return nil
 }
 
-// foreignPackage returns the first package of a sidecar that t is not built of, or "".
+// foreignPackage returns the first package that a sidecar names and that is not in the build of t, or "".
 func (t *Target) foreignPackage(ctx context.Context, sidecar string) (string, error) {
 	text, err := textfile.Read(sidecar, textfile.MaxSize)
 	if err != nil {
@@ -117,7 +120,7 @@ func (t *Target) foreignPackage(ctx context.Context, sidecar string) (string, er
 	for _, p := range listing.Built() {
 		built[p.Path()] = true
 	}
-	parsed, _ := annot.ParseSidecar(sidecar, text) // the build reports its faults
+	parsed, _ := annot.ParseSidecar(sidecar, text) // the build reports any syntax errors
 	for _, p := range parsed.Packages {
 		if !built[p.Path] {
 			return p.Path, nil

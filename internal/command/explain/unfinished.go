@@ -32,10 +32,10 @@ func (u *Unfinished) Sentences() []string {
 	return append(sentences, "Not tried, or not finished: "+strings.Join(u.Untried, "; ")+".")
 }
 
-// Reproduced reports whether the failure is that of a run.
+// Reproduced reports whether a run has shown the failure. Otherwise the report only repeats what the input records.
 func (r *Report) Reproduced() bool { return r.Unfinished == nil || r.Unfinished.Reproduced }
 
-// Unreproduced returns the report on a file whose budget has ended before any run has failed.
+// Unreproduced returns the report on f for the case that the context budget has ended before any run has failed.
 func Unreproduced(budget context.Context, f stored.File) (*Report, error) {
 	key, text, err := f.Expected()
 	if err != nil {
@@ -50,7 +50,7 @@ func Unreproduced(budget context.Context, f stored.File) (*Report, error) {
 	return r, nil
 }
 
-// withLimit returns a context that also ends after some time, unless that is 0.
+// withLimit is like [context.WithTimeout], but a limit of 0 means no timeout.
 func withLimit(ctx context.Context, limit time.Duration) (context.Context, context.CancelFunc) {
 	if limit == 0 {
 		return context.WithCancel(ctx)
@@ -60,9 +60,9 @@ func withLimit(ctx context.Context, limit time.Duration) (context.Context, conte
 
 func isInterrupted(budget context.Context) bool { return errors.Is(budget.Err(), context.Canceled) }
 
-// A task makes some runs, and adds to a report only the results that are complete.
+// A task is one stage of an explanation. It makes runs, and adds only complete results to the report.
 type task struct {
-	doing string
+	doing string // describes the task in [Unfinished.Untried]
 	do    func() error
 }
 
@@ -79,10 +79,12 @@ func (r *Report) complete(budget context.Context, tasks []task) error {
 		if err == nil {
 			err = t.do()
 		}
+		if err == nil {
+			continue
+		}
 		left, isPartlyDone := errors.AsType[partlyDone](err)
 		switch {
-		case err == nil:
-		case budget.Err() == nil:
+		case budget.Err() == nil: // the task has failed, and was not stopped
 			return err
 		case isPartlyDone:
 			untried = append(untried, left...)

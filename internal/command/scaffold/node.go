@@ -12,7 +12,7 @@ var nodeText string
 
 var nodeTemplate = template.Must(template.New("node").Parse(nodeText))
 
-// takenByNode are the names in a harness of nodes that the library's import must not have.
+// takenByNode lists the identifiers that the template uses. The library must be imported under a different name.
 var takenByNode = []string{"testing", "time", "nodes", "node", "message", "start", "init", "env", "from", "c", "f", "m", "n", "r"}
 
 // harness returns the source of a harness with a node to fill in.

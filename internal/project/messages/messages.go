@@ -17,19 +17,21 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// The names of functions, by what they do with a string.
+// These patterns classify a function by its name: its string argument names a check, is logged, or describes a failure.
 var (
 	namesCheck = regexp.MustCompile(`^(Always|Finally|WithoutOne|Violated)$`)
 	logs       = regexp.MustCompile(`^(Print|Log|Info|Debug|Trace)(f|ln|w)?$`)
 	fails      = regexp.MustCompile(`(?i)^(new$|wrap|error|panic|fatal|fail|must|assert|violated)`)
 )
 
-// Has reports whether a message of some packages can contain a phrase. With anyString every literal counts.
+// Has reports whether a failure message of the packages can contain a phrase. With anyString, every string literal
+// counts as a message.
 func Has(packages []*golist.Package, phrase string, anyString bool) (bool, error) {
 	isWord := !anyString && !strings.Contains(phrase, " ")
 	for _, p := range slices.Backward(packages) { // the user's packages come last
 		inRuntime := p.Module != nil && p.Module.Path == module.Runtime
 		isOwn := p.Module != nil && !inRuntime && !golist.InCache(p.Module)
+		// Almost any single word occurs in a dependency, so only the user's code and package workload count for it.
 		if isWord && !isOwn && p.Path() != module.Runtime+"/workload" {
 			continue
 		}
@@ -52,9 +54,10 @@ type query struct {
 	phrase            string
 	anyString         bool
 	onlyErrors        bool // a literal has to be in a call that makes an error, or ends the process
-	constantsAreNames bool // of checks
+	constantsAreNames bool // a string constant is taken for the name of a check
 }
 
+// inFile reports whether a message in the file can contain the phrase.
 func (q query) inFile(path string) (found bool, err error) {
 	text, err := os.ReadFile(path)
 	if err != nil || !bytes.Contains(text, []byte(q.phrase)) {
@@ -70,15 +73,18 @@ func (q query) inFile(path string) (found bool, err error) {
 	ast.PreorderStack(file, nil, func(n ast.Node, stack []ast.Node) bool {
 		if literal, ok := n.(*ast.BasicLit); ok && literal.Kind == token.STRING {
 			value, _ := strconv.Unquote(literal.Value) // the parser has checked it
-			found = found || strings.Contains(value, q.phrase) && (q.anyString || q.isMessage(literal, value == q.phrase, stack))
+			if !found && strings.Contains(value, q.phrase) {
+				found = q.anyString || q.isMessage(literal, value == q.phrase, stack)
+			}
 		}
 		return !found
 	})
 	return found, nil
 }
 
-// isMessage reports whether a literal can become a part of a failure's message. The stack has the nodes around it.
-// The whole name of a check is no message, because the harness would have reported that check.
+// isMessage reports whether a literal can become a part of a failure's message. The stack has the syntax nodes around
+// the literal, and isWhole says that the literal equals the phrase. The whole name of a check does not count: if that
+// check were still in use, the harness would have reported it.
 func (q query) isMessage(literal ast.Expr, isWhole bool, stack []ast.Node) bool {
 	isLogged := false
 	for _, n := range slices.Backward(stack) {
@@ -97,12 +103,16 @@ func (q query) isMessage(literal ast.Expr, isWhole bool, stack []ast.Node) bool 
 				return !isWhole && strings.Contains(q.phrase, " ")
 			}
 		case *ast.BlockStmt:
-			return exits(n) || !isLogged && !q.onlyErrors // the last line before an exit is its message
+			if exits(n) { // the last line that is printed before an exit is its message
+				return true
+			}
+			return !isLogged && !q.onlyErrors
 		}
 	}
 	return !q.onlyErrors
 }
 
+// exits reports whether a statement of the block calls os.Exit.
 func exits(block *ast.BlockStmt) bool {
 	return slices.ContainsFunc(block.List, func(s ast.Stmt) bool {
 		x, ok := s.(*ast.ExprStmt)

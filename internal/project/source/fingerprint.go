@@ -18,8 +18,8 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// Fingerprint returns the fingerprint of the packages of a build. The harness is some fuzz functions and the declarations that
-// they lead to, as far as these are in test files, or in files that import package cluster, workload or calls.
+// Fingerprint hashes the packages of a build, so that a later search can find out what was edited. A downloaded package
+// is identified by its version. A local package gets a hash for each function, and the harness gets a hash of its own.
 func Fingerprint(packages []*golist.Package, fuzzFunctions []string) (*fingerprint.Program, error) {
 	program := &fingerprint.Program{Packages: map[string]fingerprint.Package{}}
 	x := index{named: map[string][]*declaration{}, read: map[string]bool{}}
@@ -37,26 +37,21 @@ func Fingerprint(packages []*golist.Package, fuzzFunctions []string) (*fingerpri
 			return nil, err
 		}
 	}
-
-	var roots []*declaration
-	for _, d := range x.all {
-		isRoot := slices.Contains(fuzzFunctions, d.function) || d.function == "init" || d.function == "TestMain"
-		if isRoot && d.inHarnessFile {
-			roots = append(roots, d)
-		}
-	}
-	harness := x.reach(roots, func(d *declaration) bool { return d.inHarnessFile || d.isValue })
+	harness := x.harness(fuzzFunctions)
 	program.Harness = sumOf(harness)
 
+	// Sorting makes the hashes independent of the order of the declarations.
 	slices.SortFunc(x.all, func(a, b *declaration) int { return cmp.Compare(a.Sum, b.Sum) })
 	for _, d := range x.all {
+		if d.inTestFile && !harness[d] { // it belongs to other tests
+			continue
+		}
 		p := program.Packages[d.path]
 		switch {
-		case d.inTestFile && !harness[d]:
 		case d.function == "":
 			p.Rest = fingerprint.Sum(p.Rest, d.Sum)
 			program.Packages[d.path] = p
-		default:
+		default: // the hash of a function includes the constants and variables that it uses
 			withValues := x.reach([]*declaration{d}, func(d *declaration) bool { return d.isValue })
 			f := d.Function
 			f.Sum = fingerprint.Sum(p.Functions[d.function].Sum, sumOf(withValues)) // several may be named init
@@ -64,6 +59,19 @@ func Fingerprint(packages []*golist.Package, fuzzFunctions []string) (*fingerpri
 		}
 	}
 	return program, nil
+}
+
+// harness returns the fuzz functions, init and TestMain, and the declarations that they use directly or indirectly.
+// Outside the files of the harness, it follows only constants and variables.
+func (x *index) harness(fuzzFunctions []string) map[*declaration]bool {
+	var roots []*declaration
+	for _, d := range x.all {
+		isRoot := slices.Contains(fuzzFunctions, d.function) || d.function == "init" || d.function == "TestMain"
+		if isRoot && d.inHarnessFile {
+			roots = append(roots, d)
+		}
+	}
+	return x.reach(roots, func(d *declaration) bool { return d.inHarnessFile || d.isValue })
 }
 
 // versionOf returns the version of a downloaded or vendored package, and "" for any other.
@@ -79,9 +87,11 @@ type declaration struct {
 	fingerprint.Function          // its Sum covers only its own text
 	path                 string   // of its package
 	function             string   // the name of its code in a stack trace, or ""
-	uses                 []string // keys of index.named
+	uses                 []string // the names that it refers to, as keys of index.named
 
-	isValue, inTestFile, inHarnessFile bool
+	isValue       bool // it declares constants or variables
+	inTestFile    bool
+	inHarnessFile bool // in a test file, or in a file that imports package cluster, workload or calls
 }
 
 // An index has the declarations of the local packages. It goes by names and not by types, so it may take a local
@@ -138,7 +148,8 @@ func (x *index) addGoFile(p *golist.Package, name string, text []byte) error {
 		if fn.Recv.NumFields() > 0 {
 			owner = annot.TypeName(fn.Recv.List[0].Type)
 		}
-		add(fn, owner).function = annot.FuncName(fn)
+		d := add(fn, owner)
+		d.function = annot.FuncName(fn)
 	}
 	for _, spec := range gocode.Specs[*ast.TypeSpec](file) {
 		add(spec, spec.Name.Name)
@@ -159,7 +170,7 @@ func (x *index) addGoFile(p *golist.Package, name string, text []byte) error {
 		if repeatsPrevious || slices.Contains(d.uses, p.Name+".iota") { // the value may depend on the position
 			d.Sum = fingerprint.Sum(d.Sum, strconv.Itoa(at))
 		}
-		if len(d.LiteralCalls) > 0 {
+		if len(d.LiteralCalls) > 0 { // a stack trace shows a function literal at the top level as a part of init
 			d.function = "init"
 		}
 	}
@@ -171,25 +182,27 @@ func isHarnessPackage(spec *ast.ImportSpec) bool {
 	return isRuntime && slices.Contains([]string{"cluster", "workload", "calls"}, name)
 }
 
-// scan takes the sum and the uses of a declaration from its text.
+// scan sets d.Sum and d.uses from the text of the declaration.
 func (d *declaration) scan(packageName string, text []byte) {
 	var words []string
 	for _, word := range gocode.Tokens(text) {
-		switch n := len(words); {
-		case word == "," || word == ";": // they come and go with line breaks
+		if word == "," || word == ";" { // these tokens depend on line breaks
 			continue
-		case word == "_" || !token.IsIdentifier(word):
-		case n >= 2 && words[n-1] == ".":
-			d.uses = append(d.uses, words[n-2]+"."+word)
-		default:
-			d.uses = append(d.uses, packageName+"."+word)
+		}
+		if word != "_" && token.IsIdentifier(word) {
+			qualifier := packageName
+			if n := len(words); n >= 2 && words[n-1] == "." {
+				qualifier = words[n-2]
+			}
+			d.uses = append(d.uses, qualifier+"."+word)
 		}
 		words = append(words, word)
 	}
 	d.Sum = fingerprint.Sum(strings.Join(words, " "))
 }
 
-// addCalls adds the lines of a function's own calls to a list, and those in its literals to d.LiteralCalls.
+// addCalls appends the line of each call in a function to list, counted from the start of the function. The calls in
+// nested function literals go to d.LiteralCalls instead.
 func (d *declaration) addCalls(lines *token.File, function ast.Node, list *[]int) {
 	ast.Inspect(function, func(node ast.Node) bool {
 		switch node := node.(type) {
@@ -205,7 +218,8 @@ func (d *declaration) addCalls(lines *token.File, function ast.Node, list *[]int
 	})
 }
 
-// reach returns the roots, and all declarations that they lead to by way of admitted declarations.
+// reach returns the roots and the declarations that they use, directly or indirectly. It follows only the declarations
+// for which admits returns true.
 func (x *index) reach(roots []*declaration, admits func(*declaration) bool) map[*declaration]bool {
 	reached := map[*declaration]bool{}
 	var visit func(*declaration)

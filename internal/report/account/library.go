@@ -14,13 +14,14 @@ import (
 // annotationsLabel is the label of the rows on the annotations of a library.
 const annotationsLabel = "annotations"
 
-// annotations says what each annotation of a library has seen. A cluster has the rows on states instead.
+// annotations adds the rows that say what each annotation of a library has seen.
 func (s *search) annotations() {
 	const valuesWidth = 120
 	var unreached, records, values, items []string
 	for _, r := range s.tested.Readings {
-		switch title := string(r.Verb) + " " + r.Name; {
-		case r.Record != "":
+		title := string(r.Verb) + " " + r.Name
+		switch {
+		case r.Record != "": // the best value of an annotation such as max
 			records = append(records, title+" "+r.Record)
 		case r.Unreached():
 			unreached = append(unreached, title)
@@ -30,15 +31,18 @@ func (s *search) annotations() {
 	}
 	for _, i := range s.tested.Items {
 		panicked := slices.ContainsFunc(s.Skipped, func(skip campaign.Skipped) bool { return skip.Verb == i.Kind && skip.Name == i.Name })
-		switch title := i.Kind + " " + i.Name; {
-		case i.Vacuous > 0 && panicked:
+		title := i.Kind + " " + i.Name
+		neverEvaluated := i.Vacuous > 0
+		switch {
+		case neverEvaluated && panicked:
 			values = append(values, title+": no value, since its expression panicked")
-		case i.Vacuous > 0 && i.Kind != "unreachable":
+		case neverEvaluated && i.Kind != "unreachable":
 			unreached = append(unreached, title)
 		default:
 			items = append(items, title+" "+outcome(i))
 		}
 	}
+	// Each number is the rank of one line of the row. On a short screen, lines of a lower rank get room first.
 	s.list(row{Label: annotationsLabel, Lead: "never reached: ", Items: unreached}, 0, 3)
 	s.list(row{Label: annotationsLabel, Lead: "records" + s.withEarlier() + ": ", Items: records}, 1, 4)
 	s.list(row{Label: annotationsLabel, Items: values, Sep: "; "}, 1, 4, 9)
@@ -53,7 +57,7 @@ func outcome(i table.ItemReport) string {
 		return "was violated"
 	case i.Kind == "always", i.Kind == "agree", i.Kind == "unreachable":
 		return "held"
-	case i.Kind == "cover" && i.Covered > 0, i.Kind == "reachable" && i.Covered > 0:
+	case (i.Kind == "cover" || i.Kind == "reachable") && i.Covered > 0:
 		return "was reached"
 	case i.Kind == "sometimes" && i.Covered > 0:
 		return "was true"
@@ -61,7 +65,7 @@ func outcome(i table.ItemReport) string {
 	return fmt.Sprintf("%d of %s", i.Covered, plural.Of(i.Wanted, "bin"))
 }
 
-// growth says when the coverage of a library has grown.
+// growth says when the coverage of a library has last grown. The argument is the word for that coverage.
 func (s *search) growth(coverage string) string {
 	g := s.Growth
 	text := fmt.Sprintf("no new %s since run %d", coverage, g.Run)
@@ -80,7 +84,8 @@ func (s *search) growth(coverage string) string {
 		when(g.RecordRun > g.Run, "; the last record came in run %d", g.RecordRun)
 }
 
-// keptInputs stands in for growth with afl-fuzz and for earlier releases, which report only the inputs that they keep.
+// keptInputs replaces growth for searches by afl-fuzz or by earlier releases, which report only the inputs that
+// they keep.
 func (s *search) keptInputs() string {
 	if s.LastFind == 0 {
 		return "the search has kept no new input"

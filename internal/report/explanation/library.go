@@ -10,13 +10,14 @@ import (
 
 // DrawEvents adds the diagram of a library's run. See [story.Story.Diagram] for height and margin.
 func DrawEvents(d *doc.Document, timeline []string, height int, margin func(event int) string) {
-	// Positions get their final form first, so that no label grows beyond its column later.
+	// The document would rewrite source positions after the layout, and a label could then outgrow its column. So the
+	// positions are rewritten first, and the diagram is added while the document has no Sources.
 	sources := d.Sources
-	var local []string
+	var abbreviated []string
 	for _, line := range timeline {
-		local = append(local, sources.Abbreviate(line))
+		abbreviated = append(abbreviated, sources.Abbreviate(line))
 	}
-	if text := story.Read(local).Diagram(height, margin); text != "" {
+	if text := story.Read(abbreviated).Diagram(height, margin); text != "" {
 		d.Sources = nil
 		d.Draw("%s", doc.Verbatim(text))
 		d.Sources = sources
@@ -29,15 +30,17 @@ const longHeight = 200
 // events draws a library's run in the room that the other sections leave on a screen.
 func (r sections) events(d *doc.Document) {
 	const (
-		frame = 4 // the names of the machines, a gap, and the screen's last two lines
-		least = 12
+		frame       = 4 // lines for the names of the machines, a gap, and the end of the screen
+		leastHeight = 12
 	)
 	others := doc.Text(func(rest *doc.Document) {
 		rest.Detail = d.Detail
 		r.join(r.briefFailure, r.unfinished, r.conclusion)(rest)
 	})
-	wrapped := 2 * (doc.MostDetail - d.Detail) // the screen lowers the detail if other lines wrap
-	DrawEvents(d, r.Timeline, max(doc.ScreenLines-frame-strings.Count(others, "\n")-wrapped, least), r.margin)
+	// If the text does not fit because lines wrap, it is laid out again with less detail. Each level frees two lines.
+	wrapped := 2 * (doc.MostDetail - d.Detail)
+	room := doc.ScreenLines - frame - strings.Count(others, "\n") - wrapped
+	DrawEvents(d, r.Timeline, max(room, leastHeight), r.margin)
 }
 
 // NodesTitle returns the title of a failure of nodes. Alone, a key such as "no decision is lost" reads as good news.
@@ -65,7 +68,8 @@ var annotationPos = regexp.MustCompile(`^ \((.*?:[0-9]+)\)`)
 // loneCall matches a stack of one call, which only repeats the position of an annotation.
 var loneCall = regexp.MustCompile(`\ngoroutine N \[running\]:\n.*\n\t.*\n*$`)
 
-// WithoutKey returns the text of a library's failure for a place below its key, which it then does not repeat.
+// WithoutKey removes the key from the text of a library's failure, because a report has already printed the key as its
+// title. It knows the texts of package nodes, of package sim, and of a violated annotation, in that order.
 func WithoutKey(key, text string) string {
 	text = strings.TrimPrefix(text, "violated: "+key+"\n")
 	if at := eventLead.FindStringIndex(text); at != nil {
