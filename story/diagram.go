@@ -31,13 +31,14 @@ func (s *Story) Diagram(height int, margin func(event int) string) string {
 	}
 	folds := s.fold(lines, height)
 	d := s.newDrawing(folds, margin)
-	body := d.draw(folds, true)
+	const wrapLabels, cutLabels = true, false
+	body := d.draw(folds, wrapLabels)
 	if height > 0 && len(body) > height {
-		body = d.draw(folds, false)
+		body = d.draw(folds, cutLabels)
 	}
 	var b strings.Builder
-	if len(d.lanes.at) > 0 {
-		fmt.Fprintln(&b, strings.TrimRight(d.blank+d.lanes.names, " "))
+	if d.hasLanes() {
+		fmt.Fprintln(&b, strings.TrimRight(d.blankCaption+d.lanes.names, " "))
 	}
 	for _, text := range body {
 		fmt.Fprintln(&b, strings.TrimRight(text, " "))
@@ -49,22 +50,25 @@ func (s *Story) Diagram(height int, margin func(event int) string) string {
 // the event, a vertical lane for each machine, and a label that says what happens.
 type drawing struct {
 	*Story
-	margin     func(event int) string
-	blank      string // as wide as margin and kind
-	lanes      *lanes
-	labelWidth int
-	shown      map[int]string // the last state that is drawn of each machine
+	margin       func(event int) string
+	blankCaption string // spaces, as wide as the margin and the kind together
+	lanes        *lanes
+	labelWidth   int
+	shown        map[int]string // the last state that is drawn of each machine
 }
 
+func (d *drawing) hasLanes() bool { return len(d.lanes.at) > 0 }
+
+// newDrawing makes room for the widest caption, and drops the lanes if they would leave too little for the labels.
 func (s *Story) newDrawing(folds []fold, margin func(event int) string) *drawing {
 	d := &drawing{Story: s, margin: margin, lanes: newLanes(s.Machines)}
-	left := width(margin(-1))
+	left := width(margin(noEvent))
 	for _, f := range folds {
-		if f.lastEvent() >= 0 {
-			left = max(left, width(d.caption(f, -1))+2)
+		if f.lastEvent() > noEvent {
+			left = max(left, width(d.caption(f, noEvent))+2)
 		}
 	}
-	d.blank = strings.Repeat(" ", left)
+	d.blankCaption = strings.Repeat(" ", left)
 	if left+len(d.lanes.names)+leastLabel > diagramWidth {
 		d.lanes = newLanes(nil)
 	}
@@ -81,7 +85,7 @@ func (d *drawing) caption(f fold, previous int) string {
 		return fmt.Sprintf("%sto %d", margin, d.numberOf(f.lastEvent()))
 	}
 	if d.numberOf(f.event()) == d.numberOf(previous) {
-		margin = d.margin(-1)
+		margin = d.margin(noEvent)
 	}
 	kind := d.events[f.event()].kind
 	widest := widestKind
@@ -92,7 +96,8 @@ func (d *drawing) caption(f fold, previous int) string {
 	return margin + cut(quote.Line(kind), widest)
 }
 
-// numberOf returns the number that the timeline gives the event of a line.
+// numberOf returns the number that the timeline gives the event of a line. The two differ only in a harness of nodes,
+// where a step makes up to two events.
 func (s *Story) numberOf(event int) int {
 	if e, ok := s.events[event]; ok {
 		return e.number
@@ -103,21 +108,22 @@ func (s *Story) numberOf(event int) int {
 // draw returns a line for each fold. If wrap is set, a long label continues on further lines.
 func (d *drawing) draw(folds []fold, wrap bool) (text []string) {
 	d.shown = map[int]string{}
-	idle := d.lanes.draw(&Row{})
-	last := -1
+	emptyLanes := d.lanes.draw(&Row{})
+	last := noEvent
 	for _, f := range folds {
 		var left string
 		if f.lastEvent() != last {
 			left = d.caption(f, last)
 			last = f.lastEvent()
 		}
-		left += d.blank[width(left):]
+		left += d.blankCaption[width(left):] // pad the caption
 
-		lanes := idle
+		// If all rows of the fold have the same kind and machines, the lanes show them, or else the label does.
+		lanes := emptyLanes
 		what := d.summary(f)
-		subject := -1
+		subject := noMachine
 		row, alike := f.commonRow()
-		if alike && len(d.lanes.at) > 0 {
+		if alike && d.hasLanes() {
 			lanes = d.lanes.draw(&row)
 			subject = row.subject()
 		} else if alike {
@@ -126,7 +132,7 @@ func (d *drawing) draw(folds []fold, wrap bool) (text []string) {
 		parts := d.label(quote.Line(what), quote.Line(d.changes(f, subject)), wrap)
 		text = append(text, left+lanes+parts[0])
 		for _, part := range parts[1:] {
-			text = append(text, d.blank+idle+hanging+part)
+			text = append(text, d.blankCaption+emptyLanes+hangingIndent+part)
 		}
 	}
 	return text
@@ -171,8 +177,8 @@ func (d *drawing) changes(f fold, subject int) string {
 }
 
 const (
-	leadsTo = " ⇒ "
-	hanging = "  " // the indentation of a label's further lines
+	leadsTo       = " ⇒ "
+	hangingIndent = "  " // the indentation of a label's further lines
 )
 
 // label returns the lines that say what happens and what it changes. If the label is cut, the
@@ -190,11 +196,11 @@ func (d *drawing) label(what, changes string, wrap bool) (lines []string) {
 	for width(text) > room {
 		first := prefix(text, room)
 		if space := strings.LastIndexByte(first, ' '); space > len(first)/2 {
-			first = first[:space]
+			first = first[:space] // break between words, since that keeps over half of the line
 		}
 		lines = append(lines, first)
 		text = strings.TrimLeft(text[len(first):], " ")
-		room = d.labelWidth - len(hanging)
+		room = d.labelWidth - len(hangingIndent)
 	}
 	return append(lines, text)
 }

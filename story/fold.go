@@ -2,15 +2,17 @@ package story
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
-
-	"github.com/ijongo/ijongo/internal/base/plural"
 )
 
 // This file fits a long run into a diagram of limited height. It folds adjacent lines into one line that summarizes
 // them, as in "tick, deliver ×3", and begins with the lines that matter least.
+
+const (
+	noEvent   = -1 // the Event of a row in the set-up, before the first event
+	noMachine = -1
+)
 
 // A line is a row, with the state in which the row leaves its machine.
 type line struct {
@@ -29,22 +31,22 @@ const (
 	heaviest        = action + newState + newRole
 )
 
-// subject returns the machine that a row affects, or -1.
+// subject returns the machine that a row affects, or noMachine.
 func (r Row) subject() int {
 	switch r.Kind {
 	case Message:
 		return r.To
 	case Lost:
-		return -1
+		return noMachine
 	}
 	return r.Machine
 }
 
-// lines returns the rows before the violation. A change of state joins the last row of its event
-// that affects its machine.
+// lines returns the rows before the violation. A row of the kind Belief, which is a change of state, is merged into the
+// last line of its event that affects its machine. A diagram then shows both as "Vote ⇒ leader".
 func (s *Story) lines() (lines []line) {
-	roles := map[int]string{}
-	latest := map[int]int{} // the index of the last line of each machine
+	roles := map[int]string{} // by machine
+	latest := map[int]int{}   // the index of the last line of each machine
 	violation := false
 	for _, row := range s.Rows {
 		continuesViolation := violation && row.continues
@@ -59,7 +61,7 @@ func (s *Story) lines() (lines []line) {
 		if s.hasSteps && row.Event >= 0 {
 			row.Event = row.part // the cue and the action of a step are separate events
 		}
-		l := line{row, action}
+		l := line{Row: row, weight: action}
 		switch row.Kind {
 		case Message, Log:
 			l.weight = 0
@@ -77,7 +79,7 @@ func (s *Story) lines() (lines []line) {
 				lines[i].weight += l.weight
 				continue
 			}
-			l.Text = ""
+			l.Text = "" // the line shows only its state
 		}
 		latest[row.subject()] = len(lines)
 		lines = append(lines, l)
@@ -91,7 +93,8 @@ type fold []line
 func (f fold) event() int     { return f[0].Event }
 func (f fold) lastEvent() int { return f[len(f)-1].Event }
 
-// spansNumbers reports whether a fold has several events, or several steps of nodes.
+// spansNumbers reports whether the events of a fold have different numbers in the timeline. The cue and the action of a
+// step are two events with the same number.
 func (s *Story) spansNumbers(f fold) bool { return s.numberOf(f.event()) != s.numberOf(f.lastEvent()) }
 
 // commonRow returns the first row of a fold, and reports whether all rows are alike: of the same kind, and on the same
@@ -106,18 +109,19 @@ func (f fold) commonRow() (Row, bool) {
 // It folds within events before it folds several events, and early lines before late lines.
 func (s *Story) fold(lines []line, height int) (folds []fold) {
 	routine := s.routine(lines)
+	hasLimit := height > 0
 	var starts []int // the index at which each fold after the first begins
 	for i := 1; i < len(lines); i++ {
-		goesOn := routine[i-1] && routine[i] && lines[i-1].Event == lines[i].Event
-		if height <= 0 || !goesOn {
+		continuesRoutine := routine[i-1] && routine[i] && lines[i-1].Event == lines[i].Event
+		if !hasLimit || !continuesRoutine {
 			starts = append(starts, i)
 		}
 	}
-	if height > 0 && len(starts) >= height {
+	if hasLimit && len(starts) >= height {
 		// There are too many folds. Keep the height-1 boundaries that would cost most to remove.
-		recent := lines[len(lines)-1].Event - height*4/3 // a few more events than would fit
+		firstRecent := lines[len(lines)-1].Event - height*4/3 // a few more events are recent than would fit
 		slices.SortStableFunc(starts, func(i, j int) int {
-			return cmp.Compare(foldingCost(lines, i, recent), foldingCost(lines, j, recent))
+			return cmp.Compare(foldingCost(lines, i, firstRecent), foldingCost(lines, j, firstRecent))
 		})
 		starts = starts[len(starts)-height+1:]
 		slices.Sort(starts)
@@ -130,21 +134,23 @@ func (s *Story) fold(lines []line, height int) (folds []fold) {
 	return folds
 }
 
-// foldingCost returns how much a reader loses if line i is folded with the line before it. Events before the event
-// recent are cheaper to fold than later events, because the end of a run is what leads to the failure.
-func foldingCost(lines []line, i, recent int) weight {
+// foldingCost returns how much a reader loses if line i is folded with the line before it. Events before firstRecent
+// are cheaper to fold than later events, because the end of a run is what leads to the failure.
+func foldingCost(lines []line, i, firstRecent int) weight {
 	const (
 		betweenEvents = 2*heaviest + 1    // more than any two lines of one event
 		atEnds        = 2 * betweenEvents // keeps the set-up and the last event apart from the rest
 	)
 	a := lines[i-1]
 	b := lines[i]
+	inSetUp := a.Event < 0
+	inLastEvent := b.Event == lines[len(lines)-1].Event
 	switch {
 	case a.Event == b.Event:
 		return a.weight + b.weight
-	case a.Event < 0 || b.Event == lines[len(lines)-1].Event:
+	case inSetUp || inLastEvent:
 		return atEnds
-	case b.Event < recent:
+	case b.Event < firstRecent:
 		return betweenEvents
 	}
 	return betweenEvents + a.weight + b.weight
@@ -170,15 +176,17 @@ func (s *Story) routine(lines []line) []bool {
 	return routine
 }
 
-// quietRoutine returns the range of the quiet phase's lines that is always folded.
+// quietRoutine returns the range of the quiet phase's lines that is always folded. The range is empty for a short
+// phase. Otherwise it is the whole phase, except for up to quietTail rare lines at its end.
 func (s *Story) quietRoutine(lines []line) (from, to int) {
 	from = slices.IndexFunc(lines, func(l line) bool { return s.events[l.Event].kind == quietPhase })
 	if from < 0 || len(lines)-from <= shortQuiet {
 		return 0, 0
 	}
 	counts := shapes(lines[from:])
+	isRare := func(l line) bool { return counts[l.shape()] <= mostRepeats }
 	to = len(lines)
-	for to > len(lines)-quietTail && counts[lines[to-1].shape()] <= mostRepeats {
+	for to > len(lines)-quietTail && isRare(lines[to-1]) {
 		to--
 	}
 	return from, to
@@ -194,131 +202,4 @@ func shapes(lines []line) map[string]int {
 		counts[l.shape()]++
 	}
 	return counts
-}
-
-// summary says what happens in a fold.
-func (s *Story) summary(f fold) string {
-	// If a step's cue and action do not both fit in the caption, the label repeats them.
-	actionIsCut := f.event() != f.lastEvent() && width(s.eventsOf(f)) > widestStep
-	e := s.events[f.event()]
-	onlyNamesEvent := f[0].Kind == Begin || f[0].Kind == Act && f[0].Text == e.kind
-	switch {
-	case s.spansNumbers(f), actionIsCut:
-		return s.eventsOf(f)
-	case len(f) > 1 && s.hasSteps:
-		return s.stepSummary(f)
-	case len(f) > 1 && e.kind == quietPhase:
-		return s.quietSummary(f)
-	case len(f) > 1:
-		_, alike := f.commonRow()
-		return s.rowsOf(f, alike)
-	case onlyNamesEvent: // the caption already shows the kind
-		return e.arguments
-	}
-	return f[0].Text
-}
-
-// eventsOf counts the events of a fold by their kinds.
-func (s *Story) eventsOf(f fold) string {
-	var kinds []string
-	last := -1
-	for _, l := range f {
-		if l.Event != last {
-			last = l.Event
-			kinds = append(kinds, s.events[last].kind)
-		}
-	}
-	if s.hasSteps {
-		return stepsOf(kinds)
-	}
-	return tally(kinds)
-}
-
-// quietSummary lists the rows of a quiet phase, and begins with the last rare row near its end. That row is the
-// likeliest to have led to the failure, and a long label is cut on the right.
-func (s *Story) quietSummary(f fold) string {
-	_, alike := f.commonRow()
-	counts := shapes(f)
-	for i := len(f) - 1; i > 0 && i >= len(f)-shortQuiet; i-- {
-		if f[i].Text == "" || counts[f[i].shape()] > mostRepeats {
-			continue
-		}
-		text := s.address(f[i].Row) + f[i].Text
-		if before := s.rowsOf(f[:i], alike); before != "" {
-			text += ", after " + before
-		}
-		if later := s.rowsOf(f[i+1:], alike); later != "" {
-			text += "; then " + later
-		}
-		return text
-	}
-	return s.rowsOf(f, alike)
-}
-
-// rowsOf lists the rows of a fold within one event. Messages are counted by their first word. If the rows
-// are alike, the lanes already name their machine.
-func (s *Story) rowsOf(f fold, alike bool) string {
-	var messages, others []string
-	for _, l := range f {
-		switch {
-		case l.Kind == Message || l.Kind == Lost:
-			messages = append(messages, l.messageName())
-		case l.Text == "":
-			continue
-		case l.Machine >= 0 && !alike:
-			others = append(others, "node "+s.Machines[l.Machine]+" "+l.Text)
-		default:
-			others = append(others, l.Text)
-		}
-	}
-	var parts []string
-	if len(messages) > 0 {
-		parts = append(parts, plural.Of(len(messages), "message")+": "+tally(messages))
-	}
-	if len(others) > 0 {
-		parts = append(parts, tally(others))
-	}
-	return strings.Join(parts, "; ")
-}
-
-// messageName returns the first word of a message, as in "Vote" or "lost Vote".
-func (l line) messageName() string {
-	word, _, _ := strings.Cut(l.Text, " ")
-	if l.Kind == Lost {
-		return "lost " + word
-	}
-	return word
-}
-
-// mostTallied is how many distinct texts a fold lists.
-const mostTallied = 6
-
-// tally lists the most frequent texts in the order of their first occurrence, as in "tick, deliver ×3".
-func tally(texts []string) string {
-	counts := map[string]int{}
-	var distinct []string
-	for _, text := range texts {
-		counts[text]++
-		if counts[text] == 1 {
-			distinct = append(distinct, text)
-		}
-	}
-	frequent := slices.SortedStableFunc(slices.Values(distinct), func(a, b string) int { return counts[b] - counts[a] })
-	frequent = frequent[:min(len(frequent), mostTallied)]
-	var items []string
-	rest := 0
-	for _, text := range distinct {
-		switch n := counts[text]; {
-		case !slices.Contains(frequent, text):
-			rest += n
-		case n > 1:
-			items = append(items, fmt.Sprintf("%s ×%d", text, n))
-		default:
-			items = append(items, text)
-		}
-	}
-	if rest > 0 {
-		items = append(items, fmt.Sprintf("and %d more", rest))
-	}
-	return strings.Join(items, ", ")
 }

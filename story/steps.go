@@ -55,7 +55,10 @@ func (s *Story) weighSteps(lines []line) (routine []bool) {
 		}
 		recurs := counts[patterns[i]] > mostRepeats
 		changesRole := l.weight >= newState+newRole
-		routine[i] = l.Event < 0 || recurs && !changesRole
+		isLikeHeartbeat := recurs && !changesRole
+		inSetUp := l.Event < 0
+		routine[i] = inSetUp || isLikeHeartbeat
+		// A message that is lost while time passes only shows that the fault of an earlier step still lasts.
 		lostToEarlierFault := l.Kind == Lost && s.events[l.Event].passesTime()
 		if routine[i] || lostToEarlierFault {
 			l.weight = 0

@@ -55,7 +55,9 @@ func hasReading(a *ijon.Annotation) bool {
 	case ijon.VerbSet, ijon.VerbInc, ijon.VerbState, ijon.VerbBuggify:
 		return true
 	case ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor:
-		return a.Pos != "" // only as a comment: the functions of these verbs do not take an annotation's ID
+		// A harness can also call these verbs as functions. Such a call passes no ID, so its values belong nowhere.
+		isComment := a.Pos != ""
+		return isComment
 	}
 	return hasRecord(a.Verb)
 }
@@ -76,15 +78,16 @@ func emptyReadings(all []ijon.Annotation) (list []wire.Reading) {
 
 // noteRecords adds the records that the current run has broken to the next gain.
 func (g *gains) noteRecords(f *feedback) {
-	for _, t := range f.maps[ijon.Slots] {
-		if int(t.ID) >= len(g.ranks) || t.Value <= g.ranks[t.ID] {
+	for _, slot := range f.maps[ijon.Slots] { // a slot has the rank of an annotation's best value in the run
+		isRecord := int(slot.ID) < len(g.ranks) && slot.Value > g.ranks[slot.ID]
+		if !isRecord {
 			continue
 		}
-		g.ranks[t.ID] = t.Value
-		if a := &g.annotations[t.ID]; hasReading(a) {
-			r := g.addReading(t.ID)
-			r.Rank = t.Value
-			r.Record = a.Format(t.Value)
+		g.ranks[slot.ID] = slot.Value
+		if a := &g.annotations[slot.ID]; hasReading(a) {
+			r := g.addReading(slot.ID)
+			r.Rank = slot.Value
+			r.Record = a.Format(slot.Value)
 		}
 	}
 }
@@ -98,18 +101,19 @@ func (g *gains) addReading(id ijon.ID) *wire.Reading {
 // send reports the gain of the current run, if there is any, and returns the number of finds in each channel. It may
 // change the edge counters; see [ijon.Run.NewValues].
 func (g *gains) send(to *link, c *coverage, runs uint64, causes []ijon.ID) finds {
-	found := finds{channelEdges: len(c.newEdges), channelBins: len(c.newBins), channelMax: len(g.readings)}
+	newRecords := len(g.readings) // from noteRecords
 	ijon.Run{}.NewValues(func(id ijon.ID, text string) {
 		g.addReading(id).Values = []string{strings.ToValidUTF8(text, "?")}
 	})
-	found[channelSet] = len(g.readings) - found[channelMax] // the readings that were just added
+	newValues := len(g.readings) - newRecords
+	found := finds{channelEdges: len(c.newEdges), channelBins: len(c.newBins), channelMax: newRecords, channelSet: newValues}
 	for _, id := range g.watched {
 		if !g.panicked[id] && (ijon.Run{}).Skipped(id) > 0 {
 			g.panicked[id] = true
 			g.addReading(id).Panicked = true
 		}
 	}
-	isEmpty := len(g.readings)+len(c.newEdges)+len(c.newBins) == 0
+	isEmpty := len(g.readings) == 0 && len(c.newEdges) == 0 && len(c.newBins) == 0
 	if isEmpty && g.sent { // the first gain is sent even if it is empty
 		return found
 	}

@@ -9,15 +9,15 @@ import (
 // adds the runs that are the first to reach an edge, a bin, a value or a record.
 type nodesSearch struct {
 	*worker
-	now    attempt // the current run
-	gains  *gains
-	learns bool   // the search has feedback, and so a corpus
-	drawn  uint64 // the number of drawn runs so far
+	current attempt
+	gains   *gains
+	learns  bool   // the search has feedback, and so a corpus
+	drawn   uint64 // the number of drawn runs so far
 
 	// Some drawn runs are replayed from their text, which shows whether a failure would replay too.
-	replaysNext bool   // the next run replays the latest drawn run
-	drawnHash   uint64 // the hash of the latest drawn run
-	differs     string // the first scenario whose replay has differed from its drawn run
+	replaysNext    bool   // the next run replays the latest drawn run
+	drawnHash      uint64 // the hash of the latest drawn run
+	firstDiffering string // the first scenario whose replay has differed from its drawn run
 }
 
 // The kinds of run, beside fromCorpus.
@@ -28,8 +28,8 @@ const (
 
 func newNodesSearch(w *worker) *nodesSearch {
 	config := w.config
-	config.Seed += uint64(config.Shard) << 32
-	if config.Steer == wire.SteerCheck {
+	config.Seed += uint64(config.Shard) << 32 // so that shards draw different runs
+	if config.Steer == wire.SteerCheck {      // the harness searches as usual, and this driver replays each run that passes
 		config.Steer = wire.SteerOn
 	}
 	w.run.nodes.BeginSearch(config, w.run.shared)
@@ -40,32 +40,32 @@ func newNodesSearch(w *worker) *nodesSearch {
 // the search is over.
 func (s *nodesSearch) choose() *attempt {
 	if s.replaysNext {
-		s.now = attempt{kind: replayedRun, input: s.input(), again: true}
-	} else if !s.takeEntry() {
-		s.now = attempt{kind: drawnRun}
+		s.current = attempt{kind: replayedRun, input: s.input(), again: true}
+	} else {
+		s.chooseNew()
 	}
-	if s.over(&s.now) {
+	if s.over(&s.current) {
 		return nil
 	}
-	s.run.request.Drawn = s.now.kind == drawnRun
-	s.run.adopts = s.now.imported
+	s.run.request.Drawn = s.current.kind == drawnRun
+	s.run.adopts = s.current.imported
 	s.notes.begin()
-	s.account.beginLap(s.now.kind)
-	return &s.now
+	s.account.beginLap(s.current.kind)
+	return &s.current
 }
 
-// takeEntry puts the next entry of the corpus that suits the harness into s.now, and reports whether there was one.
-func (s *nodesSearch) takeEntry() bool {
-	s.now = attempt{}
-	for !s.ended && s.store.take(&s.now) {
-		why, err := s.run.nodes.LeavesOut(s.now.input)
+// chooseNew sets s.current to the next entry of the corpus that suits the harness, or else to a drawn run.
+func (s *nodesSearch) chooseNew() {
+	s.current = attempt{}
+	for !s.ended && s.store.take(&s.current) {
+		why, err := s.run.nodes.LeavesOut(s.current.input)
 		s.abortOn(err)
 		if why == "" {
-			return true
+			return
 		}
 		counts.Add(&s.counts.LeftOut, &why)
 	}
-	return false
+	s.current = attempt{kind: drawnRun}
 }
 
 // ran counts the run that has just ended, saves its input if it has found anything, and decides whether to replay it.
@@ -75,20 +75,26 @@ func (s *nodesSearch) ran(o *wire.Outcome) {
 	s.counts.Edges += found[channelEdges]
 	s.counts.Values += found[channelSet]
 	passed := o.Fault == wire.OK
-	inCorpus := s.now.checked
-	isNewInput := !inCorpus && !s.now.again
+	inCorpus := s.current.checked
+	isNewInput := !inCorpus && !s.current.again
 	isFind := passed && s.learns && found.any() && isNewInput
 	if isFind {
 		s.reportCovered(s.input())
 		s.save(s.input(), found, nil)
 	}
-	if isFind || passed && inCorpus {
+	staysInCorpus := passed && inCorpus
+	if isFind || staysInCorpus {
 		s.counts.Corpus++
 	}
-	s.notes.charge(float64(s.now.units), isFind)
+	s.notes.charge(float64(s.current.units), isFind)
+	s.checkReplays(passed)
+}
 
+// checkReplays judges the run that has just ended if it is a replay, and decides whether the next run is a replay. The
+// 16th, 32nd, 64th, ... drawn run is replayed if it has passed.
+func (s *nodesSearch) checkReplays(passed bool) {
 	s.replaysNext = false
-	switch s.now.kind {
+	switch s.current.kind {
 	case replayedRun:
 		s.compare(passed)
 	case drawnRun:
@@ -112,8 +118,8 @@ func (s *nodesSearch) compare(passed bool) {
 		return
 	}
 	s.notes.unstable(wire.UnstableSteering)
-	if s.differs == "" {
-		s.differs = string(s.now.input)
+	if s.firstDiffering == "" {
+		s.firstDiffering = string(s.current.input)
 	}
 }
 
@@ -124,7 +130,7 @@ func (s *nodesSearch) describe(r *wire.Stats) {
 	r.Steering.Nodes = s.config.Steer
 	r.Steering.Compared = r.Checked
 	r.Steering.Differed = r.Checked - r.Equal
-	r.Steering.Differs = s.differs
+	r.Steering.Differs = s.firstDiffering
 }
 
 func (s *nodesSearch) crosses() []wire.Cross { return nil }

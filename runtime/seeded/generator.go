@@ -18,15 +18,21 @@ type generators struct {
 	lasting bool
 }
 
+// noRun is the result of [draw.Run] between runs.
+const noRun = 0
+
 // A source wraps the source of a random generator that the code under test has made.
 //
 // In the run that has seeded it, it returns the numbers of the real source: the seed follows from the input, and a
 // protocol may rely on equal numbers from equal seeds. In any other run the state of the real source would depend on
 // earlier runs, so it is replaced by the random stream of the place.
 type source struct {
-	real     rand.Source
-	place    *Place
-	seededIn uint64 // the number of the run that has seeded it; 0 if it is lasting, or was seeded outside a run
+	real  rand.Source
+	place *Place
+
+	// seededIn is the number of the run that has last seeded the source, or noRun. A lasting source begins with noRun,
+	// so that the run which makes it gets the same numbers as a later run would. Seed sets the field on any source.
+	seededIn uint64
 }
 
 func (g generators) source(real rand.Source) source {
@@ -40,16 +46,19 @@ func (g generators) source(real rand.Source) source {
 // isReplaced reports whether the numbers now come from the place's stream.
 func (s *source) isReplaced() bool {
 	run := draw.Run()
-	isFromSnapshot := s.seededIn != 0 && draw.Resumed()
-	return run != 0 && run != s.seededIn && !isFromSnapshot
+	// A run that resumes a snapshot continues an earlier run, and so inherits the sources that were seeded there.
+	isFromSnapshot := s.seededIn != noRun && draw.Resumed()
+	belongsToRun := run == s.seededIn || isFromSnapshot
+	return run != noRun && !belongsToRun
 }
 
 func (s *source) Uint64() uint64 {
 	if !s.isReplaced() {
 		return s.real.Uint64()
 	}
-	if s.seededIn != 0 {
-		// A replay in a new process would seed the source itself, and get other numbers. Report that nondeterminism.
+	if s.seededIn != noRun {
+		// An earlier run has seeded the source. In a new process this run would seed it, and get other numbers.
+		// Report that nondeterminism.
 		s.place.cause.Ran()
 	}
 	return s.place.stream.Next()
@@ -64,8 +73,8 @@ func (g generators) New2(real rand.Source) *rand.Rand {
 // to be flushed before the next run.
 type source1 struct {
 	source
-	flush     func() // makes its Rand forget the bytes that Read has left over; nil without a Rand
-	flushedIn uint64 // the latest run that calls flush at its end
+	flush      func() // makes its Rand forget the bytes that Read has left over; may be nil
+	flushAfter uint64 // the latest run for whose end flush has been scheduled
 }
 
 // NewSource replaces the function of math/rand.
@@ -73,10 +82,11 @@ func (g generators) NewSource(seed int64) mathrand.Source {
 	return &source1{source: g.source(mathrand.NewSource(seed).(mathrand.Source64))}
 }
 
-// New replaces the function of math/rand.
+// New replaces the function of math/rand. If the source belongs to no run, many runs may share the Rand, so New gives
+// the source a flush that resets the Rand.
 func (generators) New(src mathrand.Source) *mathrand.Rand {
 	r := mathrand.New(src)
-	if s, ok := src.(*source1); ok && s.seededIn == 0 {
+	if s, ok := src.(*source1); ok && s.seededIn == noRun {
 		fresh := *r
 		s.flush = func() { *r = fresh }
 	}
@@ -90,8 +100,8 @@ func (s *source1) Seed(seed int64) {
 
 // Int63 also arranges the flush at the end of the run, because Rand.Read gets its bytes from this method.
 func (s *source1) Int63() int64 {
-	if s.flush != nil && s.isReplaced() && s.flushedIn != draw.Run() {
-		s.flushedIn = draw.Run()
+	if s.flush != nil && s.isReplaced() && s.flushAfter != draw.Run() {
+		s.flushAfter = draw.Run()
 		draw.AtEnd(s.flush)
 	}
 	return int63(s.Uint64())

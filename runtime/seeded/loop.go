@@ -17,8 +17,8 @@ type Loop[K comparable, V any] struct {
 	small [smallMap]ranked[K]
 	large []ranked[K]
 
-	nans     *nanList[K, V] // the entries whose keys are NaN, or nil
-	hasGrown bool           // the keys that were added during the loop are listed
+	nans        *nanList[K, V] // the entries whose keys are NaN, or nil
+	listedAdded bool           // listAddedKeys has replaced the list
 }
 
 // smallMap is the size up to which Go keeps a map in one group. A larger array would slow every loop, which clears it.
@@ -42,13 +42,13 @@ func (l *Loop[K, V]) Start(p *Place) (_ *Loop[K, V], key K, value V) {
 	}
 	for k := range l.m {
 		if !isNaN(k) {
-			l.add(ranked[K]{key: k})
+			l.add(ranked[K]{item: k})
 		}
 		if l.count == len(l.m) {
-			break // Go would go on through the empty slots
+			break // all keys are listed, so skip Go's scan of the remaining empty slots
 		}
 	}
-	l.order.place = p
+	l.order.place = p // listAddedKeys needs the place even if no order is drawn here
 	if draw.On() && len(l.m) > 1 {
 		l.order = p.newOrder()
 		rank(l.order, l.keys())
@@ -81,15 +81,15 @@ func (l *Loop[K, V]) add(r ranked[K]) {
 // Next stores the next entry, and reports whether there is one.
 func (l *Loop[K, V]) Next(key *K, value *V) bool {
 	// When the listed keys are used up and the map has grown, the loop goes on with the added keys.
-	for l.next < l.count || len(l.m) > l.count && l.listAddedKeys() {
+	for l.next < l.count || (l.mapHasGrown() && l.listAddedKeys()) {
 		r := &l.keys()[l.next]
 		l.next++
-		v, ok := l.m[r.key]
-		if !ok && isNaN(r.key) {
+		v, ok := l.m[r.item]
+		if !ok && isNaN(r.item) {
 			v, ok = l.nextNaN()
 		}
 		if ok {
-			*key = r.key
+			*key = r.item
 			*value = v
 			return true
 		}
@@ -97,21 +97,23 @@ func (l *Loop[K, V]) Next(key *K, value *V) bool {
 	return false
 }
 
+func (l *Loop[K, V]) mapHasGrown() bool { return len(l.m) > l.count }
+
 // listAddedKeys replaces the list by a random subset of the keys that were added during the loop, and reports whether
 // that subset has any key. It does so only once, so that a loop which keeps adding keys ends.
 func (l *Loop[K, V]) listAddedKeys() bool {
-	if l.hasGrown || !draw.On() {
+	if l.listedAdded || !draw.On() {
 		return false
 	}
-	l.hasGrown = true
+	l.listedAdded = true
 	listed := make(map[K]bool, l.count)
 	for _, r := range l.keys() {
-		listed[r.key] = true
+		listed[r.item] = true
 	}
 	var added []ranked[K]
 	for k := range l.m {
 		if !listed[k] && !isNaN(k) {
-			added = append(added, ranked[K]{key: k})
+			added = append(added, ranked[K]{item: k})
 		}
 	}
 	order := l.order.place.newOrder()
@@ -119,6 +121,6 @@ func (l *Loop[K, V]) listAddedKeys() bool {
 	sortRanked(order, added)
 	l.large = added
 	l.next = 0
-	l.count = int(order.salt % uint64(len(added)+1))
+	l.count = int(order.salt % uint64(len(added)+1)) // the salt is random, so this takes a random prefix
 	return l.count > 0
 }

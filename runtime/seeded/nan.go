@@ -23,15 +23,15 @@ func isNaN[K comparable](key K) bool {
 
 // A nanList has the NaN entries that a map had when a loop started.
 type nanList[K comparable, V any] struct {
-	all  []nanEntry[K, V]
-	rest []ranked[V] // the values that are still to come, in the order of their keys in the loop
+	atStart []nanEntry[K, V]
+	rest    []ranked[V] // the values that are still to come, in the order of their keys in the loop
 }
 
 // addNaNs adds the map's NaN entries to the loop. Their ranks depend on their values too, because their keys look
 // alike.
 func (l *Loop[K, V]) addNaNs() {
-	l.nans = &nanList[K, V]{all: l.currentNaNs()}
-	for _, e := range l.nans.all {
+	l.nans = &nanList[K, V]{atStart: l.currentNaNs()}
+	for _, e := range l.nans.atStart {
 		var rank uint64
 		if l.order.isDrawn {
 			rank = l.order.rankOf(reflect.ValueOf(e))
@@ -46,9 +46,9 @@ func (l *Loop[K, V]) addNaNs() {
 
 // nextNaN returns the value of the next NaN entry, and reports whether the map still has it.
 func (l *Loop[K, V]) nextNaN() (value V, ok bool) {
-	value = l.nans.rest[0].key // the field key holds whatever is ranked, here a value
+	value = l.nans.rest[0].item
 	l.nans.rest = l.nans.rest[1:]
-	return value, containsAll(l.currentNaNs(), l.nans.all)
+	return value, containsAll(l.currentNaNs(), l.nans.atStart)
 }
 
 func (l *Loop[K, V]) currentNaNs() (list []nanEntry[K, V]) {
@@ -60,12 +60,13 @@ func (l *Loop[K, V]) currentNaNs() (list []nanEntry[K, V]) {
 	return list
 }
 
-func (e nanEntry[K, V]) identity() uint64 { return identity(0, reflect.ValueOf(e)) }
+// identity stands in for ==, which never holds for an entry with a NaN.
+func (e nanEntry[K, V]) identity() uint64 { return foldShallow(0, reflect.ValueOf(e)) }
 
-// identity folds a shallow hash of v into h. A pointer counts by its address, so the hash stays the same when the
+// foldShallow folds a shallow hash of v into h. A pointer counts by its address, so the hash stays the same when the
 // loop's body changes the pointer's target.
-func identity(h uint64, v reflect.Value) uint64 {
-	h = hashing.Value(h, v, false)
+func foldShallow(h uint64, v reflect.Value) uint64 {
+	h = hashing.Value(h, v, shallow)
 	eachReference(v, func(ref reflect.Value) { h = hashing.Fold(h, uint64(ref.Pointer())) })
 	return h
 }

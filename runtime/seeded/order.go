@@ -22,33 +22,35 @@ type order struct {
 
 func (p *Place) newOrder() order { return order{place: p, salt: p.stream.Next(), isDrawn: true} }
 
-type ranked[K any] struct {
+// A ranked is an item to sort, usually a key of a map, with its rank.
+type ranked[T any] struct {
 	rank uint64
-	key  K
+	item T
 }
 
 // rank computes the ranks of keys. For integers, strings and arrays of bytes it does not allocate.
 func rank[K comparable](o order, keys []ranked[K]) {
 	t := reflect.TypeFor[K]()
 	kind := t.Kind()
+	isBoolOrInteger := reflect.Bool <= kind && kind <= reflect.Uintptr
 	switch {
-	case reflect.Bool <= kind && kind <= reflect.Uintptr:
+	case isBoolOrInteger:
 		for i := range keys {
-			keys[i].rank = hashing.Fold(o.salt, bitsOf(keys[i].key))
+			keys[i].rank = hashing.Fold(o.salt, bitsOf(keys[i].item))
 		}
 	case kind == reflect.String:
 		for i := range keys {
-			keys[i].rank = hashing.Text(o.salt, *(*string)(unsafe.Pointer(&keys[i].key)))
+			keys[i].rank = hashing.Text(o.salt, *(*string)(unsafe.Pointer(&keys[i].item)))
 		}
 	case kind == reflect.Array && t.Elem().Kind() == reflect.Uint8:
 		for i := range keys {
-			keys[i].rank = hashing.Text(o.salt, unsafe.String((*byte)(unsafe.Pointer(&keys[i].key)), t.Len()))
+			keys[i].rank = hashing.Text(o.salt, unsafe.String((*byte)(unsafe.Pointer(&keys[i].item)), t.Len()))
 		}
 	default:
 		key := new(K)
 		v := reflect.ValueOf(key).Elem()
 		for i := range keys {
-			*key = keys[i].key
+			*key = keys[i].item
 			keys[i].rank = o.rankOf(v)
 		}
 	}
@@ -68,16 +70,22 @@ func bitsOf[K any](key K) uint64 {
 	return *(*uint64)(p)
 }
 
+// The last argument of [hashing.Value] says whether it follows pointers.
+const (
+	shallow     = false
+	withTargets = true
+)
+
 // rankOf returns the rank of a key of any type. Addresses differ between processes, so a pointer is hashed by the
 // number that [Key] has given it. A pointer without a number was inserted before the run or by uninstrumented code, and
 // is hashed by its target.
 func (o order) rankOf(key reflect.Value) uint64 {
-	h := hashing.Value(o.salt, key, false)
+	h := hashing.Value(o.salt, key, shallow)
 	eachReference(key, func(ref reflect.Value) {
 		if n := draw.PointerNumber(ref.UnsafePointer()); n != 0 {
 			h = hashing.Fold(h, uint64(n))
 		} else {
-			h = hashing.Value(^h, ref, true)
+			h = hashing.Value(^h, ref, withTargets)
 		}
 	})
 	return h

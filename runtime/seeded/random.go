@@ -67,6 +67,7 @@ func fill(b []byte, s *draw.Stream) int {
 	return len(b)
 }
 
+// A globalSource1 stands in for the global generator of math/rand at one place.
 type globalSource1 struct{ place *Place }
 
 func (globalSource1) Seed(int64) {} // see rand1.Seed
@@ -83,6 +84,7 @@ func (s globalSource1) Uint64() uint64 {
 // int63 drops the bit that the sources of math/rand drop.
 func int63(n uint64) int64 { return int64(n &^ (1 << 63)) }
 
+// A globalSource2 does the same for math/rand/v2, whose global generator cannot be seeded.
 type globalSource2 struct{ place *Place }
 
 func (s globalSource2) Uint64() uint64 {
@@ -150,6 +152,8 @@ var (
 	readerTakenAt atomic.Pointer[Place] // where the program has last named crypto/rand.Reader between runs
 )
 
+// Read returns real random bytes between runs. Later runs may depend on them, so it then reports a cause of
+// nondeterminism. The reader has no place of its own, and blames readerTakenAt.
 func (reader) Read(b []byte) (int, error) {
 	if draw.On() {
 		return fill(b, readerStream), nil

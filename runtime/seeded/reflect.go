@@ -19,12 +19,19 @@ type reflected struct {
 
 type reflectedEntry struct{ key, value reflect.Value }
 
-func (e reflectedEntry) identity() uint64 { return identity(identity(0, e.key), e.value) }
+// identity returns the hash by which [containsAll] recognizes an entry with a NaN key.
+func (e reflectedEntry) identity() uint64 {
+	keyHash := foldShallow(0, e.key)
+	return foldShallow(keyHash, e.value)
+}
 
-// nansOf returns the entries of a map whose keys are not equal to themselves.
+// isNaNKey is [isNaN] for a reflected key. Only a key with a NaN differs from itself.
+func isNaNKey(key reflect.Value) bool { return !key.Equal(key) }
+
+// nansOf returns the entries of a map that have NaN keys.
 func nansOf(m reflect.Value) (list []reflectedEntry) {
 	for k, v := range m.Seq2() {
-		if !k.Equal(k) {
+		if isNaNKey(k) {
 			list = append(list, reflectedEntry{k, v})
 		}
 	}
@@ -39,10 +46,10 @@ func (r reflected) entries() (list []ranked[reflectedEntry]) {
 	order := r.place.newOrder()
 	for k, v := range r.v.Seq2() {
 		rank := order.rankOf(k)
-		if !k.Equal(k) {
+		if isNaNKey(k) {
 			rank += order.rankOf(v) // NaN keys look alike, so their values tell them apart
 		}
-		list = append(list, ranked[reflectedEntry]{rank: rank, key: reflectedEntry{k, v}})
+		list = append(list, ranked[reflectedEntry]{rank: rank, item: reflectedEntry{k, v}})
 	}
 	sortRanked(order, list)
 	return list
@@ -53,11 +60,13 @@ func (r reflected) MapKeys() (keys []reflect.Value) {
 		return r.v.MapKeys()
 	}
 	for _, e := range r.entries() {
-		keys = append(keys, e.key.key)
+		keys = append(keys, e.item.key)
 	}
 	return keys
 }
 
+// Seq and Seq2 do not call isReplaced, because a sequence that is made outside a run may be used in a run. MapRange
+// decides at the start of each loop.
 func (r reflected) Seq() iter.Seq[reflect.Value] {
 	if r.v.Kind() != reflect.Map {
 		return r.v.Seq()
@@ -91,14 +100,15 @@ func (r reflected) MapRange() mapIter {
 	if !r.isReplaced() {
 		return r.v.MapRange()
 	}
-	return &orderedIter{m: r.v, rest: r.entries(), nans: nansOf(r.v)}
+	return &orderedIter{m: r.v, rest: r.entries(), nansAtStart: nansOf(r.v)}
 }
 
+// An orderedIter iterates over a map in a drawn order.
 type orderedIter struct {
-	m     reflect.Value
-	rest  []ranked[reflectedEntry]
-	nans  []reflectedEntry
-	entry reflectedEntry
+	m           reflect.Value
+	rest        []ranked[reflectedEntry] // the entries that are still to come
+	nansAtStart []reflectedEntry         // the entries with NaN keys when the iterator was made
+	entry       reflectedEntry           // the current entry
 }
 
 func (it *orderedIter) Key() reflect.Value   { return it.entry.key }
@@ -107,13 +117,17 @@ func (it *orderedIter) Value() reflect.Value { return it.entry.value }
 // Next looks each key up again, so that it skips deleted entries and sees the latest values.
 func (it *orderedIter) Next() bool {
 	for len(it.rest) > 0 {
-		it.entry = it.rest[0].key
+		it.entry = it.rest[0].item
 		it.rest = it.rest[1:]
-		if key := it.entry.key; key.Equal(key) {
-			it.entry.value = it.m.MapIndex(key)
-		} else if !containsAll(nansOf(it.m), it.nans) {
-			continue // a NaN key cannot be looked up, but the map has been cleared
+		if isNaNKey(it.entry.key) {
+			// A NaN key cannot be looked up, updated or deleted. Its entry stays until the whole map is cleared.
+			wasCleared := !containsAll(nansOf(it.m), it.nansAtStart)
+			if wasCleared {
+				continue
+			}
+			return true
 		}
+		it.entry.value = it.m.MapIndex(it.entry.key)
 		if it.entry.value.IsValid() {
 			return true
 		}

@@ -58,8 +58,9 @@
 // later runs reuse. To test a Saver, play each input both from the start and from a snapshot, and
 // compare everything observable.
 //
-// A snapshot may still be incomplete, so the search keeps a result only if a replay from the start agrees. If one
-// replay in twenty disagrees, the search reports that and stops using snapshots.
+// A snapshot may still be incomplete, so the search keeps a result only if a replay from the start agrees. Once it has
+// replayed 20 runs from snapshots, it stops using snapshots, and reports that, if more than one such replay in twenty
+// disagrees, and that rate is over twice the rate of runs without a snapshot.
 //
 // Pointers that are keys of a map are told apart by when the run first inserted them. If Load copies such a key, call
 // [ijon.Moved].

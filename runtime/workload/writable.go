@@ -18,19 +18,20 @@ type writables struct {
 	recovering bool // the first write after the faults has begun
 	recovered  bool // the check of that write has passed
 
-	// control repeats the latest write that has succeeded after the faults. It shows whether any write still works.
-	control       func() *op
-	othersSucceed bool // control has succeeded after another write has failed
+	// control repeats the latest write that has succeeded after the faults. Like the control of an experiment, it shows
+	// whether a failed write is the fault of its object, or whether no write works any more.
+	control          func() *op
+	controlSucceeded bool // control has succeeded after another write has failed
 }
 
 // A writable is a key, a partition, an account, or the one collection of a workload.
 type writable struct {
-	name     string
-	again    action   // writes to it once more
-	latest   *op      // the latest successful write
-	accepted []*op    // the first success at each machine
-	renewed  []string // the machines that have accepted a write after the faults
-	retired  bool     // the workload has stopped using it after a success
+	name        string
+	again       action   // writes to it once more
+	latest      *op      // the latest successful write
+	accepted    []*op    // the first success at each machine
+	rewrittenAt []string // the machines that have accepted a write after the faults
+	retired     bool     // the workload has stopped using it after a success
 }
 
 // gateways finds the machines that accept writes whoever leads, as in a system that forwards writes to its leader. Only
@@ -99,7 +100,7 @@ func (ws *writables) note(write *op, name string, again action) {
 		w.accepted = append(w.accepted, write)
 	}
 	if ws.recovering {
-		w.renewed = append(w.renewed, write.machine)
+		w.rewrittenAt = append(w.rewrittenAt, write.machine)
 		ws.control = func() *op { return again(write.route) }
 	}
 }
@@ -107,12 +108,15 @@ func (ws *writables) note(write *op, name string, again action) {
 // finallyRewrites adds the check that all that was writable is writable again. In a cluster it follows all other
 // final checks, because its writes would erase their evidence.
 func (d *driver) finallyRewrites() {
-	switch {
-	case !defaults.WritableAgain.On() || d.finalWrite == nil:
-	case d.inside == nil:
+	if !defaults.WritableAgain.On() || d.finalWrite == nil {
+		return
+	}
+	inCluster := d.inside != nil
+	if !inCluster {
 		d.finally(checkWrites, d.rewriteAll)
-	case !d.inside.TurnsOff(checkWrites):
-		d.inside.Rewrites = append(d.inside.Rewrites, spec.Check{Name: checkWrites, Holds: d.patiently(checkWrites, d.rewriteAll)})
+	} else if !d.inside.TurnsOff(checkWrites) {
+		check := spec.Check{Name: checkWrites, Holds: d.patiently(checkWrites, d.rewriteAll)}
+		d.inside.Rewrites = append(d.inside.Rewrites, check)
 	}
 }
 
@@ -127,11 +131,12 @@ func (d *driver) rewriteAll() error {
 	if err == nil {
 		return nil
 	}
-	if ws.othersSucceed && !d.lastAttempt() { // the check is retried, and its last attempt repeats the control
+	// A failing check is retried. Once the control has succeeded, only the last attempt needs to repeat it.
+	if ws.controlSucceeded && !d.lastAttempt() {
 		return err
 	}
-	ws.othersSucceed = ws.control().ok()
-	if ws.othersSucceed {
+	ws.controlSucceeded = ws.control().ok()
+	if ws.controlSucceeded {
 		return err
 	}
 	if run := d.run(); run != nil {
@@ -140,7 +145,9 @@ func (d *driver) rewriteAll() error {
 	return nil
 }
 
-// rewrite writes through each gateway that has accepted the writable before, and through one machine at least.
+// rewrite checks that w can be written again. Each gateway that has accepted a write to w must accept another. The other
+// machines may refuse, and are tried only until one machine has accepted. A success adds its machine to w.rewrittenAt,
+// because w.again calls [writables.note].
 func (d *driver) rewrite(w *writable) error {
 	if w.retired {
 		return nil
@@ -149,8 +156,9 @@ func (d *driver) rewrite(w *writable) error {
 	err := checkEach(d.checker, d.machines(), func(machine string) error {
 		earlier := w.acceptedAt(machine)
 		isGateway := slices.Contains(d.writables.proven, machine)
-		mustAccept := isGateway && earlier != nil && !slices.Contains(w.renewed, machine)
-		if !mustAccept && len(w.renewed) > 0 {
+		isDone := slices.Contains(w.rewrittenAt, machine)
+		mustAccept := isGateway && earlier != nil && !isDone
+		if !mustAccept && len(w.rewrittenAt) > 0 {
 			return nil
 		}
 		o := w.again(route{d.checker, machine})
@@ -163,7 +171,7 @@ func (d *driver) rewrite(w *writable) error {
 		}
 		return nil
 	})
-	if err == nil && len(w.renewed) == 0 {
+	if err == nil && len(w.rewrittenAt) == 0 {
 		return conflictOf("no machine accepts a write that has succeeded before", append(failed, w.latest)...)
 	}
 	return err

@@ -22,7 +22,8 @@ func Culprit(report string) string {
 	for _, f := range frames {
 		isGenerated := strings.Contains(strings.ToLower(f.Func), ".ijongo_")
 		isUserCode := !f.Standard() && !f.Own() && !isGenerated
-		panicsForCaller := containsAny(f.Func+f.Pos, relayingModules[:]...) || deliberate && f.isHelper()
+		inHelperModule := containsAny(f.Func+f.Pos, helperModules[:]...)
+		panicsForCaller := inHelperModule || (deliberate && f.isHelper())
 		if isUserCode && !panicsForCaller && !f.Creator {
 			return f.Func + " (" + path.Base(f.Pos) + ")"
 		}
@@ -30,8 +31,8 @@ func Culprit(report string) string {
 	return ""
 }
 
-// relayingModules are well-known loggers and libraries of assertions.
-var relayingModules = [...]string{
+// helperModules are well-known loggers and libraries of assertions.
+var helperModules = [...]string{
 	"go.uber.org/zap", "github.com/sirupsen/logrus", "github.com/rs/zerolog", "k8s.io/klog", "github.com/golang/glog",
 	"github.com/stretchr/testify", "pgregory.net/rapid",
 }
@@ -41,7 +42,7 @@ var relayingModules = [...]string{
 const (
 	loggerVerbs = "panic dpanic fatal logpanic logfatal"
 	helperVerbs = loggerVerbs + " abort assert bug crash crit critical die fail invariant log must require throw unreachable"
-	probeVerbs  = "check ensure expect verify" // a method or a harness with such a name usually has checks of its own
+	checkVerbs  = "check ensure expect verify" // a method or a harness with such a name usually has checks of its own
 	qualifiers  = "f ln w _ 0 1 2 3 and be context ctx depth eq equal err error false if msg nil no not ok on panic that true unless"
 
 	helperPackages = " assert invariant invariants must require "
@@ -63,11 +64,11 @@ func belowLogger(frames []Frame) []Frame {
 // isHelper reports whether the function's name or package says that it panics for its caller.
 func (f Frame) isHelper() bool {
 	name := f.name()
-	isMethod := strings.Count(strings.TrimSuffix(f.lasting(), ".func"), ".") > 1
+	isMethod := strings.Count(strings.TrimSuffix(f.lasting(), ".func"), ".") > 1 // as in "raft.Node.check"
 	hasOwnChecks := isMethod || strings.Contains(f.Pos, "_test.go:")
-	hasHelperName := isPhrase(name, helperVerbs) || isPhrase(name, probeVerbs) && !hasOwnChecks
+	checksForCaller := isPhrase(name, checkVerbs) && !hasOwnChecks
 	inHelperPackage := strings.Contains(helperPackages, " "+path.Base(f.pkg())+" ")
-	return hasHelperName || inHelperPackage
+	return isPhrase(name, helperVerbs) || checksForCaller || inHelperPackage
 }
 
 // name returns the bare name of the function in lower case. A closure has the name of the function around it.
@@ -77,6 +78,7 @@ func (f Frame) name() string {
 }
 
 // isPhrase reports whether a name is one of the space-separated words, followed by nothing but qualifiers.
+// For example, "assertnoerror" is the word "assert" with the qualifiers "no" and "error".
 func isPhrase(name, words string) bool {
 	for _, word := range strings.Fields(words) {
 		if name == word || strings.HasPrefix(name, word) && isPhrase(name[len(word):], qualifiers) {

@@ -8,18 +8,19 @@ import "strings"
 // the difference. If one text only has further lines, the result is the first further line, and "" for the other text.
 func FirstDifference(a, b string) (string, string) {
 	const context = 60
-	if strings.HasPrefix(a, b+"\n") && len(a) > len(b)+1 {
-		a = a[len(b)+1:]
+	if further, ok := strings.CutPrefix(a, b+"\n"); ok && further != "" {
+		a = further
 		b = ""
-	} else if strings.HasPrefix(b, a+"\n") && len(b) > len(a)+1 {
-		b = b[len(a)+1:]
+	} else if further, ok := strings.CutPrefix(b, a+"\n"); ok && further != "" {
+		b = further
 		a = ""
 	}
 	at := 0
 	for at < len(a) && at < len(b) && a[at] == b[at] {
 		at++
 	}
-	from := max(strings.LastIndexByte(a[:at], '\n')+1, at-context)
+	lineStart := strings.LastIndexByte(a[:at], '\n') + 1
+	from := max(lineStart, at-context)
 	excerpt := func(text string) string {
 		text = text[from:min(len(text), from+2*context)]
 		if end := strings.IndexByte(text, '\n'); end >= 0 {

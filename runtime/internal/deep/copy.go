@@ -11,7 +11,7 @@ import (
 
 // A Copier makes deep copies. The zero value is ready for use, by one goroutine at a time.
 type Copier struct {
-	copies visits[unsafe.Pointer] // of the objects that may lie on a cycle
+	copies visits[unsafe.Pointer] // the address of the copy of each object that may lie on a cycle
 	heap   heap
 	// recent caches the plans of the last two types given to Copy: mostly a type of message and a type of record.
 	recent [2]*plan
@@ -56,8 +56,8 @@ func (c *Copier) copyValue(p *plan, dst, src unsafe.Pointer) *copyError {
 	for _, f := range p.others {
 		to := unsafe.Add(dst, f.offset)
 		from := unsafe.Add(src, f.offset)
-		isNil := f.kind >= pointerKind && pointerAt(from) == nil
-		if isNil {
+		canBeNil := f.kind >= pointerKind
+		if canBeNil && pointerAt(from) == nil {
 			continue
 		}
 		var err *copyError
@@ -79,9 +79,9 @@ func (c *Copier) copyValue(p *plan, dst, src unsafe.Pointer) *copyError {
 			if f.shared {
 				*(*interfaceHeader)(to) = *(*interfaceHeader)(from)
 			} else {
-				err = c.copyInterface(dynamic(f.kind, from), to, from)
+				err = c.copyInterface(dynamicPlan(f.kind, from), to, from)
 			}
-		default:
+		case pointerKind, mapKind, stringerKind, opaqueKind: // the field is a single pointer
 			target := pointerAt(from)
 			switch {
 			case f.shared:
@@ -151,8 +151,9 @@ func (c *Copier) copyObject(f *field, o object) (unsafe.Pointer, *copyError) {
 	// A cycle may lead back to a struct inside the object, so the copies of such structs are recorded too. The elements
 	// of a list.List, for example, point to a field of the list.
 	for i := range p.nested {
-		if inner := &p.nested[i]; inner.elem.cyclic {
-			c.copies.add(object{unsafe.Add(o.at, inner.offset), inner.elem, 1}, unsafe.Add(copied, inner.offset))
+		if inner := &p.nested[i]; inner.plan.cyclic {
+			original := object{at: unsafe.Add(o.at, inner.offset), elem: inner.plan, n: 1}
+			c.copies.add(original, unsafe.Add(copied, inner.offset))
 		}
 	}
 	return copied, c.copyValue(p, copied, o.at)
@@ -168,7 +169,7 @@ func (c *Copier) copyInterface(p *plan, dst, src unsafe.Pointer) *copyError {
 	if !p.direct {
 		copied.data = c.heap.newArray(p, 1)
 	}
-	return c.copyValue(p, p.within(dst), p.within(src))
+	return c.copyValue(p, p.inInterface(dst), p.inInterface(src))
 }
 
 func (c *Copier) copyMap(f *field, m unsafe.Pointer) (unsafe.Pointer, *copyError) {
@@ -185,7 +186,7 @@ func (c *Copier) copyMap(f *field, m unsafe.Pointer) (unsafe.Pointer, *copyError
 			err = c.copyValue(f.elem, newElem.UnsafePointer(), elem)
 		}
 		if err != nil {
-			return nil, err.in("[...]") // The key would depend on the order of the map.
+			return nil, err.in("[...]") // No key is named, because the first key to fail is random.
 		}
 		copied.SetMapIndex(newKey.Elem(), newElem.Elem())
 		newKey.Elem().SetZero()

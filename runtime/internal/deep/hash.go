@@ -37,6 +37,7 @@ const (
 // Otherwise blocks that each point to several earlier blocks would take exponential time.
 const rememberAfter = 256
 
+// A hasher is the state of one call of Hash. It tracks only the objects that may lie on a cycle.
 type hasher struct {
 	path    visits[int]       // the depth of each object that is being hashed
 	known   map[object]uint64 // the hashes of finished objects; nil until rememberAfter objects were entered
@@ -49,10 +50,11 @@ func mix(sum, x uint64) uint64 {
 }
 
 func (h *hasher) hashValue(p *plan, at unsafe.Pointer) uint64 {
-	if p.name == 0 && len(p.fields) == 1 { // not a struct
+	isStruct := p.nameHash != 0
+	if !isStruct && len(p.fields) == 1 {
 		return h.hashField(&p.fields[0], at)
 	}
-	sum := p.name
+	sum := p.nameHash
 	for i := range p.fields {
 		if f := &p.fields[i]; !f.unhashed {
 			sum = mix(sum, h.hashField(f, unsafe.Add(at, f.offset)))
@@ -86,37 +88,41 @@ func (h *hasher) hashField(f *field, at unsafe.Pointer) uint64 {
 	case anyKind, interfaceKind:
 		return h.hashInterface(f.kind, at)
 	}
-	switch target := pointerAt(at); {
+	// A field of any other kind is a single pointer.
+	target := pointerAt(at)
+	switch {
 	case target == nil:
 		return nilHash
 	case f.kind == pointerKind && f.elem.flat:
 		return h.hashValue(f.elem, target)
 	case f.kind == pointerKind:
 		return h.hashObject(f, object{target, f.elem, 1})
-	case f.kind == namedKind:
+	case f.kind == stringerKind:
 		return hashString(f.value(target).Interface().(fmt.Stringer).String())
 	}
-	return 0
+	return 0 // an opaque pointer, such as a channel, that is not nil
 }
 
 func (h *hasher) hashInterface(k kind, at unsafe.Pointer) uint64 {
-	p := dynamic(k, at)
+	p := dynamicPlan(k, at)
 	if p == nil {
 		return nilHash
 	}
-	return h.hashValue(p, p.within(at))
+	return h.hashValue(p, p.inInterface(at))
 }
 
 // hashObject returns the hash of o, to which f refers. If o is already being hashed, f closes a cycle, and the length
 // of that cycle is hashed in place of o.
 func (h *hasher) hashObject(f *field, o object) uint64 {
-	if f.kind != mapKind && !f.elem.cyclic {
+	mayBeOnCycle := f.kind == mapKind || f.elem.cyclic
+	if !mayBeOnCycle {
 		return h.hashContent(f, o)
 	}
 	if depth, ok := h.path.get(o); ok {
 		h.cycles++
 		return mix(cycleSeed, uint64(h.path.len()-depth))
 	}
+	// Only the hashes of pointers are remembered. A slice of one element can be the same object, with another hash.
 	isPointer := f.kind == pointerKind
 	if sum, ok := h.known[o]; ok && isPointer {
 		return sum
@@ -129,6 +135,7 @@ func (h *hasher) hashObject(f *field, o object) uint64 {
 	h.path.add(o, h.path.len())
 	sum := h.hashContent(f, o)
 	h.path.removeLast(o)
+	// The hash of an object with a cycle may depend on where the walk has entered the cycle, so it cannot be reused.
 	dependsOnPath := h.cycles > cyclesBefore
 	if h.known != nil && isPointer && !dependsOnPath {
 		h.known[o] = sum

@@ -20,8 +20,8 @@ type interfaceHeader struct {
 	data unsafe.Pointer
 }
 
-// dynamic returns the plan of the value in the interface at the given address, or nil if there is no value.
-func dynamic(k kind, at unsafe.Pointer) *plan {
+// dynamicPlan returns the plan of the value in the interface at the given address, or nil if there is no value.
+func dynamicPlan(k kind, at unsafe.Pointer) *plan {
 	if (*interfaceHeader)(at).typ == nil {
 		return nil
 	}
@@ -32,8 +32,8 @@ func dynamic(k kind, at unsafe.Pointer) *plan {
 	return planOf(reflect.TypeOf(*(*error)(at)))
 }
 
-// within takes the address of an interface that holds a value of p's type, and returns the address of that value.
-func (p *plan) within(at unsafe.Pointer) unsafe.Pointer {
+// inInterface takes the address of an interface that holds a value of p's type, and returns the address of that value.
+func (p *plan) inInterface(at unsafe.Pointer) unsafe.Pointer {
 	header := (*interfaceHeader)(at)
 	if p.direct {
 		return unsafe.Pointer(&header.data)

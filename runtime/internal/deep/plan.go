@@ -12,13 +12,13 @@ import (
 
 // A plan describes the memory layout of a type, so that copying and hashing its values need little reflection.
 type plan struct {
-	typ    reflect.Type
-	slice  reflect.Type // []typ
-	number int          // plans are numbered from 0
-	size   uintptr
-	fields []field // with nested structs flattened
-	nested []field // the structs within the type, to which a cycle may lead back
-	name   uint64  // the hash of a struct's name, or 0
+	typ      reflect.Type
+	slice    reflect.Type // []typ
+	number   int          // plans are numbered from 0
+	size     uintptr
+	fields   []field
+	nested   []nestedStruct
+	nameHash uint64 // the hash of a struct's name; 0 if the type is no struct
 
 	// For copying, the fields are divided into two groups.
 	wordPointers []uintptr // the offsets of pointers to 64-bit numbers, which are most of a protobuf message
@@ -29,7 +29,14 @@ type plan struct {
 	cyclic bool // a value may reach itself
 }
 
-// A field is a part of a type that is not a struct.
+// A nestedStruct is a struct that lies inside another struct. A cycle of pointers may lead back to it.
+type nestedStruct struct {
+	offset uintptr
+	plan   *plan
+}
+
+// A field is a leaf of a type whose structs have been flattened. For example, struct{A struct{X, Y int}; B []byte} has
+// the fields .A.X, .A.Y and .B. A type such as int or []byte is its own only field.
 type field struct {
 	kind     kind
 	shared   bool // what the field refers to is immutable
@@ -57,7 +64,7 @@ const (
 	mapKind
 	anyKind       // an interface without methods
 	interfaceKind // an interface with methods
-	namedKind     // a pointer to a time zone or a type, whose content is its name
+	stringerKind  // a pointer to a time zone or a type, which is hashed by its String method
 	opaqueKind    // a channel, a function or an unsafe pointer
 )
 
@@ -98,7 +105,7 @@ func (made planner) plan(t reflect.Type) *plan {
 	}
 	p := &plan{typ: t, slice: reflect.SliceOf(t), number: planCount, size: t.Size(), flat: isFlat(t), direct: isDirect(t)}
 	if t.Kind() == reflect.Struct {
-		p.name = hashString(t.Name())
+		p.nameHash = hashString(t.Name())
 	}
 	planCount++
 	made[t] = p
@@ -114,7 +121,8 @@ func (made planner) plan(t reflect.Type) *plan {
 	return p
 }
 
-// add appends the fields of t to p. The argument f says where t is, and what it inherits from the structs around it.
+// add appends the fields of t, which is p's type or a part of it, to p. The caller has begun the field f with the
+// offset and path of that part, and with the flags shared and unhashed of the structs around it.
 func (made planner) add(p *plan, t reflect.Type, f field) {
 	if t.Size() == 0 {
 		return
@@ -150,11 +158,13 @@ func (made planner) add(p *plan, t reflect.Type, f field) {
 		f.key = made.plan(t.Key())
 		f.elem = made.plan(t.Elem())
 	case reflect.Pointer:
+		isTimeZone := t == reflect.TypeFor[*time.Location]()
+		isReflectType := t == reflect.TypeOf(t) // t is *reflect.rtype, the unexported type behind every reflect.Type
 		switch {
 		case f.shared && f.unhashed: // neither Copy nor Hash follows the pointer
 			f.kind = opaqueKind
-		case t == reflect.TypeFor[*time.Location](), t == reflect.TypeOf(t): // the latter implements reflect.Type
-			f.kind = namedKind
+		case isTimeZone, isReflectType:
+			f.kind = stringerKind
 			f.shared = true
 		default:
 			f.kind = pointerKind
@@ -167,23 +177,31 @@ func (made planner) add(p *plan, t reflect.Type, f field) {
 		}
 	case reflect.Chan, reflect.Func, reflect.UnsafePointer:
 		f.kind = opaqueKind
+	default: // an unsigned integer, a bool or a float
+		f.kind = unsignedKind
 	}
 	p.fields = append(p.fields, f)
 }
 
 // addStruct is add for a struct, whose members it appends one by one.
 func (made planner) addStruct(p *plan, t reflect.Type, f field) {
-	switch {
-	case isLock(t):
-		return // A copy is unlocked.
-	case isNamed(t, "sync/atomic", "Pointer"):
-		made.add(p, t.Field(0).Type.Elem(), f) // The first field has type [0]*T.
+	if isLock(t) {
+		return // Without fields, the lock stays zero in a copy, which is unlocked.
+	}
+	if isType(t, "sync/atomic", "Pointer") {
+		// Treat an atomic.Pointer[T] as a *T. Its first member has type [0]*T.
+		made.add(p, t.Field(0).Type.Elem(), f)
 		return
-	case isNamed(t, "google.golang.org/protobuf/internal/impl", "MessageState"):
+	}
+	if isType(t, "google.golang.org/protobuf/internal/impl", "MessageState") {
 		f.shared = true
 		f.unhashed = true
-	case t != p.typ && !f.shared && !isFlat(t):
-		p.nested = append(p.nested, field{offset: f.offset, elem: made.plan(t)})
+	}
+	// Copy can meet a cycle only in a struct whose pointers it follows.
+	followsPointers := !f.shared && !isFlat(t)
+	isNested := t != p.typ
+	if isNested && followsPointers {
+		p.nested = append(p.nested, nestedStruct{offset: f.offset, plan: made.plan(t)})
 	}
 	for member := range t.Fields() {
 		isCache := member.Name == "sizeCache" || member.Name == "XXX_sizecache" // of protobuf
@@ -210,8 +228,8 @@ func (p *plan) reaches(target *plan, tried map[*plan]bool) bool {
 	return false
 }
 
-// isNamed reports whether t is the named type, with any type arguments.
-func isNamed(t reflect.Type, pkg, name string) bool {
+// isType reports whether t is the type pkg.name, with any type arguments.
+func isType(t reflect.Type, pkg, name string) bool {
 	generic, _, _ := strings.Cut(t.Name(), "[")
 	return t.PkgPath() == pkg && generic == name
 }
@@ -220,7 +238,7 @@ func isNamed(t reflect.Type, pkg, name string) bool {
 func isWord(t reflect.Type) bool { return t.Size() == 8 && t.Kind() <= reflect.Float64 }
 
 func isLock(t reflect.Type) bool {
-	return isNamed(t, "sync", "Mutex") || isNamed(t, "sync", "RWMutex")
+	return isType(t, "sync", "Mutex") || isType(t, "sync", "RWMutex")
 }
 
 // isImmutable reports whether nobody changes what a value of t refers to.
@@ -230,7 +248,7 @@ func isImmutable(t reflect.Type) bool {
 		pkg := t.Elem().PkgPath()
 		return pkg == "errors" || pkg == "fmt" || pkg == "crypto/elliptic"
 	}
-	return t == reflect.TypeFor[error]() || isNamed(t, "crypto/elliptic", "Curve") || isNamed(t, "unique", "Handle")
+	return t == reflect.TypeFor[error]() || isType(t, "crypto/elliptic", "Curve") || isType(t, "unique", "Handle")
 }
 
 // isFlat reports whether copying the bytes of t is enough.

@@ -14,6 +14,7 @@ import (
 func Shares(a, b any) bool {
 	x := objectsOf(a)
 	y := objectsOf(b)
+	// Walk through both sorted lists until two objects overlap.
 	for len(x) > 0 && len(y) > 0 {
 		switch {
 		case x[0].end() <= y[0].start():
@@ -89,8 +90,8 @@ func (r reached) addField(f *field, at unsafe.Pointer) {
 			}
 		}
 	case anyKind, interfaceKind:
-		if p := dynamic(f.kind, at); p != nil {
-			r.addElements(p, p.within(at), 1)
+		if p := dynamicPlan(f.kind, at); p != nil {
+			r.addElements(p, p.inInterface(at), 1)
 		}
 	}
 }

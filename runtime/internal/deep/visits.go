@@ -4,7 +4,7 @@ package deep
 
 import "unsafe"
 
-// An object is what a pointer, a slice or a map refers to: n elements at an address.
+// An object is what a pointer, a slice or a map refers to: n elements at an address. A map has only an address.
 type object struct {
 	at   unsafe.Pointer
 	elem *plan
@@ -13,10 +13,10 @@ type object struct {
 
 // visits is a map from objects to V that does not allocate while it is small.
 type visits[V any] struct {
-	n       int
+	n       int // how many entries are in the two arrays
 	objects [8]object
 	values  [8]V
-	more    map[object]V
+	more    map[object]V // the entries that were added when the arrays were full
 }
 
 func (v *visits[V]) get(o object) (value V, ok bool) {

@@ -33,11 +33,14 @@ func (e *Executor) audit(j *script.Job) audit {
 	return audit{control.BlockOf(e.head), j.Scenario, e.Roster(), plan.Faults[:plan.Planned]}
 }
 
+// hasRecords reports whether the scenario records the effects of a run. Such a scenario has the line "ready".
+func (a audit) hasRecords() bool { return a.scenario.Ready != 0 }
+
 // report adds the effects of each step to p. It looks for lost effects only if the run has passed, because a failure
 // may cut a step short.
 func (a audit) report(p *wire.Played, passed bool) {
 	p.Ready = a.Status.Ready
-	if a.Status.Departed {
+	if a.Status.Departed { // the harness has changed times of the scenario
 		p.Moved = string(a.moved().Format())
 	}
 	for i := range p.Acted {
@@ -53,7 +56,7 @@ func (a audit) report(p *wire.Played, passed bool) {
 func (a audit) reportIfIdle(p *wire.Played, step int) {
 	loss := a.loss(step)
 	listed := slices.IndexFunc(p.Idle, func(idle wire.Idle) bool { return idle.Step == step })
-	if listed >= 0 {
+	if listed >= 0 { // the step is idle for another reason, which stays
 		p.Idle[listed].Lost = loss != ""
 		return
 	}
@@ -90,19 +93,19 @@ func (a audit) effectsToRecord(step int) scenario.Effects {
 // loss says which recorded effect a step has lost, and what to do about it, or returns "".
 func (a audit) loss(step int) string {
 	s := &a.scenario.Steps[step]
-	words := func(e scenario.Effects, what, advice string) string {
+	message := func(e scenario.Effects, what, advice string) string {
 		return fmt.Sprintf("the step has lost its effect: %s (%s, delete %q from this line)", what, advice, ", "+e.String())
 	}
 	lost := s.Achieved &^ a.achieved(step)
 	switch {
 	case lost&scenario.WasReady != 0:
-		return words(scenario.WasReady, "its machine is not ready, or a server is still starting", "give it a cue that comes after the start; if that does not matter")
+		return message(scenario.WasReady, "its machine is not ready, or a server is still starting", "give it a cue that comes after the start; if that does not matter")
 	case lost&scenario.FollowedWork != 0:
-		return words(scenario.FollowedWork, "no operation of a client succeeds before it", "give it a later cue, or repair the clients; if that does not matter")
+		return message(scenario.FollowedWork, "no operation of a client succeeds before it", "give it a later cue, or repair the clients; if that does not matter")
 	case lost&scenario.WasFelt != 0:
-		return words(scenario.WasFelt, "its fault meets no packet and no call of the disk", "move it, or let it last longer; if your fix avoids them")
+		return message(scenario.WasFelt, "its fault meets no packet and no call of the disk", "move it, or let it last longer; if your fix avoids them")
 	case lost&scenario.Succeeded != 0:
-		return words(scenario.Succeeded, a.failureOfCall(step), "correct the call; if your fix is to reject it")
+		return message(scenario.Succeeded, a.failureOfCall(step), "correct the call; if your fix is to reject it")
 	}
 	return ""
 }
@@ -118,17 +121,19 @@ func (a audit) failureOfCall(step int) string {
 // doubt returns a warning if a step lacks an effect that the scenario does not record, but that its expected failure
 // may need. Otherwise it returns "".
 func (a audit) doubt(step int) string {
+	if a.scenario.Expect == "" {
+		return ""
+	}
 	s := &a.scenario.Steps[step]
 	lacks := s.Recordable() &^ a.achieved(step)
-	hasRecords := a.scenario.Ready != 0
+	callFailed := lacks&scenario.Succeeded != 0 && a.Status.Results[step].Status == operation.Failed
+	cameTooEarly := lacks&scenario.WasReady != 0 && a.Status.Acted[step] < a.Status.Ready
 	switch {
-	case a.scenario.Expect == "":
-		return ""
-	case lacks&scenario.Succeeded != 0 && a.Status.Results[step].Status == operation.Failed:
+	case callFailed:
 		return a.failureOfCall(step) + ` (if the failure needs its success, correct the call and add ", succeeded")`
-	case hasRecords:
+	case a.hasRecords():
 		return "" // the step lacked the other effects in the recorded run too
-	case lacks&scenario.WasReady != 0 && a.Status.Acted[step] < a.Status.Ready:
+	case cameTooEarly:
 		return fmt.Sprintf(`the step comes before the cluster is ready, at %v (to count all times from then, add the line "ready 1ms")`, a.Status.Ready)
 	case lacks&scenario.WasFelt != 0:
 		return "the fault meets no packet and no call of the disk (move it, or let it last longer)"
@@ -140,6 +145,7 @@ func (a audit) doubt(step int) string {
 // scenario that ijongo has written, only the record "was felt" says that a step needs a packet.
 func (a audit) missingPacket(step int) string {
 	s := a.scenario
+	// A scenario counts as handwritten if it has none of the header lines that ijongo adds.
 	isHandwritten := len(s.Machines) == 0 && s.Ready == 0 && s.Seeds == 0 && !s.Watch
 	switch {
 	case !isHandwritten || a.achieved(step)&scenario.WasFelt != 0:
@@ -161,13 +167,13 @@ func (a audit) missingFile(step int) string {
 	if name == "" || isListFull {
 		return ""
 	}
-	var machines uint64
+	var machines uint64 // a bit mask of the machines that lose power
 	for _, f := range a.faults {
 		if int(f.Step) == step && f.Kind == abi.PowerCut {
 			machines |= f.From
 		}
 	}
-	var others []string
+	var written []string
 	for _, f := range files {
 		if f.Machines&machines == 0 {
 			continue
@@ -175,15 +181,15 @@ func (a audit) missingFile(step int) string {
 		if f.Key == abi.LoseBySeed.Seed(name) { // the key of a file is a hash of its name
 			return ""
 		}
-		others = append(others, script.TextOf(f.Name[:]))
+		written = append(written, script.TextOf(f.Name[:]))
 	}
-	slices.Sort(others)
-	hint := refusal.Hint(name, others)
-	for i := range others {
-		others[i] = fmt.Sprintf("%q", others[i])
+	slices.Sort(written)
+	hint := refusal.Hint(name, written)
+	for i := range written {
+		written[i] = fmt.Sprintf("%q", written[i])
 	}
 	return fmt.Sprintf("the step has no effect: no file that %s writes is named %q (%s%s; write one of these after \"of\")",
-		a.names.List(spec.Set(machines)), name, hint, refusal.Listed("it writes", others))
+		a.names.List(spec.Set(machines)), name, hint, refusal.Listed("it writes", written))
 }
 
 // moved returns a copy of the scenario with the times that the run has really used, and without recorded effects. The
@@ -195,7 +201,8 @@ func (a audit) moved() *scenario.Scenario {
 	c.Digest = 0
 	for i := range c.Steps {
 		s := &c.Steps[i]
-		if s.When != nil && !s.When.Window() {
+		hasTrigger := s.When != nil && !s.When.Window()
+		if hasTrigger { // the step has no time, only a delay after its trigger
 			s.Delay += a.Status.Moved[i]
 			continue
 		}
@@ -204,8 +211,8 @@ func (a audit) moved() *scenario.Scenario {
 			s.When.Until = max(a.Script.Steps[i].Closes, s.At)
 		}
 	}
-	endDelay := a.Status.Moved[len(c.Steps)]
-	if a.scenario.Ready != 0 {
+	endDelay := a.Status.Moved[len(c.Steps)] // the entry after the last step is for the line "until"
+	if a.hasRecords() {
 		startDelay := a.Status.Ready - a.scenario.Ready
 		endDelay = max(endDelay, startDelay)
 	}

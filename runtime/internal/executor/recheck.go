@@ -32,11 +32,13 @@ const leastSuspectWait = 20 * time.Millisecond
 
 // A suspectCrash is a crash that may have erased a failure.
 type suspectCrash struct {
-	at    time.Duration
-	step  int // the step that has caused the crash, or -1 if the harness has
-	next  int // the first step that has acted after it
-	waits []abi.InterruptedWait
+	at       time.Duration
+	step     int // the step that has caused the crash, or -1 if the harness has
+	nextStep int // the first step that has acted after it
+	waits    []abi.InterruptedWait
 }
+
+func (c suspectCrash) isByStep() bool { return c.step >= 0 }
 
 // suspectCrashes returns the suspect crashes of a run that has passed, the crash with the longest wait first.
 func suspectCrashes(head *abi.Head) (crashes []suspectCrash) {
@@ -53,14 +55,16 @@ func suspectCrashes(head *abi.Head) (crashes []suspectCrash) {
 		}
 		f := &head.Plan.Faults[w.Fault]
 		at := time.Duration(f.At)
-		if f.Kind == abi.RareKill || f.Kind == abi.RarePower { // f.At is when its window has opened
+		strikesInWindow := f.Kind == abi.RareKill || f.Kind == abi.RarePower
+		if strikesInWindow { // f.At is only the start of the period in which the fault could strike
 			at = time.Duration(w.At)
 		}
 		i := slices.IndexFunc(crashes, func(c suspectCrash) bool { return c.at == at })
 		if i < 0 {
 			i = len(crashes)
-			next, _ := slices.BinarySearch(block.Status.Times(), at)
-			crashes = append(crashes, suspectCrash{at: at, step: int(f.Step), next: max(next, int(f.Step)+1)})
+			step := int(f.Step)
+			stepsBefore, _ := slices.BinarySearch(block.Status.Times(), at)
+			crashes = append(crashes, suspectCrash{at: at, step: step, nextStep: max(stepsBefore, step+1)})
 		}
 		crashes[i].waits = append(crashes[i].waits, w)
 	}
@@ -76,23 +80,24 @@ func (c *suspectCrash) withhold(s *script.Script) {
 	s.Withheld = c.at
 	for i := range s.Steps[:s.Length] {
 		step := &s.Steps[i]
-		isEarlier := i != c.step && i < c.next
+		isEarlier := i != c.step && i < c.nextStep
 		if isEarlier || !step.Move().Has(fault.Crashes) {
 			continue
 		}
 		step.Verb = scenario.Wait
 		step.Lasts = scenario.Open
 		step.Outage = false
-		if step.Cue >= script.RareWindow { // a plain wait cannot have a window
+		hasWindow := step.Cue >= script.RareWindow
+		if hasWindow { // a plain wait cannot have a window
 			step.Cue = script.Timed
 		}
 	}
 }
 
-// before returns the part of a drawn scenario that comes before the crash.
+// before returns the part of a drawn scenario that comes before the crash. A wait takes the place of the crash.
 func (c *suspectCrash) before(drawn *scenario.Scenario) *scenario.Scenario {
 	s := drawn.Clone()
-	s.Steps = s.Steps[:c.next]
+	s.Steps = s.Steps[:c.nextStep]
 	step := &s.Steps[c.step]
 	step.Action = scenario.Action{Verb: scenario.Wait, For: scenario.Open}
 	step.Outage = false
@@ -107,59 +112,12 @@ func (c *suspectCrash) before(drawn *scenario.Scenario) *scenario.Scenario {
 	return s
 }
 
-// A recheckBudget limits the rechecks of a search or a shrinker. A correct server has the same few sorts of wait at
-// most of its crashes, where two waits are of one sort if their stacks are equal.
-type recheckBudget struct {
-	met, rechecked map[uint64]int // how often each sort of wait was interrupted, and rechecked
-	earned, spent  float64        // what rechecks may cost, and have cost, in scheduling steps
-}
-
-// recheckShare is the part of the cost of all runs that rechecks may have, beyond the first of each sort of wait.
-const recheckShare = 0.05
-
-// choose returns the crash of a run that is to be rechecked, or nil. A sort of wait is due when runs have met it 1, 4,
-// 16, ... times. The argument whole is the cost of the run from its start, which a recheck costs too. The argument paid
-// is less if the run has begun at a snapshot.
-func (b *recheckBudget) choose(crashes []suspectCrash, paid, whole float64) (chosen *suspectCrash) {
-	if b.met == nil {
-		b.met = map[uint64]int{}
-		b.rechecked = map[uint64]int{}
-	}
-	b.earned += recheckShare * paid
-	for i := range crashes {
-		for _, w := range crashes[i].waits {
-			b.met[w.Sort]++
-			isNew := b.rechecked[w.Sort] == 0 && (w.AtLock || w.Abandoned)
-			isDue := b.met[w.Sort] >= 1<<(2*b.rechecked[w.Sort]) && b.spent <= b.earned
-			if chosen == nil && (isNew || isDue) {
-				chosen = &crashes[i]
-			}
-		}
-	}
-	if chosen == nil {
-		return nil
-	}
-	b.spent += whole
-	for _, w := range chosen.waits {
-		b.rechecked[w.Sort]++
-	}
-	return chosen
-}
-
-// refund takes back a recheck that has found a failure, so that the next candidate of a shrinker gets one too.
-func (b *recheckBudget) refund(c *suspectCrash) {
-	b.spent = 0
-	for _, w := range c.waits {
-		delete(b.rechecked, w.Sort)
-	}
-}
-
 // dueRechecks returns the crashes to recheck, if the run that has just ended has passed. A replay rechecks all of
 // them, so that its verdict does not depend on earlier runs.
 func (e *Executor) dueRechecks(o *run.Outcome) []suspectCrash {
 	r := e.request
 	passed := o.Failure == nil && o.Withdrawn == nil && o.LeftOut == "" && o.Overrun == nil
-	isCut := r.Shortcut != nil && r.Shortcut.Cut
+	isCut := r.Shortcut != nil && r.Shortcut.Cut // the run has ended before the recovery and its checks
 	if !passed || isCut || !defaults.ChecksBeforeCrashes.On() {
 		return nil
 	}
@@ -170,18 +128,22 @@ func (e *Executor) dueRechecks(o *run.Outcome) []suspectCrash {
 	}
 	if r.Drawn && e.searcher.inSequel {
 		// This run is itself a recheck, but a restart in a final check may have interrupted the same waits again.
-		return slices.DeleteFunc(crashes, func(c suspectCrash) bool { return c.step >= 0 })
+		return slices.DeleteFunc(crashes, suspectCrash.isByStep)
 	}
-	whole := costOf(e.head, false)
-	paid := whole
-	if r.Drawn && o.Played == nil {
-		paid -= e.searcher.cluster.saved
+	fullCost := costOf(e.head, false)
+	paid := fullCost
+	if e.wasDrawnStepwise(o) {
+		paid -= e.searcher.cluster.saved // by starting at a snapshot
 	}
-	if c := e.rechecks.choose(crashes, paid, whole); c != nil {
+	if c := e.rechecks.choose(crashes, paid, fullCost); c != nil {
 		return []suspectCrash{*c}
 	}
 	return nil
 }
+
+// wasDrawnStepwise reports whether the search has chosen the steps during the run. A run that plays a finished scenario
+// sets o.Played.
+func (e *Executor) wasDrawnStepwise(o *run.Outcome) bool { return e.request.Drawn && o.Played == nil }
 
 // recheck replaces the outcome of the run that has just ended, if a crash has erased a deadlock or a stuck request.
 // If the search has drawn that crash, it instead plays the steps before the crash as its next run, with all checks.
@@ -195,8 +157,7 @@ func (e *Executor) recheck(o run.Outcome) (run.Outcome, error) {
 		if mistake != nil {
 			return o, mistake
 		}
-		isDrawnCrash := e.request.Drawn && o.Played == nil && crash.step >= 0
-		if isDrawnCrash {
+		if e.wasDrawnStepwise(&o) && crash.isByStep() {
 			e.searcher.sequel = &sequel{input: crash.before(j.Scenario).Format(), mutator: o.Cost.Kind}
 			continue
 		}
@@ -204,18 +165,20 @@ func (e *Executor) recheck(o run.Outcome) (run.Outcome, error) {
 			continue
 		}
 		failure, err := e.hangBefore(&crash, j)
-		switch {
-		case err != nil:
+		if err != nil {
 			return o, err
-		case failure == nil:
+		}
+		if failure == nil {
 			crash.restoreNotes(&o, e.workloads)
 			continue
-		case e.request.Drawn:
+		}
+		if e.request.Drawn {
 			o.Failure = failure
 			return o, nil
 		}
 		e.rechecks.refund(&crash)
-		return e.serve(e.request, &crash) // for the timeline, and whatever else the request asks for
+		// Play the failing run once more, to get the timeline and whatever else the request asks for.
+		return e.serve(e.request, &crash)
 	}
 	return o, nil
 }

@@ -38,12 +38,12 @@ func TestStepsBeforeACrash(t *testing.T) {
 		steps, want string
 	}{
 		{
-			suspectCrash{step: 1, next: 2},
+			suspectCrash{step: 1, nextStep: 2},
 			"at 1s: pause a for 1s\nwhen syscall rename on a: kill it for 1s\nafter 1s: stop a for 1s\n",
 			"at 1s: pause a for 1s\nwhen syscall rename on a: wait\n",
 		},
 		{
-			suspectCrash{at: 3 * time.Second, step: 0, next: 2},
+			suspectCrash{at: 3 * time.Second, step: 0, nextStep: 2},
 			"from 1s to 9s when rare on a: kill it\nat 2s: pause b for 1s\nat 4s: stop a for 1s\n",
 			"until 3s\n\nat 1s: wait\nat 2s: pause b for 1s\n",
 		},

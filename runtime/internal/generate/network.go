@@ -112,10 +112,10 @@ func (n *badNetwork) onAllLinks(r *run) scenario.Action {
 func (n *badNetwork) onSingleLinks(r *run) (faults []scenario.Action) {
 	servers := len(r.Machines)
 	taken := map[int]bool{}         // by link, which is sender*servers + receiver
-	receiver := r.RNG.Intn(servers) // of most links, since only messages to the same server can overtake each other
+	favorite := r.RNG.Intn(servers) // links to it weigh more, since only messages to one server overtake each other
 	for range min(r.oneOf(2, 2, 3, 4), servers*(servers-1)) {
 		link := r.pick(servers*servers, func(i int) float64 {
-			return oneIf(i/servers != i%servers && !taken[i]) * (1 + float64(servers)*oneIf(i%servers == receiver))
+			return oneIf(i/servers != i%servers && !taken[i]) * (1 + float64(servers)*oneIf(i%servers == favorite))
 		})
 		taken[link] = true
 		a := scenario.Action{Verb: scenario.Block, Target: r.machine(link / servers), Other: r.machine(link % servers)}

@@ -13,7 +13,7 @@ import (
 type recipe struct {
 	known  bool
 	calls  []example
-	object int // of the call that has succeeded
+	object int // on which the operation has succeeded after these calls
 
 	confirmed int // successes of the operation since the recipe last became shorter
 	misses    int // calls in a row that have failed although they followed it
@@ -45,7 +45,7 @@ func (g *Generator) noteRecipe(c *call, before []*call) {
 	if c.object == maxObjects { // the call's object is not tracked
 		return
 	}
-	objects := []int{c.object}
+	objects := []int{c.object} // and at most one more, such as the destination of a rename
 	for _, given := range c.args {
 		if a := c.Arg(given.Name); a != nil && a != c.objectArg && c.namesObject(a) {
 			if object := slices.Index(a.Values, given.Value); object >= 0 && object != c.object && len(objects) == 1 {
@@ -61,7 +61,7 @@ func (g *Generator) noteRecipe(c *call, before []*call) {
 	switch {
 	case !p.known || len(calls) < len(p.calls) || p.misses >= maxMisses:
 		*p = recipe{known: true, calls: calls, object: c.object}
-	case len(calls) == len(p.calls):
+	case len(calls) == len(p.calls): // of two equally short lists, keep the newer list
 		p.calls, p.object = calls, c.object
 		fallthrough
 	default:

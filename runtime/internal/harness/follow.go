@@ -18,11 +18,11 @@ import (
 // moment to strike, move likewise.
 //
 // The recorded run itself had no records to follow, and its replay must repeat it exactly. So nothing here makes a
-// system call or allocates until the run departs from a record.
+// system call or allocates until the run departs from a record, which sets Status.Departed.
 
 // following is how far a run has moved the times of its scenario.
 type following struct {
-	late   time.Duration // the total delay of the steps so far, in addition to [Harness.shift]
+	late   time.Duration // the total delay of the steps so far, in addition to [Harness.startShift]
 	gaveUp bool          // a wait was in vain, so later steps do not wait
 
 	prolonged time.Duration // what prolongWindows has added
@@ -37,9 +37,10 @@ const (
 	followPause = 5 * time.Millisecond
 )
 
-// shift returns how much later than recorded the cluster was ready, or 0 while that is not known.
-func (h *Harness) shift() time.Duration {
-	if h.script.Ready == 0 || h.ready() == 0 {
+// startShift returns how much later than recorded the cluster was ready. It is negative after a faster start, and 0
+// while either time is unknown.
+func (h *Harness) startShift() time.Duration {
+	if h.script.Ready == 0 || !h.hasStarted() {
 		return 0
 	}
 	return h.ready() - h.script.Ready
@@ -50,25 +51,26 @@ func (h *Harness) countsFromReady(at time.Duration) bool {
 	return h.script.Ready != 0 && at >= h.script.Ready
 }
 
-// moved converts a time of the scenario to a time of this run, by the delays that are known so far.
-func (h *Harness) moved(at time.Duration) time.Duration {
+// timeInRun converts a time of the scenario to a time of this run, by the delays that are known so far.
+func (h *Harness) timeInRun(at time.Duration) time.Duration {
 	if h.countsFromReady(at) {
-		at += h.shift()
+		at += h.startShift()
 	}
 	return at + h.late
 }
 
 // followStart adjusts the waiting step, the clients and the windows once the cluster is found to be ready.
 func (h *Harness) followStart() {
-	shift := h.shift()
+	shift := h.startShift()
 	if shift == 0 {
 		return
 	}
 	h.block.Status.Departed = true
-	if shift < 0 && h.waiting != nil && h.waiting.Cue != script.Triggered {
+	stepAwaitsTime := h.waiting != nil && h.waiting.Cue != script.Triggered
+	if shift < 0 && stepAwaitsTime {
 		giveCue() // wake the waiting step, which may be due already
 	}
-	if shift > firstIdlePause { // the pauses of the clients have grown meanwhile
+	if shift > firstIdlePause { // the clients have backed off meanwhile, so let them make requests again
 		h.givePermits(permitsAfterFault)
 	}
 	if shift > 0 && !h.block.Status.Healed {
@@ -83,7 +85,7 @@ func (h *Harness) prolongWindows(total time.Duration) {
 	h.prolonged = total
 	for i := range h.faults {
 		f := &h.faults[i]
-		shared := &h.shared.Faults[i]
+		shared := &h.shared.Faults[i] // the simulator's copy, whose end changes when the fault strikes
 		hasStruck := shared.Until != int64(f.Until)
 		if f.Window && !hasStruck && h.countsFromReady(f.Until) {
 			f.Until += by
@@ -95,29 +97,31 @@ func (h *Harness) prolongWindows(total time.Duration) {
 }
 
 // dueTime returns the time of a step without a trigger, by the delays that are known so far. The previous step has
-// acted at last. The second result reports whether the time depends on when the cluster is ready.
-func (h *Harness) dueTime(s *script.Step, last time.Duration) (at time.Duration, dependsOnReady bool) {
+// acted at the time previous. The second result reports whether the time depends on when the cluster is ready.
+func (h *Harness) dueTime(s *script.Step, previous time.Duration) (at time.Duration, dependsOnReady bool) {
 	if !s.Relative {
-		return h.moved(s.At), h.countsFromReady(s.At)
+		return h.timeInRun(s.At), h.countsFromReady(s.At)
 	}
-	at = last + s.At
-	beganInStart := last < h.script.Ready+min(h.shift(), 0)
-	if beganInStart && h.countsFromReady(at) {
-		return at + h.shift(), true
+	at = previous + s.At
+	// A relative time moves with the previous step. It needs a shift of its own only if the cluster became ready between
+	// the two steps.
+	earlierReady := h.script.Ready + min(h.startShift(), 0) // of the recorded run and this run
+	if previous < earlierReady && h.countsFromReady(at) {
+		return at + h.startShift(), true
 	}
 	return at, false
 }
 
 // awaitTime is called after the harness has waited until a step was due. If a slower start has moved the step
 // meanwhile, it waits longer. It returns the final time of the step.
-func (h *Harness) awaitTime(s *script.Step, last, due time.Duration) time.Duration {
-	if h.ready() == 0 {
+func (h *Harness) awaitTime(s *script.Step, previous, due time.Duration) time.Duration {
+	if !h.hasStarted() {
 		h.tooEarly = due
 	}
-	if _, dependsOnReady := h.dueTime(s, last); dependsOnReady {
+	if _, dependsOnReady := h.dueTime(s, previous); dependsOnReady {
 		h.awaitStart()
 	}
-	at, _ := h.dueTime(s, last)
+	at, _ := h.dueTime(s, previous)
 	if h.block.Status.Departed {
 		sleepUntil(at - lead)
 	}
@@ -126,7 +130,7 @@ func (h *Harness) awaitTime(s *script.Step, last, due time.Duration) time.Durati
 	}
 	written := s.At
 	if s.Relative {
-		written += last
+		written += previous
 	}
 	h.block.Status.Moved[s.Number] = at - written
 	return at
@@ -134,12 +138,12 @@ func (h *Harness) awaitTime(s *script.Step, last, due time.Duration) time.Durati
 
 // awaitStart waits until the cluster is ready. Windows stay open meanwhile.
 func (h *Harness) awaitStart() {
-	if h.ready() != 0 || h.gaveUp {
+	if h.hasStarted() || h.gaveUp {
 		return
 	}
 	h.prolongWindows(longPatience)
-	h.awaitRecorded(func() bool { return h.ready() != 0 })
-	h.prolongWindows(h.shift())
+	h.awaitRecorded(func() bool { return h.hasStarted() })
+	h.prolongWindows(h.startShift())
 }
 
 // awaitRecorded waits for a condition that held in the recorded run, and reports whether it holds before the timeout.
@@ -168,10 +172,10 @@ func (h *Harness) catchUp(s *script.Step, on spec.Set, due time.Duration) time.D
 	if atTrigger || h.gaveUp {
 		return due
 	}
-	hasStarted := h.ready() != 0
+	hadStarted := h.hasStarted()
 	at := due
-	// wait awaits a condition. In the recorded run that may have held from since until due, so the step then waits that
-	// long too.
+	// wait delays the step until a condition holds. In the recorded run, the condition may have held as early as since,
+	// which gave the cluster the time due-since to settle. So the step waits that much longer.
 	wait := func(since time.Duration, holds func() bool) {
 		if !holds() && h.awaitRecorded(holds) {
 			h.givePermits(permitsAfterFault)
@@ -186,10 +190,10 @@ func (h *Harness) catchUp(s *script.Step, on spec.Set, due time.Duration) time.D
 	if s.Achieved&scenario.FollowedWork != 0 {
 		wait(h.latestStart(), func() bool { return h.worked })
 	}
-	if s.Move().Kind != 0 { // the step is a fault
+	if isFault(s) { // it must not interrupt a call that has to succeed
 		wait(h.acted, func() bool { return !slices.ContainsFunc(h.running, (*call).succeededWhenRecorded) })
 	}
-	if hasStarted { // otherwise the delay is already a part of h.shift()
+	if hadStarted { // otherwise the delay is already a part of h.startShift()
 		h.late += at - due
 	}
 	h.block.Status.Moved[s.Number] += at - due
@@ -208,13 +212,13 @@ func (h *Harness) latestStart() time.Duration {
 	return latest
 }
 
-// extended returns until when a step waits for its trigger or its machines, given its usual deadline. The time
+// extendDeadline returns until when a step waits for its trigger or its machines, given its usual deadline. The time
 // that a slower start or restart takes does not count.
-func (h *Harness) extended(s *script.Step, usual time.Duration) time.Duration {
+func (h *Harness) extendDeadline(s *script.Step, usual time.Duration) time.Duration {
 	deadline := usual
-	if h.countsFromReady(usual) && h.ready() == 0 {
-		deadline = Now() + time.Second
-	} else if h.shift() > 0 {
+	if h.countsFromReady(usual) && !h.hasStarted() {
+		deadline = Now() + time.Second // the cluster is still starting; the caller asks again at that time
+	} else if h.startShift() > 0 {
 		deadline = h.ready() + h.script.Timeout
 	}
 	actedWhenRecorded := s.Achieved != 0 // so the step is not meant to time out
@@ -235,10 +239,10 @@ func (h *Harness) extended(s *script.Step, usual time.Duration) time.Duration {
 	return deadline
 }
 
-// prolong delays the end of the phase of faults, so that the phase lasts as long after the cluster's start as in the
+// delayEnd delays the end of the phase of faults, so that the phase lasts as long after the cluster's start as in the
 // recorded run. It is called at the written end.
-func (h *Harness) prolong() {
-	isStartLate := h.countsFromReady(h.end) && h.ready() == 0
+func (h *Harness) delayEnd() {
+	isStartLate := h.countsFromReady(h.end) && !h.hasStarted()
 	if !isStartLate && !h.block.Status.Departed {
 		return
 	}
@@ -246,14 +250,14 @@ func (h *Harness) prolong() {
 	if isStartLate {
 		h.awaitStart()
 	}
-	h.end = max(h.end, soonest(), h.moved(h.script.Until))
+	h.end = max(h.end, soonest(), h.timeInRun(h.script.Until))
 	for _, f := range h.faults {
 		if f.Window {
 			h.end = max(h.end, f.Until)
 		}
 	}
 	h.block.Status.FaultsEnd = h.end
-	h.block.Status.Moved[h.script.Length] = max(h.moved(h.script.Until)-h.script.Until, 0)
+	h.block.Status.Moved[h.script.Length] = max(h.timeInRun(h.script.Until)-h.script.Until, 0)
 	h.watchdog.Reset(h.untilStuck())
 	sleepUntil(h.end - lead)
 }

@@ -65,7 +65,7 @@ func (h *Harness) Run() {
 	h.closeOutages(h.end)
 	h.watchdog = time.AfterFunc(h.untilStuck(), h.stuck)
 	sleepUntil(h.end - lead)
-	h.prolong()
+	h.delayEnd()
 	h.healAll()
 	h.measure()
 	sleepUntil(h.end)

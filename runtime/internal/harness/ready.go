@@ -61,7 +61,7 @@ func (h *Harness) clusterReadySince() time.Duration {
 			continue
 		}
 		if l := &h.lives[m]; !l.up {
-			since = max(since, l.ended)
+			since = max(since, l.ended) // until then, the machine may have been starting
 			continue
 		}
 		ready := h.readySince(m)
@@ -80,27 +80,34 @@ func (h *Harness) clusterReadySince() time.Duration {
 	return since
 }
 
-// ready returns when the cluster was first ready, or 0. Nothing tells the harness that a server listens, so this has
-// to be called before a machine starts or ends.
+// ready returns when the cluster was first ready, or 0 if it has not been. The first call that finds it ready records
+// the time. The harness is not notified when a server listens, so it has to call ready before a machine starts or ends,
+// or it could miss that the cluster was ready.
 func (h *Harness) ready() time.Duration {
 	status := &h.block.Status
 	if status.Ready != 0 {
 		return status.Ready
 	}
 	if since := h.clusterReadySince(); since != 0 {
-		// It is rounded up so far that a step at this time, whose cue comes a little earlier, finds the cluster ready.
-		status.Ready = max(since+3*lead, h.tooEarly).Truncate(time.Millisecond) + time.Millisecond
+		// The harness prepares a step shortly before its time, by lead. The margin lets a step at the recorded time find
+		// the cluster ready even then. That time must also follow every step that has found the cluster starting.
+		const margin = 3 * lead
+		earliest := max(since+margin, h.tooEarly)
+		status.Ready = earliest.Truncate(time.Millisecond) + time.Millisecond
 		h.followStart()
 	}
 	return status.Ready
 }
+
+// hasStarted reports whether the cluster has been ready at any time.
+func (h *Harness) hasStarted() bool { return h.ready() != 0 }
 
 // noteServed is called with the present time if a server has answered a client.
 func (h *Harness) noteServed(now time.Duration) {
 	if h.served == 0 {
 		h.served = now
 	}
-	h.ready()
+	h.ready() // record the time, if this answer has made the cluster ready
 }
 
 // noteEffects records the effects of a step that is about to act on the given machines. It also marks the steps that
@@ -110,19 +117,22 @@ func (h *Harness) noteEffects(s *script.Step, on spec.Set, at time.Duration) {
 	status.Achieved[s.Number] = h.situation(on, at)
 	isActive := func(f script.Injection) bool { return f.Kind != abi.Reseed && f.Over() > at }
 	status.Disturbed[s.Number] = slices.ContainsFunc(h.faults, isActive)
-	if s.Move().Kind != 0 { // the step is a fault
+	if isFault(s) {
 		for _, c := range h.running {
 			status.Disturbed[c.step.Number] = true
 		}
 	}
 }
 
+// isFault reports whether a step injects a fault, unlike a call or a wait.
+func isFault(s *script.Step) bool { return s.Move().Kind != 0 }
+
 // situation returns the effects of a step that depend only on the state in which it finds the cluster.
 func (h *Harness) situation(on spec.Set, at time.Duration) (e scenario.Effects) {
 	if h.worked {
 		e |= scenario.FollowedWork
 	}
-	if h.ready() != 0 && h.meetsReady(on, at) {
+	if h.hasStarted() && h.meetsReady(on, at) {
 		e |= scenario.WasReady
 	}
 	return e
@@ -130,7 +140,7 @@ func (h *Harness) situation(on spec.Set, at time.Duration) (e scenario.Effects) 
 
 // meetsReady reports whether one of the given machines is ready at a time, while no server is starting.
 func (h *Harness) meetsReady(on spec.Set, at time.Duration) bool {
-	meets := on == spec.Clients
+	meets := on == spec.Clients // the clients are always ready
 	for m := 1; m < len(h.names); m++ {
 		if h.isStarting(m) {
 			return false

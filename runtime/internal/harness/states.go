@@ -67,7 +67,7 @@ func (h *Harness) awaitTrigger(s *script.Step, deadline time.Duration) bool {
 	}
 	awaitCue(deadline)
 	for waited := deadline; !h.came && s.Cue == script.Triggered; {
-		next := h.extended(s, deadline)
+		next := h.extendDeadline(s, deadline)
 		if next <= waited || h.came {
 			break
 		}

@@ -40,7 +40,7 @@ func (h *Harness) play() (end time.Duration) {
 		at = h.catchUp(s, from, at)
 		h.noteEffects(s, from, at)
 		if s.Cue >= script.RareWindow {
-			s.Closes = h.moved(s.Closes)
+			s.Closes = h.timeInRun(s.Closes)
 		}
 		if h.checkCostAtStep(i); s.Verb != scenario.Wait {
 			h.enter(control.Acting)
@@ -168,7 +168,7 @@ func (h *Harness) aim(s *script.Step) (from, to spec.Set, ok bool) {
 		h.resume(soonest(), 0)
 		now := Now()
 		if now >= deadline {
-			deadline = h.extended(s, usual)
+			deadline = h.extendDeadline(s, usual)
 		}
 		if now >= deadline {
 			record(abi.Record{Kind: abi.RecordVacant, Step: int32(s.Number)}, "", "")

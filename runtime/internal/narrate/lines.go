@@ -25,14 +25,14 @@ func (t *Timeline) Lines() (lines []string) {
 	}
 	n := t.narrator()
 	for i, e := range t.events {
-		s := e.harnessLog()
-		if node := n.actor(e, s); node != "" {
+		log := e.harnessLog()
+		if node := n.actor(e, log); node != "" {
 			add(Indent + "node " + node + " " + e.kind)
 		}
 		for _, x := range e.entries {
 			if x.action == logged {
 				add(x.text)
-			} else if i > 0 && n.isNews(x, s) { // facts before the first event are left out
+			} else if i > 0 && n.needsLine(x, log) { // facts before the first event are left out
 				add(Indent + n.factLine(x, e.kind))
 			}
 		}
@@ -42,33 +42,37 @@ func (t *Timeline) Lines() (lines []string) {
 
 // actor returns the name of the one node on which an event happens. It returns "" if there is no
 // such node, or if other lines say what the event does.
-func (n *narrator) actor(e *event, s harnessLog) string {
-	if e.kind == "" || s.acts || len(s.arrows) > 0 {
+func (n *narrator) actor(e *event, log harnessLog) string {
+	if e.kind == "" || log.hasAction || len(log.arrows) > 0 {
 		return ""
 	}
 	for _, x := range e.entries {
-		if x.action != logged && x.action != Refuse {
+		// A refused message is only a consequence. Any other fact says what the event does.
+		describesEvent := x.action != logged && x.action != Refuse
+		if describesEvent {
 			return ""
 		}
 	}
 	switch {
 	case len(e.nodes) == 1:
-		return n.numbers.name(e.nodes[0])
+		return n.byNumber.name(e.nodes[0])
 	case len(e.nodes) == 0 && e.picked != NoNode:
-		return n.indexes.name(e.picked)
+		return n.byIndex.name(e.picked)
 	}
 	return ""
 }
 
-// isNews reports whether the fact x needs a line, given what the harness has logged in the same event.
-func (n *narrator) isNews(x entry, s harnessLog) bool {
+// needsLine reports whether the fact x needs a line, given what the harness has logged in the same event.
+// It does not if the harness has probably described the fact itself.
+func (n *narrator) needsLine(x entry, log harnessLog) bool {
 	switch x.action {
 	case Take:
-		return len(s.arrows) == 0
+		return len(log.arrows) == 0
 	case Refuse:
 		return !n.logsArrows
 	}
-	return !s.notes && len(s.arrows) == 0
+	// The fact is a fault, which a harness describes in a line about a message or about no node.
+	return !log.hasNote && len(log.arrows) == 0
 }
 
 // droppingKind matches the kinds of event that take a message in order to drop it. The network cannot
@@ -87,7 +91,7 @@ func (n *narrator) factLine(x entry, kind string) string {
 	case Clear:
 		return "all messages in flight are lost"
 	}
-	message := n.indexes.name(x.from) + "->" + n.indexes.name(x.to) + " " + x.text
+	message := n.byIndex.name(x.from) + "->" + n.byIndex.name(x.to) + " " + x.text
 	switch {
 	case x.action == Duplicate:
 		return "duplicated " + message
@@ -107,7 +111,7 @@ func (n *narrator) factLine(x entry, kind string) string {
 func (n *narrator) namesIn(mask int) (names []string) {
 	for i := 0; mask>>i != 0; i++ {
 		if mask>>i&1 != 0 {
-			names = append(names, n.indexes.name(i))
+			names = append(names, n.byIndex.name(i))
 		}
 	}
 	return names

@@ -2,15 +2,20 @@ package narrate
 
 import "strconv"
 
-// A harness has up to three names for a node: its index in the network, its number in ijon.Node, and
-// its name in the log. For example, etcd/raft counts from 1 and the network from 0. An event that
-// uses two of the names shows how they correspond.
+// A harness identifies a node in up to three ways:
+//
+//   - by its index in the network, which counts from 0;
+//   - by its number, the argument of ijon.Node;
+//   - by its name in the lines that the harness logs.
+//
+// In etcd/raft, the node with index 0 has the number 1 and the name "1". A timeline shows only names, so this file
+// translates indexes and numbers to names. It learns how from the events that identify one node in two ways.
 
-// A naming translates one numbering of the nodes to the names in the timeline.
+// A naming translates the indexes of the nodes, or their numbers, to their names.
 type naming struct {
 	names       map[int]string
-	offset      int  // a node's name minus its number, if names are numeric
-	numeric     bool // a name is an integer, so offset is valid
+	numeric     bool // at least one name is an integer
+	offset      int  // what to add to an index or a number to get a numeric name
 	conflicting bool // two observations disagree, so the naming is not used
 }
 
@@ -33,11 +38,11 @@ func (m *naming) learn(node int, name string) {
 
 func (m *naming) known() bool { return len(m.names) > 0 && !m.conflicting }
 
-// hasOffset reports whether adding m.offset to a node's number gives its name.
+// hasOffset reports whether adding m.offset to an index or a number gives its name.
 func (m *naming) hasOffset() bool { return m.known() && m.numeric }
 
-// assume counts the nodes from first, unless the run has shown their names.
-func (m *naming) assume(first int) {
+// defaultTo gives an unknown naming the numeric names first, first+1 and so on. A known naming stays as it is.
+func (m *naming) defaultTo(first int) {
 	if !m.known() {
 		*m = naming{}
 		m.learn(0, strconv.Itoa(first))
@@ -56,109 +61,135 @@ func (m *naming) name(node int) string {
 	return "#" + strconv.Itoa(node)
 }
 
-// A narrator words facts in the terms of one harness.
+// A narrator describes what the network has done, with the harness's names for the nodes.
 type narrator struct {
-	indexes    naming // of the network
-	numbers    naming // of ijon.Node
-	logsArrows bool   // the harness logs messages itself
+	byIndex    naming
+	byNumber   naming
+	logsArrows bool // the harness logs messages itself, as in "a->b Vote"
 }
 
 // narrator returns a narrator that has learnt the names of the nodes from all events of the run.
 func (t *Timeline) narrator() *narrator {
 	n := new(narrator)
-	indexToNumber := t.numbering()
-	named := map[string]bool{} // the names in the harness's lines
+	loggedNames := map[string]bool{}
 	for _, e := range t.events {
-		s := e.harnessLog()
-		n.learn(s, e)
-		for name := range s.nodes {
-			named[name] = true
+		log := e.harnessLog()
+		n.learn(log, e)
+		for name := range log.nodes {
+			loggedNames[name] = true
 		}
-		for _, a := range s.arrows {
-			named[a.from] = true
-			named[a.to] = true
+		for _, a := range log.arrows {
+			loggedNames[a.from] = true
+			loggedNames[a.to] = true
 		}
 	}
-	if n.indexes.offset < 0 { // no node has a negative name, so a line was matched with the wrong node
-		n.indexes.conflicting = true
-		n.numbers.conflicting = true
+	if n.byIndex.offset < 0 { // no node has a negative name, so a line was matched with the wrong node
+		n.byIndex.conflicting = true
+		n.byNumber.conflicting = true
 	}
-	n.guessMissing(&indexToNumber, named, t.size)
+	n.guessMissing(t, loggedNames)
 	return n
 }
 
-// guessMissing fills in each naming that no event has shown. It derives one naming from the other if it can, and
-// otherwise guesses from the logged names whether the harness counts its size nodes from 0 or from 1.
-func (n *narrator) guessMissing(indexToNumber *naming, named map[string]bool, size int) {
-	if len(named) == 0 {
-		n.numbers.assume(0)
+// guessMissing fills in the namings that no event has shown. It tries the best evidence first, because a naming keeps
+// its first default.
+func (n *narrator) guessMissing(t *Timeline, loggedNames map[string]bool) {
+	logsNoNames := len(loggedNames) == 0
+	if logsNoNames {
+		n.byNumber.defaultTo(0) // the numbers serve as names
 	}
-	firstName := indexToNumber.offset + n.numbers.offset // of the node with index 0
-	switch {
-	case indexToNumber.known() && n.numbers.hasOffset() && firstName >= 0:
-		n.indexes.assume(firstName)
-	case len(named) == 0 || named["0"]:
-		n.indexes.assume(0)
-	case named[strconv.Itoa(size)]: // only a count from 1 gets that far
-		n.indexes.assume(1)
+
+	// Go from index 0 to its number, and from that number to its name.
+	firstNumber, hasFirstNumber := t.firstNumber()
+	if hasFirstNumber && n.byNumber.hasOffset() {
+		if firstName := firstNumber + n.byNumber.offset; firstName >= 0 {
+			n.byIndex.defaultTo(firstName)
+		}
 	}
-	if indexToNumber.known() && n.indexes.hasOffset() {
-		n.numbers.assume(n.indexes.offset - indexToNumber.offset)
+
+	// Among three nodes, the name "0" shows that names count from 0, and the name "3" that they count from 1.
+	if logsNoNames || loggedNames["0"] {
+		n.byIndex.defaultTo(0)
+	} else if loggedNames[strconv.Itoa(t.size)] {
+		n.byIndex.defaultTo(1)
+	}
+
+	// Go from a number to its index, and from that index to its name.
+	if hasFirstNumber && n.byIndex.hasOffset() {
+		n.byNumber.defaultTo(n.byIndex.offset - firstNumber)
 	}
 }
 
-// numbering returns the translation from the indexes of the network to the numbers of ijon.Node. It is not
-// known if the calls contradict each other, as when a harness names the sender or a default node.
-func (t *Timeline) numbering() (m naming) {
+// firstNumber returns the number of the node with index 0, and reports whether the run has shown it. It assumes that an
+// event which delivers a message calls ijon.Node for the receiver.
+func (t *Timeline) firstNumber() (first int, ok bool) {
 	numbers := map[int]bool{}
 	for _, e := range t.events {
 		if len(e.nodes) != 1 {
 			continue
 		}
-		numbers[e.nodes[0]] = true
-		if to := e.receiver(); to != NoNode {
-			m.learn(to, strconv.Itoa(e.nodes[0]))
+		number := e.nodes[0]
+		numbers[number] = true
+		index := e.receiver()
+		if index == NoNode {
+			continue
 		}
+		if ok && first != number-index {
+			return 0, false // the assumption is wrong, as when the harness passes the sender
+		}
+		first = number - index
+		ok = true
 	}
-	if t.size > 0 && numbers[t.size] && !m.numeric { // of three nodes, one has the number 3
-		m.assume(1)
+	if ok {
+		return first, t.canCountFrom(first, numbers)
+	}
+	// No delivery has shown it. But if one of three nodes has the number 3, the numbers cannot count from 0.
+	return 1, numbers[t.size] && t.canCountFrom(1, numbers)
+}
+
+// canCountFrom reports whether the numbers of the nodes may count from first. The network itself counts from 0, so that
+// needs no further evidence. Any other count must give each number an index within the network.
+func (t *Timeline) canCountFrom(first int, numbers map[int]bool) bool {
+	if first == 0 {
+		return true
 	}
 	for number := range numbers {
-		index := number - m.offset
-		inNetwork := 0 <= index && index < t.size
-		if m.offset < 0 || m.offset > 0 && !inNetwork {
-			m.conflicting = true
+		if index := number - first; index < 0 || index >= t.size {
+			return false
 		}
 	}
-	return m
+	return first > 0
 }
 
 // receiver returns the index of the node to which the event delivers its only message, or NoNode.
 func (e *event) receiver() int {
-	if taken := e.taken(); len(taken) == 1 && !droppingKind.MatchString(e.kind) {
-		return taken[0].to
+	if messages := e.dequeuedMessages(); len(messages) == 1 && !droppingKind.MatchString(e.kind) {
+		return messages[0].to
 	}
 	return NoNode
 }
 
 // learn matches the names that the harness has logged in an event with the event's messages and calls of ijon.Node.
-func (n *narrator) learn(s harnessLog, e *event) {
-	n.logsArrows = n.logsArrows || len(s.arrows) > 0
-	if taken := e.taken(); len(s.arrows) == len(taken) {
-		for i, a := range s.arrows {
-			n.indexes.learn(taken[i].from, a.from)
-			n.indexes.learn(taken[i].to, a.to)
+func (n *narrator) learn(log harnessLog, e *event) {
+	n.logsArrows = n.logsArrows || len(log.arrows) > 0
+
+	// If each message has a line such as "a->b Vote", the lines name the ends of the messages.
+	if messages := e.dequeuedMessages(); len(log.arrows) == len(messages) {
+		for i, a := range log.arrows {
+			n.byIndex.learn(messages[i].from, a.from)
+			n.byIndex.learn(messages[i].to, a.to)
 		}
 	}
-	if len(s.nodes) != 1 {
+
+	// If the other lines are about a single node, the event has happened on that node.
+	name, ok := log.onlyNode()
+	if !ok {
 		return
 	}
-	for name := range s.nodes {
-		if to := e.receiver(); to != NoNode && len(s.arrows) == 0 {
-			n.indexes.learn(to, name)
-		}
-		if len(e.nodes) == 1 {
-			n.numbers.learn(e.nodes[0], name)
-		}
+	if to := e.receiver(); to != NoNode && len(log.arrows) == 0 {
+		n.byIndex.learn(to, name)
+	}
+	if len(e.nodes) == 1 {
+		n.byNumber.learn(e.nodes[0], name)
 	}
 }

@@ -99,7 +99,8 @@ func Message(a Action, size, from, to int, msg interface{}) {
 	})
 }
 
-// Change records a change of the whole network. Only a Cut has sets of nodes.
+// Change records a change of the whole network. For a Cut, from and to are bit masks of nodes. A Cut that directly
+// follows its reverse is merged with it into one entry.
 func Change(a Action, from, to uint32) {
 	current.update(func(e *event) {
 		reverse := entry{action: Cut, from: int(to), to: int(from)}
@@ -133,8 +134,8 @@ func (t *Timeline) update(f func(*event)) {
 	f(t.events[len(t.events)-1])
 }
 
-// taken returns the messages that the event has taken from the network.
-func (e *event) taken() (messages []entry) {
+// dequeuedMessages returns the messages that the event has taken from the network.
+func (e *event) dequeuedMessages() (messages []entry) {
 	for _, x := range e.entries {
 		if x.action == Take {
 			messages = append(messages, x)
@@ -154,31 +155,40 @@ var (
 
 // A harnessLog summarizes what the harness has logged during an event.
 type harnessLog struct {
-	arrows []arrow         // the messages, from lines such as "a->b Vote"
-	nodes  map[string]bool // the nodes that its other lines are about
-	acts   bool            // a line says what a node does
-	notes  bool            // a line belongs to no node
+	arrows    []arrow         // the messages, from lines such as "a->b Vote"
+	nodes     map[string]bool // the nodes that its other lines are about
+	hasAction bool            // a line says what a node does
+	hasNote   bool            // a line belongs to no node
 }
 
 type arrow struct{ from, to string }
 
+// onlyNode returns the name in log.nodes, and reports whether there is exactly one.
+func (log harnessLog) onlyNode() (name string, ok bool) {
+	for name = range log.nodes {
+		break
+	}
+	return name, len(log.nodes) == 1
+}
+
 func (e *event) harnessLog() harnessLog {
-	s := harnessLog{nodes: map[string]bool{}}
+	log := harnessLog{nodes: map[string]bool{}}
 	for _, x := range e.entries {
 		if x.action != logged || engineLine.MatchString(x.text) {
 			continue
 		}
 		text := strings.TrimSpace(x.text)
 		if m := arrowLine.FindStringSubmatch(text); m != nil {
-			s.arrows = append(s.arrows, arrow{m[1], m[2]})
+			log.arrows = append(log.arrows, arrow{m[1], m[2]})
 		} else if m := nodeLine.FindStringSubmatch(text); m != nil {
-			s.nodes[m[1]] = true
-			s.acts = s.acts || m[2] == ""
+			log.nodes[m[1]] = true
+			isState := m[2] == ":"
+			log.hasAction = log.hasAction || !isState
 		} else if m := outputLine.FindStringSubmatch(text); m != nil {
-			s.nodes[m[1]] = true
+			log.nodes[m[1]] = true
 		} else {
-			s.notes = true
+			log.hasNote = true
 		}
 	}
-	return s
+	return log
 }

@@ -32,7 +32,7 @@ type Nodes interface {
 	Adopt(input []byte, o *Outcome) error
 	// Draw is like Run for a run that the harness's own search chooses.
 	Draw(o *Outcome) error
-	// Drawn returns the scenario of the latest call of Draw.
+	// Drawn returns the scenario of the latest run, which must come from Draw or Redraw.
 	Drawn() []byte
 	// Steering returns what the search has reached and tried.
 	Steering() *wire.Steering

@@ -21,6 +21,7 @@ const mostScalars = 32
 
 // Lost returns the scalars at and below the place where two views differ. They come from the first view, so they are
 // the values that the change may have lost. If that view has nothing or zero there, they come from the second view.
+// Trivial scalars, such as 1 and true, are omitted, and the list ends at about mostScalars.
 func (d *Difference) Lost() (all []Scalar) {
 	add := func(path, text string) {
 		if !isTrivial(text) {
@@ -39,7 +40,8 @@ func (d *Difference) Lost() (all []Scalar) {
 		keyIsName := n.Has(Keyed)
 		keyIsInBothViews := n == d.holder && d.inBoth
 		if isElement && !keyIsName && !keyIsInBothViews {
-			add(n.Path+" key", n.Key[1:len(n.Key)-1])
+			withoutBrackets := n.Key[1 : len(n.Key)-1]
+			add(n.Path+" key", withoutBrackets)
 		}
 	})
 	return all
