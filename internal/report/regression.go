@@ -19,7 +19,9 @@ func (o *Search) addTestCommand(d *doc.Document, f *campaign.Failure) {
 		d.Field("go test", "%s", o.goTest(f, goTest(o.Target.Package.Dir)))
 		return
 	}
-	// Plain go test cannot fail an annotation. With any other check, it was tried in vain, unless shrinking is off.
+	// Plain go test has not been seen to fail reliably: it has passed, its build has failed, or it was not tried, as
+	// for a failure that needs an annotation or a trigger. With shrinking off it is usually not tried at all, so only
+	// a failure that is known to need the instrumented copy gets the note.
 	goTestMayPass := f.InCopy || !o.Unshrunk
 	harnessWarns := f.Events || f.Scenario != "" // packages sim and nodes print this note in go test itself
 	if goTestMayPass && !harnessWarns {

@@ -30,7 +30,7 @@ func Why(why *campaign.Why, sources *source.Finder) string {
 	})
 }
 
-// visits formats how often a run visits an annotation. It is 0 for verbs such as max, whose visits are not counted.
+// visits formats how often a run visits an annotation. It returns "-" for 0, as for max, whose visits are not counted.
 func visits(n float64) string {
 	switch {
 	case n == 0:

@@ -47,11 +47,19 @@ func (t *Target) mayLack(s *judge.Scenario, state scenario.State) bool {
 	if state.Kind != scenario.Annotation || strings.HasPrefix(state.Name, ijon.FuncPrefix) {
 		return false
 	}
-	if revision.NumberedPlace(state.Name) != "" { // such as kv.open#2, whose number depends on the change
+	// The number in a name such as kv.open#2 depends on the change, so only a build with -changed can provide it.
+	isNumberedPlace := revision.NumberedPlace(state.Name) != ""
+	if isNumberedPlace {
+		if t.Info.Changed == "" {
+			return false
+		}
 		isFromSearchOfChange := s.Build.Changed != "" && strings.HasPrefix(s.Path, t.Dir)
-		return t.Info.Changed != "" && (s == t.Scenario || isFromSearchOfChange)
+		return s == t.Scenario || isFromSearchOfChange
 	}
 	isNamedPlace := revision.NamedPlace(state.Name) != "" // such as "kv.open: n++"
-	mayBeGuessed := t.Scenario != nil && repro.RecordsFailure(s.Scenario)
+
+	// A scenario that has failed has no typo, so a name that no annotation declares may have been guessed.
+	isReplay := t.Scenario != nil
+	mayBeGuessed := isReplay && repro.RecordsFailure(s.Scenario)
 	return isNamedPlace || mayBeGuessed
 }

@@ -59,7 +59,7 @@ func checkModule(ctx context.Context, m *patterns.Module) error {
 		if err != nil {
 			return err
 		}
-		allExcluded := p.excludes("Fuzz") && len(p.Targets) == 0
+		allExcluded := p.excludesFunc("Fuzz") && len(p.Targets) == 0
 		if !allExcluded {
 			return nil
 		}
@@ -74,8 +74,11 @@ func checkRuntime(ctx context.Context, m *patterns.Module) error {
 	if errors.As(err, new(modfile.ErrorList)) {
 		return fmt.Errorf("%w (correct the file, and run go -C %s mod tidy)", err, shellPath(root))
 	}
-	if err != nil || required != "" {
+	if err != nil {
 		return err
+	}
+	if required != "" { // go.mod requires a version of the runtime
+		return nil
 	}
 	if _, err := module.Go(ctx, m.Dir, "list", "-find", module.Runtime); err != nil { // a workspace may have it
 		return fmt.Errorf("the harness in %s does not load, as its go.mod has lost %s (restore the file from git, or run ijongo init -runtime -o %s)\n%w",
@@ -109,15 +112,16 @@ func checkSaved(ctx context.Context, in patterns.Package) error {
 	// A pattern such as ./... skips a package whose files are all excluded.
 	isSelected := in.Named || len(p.GoFiles)+len(p.TestGoFiles)+len(p.XTestGoFiles) > 0
 	for _, f := range failures {
-		if slices.Contains(p.Targets, f.test) {
+		if slices.Contains(p.Targets, f.fuzzFunc) {
 			continue
 		}
-		if !p.excludes(f.test + "(") {
+		if !p.excludesFunc(f.fuzzFunc + "(") {
 			return f.orphaned(p.Targets)
 		}
+		// The fuzz function exists, but is excluded. That is fine if the replay builds with the tags of the failure.
 		replaySetsTags := f.tags != "" && isSelected
 		if !replaySetsTags {
-			return fmt.Errorf("%s: build constraints exclude %s (%s)", quote.Line(f.Path), quote.Line(f.test), tagsAdvice)
+			return fmt.Errorf("%s: build constraints exclude %s (%s)", quote.Line(f.Path), quote.Line(f.fuzzFunc), tagsAdvice)
 		}
 	}
 	return nil
@@ -126,7 +130,7 @@ func checkSaved(ctx context.Context, in patterns.Package) error {
 // A savedFailure is a scenario in testdata, or an input that a search has saved there.
 type savedFailure struct {
 	judge.File
-	test     string          // the fuzz function that replays it; File.Test is the name of its directory
+	fuzzFunc string          // the fuzz function that replays it; File.Test is the name of its directory
 	tags     string          // the build tags of that replay
 	scenario *judge.Scenario // nil for an input
 }
@@ -138,10 +142,10 @@ func savedIn(dir string) (list []savedFailure) {
 		if f.Place == judge.Inputs {
 			text, _ := os.ReadFile(f.Path)
 			if note := args.NoteOf(text); !note.IsZero() {
-				list = append(list, savedFailure{File: f, test: f.Test, tags: note.Tags})
+				list = append(list, savedFailure{File: f, fuzzFunc: f.Test, tags: note.Tags})
 			}
 		} else if s, err := judge.ReadScenario(f.Path); err == nil {
-			list = append(list, savedFailure{File: f, test: cmp.Or(s.Test, f.Test), tags: s.Build.Tags, scenario: s})
+			list = append(list, savedFailure{File: f, fuzzFunc: cmp.Or(s.Test, f.Test), tags: s.Build.Tags, scenario: s})
 		}
 	}
 	return list
@@ -163,9 +167,9 @@ func (f savedFailure) orphaned(targets []string) error {
 	const format = "no fuzz function %q in this package (if it was renamed, %s; or else move or delete the file)"
 	if s := f.scenario; s != nil && s.Test != "" {
 		steps = append(steps, "write test "+successor+" here")
-		return s.Errorf(s.PosOf("test", s.Test), format, f.test, strings.Join(steps, " and "))
+		return s.Errorf(s.PosOf("test", s.Test), format, f.fuzzFunc, strings.Join(steps, " and "))
 	}
-	return fmt.Errorf("%s: "+format, quote.Line(f.Path), f.test, steps[0])
+	return fmt.Errorf("%s: "+format, quote.Line(f.Path), f.fuzzFunc, steps[0])
 }
 
 // A listedDir is a package that may have no file left to build.
@@ -183,8 +187,9 @@ func scanDir(ctx context.Context, dir string) (*listedDir, error) {
 	return &p, p.Scan()
 }
 
-// excludes reports whether build constraints exclude a file of p that has a line beginning with "func " and prefix.
-func (p *listedDir) excludes(prefix string) bool {
+// excludesFunc reports whether build constraints exclude a function of p whose declaration begins with prefix. The
+// prefix "Fuzz" matches any fuzz function, and "FuzzKV(" only one.
+func (p *listedDir) excludesFunc(prefix string) bool {
 	return slices.ContainsFunc(p.IgnoredGoFiles, func(name string) bool {
 		text, _ := os.ReadFile(filepath.Join(p.Dir, name)) // go list has just read it
 		return strings.Contains(string(text), "\nfunc "+prefix)

@@ -42,7 +42,7 @@ type Record struct {
 
 	// For a cluster, these fields need -long.
 	Summary []string `json:",omitempty"` // the conclusions, as sentences
-	Chances []int    `json:",omitempty"` // how many of Runs continuations fail after each step or event
+	Chances []int    `json:",omitempty"` // Chances[n] of Runs runs fail if they share the first n steps or events
 	Runs    int      `json:",omitempty"`
 }
 

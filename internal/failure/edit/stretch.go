@@ -68,8 +68,8 @@ func lengthened(s *scenario.Scenario, i int, to time.Duration) *scenario.Scenari
 	return c
 }
 
-// lasting are the verbs that may be an outage.
-var lasting = []scenario.Verb{scenario.Kill, scenario.PowerCut, scenario.Stop, scenario.Pause, scenario.Partition, scenario.Block}
+// outageVerbs are the verbs that can make an outage, in which a machine is down or cut off for a long time.
+var outageVerbs = []scenario.Verb{scenario.Kill, scenario.PowerCut, scenario.Stop, scenario.Pause, scenario.Partition, scenario.Block}
 
 // OutageStep returns the step that is best made a long outage, or -1. A search makes at most one outage in a run, so
 // an existing outage is chosen first. Otherwise it chooses the longest fault that can become an outage.
@@ -81,9 +81,9 @@ func OutageStep(s *scenario.Scenario) int {
 		if isOpen(step) {
 			step.For = openTime
 		}
-		canBeOutage := slices.Contains(lasting, step.Verb) && !step.When.Window() && step.Target.Kind != scenario.All
+		canBeOutage := slices.Contains(outageVerbs, step.Verb) && !step.When.Window() && step.Target.Kind != scenario.All
 		switch {
-		case step.For == scenario.Ever:
+		case step.For == scenario.Ever: // the scenario already has a fault that never ends
 			return -1
 		case step.Outage:
 			return i
@@ -110,8 +110,22 @@ func WithOutage(s *scenario.Scenario, i int, length time.Duration) *scenario.Sce
 
 // WithLongerWaits is like [WithLongerFaults], for the times between the steps.
 func WithLongerWaits(s *scenario.Scenario, factor float64) *scenario.Scenario {
-	const longestRun = time.Minute // waiting costs CPU time
-	limit := longestRun
+	factor = min(factor, largestWaitFactor(s))
+	c := s.Clone()
+	for i := range c.Steps {
+		step := &c.Steps[i]
+		scale(&step.At, factor, scenario.MaxDuration)
+		scale(&step.Delay, factor, scenario.MaxDuration)
+		if step.When.Window() {
+			scale(&step.When.Until, factor, scenario.MaxDuration)
+		}
+	}
+	return c
+}
+
+// largestWaitFactor returns the factor by which the waits of s may grow. It is at least 1.
+func largestWaitFactor(s *scenario.Scenario) float64 {
+	limit := time.Minute // for all waits together, because waiting costs CPU time
 	var total time.Duration
 	for i, step := range s.Steps {
 		if step.Relative || step.When != nil {
@@ -123,18 +137,7 @@ func WithLongerWaits(s *scenario.Scenario, factor float64) *scenario.Scenario {
 			limit = OrdinaryFault
 		}
 	}
-	largestFactor := max(1, float64(limit)/float64(total+1)) // total may be 0
-	factor = min(factor, largestFactor)
-	c := s.Clone()
-	for i := range c.Steps {
-		step := &c.Steps[i]
-		scale(&step.At, factor, scenario.MaxDuration)
-		scale(&step.Delay, factor, scenario.MaxDuration)
-		if step.When.Window() {
-			scale(&step.When.Until, factor, scenario.MaxDuration)
-		}
-	}
-	return c
+	return max(1, float64(limit)/float64(total+1)) // total may be 0
 }
 
 // WithWait returns a copy of s with wait inserted before step i. It returns s itself if s has the most steps allowed.
@@ -202,6 +205,7 @@ func SameTrigger(a, b scenario.Step) bool {
 }
 
 // Watching returns a scenario that follows s until step i is due, and then waits instead of acting. Its run shows what
+// the code goes on to do if the step does not disturb it.
 func Watching(s *scenario.Scenario, i int, wait time.Duration) *scenario.Scenario {
 	c := s.Clone()
 	c.Steps[i].Action = scenario.Action{}

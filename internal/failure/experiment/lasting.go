@@ -30,12 +30,16 @@ type narrowing struct {
 	narrow.Search
 }
 
+// gaveUp reports whether the search has ended before it found all the calls that the failure needs.
+func gaveUp(r narrow.Result) bool { return !r.Fails }
+
 // narrowingOf returns the narrowing for the given steps of s, or nil if the failure is too rare for experiments.
 func (q *inquiry) narrowingOf(s *scenario.Scenario, steps ...int) *narrowing {
 	p, steady := q.probeOf(q.unchanged(), steps[len(steps)-1])
 	if !steady {
 		return nil
 	}
+	// An experiment may pass by luck, so it is repeated with other random numbers after the instant from.
 	retry := func(x wire.Experiment, from time.Duration) bool {
 		x.SaltAt = from
 		for n := 1; n < p.tries; n++ {
@@ -64,19 +68,15 @@ func (q *inquiry) jointNarrowing(step int, verbs ...scenario.Verb) *narrowing {
 
 // lostMessage finds the one message that a network fault has to lose, or that a pause has to delay.
 func (q *inquiry) lostMessage(step int) *Cause {
-	marks := q.base.acted(step)
-	if len(marks) == 0 || len(q.Confirmed()) > 0 {
+	acted := q.base.acted(step)
+	if len(acted) == 0 || len(q.Confirmed()) > 0 {
 		return nil
 	}
 	s := q.Scenario
 	fate := "lost or late"
 	isPause := s.Steps[step].Verb == scenario.Pause
 	if isPause { // to the others, a paused machine is one whose messages are late
-		others := slices.DeleteFunc(append(slices.Clone(q.base.Machines), scenario.Clients), func(name string) bool { return onAny(marks, name) })
-		s = edit.Steps(s, func(s *scenario.Step) {
-			s.Verb = scenario.Partition
-			s.Other = scenario.Machines(others...)
-		}, step)
+		s = q.withPartitionForPause(step, acted)
 		fate = "late"
 	}
 	n := q.narrowingOf(s, step)
@@ -86,11 +86,22 @@ func (q *inquiry) lostMessage(step int) *Cause {
 	// Lost messages are sent again, so a failure that needs more than one mostly needs very many.
 	n.Most = 1
 	n.Earliest = false
-	c := n.messages(n.Find(), fate)
+	c := n.blameMessages(n.Find(), fate)
 	if c != nil && isPause {
 		c.Control += " These runs have no pause, so their times differ."
 	}
 	return c
+}
+
+// withPartitionForPause returns the scenario with a partition in place of the pause at a step. The partition separates
+// the machines on which the step has acted from the other machines and the clients.
+func (q *inquiry) withPartitionForPause(step int, acted []wire.Point) *scenario.Scenario {
+	all := append(slices.Clone(q.base.Machines), scenario.Clients)
+	others := slices.DeleteFunc(all, func(name string) bool { return onAny(acted, name) })
+	return edit.Steps(q.Scenario, func(s *scenario.Step) {
+		s.Verb = scenario.Partition
+		s.Other = scenario.Machines(others...)
+	}, step)
 }
 
 // lateMessages finds the messages that slow links and jitter have to delay.
@@ -99,31 +110,29 @@ func (q *inquiry) lateMessages(step int) *Cause {
 	if n == nil {
 		return nil
 	}
+	// If each step delays a single packet and none is needless, these packets are the answer, without a search.
 	mayDelayMore := func(i int) bool { return q.Scenario.Steps[i].Packet == 0 || slices.Contains(q.Needless, i) }
 	if slices.ContainsFunc(n.Steps, mayDelayMore) {
 		n.Most = max(n.Most, len(n.Steps))
-		return n.messages(n.Find(), "late")
+		return n.blameMessages(n.Find(), "late")
 	}
-	return n.messages(n.All(), "late")
+	return n.blameMessages(n.All(), "late")
 }
 
-// messages returns the cause that blames the messages of r, or nil if further runs do not confirm it. Fate says what
-// happens to the messages, such as "late".
-func (n *narrowing) messages(r narrow.Result, fate string) *Cause {
+// blameMessages returns the cause that blames the messages of r, or nil if further runs do not confirm it. Fate says
+// what happens to the messages, such as "late".
+func (n *narrowing) blameMessages(r narrow.Result, fate string) *Cause {
 	c := &Cause{Kind: Message, Change: "if every message is on time", Control: "No other message has to be " + fate + "."}
 	calls := n.confirmed(c, r, "message")
 	if calls == nil {
 		return nil
 	}
-	link := " from " + calls[0].Machine + " to " + calls[0].Name // named only if all messages share it
+	link := commonLink(calls)
 	for _, m := range calls {
-		if m.Machine != calls[0].Machine || m.Name != calls[0].Name {
-			link = ""
-		}
 		c.Places = append(c.Places, n.origin(r, m)...)
 	}
 	switch {
-	case !r.Fails:
+	case gaveUp(r):
 		c.Sentence = fmt.Sprintf("a message%s is %s, and so are the later ones that the same code sends", link, fate)
 	case len(calls) == 1:
 		c.Sentence = fmt.Sprintf("one message%s is %s", link, fate)
@@ -133,6 +142,18 @@ func (n *narrowing) messages(r narrow.Result, fate string) *Cause {
 	receiver := calls[len(calls)-1].Name
 	n.addEffect(c, "instead", func(s trait.Shared) bool { return s.Machine == receiver && !s.Observed() })
 	return c
+}
+
+// commonLink returns a phrase such as " from a to b" if all messages have that sender and receiver, and otherwise "".
+func commonLink(messages []narrow.Call) string {
+	sender := messages[0].Machine
+	receiver := messages[0].Name
+	for _, m := range messages {
+		if m.Machine != sender || m.Name != receiver {
+			return ""
+		}
+	}
+	return " from " + sender + " to " + receiver
 }
 
 // origin returns the place in the code that sends the message m of r. If the standard library sends it in a goroutine
@@ -183,7 +204,7 @@ func (q *inquiry) slowSyncs(step int) *Cause {
 	}
 	functions := strings.Join(functionsOf(c.Places), " and ")
 	switch {
-	case !r.Fails:
+	case gaveUp(r):
 		c.Sentence = fmt.Sprintf("an fsync in %s is slow, and so are the later ones that the same code makes", functions)
 	case len(calls) == 1:
 		c.Sentence = fmt.Sprintf("one fsync in %s is slow", functions)
@@ -208,7 +229,7 @@ func (q *inquiry) countErrors(c *Cause, first wire.Point) {
 		return
 	}
 	often := "repeatedly"
-	if r.Fails {
+	if !gaveUp(r) {
 		often = fmt.Sprintf("%d times", len(r.Calls))
 		c.Places = nil
 		for _, call := range r.Calls {
@@ -223,8 +244,8 @@ func (q *inquiry) countErrors(c *Cause, first wire.Point) {
 // confirmed checks with other seeds that runs fail if the faults affect the calls of r, and pass if they affect no
 // call. It records that in c, and returns the calls to blame, or nil.
 //
-// If r does not fail, the search has given up. Then the faults affect the first call of r and all later calls with the
-// same stack, and only that first call is returned.
+// If the search has given up, the faults affect the first call of r and all later calls with the same stack. Then
+// only that first call is returned.
 func (n *narrowing) confirmed(c *Cause, r narrow.Result, noun string) []narrow.Call {
 	if len(r.Calls) == 0 {
 		return nil
@@ -233,17 +254,13 @@ func (n *narrowing) confirmed(c *Cause, r narrow.Result, noun string) []narrow.C
 	calls := r.Calls
 	failing := variant{n.Run.Scenario, r.Experiment}
 	passing := variant{n.Run.Scenario, n.None()}
-	if !r.Fails {
+	if gaveUp(r) {
 		calls = calls[:1]
-		failing = passing
-		failing.Machine = calls[0].Machine
-		failing.Except = []uint32{calls[0].Hash}
-		failing.From = calls[0].Began
-		failing.Until = never
+		failing = n.affectingCallsLike(calls[0])
 	}
 	// The random numbers may change only after the last call, or the runs would make other calls.
 	luckFrom := calls[len(calls)-1].Began + time.Microsecond
-	if !r.Fails && !n.failsOnce(failing) && !n.Retry(failing.Experiment, luckFrom) {
+	if gaveUp(r) && !n.failsOnce(failing) && !n.Retry(failing.Experiment, luckFrom) {
 		n.note("No single %s was found that does the harm of step %d.", noun, c.Step)
 		return nil
 	}
@@ -254,6 +271,17 @@ func (n *narrowing) confirmed(c *Cause, r narrow.Result, noun string) []narrow.C
 		return nil
 	}
 	return calls
+}
+
+// affectingCallsLike returns the run in which the faults affect only first, and the later calls of its machine that
+// have the same stack.
+func (n *narrowing) affectingCallsLike(first narrow.Call) variant {
+	v := variant{n.Run.Scenario, n.None()}
+	v.Machine = first.Machine
+	v.Except = []uint32{first.Hash}
+	v.From = first.Began
+	v.Until = never
+	return v
 }
 
 func placeOf(role string, c narrow.Call) Place { return trail{Played: c.In}.place(role, c.Point) }

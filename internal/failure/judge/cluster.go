@@ -10,7 +10,9 @@ import (
 
 // The scenario of a cluster has a budget of n runs after the run with its own seed. These runs are costly, so the
 // scenario as written gets only as many seeds as its recorded rate of failure requires. Its variants get the rest of
-// the budget, and may exceed the budget by two thirds.
+// the budget, and may exceed the budget by two thirds. There are two kinds of variant. A rewritten scenario has
+// replacements for the triggers that no longer come (follow.go). A neighbor has a small change, such as a longer wait
+// (neighbors.go).
 
 const (
 	fewestToShare  = 10 // with a smaller budget, a scenario that passes as written gets no neighbors
@@ -25,13 +27,20 @@ const (
 	ifFromReadiness  = "if its times count from readiness"
 )
 
+// hasVariants reports whether s has steps to vary, and an expected failure to look for.
+func hasVariants(s *scenario.Scenario) bool { return s.Expect != "" && len(s.Steps) > 0 }
+
+// extraRuns returns by how many runs the variants may exceed a budget of n runs.
+func extraRuns(n int) int { return n * 2 / 3 }
+
 // seedsAsWritten returns how many of n runs go to the unchanged scenario. That is enough runs to show a failure that
 // is as frequent as recorded, and at least a quarter of n.
 func seedsAsWritten(s *scenario.Scenario, n int) int {
-	if s.Expect == "" || len(s.Steps) == 0 || n < fewestToShare {
+	if !hasVariants(s) || n < fewestToShare {
 		return n
 	}
-	enough := lab.Enough(lab.Rate{Hits: s.Fails, Runs: s.Seeds}.Least(), repro.ConfirmRule.Miss)
+	recorded := lab.Rate{Hits: s.Fails, Runs: s.Seeds}
+	enough := lab.Enough(recorded.Least(), repro.ConfirmRule.Miss)
 	return min(max(enough, n/4), n)
 }
 
@@ -43,10 +52,10 @@ func (j Judge) tryCluster(ctx context.Context, s *scenario.Scenario, v *Verdict,
 	}
 	// An edit of the code may have moved the expected failure. But only a scenario that is known to have failed is
 	// rewritten: in any other scenario, a trigger that does not come may be a typo.
-	mayHaveMoved := s.Expect != "" && len(s.Steps) > 0 && v.Departure == ""
-	mayFollow := mayHaveMoved && repro.RecordsFailure(s)
+	mayHaveMoved := hasVariants(s) && v.Departure == ""
+	mayRewrite := mayHaveMoved && repro.RecordsFailure(s)
 	f := &follower{Judge: j, scenario: s}
-	if mayFollow {
+	if mayRewrite {
 		if err := f.rewrite(ctx, v); err != nil {
 			return err
 		}
@@ -59,23 +68,23 @@ func (j Judge) tryCluster(ctx context.Context, s *scenario.Scenario, v *Verdict,
 			return err
 		}
 	}
-	if mayFollow && v.lacksTrigger() {
+	if mayRewrite && v.lacksTrigger() {
 		v.Why = withoutLongList(v.Why, v.Missed)
 	}
 	v.beyondLimits = v.beyondLimits || f.beyondLimits
 
 	passes := v.Result == Fixed
 	isRewritten := len(f.remarks) > 0
-	needsNeighbors := (mayHaveMoved && passes) || (mayFollow && !v.refused)
+	needsNeighbors := (mayHaveMoved && passes) || (mayRewrite && !v.refused)
 	switch {
 	case isRewritten && !passes:
 		return f.tryRewritten(ctx, s, v, max(n, fewestToFollow))
 	case needsNeighbors && n >= fewestToShare:
 		f.scenario = s // discard any rewriting
 		f.moves = nil
-		unspent := 1 + n - v.Tried
-		return f.tryNeighbors(ctx, s, v, max(unspent, n*2/3))
-	case mayFollow && passes && len(v.Doubtful) > 0:
+		unspent := 1 + n - v.Tried // v.Tried includes the run with the scenario's own seed
+		return f.tryNeighbors(ctx, s, v, max(unspent, extraRuns(n)))
+	case mayRewrite && passes && len(v.Doubtful) > 0:
 		// Even a small budget must rule out that the scenario passes only because the servers now start later.
 		later := variantsOf(ifFromReadiness, fromReadiness(s, v.Outcome.Played)...)
 		return j.tryVariants(ctx, s, withSeeds(later, v, len(later)), v)
@@ -90,7 +99,7 @@ func (f *follower) tryRewritten(ctx context.Context, s *scenario.Scenario, v *Ve
 	}
 	f.insertWaits()
 	spent := v.Tried + f.runs
-	runs := max(n*5/3-spent, n*2/3)
+	runs := extraRuns(n) + max(n-spent, 0)
 	mostReplacements := runs * 3 / 4 // the neighbors get the rest
 	replacements := f.replacements(mostReplacements)
 	wanted := len(replacements) * seedsAsWritten(s, n)

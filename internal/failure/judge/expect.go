@@ -23,15 +23,15 @@ var (
 	// plainName matches the words at the start of a text, such as "lost write: " in "lost write: key 7".
 	plainName = regexp.MustCompile(`^[\pL' -]+($|[,:] )`)
 
-	// removable matches the failures whose checks a harness may drop, unless it has [StrictScenarios].
-	removable = regexp.MustCompile(`^(never |unreachable |panic\b|` + wire.ExitCheck + `)| anomaly\b`)
+	// optionalCheck matches the failures whose checks a harness may drop, unless it has [StrictScenarios].
+	optionalCheck = regexp.MustCompile(`^(never |unreachable |panic\b|` + wire.ExitCheck + `)| anomaly\b`)
 
 	// codeName matches a name from a stack or a view, such as go.etcd.io/bbolt or (*Log).Append.
 	codeName = regexp.MustCompile(`^\S*[.(]\S*$`)
 
-	// variable matches what separates the constant parts of a message: the marks between wrapped errors, quotes,
+	// variablePart matches what separates the constant parts of a message: the marks between wrapped errors, quotes,
 	// single letters, which may be machines, and words with a digit, a dot or a slash.
-	variable = regexp.MustCompile(`[,:]( |$)|".*?"|(^| )\pL[,:]?( |$)|\S*[0-9./]\S*|\S*'( |$)`)
+	variablePart = regexp.MustCompile(`[,:]( |$)|".*?"|(^| )\pL[,:]?( |$)|\S*[0-9./]\S*|\S*'( |$)`)
 
 	// notInKey matches the parts of a log line that the key of its failure may omit, such as a level or a number.
 	notInKey = regexp.MustCompile(`(?i)[^\pL ]|err|warn|fatal|panic|crit`)
@@ -39,16 +39,19 @@ var (
 
 // expectNeedsCheck reports whether s may pass only while the harness still has the check in its line "expect".
 func (j Judge) expectNeedsCheck(s *scenario.Scenario) bool {
-	hasFailed := s.Run != 0 || s.Seeds > 0
-	switch {
-	case s.OfNodes:
+	if s.OfNodes { // a node can panic, end the process or fail the test without any check
 		isTestFailure := strings.HasPrefix(s.Expect, string(wire.Failed)+" ")
 		return !repro.ExpectsPanic(s) && !endsProcess.MatchString(s.Expect) && !isTestFailure
-	case !hasFailed || strings.HasPrefix(s.Expect, "out of memory"):
+	}
+	hasFailed := s.Run != 0 || s.Seeds > 0 // it has a line "run" or "fails"
+	if !hasFailed || strings.HasPrefix(s.Expect, "out of memory") {
 		return false
-	case j.Has(StrictScenarios):
+	}
+	if j.Has(StrictScenarios) {
 		return true
-	case removable.MatchString(s.Expect):
+	}
+	// A harness that requires an earlier runtime keeps the laxer rules of that runtime.
+	if optionalCheck.MatchString(s.Expect) {
 		return false
 	}
 	mayNameCheck := j.Has(StaleScenarios) && plainName.MatchString(s.Expect)
@@ -65,19 +68,25 @@ func (j Judge) impliesCheck(s *scenario.Scenario, declared []string) bool {
 		if !isForbid {
 			return check == wire.ExitCheck && repro.ExpectsPanic(s)
 		}
-		line, expectsKey := strings.CutPrefix(s.Expect, wire.ForbiddenCheck)
-		if strings.Contains(line, forbidden) {
-			return true
-		}
-		keyMayOmitText := notInKey.MatchString(forbidden) || !j.Has(StrictScenarios)
-		return expectsKey && keyMayOmitText
+		return j.mayExpectForbidden(s, forbidden)
 	})
+}
+
+// mayExpectForbidden reports whether s may expect the failure of a log line that contains the forbidden text.
+func (j Judge) mayExpectForbidden(s *scenario.Scenario, forbidden string) bool {
+	line, expectsKey := strings.CutPrefix(s.Expect, wire.ForbiddenCheck)
+	if strings.Contains(line, forbidden) {
+		return true
+	}
+	// The key of a failure has only a part of its log line, so it may lack a forbidden text such as "ERROR".
+	keyMayOmitText := notInKey.MatchString(forbidden) || !j.Has(StrictScenarios)
+	return expectsKey && keyMayOmitText
 }
 
 // hasMessage reports whether the code can still fail with a message that contains the text that s expects. It returns
 // true if that cannot be decided.
 func (j Judge) hasMessage(ctx context.Context, s *scenario.Scenario) (bool, error) {
-	if symptom.NamesOwnCheck(s.Expect) {
+	if symptom.NamesOwnCheck(s.Expect) { // the text names a check, and is no message
 		return false, nil
 	}
 	if j.Code.HasMessage == nil || codeName.MatchString(s.Expect) {
@@ -100,7 +109,7 @@ func (j Judge) hasMessage(ctx context.Context, s *scenario.Scenario) (bool, erro
 // counts only if there is nothing longer.
 func phrasesOf(message string) []string {
 	var phrases, words []string
-	for _, part := range variable.Split(message, -1) {
+	for _, part := range variablePart.Split(message, -1) {
 		part = strings.TrimSpace(part)
 		if strings.Contains(part, " ") {
 			phrases = append(phrases, part)

@@ -26,13 +26,23 @@ type follower struct {
 	moves        []move
 	remarks      []string // explain each change to the user
 	hasWaited    bool     // a longer timeout has been tried
-	beyondLimits bool     // a census has had worse faults than the harness lets a search choose
+	beyondLimits bool     // a run of the method census has had worse faults than a search may choose
 }
+
+// noStep is returned in place of a step's index if no trigger is lost.
+const noStep = -1
 
 // A move has the candidates for the lost trigger of a step.
 type move struct {
 	step int
 	place.Result
+}
+
+// alternatives returns the candidates other than the first, which [follower.apply] puts into the scenario. The scenario
+// can pass with a replacement, but it can only fail with a lookalike.
+func (m move) alternatives() (replacements, lookalikes []*scenario.Trigger) {
+	end := max(m.Replacements, 1)
+	return m.Triggers[1:end], m.Triggers[end:]
 }
 
 func (f *follower) readOutline() (err error) {
@@ -44,10 +54,11 @@ func (f *follower) readOutline() (err error) {
 
 // census runs s, and records the states and places that it visits. The run does not count for a verdict, because
 // recording may change a run.
-func (f *follower) census(ctx context.Context, s *scenario.Scenario, by *wire.Shortcut) (o wire.Outcome, err error) {
-	request := wire.Request{Input: s.Format(), Census: true, Touch: true, Shortcut: by}
+func (f *follower) census(ctx context.Context, s *scenario.Scenario, shortcut *wire.Shortcut) (o wire.Outcome, err error) {
+	request := wire.Request{Input: s.Format(), Census: true, Touch: true, Shortcut: shortcut}
 	for o, err = range f.Ask(ctx, slices.Values([]wire.Request{request})) {
-		if o.Played == nil || o.Played.Refused == nil {
+		isRefused := o.Played != nil && o.Played.Refused != nil
+		if !isRefused {
 			f.runs++
 		}
 		if o.Played != nil && o.Played.BeyondLimits {
@@ -108,16 +119,18 @@ func (f *follower) follow(ctx context.Context) error {
 	}
 	for f.runs < mostRuns {
 		step, o, err := f.firstLost(ctx)
-		if step < 0 && o.Fault == wire.OK && o.Played != nil { // all triggers come, but a file may be gone
+		if step == noStep && o.Fault == wire.OK && o.Played != nil { // all triggers come, but a file may be gone
 			f.dropFiles(o.Played.Idle)
 		}
 		isLostAgain := slices.ContainsFunc(f.moves, func(m move) bool { return m.step == step })
-		if err != nil || step < 0 || isLostAgain {
+		if err != nil || step == noStep || isLostAgain {
 			return err
 		}
 		result := place.NewSurvey(f.scenario, step, o, f.Description, f.program).Follow()
+		// Unless its place has clearly moved or is needless, a trigger that has timed out may just come later now.
+		timedOut := o.Played.Missed != nil
 		hasMoved := result.Replacements != 0 && !result.Removed
-		mayBeLate := o.Played.Missed != nil && !result.Needless && !hasMoved
+		mayBeLate := timedOut && !result.Needless && !hasMoved
 		if mayBeLate {
 			came, err := f.waitLonger(ctx, step)
 			if err != nil {
@@ -135,27 +148,27 @@ func (f *follower) follow(ctx context.Context) error {
 	return nil
 }
 
-// lostStep returns the step of s whose trigger a run has refused or missed, or -1.
+// lostStep returns the step of s whose trigger a run has refused or missed, or noStep.
 func lostStep(s *scenario.Scenario, o wire.Outcome) int {
 	if o.Played == nil {
-		return -1
+		return noStep
 	}
 	m := cmp.Or(o.Played.Refused, o.Played.Missed)
 	if m == nil || m.Step < 0 {
-		return -1
+		return noStep
 	}
 	trigger := s.Steps[m.Step].When
 	if trigger == nil || repro.PosOf(s, m) != trigger.Pos { // the mistake is elsewhere in the step
-		return -1
+		return noStep
 	}
 	return m.Step
 }
 
-// firstLost returns the first step whose trigger does not come, or -1, and a census that shows what has come instead.
+// firstLost returns the first step whose trigger is lost, or noStep, and a census that shows what has come instead.
 func (f *follower) firstLost(ctx context.Context) (int, wire.Outcome, error) {
 	o, err := f.census(ctx, f.scenario, nil)
 	step := lostStep(f.scenario, o)
-	if err != nil || step < 0 || o.Played.Refused == nil {
+	if err != nil || step == noStep || o.Played.Refused == nil {
 		return step, o, err
 	}
 	// The harness has refused to run the scenario. For a census, a plain wait takes the place of the step.
@@ -219,27 +232,37 @@ func (f *follower) apply(m move) bool {
 // insertWaits handles system calls that have moved to another goroutine. Before each such trigger, it inserts steps
 // that wait for the former callers; see [place.Result.After]. That renumbers the steps, so it must follow all remarks.
 func (f *follower) insertWaits() {
-	it := scenario.Target{Kind: scenario.It} // the machine on which the previous trigger has come
 	for i := range f.moves {
 		m := &f.moves[i]
-		if len(m.After) == 0 || len(f.scenario.Steps)+len(m.After) > scenario.MaxSteps {
-			continue
+		hasRoom := len(f.scenario.Steps)+len(m.After) <= scenario.MaxSteps
+		if len(m.After) > 0 && hasRoom {
+			f.waitForCallers(m)
 		}
-		on := m.Triggers[0].On
-		for _, entry := range m.After {
-			at := m.step
-			f.scenario = edit.WithWait(f.scenario, at, scenario.Step{When: &scenario.Trigger{State: entry, On: on, Nth: 1}})
-			for j := range f.moves {
-				if f.moves[j].step >= at {
-					f.moves[j].step++
-				}
-			}
-			on = it
+	}
+}
+
+// waitForCallers inserts the waits of one move. The first wait selects the machine, and the later triggers have to
+// come on that same machine, which a scenario calls "it".
+func (f *follower) waitForCallers(m *move) {
+	it := scenario.Target{Kind: scenario.It}
+	on := m.Triggers[0].On
+	for _, entry := range m.After {
+		f.insertWait(m.step, &scenario.Trigger{State: entry, On: on, Nth: 1})
+		on = it
+	}
+	for _, t := range m.Triggers {
+		t.On = it
+	}
+	f.scenario = edit.Recued(f.scenario, m.step, m.Triggers[0])
+}
+
+// insertWait inserts a step that waits for t at the given index, and renumbers the moves from there on.
+func (f *follower) insertWait(at int, t *scenario.Trigger) {
+	f.scenario = edit.WithWait(f.scenario, at, scenario.Step{When: t})
+	for i := range f.moves {
+		if f.moves[i].step >= at {
+			f.moves[i].step++
 		}
-		for _, t := range m.Triggers {
-			t.On = it
-		}
-		f.scenario = edit.Recued(f.scenario, m.step, m.Triggers[0])
 	}
 }
 
@@ -266,20 +289,25 @@ func (f *follower) remark(step int, format string, args ...any) {
 // can pass for the scenario only if every lost trigger has a replacement, and no combination is left out.
 func (f *follower) replacements(n int) []Variant {
 	all := []*scenario.Scenario{f.scenario}
-	standsIn := strings.Join(f.remarks, "\n")
+	canPass := true
 	for _, m := range f.moves {
 		before := all
-		for _, t := range m.Triggers[1:max(m.Replacements, 1)] { // f.scenario has the first replacement already
+		others, _ := m.alternatives()
+		for _, t := range others {
 			for _, s := range before {
 				all = append(all, edit.Recued(s, m.step, t))
 			}
 		}
 		if m.Replacements == 0 || len(all) > n {
-			standsIn = ""
+			canPass = false
 		}
 		all = all[:min(len(all), n)]
 	}
 	variants := variantsOf(atAnotherPlace, all...)
+	if !canPass {
+		return variants
+	}
+	standsIn := strings.Join(f.remarks, "\n")
 	for i := range variants {
 		variants[i].StandsIn = standsIn
 	}
@@ -290,7 +318,7 @@ func (f *follower) replacements(n int) []Variant {
 func (f *follower) lookalikes() (all []Variant) {
 	const most = 20 // more than there are runs for
 	for _, m := range slices.Backward(f.moves) {
-		rest := m.Triggers[max(m.Replacements, 1):]
+		_, rest := m.alternatives()
 		for _, t := range rest[:min(len(rest), most)] {
 			all = append(all, Variant{Scenario: edit.Recued(f.scenario, m.step, t), How: atAnotherPlace})
 		}

@@ -97,17 +97,22 @@ func (f *follower) otherPlaces(ctx context.Context) (around, working []Variant, 
 			survey := place.NewSurvey(s, i, o, f.Description, f.program)
 			working = inTurns(delayedAt(s, i, survey.Unlocks()), atWork(s, i, survey.LaterWork()))
 		}
-		var moved []Variant
-		for _, t := range repro.CueOf(s, i, o.Played).Around(most) {
-			c := edit.Recued(s, i, t)
-			if t.Kind == scenario.Syscall { // the call is near the time of the action, which includes the delay
-				c.Steps[i].Delay = 0
-			}
-			moved = append(moved, Variant{Scenario: c, How: atAnotherPlace})
-		}
-		lists = append(lists, moved)
+		nearby := repro.CueOf(s, i, o.Played).Around(most)
+		lists = append(lists, movedTo(s, i, nearby))
 	}
 	return inTurns(lists...), working, nil
+}
+
+// movedTo returns a variant for each trigger, in which step i acts at that trigger.
+func movedTo(s *scenario.Scenario, i int, triggers []*scenario.Trigger) (all []Variant) {
+	for _, t := range triggers {
+		c := edit.Recued(s, i, t)
+		if t.Kind == scenario.Syscall { // the call is near the time of the action, which includes the delay
+			c.Steps[i].Delay = 0
+		}
+		all = append(all, Variant{Scenario: c, How: atAnotherPlace})
+	}
+	return all
 }
 
 // atWork returns two variants for each statement. In the first, step i waits for the statement and then for its own
@@ -161,29 +166,41 @@ func otherPackets(s *scenario.Scenario, p *wire.Played) []Variant {
 	)
 }
 
-// otherMachines returns variants that swap the victim, which is the last server that a fault names, with each other
-// server. The clients may no longer use the victim, or another server may have its role.
+// otherMachines returns variants that swap the victim of the last fault with each other server. The clients may no
+// longer use the victim, or another server may have its role.
 func otherMachines(s *scenario.Scenario, p *wire.Played) (all []Variant) {
 	if isHarsh(s, p) || len(p.Manual) > 0 { // only its author knows which machines can bear such steps
 		return nil
 	}
-	var victim string
-	for _, step := range s.Steps {
-		names := slices.Concat(step.Target.Names, step.Other.Names)
-		if step.When != nil {
-			names = append(names, step.When.On.Names...)
-		}
-		isServer := func(name string) bool { return name != scenario.Clients }
-		if at := slices.IndexFunc(names, isServer); at >= 0 && edit.IsFault(step) {
-			victim = names[at]
-		}
+	victim, ok := lastVictim(s)
+	if !ok {
+		return nil
 	}
 	for _, other := range p.Machines {
-		if victim != "" && other != victim {
+		if other != victim {
 			all = append(all, Variant{Scenario: edit.Swapped(s, victim, other), How: "on another machine"})
 		}
 	}
 	return all
+}
+
+// lastVictim finds the last fault that names a server, and returns the first server that it names.
+func lastVictim(s *scenario.Scenario) (victim string, ok bool) {
+	for _, step := range slices.Backward(s.Steps) {
+		if !edit.IsFault(step) {
+			continue
+		}
+		names := slices.Concat(step.Target.Names, step.Other.Names)
+		if step.When != nil {
+			names = append(names, step.When.On.Names...)
+		}
+		for _, name := range names {
+			if name != scenario.Clients {
+				return name, true
+			}
+		}
+	}
+	return "", false
 }
 
 // withNewMachines handles machines that were added to the harness after s was saved, and that could route around a
@@ -242,7 +259,7 @@ func otherTimes(s *scenario.Scenario, p *wire.Played) (all []Variant) {
 		if !isHarsh(s, p) {
 			c = edit.WithLongerFaults(c, factor, p.LongestOutage)
 		}
-		if !isHarsh(s, p) || factor > 1 {
+		if !isHarsh(s, p) || factor > 1 { // shorter waits would leave less time to recover
 			all = append(all, Variant{Scenario: c, How: "with other waits"})
 		}
 	}
@@ -263,7 +280,7 @@ func fromReadiness(s *scenario.Scenario, p *wire.Played) []*scenario.Scenario {
 		}
 	}, edit.Acting(s)...)
 	hasTimedSteps := !bytes.Equal(shifted.Format(), waiting.Format())
-	if !hasTimedSteps && edit.Triggered(s.Steps[0]) {
+	if !hasTimedSteps && edit.Triggered(s.Steps[0]) { // no step depends on the time of the start
 		return nil
 	}
 	return []*scenario.Scenario{shifted, waiting}

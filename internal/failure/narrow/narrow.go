@@ -66,7 +66,8 @@ func (s *Search) All() Result {
 	verb := s.Run.Steps[s.Steps[0]].Verb
 	delaysPackets := verb == scenario.Slow || verb == scenario.Jitter
 	for _, p := range s.exposed(r.Played) {
-		if p.Late > 0 || !delaysPackets {
+		wasOnTime := delaysPackets && p.Late <= 0
+		if !wasOnTime {
 			r.Calls = append(r.Calls, Call{p, r.Played})
 		}
 	}
@@ -97,25 +98,35 @@ func (s *Search) Find() Result {
 	}
 	var from time.Duration
 	for !r.Fails && len(r.Calls) < s.Most {
-		// Find the last call from which on the faults still cause the failure. The failure needs that call.
-		rest := slices.DeleteFunc(s.exposed(r.Played), func(p wire.Point) bool { return p.Began < from || p.Began >= until })
-		failsFrom := func(i int) bool {
-			x := r.Experiment
-			x.From = rest[i].Began
-			x.Until = until
-			return s.fails(x) || s.failsByLuck(x, rest[i])
-		}
-		if len(rest) == 0 {
+		candidates := slices.DeleteFunc(s.exposed(r.Played), func(p wire.Point) bool { return p.Began < from || p.Began >= until })
+		i, ok := s.firstNeeded(r, candidates, until)
+		if !ok {
 			break
 		}
-		if len(r.Calls) == 0 && !failsFrom(0) { // the run passes even if no call is spared
-			break
-		}
-		i, _ := lab.Edge(0, len(rest), failsFrom)
-		from = rest[i].Began + 1
-		r = s.keepFirst(r, rest[:i+1])
+		from = candidates[i].Began + time.Nanosecond
+		r = s.chooseEarliest(r, candidates[:i+1])
 	}
 	return r
+}
+
+// firstNeeded returns the index of the first candidate that the failure needs in addition to the calls of r. It lets
+// the faults meet all calls from one candidate up to the instant until, and moves that start ever later. The last
+// start with which the run still fails is a needed call.
+func (s *Search) firstNeeded(r Result, candidates []wire.Point, until time.Duration) (index int, ok bool) {
+	if len(candidates) == 0 {
+		return 0, false
+	}
+	failsFrom := func(i int) bool {
+		x := r.Experiment
+		x.From = candidates[i].Began
+		x.Until = until
+		return s.fails(x) || s.failsByLuck(x, candidates[i])
+	}
+	if len(r.Calls) == 0 && !failsFrom(0) { // the run passes even if no candidate is spared
+		return 0, false
+	}
+	index, _ = lab.Edge(0, len(candidates), failsFrom)
+	return index, true
 }
 
 // slack is how much later a call may come by luck, when earlier calls are spared.
@@ -128,9 +139,11 @@ func (s *Search) earliestEnd(all Result) time.Duration {
 		x.Until = end
 		return !s.fails(x)
 	}
-	last, found := lab.Edge(-1, len(all.Calls), func(i int) bool { return passesUntil(all.Calls[i].Began + 1) })
+	// Let the faults meet ever more calls, until the run fails. The search starts at -1, which stands for no call.
+	passesUpTo := func(i int) bool { return passesUntil(all.Calls[i].Began + time.Nanosecond) }
+	lastPassing, found := lab.Edge(-1, len(all.Calls), passesUpTo)
 	if found {
-		return all.Calls[last+1].Began + slack
+		return all.Calls[lastPassing+1].Began + slack
 	}
 	// The run has failed before a slow call returned, so the trail lacks that call. Bisect the time instead.
 	length := time.Duration(all.Played.Digest.Length)
@@ -138,16 +151,20 @@ func (s *Search) earliestEnd(all Result) time.Duration {
 	return time.Duration(n+1) * slack
 }
 
-// keepFirst adds the last of calls to r, as keep does. If the run then fails, a call just before it may cause the
-// failure too. With s.Earliest, keepFirst adds the first such call instead.
-func (s *Search) keepFirst(r Result, calls []wire.Point) Result {
+// chooseEarliest adds the last of calls to the chosen calls of r. If the run then fails, a call just before it may
+// cause the failure too. With s.Earliest, the first such call is added instead.
+func (s *Search) chooseEarliest(r Result, calls []wire.Point) Result {
 	last := calls[len(calls)-1]
-	next := s.keep(r, last)
+	next := s.choose(r, last)
+	if !s.Earliest || !next.Fails {
+		return next
+	}
 	for _, call := range slices.Backward(calls[:len(calls)-1]) {
-		if !s.Earliest || !next.Fails || call.Began < last.Began-2*slack {
+		isJustBefore := call.Began >= last.Began-2*slack
+		if !isJustBefore {
 			break
 		}
-		earlier := s.keep(r, call)
+		earlier := s.choose(r, call)
 		if !earlier.Fails {
 			break
 		}
@@ -156,8 +173,8 @@ func (s *Search) keepFirst(r Result, calls []wire.Point) Result {
 	return next
 }
 
-// keep returns the run in which the faults also meet a call that the run r has spared.
-func (s *Search) keep(r Result, call wire.Point) Result {
+// choose returns the run in which the faults also meet a call that the run r has spared.
+func (s *Search) choose(r Result, call wire.Point) Result {
 	x := r.Experiment
 	x.Chosen = append(slices.Clip(x.Chosen), call.Began)
 	next := s.record(x)
@@ -191,9 +208,11 @@ func (s *Search) exposed(p *wire.Played) (calls []wire.Point) {
 // mayMeet reports whether a fault may meet a call. The mark says when and where the fault has begun.
 func mayMeet(fault scenario.Action, mark, call wire.Point) bool {
 	isOver := fault.For > 0 && call.Began >= mark.At+fault.For
-	switch {
-	case call.Began == 0 || call.At < mark.At || isOver:
+	isSyscall := call.Began != 0 // a trail has other points too
+	if !isSyscall || call.At < mark.At || isOver {
 		return false
+	}
+	switch {
 	case fault.Verb == scenario.Partition: // it works in both directions; call.Name is the receiver
 		return call.IsMessage() && (call.Machine == mark.Machine || call.Name == mark.Machine)
 	case call.Machine != mark.Machine:

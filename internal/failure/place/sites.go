@@ -10,8 +10,8 @@ import (
 // A site is the entry of a function, or the place after one of its statements. Its Value is the text of the statement.
 type site struct {
 	scenario.State
-	reached  bool    // the run has visited it
-	likeness float64 // higher if it is more like the site of the old trigger
+	reached bool    // the run has visited it
+	score   float64 // higher if it is more like the site of the old trigger
 }
 
 // rewordedLikeness is the least likeness at which a statement counts as a reworded form of another.
@@ -24,13 +24,13 @@ func (v *Survey) sitesOf(f *function) (sites []site) {
 	}
 	for _, text := range f.source.Sites {
 		state := scenario.State{Kind: scenario.Func, Name: f.source.Name, Value: text}
-		sites = append(sites, site{State: state, reached: v.cue.Reaches(state)})
+		sites = append(sites, site{State: state, reached: v.visited.Reaches(state)})
 	}
 	return sites
 }
 
-// within returns the result for a state that was removed from f. The sites of f that the run has reached replace it.
-func (v *Survey) within(f *function) Result {
+// atSitesOf returns the result for a state that was removed from f. The reached sites of f replace it.
+func (v *Survey) atSitesOf(f *function) Result {
 	result := Result{Removed: true}
 	for _, s := range v.sitesOf(f) {
 		if s.reached {
@@ -43,41 +43,55 @@ func (v *Survey) within(f *function) Result {
 
 // followSite finds replacements for the site after a statement of the function n. An empty statement means its entry.
 func (v *Survey) followSite(n name, statement string) Result {
-	original := v.lookUp(n)
-	text, _ := scenario.SplitStatement(statement)
+	text := withoutOrdinal(statement)
 	sites := v.sitesLike(n, text)
-	var result Result
 	reached := filter(sites, func(s site) bool { return s.reached })
 	if len(reached) == 0 {
-		return result
+		return cannotPass(nil)
 	}
+	// A reworded statement is replaced by its best matches. A deleted statement has no good match, so a few more
+	// sites replace it.
 	best := reached[0]
-	bestText, _ := scenario.SplitStatement(best.Value)
-	isDeleted := likeness(text, bestText) < rewordedLikeness
+	isDeleted := likeness(text, withoutOrdinal(best.Value)) < rewordedLikeness
+	result := Result{Removed: isDeleted}
 	for _, s := range reached {
 		result.Triggers = append(result.Triggers, v.triggerAt(s.State))
-		if s.likeness == best.likeness || (isDeleted && result.Replacements < fewReplacements) {
+		needsMore := isDeleted && result.Replacements < fewReplacements
+		if s.score == best.score || needsMore {
 			result.Replacements++
 		}
 	}
-	result.Removed = isDeleted
-
-	// Nothing replaces the old site if it may still exist in code that the run has not reached.
-	stillExists := original != nil && slices.ContainsFunc(v.sitesOf(original), func(s site) bool {
-		withoutOrdinal, _ := scenario.SplitStatement(s.Value)
-		return s.Name == v.trigger.Name && (s.Value == statement || withoutOrdinal == statement)
-	})
-	mayBeUnreached := slices.ContainsFunc(sites, func(s site) bool {
-		if s.reached || s.likeness < best.likeness {
-			return false
-		}
-		return original == nil || likeness(text, s.Value) >= rewordedLikeness
-	})
-	functionHasNotRun := original != nil && !original.ran
-	if stillExists || mayBeUnreached || functionHasNotRun {
-		result.Replacements = 0
+	rivals := filter(sites, func(s site) bool { return !s.reached && s.score >= best.score })
+	if v.siteMayBeUnreached(n, statement, rivals) {
+		result.Replacements = 0 // so the scenario cannot pass
 	}
 	return result
+}
+
+// siteMayBeUnreached reports whether a statement of the function n may still exist in code that the run has not
+// reached. The rivals are the unreached sites that match the statement at least as well as any reached site.
+func (v *Survey) siteMayBeUnreached(n name, statement string, rivals []site) bool {
+	original := v.lookUp(n)
+	if original == nil { // the function is gone, so any rival may have its code
+		return len(rivals) > 0
+	}
+	if !original.ran {
+		return true
+	}
+	for _, s := range v.sitesOf(original) {
+		hasSameText := s.Value == statement || withoutOrdinal(s.Value) == statement
+		if s.Name == v.trigger.Name && hasSameText {
+			return true
+		}
+	}
+	text := withoutOrdinal(statement)
+	return slices.ContainsFunc(rivals, func(s site) bool { return likeness(text, s.Value) >= rewordedLikeness })
+}
+
+// withoutOrdinal returns the text of a statement without the number that distinguishes equal statements in a function.
+func withoutOrdinal(statement string) string {
+	text, _ := scenario.SplitStatement(statement)
+	return text
 }
 
 // sitesLike returns the sites to which a statement of the function n may have moved, the likeliest first. If that
@@ -90,19 +104,18 @@ func (v *Survey) sitesLike(n name, statement string) (sites []site) {
 			continue
 		}
 		relation := n.relation(f.name)
-		isRelated := relation == sameName || (original == nil && relation == sameType)
+		mayBeSameFunction := relation == sameName || (original == nil && relation == sameType)
 		textCounts := statement != "" || relation > unrelated // the entries of all functions have the same empty text
 		for _, s := range v.sitesOf(f) {
-			text, _ := scenario.SplitStatement(s.Value)
-			s.likeness = likeness(statement, text)
-			isReworded := textCounts && s.likeness >= rewordedLikeness
-			if isRelated || isReworded {
-				s.likeness += relationWeight * (float64(relation) + likeness(n.base, f.base))
+			s.score = likeness(statement, withoutOrdinal(s.Value))
+			isReworded := textCounts && s.score >= rewordedLikeness
+			if mayBeSameFunction || isReworded {
+				s.score += relationWeight * (float64(relation) + likeness(n.base, f.base))
 				sites = append(sites, s)
 			}
 		}
 	}
-	slices.SortStableFunc(sites, func(a, b site) int { return cmp.Compare(b.likeness, a.likeness) })
+	slices.SortStableFunc(sites, func(a, b site) int { return cmp.Compare(b.score, a.score) })
 	return sites
 }
 
@@ -110,14 +123,17 @@ func (v *Survey) sitesLike(n name, statement string) (sites []site) {
 // function or, if it is gone, the sites of the functions to which it may have been renamed.
 func (v *Survey) followFunction(n name) (result Result) {
 	if f := v.lookUp(n); f != nil {
-		return v.within(f)
+		return v.atSitesOf(f)
 	}
-	entries := v.followSite(n, "")
-	for i, entry := range entries.Triggers {
-		if entry.Value == "" {
-			result.Triggers = append(result.Triggers, v.within(v.lookUp(nameOf(entry.Name))).Triggers...)
+	// Look for the entry of the function, and expand each entry that is found to the sites of its function.
+	found := v.followSite(n, "")
+	for i, t := range found.Triggers {
+		isEntry := t.Value == ""
+		if isEntry {
+			renamed := v.lookUp(nameOf(t.Name))
+			result.Triggers = append(result.Triggers, v.atSitesOf(renamed).Triggers...)
 		}
-		if i < entries.Replacements {
+		if i < found.Replacements { // the sites of a replacement are replacements too
 			result.Replacements = len(result.Triggers)
 		}
 	}
@@ -128,15 +144,15 @@ func (v *Survey) followFunction(n name) (result Result) {
 // can pass only if each of these functions has a replacement.
 func (v *Survey) followAims() Result {
 	var replacements, others []*scenario.Trigger
-	allRun := true
+	allReplaced := true
 	for _, aim := range v.scenario.Build.Aims {
 		result := v.followFunction(nameOf(aim))
 		replacements = append(replacements, result.Triggers[:result.Replacements]...)
 		others = append(others, result.Triggers[result.Replacements:]...)
-		allRun = allRun && result.Replacements > 0
+		allReplaced = allReplaced && result.Replacements > 0
 	}
 	result := Result{Triggers: slices.Concat(replacements, others)}
-	if allRun {
+	if allReplaced {
 		result.Replacements = len(replacements)
 	}
 	return result

@@ -13,34 +13,49 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// followState finds replacements for a trigger that names an annotation.
+// followState finds replacements for a trigger that names an annotation, such as "when role = Leader".
 func (v *Survey) followState() Result {
-	t := v.trigger
-	if function, ok := strings.CutPrefix(t.Name, ijon.FuncPrefix); ok {
+	state := v.trigger.Name
+	if function, ok := strings.CutPrefix(state, ijon.FuncPrefix); ok {
 		return v.followSite(nameOf(function), "")
 	}
 	if v.isViolation() {
-		return Result{Needless: true, Removed: true}
+		return violationIsGone()
 	}
-	visits := filter(v.cue.States(), func(r wire.Record) bool { return v.isNamed(r.Name) })
-	annotation := slices.IndexFunc(v.harness.Annotations, func(a ijon.Annotation) bool { return a.StateName() == t.Name })
-	function := cmp.Or(revision.NumberedPlace(t.Name), revision.NamedPlace(t.Name))
-	hasAwaitedValue := func(r wire.Record) bool { return t.Value == "" || r.Text == t.Value }
-	switch {
-	case slices.ContainsFunc(visits, hasAwaitedValue):
-		return v.tooSeldom()
-	case len(visits) > 0: // the value is gone, or has another name
-		return Result{Triggers: v.atStates(visits), Replacements: len(visits), Removed: true}
-	case annotation >= 0: // the annotation exists, but the run has not visited it
-		return v.followAnnotation(v.harness.Annotations[annotation])
-	case function != "": // the name is that of a place in a function, such as "kv.open: n++"
+	visits := filter(v.visited.States(), func(r wire.Record) bool { return v.awaits(r.Name) })
+	if len(visits) > 0 {
+		return v.followVisited(visits)
+	}
+	for _, a := range v.harness.Annotations {
+		if a.StateName() == state {
+			return v.followUnvisited(a)
+		}
+	}
+	// The name of a generated annotation includes its function, as in "kv.open#2" or "kv.open: n++".
+	function := cmp.Or(revision.NumberedPlace(state), revision.NamedPlace(state))
+	if function != "" {
 		return v.followFunction(nameOf(function))
 	}
 	return v.followRenamed()
 }
 
-// isNamed reports whether the trigger names a state, with or without its group.
-func (v *Survey) isNamed(state string) bool {
+// violationIsGone returns the result for a step that waits for code that must be unreachable. A correct program never
+// gets there, so the step is left out.
+func violationIsGone() Result { return Result{Needless: true, Removed: true} }
+
+// followVisited follows an annotation that the run has visited, although the trigger has not come.
+func (v *Survey) followVisited(visits []wire.Record) Result {
+	awaitsAnyValue := v.trigger.Value == ""
+	hasAwaitedValue := func(r wire.Record) bool { return r.Text == v.trigger.Value }
+	if awaitsAnyValue || slices.ContainsFunc(visits, hasAwaitedValue) {
+		return v.atEarlierVisits()
+	}
+	// The awaited value is gone or renamed, so the values that did occur replace it.
+	return Result{Triggers: v.atStates(visits), Replacements: len(visits), Removed: true}
+}
+
+// awaits reports whether the trigger names a state, with or without its group.
+func (v *Survey) awaits(state string) bool {
 	return state == v.trigger.Name || strings.HasSuffix(state, "."+v.trigger.Name)
 }
 
@@ -50,46 +65,61 @@ func (v *Survey) isViolation() bool {
 	return check == string(ijon.VerbUnreachable)+" "+v.trigger.Name
 }
 
-// followAnnotation follows an annotation that the program has, and that the run has not visited.
-func (v *Survey) followAnnotation(a ijon.Annotation) Result {
-	if a.Verb == ijon.VerbUnreachable { // no correct run visits it
-		return Result{Needless: true, Removed: true}
+// followUnvisited follows an annotation that the program has, and that the run has not visited.
+func (v *Survey) followUnvisited(a ijon.Annotation) Result {
+	if a.Verb == ijon.VerbUnreachable {
+		return violationIsGone()
 	}
 	source := v.program.At(a.Pos)
-	if source == nil {
-		return Result{}
+	if source == nil { // the function around the annotation is unknown, so there is no place to try
+		return cannotPass(nil)
 	}
-	f := v.lookUp(nameOf(source.Name))
-	result := v.within(f)
+	enclosing := v.lookUp(nameOf(source.Name))
+	result := v.atSitesOf(enclosing)
 
 	// A fix may rightly make a bad state unreachable. But if the annotation marks work, such as a compaction, a run
 	// without that work tests nothing. An annotation is taken to mark work if it has no expression, stands just before
 	// a call, and is awaited before any fault.
-	line := source.LineOf(a.Pos)
-	precedesCall := slices.ContainsFunc(source.Calls, func(c outline.Call) bool { return c.Line == line || c.Line == line+1 })
 	followsFault := slices.ContainsFunc(v.scenario.Steps[:v.step], edit.IsFault)
-	marksWork := a.Expr == "" && precedesCall && !followsFault
-	if !f.ran || marksWork {
-		return Result{Triggers: result.Triggers} // without replacements, the scenario cannot pass
+	marksWork := a.Expr == "" && precedesCall(source, a) && !followsFault
+	if !enclosing.ran || marksWork {
+		return cannotPass(result.Triggers)
 	}
+	// If the step has no other place to act, it can be left out, provided that an earlier fault still tests the fix.
 	result.Needless = len(result.Triggers) == 0 && followsFault
 	return result
 }
 
-// followRenamed handles a state that the program no longer has. The candidates are the states that take the awaited
+// precedesCall reports whether f has a call on the line of an annotation, or on the next line.
+func precedesCall(f *outline.Function, a ijon.Annotation) bool {
+	line := f.LineOf(a.Pos)
+	return slices.ContainsFunc(f.Calls, func(c outline.Call) bool { return c.Line == line || c.Line == line+1 })
+}
+
+// followRenamed handles a state that matches no annotation. The candidates are the states that take the awaited
 // value. Only a state that ijongo has guessed can be a replacement, since its name changes whenever a field is renamed.
 // A user who renames an annotation has to correct its scenarios.
 func (v *Survey) followRenamed() Result {
-	visits := filter(v.cue.States(), func(r wire.Record) bool { return r.Text == v.trigger.Value })
-	isGuessed := func(r wire.Record) bool {
-		return slices.ContainsFunc(v.harness.Items, func(i ijon.Item) bool { return i.Title() == r.Name && wire.IsGuessed(i.Pos) })
+	visits := filter(v.visited.States(), func(r wire.Record) bool { return r.Text == v.trigger.Value })
+	stillExists := slices.ContainsFunc(v.harness.Items, func(i ijon.Item) bool { return v.awaits(i.Title()) })
+	if stillExists { // as an item of a coverage table, so it was not renamed
+		return cannotPass(v.atStates(visits))
 	}
-	isDeclared := slices.ContainsFunc(v.harness.Items, func(i ijon.Item) bool { return v.isNamed(i.Title()) })
-	replacements := filter(visits, func(r wire.Record) bool { return !isDeclared && isGuessed(r) && likeness(r.Name, v.trigger.Name) > 0 })
-	if len(replacements) > 0 {
-		return Result{Triggers: v.atStates(replacements), Replacements: len(replacements)}
+	renamed := filter(visits, v.mayBeNewName)
+	if len(renamed) == 0 {
+		return cannotPass(v.atStates(visits))
 	}
-	return Result{Triggers: v.atStates(visits)}
+	return Result{Triggers: v.atStates(renamed), Replacements: len(renamed)}
+}
+
+// mayBeNewName reports whether ijongo has guessed the visited state, and its name resembles the awaited name.
+func (v *Survey) mayBeNewName(visit wire.Record) bool {
+	for _, item := range v.harness.Items {
+		if item.Title() == visit.Name && wire.IsGuessed(item.Pos) {
+			return likeness(visit.Name, v.trigger.Name) > 0
+		}
+	}
+	return false
 }
 
 // atStates returns a trigger for each visit, sorted by how much its text resembles the old trigger.

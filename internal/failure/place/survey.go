@@ -16,8 +16,8 @@ type Survey struct {
 	step     int
 	trigger  scenario.Trigger
 
-	cue       repro.Cue // the visits of the run
-	calls     []call    // the disk calls among these visits
+	visited   repro.Cue // the places that the run has visited
+	calls     []call    // the disk calls among these places
 	harness   *wire.Description
 	program   outline.Program // the outline, which lists the functions of the source with their calls and sites
 	functions []*function
@@ -36,9 +36,9 @@ type function struct {
 func NewSurvey(s *scenario.Scenario, step int, o wire.Outcome, d *wire.Description, p outline.Program) *Survey {
 	v := &Survey{
 		scenario: s, step: step, trigger: *s.Steps[step].When,
-		cue: repro.CueOf(s, step, o.Played), harness: d, program: p, byBase: map[string][]*function{},
+		visited: repro.CueOf(s, step, o.Played), harness: d, program: p, byBase: map[string][]*function{},
 	}
-	for _, r := range v.cue.Calls() {
+	for _, r := range v.visited.Calls() {
 		v.calls = append(v.calls, call{r, namesOf(r.Text)})
 	}
 	for _, source := range p {
@@ -139,6 +139,10 @@ type Result struct {
 	Removed  bool // the state is gone from code that still runs, and has not moved
 	Needless bool // the scenario tests as much without the trigger and its action
 }
+
+// cannotPass returns a result without replacements. The scenario may fail at one of the candidates, but a run that
+// passes there proves nothing.
+func cannotPass(candidates []*scenario.Trigger) Result { return Result{Triggers: candidates} }
 
 // Follow returns the result for the step's trigger.
 func (v *Survey) Follow() Result {

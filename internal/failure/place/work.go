@@ -12,7 +12,7 @@ import (
 // their callees.
 func (v *Survey) LaterWork() (triggers []*scenario.Trigger) {
 	functions := v.functionsOfTrigger()
-	for _, state := range v.cue.LaterSites() {
+	for _, state := range v.visited.LaterSites() {
 		hasOrCallsSite := func(f *function) bool {
 			hasSite := f.source != nil && f.source.Name == state.Name
 			return hasSite || f.calls(nameOf(state.Name).base)
@@ -32,7 +32,7 @@ func (v *Survey) Unlocks() (triggers []*scenario.Trigger) {
 	for _, f := range v.functions {
 		isCaller := slices.ContainsFunc(calls, func(c call) bool { return c.isUnder(f.name) })
 		if isCaller || slices.Contains(functions, f) {
-			triggers = append(triggers, v.within(f).Triggers...)
+			triggers = append(triggers, v.atSitesOf(f).Triggers...)
 		}
 	}
 	return filter(triggers, func(t *scenario.Trigger) bool { return strings.Contains(t.Value, "Unlock()") })
@@ -48,7 +48,7 @@ func (v *Survey) functionsOfTrigger() (all []*function) {
 		names = namesOf(t.Name)
 	default:
 		for _, a := range v.harness.Annotations {
-			if source := v.program.At(a.Pos); source != nil && v.isNamed(a.StateName()) {
+			if source := v.program.At(a.Pos); source != nil && v.awaits(a.StateName()) {
 				names = append(names, nameOf(source.Name))
 			}
 		}

@@ -24,35 +24,45 @@ type Cue struct {
 // CueOf returns the cue of step i. The run p must have recorded its visits, and followed s up to that step.
 func CueOf(s *scenario.Scenario, i int, p *wire.Played) Cue {
 	c := Cue{log: newVisitLog(p), step: s.Steps[i], index: i, reached: map[scenario.State]bool{}}
-	isOnAwaitedMachine := func(r wire.Record) bool {
-		if t := c.step.When; t != nil && t.On.Kind == scenario.Named {
-			return slices.Contains(t.On.Names, r.Machine)
-		}
-		return r.Machine != scenario.Clients
-	}
+	waitBegan := c.log.armed(i)
 	for _, r := range c.log.visits {
-		if r.At > c.log.armed(i) && isOnAwaitedMachine(r) {
+		if r.At > waitBegan && c.isOnAwaitedMachine(r) {
 			c.visits = append(c.visits, r)
 		}
 	}
-	const sameVisit = 50 * time.Millisecond // the code at a trigger may go on for a few disk calls
-	actedAt, acted := c.log.acted[i]
+	// A run with many steps does not record a site again after each step. So an earlier visit has to count too.
+	lacksLaterVisits := len(s.Steps) >= wire.CensusSteps
 	for _, r := range c.log.sites {
-		state := scenario.State{Kind: scenario.Func, Name: r.Name, Value: r.Text}
-		mayFollowStep := r.Step >= i || len(s.Steps) >= wire.CensusSteps // a long run records only first visits
-		if r.Kind != wire.Reached || c.reached[state] {
-			continue
-		}
-		if !mayFollowStep || !isOnAwaitedMachine(r) {
-			continue
-		}
-		c.reached[state] = true
-		c.sites = append(c.sites, state)
-		if acted && r.At > actedAt+sameVisit {
-			c.later = append(c.later, state)
+		mayFollowStep := r.Step >= i || lacksLaterVisits
+		if r.Kind == wire.Reached && mayFollowStep && c.isOnAwaitedMachine(r) {
+			c.addSite(r)
 		}
 	}
 	return c
+}
+
+// isOnAwaitedMachine reports whether a visit is on a machine that the trigger names. If it names no machine, any
+// server counts.
+func (c Cue) isOnAwaitedMachine(r wire.Record) bool {
+	if t := c.step.When; t != nil && t.On.Kind == scenario.Named {
+		return slices.Contains(t.On.Names, r.Machine)
+	}
+	return r.Machine != scenario.Clients
+}
+
+// addSite adds the site of a visit, unless c has it already.
+func (c *Cue) addSite(r wire.Record) {
+	const sameVisit = 50 * time.Millisecond // the code at a trigger may go on for a few disk calls
+	site := scenario.State{Kind: scenario.Func, Name: r.Name, Value: r.Text}
+	if c.reached[site] {
+		return
+	}
+	c.reached[site] = true
+	c.sites = append(c.sites, site)
+	actedAt, acted := c.log.acted[c.index]
+	if acted && r.At > actedAt+sameVisit {
+		c.later = append(c.later, site)
+	}
 }
 
 func hasCallers(r wire.Record) bool { return r.Kind == wire.Called && r.Text != "" }
@@ -118,7 +128,8 @@ func (c Cue) sitesAround(own scenario.State) []scenario.State {
 	if at < 0 {
 		return nil
 	}
-	return preferring(outward(c.sites, at)[1:], func(s scenario.State) bool { return s.Name == own.Name })
+	others := outward(c.sites, at)[1:]
+	return preferring(others, func(s scenario.State) bool { return s.Name == own.Name })
 }
 
 // callsAround returns the distinct disk calls of the step's machine, the nearest in time first. Calls that match the
@@ -177,5 +188,7 @@ func MayMove(s *scenario.Scenario, i int) bool {
 		return step.When.Kind != scenario.Annotation || isCrash(step)
 	}
 	// A timed crash can get a trigger. But after an earlier trigger, that would change which machine "it" means.
-	return isCrash(step) && single(step.Target) != "" && !slices.ContainsFunc(s.Steps[:i], edit.Triggered)
+	crashesOneMachine := isCrash(step) && single(step.Target) != ""
+	followsTrigger := slices.ContainsFunc(s.Steps[:i], edit.Triggered)
+	return crashesOneMachine && !followsTrigger
 }

@@ -55,13 +55,9 @@ func (k *shrinker) narrowJitter() (changed bool) {
 	}
 	for n := range edit.Jitters(k.best.Scenario) {
 		k.lab.Doing = "narrowing the jitter"
-		k.spent = 0
+		k.spent = 0 // each step gets a fresh budget
 		for _, narrower := range narrowings(k.visits().machines) {
-			for {
-				c := k.best.Clone()
-				if !narrower(c, edit.Jitters(c)[n]) || !accept(c) {
-					break
-				}
+			if k.repeatNarrowing(n, narrower, accept) {
 				changed = true
 			}
 		}
@@ -69,10 +65,23 @@ func (k *shrinker) narrowJitter() (changed bool) {
 	return changed
 }
 
+// repeatNarrowing narrows the nth step of jitter for as long as accept makes the result the best scenario.
+func (k *shrinker) repeatNarrowing(nth int, narrower narrowing, accept func(*scenario.Scenario) bool) (changed bool) {
+	for {
+		c := k.best.Clone()
+		step := edit.Jitters(c)[nth]
+		if !narrower(c, step) || !accept(c) {
+			return changed
+		}
+		changed = true
+	}
+}
+
 // A narrowing reduces the jitter of step i in place. If it returns false, c must be discarded.
 type narrowing func(c *scenario.Scenario, i int) bool
 
-// narrowings returns all ways to reduce jitter, in the order in which they are tried.
+// narrowings returns all ways to reduce jitter, in the order in which they are tried: take a machine from either end
+// of its links, end it sooner, begin it later, and halve its delays.
 func narrowings(servers []string) (all []narrowing) {
 	for _, name := range append([]string{scenario.Clients}, servers...) {
 		all = append(all,
@@ -111,6 +120,9 @@ func halve(d *time.Duration) bool {
 // beginLater leaves out the first half of the jitter of step i, or the part before the next step if that is less.
 func beginLater(c *scenario.Scenario, i int) bool {
 	step := &c.Steps[i]
+	if step.When != nil {
+		return false
+	}
 	by := round(step.For / 2)
 	if i+1 < len(c.Steps) {
 		next := &c.Steps[i+1]
@@ -118,9 +130,9 @@ func beginLater(c *scenario.Scenario, i int) bool {
 			return false
 		}
 		by = min(by, next.At)
-		next.At -= by
+		next.At -= by // so that the next step keeps its time
 	}
 	step.At += by
 	step.For = round(step.For - by)
-	return step.When == nil && by >= time.Millisecond
+	return by >= time.Millisecond
 }

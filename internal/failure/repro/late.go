@@ -29,7 +29,7 @@ func (k *shrinker) nameLatePackets() {
 	}
 	search := k.lateSearch(s, fewLate)
 	found := search.Find()
-	if !found.Fails {
+	if !found.Fails { // the run needs more than a few late packets
 		named := k.nameInBriefRuns(lateRun{s, search.UntilHarm()})
 		if named {
 			return
@@ -58,6 +58,7 @@ func (k *shrinker) takeLate(r lateRun) bool {
 		return false
 	}
 	k.take(best)
+	// Remove and merge the new steps, as long as the failure stays as likely.
 	k.apply(asLikely, needless...)
 	k.apply(asLikely, proposer{doing: "merging late packets", of: (*shrinker).mergedPackets, perStep: true})
 	k.spent = 0
@@ -73,8 +74,9 @@ func (k *shrinker) likeliest(candidates []*scenario.Scenario) (best *tally) {
 			continue
 		}
 		t := k.tallyOf(c)
-		k.firm(t)
-		if t.first != nil && (best == nil || t.estimate() > best.estimate()) {
+		k.firm(t) // makes enough runs for an estimate
+		hasFailed := t.first != nil
+		if hasFailed && (best == nil || t.estimate() > best.estimate()) {
 			best = t
 		}
 		if best != nil && best.estimate() >= likely {
@@ -88,8 +90,7 @@ func (k *shrinker) likeliest(candidates []*scenario.Scenario) (best *tally) {
 func (k *shrinker) mergedPackets(w witness, i int) (all []*scenario.Scenario) {
 	step := w.Steps[i]
 	for j, earlier := range w.Steps[:i] {
-		isAlike := step.Packet > 0 && earlier.Packet == step.Packet && slices.Equal(earlier.Target.Names, step.Target.Names)
-		if !isAlike || len(earlier.Other.Names) == 0 || w.span(j+1, i+1) > time.Millisecond {
+		if !isOneBroadcast(w, j, i) {
 			continue
 		}
 		receivers := slices.Concat(earlier.Other.Names, step.Other.Names)
@@ -104,6 +105,16 @@ func (k *shrinker) mergedPackets(w witness, i int) (all []*scenario.Scenario) {
 		}
 	}
 	return all
+}
+
+// isOneBroadcast reports whether two steps delay packets with the same sender and number, at nearly the same time.
+func isOneBroadcast(w witness, earlier, later int) bool {
+	a := w.Steps[earlier]
+	b := w.Steps[later]
+	sameNumber := b.Packet > 0 && a.Packet == b.Packet
+	sameSender := slices.Equal(a.Target.Names, b.Target.Names)
+	namesReceivers := len(a.Other.Names) > 0
+	return sameNumber && sameSender && namesReceivers && w.span(earlier+1, later+1) <= time.Millisecond
 }
 
 // A lateRun is a failing run in which the jitter of a scenario delays only a few packets.
@@ -131,11 +142,17 @@ func (r lateRun) scenarios() []*scenario.Scenario {
 		fromStart = append(fromStart, r.stepFor(m, jitterBegan))
 		own := r.stepFor(m, r.lullBefore(m, jitterBegan, []narrow.Call{m}))
 		apart = append(apart, own)
-		own.Packet = 0
-		own.For = round(max(2*(m.Began-own.At), time.Millisecond))
-		spans = append(spans, own)
+		spans = append(spans, delayingAllAround(own, m.Began))
 	}
 	return []*scenario.Scenario{r.replaceJitter(together), r.replaceJitter(fromStart), r.replaceJitter(apart), r.replaceJitter(spans)}
+}
+
+// delayingAllAround changes a step that delays one packet, so that it delays all packets of its link. The instant sent
+// lies in the middle of the step's new duration.
+func delayingAllAround(step scenario.Step, sent time.Duration) scenario.Step {
+	step.Packet = 0
+	step.For = round(max(2*(sent-step.At), time.Millisecond))
+	return step
 }
 
 // stretched returns the run with longer delays, up to the longest that its jitter could have given. With another seed,
@@ -183,13 +200,14 @@ func (r lateRun) lullBefore(m narrow.Call, earliest time.Duration, links []narro
 // stepFor returns a step that begins at from, and delays only the message m, which it selects by counting packets.
 func (r lateRun) stepFor(m narrow.Call, from time.Duration) scenario.Step {
 	action := scenario.Action{Verb: scenario.Slow, Target: scenario.Machines(m.Machine), Other: scenario.Machines(m.Name), By: round(m.Late)}
-	previous := 0
+	previous := 0 // the packet number of the previous message on the link
 	for _, p := range r.sentOn([]narrow.Call{m}, 0, m.Began) {
 		if p.Began >= from {
 			action.Packet += max(p.Packet-previous, 1) // a long write is several packets
 		}
 		previous = p.Packet
 	}
+	// The step lasts until the message has arrived and has had its effect, rounded up to whole seconds.
 	needed := m.Began + m.Late - from + settle
 	action.For = needed.Truncate(time.Second) + time.Second
 	return scenario.Step{At: from, Action: action}
@@ -202,21 +220,22 @@ func (r lateRun) replaceJitter(added []scenario.Step) *scenario.Scenario {
 	c := edit.Steps(r.original, func(s *scenario.Step) { s.Action = scenario.Action{} }, edit.Jitters(r.original)...)
 	steps := c.Steps
 	c.Steps = nil
-	acted := r.Played.Acted
-	var taken time.Duration // how long the added steps have waited since the last original step
+	acted := r.Played.Acted  // when each original step has acted
+	var waited time.Duration // how long the added steps have waited since the last original step
 	for i, step := range steps {
 		if step.Relative {
-			step.At = max(step.At-taken, 0)
+			step.At = max(step.At-waited, 0)
 		}
 		c.Steps = append(c.Steps, step)
-		taken = 0
+		waited = 0
+		// Insert the added steps that are due before the next original step. Each counts from the step before it.
 		isLast := i+1 >= len(acted)
 		for len(added) > 0 && (isLast || added[0].At < acted[i+1]) {
 			next := added[0]
 			added = added[1:]
-			next.At = (next.At - acted[i]).Round(time.Microsecond) - taken
+			next.At = (next.At - acted[i]).Round(time.Microsecond) - waited
 			next.Relative = true
-			taken += next.At
+			waited += next.At
 			c.Steps = append(c.Steps, next)
 		}
 	}

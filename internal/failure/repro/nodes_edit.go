@@ -41,10 +41,10 @@ func (k *nodeShrinker) repeatEdits(ctx context.Context, edits func(s *scenario.S
 
 // editHeader tries a recovery with all nodes, and the first value of each setting that the search has chosen.
 func (k *nodeShrinker) editHeader(ctx context.Context) {
-	all := k.best.Scenario.Clone()
-	all.Without = scenario.Target{}
-	k.try(all)
-	for _, setting := range slices.Backward(all.Set) { // later settings may depend on earlier ones
+	withAllNodes := k.best.Scenario.Clone()
+	withAllNodes.Without = scenario.Target{}
+	k.try(withAllNodes)
+	for _, setting := range slices.Backward(withAllNodes.Set) { // later settings may depend on earlier ones
 		isFixed := slices.ContainsFunc(k.Fixed, func(fixed string) bool { return strings.HasPrefix(fixed, setting.Name+"=") })
 		if !isFixed && k.err == nil {
 			k.tryFirstValue(ctx, setting.Name)
@@ -82,27 +82,35 @@ func withSeeds(s *scenario.Scenario, n uint64) []*scenario.Scenario {
 func (k *nodeShrinker) fewerSteps(s *scenario.Scenario, i int) []*scenario.Scenario {
 	all := []*scenario.Scenario{withoutStep(s, i)}
 	for n := min(mostMerged, len(s.Steps)-i-1); n > 0; n-- {
-		if slices.ContainsFunc(s.Steps[i:i+n+1], edit.Triggered) {
+		if slices.ContainsFunc(s.Steps[i:i+n+1], edit.Triggered) { // the n steps, and the step that gets the wait
 			continue
 		}
-		var taken time.Duration
-		for _, step := range s.Steps[i : i+n] {
-			taken += step.At + step.By
-		}
-		extraWaits := []time.Duration{0}
-		if !slices.ContainsFunc(s.Steps[i:i+n], disturbs) {
-			extraWaits = append(extraWaits, k.longest/20, k.longest/4, k.longest)
-		} else if n > 1 || taken == 0 { // a fault or an operation is replaced only alone, and by its own time
-			continue
-		}
-		for _, d := range extraWaits {
+		for _, wait := range k.waitsInsteadOf(s.Steps[i : i+n]) {
 			c := s.Clone()
 			c.Steps = slices.Delete(c.Steps, i, i+n)
-			setWait(&c.Steps[i], c.Steps[i].At+taken+d.Truncate(time.Millisecond))
+			setWait(&c.Steps[i], c.Steps[i].At+wait)
 			all = append(all, c)
 		}
 	}
 	return all
+}
+
+// waitsInsteadOf returns the waits that are worth trying in place of consecutive steps, the shortest first.
+func (k *nodeShrinker) waitsInsteadOf(steps []scenario.Step) (waits []time.Duration) {
+	var taken time.Duration
+	for _, step := range steps {
+		taken += step.At + step.By
+	}
+	if slices.ContainsFunc(steps, disturbs) { // a fault or an operation is replaced only alone, and by its own time
+		if len(steps) > 1 || taken == 0 {
+			return nil
+		}
+		return []time.Duration{taken}
+	}
+	for _, extra := range []time.Duration{0, k.longest / 20, k.longest / 4, k.longest} {
+		waits = append(waits, taken+extra.Truncate(time.Millisecond))
+	}
+	return waits
 }
 
 // disturbs reports whether a step does anything that waiting does not.
@@ -112,49 +120,81 @@ func disturbs(s scenario.Step) bool {
 
 // anyEdit returns the scenarios of fewerSteps, and then scenarios with a plainer step i.
 func (k *nodeShrinker) anyEdit(s *scenario.Scenario, i int) []*scenario.Scenario {
-	all := append(k.fewerSteps(s, i), plainerTriggers(s, i)...)
-	add := func(change func(*scenario.Step)) { all = append(all, changes(s, i, change)...) }
-	namesNodes := s.Steps[i].Target.Kind != scenario.None && !usesIt(s.Steps[i].Action)
-	// "It" is the node of the latest trigger, and so depends less on the seed than a name does.
+	return slices.Concat(
+		k.fewerSteps(s, i),
+		plainerTriggers(s, i),
+		changes(s, i, k.plainerTargets(s, i)...),
+		changes(s, i, droppedTimes(s.Steps[i])...),
+		changes(s, i, plainerCrashes(s.Steps[i])...),
+		changes(s, i, shorterTimes(s.Steps[i])...),
+	)
+}
+
+// A stepChange changes a step in place.
+type stepChange func(*scenario.Step)
+
+// plainerTargets returns changes that let step i act on "it", or on a single node instead of all nodes. "It" is the
+// node of the latest trigger, and so depends less on the seed than a name does.
+func (k *nodeShrinker) plainerTargets(s *scenario.Scenario, i int) (all []stepChange) {
+	step := s.Steps[i]
+	namesNodes := step.Target.Kind != scenario.None && !usesIt(step.Action)
 	if namesNodes && slices.ContainsFunc(s.Steps[:i+1], edit.Triggered) {
-		add(func(s *scenario.Step) { s.Target = scenario.Target{Kind: scenario.It} })
+		all = append(all, func(c *scenario.Step) { c.Target = scenario.Target{Kind: scenario.It} })
 	}
-	if s.Steps[i].Target.Kind == scenario.All && disturbs(s.Steps[i]) && k.played != nil {
+	disturbsAll := step.Target.Kind == scenario.All && disturbs(step)
+	if disturbsAll && k.played != nil {
 		for _, node := range k.played.Machines {
-			add(func(s *scenario.Step) { s.Target = scenario.Machines(node) })
+			all = append(all, func(c *scenario.Step) { c.Target = scenario.Machines(node) })
 		}
 	}
-	if s.Steps[i].At > 0 {
-		add(func(s *scenario.Step) { setWait(s, 0) })
+	return all
+}
+
+// droppedTimes returns changes that remove the wait before a step, or the duration of its fault.
+func droppedTimes(step scenario.Step) (all []stepChange) {
+	if step.At > 0 {
+		all = append(all, func(c *scenario.Step) { setWait(c, 0) })
 	}
-	if s.Steps[i].For > 0 && s.Steps[i].When == nil { // the fault may only delay the recovery
-		add(func(s *scenario.Step) { *s = waitPart(s.At + s.For).Step })
+	if step.For <= 0 {
+		return all
 	}
-	if s.Steps[i].For > 0 {
-		add(func(s *scenario.Step) { s.For = scenario.Open })
-		add(func(s *scenario.Step) { s.For = 0 })
+	if step.When == nil { // if the fault only delays the recovery, a wait of the same length does as well
+		all = append(all, func(c *scenario.Step) { *c = waitPart(c.At + c.For).Step })
 	}
-	add(func(s *scenario.Step) { s.Before = scenario.Call{} })
-	add(func(s *scenario.Step) { s.Losing = "" })
-	add(func(s *scenario.Step) {
-		if s.Verb == scenario.PowerCut && s.Losing == "" {
-			s.Verb = scenario.Kill
-		}
-	})
-	for _, d := range roundTimes(s.Steps[i].At) {
-		add(func(s *scenario.Step) { s.At = d })
+	leaveOpen := func(c *scenario.Step) { c.For = scenario.Open }
+	endAtOnce := func(c *scenario.Step) { c.For = 0 }
+	return append(all, leaveOpen, endAtOnce)
+}
+
+// plainerCrashes returns changes that remove a detail of a crash: the call before which it comes, or what it loses.
+// A power cut that names no loss may become a kill.
+func plainerCrashes(step scenario.Step) []stepChange {
+	all := []stepChange{
+		func(c *scenario.Step) { c.Before = scenario.Call{} },
+		func(c *scenario.Step) { c.Losing = "" },
 	}
-	for _, d := range roundTimes(s.Steps[i].By) {
-		add(func(s *scenario.Step) { s.By = d })
+	if step.Verb == scenario.PowerCut && step.Losing == "" {
+		all = append(all, func(c *scenario.Step) { c.Verb = scenario.Kill })
 	}
-	for _, d := range roundTimes(s.Steps[i].For) {
-		add(func(s *scenario.Step) { s.For = d })
+	return all
+}
+
+// shorterTimes returns changes that replace one time of a step by a shorter, round time.
+func shorterTimes(step scenario.Step) (all []stepChange) {
+	for _, d := range roundTimes(step.At) {
+		all = append(all, func(c *scenario.Step) { c.At = d })
+	}
+	for _, d := range roundTimes(step.By) {
+		all = append(all, func(c *scenario.Step) { c.By = d })
+	}
+	for _, d := range roundTimes(step.For) {
+		all = append(all, func(c *scenario.Step) { c.For = d })
 	}
 	return all
 }
 
 // changes applies each function to step i of a copy of s, and returns the copies that differ from s.
-func changes(s *scenario.Scenario, i int, all ...func(*scenario.Step)) (changed []*scenario.Scenario) {
+func changes(s *scenario.Scenario, i int, all ...stepChange) (changed []*scenario.Scenario) {
 	for _, change := range all {
 		if c := edit.Steps(s, change, i); c.Steps[i].String() != s.Steps[i].String() {
 			changed = append(changed, c)

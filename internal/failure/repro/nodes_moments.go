@@ -89,10 +89,22 @@ func atRandomMoment(s *scenario.Scenario, i int, played *wire.Played, random *ra
 	}
 	// "It" is the node on which the trigger has come. Without the trigger, the steps have to name that node.
 	it := played.Came[i]
-	if it == "" {
+	if it == "" { // the trigger has not come
 		it = played.Machines[random.IntN(len(played.Machines))]
 	}
-	peers := slices.DeleteFunc(slices.Clone(played.Machines), func(name string) bool { return name == it })
+	c := s.Clone()
+	longest := max(2*timeOfCue(played, i), played.NodesTimeout)
+	wait := time.Duration(random.Int64N(int64(longest) + 1))
+	c.Steps[i].When = nil
+	setWait(&c.Steps[i], wait.Truncate(time.Millisecond))
+	resolveIt(c.Steps[i:], it, played.Machines)
+	return c
+}
+
+// resolveIt writes the names of nodes in place of "it" and its peers. It stops after the first trigger, which gives
+// "it" a new meaning.
+func resolveIt(steps []scenario.Step, it string, nodes []string) {
+	peers := slices.DeleteFunc(slices.Clone(nodes), func(name string) bool { return name == it })
 	resolve := func(t *scenario.Target) {
 		switch t.Kind {
 		case scenario.It:
@@ -101,20 +113,15 @@ func atRandomMoment(s *scenario.Scenario, i int, played *wire.Played, random *ra
 			*t = scenario.Machines(peers...)
 		}
 	}
-	c := s.Clone()
-	longest := max(2*timeOfCue(played, i), played.NodesTimeout)
-	c.Steps[i].When = nil
-	setWait(&c.Steps[i], time.Duration(random.Int64N(int64(longest)+1)).Truncate(time.Millisecond))
-	next := i // ends at the next step with a trigger, which gives "it" a new meaning
-	for ; next < len(c.Steps) && c.Steps[next].When == nil; next++ {
-		step := &c.Steps[next]
+	for i := range steps {
+		step := &steps[i]
+		if step.When != nil {
+			resolve(&step.When.On)
+			return
+		}
 		if usesIt(step.Action) {
 			resolve(&step.Target)
 			resolve(&step.Other)
 		}
 	}
-	if next < len(c.Steps) {
-		resolve(&c.Steps[next].When.On)
-	}
-	return c
 }

@@ -35,31 +35,30 @@ func partsOf(s *scenario.Scenario, played *wire.Played) (parts []part) {
 			idle[i.Step] = true
 		}
 	}
-	var p part // p.trigger and p.it carry over to the next step
+	var latest *scenario.Trigger
+	var it string // the node on which the latest trigger has come
 	for i, step := range steps {
-		p.Step = step
-		p.idle = idle[i]
-		switch {
-		case step.When == nil:
-			if step.At > 0 {
-				parts = append(parts, waitPart(step.At))
-			}
-			setWait(&p.Step, 0)
-		case played == nil:
-			p.trigger = step.When
-		case played.Came[i] == "": // the trigger has not come
-			parts = append(parts, waitPart(timeOfCue(played, i)))
-			p.it = ""
-			p.idle = false
-			p.When = nil
-			setWait(&p.Step, 0)
-		default:
-			p.trigger = step.When
-			p.it = played.Came[i]
+		isMissed := false
+		if step.When != nil && played != nil {
+			it = played.Came[i]
+			isMissed = it == ""
 		}
-		lacksIt := played != nil && p.it == "" && usesIt(step.Action)
-		if !isWait(p.Step) && !lacksIt {
-			parts = append(parts, p)
+		switch {
+		case isMissed:
+			parts = append(parts, waitPart(timeOfCue(played, i)))
+			step.When = nil
+		case step.When != nil:
+			latest = step.When
+		case step.At > 0:
+			parts = append(parts, waitPart(step.At))
+		}
+		if step.When == nil { // its wait is now a part of its own
+			setWait(&step, 0)
+		}
+		// After a trigger that has not come, an action on "it" has had no node to act on.
+		lacksNode := played != nil && it == "" && usesIt(step.Action)
+		if !isWait(step) && !lacksNode {
+			parts = append(parts, part{Step: step, trigger: latest, it: it, idle: idle[i] && !isMissed})
 		}
 	}
 	return parts
@@ -68,7 +67,8 @@ func partsOf(s *scenario.Scenario, played *wire.Played) (parts []part) {
 // usesIt reports whether the nodes of an action depend on the latest trigger.
 func usesIt(a scenario.Action) bool {
 	has := func(k scenario.TargetKind) bool { return a.Target.Kind == k || a.Other.Kind == k }
-	return has(scenario.It) || (has(scenario.Peers) && !has(scenario.Named))
+	meansPeersOfIt := has(scenario.Peers) && !has(scenario.Named) // and not the peers of a named node
+	return has(scenario.It) || meansPeersOfIt
 }
 
 // timeOfCue returns how long step i has waited in a run, rounded up to a millisecond.

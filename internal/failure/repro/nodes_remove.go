@@ -30,13 +30,12 @@ func (k *nodeShrinker) tidy() {
 	for _, p := range k.parts() {
 		p = p.withIt()
 		all = append(all, p)
-		if p.For > 0 { // the end of this fault also ends other faults, which is an effect
-			p.idle = false
-		}
-		if p.idle {
+		// The end of a fault with a duration also ends other faults, which is an effect.
+		hasEffect := !p.idle || p.For > 0
+		if hasEffect {
+			effective = append(effective, p)
+		} else if p.hasTrigger() { // later steps depend on the trigger, so only the action is dropped
 			p.Action = waitPart(0).Action
-		}
-		if !p.idle || p.hasTrigger() {
 			effective = append(effective, p)
 		}
 	}
@@ -79,10 +78,12 @@ func (k *nodeShrinker) remove(runs int, removable func(part) bool) {
 	}
 }
 
+// indexSize is the number of bytes in the encoded index of a part. A scenario has at most twice MaxNodeSteps parts.
+const indexSize = 2
+
 // sublists calls try with ever shorter sublists of parts, while goOn returns true. To reuse [fuzz.Minimize], which
 // shrinks bytes, it encodes the indexes of the removable parts as a byte input, and decodes each candidate.
 func sublists(parts []part, removable func(part) bool, try func([]part) bool, goOn func() bool) {
-	const indexSize = 2 // a scenario has at most twice MaxNodeSteps parts
 	var all []byte
 	for i, p := range parts {
 		if removable(p) {
@@ -95,20 +96,25 @@ func sublists(parts []part, removable func(part) bool, try func([]part) bool, go
 		if size == shortest || !goOn() { // a candidate of the same size has altered indexes, and is no sublist
 			return false
 		}
-		var kept []part
-		for i, p := range parts {
-			listed := len(indexes) > 0 && int(binary.BigEndian.Uint16(indexes)) == i
-			if listed {
-				indexes = indexes[indexSize:]
-			}
-			if listed || !removable(p) {
-				kept = append(kept, p)
-			}
-		}
-		if !try(kept) {
+		if !try(decodeSublist(parts, removable, indexes)) {
 			return false
 		}
 		shortest = size
 		return true
 	})
+}
+
+// decodeSublist returns the parts whose indexes are listed, in ascending order, and the parts that cannot be removed.
+func decodeSublist(parts []part, removable func(part) bool, indexes []byte) []part {
+	var kept []part
+	for i, p := range parts {
+		listed := len(indexes) > 0 && int(binary.BigEndian.Uint16(indexes)) == i
+		if listed {
+			indexes = indexes[indexSize:]
+		}
+		if listed || !removable(p) {
+			kept = append(kept, p)
+		}
+	}
+	return kept
 }

@@ -152,8 +152,9 @@ func (k *nodeShrinker) finish(ctx context.Context) error {
 		k.best.Scenario.Go = o.Played.Go
 		k.best.Text = o.Text
 	}
+	// The rate comes first, because recordNodes records effects only in a scenario that has a rate.
 	k.rate(nodeRateSeeds)
-	if k.lab.Same(o) { // only a scenario that has its rate gets the effects of its steps
+	if k.lab.Same(o) {
 		s := k.best.Scenario.Clone()
 		recordNodes(s, o.Played)
 		k.publish(Shrunk{Input: s.Format(), Scenario: s, Text: o.Text})

@@ -40,7 +40,8 @@ func (k *nodeShrinker) vary(ctx context.Context, runs int) {
 	fewest := len(parts)
 	fruitless := 0 // attempts since the last shorter scenario
 	for range runs {
-		if k.err != nil || len(parts) < 2 || fruitless >= nodePatience*min(fewest, manyEvents) {
+		isStuck := fruitless >= nodePatience*min(fewest, manyEvents)
+		if k.err != nil || len(parts) < 2 || isStuck {
 			return
 		}
 		fruitless++
@@ -58,11 +59,12 @@ func (k *nodeShrinker) vary(ctx context.Context, runs int) {
 			continue
 		}
 		remaining := partsOf(c, o.Played)
+		// A variant that fails with fewer triggers and another seed may only be lucky.
 		seedReplacesTrigger := len(o.Played.Came) < len(k.played.Came) && c.Seed != current.Seed
 		if seedReplacesTrigger {
 			continue
 		}
-		if len(remaining) >= fewest {
+		if len(remaining) >= fewest { // it is no shorter, but later variants start from it
 			current = c
 			parts = remaining
 			continue
@@ -88,45 +90,74 @@ func (k *nodeShrinker) randomParts(ctx context.Context) (parts []part, err error
 
 // variant returns a scenario with a few random changes, none of which adds a part.
 func (v varier) variant(s *scenario.Scenario, parts []part) *scenario.Scenario {
-	parts = slices.Clone(parts)
-	seed := s.Seed
-	// After each change, another change follows with a chance of one in four.
-	for more := true; more && len(parts) > 0; more = v.IntN(4) == 0 {
-		i := v.IntN(len(parts))
-		p := parts[i]
-		choice := v.IntN(8)
-		removes := choice <= 2 || v.IntN(len(parts)) >= manyEvents // a long scenario mostly gets removals
-		switch {
-		case removes: // remove a range of parts, and perhaps repair the rest
-			longest := len(parts) >> (1 + v.IntN(6)) // from 1/2 to 1/64 of the parts
-			n := 1 + v.IntN(max(longest, 1))
-			parts = slices.Delete(parts, i, min(i+n, len(parts)))
-			switch v.IntN(3) {
-			case 0:
-				seed = v.seed()
-			case 1:
-				v.exchangeNodes(parts[i:])
-			}
-		case choice == 3: // move a part
-			parts = slices.Insert(slices.Delete(parts, i, i+1), v.IntN(len(parts)), p)
-		case choice == 4:
-			seed = v.seed()
-		case choice <= 6 && len(v.fresh) > 0:
-			parts[i] = v.fresh[v.IntN(len(v.fresh))]
-		case p.At > 0:
-			parts[i].At = v.near(p.At)
-		case p.By > 0 && v.IntN(2) == 0:
-			parts[i].By = v.near(p.By)
-		case p.For > 0 && v.IntN(2) == 0:
-			parts[i].For = v.near(p.For)
-		default:
-			v.exchangeNodes(parts[i : i+1])
+	d := variantDraft{parts: slices.Clone(parts), seed: s.Seed}
+	for len(d.parts) > 0 {
+		v.change(&d)
+		if !v.oneIn(4) {
+			break
 		}
 	}
-	c := withParts(s, parts)
-	c.Seed = seed
+	c := withParts(s, d.parts)
+	c.Seed = d.seed
 	return c
 }
+
+// A variantDraft is a variant while it is being changed.
+type variantDraft struct {
+	parts []part
+	seed  uint64
+}
+
+// change makes one random change. Of eight changes, three remove parts, one moves a part, one draws a new seed, two
+// replace a part if they may, and the rest adjust a part. A long scenario mostly gets removals instead.
+func (v varier) change(d *variantDraft) {
+	i := v.IntN(len(d.parts))
+	choice := v.IntN(8)
+	switch {
+	case choice <= 2 || v.IntN(len(d.parts)) >= manyEvents:
+		v.removeFrom(d, i)
+	case choice == 3:
+		moved := d.parts[i]
+		to := v.IntN(len(d.parts))
+		d.parts = slices.Insert(slices.Delete(d.parts, i, i+1), to, moved)
+	case choice == 4:
+		d.seed = v.seed()
+	case choice <= 6 && len(v.fresh) > 0:
+		d.parts[i] = v.fresh[v.IntN(len(v.fresh))]
+	default:
+		v.adjust(d, i)
+	}
+}
+
+// removeFrom removes a range of parts that begins at i. In two of three cases it also tries a repair.
+func (v varier) removeFrom(d *variantDraft, i int) {
+	longest := len(d.parts) >> (1 + v.IntN(6)) // from 1/2 to 1/64 of the parts
+	n := 1 + v.IntN(max(longest, 1))
+	d.parts = slices.Delete(d.parts, i, min(i+n, len(d.parts)))
+	switch v.IntN(3) {
+	case 0:
+		d.seed = v.seed()
+	case 1:
+		v.exchangeNodes(d.parts[i:])
+	}
+}
+
+// adjust changes one of the times of part i, or else its nodes.
+func (v varier) adjust(d *variantDraft, i int) {
+	p := &d.parts[i]
+	switch {
+	case p.At > 0:
+		p.At = v.near(p.At)
+	case p.By > 0 && v.oneIn(2):
+		p.By = v.near(p.By)
+	case p.For > 0 && v.oneIn(2):
+		p.For = v.near(p.For)
+	default:
+		v.exchangeNodes(d.parts[i : i+1])
+	}
+}
+
+func (v varier) oneIn(n int) bool { return v.IntN(n) == 0 }
 
 // seed returns a seed that is short to write.
 func (v varier) seed() uint64 { return v.Uint64N(10_000) }

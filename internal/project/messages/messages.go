@@ -27,12 +27,14 @@ var (
 // Has reports whether a failure message of the packages can contain a phrase. With anyString, every string literal
 // counts as a message.
 func Has(packages []*golist.Package, phrase string, anyString bool) (bool, error) {
+	// Almost any single word occurs in a dependency. So a word counts only in the errors of the user's code, and in
+	// package workload.
 	isWord := !anyString && !strings.Contains(phrase, " ")
 	for _, p := range slices.Backward(packages) { // the user's packages come last
 		inRuntime := p.Module != nil && p.Module.Path == module.Runtime
 		isOwn := p.Module != nil && !inRuntime && !golist.InCache(p.Module)
-		// Almost any single word occurs in a dependency, so only the user's code and package workload count for it.
-		if isWord && !isOwn && p.Path() != module.Runtime+"/workload" {
+		isWorkload := p.Path() == module.Runtime+"/workload"
+		if isWord && !isOwn && !isWorkload {
 			continue
 		}
 		for _, name := range slices.Concat(p.GoFiles, p.CgoFiles, p.CFiles, p.CXXFiles) {
@@ -87,11 +89,13 @@ func (q query) inFile(path string) (found bool, err error) {
 // check were still in use, the harness would have reported it.
 func (q query) isMessage(literal ast.Expr, isWhole bool, stack []ast.Node) bool {
 	isLogged := false
+	// Go outward from the literal, until a call, a declaration or the enclosing block shows what it is for.
 	for _, n := range slices.Backward(stack) {
 		switch n := n.(type) {
 		case *ast.CallExpr:
 			name := nameOf(n)
-			if namesCheck.MatchString(name) && slices.Index(n.Args, literal) == 0 {
+			isFirstArgument := slices.Index(n.Args, literal) == 0
+			if namesCheck.MatchString(name) && isFirstArgument {
 				return !isWhole
 			}
 			if fails.MatchString(name) {
@@ -100,7 +104,8 @@ func (q query) isMessage(literal ast.Expr, isWhole bool, stack []ast.Node) bool 
 			isLogged = isLogged || logs.MatchString(name)
 		case *ast.GenDecl:
 			if n.Tok == token.CONST && q.constantsAreNames {
-				return !isWhole && strings.Contains(q.phrase, " ")
+				hasSeveralWords := strings.Contains(q.phrase, " ") // a single word would match too many constants
+				return !isWhole && hasSeveralWords
 			}
 		case *ast.BlockStmt:
 			if exits(n) { // the last line that is printed before an exit is its message
@@ -109,7 +114,7 @@ func (q query) isMessage(literal ast.Expr, isWhole bool, stack []ast.Node) bool 
 			return !isLogged && !q.onlyErrors
 		}
 	}
-	return !q.onlyErrors
+	return !q.onlyErrors // the literal is outside any function, so its use is unknown
 }
 
 // exits reports whether a statement of the block calls os.Exit.

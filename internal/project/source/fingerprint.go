@@ -47,18 +47,23 @@ func Fingerprint(packages []*golist.Package, fuzzFunctions []string) (*fingerpri
 			continue
 		}
 		p := program.Packages[d.path]
-		switch {
-		case d.function == "":
+		if d.function == "" { // all declarations other than functions share one hash
 			p.Rest = fingerprint.Sum(p.Rest, d.Sum)
 			program.Packages[d.path] = p
-		default: // the hash of a function includes the constants and variables that it uses
-			withValues := x.reach([]*declaration{d}, func(d *declaration) bool { return d.isValue })
-			f := d.Function
-			f.Sum = fingerprint.Sum(p.Functions[d.function].Sum, sumOf(withValues)) // several may be named init
-			p.Functions[d.function] = f
+			continue
 		}
+		f := d.Function
+		namesake := p.Functions[d.function] // several functions may be named init, and then share one hash
+		f.Sum = fingerprint.Sum(namesake.Sum, x.sumWithValues(d))
+		p.Functions[d.function] = f
 	}
 	return program, nil
+}
+
+// sumWithValues hashes a function together with the constants and variables that it uses.
+func (x *index) sumWithValues(function *declaration) string {
+	isValue := func(d *declaration) bool { return d.isValue }
+	return sumOf(x.reach([]*declaration{function}, isValue))
 }
 
 // harness returns the fuzz functions, init and TestMain, and the declarations that they use directly or indirectly.
@@ -161,20 +166,26 @@ func (x *index) addGoFile(p *golist.Package, name string, text []byte) error {
 		}
 		d := add(spec, names...)
 		d.isValue = true
-		at := slices.Index(group.Specs, ast.Spec(spec))
-		repeatsPrevious := group.Tok == token.CONST && spec.Values == nil && at > 0
-		if repeatsPrevious {
-			previous := group.Specs[at-1].(*ast.ValueSpec)
-			d.uses = append(d.uses, p.Name+"."+previous.Names[0].Name)
-		}
-		if repeatsPrevious || slices.Contains(d.uses, p.Name+".iota") { // the value may depend on the position
-			d.Sum = fingerprint.Sum(d.Sum, strconv.Itoa(at))
-		}
+		d.addImplicitValue(p.Name, group, spec)
 		if len(d.LiteralCalls) > 0 { // a stack trace shows a function literal at the top level as a part of init
 			d.function = "init"
 		}
 	}
 	return nil
+}
+
+// addImplicitValue adds what a constant depends on beyond its own text. In const (A = iota; B), the value of B depends
+// on the expression of A, and on the position of B in the group.
+func (d *declaration) addImplicitValue(packageName string, group *ast.GenDecl, spec *ast.ValueSpec) {
+	at := slices.Index(group.Specs, ast.Spec(spec))
+	repeatsPrevious := group.Tok == token.CONST && spec.Values == nil && at > 0
+	if repeatsPrevious {
+		previous := group.Specs[at-1].(*ast.ValueSpec)
+		d.uses = append(d.uses, packageName+"."+previous.Names[0].Name)
+	}
+	if repeatsPrevious || slices.Contains(d.uses, packageName+".iota") {
+		d.Sum = fingerprint.Sum(d.Sum, strconv.Itoa(at))
+	}
 }
 
 func isHarnessPackage(spec *ast.ImportSpec) bool {
