@@ -65,38 +65,53 @@ type Table struct {
 	Topics []*Topic
 	States []*State
 
-	annotations, items []*Topic // by ID
+	annotations, items []*Topic // indexed by ID; nil where there is no topic
 }
 
 // NewTable returns a table of all that the program has declared so far.
 func NewTable() *Table {
 	t := new(Table)
-	byName := map[string]*Topic{} // a trigger cannot tell annotations of one name apart
-	for _, a := range ijon.Annotations() {
-		kind, isVisited := kindOf(a.Verb)
-		if a.Goal == ijon.ChangeGoal {
-			kind = Place
-		}
-		if !isVisited {
-			t.annotations = append(t.annotations, nil)
+	t.addAnnotations()
+	t.addItems()
+	return t
+}
+
+// addAnnotations adds the topics of the annotations. Annotations with the same name share a topic, because a trigger
+// cannot tell them apart.
+func (t *Table) addAnnotations() {
+	annotations := ijon.Annotations()
+	t.annotations = make([]*Topic, len(annotations))
+	byName := map[string]*Topic{}
+	for id, a := range annotations {
+		kind, hasStates := kindOf(a.Verb)
+		if !hasStates {
 			continue
 		}
-		name := a.StateName()
-		if byName[name] == nil {
-			byName[name] = t.add(&Topic{Clauses: a.Clauses, Name: name, Kind: kind, annotation: a})
+		if a.Goal == ijon.ChangeGoal { // the search aims at this code, so only reaching it matters
+			kind = Place
 		}
-		byName[name].ids = append(byName[name].ids, ijon.ID(len(t.annotations)))
-		t.annotations = append(t.annotations, byName[name])
+		name := a.StateName()
+		topic := byName[name]
+		if topic == nil {
+			topic = t.add(&Topic{Clauses: a.Clauses, Name: name, Kind: kind, annotation: a})
+			byName[name] = topic
+		}
+		topic.ids = append(topic.ids, ijon.ID(id))
+		t.annotations[id] = topic
 	}
+}
+
+// addItems adds a topic for each item that belongs to a covergroup.
+func (t *Table) addItems() {
 	items := ijon.Items()
 	t.items = make([]*Topic, len(items))
 	for i := range items {
-		if item := &items[i]; item.Group != "" {
+		item := &items[i]
+		if item.Group != "" {
 			kind, _ := kindOf(ijon.Verb(item.Kind))
 			t.items[i] = t.add(&Topic{Clauses: item.Clauses, Name: item.Title(), Short: item.Name, Kind: kind, Item: item})
 		}
 	}
-	return t
 }
 
 func (t *Table) add(topic *Topic) *Topic {
@@ -107,7 +122,7 @@ func (t *Table) add(topic *Topic) *Topic {
 }
 
 // kindOf returns the kind of topic for a verb. It reports false for a verb that has no states to visit.
-func kindOf(verb ijon.Verb) (kind Kind, isVisited bool) {
+func kindOf(verb ijon.Verb) (kind Kind, hasStates bool) {
 	switch verb {
 	case ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor, ijon.VerbWaive, ijon.VerbUnreachable:
 		return 0, false
@@ -162,7 +177,7 @@ func (t *Table) StateOf(topic *Topic, value uint64) *State {
 	if s := topic.byValue[value]; s != nil {
 		return s
 	}
-	if len(topic.States) > maxValues {
+	if len(topic.States) > maxValues { // all further values share the last state
 		return topic.States[maxValues]
 	}
 	s := &State{Topic: topic, Index: len(t.States), Rank: value, Guides: !topic.Observe}
@@ -181,7 +196,7 @@ func (s *State) describe(value uint64) {
 	switch {
 	case len(topic.States) == maxValues: // the state that all further values share
 		s.Guides = false
-	case topic.Item != nil:
+	case topic.Item != nil: // the value is the number of a bin, and the item's bins begin at Item.First
 		bin := &topic.Item.Bins[int(value)-topic.Item.First]
 		s.Value = bin.Name
 		s.Guides = s.Guides && bin.Kind == ijon.Wanted
@@ -189,7 +204,8 @@ func (s *State) describe(value uint64) {
 		s.Value = topic.annotation.Format(value)
 	default:
 		s.Plain, s.Value = ijon.Run{}.ValueNames(value)
-		s.Guides = s.Guides && len(topic.States) < cmp.Or(topic.annotation.Cap, defaultCap)
+		isBelowCap := len(topic.States) < cmp.Or(topic.annotation.Cap, defaultCap)
+		s.Guides = s.Guides && isBelowCap
 	}
 }
 
@@ -203,7 +219,7 @@ func (s *State) Neighbors(yield func(*State) bool) {
 	if item == nil || item.Kind != "cross" {
 		return
 	}
-	own := item.Bins[int(s.Rank)-item.First].At
+	own := item.Bins[int(s.Rank)-item.First].At // the coordinates of the bin, one for each crossed point
 	for i := range item.Bins {
 		bin := &item.Bins[i]
 		differences := 0

@@ -8,7 +8,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// Write returns the scenario of a course that has run with a setup. Adjacent waits become one cue.
+// Write returns the scenario of a course that has run with a setup. A course has separate steps for a cue, such as
+// "after 1s:", and for its action, such as "kill a". The scenario joins them in one step, and adds up adjacent waits.
 func (c *Course) Write(setup *Setup) (*scenario.Scenario, *Plan) {
 	p := new(Plan)
 	for event, s := range c.Steps {
@@ -21,12 +22,12 @@ func (c *Course) Write(setup *Setup) (*scenario.Scenario, *Plan) {
 			p.addAction(event, s, setup)
 		}
 	}
-	away := c.Away.target(0, setup.Nodes)
+	away := c.Away.target(noOtherEnd, setup.Nodes)
 	return &scenario.Scenario{OfNodes: true, Seed: c.Seed, Set: setup.Choices(), Without: away, Steps: p.Steps}, p
 }
 
-// bareCue returns the last step if it has no action yet, or else nil.
-func (p *Plan) bareCue() *scenario.Step {
+// cueWithoutAction returns the last step if it has no action yet, or else nil.
+func (p *Plan) cueWithoutAction() *scenario.Step {
 	if n := len(p.Steps); n > 0 && p.Steps[n-1].Verb == scenario.Wait {
 		return &p.Steps[n-1]
 	}
@@ -35,7 +36,7 @@ func (p *Plan) bareCue() *scenario.Step {
 
 // addCue begins a step of the scenario with a wait or a trigger. Event is the index of s in the course.
 func (p *Plan) addCue(event int, s Step, setup *Setup) {
-	last := p.bareCue()
+	last := p.cueWithoutAction()
 	followsWait := last != nil && last.When == nil
 	if followsWait && s.Verb == Wait && last.At+s.Time <= scenario.MaxDuration {
 		last.At += s.Time
@@ -55,7 +56,7 @@ func (p *Plan) addCue(event int, s Step, setup *Setup) {
 
 // addAction gives the latest cue its action, or else adds a step without a cue.
 func (p *Plan) addAction(event int, s Step, setup *Setup) {
-	last := p.bareCue()
+	last := p.cueWithoutAction()
 	followsTrigger := last != nil && last.When != nil
 	// "when ...: kill it" means a crash at the visit, so a later crash of that node needs a line of its own.
 	crashesAfterTask := s.Verb == Kill && s.NodesAre == It && !s.AtVisit
@@ -68,9 +69,11 @@ func (p *Plan) addAction(event int, s Step, setup *Setup) {
 
 func (s Step) trigger(setup *Setup) *scenario.Trigger {
 	t := s.Trigger
-	written := &scenario.Trigger{State: scenario.State{Name: t.Name, Value: t.Value}, Becomes: t.Becomes && t.Value != "", Nth: t.Nth}
-	if s.NodesAre != Named || s.Nodes != AllOf(setup.Nodes) {
-		written.On = s.NodesAre.target(s.Nodes, 0, setup.Nodes)
+	written := &scenario.Trigger{State: scenario.State{Name: t.Name, Value: t.Value}, Nth: t.Nth}
+	written.Becomes = t.Becomes && t.Value != "" // the word "becomes" needs a value
+	isOnAnyNode := s.NodesAre == Named && s.Nodes == AllOf(setup.Nodes)
+	if !isOnAnyNode {
+		written.On = s.NodesAre.target(s.Nodes, noOtherEnd, setup.Nodes)
 	}
 	return written
 }
@@ -86,7 +89,7 @@ func (s Step) Action(setup *Setup) scenario.Action {
 		Everything: s.All && s.Kind == "",
 		Every:      s.Kind,
 		Met:        s.Meets,
-		For:        scenario.Open,
+		For:        scenario.Open, // no duration
 	}
 	if s.Ends {
 		a.For = s.For
@@ -113,9 +116,12 @@ func (c Crash) write(a *scenario.Action) {
 		a.Losing = losingTail
 	}
 	if c.Restart {
-		a.For = 0
+		a.For = 0 // "kill a for 0s"
 	}
 }
+
+// noOtherEnd is the argument of target for nodes that are not one end of a link.
+const noOtherEnd Set = 0
 
 // target is like [Set.target] for nodes that may have a role.
 func (r Role) target(named, otherEnd Set, n int) scenario.Target {
@@ -129,15 +135,16 @@ func (r Role) target(named, otherEnd Set, n int) scenario.Target {
 }
 
 // target returns the set as a scenario of n nodes writes it: as "all", as "peers" or by names. For a step on links,
-// otherEnd has the nodes at their other end. For other steps it is empty.
+// otherEnd has the nodes at their other end. For other steps it is noOtherEnd.
 func (s Set) target(otherEnd Set, n int) scenario.Target {
-	several := s.Len() > 1
+	several := s.Len() > 1 // a single node keeps its name
+	arePeersOfOneNode := otherEnd.Len() == 1 && s == AllOf(n)&^otherEnd
 	switch {
 	case s == 0:
 		return scenario.Target{}
 	case several && s == AllOf(n):
 		return scenario.Target{Kind: scenario.All}
-	case several && otherEnd.Len() == 1 && s == AllOf(n)&^otherEnd:
+	case several && arePeersOfOneNode:
 		return scenario.Target{Kind: scenario.Peers}
 	}
 	return scenario.Machines(strings.Fields(s.String())...)

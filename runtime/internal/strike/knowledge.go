@@ -8,12 +8,13 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/states"
 )
 
-// knowledge is what the runs so far have shown of the states.
+// knowledge is what the runs so far have shown of the states. A topic is an annotation, such as "role", and a state is
+// a topic with one value, such as "role = Leader". A way is a saved list of steps that leads to a state; see ways.go.
 type knowledge struct {
-	table  *states.Table
-	topics []topicLog  // indexed by Topic.Index
-	states []*stateLog // indexed by State.Index
-	ends   []*stateLog // the states to which a way is kept; see ways.go
+	table        *states.Table
+	topics       []topicStats  // indexed by Topic.Index
+	states       []*stateStats // indexed by State.Index
+	destinations []*stateStats // the states to which a way is kept
 
 	runs      uint64 // all runs, including the current run
 	drawn     uint64 // the runs that the search has drawn; the rest come from the corpus
@@ -21,26 +22,26 @@ type knowledge struct {
 	visits    uint64 // the visits of all states
 	tasks     uint64 // the tasks of the nodes, without the replayed parts of runs
 
-	commonWeight float64 // the total weight of the states that a typical run visits
-	risingUntil  uint64  // until this run ways are used more often, because a max has recently improved
+	weightPerRun float64 // the total weight of the states that a typical run visits
+	risingUntil  uint64  // after a "max" annotation has improved, ways are used more often until this run
 
 	slots []ijon.Touch // a buffer that retireRecords reuses
 }
 
-// A topicLog has the statistics of one annotation, or of one item of a covergroup.
-type topicLog struct {
-	weight float64   // 0 if the topic does not guide this search
-	ops    []float64 // how much each operation has contributed to visits of the topic, or nil
-	common float64   // how many of the topic's states a typical run visits
-	best   *stateLog // for a topic such as a max: the state with the best value
-	led    uint64    // new states that have come after a strike at the topic
-	cost   uint64    // steps that were drawn after such a strike
+// A topicStats has the statistics of one annotation, or of one item of a covergroup.
+type topicStats struct {
+	weight         float64     // 0 if the topic does not guide this search
+	opCredits      []float64   // how much each operation has contributed to visits of the topic, or nil
+	statesPerRun   float64     // how many of the topic's states a typical run visits
+	best           *stateStats // for a topic such as a max: the state with the best value
+	newStatesAfter uint64      // new states that have come after a strike at the topic
+	stepsAfter     uint64      // steps that were drawn after such a strike
 }
 
-// A stateLog has the statistics of one state.
-type stateLog struct {
+// A stateStats has the statistics of one state.
+type stateStats struct {
 	*states.State
-	topic *topicLog
+	topic *topicStats
 
 	visits, strikes uint64
 	runs            uint64 // the number of runs that have visited the state
@@ -52,10 +53,12 @@ type stateLog struct {
 	holes  int    // for a bin of a cross: how many neighboring bins no run has reached
 }
 
-func (l *stateLog) guides() bool { return l.Guides && l.topic.weight > 0 }
+// guides reports whether the search may strike at the state and keep a way to it.
+func (st *stateStats) guides() bool { return st.Guides && st.topic.weight > 0 }
 
+// newKnowledge gives each topic its weight. If the search has a goal, only the topics of that goal get a weight.
 func newKnowledge(table *states.Table, goal string) knowledge {
-	k := knowledge{table: table, topics: make([]topicLog, len(table.Topics))}
+	k := knowledge{table: table, topics: make([]topicStats, len(table.Topics))}
 	for i, topic := range table.Topics {
 		if goal != "" && topic.Goal != goal {
 			continue
@@ -69,43 +72,44 @@ func newKnowledge(table *states.Table, goal string) knowledge {
 	return k
 }
 
-func (k *knowledge) logOf(state *states.State) *stateLog {
+// statsOf returns the statistics of a state, and creates them if the state is new.
+func (k *knowledge) statsOf(state *states.State) *stateStats {
 	for len(k.states) <= state.Index {
 		next := k.table.States[len(k.states)]
-		k.states = append(k.states, &stateLog{State: next, topic: &k.topics[next.Topic.Index]})
+		k.states = append(k.states, &stateStats{State: next, topic: &k.topics[next.Topic.Index]})
 	}
 	return k.states[state.Index]
 }
 
-// recountEvery is the number of runs between two calls of countCommon, which passes over all states. At the start of a
-// search the counts change quickly, so every run calls it.
+// recountEvery is the number of runs between two calls of estimateStatesPerRun, which passes over all states. At the
+// start of a search the counts change quickly, so every run calls it.
 const recountEvery = 16
 
 func (k *knowledge) beginRun() {
 	if k.runs < recountEvery || k.runs%recountEvery == 0 {
-		k.countCommon()
+		k.estimateStatesPerRun()
 	}
 	k.runs++
 }
 
-// countCommon estimates how many states a typical run visits. A state with at least one visit per run counts fully, and
-// a state with one visit in ten runs counts as a tenth.
-func (k *knowledge) countCommon() {
-	k.commonWeight = 0
+// estimateStatesPerRun estimates how many states a typical run visits. A state with at least one visit per run counts
+// fully, and a state with one visit in ten runs counts as a tenth.
+func (k *knowledge) estimateStatesPerRun() {
+	k.weightPerRun = 0
 	for i, topic := range k.table.Topics {
 		t := &k.topics[i]
-		t.common = 0
+		t.statesPerRun = 0
 		for _, state := range topic.States {
-			visitsPerRun := float64(k.logOf(state).visits) / float64(max(k.runs, 1))
-			t.common += min(1, visitsPerRun)
+			visitsPerRun := float64(k.statsOf(state).visits) / float64(max(k.runs, 1))
+			t.statesPerRun += min(1, visitsPerRun)
 		}
-		k.commonWeight += t.weight * min(t.common, mostCommon)
+		k.weightPerRun += t.weight * min(t.statesPerRun, mostStatesPerRun)
 	}
 }
 
-// count counts a visit, and reports whether it is the state's first in this run. Struck is the state of the latest
-// strike, or nil.
-func (k *knowledge) count(at, struck *stateLog) (isFirst bool) {
+// countVisit counts a visit, and reports whether it is the state's first in this run. Struck is the state of the run's
+// latest strike, or nil.
+func (k *knowledge) countVisit(at, struck *stateStats) (isFirst bool) {
 	k.visits++
 	at.visits++
 	if at.latestRun == k.runs {
@@ -120,19 +124,20 @@ func (k *knowledge) count(at, struck *stateLog) (isFirst bool) {
 }
 
 // discover notes the first visit of a state.
-func (k *knowledge) discover(at, struck *stateLog) {
+func (k *knowledge) discover(at, struck *stateStats) {
 	if struck != nil {
-		struck.topic.led++
+		struck.topic.newStatesAfter++
 	}
 	isBest := at.topic.best == nil || at.Rank > at.topic.best.Rank
 	if isBest && at.Topic.Kind == states.Record {
 		at.topic.best = at
 	}
 	for neighbor := range at.Neighbors {
-		if neighbor == nil || k.logOf(neighbor).runs == 0 {
+		isUnreached := neighbor == nil || k.statsOf(neighbor).runs == 0
+		if isUnreached {
 			at.holes++
 		} else {
-			k.logOf(neighbor).holes-- // the new state was one of the neighbor's holes
+			k.statsOf(neighbor).holes-- // the new state was one of the neighbor's holes
 		}
 	}
 }
@@ -152,9 +157,9 @@ func (k *knowledge) retireRecords() {
 func (k *knowledge) Steering() *wire.Steering {
 	all := &wire.Steering{Runs: k.drawn, Replays: k.continued, Adopted: k.runs - min(k.drawn, k.runs)}
 	for i, topic := range k.table.Topics {
-		t := wire.Topic{Name: topic.Name, States: len(topic.States), Led: k.topics[i].led, Cost: k.topics[i].cost}
+		t := wire.Topic{Name: topic.Name, States: len(topic.States), Led: k.topics[i].newStatesAfter, Cost: k.topics[i].stepsAfter}
 		for _, state := range topic.States {
-			if strikes := k.logOf(state).strikes; strikes > 0 {
+			if strikes := k.statsOf(state).strikes; strikes > 0 {
 				t.Struck++
 				t.Strikes += strikes
 			}

@@ -2,14 +2,7 @@
 
 package strike
 
-import (
-	"slices"
-	"time"
-
-	"github.com/ijongo/ijongo/runtime/internal/hashing"
-	"github.com/ijongo/ijongo/runtime/internal/step"
-	"github.com/ijongo/ijongo/runtime/sim"
-)
+import "github.com/ijongo/ijongo/runtime/internal/step"
 
 // A mixture says how a run draws its random steps. Each run has its own mixture, as in swarm testing: a run that lacks
 // some kinds of step and has many of another kind reaches states that an average run never does.
@@ -18,7 +11,7 @@ type mixture struct {
 	// one for a filter (see drawFilter), and last one for an action (see action.go).
 	cumulative []float64
 
-	timed      bool    // each fault has a duration; otherwise it lasts until a random step ends it
+	timed      bool    // a fault from drawEvent has a duration; otherwise it lasts until a step ends it
 	argsSeed   uint64  // selects the arguments that most calls of an operation get; 0 if all are random
 	strikeRate float64 // the intended number of strikes per task of a node
 	crashing   bool    // actions have many crashes
@@ -43,28 +36,29 @@ func (s *Search) drawMixture() mixture {
 		timed:    true,
 		hasty:    s.chance(hastyShare),
 		crashing: s.chance(crashingShare),
-		argsSeed: oneOf(s.random, 0, s.RNG.Next(), s.RNG.Next()),
+		argsSeed: oneOf(s.random, 0, s.RNG.Next(), s.RNG.Next()), // a third of the runs have no seed
 	}
 	style := style{ordering: oneOf(s.random, 0, 0.3), faults: calmFaults, repairs: calmFaults}
+	knowsStates := s.visits > 0
 	switch {
-	case s.visits > 0 && s.chance(strikingShare):
+	case knowsStates && s.chance(strikingShare): // a striking run
 		m.strikeRate = s.logUniform(leastStrikes, mostStrikes)
 		if s.seeksStates() {
 			m.strikeRate *= goalStrikes
 		}
 		// If a typical run visits few states, random actions have to lead the nodes to more.
-		hasFewStates := s.commonWeight < mostCommon
+		hasFewStates := s.weightPerRun < mostStatesPerRun
 		if hasFewStates && s.chance(0.5) {
 			style.actions = s.logUniform(1, 24)
 		}
-	case s.chance(noisyShare):
+	case s.chance(noisyShare): // a noisy run
 		m.timed = s.chance(0.5)
 		style.ordering = oneOf(s.random, 0, 0.3, 1, 3)
 		style.faults = s.logUniform(0.1, 3)
-		if !m.timed {
+		if !m.timed { // faults do not end by themselves, so repairs have to keep up with them
 			style.repairs = style.faults
 		}
-	default:
+	default: // a calm run
 		style.actions = s.logUniform(leastActions, mostActions)
 	}
 	m.cumulative = s.drawWeights(style)
@@ -92,9 +86,9 @@ func (s *Search) drawWeights(style style) []float64 {
 			sum += weight * style.repairs * max(randomFactor(), 0.25)
 		case step.Do:
 			if s.chance(opShare) {
-				sum += weight * callFactor / opShare
+				sum += weight * callFactor / opShare // the remaining operations make up for the omitted operations
 			}
-		default:
+		default: // a fault
 			sum += weight * style.faults * randomFactor()
 		}
 		cumulative = append(cumulative, sum)
@@ -103,97 +97,4 @@ func (s *Search) drawWeights(style style) []float64 {
 	cumulative = append(cumulative, sum)
 	sum += style.actions
 	return append(cumulative, sum)
-}
-
-// appendRandom appends the next steps of the mixture, or none if the harness does not allow them.
-func (s *Search) appendRandom(steps []step.Step) []step.Step {
-	cumulative := s.run.cumulative
-	filterChoice := len(cumulative) - 2
-	actionChoice := len(cumulative) - 1
-	total := cumulative[actionChoice]
-	choice, _ := slices.BinarySearch(cumulative, s.Float64()*total)
-	var next step.Step
-	switch choice {
-	case actionChoice:
-		return s.appendAction(steps, s.drawAction(), s.randomVictim())
-	case filterChoice:
-		next = s.drawFilter()
-	default:
-		next = s.drawEvent(choice)
-	}
-	if !s.allows(&next) {
-		return steps
-	}
-	return append(steps, next)
-}
-
-// drawEvent decodes an event of a kind from random bytes, and adapts its step to the mixture.
-func (s *Search) drawEvent(kind int) step.Step {
-	bits := s.RNG.Next()
-	next := s.world.Decode(sim.Event{Kind: kind, A: byte(bits), B: byte(bits >> 8), C: byte(bits >> 16)}, s.setup())
-	switch {
-	case next.Verb == step.Do:
-		next.Args = s.drawArgs(next.Op)
-	case next.Verb == step.Wait && s.run.hasty:
-		next.Time = min(next.Time, s.timeouts(0.25))
-	case s.run.timed && next.Crash.Before != step.NoCall: // a crash that waits for a call cannot have a duration
-		next.Crash.Restart = true
-	case s.run.timed && lasts(&next):
-		next.Ends = true
-		next.For = s.timeouts(s.logUniform(leastSpan, mostSpan))
-	}
-	return next
-}
-
-// drawArgs returns arguments for an operation. With an argsSeed most calls get the same arguments, so that they meet,
-// for example, on one key.
-func (s *Search) drawArgs(op int) int {
-	combinations := s.setup().Ops[op].Combinations()
-	if s.run.argsSeed == 0 || s.chance(0.3) {
-		return s.Intn(combinations)
-	}
-	return int(hashing.Mix(s.run.argsSeed+uint64(op)) % uint64(combinations))
-}
-
-// lasts reports whether a step begins a fault that another step has to end.
-func lasts(s *step.Step) bool {
-	switch s.Verb {
-	case step.Postpone, step.Hold, step.Block, step.Partition, step.Pause:
-		return true
-	}
-	return s.Verb == step.Kill && !s.Crash.Restart
-}
-
-// drawFilter returns a step that holds back or loses one kind of message for a while.
-func (s *Search) drawFilter() step.Step {
-	kinds := s.world.Kinds()
-	if len(kinds) == 0 {
-		return step.Step{}
-	}
-	all := step.AllOf(s.setup().Nodes)
-	return step.Step{
-		Verb:  oneOf(s.random, step.Postpone, step.Lose),
-		Kind:  oneOf(s.random, kinds...),
-		Nodes: oneOf(s.random, all, s.node(all)),
-		To:    oneOf(s.random, all, s.node(all)),
-		Ends:  true,
-		For:   s.timeouts(2 * s.logUniform(leastSpan, mostSpan)),
-	}
-}
-
-// allows reports whether the harness has the fault of a step, and the step can have an effect.
-func (s *Search) allows(next *step.Step) bool {
-	setup := s.setup()
-	isLoop := next.Verb != step.Deliver && next.Nodes.Len() == 1 && next.Nodes == next.To
-	if next.Verb == step.Nothing || isLoop {
-		return false
-	}
-	isTurnedOff := next.Needs(setup.Nodes)&^setup.Faults != 0
-	return !isTurnedOff && s.model.has(next)
-}
-
-// timeouts returns a multiple of the protocol's timeout, rounded up to a tenth of it so that scenarios read well.
-func (s *Search) timeouts(n float64) time.Duration {
-	tenth := (s.setup().Timeout / 10).Truncate(time.Millisecond)
-	return tenth * time.Duration(1+10*n)
 }

@@ -19,8 +19,8 @@ func (r random) logUniform(least, most float64) float64 {
 	return least * math.Pow(most/least, r.Float64())
 }
 
-// node returns one node of a set, or no node if the set is empty.
-func (r random) node(nodes step.Set) step.Set {
+// oneNodeOf returns one node of a set, or no node if the set is empty.
+func (r random) oneNodeOf(nodes step.Set) step.Set {
 	for range r.Intn(max(nodes.Len(), 1)) {
 		nodes &= nodes - 1 // removes the lowest node
 	}

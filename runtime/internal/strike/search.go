@@ -25,12 +25,12 @@ type Search struct {
 	world  *world.World
 	config wire.Config
 	uses   mechanisms
-	model  *model // nil unless NewLike has made the search
+	model  *model // the failing run that all runs have to resemble, or nil; see NewLike
 
-	Course   step.Course // of the latest run
-	run      run
-	actions  []step.Step // a buffer that strike reuses
-	promises []float64   // a buffer that chooseWay reuses
+	Course      step.Course // of the latest run
+	run         run
+	strikeSteps []step.Step // a buffer that strikeAt reuses
+	wayWeights  []float64   // a buffer that chooseWay reuses
 }
 
 // mechanisms are the kinds of feedback, which a measurement can leave out.
@@ -43,13 +43,13 @@ type mechanisms struct {
 // A run is what the search has chosen for the current run.
 type run struct {
 	mixture
-	tasks    int                        // the length of the run: the recovery begins after this many tasks
-	replayed struct{ steps, tasks int } // the size of the replayed way, which does not count towards the length
-	ended    bool                       // the run gets no more steps
-	way      *way                       // the way that is being replayed; nil once its end is reached
-	repeat   strike                     // a strike that the run makes again at most visits of its state
-	latest   strike                     // the latest strike of the run
-	putOff   []action                   // actions that wire.SteerMoments has put off to a random moment
+	length     int                        // the recovery begins after this many tasks, that is, calls of a node
+	replayed   struct{ steps, tasks int } // the size of the replayed way, which does not count towards the length
+	ended      bool                       // the run gets no more steps
+	way        *way                       // the way that is being replayed; nil once its end is reached
+	repeat     strike                     // a strike that the run makes again at most visits of its state
+	lastStrike strike                     // the latest strike of the run
+	putOff     []action                   // actions that wire.SteerMoments has put off to a random moment
 }
 
 // New returns the search of a worker.
@@ -80,9 +80,12 @@ func (s *Search) seeksStates() bool { return s.config.Goal != "" && s.config.Goa
 func (s *Search) Run() (*sim.Violation, error) {
 	s.drawn++
 	s.run = run{mixture: s.drawMixture()}
-	if way := s.chooseWay(); way != nil {
+	way := s.chooseWay()
+	if way != nil {
 		s.follow(way)
-	} else if err := s.begin(); err != nil {
+		return s.play()
+	}
+	if err := s.begin(); err != nil {
 		return nil, err
 	}
 	return s.play()
@@ -113,12 +116,13 @@ func (s *Search) setCourse(c *step.Course) {
 // begin starts an empty course with random settings, or with the settings of the model.
 func (s *Search) begin() error {
 	header := make(step.Header, s.world.Format.Config)
-	s.Fill(header)
+	s.Fill(header) // with random bytes
 	spec, err := s.world.SpecOf(header)
 	if err != nil {
 		return err
 	}
-	c := step.Course{Seed: uint64(s.Intn(1e7)), Away: header.Away(&spec.Setup)}
+	const seeds = 10_000_000 // keeps the seeds in scenarios short
+	c := step.Course{Seed: uint64(s.Intn(seeds)), Away: header.Away(&spec.Setup)}
 	for _, setting := range spec.Settings {
 		c.Settings = append(c.Settings, scenario.Choice{Name: setting.Name, Value: setting.Values[setting.Chosen]})
 	}
@@ -127,10 +131,11 @@ func (s *Search) begin() error {
 		c.Away = s.model.away
 	}
 	s.setCourse(&c)
-	s.run.tasks = s.drawLength()
+	s.run.length = s.drawLength()
 	return nil
 }
 
+// drawLength returns the length of a run in tasks.
 func (s *Search) drawLength() int {
 	switch {
 	case s.chance(longShare):
@@ -148,18 +153,19 @@ const (
 	mostStepsPerTask = 2
 )
 
+// isLongEnough reports whether the run has reached its length. The steps and tasks of a replayed way do not count.
 func (s *Search) isLongEnough() bool {
 	steps := len(s.Course.Steps) - s.run.replayed.steps
 	tasks := s.world.Tally.Tasks - s.run.replayed.tasks
 	switch {
 	case len(s.Course.Steps) >= maxSteps:
 		return true
-	case s.config.Length > 0:
+	case s.config.Length > 0: // the caller has fixed the number of steps
 		return steps >= s.config.Length
 	}
 	length := min(tasks, steps*mostTasksPerStep)
 	length = max(length, steps/mostStepsPerTask)
-	return length >= s.run.tasks
+	return length >= s.run.length
 }
 
 // Next appends random steps to the course, unless it is long enough.
@@ -176,11 +182,11 @@ func (s *Search) Next() {
 		return
 	}
 	c.Steps = s.appendPutOff(c.Steps)
-	for len(c.Steps) == taken {
+	for len(c.Steps) == taken { // draw again until the harness allows a step
 		c.Steps = s.appendRandom(c.Steps)
 	}
-	if at := s.run.latest.at; at != nil {
-		at.topic.cost += uint64(len(c.Steps) - taken)
+	if at := s.run.lastStrike.at; at != nil {
+		at.topic.stepsAfter += uint64(len(c.Steps) - taken)
 	}
 }
 

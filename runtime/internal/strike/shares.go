@@ -23,7 +23,8 @@ const (
 	leastActions = 2.0
 	mostActions  = 24.0
 
-	// The duration of a fault lies in this range, in timeouts of the protocol.
+	// The duration of a random fault lies in this range, in timeouts of the protocol. A filter lasts twice as long, and
+	// the fault of an action lasts at least one timeout.
 	leastSpan = 0.3
 	mostSpan  = 8.0
 
@@ -40,11 +41,11 @@ const (
 	leastStrikes = 0.035
 	mostStrikes  = 0.2
 
-	mostChance   = 0.55 // bounds the chance of a strike at one visit, so that runs also get past a rare state
-	checkWeight  = 0.1  // the weight of an "always" or "agree", which the user has not placed to attract faults
-	mostCommon   = 8.0  // a topic gets at most the strikes of this many states, even if a typical run visits more
-	goalStrikes  = 0.3  // multiplies the number of strikes in a search with a goal, which has fewer states
-	leadingShare = 0.3  // with a goal, the chance that a strike repeats an operation that has led to the topic
+	mostChance       = 0.55 // bounds the chance of a strike at one visit, so that runs also get past a rare state
+	checkWeight      = 0.1  // the weight of an "always" or "agree", which the user has not placed to attract faults
+	mostStatesPerRun = 8.0  // a topic gets at most the strikes of this many states, even if a typical run visits more
+	goalStrikes      = 0.3  // multiplies the number of strikes in a search with a goal, which has fewer states
+	leadingShare     = 0.3  // with a goal, the chance that a strike repeats an operation that has led to the topic
 )
 
 // These numbers say how the search uses ways, which are the saved steps that lead to a rare state; see ways.go.

@@ -153,13 +153,16 @@ func (w *World) wait(d time.Duration) {
 	for d > 0 && !w.mustStop() {
 		limit := min(d, w.untilEnding())
 		if n.links.InFlight() > 0 {
-			limit = min(limit, latency-n.clock%latency)
+			untilDelivery := latency - n.clock%latency
+			limit = min(limit, untilDelivery)
 		}
 		passed := w.tick(w.all(), limit)
 		d -= passed
 		n.clock += passed
-		if passed > 0 && n.clock%latency == 0 {
-			w.deliver(w.senders(), w.all(), true)
+		reachedDelivery := passed > 0 && n.clock%latency == 0
+		if reachedDelivery {
+			const allMessages = true
+			w.deliver(w.punctualSenders(), w.all(), allMessages)
 		}
 		w.fire(w.all())
 		w.endFaults()

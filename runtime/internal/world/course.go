@@ -13,7 +13,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/sim"
 )
 
-// A Guide continues a course while it is played. The course then replays the run without the guide.
+// A Guide, such as the search, appends steps to a course while it is played. A course is the complete input of a run,
+// so it can later replay the run without the guide.
 type Guide interface {
 	// Next appends steps to the course, all of whose steps have been taken. If it appends none, the recovery begins.
 	Next()
@@ -30,7 +31,8 @@ func (w *World) Follow(c *step.Course) (*sim.Violation, error) { return w.Lead(c
 // Lead plays a course, and then lets a guide continue it.
 func (w *World) Lead(c *step.Course, guide Guide) (*sim.Violation, error) {
 	return w.host(c.Seed, func() {
-		if !draw.On() { // a test is playing the course, and not the engine
+		// The engine turns on seeded random numbers for its runs. A test that calls Lead directly has not done so.
+		if !draw.On() {
 			draw.Begin(0)
 			defer draw.End()
 		}
@@ -38,17 +40,19 @@ func (w *World) Lead(c *step.Course, guide Guide) (*sim.Violation, error) {
 		w.guide = guide
 		defer w.leaveCourse()
 		ijon.Seed(c.Seed)
-		if w.prepare(w.SpecWith(c.Settings)) {
-			if guide == nil {
-				w.Ledger.open(len(c.Steps))
-				defer w.noteRequests()
-			}
-			w.noteChange(0)
-			w.listen()
-			w.startAll(c.Away)
-			w.takeSteps()
-			w.Settle()
+		spec, err := w.SpecWith(c.Settings)
+		if !w.prepare(spec, err) {
+			return
 		}
+		if guide == nil { // only a replay records what each step achieves, so that a search does not pay for it
+			w.Ledger.open(len(c.Steps))
+			defer w.noteRequests()
+		}
+		w.noteChange(0)
+		w.listen()
+		w.startAll(c.Away)
+		w.takeSteps()
+		w.Settle()
 	})
 }
 
@@ -78,7 +82,7 @@ func (w *World) takeSteps() {
 		}
 		ijon.Step()
 	}
-	w.watch.ended = true
+	w.watch.stepsOver = true
 	if n := len(w.endings); n > 0 && !w.over {
 		left := w.endings[n-1].at - w.network.clock
 		w.traceLastWait(left)
@@ -133,7 +137,7 @@ func (w *World) endFaults() {
 // CourseSoFar returns a copy of the course up to and including the current step. A guide calls it during a visit, to
 // return to that visit in a later run. It reports false if all steps are over.
 func (w *World) CourseSoFar() (c step.Course, ok bool) {
-	if w.watch.ended {
+	if w.watch.stepsOver {
 		return c, false
 	}
 	c = *w.course
@@ -149,7 +153,7 @@ func (w *World) CourseSoFar() (c step.Course, ok bool) {
 // Busiest returns the node that has sent most of the latest messages.
 func (w *World) Busiest() int {
 	var sent [step.MaxNodes]int
-	for _, node := range w.network.senders {
+	for _, node := range w.network.recentSenders {
 		sent[node]++
 	}
 	return slices.Index(sent[:], slices.Max(sent[:]))

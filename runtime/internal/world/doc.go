@@ -3,7 +3,7 @@
 // Package world plays the runs of a harness of nodes. It has all that lies outside a node: the network, the clocks,
 // the disks and the checks. Package nodes gives it types, and package step says what a run consists of.
 //
-// A run starts all nodes, takes its steps (world.go), and ends with the recovery (recovery.go), in which there are
+// A run starts all nodes, takes its steps (steps.go), and ends with the recovery (recovery.go), in which there are
 // no faults and the checks of liveness have to come true. A node acts only when the world calls it (process.go).
 // A step can wait for a protocol state (trigger.go), and a search can add steps while the run goes on (course.go).
 //

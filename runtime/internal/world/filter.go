@@ -16,6 +16,9 @@ type filter struct {
 	event     int                     // the index of the step that has added the filter
 }
 
+// anyKind stands for all kinds of message.
+const anyKind = ""
+
 // A guide needs to know the kinds of message, in order to draw filters. Finding a kind takes reflection, so a guided
 // run samples only one in kindSample messages.
 const kindSample = 7
@@ -24,10 +27,11 @@ const kindSample = 7
 // whether the filter has taken any of them.
 func (w *World) addFilter(s step.Step) (acted bool) {
 	n := &w.network
-	f := filter{verb: s.Verb, kind: s.Kind, event: w.Tally.Events - 1}
+	f := filter{verb: s.Verb, kind: s.Kind, event: w.currentStep()}
 	for from := range s.Nodes.Each {
 		f.receivers[from] = s.To &^ step.Only(from)
 		for to := range f.receivers[from].Each {
+			// Take each waiting message once, and queue it again unless it has the kind.
 			for range n.links.Waiting(from, to) {
 				message := n.links.Take(w.link(from, to))
 				if w.kinds.of(message) == f.kind {
@@ -72,12 +76,12 @@ func (w *World) applyFilters(from, to int, message any) bool {
 	return false
 }
 
-// removeFilters stops filtering a kind of message on the links from the senders to the receivers. The kind "" means all
-// kinds. It reports whether any of these links had such a filter.
+// removeFilters stops filtering a kind of message on the links from the senders to the receivers. The kind may be
+// anyKind. It reports whether any of these links had such a filter.
 func (n *network) removeFilters(senders, receivers step.Set, kind string) (changed bool) {
 	for i := range n.filters {
 		f := &n.filters[i]
-		if kind != "" && f.kind != kind {
+		if kind != anyKind && f.kind != kind {
 			continue
 		}
 		for from := range senders.Each {
@@ -85,7 +89,8 @@ func (n *network) removeFilters(senders, receivers step.Set, kind string) (chang
 			f.receivers[from] &^= receivers
 		}
 	}
-	n.filters = slices.DeleteFunc(n.filters, func(f filter) bool { return f.receivers == [step.MaxNodes]step.Set{} })
+	hasNoLinks := func(f filter) bool { return f.receivers == [step.MaxNodes]step.Set{} }
+	n.filters = slices.DeleteFunc(n.filters, hasNoLinks)
 	return changed
 }
 

@@ -74,7 +74,7 @@ func (l *Ledger) Misses(index int, kind string) (distances []time.Duration) {
 	var toPrevious, toNext time.Duration
 	for _, s := range l.sent {
 		isOnLink := a.from.Has(s.from) && a.to.Has(s.to)
-		hasKind := kind == "" || s.kind == kind
+		hasKind := kind == anyKind || s.kind == kind
 		if !isOnLink || !hasKind {
 			continue
 		}
@@ -131,10 +131,10 @@ func (l *Ledger) noteVisit(s *states.State) {
 // achievement returns the ledger's entry for the current step. It returns nil without a ledger, during a step that only
 // waits, and after the last step.
 func (w *World) achievement() *Achievement {
-	if !w.Ledger.on || w.watch.inCue || w.watch.ended {
+	if !w.Ledger.on || w.watch.inCue || w.watch.stepsOver {
 		return nil
 	}
-	return &w.Ledger.Steps[w.Tally.Events-1]
+	return &w.Ledger.Steps[w.currentStep()]
 }
 
 // noteStep fills in the entry of a step that is about to act.

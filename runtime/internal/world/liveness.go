@@ -20,6 +20,9 @@ type stall struct {
 	err      error     // for a check of c.Finally: its error
 }
 
+// isNone reports whether all checks hold.
+func (s stall) isNone() bool { return s.check == "" }
+
 // needsDecision reports whether the check can only hold once the nodes decide or answer something.
 func (s stall) needsDecision() bool { return s.check == checkProgress || s.check == checkAnswered }
 
@@ -28,23 +31,24 @@ func (w *World) NeverBegan(check string) bool {
 	return stall{check: check}.needsDecision() && !w.Tally.Conclusive()
 }
 
-// unfinished evaluates the checks for which the recovery keeps making requests: progress, answers and durability. It
+// checkWork evaluates the checks for which the recovery keeps making requests: progress, answers and durability. It
 // returns the first check that does not hold, or the zero stall.
-func (w *World) unfinished(members step.Set) stall {
+func (w *World) checkWork(members step.Set) stall {
 	r := &w.recovery
 	if w.spec.Progress {
 		var behind step.Set
 		for id := range members.Each {
-			if w.log.ends[id] <= r.end {
+			if w.log.ends[id] <= r.firstNewSlot {
 				behind |= step.Only(id)
 			}
 		}
-		if behind != 0 || members == 0 {
+		if behind != 0 || members == 0 { // a cluster without members makes no progress either
 			return stall{check: checkProgress, nodes: behind}
 		}
 	}
 	for _, op := range w.spec.Answered {
-		answeredAt, rejectedAt := w.clients.responses(op, r.requests)
+		answeredAt, rejectedAt := w.clients.responses(op, r.oldRequests)
+		// Every member has to respond, and at least one response has to be an answer.
 		silent := members &^ (answeredAt | rejectedAt)
 		if silent != 0 || answeredAt == 0 {
 			return stall{check: checkAnswered, nodes: silent, op: op}
@@ -52,7 +56,7 @@ func (w *World) unfinished(members step.Set) stall {
 	}
 	if w.spec.Durable && !w.someAway() {
 		for id := range members.Each {
-			if d := w.log.missing(id, r.decisions); d != nil {
+			if d := w.log.missing(id, r.oldDecisions); d != nil {
 				return stall{check: checkDurable, nodes: step.Only(id), decision: d}
 			}
 		}
@@ -60,18 +64,18 @@ func (w *World) unfinished(members step.Set) stall {
 	return stall{}
 }
 
-// unsettled evaluates the checks that have to hold once the requests have ended: c.Converge and c.Finally. It returns
-// the first check that does not hold, or the zero stall. It also reports whether the checks had anything to judge.
-func (w *World) unsettled(members step.Set) (s stall, compared bool) {
+// checkFinalState evaluates the checks that have to hold once the requests have ended: c.Converge and c.Finally. It
+// returns the first check that does not hold, or the zero stall, and whether the checks had anything to judge.
+func (w *World) checkFinalState(members step.Set) (s stall, compared bool) {
 	if w.spec.State != nil && members.Len() > 1 {
 		first := step.Only(members.First())
-		state := w.stateOf(first.First())
+		state := w.stateOf(members.First())
 		for id := range (members &^ first).Each {
 			if w.stateOf(id) != state {
 				return stall{check: checkConverged, nodes: first | step.Only(id)}, true
 			}
 		}
-		compared = state != ""
+		compared = state != "" // agreement on an empty state shows nothing
 	}
 	if w.someAway() { // c.Finally applies only when all nodes are back
 		return stall{}, compared
@@ -134,6 +138,7 @@ func (w *World) catchesUp(id int) bool {
 	return isBehind && sinceGrowth < w.spec.Recovery/4
 }
 
+// explainProgress says why a node has not decided a new slot. The end of a log is its highest slot plus one.
 func (w *World) explainProgress(behind int) string {
 	end := w.log.end
 	nodeEnd := w.log.ends[behind]
@@ -142,7 +147,7 @@ func (w *World) explainProgress(behind int) string {
 		return "no node has decided anything"
 	case w.catchesUp(behind):
 		return fmt.Sprintf("%s is still catching up at slot %d, while others are at slot %d", step.Name(behind), nodeEnd-1, end-1)
-	case end == w.recovery.end:
+	case end == w.recovery.firstNewSlot:
 		return fmt.Sprintf("no node gets beyond slot %d", end-1)
 	case nodeEnd == 0:
 		return fmt.Sprintf("%s has decided nothing, while others are at slot %d", step.Name(behind), end-1)

@@ -45,6 +45,9 @@ func (m *machine) runs() bool { return m.process != nil && !m.paused }
 // serves reports whether the machine takes messages and requests.
 func (m *machine) serves() bool { return m.node != nil && !m.paused }
 
+// crashAwaitsCall reports whether a planned crash waits for a particular send, write or sync.
+func (m *machine) crashAwaitsCall() bool { return m.planned.Before != step.NoCall }
+
 // The following methods are steps. Each reports whether it has had an effect.
 
 func (m *machine) start() bool {
@@ -53,7 +56,7 @@ func (m *machine) start() bool {
 	}
 	m.process = &Process{machine: m}
 	m.restarts = false
-	clear(m.w.watch.latest[m.id]) // the new process has visited no state
+	clear(m.w.watch.lastState[m.id]) // the new process has visited no state
 	m.trace("starts")
 	m.run(task{kind: starting})
 	return true
@@ -83,7 +86,7 @@ func (m *machine) kill(c step.Crash) bool {
 	switch {
 	case c.Before != step.NoCall: // if the machine is down, the crash can interrupt its next start
 		m.planned = c
-		m.plannedBy = m.w.Tally.Events - 1
+		m.plannedBy = m.w.currentStep()
 		return false // crashAsPlanned counts the effect
 	case m.process == nil:
 		return false
@@ -97,7 +100,7 @@ func (m *machine) kill(c step.Crash) bool {
 
 // cancelCrash calls off a crash that waits for a call.
 func (m *machine) cancelCrash() bool {
-	wasPlanned := m.planned.Before != step.NoCall
+	wasPlanned := m.crashAwaitsCall()
 	m.planned = step.Crash{}
 	return wasPlanned
 }

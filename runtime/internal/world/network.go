@@ -14,18 +14,18 @@ const maxWaiting = 4096
 
 // A network has a link from each node to each node. No fault touches the link of a node to itself.
 type network struct {
-	links     sim.Network
-	postponed sim.Network
-	clock     time.Duration
+	links     sim.Network   // the queue of messages on each link
+	postponed sim.Network   // the messages that were put aside, until their link is released
+	clock     time.Duration // the time that has passed in waits
 
 	// Each of these arrays is a set of links. For example, held[from].Has(to) says that a link is held.
 	busy    [step.MaxNodes]step.Set // the link may have messages
 	held    [step.MaxNodes]step.Set // the link delivers nothing
 	blocked [step.MaxNodes]step.Set // it also loses new messages
 
-	filters []filter
-	sent    int       // counts the messages of all runs
-	senders [16]uint8 // a ring buffer with the senders of the latest messages
+	filters       []filter
+	sent          int       // counts the messages of all runs
+	recentSenders [16]uint8 // a ring buffer with the senders of the latest messages
 
 	due    []batch // a buffer that deliver reuses
 	shared []sharedMessage
@@ -40,7 +40,7 @@ func (n *network) reset(nodes int) {
 	n.postponed.Reset(nodes)
 	n.postponed.SetCapacity(maxWaiting)
 	n.clock = 0
-	clear(n.senders[:])
+	clear(n.recentSenders[:])
 	n.filters = n.filters[:0]
 	clear(n.held[:])
 	clear(n.blocked[:])
@@ -73,7 +73,7 @@ func (w *World) send(from, to int, message any) {
 	if w.applyFilters(from, to, message) {
 		return
 	}
-	n.senders[n.sent%len(n.senders)] = uint8(from)
+	n.recentSenders[n.sent%len(n.recentSenders)] = uint8(from)
 	w.enqueue(&n.links, from, to, w.copyMessage(message))
 }
 
@@ -96,7 +96,8 @@ func (w *World) deliver(senders, receivers step.Set, all bool) (acted bool) {
 	for from := range senders.Each {
 		reachable := receivers &^ n.held[from]
 		for to := range (reachable & n.busy[from]).Each {
-			if count := n.count(from, to, all); count > 0 {
+			count := n.count(from, to, all)
+			if count > 0 {
 				n.due = append(n.due, batch{from, to, count})
 			} else {
 				n.busy[from] &^= step.Only(to)
@@ -198,26 +199,30 @@ func (w *World) cut(s step.Step) bool {
 	return changed
 }
 
+// cut holds the links in one direction. If loses is set, it also blocks them, so that they lose new messages.
 func (n *network) cut(senders, receivers step.Set, loses bool) (changed bool) {
 	for from := range senders.Each {
 		others := receivers &^ step.Only(from)
-		changed = changed || others&^n.held[from] != 0
+		newlyHeld := others &^ n.held[from]
+		changed = changed || newlyHeld != 0
 		n.held[from] |= others
 		if loses {
-			changed = changed || others&^n.blocked[from] != 0
+			newlyBlocked := others &^ n.blocked[from]
+			changed = changed || newlyBlocked != 0
 			n.blocked[from] |= others
 		}
 	}
 	return changed
 }
 
-// release ends the faults of the links from the senders to the receivers, and queues their postponed messages again. If
-// kind is not "", the only faults that end are the filters for that kind. It reports whether anything has changed.
+// release ends the faults of the links from the senders to the receivers, and queues their postponed messages again.
+// Unless kind is anyKind, the only faults that end are the filters for that kind. It reports whether anything has
+// changed.
 func (w *World) release(senders, receivers step.Set, kind string) bool {
 	n := &w.network
 	changed := n.removeFilters(senders, receivers, kind)
 	for from := range senders.Each {
-		if kind == "" {
+		if kind == anyKind {
 			changed = changed || n.held[from]&receivers != 0
 			n.held[from] &^= receivers
 			n.blocked[from] &^= receivers

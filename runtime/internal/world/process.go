@@ -33,7 +33,7 @@ func (p *Process) mayAct() bool {
 	const advice = "(let c.Start create every part of a node, and share nothing between nodes)"
 	running := p.machine.w.running
 	switch {
-	case running == p || running == nil:
+	case running == p || running == nil: // no process runs during a check
 		return !p.ended
 	case p.ended:
 		running.Refuse("node %s uses an Env or a File from before a crash, or from an earlier run %s", step.Name(running.ID()), advice)
@@ -54,11 +54,12 @@ func (p *Process) survives(call step.Call, object any) bool {
 	}
 	m := p.machine
 	name := m.w.noteCall(object)
-	if m.planned.Before != call && !m.crashIsDue {
+	crashWaitsForThisKind := m.planned.Before == call || m.crashIsDue
+	if !crashWaitsForThisKind {
 		return true
 	}
 	m.planned.Nth--
-	if m.planned.Nth > 0 {
+	if m.planned.Nth > 0 { // it waits for a later call of the kind
 		return true
 	}
 	if name != "" { // the run keeps a ledger

@@ -20,11 +20,11 @@ type recovery struct {
 	ids     []int    // the same nodes, as a list for c.Quorum
 
 	// These fields separate earlier work from the new work that awaitWork demands.
-	end       uint64 // each member has to decide this slot or a later slot
-	decisions int    // the number of earlier decisions, all of which each member has to know
-	requests  int    // the number of earlier requests, whose answers do not count
+	firstNewSlot uint64 // each member has to decide this slot or a later slot
+	oldDecisions int    // the number of earlier decisions, all of which each member has to know
+	oldRequests  int    // the number of earlier requests, whose answers do not count
 
-	asked int // the node that askNext has chosen last, or -1
+	lastAsked int // the node that askNext has chosen last, or -1
 }
 
 // pollsPerTimeout is how often the recovery evaluates its checks.
@@ -58,20 +58,20 @@ func (w *World) recoverWith(present step.Set) bool {
 	for id := range present.Each {
 		r.ids = append(r.ids, id)
 	}
-	r.requests = len(w.clients.requests)
-	r.asked = -1
+	r.oldRequests = len(w.clients.requests)
+	r.lastAsked = -1
 	w.heal(present)
 	w.onNodes(present, (*machine).start)
 
 	// The first decision may have been under way already, so only the second shows that the protocol still works.
 	for range 2 {
-		r.end = w.log.end
-		r.decisions = len(w.log.decisions)
+		r.firstNewSlot = w.log.end
+		r.oldDecisions = len(w.log.decisions)
 		if !w.awaitWork() {
 			return false
 		}
 	}
-	return w.awaitRest()
+	return w.awaitFinalState()
 }
 
 // awaitWork makes requests until the members have done their work, and reports whether they have.
@@ -79,11 +79,11 @@ func (w *World) awaitWork() bool {
 	next := 0 // the poll at which to make the next requests
 	for poll := 0; !w.over; poll++ {
 		members := w.members()
-		stall := w.unfinished(members)
-		if stall.check == "" {
+		stall := w.checkWork(members)
+		if stall.isNone() {
 			return true
 		}
-		if w.givesUp(poll, stall) {
+		if w.giveUpIfDue(poll, stall) {
 			break
 		}
 		if poll == next {
@@ -105,52 +105,53 @@ func (w *World) pauseAfter(poll int) int {
 // askNext calls the repeated operations on the member whose turn it is, with the first value of each argument.
 func (w *World) askNext(members step.Set) {
 	r := &w.recovery
-	later := members &^ step.AllOf(r.asked+1) // the members with a higher number
+	later := members &^ step.AllOf(r.lastAsked+1) // the members with a higher number
 	if later != 0 {
 		members = later
 	}
 	if members == 0 {
 		return
 	}
-	r.asked = members.First()
+	r.lastAsked = members.First()
 	// An operation may cancel the previous operation on its node. Rotate their order, so that each is sometimes last.
 	ops := w.spec.Repeated
 	first := int(r.random.Uint64() % step.MaxOps)
 	for i := range ops {
 		w.Tally.RecoveryHasAsked = true
-		w.take(step.Step{Verb: step.Do, Nodes: step.Only(r.asked), Op: ops[(first+i)%len(ops)]})
+		w.take(step.Step{Verb: step.Do, Nodes: step.Only(r.lastAsked), Op: ops[(first+i)%len(ops)]})
 	}
 }
 
-// awaitRest waits without requests until the final checks have held for a whole timeout, and reports whether they
+// awaitFinalState waits without requests until the final checks have held for a whole timeout, and reports whether they
 // have. A single poll could come before a message that makes the replicas differ again.
-func (w *World) awaitRest() bool {
+func (w *World) awaitFinalState() bool {
 	hasFinalChecks := w.spec.State != nil || len(w.spec.Finally) > 0
 	if !hasFinalChecks && w.spec.Progress {
 		return true // awaitWork has already given the messages in flight time to arrive
 	}
 	held := 0 // the number of polls in a row at which the checks have held
 	for poll := 0; !w.over; poll++ {
-		stall, compared := w.unsettled(w.members())
-		switch {
-		case stall.check == "" && held == pollsPerTimeout:
+		stall, compared := w.checkFinalState(w.members())
+		if stall.isNone() {
+			held++
+		} else {
+			held = 0
+			if w.giveUpIfDue(poll, stall) {
+				return false
+			}
+		}
+		if held > pollsPerTimeout {
 			w.Tally.Settled = w.Tally.Settled || compared
 			return true
-		case stall.check == "":
-			held++
-		case w.givesUp(poll, stall):
-			return false
-		default:
-			held = 0
 		}
 		w.wait(w.spec.Timeout / pollsPerTimeout)
 	}
 	return false
 }
 
-// givesUp reports whether to stop waiting for a check that does not hold. If the time to recover is over, it also fails
-// or excuses the run.
-func (w *World) givesUp(poll int, s stall) bool {
+// giveUpIfDue reports whether to stop waiting for a check that does not hold. If the time to recover is over, it also
+// fails the run, or ends it without a verdict if the protocol is not to blame.
+func (w *World) giveUpIfDue(poll int, s stall) bool {
 	if w.someAway() && !w.hasQuorum() {
 		return true // the protocol promises nothing, so go on to the phase with all nodes
 	}
@@ -161,7 +162,7 @@ func (w *World) givesUp(poll int, s stall) bool {
 	switch {
 	case !w.hasQuorum():
 		w.excuse("c.Quorum was false with all nodes present")
-	case w.Searching && !w.anyRunConclusive() && s.needsDecision():
+	case w.Searching && !w.anyRunConclusive() && s.needsDecision(): // the harness is probably unfinished
 		w.excuse("no run had decided or answered anything yet")
 	case w.someAway():
 		w.fail(s.check, "with nodes away", "%s, after %v with %v away and no other fault%s", w.explain(s), w.spec.Recovery, w.away, w.advice(s))
@@ -194,29 +195,41 @@ func (w *World) members() step.Set {
 	if w.spec.Member == nil {
 		return members
 	}
-	ahead := -1
-	for id := range members.Each {
-		isLongest := ahead < 0 || w.log.ends[id] > w.log.ends[ahead]
-		if isLongest && w.machines[id].node != nil {
-			ahead = id
-		}
+	bestInformed := w.nodeWithLongestLog(members)
+	if bestInformed == nil {
+		return members
 	}
 	for id := range members.Each {
-		if ahead >= 0 && !w.spec.Member(w.machines[ahead].node, id) {
+		if !w.spec.Member(bestInformed.node, id) {
 			members &^= step.Only(id)
 		}
 	}
 	return members
 }
 
-// senders returns the nodes whose messages arrive now. In the recovery, one node is sometimes a little late, because
-// nodes in perfect step can split their votes for ever. Real networks have enough jitter to prevent that.
-func (w *World) senders() step.Set {
+// nodeWithLongestLog returns the machine of the node that has reached the highest slot, or nil if no node is up.
+func (w *World) nodeWithLongestLog(nodes step.Set) (longest *machine) {
+	for id := range nodes.Each {
+		m := &w.machines[id]
+		if m.node == nil {
+			continue
+		}
+		if longest == nil || w.log.ends[id] > w.log.ends[longest.id] {
+			longest = m
+		}
+	}
+	return longest
+}
+
+// punctualSenders returns the nodes whose messages arrive now. In the recovery, one node is sometimes a little late,
+// because nodes in perfect step can split their votes for ever. Real networks have enough jitter to prevent that.
+func (w *World) punctualSenders() step.Set {
 	if !w.recovery.begun {
 		return w.all()
 	}
-	isOddRound := w.network.clock/w.latency()%2 == 1 // so no message is late twice
-	if !isOddRound {
+	// Only every second delivery has a late node, so that no message is late twice.
+	delivery := w.network.clock / w.latency()
+	if delivery%2 == 0 {
 		return w.all()
 	}
 	late := int(w.recovery.random.Uint64() % uint64(len(w.machines)))

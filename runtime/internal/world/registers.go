@@ -20,10 +20,16 @@ import (
 type access struct {
 	key   string
 	reads bool
-	value uint64 // the ID of the write, or 0 for the initial value
+	value uint64 // the ID of the write, or initialValue
 	seen  uint64 // when a client first saw its effect; 0 if the request is not known to read or write
 	ended uint64 // when it was answered; 0 for a write that is only known from a read
 }
+
+// initialValue is what a read returns before the first write. No request has this ID.
+const initialValue = 0
+
+// isKnown reports whether the request is known to have read or written.
+func (a *access) isKnown() bool { return a.seen != 0 }
 
 // Wrote answers a request that has stored its ID under a key.
 func (p *Process) Wrote(id uint64, key string) {
@@ -54,14 +60,14 @@ func (p *Process) Read(id uint64, key string, value uint64) {
 		p.machine.tracef("answers %s: %q is %d", w.requestName(id), key, value)
 	}
 	w.Tally.noteCheck(checkLinear, "")
-	if r.access.seen != 0 { // an earlier read has returned this request's ID, as if it were a write
+	if r.access.isKnown() { // an earlier read has returned this request's ID, as if it were a write
 		w.failUnwritten(r.access.key, id)
 	}
 	r.access = access{key: key, reads: true, value: value, seen: c.now(), ended: c.now()}
-	switch {
-	case value != 0 && !c.seeWrite(value, key):
+	wasWritten := value == initialValue || c.seeWrite(value, key)
+	if !wasWritten {
 		w.failUnwritten(key, value)
-	case c.hasRival(key, value):
+	} else if c.mayBeStale(key, value) {
 		w.checkRegister(key)
 	}
 }
@@ -75,23 +81,23 @@ func (c *clients) seeWrite(id uint64, key string) bool {
 		return false
 	}
 	a := &c.requests[id-1].access
-	if a.seen == 0 {
+	if !a.isKnown() {
 		*a = access{key: key, value: id, seen: c.now()}
 	}
 	return !a.reads && a.key == key
 }
 
-// hasRival reports whether an access with another value has begun since a value was first seen.
+// mayBeStale reports whether an access with another value has begun since a value was first seen.
 // If not, a read of the value contradicts nothing. That spares most reads the checker, which allocates.
-func (c *clients) hasRival(key string, value uint64) bool {
+func (c *clients) mayBeStale(key string, value uint64) bool {
 	later := c.requests
-	if value != 0 {
+	if value != initialValue {
 		firstSeen := c.requests[value-1].access.seen
 		later = later[firstSeen:]
 	}
 	for i := range later {
 		a := &later[i].access
-		if a.seen != 0 && a.key == key && a.value != value {
+		if a.isKnown() && a.key == key && a.value != value {
 			return true
 		}
 	}
@@ -102,7 +108,7 @@ func (c *clients) hasRival(key string, value uint64) bool {
 func (c *clients) history(key string) (history consistency.History) {
 	for i, r := range c.requests {
 		a := r.access
-		if a.seen == 0 || a.key != key {
+		if !a.isKnown() || a.key != key {
 			continue
 		}
 		id := i + 1
@@ -113,7 +119,7 @@ func (c *clients) history(key string) (history consistency.History) {
 		switch {
 		case !a.reads:
 			entry.Value = strconv.FormatUint(a.value, 10)
-		case a.value != 0:
+		case a.value != initialValue:
 			entry.Old = strconv.FormatUint(a.value, 10)
 		}
 		history = append(history, entry)

@@ -51,6 +51,9 @@ func (t *Tally) Conclusive() bool {
 	return t.Decisions > 0 || t.Settled
 }
 
+// currentStep returns the index of the latest step that has begun.
+func (w *World) currentStep() int { return w.Tally.Events - 1 }
+
 // Waited returns the time on the network's clock: how long the steps and the recovery of the latest run have waited.
 func (w *World) Waited() time.Duration { return w.network.clock }
 

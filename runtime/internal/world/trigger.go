@@ -13,17 +13,23 @@ import (
 // A watch counts the visits of protocol states for triggers, such as "when role becomes Leader, 2nd time". The counts
 // restart at the end of each cue, which is a Wait or When step. A trigger "comes" at the visit for which it waits.
 type watch struct {
-	pending    int      // the index of the When step whose visits are being counted, or -1
+	pending    int      // the index of the When step whose visits are being counted, or noStep
 	visitsLeft int      // how many more visits its trigger needs
-	cameAt     step.Set // the node at which that trigger has come; empty until then
-	it         step.Set // the node that steps mean by "it": cameAt of the latest When step that has ended
+	cameOn     step.Set // the node at which that trigger has come; empty until then
+	it         step.Set // the node that steps mean by "it": cameOn of the latest When step that has ended
 	inCue      bool     // the current step is a cue
-	ended      bool     // all steps have been taken
+	stepsOver  bool     // all steps have been taken
 
-	epoch  uint64                         // increases whenever the counts restart
-	visits []visitCount                   // indexed by State.Index
-	latest [step.MaxNodes][]*states.State // the state that each node has visited last, indexed by Topic.Index
+	epoch     uint64                         // increases whenever the counts restart
+	visits    []visitCount                   // indexed by State.Index
+	lastState [step.MaxNodes][]*states.State // the state that each node has visited last, indexed by Topic.Index
 }
+
+// noStep takes the place of the index of a step that does not exist.
+const noStep = -1
+
+// hasCome reports whether the trigger of the current or next cue has come.
+func (wa *watch) hasCome() bool { return wa.cameOn != 0 }
 
 // A visitCount counts the visits of one state since the latest cue, so that Strike can write a trigger for a visit.
 type visitCount struct {
@@ -40,8 +46,8 @@ func (w *World) listen() {
 		return
 	}
 	for id := range w.machines {
-		if w.watch.latest[id] == nil {
-			w.watch.latest[id] = make([]*states.State, len(w.States.Topics))
+		if w.watch.lastState[id] == nil {
+			w.watch.lastState[id] = make([]*states.State, len(w.States.Topics))
 		}
 	}
 	ijon.Run{}.Listen(w.onVisit)
@@ -51,23 +57,23 @@ func (w *World) listen() {
 func (w *World) watchNext() {
 	w.watch.epoch++
 	w.watch.inCue = false
-	w.watch.cameAt = 0
-	w.watch.pending = -1
+	w.watch.cameOn = 0
+	w.watch.pending = noStep
 	i := w.nextCue()
-	if i >= 0 && w.course.Steps[i].Verb == step.When {
+	if i != noStep && w.course.Steps[i].Verb == step.When {
 		w.watch.pending = i
 		w.watch.visitsLeft = w.course.Steps[i].Trigger.Nth
 	}
 }
 
-// nextCue returns the index of the first cue that has not begun, or -1.
+// nextCue returns the index of the first cue that has not begun, or noStep.
 func (w *World) nextCue() int {
 	for i := w.Tally.Events; i < len(w.course.Steps); i++ {
 		if w.course.Steps[i].IsCue() {
 			return i
 		}
 	}
-	return -1
+	return noStep
 }
 
 // onVisit is called when the program passes an annotation. It ignores calls from checks and String methods, which
@@ -79,18 +85,20 @@ func (w *World) onVisit(id ijon.ID, value uint64) {
 		return
 	}
 	node := p.ID()
-	previous := w.watch.latest[node][topic.Index]
+	previous := w.watch.lastState[node][topic.Index]
 	state := previous
 	if previous == nil || previous.Rank != value { // a repeated value needs no lookup
 		state = w.States.StateOf(topic, value)
-		w.watch.latest[node][topic.Index] = state
+		w.watch.lastState[node][topic.Index] = state
 		w.Ledger.noteVisit(state)
 	}
 	changed := state != previous
-	if w.watch.pending >= 0 {
+	if w.watch.pending != noStep {
 		w.match(state, node, changed)
 	}
-	if w.guide != nil && (changed || topic.Kind != states.Lasting) {
+	// A lasting value, such as a role, is news to the guide only when it changes.
+	isNews := changed || topic.Kind != states.Lasting
+	if w.guide != nil && isNews {
 		visits := w.watch.counter(state, node)
 		*visits++
 		w.guide.Visit(state, node)
@@ -132,40 +140,40 @@ func (w *World) match(s *states.State, node int, changed bool) {
 // fireTrigger notes that the trigger of the step at index cue has come. The following steps act only after the node has
 // returned, so a crash that is to interrupt the node has to be planned here.
 func (w *World) fireTrigger(cue, node int) {
-	w.watch.pending = -1
-	w.watch.cameAt = step.Only(node)
+	w.watch.pending = noStep
+	w.watch.cameOn = step.Only(node)
 	w.Tally.Came = append(w.Tally.Came, Arrival{cue, node, w.network.clock})
 	w.traceArrival(cue, node)
 	later := w.course.Steps[cue+1:]
-	if len(later) > 0 && later[0].AtVisit {
+	if len(later) > 0 && later[0].AtVisit { // "when ...: kill it"
 		m := &w.machines[node]
 		m.planned = later[0].Crash
 		m.plannedBy = cue + 1
-		m.crashIsDue = m.planned.Before == step.NoCall
+		m.crashIsDue = !m.crashAwaitsCall()
 	}
 }
 
 // mustStop reports whether the current step has to end early, because the run is over or the step's trigger has come.
-func (w *World) mustStop() bool { return w.over || (w.watch.inCue && w.watch.cameAt != 0) }
+func (w *World) mustStop() bool { return w.over || (w.watch.inCue && w.watch.hasCome()) }
 
 // await lets time pass until the trigger of the current step has come, and reports whether it has.
 func (w *World) await() bool {
 	w.wait(step.Patience * w.spec.Timeout)
-	w.watch.it = w.watch.cameAt
+	w.watch.it = w.watch.cameOn
 	return w.watch.it != 0
 }
 
 // CanStrike reports whether the current visit can become the trigger of the next cue. No other cue may lie between the
 // visit and the end of the course, because it would restart the counts in a replay.
 func (w *World) CanStrike() bool {
-	hasTrigger := w.watch.cameAt != 0 || w.watch.pending >= 0
-	if w.over || w.watch.ended || hasTrigger {
+	hasTrigger := w.watch.hasCome() || w.watch.pending != noStep
+	if w.over || w.watch.stepsOver || hasTrigger {
 		return false
 	}
 	if w.watch.inCue { // Strike can replace this wait only if it is the last step
 		return w.Tally.Events == len(w.course.Steps)
 	}
-	return w.nextCue() < 0
+	return w.nextCue() == noStep
 }
 
 // Strike appends a trigger for the current visit to the course, and then the actions. If the visit interrupts a

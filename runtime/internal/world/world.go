@@ -5,7 +5,6 @@ package world
 import (
 	"fmt"
 	"reflect"
-	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/deep"
@@ -41,8 +40,8 @@ type World struct {
 
 	course  *step.Course // nil in a run of bytes
 	guide   Guide        // or nil
-	watch   watch
-	endings []ending // the scheduled ends of faults, the earliest first
+	watch   watch        // counts the visits for which triggers wait
+	endings []ending     // the scheduled ends of faults, the earliest first
 
 	spec     *Spec
 	seed     uint64
@@ -52,7 +51,7 @@ type World struct {
 	running  *Process // the process whose code is running, or nil
 	network  network
 	log      decisionLog
-	keys     map[key]statement
+	keys     map[key]statement // the values that nodes have passed to Agree
 	clients  clients
 	recovery recovery
 	upNodes  []any // a buffer that firstFailing reuses
@@ -89,7 +88,7 @@ func (w *World) host(seed uint64, play func()) (*sim.Violation, error) {
 	}
 	w.verifyShared()
 	if w.mistake == nil {
-		w.mistake = w.spec.Late
+		w.mistake = w.spec.Late // set if the harness has declared something during the run
 	}
 	w.conclusive = w.conclusive || w.Tally.Conclusive()
 	if w.mistake != nil {
@@ -108,7 +107,7 @@ func (w *World) Begin(header []byte) {
 	}
 }
 
-// prepare forgets the previous run, and reports whether the next can begin.
+// prepare forgets the previous run, and reports whether the next can begin. It takes the results of SpecOf or SpecWith.
 func (w *World) prepare(spec *Spec, mistake error) bool {
 	narrate.Verbatim()
 	w.violation = nil
@@ -145,103 +144,11 @@ func (w *World) reset() {
 	w.running = nil
 	w.endings = w.endings[:0]
 	w.watch.it = 0
-	w.watch.ended = false
+	w.watch.stepsOver = false
 	w.machines = w.machines[:w.spec.Nodes]
 	for id := range w.machines {
 		w.machines[id].reset(w, id)
 	}
-}
-
-// Play takes the step of an event.
-func (w *World) Play(e sim.Event) *sim.Violation {
-	if !w.over {
-		w.playStep(w.Decode(e, &w.spec.Setup))
-	}
-	return w.violation
-}
-
-// playStep takes a step of the run, and counts it.
-func (w *World) playStep(s step.Step) {
-	event := w.Tally.Events
-	w.Tally.Events++
-	w.traceEvent(event)
-	s.Resolve(w.watch.it, w.all())
-	w.noteStep(&s)
-	if s.Meets != "" {
-		w.deliverAhead(&s)
-	}
-	hadEffect := w.take(s)
-	isFault := s.Needs(w.spec.Nodes) != 0
-	switch {
-	case !hadEffect:
-		w.Tally.Idle = append(w.Tally.Idle, event)
-	case isFault:
-		w.Tally.Faults[s.Verb]++
-	}
-	if s.Ends {
-		w.scheduleEnd(&s)
-	}
-}
-
-// take takes a step, and reports whether it has had an effect.
-func (w *World) take(s step.Step) bool {
-	switch s.Verb {
-	case step.Wait:
-		w.wait(s.Time)
-		return true
-	case step.When:
-		return w.await()
-	case step.Advance:
-		w.advance(s.Nodes, s.Time)
-		return s.Nodes != 0
-	case step.Deliver:
-		return w.deliver(s.Nodes, s.To, s.All)
-	case step.Lose, step.Duplicate, step.Reorder, step.Postpone:
-		if s.Kind != "" {
-			return w.addFilter(s)
-		}
-		return w.disturb(s)
-	case step.Hold, step.Block, step.Partition:
-		return w.cut(s)
-	case step.Release:
-		return w.release(s.Nodes, s.To, s.Kind)
-	case step.Heal:
-		// Heal starts no node, so only the scheduled restarts are still needed.
-		w.endings = slices.DeleteFunc(w.endings, func(e ending) bool { return e.step.Verb != step.Start })
-		return w.heal(w.all())
-	case step.Pause:
-		return w.onNodes(s.Nodes, (*machine).pause)
-	case step.Resume:
-		return w.onNodes(s.Nodes, (*machine).resume)
-	case step.Kill:
-		if s.AtVisit { // the trigger has planned the crash already, so only report whether it has happened
-			return w.onNodes(s.Nodes, func(m *machine) bool { return m.planned.Before == step.NoCall })
-		}
-		return w.onNodes(s.Nodes, func(m *machine) bool { return m.kill(s.Crash) })
-	case step.Start:
-		return w.onNodes(s.Nodes, (*machine).start)
-	case step.Do:
-		return w.onNodes(s.Nodes, func(m *machine) bool { return w.request(m, s.Op, s.Args) })
-	}
-	return false
-}
-
-// onNodes calls act for the machine of each node, and reports whether any call has returned true.
-func (w *World) onNodes(nodes step.Set, act func(*machine) bool) (acted bool) {
-	for id := range nodes.Each {
-		if !w.over && act(&w.machines[id]) {
-			acted = true
-		}
-	}
-	return acted
-}
-
-// heal ends the faults of the nodes and of the links between them, and reports whether there were any.
-func (w *World) heal(nodes step.Set) bool {
-	released := w.release(nodes, nodes, "")
-	canceled := w.onNodes(nodes, (*machine).cancelCrash)
-	resumed := w.onNodes(nodes, (*machine).resume)
-	return released || canceled || resumed
 }
 
 func (w *World) all() step.Set { return step.AllOf(len(w.machines)) }
