@@ -9,55 +9,71 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/step"
 )
 
-// doubts returns what the latest run has left unchecked, or nil.
-func (t *Target) doubts() *wire.Workloads {
+// This file keeps the account: the sums of what the runs have tested, which a campaign shows in its report.
+
+// countRun adds the latest run to the account.
+func (t *Target) countRun() {
+	if t.account.Nodes == nil {
+		t.account.Nodes = newNodesAccount(t.world.Ops)
+	}
+	sum := t.account.Nodes
 	tally := &t.world.Tally
-	why := t.world.Unjudged()
-	if why == "" {
-		return nil
+	sum.Decisions += uint64(tally.Decisions)
+	sum.Messages += uint64(tally.Messages)
+	if tally.Away {
+		sum.Away++
 	}
-	w := &wire.Workloads{Undecided: 1, Why: why}
-	if tally.Excused != "" {
-		w.Excused = []wire.Note{{Key: "the recovery, because " + tally.Excused, Runs: 1}}
-	}
-	return w
+	t.countRequests()
+	t.countFaults()
+	t.listChecks()
 }
 
-// count adds the latest run to the account.
-func (t *Target) count() {
+// newNodesAccount returns an account with an entry for each operation, so that it also shows operations without calls.
+func newNodesAccount(operations []string) *wire.NodesAccount {
+	a := new(wire.NodesAccount)
+	for _, name := range operations {
+		a.Requests = append(a.Requests, wire.RequestCount{Name: name})
+	}
+	return a
+}
+
+// countRequests adds the requests of the latest run. The account has all operations of the harness, but a run has only
+// the operations that its settings declare, so they are matched by name.
+func (t *Target) countRequests() {
+	sums := t.account.Nodes.Requests
+	for i, inRun := range t.world.Tally.Ops {
+		name := t.world.Spec().Ops[i].Name
+		entry := slices.IndexFunc(sums, func(c wire.RequestCount) bool { return c.Name == name })
+		sums[entry].Called += uint64(inRun.Called)
+		sums[entry].Answered += uint64(inRun.Answered)
+		sums[entry].Rejected += uint64(inRun.Rejected)
+	}
+}
+
+// countFaults adds the faults of the latest run by their verbs, such as "kill".
+func (t *Target) countFaults() {
 	spec := t.world.Spec()
-	tally := &t.world.Tally
-	a := &t.account
-	if a.Nodes == nil {
-		a.Nodes = new(wire.NodesAccount)
-		for _, name := range t.world.Ops {
-			a.Nodes.Requests = append(a.Nodes.Requests, wire.RequestCount{Name: name})
-		}
-	}
-	a.Nodes.Decisions += uint64(tally.Decisions)
-	a.Nodes.Messages += uint64(tally.Messages)
-	if tally.Away {
-		a.Nodes.Away++
-	}
-	for i, op := range tally.Ops {
-		sum := &a.Nodes.Requests[slices.Index(t.world.Ops, spec.Ops[i].Name)]
-		sum.Called += uint64(op.Called)
-		sum.Answered += uint64(op.Answered)
-		sum.Rejected += uint64(op.Rejected)
-	}
 	for verb := range step.Verbs {
-		fault := step.Step{Verb: verb}.Needs(spec.Nodes)
-		if fault != 0 {
-			sum := a.Fault(verb.Word())
-			sum.Allowed = sum.Allowed || spec.Faults&fault != 0
-			sum.Injected += uint64(tally.Faults[verb])
+		// A harness allows faults with a bit mask. A verb that needs no bit of it, such as "wait", is not a fault.
+		neededBit := step.Step{Verb: verb}.Needs(spec.Nodes)
+		if neededBit == 0 {
+			continue
+		}
+		sum := t.account.Fault(verb.Word()) // finds or adds the entry
+		sum.Injected += uint64(t.world.Tally.Faults[verb])
+		if spec.Faults&neededBit != 0 {
+			sum.Allowed = true
 		}
 	}
+}
+
+// listChecks lists the checks that the nodes have made in the latest run, and the checks that the harness declares.
+func (t *Target) listChecks() {
 	var buffer [16]string // saves an allocation in each run
-	checks := append(buffer[:0], tally.Checks...)
-	checks = spec.AppendChecks(checks)
-	for _, name := range checks {
-		a.Check(name)
+	names := append(buffer[:0], t.world.Tally.Checks...)
+	names = t.world.Spec().AppendChecks(names)
+	for _, name := range names {
+		t.account.Check(name) // adds an entry unless there is one
 	}
 }
 

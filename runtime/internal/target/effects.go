@@ -15,7 +15,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// This file compares what the steps of a run have achieved with what their scenario records.
+// This file compares what the steps of a run have achieved with what their scenario records. For example, the
+// scenario of a failure may record that a partition has stopped a message. If the partition now stops none, the step
+// has lost its effect, and a pass of the scenario proves little.
 
 const lostAdvice = "if the code has changed, adapt the step or search again; if a fix has removed what it needs, delete the step or the scenario"
 
@@ -40,43 +42,50 @@ func (t *Target) reportLedger(p *wire.Played) {
 	}
 }
 
-// reportAction adds to p what the action of a step has achieved. It lists the step in p.Idle if the step is idle, which
-// means that it has done nothing, or if it has achieved less than the scenario records.
-func (t *Target) reportAction(p *wire.Played, part step.Part, isIdle bool) {
+// reportIdle reports an action that has done nothing at all.
+func (t *Target) reportIdle(p *wire.Played, part step.Part) {
 	s := &t.latest.plan.Steps[part.Step]
-	ledger := &t.world.Ledger
-	var a world.Achievement
-	if !isIdle && len(ledger.Steps) > 0 { // a run of bytes has no ledger
-		a = ledger.Steps[part.Event]
-		a.Effects = (a.Effects | effectOfActing(s.Verb)) & s.Recordable()
-		p.Achieved[part.Step] = uint(a.Effects)
-		if met := metBy(s, a.Met); met != "" {
-			p.Met[part.Step] = met
-		}
-	}
-	var idle wire.Idle
-	if isIdle {
-		idle = t.idle(part.Step, s.Action)
-		onceHadEffect := s.HasRecord() || t.latest.scenario.IsShrunk()
-		idle.Lost = onceHadEffect && !idle.Repair
+	idle := t.explainIdle(part.Step, s.Action)
+	onceHadEffect := s.HasRecord() || t.latest.scenario.IsShrunk() // shrinking removes steps without an effect
+	onlyEndsFault := idle.Repair
+	if onceHadEffect && !onlyEndsFault {
+		t.reportLoss(p, part, idle.Why)
 	} else {
-		lack := t.lackOf(s, a)
-		if lack == "" {
-			return
-		}
-		idle = wire.Idle{Step: part.Step, Lost: true, Why: fmt.Sprintf("%q has lost its effect: %s", s.Action, lack)}
+		p.Idle = append(p.Idle, idle)
 	}
-	if idle.Lost {
-		idle.Why += " (" + lostAdvice + ")"
-		isFirstLoss := !slices.ContainsFunc(p.Idle, func(i wire.Idle) bool { return i.Lost })
-		if isFirstLoss {
-			p.Misses = ledger.Misses(part.Event, cmp.Or(s.Met, s.Every))
-		}
-	}
-	p.Idle = append(p.Idle, idle)
 }
 
-// effectOfActing returns what a step achieves whenever it is not idle.
+// reportEffects reports what an action has achieved, and whether that is less than the scenario records.
+func (t *Target) reportEffects(p *wire.Played, part step.Part) {
+	s := &t.latest.plan.Steps[part.Step]
+	var actual world.Achievement
+	if ledger := &t.world.Ledger; len(ledger.Steps) > 0 { // a run of bytes has no ledger
+		actual = ledger.Steps[part.Event]
+		actual.Effects |= effectOfActing(s.Verb)
+		actual.Effects &= s.Recordable()
+		p.Achieved[part.Step] = uint(actual.Effects)
+		if name := metClause(s, actual.Met); name != "" {
+			p.Met[part.Step] = name
+		}
+	}
+	if lack := t.lackOf(s, actual); lack != "" {
+		t.reportLoss(p, part, fmt.Sprintf("%q has lost its effect: %s", s.Action, lack))
+	}
+}
+
+// reportLoss reports an action that has lost its effect. For the first such action it also says by how much time the
+// action has missed the nearest messages, so that package neighbor can try to move it there.
+func (t *Target) reportLoss(p *wire.Played, part step.Part, why string) {
+	isFirst := !slices.ContainsFunc(p.Idle, func(i wire.Idle) bool { return i.Lost })
+	if isFirst {
+		s := &t.latest.plan.Steps[part.Step]
+		messageKind := cmp.Or(s.Met, s.Every)
+		p.Misses = t.world.Ledger.Misses(part.Event, messageKind)
+	}
+	p.Idle = append(p.Idle, wire.Idle{Step: part.Step, Lost: true, Why: why + " (" + lostAdvice + ")"})
+}
+
+// effectOfActing returns what a step achieves whenever it does anything at all.
 func effectOfActing(v scenario.Verb) scenario.Effects {
 	switch {
 	case v.TakesMessages():
@@ -87,19 +96,22 @@ func effectOfActing(v scenario.Verb) scenario.Effects {
 	return 0
 }
 
-// metBy chooses the name for a step's clause "met", as in "lose a to b, met MsgApp", among the names that the step has
-// acted on. A replay first delivers the messages ahead of that kind. So metBy returns "" if the step has taken
-// different kinds from the heads of its links, where a new clause could change the run.
-func metBy(s *scenario.Step, met []string) string {
-	switch {
-	case !s.CanMeet() || len(met) == 0:
+// metClause chooses the name for a step's clause "met", as in "lose a to b, met MsgApp", among the kinds of message or
+// files on which the step has acted. It returns "" if the step is to have no such clause.
+func metClause(s *scenario.Step, actedOn []string) string {
+	if !s.CanMeet() || len(actedOn) == 0 {
 		return ""
-	case slices.Contains(met, s.Met):
-		return s.Met
-	case len(met) == 1 || s.Everything:
-		return met[len(met)-1]
 	}
-	return ""
+	if slices.Contains(actedOn, s.Met) { // the existing clause still holds
+		return s.Met
+	}
+	// If a step takes one message per link, the clause makes a replay first deliver the messages ahead of the named
+	// kind. That could change the run on a link where the step has taken another kind.
+	takesOnePerLink := !s.Everything
+	if takesOnePerLink && len(actedOn) > 1 {
+		return ""
+	}
+	return actedOn[len(actedOn)-1]
 }
 
 // lackOf says what a step has not achieved although it has acted, or returns "".
@@ -124,7 +136,8 @@ func (t *Target) lackOf(s *scenario.Step, a world.Achievement) string {
 
 // wasAccepted reports whether the request of a step, which a node has now rejected, got further in the failing run.
 func (t *Target) wasAccepted(s *scenario.Step, now world.Achievement) bool {
-	if s.Achieved&^now.Effects != 0 {
+	lost := s.Achieved &^ now.Effects
+	if lost != 0 {
 		return true
 	}
 	// A shrunk failure may record no effects. Its requests were probably accepted, or shrinking would have removed them.

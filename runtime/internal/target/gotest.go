@@ -74,17 +74,17 @@ func (g *goTest) replay(t *testing.T, path string) {
 	if err != nil {
 		fuzz.Fatal(t, err.Error())
 	}
-	if why := g.unplayable(x); why != "" {
+	if why := g.whyCannotRun(x); why != "" {
 		refuseUnjudged(t, why)
 	}
 	if x.refused != nil {
 		fuzz.Fatal(t, fmt.Sprintf("%s:%v", path, x.refused))
 	}
 	g.play(t, x.input, "\nijongo explain draws the run of "+path)
-	if why := g.unjudged(x); why != "" {
+	if why := g.whyCannotJudge(x); why != "" {
 		refuseUnjudged(t, why)
 	}
-	if !isReplayedElsewhere() {
+	if !ijongoTestReplays() {
 		g.tryFurther(t, path, x.scenario)
 	}
 }
@@ -102,18 +102,13 @@ func (g *goTest) load(path string) (*translation, error) {
 	return g.translate(text)
 }
 
-// unplayable says why this build cannot run a scenario, as a clause for refuseUnjudged, or returns "".
-func (g *goTest) unplayable(x *translation) string {
-	hasTriggers := x.scenario.OfNodes && len(x.scenario.States()) > 0
-	// ijongo test measures coverage in a build without the annotations that ijongo adds automatically. That build
-	// refuses their triggers, and leaves the scenario to a separate replay that has them.
-	isLeftToReplay := x.refused != nil && isReplayedElsewhere()
-	mayLackStates := !isInstrumented() || isLeftToReplay
+// whyCannotRun says why this build cannot run a scenario, as a clause for refuseUnjudged, or returns "".
+func (g *goTest) whyCannotRun(x *translation) string {
 	build := x.scenario.Build
 	switch {
 	case g.world.CanRun() != nil:
 		return "whose nodes have goroutines"
-	case hasTriggers && mayLackStates:
+	case lacksAnnotations(x):
 		return "whose triggers wait for annotations"
 	case len(build.With) > 0 || len(build.Env) > 0:
 		return "which has a line with or env"
@@ -121,27 +116,43 @@ func (g *goTest) unplayable(x *translation) string {
 	return ""
 }
 
+// lacksAnnotations reports whether the triggers of a scenario wait for annotations that this build does not have.
+func lacksAnnotations(x *translation) bool {
+	hasTriggers := x.scenario.OfNodes && len(x.scenario.States()) > 0
+	if !hasTriggers {
+		return false
+	}
+	if !isInstrumented() {
+		return true
+	}
+	// ijongo test measures coverage in an instrumented build that lacks the automatically added annotations. If that
+	// build refuses the scenario, assume that a trigger names such an annotation. The separate replay has them all.
+	return x.refused != nil && ijongoTestReplays()
+}
+
+// isInstrumented reports whether ijongo has built the program, so that annotations are more than comments.
 func isInstrumented() bool {
 	module, _ := ijon.Program()
 	return module != ""
 }
 
-// isReplayedElsewhere reports whether ijongo test judges the saved scenarios too.
-func isReplayedElsewhere() bool { return os.Getenv(args.EnvSaved) == "skip" }
+// ijongoTestReplays reports whether ijongo test replays the saved scenarios separately from this go test.
+func ijongoTestReplays() bool { return os.Getenv(args.EnvSaved) == "skip" }
 
-// unjudged says why the pass of a scenario proves nothing, as a clause for refuseUnjudged, or returns "".
-func (g *goTest) unjudged(x *translation) string {
+// whyCannotJudge says why the pass of a scenario proves nothing, as a clause for refuseUnjudged, or returns "".
+func (g *goTest) whyCannotJudge(x *translation) string {
 	s := x.scenario
+	expectsFailure := s.Expect != ""
 	switch {
 	case isInstrumented():
 		return ""
 	case s.NeedsCopy:
 		return "which is only known to fail in the instrumented build"
-	case s.Expect == "" && len(s.Build.Annotations) > 0:
+	case !expectsFailure && len(s.Build.Annotations) > 0:
 		return "which needs its annotations"
-	case s.Expect != "" && !g.wouldNotice(x):
+	case expectsFailure && !g.wouldNotice(x):
 		return fmt.Sprintf("which expects %q, and the run has made no check of that name", s.Expect)
-	case s.Expect == "" && !g.world.Tally.Conclusive():
+	case !expectsFailure && !g.world.Tally.Conclusive():
 		return "in whose run the checks had nothing to judge"
 	}
 	return ""
@@ -167,7 +178,7 @@ func expectsFault(s *scenario.Scenario, faults ...wire.Fault) bool {
 // warning alone would go unnoticed, because go test ./... hides both.
 func refuseUnjudged(t *testing.T, why string) {
 	reason := "go test cannot judge this scenario, " + why
-	if isReplayedElsewhere() {
+	if ijongoTestReplays() {
 		t.Skip(reason)
 	}
 	fuzz.Fatal(t, reason+" (run ijongo test; where that runs too, set "+args.EnvSaved+"=skip for go test)")

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"iter"
 	"runtime/debug"
-	"slices"
 	"strings"
 	"testing"
 
@@ -30,28 +29,37 @@ func (g *goTest) tryFurther(t *testing.T, path string, s *scenario.Scenario) {
 	search := neighbor.Search{
 		Scenario: s,
 		Own:      own,
-		Taken:    lost == nil,
+		Taken:    lost == nil, // all steps have had their effects
 		Runs:     furtherRuns,
 		Play:     g.playEach,
 		Expected: func(o wire.Outcome) bool { return isExpected(s, o) },
 	}
-	other := s.Clone()
-	seeds := furtherRuns - neighbor.Share(s, furtherRuns)
-	for seed := range seeds {
-		other.Seed = uint64(1 + seed)
-		g.play(t, other.Format(), fmt.Sprintf("\n%s fails with seed %d", path, other.Seed))
-		search.Taken = search.Taken || lostStep(s, g.playedLatest(t)) == nil
-	}
+	g.tryOtherSeeds(t, path, &search)
 	r, err := search.Run()
 	switch {
 	case err != nil:
 		fuzz.Fatal(t, err.Error())
 	case r.Failed != nil:
 		fuzz.Fatal(t, fmt.Sprintf("%s\n%s passes as written, but fails %s:\n\n%s", r.Outcome.Text, path, r.How, r.Failed.Format()))
-	case r.Remark != "":
+	case r.Remark != "": // a step has lost its effect, but the search has found a harmless reason
 		t.Log(r.Remark)
-	case !search.Taken:
+	case !search.Taken: // no run has tested what the scenario describes
 		fuzz.Fatal(t, fmt.Sprintf("%s:%v", path, s.Steps[lost.Step].Pos.Errorf("%s", lost.Why)))
+	}
+}
+
+// tryOtherSeeds plays a scenario with other seeds, and fails the test if a run fails. It sets search.Taken if all
+// steps have their effects in one of the runs.
+func (g *goTest) tryOtherSeeds(t *testing.T, path string, search *neighbor.Search) {
+	s := search.Scenario
+	other := s.Clone()
+	seeds := furtherRuns - neighbor.Share(s, furtherRuns)
+	for seed := range seeds {
+		other.Seed = uint64(1 + seed)
+		g.play(t, other.Format(), fmt.Sprintf("\n%s fails with seed %d", path, other.Seed))
+		if !search.Taken {
+			search.Taken = lostStep(s, g.playedLatest(t)) == nil
+		}
 	}
 }
 
@@ -60,16 +68,17 @@ func (g *goTest) tryFurther(t *testing.T, path string, s *scenario.Scenario) {
 func lostStep(s *scenario.Scenario, p *wire.Played) *wire.Idle {
 	// A scenario that a search has written may have steps that never had an effect. It is recognized by its recorded
 	// results, or by a failure that has ended the process before results could be recorded.
-	mayIdle := s.Seeds > 0 || s.Run != 0 || expectsFault(s, wire.Crash, wire.Exit, wire.Hang)
-	i := slices.IndexFunc(p.Idle, func(idle wire.Idle) bool {
-		isMissed := p.Missed != nil && p.Missed.Step == idle.Step
-		mustAct := !idle.Repair && !mayIdle
-		return idle.Lost || isMissed || mustAct
-	})
-	if i < 0 {
-		return nil
+	hasResults := s.Seeds > 0 || s.Run != 0
+	isFromSearch := hasResults || expectsFault(s, wire.Crash, wire.Exit, wire.Hang)
+	for i, idle := range p.Idle {
+		triggerMissed := p.Missed != nil && p.Missed.Step == idle.Step
+		// Each step that a person has written must have an effect, unless it only ends a fault.
+		mustAct := !isFromSearch && !idle.Repair
+		if idle.Lost || triggerMissed || mustAct {
+			return &p.Idle[i]
+		}
 	}
-	return &p.Idle[i]
+	return nil
 }
 
 // isExpected reports whether an outcome is the failure that a scenario expects.

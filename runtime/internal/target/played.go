@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"runtime"
 	"slices"
-	"strconv"
-	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/goroutines"
@@ -35,7 +33,8 @@ func (t *Target) Read(input []byte) ([]byte, *wire.Played, error) {
 	if x.spec.Goroutines {
 		p.Checks = append(p.Checks, goroutines.Check)
 	}
-	return t.world.Format.Header(x.course.Seed, t.world.NewHeader(&x.spec.Setup)...), p, nil
+	settings := t.world.NewHeader(&x.spec.Setup)
+	return t.world.Format.Header(x.course.Seed, settings...), p, nil
 }
 
 // Report completes the result of Read after the run of its input.
@@ -51,85 +50,12 @@ func (t *Target) Report(p *wire.Played) {
 	p.Sends = t.world.Ledger.SendsAfter(p.Acted)
 }
 
-// reportSteps says when each step of the latest run has acted, and which steps have had no effect.
-func (t *Target) reportSteps(p *wire.Played) {
-	tally := &t.world.Tally
-	plan := t.latest.plan
-	patience := step.Patience * t.latest.spec.Timeout
-	arrivals := tally.Came // the triggers that have come, and that the loop has yet to report
-	triggerMissed := false // the latest trigger has not come
-	var now time.Duration
-	p.Came = map[int]string{}
-	for _, part := range plan.Parts {
-		// Stop where the run has ended. But a trigger can come, and crash its node, before its own step has begun.
-		hasBegun := part.Event < tally.Events
-		if !hasBegun && len(arrivals) == 0 {
-			break
-		}
-		for len(p.Acted) <= part.Step {
-			p.Acted = append(p.Acted, now)
-		}
-		_, isIdle := slices.BinarySearch(tally.Idle, part.Event)
-		s := &plan.Steps[part.Step]
-		switch {
-		case !part.IsCue: // an action
-			event := &t.latest.course.Steps[part.Event]
-			needsTrigger := s.When != nil || event.NodesAre != step.Named || event.ToAre != step.Named
-			isExplained := triggerMissed && needsTrigger // by the report of the missed trigger
-			if !isExplained {
-				t.reportAction(p, part, isIdle)
-			}
-		case s.When == nil: // a wait
-			now += part.Waits
-		case len(arrivals) > 0 && arrivals[0].Event == part.Event: // a trigger that has come
-			p.Came[part.Step] = step.Name(arrivals[0].Node)
-			now = arrivals[0].At
-			arrivals = arrivals[1:]
-			triggerMissed = false
-		case t.world.Waited() < now+patience: // a trigger that was still waiting when the run ended
-			now = t.world.Waited()
-		default: // a trigger that has timed out
-			now += patience
-			triggerMissed = true
-			t.reportMissed(p, part.Step, patience)
-		}
-		p.Acted[part.Step] = now
-	}
-}
-
-// reportMissed adds a trigger that has not come.
-func (t *Target) reportMissed(p *wire.Played, index int, patience time.Duration) {
-	trigger := t.latest.plan.Steps[index].When
-	mistake := trigger.Pos.Errorf("the trigger %q never came within %v%s", trigger, patience, t.otherValues(trigger))
-	p.Idle = append(p.Idle, wire.Idle{Step: index, Why: mistake.Msg})
-	if p.Missed == nil {
-		p.Missed = refusal.Mistake(t.latest.scenario, mistake)
-	}
-}
-
-// otherValues returns a hint that lists the values of a trigger's annotation, if no node has had the awaited value.
-func (t *Target) otherValues(trigger *scenario.Trigger) string {
-	var values []string
-	for _, topic := range t.world.States.Named(trigger.Name) {
-		for _, s := range topic.States {
-			if s.Has(trigger.Value) {
-				return ""
-			}
-			values = append(values, strconv.Quote(s.Value))
-		}
-	}
-	if values == nil {
-		return ""
-	}
-	return " (" + refusal.Listed("the nodes had", values) + ")"
-}
-
 // RecoveryHasAsked reports whether the latest run has got as far as a request of its recovery.
 func (t *Target) RecoveryHasAsked() bool { return t.world.Tally.RecoveryHasAsked }
 
-// idle says why an action has had no effect.
-func (t *Target) idle(step int, a scenario.Action) wire.Idle {
-	result := wire.Idle{Step: step}
+// explainIdle says why the action of the step at an index has had no effect.
+func (t *Target) explainIdle(index int, a scenario.Action) wire.Idle {
+	result := wire.Idle{Step: index}
 	switch a.Verb {
 	case scenario.Release, scenario.Heal, scenario.Resume, scenario.Start:
 		result.Why = "there is no fault for it to end"
@@ -145,13 +71,14 @@ func (t *Target) idle(step int, a scenario.Action) wire.Idle {
 	default:
 		result.Why = "the node does not run"
 	}
-	if a.Every != "" {
+	if a.Every != "" { // as in "lose every MsgApp"
 		result.Why = "no such message is sent there meanwhile"
-		if kinds := t.world.Kinds(); len(kinds) > 0 && !slices.Contains(kinds, a.Every) {
+		kinds := t.world.Kinds()
+		if len(kinds) > 0 && !slices.Contains(kinds, a.Every) {
 			result.Why += " (" + refusal.Choices(a.Every, "the nodes send", kinds) + ")"
 		}
 	}
-	if a.Before.Nth > 0 {
+	if a.Before.Nth > 0 { // a crash that waits for a send, write or sync
 		result.Why = fmt.Sprintf("that %s does not come before the next heal, the next such step or the recovery", a.Before.Name)
 	}
 	result.Why = fmt.Sprintf("%q had no effect: %s", a, result.Why)

@@ -34,7 +34,8 @@ func (t *Target) Draw(o *run.Outcome) error {
 // Redraw draws a run that resembles a failing scenario, but has about the given number of steps; see [strike.NewLike].
 // Calls with the same arguments continue one search.
 func (t *Target) Redraw(input []byte, steps int, o *run.Outcome) error {
-	if !bytes.Equal(input, t.redrawn.Input) || steps != t.redrawn.Redraw {
+	hasSameArguments := bytes.Equal(input, t.lastRedraw.Input) && steps == t.lastRedraw.Redraw
+	if !hasSameArguments {
 		x, err := t.translate(input)
 		if err != nil {
 			return err
@@ -43,7 +44,7 @@ func (t *Target) Redraw(input []byte, steps int, o *run.Outcome) error {
 			return x.refused
 		}
 		t.search = strike.NewLike(t.world, x.course, steps)
-		t.redrawn = wire.Request{Input: x.input, Redraw: steps}
+		t.lastRedraw = wire.Request{Input: x.input, Redraw: steps}
 	}
 	return t.Draw(o)
 }
@@ -67,7 +68,7 @@ func (t *Target) Adopt(input []byte, o *run.Outcome) error {
 	return err
 }
 
-// Drawn returns the scenario of the latest call of [Target.Draw].
+// Drawn returns the scenario of the latest run, which must come from [Target.Draw] or [Target.Redraw].
 func (t *Target) Drawn() []byte { return t.textOf(&t.search.Course) }
 
 // Hash identifies what the nodes have done in the latest run, and when.
@@ -94,15 +95,17 @@ func (t *Target) LeavesOut(input []byte) (why string, err error) {
 	return "", nil
 }
 
-// Steering returns what the search has reached and tried. It lists only the topics that have had strikes or at which
-// the user expects strikes. Topics with the same name, such as a point and its transitions, are added up.
+// Steering returns how often the search has injected faults, called strikes, at each annotation, called a topic. It
+// leaves out a topic without strikes unless the user expects them there. Topics with the same name, such as a point and
+// its transitions, are added up.
 func (t *Target) Steering() *wire.Steering {
 	s := t.search.Steering()
 	all := s.Topics
 	s.Topics = nil
 	s.States = 0
 	for _, topic := range all {
-		if topic.Strikes == 0 && !slices.ContainsFunc(t.world.States.Named(topic.Name), t.isSought) {
+		isListed := topic.Strikes > 0 || slices.ContainsFunc(t.world.States.Named(topic.Name), t.expectsStrikes)
+		if !isListed {
 			continue
 		}
 		s.States += topic.States
@@ -121,7 +124,10 @@ func (t *Target) Steering() *wire.Steering {
 	return s
 }
 
-// isSought reports whether the user expects strikes at a topic.
-func (t *Target) isSought(topic *states.Topic) bool {
-	return !topic.Observe && topic.Kind != states.Check && (t.goal == "" || t.goal == topic.Goal)
+// expectsStrikes reports whether the user has written a topic in order to steer this search.
+func (t *Target) expectsStrikes(topic *states.Topic) bool {
+	if topic.Observe || topic.Kind == states.Check {
+		return false
+	}
+	return t.goal == "" || t.goal == topic.Goal
 }

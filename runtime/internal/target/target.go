@@ -3,7 +3,6 @@
 package target
 
 import (
-	"fmt"
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -17,29 +16,29 @@ import (
 	"github.com/ijongo/ijongo/runtime/sim"
 )
 
-// searchedEvents bounds the number of events in the byte inputs that a search makes.
-const searchedEvents = 4000
+// maxSearchedEvents bounds the number of events in the byte inputs that a search makes.
+const maxSearchedEvents = 4000
 
 // A Target runs the inputs of one fuzz function for the engine. It implements [run.Nodes].
 type Target struct {
-	name    string // of the fuzz function
+	name    string // the name of the fuzz function
 	world   *world.World
-	layout  ijon.Layout
-	latest  *translation
-	account wire.Account
+	layout  ijon.Layout  // how a byte input divides into a header and events
+	latest  *translation // the input that was translated last, which Report describes
+	account wire.Account // what the runs have tested since the last call of TakeAccount
 
-	// These fields are used only if the target draws its own runs.
-	redrawn wire.Request // the arguments of the call of Redraw that has created the search
-	search  *strike.Search
-	mirror  mirror
-	goal    string
+	// These fields are used only if the target generates its own runs; see search.go.
+	search     *strike.Search
+	goal       string       // the value of -goal, or ""
+	mirror     mirror       // copies the generated steps to shared memory, in case the process dies
+	lastRedraw wire.Request // the arguments of the latest call of Redraw
 }
 
 // New returns the target of a fuzz function.
 func New(name string, w *world.World) *Target {
 	t := &Target{name: name, world: w, layout: w.Format.Layout()}
 	t.layout.OfNodes = true
-	t.layout.Most = searchedEvents
+	t.layout.Most = maxSearchedEvents
 	return t
 }
 
@@ -49,10 +48,14 @@ func Fuzz(f *testing.F, w *world.World) {
 	if err != nil {
 		fuzz.Fatal(f, err.Error())
 	}
-	if err := w.CanRun(); err != nil && config.Mode != "" {
+	// Plain go test has no mode. There, goTest decides for each scenario what to do if this build cannot run it.
+	isPlainGoTest := config.Mode == ""
+	if err := w.CanRun(); err != nil && !isPlainGoTest {
 		fuzz.Refuse(f, err)
 	}
-	w.Searching = config.Mode == wire.Search && config.Mutant == 0
+	// A searching world excuses nodes that never make progress. In mutation testing that would hide the planted bug.
+	testsMutant := config.Mutant != 0
+	w.Searching = config.Mode == wire.Search && !testsMutant
 	t := New(f.Name(), w)
 	ijon.Schedule(t.layout)
 	tests := &goTest{Target: t, f: f}
@@ -67,7 +70,11 @@ func (t *Target) Run(input []byte, o *run.Outcome) error {
 	if err := t.world.CanRun(); err != nil {
 		return err
 	}
-	v, err := t.play(input)
+	play := t.playBytes
+	if t.IsText(input) {
+		play = t.playScenario
+	}
+	v, err := play(input)
 	if err != nil {
 		return err
 	}
@@ -75,42 +82,59 @@ func (t *Target) Run(input []byte, o *run.Outcome) error {
 	return nil
 }
 
-// conclude counts the latest run, and gives it its outcome.
+// conclude adds the latest run to the account, and stores its result in o. The violation is nil if no check has failed.
 func (t *Target) conclude(v *sim.Violation, o *run.Outcome) {
-	w := t.world
-	t.count()
+	t.countRun()
 	if v == nil {
-		o.Workloads = t.doubts()
+		o.Workloads = t.undecidedReport()
 		return
 	}
-	// The run has failed only because nothing was ever decided or answered. A searching world excuses such runs itself.
-	// A campaign with AFL++ needs the doubts to do the same.
-	if !w.Searching && w.NeverBegan(v.Oracle) {
-		o.Workloads = t.doubts()
+	// If a check fails only because the nodes have never decided or answered anything, the harness may be unfinished.
+	// A searching world has already considered that. Otherwise, as with AFL++, the campaign needs the report to do so.
+	if !t.world.Searching && t.world.NeverBegan(v.Oracle) {
+		o.Workloads = t.undecidedReport()
 	}
 	ijon.Logf("violated: %s: %s", v.Key(), v.Detail)
 	o.Failure = &run.Failure{Check: v.Oracle, State: v.State, Text: v.Detail}
 }
 
-// play runs a scenario or a byte input. A byte input needs no translation, unless a timeline has to name its steps.
-func (t *Target) play(input []byte) (*sim.Violation, error) {
-	w := t.world
-	if !t.IsText(input) && !ijon.Tracing() {
-		return w.Run(t.bounded(input))
+// undecidedReport says why a check has reached no verdict in the latest run. It returns nil if all checks have a
+// verdict. The report has the type in which clusters of servers say the same of their workloads.
+func (t *Target) undecidedReport() *wire.Workloads {
+	why := t.world.Unjudged()
+	if why == "" {
+		return nil
 	}
-	x, err := t.translate(input)
+	report := &wire.Workloads{Undecided: 1, Why: why}
+	if reason := t.world.Tally.Excused; reason != "" {
+		notChecked := "the recovery, because " + reason
+		report.Excused = []wire.Note{{Key: notChecked, Runs: 1}}
+	}
+	return report
+}
+
+// playScenario runs the text of a scenario.
+func (t *Target) playScenario(text []byte) (*sim.Violation, error) {
+	translated, err := t.translateValid(text)
 	if err != nil {
 		return nil, err
 	}
-	if x.refused != nil { // only a seed gets here, because all other scenarios are checked before their run
-		return nil, fmt.Errorf("a seed of the search is a scenario, or a mutation of one (move it to testdata/scenarios/%s): %w", t.name, x.refused)
+	t.world.Plan = translated.plan // lets a timeline quote the scenario's steps
+	defer func() { t.world.Plan = nil }()
+	return t.world.Follow(translated.course)
+}
+
+// playBytes runs a byte input. It translates the input to a scenario only if a timeline has to quote its steps.
+func (t *Target) playBytes(input []byte) (*sim.Violation, error) {
+	if ijon.Tracing() {
+		translated, err := t.translateValid(input)
+		if err != nil {
+			return nil, err
+		}
+		t.world.Plan = translated.plan
+		defer func() { t.world.Plan = nil }()
 	}
-	w.Plan = x.plan
-	defer func() { w.Plan = nil }()
-	if t.IsText(input) {
-		return w.Follow(x.course)
-	}
-	return w.Run(t.bounded(input))
+	return t.world.Run(t.bounded(input))
 }
 
 // bounded cuts a byte input to the number of events that a scenario can hold. Other fuzzers may make longer inputs.

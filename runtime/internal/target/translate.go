@@ -5,6 +5,7 @@ package target
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -14,18 +15,19 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A translation is an input as a scenario and as a course.
+// A translation has an input in two forms: as a scenario, which people read, and as a course, which the world plays.
 type translation struct {
 	input    []byte
 	scenario *scenario.Scenario // nil if the text is malformed
 	refused  *scenario.Error    // a mistake in the scenario; if it is set, the following fields are nil
 
 	course *step.Course
-	spec   *world.Spec
-	plan   *step.Plan
+	spec   *world.Spec // the harness with the settings of the input
+	plan   *step.Plan  // maps the steps of the scenario to the steps of the course
 }
 
-// translate converts an input. The error is a mistake of the harness.
+// translate converts an input. A mistake in the input is stored in the result, and a mistake of the harness is
+// returned as the error.
 //
 // It caches the latest result. Converting calls the user's function, and doing so again in the run that follows
 // [Target.Read] would add to the coverage of that run.
@@ -49,6 +51,20 @@ func (t *Target) translate(input []byte) (*translation, error) {
 	return x, nil
 }
 
+// translateValid is like translate, but also returns an error for a mistake in the input. Such an input can only come
+// from a seed, because all other scenarios are checked before their run.
+func (t *Target) translateValid(input []byte) (*translation, error) {
+	x, err := t.translate(input)
+	if err != nil {
+		return nil, err
+	}
+	if x.refused != nil {
+		return nil, fmt.Errorf("a seed of the search is a scenario, or a mutation of one (move it to testdata/scenarios/%s): %w", t.name, x.refused)
+	}
+	return x, nil
+}
+
+// fromBytes fills in x from a byte input. Its header gives the settings, and each of its events gives one step.
 func (t *Target) fromBytes(x *translation) (err error) {
 	h := t.world.Harness
 	input := t.bounded(x.input)
@@ -75,7 +91,7 @@ func (t *Target) textOf(c *step.Course) []byte {
 	return s.Format()
 }
 
-// fromText returns a *scenario.Error for a mistake in the text.
+// fromText fills in x from the text of a scenario. It returns a *scenario.Error for a mistake in the text.
 func (t *Target) fromText(x *translation) error {
 	h := t.world.Harness
 	s, err := scenario.Parse(x.input)

@@ -10,7 +10,8 @@
 // edits, such as a later start and a further sync.
 //
 //	search.go   the order of the runs
-//	changes.go  the neighbors of any scenario
-//	repairs.go  the neighbors that may give a step its effect back
-//	fixed.go    whether a fix explains the effects that no neighbor has
+//	trial.go    one neighbor, and what its run has lost
+//	changes.go  the neighbors of any scenario, with crashes.go, nodes.go and waits.go
+//	repairs.go  the neighbors that may give a step its effect back, with triggers.go
+//	fixed.go    whether a fix explains the effects that no neighbor has, with explain.go
 package neighbor

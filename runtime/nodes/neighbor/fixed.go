@@ -4,7 +4,6 @@ package neighbor
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -23,7 +22,9 @@ const controlRuns = 4
 // recordsFailure reports whether a scenario was saved from a failing run. If not, its steps may never have had an
 // effect.
 func recordsFailure(s *scenario.Scenario) bool {
-	return s.Seeds > 0 || s.Run != 0 || recordsEffects(s)
+	wasTriedWithSeeds := s.Seeds > 0
+	hasHashOfRun := s.Run != 0
+	return wasTriedWithSeeds || hasHashOfRun || recordsEffects(s)
 }
 
 func recordsEffects(s *scenario.Scenario) bool {
@@ -50,27 +51,33 @@ func (s *search) conclude() error {
 	if err != nil {
 		return err
 	}
-	if err := s.askSource(t); err != nil {
+	if err := s.noteRemovedState(t); err != nil {
 		return err
 	}
-	var first string
-	for _, loss := range t.losses {
-		remark, explainsRest := s.explain(t, loss.Step, possible[loss.Step])
-		if remark == "" {
-			return nil
-		}
-		first = cmp.Or(first, remark)
-		if explainsRest {
-			break
-		}
-	}
-	s.Remark = first + ", and no neighbor fails: that counts as a fix"
+	s.Remark = s.explainLosses(t, possible)
 	return nil
 }
 
-// askSource handles a missed trigger whose annotation no run has reached. If s.IsRemoved finds that a fix explains
-// this, the trigger's state counts as evaluated but never visited.
-func (s *search) askSource(t *trial) error {
+// explainLosses returns the remark for a trial all of whose lost effects look like a fix, or else "". Possible has what
+// each step achieves without faults.
+func (s *search) explainLosses(t *trial, possible []scenario.Effects) string {
+	var firstReason string
+	for _, loss := range t.losses {
+		e := s.explain(t, loss.Step, possible[loss.Step])
+		if e == unexplained {
+			return ""
+		}
+		firstReason = cmp.Or(firstReason, e.reason)
+		if e.coversLaterSteps {
+			break
+		}
+	}
+	return firstReason + ", and no neighbor fails: that counts as a fix"
+}
+
+// noteRemovedState handles a missed trigger whose annotation no run has reached. If s.IsRemoved finds that a fix
+// explains this, the state is treated like a state whose annotation has run without ever having the awaited value.
+func (s *search) noteRemovedState(t *trial) error {
 	if t.played.Missed == nil || s.IsRemoved == nil || !s.Scenario.IsShrunk() {
 		return nil
 	}
@@ -81,7 +88,7 @@ func (s *search) askSource(t *trial) error {
 	}
 	isRemoved, err := s.IsRemoved(t.Scenario, i)
 	if isRemoved {
-		s.evaluated[state] = false
+		s.evaluated[state] = false // evaluated, but not visited
 	}
 	return err
 }
@@ -90,13 +97,13 @@ func (s *search) askSource(t *trial) error {
 // lead then, so each seed gets a second run that sends the requests to all nodes.
 func (s *search) effectsWithoutFaults(t *trial) ([]scenario.Effects, error) {
 	var batch []*trial
-	for run := range controlRuns {
-		control := t.withoutFaults()
-		control.Seed += uint64(run / 2)
-		if run%2 == 1 {
-			control.askAllNodes()
-		}
-		batch = append(batch, control)
+	for seedOffset := range uint64(controlRuns / 2) {
+		sameNodes := t.withoutFaults()
+		sameNodes.Seed += seedOffset
+		allNodes := t.withoutFaults()
+		allNodes.Seed += seedOffset
+		allNodes.askAllNodes()
+		batch = append(batch, sameNodes, allNodes)
 	}
 	possible := make([]scenario.Effects, len(t.Steps))
 	err := s.play(batch, func(_ *trial, o wire.Outcome) bool {
@@ -129,40 +136,4 @@ func (t *trial) askAllNodes() {
 			t.Steps[i].Target = scenario.Target{Kind: scenario.All}
 		}
 	}
-}
-
-// explain says why the lost effect of step i looks like a fix, or returns "". Possible is what the step achieves
-// without faults. If a state or a message is gone, the rest of the run differs too, and explainsRest is true.
-func (s *search) explain(t *trial, i int, possible scenario.Effects) (remark string, explainsRest bool) {
-	lost := &t.Steps[i]
-	lacks := lost.Achieved &^ scenario.Effects(t.played.Achieved[i])
-	meetsSame := lost.Met == "" || lost.Met == t.played.Met[i]
-	hasActed := t.played.Achieved[i] != 0 && meetsSame
-	name := nameIn(lost)
-	actsOnLinks := lost.Other.Kind != scenario.None
-	switch {
-	case t.missed(i):
-		isVisited, isEvaluated := s.evaluated[lost.When.State.String()]
-		// Any edit makes a long scenario miss a trigger, so there it counts only if no run has visited the state.
-		isSignificant := !isVisited || s.Scenario.IsShrunk()
-		if isEvaluated && isSignificant {
-			return fmt.Sprintf("the trigger %q no longer comes although its code runs", lost.When), true
-		}
-	case lost.Verb == scenario.Do:
-		worksWithoutFaults := possible != 0 && lacks&^possible == 0
-		if worksWithoutFaults {
-			return fmt.Sprintf("%q now has its effect only without the faults", lost.Action), false
-		}
-	case name != "" && !s.namesInUse[name]:
-		return "", false // no run uses the message or file, so its code may be turned off
-	case lacks == scenario.FollowedWork && hasActed:
-		if t.losses[0].Step < i { // an earlier loss explains why nothing was decided or answered before the step
-			return fmt.Sprintf("%q follows no work", lost.Action), false
-		}
-	case name != "":
-		return fmt.Sprintf("%q no longer meets %q although the nodes still use it", lost.Action, name), true
-	case actsOnLinks && len(s.namesInUse) > 0:
-		return fmt.Sprintf("%q meets no message although the nodes work", lost.Action), true
-	}
-	return "", false
 }

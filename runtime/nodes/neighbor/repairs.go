@@ -6,11 +6,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"time"
-	"unicode"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -30,7 +27,7 @@ var (
 
 // repairsOf returns the repairs for the first step of a trial that has lost its effect, the likeliest repair first.
 func (s *search) repairsOf(t *trial) (all []change) {
-	if t == s.written {
+	if t == s.written { // the recorded time of the first message applies only to the unchanged steps
 		all = followFirstSend(t)
 	}
 	if len(t.losses) == 0 {
@@ -39,17 +36,18 @@ func (s *search) repairsOf(t *trial) (all []change) {
 	i := t.losses[0].Step
 	all = append(all, s.renames(t, i)...)
 	// Move the step to the nearest messages on its links, by changing a wait at the step, before it or at the start.
-	for _, by := range slices.Backward(t.played.Misses) {
-		all = append(all, delayAction(i, by), delay(t.cueOf(i), by), delay(0, by))
+	for _, by := range slices.Backward(t.played.Misses) { // the distance to the next message, then to the previous
+		all = append(all, delayAction(i, by), delay(t.lastWaitUpTo(i), by), delay(0, by))
 	}
-	if t.missed(i) && t.Steps[i].When.Value != "" {
+	awaitsValueInVain := t.missedTrigger(i) && t.Steps[i].When.Value != ""
+	if awaitsValueInVain {
 		all = append(all, asSpeculative(anyValues(t.Steps[i].When.State))...)
 	}
 	for range repairSeeds {
 		all = append(all, s.otherSeed())
 	}
-	all = append(all, s.delays(0, startDelays...)...)
-	all = append(all, s.delays(i, stepDelays...)...)
+	all = append(all, s.delaysInTimeouts(0, startDelays...)...)
+	all = append(all, s.delaysInTimeouts(i, stepDelays...)...)
 	return append(all, s.changesAt(t, i)...)
 }
 
@@ -90,8 +88,8 @@ func timesAfter(times []time.Duration, t time.Duration) []time.Duration {
 	return times[first:]
 }
 
-// cueOf returns the index of the latest step up to step i that waits for a time or a trigger, or else 0.
-func (t *trial) cueOf(i int) int {
+// lastWaitUpTo returns the index of the latest step up to step i that waits for a time or a trigger, or else 0.
+func (t *trial) lastWaitUpTo(i int) int {
 	for i > 0 && t.Steps[i].AtOnce {
 		i--
 	}
@@ -132,96 +130,3 @@ func renameInSteps(old, name string) change {
 func nameIn(s *scenario.Step) string { return cmp.Or(s.Every, s.Met) }
 
 func inPlaceOf(name, old string) string { return fmt.Sprintf("%q in place of %q", name, old) }
-
-// anyValues returns repairs that drop the value from the triggers of a state, because an edit may have renamed the
-// value. "when role" matches more visits than "when role becomes Leader", so the repairs also try later visits.
-func anyValues(state scenario.State) (all []change) {
-	const mostSkipped = 16
-	for skipped := range mostSkipped {
-		all = append(all, editTriggers("any value", state.Name, func(t *scenario.Trigger) {
-			t.Value = ""
-			t.Becomes = false
-			t.Nth += skipped
-		}))
-	}
-	return all
-}
-
-// editTriggers returns the change that edits every trigger with a name.
-func editTriggers(how, name string, edit func(*scenario.Trigger)) change {
-	return change{how: how, apply: func(t *trial) {
-		for _, s := range t.Steps {
-			if s.When != nil && s.When.Name == name {
-				edit(s.When)
-			}
-		}
-	}}
-}
-
-// otherStates returns repairs for a trial that the harness has refused because a trigger names an unknown state. If the
-// trigger's item of a covergroup still exists, they try other values. Otherwise they try other names.
-func (s *search) otherStates(t *trial) []change {
-	mistake := t.played.Refused
-	if mistake.Step < 0 || !recordsFailure(s.Scenario) {
-		return nil
-	}
-	refused := t.Steps[mistake.Step]
-	mistakeIsInTrigger := refused.When != nil && refused.Positions()[mistake.Part] == refused.When.Pos
-	if !mistakeIsInTrigger {
-		return nil
-	}
-	state := refused.When.State
-	for _, item := range s.Items {
-		if item.Group != "" && (item.Title() == state.Name || item.Name == state.Name) {
-			return append(otherBins(state, item), anyValues(state)...)
-		}
-	}
-	return s.otherNames(state)
-}
-
-// otherBins returns repairs that replace the value of a state by each bin of its item.
-func otherBins(state scenario.State, item ijon.Item) (all []change) {
-	for _, bin := range item.Bins {
-		all = append(all, editTriggers(inPlaceOf(bin.Name, state.Value), state.Name, func(t *scenario.Trigger) {
-			exchange(&t.Value, state.Value, bin.Name)
-		}))
-	}
-	return all
-}
-
-// otherNames returns repairs that replace the name of a state by the name of each annotation that may have its value.
-//
-// These repairs are speculative, because a user who renames an annotation can correct its scenarios. The exception is
-// an annotation that ijongo has added automatically, whose name follows the code. If it is the only item whose values
-// include the awaited constant, such as StateLeader, it counts as the same annotation.
-func (s *search) otherNames(state scenario.State) (all []change) {
-	hasValue := func(b ijon.Bin) bool { return state.Value == "" || b.Name == state.Value }
-	var candidates []ijon.Item
-	for _, item := range s.Items {
-		if item.Group != "" && slices.ContainsFunc(item.Bins, hasValue) {
-			candidates = append(candidates, item)
-		}
-	}
-	for _, item := range candidates {
-		isSame := len(candidates) == 1 && wire.IsGuessed(item.Pos) && isConstant(state.Value)
-		c := renameInTriggers(state.Name, item.Title())
-		c.speculative = !isSame
-		all = append(all, c)
-	}
-	for _, a := range s.Annotations {
-		c := renameInTriggers(state.Name, a.StateName())
-		c.speculative = true
-		all = append(all, c)
-	}
-	return all
-}
-
-func renameInTriggers(old, name string) change {
-	return editTriggers(inPlaceOf(name, old), old, func(t *scenario.Trigger) { t.Name = name })
-}
-
-// isConstant reports whether a value is a name from the code, and not a number or a truth value.
-func isConstant(value string) bool {
-	_, err := strconv.ParseBool(value)
-	return err != nil && value != "" && unicode.IsLetter([]rune(value)[0])
-}

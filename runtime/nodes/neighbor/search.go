@@ -4,10 +4,7 @@ package neighbor
 
 import (
 	"iter"
-	"math"
 	"math/rand/v2"
-	"slices"
-	"strings"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -17,10 +14,12 @@ import (
 
 // Share returns how many of the n further runs of a scenario go to neighbors. The others are for other seeds.
 func Share(s *scenario.Scenario, n int) int {
-	switch {
-	case !s.OfNodes || s.Expect == "" || len(s.Steps) == 0:
+	expectsFailure := s.Expect != ""
+	if !s.OfNodes || !expectsFailure || len(s.Steps) == 0 {
 		return 0
-	case 2*s.Fails > s.Seeds: // most seeds have failed, so a few seeds are enough
+	}
+	mostSeedsFailed := 2*s.Fails > s.Seeds
+	if mostSeedsFailed { // a few seeds are enough to show the failure again
 		return n * 3 / 4
 	}
 	return n / 2
@@ -31,8 +30,9 @@ type Search struct {
 	Scenario *scenario.Scenario
 	Own      *wire.Played // the run of the scenario with its own seed
 	Taken    bool         // with at least one seed, all steps have had their effects
-	Runs     int          // the n of [Share]; unless Taken, the search makes that many runs beyond its share
+	Runs     int          // the search makes its [Share] of this many runs, and this many more unless Taken is set
 
+	// The annotations and covergroup items of the program, for triggers whose state has been renamed.
 	Annotations []ijon.Annotation
 	Items       []ijon.Item
 
@@ -55,23 +55,13 @@ type Result struct {
 	Remark string // if set, why the scenario passes although no seed has taken its steps as written
 }
 
-// A trial is a neighbor, and its run.
-type trial struct {
-	*scenario.Scenario
-	hows        []string // the descriptions of the changes that have made it
-	speculative bool     // one of these changes is speculative
-	replaced    []string // the old names of the messages and files that it assumes to be renamed
-
-	played *wire.Played
-	losses []wire.Idle // the steps that have lacked their effect in the run, in order
-}
-
 // A plan is a neighbor that has not been made yet.
 type plan struct {
 	from *trial
 	change
 }
 
+// A search is the state of [Search.Run].
 type search struct {
 	Search
 	Result
@@ -79,9 +69,9 @@ type search struct {
 	runsLeft int
 	hung     bool // a run has hung, which ends the search
 
-	written *trial // the scenario without changes
-	best    *trial // the trial with the least distance, from which the search goes on
-	scouted *trial // the latest trial for which scout was called
+	written       *trial // the scenario without changes
+	best          *trial // the trial that is closest to having all effects, from which the search goes on
+	sendsKnownFor *trial // the latest trial for which findSends was called
 
 	repairs []plan          // the queue of neighbors that may restore a lost effect
 	near    []plan          // the queue of the other systematic neighbors
@@ -120,8 +110,8 @@ func (config Search) Run() (Result, error) {
 	s.learn(s.written, s.Own)
 	s.adopt(s.written)
 	for s.Failed == nil && !s.hung {
-		if s.scouted != s.best {
-			if err := s.scout(); err != nil {
+		if s.sendsKnownFor != s.best {
+			if err := s.findSends(); err != nil {
 				return Result{}, err
 			}
 			continue
@@ -141,7 +131,7 @@ func (config Search) Run() (Result, error) {
 // adopt makes t the best trial, and puts its neighbors at the front of the queues.
 func (s *search) adopt(t *trial) {
 	s.best = t
-	if t.played.Refused != nil {
+	if t.isRefused() {
 		s.repairs = plans(t, s.otherStates(t))
 		return
 	}
@@ -149,12 +139,12 @@ func (s *search) adopt(t *trial) {
 	s.near = append(plans(t, s.nearest(t)), s.near...)
 }
 
-// scout plays the best trial without its faults, to learn when the nodes send messages. It queues repairs that move the
-// steps to these times. That helps if, for example, a message that was sent at once now waits for a timer.
-func (s *search) scout() error {
+// findSends plays the best trial without its faults, to learn when the nodes send messages. It queues repairs that move
+// the steps to these times. That helps if, for example, a message that was sent at once now waits for a timer.
+func (s *search) findSends() error {
 	t := s.best
-	s.scouted = t
-	if s.runsLeft == 0 || t.played.Refused != nil {
+	s.sendsKnownFor = t
+	if s.runsLeft == 0 || t.isRefused() {
 		return nil
 	}
 	s.runsLeft--
@@ -176,7 +166,7 @@ func plans(from *trial, changes []change) (all []plan) {
 func (s *search) nextBatch() []*trial {
 	batch := s.fill(nil, &s.repairs, upToRepairs)
 	batch = s.fill(batch, &s.near, upToNear)
-	for len(batch) < min(batchSize, s.runsLeft) && s.best.played.Refused == nil {
+	for len(batch) < min(batchSize, s.runsLeft) && !s.best.isRefused() {
 		batch = append(batch, s.randomNeighbor())
 	}
 	s.runsLeft -= len(batch)
@@ -204,19 +194,25 @@ func (s *search) markTried(t *trial) bool {
 	return isNew
 }
 
-// randomNeighbor returns a neighbor with a few random changes.
+// randomNeighbor returns a neighbor with one or two random changes. It also changes the seed half of the time, and
+// whenever the neighbor has been tried before.
 func (s *search) randomNeighbor() *trial {
 	t := s.best
-	if s.Own.Refused == nil && s.random.IntN(4) == 0 { // the best trial may have gone the wrong way
+	// The changes in the best trial may be wrong, so sometimes start from the scenario as written.
+	if !s.written.isRefused() && s.random.IntN(4) == 0 {
 		t = s.written
 	}
 	for range 1 + s.random.IntN(2) {
 		t = t.with(s.randomChange(t))
 	}
-	if s.random.IntN(2) == 0 || !s.markTried(t) {
-		t = t.with(s.otherSeed())
+	keepsSeed := s.random.IntN(2) != 0
+	if keepsSeed {
+		isNew := s.markTried(t)
+		if isNew {
+			return t
+		}
 	}
-	return t
+	return t.with(s.otherSeed())
 }
 
 // try plays a batch until a neighbor fails as expected. It adopts the best trial that has passed.
@@ -224,11 +220,12 @@ func (s *search) try(batch []*trial) error {
 	best := s.best
 	err := s.play(batch, func(t *trial, o wire.Outcome) bool {
 		if s.Expected(o) {
-			s.Result = Result{Failed: t.unrecorded(), How: t.how(), Outcome: o}
+			s.Result = Result{Failed: t.withoutResults(), How: t.how(), Outcome: o}
 			return false
 		}
 		// The pass of a speculative trial proves nothing, so it must not replace a trial that could prove something.
-		mayReplace := !t.speculative || best.speculative || best.played.Refused != nil
+		bestProvesNothing := best.speculative || best.isRefused()
+		mayReplace := !t.speculative || bestProvesNothing
 		if o.Fault == wire.OK && mayReplace && s.distance(t) < s.distance(best) {
 			best = t
 		}
@@ -270,7 +267,7 @@ func (s *search) learn(t *trial, p *wire.Played) {
 	for _, idle := range p.Idle {
 		// If the scenario records nothing, every step has to have an effect, unless it only ends a fault.
 		mustAct := !idle.Repair && !recordsFailure(s.Scenario)
-		if idle.Lost || t.missed(idle.Step) || mustAct {
+		if idle.Lost || t.missedTrigger(idle.Step) || mustAct {
 			t.losses = append(t.losses, idle)
 		}
 	}
@@ -282,66 +279,5 @@ func (s *search) learn(t *trial, p *wire.Played) {
 	}
 }
 
-// useless is the distance of a trial that proves nothing.
-const useless = math.MaxInt
-
-// distance says how far a trial is from having all its effects, and is 0 if it has them. The earlier the first loss,
-// the greater the distance, because one loss causes more. The number of losses only breaks ties.
-func (s *search) distance(t *trial) int {
-	wasNotRenamed := slices.ContainsFunc(t.replaced, func(name string) bool { return s.namesInUse[name] })
-	switch {
-	case t.played.Refused != nil || len(t.played.Excused) > 0 || wasNotRenamed:
-		return useless
-	case len(t.losses) == 0:
-		return 0
-	}
-	stepsFromFirstLoss := len(t.Steps) - t.losses[0].Step
-	return stepsFromFirstLoss*scenario.MaxNodeSteps + len(t.losses)
-}
-
 // timeouts returns a multiple of the protocol's timeout.
 func (s *search) timeouts(n float64) time.Duration { return scaled(s.best.played.NodesTimeout, n) }
-
-// with returns a copy of the trial with one more change.
-func (t *trial) with(c change) *trial {
-	next := &trial{
-		Scenario:    t.Clone(),
-		hows:        slices.Clip(t.hows),
-		speculative: t.speculative || c.speculative,
-		replaced:    slices.Clip(t.replaced),
-	}
-	c.apply(next)
-	if c.how != "" && !slices.Contains(next.hows, c.how) {
-		next.hows = append(next.hows, c.how)
-	}
-	return next
-}
-
-func (t *trial) how() string {
-	if len(t.hows) == 0 {
-		return "with another seed"
-	}
-	return "with " + strings.Join(t.hows, " and ")
-}
-
-// missed reports whether the trigger of step i has not come.
-func (t *trial) missed(i int) bool { return t.Steps[i].When != nil && t.played.Came[i] == "" }
-
-// unrecorded returns the scenario without the results of earlier runs. The clauses "met" influence the run, so they
-// stay, with the values of this trial's run.
-func (t *trial) unrecorded() *scenario.Scenario {
-	c := t.Clone()
-	c.Forget()
-	c.Saw = nil
-	c.Run = 0
-	c.Fails = 0
-	c.Seeds = 0
-	if t.played != nil {
-		for i := range c.Steps {
-			if c.Steps[i].Met != "" {
-				c.Steps[i].Met = t.played.Met[i]
-			}
-		}
-	}
-	return c
-}
