@@ -70,22 +70,28 @@ type editTrial struct {
 	withBug, withFix exitCodes
 }
 
+// The exit codes of ijongo. Any other code is inconclusive.
+const (
+	exitPassed = 0
+	exitFailed = 1
+)
+
 // exitCodes counts the verdicts of commands.
-type exitCodes struct{ passed, failed, neither int }
+type exitCodes struct{ passed, failed, inconclusive int }
 
 func (c *exitCodes) add(e ending) {
 	switch e.code {
-	case 0:
+	case exitPassed:
 		c.passed++
-	case 1:
+	case exitFailed:
 		c.failed++
 	default:
-		c.neither++
+		c.inconclusive++
 	}
 }
 
 func (c exitCodes) String() string {
-	return fmt.Sprintf("%d fail, %d pass, %d are inconclusive", c.failed, c.passed, c.neither)
+	return fmt.Sprintf("%d fail, %d pass, %d are inconclusive", c.failed, c.passed, c.inconclusive)
 }
 
 // run makes the rounds, starting with the number from, and returns an error unless the property holds.
@@ -100,7 +106,7 @@ func (t *editTrial) run(ctx context.Context, from, rounds int) error {
 	switch {
 	case t.withBug.passed > 0 || t.withFix.failed > 0:
 		return errors.New("some verdicts are wrong (repeat a round with -seed N -rounds 1)")
-	case 10*max(t.withBug.neither, t.withFix.neither) > found:
+	case 10*max(t.withBug.inconclusive, t.withFix.inconclusive) > found:
 		return errors.New("more than a tenth of the verdicts are inconclusive")
 	case t.missed > found:
 		return errors.New("the searches have missed most bugs, so little was tested")
@@ -159,12 +165,17 @@ func (t *editTrial) find(ctx context.Context, module string, group int) (*drawnP
 	if err != nil {
 		return nil, err
 	}
+	return p, t.readScenarios(p, draws)
+}
+
+// readScenarios gives each draw its saved scenario, and sets p.draws to the draws that have one.
+func (t *editTrial) readScenarios(p *drawnPackage, draws []*sample) error {
 	p.draws = nil
 	for _, d := range draws {
 		saved, unread := judge.Committed(p.dir, d.Test())
 		switch {
 		case len(unread) > 0:
-			return nil, errors.Join(unread...)
+			return errors.Join(unread...)
 		case len(saved) == 0:
 			t.missed++
 			fmt.Fprintf(t.w, "draw %d: the search has not found %s\n", d.Number, d.bug)
@@ -173,7 +184,7 @@ func (t *editTrial) find(ctx context.Context, module string, group int) (*drawnP
 			p.draws = append(p.draws, d)
 		}
 	}
-	return p, nil
+	return nil
 }
 
 // search finds and shrinks the bugs of a package, and copies its testdata to the directory kept.
@@ -183,11 +194,11 @@ func (t *editTrial) search(ctx context.Context, p *drawnPackage, kept string) er
 		return err
 	}
 	for i, e := range endings {
-		if e.code != 0 && e.code != 1 {
+		if e.code != exitPassed && e.code != exitFailed {
 			return fmt.Errorf("the search of draw %d:\n%s", p.draws[i].Number, e.output)
 		}
 	}
-	if err := os.RemoveAll(filepath.Join(p.dir, ".ijongo")); err != nil { // a clone has no campaigns
+	if err := os.RemoveAll(filepath.Join(p.dir, ".ijongo")); err != nil { // replay as in a fresh clone
 		return err
 	}
 	return os.CopyFS(kept, os.DirFS(filepath.Join(p.dir, "testdata")))
@@ -216,10 +227,10 @@ func (t *editTrial) record(d *sample, withBug, withFix ending) {
 	t.withFix.add(withFix)
 	fmt.Fprintf(t.w, "  draw %d: %s, steps: %d, triggers: %d; exit code %d with the bug, %d with the fix\n",
 		d.Number, d.bug, len(d.scenario.Steps), len(d.scenario.States()), withBug.code, withFix.code)
-	if withBug.code != 1 {
+	if withBug.code != exitFailed {
 		fmt.Fprintf(t.w, "SHOULD FAIL:\n%s\n%s\n", d.scenario.Format(), withBug.output)
 	}
-	if withFix.code != 0 {
+	if withFix.code != exitPassed {
 		fmt.Fprintf(t.w, "SHOULD PASS:\n%s\n%s\n", d.scenario.Format(), withFix.output)
 	}
 }

@@ -23,21 +23,28 @@ func overhead(flags *flag.FlagSet) action {
 	runs := flags.Int("runs", 10000, "profile searches of `N` runs; 0 leaves them out")
 	short := flags.Int("short", 1000000, "measure the memory after `N` short runs, and after a hundredth of them; 0 leaves that out")
 	return withCommand(func(ctx context.Context, dir, ijongo string) error {
-		_, example, err := new(mutant.Mutant).Copy(ctx, ".", mutant.Example, dir)
+		var unchanged mutant.Mutant
+		_, example, err := unchanged.Copy(ctx, ".", mutant.Example, dir)
+		if err != nil {
+			return err
+		}
 		p := probedExample{ijongo: ijongo, dir: example, results: dir}
-		if err == nil && *runs > 0 {
-			err = p.printCPU(ctx, *runs)
+		if *runs > 0 {
+			if err := p.printCPU(ctx, *runs); err != nil {
+				return err
+			}
 		}
-		if err == nil && *short > 0 {
-			err = p.printMemory(ctx, *short)
+		if *short > 0 {
+			return p.printMemory(ctx, *short)
 		}
-		return err
+		return nil
 	})
 }
 
 // A probedExample is a copy of the example whose worker writes the files "cpu" and "memory" to a directory of results.
 type probedExample struct{ ijongo, dir, results string }
 
+// search adds the probe to the example as a test file, and searches it with one worker.
 func (p probedExample) search(ctx context.Context, runs int, profilesCPU bool, flags ...string) error {
 	probe := fmt.Sprintf("%s\nconst results = %q\nconst profilesCPU = %v\n", overheadProbe, p.results, profilesCPU)
 	if err := writeFiles(p.dir, map[string]string{"overhead_test.go": probe}); err != nil {
@@ -50,14 +57,17 @@ func (p probedExample) search(ctx context.Context, runs int, profilesCPU bool, f
 	args := []string{"fuzz", "-json", "-workers=1", "-seed=1", "-shrink=off", "-set=stepdown=on", "-dir", campaign, fmt.Sprint("-execs=", runs)}
 	args = append(args, flags...)
 	out, err := command(ctx, p.dir, p.ijongo, append(args, ".")...)
+	if err != nil {
+		return err
+	}
 	var end struct{ Runs, Restarts int }
-	if err == nil {
-		err = decodeLines(out, "end", &end)
+	if err := decodeLines(out, "end", &end); err != nil {
+		return err
 	}
-	if err == nil && (end.Runs < runs || end.Restarts > 0) {
-		err = fmt.Errorf("one process has to make all %d runs, but there were %d runs and %d restarts", runs, end.Runs, end.Restarts)
+	if end.Runs < runs || end.Restarts > 0 {
+		return fmt.Errorf("one process has to make all %d runs, but there were %d runs and %d restarts", runs, end.Runs, end.Restarts)
 	}
-	return err
+	return nil
 }
 
 func (p probedExample) printCPU(ctx context.Context, runs int) error {
@@ -114,13 +124,13 @@ func (p probedExample) printMemory(ctx context.Context, most int) error {
 	return nil
 }
 
-// The parts of a profile.
+// The parts of a profile, in the order of the table's columns. The last part has no column.
 const (
-	inWorld = iota
-	inCopies
-	inEngine
-	inLibrary
-	inBackground // mostly the garbage collector, which works for all parts
+	inWorld      = iota // the simulated network and its faults
+	inCopies            // deep copies of values
+	inEngine            // the search, annotations and determinism
+	inLibrary           // raft and its node
+	inBackground        // mostly the garbage collector, which works for all parts
 )
 
 // partFunctions match the functions of each part. The standard library and ijongo's utilities count for their callers.

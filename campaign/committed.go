@@ -4,23 +4,20 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A search gives the scenarios in testdata the verdicts that ijongo test gives them. It does so before its first run,
-// because a search without a limit ends only by an interrupt.
+// The committed scenarios are the regression tests in testdata. A search judges them as ijongo test does, so that it
+// cannot pass while one of them fails. It does so before its first run, because a search without a limit ends only
+// by an interrupt.
 
 // A failingScenario is a scenario in testdata, with a run in which it fails.
 type failingScenario struct {
@@ -28,8 +25,8 @@ type failingScenario struct {
 	run  wire.Outcome
 }
 
-// readCommitted reads the scenarios in testdata, and keeps those that can run in the campaign's build and are no
-// known bugs. It names those that it cannot read or run.
+// readCommitted sets c.scenarios to the committed scenarios that the campaign's build can judge, apart from known
+// bugs. It logs each scenario that it cannot read or judge.
 func (c *Config) readCommitted(d *wire.Description) {
 	if !repro.HasScenarios(d) {
 		return
@@ -41,13 +38,15 @@ func (c *Config) readCommitted(d *wire.Description) {
 		c.Logf("cannot read a scenario: %s", quote.Line(strings.Replace(err.Error(), dir, quote.ShortPath(dir), 1)))
 	}
 	for _, f := range all {
+		if c.isKnownScenario(string(f.Format())) {
+			continue
+		}
 		switch {
-		case c.isKnownScenario(string(f.Format())):
 		case len(c.Folder.info.Set) > 0:
 			c.noteUnjudged(f, "-set would change its settings")
 		case f.Test != "" && f.Test != c.Target.Name:
 			c.noteUnjudged(f, "it is of "+f.Test)
-		case !runsIn(f.Build, c.ownBuild(d)):
+		case !canJudge(f.Build, c.ownBuild(d)):
 			c.noteUnjudged(f, "it needs other flags or variables")
 		default:
 			c.scenarios = append(c.scenarios, f)
@@ -66,16 +65,18 @@ func (c *Config) ownBuild(d *wire.Description) scenario.Build {
 	return own.Build
 }
 
-// runsIn reports whether a scenario with some flags fails in a campaign with others only if its bug is there.
-func runsIn(stored, own scenario.Build) bool {
-	if stored.Changed == "" && len(stored.Aims) == 0 { // they only choose the states
+// canJudge reports whether a campaign with the flags own can judge a scenario with the flags stored. They have to
+// agree, except that the campaign may add -changed and -aim, which only choose the states.
+func canJudge(stored, own scenario.Build) bool {
+	if stored.Changed == "" && len(stored.Aims) == 0 {
 		own.Changed = ""
 		own.Aims = nil
 	}
 	return sameBuild(stored, own)
 }
 
-// sameBuild reports whether a replay with the campaign's -known and -tags would have the campaign's build.
+// sameBuild reports whether the flags that are stored in a scenario equal the campaign's own flags. A scenario
+// without -known or -tags inherits that flag from the campaign.
 func sameBuild(stored, own scenario.Build) bool {
 	stored.Known = cmp.Or(stored.Known, own.Known)
 	stored.Tags = cmp.Or(stored.Tags, own.Tags)
@@ -86,99 +87,117 @@ func sameBuild(stored, own scenario.Build) bool {
 func (s *search) judgeCommitted(ctx context.Context) error {
 	defer s.triage.runner.Fresh()
 	for _, f := range s.scenarios {
-		switch err := s.judgeScenario(ctx, f); {
-		case ctx.Err() != nil:
+		err := s.judgeScenario(ctx, f)
+		if ctx.Err() != nil {
 			s.addStale(f, scenario.Pos{}, "the search was interrupted before it had judged the scenario (run ijongo test)")
-		case err != nil, s.failing != nil:
+			continue
+		}
+		if err != nil || s.failing != nil {
 			return err
 		}
 	}
 	return nil
 }
 
+// judgeScenario judges one scenario. A verdict takes many runs, so a first run shows whether they can be skipped.
 func (s *search) judgeScenario(ctx context.Context, f *judge.Scenario) error {
 	j := s.judge()
-	own, err := j.Run(ctx, f.Format(), false)
+	first, err := j.Run(ctx, f.Format(), false)
 	if err != nil {
 		return err
 	}
-	pass := s.passOf(f, own)
-	isBrief := s.NoSeeds && s.desc.IsCluster() // each mutant has a search of its own
-	isStrict := s.desc.IsNodes() || s.desc.Has(judge.StrictScenarios) && !isBrief
-	switch {
-	case pass.isRemembered(), isBrief && own.Fault == wire.OK:
+	pass := s.passFileOf(f, first)
+	if pass.isCurrent() {
+		return nil // an earlier search has judged it, and nothing has changed since
+	}
+	if s.trustsOneRun() && first.Fault == wire.OK {
 		return nil
-	case !isStrict && (own.Played == nil || own.Played.BeyondLimits):
+	}
+	isWithinLimits := first.Played != nil && !first.Played.BeyondLimits
+	if !isWithinLimits && !s.needsEveryVerdict() {
 		s.noteUnjudged(f, "it goes beyond the limits of the harness")
 		return nil
 	}
 	v, err := j.Decide(ctx, f, f.Runs(repro.ReplayRule, s.desc))
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case v.Failed():
-		s.failing = &failingScenario{f.Path, v.Outcome}
-		s.Logf("the scenario %s fails, so this search cannot pass", quote.Line(judge.Scenarios.Name(f.Path)))
-	case v.Result == judge.Known:
-	case v.Doubt() != "" && !v.CheckIsGone && (lacksPlace(f, own) || !sameBuild(f.Build, s.ownBuild(s.desc))):
-		s.noteUnjudged(f, "its steps do not act in this build")
-	case v.Doubt() != "" && isStrict:
-		s.addStale(f, v.Pos, v.Doubt())
-	case v.Doubt() != "":
-		s.noteDoubt(filepath.Base(f.Path), v)
-	case isStrict && v.Workloads != nil && v.Workloads.Undecided >= uint64(v.Tried):
-		s.addStale(f, scenario.Pos{}, "no run of the scenario was decided: "+v.Workloads.Why)
-	default:
-		return pass.remember()
 	}
-	return nil
+	return s.recordScenario(f, first, v, pass)
 }
 
-// lacksPlace reports whether a run was refused because of a place in a function. A replay would build with it.
+// trustsOneRun reports whether one passing run is enough for a scenario. That holds for the mutants of a cluster,
+// whose searches set NoSeeds: runs are slow, and every mutant would repeat them.
+func (s *search) trustsOneRun() bool { return s.NoSeeds && s.desc.IsCluster() }
+
+// needsEveryVerdict reports whether a scenario that neither fails nor passes makes the search inconclusive.
+// For a cluster, that depends on the version of the runtime that its go.mod requires.
+func (s *search) needsEveryVerdict() bool {
+	if s.desc.IsNodes() {
+		return true
+	}
+	return s.desc.Has(judge.StrictScenarios) && !s.trustsOneRun()
+}
+
+// recordScenario records the verdict on a scenario, given its first run. It writes pass if the scenario has passed.
+func (s *search) recordScenario(f *judge.Scenario, first wire.Outcome, v *judge.Verdict, pass passFile) error {
+	if v.Failed() {
+		s.failing = &failingScenario{f.Path, v.Outcome}
+		s.Logf("the scenario %s fails, so this search cannot pass", quote.Line(judge.Scenarios.Name(f.Path)))
+		return nil
+	}
+	if v.Result == judge.Known {
+		return nil
+	}
+	if v.Doubt() != "" {
+		s.recordInconclusive(f, first, v)
+		return nil
+	}
+	// No run has failed. That proves nothing if each run has left a check undecided.
+	allUndecided := v.Workloads != nil && v.Workloads.Undecided >= uint64(v.Tried)
+	if allUndecided && s.needsEveryVerdict() {
+		s.addStale(f, scenario.Pos{}, "no run of the scenario was decided: "+v.Workloads.Why)
+		return nil
+	}
+	return pass.write()
+}
+
+// recordInconclusive records a scenario whose runs neither fail nor show that its bug is fixed.
+func (s *search) recordInconclusive(f *judge.Scenario, first wire.Outcome, v *judge.Verdict) {
+	switch {
+	case !v.CheckIsGone && s.needsOtherBuild(f, first): // no other build would restore a deleted check
+		s.noteUnjudged(f, "its steps do not act in this build")
+	case s.needsEveryVerdict():
+		s.addStale(f, v.Pos, v.Doubt())
+	default:
+		s.noteDoubt(filepath.Base(f.Path), v)
+	}
+}
+
+// needsOtherBuild reports whether ijongo test would make another build for the scenario, in which it may still apply.
+func (s *search) needsOtherBuild(f *judge.Scenario, first wire.Outcome) bool {
+	return lacksPlace(f, first) || !sameBuild(f.Build, s.ownBuild(s.desc))
+}
+
+// lacksPlace reports whether a cluster has refused the scenario at a step that waits for a place in a function.
+// The campaign's build may not have instrumented that function.
 func lacksPlace(f *judge.Scenario, o wire.Outcome) bool {
-	return !f.OfNodes && o.Played != nil && o.Played.Refused != nil && slices.ContainsFunc(f.States(), func(s scenario.State) bool {
+	isRefused := o.Played != nil && o.Played.Refused != nil
+	if f.OfNodes || !isRefused {
+		return false
+	}
+	return slices.ContainsFunc(f.States(), func(s scenario.State) bool {
 		return s.Kind == scenario.Func && s.Pos.Line == repro.PosOf(f.Scenario, o.Played.Refused).Line
 	})
 }
 
-// addStale records, for the verdict of the search, why a scenario neither fails nor passes.
+// addStale records why a scenario neither fails nor passes. The search then cannot pass.
 func (s *search) addStale(f *judge.Scenario, at scenario.Pos, why string) {
 	mistake := (&judge.Scenario{Path: quote.ShortPath(f.Path)}).Errorf(at, "%s", why)
 	s.stale = append(s.stale, quote.Line(mistake.Error()))
 }
 
-// A pass is the file in which a campaign remembers that a scenario has passed.
-type pass struct {
-	path string
-	sum  string // of all that the verdict depends on; "" if that is not known
-}
-
-// passOf returns the pass of a scenario whose own seed has made a run.
-func (s *search) passOf(f *judge.Scenario, own wire.Outcome) pass {
-	if own.Fault != wire.OK || own.Played == nil || own.Played.Build == "" {
-		return pass{}
-	}
-	sum := sha256.Sum256(fmt.Appendf(f.Format(), "%q %q %q %v", own.Played.Build, s.Code, Version(), s.Timeout))
-	return pass{filepath.Join(s.Folder.Dir, "passed", judge.Scenarios.Name(f.Path)), fmt.Sprintf("%x\n", sum)}
-}
-
-func (p pass) isRemembered() bool {
-	text, err := os.ReadFile(p.path) // after any error the scenario is judged again
-	return err == nil && string(text) == p.sum
-}
-
-func (p pass) remember() error {
-	if p.sum == "" {
-		return nil
-	}
-	if err := os.MkdirAll(filepath.Dir(p.path), 0o755); err != nil {
-		return err
-	}
-	return wholefile.Write(p.path, []byte(p.sum), 0o644)
-}
-
-// reportCommitted reports the scenario that fails, unless the search has a failure of its own. It takes a few runs,
-// also after an interrupt.
+// reportCommitted reports the scenario that fails, unless the search has found a failure itself. The report needs
+// a few more runs, which are made even after an interrupt.
 func (s *search) reportCommitted(ctx context.Context) error {
 	if s.failing == nil || len(s.found) > 0 {
 		return nil

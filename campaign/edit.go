@@ -25,7 +25,8 @@ import (
 func withAnnotations(p fingerprint.Program, d *wire.Description, functions outline.Program) *fingerprint.Program {
 	p.States = map[string]fingerprint.State{}
 	addState := func(name, expr, pos string) {
-		state := fingerprint.State{Sum: fingerprint.Sum(p.States[name].Sum, expr)} // packages may use the same name
+		// Several packages may have a state of this name, so the hash includes the earlier hash.
+		state := fingerprint.State{Sum: fingerprint.Sum(p.States[name].Sum, expr)}
 		if f := functions.At(pos); f != nil {
 			state.Function = f.Name
 		}
@@ -55,9 +56,9 @@ type sourceEdit struct {
 	before, after *fingerprint.Program
 	sites         map[string][]string // the sites of each function after the edit; empty for a bundle, which has no source
 
-	functions   []string // the functions that are new or have changed, as PACKAGE.NAME
-	affectsRuns bool     // the edit has changed code that earlier runs may have used
-	redeclares  bool     // the edit has changed more than functions, so other arguments and timers may exist
+	functions       []string // the functions that are new or have changed, as PACKAGE.NAME
+	affectsRuns     bool     // the edit has changed code that earlier runs may have used
+	beyondFunctions bool     // the edit has changed more than functions, so other arguments and timers may exist
 }
 
 // newSourceEdit compares two fingerprints. The edges are the coverage before the edit.
@@ -73,20 +74,20 @@ func newSourceEdit(before, after *fingerprint.Program, edges []*cover.Edge, func
 	for importPath, p := range before.Packages {
 		now := after.Packages[importPath]
 		if p.Version != now.Version || p.Rest != now.Rest {
-			e.redeclares = true
+			e.beyondFunctions = true
 			e.affectsRuns = true
 		}
 		for name := range p.Functions {
 			n, hasCounters := hits[importPath+"."+name]
 			mayHaveRun := n > 0 || !hasCounters
-			if mayHaveRun && e.changes(importPath, name) {
+			if mayHaveRun && e.changesFunction(importPath, name) {
 				e.affectsRuns = true
 			}
 		}
 	}
 	for importPath, p := range after.Packages {
 		for name := range p.Functions {
-			if e.changes(importPath, name) {
+			if e.changesFunction(importPath, name) {
 				e.functions = append(e.functions, path.Base(importPath)+"."+name)
 			}
 		}
@@ -94,13 +95,13 @@ func newSourceEdit(before, after *fingerprint.Program, edges []*cover.Edge, func
 	return e
 }
 
-// declarationOf returns the declared function around an edge, which may be in one of its function literals.
+// declarationOf returns the declared function around an edge. It cuts off the ".func" that marks a function literal.
 func declarationOf(edge *cover.Edge) string {
 	name, _, _ := strings.Cut(edge.Func+".", ".func.")
 	return strings.TrimSuffix(name, ".")
 }
 
-func (e *sourceEdit) changes(importPath, function string) bool {
+func (e *sourceEdit) changesFunction(importPath, function string) bool {
 	return e.before.Packages[importPath].Function(function).Sum != e.after.Packages[importPath].Function(function).Sum
 }
 
@@ -116,7 +117,7 @@ const (
 // apply removes from a profile what the edit has outdated. It returns the names of the rows that it has reopened.
 func (e *sourceEdit) apply(p *cover.Profile) (reopened []string) {
 	for _, edge := range p.Edges {
-		if e.changes(edge.Package, declarationOf(edge)) {
+		if e.changesFunction(edge.Package, declarationOf(edge)) {
 			edge.Hits = 0
 		}
 	}
@@ -126,13 +127,13 @@ func (e *sourceEdit) apply(p *cover.Profile) (reopened []string) {
 		}
 		var rows []wire.CrossRow
 		for _, row := range cross.Rows {
-			name, fate := e.follow(cross.Name, row)
-			if fate == rowDropped {
+			name, result := e.follow(cross.Name, row)
+			if result == rowDropped {
 				continue
 			}
-			if fate == rowReopened {
+			if result == rowReopened {
 				reopened = append(reopened, name)
-				for k, b := range row.Bins {
+				for k, b := range row.Bins { // reset the counts
 					row.Bins[k] = wire.CrossBin{Column: b.Column}
 				}
 			}
@@ -150,12 +151,13 @@ func (e *sourceEdit) follow(list string, row wire.CrossRow) (string, fate) {
 	if wasUnreachable && e.affectsRuns { // the edit may have made it reachable
 		return "", rowDropped
 	}
+	// The rows of "changes" name operations of clients, and the rows of "timers" name timers. Other rows name code.
 	namesCode := list != "changes" && list != "timers"
 	if namesCode {
 		return e.followTrigger(row)
 	}
 	hasEditedOperation := list == "changes" && e.affectsRuns && e.changesOperation(row.Name)
-	if e.redeclares || hasEditedOperation {
+	if e.beyondFunctions || hasEditedOperation {
 		return "", rowDropped
 	}
 	return row.Name, rowKept
@@ -175,14 +177,19 @@ func (e *sourceEdit) followTrigger(row wire.CrossRow) (string, fate) {
 	case trigger.Kind == scenario.Annotation:
 		return row.Name, e.stateFate(trigger.Name)
 	case trigger.Value == "": // a system call, whatever its callers
-		return row.Name, e.anywhereFate()
+		return row.Name, e.unknownFunctionFate()
 	}
+	return e.followSystemCall(trigger)
+}
+
+// followSystemCall is follow for a system call with a chain of callers. An edit of any caller affects the row.
+func (e *sourceEdit) followSystemCall(trigger *scenario.Trigger) (string, fate) {
 	callers := strings.Split(trigger.Value, scenario.CallersFrom)
 	worst := rowKept
 	for i := range callers {
-		caller, fate := e.followCaller(callers[i])
+		caller, result := e.followCaller(callers[i])
 		callers[i] = caller
-		worst = max(worst, fate)
+		worst = max(worst, result)
 	}
 	trigger.Value = strings.Join(callers, scenario.CallersFrom)
 	return trigger.String(), worst
@@ -196,29 +203,32 @@ func (e *sourceEdit) changesOperation(rowName string) bool {
 	return slices.ContainsFunc(e.functions, func(name string) bool { return strings.HasSuffix(strings.ToLower(name), method) })
 }
 
-// anywhereFate returns the fate of a row whose function is not known.
-func (e *sourceEdit) anywhereFate() fate {
+// unknownFunctionFate returns the fate of a row whose function is not known.
+func (e *sourceEdit) unknownFunctionFate() fate {
 	if e.affectsRuns {
 		return rowReopened
 	}
 	return rowKept
 }
 
+// siteFate returns the fate of a row for a site, which is the entry of a function or the point after a statement.
+// The row is dropped if the edit has removed that statement.
 func (e *sourceEdit) siteFate(site scenario.State) fate {
-	fate := e.functionFate(e.lookUp(site.Name))
-	if fate == rowReopened && !slices.Contains(e.sites[site.Name], site.Value) {
+	result := e.functionFate(e.lookUp(site.Name))
+	if result == rowReopened && !slices.Contains(e.sites[site.Name], site.Value) {
 		return rowDropped
 	}
-	return fate
+	return result
 }
 
+// stateFate returns the fate of a row for an annotation.
 func (e *sourceEdit) stateFate(name string) fate {
 	before := e.before.States[name]
 	after := e.after.States[name]
 	switch {
-	case before.Sum != after.Sum:
+	case before.Sum != after.Sum: // it is gone, or has another expression
 		return rowDropped
-	case before.Function != after.Function:
+	case before.Function != after.Function: // it has moved
 		return rowReopened
 	}
 	return e.functionFate(e.lookUp(after.Function))
@@ -255,11 +265,17 @@ type functionEdit struct {
 	isLiteral     bool // it was looked up by the name of a literal in it
 }
 
+// mayBeSpurious reports whether f is unchanged and has no calls. That holds for the zero value, and for any name in an
+// unchanged downloaded package, whose fingerprint does not list its functions.
+func (f functionEdit) mayBeSpurious() bool {
+	return f.before.Sum == f.after.Sum && f.before.Calls == nil
+}
+
 func (e *sourceEdit) functionFate(f functionEdit) fate {
 	switch {
-	case f.before.Sum == "":
-		return e.anywhereFate()
-	case f.after.Sum == "":
+	case f.before.Sum == "": // lookUp has not found it
+		return e.unknownFunctionFate()
+	case f.after.Sum == "": // it has been deleted
 		return rowDropped
 	case f.after.Sum != f.before.Sum:
 		return rowReopened
@@ -283,9 +299,7 @@ func (e *sourceEdit) lookUp(name string) (found functionEdit) {
 		if !fits || p.Function(function).Sum == "" {
 			continue
 		}
-		// A downloaded package claims to have every function, without calls. Any other match is better than that.
-		isWeakMatch := found.before.Sum == found.after.Sum && found.before.Calls == nil
-		if isWeakMatch || e.changes(importPath, function) {
+		if found.mayBeSpurious() || e.changesFunction(importPath, function) {
 			found.before = p.Function(function)
 			found.after = e.after.Packages[importPath].Function(function)
 		}

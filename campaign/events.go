@@ -160,14 +160,14 @@ func (s *search) receive(e event) {
 	case mutantsReached:
 		s.Reached(e.reach)
 	case runFailed:
-		s.addSuspect(suspect{Outcome: e.outcome}, true)
+		s.addSuspect(suspect{Outcome: e.outcome}, compareByCause)
 	case runsSetAside:
-		s.addAside(e.aside)
+		s.examineOrSetAside(e.aside)
 
 	case processEnded:
 		s.receiveProcessEnd(e)
 	case processDied:
-		s.addSuspect(suspect{Outcome: e.outcome, died: true, causes: e.causes, stop: e.stop}, false)
+		s.addSuspect(suspect{Outcome: e.outcome, died: true, causes: e.causes, stop: e.stop}, compareByKey)
 	case processRenewed:
 		s.receiveRenewal(e)
 	case instanceRestarted:

@@ -21,7 +21,8 @@ type Growth struct {
 	RecordRun uint64        `json:",omitempty"` // the last run that has improved the record of an annotation such as max
 }
 
-// A growthLog collects the gains of all workers.
+// A growthLog collects the gains of all workers. A gain is what a run has reached for the first time in its worker,
+// so another worker or an earlier search may have reached it before.
 type growthLog struct {
 	last  *Growth  // nil until a worker reports a gain; the workers of a cluster never do
 	runs  []uint64 // each run that has reached something new
@@ -42,7 +43,8 @@ func (s *search) receiveGain(worker int, g *wire.Gain) {
 		log.last = new(Growth)
 	}
 	news := slices.Concat(s.newBins(g.Bins), s.newEdges(g.Edges))
-	// Only new bins and edges earn credit. If new values did, every //ijon:set would seem useful for its own values.
+	// The annotations that have led to this run get credit in the report of -why, but only for new bins and edges.
+	// If new values counted, every //ijon:set would seem useful for its own values.
 	if len(news) > 0 {
 		s.tally.credit(creditTo(s.desc, g.Causes, wire.Yield{Gained: 1}))
 	}
@@ -64,7 +66,7 @@ func (s *search) receiveGain(worker int, g *wire.Gain) {
 	}
 }
 
-// aimsAt reports whether an annotation with a goal counts for this search.
+// aimsAt reports whether the annotations of the given goal count. Without -goal, all annotations do.
 func (s *search) aimsAt(goal string) bool { return s.Goal == "" || s.Goal == goal }
 
 // newEdges records the edges that a worker has taken, and describes each edge that no earlier run had taken.
@@ -104,6 +106,7 @@ func (l *growthLog) show(p *Progress) {
 
 // inLastQuarter returns how many of the run numbers, which are sorted, are in the last quarter of all runs.
 func inLastQuarter(runs []uint64, all uint64) int {
-	early, _ := slices.BinarySearch(runs, all-all/4+1)
+	firstLate := all - all/4 + 1
+	early, _ := slices.BinarySearch(runs, firstLate)
 	return len(runs) - early
 }

@@ -38,8 +38,8 @@ func (s *search) isRepeat(o *wire.Outcome) bool {
 	return s.triage.apart && !repro.Fatal(o.Fault) && (s.seen[o.Key] || len(s.knownCauses(o.Key)) > 0)
 }
 
-// addAside takes runs that a worker has set aside. An excused one may have the cause of a known scenario.
-func (s *search) addAside(a wire.Aside) {
+// examineOrSetAside takes runs that a worker has set aside. An excused one may have the cause of a known scenario.
+func (s *search) examineOrSetAside(a wire.Aside) {
 	if a.Class != wire.Excused || a.Example == nil || len(s.knownCauses(a.Key)) == 0 {
 		s.setAside(a)
 		return

@@ -65,8 +65,9 @@ func (s *search) keep(a wire.Aside) string {
 	f.Name = f.kept.dirName()
 	f.Unconfirmed = true
 	isKnownByPattern := a.Class == wire.Known && a.Why == ""
-	if isKnownByPattern { // with that pattern, the replay would go past the failure
-		s.passOnly(f, e.Before)
+	if isKnownByPattern {
+		// With the campaign's -known, a replay would ignore this failure too. It must ignore only the earlier failures.
+		s.ignoreInReplay(f, e.Before)
 	}
 	if a.Class == wire.Cut {
 		f.CutCode = s.Code
@@ -75,8 +76,8 @@ func (s *search) keep(a wire.Aside) string {
 	return relative(s.Folder.Dir, cmp.Or(f.ScenarioPath(), f.inputPath()))
 }
 
-// passOnly makes the replay of a failure go past only the known failures with the given keys.
-func (s *search) passOnly(f *Failure, keys []string) {
+// ignoreInReplay sets the -known pattern for replays of f to the given keys, apart from any key that would match f.
+func (s *search) ignoreInReplay(f *Failure, keys []string) {
 	var patterns []string
 	for _, key := range keys {
 		if !strings.Contains(f.Key, key) {

@@ -22,26 +22,36 @@ func (s *search) panickedChecks() (list []panickedCheck) {
 	for k, bin := range s.cover.bins {
 		item := s.cover.owners[k]
 		hits := bin.Hits - s.cover.past.bins[k]
-		if bin.Kind == ijon.Info && bin.Name == "skipped" { // a point counts its panics itself
+		// A point of a covergroup counts its panics in a bin. For other annotations, the workers count them.
+		countsPanics := bin.Kind == ijon.Info && bin.Name == "skipped"
+		if countsPanics {
 			panics[item] = hits
 		} else if hits > 0 {
 			evaluated[item] = true
 		}
 	}
-	_, all := s.tally.sums()
+	_, stats := s.tally.sums()
 	for _, item := range s.cover.profile.Items {
-		isCheck := slices.Contains(assertions, ijon.Verb(item.Kind)) || item.Kind == "point" && forbids(item.Bins)
-		if !isCheck || evaluated[item] {
+		if !canFail(item) || evaluated[item] {
 			continue
 		}
-		if visits := panics[item] + s.skippedVisits(item, all.Skipped); visits > 0 {
+		visits := panics[item] + s.skippedVisits(item, stats.Skipped)
+		if visits > 0 {
 			list = append(list, panickedCheck{item.Pos, item.Kind, item.Title(), visits})
 		}
 	}
 	return list
 }
 
-// skippedVisits returns how often the annotation of an item has panicked.
+// canFail reports whether an item is a check: an assertion, or a point with a forbidden bin.
+func canFail(item *cover.Item) bool {
+	if item.Kind == "point" {
+		return forbids(item.Bins)
+	}
+	return slices.Contains(assertions, ijon.Verb(item.Kind))
+}
+
+// skippedVisits returns how often the annotation of an item has panicked, according to the workers' counts in skips.
 func (s *search) skippedVisits(item *cover.Item, skips []wire.Skip) uint64 {
 	id := slices.IndexFunc(s.desc.Annotations, func(a ijon.Annotation) bool { return a.Key == item.Key && string(a.Verb) == item.Kind })
 	for _, skip := range skips {

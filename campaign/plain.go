@@ -25,25 +25,32 @@ import (
 // The plain build runs an input at least as often as it was run to confirm the failure. It then continues until it
 // reaches one of these limits.
 const (
-	plainRuns = 100
-	plainTime = 2 * time.Second
+	enoughPlainRuns = 100
+	enoughPlainTime = 2 * time.Second
 )
 
 // A sleep takes no time in the instrumented copy, but may take hours in the plain build. These limits end the trials.
 // For a hang, the timeout of each run is added.
 const (
-	plainRunLimit = 3 * time.Second  // for one run
-	plainLimit    = 10 * time.Second // for all runs
+	plainRunTimeout   = 3 * time.Second  // for one run
+	plainTotalTimeout = 10 * time.Second // for all runs
 )
 
-// note returns the note for the input of a failure in testdata.
-func (t *triage) note(f *Failure) (n args.Note) {
+// note returns the comment for a failure's input in testdata, which says how to build and run that input.
+func (t *triage) note(f *Failure) args.Note {
 	if t.Target.BuildPlain == nil {
-		return n
+		return args.Note{}
 	}
-	b := t.Folder.info.buildFlags(t.Target.Dir)
-	n = args.Note{Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, Race: goenv.Env(t.Target.Env).Race()}
-	n.NeedsCopy = f.GoTestCount == 0 && f.Hits > 0 && t.desc.Has(wire.PlainTests)
+	flags := t.Folder.info.buildFlags(t.Target.Dir)
+	failsOnlyInCopy := f.Hits > 0 && f.GoTestCount == 0
+	n := args.Note{
+		NeedsCopy:   failsOnlyInCopy && t.desc.Has(wire.PlainTests),
+		Annotations: flags.Annotations,
+		Instrument:  flags.Instrument,
+		Skip:        flags.Skip,
+		Tags:        flags.Tags,
+		Race:        goenv.Env(t.Target.Env).Race(),
+	}
 	if tries := f.tries(); tries > 1 {
 		n.Repeat = tries
 	}
@@ -54,7 +61,8 @@ func (t *triage) note(f *Failure) (n args.Note) {
 func (r *refiner) worthPlainBuild(f *Failure) bool {
 	isReproducible := f.GoFile != "" && f.Hits > 0
 	needsCopy := f.InCopy || len(f.Chain) > 0 // a trigger needs its annotation
-	// With shrinking off, the user wants no further work. But package sim refuses events that have not been tried.
+	// With shrinking off, the user wants no further work. An input of events is tried anyway: otherwise its note
+	// would say that it needs the copy, and package sim would refuse it in plain go test.
 	isWanted := !r.Unminimized || f.Events
 	return r.Target.BuildPlain != nil && isReproducible && !needsCopy && isWanted
 }
@@ -101,15 +109,18 @@ func (r *refiner) mayDependOnClock(ctx context.Context, f *Failure) (bool, error
 	defer r.runner.Fresh()
 	began := time.Now()
 	j := judge.Judge{Harness: r.runner.harness(r.desc)}
-	for o, err := range j.Reseeded(ctx, f.Input, plainRuns) {
-		if err != nil || !o.FailsWith(f.Key) || time.Since(began) > plainLimit {
+	for o, err := range j.Reseeded(ctx, f.Input, enoughPlainRuns) {
+		if err != nil || !o.FailsWith(f.Key) {
 			return true, err
+		}
+		if time.Since(began) > plainTotalTimeout {
+			return true, nil // the remaining seeds might pass
 		}
 	}
 	return false, nil
 }
 
-// hangTime returns how long a run has to last in order to show a failure.
+// hangTime returns how long a run has to last in order to count as a hang, or 0 if f is not a hang.
 func (r *refiner) hangTime(f *Failure) time.Duration {
 	if f.Fault == wire.Hang {
 		return r.Timeout
@@ -117,13 +128,14 @@ func (r *refiner) hangTime(f *Failure) time.Duration {
 	return 0
 }
 
-// countPlain makes the trials of tryPlain. It returns [context.DeadlineExceeded] if they take too long.
+// countPlain runs the input repeatedly in the plain binary, and sets f.GoTestCount if it fails often enough.
+// It returns [context.DeadlineExceeded] if the runs take too long.
 func (r *refiner) countPlain(ctx context.Context, binary string, f *Failure) error {
-	ctx, cancel := context.WithTimeout(ctx, plainLimit+time.Duration(f.Runs)*r.hangTime(f))
+	ctx, cancel := context.WithTimeout(ctx, plainTotalTimeout+time.Duration(f.Runs)*r.hangTime(f))
 	defer cancel()
 	var rate lab.Rate
 	began := time.Now()
-	hasBudget := func() bool { return rate.Runs < plainRuns && time.Since(began) < plainTime }
+	hasBudget := func() bool { return rate.Runs < enoughPlainRuns && time.Since(began) < enoughPlainTime }
 	for rate.Runs < f.Runs || hasBudget() {
 		fails, err := r.failsPlain(ctx, binary, f)
 		if err != nil {
@@ -144,12 +156,12 @@ func (r *refiner) countPlain(ctx context.Context, binary string, f *Failure) err
 func (r *refiner) failsPlain(ctx context.Context, binary string, f *Failure) (bool, error) {
 	test := r.Target.Name + "/" + f.Name
 	timeout := r.hangTime(f) // for go test, 0 means no timeout
-	ctx, cancel := context.WithTimeout(ctx, timeout+plainRunLimit)
+	ctx, cancel := context.WithTimeout(ctx, timeout+plainRunTimeout)
 	defer cancel()
 	var printed output
 	cmd := exec.CommandContext(ctx, binary, "-test.v", "-test.paniconexit0", "-test.run="+test, "-test.timeout="+timeout.String())
 	cmd.Dir = r.Target.Dir
-	cmd.Env = append(cmd.Environ(), args.EnvSaved+"=skip") // the file still has its note
+	cmd.Env = append(cmd.Environ(), args.EnvSaved+"=skip") // otherwise the note in the file would turn a pass into a failure
 	cmd.Stdout = &printed
 	cmd.Stderr = &printed
 	cmd.SysProcAttr = attributes(syscall.SIGKILL)
@@ -157,7 +169,7 @@ func (r *refiner) failsPlain(ctx context.Context, binary string, f *Failure) (bo
 	if err := cmd.Start(); err != nil {
 		return false, err
 	}
-	sacrifice(cmd.Process.Pid)
+	sacrifice(cmd.Process.Pid) // if memory runs out, the kernel is to kill this process first
 	_, failed := errors.AsType[*exec.ExitError](cmd.Wait())
 	posix.Kill(-cmd.Process.Pid, syscall.SIGKILL) // an error means that it has left no process
 	return failed && f.shownBy(printed.String(), test), ctx.Err()

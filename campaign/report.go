@@ -11,10 +11,10 @@ import (
 // Progress is reported once a second. To keep stats.jsonl small, not every report is written to it. These constants
 // count reports.
 const (
-	statsDense   = 60 // this many reports at the start are all written
+	earlyReports = 60 // this many reports at the start are all written
 	statsEvery   = 5  // after that, one report in this many is written
-	methodsEvery = 60 // one report in this many lists each method and state, and so does the last report
-	whyFirst     = 60 // the annotations are reported after this many, and again after each further quarter
+	listsEvery   = 60 // one report in this many lists each method and state, and so does the last report
+	whyFirst     = 60 // a [Why] is written after this many, and whenever their number has grown by a quarter
 )
 
 // A line is one line of stats.jsonl.
@@ -25,7 +25,7 @@ type line struct {
 	Failure  *Failure  `json:",omitempty"`
 	Why      *Why      `json:",omitempty"`
 
-	Interrupted bool `json:",omitempty"` // of an end
+	Interrupted bool `json:",omitempty"` // only for the type end
 
 	Format int
 }
@@ -33,7 +33,7 @@ type line struct {
 // A Start is how a campaign began.
 type Start struct {
 	Time     time.Time
-	Engine   string `json:",omitempty"` // empty for the target's own
+	Engine   string `json:",omitempty"` // empty for ijongo's own engine
 	Seed     uint64
 	Workers  int
 	Feedback []string
@@ -51,10 +51,10 @@ func (s *search) report() Progress {
 	s.jobs.show(&p)
 	s.aside.show(&p)
 	s.growth.show(&p)
-	if s.AFL == nil { // afl-fuzz starts its targets itself
+	if s.AFL == nil { // afl-fuzz starts its processes itself, so the meter does not see them
 		p.Account = s.Target.meter.account()
 	}
-	if p.Steering != nil && s.Near == nil { // the calls of a user's scenario may be meant to fail
+	if p.Steering != nil && s.Near == nil { // with -near the user has chosen the calls, which may be meant to fail
 		p.Steering.Operations = p.Account.Calls
 	}
 	s.cover.show(&p) // this also updates the hits that facts reads
@@ -63,8 +63,7 @@ func (s *search) report() Progress {
 		p.Tested = testedOf(s.cover.profile, s.desc, s.Dependencies, s.Source)
 	}
 	p.Goal = s.Goal
-	sweeps := s.Goal == "" && s.Near == nil && s.Steer != wire.SteerOff && s.Steer != wire.SteerBlind
-	if sweeps {
+	if s.hasSweep() {
 		p.Sweep = sweepOf(s.cover.past.totals, p.Crosses, p.Elapsed, s.Shards)
 	}
 	s.locate(p.Unstable)
@@ -74,11 +73,19 @@ func (s *search) report() Progress {
 	return p
 }
 
+// hasSweep reports whether the search works through a [Sweep]. An aimed or unguided search does not.
+func (s *search) hasSweep() bool {
+	isAimed := s.Goal != "" || s.Near != nil
+	isUnguided := s.Steer == wire.SteerOff || s.Steer == wire.SteerBlind
+	return !isAimed && !isUnguided
+}
+
 // writeProgress counts a report, and writes to stats.jsonl what is due with it.
 func (s *search) writeProgress(p Progress) {
-	isDue := s.reports < statsDense || s.reports%statsEvery == 0 || s.tally.alive == 0
+	isDue := s.reports < earlyReports || s.reports%statsEvery == 0 || s.tally.alive == 0
 	if isDue {
-		withLists := s.reports%methodsEvery == statsEvery || s.last
+		// Reports 5, 65, 125 and so on have the lists. These numbers are multiples of statsEvery, and so are due.
+		withLists := s.reports%listsEvery == statsEvery || s.last
 		s.write(line{Type: "progress", Progress: p.brief(withLists)})
 	}
 	s.reports++
@@ -106,7 +113,8 @@ func (s *search) writeWhy() *Why {
 func (s *search) locate(names []string) {
 	for i, name := range names {
 		var n int
-		if k, _ := fmt.Sscanf(name, "counter %d", &n); k == 1 && n < len(s.Edges) {
+		_, err := fmt.Sscanf(name, "counter %d", &n)
+		if err == nil && n < len(s.Edges) {
 			names[i] = "counter at " + s.Edges[n].Pos
 		}
 	}

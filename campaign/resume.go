@@ -43,15 +43,15 @@ func (s *search) resumeKept(ctx context.Context) error {
 	return nil
 }
 
-// resumeCut plays a run to its end that was cut at the limit of cost. That says nothing of the other runs that were
-// cut with it, so the run is set aside again until the source changes, for example to raise the limit.
+// resumeCut replays in full a run that was cut short at the limit of cost. The run is only one example of the runs
+// that were cut, so even if it passes, it is set aside again until the source changes, for example to raise the limit.
 func (s *search) resumeCut(ctx context.Context, f *Failure) error {
 	o, err := s.replayAndRemove(ctx, f)
 	if err != nil {
 		return err
 	}
 	if o.Fault != wire.OK {
-		s.addSuspect(suspect{Outcome: o}, true)
+		s.addSuspect(suspect{Outcome: o}, compareByCause)
 	}
 	isSameCode := f.CutCode != "" && f.CutCode == s.Code
 	if isSameCode {
@@ -69,10 +69,10 @@ func (s *search) resumeExcused(ctx context.Context, f *Failure) error {
 	}
 	tolerated := o.Played.LongestOutage
 	switch {
-	case tolerated == 0:
-		s.addAside(aside(wire.Excused, "after a long outage, as in an earlier search (set Cluster.LongestOutage to the longest that the harness tolerates)", o))
+	case tolerated == 0: // the harness has not set a limit
+		s.examineOrSetAside(aside(wire.Excused, "after a long outage, as in an earlier search (set Cluster.LongestOutage to the longest that the harness tolerates)", o))
 	case outageLength(repro.ScenarioOf(f.Input, s.desc)) <= tolerated:
-		s.addSuspect(suspect{Outcome: o}, true)
+		s.addSuspect(suspect{Outcome: o}, compareByCause)
 	}
 	return nil
 }

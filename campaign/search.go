@@ -89,7 +89,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	s.fail(unjudged)
 	s.write(line{Type: "start", Start: &Start{time.Now().UTC().Truncate(time.Second), s.AFL.Name(), s.Seed, s.Workers, s.Feedback, s.Goal, s.desc.Defaults}})
 	for _, o := range s.Suspects {
-		s.addSuspect(suspect{Outcome: o}, false)
+		s.addSuspect(suspect{Outcome: o}, compareByKey)
 	}
 	s.fail(unlessCanceled(s.resumeKept(confirming)))
 	s.fail(s.startWorkers(ctx, working))
@@ -217,10 +217,17 @@ func (s *search) isIdle() bool {
 	return s.tally.alive == 0 && !s.watching && !confirming && !s.jobs.refining
 }
 
+// A comparison says how a failing run is told apart from earlier failures.
+type comparison int
+
+const (
+	compareByKey   comparison = iota // a run with the same key is the same failure
+	compareByCause                   // a run with the same key may be examined for another cause
+)
+
 // addSuspect queues a failing run, unless one with the same key has been queued. A worker
-// that waits for its suspect always gets it confirmed. A run that a worker has reported may be
-// compared with the failures of its key instead.
-func (s *search) addSuspect(c suspect, reported bool) {
+// that waits for its suspect always gets it confirmed.
+func (s *search) addSuspect(c suspect, how comparison) {
 	s.jobs.heard++
 	c.order = s.jobs.heard
 	if c.died {
@@ -233,7 +240,7 @@ func (s *search) addSuspect(c suspect, reported bool) {
 		c.answer(false)
 		return
 	}
-	if reported && s.isRepeat(&c.Outcome) {
+	if how == compareByCause && s.isRepeat(&c.Outcome) {
 		s.tally.past.Silent++
 		s.addRepeat(c)
 		return

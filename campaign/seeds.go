@@ -90,7 +90,7 @@ func (s *search) seedInstances(ctx context.Context) (good int, err error) {
 			case err != nil:
 				return good, err
 			case o.Fault != wire.OK:
-				s.addSuspect(suspect{Outcome: o}, false)
+				s.addSuspect(suspect{Outcome: o}, compareByKey)
 				continue
 			}
 			if _, _, err := corpus.Add(dir, input); err != nil {

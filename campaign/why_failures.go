@@ -86,11 +86,11 @@ func (w *Why) creditNeeds(needs []Need) {
 	}
 }
 
-// creditNeeds advises keeping y's annotation if a failure has needed it, as its check or as a trigger. If failures
-// wait for it without proof that they need to, the advice stays, and its reason mentions them.
+// creditNeeds advises keeping y's annotation if a failure has needed it. If failures only wait for it, without proof
+// that they need to, the advice stays, and its reason mentions them.
 func (y *Yield) creditNeeds(needs []Need) {
 	var failures uint64
-	var proof, doubt string
+	var proof, remark string
 	for _, n := range needs {
 		if n.Check == y.Title() {
 			failures++
@@ -100,28 +100,37 @@ func (y *Yield) creditNeeds(needs []Need) {
 		if !slices.Contains(n.States, y.state) {
 			continue
 		}
-		tests := slices.DeleteFunc(slices.Clone(n.Triggers), func(t repro.TriggerTest) bool { return t.State != y.state })
-		mayBeNeeded := func(t repro.TriggerTest) bool { return !t.Needless() }
-		switch {
-		case n.Untested != "":
-			doubt = "; a failure waits for it, but may not need to"
-		case len(tests) == 0:
+		needed, why := n.needsState(y.state)
+		if needed {
 			failures++
-			proof = "a shrunk failure waits for it"
-		case slices.ContainsFunc(tests, repro.TriggerTest.Needed):
-			failures++
-			proof = "a failure needs it as a trigger"
-		case slices.ContainsFunc(tests, mayBeNeeded):
-			doubt = "; a failure waits for it, but is too rare to test that"
-		default:
-			doubt = "; a failure waits for it, but also comes at random moments"
+			proof = why
+		} else {
+			remark = "; " + why
 		}
 	}
 	if failures == 0 {
-		y.Reason += doubt
+		y.Reason += remark
 		return
 	}
 	y.Failures = max(y.Failures, failures)
 	y.Advice = Keep
 	y.Reason = proof
+}
+
+// needsState reports whether the failure is known to need a state that it waits for, and gives the reason.
+func (n Need) needsState(state string) (needed bool, why string) {
+	if n.Untested != "" {
+		return false, "a failure waits for it, but may not need to"
+	}
+	tests := slices.DeleteFunc(slices.Clone(n.Triggers), func(t repro.TriggerTest) bool { return t.State != state })
+	mayBeNeeded := func(t repro.TriggerTest) bool { return !t.Needless() }
+	switch {
+	case len(tests) == 0: // a cluster's triggers are not tested, but shrinking has failed to remove this one
+		return true, "a shrunk failure waits for it"
+	case slices.ContainsFunc(tests, repro.TriggerTest.Needed):
+		return true, "a failure needs it as a trigger"
+	case slices.ContainsFunc(tests, mayBeNeeded):
+		return false, "a failure waits for it, but is too rare to test that"
+	}
+	return false, "a failure waits for it, but also comes at random moments"
 }

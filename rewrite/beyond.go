@@ -36,7 +36,7 @@ func (b *beyond) find(meets func(*packages.Package) bool) (paths []string) {
 	return paths
 }
 
-// source implements [expr.Program.Source].
+// source is load with a cache. It implements [expr.Program.Source].
 func (b *beyond) source(path string) *packages.Package {
 	p, known := b.typed[path]
 	if !known {
@@ -66,7 +66,7 @@ func (b *beyond) load(path string) (*packages.Package, error) {
 	return loaded[0], nil
 }
 
-// withMethod implements [expr.Program.WithMethod].
+// withMethod returns the packages that seem to declare a method of that name. It implements [expr.Program.WithMethod].
 func (b *beyond) withMethod(name string) []string {
 	if !b.prog.enforcesChecks() {
 		return nil
@@ -87,29 +87,42 @@ func (b *beyond) withDirective(verb annot.Verb, name string) []string {
 	})
 }
 
-// counterparts returns the further packages that the plan needs to complete its annotations: they have the missing
-// half of an eventually and its fulfill, or may write a watched field. It returns nothing for the build of a harness,
-// which does not link such packages.
+// counterparts returns the packages outside the patterns without which an annotation would be incomplete.
+// It returns nothing for the build of a harness, which does not link such packages.
 func (b *beyond) counterparts() (paths []string) {
 	prog := b.prog
 	if prog.cfg.Harness || !prog.enforcesChecks() {
 		return nil
 	}
-	for _, m := range prog.annotations.implications {
-		for _, verb := range []annot.Verb{annot.Eventually, annot.Fulfill} {
-			if !slices.ContainsFunc(m.parts, func(p implicationPart) bool { return p.Verb == verb }) {
-				paths = append(paths, b.withDirective(verb, m.parts[0].Name)...)
-			}
-		}
-	}
-	for _, w := range prog.watches {
-		if w.writes == 0 {
-			mayWrite := func(p *packages.Package) bool {
-				return p.Imports[w.pkg.PkgPath] != nil && anyMatches(p.GoFiles, w.mention())
-			}
-			paths = append(paths, b.find(mayWrite)...)
-		}
-	}
+	paths = slices.Concat(b.withMissingHalves(), b.possibleWriters())
 	isMatched := func(path string) bool { return slices.Contains(prog.cfg.checked.selection.roots, path) }
 	return slices.DeleteFunc(paths, isMatched)
+}
+
+// withMissingHalves returns the packages that complete a pair of //ijon:eventually NAME and //ijon:fulfill NAME,
+// of which the plan has only one half.
+func (b *beyond) withMissingHalves() (paths []string) {
+	for _, pair := range b.prog.annotations.implications {
+		for _, verb := range []annot.Verb{annot.Eventually, annot.Fulfill} {
+			hasHalf := slices.ContainsFunc(pair.parts, func(p implicationPart) bool { return p.Verb == verb })
+			if !hasHalf {
+				paths = append(paths, b.withDirective(verb, pair.parts[0].Name)...)
+			}
+		}
+	}
+	return paths
+}
+
+// possibleWriters returns the packages that may write a watched field for which the plan has found no write.
+func (b *beyond) possibleWriters() (paths []string) {
+	for _, w := range b.prog.watches {
+		if w.writes > 0 {
+			continue
+		}
+		mayWrite := func(p *packages.Package) bool {
+			return p.Imports[w.pkg.PkgPath] != nil && anyMatches(p.GoFiles, w.mention())
+		}
+		paths = append(paths, b.find(mayWrite)...)
+	}
+	return paths
 }

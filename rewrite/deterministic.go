@@ -19,6 +19,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
+// commandModule is the path of ijongo's main module. It has the earlier import path of package sim.
+var commandModule = path.Dir(module.Runtime)
+
 // determinism says which packages are made deterministic; see package determine.
 type determinism struct {
 	on        map[string]bool              // by import path; the entry of a package also applies to its tests
@@ -26,14 +29,18 @@ type determinism struct {
 	realClock bool                         // the harness uses testing/synctest, which has a clock of its own
 }
 
-// selectDeterministic decides which packages are made deterministic. For a harness of events, the default is the
-// instrumented packages, the local modules and the libraries under test. It returns the chosen packages that sel lacks.
+// selectDeterministic decides which packages are made deterministic. It returns the chosen packages that are not in
+// sel, and so still have to be loaded.
+//
+// A harness of events is a fuzz function whose input is a list of events, as with the packages nodes and sim. For such
+// a harness, the default is the instrumented packages, the local modules and the libraries under test. For any other
+// harness, only a sidecar turns determinism on.
 func (prog *program) selectDeterministic(sel *selection) (more []string) {
 	d := &prog.determinism
 	d.on = map[string]bool{}
 	d.imported = map[string]*packages.Package{}
 	for p := range packages.Postorder(sel.listed) {
-		if !isInstrumentable(p) || p.Module.Path == path.Dir(module.Runtime) {
+		if !isInstrumentable(p) || p.Module.Path == commandModule {
 			continue
 		}
 		prog.hasEvents = prog.hasEvents || prog.playsEvents(p)
@@ -47,13 +54,15 @@ func (prog *program) selectDeterministic(sel *selection) (more []string) {
 	if prog.hasEvents {
 		libraries := libraryModules(sel.matched)
 		for path, p := range d.imported {
-			isPureLibrary := libraries[p.Module.Path] && len(p.OtherFiles) == 0 // C would take long to compile again
-			d.on[path] = sel.has(path) || isLocal(p.Module) || isPureLibrary
+			hasOnlyGo := len(p.OtherFiles) == 0 // C would take long to compile again
+			isGoLibrary := libraries[p.Module.Path] && hasOnlyGo
+			d.on[path] = sel.has(path) || isLocal(p.Module) || isGoLibrary
 		}
 	}
 	prog.applyDeterministicLines()
 	for path, on := range d.on {
-		if on && !sel.has(path) && !slices.Contains(sel.sited, path) {
+		isSelected := sel.has(path) || slices.Contains(sel.sited, path)
+		if on && !isSelected {
 			more = append(more, path)
 		}
 	}
@@ -87,6 +96,7 @@ func (prog *program) applyDeterministicLines() {
 
 // playsEvents reports whether a package has a harness of events that is deterministic by default.
 func (prog *program) playsEvents(p *packages.Package) bool {
+	// Look at the imports first, so that the files of most packages need not be read.
 	for imported := range p.Imports {
 		if imported == module.Runtime || imported == module.Runtime+"/nodes" || path.Base(imported) == "sim" {
 			return prog.anyPlaysEvents(p.GoFiles)
@@ -101,14 +111,18 @@ func (prog *program) testsPlayEvents(p *packages.Package) bool {
 	return p.Module.Main && prog.anyPlaysEvents(names)
 }
 
+// anyPlaysEvents reports whether a file has a harness of events, and go.mod requires a runtime that is recent enough
+// to make it deterministic by default.
 func (prog *program) anyPlaysEvents(files []string) bool {
 	return wire.HasWith(prog.Main.Runtime, wire.Determinism) && slices.ContainsFunc(files, filePlaysEvents)
 }
 
 // filePlaysEvents reports whether a file imports package nodes or sim, or declares events itself.
 func filePlaysEvents(name string) bool {
-	importsSim := mentions(name, module.Runtime+`/sim"`) || mentions(name, path.Dir(module.Runtime)+`/sim"`)
-	return importsSim || mentions(name, module.Runtime+`/nodes"`) || mentions(name, module.Runtime+`"`, ".Schedule(")
+	importsSim := mentions(name, module.Runtime+`/sim"`) || mentions(name, commandModule+`/sim"`)
+	importsNodes := mentions(name, module.Runtime+`/nodes"`)
+	declaresEvents := mentions(name, module.Runtime+`"`, ".Schedule(")
+	return importsSim || importsNodes || declaresEvents
 }
 
 // harnessUsesSynctest reports whether a file uses testing/synctest, and is not just an ordinary test beside the harness.
@@ -129,7 +143,10 @@ func mentions(name string, texts ...string) bool {
 }
 
 // isLocal reports whether a module is in a directory of the user's, and not in the module cache.
-func isLocal(m *packages.Module) bool { return m.Main || m.Replace != nil && m.Replace.Version == "" }
+func isLocal(m *packages.Module) bool {
+	isReplacedByDirectory := m.Replace != nil && m.Replace.Version == ""
+	return m.Main || isReplacedByDirectory
+}
 
 // testTools are modules that tests import, and that are never what they test.
 var testTools = []string{"github.com/google/go-cmp", "github.com/stretchr/testify", "pgregory.net/rapid"}
@@ -165,7 +182,7 @@ func (d *determinism) isRandom(path string) bool {
 	if p == nil || d.on[path] {
 		return false
 	}
-	for random := range streams {
+	for random := range streams { // math/rand and its like
 		if p.Imports[random] != nil {
 			return true
 		}
@@ -173,8 +190,8 @@ func (d *determinism) isRandom(path string) bool {
 	return false
 }
 
-// planDeterminism makes packages deterministic, and finds the causes by which runs may differ. It comes after
-// all other edits.
+// planDeterminism edits the chosen packages. In a harness's other instrumented packages, it only marks the code by
+// which two runs of one input may differ. It has to come after all other edits.
 func (prog *program) planDeterminism() {
 	for _, p := range slices.Concat(prog.pkgs, prog.sited, prog.seeded, prog.tests) {
 		d := &determine.Package{
@@ -195,7 +212,7 @@ func (prog *program) planDeterminism() {
 }
 
 func (prog *program) makeDeterministic(p *pkg, d *determine.Package) {
-	p.placesNeed = &constraint.TagExpr{Tag: "go1.26"} // as package seeded does
+	p.placesNeed = &constraint.TagExpr{Tag: "go1.26"} // the added file imports package seeded, which needs this version
 	for _, f := range p.files {
 		if f.cgo != nil {
 			d.MarkCgo(f.forDeterminism())

@@ -19,11 +19,12 @@ const mostGuesses = 10
 // runs after the user has written an annotation. Callers pass suggest.Guesses as guess.
 func (p *Plan) WithGuesses(ctx context.Context, guess func(library []*packages.Package, best int, awaited []string) []string) (*Plan, error) {
 	written := p.states()
-	best := mostGuesses
+	best := mostGuesses // how many of the best suggestions to add
 	if slices.ContainsFunc(written, func(s state) bool { return s.guides }) {
 		best = 0
 	}
-	needsGuesses := best > 0 || len(p.Sought) > 0
+	lacksAwaited := len(p.Sought) > 0
+	needsGuesses := best > 0 || lacksAwaited
 	if p.Err() != nil || !needsGuesses {
 		return p, nil
 	}
@@ -39,7 +40,14 @@ func (p *Plan) WithGuesses(ctx context.Context, guess func(library []*packages.P
 	prog.faults = p.Faults // the user cannot act on warnings about suggestions
 	prog.markGuesses()
 	m := prog.manifest()
-	added := &StandIns{Written: p.Annotated()}
+	m.StandIns = m.guessedStates(written)
+	m.StandIns.Written = p.Annotated()
+	return &Plan{m, prog.faults, prog}, prog.beyond.err
+}
+
+// guessedStates lists, for the report to the user, the states that guide the search and that the user has not written.
+func (m *Manifest) guessedStates(written []state) *StandIns {
+	added := new(StandIns)
 	for _, s := range m.states() {
 		if s.guides && !slices.Contains(written, s) {
 			added.Suggested = append(added.Suggested, s.name)
@@ -49,8 +57,7 @@ func (p *Plan) WithGuesses(ctx context.Context, guess func(library []*packages.P
 	// Names can repeat, because a point shares its name with its transitions.
 	added.Suggested = slices.Compact(slices.Sorted(slices.Values(added.Suggested)))
 	added.Packages = slices.Compact(slices.Sorted(slices.Values(added.Packages)))
-	m.StandIns = added
-	return &Plan{m, prog.faults, prog}, prog.beyond.err
+	return added
 }
 
 // library returns the packages that a harness of nodes may be testing, including dependencies that are not instrumented yet.
@@ -91,7 +98,7 @@ func (m *Manifest) states() (all []state) {
 	for _, g := range m.Groups {
 		items, _ := g.GroupSpec.Items() // the plan has reported a group that is in error
 		for _, item := range items {
-			all = append(all, state{item.Package, item.Title(), !item.Observe})
+			all = append(all, state{pkg: item.Package, name: item.Title(), guides: !item.Observe})
 		}
 	}
 	for _, a := range m.Annotations {

@@ -28,6 +28,13 @@ type staleHints struct {
 	dropped  []sidecarLine
 	moved    map[sidecarLine]string // for an "after" line, the function that has its statement now
 	warnings annot.Errors
+	revised  bool // the latest attempt has dropped or moved a hint
+}
+
+// noteRevision records that a hint has been dropped or moved, with the warning for the user.
+func (h *staleHints) noteRevision(warning *annot.Error) {
+	h.warnings = append(h.warnings, warning)
+	h.revised = true
 }
 
 // apply drops and moves the stale hints in a sidecar that has just been parsed.
@@ -47,9 +54,9 @@ func (h *staleHints) apply(s *annot.Sidecar) {
 	}
 }
 
-// reviseHints notes the hints that have errors, and reports whether there are any.
+// reviseHints drops or moves the hints that have errors, and reports whether there were any.
 func (prog *program) reviseHints() bool {
-	before := len(prog.cfg.stale.warnings)
+	prog.cfg.stale.revised = false
 	for _, s := range prog.sidecars {
 		if filepath.Base(s.File) != results.HintsFile {
 			continue
@@ -63,11 +70,12 @@ func (prog *program) reviseHints() bool {
 			prog.reviseHintsOf(p)
 		}
 	}
-	return len(prog.cfg.stale.warnings) > before
+	return prog.cfg.stale.revised
 }
 
 func (prog *program) reviseHintsOf(p *annot.SidecarPackage) {
-	hasOtherLines := len(p.Replaces)+len(p.Adds)+len(p.Quiets)+len(p.Skips) > 0 || p.Deterministic != nil
+	// A package line is dropped with everything below it, so all of that has to be hints.
+	hasOtherLines := len(p.Replaces) > 0 || len(p.Adds) > 0 || len(p.Quiets) > 0 || len(p.Skips) > 0 || p.Deterministic != nil
 	if !hasOtherLines && areHints(p.Directives()) {
 		prog.dropIfFaulty(p.Pos)
 	}
@@ -140,7 +148,7 @@ func (prog *program) dropIfFaulty(lines ...token.Position) {
 	for _, pos := range lines {
 		h.dropped = append(h.dropped, sidecarLineAt(pos))
 	}
-	h.warnings = append(h.warnings, &annot.Error{Pos: lines[i], Warning: true,
+	h.noteRevision(&annot.Error{Pos: lines[i], Warning: true,
 		Msg:  fmt.Sprintf("the hint is left out: %s", prog.errorOf(lines[i]).Msg),
 		Hint: "correct or delete it; ijongo suggest proposes hints for today's code"})
 }
@@ -163,7 +171,7 @@ func (prog *program) followStatements(sp *annot.SidecarPackage, unit []*annot.Di
 			h.moved = map[sidecarLine]string{}
 		}
 		h.moved[sidecarLineAt(a.Pos)] = functions[0]
-		h.warnings = append(h.warnings, &annot.Error{Pos: a.Pos, Warning: true,
+		h.noteRevision(&annot.Error{Pos: a.Pos, Warning: true,
 			Msg: fmt.Sprintf("the hint follows its statement from %s to %s", a.Func, functions[0]), Hint: "write the new name"})
 		moved = true
 	}

@@ -20,17 +20,25 @@ import (
 //	raft.(*raft).Step: return nil #2
 type namedPlace struct {
 	change.Change
-	name   string
-	result string // isTrue, isFalse, isTested, or "" for the place before a statement
+	name string
+	kind placeKind
 }
 
-const (
-	isTrue   = " is true"
-	isFalse  = " is false"
-	isTested = " is tested" // before each evaluation; only clusters wait for it
+// A placeKind says when a place is visited. It is also the suffix of the place's name.
+type placeKind string
 
-	longestPlace = 80 // characters of code in a name
+const (
+	beforeStatement placeKind = ""
+	whenTrue        placeKind = " is true"
+	whenFalse       placeKind = " is false"
+	whenTested      placeKind = " is tested" // before each evaluation; only clusters wait for it
 )
+
+// conditionKinds are the kinds of places that only a condition has.
+var conditionKinds = []placeKind{whenTrue, whenFalse, whenTested}
+
+// longestPlace limits the characters of code in the name of a place.
+const longestPlace = 80
 
 // placesIn returns all places of the named function in f. For init, it returns the places of all its declarations.
 func (prog *program) placesIn(f *file, function string) (all []namedPlace) {
@@ -43,17 +51,20 @@ func (prog *program) placesIn(f *file, function string) (all []namedPlace) {
 	seen := map[string]int{}
 	for i, c := range parts {
 		if slices.ContainsFunc(parts[:i], func(earlier change.Change) bool { return earlier.Node == c.Node }) {
-			continue
+			continue // several parts can share a node
 		}
-		code := strings.Fields(string(f.Src[f.tok.Offset(c.Node.Pos()):f.tok.Offset(c.Node.End())]))
-		name := strings.TrimSpace(fmt.Sprintf("%s.%s: %.*s", f.pkg.Name, function, longestPlace, strings.Join(code, " ")))
+		source := string(f.Src[f.tok.Offset(c.Node.Pos()):f.tok.Offset(c.Node.End())])
+		oneLine := strings.Join(strings.Fields(source), " ")
+		name := strings.TrimSpace(fmt.Sprintf("%s.%s: %.*s", f.pkg.Name, function, longestPlace, oneLine))
 		seen[name]++
 		if seen[name] > 1 {
 			name = fmt.Sprintf("%s #%d", name, seen[name])
 		}
-		all = append(all, namedPlace{c, name, ""})
+		all = append(all, namedPlace{c, name, beforeStatement})
 		if c.Condition {
-			all = append(all, namedPlace{c, name + isTrue, isTrue}, namedPlace{c, name + isFalse, isFalse}, namedPlace{c, name + isTested, isTested})
+			for _, kind := range conditionKinds {
+				all = append(all, namedPlace{c, name + string(kind), kind})
+			}
 		}
 	}
 	return all
@@ -61,12 +72,12 @@ func (prog *program) placesIn(f *file, function string) (all []namedPlace) {
 
 // planChangedPlaces adds the states of a change: one for a statement, or one for each result of a condition.
 func (prog *program) planChangedPlaces(f *file, c change.Change) {
-	results := []string{""}
+	kinds := []placeKind{beforeStatement}
 	if c.Condition {
-		results = []string{isTrue, isFalse}
+		kinds = []placeKind{whenTrue, whenFalse}
 	}
 	for _, p := range prog.placesIn(f, c.Func) {
-		if p.Node == c.Node && slices.Contains(results, p.result) {
+		if p.Node == c.Node && slices.Contains(kinds, p.kind) {
 			prog.planNamedPlace(f, p, ijon.Clauses{Goal: ijon.ChangeGoal})
 		}
 	}
@@ -76,11 +87,16 @@ func (prog *program) planChangedPlaces(f *file, c change.Change) {
 // a scenario of an earlier release, which waits for numbered places.
 func (prog *program) nameOfChange(f *file, c change.Change) string {
 	isNumbered := func(state string) bool { return revision.NumberedPlace(state) != "" }
-	if len(prog.harness) == 0 || slices.ContainsFunc(prog.cfg.Awaited, isNumbered) {
+	isCluster := len(prog.harness) > 0
+	if !isCluster || slices.ContainsFunc(prog.cfg.Awaited, isNumbered) {
 		return ""
 	}
+	kind := beforeStatement
+	if c.Condition {
+		kind = whenTested
+	}
 	for _, p := range prog.placesIn(f, c.Func) {
-		if p.Node == c.Node && (!c.Condition || p.result == isTested) {
+		if p.Node == c.Node && p.kind == kind {
 			return p.name
 		}
 	}
@@ -111,7 +127,7 @@ func (prog *program) planAwaitedPlaces() {
 			}
 			p, found := nearestPlace(prog.placesIn(f, function), name)
 			if found && !f.excluded(p.Before) {
-				p.name = name
+				p.name = name // the scenario still uses the old name
 				prog.planNamedPlace(f, p, ijon.Clauses{Observe: true, Rare: true})
 			}
 		}
@@ -157,13 +173,14 @@ func (prog *program) planNamedPlace(f *file, p namedPlace, clauses ijon.Clauses)
 	if len(errs) > 0 {
 		return // the user has not written this annotation, and could not correct it
 	}
-	prog.annotations.list[prog.annotations.ids[key]].Key = p.name // see ijon.Annotation.StateName
-	switch p.result {
-	case isTrue:
+	id := prog.annotations.ids[key]
+	prog.annotations.list[id].Key = p.name // see ijon.Annotation.StateName
+	switch p.kind {
+	case whenTrue:
 		f.enclose(p.Node, "((", ") && "+f.asZero(stmt)+" == 0)")
-	case isFalse:
+	case whenFalse:
 		f.enclose(p.Node, "((", ") || "+f.asZero(stmt)+" != 0)")
-	case isTested:
+	case whenTested:
 		f.precede(p.Node, stmt)
 	default:
 		f.Insert(f.tok.Offset(p.Before), stmt+"; ")
@@ -175,29 +192,35 @@ const leastLikeness = 0.5
 
 // nearestPlace returns the place with a name. If a fix has edited its code, it returns the most similar place of its kind.
 func nearestPlace(places []namedPlace, name string) (nearest namedPlace, found bool) {
-	result := ""
-	for _, r := range []string{isTrue, isFalse, isTested} {
-		if strings.HasSuffix(name, r) {
-			result = r
-		}
-	}
-	words := func(name string) []string {
-		_, code, _ := strings.Cut(strings.TrimSuffix(name, result), ": ")
-		return wordOfCode.FindAllString(code, -1)
-	}
+	kind := kindOfPlace(name)
 	_, code, _ := strings.Cut(name, ": ")
 	best := 0.0
 	for _, p := range places {
-		if strings.HasSuffix(p.name, p.Func+": "+code) {
+		if strings.HasSuffix(p.name, p.Func+": "+code) { // the same code, perhaps in a renamed function
 			return p, true
 		}
-		score := likeness(words(name), words(p.name))
-		if p.result == result && score > best {
+		score := likeness(wordsOfPlace(name, kind), wordsOfPlace(p.name, kind))
+		if p.kind == kind && score > best {
 			nearest = p
 			best = score
 		}
 	}
 	return nearest, best >= leastLikeness
+}
+
+func kindOfPlace(name string) placeKind {
+	for _, kind := range conditionKinds {
+		if strings.HasSuffix(name, string(kind)) {
+			return kind
+		}
+	}
+	return beforeStatement
+}
+
+// wordsOfPlace returns the words of the code in a place's name: n, > and 0 for "kv.put: n > 0 is true".
+func wordsOfPlace(name string, kind placeKind) []string {
+	_, code, _ := strings.Cut(strings.TrimSuffix(name, string(kind)), ": ")
+	return wordOfCode.FindAllString(code, -1)
 }
 
 // wordOfCode matches an operand such as r.log.committed, or an operator.

@@ -40,6 +40,7 @@ func (prog *program) matchRoots(ctx context.Context, patterns []string) (roots [
 		}
 	}
 	if !listsTests && len(tested) > 0 {
+		// The first listing has left out all tests, so add the test packages that have turned out to be needed.
 		variants, err := prog.match(ctx, tested, true)
 		if err != nil {
 			return nil, nil, err
@@ -62,8 +63,11 @@ func (prog *program) hasAnnotatedTests(p *packages.Package) bool {
 		return false
 	}
 	names, err := module.Sources(p.Dir, "_test.go")
-	if err != nil || prog.annotated(p.PkgPath+"_test") {
+	if err != nil {
 		return true // loading the tests reports the error
+	}
+	if prog.annotated(p.PkgPath + "_test") { // a sidecar names the external test package
+		return true
 	}
 	return slices.ContainsFunc(names, func(name string) bool {
 		return hasDirective(name) || prog.sidecarAnnotates(p.PkgPath, name)
@@ -119,7 +123,8 @@ func (prog *program) sidecarPackage(path string) *pkg {
 // declaring returns the package of p's test files if only they declare the named function or type, and otherwise p.
 func (prog *program) declaring(p *pkg, name string) *pkg {
 	for _, f := range slices.Concat(p.files, filesOf(prog.annotatedTests())) {
-		if (f.pkg == p || f.pkg.ForTest == p.PkgPath) && declares(f.ast, name) {
+		isInPackageOrTests := f.pkg == p || f.pkg.ForTest == p.PkgPath
+		if isInPackageOrTests && declares(f.ast, name) {
 			return f.pkg
 		}
 	}
@@ -131,7 +136,8 @@ func (prog *program) declaring(p *pkg, name string) *pkg {
 func (prog *program) planTestFiles() (errs annot.Errors) {
 	for _, f := range filesOf(prog.annotatedTests()) {
 		placed, faults := annot.ParseFile(prog.Fset, f.ast, f.Src)
-		if prog.cfg.TestFiles || len(placed)+len(faults) > 0 {
+		isAnnotated := len(placed) > 0 || len(faults) > 0
+		if prog.cfg.TestFiles || isAnnotated {
 			errs = append(errs, prog.planFile(f)...)
 		}
 	}
@@ -143,13 +149,14 @@ func (prog *program) loadedTestsOf(p *pkg) bool {
 	return slices.Contains(prog.cfg.checked.selection.tested, p.PkgPath)
 }
 
-// lacksCluster reports whether p has the test files of a binary that cannot run a cluster.
+// lacksCluster reports whether p consists of test files, and no package in their test binary describes a cluster.
 func (prog *program) lacksCluster(p *pkg) bool {
-	var binary []*packages.Package
+	var tests []*packages.Package // the internal and external tests, which share a binary
 	for _, q := range prog.tests {
 		if q.ForTest == p.ForTest {
-			binary = append(binary, q.Package.Package)
+			tests = append(tests, q.Package.Package)
 		}
 	}
-	return len(binary) > 0 && !slices.ContainsFunc(slices.Collect(packages.Postorder(binary)), isHarness)
+	linked := slices.Collect(packages.Postorder(tests))
+	return len(tests) > 0 && !slices.ContainsFunc(linked, isHarness)
 }

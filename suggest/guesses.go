@@ -15,7 +15,7 @@ import (
 func Guesses(library []*packages.Package, best int, awaited []string) (sidecars []string) {
 	var taken []string
 	for _, s := range inTurns(ranked(library)) {
-		name := cmp.Or(s.name(), strings.TrimPrefix(s.Place, "watch "))
+		name := cmp.Or(s.name(), strings.TrimPrefix(s.Place, "watch ")) // an unnamed watch goes by its field
 		if slices.Contains(taken, name) {
 			continue // renaming duplicates would make the name of a state depend on the other suggestions
 		}
@@ -23,9 +23,10 @@ func Guesses(library []*packages.Package, best int, awaited []string) (sidecars 
 		if len(taken) > best {
 			s.Dropped = "only a scenario waits for it" // a dropped suggestion only observes
 		}
-		// The name has to be the first word of the state, so that the items of a covergroup match too.
+		// A state belongs to the suggestion if its first word is the name: the covergroup "node" declares "node.role".
 		declares := regexp.MustCompile(`^` + regexp.QuoteMeta(name) + `($|[^\pL\pN_])`)
-		if s.Dropped == "" || slices.ContainsFunc(awaited, declares.MatchString) {
+		guides := s.Dropped == ""
+		if guides || slices.ContainsFunc(awaited, declares.MatchString) {
 			sidecars = append(sidecars, Sidecar([]Suggestion{s}))
 		}
 	}

@@ -59,4 +59,5 @@ func (l Library) Bugs(root string) ([]Bug, error) {
 	return bugs, nil
 }
 
+// isOutsideHarness reports whether an edit applies to the library or the simulator, and not to the example's harness.
 func isOutsideHarness(e mutant.Edit) bool { return !strings.HasPrefix(e.File, "harness/") }

@@ -45,20 +45,29 @@ func (r *report) crosses() []*table {
 	t := newTable(title, "goal", "over", "rare bins", "speedup", "restricted", "bins of -goal alone", "of the other alone")
 	for _, aimed := range r.columns {
 		for _, rival := range r.columns {
-			if aimed.Goal == "" || rival.Goal != "" {
-				continue
+			if aimed.Goal != "" && rival.Goal == "" {
+				t.row(goalRow(base, aimed, rival)...)
 			}
-			hitByEither := binsOf(slices.Concat(aimed.Records, rival.Records), crossOfExample, aimed.Goal)
-			missedBy := func(arm Column) int { return len(hitByEither) - len(binsOf(arm.Records, crossOfExample, aimed.Goal)) }
-			contests := judgedContests(base.Records, rival.Records, aimed.Records, (*runner.Record).UntilBin, hitByEither, rareInExample.exceeded)
-			var speedup any = "-"
-			var restrictedSpeedup any = "-"
-			if cpu := inUnit(contests, inCPU); len(cpu) > 0 {
-				speedup = stat.SpeedupOf(cpu, stat.PerFind)
-				restrictedSpeedup = stat.SpeedupOf(cpu, restricted)
-			}
-			t.row(aimed.Goal, rival.Name, compared(contests), speedup, restrictedSpeedup, missedBy(rival), missedBy(aimed))
 		}
 	}
 	return []*table{t}
+}
+
+// goalRow returns the cells that compare an arm with a goal and a rival without a goal.
+func goalRow(base, aimed, rival Column) []any {
+	binsHit := func(records runner.Records) []string { return binsOf(records, crossOfExample, aimed.Goal) }
+	hitByEither := binsHit(slices.Concat(aimed.Records, rival.Records))
+	onlyAimed := len(hitByEither) - len(binsHit(rival.Records))
+	onlyRival := len(hitByEither) - len(binsHit(aimed.Records))
+
+	// The contests hold what each rare bin has cost the two arms.
+	isRare := rareInExample.exceeded
+	contests := judgedContests(base.Records, rival.Records, aimed.Records, (*runner.Record).UntilBin, hitByEither, isRare)
+	var speedup any = "-"
+	var restrictedSpeedup any = "-" // counts a search that misses a bin as if it had hit it at the limit
+	if cpu := inUnit(contests, inCPU); len(cpu) > 0 {
+		speedup = stat.SpeedupOf(cpu, stat.PerFind)
+		restrictedSpeedup = stat.SpeedupOf(cpu, restricted)
+	}
+	return []any{aimed.Goal, rival.Name, compared(contests), speedup, restrictedSpeedup, onlyAimed, onlyRival}
 }

@@ -45,9 +45,15 @@ func deepSubject(l deep.Library, b deep.Bug, buildPrefix string) runner.Subject 
 		b.Set = Figure8
 	}
 	return runner.Subject{
-		Name: l.Name + ": " + b.Name, Set: b.Set, Build: runner.Build{Name: buildPrefix + l.Name}, Test: l.Test,
-		Env: []string{deep.Variable + "=" + b.Name}, ControlEnv: []string{deep.Variable + "=none"},
-		Bugs: []runner.Bug{{Name: b.Name, Failure: "."}}, Others: true, Plain: !l.Goroutines,
+		Name:       l.Name + ": " + b.Name,
+		Set:        b.Set,
+		Build:      runner.Build{Name: buildPrefix + l.Name},
+		Test:       l.Test,
+		Env:        []string{deep.Variable + "=" + b.Name},
+		ControlEnv: []string{deep.Variable + "=none"},
+		Bugs:       []runner.Bug{{Name: b.Name, Failure: "."}}, // the pattern matches any failure
+		Others:     true,
+		Plain:      !l.Goroutines,
 	}
 }
 
@@ -79,7 +85,8 @@ func plantDeep(ctx context.Context, dir string, subjects []runner.Subject) error
 	return nil
 }
 
-// deep returns a table with a row for each bug, and a column for each arm. A row of speedups follows each set of bugs.
+// deep returns a table with a row for each bug, and a column for each arm, which is a configuration of the search.
+// After each set of bugs comes a row with the speedups over the first arm, the base.
 func (r *report) deep() []*table {
 	t := r.byArm("CPU seconds for a find, and campaigns with a find. A speedup is the geometric mean over the bugs that the arm\n"+
 		"or "+r.columns[0].Name+" has found, with its 95% interval and the number of those bugs.", "bug")
@@ -92,7 +99,7 @@ func (r *report) deep() []*table {
 			cell := func(list runner.Records) string { return costOfFind(costs(list, ofBugs.until, s.Bugs[0].Name)) }
 			t.row(r.cells(&s, cell, s.Name)...)
 		}
-		speedups := []any{"speedup, " + set, 1}
+		speedups := []any{"speedup, " + set, 1} // the base has the speedup 1
 		for _, c := range r.columns[1:] {
 			speedups = append(speedups, r.deepSpeedup(subjects, c))
 		}
@@ -120,10 +127,13 @@ func costOfFind(costs []runner.Until) string {
 func (r *report) deepSpeedup(subjects []runner.Subject, c Column) string {
 	var contests []contest
 	for _, s := range subjects {
-		if arm := c.of(&s); len(arm) > 0 {
-			base := r.columns[0].of(&s).Latest(arm[0].Limit.CPU)
-			contests = append(contests, newContest(base, arm, ofBugs.until, r.bugNames(&s)))
+		records := c.of(&s)
+		if len(records) == 0 {
+			continue
 		}
+		limit := records[0].Limit.CPU
+		baseRecords := r.columns[0].of(&s).Latest(limit)
+		contests = append(contests, newContest(baseRecords, records, ofBugs.until, r.bugNames(&s)))
 	}
 	if compared(contests) == 0 {
 		return "-"

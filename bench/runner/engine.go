@@ -60,7 +60,7 @@ func (j *Job) buildEngine(ctx context.Context) error {
 // An engineRun is a campaign of an engine.
 type engineRun struct {
 	*Job
-	watcher *watcher
+	watcher *watcher      // records the finds, and sets its field over when the campaign is to end
 	dir     string        // temporary
 	earlier time.Duration // the CPU time of the engine's processes that have ended
 }
@@ -120,7 +120,8 @@ func (e *engineRun) runAFL(ctx context.Context) error {
 	return e.watch(cmd, filepath.Join(instance.Sync, instance.Name, "crashes", "id:*"))
 }
 
-// watch runs the engine until it ends or the watcher has seen enough. The pattern matches its failing inputs.
+// watch runs the engine until it ends or the watcher has seen enough. The pattern matches the files in which the engine
+// saves failing inputs.
 func (e *engineRun) watch(cmd *exec.Cmd, pattern string) error {
 	var output bytes.Buffer
 	cmd.Stdout = &output
@@ -138,7 +139,7 @@ func (e *engineRun) watch(cmd *exec.Cmd, pattern string) error {
 		cmd.Process.Signal(os.Interrupt) // an error means that it has ended
 		<-ended
 	}()
-	var cpu time.Duration
+	var cpu time.Duration // the highest reading so far
 	failures := 0
 	for running := true; running && !e.watcher.over; {
 		select {

@@ -201,7 +201,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 		return nil, err
 	}
 	if o.Lenient {
-		if c.Aims, err = p.inPackages(ctx, o.Aims); err != nil {
+		if c.Aims, err = p.withoutDeletedPackages(ctx, o.Aims); err != nil {
 			return nil, err
 		}
 	}

@@ -29,37 +29,42 @@ func (p *index) format(m Module) ([]byte, error) {
 }
 
 // text returns the source of d, without bodies and private fields.
-// It copies the source from left to right; done is the position that it has reached.
 func (d *decl) text() string {
+	replacements := replacementsIn(d.Decl)
 	var b strings.Builder
-	done, end := extent(d.Decl)
-	replace := func(n ast.Node, text string) {
-		from, to := extent(n)
-		b.WriteString(d.file.text(done, from) + text)
-		done = to
-	}
-	replacements := map[ast.Node]string{}
+	next, end := extent(d.Decl) // the source from next to end remains to be copied
 	ast.Inspect(d.Decl, func(n ast.Node) bool {
+		text, isReplaced := replacements[n]
+		if !isReplaced {
+			return true
+		}
+		from, to := extent(n)
+		b.WriteString(d.file.text(next, from) + text)
+		next = to
+		return false
+	})
+	return b.String() + d.file.text(next, end)
+}
+
+// replacementsIn returns the text that replaces each body and each private field in a declaration.
+func replacementsIn(d ast.Decl) map[ast.Node]string {
+	replacements := map[ast.Node]string{}
+	for n := range ast.Preorder(d) {
 		switch n := n.(type) {
 		case *ast.BlockStmt:
 			replacements[n] = "{ panic(0) }"
 		case *ast.StructType:
-			// One blank field replaces all private fields, so that literals of the struct still need keys.
-			blank := "_ struct{}"
+			// The first private field becomes blank, so that literals of the struct still need keys. The rest are deleted.
+			text := "_ struct{}"
 			for _, field := range n.Fields.List {
 				if isPrivate(field) {
-					replacements[field] = blank
-					blank = ""
+					replacements[field] = text
+					text = ""
 				}
 			}
 		}
-		text, replaced := replacements[n]
-		if replaced {
-			replace(n, text)
-		}
-		return !replaced
-	})
-	return b.String() + d.file.text(done, end)
+	}
+	return replacements
 }
 
 // extent returns the range of a node with its comments.

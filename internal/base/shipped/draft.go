@@ -35,13 +35,13 @@ func (f *follower) newDraft() (*draft, error) {
 	}
 	for _, want := range f.want.sorted() {
 		if !f.differsOnPurpose(want.Path) {
-			errs = append(errs, d.take(want))
+			errs = append(errs, d.adopt(want))
 		}
 	}
 	for _, line := range f.godebug {
 		errs = append(errs, d.AddGodebug(line.Key, line.Value))
 	}
-	if f.Toolchain != "" { // for the instrumented copy
+	if f.Toolchain != "" { // the instrumented copy takes its toolchain from this file
 		errs = append(errs, d.AddToolchainStmt(f.Toolchain))
 	}
 	return d, errors.Join(errs...)
@@ -58,12 +58,19 @@ func (d *draft) addSums(names ...string) error {
 	return nil
 }
 
-// dropMissing removes the modules whose directories are gone, as a server has moved or deleted them.
+// dropMissing removes the modules whose directories are gone, because a server has moved or deleted them.
 func (d *draft) dropMissing() (err error) {
 	for _, r := range d.Replace {
+		if r.Syntax == nil { // an earlier call of DropReplace has cleared this line
+			continue
+		}
 		old := r.Old
-		isGone := r.New.Version == "" && !exists(filepath.Join(modfiles.Resolve(dirOf(d.File), r.New.Path), "go.mod"))
-		if isGone && !isTool(old.Path) && r.Syntax != nil && !IsOnPurpose(r.Syntax) {
+		if isTool(old.Path) || IsOnPurpose(r.Syntax) {
+			continue
+		}
+		isDirectory := r.New.Version == ""
+		dir := modfiles.Resolve(dirOf(d.File), r.New.Path)
+		if isDirectory && !exists(filepath.Join(dir, "go.mod")) {
 			err = errors.Join(err, d.DropRequire(old.Path), d.DropReplace(old.Path, old.Version))
 		}
 	}
@@ -73,23 +80,29 @@ func (d *draft) dropMissing() (err error) {
 // inherit copies the replace and exclude lines of a server to the draft, unless they conflict with its own lines.
 // It includes the lines for modules that are not built, because the go command may need them to load the module graph.
 func (f *follower) inherit(d *draft, s *server) (err error) {
-	mayInherit := func(path string) bool { return !isTool(path) && !f.differsOnPurpose(path) && path != d.Module.Mod.Path }
 	for _, r := range s.replacements() {
 		isReplaced := slices.ContainsFunc(d.Replace, func(have *modfile.Replace) bool { return overlap(have.Old, r.Old) })
-		if mayInherit(r.Old.Path) && !isReplaced {
+		if f.followsModule(r.Old.Path) && !isReplaced {
 			err = errors.Join(err, d.AddReplace(r.Old.Path, r.Old.Version, r.New.Path, r.New.Version))
 		}
 	}
 	for _, member := range s.members {
 		for _, x := range member.Exclude {
 			// If a required version were excluded, the go command would look up the latest version instead.
-			isNeeded := f.want[x.Mod.Path] == nil && modfiles.Required(d.File, x.Mod.Path) == x.Mod.Version
-			if mayInherit(x.Mod.Path) && !isNeeded {
+			getsServersVersion := f.want[x.Mod.Path] != nil
+			staysRequired := !getsServersVersion && modfiles.Required(d.File, x.Mod.Path) == x.Mod.Version
+			if f.followsModule(x.Mod.Path) && !staysRequired {
 				err = errors.Join(err, d.AddExclude(x.Mod.Path, x.Mod.Version))
 			}
 		}
 	}
 	return err
+}
+
+// followsModule reports whether the servers decide how a module is built. They do not decide that for ijongo, for
+// the harness itself, or for a module that the user has marked with [OnPurpose].
+func (f *follower) followsModule(path string) bool {
+	return !isTool(path) && path != f.gomod.Module.Mod.Path && !f.differsOnPurpose(path)
 }
 
 // overlap reports whether the left sides of two replace lines apply to a common version of a module.
@@ -98,12 +111,13 @@ func overlap(a, b module.Version) bool {
 	return a.Path == b.Path && (a.Version == b.Version || a.Version == "" || b.Version == "")
 }
 
-// take gives a module the version and the source that it has in a server's build.
-func (d *draft) take(want *part) (err error) {
+// adopt gives a module the version and the source that it has in a server's build.
+func (d *draft) adopt(want *part) (err error) {
 	if !want.Main { // a main module has no version; the go command makes one up
 		err = d.require(want.Path, want.Version)
 	}
 	err = errors.Join(err, d.DropExclude(want.Path, want.Version))
+	// Keep only a replace line that sends all versions of the module to the wanted source.
 	leadsToSource := func(r *modfile.Replace) bool {
 		return r.Old == module.Version{Path: want.Path} && modfiles.Target(dirOf(d.File), r.New) == want.source
 	}
@@ -164,7 +178,8 @@ func (f *follower) refuseLookups(d *draft, completed []byte) error {
 	}
 	for _, r := range file.Require {
 		path := r.Mod.Path
-		if !r.Indirect && modfiles.Required(d.File, path) == "" && !modfiles.Replaces(file, path) {
+		isAdded := modfiles.Required(d.File, path) == ""
+		if isAdded && !r.Indirect && !modfiles.Replaces(file, path) {
 			return fmt.Errorf("%s: the harness imports %s, but does not require it (run %s mod tidy)", f.position(path), path, goenv.GoIn(f.root))
 		}
 	}

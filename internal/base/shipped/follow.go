@@ -114,7 +114,7 @@ func (f *follower) add(ctx context.Context, s *server) error {
 	own, err := s.list(ctx)
 	f.Files = append(f.Files, s.inputs()...)
 	f.Dirs = append(f.Dirs, own.dirs()...)
-	if err != nil && f.supplies(s, err) {
+	if err != nil && f.suppliesMissingModule(s, err) {
 		f.Notes = append(f.Notes, s.path+" does not load in its own module, so it is built as the harness's go.mod says")
 		return nil
 	}
@@ -198,7 +198,8 @@ func (f *follower) differing(have parts) (list []*part) {
 	return list
 }
 
-// converge edits a copy of go.mod until it gives the wanted build, and returns that build.
+// converge edits a copy of go.mod until it gives the wanted build, and returns that build. Each round lists the
+// build, and adds a replace line for each module that still differs. It fails if a line has not helped.
 func (f *follower) converge(ctx context.Context) (parts, error) {
 	d, err := f.newDraft()
 	if err != nil {

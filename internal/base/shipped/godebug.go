@@ -23,15 +23,17 @@ func (f *follower) chooseGodebug() error {
 		return err
 	}
 	current := modfiles.Godebug(f.gomod, work)
-	explicit := slices.Concat(f.gomod.Godebug, current[1:]) // current[0] is only implied, by the go line
-	chosen := slices.Concat(current, explicit)
+	// The overrides are the lines that the user has written in the harness's go.mod or go.work. They exclude current[0],
+	// which the go line implies. A later line wins, so the overrides always come last.
+	overrides := slices.Concat(f.gomod.Godebug, current[1:])
+	chosen := slices.Concat(current, overrides) // applies if no server runs in the test binary
 	var previous *server
 	for _, s := range f.loaded {
-		isInTestBinary := f.runsFunctions && len(s.libraries) > 0
+		isInTestBinary := f.runsInProcess && len(s.libraries) > 0
 		if !isInTestBinary {
 			continue
 		}
-		lines := slices.Concat(modfiles.Godebug(s.gomod, s.work), explicit)
+		lines := slices.Concat(modfiles.Godebug(s.gomod, s.work), overrides)
 		if previous != nil && !maps.Equal(settings(lines), settings(chosen)) {
 			return fmt.Errorf("%s: %s and %s have different GODEBUG defaults, but run in one test binary (choose with godebug lines, such as godebug default=%s)",
 				f.position(s.path), previous.path, s.path, settings(chosen)["default"])
@@ -40,7 +42,7 @@ func (f *follower) chooseGodebug() error {
 		chosen = lines
 	}
 	// A plan turns the harness's go.work off, so the godebug lines of that file have to move to the plan's go.mod.
-	mayLoseLines := work != nil && len(explicit) > 0
+	mayLoseLines := work != nil && len(overrides) > 0
 	if !maps.Equal(settings(chosen), settings(current)) || mayLoseLines {
 		f.godebug = chosen
 	}
@@ -72,8 +74,11 @@ func findProgram(run golist.Go, path string) (program, error) {
 // "" if it has them anyway. Each flag follows a space. Run has to run the go command in the module that builds it.
 func LinkerFlags(ctx context.Context, run golist.Go, path string) (string, error) {
 	p, err := findProgram(run, path)
-	if err != nil || p.Module == nil || p.Module.Main { // the build reports a missing package
+	if err != nil || p.Module == nil { // the build reports a missing package
 		return "", err
+	}
+	if p.Module.Main { // it is being built in its own module
+		return "", nil
 	}
 	own, err := p.ownDefaults(ctx)
 	if err != nil {
@@ -129,8 +134,9 @@ func godebugOf(m *packages.Module) (_ []*modfile.Godebug, err error) {
 		}
 	}
 	var work *modfiles.Workspace
-	if m.Version == "" {
-		// A local module may be in a workspace. The nil environment has the user's GOWORK, which -with overrides.
+	isDirectory := m.Version == ""
+	if isDirectory {
+		// Look for its workspace with the process's own environment (nil), because -with changes the build's GOWORK.
 		work, err = modfiles.FindWorkspace(nil, m.Dir)
 	}
 	return modfiles.Godebug(f, work), err

@@ -30,7 +30,7 @@ const OnPurpose = "differs on purpose"
 // isTool reports whether a module or package is ijongo's, and so never a part of a server.
 func isTool(path string) bool { return strings.HasPrefix(path+"/", "github.com/ijongo/") }
 
-// A harness is a harness module.
+// A harness is a module that only tests other modules: ijongo init has written it, or it has only test files.
 type harness struct {
 	root      string
 	env       goenv.Env
@@ -38,8 +38,8 @@ type harness struct {
 	mayFollow bool              // the required runtime is recent enough to build servers as in their own modules
 	local     map[string]string // the directories that replace modules, by module path
 
-	literals      map[string]bool // the strings in its source, among them its imports and Programs
-	runsFunctions bool            // it has nodes or calls Machine, so a server may be in the test binary
+	literals      map[string]bool // the string literals in its source, which include the paths of the packages that it runs
+	runsInProcess bool            // it has nodes or calls Machine, so a server may be in the test binary
 }
 
 // openHarness returns the module in root, or nil unless it is a harness module that may have a server to follow.
@@ -76,7 +76,7 @@ func openHarness(env goenv.Env, root string) (*harness, error) {
 	return h, nil
 }
 
-// readSources sets h.literals and h.runsFunctions, and reports whether the module is a harness module.
+// readSources sets h.literals and h.runsInProcess, and reports whether the module is a harness module.
 func (h *harness) readSources() (isHarness bool, err error) {
 	files, hasOwnCode := h.sources()
 	if hasOwnCode {
@@ -87,11 +87,11 @@ func (h *harness) readSources() (isHarness bool, err error) {
 			return false, err
 		}
 	}
-	for _, tool := range h.gomod.Tool { // the path of a Program need not be one literal
+	for _, tool := range h.gomod.Tool { // a program whose path is computed is still listed as a tool
 		h.literals[tool.Path] = true
 	}
 	hasNodes := h.literals[modfiles.Runtime+"/nodes"]
-	h.runsFunctions = h.runsFunctions || hasNodes
+	h.runsInProcess = h.runsInProcess || hasNodes
 	return hasNodes || h.literals[modfiles.Runtime+"/cluster"], nil
 }
 
@@ -99,13 +99,13 @@ func (h *harness) readSources() (isHarness bool, err error) {
 // ijongo init writes has the harness alone, and chooses nothing.
 func (h *harness) isOverridden() bool {
 	w, err := modfiles.FindWorkspace(h.env, h.root) // the go command reports an error
-	hasOwnWorkspace := w != nil && len(w.File.Use)+len(w.File.Replace) > 1
+	hasOwnWorkspace := w != nil && (len(w.File.Use) > 1 || len(w.File.Replace) > 0)
 	return err != nil || h.env.Flag("modfile") != "" || hasOwnWorkspace
 }
 
 func (h *harness) isFromInit() bool { return path.Base(h.gomod.Module.Mod.Path) == HarnessName }
 
-// sources returns the Go files of the module. It stops at the first one that is not part of a harness.
+// sources returns the Go files of the module. If a file is not test code, it stops and sets hasOwnCode.
 func (h *harness) sources() (files []string, hasOwnCode bool) {
 	// The go command reports a directory that cannot be read.
 	_ = fs.WalkDir(os.DirFS(h.root), ".", func(name string, d fs.DirEntry, err error) error {
@@ -157,7 +157,7 @@ func (h *harness) scan(name string) error {
 		case token.EOF:
 			return nil
 		case token.LPAREN:
-			h.runsFunctions = h.runsFunctions || previous == "Machine"
+			h.runsInProcess = h.runsInProcess || previous == "Machine"
 		case token.STRING:
 			value, _ := strconv.Unquote(text) // the compiler reports a bad one
 			h.literals[value] = true
@@ -191,7 +191,8 @@ func (h *harness) candidates() (list []*server) {
 			continue
 		}
 		p, err := build.ImportDir(dir, 0) // the build reports what is wrong with its files
-		if _, isEmpty := errors.AsType[*build.NoGoError](err); isEmpty && len(p.IgnoredGoFiles) == 0 {
+		_, buildsNoFile := errors.AsType[*build.NoGoError](err)
+		if buildsNoFile && len(p.IgnoredGoFiles) == 0 { // no build tag would make it a package
 			continue
 		}
 		s := byPath[module]
@@ -215,7 +216,7 @@ func (h *harness) servers() (list []*server, err error) {
 	candidates := h.candidates()
 	// If no candidate has a main package, a harness from ijongo init runs a library in a main package of its own.
 	wrapsLibrary := h.isFromInit() && !slices.ContainsFunc(candidates, (*server).hasPrograms)
-	librariesAreClients := !h.runsFunctions && !wrapsLibrary
+	librariesAreClients := !h.runsInProcess && !wrapsLibrary
 	if librariesAreClients {
 		candidates = slices.DeleteFunc(candidates, func(s *server) bool { return !s.hasPrograms() })
 	}
@@ -260,15 +261,20 @@ func IsOnPurpose(line *modfile.Line) bool {
 
 // position returns the position for an error about a module: its first line in go.mod, or else the module line.
 func (h *harness) position(module string) token.Position {
-	start := append(h.lines(module), h.gomod.Module.Syntax)[0].Start
+	start := h.gomod.Module.Syntax.Start
+	if lines := h.lines(module); len(lines) > 0 {
+		start = lines[0].Start
+	}
 	return token.Position{Filename: h.gomod.Syntax.Name, Line: start.Line, Column: start.LineRune}
 }
 
-// supplies reports whether a server fails to load for lack of a module that only the harness replaces. Such a
-// server has no build of its own.
-func (h *harness) supplies(s *server, failure error) bool {
+// suppliesMissingModule reports whether a server has failed to load for lack of a module that only the harness
+// replaces by a directory. Such a server has no build of its own.
+func (h *harness) suppliesMissingModule(s *server, failure error) bool {
 	return slices.ContainsFunc(h.gomod.Replace, func(r *modfile.Replace) bool {
-		isOwn := strings.HasPrefix(s.path, r.Old.Path) || modfiles.Replaces(s.gomod, r.Old.Path)
-		return r.New.Version == "" && !isOwn && strings.Contains(failure.Error(), r.Old.Path)
+		isDirectory := r.New.Version == ""
+		serverHasIt := strings.HasPrefix(s.path, r.Old.Path) || modfiles.Replaces(s.gomod, r.Old.Path)
+		isInError := strings.Contains(failure.Error(), r.Old.Path)
+		return isDirectory && !serverHasIt && isInError
 	})
 }

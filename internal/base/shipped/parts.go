@@ -31,7 +31,8 @@ type parts map[string]*part
 // A missingPackage is the error of go list for a package that it has not found.
 type missingPackage struct{ Pos, Err string }
 
-// at returns the error for a listing in dir, with advice for the module in root.
+// at returns m as an error. Its position is relative to dir, where go list has run. Its advice, such as go get,
+// is rewritten to apply to the module in root.
 func (m *missingPackage) at(dir, root string) error {
 	text := goenv.Relocate(m.Err, root)
 	if m.Pos != "" {
@@ -104,6 +105,7 @@ func (list parts) dirs() (dirs []string) {
 	return dirs
 }
 
+// isVendored reports whether the code is in a vendor directory, in which case go list gives the module no directory.
 func (p *part) isVendored() bool { return p.Dir == "" }
 
 // isRelease reports whether the code comes from a version of the module itself, and not from a fork or a directory.
@@ -120,14 +122,20 @@ func (p *part) describe(dir string) string {
 	return p.source.String()
 }
 
+// hasSourceOf reports whether both parts come from the same release or directory.
 func (p *part) hasSourceOf(other *part) bool {
-	return p.source == other.source || p.source.Version == "" && modfiles.Same(p.source.Path, other.source.Path)
+	if p.source == other.source {
+		return true
+	}
+	isDirectory := p.source.Version == ""
+	return isDirectory && modfiles.Same(p.source.Path, other.source.Path)
 }
 
 // hasCodeOf reports whether the packages that both parts have consist of the same files. They may differ although the
 // source is the same, because a vendor directory may be edited or out of date.
 func (p *part) hasCodeOf(other *part) bool {
-	if p.GoVersion != other.GoVersion && p.GoVersion != "" && other.GoVersion != "" {
+	haveGoLines := p.GoVersion != "" && other.GoVersion != ""
+	if haveGoLines && p.GoVersion != other.GoVersion { // the go line can change the meaning of the same files
 		return false
 	}
 	for path, pkg := range p.packages {
@@ -139,10 +147,13 @@ func (p *part) hasCodeOf(other *part) bool {
 }
 
 func sameFiles(a, b *golist.Package) bool {
+	if a.Dir == b.Dir {
+		return true
+	}
 	differs := func(name string) bool {
 		x, errX := os.ReadFile(filepath.Join(a.Dir, name))
 		y, errY := os.ReadFile(filepath.Join(b.Dir, name))
 		return errX != nil || errY != nil || !bytes.Equal(x, y)
 	}
-	return a.Dir == b.Dir || slices.Equal(a.Files(), b.Files()) && !slices.ContainsFunc(a.Files(), differs)
+	return slices.Equal(a.Files(), b.Files()) && !slices.ContainsFunc(a.Files(), differs)
 }

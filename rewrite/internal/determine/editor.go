@@ -14,11 +14,11 @@ import (
 type editor struct {
 	*Package
 	File
-	function string     // the name of the function that is being visited, or "init" outside of functions
-	parents  []ast.Node // of the node that is being visited
-	loops    []mapLoop  // the loops over maps, which are edited after all other nodes
-	kept     []string   // expressions such as time.Now, which keep an import in use after its uses were replaced
-	generic  bool       // an edit calls a generic function
+	function   string     // the name of the function that is being visited, or "init" outside of functions
+	parents    []ast.Node // of the node that is being visited
+	loops      []mapLoop  // the loops over maps, which are edited after all other nodes
+	importUses []string   // expressions such as time.Now, which keep an import in use after its uses were replaced
+	generic    bool       // an edit calls a generic function
 }
 
 // Edit edits a file, and reports whether it then needs generics, which its version of Go may lack.
@@ -35,7 +35,7 @@ func (p *Package) Edit(f File) (generic bool) {
 	for _, l := range slices.Backward(e.loops) {
 		e.editLoop(l)
 	}
-	for _, use := range e.kept {
+	for _, use := range e.importUses {
 		e.Insert(e.offset(f.AST.Decls[len(f.AST.Decls)-1].End()), "; var _ = "+use)
 	}
 	return e.generic
@@ -124,10 +124,10 @@ func (e *editor) wrapOperand(x ast.Expr, function string) {
 	}
 }
 
-// newPlace declares a seeded.Place for the code at pos, and returns the name of the variable. Unless h is zero, it is
-// the explanation for the user if the runtime finds that this code is still not deterministic.
+// newPlace declares a seeded.Place for the code at pos, and returns the name of the variable. If the runtime finds that
+// this code is still not deterministic, the user gets h as the explanation.
 func (e *editor) newPlace(pos token.Pos, kind string, h Hazard) string {
-	if h != (Hazard{}) {
+	if h != noHazard {
 		e.Causes = append(e.Causes, Cause{e.At(pos), e.function, h})
 	}
 	return e.place(pos, e.function, kind)

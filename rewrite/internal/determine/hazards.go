@@ -13,7 +13,7 @@ import (
 
 // A Hazard says why some code is not deterministic, and what to do about it.
 type Hazard struct {
-	What   string // describes the code; named replaces the % in it
+	What   string // describes the code; % is a placeholder for its source text, such as time.Now
 	Kind   string // a rewrite.CauseKind
 	Remedy string
 
@@ -24,6 +24,9 @@ type Hazard struct {
 	// Starts and Selects are for hazards that do not apply to nodes with goroutines.
 	method string
 }
+
+// noHazard is for code that needs no warning.
+var noHazard Hazard
 
 // named returns h with code in place of the % in its description.
 func (h Hazard) named(code string) Hazard {
@@ -99,7 +102,7 @@ func (e *editor) unreplaced(x ast.Expr, obj types.Object) {
 // isHarmless reports whether the visited node needs no mark for the hazard h.
 func (e *editor) isHarmless(h Hazard) bool {
 	switch h {
-	case Hazard{}:
+	case noHazard:
 		return true
 	case timer:
 		return e.RealClock
@@ -122,7 +125,7 @@ func (e *editor) wrapTimerArguments(call *ast.CallExpr) {
 	}
 }
 
-// hazardOf returns the hazard of the visited use of a name, or the zero value.
+// hazardOf returns the hazard of the visited use of a name, or noHazard.
 func (e *editor) hazardOf(x ast.Expr, obj types.Object) Hazard {
 	if h, ok := hazards[fullName(obj)]; ok {
 		return h
@@ -137,7 +140,7 @@ func (e *editor) hazardOf(x ast.Expr, obj types.Object) Hazard {
 	case call != nil && e.IsRandom(path):
 		return Hazard{What: "%", Kind: "random", Remedy: "write in a sidecar, below package " + path + ": deterministic on", Doubtful: true}
 	}
-	return Hazard{}
+	return noHazard
 }
 
 func isRandomDevice(name constant.Value) bool {

@@ -13,8 +13,8 @@ import (
 
 // imported handles the use of a name, if it is a function or a variable of another package.
 func (e *editor) imported(x ast.Expr, obj types.Object) {
-	isForeign := obj != nil && obj.Pkg() != nil && obj.Pkg() != e.Types && obj.Parent() == obj.Pkg().Scope()
-	if !isForeign {
+	isTopLevel := obj != nil && obj.Pkg() != nil && obj.Parent() == obj.Pkg().Scope()
+	if !isTopLevel || obj.Pkg() == e.Types {
 		return
 	}
 	if _, isType := obj.(*types.TypeName); isType {
@@ -30,8 +30,8 @@ func (e *editor) imported(x ast.Expr, obj types.Object) {
 	// That may have been the last use of the import, and an unused import does not compile.
 	qualifier := strings.TrimSuffix(types.ExprString(x), obj.Name())
 	use := qualifier + anyValue[obj.Pkg().Name()]
-	if !slices.Contains(e.kept, use) {
-		e.kept = append(e.kept, use)
+	if !slices.Contains(e.importUses, use) {
+		e.importUses = append(e.importUses, use)
 	}
 }
 
@@ -47,16 +47,21 @@ func fullName(obj types.Object) string {
 
 func shortName(obj types.Object) string { return obj.Pkg().Name() + "." + obj.Name() }
 
-// replacement returns the text that replaces the use of an imported name, or "".
+// placeOfUse declares the seeded.Place for the use x of an imported name, and returns the name of its variable.
+func (e *editor) placeOfUse(x ast.Expr, obj types.Object, h Hazard) string {
+	warnsOutsideRun := h.Remedy == moveIntoRun
+	if warnsOutsideRun && e.isSeed() {
+		// A seed may be computed outside a run, because during a run the generator ignores its seed.
+		h = noHazard
+	}
+	return e.newPlace(x.Pos(), shortName(obj), h.named(shortName(obj)))
+}
+
+// replacement returns the text that replaces the use of an imported name, such as "ijongo_p0.Now" for time.Now.
+// It returns "" if the use stays as it is. Each place gets the hazard that remains after the edit.
 func (e *editor) replacement(x ast.Expr, obj types.Object) string {
 	name := obj.Name()
-	place := func(h Hazard) string {
-		if h.Remedy == moveIntoRun && e.isSeed() {
-			// A seed may be computed outside a run, because during a run the generator ignores its seed.
-			h = Hazard{}
-		}
-		return e.newPlace(x.Pos(), shortName(obj), h.named(shortName(obj)))
-	}
+	place := func(h Hazard) string { return e.placeOfUse(x, obj, h) }
 	if text := mapFuncs[fullName(obj)]; text != "" {
 		return e.declareNext(strings.Replace(text, "PLACE", place(equalKeys), 1))
 	}
@@ -76,7 +81,7 @@ func (e *editor) replacement(x ast.Expr, obj types.Object) string {
 	case "crypto/rand.Read", "crypto/rand.Text":
 		return place(earlyNumber) + ".Crypto()." + name
 	case "crypto/rand.Reader":
-		if !e.isWritten(x) {
+		if !e.isWritten(x) { // a call cannot be assigned to
 			return place(earlyNumber) + ".Crypto().Reader()"
 		}
 	case "math/rand.New", "math/rand.NewSource":
@@ -87,8 +92,9 @@ func (e *editor) replacement(x ast.Expr, obj types.Object) string {
 		}
 	case "math/rand/v2.N":
 		return e.declareNext("func NAME[T ijongo_seeded.Integer](n T) T { return ijongo_seeded.N(" + place(earlyNumber) + ", n) }")
-	default:
-		if method := globalGenerators[obj.Pkg().Path()]; method != "" && IsMethodOfRand(obj.Pkg(), name) {
+	default: // a function such as rand.Intn becomes the method of the same name
+		method, isRand := globalGenerators[obj.Pkg().Path()]
+		if isRand && IsMethodOfRand(obj.Pkg(), name) {
 			return place(earlyNumber) + method + name
 		}
 	}
@@ -111,7 +117,7 @@ func IsMethodOfRand(p *types.Package, name string) bool {
 // calls reports whether n is a call of one of the functions, which are given by their full names.
 func (e *editor) calls(n ast.Node, functions ...string) bool {
 	call, ok := n.(*ast.CallExpr)
-	if !ok || call == nil {
+	if !ok || call == nil { // n may be a nil result of callOf
 		return false
 	}
 	fn := typeutil.StaticCallee(e.Info, call)

@@ -11,6 +11,7 @@ import (
 )
 
 // These functions are declared in the added file, and forward to package seeded, which edited files do not import.
+// Package.declare fills in NAME.
 const (
 	rangeFunc = `func NAME[K ijongo_seeded.Comparable, V interface{}](m map[K]V) *ijongo_seeded.Loop[K, V] { return ijongo_seeded.Range(m) }`
 	keyFunc   = `func NAME[K interface{}](key K) K { return ijongo_seeded.Key(key) }`
@@ -22,6 +23,7 @@ type mapLoop struct {
 	place string
 }
 
+// rangeStmt notes a loop over a map, for editLoop.
 func (e *editor) rangeStmt(s *ast.RangeStmt) {
 	if isMap(e.Info.TypeOf(s.X)) {
 		what := "range over the map " + types.ExprString(s.X)
@@ -96,12 +98,14 @@ func mapsIn(t types.Type) (list []*types.Map) {
 	return list
 }
 
+// index handles the key in an assignment such as m[key] = v.
 func (e *editor) index(x *ast.IndexExpr) {
 	if e.isWritten(x) && isMap(e.Info.TypeOf(x.X)) {
 		e.insertedKey(x.Index)
 	}
 }
 
+// literal handles the keys of a map literal.
 func (e *editor) literal(lit *ast.CompositeLit) {
 	if !isMap(e.Info.TypeOf(lit)) {
 		return
@@ -121,21 +125,30 @@ func (e *editor) literal(lit *ast.CompositeLit) {
 	}
 }
 
-// elidedKeyType returns what the keys of a literal may leave out, such as &peer for a map[*peer]int. It returns ""
-// unless the literal names that type, and it is a pointer.
+// elidedKeyType returns the text that the keys of a literal may leave out: in map[*peer]int{{id: 1}: 0}, it is "&peer".
+// It returns "" unless the literal spells out its key type as a pointer to a named type.
 func elidedKeyType(lit *ast.CompositeLit) string {
-	if t, ok := lit.Type.(*ast.MapType); ok {
-		if pointer, ok := t.Key.(*ast.StarExpr); ok && !strings.ContainsAny(types.ExprString(pointer.X), "({") {
-			return "&" + types.ExprString(pointer.X)
-		}
+	t, ok := lit.Type.(*ast.MapType)
+	if !ok {
+		return ""
 	}
-	return ""
+	pointer, ok := t.Key.(*ast.StarExpr)
+	if !ok {
+		return ""
+	}
+	name := types.ExprString(pointer.X)
+	if strings.ContainsAny(name, "({") { // not a name, but a type such as struct{…}
+		return ""
+	}
+	return "&" + name
 }
 
 // insertedKey passes a key that is inserted into a map through seeded.Key, if it may contain addresses. Addresses
 // differ between runs, so the runtime numbers them as they are inserted, and sorts the keys by these numbers.
 func (e *editor) insertedKey(key ast.Expr) {
-	if tv := e.Info.Types[key]; tv.Value == nil && !tv.IsNil() && mayHoldAddress(tv.Type) {
+	tv := e.Info.Types[key]
+	isConstant := tv.Value != nil || tv.IsNil()
+	if !isConstant && mayHoldAddress(tv.Type) {
 		e.generic = true
 		e.wrapOperand(key, e.declare("key", keyFunc))
 	}
@@ -167,7 +180,7 @@ const (
 )
 
 // mapFuncs replace the functions that iterate over a map. Each has the type parameters of its original, which
-// a caller may spell out.
+// a caller may spell out. PLACE stands for the seeded.Place of the call.
 var mapFuncs = map[string]string{
 	"maps.All":        mapParameters + `(m M) ijongo_iter.Seq2[K, V] { return ijongo_seeded.All(PLACE, m) }`,
 	"maps.Keys":       mapParameters + `(m M) ijongo_iter.Seq[K] { return ijongo_seeded.Keys(PLACE, m) }`,

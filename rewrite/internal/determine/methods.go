@@ -9,14 +9,18 @@ import (
 	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
-// method handles the selection of a method or a field.
+// method edits or marks the use of a method whose result depends on the order of a map or on the clock.
+// It leaves other selections alone. The strings such as "SyncMap" name methods of seeded.Place; see wrapReceiver.
 func (e *editor) method(sel *ast.SelectorExpr, s *types.Selection) {
 	fn, ok := s.Obj().(*types.Func)
-	if ok && mayBeSyncMapRange(fn) {
+	if !ok {
+		return
+	}
+	if mayBeSyncMapRange(fn) {
 		e.wrapIteration(sel, s, "Ranger")
 		return
 	}
-	if !ok || fn.Pkg() == nil || fn.Pkg() == e.Types {
+	if fn.Pkg() == nil || fn.Pkg() == e.Types {
 		return
 	}
 	switch fn.FullName() {
@@ -81,7 +85,7 @@ func (e *editor) canNameReceiver(s *types.Selection) bool {
 //	ijongo_p0.SyncMap(&n.peers).Range(f)
 func (e *editor) wrapReceiver(sel *ast.SelectorExpr, s *types.Selection, wrapper string, h Hazard) {
 	receiver := s.Recv()
-	path := ""
+	path := "" // for a promoted method, the embedded fields that lead to its receiver, such as ".Map"
 	for _, f := range gocode.Embedded(s) {
 		receiver = f.Type()
 		path += "." + f.Name()
@@ -111,11 +115,17 @@ func (e *editor) onlyIterates(sel *ast.SelectorExpr) bool {
 	}
 	name, _ := assign.Lhs[0].(*ast.Ident)
 	iterator := e.Info.Defs[name]
-	only := iterator != nil
-	ast.PreorderStack(e.parents[0], nil, func(n ast.Node, parents []ast.Node) bool {
-		if id, ok := n.(*ast.Ident); ok && only && e.Info.Uses[id] == iterator {
+	declaration := e.parents[0]
+	return iterator != nil && e.onlySelects(declaration, iterator, "Next", "Key", "Value")
+}
+
+// onlySelects reports whether every use of a variable within root selects one of the methods.
+func (e *editor) onlySelects(root ast.Node, variable types.Object, methods ...string) bool {
+	only := true
+	ast.PreorderStack(root, nil, func(n ast.Node, parents []ast.Node) bool {
+		if id, ok := n.(*ast.Ident); ok && only && e.Info.Uses[id] == variable {
 			use, ok := parents[len(parents)-1].(*ast.SelectorExpr)
-			only = ok && slices.Contains([]string{"Next", "Key", "Value"}, use.Sel.Name)
+			only = ok && slices.Contains(methods, use.Sel.Name)
 		}
 		return only
 	})

@@ -24,22 +24,23 @@ var historyChecks = []string{
 const anyText = ".*"
 
 var (
-	formatVerb = regexp.MustCompile(`%[^a-zA-Z%]*[a-zA-Z%]`)
-	word       = regexp.MustCompile(`\pL{3}`)
-	letter     = regexp.MustCompile(`\pL`)
+	formatVerb   = regexp.MustCompile(`%[^a-zA-Z%]*[a-zA-Z%]`)
+	threeLetters = regexp.MustCompile(`\pL{3}`)
+	oneLetter    = regexp.MustCompile(`\pL`)
 )
 
 // A collector gathers the names of the checks that declarations may report. Each name is a regular expression.
 type collector struct {
 	*types.Info // of the current declaration
 
-	names    []string // the names that are passed directly, as in Violated("no lost writes")
-	others   []string // the strings that may reach Violated through a variable
-	uses     int      // the number of uses of functions that state a check
-	resolved int      // how many of these uses have added to names
+	names      []string // the names that are passed directly, as in Violated("no lost writes")
+	candidates []string // the strings that may reach Violated through a variable
+	uses       int      // the number of uses of functions that state a check
+	resolved   int      // how many of these uses have added to names
 }
 
-// namesIn returns the names of the checks in code. If the name of a check is unknown, any string may be that name.
+// namesIn returns the names of the checks in code. If any name is passed in a variable, as in Violated(name), the
+// result includes all strings that might be its value.
 func namesIn(code []declaration) []string {
 	var c collector
 	for _, d := range code {
@@ -47,7 +48,7 @@ func namesIn(code []declaration) []string {
 		ast.PreorderStack(d.Node, nil, c.visit)
 	}
 	if c.resolved < c.uses {
-		return append(c.names, c.others...)
+		return append(c.names, c.candidates...)
 	}
 	return c.names
 }
@@ -63,12 +64,22 @@ func (c *collector) visit(n ast.Node, stack []ast.Node) bool {
 	case *ast.CallExpr:
 		c.visitCall(n, stack)
 	}
-	if x, ok := n.(ast.Expr); ok && !c.consumes(stack[len(stack)-1]) {
-		if name, ok := c.name(x, word); ok {
-			c.others = append(c.others, name)
-		}
+	if x, ok := n.(ast.Expr); ok {
+		parent := stack[len(stack)-1]
+		c.addCandidate(x, parent)
 	}
 	return true
+}
+
+// addCandidate records an expression whose value may later become the name of a check. Most strings never do, so
+// a candidate needs more fixed text than an argument of Violated.
+func (c *collector) addCandidate(x ast.Expr, parent ast.Node) {
+	if c.isDeadEnd(parent) {
+		return
+	}
+	if name, ok := c.specificPattern(x, threeLetters); ok {
+		c.candidates = append(c.candidates, name)
+	}
 }
 
 func (c *collector) visitCall(call *ast.CallExpr, stack []ast.Node) {
@@ -90,7 +101,7 @@ func (c *collector) visitCall(call *ast.CallExpr, stack []ast.Node) {
 
 // resolve records the name that an argument gives a check, if the source shows enough of it.
 func (c *collector) resolve(argument ast.Expr) {
-	if name, ok := c.name(argument, letter); ok {
+	if name, ok := c.specificPattern(argument, oneLetter); ok {
 		c.names = append(c.names, name)
 		c.resolved++
 	}
@@ -107,8 +118,8 @@ func addsCheck(f *types.Func) bool {
 	return slices.Contains([]string{"Always", "Finally", "WithoutOne"}, f.Name())
 }
 
-// consumes reports whether n is a call, such as log.Print, whose arguments need not be considered as names of checks.
-func (c *collector) consumes(n ast.Node) bool {
+// isDeadEnd reports whether n is a call, such as log.Print, whose arguments are not passed on to Violated as they are.
+func (c *collector) isDeadEnd(n ast.Node) bool {
 	call, ok := n.(*ast.CallExpr)
 	if !ok {
 		return false
@@ -127,17 +138,17 @@ func (c *collector) isClusterCall(n ast.Node) bool {
 	return f != nil && f.Signature().Recv() != nil && f.Pkg().Path() == module.Runtime+"/cluster"
 }
 
-// name returns the pattern of an expression, and reports whether it is specific enough: it is a constant, or it
-// contains the required text, a letter or a word. A pattern such as ".*: .*" would match almost any name.
-func (c *collector) name(x ast.Expr, required *regexp.Regexp) (string, bool) {
+// specificPattern returns the pattern of an expression, and reports whether it is a constant or has the required
+// letters. A pattern without letters, such as ".*: .*", would match almost any name.
+func (c *collector) specificPattern(x ast.Expr, required *regexp.Regexp) (string, bool) {
 	pattern := c.pattern(x)
-	_, isConstant := c.text(x)
+	_, isConstant := c.constantText(x)
 	return pattern, isConstant || required.MatchString(pattern)
 }
 
 // pattern returns a regular expression for the values of an expression.
 func (c *collector) pattern(x ast.Expr) string {
-	if text, ok := c.text(x); ok {
+	if text, ok := c.constantText(x); ok {
 		return regexp.QuoteMeta(text)
 	}
 	switch x := ast.Unparen(x).(type) {
@@ -169,8 +180,8 @@ func (c *collector) formatted(call *ast.CallExpr) (pattern string) {
 	return anyText
 }
 
-// text returns the value of a constant string. Invalid UTF-8 is replaced, as it is in a failure's key.
-func (c *collector) text(x ast.Expr) (string, bool) {
+// constantText returns the value of a constant string. Invalid UTF-8 is replaced, as it is in a failure's key.
+func (c *collector) constantText(x ast.Expr) (string, bool) {
 	value := c.Types[x].Value
 	if value == nil || value.Kind() != constant.String {
 		return "", false

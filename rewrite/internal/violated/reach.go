@@ -75,13 +75,14 @@ func (p program) add(pkg *packages.Package, file *ast.File) {
 	}
 }
 
-// reach returns the declarations that root or the implicit code refers to, directly or indirectly, and their own.
+// reach returns the declarations of root, of the implicit code, and of all that they refer to, directly or indirectly.
 func (p program) reach(root symbol) []declaration {
 	reached := slices.Concat(p[implicit], p[root])
 	seen := map[symbol]bool{implicit: true, root: true}
 	for i := 0; i < len(reached); i++ {
 		for id := range gocode.Nodes[*ast.Ident](reached[i].Node) {
-			if s := symbolOf(reached[i].Uses[id]); !seen[s] {
+			s, hasCode := symbolOf(reached[i].Uses[id])
+			if hasCode && !seen[s] {
 				seen[s] = true
 				reached = append(reached, p[s]...)
 			}
@@ -90,18 +91,18 @@ func (p program) reach(root symbol) []declaration {
 	return reached
 }
 
-// symbolOf returns implicit for an object that has no code, such as a constant or a local variable.
-func symbolOf(object types.Object) symbol {
+// symbolOf returns the symbol of a function or a global variable. It returns false for any other object.
+func symbolOf(object types.Object) (symbol, bool) {
 	switch o := object.(type) {
 	case *types.Func:
 		if o.Signature().Recv() != nil {
-			return symbol{name: o.Name()}
+			return symbol{name: o.Name()}, true
 		}
-		return symbol{o.Pkg().Path(), o.Name()}
+		return symbol{o.Pkg().Path(), o.Name()}, true
 	case *types.Var:
 		if o.Pkg() != nil && o.Parent() == o.Pkg().Scope() {
-			return symbol{o.Pkg().Path(), o.Name()}
+			return symbol{o.Pkg().Path(), o.Name()}, true
 		}
 	}
-	return implicit
+	return symbol{}, false
 }
