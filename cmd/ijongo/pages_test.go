@@ -19,7 +19,7 @@ import (
 func pages(t *testing.T) map[string]string {
 	t.Helper()
 	text := map[string]string{}
-	for _, pattern := range []string{"README.md", "docs/*.md", "docs/*/*.md", "bench/README.md", "bench/raftsim/README.md", "examples/README.md", "examples/*/README.md"} {
+	for _, pattern := range []string{"README.md", "CONTRIBUTING.md", "docs/*.md", "docs/*/*.md", "bench/README.md", "bench/raftsim/README.md", "examples/README.md", "examples/*/README.md"} {
 		files, err := filepath.Glob(filepath.Join("../..", pattern))
 		if err != nil || len(files) == 0 {
 			t.Fatalf("%s: %v, %v", pattern, files, err)
@@ -228,12 +228,12 @@ var (
 	fileName = regexp.MustCompile(`^[\w.-]+(/[\w.-]+)*$`)
 )
 
-// TestMap: every path that docs/internals/README.md names exists, and it names every
+// TestMap: every path that docs/internals/README.md or CONTRIBUTING.md names exists, and the former names every
 // package that has a doc.go. A path begins with a directory of the repository.
 func TestMap(t *testing.T) {
 	root := os.DirFS("../..")
 	page := pages(t)["docs/internals/README.md"]
-	for _, c := range code.FindAllStringSubmatch(page, -1) {
+	for _, c := range code.FindAllStringSubmatch(page+pages(t)["CONTRIBUTING.md"], -1) {
 		name := strings.TrimPrefix(c[1], "./")
 		first, _, _ := strings.Cut(name, "/")
 		if _, err := fs.Stat(root, first); err != nil || !fileName.MatchString(name) {

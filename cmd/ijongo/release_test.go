@@ -19,7 +19,7 @@ const (
 )
 
 // release serves both modules of this repository to the go commands of a
-// script, as docs/internals/README.md releases them: release VERSION. What else they
+// script, as CONTRIBUTING.md releases them: release VERSION. What else they
 // need comes from where it always comes from, into a module cache that is gone
 // with the script.
 func release(ts *testscript.TestScript, neg bool, args []string) {
