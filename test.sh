@@ -13,14 +13,15 @@ small=(dbft dependencies etcd-raft hashicorp-raft memberlist-nodes register smal
 all=(./... ./runtime/... ./linearizable/... ./bench/...)
 staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
-# The standard library is compiled as the scripts need it, and so only once. Programs that are
-# built like that learn from the environment where it is.
+# A test that is built with -trimpath learns from the environment where the standard library is.
 GOROOT=$(go env GOROOT)
-GOFLAGS="$(go env GOFLAGS) -trimpath"
+GOFLAGS=$(go env GOFLAGS)
 export GOROOT GOFLAGS
 
 # Much of the time goes to compilers, linkers and analyzers, which are faster with a larger heap.
+# Under the flag in no_gc they collect garbage only at a limit, which few packages reach.
 export GOGC=${GOGC:-400}
+no_gc='-toolexec=env GOGC=off GOMEMLIMIT=768MiB'
 
 # By default the race detector keeps every process for a second at its end, and
 # tests of campaigns start hundreds.
@@ -37,7 +38,7 @@ stage_format() {
 # go install builds the command with the runtime that go.mod requires.
 stage_pin() { go run ./internal/cmd/pin -check; }
 
-stage_vet() { go vet "${all[@]}"; }
+stage_vet() { go vet "$no_gc" "${all[@]}"; }
 
 stage_lint() { go run "$staticcheck" -tags browser "${all[@]}"; }
 
@@ -108,14 +109,14 @@ stage_examples() {
 	go -C examples/fleet/check test -vet=off -gcflags='k8s.io/...=-N -l'
 }
 
-# Tests that begin at the same time would each compile the simulated standard library. The arguments are
-# variables for that build alone, because with them the command and all its imports would be compiled again.
+# Tests that begin at the same time would each compile the simulated standard library. This compiles it first.
+# The first argument is CGO_ENABLED for that build alone, and the others are flags and packages.
 simulated() {
 	overlay=$(go run ./cmd/ijongo overlay)
-	env "$@" go build -overlay="$overlay" net/http testing
+	CGO_ENABLED=$1 go build "$no_gc" -overlay="$overlay" "${@:2}" testing
 }
 
-stage_simulator() { simulated CGO_ENABLED=0; }
+stage_simulator() { simulated 0 -trimpath net; }
 
 # Only in the simulated standard library can simulator/_std be checked.
 stage_std() {
@@ -147,7 +148,7 @@ busy=$(($(getconf _NPROCESSORS_ONLN) + 1))
 run_tests() {
 	local dirs
 	mapfile -t dirs <<<"$1"
-	go test -vet=off -timeout 75m -p $busy -parallel $busy "${@:2}" "${dirs[@]}"
+	go test "$no_gc" -vet=off -timeout 75m -p $busy -parallel $busy "${@:2}" "${dirs[@]}"
 }
 
 # The tests of internal/structure and cmd/ijongo check that this covers every package and every command.
@@ -163,7 +164,8 @@ stage_browser() {
 
 stage_slow() {
 	export IJONGO_SLOW=1
-	simulated GOFLAGS="$GOFLAGS -trimpath=false" # as ijongo test builds it
+	simulated 0 net/http # as ijongo fuzz builds it
+	simulated "$(go env CGO_ENABLED)" -trimpath=false net/http # as ijongo test builds it
 	dirs=$(declaring '\w+_Slow\(')
 	# Both commands run at once. They form a pipeline because a job in the background, and every process
 	# that its tests start, would ignore SIGINT.
@@ -223,6 +225,15 @@ stage_releases() {
 	awk -F '\t' '!/^#/ { print $3, "examples/" $1 ".scenario", $2 }' examples/releases.tsv | replay_all
 }
 
+# The default stages build as go install and plain go test do, and so reuse what those have compiled. The other
+# stages build the same code in many temporary directories, which share compiled packages only with -trimpath.
+run_stage() (
+	if [[ " ${stages[*]} times " != *" $1 "* ]]; then
+		GOFLAGS+=" -trimpath"
+	fi
+	"stage_$1"
+)
+
 [ "$*" != rest ] || set -- "${rest[@]}"
 for stage; do
 	if ! declare -F "stage_$stage" >/dev/null; then
@@ -234,7 +245,7 @@ done
 for stage; do
 	echo "== $stage"
 	began=$SECONDS
-	("stage_$stage")
+	run_stage "$stage"
 	echo "== $stage: ok, $((SECONDS - began)) s"
 done
 echo "== total: $SECONDS s"

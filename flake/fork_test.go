@@ -78,7 +78,7 @@ func sameAsFresh(t *testing.T, b *Binary) {
 }
 
 func TestForks(t *testing.T) {
-	b := forks(t, "CGO_ENABLED=0")
+	b := forks(t, "CGO_ENABLED=0", "GOFLAGS=-trimpath") // shares the standard library that ijongo fuzz compiles
 	sameAsFresh(t, b)
 
 	if got := begun(t, b, "TestCrash").calm; got.Outcome != Panic || !strings.HasPrefix(got.Log, "initialised ") {

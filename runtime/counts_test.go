@@ -8,6 +8,8 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+
+	"github.com/ijongo/ijongo/runtime/internal/testslow"
 )
 
 // countsMain counts two edges and what lies beside them, samples its injected
@@ -117,7 +119,8 @@ func buildCounts(t *testing.T) (exe string) {
 	return exe
 }
 
-func TestEdgeCountsSurviveTheProcess(t *testing.T) {
+func TestEdgeCountsSurviveTheProcess_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	exe := buildCounts(t)
 	dir := t.TempDir()
 	cmd := exec.Command(exe)

@@ -9,6 +9,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // runCluster starts machine 0 of a cluster with a seed, which starts the others.
@@ -109,8 +111,9 @@ func turnsBefore(t *testing.T, binary string, end time.Duration) string {
 	return turns.String()
 }
 
-// TestServers uses ordinary servers on two machines, while links are cut and machines end.
-func TestServers(t *testing.T) {
+// TestServers_Slow uses ordinary servers on two machines, while links are cut and machines end.
+func TestServers_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	binary := build(t, "servers", true, "build")
 	first := runCluster(t, binary, 1)
 	var got []string

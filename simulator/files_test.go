@@ -8,13 +8,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
-// TestFiles runs tests that use files on Linux, in a simulated process and on a machine.
-func TestFiles(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds the standard library")
-	}
+// TestFiles_Slow runs tests that use files on Linux, in a simulated process and on a machine.
+func TestFiles_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	binary, dir := testBinary(t, "files"), t.TempDir()
 	victims := strings.Fields("a b c d e f")
 	for _, name := range victims {

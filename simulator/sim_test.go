@@ -30,7 +30,7 @@ func build(t testing.TB, dir string, overlaid bool, args ...string) string {
 		if err != nil {
 			t.Fatal(err)
 		}
-		args = append(args, "-overlay", overlay)
+		args = append(args, "-overlay", overlay, "-trimpath") // shares the standard library that ijongo fuzz compiles
 	}
 	cmd := exec.Command("go", args...)
 	cmd.Dir = filepath.Join("testdata", dir)
@@ -81,9 +81,10 @@ func (r result) end(t testing.TB) (cause, hash string) {
 	return f[1], f[3]
 }
 
-// TestSeed runs a program that prints whatever chance decides: all of it is the
+// TestSeed_Slow runs a program that prints whatever chance decides: all of it is the
 // same in each process with one seed, and other seeds change it.
-func TestSeed(t *testing.T) {
+func TestSeed_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	if testing.Short() { // the standard library is not built for each Go
 		testSeed(t)
 		return
@@ -144,8 +145,8 @@ func sameRuns(t *testing.T, binary string, times int) (first result) {
 func TestOrdinary_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
 	args := []string{"-test.v", "-test.timeout=30s", "-test.count=2", "-greeting=hi"}
-	want := run(t, build(t, "suite", false, "test", "-c"), "", "", args...)
-	suite := build(t, "suite", true, "test", "-c")
+	want := run(t, build(t, "suite", false, "test", "-c", "-vet=off"), "", "", args...)
+	suite := build(t, "suite", true, "test", "-c", "-vet=off")
 	for _, seed := range []string{"", "1", "2"} {
 		got := run(t, suite, seed, "", args...)
 		if got.code != want.code || outcome(got.out) != outcome(want.out) {
@@ -169,7 +170,7 @@ func outcome(out string) string {
 
 // TestEnds checks how the ends of a process are told apart.
 func TestEnds(t *testing.T) {
-	suite := build(t, "suite", true, "test", "-c")
+	suite := build(t, "suite", true, "test", "-c", "-vet=off")
 	t.Setenv("FOREVER", "1")
 	for _, test := range []struct {
 		name, world, cause, out string
@@ -197,7 +198,7 @@ func TestEnds(t *testing.T) {
 func TestSpinning_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
 	t.Setenv("FOREVER", "1")
-	r := run(t, build(t, "suite", true, "test", "-c"), "1", "", "-test.run=TestForeverSpins")
+	r := run(t, build(t, "suite", true, "test", "-c", "-vet=off"), "1", "", "-test.run=TestForeverSpins")
 	if r.code != 0 || !strings.HasPrefix(r.report, "leak\tcomputes for three seconds without blocking") || strings.Count(r.report, "leak\t") != 1 {
 		t.Errorf("exit code %d\n%s\n%s", r.code, r.report, r.out)
 	}
@@ -207,7 +208,7 @@ func TestSpinning_Slow(t *testing.T) {
 // the garbage of a long turn is collected.
 func TestNeverBlocking(t *testing.T) {
 	t.Setenv("FOREVER", "1")
-	if r := run(t, build(t, "suite", true, "test", "-c"), "1", "", "-test.run=TestForever(Asks|Allocates)"); r.code != 0 {
+	if r := run(t, build(t, "suite", true, "test", "-c", "-vet=off"), "1", "", "-test.run=TestForever(Asks|Allocates)"); r.code != 0 {
 		t.Error(r.out)
 	}
 }
@@ -232,7 +233,7 @@ func TestEnvironment(t *testing.T) {
 // BenchmarkTurn passes the turn between two goroutines, in an ordinary process and in
 // one with a seed.
 func BenchmarkTurn(b *testing.B) {
-	suite := build(b, "suite", true, "test", "-c")
+	suite := build(b, "suite", true, "test", "-c", "-vet=off")
 	for _, seed := range []string{"", "1"} {
 		b.Run("seed="+seed, func(b *testing.B) {
 			cmd := exec.Command(suite, "-test.run=TestTurns", fmt.Sprintf("-turns=%d", b.N))

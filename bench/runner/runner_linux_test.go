@@ -41,12 +41,6 @@ func TestMain(m *testing.M) {
 	}
 }
 
-func skipIfShort(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it builds a cluster")
-	}
-}
-
 func armNamed(t *testing.T, name string) Arm {
 	t.Helper()
 	a, err := ArmNamed(name)
@@ -192,8 +186,8 @@ func TestScenarioReachesStages_Slow(t *testing.T) {
 	check(false, "starts", "fourthDeposit restartsWithThree")
 }
 
-func TestRunnerRecordsAndResumes(t *testing.T) {
-	skipIfShort(t)
+func TestRunnerRecordsAndResumes_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	telling := ledger
 	telling.Name, telling.Settings, telling.Hidden = "telling", []string{"variant=telling"}, true
 	jobs := []Job{

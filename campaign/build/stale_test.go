@@ -12,6 +12,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 const staleModule = `
@@ -55,9 +56,10 @@ package dep
 module unused
 `
 
-// TestEveryInputIsInTheKey changes one input after the other. The files are older than any listing, so each
+// TestEveryInputIsInTheKey_Slow changes one input after the other. The files are older than any listing, so each
 // step begins with one that has been kept.
-func TestEveryInputIsInTheKey(t *testing.T) {
+func TestEveryInputIsInTheKey_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	root, long := t.TempDir(), time.Unix(1e9, 1)
 	write := func(name, text string) {
 		path := filepath.Join(root, name)

@@ -83,7 +83,7 @@ func (w walk) run(t *testing.T) {
 	}
 	testscript.Run(t, testscript.Params{
 		Files: []string{script},
-		Setup: goEnvironment,
+		Setup: trimmedEnvironment,
 		Cmds:  map[string]func(*testscript.TestScript, bool, []string){"follow": w.follow},
 	})
 }

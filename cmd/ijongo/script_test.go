@@ -42,14 +42,14 @@ func TestScript(t *testing.T) {
 			files = append(files, scriptDir+name+".txtar")
 		}
 	}
-	runScripts(t, files)
+	runScripts(t, files, goEnvironment)
 }
 
 // TestScript_Slow runs all other scripts.
 func TestScript_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
 	_, files := scripts(t)
-	runScripts(t, files)
+	runScripts(t, files, trimmedEnvironment)
 }
 
 // TestQuickScriptsRunEveryCommand counts only the lines on which a command does its work,
@@ -96,20 +96,30 @@ func scriptLines(t *testing.T, file string) []string {
 	return strings.Split(string(archive.Comment), "\n")
 }
 
-func runScripts(t *testing.T, files []string) {
+func runScripts(t *testing.T, files []string, setup func(*testscript.Env) error) {
 	testscript.Run(t, testscript.Params{
 		Files:               files,
 		RequireExplicitExec: true,
-		Setup:               goEnvironment,
+		Setup:               setup,
 		Condition:           condition,
 		Cmds:                map[string]func(ts *testscript.TestScript, neg bool, args []string){"exits": exits, "bins": bins, "promised": promisedFields, "release": release, "drawsearches": drawSearches},
 	})
 }
 
-// goEnvironment lets the go command of a script use the caches and settings
-// of the one that runs the test. With -trimpath it finds packages that were
-// compiled in the directory of another script, and what vet said there: a script that
-// looks at paths goes back to PLAINFLAGS. ROOT is the directory of this module.
+// trimmedEnvironment adds -trimpath to goEnvironment, so that the go command finds packages that were
+// compiled in the directory of another script. The flag costs another compilation of the standard
+// library, which is more than the few quick scripts would save.
+func trimmedEnvironment(env *testscript.Env) error {
+	if err := goEnvironment(env); err != nil {
+		return err
+	}
+	env.Setenv("GOFLAGS", strings.TrimSpace(env.Getenv("PLAINFLAGS")+" "+trimpath))
+	return nil
+}
+
+// goEnvironment lets the go command of a script use the caches and settings of the one that runs
+// the test. PLAINFLAGS is GOFLAGS without -trimpath, for a script that looks at paths. ROOT is the
+// directory of this module.
 func goEnvironment(env *testscript.Env) error {
 	root, err := filepath.Abs("../..")
 	if err != nil {
@@ -128,7 +138,6 @@ func goEnvironment(env *testscript.Env) error {
 	}
 	plain := slices.DeleteFunc(strings.Fields(env.Getenv("GOFLAGS")), func(flag string) bool { return flag == trimpath })
 	env.Setenv("PLAINFLAGS", strings.Join(plain, " "))
-	env.Setenv("GOFLAGS", strings.Join(append(plain, trimpath), " "))
 	caches, err := os.UserCacheDir()
 	if err != nil {
 		return err

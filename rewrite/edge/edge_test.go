@@ -18,6 +18,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/rewrite/edit"
 )
 
@@ -44,10 +45,11 @@ func count(name string, src []byte) ([]byte, int, error) {
 	return b.Bytes(tok), n, nil
 }
 
-// TestEveryPosition instruments a part of the standard library and looks at the result:
+// TestEveryPosition_Slow instruments a part of the standard library and looks at the result:
 // it parses, no line was added, and each identifier of the original is there,
 // in the same order and at the same position.
-func TestEveryPosition(t *testing.T) {
+func TestEveryPosition_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	roots := []string{"net/http", "regexp", "text", "sync"}
 	if !testing.Short() {
 		roots = append(roots, "runtime", "go/types", "reflect", "encoding", "database", "internal/trace", "cmd/cgo")

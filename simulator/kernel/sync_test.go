@@ -10,6 +10,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // A rig is a machine whose program a test plays, through restarts and power cuts.
@@ -298,7 +300,8 @@ func TestFailedSyncKeepsTruncation(t *testing.T) {
 }
 
 // With cache=kept a power cut can lose what an earlier process has not synced, until Linux would have written it back.
-func TestRestartKeepsThePageCache(t *testing.T) {
+func TestRestartKeepsThePageCache_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	replace := func(r *rig) {
 		r.synced("/v/new", "new")
 		r.do(syscall.SYS_RENAMEAT, cwd, "/v/new", cwd, "/v/f")

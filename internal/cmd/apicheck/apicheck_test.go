@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"os/exec"
 	"strings"
 	"testing"
@@ -19,7 +20,7 @@ func TestScript(t *testing.T) {
 	}
 	testscript.Run(t, testscript.Params{Dir: "testdata", RequireExplicitExec: true, Setup: func(env *testscript.Env) error {
 		env.Setenv("GOCACHE", strings.TrimSpace(string(cache)))
-		env.Setenv("GOFLAGS", "-trimpath")
+		env.Setenv("GOFLAGS", os.Getenv("GOFLAGS")) // with other flags the standard library is compiled again
 		return nil
 	}})
 }

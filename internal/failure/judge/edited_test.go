@@ -131,7 +131,8 @@ func TestFailuresOfNodesOutliveEdits_Slow(t *testing.T) {
 	}
 }
 
-func TestLostStepsOfNodes(t *testing.T) {
+func TestLostStepsOfNodes_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	const (
 		write = "after 1s: do write on a, succeeded\n"
 		gap   = "set bug = acceptsGap\n" + write

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/testseed"
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -96,7 +97,8 @@ func shrunk(t *testing.T, m *model, s *scenario.Scenario, mostRuns int) *scenari
 	return got
 }
 
-func TestShrinkKeepsAChain(t *testing.T) {
+func TestShrinkKeepsAChain_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	var chain []string
 	for i := range 12 {
 		chain = append(chain, fmt.Sprintf("when stage%d: kill it for 1s", i))

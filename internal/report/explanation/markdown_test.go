@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/revision"
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/internal/command/explain"
 	"github.com/ijongo/ijongo/internal/command/explain/life"
 	"github.com/ijongo/ijongo/internal/failure/cause"
@@ -91,7 +92,8 @@ func TestMarkdownKeepsText(t *testing.T) {
 	}
 }
 
-func TestMarkdownFitsIssue(t *testing.T) {
+func TestMarkdownFitsIssue_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	for _, text := range []string{"a", strings.Repeat("`", 2000), strings.Repeat("\u202e @ a", 400)} {
 		markdown := BugReport(reportOf(text, 120))
 		outsideCode(t, markdown)

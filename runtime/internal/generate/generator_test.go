@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/generate"
 	"github.com/ijongo/ijongo/runtime/internal/testcluster"
 	"github.com/ijongo/ijongo/runtime/internal/testseed"
+	"github.com/ijongo/ijongo/runtime/internal/testslow"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -262,7 +263,8 @@ func bin(all []wire.Cross, cross, row, column string) (wire.CrossBin, bool) {
 	return wire.CrossBin{}, false
 }
 
-func TestHolesCloseOrAreGivenUp(t *testing.T) {
+func TestHolesCloseOrAreGivenUp_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	putGap := scenario.State{Kind: scenario.Func, Name: testcluster.SiteFunc, Value: testcluster.Statement(testcluster.PutGap)}.String()
 	open := map[[3]string]bool{ // true if the hole resists
 		{"arguments", "Create", "mode=safe"}:            false,

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/feature"
 	"github.com/ijongo/ijongo/runtime/internal/testcluster"
+	"github.com/ijongo/ijongo/runtime/internal/testslow"
 )
 
 // tagged gives the goal "g" to the topic "seldom", and if it is open, to one that no run reaches.
@@ -26,7 +27,8 @@ func tagged(chosen, open bool) func(*Config) {
 }
 
 // The model checks each step against the limits of its shape, and replays each run.
-func TestEpisodesKeepToTheLimits(t *testing.T) {
+func TestEpisodesKeepToTheLimits_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	for name, shape := range shapes {
 		if c := start(t, shaped(shape), 1, tagged(true, true)).run(40); c.arm("episodes").Execs < 3 {
 			t.Errorf("%s: %d runs of episodes", name, c.arm("episodes").Execs)
@@ -34,7 +36,8 @@ func TestEpisodesKeepToTheLimits(t *testing.T) {
 	}
 }
 
-func TestEpisodesYieldWhenTheyCloseNoHoles(t *testing.T) {
+func TestEpisodesYieldWhenTheyCloseNoHoles_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	c := start(t, testcluster.Store(), 1, tagged(true, true))
 	early, late := c.run(20).arm("episodes").Share, c.run(1000).arm("episodes").Share
 	closed := start(t, testcluster.Store(), 1, tagged(true, false)).run(100).arm("episodes").Share

@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/operation"
 	"github.com/ijongo/ijongo/runtime/internal/testcluster"
+	"github.com/ijongo/ijongo/runtime/internal/testslow"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -67,7 +68,8 @@ func shaped(change func(*testcluster.Cluster)) *testcluster.Cluster {
 }
 
 // The model returns an error for a run that breaks a limit, whose text lacks a field, or whose replay differs.
-func TestEveryRunKeepsToTheLimitsAndReplays(t *testing.T) {
+func TestEveryRunKeepsToTheLimitsAndReplays_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	for name, change := range shapes {
 		change, seed := change, ijon.HashString(0, name)
 		t.Run(name, func(t *testing.T) {
