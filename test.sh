@@ -113,7 +113,7 @@ stage_examples() {
 # The first argument is CGO_ENABLED for that build alone, and the others are flags and packages.
 simulated() {
 	overlay=$(go run ./cmd/ijongo overlay)
-	CGO_ENABLED=$1 go build "$no_gc" -overlay="$overlay" "${@:2}" testing
+	CGO_ENABLED=$1 go build "$no_gc" -overlay="$overlay" "${@:2}" testing testing/internal/testdeps
 }
 
 stage_simulator() { simulated 0 -trimpath net; }

@@ -149,7 +149,8 @@ func TestMostOrders(t *testing.T) {
 
 // The search counts seeds, keeps the failing log, and finds the passing run
 // that is the same for longest.
-func TestNearest(t *testing.T) {
+func TestNearest_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	_, flakes := search(t, 60, fakes(t, "TestOne")...)
 	f := flakes[0]
 	if f.Runs != 60 || f.Failed == 0 || f.Failed == 60 {

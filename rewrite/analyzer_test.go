@@ -4,10 +4,13 @@ import (
 	"testing"
 
 	"golang.org/x/tools/go/analysis/analysistest"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
-// TestAnalyzer runs the analyzer as a driver of one's own would.
-func TestAnalyzer(t *testing.T) {
+// TestAnalyzer_Slow runs the analyzer as a driver of one's own would.
+func TestAnalyzer_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	dir, cleanup, err := analysistest.WriteFiles(map[string]string{
 		"p/p.go": `package p
 

@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/tools/cover"
 
+	"github.com/ijongo/ijongo/internal/base/testslow"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
@@ -79,14 +80,12 @@ func TestF(t *testing.T) { F(12, []int{1}); F(0, nil) }
 `,
 }
 
-// TestCoverProfile compares what go test -cover says of the original and of
+// TestCoverProfile_Slow compares what go test -cover says of the original and of
 // the copy. Increments are statements, so that the share of statements that
 // is covered differs; but the place where a block of the original begins is
 // counted in the copy as often as in the original.
-func TestCoverProfile(t *testing.T) {
-	if testing.Short() {
-		t.Skip("tests a module and its copy")
-	}
+func TestCoverProfile_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	dir, out := t.TempDir(), filepath.Join(t.TempDir(), "copy")
 	for name, text := range coverSource {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {

@@ -4,12 +4,15 @@ import (
 	"math"
 	"math/rand/v2"
 	"testing"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // An arm is compared with itself on five other seeds, on 15 bugs of which it misses about half. The
 // interval has to include 1 about 19 times in 20, whether the times of finds vary little or much.
 // It also has to be narrow enough to rule out a threefold speedup.
-func TestAnArmIsNoFasterThanItself(t *testing.T) {
+func TestAnArmIsNoFasterThanItself_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	const bugs, seeds, limit, trials = 15, 5, 20, 100
 	for name, draw := range map[string]func(*rand.Rand) float64{
 		"exponential": (*rand.Rand).ExpFloat64,

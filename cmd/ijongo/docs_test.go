@@ -12,8 +12,9 @@ import (
 	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
-// TestDocs follows the pages of the reference that show commands with their exact output.
-func TestDocs(t *testing.T) {
+// TestDocs_Slow follows the pages of the reference that show commands with their exact output.
+func TestDocs_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	for name, commands := range map[string]int{"reference/coverage.md": 4} {
 		walk{page: name, commands: commands, setup: "env GOFLAGS=$PLAINFLAGS", matches: exactly}.run(t) // vet prints paths
 	}

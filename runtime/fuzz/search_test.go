@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/testseed"
+	"github.com/ijongo/ijongo/runtime/internal/testslow"
 )
 
 // A campaign is a search in this process, on a function of the test.
@@ -143,9 +144,10 @@ func maze(_ *testing.T, in []byte) {
 	}
 }
 
-// TestMaxFindsWhatRandomDoesNot gives both searches the same runs. Random
+// TestMaxFindsWhatRandomDoesNot_Slow gives both searches the same runs. Random
 // input opens with the secret once in 2^48 runs.
-func TestMaxFindsWhatRandomDoesNot(t *testing.T) {
+func TestMaxFindsWhatRandomDoesNot_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	for seed := uint64(1); seed <= seeds(); seed++ {
 		config := wire.Config{Seed: seed, Execs: 500000, MaxLen: 64}
 		if c := conduct(t, t, config, ijon.Layout{}, maze); len(c.failures) != 0 {
@@ -440,9 +442,10 @@ func TestTheBudgetIsKept(t *testing.T) {
 	}
 }
 
-// TestAnOracleIsGroupedByState violates one oracle in three states and another
+// TestAnOracleIsGroupedByState_Slow violates one oracle in three states and another
 // one in one for each input, as no harness should.
-func TestAnOracleIsGroupedByState(t *testing.T) {
+func TestAnOracleIsGroupedByState_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	config := wire.Config{Seed: 1, Execs: 5000 * seeds(), MaxLen: 64, KeepOn: true}
 	c := conduct(t, t, config, ijon.Layout{}, func(_ *testing.T, in []byte) {
 		switch {

@@ -183,7 +183,8 @@ func TestSomePartitionsResetTheirConnections(t *testing.T) {
 	}
 }
 
-func TestOutagesPassTheDefaultLimitOnlyForTimers(t *testing.T) {
+func TestOutagesPassTheDefaultLimitOnlyForTimers_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	const timer = 10 * time.Minute
 	class, _ := abi.TimerClass(int64(timer))
 	for _, c := range []struct {

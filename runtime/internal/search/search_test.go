@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 	"github.com/ijongo/ijongo/runtime/internal/generate"
 	"github.com/ijongo/ijongo/runtime/internal/testcluster"
+	"github.com/ijongo/ijongo/runtime/internal/testslow"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -110,7 +111,8 @@ func TestAGoalShiftsTheOperations(t *testing.T) {
 
 // The shares come from the table, so this holds for any weights. A max that never stops rising must not take
 // the time of the other mutators.
-func TestMutatorsGetTheirShares(t *testing.T) {
+func TestMutatorsGetTheirShares_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
 	for workload, operations := range map[generate.Workload]bool{generate.NoCalls: false, generate.AllCalls: true} {
 		model := testcluster.Lock(100)
 		model.Busy = true
