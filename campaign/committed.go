@@ -15,9 +15,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// The committed scenarios are the regression tests in testdata. A search judges them as ijongo test does, so that it
-// cannot pass while one of them fails. It does so before its first run, because a search without a limit ends only
-// by an interrupt.
+// The committed scenarios are the regression tests in testdata. A search judges each scenario that its build can run
+// and that is no known bug, as ijongo test does, and cannot pass while such a scenario fails. It judges them before its
+// first run, because a search without a limit ends only by an interrupt.
 
 // A failingScenario is a scenario in testdata, with a run in which it fails.
 type failingScenario struct {
@@ -66,7 +66,7 @@ func (c *Config) ownBuild(d *wire.Description) scenario.Build {
 }
 
 // canJudge reports whether a campaign with the flags own can judge a scenario with the flags stored. They have to
-// agree, except that the campaign may add -changed and -aim, which only choose the states.
+// agree. But if the scenario has neither -changed nor -aim, the campaign may add them, since they only choose states.
 func canJudge(stored, own scenario.Build) bool {
 	if stored.Changed == "" && len(stored.Aims) == 0 {
 		own.Changed = ""

@@ -36,8 +36,8 @@ func (p *Package) withoutDeletedPackages(ctx context.Context, functions []string
 // annotations, so the user's first annotation would otherwise break the scenarios that were saved before it.
 func withAwaitedGuesses(ctx context.Context, plan *rewrite.Plan) (*rewrite.Plan, error) {
 	lacksStates := len(plan.Sought) > 0
-	hasGuesses := plan.StandIns != nil
-	if !lacksStates || hasGuesses {
+	hasStandIns := plan.StandIns != nil
+	if !lacksStates || hasStandIns {
 		return plan, nil
 	}
 	plan, err := plan.WithGuesses(ctx, func(library []*packages.Package, _ int, awaited []string) []string {

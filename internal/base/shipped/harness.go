@@ -105,7 +105,8 @@ func (h *harness) isOverridden() bool {
 
 func (h *harness) isFromInit() bool { return path.Base(h.gomod.Module.Mod.Path) == HarnessName }
 
-// sources returns the Go files of the module. If a file is not test code, it stops and sets hasOwnCode.
+// sources returns the Go files of the module. Unless ijongo init has written the module, it stops and sets
+// hasOwnCode at the first file that is neither a test nor doc.go.
 func (h *harness) sources() (files []string, hasOwnCode bool) {
 	// The go command reports a directory that cannot be read.
 	_ = fs.WalkDir(os.DirFS(h.root), ".", func(name string, d fs.DirEntry, err error) error {
