@@ -161,11 +161,11 @@ func (a Action) String() string {
 		words = append(words, f.By, formatDuration(a.By))
 	}
 	switch {
-	case a.lasts() == "" || a.For == Open:
+	case a.durationWord() == "" || a.For == Open:
 	case a.For == Ever:
-		words = append(words, a.lasts(), "ever")
+		words = append(words, a.durationWord(), "ever")
 	default:
-		words = append(words, a.lasts(), formatDuration(a.For))
+		words = append(words, a.durationWord(), formatDuration(a.For))
 	}
 	return strings.Join(words, " ") + a.losing() + a.onlyPacket() + a.Before.clause()
 }

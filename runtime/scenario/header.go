@@ -51,7 +51,7 @@ var settings = []setting{
 	{key: "watch", version: Version, example: "watch all", field: func(s *Scenario) any { return toggle{&s.Watch, "watch", "all"} }},
 	{key: "views", version: Version, example: "views rolling kill", field: func(s *Scenario) any { return (*changes)(&s.Views) }},
 	{key: "set", example: "set compression = s2", field: func(s *Scenario) any { return &s.Set }},
-	{key: "without", version: NodesVersion, example: "without c", field: func(s *Scenario) any { return absent{&s.Without} }},
+	{key: "without", version: NodesVersion, example: "without c", field: func(s *Scenario) any { return withoutLine{&s.Without} }},
 	{key: "expect", example: `expect "the members agree"`, result: true, field: func(s *Scenario) any { return &s.Expect }},
 	{key: "check", example: `check "the members agree"`, result: true, field: func(s *Scenario) any { return &s.Check }},
 	{key: "needs", version: NodesVersion, example: "needs ijongo test", result: true, field: func(s *Scenario) any { return phrase{&s.NeedsCopy, "ijongo test"} }},

@@ -9,32 +9,42 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/fault"
 )
 
-// This file parses the steps of version 2 of the language, which is for a harness of nodes.
+// This file parses the steps of version 2 of the language, which is for a harness of nodes. A step consists of an
+// optional cue that says when it happens, an action, and clauses that each follow a comma:
+//
+//	after 1s: powercut a for 2s, losing tail, before 2nd send
+//
+// p.word peeks at the next word, and p.take consumes it. p.fail keeps only the first error and discards the rest of the
+// line, so a function need not return after calling it.
 
-// The verbs that only nodes have. They are not in the table of moves, from which the search of a cluster draws.
+// firstNodeVerb is above all verbs of clusters, which are indexes into fault.Moves. The verbs of nodes stay out of that
+// table, because the search of a cluster draws from it.
+const firstNodeVerb = 100
+
+// The verbs that only nodes have.
 const (
-	Deliver   Verb = 100 + iota // the first message of each link arrives
-	Lose                        // it is lost
-	Duplicate                   // it is sent once more
-	Reorder                     // later messages overtake it
-	Postpone                    // it is put aside
-	Hold                        // the links deliver nothing, and lose nothing
-	Release                     // Postpone, Hold and Block end
-	Advance                     // the clock of the target runs for By, and the other clocks stand still
-	Resume                      // Pause ends
+	Deliver   Verb = firstNodeVerb + iota // delivers the first message of each link
+	Lose                                  // drops the first message
+	Duplicate                             // sends the first message once more
+	Reorder                               // lets later messages overtake the first message
+	Postpone                              // puts the first message aside
+	Hold                                  // makes the links keep their messages instead of delivering them
+	Release                               // ends a Postpone, Hold or Block
+	Advance                               // runs the target's clock for Action.By, while other clocks stand still
+	Resume                                // ends a Pause
 )
 
-// nodeMoves has the syntax of the verbs from Deliver on.
+// nodeMoves has the syntax of the verbs that only nodes have.
 var nodeMoves = [...]fault.Move{
-	{Syntax: fault.Syntax{Verb: "deliver", Link: "to", Example: "deliver a to b"}},
-	{Syntax: fault.Syntax{Verb: "lose", Link: "to", Example: "lose a to b"}},
-	{Syntax: fault.Syntax{Verb: "duplicate", Link: "to", Example: "duplicate a to b"}},
-	{Syntax: fault.Syntax{Verb: "reorder", Link: "to", Example: "reorder a to b"}},
-	{Syntax: fault.Syntax{Verb: "postpone", Link: "to", Lasts: "for", Example: "postpone a to b for 1s"}},
-	{Syntax: fault.Syntax{Verb: "hold", Link: "to", Lasts: "for", Example: "hold a to b for 1s"}},
-	{Syntax: fault.Syntax{Verb: "release", Link: "to", Example: "release a to b"}},
-	{Syntax: fault.Syntax{Verb: "advance", By: "by", Example: "advance a by 1s"}},
-	{Syntax: fault.Syntax{Verb: "resume", Example: "resume a"}},
+	Deliver - firstNodeVerb:   {Syntax: fault.Syntax{Verb: "deliver", Link: "to", Example: "deliver a to b"}},
+	Lose - firstNodeVerb:      {Syntax: fault.Syntax{Verb: "lose", Link: "to", Example: "lose a to b"}},
+	Duplicate - firstNodeVerb: {Syntax: fault.Syntax{Verb: "duplicate", Link: "to", Example: "duplicate a to b"}},
+	Reorder - firstNodeVerb:   {Syntax: fault.Syntax{Verb: "reorder", Link: "to", Example: "reorder a to b"}},
+	Postpone - firstNodeVerb:  {Syntax: fault.Syntax{Verb: "postpone", Link: "to", Lasts: "for", Example: "postpone a to b for 1s"}},
+	Hold - firstNodeVerb:      {Syntax: fault.Syntax{Verb: "hold", Link: "to", Lasts: "for", Example: "hold a to b for 1s"}},
+	Release - firstNodeVerb:   {Syntax: fault.Syntax{Verb: "release", Link: "to", Example: "release a to b"}},
+	Advance - firstNodeVerb:   {Syntax: fault.Syntax{Verb: "advance", By: "by", Example: "advance a by 1s"}},
+	Resume - firstNodeVerb:    {Syntax: fault.Syntax{Verb: "resume", Example: "resume a"}},
 }
 
 // nodeVerbs are all verbs of version 2.
@@ -50,8 +60,9 @@ type Call struct {
 
 var callNames = []string{"write", "sync", "send"}
 
-// otherVersion refuses a word that only the other kind of harness has.
-func (p *parser) otherVersion(at Pos, word, instead string) {
+// failWrongVersion reports an error for a word that belongs to the other version of the language. The text instead
+// tells the user what to write.
+func (p *parser) failWrongVersion(at Pos, word, instead string) {
 	if p.s.OfNodes {
 		p.fail(at, "%s is only for clusters of servers, and version %d is for nodes (%s)", word, NodesVersion, instead)
 	} else {
@@ -61,10 +72,28 @@ func (p *parser) otherVersion(at Pos, word, instead string) {
 
 // nodeStep reads a step of version 2.
 func (p *parser) nodeStep(s *Step) {
+	p.nodeCue(s)
+	p.action(&s.Action)
+	if s.Verb == Wait && p.atText() {
+		p.fail(p.pos(), "the time of a wait is in its cue (write, for example: after 2s: wait)")
+	}
+	// "peers" is relative to a node, which is at the other end of the link or comes from a trigger.
+	hasOtherEnd := s.Other.Kind != None && s.Other.Kind != Peers
+	peersAreDefined := hasOtherEnd || p.triggered
+	if s.Target.Kind == Peers && !peersAreDefined {
+		p.fail(s.Target.Pos, "peers needs a node at the other end of a link, or a trigger (write a name, or for example: block peers to a)")
+	}
+	for p.take(",") {
+		p.nodeClause(s)
+	}
+}
+
+// nodeCue reads the cue of a step and its colon. A step without a cue follows the previous step at once.
+func (p *parser) nodeCue(s *Step) {
 	const example = "after 1s: kill a for 1s"
 	switch p.word() {
 	case "from":
-		p.otherVersion(s.Pos, "a window", "write, for example: "+triggerExample)
+		p.failWrongVersion(s.Pos, "a window", "write, for example: "+triggerExample)
 	case "when":
 		p.nodeTrigger(s)
 	case "at", "after":
@@ -77,19 +106,6 @@ func (p *parser) nodeStep(s *Step) {
 		s.AtOnce = true
 		s.Relative = true
 	}
-	p.action(&s.Action)
-	if s.Verb == Wait && p.atText() {
-		p.fail(p.pos(), "the time of a wait is in its cue (write, for example: after 2s: wait)")
-	}
-	hasOtherEnd := s.Other.Kind != None && s.Other.Kind != Peers
-	if s.Target.Kind == Peers && !hasOtherEnd && !p.triggered {
-		p.fail(s.Target.Pos, "peers needs a node at the other end of a link, or a trigger (write a name, or for example: block peers to a)")
-	}
-	for p.take(",") {
-		if !p.effect(s) && !p.met(&s.Action) {
-			p.crashClause(&s.Action)
-		}
-	}
 }
 
 const triggerExample = "when elected: partition it from peers for 1s"
@@ -97,28 +113,32 @@ const triggerExample = "when elected: partition it from peers for 1s"
 // nodeTrigger reads a cue that begins with "when", and its colon.
 func (p *parser) nodeTrigger(s *Step) {
 	p.take("when")
-	if word := p.word(); stateWords[word] != Annotation {
-		p.otherVersion(p.pos(), "the trigger "+word, "write the name of an annotation")
+	word := p.word()
+	if _, isClusterTrigger := stateWords[word]; isClusterTrigger { // such as "func" or "syscall"
+		p.failWrongVersion(p.pos(), "the trigger "+word, "write the name of an annotation")
 	}
 	s.When = p.trigger()
 	p.expect(":", triggerExample)
 	if p.word() == "after" {
-		p.otherVersion(p.pos(), "a delay after a trigger", "end this step with wait, and begin the next step with after")
+		p.failWrongVersion(p.pos(), "a delay after a trigger", "end this step with wait, and begin the next step with after")
 	}
 	p.triggered = true
 }
 
-// messages reads an optional "everything from" or "every KIND from". Without these words, an action applies only to the
-// first message of a link.
-func (p *parser) messages(a *Action) {
-	switch at := p.pos(); {
-	case p.take("everything"):
+// whichMessages reads an optional "everything from" or "every KIND from". Without these words, an action applies only
+// to the first message of a link.
+func (p *parser) whichMessages(a *Action) {
+	at := p.pos()
+	switch p.word() {
+	case "everything":
+		p.take("everything")
 		if a.Verb != Deliver && a.Verb != Lose {
 			p.fail(at, "only deliver and lose take everything (write, for example: %s)", a.Verb.move().Example)
 		}
 		a.Everything = true
 		p.expect("from", "deliver everything from a to b")
-	case p.take("every"):
+	case "every":
+		p.take("every")
 		const example = "postpone every MsgApp from a to peers for 2s"
 		if a.Verb != Postpone && a.Verb != Lose {
 			p.fail(at, "only postpone and lose take every message of a kind (write, for example: %s)", example)
@@ -128,9 +148,9 @@ func (p *parser) messages(a *Action) {
 	}
 }
 
-// lasts returns the word before the duration of an action, or "" if it can have no duration.
-func (a Action) lasts() string {
-	if a.Every != "" {
+// durationWord returns the word before the duration of an action, such as "for", or "" if it can have no duration.
+func (a Action) durationWord() string {
+	if a.Every != "" { // "lose every MsgApp" has a duration, although a plain "lose" has none
 		return "for"
 	}
 	return a.Verb.move().Lasts
@@ -138,39 +158,60 @@ func (a Action) lasts() string {
 
 // checkNodeTarget refuses the next word unless it begins a target of version 2.
 func (p *parser) checkNodeTarget(example string) {
-	switch word := p.word(); {
+	word := p.word()
+	_, isTargetWord := targetWords[word]
+	switch {
 	case word == "it" && !p.triggered:
 		p.fail(p.pos(), "it is the node of a trigger, and no trigger comes before it (write the name of a node, or for example: %s)", triggerExample)
 	case word == "peer" || word == "whoever":
-		p.otherVersion(p.pos(), "the target "+word, "write the name of a node")
-	case targetWords[word] == None && !p.atName():
+		p.failWrongVersion(p.pos(), "the target "+word, "write the name of a node")
+	case !isTargetWord && !p.atName():
 		p.missing("a node, it, peers or all", example)
 	}
 }
 
-// crashClause reads a clause of a crash after its comma: "losing tail", or a call as in "before 2nd send".
-func (p *parser) crashClause(a *Action) {
-	const example = "powercut a for 0s, losing tail, before 2nd send"
-	at := p.pos()
-	switch word := p.word(); {
-	case word == "seed" || word == "outage":
-		p.otherVersion(at, word+" in a step", "end the line before the comma")
-	case word == "losing" && a.Losing != "", word == "before" && a.Before.Nth != 0:
-		p.fail(at, "a second %s (keep one)", word)
-	case p.take("losing"):
-		if a.Verb != PowerCut {
-			p.fail(at, "only a power cut can say what it loses (write, for example: %s)", example)
-		}
-		a.Losing = "tail"
-		p.expect(a.Losing, example)
-	case p.take("before"):
-		if !a.Verb.move().Has(fault.Crashes) {
-			p.fail(at, "only kill and powercut can wait for a call (write, for example: %s)", example)
-		}
-		a.Before = p.call(example)
+const crashExample = "powercut a for 0s, losing tail, before 2nd send"
+
+// nodeClause reads one clause of a step, after its comma.
+func (p *parser) nodeClause(s *Step) {
+	switch word := p.word(); word {
+	case "met":
+		p.met(&s.Action)
+	case "losing":
+		p.losingTail(&s.Action)
+	case "before":
+		p.beforeCall(&s.Action)
+	case "seed", "outage":
+		p.failWrongVersion(p.pos(), word+" in a step", "end the line before the comma")
 	default:
-		p.missing("losing or before", example+"; names have no commas between them")
+		isEffect := p.effect(s) // reads a clause such as "was ready"
+		if !isEffect {
+			p.missing("losing or before", crashExample+"; names have no commas between them")
+		}
 	}
+}
+
+// losingTail reads the clause "losing tail" of a power cut.
+func (p *parser) losingTail(a *Action) {
+	if a.Losing != "" {
+		p.fail(p.pos(), "a second losing (keep one)")
+	} else if a.Verb != PowerCut {
+		p.fail(p.pos(), "only a power cut can say what it loses (write, for example: %s)", crashExample)
+	}
+	p.take("losing")
+	p.expect("tail", crashExample)
+	a.Losing = "tail"
+}
+
+// beforeCall reads a clause such as "before 2nd send", which makes a crash wait for that call.
+func (p *parser) beforeCall(a *Action) {
+	if a.Before.Nth != 0 {
+		p.fail(p.pos(), "a second before (keep one)")
+	} else if !a.Verb.move().Has(fault.Crashes) {
+		p.fail(p.pos(), "only kill and powercut can wait for a call (write, for example: %s)", crashExample)
+	}
+	p.take("before")
+	a.Before = p.call(crashExample)
 }
 
 // call reads "2nd send", or "send" for the first.
@@ -187,7 +228,7 @@ func (p *parser) call(example string) Call {
 	return c
 }
 
-// clause returns the text that follows the action of a crash, or "".
+// clause returns a text such as ", before 2nd send", or "" for the zero Call.
 func (c Call) clause() string {
 	if c.Nth == 0 {
 		return ""
@@ -195,11 +236,11 @@ func (c Call) clause() string {
 	return ", before " + ordinal(c.Nth) + " " + c.Name
 }
 
-// absent reads the names in the line "without" into a target.
-type absent struct{ *Target }
+// A withoutLine reads a line of the header such as "without b c", and stores the names in its Target.
+type withoutLine struct{ *Target }
 
-func (a absent) read(l *line, example string) {
-	a.Pos = l.pos()
-	a.Kind = Named
-	(*names)(&a.Names).read(l, example)
+func (w withoutLine) read(l *line, example string) {
+	w.Pos = l.pos()
+	w.Kind = Named
+	(*names)(&w.Names).read(l, example)
 }

@@ -4,43 +4,50 @@ package scenario
 
 import "time"
 
-// This file has the records that only a scenario of nodes keeps of its failing run. The clause "met" names the kind of
-// message or the file that a step has affected, as in "lose a to b, met MsgApp".
+// A saved scenario of nodes records what its steps did in the failing run, so that a replay can detect a step that has
+// lost its effect. This file has the clause "met", which records the kind of message or the file that a step acted on.
+// For example, "lose a to b, met MsgApp" says that the lost message was a MsgApp.
 
-// mostShrunkSteps is the most steps of a scenario that counts as shrunk. In a longer scenario, many steps matter only
-// by chance.
-const mostShrunkSteps = 40
+// IsShrunk reports whether s, a scenario of nodes, is a recorded failure that is short enough to be likely to need each
+// of its steps.
+func (s *Scenario) IsShrunk() bool {
+	const maxSteps = 40 // in a longer scenario, many steps matter only by chance
 
-// IsShrunk reports whether a scenario of nodes is a failure that is likely to need each of its steps.
-func (s *Scenario) IsShrunk() bool { return s.Seeds > 0 && len(s.Steps) <= mostShrunkSteps }
+	hasFailureRate := s.Seeds > 0 // the line "fails", which is written when a failure is saved
+	return hasFailureRate && len(s.Steps) <= maxSteps
+}
 
-// HasRecord reports whether the step says what it has achieved.
+// HasRecord reports whether the step has a clause that describes the failing run, such as "was ready" or "met MsgApp".
 func (s Step) HasRecord() bool { return s.Achieved != 0 || s.Met != "" }
 
-// TakesMessages reports whether the verb acts on single messages.
-func (v Verb) TakesMessages() bool { return Deliver <= v && v <= Postpone }
+// TakesMessages reports whether the verb acts on single messages, rather than on a whole link or node.
+func (v Verb) TakesMessages() bool {
+	switch v {
+	case Deliver, Lose, Duplicate, Reorder, Postpone:
+		return true
+	}
+	return false
+}
 
-// CanMeet reports whether the action can have the clause "met".
+// CanMeet reports whether the action can have the clause "met". Two kinds of action can: an action on the messages that
+// are waiting on a link, as in "lose a to b", and a crash before a call, as in "kill a, before 2nd send".
 func (a Action) CanMeet() bool {
-	takesWaitingMessage := a.Verb.TakesMessages() && a.Every == ""
+	namesKind := a.Every != "" // as in "lose every MsgApp from a to b", which leaves nothing to record
+	takesWaitingMessage := a.Verb.TakesMessages() && !namesKind
 	crashesBeforeCall := a.Before.Nth > 0
 	return takesWaitingMessage || crashesBeforeCall
 }
 
-// met reads the clause "met", and reports whether there is one.
-func (p *parser) met(a *Action) bool {
+// met reads a clause such as "met MsgApp".
+func (p *parser) met(a *Action) {
 	const example = "lose a to b, met MsgApp"
-	at := p.pos()
-	switch {
-	case !p.take("met"):
-		return false
-	case a.Met != "":
-		p.fail(at, "a second met (keep one)")
-	case !a.CanMeet():
-		p.fail(at, "met follows only a step on waiting messages, or the clause before (write, for example: %s)", example)
+	if a.Met != "" {
+		p.fail(p.pos(), "a second met (keep one)")
+	} else if !a.CanMeet() {
+		p.fail(p.pos(), "met follows only a step on waiting messages, or the clause before (write, for example: %s)", example)
 	}
+	p.take("met")
 	a.Met = p.name("a kind of message or a file", example)
-	return true
 }
 
 // metClause returns the text of the clause "met", or "". It omits the clause if the action has been edited into one
@@ -52,17 +59,22 @@ func (a Action) metClause() string {
 	return ", met " + quote(a.Met)
 }
 
-// WithRelativeCues returns a copy of a scenario of nodes in which each time counts from the previous step.
+// WithRelativeCues returns a copy of a scenario of nodes in which each time counts from the previous step. A cue is the
+// part of a step before the colon: the cues "at 1s" and "at 3s" become "after 1s" and "after 2s".
 func (s *Scenario) WithRelativeCues() *Scenario {
 	c := s.Clone()
-	var now time.Duration
-	for i := range c.Steps {
-		step := &c.Steps[i]
-		if !step.Relative && step.When == nil { // an absolute time never follows a trigger, so now is exact
-			step.At -= now
-			step.Relative = true
+	// previous is the time of the previous step. It leaves out the waits for triggers, which does no harm because no
+	// absolute time may follow a trigger.
+	var previous time.Duration
+	for i, step := range s.Steps {
+		isAbsolute := !step.Relative && step.When == nil
+		if isAbsolute {
+			c.Steps[i].At = step.At - previous
+			c.Steps[i].Relative = true
+			previous = step.At
+		} else {
+			previous += step.At
 		}
-		now += step.At
 	}
 	return c
 }

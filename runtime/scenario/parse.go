@@ -90,7 +90,7 @@ func (p *parser) statement() {
 	case word == "at" || word == "after" || word == "when" || word == "from", isVerb && p.s.OfNodes:
 		p.step()
 	case isVerb:
-		p.otherVersion(p.pos(), "a step without a cue", "begin it with at, after, when or from")
+		p.failWrongVersion(p.pos(), "a step without a cue", "begin it with at, after, when or from")
 	default:
 		p.setting()
 	}
@@ -122,7 +122,7 @@ func (p *parser) setting() {
 			continue
 		}
 		if !k.suits(p.s) {
-			p.otherVersion(at, "the line "+k.key, "delete it")
+			p.failWrongVersion(at, "the line "+k.key, "delete it")
 		}
 		if before := p.seen[k.key]; before != 0 && !k.repeats() {
 			p.fail(at, "a second %s (the first is in line %d: keep one)", k.key, before)
@@ -182,7 +182,7 @@ func (p *parser) clusterStep(s *Step) {
 		more = p.take(",")
 	}
 	if more && p.word() == "before" {
-		p.otherVersion(p.pos(), "before", "write a trigger, such as: when syscall fsync")
+		p.failWrongVersion(p.pos(), "before", "write a trigger, such as: when syscall fsync")
 	}
 	if more {
 		const example = "at 1s: kill a, seed 7"
@@ -382,7 +382,7 @@ func (p *parser) action(a *Action) {
 		p.expect("on", f.Example)
 	}
 	if p.s.OfNodes {
-		p.messages(a)
+		p.whichMessages(a)
 	}
 	if !f.Bare {
 		a.Target = p.target(f.Example)
@@ -398,9 +398,9 @@ func (p *parser) action(a *Action) {
 		p.amount(a, f.Example)
 	}
 	switch a.For = Open; {
-	case !p.take(a.lasts()):
+	case !p.take(a.durationWord()):
 	case p.s.OfNodes && p.word() == "ever":
-		p.otherVersion(p.pos(), "for ever", "write, for example, the line: without a")
+		p.failWrongVersion(p.pos(), "for ever", "write, for example, the line: without a")
 	case f.Has(fault.Permanent) && p.take("ever"):
 		a.For = Ever
 	default:
@@ -420,7 +420,7 @@ func (p *parser) verb() Verb {
 	choices := "one of " + strings.Join(words, ", ")
 	switch meant, near := lookUpVerb(spell.Nearest(word, words)); {
 	case known:
-		p.otherVersion(p.pos(), word, "write "+choices)
+		p.failWrongVersion(p.pos(), word, "write "+choices)
 	case near:
 		p.fail(p.pos(), "unknown action %q (did you mean %v? write, for example: %s)", shorten(word), meant, meant.move().Example)
 	default:

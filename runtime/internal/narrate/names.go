@@ -19,6 +19,7 @@ type naming struct {
 	conflicting bool // two observations disagree, so the naming is not used
 }
 
+// learn records that the node with the given index or number has the given name.
 func (m *naming) learn(node int, name string) {
 	if known, ok := m.names[node]; ok && known != name {
 		m.conflicting = true
@@ -41,12 +42,11 @@ func (m *naming) known() bool { return len(m.names) > 0 && !m.conflicting }
 // hasOffset reports whether adding m.offset to an index or a number gives its name.
 func (m *naming) hasOffset() bool { return m.known() && m.numeric }
 
-// defaultTo gives an unknown naming the numeric names first, first+1 and so on. A known naming stays as it is.
-func (m *naming) defaultTo(first int) {
-	if !m.known() {
-		*m = naming{}
-		m.learn(0, strconv.Itoa(first))
-	}
+// namingWithOffset returns the naming in which the name of a node is its index or number plus offset.
+func namingWithOffset(offset int) naming {
+	var m naming
+	m.learn(0, strconv.Itoa(offset))
+	return m
 }
 
 // name returns the name of a node. An unknown name has the form #2, which no diagram draws in a
@@ -91,74 +91,99 @@ func (t *Timeline) narrator() *narrator {
 	return n
 }
 
-// guessMissing fills in the namings that no event has shown. It tries the best evidence first, because a naming keeps
-// its first default.
+// guessMissing guesses each naming that the events have left unknown. It derives one naming from the other by these
+// equations:
+//
+//	number = index + firstNumber
+//	name   = index + byIndex.offset
+//	name   = number + byNumber.offset
+//
+// Together they give byIndex.offset = byNumber.offset + firstNumber.
 func (n *narrator) guessMissing(t *Timeline, loggedNames map[string]bool) {
-	logsNoNames := len(loggedNames) == 0
-	if logsNoNames {
-		n.byNumber.defaultTo(0) // the numbers serve as names
+	if !n.byNumber.known() && len(loggedNames) == 0 {
+		n.byNumber = namingWithOffset(0) // the harness logs no names, so the numbers serve as names
 	}
-
-	// Go from index 0 to its number, and from that number to its name.
-	firstNumber, hasFirstNumber := t.firstNumber()
-	if hasFirstNumber && n.byNumber.hasOffset() {
-		if firstName := firstNumber + n.byNumber.offset; firstName >= 0 {
-			n.byIndex.defaultTo(firstName)
+	if !n.byIndex.known() {
+		if firstName, ok := n.guessFirstName(t, loggedNames); ok {
+			n.byIndex = namingWithOffset(firstName)
 		}
 	}
-
-	// Among three nodes, the name "0" shows that names count from 0, and the name "3" that they count from 1.
-	if logsNoNames || loggedNames["0"] {
-		n.byIndex.defaultTo(0)
-	} else if loggedNames[strconv.Itoa(t.size)] {
-		n.byIndex.defaultTo(1)
-	}
-
-	// Go from a number to its index, and from that index to its name.
-	if hasFirstNumber && n.byIndex.hasOffset() {
-		n.byNumber.defaultTo(n.byIndex.offset - firstNumber)
+	if !n.byNumber.known() && n.byIndex.hasOffset() {
+		if firstNumber, ok := t.firstNumber(); ok {
+			n.byNumber = namingWithOffset(n.byIndex.offset - firstNumber)
+		}
 	}
 }
 
+// guessFirstName returns the numeric name of the node with index 0, and reports whether there is evidence for it.
+func (n *narrator) guessFirstName(t *Timeline, loggedNames map[string]bool) (int, bool) {
+	// The best evidence is the node's number, if numbers can be translated to names.
+	if firstNumber, ok := t.firstNumber(); ok && n.byNumber.hasOffset() {
+		if name := firstNumber + n.byNumber.offset; name >= 0 {
+			return name, true
+		}
+	}
+	if len(loggedNames) == 0 || loggedNames["0"] {
+		return 0, true
+	}
+	if loggedNames[strconv.Itoa(t.size)] { // names that count from 0 would end at t.size-1
+		return 1, true
+	}
+	return 0, false
+}
+
 // firstNumber returns the number of the node with index 0, and reports whether the run has shown it. It assumes that an
-// event which delivers a message calls ijon.Node for the receiver.
-func (t *Timeline) firstNumber() (first int, ok bool) {
-	numbers := map[int]bool{}
+// event which delivers a message calls ijon.Node for the receiver, and so shows both its number and its index.
+func (t *Timeline) firstNumber() (int, bool) {
+	var differences []int // number minus index, for each delivery
 	for _, e := range t.events {
 		if len(e.nodes) != 1 {
 			continue
 		}
-		number := e.nodes[0]
-		numbers[number] = true
-		index := e.receiver()
-		if index == NoNode {
-			continue
+		if index := e.receiver(); index != NoNode {
+			differences = append(differences, e.nodes[0]-index)
 		}
-		if ok && first != number-index {
-			return 0, false // the assumption is wrong, as when the harness passes the sender
+	}
+	numbers := t.usedNumbers()
+	if len(differences) == 0 {
+		// Numbers that count from 0 would end at t.size-1, so the number t.size suggests that they count from 1.
+		return 1, numbers[t.size] && t.canCountFrom(1, numbers)
+	}
+	first := differences[0]
+	for _, d := range differences {
+		if d != first {
+			return 0, false // the assumption is wrong, as when the harness passes the sender to ijon.Node
 		}
-		first = number - index
-		ok = true
 	}
-	if ok {
-		return first, t.canCountFrom(first, numbers)
-	}
-	// No delivery has shown it. But if one of three nodes has the number 3, the numbers cannot count from 0.
-	return 1, numbers[t.size] && t.canCountFrom(1, numbers)
+	return first, t.canCountFrom(first, numbers)
 }
 
-// canCountFrom reports whether the numbers of the nodes may count from first. The network itself counts from 0, so that
-// needs no further evidence. Any other count must give each number an index within the network.
+// usedNumbers returns the set of the arguments of ijon.Node, from the events that name exactly one node.
+func (t *Timeline) usedNumbers() map[int]bool {
+	numbers := map[int]bool{}
+	for _, e := range t.events {
+		if len(e.nodes) == 1 {
+			numbers[e.nodes[0]] = true
+		}
+	}
+	return numbers
+}
+
+// canCountFrom reports whether the numbers of the nodes may count from first. They may always count from 0, as the
+// network does, and never from below 0. A higher start must give each number an index within the network.
 func (t *Timeline) canCountFrom(first int, numbers map[int]bool) bool {
 	if first == 0 {
 		return true
+	}
+	if first < 0 {
+		return false
 	}
 	for number := range numbers {
 		if index := number - first; index < 0 || index >= t.size {
 			return false
 		}
 	}
-	return first > 0
+	return true
 }
 
 // receiver returns the index of the node to which the event delivers its only message, or NoNode.

@@ -87,9 +87,9 @@ func (t *Target) LeavesOut(input []byte) (why string, err error) {
 		return "no longer applies: " + x.refused.Msg, nil
 	}
 	for _, s := range x.spec.Settings {
-		pinned, isPinned := t.world.Pinned(s)
-		if isPinned && pinned != s.Chosen {
-			return fmt.Sprintf("has %s=%s, and this search has %[1]s=%[3]s", s.Name, s.Values[s.Chosen], s.Values[pinned]), nil
+		fixed, isFixed := t.world.FixedValue(s)
+		if isFixed && fixed != s.Chosen {
+			return fmt.Sprintf("has %s=%s, and this search has %[1]s=%[3]s", s.Name, s.Values[s.Chosen], s.Values[fixed]), nil
 		}
 	}
 	return "", nil

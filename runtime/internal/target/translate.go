@@ -128,7 +128,7 @@ func (t *Target) checkSetting(c scenario.Choice, declared []step.Setting) error 
 	if i >= 0 && slices.Contains(declared[i].Values, c.Value) {
 		return nil
 	}
-	if err := t.world.Knows(c); err != nil {
+	if err := t.world.CheckChoice(c); err != nil {
 		return c.Pos.Errorf("%v", err)
 	}
 	if i < 0 {

@@ -15,31 +15,32 @@ import (
 	"github.com/ijongo/ijongo/runtime/spell"
 )
 
-// A Describer calls the user's function. Choose returns the index of the value for each setting that it declares.
+// A Describer calls the function that the user has passed to nodes.Fuzz, and returns the Spec that the function has
+// filled in. For each setting that the function declares, it calls choose to get the index of the value to use.
 type Describer func(choose func(step.Setting) int) (*Spec, error)
 
-// A Harness is all that the user's function can describe.
+// A Harness holds what all runs of one call of nodes.Fuzz share: the names of the settings and operations, and the
+// format of the inputs. A Spec, in contrast, describes the nodes for one choice of settings.
 type Harness struct {
 	step.Vocabulary
 	Format   *sim.Format
 	Describe Describer
 
-	values map[string][]string // of each setting
-	fixed  scenario.Choices
+	values  map[string][]string // the possible values of each setting, by its name
+	setFlag scenario.Choices    // the values that the user has given with the flag -set
 
 	goroutines bool // at least one choice of settings has goroutines, so all runs use the scheduler
 }
 
-// surveys is how many random choices of settings NewHarness tries. An operation or a setting may be declared only
-// with some values of other settings.
-const surveys = 256
-
-// NewHarness finds the settings and operations of a harness. The search does not vary the fixed settings.
-func NewHarness(describe Describer, fixed scenario.Choices) (*Harness, error) {
-	h := &Harness{Describe: describe, values: map[string][]string{}, fixed: fixed}
+// NewHarness finds the settings and operations of a harness. The user's function may declare an operation or a setting
+// only for certain values of other settings, so NewHarness calls it with many random choices. setFlag has the values of
+// the flag -set.
+func NewHarness(describe Describer, setFlag scenario.Choices) (*Harness, error) {
+	const samples = 256
+	h := &Harness{Describe: describe, values: map[string][]string{}, setFlag: setFlag}
 	random := rand.New(rand.NewPCG(0, 0))
-	for i := range surveys {
-		// Survey i chooses no index above i, so the first survey has the first value of every setting.
+	for i := range samples {
+		// Sample i chooses no index above i, so the first sample has the first value of every setting.
 		spec, err := describe(func(s step.Setting) int { return min(i, random.IntN(len(s.Values))) })
 		if err != nil {
 			return nil, err
@@ -49,8 +50,8 @@ func NewHarness(describe Describer, fixed scenario.Choices) (*Harness, error) {
 	if len(h.Ops) > step.MaxOps {
 		return nil, Mistakef("%d operations (declare at most %d, and give them arguments)", len(h.Ops), step.MaxOps)
 	}
-	for _, c := range fixed {
-		if err := h.Knows(c); err != nil {
+	for _, c := range setFlag {
+		if err := h.CheckChoice(c); err != nil {
 			return nil, fmt.Errorf("-set: %w", err)
 		}
 	}
@@ -59,6 +60,7 @@ func NewHarness(describe Describer, fixed scenario.Choices) (*Harness, error) {
 	return h, nil
 }
 
+// learn adds the settings, values and operations of spec to h.
 func (h *Harness) learn(spec *Spec) {
 	h.goroutines = h.goroutines || spec.Goroutines
 	for _, s := range spec.Settings {
@@ -79,8 +81,8 @@ func appendNew(list []string, s string) []string {
 	return append(list, s)
 }
 
-// Knows returns an error unless the harness has the setting and its value.
-func (h *Harness) Knows(c scenario.Choice) error {
+// CheckChoice returns an error unless the harness has the setting and its value.
+func (h *Harness) CheckChoice(c scenario.Choice) error {
 	values := h.values[c.Name]
 	switch {
 	case len(h.Settings) == 0:
@@ -93,47 +95,64 @@ func (h *Harness) Knows(c scenario.Choice) error {
 	return nil
 }
 
-// Pinned returns the index of a setting's value, if the search does not vary the setting.
-func (h *Harness) Pinned(s step.Setting) (value int, isPinned bool) {
-	if fixed, isFixed := h.fixed.Lookup(s.Name); isFixed {
-		return max(slices.Index(s.Values, fixed), 0), true // the values may depend on another setting
+// FixedValue reports whether a setting is fixed, which means that the search does not vary it. If so, it returns the
+// index of the value.
+func (h *Harness) FixedValue(s step.Setting) (index int, isFixed bool) {
+	if value, ok := h.setFlag.Lookup(s.Name); ok {
+		return indexOrFirst(s, value), true
 	}
-	return 0, s.Manual
+	if s.Manual { // declared with Cluster.Option, which defaults to the first value
+		return 0, true
+	}
+	return 0, false
 }
 
-// SpecOf describes the harness with the settings of a header.
+// indexOrFirst returns the index of value among the values of s. It falls back to the first value if s lacks the given
+// value, which can happen when the values of s depend on another setting.
+func indexOrFirst(s step.Setting, value string) int {
+	if i := slices.Index(s.Values, value); i >= 0 {
+		return i
+	}
+	return 0
+}
+
+// SpecOf returns the Spec for the settings in the header of a byte input. A fixed setting ignores the header, unless
+// the header records the settings of an earlier run, which a replay must repeat exactly.
 func (h *Harness) SpecOf(header step.Header) (*Spec, error) {
-	sealed := header.Sealed()
+	isRecorded := header.Sealed()
 	spec, err := h.Describe(func(s step.Setting) int {
-		if value, isPinned := h.Pinned(s); isPinned && !sealed {
-			return value
+		if index, isFixed := h.FixedValue(s); isFixed && !isRecorded {
+			return index
 		}
 		return h.Choice(header, s)
 	})
 	if err != nil {
 		return nil, err
 	}
-	return spec, h.Covers(spec)
+	return spec, h.checkNames(spec)
 }
 
-// SpecWith describes the harness with the settings of a scenario. A setting that the scenario lacks has its fixed
-// value, or else its first.
+// SpecWith returns the Spec for the settings of a scenario. A setting that the scenario omits has its value from -set,
+// or else its first value.
 func (h *Harness) SpecWith(chosen scenario.Choices) (*Spec, error) {
-	chosen = slices.Concat(chosen, h.fixed)
 	spec, err := h.Describe(func(s step.Setting) int {
 		if value, ok := chosen.Lookup(s.Name); ok {
-			return max(slices.Index(s.Values, value), 0)
+			return indexOrFirst(s, value)
+		}
+		if value, ok := h.setFlag.Lookup(s.Name); ok {
+			return indexOrFirst(s, value)
 		}
 		return 0
 	})
 	if err != nil {
 		return nil, err
 	}
-	return spec, h.Covers(spec)
+	return spec, h.checkNames(spec)
 }
 
-// Covers returns an error if the spec has a name that NewHarness has not found.
-func (h *Harness) Covers(spec *Spec) error {
+// checkNames returns an error if spec has a setting or an operation that the samples of NewHarness have missed.
+// The format of the inputs has no place for it.
+func (h *Harness) checkNames(spec *Spec) error {
 	const rare = "%q is declared in very few runs (declare it whatever the other settings are)"
 	for _, s := range spec.Settings {
 		if !slices.Contains(h.Settings, s.Name) {
@@ -148,6 +167,7 @@ func (h *Harness) Covers(spec *Spec) error {
 	return nil
 }
 
+// nodesOf returns the number of nodes in a run with the given header.
 func (h *Harness) nodesOf(header []byte) int {
 	spec, err := h.SpecOf(header)
 	if err != nil {
@@ -156,18 +176,20 @@ func (h *Harness) nodesOf(header []byte) int {
 	return spec.Nodes
 }
 
-// Mistakef returns an error of the harness. It begins with the user's line that has called the runtime, if any has.
+// Mistakef returns an error for a mistake in the user's harness. If the user's code is among the callers, the message
+// begins with the file and line of its innermost call.
 func Mistakef(format string, args ...any) error {
 	var stack [32]uintptr
 	frames := runtime.CallersFrames(stack[:runtime.Callers(2, stack[:])])
 	for {
 		f, more := frames.Next()
-		isOurs := strings.HasPrefix(f.Function, "github.com/ijongo/ijongo/runtime/") && !strings.HasSuffix(f.File, "_test.go")
-		isHost := strings.HasPrefix(f.Function, "testing.") || strings.HasPrefix(f.Function, "reflect.")
-		switch {
-		case !more || isHost:
+		// Package testing calls the user's code, also through reflect, so the search can end at these packages.
+		inTestRunner := strings.HasPrefix(f.Function, "testing.") || strings.HasPrefix(f.Function, "reflect.")
+		if !more || inTestRunner {
 			return fmt.Errorf(format, args...)
-		case !isOurs:
+		}
+		inIjongo := strings.HasPrefix(f.Function, "github.com/ijongo/ijongo/runtime/") && !strings.HasSuffix(f.File, "_test.go")
+		if !inIjongo {
 			return fmt.Errorf("%s:%d: %s", f.File, f.Line, fmt.Sprintf(format, args...))
 		}
 	}
