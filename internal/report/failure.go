@@ -177,7 +177,7 @@ func (o *Search) reproduction(d *doc.Document, f *campaign.Failure) error {
 	}
 	how := doc.Verbatim(quote.Shell("ijongo", "replay", file))
 	if f.GoTestCount > 0 {
-		how = o.goTest(f, "go test")
+		how = o.withReplayFlags("go test", f)
 	}
 	d.Line("To reproduce it, write this to %s in %s, and run %s there:", doc.Code(file), doc.Code(o.Target.Package.ImportPath), how)
 	d.File("", input)

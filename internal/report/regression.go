@@ -12,26 +12,39 @@ import (
 // addTestCommand adds the command that replays a saved failure as a regression test. That is plain go test if the input
 // has been seen to fail there, and otherwise ijongo test.
 func (o *Search) addTestCommand(d *doc.Document, f *campaign.Failure) {
-	if f.GoFile == "" || f.Hits == 0 { // the input is not saved, or has never failed again
+	isSaved := f.GoFile != ""
+	hasFailedAgain := f.Hits > 0
+	if !isSaved || !hasFailedAgain {
 		return
 	}
-	if f.GoTestCount > 0 {
-		d.Field("go test", "%s", o.goTest(f, goTest(o.Target.Package.Dir)))
+	failsInGoTest := f.GoTestCount > 0
+	if failsInGoTest {
+		command := goTest(o.Target.Package.Dir)
+		d.Field("go test", "%s", o.withReplayFlags(command, f))
 		return
 	}
-	// Plain go test has not been seen to fail reliably: it has passed, its build has failed, or it was not tried, as
-	// for a failure that needs an annotation or a trigger. With shrinking off it is usually not tried at all, so only
-	// a failure that is known to need the instrumented copy gets the note.
-	goTestMayPass := f.InCopy || !o.Unshrunk
-	harnessWarns := f.Events || f.Scenario != "" // packages sim and nodes print this note in go test itself
-	if goTestMayPass && !harnessWarns {
+	if o.needsGoTestWarning(f) {
 		remark(d, "note", "plain go test may pass this input while the bug is there")
 	}
 	d.Field("test", "%s", o.ijongoTest(f))
 }
 
-// goTest appends to a go test command the flags that it needs to reproduce f.
-func (o *Search) goTest(f *campaign.Failure, command string) doc.Verbatim {
+// needsGoTestWarning reports whether to warn that plain go test may miss f, given that f has not been seen there.
+func (o *Search) needsGoTestWarning(f *campaign.Failure) bool {
+	harnessWarns := f.Events || f.Scenario != "" // packages sim and nodes print the warning in go test itself
+	if harnessWarns {
+		return false
+	}
+	if o.Unshrunk {
+		// A search without shrinking usually skips the trial with go test. So warn only if the failure is known
+		// to need the instrumented copy of the code.
+		return f.InCopy
+	}
+	return true
+}
+
+// withReplayFlags appends to a go test command the flags that it needs to reproduce f.
+func (o *Search) withReplayFlags(command string, f *campaign.Failure) doc.Verbatim {
 	flags := o.testFlags(f)
 	if o.Target.Race() {
 		flags = append(flags, "-race")
@@ -49,7 +62,7 @@ func (o *Search) goTest(f *campaign.Failure, command string) doc.Verbatim {
 func (o *Search) ijongoTest(f *campaign.Failure) doc.Verbatim {
 	words := append([]string{"test"}, o.testFlags(f)...)
 	command := Command(append(words, ".")...)
-	if dir := PathArg(o.Target.Package.Dir); dir != "." { // it may be in another module
+	if dir := PathArg(o.Target.Package.Dir); dir != "." { // the package may be in another module
 		command = "cd " + quote.Shell(dir) + " && " + command
 	}
 	return doc.Verbatim(command)

@@ -37,41 +37,62 @@ func (t *Target) forgetLostChange(ctx context.Context) {
 
 var commitHash = regexp.MustCompile(`^[0-9a-f]{40,}$`)
 
-// canCompare reports whether the code in dir can be compared with changed, which is a revision or a patch. A
-// commit hash must be an ancestor of the checkout. It is not enough that it exists, as a commit still does after
-// it was amended.
+// canCompare reports whether the code in dir can be compared with changed, which is a patch, a commit hash, or a name
+// such as "main".
 func canCompare(ctx context.Context, dir, changed string) bool {
 	if revision.IsPatch(changed) {
 		_, err := revision.Since(ctx, dir, changed)
 		return err == nil
 	}
-	base, err := revision.Resolve(ctx, dir, changed)
-	return err == nil && (base == changed || !commitHash.MatchString(changed))
+	commonAncestor, err := revision.Resolve(ctx, dir, changed) // git merge-base HEAD changed
+	if err != nil {
+		return false
+	}
+	if commitHash.MatchString(changed) {
+		// The commit must be an ancestor of HEAD. That it exists is not enough: an amended commit still does.
+		return commonAncestor == changed
+	}
+	return true // a branch may have moved on, so any common ancestor will do
 }
 
 // changedFuncs returns the functions that a build has annotated because of -changed.
 func changedFuncs(m *rewrite.Manifest) (names []string) {
 	for _, a := range m.Annotations {
-		function := revision.NamedPlace(a.Key)
-		if a.Goal == ijon.ChangeGoal && function != "" {
+		if a.Goal != ijon.ChangeGoal {
+			continue
+		}
+		// A key such as "kv.open: n++" names a function and a statement. NamedPlace extracts the function, "open".
+		if function := revision.NamedPlace(a.Key); function != "" {
 			names = append(names, a.Package+"."+function)
 		}
 	}
 	return slices.Compact(names)
 }
 
-// buildOfSearch returns the binary with which a search with -changed has found the target's scenario. It returns nil if
-// there is no such binary, or if it is out of date. Only this binary repeats the run exactly, because the annotations
-// that -changed adds take simulated time.
-func (t *Target) buildOfSearch(ctx context.Context, o build.Options, dir string) (*build.Binary, error) {
-	name := strings.TrimSuffix(filepath.Base(t.Scenario.Path), judge.ScenarioExt)
-	campaignDir := strings.Replace(t.Dir, scenarioSuffix, "", 1)
-	f, err := campaign.LoadFailure(filepath.Join(campaignDir, "failures", name))
-	isFromSearch := err == nil && f.Changed != "" && f.Scenario == string(t.Scenario.Format())
-	if !isFromSearch {
+// buildOfSearch returns the binary of the search that found the target's scenario, if that search used -changed. Only
+// this binary repeats the run exactly, because the annotations that -changed adds take simulated time.
+//
+// It looks in the user's cache, or in buildDir if the cache is unusable. It returns nil if there is no such binary, or
+// if the binary is out of date.
+func (t *Target) buildOfSearch(ctx context.Context, o build.Options, buildDir string) (*build.Binary, error) {
+	f := t.failureOfScenario()
+	if f == nil || f.Changed == "" {
 		return nil, nil
 	}
 	o.Changed = f.Changed
 	o.Aims = f.Aims
-	return build.Current(t.Context(ctx), t.Package, o, dir)
+	return build.Current(t.Context(ctx), t.Package, o, buildDir)
+}
+
+// failureOfScenario returns the campaign's failure that has the same name and text as the target's scenario. It returns
+// nil if no such failure can be loaded, as for a scenario that the user has written or edited.
+func (t *Target) failureOfScenario() *campaign.Failure {
+	// Versions may follow scenarioSuffix: if t.Dir ends in FuzzKV+scenario+v1.2, the campaign is in FuzzKV+v1.2.
+	campaignDir := strings.Replace(t.Dir, scenarioSuffix, "", 1)
+	name := strings.TrimSuffix(filepath.Base(t.Scenario.Path), judge.ScenarioExt)
+	f, err := campaign.LoadFailure(filepath.Join(campaignDir, "failures", name))
+	if err != nil || f.Scenario != string(t.Scenario.Format()) {
+		return nil
+	}
+	return f
 }

@@ -8,7 +8,8 @@
 //	verdict.go   the results, and how the runs of a scenario add up to one
 //	variants.go  changed forms of a scenario, in which an edit of the code may have left its failure
 //	cluster.go   how those of a cluster share the runs
-//	neighbors.go the scenario of a cluster at other places, visits, times and machines
+//	neighbors.go the scenario of a cluster at other visits, times and machines, and the order of all neighbors
+//	places.go    the same at other places in the code
 //	outage.go    the same with longer faults
 //	follow.go    the scenario of a cluster at what has become of its places
 //	redraw.go    the events of a library with other random numbers

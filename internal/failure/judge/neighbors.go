@@ -1,147 +1,82 @@
 package judge
 
 import (
-	"bytes"
 	"context"
 	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
-	"github.com/ijongo/ijongo/internal/failure/place"
-	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A neighbor of a scenario differs from it a little: a step comes at another place, visit, time or machine. After a
-// harmless edit of the code, a bug may show only in a neighbor. In this file, p is a run of the current code.
+// A neighbor of a scenario differs from it a little: a step comes at another place in the code, at another visit of
+// that place, at another time or on another machine. After a harmless edit of the code, a bug may show only in a
+// neighbor. In this file, s is the scenario and p is a run of the current code.
 
-// neighbors returns the neighbors of f.scenario without duplicates, the likeliest to fail first.
+// neighbors returns the neighbors of f.scenario without duplicates. There may be too few runs for all of them, so the
+// likeliest to fail come first, and the kinds of neighbor take turns so that no kind uses up the runs.
 func (f *follower) neighbors(ctx context.Context, p *wire.Played) ([]Variant, error) {
 	s := f.scenario
-	places, working, err := f.otherPlaces(ctx)
+	nearby, whileBusy, err := f.otherPlaces(ctx)
 	if err != nil {
 		return nil, err
 	}
-	const early = 3 // this many places and lookalikes are tried before longer faults
-	lookalikes := f.lookalikes()
-	earlyPlaces := min(len(places), early)
-	earlyLookalikes := min(len(lookalikes), early)
-	all := slices.Concat(
+	bestNearby, restNearby := splitBest(nearby)
+	bestLookalikes, restLookalikes := splitBest(f.lookalikes()) // places that resemble a trigger that no longer comes
+
+	// First come the same steps, adapted to changes in the start-up time, the files and the machines.
+	adapted := slices.Concat(
 		variantsOf(ifFromReadiness, fromReadiness(s, p)...),
 		variantsOf("if its times count from the start", fromStart(s, p)...),
 		variantsOf("if its power cut hits all files", withAnyFile(s)),
 		variantsOf("if its faults also hit the links of new machines", withNewMachines(s, p)...),
-		inTurns(places[:earlyPlaces], lookalikes[:earlyLookalikes], otherPackets(s, p)),
-		variantsOf(withLongerFaults, longestFaults(s, p)),
-		inTurns(
-			lookalikes[earlyLookalikes:],
-			working,
-			places[earlyPlaces:],
-			inTurns(otherVisits(s), laterVisits(s)),
-			otherTimes(s, p),
-			otherMachines(s, p),
-		),
 	)
+	// Then come the best guesses of where an edit has moved the bug, and longer faults in case a timeout has grown.
+	likely := inTurns(bestNearby, bestLookalikes, otherPackets(s, p))
+	longer := variantsOf(withLongerFaults, longestFaults(s, p))
+
+	// All other guesses share the remaining runs.
+	visits := inTurns(otherVisits(s), laterVisits(s))
+	unlikely := inTurns(restLookalikes, whileBusy, restNearby, visits, otherTimes(s, p), otherMachines(s, p))
+
+	all := withoutDuplicates(s, slices.Concat(adapted, likely, longer, unlikely))
+	return append(all, Variant{Scenario: s, How: "with another seed"}), nil
+}
+
+// splitBest splits a list that is sorted by likelihood into its first three variants and the rest.
+func splitBest(all []Variant) (best, rest []Variant) {
+	n := min(len(all), 3)
+	return all[:n], all[n:]
+}
+
+// withoutDuplicates deletes each variant that has the same text as s or as an earlier variant.
+func withoutDuplicates(s *scenario.Scenario, all []Variant) []Variant {
 	seen := map[string]bool{string(s.Format()): true}
-	all = slices.DeleteFunc(all, func(v Variant) bool {
+	return slices.DeleteFunc(all, func(v Variant) bool {
 		text := string(v.Format())
 		isRepeated := seen[text]
 		seen[text] = true
 		return isRepeated
 	})
-	return append(all, Variant{Scenario: s, How: "with another seed"}), nil
 }
 
-// lastSteps returns the indexes of the last two steps that have an action and that varies accepts, in reverse order.
-// It skips a step that repeats an earlier trigger, because [edit.Recued] changes both steps together.
-func lastSteps(s *scenario.Scenario, varies func(step int) bool) (steps []int) {
+// stepsToVary returns the indexes of the last two eligible steps, the later step first. It skips a step without an
+// action. It also skips a step that repeats an earlier trigger, because [edit.Recued] changes both steps together.
+func stepsToVary(s *scenario.Scenario, isEligible func(step int) bool) (steps []int) {
 	const most = 2
 	for _, i := range slices.Backward(edit.Acting(s)) {
-		repeats := slices.ContainsFunc(s.Steps[:i], func(earlier scenario.Step) bool {
+		repeatsTrigger := slices.ContainsFunc(s.Steps[:i], func(earlier scenario.Step) bool {
 			return edit.Acts(earlier) && edit.SameTrigger(earlier, s.Steps[i])
 		})
-		if len(steps) < most && !repeats && varies(i) {
+		if len(steps) < most && !repeatsTrigger && isEligible(i) {
 			steps = append(steps, i)
 		}
 	}
 	return steps
 }
 
-// otherPlaces returns variants that move one step in the code. In around, the step acts at a nearby disk call or
-// statement. In working, it acts while the code at its trigger has work to do; see atWork and delayedAt.
-func (f *follower) otherPlaces(ctx context.Context) (around, working []Variant, err error) {
-	const (
-		most      = 12               // places for each step
-		untilWork = 10 * time.Second // how long a census waits for idle code to get work
-	)
-	if err := f.readOutline(); err != nil {
-		return nil, nil, err
-	}
-	s := f.scenario
-	var lists [][]Variant
-	for _, i := range lastSteps(s, func(i int) bool { return repro.MayMove(s, i) }) {
-		watch := time.Second
-		seeksWork := edit.Triggered(s.Steps[i]) && len(lists) == 0 // for one step only, since a long census is costly
-		if seeksWork {
-			watch = untilWork
-		}
-		o, err := f.census(ctx, edit.Watching(s, i, watch), &wire.Shortcut{Cut: true})
-		if err != nil {
-			return nil, nil, err
-		}
-		if o.Played == nil {
-			continue
-		}
-		if seeksWork {
-			survey := place.NewSurvey(s, i, o, f.Description, f.program)
-			working = inTurns(delayedAt(s, i, survey.Unlocks()), atWork(s, i, survey.LaterWork()))
-		}
-		nearby := repro.CueOf(s, i, o.Played).Around(most)
-		lists = append(lists, movedTo(s, i, nearby))
-	}
-	return inTurns(lists...), working, nil
-}
-
-// movedTo returns a variant for each trigger, in which step i acts at that trigger.
-func movedTo(s *scenario.Scenario, i int, triggers []*scenario.Trigger) (all []Variant) {
-	for _, t := range triggers {
-		c := edit.Recued(s, i, t)
-		if t.Kind == scenario.Syscall { // the call is near the time of the action, which includes the delay
-			c.Steps[i].Delay = 0
-		}
-		all = append(all, Variant{Scenario: c, How: atAnotherPlace})
-	}
-	return all
-}
-
-// atWork returns two variants for each statement. In the first, step i waits for the statement and then for its own
-// trigger. In the second, the step acts at the statement.
-func atWork(s *scenario.Scenario, i int, statements []*scenario.Trigger) (all []Variant) {
-	for _, t := range statements {
-		waiting := edit.WithWait(s, i, scenario.Step{When: t})
-		all = append(all, Variant{Scenario: waiting, How: atLaterVisit}, Variant{Scenario: edit.Recued(s, i, t), How: atAnotherPlace})
-	}
-	return all
-}
-
-// delayedAt returns a variant for each statement, which replaces the pause or delay of step i by a delay there. The
-// step may have caused a race only by letting requests queue up, which depends on the clients' timeouts.
-func delayedAt(s *scenario.Scenario, i int, statements []*scenario.Trigger) (all []Variant) {
-	if verb := s.Steps[i].Verb; verb != scenario.Pause && verb != scenario.Delay {
-		return nil
-	}
-	delay := scenario.Action{Verb: scenario.Delay, Target: scenario.Target{Kind: scenario.It}, By: time.Second}
-	for _, t := range statements {
-		c := s.Clone()
-		c.Steps[i] = scenario.Step{When: t, Action: delay}
-		c.Cause = ""
-		all = append(all, Variant{Scenario: c, How: "with a delay after an unlock"})
-	}
-	return all
-}
-
-// laterVisits postpones a scenario with triggers, so that its steps meet a cluster that has worked for a while.
+// laterVisits postpones a scenario with triggers, so that the cluster has worked for a while when the steps act.
 func laterVisits(s *scenario.Scenario) (all []Variant) {
 	if slices.ContainsFunc(s.Steps, edit.Triggered) {
 		for _, wait := range []time.Duration{12 * time.Second, 5 * time.Second, 25 * time.Second} {
@@ -169,7 +104,9 @@ func otherPackets(s *scenario.Scenario, p *wire.Played) []Variant {
 // otherMachines returns variants that swap the victim of the last fault with each other server. The clients may no
 // longer use the victim, or another server may have its role.
 func otherMachines(s *scenario.Scenario, p *wire.Played) (all []Variant) {
-	if isHarsh(s, p) || len(p.Manual) > 0 { // only its author knows which machines can bear such steps
+	// A harsh fault, or an operation that the search never calls, may be safe only on the machine that s names.
+	callsManualOperation := len(p.Manual) > 0
+	if isHarsh(s, p) || callsManualOperation {
 		return nil
 	}
 	victim, ok := lastVictim(s)
@@ -235,7 +172,7 @@ func isHarsh(s *scenario.Scenario, p *wire.Played) bool {
 // otherVisits returns the scenario with one step at earlier and later visits of its trigger.
 func otherVisits(s *scenario.Scenario) []Variant {
 	var lists [][]Variant
-	for _, i := range lastSteps(s, func(i int) bool { return edit.Triggered(s.Steps[i]) }) {
+	for _, i := range stepsToVary(s, func(i int) bool { return edit.Triggered(s.Steps[i]) }) {
 		var moved []Variant
 		t := *s.Steps[i].When
 		n := t.Nth
@@ -258,10 +195,10 @@ func otherTimes(s *scenario.Scenario, p *wire.Played) (all []Variant) {
 		c := edit.WithLongerWaits(s, factor)
 		if !isHarsh(s, p) {
 			c = edit.WithLongerFaults(c, factor, p.LongestOutage)
+		} else if factor <= 1 {
+			continue // shorter waits would leave less time to recover from the harsh faults
 		}
-		if !isHarsh(s, p) || factor > 1 { // shorter waits would leave less time to recover
-			all = append(all, Variant{Scenario: c, How: "with other waits"})
-		}
+		all = append(all, Variant{Scenario: c, How: "with other waits"})
 	}
 	return all
 }
@@ -270,20 +207,38 @@ func otherTimes(s *scenario.Scenario, p *wire.Played) (all []Variant) {
 // times count from readiness, and one in which each timed step also waits until its machine is ready.
 func fromReadiness(s *scenario.Scenario, p *wire.Played) []*scenario.Scenario {
 	if s.Ready != 0 || p.Ready == 0 {
-		return nil
+		return nil // s records the time already, or the servers never became ready in p
 	}
+	// A replay moves the steps by the difference between the actual and the recorded time of readiness. So record the
+	// earliest possible time. That is not 0, which means that no time is recorded.
+	const readyAtOnce = time.Nanosecond
 	shifted := s.Clone()
-	shifted.Ready = time.Nanosecond // as if the servers had been ready at once
-	waiting := edit.Steps(shifted, func(s *scenario.Step) {
-		if s.When == nil {
-			s.Achieved |= scenario.WasReady
-		}
-	}, edit.Acting(s)...)
-	hasTimedSteps := !bytes.Equal(shifted.Format(), waiting.Format())
-	if !hasTimedSteps && edit.Triggered(s.Steps[0]) { // no step depends on the time of the start
+	shifted.Ready = readyAtOnce
+
+	waiting, addsWait := withWaitsForReadiness(shifted)
+	if !addsWait && edit.Triggered(s.Steps[0]) { // no step depends on the time of the start
 		return nil
 	}
 	return []*scenario.Scenario{shifted, waiting}
+}
+
+// withWaitsForReadiness returns a copy of s in which each action without a trigger has the clause "was ready".
+// A replay delays such a step until its machine is ready. addsWait reports whether any step has gained the clause.
+func withWaitsForReadiness(s *scenario.Scenario) (c *scenario.Scenario, addsWait bool) {
+	c = s.Clone()
+	for _, i := range edit.Acting(s) {
+		step := &c.Steps[i]
+		if step.When != nil {
+			continue
+		}
+		allowsClause := step.Recordable()&scenario.WasReady != 0 // otherwise the text of the scenario omits it
+		hadClause := step.Achieved&scenario.WasReady != 0
+		if allowsClause && !hadClause {
+			addsWait = true
+		}
+		step.Achieved |= scenario.WasReady
+	}
+	return c, addsWait
 }
 
 // fromStart returns s with its times exactly as written, if the run p has moved the steps to match the recorded
@@ -299,7 +254,7 @@ func fromStart(s *scenario.Scenario, p *wire.Played) []*scenario.Scenario {
 
 // withAnyFile returns the scenario with power cuts that name no file.
 func withAnyFile(s *scenario.Scenario) *scenario.Scenario {
-	return edit.Steps(s, func(s *scenario.Step) { s.LosingOf = "" }, edit.Acting(s)...)
+	return edit.Steps(s, func(step *scenario.Step) { step.LosingOf = "" }, edit.Acting(s)...)
 }
 
 func variantsOf(how string, scenarios ...*scenario.Scenario) (all []Variant) {

@@ -11,13 +11,12 @@ import (
 )
 
 // This file edits single steps and settings of a scenario of nodes. Each edit makes the scenario shorter or simpler,
-// so the edits cannot go on forever.
+// so the edits cannot go on forever. In these scenarios, Step.At is the wait since the previous step, Step.For is the
+// duration of a fault, and Step.By is how far the step advances a clock.
 
-const (
-	mostEdited   = 40 // a scenario with more steps is varied first, because editing takes many runs for each step
-	mostMerged   = 8  // one wait may replace up to this many steps
-	settingSeeds = 10 // a changed setting is tried with this many other seeds, because it changes the whole run
-)
+// mostEdited is the number of steps up to which editing is cheap. Editing takes many runs for each step, so the
+// shrinker first tries to shorten a longer scenario by random changes; see [nodeShrinker.vary].
+const mostEdited = 40
 
 // edit removes steps, and then also simplifies them, for as long as the scenario still fails.
 func (k *nodeShrinker) edit(ctx context.Context) {
@@ -28,18 +27,22 @@ func (k *nodeShrinker) edit(ctx context.Context) {
 
 // repeatEdits tries the edits of each step, from the last step to the first, until a whole pass changes nothing.
 func (k *nodeShrinker) repeatEdits(ctx context.Context, edits func(s *scenario.Scenario, step int) []*scenario.Scenario) {
-	var before *scenario.Scenario
-	for before != k.best.Scenario {
-		before = k.best.Scenario
+	for {
+		before := k.best.Scenario
 		k.editHeader(ctx)
 		for i := len(k.best.Scenario.Steps) - 1; i >= 0 && k.err == nil; i-- {
 			k.tryFirst(edits(k.best.Scenario, i))
 		}
 		k.tidy()
+		improved := k.best.Scenario != before // each edit that keeps the failure replaces k.best
+		if !improved {
+			return
+		}
 	}
 }
 
-// editHeader tries a recovery with all nodes, and the first value of each setting that the search has chosen.
+// editHeader tries to delete the line "without", which keeps nodes out of the recovery. Then it tries to reset each
+// setting to its first value, unless the user has fixed the setting.
 func (k *nodeShrinker) editHeader(ctx context.Context) {
 	withAllNodes := k.best.Scenario.Clone()
 	withAllNodes.Without = scenario.Target{}
@@ -59,16 +62,21 @@ func (k *nodeShrinker) tryFirstValue(ctx context.Context, setting string) {
 	header := scenario.Scenario{OfNodes: true, Set: s.Set.Without(setting)}
 	_, played, err := Read(ctx, k, header.Format())
 	k.err = err
-	Complete(&header, played)
-	if played == nil || header.Set.String() == s.Set.String() {
+	if err != nil || played == nil { // played is nil if the harness does not work with these settings
 		return
 	}
-	c := onMachines(s, played.Machines)
+	Complete(&header, played) // now header.Set has all settings, including the omitted one
+	hadFirstValue := header.Set.String() == s.Set.String()
+	if hadFirstValue {
+		return
+	}
+	c := onMachines(s, played.Machines) // the setting may change the number of nodes
 	c.Set = header.Set
-	k.tryFirst(withSeeds(c, settingSeeds))
+	const otherSeeds = 10 // a setting changes the whole run, so the old seed may no longer fail
+	k.tryFirst(withSeeds(c, otherSeeds))
 }
 
-// withSeeds returns a scenario with its own seed, and with n others.
+// withSeeds returns s, followed by n copies with other seeds.
 func withSeeds(s *scenario.Scenario, n uint64) []*scenario.Scenario {
 	all := []*scenario.Scenario{s}
 	for seed := range n {
@@ -77,18 +85,21 @@ func withSeeds(s *scenario.Scenario, n uint64) []*scenario.Scenario {
 	return all
 }
 
-// fewerSteps returns scenarios that lack step i, or several steps from there on. Time may pass in their place,
-// which delivers the messages and fires the timers that many single steps did.
+// fewerSteps returns s without step i, and then scenarios in which a wait replaces one or more steps from i on. During
+// a wait, messages arrive and timers fire, so one wait can do the work of many "deliver" and "advance" steps.
 func (k *nodeShrinker) fewerSteps(s *scenario.Scenario, i int) []*scenario.Scenario {
+	const mostReplaced = 8 // steps for one wait
 	all := []*scenario.Scenario{withoutStep(s, i)}
-	for n := min(mostMerged, len(s.Steps)-i-1); n > 0; n-- {
-		if slices.ContainsFunc(s.Steps[i:i+n+1], edit.Triggered) { // the n steps, and the step that gets the wait
-			continue
+	for end := min(i+mostReplaced, len(s.Steps)-1); end > i; end-- {
+		replaced := s.Steps[i:end]
+		next := s.Steps[end] // the wait is added to the time of this step
+		if slices.ContainsFunc(replaced, edit.Triggered) || edit.Triggered(next) {
+			continue // a step with a trigger has no fixed time
 		}
-		for _, wait := range k.waitsInsteadOf(s.Steps[i : i+n]) {
+		for _, wait := range k.waitsInsteadOf(replaced) {
 			c := s.Clone()
-			c.Steps = slices.Delete(c.Steps, i, i+n)
-			setWait(&c.Steps[i], c.Steps[i].At+wait)
+			setWait(&c.Steps[end], next.At+wait)
+			c.Steps = slices.Delete(c.Steps, i, end)
 			all = append(all, c)
 		}
 	}
@@ -97,23 +108,27 @@ func (k *nodeShrinker) fewerSteps(s *scenario.Scenario, i int) []*scenario.Scena
 
 // waitsInsteadOf returns the waits that are worth trying in place of consecutive steps, the shortest first.
 func (k *nodeShrinker) waitsInsteadOf(steps []scenario.Step) (waits []time.Duration) {
-	var taken time.Duration
+	var elapsed time.Duration
 	for _, step := range steps {
-		taken += step.At + step.By
+		elapsed += step.At + step.By
 	}
-	if slices.ContainsFunc(steps, disturbs) { // a fault or an operation is replaced only alone, and by its own time
-		if len(steps) > 1 || taken == 0 {
-			return nil
+	if slices.ContainsFunc(steps, disturbs) {
+		// No wait does the work of a fault or an operation. But a single such step may matter only because time
+		// passes before it.
+		if len(steps) == 1 && elapsed != 0 {
+			return []time.Duration{elapsed}
 		}
-		return []time.Duration{taken}
+		return nil
 	}
+	// Messages may need more time to arrive by themselves than the steps took. How much more is unknown, so the extra
+	// time rises in coarse stages to k.longest, which is a few timeouts of the protocol.
 	for _, extra := range []time.Duration{0, k.longest / 20, k.longest / 4, k.longest} {
-		waits = append(waits, taken+extra.Truncate(time.Millisecond))
+		waits = append(waits, elapsed+extra.Truncate(time.Millisecond))
 	}
 	return waits
 }
 
-// disturbs reports whether a step does anything that waiting does not.
+// disturbs reports whether a step does more than deliver messages or let time pass, as a fault or an operation does.
 func disturbs(s scenario.Step) bool {
 	return s.Verb != scenario.Wait && s.Verb != scenario.Deliver && s.Verb != scenario.Advance
 }
@@ -124,7 +139,7 @@ func (k *nodeShrinker) anyEdit(s *scenario.Scenario, i int) []*scenario.Scenario
 		k.fewerSteps(s, i),
 		plainerTriggers(s, i),
 		changes(s, i, k.plainerTargets(s, i)...),
-		changes(s, i, droppedTimes(s.Steps[i])...),
+		changes(s, i, plainerTiming(s.Steps[i])...),
 		changes(s, i, plainerCrashes(s.Steps[i])...),
 		changes(s, i, shorterTimes(s.Steps[i])...),
 	)
@@ -150,16 +165,21 @@ func (k *nodeShrinker) plainerTargets(s *scenario.Scenario, i int) (all []stepCh
 	return all
 }
 
-// droppedTimes returns changes that remove the wait before a step, or the duration of its fault.
-func droppedTimes(step scenario.Step) (all []stepChange) {
+// plainerTiming returns changes that remove the wait before a step. If the step is a fault with a duration, further
+// changes replace the whole step by a wait, leave the fault without an end, or end it at once.
+func plainerTiming(step scenario.Step) (all []stepChange) {
 	if step.At > 0 {
 		all = append(all, func(c *scenario.Step) { setWait(c, 0) })
 	}
-	if step.For <= 0 {
+	hasDuration := step.For > 0
+	if !hasDuration {
 		return all
 	}
-	if step.When == nil { // if the fault only delays the recovery, a wait of the same length does as well
-		all = append(all, func(c *scenario.Step) { *c = waitPart(c.At + c.For).Step })
+	// The fault may matter only because it delays the recovery, which a wait does too. A step with a trigger is not
+	// replaced, because later steps may depend on the trigger.
+	if step.When == nil {
+		replaceByWait := func(c *scenario.Step) { *c = waitPart(c.At + c.For).Step }
+		all = append(all, replaceByWait)
 	}
 	leaveOpen := func(c *scenario.Step) { c.For = scenario.Open }
 	endAtOnce := func(c *scenario.Step) { c.For = 0 }
