@@ -15,7 +15,7 @@ import (
 type Goal struct {
 	Name            string
 	Covered, Wanted int
-	Late            int           // bins that were first hit in the last quarter of their time
+	Late            int           // bins that the latest campaign has added near its end
 	Idle            time.Duration // their time since the last new bin
 	Holes           []string      `json:",omitempty"` // a few of those that are next to most bins with hits
 	Labels          []string      `json:",omitempty"` // the same holes for people; see [cover.Item.FullLabel]
@@ -25,7 +25,7 @@ type Goal struct {
 const mostHoles = 8
 
 // goalsOf returns the goals that the user has given to items of a profile.
-func goalsOf(p *cover.Profile) (goals []Goal) {
+func goalsOf(p *cover.Profile, late map[*cover.Bin]bool) (goals []Goal) {
 	items := map[string][]*cover.Item{}
 	for _, i := range p.Items {
 		if i.Goal != "" && i.Goal != ijon.ChangeGoal && i.Goal != ijon.MutantGoal {
@@ -37,7 +37,7 @@ func goalsOf(p *cover.Profile) (goals []Goal) {
 		g := Goal{Name: name, Covered: score.Covered, Wanted: score.Wanted, Idle: p.Time}
 		g.Holes, g.Labels = nearestHoles(items[name])
 		for _, i := range items[name] {
-			g.addGains(i, p.Time)
+			g.addGains(i, p.Time, late)
 		}
 		if g.Wanted > 0 {
 			goals = append(goals, g)
@@ -46,16 +46,32 @@ func goalsOf(p *cover.Profile) (goals []Goal) {
 	return goals
 }
 
-func (g *Goal) addGains(i *cover.Item, total time.Duration) {
-	for _, b := range i.Bins {
+func (g *Goal) addGains(i *cover.Item, total time.Duration, late map[*cover.Bin]bool) {
+	for k, b := range i.Bins {
 		if b.Kind != ijon.Wanted || b.Hits == 0 {
 			continue
 		}
 		g.Idle = min(g.Idle, max(0, total-b.When))
-		if b.When > total*3/4 {
+		if late[&i.Bins[k]] {
 			g.Late++
 		}
 	}
+}
+
+// lateBins returns the bins that no earlier search had hit, and that this search has first hit in the last quarter of
+// its runs. The workers of a cluster do not report that run, so the last quarter of all searches' time counts instead.
+func (v *coverage) lateBins(growth *growthLog, runs uint64) map[*cover.Bin]bool {
+	late := map[*cover.Bin]bool{}
+	for n, b := range v.bins {
+		switch {
+		case v.past.bins[n] > 0: // not new, although b.When is recent if the code has changed
+		case growth.last != nil:
+			late[b] = growth.bins[uint32(n)] >= firstLateRun(runs)
+		default:
+			late[b] = b.When > v.profile.Time*3/4
+		}
+	}
+	return late
 }
 
 // nearestHoles returns the holes that have most neighbors with hits. Two bins of a cross are neighbors if they differ

@@ -27,11 +27,11 @@ type growthLog struct {
 	last  *Growth  // nil until a worker reports a gain; the workers of a cluster never do
 	runs  []uint64 // each run that has reached something new
 	edges map[uint32]bool
-	bins  map[uint32]bool
+	bins  map[uint32]uint64 // the run that has first hit each bin
 }
 
 func newGrowthLog() growthLog {
-	return growthLog{edges: map[uint32]bool{}, bins: map[uint32]bool{}}
+	return growthLog{edges: map[uint32]bool{}, bins: map[uint32]uint64{}}
 }
 
 // receiveGain adds the gain of a worker to the profile, and notes whether it is new for the whole directory.
@@ -42,7 +42,7 @@ func (s *search) receiveGain(worker int, g *wire.Gain) {
 	if log.last == nil {
 		log.last = new(Growth)
 	}
-	news := slices.Concat(s.newBins(g.Bins), s.newEdges(g.Edges))
+	news := slices.Concat(s.newBins(g.Bins, run), s.newEdges(g.Edges))
 	// The annotations that have led to this run get credit in the report of -why, but only for new bins and edges.
 	// If new values counted, every //ijon:set would seem useful for its own values.
 	if len(news) > 0 {
@@ -82,10 +82,13 @@ func (s *search) newEdges(edges []uint32) (news []string) {
 }
 
 // newBins is like newEdges for wanted bins.
-func (s *search) newBins(bins []uint32) (news []string) {
+func (s *search) newBins(bins []uint32, run uint64) (news []string) {
 	for _, n := range bins {
-		known := s.growth.bins[n] || s.cover.past.bins[n] > 0
-		s.growth.bins[n] = true
+		if _, seen := s.growth.bins[n]; seen {
+			continue
+		}
+		s.growth.bins[n] = run
+		known := s.cover.past.bins[n] > 0
 		item := s.cover.owners[n]
 		if !known && s.cover.bins[n].Kind == ijon.Wanted && s.aimsAt(item.Goal) {
 			news = append(news, item.Kind+" "+item.FullLabel(s.cover.bins[n]))
@@ -106,7 +109,9 @@ func (l *growthLog) show(p *Progress) {
 
 // inLastQuarter returns how many of the run numbers, which are sorted, are in the last quarter of all runs.
 func inLastQuarter(runs []uint64, all uint64) int {
-	firstLate := all - all/4 + 1
-	early, _ := slices.BinarySearch(runs, firstLate)
+	early, _ := slices.BinarySearch(runs, firstLateRun(all))
 	return len(runs) - early
 }
+
+// firstLateRun returns the number of the first run in the last quarter of all runs.
+func firstLateRun(all uint64) uint64 { return all - all/4 + 1 }

@@ -61,6 +61,7 @@ func (s *search) report() Progress {
 	addVerdict(&p, s.facts())
 	if s.last {
 		p.Tested = testedOf(s.cover.profile, s.desc, s.Dependencies, s.Source)
+		p.Tested.Goals = goalsOf(s.cover.profile, s.cover.lateBins(&s.growth, p.Runs))
 	}
 	p.Goal = s.Goal
 	if s.hasSweep() {

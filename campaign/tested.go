@@ -35,9 +35,9 @@ const mostMissed = 100
 // assertions are the verbs of the annotations that check something when they are evaluated.
 var assertions = []ijon.Verb{ijon.VerbAlways, ijon.VerbAgree, ijon.VerbEventually}
 
-// testedOf sums up a profile of the target.
+// testedOf sums up a profile of the target, except for its goals.
 func testedOf(p *cover.Profile, d *wire.Description, dependencies []string, source func(file string) ([]byte, error)) *Tested {
-	t := &Tested{Goals: goalsOf(p)}
+	t := new(Tested)
 	servers := map[string]bool{}
 	for _, path := range d.Servers {
 		servers[path] = true
