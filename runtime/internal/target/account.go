@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/step"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // This file keeps the account: the sums of what the runs have tested, which a campaign shows in its report.
@@ -59,11 +60,21 @@ func (t *Target) countFaults() {
 		if neededBit == 0 {
 			continue
 		}
-		sum := t.account.Fault(verb.Word()) // finds or adds the entry
-		sum.Injected += uint64(t.world.Tally.Faults[verb])
-		if spec.Faults&neededBit != 0 {
-			sum.Allowed = true
+		allowed := spec.Faults&neededBit != 0
+		injected := t.world.Tally.Faults[verb]
+		if verb == step.Kill { // a scenario has two verbs for a crash
+			t.countFault(scenario.PowerCut.String(), t.world.Tally.PowerCuts, allowed)
+			injected -= t.world.Tally.PowerCuts
 		}
+		t.countFault(verb.Word(), injected, allowed)
+	}
+}
+
+func (t *Target) countFault(verb string, injected int, allowed bool) {
+	sum := t.account.Fault(verb) // finds or adds the entry
+	sum.Injected += uint64(injected)
+	if allowed {
+		sum.Allowed = true
 	}
 }
 

@@ -69,7 +69,7 @@ func (w *World) applyFilters(from, to int, message any) bool {
 		if !f.receivers[from].Has(to) || w.kinds.of(message) != f.kind {
 			continue
 		}
-		w.Tally.noteLateEffect(f.event, f.verb)
+		w.Tally.noteLateEffect(f.event, f.verb, step.Crash{})
 		w.withhold(f.verb, from, to, w.copyMessage(message))
 		return true
 	}

@@ -108,7 +108,7 @@ func (m *machine) cancelCrash() bool {
 // crashAsPlanned carries out the planned crash.
 func (m *machine) crashAsPlanned() {
 	crash := m.planned
-	m.w.Tally.noteLateEffect(m.plannedBy, step.Kill)
+	m.w.Tally.noteLateEffect(m.plannedBy, step.Kill, crash)
 	m.cancelCrash()
 	m.crashIsDue = false
 	m.crash(crash)

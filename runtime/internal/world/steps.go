@@ -33,7 +33,7 @@ func (w *World) playStep(s step.Step) {
 	if !hadEffect {
 		w.Tally.Idle = append(w.Tally.Idle, event)
 	} else if s.Needs(w.spec.Nodes) != 0 { // the step is a fault
-		w.Tally.Faults[s.Verb]++
+		w.Tally.noteFault(s.Verb, s.Crash)
 	}
 	if s.Ends {
 		w.scheduleEnd(&s)

@@ -29,6 +29,8 @@ type Tally struct {
 	Checks   []string        // the checks that nodes have made through their Env, as keys of ijon.ViolationKey
 	Hash     uint64          // a hash of which node has done what, and when
 
+	PowerCuts int // the crashes among Faults[step.Kill] that a scenario calls "powercut"
+
 	RecoveryHasAsked bool // the recovery has called an operation
 }
 
@@ -101,9 +103,17 @@ func (t *Tally) noteTask(m *machine, kind taskKind, from int) {
 
 // noteLateEffect notes that an earlier step is no longer idle. For example, the call for which its crash has waited has
 // come.
-func (t *Tally) noteLateEffect(event int, verb step.Verb) {
+func (t *Tally) noteLateEffect(event int, verb step.Verb, crash step.Crash) {
 	if i, wasIdle := slices.BinarySearch(t.Idle, event); wasIdle {
 		t.Idle = slices.Delete(t.Idle, i, i+1)
-		t.Faults[verb]++
+		t.noteFault(verb, crash)
+	}
+}
+
+// noteFault counts a fault that has had an effect. The crash matters only for step.Kill.
+func (t *Tally) noteFault(verb step.Verb, crash step.Crash) {
+	t.Faults[verb]++
+	if verb == step.Kill && crash.Loses != step.LosesNothing {
+		t.PowerCuts++
 	}
 }
