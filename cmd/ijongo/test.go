@@ -195,7 +195,7 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, replays bool, std
 		return err
 	}
 	if isHarness {
-		c.Logf("this coverage is of ordinary tests alone, without clusters and their scenarios (ijongo cover reports that of a search)")
+		c.Logf("this coverage is of ordinary tests alone, without scenarios (ijongo cover reports the coverage of a search)")
 	}
 	if err := f.gates.pass(r.Profile, stderr); err != nil {
 		return err
