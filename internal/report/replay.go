@@ -72,10 +72,8 @@ func Changes(s *scenario.Scenario, v *judge.Verdict) (lines []string) {
 // Verdict says what the runs have shown.
 func Verdict(s *scenario.Scenario, v *judge.Verdict) string {
 	switch {
-	case v.Result == judge.Fixed && s.OfNodes && (v.Remark != "" || len(s.States()) == 0): // no step waits for a trigger as written
-		return fmt.Sprintf("passes with %s; %s\n", plural.Of(v.Tried, "seed"), failedBefore(s)) + remarks(v) + Caveat(v.Workloads, v.Tried)
 	case v.Result == judge.Fixed:
-		return fmt.Sprintf("passes with %s, of which %d took all steps; %s\n", plural.Of(v.Tried, "seed"), v.Effective, failedBefore(s)) + remarks(v) + Caveat(v.Workloads, v.Tried)
+		return describePass(s, v) + remarks(v) + Caveat(v.Workloads, v.Tried)
 	case v.Result == judge.FailsOtherwise:
 		return fmt.Sprintf("fails with seed %d, but not with %q: none of %s did\n", v.Seed, s.Expect, plural.Of(v.Tried, "seed"))
 	case v.Variant != nil && v.Why != "":
@@ -88,6 +86,20 @@ func Verdict(s *scenario.Scenario, v *judge.Verdict) string {
 		return "fails in the very run that was recorded\n"
 	}
 	return fmt.Sprintf("fails with seed %d\n", v.Seed)
+}
+
+// describePass says which runs a passing scenario has had.
+func describePass(s *scenario.Scenario, v *judge.Verdict) string {
+	text := "passes with " + plural.Of(v.Seeds(), "seed")
+	waitsAsWritten := v.Remark == "" && len(s.States()) > 0
+	if !s.OfNodes || waitsAsWritten {
+		text += fmt.Sprintf(", of which %d took all steps", v.Effective)
+	}
+	text += "; " + failedBefore(s) + "\n"
+	if v.NeighborRuns > 0 {
+		text += plural.Of(v.NeighborRuns, "more run") + " with slightly changed steps did not show the failure either\n"
+	}
+	return text
 }
 
 // remarks returns the lines that say where a pass has departed from the steps, or may have.
@@ -162,7 +174,7 @@ func Release(r *stored.Release) (result, detail string) {
 	case r.Result == judge.FailsOtherwise:
 		return "fails in another way", key
 	case r.Result == judge.Fixed && r.Scenario:
-		return "passes with " + plural.Of(r.Tried, "seed"), ""
+		return "passes with " + plural.Of(r.Seeds(), "seed"), ""
 	case r.Result == judge.Fixed:
 		return "passes", fmt.Sprintf(", as do %s and %s", plural.Of(r.Tried-1, "similar run"), plural.Of(r.Random, "random run"))
 	case r.Random > 0:

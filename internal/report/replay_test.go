@@ -7,6 +7,7 @@ import (
 	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 func TestRelease(t *testing.T) {
@@ -27,5 +28,18 @@ func TestRelease(t *testing.T) {
 		if result, detail := Release(&r); result+detail != want {
 			t.Errorf("got %q, want %q", result+detail, want)
 		}
+	}
+}
+
+func TestNeighborsAreNotCountedAsSeeds(t *testing.T) {
+	s, err := scenario.Parse([]byte("ijongo scenario 2\nwhen elected: kill it\nexpect lost\nfails 100 of 100\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := Verdict(s, &judge.Verdict{Result: judge.Fixed, Tried: 201, Effective: 50, NeighborRuns: 150})
+	const want = "passes with 51 seeds, of which 50 took all steps; before, it failed with 100 of 100\n" +
+		"150 more runs with slightly changed steps did not show the failure either\n"
+	if got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -144,7 +144,7 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 		return v.Outcome, in.errorf("%s fails with %q, and never as it expects (correct its line expect)", in.Path, v.Outcome.Key)
 	}
 	if v.Result != judge.Fails {
-		return v.Outcome, cmp.Or(in.Inconclusive(v), in.errorf("%s does not fail as it expects, with %s (ijongo replay -seeds N tries more)", in.Path, plural.Of(v.Tried, "seed")))
+		return v.Outcome, cmp.Or(in.Inconclusive(v), in.errorf("%s does not fail as it expects, with %s (ijongo replay -seeds N tries more)", in.Path, plural.Of(v.Seeds(), "seed")))
 	}
 	if v.Variant != nil {
 		in.Target.Logf("the scenario does not fail as written, but fails %s", v.Variant.How)

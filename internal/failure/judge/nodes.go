@@ -54,6 +54,7 @@ func (j Judge) counted(ctx context.Context, inputs [][]byte, v *Verdict) iter.Se
 	return func(yield func(wire.Outcome, error) bool) {
 		for o, err := range j.Each(ctx, slices.Values(inputs), false) {
 			v.count(o)
+			v.NeighborRuns++
 			if !yield(o, err) {
 				return
 			}

@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -33,8 +34,28 @@ func TestOtherWaits(t *testing.T) {
 			t.Errorf("%s: got %+v, %v; want result %d", test.name, v, err, test.want)
 		case v.Result == Fixed && v.Tried != 201:
 			t.Errorf("%s: %d runs, want 201", test.name, v.Tried)
+		case v.Result == Fixed && (v.Seeds() != 51 || v.NeighborRuns != 150):
+			t.Errorf("%s: %d seeds and %d runs of neighbors, want 51 and 150", test.name, v.Seeds(), v.NeighborRuns)
 		case v.Result == Fails && m.run(parse(string(v.Variant.Format()))).Key != test.key:
 			t.Errorf("%s: the reported scenario passes:\n%s", test.name, v.Variant.Format())
 		}
+	}
+}
+
+func TestFailureThatNowNeedsMoreOperations(t *testing.T) {
+	s := parse("ijongo scenario 2\ndo write on a\nafter 1s: lose a to b\nafter 2s: do write on b\nexpect lost\nfails 100 of 100\n")
+	m := &model{run: func(s *scenario.Scenario) wire.Outcome {
+		if strings.Count(string(s.Format()), "do write") == 4 {
+			return outcome("lost")
+		}
+		return idle()
+	}}
+	v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: s}, 200)
+	if err != nil || v.Result != Fails {
+		t.Fatalf("got %+v, %v; want a failure", v, err)
+	}
+	const want = "do write on a\ndo write on a\nafter 1s: lose a to b\nafter 2s: do write on b\ndo write on b\n"
+	if got := string(v.Variant.Format()); !strings.Contains(got, want) || v.Variant.How != "with each operation twice" {
+		t.Errorf("it fails %s:\n%s\nwant the steps\n%s", v.Variant.How, got, want)
 	}
 }

@@ -45,6 +45,8 @@ type Verdict struct {
 	Remark  string            // if Fixed: why, although no run has taken the steps as written
 	Missed  *scenario.Trigger // if no run has taken all steps: the furthest trigger that has not come
 
+	NeighborRuns int // for nodes: the runs in Tried that had changed steps; Effective does not count them
+
 	CheckIsGone bool // if Inapplicable: no seed could fail as expected
 
 	Doubtful []wire.Idle // the steps without recorded effects that may have lost theirs, in every run that passed
@@ -76,6 +78,10 @@ func OfRun(o wire.Outcome, key string) *Verdict {
 
 // Failed reports whether a run has failed in a way that nobody has accepted.
 func (r Result) Failed() bool { return r == Fails || r == FailsOtherwise }
+
+// Seeds returns with how many seeds a scenario has run. The neighbors of a scenario of nodes do not count, because
+// most of them keep its seed.
+func (v *Verdict) Seeds() int { return v.Tried - v.NeighborRuns }
 
 // lacksTrigger reports whether a scenario no longer applies because a trigger has not come.
 func (v *Verdict) lacksTrigger() bool { return v.Result == Inapplicable && v.Missed != nil }

@@ -175,3 +175,17 @@ func takeOneMore(i int, a scenario.Action) change {
 	a.Met = "" // the further message may be of any kind
 	return change{how: "a repeated step", apply: func(t *trial) { t.insertAction(i, a) }}
 }
+
+func isOperation(s scenario.Step) bool { return s.Verb == scenario.Do }
+
+// repeatOperations calls each operation twice. A shrunk scenario has just enough operations for its failure, so it has
+// too few after an edit that enlarges a packet, a batch or a buffer.
+func repeatOperations() change {
+	return change{how: "each operation twice", speculative: true, apply: func(t *trial) {
+		for i := len(t.Steps) - 1; i >= 0 && len(t.Steps) < scenario.MaxNodeSteps; i-- {
+			if isOperation(t.Steps[i]) {
+				t.insertAction(i, t.Steps[i].Action)
+			}
+		}
+	}}
+}

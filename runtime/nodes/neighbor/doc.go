@@ -3,8 +3,9 @@
 // Package neighbor looks for the failure of a scenario of nodes after an edit of the code may have moved it. The
 // ijongo command and plain go test share it, so that they agree. Harnesses do not need it.
 //
-// A neighbor has the faults and operations of its scenario, at other times, calls, visits or nodes. A new search would
-// find more, but also any other bug that fails the same check, and so would keep a fixed scenario failing.
+// A neighbor has the faults and operations of its scenario, at other times, calls, visits or nodes. One neighbor calls
+// each operation twice. A new search would find more, but also any other bug that fails the same check, and so would
+// keep a fixed scenario failing.
 //
 // If steps have lost their effect, the search goes on from the neighbor that has lost least. So it can follow several
 // edits, such as a later start and a further sync.

@@ -5,6 +5,7 @@ package neighbor
 import (
 	"iter"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -109,6 +110,7 @@ func (config Search) Run() (Result, error) {
 	s.written = &trial{Scenario: s.Scenario.WithRelativeCues()}
 	s.learn(s.written, s.Own)
 	s.adopt(s.written)
+	lastBatch := s.reserveLastBatch()
 	for s.Failed == nil && !s.hung {
 		if s.sendsKnownFor != s.best {
 			if err := s.findSends(); err != nil {
@@ -118,6 +120,10 @@ func (config Search) Run() (Result, error) {
 		}
 		batch := s.nextBatch()
 		if len(batch) == 0 {
+			batch = lastBatch
+			lastBatch = nil
+		}
+		if len(batch) == 0 {
 			err := s.conclude()
 			return s.Result, err
 		}
@@ -126,6 +132,17 @@ func (config Search) Run() (Result, error) {
 		}
 	}
 	return s.Result, nil
+}
+
+// reserveLastBatch sets a run aside for the neighbor with repeated operations, which comes last because it differs
+// most. It returns nil if all runs are needed for nearer neighbors, or to restore lost effects.
+func (s *search) reserveLastBatch() []*trial {
+	canSpareRun := s.Taken && s.runsLeft > batchSize
+	if !canSpareRun || !slices.ContainsFunc(s.written.Steps, isOperation) {
+		return nil
+	}
+	s.runsLeft--
+	return []*trial{s.written.with(repeatOperations())}
 }
 
 // adopt makes t the best trial, and puts its neighbors at the front of the queues.
