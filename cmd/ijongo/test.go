@@ -8,6 +8,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -121,24 +122,45 @@ func (f *testFlags) coverAndReplay(ctx context.Context, a *gotest.Args, r *regre
 	if err != nil {
 		return err
 	}
+	var mistakes error
 	if done {
 		tested = refuseMisspelled(a.Rest)
 	} else if len(a.Packages) > 0 {
 		env := goenv.From(ctx).With(abi.EnvScenarios+"=1", fuzzargs.EnvSaved+"=skip") // the replays judge what go test cannot
-		tested = f.cover(env.Context(ctx), a, len(r.tests) > 0, stdout, stderr)
+		mistakes = collectMistakes(func(setting string) {
+			tested = f.cover(env.With(setting).Context(ctx), a, len(r.tests) > 0, stdout, stderr)
+		})
 	} else if f.gates != (gates{}) {
 		tested = errors.New("ijongo test: in another module no coverage is measured (run the command there, or leave out -fail-under and -fail-lost)")
 	} else {
 		tested = refuseMisspelled(a.Rest)
 	}
 	if tested != nil && !isFailure(tested) {
-		return tested
+		return errors.Join(tested, mistakes)
 	}
+	r.testsFailed = tested != nil
+	tested = errors.Join(tested, mistakes)
 	if a.JSON {
 		return cmp.Or(r.replay(ctx, io.Discard), r.replays.Test2JSON(stdout), tested)
 	}
-	r.testsFailed = tested != nil
 	return cmp.Or(r.replay(ctx, stdout), r.summarize(stdout), tested)
+}
+
+// collectMistakes calls test with a setting for the environment of go test. It returns the mistakes that harnesses
+// of nodes have reported meanwhile, as an error with exit code 2.
+func collectMistakes(test func(setting string)) error {
+	file, err := os.CreateTemp("", "ijongo-mistakes-")
+	if err != nil {
+		return err
+	}
+	defer os.Remove(file.Name())
+	defer file.Close()
+	test(fuzzargs.EnvMistakes + "=" + file.Name())
+	text, err := io.ReadAll(file)
+	if err != nil || len(text) == 0 {
+		return err
+	}
+	return &exitError{Code: 2, Msg: "ijongo test: " + strings.TrimSpace(string(text))}
 }
 
 // checkBundle refuses what a bundle cannot do.

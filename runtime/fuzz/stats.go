@@ -5,8 +5,8 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/background"
 	"github.com/ijongo/ijongo/runtime/internal/counts"
-	"github.com/ijongo/ijongo/runtime/internal/draw"
 	"github.com/ijongo/ijongo/runtime/internal/posix"
 )
 
@@ -143,7 +143,7 @@ func (w *worker) report() *wire.Stats {
 	}
 	report.Unstable = append(report.Unstable, unstable...)
 	if w.run.executor == nil { // in a cluster, the simulator makes them deterministic
-		report.Hazards = draw.Causes()
+		report.Hazards = background.Causes(len(report.Unstable) > 0)
 	}
 	w.driver.describe(&report)
 	return &report

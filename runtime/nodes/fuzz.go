@@ -21,6 +21,7 @@ import (
 func Fuzz[N Node[M], M any](f *testing.F, describe func(*Cluster[N, M])) {
 	h, err := world.NewHarness(describerOf(describe), spec.ParseChoices(os.Getenv(wire.EnvSet)))
 	if err != nil {
+		target.HandOver(f, err)
 		fuzz.Refuse(f, err)
 	}
 	target.Fuzz(f, world.New(h))

@@ -5,6 +5,7 @@ package seeded
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/background"
 	"github.com/ijongo/ijongo/runtime/internal/draw"
 )
 
@@ -21,7 +22,10 @@ func (p *Place) Now() time.Time {
 
 // Since replaces time.Since.
 func (p *Place) Since(t time.Time) time.Duration {
-	if !draw.KeepsTime() {
+	if draw.Scheduled() {
+		return p.Time(time.Now()).Sub(t)
+	}
+	if !draw.On() {
 		return time.Since(t)
 	}
 	return p.stream.Now().Sub(p.fromReal(t))
@@ -29,7 +33,10 @@ func (p *Place) Since(t time.Time) time.Duration {
 
 // Until replaces time.Until.
 func (p *Place) Until(t time.Time) time.Duration {
-	if !draw.KeepsTime() {
+	if draw.Scheduled() {
+		return p.Time(t).Sub(time.Now())
+	}
+	if !draw.On() {
 		return time.Until(t)
 	}
 	return p.fromReal(t).Sub(p.stream.Now())
@@ -38,6 +45,10 @@ func (p *Place) Until(t time.Time) time.Duration {
 // fromReal converts a time of the real clock to the run's clock. If the result does not follow from the input, it
 // reports the place as a cause of nondeterminism.
 func (p *Place) fromReal(t time.Time) time.Time {
+	// Under the scheduler the real clock cannot be read, so only a monotonic reading shows that a time is real.
+	if draw.Scheduled() && t == t.Round(0) {
+		return t
+	}
 	own, deterministic := draw.FromReal(t)
 	if !deterministic {
 		p.cause.Ran()
@@ -61,7 +72,7 @@ func (i instant) Compare(u time.Time) int       { return time.Time.Compare(i.onO
 
 // onOneClock returns i.t and u. If only one of them is from the run's clock, it converts the other.
 func (i instant) onOneClock(u time.Time) (time.Time, time.Time) {
-	if !draw.KeepsTime() || draw.IsOwn(i.t) == draw.IsOwn(u) {
+	if !draw.On() || draw.IsOwn(i.t) == draw.IsOwn(u) {
 		return i.t, u
 	}
 	return i.place.fromReal(i.t), i.place.fromReal(u)
@@ -69,15 +80,17 @@ func (i instant) onOneClock(u time.Time) (time.Time, time.Time) {
 
 // Timer notes that the code under test sets a real timer, and returns its duration d unchanged.
 func (*Place) Timer(d time.Duration) time.Duration {
-	draw.Timer(d)
+	if !background.IsExcluded() {
+		draw.Timer(d)
+	}
 	return d
 }
 
 // Deadline returns the real time for a timer that is to fire at t.
-func (*Place) Deadline(t time.Time) time.Time {
+func (p *Place) Deadline(t time.Time) time.Time {
 	if draw.KeepsTime() {
 		t = draw.ToReal(t)
-		draw.Timer(time.Until(t))
+		p.Timer(time.Until(t))
 	}
 	return t
 }

@@ -6,6 +6,7 @@ import (
 	mathrand "math/rand"
 	"math/rand/v2"
 
+	"github.com/ijongo/ijongo/runtime/internal/background"
 	"github.com/ijongo/ijongo/runtime/internal/draw"
 )
 
@@ -17,6 +18,9 @@ type Place struct {
 	rand1  *mathrand.Rand
 	rand2  *rand.Rand
 }
+
+// Concurrent marks a statement that stays as it is, and starts a goroutine, sets a timer or selects.
+type Concurrent = background.Place
 
 // NewPlace returns the place at a position. Its stream depends on the key and not on the position, which
 // changes with every edit.

@@ -20,7 +20,7 @@ type Hazard struct {
 	// Doubtful hazards are mostly harmless. They are named only if runs are seen to differ.
 	Doubtful bool
 
-	// method is the method of the runtime's Cause that is called when the code runs; "" means Ran.
+	// method is the method of seeded.Concurrent that is called when the code runs; "" means Ran.
 	// Starts and Selects are for hazards that do not apply to nodes with goroutines.
 	method string
 }

@@ -106,9 +106,13 @@ func (p *Package) place(pos token.Pos, function, kind string) string {
 // nodes around it, from the outermost on. The text that it adds compiles with any version of Go.
 func (p *Package) Mark(f File, n ast.Node, parents []ast.Node) { p.markWith("Ran", f, n, parents) }
 
-// markWith is like Mark, with another method of the runtime's Cause.
+// markWith is like Mark, with any method of seeded.Concurrent.
 func (p *Package) markWith(method string, f File, n ast.Node, parents []ast.Node) {
-	cause := p.declareNext(fmt.Sprintf("var NAME = ijongo_runtime.Cause{Pos: %q}", p.At(n.Pos())))
+	value := fmt.Sprintf("ijongo_runtime.Cause{Pos: %q}", p.At(n.Pos()))
+	if method != "Ran" {
+		value = "ijongo_seeded.Concurrent{Cause: " + value + "}"
+	}
+	cause := p.declareNext("var NAME = " + value)
 	for _, parent := range slices.Backward(parents) {
 		stmt, ok := n.(ast.Stmt)
 		if ok && !isClause(stmt) && slices.Contains(annot.Statements(parent), stmt) {

@@ -10,6 +10,10 @@ import (
 // the inputs that it cannot judge.
 const EnvSaved = "IJONGO_SAVED"
 
+// EnvMistakes names the environment variable in which ijongo test passes the path of a file. A harness of nodes
+// appends its mistakes to the file, because the exit code of go test does not tell them from failures.
+const EnvMistakes = "IJONGO_MISTAKES"
+
 // A Note says how a saved input has to be judged. It is a comment after the last value of a file in Go's corpus
 // format, where go test ignores it:
 //

@@ -61,11 +61,30 @@ func (g *goTest) run(t *testing.T, seed []byte) {
 func (g *goTest) play(t *testing.T, input []byte, advice string) {
 	var o run.Outcome
 	if err := g.Run(input, &o); err != nil {
+		HandOver(t, err)
 		fuzz.Fatal(t, err.Error())
 	}
 	if f := o.Failure; f != nil {
 		fuzz.Fatal(t, violationText(f)+advice)
 	}
+}
+
+// HandOver gives a mistake of the harness to ijongo test, which reports it, and skips the test. It returns only if
+// ijongo test is not running the test.
+func HandOver(t testing.TB, mistake error) {
+	path := os.Getenv(args.EnvMistakes)
+	if path == "" {
+		return
+	}
+	file, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND, 0)
+	if err == nil {
+		_, err = fmt.Fprintf(file, "%s: %v\n", t.Name(), mistake)
+		err = errors.Join(err, file.Close())
+	}
+	if err != nil {
+		fuzz.Fatal(t, errors.Join(mistake, err).Error())
+	}
+	t.Skip(mistake)
 }
 
 // replay tests a saved scenario. The test also fails if this build could not have shown the scenario's bug.

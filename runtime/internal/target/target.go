@@ -8,6 +8,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/background"
 	"github.com/ijongo/ijongo/runtime/internal/run"
 	"github.com/ijongo/ijongo/runtime/internal/step"
 	"github.com/ijongo/ijongo/runtime/internal/strike"
@@ -56,6 +57,7 @@ func Fuzz(f *testing.F, w *world.World) {
 	// A searching world excuses nodes that never make progress. In mutation testing that would hide the planted bug.
 	testsMutant := config.Mutant != 0
 	w.Searching = config.Mode == wire.Search && !testsMutant
+	f.Cleanup(background.Exclude())
 	t := New(f.Name(), w)
 	ijon.Schedule(t.layout)
 	tests := &goTest{Target: t, f: f}
