@@ -21,10 +21,10 @@ const (
 
 // These are values of [Variant.How].
 const (
-	atAnotherPlace   = "at a neighboring place"
-	atLaterVisit     = "at a later visit"
-	withLongerFaults = "with a longer fault"
-	ifFromReadiness  = "if its times count from readiness"
+	labelOtherPlace    = "at a neighboring place"
+	labelLaterVisit    = "at a later visit"
+	labelLongerFault   = "with a longer fault"
+	labelFromReadiness = "if its times count from readiness"
 )
 
 // hasVariants reports whether s has steps to vary, and an expected failure to look for.
@@ -86,7 +86,7 @@ func (j Judge) tryCluster(ctx context.Context, s *scenario.Scenario, v *Verdict,
 		return f.tryNeighbors(ctx, s, v, max(unspent, extraRuns(n)))
 	case mayRewrite && passes && len(v.Doubtful) > 0:
 		// Even a small budget must rule out that the scenario passes only because the servers now start later.
-		later := variantsOf(ifFromReadiness, fromReadiness(s, v.Outcome.Played)...)
+		later := variantsOf(labelFromReadiness, fromReadiness(s, v.Outcome.Played)...)
 		return j.tryVariants(ctx, s, withSeeds(later, v, len(later)), v)
 	}
 	return nil

@@ -303,7 +303,7 @@ func (f *follower) replacements(n int) []Variant {
 		}
 		all = all[:min(len(all), n)]
 	}
-	variants := variantsOf(atAnotherPlace, all...)
+	variants := variantsOf(labelOtherPlace, all...)
 	if !canPass {
 		return variants
 	}
@@ -320,7 +320,7 @@ func (f *follower) lookalikes() (all []Variant) {
 	for _, m := range slices.Backward(f.moves) {
 		_, rest := m.alternatives()
 		for _, t := range rest[:min(len(rest), most)] {
-			all = append(all, Variant{Scenario: edit.Recued(f.scenario, m.step, t), How: atAnotherPlace})
+			all = append(all, Variant{Scenario: edit.Recued(f.scenario, m.step, t), How: labelOtherPlace})
 		}
 	}
 	return all

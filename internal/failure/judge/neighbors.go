@@ -18,6 +18,7 @@ import (
 // likeliest to fail come first, and the kinds of neighbor take turns so that no kind uses up the runs.
 func (f *follower) neighbors(ctx context.Context, p *wire.Played) ([]Variant, error) {
 	s := f.scenario
+	// These variants move a step next to its old place, or to a moment when the code at its trigger has work to do.
 	nearby, whileBusy, err := f.otherPlaces(ctx)
 	if err != nil {
 		return nil, err
@@ -25,16 +26,11 @@ func (f *follower) neighbors(ctx context.Context, p *wire.Played) ([]Variant, er
 	bestNearby, restNearby := splitBest(nearby)
 	bestLookalikes, restLookalikes := splitBest(f.lookalikes()) // places that resemble a trigger that no longer comes
 
-	// First come the same steps, adapted to changes in the start-up time, the files and the machines.
-	adapted := slices.Concat(
-		variantsOf(ifFromReadiness, fromReadiness(s, p)...),
-		variantsOf("if its times count from the start", fromStart(s, p)...),
-		variantsOf("if its power cut hits all files", withAnyFile(s)),
-		variantsOf("if its faults also hit the links of new machines", withNewMachines(s, p)...),
-	)
-	// Then come the best guesses of where an edit has moved the bug, and longer faults in case a timeout has grown.
+	// After the adapted steps come the best guesses of where an edit has moved the bug, and then longer faults in case
+	// a timeout has grown.
+	adapted := adaptedToHarness(s, p)
 	likely := inTurns(bestNearby, bestLookalikes, otherPackets(s, p))
-	longer := variantsOf(withLongerFaults, longestFaults(s, p))
+	longer := variantsOf(labelLongerFault, longestFaults(s, p))
 
 	// All other guesses share the remaining runs.
 	visits := inTurns(otherVisits(s), laterVisits(s))
@@ -42,6 +38,16 @@ func (f *follower) neighbors(ctx context.Context, p *wire.Played) ([]Variant, er
 
 	all := withoutDuplicates(s, slices.Concat(adapted, likely, longer, unlikely))
 	return append(all, Variant{Scenario: s, How: "with another seed"}), nil
+}
+
+// adaptedToHarness returns the same steps, adapted to changes in the start-up time, the files and the machines.
+func adaptedToHarness(s *scenario.Scenario, p *wire.Played) []Variant {
+	return slices.Concat(
+		variantsOf(labelFromReadiness, fromReadiness(s, p)...),
+		variantsOf("if its times count from the start", fromStart(s, p)...),
+		variantsOf("if its power cut hits all files", withAnyFile(s)),
+		variantsOf("if its faults also hit the links of new machines", withNewMachines(s, p)...),
+	)
 }
 
 // splitBest splits a list that is sorted by likelihood into its first three variants and the rest.
@@ -80,7 +86,7 @@ func stepsToVary(s *scenario.Scenario, isEligible func(step int) bool) (steps []
 func laterVisits(s *scenario.Scenario) (all []Variant) {
 	if slices.ContainsFunc(s.Steps, edit.Triggered) {
 		for _, wait := range []time.Duration{12 * time.Second, 5 * time.Second, 25 * time.Second} {
-			all = append(all, Variant{Scenario: edit.Postponed(s, wait), How: atLaterVisit})
+			all = append(all, Variant{Scenario: edit.Postponed(s, wait), How: labelLaterVisit})
 		}
 	}
 	return all
@@ -94,11 +100,19 @@ func otherPackets(s *scenario.Scenario, p *wire.Played) []Variant {
 	}
 	shifted := func(by int) *scenario.Scenario { return edit.Renumbered(s, func(n int) int { return n + by }) }
 	// If the protocol now sends two packets for each former packet, packet n has become 2n or 2n-1.
-	doubled := func(less int) *scenario.Scenario { return edit.Renumbered(s, func(n int) int { return 2*n - less }) }
-	return inTurns(
-		variantsOf("with other late packets", shifted(1), edit.WithJitter(s), shifted(-1), doubled(0), edit.WithSlowLinks(s), shifted(2), doubled(1)),
-		variantsOf("with longer delays of packets", edit.WithLaterPackets(s, 2), edit.WithLaterPackets(s, 8)),
+	secondOfPair := func(n int) int { return 2 * n }
+	firstOfPair := func(n int) int { return 2*n - 1 }
+	others := variantsOf("with other late packets",
+		shifted(1),
+		edit.WithJitter(s),
+		shifted(-1),
+		edit.Renumbered(s, secondOfPair),
+		edit.WithSlowLinks(s),
+		shifted(2),
+		edit.Renumbered(s, firstOfPair),
 	)
+	longer := variantsOf("with longer delays of packets", edit.WithLaterPackets(s, 2), edit.WithLaterPackets(s, 8))
+	return inTurns(others, longer)
 }
 
 // otherMachines returns variants that swap the victim of the last fault with each other server. The clients may no
@@ -143,23 +157,36 @@ func lastVictim(s *scenario.Scenario) (victim string, ok bool) {
 // withNewMachines handles machines that were added to the harness after s was saved, and that could route around a
 // partition. It returns two scenarios, which add these machines to one or the other end of each faulty link.
 func withNewMachines(s *scenario.Scenario, p *wire.Played) []*scenario.Scenario {
-	added := slices.DeleteFunc(slices.Clone(p.Machines), func(name string) bool { return slices.Contains(s.Machines, name) })
+	var added []string
+	for _, name := range p.Machines {
+		if !slices.Contains(s.Machines, name) {
+			added = append(added, name)
+		}
+	}
 	if len(s.Machines) == 0 || len(added) == 0 || isHarsh(s, p) {
 		return nil
 	}
-	widen := func(step *scenario.Step, end *scenario.Target) {
-		for _, name := range added {
-			isOnLink := slices.Contains(step.Target.Names, name) || slices.Contains(step.Other.Names, name)
-			if end.Kind == scenario.Named && !isOnLink {
-				end.Names = append(slices.Clip(end.Names), name)
-			}
+	var linkSteps []int // the indexes of the steps that act on a link, whose ends are Target and Other
+	for _, i := range edit.Acting(s) {
+		if s.Steps[i].Other.Kind != scenario.None {
+			linkSteps = append(linkSteps, i)
 		}
 	}
-	links := slices.DeleteFunc(edit.Acting(s), func(i int) bool { return s.Steps[i].Other.Kind == scenario.None })
-	return []*scenario.Scenario{
-		edit.Steps(s, func(step *scenario.Step) { widen(step, &step.Other) }, links...),
-		edit.Steps(s, func(step *scenario.Step) { widen(step, &step.Target) }, links...),
+	widenOther := func(step *scenario.Step) { step.Other = widenedEnd(step.Other, step.Target, added) }
+	widenTarget := func(step *scenario.Step) { step.Target = widenedEnd(step.Target, step.Other, added) }
+	return []*scenario.Scenario{edit.Steps(s, widenOther, linkSteps...), edit.Steps(s, widenTarget, linkSteps...)}
+}
+
+// widenedEnd returns one end of a link, extended by the machines that neither end names yet. It changes only an end
+// that is a list of names.
+func widenedEnd(end, opposite scenario.Target, machines []string) scenario.Target {
+	for _, name := range machines {
+		isOnLink := slices.Contains(end.Names, name) || slices.Contains(opposite.Names, name)
+		if end.Kind == scenario.Named && !isOnLink {
+			end.Names = append(slices.Clip(end.Names), name)
+		}
 	}
+	return end
 }
 
 // isHarsh reports whether s destroys data, or has worse faults than the harness lets a search choose. The neighbors of
@@ -209,14 +236,16 @@ func fromReadiness(s *scenario.Scenario, p *wire.Played) []*scenario.Scenario {
 	if s.Ready != 0 || p.Ready == 0 {
 		return nil // s records the time already, or the servers never became ready in p
 	}
-	// A replay moves the steps by the difference between the actual and the recorded time of readiness. So record the
-	// earliest possible time. That is not 0, which means that no time is recorded.
+	// A replay delays the steps by the actual time of readiness minus the recorded time. If the record says that the
+	// servers were ready at once, the delay is their whole start-up. A Ready of 0 means "not recorded", so use 1ns.
 	const readyAtOnce = time.Nanosecond
 	shifted := s.Clone()
 	shifted.Ready = readyAtOnce
 
 	waiting, addsWait := withWaitsForReadiness(shifted)
-	if !addsWait && edit.Triggered(s.Steps[0]) { // no step depends on the time of the start
+	// A trigger in the first step holds up all later steps, so their times count from the trigger, not from the start.
+	beginsWithTrigger := edit.Triggered(s.Steps[0])
+	if beginsWithTrigger && !addsWait {
 		return nil
 	}
 	return []*scenario.Scenario{shifted, waiting}
@@ -231,9 +260,10 @@ func withWaitsForReadiness(s *scenario.Scenario) (c *scenario.Scenario, addsWait
 		if step.When != nil {
 			continue
 		}
-		allowsClause := step.Recordable()&scenario.WasReady != 0 // otherwise the text of the scenario omits it
+		// Every such step gets the flag, but it counts as a gain only if the step's text can show the clause.
+		showsClause := step.Recordable()&scenario.WasReady != 0
 		hadClause := step.Achieved&scenario.WasReady != 0
-		if allowsClause && !hadClause {
+		if showsClause && !hadClause {
 			addsWait = true
 		}
 		step.Achieved |= scenario.WasReady

@@ -64,7 +64,7 @@ func longOutageOf(s *scenario.Scenario, p *wire.Played) *longOutage {
 // tryOutage adds the run of a long outage to the verdict on s. If the harness sets no limit, a failure may be that of a
 // correct system whose lease has expired. As in a search, the verdict is then neither a failure nor a pass.
 func (j Judge) tryOutage(ctx context.Context, s *scenario.Scenario, outage *longOutage, v *Verdict) error {
-	variant := withSeeds(variantsOf(withLongerFaults, outage.Scenario), v, 1)[0]
+	variant := withSeeds(variantsOf(labelLongerFault, outage.Scenario), v, 1)[0]
 	o, err := j.Run(ctx, variant.Format(), false)
 	if err != nil {
 		return err

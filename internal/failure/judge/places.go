@@ -81,7 +81,7 @@ func movedTo(s *scenario.Scenario, i int, triggers []*scenario.Trigger) (all []V
 			// The call was chosen near the end of the step's delay. Keeping the delay would count it twice.
 			c.Steps[i].Delay = 0
 		}
-		all = append(all, Variant{Scenario: c, How: atAnotherPlace})
+		all = append(all, Variant{Scenario: c, How: labelOtherPlace})
 	}
 	return all
 }
@@ -90,8 +90,8 @@ func movedTo(s *scenario.Scenario, i int, triggers []*scenario.Trigger) (all []V
 // trigger. In the second, the step acts at the statement.
 func afterAndAt(s *scenario.Scenario, i int, statements []*scenario.Trigger) (all []Variant) {
 	for _, t := range statements {
-		after := Variant{Scenario: edit.WithWait(s, i, scenario.Step{When: t}), How: atLaterVisit}
-		at := Variant{Scenario: edit.Recued(s, i, t), How: atAnotherPlace}
+		after := Variant{Scenario: edit.WithWait(s, i, scenario.Step{When: t}), How: labelLaterVisit}
+		at := Variant{Scenario: edit.Recued(s, i, t), How: labelOtherPlace}
 		all = append(all, after, at)
 	}
 	return all

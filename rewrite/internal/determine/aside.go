@@ -13,19 +13,19 @@ import (
 // that logs. That code may draw random numbers, for example by ranging over a map, which would change the rest of
 // the run. This file puts it between calls of BeginAside and EndAside, where its draws do not affect the run.
 
-// quiet sets a statement aside if a "quiet" line of a sidecar makes it run only for a timeline.
-func (e *editor) quiet(s ast.Stmt) {
+// setAsideIfQuiet sets a statement aside if a "quiet" line of a sidecar makes it run only for a timeline.
+func (e *editor) setAsideIfQuiet(s ast.Stmt) {
 	if slices.Contains(e.Quiet, s) {
 		e.Insert(e.offset(s.Pos()), e.sharedPlace()+".BeginAside(); ")
 		e.InsertFirst(e.offset(s.End()), "; "+e.sharedPlace()+".EndAside()")
 	}
 }
 
-// ifTracing handles the two ways to guard logging:
+// setAsideIfTracing handles the two ways to guard logging:
 //
 //	if ijon.Tracing() { … }
 //	if !ijon.Tracing() { return }; …
-func (e *editor) ifTracing(s *ast.IfStmt) {
+func (e *editor) setAsideIfTracing(s *ast.IfStmt) {
 	if s.Else != nil {
 		return
 	}

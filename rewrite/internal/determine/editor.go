@@ -50,30 +50,36 @@ func (e *editor) visit(n ast.Node, parents []ast.Node) (descend bool) {
 	case *ast.RangeStmt:
 		e.rangeStmt(n)
 	case *ast.IndexExpr:
-		e.index(n)
+		e.editAssignedKey(n)
 	case *ast.CompositeLit:
-		e.literal(n)
+		e.editLiteralKeys(n)
 	case *ast.IfStmt:
-		e.ifTracing(n)
+		e.setAsideIfTracing(n)
 	case *ast.ExprStmt:
-		e.quiet(n)
+		e.setAsideIfQuiet(n)
 	case *ast.GoStmt:
-		e.mark(n, goroutine.named("go statement"))
+		e.markHazard(n, goroutine.named("go statement"))
 	case *ast.SelectStmt:
 		e.selectStmt(n)
 	case *ast.SelectorExpr:
-		if s := e.Info.Selections[n]; s != nil {
-			e.method(n, s)
-			return true
-		}
-		if !slices.Contains(e.Replaced, n) {
-			e.imported(n, e.Info.Uses[n.Sel])
-		}
-		return false
+		return e.visitSelector(n)
 	case *ast.Ident: // it may come from a dot import
-		e.imported(n, e.Info.Uses[n])
+		e.editImportedName(n, e.Info.Uses[n])
 	}
 	return true
+}
+
+// visitSelector handles x.f, which is either a field or method of x, or a name from the package x.
+func (e *editor) visitSelector(sel *ast.SelectorExpr) (descend bool) {
+	if fieldOrMethod := e.Info.Selections[sel]; fieldOrMethod != nil {
+		e.editMethodUse(sel, fieldOrMethod)
+		return true // x may need edits of its own
+	}
+	replacedBySidecar := slices.Contains(e.Replaced, sel)
+	if !replacedBySidecar {
+		e.editImportedName(sel, e.Info.Uses[sel.Sel])
+	}
+	return false // otherwise f would be edited again, as if it came from a dot import
 }
 
 func (e *editor) offset(pos token.Pos) int { return e.Tok.Offset(pos) }
@@ -124,22 +130,26 @@ func (e *editor) wrapOperand(x ast.Expr, function string) {
 	}
 }
 
-// newPlace declares a seeded.Place for the code at pos, and returns the name of the variable. If the runtime finds that
-// this code is still not deterministic, the user gets h as the explanation.
+// newPlace declares a seeded.Place that only the code at pos uses, and returns the name of the variable. The kind says
+// what that code is, such as "range" or "time.Now". If the runtime finds that the code is still not deterministic, the
+// user gets h as the explanation.
 func (e *editor) newPlace(pos token.Pos, kind string, h Hazard) string {
 	if h != noHazard {
 		e.Causes = append(e.Causes, Cause{e.At(pos), e.function, h})
 	}
-	return e.place(pos, e.function, kind)
+	return e.declarePlace(pos, e.function, kind)
 }
 
 // sharedPlace returns the name of the package's seeded.Place for calls that draw no random numbers.
+// The variable is declared on first use, with a generated name in place of NAME.
 func (e *editor) sharedPlace() string {
 	return e.declare("shared", `var NAME = ijongo_seeded.NewPlace(0, "")`)
 }
 
-// mark notes that the visited node is not deterministic.
-func (e *editor) mark(n ast.Node, h Hazard) {
+// markHazard handles a visited node that no edit can make deterministic. It records h as the explanation, and inserts
+// a call such as "ijongo_p3.Ran();" before the enclosing statement, so that the runtime learns when the node runs.
+func (e *editor) markHazard(n ast.Node, h Hazard) {
 	e.Causes = append(e.Causes, Cause{e.At(n.Pos()), e.function, h})
-	e.markWith(cmp.Or(h.method, "Ran"), e.File, n, e.parents)
+	methodToCall := cmp.Or(h.method, "Ran")
+	e.markWith(methodToCall, e.File, n, e.parents)
 }

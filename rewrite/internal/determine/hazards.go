@@ -93,7 +93,7 @@ func (e *editor) unreplaced(x ast.Expr, obj types.Object) {
 	if e.isHarmless(h) {
 		return
 	}
-	e.mark(x, h.named(types.ExprString(x)))
+	e.markHazard(x, h.named(types.ExprString(x)))
 	if call := e.callOf(x); call != nil && h == timer {
 		e.wrapTimerArguments(call)
 	}
@@ -155,7 +155,7 @@ func (e *editor) selectStmt(s *ast.SelectStmt) {
 		}
 	}
 	if cases > 1 {
-		e.mark(s, choice)
+		e.markHazard(s, choice)
 	}
 }
 
@@ -165,7 +165,7 @@ func (p *Package) MarkCgo(f File) {
 	for _, fn := range gocode.Funcs(f.AST) {
 		if len(fn.Body.List) > 0 {
 			e := &editor{Package: p, File: f, function: annot.FuncName(fn), parents: []ast.Node{fn.Body}}
-			e.mark(fn.Body.List[0], cgoFile.named(e.function))
+			e.markHazard(fn.Body.List[0], cgoFile.named(e.function))
 		}
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"golang.org/x/tools/go/types/typeutil"
 )
 
-// imported handles the use of a name, if it is a function or a variable of another package.
-func (e *editor) imported(x ast.Expr, obj types.Object) {
+// editImportedName handles the use of a name, if it is a function or a variable of another package.
+func (e *editor) editImportedName(x ast.Expr, obj types.Object) {
 	isTopLevel := obj != nil && obj.Pkg() != nil && obj.Parent() == obj.Pkg().Scope()
 	if !isTopLevel || obj.Pkg() == e.Types {
 		return

@@ -98,15 +98,15 @@ func mapsIn(t types.Type) (list []*types.Map) {
 	return list
 }
 
-// index handles the key in an assignment such as m[key] = v.
-func (e *editor) index(x *ast.IndexExpr) {
+// editAssignedKey handles the key in an assignment such as m[key] = v.
+func (e *editor) editAssignedKey(x *ast.IndexExpr) {
 	if e.isWritten(x) && isMap(e.Info.TypeOf(x.X)) {
 		e.insertedKey(x.Index)
 	}
 }
 
-// literal handles the keys of a map literal.
-func (e *editor) literal(lit *ast.CompositeLit) {
+// editLiteralKeys handles the keys of a map literal.
+func (e *editor) editLiteralKeys(lit *ast.CompositeLit) {
 	if !isMap(e.Info.TypeOf(lit)) {
 		return
 	}

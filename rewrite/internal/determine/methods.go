@@ -9,9 +9,9 @@ import (
 	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
-// method edits or marks the use of a method whose result depends on the order of a map or on the clock.
+// editMethodUse edits or marks the use of a method whose result depends on the order of a map or on the clock.
 // It leaves other selections alone. The strings such as "SyncMap" name methods of seeded.Place; see wrapReceiver.
-func (e *editor) method(sel *ast.SelectorExpr, s *types.Selection) {
+func (e *editor) editMethodUse(sel *ast.SelectorExpr, s *types.Selection) {
 	fn, ok := s.Obj().(*types.Func)
 	if !ok {
 		return
@@ -36,7 +36,7 @@ func (e *editor) method(sel *ast.SelectorExpr, s *types.Selection) {
 		if e.onlyIterates(sel) {
 			e.wrapIteration(sel, s, "Reflected")
 		} else {
-			e.mark(sel, realOrder.named(types.ExprString(sel)))
+			e.markHazard(sel, realOrder.named(types.ExprString(sel)))
 		}
 	case "(time.Time).Sub", "(time.Time).After", "(time.Time).Before", "(time.Time).Compare":
 		if !e.RealClock && e.canNameReceiver(s) {
@@ -68,7 +68,7 @@ func (e *editor) wrapIteration(sel *ast.SelectorExpr, s *types.Selection, wrappe
 	if e.canNameReceiver(s) {
 		e.wrapReceiver(sel, s, wrapper, equalKeys)
 	} else {
-		e.mark(sel, realOrder.named(types.ExprString(sel)))
+		e.markHazard(sel, realOrder.named(types.ExprString(sel)))
 	}
 }
 

@@ -88,10 +88,10 @@ func (p *Package) declareNext(text string) string {
 	return p.declare(strconv.Itoa(len(p.declarations)), text)
 }
 
-// place declares a seeded.Place, and returns its name. A saved input replays only while the keys of its places stay
-// the same. So the key does not depend on the line, but on what survives most changes of the source: the function,
+// declarePlace declares a seeded.Place, and returns its name. A saved input replays only while the keys of its places
+// stay the same. So the key does not depend on the line, but on what survives most changes of the source: the function,
 // the kind of place, and how many places of that kind precede it in the function.
-func (p *Package) place(pos token.Pos, function, kind string) string {
+func (p *Package) declarePlace(pos token.Pos, function, kind string) string {
 	if p.places == nil {
 		p.places = map[string]int{}
 	}

@@ -169,8 +169,8 @@ func (t *Timeline) usedNumbers() map[int]bool {
 	return numbers
 }
 
-// canCountFrom reports whether the numbers of the nodes may count from first. They may always count from 0, as the
-// network does, and never from below 0. A higher start must give each number an index within the network.
+// canCountFrom reports whether the numbers of the nodes may count from first. A negative first is rejected. Zero is
+// always accepted, since the network counts from 0. A positive first must give each number an index within the network.
 func (t *Timeline) canCountFrom(first int, numbers map[int]bool) bool {
 	if first == 0 {
 		return true
