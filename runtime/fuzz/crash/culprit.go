@@ -42,7 +42,7 @@ var helperModules = [...]string{
 const (
 	loggerVerbs = "panic dpanic fatal logpanic logfatal"
 	helperVerbs = loggerVerbs + " abort assert bug crash crit critical die fail invariant log must require throw unreachable"
-	checkVerbs  = "check ensure expect verify" // a method or a harness with such a name usually has checks of its own
+	verifyVerbs = "check ensure expect verify" // a method or a harness with such a name usually has checks of its own
 	qualifiers  = "f ln w _ 0 1 2 3 and be context ctx depth eq equal err error false if msg nil no not ok on panic that true unless"
 
 	helperPackages = " assert invariant invariants must require "
@@ -66,7 +66,7 @@ func (f Frame) isHelper() bool {
 	name := f.name()
 	isMethod := strings.Count(strings.TrimSuffix(f.lasting(), ".func"), ".") > 1 // as in "raft.Node.check"
 	hasOwnChecks := isMethod || strings.Contains(f.Pos, "_test.go:")
-	checksForCaller := isPhrase(name, checkVerbs) && !hasOwnChecks
+	checksForCaller := isPhrase(name, verifyVerbs) && !hasOwnChecks
 	inHelperPackage := strings.Contains(helperPackages, " "+path.Base(f.pkg())+" ")
 	return isPhrase(name, helperVerbs) || checksForCaller || inHelperPackage
 }
