@@ -136,7 +136,7 @@ func TestWhatNeedNotBeWritablePasses(t *testing.T) {
 
 func TestAnEarlierRuntimeWritesOnce(t *testing.T) {
 	defer func(required string) { defaults.Required = required }(defaults.Required)
-	defaults.Required = "v0.0.0-20270102215236-f66fe03ed8e5"
+	defaults.Required = "v0.0.0-20270102023346-c14fc5ba0c5f"
 	if failure := playGated(t, "register", refusing(nil), refusing(errReadOnly, "key2")); failure != "" {
 		t.Error(failure)
 	}

@@ -59,12 +59,11 @@ const (
 	StaleScenarios   Default = "stale scenarios"
 	RefusedReads     Default = "refused reads"
 
-	Determinism        Default = "determinism"
-	HarnessAnnotations Default = "harness annotations"
-	PlainTests         Default = "plain tests"
-	StrictScenarios    Default = "strict scenarios"
-	ShippedServers     Default = "shipped servers"
-
+	Determinism         Default = "determinism"
+	HarnessAnnotations  Default = "harness annotations"
+	PlainTests          Default = "plain tests"
+	StrictScenarios     Default = "strict scenarios"
+	ShippedServers      Default = "shipped servers"
 	Jitter              Default = "jitter"
 	ChecksBeforeCrashes Default = "checks before crashes"
 	WritableAgain       Default = "writable again"
@@ -80,7 +79,7 @@ const (
 	release3756d54 = "v0.0.0-20261229212339-3756d54b606f"
 	releaseBc3f1db = "v0.0.0-20261231133548-bc3f1db84fc1"
 	releaseC14fc5b = "v0.0.0-20270102023346-c14fc5ba0c5f"
-	releaseF66fe03 = "v0.0.0-20270102215236-f66fe03ed8e5"
+	releaseBcbc45f = "v0.0.0-20270103043254-bcbc45f77e27"
 )
 
 // A row describes a default.
@@ -140,12 +139,11 @@ var table = []row{
 	{Default: StrictScenarios, after: releaseC14fc5b, words: "an error in a search too if a scenario no longer applies, and for any check that is gone"},
 	{Default: PlainTests, after: releaseC14fc5b, words: "a failure if plain go test cannot judge a saved input", anyTarget: true},
 	{Default: ShippedServers, after: releaseC14fc5b, words: "the GODEBUG defaults and dependencies of the server's own module"},
-
-	{Default: Jitter, after: releaseF66fe03, words: "a delay of its own for each packet"},
-	{Default: ChecksBeforeCrashes, after: releaseF66fe03, words: "checks for deadlocks and stuck requests before a crash"},
-	{Default: WritableAgain, after: releaseF66fe03, words: "a check that all that was writable is writable after the faults"},
-	{Default: SentValues, after: releaseF66fe03, words: "comparisons of every value that a client has sent"},
-	{Default: NothingCompared, after: releaseF66fe03, words: "an error if a search has compared nothing"},
+	{Default: Jitter, after: releaseC14fc5b, words: "a delay of its own for each packet"},
+	{Default: ChecksBeforeCrashes, after: releaseC14fc5b, words: "checks for deadlocks and stuck requests before a crash"},
+	{Default: WritableAgain, after: releaseC14fc5b, words: "a check that all that was writable is writable after the faults"},
+	{Default: SentValues, after: releaseC14fc5b, words: "comparisons of every value that a client has sent"},
+	{Default: NothingCompared, after: releaseC14fc5b, words: "an error if a search has compared nothing"},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets

@@ -17,6 +17,7 @@ func TestOrder(t *testing.T) {
 	ascending := []string{
 		releaseB4a9dbf, "v0.0.0-20261226160128-e4f03505021a", release1b1ab79, "v0.0.0-20261229163240-39ab377dae75", release3756d54,
 		"v0.0.0-20261231110952-168117f006a9", releaseBc3f1db, "v0.0.0-20270102023345-717b8f69fd39", releaseC14fc5b,
+		"v0.0.0-20270103043254-946e989e0d1a", releaseBcbc45f,
 		"v0.0.1", "v0.1.0-rc.1", "v0.1.0", "v0.1.1-0.20270101000000-0123456789ab", "v0.1.1", "v0.9.0", "v0.10.0", "v1.0.0",
 	}
 	for i, a := range ascending {
@@ -29,7 +30,7 @@ func TestOrder(t *testing.T) {
 }
 
 func TestOn(t *testing.T) {
-	oneOfEachRelease := []Default{StopAndJoin, Outages, DeviceSync, SealedHost, Determinism, Jitter}
+	oneOfEachRelease := []Default{StopAndJoin, Outages, DeviceSync, SealedHost, Determinism}
 	for version, has := range map[string]int{
 		"v0.0.0-20261226010804-b4a9dbfd38e3": 0,
 		"v0.0.0-20261226160128-e4f03505021a": 1, // what 1b1ab79 pins
@@ -43,12 +44,12 @@ func TestOn(t *testing.T) {
 		"v0.0.0-20270102023345-717b8f69fd39": 4, // what c14fc5ba pins
 		"v0.0.0-20270102023346-c14fc5ba0c5f": 4,
 		"v0.0.0-20270102080000-0123456789ab": 5,
-		"v0.0.0-20270102215236-f66fe03ed8e5": 5,
-		"v0.0.0-20270102230000-0123456789ab": 6,
-		"v0.1.0":                             6,
-		"v0.0.0-00010101000000-000000000000": 6,
-		"v0.0.0":                             6,
-		"":                                   6,
+		"v0.0.0-20270103043254-946e989e0d1a": 5, // what bcbc45f7 pins
+		"v0.0.0-20270103043254-bcbc45f77e27": 5,
+		"v0.1.0":                             5,
+		"v0.0.0-00010101000000-000000000000": 5,
+		"v0.0.0":                             5,
+		"":                                   5,
 	} {
 		require(t, version)
 		for i, d := range oneOfEachRelease {
@@ -95,10 +96,14 @@ func TestTheManualHasEveryRow(t *testing.T) {
 		t.Fatal(err)
 	}
 	text := regexp.MustCompile("[`[]|\\]\\(.*?\\)").ReplaceAllString(string(manual), "") // without markup
+	releases := regexp.MustCompile(`The releases so far are .*`).FindString(text)
 	for _, r := range table {
 		commit := r.after[strings.LastIndexByte(r.after, '-')+1:]
 		if len(commit) == 12 {
 			commit = commit[:7]
+		}
+		if !strings.Contains(releases, " "+commit) {
+			t.Errorf("%q is added after %s, which docs/reference/compatibility.md does not list as a release", r.Default, commit)
 		}
 		if want := `\| ` + commit + `\w? \| ` + regexp.QuoteMeta(r.words); !regexp.MustCompile(want).MatchString(text) {
 			t.Errorf("docs/reference/compatibility.md has no row that begins with %q", want)
