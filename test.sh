@@ -5,8 +5,8 @@
 set -euo pipefail
 cd "$(dirname "$0")"
 
-stages=(format pin vet simulator tests)
-rest=(lint api platforms examples std race browser slow)
+stages=(format vet simulator tests)
+rest=(pin lint api platforms examples std race browser slow)
 named=(times extra found releases cross)
 # By default the other examples are only formatted.
 small=(dbft dependencies etcd-raft hashicorp-raft memberlist-nodes register small-raft)
@@ -35,7 +35,7 @@ stage_format() {
 	fi
 }
 
-# go install builds the command with the runtime that go.mod requires.
+# go install builds the command with the runtime that go.mod requires. Only what is pushed has to pass this.
 stage_pin() { go run ./internal/cmd/pin -check; }
 
 stage_vet() { go vet "$no_gc" "${all[@]}"; }

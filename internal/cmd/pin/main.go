@@ -2,14 +2,17 @@
 //
 // Usage, in the root of the repository:
 //
-//	go run ./internal/cmd/pin [-check | -m MESSAGE]
+//	go run ./internal/cmd/pin [-check]
 //
 // Go install ignores go.work and refuses a go.mod with replacements, so the command
 // is installed with the version of the runtime that go.mod names. Pin writes the
 // version of the last commit that changed the runtime to go.mod, and its hashes to
 // go.sum. Unlike go get it needs no network, so that commit need not be pushed yet.
 // A command that is built in the checkout reads the version from cmd/ijongo/pinned.txt.
-// Pin commits those three files. With -m it first commits what is staged, with that message.
+// Pin commits those three files.
+//
+// Run it once, after the last commit that you push. Until then go.work supplies the runtime
+// to all builds and tests in the checkout.
 //
 // With -check it changes nothing, and fails unless the required version has the
 // files that are checked out. That works without history too.
@@ -33,20 +36,19 @@ const (
 	versionFile   = "cmd/ijongo/pinned.txt"
 	license       = "LICENSE" // the go command adds that of the root to a nested module
 
-	advice = "stage the change, and commit it with go run ./internal/cmd/pin -m MESSAGE"
+	advice = "commit all changes, and run go run ./internal/cmd/pin"
 )
 
 func main() {
 	log.SetFlags(0)
 	log.SetPrefix("pin: ")
 	onlyCheck := flag.Bool("check", false, "change nothing, and fail if go.mod requires another runtime")
-	message := flag.String("m", "", "first commit what is staged, with this `message`")
 	flag.Parse()
-	if flag.NArg() > 0 || *onlyCheck && *message != "" {
+	if flag.NArg() > 0 {
 		flag.Usage()
 		os.Exit(2)
 	}
-	do := func() error { return commit(*message) }
+	do := commit
 	if *onlyCheck {
 		do = check
 	}
@@ -55,13 +57,8 @@ func main() {
 	}
 }
 
-// commit makes the commit of a change, if it has a message, and then the commit that requires its runtime.
-func commit(message string) error {
-	if message != "" {
-		if _, err := git("commit", "-m", message); err != nil {
-			return err
-		}
-	}
+// commit makes the commit that requires the runtime at HEAD, unless go.mod does so already.
+func commit() error {
 	if err := pin(); err != nil {
 		return err
 	}
