@@ -135,9 +135,9 @@ const (
 
 // partFunctions match the functions of each part. The standard library and ijongo's utilities count for their callers.
 var partFunctions = [inBackground]*regexp.Regexp{
-	inWorld:   regexp.MustCompile(`^github.com/ijongo/ijongo/runtime/(nodes|sim|internal/(world|step|target))\.`),
-	inCopies:  regexp.MustCompile(`^github.com/ijongo/ijongo/runtime/internal/deep\.\(\*Copier\)`),
-	inEngine:  regexp.MustCompile(`^github.com/ijongo/ijongo/runtime(\.|/fuzz|/seeded|/internal/(strike|states))`),
+	inWorld:   regexp.MustCompile(`^github.com/ijongo/ijongo/runtime/(nodes|sim|internal/nodes/(environment|course|runner))\.`),
+	inCopies:  regexp.MustCompile(`^github.com/ijongo/ijongo/runtime/internal/common/deep\.\(\*Copier\)`),
+	inEngine:  regexp.MustCompile(`^github.com/ijongo/ijongo/runtime(\.|/fuzz|/seeded|/internal/nodes/(strike|states))`),
 	inLibrary: regexp.MustCompile(`^(go.etcd.io|github.com/ijongo/ijongo/examples)/`),
 }
 

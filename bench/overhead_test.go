@@ -9,15 +9,15 @@ func TestDivideProfile(t *testing.T) {
 	times, total, err := divideProfile(`Type: cpu
 -----------+------
       10ms   runtime.mallocgc
-             github.com/ijongo/ijongo/runtime/internal/deep.(*Copier).Copy
-             github.com/ijongo/ijongo/runtime/internal/world.(*Process).Send
+             github.com/ijongo/ijongo/runtime/internal/common/deep.(*Copier).Copy
+             github.com/ijongo/ijongo/runtime/internal/nodes/environment.(*Process).Send
 -----------+------
-      20ms   github.com/ijongo/ijongo/runtime/internal/deep.Hash (inline)
-             github.com/ijongo/ijongo/runtime/internal/world.(*Process).Decide
+      20ms   github.com/ijongo/ijongo/runtime/internal/common/deep.Hash (inline)
+             github.com/ijongo/ijongo/runtime/internal/nodes/environment.(*Process).Decide
              github.com/ijongo/ijongo/examples/etcd-raft.(*node).apply
 -----------+------
       30ms   go.etcd.io/raft/v3.(*raft).Step
-             github.com/ijongo/ijongo/runtime/internal/world.(*Process).do
+             github.com/ijongo/ijongo/runtime/internal/nodes/environment.(*Process).do
 -----------+------
       40ms   runtime.gcBgMarkWorker
 -----------+------

@@ -96,7 +96,7 @@ var (
 	logFatal = regexp.MustCompile(`(?m)^log\.(\(\*Logger\)\.)?Fatal`)
 
 	// The calls by which the engine starts a run and sees its end.
-	engineCalls = regexp.MustCompile(`(?m)^(?:(?:reflect\..*\n\t.*\n)*github\.com/ijongo/ijongo/(?:runtime/(?:fuzz|sim|nodes|internal/(?:run|target|world|step|goroutines))|sim)\.|panic\().*\n\t.*\n?`)
+	engineCalls = regexp.MustCompile(`(?m)^(?:(?:reflect\..*\n\t.*\n)*github\.com/ijongo/ijongo/(?:runtime/(?:fuzz|sim|nodes|internal/common/run|internal/nodes/\w+)|sim)\.|panic\().*\n\t.*\n?`)
 	// What precedes the name of a file that is unchanged in the copy, and so has no line directive.
 	copyDir    = regexp.MustCompile(`(?m)^\t/.*/(?:build|slots/[-0-9a-f]+)/copy/(?:_ijongo/)?`)
 	callOffset = regexp.MustCompile(`(?m) \+0x[0-9a-fN]+$`)
@@ -107,7 +107,7 @@ var (
 	creator   = regexp.MustCompile(`(?m)^(created by .* in goroutine )[0-9]+$`)
 	arguments = regexp.MustCompile(`(?m)^(\S.*)\((?:[^()\n]|\{[^}\n]*\})*\)$`)
 	register  = regexp.MustCompile(`(?m)^[a-z][a-z0-9]{1,5} +0x[0-9a-f]+\n`)
-	ours      = regexp.MustCompile(`(?m)^(created by )?(testing|runtime/debug|internal/syscall|github\.com/ijongo/ijongo/runtime|github\.com/ijongo/ijongo/runtime/(cluster\.Fuzz|internal/harness)|\S+\.[Ii]jongo[0-9]*_\w+(\.func[0-9]+)*)\b[.(].*\n\t.*\n?`)
+	ours      = regexp.MustCompile(`(?m)^(created by )?(testing|runtime/debug|internal/syscall|github\.com/ijongo/ijongo/runtime|github\.com/ijongo/ijongo/runtime/(cluster\.Fuzz|internal/clusters/player)|\S+\.[Ii]jongo[0-9]*_\w+(\.func[0-9]+)*)\b[.(].*\n\t.*\n?`)
 )
 
 // crashKey returns the first line of a report without its numbers, and the first
@@ -141,8 +141,8 @@ func memoryKey(report string) string {
 var notUsers = []string{
 	"panic", "runtime.", "runtime/", "testing.", "internal/", "sync.", "sync/", "syscall.", "os.", "reflect.",
 	"github.com/ijongo/ijongo/runtime/fuzz.", "github.com/ijongo/ijongo/runtime/fuzz/mutate.", "github.com/ijongo/ijongo/runtime/fuzz/args.", "github.com/ijongo/ijongo/runtime.",
-	"github.com/ijongo/ijongo/runtime/nodes.", "github.com/ijongo/ijongo/runtime/internal/world.",
-	"github.com/ijongo/ijongo/runtime/internal/step.", "github.com/ijongo/ijongo/runtime/internal/deep.",
+	"github.com/ijongo/ijongo/runtime/nodes.", "github.com/ijongo/ijongo/runtime/internal/nodes/environment.",
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course.", "github.com/ijongo/ijongo/runtime/internal/common/deep.",
 }
 
 func userFrame(report string) string {

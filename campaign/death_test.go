@@ -67,8 +67,8 @@ func TestSteadyTextHasNoAddresses(t *testing.T) {
 goroutine 19 gp=0xc000007a40 m=0 mp=0x6c1a80 [running]:
 runtime/debug.Stack()
 	/usr/local/go/src/runtime/debug/stack.go:26 +0x5e
-github.com/ijongo/ijongo/runtime/internal/harness.observe.func4({0xc000210000, 0x46})
-	/home/u/runtime/internal/harness/observe.go:50 +0x1f
+github.com/ijongo/ijongo/runtime/internal/clusters/player.observe.func4({0xc000210000, 0x46})
+	/home/u/runtime/internal/clusters/player/observe.go:50 +0x1f
 github.com/ijongo/ijongo/runtime.Agree(0x1, {0x5, 0x6})
 	/home/u/runtime/agree.go:28 +0x2a5
 example.com/m.ijongo_agree(...)
@@ -77,8 +77,8 @@ example.com/m.(*node).step(0xc0000b4000, {0x5, 0x6})
 	/home/u/m/node.go:42 +0x1d
 example.com/m.call(...)
 	/home/u/m/node.go:43
-github.com/ijongo/ijongo/runtime/internal/harness.Serve(0xc0000ca000, 0x1)
-	/home/u/runtime/internal/harness/serve.go:232 +0xeb
+github.com/ijongo/ijongo/runtime/internal/clusters/player.Serve(0xc0000ca000, 0x1)
+	/home/u/runtime/internal/clusters/player/serve.go:232 +0xeb
 testing.fRunner(0xc0000d2000, 0x1234)
 	/usr/local/go/src/testing/fuzz.go:738 +0xb9
 created by testing.runFuzzTests in goroutine 1

@@ -1,6 +1,6 @@
 package ijon
 
-import "github.com/ijongo/ijongo/runtime/internal/draw"
+import "github.com/ijongo/ijongo/runtime/internal/common/draw"
 
 // aside calls f, which serves only a reader of the run. It takes no time and draws
 // no random number, so that a run with a timeline is the same as one without.

@@ -3,7 +3,7 @@ package ijon
 import (
 	"reflect"
 
-	"github.com/ijongo/ijongo/runtime/internal/hashing"
+	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 )
 
 // Hash is the hash of the empty tuple. Hash several values by nesting:

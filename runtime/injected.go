@@ -3,8 +3,8 @@ package ijon
 import (
 	_ "unsafe" // for go:linkname
 
-	"github.com/ijongo/ijongo/runtime/internal/constants"
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/constants"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // MaxCounters is the maximum number of edge counters. Unused ones are never touched

@@ -3,7 +3,7 @@ package ijon
 import (
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/hashing"
+	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 )
 
 // A Sample is the bins of the points of one instance of a group.

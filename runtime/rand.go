@@ -3,7 +3,7 @@ package ijon
 import (
 	"encoding/binary"
 
-	"github.com/ijongo/ijongo/runtime/internal/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 )
 
 // maxNodes bounds the nodes that have a random stream of their own.

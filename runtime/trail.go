@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/hashing"
+	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 )
 
 // The trail has the operands that were hashed last. An annotation gets only a hash, and the trail turns the

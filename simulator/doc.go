@@ -83,7 +83,7 @@
 //
 // A process without a seed can host the nodes of a library (_std/runtime/sim_node.go). Each node is a group
 // with a clock of its own, and only their goroutines take turns. System calls, the collector and all
-// other goroutines stay real. Package runtime/internal/goroutines drives them.
+// other goroutines stay real. Package runtime/internal/nodes/goroutines drives them.
 //
 // # Requests
 //

@@ -9,7 +9,7 @@ import (
 // two processes have to agree.
 func TestNodes(t *testing.T) {
 	eachGo(t, func(t *testing.T) {
-		binary := build(t, "../../runtime/internal/goroutines", true, "test", "-c", "-vet=off")
+		binary := build(t, "../../runtime/internal/nodes/goroutines", true, "test", "-c", "-vet=off")
 		first := run(t, binary, "", "")
 		if first.code != 0 || !strings.HasPrefix(first.out, "[") {
 			t.Fatal(first.out)

@@ -6,6 +6,7 @@ import (
 	"go/parser"
 	"go/token"
 	"io/fs"
+	"maps"
 	"os"
 	"strings"
 	"sync"
@@ -33,7 +34,7 @@ func parseFiles(tests bool) (map[string]*ast.File, error) {
 		}
 		text, err := fs.ReadFile(root, path)
 		if err == nil {
-			files[path], err = parser.ParseFile(token.NewFileSet(), path, text, parser.SkipObjectResolution)
+			files[path], err = parser.ParseFile(token.NewFileSet(), path, text, parser.ParseComments|parser.SkipObjectResolution)
 		}
 		return err
 	})
@@ -51,4 +52,16 @@ func readSources(t *testing.T) map[string]*ast.File {
 		t.Fatalf("%d files without the command, or an error: %v", len(files), err)
 	}
 	return files
+}
+
+// readAll returns the sources and their tests.
+func readAll(t *testing.T) map[string]*ast.File {
+	t.Helper()
+	tests, err := testSources()
+	if err != nil {
+		t.Fatal(err)
+	}
+	all := maps.Clone(readSources(t))
+	maps.Copy(all, tests)
+	return all
 }

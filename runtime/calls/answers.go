@@ -10,9 +10,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/abi"
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // findProbes returns the move that the harness names, or else the client's methods that only read,

@@ -9,9 +9,9 @@ import (
 	"runtime/debug"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/harness"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
-	"github.com/ijongo/ijongo/runtime/internal/waits"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/waits"
 )
 
 // The client is not under test, and the search calls it in ways that its authors may have ruled out.
@@ -64,7 +64,7 @@ func (s *session) within(name string, hasDeadline bool, d time.Duration, f func(
 	case <-timer.C:
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		a.abandoned, s.abandoned = harness.Now(), append(s.abandoned, a)
+		a.abandoned, s.abandoned = player.Now(), append(s.abandoned, a)
 		return errSilent
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 )
 
 // A call is one execution of a move. It lasts as long as its streams and callbacks do.

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // A fixture is a session with a fake client.

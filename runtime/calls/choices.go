@@ -6,7 +6,7 @@ import (
 	"reflect"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
-	"github.com/ijongo/ijongo/runtime/internal/operation"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
 )
 
 // This file has the inputs with alternatives: options, constructors and oneofs. An alternative

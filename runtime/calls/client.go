@@ -14,10 +14,10 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
-	"github.com/ijongo/ijongo/runtime/internal/executor"
-	"github.com/ijongo/ijongo/runtime/internal/harness"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/executor"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // A Client is the workload of all methods of a client. Only Connect is required.
@@ -86,7 +86,7 @@ type Client struct {
 
 // Attach adds an operation for each method, and the final checks. Add the machines first.
 func (w Client) Attach(c *cluster.Cluster) {
-	if machine, _ := harness.Machine(); machine > 0 {
+	if machine, _ := player.Machine(); machine > 0 {
 		return // a server makes no calls
 	}
 	inside, refuse := spec.Access(c)

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/operation"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 

@@ -3,7 +3,7 @@
 package calls
 
 import (
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // This file has the calls that change the members of the cluster. Only the harness can say which those are:

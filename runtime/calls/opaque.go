@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // A message of protobuf's Opaque API hides its fields, and has the methods GetX and SetX for each.

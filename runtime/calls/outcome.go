@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
-	"github.com/ijongo/ijongo/runtime/internal/view"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
 // This file says whether a server has answered a call. An error's text cannot tell: "the ticket is closed" is an

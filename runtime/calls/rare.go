@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/ijongo/ijongo/runtime/internal/constants"
+	"github.com/ijongo/ijongo/runtime/internal/common/constants"
 )
 
 // This file has the rare values of arguments, which come from the constants of the servers' code.

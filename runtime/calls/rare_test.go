@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/constants"
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/constants"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 type shelf struct{}

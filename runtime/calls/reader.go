@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/view"
+	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
 // A reader turns the results of a call into nodes of a view. It reads their streams to the end.

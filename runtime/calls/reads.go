@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
-	"github.com/ijongo/ijongo/runtime/internal/view"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
 // This file says which methods make a view, and which of its differences the harness allows.

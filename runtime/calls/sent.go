@@ -13,9 +13,9 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/ijongo/ijongo/runtime/internal/constants"
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
-	"github.com/ijongo/ijongo/runtime/internal/view"
+	"github.com/ijongo/ijongo/runtime/internal/common/constants"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
 // This file recognizes in answers what the calls of a run have sent, which is never noise.

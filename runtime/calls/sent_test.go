@@ -5,7 +5,7 @@ package calls
 import (
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/internal/view"
+	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
 func TestSentIn(t *testing.T) {

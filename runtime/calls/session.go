@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
-	"github.com/ijongo/ijongo/runtime/internal/view"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
 // A session is what the calls of one run have made. The client's own goroutines come here too,

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/view"
+	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
 // A library is a client with the shapes of results that views read.

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/spec"
-	"github.com/ijongo/ijongo/runtime/internal/view"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
 // This file finds the calls that should succeed again after a restart. Many calls rightly succeed only once, such as

@@ -3,8 +3,8 @@
 package cluster
 
 import (
-	"github.com/ijongo/ijongo/runtime/internal/operation"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 )
 
 // This is what package calls needs: a cluster's inside.

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/internal/harness"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -114,7 +114,7 @@ type Cluster struct {
 	volumes  []volume
 	heard    map[string][]Message
 	moves    []*Move
-	running  *harness.Harness // in the process of machine 0
+	running  *player.Harness // in the process of machine 0
 
 	chosen    func() scenario.Choices // the settings of the run
 	described bool                    // the harness function has returned
@@ -137,7 +137,7 @@ const (
 func (c *Cluster) Machines() []string { return c.spec.Roster()[1:] }
 
 // Now returns the simulated time since the run began, as the timeline shows it.
-func (c *Cluster) Now() time.Duration { return harness.Now() }
+func (c *Cluster) Now() time.Duration { return player.Now() }
 
 // Client adds a client that calls do repeatedly, with short pauses, until the last fault is over.
 // Each call should perform one operation, with a timeout. The pauses are longer during an outage.
@@ -168,7 +168,7 @@ func (c *Cluster) Finally(name string, holds func() error) {
 // value, pass the result of [Lost] as an argument.
 func (c *Cluster) Violated(name, format string, args ...any) {
 	c.running.NoteViolated(name)
-	harness.Fail(&c.spec, name, "", fmt.Sprintf(format, args...), args...)
+	player.Fail(&c.spec, name, "", fmt.Sprintf(format, args...), args...)
 }
 
 // WithoutOne adds a check of availability: it has to hold while one machine is still down and all
@@ -208,5 +208,5 @@ func (c *Cluster) hear(topic, machine string, at time.Duration, text string) {
 func Say(topic string, values ...any) {
 	defer ijon.Hide()() // the pool of package fmt would order the server's goroutines
 	text := fmt.Sprintln(values...)
-	harness.Say(topic, text[:len(text)-1])
+	player.Say(topic, text[:len(text)-1])
 }

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 

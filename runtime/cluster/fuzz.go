@@ -9,11 +9,11 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/abi"
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
-	"github.com/ijongo/ijongo/runtime/internal/executor"
-	"github.com/ijongo/ijongo/runtime/internal/harness"
-	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/executor"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -26,32 +26,32 @@ func Fuzz(f *testing.F, describe func(c *Cluster)) {
 	if err != nil {
 		f.Fatalf("cluster.Fuzz: %v", err)
 	}
-	switch number, simulated := harness.Machine(); {
+	switch number, simulated := player.Machine(); {
 	case !simulated:
 		c.search(f, describe)
-	case harness.SimulatorVersion() != abi.Version:
+	case player.SimulatorVersion() != abi.Version:
 		f.Fatal(errVersion)
 	case number > 0:
-		harness.Serve(&c.spec, number)
+		player.Serve(&c.spec, number)
 	case c.OneProcess:
-		harness.CheckOutline(&c.spec)
-		harness.Repeat(func() {
+		player.CheckOutline(&c.spec)
+		player.Repeat(func() {
 			c, err := newCluster(describe, settingsOfRun)
 			misused(err)
 			c.lead()
 		})
 	default:
-		harness.CheckOutline(&c.spec)
+		player.CheckOutline(&c.spec)
 		c.lead()
 	}
 }
 
 // settingsOfRun returns those of the run that this process is part of, if there is one.
 func settingsOfRun() scenario.Choices {
-	if _, simulated := harness.Machine(); !simulated || harness.SimulatorVersion() != abi.Version {
+	if _, simulated := player.Machine(); !simulated || player.SimulatorVersion() != abi.Version {
 		return nil
 	}
-	return harness.Chosen()
+	return player.Chosen()
 }
 
 // errVersion is for a program that was built with the overlay of another release.
@@ -60,14 +60,14 @@ const errVersion = "cluster.Fuzz: module runtime and the overlay of ijongo are o
 
 // lead is the process of machine 0.
 func (c *Cluster) lead() {
-	c.running = harness.New(&c.spec)
+	c.running = player.New(&c.spec)
 	c.running.Run()
 }
 
 // A machine that runs another program never calls Fuzz. The rewriter makes it import this package.
 func init() {
 	if os.Getenv(abi.EnvProgram) != "" {
-		harness.ObserveProgram()
+		player.ObserveProgram()
 	}
 }
 

@@ -5,7 +5,7 @@ package cluster
 import (
 	"fmt"
 
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 )
 
 // MayLeave allows a machine to exit, or never to become ready, for the rest of the run. Call it

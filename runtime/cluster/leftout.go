@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 )
 
 // announceLeftOut says that go test does not run the stored failures of a fuzz function. A

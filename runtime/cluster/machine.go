@@ -5,9 +5,9 @@ package cluster
 import (
 	"io/fs"
 
-	"github.com/ijongo/ijongo/runtime/internal/abi"
-	"github.com/ijongo/ijongo/runtime/internal/harness"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 )
 
 // Machine adds a machine that runs the function main, as a program runs its main function. The name
@@ -16,7 +16,7 @@ import (
 //
 // Use Machine for a server that a function can start, and [Cluster.Program] for a main package.
 func (c *Cluster) Machine(name string, main func()) {
-	c.spec.Machines = append(c.spec.Machines, spec.Machine{Name: name, Program: abi.Program{Main: harness.MainOf(orMisuse("Machine", main))}})
+	c.spec.Machines = append(c.spec.Machines, spec.Machine{Name: name, Program: abi.Program{Main: player.MainOf(orMisuse("Machine", main))}})
 }
 
 // Program adds a machine that runs a main package with command-line arguments:

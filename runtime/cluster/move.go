@@ -11,9 +11,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/harness"
-	"github.com/ijongo/ijongo/runtime/internal/operation"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -194,7 +194,7 @@ func (c *Cluster) Setup(do func() error) {
 
 // addMoves checks the moves, and adds them to the operations.
 func (c *Cluster) addMoves() error {
-	if machine, _ := harness.Machine(); machine > 0 {
+	if machine, _ := player.Machine(); machine > 0 {
 		return nil // a server calls none, and package calls has left out its own
 	}
 	made, taken := map[string]bool{"": true}, map[string]bool{}

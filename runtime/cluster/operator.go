@@ -3,9 +3,9 @@
 package cluster
 
 import (
-	"github.com/ijongo/ijongo/runtime/internal/harness"
-	"github.com/ijongo/ijongo/runtime/internal/operation"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -75,8 +75,8 @@ func (c *Cluster) Carry(from, to string) bool {
 	return c.running.Carry(from, to)
 }
 
-func (c *Cluster) harness(call string) *harness.Harness {
-	if m, _ := harness.Machine(); c.running == nil || m != 0 {
+func (c *Cluster) harness(call string) *player.Harness {
+	if m, _ := player.Machine(); c.running == nil || m != 0 {
 		panic("cluster: " + call + " is for a run (call it from a client, a check or an operation)")
 	}
 	return c.running

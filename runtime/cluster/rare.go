@@ -6,14 +6,14 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/constants"
-	"github.com/ijongo/ijongo/runtime/internal/harness"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
+	"github.com/ijongo/ijongo/runtime/internal/common/constants"
 )
 
 // rareValues returns the values from the servers' constants for the move's argument with some index. Only
 // a search needs them, so the processes of a run do not spend time on them.
 func (m *Move) rareValues(i int) []string {
-	if machine, _ := harness.Machine(); machine >= 0 {
+	if machine, _ := player.Machine(); machine >= 0 {
 		return nil
 	}
 	if m.rare != nil {

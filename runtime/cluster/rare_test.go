@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/internal/constants"
+	"github.com/ijongo/ijongo/runtime/internal/common/constants"
 )
 
 func TestRareValuesStayWithinTheRange(t *testing.T) {

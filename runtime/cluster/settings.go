@@ -10,10 +10,11 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/operation"
-	"github.com/ijongo/ijongo/runtime/internal/schedule"
-	"github.com/ijongo/ijongo/runtime/internal/script"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/settings"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -85,7 +86,7 @@ func (c *Cluster) refuse(err error) {
 
 // variantsOf returns the clusters of a harness function, and checks the one that each single value makes.
 func variantsOf(describe func(*Cluster), first *Cluster) (*spec.Variants, error) {
-	v := &spec.Variants{Fixed: spec.ParseChoices(os.Getenv(wire.EnvSet))}
+	v := &spec.Variants{Fixed: settings.Parse(os.Getenv(wire.EnvSet))}
 	v.Describe = func(chosen scenario.Choices) (*spec.Spec, error) {
 		if len(chosen) == 0 {
 			return &first.spec, nil
@@ -96,7 +97,7 @@ func variantsOf(describe func(*Cluster), first *Cluster) (*spec.Variants, error)
 		}
 		return &c.spec, err
 	}
-	if _, mistake := script.Variant(v, v.Fixed); mistake != nil {
+	if _, mistake := compiled.Variant(v, v.Fixed); mistake != nil {
 		return nil, fmt.Errorf("-set: %s", mistake.Msg)
 	}
 	var longest scenario.Choices

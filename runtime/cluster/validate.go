@@ -14,11 +14,11 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/abi"
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
-	"github.com/ijongo/ijongo/runtime/internal/fault"
-	"github.com/ijongo/ijongo/runtime/internal/harness"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -223,7 +223,7 @@ func (c *Cluster) checkFile(p spec.File) error {
 		if base := path.Base(p.Name); base == "." || base == ".." || strings.HasSuffix(p.Name, "/") {
 			return fmt.Errorf("file %q for machine %q is a directory (name a file in it)", p.Name, p.Machine)
 		}
-	} else if _, simulated := harness.Machine(); !simulated { // once, and not on each machine
+	} else if _, simulated := player.Machine(); !simulated { // once, and not on each machine
 		if _, err := fs.ReadDir(p.Tree, "."); err != nil {
 			return fmt.Errorf("the files for %q on machine %q: %v (name a directory, relative to the package)", p.Name, p.Machine, err)
 		}

@@ -8,8 +8,8 @@ import (
 	"path"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
-	"github.com/ijongo/ijongo/runtime/internal/harness"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // Volume gives a machine a further file system of size bytes, mounted at the absolute name dir. It is
@@ -65,7 +65,7 @@ func (v volume) problem(earlier map[string]bool) string {
 	case len(earlier) == maxVolumes:
 		return fmt.Sprintf("too many volumes (at most %d)", maxVolumes)
 	}
-	if _, simulated := harness.Machine(); !simulated { // once, and not on each machine
+	if _, simulated := player.Machine(); !simulated { // once, and not on each machine
 		for ; dir != "/"; dir = path.Dir(dir) {
 			if info, err := os.Stat(dir); err == nil && !info.IsDir() {
 				return dir + " is a file of the host (name a directory, which need not exist)"

@@ -7,7 +7,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/afl"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
 )
 
 // aflMode makes the runs that a tool of AFL++ asks for.

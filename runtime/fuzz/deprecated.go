@@ -5,7 +5,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
 )
 
 // legacy gives the functions of this file the request and outcome of the run in progress.

@@ -8,8 +8,8 @@
 //
 // Start reading at the functions next and done in worker.go. A worker counts runs, stores the corpus
 // and reports. One of three drivers chooses its runs. That for a cluster (drawn.go) leaves them to package
-// runtime/internal/search, and that for nodes (nodes_search.go) to runtime/internal/strike. The rest of this
-// comment describes the driver for libraries whose inputs are bytes.
+// runtime/internal/clusters/search, and that for nodes (nodes_search.go) to runtime/internal/nodes/strike.
+// The rest of this comment describes the driver for libraries whose inputs are bytes.
 //
 // That begins at the functions choose and ran in search.go. An input comes from the corpus or from
 // an arm, which is a strategy for generating inputs. If its run yields new feedback it is run

@@ -2,8 +2,8 @@ package fuzz
 
 import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/counts"
-	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/common/counts"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
 )
 
 // A clusterSearch is the driver for a cluster. It runs the entries of the corpus that the executor's searcher

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
 )
 
 // HookExecutor is [Hook] for a target whose runs an executor makes. It is for package cluster.

@@ -5,7 +5,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
-	"github.com/ijongo/ijongo/runtime/internal/testseed"
+	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 )
 
 // The cross has these visits, and two holes:

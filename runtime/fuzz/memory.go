@@ -7,7 +7,7 @@ import (
 	"syscall"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
-	"github.com/ijongo/ijongo/runtime/internal/posix"
+	"github.com/ijongo/ijongo/runtime/internal/common/posix"
 )
 
 // limitMemory makes the kernel refuse memory beyond limit bytes. A run that takes

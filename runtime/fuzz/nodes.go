@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/run"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
 )
 
 // HookNodes is [Hook] for package nodes. Outside a campaign it calls test for each seed, and addSaved can supply

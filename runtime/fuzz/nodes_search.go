@@ -2,7 +2,7 @@ package fuzz
 
 import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/counts"
+	"github.com/ijongo/ijongo/runtime/internal/common/counts"
 )
 
 // A nodesSearch is the driver for a harness of nodes, which draws its own runs. The driver replays the corpus, and

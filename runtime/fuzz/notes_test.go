@@ -7,7 +7,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
-	"github.com/ijongo/ijongo/runtime/internal/testseed"
+	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 )
 
 var loudMax, quietMax = ijon.Declare(ijon.VerbMax, "loud max"), ijon.Declare(ijon.VerbMax, "quiet max")

@@ -2,7 +2,7 @@ package fuzz
 
 import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/counts"
+	"github.com/ijongo/ijongo/runtime/internal/common/counts"
 )
 
 // An observer has all channels but the archive. They learn from every run, and keep no input.

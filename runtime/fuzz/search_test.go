@@ -13,9 +13,9 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/run"
-	"github.com/ijongo/ijongo/runtime/internal/testseed"
-	"github.com/ijongo/ijongo/runtime/internal/testslow"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
+	"github.com/ijongo/ijongo/runtime/internal/common/testslow"
 )
 
 // A campaign is a search in this process, on a function of the test.

@@ -3,8 +3,8 @@ package fuzz
 import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/draw"
-	"github.com/ijongo/ijongo/runtime/internal/narrate"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 )
 
 // A server is the mode serve: it runs what the campaign asks for.

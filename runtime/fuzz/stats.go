@@ -5,9 +5,9 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/background"
-	"github.com/ijongo/ijongo/runtime/internal/counts"
-	"github.com/ijongo/ijongo/runtime/internal/posix"
+	"github.com/ijongo/ijongo/runtime/internal/common/background"
+	"github.com/ijongo/ijongo/runtime/internal/common/counts"
+	"github.com/ijongo/ijongo/runtime/internal/common/posix"
 )
 
 const (

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/run"
-	"github.com/ijongo/ijongo/runtime/internal/target"
-	"github.com/ijongo/ijongo/runtime/internal/world"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
 )
 
 func TestKillsAndPowerCutsAreCountedApart(t *testing.T) {
@@ -20,11 +20,11 @@ powercut c, before 1st write
 do write on c
 powercut b, before 1st sync
 `
-	h, err := world.NewHarness(describerOf(func(c *puppets) { describePuppets(c, new([]string)) }), nil)
+	h, err := environment.NewHarness(describerOf(func(c *puppets) { describePuppets(c, new([]string)) }), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	n := target.New("FuzzPuppets", world.New(h))
+	n := runner.New("FuzzPuppets", environment.New(h))
 	if err := n.Run([]byte(text), new(run.Outcome)); err != nil {
 		t.Fatal(err)
 	}

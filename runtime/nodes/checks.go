@@ -5,7 +5,7 @@ package nodes
 import (
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/internal/world"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 )
 
 // Progress checks that every member decides new slots once the faults have ended; see [Env.Decide]. Meanwhile the
@@ -82,12 +82,12 @@ func (c *Cluster[N, M]) Finally(name string, holds func(up []N) error) {
 	}
 }
 
-func (c *Cluster[N, M]) check(name string, holds func([]N) error) world.Check {
+func (c *Cluster[N, M]) check(name string, holds func([]N) error) environment.Check {
 	if name == "" || holds == nil {
 		c.refuse("check %q (give each check a name and a function)", name)
 	}
 	var typed []N
-	return world.Check{Name: name, Holds: func(up []any) error {
+	return environment.Check{Name: name, Holds: func(up []any) error {
 		typed = typed[:0]
 		for _, n := range up {
 			typed = append(typed, n.(N))

@@ -5,8 +5,8 @@ package nodes
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/step"
-	"github.com/ijongo/ijongo/runtime/internal/world"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 )
 
 // A Node adapts one instance of a library whose messages have the type M. If it has a String method, diagrams show
@@ -49,8 +49,8 @@ type Cluster[N Node[M], M any] struct {
 	// Describe returns a message for a diagram. The default is its String method, or else its nonzero fields.
 	Describe func(M) string
 
-	spec     world.Spec
-	choose   func(step.Setting) int
+	spec     environment.Spec
+	choose   func(course.Setting) int
 	mistake  error
 	finished bool // the function for Fuzz has returned
 }
@@ -62,13 +62,13 @@ type Faults uint
 
 // The faults.
 const (
-	Loss        = Faults(step.Losses)      // without it, messages wait for the end of a partition or for a restart
-	Duplication = Faults(step.Duplicates)  // a message arrives twice
-	Reordering  = Faults(step.Reorderings) // a message overtakes another of the same sender and receiver
-	Partition   = Faults(step.Partitions)  // links are cut, in one direction or in both
-	Pause       = Faults(step.Pauses)      // a node does not run, while its clock does
-	Crash       = Faults(step.Crashes)     // a node loses its memory, and may lose what it has not synced
-	Drift       = Faults(step.Drift)       // a node's clock runs while the others stand still, which breaks leases
+	Loss        = Faults(course.Losses)      // without it, messages wait for the end of a partition or for a restart
+	Duplication = Faults(course.Duplicates)  // a message arrives twice
+	Reordering  = Faults(course.Reorderings) // a message overtakes another of the same sender and receiver
+	Partition   = Faults(course.Partitions)  // links are cut, in one direction or in both
+	Pause       = Faults(course.Pauses)      // a node does not run, while its clock does
+	Crash       = Faults(course.Crashes)     // a node loses its memory, and may lose what it has not synced
+	Drift       = Faults(course.Drift)       // a node's clock runs while the others stand still, which breaks leases
 )
 
 // The bounds of Cluster.Timeout. A scenario counts in milliseconds, and none of its times exceeds a day.
@@ -77,10 +77,10 @@ const (
 	maxTimeout = time.Hour
 )
 
-// describerOf adapts the user's function to package world, which has no type parameters.
-func describerOf[N Node[M], M any](describe func(*Cluster[N, M])) world.Describer {
-	return func(choose func(step.Setting) int) (*world.Spec, error) {
-		c := &Cluster[N, M]{Nodes: 3, Faults: Faults(step.AllFaults), Timeout: time.Second, choose: choose}
+// describerOf adapts the user's function to package environment, which has no type parameters.
+func describerOf[N Node[M], M any](describe func(*Cluster[N, M])) environment.Describer {
+	return func(choose func(course.Setting) int) (*environment.Spec, error) {
+		c := &Cluster[N, M]{Nodes: 3, Faults: Faults(course.AllFaults), Timeout: time.Second, choose: choose}
 		describe(c)
 		if c.Recovery == 0 {
 			c.Recovery = 100 * c.Timeout
@@ -97,8 +97,8 @@ func (c *Cluster[N, M]) validate() {
 	switch {
 	case c.Start == nil:
 		c.refuse("c.Start is not set (set it to a function that returns a new node)")
-	case c.Nodes < 1 || c.Nodes > step.MaxNodes:
-		c.refuse("c.Nodes is %d (write a number from 1 to %d)", c.Nodes, step.MaxNodes)
+	case c.Nodes < 1 || c.Nodes > course.MaxNodes:
+		c.refuse("c.Nodes is %d (write a number from 1 to %d)", c.Nodes, course.MaxNodes)
 	case c.Tolerated < 0 || c.Tolerated >= c.Nodes:
 		c.refuse("c.Tolerated is %d with %d nodes (write a number from 0 to %d)", c.Tolerated, c.Nodes, c.Nodes-1)
 	case c.Timeout < minTimeout || c.Timeout > maxTimeout:
@@ -111,12 +111,12 @@ func (c *Cluster[N, M]) validate() {
 func (c *Cluster[N, M]) finishSpec() {
 	s := &c.spec
 	s.Nodes = c.Nodes
-	s.Faults = step.Faults(c.Faults)
+	s.Faults = course.Faults(c.Faults)
 	s.Goroutines = c.Goroutines
 	s.Timeout = c.Timeout
 	s.Recovery = c.Recovery
 	s.Tolerated = c.Tolerated
-	s.Start = func(p *world.Process) any { return c.Start(&Env[M]{ID: p.ID(), Nodes: s.Nodes, process: p}) }
+	s.Start = func(p *environment.Process) any { return c.Start(&Env[M]{ID: p.ID(), Nodes: s.Nodes, process: p}) }
 	s.Receive = func(n any, from int, m any) { n.(N).Receive(from, m.(M)) }
 	if c.Member != nil {
 		s.Member = func(n any, id int) bool { return c.Member(n.(N), id) }
@@ -135,14 +135,14 @@ func (c *Cluster[N, M]) finishSpec() {
 // refuse keeps the first mistake of the user's function.
 func (c *Cluster[N, M]) refuse(format string, args ...any) {
 	if c.mistake == nil {
-		c.mistake = world.Mistakef(format, args...)
+		c.mistake = environment.Mistakef(format, args...)
 	}
 }
 
 // mayDeclare reports whether a method may still add to the description. If not, the run ends with a mistake.
 func (c *Cluster[N, M]) mayDeclare(method string) bool {
 	if c.finished && c.spec.Late == nil {
-		c.spec.Late = world.Mistakef("c.%s is called during a run (call it in the function for Fuzz, outside of c.Start)", method)
+		c.spec.Late = environment.Mistakef("c.%s is called during a run (call it in the function for Fuzz, outside of c.Start)", method)
 	}
 	return !c.finished
 }

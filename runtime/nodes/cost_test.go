@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
-	"github.com/ijongo/ijongo/runtime/internal/run"
-	"github.com/ijongo/ijongo/runtime/internal/target"
-	"github.com/ijongo/ijongo/runtime/internal/world"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
 )
 
 // A thriftyNode uses all of its Env. Once it has started it allocates nothing, so all the cost is the harness's.
@@ -36,7 +36,7 @@ func doNothing() {}
 
 // thriftyRuns returns a function that plays an input of random events, the same for each length.
 func thriftyRuns[M any](t testing.TB, faults Faults, message M) (play func(events int)) {
-	h, err := world.NewHarness(describerOf(func(c *Cluster[*thriftyNode[M], M]) {
+	h, err := environment.NewHarness(describerOf(func(c *Cluster[*thriftyNode[M], M]) {
 		c.Faults = faults
 		c.Start = func(env *Env[M]) *thriftyNode[M] {
 			env.Every(c.Timeout, func() { env.Send(0, message) })
@@ -58,10 +58,10 @@ func thriftyRuns[M any](t testing.TB, faults Faults, message M) (play func(event
 	layout := h.Format.Layout()
 	input := make([]byte, 1<<16)
 	mutate.NewRNG(1, 0, 0).Fill(input)
-	player := target.New("FuzzThrifty", world.New(h))
+	r := runner.New("FuzzThrifty", environment.New(h))
 	return func(events int) {
 		var o run.Outcome
-		if err := player.Run(input[:layout.Header+events*layout.Record], &o); err != nil || o.Failure != nil {
+		if err := r.Run(input[:layout.Header+events*layout.Record], &o); err != nil || o.Failure != nil {
 			t.Fatal(err, o.Failure)
 		}
 	}

@@ -5,7 +5,7 @@ package nodes
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/world"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 )
 
 // An Env is what a node sees of the world, from its start to its crash.
@@ -13,7 +13,7 @@ type Env[M any] struct {
 	ID    int // from 0 to Nodes-1
 	Nodes int
 
-	process *world.Process
+	process *environment.Process
 }
 
 // Send sends a deep copy of m. A message of a node to itself takes time too, but suffers no fault of the network.
@@ -48,7 +48,7 @@ func (e *Env[M]) Every(d time.Duration, f func()) Timer {
 
 // A Timer is the result of [Env.After] or [Env.Every].
 type Timer struct {
-	process *world.Process
+	process *environment.Process
 	id      uint64
 }
 

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"log"
 
-	"github.com/ijongo/ijongo/runtime/internal/run"
-	"github.com/ijongo/ijongo/runtime/internal/target"
-	"github.com/ijongo/ijongo/runtime/internal/world"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
 	"github.com/ijongo/ijongo/runtime/nodes"
 )
 
@@ -19,7 +19,7 @@ func replay[N nodes.Node[M], M any](describe func(*nodes.Cluster[N, M]), steps s
 		log.Fatal(err)
 	}
 	var outcome run.Outcome
-	err = target.New("FuzzLog", world.New(h)).Run([]byte("ijongo scenario 2\n"+steps), &outcome)
+	err = runner.New("FuzzLog", environment.New(h)).Run([]byte("ijongo scenario 2\n"+steps), &outcome)
 	switch {
 	case err != nil:
 		log.Fatal(err)

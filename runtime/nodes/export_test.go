@@ -2,9 +2,9 @@
 
 package nodes
 
-import "github.com/ijongo/ijongo/runtime/internal/world"
+import "github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 
 // NewHarness lets the examples play a scenario, although they have no *testing.F for Fuzz.
-func NewHarness[N Node[M], M any](describe func(*Cluster[N, M])) (*world.Harness, error) {
-	return world.NewHarness(describerOf(describe), nil)
+func NewHarness[N Node[M], M any](describe func(*Cluster[N, M])) (*environment.Harness, error) {
+	return environment.NewHarness(describerOf(describe), nil)
 }

@@ -5,14 +5,14 @@ package nodes
 import (
 	"reflect"
 
-	"github.com/ijongo/ijongo/runtime/internal/world"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 )
 
 // A File is a list of records on a node's disk, like a write-ahead log. A record is written whole or not at all.
 // A crash may lose records that are not synced, from the end. To store one value, append each version of it.
 type File[T any] struct {
-	process *world.Process
-	file    *world.File
+	process *environment.Process
+	file    *environment.File
 }
 
 // Open returns the node's file of the given name, which is empty at the node's first start:

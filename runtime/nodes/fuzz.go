@@ -8,9 +8,9 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
-	"github.com/ijongo/ijongo/runtime/internal/target"
-	"github.com/ijongo/ijongo/runtime/internal/world"
+	"github.com/ijongo/ijongo/runtime/internal/common/settings"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
 )
 
 // Fuzz searches for a run in which a check fails or a node panics. It calls describe again for each run, so the
@@ -19,10 +19,10 @@ import (
 //
 // Plain go test replays the files testdata/scenarios/FuzzXxx/NAME.scenario, as the tests FuzzXxx/NAME.
 func Fuzz[N Node[M], M any](f *testing.F, describe func(*Cluster[N, M])) {
-	h, err := world.NewHarness(describerOf(describe), spec.ParseChoices(os.Getenv(wire.EnvSet)))
+	h, err := environment.NewHarness(describerOf(describe), settings.Parse(os.Getenv(wire.EnvSet)))
 	if err != nil {
-		target.HandOver(f, err)
+		runner.HandOver(f, err)
 		fuzz.Refuse(f, err)
 	}
-	target.Fuzz(f, world.New(h))
+	runner.Fuzz(f, environment.New(h))
 }

@@ -9,9 +9,9 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/run"
-	"github.com/ijongo/ijongo/runtime/internal/target"
-	"github.com/ijongo/ijongo/runtime/internal/world"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
 )
 
 var whispered = ijon.Declare(ijon.VerbCover, "whispered")
@@ -24,7 +24,7 @@ func TestSharedMemoryReplaysADrawnRun(t *testing.T) {
 		}
 	}
 	ijon.Enable()
-	h, err := world.NewHarness(describerOf(func(c *Cluster[*diarist, uint64]) {
+	h, err := environment.NewHarness(describerOf(func(c *Cluster[*diarist, uint64]) {
 		c.Start = startDiarist
 		c.Nodes = c.ChooseInt("nodes", 2, 3)
 		if c.ChooseBool("loud") { // it changes the index of the other operation
@@ -39,7 +39,7 @@ func TestSharedMemoryReplaysADrawnRun(t *testing.T) {
 	shared, err := wire.CreateShared(filepath.Join(t.TempDir(), "shared"))
 	must(err)
 	defer shared.Close()
-	n := target.New("FuzzDiary", world.New(h))
+	n := runner.New("FuzzDiary", environment.New(h))
 	n.BeginSearch(wire.Config{Steer: wire.SteerOn, Length: 60}, shared)
 	triggers := 0
 	for range 300 {

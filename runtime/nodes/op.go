@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/ijongo/ijongo/runtime/internal/step"
-	"github.com/ijongo/ijongo/runtime/internal/world"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 )
 
 // Op declares something that a client or an operator asks of a node. The search chooses the moment, the node and
@@ -21,16 +21,16 @@ func (c *Cluster[N, M]) Op(name string, do func(N, Request), args ...Arg) {
 	if !isName(name) || c.spec.OpNamed(name) >= 0 || do == nil {
 		c.refuse("operation %q (give each operation a function, and a name of its own without =)", name)
 	}
-	op := step.Op{Name: name}
+	op := course.Op{Name: name}
 	for _, a := range args {
-		isTaken := slices.ContainsFunc(op.Args, func(other step.Arg) bool { return other.Name == a.arg.Name })
+		isTaken := slices.ContainsFunc(op.Args, func(other course.Arg) bool { return other.Name == a.arg.Name })
 		if !isName(a.arg.Name) || isTaken || a.arg.Count < 1 {
 			c.refuse("argument %q of %s (give each argument at least one value, and a name of its own without =)", a.arg.Name, name)
 		}
 		op.Args = append(op.Args, a.arg)
 	}
 	c.spec.Ops = append(c.spec.Ops, op)
-	c.spec.Do = append(c.spec.Do, func(n any, r world.Request) { do(n.(N), Request{ID: r.ID, request: r}) })
+	c.spec.Do = append(c.spec.Do, func(n any, r environment.Request) { do(n.(N), Request{ID: r.ID, request: r}) })
 }
 
 // finishOps completes the arguments, once the number of nodes is known.
@@ -41,34 +41,34 @@ func (c *Cluster[N, M]) finishOps() {
 				op.Args[i].Count = c.Nodes
 			}
 		}
-		if op.Combinations() > step.MaxCombinations {
-			c.refuse("the arguments of %s have more than %d combinations (list the values that matter with OneOf)", op.Name, step.MaxCombinations)
+		if op.Combinations() > course.MaxCombinations {
+			c.refuse("the arguments of %s have more than %d combinations (list the values that matter with OneOf)", op.Name, course.MaxCombinations)
 		}
 	}
 }
 
 // An Arg declares an argument of an operation. A scenario that leaves it out gets its first value.
-type Arg struct{ arg step.Arg }
+type Arg struct{ arg course.Arg }
 
 // OneOf returns an argument that has one of the values.
 func OneOf(name string, values ...string) Arg {
-	return Arg{step.Arg{Name: name, Names: values, Count: len(values)}}
+	return Arg{course.Arg{Name: name, Names: values, Count: len(values)}}
 }
 
 // Between returns an argument that is a number from least to most.
 func Between(name string, least, most int) Arg {
-	return Arg{step.Arg{Name: name, Least: least, Count: most - least + 1}}
+	return Arg{course.Arg{Name: name, Least: least, Count: most - least + 1}}
 }
 
 // AnyNode returns an argument that is a node. [Request.Int] returns its number.
-func AnyNode(name string) Arg { return Arg{step.Arg{Name: name, IsNode: true, Count: 1}} }
+func AnyNode(name string) Arg { return Arg{course.Arg{Name: name, IsNode: true, Count: 1}} }
 
 // A Request is one call of an operation.
 type Request struct {
 	// ID is unique in the run, and never 0. Use it as the value to write, and pass it to [Env.Answer].
 	ID uint64
 
-	request world.Request
+	request environment.Request
 }
 
 // Text returns the value of an argument.

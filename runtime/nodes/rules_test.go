@@ -11,10 +11,10 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/internal/run"
-	"github.com/ijongo/ijongo/runtime/internal/step"
-	"github.com/ijongo/ijongo/runtime/internal/target"
-	"github.com/ijongo/ijongo/runtime/internal/world"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
 )
 
 // A puppet is a node without a protocol. It does what the steps say, and notes what happens to it.
@@ -28,7 +28,7 @@ type puppet struct {
 type puppets = Cluster[*puppet, []int]
 
 func (p *puppet) note(format string, args ...any) {
-	*p.notes = append(*p.notes, step.Name(p.ID)+" "+fmt.Sprintf(format, args...))
+	*p.notes = append(*p.notes, course.Name(p.ID)+" "+fmt.Sprintf(format, args...))
 }
 
 func (p *puppet) Receive(_ int, m []int) {
@@ -67,7 +67,7 @@ func describePuppets(c *puppets, notes *[]string) {
 
 // runPuppets plays steps that are separated by semicolons.
 func runPuppets(change func(*puppets), steps string) (notes []string, o run.Outcome, err error) {
-	h, err := world.NewHarness(describerOf(func(c *puppets) {
+	h, err := environment.NewHarness(describerOf(func(c *puppets) {
 		describePuppets(c, &notes)
 		if change != nil {
 			change(c)
@@ -75,7 +75,7 @@ func runPuppets(change func(*puppets), steps string) (notes []string, o run.Outc
 	}), nil)
 	if err == nil {
 		text := "ijongo scenario 2\n" + strings.ReplaceAll(steps, "; ", "\n")
-		err = target.New("FuzzPuppets", world.New(h)).Run([]byte(text), &o)
+		err = runner.New("FuzzPuppets", environment.New(h)).Run([]byte(text), &o)
 	}
 	return notes, o, err
 }

@@ -13,10 +13,10 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/run"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
-	"github.com/ijongo/ijongo/runtime/internal/target"
-	"github.com/ijongo/ijongo/runtime/internal/world"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/common/settings"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
 
@@ -50,7 +50,7 @@ func (d *diarist) say(r Request) {
 }
 
 // diarists returns a harness. The edited harness has more names, and has all names in another order.
-func diarists(edited bool) world.Describer {
+func diarists(edited bool) environment.Describer {
 	return describerOf(func(c *Cluster[*diarist, uint64]) {
 		sizes := []int{3, 1, 2, 5, 9}
 		args := []Arg{OneOf("word", "yes", "not so", ""), Between("count", -1, 3), AnyNode("to")}
@@ -82,11 +82,11 @@ type translated struct {
 
 // diaryPlayer returns the layout of diarists, and a function that serves a request as the engine does.
 func diaryPlayer(t *testing.T, edited bool, set string) (ijon.Layout, func(input string) translated) {
-	h, err := world.NewHarness(diarists(edited), spec.ParseChoices(set))
+	h, err := environment.NewHarness(diarists(edited), settings.Parse(set))
 	if err != nil {
 		t.Fatal(err)
 	}
-	n := target.New("FuzzDiary", world.New(h))
+	n := runner.New("FuzzDiary", environment.New(h))
 	return h.Format.Layout(), func(input string) (r translated) {
 		ijon.Trace(func(line string) { r.timeline = append(r.timeline, strings.TrimSpace(line)) })
 		defer ijon.Trace(nil)

@@ -7,13 +7,13 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/step"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
 // Choose declares a setting, and returns its value in this run. The search varies it, a scenario records it, and
 // "ijongo fuzz -set name=value" fixes it. Put the simplest value first, because shrinking tries that value.
 func (c *Cluster[N, M]) Choose(name string, values ...string) string {
-	return c.setting(step.Setting{Name: name, Values: values})
+	return c.setting(course.Setting{Name: name, Values: values})
 }
 
 // ChooseInt is [Cluster.Choose] for numbers.
@@ -33,12 +33,12 @@ func (c *Cluster[N, M]) ChooseBool(name string) bool {
 
 // Option is like [Cluster.Choose], but the setting has its first value unless -set or a scenario says otherwise.
 func (c *Cluster[N, M]) Option(name string, values ...string) string {
-	return c.setting(step.Setting{Name: name, Values: values, Manual: true})
+	return c.setting(course.Setting{Name: name, Values: values, Manual: true})
 }
 
-func (c *Cluster[N, M]) setting(s step.Setting) string {
-	if !isName(s.Name) || len(s.Values) == 0 || len(s.Values) > step.MaxValues {
-		c.refuse("setting %q with %d values (give it a name without =, and from 1 to %d values)", s.Name, len(s.Values), step.MaxValues)
+func (c *Cluster[N, M]) setting(s course.Setting) string {
+	if !isName(s.Name) || len(s.Values) == 0 || len(s.Values) > course.MaxValues {
+		c.refuse("setting %q with %d values (give it a name without =, and from 1 to %d values)", s.Name, len(s.Values), course.MaxValues)
 		return ""
 	}
 	for _, known := range c.spec.Settings {

@@ -9,9 +9,9 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/step"
-	"github.com/ijongo/ijongo/runtime/internal/strike"
-	"github.com/ijongo/ijongo/runtime/internal/world"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
 )
 
 var (
@@ -58,7 +58,7 @@ func startClimber(env *Env[int]) *climber {
 // A climb is a search of one climber.
 type climb struct {
 	*strike.Search
-	world *world.World
+	world *environment.World
 	t     testing.TB
 	best  int // rung, of all runs
 }
@@ -66,7 +66,7 @@ type climb struct {
 func newClimb(t testing.TB, config wire.Config) *climb {
 	ijon.Enable()
 	x := &climb{t: t}
-	h, err := world.NewHarness(describerOf(func(c *Cluster[*climber, int]) {
+	h, err := environment.NewHarness(describerOf(func(c *Cluster[*climber, int]) {
 		c.Nodes = 1
 		c.Faults = 0
 		c.Start = startClimber
@@ -78,7 +78,7 @@ func newClimb(t testing.TB, config wire.Config) *climb {
 	if err != nil {
 		t.Fatal(err)
 	}
-	x.world = world.New(h)
+	x.world = environment.New(h)
 	x.Search = strike.New(x.world, config)
 	return x
 }
@@ -127,7 +127,7 @@ func TestManyRunsHaveNoStrike(t *testing.T) {
 	x := newClimb(t, wire.Config{Steer: wire.SteerOn, Without: "chains"})
 	plain := 0
 	for range 400 {
-		if !slices.ContainsFunc(x.run(1).Course.Steps, func(s step.Step) bool { return s.Verb == step.When }) {
+		if !slices.ContainsFunc(x.run(1).Course.Steps, func(s course.Step) bool { return s.Verb == course.When }) {
 			plain++
 		}
 	}
@@ -154,10 +154,10 @@ func TestSearchGoesOnFromItsCorpus(t *testing.T) {
 
 func TestRedrawnRunsAreShortAndAlike(t *testing.T) {
 	x := newClimb(t, wire.Config{})
-	x.Search = strike.NewLike(x.world, &step.Course{Steps: []step.Step{{Verb: step.When, Trigger: step.Trigger{Name: "opens"}}, {Verb: step.Do}}}, 20)
+	x.Search = strike.NewLike(x.world, &course.Course{Steps: []course.Step{{Verb: course.When, Trigger: course.Trigger{Name: "opens"}}, {Verb: course.Do}}}, 20)
 	for range 100 {
 		for i, s := range x.run(1).Course.Steps {
-			if i > 30 || s.Verb == step.Advance || s.Verb == step.When && s.Trigger.Name != "opens" {
+			if i > 30 || s.Verb == course.Advance || s.Verb == course.When && s.Trigger.Name != "opens" {
 				t.Fatalf("step %d is %+v", i, s)
 			}
 		}

@@ -9,9 +9,9 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/run"
-	"github.com/ijongo/ijongo/runtime/internal/target"
-	"github.com/ijongo/ijongo/runtime/internal/world"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
 )
 
 // The states of a diarist.
@@ -22,12 +22,12 @@ var (
 )
 
 func TestTextRepeatsADrawnRun(t *testing.T) {
-	h, err := world.NewHarness(diarists(false), nil)
+	h, err := environment.NewHarness(diarists(false), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := world.New(h)
-	n := target.New("FuzzDiary", w)
+	w := environment.New(h)
+	n := runner.New("FuzzDiary", w)
 	n.BeginSearch(wire.Config{Seed: 1}, nil)
 	var all strings.Builder
 	for range 200 {

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/step"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
 // Node 0 grants numbered leases of one timeout. A holder counts that time from its request.
@@ -20,18 +20,18 @@ var leaseFamily = family{
 		c.Always("one holder", hasOneHolder)
 	}),
 	bugs: []bug{
-		{trustsClocks, "one holder", Drift, []step.Verb{step.Advance}},
-		{countsTicks, "one holder", Pause, []step.Verb{step.Pause}},
+		{trustsClocks, "one holder", Drift, []course.Verb{course.Advance}},
+		{countsTicks, "one holder", Pause, []course.Verb{course.Pause}},
 		{name: ignoresDelay, check: "one holder"},
-		{missingSync, "all nodes agree", Crash, []step.Verb{step.Kill}},
+		{missingSync, "all nodes agree", Crash, []course.Verb{course.Kill}},
 	},
 }
 
 func hasOneHolder(up []*leaseNode) error {
-	var holders step.Set
+	var holders course.Set
 	for _, n := range up {
 		if n.now().Before(n.heldUntil) {
-			holders |= step.Only(n.env.ID)
+			holders |= course.Only(n.env.ID)
 		}
 	}
 	if holders.Len() > 1 {

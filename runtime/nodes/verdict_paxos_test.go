@@ -5,7 +5,7 @@ package nodes
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/step"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
 // Paxos without a leader: both phases for each slot. Reads go through the log.
@@ -66,7 +66,7 @@ type paxosNode struct {
 	request   uint64 // that waits for a slot, or 0
 	proposal  paxosVote
 	accepting bool
-	voters    step.Set
+	voters    course.Set
 	replies   int
 }
 
@@ -132,7 +132,7 @@ func (n *paxosNode) completes(from int) bool {
 	if !n.voters.Has(from) || n.bug == countsDuplicates {
 		n.replies++
 	}
-	n.voters |= step.Only(from)
+	n.voters |= course.Only(from)
 	return n.replies >= n.quorum()
 }
 

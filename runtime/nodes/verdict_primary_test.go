@@ -2,7 +2,7 @@
 
 package nodes
 
-import "github.com/ijongo/ijongo/runtime/internal/step"
+import "github.com/ijongo/ijongo/runtime/internal/nodes/course"
 
 // Node 0 sends its values to the backups, and relies on the links for all else.
 var streamFamily = family{
@@ -15,9 +15,9 @@ var streamFamily = family{
 		c.Durable()
 	}),
 	bugs: []bug{
-		{noRetransmission, "all nodes decide the same", Loss, []step.Verb{step.Lose, step.Block, step.Partition}},
-		{noDeduplication, "all nodes decide the same", Duplication, []step.Verb{step.Duplicate}},
-		{assumesOrder, "all nodes decide the same", Reordering, []step.Verb{step.Reorder, step.Postpone}},
+		{noRetransmission, "all nodes decide the same", Loss, []course.Verb{course.Lose, course.Block, course.Partition}},
+		{noDeduplication, "all nodes decide the same", Duplication, []course.Verb{course.Duplicate}},
+		{assumesOrder, "all nodes decide the same", Reordering, []course.Verb{course.Reorder, course.Postpone}},
 	},
 }
 
@@ -50,10 +50,10 @@ var primaryFamily = family{
 		c.Durable()
 	}),
 	bugs: []bug{
-		{missingSync, "all nodes decide the same", Crash, []step.Verb{step.Kill}},
-		{sendBeforeSync, "all nodes decide the same", Crash, []step.Verb{step.Kill}},
-		{noRetransmission, "every member makes progress", Loss | Reordering | Crash, []step.Verb{step.Lose}},
-		{skipsDecision, "no decision is lost", Loss | Reordering | Crash, []step.Verb{step.Lose}},
+		{missingSync, "all nodes decide the same", Crash, []course.Verb{course.Kill}},
+		{sendBeforeSync, "all nodes decide the same", Crash, []course.Verb{course.Kill}},
+		{noRetransmission, "every member makes progress", Loss | Reordering | Crash, []course.Verb{course.Lose}},
+		{skipsDecision, "no decision is lost", Loss | Reordering | Crash, []course.Verb{course.Lose}},
 		{name: ignoresRequests, check: "requests are answered"},
 	},
 }

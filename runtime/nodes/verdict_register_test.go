@@ -2,7 +2,7 @@
 
 package nodes
 
-import "github.com/ijongo/ijongo/runtime/internal/step"
+import "github.com/ijongo/ijongo/runtime/internal/nodes/course"
 
 // The registers of Attiya, Bar-Noy and Dolev: a request asks a quorum for the newest version, and then stores one.
 var registerFamily = family{
@@ -19,7 +19,7 @@ var registerFamily = family{
 		{name: missingSync, check: "the history is linearizable", needs: Crash},
 		{name: smallQuorum, check: "the history is linearizable"},
 		{name: noWriteBack, check: "the history is linearizable"},
-		{name: localRead, check: "the history is linearizable", shownBy: []step.Verb{step.Deliver, step.Hold}},
+		{name: localRead, check: "the history is linearizable", shownBy: []course.Verb{course.Deliver, course.Hold}},
 		{name: needsAllNodes, check: "requests are answered"},
 		{name: staysBusy, check: "requests are answered", needs: Loss | Crash},
 	},
@@ -42,7 +42,7 @@ type registerMessage struct {
 type registerCall struct {
 	registerMessage
 	writes  bool
-	replied step.Set
+	replied course.Set
 }
 
 type registerNode struct {
@@ -91,7 +91,7 @@ func (n *registerNode) Receive(from int, m registerMessage) {
 	if !c.stores && m.version.isAfter(c.version) {
 		c.version = m.version
 	}
-	c.replied |= step.Only(from)
+	c.replied |= course.Only(from)
 	if c.replied.Len() == n.quorum() {
 		n.endPhase(c)
 	}

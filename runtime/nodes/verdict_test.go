@@ -11,10 +11,10 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/step"
-	"github.com/ijongo/ijongo/runtime/internal/strike"
-	"github.com/ijongo/ijongo/runtime/internal/testseed"
-	"github.com/ijongo/ijongo/runtime/internal/world"
+	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
 
@@ -37,16 +37,16 @@ var families = []family{paxosFamily, primaryFamily, streamFamily, registerFamily
 type family struct {
 	name     string
 	survives Faults
-	describe func(variant) world.Describer
+	describe func(variant) environment.Describer
 	bugs     []bug
 }
 
 // A bug is a wrong line of a protocol, or a fault that the protocol does not survive.
 type bug struct {
 	name    bugName
-	check   string      // that it violates
-	needs   Faults      // it does no harm if c.Faults has none of these
-	shownBy []step.Verb // it shows in calm runs with any one of these verbs, and not without
+	check   string        // that it violates
+	needs   Faults        // it does no harm if c.Faults has none of these
+	shownBy []course.Verb // it shows in calm runs with any one of these verbs, and not without
 }
 
 type bugName string
@@ -73,7 +73,7 @@ const (
 	evictsForEver    bugName = "evicts for ever"
 )
 
-const everyFault = Faults(step.AllFaults)
+const everyFault = Faults(course.AllFaults)
 
 // A variant is one protocol of a family.
 type variant struct {
@@ -113,8 +113,8 @@ func (v variant) sync(file interface{ Sync() }) {
 }
 
 // harnessOf sets what all families have in common.
-func harnessOf[N Node[M], M any](describe func(*Cluster[N, M], variant)) func(variant) world.Describer {
-	return func(v variant) world.Describer {
+func harnessOf[N Node[M], M any](describe func(*Cluster[N, M], variant)) func(variant) environment.Describer {
+	return func(v variant) environment.Describer {
 		return describerOf(func(c *Cluster[N, M]) {
 			c.Nodes = v.nodes
 			c.Faults = v.faults
@@ -125,17 +125,17 @@ func harnessOf[N Node[M], M any](describe func(*Cluster[N, M], variant)) func(va
 }
 
 // calmVerbs make requests, let time pass and end faults.
-var calmVerbs = []step.Verb{step.Do, step.Wait, step.Heal, step.Release, step.Resume, step.Start}
+var calmVerbs = []course.Verb{course.Do, course.Wait, course.Heal, course.Release, course.Resume, course.Start}
 
 // search plays random inputs as the engine draws them, and returns the first violation.
 // If there are verbs, the runs have no other steps, and no node stays away.
-func (f family) search(t *testing.T, v variant, runs int, verbs ...step.Verb) *sim.Violation {
+func (f family) search(t *testing.T, v variant, runs int, verbs ...course.Verb) *sim.Violation {
 	t.Helper()
-	h, err := world.NewHarness(f.describe(v), nil)
+	h, err := environment.NewHarness(f.describe(v), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := world.New(h)
+	w := environment.New(h)
 	layout := h.Format.Layout()
 	buffer := make([]byte, 0, 4096)
 	maker := mutate.New(mutate.NewRNG(v.seed, 1, 0), layout, cap(buffer), mutate.Vocabulary{})
@@ -150,7 +150,7 @@ func (f family) search(t *testing.T, v variant, runs int, verbs ...step.Verb) *s
 			t.Fatal(err)
 		case violation != nil:
 			t.Logf("run %d: %v", run, violation)
-			if again, err := world.New(h).Run(input); again == nil || *again != *violation {
+			if again, err := environment.New(h).Run(input); again == nil || *again != *violation {
 				t.Errorf("a new world gives %v, %v", again, err)
 			}
 			return violation
@@ -161,8 +161,8 @@ func (f family) search(t *testing.T, v variant, runs int, verbs ...step.Verb) *s
 	return nil
 }
 
-func keepVerbs(t *testing.T, h *world.Harness, input []byte, verbs []step.Verb) []byte {
-	header := make(step.Header, h.Format.Config)
+func keepVerbs(t *testing.T, h *environment.Harness, input []byte, verbs []course.Verb) []byte {
+	header := make(course.Header, h.Format.Config)
 	spec, err := h.SpecOf(header)
 	if err != nil {
 		t.Fatal(err)
@@ -217,11 +217,11 @@ func TestVerdictOfDrawnRuns(t *testing.T) {
 
 // searchDrawn returns the first violation of the search of package strike, or an empty one.
 func (f family) searchDrawn(t *testing.T, v variant, runs int) sim.Violation {
-	h, err := world.NewHarness(f.describe(v), nil)
+	h, err := environment.NewHarness(f.describe(v), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	search := strike.New(world.New(h), wire.Config{Seed: v.seed, Steer: wire.SteerOn})
+	search := strike.New(environment.New(h), wire.Config{Seed: v.seed, Steer: wire.SteerOn})
 	for range runs {
 		violation, err := search.Run()
 		if err != nil {
@@ -243,7 +243,7 @@ func TestVerdictOnBugs(t *testing.T) {
 }
 
 func (f family) testBug(t *testing.T, b bug, v variant) {
-	find := func(verbs ...step.Verb) {
+	find := func(verbs ...course.Verb) {
 		got := f.search(t, v, runsToFind, verbs...)
 		if got == nil || got.Oracle != b.check {
 			t.Errorf("with the verbs %v: got %v, want a violation of %q", verbs, got, b.check)
@@ -270,7 +270,7 @@ func TestVerdictsNeedEveryVerb(t *testing.T) {
 			needed = append(needed, b.shownBy...)
 		}
 	}
-	for verb := step.Wait; verb <= step.Do; verb++ {
+	for verb := course.Wait; verb <= course.Do; verb++ {
 		if !slices.Contains(needed, verb) {
 			t.Errorf("no bug needs verb %d", verb)
 		}

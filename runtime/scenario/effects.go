@@ -5,7 +5,7 @@ package scenario
 import (
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/spell"
 )
 

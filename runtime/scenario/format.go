@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 )
 
 // Format returns the text of the scenario, which Parse reads back.

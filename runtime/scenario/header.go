@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/view"
+	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
 // A setting is a line of a scenario that is not a step.

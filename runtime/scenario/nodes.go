@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/fault"
+	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 )
 
 // This file parses the steps of version 2 of the language, which is for a harness of nodes. A step consists of an

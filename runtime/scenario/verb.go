@@ -2,7 +2,7 @@
 
 package scenario
 
-import "github.com/ijongo/ijongo/runtime/internal/fault"
+import "github.com/ijongo/ijongo/runtime/internal/common/fault"
 
 // A Verb is a kind of action.
 type Verb int

@@ -5,8 +5,8 @@ package seeded
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/background"
-	"github.com/ijongo/ijongo/runtime/internal/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/background"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 )
 
 // Now replaces time.Now.

@@ -6,7 +6,7 @@ import (
 	mathrand "math/rand"
 	"math/rand/v2"
 
-	"github.com/ijongo/ijongo/runtime/internal/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 )
 
 // Generators returns a value whose methods replace rand.New and rand.NewSource. If lasting is set, the generator that

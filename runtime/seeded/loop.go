@@ -2,7 +2,7 @@
 
 package seeded
 
-import "github.com/ijongo/ijongo/runtime/internal/draw"
+import "github.com/ijongo/ijongo/runtime/internal/common/draw"
 
 // A Loop is one range loop over a map. It lists the keys when it starts, and looks each key up when its turn
 // comes. So it produces no entry that has been deleted, and always the latest value. The specification lets

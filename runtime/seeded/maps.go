@@ -6,7 +6,7 @@ import (
 	"iter"
 	"sync"
 
-	"github.com/ijongo/ijongo/runtime/internal/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 )
 
 // All replaces maps.All.

@@ -5,7 +5,7 @@ package seeded
 import (
 	"reflect"
 
-	"github.com/ijongo/ijongo/runtime/internal/hashing"
+	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 )
 
 // A nanEntry is an entry of a map whose key is or contains a NaN. Such a key is not equal to itself, so a [Loop] cannot

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"unsafe"
 
-	"github.com/ijongo/ijongo/runtime/internal/draw"
-	"github.com/ijongo/ijongo/runtime/internal/hashing"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 )
 
 // An order sorts the keys of one loop by a salted hash, their rank. That needs no ordered type, and makes

@@ -6,8 +6,8 @@ import (
 	mathrand "math/rand"
 	"math/rand/v2"
 
-	"github.com/ijongo/ijongo/runtime/internal/background"
-	"github.com/ijongo/ijongo/runtime/internal/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/background"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 )
 
 // A Place is an expression or a loop of the code under test that has been rewritten to be deterministic, such as a call

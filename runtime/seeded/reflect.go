@@ -6,7 +6,7 @@ import (
 	"iter"
 	"reflect"
 
-	"github.com/ijongo/ijongo/runtime/internal/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 )
 
 // Reflected returns a value whose methods replace v.MapKeys, v.MapRange, v.Seq and v.Seq2.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/internal/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 )
 
 // The tests of rewritten code are in testdata/script/deterministic_*.txtar.

@@ -1,6 +1,6 @@
 package sim
 
-import "github.com/ijongo/ijongo/runtime/internal/narrate"
+import "github.com/ijongo/ijongo/runtime/internal/common/narrate"
 
 // MaxNodes bounds the nodes of a network.
 const MaxNodes = 16

@@ -2,7 +2,7 @@ package sim
 
 import (
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/internal/narrate"
+	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 )
 
 // traces reports whether the player has to name the events in a timeline.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/internal/narrate"
+	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 )
 
 // A scripted harness plays step i for an event of kind i.

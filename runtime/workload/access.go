@@ -2,7 +2,7 @@
 
 package workload
 
-import "github.com/ijongo/ijongo/runtime/internal/consistency"
+import "github.com/ijongo/ijongo/runtime/internal/common/consistency"
 
 // An access is an operation on a register: a read, a write, or both.
 type access struct {

@@ -5,7 +5,7 @@ package workload
 import (
 	"fmt"
 
-	"github.com/ijongo/ijongo/runtime/internal/consistency"
+	"github.com/ijongo/ijongo/runtime/internal/common/consistency"
 )
 
 // Convergence checks that after the faults all machines come to the same state, as a gossip

@@ -2,7 +2,7 @@
 
 package workload
 
-import "github.com/ijongo/ijongo/runtime/internal/harness"
+import "github.com/ijongo/ijongo/runtime/internal/clusters/player"
 
 // declare registers the names of checks that the clients make. A saved scenario names the check that it has failed. If
 // an option later turns that check off, the missing name keeps the scenario from passing. The final checks need no
@@ -23,7 +23,7 @@ func (d *driver) declareIf(isOn bool, checks ...string) {
 // addCheckName adds a name to the description of the cluster, except in the processes of a run, which do not need it.
 // It is a variable so that tests can replace it.
 var addCheckName = func(d *driver, check string) {
-	if _, inRun := harness.Machine(); d.inside != nil && !inRun {
+	if _, inRun := player.Machine(); d.inside != nil && !inRun {
 		d.inside.ClientChecks = append(d.inside.ClientChecks, check)
 	}
 }

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
-	"github.com/ijongo/ijongo/runtime/internal/harness"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // Tests replace these.
@@ -115,7 +115,7 @@ func (d *driver) begin(at route, what string) *op {
 // succeeded. If not, f may still be running.
 func (d *driver) perform(o *op, f func() (string, error)) bool {
 	var result string
-	invocation := harness.Invoke(o.what, o.machine)
+	invocation := player.Invoke(o.what, o.machine)
 	done, timer := make(chan error, 1), time.NewTimer(o.demand.timeout(d.Timeout))
 	o.client.timer = timer
 	defer timer.Stop()

@@ -5,7 +5,7 @@ package workload
 import (
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 )
 
 type routedRun struct {

@@ -30,7 +30,7 @@ type evidence struct {
 	findings func() map[string]finding // by value; few runs ask for them
 }
 
-// Values makes it a harness.Evidence.
+// Values makes it a player.Evidence.
 func (e *evidence) Values() (values []wire.Value) {
 	findings, ambiguous := e.findings(), e.inside != nil && e.inside.ValueMakers > 1
 	for _, w := range e.all() {
@@ -46,7 +46,7 @@ func (e *evidence) Values() (values []wire.Value) {
 	return values
 }
 
-// Facts makes it a harness.Factual.
+// Facts makes it a player.Factual.
 func (e *evidence) Facts() wire.Facts {
 	findings := e.findings()
 	return wire.Facts{Missing: slices.ContainsFunc(e.all(), func(w written) bool { return findings[w.value].fate == wire.Lost && w.write.ok() })}

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/harness"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 )
 
 // The values of a failure are among those that its text has.
@@ -54,7 +54,7 @@ func TestEvidence(t *testing.T) {
 // valuesOf returns those of the arguments of Violated.
 func valuesOf(args []any) (values []wire.Value) {
 	for _, arg := range args {
-		var e harness.Evidence
+		var e player.Evidence
 		if err, ok := arg.(error); ok && errors.As(err, &e) {
 			values = append(values, e.Values()...)
 		}

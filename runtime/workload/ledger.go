@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // A ledger follows unique values from their writes to the reads that return them. Sets,

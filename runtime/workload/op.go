@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/consistency"
-	"github.com/ijongo/ijongo/runtime/internal/control"
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
+	"github.com/ijongo/ijongo/runtime/internal/common/consistency"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // An op is one call of a function of the harness.
@@ -108,7 +108,7 @@ type conflict struct {
 
 func conflictOf(summary string, ops ...*op) error { return &conflict{summary: summary, ops: ops} }
 
-// Facts makes it a harness.Factual.
+// Facts makes it a player.Factual.
 func (c *conflict) Facts() wire.Facts {
 	return wire.Facts{Unanswered: c.unanswered, Stalled: isUnanswered(c)}
 }

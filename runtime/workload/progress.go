@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 )
 
 // progress is the state of the demands of [Options.Progress].

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
-	"github.com/ijongo/ijongo/runtime/internal/harness"
-	"github.com/ijongo/ijongo/runtime/internal/operation"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 )
 
 // A mover is a [Cluster] that has steps.
@@ -54,7 +54,7 @@ func (t *team) offer(s step) {
 }
 
 func (t *team) call(s *step, call cluster.Call) error {
-	harness.Supersede()
+	player.Supersede()
 	c := t.borrow(s.suits, patience)
 	if c == nil {
 		return notCalled("no %s is free to %s within %v", t.role, s.name, patience)

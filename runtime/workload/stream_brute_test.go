@@ -7,7 +7,7 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/internal/testslow"
+	"github.com/ijongo/ijongo/runtime/internal/common/testslow"
 )
 
 // A tape records the calls of a stream's functions, for checks that are written from the definitions

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/testslow"
+	"github.com/ijongo/ijongo/runtime/internal/common/testslow"
 )
 
 func playStream(t *testing.T, name, bug string, seed int64) *fake {

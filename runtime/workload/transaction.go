@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/isolation"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/isolation"
 )
 
 // Transactions runs transactions of one to four reads and writes on a few keys, and checks that

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/isolation"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/isolation"
 )
 
 // checkIsolated only names the final checks: each anomaly fails under a name of its own.
@@ -70,7 +70,7 @@ type anomaly struct {
 	found *isolation.Anomaly
 }
 
-// Cycle makes it a harness.Cyclic.
+// Cycle makes it a player.Cyclic.
 func (a *anomaly) Cycle() *wire.Cycle {
 	if a.found.Cycle == nil {
 		return nil

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/harness"
-	"github.com/ijongo/ijongo/runtime/internal/testslow"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
+	"github.com/ijongo/ijongo/runtime/internal/common/testslow"
 )
 
 // A witness is a fake that keeps the names of all violations, and the first cycle.
@@ -28,7 +28,7 @@ func (w *witness) Violated(name, format string, args ...any) {
 	if w.names = append(w.names, name); name == w.known {
 		return
 	}
-	var c harness.Cyclic
+	var c player.Cyclic
 	if err, ok := args[0].(error); ok && w.failure == "" && errors.As(err, &c) {
 		w.cycle = c.Cycle()
 	}

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/ijongo/ijongo/runtime/internal/isolation"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/isolation"
 )
 
 // parseOps returns operations as the checker takes them.

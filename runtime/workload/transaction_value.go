@@ -7,7 +7,7 @@ import (
 	"math"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/isolation"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/isolation"
 )
 
 // An object is a list or a register of transactions.

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // A verdict is what a run without a failure has shown.

@@ -5,8 +5,8 @@ package workload
 import (
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
-	"github.com/ijongo/ijongo/runtime/internal/spec"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // writables are the objects that have accepted a write in the run, and so must accept another after the faults.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // A gate returns the error of a write of something through a machine, or nil if the store is to apply it.

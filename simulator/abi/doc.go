@@ -7,7 +7,7 @@
 //   - the command and package kernel import this package;
 //   - the simulated standard library gets the file through the overlay, as package
 //     internal/runtime;
-//   - module runtime has a generated copy, runtime/internal/abi.
+//   - module runtime has a generated copy, runtime/internal/common/abi.
 //
 // So the file has no imports, Go 1.17 syntax, and nothing that allocates. After a change
 // run go generate, and raise [Version] if a harness and a simulator from before and

@@ -11,7 +11,7 @@ import (
 var update = flag.Bool("update", false, "write counts.go")
 
 func TestCopy(t *testing.T) {
-	original, err := os.ReadFile("../../../runtime/internal/counts/counts.go")
+	original, err := os.ReadFile("../../../runtime/internal/common/counts/counts.go")
 	if err != nil {
 		t.Fatal(err)
 	}

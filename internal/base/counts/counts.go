@@ -17,7 +17,7 @@
 //	-       the caller adds it
 //
 // Neither module can import the internal packages of the other, so the command has a generated copy of
-// runtime/internal/counts. After a change, run go generate ./internal/base/counts.
+// runtime/internal/common/counts. After a change, run go generate ./internal/base/counts.
 package counts
 
 import (

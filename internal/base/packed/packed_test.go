@@ -86,6 +86,7 @@ func TestUnstampedVersions(t *testing.T) {
 		{"internal/harness/outage.go", "package harness", "3756d54"},
 		{defaultsFile, "release1b1ab79 release3756d54", "bc3f1db8"},
 		{defaultsFile, "release1b1ab79 release3756d54 releaseBc3f1db", "c14fc5ba"},
+		{"internal/common/doc.go", "package common", "bcbc45f7"},
 	} {
 		root := t.TempDir()
 		files[Dir+"/"+c.file] = &fstest.MapFile{Data: []byte(c.text)}

@@ -12,8 +12,9 @@ var stampedVersion = regexp.MustCompile(`, runtime (v\S+),`)
 const defaultsFile = "internal/defaults/defaults.go"
 
 // unstamped are the runtimes whose copies do not name their version, the latest first. Each is the first whose
-// file has the text. The list is complete, since all later copies have a stamp.
+// file has the text. All later copies have a stamp, and the first row is for one that has lost it.
 var unstamped = []struct{ file, text, version string }{
+	{"internal/common/doc.go", "package common", "v0.0.0-20270103043254-bcbc45f77e27"},
 	{defaultsFile, "releaseC14fc5b", "v0.0.0-20270102170742-e9115ecb87db"}, // after c14fc5ba
 	{defaultsFile, "releaseBc3f1db", "v0.0.0-20270102023346-c14fc5ba0c5f"},
 	{defaultsFile, "release3756d54", "v0.0.0-20261231133548-bc3f1db84fc1"},

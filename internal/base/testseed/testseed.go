@@ -1,11 +1,11 @@
 // Package testseed shifts the seeds of the tests that search or draw, to show whether one passes by luck:
 //
-//	SEED_SHIFT=7 go test ./runtime/internal/search
+//	SEED_SHIFT=7 go test ./runtime/internal/clusters/search
 //
 // Without the variable every seed stays as it is written, so the check is reproducible.
 //
 // Neither module can import the internal packages of the other, so this file exists twice. Edit it
-// in internal/base/testseed, and copy it to runtime/internal/testseed; a test compares them.
+// in internal/base/testseed, and copy it to runtime/internal/common/testseed; a test compares them.
 package testseed
 
 import (

@@ -9,7 +9,7 @@ import (
 )
 
 func TestCopy(t *testing.T) {
-	const name = "../../../runtime/internal/testseed/testseed.go"
+	const name = "../../../runtime/internal/common/testseed/testseed.go"
 	want, err := os.ReadFile("testseed.go")
 	if err != nil {
 		t.Fatal(err)

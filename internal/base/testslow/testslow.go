@@ -6,7 +6,7 @@
 //	go test ./cmd/ijongo -run TestScript/install
 //
 // Neither module can import the internal packages of the other, so this file exists twice. Edit it
-// in internal/base/testslow, and copy it to runtime/internal/testslow; a test compares them.
+// in internal/base/testslow, and copy it to runtime/internal/common/testslow; a test compares them.
 package testslow
 
 import (

@@ -10,7 +10,7 @@ import (
 )
 
 func TestCopy(t *testing.T) {
-	const name = "../../../runtime/internal/testslow/testslow.go"
+	const name = "../../../runtime/internal/common/testslow/testslow.go"
 	want, err := os.ReadFile("testslow.go")
 	if err != nil {
 		t.Fatal(err)

@@ -54,19 +54,25 @@ func main() {
 // newABI is no break: that constant exists to change.
 const newABI = "simulator/abi.Version: value changed "
 
-// executorTypes begins the changes of the types that the parameter of fuzz.HookExecutor exposes. No program can
+// executorTypes matches the changes of the types that the parameter of fuzz.HookExecutor exposes. No program can
 // implement that interface, because its methods have internal parameters. So they are no break, unless
 // another declaration exposes them too.
-const executorTypes = "runtime/internal/run."
+// Earlier records have the package outside the folder common.
+var executorTypes = regexp.MustCompile(`runtime/internal/(common/)?run\.`)
+
+// isOfExecutor reports whether a text begins with one of those types.
+func isOfExecutor(text string) bool {
+	at := executorTypes.FindStringIndex(text)
+	return at != nil && at[0] == 0
+}
 
 var declaration = regexp.MustCompile(`(?m)^(?:const|var|func|type) .*(?:\n[\t}].*)*`)
 
 // exposesExecutor reports whether a record has the types of an executor in another place than that parameter.
 func exposesExecutor(record []byte) bool {
-	flat := identifier(strings.TrimSuffix(executorTypes, ".")) + "__"
 	for _, d := range declaration.FindAllString(string(record), -1) {
-		isOwn := strings.HasPrefix(d, "type "+flat) || strings.HasPrefix(d, "func Runtime_fuzz__HookExecutor(")
-		if !isOwn && strings.Contains(d, flat) {
+		isOwn := isOfExecutor(unflatten(strings.TrimPrefix(d, "type "))) || strings.HasPrefix(d, "func Runtime_fuzz__HookExecutor(")
+		if !isOwn && executorTypes.MatchString(unflatten(d)) {
 			return true
 		}
 	}
@@ -102,7 +108,7 @@ func run(dir, against string, patterns []string) error {
 	exposed := exposesExecutor(released)
 	for _, c := range apidiff.Changes(before, after).Changes {
 		change := unflatten(c.Message)
-		harmless := strings.HasPrefix(change, newABI) || strings.HasPrefix(change, executorTypes) && !exposed
+		harmless := strings.HasPrefix(change, newABI) || isOfExecutor(change) && !exposed
 		if !c.Compatible && !harmless {
 			fmt.Fprintf(&broken, "\n\t%s", change)
 		}

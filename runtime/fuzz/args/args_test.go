@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/internal/testseed"
+	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 )
 
 // every has each type that testing.F.Fuzz allows, strings and slices mixed in.

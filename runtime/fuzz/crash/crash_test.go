@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/internal/posix"
+	"github.com/ijongo/ijongo/runtime/internal/common/posix"
 )
 
 // traceback returns a report with a message and calls, in which ~ stands for this module.
@@ -37,7 +37,7 @@ func TestWhoseFault(t *testing.T) {
 	}{
 		{"the search", traceback(invalid, "~/internal/search.(*cell).has", "~/internal/executor.(*Executor).Run"), ours},
 		{"recovered by the engine", traceback(invalid, "runtime/debug.Stack", "~/fuzz.(*runner).leave", "panic", "~/internal/search.(*cell).has"), ours},
-		{"repeated by package testing", traceback(invalid+" [recovered, repanicked]", "testing.tRunner.func1.2", "panic", "~/internal/harness.(*Harness).play", "m.FuzzKV"), ours},
+		{"repeated by package testing", traceback(invalid+" [recovered, repanicked]", "testing.tRunner.func1.2", "panic", "~/internal/clusters/player.(*Harness).play", "m.FuzzKV"), ours},
 		{"a library that we call", traceback("panic: strings: negative Repeat count", "strings.Repeat", "~/scenario.format", "~/internal/executor.(*steeredCluster).launch"), ours},
 		{"generic code", traceback(invalid, "slices.Index[...]", "internal/syscall.bytesOf[...]"), ours},
 		{"the kernel", traceback(invalid, "internal/syscall.(*Kernel).callWrite", "syscall.Write", "main.save"), ours},
@@ -49,21 +49,21 @@ func TestWhoseFault(t *testing.T) {
 		{"we give up", traceback("panic: ijongo: publish: invalid argument", "m.client"), ours},
 		{"our recursion", traceback("fatal error: stack overflow", "~/internal/search.walk", "~/internal/search.walk"), ours},
 
-		{"code that we call", traceback(invalid, "example.com/kv.(*node).step", "~/internal/harness.(*Harness).work"), theirs},
+		{"code that we call", traceback(invalid, "example.com/kv.(*node).step", "~/internal/clusters/player.(*Harness).work"), theirs},
 		{"a module without a dot", traceback(invalid, "hash.Sum", "~/fuzz.(*runner).invoke"), theirs},
-		{"an example", traceback(invalid, "github.com/ijongo/ijongo/examples/register.serve", "~/internal/harness.Serve"), theirs},
+		{"an example", traceback(invalid, "github.com/ijongo/ijongo/examples/register.serve", "~/internal/clusters/player.Serve"), theirs},
 		{"a library that they call", traceback(invalid, "~/sim.(*Network).Send", "m.FuzzKV.func1", "~/fuzz.(*runner).invoke"), theirs},
 		{"below our deferred call", traceback("panic: torn", "~/fuzz.(*runner).leave", "panic", "m.load"), theirs},
-		{"started by us", traceback("panic: sync: negative WaitGroup counter", "sync.(*WaitGroup).Done", "created by ~/internal/harness.(*Harness).act in goroutine 1"), theirs},
-		{"a violation", traceback("panic: ijon: violated: always short", "~/internal/harness.stop", "~.fail", "m.step"), theirs},
+		{"started by us", traceback("panic: sync: negative WaitGroup counter", "sync.(*WaitGroup).Done", "created by ~/internal/clusters/player.(*Harness).act in goroutine 1"), theirs},
+		{"a violation", traceback("panic: ijon: violated: always short", "~/internal/clusters/player.stop", "~.fail", "m.step"), theirs},
 		{"a misuse", traceback("panic: cluster: Kill is for a run", "~/cluster.(*Cluster).harness", "m.serve"), Harness},
-		{"their package cluster", traceback("panic: cluster: no peers", "m/cluster.Join", "~/internal/harness.Serve"), theirs},
+		{"their package cluster", traceback("panic: cluster: no peers", "m/cluster.Join", "~/internal/clusters/player.Serve"), theirs},
 		{"a nil cluster", traceback(invalid, "~/cluster.(*Cluster).Violated", "m.serve"), theirs},
-		{"a misused workload", traceback("panic: workload.Register: no Read", "~/workload.(*driver).check", "~/internal/harness.(*Harness).work"), Harness},
+		{"a misused workload", traceback("panic: workload.Register: no Read", "~/workload.(*driver).check", "~/internal/clusters/player.(*Harness).work"), Harness},
 		{"a wrong fuzz function", traceback("panic: testing: unsupported type", "testing.(*F).Fuzz", "~/fuzz.hosted.func1"), theirs},
 		{"their recursion", traceback("fatal error: stack overflow", "internal/syscall.call", "syscall.Write", "m.walk", "m.walk"), theirs},
 		{"their memory", traceback("fatal error: runtime: out of memory", "runtime.mallocgc", "internal/syscall.cstring", "m.grow"), theirs},
-		{"a deadlock", traceback("fatal error: all goroutines are asleep - deadlock!", "runtime.simIdle", "~/internal/harness.receive"), theirs},
+		{"a deadlock", traceback("fatal error: all goroutines are asleep - deadlock!", "runtime.simIdle", "~/internal/clusters/player.receive"), theirs},
 		{"a signal in C", "SIGSEGV: segmentation violation\nPC=0x1\n\ngoroutine 0 [idle]:\nruntime.cgocall(...)\n\t/src/c.go:1\n" + traceback("", "runtime.simPoint"), theirs},
 		{"a signal in simulated C", traceback("SIGSEGV: segmentation violation\nPC=0x1\nsignal arrived during cgo execution", "runtime.simCgocall", "m._Cfunc_f"), theirs},
 		{"a hang", traceback("SIGQUIT: quit", "~/internal/executor.(*execution).wait"), theirs},
@@ -73,7 +73,7 @@ func TestWhoseFault(t *testing.T) {
 		{"ours was only logged", traceback(invalid, "~/cluster.f") + traceback("panic: torn", "m.load"), theirs},
 		{"no report", "FAIL\n", theirs},
 
-		{"our file", traceback("panic: ijongo: write /dev/shm/result: no space left on device", "~/internal/harness.must"), Space},
+		{"our file", traceback("panic: ijongo: write /dev/shm/result: no space left on device", "~/internal/clusters/player.must"), Space},
 		{"our mapping", traceback("fatal error: fault\n[signal SIGBUS: bus error code=0x2]", "runtime.throw", "runtime.memmove", "~/internal/control.(*Block).Load"), Space},
 		{"a thread", traceback("runtime: failed to create new OS thread (have 2 already; errno=11)\nfatal error: newosproc", "m.f"), Processes},
 		{"a thread of C", traceback("runtime/cgo: pthread_create failed: Resource temporarily unavailable\nSIGABRT: abort", "m.f"), Processes},

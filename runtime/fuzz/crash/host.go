@@ -5,7 +5,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/posix"
+	"github.com/ijongo/ijongo/runtime/internal/common/posix"
 )
 
 // OOMKills returns how many processes Linux has killed for lack of memory, also that of a

@@ -29,7 +29,7 @@ func TestRaceKeys(t *testing.T) {
 		{"example.com/db/v4.(*Set[go.shape.struct{example.com/x.a}]).Add", "m.f2", "db/v4.(*Set).Add and m.f2", false},
 		{"runtime.mapIterStart net/http.Header.Clone net/http.(*conn).serve", "", "an unknown function and http.Header.Clone", false},
 		{"fmt.Sprint " + module + ".Logf m.f", "m.g", "m.g and runtime.Logf", true},
-		{"m.f " + module + "/internal/harness.Serve", "m.g", "m.f and m.g", false},
+		{"m.f " + module + "/internal/clusters/player.Serve", "m.g", "m.f and m.g", false},
 	} {
 		races, rest := Races("before\n" + raceReport(c.first, c.previous) + "between\n" + raceReport(c.previous, c.first) + "after")
 		if len(races) != 2 || rest != "before\nbetween\nafter" {
@@ -44,7 +44,7 @@ func TestRaceKeys(t *testing.T) {
 }
 
 func TestRaceBrief(t *testing.T) {
-	races, _ := Races(raceReport("m.f "+module+"/internal/harness.Serve m.FuzzX", "m.g"))
+	races, _ := Races(raceReport("m.f "+module+"/internal/clusters/player.Serve m.FuzzX", "m.g"))
 	const at = "()\n      /src/m.go:12"
 	want := "Read by goroutine 1:\n  m.f" + at + "\n\nPrevious write by main goroutine:\n  m.g" + at +
 		"\n\nGoroutine 1 (running) created at:\n  main.main" + at

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/ijongo/ijongo/runtime/internal/posix"
+	"github.com/ijongo/ijongo/runtime/internal/common/posix"
 )
 
 // EnvShared names the directory that [SharedMemory] returns.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/posix"
+	"github.com/ijongo/ijongo/runtime/internal/common/posix"
 )
 
 // userLimit returns RLIMIT_NPROC, or None if it does not apply: to the root of the host.

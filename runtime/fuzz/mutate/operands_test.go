@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/internal/testseed"
+	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 )
 
 // TestOperandsAreWrittenInManyForms exchanges numbers in each form, and does

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/internal/testseed"
+	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 )
 
 // Random events have kind 0, so the others can be counted.

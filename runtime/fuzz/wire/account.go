@@ -4,7 +4,7 @@ import (
 	"sort"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/counts"
+	"github.com/ijongo/ijongo/runtime/internal/common/counts"
 )
 
 // An Account says what a search has tested, and where its CPU time has gone.

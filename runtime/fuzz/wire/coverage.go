@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"unsafe"
 
-	"github.com/ijongo/ijongo/runtime/internal/posix"
+	"github.com/ijongo/ijongo/runtime/internal/common/posix"
 )
 
 // A Size is how much there is to cover, and for how many workers.

@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"github.com/ijongo/ijongo/runtime/internal/counts"
+	"github.com/ijongo/ijongo/runtime/internal/common/counts"
 )
 
 // A Cross is a table of situations that the search of a cluster tries to reach, though nobody has

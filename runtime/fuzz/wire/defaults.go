@@ -1,6 +1,6 @@
 package wire
 
-import "github.com/ijongo/ijongo/runtime/internal/defaults"
+import "github.com/ijongo/ijongo/runtime/internal/common/defaults"
 
 // The defaults on which the command acts. See [Description.Has].
 const (

@@ -3,7 +3,7 @@ package wire
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 )
 
 // An Experiment asks a simulated cluster for a run in which one thing is changed that a scenario has no words

@@ -1,8 +1,8 @@
 package wire
 
 import (
-	"github.com/ijongo/ijongo/runtime/internal/abi"
-	"github.com/ijongo/ijongo/runtime/internal/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // EnvHost is the variable that has the [Host] of a cluster, as JSON. Without it, machines see the

@@ -3,7 +3,7 @@ package wire
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/abi"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 )
 
 // A Journal is where bytes have gone in a run of a simulated cluster whose failure is about values

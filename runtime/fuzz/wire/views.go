@@ -3,7 +3,7 @@ package wire
 import (
 	"sort"
 
-	"github.com/ijongo/ijongo/runtime/internal/view"
+	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
 // Views say which answers of a calls.Client some runs have compared.

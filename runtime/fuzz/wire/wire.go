@@ -15,7 +15,7 @@
 // costs no message.
 //
 // The tag "sum" of a field says how the reports of several runs or processes add up; see package
-// runtime/internal/counts.
+// runtime/internal/common/counts.
 package wire
 
 import (

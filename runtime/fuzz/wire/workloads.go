@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/counts"
+	"github.com/ijongo/ijongo/runtime/internal/common/counts"
 )
 
 // Workloads is what the workloads of a simulated cluster have done, in one run or in many.

@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/internal/step"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -115,9 +115,9 @@ func editStep(how string, i int, edit func(*scenario.Step)) change {
 	return change{how: how, apply: func(t *trial) { edit(&t.Steps[i]) }}
 }
 
-// around returns n+1, n-1, n+2, n-2 and so on, up to a distance of step.MaxNth. It keeps only numbers from 1 to most.
+// around returns n+1, n-1, n+2, n-2 and so on, up to a distance of course.MaxNth. It keeps only numbers from 1 to most.
 func around(n, most int) (others []int) {
-	for d := 1; d <= step.MaxNth; d++ {
+	for d := 1; d <= course.MaxNth; d++ {
 		for _, other := range []int{n + d, n - d} {
 			if 1 <= other && other <= most {
 				others = append(others, other)

@@ -5,7 +5,7 @@ package neighbor
 import (
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/internal/step"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -18,12 +18,12 @@ func otherCrashes(t *trial, i int) (all []change) {
 	original := &t.Steps[i]
 	var calls []scenario.Call
 	if waitsForCall(original) {
-		for _, nth := range around(original.Before.Nth, step.MaxNth) {
+		for _, nth := range around(original.Before.Nth, course.MaxNth) {
 			calls = append(calls, scenario.Call{Name: original.Before.Name, Nth: nth})
 		}
 	}
 	for nth := 1; nth <= firstCalls; nth++ {
-		for _, call := range []step.Call{step.Sync, step.Send, step.Write} {
+		for _, call := range []course.Call{course.Sync, course.Send, course.Write} {
 			calls = append(calls, scenario.Call{Name: call.String(), Nth: nth})
 		}
 	}

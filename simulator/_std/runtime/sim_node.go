@@ -27,7 +27,8 @@ type simNode struct {
 	panics func(value any)
 }
 
-// simHostCalls gives its value to a variable that is zero without the overlay. The fields are described there.
+// simHostCalls gives its value to a variable that is zero without the overlay. The fields are described there,
+// in runtime/internal/nodes/goroutines. The name of the symbol is released: packed runtimes of earlier versions have it.
 //
 //go:linkname simHostCalls github.com/ijongo/ijongo/runtime/internal/goroutines.host
 var simHostCalls = struct {

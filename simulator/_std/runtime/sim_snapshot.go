@@ -9,7 +9,7 @@ import (
 )
 
 // simSnapshot is the part that this process has in a snapshot of a paused cluster. Package
-// runtime/internal/fork gives the orders; simabi.Snapshot describes them. All of this runs on
+// runtime/internal/clusters/fork gives the orders; simabi.Snapshot describes them. All of this runs on
 // the system stack and allocates nothing, so that a branch equals a run from the start.
 var simSnapshot struct {
 	adopted bool      // the process is a child of simabi.Snapshot.Parent

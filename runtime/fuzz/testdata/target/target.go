@@ -1,2 +1,2 @@
-// Package target is run by the tests of package fuzz.
+// Package runner is run by the tests of package fuzz.
 package target

@@ -1,0 +1,100 @@
+//go:build go1.26
+
+package compiled
+
+import (
+	"slices"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+)
+
+// A declaredState is an annotation or item that a scenario can name.
+type declaredState struct {
+	Name, short string
+	Bins        []string
+	AnyValue    bool       // its values are not known in advance
+	Hashed      bool       // they are known as text only on request
+	Holds       bool       // a machine keeps its value
+	Ranked      bool       // its values are records
+	Near        bool       // they are near misses of a property
+	Group       uint64     // if it crosses two machines
+	Item        *ijon.Item // if it is one of a group
+	ijon.Clauses
+}
+
+// DeclaredStates returns those of the program.
+func DeclaredStates() (all []declaredState) {
+	for _, a := range ijon.Annotations() {
+		if near := a.NearName(); near != "" {
+			all = append(all, declaredState{Name: near, AnyValue: true, Holds: true, Ranked: true, Near: true, Clauses: a.Clauses})
+		}
+		d := declaredState{Name: a.StateName(), Clauses: a.Clauses}
+		switch a.Verb {
+		case ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor, ijon.VerbAgree:
+			continue
+		case ijon.VerbSet, ijon.VerbInc, ijon.VerbState:
+			d.Hashed = a.Goal != ijon.ChangeGoal
+			d.AnyValue, d.Holds = d.Hashed, d.Hashed
+		case ijon.VerbCover, ijon.VerbReachable, ijon.VerbUnreachable, ijon.VerbAlways, ijon.VerbSometimes, ijon.VerbMaybe:
+		case ijon.VerbPlace, ijon.VerbBuggify, ijon.VerbFulfill:
+		case ijon.VerbEventually:
+			all = append(all, declaredState{Name: a.AntecedentName(), Clauses: a.Clauses})
+		default:
+			d.AnyValue, d.Holds, d.Ranked = true, true, true
+		}
+		all = append(all, d)
+	}
+	items := ijon.Items()
+	for i := range items {
+		item := &items[i]
+		if item.Group == "" {
+			continue
+		}
+		d := declaredState{Name: item.Title(), short: item.Name, Holds: item.Kind == "point", Group: item.Meets(), Item: item, Clauses: item.Clauses}
+		for _, bin := range item.Bins {
+			if bin.Kind != ijon.Info {
+				d.Bins = append(d.Bins, bin.Name)
+			}
+		}
+		all = append(all, d)
+	}
+	return all
+}
+
+// lookUp returns the states with a name. A member of a group may go without its group.
+func lookUp(all []declaredState, name string) []declaredState {
+	var exact, short []declaredState
+	for _, d := range all {
+		if d.Name == name {
+			exact = append(exact, d)
+		} else if d.short == name {
+			short = append(short, d)
+		}
+	}
+	if exact != nil {
+		return exact
+	}
+	return short
+}
+
+// spellings returns all names by which the states can be looked up.
+func spellings(states []declaredState) []string {
+	names := namesOf(states)
+	for _, d := range states {
+		if d.short != "" {
+			names = append(names, d.short)
+		}
+	}
+	return names
+}
+
+func namesOf(states []declaredState) (names []string) {
+	seen := map[string]bool{}
+	for _, d := range states {
+		if !seen[d.Name] {
+			seen[d.Name], names = true, append(names, d.Name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}

@@ -1,0 +1,95 @@
+//go:build go1.26
+
+package compiled
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"os"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/internal/common/view"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Job is an input, ready to run.
+type Job struct {
+	*Script
+	Cluster  *spec.Spec // with the scenario's settings
+	Scenario *scenario.Scenario
+	Event    func(at time.Duration) int // the one that is current at some time
+	Written  bool                       // the input is the text of the scenario
+
+	Experiment *wire.Experiment // may be nil
+}
+
+// Prepare reads an input: a schedule, or the text of a scenario.
+func Prepare(v *spec.Variants, input []byte) (*Job, *scenario.Error) {
+	j := &Job{Event: func(time.Duration) int { return 0 }, Written: scenario.Is(input)}
+	var mistake *scenario.Error
+	if j.Written {
+		var err error
+		if j.Scenario, err = scenario.Parse(input); errors.As(err, &mistake) {
+			return j, mistake
+		}
+	} else {
+		c, err := v.Draw(schedule.SettingsOf(input))
+		if err != nil {
+			return j, scenario.Pos{}.Errorf("%v", err)
+		}
+		s := c.Schedules().Decode(input)
+		j.Scenario, j.Event = s.Scenario(), s.EventAt
+		j.Scenario.Date = os.Getenv(abi.EnvDate)
+		if c.ViewsByDefault { // bytes have no word for them
+			j.Scenario.Views = []string{view.None}
+		}
+	}
+	return j, j.Compile(v)
+}
+
+// Compile looks up the settings and names of the job's scenario.
+func (j *Job) Compile(v *spec.Variants) (mistake *scenario.Error) {
+	if j.Scenario.OfNodes {
+		return j.Scenario.PosOf("scenario", "").Errorf("version %d is for nodes, and this harness is a cluster of servers (write: ijongo scenario %d)",
+			scenario.NodesVersion, scenario.Version)
+	}
+	if j.Scenario.Build.Race && !(ijon.Run{}).Race() {
+		return scenario.Pos{Line: 1, Col: 1}.Errorf("it needs the race detector (build with -race)")
+	}
+	if j.Cluster, mistake = Variant(v, j.Scenario.Set); mistake == nil {
+		j.Script, mistake = Compile(j.Cluster, j.Scenario)
+	}
+	return mistake
+}
+
+// PrefixKeys returns, for each step, a hash of all that a run depends on until its cue has come.
+func (j *Job) PrefixKeys() []string {
+	settings, h := j.Settings, sha256.New()
+	settings.Until, settings.Views = 0, 0 // are read after the last step
+	fmt.Fprintln(h, settings, j.Scenario.Date)
+	for _, step := range j.Scenario.Steps {
+		if fault.Moves[step.Verb].Has(fault.AtStart) {
+			fmt.Fprintln(h, step.Target)
+		}
+	}
+	keys := make([]string, len(j.Scenario.Steps))
+	for i, step := range j.Scenario.Steps {
+		cue := scenario.Step{At: step.At, Relative: step.Relative}
+		if step.When != nil && !step.When.Window() {
+			if cue.When = step.When; step.When.On.Kind == scenario.Peer {
+				cue.Seed = step.Seed
+			}
+		}
+		fmt.Fprintln(h, cue, cue.Seed, step.Achieved)
+		keys[i] = string(h.Sum(nil))
+		fmt.Fprintln(h, step, step.Seed)
+	}
+	return keys
+}

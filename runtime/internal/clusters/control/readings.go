@@ -1,0 +1,65 @@
+//go:build go1.26
+
+package control
+
+import (
+	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+)
+
+// Readings says which servers have sent data to the clients during each final check of a run. It has no
+// pointers, and does not allocate.
+type Readings struct {
+	before [abi.Machines]uint64 // Credit.Answers when the attempt in hand began
+	used   int
+	checks [64]reading
+}
+
+type reading struct {
+	check    uint64 // the compiled.Key of its name
+	answered spec.Set
+}
+
+// Begin is called before an attempt of a check. The check counts as made from here on, because a
+// violation may end the run before the attempt returns.
+func (r *Readings) Begin(check string, c *abi.Credit) {
+	r.before = c.Answers
+	r.End(check, c)
+}
+
+// End is called after it.
+func (r *Readings) End(check string, c *abi.Credit) {
+	own := r.find(check)
+	if own == nil && r.used == len(r.checks) {
+		return
+	}
+	if own == nil {
+		own = &r.checks[r.used]
+		own.check = compiled.Key(check)
+		r.used++
+	}
+	for machine := range c.Answers {
+		if c.Answers[machine] != r.before[machine] {
+			own.answered |= spec.Only(machine)
+		}
+	}
+}
+
+// Of returns the servers that have answered during a check, and reports whether that was made.
+func (r *Readings) Of(check string) (answered spec.Set, made bool) {
+	if own := r.find(check); own != nil {
+		return own.answered, true
+	}
+	return 0, false
+}
+
+func (r *Readings) find(check string) *reading {
+	key := compiled.Key(check)
+	for i := range r.checks[:r.used] {
+		if r.checks[i].check == key {
+			return &r.checks[i]
+		}
+	}
+	return nil
+}

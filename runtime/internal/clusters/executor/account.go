@@ -1,0 +1,153 @@
+//go:build go1.26
+
+package executor
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+)
+
+// account returns that of the request's run, which has to be the latest, or nil if there was none.
+func (e *Executor) account() *wire.Account {
+	if !e.meter.ran || e.head == nil {
+		return nil
+	}
+	block := control.BlockOf(e.head)
+	a := &wire.Account{Machines: e.Roster()[1:], Simulated: time.Duration(e.head.Summary.Now), LongestOutage: e.longestOutage()}
+	if e.meter.from > 0 {
+		a.Simulated -= block.Status.Acted[e.meter.from-1]
+	}
+	a.BuiltIn = e.builtIn()
+	a.OnlyViews = e.ViewsByDefault && !e.HasOwnChecks() && defaults.NothingCompared.On()
+	e.listMethods(a)
+	e.listFaults(a)
+	e.listTimers(a)
+	e.countSteps(a, block)
+	e.countChecks(a, &block.Status.Readings)
+	block.Status.Tally.Errors.AddTo(a)
+	return a
+}
+
+// builtIn returns what fails a run although the harness has no check for it.
+func (e *Executor) builtIn() (all []string) {
+	mayEnd := *e.MayExit || e.IsKnown(control.ExitCheck)
+	for _, c := range []struct {
+		what string
+		on   bool
+	}{
+		{"an exit", !mayEnd && e.Roster().Servers()&^e.Exiting != 0},
+		{"a panic", !mayEnd},
+		{"a deadlock", defaults.Hangs.On() && !e.IsKnown(spec.DeadlockCheck)},
+		{"a stuck request", defaults.StuckRequests.On() && !e.IsKnown(spec.RequestCheck)},
+	} {
+		if c.on {
+			all = append(all, c.what)
+		}
+	}
+	return all
+}
+
+// listMethods adds the methods that no account has had yet, so that one is reported even if it is never called.
+func (e *Executor) listMethods(a *wire.Account) {
+	for i := range e.Operations {
+		if o := &e.Operations[i]; o.Searched && !e.listed[o.Name] {
+			e.listed[o.Name] = true
+			a.Method(o.Name).OfWorkload = o.OfWorkload
+		}
+	}
+}
+
+// listFaults adds every kind of fault, and what the settings of the run allow.
+func (e *Executor) listFaults(a *wire.Account) {
+	limits := e.Schedules()
+	a.OutageLimit = limits.OutageLimit()
+	for i := range fault.Moves {
+		if m := &fault.Moves[i]; isFault(m) {
+			a.Fault(m.Verb).Allowed = limits.Allows(m)
+		}
+	}
+}
+
+// listTimers adds a timer of each class that no account has had yet.
+func (e *Executor) listTimers(a *wire.Account) {
+	for class := range e.head.LongTimers {
+		if t, bit := &e.head.LongTimers[class], uint64(1)<<class; t.Lasts != 0 && e.timers&bit == 0 {
+			e.timers |= bit
+			a.AddTimer(wire.Timer{Lasts: time.Duration(t.Lasts).Round(time.Second), Func: compiled.TextOf(t.Func[:])})
+		}
+	}
+}
+
+// countSteps adds the calls and faults of the steps that the run has not taken from a snapshot. A fault in a
+// window may never come, and is left out.
+func (e *Executor) countSteps(a *wire.Account, block *control.Block) {
+	e.observed = e.observed || len(e.Operations) > 0 || e.workloads != nil && len(e.workloads.Kinds) > 0
+	live := false // a request has succeeded since the latest fault
+	for i := e.meter.from; i < block.Script.Length && block.Status.Acted[i] != 0; i++ {
+		step, result := &block.Script.Steps[i], &block.Status.Results[i]
+		if result.Status != operation.Running {
+			o := a.Method(e.Operations[step.Amount].Name)
+			o.Calls, o.Succeeded, o.Error = o.Calls+1, o.Succeeded+oneIf(result.Status == operation.Succeeded), result.Message()
+		}
+		move := step.Move()
+		live = live || block.Status.Worked[i]
+		if !isFault(move) || step.Cue >= compiled.RareWindow {
+			continue
+		}
+		f := a.Fault(move.Verb)
+		f.Injected++
+		f.Live += oneIf(live)
+		live = false
+		if e.observed && (move.Has(fault.OnGoroutine) || move.Kind != 0 && move.Lasts != "") {
+			f.Count, f.Quiet = f.Count+1, f.Quiet+oneIf(!block.Status.Served[i])
+		}
+	}
+}
+
+// countChecks adds the checks of the harness, and the servers that have answered during each.
+func (e *Executor) countChecks(a *wire.Account, readings *control.Readings) {
+	for _, c := range e.Always {
+		a.Check(c.Name)
+	}
+	for _, list := range [][]spec.Check{e.Finally, e.WithoutOne} {
+		for _, c := range list {
+			answered, made := readings.Of(c.Name)
+			check := a.Check(c.Name)
+			check.Final, check.Runs = true, oneIf(made)
+			for _, machine := range e.Roster().Of(answered) {
+				check.Answered[machine] = 1
+			}
+		}
+	}
+}
+
+// longestOutage returns how long a machine has been down, paused or partitioned in the latest run.
+func (e *Executor) longestOutage() (longest time.Duration) {
+	steps := &control.BlockOf(e.head).Script.Steps
+	for _, f := range e.head.Plan.Faults[:e.head.Plan.Planned] {
+		if f.Step < 0 || f.Kind == abi.Reseed || steps[f.Step].Cue >= compiled.RareWindow || !steps[f.Step].Move().Has(fault.Lasting) {
+			continue
+		}
+		until := min(f.Until, e.head.Summary.Now)
+		longest = max(longest, time.Duration(until-f.At))
+	}
+	return longest
+}
+
+// isFault reports whether a move is a fault that a harness can allow, unlike a call or a repair.
+func isFault(m *fault.Move) bool { return m.Class != 0 && m.Class != fault.Any }
+
+func oneIf(condition bool) uint64 {
+	if condition {
+		return 1
+	}
+	return 0
+}

@@ -1,0 +1,104 @@
+//go:build go1.26
+
+package player
+
+import (
+	"runtime"
+	"strconv"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A call that changes or syncs a disk is a state by its callers. They come from the stack, so the
+// code need not be instrumented. A process names each stack once, and then knows it by its hash.
+// The costly part is to read the machine code, and all runs of a worker share that (abi.CallSites).
+
+// maxStacks bounds those that a process remembers. Only recursion makes more.
+const maxStacks = 4096
+
+// diskCall is visit for one of abi.DiskCalls.
+func (r *reporter) diskCall(call int, stack uint64) {
+	seen := ijon.Visit{Name: monitor.CallersName(abi.DiskCalls[call]), Value: r.callersOf(stack)}
+	if seen.Value == "" {
+		return
+	}
+	t, v := &r.plan.Trigger, abi.Visit{Name: compiled.Key(seen.Name), Value: compiled.Key(seen.Value)}
+	m, l := r.log()
+	if r.plan.Watch.Census {
+		l.count(&v, seen, stack)
+		r.noteCall(m, call, seen.Value, stack)
+	}
+	// A trigger also matches calls with further callers. If one has come, the replay would stop there.
+	at, log := r.moment(m), &r.block.Values
+	if r.block.Monitor.See(&v, &seen, at) && r.open() && !log.MatchedDuring(at.Step, v.Name, seen.Value) {
+		r.block.Monitor.Claim(t, &v, &seen, at)
+		r.block.Script.Steps[at.Step].Callers.Set(seen.Value)
+	}
+	log.Add(v.Name, seen.Value, at.Step)
+	if t.Name == v.Name && scenario.MatchCallers(r.block.Script.Steps[at.Step].Callers.View(), seen.Value) {
+		r.tell(m, visitReport{Visit: v, named: t.Value})
+	}
+}
+
+// callersOf returns the callers of the current system call, whose stack has a hash.
+func (r *reporter) callersOf(stack uint64) string {
+	callers, known := r.stacks[stack]
+	if known {
+		return callers
+	}
+	aside(func() {
+		var pcs [abi.StackDepth]uintptr
+		callers = nameCallers(pcs[:runtime.Callers(1, pcs[:])])
+		if r.plan.Watch.Census && callers != "" && len(r.stacks) < maxStacks {
+			recordStack(stack)
+		}
+		if r.stacks == nil {
+			r.stacks = map[uint64]string{}
+		}
+		if stack != 0 && len(r.stacks) < maxStacks {
+			r.stacks[stack] = callers
+		}
+	})
+	return callers
+}
+
+// nameCallers returns the functions of a stack as a scenario has them: those outside the standard
+// library, up to the main of the machine, and as many as fit.
+func nameCallers(pcs []uintptr) (callers string) {
+	for i := 1; i < len(pcs); i++ {
+		f := crash.Frame{Func: runtime.FuncForPC(pcs[i] - 1).Name()}
+		if f.Own() && callers != "" {
+			break
+		}
+		if f.Own() || f.Standard() || f.Func == "" {
+			continue
+		}
+		site := abi.CallSite{PC: pcs[i], Callee: pcs[i-1]}
+		locate(&site)
+		next := f.Short() + siteText(site)
+		if callers != "" {
+			next = callers + scenario.CallersFrom + next
+		}
+		if len(next) > monitor.MaxText {
+			break
+		}
+		callers = next
+	}
+	return callers
+}
+
+// siteText tells a call from the others of its function. Its number lasts longer than its line.
+func siteText(site abi.CallSite) string {
+	switch {
+	case site.Of == 1, site.Of == 0 && site.Line < 0: // a line directive may put it anywhere
+		return ""
+	case site.Of == 0:
+		return " line +" + strconv.Itoa(site.Line)
+	}
+	return " call " + strconv.Itoa(site.Nth)
+}

@@ -1,0 +1,84 @@
+//go:build go1.26
+
+package player
+
+import (
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+)
+
+// history records the operations of clients and the changes of states, in a run whose script asks
+// for spans. In any other run these functions make no call and allocate nothing.
+var history struct {
+	wanted bool
+	latest Invocation
+	states [1 + spec.MaxMachines]map[string]*heldState // of the current process of each machine
+}
+
+type heldState struct {
+	value   string
+	changes int
+}
+
+// mostChanges bounds those of one state in one process, which count towards the limit of its output.
+const mostChanges = 500
+
+// beginHistory is called in each process of a run.
+func beginHistory(wanted bool) {
+	history.wanted, history.states = wanted, [len(history.states)]map[string]*heldState{}
+	ijon.Run{}.OnValue(nil)
+	if wanted {
+		ijon.Run{}.OnValue(noteValue)
+	}
+}
+
+// noteValue records the value of a state, if that had another. It is called aside.
+func noteValue(name, value string) {
+	m, _ := Machine()
+	if m < 0 {
+		return
+	}
+	if history.states[m] == nil {
+		history.states[m] = map[string]*heldState{}
+	}
+	s := history.states[m][name]
+	if s == nil {
+		s = new(heldState)
+		history.states[m][name] = s
+	} else if s.value == value {
+		return
+	}
+	switch s.value, s.changes = value, s.changes+1; {
+	case s.changes <= mostChanges:
+		record(abi.Record{Kind: control.RecordTaken}, name, value)
+	case s.changes == mostChanges+1:
+		record(abi.Record{Kind: control.RecordUntracked}, name, "")
+	}
+}
+
+// An Invocation is an operation that has begun.
+type Invocation int32
+
+// Invoke records that an operation begins at a machine. The first word of what is its kind.
+func Invoke(what, machine string) Invocation {
+	if history.wanted {
+		history.latest++
+		recordAside(abi.Record{Kind: control.RecordInvoked, Step: int32(history.latest)}, machine, what)
+	}
+	return history.latest
+}
+
+// Complete records how the operation has ended. The latest line of the harness has to be the one
+// that tells a reader.
+func (i Invocation) Complete(how control.Completion) {
+	if history.wanted {
+		recordAside(abi.Record{Kind: control.RecordCompleted, Step: int32(i), Count: uint32(how)}, "", "")
+	}
+}
+
+// Supersede is the first call of a move that reports its own operations. Those replace it.
+func Supersede() { history.latest.Complete(control.Superseded) }
+
+func recordAside(r abi.Record, name, text string) { aside(func() { record(r, name, text) }) }

@@ -1,0 +1,44 @@
+//go:build go1.26
+
+package player
+
+import (
+	"testing"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+)
+
+func TestLingersUntil(t *testing.T) {
+	const s = time.Second
+	// Each fault is on machine a from 1s to 2s, and has an amount of a minute.
+	stop := compiled.Injection{Kind: abi.Terminate, Traits: fault.Stops | fault.Crashes | fault.Graceful}
+	window := compiled.Injection{Kind: abi.RareKill, Traits: fault.Stops | fault.Crashes, Window: true}
+	for _, c := range []struct {
+		name string
+		f    compiled.Injection
+		a    life
+		want time.Duration
+	}{
+		{"a process that shuts down", stop, life{up: true}, 61*s + settling},
+		{"it has exited", stop, life{ended: 41 * s, back: 42 * s}, 42 * s},
+		{"the next process", stop, life{up: true, began: 1500 * time.Millisecond}, 0},
+		{"a crash that may yet come", window, life{up: true, began: 1500 * time.Millisecond}, 62*s + settling},
+		{"it has come", window, life{ended: 2 * s, back: 90 * s}, 90 * s},
+		{"a machine that has not joined", stop, life{back: compiled.Open}, 0},
+		{"slow packets", compiled.Injection{Kind: abi.Slow}, life{up: true}, 62 * s},
+		{"a slow fsync", compiled.Injection{Kind: abi.DiskSlow}, life{up: true}, 62 * s},
+		{"a pause", compiled.Injection{Kind: abi.Pause, Traits: fault.Stops}, life{up: true}, 2 * s},
+	} {
+		c.f.From, c.f.At, c.f.Until, c.f.Arg = spec.Only(1), s, 2*s, uint64(time.Minute)
+		h := &Harness{plan: plan{names: spec.Roster{"harness", "a"}, faults: []compiled.Injection{c.f}}, block: new(control.Block)}
+		h.script, h.lives[1] = &h.block.Script, c.a
+		if got := h.lingersUntil(); got != c.want {
+			t.Errorf("%s: until %v, want %v", c.name, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,138 @@
+//go:build go1.26
+
+package player
+
+import (
+	"math/bits"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+)
+
+// Majority returns those of some servers that are up and connected, if they are more than half,
+// and when the latest fault began or ended. A system that tolerates the loss of a minority has
+// to make progress then.
+//
+// No fault may touch the members, the other servers, or a link among those and the clients. Each
+// server of the minority has to be down, paused, or cut off from all members in both directions:
+// a leader that is slow, or that only the clients cannot reach, need not be replaced.
+func (h *Harness) Majority(of spec.Set) (members spec.Set, since time.Duration) {
+	now, up, leaving := Now(), h.upServers(), spec.Set(0)
+	for m := 1; m < len(h.names); m++ {
+		l := &h.lives[m]
+		if since = max(since, l.began, l.ended); l.leaves {
+			leaving |= spec.Only(m)
+		}
+	}
+	if since = max(since, h.delayedUntil(), h.changedAt(now)); since > now {
+		return 0, now
+	}
+	for rest := up; rest != 0; rest &= rest - 1 {
+		group := h.healthyGroup(bits.TrailingZeros64(uint64(rest)), up, now)
+		if others := h.names.Servers() &^ of; 2*size(group&of&^leaving) > size(of) && group&others == others {
+			return group & of, since
+		}
+	}
+	return 0, since
+}
+
+func (h *Harness) upServers() (up spec.Set) {
+	for m := 1; m < len(h.names); m++ {
+		if h.lives[m].up {
+			up |= spec.Only(m)
+		}
+	}
+	return up
+}
+
+func size(s spec.Set) int { return bits.OnesCount64(uint64(s)) }
+
+// delayedUntil returns when the last goroutine that a step has delayed goes on.
+func (h *Harness) delayedUntil() (until time.Duration) {
+	for i, at := range h.block.Status.Acted[:h.script.Length] {
+		if s := &h.script.Steps[i]; at != 0 && s.Move().Has(fault.OnGoroutine) && s.Cue < compiled.RareWindow {
+			until = max(until, at+time.Duration(s.Amount))
+		}
+	}
+	return until
+}
+
+// changedAt returns when a fault has last begun or ended.
+func (p *plan) changedAt(now time.Duration) (at time.Duration) {
+	for i := range p.faults {
+		switch f := &p.faults[i]; {
+		case f.Kind == abi.Reseed || f.At > now:
+		case f.Over() <= now:
+			at = max(at, f.Over())
+		default:
+			at = max(at, f.At)
+		}
+	}
+	return at
+}
+
+// healthyGroup returns the servers with which one can exchange a packet, directly or not. It returns
+// none if a fault touches them, or a link among them and the clients.
+func (p *plan) healthyGroup(machine int, up spec.Set, now time.Duration) spec.Set {
+	var cut [1 + spec.MaxMachines]spec.Set // by sender
+	p.eachActive(now, func(f *compiled.Injection) {
+		if f.Kind == abi.Pause && now < f.Until {
+			up &^= f.From
+		}
+		for m := range p.names {
+			if f.Kind == abi.Cut && f.From.Has(m) {
+				cut[m] |= f.To
+			}
+		}
+	})
+	group := spec.Only(machine) & up
+	for grown := true; grown; {
+		before := group
+		for a := range p.names {
+			for b := range p.names {
+				if group.Has(a) && up.Has(b) && !(cut[a].Has(b) && cut[b].Has(a)) {
+					group |= spec.Only(b)
+				}
+			}
+		}
+		grown = group != before
+	}
+	if p.touches(group|spec.Clients, now) {
+		return 0
+	}
+	return group
+}
+
+// spared returns the machines that form, with the clients, some majority on and among which there is
+// no fault. The others may be slow or half connected. The search is greedy, and may miss one.
+func (p *plan) spared(up spec.Set, now time.Duration) (all spec.Set) {
+	for first := range p.names {
+		group := spec.Clients
+		for i := range p.names {
+			grown := group | spec.Only((first+i)%len(p.names))&up
+			if !p.touches(grown, now) {
+				group = grown
+			}
+		}
+		if 2*size(group&up) > size(p.names.Servers()) {
+			all |= group
+		}
+	}
+	return all
+}
+
+func (p *plan) touches(machines spec.Set, now time.Duration) (some bool) {
+	p.eachActive(now, func(f *compiled.Injection) { some = some || f.Touches(machines) })
+	return some
+}
+
+func (p *plan) eachActive(now time.Duration, do func(*compiled.Injection)) {
+	for i := range p.faults {
+		if f := &p.faults[i]; f.Kind != abi.Reseed && f.At <= now && now < f.Over() {
+			do(f)
+		}
+	}
+}

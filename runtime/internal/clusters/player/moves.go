@@ -1,0 +1,211 @@
+//go:build go1.26
+
+package player
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// setupCheck fails if a function of Setup has not returned nil by the end of the recovery.
+const setupCheck = "the set-up succeeds"
+
+// moves is where the set-up and the calls of operations are.
+type moves struct {
+	begun    bool     // the machines have been ready, and the set-up is done
+	setupErr error    // of its latest attempt
+	running  []*call  // in the order of their steps
+	made     []string // the resources of the calls that have succeeded
+}
+
+// A call is one of a move, on one machine.
+type call struct {
+	*spec.Operation
+	step    *compiled.Step
+	machine string
+	pending *int // how many calls of the step have not turned out to be NotCalled
+}
+
+// Chosen returns the settings of the current run.
+func Chosen() scenario.Choices { return ownBlock().Script.Chosen.Unpack() }
+
+// ownBlock returns that of the current run, in any of its processes.
+func ownBlock() *control.Block {
+	plan, err := share(nil)
+	must(err)
+	return control.BlockOf(control.HeadOf(plan))
+}
+
+// setUp calls each function of Setup until it succeeds.
+func (h *Harness) setUp() {
+	h.awaitReady()
+	for _, do := range h.Setup {
+		var b backoff
+		for h.setupErr = do(); h.setupErr != nil; h.setupErr = do() {
+			h.pauseAfter(&b, retryPause)
+		}
+		h.makeUp(&b)
+	}
+	h.begun, h.block.Status.SetUp = true, Now()
+	h.ready()
+	h.notify()
+}
+
+// awaitSetup holds back a client or a move until it may begin. The goroutine stays in the
+// background, also if it reads replies from a connection that it shares with a move.
+func (h *Harness) awaitSetup() {
+	workOnlyFor(0)
+	if len(h.Setup) == 0 && !h.begun {
+		h.awaitReady()
+		h.begun = true
+	}
+	for !h.begun {
+		h.awaitChange(compiled.Forever)
+	}
+}
+
+// do is the effect of a step that calls an operation.
+func (h *Harness) do(s *compiled.Step, at time.Duration, on spec.Set) {
+	o, machines := &h.Operations[s.Amount], h.names.Of(on)
+	pending := len(machines)
+	for _, machine := range machines {
+		if !o.Searched {
+			number := h.names.Number(machine)
+			time.AfterFunc(at-Now(), func() { h.callUnsearched(s, number) })
+			continue
+		}
+		c := &call{o, s, machine, &pending}
+		h.running = append(h.running, c)
+		time.AfterFunc(at-Now(), func() { h.call(c) })
+	}
+}
+
+// callUnsearched makes the call of an operation that is no move, and so has no result.
+func (h *Harness) callUnsearched(s *compiled.Step, machine int) {
+	workOnlyFor(control.RequestOf(s.Number))
+	h.block.Credit.Calls[control.RequestOf(s.Number)]++
+	h.Operations[s.Amount].Do(h.names[machine], nil)
+	h.block.Credit.Calls[control.RequestOf(s.Number)]--
+}
+
+// call makes the call of a move, and leaves its result for the search.
+func (h *Harness) call(c *call) {
+	for h.awaitSetup(); h.followsMaker(c); {
+		h.awaitChange(compiled.Forever)
+	}
+	result, text := &h.block.Status.Results[c.step.Number], c.Name+" on "+c.machine+" returns"
+	began, how := Now(), control.Succeeded
+	turns := control.TurnsMade(h.head)
+	invocation := Invoke(c.Name, c.machine)
+	switch err := h.attempt(c).(type) {
+	case nil:
+		now := Now()
+		result.Succeed(now-began, control.TurnsMade(h.head)-turns)
+		h.Succeeded(now)
+		h.block.Status.Achieved[c.step.Number] |= scenario.Succeeded
+		record(abi.Record{Kind: abi.RecordLifecycle}, "", text)
+	case spec.NotCalled:
+		result.Fail(err.Error())
+		how = control.Rejected
+		record(abi.Record{Kind: abi.RecordLifecycle}, "", text+": not called, as "+err.Error())
+		h.noteNotCalled(c, err)
+	default:
+		message := err.Error()
+		if result.Fail(message); !c.OfWorkload {
+			h.block.Status.Tally.Errors.Count(message)
+		}
+		how = control.Indeterminate
+		record(abi.Record{Kind: abi.RecordLifecycle}, "", text+": "+message)
+	}
+	invocation.Complete(how)
+	h.finished(c)
+	h.check(h.Always)
+}
+
+// attempt calls the function of a move, unless it is for other machines or nothing has made what it
+// needs. Neither a variation nor shrinking can know who will have a role, or which calls will succeed.
+func (h *Harness) attempt(c *call) error {
+	if !c.IsFor(c.machine) {
+		return spec.NotCalled{Err: fmt.Errorf("%s is not among its Machines", c.machine)}
+	}
+	if c.Needs != "" && !slices.Contains(h.made, c.Needs) && !slices.Contains(h.Hints, c.Needs) {
+		return spec.NotCalled{Err: fmt.Errorf("no call has made its %s", c.Needs)}
+	}
+	workOnlyFor(control.RequestOf(c.step.Number))
+	h.block.Credit.Calls[control.RequestOf(c.step.Number)]++
+	err := c.Do(c.machine, c.step.Args.Unpack())
+	h.block.Credit.Calls[control.RequestOf(c.step.Number)]--
+	workOnlyFor(0) // the checks that follow are no part of the request
+	for _, resource := range c.Makes {
+		if err == nil && !slices.Contains(h.made, resource) {
+			h.made = append(h.made, resource)
+		}
+	}
+	return err
+}
+
+// noteNotCalled records that a step has had no effect, once that is so on all its machines.
+func (h *Harness) noteNotCalled(c *call, why error) {
+	if *c.pending--; *c.pending == 0 {
+		h.block.Status.Idle++
+		recordIdle(c.step, control.NotCalled, c.machine, why.Error())
+	}
+}
+
+// followsMaker reports whether an earlier call is still making what one needs. That waits for it, so
+// that a scenario does not depend on how long it takes.
+func (m *moves) followsMaker(c *call) bool {
+	for _, earlier := range m.running {
+		if earlier == c {
+			break
+		}
+		if c.Needs != "" && earlier.Needs != c.Needs && slices.Contains(earlier.Makes, c.Needs) {
+			return true
+		}
+	}
+	return false
+}
+
+// finished notes that a call has returned.
+func (h *Harness) finished(c *call) {
+	for i := range h.running {
+		if h.running[i] == c {
+			h.running = append(h.running[:i], h.running[i+1:]...)
+			break
+		}
+	}
+	if len(c.Makes) > 0 {
+		h.notify()
+	}
+}
+
+// setsUpInTime waits for the set-up, and reports whether it is done by the end of the recovery.
+func (h *Harness) setsUpInTime() bool {
+	for len(h.Setup) > 0 && !h.begun {
+		if h.setupErr != nil && Now() >= h.Deadline() {
+			return false
+		}
+		h.poll(retryPause)
+	}
+	return true
+}
+
+// awaitMoves waits for the set-up, and for the moves that are still running. The final checks
+// could not tell what those have done.
+func (h *Harness) awaitMoves() {
+	if !h.setsUpInTime() {
+		h.fail(setupCheck, h.setupErr.Error())
+		os.Exit(0) // the failure is known, and no check can do without the set-up
+	}
+	for len(h.running) > 0 {
+		h.poll(retryPause) // until the harness is stuck
+	}
+}

@@ -1,0 +1,113 @@
+//go:build go1.26
+
+package player
+
+import (
+	"os"
+	"runtime/debug"
+	"strings"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+)
+
+// observe makes this process hand over at its end what its annotations and edges have
+// touched: it appends that to a file of the run. In place of events, of which it does
+// not know, it notes the time.
+func observe(oneProcess bool) *reporter {
+	dir := control.OwnDir()
+	plan, err := share(nil)
+	must(err)
+	counters := ijon.Counters()
+	clear(counters)
+	ijon.Enable()
+	ijon.Begin(0)
+	began, start := Now(), time.Now()
+	ijon.Clock(func() uint32 { return uint32((began + time.Since(start)) / time.Microsecond) })
+	aimed, places := spec.Aims(), lastVisits{}
+	ijon.OnReach(func(place ijon.ID, named bool) {
+		if aimed[place] {
+			mark(uint64(1 + place))
+		} else if named && places.rare(place, time.Since(start)) {
+			mark(0)
+		}
+	})
+	ijon.OnAgree(agree)
+	if (ijon.Run{}).Race() {
+		ijon.Run{}.OnHide(hide)
+	}
+	if plan.Watch.Annotations {
+		ijon.Trace(traceLine)
+	}
+	beginHistory(control.BlockOf(control.HeadOf(plan)).Script.Spans)
+	if machine, _ := Machine(); machine > 0 || oneProcess { // the clients may share code with the servers
+		ijon.Run{}.Mutate(&control.BlockOf(control.HeadOf(plan)).Mutants)
+	}
+	r := watchStates(plan, oneProcess)
+	os.Getenv(abi.EnvRun) // its lock takes simulated time, without which recorded runs would not repeat
+	ending := false
+	run.PassKnownAnnotations(func(v *ijon.Violation) {
+		// Only the first is recorded, as an annotation in a loop would fill the timeline.
+		if !ending && control.BlockOf(control.HeadOf(plan)).Status.Passed.Add(run.Failure{Check: v.Oracle, Text: v.Error()}) {
+			record(abi.Record{Kind: abi.RecordSaid}, "", v.Error())
+		}
+	})
+	ijon.OnFail(func(v *ijon.Violation) {
+		if ending {
+			select {} // what happens on a dying machine does not count
+		}
+		stop(v, control.BlockOf(control.HeadOf(plan)))
+	})
+	must(last(func() func() {
+		ending = true
+		ijon.Trace(nil)
+		ijon.Run{}.OnValue(nil)
+		ijon.Run{}.Observe(ijon.Observer{})
+		ijon.End()
+		all := control.EncodeFeedback(counters)
+		return func() {
+			if plan.Watch.Census {
+				recordGoroutines(plan, began)
+			}
+			if control.BlockOf(control.HeadOf(plan)).Status.Healed {
+				recordExamination(dir)
+			}
+			must(dir.WriteFeedback(all))
+		}
+	}))
+	return r
+}
+
+// traceLine records a line of ijon.Trace: an annotation, or what the program logs by ijon.Logf.
+func traceLine(line string) {
+	if strings.HasPrefix(line, "    ijon ") {
+		record(abi.Record{Kind: abi.RecordAnnotation}, "", line)
+	} else {
+		record(abi.Record{Kind: abi.RecordPrinted}, "", line+"\n")
+	}
+}
+
+// stop ends this process like a panic that is not recovered.
+func stop(v *ijon.Violation, b *control.Block) {
+	ijon.Violated(v.Oracle)
+	machine, _ := Machine()
+	b.Status.Violator |= spec.Only(machine)
+	message := strings.ReplaceAll(v.Error(), "\n", "\n\t") // as the Go runtime indents it
+	record(abi.Record{Kind: abi.RecordCrash}, "", "panic: "+message+"\n\n"+string(debug.Stack()))
+	forgetTail()
+	os.Exit(2)
+}
+
+// lastVisits are when the program has come to each place last.
+type lastVisits map[ijon.ID]time.Duration
+
+// rare notes a visit. It reports whether there was none for a second.
+func (v lastVisits) rare(place ijon.ID, at time.Duration) bool {
+	last, seen := v[place]
+	v[place] = at
+	return !seen || at-last > time.Second
+}

@@ -1,0 +1,153 @@
+//go:build go1.26
+
+package player
+
+import (
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// This file observes when the cluster is ready, and what steps achieve. That only reads and writes memory, and so
+// leaves no trace in a run.
+
+// readiness is what the harness has seen of the start.
+type readiness struct {
+	served time.Duration // when a server was first known to have answered a client, or 0
+	worked bool          // a call or an operation has succeeded
+
+	tooEarly time.Duration // the time of the latest step that has found the cluster starting
+}
+
+// readySince returns when the process of a machine became ready, or 0. That is when it printed the text that the
+// harness has given to Cluster.Ready, or without such a text, when it began to listen.
+func (h *Harness) readySince(m int) time.Duration {
+	l := &h.lives[m]
+	switch {
+	case !l.up:
+		return 0
+	case hasReadyText(h.Machines[m-1]):
+		return l.announced
+	}
+	return time.Duration(h.block.Credit.Listened[m])
+}
+
+func hasReadyText(m spec.Machine) bool { return len(m.Readiness) > 0 }
+
+// isStarting reports whether a machine is up, and is yet to become ready. A machine that has no ready text and has
+// never listened does not count, because it may be no server at all.
+func (h *Harness) isStarting(m int) bool {
+	l := &h.lives[m]
+	getsReady := hasReadyText(h.Machines[m-1]) || l.wasReady
+	return l.up && !l.leaves && getsReady && h.readySince(m) == 0
+}
+
+// clusterReadySince returns since when all running servers are ready and the set-up is done, or 0. If any machine has a
+// ready text, only such machines count. Otherwise a machine that does not listen is taken to be ready once a client has
+// got an answer.
+func (h *Harness) clusterReadySince() time.Duration {
+	since := h.block.Status.SetUp
+	if len(h.Setup) > 0 && since == 0 {
+		return 0
+	}
+	byText := slices.ContainsFunc(h.Machines, hasReadyText)
+	someReady := false
+	for m := 1; m < len(h.names); m++ {
+		if byText && !hasReadyText(h.Machines[m-1]) {
+			continue
+		}
+		if l := &h.lives[m]; !l.up {
+			since = max(since, l.ended) // until then, the machine may have been starting
+			continue
+		}
+		ready := h.readySince(m)
+		if ready == 0 && !byText {
+			ready = h.served
+		}
+		if ready == 0 {
+			return 0
+		}
+		since = max(since, ready)
+		someReady = true
+	}
+	if !someReady {
+		return 0
+	}
+	return since
+}
+
+// ready returns when the cluster was first ready, or 0 if it has not been. The first call that finds it ready records
+// the time. The harness is not notified when a server listens, so it has to call ready before a machine starts or ends,
+// or it could miss that the cluster was ready.
+func (h *Harness) ready() time.Duration {
+	status := &h.block.Status
+	if status.Ready != 0 {
+		return status.Ready
+	}
+	if since := h.clusterReadySince(); since != 0 {
+		// The harness prepares a step shortly before its time, by lead. The margin lets a step at the recorded time find
+		// the cluster ready even then. That time must also follow every step that has found the cluster starting.
+		const margin = 3 * lead
+		earliest := max(since+margin, h.tooEarly)
+		status.Ready = earliest.Truncate(time.Millisecond) + time.Millisecond
+		h.followStart()
+	}
+	return status.Ready
+}
+
+// hasStarted reports whether the cluster has been ready at any time.
+func (h *Harness) hasStarted() bool { return h.ready() != 0 }
+
+// noteServed is called with the present time if a server has answered a client.
+func (h *Harness) noteServed(now time.Duration) {
+	if h.served == 0 {
+		h.served = now
+	}
+	h.ready() // record the time, if this answer has made the cluster ready
+}
+
+// noteEffects records the effects of a step that is about to act on the given machines. It also marks the steps that
+// overlap a fault as disturbed.
+func (h *Harness) noteEffects(s *compiled.Step, on spec.Set, at time.Duration) {
+	status := &h.block.Status
+	status.Achieved[s.Number] = h.situation(on, at)
+	isActive := func(f compiled.Injection) bool { return f.Kind != abi.Reseed && f.Over() > at }
+	status.Disturbed[s.Number] = slices.ContainsFunc(h.faults, isActive)
+	if isFault(s) {
+		for _, c := range h.running {
+			status.Disturbed[c.step.Number] = true
+		}
+	}
+}
+
+// isFault reports whether a step injects a fault, unlike a call or a wait.
+func isFault(s *compiled.Step) bool { return s.Move().Kind != 0 }
+
+// situation returns the effects of a step that depend only on the state in which it finds the cluster.
+func (h *Harness) situation(on spec.Set, at time.Duration) (e scenario.Effects) {
+	if h.worked {
+		e |= scenario.FollowedWork
+	}
+	if h.hasStarted() && h.meetsReady(on, at) {
+		e |= scenario.WasReady
+	}
+	return e
+}
+
+// meetsReady reports whether one of the given machines is ready at a time, while no server is starting.
+func (h *Harness) meetsReady(on spec.Set, at time.Duration) bool {
+	meets := on == spec.Clients // the clients are always ready
+	for m := 1; m < len(h.names); m++ {
+		if h.isStarting(m) {
+			return false
+		}
+		if !meets && on.Has(m) {
+			meets = h.readySince(m) != 0 && h.held(m, at) <= at // no crash keeps it down
+		}
+	}
+	return meets
+}

@@ -1,0 +1,220 @@
+//go:build go1.26
+
+package player
+
+import (
+	"slices"
+	"unsafe"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+)
+
+// A reporter tells the harness of the visits that it has asked for. It runs in the process
+// of a machine, or in the one process of all.
+type reporter struct {
+	plan     *abi.Plan
+	block    *control.Block
+	machines [1 + spec.MaxMachines]visitLog
+	stacks   map[uint64]string // the callers of disk calls, by the hash of their stack
+	waiters  []waiter          // on the clients' machine, in the order of their reports
+}
+
+// A visitLog is what the process of one machine has visited.
+type visitLog struct {
+	values map[[2]uint64]uint64 // by name or group, and instance
+	counts map[[2]uint64]int    // by name and value, in a census
+	epoch  int                  // 1 + that of the census, at its latest visit of a site
+}
+
+// censusCap bounds the visits of one state and value that a process records. A state that
+// comes more often makes no good trigger.
+const censusCap = 200
+
+// watchStates begins to report. Runs that name no state cost nothing, unless a group crosses
+// instances: those of other processes are known to the harness only.
+func watchStates(plan *abi.Plan, oneProcess bool) *reporter {
+	r := &reporter{plan: plan, block: control.BlockOf(control.HeadOf(plan))}
+	o := ijon.Observer{Values: plan.Watch.Values || plan.Watch.Census, Names: r.block.Script.Names, Period: &r.block.Status.Period}
+	if plan.Watch.Visits || plan.Watch.Census {
+		o.Visit, o.Site = r.visit, r.site
+	}
+	if r.block.Experiment.Sites {
+		o.Site = r.site
+	}
+	o.Credit = beginCredit(r.block)
+	if !oneProcess {
+		o.Sample = r.sample
+	}
+	var diskCall func(int, uint64)
+	if r.block.Script.Callers || plan.Watch.Census {
+		diskCall = r.diskCall
+	}
+	must(onDiskCalls(diskCall))
+	r.beginTrail()
+	ijon.Run{}.Observe(o)
+	ijon.Run{}.Simulate(worldOf(plan))
+	return r
+}
+
+// log returns the calling machine and its log, or -1 for a goroutine of none.
+func (r *reporter) log() (int, *visitLog) {
+	m, _ := Machine()
+	if m < 0 {
+		return -1, nil
+	}
+	return m, &r.machines[m]
+}
+
+// change notes the value of an instance, and reports whether it had another one.
+func (l *visitLog) change(name, by, value uint64) bool {
+	key := [2]uint64{name, by}
+	old, known := l.values[key]
+	if l.values == nil {
+		l.values = map[[2]uint64]uint64{}
+	}
+	l.values[key] = value
+	return !known || old != value
+}
+
+func (r *reporter) visit(seen ijon.Visit) {
+	t, v := &r.plan.Trigger, abi.Visit{Name: compiled.Key(seen.Name), Value: compiled.Key(seen.Value), By: seen.By}
+	m, l := r.log()
+	if m < 0 {
+		return
+	}
+	v.Changed = seen.Holds && l.change(v.Name, v.By, v.Value)
+	if r.plan.Watch.Census && m > 0 {
+		l.count(&v, seen, 0)
+	}
+	if at := r.moment(m); r.block.Monitor.See(&v, &seen, at) && r.open() {
+		r.block.Monitor.Claim(t, &v, &seen, at)
+	}
+	s := visitReport{Visit: v, rank: seen.Rank, named: v.Value}
+	if r.block.Script.Names && (v.Name == t.Name || r.tracked(v.Name)) {
+		if seen.Named != "" {
+			s.named, seen.Value = compiled.Key(seen.Named), seen.Named
+		}
+		r.block.Values.Add(v.Name, seen.Value, r.block.Status.Step)
+	}
+	r.tell(m, s)
+}
+
+// site is visit for a site. Unless that is the trigger it does not allocate: a steered run hears of
+// more sites than its replay, and must have the same heap.
+func (r *reporter) site(site int) {
+	if (ijon.Run{}).Race() {
+		defer hide()()
+	}
+	m, l := r.log()
+	if m < 0 {
+		return
+	}
+	r.sitePoint(m, site)
+	t, at := &r.plan.Trigger, r.moment(m)
+	if r.plan.Watch.Census { // which is not steered
+		r.countSite(m, l, site)
+	} else if r.open() {
+		r.block.Monitor.SeeSite(t, site, at, inLibrary)
+	}
+	if t.Name != 0 && (r.block.Script.Steps[at.Step].Sites.Has(site) || !r.plan.Watch.Census && t.Name == monitor.SiteKey(site)) {
+		r.tell(m, visitReport{Visit: abi.Visit{Name: t.Name}, site: 1 + site})
+	}
+}
+
+func (r *reporter) moment(m int) monitor.Moment {
+	return monitor.Moment{Step: r.block.Status.Step, Request: request(), Clients: m == 0}
+}
+
+// open reports whether a wanted visit may claim the step.
+func (r *reporter) open() bool { return r.plan.Trigger.Open != 0 && int64(Now()) < r.plan.Trigger.Open }
+
+// tell reports a visit, if it is one of the trigger or changes a state that the harness tracks.
+func (r *reporter) tell(m int, s visitReport) {
+	t := &r.plan.Trigger
+	matches := s.matches(t)
+	if s.asks = matches && spec.Set(t.Machines).Has(m); s.asks {
+		r.markTrigger()
+	}
+	switch {
+	case s.asks && m == 0:
+		r.ask(s)
+	case s.asks || s.Changed && r.tracked(s.Name):
+		s.Stops = s.asks
+		s.report()
+	}
+	if matches && m == 0 && !s.asks {
+		r.block.Status.OnClients = true
+	}
+}
+
+func (r *reporter) tracked(name uint64) bool {
+	return slices.Contains(r.plan.Watch.Tracked[:], name)
+}
+
+// count records a visit for a census. Changes are counted apart, as they may be rare where
+// visits are not. A disk call has the hash of its stack.
+func (l *visitLog) count(v *abi.Visit, seen ijon.Visit, stack uint64) {
+	key, kind := [2]uint64{v.Name, v.Value}, uint8(abi.RecordVisited)
+	if v.Changed {
+		key[1], kind = ^key[1], abi.RecordChanged
+	}
+	if l.counts == nil {
+		l.counts = map[[2]uint64]int{}
+	}
+	switch l.counts[key]++; {
+	case l.counts[key] <= censusCap:
+		record(abi.Record{Kind: kind, Count: uint32(stack)}, seen.Name, seen.Value)
+	case l.counts[key] == censusCap+1:
+		record(abi.Record{Kind: abi.RecordCapped, Count: uint32(stack)}, seen.Name, seen.Value)
+	}
+}
+
+func (r *reporter) sample(s ijon.Sample) {
+	hash := ijon.Hash
+	for _, bin := range s.Bins {
+		hash = hash*0x100000001b3 ^ uint64(bin)
+	}
+	m, l := r.log()
+	if m <= 0 || !l.change(s.Group, s.By, hash) {
+		return
+	}
+	t := &r.plan.Trigger
+	visitReport{Visit: abi.Visit{Group: s.Group, By: s.By, Stops: t.Group == s.Group && spec.Set(t.Machines).Has(m)}, bins: s.Bins}.report()
+}
+
+// A visitReport is a visit as the harness gets it. The simulator reads only the abi.Visit, and
+// sends nothing else for a system call.
+type visitReport struct {
+	abi.Visit
+	rank  uint64 // of a record
+	named uint64 // the value with the names of its enums
+	site  int    // 1 + its number, or 0
+	asks  bool   // it is one of the trigger; on the clients' machine it does not stop
+	waits bool   // there, its goroutine waits for the answer
+	bins  []int  // of a sample
+}
+
+func (s *visitReport) head() []byte {
+	return (*[unsafe.Offsetof(s.bins)]byte)(unsafe.Pointer(s))[:]
+}
+
+func (s visitReport) report() {
+	message := s.head()
+	for _, bin := range s.bins {
+		message = append(message, byte(bin), byte(bin>>8), byte(bin>>16), byte(bin>>24))
+	}
+	report(message)
+}
+
+func parseVisit(message string) *visitReport {
+	s := new(visitReport)
+	for b := message[copy(s.head(), message):]; len(b) >= 4; b = b[4:] {
+		s.bins = append(s.bins, int(int32(b[0])|int32(b[1])<<8|int32(b[2])<<16|int32(b[3])<<24))
+	}
+	return s
+}

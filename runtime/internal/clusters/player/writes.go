@@ -1,0 +1,80 @@
+//go:build go1.26
+
+package player
+
+import (
+	"fmt"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/view"
+)
+
+// This file checks that writes which succeeded earlier in a run still succeed after its faults and restarts. A write
+// can cover up lost data, so these checks come after the checks that read.
+
+// awaitRewrites runs the checks in which the workloads repeat their writes.
+func (h *Harness) awaitRewrites() {
+	if len(h.Rewrites) > 0 && (h.reshaped() != "" || len(h.Crashed()) > 0) {
+		h.Excuse("no further writes, since a server is down or may have left")
+		return
+	}
+	for _, check := range h.Rewrites {
+		h.await(check)
+	}
+}
+
+// A write is a call of package calls, and the error of its latest repetition.
+type write struct {
+	view.Write
+	err error
+}
+
+// writes returns the calls to repeat. It omits a call that has also failed in the twin, which is the same run with
+// waits in place of the restarts.
+func (h *Harness) writes() (all []write) {
+	for _, client := range h.Views {
+		for _, w := range client.Writes(h.order) {
+			if !h.filter.Expired[w.Text] {
+				all = append(all, write{Write: w})
+			}
+		}
+	}
+	return all
+}
+
+// repeatAll repeats each write once, and returns the writes that have failed.
+func repeatAll(writes []write) (failed []write) {
+	for _, w := range writes {
+		w.err = w.Repeat()
+		if w.err != nil {
+			failed = append(failed, w)
+		}
+	}
+	return failed
+}
+
+// repeatWrites demands that calls succeed again after the restarts between views. A correct server may refuse a
+// call, for example because a quota is used up. So the failure counts only if the call succeeds in a twin.
+func (h *Harness) repeatWrites() {
+	if !defaults.WritableAgain.On() || h.order.Learn {
+		return
+	}
+	hasRestarted := h.viewed.Made&view.Restarts != 0
+	if !hasRestarted || h.hasDiffered { // if the views have differed, the object of a call may be lost
+		return
+	}
+	began := Now()
+	failed := repeatAll(h.writes())
+	for pause := firstPause; len(failed) > 0 && Now()-began <= h.viewPatience(); pause *= 2 {
+		h.pauseViews(began, pause)
+		failed = repeatAll(failed)
+		h.discountViewing()
+	}
+	for _, w := range failed {
+		h.viewed.Failed = &view.Moment{At: Now(), Writes: true}
+		h.saveViews()
+		Fail(h.Spec, restartCheck, w.Method+"() fails", fmt.Sprintf("%s has succeeded before, and fails after a restart: %v\n"+
+			"(if it needs something that a restart may lose, add the line \"mask %s()\" to %s)", w.Text, w.err, w.Method, h.order.File))
+	}
+	h.viewed.Failed = nil
+}

@@ -1,0 +1,234 @@
+//go:build go1.26
+
+package schedule
+
+import (
+	"math"
+	"math/bits"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+const (
+	loseOneIn = 4 // runs leaves a machine down, if there are checks for that
+	rareOneIn = 4 // crashes of an aimed search still waits for a rare operation
+
+	never = time.Duration(math.MaxInt64)
+)
+
+// LosesOne reports whether the run with a seed leaves a machine down for the checks of WithoutOne.
+func (c *Spec) LosesOne(seed uint64) bool { return c.WithoutOne && seed%loseOneIn == 0 }
+
+// A converter makes a step of each event, within the limits of the cluster.
+type converter struct {
+	*Spec
+	seed     uint64
+	aimed    bool                       // windows wait for aimed code
+	begun    bool                       // there is a step before this one
+	lose     bool                       // the next machine that crashes stays down, for WithoutOne
+	outage   bool                       // the run has had its outage
+	up       [MaxMachines]time.Duration // when each machine works again
+	versions [MaxMachines]int           // that each runs
+	calls    calls
+}
+
+// newConverter returns one for the first event of the schedule.
+func (s *Schedule) newConverter() converter {
+	return converter{Spec: s.spec, seed: s.seed, aimed: s.spec.Aimed, lose: s.spec.LosesOne(s.seed)}
+}
+
+// converter returns one for the event that comes after those of the schedule.
+func (s *Schedule) converter() converter {
+	c := s.newConverter()
+	for _, e := range s.events {
+		c.step(e)
+	}
+	return c
+}
+
+// Scenario returns the scenario that the schedule stands for.
+func (s *Schedule) Scenario() *scenario.Scenario {
+	out := &scenario.Scenario{Seed: s.seed, Think: s.think, Until: s.begin + LeastTime, Machines: s.spec.Machines, Set: s.spec.Chosen()}
+	c := s.newConverter()
+	// The last step is what another event would begin with: up to there the run is the same with one.
+	for _, e := range append(s.events, event{kind: &kinds[0], at: s.next}) {
+		out.Steps = append(out.Steps, c.step(e))
+		end := e.at + e.lasts
+		if e.Span == fault.Long {
+			end += LeastTime // clients see what comes of its end
+		}
+		out.Until = max(out.Until, end)
+	}
+	c.widen(out)
+	return out
+}
+
+// step returns the step of an event. It only waits if the cluster's limits forbid the event.
+func (c *converter) step(e event) scenario.Step {
+	m, wait := e.move, scenario.Step{At: e.at, Seed: e.seed}
+	late := m.Has(fault.AtStart) && c.begun
+	c.begun = true
+	if e.verb == scenario.Wait || !c.allowsKind(e.kind) || late || e.Span == fault.Long && (c.outage || e.lasts == 0) {
+		return wait
+	}
+	s := wait
+	if e.verb == scenario.Do {
+		s.Action = c.call(e)
+		return s
+	}
+	c.calls.last = c.Machines[e.machine]
+	s.Action = scenario.Action{Verb: e.verb, Target: scenario.Machines(c.Machines[e.machine]), For: e.lasts}
+	switch {
+	case e.crashesSoon():
+		s.Delay = time.Duration(e.amount)
+	case m.Unit == fault.Share:
+		s.Loss = int(e.amount)
+	default:
+		s.By = time.Duration(e.amount)
+	}
+	if m.Link != "" && !c.link(&s.Action, e) || !c.Restrict(&s.Action, e.machine) || m.Has(fault.Stops) && !c.takeDown(&s, e) {
+		return wait
+	}
+	s.Outage = s.Outage || e.Span == fault.Long
+	c.outage = c.outage || s.Outage
+	if e.Shape == fault.Soon {
+		c.window(&s, e)
+	}
+	return s
+}
+
+// downAt returns the machines that do no work at some time.
+func (c *converter) downAt(at time.Duration) (down set) {
+	for m, until := range c.up {
+		if until > at {
+			down |= 1 << uint(m)
+		}
+	}
+	return down
+}
+
+// mayStop reports whether the event's machine works, and enough others do.
+func (c *converter) mayStop(e event) bool {
+	return c.up[e.machine] <= e.at && (c.MostDown == 0 || bits.OnesCount64(c.downAt(e.at)) < c.MostDown)
+}
+
+// takeDown notes that the event's machine does no work for a while, and what it runs then. It
+// reports false if the machine is down already, too many others are, or it has no other version.
+func (c *converter) takeDown(s *scenario.Step, e event) bool {
+	if !c.mayStop(e) {
+		return false
+	}
+	if e.move.Name == fault.Version {
+		v, ok := c.NextVersion(e.machine, c.versions[e.machine], e.choice%2 == 1)
+		if !ok {
+			return false
+		}
+		s.Name, c.versions[e.machine] = c.Versions[e.machine][v], v
+	}
+	exiting := time.Duration(e.amount) // the longest that the process outlives the event
+	if exiting == 0 {
+		exiting = e.move.Deadline
+	}
+	if e.move.Has(fault.Graceful) && c.Grace > exiting && c.MostDown > 0 { // only to keep that limit: most exit much sooner
+		exiting = c.Grace
+	}
+	c.up[e.machine] = e.at + e.lasts + exiting
+	switch lost := c.downAt(never-1) != 0; {
+	case !e.move.Has(fault.Permanent) || e.Shape == fault.Soon || e.Span == fault.Long:
+	case c.lose:
+		c.lose, s.For, c.up[e.machine] = false, scenario.Ever, never
+	case e.Span == fault.Rest && c.mayStayDown() && !c.outage && !lost:
+		s.For, s.Outage, c.up[e.machine] = scenario.Open, true, never
+	}
+	return true
+}
+
+// link gives an action on the event's machine the two ends of its shape. It reports whether
+// both have a machine.
+func (c *converter) link(a *scenario.Action, e event) bool {
+	own := set(1) << uint(e.machine)
+	near, far := own, set(0)
+	switch e.Shape {
+	case fault.ToServers:
+		far = c.Servers()
+	case fault.ToOne:
+		far = 1 << uint(e.choice%len(c.Machines))
+		if far == own {
+			far = ClientsBit
+		}
+	case fault.ToOneOrAll:
+		far = ClientsBit
+		if e.choice%(1+len(c.Machines)) > 0 {
+			far = 1 << uint(e.choice%(1+len(c.Machines))-1)
+		}
+		if far == own {
+			far = ClientsBit | c.Servers()&^own
+		}
+	case fault.Isolate:
+		far = c.Servers() &^ own
+		if e.choice/directions%2 == 1 {
+			far |= ClientsBit
+		}
+		if e.choice%directions != bothWays {
+			a.Verb = scenario.Block
+		}
+		if e.choice%directions == inbound {
+			near, far = far, near
+		}
+	case fault.Halves:
+		near, far = c.Servers()&set(e.choice), c.Servers()&^set(e.choice)
+	case fault.ToClients:
+		far = ClientsBit
+		if e.choice%2 == inbound {
+			near, far = far, near
+		}
+	}
+	a.Target, a.Other = c.Target(near), c.Target(far)
+	return near != 0 && far != 0
+}
+
+// The directions in which a machine is isolated. The third is outbound.
+const (
+	bothWays   = 0
+	inbound    = 1
+	directions = 3
+)
+
+// window makes a step wait for a rare operation, or for aimed code, while the event lasts.
+func (c *converter) window(s *scenario.Step, e event) {
+	s.When = &scenario.Trigger{State: scenario.State{Kind: scenario.Rare}, On: s.Target, Nth: 1, Until: e.at + e.lasts}
+	if c.aimed && (!e.crashesSoon() || ijon.HashUint(c.seed, e.seed)%rareOneIn != 0) {
+		s.When.Kind = scenario.Aimed
+	}
+	s.Target, s.For = scenario.Target{Kind: scenario.It}, scenario.Open
+}
+
+// widen keeps a window for aimed code open until the next one of its kind on the machine, or
+// the end: the code may seldom run. The first step waits from the start on, for what a machine
+// does only then. If the machines that are down are limited, a crash keeps to its own time.
+func (c *Spec) widen(in *scenario.Scenario) {
+	type key struct {
+		machine string
+		stops   bool
+	}
+	next := map[key]time.Duration{}
+	for i := len(in.Steps) - 1; i >= 0; i-- {
+		s := &in.Steps[i]
+		stops := fault.Moves[s.Verb].Has(fault.Stops)
+		if s.When == nil || s.When.Kind != scenario.Aimed || stops && c.MostDown > 0 {
+			continue
+		}
+		k := key{s.When.On.Names[0], stops}
+		until, known := next[k]
+		if !known {
+			until = in.Until
+		}
+		s.For, s.When.Until, next[k] = s.When.Until-s.At, until, s.At
+		if i == 0 {
+			s.At = 0
+		}
+	}
+}

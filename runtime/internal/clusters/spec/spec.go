@@ -1,0 +1,298 @@
+//go:build go1.26
+
+package spec
+
+import (
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
+	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/internal/common/view"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Spec is a cluster as its harness function has described it. Package cluster documents the
+// settings. Clients and checks may add to it during a run.
+type Spec struct {
+	Machines      []Machine // machine k is at k-1
+	Faults        fault.Class
+	DefaultFaults bool                   // the harness names none
+	OwnFaults     map[string]fault.Class // in place of Faults, by the name of a machine
+	LongestOutage time.Duration          // 0: there are none
+	DefaultOutage bool                   // the harness names no limit
+	CostLimit     int                    // in usual runs; none if negative
+	CutsRuns      bool                   // a run may be ended at that limit
+	NoJitter      bool
+	MostDown      int
+	Startup       time.Duration
+	Grace         time.Duration
+	OneProcess    bool
+	Exiting       Set // the machines that may exit, but not panic
+	ExitingEarly  Set // those that may exit until they are ready
+
+	// These point into the user's Cluster, which a client may change during a run.
+	Recovery *time.Duration
+	MayExit  *bool
+
+	Clients                     []func()
+	Paced                       []int // the indexes of the clients that a scenario may keep near its steps; the others may send heartbeats
+	Always, WithoutOne, Finally []Check
+	Rewrites                    []Check // follow Finally, whose evidence their writes would erase
+	Setup                       []func() error
+	AtEnd                       []func() // are called when all checks have passed
+	Operations                  []Operation
+	Files                       []File
+	Patterns                    []Pattern
+	Hints                       []string // resources that may exist though no move has made them
+	Protocols                   []Protocol
+	Known                       *regexp.Regexp // failures that do not end the run, or nil
+	TurnedOff                   []string       // the checks that are left out because Known matches their names
+	ClientChecks                []string       // the checks that the clients of workloads make
+
+	Views          []view.Client
+	Viewed         Set  // the machines through which they make views
+	ViewsByDefault bool // also if a scenario does not ask for them
+
+	Reshaped string // a call that may have changed the members of the cluster, after which a correct server may be silent
+	Hint     string // for the failures of the run
+
+	ValueMakers int // workloads that have made values, each from v1 on
+	Sessions    int // that the clients of workloads have begun
+
+	Settings []schedule.Setting // in the order of their declaration
+	Variants *Variants          // of which this is one; nil in the simulator
+
+	Run Run // in the process of machine 0
+
+	// Hear receives what a machine says.
+	Hear func(topic, machine string, at time.Duration, text string)
+}
+
+// A Machine is a server.
+type Machine struct {
+	Name string
+	abi.Program
+	Versions  []string // of a Program: its path, and those of Upgrade
+	Readiness []string // what it prints when it is ready
+	Volumes   []string // their mount points
+}
+
+// An Operation is what a step can do.
+type Operation struct {
+	operation.Operation
+	Searched bool // it is a move, and not for scenarios only
+	Do       func(machine string, args scenario.Choices) error
+}
+
+// MaxText bounds the name of an operation, a file pattern or a version.
+const MaxText = 128
+
+// OperationIndex returns that of the first operation with a name, or -1.
+func (s *Spec) OperationIndex(name string) int {
+	for i := range s.Operations {
+		if s.Operations[i].Name == name {
+			return i
+		}
+	}
+	return -1
+}
+
+// OperationNames returns those of all operations.
+func (s *Spec) OperationNames() (names []string) {
+	for i := range s.Operations {
+		names = append(names, s.Operations[i].Name)
+	}
+	return names
+}
+
+// A Check returns an error if it does not hold.
+type Check struct {
+	Name  string
+	Holds func() error
+}
+
+// A File is a file, or a tree of files, that the harness puts on a machine's disk.
+type File struct {
+	Machine, Name string
+	Text          string
+	Tree          fs.FS // or nil
+}
+
+// A Pattern is a text that means something in the output of a machine. The machine's kernel
+// looks for it, and sends the harness only the lines that have it.
+type Pattern struct {
+	Text      string
+	Machines  []string // none is all
+	Forbidden bool     // or else the machine is ready
+	Recovered bool     // it is that of a panic, and forbidden only if the process goes on
+}
+
+// A Protocol names the messages to and from a port.
+type Protocol struct {
+	Port int
+	Name func(Segment) (text string, size int)
+}
+
+// A Segment is a cluster.Traffic.
+type Segment struct {
+	From, To string
+	Reply    bool
+	Offset   int
+	Data     []byte
+}
+
+// Roster returns the names of all machines.
+func (s *Spec) Roster() Roster {
+	r := Roster{HarnessName}
+	for _, m := range s.Machines {
+		r = append(r, m.Name)
+	}
+	return r
+}
+
+// Outline returns a hash of the names that a script refers to, and of how the processes are started. It is
+// never 0. It allocates nothing, so that it moves no object of a run.
+func (s *Spec) Outline() (sum uint64) {
+	for i := range s.Machines {
+		sum += monitor.Key(s.Machines[i].Name)
+	}
+	for i := range s.Operations {
+		sum += monitor.Key(s.Operations[i].Name)
+	}
+	if sum <<= 2; s.OneProcess {
+		sum |= 2
+	}
+	return sum | 1
+}
+
+// Declares reports whether the harness has added a check with some name.
+func (s *Spec) Declares(check string) bool {
+	for _, list := range [][]Check{s.Always, s.WithoutOne, s.Finally} {
+		for _, c := range list {
+			if c.Name == check {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// CheckNames returns the names of the checks that the harness has added, also of those that are turned off.
+func (s *Spec) CheckNames() (names []string) {
+	for _, list := range [][]Check{s.Always, s.WithoutOne, s.Finally} {
+		for _, c := range list {
+			names = append(names, c.Name)
+		}
+	}
+	return slices.Concat(names, s.TurnedOff, s.ClientChecks)
+}
+
+// HasOwnChecks reports whether there are other checks than those of package calls.
+func (s *Spec) HasOwnChecks() bool {
+	for _, c := range s.Finally {
+		if c.Name != DeadlockCheck && c.Name != AnswersCheck {
+			return true
+		}
+	}
+	return len(s.Always)+len(s.WithoutOne) > 0
+}
+
+// AddViews adds a client that makes views through the machines so far.
+func (s *Spec) AddViews(client view.Client, byDefault bool) {
+	s.Views, s.Viewed, s.ViewsByDefault = append(s.Views, client), s.Viewed|s.Roster().Servers(), s.ViewsByDefault || byDefault
+}
+
+// ReadyCheck is the name of the check that waits for the lines of Cluster.Ready.
+const ReadyCheck = "every machine gets ready"
+
+// TurnsOff reports whether the name of a check is known, so that all its failures would be. The caller
+// then leaves the check out, which saves waiting for it in every run.
+func (s *Spec) TurnsOff(check string) bool {
+	if !s.IsKnown(check) {
+		return false
+	}
+	if !slices.Contains(s.TurnedOff, check) {
+		s.TurnedOff = append(s.TurnedOff, check)
+	}
+	return true
+}
+
+// IsKnown reports whether a failure is known, and does not end the run.
+func (s *Spec) IsKnown(failure string) bool { return s.Known != nil && s.Known.MatchString(failure) }
+
+// Schedules returns what the searches have to know of the cluster.
+func (c *Spec) Schedules() *schedule.Spec {
+	s := &schedule.Spec{
+		Machines: c.Roster()[1:], Faults: c.Faults, Own: c.OwnFaults, MostDown: c.MostDown, Startup: c.Startup, Grace: c.Grace, LongestOutage: c.LongestOutage,
+		WithoutOne: len(c.WithoutOne) > 0, Aimed: len(Aims()) > 0, Settings: c.Settings, Clients: len(c.Clients) > 0, Paced: len(c.Paced) > 0,
+	}
+	s.NoJitter = c.NoJitter
+	s.OutlastsTimers = c.DefaultOutage && defaults.TimerOutages.On()
+	s.Views, s.ViewSteps = c.ViewsByDefault, len(c.Clients) == 0 || !c.HasOwnChecks()
+	for _, client := range c.Views {
+		s.MovesLeader = s.MovesLeader || client.MovesLeader()
+	}
+	for i := range c.Machines {
+		s.Versions[i] = c.Machines[i].VersionNames()
+	}
+	for i := range c.Operations {
+		if o := &c.Operations[i]; o.Searched {
+			s.Operations = append(s.Operations, &o.Operation)
+		}
+	}
+	return s
+}
+
+// AppliesTo reports whether the pattern is for a machine.
+func (s Pattern) AppliesTo(machine string) bool {
+	return len(s.Machines) == 0 || slices.Contains(s.Machines, machine)
+}
+
+// VersionOf returns the name of the version that a program's path stands for.
+func VersionOf(path string) string { return path[strings.IndexByte(path, '@')+1:] }
+
+// Version returns the index of the version with a name, or -1.
+func (m *Machine) Version(name string) int { return slices.Index(m.VersionNames(), name) }
+
+// VersionNames returns those of its versions, the oldest first.
+func (m *Machine) VersionNames() (names []string) {
+	for _, path := range m.Versions {
+		names = append(names, VersionOf(path))
+	}
+	return names
+}
+
+// ProgramFile returns the file of a program, which is beside this one.
+func ProgramFile(path string) string {
+	if os.Getenv(abi.EnvSource) != "" {
+		return filepath.Join(os.Getenv(abi.EnvRun), abi.ProgramLink, path)
+	}
+	self, err := os.Executable()
+	if err != nil {
+		panic(crash.Prefix + err.Error())
+	}
+	return filepath.Join(filepath.Dir(self), abi.ProgramLink, path)
+}
+
+// Aims returns the places at which the search is aimed, such as code that has changed.
+func Aims() map[ijon.ID]bool {
+	places := map[ijon.ID]bool{}
+	for id, a := range ijon.Annotations() {
+		if a.Goal == ijon.ChangeGoal {
+			places[ijon.ID(id)] = true
+		}
+	}
+	return places
+}

@@ -1,0 +1,52 @@
+//go:build go1.26
+
+package timeline
+
+import (
+	"unsafe"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+)
+
+// A RaceJudge says what a timeline has in place of a report of the race detector, and whether that
+// fails the run. The record says on which machine it was made, and when.
+type RaceJudge func(crash.Race, *abi.Record) (text string, fails bool)
+
+// JudgeRaces returns the output of a run with one record for each race of the servers. It ends
+// with the first that fails the run.
+func JudgeRaces(output []byte, judge RaceJudge) (judged []byte) {
+	var reported []crash.Race
+	over := false
+	Frames(output, func(text string) {
+		if !over {
+			races, rest := crash.Races(text)
+			reported, judged = append(reported, races...), append(judged, rest...)
+		}
+	}, func(r *abi.Record, name, text string) {
+		if r.Kind != abi.RecordRace {
+			if !over {
+				judged = appendRecord(judged, *r, name, text)
+			}
+			return
+		}
+		for _, race := range reported {
+			if over || race.Own() {
+				continue
+			}
+			r.Kind = abi.RecordSaid
+			if text, over = judge(race, r); over {
+				r.Kind = abi.RecordViolation
+			}
+			judged = appendRecord(judged, *r, "", text)
+		}
+		reported = nil
+	})
+	return judged
+}
+
+func appendRecord(output []byte, r abi.Record, name, text string) []byte {
+	r.NameSize, r.TextSize = uint16(len(name)), uint32(len(text))
+	output = append(output, (*[unsafe.Sizeof(r)]byte)(unsafe.Pointer(&r))[:]...)
+	return append(append(output, name...), text...)
+}

@@ -1,0 +1,90 @@
+// Package constants has the names and the limits that the build has found in the code of the servers,
+// and selects those that suit an argument of a move. They become its rare values (operation.Arg.Rare).
+//
+// A name that a server uses itself, such as that of a directory, may collide with a client's name. A
+// size next to a limit may be handled by code that no usual size reaches.
+package constants
+
+import (
+	"sort"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
+)
+
+// MostRare bounds the rare values of one argument.
+const MostRare = 24
+
+// A Limit is an integer that bounds a size or a count. It is an alias, as generated code has to spell it.
+type Limit = struct {
+	Label string // in lower case: the name of the constant, or else of what is compared with it
+	Value int
+	Bytes bool // it bounds a number of bytes
+}
+
+// Found is what the build has found, the most promising first. Package ijon sets it when it is
+// initialized, and tests may change it.
+var Found struct {
+	Names  []string
+	Limits []Limit
+}
+
+// Names returns the strings that could be names, the most promising first.
+func Names() []string {
+	if !defaults.ServerConstants.On() {
+		return nil
+	}
+	return Found.Names
+}
+
+// NearLimits returns the limits that suit an argument, each followed by the integers just above and below it.
+// No integer comes twice. The limits whose labels have most of some words, in lower case, come first.
+func NearLimits(words []string, suits func(Limit) bool) (near []int) {
+	if !defaults.ServerConstants.On() {
+		return nil
+	}
+	type candidate struct{ value, shared int }
+	var candidates []candidate
+	for _, limit := range Found.Limits {
+		if suits(limit) {
+			candidates = append(candidates, candidate{limit.Value, sharedWords(limit.Label, words)})
+		}
+	}
+	sort.SliceStable(candidates, func(i, j int) bool { return candidates[i].shared > candidates[j].shared })
+	seen := map[int]bool{}
+	for _, c := range candidates {
+		for _, n := range [...]int{c.value, c.value + 1, c.value - 1} {
+			if !seen[n] {
+				near, seen[n] = append(near, n), true
+			}
+		}
+	}
+	return near
+}
+
+// sharedWords counts the words that a label has. Words of one or two letters would match by chance.
+func sharedWords(label string, words []string) (n int) {
+	for _, word := range words {
+		if len(word) > 2 && strings.Contains(label, word) {
+			n++
+		}
+	}
+	return n
+}
+
+// Select returns the first n candidates that check accepts, and that are not among the usual values.
+func Select(n int, candidates, usual []string, check func(string) error) (rare []string) {
+	taken := map[string]bool{}
+	for _, value := range usual {
+		taken[value] = true
+	}
+	for _, value := range candidates {
+		if len(rare) == n {
+			break
+		}
+		if !taken[value] && check(value) == nil {
+			rare = append(rare, value)
+		}
+	}
+	return rare
+}

@@ -1,0 +1,145 @@
+package draw
+
+import (
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
+)
+
+// firstYear is the year in which runs begin. It lies ahead of the real time, so that a deadline which is computed
+// from this clock and given to the standard library has not passed already.
+var firstYear = time.Date(2100, time.January, 1, 0, 0, 0, 0, time.UTC)
+
+// clock is the time of the run. The nodes share it, apart from nodeClock.
+var clock runClock
+
+type runClock struct {
+	mu      sync.Mutex
+	start   time.Time
+	elapsed time.Duration
+
+	realStart time.Time
+	timerDue  time.Time // the real time at which the run's first timer fires; zero without a timer
+}
+
+// StartOf returns the time at which the run with a seed begins.
+func StartOf(seed uint64) time.Time {
+	const year = 365 * 24 * time.Hour
+	return firstYear.Add(time.Duration(hashing.Mix(seed) % uint64(year)))
+}
+
+func (c *runClock) reset(seed uint64) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.start = StartOf(seed)
+	c.elapsed = 0
+	SetClock(0)
+	c.realStart = time.Now()
+	c.timerDue = time.Time{}
+}
+
+// advance lets time pass, and returns the time since the start of the run. The caller has the lock.
+func (c *runClock) advance(d time.Duration) time.Duration {
+	if d > 0 && !isAside() {
+		c.elapsed += d
+	}
+	now := c.elapsed + time.Duration(atomic.LoadInt64(&nodeClock))
+	timerHasFired := !c.timerDue.IsZero() && time.Until(c.timerDue) <= 0
+	if timerHasFired {
+		// Code that has waited for a real timer must see that the time has passed.
+		return now + time.Since(c.realStart)
+	}
+	return now
+}
+
+// readingTime returns how long it takes to read the clock. It is not zero, so that a loop which waits for a time
+// ends. It is from 32 ns to 2 µs, so that timestamps in microseconds are sometimes equal, as real ones are.
+func (s *Stream) readingTime() time.Duration {
+	n := s.Next()
+	return time.Duration(32+n%32) << (n >> 5 % 6)
+}
+
+// Now returns the time of the run, in UTC and without a monotonic reading.
+func (s *Stream) Now() time.Time {
+	d := s.readingTime()
+	clock.mu.Lock()
+	defer clock.mu.Unlock()
+	return clock.start.Add(clock.advance(d))
+}
+
+// IsOwn reports whether t has been computed from the clock of a run.
+func IsOwn(t time.Time) bool { return !hasMonotonicReading(t) && t.After(earliestOwn) }
+
+var (
+	earliestOwn  = firstYear.AddDate(-20, 0, 0)
+	processStart = time.Now()
+)
+
+func hasMonotonicReading(t time.Time) bool { return t != t.Round(0) }
+
+// isReal reports whether t has been read from the real clock. The time of a file has no monotonic reading, but
+// lies within the life of the process.
+func isReal(t time.Time) bool {
+	const slack = time.Second // file systems have a coarse clock
+	return hasMonotonicReading(t) || !IsOwn(t) && t.Sub(processStart) > -slack && time.Until(t) < slack
+}
+
+// FromReal returns the time of the run that corresponds to a real time, and any other time as it is. It reports
+// whether the result follows from the input. That holds for a time before the run, which counts as the run's start.
+func FromReal(t time.Time) (own time.Time, deterministic bool) {
+	if !isReal(t) {
+		return t, true
+	}
+	clock.mu.Lock()
+	defer clock.mu.Unlock()
+	if hasMonotonicReading(t) && t.Before(clock.realStart) {
+		return clock.start, true
+	}
+	return clock.start.Add(clock.advance(0) + time.Until(t)), false
+}
+
+// ToReal returns the real time that corresponds to a time of the run, and any other time as it is.
+func ToReal(t time.Time) time.Time {
+	if !IsOwn(t) {
+		return t
+	}
+	clock.mu.Lock()
+	defer clock.mu.Unlock()
+	return time.Now().Add(t.Sub(clock.start.Add(clock.advance(0))))
+}
+
+// UsedClock reports whether the latest run has read the clock or has slept.
+func UsedClock() bool {
+	clock.mu.Lock()
+	defer clock.mu.Unlock()
+	return clock.elapsed > 0
+}
+
+// Advance lets the time of the run pass.
+func Advance(d time.Duration) {
+	clock.mu.Lock()
+	defer clock.mu.Unlock()
+	clock.advance(d)
+}
+
+// TimerWithin reports whether a real timer of the run may fire within d.
+func TimerWithin(d time.Duration) bool {
+	clock.mu.Lock()
+	defer clock.mu.Unlock()
+	return !clock.timerDue.IsZero() && time.Until(clock.timerDue) <= d
+}
+
+// Timer notes that a real timer fires after d.
+func Timer(d time.Duration) {
+	if !KeepsTime() {
+		return
+	}
+	due := time.Now().Add(d)
+	clock.mu.Lock()
+	defer clock.mu.Unlock()
+	if clock.timerDue.IsZero() || due.Before(clock.timerDue) {
+		clock.timerDue = due
+	}
+}

@@ -1,0 +1,20 @@
+//go:build go1.26
+
+// Package settings reads the values that the flag -set gives to the settings of a harness.
+package settings
+
+import (
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// Parse reads lines of NAME=VALUE, as the command writes them to the variable wire.EnvSet.
+func Parse(text string) (all scenario.Choices) {
+	for _, line := range strings.Split(text, "\n") {
+		if name, value, ok := strings.Cut(line, "="); ok && name != "" {
+			all = append(all, scenario.Choice{Name: name, Value: value})
+		}
+	}
+	return all
+}

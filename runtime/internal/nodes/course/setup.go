@@ -1,0 +1,101 @@
+//go:build go1.26
+
+package course
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Setup is what a harness has declared for one choice of its settings.
+type Setup struct {
+	Nodes     int
+	Timeout   time.Duration // the usual timeout of the protocol
+	Faults    Faults
+	Tolerated int // how many nodes may stay away
+	Settings  []Setting
+	Ops       []Op
+}
+
+// OpNamed returns the index of an operation, or -1.
+func (s *Setup) OpNamed(name string) int {
+	return slices.IndexFunc(s.Ops, func(op Op) bool { return op.Name == name })
+}
+
+// Choices returns the value of each setting.
+func (s *Setup) Choices() (all scenario.Choices) {
+	for _, setting := range s.Settings {
+		all = append(all, scenario.Choice{Name: setting.Name, Value: setting.Values[setting.Chosen]})
+	}
+	return all
+}
+
+// A Setting is a named choice of a harness.
+type Setting struct {
+	Name   string
+	Values []string
+	Manual bool // the search does not vary it
+	Chosen int  // an index into Values
+}
+
+// An Op is an operation that steps can call.
+type Op struct {
+	Name string
+	Args []Arg
+}
+
+// An Arg is an argument of an operation. Its values are Names, or else Count numbers from Least on.
+type Arg struct {
+	Name   string
+	Names  []string
+	Least  int
+	Count  int
+	IsNode bool // the numbers are nodes
+}
+
+// Text returns value i of the argument as a scenario writes it.
+func (a Arg) Text(i int) string {
+	switch {
+	case a.Names != nil:
+		return a.Names[i]
+	case a.IsNode:
+		return Name(i)
+	}
+	return strconv.Itoa(a.Least + i)
+}
+
+// Limits of what fits into an input.
+const (
+	MaxValues       = 256     // of a setting
+	MaxCombinations = 1 << 16 // of the arguments of an operation
+	MaxOps          = 200
+)
+
+// Combinations returns in how many ways the operation can be called, or some number above MaxCombinations.
+func (op Op) Combinations() int {
+	const tooMany = MaxCombinations + 1
+	n := int64(1)
+	for _, a := range op.Args {
+		n = min(n*int64(min(a.Count, tooMany)), tooMany)
+	}
+	return int(n)
+}
+
+// Value returns the index of the value that argument i has in a combination.
+func (op Op) Value(combination, i int) int {
+	for _, a := range op.Args[:i] {
+		combination /= a.Count
+	}
+	return combination % op.Args[i].Count
+}
+
+// Combine returns the combination in which each argument has the value of the given index.
+func (op Op) Combine(values []int) (combination int) {
+	for i, a := range slices.Backward(op.Args) {
+		combination = combination*a.Count + values[i]
+	}
+	return combination
+}

@@ -1,0 +1,138 @@
+//go:build go1.26
+
+package course
+
+import "time"
+
+// A Step is one action of a run.
+type Step struct {
+	Verb  Verb
+	Nodes Set // the nodes on which the step acts, or the senders of its links
+	To    Set // the receivers of its links
+
+	// A role other than Named replaces Nodes or To during the run; see [Step.Resolve].
+	NodesAre, ToAre Role
+
+	// If Ends is set, the fault ends by itself once the time For has passed in Wait and When steps.
+	Ends bool
+	For  time.Duration
+
+	// Trigger is the visit for which a When step waits. Only visits by Nodes count.
+	Trigger Trigger
+
+	// AtVisit marks the Kill in "when ...: kill it". It takes effect from the visit on, and so can interrupt the node
+	// in the middle of its work. Other steps act only after the node has returned.
+	AtVisit bool
+
+	// Kind, if set, makes Lose and Postpone take every message of that kind, until a Release or Heal.
+	Kind string
+
+	// Meets, if set, is the kind of message on which the step is meant to act. The messages that are ahead of it on
+	// the link are delivered first.
+	Meets string
+
+	Time  time.Duration // how long Wait and Advance last, in whole milliseconds
+	All   bool          // Deliver and Lose take all messages that wait, and not only the first of each link
+	Crash Crash         // how Kill crashes the nodes
+	Op    int           // the operation that Do calls, as an index into Setup.Ops
+	Args  int           // the arguments of that call; see Op.Value
+}
+
+// A Verb is a kind of step.
+type Verb uint8
+
+// The verbs.
+const (
+	Nothing   Verb = iota // an event whose fault or operation this run does not have
+	Wait                  // time passes for all nodes, and messages arrive
+	Advance               // time passes for some nodes, and no message arrives
+	Deliver               // messages arrive, and no time passes
+	Lose                  // messages are lost
+	Duplicate             // the first message of a link is sent again
+	Reorder               // the first message of a link becomes the last
+	Postpone              // the first message of a link is put aside until Release or Heal
+	Hold                  // links deliver nothing, but lose nothing
+	Block                 // links deliver nothing, and lose new messages
+	Partition             // Block in both directions
+	Release               // ends Postpone, Hold and Block on some links
+	Heal                  // ends all faults, but nodes that are down stay down
+	Pause                 // nodes do not run, while their clocks do
+	Resume                // ends Pause
+	Kill                  // nodes crash
+	Start                 // nodes that are down start
+	Do                    // an operation is called
+	When                  // like Wait, until a node visits a state
+)
+
+// A Crash says how a node crashes.
+type Crash struct {
+	Loses   Loss
+	Restart bool // the node starts again at once
+	Before  Call // the crash waits for this call of the node
+	Nth     int  // the number of the call that the crash prevents, from 1 to MaxNth
+}
+
+// MaxNth bounds [Crash.Nth].
+const MaxNth = 8
+
+// A Loss is what a crash loses of the records that are not synced.
+type Loss uint8
+
+// The losses.
+const (
+	LosesAll     Loss = iota // a power cut
+	LosesTail                // a power cut that loses the last record of each file
+	LosesNothing             // only the process ends
+)
+
+// A Call is something that a node asks of the world, and before which it can crash.
+type Call uint8
+
+// The calls.
+const (
+	NoCall Call = iota
+	Send
+	Sync
+	Write
+)
+
+func (c Call) String() string { return [...]string{"", "send", "sync", "write"}[c] }
+
+// Faults is a set of kinds of fault. Package nodes documents them.
+type Faults uint
+
+// The faults.
+const (
+	Losses Faults = 1 << iota
+	Duplicates
+	Reorderings
+	Partitions
+	Pauses
+	Crashes
+	Drift
+
+	AllFaults = Drift<<1 - 1
+)
+
+// Needs returns the fault that a harness has to allow for the step, or 0.
+func (s Step) Needs(nodes int) Faults {
+	switch s.Verb {
+	case Lose:
+		return Losses
+	case Duplicate:
+		return Duplicates
+	case Reorder, Postpone:
+		return Reorderings
+	case Hold, Block, Partition:
+		return Partitions
+	case Pause:
+		return Pauses
+	case Kill:
+		return Crashes
+	case Advance:
+		if s.Nodes != AllOf(nodes) {
+			return Drift
+		}
+	}
+	return 0
+}

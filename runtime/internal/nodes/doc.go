@@ -1,0 +1,12 @@
+// Package nodes has no code. The packages below it are the engine of nodes, which runs a harness of the public
+// package nodes: instances of a library in one process, with a simulated network, clock and disk.
+//
+//	course       describes a run as a list of events, and converts it to and from a scenario
+//	environment  plays a course: all that lies outside a node, and the checks
+//	goroutines   lends the simulator's scheduler to nodes that start goroutines
+//	states       numbers the protocol states that nodes visit
+//	strike       is the search, which draws a course while it is played
+//	runner       connects these to the worker and to go test, and reports each run
+//
+// A package belongs here if only nodes need it. It may import the packages below common, but none below clusters.
+package nodes

@@ -1,0 +1,163 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"slices"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
+	"github.com/ijongo/ijongo/runtime/sim"
+)
+
+// A Guide, such as the search, appends steps to a course while it is played. A course is the complete input of a run,
+// so it can later replay the run without the guide.
+type Guide interface {
+	// Next appends steps to the course, all of whose steps have been taken. If it appends none, the recovery begins.
+	Next()
+	// Watches reports whether the guide wants to hear of visits.
+	Watches() bool
+	// Visit is called when a node visits a state. For a [states.Lasting] topic, it is called only when the node's value
+	// changes. It may call [World.Strike].
+	Visit(s *states.State, node int)
+}
+
+// Follow plays a course. The error is a mistake of the harness.
+func (w *World) Follow(c *course.Course) (*sim.Violation, error) { return w.Lead(c, nil) }
+
+// Lead plays a course, and then lets a guide continue it.
+func (w *World) Lead(c *course.Course, guide Guide) (*sim.Violation, error) {
+	return w.host(c.Seed, func() {
+		// The engine turns on seeded random numbers for its runs. A test that calls Lead directly has not done so.
+		if !draw.On() {
+			draw.Begin(0)
+			defer draw.End()
+		}
+		w.course = c
+		w.guide = guide
+		defer w.leaveCourse()
+		ijon.Seed(c.Seed)
+		spec, err := w.SpecWith(c.Settings)
+		if !w.prepare(spec, err) {
+			return
+		}
+		if guide == nil { // only a replay records what each step achieves, so that a search does not pay for it
+			w.Ledger.open(len(c.Steps))
+			defer w.noteRequests()
+		}
+		w.noteChange(0)
+		w.listen()
+		w.startAll(c.Away)
+		w.takeSteps()
+		w.Settle()
+	})
+}
+
+func (w *World) leaveCourse() {
+	ijon.Run{}.Listen(nil)
+	w.course = nil
+	w.guide = nil
+	w.watch.inCue = false
+}
+
+// takeSteps plays the steps of the course, and asks the guide for more when they run out. Then it waits for the end of
+// all faults that have a duration.
+func (w *World) takeSteps() {
+	c := w.course
+	for i := 0; !w.over; i++ {
+		if i == len(c.Steps) && w.guide != nil {
+			w.guide.Next()
+			w.noteChange(i)
+		}
+		if i == len(c.Steps) {
+			break
+		}
+		w.watch.inCue = c.Steps[i].IsCue()
+		w.playStep(c.Steps[i])
+		if w.watch.inCue {
+			w.watchNext()
+		}
+		ijon.Step()
+	}
+	w.watch.stepsOver = true
+	if n := len(w.endings); n > 0 && !w.over {
+		left := w.endings[n-1].at - w.network.clock
+		w.traceLastWait(left)
+		w.wait(left)
+	}
+}
+
+// noteChange tells OnDraw that the guide has changed the steps from an index on.
+func (w *World) noteChange(from int) {
+	if w.guide != nil && w.OnDraw != nil {
+		w.OnDraw(w.course, from)
+	}
+}
+
+// An ending is a step that ends a fault, at a time on the network's clock.
+type ending struct {
+	at   time.Duration
+	step course.Step
+}
+
+// scheduleEnd schedules the steps that end a fault after its duration. It keeps w.endings sorted by time.
+func (w *World) scheduleEnd(fault *course.Step) {
+	at := w.network.clock + fault.For
+	for s := range fault.Endings {
+		i := len(w.endings)
+		for i > 0 && w.endings[i-1].at > at {
+			i--
+		}
+		w.endings = slices.Insert(w.endings, i, ending{at, s})
+	}
+	w.endFaults()
+}
+
+func (w *World) untilEnding() time.Duration {
+	if len(w.endings) == 0 {
+		return never
+	}
+	return w.endings[0].at - w.network.clock
+}
+
+// endFaults takes the scheduled steps that are due.
+func (w *World) endFaults() {
+	for w.untilEnding() == 0 && !w.mustStop() {
+		s := w.endings[0].step
+		w.endings = slices.Delete(w.endings, 0, 1)
+		if w.take(s) {
+			w.traceEnding(s)
+		}
+	}
+}
+
+// CourseSoFar returns a copy of the course up to and including the current step. A guide calls it during a visit, to
+// return to that visit in a later run. It reports false if all steps are over.
+func (w *World) CourseSoFar() (c course.Course, ok bool) {
+	if w.watch.stepsOver {
+		return c, false
+	}
+	c = *w.course
+	c.Steps = slices.Clone(c.Steps[:w.Tally.Events])
+	last := len(c.Steps) - 1
+	if last >= 0 && c.Steps[last].Verb == course.When {
+		// The later run may call Strike at this visit, which can interrupt a Wait but not a When.
+		c.Steps[last] = course.Step{Verb: course.Wait, Time: course.Patience * w.spec.Timeout}
+	}
+	return c, true
+}
+
+// Busiest returns the node that has sent most of the latest messages.
+func (w *World) Busiest() int {
+	var sent [course.MaxNodes]int
+	for _, node := range w.network.recentSenders {
+		sent[node]++
+	}
+	return slices.Index(sent[:], slices.Max(sent[:]))
+}
+
+// Kinds returns the kinds of message that guided runs have been seen to send.
+func (w *World) Kinds() []string { return w.kinds.names }

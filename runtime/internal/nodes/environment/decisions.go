@@ -1,0 +1,153 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"slices"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/deep"
+	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+)
+
+// A statement says that a node has given a value to a slot of the replicated log, or to a key of [Process.Agree].
+type statement struct {
+	node  int
+	hash  uint64
+	value any // not a copy, since only the text of a failure needs it
+}
+
+func (s statement) String() string {
+	if deep.Hash(s.value) != s.hash { // the node has reused the memory
+		return "another value"
+	}
+	return narrate.Describe(s.value)
+}
+
+// A decision is the first statement about a slot. All later statements have to match it.
+type decision struct {
+	statement
+	slot    uint64
+	knownBy course.Set // the nodes that have decided the slot since their latest start
+}
+
+// A decisionLog has what the nodes have decided. As with a slice, the end of a log is its highest slot plus one, and 0
+// if the log is empty.
+type decisionLog struct {
+	decisions []decision
+	bySlot    map[uint64]int // an index into decisions
+	end       uint64         // the highest end that any node has reached
+
+	// For the current process of each node:
+	ends     [course.MaxNodes]uint64        // the end of its log
+	restored [course.MaxNodes]uint64        // the end of its snapshot
+	grewAt   [course.MaxNodes]time.Duration // when its end has last grown
+}
+
+func (l *decisionLog) reset() {
+	if l.bySlot == nil {
+		l.bySlot = map[uint64]int{}
+	}
+	clear(l.bySlot)
+	*l = decisionLog{decisions: slices.Delete(l.decisions, 0, len(l.decisions)), bySlot: l.bySlot}
+}
+
+// forget notes that a node has lost its memory.
+func (l *decisionLog) forget(node int) {
+	l.ends[node] = 0
+	l.restored[node] = 0
+	for i := range l.decisions {
+		l.decisions[i].knownBy &^= course.Only(node)
+	}
+}
+
+// reach notes that the log of a node extends at least to a slot.
+func (l *decisionLog) reach(node int, slot uint64, now time.Duration) {
+	if slot+1 > l.ends[node] {
+		l.ends[node] = slot + 1
+		l.grewAt[node] = now
+	}
+	l.end = max(l.end, slot+1)
+}
+
+// missing returns one of the first n decisions that a node has neither decided nor restored, or nil.
+func (l *decisionLog) missing(node, n int) *decision {
+	for i := range n {
+		d := &l.decisions[i]
+		if !d.knownBy.Has(node) && d.slot >= l.restored[node] {
+			return d
+		}
+	}
+	return nil
+}
+
+// Decide checks that no node has ever decided another value for the slot.
+func (p *Process) Decide(slot uint64, value any) {
+	if !p.mayAct() {
+		return
+	}
+	w := p.machine.w
+	own := statement{p.ID(), deep.Hash(value), value}
+	if ijon.Tracing() {
+		p.machine.tracef("decides slot %d: %v", slot, own)
+	}
+	i, known := w.log.bySlot[slot]
+	if !known {
+		i = len(w.log.decisions)
+		w.log.bySlot[slot] = i
+		w.log.decisions = append(w.log.decisions, decision{statement: own, slot: slot})
+		w.Tally.Decisions++
+		w.Tally.noteCheck(checkAgreed, "")
+	}
+	first := &w.log.decisions[i]
+	first.knownBy |= course.Only(own.node)
+	w.log.reach(own.node, slot, w.network.clock)
+	if first.hash != own.hash {
+		w.fail(checkAgreed, "", "in slot %d, %s decides %v, but %s has decided %v", slot, course.Name(own.node), own, course.Name(first.node), first.statement)
+	}
+}
+
+// Restored notes that the node has the effect of all decisions up to a slot.
+func (p *Process) Restored(slot uint64) {
+	if !p.mayAct() {
+		return
+	}
+	if ijon.Tracing() {
+		p.machine.tracef("restores the slots up to %d", slot)
+	}
+	l := &p.machine.w.log
+	l.restored[p.ID()] = max(l.restored[p.ID()], slot+1)
+	l.reach(p.ID(), slot, p.machine.w.network.clock)
+}
+
+// A key identifies something on which nodes have to agree, such as "the leader of term" 3.
+type key struct {
+	name string
+	hash uint64
+}
+
+// Agree checks that no node has ever given the key another value.
+func (p *Process) Agree(name string, subject, value any) {
+	if !p.mayAct() {
+		return
+	}
+	w := p.machine.w
+	k := key{name, deep.Hash(subject)}
+	own := statement{p.ID(), deep.Hash(value), value}
+	first, known := w.keys[k]
+	if known && first.hash == own.hash {
+		return
+	}
+	if ijon.Tracing() {
+		p.machine.tracef("says that %s %s is %v", name, narrate.Describe(subject), own)
+	}
+	if known {
+		w.fail(checkKey, name, "for %s %s, %s has %v, but %s had %v", name, narrate.Describe(subject), course.Name(own.node), own, course.Name(first.node), first)
+		return
+	}
+	w.keys[k] = own
+	w.Tally.noteCheck(checkKey, name)
+	w.Tally.Decisions++
+}

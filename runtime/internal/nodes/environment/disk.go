@@ -1,0 +1,96 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+)
+
+// A File is a list of records on the disk of a machine.
+type File struct {
+	name    string
+	records []any
+	synced  int // how many of the records survive a power cut
+}
+
+// A disk has the files of a machine. The spare capacity of the slice keeps the emptied files of earlier runs, which
+// Open reuses to avoid allocations.
+type disk []*File
+
+func (d *disk) erase() {
+	for _, f := range *d {
+		f.truncate(0)
+	}
+	*d = (*d)[:0]
+}
+
+// crash drops the unsynced records that a crash loses, and returns their number. The remaining records count as synced.
+func (d *disk) crash(loses course.Loss) (lost int) {
+	for _, f := range *d {
+		kept := len(f.records)
+		switch loses {
+		case course.LosesAll:
+			kept = f.synced
+		case course.LosesTail:
+			kept = max(f.synced, kept-1)
+		}
+		lost += len(f.records) - kept
+		f.truncate(kept)
+	}
+	return lost
+}
+
+func (f *File) truncate(n int) {
+	f.records = slices.Delete(f.records, n, len(f.records))
+	f.synced = n
+}
+
+// Open returns a file of the node, which is empty if it is new.
+func (p *Process) Open(name string) *File {
+	if !p.mayAct() {
+		return new(File)
+	}
+	d := &p.machine.disk
+	for _, f := range *d {
+		if f.name == name {
+			return f
+		}
+	}
+	last := len(*d)
+	*d = slices.Grow(*d, 1)[:last+1] // unlike append, this keeps a file of an earlier run
+	if (*d)[last] == nil {
+		(*d)[last] = new(File)
+	}
+	(*d)[last].name = name
+	return (*d)[last]
+}
+
+// Append adds a copy of a record to a file.
+func (p *Process) Append(f *File, record any) {
+	if p.survives(course.Write, f) {
+		f.records = append(f.records, p.copyRecord(record))
+	}
+}
+
+// Sync makes the records of a file survive a power cut.
+func (p *Process) Sync(f *File) {
+	if p.survives(course.Sync, f) {
+		f.synced = len(f.records)
+	}
+}
+
+// Len returns the number of records.
+func (f *File) Len() int { return len(f.records) }
+
+// Record returns a copy of record i of a file.
+func (p *Process) Record(f *File, i int) any { return p.copyRecord(f.records[i]) }
+
+func (p *Process) copyRecord(record any) any {
+	copied, err := p.machine.w.copier.Copy(record)
+	if err != nil {
+		p.Refuse("in a record, %v (write only data)", err)
+	}
+	return copied
+}

@@ -1,0 +1,13 @@
+//go:build go1.26
+
+// Package environment plays the runs of a harness of nodes. Its [World] has all that lies outside a node: the
+// network, the clocks, the disks and the checks. Package nodes gives it types, and package course says what a run
+// consists of.
+//
+// A run starts all nodes, takes its steps (steps.go), and ends with the recovery (recovery.go), in which there are
+// no faults and the checks of liveness have to come true. A node acts only when the world calls it (process.go).
+// A step can wait for a protocol state (trigger.go), and a search can add steps while the run goes on (course.go).
+//
+// The world has no locks, because one goroutine runs at a time. It keeps its memory between runs, so that an event
+// allocates only the copies of messages and records.
+package environment

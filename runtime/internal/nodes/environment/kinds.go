@@ -1,0 +1,130 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"cmp"
+	"reflect"
+	"strconv"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
+)
+
+// messageKinds names the kind of a message, so that a step can say "lose every MsgApp". The first rule that applies
+// gives the name:
+//   - A struct with a tag, which is a field such as Type or Kind, has the tag's value as its kind.
+//   - A struct with a field of an interface type has the kind of the value in that field.
+//   - Any other message has the name of its type.
+type messageKinds struct {
+	fields map[reflect.Type]int // caches fieldOf
+	known  map[kindKey]string   // caches the name of each key
+	names  []string             // the distinct names, in order of discovery
+}
+
+// A kindKey identifies a kind without the cost of formatting its name. It is a type, and for a tag also the value.
+type kindKey struct {
+	t      reflect.Type
+	number uint64
+	text   string
+}
+
+const (
+	maxKinds     = 256 // bounds the kinds that are remembered
+	maxKindDepth = 8   // bounds the pointers, interfaces and fields that keyOf follows, since they may form a cycle
+)
+
+// of returns the kind of a message, and remembers it.
+func (k *messageKinds) of(message any) string {
+	key, isTag := k.keyOf(reflect.ValueOf(message))
+	name, ok := k.known[key]
+	if ok {
+		return name
+	}
+	name = key.name(isTag)
+	if len(k.known) < maxKinds {
+		k.known[key] = name
+		k.names = appendNew(k.names, name)
+	}
+	return name
+}
+
+// keyOf descends into a message until it finds a tag, or a value that only its type describes.
+func (k *messageKinds) keyOf(v reflect.Value) (key kindKey, isTag bool) {
+	var outer reflect.Type // the struct that contains v
+	for range maxKindDepth {
+		kind := v.Kind()
+		switch {
+		case kind == reflect.Interface && v.IsNil():
+			return kindKey{t: outer}, false
+		case kind == reflect.Pointer && v.IsNil():
+			v = reflect.Zero(v.Type().Elem())
+		case kind == reflect.Pointer || kind == reflect.Interface:
+			v = v.Elem()
+		case isTag:
+			return keyOfTag(v), true
+		case kind != reflect.Struct || k.fieldOf(v.Type()) < 0:
+			return kindKey{t: v.Type()}, false
+		default: // a struct with a tag or an interface
+			outer = v.Type()
+			v = v.Field(k.fieldOf(outer))
+			isTag = v.Kind() != reflect.Interface
+		}
+	}
+	return kindKey{t: v.Type()}, false
+}
+
+func keyOfTag(v reflect.Value) kindKey {
+	switch {
+	case v.CanInt():
+		return kindKey{t: v.Type(), number: uint64(v.Int())}
+	case v.CanUint():
+		return kindKey{t: v.Type(), number: v.Uint()}
+	}
+	return kindKey{t: v.Type(), text: v.String()}
+}
+
+// fieldOf returns the index of a struct's tag, or else of its first interface other than an error, or else -1.
+func (k *messageKinds) fieldOf(t reflect.Type) int {
+	index, ok := k.fields[t]
+	if ok {
+		return index
+	}
+	index = -1
+	for i := range t.NumField() {
+		f := t.Field(i)
+		if isTagField(f) {
+			index = i
+			break
+		}
+		if index < 0 && f.Type.Kind() == reflect.Interface && f.Type != reflect.TypeFor[error]() {
+			index = i
+		}
+	}
+	k.fields[t] = index
+	return index
+}
+
+// isTagField reports whether a field is an integer or a string with a name such as Type, Kind or MsgType.
+func isTagField(f reflect.StructField) bool {
+	t := f.Type
+	if t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	name := strings.TrimPrefix(strings.TrimPrefix(strings.ToLower(f.Name), "msg"), "message")
+	isInteger := reflect.Int <= t.Kind() && t.Kind() <= reflect.Uint64
+	isScalar := isInteger || t.Kind() == reflect.String
+	return isScalar && (name == "type" || name == "typ" || name == "kind")
+}
+
+func (key kindKey) name(isTag bool) string {
+	typeName := cmp.Or(key.t.Name(), key.t.String())
+	switch {
+	case !isTag:
+		return typeName
+	case key.t.Kind() == reflect.String:
+		return cmp.Or(key.text, typeName)
+	}
+	tag := reflect.ValueOf(key.number).Convert(key.t).Interface() // its own type may have a String method
+	return cmp.Or(narrate.Describe(tag), strconv.FormatUint(key.number, 10))
+}

@@ -1,0 +1,233 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A Ledger says what the steps of a run have achieved, for example that a partition has stopped a message. Comparing it
+// with a saved scenario shows whether the steps still test the same thing. Only [World.Follow] keeps a ledger, so a
+// search does not pay for it.
+type Ledger struct {
+	Steps []Achievement // for each step of the course
+	Names []string      // the kinds of message that were sent, and the files that were written or synced
+
+	on      bool                                           // this run keeps the ledger
+	acts    int                                            // how often nodes have sent, written, synced or set a timer
+	sent    []sending                                      // in order of time
+	visited []bool                                         // indexed by State.Index
+	cutBy   [course.MaxNodes][course.MaxNodes]*Achievement // the latest step that has cut each link
+}
+
+// An Achievement is what one step has achieved.
+type Achievement struct {
+	Effects scenario.Effects
+
+	// Met names what the step has acted on: kinds of message, such as "MsgApp". For a crash that has prevented a
+	// write or a sync, it has the name of the file.
+	Met []string
+
+	Rejected bool // a node has rejected the step's request
+
+	at       time.Duration // when the step acted
+	from, to course.Set    // the senders and receivers of its links
+}
+
+type sending struct {
+	at       time.Duration
+	from, to int
+	kind     string
+}
+
+// maxSendings bounds the memory of a ledger.
+const maxSendings = 1 << 14
+
+func (l *Ledger) reset() {
+	if l.on {
+		*l = Ledger{Steps: l.Steps[:0], Names: l.Names[:0], sent: l.sent[:0], visited: l.visited[:0]}
+	}
+}
+
+func (l *Ledger) open(steps int) {
+	l.on = true
+	l.Steps = append(l.Steps, make([]Achievement, steps)...)
+}
+
+// FirstSend returns when the first message was sent, or 0.
+func (l *Ledger) FirstSend() time.Duration {
+	if len(l.sent) == 0 {
+		return 0
+	}
+	return l.sent[0].at
+}
+
+// Misses returns how far the step at an index would have to move in time to meet a message of a kind on its links. The
+// result has the negative distance to the previous message and then the distance to the next, if these exist. The kind
+// "" matches any message.
+func (l *Ledger) Misses(index int, kind string) (distances []time.Duration) {
+	a := &l.Steps[index]
+	var toPrevious, toNext time.Duration
+	for _, s := range l.sent {
+		isOnLink := a.from.Has(s.from) && a.to.Has(s.to)
+		hasKind := kind == anyKind || s.kind == kind
+		if !isOnLink || !hasKind {
+			continue
+		}
+		if s.at < a.at {
+			toPrevious = s.at - a.at
+		}
+		if s.at > a.at {
+			toNext = s.at - a.at
+			break
+		}
+	}
+	if toPrevious != 0 {
+		distances = append(distances, toPrevious)
+	}
+	if toNext != 0 {
+		distances = append(distances, toNext)
+	}
+	return distances
+}
+
+// SendsAfter returns the first four times after each step at which messages were sent, as one sorted list without
+// duplicates. The times of the steps have to be sorted.
+func (l *Ledger) SendsAfter(stepTimes []time.Duration) (sends []time.Duration) {
+	const sendsPerStep = 4
+	nextStep := 0
+	wanted := 0 // how many more times to collect for the latest step
+	for i, s := range l.sent {
+		for nextStep < len(stepTimes) && stepTimes[nextStep] < s.at {
+			nextStep++
+			wanted = sendsPerStep
+		}
+		isNewTime := i == 0 || l.sent[i-1].at < s.at
+		if wanted > 0 && isNewTime {
+			sends = append(sends, s.at)
+			wanted--
+		}
+	}
+	return sends
+}
+
+// Visited reports whether any node has visited a state. Only a run with triggers notes visits.
+func (l *Ledger) Visited(s *states.State) bool { return s.Index < len(l.visited) && l.visited[s.Index] }
+
+func (l *Ledger) noteVisit(s *states.State) {
+	if !l.on {
+		return
+	}
+	for len(l.visited) <= s.Index {
+		l.visited = append(l.visited, false)
+	}
+	l.visited[s.Index] = true
+}
+
+// achievement returns the ledger's entry for the current step. It returns nil without a ledger, during a step that only
+// waits, and after the last step.
+func (w *World) achievement() *Achievement {
+	if !w.Ledger.on || w.watch.inCue || w.watch.stepsOver {
+		return nil
+	}
+	return &w.Ledger.Steps[w.currentStep()]
+}
+
+// noteStep fills in the entry of a step that is about to act.
+func (w *World) noteStep(s *course.Step) {
+	a := w.achievement()
+	if a == nil {
+		return
+	}
+	a.at = w.network.clock
+	a.from = s.Nodes
+	a.to = s.To
+	fault := s.Needs(w.spec.Nodes)
+	nodesHaveWorked := w.Tally.Conclusive() // they have decided or answered something
+	if fault != 0 && nodesHaveWorked {
+		a.Effects |= scenario.FollowedWork
+	}
+	if fault == course.Partitions { // the verb is Hold, Block or Partition
+		w.noteCut(a, s.Nodes, s.To)
+	}
+	if s.Verb == course.Partition { // only this verb also cuts the opposite direction
+		w.noteCut(a, s.To, s.Nodes)
+	}
+}
+
+// noteCut notes that a step cuts links. The cut is felt if a message waits there now, or is sent there later.
+func (w *World) noteCut(a *Achievement, senders, receivers course.Set) {
+	for from := range senders.Each {
+		for to := range (receivers &^ course.Only(from)).Each {
+			w.Ledger.cutBy[from][to] = a
+			if w.network.links.Waiting(from, to) > 0 {
+				a.Effects |= scenario.WasFelt
+			}
+		}
+	}
+}
+
+// noteMessage notes that the current step acts on a message.
+func (w *World) noteMessage(message any) {
+	if a := w.achievement(); a != nil {
+		a.Met = appendNew(a.Met, w.kinds.of(message))
+	}
+}
+
+// noteCall notes that a node is about to send a message, or to write or sync a *File. It returns the name of that
+// object, or "" without a ledger.
+func (w *World) noteCall(object any) (name string) {
+	l := &w.Ledger
+	if !l.on {
+		return ""
+	}
+	if f, isFile := object.(*File); isFile {
+		name = f.name
+	} else {
+		name = w.kinds.of(object)
+	}
+	if name != "" && len(l.Names) < maxKinds {
+		l.Names = appendNew(l.Names, name)
+	}
+	l.acts++
+	return name
+}
+
+func (w *World) noteSend(from, to int, message any) {
+	l := &w.Ledger
+	if !l.on {
+		return
+	}
+	if len(l.sent) < maxSendings {
+		l.sent = append(l.sent, sending{w.network.clock, from, to, w.kinds.of(message)})
+	}
+	if a := l.cutBy[from][to]; a != nil && w.network.held[from].Has(to) {
+		a.Effects |= scenario.WasFelt
+	}
+}
+
+// activity grows whenever a node does something that the world can see.
+func (w *World) activity() int { return w.Ledger.acts + w.Tally.Decisions }
+
+// noteRequests notes the outcome of each step's request. It is called at the end of a run, because a response may come
+// at any time. A node need not respond at all, so it also counts as ready if the request has made it do something.
+func (w *World) noteRequests() {
+	for _, r := range w.clients.requests {
+		a := r.achievement
+		if a == nil { // the recovery has made the request
+			continue
+		}
+		switch {
+		case r.outcome == answered:
+			a.Effects |= scenario.WasReady | scenario.Succeeded
+		case r.outcome == rejected:
+			a.Rejected = true
+		case r.hasActed:
+			a.Effects |= scenario.WasReady
+		}
+	}
+}

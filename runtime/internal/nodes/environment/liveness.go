@@ -1,0 +1,157 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"fmt"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/consistency"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+)
+
+// A stall is a check of liveness that does not hold yet. Most stalls end by themselves, so a stall has only the facts,
+// from which [World.explain] makes a message if the run fails.
+type stall struct {
+	check string     // "" if all checks hold
+	nodes course.Set // the nodes for which the check does not hold
+
+	decision *decision // for checkDurable: the decision that the node lacks
+	op       int       // for checkAnswered: the operation that lacks a response
+	err      error     // for a check of c.Finally: its error
+}
+
+// isNone reports whether all checks hold.
+func (s stall) isNone() bool { return s.check == "" }
+
+// needsDecision reports whether the check can only hold once the nodes decide or answer something.
+func (s stall) needsDecision() bool { return s.check == checkProgress || s.check == checkAnswered }
+
+// NeverBegan reports whether a check has failed in the latest run because nothing at all was decided or answered.
+func (w *World) NeverBegan(check string) bool {
+	return stall{check: check}.needsDecision() && !w.Tally.Conclusive()
+}
+
+// checkWork evaluates the checks for which the recovery keeps making requests: progress, answers and durability. It
+// returns the first check that does not hold, or the zero stall.
+func (w *World) checkWork(members course.Set) stall {
+	r := &w.recovery
+	if w.spec.Progress {
+		var behind course.Set
+		for id := range members.Each {
+			if w.log.ends[id] <= r.firstNewSlot {
+				behind |= course.Only(id)
+			}
+		}
+		if behind != 0 || members == 0 { // a cluster without members makes no progress either
+			return stall{check: checkProgress, nodes: behind}
+		}
+	}
+	for _, op := range w.spec.Answered {
+		answeredAt, rejectedAt := w.clients.responses(op, r.oldRequests)
+		// Every member has to respond, and at least one response has to be an answer.
+		silent := members &^ (answeredAt | rejectedAt)
+		if silent != 0 || answeredAt == 0 {
+			return stall{check: checkAnswered, nodes: silent, op: op}
+		}
+	}
+	if w.spec.Durable && !w.someAway() {
+		for id := range members.Each {
+			if d := w.log.missing(id, r.oldDecisions); d != nil {
+				return stall{check: checkDurable, nodes: course.Only(id), decision: d}
+			}
+		}
+	}
+	return stall{}
+}
+
+// checkFinalState evaluates the checks that have to hold once the requests have ended: c.Converge and c.Finally. It
+// returns the first check that does not hold, or the zero stall, and whether the checks had anything to judge.
+func (w *World) checkFinalState(members course.Set) (s stall, compared bool) {
+	if w.spec.State != nil && members.Len() > 1 {
+		first := course.Only(members.First())
+		state := w.stateOf(members.First())
+		for id := range (members &^ first).Each {
+			if w.stateOf(id) != state {
+				return stall{check: checkConverged, nodes: first | course.Only(id)}, true
+			}
+		}
+		compared = state != "" // agreement on an empty state shows nothing
+	}
+	if w.someAway() { // c.Finally applies only when all nodes are back
+		return stall{}, compared
+	}
+	name, err := w.firstFailing(w.spec.Finally)
+	return stall{check: name, err: err}, compared || len(w.spec.Finally) > 0
+}
+
+func (w *World) stateOf(id int) string {
+	node := w.machines[id].node
+	if node == nil {
+		return "Start has not returned on " + course.Name(id)
+	}
+	return w.spec.State(node)
+}
+
+// explain returns the message of the failure for a stall.
+func (w *World) explain(s stall) string {
+	for id := range w.recovery.present.Each {
+		if w.machines[id].node == nil {
+			return "c.Start has not returned on " + course.Name(id)
+		}
+	}
+	switch {
+	case s.err != nil:
+		return s.err.Error()
+	case w.members() == 0:
+		return "no node is a member"
+	case s.check == checkProgress:
+		return w.explainProgress(s.nodes.First())
+	case s.check == checkAnswered && s.nodes == 0:
+		return "all members reject " + w.spec.Ops[s.op].Name
+	case s.check == checkAnswered:
+		return fmt.Sprintf("%s gets no response on %v", w.spec.Ops[s.op].Name, s.nodes)
+	case s.check == checkDurable:
+		d := s.decision
+		return fmt.Sprintf("%s has decided %v in slot %d, but %v has neither decided nor restored that slot since its start",
+			course.Name(d.node), d.statement, d.slot, s.nodes)
+	}
+	// Only checkConverged is left, for which s.nodes has two nodes that differ.
+	one := s.nodes.First()
+	other := (s.nodes &^ course.Only(one)).First()
+	a, b := consistency.FirstDifference(w.stateOf(one), w.stateOf(other))
+	return fmt.Sprintf("%s has %q where %s has %q", course.Name(one), a, course.Name(other), b)
+}
+
+// advice returns a hint for the message of a stall if the protocol may only be slow, or else "".
+func (w *World) advice(s stall) string {
+	if s.check == checkProgress && s.nodes != 0 && w.catchesUp(s.nodes.First()) {
+		return " (if the protocol may be that slow, raise c.Recovery)"
+	}
+	return ""
+}
+
+// catchesUp reports whether a node is behind, but has reached a new slot in the last quarter of the time to recover.
+func (w *World) catchesUp(id int) bool {
+	nodeEnd := w.log.ends[id]
+	isBehind := 0 < nodeEnd && nodeEnd < w.log.end
+	sinceGrowth := w.network.clock - w.log.grewAt[id]
+	return isBehind && sinceGrowth < w.spec.Recovery/4
+}
+
+// explainProgress says why a node has not decided a new slot. The end of a log is its highest slot plus one.
+func (w *World) explainProgress(behind int) string {
+	end := w.log.end
+	nodeEnd := w.log.ends[behind]
+	switch {
+	case end == 0:
+		return "no node has decided anything"
+	case w.catchesUp(behind):
+		return fmt.Sprintf("%s is still catching up at slot %d, while others are at slot %d", course.Name(behind), nodeEnd-1, end-1)
+	case end == w.recovery.firstNewSlot:
+		return fmt.Sprintf("no node gets beyond slot %d", end-1)
+	case nodeEnd == 0:
+		return fmt.Sprintf("%s has decided nothing, while others are at slot %d", course.Name(behind), end-1)
+	default:
+		return fmt.Sprintf("%s stays at slot %d, while others are at slot %d", course.Name(behind), nodeEnd-1, end-1)
+	}
+}

@@ -1,0 +1,133 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+)
+
+// A machine hosts one node. Its clock and its disk outlast a crash.
+type machine struct {
+	w     *World
+	id    int
+	clock time.Duration // since the start of the run
+	disk  disk
+
+	process *Process // nil while the machine is down
+	node    any      // the user's value; nil until Start has returned
+	timers  timers
+	paused  bool
+
+	// A step can plan a crash that interrupts the node later, for example before its second sync.
+	planned    course.Crash // pending if its Before names a call, or if crashIsDue is set
+	plannedBy  int          // the index of that step
+	crashIsDue bool         // the crash comes before the next send, write or sync, or else when the node returns
+
+	restarts bool   // the node has crashed, and starts again as soon as the world is back in control
+	shown    string // the state of the node that the timeline has shown last
+}
+
+func (m *machine) reset(w *World, id int) {
+	if m.process != nil {
+		m.process.ended = true
+	}
+	m.disk.erase()
+	m.timers.clear()
+	*m = machine{w: w, id: id, disk: m.disk, timers: m.timers}
+}
+
+// runs reports whether the machine's timers fire.
+func (m *machine) runs() bool { return m.process != nil && !m.paused }
+
+// serves reports whether the machine takes messages and requests.
+func (m *machine) serves() bool { return m.node != nil && !m.paused }
+
+// crashAwaitsCall reports whether a planned crash waits for a particular send, write or sync.
+func (m *machine) crashAwaitsCall() bool { return m.planned.Before != course.NoCall }
+
+// The following methods are steps. Each reports whether it has had an effect.
+
+func (m *machine) start() bool {
+	if m.process != nil {
+		return false
+	}
+	m.process = &Process{machine: m}
+	m.restarts = false
+	clear(m.w.watch.lastState[m.id]) // the new process has visited no state
+	m.trace("starts")
+	m.run(task{kind: starting})
+	return true
+}
+
+func (m *machine) pause() bool {
+	if !m.runs() {
+		return false
+	}
+	m.paused = true
+	m.trace("is paused")
+	return true
+}
+
+// resume ends a pause. Overdue timers fire only in the next step that lets time pass, so a request can come first.
+func (m *machine) resume() bool {
+	if !m.paused {
+		return false
+	}
+	m.paused = false
+	m.trace("resumes")
+	return true
+}
+
+// kill crashes the node now, or plans a crash before one of its calls.
+func (m *machine) kill(c course.Crash) bool {
+	switch {
+	case c.Before != course.NoCall: // if the machine is down, the crash can interrupt its next start
+		m.planned = c
+		m.plannedBy = m.w.currentStep()
+		return false // crashAsPlanned counts the effect
+	case m.process == nil:
+		return false
+	}
+	m.crash(c)
+	if m.restarts {
+		m.start()
+	}
+	return true
+}
+
+// cancelCrash calls off a crash that waits for a call.
+func (m *machine) cancelCrash() bool {
+	wasPlanned := m.crashAwaitsCall()
+	m.planned = course.Crash{}
+	return wasPlanned
+}
+
+// crashAsPlanned carries out the planned crash.
+func (m *machine) crashAsPlanned() {
+	crash := m.planned
+	m.w.Tally.noteLateEffect(m.plannedBy, course.Kill, crash)
+	m.cancelCrash()
+	m.crashIsDue = false
+	m.crash(crash)
+}
+
+// crash ends the process. If a goroutine of the process calls it, it does not return.
+func (m *machine) crash(c course.Crash) {
+	lost := m.disk.crash(c.Loses)
+	if ijon.Tracing() {
+		m.traceCrash(c, lost)
+	}
+	m.process.ended = true
+	m.process = nil
+	m.node = nil
+	m.paused = false
+	m.restarts = c.Restart
+	m.timers.clear()
+	m.w.log.forget(m.id)
+	if s := m.w.Scheduler; s != nil {
+		s.Kill(m.id)
+	}
+}

@@ -1,0 +1,238 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/sim"
+)
+
+// maxWaiting bounds the messages of a link, and with them the cost of a protocol that answers each message with two.
+const maxWaiting = 4096
+
+// A network has a link from each node to each node. No fault touches the link of a node to itself.
+type network struct {
+	links     sim.Network   // the queue of messages on each link
+	postponed sim.Network   // the messages that were put aside, until their link is released
+	clock     time.Duration // the time that has passed in waits
+
+	// Each of these arrays is a set of links. For example, held[from].Has(to) says that a link is held.
+	busy    [course.MaxNodes]course.Set // the link may have messages
+	held    [course.MaxNodes]course.Set // the link delivers nothing
+	blocked [course.MaxNodes]course.Set // it also loses new messages
+
+	filters       []filter
+	sent          int       // counts the messages of all runs
+	recentSenders [16]uint8 // a ring buffer with the senders of the latest messages
+
+	due    []batch // a buffer that deliver reuses
+	shared []sharedMessage
+}
+
+// A batch says how many messages to deliver from one link.
+type batch struct{ from, to, messages int }
+
+func (n *network) reset(nodes int) {
+	n.links.Reset(nodes)
+	n.links.SetCapacity(maxWaiting)
+	n.postponed.Reset(nodes)
+	n.postponed.SetCapacity(maxWaiting)
+	n.clock = 0
+	clear(n.recentSenders[:])
+	n.filters = n.filters[:0]
+	clear(n.held[:])
+	clear(n.blocked[:])
+	n.shared = n.shared[:0]
+}
+
+func (w *World) link(from, to int) int { return from*len(w.machines) + to }
+
+// Send sends a copy of a message.
+func (p *Process) Send(to int, message any) {
+	w := p.machine.w
+	from := p.ID()
+	switch {
+	case to < 0 || to >= len(w.machines):
+		p.Refuse("Send to node %d (the nodes are numbered from 0 to %d)", to, len(w.machines)-1)
+	case message == nil:
+		p.Refuse("Send of a nil message (send a value)")
+	case p.survives(course.Send, message):
+		w.send(from, to, message)
+	}
+}
+
+func (w *World) send(from, to int, message any) {
+	w.noteSend(from, to, message)
+	n := &w.network
+	if n.blocked[from].Has(to) {
+		w.traceMessage("lost ", from, to, message)
+		return
+	}
+	if w.applyFilters(from, to, message) {
+		return
+	}
+	n.recentSenders[n.sent%len(n.recentSenders)] = uint8(from)
+	w.enqueue(&n.links, from, to, w.copyMessage(message))
+}
+
+func (w *World) enqueue(links *sim.Network, from, to int, message any) {
+	w.network.busy[from] |= course.Only(to)
+	if !links.Send(from, to, message) {
+		w.excuse("a link had too many messages in flight")
+	}
+}
+
+// deliver delivers the first message of each link from the senders to the receivers, or all their messages. It reports
+// whether any message has left its link.
+func (w *World) deliver(senders, receivers course.Set, all bool) (acted bool) {
+	n := &w.network
+	if n.links.InFlight() == 0 {
+		return false
+	}
+	// Count the messages before delivering any, so that their replies wait for the next delivery.
+	n.due = n.due[:0]
+	for from := range senders.Each {
+		reachable := receivers &^ n.held[from]
+		for to := range (reachable & n.busy[from]).Each {
+			count := n.count(from, to, all)
+			if count > 0 {
+				n.due = append(n.due, batch{from, to, count})
+			} else {
+				n.busy[from] &^= course.Only(to)
+			}
+		}
+	}
+	for _, b := range n.due {
+		for range b.messages {
+			if w.mustStop() || !w.deliverFirst(b.from, b.to) {
+				break
+			}
+			acted = true
+		}
+	}
+	return acted
+}
+
+// count returns how many messages a step takes from a link.
+func (n *network) count(from, to int, all bool) int {
+	if all {
+		return n.links.Waiting(from, to)
+	}
+	return min(n.links.Waiting(from, to), 1)
+}
+
+// deliverFirst delivers the first message of a link, and reports whether the message has left the link. A message to a
+// node that is down is lost, if the harness allows losses. Otherwise it waits until the node can take it.
+func (w *World) deliverFirst(from, to int) bool {
+	m := &w.machines[to]
+	switch {
+	case m.serves():
+		message := w.network.links.Take(w.link(from, to))
+		w.traceMessage("", from, to, message)
+		w.Tally.Messages++
+		w.noteMessage(message)
+		m.run(task{kind: receiving, from: from, message: message})
+	case m.process == nil && w.allows(course.Losses):
+		w.loseFirst(from, to)
+	default:
+		return false
+	}
+	return true
+}
+
+func (w *World) loseFirst(from, to int) {
+	message := w.network.links.Take(w.link(from, to))
+	w.noteMessage(message)
+	w.traceMessage("lost ", from, to, message)
+}
+
+// disturb loses, duplicates or moves messages, and reports whether there were any.
+func (w *World) disturb(s course.Step) (acted bool) {
+	n := &w.network
+	for from := range s.Nodes.Each {
+		for to := range (s.To &^ course.Only(from)).Each {
+			if s.Verb == course.Reorder && n.links.Waiting(from, to) < 2 {
+				continue
+			}
+			for range n.count(from, to, s.All) {
+				w.disturbFirst(s.Verb, from, to)
+				acted = true
+			}
+		}
+	}
+	return acted
+}
+
+func (w *World) disturbFirst(verb course.Verb, from, to int) {
+	n := &w.network
+	link := w.link(from, to)
+	message := n.links.Take(link)
+	w.noteMessage(message)
+	switch verb {
+	case course.Lose, course.Postpone:
+		w.withhold(verb, from, to, message)
+	case course.Reorder:
+		w.traceMessage("reordered ", from, to, message)
+		w.enqueue(&n.links, from, to, message)
+	case course.Duplicate: // the copy follows the original at once, which keeps the order of the link
+		w.traceMessage("duplicated ", from, to, message)
+		later := n.links.Waiting(from, to)
+		w.enqueue(&n.links, from, to, message)
+		w.enqueue(&n.links, from, to, w.copyMessage(message))
+		for range later { // move the other messages behind the two
+			w.enqueue(&n.links, from, to, n.links.Take(link))
+		}
+	}
+}
+
+// cut holds or blocks the links of a step, and reports whether any link has changed. If the harness allows no losses,
+// it holds the links that it would otherwise block.
+func (w *World) cut(s course.Step) bool {
+	loses := s.Verb != course.Hold && w.allows(course.Losses)
+	changed := w.network.cut(s.Nodes, s.To, loses)
+	if s.Verb == course.Partition {
+		changedReverse := w.network.cut(s.To, s.Nodes, loses)
+		changed = changed || changedReverse
+	}
+	return changed
+}
+
+// cut holds the links in one direction. If loses is set, it also blocks them, so that they lose new messages.
+func (n *network) cut(senders, receivers course.Set, loses bool) (changed bool) {
+	for from := range senders.Each {
+		others := receivers &^ course.Only(from)
+		newlyHeld := others &^ n.held[from]
+		changed = changed || newlyHeld != 0
+		n.held[from] |= others
+		if loses {
+			newlyBlocked := others &^ n.blocked[from]
+			changed = changed || newlyBlocked != 0
+			n.blocked[from] |= others
+		}
+	}
+	return changed
+}
+
+// release ends the faults of the links from the senders to the receivers, and queues their postponed messages again.
+// Unless kind is anyKind, the only faults that end are the filters for that kind. It reports whether anything has
+// changed.
+func (w *World) release(senders, receivers course.Set, kind string) bool {
+	n := &w.network
+	changed := n.removeFilters(senders, receivers, kind)
+	for from := range senders.Each {
+		if kind == anyKind {
+			changed = changed || n.held[from]&receivers != 0
+			n.held[from] &^= receivers
+			n.blocked[from] &^= receivers
+		}
+		for to := range receivers.Each {
+			for range n.postponed.Waiting(from, to) {
+				w.enqueue(&n.links, from, to, n.postponed.Take(w.link(from, to)))
+				changed = true
+			}
+		}
+	}
+	return changed
+}

@@ -1,0 +1,237 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"math/rand/v2"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/sim"
+)
+
+// A recovery is the end of a run, in which the faults are over and the checks of liveness have to come true. If the
+// input names nodes that stay away, the other nodes first have to recover without them. That finds stalls which the
+// return of a node would hide. The last phase has all nodes.
+type recovery struct {
+	begun   bool
+	random  rand.PCG
+	present course.Set // the nodes that take part in the current phase
+	ids     []int      // the same nodes, as a list for c.Quorum
+
+	// These fields separate earlier work from the new work that awaitWork demands.
+	firstNewSlot uint64 // each member has to decide this slot or a later slot
+	oldDecisions int    // the number of earlier decisions, all of which each member has to know
+	oldRequests  int    // the number of earlier requests, whose answers do not count
+
+	lastAsked int // the node that askNext has chosen last, or -1
+}
+
+// pollsPerTimeout is how often the recovery evaluates its checks.
+const pollsPerTimeout = 4
+
+// Settle ends the faults, and waits for the checks of liveness.
+func (w *World) Settle() *sim.Violation {
+	if w.over {
+		return w.violation
+	}
+	w.recovery.begun = true
+	w.recovery.random.Seed(w.seed, 0)
+	if w.away != 0 {
+		w.traceRecovery(w.away)
+		rest := w.all() &^ w.away
+		w.cut(course.Step{Verb: course.Partition, Nodes: w.away, To: rest})
+		w.Tally.Away = w.recoverWith(rest)
+	}
+	if !w.over {
+		w.traceRecovery(0)
+		w.recoverWith(w.all())
+	}
+	return w.violation
+}
+
+// recoverWith is a phase of the recovery. It reports whether all checks have held.
+func (w *World) recoverWith(present course.Set) bool {
+	r := &w.recovery
+	r.present = present
+	r.ids = r.ids[:0]
+	for id := range present.Each {
+		r.ids = append(r.ids, id)
+	}
+	r.oldRequests = len(w.clients.requests)
+	r.lastAsked = -1
+	w.heal(present)
+	w.onNodes(present, (*machine).start)
+
+	// The first decision may have been under way already, so only the second shows that the protocol still works.
+	for range 2 {
+		r.firstNewSlot = w.log.end
+		r.oldDecisions = len(w.log.decisions)
+		if !w.awaitWork() {
+			return false
+		}
+	}
+	return w.awaitFinalState()
+}
+
+// awaitWork makes requests until the members have done their work, and reports whether they have.
+func (w *World) awaitWork() bool {
+	next := 0 // the poll at which to make the next requests
+	for poll := 0; !w.over; poll++ {
+		members := w.members()
+		stall := w.checkWork(members)
+		if stall.isNone() {
+			return true
+		}
+		if w.giveUpIfDue(poll, stall) {
+			break
+		}
+		if poll == next {
+			w.askNext(members)
+			next += w.pauseAfter(poll)
+		}
+		w.wait(w.spec.Timeout / pollsPerTimeout)
+	}
+	return false
+}
+
+// pauseAfter returns the number of polls until the next requests. Clients back off at random, because steady requests
+// can keep proposers interrupting each other for ever. The longest pause grows with time, up to three timeouts.
+func (w *World) pauseAfter(poll int) int {
+	longest := min(1+poll/(2*len(w.machines)), 3*pollsPerTimeout)
+	return 1 + int(w.recovery.random.Uint64()%uint64(longest))
+}
+
+// askNext calls the repeated operations on the member whose turn it is, with the first value of each argument.
+func (w *World) askNext(members course.Set) {
+	r := &w.recovery
+	later := members &^ course.AllOf(r.lastAsked+1) // the members with a higher number
+	if later != 0 {
+		members = later
+	}
+	if members == 0 {
+		return
+	}
+	r.lastAsked = members.First()
+	// An operation may cancel the previous operation on its node. Rotate their order, so that each is sometimes last.
+	ops := w.spec.Repeated
+	first := int(r.random.Uint64() % course.MaxOps)
+	for i := range ops {
+		w.Tally.RecoveryHasAsked = true
+		w.take(course.Step{Verb: course.Do, Nodes: course.Only(r.lastAsked), Op: ops[(first+i)%len(ops)]})
+	}
+}
+
+// awaitFinalState waits without requests until the final checks have held for a whole timeout, and reports whether they
+// have. A single poll could come before a message that makes the replicas differ again.
+func (w *World) awaitFinalState() bool {
+	hasFinalChecks := w.spec.State != nil || len(w.spec.Finally) > 0
+	if !hasFinalChecks && w.spec.Progress {
+		return true // awaitWork has already given the messages in flight time to arrive
+	}
+	held := 0 // the number of polls in a row at which the checks have held
+	for poll := 0; !w.over; poll++ {
+		stall, compared := w.checkFinalState(w.members())
+		if stall.isNone() {
+			held++
+		} else {
+			held = 0
+			if w.giveUpIfDue(poll, stall) {
+				return false
+			}
+		}
+		if held > pollsPerTimeout {
+			w.Tally.Settled = w.Tally.Settled || compared
+			return true
+		}
+		w.wait(w.spec.Timeout / pollsPerTimeout)
+	}
+	return false
+}
+
+// giveUpIfDue reports whether to stop waiting for a check that does not hold. If the time to recover is over, it also
+// fails the run, or ends it without a verdict if the protocol is not to blame.
+func (w *World) giveUpIfDue(poll int, s stall) bool {
+	if w.someAway() && !w.hasQuorum() {
+		return true // the protocol promises nothing, so go on to the phase with all nodes
+	}
+	waited := time.Duration(poll) * w.spec.Timeout / pollsPerTimeout
+	if waited < w.spec.Recovery {
+		return false
+	}
+	switch {
+	case !w.hasQuorum():
+		w.excuse("c.Quorum was false with all nodes present")
+	case w.Searching && !w.anyRunConclusive() && s.needsDecision(): // the harness is probably unfinished
+		w.excuse("no run had decided or answered anything yet")
+	case w.someAway():
+		w.fail(s.check, "with nodes away", "%s, after %v with %v away and no other fault%s", w.explain(s), w.spec.Recovery, w.away, w.advice(s))
+	default:
+		w.fail(s.check, "", "%s, after %v without faults%s", w.explain(s), w.spec.Recovery, w.advice(s))
+	}
+	return true
+}
+
+func (w *World) anyRunConclusive() bool { return w.conclusive || w.Tally.Conclusive() }
+
+func (w *World) someAway() bool { return w.recovery.present != w.all() }
+
+// hasQuorum reports whether the present nodes are enough, in the view of each of them.
+func (w *World) hasQuorum() bool {
+	if w.spec.Quorum == nil {
+		return true
+	}
+	for _, id := range w.recovery.ids {
+		if node := w.machines[id].node; node != nil && !w.spec.Quorum(node, w.recovery.ids) {
+			return false
+		}
+	}
+	return true
+}
+
+// members returns the present nodes that belong to the cluster, in the view of the node with the longest log.
+func (w *World) members() course.Set {
+	members := w.recovery.present
+	if w.spec.Member == nil {
+		return members
+	}
+	bestInformed := w.nodeWithLongestLog(members)
+	if bestInformed == nil {
+		return members
+	}
+	for id := range members.Each {
+		if !w.spec.Member(bestInformed.node, id) {
+			members &^= course.Only(id)
+		}
+	}
+	return members
+}
+
+// nodeWithLongestLog returns the machine of the node that has reached the highest slot, or nil if no node is up.
+func (w *World) nodeWithLongestLog(nodes course.Set) (longest *machine) {
+	for id := range nodes.Each {
+		m := &w.machines[id]
+		if m.node == nil {
+			continue
+		}
+		if longest == nil || w.log.ends[id] > w.log.ends[longest.id] {
+			longest = m
+		}
+	}
+	return longest
+}
+
+// punctualSenders returns the nodes whose messages arrive now. In the recovery, one node is sometimes a little late,
+// because nodes in perfect step can split their votes for ever. Real networks have enough jitter to prevent that.
+func (w *World) punctualSenders() course.Set {
+	if !w.recovery.begun {
+		return w.all()
+	}
+	// Only every second delivery has a late node, so that no message is late twice.
+	delivery := w.network.clock / w.latency()
+	if delivery%2 == 0 {
+		return w.all()
+	}
+	late := int(w.recovery.random.Uint64() % uint64(len(w.machines)))
+	return w.all() &^ course.Only(late)
+}

@@ -1,0 +1,93 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"errors"
+	"fmt"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+)
+
+// This file has what differs for nodes with goroutines.
+
+// CanRun returns an error if this build cannot run the harness.
+func (h *Harness) CanRun() error {
+	if !h.goroutines {
+		return nil
+	}
+	switch {
+	case !goroutines.Available():
+		return errors.New("nodes with Goroutines need the simulator's scheduler (assign c.Goroutines in a _test.go file, and run ijongo fuzz or ijongo test on Linux)")
+	case ijon.Run{}.Race():
+		return errors.New("nodes with Goroutines cannot run with the race detector (leave out -race)")
+	}
+	return nil
+}
+
+// schedule does a task on a new goroutine of the node. The node's timers of package time also fire if they are due.
+func (p *Process) schedule(t task) {
+	var do func()
+	if t.kind != waking {
+		do = func() { p.do(&t) }
+	}
+	p.machine.w.Scheduler.Go(p.ID(), p.machine.clock, do)
+}
+
+// refuseStarted ends a run whose nodes have started a goroutine or a timer, although no scheduler runs them.
+func (w *World) refuseStarted() {
+	if c := draw.TakeStarted(); c != nil {
+		w.Refuse(fmt.Errorf("%s: a node starts a goroutine or a real timer, so its runs would not replay (write c.Goroutines = true)", c.Pos))
+	}
+}
+
+// scheduleChecks wraps the user's functions that inspect nodes, so that they run under the scheduler. Such a function
+// can then talk to a goroutine of a node. If it blocks for ever, the run ends with an error and does not hang.
+func (w *World) scheduleChecks() {
+	s := w.spec
+	if f := s.State; f != nil {
+		s.State = func(n any) string { return ask(w, "c.Converge", func() string { return f(n) }) }
+	}
+	if f := s.Member; f != nil {
+		s.Member = func(n any, id int) bool { return ask(w, "c.Member", func() bool { return f(n, id) }) }
+	}
+	if f := s.Quorum; f != nil {
+		s.Quorum = func(n any, ids []int) bool { return ask(w, "c.Quorum", func() bool { return f(n, ids) }) }
+	}
+	for _, checks := range [...][]Check{s.Always, s.Finally} {
+		for i, c := range checks {
+			checks[i].Holds = func(up []any) error { return ask(w, c.Name, func() error { return c.Holds(up) }) }
+		}
+	}
+}
+
+const blockedAdvice = "(read fields without their lock, since no other goroutine runs meanwhile, or let the node keep a copy)"
+
+// ask calls f under the scheduler. If f stays blocked, the run ends with a mistake of the harness.
+func ask[T any](w *World, name string, f func() T) (result T) {
+	if w.over {
+		return result
+	}
+	returned := w.Scheduler.Ask(func() { result = f() })
+	if !returned {
+		w.Refuse(fmt.Errorf("the function for %q waits for a node that is blocked %s", name, blockedAdvice))
+	}
+	return result
+}
+
+// describe returns the result of the node's String method.
+func (m *machine) describe(node fmt.Stringer) (text string) {
+	s := m.w.Scheduler
+	if s == nil {
+		return narrate.Describe(node)
+	}
+	returned := s.Peek(func() { text = narrate.Describe(node) })
+	if !returned {
+		m.w.Refuse(fmt.Errorf("the String method of node %s blocks, so a timeline would change the run %s", course.Name(m.id), blockedAdvice))
+	}
+	return text
+}

@@ -1,0 +1,83 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+)
+
+// A Spec is a harness with one choice of its settings. Package nodes documents its parts.
+type Spec struct {
+	course.Setup
+	Recovery   time.Duration
+	Goroutines bool
+
+	Start    func(*Process) (node any)
+	Receive  func(node any, from int, message any)
+	Do       []func(node any, r Request) // for each of Ops
+	Copy     func(message any) any       // or nil
+	Describe func(message any) string    // or nil
+
+	Member func(node any, id int) bool        // or nil
+	Quorum func(node any, present []int) bool // or nil
+
+	Progress bool
+	Durable  bool
+	Repeated []int                 // the operations that the recovery calls
+	Answered []int                 // the repeated operations that need an answer
+	State    func(node any) string // on which the members have to converge, or nil
+	Always   []Check
+	Finally  []Check
+
+	Late error // the harness has declared something during the run
+}
+
+// A Check is a condition of the user on the nodes that are up.
+type Check struct {
+	Name  string
+	Holds func(nodes []any) error
+}
+
+// The names of the stock checks. Scenarios expect them, so they cannot change.
+const (
+	checkAgreed    = "all nodes decide the same"
+	checkKey       = wire.AgreeCheck
+	checkDurable   = "no decision is lost"
+	checkFresh     = "reads never go back"
+	checkLinear    = "the history is linearizable"
+	checkProgress  = "every member makes progress"
+	checkAnswered  = "requests are answered"
+	checkConverged = "all replicas converge"
+)
+
+// AppendChecks appends the names of the declared checks.
+func (s *Spec) AppendChecks(names []string) []string {
+	names = s.AppendRecoveryChecks(names)
+	for _, c := range s.Always {
+		names = append(names, c.Name)
+	}
+	return names
+}
+
+// AppendRecoveryChecks appends the names of the checks that the recovery makes.
+func (s *Spec) AppendRecoveryChecks(names []string) []string {
+	if s.Progress {
+		names = append(names, checkProgress)
+	}
+	if len(s.Answered) > 0 {
+		names = append(names, checkAnswered)
+	}
+	if s.Durable {
+		names = append(names, checkDurable)
+	}
+	if s.State != nil {
+		names = append(names, checkConverged)
+	}
+	for _, c := range s.Finally {
+		names = append(names, c.Name)
+	}
+	return names
+}

@@ -1,0 +1,119 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+)
+
+// A Tally says what one run has tested.
+type Tally struct {
+	Decisions int       // slots and keys that got a value
+	Ops       []OpTally // for each of Spec.Ops
+	Settled   bool      // replicas have converged on a state that is not empty, or a final check has held
+	Away      bool      // nodes have stayed away, and the remaining nodes have recovered without them
+	Excused   string    // why the recovery was not checked, or ""
+	Idle      []int     // the indexes of the steps that have had no effect, in order
+	Came      []Arrival // the triggers that have come, in order
+
+	Messages int               // messages that have arrived
+	Tasks    int               // calls of a node: starts, messages, requests and timers
+	Events   int               // steps that have begun
+	Faults   [course.Verbs]int // faults that have had an effect, by verb
+	Checks   []string          // the checks that nodes have made through their Env, as keys of ijon.ViolationKey
+	Hash     uint64            // a hash of which node has done what, and when
+
+	PowerCuts int // the crashes among Faults[course.Kill] that a scenario calls "powercut"
+
+	RecoveryHasAsked bool // the recovery has called an operation
+}
+
+// An Arrival is the visit for which a trigger has waited.
+type Arrival struct {
+	Event, Node int           // the index of the trigger's step, and the node that has made the visit
+	At          time.Duration // the time on the network's clock
+}
+
+// An OpTally counts the requests of an operation.
+type OpTally struct{ Called, Answered, Rejected int }
+
+// Conclusive reports whether the checks of the run have had anything to judge.
+func (t *Tally) Conclusive() bool {
+	for _, op := range t.Ops {
+		if op.Answered > 0 {
+			return true
+		}
+	}
+	return t.Decisions > 0 || t.Settled
+}
+
+// currentStep returns the index of the latest step that has begun.
+func (w *World) currentStep() int { return w.Tally.Events - 1 }
+
+// Waited returns the time on the network's clock: how long the steps and the recovery of the latest run have waited.
+func (w *World) Waited() time.Duration { return w.network.clock }
+
+// Unjudged says which checks the latest run has left without a verdict, and what to change. It is "" if there are none.
+func (w *World) Unjudged() string {
+	switch {
+	case !w.Tally.Conclusive():
+		return "the checks had nothing to judge (let the nodes call env.Decide, env.Agree or env.Answer, or add c.Converge or c.Finally; " +
+			"if the harness does that, check that the nodes send messages, that their timers fire, and that c.Timeout suits them)"
+	case w.Tally.Excused != "":
+		return "the recovery was not checked, because " + w.Tally.Excused + " (ijongo replay shows a run without faults)"
+	case w.spec.Durable && len(w.log.decisions) == 0:
+		return "c.Durable had nothing to judge (let the nodes call env.Decide)"
+	}
+	return ""
+}
+
+func (t *Tally) reset(ops int) {
+	*t = Tally{
+		Ops:    append(t.Ops[:0], make([]OpTally, ops)...),
+		Idle:   t.Idle[:0],
+		Came:   t.Came[:0],
+		Checks: t.Checks[:0],
+		Hash:   1,
+	}
+}
+
+// noteCheck adds a key to t.Checks unless it is there already. A key is "check" or "check, state". The loop compares
+// the parts separately, because joining them would allocate at every call.
+func (t *Tally) noteCheck(check, state string) {
+	for _, key := range t.Checks {
+		rest, ok := strings.CutPrefix(key, check)
+		if ok && strings.TrimPrefix(rest, ", ") == state {
+			return
+		}
+	}
+	t.Checks = append(t.Checks, ijon.ViolationKey(check, state))
+}
+
+// noteTask counts a task, and adds it to the hash. The node, the sender and the kind take four bits each.
+func (t *Tally) noteTask(m *machine, kind taskKind, from int) {
+	t.Tasks++
+	t.Hash = hashing.Fold(t.Hash, uint64(m.clock)<<12|uint64(m.id)<<8|uint64(from)<<4|uint64(kind))
+}
+
+// noteLateEffect notes that an earlier step is no longer idle. For example, the call for which its crash has waited has
+// come.
+func (t *Tally) noteLateEffect(event int, verb course.Verb, crash course.Crash) {
+	if i, wasIdle := slices.BinarySearch(t.Idle, event); wasIdle {
+		t.Idle = slices.Delete(t.Idle, i, i+1)
+		t.noteFault(verb, crash)
+	}
+}
+
+// noteFault counts a fault that has had an effect. The crash matters only for course.Kill.
+func (t *Tally) noteFault(verb course.Verb, crash course.Crash) {
+	t.Faults[verb]++
+	if verb == course.Kill && crash.Loses != course.LosesNothing {
+		t.PowerCuts++
+	}
+}

@@ -1,0 +1,197 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"slices"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
+)
+
+// A watch counts the visits of protocol states for triggers, such as "when role becomes Leader, 2nd time". The counts
+// restart at the end of each cue, which is a Wait or When step. A trigger "comes" at the visit for which it waits.
+type watch struct {
+	pending    int        // the index of the When step whose visits are being counted, or noStep
+	visitsLeft int        // how many more visits its trigger needs
+	cameOn     course.Set // the node at which that trigger has come; empty until then
+	it         course.Set // the node that steps mean by "it": cameOn of the latest When step that has ended
+	inCue      bool       // the current step is a cue
+	stepsOver  bool       // all steps have been taken
+
+	epoch     uint64                           // increases whenever the counts restart
+	visits    []visitCount                     // indexed by State.Index
+	lastState [course.MaxNodes][]*states.State // the state that each node has visited last, indexed by Topic.Index
+}
+
+// noStep takes the place of the index of a step that does not exist.
+const noStep = -1
+
+// hasCome reports whether the trigger of the current or next cue has come.
+func (wa *watch) hasCome() bool { return wa.cameOn != 0 }
+
+// A visitCount counts the visits of one state since the latest cue, so that Strike can write a trigger for a visit.
+type visitCount struct {
+	epoch  uint64 // the counts are stale unless this equals watch.epoch
+	byNode [course.MaxNodes]int32
+}
+
+// listen makes annotations call the world, if the run depends on them.
+func (w *World) listen() {
+	w.watchNext()
+	hasTrigger := slices.ContainsFunc(w.course.Steps, func(s course.Step) bool { return s.Verb == course.When })
+	needsVisits := hasTrigger || (w.guide != nil && w.guide.Watches())
+	if !needsVisits {
+		return
+	}
+	for id := range w.machines {
+		if w.watch.lastState[id] == nil {
+			w.watch.lastState[id] = make([]*states.State, len(w.States.Topics))
+		}
+	}
+	ijon.Run{}.Listen(w.onVisit)
+}
+
+// watchNext restarts the counts for the next cue. Visits during the actions before that cue count too.
+func (w *World) watchNext() {
+	w.watch.epoch++
+	w.watch.inCue = false
+	w.watch.cameOn = 0
+	w.watch.pending = noStep
+	i := w.nextCue()
+	if i != noStep && w.course.Steps[i].Verb == course.When {
+		w.watch.pending = i
+		w.watch.visitsLeft = w.course.Steps[i].Trigger.Nth
+	}
+}
+
+// nextCue returns the index of the first cue that has not begun, or noStep.
+func (w *World) nextCue() int {
+	for i := w.Tally.Events; i < len(w.course.Steps); i++ {
+		if w.course.Steps[i].IsCue() {
+			return i
+		}
+	}
+	return noStep
+}
+
+// onVisit is called when the program passes an annotation. It ignores calls from checks and String methods, which
+// belong to no node.
+func (w *World) onVisit(id ijon.ID, value uint64) {
+	p := w.running
+	topic := w.States.TopicOf(id)
+	if p == nil || p.ended || topic == nil {
+		return
+	}
+	node := p.ID()
+	previous := w.watch.lastState[node][topic.Index]
+	state := previous
+	if previous == nil || previous.Rank != value { // a repeated value needs no lookup
+		state = w.States.StateOf(topic, value)
+		w.watch.lastState[node][topic.Index] = state
+		w.Ledger.noteVisit(state)
+	}
+	changed := state != previous
+	if w.watch.pending != noStep {
+		w.match(state, node, changed)
+	}
+	// A lasting value, such as a role, is news to the guide only when it changes.
+	isNews := changed || topic.Kind != states.Lasting
+	if w.guide != nil && isNews {
+		visits := w.watch.counter(state, node)
+		*visits++
+		w.guide.Visit(state, node)
+	}
+}
+
+// counter returns the counter of a node's visits to a state since the latest cue.
+func (wa *watch) counter(s *states.State, node int) *int32 {
+	for len(wa.visits) <= s.Index {
+		wa.visits = append(wa.visits, visitCount{})
+	}
+	v := &wa.visits[s.Index]
+	if v.epoch != wa.epoch {
+		*v = visitCount{epoch: wa.epoch}
+	}
+	return &v.byNode[node]
+}
+
+// match counts a visit if it matches the pending trigger. Changed says whether the node had another value before.
+func (w *World) match(s *states.State, node int, changed bool) {
+	cue := &w.course.Steps[w.watch.pending]
+	if cue.Trigger.Name != s.Topic.Name || !s.Has(cue.Trigger.Value) {
+		return
+	}
+	if cue.Trigger.Becomes && !changed {
+		return
+	}
+	resolved := *cue
+	resolved.Resolve(w.watch.it, w.all())
+	if !resolved.Nodes.Has(node) {
+		return
+	}
+	w.watch.visitsLeft--
+	if w.watch.visitsLeft <= 0 {
+		w.fireTrigger(w.watch.pending, node)
+	}
+}
+
+// fireTrigger notes that the trigger of the step at index cue has come. The following steps act only after the node has
+// returned, so a crash that is to interrupt the node has to be planned here.
+func (w *World) fireTrigger(cue, node int) {
+	w.watch.pending = noStep
+	w.watch.cameOn = course.Only(node)
+	w.Tally.Came = append(w.Tally.Came, Arrival{cue, node, w.network.clock})
+	w.traceArrival(cue, node)
+	later := w.course.Steps[cue+1:]
+	if len(later) > 0 && later[0].AtVisit { // "when ...: kill it"
+		m := &w.machines[node]
+		m.planned = later[0].Crash
+		m.plannedBy = cue + 1
+		m.crashIsDue = !m.crashAwaitsCall()
+	}
+}
+
+// mustStop reports whether the current step has to end early, because the run is over or the step's trigger has come.
+func (w *World) mustStop() bool { return w.over || (w.watch.inCue && w.watch.hasCome()) }
+
+// await lets time pass until the trigger of the current step has come, and reports whether it has.
+func (w *World) await() bool {
+	w.wait(course.Patience * w.spec.Timeout)
+	w.watch.it = w.watch.cameOn
+	return w.watch.it != 0
+}
+
+// CanStrike reports whether the current visit can become the trigger of the next cue. No other cue may lie between the
+// visit and the end of the course, because it would restart the counts in a replay.
+func (w *World) CanStrike() bool {
+	hasTrigger := w.watch.hasCome() || w.watch.pending != noStep
+	if w.over || w.watch.stepsOver || hasTrigger {
+		return false
+	}
+	if w.watch.inCue { // Strike can replace this wait only if it is the last step
+		return w.Tally.Events == len(w.course.Steps)
+	}
+	return w.nextCue() == noStep
+}
+
+// Strike appends a trigger for the current visit to the course, and then the actions. If the visit interrupts a
+// wait, the trigger takes the place of that wait.
+func (w *World) Strike(s *states.State, node int, actions []course.Step) {
+	c := w.course
+	if w.watch.inCue {
+		c.Steps = c.Steps[:len(c.Steps)-1]
+		w.watch.it = course.Only(node)
+	}
+	cue := len(c.Steps)
+	c.Steps = append(c.Steps, course.Step{Verb: course.When, Nodes: course.Only(node), Trigger: course.Trigger{
+		Name:    s.Topic.Name,
+		Value:   s.Value,
+		Becomes: s.Topic.Kind == states.Lasting,
+		Nth:     int(*w.watch.counter(s, node)),
+	}})
+	c.Steps = append(c.Steps, actions...)
+	w.noteChange(cue)
+	w.fireTrigger(cue, node)
+}

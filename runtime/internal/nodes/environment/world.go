@@ -1,0 +1,211 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"fmt"
+	"reflect"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/deep"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
+	"github.com/ijongo/ijongo/runtime/sim"
+)
+
+// A World plays inputs on a harness, one after the other. It is a [sim.Harness].
+type World struct {
+	*Harness
+	Scheduler *goroutines.Scheduler // nil for nodes without goroutines
+	Tally     Tally                 // of the latest run
+	Ledger    Ledger                // of the latest run
+	Plan      *course.Plan          // if set, the timeline of the next run names the steps of this plan
+	States    *states.Table
+
+	// OnDraw, if set, is called when a guided run begins, and whenever the guide has changed c.Steps[from:].
+	OnDraw func(c *course.Course, from int)
+
+	// Searching is set during a search. A run that decides and answers nothing then fails a check of progress only
+	// after an earlier run has been conclusive. Until then, the harness is more likely unfinished than the library
+	// wrong.
+	Searching  bool
+	conclusive bool // the checks have had something to judge in at least one run
+
+	player *sim.Player
+	copier deep.Copier
+	kinds  messageKinds
+
+	course  *course.Course // nil in a run of bytes
+	guide   Guide          // or nil
+	watch   watch          // counts the visits for which triggers wait
+	endings []ending       // the scheduled ends of faults, the earliest first
+
+	spec     *Spec
+	seed     uint64
+	started  bool       // every node has had its first start
+	away     course.Set // the nodes that stay cut off in the first phase of the recovery
+	machines []machine
+	running  *Process // the process whose code is running, or nil
+	network  network
+	log      decisionLog
+	keys     map[key]statement // the values that nodes have passed to Agree
+	clients  clients
+	recovery recovery
+	upNodes  []any // a buffer that firstFailing reuses
+
+	violation *sim.Violation
+	mistake   error // of the harness
+	over      bool  // the run has a violation or a mistake, or has passed a limit
+}
+
+// New returns a world for a harness.
+func New(h *Harness) *World {
+	w := &World{Harness: h, machines: make([]machine, course.MaxNodes), keys: map[key]statement{}}
+	w.States = states.NewTable()
+	w.kinds = messageKinds{fields: map[reflect.Type]int{}, known: map[kindKey]string{}}
+	if h.goroutines {
+		w.Scheduler = new(goroutines.Scheduler)
+	}
+	w.player = sim.NewPlayer(h.Format, w)
+	return w
+}
+
+// Run plays an input. The error is a mistake of the harness, and says nothing about the library.
+func (w *World) Run(input []byte) (*sim.Violation, error) {
+	return w.host(w.Format.Seed(input), func() { w.player.Play(input) })
+}
+
+// host calls a function that plays a run, and returns the run's result.
+func (w *World) host(seed uint64, play func()) (*sim.Violation, error) {
+	w.seed = seed
+	if w.Scheduler == nil {
+		play()
+	} else {
+		w.Scheduler.Run(seed, play)
+	}
+	w.verifyShared()
+	if w.mistake == nil {
+		w.mistake = w.spec.Late // set if the harness has declared something during the run
+	}
+	w.conclusive = w.conclusive || w.Tally.Conclusive()
+	if w.mistake != nil {
+		return nil, w.mistake
+	}
+	return w.violation, nil
+}
+
+// Spec returns the harness of the latest run.
+func (w *World) Spec() *Spec { return w.spec }
+
+// Begin starts all nodes with empty disks.
+func (w *World) Begin(header []byte) {
+	if w.prepare(w.SpecOf(header)) {
+		w.startAll(course.Header(header).Away(&w.spec.Setup))
+	}
+}
+
+// prepare forgets the previous run, and reports whether the next can begin. It takes the results of SpecOf or SpecWith.
+func (w *World) prepare(spec *Spec, mistake error) bool {
+	narrate.Verbatim()
+	w.violation = nil
+	w.spec = spec
+	w.mistake = mistake
+	w.over = mistake != nil
+	if w.over {
+		return false
+	}
+	if w.Scheduler != nil {
+		w.scheduleChecks()
+	}
+	draw.TakeStarted() // forget goroutines and timers that were started before this run
+	w.reset()
+	return true
+}
+
+func (w *World) startAll(away course.Set) {
+	w.away = away
+	w.started = false
+	w.onNodes(w.all(), (*machine).start)
+	w.started = true
+	w.checkAlways()
+}
+
+func (w *World) reset() {
+	w.Tally.reset(len(w.spec.Ops))
+	w.Ledger.reset()
+	w.network.reset(w.spec.Nodes)
+	w.log.reset()
+	clear(w.keys)
+	w.clients = clients{requests: w.clients.requests[:0]}
+	w.recovery.begun = false
+	w.running = nil
+	w.endings = w.endings[:0]
+	w.watch.it = 0
+	w.watch.stepsOver = false
+	w.machines = w.machines[:w.spec.Nodes]
+	for id := range w.machines {
+		w.machines[id].reset(w, id)
+	}
+}
+
+func (w *World) all() course.Set { return course.AllOf(len(w.machines)) }
+
+func (w *World) allows(f course.Faults) bool { return w.spec.Faults&f != 0 }
+
+// latency is the time between two deliveries on a link without faults.
+func (w *World) latency() time.Duration { return w.spec.Timeout / 20 }
+
+// fail ends the run with a violation. The state tells failures of one check apart, and may be empty.
+func (w *World) fail(check, state, format string, args ...any) {
+	if !w.over {
+		w.violation = &sim.Violation{Oracle: check, State: state, Detail: fmt.Sprintf(format, args...)}
+		w.over = true
+	}
+}
+
+// excuse ends the run without a verdict on its recovery.
+func (w *World) excuse(why string) {
+	if !w.over {
+		w.Tally.Excused = why
+		w.over = true
+	}
+}
+
+// Refuse ends the run with a mistake of the harness.
+func (w *World) Refuse(mistake error) {
+	if w.mistake == nil {
+		w.mistake = mistake
+	}
+	w.over = true
+}
+
+func (w *World) checkAlways() {
+	if !w.started || w.over {
+		return
+	}
+	if name, err := w.firstFailing(w.spec.Always); err != nil {
+		w.fail(name, "", "%v", err)
+	}
+}
+
+// firstFailing returns the first check that does not hold.
+func (w *World) firstFailing(checks []Check) (name string, err error) {
+	if len(checks) == 0 {
+		return "", nil
+	}
+	w.upNodes = w.upNodes[:0]
+	for i := range w.machines {
+		if m := &w.machines[i]; m.node != nil {
+			w.upNodes = append(w.upNodes, m.node)
+		}
+	}
+	for _, c := range checks {
+		if err := c.Holds(w.upNodes); err != nil {
+			return c.Name, err
+		}
+	}
+	return "", nil
+}

@@ -1,0 +1,31 @@
+//go:build go1.26
+
+package goroutines
+
+import "unsafe"
+
+// host has the functions that the overlay adds to package runtime. It is zero without the overlay.
+// Times are nanoseconds since 1970.
+//
+// The name of the symbol is not this package's path, and never changes: the overlay of any release has to find it in
+// the runtime of any other.
+//
+//go:linkname host github.com/ijongo/ijongo/runtime/internal/goroutines.host
+var host struct {
+	beginRun func(seed uint64)
+	endRun   func()
+
+	// newNode returns an empty group of goroutines, whose scheduling follows from the seed and the name. A goroutine
+	// that does not recover from a panic calls onPanic, which must not return.
+	newNode func(name uint32, onPanic func(value any)) unsafe.Pointer
+
+	// event sets the node's clock, and starts f unless it is nil. It reports whether all goroutines have
+	// blocked within a number of turns.
+	event func(node unsafe.Pointer, now int64, f func(), turns int) bool
+
+	nextTimer func(node unsafe.Pointer) int64 // 0 if there is none
+	endNode   func(node unsafe.Pointer)
+}
+
+// Available reports whether the program was built with the simulator's overlay.
+func Available() bool { return host.event != nil }

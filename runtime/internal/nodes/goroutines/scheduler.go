@@ -1,0 +1,124 @@
+//go:build go1.26
+
+package goroutines
+
+import (
+	"fmt"
+	"time"
+	"unsafe"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+)
+
+// maxTurns is how often the goroutines of a node may take turns in one event.
+const maxTurns = 1_000_000
+
+// A Scheduler runs the goroutines of nodes deterministically. It works only if [Available] reports true, and a process
+// makes one run at a time. If a goroutine of a node panics, the node is killed, and the method that waits for it panics
+// with a [run.Panic].
+type Scheduler struct {
+	nodes    [groups]node
+	epoch    time.Time // when the run begins
+	now      int64     // the time of the latest call of Go, in nanoseconds since 1970
+	panicked *run.Panic
+}
+
+type node struct {
+	group  unsafe.Pointer // nil before the first goroutine, and after Kill
+	starts uint64         // how many groups the node has had
+}
+
+// Ask and Peek each have their own group of goroutines, numbered after the nodes.
+const (
+	asker = draw.Nodes + iota
+	peeker
+	groups
+)
+
+// Run hosts a whole run, and then kills all nodes.
+func (s *Scheduler) Run(seed uint64, play func()) {
+	*s = Scheduler{epoch: draw.StartOf(seed)}
+	host.beginRun(seed)
+	defer func() {
+		for id := range s.nodes {
+			s.Kill(id)
+		}
+		host.endRun()
+	}()
+	play()
+}
+
+// Check is the name of the check that fails if the goroutines of a node stay busy.
+const Check = "goroutines block"
+
+// Go sets the clock of a node, fires the timers that are due, and starts f as a goroutine of the node, unless f is nil.
+// It returns when all goroutines are blocked.
+func (s *Scheduler) Go(id int, now time.Duration, f func()) {
+	s.now = s.origin(id) + int64(now)
+	if !s.event(id, f, maxTurns) {
+		ijon.Violated(Check)
+		panic(&ijon.Violation{Oracle: Check, Detail: fmt.Sprintf("a node is still busy after %d turns of its goroutines, in which no time passes", maxTurns)})
+	}
+}
+
+// Ask calls f on a goroutine of no node, at the time of the latest call of Go. The goroutines that f wakes run too.
+// It reports whether f has returned when all are blocked.
+func (s *Scheduler) Ask(f func()) bool { return s.call(asker, f, maxTurns) }
+
+// Peek is like Ask, but runs no other goroutine. If f returns, the rest of the run is as without it.
+func (s *Scheduler) Peek(f func()) bool { return s.call(peeker, f, 1) }
+
+func (s *Scheduler) call(id int, f func(), turns int) (returned bool) {
+	s.event(id, func() {
+		f()
+		returned = true
+	}, turns)
+	return returned
+}
+
+// event starts f in a group, which it creates if necessary. It reports whether all goroutines have blocked within the
+// given number of turns.
+func (s *Scheduler) event(id int, f func(), turns int) (blocked bool) {
+	n := &s.nodes[id]
+	if n.group == nil {
+		n.starts++
+		name := uint32(hashing.Fold(hashing.Mix(n.starts), uint64(id))) // differs after each restart
+		n.group = host.newNode(name, func(value any) {
+			s.panicked = run.PanicOf(value)
+			s.Kill(id)
+		})
+	}
+	draw.SetScheduled(true)
+	blocked = host.event(n.group, s.now, f, turns)
+	draw.SetScheduled(false)
+	if s.panicked != nil {
+		panic(s.panicked)
+	}
+	return blocked
+}
+
+// origin returns the time at which the clock of a node begins. It differs by a nanosecond from node to node,
+// because libraries seed the jitter of their timeouts with the time.
+func (s *Scheduler) origin(id int) int64 { return s.epoch.UnixNano() + int64(id) }
+
+// NextTimer returns when the next timer of a node fires, by the node's clock.
+func (s *Scheduler) NextTimer(id int) (time.Duration, bool) {
+	group := s.nodes[id].group
+	if group == nil {
+		return 0, false
+	}
+	when := host.nextTimer(group)
+	return time.Duration(when - s.origin(id)), when != 0
+}
+
+// Kill ends the goroutines and timers of a node, and runs none of their deferred calls. If one of these
+// goroutines calls it, it does not return.
+func (s *Scheduler) Kill(id int) {
+	if group := s.nodes[id].group; group != nil {
+		s.nodes[id].group = nil
+		host.endNode(group)
+	}
+}

@@ -1,0 +1,96 @@
+//go:build go1.26
+
+package runner
+
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// This file keeps the account: the sums of what the runs have tested, which a campaign shows in its report.
+
+// countRun adds the latest run to the account.
+func (t *Runner) countRun() {
+	if t.account.Nodes == nil {
+		t.account.Nodes = newNodesAccount(t.world.Ops)
+	}
+	sum := t.account.Nodes
+	tally := &t.world.Tally
+	sum.Decisions += uint64(tally.Decisions)
+	sum.Messages += uint64(tally.Messages)
+	if tally.Away {
+		sum.Away++
+	}
+	t.countRequests()
+	t.countFaults()
+	t.listChecks()
+}
+
+// newNodesAccount returns an account with an entry for each operation, so that it also shows operations without calls.
+func newNodesAccount(operations []string) *wire.NodesAccount {
+	a := new(wire.NodesAccount)
+	for _, name := range operations {
+		a.Requests = append(a.Requests, wire.RequestCount{Name: name})
+	}
+	return a
+}
+
+// countRequests adds the requests of the latest run. The account has all operations of the harness, but a run has only
+// the operations that its settings declare, so they are matched by name.
+func (t *Runner) countRequests() {
+	sums := t.account.Nodes.Requests
+	for i, inRun := range t.world.Tally.Ops {
+		name := t.world.Spec().Ops[i].Name
+		entry := slices.IndexFunc(sums, func(c wire.RequestCount) bool { return c.Name == name })
+		sums[entry].Called += uint64(inRun.Called)
+		sums[entry].Answered += uint64(inRun.Answered)
+		sums[entry].Rejected += uint64(inRun.Rejected)
+	}
+}
+
+// countFaults adds the faults of the latest run by their verbs, such as "kill".
+func (t *Runner) countFaults() {
+	spec := t.world.Spec()
+	for verb := range course.Verbs {
+		// A harness allows faults with a bit mask. A verb that needs no bit of it, such as "wait", is not a fault.
+		neededBit := course.Step{Verb: verb}.Needs(spec.Nodes)
+		if neededBit == 0 {
+			continue
+		}
+		allowed := spec.Faults&neededBit != 0
+		injected := t.world.Tally.Faults[verb]
+		if verb == course.Kill { // a scenario has two verbs for a crash
+			t.countFault(scenario.PowerCut.String(), t.world.Tally.PowerCuts, allowed)
+			injected -= t.world.Tally.PowerCuts
+		}
+		t.countFault(verb.Word(), injected, allowed)
+	}
+}
+
+func (t *Runner) countFault(verb string, injected int, allowed bool) {
+	sum := t.account.Fault(verb) // finds or adds the entry
+	sum.Injected += uint64(injected)
+	if allowed {
+		sum.Allowed = true
+	}
+}
+
+// listChecks lists the checks that the nodes have made in the latest run, and the checks that the harness declares.
+func (t *Runner) listChecks() {
+	var buffer [16]string // saves an allocation in each run
+	names := append(buffer[:0], t.world.Tally.Checks...)
+	names = t.world.Spec().AppendChecks(names)
+	for _, name := range names {
+		t.account.Check(name) // adds an entry unless there is one
+	}
+}
+
+// TakeAccount returns what the runs since its last call have tested.
+func (t *Runner) TakeAccount() *wire.Account {
+	a := t.account
+	t.account = wire.Account{}
+	return &a
+}

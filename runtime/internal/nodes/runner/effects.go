@@ -1,0 +1,147 @@
+//go:build go1.26
+
+package runner
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// This file compares what the steps of a run have achieved with what their scenario records. For example, the
+// scenario of a failure may record that a partition has stopped a message. If the partition now stops none, the step
+// has lost its effect, and a pass of the scenario proves little.
+
+const lostAdvice = "if the code has changed, adapt the step or search again; if a fix has removed what it needs, delete the step or the scenario"
+
+// reportLedger adds to p what the nodes have done in the whole run. For each state that a trigger awaits, p.Evaluated
+// gets an entry if the state's annotation has run. The entry is true if the annotation has had the awaited value.
+func (t *Runner) reportLedger(p *wire.Played) {
+	ledger := &t.world.Ledger
+	p.Ready = ledger.FirstSend()
+	p.Saw = slices.Sorted(slices.Values(ledger.Names))
+	p.Achieved = make([]uint, len(t.latest.plan.Steps))
+	p.Met = map[int]string{}
+	p.Evaluated = map[string]bool{}
+	for _, awaited := range t.latest.scenario.States() {
+		name := awaited.String()
+		hasCome := func(s *states.State) bool { return ledger.Visited(s) && s.Has(awaited.Value) }
+		for _, topic := range t.world.States.Named(awaited.Name) {
+			hasRun := topic.Evaluated() || slices.ContainsFunc(topic.States, ledger.Visited)
+			if hasRun {
+				p.Evaluated[name] = p.Evaluated[name] || slices.ContainsFunc(topic.States, hasCome)
+			}
+		}
+	}
+}
+
+// reportIdle reports an action that has done nothing at all.
+func (t *Runner) reportIdle(p *wire.Played, part course.Part) {
+	s := &t.latest.plan.Steps[part.Step]
+	idle := t.explainIdle(part.Step, s.Action)
+	onceHadEffect := s.HasRecord() || t.latest.scenario.IsShrunk() // shrinking removes steps without an effect
+	onlyEndsFault := idle.Repair
+	if onceHadEffect && !onlyEndsFault {
+		t.reportLoss(p, part, idle.Why)
+	} else {
+		p.Idle = append(p.Idle, idle)
+	}
+}
+
+// reportEffects reports what an action has achieved, and whether that is less than the scenario records.
+func (t *Runner) reportEffects(p *wire.Played, part course.Part) {
+	s := &t.latest.plan.Steps[part.Step]
+	var actual environment.Achievement
+	if ledger := &t.world.Ledger; len(ledger.Steps) > 0 { // a run of bytes has no ledger
+		actual = ledger.Steps[part.Event]
+		actual.Effects |= effectOfActing(s.Verb)
+		actual.Effects &= s.Recordable()
+		p.Achieved[part.Step] = uint(actual.Effects)
+		if name := metClause(s, actual.Met); name != "" {
+			p.Met[part.Step] = name
+		}
+	}
+	if lack := t.lackOf(s, actual); lack != "" {
+		t.reportLoss(p, part, fmt.Sprintf("%q has lost its effect: %s", s.Action, lack))
+	}
+}
+
+// reportLoss reports an action that has lost its effect. For the first such action it also says by how much time the
+// action has missed the nearest messages, so that package neighbor can try to move it there.
+func (t *Runner) reportLoss(p *wire.Played, part course.Part, why string) {
+	isFirst := !slices.ContainsFunc(p.Idle, func(i wire.Idle) bool { return i.Lost })
+	if isFirst {
+		s := &t.latest.plan.Steps[part.Step]
+		messageKind := cmp.Or(s.Met, s.Every)
+		p.Misses = t.world.Ledger.Misses(part.Event, messageKind)
+	}
+	p.Idle = append(p.Idle, wire.Idle{Step: part.Step, Lost: true, Why: why + " (" + lostAdvice + ")"})
+}
+
+// effectOfActing returns what a step achieves whenever it does anything at all.
+func effectOfActing(v scenario.Verb) scenario.Effects {
+	switch {
+	case v.TakesMessages():
+		return scenario.WasFelt
+	case v == scenario.Kill, v == scenario.PowerCut, v == scenario.Pause:
+		return scenario.WasReady
+	}
+	return 0
+}
+
+// metClause chooses the name for a step's clause "met", as in "lose a to b, met MsgApp", among the kinds of message or
+// files on which the step has acted. It returns "" if the step is to have no such clause.
+func metClause(s *scenario.Step, actedOn []string) string {
+	if !s.CanMeet() || len(actedOn) == 0 {
+		return ""
+	}
+	if slices.Contains(actedOn, s.Met) { // the existing clause still holds
+		return s.Met
+	}
+	// If a step takes one message per link, the clause makes a replay first deliver the messages ahead of the named
+	// kind. That could change the run on a link where the step has taken another kind.
+	takesOnePerLink := !s.Everything
+	if takesOnePerLink && len(actedOn) > 1 {
+		return ""
+	}
+	return actedOn[len(actedOn)-1]
+}
+
+// lackOf says what a step has not achieved although it has acted, or returns "".
+func (t *Runner) lackOf(s *scenario.Step, a environment.Achievement) string {
+	lost := s.Achieved &^ a.Effects
+	switch {
+	case a.Rejected && t.wasAccepted(s, a):
+		return "the node rejects the request"
+	case lost&scenario.Succeeded != 0:
+		return "the request gets no answer"
+	case lost&scenario.WasReady != 0:
+		return "the node does nothing for it"
+	case s.Met != "" && !slices.Contains(a.Met, s.Met):
+		return refusal.Listed(fmt.Sprintf("in place of %q it meets", s.Met), a.Met)
+	case lost&scenario.WasFelt != 0:
+		return "no message is sent there meanwhile"
+	case lost&scenario.FollowedWork != 0:
+		return "nothing is decided or answered before it"
+	}
+	return ""
+}
+
+// wasAccepted reports whether the request of a step, which a node has now rejected, got further in the failing run.
+func (t *Runner) wasAccepted(s *scenario.Step, now environment.Achievement) bool {
+	lost := s.Achieved &^ now.Effects
+	if lost != 0 {
+		return true
+	}
+	// A shrunk failure may record no effects. Its requests were probably accepted, or shrinking would have removed them.
+	saved := t.latest.scenario
+	isShrunkWithoutRecords := saved.IsShrunk() && !slices.ContainsFunc(saved.Steps, scenario.Step.HasRecord)
+	return isShrunkWithoutRecords && now.Effects == 0
+}

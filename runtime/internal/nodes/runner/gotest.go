@@ -1,0 +1,204 @@
+//go:build go1.26
+
+package runner
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz"
+	"github.com/ijongo/ijongo/runtime/fuzz/args"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A goTest runs a harness under plain go test.
+type goTest struct {
+	*Runner
+	f     *testing.F
+	saved []string // the paths of its scenarios
+}
+
+// addSaved adds a seed input for each saved scenario. The input is the file's path, because go test -fuzz would mutate
+// a scenario's text into invalid scenarios.
+func (g *goTest) addSaved(add func(name string, seed []byte)) {
+	dir := filepath.Join("testdata", "scenarios", g.name)
+	files, err := os.ReadDir(dir)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		fuzz.Fatal(g.f, err.Error())
+	}
+	for _, file := range files {
+		name, isScenario := strings.CutSuffix(file.Name(), ".scenario")
+		if isScenario && !strings.HasPrefix(name, ".") { // editors leave such files
+			path := filepath.Join(dir, file.Name())
+			g.saved = append(g.saved, path)
+			add(name, []byte(path))
+		}
+	}
+	if err := g.world.CanRun(); err != nil && len(g.saved) == 0 {
+		g.f.Skip(err)
+	}
+}
+
+func (g *goTest) run(t *testing.T, seed []byte) {
+	if path := string(seed); slices.Contains(g.saved, path) {
+		g.replay(t, path)
+	} else {
+		g.play(t, seed, "")
+	}
+}
+
+// play runs an input, and fails the test if the run fails. It appends the advice to the failure's message.
+func (g *goTest) play(t *testing.T, input []byte, advice string) {
+	var o run.Outcome
+	if err := g.Run(input, &o); err != nil {
+		HandOver(t, err)
+		fuzz.Fatal(t, err.Error())
+	}
+	if f := o.Failure; f != nil {
+		fuzz.Fatal(t, violationText(f)+advice)
+	}
+}
+
+// HandOver gives a mistake of the harness to ijongo test, which reports it, and skips the test. It returns only if
+// ijongo test is not running the test.
+func HandOver(t testing.TB, mistake error) {
+	path := os.Getenv(args.EnvMistakes)
+	if path == "" {
+		return
+	}
+	file, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND, 0)
+	if err == nil {
+		_, err = fmt.Fprintf(file, "%s: %v\n", t.Name(), mistake)
+		err = errors.Join(err, file.Close())
+	}
+	if err != nil {
+		fuzz.Fatal(t, errors.Join(mistake, err).Error())
+	}
+	t.Skip(mistake)
+}
+
+// replay tests a saved scenario. The test also fails if this build could not have shown the scenario's bug.
+func (g *goTest) replay(t *testing.T, path string) {
+	x, err := g.load(path)
+	if err != nil {
+		fuzz.Fatal(t, err.Error())
+	}
+	if why := g.whyCannotRun(x); why != "" {
+		refuseUnjudged(t, why)
+	}
+	if x.refused != nil {
+		fuzz.Fatal(t, fmt.Sprintf("%s:%v", path, x.refused))
+	}
+	g.play(t, x.input, "\nijongo explain draws the run of "+path)
+	if why := g.whyCannotJudge(x); why != "" {
+		refuseUnjudged(t, why)
+	}
+	if !ijongoTestReplays() {
+		g.tryFurther(t, path, x.scenario)
+	}
+}
+
+// load reads and translates a saved scenario.
+func (g *goTest) load(path string) (*translation, error) {
+	text, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	// Parse the text here, because translate would take a scenario without its first line for a byte input.
+	if _, err := scenario.Parse(text); err != nil {
+		return nil, fmt.Errorf("%s:%w", path, err)
+	}
+	return g.translate(text)
+}
+
+// whyCannotRun says why this build cannot run a scenario, as a clause for refuseUnjudged, or returns "".
+func (g *goTest) whyCannotRun(x *translation) string {
+	build := x.scenario.Build
+	switch {
+	case g.world.CanRun() != nil:
+		return "whose nodes have goroutines"
+	case lacksAnnotations(x):
+		return "whose triggers wait for annotations"
+	case len(build.With) > 0 || len(build.Env) > 0:
+		return "which has a line with or env"
+	}
+	return ""
+}
+
+// lacksAnnotations reports whether the triggers of a scenario wait for annotations that this build does not have.
+func lacksAnnotations(x *translation) bool {
+	hasTriggers := x.scenario.OfNodes && len(x.scenario.States()) > 0
+	if !hasTriggers {
+		return false
+	}
+	if !isInstrumented() {
+		return true
+	}
+	// ijongo test measures coverage in an instrumented build that lacks the automatically added annotations. If that
+	// build refuses the scenario, assume that a trigger names such an annotation. The separate replay has them all.
+	return x.refused != nil && ijongoTestReplays()
+}
+
+// isInstrumented reports whether ijongo has built the program, so that annotations are more than comments.
+func isInstrumented() bool {
+	module, _ := ijon.Program()
+	return module != ""
+}
+
+// ijongoTestReplays reports whether ijongo test replays the saved scenarios separately from this go test.
+func ijongoTestReplays() bool { return os.Getenv(args.EnvSaved) == "skip" }
+
+// whyCannotJudge says why the pass of a scenario proves nothing, as a clause for refuseUnjudged, or returns "".
+func (g *goTest) whyCannotJudge(x *translation) string {
+	s := x.scenario
+	expectsFailure := s.Expect != ""
+	switch {
+	case isInstrumented():
+		return ""
+	case s.NeedsCopy:
+		return "which is only known to fail in the instrumented build"
+	case !expectsFailure && len(s.Build.Annotations) > 0:
+		return "which needs its annotations"
+	case expectsFailure && !g.wouldNotice(x):
+		return fmt.Sprintf("which expects %q, and the run has made no check of that name", s.Expect)
+	case !expectsFailure && !g.world.Tally.Conclusive():
+		return "in whose run the checks had nothing to judge"
+	}
+	return ""
+}
+
+// wouldNotice reports whether the latest run could have failed as the scenario expects. It could not if the expected
+// check is an annotation, which is only a comment in a build without instrumentation.
+func (g *goTest) wouldNotice(x *translation) bool {
+	if expectsFault(x.scenario, wire.Panic, wire.Crash, wire.Exit, wire.Hang) {
+		return true
+	}
+	checks := x.spec.AppendChecks(slices.Clone(g.world.Tally.Checks))
+	return slices.ContainsFunc(checks, x.scenario.Expects)
+}
+
+// expectsFault reports whether the expected failure begins with the word for one of the faults, such as "panic".
+func expectsFault(s *scenario.Scenario, faults ...wire.Fault) bool {
+	expected := cmp.Or(s.Check, s.Expect)
+	return slices.ContainsFunc(faults, func(f wire.Fault) bool { return strings.HasPrefix(expected+" ", string(f)+" ") })
+}
+
+// refuseUnjudged fails the test of a scenario that go test cannot judge, unless ijongo test judges it. A skip or a
+// warning alone would go unnoticed, because go test ./... hides both.
+func refuseUnjudged(t *testing.T, why string) {
+	reason := "go test cannot judge this scenario, " + why
+	if ijongoTestReplays() {
+		t.Skip(reason)
+	}
+	fuzz.Fatal(t, reason+" (run ijongo test; where that runs too, set "+args.EnvSaved+"=skip for go test)")
+}

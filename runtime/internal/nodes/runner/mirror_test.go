@@ -1,0 +1,33 @@
+//go:build go1.26
+
+package runner
+
+import (
+	"math/rand"
+	"reflect"
+	"testing"
+	"testing/quick"
+
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+)
+
+func TestDraftHasEveryFieldOfAStep(t *testing.T) {
+	random := rand.New(rand.NewSource(1))
+	for range 20 {
+		value, _ := quick.Value(reflect.TypeFor[course.Step](), random)
+		want := value.Interface().(course.Step)
+		var d draft
+		write := func() {
+			d.data = d.data[:0]
+			d.step(&want)
+		}
+		if allocs := testing.AllocsPerRun(10, write); allocs > 0 {
+			t.Fatalf("a step makes %v allocations", allocs)
+		}
+		d.reads = true
+		var got course.Step
+		if d.step(&got); got != want || len(d.data) > 0 {
+			t.Fatalf("got %+v and %d more bytes, want %+v", got, len(d.data), want)
+		}
+	}
+}

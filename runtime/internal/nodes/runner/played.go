@@ -1,0 +1,86 @@
+//go:build go1.26
+
+package runner
+
+import (
+	"fmt"
+	"runtime"
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// Read describes an input without running it. It returns the header of a byte input that has the same seed and
+// settings, and a report with the input's scenario.
+func (t *Runner) Read(input []byte) ([]byte, *wire.Played, error) {
+	x, err := t.translate(input)
+	if err != nil {
+		return nil, nil, err
+	}
+	if x.refused != nil {
+		return nil, &wire.Played{Refused: refusal.Mistake(x.scenario, x.refused)}, nil
+	}
+	p := &wire.Played{Scenario: string(x.scenario.Format()), Machines: course.Names(x.spec.Nodes), Go: runtime.Version()}
+	for _, s := range x.spec.Settings {
+		p.Settings = append(p.Settings, wire.Choice{Name: s.Name, Value: s.Values[s.Chosen], Implied: s.Chosen == 0})
+	}
+	p.NodesTimeout = x.spec.Timeout
+	p.Checks = x.spec.AppendChecks(nil)
+	if x.spec.Goroutines {
+		p.Checks = append(p.Checks, goroutines.Check)
+	}
+	settings := t.world.NewHeader(&x.spec.Setup)
+	return t.world.Format.Header(x.course.Seed, settings...), p, nil
+}
+
+// Report completes the result of Read after the run of its input.
+func (t *Runner) Report(p *wire.Played) {
+	tally := &t.world.Tally
+	p.Hash = tally.Hash
+	p.Checks = append(p.Checks, tally.Checks...)
+	if tally.Excused != "" {
+		p.Excused = t.world.Spec().AppendRecoveryChecks(nil)
+	}
+	t.reportLedger(p)
+	t.reportSteps(p)
+	p.Sends = t.world.Ledger.SendsAfter(p.Acted)
+}
+
+// RecoveryHasAsked reports whether the latest run has got as far as a request of its recovery.
+func (t *Runner) RecoveryHasAsked() bool { return t.world.Tally.RecoveryHasAsked }
+
+// explainIdle says why the action of the step at an index has had no effect.
+func (t *Runner) explainIdle(index int, a scenario.Action) wire.Idle {
+	result := wire.Idle{Step: index}
+	switch a.Verb {
+	case scenario.Release, scenario.Heal, scenario.Resume, scenario.Start:
+		result.Why = "there is no fault for it to end"
+		result.Repair = true
+	case scenario.Deliver:
+		result.Why = "no message waits there, or the link is cut, or the receiver does not run"
+	case scenario.Reorder:
+		result.Why = "fewer than two messages wait there"
+	case scenario.Lose, scenario.Duplicate, scenario.Postpone:
+		result.Why = "no message waits there"
+	case scenario.Hold, scenario.Block, scenario.Partition:
+		result.Why = "the links are cut already"
+	default:
+		result.Why = "the node does not run"
+	}
+	if a.Every != "" { // as in "lose every MsgApp"
+		result.Why = "no such message is sent there meanwhile"
+		kinds := t.world.Kinds()
+		if len(kinds) > 0 && !slices.Contains(kinds, a.Every) {
+			result.Why += " (" + refusal.Choices(a.Every, "the nodes send", kinds) + ")"
+		}
+	}
+	if a.Before.Nth > 0 { // a crash that waits for a send, write or sync
+		result.Why = fmt.Sprintf("that %s does not come before the next heal, the next such step or the recovery", a.Before.Name)
+	}
+	result.Why = fmt.Sprintf("%q had no effect: %s", a, result.Why)
+	return result
+}

@@ -1,0 +1,138 @@
+//go:build go1.26
+
+package runner
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A translation has an input in two forms: as a scenario, which people read, and as a course, which the world plays.
+type translation struct {
+	input    []byte
+	scenario *scenario.Scenario // nil if the text is malformed
+	refused  *scenario.Error    // a mistake in the scenario; if it is set, the following fields are nil
+
+	course *course.Course
+	spec   *environment.Spec // the harness with the settings of the input
+	plan   *course.Plan      // maps the steps of the scenario to the steps of the course
+}
+
+// translate converts an input. A mistake in the input is stored in the result, and a mistake of the harness is
+// returned as the error.
+//
+// It caches the latest result. Converting calls the user's function, and doing so again in the run that follows
+// [Runner.Read] would add to the coverage of that run.
+func (t *Runner) translate(input []byte) (*translation, error) {
+	if t.latest != nil && bytes.Equal(t.latest.input, input) {
+		return t.latest, nil
+	}
+	x := &translation{input: bytes.Clone(input)}
+	convert := t.fromBytes
+	if t.IsText(input) {
+		convert = t.fromText
+	} else if wire.IsDraft(input) {
+		convert = t.fromDraft
+	}
+	err := convert(x)
+	isRefused := errors.As(err, &x.refused)
+	if err != nil && !isRefused {
+		return nil, err
+	}
+	t.latest = x
+	return x, nil
+}
+
+// translateValid is like translate, but also returns an error for a mistake in the input. Such an input can only come
+// from a seed, because all other scenarios are checked before their run.
+func (t *Runner) translateValid(input []byte) (*translation, error) {
+	x, err := t.translate(input)
+	if err != nil {
+		return nil, err
+	}
+	if x.refused != nil {
+		return nil, fmt.Errorf("a seed of the search is a scenario, or a mutation of one (move it to testdata/scenarios/%s): %w", t.name, x.refused)
+	}
+	return x, nil
+}
+
+// fromBytes fills in x from a byte input. Its header gives the settings, and each of its events gives one step.
+func (t *Runner) fromBytes(x *translation) (err error) {
+	h := t.world.Harness
+	input := t.bounded(x.input)
+	header := make(course.Header, h.Format.Config)
+	h.Format.Configuration(input, header)
+	if x.spec, err = h.SpecOf(header); err != nil {
+		return err
+	}
+	setup := &x.spec.Setup
+	x.course = &course.Course{Seed: h.Format.Seed(input), Settings: setup.Choices(), Away: header.Away(setup)}
+	for i := range h.Format.Events(input) {
+		x.course.Steps = append(x.course.Steps, h.Decode(h.Format.Event(input, i), setup))
+	}
+	x.scenario, x.plan = x.course.Write(setup)
+	x.scenario.Test = t.name
+	return nil
+}
+
+// textOf returns the scenario of the latest run's course. The scenario has no "test" line, so that a replay takes the
+// build from its campaign. The hash marks it as drawn by a search, so its steps need not all have an effect.
+func (t *Runner) textOf(c *course.Course) []byte {
+	s, _ := c.Write(&t.world.Spec().Setup)
+	s.Run = t.Hash()
+	return s.Format()
+}
+
+// fromText fills in x from the text of a scenario. It returns a *scenario.Error for a mistake in the text.
+func (t *Runner) fromText(x *translation) error {
+	h := t.world.Harness
+	s, err := scenario.Parse(x.input)
+	if err != nil {
+		return err
+	}
+	x.scenario = s
+	if !s.OfNodes {
+		return s.PosOf("scenario", "").Errorf("version %d is for clusters of servers, and this is a harness of nodes (write: ijongo scenario %d)",
+			scenario.Version, scenario.NodesVersion)
+	}
+	spec, err := h.SpecWith(s.Set)
+	if err != nil {
+		return err
+	}
+	for _, c := range s.Set {
+		if err := t.checkSetting(c, spec.Settings); err != nil {
+			return err
+		}
+	}
+	course, plan, mistake := h.Read(s, &spec.Setup, t.world.States)
+	if mistake != nil {
+		return mistake
+	}
+	x.spec = spec
+	x.plan = plan
+	x.course = course
+	return nil
+}
+
+// checkSetting returns a *scenario.Error unless the harness has declared the setting and the value of a "set" line.
+func (t *Runner) checkSetting(c scenario.Choice, declared []course.Setting) error {
+	i := slices.IndexFunc(declared, func(s course.Setting) bool { return s.Name == c.Name })
+	if i >= 0 && slices.Contains(declared[i].Values, c.Value) {
+		return nil
+	}
+	if err := t.world.CheckChoice(c); err != nil {
+		return c.Pos.Errorf("%v", err)
+	}
+	if i < 0 {
+		return c.Pos.Errorf("the harness has %s only with other settings (set those too, or delete the line)", c.Name)
+	}
+	return c.Pos.Errorf("%s has the value %q only with other settings (%s)", c.Name, c.Value, refusal.Listed("write one of", declared[i].Values))
+}

@@ -1,0 +1,50 @@
+//go:build go1.26
+
+package strike
+
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// A model says what a failing course has used. A search for a shorter version of the failure uses nothing else.
+type model struct {
+	settings scenario.Choices
+	away     course.Set
+	verbs    [course.Verbs]bool
+	ops      [course.MaxOps]bool
+}
+
+// NewLike returns a search for a shorter version of the failing course c. Its runs have about the given number of
+// steps. They use only the settings, verbs and operations of c, and strike only at the topics of its triggers, because
+// that is known to suffice for the failure.
+func NewLike(w *environment.World, c *course.Course, steps int) *Search {
+	s := New(w, wire.Config{Seed: c.Seed, Steer: wire.SteerOn, Without: "chains", Length: steps})
+	s.model = &model{settings: c.Settings, away: c.Away}
+	s.model.verbs[course.Wait] = true
+	for _, taken := range c.Steps {
+		s.model.verbs[taken.Verb] = true
+		if taken.Verb == course.Do {
+			s.model.ops[taken.Op] = true
+		}
+	}
+	for i, topic := range w.States.Topics {
+		awaitsTopic := func(taken course.Step) bool { return taken.Trigger.Name == topic.Name }
+		if !slices.ContainsFunc(c.Steps, awaitsTopic) {
+			s.topics[i].weight = 0
+		}
+	}
+	return s
+}
+
+// has reports whether the failing course has a step with the same verb and operation as s. A nil model has every step.
+func (m *model) has(s *course.Step) bool {
+	if m == nil {
+		return true
+	}
+	return m.verbs[s.Verb] && (s.Verb != course.Do || m.ops[s.Op])
+}

@@ -1,0 +1,194 @@
+//go:build go1.26
+
+package strike
+
+import (
+	"slices"
+	"strings"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/sim"
+)
+
+// maxSteps bounds a drawn run.
+const maxSteps = 4000
+
+// A Search draws runs. It is a [environment.Guide].
+type Search struct {
+	random
+	knowledge
+	world  *environment.World
+	config wire.Config
+	uses   mechanisms
+	model  *model // the failing run that all runs have to resemble, or nil; see NewLike
+
+	Course      course.Course // of the latest run
+	run         run
+	strikeSteps []course.Step // a buffer that strikeAt reuses
+	wayWeights  []float64     // a buffer that chooseWay reuses
+}
+
+// mechanisms are the kinds of feedback, which a measurement can leave out.
+type mechanisms struct {
+	rare    bool // a visit of a rare state is more likely to get a strike
+	untried bool // each state goes through the actions in turn, instead of drawing them
+	chains  bool // runs replay the way to a rare state, and go on from there
+}
+
+// A run is what the search has chosen for the current run.
+type run struct {
+	mixture
+	length     int                        // the recovery begins after this many tasks, that is, calls of a node
+	replayed   struct{ steps, tasks int } // the size of the replayed way, which does not count towards the length
+	ended      bool                       // the run gets no more steps
+	way        *way                       // the way that is being replayed; nil once its end is reached
+	repeat     strike                     // a strike that the run makes again at most visits of its state
+	lastStrike strike                     // the latest strike of the run
+	putOff     []action                   // actions that wire.SteerMoments has put off to a random moment
+}
+
+// New returns the search of a worker.
+func New(w *environment.World, config wire.Config) *Search {
+	uses := func(mechanism string) bool {
+		return config.Steer != wire.SteerBlind && !slices.Contains(strings.Split(config.Without, ","), mechanism)
+	}
+	return &Search{
+		random:    random{mutate.NewRNG(config.Seed, config.Worker, config.Restarts)},
+		knowledge: newKnowledge(w.States, config.Goal),
+		world:     w,
+		config:    config,
+		uses: mechanisms{
+			rare:    uses("rare"),
+			untried: uses("untried"),
+			chains:  uses("chains") && config.Steer == wire.SteerOn,
+		},
+	}
+}
+
+func (s *Search) setup() *course.Setup { return &s.world.Spec().Setup }
+
+// seeksStates reports whether the search has a goal whose states it has to reach. The goal of changed code does not
+// count, because most changed code is easy to reach.
+func (s *Search) seeksStates() bool { return s.config.Goal != "" && s.config.Goal != ijon.ChangeGoal }
+
+// Run draws and plays a run. The error is a mistake of the harness.
+func (s *Search) Run() (*sim.Violation, error) {
+	s.drawn++
+	s.run = run{mixture: s.drawMixture()}
+	way := s.chooseWay()
+	if way != nil {
+		s.follow(way)
+		return s.play()
+	}
+	if err := s.begin(); err != nil {
+		return nil, err
+	}
+	return s.play()
+}
+
+// Adopt plays a course from the corpus as it is, and learns the ways to its states.
+func (s *Search) Adopt(c *course.Course) (*sim.Violation, error) {
+	s.run = run{mixture: s.drawMixture(), ended: true}
+	s.setCourse(c)
+	return s.play()
+}
+
+func (s *Search) play() (*sim.Violation, error) {
+	s.beginRun()
+	v, err := s.world.Lead(&s.Course, s)
+	s.tasks += uint64(max(s.world.Tally.Tasks-s.run.replayed.tasks, 0))
+	s.retireRecords()
+	return v, err
+}
+
+// setCourse copies a course, so that the run can change it.
+func (s *Search) setCourse(c *course.Course) {
+	steps := append(s.Course.Steps[:0], c.Steps...)
+	s.Course = *c
+	s.Course.Steps = steps
+}
+
+// begin starts an empty course with random settings, or with the settings of the model.
+func (s *Search) begin() error {
+	header := make(course.Header, s.world.Format.Config)
+	s.Fill(header) // with random bytes
+	spec, err := s.world.SpecOf(header)
+	if err != nil {
+		return err
+	}
+	const seeds = 10_000_000 // keeps the seeds in scenarios short
+	c := course.Course{Seed: uint64(s.Intn(seeds)), Away: header.Away(&spec.Setup)}
+	for _, setting := range spec.Settings {
+		c.Settings = append(c.Settings, scenario.Choice{Name: setting.Name, Value: setting.Values[setting.Chosen]})
+	}
+	if s.model != nil {
+		c.Settings = s.model.settings
+		c.Away = s.model.away
+	}
+	s.setCourse(&c)
+	s.run.length = s.drawLength()
+	return nil
+}
+
+// drawLength returns the length of a run in tasks.
+func (s *Search) drawLength() int {
+	switch {
+	case s.chance(longShare):
+		return int(s.logUniform(mostTasks, longTasks))
+	case s.run.strikeRate > 0:
+		return int(strikingLength * s.logUniform(leastTasks, mostTasks))
+	}
+	return int(s.logUniform(leastTasks, mostTasks))
+}
+
+// A run is measured in tasks, because they are what it costs. These bounds keep its steps in proportion, for nodes
+// that do very much or very little in a step.
+const (
+	mostTasksPerStep = 16
+	mostStepsPerTask = 2
+)
+
+// isLongEnough reports whether the run has reached its length. The steps and tasks of a replayed way do not count.
+func (s *Search) isLongEnough() bool {
+	steps := len(s.Course.Steps) - s.run.replayed.steps
+	tasks := s.world.Tally.Tasks - s.run.replayed.tasks
+	switch {
+	case len(s.Course.Steps) >= maxSteps:
+		return true
+	case s.config.Length > 0: // the caller has fixed the number of steps
+		return steps >= s.config.Length
+	}
+	length := min(tasks, steps*mostTasksPerStep)
+	length = max(length, steps/mostStepsPerTask)
+	return length >= s.run.length
+}
+
+// Next appends random steps to the course, unless it is long enough.
+func (s *Search) Next() {
+	c := &s.Course
+	s.run.way = nil // all steps have been taken, so any replay is over
+	taken := len(c.Steps)
+	if s.run.ended {
+		return
+	}
+	if s.isLongEnough() {
+		c.Steps = append(c.Steps, course.Step{Verb: course.Heal}) // or else the recovery would wait for the faults to end
+		s.run.ended = true
+		return
+	}
+	c.Steps = s.appendPutOff(c.Steps)
+	for len(c.Steps) == taken { // draw again until the harness allows a step
+		c.Steps = s.appendRandom(c.Steps)
+	}
+	if at := s.run.lastStrike.at; at != nil {
+		at.topic.stepsAfter += uint64(len(c.Steps) - taken)
+	}
+}
+
+// Watches reports whether the search uses states at all.
+func (s *Search) Watches() bool { return s.config.Steer != wire.SteerOff }

@@ -1,0 +1,108 @@
+//go:build go1.26
+
+package strike
+
+import (
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/sim"
+)
+
+// This file draws the random steps of a run, with the weights of the run's mixture; see mixture.go.
+
+// appendRandom appends the next steps of the mixture, or none if the harness does not allow them.
+func (s *Search) appendRandom(steps []course.Step) []course.Step {
+	cumulative := s.run.cumulative
+	filterChoice := len(cumulative) - 2
+	actionChoice := len(cumulative) - 1
+	total := cumulative[actionChoice]
+	choice, _ := slices.BinarySearch(cumulative, s.Float64()*total)
+	var next course.Step
+	switch choice {
+	case actionChoice:
+		return s.appendAction(steps, s.drawAction(), s.randomVictim())
+	case filterChoice:
+		next = s.drawFilter()
+	default:
+		next = s.drawEvent(choice)
+	}
+	if !s.allows(&next) {
+		return steps
+	}
+	return append(steps, next)
+}
+
+// drawEvent decodes an event of a kind from random bytes, and adapts its step to the mixture.
+func (s *Search) drawEvent(kind int) course.Step {
+	bits := s.RNG.Next()
+	next := s.world.Decode(sim.Event{Kind: kind, A: byte(bits), B: byte(bits >> 8), C: byte(bits >> 16)}, s.setup())
+	switch {
+	case next.Verb == course.Do:
+		next.Args = s.drawArgs(next.Op)
+	case next.Verb == course.Wait && s.run.hasty:
+		next.Time = min(next.Time, s.timeouts(0.25))
+	case s.run.timed && next.Crash.Before != course.NoCall: // a crash that waits for a call cannot have a duration
+		next.Crash.Restart = true
+	case s.run.timed && lasts(&next):
+		next.Ends = true
+		next.For = s.timeouts(s.logUniform(leastSpan, mostSpan))
+	}
+	return next
+}
+
+// drawArgs returns arguments for an operation. With an argsSeed most calls get the same arguments, so that they meet,
+// for example, on one key.
+func (s *Search) drawArgs(op int) int {
+	combinations := s.setup().Ops[op].Combinations()
+	if s.run.argsSeed == 0 || s.chance(0.3) {
+		return s.Intn(combinations)
+	}
+	return int(hashing.Mix(s.run.argsSeed+uint64(op)) % uint64(combinations))
+}
+
+// lasts reports whether a step begins a fault that another step has to end.
+func lasts(s *course.Step) bool {
+	switch s.Verb {
+	case course.Postpone, course.Hold, course.Block, course.Partition, course.Pause:
+		return true
+	}
+	return s.Verb == course.Kill && !s.Crash.Restart
+}
+
+// drawFilter returns a step that holds back or loses one kind of message for a while.
+func (s *Search) drawFilter() course.Step {
+	kinds := s.world.Kinds()
+	if len(kinds) == 0 {
+		return course.Step{Verb: course.Nothing}
+	}
+	all := course.AllOf(s.setup().Nodes)
+	return course.Step{
+		Verb:  oneOf(s.random, course.Postpone, course.Lose),
+		Kind:  oneOf(s.random, kinds...),
+		Nodes: oneOf(s.random, all, s.oneNodeOf(all)),
+		To:    oneOf(s.random, all, s.oneNodeOf(all)),
+		Ends:  true,
+		For:   s.timeouts(2 * s.logUniform(leastSpan, mostSpan)),
+	}
+}
+
+// allows reports whether the harness has the fault of a step, and the step can have an effect.
+func (s *Search) allows(next *course.Step) bool {
+	setup := s.setup()
+	// No fault affects the link from a node to itself.
+	isLoop := next.Verb != course.Deliver && next.Nodes.Len() == 1 && next.Nodes == next.To
+	if next.Verb == course.Nothing || isLoop {
+		return false
+	}
+	isTurnedOff := next.Needs(setup.Nodes)&^setup.Faults != 0
+	return !isTurnedOff && s.model.has(next)
+}
+
+// timeouts returns a multiple of the protocol's timeout, rounded up to a tenth of it so that scenarios read well.
+func (s *Search) timeouts(n float64) time.Duration {
+	tenth := (s.setup().Timeout / 10).Truncate(time.Millisecond)
+	return tenth * time.Duration(1+10*n)
+}

@@ -1,7 +1,0 @@
-//go:build go1.26
-
-// Package target connects a harness of nodes to the engine and to go test.
-//
-// It converts a scenario to the course that package world follows, and bytes or a course to a scenario. It words the
-// results of a run by the steps of its scenario, and adds up what the runs of a search have tested.
-package target
