@@ -195,8 +195,8 @@ func (r *failureRecord) load() error {
 	r.Scenario = string(files[scenarioFile])
 	if text := files[recordsFile]; text != nil && r.damaged(recordsFile) == nil {
 		var stored storedRecords
-		if json.Unmarshal(text, &stored) != nil || stored.Format != recordsFormat {
-			r.damage(recordsFile, "not records of format 1 (use the ijongo that wrote it)")
+		if json.Unmarshal(text, &stored) != nil || stored.Format < firstRecordsFormat || stored.Format > recordsFormat {
+			r.damage(recordsFile, "not records of format 1 or 2 (use the ijongo that wrote it)")
 		} else {
 			r.Records = stored.Records
 		}

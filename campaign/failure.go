@@ -31,7 +31,7 @@ const (
 	goFile       = "input.go-fuzz"         // the input in the corpus format of go test
 	textFile     = "text"                  // what a person reads
 	timelineFile = "timeline"              // what happens when it runs, a line for each event; empty if it is not known
-	recordsFile  = "timeline.json"         // of a simulated cluster: the timeline as records
+	recordsFile  = "timeline.json"         // of a simulated cluster, or of nodes: the timeline as records
 	scenarioFile = "failure" + ScenarioExt // of a simulated cluster, or of nodes
 	failureFile  = "failure.json"          // the rest; written last, a folder without it is incomplete
 )
@@ -91,7 +91,7 @@ type Failure struct {
 	// GoTestCount is the -count with which plain go test fails with GoFile; 0 if it has not been seen to fail reliably.
 	GoTestCount int `json:"-"`
 
-	// Of a simulated cluster, and except for Records of nodes:
+	// Of a simulated cluster, or of nodes:
 	Records      []wire.Record `json:"-"` // what the lines of Timeline stand for
 	Scenario     string        `json:"-"` // the text of the input, or of its conversion
 	ScenarioFile string        `json:"-"` // where ijongo test finds it, or ""
@@ -227,7 +227,7 @@ func (f *Failure) save(failures string, d *wire.Description) error {
 	}
 	if len(f.Records) > 0 {
 		var err error
-		if files[recordsFile], err = json.Marshal(storedRecords{recordsFormat, f.Records}); err != nil {
+		if files[recordsFile], err = json.Marshal(storedRecords{formatOf(f.Records), f.Records}); err != nil {
 			return err
 		}
 	}
@@ -249,7 +249,19 @@ type storedRecords struct {
 	Records []wire.Record
 }
 
-const recordsFormat = 1
+// The formats of recordsFile. Format 2 adds the kinds of record that nodes have.
+const (
+	firstRecordsFormat = 1
+	recordsFormat      = 2
+)
+
+// formatOf returns the earliest format that has the kinds of some records. Every run of nodes starts a node.
+func formatOf(records []wire.Record) int {
+	if slices.ContainsFunc(records, func(r wire.Record) bool { return r.Kind == wire.NodeAction }) {
+		return recordsFormat
+	}
+	return firstRecordsFormat
+}
 
 func timelineText(lines []string) (text []byte) {
 	for _, l := range lines {

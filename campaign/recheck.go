@@ -136,6 +136,7 @@ func (s *search) reportScenario(ctx context.Context, name, file string, o wire.O
 			return err
 		}
 		f.Timeline = traced.Timeline
+		f.Records = traced.Records()
 	}
 	if err := s.triage.write(f); err != nil {
 		return err

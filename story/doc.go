@@ -6,11 +6,12 @@
 //	│◄──┼───┤   MsgApp Term:2
 //	●   │   │   Follower of term 2, leader 3
 //
-// A timeline is text, so that a person can read it as it is. The engine writes some lines, and the
+// Clusters and nodes report typed records, which [Of] draws without parsing anything: what a server prints is never
+// taken for a fault or a message. The timeline of any other harness is text. The engine writes some lines, and the
 // harness prints the rest. The package understands these forms:
 //
 //	5 deliver 1f 03 00                    event 5 begins
-//	5 > deliver a to b                    or the cue or the action of step 5, in a harness of nodes
+//	5 > deliver a to b                    or a part of step 5, in a failure of nodes that was stored as text
 //	    3->1 MsgApp Term:2                a message arrives at 1
 //	    lost 3->1 MsgApp Term:2           or never does
 //	    node 1: Follower, leader 3        what 1 believes from now on, in parts
@@ -26,7 +27,4 @@
 //	5  deliver   │◄──┼───┤   MsgApp Term:2 ⇒ Follower of term 2, leader 3
 //
 // This package is a part of the ijongo tool. A harness need not import it.
-//
-// A simulated cluster reports typed records instead, which [Of] draws without parsing
-// anything: what a server prints is never taken for a fault or a message.
 package story

@@ -2,6 +2,7 @@ package story
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,38 +10,66 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// A reader makes rows of lines.
-type reader struct {
-	*Story
-	event    int
-	part     int            // of the next rows
-	all      bool           // nothing is left out
-	believes map[int]string // what each machine believes
-}
+// This file reads lines of text: those that a harness logs, and timelines that were stored without records.
 
-func newReader(timeline []string) *reader {
-	s := &Story{Machines: machines(timeline), events: map[int]event{}}
-	return &reader{Story: s, event: -1, believes: map[int]string{}}
+var (
+	annotation  = regexp.MustCompile(`^(?:[0-9.]+ \S+\| )? {4}ijon `)
+	heldCheck   = regexp.MustCompile(`^ {4}ijon (?:always|near) `)
+	lastLine    = regexp.MustCompile(`^[0-9.]+ end of run [0-9a-f]+$`)
+	eventLine   = regexp.MustCompile(`^ {0,3}([0-9]+) (?:quiet phase|(.*)((?: [0-9a-f]{2}){3}))$`)
+	stepLine    = regexp.MustCompile(`^ {0,3}([0-9]+)` + wire.StepMark + `(.*)$`)
+	messageLine = regexp.MustCompile(`^(lost )?(\w+)->(\w+) (.*)$`)
+	nodeLine    = regexp.MustCompile(`^node (\w+)(:?) (.*)$`)
+	logLine     = regexp.MustCompile(`^(\w+)\| (.*)$`)
+	timedLine   = regexp.MustCompile(`^[0-9]+\.[0-9]{6} ([0-9A-Za-z-]+?)(?:->([0-9A-Za-z-]+))?\| (.*)$`)
+	timedStep   = regexp.MustCompile(`^(?:step|event) ([0-9]+): (.*)$`) // stored timelines may say "event"
+)
+
+// machinesIn returns the names of the machines in a line.
+func machinesIn(line string) []string {
+	text := strings.TrimLeft(line, " ")
+	if m := timedLine.FindStringSubmatch(line); m != nil {
+		return m[1:3]
+	} else if m := messageLine.FindStringSubmatch(text); m != nil {
+		return m[2:4]
+	} else if m := nodeLine.FindStringSubmatch(text); m != nil {
+		return m[1:2]
+	} else if m := logLine.FindStringSubmatch(text); m != nil {
+		return m[1:2]
+	}
+	return nil
 }
 
 func (r *reader) add(kind Kind, machine int, text string) *Row {
+	r.skips = false
 	r.Rows = append(r.Rows, Row{Event: r.event, part: r.part, Kind: kind, Machine: machine, Text: text})
 	return &r.Rows[len(r.Rows)-1]
 }
 
 func (r *reader) number(machine string) int { return slices.Index(r.Machines, machine) }
 
+// line adds the row of a line, unless it is left out.
 func (r *reader) line(line string) {
+	if !strings.HasPrefix(line, wire.Continued) {
+		isNoise := heldCheck.MatchString(line) || len(r.Machines) > 0 && annotation.MatchString(line)
+		r.skips = !r.all && (isNoise || lastLine.MatchString(line))
+	}
+	if r.skips {
+		return
+	}
+	if r.all && annotation.MatchString(line) {
+		r.add(Annotation, -1, strings.TrimSpace(line))
+		return
+	}
 	if m := timedLine.FindStringSubmatch(line); m != nil {
 		r.timed(r.number(m[1]), m[2], m[3])
 		return
 	}
-	if m := stepLine.FindStringSubmatch(line); m != nil && (r.hasSteps || r.event < 0) {
-		r.beginPart(m[1], m[2])
-		r.add(Begin, -1, m[1]+" "+m[2])
+	if m := stepLine.FindStringSubmatch(line); m != nil && !r.typed && (r.hasSteps || r.event < 0) {
+		r.beginPart(storedPart(m[1], m[2]))
 		return
 	}
-	if m := eventLine.FindStringSubmatch(line); m != nil {
+	if m := eventLine.FindStringSubmatch(line); m != nil && !r.typed {
 		r.begin(m[1])
 		r.name(m[2], m[3])
 		r.add(Begin, -1, strings.TrimSpace(line))
@@ -60,10 +89,23 @@ func (r *reader) line(line string) {
 	} else if m := nodeLine.FindStringSubmatch(text); m == nil {
 		r.note(text)
 	} else if m[2] == "" {
-		r.add(Act, r.number(m[1]), m[3])
+		r.add(Act, r.number(m[1]), m[3]).triggers = !r.typed && strings.HasPrefix(m[3], "reaches ")
 	} else {
 		r.belief(r.number(m[1]), m[3])
 	}
+}
+
+// storedPart returns the record of a cue or an action, for a failure of nodes that was stored without records.
+func storedPart(number, words string) wire.Record {
+	rec := wire.Record{Kind: wire.StepAction, Text: words}
+	rec.Step, _ = strconv.Atoi(number)
+	switch first, _, _ := strings.Cut(words, " "); first {
+	case "after", "when":
+		rec.Kind = wire.StepCue
+	case wire.Recovery:
+		rec.Kind = wire.RecoveryPhase
+	}
+	return rec
 }
 
 // begin begins an event.
@@ -80,7 +122,7 @@ func (r *reader) name(kind, bytes string) {
 			arguments = append(arguments, fmt.Sprintf("%c=%d", 'A'+i, n))
 		}
 	}
-	r.events[r.event] = event{r.event, kind, strings.Join(arguments, " ")}
+	r.events[r.event] = event{number: r.event, kind: kind, arguments: strings.Join(arguments, " ")}
 }
 
 // dropBeginnings removes the row Begin of each event whose next row says what it does.

@@ -1,28 +1,69 @@
 package story
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// Of returns the story of a run: that of its records if it has any, as a simulated cluster
-// does, or else that of its timeline.
+// Of returns the story of a run: that of its records if it has any, as clusters and nodes do, or else that of its
+// timeline.
 func Of(records []wire.Record, timeline []string) *Story {
-	if len(records) == 0 {
-		return Read(timeline)
+	r := read(records, timeline, false)
+	if len(r.believes) > 0 { // the harness says the same in its own words
+		printed := false
+		r.Rows = slices.DeleteFunc(r.Rows, func(row Row) bool {
+			printed = row.Kind == Log || printed && row.continues
+			return printed
+		})
 	}
-	var names []string
-	for _, rec := range records {
-		if _, drawn := rowKinds[rec.Kind]; drawn {
-			names = append(names, rec.Machine, rec.To, subject(rec))
+	r.dropBeginnings()
+	return r.Story
+}
+
+// AllOf is like [Of] for a library, but has a row for each line, and each belief in full.
+func AllOf(records []wire.Record, timeline []string) *Story {
+	return read(records, timeline, true).Story
+}
+
+// A reader makes rows of records, and of lines (read.go).
+type reader struct {
+	*Story
+	event    int
+	part     int            // of the next rows
+	all      bool           // nothing is left out
+	typed    bool           // the run has records, so no line of text begins an event
+	skips    bool           // the latest row is left out, and so are its further lines
+	believes map[int]string // what each machine believes
+}
+
+func read(records []wire.Record, timeline []string, all bool) *reader {
+	r := &reader{Story: &Story{events: map[int]event{}}, event: -1, all: all, typed: len(records) > 0, believes: map[int]string{}}
+	if !r.typed {
+		for _, line := range timeline {
+			records = append(records, wire.Record{Kind: wire.LoggedLine, Text: line})
 		}
 	}
-	r := &reader{Story: &Story{Machines: inLanes(names)}, event: -1}
+	for _, rec := range records {
+		r.Machines = append(r.Machines, machinesOf(rec)...)
+	}
+	r.Machines = inLanes(r.Machines)
 	for _, rec := range withoutStacks(records) {
 		r.record(rec)
 	}
-	return r.Story
+	return r
+}
+
+// machinesOf returns the names of the machines whose lanes a record needs.
+func machinesOf(rec wire.Record) []string {
+	if rec.Kind == wire.LoggedLine {
+		return machinesIn(wire.Lines(rec.Text)[0])
+	}
+	if _, drawn := rowKinds[rec.Kind]; drawn {
+		return []string{rec.Machine, rec.To, subject(rec)}
+	}
+	return nil
 }
 
 // withoutStacks returns the records without the goroutines that the Go runtime prints after a
@@ -44,24 +85,53 @@ func withoutStacks(records []wire.Record) (kept []wire.Record) {
 var rowKinds = map[wire.RecordKind]Kind{
 	wire.Printed: Log, wire.Said: Log, wire.Lifecycle: Log, wire.Packet: Message, wire.Disk: Act,
 	wire.Injected: Note, wire.Unlabeled: Note, wire.Remark: Note, wire.Violation: Violated,
+
+	wire.MessageArrived: Message, wire.MessageLost: Lost, wire.NodeAction: Act, wire.TriggerReached: Act, wire.FaultExpired: Note, wire.MessageDisturbed: Note,
+	wire.NodeState: Belief, wire.StepCue: Begin, wire.StepAction: Begin, wire.RecoveryPhase: Begin,
 }
 
+// record adds the rows of a record.
 func (r *reader) record(rec wire.Record) {
+	lines := wire.Lines(rec.Text)
 	kind, drawn := rowKinds[rec.Kind]
-	if !drawn {
+	switch {
+	case rec.Kind == wire.LoggedLine, rec.Kind == wire.Annotation && r.all:
+		r.line(lines[0])
+	case !drawn:
 		return
+	case kind == Begin:
+		r.beginPart(rec)
+	case kind == Belief:
+		r.belief(r.number(rec.Machine), lines[0])
+	case rec.Kind == wire.MessageDisturbed:
+		r.add(Note, noMachine, strings.TrimSpace(wire.Lines(rec.String())[0]))
+	default:
+		r.addRecord(kind, rec, lines[0])
 	}
+	// The text of a cluster's failure may go on too, but is printed in full elsewhere.
+	hasFurtherRows := !drawn || kind == Violated && rec.Machine == ""
+	if hasFurtherRows {
+		for _, line := range lines[1:] {
+			r.line(line)
+		}
+	}
+}
+
+// addRecord adds the first row of a record, which has the given text.
+func (r *reader) addRecord(kind Kind, rec wire.Record, text string) {
 	if rec.Kind == wire.Injected {
 		r.event = rec.Step
 	}
-	machine := -1
+	machine := noMachine
 	if kind != Note && (kind != Violated || rec.Machine != clients) {
 		machine = r.number(subject(rec))
 	}
-	line, _, _ := strings.Cut(rec.Text, "\n") // a failure may go on, and is printed in full elsewhere
-	row := r.add(kind, machine, line)
-	if row.vital = rec.Kind == wire.Disk; kind == Message {
-		row.To, row.hash = r.number(rec.To), rec.Hash
+	row := r.add(kind, machine, text)
+	row.vital = rec.Kind == wire.Disk
+	row.triggers = rec.Kind == wire.TriggerReached
+	if kind == Message || kind == Lost {
+		row.To = r.number(rec.To)
+		row.hash = rec.Hash
 	}
 }
 

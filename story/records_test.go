@@ -37,3 +37,33 @@ harness  a   b   c
 		t.Errorf("error %v, and\n%s\nwant\n%s", err, &b, want[1:])
 	}
 }
+
+// TestNodesAreNotParsed draws records whose texts would mean something else as lines.
+func TestNodesAreNotParsed(t *testing.T) {
+	records := []wire.Record{
+		{Kind: wire.StepAction, Text: "do write on a"},
+		{Kind: wire.MessageArrived, Machine: "a", To: "b"},
+		{Kind: wire.NodeAction, Machine: "b", Text: "reaches a->b x"},
+		{Kind: wire.LoggedLine, Text: "   7 > kill b"},
+		{Kind: wire.LoggedLine, Text: "node c: leader"},
+		{Kind: wire.Annotation, Text: "    ijon max term: 2\nand more"},
+		{Kind: wire.Violation, Text: "agreement\nnode d differs"},
+	}
+	const want = `
+                   a   b   c
+  0 do write on a  ├──►│   │
+                   │   ○   │   reaches a->b x
+                   │   │   │   7 > kill b
+                   │   │   ●   leader
+`
+	if got := "\n" + Of(records, nil).Diagram(0, numbered); got != want {
+		t.Errorf("got%s\nwant%s", got, want)
+	}
+	var texts []string
+	for _, row := range AllOf(records, nil).Rows[5:] {
+		texts = append(texts, row.Text)
+	}
+	if got, want := strings.Join(texts, "; "), "ijon max term: 2; | and more; agreement; | node d differs"; got != want {
+		t.Errorf("the last of all rows are %q, want %q", got, want)
+	}
+}

@@ -2,7 +2,6 @@ package story
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -13,23 +12,20 @@ import (
 // This file adapts diagrams to a harness of nodes. There, a step such as "after 2s: kill a" makes two events: its cue
 // "after 2s", and its action "kill a". The nodes run during a cue, so a single cue can have thousands of rows.
 
-var stepLine = regexp.MustCompile(`^ {0,3}([0-9]+)` + wire.StepMark + `(.*)$`)
-
 // widestStep is the most columns for the text of a step, to the left of the lanes.
 const widestStep = 36
 
-// beginPart begins the cue or the action of a step.
-func (r *reader) beginPart(number, words string) {
-	r.begin(number)
+// beginPart begins the cue or the action of a step, or a phase of the recovery.
+func (r *reader) beginPart(rec wire.Record) {
+	r.event = rec.Step
 	r.hasSteps = true
 	r.part = len(r.events)
-	r.events[r.part] = event{number: r.event, kind: words}
+	r.events[r.part] = event{number: rec.Step, kind: rec.Text, part: rec.Kind}
+	r.add(Begin, noMachine, fmt.Sprint(rec.Step, " ", rec.Text))
 }
 
 // passesTime reports whether an event is a cue or a phase of the recovery.
-func (e event) passesTime() bool {
-	return strings.HasPrefix(e.kind, "after ") || strings.HasPrefix(e.kind, "when ") || strings.HasPrefix(e.kind, wire.Recovery)
-}
+func (e event) passesTime() bool { return e.part == wire.StepCue || e.part == wire.RecoveryPhase }
 
 // weighSteps adjusts the weights of the lines, and reports for each line whether it is routine. A line is routine if it
 // precedes the first step, or if it recurs often in one event without changing a role, as a heartbeat does.
@@ -48,8 +44,7 @@ func (s *Story) weighSteps(lines []line) (routine []bool) {
 	for i := range lines {
 		l := &lines[i]
 		isLastAction := i == len(lines)-1 && l.Kind == Act // such as the decision that violates a check
-		firesTrigger := strings.HasPrefix(l.Text, "reaches ")
-		if isLastAction || firesTrigger {
+		if isLastAction || l.triggers {
 			l.weight = heaviest
 			continue
 		}
@@ -86,7 +81,7 @@ func (s *Story) stepSummary(f fold) string {
 	}
 	if len(messages) > 0 {
 		at := len(parts)
-		if strings.HasPrefix(s.events[f.event()].kind, wire.Recovery) {
+		if s.events[f.event()].part == wire.RecoveryPhase {
 			at = 0 // the messages come first, since they best explain a recovery that stalls
 		}
 		parts = slices.Insert(parts, at, plural.Of(len(messages), "message")+": "+tally(messages))

@@ -5,6 +5,7 @@ import (
 	"testing"
 )
 
+// TestDiagramOfSteps draws a failure of nodes that was stored as text.
 func TestDiagramOfSteps(t *testing.T) {
 	beats := strings.Repeat("a->b Beat 1\nb->a Ack 1\n", 50)
 	timeline := "node a starts\nnode b starts\n   0 > after 20s:\nb->a Grant\nnode a: leader\n" + beats + `   0 > block a to b

@@ -2,7 +2,6 @@ package story
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -21,7 +20,8 @@ type Story struct {
 type event struct {
 	number    int
 	kind      string
-	arguments string // the nonzero bytes, as in "A=2 C=15"
+	arguments string          // the nonzero bytes, as in "A=2 C=15"
+	part      wire.RecordKind // of nodes: StepCue, StepAction or RecoveryPhase
 }
 
 const quietPhase = "quiet phase"
@@ -46,6 +46,7 @@ type Row struct {
 
 	state     string // all that the machine believes after a Belief
 	continues bool   // it is a further line of the row before
+	triggers  bool   // of nodes: the machine reaches the state for which a step waits
 }
 
 // Kind is what happens in a row.
@@ -65,55 +66,11 @@ const (
 	Annotation // an annotation has a new value; only [ReadAll] has this
 )
 
-var (
-	annotation  = regexp.MustCompile(`^(?:[0-9.]+ \S+\| )? {4}ijon `)
-	heldCheck   = regexp.MustCompile(`^ {4}ijon (?:always|near) `)
-	lastLine    = regexp.MustCompile(`^[0-9.]+ end of run [0-9a-f]+$`)
-	eventLine   = regexp.MustCompile(`^ {0,3}([0-9]+) (?:quiet phase|(.*)((?: [0-9a-f]{2}){3}))$`)
-	messageLine = regexp.MustCompile(`^(lost )?(\w+)->(\w+) (.*)$`)
-	nodeLine    = regexp.MustCompile(`^node (\w+)(:?) (.*)$`)
-	logLine     = regexp.MustCompile(`^(\w+)\| (.*)$`)
-	timedLine   = regexp.MustCompile(`^[0-9]+\.[0-9]{6} ([0-9A-Za-z-]+?)(?:->([0-9A-Za-z-]+))?\| (.*)$`)
-	timedStep   = regexp.MustCompile(`^(?:step|event) ([0-9]+): (.*)$`) // stored timelines may say "event"
-)
-
 // Read reads a timeline.
-func Read(timeline []string) *Story {
-	r := newReader(timeline)
-	drawn := true
-	for _, line := range timeline {
-		if !strings.HasPrefix(line, wire.Continued) {
-			isNoise := heldCheck.MatchString(line) || len(r.Machines) > 0 && annotation.MatchString(line)
-			drawn = !lastLine.MatchString(line) && !isNoise
-		}
-		if drawn {
-			r.line(line)
-		}
-	}
-	if len(r.believes) > 0 { // the harness says the same in its own words
-		printed := false
-		r.Rows = slices.DeleteFunc(r.Rows, func(row Row) bool {
-			printed = row.Kind == Log || printed && row.continues
-			return printed
-		})
-	}
-	r.dropBeginnings()
-	return r.Story
-}
+func Read(timeline []string) *Story { return Of(nil, timeline) }
 
 // ReadAll is like [Read], but has a row for each line, and each belief in full.
-func ReadAll(timeline []string) *Story {
-	r := newReader(timeline)
-	r.all = true
-	for _, line := range timeline {
-		if annotation.MatchString(line) {
-			r.add(Annotation, -1, strings.TrimSpace(line))
-		} else {
-			r.line(line)
-		}
-	}
-	return r.Story
-}
+func ReadAll(timeline []string) *Story { return AllOf(nil, timeline) }
 
 // clients is the machine of a simulated cluster on which clients and checks run.
 const clients = "harness"
@@ -123,23 +80,6 @@ func first(name string) int {
 		return 0
 	}
 	return 1
-}
-
-// machines returns the names of all machines.
-func machines(lines []string) (names []string) {
-	for _, line := range lines {
-		text := strings.TrimLeft(line, " ")
-		if m := timedLine.FindStringSubmatch(line); m != nil {
-			names = append(names, m[1], m[2])
-		} else if m := messageLine.FindStringSubmatch(text); m != nil {
-			names = append(names, m[2], m[3])
-		} else if m := nodeLine.FindStringSubmatch(text); m != nil {
-			names = append(names, m[1])
-		} else if m := logLine.FindStringSubmatch(text); m != nil {
-			names = append(names, m[1])
-		}
-	}
-	return inLanes(names)
 }
 
 // inLanes returns each name once, in the order of the lanes: clients first, then 2 before 10.

@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-var update = flag.Bool("update", false, "rewrite the generated parts of the manual")
+var update = flag.Bool("update", false, "rewrite the generated parts of the manual, and the files with which scripts compare output")
 
 // generatedBlock matches a comment that names a command or the shared flags, and the block below it, if there is one yet.
 var generatedBlock = regexp.MustCompile("(?s)<!-- help: ([a-z ]+) -->\n(?:```text\n.*?```\n)?")

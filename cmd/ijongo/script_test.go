@@ -100,6 +100,7 @@ func runScripts(t *testing.T, files []string, setup func(*testscript.Env) error)
 	testscript.Run(t, testscript.Params{
 		Files:               files,
 		RequireExplicitExec: true,
+		UpdateScripts:       *update,
 		Setup:               setup,
 		Condition:           condition,
 		Cmds:                map[string]func(ts *testscript.TestScript, neg bool, args []string){"exits": exits, "bins": bins, "promised": promisedFields, "release": release, "drawsearches": drawSearches},

@@ -63,7 +63,7 @@ func printOutcome(ctx context.Context, w printer, in *stored.Input, o wire.Outco
 	if r.Verdict == verdict.Passed && in.Unchecked && in.Kind != stored.NoFaults {
 		in.Target.Logf("%s", report.Unchecked)
 	}
-	if !in.IsCluster() {
+	if !repro.HasScenarios(in.Description) {
 		o.Timeline = report.NameEvents(o.Timeline)
 	}
 	text := asLines(o.Timeline) + report.Outcome(in, o, r.Verdict) + more

@@ -147,7 +147,7 @@ func (o *Search) postedFailure(d *doc.Document, f *campaign.Failure) error {
 	if len(f.Timeline) > 0 {
 		d.Folded("What happens, in "+f.Length(), func() {
 			if !ofCluster(f) {
-				explanation.DrawEvents(d, f.Timeline, doc.ScreenLines, eventNumber)
+				explanation.DrawEvents(d, f.Records, f.Timeline, doc.ScreenLines, eventNumber)
 				return
 			}
 			explanation.Draw(d, story.Of(f.Records, f.Timeline).Brief(explanation.FirstRows, explanation.LastRows), func(int) string { return "" })

@@ -26,7 +26,7 @@ const (
 func (o *Search) drawEvents(d *doc.Document, f *campaign.Failure) {
 	extraLines := max(o.ProgressLines-1, 0)
 	height := max(diagramHeight-extraLines, leastHeight)
-	explanation.DrawEvents(d, f.Timeline, height, eventNumber)
+	explanation.DrawEvents(d, f.Records, f.Timeline, height, eventNumber)
 	d.Gap()
 }
 
@@ -82,13 +82,10 @@ func inputMessage(key, text string, sources *source.Finder) string {
 	return text
 }
 
-// NameEvents makes a library's timeline readable. It merges the line that begins an event with the next line, if that
+// NameEvents makes a timeline without records readable. It merges the line that begins an event with the next line, if that
 // line says what the event did, as in "5 deliver  1->0 Vote Term:2". Any other event shows its nonzero arguments.
 func NameEvents(timeline []string) (lines []string) {
 	s := story.ReadAll(timeline)
-	if s.HasSteps() {
-		return timeline
-	}
 	merged := -1 // the index of the last line that was merged into its event
 	for i, line := range timeline {
 		if i == merged {

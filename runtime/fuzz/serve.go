@@ -64,6 +64,7 @@ func (s *server) done(input []byte, o *wire.Outcome) {
 		s.link.send(&wire.Message{Covered: s.cover.covered(input, 0)})
 	}
 	o.Events, o.Hash, o.Timeline = ijon.Event(), s.feedback.hash(), s.timeline.Lines()
+	o.Narrated = s.timeline.Records()
 	o.UsedClock = s.run.executor == nil && draw.UsedClock()
 	o.RecoveryHasAsked = s.run.nodes != nil && s.run.nodes.RecoveryHasAsked()
 	o.Played = s.run.outcome.Played

@@ -22,7 +22,7 @@ type Details struct {
 // AddDetails makes the runs for the details, and replaces a shortened timeline by the whole.
 // Tool is the version of the command. If ctx ends, it adds the details that need no run.
 func (r *Report) AddDetails(ctx context.Context, in *stored.Input, tool string) (err error) {
-	if in.IsCluster() && len(r.Records) > 0 { // a run that hangs has none
+	if r.HasLines() {
 		if err := r.addSpans(ctx, in); err != nil {
 			return err
 		}

@@ -63,7 +63,7 @@ func (r *Report) Odds() (sentences []string) {
 
 // Conclusion returns the sentences on the chances of a schedule that has no summary.
 func (r *Report) Conclusion() []string {
-	if len(r.Summary) > 0 || len(r.Records) > 0 {
+	if len(r.Summary) > 0 || r.HasLines() {
 		return nil
 	}
 	return r.Odds()

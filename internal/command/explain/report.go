@@ -60,11 +60,15 @@ type Report struct {
 
 	failsOtherwise bool // without one of its events, the schedule has another failure
 
-	Records  []wire.Record // of a cluster's run
+	Records  []wire.Record // of a run of a cluster or of nodes
 	Timeline []string
 
 	Details // only after [Report.AddDetails]
 }
+
+// HasLines reports whether the run has the timeline from which [Report.Lines] chooses. That of a library is drawn as
+// a whole, and a cluster that hangs has none.
+func (r *Report) HasLines() bool { return r.Cluster && len(r.Records) > 0 }
 
 // Options bound the work of [Of].
 type Options struct {

@@ -117,10 +117,7 @@ func (in *Input) replayScenario(ctx context.Context, seeds int, timeline bool) (
 	}
 	if timeline {
 		r.Timeline = traced.Timeline
-		if r.Played != nil {
-			r.Played = new(*r.Played) // the verdict keeps its own
-			r.Played.Records = traced.Records()
-		}
+		r.Narrated = traced.Records()
 		r.Diverged = traced.Key != r.Key || traced.Played != nil && r.Played != nil && traced.Played.Hash != r.Played.Hash
 	}
 	return r, err

@@ -49,7 +49,14 @@ func (h Harness) Trace(ctx context.Context, input []byte) (wire.Outcome, error) 
 		}
 		return Fatal(p.Fault)
 	})
-	o.Timeline = h.untilDeath(survived.Timeline, input, n)
+	if s := ScenarioOf(input, h.Description); s != nil {
+		o.Narrated = untilFatalStep(survived.Records(), s, n)
+		for _, r := range o.Narrated {
+			o.Timeline = append(o.Timeline, wire.Lines(r.String())...)
+		}
+	} else {
+		o.Timeline = h.untilDeath(survived.Timeline, input, n)
+	}
 	o.Events = uint32(n)
 	return o, err
 }
@@ -57,9 +64,6 @@ func (h Harness) Trace(ctx context.Context, input []byte) (wire.Outcome, error) 
 // untilDeath turns the timeline of the first n events of input into that of the fatal run, in which event n
 // takes the place of the quiet phase. The lines are those of package sim; any other timeline stays as it is.
 func (h Harness) untilDeath(timeline []string, input []byte, n int) []string {
-	if s := ScenarioOf(input, h.Description); s != nil {
-		return untilFatalStep(timeline, s, n)
-	}
 	quiet := slices.Index(timeline, fmt.Sprintf("%4d quiet phase", n))
 	if quiet < 0 || n == h.events(input) || len(h.Kinds) == 0 {
 		return timeline

@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"iter"
 	"slices"
-	"strings"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -80,13 +78,12 @@ func withoutStep(s *scenario.Scenario, i int) *scenario.Scenario {
 
 // untilFatalStep makes a timeline for a run whose process dies in step n, and so reports none. It takes the timeline
 // of a run of the first n steps, and replaces the recovery at its end by step n.
-func untilFatalStep(timeline []string, s *scenario.Scenario, n int) []string {
-	lead := fmt.Sprintf("%4d > ", n)
-	recovery := slices.IndexFunc(timeline, func(line string) bool { return strings.HasPrefix(line, lead) })
+func untilFatalStep(timeline []wire.Record, s *scenario.Scenario, n int) []wire.Record {
+	recovery := slices.IndexFunc(timeline, func(r wire.Record) bool { return r.Kind == wire.RecoveryPhase })
 	if recovery < 0 || n == len(s.Steps) {
 		return timeline
 	}
-	return append(timeline[:recovery], lead+s.Steps[n].String())
+	return append(timeline[:recovery], wire.Record{At: timeline[recovery].At, Kind: wire.StepAction, Step: n, Text: s.Steps[n].String()})
 }
 
 // RandomChecks makes up to n random runs with the settings of s, and yields the names of the checks of each run.

@@ -115,7 +115,7 @@ func (r sections) reproduced(d *doc.Document) {
 		d.Heading(2, "Failure")
 	}
 	how := "a fuzzer"
-	if r.Scenario != nil && !r.Scenario.OfNodes || len(r.Records) > 0 {
+	if r.Cluster {
 		how = "a deterministic simulator that injects faults"
 	}
 	d.Line("[ijongo](https://github.com/ijongo/ijongo), %s, reproduces this failure:", how)

@@ -2,14 +2,16 @@ package explanation
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/report/doc"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/story"
 )
 
 // DrawEvents adds the diagram of a library's run. See [story.Story.Diagram] for height and margin.
-func DrawEvents(d *doc.Document, timeline []string, height int, margin func(event int) string) {
+func DrawEvents(d *doc.Document, records []wire.Record, timeline []string, height int, margin func(event int) string) {
 	// The document would rewrite source positions after the layout, and a label could then outgrow its column. So the
 	// positions are rewritten first, and the diagram is added while the document has no Sources.
 	sources := d.Sources
@@ -17,7 +19,11 @@ func DrawEvents(d *doc.Document, timeline []string, height int, margin func(even
 	for _, line := range timeline {
 		abbreviated = append(abbreviated, sources.Abbreviate(line))
 	}
-	if text := story.Read(abbreviated).Diagram(height, margin); text != "" {
+	records = slices.Clone(records)
+	for i := range records {
+		records[i].Text = sources.Abbreviate(records[i].Text)
+	}
+	if text := story.Of(records, abbreviated).Diagram(height, margin); text != "" {
 		d.Sources = nil
 		d.Draw("%s", doc.Verbatim(text))
 		d.Sources = sources
@@ -40,7 +46,7 @@ func (r sections) events(d *doc.Document) {
 	// If the text does not fit because lines wrap, it is laid out again with less detail. Each level frees two lines.
 	wrapped := 2 * (doc.MostDetail - d.Detail)
 	room := doc.ScreenLines - frame - strings.Count(others, "\n") - wrapped
-	DrawEvents(d, r.Timeline, max(room, leastHeight), r.margin)
+	DrawEvents(d, r.Records, r.Timeline, max(room, leastHeight), r.margin)
 }
 
 // NodesTitle returns the title of a failure of nodes. Alone, a key such as "no decision is lost" reads as good news.

@@ -103,9 +103,9 @@ func (r sections) diagram(whole bool) doc.Report {
 		case r.Cluster:
 			Draw(d, story.Of(records, r.Timeline).Brief(FirstRows, LastRows), r.margin)
 		case whole:
-			DrawEvents(d, r.Timeline, 0, r.margin)
+			DrawEvents(d, r.Records, r.Timeline, 0, r.margin)
 		default:
-			DrawEvents(d, r.Timeline, longHeight, r.margin)
+			DrawEvents(d, r.Records, r.Timeline, longHeight, r.margin)
 		}
 		if len(r.Chances) > 0 {
 			d.Line("")
@@ -116,25 +116,28 @@ func (r sections) diagram(whole bool) doc.Report {
 
 // keyLines has the key lines of a cluster's timeline, or a library's diagram.
 func (r sections) keyLines(d *doc.Document) {
-	lines := slices.DeleteFunc(r.Lines(r.Evidence()), func(l explain.Line) bool { return !l.Key })
-	told := story.Of(r.Records, r.Timeline)
-	switch {
-	case len(r.Records) == 0 && len(told.Rows) > 0:
-		d.Heading(2, "The lines that matter")
-		DrawEvents(d, r.Timeline, explain.KeyLines, r.margin)
-		r.conclusion(d)
-	case len(lines) > 0:
-		d.Heading(2, "The lines that matter")
-		d.Line("These are chosen from %s. Times are simulated seconds, and the clients run on `harness`.", plural.Of(len(r.Timeline), "line"))
-		if r.NearRun && slices.ContainsFunc(lines, func(l explain.Line) bool { return l.Kind == explain.FindingLine }) {
-			d.Line("The times of findings are approximate.")
+	if !r.HasLines() {
+		if len(story.Of(r.Records, r.Timeline).Rows) > 0 {
+			d.Heading(2, "The lines that matter")
+			DrawEvents(d, r.Records, r.Timeline, explain.KeyLines, r.margin)
+			r.conclusion(d)
 		}
-		for _, l := range lines {
-			l.Text, _, _ = strings.Cut(l.Text, "\n")
-			d.Quote(l.String())
-			if l.Locked {
-				d.Uncut()
-			}
+		return
+	}
+	lines := slices.DeleteFunc(r.Lines(r.Evidence()), func(l explain.Line) bool { return !l.Key })
+	if len(lines) == 0 {
+		return
+	}
+	d.Heading(2, "The lines that matter")
+	d.Line("These are chosen from %s. Times are simulated seconds, and the clients run on `harness`.", plural.Of(len(r.Timeline), "line"))
+	if r.NearRun && slices.ContainsFunc(lines, func(l explain.Line) bool { return l.Kind == explain.FindingLine }) {
+		d.Line("The times of findings are approximate.")
+	}
+	for _, l := range lines {
+		l.Text, _, _ = strings.Cut(l.Text, "\n")
+		d.Quote(l.String())
+		if l.Locked {
+			d.Uncut()
 		}
 	}
 }

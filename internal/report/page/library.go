@@ -20,9 +20,9 @@ var storyKinds = map[story.Kind]string{
 // eventTime is what an event takes on the axis. Its rows are spread over that.
 const eventTime = micros(time.Second / time.Microsecond)
 
-// addLibrary adds a run that has no records. The first part of what a machine believes is its state.
+// addLibrary adds the run of a library. The first part of what a machine believes is its state.
 func (x *run) addLibrary(r *explain.Report) {
-	told := story.ReadAll(r.Timeline)
+	told := story.AllOf(r.Records, r.Timeline)
 	for _, name := range told.Machines {
 		x.machine(name)
 	}

@@ -106,7 +106,7 @@ func runOf(r *explain.Report, evidence []explain.Evidence) *run {
 		Clients: -1, Runs: r.Runs, findings: map[*explain.Finding]int{},
 		Key: []int{}, Marks: []mark{}, Steps: []step{}, Chances: []chance{}, Faults: []fault{}, States: []*state{}, Operations: operations{At: []micros{}},
 	}
-	if len(r.Records) > 0 {
+	if r.HasLines() {
 		x.addCluster(r, evidence)
 	} else {
 		x.addLibrary(r)

@@ -1,6 +1,9 @@
 package wire
 
-import "bytes"
+import (
+	"bytes"
+	"fmt"
+)
 
 // DraftMark begins a draft: the binary form in which a run of nodes writes its steps to [Shared] while it draws them. A
 // [Request] with Read converts a draft to a scenario. Only the same binary can do so, so a draft is never stored.
@@ -36,3 +39,43 @@ const StepMark = " > "
 
 // Recovery follows StepMark in the timeline, in place of a step, where a phase of the recovery begins.
 const Recovery = "recovery"
+
+// The kinds of record in the timeline of nodes. It also has the kinds [Annotation] and [Violation], without a Machine.
+const (
+	StepCue          RecordKind = "cue"       // the cue of Step begins, and the nodes run until it comes
+	StepAction       RecordKind = "action"    // Step takes its action
+	RecoveryPhase    RecordKind = "recovery"  // a phase of the recovery begins; Step is the number of steps
+	FaultExpired     RecordKind = "expired"   // a fault of links has lasted for its time
+	TriggerReached   RecordKind = "reached"   // Machine reaches the state for which a trigger waits
+	NodeAction       RecordKind = "node"      // Machine does something else, such as starting or deciding
+	NodeState        RecordKind = "state"     // the String method of Machine has a new result
+	MessageArrived   RecordKind = "arrived"   // a message from Machine arrives at To
+	MessageLost      RecordKind = "lost"      // it is lost
+	MessageDisturbed RecordKind = "disturbed" // it is postponed, reordered or duplicated, as Name says
+	LoggedLine       RecordKind = "logged"    // a line that the harness or the library has passed to ijon.Logf
+)
+
+// nodesRow returns a record of nodes as a row of a timeline, and reports whether it is of such a kind.
+func (r Record) nodesRow() (string, bool) {
+	const indent = "       "
+	message := r.Machine + "->" + r.To + " " + r.Text
+	switch r.Kind {
+	case StepCue, StepAction, RecoveryPhase:
+		return fmt.Sprintf("%4d%s%s", r.Step, StepMark, r.Text), true
+	case FaultExpired:
+		return indent + r.Text, true
+	case TriggerReached, NodeAction:
+		return indent + "node " + r.Machine + " " + r.Text, true
+	case NodeState:
+		return indent + "node " + r.Machine + ": " + r.Text, true
+	case MessageArrived:
+		return indent + message, true
+	case MessageLost:
+		return indent + "lost " + message, true
+	case MessageDisturbed:
+		return indent + r.Name + " " + message, true
+	case Violation:
+		return "violated: " + r.Text, r.Machine == ""
+	}
+	return r.Text, r.Kind == LoggedLine || r.Kind == Annotation && r.Machine == ""
+}

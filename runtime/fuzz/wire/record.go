@@ -112,12 +112,12 @@ type Mistake struct {
 	Step, Part int
 }
 
-// A Record is one thing that happened in a simulated cluster.
+// A Record is one thing that happened in a run of a cluster or of nodes.
 type Record struct {
 	At      time.Duration
 	Kind    RecordKind
 	Machine string `json:",omitempty"`
-	To      string `json:",omitempty"` // of a Packet
+	To      string `json:",omitempty"` // of a Packet, or of a message of nodes
 	Step    int    `json:",omitempty"` // from 0, of the kinds that belong to a step
 	Name    string `json:",omitempty"` // of a state, or of what a Disk record says; the machine that a Lifecycle or Said record is about; or file:line of a trigger
 	Text    string `json:",omitempty"`
@@ -138,7 +138,7 @@ type Record struct {
 // A RecordKind says what a Record is.
 type RecordKind string
 
-// The kinds of record in a timeline.
+// The kinds of record in the timeline of a cluster.
 const (
 	Printed    RecordKind = "printed"    // a line of a machine's output
 	Unlabeled  RecordKind = "unlabeled"  // a line that the Go runtime wrote, such as one of a panic
@@ -175,9 +175,12 @@ const (
 	DiskTorn = "torn" // or undone in part
 )
 
-// String returns the record as a row of a timeline. Each of its lines has the time and the machine,
+// String returns the record as a row of a timeline. For a cluster, each of its lines has the time and the machine,
 // and all but the first are indented.
 func (r Record) String() string {
+	if row, ok := r.nodesRow(); ok {
+		return row
+	}
 	who, text := r.Machine, r.Text
 	switch r.Kind {
 	case Unlabeled, Remark:
@@ -195,10 +198,10 @@ func (r Record) String() string {
 	return prefix + strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\n", "\n"+prefix+"  ")
 }
 
-// Records returns those of a simulated cluster's run, or nil.
+// Records returns those of a run of a cluster or of nodes, or nil.
 func (o *Outcome) Records() []Record {
-	if o.Played == nil {
-		return nil
+	if o.Played == nil || o.Narrated != nil {
+		return o.Narrated
 	}
 	return o.Played.Records
 }

@@ -325,6 +325,7 @@ type Outcome struct {
 	Events   uint32   // events played
 	Hash     uint64   // of the whole feedback: equal runs have equal hashes
 	Timeline []string `json:",omitempty"`
+	Narrated []Record `json:",omitempty"` // what the rows of Timeline stand for, unless Played has that; see [Outcome.Records]
 	Touched  *Touched `json:",omitempty"` // in answer to a Request that wants it
 	Skipped  bool     // t.Skip
 	Played   *Played  `json:",omitempty"` // of a simulated cluster or of nodes; in a search, only what does not depend on the run

@@ -12,4 +12,6 @@
 //
 // The wording waits for the end of the run, because only the whole run shows whether the harness
 // logs messages, and what it calls its nodes.
+//
+// A harness of nodes needs no wording. It reports typed records (records.go), as a cluster does.
 package narrate

@@ -3,13 +3,12 @@ package narrate
 import (
 	"fmt"
 	"regexp"
-	"strings"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// Indent puts a line below the name of its event.
-const Indent = "       "
+// indent puts a line below the name of its event.
+const indent = "       "
 
 // Lines returns the completed timeline. A nil Timeline has no lines.
 func (t *Timeline) Lines() (lines []string) {
@@ -18,22 +17,18 @@ func (t *Timeline) Lines() (lines []string) {
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	// A row may have several lines. Each line after the first is marked, so that it is not read as a new row.
-	add := func(row string) {
-		row = strings.ReplaceAll(strings.TrimSuffix(row, "\n"), "\n", "\n"+wire.Continued)
-		lines = append(lines, strings.Split(row, "\n")...)
-	}
+	add := func(row string) { lines = append(lines, wire.Lines(row)...) }
 	n := t.narrator()
 	for i, e := range t.events {
 		log := e.harnessLog()
 		if node := n.actor(e, log); node != "" {
-			add(Indent + "node " + node + " " + e.kind)
+			add(indent + "node " + node + " " + e.kind)
 		}
 		for _, x := range e.entries {
 			if x.action == logged {
 				add(x.text)
 			} else if i > 0 && n.needsLine(x, log) { // facts before the first event are left out
-				add(Indent + n.factLine(x, e.kind))
+				add(indent + n.factLine(x, e.kind))
 			}
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // A Timeline collects the lines that the harness logs in one run, and the facts that package sim reports, such as the
@@ -14,6 +15,7 @@ type Timeline struct {
 	mu     sync.Mutex // the code under test may log from several goroutines
 	events []*event   // the first has what precedes event 0
 	size   int        // the number of nodes in the network, or 0
+	typed  bool       // the run is one of nodes, which report records; see [Typed]
 }
 
 // An event is the part of a timeline that follows the line of an event or of the quiet phase.
@@ -32,6 +34,8 @@ type entry struct {
 	action   Action
 	text     string // the line, or the description of a message
 	from, to int    // the ends of a link; bit masks of nodes for a cut
+
+	record *wire.Record // what a line of nodes stands for, or nil
 }
 
 // An Action is something that happens to the network.
@@ -69,13 +73,10 @@ func Stop() {
 }
 
 // On reports whether a timeline is collecting facts. Call [Event], [Message] and [Change] only if it is.
-func On() bool { return current != nil }
+func On() bool { return current != nil && !current.typed }
 
 // A Captioner is a harness that logs the line of each event and of the quiet phase itself.
 type Captioner interface{ LogsItsCaptions() }
-
-// Verbatim leaves the timeline of this run as the harness logs it.
-func Verbatim() { current = nil }
 
 // Describe returns a value on one line, without changing the run.
 func Describe(value interface{}) (text string) {

@@ -50,10 +50,10 @@ func (w *World) addFilter(s course.Step) (acted bool) {
 // withhold loses or postpones a message that was taken from its link, or was about to enter it.
 func (w *World) withhold(verb course.Verb, from, to int, message any) {
 	if verb == course.Lose {
-		w.traceMessage("lost ", from, to, message)
+		w.traceMessage(isLost, from, to, message)
 		return
 	}
-	w.traceMessage("postponed ", from, to, message)
+	w.traceMessage(isPostponed, from, to, message)
 	w.enqueue(&w.network.postponed, from, to, message)
 }
 

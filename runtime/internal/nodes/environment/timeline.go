@@ -12,11 +12,16 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/sim"
 )
 
-// This file writes the timeline, in the forms that ijon.Logf documents.
+// This file reports the records of the timeline.
 
-func tracef(format string, args ...any) { ijon.Logf(narrate.Indent+format, args...) }
+// record adds a record to the timeline, with the time of the run.
+func (w *World) record(r wire.Record) {
+	r.At = w.Waited()
+	narrate.Record(r)
+}
 
 // LogsItsCaptions makes the world a [narrate.Captioner].
 func (*World) LogsItsCaptions() {}
@@ -28,32 +33,36 @@ func (w *World) traceEvent(event int) {
 	}
 	byEvent := func(p course.Part, event int) int { return p.Event - event }
 	i, begins := slices.BinarySearchFunc(w.Plan.Parts, event, byEvent)
-	if begins {
-		part := w.Plan.Parts[i]
-		ijon.Logf("%4d%s%s", part.Step, wire.StepMark, w.Plan.Words(part))
+	if !begins {
+		return
 	}
+	part := w.Plan.Parts[i]
+	kind := wire.StepAction
+	if part.IsCue {
+		kind = wire.StepCue
+	}
+	w.record(wire.Record{Kind: kind, Step: part.Step, Text: w.Plan.Words(part)})
 }
 
 // traceArrival logs that a node has reached the state for which the step at index cue waits.
 func (w *World) traceArrival(cue, node int) {
-	if !ijon.Tracing() {
-		return
+	if ijon.Tracing() {
+		t := w.course.Steps[cue].Trigger
+		w.machines[node].record(wire.TriggerReached, "reaches "+scenario.State{Name: t.Name, Value: t.Value}.String())
 	}
-	t := w.course.Steps[cue].Trigger
-	w.machines[node].tracef("reaches %v", scenario.State{Name: t.Name, Value: t.Value})
 }
 
 // traceEnding logs the end of a fault of links. A node logs its own start, and the end of its pause.
 func (w *World) traceEnding(s course.Step) {
 	if s.Verb == course.Release && ijon.Tracing() {
-		tracef("time is up: %v", s.Action(&w.spec.Setup))
+		w.record(wire.Record{Kind: wire.FaultExpired, Text: "time is up: " + s.Action(&w.spec.Setup).String()})
 	}
 }
 
 // traceLastWait names the time between the last step and the end of the last fault.
 func (w *World) traceLastWait(d time.Duration) {
 	if w.Plan != nil && ijon.Tracing() {
-		ijon.Logf("%4d%safter %v:", len(w.Plan.Steps)-1, wire.StepMark, d)
+		w.record(wire.Record{Kind: wire.StepCue, Step: len(w.Plan.Steps) - 1, Text: "after " + d.String() + ":"})
 	}
 }
 
@@ -65,18 +74,30 @@ func (w *World) traceRecovery(away course.Set) {
 	if away != 0 {
 		text += " without " + away.String()
 	}
-	ijon.Logf("%4d%s%s", len(w.Plan.Steps), wire.StepMark, text)
+	w.record(wire.Record{Kind: wire.RecoveryPhase, Step: len(w.Plan.Steps), Text: text})
+}
+
+// TraceViolation logs the check that has ended the run.
+func (w *World) TraceViolation(v *sim.Violation) {
+	if ijon.Tracing() {
+		w.record(wire.Record{Kind: wire.Violation, Text: v.Key() + ": " + v.Detail})
+	}
+}
+
+func (m *machine) record(kind wire.RecordKind, text string) {
+	m.w.record(wire.Record{Kind: kind, Machine: course.Name(m.id), Text: text})
 }
 
 // trace logs what a node does.
 func (m *machine) trace(action string) {
 	if ijon.Tracing() {
-		m.tracef("%s", action)
+		m.record(wire.NodeAction, action)
 	}
 }
 
+// tracef is like trace. The String methods of its arguments do not change the run.
 func (m *machine) tracef(format string, args ...any) {
-	tracef("node "+course.Name(m.id)+" "+format, args...)
+	ijon.Run{}.KeepRandom(func() { m.trace(fmt.Sprintf(format, args...)) })
 }
 
 // traceState logs the result of the node's String method, if that has changed.
@@ -87,7 +108,7 @@ func (m *machine) traceState() {
 	}
 	if state := m.describe(node); state != m.shown {
 		m.shown = state
-		tracef("node %s: %s", course.Name(m.id), state)
+		m.record(wire.NodeState, state)
 	}
 }
 
@@ -119,8 +140,22 @@ func (w *World) requestName(id uint64) string {
 	return fmt.Sprintf("%s #%d", w.spec.Ops[w.clients.requests[id-1].op].Name, id)
 }
 
-// traceMessage logs a message. Its fate is "" if it arrives.
-func (w *World) traceMessage(fate string, from, to int, message any) {
+// A fate is what becomes of a message: the kind and the name of its record.
+type fate struct {
+	kind wire.RecordKind
+	name string
+}
+
+var (
+	arrives      = fate{kind: wire.MessageArrived}
+	isLost       = fate{kind: wire.MessageLost}
+	isPostponed  = fate{wire.MessageDisturbed, "postponed"}
+	isReordered  = fate{wire.MessageDisturbed, "reordered"}
+	isDuplicated = fate{wire.MessageDisturbed, "duplicated"}
+)
+
+// traceMessage logs a message.
+func (w *World) traceMessage(f fate, from, to int, message any) {
 	if !ijon.Tracing() {
 		return
 	}
@@ -128,7 +163,7 @@ func (w *World) traceMessage(fate string, from, to int, message any) {
 	if w.spec.Describe != nil {
 		ijon.Run{}.KeepRandom(func() { shown = w.spec.Describe(message) })
 	}
-	tracef("%s%s->%s %s", fate, course.Name(from), course.Name(to), narrate.Describe(shown))
+	w.record(wire.Record{Kind: f.kind, Name: f.name, Machine: course.Name(from), To: course.Name(to), Text: narrate.Describe(shown)})
 }
 
 func (w *World) traceAdvance(nodes course.Set, d time.Duration) {

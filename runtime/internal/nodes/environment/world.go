@@ -109,7 +109,7 @@ func (w *World) Begin(header []byte) {
 
 // prepare forgets the previous run, and reports whether the next can begin. It takes the results of SpecOf or SpecWith.
 func (w *World) prepare(spec *Spec, mistake error) bool {
-	narrate.Verbatim()
+	narrate.Typed()
 	w.violation = nil
 	w.spec = spec
 	w.mistake = mistake

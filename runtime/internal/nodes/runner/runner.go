@@ -96,7 +96,7 @@ func (t *Runner) conclude(v *sim.Violation, o *run.Outcome) {
 	if !t.world.Searching && t.world.NeverBegan(v.Oracle) {
 		o.Workloads = t.undecidedReport()
 	}
-	ijon.Logf("violated: %s: %s", v.Key(), v.Detail)
+	t.world.TraceViolation(v)
 	o.Failure = &run.Failure{Check: v.Oracle, State: v.State, Text: v.Detail}
 }
 
