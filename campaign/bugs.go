@@ -8,9 +8,11 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A Cause is what the scenario of a cluster's failure needs.
@@ -129,7 +131,7 @@ func (r *refiner) recognize(ctx context.Context, f *Failure) (changed *Failure, 
 	if len(ways) == 0 || f.Known || !r.hasCause(f) {
 		return nil, nil
 	}
-	a, err := cause.Ascribe(ctx, r.harness(), ways, f.Input, f.Key)
+	a, err := cause.Ascribe(ctx, r.harness(), ways, f.input(), f.Key)
 	way := a.Cause
 	if way == nil {
 		if errors.Is(err, context.Canceled) {
@@ -191,7 +193,7 @@ func (r *refiner) findBug(ctx, limited context.Context, j *suspect) (to *bug, se
 	if r.mayPass() { // few runs wait then, and each takes only a few more
 		ascribing = ctx
 	}
-	a, err := cause.Ascribe(ascribing, r.harness(), ways, o.Input, o.Key)
+	a, err := cause.Ascribe(ascribing, r.harness(), ways, engine.Parse(o.Input, r.desc), o.Key)
 	if a.Cause != nil {
 		return of[a.Cause], true, nil
 	}
@@ -332,7 +334,7 @@ func (r *refiner) studies(f *Failure) bool {
 // study finds what a failure needs. The search for that ends with bounded, and what is known by then is compared
 // with other runs until limited ends. It returns nil if that does first.
 func (r *refiner) study(bounded, limited context.Context, f refinement) (*cause.Cause, error) {
-	s := repro.ScenarioOf([]byte(f.Scenario), r.desc)
+	s := f.Parsed()
 	if s == nil {
 		return nil, nil
 	}
@@ -342,7 +344,7 @@ func (r *refiner) study(bounded, limited context.Context, f refinement) (*cause.
 		of = cause.Briefly
 	}
 	f.lab.SetBudget(bounded)
-	c, err := of(f.lab, s, f.Key)
+	c, err := of(f.lab, s.Clone(), f.Key)
 	if err == nil || errors.Is(err, context.Canceled) {
 		f.Cause, err = describe(c), limited.Err()
 	}
@@ -367,10 +369,7 @@ func (r *refiner) studyAgain(limited context.Context, f refinement) (*cause.Caus
 
 // stateCause writes the cause of a failure into its scenario. It is what -known accepts later.
 func (f *Failure) stateCause(d *wire.Description) {
-	s := repro.ScenarioOf([]byte(f.Scenario), d)
-	if s == nil || f.Cause == nil {
-		return
+	if f.Cause != nil {
+		f.editScenario(d, func(s *scenario.Scenario) { s.Cause = f.Cause.Text })
 	}
-	s.Cause = f.Cause.Text
-	f.setInput(s.Format(), d)
 }

@@ -9,10 +9,11 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/judge"
-	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // The committed scenarios are the regression tests in testdata. A search judges each scenario that its build can run
@@ -28,7 +29,7 @@ type failingScenario struct {
 // readCommitted sets c.scenarios to the committed scenarios that the campaign's build can judge, apart from known
 // bugs. It logs each scenario that it cannot read or judge.
 func (c *Config) readCommitted(d *wire.Description) {
-	if !repro.HasScenarios(d) {
+	if !engine.Of(d).Scenarios {
 		return
 	}
 	all, unread := judge.Committed(c.Target.Dir, c.Target.Name)
@@ -38,7 +39,7 @@ func (c *Config) readCommitted(d *wire.Description) {
 		c.Logf("cannot read a scenario: %s", quote.Line(strings.Replace(err.Error(), dir, quote.ShortPath(dir), 1)))
 	}
 	for _, f := range all {
-		if c.isKnownScenario(string(f.Format())) {
+		if c.isKnownScenario(f.Scenario) {
 			continue
 		}
 		switch {
@@ -46,7 +47,7 @@ func (c *Config) readCommitted(d *wire.Description) {
 			c.noteUnjudged(f, "-set would change its settings")
 		case f.Test != "" && f.Test != c.Target.Name:
 			c.noteUnjudged(f, "it is of "+f.Test)
-		case !canJudge(f.Build, c.ownBuild(d)):
+		case !canJudge(f.Build, c.ownBuild()):
 			c.noteUnjudged(f, "it needs other flags or variables")
 		default:
 			c.scenarios = append(c.scenarios, f)
@@ -59,8 +60,8 @@ func (c *Config) noteUnjudged(f *judge.Scenario, why string) {
 }
 
 // ownBuild returns the flags that the campaign writes into its scenarios.
-func (c *Config) ownBuild(d *wire.Description) scenario.Build {
-	own := scenario.Scenario{OfNodes: d.IsNodes()}
+func (c *Config) ownBuild() scenario.Build {
+	var own scenario.Scenario
 	c.Folder.info.Stamp(&own, c.Target.Dir, wire.Outcome{})
 	return own.Build
 }
@@ -118,7 +119,7 @@ func (s *search) judgeScenario(ctx context.Context, f *judge.Scenario) error {
 		s.noteUnjudged(f, "it goes beyond the limits of the harness")
 		return nil
 	}
-	v, err := j.Decide(ctx, f, f.Runs(repro.ReplayRule, s.desc))
+	v, err := j.Decide(ctx, f, f.Runs(engine.ReplayRule, s.desc))
 	if err != nil {
 		return err
 	}
@@ -127,25 +128,23 @@ func (s *search) judgeScenario(ctx context.Context, f *judge.Scenario) error {
 
 // trustsOneRun reports whether one passing run is enough for a scenario. That holds for the mutants of a cluster,
 // whose searches set NoSeeds: runs are slow, and every mutant would repeat them.
-func (s *search) trustsOneRun() bool { return s.NoSeeds && s.desc.IsCluster() }
+func (s *search) trustsOneRun() bool { return s.NoSeeds && engine.Of(s.desc).Costly }
 
 // needsEveryVerdict reports whether a scenario that neither fails nor passes makes the search inconclusive.
 // For a cluster, that depends on the version of the runtime that its go.mod requires.
 func (s *search) needsEveryVerdict() bool {
-	if s.desc.IsNodes() {
-		return true
-	}
-	return s.desc.Has(judge.StrictScenarios) && !s.trustsOneRun()
+	isStrict := !engine.Of(s.desc).Servers || s.desc.Has(judge.StrictScenarios)
+	return isStrict && !s.trustsOneRun()
 }
 
 // recordScenario records the verdict on a scenario, given its first run. It writes pass if the scenario has passed.
-func (s *search) recordScenario(f *judge.Scenario, first wire.Outcome, v *judge.Verdict, pass passFile) error {
+func (s *search) recordScenario(f *judge.Scenario, first wire.Outcome, v *rules.Verdict, pass passFile) error {
 	if v.Failed() {
 		s.failing = &failingScenario{f.Path, v.Outcome}
 		s.Logf("the scenario %s fails, so this search cannot pass", quote.Line(judge.Scenarios.Name(f.Path)))
 		return nil
 	}
-	if v.Result == judge.Known {
+	if v.Result == rules.Known {
 		return nil
 	}
 	if v.Doubt() != "" {
@@ -153,8 +152,7 @@ func (s *search) recordScenario(f *judge.Scenario, first wire.Outcome, v *judge.
 		return nil
 	}
 	// No run has failed. That proves nothing if each run has left a check undecided.
-	allUndecided := v.Workloads != nil && v.Workloads.Undecided >= uint64(v.Tried)
-	if allUndecided && s.needsEveryVerdict() {
+	if v.Undecided() && s.needsEveryVerdict() {
 		s.addStale(f, scenario.Pos{}, "no run of the scenario was decided: "+v.Workloads.Why)
 		return nil
 	}
@@ -162,7 +160,7 @@ func (s *search) recordScenario(f *judge.Scenario, first wire.Outcome, v *judge.
 }
 
 // recordInconclusive records a scenario whose runs neither fail nor show that its bug is fixed.
-func (s *search) recordInconclusive(f *judge.Scenario, first wire.Outcome, v *judge.Verdict) {
+func (s *search) recordInconclusive(f *judge.Scenario, first wire.Outcome, v *rules.Verdict) {
 	switch {
 	case !v.CheckIsGone && s.needsOtherBuild(f, first): // no other build would restore a deleted check
 		s.noteUnjudged(f, "its steps do not act in this build")
@@ -175,18 +173,17 @@ func (s *search) recordInconclusive(f *judge.Scenario, first wire.Outcome, v *ju
 
 // needsOtherBuild reports whether ijongo test would make another build for the scenario, in which it may still apply.
 func (s *search) needsOtherBuild(f *judge.Scenario, first wire.Outcome) bool {
-	return lacksPlace(f, first) || !sameBuild(f.Build, s.ownBuild(s.desc))
+	return lacksPlace(f, first) || !sameBuild(f.Build, s.ownBuild())
 }
 
 // lacksPlace reports whether a cluster has refused the scenario at a step that waits for a place in a function.
 // The campaign's build may not have instrumented that function.
 func lacksPlace(f *judge.Scenario, o wire.Outcome) bool {
-	isRefused := o.Played != nil && o.Played.Refused != nil
-	if f.OfNodes || !isRefused {
+	if o.Played == nil || o.Played.Refused == nil {
 		return false
 	}
 	return slices.ContainsFunc(f.States(), func(s scenario.State) bool {
-		return s.Kind == scenario.Func && s.Pos.Line == repro.PosOf(f.Scenario, o.Played.Refused).Line
+		return s.Kind == scenario.Func && s.Pos.Line == rules.PosOf(f.Scenario, o.Played.Refused).Line
 	})
 }
 

@@ -193,6 +193,7 @@ func (r *failureRecord) load() error {
 	r.Input, r.Original = files[inputFile], files[originalFile]
 	r.Text = strings.TrimSuffix(string(files[textFile]), "\n")
 	r.Scenario = string(files[scenarioFile])
+	r.parsed = r.Parsed()
 	if text := files[recordsFile]; text != nil && r.damaged(recordsFile) == nil {
 		var stored storedRecords
 		if json.Unmarshal(text, &stored) != nil || stored.Format < firstRecordsFormat || stored.Format > recordsFormat {

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
@@ -32,7 +33,7 @@ func (s *search) shortenDifferences(ctx context.Context) error {
 		first += len(i.Bins)
 	}
 	runs := differenceRuns
-	if s.desc.IsCluster() {
+	if engine.Of(s.desc).Costly {
 		runs = differenceClusterRuns
 	}
 	r := NewRunner(s.Target, s.Timeout)
@@ -50,7 +51,7 @@ func (s *search) shortenDifferences(ctx context.Context) error {
 func (s *search) shorten(ctx context.Context, r *Runner, bin uint32, runs int) error {
 	b := s.cover.bins[bin]
 	input, err := os.ReadFile(filepath.Join(s.Folder.firstInputs(), b.First))
-	if err != nil || repro.ScenarioOf(input, s.desc) != nil { // text has no bytes to spare
+	if err != nil || engine.Parse(input, s.desc).Scenario != nil { // text has no bytes to spare
 		return err
 	}
 	var last wire.Outcome

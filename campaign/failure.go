@@ -15,6 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/lab"
@@ -22,6 +23,8 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // The files of a failure's directory.
@@ -96,6 +99,8 @@ type Failure struct {
 	Scenario     string        `json:"-"` // the text of the input, or of its conversion
 	ScenarioFile string        `json:"-"` // where ijongo test finds it, or ""
 
+	parsed *scenario.Scenario // the text Scenario; see Parsed
+
 	former    string // see wire.Outcome.Former
 	shrunk    bool   // by an earlier campaign, to the end
 	committed bool   // testdata has a scenario with its name, which stays as it is
@@ -128,11 +133,11 @@ func (f *Failure) Confirmation() string { return f.Record().Words() }
 func (f *Failure) Record() judge.Record {
 	s := judge.Standing{Rate: lab.Rate{Hits: f.Hits, Runs: f.Runs}, Unconfirmed: f.Unconfirmed}
 	if !f.Fixed.IsZero() {
-		s.Result = judge.Fixed
+		s.Result = rules.Fixed
 	} else if f.Inapplicable {
-		s.Result = judge.Inapplicable
+		s.Result = rules.Inapplicable
 	}
-	return judge.Record{Input: string(f.Input), Key: f.Key, Scenario: f.Scenario, Standing: s}
+	return judge.Record{Input: string(f.Input), Key: f.Key, Scenario: f.Scenario, Parsed: f.Parsed(), Standing: s}
 }
 
 // Flaky reports whether some run of the input did not fail.
@@ -166,9 +171,20 @@ func (f *Failure) Unit() string {
 
 // setInput replaces the input, and all that is derived from it alone.
 func (f *Failure) setInput(input []byte, d *wire.Description) {
-	s := repro.ScenarioOf(input, d)
-	f.Input, f.Size, f.Events, f.Steps = input, repro.Size(input, d), d.Record > 0, s != nil
-	f.setScenario(s)
+	in := engine.Parse(input, d)
+	f.Input = input
+	f.Size = repro.Harness{Description: d}.Size(in)
+	f.Events = d.Record > 0
+	f.Steps = in.Scenario != nil
+	f.setScenario(in.Scenario)
+}
+
+// input returns the input with its scenario, if it is the text of one.
+func (f *Failure) input() repro.Input {
+	if !f.Steps {
+		return repro.Input{Data: f.Input}
+	}
+	return repro.Input{Data: f.Input, Scenario: f.Parsed()}
 }
 
 // Length returns the size and its unit: 8 events, or 1 byte.

@@ -67,7 +67,7 @@ func (s *search) addRepeat(j suspect) {
 		s.setAside(j.left("while too many others waited to be examined"))
 		return
 	}
-	j.size = repro.Size(j.Input, s.triage.desc)
+	j.size, _ = Size(j.Input, s.triage.desc)
 	s.jobs.add(j)
 }
 

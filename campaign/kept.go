@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A keptReason says why a run is in kept/: it is the example of the runs that a campaign has set aside under one
@@ -85,9 +85,8 @@ func (s *search) ignoreInReplay(f *Failure, keys []string) {
 		}
 	}
 	f.Passes = strings.Join(patterns, "|")
-	if scenario := repro.ScenarioOf(f.Input, s.desc); scenario != nil {
-		scenario.Build.Known = f.Passes
-		f.setInput(scenario.Format(), s.desc)
+	if f.Steps {
+		f.editScenario(s.desc, func(c *scenario.Scenario) { c.Build.Known = f.Passes })
 		f.Original = f.Input
 	}
 }

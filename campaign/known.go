@@ -11,11 +11,13 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // A Known is the scenario of a known bug of a cluster. A search goes past the runs that have its
@@ -41,11 +43,11 @@ func (c *Config) studyKnown(ctx context.Context, d *wire.Description) error {
 		if k.studied {
 			continue
 		}
-		if d.IsNodes() {
+		switch kind := engine.Of(d); {
+		case kind.Scenarios && !kind.Causes:
 			return k.Errorf(scenario.Pos{}, "failures of nodes are told apart by their text, and not by a scenario (give -known a regular expression, such as %s)",
 				quote.Shell(regexp.QuoteMeta(cmp.Or(k.Scenario.Expect, "progress"))))
-		}
-		if !d.IsCluster() {
+		case !kind.Causes:
 			return k.Errorf(scenario.Pos{}, "%s is no simulated cluster (give -known a regular expression)", c.Target.Name)
 		}
 		if err := c.study(ctx, r, d, k); err != nil {
@@ -59,16 +61,16 @@ func (c *Config) studyKnown(ctx context.Context, d *wire.Description) error {
 func (c *Config) study(ctx context.Context, r *Runner, d *wire.Description, k *Known) error {
 	s, h := k.Scenario.Clone(), r.harness(d)
 	recorded := &judge.Scenario{Scenario: s}
-	v, err := judge.Judge{Harness: h}.Decide(ctx, recorded, recorded.Runs(repro.ReplayRule, h.Description))
+	v, err := judge.Judge{Harness: h}.Decide(ctx, recorded, recorded.Runs(engine.ReplayRule, h.Description))
 	switch {
 	case err != nil:
 		return err
-	case v.Result == judge.Inapplicable, v.Result == judge.Unrepeated:
+	case v.Result == rules.Inapplicable, v.Result == rules.Unrepeated:
 		return k.Errorf(v.Pos, "%s", v.Doubt())
 	case v.Variant != nil: // it may be another bug, which nobody has accepted
 		c.logf("known %s fails only %s; it hides nothing (if that is the same bug, save it with ijongo minimize -o FILE)", k.Path, v.Variant.How)
 		return nil
-	case !repro.Expected(s, v.Outcome), v.Result != judge.Fails:
+	case !rules.Expected(s, v.Outcome), v.Result != rules.Fails:
 		c.logf("known %s no longer fails as it expects, in %s; it hides nothing", k.Path, plural.Of(v.Tried, "run"))
 		return nil
 	case repro.Fatal(v.Outcome.Fault):
@@ -110,7 +112,7 @@ func (c *Config) study(ctx context.Context, r *Runner, d *wire.Description, k *K
 func (c *Config) studyShrunk(ctx context.Context, r *Runner, h repro.Harness, vague *cause.Cause, l *lab.Lab) (*cause.Cause, error) {
 	limited, stop := (*pace)(nil).limit(ctx, c.Shrink, r)
 	defer stop()
-	smaller, err := repro.Shrink(limited, h, l, vague.Scenario.Format(), repro.Goal{})
+	smaller, err := repro.ShrinkCluster(limited, h, l, vague.Scenario.Clone(), repro.Goal{})
 	if err != nil && !errors.Is(err, context.Canceled) {
 		return nil, err
 	}
@@ -134,16 +136,15 @@ func (c *Config) knownCauses(key string) (all []*cause.Cause) {
 	return all
 }
 
-// isKnownScenario reports whether a text has the steps and settings of a known scenario that still fails. Its
+// isKnownScenario reports whether s, which may be nil, has the steps and settings of a known scenario that still fails. Its
 // cause may be too vague to recognize its own runs by.
-func (c *Config) isKnownScenario(text string) bool {
+func (c *Config) isKnownScenario(s *scenario.Scenario) bool {
 	moves := func(s *scenario.Scenario) string {
 		s = s.Clone()
 		s.Forget()
 		return string((&scenario.Scenario{Set: s.Set, Steps: s.Steps}).Format())
 	}
-	s, err := scenario.Parse([]byte(text))
-	return err == nil && slices.ContainsFunc(c.Known, func(k *Known) bool {
+	return s != nil && slices.ContainsFunc(c.Known, func(k *Known) bool {
 		return k.cause != nil && k.Scenario.Expect == s.Expect && moves(k.Scenario) == moves(s)
 	})
 }
@@ -165,6 +166,6 @@ func (c *Config) IsKnown(ctx context.Context, r *Runner, d *wire.Description, o 
 	if len(causes) == 0 || repro.Fatal(o.Fault) {
 		return false, nil
 	}
-	a, err := cause.Ascribe(ctx, r.harness(d), causes, o.Input, o.Key)
+	a, err := cause.Ascribe(ctx, r.harness(d), causes, engine.Parse(o.Input, d), o.Key)
 	return a.Cause != nil, err
 }

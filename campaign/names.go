@@ -12,10 +12,12 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/textfile"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // One key of a cluster may have several causes, and that of a failure is not known when it is first
@@ -25,12 +27,12 @@ import (
 // keepsEarlier reports whether a failure is named in that way. So is a failure of nodes, because an earlier
 // scenario may be the regression test of another bug, or of other settings.
 func (t *triage) keepsEarlier(f *Failure) bool {
-	return t.hasCause(f) || t.desc.IsNodes()
+	return t.hasCause(f) || t.kind.Scenarios && !t.kind.Causes
 }
 
 // hasCause reports whether a failure is told from others by its cause.
 func (t *triage) hasCause(f *Failure) bool {
-	return t.desc.IsCluster() && f.Shrinks() && !repro.Fatal(f.Fault)
+	return t.kind.Causes && f.Shrinks() && !repro.Fatal(f.Fault)
 }
 
 // namesakes returns the earlier failures with the key of f: those of the directory, of
@@ -64,9 +66,9 @@ func (t *triage) committed(f *Failure) (all []*Failure) {
 	pkgDir, test, _ := judge.Owner(t.Testdata)
 	files, _ := judge.Committed(pkgDir, test) // the campaign has begun by naming the others
 	for _, s := range files {
-		if name := judge.Scenarios.Name(s.Path); ours.MatchString(name) && (name == f.Name || s.Expect == repro.Expectation(s.Scenario, f.Key)) {
+		if name := judge.Scenarios.Name(s.Path); ours.MatchString(name) && (name == f.Name || s.Expect == engine.Expectation(s.Scenario, f.Key)) {
 			text := t.committedText(name)
-			all = append(all, &Failure{Name: name, Key: f.Key, Input: text, Scenario: string(text)})
+			all = append(all, &Failure{Name: name, Key: f.Key, Input: text, Scenario: string(text), parsed: s.Scenario})
 		}
 	}
 	return all
@@ -147,7 +149,7 @@ func (t *triage) withinSettings(ctx context.Context, r *Runner, input []byte, ea
 	}
 	changed := repro.ChangedSettings(o.Played)
 	return slices.DeleteFunc(earlier, func(old *Failure) bool {
-		s := repro.ScenarioOf([]byte(old.Scenario), t.desc)
+		s := old.Parsed()
 		return s != nil && slices.ContainsFunc(set, func(fixed string) bool {
 			name, value, _ := strings.Cut(fixed, "=")
 			was, named := s.Set.Lookup(name)
@@ -169,10 +171,11 @@ func jobsFor(stored []*Failure, input []byte) (jobs []suspect) {
 // nor other seeds have a failure that counts and is not known.
 func (t *triage) revive(ctx context.Context, r *Runner, old *Failure, counts func(wire.Outcome) bool) (*Failure, error) {
 	o, err := r.Run(ctx, old.Input, false)
-	if s, bad := scenario.Parse([]byte(old.Scenario)); err == nil && !counts(o) && bad == nil {
+	if s := old.Parsed(); err == nil && !counts(o) && s != nil {
+		s = s.Clone()
 		s.Expect = old.Key
-		var v *judge.Verdict
-		if v, err = (judge.Judge{Harness: r.harness(t.desc)}).Decide(ctx, &judge.Scenario{Scenario: s}, repro.Others(t.desc)); err == nil {
+		var v *rules.Verdict
+		if v, err = (judge.Judge{Harness: r.harness(t.desc)}).Decide(ctx, &judge.Scenario{Scenario: s}, t.kind.Others); err == nil {
 			o = v.Outcome
 		}
 	}
@@ -190,7 +193,7 @@ func (t *triage) revive(ctx context.Context, r *Runner, old *Failure, counts fun
 	if old.Original != nil {
 		f.Original = old.Original
 	}
-	f.shrunk = old.Steps && (old.Cause != nil || t.desc.IsNodes()) && !old.Unfinished && bytes.Equal(o.Input, old.Input)
+	f.shrunk = old.Steps && (old.Cause != nil || !t.kind.Causes) && !old.Unfinished && bytes.Equal(o.Input, old.Input)
 	// A scenario in testdata is the user's, unless it is still that of the directory.
 	committed := t.committedText(old.Name)
 	f.committed = committed != nil && (old.Dir == "" || string(committed) != old.Scenario)

@@ -9,10 +9,12 @@ import (
 	"sort"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // prepareNear gives the workers copies of the scenarios that they are to edit: that of Near, or else the
@@ -27,7 +29,7 @@ func (c *Config) prepareNear(ctx context.Context, d *wire.Description) error {
 		}
 		files = append(files, c.Near)
 		c.Logf("searching near %s; %s lists the edits as they are tried", quote.ShortPath(c.Near.Path), quote.ShortPath(filepath.Join(dir, wire.NearLog)))
-	case c.AFL == nil && !c.NoSeeds && d.IsCluster():
+	case c.AFL == nil && !c.NoSeeds && engine.Of(d).Edits:
 		files = c.scenarios
 	}
 	if err := os.RemoveAll(dir); err != nil || len(files) == 0 {
@@ -46,13 +48,12 @@ func (c *Config) prepareNear(ctx context.Context, d *wire.Description) error {
 // pace, Near gets the times at which its steps act now.
 func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 	f, s := c.Near, c.Near.Scenario
-	if d.IsNodes() {
+	switch kind := engine.Of(d); {
+	case kind.Scenarios && !kind.Edits:
 		return f.Errorf(scenario.Pos{}, "-near is for clusters, and %s is a harness of nodes (ijongo replay -seeds N tries the scenario with other seeds)", c.Target.Name)
-	}
-	if !d.IsCluster() {
+	case !kind.Edits:
 		return f.Errorf(scenario.Pos{}, "%s is no simulated cluster (name a harness that calls cluster.Fuzz)", c.Target.Name)
-	}
-	if c.isKnownScenario(string(s.Format())) {
+	case c.isKnownScenario(s):
 		return f.Errorf(scenario.Pos{}, "the scenario is of a known bug and still fails, and so would most of its edits (name one that passes)")
 	}
 	r := NewRunner(c.Target, 2*c.Timeout)
@@ -64,7 +65,7 @@ func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 	case err != nil, p == nil: // a run that ends its process is a failure, which a worker reports
 		return err
 	case p.Refused != nil:
-		return f.Errorf(repro.PosOf(s, p.Refused), "the scenario does not fit the harness: %s", p.Refused.Text)
+		return f.Errorf(rules.PosOf(s, p.Refused), "the scenario does not fit the harness: %s", p.Refused.Text)
 	case len(p.Manual) > 0:
 		step := s.Steps[p.Manual[0]]
 		return f.Errorf(step.Pos, "%q is an Operation, so the checks need not hold once an edit changes what comes before it "+
@@ -72,7 +73,7 @@ func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 	case p.BeyondLimits:
 		return blameLimits(ctx, r, f, s)
 	case p.Missed != nil && o.Fault == wire.OK:
-		c.Logf("%v", f.Errorf(repro.PosOf(s, p.Missed), "%s; the edits up to this step come first", p.Missed.Text))
+		c.Logf("%v", f.Errorf(rules.PosOf(s, p.Missed), "%s; the edits up to this step come first", p.Missed.Text))
 	}
 	for _, idle := range o.Played.Idle {
 		if !s.Watch {

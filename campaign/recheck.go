@@ -9,9 +9,10 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/judge"
-	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // A search must not pass by missing what is already known to fail. So it also runs the failures of earlier
@@ -44,7 +45,7 @@ func (s *search) needsRecheck(f *Failure, mayPass bool) bool {
 		return false
 	}
 	// A failure that is now known, or not sought, would pass without being fixed.
-	if !s.triage.counts(f)(f.Text) || s.isKnownScenario(f.Scenario) {
+	if !s.triage.counts(f)(f.Text) || s.isKnownScenario(f.Parsed()) {
 		return false
 	}
 	if mayPass {
@@ -73,8 +74,8 @@ func (s *search) judge() judge.Judge {
 }
 
 // noteDoubt says why the verdict on a stored failure is neither a failure nor a pass.
-func (s *search) noteDoubt(name string, v *judge.Verdict) {
-	s.unrepeated = s.unrepeated || v.Result == judge.Unrepeated
+func (s *search) noteDoubt(name string, v *rules.Verdict) {
+	s.unrepeated = s.unrepeated || v.Result == rules.Unrepeated
 	s.Logf("cannot tell whether %s is fixed: %s", quote.Line(name), quote.Line(v.Doubt()))
 }
 
@@ -82,28 +83,28 @@ func (s *search) noteDoubt(name string, v *judge.Verdict) {
 // reports it again.
 func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) error {
 	stored := f.Record()
-	wasFixed := stored.Result == judge.Fixed
+	wasFixed := stored.Result == rules.Fixed
 	runs := 0 // the judge always makes one run, which is enough to notice that a fix has been reverted
 	if !wasFixed {
-		runs = stored.Runs(repro.ReplayRule, s.desc)
+		runs = stored.Runs(engine.ReplayRule, s.desc)
 	}
 	s.triage.runner.Fresh()
 	v, err := s.judge().Decide(ctx, stored, runs)
 	if err != nil {
 		return err
 	}
-	isNewlyFixed := v.Result == judge.Fixed && !wasFixed && !v.Outcome.Skipped
+	isNewlyFixed := v.Result == rules.Fixed && !wasFixed && !v.Outcome.Skipped
 	switch {
 	case v.Doubt() != "":
 		s.noteDoubt(f.Name, v)
 		return f.settle(v.Result)
 	case isNewlyFixed:
 		s.Logf("%s is fixed, unless its check was changed or removed: it passes now", f.Name)
-		return f.settle(judge.Fixed)
+		return f.settle(rules.Fixed)
 	case v.Failed() && report:
 		return s.reportEarlier(f, v.Outcome)
 	case v.Failed():
-		return f.settle(judge.Fails)
+		return f.settle(rules.Fails)
 	}
 	return nil
 }
@@ -115,7 +116,7 @@ func (s *search) reportEarlier(f *Failure, run wire.Outcome) error {
 		s.setAside(aside(wire.Unexamined, "with the input of the earlier failure "+f.Name, run))
 		return nil
 	}
-	err := f.settle(judge.Fails)
+	err := f.settle(rules.Fails)
 	s.reportAgain(f)
 	return err
 }
@@ -130,8 +131,8 @@ func (s *search) reportScenario(ctx context.Context, name, file string, o wire.O
 	f.Name = nameOf(f.Key+"\x00"+name, f.Key)
 	f.ScenarioFile = file
 	f.committed = true
-	if s.desc.IsNodes() && f.Shrinks() { // their report is a diagram
-		traced, err := s.judge().Trace(ctx, f.Input)
+	if !s.triage.kind.Servers && f.Shrinks() { // the report of a library is a diagram
+		traced, err := s.triage.runner.failure(f.input(), s.desc).Trace(ctx)
 		if err != nil {
 			return err
 		}
@@ -161,13 +162,13 @@ func unlessCanceled(err error) error {
 }
 
 // settle saves the result of a stored failure, if that has changed. Its other files stay as they are.
-func (f *Failure) settle(result judge.Result) error {
+func (f *Failure) settle(result rules.Result) error {
 	if result == f.Record().Result {
 		return nil
 	}
-	f.Inapplicable = result == judge.Inapplicable || result == judge.Ineffective
+	f.Inapplicable = result == rules.Inapplicable || result == rules.Ineffective
 	f.Fixed = time.Time{}
-	if result == judge.Fixed {
+	if result == rules.Fixed {
 		f.Fixed = time.Now().UTC().Truncate(time.Second)
 	}
 	r, _, err := readRecord(f.Dir)

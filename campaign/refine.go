@@ -17,6 +17,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // shrinkGrace is how long shrinking goes on after [Config.Time]. It is enough for most
@@ -96,10 +97,10 @@ func (r *refiner) limit(ctx context.Context, d time.Duration) (context.Context, 
 	return r.runner.target.pace.limit(ctx, d, r.runner)
 }
 
-// optional returns the context for repeating a shrunk failure, in the copy or in a plain build. For nodes that work
+// optional returns the context for repeating a shrunk failure, in the copy or in a plain build. For a scenario that work
 // stops with the shrinking, because an unfinished scenario may be long and ijongo test judges it anyway.
 func (r *refiner) optional(ctx, limited context.Context) context.Context {
-	if r.desc.IsNodes() {
+	if r.kind.Scenarios {
 		return limited
 	}
 	return ctx
@@ -177,8 +178,8 @@ func (r *refiner) refine(ctx, limited context.Context, w refinement) (c *cause.C
 		skip bool
 	}{
 		{shrinking, r.shrink, asFound || f.shrunk},
-		{ctx, r.dropUntaken, !r.desc.IsCluster()},
-		{r.optional(ctx, limited), func(ctx context.Context, _ refinement) error { return r.rateShrunk(ctx, f, &found) }, r.desc.IsCluster()},
+		{ctx, r.dropUntaken, !r.kind.Servers},
+		{r.optional(ctx, limited), func(ctx context.Context, _ refinement) error { return r.rateShrunk(ctx, f, &found) }, r.kind.Costly},
 		{ctx, func(ctx context.Context, _ refinement) error { return r.verify(ctx, f, &found) }, false},
 		{bounded, r.measure, asFound},
 		{bounded, r.rateUnfinished, asFound},
@@ -218,12 +219,12 @@ func (r *refiner) shrinkTime(f *Failure) time.Duration {
 
 // diagnose makes the experiments on the scenario of a failure.
 func (r *refiner) diagnose(ctx context.Context, f refinement) (err error) {
-	s := repro.ScenarioOf([]byte(f.Scenario), r.desc)
+	s := f.Parsed()
 	if s == nil {
 		return nil
 	}
 	f.lab.SetBudget(ctx)
-	f.Diagnosis, err = experiment.Diagnose(f.lab, s, experiment.CausesOnly)
+	f.Diagnosis, err = experiment.Diagnose(f.lab, s.Clone(), experiment.CausesOnly)
 	return err
 }
 
@@ -244,7 +245,7 @@ const savePeriod = time.Second
 
 // shrink shrinks the input of a failure. Each better result is recorded as unfinished.
 func (r *refiner) shrink(ctx context.Context, f refinement) error {
-	if !f.Shrinks() || r.desc.IsCluster() && !f.Steps {
+	if !f.Shrinks() || r.kind.Costly && !f.Steps {
 		return nil
 	}
 	set := func(f *Failure, s repro.Shrunk) {
@@ -253,7 +254,7 @@ func (r *refiner) shrink(ctx context.Context, f refinement) error {
 	}
 	var unsaved, unchecked error
 	saved := time.Now()
-	smaller, err := repro.Shrink(ctx, r.harness(), f.lab, f.Input, repro.Goal{
+	smaller, err := r.runner.failure(f.input(), r.desc).Shrink(ctx, f.lab, repro.Goal{
 		Fault: f.Fault, Flaky: f.Flaky(), Fixed: f.Set,
 		Admits: func(s *scenario.Scenario) bool {
 			own, err := f.keepsItsWay(s)
@@ -262,7 +263,7 @@ func (r *refiner) shrink(ctx context.Context, f refinement) error {
 		},
 		Status: r.setStatus,
 		Better: func(s repro.Shrunk) {
-			if unsaved == nil && (r.desc.IsCluster() || time.Since(saved) >= savePeriod) {
+			if unsaved == nil && (r.kind.Costly || time.Since(saved) >= savePeriod) {
 				better := f.clone()
 				set(better, s)
 				better.Unfinished, saved = true, time.Now()
@@ -276,8 +277,8 @@ func (r *refiner) shrink(ctx context.Context, f refinement) error {
 
 // dropUntaken takes the triggers that have not come out of a scenario that is not shrunk, if it fails without them.
 func (r *refiner) dropUntaken(ctx context.Context, f refinement) error {
-	s := repro.ScenarioOf(f.Input, r.desc)
-	if s == nil || !f.Shrinks() || !repro.Drawn(s) || len(s.States()) == 0 {
+	s := f.input().Scenario
+	if s == nil || !f.Shrinks() || !rules.Drawn(s) || len(s.States()) == 0 {
 		return nil
 	}
 	o, err := r.runner.Run(ctx, f.Input, false)
@@ -346,7 +347,7 @@ func (r *refiner) trace(ctx context.Context, f *Failure) (fails bool, err error)
 		return false, nil
 	}
 	for range f.tries() {
-		o, err := r.harness().Trace(ctx, f.Input)
+		o, err := r.runner.failure(f.input(), r.desc).Trace(ctx)
 		if err != nil {
 			return false, err
 		}
@@ -367,21 +368,23 @@ func (r *refiner) measure(ctx context.Context, f refinement) error {
 	if !f.Shrinks() || f.Steps {
 		return nil
 	}
-	rate, err := r.harness().MutantRate(ctx, f.Input, f.Key, f.Fault)
+	rate, err := r.harness().MutantRate(ctx, f.Input, f.Key, f.Fault, r.kind.Others)
 	f.Near = Neighborhood(rate)
 	return err
 }
 
 // rateUnfinished gives a scenario the rate that shrinking had no time to measure.
 func (r *refiner) rateUnfinished(ctx context.Context, f refinement) error {
-	s := repro.ScenarioOf([]byte(f.Scenario), r.desc)
+	s := f.Parsed()
 	if s == nil || s.Seeds > 0 || !f.Unfinished {
 		return nil
 	}
 	f.lab.SetBudget(ctx)
 	rate := f.lab.SeedRate(s, repro.RateSeeds)
-	s.Fails, s.Seeds = rate.Hits, rate.Runs
-	f.setInput(s.Format(), r.desc)
+	f.editScenario(r.desc, func(s *scenario.Scenario) {
+		s.Fails = rate.Hits
+		s.Seeds = rate.Runs
+	})
 	return f.lab.Err()
 }
 

@@ -5,19 +5,25 @@ import (
 	"iter"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 func (r *Runner) harness(d *wire.Description) repro.Harness {
 	return repro.Harness{Runner: r, Description: d, Executable: r.target.Binary}
 }
 
+func (r *Runner) failure(in repro.Input, d *wire.Description) engine.Failure {
+	return engine.FailureOf(r.harness(d), in)
+}
+
 // Replay runs input for its outcome and its timeline. If the process dies, the timeline is that of
 // the longest prefix of the schedule that the target survives.
 func Replay(ctx context.Context, r *Runner, input []byte, d *wire.Description) (wire.Outcome, error) {
-	return r.harness(d).Trace(ctx, input)
+	return r.failure(engine.Parse(input, d), d).Trace(ctx)
 }
 
 // Minimize looks for a smaller input that fails as f does ([Failure.Same]), and with a text that
@@ -29,7 +35,7 @@ func Minimize(ctx context.Context, r *Runner, f *Failure, d *wire.Description, c
 	if !f.Shrinks() {
 		return f.Input, nil
 	}
-	smaller, err := repro.Shrink(ctx, r.harness(d), lab.New(ctx, r, f.counting(counts)), f.Input, repro.Goal{Fault: f.Fault, Flaky: f.Flaky(), Progress: shrunk})
+	smaller, err := r.failure(engine.Parse(f.Input, d), d).Shrink(ctx, lab.New(ctx, r, f.counting(counts)), repro.Goal{Fault: f.Fault, Flaky: f.Flaky(), Progress: shrunk})
 	f.reword(smaller.Text)
 	return smaller.Input, err
 }
@@ -45,17 +51,17 @@ func (f *Failure) counting(counts func(text string) bool) func(wire.Outcome) boo
 // so its failure may be missed once in twenty times.
 func (f *Failure) tries() int {
 	if f.Steps {
-		return lab.Enough(float64(f.Hits)/float64(f.Runs), 0.05)
+		return rules.Enough(float64(f.Hits)/float64(f.Runs), 0.05)
 	}
 	return lab.Rate{Hits: f.Hits, Runs: f.Runs}.Tries()
 }
 
 // Others is how many other inputs are worth their time to judge one.
-func Others(d *wire.Description) int { return repro.Others(d) }
+func Others(d *wire.Description) int { return engine.Of(d).Others }
 
 // Around runs n inputs that are like one. Those of a scenario differ in their seeds.
 func Around(ctx context.Context, r *Runner, input []byte, d *wire.Description, n int) iter.Seq2[wire.Outcome, error] {
-	return r.harness(d).Similar(ctx, input, n)
+	return r.harness(d).Similar(ctx, engine.Parse(input, d), n)
 }
 
 // Random runs n random inputs, of the lengths that a search tries.
@@ -68,13 +74,13 @@ func Random(ctx context.Context, r *Runner, d *wire.Description, n int) iter.Seq
 // that before the first event. An event between two with about the same number has that of
 // the earlier one.
 func Chances(ctx context.Context, r *Runner, input []byte, d *wire.Description, key string, runs int) ([]int, error) {
-	return r.harness(d).Chances(ctx, input, key, runs)
+	return r.failure(engine.Parse(input, d), d).Chances(ctx, key, runs)
 }
 
 // Spare counts the events of a failing schedule without which it fails all the same, each of
 // them left out alone.
 func Spare(ctx context.Context, r *Runner, input []byte, d *wire.Description, key string) (spare int, err error) {
-	spare, _, err = r.harness(d).Spare(ctx, input, key)
+	spare, _, err = r.harness(d).Spare(ctx, engine.Parse(input, d), key)
 	return spare, err
 }
 
@@ -85,7 +91,7 @@ type Neighborhood struct{ Hits, Runs int }
 func (n Neighborhood) Least() float64 { return lab.Rate(n).Least() }
 
 // Enough is how many inputs have to pass to miss a failure that is still there once in 1,000 times.
-func (n Neighborhood) Enough() int { return lab.Enough(n.Least(), repro.ConfirmRule.Miss) }
+func (n Neighborhood) Enough() int { return rules.Enough(n.Least(), engine.ConfirmRule.Miss) }
 
 // Repeated is what came of running one input several times.
 type Repeated struct {

@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -71,7 +70,7 @@ func (s *search) resumeExcused(ctx context.Context, f *Failure) error {
 	switch {
 	case tolerated == 0: // the harness has not set a limit
 		s.examineOrSetAside(aside(wire.Excused, "after a long outage, as in an earlier search (set Cluster.LongestOutage to the longest that the harness tolerates)", o))
-	case outageLength(repro.ScenarioOf(f.Input, s.desc)) <= tolerated:
+	case outageLength(f.Parsed()) <= tolerated:
 		s.addSuspect(suspect{Outcome: o}, compareByCause)
 	}
 	return nil

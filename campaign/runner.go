@@ -9,10 +9,10 @@ import (
 	"sync"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A Runner runs single inputs in a process of the target that does nothing else. If a
@@ -210,21 +210,12 @@ var testLine = regexp.MustCompile(`(?m)^\s*--- FAIL: \S+ \([0-9.]+s\)\n`)
 func settled(o wire.Outcome) wire.Outcome {
 	o.Text = testLine.ReplaceAllString(o.Text, "")
 	hasStack := o.Fault == wire.Panic || o.Fault == wire.Violated && routine.MatchString(o.Text)
-	if hasStack && ofCluster(o) {
+	if hasStack && engine.OfRun(o).Servers {
 		o.Text = steady(o.Text)
 	} else if hasStack {
 		o.Text = tidy(o.Text)
 	}
 	return o
-}
-
-// ofCluster reports whether an outcome is that of a simulated cluster.
-func ofCluster(o wire.Outcome) bool {
-	if o.Played == nil {
-		return false
-	}
-	s, err := scenario.Parse([]byte(o.Played.Scenario)) // nodes always report their scenario
-	return err != nil || !s.OfNodes
 }
 
 // death returns the outcome of a run that ended the process.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -41,7 +42,7 @@ func (r *Runner) Census(ctx context.Context, input []byte) (wire.Outcome, error)
 // Scenario returns the scenario of a byte input of the target that i describes, whose
 // package is in pkgDir, and the outcome of its run.
 func (i *Info) Scenario(ctx context.Context, r *Runner, pkgDir string, input []byte) (*scenario.Scenario, wire.Outcome, error) {
-	s, o, err := repro.Convert(ctx, r, input)
+	s, o, err := engine.Convert(ctx, r, input)
 	if err != nil {
 		return nil, o, err
 	}
@@ -57,7 +58,7 @@ func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	s.Build = scenario.Build{Aims: i.Aims, Known: i.Passes, Env: i.Env, Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: b.With, Race: b.Race}
 	i.stampChange(s, pkgDir)
 	if o.Fault != wire.OK {
-		repro.Expect(s, o)
+		engine.Expect(s, o)
 	}
 	if o.Fault == wire.Hang {
 		s.Limit = i.Timeout
@@ -68,11 +69,11 @@ func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	repro.Complete(s, o.Played)
 	s.Go = o.Played.Go
 	s.Tool = Version()
-	if !s.OfNodes { // their number is a setting
+	if engine.OfScenario(s).Servers { // the number of nodes is a setting
 		s.Machines = o.Played.Machines
 	}
 	if o.Fault != wire.OK {
-		repro.Record(s, o.Played)
+		engine.Record(s, o.Played)
 		s.Run, s.Digest = o.Played.Hash, repro.Digest(s, o.Played)
 	}
 }
@@ -140,8 +141,28 @@ func absolute(dir, path string) string {
 	return filepath.Join(dir, filepath.FromSlash(path))
 }
 
+// Parsed returns the scenario of the failure, or nil if it has none that can be read. All callers share the result,
+// so change only a clone.
+func (f *Failure) Parsed() *scenario.Scenario {
+	if f.parsed != nil || f.Scenario == "" {
+		return f.parsed
+	}
+	s, _ := scenario.Parse([]byte(f.Scenario)) // another package has set the text
+	return s
+}
+
+// editScenario replaces the input by a changed copy of the scenario, if there is one.
+func (f *Failure) editScenario(d *wire.Description, change func(*scenario.Scenario)) {
+	if s := f.Parsed(); s != nil {
+		s = s.Clone()
+		change(s)
+		f.setInput(s.Format(), d)
+	}
+}
+
 // setScenario sets the scenario of the failure, which may be nil, and its chain.
 func (f *Failure) setScenario(s *scenario.Scenario) {
+	f.parsed = s
 	if f.Scenario, f.Chain = "", nil; s == nil {
 		return
 	}

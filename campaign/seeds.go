@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"os"
 
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -22,7 +22,7 @@ const (
 // starts from an empty schedule.
 func Seeds(d *wire.Description, seed uint64) (inputs [][]byte) {
 	for _, s := range d.Seeds {
-		if len(s) > 0 && repro.ScenarioOf(s, d) == nil {
+		if len(s) > 0 && engine.Parse(s, d).Scenario == nil {
 			inputs = append(inputs, s)
 		}
 	}
@@ -78,7 +78,7 @@ func (s *search) seedInstances(ctx context.Context) (good int, err error) {
 	}
 	r := NewRunner(s.Target, 2*s.Timeout)
 	defer r.Fresh()
-	if s.desc.IsNodes() {
+	if engine.Of(s.desc).Strikes {
 		if undecided, err := s.decidesNothing(ctx, r); undecided || err != nil {
 			return 0, err
 		}

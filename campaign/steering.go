@@ -8,16 +8,17 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // checkSteering returns an error if the target has no such search as the experiments ask for.
 func (c *Config) checkSteering(d *wire.Description) error {
 	isVariant := !slices.Contains([]wire.SteerMode{"", wire.SteerOn, wire.SteerOff}, c.Steer)
-	switch {
-	case !d.IsNodes() && c.Steer == wire.SteerMoments:
+	switch strikes := engine.Of(d).Strikes; {
+	case !strikes && c.Steer == wire.SteerMoments:
 		return fmt.Errorf("-x steer=moments is for a harness of nodes, and %s is none (-x feedback=none makes any search random)", c.Target.Name)
-	case !d.IsNodes():
+	case !strikes:
 		return nil
 	case c.Steer == wire.SteerFaults:
 		return fmt.Errorf("-x steer=faults is for clusters, and %s is a harness of nodes (write on, off, blind, moments or check)", c.Target.Name)
@@ -36,7 +37,7 @@ func (c *Config) checkSteering(d *wire.Description) error {
 
 // drawsSteps reports whether the target has a search of its own, which draws scenarios instead of bytes.
 func (c *Config) drawsSteps(d *wire.Description) bool {
-	return c.AFL == nil && (d.Random > 0 || d.IsNodes() && !c.AsBytes)
+	return c.AFL == nil && (d.Random > 0 || engine.Of(d).Strikes && !c.AsBytes)
 }
 
 // chooseSteering decides how a target is searched. No channel of the engine guides a search that draws steps.
@@ -45,7 +46,7 @@ func (c *Config) chooseSteering(d *wire.Description) {
 		if c.Without != "" {
 			c.Logf("-x without has no effect: it names parts of the search of a cluster or of nodes, and this harness has neither")
 		}
-		if d.IsNodes() && c.AFL == nil && len(c.Feedback) == 0 {
+		if engine.Of(d).Strikes && c.AFL == nil && len(c.Feedback) == 0 {
 			c.Feedback = []string{wire.NoFeedback}
 		}
 		c.Steer = wire.SteerOff
@@ -63,7 +64,7 @@ func (p Progress) injected() string {
 		return ""
 	}
 	verb := "injected"
-	if p.Steering.OfNodes() {
+	if engine.OfSearch(p.Steering).Strikes {
 		verb = "struck"
 	}
 	return fmt.Sprintf(", %s: %d/%d states", verb, p.Steering.Struck, p.Steering.States)
@@ -75,7 +76,7 @@ func (w *Why) creditSteering(s *wire.Steering) {
 	if s == nil {
 		return
 	}
-	if w.Nodes = s.OfNodes(); w.Nodes {
+	if w.Nodes = engine.OfSearch(s).Strikes; w.Nodes {
 		w.dropNamesakes()
 	}
 	for i := range w.Yields {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/table"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -38,6 +39,7 @@ var assertions = []ijon.Verb{ijon.VerbAlways, ijon.VerbAgree, ijon.VerbEventuall
 // testedOf sums up a profile of the target, except for its goals.
 func testedOf(p *cover.Profile, d *wire.Description, dependencies []string, source func(file string) ([]byte, error)) *Tested {
 	t := new(Tested)
+	isLibrary := !engine.Of(d).Servers
 	servers := map[string]bool{}
 	for _, path := range d.Servers {
 		servers[path] = true
@@ -62,12 +64,12 @@ func testedOf(p *cover.Profile, d *wire.Description, dependencies []string, sour
 	slices.SortStableFunc(t.Largest, func(a, b cover.Function) int { return cmp.Compare(b.Edges, a.Edges) })
 	switch {
 	case source == nil:
-	case d.IsCluster():
-		t.Next = worthCalling(t.Largest, dependencies, source)
-	default:
+	case isLibrary:
 		t.Next = worthRunning(t.Largest, source)
+	default:
+		t.Next = worthCalling(t.Largest, dependencies, source)
 	}
-	if !d.IsCluster() {
+	if isLibrary {
 		t.Readings = p.Readings
 		t.Items = itemReports(p)
 	}
@@ -75,7 +77,7 @@ func testedOf(p *cover.Profile, d *wire.Description, dependencies []string, sour
 	for _, i := range p.Items {
 		t.Annotated = t.Annotated || !i.Property() && !i.Observe && !i.Rare
 		if !slices.Contains(assertions, ijon.Verb(i.Kind)) {
-			if !d.IsCluster() && forbids(i.Bins) {
+			if isLibrary && forbids(i.Bins) {
 				t.Assertions++
 			}
 			continue

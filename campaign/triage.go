@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
@@ -31,6 +32,7 @@ const (
 type triage struct {
 	Config
 	desc        *wire.Description
+	kind        engine.Kind
 	apart       bool                  // failures of one key are told apart by their causes
 	known       map[string][]*Failure // confirmed by earlier campaigns, by key
 	unconfirmed []*Failure            // left by earlier campaigns
@@ -52,10 +54,10 @@ func newTriage(c Config, d *wire.Description) (*triage, error) {
 		return nil, err
 	}
 	t := &triage{
-		Config: c, class: class, desc: d, runner: NewRunner(c.Target, 2*c.Timeout),
+		Config: c, class: class, desc: d, kind: engine.Of(d), runner: NewRunner(c.Target, 2*c.Timeout),
 		known: make(map[string][]*Failure), found: make(map[string]bool), in: make(chan suspect), out: make(chan suspect), ended: make(chan struct{}),
 	}
-	t.apart = d.IsCluster() && (c.KeepGoing && !c.Unminimized || c.pastKnown())
+	t.apart = t.kind.Causes && (c.KeepGoing && !c.Unminimized || c.pastKnown())
 	for _, f := range failures {
 		if !f.Unconfirmed {
 			t.known[f.Key] = append(t.known[f.Key], f)
@@ -88,7 +90,7 @@ func (t *triage) work(ctx context.Context) {
 			s.failure, s.others, s.err = t.record(ctx, s, s.failure)
 		}
 		t.runner.Fresh()
-		if t.desc.IsCluster() && !s.pending {
+		if t.kind.Costly && !s.pending {
 			t.Target.meter.confirmed(s.Outcome, t.Target.meter.spentOn(wire.TaskConfirm)-before)
 		}
 		t.out <- s
@@ -146,7 +148,7 @@ func (t *triage) confirm(ctx context.Context, s *suspect) error {
 // useScenario replaces the byte input of a cluster or of nodes by its scenario, which makes the same run. The later
 // stages know only scenarios. That of a hang lacks what a run reports at its end, and is read again.
 func (t *triage) useScenario(ctx context.Context, r *Runner, f *Failure, o wire.Outcome) error {
-	if f.Steps && f.Fault != wire.Hang || !repro.HasScenarios(t.desc) {
+	if f.Steps && f.Fault != wire.Hang || !t.kind.Scenarios {
 		return nil
 	}
 	s, read, err := repro.Read(ctx, r, f.Input)
@@ -157,7 +159,7 @@ func (t *triage) useScenario(ctx context.Context, r *Runner, f *Failure, o wire.
 	t.Folder.info.Stamp(s, t.Target.Dir, o)
 	f.setInput(s.Format(), t.desc)
 	f.Found = f.Size
-	if t.desc.IsNodes() {
+	if t.kind.Converts {
 		f.Original = f.Input
 	}
 	return nil
@@ -214,7 +216,7 @@ func (c *confirmation) tooDear(usualRun time.Duration) bool {
 func (t *triage) repeat(ctx context.Context, r *Runner, s suspect) (confirmation, error) {
 	c, meter, task := confirmation{Outcome: s.Outcome}, t.Target.meter, taskOf(ctx)
 	before := meter.spentWith(r.p, task)
-	input, err := r.harness(t.desc).Lasting(ctx, s.Input) // what is saved has to fail
+	input, err := engine.Lasting(ctx, r.harness(t.desc), s.Input) // what is saved has to fail
 	if err != nil {
 		return c, err
 	}
@@ -223,12 +225,12 @@ func (t *triage) repeat(ctx context.Context, r *Runner, s suspect) (confirmation
 			return c, err
 		}
 		c.Runs++
-		if t.desc.IsCluster() {
+		if t.kind.Costly {
 			c.cpu = meter.spentWith(r.p, task) - before
 		}
 		if o.Fault != wire.OK && (o.Key == c.Key || c.Runs == 1) {
 			c.Hits++
-			if t.desc.IsCluster() && o.Played != nil && c.Played != nil && c.Runs > 1 && o.Played.Hash == c.Played.Hash {
+			if t.kind.Costly && o.Played != nil && c.Played != nil && c.Runs > 1 && o.Played.Hash == c.Played.Hash {
 				c.exact++
 			}
 			c.Outcome = o
@@ -353,7 +355,7 @@ func killed(o wire.Outcome) bool {
 
 // newFailure returns the failure of one run. It changes nothing in t.
 func (t *triage) newFailure(o wire.Outcome, input []byte) *Failure {
-	if t.desc.IsNodes() && !scenario.Is(input) && o.Played != nil && o.Played.Scenario != "" {
+	if t.kind.Converts && !scenario.Is(input) && o.Played != nil && o.Played.Scenario != "" {
 		input = []byte(o.Played.Scenario)
 	}
 	f := &Failure{
@@ -361,7 +363,7 @@ func (t *triage) newFailure(o wire.Outcome, input []byte) *Failure {
 		Setting: t.Folder.info.Setting, Build: t.Folder.info.buildFlags(t.Target.Dir), InCopy: o.Oracle != "" && annotated(o.Oracle, t.desc),
 		Facts: o.Facts, former: o.Former, DefaultFaults: o.Played != nil && o.Played.DefaultFaults,
 	}
-	if s := repro.ScenarioOf(input, t.desc); s != nil {
+	if s := engine.Parse(input, t.desc).Scenario; s != nil {
 		t.Folder.info.Stamp(s, t.Target.Dir, o)
 		f.Edit, input = wire.EditOf(input), s.Format()
 	}
@@ -384,9 +386,8 @@ func (t *triage) release(fault wire.Fault, input []byte) error {
 }
 
 func (t *triage) write(f *Failure) error {
-	if s := repro.ScenarioOf(f.Input, t.desc); s != nil && s.OfNodes {
-		s.NeedsCopy = t.note(f).NeedsCopy
-		f.setInput(s.Format(), t.desc)
+	if f.Steps && !t.kind.Servers { // plain go test runs it too
+		f.editScenario(t.desc, func(s *scenario.Scenario) { s.NeedsCopy = t.note(f).NeedsCopy })
 	}
 	if err := f.save(t.Folder.failures(), t.desc); err != nil {
 		return t.rescue(f, err)

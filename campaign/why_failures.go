@@ -53,7 +53,7 @@ func (s *search) needOf(ctx context.Context, f *Failure) (n Need, err error) {
 	if f.Oracle != "" {
 		n.Check = f.Oracle
 	}
-	steps := repro.ScenarioOf(f.Input, s.desc)
+	steps := f.input().Scenario
 	if steps != nil {
 		for _, state := range steps.States() {
 			n.States = append(n.States, state.Name)
@@ -64,7 +64,7 @@ func (s *search) needOf(ctx context.Context, f *Failure) (n Need, err error) {
 		n.Untested = "it is not shrunk"
 		return n, nil
 	}
-	if len(n.States) == 0 || !s.desc.IsNodes() { // the test would take a cluster many minutes
+	if len(n.States) == 0 || s.triage.kind.Costly { // the test would take a cluster many minutes
 		return n, nil
 	}
 	switch {
@@ -73,7 +73,7 @@ func (s *search) needOf(ctx context.Context, f *Failure) (n Need, err error) {
 	case !s.TestTriggers:
 		n.Untested = "the search ran without -why"
 	default:
-		n.Triggers, err = s.triage.runner.harness(s.desc).TestTriggers(ctx, steps, f.Key)
+		n.Triggers, err = s.triage.runner.harness(s.desc).TestTriggers(ctx, steps.Clone(), f.Key)
 	}
 	return n, err
 }

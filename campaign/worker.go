@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
@@ -109,7 +110,7 @@ func (w *worker) process(ctx context.Context, restarts int) (over bool, err erro
 	if runs == 0 {
 		return false, w.diedIdle(p)
 	}
-	if w.desc.IsNodes() && wire.IsDraft(input) {
+	if wire.IsDraft(input) {
 		if input, err = w.convertDraft(ctx, input); err != nil {
 			return true, err
 		}
@@ -121,7 +122,7 @@ func (w *worker) process(ctx context.Context, restarts int) (over bool, err erro
 func (w *worker) convertDraft(ctx context.Context, draft []byte) ([]byte, error) {
 	r := NewRunner(w.Target, max(w.Timeout, DefaultTimeout))
 	defer r.Fresh()
-	return r.harness(w.desc).Lasting(forTask(context.WithoutCancel(ctx), wire.TaskConfirm), draft)
+	return engine.Lasting(forTask(context.WithoutCancel(ctx), wire.TaskConfirm), r.harness(w.desc), draft)
 }
 
 func (w *worker) wire(restarts int) wire.Config {

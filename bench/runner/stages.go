@@ -12,13 +12,13 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/internal/failure/judge"
-	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // A Stage is a state on the way to a bug. The stages of one bug are the lines of a sidecar, in the
@@ -205,7 +205,7 @@ func Reaches(ctx context.Context, dir string, s *Subject, b *Bug) (*Reach, error
 	if err != nil {
 		return nil, err
 	}
-	reach := &Reach{Failed: repro.Expected(played.Scenario, o), Seed: seed}
+	reach := &Reach{Failed: rules.Expected(played.Scenario, o), Seed: seed}
 	hit := hitItems(d.Items, o.Touched)
 	for _, stage := range stages {
 		if hit[stage.Name] {
@@ -260,7 +260,7 @@ func playUntilFailure(ctx context.Context, r *campaign.Runner, played *judge.Sce
 			return o, 0, err
 		case o.Played != nil && o.Played.Refused != nil:
 			return o, 0, played.Errorf(scenario.Pos{}, "%s", o.Played.Refused.Text)
-		case repro.Expected(s, o):
+		case rules.Expected(s, o):
 			return o, s.Seed, nil
 		case n == 0:
 			first = o

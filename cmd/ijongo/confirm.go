@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/report"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
@@ -34,7 +34,7 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 		return printVerdict(ctx, out, in, v, nil, "")
 	}
 	text, again := report.Confirmation(in, v), ""
-	if v.Result == judge.Fails && v.Tried > 1 {
+	if v.Result == rules.Fails && v.Tried > 1 {
 		again = in.Path + ".again"
 		if err := in.Save(again, v.Outcome.Input); err != nil {
 			return err

@@ -7,7 +7,6 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/command/stored"
-	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -23,7 +22,7 @@ func runConvert(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 		return err
 	}
 	defer in.Close()
-	if !repro.HasScenarios(in.Description) || in.Kind == stored.Scenario {
+	if !in.Engine.Scenarios || in.Kind == stored.Scenario {
 		return fmt.Errorf("ijongo convert: %s is not a byte input of a cluster or of nodes (name an input of a harness that calls cluster.Fuzz or nodes.Fuzz)", flags.Arg(0))
 	}
 	converted, o, err := in.Convert(ctx, in.Data)

@@ -47,7 +47,7 @@ func (m *meter) report(ctx context.Context, dir, function string, fresh *scaffol
 		return err
 	}
 	defer in.Close()
-	if !in.IsCluster() {
+	if !in.Engine.Servers {
 		return fmt.Errorf("ijongo init: -measure: %s is no simulated cluster (in a harness of nodes, set c.Timeout by hand)", pathArg(dir))
 	}
 	calm, err := in.Run(ctx, []byte(scaffold.Calm), true)

@@ -66,7 +66,7 @@ func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) err
 	if err != nil {
 		return err
 	}
-	if in.IsCluster() && !arg.Whole && !out.json {
+	if in.Engine.Servers && !arg.Whole && !out.json {
 		r.Timeline = report.FoldRepetitions(r.Timeline, r.Records())
 	}
 	switch {

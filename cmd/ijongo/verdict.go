@@ -9,11 +9,11 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/command/stored"
-	"github.com/ijongo/ijongo/internal/failure/judge"
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/report"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // printFound prints the report of a failure, and returns errFound.
@@ -44,10 +44,10 @@ func recordOf(in *stored.Input, o wire.Outcome, account verdict.Account, more st
 	}
 	if r.Verdict == verdict.Failed {
 		r.Key, r.Headline, r.Text = o.Key, o.Key, o.Text
-		if in.IsCluster() {
+		if in.Engine.Servers {
 			r.Headline = symptom.Of(o).Headline()
 		}
-		if s := repro.ScenarioOf(o.Input, in.Description); s != nil {
+		if s := engine.Parse(o.Input, in.Description).Scenario; s != nil {
 			r.Seed = &s.Seed
 		}
 	}
@@ -63,11 +63,11 @@ func printOutcome(ctx context.Context, w printer, in *stored.Input, o wire.Outco
 	if r.Verdict == verdict.Passed && in.Unchecked && in.Kind != stored.NoFaults {
 		in.Target.Logf("%s", report.Unchecked)
 	}
-	if !repro.HasScenarios(in.Description) {
+	if !in.Engine.Scenarios {
 		o.Timeline = report.NameEvents(o.Timeline)
 	}
 	text := asLines(o.Timeline) + report.Outcome(in, o, r.Verdict) + more
-	if in.IsCluster() {
+	if in.Engine.Servers {
 		text = in.Target.Sources(ctx).Localize(text)
 	}
 	return cmp.Or(w.print("verdict", r, text), exitBy(r.Verdict))
@@ -77,7 +77,7 @@ func asLines(lines []string) string { return strings.Join(append(lines, ""), "\n
 
 // printVerdict prints the verdict on a scenario, after the timeline of the run that it is about,
 // and then what else there is to say.
-func printVerdict(ctx context.Context, w printer, in *stored.Input, v *judge.Verdict, timeline []string, more string) error {
+func printVerdict(ctx context.Context, w printer, in *stored.Input, v *rules.Verdict, timeline []string, more string) error {
 	s, o, account := in.Scenario.Scenario, v.Outcome, in.Account(v)
 	o.Timeline = timeline
 	for _, change := range report.Changes(s, v) {
@@ -87,12 +87,12 @@ func printVerdict(ctx context.Context, w printer, in *stored.Input, v *judge.Ver
 		unwritten := w.print("verdict", recordOf(in, o, account, more+shortPaths(err.Error())), asLines(timeline)+more)
 		return cmp.Or(unwritten, withCode(account.Verdict().ExitCode(), err))
 	}
-	if !repro.Drawn(s) { // of which the timeline says it
+	if !rules.Drawn(s) { // of which the timeline says it
 		for _, idle := range in.IdleSteps(v) {
 			in.Target.Logf("%s", shortPaths(idle.Error()))
 		}
 	}
-	if known := in.Target.Info.Passes; known != "" && v.Result == judge.Fixed {
+	if known := in.Target.Info.Passes; known != "" && v.Result == rules.Fixed {
 		in.Target.Logf("failures that match %q are known, and do not count", known)
 	}
 	return printOutcome(ctx, w, in, o, account, report.Verdict(s, v)+more)

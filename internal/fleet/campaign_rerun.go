@@ -6,10 +6,12 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // rerunBefore runs the earlier failures again, and returns the runs that fail. These include
@@ -96,7 +98,7 @@ func (r *rerunner) records(ctx context.Context, fails func(*shard.Earlier, shard
 		case v.Failed():
 			fails(e, record, v.Outcome)
 			return stillFails, nil
-		case v.Result == judge.Known:
+		case v.Result == rules.Known:
 			return shard.Ignored, nil
 		case v.Outcome.Skipped:
 			return shard.Untested, nil
@@ -110,7 +112,7 @@ func (r *rerunner) isKnown(ctx context.Context, o wire.Outcome) (bool, error) {
 }
 
 // decide gives a judge the target, and returns its verdict on a failure.
-func (r *rerunner) decide(ctx context.Context, j judge.Judge, f *campaign.Failure) (_ *judge.Verdict, err error) {
+func (r *rerunner) decide(ctx context.Context, j judge.Judge, f *campaign.Failure) (_ *rules.Verdict, err error) {
 	if r.desc == nil {
 		r.desc, err = campaign.Describe(ctx, r.Target, r.Timeout)
 	}
@@ -121,5 +123,5 @@ func (r *rerunner) decide(ctx context.Context, j judge.Judge, f *campaign.Failur
 	j.Harness = repro.Harness{Runner: r.runner, Description: r.desc, Executable: r.runner.Target().Binary}
 	j.Code = r.Target.Checks
 	stored := f.Record()
-	return j.Decide(ctx, stored, stored.Runs(repro.ReplayRule, r.desc))
+	return j.Decide(ctx, stored, stored.Runs(engine.ReplayRule, r.desc))
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/source"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/report/doc"
@@ -34,10 +35,10 @@ const (
 // Failure returns the report of a failure as text.
 func (o *Search) Failure(f *campaign.Failure) string {
 	return doc.Text(func(d *doc.Document) {
-		switch s := scenarioOf(f); {
+		switch s := f.Parsed(); {
 		case s == nil:
 			o.inputFailure(d, f)
-		case s.OfNodes:
+		case !hasServers(f):
 			o.nodesFailure(d, f, s)
 		default:
 			o.scenarioFailure(d, f, s)
@@ -45,20 +46,8 @@ func (o *Search) Failure(f *campaign.Failure) string {
 	})
 }
 
-// scenarioOf returns the scenario of a failure, or nil if it has none.
-func scenarioOf(f *campaign.Failure) *scenario.Scenario {
-	s, err := scenario.Parse([]byte(f.Scenario))
-	if err != nil {
-		return nil
-	}
-	return s
-}
-
-// ofCluster reports whether a failure has the scenario of a cluster.
-func ofCluster(f *campaign.Failure) bool {
-	s := scenarioOf(f)
-	return s != nil && !s.OfNodes
-}
+// hasServers reports whether the run of a failure has servers, whose steps and stacks a report lists.
+func hasServers(f *campaign.Failure) bool { return engine.OfScenario(f.Parsed()).Servers }
 
 // inputFailure reports a failure that is known by its bytes.
 func (o *Search) inputFailure(d *doc.Document, f *campaign.Failure) {
@@ -118,9 +107,9 @@ func (o *Search) evidence(d *doc.Document, f *campaign.Failure, s *scenario.Scen
 // Its first line says what went wrong, and the others are indented.
 func Finding(f *campaign.Failure, sources *source.Finder) string {
 	return doc.Text(func(d *doc.Document) {
-		if s := scenarioOf(f); s != nil && !s.OfNodes {
+		if hasServers(f) {
 			d.Line("%s", headline(f))
-			(&Search{Sources: sources}).evidence(d, f, s)
+			(&Search{Sources: sources}).evidence(d, f, f.Parsed())
 		} else {
 			d.Line("%s", f.Key)
 			d.Sources = sources
@@ -135,7 +124,7 @@ func Finding(f *campaign.Failure, sources *source.Finder) string {
 // postedFailure reports a failure with all that it takes to repeat it elsewhere.
 func (o *Search) postedFailure(d *doc.Document, f *campaign.Failure) error {
 	title, message := f.Key, f.Text
-	if ofCluster(f) {
+	if hasServers(f) {
 		title, message = headline(f), symptomOf(f).Message(symptom.AllCalls)
 	}
 	d.Heading(3, "%s", doc.Name(title))
@@ -146,7 +135,7 @@ func (o *Search) postedFailure(d *doc.Document, f *campaign.Failure) error {
 	causeRemarks(d, f)
 	if len(f.Timeline) > 0 {
 		d.Folded("What happens, in "+f.Length(), func() {
-			if !ofCluster(f) {
+			if !hasServers(f) {
 				explanation.DrawEvents(d, f.Records, f.Timeline, doc.ScreenLines, eventNumber)
 				return
 			}
@@ -357,7 +346,7 @@ func isKnown(r wire.Record) bool { return r.Kind == wire.Said && r.Name == "" }
 // optionalFaults returns the kinds of fault in a failure's scenario that its harness has not
 // named, and that a correct system may not be built for. One that is not shrunk has many that it does not need.
 func optionalFaults(f *campaign.Failure) (kinds []string) {
-	s := scenarioOf(f)
+	s := f.Parsed()
 	if !f.DefaultFaults || f.Unfinished || s == nil {
 		return nil
 	}

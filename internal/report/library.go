@@ -6,6 +6,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/source"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/report/explanation"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
@@ -128,7 +129,7 @@ func (o *Search) FailureNotes(r campaign.Result) {
 	r.Forgotten = nil
 	// An early failure may end the search before it injects a fault at any state, so a note on that would mislead.
 	// Only runs that have differed from their replays are still worth a note.
-	if r.Steering.OfNodes() && r.Steering.Differed == 0 {
+	if engine.OfSearch(r.Steering).Strikes && r.Steering.Differed == 0 {
 		r.Steering = nil
 	}
 	o.Notes(&r)

@@ -11,13 +11,14 @@ import (
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/command/stored"
-	"github.com/ijongo/ijongo/internal/failure/judge"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/report/explanation"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // Outcome says how a run of a stored input, and the runs like it, have ended.
@@ -25,9 +26,9 @@ func Outcome(in *stored.Input, o wire.Outcome, v verdict.Verdict) string {
 	name := in.Target.Name
 	title := o.Key
 	message := explanation.WithoutKey(o.Key, o.Text)
-	if in.IsCluster() {
+	if in.Engine.Servers {
 		title, message = symptom.Of(o).Headline(), symptom.Of(o).Message(symptom.AllCalls)
-	} else if in.IsNodes() {
+	} else if in.Engine.Scenarios {
 		title = explanation.NodesTitle(o.Key, o.Text)
 	}
 	return doc.Text(func(d *doc.Document) {
@@ -46,7 +47,7 @@ func Outcome(in *stored.Input, o wire.Outcome, v verdict.Verdict) string {
 }
 
 // Changes says why the run is not the one that was recorded.
-func Changes(s *scenario.Scenario, v *judge.Verdict) (lines []string) {
+func Changes(s *scenario.Scenario, v *rules.Verdict) (lines []string) {
 	played := v.Outcome.Played
 	if played == nil || played.Refused != nil {
 		return nil
@@ -54,7 +55,7 @@ func Changes(s *scenario.Scenario, v *judge.Verdict) (lines []string) {
 	if len(s.Machines) > 0 && !slices.Equal(s.Machines, played.Machines) {
 		lines = append(lines, fmt.Sprintf("the scenario was made for the machines %s, and the harness has %s", strings.Join(s.Machines, " "), strings.Join(played.Machines, " ")))
 	}
-	if s.Run == 0 || v.Exact && v.Departure == "" || v.Result == judge.Unrepeated { // whose error says why
+	if s.Run == 0 || v.Exact && v.Departure == "" || v.Result == rules.Unrepeated { // whose error says why
 		return lines
 	}
 	if v.Departure != "" {
@@ -70,11 +71,11 @@ func Changes(s *scenario.Scenario, v *judge.Verdict) (lines []string) {
 }
 
 // Verdict says what the runs have shown.
-func Verdict(s *scenario.Scenario, v *judge.Verdict) string {
+func Verdict(s *scenario.Scenario, v *rules.Verdict) string {
 	switch {
-	case v.Result == judge.Fixed:
+	case v.Result == rules.Fixed:
 		return describePass(s, v) + remarks(v) + Caveat(v.Workloads, v.Tried)
-	case v.Result == judge.FailsOtherwise:
+	case v.Result == rules.FailsOtherwise:
 		return fmt.Sprintf("fails with seed %d, but not with %q: none of %s did\n", v.Seed, s.Expect, plural.Of(v.Tried, "seed"))
 	case v.Variant != nil && v.Why != "":
 		return fmt.Sprintf("%s, but this variant fails (ijongo minimize -o FILE shrinks and saves it):\n\n%s", quote.Line(v.Why), v.Variant.Format())
@@ -89,10 +90,10 @@ func Verdict(s *scenario.Scenario, v *judge.Verdict) string {
 }
 
 // describePass says which runs a passing scenario has had.
-func describePass(s *scenario.Scenario, v *judge.Verdict) string {
+func describePass(s *scenario.Scenario, v *rules.Verdict) string {
 	text := "passes with " + plural.Of(v.Seeds(), "seed")
 	waitsAsWritten := v.Remark == "" && len(s.States()) > 0
-	if !s.OfNodes || waitsAsWritten {
+	if engine.OfScenario(s).Servers || waitsAsWritten {
 		text += fmt.Sprintf(", of which %d took all steps", v.Effective)
 	}
 	text += "; " + failedBefore(s) + "\n"
@@ -103,7 +104,7 @@ func describePass(s *scenario.Scenario, v *judge.Verdict) string {
 }
 
 // remarks returns the lines that say where a pass has departed from the steps, or may have.
-func remarks(v *judge.Verdict) (text string) {
+func remarks(v *rules.Verdict) (text string) {
 	for line := range strings.Lines(v.Remark) {
 		text += quote.Line(strings.TrimSuffix(line, "\n")) + "\n"
 	}
@@ -129,12 +130,12 @@ func failedBefore(s *scenario.Scenario) string {
 }
 
 // Confirmation says what the runs of an input and of similar ones have shown of a fix.
-func Confirmation(in *stored.Input, v *judge.Verdict) string {
+func Confirmation(in *stored.Input, v *rules.Verdict) string {
 	key := quote.Line(v.Outcome.Key)
 	switch {
-	case v.Result == judge.Fixed:
+	case v.Result == rules.Fixed:
 		return describeFix(lab.Rate(in.Recorded.Near), v.Tried-1)
-	case v.Result == judge.FailsOtherwise:
+	case v.Result == rules.FailsOtherwise:
 		return fmt.Sprintf("not confirmed: %s fails in another way: %s\n", near(in.Path), key)
 	case v.Tried == 1:
 		return fmt.Sprintf("not fixed: %s fails as before: %s\n", near(in.Path), key)
@@ -165,17 +166,17 @@ func Release(r *stored.Release) (result, detail string) {
 		return "does not build", ": " + strings.TrimSuffix(line, ":")
 	}
 	switch key := ": " + quote.Line(r.Outcome.Key); {
-	case r.Result == judge.Inapplicable:
-		return judge.NoLongerApplies, ": " + quote.Line(r.Why)
-	case r.Result == judge.Ineffective:
-		return judge.NoLongerApplies, ": " + quote.Line(r.Idle[0].Why)
-	case r.Result == judge.Unrepeated:
+	case r.Result == rules.Inapplicable:
+		return rules.NoLongerApplies, ": " + quote.Line(r.Why)
+	case r.Result == rules.Ineffective:
+		return rules.NoLongerApplies, ": " + quote.Line(r.Idle[0].Why)
+	case r.Result == rules.Unrepeated:
 		return "does not repeat the recorded run", ": " + quote.Line(r.Departure)
-	case r.Result == judge.FailsOtherwise:
+	case r.Result == rules.FailsOtherwise:
 		return "fails in another way", key
-	case r.Result == judge.Fixed && r.Scenario:
+	case r.Result == rules.Fixed && r.Scenario:
 		return "passes with " + plural.Of(r.Seeds(), "seed"), ""
-	case r.Result == judge.Fixed:
+	case r.Result == rules.Fixed:
 		return "passes", fmt.Sprintf(", as do %s and %s", plural.Of(r.Tried-1, "similar run"), plural.Of(r.Random, "random run"))
 	case r.Random > 0:
 		return "fails", fmt.Sprintf(" in random run %d%s", r.Random, key)

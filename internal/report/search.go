@@ -69,7 +69,7 @@ func (o *Search) Failed(f *campaign.Failure) (preview string) {
 	shrinks := f.Shrinks() && !o.Unshrunk && f.Cause == nil // a further cause is known only after shrinking
 	o.logf("%s: %s (fails again in %d of %s)%s", what, f.Key, f.Hits, plural.Of(f.Runs, "run"),
 		doc.If(shrinks, "; shrinking %s", plural.Of(f.Size, strings.TrimSuffix(f.Unit(), "s"))))
-	if !shrinks || !ofCluster(f) {
+	if !shrinks || !hasServers(f) {
 		return ""
 	}
 	return doc.Text(func(d *doc.Document) {
@@ -87,7 +87,7 @@ func (o *Search) Notes(r *campaign.Result) {
 			o.Target.Logf("%s", line)
 		}
 	}
-	if o.Unshrunk && o.AtOnce && slices.ContainsFunc(r.Found, ofCluster) {
+	if o.Unshrunk && o.AtOnce && slices.ContainsFunc(r.Found, hasServers) {
 		o.Target.Logf("without shrinking, only the first new failure of each check is reported (others may have other causes)")
 	}
 	o.Doubts(r.Progress)
@@ -129,8 +129,7 @@ func (o *Search) Doubts(p campaign.Progress) {
 
 // checkLines says what the checks of a search have left undecided, and what they have noted.
 func checkLines(p *campaign.Progress) []string {
-	ofNodes := p.Account != nil && p.Account.Nodes != nil
-	if ofNodes { // the account counts their undecided runs, and gives advice if those are many
+	if p.Account != nil && p.Account.Nodes != nil { // the account counts their undecided runs, and gives advice if those are many
 		return nil
 	}
 	return append(undecided(p.Workloads, p.Runs), noteLines(p.Workloads, p.Runs)...)

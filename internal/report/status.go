@@ -13,10 +13,11 @@ import (
 	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/verdict"
-	"github.com/ijongo/ijongo/internal/failure/judge"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/report/account"
 	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // Status returns a summary of a campaign.
@@ -48,7 +49,7 @@ func resultRows(d *doc.Document, s *campaign.Status) {
 		d.Row("  verdict\t%s", verdictText(v, s))
 	}
 	unit := "event"
-	if p.Steering.OfNodes() {
+	if engine.OfSearch(p.Steering).Strikes {
 		unit = "step"
 	}
 	const earlier = " after %v of earlier searches"
@@ -82,11 +83,14 @@ func resultRows(d *doc.Document, s *campaign.Status) {
 	}
 }
 
+// hasChannels reports whether channels of feedback guide a search, so that it has arms, cells and muted annotations.
+func hasChannels(s *wire.Steering) bool { return !engine.OfSearch(s).Strikes }
+
 func coverageRows(d *doc.Document, s *campaign.Status) {
 	p := s.Progress
 	d.Row("  covered\t%s%s%s%s", plural.Of(p.Edges, "edge"),
 		doc.If(p.AFL == nil, ", %s", plural.Of(p.Values, "value")),
-		doc.If(p.AFL == nil && !p.Steering.OfNodes(), ", %s", plural.Of(p.Cells, "cell")),
+		doc.If(p.AFL == nil && hasChannels(p.Steering), ", %s", plural.Of(p.Cells, "cell")),
 		doc.If(p.Wanted > 0, ", %d of %s", p.Bins, plural.Of(p.Wanted, "bin")))
 	for _, g := range p.Groups {
 		d.Row("  \t%s %d of %d, %s", g.Title(), g.Covered, g.Wanted, plural.Of(g.Wanted-g.Covered, "hole"))
@@ -108,14 +112,14 @@ func engineRows(d *doc.Document, p *campaign.Progress) {
 		d.Row("  steering\t%s", account.Injections(p.Steering))
 	}
 	d.WrappedRow("best", orNone(best(p)...))
-	if !p.Random && !p.Steering.OfNodes() { // or no channel and no arm has had its turn
+	if !p.Random && hasChannels(p.Steering) { // or no channel and no arm has had its turn
 		d.WrappedRow("finds", orNone(p.NewIn())+doc.If(len(p.Channels) > 0, "; an edge counts again if a run takes it more often").String())
 		d.WrappedRow("arms", orNone(arms(p.Arms)...))
 	}
 	accountRows(d, p.Account)
 	d.Row("  second runs\t%s%s", orNone(doc.If(p.Checked > 0, "%.1f %% the same", 100*p.Steady()).String()),
 		doc.If(len(p.Unstable) > 0, ", not: %s", strings.Join(p.Unstable, ", ")))
-	if !p.Steering.OfNodes() {
+	if hasChannels(p.Steering) {
 		d.WrappedRow("muted", orNone(p.Muted...))
 	}
 	if len(p.Forgotten) > 0 {
@@ -167,7 +171,7 @@ func verdictText(v string, s *campaign.Status) string {
 
 // Current returns the failures that are not fixed.
 func Current(failures []*campaign.Failure) []*campaign.Failure {
-	return slices.DeleteFunc(slices.Clone(failures), func(f *campaign.Failure) bool { return f.Record().Result == judge.Fixed })
+	return slices.DeleteFunc(slices.Clone(failures), func(f *campaign.Failure) bool { return f.Record().Result == rules.Fixed })
 }
 
 // WithEngine names the engine, unless it is our own.

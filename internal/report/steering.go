@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -43,9 +44,9 @@ func steeringNotes(s *wire.Steering, suggest string) (lines []string) {
 	case s.Near != nil && s.Near.Kinds != nil: // a search of -near has no states and no snapshots
 		return nil
 	case s.IgnoresStates():
-	case s.OfNodes() && s.States == 0 && len(s.Topics) == 0:
+	case engine.OfSearch(s).Strikes && s.States == 0 && len(s.Topics) == 0:
 		lines = []string{"the library has no states to strike at, so all steps came at random moments (name some in //ijon: comments)"}
-	case s.OfNodes() && s.Strikes == 0:
+	case engine.OfSearch(s).Strikes && s.Strikes == 0:
 		lines = []string{fmt.Sprintf("the search has struck at no state in %s, so all steps came at random moments", runs)}
 	case s.States == 0 && !slices.ContainsFunc(s.Topics, func(t wire.Topic) bool { return t.Retired }):
 		lines = []string{fmt.Sprintf("no state of a machine was visited in %s, so all faults came at random times (annotate the servers: %s)", runs, suggest)}

@@ -1,8 +1,11 @@
 package structure
 
 import (
+	"fmt"
+	"os"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -65,5 +68,32 @@ func TestPartsListTheirPackages(t *testing.T) {
 		if doc == nil || !regexp.MustCompile(`\b`+path.Base(dir)+`\b`).MatchString(doc.Doc.Text()) {
 			t.Errorf("%s/doc.go does not name package %s", part, path.Base(dir))
 		}
+	}
+}
+
+// mostQuestions bounds the lines that ask which engine runs. Most of them are in the parser of scenarios, in the
+// rules that judge them, and in package internal/failure/engine.
+const mostQuestions = 40
+
+// asksForEngine matches such a line, and also the declarations that it uses.
+var asksForEngine = regexp.MustCompile(`OfNodes|IsNodes|IsCluster|\bengine\.(Bytes|Nodes|Cluster)\b`)
+
+func TestFewLinesAskForTheEngine(t *testing.T) {
+	var asking []string
+	for name := range readSources(t) {
+		text, err := os.ReadFile("../../" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i, line := range strings.Split(string(text), "\n") {
+			if asksForEngine.MatchString(line) {
+				asking = append(asking, fmt.Sprintf("%s:%d", name, i+1))
+			}
+		}
+	}
+	slices.Sort(asking)
+	t.Logf("%d lines ask for the engine:\n%s", len(asking), strings.Join(asking, "\n"))
+	if len(asking) > mostQuestions {
+		t.Errorf("over %d lines ask for the engine (ask an engine.Failure, or give engine.Kind a property)", mostQuestions)
 	}
 }

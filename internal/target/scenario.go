@@ -19,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/internal/project/untrusted"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/spell"
 )
 
@@ -175,7 +176,7 @@ func placesOf(f *judge.Scenario) (list []scenario.State, err error) {
 // blame moves an error about one of the places to the scenario.
 func blame(f *judge.Scenario, err error) error {
 	if e, ok := errors.AsType[*scenario.Error](err); ok {
-		return f.Errorf(e.Pos, "%s: %s", judge.NoLongerApplies, e.Msg)
+		return f.Errorf(e.Pos, "%s: %s", rules.NoLongerApplies, e.Msg)
 	}
 	return err
 }

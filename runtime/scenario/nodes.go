@@ -62,13 +62,7 @@ var callNames = []string{"write", "sync", "send"}
 
 // failWrongVersion reports an error for a word that belongs to the other version of the language. The text instead
 // tells the user what to write.
-func (p *parser) failWrongVersion(at Pos, word, instead string) {
-	if p.s.OfNodes {
-		p.fail(at, "%s is only for clusters of servers, and version %d is for nodes (%s)", word, NodesVersion, instead)
-	} else {
-		p.fail(at, "%s is only for nodes (%s; the scenario of a harness of nodes begins with %s %d)", word, instead, magic, NodesVersion)
-	}
-}
+func (p *parser) failWrongVersion(at Pos, word, instead string) { p.fail(at, p.foreign, word, instead) }
 
 // nodeStep reads a step of version 2.
 func (p *parser) nodeStep(s *Step) {

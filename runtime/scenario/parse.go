@@ -52,6 +52,7 @@ func splitLines(text []byte) []string {
 // A parser reads a scenario line by line.
 type parser struct {
 	*line
+	dialect
 	s         *Scenario
 	begun     bool           // the first line has been read
 	seen      map[string]int // the line of each setting
@@ -107,6 +108,7 @@ func (p *parser) first() {
 		p.fail(at, "scenario of version %d (this ijongo reads versions %d and %d: install a later one)", v, Version, NodesVersion)
 	}
 	p.s.OfNodes = v == NodesVersion
+	p.dialect = dialectOf(p.s.version())
 	p.s.values = append(p.s.values, placedValue{at, "scenario", ""})
 }
 
@@ -132,26 +134,16 @@ func (p *parser) setting() {
 		return
 	}
 	word := p.tokens[0].text
-	begins := []string{"at", "after", "when", "from"}
-	if p.s.OfNodes {
-		begins = append([]string{"at", "after", "when"}, wordsOf(nodeVerbs)...)
-	}
 	p.fail(at, "unknown word %q (%sa step begins with %s; the settings are %s)",
-		shorten(word), spell.Hint(word, append(keys, begins...)), alternatives(begins), strings.Join(keys, ", "))
+		shorten(word), spell.Hint(word, append(keys, p.begins...)), alternatives(p.begins), strings.Join(keys, ", "))
 }
 
 func (p *parser) step() {
 	s := Step{Pos: p.pos(), Seed: DefaultSeed(len(p.s.Steps))}
-	most := MaxSteps
-	read := p.clusterStep
-	if p.s.OfNodes {
-		most = MaxNodeSteps
-		read = p.nodeStep
+	if len(p.s.Steps) == p.mostSteps {
+		p.fail(s.Pos, "too many steps (write at most %d)", p.mostSteps)
 	}
-	if len(p.s.Steps) == most {
-		p.fail(s.Pos, "too many steps (write at most %d)", most)
-	}
-	read(&s)
+	p.readStep(p, &s)
 	p.s.Steps = append(p.s.Steps, s)
 }
 
@@ -409,7 +401,7 @@ func (p *parser) action(a *Action) {
 }
 
 func (p *parser) verb() Verb {
-	verbs := verbsOf(p.s.OfNodes)
+	verbs := p.verbs
 	word := p.word()
 	v, known := lookUpVerb(word)
 	if known && slices.Contains(verbs, v) {

@@ -44,11 +44,8 @@ func (v Verb) move() *fault.Move {
 	return &fault.Moves[v]
 }
 
-// verbsOf returns the verbs of version 2, or else of version 1.
-func verbsOf(nodes bool) (all []Verb) {
-	if nodes {
-		return nodeVerbs
-	}
+// clusterVerbs returns the verbs of version 1.
+func clusterVerbs() (all []Verb) {
 	for v := range fault.Moves {
 		all = append(all, Verb(v))
 	}
@@ -65,8 +62,8 @@ func wordsOf(verbs []Verb) (words []string) {
 
 // lookUpVerb returns the verb of either version that a word stands for, and reports whether there is one.
 func lookUpVerb(word string) (Verb, bool) {
-	for _, nodes := range []bool{true, false} {
-		for _, v := range verbsOf(nodes) {
+	for _, verbs := range [][]Verb{nodeVerbs, clusterVerbs()} {
+		for _, v := range verbs {
 			if m := v.move(); word == m.Verb || word != "" && word == m.Alias {
 				return v, true
 			}

@@ -9,10 +9,10 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/failure/judge"
-	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // Seeds is how many a scenario gets while one of its bins is not hit. A change of the code has much the same effect
@@ -130,7 +130,7 @@ func (c *checker) play(ctx context.Context, f *judge.Scenario, seed uint64) erro
 		c.Failures = append(c.Failures, Failure{Path: f.Path, Seed: seed, Reseeded: seed != f.Seed, Key: o.Key})
 	case o.Played != nil && o.Played.Refused != nil:
 		return fmt.Errorf("%w\nto replace it, search again and run ijongo cmin -goal",
-			f.Errorf(repro.PosOf(s, o.Played.Refused), "%s: %s", judge.NoLongerApplies, o.Played.Refused.Text))
+			f.Errorf(rules.PosOf(s, o.Played.Refused), "%s: %s", rules.NoLongerApplies, o.Played.Refused.Text))
 	}
 	maps.Copy(c.hit, c.bins.hitBy(o))
 	return nil

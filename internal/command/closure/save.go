@@ -16,7 +16,7 @@ import (
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/target"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
@@ -56,7 +56,7 @@ func Save(ctx context.Context, t *target.Target, r *campaign.Runner, goal string
 	if err != nil {
 		return nil, err
 	}
-	if !d.IsCluster() {
+	if !engine.Of(d).Edits {
 		return nil, fmt.Errorf("%s is no simulated cluster, and has no scenarios of goals (leave out -goal to shrink its corpus)", t.Name)
 	}
 	s := &saver{Target: t, runner: r, bins: binsOf(d), missing: map[string]bool{}}
@@ -195,7 +195,7 @@ func (s *saver) consider(ctx context.Context, path string, suits func(input []by
 	}
 	parsed, err := scenario.Parse(input)
 	if !scenario.Is(input) {
-		parsed, _, err = repro.Convert(ctx, s.runner, input)
+		parsed, _, err = engine.Convert(ctx, s.runner, input)
 	}
 	if err != nil {
 		return fmt.Errorf("%s:%w", path, err)

@@ -11,12 +11,14 @@ import (
 	"github.com/ijongo/ijongo/internal/command/explain/life"
 	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // A Report is one failing run, and what other runs say of it.
@@ -26,12 +28,12 @@ type Report struct {
 	Check     string      // that it violates, or ""
 	Facts     *wire.Facts // the facts of the failure, or nil
 
+	Engine  engine.Kind
 	Sources *source.Finder
 
 	Unfinished *Unfinished // nil if all runs were made
 
 	// Of a cluster:
-	Cluster   bool
 	Diagnosis *experiment.Diagnosis // nil if the run has ended its executor, or if there was no time for it
 	Scenario  *scenario.Scenario    // that makes the failing run; nodes have one too
 	Summary   []string              // sentences on what the failure needs with other seeds, and on the main suspect
@@ -68,11 +70,11 @@ type Report struct {
 
 // HasLines reports whether the run has the timeline from which [Report.Lines] chooses. That of a library is drawn as
 // a whole, and a cluster that hangs has none.
-func (r *Report) HasLines() bool { return r.Cluster && len(r.Records) > 0 }
+func (r *Report) HasLines() bool { return r.Engine.Servers && len(r.Records) > 0 }
 
 // Options bound the work of [Of].
 type Options struct {
-	Runs int // the number of runs for each rate; 0 is [repro.Others]
+	Runs int // the number of runs for each rate; 0 is [engine.Kind.Others]
 
 	// Long asks a cluster for the chances of its failure and for a study with other seeds, which take many runs.
 	Long bool
@@ -91,7 +93,7 @@ var ErrPasses = errors.New("the input does not fail")
 func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 	budget, stop := withLimit(ctx, opt.Time)
 	defer stop()
-	r := &Report{Test: in.Target.Name, Runs: cmp.Or(opt.Runs, repro.Others(in.Description)), Spare: -1, Cluster: in.IsCluster()}
+	r := &Report{Test: in.Target.Name, Runs: cmp.Or(opt.Runs, in.Engine.Others), Spare: -1, Engine: in.Engine}
 	l, runner := lab.New(budget, in.Runner, r.isFailure), in.Runner
 	l.Progress, l.Doing = opt.Progress, "looking for a seed that fails"
 	in.Runner = counter{runner, l}
@@ -123,7 +125,7 @@ func reproduce(ctx, budget context.Context, in *stored.Input) (wire.Outcome, err
 	switch {
 	case in.IsScenario():
 		seen, unseeded = in.Reseed(budget)
-	case in.Draws && !in.IsNodes():
+	case in.Draws && !in.Engine.Converts:
 		unseeded = in.Redraw(budget)
 	default: // bytes stand for one run, so their scenario keeps its seed
 		unseeded = in.UseScenario(budget)
@@ -135,7 +137,7 @@ func reproduce(ctx, budget context.Context, in *stored.Input) (wire.Outcome, err
 	if err != nil && ctx.Err() != nil && unseeded == nil && seen.Fault != wire.OK {
 		return seen, nil
 	}
-	isExpected := o.Fault != wire.OK && (!in.IsScenario() || repro.Expected(in.Scenario.Scenario, o))
+	isExpected := o.Fault != wire.OK && (!in.IsScenario() || rules.Expected(in.Scenario.Scenario, o))
 	if err == nil && !isExpected {
 		return o, unseeded
 	}
@@ -153,8 +155,8 @@ func (r *Report) tasks(budget context.Context, in *stored.Input, failing wire.Ou
 	continuing := "continuing the run after each " + r.Unit()
 	switch {
 	case failing.Fault == wire.Hang: // each other run would take as long as the timeout
-	case !r.Cluster && in.Record == 0: // the input has no events
-	case !r.Cluster:
+	case !r.Engine.Causes && in.Record == 0: // the input has no events
+	case !r.Engine.Causes:
 		add(continuing, func() error { return r.measureEvents(budget, in) })
 	case repro.Fatal(failing.Fault):
 		add(continuing, func() error { return r.measureSteps(l) })
@@ -210,16 +212,17 @@ func (r *Report) measureSteps(l *lab.Lab) error {
 
 // measureEvents adds the chances of a library's input that has events or steps.
 func (r *Report) measureEvents(ctx context.Context, in *stored.Input) error {
-	r.Events = repro.Size(in.Data, in.Description)
+	input := in.Parsed()
+	r.Events = in.Size(input)
 	if r.Events <= r.Runs {
-		spare, other, err := in.Spare(ctx, in.Data, r.Key)
+		spare, other, err := in.Spare(ctx, input, r.Key)
 		if err != nil {
 			return err
 		}
 		r.Spare = spare
 		r.failsOtherwise = other > 0
 	}
-	chances, err := in.Chances(ctx, in.Data, r.Key, r.Runs)
+	chances, err := engine.FailureOf(in.Harness, input).Chances(ctx, r.Key, r.Runs)
 	if err != nil {
 		return err
 	}

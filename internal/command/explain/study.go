@@ -9,12 +9,13 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // isFailure reports whether a run has the failure of the report.
 func (r *Report) isFailure(o wire.Outcome) bool {
 	if r.Scenario.Expect != "" {
-		return repro.Expected(r.Scenario, o)
+		return rules.Expected(r.Scenario, o)
 	}
 	return o.FailsWith(r.Key)
 }

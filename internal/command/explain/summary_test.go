@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -92,7 +93,7 @@ func TestClustersHaveStepsAndLibrariesEvents(t *testing.T) {
 		true:  "After step 0 all of them fail.\nIt takes 1 step: without it this scenario passes.",
 		false: "After event 0 all of them fail.\nIt takes 1 event: without it this schedule passes.",
 	} {
-		r := Report{Cluster: cluster, Chances: []int{1, 5}, Runs: 5, Events: 1}
+		r := Report{Engine: engine.Kind{Servers: cluster, Causes: cluster}, Chances: []int{1, 5}, Runs: 5, Events: 1}
 		if got := strings.Join(r.Odds(), "\n"); !strings.HasSuffix(got, want) {
 			t.Errorf("got %q, want it to end with %q", got, want)
 		}

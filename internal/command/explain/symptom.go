@@ -22,7 +22,7 @@ func (r *Report) FailingSource() []SourceLine {
 
 // Headline says in one line what has gone wrong.
 func (r *Report) Headline() string {
-	if !r.Cluster {
+	if !r.Engine.Servers {
 		return r.Key
 	}
 	return r.Symptom().Headline()
@@ -30,7 +30,7 @@ func (r *Report) Headline() string {
 
 // Message returns the text of the failure. That of a cluster has short stacks.
 func (r *Report) Message() string {
-	if !r.Cluster {
+	if !r.Engine.Servers {
 		return r.Text
 	}
 	return r.Symptom().Message(symptom.AllCalls)

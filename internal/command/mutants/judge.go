@@ -11,12 +11,14 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/rewrite/mutant"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // A trial is the work on one mutant.
@@ -68,7 +70,7 @@ func (s *Session) runner(mutant int) *campaign.Runner {
 // plain returns the inputs without a fault: the empty one of a cluster or of nodes, and of another target those
 // that go test runs.
 func (s *Session) plain() [][]byte {
-	if repro.HasScenarios(s.desc) {
+	if engine.Of(s.desc).Scenarios {
 		return [][]byte{nil}
 	}
 	return s.desc.Seeds
@@ -102,7 +104,7 @@ const triggerTimeout = 5 * time.Second
 // impatient returns the input with that timeout, if it is a scenario. A mutant changes the course of a run, so
 // a trigger often does not come, and the default would make such runs the dearest.
 func (t *trial) impatient(input []byte) []byte {
-	s := repro.ScenarioOf(input, t.desc)
+	s := engine.Parse(input, t.desc).Scenario
 	if s == nil || !s.Watch { // a person may have written it
 		return input
 	}
@@ -117,7 +119,7 @@ func (t *trial) try(ctx context.Context, input []byte, plain bool) error {
 	if err != nil || !failed || t.base.fails(&o) && !plain {
 		return err
 	}
-	if input, err = (repro.Harness{Runner: t.off, Description: t.desc}).Lasting(ctx, input); err != nil {
+	if input, err = engine.Lasting(ctx, repro.Harness{Runner: t.off, Description: t.desc}, input); err != nil {
 		return err
 	}
 	if control, failed, err := t.play(ctx, t.off, input); err != nil || failed {
@@ -128,9 +130,9 @@ func (t *trial) try(ctx context.Context, input []byte, plain bool) error {
 		t.Fate = Invalid
 		return nil
 	}
-	if t.desc.IsNodes() {
+	if engine.Of(t.desc).Converts {
 		t.Scenario = string(input)
-	} else if s := repro.ScenarioOf(input, t.desc); s != nil {
+	} else if s := engine.Parse(input, t.desc).Scenario; s != nil {
 		calm, failed, err := t.playFaultless(ctx, s, actedIn(&o))
 		if err != nil {
 			return err
@@ -168,7 +170,7 @@ func (t *trial) play(ctx context.Context, r *campaign.Runner, input []byte) (o w
 	if err != nil {
 		return o, false, err
 	}
-	if v.Result != judge.Fixed {
+	if v.Result != rules.Fixed {
 		r.Fresh() // the run may have left a lock or a goroutine behind
 	}
 	return v.Outcome, v.Failed(), nil
@@ -200,7 +202,7 @@ func (t *trial) aim(ctx context.Context, runs []reach) error {
 	for _, r := range runs {
 		c.Inputs = append(c.Inputs, t.upToMutant(r))
 	}
-	if t.desc.IsCluster() {
+	if engine.Of(t.desc).Servers {
 		c.Goal = ijon.MutantGoal
 	}
 	var failure *wire.Outcome
@@ -226,11 +228,11 @@ func (t *trial) aim(ctx context.Context, runs []reach) error {
 // upToMutant returns the input of a run, and of a cluster's run the scenario that ends where it first reaches
 // the mutant. Until then the mutant has changed nothing, so that scenario gets there with the mutant too.
 func (t *trial) upToMutant(r reach) []byte {
-	if !t.desc.IsCluster() {
+	if !engine.Of(t.desc).Servers {
 		return r.Input
 	}
 	// The last trigger does not come either if only the final checks reach the mutant.
-	s := cmp.Or(repro.ScenarioOf(t.impatient(r.Input), t.desc), &scenario.Scenario{Timeout: triggerTimeout})
+	s := cmp.Or(engine.Parse(t.impatient(r.Input), t.desc).Scenario, &scenario.Scenario{Timeout: triggerTimeout})
 	state := scenario.State{Name: ijon.MutantPlace}
 	if r.Differs {
 		state.Name = ijon.MutantState

@@ -3,8 +3,8 @@ package mutants
 import (
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/rewrite/mutant"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // A Fate is what has become of a mutant. Its values are stored, and printed as JSON.
@@ -96,7 +96,7 @@ func scoreOf(caught, judged int, unseen float64) Score {
 	low, high := p, p
 	if unseen > 0 {
 		const twoSided = 1.96
-		low, high = lab.Wilson(p, float64(judged)/unseen, twoSided)
+		low, high = rules.Wilson(p, float64(judged)/unseen, twoSided)
 	}
 	return Score{caught, judged, 100 * p, 100 * max(low, 0), 100 * min(high, 1)}
 }

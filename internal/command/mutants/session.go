@@ -18,8 +18,8 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/command/fuzzing"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/judge"
-	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/rewrite/mutant"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -79,7 +79,7 @@ func Run(ctx context.Context, c *fuzzing.Campaign, o Options) (*Report, error) {
 	if err := s.prepare(ctx); err != nil {
 		return nil, err
 	}
-	report.Execs, report.Cluster = s.Execs, s.desc.IsCluster()
+	report.Execs, report.Cluster = s.Execs, engine.Of(s.desc).Servers
 	working := ctx
 	if s.Time > 0 {
 		var cancel context.CancelFunc
@@ -174,7 +174,7 @@ func (s *Session) prepare(ctx context.Context) (err error) {
 // readRegressions reads the harness's scenarios in testdata, except those that would test another variant of
 // the system than is being scored.
 func (s *Session) readRegressions() error {
-	if !repro.HasScenarios(s.desc) || len(s.Target.Info.Set) > 0 { // a scenario has its own settings
+	if !engine.Of(s.desc).Scenarios || len(s.Target.Info.Set) > 0 { // a scenario has its own settings
 		return nil
 	}
 	all, unread := judge.Committed(s.Target.Package.Dir, s.Target.Name)
@@ -189,7 +189,7 @@ func (s *Session) readRegressions() error {
 // learnMasks lets a cluster write its masks, which it does in its first run with views. They are in testdata,
 // so writing them later would change the key of the verdicts.
 func (s *Session) learnMasks(ctx context.Context) error {
-	if !s.desc.IsCluster() {
+	if !engine.Of(s.desc).Servers {
 		return nil
 	}
 	r := s.runner(0)
@@ -203,7 +203,7 @@ func (s *Session) learnMasks(ctx context.Context) error {
 }
 
 func (s *Session) defaultExecs() uint64 {
-	if s.desc.IsCluster() {
+	if engine.Of(s.desc).Costly {
 		return ClusterExecs
 	}
 	return LibraryExecs

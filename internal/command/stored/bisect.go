@@ -12,10 +12,11 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/judge"
-	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // A Bisection searches the releases of a dependency for those with which an input fails.
@@ -25,7 +26,7 @@ type Bisection struct {
 	Module string
 	Among  annot.VersionRange
 	Runs   int                  // how many similar inputs, and how many random ones, a release has to pass
-	ByRule bool                 // [repro.BisectRule] says how many, in place of Runs
+	ByRule bool                 // [engine.BisectRule] says how many, in place of Runs
 	Judged func(*Release) error // is called with each release that has been tried
 
 	key string // the key of a byte input's failure with the version in use
@@ -34,14 +35,14 @@ type Bisection struct {
 // A Release is a version of the dependency, and what has come of it.
 type Release struct {
 	Version        string
-	*judge.Verdict       // nil if it has not been tried, or does not build
+	*rules.Verdict       // nil if it has not been tried, or does not build
 	Err            error // why it does not build
 	Scenario       bool  // the similar inputs were other seeds
 	Random         int   // random inputs that have run after the similar ones
 }
 
 // Fails reports whether the release has the failure.
-func (r *Release) Fails() bool { return r.Verdict != nil && r.Result == judge.Fails }
+func (r *Release) Fails() bool { return r.Verdict != nil && r.Result == rules.Fails }
 
 // Run returns the releases in order. The releases from index first to index last fail. Run assumes that every
 // release between two failing ones fails too. If the version in use does not fail, first and last are both
@@ -140,7 +141,7 @@ func (b *Bisection) judge(ctx context.Context, in *Input, r *Release) (err error
 	f, n := in.failure(b.key), b.Runs
 	r.Scenario = in.IsScenario()
 	if b.ByRule {
-		n = f.Runs(repro.BisectRule, in.Description)
+		n = f.Runs(engine.BisectRule, in.Description)
 	}
 	code := &judge.Code{Checks: in.runner.Target().Checks.Checks} // a release may well lack the expected message
 	r.Verdict, err = judge.Judge{Harness: in.Harness, Code: code}.Decide(ctx, f, n)
@@ -148,7 +149,7 @@ func (b *Bisection) judge(ctx context.Context, in *Input, r *Release) (err error
 		return err
 	}
 	b.key = cmp.Or(b.key, r.Outcome.Key)
-	if r.Scenario || r.Result != judge.Fixed {
+	if r.Scenario || r.Result != rules.Fixed {
 		return nil
 	}
 	for o, err := range in.Random(ctx, n) { // in another version everything may take other times
@@ -157,7 +158,7 @@ func (b *Bisection) judge(ctx context.Context, in *Input, r *Release) (err error
 		}
 		r.Random++
 		if o.FailsWith(b.key) {
-			r.Result, r.Outcome = judge.Fails, o
+			r.Result, r.Outcome = rules.Fails, o
 			break
 		}
 	}

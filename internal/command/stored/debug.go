@@ -8,9 +8,9 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // Debug runs the input with a stop for a debugger, and calls stopped when the machine waits for it.
@@ -59,13 +59,13 @@ func (in *Input) runToDebug(ctx context.Context, stop wire.Stop) (wire.Outcome, 
 // debuggable returns an error that says why the run cannot be made with the stop, or nil if it can.
 func (in *Input) debuggable(o wire.Outcome, stop wire.Stop) error {
 	switch {
-	case !in.IsCluster():
+	case !in.Engine.Servers:
 		return in.errorf("-debug: %s is no simulated cluster (write: dlv test -- -test.run=%[1]s/NAME)", in.Target.Name)
 	case o.Played == nil:
 		return in.errorf("-debug: the run does not end in order: %s", quote.Line(o.Key))
 	case o.Played.Refused != nil && in.Scenario != nil:
 		m := o.Played.Refused
-		return in.Scenario.Errorf(scenario.Pos{Line: m.Line, Col: m.Col}, "%s: %s", judge.NoLongerApplies, m.Text)
+		return in.Scenario.Errorf(scenario.Pos{Line: m.Line, Col: m.Col}, "%s: %s", rules.NoLongerApplies, m.Text)
 	}
 	if machines := append(o.Played.Machines, scenario.Clients); !slices.Contains(machines, stop.Machine) {
 		return in.errorf("-debug %s: no such machine (there are %s)", stop.Machine, strings.Join(machines, ", "))

@@ -12,10 +12,12 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/verdict"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // failure returns the input with what was recorded of it. Bytes are expected to fail with key.
@@ -26,10 +28,10 @@ func (in *Input) failure(key string) judge.Failure {
 	return judge.Input{Data: in.Data, Key: key, Rate: lab.Rate(in.Recorded.Near)}
 }
 
-// Confirm judges a fix by the input and up to n similar ones, or if n is 0, by [repro.ConfirmRule].
+// Confirm judges a fix by the input and up to n similar ones, or if n is 0, by [engine.ConfirmRule].
 // A byte input passes only if its scenario does not fail as before either, as in Replay. It reports
 // whether the verdict is that of a scenario.
-func (in *Input) Confirm(ctx context.Context, n int) (v *judge.Verdict, ofScenario bool, err error) {
+func (in *Input) Confirm(ctx context.Context, n int) (v *rules.Verdict, ofScenario bool, err error) {
 	switch near := in.Recorded.Near; {
 	case in.IsScenario():
 	case !in.InFailure && inCampaign(in.Path): // such as an entry of the corpus
@@ -44,12 +46,12 @@ func (in *Input) Confirm(ctx context.Context, n int) (v *judge.Verdict, ofScenar
 	if !in.IsScenario() && in.Recorded.Key == "" {
 		f = judge.Input{Data: in.Data, AnyKey: true}
 	}
-	v, err = in.judge(ctx, f, repro.ConfirmRule, n)
-	if err != nil || in.IsScenario() || in.Scenario == nil || v.Result != judge.Fixed {
+	v, err = in.judge(ctx, f, engine.ConfirmRule, n)
+	if err != nil || in.IsScenario() || in.Scenario == nil || v.Result != rules.Fixed {
 		return v, in.IsScenario(), err
 	}
 	in.Target.Logf("the inputs pass; trying %s", quote.ShortPath(in.Scenario.Path))
-	if other, err := in.JudgeScenario(ctx, n); err != nil || other.Result == judge.Fails || other.Result == judge.Unrepeated {
+	if other, err := in.JudgeScenario(ctx, n); err != nil || other.Result == rules.Fails || other.Result == rules.Unrepeated {
 		return other, true, err
 	}
 	return v, false, nil
@@ -59,12 +61,12 @@ func (in *Input) Confirm(ctx context.Context, n int) (v *judge.Verdict, ofScenar
 const NoOtherSeeds = -1
 
 // JudgeScenario judges the scenario of the input with at most the given number of other seeds. If seeds is 0,
-// [repro.ReplayRule] decides the number.
-func (in *Input) JudgeScenario(ctx context.Context, seeds int) (*judge.Verdict, error) {
-	return in.judge(ctx, in.Scenario, repro.ReplayRule, seeds)
+// [engine.ReplayRule] decides the number.
+func (in *Input) JudgeScenario(ctx context.Context, seeds int) (*rules.Verdict, error) {
+	return in.judge(ctx, in.Scenario, engine.ReplayRule, seeds)
 }
 
-func (in *Input) judge(ctx context.Context, f judge.Failure, rule repro.Rule, n int) (*judge.Verdict, error) {
+func (in *Input) judge(ctx context.Context, f judge.Failure, rule engine.Rule, n int) (*rules.Verdict, error) {
 	if n == 0 && (in.Kind != CampaignScenario || in.InFailure) { // an entry of the corpus stands for one run
 		n = f.Runs(rule, in.Description)
 	}
@@ -72,7 +74,7 @@ func (in *Input) judge(ctx context.Context, f judge.Failure, rule repro.Rule, n 
 }
 
 // Account returns what decides the exit code of the runs behind a verdict.
-func (in *Input) Account(v *judge.Verdict) verdict.Account {
+func (in *Input) Account(v *rules.Verdict) verdict.Account {
 	a := verdict.Account{Runs: uint64(v.Tried)}
 	switch {
 	case v.Failed():
@@ -89,7 +91,7 @@ func (in *Input) Account(v *judge.Verdict) verdict.Account {
 // AccountOf is like Account, for a single run. If the target now skips the input of a failure, the failure
 // does not count as fixed.
 func (in *Input) AccountOf(o wire.Outcome) verdict.Account {
-	a := in.Account(judge.OfRun(o, ""))
+	a := in.Account(rules.OfRun(o, ""))
 	if o.Skipped && in.InFailure && in.Has(wire.UndecidedSearches) {
 		a.Silent = 1
 	}
@@ -103,29 +105,29 @@ var errNotReached = errors.New(`ijongo: no place that the runs reach can stand i
 var errNodesTriggerGone = errors.New("ijongo: if the annotation or its values have changed, correct the trigger; if a fix has removed that state, delete the step or the scenario")
 
 // Inconclusive returns an error at the steps of the scenario if a verdict is neither a failure nor a pass.
-func (in *Input) Inconclusive(v *judge.Verdict) error {
+func (in *Input) Inconclusive(v *rules.Verdict) error {
 	switch {
-	case v.Result == judge.Inapplicable && (v.Tried == 1 || v.Effective > 0), v.Result == judge.Unrepeated:
+	case v.Result == rules.Inapplicable && (v.Tried == 1 || v.Effective > 0), v.Result == rules.Unrepeated:
 		return in.Scenario.Errorf(v.Pos, "%s", v.Doubt())
-	case v.Result == judge.Inapplicable:
+	case v.Result == rules.Inapplicable:
 		advice := errTriggerGone
-		if in.Scenario.OfNodes {
+		if !in.Engine.Servers {
 			advice = errNodesTriggerGone
 		} else if repro.RecordsFailure(in.Scenario.Scenario) {
 			advice = errNotReached
 		}
 		return errors.Join(in.Scenario.Errorf(v.Pos, "%s (no run of %d took all steps)", v.Doubt(), v.Tried), advice)
-	case v.Result == judge.Ineffective:
+	case v.Result == rules.Ineffective:
 		return errors.Join(append(in.IdleSteps(v), fmt.Errorf("ijongo: no run of %d fails, but that is no pass: the steps above did not act as written in any of them", v.Tried))...)
 	}
 	return nil
 }
 
 // IdleSteps says which steps of the scenario have had no effect, and why.
-func (in *Input) IdleSteps(v *judge.Verdict) (errs []error) {
-	const mostOfNodes = 10 // a drawn run has thousands of steps
+func (in *Input) IdleSteps(v *rules.Verdict) (errs []error) {
+	const mostListed = 10 // a drawn run has thousands of steps
 	for i, idle := range v.Idle {
-		if in.Scenario.OfNodes && i == mostOfNodes {
+		if !in.Engine.Servers && i == mostListed {
 			return append(errs, in.Scenario.Errorf(in.Scenario.Steps[idle.Step].Pos, "from here on, %s had no effect", plural.Of(len(v.Idle)-i, "more step")))
 		}
 		errs = append(errs, in.Scenario.Errorf(in.Scenario.Steps[idle.Step].Pos, "%s", idle.Why))
@@ -136,14 +138,14 @@ func (in *Input) IdleSteps(v *judge.Verdict) (errs []error) {
 // Reseed gives the scenario a seed with which it fails as it expects, and fills in the values that it has
 // left out. It returns the outcome of that run.
 func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
-	v, err := in.JudgeScenario(ctx, in.failure(in.Recorded.Key).Runs(repro.ReplayRule, in.Description))
+	v, err := in.JudgeScenario(ctx, in.failure(in.Recorded.Key).Runs(engine.ReplayRule, in.Description))
 	if err != nil {
 		return wire.Outcome{}, err
 	}
-	if v.Result == judge.FailsOtherwise {
+	if v.Result == rules.FailsOtherwise {
 		return v.Outcome, in.errorf("%s fails with %q, and never as it expects (correct its line expect)", in.Path, v.Outcome.Key)
 	}
-	if v.Result != judge.Fails {
+	if v.Result != rules.Fails {
 		return v.Outcome, cmp.Or(in.Inconclusive(v), in.errorf("%s does not fail as it expects, with %s (ijongo replay -seeds N tries more)", in.Path, plural.Of(v.Seeds(), "seed")))
 	}
 	if v.Variant != nil {
@@ -153,8 +155,8 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 	if err != nil {
 		return o, err
 	}
-	if !repro.Expected(s, o) { // its check fails with other words
-		repro.Expect(s, o)
+	if !rules.Expected(s, o) { // its check fails with other words
+		engine.Expect(s, o)
 	}
 	repro.Complete(s, o.Played)
 	in.Scenario.Scenario = s
@@ -187,7 +189,7 @@ func (in *Input) Redraw(ctx context.Context) error {
 // expects. It takes the seeds of a verdict, so that the two cannot contradict each other.
 func (in *Input) SeedRate(ctx context.Context, seeds int) (lab.Rate, error) {
 	s := in.Scenario.Scenario
-	l := lab.New(ctx, in.Runner, func(o wire.Outcome) bool { return repro.FailsCheck(s, o) })
+	l := lab.New(ctx, in.Runner, func(o wire.Outcome) bool { return rules.FailsCheck(s, o) })
 	nth := func(i int) lab.Variant { return lab.Variant{Scenario: lab.Verdict.Of(s, i)} }
-	return l.Rate(lab.Series(cmp.Or(seeds, repro.Others(in.Description)), nth)...), l.Err()
+	return l.Rate(lab.Series(cmp.Or(seeds, in.Engine.Others), nth)...), l.Err()
 }

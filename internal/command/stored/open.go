@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/target"
@@ -41,6 +42,7 @@ type Input struct {
 	Recorded campaign.Failure // zero if no campaign has recorded its failure
 	Target   *target.Target
 	Binary   *build.Binary
+	Engine   engine.Kind
 
 	command string
 	runner  *campaign.Runner
@@ -135,7 +137,7 @@ func (in *Input) findTarget(ctx context.Context, source target.Source, tags stri
 		in.Target.Scenario = in.Scenario
 	}
 	if in.Kind == CampaignScenario {
-		in.Scenario.Expect = repro.Expectation(in.Scenario.Scenario, f.Key)
+		in.Scenario.Expect = engine.Expectation(in.Scenario.Scenario, f.Key)
 	}
 	return in.Target.UseSettings(ctx, f)
 }
@@ -152,18 +154,24 @@ func (in *Input) start(ctx context.Context, b *build.Binary, o Options) (err err
 	if in.Description, err = campaign.Describe(ctx, t, timeout); err != nil {
 		return err
 	}
+	in.Engine = engine.Of(in.Description)
 	in.Data, err = in.decode()
 	switch {
-	case err != nil || in.IsCluster() || in.Kind == Bytes:
+	case err != nil || in.Engine.Scenarios || in.Kind == Bytes:
 		return err
-	case in.IsNodes():
-		return nil
 	case in.Kind == NoFaults:
 		return fmt.Errorf("%s: %s is no simulated cluster, and has no run without faults (name one of its inputs)", in.Path, t.Name)
-	case in.Scenario.OfNodes:
-		return in.Scenario.Errorf(scenario.Pos{}, "%s is no harness of nodes (write a line: test NAME, with a fuzz function that calls nodes.Fuzz)", t.Name)
 	}
-	return in.Scenario.Errorf(scenario.Pos{}, "%s is no simulated cluster (write a line: test NAME, with a fuzz function that calls cluster.Fuzz)", t.Name)
+	wanted := engine.OfScenario(in.Scenario.Scenario)
+	return in.Scenario.Errorf(scenario.Pos{}, "%s is no %s (write a line: test NAME, with a fuzz function that calls %s)", t.Name, wanted.Name, wanted.Call)
+}
+
+// Parsed returns the flat input with its scenario, if it is the text of one.
+func (in *Input) Parsed() repro.Input { return engine.Parse(in.Data, in.Description) }
+
+// Trace runs some input, and returns its outcome with the timeline.
+func (in *Input) Trace(ctx context.Context, data []byte) (wire.Outcome, error) {
+	return engine.FailureOf(in.Harness, engine.Parse(data, in.Description)).Trace(ctx)
 }
 
 // Convert returns the scenario that makes the same run as an input, and the outcome

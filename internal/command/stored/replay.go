@@ -14,20 +14,21 @@ import (
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // A Replay is the run of an input that is worth showing, and what other runs have added.
 type Replay struct {
 	wire.Outcome
 	Repeated *campaign.Repeated // if several runs were wanted
-	Verdict  *judge.Verdict     // if the scenario was judged
+	Verdict  *rules.Verdict     // if the scenario was judged
 
 	Diverged bool // the timeline is of another run: the code is not deterministic
 	Guessed  bool // the scenario was converted from bytes, and nothing says for which aims and machines those were made
 }
 
 // Replay runs the input n times. A scenario passes only if it also passes with the given number of other
-// seeds; if seeds is 0, [repro.ReplayRule] decides the number. The same holds for a cluster's byte input that
+// seeds; if seeds is 0, [engine.ReplayRule] decides the number. The same holds for a cluster's byte input that
 // was stored because it failed.
 func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Replay, error) {
 	if in.IsScenario() && n == 1 {
@@ -55,7 +56,7 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 		}
 	}
 	_, _, inTestdata := judge.Owner(filepath.Dir(in.Path))
-	if r.Fault == wire.OK && (in.IsScenario() || in.IsCluster() && (in.InFailure || inTestdata)) {
+	if r.Fault == wire.OK && (in.IsScenario() || in.Engine.Servers && (in.InFailure || inTestdata)) {
 		judged, err := in.replayPassed(ctx, seeds, timeline)
 		if err == nil {
 			judged.Repeated = r.Repeated
@@ -73,7 +74,7 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 
 // tries returns how many runs of a library's input have to pass, which is more than one if it was flaky.
 func (in *Input) tries() int {
-	if in.IsCluster() {
+	if in.Engine.Costly {
 		return 1
 	}
 	recorded := lab.Rate{Hits: in.Recorded.Hits, Runs: in.Recorded.Runs}

@@ -8,10 +8,12 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // flakyRuns is how often a byte input is run to see whether it is flaky.
@@ -25,7 +27,7 @@ type Watcher struct {
 
 // UseScenario replaces the byte input of a cluster or of nodes by its scenario, which makes the same run.
 func (in *Input) UseScenario(ctx context.Context) error {
-	if in.Kind != Bytes || !repro.HasScenarios(in.Description) {
+	if in.Kind != Bytes || !in.Engine.Scenarios {
 		return nil
 	}
 	s, _, err := in.Convert(ctx, in.Data)
@@ -94,23 +96,23 @@ func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (repro.Shrunk, e
 	}
 	stamped := func(r repro.Shrunk) repro.Shrunk {
 		c := r.Scenario.Clone()
-		c.Expect, c.Go, c.Tool = cmp.Or(c.Expect, repro.Expectation(c, o.Key)), "", ""
-		c.Check = repro.CheckOf(o)
+		c.Expect, c.Go, c.Tool = cmp.Or(c.Expect, engine.Expectation(c, o.Key)), "", ""
+		c.Check = rules.CheckOf(o)
 		if o.Played != nil {
 			c.Go, c.Tool = o.Played.Go, campaign.Version()
 		}
 		return repro.Shrunk{Input: c.Format(), Scenario: c, Text: r.Text, Passes: r.Passes}
 	}
-	if o.Played != nil && in.IsCluster() {
+	if o.Played != nil && in.Engine.Servers {
 		s.Machines = o.Played.Machines
 	}
 	same := (&campaign.Failure{Key: o.Key, Fault: o.Fault, Text: o.Text}).Same()
-	l := lab.New(ctx, in.runner, func(o wire.Outcome) bool { return same(o) && repro.Expected(s, o) })
+	l := lab.New(ctx, in.runner, func(o wire.Outcome) bool { return same(o) && rules.Expected(s, o) })
 	goal := repro.Goal{Fault: o.Fault, Lanes: in.runner.Lanes, Status: w.Status}
 	if w.Better != nil {
 		goal.Better = func(r repro.Shrunk) { w.Better(stamped(r)) }
 	}
-	best, err := repro.Shrink(ctx, in.Harness, l, s.Format(), goal)
+	best, err := engine.FailureOf(in.Harness, engine.Parse(s.Format(), in.Description)).Shrink(ctx, l, goal)
 	return stamped(best), in.ended(ctx, o, cmp.Or(best.Text, o.Text), err)
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/failure/trait"
@@ -28,10 +29,10 @@ type Ascription struct {
 
 // Ascribe finds which of the causes explains an input that fails with key. [Cause.Detail] must have been
 // called for each cause.
-func Ascribe(ctx context.Context, h repro.Harness, causes []*Cause, input []byte, key string) (Ascription, error) {
+func Ascribe(ctx context.Context, h repro.Harness, causes []*Cause, input repro.Input, key string) (Ascription, error) {
 	causes = slices.Clone(causes)
 	slices.SortStableFunc(causes, func(a, b *Cause) int { return cmp.Compare(b.specificity(), a.specificity()) })
-	rest, err := h.ToScenario(ctx, input)
+	rest, err := engine.FailureOf(h, input).Steps(ctx)
 	if rest == nil {
 		return Ascription{}, err
 	}

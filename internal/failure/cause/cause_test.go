@@ -250,7 +250,7 @@ func TestAscribe(t *testing.T) {
 	} {
 		s, key := failing(t, h, steps)
 		m.runs = 0
-		a, err := Ascribe(t.Context(), h, []*Cause{known}, s.Format(), key)
+		a, err := Ascribe(t.Context(), h, []*Cause{known}, repro.Input{Scenario: s}, key)
 		switch got, rest := a.Cause, a.Rest; {
 		case err != nil:
 			t.Fatal(err)
@@ -266,7 +266,7 @@ func TestAscribeByTraits(t *testing.T) {
 	known := []*Cause{causeOf(t, h, "at 1s: kill a for 1s")}
 	for steps, want := range map[string]bool{"at 3s: stop a for 1s": true, "when acked: kill it": false} {
 		s, key := failing(t, h, steps)
-		if got, err := Ascribe(t.Context(), h, known, s.Format(), key); err != nil || (got.Cause != nil) != want {
+		if got, err := Ascribe(t.Context(), h, known, repro.Input{Scenario: s}, key); err != nil || (got.Cause != nil) != want {
 			t.Errorf("%s: cause %v, %v", steps, got, err)
 		}
 	}
@@ -279,11 +279,11 @@ func TestAcceptedCauseDoesNotExplainForeignCode(t *testing.T) {
 	h, _ := harness(anyDeed("lost", "compacting", late), by("lost", "", scenario.Kill))
 	known := causeOf(t, h, "at 1s: kill a")
 	s, key := failing(t, h, "at 8s: kill a")
-	if a, err := Ascribe(t.Context(), h, []*Cause{known}, s.Format(), key); err != nil || a.Cause != known {
+	if a, err := Ascribe(t.Context(), h, []*Cause{known}, repro.Input{Scenario: s}, key); err != nil || a.Cause != known {
 		t.Fatalf("before it is accepted: %+v, %v", a, err)
 	}
 	known.Accept()
-	a, err := Ascribe(t.Context(), h, []*Cause{known}, s.Format(), key)
+	a, err := Ascribe(t.Context(), h, []*Cause{known}, repro.Input{Scenario: s}, key)
 	if err != nil || a.Cause != nil || len(a.Foreign) != 1 || a.Foreign[0].Name != "compacting" {
 		t.Errorf("a late kill: %+v, %v", a, err)
 	}
@@ -292,11 +292,11 @@ func TestAcceptedCauseDoesNotExplainForeignCode(t *testing.T) {
 		t.Errorf("likeness %d", got)
 	}
 	early, _ := failing(t, h, "at 300ms: pause a for 1ms\nat 700ms: kill a")
-	if a, err := Ascribe(t.Context(), h, []*Cause{known}, early.Format(), key); err != nil || a.Cause != known {
+	if a, err := Ascribe(t.Context(), h, []*Cause{known}, repro.Input{Scenario: early}, key); err != nil || a.Cause != known {
 		t.Errorf("another early kill: %+v, %v", a, err)
 	}
 	other.Accept()
-	if a, err := Ascribe(t.Context(), h, []*Cause{known, other}, s.Format(), key); err != nil || a.Cause == nil {
+	if a, err := Ascribe(t.Context(), h, []*Cause{known, other}, repro.Input{Scenario: s}, key); err != nil || a.Cause == nil {
 		t.Errorf("a late kill, when both are accepted: %+v, %v", a, err)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // An inquiry is the state of one call of Diagnose.
@@ -103,7 +104,7 @@ func (q *inquiry) probeOf(v variant, step int) (p probe, steady bool) {
 	if chance.Hits < enoughHits {
 		return probe{q, step, 1}, false
 	}
-	return probe{q, step, min(lab.Enough(float64(chance.Hits)/float64(chance.Runs), miss), mostTries)}, true
+	return probe{q, step, min(rules.Enough(float64(chance.Hits)/float64(chance.Runs), miss), mostTries)}, true
 }
 
 func (p probe) fails(v variant) bool {

@@ -4,13 +4,16 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"iter"
 	"regexp"
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/nodes/neighbor"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/spell"
 )
 
@@ -30,11 +33,8 @@ type Code struct {
 	HasMessage func(ctx context.Context, phrase string, anyString bool) (bool, error)
 }
 
-// uncheckedFaults fail a run of any harness.
-var uncheckedFaults = []wire.Fault{wire.Failed, wire.Panic, wire.Crash, wire.Exit, wire.Hang, wire.Memory}
-
 // requireCheck makes the pass of a scenario inapplicable if nothing could have reported its recorded failure.
-func (j Judge) requireCheck(ctx context.Context, s *scenario.Scenario, v *Verdict) error {
+func (j Judge) requireCheck(ctx context.Context, s *scenario.Scenario, v *rules.Verdict) error {
 	if !j.needsCheck(s) {
 		return nil
 	}
@@ -43,7 +43,7 @@ func (j Judge) requireCheck(ctx context.Context, s *scenario.Scenario, v *Verdic
 		return err
 	}
 	name := cmp.Or(s.Check, s.Expect)
-	v.Result = Inapplicable
+	v.Result = rules.Inapplicable
 	v.CheckIsGone = true
 	v.Pos = cmp.Or(s.PosOf("check", name), s.PosOf("expect", name))
 	if j.lacksAllChecks(s) {
@@ -56,17 +56,14 @@ func (j Judge) requireCheck(ctx context.Context, s *scenario.Scenario, v *Verdic
 
 // needsCheck reports whether a scenario passes only while the harness has the check that it expects to fail.
 func (j Judge) needsCheck(s *scenario.Scenario) bool {
-	switch {
-	case j.Code == nil, slices.Contains(uncheckedFaults, wire.Fault(cmp.Or(s.Check, s.Expect))):
+	if j.Code == nil || !rules.NeedsCheck(s) {
 		return false
-	case s.Check != "":
-		return true
 	}
-	return s.Expect != "" && j.expectNeedsCheck(s)
+	return s.Check != "" || !engine.OfScenario(s).Servers || j.expectNeedsCheck(s)
 }
 
 func (j Judge) lacksAllChecks(s *scenario.Scenario) bool {
-	return j.Unchecked && j.Has(wire.RemovedChecks) && s.Run != 0 && !s.OfNodes
+	return j.Unchecked && j.Has(wire.RemovedChecks) && s.Run != 0
 }
 
 // hasCheck reports whether a harness that declares some checks can still fail as a scenario expects.
@@ -80,7 +77,7 @@ func (j Judge) hasCheck(ctx context.Context, s *scenario.Scenario, declared []st
 	switch found, err := j.Code.states(s); {
 	case found || err != nil:
 		return found, err
-	case s.OfNodes:
+	case !engine.OfScenario(s).Costly:
 		return j.makesCheck(ctx, s)
 	case s.Check == "":
 		return j.hasMessage(ctx, s)
@@ -118,13 +115,16 @@ func (c *Code) states(s *scenario.Scenario) (bool, error) {
 	return false, nil
 }
 
-// makesCheck reports whether some random run of nodes makes the check of a scenario. Env.Answer and its like need
-// no declaration, and a fix may keep the scenario itself from calling them.
+// makesCheck reports whether some random run of nodes makes the check of a scenario.
 func (j Judge) makesCheck(ctx context.Context, s *scenario.Scenario) (bool, error) {
-	for checks, err := range j.RandomChecks(ctx, s, repro.Others(j.Description)) {
-		if err != nil || slices.ContainsFunc(checks, s.Expects) {
-			return err == nil, err
-		}
+	header, err := j.HeaderOf(ctx, s)
+	if err != nil {
+		return false, err
 	}
-	return false, nil
+	play := func(inputs iter.Seq[[]byte]) iter.Seq2[wire.Outcome, error] {
+		return j.Ask(ctx, func(yield func(wire.Request) bool) {
+			inputs(func(input []byte) bool { return yield(wire.Request{Input: input, Census: true}) })
+		})
+	}
+	return neighbor.MakesCheck(play, s, j.Declared(), header)
 }

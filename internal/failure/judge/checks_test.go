@@ -5,9 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // checkedJudge returns a judge whose runs all pass, in a harness with each kind of check.
@@ -68,7 +69,7 @@ func TestCheckIsGone(t *testing.T) {
 		s := &Scenario{Scenario: parse("ijongo scenario 1\nfails 20 of 20\n" + line)}
 		verify := func(j Judge, gone bool) {
 			v, err := j.Decide(t.Context(), s, 1)
-			if err != nil || (v.Result == Fixed) == gone || gone && v.Pos.Line != 3 {
+			if err != nil || (v.Result == rules.Fixed) == gone || gone && v.Pos.Line != 3 {
 				t.Errorf("%s with %q: got %+v, %v; want gone = %v", line, j.Defaults, v, err, gone)
 			}
 		}
@@ -80,7 +81,7 @@ func TestCheckIsGone(t *testing.T) {
 
 func TestHunchNeedsNoCheck(t *testing.T) {
 	hunch := &Scenario{Scenario: parse("ijongo scenario 1\nexpect anything")}
-	if v, err := checkedJudge(StaleScenarios, StrictScenarios).Decide(t.Context(), hunch, 1); err != nil || v.Result != Fixed {
+	if v, err := checkedJudge(StaleScenarios, StrictScenarios).Decide(t.Context(), hunch, 1); err != nil || v.Result != rules.Fixed {
 		t.Errorf("got %+v, %v; want a pass", v, err)
 	}
 }
@@ -91,18 +92,18 @@ func TestFailureInOtherWords(t *testing.T) {
 	}
 	for _, test := range []struct {
 		before, now wire.Outcome
-		want        Result
+		want        rules.Result
 	}{
-		{violation(wire.ExitCheck, "torn"), violation(wire.ExitCheck, "broken"), Fails},
-		{violation("no deadlock", "m.apply"), violation("no deadlock", "m.commit"), Fails},
-		{violation("no deadlock", "m.apply"), violation(wire.ExitCheck, "m.apply"), FailsOtherwise},
-		{violation(wire.ForbiddenCheck, "! torn"), violation(wire.ForbiddenCheck, "! broken"), Fails},
-		{violation(wire.ForbiddenCheck, "! torn"), violation(wire.ForbiddenCheck, "? torn"), FailsOtherwise},
-		{violation(wire.AgreeCheck, "leader"), violation(wire.AgreeCheck, "members"), FailsOtherwise},
-		{wire.Outcome{Fault: wire.Panic, Key: "panic m.f (a.go:1)"}, wire.Outcome{Fault: wire.Panic, Key: "panic m.g (b.go:2)"}, Fails},
+		{violation(wire.ExitCheck, "torn"), violation(wire.ExitCheck, "broken"), rules.Fails},
+		{violation("no deadlock", "m.apply"), violation("no deadlock", "m.commit"), rules.Fails},
+		{violation("no deadlock", "m.apply"), violation(wire.ExitCheck, "m.apply"), rules.FailsOtherwise},
+		{violation(wire.ForbiddenCheck, "! torn"), violation(wire.ForbiddenCheck, "! broken"), rules.Fails},
+		{violation(wire.ForbiddenCheck, "! torn"), violation(wire.ForbiddenCheck, "? torn"), rules.FailsOtherwise},
+		{violation(wire.AgreeCheck, "leader"), violation(wire.AgreeCheck, "members"), rules.FailsOtherwise},
+		{wire.Outcome{Fault: wire.Panic, Key: "panic m.f (a.go:1)"}, wire.Outcome{Fault: wire.Panic, Key: "panic m.g (b.go:2)"}, rules.Fails},
 	} {
 		s := parse("ijongo scenario 1")
-		repro.Expect(s, test.before)
+		engine.Expect(s, test.before)
 		m := &model{bytes: func([]byte) wire.Outcome { return test.now }}
 		v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: parse(string(s.Format()))}, 1)
 		if err != nil || v.Result != test.want {

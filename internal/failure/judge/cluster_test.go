@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
-	"github.com/ijongo/ijongo/internal/failure/place"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 func TestNeighborsOfCluster(t *testing.T) {
@@ -48,7 +48,7 @@ func TestNeighborsOfCluster(t *testing.T) {
 		switch v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: parse(text)}, 20); {
 		case err != nil:
 			t.Fatal(err)
-		case test.how == "" && v.Result != Fixed:
+		case test.how == "" && v.Result != rules.Fixed:
 			t.Errorf("%s: got %+v, want a pass", test.name, v)
 		case test.how != "" && (v.Variant == nil || v.Variant.How != test.how || !test.fails(v.Variant.Scenario)):
 			t.Errorf("%s: got %+v, want a failure %s", test.name, v, test.how)
@@ -61,21 +61,21 @@ func TestLongerFaults(t *testing.T) {
 	for _, test := range []struct {
 		steps        string
 		limit, needs time.Duration // in seconds
-		want         Result
+		want         rules.Result
 	}{
-		{open, 0, 10, Fails},
-		{open, 0, 30, Inapplicable},
-		{open, 30, 30, Fails},
-		{open, 29, 30, Fixed},
-		{open, 6, 7, Fixed},
-		{open, -1, 4, Fails},
-		{open, -1, 5, Fixed},
-		{"at 1s: kill b", 0, 30, Fixed},
-		{"at 1s: kill b for 20ms", 300, 60, Fails},
-		{"at 1s: partition a from b\nafter 1s: heal", 0, 10, Fails},
-		{"at 1s: faildisk b", 300, 4, Fails},
-		{"at 1s: faildisk b", 300, 5, Fixed},
-		{"at 1s: kill b for 1s\nat 3s: wipe a for 1s", 300, 2, Fixed},
+		{open, 0, 10, rules.Fails},
+		{open, 0, 30, rules.Inapplicable},
+		{open, 30, 30, rules.Fails},
+		{open, 29, 30, rules.Fixed},
+		{open, 6, 7, rules.Fixed},
+		{open, -1, 4, rules.Fails},
+		{open, -1, 5, rules.Fixed},
+		{"at 1s: kill b", 0, 30, rules.Fixed},
+		{"at 1s: kill b for 20ms", 300, 60, rules.Fails},
+		{"at 1s: partition a from b\nafter 1s: heal", 0, 10, rules.Fails},
+		{"at 1s: faildisk b", 300, 4, rules.Fails},
+		{"at 1s: faildisk b", 300, 5, rules.Fixed},
+		{"at 1s: kill b for 1s\nat 3s: wipe a for 1s", 300, 2, rules.Fixed},
 	} {
 		m := &model{run: func(s *scenario.Scenario) wire.Outcome {
 			lasts := s.Steps[0].For
@@ -91,7 +91,7 @@ func TestLongerFaults(t *testing.T) {
 		}}
 		s := parse("ijongo scenario 1\n" + test.steps + "\nexpect lost\nfails 20 of 20")
 		v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: s}, 20)
-		if err != nil || v.Result != test.want || v.Tried > 21 || strings.Contains(v.Doubt(), "set Cluster.LongestOutage") != (test.want == Inapplicable) {
+		if err != nil || v.Result != test.want || v.Tried > 21 || strings.Contains(v.Doubt(), "set Cluster.LongestOutage") != (test.want == rules.Inapplicable) {
 			t.Errorf("%+v: got %+v, %v", test, v, err)
 		}
 	}
@@ -106,7 +106,7 @@ func TestNewMachines(t *testing.T) {
 			return wire.Outcome{Played: &wire.Played{Machines: []string{"a", "b", "c"}}}
 		}}
 		s := parse("ijongo scenario 1\nmachines a b\nat 1s: block b to a for 1s\nexpect lost\nfails 20 of 20")
-		if v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: s}, 20); err != nil || v.Result != Fails {
+		if v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: s}, 20); err != nil || v.Result != rules.Fails {
 			t.Errorf("%s: got %+v, %v; want a failure", fault, v, err)
 		}
 	}
@@ -127,7 +127,7 @@ func TestNeighborsAreScenarios(t *testing.T) {
 			s := parse("ijongo scenario 1\n" + steps + "\nexpect lost\nfails 20 of 20")
 			before := string(s.Format())
 			v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: s}, 100)
-			if err != nil || v.Result != Fixed || string(s.Format()) != before {
+			if err != nil || v.Result != rules.Fixed || string(s.Format()) != before {
 				t.Errorf("%q: got %+v, %v, and the scenario is now\n%s", steps, v, err, s.Format())
 			}
 		}
@@ -159,44 +159,29 @@ func TestLostSteps(t *testing.T) {
 	const text = "ijongo scenario 1\nwhen saved: powercut it for 1s, losing writes of wal\nafter 2s: do put on a\nexpect lost\nfails 20 of 20"
 	for name, test := range map[string]struct {
 		run  func(*scenario.Scenario) wire.Outcome
-		want Result
+		want rules.Result
 	}{
-		"the trigger never comes": {func(s *scenario.Scenario) wire.Outcome { return missed(s, slices.IndexFunc(s.Steps, edit.Triggered)) }, Inapplicable},
+		"the trigger never comes": {func(s *scenario.Scenario) wire.Outcome { return missed(s, slices.IndexFunc(s.Steps, edit.Triggered)) }, rules.Inapplicable},
 		"the trigger comes late": {func(s *scenario.Scenario) wire.Outcome {
 			if s.Timeout < time.Minute {
 				return missed(s, slices.IndexFunc(s.Steps, edit.Triggered))
 			}
 			return outcome("")
-		}, Fixed},
+		}, rules.Fixed},
 		"the file has another name": {func(s *scenario.Scenario) wire.Outcome {
 			if s.Steps[0].LosingOf != "" {
 				return idle(wire.Idle{})
 			}
 			return outcome("")
-		}, Fixed},
+		}, rules.Fixed},
 		"no run has all effects": {func(s *scenario.Scenario) wire.Outcome {
 			return idle(wire.Idle{Step: int(s.Seed % 2), Lost: true})
-		}, Ineffective},
+		}, rules.Ineffective},
 	} {
 		v, err := (&model{run: test.run}).judge().Decide(t.Context(), &Scenario{Scenario: parse(text)}, 20)
-		if err != nil || v.Result != test.want || (v.Remark != "") != (test.want == Fixed) {
+		if err != nil || v.Result != test.want || (v.Remark != "") != (test.want == rules.Fixed) {
 			t.Errorf("%s: got %+v, %v; want the result %d, and a remark on a pass", name, v, err, test.want)
 		}
-	}
-}
-
-func TestWaitsForFormerCallers(t *testing.T) {
-	s := parse("ijongo scenario 1\nwhen syscall fsync in kv.save on b: kill it")
-	entries := []scenario.State{{Kind: scenario.Func, Name: "kv.move"}, {Kind: scenario.Func, Name: "kv.put"}}
-	f := &follower{scenario: s}
-	f.apply(move{0, place.Result{Triggers: []*scenario.Trigger{s.Steps[0].When}, Replacements: 1, After: entries}})
-	f.insertWaits()
-	var got []string
-	for _, step := range parse(string(f.scenario.Format())).Steps {
-		got = append(got, step.When.String())
-	}
-	if want := []string{"func kv.move on b", "func kv.put on it", "syscall fsync in kv.save on it"}; !slices.Equal(got, want) || f.moves[0].step != 2 {
-		t.Errorf("got %q and a move of step %d, want %q and step 2", got, f.moves[0].step, want)
 	}
 }
 

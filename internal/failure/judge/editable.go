@@ -3,9 +3,11 @@ package judge
 import (
 	"context"
 
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // Editable returns a failing scenario from which edits, such as shrinking, can start, and the run of that scenario.
@@ -14,7 +16,7 @@ import (
 // A stored scenario records when its cluster was ready, and what each step achieved. If the servers now start more
 // slowly, a replay uses these records to postpone the steps. An edited scenario has no records, so Editable then
 // looks for a seed that fails with the postponed times written into the steps.
-func (j Judge) Editable(ctx context.Context, s *scenario.Scenario, v *Verdict) (*scenario.Scenario, wire.Outcome, error) {
+func (j Judge) Editable(ctx context.Context, s *scenario.Scenario, v *rules.Verdict) (*scenario.Scenario, wire.Outcome, error) {
 	if v.Variant != nil {
 		s = v.Variant.Scenario
 	}
@@ -23,12 +25,12 @@ func (j Judge) Editable(ctx context.Context, s *scenario.Scenario, v *Verdict) (
 		return nil, v.Outcome, err
 	}
 	if moved != nil {
-		seeds := (&Scenario{Scenario: moved}).Runs(repro.ReplayRule, j.Description)
-		movedVerdict := &Verdict{Result: Inapplicable} // the result until a run passes or fails
-		if err := j.trySeeds(ctx, moved, movedVerdict, seeds); err != nil {
+		seeds := (&Scenario{Scenario: moved}).Runs(engine.ReplayRule, j.Description)
+		movedVerdict := rules.NewVerdict(moved)
+		if err := movedVerdict.TrySeeds(j.Player(ctx), moved, seeds); err != nil {
 			return nil, v.Outcome, err
 		}
-		if movedVerdict.Result == Fails {
+		if movedVerdict.Result == rules.Fails {
 			s = moved
 			v = movedVerdict
 		}

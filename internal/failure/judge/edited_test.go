@@ -10,11 +10,13 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/testslow"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 var harmlessEdits = []string{
@@ -59,7 +61,7 @@ func findBug(t *testing.T, h repro.Harness, bug string) *scenario.Scenario {
 
 func shrink(t *testing.T, h repro.Harness, found wire.Outcome) *scenario.Scenario {
 	l := lab.New(t.Context(), h, func(o wire.Outcome) bool { return o.FailsWith(found.Key) })
-	shrunk, err := repro.Shrink(t.Context(), h, l, found.Input, repro.Goal{Fixed: []string{"bug="}})
+	shrunk, err := engine.FailureOf(h, engine.Parse(found.Input, h.Description)).Shrink(t.Context(), l, repro.Goal{Fixed: []string{"bug="}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,12 +72,12 @@ func shrink(t *testing.T, h repro.Harness, found wire.Outcome) *scenario.Scenari
 	return shrunk.Scenario
 }
 
-func decide(t *testing.T, h repro.Harness, text string) *judge.Verdict {
+func decide(t *testing.T, h repro.Harness, text string) *rules.Verdict {
 	s, err := judge.ParseScenario("test", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	n := s.Runs(repro.ReplayRule, h.Description)
+	n := s.Runs(engine.ReplayRule, h.Description)
 	v, err := judge.Judge{Harness: h}.Decide(t.Context(), s, n)
 	if err != nil {
 		t.Fatal(err)
@@ -97,16 +99,16 @@ func TestFailuresOfNodesOutliveEdits_Slow(t *testing.T) {
 		}
 	}
 	t.Log(strings.Join(saved, "\n"))
-	for _, want := range []judge.Result{judge.Fails, judge.Fixed} {
+	for _, want := range []rules.Result{rules.Fails, rules.Fixed} {
 		fix := ""
-		if want == judge.Fixed {
+		if want == rules.Fixed {
 			fix = " fix"
 		}
 		var right lab.Rate
 		for turn, edit := range harmlessEdits {
 			h := editedLog(t, edit+fix)
 			for i, text := range saved {
-				if want == judge.Fixed && i%perBug != turn%perBug { // a pass takes hundreds of runs
+				if want == rules.Fixed && i%perBug != turn%perBug { // a pass takes hundreds of runs
 					continue
 				}
 				v := decide(t, h, text)
@@ -140,18 +142,18 @@ func TestLostStepsOfNodes_Slow(t *testing.T) {
 	)
 	for _, test := range []struct {
 		name, edits, steps string
-		want               judge.Result
+		want               rules.Result
 		says               string
 	}{
-		{"unanswered", "fix", stale + "do read on b, succeeded", judge.Fixed, "only without the faults"},
-		{"removed message", "fix", gap + "lose b to c, met Entry", judge.Fixed, `no longer meets "Entry"`},
-		{"unused kind", "", gap + "lose a to b, met Snapshot\nsaw Entry Lead Snapshot wal", judge.Ineffective, `in place of "Snapshot"`},
-		{"renamed kind", "rename", gap + "lose every Entry from a to b for 1s\n" + write, judge.Fails, ""},
-		{"unknown kind", "rename fix", gap + "lose every Entry from a to b", judge.Ineffective, "no such message"},
-		{"no records", "off", "after 1s: do write on a", judge.Ineffective, "rejects the request"},
-		{"unreached state", "fix", gap + "when phase = 1: kill it", judge.Inapplicable, "never came"},
-		{"renamed state", "", "set bug = writesInMove\n" + write + "when stage = 1: do write on it", judge.Fails, ""},
-		{"unknown state", "fix", "set bug = writesInMove\nwhen stage: do write on it", judge.Inapplicable, "no annotation for stage"},
+		{"unanswered", "fix", stale + "do read on b, succeeded", rules.Fixed, "only without the faults"},
+		{"removed message", "fix", gap + "lose b to c, met Entry", rules.Fixed, `no longer meets "Entry"`},
+		{"unused kind", "", gap + "lose a to b, met Snapshot\nsaw Entry Lead Snapshot wal", rules.Ineffective, `in place of "Snapshot"`},
+		{"renamed kind", "rename", gap + "lose every Entry from a to b for 1s\n" + write, rules.Fails, ""},
+		{"unknown kind", "rename fix", gap + "lose every Entry from a to b", rules.Ineffective, "no such message"},
+		{"no records", "off", "after 1s: do write on a", rules.Ineffective, "rejects the request"},
+		{"unreached state", "fix", gap + "when phase = 1: kill it", rules.Inapplicable, "never came"},
+		{"renamed state", "", "set bug = writesInMove\n" + write + "when stage = 1: do write on it", rules.Fails, ""},
+		{"unknown state", "fix", "set bug = writesInMove\nwhen stage: do write on it", rules.Inapplicable, "no annotation for stage"},
 	} {
 		text := "ijongo scenario 2\n" + test.steps + "\nexpect \"all nodes decide the same\"\nfails 30 of 100\n"
 		v := decide(t, editedLog(t, test.edits), text)

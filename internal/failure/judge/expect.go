@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // A scenario must not pass just because the check that it expects to fail has been deleted. The line "check" names
@@ -17,9 +17,6 @@ import (
 // the line "expect" instead, which may hold the name of a check or any part of a message.
 
 var (
-	// endsProcess matches the key of a failure that ends the process, such as "fatal error" or "SIGSEGV".
-	endsProcess = regexp.MustCompile(`^(fatal error|runtime|exit|signal|SIG[A-Z]+|hang|out of memory)\b| at \S+\.\S+$`)
-
 	// plainName matches the words at the start of a text, such as "lost write: " in "lost write: key 7".
 	plainName = regexp.MustCompile(`^[\pL' -]+($|[,:] )`)
 
@@ -37,12 +34,9 @@ var (
 	notInKey = regexp.MustCompile(`(?i)[^\pL ]|err|warn|fatal|panic|crit`)
 )
 
-// expectNeedsCheck reports whether s may pass only while the harness still has the check in its line "expect".
+// expectNeedsCheck reports whether the scenario of a cluster may pass only while the harness still has the check in
+// its line "expect".
 func (j Judge) expectNeedsCheck(s *scenario.Scenario) bool {
-	if s.OfNodes { // a node can panic, end the process or fail the test without any check
-		isTestFailure := strings.HasPrefix(s.Expect, string(wire.Failed)+" ")
-		return !repro.ExpectsPanic(s) && !endsProcess.MatchString(s.Expect) && !isTestFailure
-	}
 	hasFailed := s.Run != 0 || s.Seeds > 0 // it has a line "run" or "fails"
 	if !hasFailed || strings.HasPrefix(s.Expect, "out of memory") {
 		return false
@@ -66,7 +60,7 @@ func (j Judge) impliesCheck(s *scenario.Scenario, declared []string) bool {
 	return slices.ContainsFunc(declared, func(check string) bool {
 		forbidden, isForbid := strings.CutPrefix(check, wire.ForbiddenCheck+", ")
 		if !isForbid {
-			return check == wire.ExitCheck && repro.ExpectsPanic(s)
+			return check == wire.ExitCheck && rules.ExpectsPanic(s)
 		}
 		return j.mayExpectForbidden(s, forbidden)
 	})

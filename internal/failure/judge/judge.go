@@ -5,6 +5,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // A Judge runs stored failures in a harness. All other fields are optional.
@@ -19,20 +20,20 @@ type Judge struct {
 }
 
 // Decide makes the run of a stored failure, and up to n further ones until one fails as expected.
-func (j Judge) Decide(ctx context.Context, f Failure, n int) (*Verdict, error) {
+func (j Judge) Decide(ctx context.Context, f Failure, n int) (*rules.Verdict, error) {
 	v, err := j.tryOnce(ctx, f, n)
 	if err != nil || !v.Failed() {
 		return v, err
 	}
-	if s, ok := f.(*Scenario); ok && s.Check != "" && repro.FailsCheck(s.Scenario, v.Outcome) {
-		v.Result = Fails // also if the failure has other words now
+	if s, ok := f.(*Scenario); ok && s.Check != "" && rules.FailsCheck(s.Scenario, v.Outcome) {
+		v.Result = rules.Fails // also if the failure has other words now
 	}
 	known := j.Selects != nil && !j.Selects(&v.Outcome)
 	if !known && j.IsKnown != nil {
 		known, err = j.IsKnown(ctx, v.Outcome)
 	}
 	if known {
-		v.Result = Known
+		v.Result = rules.Known
 	}
 	return v, err
 }
@@ -41,7 +42,7 @@ func (j Judge) Decide(ctx context.Context, f Failure, n int) (*Verdict, error) {
 type memory map[Record]remembered
 
 type remembered struct {
-	*Verdict
+	*rules.Verdict
 	runs int
 }
 
@@ -54,19 +55,19 @@ func Remember(ctx context.Context) context.Context {
 	return context.WithValue(ctx, memoryKey{}, memory{})
 }
 
-func (j Judge) tryOnce(ctx context.Context, f Failure, n int) (*Verdict, error) {
+func (j Judge) tryOnce(ctx context.Context, f Failure, n int) (*rules.Verdict, error) {
 	r, isRecord := f.(Record)
 	m, remembers := ctx.Value(memoryKey{}).(memory)
 	if !isRecord || !remembers {
 		return f.try(ctx, j, n)
 	}
-	r.Standing = Standing{} // a store and a directory may differ in it
-	if old, ok := m[r]; ok && (old.runs == n || old.runs > n && old.Result == Fixed) {
+	id := Record{Input: r.Input, Key: r.Key, Scenario: r.Scenario} // a store and a directory may differ in the rest
+	if old, ok := m[id]; ok && (old.runs == n || old.runs > n && old.Result == rules.Fixed) {
 		return old.Verdict, nil
 	}
 	v, err := r.try(ctx, j, n)
 	if err == nil && !v.Failed() {
-		m[r] = remembered{v, n}
+		m[id] = remembered{v, n}
 	}
 	return v, err
 }

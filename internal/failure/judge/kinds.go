@@ -8,10 +8,12 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // A Place is a directory in the testdata of a package. It has a directory of failures for each fuzz function.
@@ -94,31 +96,20 @@ func Committed(pkgDir, test string) (all []*Scenario, unread []error) {
 // A Failure is a stored failure: a [Scenario], an [Input] or a [Record].
 type Failure interface {
 	// Runs returns how many runs have to pass by a rule, after the failure's own.
-	Runs(repro.Rule, *wire.Description) int
+	Runs(engine.Rule, *wire.Description) int
 
 	// try makes the failure's own run, and up to n further ones until one fails as expected.
-	try(ctx context.Context, j Judge, n int) (*Verdict, error)
+	try(ctx context.Context, j Judge, n int) (*rules.Verdict, error)
 }
 
 // Runs returns a number of other seeds.
-func (s *Scenario) Runs(r repro.Rule, d *wire.Description) int {
+func (s *Scenario) Runs(r engine.Rule, d *wire.Description) int {
 	return r.Runs(lab.Rate{Hits: s.Fails, Runs: s.Seeds}, d)
 }
 
-func (s *Scenario) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
-	v := &Verdict{Result: Inapplicable, Seed: s.Seed}
-	try := j.tryCluster
-	if s.OfNodes {
-		try = j.tryNodes
-	}
-	err := try(ctx, s.Scenario, v, n)
-	switch {
-	case err != nil:
-		return nil, err
-	case v.Failed():
-	case v.Departure != "":
-		v.Result, v.Pos = Unrepeated, s.PosOf("digest", "")
-	case v.Result == Fixed:
+func (s *Scenario) try(ctx context.Context, j Judge, n int) (*rules.Verdict, error) {
+	v, err := engine.FailureOf(j.Harness, repro.Input{Scenario: s.Scenario}).Judge(ctx, n)
+	if err == nil && v.Result == rules.Fixed {
 		err = j.requireCheck(ctx, s.Scenario, v)
 	}
 	return v, err
@@ -134,47 +125,34 @@ type Input struct {
 }
 
 // Runs returns a number of mutations.
-func (in Input) Runs(r repro.Rule, d *wire.Description) int { return r.Runs(in.Rate, d) }
+func (in Input) Runs(r engine.Rule, d *wire.Description) int { return r.Runs(in.Rate, d) }
 
-func (in Input) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
-	o, err := j.Run(ctx, in.Data, false)
-	v := OfRun(o, in.Key)
-	if err != nil || v.Failed() || n == 0 {
-		return v, err
-	}
-	for o, err := range j.Similar(ctx, in.Data, n) {
-		if err != nil {
-			return nil, err
-		}
-		v.count(o)
-		if o.FailsWith(in.Key) || in.AnyKey && o.Fault != wire.OK { // a mutation with another key has found another bug
-			v.Result, v.Outcome = Fails, o
-			break
-		}
-	}
-	return v, nil
+func (in Input) try(ctx context.Context, j Judge, n int) (*rules.Verdict, error) {
+	return engine.Keyed(j.Harness, engine.Parse(in.Data, j.Description), in.Key, in.AnyKey).Judge(ctx, n)
 }
 
 // A Record is a failure that a search has recorded, in its campaign directory or in a store.
 type Record struct {
 	Input, Key string
 	Scenario   string // the text of its scenario; "" if it has only bytes
+
+	Parsed *scenario.Scenario // that scenario; nil if the text is malformed
 	Standing
 }
 
 // A Standing is what earlier runs have shown of a [Record].
 type Standing struct {
-	Result               // the latest result that was saved: Fails, Fixed or Inapplicable
-	Rate        lab.Rate // the rate at which the input has failed again
-	Unconfirmed bool     // the input has failed once, and has not run again
+	rules.Result          // the latest result that was saved: Fails, Fixed or Inapplicable
+	Rate         lab.Rate // the rate at which the input has failed again
+	Unconfirmed  bool     // the input has failed once, and has not run again
 }
 
 // Words returns the standing in a few words.
 func (s Standing) Words() string {
 	switch {
-	case s.Result == Fixed:
+	case s.Result == rules.Fixed:
 		return "fixed"
-	case s.Result == Inapplicable:
+	case s.Result == rules.Inapplicable:
 		return "no longer applies"
 	case s.Unconfirmed:
 		return "not confirmed"
@@ -186,11 +164,11 @@ func (s Standing) Words() string {
 const flakyRuns = 100
 
 // Runs returns a number of other seeds for a scenario or a cluster, and otherwise a number of repetitions.
-func (r Record) Runs(rule repro.Rule, d *wire.Description) int {
-	switch s := repro.ScenarioOf([]byte(r.Scenario), d); {
-	case s != nil:
-		return (&Scenario{Scenario: s}).Runs(rule, d)
-	case d.IsCluster():
+func (r Record) Runs(rule engine.Rule, d *wire.Description) int {
+	switch {
+	case r.Parsed != nil:
+		return (&Scenario{Scenario: r.Parsed}).Runs(rule, d)
+	case engine.Of(d).Servers:
 		return rule.Runs(lab.Rate{}, d)
 	case r.Unconfirmed || r.Rate.Hits != r.Rate.Runs:
 		return flakyRuns - 1
@@ -198,38 +176,42 @@ func (r Record) Runs(rule repro.Rule, d *wire.Description) int {
 	return 0
 }
 
-func (r Record) try(ctx context.Context, j Judge, n int) (*Verdict, error) {
+func (r Record) try(ctx context.Context, j Judge, n int) (*rules.Verdict, error) {
 	for ; ; n-- {
-		v, err := Input{Data: []byte(r.Input), Key: r.Key}.try(ctx, j, 0)
+		o, err := j.Run(ctx, []byte(r.Input), false)
+		v := rules.OfRun(o, r.Key)
 		switch {
 		case err != nil || v.Failed():
 			return v, err
 		case n == 0:
 			return r.redraw(ctx, j, v)
-		case j.IsCluster(), r.Scenario != "":
+		case engine.Of(j.Description).Servers, r.Scenario != "":
 			return r.tryScenario(ctx, j, n)
 		}
 	}
 }
 
 // redraw returns the verdict on a record whose own run has passed.
-func (r Record) redraw(ctx context.Context, j Judge, passed *Verdict) (*Verdict, error) {
-	if r.Result == Fixed { // the other seeds have passed before
+func (r Record) redraw(ctx context.Context, j Judge, passed *rules.Verdict) (*rules.Verdict, error) {
+	if r.Result == rules.Fixed { // the other seeds have passed before
 		return passed, nil
 	}
 	o, err := j.Redraw(ctx, []byte(r.Input), func(o wire.Outcome) bool { return o.FailsWith(r.Key) })
 	if o == nil {
 		return passed, err
 	}
-	return OfRun(*o, r.Key), nil
+	return rules.OfRun(*o, r.Key), nil
 }
 
-func (r Record) tryScenario(ctx context.Context, j Judge, n int) (*Verdict, error) {
-	s, err := scenario.Parse([]byte(r.Scenario))
-	if r.Scenario == "" {
-		s, _, err = repro.Convert(ctx, j.Harness, []byte(r.Input))
-	} else if err != nil {
-		return &Verdict{Result: Inapplicable, Why: err.Error()}, nil
+func (r Record) tryScenario(ctx context.Context, j Judge, n int) (*rules.Verdict, error) {
+	s := r.Parsed
+	var err error
+	switch {
+	case r.Scenario == "":
+		s, _, err = engine.Convert(ctx, j.Harness, []byte(r.Input))
+	case s == nil:
+		_, err := scenario.Parse([]byte(r.Scenario))
+		return &rules.Verdict{Result: rules.Inapplicable, Why: fmt.Sprint(err)}, nil
 	}
 	if err != nil {
 		return nil, err

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 func TestOtherWaits(t *testing.T) {
@@ -15,12 +16,12 @@ func TestOtherWaits(t *testing.T) {
 	for _, test := range []struct {
 		name, key string
 		fails     func(first, second time.Duration) bool
-		want      Result
+		want      rules.Result
 	}{
-		{"all alike", "lost", func(a, b time.Duration) bool { return a == 220*ms && b == 110*ms }, Fails},
-		{"only one", "lost", func(a, b time.Duration) bool { return a == 200*ms && b < 80*ms }, Fails},
-		{"each alone", "lost", func(a, b time.Duration) bool { return a > 200*ms && b < 100*ms }, Fails},
-		{"another bug", "stale", func(a, _ time.Duration) bool { return a != 200*ms }, Fixed},
+		{"all alike", "lost", func(a, b time.Duration) bool { return a == 220*ms && b == 110*ms }, rules.Fails},
+		{"only one", "lost", func(a, b time.Duration) bool { return a == 200*ms && b < 80*ms }, rules.Fails},
+		{"each alone", "lost", func(a, b time.Duration) bool { return a > 200*ms && b < 100*ms }, rules.Fails},
+		{"another bug", "stale", func(a, _ time.Duration) bool { return a != 200*ms }, rules.Fixed},
 	} {
 		m := &model{run: func(s *scenario.Scenario) wire.Outcome {
 			if steps := s.WithRelativeCues().Steps; test.fails(steps[0].At, steps[1].At) {
@@ -32,11 +33,11 @@ func TestOtherWaits(t *testing.T) {
 		switch {
 		case err != nil || v.Result != test.want:
 			t.Errorf("%s: got %+v, %v; want result %d", test.name, v, err, test.want)
-		case v.Result == Fixed && v.Tried != 201:
+		case v.Result == rules.Fixed && v.Tried != 201:
 			t.Errorf("%s: %d runs, want 201", test.name, v.Tried)
-		case v.Result == Fixed && (v.Seeds() != 51 || v.NeighborRuns != 150):
+		case v.Result == rules.Fixed && (v.Seeds() != 51 || v.NeighborRuns != 150):
 			t.Errorf("%s: %d seeds and %d runs of neighbors, want 51 and 150", test.name, v.Seeds(), v.NeighborRuns)
-		case v.Result == Fails && m.run(parse(string(v.Variant.Format()))).Key != test.key:
+		case v.Result == rules.Fails && m.run(parse(string(v.Variant.Format()))).Key != test.key:
 			t.Errorf("%s: the reported scenario passes:\n%s", test.name, v.Variant.Format())
 		}
 	}
@@ -51,7 +52,7 @@ func TestFailureThatNowNeedsMoreOperations(t *testing.T) {
 		return idle()
 	}}
 	v, err := m.judge().Decide(t.Context(), &Scenario{Scenario: s}, 200)
-	if err != nil || v.Result != Fails {
+	if err != nil || v.Result != rules.Fails {
 		t.Fatalf("got %+v, %v; want a failure", v, err)
 	}
 	const want = "do write on a\ndo write on a\nafter 1s: lose a to b\nafter 2s: do write on b\ndo write on b\n"

@@ -6,7 +6,7 @@ import (
 	"iter"
 	"math/rand/v2"
 
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -37,8 +37,8 @@ func (j Judge) Reseeded(ctx context.Context, input []byte, n int) iter.Seq2[wire
 		seedBytes  = 8      // the seed is at the start of the input's header
 		mostEvents = 50_000 // limits the events of all runs together
 	)
-	if repro.ScenarioOf(input, j.Description) != nil {
-		return j.Similar(ctx, input, n)
+	if in := engine.Parse(input, j.Description); in.Scenario != nil {
+		return j.Similar(ctx, in, n)
 	}
 	if !j.Draws || j.Header == 0 || j.Record == 0 {
 		return func(func(wire.Outcome, error) bool) {}

@@ -1,6 +1,10 @@
 package lab
 
-import "math"
+import (
+	"math"
+
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
+)
 
 // A Rate is how many of some runs have failed.
 type Rate struct{ Hits, Runs int }
@@ -14,21 +18,7 @@ func (r *Rate) Add(failed bool) {
 }
 
 // Least returns Wilson's lower bound of the probability that a run fails, at a confidence of 95 %.
-func (r Rate) Least() float64 {
-	if r.Hits == 0 {
-		return 0
-	}
-	const oneSided = 1.645
-	least, _ := Wilson(float64(r.Hits)/float64(r.Runs), float64(r.Runs), oneSided)
-	return least
-}
-
-// Wilson returns the score interval of a share p that n trials have shown, for the quantile z of the
-// normal distribution.
-func Wilson(p, n, z float64) (low, high float64) {
-	middle, half := p+z*z/(2*n), z*math.Sqrt(p*(1-p)/n+z*z/(4*n*n))
-	return (middle - half) / (1 + z*z/n), (middle + half) / (1 + z*z/n)
-}
+func (r Rate) Least() float64 { return rules.Least(r.Hits, r.Runs) }
 
 // Tries returns how often to repeat an input so that its failure is missed only once in a thousand times.
 // That is once if it has failed in all runs, or in none.
@@ -36,7 +26,7 @@ func (r Rate) Tries() int {
 	if r.Hits == r.Runs || r.Hits == 0 {
 		return 1
 	}
-	return Enough(r.Least(), 0.001)
+	return rules.Enough(r.Least(), 0.001)
 }
 
 // Keeps reports whether the runs so far fail as often as those of a baseline, and whether they are enough
@@ -53,15 +43,6 @@ func (r Rate) Keeps(baseline Rate) (keeps, decided bool) {
 	evidence := float64(r.Hits)*math.Log(high/low) + float64(r.Runs-r.Hits)*math.Log((1-high)/(1-low))
 	decided = evidence >= -math.Log(wronglyKept) || evidence <= math.Log(wronglyRefused) || r.Runs >= mostRuns
 	return evidence > 0, decided
-}
-
-// Enough returns the least number of runs that all pass with a probability below miss, if each
-// fails with the probability p. For a p of 0 that is math.MaxInt.
-func Enough(p, miss float64) int {
-	if p <= 0 {
-		return math.MaxInt
-	}
-	return int(math.Log(miss)/math.Log1p(-min(p, 1))) + 1
 }
 
 // ClearlyBelow reports whether a rate is at most a third of another, and Fisher's exact test gives

@@ -1,8 +1,8 @@
 package lab
 
 import (
-	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // Seeds is a range of seeds for one purpose. Its value is the first of them.
@@ -18,11 +18,7 @@ const (
 
 // Of returns s with the nth seed of the range, not counting the seed that s has.
 func (r Seeds) Of(s *scenario.Scenario, n int) *scenario.Scenario {
-	seed := uint64(r) + uint64(n)
-	if uint64(r) <= s.Seed && s.Seed <= seed {
-		seed++
-	}
-	return edit.WithSeed(s, seed)
+	return rules.OtherSeed(s, uint64(r), n)
 }
 
 // SeedRate returns with how many of n other seeds a scenario has the failure.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // This file follows a trigger that waits for a disk call with certain callers, such as an fsync in save. Lists of
@@ -68,7 +68,7 @@ func (v *Survey) followCall() Result {
 	if isSplit && len(replacements) > 0 {
 		entries, isExact := v.entriesBefore(replacements, kept)
 		result.After = entries
-		isReached = isReached && (isExact || repro.Drawn(v.scenario)) // a search also names callers that do not matter
+		isReached = isReached && (isExact || rules.Drawn(v.scenario)) // a search also names callers that do not matter
 	}
 	if result.Removed || !isReached { // the call may now be made by a caller of its function
 		result.Triggers = append(result.Triggers, v.atCalls(sameSyscall, named).Triggers...)
@@ -163,7 +163,7 @@ func (v *Survey) resemblance(c call, gone []name) (sum relation) {
 		sum += closest
 	}
 	// A trigger that was never shrunk names all callers, so a stack of the same depth is likelier.
-	if repro.Drawn(v.scenario) && len(c.callers) == len(namesOf(v.trigger.Value)) {
+	if rules.Drawn(v.scenario) && len(c.callers) == len(namesOf(v.trigger.Value)) {
 		sum++
 	}
 	return sum

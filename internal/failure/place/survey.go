@@ -7,6 +7,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // A Survey has the facts that are needed to replace the trigger of one step: the functions of the current code, and
@@ -171,7 +172,7 @@ func (v *Survey) isPadding() bool {
 			return false
 		}
 	}
-	return repro.Drawn(v.scenario)
+	return rules.Drawn(v.scenario)
 }
 
 // triggerAt returns the step's trigger with another state, and without a window.

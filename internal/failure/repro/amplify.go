@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // This file has the edits that may make a failure likelier. None goes beyond the durations and amounts
@@ -181,7 +182,7 @@ func (k *shrinker) needsRepetitions() bool {
 		s.Seed = 0
 		distinct[s.String()] = true
 	}
-	if n := len(k.input.Steps); Drawn(k.input) || n <= mostSteps || n > 4*mostSteps || 3*len(distinct) > n {
+	if n := len(k.input.Steps); rules.Drawn(k.input) || n <= mostSteps || n > 4*mostSteps || 3*len(distinct) > n {
 		return false
 	}
 	k.measure()

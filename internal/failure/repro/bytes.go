@@ -154,7 +154,7 @@ func (s *byteShrinker) shrink(runs int, accepts func(input []byte) (bool, error)
 
 // keep publishes the input of the last run that has failed.
 func (s *byteShrinker) keep(input []byte) {
-	s.credit(s.status.Size - Size(input, s.Description))
+	s.credit(s.status.Size - s.Size(Input{Data: input}))
 	s.publish(Shrunk{Input: bytes.Clone(input), Text: s.failed.Text})
 }
 

@@ -50,7 +50,7 @@ func TestShrinkingKeepsRate(t *testing.T) {
 		for seed := range uint64(10) {
 			target := lottery{random: rand.New(rand.NewPCG(seed, 0)), each: c.each}
 			l := lab.New(t.Context(), target, func(o wire.Outcome) bool { return o.Fault != wire.OK })
-			got, err := Shrink(t.Context(), Harness{Runner: target, Description: new(wire.Description)}, l, input, Goal{Flaky: c.flaky})
+			got, err := ShrinkBytes(t.Context(), Harness{Runner: target, Description: new(wire.Description)}, l, input, Goal{Flaky: c.flaky})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -2,34 +2,24 @@ package repro
 
 import (
 	"context"
-	"math"
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/failure/lab"
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// Chances returns, for each prefix of a failing input, how many of some random continuations fail with key.
-func (h Harness) Chances(ctx context.Context, input []byte, key string, runs int) (chances []int, err error) {
-	s := ScenarioOf(input, h.Description)
-	if s != nil && h.IsCluster() {
-		l := lab.New(ctx, h, withKey(key))
-		chances = StepChances(l, s, runs)
-		return chances, l.Err()
-	}
-	most := math.MaxInt
-	if h.IsCluster() {
-		most = mostPrefixes
-	}
+// Chances returns, for each prefix of a failing input, how many of some random continuations fail with key. It
+// measures at most so many prefixes.
+func (h Harness) Chances(ctx context.Context, input Input, key string, runs, most int) (chances []int, err error) {
+	s := input.Scenario
 	var ends [][]scenario.Step
 	if s != nil {
-		ends, err = h.randomSteps(ctx, s, runs, mutate.Maker.Extend)
+		ends, err = h.randomSteps(ctx, s, runs)
 	}
-	chances = bisect(h.events(input), most, runs, func(n int) int {
-		inputs := h.generate(runs, func(m mutate.Maker, buf []byte) []byte { return m.Extend(append(buf, h.prefix(input, n)...)) })
+	chances = bisect(h.Len(input), most, runs, func(n int) int {
+		inputs := h.generate(runs, func(m mutate.Maker, buf []byte) []byte { return m.Extend(append(buf, h.Prefix(input, n)...)) })
 		if s != nil {
 			inputs = continuations(s, n, ends)
 		}
@@ -44,7 +34,7 @@ func (h Harness) Chances(ctx context.Context, input []byte, key string, runs int
 
 // StepChances is like Chances for a scenario, whose continuations differ in the seeds of the later steps.
 func StepChances(l *lab.Lab, s *scenario.Scenario, runs int) []int {
-	return bisect(len(s.Steps), mostPrefixes, runs, func(n int) int {
+	return bisect(len(s.Steps), MostPrefixes, runs, func(n int) int {
 		if n == len(s.Steps) { // that is the failing run
 			return runs
 		}
@@ -53,9 +43,9 @@ func StepChances(l *lab.Lab, s *scenario.Scenario, runs int) []int {
 	})
 }
 
-// mostPrefixes is the most prefixes that are measured for a cluster. It takes 11 to find one jump among 401
+// MostPrefixes is the most prefixes that are measured for a cluster. It takes 11 to find one jump among 401
 // steps.
-const mostPrefixes = 14
+const MostPrefixes = 14
 
 // bisect returns how many of some runs fail after each prefix up to the last. It measures at most so many prefixes,
 // and splits the interval with the largest difference first. Between two close counts it assumes the earlier one.
@@ -86,9 +76,9 @@ func bisect(last, most, runs int, measure func(prefix int) int) []int {
 
 // Spare leaves out each event of a failing schedule in turn, and counts the runs that still fail with key, and the
 // runs that fail in another way.
-func (h Harness) Spare(ctx context.Context, input []byte, key string) (same, other int, _ error) {
+func (h Harness) Spare(ctx context.Context, input Input, key string) (same, other int, _ error) {
 	runs := h.Each(ctx, func(yield func([]byte) bool) {
-		for i := range h.events(input) {
+		for i := range h.Len(input) {
 			if !h.idle(input, i) && !yield(h.leaveOut(input, i)) {
 				return
 			}
@@ -105,18 +95,4 @@ func (h Harness) Spare(ctx context.Context, input []byte, key string) (same, oth
 		}
 	}
 	return same, other, nil
-}
-
-// leaveOut returns input without event i. As in shrinking, an idle event takes its place if the harness has
-// one, so that the events after it keep their times.
-func (h Harness) leaveOut(input []byte, i int) []byte {
-	if s := ScenarioOf(input, h.Description); s != nil {
-		return withoutStep(s, i).Format()
-	}
-	rest, at := slices.Clone(input), h.Header+i*h.Record
-	if kind := slices.IndexFunc(h.Kinds, func(k ijon.Kind) bool { return k.Idle }); kind >= 0 {
-		rest[at] = byte(kind)
-		return rest
-	}
-	return slices.Delete(rest, at, at+h.Record)
 }

@@ -1,19 +1,19 @@
 // Package repro runs a failing input again, with variations: to measure how often it
 // fails, and to shrink it. It needs only a [Runner], so a campaign can use it. Package stored finds
-// and builds the target of an input on disk.
+// and builds the target of an input on disk, and package engine chooses among the functions here.
 //
 // One run proves that a failure exists, and nothing once the code has changed: the same input is then another
 // run. What lasts is the [lab.Rate] at which similar inputs fail. For a scenario, similar inputs differ in their
-// seeds. For a byte input, they are its mutants. A [Rule] says how many of them package judge runs.
+// seeds. For a byte input, they are its mutants.
 //
-// [Shrink] of a byte input removes parts (bytes.go), and varies a library's events to remove more (vary.go).
-// A scenario of nodes gets both for its steps, and edits in between (nodes_shrink.go). It keeps its triggers.
+// [ShrinkBytes] removes parts (bytes.go), and varies a library's events to remove more (vary.go).
+// [ShrinkNodes] does both for the steps of a scenario, and edits in between (nodes_shrink.go). It keeps its triggers.
 //
 // Nodes lose a trigger only if its step fails as well without any cue. A long run of nodes is first replaced by a
 // short run with the same settings and the same failed check, if a few thousand runs find one. Shrinking the flaky
 // input of a library may lose about a quarter of its rate.
 //
-// [Shrink] of a cluster's scenario is a search for a short one with a high rate, in two stages:
+// [ShrinkCluster] is a search for a short scenario with a high rate, in two stages:
 //
 //	thin.go      leaves out the operations that a long run does not need, all their calls at once
 //	reduce.go    bisects the failing run for the steps that it needs; one failing probe is proof

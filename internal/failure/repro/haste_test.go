@@ -48,7 +48,7 @@ func (c *convalescent) Ask(ctx context.Context, requests iter.Seq[wire.Request])
 
 func TestASlowRecoveryIsNoResult(t *testing.T) {
 	c, s := new(convalescent), drawn("after 80ms: pause b for 1s", "after 80ms: kill a for 1s")
-	got, err := Shrink(t.Context(), new(model).harness(), lab.New(t.Context(), c, withKey("lost")), s.Format(), Goal{Lanes: 2, Better: func(r Shrunk) {
+	got, err := ShrinkCluster(t.Context(), new(model).harness(), lab.New(t.Context(), c, withKey("lost")), s.Clone(), Goal{Lanes: 2, Better: func(r Shrunk) {
 		if c.run(r.Scenario, time.Hour).Fault == wire.OK {
 			t.Errorf("this result passes:\n%s", r.Input)
 		}

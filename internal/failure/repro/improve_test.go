@@ -251,7 +251,7 @@ func TestShrinkStopsAtAnyTime(t *testing.T) {
 	for runs, all := 1, m.runs; runs < min(all, 150); runs += 7 { // to stop after the last run is too late for an error
 		ctx, stop := context.WithCancel(t.Context())
 		announced, counted := s.Format(), 0
-		got, err := Shrink(ctx, m.harness(), lab.New(ctx, m, withKey("lost")), s.Format(), Goal{
+		got, err := ShrinkCluster(ctx, m.harness(), lab.New(ctx, m, withKey("lost")), s.Clone(), Goal{
 			Lanes:  2,
 			Better: func(b Shrunk) { announced = b.Input },
 			Status: func(s Status) {
@@ -275,7 +275,7 @@ func TestShrinkKeepsTheRateOfAnUnchangedInput(t *testing.T) {
 	s := parse("ijongo scenario 1\nwhen applies: kill it for 1s\nfails 19 of 20")
 	for runs := 1; runs < 30; runs++ {
 		ctx, stop := context.WithCancel(t.Context())
-		got, _ := Shrink(ctx, m.harness(), lab.New(ctx, m, withKey("lost")), s.Format(), Goal{Lanes: 2, Status: func(s Status) {
+		got, _ := ShrinkCluster(ctx, m.harness(), lab.New(ctx, m, withKey("lost")), s.Clone(), Goal{Lanes: 2, Status: func(s Status) {
 			if s.Runs == runs {
 				stop()
 			}
@@ -315,7 +315,7 @@ func TestShrinkKeepsTheChancesOfARepetition(t *testing.T) {
 		}
 		fewest := len(s.Steps)
 		goal := Goal{Lanes: 2, Better: func(r Shrunk) { fewest = min(fewest, len(r.Scenario.Steps)) }}
-		got, err := Shrink(t.Context(), m.harness(), lab.New(t.Context(), m, withKey("lost")), s.Format(), goal)
+		got, err := ShrinkCluster(t.Context(), m.harness(), lab.New(t.Context(), m, withKey("lost")), s.Clone(), goal)
 		if err != nil {
 			t.Fatal(err)
 		}

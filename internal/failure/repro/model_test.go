@@ -60,7 +60,7 @@ func (m *model) Each(ctx context.Context, inputs iter.Seq[[]byte], _ bool) iter.
 // shrink returns what Shrink makes of a scenario that fails with the key "lost".
 func (m *model) shrink(t *testing.T, s *scenario.Scenario) *scenario.Scenario {
 	t.Helper()
-	got, err := Shrink(t.Context(), m.harness(), lab.New(t.Context(), m, withKey("lost")), s.Format(), Goal{Lanes: 2})
+	got, err := ShrinkCluster(t.Context(), m.harness(), lab.New(t.Context(), m, withKey("lost")), s.Clone(), Goal{Lanes: 2})
 	if err != nil {
 		t.Fatal(err)
 	}

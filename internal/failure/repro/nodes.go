@@ -8,37 +8,23 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A failure of nodes is stored as a scenario, because bytes change their meaning when the harness gets another
-// operation.
-
-// HasScenarios reports whether the failures of a target are scenarios.
-func HasScenarios(d *wire.Description) bool { return d.IsCluster() || d.IsNodes() }
-
-// Lasting returns an input in the form in which it is stored. For a harness of nodes, that is the text of its scenario.
-// Any other input is returned unchanged.
-func (h Harness) Lasting(ctx context.Context, input []byte) ([]byte, error) {
-	if !h.IsNodes() {
-		return input, nil
-	}
-	s, err := h.ToScenario(ctx, input)
-	if s == nil {
-		return input, err
-	}
-	return s.Format(), nil
+// HeaderOf returns the header of a byte input with the seed and the settings of s.
+func (h Harness) HeaderOf(ctx context.Context, s *scenario.Scenario) ([]byte, error) {
+	o, err := read(ctx, h, firstSteps(s, 0).Format())
+	return o.Input, err
 }
 
 // randomSteps returns n random lists of steps that the harness allows with the settings of s. Each list is decoded
-// from a byte input: a header with these settings, to which extend appends random events.
-func (h Harness) randomSteps(ctx context.Context, s *scenario.Scenario, n int, extend func(mutate.Maker, []byte) []byte) (all [][]scenario.Step, err error) {
-	header, err := read(ctx, h, firstSteps(s, 0).Format())
+// from a byte input: a header with these settings, followed by random events.
+func (h Harness) randomSteps(ctx context.Context, s *scenario.Scenario, n int) (all [][]scenario.Step, err error) {
+	header, err := h.HeaderOf(ctx, s)
 	if err != nil {
 		return nil, err
 	}
-	makeInput := func(m mutate.Maker, buf []byte) []byte { return extend(m, append(buf, header.Input...)) }
+	makeInput := func(m mutate.Maker, buf []byte) []byte { return m.Extend(append(buf, header...)) }
 	for input := range h.generate(n, makeInput) {
 		random, _, err := Read(ctx, h, input)
 		if random == nil {
@@ -74,32 +60,4 @@ func withoutStep(s *scenario.Scenario, i int) *scenario.Scenario {
 	c := s.Clone()
 	c.Steps = slices.Delete(c.Steps, i, i+1)
 	return c
-}
-
-// untilFatalStep makes a timeline for a run whose process dies in step n, and so reports none. It takes the timeline
-// of a run of the first n steps, and replaces the recovery at its end by step n.
-func untilFatalStep(timeline []wire.Record, s *scenario.Scenario, n int) []wire.Record {
-	recovery := slices.IndexFunc(timeline, func(r wire.Record) bool { return r.Kind == wire.RecoveryPhase })
-	if recovery < 0 || n == len(s.Steps) {
-		return timeline
-	}
-	return append(timeline[:recovery], wire.Record{At: timeline[recovery].At, Kind: wire.StepAction, Step: n, Text: s.Steps[n].String()})
-}
-
-// RandomChecks makes up to n random runs with the settings of s, and yields the names of the checks of each run.
-func (h Harness) RandomChecks(ctx context.Context, s *scenario.Scenario, n int) iter.Seq2[[]string, error] {
-	const events = 400
-	return func(yield func([]string, error) bool) {
-		runs, err := h.randomSteps(ctx, s, n, func(m mutate.Maker, header []byte) []byte { return m.Grow(header, events) })
-		if err != nil {
-			yield(nil, err)
-			return
-		}
-		for o, err := range h.Each(ctx, continuations(s, 0, runs), false) {
-			played := cmp.Or(o.Played, new(wire.Played))
-			if !yield(played.Checks, err) || o.Fault == wire.Hang {
-				return
-			}
-		}
-	}
 }

@@ -5,9 +5,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// recordNodes writes into a scenario of nodes what its steps have achieved in the failing run p, such as "succeeded".
+// RecordNodes writes into a scenario of nodes what its steps have achieved in the failing run p, such as "succeeded".
 // A later replay can then notice that a step has lost its effect. Effects that other records imply are left out.
-func recordNodes(s *scenario.Scenario, p *wire.Played) {
+func RecordNodes(s *scenario.Scenario, p *wire.Played) {
 	s.Forget()
 	s.Ready = p.Ready
 	s.Saw = nil

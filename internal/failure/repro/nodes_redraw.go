@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 const (
@@ -50,8 +51,8 @@ func (k *nodeShrinker) redrawWith(ctx context.Context, steps int) bool {
 
 // tryRedrawn tries the seed and the steps of a new run, if it is shorter. It reports whether that run is now the best.
 func (k *nodeShrinker) tryRedrawn(input []byte) bool {
-	drawn := ScenarioOf(input, k.Description)
-	if drawn == nil || len(drawn.Steps) >= len(k.best.Scenario.Steps) {
+	drawn, err := scenario.Parse(input)
+	if err != nil || len(drawn.Steps) >= len(k.best.Scenario.Steps) {
 		return false
 	}
 	c := k.best.Scenario.Clone()

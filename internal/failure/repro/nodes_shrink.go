@@ -156,7 +156,7 @@ func (k *nodeShrinker) finish(ctx context.Context) error {
 	k.rate(nodeRateSeeds)
 	if k.lab.Same(o) {
 		s := k.best.Scenario.Clone()
-		recordNodes(s, o.Played)
+		RecordNodes(s, o.Played)
 		k.publish(Shrunk{Input: s.Format(), Scenario: s, Text: o.Text})
 	}
 	return k.lab.Err()

@@ -48,7 +48,7 @@ func TestNodesKeepATriggerThatOtherSeedsNeed(t *testing.T) {
 		"when role becomes Leader on b, 2nd time: heal\nafter 1s: pause b for 2s\nwhen other: kill it\n"
 	d := &wire.Description{Layout: wire.Layout{OfNodes: true}}
 	l := lab.New(t.Context(), ballot{}, func(o wire.Outcome) bool { return o.Fault != wire.OK })
-	got, err := Shrink(t.Context(), Harness{Runner: ballot{}, Description: d}, l, []byte(input), Goal{})
+	got, err := ShrinkNodes(t.Context(), Harness{Runner: ballot{}, Description: d}, l, parse(input), Goal{})
 	if err != nil || !strings.Contains(string(got.Input), "\n\nwhen role becomes Leader: pause it\n\nfails 100 of 100\n") {
 		t.Errorf("got %v and\n%s", err, got.Input)
 	}
@@ -88,7 +88,7 @@ func TestNodesRedrawARunThatNeedsAllItsSteps(t *testing.T) {
 	d := &wire.Description{Layout: wire.Layout{OfNodes: true}}
 	runner := chaos{redrawn: new(int)}
 	l := lab.New(t.Context(), runner, func(o wire.Outcome) bool { return o.Fault != wire.OK })
-	got, err := Shrink(t.Context(), Harness{Runner: runner, Description: d}, l, []byte(input), Goal{})
+	got, err := ShrinkNodes(t.Context(), Harness{Runner: runner, Description: d}, l, parse(input), Goal{})
 	if err != nil || len(got.Scenario.Steps) != 1 {
 		t.Errorf("got %v and\n%s", err, got.Input)
 	}

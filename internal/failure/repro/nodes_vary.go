@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -84,7 +83,7 @@ func (k *nodeShrinker) vary(ctx context.Context, runs int) {
 // randomParts returns parts that the harness allows with the settings of the best scenario.
 func (k *nodeShrinker) randomParts(ctx context.Context) (parts []part, err error) {
 	const bursts = 32
-	all, err := k.randomSteps(ctx, k.best.Scenario, bursts, mutate.Maker.Extend)
+	all, err := k.randomSteps(ctx, k.best.Scenario, bursts)
 	return partsOf(&scenario.Scenario{Steps: slices.Concat(all...)}, nil), err
 }
 

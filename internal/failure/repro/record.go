@@ -5,16 +5,13 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // Record writes into a scenario when its cluster was ready in the failing run p, and what its steps have achieved,
 // such as "succeeded". These records do not change that run. After an edit of the code, a replay uses them to move the
 // steps to the right times, and to notice that a step has lost its effect.
 func Record(s *scenario.Scenario, p *wire.Played) {
-	if s.OfNodes {
-		recordNodes(s, p)
-		return
-	}
 	if p.Moved != "" { // the old records have moved the steps of this run, so they must stay
 		return
 	}
@@ -23,7 +20,7 @@ func Record(s *scenario.Scenario, p *wire.Played) {
 	for i := range min(len(s.Steps), len(p.Achieved)) {
 		s.Steps[i].Achieved = scenario.Effects(p.Achieved[i])
 	}
-	if Drawn(s) {
+	if rules.Drawn(s) {
 		forgetLuck(s, p.Failed)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // A reducer finds the steps of a long failing run that the failure needs, from the last to the first.
@@ -61,7 +62,7 @@ func (k *shrinker) reduce() {
 	k.shortenOutages(k.keep)
 	k.dropJitter()
 	k.relyOnJitter()
-	if k.isShort() && !Drawn(k.best.Scenario) {
+	if k.isShort() && !rules.Drawn(k.best.Scenario) {
 		return
 	}
 	k.newReducer().thin()

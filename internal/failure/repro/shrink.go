@@ -28,7 +28,7 @@ type Goal struct {
 	Lanes int // how many candidates of a scenario run at a time; 0 is [Lanes]
 
 	// Each of these may be nil.
-	Progress func(size int) // is called with each smaller [Size] that fails
+	Progress func(size int) // is called with each smaller [Harness.Size] that fails
 	Better   func(Shrunk)   // is called with each result that is better than the one before
 	Status   func(Status)   // is called after each run
 }
@@ -58,29 +58,34 @@ func (s Status) String() string {
 	return fmt.Sprintf("%s, run %d: %s", text, s.Runs, s.Doing)
 }
 
-// Shrink looks for a smaller input with the failure of a lab: for a scenario, a short one that fails with most
-// seeds. The bytes of a cluster or of nodes become a scenario. When ctx ends, Shrink returns its error and the
-// best so far.
-func Shrink(ctx context.Context, h Harness, l *lab.Lab, input []byte, g Goal) (Shrunk, error) {
-	m := &minimizer{Harness: h, Goal: g, lab: l, best: Shrunk{Input: input}, size: Size(input, h.Description)}
+// ShrinkBytes looks for a smaller input with the failure of a lab. When ctx ends, it returns its error and the best so
+// far.
+func ShrinkBytes(ctx context.Context, h Harness, l *lab.Lab, input []byte, g Goal) (Shrunk, error) {
+	return minimize(h, l, Input{Data: input}, g, func(m *minimizer) error { return m.bytes(ctx) })
+}
+
+// ShrinkNodes is like ShrinkBytes for a scenario of nodes. It looks for a short one that fails with most seeds.
+func ShrinkNodes(ctx context.Context, h Harness, l *lab.Lab, s *scenario.Scenario, g Goal) (Shrunk, error) {
+	return minimize(h, l, Input{s.Format(), s}, g, func(m *minimizer) error { return m.nodes(ctx, s) })
+}
+
+// ShrinkCluster is like ShrinkNodes for the scenario of a cluster.
+func ShrinkCluster(ctx context.Context, h Harness, l *lab.Lab, s *scenario.Scenario, g Goal) (Shrunk, error) {
+	return minimize(h, l, Input{s.Format(), s}, g, func(m *minimizer) error { return m.steps(ctx, s) })
+}
+
+func minimize(h Harness, l *lab.Lab, in Input, g Goal, shrink func(*minimizer) error) (Shrunk, error) {
+	m := &minimizer{Harness: h, Goal: g, lab: l, best: Shrunk{Input: in.Data, Scenario: in.Scenario}, size: h.Size(in)}
 	m.status.Size = m.size
 	progress := l.Progress
 	defer func() { l.Progress = progress }()
 	l.Progress = m.count
-	s, err := h.ToScenario(ctx, input)
-	switch {
-	case s != nil && h.IsNodes():
-		err = m.nodes(ctx, s)
-	case s != nil:
-		err = m.steps(ctx, s)
-	case err == nil:
-		err = m.bytes(ctx)
-	}
+	err := shrink(m)
 	m.best.Passes = m.passes
 	return m.best, err
 }
 
-// A minimizer is the state of one call of Shrink.
+// A minimizer is the state of one call of minimize.
 type minimizer struct {
 	Harness
 	Goal
@@ -94,7 +99,7 @@ type minimizer struct {
 
 func (m *minimizer) lanes() int { return cmp.Or(m.Goal.Lanes, Lanes()) }
 
-// count charges a run to the pass in hand, and tells the caller of Shrink.
+// count charges a run to the pass in hand, and tells the caller.
 func (m *minimizer) count(doing string, runs int) {
 	m.status.Doing, m.status.Runs = doing, runs
 	m.pass().Runs++
@@ -103,9 +108,10 @@ func (m *minimizer) count(doing string, runs int) {
 	}
 }
 
-// publish makes a result the best, and tells the caller of Shrink.
+// publish makes a result the best, and tells the caller.
 func (m *minimizer) publish(s Shrunk) {
-	m.best, m.status.Size = s, Size(s.Input, m.Description)
+	m.best = s
+	m.status.Size = m.Size(Input{s.Input, s.Scenario})
 	if m.status.Size < m.size {
 		m.size = m.status.Size
 		if m.Progress != nil {

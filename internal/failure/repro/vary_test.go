@@ -30,7 +30,7 @@ func TestShrinkingVariesEvents(t *testing.T) {
 	for weight, want := range map[int]int{-1: 5, 1: 1} {
 		d := &wire.Description{Layout: wire.Layout{Record: 2, Kinds: []ijon.Kind{{Name: "tick"}, {Name: "jump", Weight: weight}}}}
 		l := lab.New(t.Context(), ticker{}, func(o wire.Outcome) bool { return o.Fault != wire.OK })
-		got, err := Shrink(t.Context(), Harness{Runner: ticker{}, Description: d}, l, bytes.Repeat([]byte{0, 0}, 20), Goal{})
+		got, err := ShrinkBytes(t.Context(), Harness{Runner: ticker{}, Description: d}, l, bytes.Repeat([]byte{0, 0}, 20), Goal{})
 		if err != nil || len(got.Input) != 2*want {
 			t.Errorf("jump has the weight %d: got %v, %v; want %d events", weight, got.Input, err, want)
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -72,11 +73,11 @@ func searchOf(p *campaign.Progress) *search {
 	}
 }
 
-func (s *search) isCluster() bool { return len(s.account.Machines) > 0 }
+func (s *search) hasMachines() bool { return len(s.account.Machines) > 0 }
 
 // isLibrary reports whether nothing in the report is of a cluster. Early releases did not list the machines.
 func (s *search) isLibrary() bool {
-	return s.Steering.OfNodes() || !s.isCluster() && s.Steering == nil && len(s.Crosses) == 0
+	return engine.OfSearch(s.Steering).Strikes || !s.hasMachines() && s.Steering == nil && len(s.Crosses) == 0
 }
 
 // say adds a row without a list.
@@ -94,7 +95,7 @@ func (s *search) list(r row, ranks ...int) {
 
 func (s *search) runs() {
 	text := fmt.Sprintf("%d in %v", s.Runs, rounded(s.Elapsed))
-	if s.isCluster() {
+	if s.hasMachines() {
 		text += fmt.Sprintf(", with %v of simulated time", rounded(s.account.Simulated))
 	}
 	if n := s.account.Nodes; n != nil {
@@ -227,7 +228,7 @@ func (s *search) crosses() {
 func (s *search) finds() {
 	coverage := "coverage" + when(s.Goal != "", " of the goal %s", s.Goal)
 	switch edits, _ := s.singleEdits(); {
-	case s.isCluster() && slices.ContainsFunc(s.tested.Goals, func(g campaign.Goal) bool { return g.Name == s.Goal && g.Covered < g.Wanted }):
+	case s.hasMachines() && slices.ContainsFunc(s.tested.Goals, func(g campaign.Goal) bool { return g.Name == s.Goal && g.Covered < g.Wanted }):
 		// The row of the goal says whether it gains. A shorter way to a bin is a find too, and would seem to contradict that.
 	case edits > 0: // such a search keeps no corpus
 	case s.Growth != nil:

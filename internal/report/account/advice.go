@@ -58,7 +58,7 @@ func (s *search) addChecks() string {
 	if s.Unchecked {
 		return "attach a workload, or add c.Client and c.Finally: nothing calls the servers or checks their answers"
 	}
-	return when(s.isCluster() && !final, "add c.Finally, or attach a workload: nothing checks that the servers recover with their data")
+	return when(s.hasMachines() && !final, "add c.Finally, or attach a workload: nothing checks that the servers recover with their data")
 }
 
 // enoughTries is how often an operation has to fail before that is unlikely to be bad luck.
@@ -156,7 +156,7 @@ func (s *search) outlastTimer() string {
 }
 
 func (s *search) annotate() string {
-	return when(s.isCluster() && !s.tested.Annotated && s.tested.Edges > 0,
+	return when(s.hasMachines() && !s.tested.Annotated && s.tested.Edges > 0,
 		"annotate the servers' roles and phases of recovery, so that the search can inject faults in those states (ijongo suggest proposes annotations)")
 }
 

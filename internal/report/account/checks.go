@@ -37,7 +37,7 @@ func (s *search) checks() {
 	if unread := s.unread(); len(unread) > 0 {
 		lead = fmt.Sprintf("no check reads %s; ", strings.Join(unread, " or "))
 	}
-	if len(all) == 0 && s.isCluster() {
+	if len(all) == 0 && s.hasMachines() {
 		s.say("checks", "none declared: a run fails on "+s.builtIn(), 0)
 	}
 	s.list(row{Label: "checks", Lead: lead, Items: all, Sep: "; "}, 0, 1, 3)

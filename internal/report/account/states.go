@@ -7,13 +7,14 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // states says at which states a search has injected faults, at which not, and how deep each max got.
 func (s *search) states() {
 	st := s.Steering
-	if edits, _ := s.singleEdits(); st == nil || st.OfNodes() || edits > 0 {
+	if edits, _ := s.singleEdits(); st == nil || engine.OfSearch(st).Strikes || edits > 0 {
 		return
 	}
 	n := nameTopics(st.Topics)
@@ -33,7 +34,7 @@ func (s *search) states() {
 
 // strikes is like states for nodes. The rows on annotations have their records, and those that were never reached.
 func (s *search) strikes() {
-	if st := s.Steering; st.OfNodes() && !st.IgnoresStates() {
+	if st := s.Steering; engine.OfSearch(st).Strikes && !st.IgnoresStates() {
 		n := nameTopics(st.Topics)
 		s.list(row{Label: "states", Lead: Injections(st) + ": ", Items: n.injected}, 0, 3, 8)
 		s.list(row{Label: "states", Lead: "visited, but no strike there yet: ", Items: n.waiting}, 3)

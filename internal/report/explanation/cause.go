@@ -48,7 +48,7 @@ func (r sections) briefCause(d *doc.Document) { r.causeWith(d, d.Detail) }
 const manySteps = 12
 
 func (r sections) causeWith(d *doc.Document, callers int) {
-	if !r.Cluster {
+	if !r.Engine.Causes {
 		return
 	}
 	d.Heading(2, "Cause")

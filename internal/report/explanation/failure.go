@@ -13,7 +13,7 @@ import (
 
 func (r sections) failure(d *doc.Document) {
 	d.Line("%s: %s", r.Test, r.headline())
-	if r.Cluster {
+	if r.Engine.Servers {
 		d.Quote(r.Message())
 	} else {
 		d.Quote(WithoutKey(r.Key, r.Text))
@@ -25,7 +25,7 @@ func (r sections) briefFailure(d *doc.Document) {
 	d.Line("%s: %.300s", r.Test, r.headline())
 	s := r.Symptom()
 	detail := s.Detail()
-	if !r.Cluster {
+	if !r.Engine.Servers {
 		detail = WithoutKey(r.Key, detail)
 	}
 	d.Code(doc.AtMost(6+3*d.Detail, r.withSource(symptom.Lines(detail, 3+d.Detail)))...)
@@ -69,7 +69,7 @@ func (r sections) withSource(message []symptom.Line) (lines []doc.Phrase) {
 // title names the symptom of a cluster, and the function in which its cause is.
 func (r sections) title(d *doc.Document) {
 	title := r.Test + ": " + r.Key
-	if r.Cluster {
+	if r.Engine.Servers {
 		title = capital(r.Headline()) + r.occasion()
 	} else if r.Scenario != nil {
 		title = r.Test + ": " + r.headline()
@@ -111,11 +111,11 @@ func windowStaysIn(c experiment.Cause, function string) bool {
 
 // reproduced introduces the failure to a reader who does not know ijongo.
 func (r sections) reproduced(d *doc.Document) {
-	if r.Cluster {
+	if r.Engine.Servers {
 		d.Heading(2, "Failure")
 	}
 	how := "a fuzzer"
-	if r.Cluster {
+	if r.Engine.Servers {
 		how = "a deterministic simulator that injects faults"
 	}
 	d.Line("[ijongo](https://github.com/ijongo/ijongo), %s, reproduces this failure:", how)

@@ -11,7 +11,7 @@ type sections struct{ *explain.Report }
 // Screen returns what matters most. The last line is more, which says how to see the rest.
 func Screen(report *explain.Report, more string) string {
 	r := sections{report}
-	if !r.Cluster {
+	if !r.Engine.Causes {
 		return doc.Screen(r.join(r.briefFailure, r.unfinished, r.events, r.conclusion), more)
 	}
 	return doc.Screen(r.join(r.briefFailure, r.unfinished, r.briefCause, r.waits, r.value, r.suspects, r.steps), more)

@@ -59,7 +59,7 @@ func NodesTitle(key, text string) string {
 
 // headline returns the title of the failure.
 func (r sections) headline() string {
-	if r.Scenario != nil && r.Scenario.OfNodes {
+	if r.Scenario != nil && !r.Engine.Servers {
 		return NodesTitle(r.Key, r.Text)
 	}
 	return r.Headline()

@@ -83,7 +83,7 @@ func Draw(d *doc.Document, told *story.Story, margin func(event int) string) {
 // margin is what stands beside an event: its number, and how many of the schedules fail that
 // begin like this one.
 func (r sections) margin(event int) string {
-	if event >= 0 && len(r.Chances) == 0 && !r.Cluster {
+	if event >= 0 && len(r.Chances) == 0 && !r.Engine.Servers {
 		return fmt.Sprintf("%10d  ", event)
 	}
 	if event < 0 || len(r.Chances) == 0 {
@@ -98,9 +98,9 @@ func (r sections) diagram(whole bool) doc.Report {
 		// The waits for locks have a section, and a diagram would cut them short.
 		records := slices.DeleteFunc(slices.Clone(r.Records), func(rec wire.Record) bool { return rec.Locked })
 		switch {
-		case r.Cluster && whole:
+		case r.Engine.Servers && whole:
 			Draw(d, story.Of(records, r.Timeline), r.margin)
-		case r.Cluster:
+		case r.Engine.Servers:
 			Draw(d, story.Of(records, r.Timeline).Brief(FirstRows, LastRows), r.margin)
 		case whole:
 			DrawEvents(d, r.Records, r.Timeline, 0, r.margin)

@@ -64,7 +64,7 @@ func Write(w io.Writer, r *explain.Report) error {
 func (p *page) Failure() string {
 	s := p.Symptom()
 	text := strings.TrimPrefix(s.Detail()+"\n", p.Key+"\n")
-	if p.Cluster {
+	if p.Engine.Servers {
 		text = symptom.Text(append(symptom.Lines(text, symptom.AllCalls), s.Circumstances(symptom.AllCalls)...))
 	}
 	return p.Sources.Abbreviate(strings.TrimRight(text+strings.Join(p.Waits(), "\n"), "\n"))

@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/internal/command/explain"
 	"github.com/ijongo/ijongo/internal/command/explain/life"
 	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -26,7 +27,8 @@ func clusterReport(t *testing.T, operations int) *explain.Report {
 	}
 	rate := func(hits int) lab.Rate { return lab.Rate{Hits: hits, Runs: 20} }
 	r := &explain.Report{
-		Test: "FuzzStore", Key: "violated: what was written is there", Text: "violated: what was written is there\nb lacks v7",
+		Engine: engine.Cluster,
+		Test:   "FuzzStore", Key: "violated: what was written is there", Text: "violated: what was written is there\nb lacks v7",
 		Scenario: s, Summary: []string{"It fails with 15 of 20 other seeds.", "It needs step 1."}, Chances: []int{15, 15, 20}, Runs: 20, Failing: 8,
 		Study: &cause.Study{Needs: []cause.Need{
 			{Step: 0, With: rate(15), Without: rate(14)}, {Step: 1, With: rate(15), Without: rate(0), Needed: true}, {Step: -1, Setting: s.Set[0], With: rate(15)},

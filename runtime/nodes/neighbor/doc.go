@@ -7,9 +7,12 @@
 // each operation twice. A new search would find more, but also any other bug that fails the same check, and so would
 // keep a fixed scenario failing.
 //
+// Neighbors get at least half of the runs, and the runs double if a step has lost its effect.
+//
 // If steps have lost their effect, the search goes on from the neighbor that has lost least. So it can follow several
 // edits, such as a later start and a further sync.
 //
+//	judge.go    the verdict on a scenario, from other seeds and from neighbors
 //	search.go   the order of the runs
 //	trial.go    one neighbor, and what its run has lost
 //	changes.go  the neighbors of any scenario, with crashes.go, nodes.go and waits.go

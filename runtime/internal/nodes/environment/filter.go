@@ -5,6 +5,7 @@ package environment
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
@@ -50,10 +51,10 @@ func (w *World) addFilter(s course.Step) (acted bool) {
 // withhold loses or postpones a message that was taken from its link, or was about to enter it.
 func (w *World) withhold(verb course.Verb, from, to int, message any) {
 	if verb == course.Lose {
-		w.traceMessage(isLost, from, to, message)
+		w.traceMessage(wire.MessageLost, "", from, to, message)
 		return
 	}
-	w.traceMessage(isPostponed, from, to, message)
+	w.traceMessage(wire.MessageDisturbed, "postponed", from, to, message)
 	w.enqueue(&w.network.postponed, from, to, message)
 }
 

@@ -5,6 +5,7 @@ package environment
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
@@ -67,7 +68,7 @@ func (w *World) send(from, to int, message any) {
 	w.noteSend(from, to, message)
 	n := &w.network
 	if n.blocked[from].Has(to) {
-		w.traceMessage(isLost, from, to, message)
+		w.traceMessage(wire.MessageLost, "", from, to, message)
 		return
 	}
 	if w.applyFilters(from, to, message) {
@@ -130,7 +131,7 @@ func (w *World) deliverFirst(from, to int) bool {
 	switch {
 	case m.serves():
 		message := w.network.links.Take(w.link(from, to))
-		w.traceMessage(arrives, from, to, message)
+		w.traceMessage(wire.MessageArrived, "", from, to, message)
 		w.Tally.Messages++
 		w.noteMessage(message)
 		m.run(task{kind: receiving, from: from, message: message})
@@ -145,7 +146,7 @@ func (w *World) deliverFirst(from, to int) bool {
 func (w *World) loseFirst(from, to int) {
 	message := w.network.links.Take(w.link(from, to))
 	w.noteMessage(message)
-	w.traceMessage(isLost, from, to, message)
+	w.traceMessage(wire.MessageLost, "", from, to, message)
 }
 
 // disturb loses, duplicates or moves messages, and reports whether there were any.
@@ -174,10 +175,10 @@ func (w *World) disturbFirst(verb course.Verb, from, to int) {
 	case course.Lose, course.Postpone:
 		w.withhold(verb, from, to, message)
 	case course.Reorder:
-		w.traceMessage(isReordered, from, to, message)
+		w.traceMessage(wire.MessageDisturbed, "reordered", from, to, message)
 		w.enqueue(&n.links, from, to, message)
 	case course.Duplicate: // the copy follows the original at once, which keeps the order of the link
-		w.traceMessage(isDuplicated, from, to, message)
+		w.traceMessage(wire.MessageDisturbed, "duplicated", from, to, message)
 		later := n.links.Waiting(from, to)
 		w.enqueue(&n.links, from, to, message)
 		w.enqueue(&n.links, from, to, w.copyMessage(message))

@@ -140,22 +140,8 @@ func (w *World) requestName(id uint64) string {
 	return fmt.Sprintf("%s #%d", w.spec.Ops[w.clients.requests[id-1].op].Name, id)
 }
 
-// A fate is what becomes of a message: the kind and the name of its record.
-type fate struct {
-	kind wire.RecordKind
-	name string
-}
-
-var (
-	arrives      = fate{kind: wire.MessageArrived}
-	isLost       = fate{kind: wire.MessageLost}
-	isPostponed  = fate{wire.MessageDisturbed, "postponed"}
-	isReordered  = fate{wire.MessageDisturbed, "reordered"}
-	isDuplicated = fate{wire.MessageDisturbed, "duplicated"}
-)
-
-// traceMessage logs a message.
-func (w *World) traceMessage(f fate, from, to int, message any) {
+// traceMessage logs what becomes of a message. The name says how it is disturbed, or is "".
+func (w *World) traceMessage(kind wire.RecordKind, name string, from, to int, message any) {
 	if !ijon.Tracing() {
 		return
 	}
@@ -163,7 +149,7 @@ func (w *World) traceMessage(f fate, from, to int, message any) {
 	if w.spec.Describe != nil {
 		ijon.Run{}.KeepRandom(func() { shown = w.spec.Describe(message) })
 	}
-	w.record(wire.Record{Kind: f.kind, Name: f.name, Machine: course.Name(from), To: course.Name(to), Text: narrate.Describe(shown)})
+	w.record(wire.Record{Kind: kind, Name: name, Machine: course.Name(from), To: course.Name(to), Text: narrate.Describe(shown)})
 }
 
 func (w *World) traceAdvance(nodes course.Set, d time.Duration) {

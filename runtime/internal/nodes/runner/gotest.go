@@ -3,7 +3,6 @@
 package runner
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -16,9 +15,9 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // A goTest runs a harness under plain go test.
@@ -60,12 +59,17 @@ func (g *goTest) run(t *testing.T, seed []byte) {
 // play runs an input, and fails the test if the run fails. It appends the advice to the failure's message.
 func (g *goTest) play(t *testing.T, input []byte, advice string) {
 	var o run.Outcome
-	if err := g.Run(input, &o); err != nil {
-		HandOver(t, err)
-		fuzz.Fatal(t, err.Error())
-	}
+	failOn(t, g.Run(input, &o))
 	if f := o.Failure; f != nil {
 		fuzz.Fatal(t, violationText(f)+advice)
+	}
+}
+
+// failOn ends the test if the harness has a mistake.
+func failOn(t *testing.T, mistake error) {
+	if mistake != nil {
+		HandOver(t, mistake)
+		fuzz.Fatal(t, mistake.Error())
 	}
 }
 
@@ -100,11 +104,11 @@ func (g *goTest) replay(t *testing.T, path string) {
 		fuzz.Fatal(t, fmt.Sprintf("%s:%v", path, x.refused))
 	}
 	g.play(t, x.input, "\nijongo explain draws the run of "+path)
-	if why := g.whyCannotJudge(x); why != "" {
+	if why := g.whyCannotJudge(t, x); why != "" {
 		refuseUnjudged(t, why)
 	}
 	if !ijongoTestReplays() {
-		g.tryFurther(t, path, x.scenario)
+		g.judge(t, path, x.scenario)
 	}
 }
 
@@ -137,8 +141,7 @@ func (g *goTest) whyCannotRun(x *translation) string {
 
 // lacksAnnotations reports whether the triggers of a scenario wait for annotations that this build does not have.
 func lacksAnnotations(x *translation) bool {
-	hasTriggers := x.scenario.OfNodes && len(x.scenario.States()) > 0
-	if !hasTriggers {
+	if len(x.scenario.States()) == 0 {
 		return false
 	}
 	if !isInstrumented() {
@@ -159,7 +162,7 @@ func isInstrumented() bool {
 func ijongoTestReplays() bool { return os.Getenv(args.EnvSaved) == "skip" }
 
 // whyCannotJudge says why the pass of a scenario proves nothing, as a clause for refuseUnjudged, or returns "".
-func (g *goTest) whyCannotJudge(x *translation) string {
+func (g *goTest) whyCannotJudge(t *testing.T, x *translation) string {
 	s := x.scenario
 	expectsFailure := s.Expect != ""
 	switch {
@@ -169,28 +172,12 @@ func (g *goTest) whyCannotJudge(x *translation) string {
 		return "which is only known to fail in the instrumented build"
 	case !expectsFailure && len(s.Build.Annotations) > 0:
 		return "which needs its annotations"
-	case expectsFailure && !g.wouldNotice(x):
+	case rules.NeedsCheck(s) && !g.makesCheck(t, x): // it is gone, or is an annotation, which is only a comment here
 		return fmt.Sprintf("which expects %q, and the run has made no check of that name", s.Expect)
 	case !expectsFailure && !g.world.Tally.Conclusive():
 		return "in whose run the checks had nothing to judge"
 	}
 	return ""
-}
-
-// wouldNotice reports whether the latest run could have failed as the scenario expects. It could not if the expected
-// check is an annotation, which is only a comment in a build without instrumentation.
-func (g *goTest) wouldNotice(x *translation) bool {
-	if expectsFault(x.scenario, wire.Panic, wire.Crash, wire.Exit, wire.Hang) {
-		return true
-	}
-	checks := x.spec.AppendChecks(slices.Clone(g.world.Tally.Checks))
-	return slices.ContainsFunc(checks, x.scenario.Expects)
-}
-
-// expectsFault reports whether the expected failure begins with the word for one of the faults, such as "panic".
-func expectsFault(s *scenario.Scenario, faults ...wire.Fault) bool {
-	expected := cmp.Or(s.Check, s.Expect)
-	return slices.ContainsFunc(faults, func(f wire.Fault) bool { return strings.HasPrefix(expected+" ", string(f)+" ") })
 }
 
 // refuseUnjudged fails the test of a scenario that go test cannot judge, unless ijongo test judges it. A skip or a

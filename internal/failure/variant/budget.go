@@ -1,11 +1,11 @@
-package judge
+package variant
 
 import (
 	"context"
 
-	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // The scenario of a cluster has a budget of n runs after the run with its own seed. These runs are costly, so the
@@ -19,7 +19,7 @@ const (
 	fewestToFollow = 20 // the smallest budget for a scenario that had to be rewritten
 )
 
-// These are values of [Variant.How].
+// These are values of [rules.Variant.How].
 const (
 	labelOtherPlace    = "at a neighboring place"
 	labelLaterVisit    = "at a later visit"
@@ -30,6 +30,9 @@ const (
 // hasVariants reports whether s has steps to vary, and an expected failure to look for.
 func hasVariants(s *scenario.Scenario) bool { return s.Expect != "" && len(s.Steps) > 0 }
 
+// lacksTrigger reports whether a scenario no longer applies because a trigger has not come.
+func lacksTrigger(v *rules.Verdict) bool { return v.Result == rules.Inapplicable && v.Missed != nil }
+
 // extraRuns returns by how many runs the variants may exceed a budget of n runs.
 func extraRuns(n int) int { return n * 2 / 3 }
 
@@ -39,22 +42,34 @@ func seedsAsWritten(s *scenario.Scenario, n int) int {
 	if !hasVariants(s) || n < fewestToShare {
 		return n
 	}
-	recorded := lab.Rate{Hits: s.Fails, Runs: s.Seeds}
-	enough := lab.Enough(recorded.Least(), repro.ConfirmRule.Miss)
+	enough := rules.Enough(rules.Least(s.Fails, s.Seeds), rules.ConfirmMiss)
 	return min(max(enough, n/4), n)
 }
 
-// tryCluster adds the runs of a cluster's scenario to v. It runs the scenario as written, then rewritten if a trigger
+// Judge returns the verdict on the scenario of a cluster, with a budget of n runs.
+func Judge(ctx context.Context, h repro.Harness, s *scenario.Scenario, n int) (*rules.Verdict, error) {
+	v := rules.NewVerdict(s)
+	f := &follower{Harness: h, scenario: s}
+	err := f.try(ctx, s, v, n)
+	if !v.Failed() && v.Departure != "" {
+		v.Result = rules.Unrepeated
+		v.Pos = s.PosOf("digest", "")
+	}
+	return v, err
+}
+
+// try adds the runs of a scenario to v. It runs the scenario as written, then rewritten if a trigger
 // no longer comes, and then its neighbors.
-func (j Judge) tryCluster(ctx context.Context, s *scenario.Scenario, v *Verdict, n int) error {
-	if err := j.trySeeds(ctx, s, v, seedsAsWritten(s, n)); err != nil || v.Result == Fails {
+func (f *follower) try(ctx context.Context, s *scenario.Scenario, v *rules.Verdict, n int) error {
+	err := v.TrySeeds(f.Player(ctx), s, seedsAsWritten(s, n))
+	v.Departure = repro.Departure(s, v.First)
+	if err != nil || v.Result == rules.Fails {
 		return err
 	}
 	// An edit of the code may have moved the expected failure. But only a scenario that is known to have failed is
 	// rewritten: in any other scenario, a trigger that does not come may be a typo.
 	mayHaveMoved := hasVariants(s) && v.Departure == ""
 	mayRewrite := mayHaveMoved && repro.RecordsFailure(s)
-	f := &follower{Judge: j, scenario: s}
 	if mayRewrite {
 		if err := f.rewrite(ctx, v); err != nil {
 			return err
@@ -62,20 +77,20 @@ func (j Judge) tryCluster(ctx context.Context, s *scenario.Scenario, v *Verdict,
 	}
 
 	// The remaining seeds are tried as written, unless the harness refuses the scenario or variants need the runs.
-	variantsNeedRuns := (mayHaveMoved && v.Result == Fixed) || f.hasReplacements()
-	if !v.refused && !variantsNeedRuns {
-		if err := j.trySeeds(ctx, s, v, n); err != nil || v.Failed() {
+	variantsNeedRuns := (mayHaveMoved && v.Result == rules.Fixed) || f.hasReplacements()
+	if !v.Refused && !variantsNeedRuns {
+		if err := v.TrySeeds(f.Player(ctx), s, n); err != nil || v.Failed() {
 			return err
 		}
 	}
-	if mayRewrite && v.lacksTrigger() {
+	if mayRewrite && lacksTrigger(v) {
 		v.Why = withoutLongList(v.Why, v.Missed)
 	}
-	v.beyondLimits = v.beyondLimits || f.beyondLimits
+	v.BeyondLimits = v.BeyondLimits || f.beyondLimits
 
-	passes := v.Result == Fixed
+	passes := v.Result == rules.Fixed
 	isRewritten := len(f.remarks) > 0
-	needsNeighbors := (mayHaveMoved && passes) || (mayRewrite && !v.refused)
+	needsNeighbors := (mayHaveMoved && passes) || (mayRewrite && !v.Refused)
 	switch {
 	case isRewritten && !passes:
 		return f.tryRewritten(ctx, s, v, max(n, fewestToFollow))
@@ -87,14 +102,14 @@ func (j Judge) tryCluster(ctx context.Context, s *scenario.Scenario, v *Verdict,
 	case mayRewrite && passes && len(v.Doubtful) > 0:
 		// Even a small budget must rule out that the scenario passes only because the servers now start later.
 		later := variantsOf(labelFromReadiness, fromReadiness(s, v.Outcome.Played)...)
-		return j.tryVariants(ctx, s, withSeeds(later, v, len(later)), v)
+		return f.tryVariants(ctx, s, withSeeds(later, v, len(later)), v)
 	}
 	return nil
 }
 
 // tryRewritten adds the runs of the rewritten forms of s to v, and then the runs of their neighbors.
-func (f *follower) tryRewritten(ctx context.Context, s *scenario.Scenario, v *Verdict, n int) error {
-	if v.refused { // the harness has not run the scenario, so nothing is spent
+func (f *follower) tryRewritten(ctx context.Context, s *scenario.Scenario, v *rules.Verdict, n int) error {
+	if v.Refused { // the harness has not run the scenario, so nothing is spent
 		v.Tried = 0
 	}
 	f.insertWaits()
@@ -111,9 +126,9 @@ func (f *follower) tryRewritten(ctx context.Context, s *scenario.Scenario, v *Ve
 }
 
 // tryNeighbors spends the given number of runs on the neighbors of f.scenario, and adds them to the verdict on s.
-func (f *follower) tryNeighbors(ctx context.Context, s *scenario.Scenario, v *Verdict, runs int) error {
+func (f *follower) tryNeighbors(ctx context.Context, s *scenario.Scenario, v *rules.Verdict, runs int) error {
 	played := *v.Outcome.Played
-	played.BeyondLimits = v.beyondLimits
+	played.BeyondLimits = v.BeyondLimits
 	neighbors, err := f.neighbors(ctx, &played)
 	if err != nil {
 		return err
@@ -129,7 +144,7 @@ func (f *follower) tryNeighbors(ctx context.Context, s *scenario.Scenario, v *Ve
 }
 
 // withSeeds returns n variants, each with a seed that v has not tried yet. It repeats the list as often as needed.
-func withSeeds(variants []Variant, v *Verdict, n int) (all []Variant) {
+func withSeeds(variants []Variant, v *rules.Verdict, n int) (all []Variant) {
 	usedSeeds := max(v.Tried, 1) - 1 // the first run has had the scenario's own seed
 	for i := range n {
 		variant := variants[i%len(variants)]

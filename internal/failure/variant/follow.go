@@ -1,4 +1,4 @@
-package judge
+package variant
 
 import (
 	"cmp"
@@ -13,12 +13,13 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // A follower rewrites the scenario of a cluster after the code has changed. A trigger is lost if it no longer comes,
 // for example because its function was renamed. The follower replaces the lost triggers one after the other.
 type follower struct {
-	Judge
+	repro.Harness
 	program outline.Program // nil until readOutline is called
 	runs    int             // how many runs the rewriting has cost
 
@@ -69,17 +70,17 @@ func (f *follower) census(ctx context.Context, s *scenario.Scenario, shortcut *w
 }
 
 // rewrite adapts f.scenario to the obstacle that v reports: a lost trigger, or a step without an effect.
-func (f *follower) rewrite(ctx context.Context, v *Verdict) (err error) {
+func (f *follower) rewrite(ctx context.Context, v *rules.Verdict) (err error) {
 	s := f.scenario
-	if v.lacksTrigger() {
-		f.scenario = edit.WithSeed(s, v.furthestSeed)
+	if lacksTrigger(v) {
+		f.scenario = edit.WithSeed(s, v.FurthestSeed)
 		err = f.follow(ctx)
 		f.scenario.Seed = s.Seed
-		isFunctionRefused := v.refused && v.Missed.Kind == scenario.Func && v.Pos == v.Missed.Pos
+		isFunctionRefused := v.Refused && v.Missed.Kind == scenario.Func && v.Pos == v.Missed.Pos
 		if isFunctionRefused && f.program != nil { // the build has looked for the function in vain
 			v.Why = fmt.Sprintf("the code no longer has %q", v.Missed.State)
 		}
-	} else if v.Result == Ineffective {
+	} else if v.Result == rules.Ineffective {
 		f.dropFiles(v.Idle)
 	}
 	return err
@@ -158,7 +159,7 @@ func lostStep(s *scenario.Scenario, o wire.Outcome) int {
 		return noStep
 	}
 	trigger := s.Steps[m.Step].When
-	if trigger == nil || repro.PosOf(s, m) != trigger.Pos { // the mistake is elsewhere in the step
+	if trigger == nil || rules.PosOf(s, m) != trigger.Pos { // the mistake is elsewhere in the step
 		return noStep
 	}
 	return m.Step

@@ -1,4 +1,4 @@
-package judge
+package variant
 
 import (
 	"cmp"
@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
-	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // An edit that adds retries or slows a ticker does not fix a bug: the bug just needs a longer fault. So the judge also
@@ -63,24 +63,24 @@ func longOutageOf(s *scenario.Scenario, p *wire.Played) *longOutage {
 
 // tryOutage adds the run of a long outage to the verdict on s. If the harness sets no limit, a failure may be that of a
 // correct system whose lease has expired. As in a search, the verdict is then neither a failure nor a pass.
-func (j Judge) tryOutage(ctx context.Context, s *scenario.Scenario, outage *longOutage, v *Verdict) error {
+func (f *follower) tryOutage(ctx context.Context, s *scenario.Scenario, outage *longOutage, v *rules.Verdict) error {
 	variant := withSeeds(variantsOf(labelLongerFault, outage.Scenario), v, 1)[0]
-	o, err := j.Run(ctx, variant.Format(), false)
+	o, err := f.Run(ctx, variant.Format(), false)
 	if err != nil {
 		return err
 	}
-	v.count(o)
-	fails := repro.FailsCheck(s, o) && !v.isTooHarsh(o) && o.Fault != wire.Hang // the timeout is meant for shorter runs
+	v.Count(o)
+	fails := rules.FailsCheck(s, o) && !isTooHarsh(v, o) && o.Fault != wire.Hang // the timeout is meant for shorter runs
 	switch {
 	case fails && outage.isAllowed:
-		v.failIn(variant, o)
-	case fails && v.Result == Fixed:
-		v.Result = Inapplicable
+		v.FailIn(variant, o)
+	case fails && v.Result == rules.Fixed:
+		v.Result = rules.Inapplicable
 		v.Remark = ""
 		v.Pos = outage.Steps[outage.step].Pos
 		v.Why = fmt.Sprintf("it now fails only with a longer fault, such as one of %v, which a correct system may or may not have to survive "+
 			"(set Cluster.LongestOutage to the longest that it must, or to -1 for none)", outage.Steps[outage.step].For)
-	case v.Result == Fixed && tookAllSteps(s, o):
+	case v.Result == rules.Fixed && rules.TookAllSteps(s, o):
 		v.Effective++
 	}
 	return nil

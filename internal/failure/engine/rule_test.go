@@ -1,4 +1,4 @@
-package repro
+package engine
 
 import (
 	"math"
@@ -6,6 +6,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
 // binomial returns the probability that exactly k of n runs fail, if each does with p.
@@ -25,7 +26,7 @@ func TestEnough(t *testing.T) {
 		{1, 0.05, 1}, {0.5, 0.05, 5}, {0.05, 0.05, 59},
 		{0.5, 0.01, 7}, {0.1, 0.01, 44}, {0.1, 0.001, 66}, {0.001, 0.001, 6905},
 	} {
-		n := lab.Enough(c.p, c.miss)
+		n := rules.Enough(c.p, c.miss)
 		if n != c.want || binomial(0, n, c.p) >= c.miss || binomial(0, n-1, c.p) < c.miss {
 			t.Errorf("Enough(%v, %v) = %d, want %d", c.p, c.miss, n, c.want)
 		}
@@ -33,8 +34,9 @@ func TestEnough(t *testing.T) {
 }
 
 var (
-	library = &wire.Description{Layout: wire.Layout{Record: 1, Most: 40}} // a longest schedule makes no cluster
-	cluster = &wire.Description{Layout: wire.Layout{Record: 1, Scenarios: true}}
+	ofBytes   = &wire.Description{Layout: wire.Layout{Record: 1, Most: 40}} // a longest schedule makes no cluster
+	ofCluster = &wire.Description{Layout: wire.Layout{Record: 1, Scenarios: true}}
+	ofNodes   = &wire.Description{Layout: wire.Layout{Record: 1, OfNodes: true}}
 )
 
 func TestRuns(t *testing.T) {
@@ -43,15 +45,18 @@ func TestRuns(t *testing.T) {
 		d                       *wire.Description
 		replay, confirm, bisect int
 	}{
-		{lab.Rate{}, cluster, 20, 20, 100},
-		{lab.Rate{Hits: 20, Runs: 20}, cluster, 20, 20, 100},
-		{lab.Rate{Hits: 5, Runs: 20}, cluster, 34, 51, 100},
-		{lab.Rate{Hits: 2, Runs: 20}, cluster, 100, 202, 100},
-		{lab.Rate{Hits: 0, Runs: 20}, cluster, 100, 1000, 100},
-		{lab.Rate{}, library, 200, 200, 100},
-		{lab.Rate{Hits: 0, Runs: 200}, library, 200, 200, 100},
-		{lab.Rate{Hits: 100, Runs: 200}, library, 200, 200, 100},
-		{lab.Rate{Hits: 2, Runs: 200}, library, 1388, 2081, 1388},
+		{lab.Rate{}, ofCluster, 20, 20, 100},
+		{lab.Rate{Hits: 20, Runs: 20}, ofCluster, 20, 20, 100},
+		{lab.Rate{Hits: 5, Runs: 20}, ofCluster, 34, 51, 100},
+		{lab.Rate{Hits: 2, Runs: 20}, ofCluster, 100, 202, 100},
+		{lab.Rate{Hits: 0, Runs: 20}, ofCluster, 100, 1000, 100},
+		{lab.Rate{}, ofNodes, 200, 200, 100},
+		{lab.Rate{Hits: 100, Runs: 100}, ofNodes, 200, 200, 100},
+		{lab.Rate{Hits: 0, Runs: 100}, ofNodes, 2000, 20000, 2000},
+		{lab.Rate{}, ofBytes, 200, 200, 100},
+		{lab.Rate{Hits: 0, Runs: 200}, ofBytes, 200, 200, 100},
+		{lab.Rate{Hits: 100, Runs: 200}, ofBytes, 200, 200, 100},
+		{lab.Rate{Hits: 2, Runs: 200}, ofBytes, 1388, 2081, 1388},
 	} {
 		got := [...]int{ReplayRule.Runs(c.before, c.d), ConfirmRule.Runs(c.before, c.d), BisectRule.Runs(c.before, c.d)}
 		if want := [...]int{c.replay, c.confirm, c.bisect}; got != want {
@@ -68,7 +73,7 @@ func TestMissRate(t *testing.T) {
 		for _, p := range []float64{0.01, 0.02, 0.05, 0.1, 0.3, 0.9} {
 			missed := 0.0
 			for hits := 1; hits <= recorded; hits++ { // without one, confirm refuses
-				n := Rule{Miss: miss, Least: 1}.Runs(lab.Rate{Hits: hits, Runs: recorded}, library)
+				n := Rule{Miss: miss, Least: 1}.Runs(lab.Rate{Hits: hits, Runs: recorded}, ofBytes)
 				missed += binomial(hits, recorded, p) * binomial(0, n, p)
 			}
 			if missed > miss {

@@ -1,0 +1,89 @@
+//go:build go1.26
+
+package runner
+
+import (
+	"fmt"
+	"iter"
+	"runtime/debug"
+	"slices"
+	"testing"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/nodes/neighbor"
+	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
+)
+
+// judge checks that a scenario has not passed by luck. It asks for the verdict that ijongo test would give, and makes
+// the runs for it in this process.
+func (g *goTest) judge(t *testing.T, path string, s *scenario.Scenario) {
+	runs := max(neighbor.Runs(s.Fails, s.Seeds, rules.TestMiss), neighbor.LeastRuns)
+	v, err := neighbor.Search{Scenario: s, Runs: runs}.Judge(g.playEach)
+	failOn(t, err)
+	switch {
+	case v.Variant != nil:
+		fuzz.Fatal(t, fmt.Sprintf("%s\n%s passes as written, but fails %s:\n\n%s", v.Outcome.Text, path, v.Variant.How, v.Variant.Format()))
+	case v.Failed():
+		fuzz.Fatal(t, fmt.Sprintf("%s\n%s fails with seed %d", v.Outcome.Text, path, v.Seed))
+	case v.Result != rules.Fixed: // no run has tested what the scenario describes
+		fuzz.Fatal(t, fmt.Sprintf("%s:%v", path, v.Pos.Errorf("%s", v.Why)))
+	case v.Undecided():
+		fuzz.Fatal(t, fmt.Sprintf("%s: no run of the scenario was decided: %s", path, v.Workloads.Why))
+	case v.Remark != "": // a step has lost its effect, but for a harmless reason
+		t.Log(v.Remark)
+	}
+}
+
+// makesCheck reports whether the harness has the check that a scenario expects to fail. The latest run must be its own.
+func (g *goTest) makesCheck(t *testing.T, x *translation) bool {
+	header, own, err := g.Read(x.input)
+	failOn(t, err)
+	g.Report(own)
+	if slices.ContainsFunc(own.Checks, x.scenario.Expects) {
+		return true
+	}
+	found, err := neighbor.MakesCheck(g.playEach, x.scenario, g.layout, header)
+	failOn(t, err)
+	return found
+}
+
+// playEach is a [rules.Player].
+func (g *goTest) playEach(inputs iter.Seq[[]byte]) iter.Seq2[wire.Outcome, error] {
+	return func(yield func(wire.Outcome, error) bool) {
+		inputs(func(input []byte) bool { return yield(g.outcomeOf(input)) })
+	}
+}
+
+// outcomeOf runs an input. A violation or a panic does not fail the test, because a neighbor may show another bug.
+func (g *goTest) outcomeOf(input []byte) (o wire.Outcome, err error) {
+	_, o.Played, err = g.Read(input)
+	if err != nil || o.Played.Refused != nil {
+		return o, err
+	}
+	var result run.Outcome
+	defer func() {
+		if value := recover(); value != nil {
+			o.Fault = wire.Panic
+			o.Key = string(wire.Panic)
+			o.Text = fmt.Sprintf("panic: %v\n\n%s", value, debug.Stack())
+		}
+		g.Report(o.Played)
+		o.Played.Workloads = result.Workloads
+	}()
+	err = g.Run(input, &result)
+	if result.Failure != nil {
+		o.Fault = wire.Violated
+		o.Oracle = result.Failure.Check
+		o.Key = ijon.ViolationKey(o.Oracle, result.Failure.State)
+		o.Text = violationText(result.Failure)
+	}
+	return o, err
+}
+
+func violationText(f *run.Failure) string {
+	return fmt.Sprintf("violated: %s: %s", ijon.ViolationKey(f.Check, f.State), f.Text)
+}
