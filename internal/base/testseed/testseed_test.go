@@ -8,17 +8,6 @@ import (
 	"testing"
 )
 
-func TestCopy(t *testing.T) {
-	const name = "../../../runtime/internal/common/testseed/testseed.go"
-	want, err := os.ReadFile("testseed.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if got, err := os.ReadFile(name); err != nil || !bytes.Equal(got, want) {
-		t.Errorf("%s is no copy of testseed.go (error: %v)", name, err)
-	}
-}
-
 // A process reads the shift once, so each case has a process of its own.
 func TestOf(t *testing.T) {
 	const child = "TESTSEED_CHILD"

@@ -9,17 +9,6 @@ import (
 	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
-func TestCopy(t *testing.T) {
-	const name = "../../../runtime/internal/common/testslow/testslow.go"
-	want, err := os.ReadFile("testslow.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if got, err := os.ReadFile(name); err != nil || !bytes.Equal(got, want) {
-		t.Errorf("%s is no copy of testslow.go (error: %v)", name, err)
-	}
-}
-
 // TestSkipUnlessAsked runs itself as a slow test in a child process, which has its own flags.
 func TestSkipUnlessAsked(t *testing.T) {
 	const child = "TESTSLOW_CHILD"

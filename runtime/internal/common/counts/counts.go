@@ -15,7 +15,7 @@
 //	-       the caller adds it
 //
 // Neither module can import the internal packages of the other, so the command has a generated copy of
-// runtime/internal/common/counts. After a change, run go generate ./internal/base/counts.
+// runtime/internal/common/counts. After a change, run go generate ./internal/structure.
 package counts
 
 import (

@@ -4,8 +4,8 @@
 //
 // Without the variable every seed stays as it is written, so the check is reproducible.
 //
-// Neither module can import the internal packages of the other, so this file exists twice. Edit it
-// in internal/base/testseed, and copy it to runtime/internal/common/testseed; a test compares them.
+// Neither module can import the internal packages of the other, so internal/base/testseed is a
+// copy of this file. After a change, run go generate ./internal/structure.
 package testseed
 
 import (

@@ -5,8 +5,8 @@
 //	go test ./campaign -run TestBranches_Slow
 //	go test ./cmd/ijongo -run TestScript/install
 //
-// Neither module can import the internal packages of the other, so this file exists twice. Edit it
-// in internal/base/testslow, and copy it to runtime/internal/common/testslow; a test compares them.
+// Neither module can import the internal packages of the other, so internal/base/testslow is a
+// copy of this file. After a change, run go generate ./internal/structure.
 package testslow
 
 import (
