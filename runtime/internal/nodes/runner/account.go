@@ -13,20 +13,20 @@ import (
 // This file keeps the account: the sums of what the runs have tested, which a campaign shows in its report.
 
 // countRun adds the latest run to the account.
-func (t *Runner) countRun() {
-	if t.account.Nodes == nil {
-		t.account.Nodes = newNodesAccount(t.world.Ops)
+func (r *Runner) countRun() {
+	if r.account.Nodes == nil {
+		r.account.Nodes = newNodesAccount(r.world.Ops)
 	}
-	sum := t.account.Nodes
-	tally := &t.world.Tally
+	sum := r.account.Nodes
+	tally := &r.world.Tally
 	sum.Decisions += uint64(tally.Decisions)
 	sum.Messages += uint64(tally.Messages)
 	if tally.Away {
 		sum.Away++
 	}
-	t.countRequests()
-	t.countFaults()
-	t.listChecks()
+	r.countRequests()
+	r.countFaults()
+	r.listChecks()
 }
 
 // newNodesAccount returns an account with an entry for each operation, so that it also shows operations without calls.
@@ -40,10 +40,10 @@ func newNodesAccount(operations []string) *wire.NodesAccount {
 
 // countRequests adds the requests of the latest run. The account has all operations of the harness, but a run has only
 // the operations that its settings declare, so they are matched by name.
-func (t *Runner) countRequests() {
-	sums := t.account.Nodes.Requests
-	for i, inRun := range t.world.Tally.Ops {
-		name := t.world.Spec().Ops[i].Name
+func (r *Runner) countRequests() {
+	sums := r.account.Nodes.Requests
+	for i, inRun := range r.world.Tally.Ops {
+		name := r.world.Spec().Ops[i].Name
 		entry := slices.IndexFunc(sums, func(c wire.RequestCount) bool { return c.Name == name })
 		sums[entry].Called += uint64(inRun.Called)
 		sums[entry].Answered += uint64(inRun.Answered)
@@ -52,8 +52,8 @@ func (t *Runner) countRequests() {
 }
 
 // countFaults adds the faults of the latest run by their verbs, such as "kill".
-func (t *Runner) countFaults() {
-	spec := t.world.Spec()
+func (r *Runner) countFaults() {
+	spec := r.world.Spec()
 	for verb := range course.Verbs {
 		// A harness allows faults with a bit mask. A verb that needs no bit of it, such as "wait", is not a fault.
 		neededBit := course.Step{Verb: verb}.Needs(spec.Nodes)
@@ -61,17 +61,17 @@ func (t *Runner) countFaults() {
 			continue
 		}
 		allowed := spec.Faults&neededBit != 0
-		injected := t.world.Tally.Faults[verb]
+		injected := r.world.Tally.Faults[verb]
 		if verb == course.Kill { // a scenario has two verbs for a crash
-			t.countFault(scenario.PowerCut.String(), t.world.Tally.PowerCuts, allowed)
-			injected -= t.world.Tally.PowerCuts
+			r.countFault(scenario.PowerCut.String(), r.world.Tally.PowerCuts, allowed)
+			injected -= r.world.Tally.PowerCuts
 		}
-		t.countFault(verb.Word(), injected, allowed)
+		r.countFault(verb.Word(), injected, allowed)
 	}
 }
 
-func (t *Runner) countFault(verb string, injected int, allowed bool) {
-	sum := t.account.Fault(verb) // finds or adds the entry
+func (r *Runner) countFault(verb string, injected int, allowed bool) {
+	sum := r.account.Fault(verb) // finds or adds the entry
 	sum.Injected += uint64(injected)
 	if allowed {
 		sum.Allowed = true
@@ -79,18 +79,18 @@ func (t *Runner) countFault(verb string, injected int, allowed bool) {
 }
 
 // listChecks lists the checks that the nodes have made in the latest run, and the checks that the harness declares.
-func (t *Runner) listChecks() {
+func (r *Runner) listChecks() {
 	var buffer [16]string // saves an allocation in each run
-	names := append(buffer[:0], t.world.Tally.Checks...)
-	names = t.world.Spec().AppendChecks(names)
+	names := append(buffer[:0], r.world.Tally.Checks...)
+	names = r.world.Spec().AppendChecks(names)
 	for _, name := range names {
-		t.account.Check(name) // adds an entry unless there is one
+		r.account.Check(name) // adds an entry unless there is one
 	}
 }
 
 // TakeAccount returns what the runs since its last call have tested.
-func (t *Runner) TakeAccount() *wire.Account {
-	a := t.account
-	t.account = wire.Account{}
+func (r *Runner) TakeAccount() *wire.Account {
+	a := r.account
+	r.account = wire.Account{}
 	return &a
 }

@@ -23,17 +23,17 @@ const lostAdvice = "if the code has changed, adapt the step or search again; if 
 
 // reportLedger adds to p what the nodes have done in the whole run. For each state that a trigger awaits, p.Evaluated
 // gets an entry if the state's annotation has run. The entry is true if the annotation has had the awaited value.
-func (t *Runner) reportLedger(p *wire.Played) {
-	ledger := &t.world.Ledger
+func (r *Runner) reportLedger(p *wire.Played) {
+	ledger := &r.world.Ledger
 	p.Ready = ledger.FirstSend()
 	p.Saw = slices.Sorted(slices.Values(ledger.Names))
-	p.Achieved = make([]uint, len(t.latest.plan.Steps))
+	p.Achieved = make([]uint, len(r.latest.plan.Steps))
 	p.Met = map[int]string{}
 	p.Evaluated = map[string]bool{}
-	for _, awaited := range t.latest.scenario.States() {
+	for _, awaited := range r.latest.scenario.States() {
 		name := awaited.String()
 		hasCome := func(s *states.State) bool { return ledger.Visited(s) && s.Has(awaited.Value) }
-		for _, topic := range t.world.States.Named(awaited.Name) {
+		for _, topic := range r.world.States.Named(awaited.Name) {
 			hasRun := topic.Evaluated() || slices.ContainsFunc(topic.States, ledger.Visited)
 			if hasRun {
 				p.Evaluated[name] = p.Evaluated[name] || slices.ContainsFunc(topic.States, hasCome)
@@ -43,23 +43,23 @@ func (t *Runner) reportLedger(p *wire.Played) {
 }
 
 // reportIdle reports an action that has done nothing at all.
-func (t *Runner) reportIdle(p *wire.Played, part course.Part) {
-	s := &t.latest.plan.Steps[part.Step]
-	idle := t.explainIdle(part.Step, s.Action)
-	onceHadEffect := s.HasRecord() || t.latest.scenario.IsShrunk() // shrinking removes steps without an effect
+func (r *Runner) reportIdle(p *wire.Played, part course.Part) {
+	s := &r.latest.plan.Steps[part.Step]
+	idle := r.explainIdle(part.Step, s.Action)
+	onceHadEffect := s.HasRecord() || r.latest.scenario.IsShrunk() // shrinking removes steps without an effect
 	onlyEndsFault := idle.Repair
 	if onceHadEffect && !onlyEndsFault {
-		t.reportLoss(p, part, idle.Why)
+		r.reportLoss(p, part, idle.Why)
 	} else {
 		p.Idle = append(p.Idle, idle)
 	}
 }
 
 // reportEffects reports what an action has achieved, and whether that is less than the scenario records.
-func (t *Runner) reportEffects(p *wire.Played, part course.Part) {
-	s := &t.latest.plan.Steps[part.Step]
+func (r *Runner) reportEffects(p *wire.Played, part course.Part) {
+	s := &r.latest.plan.Steps[part.Step]
 	var actual environment.Achievement
-	if ledger := &t.world.Ledger; len(ledger.Steps) > 0 { // a run of bytes has no ledger
+	if ledger := &r.world.Ledger; len(ledger.Steps) > 0 { // a run of bytes has no ledger
 		actual = ledger.Steps[part.Event]
 		actual.Effects |= effectOfActing(s.Verb)
 		actual.Effects &= s.Recordable()
@@ -68,19 +68,19 @@ func (t *Runner) reportEffects(p *wire.Played, part course.Part) {
 			p.Met[part.Step] = name
 		}
 	}
-	if lack := t.lackOf(s, actual); lack != "" {
-		t.reportLoss(p, part, fmt.Sprintf("%q has lost its effect: %s", s.Action, lack))
+	if lack := r.lackOf(s, actual); lack != "" {
+		r.reportLoss(p, part, fmt.Sprintf("%q has lost its effect: %s", s.Action, lack))
 	}
 }
 
 // reportLoss reports an action that has lost its effect. For the first such action it also says by how much time the
 // action has missed the nearest messages, so that package neighbor can try to move it there.
-func (t *Runner) reportLoss(p *wire.Played, part course.Part, why string) {
+func (r *Runner) reportLoss(p *wire.Played, part course.Part, why string) {
 	isFirst := !slices.ContainsFunc(p.Idle, func(i wire.Idle) bool { return i.Lost })
 	if isFirst {
-		s := &t.latest.plan.Steps[part.Step]
+		s := &r.latest.plan.Steps[part.Step]
 		messageKind := cmp.Or(s.Met, s.Every)
-		p.Misses = t.world.Ledger.Misses(part.Event, messageKind)
+		p.Misses = r.world.Ledger.Misses(part.Event, messageKind)
 	}
 	p.Idle = append(p.Idle, wire.Idle{Step: part.Step, Lost: true, Why: why + " (" + lostAdvice + ")"})
 }
@@ -115,10 +115,10 @@ func metClause(s *scenario.Step, actedOn []string) string {
 }
 
 // lackOf says what a step has not achieved although it has acted, or returns "".
-func (t *Runner) lackOf(s *scenario.Step, a environment.Achievement) string {
+func (r *Runner) lackOf(s *scenario.Step, a environment.Achievement) string {
 	lost := s.Achieved &^ a.Effects
 	switch {
-	case a.Rejected && t.wasAccepted(s, a):
+	case a.Rejected && r.wasAccepted(s, a):
 		return "the node rejects the request"
 	case lost&scenario.Succeeded != 0:
 		return "the request gets no answer"
@@ -135,13 +135,13 @@ func (t *Runner) lackOf(s *scenario.Step, a environment.Achievement) string {
 }
 
 // wasAccepted reports whether the request of a step, which a node has now rejected, got further in the failing run.
-func (t *Runner) wasAccepted(s *scenario.Step, now environment.Achievement) bool {
+func (r *Runner) wasAccepted(s *scenario.Step, now environment.Achievement) bool {
 	lost := s.Achieved &^ now.Effects
 	if lost != 0 {
 		return true
 	}
 	// A shrunk failure may record no effects. Its requests were probably accepted, or shrinking would have removed them.
-	saved := t.latest.scenario
+	saved := r.latest.scenario
 	isShrunkWithoutRecords := saved.IsShrunk() && !slices.ContainsFunc(saved.Steps, scenario.Step.HasRecord)
 	return isShrunkWithoutRecords && now.Effects == 0
 }

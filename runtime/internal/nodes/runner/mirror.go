@@ -42,7 +42,7 @@ func (m *mirror) update(c *course.Course, from int) {
 }
 
 // fromDraft converts what a mirror has written in another process of this binary.
-func (t *Runner) fromDraft(x *translation) (err error) {
+func (r *Runner) fromDraft(x *translation) (err error) {
 	d := draft{data: x.input[len(wire.DraftMark):], reads: true}
 	x.course = new(course.Course)
 	d.header(x.course)
@@ -51,7 +51,7 @@ func (t *Runner) fromDraft(x *translation) (err error) {
 		d.step(&s)
 		x.course.Steps = append(x.course.Steps, s)
 	}
-	if x.spec, err = t.world.SpecWith(x.course.Settings); err != nil {
+	if x.spec, err = r.world.SpecWith(x.course.Settings); err != nil {
 		return err
 	}
 	x.scenario, x.plan = x.course.Write(&x.spec.Setup)

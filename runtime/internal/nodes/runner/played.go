@@ -16,8 +16,8 @@ import (
 
 // Read describes an input without running it. It returns the header of a byte input that has the same seed and
 // settings, and a report with the input's scenario.
-func (t *Runner) Read(input []byte) ([]byte, *wire.Played, error) {
-	x, err := t.translate(input)
+func (r *Runner) Read(input []byte) ([]byte, *wire.Played, error) {
+	x, err := r.translate(input)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -33,28 +33,28 @@ func (t *Runner) Read(input []byte) ([]byte, *wire.Played, error) {
 	if x.spec.Goroutines {
 		p.Checks = append(p.Checks, goroutines.Check)
 	}
-	settings := t.world.NewHeader(&x.spec.Setup)
-	return t.world.Format.Header(x.course.Seed, settings...), p, nil
+	settings := r.world.NewHeader(&x.spec.Setup)
+	return r.world.Format.Header(x.course.Seed, settings...), p, nil
 }
 
 // Report completes the result of Read after the run of its input.
-func (t *Runner) Report(p *wire.Played) {
-	tally := &t.world.Tally
+func (r *Runner) Report(p *wire.Played) {
+	tally := &r.world.Tally
 	p.Hash = tally.Hash
 	p.Checks = append(p.Checks, tally.Checks...)
 	if tally.Excused != "" {
-		p.Excused = t.world.Spec().AppendRecoveryChecks(nil)
+		p.Excused = r.world.Spec().AppendRecoveryChecks(nil)
 	}
-	t.reportLedger(p)
-	t.reportSteps(p)
-	p.Sends = t.world.Ledger.SendsAfter(p.Acted)
+	r.reportLedger(p)
+	r.reportSteps(p)
+	p.Sends = r.world.Ledger.SendsAfter(p.Acted)
 }
 
 // RecoveryHasAsked reports whether the latest run has got as far as a request of its recovery.
-func (t *Runner) RecoveryHasAsked() bool { return t.world.Tally.RecoveryHasAsked }
+func (r *Runner) RecoveryHasAsked() bool { return r.world.Tally.RecoveryHasAsked }
 
 // explainIdle says why the action of the step at an index has had no effect.
-func (t *Runner) explainIdle(index int, a scenario.Action) wire.Idle {
+func (r *Runner) explainIdle(index int, a scenario.Action) wire.Idle {
 	result := wire.Idle{Step: index}
 	switch a.Verb {
 	case scenario.Release, scenario.Heal, scenario.Resume, scenario.Start:
@@ -73,7 +73,7 @@ func (t *Runner) explainIdle(index int, a scenario.Action) wire.Idle {
 	}
 	if a.Every != "" { // as in "lose every MsgApp"
 		result.Why = "no such message is sent there meanwhile"
-		kinds := t.world.Kinds()
+		kinds := r.world.Kinds()
 		if len(kinds) > 0 && !slices.Contains(kinds, a.Every) {
 			result.Why += " (" + refusal.Choices(a.Every, "the nodes send", kinds) + ")"
 		}

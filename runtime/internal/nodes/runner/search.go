@@ -13,73 +13,73 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
 )
 
-// BeginSearch prepares the target for [Runner.Draw].
-func (t *Runner) BeginSearch(config wire.Config, shared *wire.Shared) {
-	t.search = strike.New(t.world, config)
-	t.goal = config.Goal
-	t.mirror.shared = shared
-	t.world.OnDraw = t.mirror.update
+// BeginSearch prepares the runner for [Runner.Draw].
+func (r *Runner) BeginSearch(config wire.Config, shared *wire.Shared) {
+	r.search = strike.New(r.world, config)
+	r.goal = config.Goal
+	r.mirror.shared = shared
+	r.world.OnDraw = r.mirror.update
 }
 
 // Draw is like [Runner.Run] for a run that the search chooses.
-func (t *Runner) Draw(o *run.Outcome) error {
-	t.mirror.reset()
-	v, err := t.search.Run()
+func (r *Runner) Draw(o *run.Outcome) error {
+	r.mirror.reset()
+	v, err := r.search.Run()
 	if err == nil {
-		t.conclude(v, o)
+		r.conclude(v, o)
 	}
 	return err
 }
 
 // Redraw draws a run that resembles a failing scenario, but has about the given number of steps; see [strike.NewLike].
 // Calls with the same arguments continue one search.
-func (t *Runner) Redraw(input []byte, steps int, o *run.Outcome) error {
-	hasSameArguments := bytes.Equal(input, t.lastRedraw.Input) && steps == t.lastRedraw.Redraw
+func (r *Runner) Redraw(input []byte, steps int, o *run.Outcome) error {
+	hasSameArguments := bytes.Equal(input, r.lastRedraw.Input) && steps == r.lastRedraw.Redraw
 	if !hasSameArguments {
-		x, err := t.translate(input)
+		x, err := r.translate(input)
 		if err != nil {
 			return err
 		}
 		if x.refused != nil {
 			return x.refused
 		}
-		t.search = strike.NewLike(t.world, x.course, steps)
-		t.lastRedraw = wire.Request{Input: x.input, Redraw: steps}
+		r.search = strike.NewLike(r.world, x.course, steps)
+		r.lastRedraw = wire.Request{Input: x.input, Redraw: steps}
 	}
-	return t.Draw(o)
+	return r.Draw(o)
 }
 
 // Adopt is like [Runner.Run] for an entry of the corpus that [Runner.LeavesOut] has accepted. If the entry is a
 // scenario, the search also learns how it reaches its states.
-func (t *Runner) Adopt(input []byte, o *run.Outcome) error {
-	if !t.IsText(input) {
-		return t.Run(input, o)
+func (r *Runner) Adopt(input []byte, o *run.Outcome) error {
+	if !r.IsText(input) {
+		return r.Run(input, o)
 	}
-	x, err := t.translate(input)
+	x, err := r.translate(input)
 	if err != nil {
 		return err
 	}
-	t.world.OnDraw = nil // the campaign has this input already
-	defer func() { t.world.OnDraw = t.mirror.update }()
-	v, err := t.search.Adopt(x.course)
+	r.world.OnDraw = nil // the campaign has this input already
+	defer func() { r.world.OnDraw = r.mirror.update }()
+	v, err := r.search.Adopt(x.course)
 	if err == nil {
-		t.conclude(v, o)
+		r.conclude(v, o)
 	}
 	return err
 }
 
 // Drawn returns the scenario of the latest run, which must come from [Runner.Draw] or [Runner.Redraw].
-func (t *Runner) Drawn() []byte { return t.textOf(&t.search.Course) }
+func (r *Runner) Drawn() []byte { return r.textOf(&r.search.Course) }
 
 // Hash identifies what the nodes have done in the latest run, and when.
-func (t *Runner) Hash() uint64 { return t.world.Tally.Hash }
+func (r *Runner) Hash() uint64 { return r.world.Tally.Hash }
 
 // LeavesOut says why a search must not run an entry of its corpus, or returns "".
-func (t *Runner) LeavesOut(input []byte) (why string, err error) {
-	if !t.IsText(input) { // bytes suit any harness
+func (r *Runner) LeavesOut(input []byte) (why string, err error) {
+	if !r.IsText(input) { // bytes suit any harness
 		return "", nil
 	}
-	x, err := t.translate(input)
+	x, err := r.translate(input)
 	if err != nil {
 		return "", err
 	}
@@ -87,7 +87,7 @@ func (t *Runner) LeavesOut(input []byte) (why string, err error) {
 		return "no longer applies: " + x.refused.Msg, nil
 	}
 	for _, s := range x.spec.Settings {
-		fixed, isFixed := t.world.FixedValue(s)
+		fixed, isFixed := r.world.FixedValue(s)
 		if isFixed && fixed != s.Chosen {
 			return fmt.Sprintf("has %s=%s, and this search has %[1]s=%[3]s", s.Name, s.Values[s.Chosen], s.Values[fixed]), nil
 		}
@@ -98,13 +98,13 @@ func (t *Runner) LeavesOut(input []byte) (why string, err error) {
 // Steering returns how often the search has injected faults, called strikes, at each annotation, called a topic. It
 // leaves out a topic without strikes unless the user expects them there. Topics with the same name, such as a point and
 // its transitions, are added up.
-func (t *Runner) Steering() *wire.Steering {
-	s := t.search.Steering()
+func (r *Runner) Steering() *wire.Steering {
+	s := r.search.Steering()
 	all := s.Topics
 	s.Topics = nil
 	s.States = 0
 	for _, topic := range all {
-		isListed := topic.Strikes > 0 || slices.ContainsFunc(t.world.States.Named(topic.Name), t.expectsStrikes)
+		isListed := topic.Strikes > 0 || slices.ContainsFunc(r.world.States.Named(topic.Name), r.expectsStrikes)
 		if !isListed {
 			continue
 		}
@@ -125,9 +125,9 @@ func (t *Runner) Steering() *wire.Steering {
 }
 
 // expectsStrikes reports whether the user has written a topic in order to steer this search.
-func (t *Runner) expectsStrikes(topic *states.Topic) bool {
+func (r *Runner) expectsStrikes(topic *states.Topic) bool {
 	if topic.Observe || topic.Kind == states.Check {
 		return false
 	}
-	return t.goal == "" || t.goal == topic.Goal
+	return r.goal == "" || r.goal == topic.Goal
 }

@@ -27,28 +27,28 @@ type stepReporter struct {
 }
 
 // reportSteps adds to p when each step of the latest run has acted, and which steps have had no effect.
-func (t *Runner) reportSteps(p *wire.Played) {
-	r := stepReporter{Runner: t, report: p, arrivals: t.world.Tally.Came}
-	plan := t.latest.plan
+func (r *Runner) reportSteps(p *wire.Played) {
+	steps := stepReporter{Runner: r, report: p, arrivals: r.world.Tally.Came}
+	plan := r.latest.plan
 	p.Came = map[int]string{}
 	for _, part := range plan.Parts {
 		// Stop where the run has ended. But a trigger can come, and crash its node, before its own step has begun.
-		hasBegun := part.Event < t.world.Tally.Events
-		if !hasBegun && len(r.arrivals) == 0 {
+		hasBegun := part.Event < r.world.Tally.Events
+		if !hasBegun && len(steps.arrivals) == 0 {
 			break
 		}
 		for len(p.Acted) <= part.Step {
-			p.Acted = append(p.Acted, r.now)
+			p.Acted = append(p.Acted, steps.now)
 		}
 		switch {
 		case !part.IsCue:
-			r.addAction(part)
+			steps.addAction(part)
 		case plan.Steps[part.Step].When != nil:
-			r.addTrigger(part)
+			steps.addTrigger(part)
 		default:
-			r.now += part.Waits
+			steps.now += part.Waits
 		}
-		p.Acted[part.Step] = r.now
+		p.Acted[part.Step] = steps.now
 	}
 }
 
@@ -90,19 +90,19 @@ func (r *stepReporter) addTrigger(part course.Part) {
 }
 
 // reportMissed adds a trigger that has not come.
-func (t *Runner) reportMissed(p *wire.Played, index int, patience time.Duration) {
-	trigger := t.latest.plan.Steps[index].When
-	mistake := trigger.Pos.Errorf("the trigger %q never came within %v%s", trigger, patience, t.otherValues(trigger))
+func (r *Runner) reportMissed(p *wire.Played, index int, patience time.Duration) {
+	trigger := r.latest.plan.Steps[index].When
+	mistake := trigger.Pos.Errorf("the trigger %q never came within %v%s", trigger, patience, r.otherValues(trigger))
 	p.Idle = append(p.Idle, wire.Idle{Step: index, Why: mistake.Msg})
 	if p.Missed == nil {
-		p.Missed = refusal.Mistake(t.latest.scenario, mistake)
+		p.Missed = refusal.Mistake(r.latest.scenario, mistake)
 	}
 }
 
 // otherValues returns a hint that lists the values of a trigger's annotation, if no node has had the awaited value.
-func (t *Runner) otherValues(trigger *scenario.Trigger) string {
+func (r *Runner) otherValues(trigger *scenario.Trigger) string {
 	var values []string
-	for _, topic := range t.world.States.Named(trigger.Name) {
+	for _, topic := range r.world.States.Named(trigger.Name) {
 		for _, s := range topic.States {
 			if s.Has(trigger.Value) {
 				return ""

@@ -31,43 +31,43 @@ type translation struct {
 //
 // It caches the latest result. Converting calls the user's function, and doing so again in the run that follows
 // [Runner.Read] would add to the coverage of that run.
-func (t *Runner) translate(input []byte) (*translation, error) {
-	if t.latest != nil && bytes.Equal(t.latest.input, input) {
-		return t.latest, nil
+func (r *Runner) translate(input []byte) (*translation, error) {
+	if r.latest != nil && bytes.Equal(r.latest.input, input) {
+		return r.latest, nil
 	}
 	x := &translation{input: bytes.Clone(input)}
-	convert := t.fromBytes
-	if t.IsText(input) {
-		convert = t.fromText
+	convert := r.fromBytes
+	if r.IsText(input) {
+		convert = r.fromText
 	} else if wire.IsDraft(input) {
-		convert = t.fromDraft
+		convert = r.fromDraft
 	}
 	err := convert(x)
 	isRefused := errors.As(err, &x.refused)
 	if err != nil && !isRefused {
 		return nil, err
 	}
-	t.latest = x
+	r.latest = x
 	return x, nil
 }
 
 // translateValid is like translate, but also returns an error for a mistake in the input. Such an input can only come
 // from a seed, because all other scenarios are checked before their run.
-func (t *Runner) translateValid(input []byte) (*translation, error) {
-	x, err := t.translate(input)
+func (r *Runner) translateValid(input []byte) (*translation, error) {
+	x, err := r.translate(input)
 	if err != nil {
 		return nil, err
 	}
 	if x.refused != nil {
-		return nil, fmt.Errorf("a seed of the search is a scenario, or a mutation of one (move it to testdata/scenarios/%s): %w", t.name, x.refused)
+		return nil, fmt.Errorf("a seed of the search is a scenario, or a mutation of one (move it to testdata/scenarios/%s): %w", r.name, x.refused)
 	}
 	return x, nil
 }
 
 // fromBytes fills in x from a byte input. Its header gives the settings, and each of its events gives one step.
-func (t *Runner) fromBytes(x *translation) (err error) {
-	h := t.world.Harness
-	input := t.bounded(x.input)
+func (r *Runner) fromBytes(x *translation) (err error) {
+	h := r.world.Harness
+	input := r.bounded(x.input)
 	header := make(course.Header, h.Format.Config)
 	h.Format.Configuration(input, header)
 	if x.spec, err = h.SpecOf(header); err != nil {
@@ -79,21 +79,21 @@ func (t *Runner) fromBytes(x *translation) (err error) {
 		x.course.Steps = append(x.course.Steps, h.Decode(h.Format.Event(input, i), setup))
 	}
 	x.scenario, x.plan = x.course.Write(setup)
-	x.scenario.Test = t.name
+	x.scenario.Test = r.name
 	return nil
 }
 
 // textOf returns the scenario of the latest run's course. The scenario has no "test" line, so that a replay takes the
 // build from its campaign. The hash marks it as drawn by a search, so its steps need not all have an effect.
-func (t *Runner) textOf(c *course.Course) []byte {
-	s, _ := c.Write(&t.world.Spec().Setup)
-	s.Run = t.Hash()
+func (r *Runner) textOf(c *course.Course) []byte {
+	s, _ := c.Write(&r.world.Spec().Setup)
+	s.Run = r.Hash()
 	return s.Format()
 }
 
 // fromText fills in x from the text of a scenario. It returns a *scenario.Error for a mistake in the text.
-func (t *Runner) fromText(x *translation) error {
-	h := t.world.Harness
+func (r *Runner) fromText(x *translation) error {
+	h := r.world.Harness
 	s, err := scenario.Parse(x.input)
 	if err != nil {
 		return err
@@ -108,11 +108,11 @@ func (t *Runner) fromText(x *translation) error {
 		return err
 	}
 	for _, c := range s.Set {
-		if err := t.checkSetting(c, spec.Settings); err != nil {
+		if err := r.checkSetting(c, spec.Settings); err != nil {
 			return err
 		}
 	}
-	course, plan, mistake := h.Read(s, &spec.Setup, t.world.States)
+	course, plan, mistake := h.Read(s, &spec.Setup, r.world.States)
 	if mistake != nil {
 		return mistake
 	}
@@ -123,12 +123,12 @@ func (t *Runner) fromText(x *translation) error {
 }
 
 // checkSetting returns a *scenario.Error unless the harness has declared the setting and the value of a "set" line.
-func (t *Runner) checkSetting(c scenario.Choice, declared []course.Setting) error {
+func (r *Runner) checkSetting(c scenario.Choice, declared []course.Setting) error {
 	i := slices.IndexFunc(declared, func(s course.Setting) bool { return s.Name == c.Name })
 	if i >= 0 && slices.Contains(declared[i].Values, c.Value) {
 		return nil
 	}
-	if err := t.world.CheckChoice(c); err != nil {
+	if err := r.world.CheckChoice(c); err != nil {
 		return c.Pos.Errorf("%v", err)
 	}
 	if i < 0 {
