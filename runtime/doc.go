@@ -13,7 +13,7 @@
 // a state of several nodes together. [Declare] returns an [ID] to pass to those functions, and
 // [DeclareGroup] returns a [Group] to sample. To write a harness, start with
 // [github.com/ijongo/ijongo/runtime/cluster] for servers, or with
-// [github.com/ijongo/ijongo/runtime/sim] for a library.
+// [github.com/ijongo/ijongo/runtime/nodes] for a library.
 //
 // # Engines
 //

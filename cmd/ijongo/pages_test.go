@@ -229,12 +229,12 @@ var (
 )
 
 // TestMap: every path that docs/internals/README.md or CONTRIBUTING.md names exists, and the former names every
-// package that has a doc.go. A path begins with a directory of the repository.
+// package that has a doc.go, or a pattern that matches it. A path begins with a directory of the repository.
 func TestMap(t *testing.T) {
 	root := os.DirFS("../..")
 	page := pages(t)["docs/internals/README.md"]
 	for _, c := range code.FindAllStringSubmatch(page+pages(t)["CONTRIBUTING.md"], -1) {
-		name := strings.TrimPrefix(c[1], "./")
+		name := strings.TrimSuffix(strings.TrimPrefix(c[1], "./"), "/...")
 		first, _, _ := strings.Cut(name, "/")
 		if _, err := fs.Stat(root, first); err != nil || !fileName.MatchString(name) {
 			continue // other code
@@ -250,7 +250,11 @@ func TestMap(t *testing.T) {
 		}
 		for _, p := range packages {
 			p = path.Dir(p)
-			if !strings.HasPrefix(p, "bench/") && !strings.HasPrefix(p, "examples/") && !strings.Contains(page, p+"`") && !strings.Contains(page, p+":") {
+			isNamed := strings.Contains(page, "`"+p+"`")
+			for dir := p; dir != "."; dir = path.Dir(dir) {
+				isNamed = isNamed || strings.Contains(page, "`"+dir+"/...`")
+			}
+			if !isNamed && !strings.HasPrefix(p, "bench/") && !strings.HasPrefix(p, "examples/") {
 				t.Errorf("docs/internals/README.md does not name %s", p)
 			}
 		}
