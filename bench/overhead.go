@@ -24,7 +24,7 @@ func overhead(flags *flag.FlagSet) action {
 	short := flags.Int("short", 1000000, "measure the memory after `N` short runs, and after a hundredth of them; 0 leaves that out")
 	return withCommand(func(ctx context.Context, dir, ijongo string) error {
 		var unchanged mutant.Mutant
-		_, example, err := unchanged.Copy(ctx, ".", mutant.Example, dir)
+		example, err := unchanged.Copy(ctx, ".", mutant.Example, dir)
 		if err != nil {
 			return err
 		}

@@ -79,7 +79,7 @@ func TestWitnessesKill_Slow(t *testing.T) {
 		if m.Lacks != "" || !wanted.MatchString(m.Name) {
 			continue
 		}
-		_, example, err := m.Copy(t.Context(), "..", mutant.Simulator, t.TempDir())
+		example, err := m.Copy(t.Context(), "..", mutant.Simulator, t.TempDir())
 		if err != nil {
 			t.Fatal(err)
 		}

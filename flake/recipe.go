@@ -28,11 +28,8 @@ func (h Hold) String() string {
 // A Recipe lists delays to inject in addition to those of the seed.
 type Recipe []Hold
 
-// These match the simulator's, in _std/runtime/sim_spot.go.
-const (
-	maxHolds  = 8
-	firstHold = 1 << 32 // its number as a disturbance
-)
+// maxHolds matches the simulator's, in _std/runtime/sim_spot.go.
+const maxHolds = 8
 
 // String is the holds, separated by commas.
 func (r Recipe) String() string {

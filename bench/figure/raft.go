@@ -119,8 +119,7 @@ func copyMutant(ctx context.Context, dir, name string) (example string, err erro
 	if err := os.RemoveAll(dir); err != nil {
 		return "", err
 	}
-	_, example, err = m.Copy(ctx, ".", harness, dir)
-	return example, err
+	return m.Copy(ctx, ".", harness, dir)
 }
 
 // injected compares the arms by all bugs, by the easy ones, and by the deep ones.

@@ -33,20 +33,21 @@ func ReadFile(name string) ([]Mutant, error) {
 	return Parse(name, f)
 }
 
-// Copy copies the module with the fault, and a harness that uses that copy, into dir. It returns their
-// directories. Root is that of ijongo. A mutant without edits is the unmodified module.
-func (m *Mutant) Copy(ctx context.Context, root, harness, dir string) (raft, example string, err error) {
-	if dir, err = filepath.Abs(dir); err != nil {
-		return "", "", err
+// Copy copies the module with the fault, and a harness that uses that copy, into dir. It returns the
+// directory of the harness. Root is that of ijongo. A mutant without edits is the unmodified module.
+func (m *Mutant) Copy(ctx context.Context, root, harness, dir string) (string, error) {
+	dir, err := filepath.Abs(dir)
+	if err != nil {
+		return "", err
 	}
-	raft, example = filepath.Join(dir, "raft"), filepath.Join(dir, "example")
+	raft, example := filepath.Join(dir, "raft"), filepath.Join(dir, "example")
 	if err := CopyModule(ctx, Module+"@"+Version, raft); err != nil {
-		return "", "", err
+		return "", err
 	}
 	if err := m.Apply(raft); err != nil {
-		return "", "", err
+		return "", err
 	}
-	return raft, example, CopyHarness(ctx, root, harness, example, Module, raft)
+	return example, CopyHarness(ctx, root, harness, example, Module, raft)
 }
 
 // CopyModule copies a module out of the module cache, so that it can be

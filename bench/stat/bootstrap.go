@@ -25,9 +25,6 @@ func (i Interval) String() string {
 	return fmt.Sprintf("%.2f [%.2f, %.2f]", i.Value, i.Low, i.High)
 }
 
-// Includes reports whether x is in the interval.
-func (i Interval) Includes(x float64) bool { return i.Low <= x && x <= i.High }
-
 // A Pick chooses among n searches. It may choose one several times.
 type Pick func(n int) []int
 

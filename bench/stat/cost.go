@@ -54,11 +54,8 @@ func one(b bool) int {
 	return 0
 }
 
-// Mean is the average cost of a find: the cost of all searches divided by the number
-// of finds. It is censored if there are none, and NaN without searches.
-func Mean(costs []Cost) Cost { return MeanOf(costs, All(len(costs))) }
-
-// MeanOf is the mean of the picked costs.
+// MeanOf is the average cost of a find: the cost of the picked searches divided by the
+// number of their finds. It is censored if there are none, and NaN without searches.
 func MeanOf(costs []Cost, picked []int) Cost {
 	if len(picked) == 0 {
 		return Cost{Value: math.NaN()}

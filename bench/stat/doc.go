@@ -3,7 +3,7 @@
 //
 // A search without a find only says that the find costs more than its budget. Such
 // a [Cost] is censored. [Median] is the estimator of Kaplan and Meier, which may
-// itself be a lower bound. [Mean] is the cost of all searches divided by the number
+// itself be a lower bound. [MeanOf] is the cost of all searches divided by the number
 // of finds: the maximum-likelihood estimate if finds come at a constant rate, as
 // they do in random search. If there are none, half a find is assumed; the true
 // mean may be a little lower, or much higher. Ratios are ratios of such means. They

@@ -34,10 +34,10 @@ func TestAnArmIsNoFasterThanItself_Slow(t *testing.T) {
 				}
 			}
 			interval := SpeedupOf(contests, PerFind)
-			if interval.Includes(1) {
+			if interval.Low <= 1 && 1 <= interval.High {
 				included++
 			}
-			if !interval.Includes(3) {
+			if !(interval.Low <= 3 && 3 <= interval.High) {
 				told++
 			}
 		}
