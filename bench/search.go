@@ -15,6 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/bench/figure"
 	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 )
 
@@ -54,7 +55,7 @@ func measureFigure(f figure.Figure) func(*flag.FlagSet) action {
 			if flags.NArg() > 0 || m.seeds < 1 || m.runner.Parallel < 1 || m.cpu < 0 || m.Limit == (runner.Cost{}) {
 				return errors.New("search takes only flags after the figure; -seeds, -j and a limit must be positive")
 			}
-			if m.save != "" && sameFile(m.save, m.from) {
+			if m.save != "" && modfiles.Same(m.save, m.from) {
 				return fmt.Errorf("-save %s would replace the base (name another file)", m.save)
 			}
 			return m.measure(ctx, slices.Concat(f.Sets, f.Optional))
@@ -244,11 +245,4 @@ func save(file string, records runner.Records) error {
 		return err
 	}
 	return wholefile.Write(file, text, 0o644)
-}
-
-// sameFile reports whether two names are of one file that exists.
-func sameFile(a, b string) bool {
-	first, errFirst := os.Stat(a)
-	second, errSecond := os.Stat(b)
-	return errFirst == nil && errSecond == nil && os.SameFile(first, second)
 }

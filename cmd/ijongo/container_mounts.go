@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/mod/modfile"
 
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/project/patterns"
 )
@@ -48,9 +49,7 @@ func placesOf(dir string, args []string) (places []string) {
 		places = append(places, patterns.ModuleDirs(arg)...)
 		name := filepath.FromSlash(strings.TrimSuffix(arg, "/..."))
 		outside := !filepath.IsAbs(name) && strings.HasPrefix(filepath.ToSlash(filepath.Clean(name))+"/", "../")
-		if !filepath.IsAbs(name) {
-			name = filepath.Join(dir, name)
-		}
+		name = modfiles.Resolve(dir, name)
 		for !isDirectory(name) && name != filepath.Dir(name) {
 			name = filepath.Dir(name)
 		}
@@ -81,9 +80,7 @@ func dirsOf(file string) (dirs []string) {
 		}
 	}
 	for _, name := range names {
-		if !filepath.IsAbs(name) {
-			name = filepath.Join(filepath.Dir(file), name)
-		}
+		name = modfiles.Resolve(filepath.Dir(file), name)
 		if isDirectory(name) {
 			dirs = append(dirs, filepath.Clean(name))
 		}

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/target"
 )
@@ -73,13 +74,7 @@ func (s *Search) readKnown() error {
 
 // readsKnownFrom reports whether -known names a directory whose scenarios would include those of dir.
 func (s *Search) readsKnownFrom(dir string) bool {
-	return slices.ContainsFunc(s.Known, func(path string) bool { return sameFile(path, dir) || sameFile(path, filepath.Dir(dir)) })
-}
-
-func sameFile(a, b string) bool {
-	x, errA := os.Stat(a)
-	y, errB := os.Stat(b)
-	return errA == nil && errB == nil && os.SameFile(x, y)
+	return slices.ContainsFunc(s.Known, func(path string) bool { return modfiles.Same(path, dir) || modfiles.Same(path, filepath.Dir(dir)) })
 }
 
 // checkOutside returns an error if -known names a place in the campaign directory of t where a search adds or
@@ -88,7 +83,7 @@ func (s *Search) checkOutside(t *target.Target) error {
 	kept := filepath.Join(t.Dir, "kept")
 	for _, path := range s.Known {
 		parent := filepath.Dir(filepath.Clean(path))
-		if sameFile(path, filepath.Join(t.Dir, "failures")) || slices.ContainsFunc([]string{path, parent, filepath.Dir(parent)}, func(dir string) bool { return sameFile(dir, kept) }) {
+		if modfiles.Same(path, filepath.Join(t.Dir, "failures")) || slices.ContainsFunc([]string{path, parent, filepath.Dir(parent)}, func(dir string) bool { return modfiles.Same(dir, kept) }) {
 			return fmt.Errorf("-known %s: the search writes what it finds there (copy the scenarios that you accept to a directory of their own)", path)
 		}
 	}

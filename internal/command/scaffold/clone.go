@@ -4,13 +4,13 @@ import (
 	"context"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 
 	"golang.org/x/mod/modfile"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/base/packed"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -82,12 +82,7 @@ func replacedByDirs(dir string) (root string, replaced []*modfile.Replace, err e
 	if !ok {
 		return "", nil, fmt.Errorf("%s: not in a module (write a go.mod: go mod init)", dir)
 	}
-	name := filepath.Join(root, "go.mod")
-	text, err := os.ReadFile(name)
-	if err != nil {
-		return "", nil, err
-	}
-	f, err := modfile.Parse(name, text, nil)
+	f, err := modfiles.Parse(filepath.Join(root, "go.mod"))
 	if err != nil {
 		return "", nil, err
 	}
