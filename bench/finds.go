@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/bench/runner"
 	"github.com/ijongo/ijongo/bench/shrink"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // finds replaces inputs of the benchmark of shrinking by what the search first finds today.
@@ -41,15 +42,15 @@ func finds(flags *flag.FlagSet) action {
 
 // findJobs returns a job for each subject of the failures, which seeks those and writes their inputs.
 func findJobs(like runner.Job, failures []shrink.Failure) (jobs []runner.Job) {
-	for _, f := range failures {
-		i := slices.IndexFunc(jobs, func(j runner.Job) bool { return j.Subject.Name == f.Subject.Name })
-		if i < 0 {
-			i, jobs = len(jobs), append(jobs, like)
-			jobs[i].Subject = f.Subject
-			jobs[i].Subject.Bugs, jobs[i].Scenarios = nil, map[string]string{}
+	for _, sought := range ordered.Groups(failures, func(f shrink.Failure) string { return f.Subject.Name }) {
+		j := like
+		j.Subject = sought[0].Subject
+		j.Subject.Bugs, j.Scenarios = nil, map[string]string{}
+		for _, f := range sought {
+			j.Subject.Bugs = append(j.Subject.Bugs, f.Bug)
+			j.Scenarios[f.Bug.Name] = f.Input()
 		}
-		jobs[i].Subject.Bugs = append(jobs[i].Subject.Bugs, f.Bug)
-		jobs[i].Scenarios[f.Bug.Name] = f.Input()
+		jobs = append(jobs, j)
 	}
 	return jobs
 }

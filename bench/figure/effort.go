@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/internal/base/counts"
 )
 
 // effort has a server whose bugs need calls, and one whose bugs need faults. Its figure counts what does not
@@ -65,8 +66,7 @@ func eachEffort(figure func(*runner.Record) float64) func(runner.Records) string
 func attemptsCell(list runner.Records, b *runner.Bug) string {
 	var sum runner.Attempts
 	for _, r := range list {
-		a := r.Effort.Bugs[b.Name]
-		sum = runner.Attempts{Drawn: sum.Drawn + a.Drawn, Kept: sum.Kept + a.Kept, Checked: sum.Checked + a.Checked, Failed: sum.Failed + a.Failed}
+		counts.Add(&sum, new(r.Effort.Bugs[b.Name]))
 	}
 	if b.Change == "" {
 		return fmt.Sprint(sum.Failed)

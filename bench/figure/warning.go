@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // flaws are what makes a comparison unfair, with the warning for each.
@@ -49,13 +50,6 @@ func differIn(field func(*runner.Record) string) func(runner.Records) bool {
 }
 
 func repeatsACampaign(all runner.Records) bool {
-	seen := map[string]bool{}
-	for _, r := range all {
-		campaign := fmt.Sprint(r.Subject, " ", r.Arm, " ", r.Setup, " ", r.Seed)
-		if seen[campaign] {
-			return true
-		}
-		seen[campaign] = true
-	}
-	return false
+	campaign := func(r runner.Record) string { return fmt.Sprint(r.Subject, " ", r.Arm, " ", r.Setup, " ", r.Seed) }
+	return len(ordered.Groups(all, campaign)) < len(all)
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/bench/isolate"
 	"github.com/ijongo/ijongo/bench/rig"
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A Runner runs jobs, and keeps their records. A program that uses one calls [Serve] when it starts.
@@ -70,32 +71,25 @@ func (r *Runner) Run(ctx context.Context, jobs []Job) (_ Records, err error) {
 
 // buildAll prepares the jobs. It returns the locked folders of their builds, also with an error.
 func (r *Runner) buildAll(ctx context.Context, jobs []Job) (folders []*campaign.Folder, err error) {
-	var names []string
-	byBuild, controls := map[string][]*Job{}, map[*Job]*Job{}
-	add := func(j *Job) {
-		name := j.buildName()
-		if byBuild[name] == nil {
-			names = append(names, name)
-		}
-		byBuild[name] = append(byBuild[name], j)
-	}
+	var all []*Job
+	controls := map[*Job]*Job{}
 	for i := range jobs {
 		j := &jobs[i]
-		add(j)
+		all = append(all, j)
 		if s := j.Subject.control(); s != nil {
 			controls[j] = &Job{Subject: *s}
-			add(controls[j])
+			all = append(all, controls[j])
 		}
 	}
 	began := time.Now()
 	var mu sync.Mutex
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(r.Parallel)
-	for _, name := range names {
+	for _, sharing := range ordered.Groups(all, (*Job).buildName) {
 		group.Go(func() error {
-			folder, err := r.build(ctx, byBuild[name])
+			folder, err := r.build(ctx, sharing)
 			if err != nil {
-				return fmt.Errorf("building %s: %w", name, err)
+				return fmt.Errorf("building %s: %w", sharing[0].buildName(), err)
 			}
 			mu.Lock()
 			defer mu.Unlock()

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -143,17 +144,12 @@ func (h *host) since() (at time.Duration) {
 // describe names the files of a machine that have the value.
 func (t *trail) describe(h *host, live []*stored) string {
 	var names []string
-	count := map[string]int{}
-	for _, c := range live {
-		count[c.name]++
-		if count[c.name] == 1 {
-			names = append(names, c.name)
+	for _, copies := range ordered.Groups(live, func(c *stored) string { return c.name }) {
+		name := copies[0].name
+		if len(copies) > 1 && t.value.Fate == wire.Duplicated {
+			name += " (" + times(len(copies)) + ")"
 		}
-	}
-	for i, name := range names {
-		if count[name] > 1 && t.value.Fate == wire.Duplicated {
-			names[i] += " (" + times(count[name]) + ")"
-		}
+		names = append(names, name)
 	}
 	text := list(names) + " on " + h.name
 	if !slices.ContainsFunc(live, func(c *stored) bool { return !c.unsure }) {
