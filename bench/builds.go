@@ -10,11 +10,11 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/bench/mutant"
+	"github.com/ijongo/ijongo/bench/stat"
 	"github.com/ijongo/ijongo/internal/base/worktime"
 )
 
@@ -107,7 +107,7 @@ func (s *editSession) measure(ctx context.Context, repeats int) error {
 			}
 			plain, ours = append(plain, p.Seconds()), append(ours, o.Seconds())
 		}
-		if p, o := median(plain), median(ours); change.name != "" {
+		if p, o := stat.Middle(plain), stat.Middle(ours); change.name != "" {
 			fmt.Printf("| %s | %s | %.2f s | %.2f s | %.2f |\n", s.name, change.name, p, o, o/p)
 		}
 	}
@@ -190,12 +190,4 @@ func (s *editSession) timeUntilRun(ctx context.Context) (cpu time.Duration, err 
 		return 0, fmt.Errorf("ijongo fuzz has not started:\n%s%s", line, &stderr)
 	}
 	return cpu, nil
-}
-
-func median(x []float64) float64 {
-	x = slices.Sorted(slices.Values(x))
-	if n := len(x); n%2 == 0 {
-		return (x[n/2-1] + x[n/2]) / 2
-	}
-	return x[len(x)/2]
 }

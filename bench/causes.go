@@ -58,8 +58,7 @@ func explanations(flags *flag.FlagSet) action {
 // prepare makes the directory and the command.
 func (e *explaining) prepare(ctx context.Context, temporary string) (err error) {
 	if e.command == "" {
-		e.command = filepath.Join(temporary, "ijongo")
-		if _, err := command(ctx, ".", "go", "build", "-o", e.command, "./cmd/ijongo"); err != nil {
+		if e.command, err = buildCommand(ctx, temporary); err != nil {
 			return err
 		}
 	}

@@ -32,11 +32,7 @@ var electionSearches = []electionSearch{
 // elections compares how many leaders a search of hashicorp/raft elects in a CPU second, as servers and as nodes.
 func elections(flags *flag.FlagSet) action {
 	seed := flags.Int("seed", 1, "search with seed `N`")
-	return func(ctx context.Context, dir string) error {
-		ijongo, err := buildCommand(ctx, dir)
-		if err != nil {
-			return err
-		}
+	return withCommand(func(ctx context.Context, dir, ijongo string) error {
 		fmt.Println("| harness | runs | elections | CPU s | elections per CPU s |\n|---|---|---|---|---|")
 		for i, s := range electionSearches {
 			won, cpu, err := s.count(ctx, ijongo, filepath.Join(dir, fmt.Sprint(i)), *seed)
@@ -46,7 +42,7 @@ func elections(flags *flag.FlagSet) action {
 			fmt.Printf("| %s | %d | %d | %.1f | %.0f |\n", s.dir, s.runs, won, cpu.Seconds(), float64(won)/cpu.Seconds())
 		}
 		return nil
-	}
+	})
 }
 
 // count returns the elections of the search, and its CPU time without the build.

@@ -102,14 +102,14 @@ func (c subcommand) run(ctx context.Context, args []string) error {
 	if err := flags.Parse(args); err != nil {
 		return err
 	}
-	dir, remove, err := workspace()
+	dir, err := os.MkdirTemp("", "ijongo-bench-")
 	if err != nil {
 		return err
 	}
 	if err = do(ctx, dir); errors.As(err, new(lostError)) {
 		return fmt.Errorf("%w (%s is kept)", err, dir)
 	}
-	remove()
+	os.RemoveAll(dir)
 	return err
 }
 
@@ -132,10 +132,4 @@ func onlyFlag(flags *flag.FlagSet, usage string) *regexp.Regexp {
 	only := regexp.MustCompile("")
 	flags.Func("only", usage, func(text string) error { return only.UnmarshalText([]byte(text)) })
 	return only
-}
-
-// workspace makes a temporary directory. The function removes it.
-func workspace() (dir string, remove func(), err error) {
-	dir, err = os.MkdirTemp("", "ijongo-bench-")
-	return dir, func() { os.RemoveAll(dir) }, err
 }

@@ -33,7 +33,8 @@ func (s *source) checkOut(ctx context.Context, dir string) (err error) {
 		s.command, err = filepath.Abs(s.command)
 		return err
 	}
-	s.command, err = s.build(ctx, "./cmd/ijongo")
+	s.command = filepath.Join(s.root, "ijongo")
+	_, err = command(ctx, s.root, "go", "build", "-buildvcs=false", "-o", s.command, "./cmd/ijongo")
 	return err
 }
 
@@ -56,20 +57,13 @@ func (s *source) copyTo(ctx context.Context, dir string) error {
 	if s.commit == "" {
 		return s.copy(ctx, ".")
 	}
-	return s.extract(ctx, s.name, ".")
+	return s.extract(ctx)
 }
 
-// build builds a main package of the copy, and returns the program's path.
-func (s *source) build(ctx context.Context, pkg string) (string, error) {
-	program := filepath.Join(s.root, filepath.Base(pkg))
-	_, err := command(ctx, s.root, "go", "build", "-buildvcs=false", "-o", program, pkg)
-	return program, err
-}
-
-// extract copies the files of a commit below a path.
-func (s *source) extract(ctx context.Context, commit, path string) error {
+// extract copies the files of the commit.
+func (s *source) extract(ctx context.Context) error {
 	archive := filepath.Join(s.root, "source.tar")
-	if _, err := command(ctx, ".", "git", "archive", "-o", archive, commit, "--", path); err != nil {
+	if _, err := command(ctx, ".", "git", "archive", "-o", archive, s.name, "--", "."); err != nil {
 		return err
 	}
 	_, err := command(ctx, s.root, "tar", "-xf", archive)

@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/ijongo/ijongo/bench/stat"
 )
 
 // dependencies are tested from a module that requires them, so they get no preemption
@@ -143,7 +145,7 @@ func (v *survey) rates(ctx context.Context, commands []string, seeds int) error 
 				rates[i] = append(rates[i], rate)
 			}
 		}
-		ours, other := median(rates[0]), median(rates[1])
+		ours, other := stat.Middle(rates[0]), stat.Middle(rates[1])
 		fmt.Printf("| %s | %.0f | %.0f | %.1f |\n", t.name, ours, other, ours/other)
 	}
 	return nil

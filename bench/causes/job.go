@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/bench/rig"
+	"github.com/ijongo/ijongo/bench/stat"
 )
 
 // A Job is one failure, and how to explain it.
@@ -59,7 +60,5 @@ func Summary(results []Result) string {
 			confirmed++
 		}
 	}
-	slices.Sort(cpu)
-	median := (cpu[len(cpu)/2] + cpu[(len(cpu)-1)/2]) / 2
-	return fmt.Sprintf("%d failures, %d with a confirmed cause; at most %d lines; CPU seconds: median %.0f, most %.0f", len(results), confirmed, longest, median, cpu[len(cpu)-1])
+	return fmt.Sprintf("%d failures, %d with a confirmed cause; at most %d lines; CPU seconds: median %.0f, most %.0f", len(results), confirmed, longest, stat.Middle(cpu), slices.Max(cpu))
 }

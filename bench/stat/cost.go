@@ -82,3 +82,9 @@ func GeoMean(x []float64) float64 {
 	}
 	return math.Exp(sum / float64(len(x)))
 }
+
+// Middle is the median of some numbers. There must be at least one.
+func Middle(x []float64) float64 {
+	x = slices.Sorted(slices.Values(x))
+	return (x[len(x)/2] + x[(len(x)-1)/2]) / 2
+}
