@@ -32,9 +32,9 @@ func (r *report) groups() (list []group) {
 	return list
 }
 
-// in returns the subjects of a group.
-func (r *report) in(g group) []runner.Subject {
-	return slices.DeleteFunc(slices.Clone(r.subjects), func(s runner.Subject) bool { return !slices.Contains(g.sets, s.Set) })
+// in returns the subjects of some sets.
+func (r *report) in(sets ...string) []runner.Subject {
+	return slices.DeleteFunc(slices.Clone(r.subjects), func(s runner.Subject) bool { return !slices.Contains(sets, s.Set) })
 }
 
 // A measure is something that campaigns find: bugs, or stages.
@@ -130,7 +130,7 @@ type tally struct {
 }
 
 func (r *report) tally(g group, c *Column, m measure) (t tally) {
-	for _, s := range r.in(g) {
+	for _, s := range r.in(g.sets...) {
 		records := c.of(&s)
 		for _, name := range m.names(r, &s) {
 			n := finds(costs(records, m.until, name))
@@ -168,7 +168,7 @@ func (r *report) bugSpeedups() *table {
 		for _, g := range r.groups() {
 			for _, c := range r.columns[1:] {
 				var contests []contest
-				for _, s := range r.in(g) {
+				for _, s := range r.in(g.sets...) {
 					contests = append(contests, newContest(r.columns[0].of(&s), c.of(&s), m.until, m.names(r, &s)))
 				}
 				r.addSpeedup(t, g.name, m.name, c.Name, contests)

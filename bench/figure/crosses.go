@@ -63,11 +63,8 @@ func goalRow(base, aimed, rival Column) []any {
 	// The contests hold what each rare bin has cost the two arms.
 	isRare := rareInExample.exceeded
 	contests := judgedContests(base.Records, rival.Records, aimed.Records, (*runner.Record).UntilBin, hitByEither, isRare)
-	var speedup any = "-"
-	var restrictedSpeedup any = "-" // counts a search that misses a bin as if it had hit it at the limit
-	if cpu := inUnit(contests, inCPU); len(cpu) > 0 {
-		speedup = stat.SpeedupOf(cpu, stat.PerFind)
-		restrictedSpeedup = stat.SpeedupOf(cpu, restricted)
-	}
+	cpu := inUnit(contests, inCPU) // without any, a speedup is printed as a dash
+	speedup := stat.SpeedupOf(cpu, stat.PerFind)
+	restrictedSpeedup := stat.SpeedupOf(cpu, restricted) // counts a search that misses a bin as if it had hit it at the limit
 	return []any{aimed.Goal, rival.Name, compared(contests), speedup, restrictedSpeedup, onlyAimed, onlyRival}
 }

@@ -91,7 +91,7 @@ func (r *report) deep() []*table {
 	t := r.byArm("CPU seconds for a find, and campaigns with a find. A speedup is the geometric mean over the bugs that the arm\n"+
 		"or "+r.columns[0].Name+" has found, with its 95% interval and the number of those bugs.", "bug")
 	for _, set := range r.Sets {
-		subjects := slices.DeleteFunc(slices.Clone(r.subjects), func(s runner.Subject) bool { return s.Set != set })
+		subjects := r.in(set)
 		if len(subjects) == 0 {
 			continue
 		}

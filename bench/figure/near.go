@@ -83,7 +83,7 @@ func (r *report) near() []*table {
 			}
 		}
 		if needed := steps - counts["1"]; steps > 0 {
-			total.row(set, fmt.Sprint(bugs, " of ", len(cells)), fmt.Sprint(needed-counts["-"], " of ", needed))
+			total.row(set, outOf(bugs, len(cells)), outOf(needed-counts["-"], needed))
 		}
 	}
 	return []*table{each, total}

@@ -49,7 +49,7 @@ const (
 
 var (
 	lock      = runner.Build{Name: "lock", Dir: "bench/testdata/lock"}
-	register  = runner.Build{Name: "register", Dir: "examples/register"}
+	register  = example("register")
 	hashicorp = runner.Build{Name: "hashicorp-raft", Dir: "examples/hashicorp-raft", Sidecars: frozen("hashicorp-raft.ijon")}
 	etcd      = runner.Build{Name: "etcd", Dir: "examples/etcd", Sidecars: frozen("etcd.ijon", "etcd-raft.ijon")}
 	etcdTerm  = runner.Build{Name: "etcd-term", Dir: "examples/etcd", Sidecars: frozen("term.ijon")}
