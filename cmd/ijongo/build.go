@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -53,7 +52,7 @@ func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 }
 
 func (f *buildFlags) parse(args []string) error {
-	fs := flag.NewFlagSet("build", flag.ContinueOnError)
+	fs := newFlags("build")
 	fs.StringVar(&f.out, "o", "", "write the binary to `FILE` (default FuzzXxx.afl in the current directory)")
 	fs.StringVar(&f.seeds, "corpus", "", "write initial inputs to `DIR`: the inputs of f.Add and testdata/fuzz, and random inputs if the harness declares events")
 	fs.Uint64Var(&f.seed, "seed", 1, "generate the random inputs from seed `N`")

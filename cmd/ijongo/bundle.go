@@ -42,7 +42,7 @@ func runBundle(ctx context.Context, args []string, stdout, stderr io.Writer) err
 
 // parseBundle sets the contents, and returns the directory of the bundle.
 func parseBundle(c *target.Contents, args []string) (out string, err error) {
-	fs := flag.NewFlagSet("bundle", flag.ContinueOnError)
+	fs := newFlags("bundle")
 	fs.StringVar(&out, "o", "bundle", "write the bundle to `DIR`, replacing any earlier bundle there")
 	fs.Var((*list)(&c.Files), "file", "also include `PATH`, a file or directory of the module that is read at run time; may be repeated (testdata is always included)")
 	fs.BoolVar(&c.Tests, "tests", false, "bundle the tests, for ijongo test -seeds, instead of the harnesses")

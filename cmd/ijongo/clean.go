@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -13,7 +12,7 @@ import (
 )
 
 func runClean(ctx context.Context, args []string, stdout, _ io.Writer) error {
-	fs := flag.NewFlagSet("clean", flag.ContinueOnError)
+	fs := newFlags("clean")
 	dryRun := fs.Bool("n", false, "print what would be removed, and remove nothing")
 	if err := parseFlags(fs, args); err != nil {
 		return err

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 
@@ -14,7 +13,7 @@ import (
 )
 
 func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	fs := flag.NewFlagSet("cmin", flag.ContinueOnError)
+	fs := newFlags("cmin")
 	out := fs.String("o", "", "write the smaller corpus to a new campaign directory `DIR`, and leave the original unchanged")
 	goal := fs.String("goal", "", "leave the corpus unchanged, and save in testdata a few scenarios that hit all bins of the goal `TAG` which the searches have hit")
 	run := fs.String("run", "", "use the harness whose name matches `REGEXP`, if the package has several")

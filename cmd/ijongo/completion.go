@@ -56,7 +56,7 @@ complete -c ijongo -f -n __ijongo_complete -a '$__ijongo_found'
 
 // runCompletion prints the script for a shell.
 func runCompletion(_ context.Context, args []string, stdout, _ io.Writer) error {
-	fs := flag.NewFlagSet("completion", flag.ContinueOnError)
+	fs := newFlags("completion")
 	if err := parseFlags(fs, args); err != nil {
 		return err
 	}

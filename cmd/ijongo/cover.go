@@ -68,7 +68,7 @@ func runCover(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	if err := misspelledSubcommand(args); err != nil {
 		return err
 	}
-	fs := flag.NewFlagSet("cover", flag.ContinueOnError)
+	fs := newFlags("cover")
 	funcs := fs.Bool("func", false, "print the code coverage of each function")
 	asJSON := fs.Bool("json", false, "print a JSON object")
 	html := fs.String("html", "", "also write the whole report to `FILE` as one web page")

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"flag"
 	"io"
 	"slices"
 
@@ -15,7 +14,7 @@ import (
 )
 
 func runCoverMerge(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	fs := flag.NewFlagSet("cover merge", flag.ContinueOnError)
+	fs := newFlags("cover merge")
 	out := fs.String("o", "", "write the sum to `FILE`; - is standard output")
 	if err := parseFlags(fs, args); err != nil {
 		return err
@@ -85,7 +84,7 @@ func exportFormats(ctx context.Context) []*exportFormat {
 }
 
 func runExport(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	fs := flag.NewFlagSet("cover export", flag.ContinueOnError)
+	fs := newFlags("cover export")
 	formats := exportFormats(ctx)
 	for _, f := range formats {
 		if f.usage != deprecated {

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -18,7 +17,7 @@ import (
 const mostHoles = 10
 
 func runGaps(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	fs := flag.NewFlagSet("cover gaps", flag.ContinueOnError)
+	fs := newFlags("cover gaps")
 	all := fs.Bool("all", false, fmt.Sprintf("list every hole, not only %d for each annotation or automatic cross", mostHoles))
 	asJSON := fs.Bool("json", false, "print a JSON array")
 	if err := parseFlags(fs, args); err != nil {
@@ -51,7 +50,7 @@ func runGaps(ctx context.Context, args []string, stdout, stderr io.Writer) error
 }
 
 func runCoverDiff(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	fs := flag.NewFlagSet("cover diff", flag.ContinueOnError)
+	fs := newFlags("cover diff")
 	asJSON := fs.Bool("json", false, "print a JSON object")
 	if err := parseFlags(fs, args); err != nil {
 		return err
@@ -70,7 +69,7 @@ func runCoverDiff(ctx context.Context, args []string, stdout, stderr io.Writer) 
 }
 
 func runRank(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	fs := flag.NewFlagSet("cover rank", flag.ContinueOnError)
+	fs := newFlags("cover rank")
 	edges := fs.Bool("edges", false, "when ranking profiles, also count their code coverage")
 	asJSON := fs.Bool("json", false, "print a JSON array")
 	if err := parseFlags(fs, args); err != nil {

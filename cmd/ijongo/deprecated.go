@@ -29,7 +29,7 @@ func (x experiments) deprecatedFlags(fs *flag.FlagSet) {
 
 // runImport converts UCIS or JSON to a profile.
 func runImport(_ context.Context, args []string, stdout, stderr io.Writer) error {
-	fs := flag.NewFlagSet("cover import", flag.ContinueOnError)
+	fs := newFlags("cover import")
 	out := fs.String("o", "", "write the profile to `FILE`; - is standard output")
 	ucisFile := fs.String("ucis", "", "read UCIS 1.0 XML from `FILE`")
 	jsonFile := fs.String("json", "", "read JSON from `FILE`")

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -16,7 +15,7 @@ import (
 
 func runExpand(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	c := rewrite.Config{Dir: ".", Target: ijon.Files}
-	fs := flag.NewFlagSet("expand", flag.ContinueOnError)
+	fs := newFlags("expand")
 	annotationsFlag(fs, &c)
 	hookFlag(fs, &c)
 	fs.BoolVar(&c.Generated, "generated", false, "also add coverage counters to generated files")

@@ -34,6 +34,9 @@ func defineAliases(fs *flag.FlagSet) map[string]string {
 	return names
 }
 
+// newFlags returns an empty set of flags for a command. Its errors are returned, so that [exitCode] prints them.
+func newFlags(command string) *flag.FlagSet { return flag.NewFlagSet(command, flag.ContinueOnError) }
+
 // parseFlags parses the arguments of a command, in which flags may follow operands. For -h it
 // returns a [helpRequest].
 func parseFlags(fs *flag.FlagSet, args []string) error {

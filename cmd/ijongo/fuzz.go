@@ -154,7 +154,7 @@ func (f *fuzzFlags) runAll(ctx context.Context, functions []target.Function, std
 }
 
 func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
-	fs := flag.NewFlagSet("fuzz", flag.ContinueOnError)
+	fs := newFlags("fuzz")
 	c, info := &f.Config, &f.Spec.Info
 	targetFlags(fs, &f.Spec)
 	fs.StringVar(&f.Engine, "engine", f.Engine, "search with `ENGINE`: native, or afl for afl-fuzz (the one in PATH, or the one that "+afl.EnvTool+" names)")

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -25,7 +24,7 @@ type harnessRecord struct {
 }
 
 func runInit(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	fs := flag.NewFlagSet("init", flag.ContinueOnError)
+	fs := newFlags("init")
 	dir := fs.String("o", "", "write the module to `DIR` (default the current directory if it is empty, or else harness)")
 	ready := fs.String("ready", "", "treat a machine as ready once it logs a line that contains `TEXT`")
 	client := fs.String("client", "", "write a workload that calls every method of the Go client in `PACKAGE`")

@@ -19,7 +19,7 @@ type inputArg struct {
 }
 
 func newInputArg(command string, stderr io.Writer) (*inputArg, *flag.FlagSet) {
-	fs := flag.NewFlagSet(command, flag.ContinueOnError)
+	fs := newFlags(command)
 	a := &inputArg{stored.Options{Command: command, Source: ownSource(stderr)}, fs, timeoutFlag(fs), stderr}
 	fs.StringVar(&a.Tags, "tags", "", "build with these `TAGS`, separated by commas, instead of the recorded ones")
 	return a, fs

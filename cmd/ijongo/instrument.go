@@ -15,7 +15,7 @@ import (
 
 func runInstrument(ctx context.Context, args []string, stdout, stderr io.Writer) (err error) {
 	c := rewrite.Config{Dir: ".", Target: ijon.Files}
-	fs := flag.NewFlagSet("instrument", flag.ContinueOnError)
+	fs := newFlags("instrument")
 	fs.StringVar(&c.Out, "o", "", "write the copy to `DIR`, which must be new, empty, or an earlier copy (default "+defaultCopy+" in the root of the module)")
 	selectionFlags(fs, &c)
 	fs.BoolVar(&c.Operands, "operands", false, "also add coverage counters to the right sides of && and ||")

@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"flag"
 	"io"
 	"strings"
 
@@ -48,7 +47,7 @@ type listedPackage struct {
 
 func runList(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	c := rewrite.Config{Dir: ".", Target: ijon.Files}
-	fs := flag.NewFlagSet("list", flag.ContinueOnError)
+	fs := newFlags("list")
 	selectionFlags(fs, &c)
 	fs.BoolVar(&c.Strict, "strict", false, "treat warnings as errors")
 	asJSON := fs.Bool("json", false, "print a JSON object")

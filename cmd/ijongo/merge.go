@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"io/fs"
@@ -18,7 +17,7 @@ import (
 )
 
 func runMerge(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	flags := flag.NewFlagSet("merge", flag.ContinueOnError)
+	flags := newFlags("merge")
 	out := flags.String("o", "", "merge into the campaign directory `DIR`, which may be new (default the first directory)")
 	if err := parseFlags(flags, args); err != nil {
 		return err

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"regexp"
@@ -76,7 +75,7 @@ func runMutants(ctx context.Context, args []string, stdout, stderr io.Writer) er
 }
 
 func (f *mutantsFlags) parse(args []string) (operands []string, err error) {
-	fs := flag.NewFlagSet("mutants", flag.ContinueOnError)
+	fs := newFlags("mutants")
 	c, info := &f.search.Config, &f.search.Spec.Info
 	targetFlags(fs, &f.search.Spec)
 	fs.IntVar(&f.Sample, "n", defaultSample, "try a sample of `N` mutants; 0 means all mutants, and is the default with -time")

@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"context"
-	"flag"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -14,7 +13,7 @@ import (
 
 func runMutator(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	var spec target.Spec
-	fs := flag.NewFlagSet("mutator", flag.ContinueOnError)
+	fs := newFlags("mutator")
 	out := fs.String("o", "", "write the shared object to `FILE` (default FuzzXxx.so in the current directory)")
 	targetFlags(fs, &spec)
 	if err := parseFlags(fs, args); err != nil {

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -13,7 +12,7 @@ import (
 )
 
 func runOverlay(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-	fs := flag.NewFlagSet("overlay", flag.ContinueOnError)
+	fs := newFlags("overlay")
 	if err := parseFlags(fs, args); err != nil {
 		return err
 	}

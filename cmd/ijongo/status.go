@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -21,7 +20,7 @@ import (
 )
 
 func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
-	flags := flag.NewFlagSet("status", flag.ContinueOnError)
+	flags := newFlags("status")
 	asJSON := flags.Bool("json", false, "print a JSON object for each directory")
 	ui := flags.Bool("ui", false, "follow the search in a full-screen view; press q to leave")
 	why := flags.Bool("why", false, "print only which annotations helped the search")

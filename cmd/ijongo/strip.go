@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"flag"
 	"fmt"
 	"io"
 
@@ -14,7 +13,7 @@ import (
 
 func runStrip(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	c := rewrite.Config{Dir: "."}
-	fs := flag.NewFlagSet("strip", flag.ContinueOnError)
+	fs := newFlags("strip")
 	write := fs.Bool("w", false, "write the files instead of printing a diff")
 	dry := fs.Bool("n", false, "print how many annotations each file would lose, and write nothing")
 	if err := parseOneModule(ctx, fs, &c, args, stderr); err != nil {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"maps"
@@ -23,7 +22,7 @@ import (
 
 func runSuggest(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	var c rewrite.Config
-	fs := flag.NewFlagSet("suggest", flag.ContinueOnError)
+	fs := newFlags("suggest")
 	n := fs.Int("n", 10, "propose the best `N` annotations")
 	out := fs.String("o", "", "write the annotations to `FILE.ijon`")
 	write := fs.Bool("w", false, "write the annotations into the source, as comments")

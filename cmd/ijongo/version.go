@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"runtime"
@@ -13,7 +12,7 @@ import (
 )
 
 func runVersion(_ context.Context, args []string, stdout, _ io.Writer) error {
-	fs := flag.NewFlagSet("version", flag.ContinueOnError)
+	fs := newFlags("version")
 	if err := parseFlags(fs, args); err != nil {
 		return err
 	}

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"flag"
 	"io"
 	"strings"
 
@@ -13,7 +12,7 @@ import (
 // runVet checks what instrument -strict checks, and writes nothing.
 func runVet(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	c := rewrite.Config{Dir: ".", Target: ijon.Files, Strict: true}
-	fs := flag.NewFlagSet("vet", flag.ContinueOnError)
+	fs := newFlags("vet")
 	selectionFlags(fs, &c)
 	var all allErrors
 	all.flag(fs)
