@@ -34,7 +34,7 @@ func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 		return err
 	}
 	f.out = cmp.Or(f.out, t.Name+"."+f.engine)
-	if info, err := os.Stat(f.out); err == nil && info.IsDir() {
+	if isDirectory(f.out) {
 		return fmt.Errorf("ijongo build: -o %s is a directory (name a file)", f.out)
 	}
 	t.Standalone = true

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/command/clean"
@@ -20,7 +19,7 @@ func runClean(ctx context.Context, args []string, stdout, _ io.Writer) error {
 	var roots []string
 	for _, arg := range fs.Args() {
 		root := strings.TrimSuffix(arg, "/...")
-		if info, err := os.Stat(root); err != nil || !info.IsDir() {
+		if !isDirectory(root) {
 			return fmt.Errorf("ijongo clean: %s: no such directory (name a campaign directory, or a directory above it)", root)
 		}
 		roots = append(roots, root)

@@ -64,8 +64,7 @@ func runCompletion(_ context.Context, args []string, stdout, _ io.Writer) error 
 	if !ok || fs.NArg() != 1 {
 		return errors.New("ijongo completion: name one shell: bash, zsh or fish")
 	}
-	_, err := io.WriteString(stdout, script)
-	return err
+	return write(stdout, script)
 }
 
 // printCompletions is [completeCommand].
@@ -88,8 +87,7 @@ func printCompletions(ctx context.Context, words []string, stdout io.Writer) err
 			fmt.Fprintf(&lines, "%s\t%s\n", word, description)
 		}
 	}
-	_, err = io.WriteString(stdout, lines.String())
-	return err
+	return write(stdout, lines.String())
 }
 
 // candidates returns the words that may follow before, each with its description. They are flags

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -183,7 +182,7 @@ func again(paths []string, first string) string {
 		homes, _ := cover.Homes(dir) // on an error, only dir is searched
 		for _, home := range append(homes, dir) {
 			file := filepath.Join(home, cover.InputsDir, first)
-			if _, err := os.Stat(file); err == nil {
+			if exists(file) {
 				return selfCommand("replay", pathArg(file))
 			}
 		}

@@ -74,7 +74,7 @@ func spareCaches(ctx context.Context, stderr io.Writer) (env []string, err error
 	// Without a go command, the first step that needs one says so.
 	out, _ := goenv.From(ctx).With(env...).With("GOTOOLCHAIN=local").Go(ctx, "", "env", "GOMODCACHE")
 	modules := strings.TrimSpace(string(out))
-	if _, err := os.Stat(modules); err != nil && (modules == "" || !posix.CanCreate(modules)) { // one that exists may be complete
+	if !exists(modules) && (modules == "" || !posix.CanCreate(modules)) { // one that exists may be complete
 		env = append(env, "GOPATH="+filepath.Join(dir, "go"))
 	}
 	return env, nil

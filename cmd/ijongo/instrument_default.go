@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"go/build"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -62,7 +61,7 @@ func buildCommand(ctx context.Context, root, out string, patterns, instrumented 
 		return "", fmt.Errorf("go env GOWORK: %w", err)
 	}
 	want := filepath.Join(out, "go.work")
-	if _, err := os.Stat(want); err != nil {
+	if !exists(want) {
 		want = "off"
 	}
 	if work := strings.TrimSpace(string(have)); work != "" && work != want {

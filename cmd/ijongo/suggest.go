@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -45,7 +44,7 @@ func runSuggest(ctx context.Context, args []string, stdout, stderr io.Writer) er
 	case !*cluster && (*run != "" || givenFlags(fs)["timeout"]):
 		return errors.New("ijongo suggest: -run and -timeout are for -cluster")
 	}
-	if _, err := os.Stat(*out); err == nil {
+	if exists(*out) {
 		return fmt.Errorf("ijongo suggest: -o %s: the file is there already (choose another name)", *out)
 	}
 	var list []suggest.Suggestion

@@ -213,7 +213,7 @@ func (f *testFlags) cover(ctx context.Context, a *gotest.Args, replays bool, std
 	if a.JSON {
 		stdout = stderr // standard output is JSON
 	}
-	if err := f.report(r, stdout); err != nil {
+	if err := printCoverage(r, stdout); err != nil {
 		return err
 	}
 	if isHarness {
@@ -284,8 +284,8 @@ func (f *testFlags) parse(fs *flag.FlagSet, args []string) (*gotest.Args, error)
 	return a, f.gates.check()
 }
 
-// report prints the summary and where to find more.
-func (f *testFlags) report(r *gotest.Result, w io.Writer) error {
+// printCoverage prints the summary and where to find more.
+func printCoverage(r *gotest.Result, w io.Writer) error {
 	if len(r.Profile.Items)+len(r.Profile.Edges) == 0 {
 		return nil
 	}
