@@ -88,11 +88,9 @@ func (c *Client) inspect(ctx context.Context, dir string, args []string) error {
 // describe writes the function that connects. The port is "" if it is not known.
 func (c *Client) describe(p *types.Package, port string) error {
 	best := stubsOf(p)
-	for _, name := range p.Scope().Names() {
-		if f, ok := p.Scope().Lookup(name).(*types.Func); ok && f.Exported() {
-			if other := connectorOf(f); other != nil && (best == nil || other.compare(best) > 0) {
-				best = other
-			}
+	for _, f := range objectsOf[*types.Func](p) {
+		if other := connectorOf(f); other != nil && (best == nil || other.compare(best) > 0) {
+			best = other
 		}
 	}
 	if best == nil {
@@ -179,4 +177,14 @@ func fieldsOf(t types.Type) []*types.Var {
 func (c *connector) compare(other *connector) int {
 	rank := func(c *connector) []int { return []int{c.reach, -len(c.gaps), -len(c.name)} }
 	return slices.Compare(rank(c), rank(other))
+}
+
+// objectsOf returns the exported objects of a package that have the type T, sorted by name.
+func objectsOf[T types.Object](p *types.Package) (list []T) {
+	for _, name := range p.Scope().Names() {
+		if obj, ok := p.Scope().Lookup(name).(T); ok && obj.Exported() {
+			list = append(list, obj)
+		}
+	}
+	return list
 }

@@ -246,14 +246,12 @@ func (c *connector) dial(t types.Type) string {
 
 // dialerOf returns a function of a package that makes a value of a type from an address alone, or nil.
 func dialerOf(t types.Type, p *types.Package) *types.Func {
-	for _, name := range p.Scope().Names() {
-		if f, ok := p.Scope().Lookup(name).(*types.Func); ok {
-			if result, fails := made(f); fails && types.Identical(result, t) {
-				trial := new(connector)
-				trial.call(f, false)
-				if trial.addressed && len(trial.gaps) == 0 {
-					return f
-				}
+	for _, f := range objectsOf[*types.Func](p) {
+		if result, fails := made(f); fails && types.Identical(result, t) {
+			trial := new(connector)
+			trial.call(f, false)
+			if trial.addressed && len(trial.gaps) == 0 {
+				return f
 			}
 		}
 	}
@@ -266,9 +264,9 @@ var stubName = regexp.MustCompile(`^New([A-Z]\w*)Client$`)
 func stubsOf(p *types.Package) *connector {
 	c := &connector{result: "*services", zero: "nil"}
 	var names, fields, values []string
-	for _, name := range p.Scope().Names() {
-		f, ok := p.Scope().Lookup(name).(*types.Func)
-		if !ok || !stubName.MatchString(name) || f.Signature().Params().Len() != 1 || !isGRPC(f.Signature().Params().At(0).Type()) {
+	for _, f := range objectsOf[*types.Func](p) {
+		name := f.Name()
+		if !stubName.MatchString(name) || f.Signature().Params().Len() != 1 || !isGRPC(f.Signature().Params().At(0).Type()) {
 			continue
 		}
 		t, fails := made(f)
@@ -294,9 +292,8 @@ func stubsOf(p *types.Package) *connector {
 // bareType returns a connector that only names the client's type, for a package without a
 // constructor, or nil.
 func bareType(p *types.Package) (best *connector) {
-	for _, name := range p.Scope().Names() {
-		obj, ok := p.Scope().Lookup(name).(*types.TypeName)
-		if !ok || !obj.Exported() || declared(obj.Type()) == nil || declared(obj.Type()).TypeParams() != nil {
+	for _, obj := range objectsOf[*types.TypeName](p) {
+		if declared(obj.Type()) == nil || declared(obj.Type()).TypeParams() != nil {
 			continue
 		}
 		t := obj.Type()

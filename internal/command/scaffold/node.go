@@ -43,16 +43,15 @@ type replica struct {
 // guessReplica returns the exported struct with the most exported methods, or the zero replica. Methods count
 // threefold if the struct has a constructor, since generated messages have many methods too.
 func guessReplica(p *types.Package) (best replica) {
-	for _, name := range p.Scope().Names() {
-		obj := p.Scope().Lookup(name)
+	for _, obj := range objectsOf[*types.TypeName](p) {
 		t, ok := obj.Type().(*types.Named)
-		if !ok || t.Obj() != obj || !obj.Exported() {
+		if !ok || t.Obj() != obj {
 			continue
 		}
 		if _, ok := t.Underlying().(*types.Struct); !ok {
 			continue
 		}
-		r := replica{Type: name, Constructor: constructorOf(t), Generic: t.TypeParams().Len() > 0}
+		r := replica{Type: obj.Name(), Constructor: constructorOf(t), Generic: t.TypeParams().Len() > 0}
 		for method := range types.NewMethodSet(types.NewPointer(t)).Methods() {
 			if method.Obj().Exported() && method.Obj().Pkg() == p {
 				r.score++
@@ -70,10 +69,8 @@ func guessReplica(p *types.Package) (best replica) {
 
 // constructorOf returns the first exported function of t's package whose first result is t or *t, or "".
 func constructorOf(t *types.Named) string {
-	scope := t.Obj().Pkg().Scope()
-	for _, name := range scope.Names() {
-		f, ok := scope.Lookup(name).(*types.Func)
-		if !ok || !f.Exported() || f.Signature().Results().Len() == 0 {
+	for _, f := range objectsOf[*types.Func](t.Obj().Pkg()) {
+		if f.Signature().Results().Len() == 0 {
 			continue
 		}
 		result := f.Signature().Results().At(0).Type()
@@ -81,7 +78,7 @@ func constructorOf(t *types.Named) string {
 			result = pointer.Elem()
 		}
 		if named, ok := result.(*types.Named); ok && named.Obj() == t.Obj() {
-			return name
+			return f.Name()
 		}
 	}
 	return ""
