@@ -75,7 +75,7 @@ func freeOf(s *scenario.Scenario, mark wire.Point) variant {
 
 // crashAt is like crash, for a scenario that fails if its step acts at some instant.
 func (q *inquiry) crashAt(step int, of *scenario.Scenario, at time.Duration) *Cause {
-	p, steady := q.probeOf(q.unchanged(), step)
+	p, steady := q.probeOf(step)
 	if !steady {
 		return nil
 	}

@@ -25,7 +25,7 @@ func (q *inquiry) delay(step int) *Cause {
 	triggers := q.base.points(func(p wire.Point) bool {
 		return p.Kind == wire.PointTrigger && p.Step == step && p.Machine == mark.Machine && p.At <= mark.At
 	})
-	p, steady := q.probeOf(q.unchanged(), step)
+	p, steady := q.probeOf(step)
 	if len(triggers) == 0 || !steady {
 		return nil
 	}

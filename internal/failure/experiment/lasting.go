@@ -35,7 +35,7 @@ func gaveUp(r narrow.Result) bool { return !r.Fails }
 
 // narrowingOf returns the narrowing for the given steps of s, or nil if the failure is too rare for experiments.
 func (q *inquiry) narrowingOf(s *scenario.Scenario, steps ...int) *narrowing {
-	p, steady := q.probeOf(q.unchanged(), steps[len(steps)-1])
+	p, steady := q.probeOf(steps[len(steps)-1])
 	if !steady {
 		return nil
 	}

@@ -58,10 +58,11 @@ func (q *inquiry) failedCalls(step int, spare wire.Spare, errors ...syscall.Errn
 	for _, p := range culprits {
 		c.Places = append(c.Places, q.base.place("fails", p))
 	}
-	c.Sentence = fmt.Sprintf("the %s in %s fails (%s), and no other call needs to fail", culprits[0].Kind, c.Places[0].function(), culprits[0].Err)
+	others := "no other call needs to fail"
 	if len(culprits) > 1 {
-		c.Sentence = fmt.Sprintf("the %s in %s fails (%s), and then the other calls below", culprits[0].Kind, c.Places[0].function(), culprits[0].Err)
+		others = "then the other calls below"
 	}
+	c.Sentence = fmt.Sprintf("the %s in %s fails (%s), and %s", culprits[0].Kind, c.Places[0].function(), culprits[0].Err, others)
 	q.confirm(c, only, spared)
 	isRepeated := slices.ContainsFunc(failed, func(p wire.Point) bool { return p.Hash == culprits[0].Hash && p != culprits[0] })
 	if c.Confirmed && spare == wire.SpareDiskError && len(culprits) == 1 && isRepeated {
@@ -238,7 +239,7 @@ func (q *inquiry) culprits(step int, spared variant, candidates []wire.Point) ([
 		slices.Sort(v.Except)
 		return v
 	}
-	p, _ := q.probeOf(q.unchanged(), step)
+	p, _ := q.probeOf(step)
 	fails := func(points []wire.Point) bool { return p.fails(only(points)) }
 	if fails(nil) || !fails(candidates) {
 		return nil, spared

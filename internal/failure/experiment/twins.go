@@ -96,11 +96,11 @@ type probe struct {
 	step, tries int
 }
 
-// probeOf measures how much the failure of a variant depends on luck from a step on. It reports whether that
+// probeOf measures how much the failure depends on luck from a step on. It reports whether that
 // is little enough for a cause to be confirmed.
-func (q *inquiry) probeOf(v variant, step int) (p probe, steady bool) {
+func (q *inquiry) probeOf(step int) (p probe, steady bool) {
 	const miss, mostTries = 0.1, 4
-	chance := q.chance(v, step)
+	chance := q.chance(q.unchanged(), step)
 	if chance.Hits < enoughHits {
 		return probe{q, step, 1}, false
 	}
