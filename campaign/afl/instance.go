@@ -78,8 +78,8 @@ func (i *Instance) Env(env []string) []string {
 	}
 	out := slices.Clone(env)
 	for _, v := range i.defaults(set["AFL_TRY_AFFINITY"]) {
-		if !set[v[0]] {
-			out = append(out, v[0]+"="+v[1])
+		if name, _, _ := strings.Cut(v, "="); !set[name] {
+			out = append(out, v)
 		}
 	}
 	if i.Mutator != "" {
@@ -100,33 +100,33 @@ func (i *Instance) Env(env []string) []string {
 
 // defaults returns settings for afl-fuzz that suit a Go target and a shared directory. bind
 // says that the user wants the instance to be bound to a core.
-func (i *Instance) defaults(bind bool) [][2]string {
-	list := [][2]string{
-		{"AFL_NO_UI", "1"},
-		{"AFL_SKIP_CPUFREQ", "1"},
-		{"AFL_I_DONT_CARE_ABOUT_MISSING_CRASHES", "1"}, // the target turns every end of a run into a status
-		{"AFL_HANG_TMOUT", i.timeout()},
-		{"AFL_FORKSRV_INIT_TMOUT", "60000"},
-		{"AFL_IMPORT_FIRST", "1"},
-		{"AFL_SYNC_TIME", "1"}, // minutes
-		{"AFL_FAST_CAL", "1"},  // three runs of a new input instead of seven or eight; at first these are most runs
-		{"AFL_NO_CRASH_README", "1"},
+func (i *Instance) defaults(bind bool) []string {
+	list := []string{
+		"AFL_NO_UI=1",
+		"AFL_SKIP_CPUFREQ=1",
+		"AFL_I_DONT_CARE_ABOUT_MISSING_CRASHES=1", // the target turns every end of a run into a status
+		"AFL_HANG_TMOUT=" + i.timeout(),
+		"AFL_FORKSRV_INIT_TMOUT=60000",
+		"AFL_IMPORT_FIRST=1",
+		"AFL_SYNC_TIME=1", // minutes
+		"AFL_FAST_CAL=1",  // three runs of a new input instead of seven or eight; at first these are most runs
+		"AFL_NO_CRASH_README=1",
 	}
 	if atLeast(i.Version, 4, 20) { // an older one waits for two seconds if it does not know a name
-		list = append(list, [][2]string{
-			{"AFL_IGNORE_SEED_PROBLEMS", "1"},
-			{"AFL_FUZZER_STATS_UPDATE_INTERVAL", "1"}, // seconds
-			{"AFL_NO_FASTRESUME", "1"},                // that file depends on the feedback, which may change
-		}...)
+		list = append(list,
+			"AFL_IGNORE_SEED_PROBLEMS=1",
+			"AFL_FUZZER_STATS_UPDATE_INTERVAL=1", // seconds
+			"AFL_NO_FASTRESUME=1",                // that file depends on the feedback, which may change
+		)
 	}
 	if !bind {
-		list = append(list, [2]string{"AFL_NO_AFFINITY", "1"}) // there may be fewer cores than instances
+		list = append(list, "AFL_NO_AFFINITY=1") // there may be fewer cores than instances
 	}
 	if i.Mutator != "" {
-		list = append(list, [2]string{"AFL_CUSTOM_MUTATOR_ONLY", "1"})
+		list = append(list, "AFL_CUSTOM_MUTATOR_ONLY=1")
 	}
 	if i.Records || i.Number%5 > 2 || i.Number%5 == 1 { // three of five, as the guide says
-		list = append(list, [2]string{"AFL_DISABLE_TRIM", "1"})
+		list = append(list, "AFL_DISABLE_TRIM=1")
 	}
 	return list
 }
