@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
@@ -95,7 +96,7 @@ func (c *clone) copy(example string) (err error) {
 
 // ijongo runs a command in an example, and returns its output with any exit code. It is an error if there is none.
 func (c *clone) ijongo(ctx context.Context, example string, args ...string) ([]byte, error) {
-	words := append(append([]string{}, c.command[1:]...), args...)
+	words := slices.Concat(c.command[1:], args)
 	out, err := command(ctx, filepath.Join(c.dir, example), c.command[0], words...)
 	if exit := new(exec.ExitError); errors.As(err, &exit) && len(out) > 0 {
 		err = nil

@@ -1,6 +1,7 @@
 package flake
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -124,10 +125,7 @@ func (p *process) supervise(ctx context.Context, wait func() error) error {
 	if !p.simulated || !p.orderly() {
 		killTagged(tag) // those that have left the group
 	}
-	if ctx.Err() != nil {
-		return ctx.Err()
-	}
-	return err
+	return cmp.Or(ctx.Err(), err)
 }
 
 // orderly reports whether the process has exited as tests do when they pass or fail.

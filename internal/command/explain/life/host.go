@@ -1,6 +1,7 @@
 package life
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -46,12 +47,8 @@ func (c *stored) overlaps(f *file, at, size int64) bool {
 }
 
 func (h *host) learn(s *step) {
-	if h.knows == nil {
-		h.knows = s
-	}
-	if h.first == nil {
-		h.first = s
-	}
+	h.knows = cmp.Or(h.knows, s)
+	h.first = cmp.Or(h.first, s)
 }
 
 // live returns the copies in files that have a name.

@@ -1,6 +1,7 @@
 package life
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"path"
@@ -45,10 +46,7 @@ func (s *search) follow(v *value) Life {
 	for _, o := range spots {
 		t.spots[o.step] = append(t.spots[o.step], o)
 	}
-	until := v.Noticed
-	if until == 0 {
-		until = math.MaxInt64
-	}
+	until := cmp.Or(v.Noticed, math.MaxInt64)
 	for i := 0; i < len(s.steps) && s.steps[i].At <= until && t.overflow == nil; i++ {
 		t.play(&s.steps[i], i)
 	}
