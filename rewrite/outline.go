@@ -61,12 +61,8 @@ func (prog *program) outline() (all outline.Program) {
 
 func (f *file) callsIn(fn *ast.FuncDecl) (calls []outline.Call) {
 	for call := range gocode.Nodes[*ast.CallExpr](fn) {
-		callee := call.Fun
-		if selector, ok := callee.(*ast.SelectorExpr); ok {
-			callee = selector.Sel
-		}
-		if name, ok := callee.(*ast.Ident); ok {
-			calls = append(calls, outline.Call{Name: name.Name, Line: f.tok.PositionFor(call.Pos(), false).Line})
+		if name := gocode.Name(call.Fun); name != "" {
+			calls = append(calls, outline.Call{Name: name, Line: f.tok.PositionFor(call.Pos(), false).Line})
 		}
 	}
 	return calls

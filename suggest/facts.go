@@ -163,10 +163,8 @@ func (f *facts) visit(fn *ast.FuncDecl, n ast.Node) {
 	case *ast.SwitchStmt:
 		f.decides(fn, n.Tag)
 		if n.Tag == nil {
-			for _, c := range n.Body.List {
-				for _, e := range c.(*ast.CaseClause).List {
-					f.decides(fn, e)
-				}
+			for _, e := range gocode.Cases(n.Body) {
+				f.decides(fn, e)
 			}
 		}
 	}

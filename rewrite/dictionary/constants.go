@@ -10,6 +10,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // Constants collects the constants of a server that make good arguments for its clients: strings that may
@@ -147,10 +149,7 @@ func (s scorer) cases(stmt *ast.SwitchStmt) {
 	if stmt.Tag == nil || !holdsName.MatchString(s.label(stmt.Tag)) {
 		return
 	}
-	var all []ast.Expr
-	for _, clause := range stmt.Body.List {
-		all = append(all, clause.(*ast.CaseClause).List...)
-	}
+	all := gocode.Cases(stmt.Body)
 	for _, e := range all {
 		s.addName(e, scoreCompared/len(all))
 	}
@@ -168,7 +167,7 @@ func (s scorer) call(call *ast.CallExpr) {
 }
 
 func joinsPath(info *types.Info, fun ast.Expr) bool {
-	fn, ok := info.Uses[identOf(fun)].(*types.Func)
+	fn, ok := info.Uses[gocode.Ident(fun)].(*types.Func)
 	return ok && (fn.FullName() == "path.Join" || fn.FullName() == "path/filepath.Join")
 }
 
@@ -240,7 +239,7 @@ func (s scorer) addLimit(tv types.TypeAndValue, label string, bytes bool, score 
 
 // weighted returns the score of a use, which is doubled unless the constant is a literal.
 func weighted(e ast.Expr, score int) int {
-	if identOf(e) != nil {
+	if gocode.Ident(e) != nil {
 		return 2 * score
 	}
 	return score
@@ -256,16 +255,13 @@ func (s scorer) label(e ast.Expr) string {
 		}
 		e = call.Fun
 	}
-	if id := identOf(e); id != nil {
-		return strings.ToLower(id.Name)
-	}
-	return ""
+	return strings.ToLower(gocode.Name(e))
 }
 
 // measured returns the type of x if an expression is len(x), and otherwise nil.
 func (s scorer) measured(e ast.Expr) types.Type {
 	call, ok := s.unconverted(e).(*ast.CallExpr)
-	if !ok || s.info.Uses[identOf(call.Fun)] != types.Universe.Lookup("len") {
+	if !ok || s.info.Uses[gocode.Ident(call.Fun)] != types.Universe.Lookup("len") {
 		return nil
 	}
 	return s.info.TypeOf(call.Args[0])
@@ -278,15 +274,6 @@ func (s scorer) unconverted(e ast.Expr) ast.Expr {
 		return s.unconverted(call.Args[0])
 	}
 	return e
-}
-
-// identOf returns the identifier that an expression is or selects, or nil.
-func identOf(e ast.Expr) *ast.Ident {
-	if sel, ok := e.(*ast.SelectorExpr); ok {
-		return sel.Sel
-	}
-	id, _ := e.(*ast.Ident)
-	return id
 }
 
 // isText reports whether a type, which may be nil, is that of a string or of bytes.

@@ -75,11 +75,8 @@ func (d *Dictionary) Collect(f *ast.File, p *types.Package, info *types.Info, le
 				take(n.X, n.Y)
 			}
 		case *ast.SwitchStmt:
-			if n.Tag == nil {
-				break
-			}
-			for _, c := range n.Body.List {
-				take(c.(*ast.CaseClause).List...)
+			if n.Tag != nil {
+				take(gocode.Cases(n.Body)...)
 			}
 		case *ast.CallExpr:
 			if looksInto(info, n.Fun) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // implied reports whether a block that begins with these statements needs no
@@ -34,12 +35,7 @@ func implied(list []ast.Stmt, counted func(ast.Stmt) bool) bool {
 }
 
 func straightCases(body *ast.BlockStmt) bool {
-	for _, c := range body.List {
-		if slices.ContainsFunc(c.(*ast.CaseClause).List, func(e ast.Expr) bool { return !straight(e) }) {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(gocode.Cases(body), func(e ast.Expr) bool { return !straight(e) })
 }
 
 // straight reports whether control that reaches n also gets past it, but for a

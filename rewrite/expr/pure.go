@@ -82,16 +82,7 @@ func takesFunc(sig *types.Signature) bool {
 
 // callee is the function that is called, when it is known.
 func (r reader) callee(call *ast.CallExpr) *types.Func {
-	var id *ast.Ident
-	switch fun := ast.Unparen(call.Fun).(type) {
-	case *ast.Ident:
-		id = fun
-	case *ast.SelectorExpr:
-		id = fun.Sel
-	default:
-		return nil
-	}
-	fn, _ := r.info.Uses[id].(*types.Func)
+	fn, _ := r.info.Uses[gocode.Ident(ast.Unparen(call.Fun))].(*types.Func)
 	return fn
 }
 

@@ -45,13 +45,7 @@ func calledName(n ast.Node) (name string, args int) {
 	if call == nil {
 		return "", 0
 	}
-	switch fun := call.Fun.(type) {
-	case *ast.SelectorExpr:
-		name = fun.Sel.Name
-	case *ast.Ident:
-		name = fun.Name
-	}
-	return name, len(call.Args)
+	return gocode.Name(call.Fun), len(call.Args)
 }
 
 // Logs reports whether a statement only calls a function of a logger.

@@ -96,3 +96,28 @@ func Tokens(code []byte) iter.Seq2[int, string] {
 		}
 	}
 }
+
+// Ident returns the identifier that an expression is or selects, or nil.
+func Ident(e ast.Expr) *ast.Ident {
+	if sel, ok := e.(*ast.SelectorExpr); ok {
+		return sel.Sel
+	}
+	id, _ := e.(*ast.Ident)
+	return id
+}
+
+// Name returns the name of the [Ident] of an expression, or "".
+func Name(e ast.Expr) string {
+	if id := Ident(e); id != nil {
+		return id.Name
+	}
+	return ""
+}
+
+// Cases returns the expressions of all cases of a switch, in their order.
+func Cases(body *ast.BlockStmt) (list []ast.Expr) {
+	for _, clause := range body.List {
+		list = append(list, clause.(*ast.CaseClause).List...)
+	}
+	return list
+}

@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/golist"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -93,7 +94,7 @@ func (q query) isMessage(literal ast.Expr, isWhole bool, stack []ast.Node) bool 
 	for _, n := range slices.Backward(stack) {
 		switch n := n.(type) {
 		case *ast.CallExpr:
-			name := nameOf(n)
+			name := gocode.Name(n.Fun)
 			isFirstArgument := slices.Index(n.Args, literal) == 0
 			if namesCheck.MatchString(name) && isFirstArgument {
 				return !isWhole
@@ -123,14 +124,4 @@ func exits(block *ast.BlockStmt) bool {
 		x, ok := s.(*ast.ExprStmt)
 		return ok && strings.HasPrefix(types.ExprString(x.X), "os.Exit(")
 	})
-}
-
-func nameOf(call *ast.CallExpr) string {
-	switch f := call.Fun.(type) {
-	case *ast.Ident:
-		return f.Name
-	case *ast.SelectorExpr:
-		return f.Sel.Name
-	}
-	return ""
 }
