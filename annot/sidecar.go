@@ -2,15 +2,14 @@ package annot
 
 import (
 	"bytes"
-	"errors"
 	"go/ast"
-	goparser "go/parser"
 	"go/token"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 )
 
@@ -390,7 +389,7 @@ func (p *sidecarParser) after(s, rest span) {
 	if !ok {
 		return
 	}
-	stmt, err := parseStmt(p.text(pattern))
+	stmt, err := gocode.ParseStmt(p.text(pattern))
 	if err != nil {
 		p.errorf(pattern.lo, "write one Go statement", "%q is not a statement", p.text(pattern))
 		return
@@ -398,20 +397,6 @@ func (p *sidecarParser) after(s, rest span) {
 	if d := p.placed(s, directive, AtNone); d != nil {
 		p.pkg.After = append(p.pkg.After, &AfterStmt{p.position(s.lo), stmt, p.text(pattern), fn, d})
 	}
-}
-
-// parseStmt parses one statement.
-func parseStmt(text string) (ast.Stmt, error) {
-	const head, tail = "package p; func _() { ", "\n}"
-	f, err := goparser.ParseFile(token.NewFileSet(), "", head+text+tail, goparser.SkipObjectResolution)
-	if err != nil {
-		return nil, err
-	}
-	body := f.Decls[0].(*ast.FuncDecl).Body
-	if len(f.Decls) != 1 || len(body.List) != 1 {
-		return nil, errors.New("not one statement")
-	}
-	return body.List[0], nil
 }
 
 // watch parses TYPE.FIELD : DIRECTIVE.

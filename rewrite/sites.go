@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"go/ast"
-	"go/parser"
 	"go/token"
 	"os"
 	"path/filepath"
@@ -13,6 +12,7 @@ import (
 	"strconv"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/edge"
 	"github.com/ijongo/ijongo/rewrite/site"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -258,11 +258,10 @@ func (prog *program) matching(spots []spot, text string) (found []spot, hint str
 
 // gofmt returns the text of one statement as gofmt writes it, or "".
 func gofmt(statement string) string {
-	fset := token.NewFileSet()
-	f, err := parser.ParseFile(fset, "", "package p; func _() {"+statement+"\n}", parser.SkipObjectResolution)
-	if err != nil || len(f.Decls) != 1 || len(f.Decls[0].(*ast.FuncDecl).Body.List) != 1 {
+	stmt, err := gocode.ParseStmt(statement)
+	if err != nil {
 		return ""
 	}
-	text, _ := formatted(token.NewFileSet(), f.Decls[0].(*ast.FuncDecl).Body.List[0]) // without one nothing matches
+	text, _ := formatted(token.NewFileSet(), stmt) // without one nothing matches
 	return text
 }

@@ -85,12 +85,7 @@ func declaration(loaded []*packages.Package, fn *types.Func) *ast.FuncDecl {
 	if i < 0 {
 		return nil
 	}
-	for _, d := range gocode.Funcs(loaded[i].Syntax...) {
-		if obj, ok := loaded[i].TypesInfo.Defs[d.Name].(*types.Func); ok && obj.FullName() == fn.FullName() {
-			return d
-		}
-	}
-	return nil
+	return gocode.Declaration(loaded[i].Syntax, loaded[i].TypesInfo, fn)
 }
 
 // size counts the statements of a function.

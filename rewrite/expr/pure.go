@@ -150,12 +150,7 @@ func (r reader) notOwn(e ast.Expr) bool {
 func (prog *Program) declaration(fn *types.Func) (*packages.Package, *ast.FuncDecl) {
 	fn = fn.Origin()
 	if p := prog.home(fn); p != nil {
-		for _, decl := range gocode.Funcs(p.Syntax...) {
-			obj, ok := p.TypesInfo.Defs[decl.Name].(*types.Func)
-			if ok && obj.Name() == fn.Name() && obj.FullName() == fn.FullName() {
-				return p, decl
-			}
-		}
+		return p, gocode.Declaration(p.Syntax, p.TypesInfo, fn)
 	}
 	return nil, nil
 }

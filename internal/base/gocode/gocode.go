@@ -2,7 +2,9 @@ package gocode
 
 import (
 	"cmp"
+	"errors"
 	"go/ast"
+	"go/parser"
 	"go/scanner"
 	"go/token"
 	"go/types"
@@ -120,4 +122,30 @@ func Cases(body *ast.BlockStmt) (list []ast.Expr) {
 		list = append(list, clause.(*ast.CaseClause).List...)
 	}
 	return list
+}
+
+// Declaration returns the declaration of a function among some files, or nil. It compares names, because the
+// package of the function may have been loaded more than once.
+func Declaration(files []*ast.File, info *types.Info, fn *types.Func) *ast.FuncDecl {
+	for _, decl := range Funcs(files...) {
+		obj, ok := info.Defs[decl.Name].(*types.Func)
+		if ok && obj.Name() == fn.Name() && obj.FullName() == fn.FullName() {
+			return decl
+		}
+	}
+	return nil
+}
+
+// ParseStmt parses one statement.
+func ParseStmt(text string) (ast.Stmt, error) {
+	const head, tail = "package p; func _() { ", "\n}"
+	f, err := parser.ParseFile(token.NewFileSet(), "", head+text+tail, parser.SkipObjectResolution)
+	if err != nil {
+		return nil, err
+	}
+	body := f.Decls[0].(*ast.FuncDecl).Body
+	if len(f.Decls) != 1 || len(body.List) != 1 {
+		return nil, errors.New("not one statement")
+	}
+	return body.List[0], nil
 }
