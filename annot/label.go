@@ -37,10 +37,10 @@ func (l *locator) atLabel(d *Directive, c *comment, path []ast.Node) *Placed {
 // outermostLabel returns the first of the labels that stand before one
 // statement, and the list that it is in.
 func outermostLabel(path []ast.Node) (first *ast.LabeledStmt, parent ast.Node) {
-	for i := len(path) - 1; i >= 0; i-- {
-		label, ok := path[i].(*ast.LabeledStmt)
+	for _, n := range slices.Backward(path) {
+		label, ok := n.(*ast.LabeledStmt)
 		if !ok {
-			return first, path[i]
+			return first, n
 		}
 		first = label
 	}

@@ -3,17 +3,18 @@ package annot
 import (
 	"go/ast"
 	"go/token"
+	"slices"
 )
 
 // EndedBy returns what keeps control from reaching the place after a list of
 // statements, or "" if it can be reached. It looks no further back than a
 // label, because a goto may lead there.
 func EndedBy(list []ast.Stmt) string {
-	for i := len(list) - 1; i >= 0; i-- {
-		if end := terminator(list[i], ""); end != "" {
+	for _, s := range slices.Backward(list) {
+		if end := terminator(s, ""); end != "" {
 			return end
 		}
-		if _, labeled := list[i].(*ast.LabeledStmt); labeled {
+		if _, labeled := s.(*ast.LabeledStmt); labeled {
 			return ""
 		}
 	}

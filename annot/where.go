@@ -3,6 +3,7 @@ package annot
 import (
 	"go/ast"
 	"go/token"
+	"slices"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
 )
@@ -17,8 +18,8 @@ const (
 // where it may stand instead.
 func (l *locator) where(path []ast.Node, c *comment) (where, hint string) {
 	pos := l.file.Pos(c.off)
-	for i := len(path) - 1; i >= 0; i-- {
-		if where, hint = inNode(path[i], pos); where == "" {
+	for _, n := range slices.Backward(path) {
+		if where, hint = inNode(n, pos); where == "" {
 			continue
 		}
 		if hint == "" {

@@ -6,6 +6,8 @@ import (
 	"go/types"
 
 	"golang.org/x/tools/go/types/typeutil"
+
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // smallBody is the most statements of a predicate: enough to lock, defer, read and return.
@@ -31,8 +33,8 @@ func (f *facts) predicate(fn *ast.FuncDecl) {
 // buffer is full, is about a quantity and names no state.
 func (f *facts) relates(s ast.Stmt) bool {
 	varies := func(e ast.Expr) bool { v := f.TypesInfo.Types[e]; return v.Value == nil && !v.IsNil() }
-	for n := range ast.Preorder(s) {
-		if b, ok := n.(*ast.BinaryExpr); ok && b.Op.Precedence() == token.EQL.Precedence() && varies(b.X) && varies(b.Y) {
+	for b := range gocode.Nodes[*ast.BinaryExpr](s) {
+		if b.Op.Precedence() == token.EQL.Precedence() && varies(b.X) && varies(b.Y) {
 			return true
 		}
 	}
@@ -69,7 +71,7 @@ func isTable(t types.Type) bool {
 			break
 		}
 		t = container.Elem()
-		if _, ok := t.Underlying().(*types.Signature); ok {
+		if gocode.Is[*types.Signature](t) {
 			return true
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"go/types"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // A Harness is the package for which a source is written.
@@ -217,7 +219,7 @@ func same(a, b types.Type) bool {
 }
 
 func (w *walker) addConsts(t *types.Named, home *types.Package) {
-	if _, basic := t.Underlying().(*types.Basic); !basic {
+	if !gocode.Is[*types.Basic](t) {
 		return
 	}
 	for _, obj := range w.declared(home) {
@@ -266,7 +268,7 @@ func (w *walker) addMaker(obj types.Object, fits func(types.Type) bool, conversi
 		if !conversions || !ok || t.TypeParams() != nil || types.IsInterface(t) {
 			return
 		}
-		if _, isStruct := t.Underlying().(*types.Struct); isStruct && isOpaque(t) {
+		if gocode.Is[*types.Struct](t) && isOpaque(t) {
 			return
 		}
 		for _, u := range []types.Type{t, types.NewPointer(t)} {

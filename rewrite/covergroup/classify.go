@@ -3,6 +3,7 @@ package covergroup
 import (
 	"fmt"
 	"go/constant"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/rewrite/expr"
@@ -45,8 +46,8 @@ func (p *point) stretches() (list []stretch) {
 		add(in, ijon.NotSampled)
 		cuts = append(cuts, in)
 	}
-	for i := len(p.bins) - 1; i >= 0; i-- { // those of never are last, and count before the others
-		if b := p.bins[i]; !b.other {
+	for _, b := range slices.Backward(p.bins) { // those of never are last, and count before the others
+		if !b.other {
 			add(b.in, b.index)
 			if b.kind == ijon.Never {
 				cuts = append(cuts, b.in)

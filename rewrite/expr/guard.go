@@ -75,19 +75,11 @@ func (d *derefs) follow(x ast.Expr, known bool) {
 // oneStep reports whether a selection is of a field, and follows the pointer it
 // selects from and no other.
 func oneStep(s *types.Selection) bool {
-	p, ok := s.Recv().Underlying().(*types.Pointer)
-	if !ok || s.Kind() != types.FieldVal {
+	if !gocode.Is[*types.Pointer](s.Recv()) || s.Kind() != types.FieldVal {
 		return false
 	}
-	t := p.Elem()
-	for _, i := range s.Index() {
-		u, ok := t.Underlying().(*types.Struct)
-		if !ok {
-			return false // an embedded pointer
-		}
-		t = u.Field(i).Type()
-	}
-	return true
+	isPointer := func(field *types.Var) bool { return gocode.Is[*types.Pointer](field.Type()) }
+	return !slices.ContainsFunc(gocode.Embedded(s), isPointer)
 }
 
 // ownVariable reports whether a name is a variable of the function that the

@@ -1,8 +1,6 @@
 package expr
 
-import (
-	"go/types"
-)
+import "go/types"
 
 // Kind is how the runtime sees a value. The first three are the numbers of
 // runtime.NumKind.
@@ -30,7 +28,7 @@ type kinds uint
 
 // one is the kind that values of all the kinds can be converted to.
 func (s kinds) one() Kind {
-	for k := Uint; k < Other; k++ {
+	for k := range Other {
 		if s == 1<<k {
 			return k
 		}
@@ -99,8 +97,8 @@ func kindsOfConstraint(c types.Type) kinds {
 	if !ok {
 		return 1 << Other
 	}
-	for i := range iface.NumEmbeddeds() {
-		if s := kindsOfElement(iface.EmbeddedType(i)); s&(1<<Other) == 0 {
+	for element := range iface.EmbeddedTypes() {
+		if s := kindsOfElement(element); s&(1<<Other) == 0 {
 			return s
 		}
 	}

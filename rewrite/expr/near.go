@@ -6,6 +6,7 @@ import (
 	"go/token"
 	"go/types"
 
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
@@ -130,8 +131,8 @@ func (m *meter) bind(x *Operand, e ast.Expr, name string) string {
 // typedByContext reports whether e has a shift such as 1<<n, which could have another type
 // if it stood alone.
 func (m *meter) typedByContext(e ast.Expr) (found bool) {
-	for n := range ast.Preorder(e) {
-		if b, ok := n.(*ast.BinaryExpr); ok && (b.Op == token.SHL || b.Op == token.SHR) {
+	for b := range gocode.Nodes[*ast.BinaryExpr](e) {
+		if b.Op == token.SHL || b.Op == token.SHR {
 			found = found || m.of.info.Types[b.X].Value != nil && m.of.info.Types[b].Value == nil
 		}
 	}

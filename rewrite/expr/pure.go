@@ -71,8 +71,8 @@ func (r reader) call(call *ast.CallExpr) bool {
 
 // takesFunc reports whether a function could call back.
 func takesFunc(sig *types.Signature) bool {
-	for i := range sig.Params().Len() {
-		switch sig.Params().At(i).Type().Underlying().(type) {
+	for param := range sig.Params().Variables() {
+		switch param.Type().Underlying().(type) {
 		case *types.Signature, *types.Interface:
 			return true
 		}
@@ -124,8 +124,8 @@ func (r reader) reads(n ast.Node) bool {
 	case *ast.IncDecStmt:
 		return !r.notOwn(n.X)
 	case *ast.RangeStmt:
-		_, fn := r.info.TypeOf(n.X).Underlying().(*types.Signature)
-		_, ch := r.info.TypeOf(n.X).Underlying().(*types.Chan)
+		fn := gocode.Is[*types.Signature](r.info.TypeOf(n.X))
+		ch := gocode.Is[*types.Chan](r.info.TypeOf(n.X))
 		return !fn && !ch && (n.Key == nil || !r.notOwn(n.Key)) && (n.Value == nil || !r.notOwn(n.Value))
 	}
 	return true

@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"golang.org/x/tools/go/types/typeutil"
+
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // comparisons has, for each operator, the opposite one, the one that is off by one, and the name of the
@@ -62,8 +64,8 @@ func (w *walker) signOf(x *ast.BinaryExpr) string {
 }
 
 func hasShift(e ast.Expr) bool {
-	for n := range ast.Preorder(e) {
-		if x, ok := n.(*ast.BinaryExpr); ok && (x.Op == token.SHL || x.Op == token.SHR) {
+	for x := range gocode.Nodes[*ast.BinaryExpr](e) {
+		if x.Op == token.SHL || x.Op == token.SHR {
 			return true
 		}
 	}

@@ -102,7 +102,7 @@ func (w *walker) effectOfPart(n ast.Node) effect {
 	case *ast.SendStmt, *ast.SelectStmt, *ast.GoStmt:
 		return signals
 	case *ast.RangeStmt:
-		return effectIf(is[*types.Chan](w.Info.TypeOf(n.X)), signals)
+		return effectIf(gocode.Is[*types.Chan](w.Info.TypeOf(n.X)), signals)
 	case *ast.UnaryExpr:
 		return effectIf(n.Op == token.ARROW, signals)
 	case *ast.CallExpr:
@@ -113,7 +113,7 @@ func (w *walker) effectOfPart(n ast.Node) effect {
 	case *ast.StarExpr:
 		return effectIf(w.Info.Types[n].IsValue(), touches)
 	case *ast.IndexExpr:
-		return effectIf(is[*types.Map](w.Info.TypeOf(n.X)), touches)
+		return effectIf(gocode.Is[*types.Map](w.Info.TypeOf(n.X)), touches)
 	case *ast.Ident: // of the package, or of a function around this one
 		v, ok := w.Info.Uses[n].(*types.Var)
 		return effectIf(ok && !v.IsField() && (v.Pos() < w.fn.Pos() || w.fn.End() <= v.Pos()), touches)
@@ -127,8 +127,6 @@ func effectIf(so bool, e effect) effect {
 	}
 	return none
 }
-
-func is[T types.Type](t types.Type) bool { return t != nil && gocode.Is[T](t) }
 
 func (w *walker) effectOfCall(call *ast.CallExpr) effect {
 	switch callee := typeutil.Callee(w.Info, call).(type) {
