@@ -227,8 +227,8 @@ func (l sideList) only(n int) string {
 	for _, name := range l {
 		rest, part := strings.CutPrefix(name, partly)
 		all = all && name != "" && !part
-		if rest != "" && !slices.Contains(names, rest) {
-			names = append(names, rest)
+		if rest != "" {
+			names = ordered.Add(names, rest)
 		}
 	}
 	if all {

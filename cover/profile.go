@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -77,8 +78,8 @@ func (p *Profile) Bins() (n int) {
 // the runtime remembers.
 func (p *Profile) Forgotten() (groups []string) {
 	for _, i := range p.Items {
-		if i.Forgotten && !wire.IsGuessed(i.Pos) && !slices.Contains(groups, i.Group) {
-			groups = append(groups, i.Group)
+		if i.Forgotten && !wire.IsGuessed(i.Pos) {
+			groups = ordered.Add(groups, i.Group)
 		}
 	}
 	return groups

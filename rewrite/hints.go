@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/results"
 )
 
@@ -109,21 +110,16 @@ func areHints(list []*annot.Directive) bool {
 // unitsOf divides the directives of p into units, which are kept or dropped as a whole. A covergroup and its members
 // are one unit, and every other directive is a unit by itself.
 func unitsOf(p *annot.SidecarPackage) (units [][]*annot.Directive) {
-	groupOf, _ := p.Groups()  // the plan has already reported these errors
-	index := map[string]int{} // the index in units of each covergroup
-	for _, d := range p.Directives() {
-		group := groupOf[d]
+	groupOf, _ := p.Groups() // the plan has already reported these errors
+	return ordered.Groups(p.Directives(), func(d *annot.Directive) any {
 		if d.Verb == annot.Group {
-			group = d.Name
+			return d.Name
 		}
-		if i, ok := index[group]; ok && group != "" {
-			units[i] = append(units[i], d)
-			continue
+		if group := groupOf[d]; group != "" {
+			return group
 		}
-		index[group] = len(units)
-		units = append(units, []*annot.Directive{d})
-	}
-	return units
+		return d // a unit of its own
+	})
 }
 
 // errorOf returns an error about the sidecar's line at pos, or nil. The error may be at another line and only mention

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -23,8 +24,8 @@ import (
 // adds the other packages of the servers, which only get counters.
 func (prog *program) selectSited(sel *selection, roots, programs []*packages.Package) (sited []string) {
 	add := func(p *packages.Package) {
-		if mayInstrument(p) == nil && !isTestOnly(p) && !sel.has(p.PkgPath) && !slices.Contains(sited, p.PkgPath) {
-			sited = append(sited, p.PkgPath)
+		if mayInstrument(p) == nil && !isTestOnly(p) && !sel.has(p.PkgPath) {
+			sited = ordered.Add(sited, p.PkgPath)
 		}
 	}
 	var sequential []string // the libraries without goroutines, which need no sites

@@ -3,6 +3,8 @@ package suggest
 import (
 	"regexp"
 	"slices"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // mostDependencies bounds the modules that suggestions add to a build, which instruments all of each.
@@ -30,8 +32,8 @@ func interleave(ranked []Suggestion, own map[string]bool) []Suggestion {
 			if s.class != ofState {
 				steps[s.Module]++
 			}
-			if s.field != nil && constantsOf(s.field.Type()) >= 2 && !slices.Contains(modules, s.Module) {
-				modules = append(modules, s.Module)
+			if s.field != nil && constantsOf(s.field.Type()) >= 2 {
+				modules = ordered.Add(modules, s.Module)
 			}
 		}
 	}

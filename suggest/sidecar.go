@@ -3,6 +3,8 @@ package suggest
 import (
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // Sidecar returns suggestions as the text of a sidecar. Those that are dropped only observe.
@@ -20,9 +22,7 @@ func layout(list []Suggestion) (lines []string, first []int) {
 		if s.Module != "" && !slices.Contains(modules, s.Module) {
 			modules, lines = append(modules, s.Module), append(lines, "module "+s.Module)
 		}
-		if !slices.Contains(packages, s.Package) {
-			packages = append(packages, s.Package)
-		}
+		packages = ordered.Add(packages, s.Package)
 	}
 	for _, p := range packages {
 		lines = append(lines, "", "package "+p)

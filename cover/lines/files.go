@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A file has the edges of one source file.
@@ -37,9 +38,7 @@ func (fn *function) add(e *cover.Edge, l *line) {
 	case !fn.exact:
 		fn.line, fn.hits = min(fn.line, l.number), max(fn.hits, e.Hits)
 	}
-	if !slices.Contains(fn.lines, l) {
-		fn.lines = append(fn.lines, l)
-	}
+	fn.lines = ordered.Add(fn.lines, l)
 }
 
 // A line was reached hits times.

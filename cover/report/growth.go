@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A growth has the charts of a campaign.
@@ -109,8 +111,8 @@ func (g *growth) channels(samples []Sample) {
 	var names []string
 	for _, s := range samples {
 		for _, c := range s.Counts {
-			if c.N > 0 && !slices.Contains(names, c.Name) {
-				names = append(names, c.Name)
+			if c.N > 0 {
+				names = ordered.Add(names, c.Name)
 			}
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"go/token"
 	"go/types"
 	"slices"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // operands lists expressions that tell apart the cases which old and new parts
@@ -18,7 +20,7 @@ import (
 func operands(old, now []Part) (list []string) {
 	was, is := collect(old), collect(now)
 	for _, e := range slices.Concat(differ(was.cases, is.cases), differ(was.leaves, is.leaves), is.cases) {
-		list = add(list, e)
+		list = ordered.Add(list, e)
 	}
 	return list
 }
@@ -31,13 +33,6 @@ func differ(a, b []string) (list []string) {
 		}
 	}
 	return list
-}
-
-func add(list []string, e string) []string {
-	if slices.Contains(list, e) {
-		return list
-	}
-	return append(list, e)
 }
 
 // found is what parts depend on.
@@ -68,7 +63,7 @@ func (f *found) condition(e ast.Expr) {
 	case *ast.UnaryExpr:
 		f.condition(e.X)
 	default:
-		f.cases = add(f.cases, types.ExprString(e))
+		f.cases = ordered.Add(f.cases, types.ExprString(e))
 	}
 }
 
@@ -101,10 +96,10 @@ func (f *found) visit(n ast.Node) bool {
 		}
 		return false
 	case *ast.SelectorExpr:
-		f.leaves = add(f.leaves, types.ExprString(n))
+		f.leaves = ordered.Add(f.leaves, types.ExprString(n))
 		return false
 	case *ast.Ident:
-		f.leaves = add(f.leaves, n.Name)
+		f.leaves = ordered.Add(f.leaves, n.Name)
 	}
 	return true
 }
@@ -112,5 +107,5 @@ func (f *found) visit(n ast.Node) bool {
 // order adds in which order two values are.
 func (f *found) order(x, y ast.Expr) {
 	l, r := types.ExprString(x), types.ExprString(y)
-	f.cases = add(add(f.cases, l+" < "+r), l+" == "+r)
+	f.cases = ordered.Add(ordered.Add(f.cases, l+" < "+r), l+" == "+r)
 }

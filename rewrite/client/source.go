@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // Source returns a file of the harness from its imports on, which declares what the source says
@@ -117,8 +119,6 @@ func (p *printer) qualifier(pkg *types.Package) string {
 	if pkg.Path() == p.Package.Path() {
 		return ""
 	}
-	if !slices.Contains(p.imports, pkg.Path()) {
-		p.imports = append(p.imports, pkg.Path())
-	}
+	p.imports = ordered.Add(p.imports, pkg.Path())
 	return fmt.Sprintf("%sp%d", p.Prefix, slices.Index(p.imports, pkg.Path()))
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A Harness is the package for which a source is written.
@@ -50,8 +51,8 @@ type visit struct {
 const maxFields = 3
 
 func (w *walker) addHomes(t types.Type, depth int) {
-	if n := named(t); n != nil && !slices.Contains(w.homes, n.Obj().Pkg()) {
-		w.homes = append(w.homes, n.Obj().Pkg())
+	if n := named(t); n != nil {
+		w.homes = ordered.Add(w.homes, n.Obj().Pkg())
 	}
 	if s, ok := indirect(t).Underlying().(*types.Struct); ok && depth < maxFields {
 		for f := range s.Fields() {

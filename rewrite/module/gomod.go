@@ -13,6 +13,7 @@ import (
 	"golang.org/x/mod/semver"
 
 	"github.com/ijongo/ijongo/internal/base/modfiles"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // Require lets the modules of the copy require the runtime and the package that tells
@@ -178,9 +179,7 @@ func (c *Copy) outside(at, dir string) string {
 
 // link returns the place in the copy of a symbolic link to a directory.
 func (c *Copy) link(dir string) string {
-	if !slices.Contains(c.linked, dir) {
-		c.linked = append(c.linked, dir)
-	}
+	c.linked = ordered.Add(c.linked, dir)
 	at := fmt.Sprintf("%s/_links/%d", c.TopFolder(), slices.Index(c.linked, dir))
 	c.Files[at] = File{link: dir}
 	return at

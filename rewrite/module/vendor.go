@@ -7,10 +7,11 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"golang.org/x/mod/modfile"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // vendor puts the files of the added modules into the vendor directory and writes
@@ -48,9 +49,7 @@ func (c *Copy) vendorPackages(module string, files []Source) []string {
 			continue
 		}
 		c.Put(path.Join("vendor", module, f.Name), f.Data)
-		if dir := path.Dir(f.Name); !slices.Contains(packages, dir) {
-			packages = append(packages, dir)
-		}
+		packages = ordered.Add(packages, path.Dir(f.Name))
 	}
 	return packages
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // dropping returns the edit that makes a statement depend on the switch.
@@ -106,20 +107,17 @@ func (w *walker) locks(body *ast.BlockStmt) {
 		_, isLiteral := n.(*ast.FuncLit)
 		return !isLiteral
 	})
-	uses := lockUses(body)
-	for len(uses) > 0 {
-		first, own := uses[0], func(u lockUse) bool { return u.mutex == uses[0].mutex }
+	for _, uses := range ordered.Groups(lockUses(body), func(u lockUse) string { return u.mutex }) {
 		var edits []Edit
-		whole, released := first.takes, false
+		whole := uses[0].takes
 		for _, u := range uses {
-			if s := statements[u.call]; own(u) {
-				edits, whole, released = append(edits, dropping(s)), whole && s != nil, !u.takes
-			}
+			s := statements[u.call]
+			edits = append(edits, dropping(s))
+			whole = whole && s != nil
 		}
-		if whole && released {
+		if released := !uses[len(uses)-1].takes; whole && released {
 			w.add(DroppedLock, edits[0].Node, "", edits...)
 		}
-		uses = slices.DeleteFunc(slices.Clone(uses), own)
 	}
 }
 

@@ -1,6 +1,8 @@
-// Package ordered groups values without the random order of a map, so that equal input gives
-// equal reports.
+// Package ordered groups and collects values without the random order of a map, so that equal
+// input gives equal reports.
 package ordered
+
+import "slices"
 
 // Groups returns the values that have the same key, in their order. The groups are in the order
 // of their first values. None is empty.
@@ -16,4 +18,12 @@ func Groups[V any, K comparable](values []V, key func(V) K) (groups [][]V) {
 		groups[n] = append(groups[n], v)
 	}
 	return groups
+}
+
+// Add appends a value to a list that does not have it yet. It is for short lists.
+func Add[V comparable](list []V, v V) []V {
+	if slices.Contains(list, v) {
+		return list
+	}
+	return append(list, v)
 }

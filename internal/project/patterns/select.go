@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -138,9 +139,7 @@ func (s *Selection) addModules(ctx context.Context, pattern string, found []*Mod
 }
 
 func (s *Selection) note(text string) {
-	if !slices.Contains(s.Notes, text) {
-		s.Notes = append(s.Notes, text)
-	}
+	s.Notes = ordered.Add(s.Notes, text)
 }
 
 func (s *Selection) include(m *Module) {

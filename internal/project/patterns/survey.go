@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/mod/modfile"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
@@ -127,8 +128,8 @@ func (s *surveyor) noteSaved(dir string, m *Module) {
 }
 
 func (m *Module) addHarness(dir string) {
-	if m.path != module.Runtime && !slices.Contains(m.Harnesses, dir) {
-		m.Harnesses = append(m.Harnesses, dir)
+	if m.path != module.Runtime {
+		m.Harnesses = ordered.Add(m.Harnesses, dir)
 	}
 }
 

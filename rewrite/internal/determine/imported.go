@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"golang.org/x/tools/go/types/typeutil"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // editImportedName handles the use of a name, if it is a function or a variable of another package.
@@ -30,9 +32,7 @@ func (e *editor) editImportedName(x ast.Expr, obj types.Object) {
 	// That may have been the last use of the import, and an unused import does not compile.
 	qualifier := strings.TrimSuffix(types.ExprString(x), obj.Name())
 	use := qualifier + anyValue[obj.Pkg().Name()]
-	if !slices.Contains(e.importUses, use) {
-		e.importUses = append(e.importUses, use)
-	}
+	e.importUses = ordered.Add(e.importUses, use)
 }
 
 // anyValue names an arbitrary value in each package whose uses are replaced, for a declaration "var _ = time.Now".

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/edit"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -69,9 +70,7 @@ func (p *Package) Text() string {
 // That name consists of Prefix, Stem and suffix, and replaces the word NAME in text.
 func (p *Package) declare(suffix, text string) string {
 	text = strings.Replace(text, "NAME", "ijongo_"+p.Stem+suffix, 1)
-	if !slices.Contains(p.declarations, text) {
-		p.declarations = append(p.declarations, text)
-	}
+	p.declarations = ordered.Add(p.declarations, text)
 	if p.imports == nil {
 		p.imports = map[string]bool{}
 	}
