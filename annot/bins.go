@@ -50,14 +50,14 @@ func (p *parser) conds(rest segment) (list []NamedCond) {
 	named := func(i int) bool {
 		return rest.toks[i].tok == token.OR && i+2 < len(rest.toks) && rest.toks[i+2].tok == token.COLON
 	}
-	for _, part := range cutAt(rest.span, rest.toks, named) {
+	for _, part := range rest.cutAt(named) {
 		name := part.toks[0]
 		c := NamedCond{Pos: p.position(name.off), Name: p.name(name)}
 		cond := part.from(2)
 		switch {
 		case len(cond.toks) == 0:
-			p.errorf(trim(p.src, cond.span).lo, "write "+name.text()+": COND", "the condition of bin %s is missing", name.text())
-		case topLevel(cond.toks, token.COMMA) >= 0 || topLevel(cond.toks, token.COLON) >= 0:
+			p.errorf(p.start(cond), "write "+name.text()+": COND", "the condition of bin %s is missing", name.text())
+		case cond.topLevel(token.COMMA) >= 0 || cond.topLevel(token.COLON) >= 0:
 			p.errorf(name.off, "write low: x < 3 | high: x > 9", "named conditions are separated by |")
 		default:
 			c.Cond = p.expr(cond)
@@ -120,7 +120,7 @@ func (p *parser) each(rest segment) []Bin {
 	case len(p.errs) > reported:
 		return nil
 	case len(list) != 1 || list[0].Lo == nil || list[0].Hi == nil:
-		p.errorf(trim(p.src, rest.span).lo, "write each LO..HI", "each needs one range with both ends")
+		p.errorf(p.start(rest), "write each LO..HI", "each needs one range with both ends")
 		return nil
 	}
 	return list
@@ -128,7 +128,7 @@ func (p *parser) each(rest segment) []Bin {
 
 // binList parses BIN {, BIN}.
 func (p *parser) binList(rest segment) (list []Bin) {
-	for _, part := range split(rest.span, rest.toks, token.COMMA) {
+	for _, part := range rest.split(token.COMMA) {
 		b, ok := p.bin(part)
 		if !ok {
 			continue

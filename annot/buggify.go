@@ -16,7 +16,7 @@ type Unusual struct {
 // buggify parses NAME: X = V {, W}, NAME: true and NAME: false.
 func (p *parser) buggify(d *Directive, rule *verbRule, seg segment) {
 	if len(seg.toks) < 3 || seg.toks[1].tok != token.COLON {
-		p.errorf(trim(p.src, seg.span).lo, rule.usage(), "buggify needs a name, a colon and what is to happen")
+		p.errorf(p.start(seg), rule.usage(), "buggify needs a name, a colon and what is to happen")
 		return
 	}
 	d.Name, d.Unusual = p.name(seg.toks[0]), new(Unusual)
@@ -25,11 +25,11 @@ func (p *parser) buggify(d *Directive, rule *verbRule, seg segment) {
 		d.Unusual.Outcome = first.lit == "true"
 		return
 	}
-	sides := split(seg.span, seg.toks, token.ASSIGN)
-	if len(sides) != 2 || len(split(sides[0].span, sides[0].toks, token.COMMA)) != 1 {
+	sides := seg.split(token.ASSIGN)
+	if len(sides) != 2 || len(sides[0].split(token.COMMA)) != 1 {
 		p.errorf(seg.toks[0].off, rule.usage(), "buggify assigns to one variable, or decides a condition")
 		return
 	}
 	d.Unusual.Variable = p.expr(sides[0])
-	d.Unusual.Values = p.exprs(split(sides[1].span, sides[1].toks, token.COMMA))
+	d.Unusual.Values = p.exprs(sides[1].split(token.COMMA))
 }

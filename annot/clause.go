@@ -60,7 +60,7 @@ func findClause(name string) *clauseRule {
 // clause parses what follows one semicolon.
 func (p *parser) clause(d *Directive, rule *verbRule, seg segment, given map[string]bool) {
 	if len(seg.toks) == 0 {
-		p.errorf(trim(p.src, seg.span).lo, "clauses: "+strings.Join(texts(clauses, func(c clauseRule) string { return c.form }), ", "), "a clause is missing after the semicolon")
+		p.errorf(p.start(seg), "clauses: "+strings.Join(texts(clauses, func(c clauseRule) string { return c.form }), ", "), "a clause is missing after the semicolon")
 		return
 	}
 	word := seg.toks[0]
@@ -134,7 +134,7 @@ func (p *parser) clauseValue(d *Directive, c *clauseRule, rest segment, off int)
 func (p *parser) clauseExpr(c *clauseRule, rest segment) *Expr {
 	list := p.clauseExprs(c, rest)
 	if len(list) > 1 {
-		p.errorf(trim(p.src, split(rest.span, rest.toks, token.COMMA)[1].span).lo, "write "+c.form, "clause %s takes one expression, found %d", c.name, len(list))
+		p.errorf(p.start(rest.split(token.COMMA)[1]), "write "+c.form, "clause %s takes one expression, found %d", c.name, len(list))
 	}
 	if len(list) != 1 {
 		return nil
@@ -145,10 +145,10 @@ func (p *parser) clauseExpr(c *clauseRule, rest segment) *Expr {
 // clauseExprs parses the expressions of a clause.
 func (p *parser) clauseExprs(c *clauseRule, rest segment) []Expr {
 	if len(rest.toks) == 0 {
-		p.errorf(trim(p.src, rest.span).lo, "write "+c.form, "clause %s needs an expression", c.name)
+		p.errorf(p.start(rest), "write "+c.form, "clause %s needs an expression", c.name)
 		return nil
 	}
-	return p.exprs(split(rest.span, rest.toks, token.COMMA))
+	return p.exprs(rest.split(token.COMMA))
 }
 
 // at parses the clause at entry|exit.
@@ -157,7 +157,7 @@ func (p *parser) at(d *Directive, c *clauseRule, rest segment, off int) {
 		d.At = atNames[rest.toks[0].lit]
 	}
 	if d.At == AtNone {
-		p.errorf(trim(p.src, rest.span).lo, "write "+c.form, "clause at needs entry or exit")
+		p.errorf(p.start(rest), "write "+c.form, "clause at needs entry or exit")
 	}
 	d.atOff = off
 	if d.At == AtExit && d.Verb == Ctx {
@@ -175,7 +175,7 @@ func (p *parser) number(c *clauseRule, rest segment) int {
 			return int(n)
 		}
 	}
-	p.errorf(trim(p.src, rest.span).lo, "write "+c.form, "clause %s needs a number from 1 to %d", c.name, maxNumber)
+	p.errorf(p.start(rest), "write "+c.form, "clause %s needs a number from 1 to %d", c.name, maxNumber)
 	return 0
 }
 
@@ -191,7 +191,7 @@ func (p *parser) tag(c *clauseRule, rest segment) string {
 	if len(rest.toks) == 1 && rest.toks[0].tok == token.IDENT {
 		return rest.toks[0].lit
 	}
-	p.errorf(trim(p.src, rest.span).lo, "write "+c.form+"; a TAG is a Go identifier", "clause %s needs one tag", c.name)
+	p.errorf(p.start(rest), "write "+c.form+"; a TAG is a Go identifier", "clause %s needs one tag", c.name)
 	return ""
 }
 
@@ -201,6 +201,6 @@ func (p *parser) quoted(c *clauseRule, rest segment) string {
 			return text
 		}
 	}
-	p.errorf(trim(p.src, rest.span).lo, "write "+c.form, "clause %s needs a quoted text", c.name)
+	p.errorf(p.start(rest), "write "+c.form, "clause %s needs a quoted text", c.name)
 	return ""
 }

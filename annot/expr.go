@@ -123,7 +123,7 @@ func (p *parser) exprError(s span, toks []tok, err error) {
 // the last one.
 func tokenAt(toks []tok, off int) *tok {
 	for i := range toks {
-		if off == toks[i].off || off > toks[i].off && off < toks[i].off+len(toks[i].text()) {
+		if toks[i].off <= off && off < toks[i].off+len(toks[i].text()) {
 			return &toks[i]
 		}
 	}

@@ -130,23 +130,23 @@ func hintFor(text []byte, off int) string {
 // nesting is how a token changes the depth of brackets.
 var nesting = map[token.Token]int{token.LPAREN: 1, token.LBRACK: 1, token.LBRACE: 1, token.RPAREN: -1, token.RBRACK: -1, token.RBRACE: -1}
 
-// split cuts a span at every separator that is not inside brackets.
-func split(s span, toks []tok, sep token.Token) []segment {
-	return cutAt(s, toks, func(i int) bool { return toks[i].tok == sep })
+// split cuts a segment at every separator that is not inside brackets.
+func (s segment) split(sep token.Token) []segment {
+	return s.cutAt(func(i int) bool { return s.toks[i].tok == sep })
 }
 
-// cutAt cuts a span at every token of one byte for which at is true, and which is not
+// cutAt cuts a segment at every token of one byte for which at is true, and which is not
 // inside brackets.
-func cutAt(s span, toks []tok, at func(i int) bool) (segs []segment) {
+func (s segment) cutAt(at func(i int) bool) (segs []segment) {
 	depth, lo, first := 0, s.lo, 0
-	for i, t := range toks {
+	for i, t := range s.toks {
 		depth += nesting[t.tok]
 		if depth == 0 && at(i) {
-			segs = append(segs, segment{span{lo, t.off}, toks[first:i]})
+			segs = append(segs, segment{span{lo, t.off}, s.toks[first:i]})
 			lo, first = t.off+1, i+1
 		}
 	}
-	return append(segs, segment{span{lo, s.hi}, toks[first:]})
+	return append(segs, segment{span{lo, s.hi}, s.toks[first:]})
 }
 
 // A segment is a part of a directive between two separators.
@@ -162,6 +162,9 @@ func (s segment) from(i int) segment {
 	}
 	return segment{span{s.toks[i].off, s.hi}, s.toks[i:]}
 }
+
+// start returns the offset at which a segment begins, after any white space.
+func (p *parser) start(s segment) int { return trim(p.src, s.span).lo }
 
 // trim takes white space off both ends of a span. A carriage return is white
 // space: it belongs to the end of the line.

@@ -45,9 +45,9 @@ func (p *parser) between(toks []tok) string {
 }
 
 // topLevel is the index of the first token of a kind outside brackets, or -1.
-func topLevel(toks []tok, kind token.Token) int {
-	first := split(span{}, toks, kind)[0].toks
-	if len(first) == len(toks) {
+func (s segment) topLevel(kind token.Token) int {
+	first := s.split(kind)[0].toks
+	if len(first) == len(s.toks) {
 		return -1
 	}
 	return len(first)
@@ -58,7 +58,7 @@ func (p *parser) point(d *Directive, rule *verbRule, seg segment) {
 	if len(seg.toks) == 0 {
 		return
 	}
-	eq := topLevel(seg.toks, token.ASSIGN)
+	eq := seg.topLevel(token.ASSIGN)
 	if eq < 0 {
 		p.header(d, rule, seg.toks)
 		return
@@ -67,10 +67,10 @@ func (p *parser) point(d *Directive, rule *verbRule, seg segment) {
 		return
 	}
 	value := seg.from(eq + 1)
-	args := split(value.span, value.toks, token.COMMA)
+	args := value.split(token.COMMA)
 	switch {
 	case len(value.toks) == 0:
-		p.errorf(trim(p.src, value.span).lo, rule.usage(), "point needs a value")
+		p.errorf(p.start(value), rule.usage(), "point needs a value")
 	case len(args) > 1:
 		p.errorf(p.firstSurplus(args, 1), "write two points, and a cross of them", "point takes one value, found %d", len(args))
 	default:
@@ -82,17 +82,17 @@ func (p *parser) point(d *Directive, rule *verbRule, seg segment) {
 
 // cross parses [[G.]C =] P*Q{*R}.
 func (p *parser) cross(d *Directive, rule *verbRule, seg segment) {
-	if eq := topLevel(seg.toks, token.ASSIGN); eq >= 0 {
+	if eq := seg.topLevel(token.ASSIGN); eq >= 0 {
 		if !p.header(d, rule, seg.toks[:eq]) {
 			return
 		}
 		seg = seg.from(eq + 1)
 	}
 	if len(seg.toks) == 0 {
-		p.errorf(trim(p.src, seg.span).lo, rule.usage(), "cross needs points")
+		p.errorf(p.start(seg), rule.usage(), "cross needs points")
 		return
 	}
-	for _, part := range split(seg.span, seg.toks, token.MUL) {
+	for _, part := range seg.split(token.MUL) {
 		t, ok := p.term(part)
 		if !ok {
 			return
@@ -107,7 +107,7 @@ func (p *parser) cross(d *Directive, rule *verbRule, seg segment) {
 
 // term parses P or P@a.
 func (p *parser) term(seg segment) (t Term, ok bool) {
-	off := trim(p.src, seg.span).lo
+	off := p.start(seg)
 	const usage = "join the names of points with *; for an expression, write a point of it"
 	switch toks := seg.toks; {
 	case len(toks) == 0:
@@ -158,7 +158,7 @@ func (p *parser) checkTerms(terms []Term, rule *verbRule) {
 func (p *parser) sample(c *clauseRule, rest segment) *Sample {
 	const hint = "a FUNC of this package is F, (*T).M or (T).M"
 	if len(rest.toks) < 2 {
-		p.errorf(trim(p.src, rest.span).lo, "write "+c.form+"; "+hint, "clause sample needs exit and a function")
+		p.errorf(p.start(rest), "write "+c.form+"; "+hint, "clause sample needs exit and a function")
 		return nil
 	}
 	at := atNames[rest.toks[0].lit]

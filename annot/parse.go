@@ -44,7 +44,7 @@ func (p *parser) directive(s span) *Directive {
 	if !ok {
 		return nil
 	}
-	segs := split(rest, toks, token.SEMICOLON)
+	segs := segment{rest, toks}.split(token.SEMICOLON)
 	p.arguments(d, rule, segs[0])
 	given := map[string]bool{}
 	for _, seg := range segs[1:] {
@@ -96,7 +96,7 @@ func (r *verbRule) usage() string { return "write " + string(r.verb) + " " + r.f
 
 // arguments parses what stands between the verb and the clauses.
 func (p *parser) arguments(d *Directive, rule *verbRule, seg segment) {
-	d.argOff = trim(p.src, seg.span).lo
+	d.argOff = p.start(seg)
 	switch d.Verb {
 	case Off, On, Skip:
 		if len(seg.toks) > 0 {
@@ -128,10 +128,10 @@ func (p *parser) values(d *Directive, rule *verbRule, seg segment) {
 		seg = seg.from(2)
 	}
 	if len(seg.toks) == 0 {
-		p.errorf(trim(p.src, seg.span).lo, rule.usage(), "%s needs an argument", rule.verb)
+		p.errorf(p.start(seg), rule.usage(), "%s needs an argument", rule.verb)
 		return
 	}
-	args := split(seg.span, seg.toks, token.COMMA)
+	args := seg.split(token.COMMA)
 	if n := len(args); n < rule.min || n > rule.max {
 		count := "one argument"
 		if rule.min != 1 {
@@ -146,7 +146,7 @@ func (p *parser) values(d *Directive, rule *verbRule, seg segment) {
 // firstSurplus is where the first argument too many starts, or the last
 // argument when there are too few.
 func (p *parser) firstSurplus(args []segment, max int) int {
-	return trim(p.src, args[min(max, len(args)-1)].span).lo
+	return p.start(args[min(max, len(args)-1)])
 }
 
 // nameAlone parses the NAME of cover and its like.

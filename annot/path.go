@@ -14,7 +14,7 @@ const maxSamples = 63
 // trans parses [G.]P: all, or [G.]P: PATH {, PATH}. On a field [G.]P: may be
 // missing.
 func (p *parser) trans(d *Directive, rule *verbRule, seg segment) {
-	if colon := topLevel(seg.toks, token.COLON); colon >= 0 {
+	if colon := seg.topLevel(token.COLON); colon >= 0 {
 		if !p.header(d, rule, seg.toks[:colon]) {
 			return
 		}
@@ -34,7 +34,7 @@ func (p *parser) trans(d *Directive, rule *verbRule, seg segment) {
 
 // paths parses PATH {, PATH}.
 func (p *parser) paths(seg segment) (list []Path) {
-	for _, part := range split(seg.span, seg.toks, token.COMMA) {
+	for _, part := range seg.split(token.COMMA) {
 		if path, ok := p.path(part); ok {
 			list = append(list, path)
 		}
@@ -158,7 +158,7 @@ func (p *parser) arrows(seg segment) (parts []segment, ops []SeqOp, ok bool) {
 
 // seq parses [G.]S: EV ~> EV => !EV ~> EV.
 func (p *parser) seq(d *Directive, rule *verbRule, seg segment) {
-	colon := topLevel(seg.toks, token.COLON)
+	colon := seg.topLevel(token.COLON)
 	if colon < 0 {
 		p.errorf(d.argOff, rule.usage(), "seq needs a name and a colon")
 		return
@@ -167,7 +167,7 @@ func (p *parser) seq(d *Directive, rule *verbRule, seg segment) {
 		return
 	}
 	seg = seg.from(colon + 1)
-	off := trim(p.src, seg.span).lo
+	off := p.start(seg)
 	parts, ops, ok := p.arrows(seg)
 	if !ok {
 		return
@@ -191,7 +191,7 @@ func (p *parser) events(s *Sequence, parts []segment, ops []SeqOp) {
 	op := OpNone
 	for i, part := range parts {
 		if len(part.toks) == 0 {
-			p.errorf(trim(p.src, part.span).lo, "", "an event is missing here")
+			p.errorf(p.start(part), "", "an event is missing here")
 			return
 		}
 		cond := p.expr(part)

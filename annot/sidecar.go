@@ -157,7 +157,7 @@ func ParseSidecar(filename string, src []byte) (*Sidecar, Errors) {
 	}
 	if !p.header {
 		pos := token.Position{Filename: filename, Line: 1, Column: 1} // an empty file has no line
-		p.errs = append(p.errs, &Error{Pos: pos, Msg: noVersion, Hint: writeVersion})
+		p.fault(pos, writeVersion, noVersion)
 	}
 	p.errs.Sort()
 	return p.sidecar, p.errs
