@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 )
 
@@ -49,18 +50,12 @@ func Expand(ctx context.Context, c Config, name string) ([]byte, error) {
 // aim lets c select the package of a file, with those that sidecars annotate,
 // and returns what recognises the file.
 func (c *Config) aim(name string) (is func(*file) bool, err error) {
-	onDisk := name
-	if !filepath.IsAbs(name) {
-		onDisk = filepath.Join(c.Dir, name)
-	}
-	info, err := os.Stat(onDisk)
+	onDisk := modfiles.Resolve(c.Dir, name)
+	_, err = os.Stat(onDisk)
 	switch {
 	case err == nil:
 		c.Dir, c.Patterns = filepath.Dir(onDisk), []string{"."}
-		is = func(f *file) bool {
-			have, err := os.Stat(f.name)
-			return err == nil && os.SameFile(have, info)
-		}
+		is = func(f *file) bool { return modfiles.Same(f.name, onDisk) }
 	case filepath.IsAbs(name) || strings.HasPrefix(name, ".") || isDir(filepath.Dir(onDisk)):
 		return nil, fmt.Errorf("%s: no such file", name)
 	default:

@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/lease"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/results"
 	"github.com/ijongo/ijongo/internal/failure/repro"
@@ -64,10 +65,8 @@ func (t *Target) logStaleHints(b *build.Binary) {
 			continue
 		}
 		shown := *w
-		if !filepath.IsAbs(w.Pos.Filename) { // as in a stored manifest
-			shown.Pos.Filename = filepath.Join(t.Package.Module.Dir, w.Pos.Filename)
-		}
-		shown.Pos.Filename = quote.ShortPath(shown.Pos.Filename)
+		file := modfiles.Resolve(t.Package.Module.Dir, w.Pos.Filename) // it is relative in a stored manifest
+		shown.Pos.Filename = quote.ShortPath(file)
 		if _, logged := loggedHints.LoadOrStore(shown.Error(), nil); !logged {
 			t.Logf("%s", quote.Line(shown.Error()))
 		}

@@ -221,10 +221,7 @@ func (b *Build) Patterns(ctx context.Context, in string, patterns []string) ([]s
 			continue
 		}
 		folder, rest, tree := strings.Cut(pattern, "/...")
-		dir := folder
-		if !filepath.IsAbs(dir) {
-			dir = filepath.Join(in, filepath.FromSlash(dir))
-		}
+		dir := modfiles.Resolve(in, folder)
 		gomod, err := findGoMod(dir)
 		if err != nil || modfiles.Same(filepath.Dir(gomod), b.Main.Dir) || !inside(b.Main.Dir, dir) {
 			continue

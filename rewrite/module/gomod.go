@@ -141,7 +141,7 @@ func (c *Copy) putModFile(name string, f *modfile.File) error {
 
 func (c *Copy) addRequires(f *modfile.File, version string) {
 	for _, m := range c.added {
-		if !slices.ContainsFunc(f.Require, func(r *modfile.Require) bool { return r.Mod.Path == m.Path }) {
+		if modfiles.Required(f, m.Path) == "" {
 			f.AddNewRequire(m.Path, version, false)
 		}
 	}
@@ -151,10 +151,8 @@ func (c *Copy) addRequires(f *modfile.File, version string) {
 // copy: a relative path that leaves what is copied means another directory from
 // there.
 func (c *Copy) movedReplace(r *modfile.Replace, m *Module) string {
-	target, absolute := filepath.Join(m.Dir, filepath.FromSlash(r.New.Path)), filepath.IsAbs(r.New.Path)
-	if absolute {
-		target = r.New.Path
-	}
+	target := modfiles.Resolve(m.Dir, r.New.Path)
+	absolute := filepath.IsAbs(r.New.Path)
 	switch {
 	case r.New.Version != "":
 		return r.New.Path

@@ -97,7 +97,7 @@ func (c *Copy) ownRuntime(f *modfile.WorkFile) error {
 				versions = append(versions, r.Mod.Version)
 			}
 		}
-		replaced = replaced || !modfiles.Same(dir, c.Main.Dir) && slices.ContainsFunc(m.Replace, func(r *modfile.Replace) bool { return r.Old.Path == Runtime })
+		replaced = replaced || !modfiles.Same(dir, c.Main.Dir) && modfiles.Replaces(m, Runtime)
 	}
 	if !replaced {
 		return nil

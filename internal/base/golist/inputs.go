@@ -85,8 +85,7 @@ func (in *inputs) addModules(gomod, gowork string) {
 		for _, name := range []string{"go.mod", "go.sum", "vendor/modules.txt"} {
 			in.files[filepath.Join(dir, name)] = true
 		}
-		text, _ := os.ReadFile(filepath.Join(dir, "go.mod")) // its absence counts above
-		if f, err := modfile.Parse("go.mod", text, nil); err == nil {
+		if f, err := modfiles.Parse(filepath.Join(dir, "go.mod")); err == nil { // its absence counts above
 			in.addReplaced(dir, f.Replace)
 		}
 	}

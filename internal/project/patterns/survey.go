@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/mod/modfile"
 
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/rewrite"
@@ -70,7 +71,7 @@ func open(root string) scope {
 		in.module.runtime = strings.Contains(string(text), module.Runtime)
 		return in
 	}
-	in.module.runtime = slices.ContainsFunc(f.Require, func(r *modfile.Require) bool { return r.Mod.Path == module.Runtime })
+	in.module.runtime = modfiles.Required(f, module.Runtime) != ""
 	in.ignored = f.Ignore
 	return in
 }

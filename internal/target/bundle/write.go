@@ -10,6 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/base/lease"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 )
 
@@ -163,7 +164,7 @@ func (w *Writer) copyBelow(fromRoot, toRoot, rel string) error {
 		return wholefile.Copy(to, from, 0o644)
 	case !info.IsDir():
 		return fmt.Errorf("%s: neither a file nor a directory (move it out of what is bundled)", from)
-	case w.isOwn(info):
+	case w.isOwn(from):
 		return nil
 	}
 	entries, err := os.ReadDir(from)
@@ -175,11 +176,6 @@ func (w *Writer) copyBelow(fromRoot, toRoot, rel string) error {
 }
 
 // isOwn reports whether a directory is the bundle, old or new, which must not be copied into itself.
-func (w *Writer) isOwn(dir fs.FileInfo) bool {
-	for _, own := range []string{w.temp.Dir, w.dest} {
-		if info, err := os.Stat(own); err == nil && os.SameFile(info, dir) {
-			return true
-		}
-	}
-	return false
+func (w *Writer) isOwn(dir string) bool {
+	return modfiles.Same(dir, w.temp.Dir) || modfiles.Same(dir, w.dest)
 }
