@@ -56,7 +56,7 @@ func (b *beyond) load(path string) (*packages.Package, error) {
 	k := newChecker(b.prog.cfg.Compiler, b.prog.cfg.Dir)
 	k.ImportsOnly = true
 	k.fset = b.prog.Fset
-	loaded, err := k.load(b.ctx, []string{path}, false)
+	loaded, err := k.load(b.ctx, []string{path})
 	if err != nil || len(loaded) == 0 || !isInstrumentable(loaded[0]) {
 		return nil, err
 	}

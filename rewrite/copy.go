@@ -9,7 +9,6 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/cover"
@@ -68,7 +67,7 @@ func (prog *program) complete(m *Manifest) (*module.Copy, error) {
 // runtime is the runtime without tests.
 func (prog *program) runtime() (list []module.Source, err error) {
 	err = fs.WalkDir(prog.cfg.Target, ".", func(name string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() || strings.HasSuffix(name, "_test.go") {
+		if err != nil || d.IsDir() || isTestFile(name) {
 			return err
 		}
 		src, err := fs.ReadFile(prog.cfg.Target, name)

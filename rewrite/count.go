@@ -62,8 +62,7 @@ func (prog *program) planOperands(f *file, name string, d ast.Decl) {
 		}
 		at := f.tok.Offset(x.Y.Pos())
 		id := prog.count(f, name, edge.Right, enclosingName(f, at), x.Y.Pos())
-		f.Insert(at, "("+f.pkg.Use("right")+"("+strconv.Itoa(id)+") && ")
-		f.Insert(f.tok.Offset(x.Y.End()), ")")
+		f.enclose(x.Y, "("+f.pkg.Use("right")+"("+strconv.Itoa(id)+") && ", ")")
 	}
 }
 

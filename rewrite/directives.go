@@ -109,29 +109,32 @@ func (prog *program) fromSidecar(s *sidecar) []*Directive {
 		if unused == "" && prog.sidecarPackage(sp.Path) == nil {
 			unused = fmt.Sprintf("package %s is not among the instrumented packages", sp.Path)
 		}
-		for _, from := range sp.Directives() {
-			d := &Directive{Pos: from.Pos, From: "sidecar", Reason: unused, end: lineEnd}
-			d.describe(from)
+		add := func(pos token.Position, verb, expr string) *Directive {
+			d := &Directive{Pos: pos, From: "sidecar", Reason: unused, end: lineEnd, Verb: verb, Expr: expr}
 			list = append(list, d)
+			return d
+		}
+		for _, from := range sp.Directives() {
+			add(from.Pos, "", "").describe(from)
 		}
 		for _, r := range sp.Replaces {
-			list = append(list, &Directive{Pos: r.Pos, From: "sidecar", Reason: unused, end: lineEnd, Verb: "replace", Expr: r.Callee + " in " + r.Func + " : " + r.With})
+			add(r.Pos, "replace", r.Callee+" in "+r.Func+" : "+r.With)
 		}
 		for _, a := range sp.Adds {
-			list = append(list, &Directive{Pos: a.Pos, From: "sidecar", Reason: unused, end: lineEnd, Verb: "add", Expr: a.File})
+			add(a.Pos, "add", a.File)
 		}
 		for _, o := range sp.Skips {
-			list = append(list, &Directive{Pos: o.Pos, From: "sidecar", Reason: unused, end: lineEnd, Verb: "skip", Expr: o.Name})
+			add(o.Pos, "skip", o.Name)
 		}
 		if line := sp.Deterministic; line != nil {
-			d := &Directive{Pos: line.Pos, From: "sidecar", Reason: s.unused, end: lineEnd, Verb: "deterministic", Expr: "off"}
+			d := add(line.Pos, "deterministic", "off")
+			d.Reason = s.unused // its package need not be instrumented
 			if line.On {
 				d.Expr = "on"
 			}
-			list = append(list, d)
 		}
 		for _, q := range sp.Quiets {
-			list = append(list, &Directive{Pos: q.Pos, From: "sidecar", Reason: unused, end: lineEnd, Verb: "quiet", Expr: q.Callee})
+			add(q.Pos, "quiet", q.Callee)
 		}
 	}
 	return list
@@ -158,17 +161,13 @@ func (prog *program) settle(list []*Directive) {
 
 // blame gives the faults to their directives, and returns the others.
 func blame(list []*Directive, faults annot.Errors) (rest annot.Errors) {
-	type line struct {
-		file string
-		line int
-	}
-	byLine := map[line][]*Directive{}
+	byLine := map[fileLine][]*Directive{}
 	for _, d := range list {
-		at := line{d.Pos.Filename, d.Pos.Line}
+		at := lineAt(d.Pos)
 		byLine[at] = append(byLine[at], d)
 	}
 	for _, e := range faults {
-		same := byLine[line{e.Pos.Filename, e.Pos.Line}]
+		same := byLine[lineAt(e.Pos)]
 		holds := func(d *Directive) bool {
 			return d.From == "sidecar" || d.Pos.Column <= e.Pos.Column && e.Pos.Column <= d.end
 		}

@@ -81,8 +81,7 @@ func (prog *program) planGenerator(f *file, fn *ast.FuncDecl, r *annot.Replace) 
 		if _, pointer := t.(*types.Pointer); !pointer && g.name == "Rand" {
 			before += "&"
 		}
-		f.Insert(f.tok.Offset(e.Pos()), before)
-		f.Insert(f.tok.Offset(e.End()), ")")
+		f.enclose(e, before, ")")
 		p.texts[p.added(s.name+".go")] = strings.TrimPrefix(s.text, "\n")
 		if f.drawn == nil {
 			f.drawn = map[ast.Expr]bool{}

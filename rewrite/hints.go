@@ -16,18 +16,18 @@ import (
 // The sidecar that ijongo init writes has hints: lines that only guide a search. The user has not written them, so
 // they must not break the build when the code changes. If hints have errors, the plan is made again without them.
 
-// A sidecarLine identifies a line of a sidecar.
-type sidecarLine struct {
+// A fileLine identifies a line of a file.
+type fileLine struct {
 	file string
 	line int
 }
 
-func sidecarLineAt(pos token.Position) sidecarLine { return sidecarLine{pos.Filename, pos.Line} }
+func lineAt(pos token.Position) fileLine { return fileLine{pos.Filename, pos.Line} }
 
 // staleHints records the hints that had errors in earlier attempts at the plan, and what to do with them.
 type staleHints struct {
-	dropped  []sidecarLine
-	moved    map[sidecarLine]string // for an "after" line, the function that has its statement now
+	dropped  []fileLine
+	moved    map[fileLine]string // for an "after" line, the function that has its statement now
 	warnings annot.Errors
 	revised  bool // the latest attempt has dropped or moved a hint
 }
@@ -40,7 +40,7 @@ func (h *staleHints) noteRevision(warning *annot.Error) {
 
 // apply drops and moves the stale hints in a sidecar that has just been parsed.
 func (h *staleHints) apply(s *annot.Sidecar) {
-	dropped := func(pos token.Position) bool { return slices.Contains(h.dropped, sidecarLineAt(pos)) }
+	dropped := func(pos token.Position) bool { return slices.Contains(h.dropped, lineAt(pos)) }
 	s.Modules = slices.DeleteFunc(s.Modules, func(m *annot.SidecarModule) bool { return dropped(m.Pos) })
 	s.Packages = slices.DeleteFunc(s.Packages, func(p *annot.SidecarPackage) bool { return dropped(p.Pos) })
 	for _, p := range s.Packages {
@@ -48,7 +48,7 @@ func (h *staleHints) apply(s *annot.Sidecar) {
 		p.After = slices.DeleteFunc(p.After, func(a *annot.AfterStmt) bool { return dropped(a.Pos) })
 		p.Watches = slices.DeleteFunc(p.Watches, func(w *annot.Watch) bool { return dropped(w.Pos) })
 		for _, a := range p.After {
-			if function, ok := h.moved[sidecarLineAt(a.Pos)]; ok {
+			if function, ok := h.moved[lineAt(a.Pos)]; ok {
 				a.Func = function
 			}
 		}
@@ -127,7 +127,7 @@ func unitsOf(p *annot.SidecarPackage) (units [][]*annot.Directive) {
 func (prog *program) errorOf(pos token.Position) *annot.Error {
 	named := fmt.Sprintf("%s:%d:", pos.Filename, pos.Line)
 	for _, e := range prog.faults {
-		if !e.Warning && (sidecarLineAt(e.Pos) == sidecarLineAt(pos) || strings.Contains(e.Msg, named)) {
+		if !e.Warning && (lineAt(e.Pos) == lineAt(pos) || strings.Contains(e.Msg, named)) {
 			return e
 		}
 	}
@@ -142,7 +142,7 @@ func (prog *program) dropIfFaulty(lines ...token.Position) {
 	}
 	h := &prog.cfg.stale
 	for _, pos := range lines {
-		h.dropped = append(h.dropped, sidecarLineAt(pos))
+		h.dropped = append(h.dropped, lineAt(pos))
 	}
 	h.noteRevision(&annot.Error{Pos: lines[i], Warning: true,
 		Msg:  fmt.Sprintf("the hint is left out: %s", prog.errorOf(lines[i]).Msg),
@@ -164,9 +164,9 @@ func (prog *program) followStatements(sp *annot.SidecarPackage, unit []*annot.Di
 			continue
 		}
 		if h.moved == nil {
-			h.moved = map[sidecarLine]string{}
+			h.moved = map[fileLine]string{}
 		}
-		h.moved[sidecarLineAt(a.Pos)] = functions[0]
+		h.moved[lineAt(a.Pos)] = functions[0]
 		h.noteRevision(&annot.Error{Pos: a.Pos, Warning: true,
 			Msg: fmt.Sprintf("the hint follows its statement from %s to %s", a.Func, functions[0]), Hint: "write the new name"})
 		moved = true

@@ -30,7 +30,7 @@ const metadata = packages.NeedName | packages.NeedFiles | packages.NeedImports |
 // Check returns what go list finds wrong with packages and their imports, as annot.Errors. It
 // compiles nothing.
 func Check(ctx context.Context, dir string, patterns []string) error {
-	_, err := newChecker(Compiler{}, dir).load(ctx, patterns, false)
+	_, err := newChecker(Compiler{}, dir).load(ctx, patterns)
 	return err
 }
 
@@ -53,7 +53,7 @@ type Loaded struct {
 // Load is like the function [Load].
 func (c Compiler) Load(ctx context.Context, dir string, patterns []string) (*Loaded, error) {
 	k := newChecker(c, dir)
-	loaded, err := k.load(ctx, patterns, false)
+	loaded, err := k.load(ctx, patterns)
 	if err == nil {
 		err = k.check(ctx)
 	}
@@ -153,7 +153,7 @@ func (c *Config) typed(ctx context.Context, sel *selection) ([]*packages.Package
 			missing = append(missing, path)
 		}
 	}
-	rest, err := k.load(ctx, missing, false)
+	rest, err := k.load(ctx, missing)
 	if err != nil {
 		return nil, nil, err
 	}

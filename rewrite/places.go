@@ -53,8 +53,7 @@ func (prog *program) placesIn(f *file, function string) (all []namedPlace) {
 		if slices.ContainsFunc(parts[:i], func(earlier change.Change) bool { return earlier.Node == c.Node }) {
 			continue // several parts can share a node
 		}
-		source := string(f.Src[f.tok.Offset(c.Node.Pos()):f.tok.Offset(c.Node.End())])
-		oneLine := strings.Join(strings.Fields(source), " ")
+		oneLine := strings.Join(strings.Fields(f.text(c.Node)), " ")
 		name := strings.TrimSpace(fmt.Sprintf("%s.%s: %.*s", f.pkg.Name, function, longestPlace, oneLine))
 		seen[name]++
 		if seen[name] > 1 {

@@ -178,8 +178,10 @@ func (prog *program) skip(name, reason string) {
 	prog.skipped = append(prog.skipped, Skipped{File: prog.Show(name), Reason: reason})
 }
 
-func (prog *program) packageByPath(path string) *pkg {
-	for _, p := range prog.pkgs {
+func (prog *program) packageByPath(path string) *pkg { return findPackage(prog.pkgs, path) }
+
+func findPackage(list []*pkg, path string) *pkg {
+	for _, p := range list {
 		if p.PkgPath == path {
 			return p
 		}
@@ -238,6 +240,11 @@ func declOf(file *ast.File, name string) *ast.FuncDecl {
 		}
 	}
 	return nil
+}
+
+// text returns the source of a node.
+func (f *file) text(n ast.Node) string {
+	return string(f.Src[f.tok.Offset(n.Pos()):f.tok.Offset(n.End())])
 }
 
 // regionAt is the excluded region around an offset, or nil.

@@ -22,7 +22,7 @@ func (prog *program) loadPrograms(ctx context.Context) ([]*packages.Package, err
 		return nil, nil
 	}
 	loaded, err := list(ctx, prog.cfg.Dir, false, prog.cfg.Programs)
-	return slices.DeleteFunc(loaded, func(p *packages.Package) bool { return mayInstrument(p) != nil }), err
+	return slices.DeleteFunc(loaded, func(p *packages.Package) bool { return !isInstrumentable(p) }), err
 }
 
 // addProgram selects what is annotated or changed in a program. If anything in it is
@@ -30,7 +30,7 @@ func (prog *program) loadPrograms(ctx context.Context) ([]*packages.Package, err
 func (prog *program) addProgram(sel *selection, main *packages.Package) error {
 	var all, own []*packages.Package
 	for p := range packages.Postorder([]*packages.Package{main}) {
-		if mayInstrument(p) != nil {
+		if !isInstrumentable(p) {
 			continue
 		}
 		if all = append(all, p); p.Module.Path == main.Module.Path {

@@ -163,7 +163,7 @@ func (prog *program) addImported(sel *selection, loaded []*packages.Package) err
 		if p.Module != nil && p.Module.Path == module.Runtime {
 			prog.declares = true
 		}
-		if isTestOnly(p) || mayInstrument(p) != nil {
+		if isTestOnly(p) || !isInstrumentable(p) {
 			return
 		}
 		prog.versions[p.Module.Path] = cmp.Or(replacement(p.Module), p.Module.Version)

@@ -3,7 +3,6 @@ package rewrite
 import (
 	"go/ast"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/ijongo/ijongo/rewrite/module"
@@ -34,8 +33,7 @@ func (prog *program) serverFiles(p *pkg) []*file {
 var harnessImports = []string{"cluster", "workload", "calls", "history", "nodes", "sim"}
 
 func isForHarnesses(spec *ast.ImportSpec) bool {
-	path, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
-	name, ok := strings.CutPrefix(path, module.Runtime+"/")
+	name, ok := strings.CutPrefix(importPath(spec), module.Runtime+"/")
 	return ok && slices.Contains(harnessImports, name)
 }
 
@@ -54,8 +52,7 @@ func (prog *program) dependencies() (paths []string) {
 	for _, p := range servers {
 		for _, f := range prog.serverFiles(p) {
 			for _, spec := range f.ast.Imports {
-				path, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
-				q := p.Package.Package.Imports[path]
+				q := p.Package.Package.Imports[importPath(spec)]
 				if q != nil && q.Module != nil && q.Module.Path != p.Module.Path {
 					builtOn[q.Module.Path] = true
 				}

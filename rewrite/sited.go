@@ -4,11 +4,9 @@ import (
 	"cmp"
 	"go/parser"
 	"go/token"
-	"os"
 	"path"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"golang.org/x/tools/go/packages"
@@ -24,7 +22,7 @@ import (
 // adds the other packages of the servers, which only get counters.
 func (prog *program) selectSited(sel *selection, roots, programs []*packages.Package) (sited []string) {
 	add := func(p *packages.Package) {
-		if mayInstrument(p) == nil && !isTestOnly(p) && !sel.has(p.PkgPath) {
+		if isInstrumentable(p) && !isTestOnly(p) && !sel.has(p.PkgPath) {
 			sited = ordered.Add(sited, p.PkgPath)
 		}
 	}
@@ -33,7 +31,7 @@ func (prog *program) selectSited(sel *selection, roots, programs []*packages.Pac
 		if isHarness(p) {
 			prog.harness = append(prog.harness, strings.TrimSuffix(qualified(p.PkgPath, ""), "."))
 			for _, library := range prog.libraries(p) {
-				if slices.ContainsFunc(library.GoFiles, startsGoroutines) {
+				if anyMatches(library.GoFiles, goStatement) {
 					add(library)
 				} else if !sel.has(library.PkgPath) {
 					sequential = append(sequential, library.PkgPath)
@@ -93,7 +91,7 @@ func serverPackages(roots []*packages.Package, libraries []string) (list []*pack
 
 // isUsersOwn reports whether a module is in a directory of the user's, and not in the module cache.
 func isUsersOwn(m *packages.Module) bool {
-	return m.Main || m.Replace != nil && m.Replace.Version == "" && !isTool(m)
+	return m.Main || isLocal(m) && !isTool(m)
 }
 
 // isTool reports whether a module is a part of ijongo with which harnesses are written.
@@ -101,7 +99,7 @@ func isTool(m *packages.Module) bool { return path.Dir(m.Path) == path.Dir(modul
 
 // isHarness reports whether a package may have code that describes a cluster, or its clients.
 func isHarness(p *packages.Package) bool {
-	return mayInstrument(p) == nil && (p.Imports[module.Runtime+"/cluster"] != nil || p.Imports[module.Runtime+"/workload"] != nil)
+	return isInstrumentable(p) && (p.Imports[module.Runtime+"/cluster"] != nil || p.Imports[module.Runtime+"/workload"] != nil)
 }
 
 func (prog *program) hasPlace(p *packages.Package) bool {
@@ -121,7 +119,7 @@ func (prog *program) libraries(harness *packages.Package) (list []*packages.Pack
 	}
 	seen := map[*packages.Package]bool{nil: true}
 	for _, name := range harness.GoFiles {
-		if harness.ForTest != "" && !strings.HasSuffix(name, "_test.go") {
+		if harness.ForTest != "" && !isTestFile(name) {
 			continue
 		}
 		f, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ImportsOnly)
@@ -129,8 +127,7 @@ func (prog *program) libraries(harness *packages.Package) (list []*packages.Pack
 			continue // loading it reports the error
 		}
 		for _, spec := range f.Imports {
-			path, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
-			if p := harness.Imports[path]; !seen[p] && mayInstrument(p) == nil {
+			if p := harness.Imports[importPath(spec)]; !seen[p] && isInstrumentable(p) {
 				seen[p], list = true, append(list, p)
 			}
 		}
@@ -139,8 +136,3 @@ func (prog *program) libraries(harness *packages.Package) (list []*packages.Pack
 }
 
 var goStatement = regexp.MustCompile(`(?m)^\t+(go \w|[\w.]+\.Go\(func\()`)
-
-func startsGoroutines(name string) bool {
-	src, err := os.ReadFile(name)
-	return err == nil && goStatement.Match(src) // compiling it reports the error
-}

@@ -112,12 +112,7 @@ func declares(tree *ast.File, name string) bool {
 
 // sidecarPackage returns the package that the package line of a sidecar names, or nil.
 func (prog *program) sidecarPackage(path string) *pkg {
-	for _, p := range prog.annotatable() {
-		if p.PkgPath == path {
-			return p
-		}
-	}
-	return nil
+	return findPackage(prog.annotatable(), path)
 }
 
 // declaring returns the package of p's test files if only they declare the named function or type, and otherwise p.

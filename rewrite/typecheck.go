@@ -62,11 +62,11 @@ func newChecker(c Compiler, dir string) *checker {
 }
 
 // load lists packages that are wanted. It returns them in a graph that all loads share.
-func (c *checker) load(ctx context.Context, patterns []string, tests bool) ([]*packages.Package, error) {
+func (c *checker) load(ctx context.Context, patterns []string) ([]*packages.Package, error) {
 	if len(patterns) == 0 {
 		return nil, nil
 	}
-	loaded, err := list(ctx, c.dir, tests, patterns)
+	loaded, err := list(ctx, c.dir, false, patterns)
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +100,7 @@ func (c *checker) merge(loaded []*packages.Package) {
 
 // check types the wanted packages. What is wrong with them is returned as annot.Errors.
 func (c *checker) check(ctx context.Context) error {
-	roots := slices.SortedFunc(maps.Keys(c.wanted), func(a, b *packages.Package) int { return strings.Compare(a.ID, b.ID) })
+	roots := slices.SortedFunc(maps.Keys(c.wanted), compareIDs)
 	settings, err := golist.SettingsOf(ctx, module.Runner(ctx, c.dir))
 	if err != nil {
 		return err
@@ -125,6 +125,8 @@ func (c *checker) check(ctx context.Context) error {
 	}
 	return nil
 }
+
+func compareIDs(a, b *packages.Package) int { return strings.Compare(a.ID, b.ID) }
 
 // fromSource returns the packages to check from source.
 func (c *checker) fromSource(roots []*packages.Package) (source []*packages.Package) {
@@ -186,7 +188,7 @@ func (c *checker) translate(ctx context.Context, list []*packages.Package) error
 	for _, made := range loaded {
 		for _, p := range list {
 			if p.PkgPath == made.PkgPath {
-				tests := slices.DeleteFunc(slices.Clone(p.GoFiles), func(name string) bool { return !strings.HasSuffix(name, "_test.go") })
+				tests := slices.DeleteFunc(slices.Clone(p.GoFiles), func(name string) bool { return !isTestFile(name) })
 				p.CompiledGoFiles, p.Errors = slices.Concat(made.CompiledGoFiles, tests), made.Errors
 				for path, q := range made.Imports {
 					p.Imports[path] = cmp.Or(p.Imports[path], c.byID[q.ID])
@@ -253,7 +255,7 @@ func (c *checker) importAll(ctx context.Context, source []*packages.Package) err
 	for _, p := range append(source[:len(source):len(source)], c.byID["unsafe"]) {
 		delete(needed, p)
 	}
-	list := slices.SortedFunc(maps.Keys(needed), func(a, b *packages.Package) int { return strings.Compare(a.ID, b.ID) })
+	list := slices.SortedFunc(maps.Keys(needed), compareIDs)
 	err := c.findExports(ctx, list)
 	imported := map[string]*types.Package{}
 	for _, p := range list {

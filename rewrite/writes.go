@@ -299,15 +299,11 @@ func (w *writer) call(t target, at token.Pos, lhs []ast.Expr) string {
 		return ""
 	}
 	t.writes++
-	arg := w.text(t.base) + t.path
+	arg := w.file.text(t.base) + t.path
 	if !t.ptr {
 		arg = "&(" + arg + ")"
 	}
 	return name + "(" + arg + ");"
-}
-
-func (w *writer) text(e ast.Expr) string {
-	return string(w.file.Src[w.file.tok.Offset(e.Pos()):w.file.tok.Offset(e.End())])
 }
 
 // watchName is the name of a watch in this package; empty when it reported why
