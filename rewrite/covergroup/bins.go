@@ -252,7 +252,6 @@ func (m *binning) boolean() {
 
 // log2 makes n bins: 0, 1, 2..3, 4..7 and so on. The last one is open.
 func (m *binning) log2(n int) {
-	one := constant.MakeInt64(1)
 	for i := range n {
 		in := single(constant.MakeInt64(int64(i)))
 		if i > 1 {
@@ -276,7 +275,7 @@ func (m *binning) each(r *annot.Bin) {
 	if !ok {
 		return
 	}
-	n := constant.BinaryOp(constant.BinaryOp(in.hi, token.SUB, in.lo), token.ADD, constant.MakeInt64(1))
+	n := constant.BinaryOp(constant.BinaryOp(in.hi, token.SUB, in.lo), token.ADD, one)
 	count, exact := constant.Int64Val(n)
 	if !exact || count > maxEach {
 		m.failAt(r.Pos, "write log2, or ranges", "each %s makes %s bins, more than %d", r.Name, n, maxEach)

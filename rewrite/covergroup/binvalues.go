@@ -1,7 +1,6 @@
 package covergroup
 
 import (
-	"fmt"
 	"go/ast"
 	"go/constant"
 	"go/token"
@@ -222,5 +221,5 @@ type binning struct {
 }
 
 func (m *binning) failAt(pos token.Position, hint, format string, args ...any) {
-	m.Errors = append(m.Errors, &annot.Error{Pos: pos, Msg: fmt.Sprintf(format, args...), Hint: hint})
+	m.Errors = append(m.Errors, errorAt(pos, hint, format, args...))
 }

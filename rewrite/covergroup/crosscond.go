@@ -1,6 +1,7 @@
 package covergroup
 
 import (
+	"cmp"
 	"go/ast"
 	"go/constant"
 	"go/token"
@@ -144,7 +145,7 @@ func (c *crossing) holding(e ast.Expr) test {
 	if c.axes[i].domain.kind != expr.Bool {
 		return c.reject(e, "compare it with a bin", "point %s is not a condition", c.axes[i].name)
 	}
-	return c.against(e, i, token.EQL, constant.MakeInt64(1))
+	return c.against(e, i, token.EQL, one)
 }
 
 func (c *crossing) comparison(e *ast.BinaryExpr) test {
@@ -178,10 +179,8 @@ func (c *crossing) comparison(e *ast.BinaryExpr) test {
 }
 
 func mirrored(op token.Token) token.Token {
-	if other, ok := map[token.Token]token.Token{token.LSS: token.GTR, token.LEQ: token.GEQ, token.GTR: token.LSS, token.GEQ: token.LEQ}[op]; ok {
-		return other
-	}
-	return op
+	others := map[token.Token]token.Token{token.LSS: token.GTR, token.LEQ: token.GEQ, token.GTR: token.LSS, token.GEQ: token.LEQ}
+	return cmp.Or(others[op], op)
 }
 
 // constant is the value that a point is compared with.

@@ -12,6 +12,8 @@ import (
 	"github.com/ijongo/ijongo/rewrite/expr"
 )
 
+var one = constant.MakeInt64(1)
+
 // A domain is the values that a type has, as far as bins can distinguish them:
 // integers, floats, strings, and bool as the integers 0 and 1.
 type domain struct {
@@ -28,7 +30,6 @@ func domainOf(t types.Type, sizes types.Sizes) domain {
 	if _, generic := types.Unalias(t).(*types.TypeParam); !generic && sizes != nil && d.kind.Number() {
 		bits = uint(8 * sizes.Sizeof(t))
 	}
-	one := constant.MakeInt64(1)
 	switch d.kind {
 	case expr.Int:
 		end := constant.Shift(one, token.SHL, bits-1)
@@ -142,7 +143,6 @@ func (in interval) minus(cut interval) []interval {
 	if !in.overlaps(cut) {
 		return []interval{in}
 	}
-	one := constant.MakeInt64(1)
 	var rest []interval
 	if less(in.lo, cut.lo) {
 		rest = append(rest, interval{in.lo, constant.BinaryOp(cut.lo, token.SUB, one)})

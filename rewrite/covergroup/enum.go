@@ -74,7 +74,7 @@ func sentinel(list []*types.Const) *types.Const {
 			below = c.Val()
 		}
 	}
-	next := constant.BinaryOp(below, token.ADD, constant.MakeInt64(1))
+	next := constant.BinaryOp(below, token.ADD, one)
 	if !equal(next, last.Val()) || !saysEnd(last.Name(), list[:len(list)-1]) {
 		return nil
 	}

@@ -43,8 +43,8 @@ func (s *Set) Declare(p *expr.Package, d *annot.Directive, at *Place) *annot.Err
 	case g.d == nil:
 		g.d = d
 	case strings.Join(strings.Fields(g.d.Text), " ") != strings.Join(strings.Fields(d.Text), " "):
-		return &annot.Error{Pos: d.Pos, Hint: "write the same text at each place where the group is sampled, or use another name",
-			Msg: fmt.Sprintf("group %s is another one already: %s at %s", d.Name, g.d.Text, g.d.Pos)}
+		return errorAt(d.Pos, "write the same text at each place where the group is sampled, or use another name",
+			"group %s is another one already: %s at %s", d.Name, g.d.Text, g.d.Pos)
 	}
 	g.stated = append(g.stated, d.Pos)
 	if at != nil && !slices.ContainsFunc(g.places, at.same) { // else the directive stands at several places, and means one
@@ -106,11 +106,10 @@ func (s *Set) resolve(prog *expr.Program, g *Group) annot.Errors {
 	case g.d == nil && g.typ == "":
 		return s.unknown(g)
 	case g.d != nil && g.typ != "":
-		return annot.Errors{{Pos: g.d.Pos, Hint: "use another name",
-			Msg: fmt.Sprintf("type %s has a group of that name for its fields", g.name)}}
+		return annot.Errors{errorAt(g.d.Pos, "use another name", "type %s has a group of that name for its fields", g.name)}
 	case g.d != nil && !slices.ContainsFunc(g.members, func(m *member) bool { return m.Verb == annot.Point || m.Verb == annot.Seq }):
-		return annot.Errors{{Pos: g.d.Pos, Hint: fmt.Sprintf("write point P = X below it, or point %s.P = X elsewhere in the package", g.name),
-			Msg: fmt.Sprintf("group %s has nothing to sample", g.name)}}
+		hint := fmt.Sprintf("write point P = X below it, or point %s.P = X elsewhere in the package", g.name)
+		return annot.Errors{errorAt(g.d.Pos, hint, "group %s has nothing to sample", g.name)}
 	}
 	g.number = len(s.Sampled)
 	for _, earlier := range s.Sampled {
@@ -148,7 +147,8 @@ func (s *Set) unknown(g *Group) (errs annot.Errors) {
 		if m.GroupPos.IsValid() {
 			pos = m.GroupPos
 		}
-		errs = append(errs, &annot.Error{Pos: pos, Msg: fmt.Sprintf("package %s has no group %s", g.pkg.PkgPath, g.name), Hint: instead(g.name, names, "group "+g.name+" says where it is sampled")})
+		hint := instead(g.name, names, "group "+g.name+" says where it is sampled")
+		errs = append(errs, errorAt(pos, hint, "package %s has no group %s", g.pkg.PkgPath, g.name))
 	}
 	return errs
 }
