@@ -9,8 +9,8 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"sync"
-	"sync/atomic"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -144,17 +144,16 @@ func readAll(paths []string, outdated map[string]bool) (p *Profile, notes []stri
 func ReadSides(paths ...string) ([]Side, error) {
 	sides := make([]Side, len(paths))
 	errs := make([]error, len(paths))
-	var next atomic.Int64
-	var all sync.WaitGroup
-	for range min(runtime.GOMAXPROCS(0), len(paths)) {
-		all.Go(func() {
+	var all errgroup.Group
+	all.SetLimit(runtime.GOMAXPROCS(0))
+	for k, path := range paths {
+		all.Go(func() error {
 			defer fatal.OnPanic()
-			for k := int(next.Add(1)) - 1; k < len(paths); k = int(next.Add(1)) - 1 {
-				p, err := Read(paths[k])
-				sides[k], errs[k] = Side{paths[k], p}, err
-			}
+			sides[k].Name = path
+			sides[k].Profile, errs[k] = Read(path)
+			return nil // all errors are reported, not only the first
 		})
 	}
-	all.Wait()
+	_ = all.Wait()
 	return sides, errors.Join(errs...)
 }
