@@ -61,11 +61,7 @@ func labels(first *ast.LabeledStmt) (names []string, inner ast.Stmt) {
 
 // needsLabel reports whether a break or continue may name the label of s.
 func needsLabel(s ast.Stmt) bool {
-	switch s.(type) {
-	case *ast.ForStmt, *ast.RangeStmt, *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt:
-		return true
-	}
-	return false
+	return gocode.IsLoop(s) || gocode.HasClauses(s)
 }
 
 // gotoOneOf returns the first of the labels that a goto in fn leads to, or "".

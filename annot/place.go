@@ -272,14 +272,7 @@ func (l *locator) statementList(path []ast.Node, c *comment) (block ast.Node, la
 // isClauses reports whether the last node of a path is the body of a switch or
 // select.
 func isClauses(path []ast.Node) bool {
-	if len(path) < 2 {
-		return false
-	}
-	switch path[len(path)-2].(type) {
-	case *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt:
-		return true
-	}
-	return false
+	return len(path) >= 2 && gocode.HasClauses(path[len(path)-2])
 }
 
 // clauseAbove returns the clause of a switch or select whose statements a

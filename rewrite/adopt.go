@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
@@ -85,7 +86,7 @@ func (prog *program) planFailpoints(f *file) {
 		}
 		place := adoption{ijon.Annotation{Verb: ijon.VerbPlace, From: ijon.FromFailpoint}, prog.position(f, u.node), u.unusable(f)}
 		if place.leftOut == "" {
-			if place.Name = f.constantString(u.stringArgument()); place.Name == "" {
+			if place.Name = gocode.ConstantString(f.pkg.TypesInfo, u.stringArgument()); place.Name == "" {
 				place.leftOut = "its name is not a constant"
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // contexts are the ctx directives of a file:
@@ -150,13 +151,8 @@ func branches(body *ast.BlockStmt) (list []branch) {
 // innermost returns the statement that a branch without a label leaves or goes on with.
 func innermost(stack []ast.Node, tok token.Token) ast.Node {
 	for _, n := range slices.Backward(stack) {
-		switch n.(type) {
-		case *ast.ForStmt, *ast.RangeStmt:
+		if gocode.IsLoop(n) || gocode.HasClauses(n) && tok != token.CONTINUE {
 			return n
-		case *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt:
-			if tok != token.CONTINUE {
-				return n
-			}
 		}
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/antithesis"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -30,7 +31,7 @@ func (prog *program) planSDKUse(f *file, u use, name string) {
 		a.leftOut = "no annotation matches it"
 	case a.leftOut == "" && fn.Verb != "":
 		message := u.stringArgument()
-		if a.Name = cmp.Or(fn.Name, f.constantString(message)); a.Name == "" {
+		if a.Name = cmp.Or(fn.Name, gocode.ConstantString(f.pkg.TypesInfo, message)); a.Name == "" {
 			a.Name = types.ExprString(message)
 		}
 	}

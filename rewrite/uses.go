@@ -3,7 +3,6 @@ package rewrite
 import (
 	"cmp"
 	"go/ast"
-	"go/constant"
 	"go/token"
 	"go/types"
 
@@ -66,14 +65,6 @@ func (u use) stringArgument() ast.Expr {
 		}
 	}
 	return nil
-}
-
-// constantString returns the value of e if that is a constant string, and else "".
-func (f *file) constantString(e ast.Expr) string {
-	if v := f.pkg.TypesInfo.Types[e].Value; v != nil && v.Kind() == constant.String {
-		return constant.StringVal(v)
-	}
-	return ""
 }
 
 // wrap makes what is between two positions the last arguments of a call that begins with opening.

@@ -184,11 +184,7 @@ func (s scorer) compared(x, y ast.Expr) {
 // addName adds to the score of an expression, if that is a constant string that could be a name.
 func (s scorer) addName(e ast.Expr, score int) {
 	e = s.unconverted(e)
-	value := s.info.Types[e].Value
-	if score == 0 || value == nil || value.Kind() != constant.String {
-		return
-	}
-	if name := constant.StringVal(value); likeName.MatchString(name) {
+	if name := gocode.ConstantString(s.info, e); score != 0 && likeName.MatchString(name) {
 		s.names[name] += weighted(e, score)
 	}
 }

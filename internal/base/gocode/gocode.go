@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"go/ast"
+	"go/constant"
 	"go/parser"
 	"go/scanner"
 	"go/token"
@@ -148,4 +149,30 @@ func ParseStmt(text string) (ast.Stmt, error) {
 		return nil, errors.New("not one statement")
 	}
 	return body.List[0], nil
+}
+
+// IsLoop reports whether a node is a for statement, with or without range.
+func IsLoop(n ast.Node) bool {
+	switch n.(type) {
+	case *ast.ForStmt, *ast.RangeStmt:
+		return true
+	}
+	return false
+}
+
+// HasClauses reports whether a node is a switch or select statement.
+func HasClauses(n ast.Node) bool {
+	switch n.(type) {
+	case *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt:
+		return true
+	}
+	return false
+}
+
+// ConstantString returns the value of a constant string, and "" for any other expression.
+func ConstantString(info *types.Info, e ast.Expr) string {
+	if v := info.Types[e].Value; v != nil && v.Kind() == constant.String {
+		return constant.StringVal(v)
+	}
+	return ""
 }

@@ -67,17 +67,9 @@ func mayLeave(block *ast.BlockStmt) (may bool) {
 		case *ast.ReturnStmt:
 			may = true
 		case *ast.BranchStmt:
-			may = may || n.Label != nil || !slices.ContainsFunc(parents, isLoop)
+			may = may || n.Label != nil || !slices.ContainsFunc(parents, gocode.IsLoop)
 		}
 		return !may
 	})
 	return may
-}
-
-func isLoop(n ast.Node) bool {
-	switch n.(type) {
-	case *ast.ForStmt, *ast.RangeStmt:
-		return true
-	}
-	return false
 }

@@ -2,7 +2,6 @@ package determine
 
 import (
 	"go/ast"
-	"go/constant"
 	"go/types"
 	"slices"
 	"strings"
@@ -135,7 +134,7 @@ func (e *editor) hazardOf(x ast.Expr, obj types.Object) Hazard {
 	switch {
 	case e.calls(call, "crypto/ed25519.GenerateKey") && e.Info.Types[call.Args[0]].IsNil():
 		return entropy
-	case e.calls(call, "os.Open", "os.OpenFile") && isRandomDevice(e.Info.Types[call.Args[0]].Value):
+	case e.calls(call, "os.Open", "os.OpenFile") && isRandomDevice(gocode.ConstantString(e.Info, call.Args[0])):
 		return entropy.named("% of a random device")
 	case call != nil && e.IsRandom(path):
 		return Hazard{What: "%", Kind: "random", Remedy: "write in a sidecar, below package " + path + ": deterministic on", Doubtful: true}
@@ -143,8 +142,8 @@ func (e *editor) hazardOf(x ast.Expr, obj types.Object) Hazard {
 	return noHazard
 }
 
-func isRandomDevice(name constant.Value) bool {
-	return name != nil && slices.Contains([]string{"/dev/random", "/dev/urandom"}, constant.StringVal(name))
+func isRandomDevice(name string) bool {
+	return name == "/dev/random" || name == "/dev/urandom"
 }
 
 func (e *editor) selectStmt(s *ast.SelectStmt) {
