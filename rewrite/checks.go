@@ -13,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/golist"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -117,7 +118,7 @@ func (prog *program) onlyEventsReach(d *annot.Directive) bool {
 		if err != nil {
 			return err
 		}
-		isHidden := name != prog.Main.Dir && strings.ContainsAny(entry.Name()[:1], "._")
+		isHidden := name != prog.Main.Dir && modfiles.IsHidden(entry.Name())
 		if entry.IsDir() && isHidden {
 			return fs.SkipDir // as the go command does
 		}

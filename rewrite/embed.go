@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -120,5 +121,5 @@ func embeds(pattern, name string) bool {
 // hidden reports whether an element of a path begins with a dot or an
 // underscore.
 func hidden(name string) bool {
-	return slices.ContainsFunc(strings.Split(name, "/"), func(e string) bool { return e[0] == '.' || e[0] == '_' })
+	return slices.ContainsFunc(strings.Split(name, "/"), modfiles.IsHidden)
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"go/token"
 	"go/version"
 	"os"
 	"os/exec"
@@ -123,7 +122,7 @@ func checkGoVersion(gomod string) error {
 		return nil
 	}
 	return annot.Errors{{
-		Pos:  modPosition(gomod, f.Go.Syntax),
+		Pos:  modfiles.Position(f, f.Go.Syntax),
 		Msg:  fmt.Sprintf("module requires go %s, ijongo was built with %s", f.Go.Version, runtime.Version()),
 		Hint: "reinstall ijongo with a newer Go",
 	}}
@@ -133,10 +132,6 @@ func checkGoVersion(gomod string) error {
 func languageOf(v string) string {
 	v, _, _ = strings.Cut(v, " ")
 	return v
-}
-
-func modPosition(name string, line *modfile.Line) token.Position {
-	return token.Position{Filename: name, Line: line.Start.Line, Column: line.Start.LineRune}
 }
 
 // Env is the environment of go commands about the module around dir: with
@@ -234,11 +229,7 @@ func (b *Build) Patterns(ctx context.Context, in string, patterns []string) ([]s
 			return nil, fmt.Errorf("%s is in a module of its own, which the build of %s does not have (go to %s and instrument from there)",
 				pattern, b.Main.Path, filepath.Dir(gomod))
 		}
-		rel, err := filepath.Rel(filepath.Dir(gomod), dir)
-		if err != nil {
-			return nil, err
-		}
-		list[i] = strings.TrimSuffix(f.Module.Mod.Path+"/"+filepath.ToSlash(rel), "/.")
+		list[i] = strings.TrimSuffix(f.Module.Mod.Path+"/"+fromFolder(filepath.Dir(gomod), dir), "/.")
 		if tree {
 			list[i] += "/..." + rest
 		}

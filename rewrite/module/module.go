@@ -89,7 +89,7 @@ func Sources(dir, suffix string) ([]string, error) {
 	list, err := os.ReadDir(dir)
 	var names []string
 	for _, d := range list {
-		if base := d.Name(); strings.HasSuffix(base, suffix) && base[0] != '.' && base[0] != '_' {
+		if base := d.Name(); strings.HasSuffix(base, suffix) && !modfiles.IsHidden(base) {
 			names = append(names, filepath.Join(dir, base))
 		}
 	}

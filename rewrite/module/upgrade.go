@@ -9,6 +9,7 @@ import (
 	"golang.org/x/mod/modfile"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
 )
 
 // checkRuntime refuses a go.mod that requires a version of ijongo from before the runtime
@@ -27,7 +28,7 @@ func (c *Copy) checkRuntime(gomod *modfile.File) error {
 	// The advice names no version of the runtime. Its latest may be lower than the one that the
 	// root module requires, and go get refuses the two together.
 	return annot.Errors{{
-		Pos:  modPosition(gomod.Syntax.Name, gomod.Require[i].Syntax),
+		Pos:  modfiles.Position(gomod, gomod.Require[i].Syntax),
 		Msg:  gomod.Require[i].Mod.String() + " is older than the runtime module",
 		Hint: "run go get " + root + "@latest && go get " + Runtime,
 	}}

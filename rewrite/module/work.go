@@ -156,8 +156,8 @@ func (c *Copy) inWork(dir string) string {
 			return "./" + m.at
 		}
 	}
-	if rel, err := filepath.Rel(c.Main.Dir, dir); err == nil && inside(c.Main.Dir, dir) {
-		return strings.TrimSuffix("./"+filepath.ToSlash(rel), "/.")
+	if inside(c.Main.Dir, dir) {
+		return strings.TrimSuffix("./"+fromFolder(c.Main.Dir, dir), "/.")
 	}
 	return c.outside("", dir)
 }

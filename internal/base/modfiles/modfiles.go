@@ -2,6 +2,7 @@ package modfiles
 
 import (
 	"cmp"
+	"go/token"
 	"os"
 	"path/filepath"
 
@@ -131,4 +132,12 @@ func Godebug(f *modfile.File, w *Workspace) []*modfile.Godebug {
 func withDefault(lines []*modfile.Godebug, goLine *modfile.Go, assumed string) []*modfile.Godebug {
 	goLine = cmp.Or(goLine, &modfile.Go{Version: assumed})
 	return append([]*modfile.Godebug{{Key: "default", Value: "go" + goLine.Version}}, lines...)
+}
+
+// IsHidden reports whether the go command ignores a file or directory for the first letter of its name.
+func IsHidden(base string) bool { return base[0] == '.' || base[0] == '_' }
+
+// Position returns where a line of a go.mod begins.
+func Position(f *modfile.File, line *modfile.Line) token.Position {
+	return token.Position{Filename: f.Syntax.Name, Line: line.Start.Line, Column: line.Start.LineRune}
 }

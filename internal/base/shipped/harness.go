@@ -115,7 +115,7 @@ func (h *harness) sources() (files []string, hasOwnCode bool) {
 		}
 		base := path.Base(name)
 		file := filepath.Join(h.root, name)
-		isHidden := base[0] == '.' || base[0] == '_'
+		isHidden := modfiles.IsHidden(base)
 		if d.IsDir() {
 			isIgnored := isHidden || base == "testdata" || base == "vendor"
 			if isIgnored || exists(filepath.Join(file, "go.mod")) {
@@ -262,11 +262,11 @@ func IsOnPurpose(line *modfile.Line) bool {
 
 // position returns the position for an error about a module: its first line in go.mod, or else the module line.
 func (h *harness) position(module string) token.Position {
-	start := h.gomod.Module.Syntax.Start
+	line := h.gomod.Module.Syntax
 	if lines := h.lines(module); len(lines) > 0 {
-		start = lines[0].Start
+		line = lines[0]
 	}
-	return token.Position{Filename: h.gomod.Syntax.Name, Line: start.Line, Column: start.LineRune}
+	return modfiles.Position(h.gomod, line)
 }
 
 // suppliesMissingModule reports whether a server has failed to load for lack of a module that only the harness

@@ -89,7 +89,7 @@ func (in scope) ignores(dir string) bool {
 // isSkipped reports whether "..." passes over directories with a name. One with "@" is in a
 // module cache.
 func isSkipped(name string) bool {
-	return name[0] == '.' || name[0] == '_' || name == "testdata" || name == "vendor" || strings.Contains(name, "@")
+	return modfiles.IsHidden(name) || name == "testdata" || name == "vendor" || strings.Contains(name, "@")
 }
 
 func (s *surveyor) visit(dir string, in scope) error {
