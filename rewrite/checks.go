@@ -166,15 +166,11 @@ var builtinTags = slices.Concat(knownOS, knownArch, strings.Fields("unix cgo gc 
 func missingTags(name string, tree *ast.File) []string {
 	tagged := build.Default
 	tagged.BuildTags = nil
-	for _, x := range constraints(tree) {
-		// Eval only serves to visit the tags: it calls the function for each of them, whatever the results are.
-		x.Eval(func(tag string) bool {
-			isVersion := strings.Contains(tag, ".") // go1.30, amd64.v3 or goexperiment.arenas
-			if !isVersion && !slices.Contains(builtinTags, tag) {
-				tagged.BuildTags = append(tagged.BuildTags, tag)
-			}
-			return true
-		})
+	for _, tag := range tagsOf(tree) {
+		isVersion := strings.Contains(tag, ".") // go1.30, amd64.v3 or goexperiment.arenas
+		if !isVersion && !slices.Contains(builtinTags, tag) {
+			tagged.BuildTags = append(tagged.BuildTags, tag)
+		}
 	}
 	isBuilt, _ := tagged.MatchFile(filepath.Split(name)) // the file has already been read and parsed without an error
 	if !isBuilt {

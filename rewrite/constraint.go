@@ -44,10 +44,8 @@ func builds(f *file) constraint.Expr {
 	for _, c := range constraints(f.ast) {
 		x = and(x, c)
 	}
-	for _, imp := range f.ast.Imports {
-		if imp.Path.Value == `"C"` {
-			return and(x, &constraint.TagExpr{Tag: "cgo"})
-		}
+	if usesCgo(f.ast) {
+		return and(x, &constraint.TagExpr{Tag: "cgo"})
 	}
 	return x
 }
@@ -131,17 +129,18 @@ func outsider(p *pkg, f *ast.File) string {
 
 // ignored reports whether a file has the tag of files that go run takes alone.
 func ignored(f *ast.File) bool {
+	return slices.Contains(tagsOf(f), "ignore")
+}
+
+// tagsOf returns the tags that the build constraints of a file mention.
+func tagsOf(f *ast.File) (tags []string) {
 	for _, x := range constraints(f) {
-		found := false
-		x.Eval(func(tag string) bool {
-			found = found || tag == "ignore"
-			return tag != "ignore"
-		})
-		if found {
+		x.Eval(func(tag string) bool { // Eval visits every tag, whatever the answers are
+			tags = append(tags, tag)
 			return true
-		}
+		})
 	}
-	return false
+	return tags
 }
 
 func declaresMain(f *ast.File) bool {

@@ -168,9 +168,11 @@ func (c *checker) parseAll(ctx context.Context, list []*packages.Package) error 
 }
 
 func importsC(p *packages.Package) bool {
-	return len(p.Errors) == 0 && slices.ContainsFunc(p.Syntax, func(f *ast.File) bool {
-		return slices.ContainsFunc(f.Imports, func(i *ast.ImportSpec) bool { return i.Path.Value == `"C"` })
-	})
+	return len(p.Errors) == 0 && slices.ContainsFunc(p.Syntax, usesCgo)
+}
+
+func usesCgo(f *ast.File) bool {
+	return slices.ContainsFunc(f.Imports, func(i *ast.ImportSpec) bool { return i.Path.Value == `"C"` })
 }
 
 // translate runs cgo, whose output has imports of its own.

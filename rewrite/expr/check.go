@@ -56,7 +56,7 @@ func (b *Builder) Operand(e *annot.Expr) Operand {
 	if !b.Vouched && !b.pure(e, info) {
 		return x
 	}
-	switch lock := findPart(tv.Type, isLock); {
+	switch lock := gocode.FindPart(tv.Type, isLock); {
 	case isAtomic(tv.Type):
 		b.Fail(e, token.NoPos, "write "+x.Text+".Load()", "%s must not be copied", b.Describe(x))
 	case lock != nil:

@@ -265,7 +265,7 @@ func binaryPanics(n *ast.BinaryExpr, info *types.Info) bool {
 
 // holdsInterface reports whether comparing values of t may compare what is in an
 // interface, which panics for some dynamic types.
-func holdsInterface(t types.Type) bool { return findPart(t, types.IsInterface) != nil }
+func holdsInterface(t types.Type) bool { return gocode.FindPart(t, types.IsInterface) != nil }
 
 // safeCall reports whether a call is a conversion between basic types, or a
 // builtin.

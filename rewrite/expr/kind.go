@@ -147,22 +147,3 @@ func isLock(t types.Type) bool {
 	ptr, val := types.NewMethodSet(types.NewPointer(named)), types.NewMethodSet(named)
 	return isAtomic(t) || ptr.Lookup(nil, "Lock") != nil && ptr.Lookup(nil, "Unlock") != nil && val.Lookup(nil, "Lock") == nil
 }
-
-// findPart returns the first type that matches among t and, recursively, the types of its
-// fields and array elements. It returns nil if none does.
-func findPart(t types.Type, matches func(types.Type) bool) types.Type {
-	if matches(t) {
-		return t
-	}
-	switch u := t.Underlying().(type) {
-	case *types.Struct:
-		for f := range u.Fields() {
-			if part := findPart(f.Type(), matches); part != nil {
-				return part
-			}
-		}
-	case *types.Array:
-		return findPart(u.Elem(), matches)
-	}
-	return nil
-}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // Invoke is a call of a function of the added file.
@@ -112,7 +113,7 @@ func (b *Builder) unhashable(x Operand) (why, hint string) {
 	case *types.Interface:
 		return "", ""
 	}
-	if inner := findPart(x.Type, isAddress); inner != nil {
+	if inner := gocode.FindPart(x.Type, isAddress); inner != nil {
 		t := b.TypeString(inner)
 		return "holds a " + t + ", which differs from run to run or cannot be compared", "name the fields that matter"
 	}

@@ -176,3 +176,22 @@ func ConstantString(info *types.Info, e ast.Expr) string {
 	}
 	return ""
 }
+
+// FindPart returns the first type that matches among t and, recursively, the types of its
+// fields and array elements. It returns nil if none does.
+func FindPart(t types.Type, matches func(types.Type) bool) types.Type {
+	if matches(t) {
+		return t
+	}
+	switch u := t.Underlying().(type) {
+	case *types.Struct:
+		for f := range u.Fields() {
+			if part := FindPart(f.Type(), matches); part != nil {
+				return part
+			}
+		}
+	case *types.Array:
+		return FindPart(u.Elem(), matches)
+	}
+	return nil
+}

@@ -154,20 +154,14 @@ func (e *editor) insertedKey(key ast.Expr) {
 	}
 }
 
-func mayHoldAddress(t types.Type) bool {
+func mayHoldAddress(t types.Type) bool { return gocode.FindPart(t, mayBeAddress) != nil }
+
+func mayBeAddress(t types.Type) bool {
 	switch t := t.Underlying().(type) {
 	case *types.Pointer, *types.Chan, *types.Interface: // a type parameter has an interface too
 		return true
 	case *types.Basic:
 		return t.Kind() == types.UnsafePointer
-	case *types.Array:
-		return mayHoldAddress(t.Elem())
-	case *types.Struct:
-		for field := range t.Fields() {
-			if mayHoldAddress(field.Type()) {
-				return true
-			}
-		}
 	}
 	return false
 }
