@@ -54,11 +54,16 @@ func Logs(s ast.Stmt) bool {
 	return args > 0 && logName.MatchString(name)
 }
 
+// lockEffect returns locks or unlocks for a statement that is such a call, and else none.
+func lockEffect(n ast.Node) effect {
+	name, args := calledName(n)
+	return effectIf(args == 0, lockMethods[name])
+}
+
 // hasLock reports whether a statement takes a lock, outside of its function literals.
 func hasLock(s ast.Stmt) (found bool) {
 	ast.Inspect(s, func(n ast.Node) bool {
-		name, args := calledName(n)
-		found = found || args == 0 && lockMethods[name] == locks
+		found = found || lockEffect(n) == locks
 		_, isExpr := n.(ast.Expr)
 		return !found && !isExpr
 	})
@@ -78,15 +83,14 @@ func beginsWithLock(s ast.Stmt) bool {
 	case *ast.SwitchStmt:
 		return beginsWithLock(s.Init)
 	default:
-		name, args := calledName(s)
-		return args == 0 && lockMethods[name] == locks
+		return lockEffect(s) == locks
 	}
 }
 
 func (w *walker) effectOf(s ast.Stmt) (e effect) {
-	switch name, args := calledName(s); {
-	case args == 0 && lockMethods[name] != none:
-		return lockMethods[name]
+	switch lock := lockEffect(s); {
+	case lock != none:
+		return lock
 	case Logs(s):
 		return logs
 	}
