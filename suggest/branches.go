@@ -29,37 +29,35 @@ var (
 // branches suggests, for each kind of trouble, the first branch that logs it and goes on. One that
 // warns is preferred.
 func (f *facts) branches() (all []Suggestion) {
-	best := map[int]int{} // by kind, in all
 	for _, fn := range gocode.Funcs(f.Syntax...) {
 		for _, stmt := range inBranches(fn) {
-			s, kind := f.branch(fn, stmt)
-			if i, ok := best[kind]; s != nil && !ok {
-				best[kind], all = len(all), append(all, *s)
-			} else if s != nil && s.score > all[i].score {
-				all[i] = *s
+			if s := f.branch(fn, stmt); s != nil {
+				all = append(all, *s)
 			}
 		}
 	}
-	return all
+	return bestOfKinds(all)
 }
 
 // branch suggests a statement that logs one of the troubles, or nothing.
-func (f *facts) branch(fn *ast.FuncDecl, stmt ast.Stmt) (s *Suggestion, kind int) {
+func (f *facts) branch(fn *ast.FuncDecl, stmt ast.Stmt) *Suggestion {
 	message := f.logged(stmt)
 	if message == "" || failed.MatchString(message) {
-		return nil, 0
+		return nil
 	}
 	text := words(fillers.ReplaceAllString(message, " "))
-	kind = slices.IndexFunc(troubles, func(r *regexp.Regexp) bool { return r.MatchString(text) })
-	if s = f.suggestion(stmt.Pos()); kind < 0 || !f.after(s, fn, stmt) {
-		return nil, 0
+	kind := slices.IndexFunc(troubles, func(r *regexp.Regexp) bool { return r.MatchString(text) })
+	s := f.suggestion(stmt.Pos())
+	if kind < 0 || !f.after(s, fn, stmt) {
+		return nil
 	}
 	s.Directives = []string{"cover " + branchName(text, troubles[kind]) + " ; rare"}
 	s.Reason, s.class, s.score = "a rare branch, by what it logs", ofBranch, 2*(len(troubles)-kind)
+	s.kind = troubles[kind].String()
 	if warning.MatchString(s.Place) {
 		s.score++
 	}
-	return s, kind
+	return s
 }
 
 // inBranches returns the statements that are directly in the branches of ifs and switches.

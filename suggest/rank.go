@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
 // A class is a kind of suggestion. Scores compare only within one.
@@ -43,3 +45,13 @@ func inTurns(ranked []Suggestion) (all []Suggestion) {
 	}
 	return all
 }
+
+// bestOfKinds returns, for each kind, the first suggestion with the highest score.
+func bestOfKinds(all []Suggestion) (best []Suggestion) {
+	for _, rivals := range ordered.Groups(all, func(s Suggestion) string { return s.kind }) {
+		best = append(best, slices.MaxFunc(rivals, byScore))
+	}
+	return best
+}
+
+func byScore(a, b Suggestion) int { return cmp.Compare(a.score, b.score) }

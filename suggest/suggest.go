@@ -30,6 +30,7 @@ type Suggestion struct {
 	Dependency      bool   // Module is only imported by the packages that were asked for
 	class           class
 	score           int
+	kind            string       // of a branch or a switch; a package gets only the best of each kind
 	field           *field       // that it is about, or nil
 	unwatched       *Suggestion  // the same without a watch, or nil
 	also            []Suggestion // its directive at other places

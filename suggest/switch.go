@@ -16,7 +16,6 @@ import (
 // switches suggests what functions distinguish, such as the type of a message: for each
 // enumeration the function that distinguishes most.
 func (f *facts) switches() (all []Suggestion) {
-	best := map[string]int{} // by type, in all
 	for _, fn := range gocode.Funcs(f.Syntax...) {
 		for s := range gocode.Nodes[*ast.SwitchStmt](fn.Body) {
 			if s.Tag == nil || len(s.Body.List) < 3 {
@@ -30,15 +29,11 @@ func (f *facts) switches() (all []Suggestion) {
 			x.Directives = []string{"group " + fn.Name.Name, "point " + lastName(s.Tag) + " = " + types.ExprString(s.Tag) + " ; bins enum"}
 			x.Reason = fmt.Sprintf("%s distinguishes %s", fn.Name.Name, plural.Of(len(s.Body.List), "case"))
 			x.score = specialWeight * len(s.Body.List)
-			if i, ok := best[t.String()]; !ok {
-				best[t.String()] = len(all)
-				all = append(all, *x)
-			} else if x.score > all[i].score {
-				all[i] = *x
-			}
+			x.kind = t.String()
+			all = append(all, *x)
 		}
 	}
-	return all
+	return bestOfKinds(all)
 }
 
 // place finds where the tag of a switch is known: when the function is entered, or after the
