@@ -13,12 +13,12 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -170,7 +170,7 @@ func (prog *program) checkImports(ctx context.Context) (annot.Errors, error) {
 	for _, p := range prog.pkgs {
 		for _, a := range p.adds {
 			for _, spec := range a.ast.Imports {
-				if imported := importPath(spec); mustLoad(imported) {
+				if imported := gocode.ImportPath(spec); mustLoad(imported) {
 					paths = append(paths, imported)
 				}
 			}
@@ -192,7 +192,7 @@ func (prog *program) checkImports(ctx context.Context) (annot.Errors, error) {
 	for _, p := range prog.pkgs {
 		for _, a := range p.adds {
 			for _, spec := range a.ast.Imports {
-				if msg := refusedImport(p, importPath(spec), byPath); msg != "" {
+				if msg := refusedImport(p, gocode.ImportPath(spec), byPath); msg != "" {
 					errs = append(errs, &annot.Error{Pos: prog.Fset.Position(spec.Pos()), Msg: msg,
 						Hint: "an added file may import std, " + module.Runtime + ", and what the build has already"})
 				}
@@ -200,14 +200,6 @@ func (prog *program) checkImports(ctx context.Context) (annot.Errors, error) {
 		}
 	}
 	return errs, nil
-}
-
-func importPath(spec *ast.ImportSpec) string {
-	path, err := strconv.Unquote(spec.Path.Value)
-	if err != nil {
-		panic(err) // the parser has checked it
-	}
-	return path
 }
 
 // mustLoad reports whether the go command knows if there is such a package.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -33,7 +34,7 @@ func (prog *program) serverFiles(p *pkg) []*file {
 var harnessImports = []string{"cluster", "workload", "calls", "history", "nodes", "sim"}
 
 func isForHarnesses(spec *ast.ImportSpec) bool {
-	name, ok := strings.CutPrefix(importPath(spec), module.Runtime+"/")
+	name, ok := strings.CutPrefix(gocode.ImportPath(spec), module.Runtime+"/")
 	return ok && slices.Contains(harnessImports, name)
 }
 
@@ -52,7 +53,7 @@ func (prog *program) dependencies() (paths []string) {
 	for _, p := range servers {
 		for _, f := range prog.serverFiles(p) {
 			for _, spec := range f.ast.Imports {
-				q := p.Package.Package.Imports[importPath(spec)]
+				q := p.Package.Package.Imports[gocode.ImportPath(spec)]
 				if q != nil && q.Module != nil && q.Module.Path != p.Module.Path {
 					builtOn[q.Module.Path] = true
 				}

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -127,7 +128,7 @@ func (prog *program) libraries(harness *packages.Package) (list []*packages.Pack
 			continue // loading it reports the error
 		}
 		for _, spec := range f.Imports {
-			if p := harness.Imports[importPath(spec)]; !seen[p] && isInstrumentable(p) {
+			if p := harness.Imports[gocode.ImportPath(spec)]; !seen[p] && isInstrumentable(p) {
 				seen[p], list = true, append(list, p)
 			}
 		}

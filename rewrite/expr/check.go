@@ -122,7 +122,7 @@ func (b *Builder) undefinedHint(e *annot.Expr, pos token.Pos, name string) strin
 	}
 	file := filepath.Base(b.File)
 	for _, imp := range b.Source.Imports {
-		path := strings.Trim(imp.Path.Value, "`\"")
+		path := gocode.ImportPath(imp)
 		if imp.Name != nil && (path == name || strings.HasSuffix(path, "/"+name)) {
 			return fmt.Sprintf("%s imports %s as %s", file, path, imp.Name.Name)
 		}

@@ -7,6 +7,8 @@ import (
 	"io/fs"
 	"path"
 	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/gocode"
 )
 
 // A Module is the source of the packages to reduce.
@@ -104,7 +106,7 @@ func (r *reducer) followSelector(p *index, f *file, s *ast.SelectorExpr) {
 		return
 	}
 	p.imports[f.text(spec.Pos(), spec.End())] = true
-	if dir, ours := strings.CutPrefix(pathOf(spec)+"/", r.Path+"/"); ours {
+	if dir, ours := strings.CutPrefix(gocode.ImportPath(spec)+"/", r.Path+"/"); ours {
 		r.keep(r.open(path.Clean(dir)), s.Sel.Name)
 	}
 }

@@ -127,7 +127,7 @@ func (f *file) text(from, to token.Pos) string { return f.source[from-f.FileStar
 // importOf returns the import that x names, or nil.
 func (f *file) importOf(x ast.Expr) *ast.ImportSpec {
 	for _, spec := range f.Imports {
-		unversioned, _, _ := module.SplitPathVersion(pathOf(spec))
+		unversioned, _, _ := module.SplitPathVersion(gocode.ImportPath(spec))
 		name := path.Base(unversioned)
 		if spec.Name != nil {
 			name = spec.Name.Name
@@ -138,5 +138,3 @@ func (f *file) importOf(x ast.Expr) *ast.ImportSpec {
 	}
 	return nil
 }
-
-func pathOf(spec *ast.ImportSpec) string { return strings.Trim(spec.Path.Value, `"`) }

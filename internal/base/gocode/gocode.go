@@ -11,6 +11,7 @@ import (
 	"go/types"
 	"iter"
 	"slices"
+	"strconv"
 )
 
 // Nodes returns the nodes of type T in root, in preorder.
@@ -194,4 +195,13 @@ func FindPart(t types.Type, matches func(types.Type) bool) types.Type {
 		return FindPart(u.Elem(), matches)
 	}
 	return nil
+}
+
+// ImportPath returns the path of an import in a file that has parsed without errors.
+func ImportPath(spec *ast.ImportSpec) string {
+	path, err := strconv.Unquote(spec.Path.Value)
+	if err != nil {
+		panic(err) // the parser has checked it
+	}
+	return path
 }
