@@ -172,7 +172,7 @@ func (s *signature) carriesData(t reflect.Type) bool {
 	case t == contextType, t == writerType, t == s.client, inner.Kind() == reflect.Func, inner.Kind() == reflect.Chan:
 		return false
 	case inner.Kind() == reflect.Struct:
-		for i := 0; i < inner.NumField(); i++ {
+		for i := range inner.NumField() {
 			if !isBookkeeping(inner, inner.Field(i)) {
 				return true
 			}

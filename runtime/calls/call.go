@@ -105,7 +105,7 @@ func (c *call) receiverOf(m *move) (*handle, error) {
 		return c.awaitHandle(m.kind, c.selector(m.receiver), c.machine)
 	}
 	conn, err := c.connectionTo(c.machine)
-	return &handle{value: conn.client, connection: conn}, err
+	return conn.handle(), err
 }
 
 // The lengths of what a call does, in timeouts.

@@ -3,6 +3,7 @@
 package calls
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -144,7 +145,7 @@ type config struct {
 }
 
 func newConfig(w Client, machines []string) (*config, error) {
-	c := &config{connect: reflect.ValueOf(w.Connect), timeout: w.Timeout, machines: machines}
+	c := &config{connect: reflect.ValueOf(w.Connect), timeout: cmp.Or(w.Timeout, time.Second), machines: machines}
 	c.methods, c.consts = map[string][]string{}, map[reflect.Type][]Symbol{}
 	if !isMaker(w.Connect) || c.connect.Type().NumIn() != 1 || c.connect.Type().In(0) != stringType {
 		return nil, fmt.Errorf("the type of Connect is %T (write a func(machine string) (T, error), where T is the client's type)", w.Connect)
@@ -154,9 +155,6 @@ func newConfig(w Client, machines []string) (*config, error) {
 	}
 	if c.timeout < 0 {
 		return nil, errors.New("the Timeout is negative (write 0 for the default)")
-	}
-	if c.timeout == 0 {
-		c.timeout = time.Second
 	}
 	for _, name := range slices.Sorted(maps.Keys(w.Funcs)) {
 		if f := w.Funcs[name]; !isMaker(f) || strings.TrimSpace(name) == "" {
@@ -190,27 +188,21 @@ func (c *config) addPatterns(w Client) (err error) {
 	c.reads.field, c.neutral.field, c.volatile.field, c.local.field = "Reads", "Neutral", "Volatile", "Local"
 	add(&c.reads, nil, w.Reads...)
 	add(&c.neutral, nil, w.Neutral...)
-	for _, text := range strings.Fields(strings.Join(w.Volatile, " ")) {
-		pattern, values := splitValue(text)
-		add(&c.volatile, values, pattern)
+	addWithValues := func(to *patterns, lines []string) { // such as "Storage=Memory"
+		for text := range strings.FieldsSeq(strings.Join(lines, " ")) {
+			if pattern, value, ok := strings.Cut(text, "="); ok {
+				add(to, []string{value}, pattern)
+			} else {
+				add(to, nil, text)
+			}
+		}
 	}
-	for _, text := range strings.Fields(strings.Join(w.Local, " ")) {
-		pattern, values := splitValue(text)
-		add(&c.local, values, pattern)
-	}
+	addWithValues(&c.volatile, w.Volatile)
+	addWithValues(&c.local, w.Local)
 	if w.Probe != "" {
 		add(&c.probe, nil, w.Probe)
 	}
 	return err
-}
-
-// splitValue splits "Storage=Memory". A pattern without a value has none.
-func splitValue(text string) (pattern string, values []string) {
-	parts := strings.SplitN(text, "=", 2)
-	if len(parts) == 1 {
-		return text, nil
-	}
-	return parts[0], parts[1:]
 }
 
 // isMaker reports whether f is a function that returns a value, and perhaps an error.

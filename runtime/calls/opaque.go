@@ -38,7 +38,7 @@ func membersOf(t reflect.Type) (members []member) {
 			members = append(members, m)
 		}
 	}
-	for i := 0; i < t.NumField(); i++ {
+	for i := range t.NumField() {
 		f := t.Field(i)
 		for _, variant := range variantsOf(t, f) {
 			add(variant.Elem().Field(0).Name, true)

@@ -3,6 +3,7 @@
 package calls
 
 import (
+	"cmp"
 	"fmt"
 	"hash/fnv"
 	"io"
@@ -183,12 +184,7 @@ func (r reader) object(n *view.Node, v reflect.Value, depth int) error {
 
 // ownerName returns what the fields of a struct are named after: its type, or, if that has no name, the field
 // or call that has the struct.
-func ownerName(t reflect.Type, field string) string {
-	if name := nameOf(t); name != "" {
-		return name
-	}
-	return field
-}
+func ownerName(t reflect.Type, field string) string { return cmp.Or(nameOf(t), field) }
 
 // gettersOf returns the methods by which a value of the client's project shows what it has, if it has no fields.
 func (c *catalog) gettersOf(t reflect.Type) (getters []function) {
@@ -271,10 +267,8 @@ func receiveAll(stream reflect.Value, add adder) error {
 
 // drain reads a channel until it is closed.
 func (r reader) drain(channel reflect.Value, add adder) error {
-	cases := []reflect.SelectCase{{Dir: reflect.SelectRecv, Chan: channel}, {Dir: reflect.SelectRecv, Chan: reflect.ValueOf(r.ctx.Done())}}
 	for channel.Type().ChanDir()&reflect.RecvDir != 0 {
-		chosen, v, ok := reflect.Select(cases)
-		if chosen != 0 || !ok || !add("", v) {
+		if v, ok := r.await(channel); !ok || !add("", v) {
 			break
 		}
 	}

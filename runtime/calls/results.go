@@ -3,6 +3,7 @@
 package calls
 
 import (
+	"cmp"
 	"errors"
 	"io"
 	"reflect"
@@ -132,7 +133,7 @@ func (c *catalog) newOutput(t reflect.Type, name, owner string) *output {
 	case k == reflect.Slice || k == reflect.Array:
 		inner := c.outputOf(t.Elem(), name, owner)
 		o.with(inner, func(c *call, v reflect.Value) {
-			for i := 0; i < v.Len() && i < maxElements; i++ {
+			for i := range min(v.Len(), maxElements) {
 				inner.take(c, v.Index(i))
 			}
 		})
@@ -166,7 +167,7 @@ func (c *catalog) addHandle(o *output, t reflect.Type, name string) {
 
 func (c *catalog) addFields(o *output, t reflect.Type) {
 	for _, m := range membersOf(t) {
-		m, inner := m, c.outputOf(m.result(), m.Name, nameOf(t))
+		inner := c.outputOf(m.result(), m.Name, nameOf(t))
 		if variants := variantsOf(indirect(t), m.StructField); variants != nil && defaults.ProtobufFields.On() {
 			inner = c.oneofOutput(variants, nameOf(t))
 		}
@@ -179,7 +180,7 @@ func (c *catalog) addFields(o *output, t reflect.Type) {
 func (c *catalog) oneofOutput(variants []reflect.Type, message string) *output {
 	o := &output{}
 	for _, t := range variants {
-		t, f := t, t.Elem().Field(0)
+		f := t.Elem().Field(0)
 		inner := c.outputOf(f.Type, f.Name, message)
 		o.with(inner, func(c *call, v reflect.Value) {
 			if v = v.Elem(); v.Type() == t {
@@ -196,8 +197,8 @@ func (c *catalog) addGetters(o *output, t reflect.Type) {
 	check, channels := func(reflect.Value) error { return nil }, false
 	methods := methodsOf(t)
 	for _, f := range methods {
-		if name := f.name; f.isErr() {
-			check = func(v reflect.Value) error { return errorIn(v.MethodByName(name).Call(nil)) }
+		if f.isErr() {
+			check = func(v reflect.Value) error { return errorIn(v.MethodByName(f.name).Call(nil)) }
 		}
 	}
 	for _, f := range methods {
@@ -264,15 +265,21 @@ func (c *catalog) addIterator(o *output, t reflect.Type, name string) {
 
 // receive reads a channel until it is closed, or the call's context ends.
 func (c *call) receive(channel reflect.Value, element *output) {
-	cases := []reflect.SelectCase{{Dir: reflect.SelectRecv, Chan: channel}, {Dir: reflect.SelectRecv, Chan: reflect.ValueOf(c.ctx.Done())}}
 	for range maxElements {
-		chosen, v, ok := reflect.Select(cases)
-		if chosen != 0 || !ok {
+		v, ok := c.await(channel)
+		if !ok {
 			return
 		}
 		element.take(c, v)
 		c.settle()
 	}
+}
+
+// await returns the next element of a channel, unless that is closed or the call's context is done first.
+func (c *call) await(channel reflect.Value) (v reflect.Value, ok bool) {
+	cases := []reflect.SelectCase{{Dir: reflect.SelectRecv, Chan: channel}, {Dir: reflect.SelectRecv, Chan: reflect.ValueOf(c.ctx.Done())}}
+	chosen, v, ok := reflect.Select(cases)
+	return v, chosen == 0 && ok
 }
 
 // isReader reports whether values of a type are only there to be read, as a download is.
@@ -282,9 +289,7 @@ func readAll(r io.Reader) error {
 	_, err := io.CopyN(io.Discard, r, maxBytes)
 	err = exceptEOF(err)
 	if closer, ok := r.(io.Closer); ok {
-		if failed := closer.Close(); err == nil {
-			err = failed
-		}
+		err = cmp.Or(err, closer.Close())
 	}
 	return err
 }

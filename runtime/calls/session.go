@@ -61,6 +61,9 @@ type handle struct {
 	turn       chan struct{} // full during a call; nil if calls may overlap
 }
 
+// handle returns the client as the receiver of a call.
+func (conn *connection) handle() *handle { return &handle{value: conn.client, connection: conn} }
+
 // Bounds of what a session keeps.
 const (
 	maxHandles     = 32 // of a kind
@@ -221,14 +224,11 @@ func (s *session) keepIdentifier(p *pool, text string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	all := s.identifiers[p]
-	for i, known := range all {
-		if known == text && !p.counter {
+	if i := slices.Index(all, text); i >= 0 {
+		if !p.counter {
 			return
 		}
-		if known == text {
-			all = slices.Delete(all, i, i+1)
-			break
-		}
+		all = slices.Delete(all, i, i+1)
 	}
 	if all = append(all, text); len(all) > maxIdentifiers {
 		all = all[1:]

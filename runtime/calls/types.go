@@ -84,7 +84,7 @@ func fieldsOf(t reflect.Type) (fields []reflect.StructField) {
 	if t = indirect(t); t.Kind() != reflect.Struct {
 		return nil
 	}
-	for i := 0; i < t.NumField(); i++ {
+	for i := range t.NumField() {
 		if f := t.Field(i); f.IsExported() && !strings.HasPrefix(f.Name, "XXX_") {
 			fields = append(fields, f)
 		}
@@ -104,7 +104,7 @@ func functionOf(name string, t reflect.Type, receivers int) function {
 	for i := receivers; i < t.NumIn(); i++ {
 		f.in = append(f.in, t.In(i))
 	}
-	for i := 0; i < t.NumOut(); i++ {
+	for i := range t.NumOut() {
 		f.out = append(f.out, t.Out(i))
 	}
 	return f
@@ -122,7 +122,7 @@ func methodsOf(t reflect.Type) (methods []function) {
 	if t.Kind() == reflect.Interface {
 		receivers = 0
 	}
-	for i := 0; i < t.NumMethod(); i++ {
+	for i := range t.NumMethod() {
 		if m := t.Method(i); m.IsExported() {
 			methods = append(methods, functionOf(m.Name, m.Type, receivers))
 		}

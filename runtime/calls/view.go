@@ -56,7 +56,7 @@ func (s *session) MoveLeader(machine string, known *view.Node, o *view.Order) []
 		w.client(new(view.Node))
 	} else if s.MovesLeader() && slices.Contains(s.machines, machine) {
 		if conn, err := s.connectionTo(machine); err == nil { // or else the next view has no answer
-			w.moveLeaders(&handle{value: conn.client, connection: conn}, nil, known)
+			w.moveLeaders(conn.handle(), nil, known)
 		}
 	}
 	return w.moved
@@ -72,7 +72,7 @@ func (w *crawl) client(into *view.Node) {
 		n.Path, n.Traits, n.Text = n.Field, view.Call|view.Silent, "no answer: "+err.Error()
 		return
 	}
-	if w.receiver(into, &handle{value: conn.client, connection: conn}, nil, 0); w.silent {
+	if w.receiver(into, conn.handle(), nil, 0); w.silent {
 		w.HangUp(w.machine)
 	}
 }
@@ -157,7 +157,7 @@ func (w *crawl) read(into *view.Node, m *move, h *handle, args combination, dept
 	n, result, err := w.answer(m, h, args)
 	for i := 0; m.kind == nil && isRefusal(err, w.order.Refusals) && i < len(w.machines); i++ { // only the leader may answer
 		if conn, failed := w.connectionTo(w.machines[i]); failed == nil && w.machines[i] != w.machine {
-			h = &handle{value: conn.client, connection: conn}
+			h = conn.handle()
 			n, result, err = w.answer(m, h, args)
 		}
 	}

@@ -121,7 +121,9 @@ func (w *crawl) valuesOf(m *move, a cluster.Arg, sort argSort, found *findings) 
 }
 
 // A combination is the arguments of a call in a view, but for those that have their first value.
-type combination []struct {
+type combination []namedValue
+
+type namedValue struct {
 	name, value string
 	sort        argSort
 }
@@ -141,7 +143,7 @@ func (w *crawl) combinations(m *move, found *findings) []combination {
 		var longer []combination
 		for _, c := range all {
 			for i := 0; i < len(values) && len(longer) < maxCombinations; i++ {
-				longer = append(longer, append(slices.Clip(c), combination{{a.Name, values[i], sort}}...))
+				longer = append(longer, append(slices.Clip(c), namedValue{a.Name, values[i], sort}))
 			}
 		}
 		all = longer
@@ -159,13 +161,7 @@ func (c combination) lookup(name string) (string, bool) {
 }
 
 func (c combination) namesObject() bool {
-	return slices.ContainsFunc(c, func(a struct {
-		name  string
-		value string
-		sort  argSort
-	}) bool {
-		return a.sort != asLimit
-	})
+	return slices.ContainsFunc(c, func(a namedValue) bool { return a.sort != asLimit })
 }
 
 // describe returns a call as "Get(key=n0)". The kind of a handle is left out, as the call before names it.
@@ -175,9 +171,11 @@ func (c combination) describe(m *move) string {
 		name = strings.TrimPrefix(name, m.kind.name+".")
 	}
 	for i, a := range c {
-		if args[i] = nameAfterDot(a.name) + "=" + a.value; strconv.Quote(a.value) != `"`+a.value+`"` {
-			args[i] = nameAfterDot(a.name) + "=" + strconv.Quote(a.value)
+		value := a.value
+		if text := strconv.Quote(value); text != `"`+value+`"` {
+			value = text
 		}
+		args[i] = nameAfterDot(a.name) + "=" + value
 	}
 	return name + "(" + strings.Join(args, ", ") + ")"
 }

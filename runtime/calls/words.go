@@ -53,8 +53,8 @@ func (v vocabulary) has(word string) bool { return v.index(word) >= 0 }
 
 // find returns the last of some words that v has, as v spells it, or "".
 func (v vocabulary) find(words []string) string {
-	for i := len(words) - 1; i >= 0; i-- {
-		if k := v.index(words[i]); k >= 0 {
+	for _, word := range slices.Backward(words) {
+		if k := v.index(word); k >= 0 {
 			return v[k]
 		}
 	}

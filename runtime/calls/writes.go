@@ -59,7 +59,7 @@ func (s *session) noteWrite(m *move, c *call, err error) {
 			if strings.HasPrefix(c.texts[i], "@") { // a reference stands for another value each time
 				return
 			}
-			args = append(args, combination{{name: a.Name, value: c.texts[i]}}...)
+			args = append(args, namedValue{name: a.Name, value: c.texts[i]})
 		}
 	}
 	text := args.describe(m)
@@ -99,7 +99,7 @@ func (s *session) repeat(st *streak, o *view.Order) (err error) {
 		var conn *connection
 		conn, err = s.connectionTo(machine)
 		if err == nil {
-			client := &handle{value: conn.client, connection: conn}
+			client := conn.handle()
 			err = s.newCrawl(machine, o).call(st.move, client, *st.repeated, func(*call, []reflect.Value) error { return nil })
 		}
 		// NotCalled means that a handle among the arguments is gone, which is not the server's failure.
