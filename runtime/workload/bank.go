@@ -3,6 +3,7 @@
 package workload
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -43,7 +44,7 @@ type Bank struct {
 // Attach adds the clients and checks to a cluster. It panics if a function is missing.
 func (s Bank) Attach(c Cluster) {
 	d := newDriver(c, "Bank", s.Options)
-	s.Accounts = or(s.Accounts, 5)
+	s.Accounts = cmp.Or(s.Accounts, 5)
 	d.require(s.Transfer != nil && s.Read != nil, "a function is missing (set Transfer and Read)")
 	d.require(s.Accounts >= 2 && s.Balance >= 0, "no transfer is possible (write at least 2 Accounts, and a Balance of at least 0)")
 	b := &bank{Bank: s, driver: d, opened: s.Open == nil}

@@ -3,6 +3,7 @@
 package workload
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -97,11 +98,13 @@ func (l *ledger) aboutStates(conflict error, a, b *op) error {
 
 func wordsOf(text string) map[string]bool {
 	words := map[string]bool{}
-	for _, word := range strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
+	for _, word := range strings.FieldsFunc(text, endsWord) {
 		words[word] = true
 	}
 	return words
 }
+
+func endsWord(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 
 // about makes a conflict evidence of the values that the reads of a history have missed.
 func (r *register) about(conflict error, writes map[string]*access, history accesses) error {
@@ -133,10 +136,7 @@ func (all accesses) missed(writes map[string]*access) map[string]finding {
 			continue
 		}
 		for _, a := range all {
-			newer := a.value
-			if newer == "" {
-				newer = a.old
-			}
+			newer := cmp.Or(a.value, a.old)
 			if _, known := findings[newer]; !known && newer != read.old && a.precedes(read.op) && (old == nil || old.precedes(a.op)) {
 				findings[newer] = finding{wire.Lost, read.op}
 			}

@@ -60,10 +60,8 @@ func (o *op) precedes(p *op) bool { return o.ack < p.call }
 
 // kind returns the first word of what it does.
 func (o *op) kind() string {
-	if i := strings.IndexByte(o.what, ' '); i >= 0 {
-		return o.what[:i]
-	}
-	return o.what
+	verb, _, _ := strings.Cut(o.what, " ")
+	return verb
 }
 
 func (o *op) title() string { return fmt.Sprintf("#%d %s at %s", o.number, o.what, o.machine) }
@@ -79,10 +77,7 @@ func (o *op) String() string {
 	case o.err != nil:
 		outcome = "indeterminate: " + o.err.Error()
 	case !o.ok():
-		if outcome == "" {
-			outcome = "running"
-		}
-		return head + fmt.Sprintf("%s (since %.3fs)", clip(outcome), o.began.Seconds())
+		return head + fmt.Sprintf("%s (since %.3fs)", clip(cmp.Or(outcome, "running")), o.began.Seconds())
 	case outcome == "":
 		outcome = "ok"
 	}

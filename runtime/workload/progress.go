@@ -80,11 +80,11 @@ func (d *driver) watchDemands() {
 	*d.inside.Recovery = max(*d.inside.Recovery, d.Progress) // or the harness would seem stuck
 	for _, m := range d.demands {
 		m.excused = max(d.cluster.Now(), d.inside.Startup)
-		go func(m *demand) {
+		go func() {
 			for ; !d.over; sleep(d.Progress / probePause) {
 				d.pursue(m)
 			}
-		}(m)
+		}()
 	}
 }
 

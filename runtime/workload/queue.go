@@ -113,9 +113,9 @@ func (q *queue) returned(h *holder, value string, err error) {
 }
 
 func (q *queue) dismiss(h *holder) {
-	for i := len(q.holders) - 1; i >= 0; i-- {
-		if q.holders[i] == h {
-			q.holders = append(q.holders[:i], q.holders[i+1:]...)
+	for i, other := range slices.Backward(q.holders) {
+		if other == h {
+			q.holders = slices.Delete(q.holders, i, i+1)
 			return
 		}
 	}

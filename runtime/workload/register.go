@@ -3,7 +3,9 @@
 package workload
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
@@ -49,10 +51,11 @@ func (s Register) Attach(c Cluster) {
 	d := newDriver(c, "Register", s.Options)
 	d.require(s.Read != nil && s.Write != nil, "a function is missing (set Read and Write)")
 	d.require(s.Keys >= 0, "Keys is negative (write 0 for the default)")
-	r := &register{Register: s, driver: d, byName: map[string]*key{}}
-	for i := 0; i < or(s.Keys, 3); i++ {
+	r := &register{Register: s, driver: d}
+	for i := range cmp.Or(s.Keys, 3) {
 		k := &key{name: fmt.Sprint("key", i)}
-		r.keys, r.names, r.byName[k.name] = append(r.keys, k), append(r.names, k.name), k
+		r.keys = append(r.keys, k)
+		r.names = append(r.names, k.name)
 	}
 	writers := d.writers(r.change)
 	writers.probe = r.replace
@@ -72,9 +75,8 @@ func (s Register) Attach(c Cluster) {
 type register struct {
 	Register
 	*driver
-	keys   []*key
-	names  []string
-	byName map[string]*key
+	keys  []*key
+	names []string
 }
 
 type key struct {
@@ -88,7 +90,7 @@ func (r *register) anyKey() *key { return r.keys[intn(len(r.keys))] }
 // onKey returns the step of an operation on one key.
 func (r *register) onKey(name string, do func(at route, k *key) error) step {
 	return step{name: name, args: []cluster.Arg{cluster.OneOf("key", r.names...)}, do: func(call cluster.Call, c *client) error {
-		return do(route{c, call.Machine}, r.byName[call.Text("key")])
+		return do(route{c, call.Machine}, r.keys[slices.Index(r.names, call.Text("key"))])
 	}}
 }
 

@@ -23,9 +23,9 @@ func Session() int {
 	id := currentGoroutine()
 	callers.Lock()
 	defer callers.Unlock()
-	for i := len(callers.all) - 1; i >= 0; i-- {
-		if callers.all[i].goroutine == id {
-			return callers.all[i].session
+	for _, c := range slices.Backward(callers.all) {
+		if c.goroutine == id {
+			return c.session
 		}
 	}
 	panic("workload.Session: no workload has called this function (call it in one such as Read, before starting a goroutine)")
@@ -55,8 +55,8 @@ func enterSession(session int) (goroutine uint64) {
 func leaveSession(goroutine uint64) {
 	callers.Lock()
 	defer callers.Unlock()
-	for i := len(callers.all) - 1; i >= 0; i-- {
-		if callers.all[i].goroutine == goroutine {
+	for i, c := range slices.Backward(callers.all) {
+		if c.goroutine == goroutine {
 			callers.all = slices.Delete(callers.all, i, i+1)
 			return
 		}

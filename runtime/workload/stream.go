@@ -3,6 +3,7 @@
 package workload
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 )
@@ -144,7 +145,7 @@ func (s Stream) Attach(c Cluster) *Log {
 	l := &stream{Stream: s, ledger: newLedger(newDriver(c, "Stream", s.Options)), publications: map[*entry]*publication{}}
 	l.validate()
 	l.steady = l.Delivery.mayLose() // a message may reach only the subscriptions that are open
-	for i := 0; i < or(s.Partitions, 1); i++ {
+	for i := range cmp.Or(s.Partitions, 1) {
 		l.partitions = append(l.partitions, &partition{number: i, commits: map[int64]*op{}})
 	}
 	l.addWriters()

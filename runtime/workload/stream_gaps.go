@@ -55,8 +55,8 @@ func (s *stream) kept(p *partition, g gap, end int64) (kept []*record) {
 // retained returns the offset below which trims or the limit may have removed everything.
 func (s *stream) retained(p *partition, at moment, end int64) int64 {
 	from := p.reach(at.trims)
-	if oldest := end - int64(s.Retain); s.Retain > 0 && oldest > from {
-		return oldest
+	if s.Retain > 0 {
+		return max(from, end-int64(s.Retain))
 	}
 	return from
 }
@@ -91,10 +91,10 @@ func (s *stream) checkGaps(p *partition) {
 	// The end of the partition before a Publish is at most the offset of that, and of any later one.
 	ends := make([]int64, len(p.published)+1)
 	ends[len(p.published)] = never
-	for i := len(p.published) - 1; i >= 0; i-- {
+	for i, m := range slices.Backward(p.published) {
 		ends[i] = ends[i+1]
-		if r := p.published[i].lowest; r != nil && r.offset < ends[i] {
-			ends[i] = r.offset
+		if m.lowest != nil {
+			ends[i] = min(ends[i], m.lowest.offset)
 		}
 	}
 	for _, g := range p.gaps {

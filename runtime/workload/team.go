@@ -2,7 +2,10 @@
 
 package workload
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // A team is the writers or the readers of a workload. A step borrows one of its clients, so
 // that no more operations are concurrent than the options say.
@@ -112,11 +115,8 @@ func (t *team) rest(c *client) {
 
 // serve ends the wait of w, unless it has ended.
 func (t *team) serve(w *waiter, c *client) {
-	for i := range t.waiting {
-		if t.waiting[i] == w {
-			t.waiting = append(t.waiting[:i], t.waiting[i+1:]...)
-			w.gets <- c
-			return
-		}
+	if i := slices.Index(t.waiting, w); i >= 0 {
+		t.waiting = slices.Delete(t.waiting, i, i+1)
+		w.gets <- c
 	}
 }

@@ -3,6 +3,7 @@
 package workload
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -126,7 +127,7 @@ func (s Transactions) Attach(c Cluster) {
 		"workload.ReadCommitted, SnapshotIsolation, StrongSnapshotIsolation, Serializable or StrictSerializable)")
 	d.require(s.Keys >= 0, "Keys is negative (write 0 for the default)")
 	t := &transactor{Transactions: s, driver: d, byName: map[string]*object{}}
-	for i := 0; i < or(s.Keys, 4); i++ {
+	for range cmp.Or(s.Keys, 4) {
 		t.live = append(t.live, t.newObject())
 	}
 	d.writers(func(at route) *op { return t.run(at, t.anyUpdate()) }).offer(t.planned("transact", true))
@@ -166,8 +167,7 @@ type transactor struct {
 func (t *transactor) run(at route, plan []intent) *op {
 	asked := t.microOps(plan)
 	given := make([]*MicroOp, len(asked)) // the function may outlive its timeout
-	for i := range asked {
-		m := asked[i]
+	for i, m := range asked {
 		given[i] = &m
 	}
 	ops := t.parseOps(asked)

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/isolation"
 )
@@ -42,7 +41,7 @@ func printable(value string) string {
 	if len(value) > longest {
 		return strconv.Quote(value[:longest]) + "..."
 	}
-	if strings.IndexFunc(value, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) >= 0 {
+	if strings.ContainsFunc(value, endsWord) {
 		return strconv.Quote(value)
 	}
 	return value

@@ -5,6 +5,7 @@ package workload
 import (
 	"fmt"
 	"math"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/isolation"
@@ -39,9 +40,9 @@ func (t *transactor) newObject() *object {
 
 // updateOf returns the one that has written a value, or nil.
 func (k *object) updateOf(value string) *update {
-	for i := len(k.updates) - 1; i >= 0; i-- {
-		if k.updates[i].value == value {
-			return k.updates[i]
+	for _, u := range slices.Backward(k.updates) {
+		if u.value == value {
+			return u
 		}
 	}
 	return nil

@@ -3,6 +3,7 @@
 package workload
 
 import (
+	"cmp"
 	"errors"
 	"time"
 
@@ -55,21 +56,14 @@ type Options struct {
 }
 
 func (o Options) withDefaults() Options {
-	o.Writers, o.Readers, o.Budget = or(o.Writers, 2), or(o.Readers, 2), or(o.Budget, 20_000_000)
+	o.Writers = cmp.Or(o.Writers, 2)
+	o.Readers = cmp.Or(o.Readers, 2)
+	o.Budget = cmp.Or(o.Budget, 20_000_000)
+	o.Timeout = cmp.Or(o.Timeout, 5*time.Second)
 	if o.NoReaders {
 		o.Readers = 0
 	}
-	if o.Timeout == 0 {
-		o.Timeout = 5 * time.Second
-	}
 	return o
-}
-
-func or(n, fallback int) int {
-	if n == 0 {
-		return fallback
-	}
-	return n
 }
 
 // ErrRejected is the error of an operation that certainly has no effect.
