@@ -3,6 +3,7 @@
 package executor
 
 import (
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -117,14 +118,12 @@ func (e *Executor) countChecks(a *wire.Account, readings *control.Readings) {
 	for _, c := range e.Always {
 		a.Check(c.Name)
 	}
-	for _, list := range [][]spec.Check{e.Finally, e.WithoutOne} {
-		for _, c := range list {
-			answered, made := readings.Of(c.Name)
-			check := a.Check(c.Name)
-			check.Final, check.Runs = true, oneIf(made)
-			for _, machine := range e.Roster().Of(answered) {
-				check.Answered[machine] = 1
-			}
+	for _, c := range slices.Concat(e.Finally, e.WithoutOne) {
+		answered, made := readings.Of(c.Name)
+		check := a.Check(c.Name)
+		check.Final, check.Runs = true, oneIf(made)
+		for _, machine := range e.Roster().Of(answered) {
+			check.Answered[machine] = 1
 		}
 	}
 }

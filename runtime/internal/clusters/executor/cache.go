@@ -3,6 +3,7 @@
 package executor
 
 import (
+	"cmp"
 	"container/list"
 	"path/filepath"
 	"strings"
@@ -66,10 +67,7 @@ func (e *Executor) newCache(config wire.Config) *snapshotCache {
 	c.free = limits.Host().Free
 	c.reserve = reserveOf(c.free())
 	room, err := fork.Room(filepath.Dir(string(e.dir)))
-	c.limit.Files = room / 2
-	if config.Workers > 1 {
-		c.limit.Files /= int64(config.Workers)
-	}
+	c.limit.Files = room / 2 / int64(max(config.Workers, 1))
 	switch {
 	case config.NoSnapshots:
 		c.disabled = fork.Refuse("they are switched off")
@@ -85,13 +83,10 @@ func (e *Executor) newCache(config wire.Config) *snapshotCache {
 // at least what a small cluster needs.
 func reserveOf(free limits.Amount) limits.Amount {
 	third := func(n, least int64) int64 {
-		switch {
-		case n == limits.None:
+		if n == limits.None {
 			return 0
-		case n/3 < least:
-			return least
 		}
-		return n / 3
+		return max(n/3, least)
 	}
 	return limits.Amount{Memory: third(free.Memory, 128<<20), Tasks: third(free.Tasks, 32)}
 }
@@ -122,10 +117,8 @@ func emptyCache(limit fork.Size) *snapshotCache {
 
 // off returns why there are no snapshots, or why the latest was refused, or "".
 func (c *snapshotCache) off() string {
-	for _, err := range []error{c.disabled, c.refused} {
-		if err != nil {
-			return strings.TrimPrefix(err.Error(), errNoFork.Error()+": ")
-		}
+	if err := cmp.Or(c.disabled, c.refused); err != nil {
+		return strings.TrimPrefix(err.Error(), errNoFork.Error()+": ")
 	}
 	return ""
 }

@@ -43,10 +43,7 @@ func saidIn(output []byte, mark string) string {
 	if begin < 0 {
 		return ""
 	}
-	line := output[begin+len(crash.Prefix):]
-	if end := bytes.IndexByte(line, '\n'); end >= 0 {
-		line = line[:end]
-	}
+	line, _, _ := bytes.Cut(output[begin+len(crash.Prefix):], []byte("\n"))
 	return string(line)
 }
 

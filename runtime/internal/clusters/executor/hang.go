@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -107,8 +108,8 @@ func (e *Executor) lastEvents() string {
 	}
 	records := timeline.InOrder(timeline.Read(output, e.Roster(), e.played).Records)
 	text, room := "", map[wire.RecordKind]int{wire.Injected: hangEvents, wire.Lifecycle: hangEvents}
-	for i := len(records) - 1; i >= 0; i-- {
-		if r := records[i]; room[r.Kind] > 0 {
+	for _, r := range slices.Backward(records) {
+		if room[r.Kind] > 0 {
 			room[r.Kind]--
 			text = r.String() + "\n" + text
 		}

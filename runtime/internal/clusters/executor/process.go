@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -37,13 +38,8 @@ func Simulates() bool {
 }
 
 // inherited returns the variables of this process that are the same in a search and in a replay.
-func inherited() (env []string) {
-	for _, v := range os.Environ() {
-		if isInherited(v) {
-			env = append(env, v)
-		}
-	}
-	return env
+func inherited() []string {
+	return slices.DeleteFunc(os.Environ(), func(v string) bool { return !isInherited(v) })
 }
 
 func isInherited(variable string) bool {
@@ -137,10 +133,5 @@ func makeSparse(name string) error {
 
 // cutsPower reports whether a run may lose writes. Only then does a census need the simulator's reports.
 func cutsPower(s *scenario.Scenario) bool {
-	for i := 0; s != nil && i < len(s.Steps); i++ {
-		if s.Steps[i].Verb == scenario.PowerCut {
-			return true
-		}
-	}
-	return false
+	return s != nil && slices.ContainsFunc(s.Steps, func(step scenario.Step) bool { return step.Verb == scenario.PowerCut })
 }

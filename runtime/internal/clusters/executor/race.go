@@ -53,13 +53,3 @@ func (e *Executor) endAt(at time.Duration) {
 		}
 	}
 }
-
-// upTo returns the records that are not later than an instant.
-func upTo(at time.Duration, records []wire.Record) (kept []wire.Record) {
-	for _, r := range records {
-		if r.At <= at {
-			kept = append(kept, r)
-		}
-	}
-	return kept
-}

@@ -5,6 +5,7 @@ package executor
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -56,7 +57,7 @@ func (e *Executor) trace(j *compiled.Job, f *run.Failure, output []byte) (_ []wi
 		return nil, nil, err
 	}
 	if f != nil && f.Check == raceCheck {
-		t.packets = upTo(time.Duration(e.head.Summary.Now), t.packets)
+		t.packets = slices.DeleteFunc(t.packets, func(r wire.Record) bool { return r.At > time.Duration(e.head.Summary.Now) })
 	}
 	records := timeline.InOrder(append(t.records, t.packets...))
 	if os.Getenv(wire.EnvWholeTimeline) == "" && !e.request.Spans {
@@ -126,11 +127,5 @@ func agreeUntil(a, b []wire.Record) (until time.Duration) {
 
 // ofTimeline leaves out the records that only a verdict needs.
 func ofTimeline(records []wire.Record) []wire.Record {
-	shown := records[:0]
-	for _, r := range records {
-		if r.Kind != wire.Struck && r.Kind != wire.RecordFailed {
-			shown = append(shown, r)
-		}
-	}
-	return shown
+	return slices.DeleteFunc(records, func(r wire.Record) bool { return r.Kind == wire.Struck || r.Kind == wire.RecordFailed })
 }

@@ -95,15 +95,16 @@ func (e *Executor) needsMasks(r *run.Request) bool {
 		return e.ViewsByDefault
 	}
 	j, refused := compiled.Prepare(e.Variants, r.Input)
-	return refused == nil && (j.Views != 0 || viewStep(j, j.Length) >= 0)
+	return refused == nil && (j.Views != 0 || viewStep(j) >= 0)
 }
 
-// viewStep returns the index of the last step "view" among the first ones of a job, or -1.
-func viewStep(j *compiled.Job, among int) int {
-	for among--; among >= 0 && j.Steps[among].Verb != scenario.View; {
-		among--
+// viewStep returns the index of the last step "view" of a job, or -1.
+func viewStep(j *compiled.Job) int {
+	i := j.Length - 1
+	for i >= 0 && j.Steps[i].Verb != scenario.View {
+		i--
 	}
-	return among
+	return i
 }
 
 // learnMasks makes the simple runs, and saves what they show.
@@ -315,7 +316,7 @@ func (e *Executor) playTwin(input []byte, failed view.Moment) error {
 		return mistake
 	}
 	if failed.AfterStep {
-		j.Length = 1 + viewStep(j, j.Length)
+		j.Length = 1 + viewStep(j)
 		j.Scenario.Steps = j.Scenario.Steps[:j.Length]
 	}
 	request, workloads, passed := e.request, e.workloads, e.passed

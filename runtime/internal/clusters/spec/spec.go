@@ -179,22 +179,13 @@ func (s *Spec) Outline() (sum uint64) {
 
 // Declares reports whether the harness has added a check with some name.
 func (s *Spec) Declares(check string) bool {
-	for _, list := range [][]Check{s.Always, s.WithoutOne, s.Finally} {
-		for _, c := range list {
-			if c.Name == check {
-				return true
-			}
-		}
-	}
-	return false
+	return slices.ContainsFunc(slices.Concat(s.Always, s.WithoutOne, s.Finally), func(c Check) bool { return c.Name == check })
 }
 
 // CheckNames returns the names of the checks that the harness has added, also of those that are turned off.
 func (s *Spec) CheckNames() (names []string) {
-	for _, list := range [][]Check{s.Always, s.WithoutOne, s.Finally} {
-		for _, c := range list {
-			names = append(names, c.Name)
-		}
+	for _, c := range slices.Concat(s.Always, s.WithoutOne, s.Finally) {
+		names = append(names, c.Name)
 	}
 	return slices.Concat(names, s.TurnedOff, s.ClientChecks)
 }
