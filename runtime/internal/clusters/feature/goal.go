@@ -2,12 +2,13 @@
 
 package feature
 
+import "slices"
+
 // Goals returns those that have states other than records, in the order of their topics.
 func (t *Table) Goals() (goals []string) {
-	seen := map[string]bool{"": true}
 	for _, topic := range t.topics {
-		if topic.Written && !topic.Ranked && !seen[topic.Goal] {
-			seen[topic.Goal], goals = true, append(goals, topic.Goal)
+		if topic.Written && !topic.Ranked && topic.Goal != "" && !slices.Contains(goals, topic.Goal) {
+			goals = append(goals, topic.Goal)
 		}
 	}
 	return goals

@@ -67,7 +67,7 @@ func (g *Grid) hit(bin string) []int {
 func (g *Grid) holesAlong(from []int, axis int) (holes float64) {
 	const unseenPair = 0.5
 	at := slices.Clone(from)
-	for value := 0; value < g.sizes[axis]; value++ {
+	for value := range g.sizes[axis] {
 		at[axis] = value
 		if !g.open[g.index(at)] {
 			continue

@@ -78,8 +78,8 @@ const maxKind = 4096
 // New returns an empty table.
 func New(c Config) *Table {
 	t := &Table{Config: c, named: map[string]*Topic{}, results: map[string]*Feature{}}
-	for i := range c.Topics {
-		t.addTopic(c.Topics[i])
+	for _, topic := range c.Topics {
+		t.addTopic(topic)
 	}
 	t.initSites()
 	return t

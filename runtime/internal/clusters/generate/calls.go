@@ -62,8 +62,7 @@ func (l *callLog) uses(object int) bool { return l.used>>uint(object)&1 != 0 }
 // history calls a function with the calls on an object, from the latest back to the one that has removed
 // the object, until the function returns false.
 func history(calls []*call, object int, visit func(*call) bool) {
-	for i := len(calls) - 1; i >= 0; i-- {
-		c := calls[i]
+	for _, c := range slices.Backward(calls) {
 		if c.object == object && (c.Status == operation.Succeeded && c.removes() || !visit(c)) {
 			return
 		}

@@ -44,8 +44,8 @@ func (l *leader) note(stop *Stop) {
 		}
 	}
 	for m := range stop.Sent {
-		if m != first && l.recent[m] > second {
-			second = l.recent[m]
+		if m != first {
+			second = max(second, l.recent[m])
 		}
 	}
 	if first == l.machine || l.recent[first] < leastPackets || l.recent[first] < leadFactor*second {

@@ -83,7 +83,7 @@ func (o *outages) victim(drawn int, timersOf []uint64) int {
 // next returns the class that will have cost least for its weight after its next outage.
 func (o *outages) next(c *schedule.Spec, sweeps bool) (next int, ok bool) {
 	series, least, open := classesBelow(c.LongestOutage), math.Inf(1), 0.0
-	for class := 0; class < classesBelow(c.OutageLimit()); class++ {
+	for class := range classesBelow(c.OutageLimit()) {
 		after := o.spent[class] + FixedCost + o.rest/max(o.runs, 1) + (o.cost+1)/(o.seconds+1)*bound(class).Seconds()
 		inSeries := class < series && (series-1-class)%classesPerDoubling == 0 && bound(class) >= shortestOutage
 		if o.timers>>uint(class)&1 != 0 {
@@ -112,7 +112,7 @@ func (o *outages) note(timers uint64, cost, whole float64) {
 
 // list adds the cases of the timers that an outage can outlast.
 func (o *outages) list(cl *caseLog) {
-	for class := 0; class < classesBelow(cl.OutageLimit()); class++ {
+	for class := range classesBelow(cl.OutageLimit()) {
 		for i := 0; i < len(cl.ways) && o.timers>>uint(class)&1 != 0; i++ {
 			if w := cl.ways[i]; cl.isKind(w) && (w.verb == scenario.Kill || w.verb == scenario.Pause || w.verb == scenario.Partition) {
 				o.cases[class] = cl.lists[Timers].Row("just under " + bound(class).String())

@@ -221,7 +221,7 @@ func (r *run) begin() {
 		r.missed = !r.at.Triggered
 	}
 	r.begun, r.begunAt = r.at.Cost, r.at.Now
-	for i := 0; i < r.prefix && i < len(r.at.Times); i++ {
+	for i := range min(r.prefix, len(r.at.Times)) {
 		r.faults.noteFault(&r.s.Steps[i], r.at.Times[i], -1)
 	}
 }
@@ -429,8 +429,8 @@ func (r *run) outcome() Outcome {
 	if r.faults.outage { // each run from there would pay for it again, or lack its machine
 		o.Usable = r.faults.outageStep
 	}
-	if r.viewStep > 0 && r.viewStep < o.Usable { // the clients do no more from there on
-		o.Usable = r.viewStep
+	if r.viewStep > 0 { // the clients do no more from there on
+		o.Usable = min(o.Usable, r.viewStep)
 	}
 	if r.plan.Prefix == nil && !r.bringsLoad() { // any other run has the load of an earlier run, or of its episodes
 		r.budget.charge(r.size, o.Cost-r.faults.outageCost)

@@ -2,6 +2,8 @@
 
 package isolation
 
+import "slices"
+
 // A state is a node, times two, plus one if the path to it ends with an rw edge that matters.
 type state = int32
 
@@ -41,8 +43,8 @@ const alone = -1
 func (g *graph) components(r rule) *components {
 	t := tarjan{graph: g, rule: r}
 	t.of, t.finished = make([]int32, 2*g.nodes()), make([]node, 0, g.nodes())
-	for i := len(g.roots) - 1; i >= 0; i-- {
-		t.visit(node(g.roots[i]) << 1)
+	for _, root := range slices.Backward(g.roots) {
+		t.visit(node(root) << 1)
 	}
 	for v := g.txns; v < g.nodes(); v++ {
 		t.visit(v << 1)

@@ -2,7 +2,10 @@
 
 package isolation
 
-import "math"
+import (
+	"math"
+	"slices"
+)
 
 // A class is a kind of cycle. The most severe comes first, and each includes those before it.
 type class int
@@ -112,8 +115,8 @@ func newSearch(g *graph, cl class, component []int32, order []node) *search {
 // nil only for G-single, whose components are those of G-nonadjacent.
 func (s *search) shortest(limit int) []edge {
 	top := none
-	for i := len(s.order) - 1; i >= 0; i-- {
-		if v := s.order[i]; s.component[v<<1] != alone {
+	for _, v := range slices.Backward(s.order) {
+		if s.component[v<<1] != alone {
 			if s.work < limit && s.length > 2 {
 				s.around(v)
 			}
@@ -183,8 +186,8 @@ func (s *search) pathTo(home state) []edge {
 // steps turns the result of pathTo into a cycle of transactions.
 func (c *checker) steps(path []edge) []step {
 	var steps []step
-	for i := len(path) - 1; i >= 0; i-- {
-		if e := path[i]; e.kind != link {
+	for i, e := range slices.Backward(path) {
+		if e.kind != link {
 			steps = append(steps, step{from: int(path[(i+1)%len(path)].to), kind: e.kind, key: c.keys[e.key]})
 		}
 	}

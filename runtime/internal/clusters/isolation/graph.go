@@ -2,7 +2,10 @@
 
 package isolation
 
-import "sort"
+import (
+	"slices"
+	"sort"
+)
 
 // A relation is the kind of an edge, or a set of kinds.
 type relation uint8
@@ -146,8 +149,7 @@ func (b *builder) readEdges(k *key) {
 func (b *builder) orderEdges(k *key) {
 	for _, ch := range k.chains {
 		writers := none
-		for i := len(ch.versions) - 1; i >= 0; i-- {
-			v := ch.versions[i]
+		for _, v := range slices.Backward(ch.versions) {
 			v.later = writers
 			b.edge(node(v.txn), writers, ww)
 			writers = b.union(node(v.txn), writers)

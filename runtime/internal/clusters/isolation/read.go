@@ -2,6 +2,8 @@
 
 package isolation
 
+import "slices"
+
 // resolveReads finds the version that each read saw, or the reason why there is none.
 func (c *checker) resolveReads() *Anomaly {
 	return c.firstOf(c.ownWrites, c.elements, c.appendOrder, c.versionsRead)
@@ -28,7 +30,7 @@ func (c *checker) ownWrites(k *key) *Anomaly {
 		case !k.list && r.op.Value != r.before[n-1]:
 			return report("internal", []int{r.txn}, "%s wrote %s to %s, and then read %s",
 				c.name(r.txn), r.before[n-1], k.name, r.result())
-		case k.list && (len(list) < n || commonPrefix(list[len(list)-n:], r.before) < n):
+		case k.list && (len(list) < n || !slices.Equal(list[len(list)-n:], r.before)):
 			return report("internal", []int{r.txn}, "%s appended %s to %s, and then read %s, which does not end with that",
 				c.name(r.txn), excerpt(r.before, n), k.name, r.result())
 		}

@@ -86,7 +86,7 @@ func Of(s *scenario.Scenario, c *schedule.Spec, survey Survey) *Neighborhood {
 // Checked returns a copy of a scenario that makes views, if its harness has them.
 func Checked(s *scenario.Scenario) *scenario.Scenario {
 	s = s.Clone()
-	if len(s.Views) == 1 && s.Views[0] == view.None {
+	if slices.Equal(s.Views, []string{view.None}) {
 		s.Views = nil
 	}
 	return s
@@ -133,8 +133,8 @@ func (n *Neighborhood) timed(i int, after time.Duration, a scenario.Action) scen
 		return scenario.Step{At: after, Relative: true, Action: a}
 	}
 	start := n.cluster.Startup + after
-	if steps := n.base.Steps; len(steps) > 0 && steps[0].When == nil && steps[0].At > start {
-		start = steps[0].At
+	if steps := n.base.Steps; len(steps) > 0 && steps[0].When == nil {
+		start = max(start, steps[0].At)
 	}
 	return scenario.Step{At: start, Action: a}
 }

@@ -3,6 +3,7 @@
 package schedule
 
 import (
+	"cmp"
 	"math"
 	"math/bits"
 	"time"
@@ -128,10 +129,8 @@ func (c *converter) takeDown(s *scenario.Step, e event) bool {
 		}
 		s.Name, c.versions[e.machine] = c.Versions[e.machine][v], v
 	}
-	exiting := time.Duration(e.amount) // the longest that the process outlives the event
-	if exiting == 0 {
-		exiting = e.move.Deadline
-	}
+	// The longest that the process outlives the event.
+	exiting := cmp.Or(time.Duration(e.amount), e.move.Deadline)
 	if e.move.Has(fault.Graceful) && c.Grace > exiting && c.MostDown > 0 { // only to keep that limit: most exit much sooner
 		exiting = c.Grace
 	}

@@ -3,6 +3,7 @@
 package schedule
 
 import (
+	"cmp"
 	"math/bits"
 	"time"
 
@@ -147,10 +148,7 @@ func (c *Spec) release(stops []abi.Fault, steps []scenario.Step, step int64) {
 
 // Hurries reports whether an action is a stop whose deadline is within a grace period.
 func Hurries(a *scenario.Action, grace time.Duration) bool {
-	deadline := a.By
-	if deadline == 0 {
-		deadline = fault.Moves[a.Verb].Deadline
-	}
+	deadline := cmp.Or(a.By, fault.Moves[a.Verb].Deadline)
 	return a.Verb == scenario.Stop && deadline < grace
 }
 

@@ -174,8 +174,5 @@ func (s *Schedule) EventAt(at time.Duration) int {
 		return len(s.events)
 	}
 	next := sort.Search(len(s.events), func(i int) bool { return s.events[i].at > at })
-	if next == 0 {
-		return 0 // what happens before the first event belongs to it
-	}
-	return next - 1
+	return max(next-1, 0) // what happens before the first event belongs to it
 }

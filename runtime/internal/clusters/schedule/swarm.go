@@ -79,7 +79,7 @@ func newSwarm(all []*operation.Operation, r *mutate.RNG) *swarm {
 	for len(w.menu) < size && len(w.menu) < len(all) {
 		w.menu = append(w.menu, w.pick(all, func(o *operation.Operation) float64 {
 			switch {
-			case w.has(o):
+			case slices.Contains(w.menu, o):
 				return 0
 			case focus != "" && (o.Needs == focus || makes(o, focus)):
 				return focusBoost
@@ -90,10 +90,6 @@ func newSwarm(all []*operation.Operation, r *mutate.RNG) *swarm {
 		}))
 	}
 	return w
-}
-
-func (w *swarm) has(o *operation.Operation) bool {
-	return slices.Contains(w.menu, o)
 }
 
 func (w *swarm) named(name string) *operation.Operation { return operation.Named(w.all, name) }
@@ -191,12 +187,7 @@ func (w *swarm) feasible(o *operation.Operation, before []call) *operation.Opera
 
 // made reports whether one of some calls makes a resource.
 func (w *swarm) made(resource string, calls []call) bool {
-	for i := range calls {
-		if makes(w.named(calls[i].Name), resource) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(calls, func(c call) bool { return makes(w.named(c.Name), resource) })
 }
 
 // uses reports whether the run gives values to an optional argument. It does so for all

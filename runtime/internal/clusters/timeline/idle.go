@@ -82,10 +82,8 @@ func earliestOf(s *scenario.Step, above time.Duration) time.Duration {
 		return above + s.At
 	case s.When != nil && !s.When.Window():
 		return above + s.Delay
-	case s.At > above:
-		return s.At
 	}
-	return above
+	return max(above, s.At)
 }
 
 func neverInjected(s *scenario.Step) string {

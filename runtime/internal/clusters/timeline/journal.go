@@ -58,9 +58,9 @@ func (r *journalReader) callers(f *fields) {
 		return
 	}
 	var frames []crash.Frame
-	for _, frame := range strings.Split(text, ";") {
-		if parts := strings.SplitN(frame, " ", 2); len(parts) == 2 && strings.Contains(parts[1], ":") {
-			frames = append(frames, crash.Frame{Func: parts[0], Pos: parts[1]})
+	for frame := range strings.SplitSeq(text, ";") {
+		if function, pos, _ := strings.Cut(frame, " "); strings.Contains(pos, ":") {
+			frames = append(frames, crash.Frame{Func: function, Pos: pos})
 		}
 	}
 	r.stacks[hash] = r.census.numberOf(frames)

@@ -93,7 +93,7 @@ func Frames(output []byte, between func(string), each func(r *abi.Record, name, 
 }
 
 func (t *transcript) unlabeled(text string) {
-	for _, line := range strings.Split(strings.TrimSuffix(text, "\n"), "\n") {
+	for line := range strings.SplitSeq(strings.TrimSuffix(text, "\n"), "\n") {
 		t.Records = append(t.Records, wire.Record{At: t.at, Kind: wire.Unlabeled, Text: line})
 	}
 }
@@ -190,10 +190,7 @@ func actionText(s scenario.Step, machines string) string {
 // printed makes lines of what a machine has written.
 func (t *transcript) printed(open *line, r wire.Record) {
 	r.Kind = wire.Printed
-	for _, part := range strings.SplitAfter(r.Text, "\n") {
-		if part == "" {
-			continue
-		}
+	for part := range strings.Lines(r.Text) {
 		if open.record == 0 {
 			t.Records = append(t.Records, r)
 			open.record = len(t.Records)

@@ -107,7 +107,7 @@ func reports(dir control.Dir, each func(machine, kind string, fields []string)) 
 		if err != nil {
 			return err
 		}
-		for _, line := range strings.Split(string(text), "\n") {
+		for line := range strings.SplitSeq(string(text), "\n") {
 			if fields := strings.Split(line, "\t"); len(fields) > 1 {
 				each(machineOf(name[len(dir.Report()):]), fields[0], fields[1:])
 			}

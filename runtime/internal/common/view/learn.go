@@ -124,15 +124,14 @@ func (l *Learner) Format() []byte {
 			width = len(line[0])
 		}
 	}
-	var b strings.Builder
-	switch {
-	case l.Wide:
-		b.WriteString(wideHeader + "\n" + preamble)
-	case l.Narrow:
-		b.WriteString(narrowHeader + "\n" + preamble)
-	default:
-		b.WriteString(header + "\n" + preamble)
+	first := header
+	if l.Wide {
+		first = wideHeader
+	} else if l.Narrow {
+		first = narrowHeader
 	}
+	var b strings.Builder
+	b.WriteString(first + "\n" + preamble)
 	for _, line := range lines {
 		fmt.Fprintf(&b, "%-*s  # %s\n", width, line[0], line[1])
 	}
