@@ -54,19 +54,19 @@ func (s Lock) Attach(c Cluster) {
 	contenders := d.newTeam("writer", d.Writers, l.contend).demanding("no acquire has succeeded", l.probe)
 	contenders.offer(step{
 		name: "acquire", makes: claimed,
-		suits: func(c *client) bool { return c.claim == nil },
-		do:    func(call cluster.Call, c *client) error { return d.at(route{c, call.Machine}, l.take).err },
+		suits:  func(c *client) bool { return c.claim == nil },
+		choose: func(cluster.Call, *client) action { return l.take },
 	})
 	contenders.offer(step{
 		name: "release", needs: claimed,
-		suits: func(c *client) bool { return c.claim != nil },
-		do:    func(call cluster.Call, c *client) error { return d.at(route{c, call.Machine}, l.giver(c)).err },
+		suits:  func(c *client) bool { return c.claim != nil },
+		choose: func(_ cluster.Call, c *client) action { return l.giver(c) },
 	})
 	if s.Renew != nil {
 		contenders.offer(step{
 			name: "renew", needs: claimed,
-			suits: func(c *client) bool { return c.claim != nil && c.claim.renewable() },
-			do:    func(call cluster.Call, c *client) error { return d.at(route{c, call.Machine}, l.renewer(c.claim)).err },
+			suits:  func(c *client) bool { return c.claim != nil && c.claim.renewable() },
+			choose: func(_ cluster.Call, c *client) action { return l.renewer(c.claim) },
 		})
 	}
 	d.finally(checkWrites, l.available)

@@ -87,27 +87,30 @@ type key struct {
 
 func (r *register) anyKey() *key { return r.keys[intn(len(r.keys))] }
 
-// onKey returns the step of an operation on one key.
-func (r *register) onKey(name string, do func(at route, k *key) error) step {
-	return step{name: name, args: []cluster.Arg{cluster.OneOf("key", r.names...)}, do: func(call cluster.Call, c *client) error {
-		return do(route{c, call.Machine}, r.keys[slices.Index(r.names, call.Text("key"))])
-	}}
+// onKey returns the step of an operation on one key. choose returns nil if it needs a value, and the key has none.
+func (r *register) onKey(name string, choose func(*key) action) step {
+	return step{
+		name: name, args: []cluster.Arg{cluster.OneOf("key", r.names...)}, lacking: "no value of the key is known",
+		choose: func(call cluster.Call, _ *client) action {
+			return choose(r.keys[slices.Index(r.names, call.Text("key"))])
+		},
+	}
 }
 
-func (r *register) readStep(at route, k *key) error {
-	return r.at(at, func(at route) *op { return r.read(at, k) }).err
+func (r *register) readStep(k *key) action {
+	return func(at route) *op { return r.read(at, k) }
 }
 
-func (r *register) writeStep(at route, k *key) error {
-	return r.at(at, func(at route) *op { return r.write(at, k) }).err
+func (r *register) writeStep(k *key) action {
+	return func(at route) *op { return r.write(at, k) }
 }
 
-func (r *register) swapStep(at route, k *key) error {
+func (r *register) swapStep(k *key) action {
 	old := k.latest
 	if old == "" {
-		return notCalled("no value of the key is known")
+		return nil
 	}
-	return r.at(at, func(at route) *op { return r.swap(at, k, old) }).err
+	return func(at route) *op { return r.swap(at, k, old) }
 }
 
 func (r *register) read(at route, k *key) *op { return r.load(r.begin(at, "read "+k.name), k) }

@@ -2,9 +2,7 @@
 
 package workload
 
-import (
-	"github.com/ijongo/ijongo/runtime/cluster"
-)
+import "github.com/ijongo/ijongo/runtime/cluster"
 
 // A Set adds unique values to one set, and reads it. A read must have every value that
 // was acknowledged or read before it began, each once, and none that was not added. It is
@@ -55,7 +53,7 @@ const addedValue = "a value of a workload's set"
 // removal is the step "remove". It names its value by age, as the numbers of values change
 // when a scenario shrinks.
 func (s Set) removal(l *ledger) step {
-	do := func(call cluster.Call, c *client) error {
+	choose := func(call cluster.Call, _ *client) action {
 		var chosen *entry
 		newest := call.Text("value") == "newest"
 		for _, e := range l.acked {
@@ -64,11 +62,14 @@ func (s Set) removal(l *ledger) step {
 			}
 		}
 		if chosen == nil {
-			return notCalled("no acknowledged value is left")
+			return nil
 		}
-		return l.at(route{c, call.Machine}, func(at route) *op { return s.remove(l, at, chosen) }).err
+		return func(at route) *op { return s.remove(l, at, chosen) }
 	}
-	return step{name: "remove", args: []cluster.Arg{cluster.OneOf("value", "newest", "oldest")}, needs: addedValue, do: do}
+	return step{
+		name: "remove", args: []cluster.Arg{cluster.OneOf("value", "newest", "oldest")}, needs: addedValue,
+		choose: choose, lacking: "no acknowledged value is left",
+	}
 }
 
 func (s Set) remove(l *ledger, at route, e *entry) *op {

@@ -28,7 +28,10 @@ type step struct {
 	args         []cluster.Arg
 	needs, makes string             // kinds of resource
 	suits        func(*client) bool // nil if all clients do
-	do           func(cluster.Call, *client) error
+
+	// choose returns the action that a call asks of a client, or nil if the workload lacks what that needs.
+	choose  func(cluster.Call, *client) action
+	lacking string // the reason for such a nil
 }
 
 // offer adds a step that the team's clients carry out.
@@ -60,7 +63,11 @@ func (t *team) call(s *step, call cluster.Call) error {
 		return notCalled("no %s is free to %s within %v", t.role, s.name, patience)
 	}
 	defer t.rest(c)
-	return s.do(call, c)
+	do := s.choose(call, c)
+	if do == nil {
+		return notCalled("%s", s.lacking)
+	}
+	return t.at(route{c, call.Machine}, do).err
 }
 
 // notCalled returns the error of a step that cannot make its operation, and so has no effect.
@@ -70,7 +77,7 @@ func notCalled(format string, args ...any) error {
 
 // stepOf returns the step of an action without arguments.
 func (d *driver) stepOf(name string, do action) step {
-	return step{name: name, do: func(call cluster.Call, c *client) error { return d.at(route{c, call.Machine}, do).err }}
+	return step{name: name, choose: func(cluster.Call, *client) action { return do }}
 }
 
 // at acts at the machine that a step names. If that does not serve the workload, it picks one

@@ -18,7 +18,7 @@ type trim struct {
 
 const publishedMessage = "a message of a workload's stream"
 
-var errNoMessage = notCalled("the offset of no message is known")
+const noMessage = "the offset of no message is known"
 
 func (s *stream) addWriters() {
 	writers := s.writers(s.change)
@@ -42,16 +42,12 @@ func (s *stream) onPartition(name string, choose func(cluster.Call, *partition) 
 	if last > 0 {
 		args = append(args, cluster.Between("partition", 0, last))
 	}
-	return step{name: name, args: args, needs: publishedMessage, do: func(call cluster.Call, c *client) error {
+	return step{name: name, args: args, needs: publishedMessage, lacking: noMessage, choose: func(call cluster.Call, _ *client) action {
 		p := s.partitions[0]
 		if last > 0 {
 			p = s.partitions[call.Int("partition")]
 		}
-		do := choose(call, p)
-		if do == nil {
-			return errNoMessage
-		}
-		return s.at(route{c, call.Machine}, do).err
+		return choose(call, p)
 	}}
 }
 
