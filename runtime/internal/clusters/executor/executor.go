@@ -282,12 +282,10 @@ func (e *Executor) Read(input []byte) *wire.Played {
 func (e *Executor) play() (run.Outcome, error) { return e.playInput(e.request.Input) }
 
 func (e *Executor) playInput(input []byte) (o run.Outcome, err error) {
+	j, refused := compiled.Prepare(e.Variants, input)
+	e.Spec = cmp.Or(j.Cluster, e.Spec)
 	played := &wire.Played{Machines: e.Roster()[1:], Go: runtime.Version(), DefaultFaults: e.DefaultFaults}
 	o.Played = played
-	j, refused := compiled.Prepare(e.Variants, input)
-	if j.Cluster != nil {
-		e.Spec, played.Machines, played.DefaultFaults = j.Cluster, j.Cluster.Roster()[1:], j.Cluster.DefaultFaults
-	}
 	if refused != nil && !j.Written { // the harness function does not work with these settings
 		return o, errors.New(refused.Msg)
 	} else if refused != nil {
