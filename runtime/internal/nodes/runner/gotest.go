@@ -3,11 +3,13 @@
 package runner
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
@@ -135,6 +137,8 @@ func (g *goTest) whyCannotRun(x *translation) string {
 		return "whose triggers wait for annotations"
 	case len(build.With) > 0 || len(build.Env) > 0:
 		return "which has a line with or env"
+	case x.scenario.Test != "" && x.scenario.Test != g.name:
+		return "whose line test names " + x.scenario.Test
 	}
 	return ""
 }
@@ -170,14 +174,30 @@ func (g *goTest) whyCannotJudge(t *testing.T, x *translation) string {
 		return ""
 	case s.NeedsCopy:
 		return "which is only known to fail in the instrumented build"
+	case !hasTags(s.Build.Tags):
+		return "which needs -tags " + s.Build.Tags
 	case !expectsFailure && len(s.Build.Annotations) > 0:
 		return "which needs its annotations"
 	case rules.NeedsCheck(s) && !g.makesCheck(t, x): // it is gone, or is an annotation, which is only a comment here
-		return fmt.Sprintf("which expects %q, and the run has made no check of that name", s.Expect)
+		return fmt.Sprintf("which expects %q, and the run has made no check of that name", cmp.Or(s.Check, s.Expect))
 	case !expectsFailure && !g.world.Tally.Conclusive():
 		return "in whose run the checks had nothing to judge"
 	}
 	return ""
+}
+
+// hasTags reports whether the program was built with all tags of a list such as "purego,debug".
+func hasTags(list string) bool {
+	var built []string
+	if info, ok := debug.ReadBuildInfo(); ok {
+		for _, setting := range info.Settings {
+			if setting.Key == "-tags" {
+				built = strings.Split(setting.Value, ",")
+			}
+		}
+	}
+	wanted := strings.Fields(strings.ReplaceAll(list, ",", " "))
+	return !slices.ContainsFunc(wanted, func(tag string) bool { return !slices.Contains(built, tag) })
 }
 
 // refuseUnjudged fails the test of a scenario that go test cannot judge, unless ijongo test judges it. A skip or a
