@@ -48,13 +48,14 @@ func (s *search) explainTrigger(trigger *scenario.Trigger) explanation {
 	return explanation{reason: reason, coversLaterSteps: true}
 }
 
-// explainRequest accepts a request that has lost effects, provided that it has them all in runs without faults.
+// explainRequest accepts a request that has lost effects, provided that some node gives it all of them in runs without
+// faults. The node need not be its own, because a fix may let only the leader answer.
 func explainRequest(t *trial, i int, possible scenario.Effects) explanation {
 	lostEvenWithoutFaults := t.lostEffects(i) &^ possible
 	if possible == 0 || lostEvenWithoutFaults != 0 {
 		return unexplained
 	}
-	return explanation{reason: fmt.Sprintf("%q now has its effect only without the faults", t.Steps[i].Action)}
+	return explanation{reason: fmt.Sprintf("%q now has its effect only without the faults, or on another node", t.Steps[i].Action)}
 }
 
 // explainFault accepts a step that no longer finds its message or file, provided that the nodes still use it elsewhere.
