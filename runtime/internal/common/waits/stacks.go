@@ -84,9 +84,16 @@ func ofSystem(frames []crash.Frame) (calls []crash.Frame) {
 	return calls
 }
 
+// These functions of a cluster call the main function of a machine. Stacks name them as text, so keep the names in
+// step with package player.
+const (
+	callsMain     = "/player.MainOf"
+	servesMachine = "/player.Serve"
+)
+
 // Calls is ofSystem for the text of a stack. It leaves out the fuzz function, in which a machine's process begins.
 func Calls(stack string) []crash.Frame {
-	stack, _, _ = strings.Cut(stack, "/harness.MainOf")
+	stack, _, _ = strings.Cut(stack, callsMain)
 	return ofSystem(crash.Frames(stack))
 }
 
@@ -139,7 +146,7 @@ func lockedBy(stack string) string {
 // machine has one of these callers.
 var (
 	shutdownWords = []string{"shutdown", "stop", "close", "drain", "terminat", "graceful", "halt"}
-	mainFunctions = []string{"main.main", "/harness.MainOf", "/harness.Serve"}
+	mainFunctions = []string{"main.main", callsMain, servesMachine}
 )
 
 // shutdownDepth counts 2 for each function of a stack that is named like a shutdown, and 1 for a main function.
