@@ -1,6 +1,7 @@
 package simulator
 
 import (
+	"os"
 	"os/exec"
 	"regexp"
 	"runtime"
@@ -17,6 +18,9 @@ func TestC_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
 	if out, err := exec.Command("go", "env", "CGO_ENABLED").Output(); err != nil || string(out) != "1\n" || runtime.GOARCH != "amd64" {
 		t.Skip("needs cgo and amd64")
+	}
+	if info, err := os.ReadFile("/proc/cpuinfo"); err != nil || !strings.Contains(string(info), " fsgsbase") {
+		t.Skip("needs a processor with FSGSBASE") // or else C would sleep in real time
 	}
 	binary := build(t, "c", true, "test", "-c")
 	if r := run(t, binary, "", ""); r.code != 0 {

@@ -168,6 +168,9 @@ func condition(name string) (bool, error) {
 	case "cgo":
 		out, err := exec.Command("go", "env", "CGO_ENABLED").Output()
 		return strings.TrimSpace(string(out)) == "1", err
+	case "fsgsbase": // the simulation of C needs these instructions of amd64
+		info, _ := os.ReadFile("/proc/cpuinfo") // a host without the file has no simulation of C either
+		return strings.Contains(string(info), " fsgsbase"), nil
 	case "namespaces":
 		return exec.Command("unshare", "-Urpnf", "--mount-proc", "true").Run() == nil, nil
 	case "landlock":

@@ -37,7 +37,10 @@ var simSlot uintptr
 // simTrapC prepares the process, or returns what the host lacks.
 func simTrapC() string {
 	const hwcap2, fsgsbase = 26, 2
-	if simAuxiliary(hwcap2)&fsgsbase == 0 || !simArm(getg().m) {
+	if simAuxiliary(hwcap2)&fsgsbase == 0 {
+		return "the host does not offer the processor's FSGSBASE instructions"
+	}
+	if !simArm(getg().m) {
 		return "the host has no syscall user dispatch, which came with Linux 5.11"
 	}
 	if !simBypassVDSO() {
