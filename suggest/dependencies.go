@@ -42,17 +42,5 @@ func interleave(ranked []Suggestion, own map[string]bool) []Suggestion {
 	for _, m := range modules[:min(len(modules), mostDependencies)] {
 		lists = append(lists, inTurns(outside[m]))
 	}
-	return alternate(inTurns(inside), alternate(lists...))
-}
-
-// alternate returns the first of each list, then the second of each, and so on.
-func alternate(lists ...[]Suggestion) (all []Suggestion) {
-	for i := 0; slices.ContainsFunc(lists, func(list []Suggestion) bool { return i < len(list) }); i++ {
-		for _, list := range lists {
-			if i < len(list) {
-				all = append(all, list[i])
-			}
-		}
-	}
-	return all
+	return ordered.InTurns(inTurns(inside), ordered.InTurns(lists...))
 }

@@ -27,3 +27,15 @@ func Add[V comparable](list []V, v V) []V {
 	}
 	return append(list, v)
 }
+
+// InTurns returns the first value of each list, then the second of each, and so on.
+func InTurns[V any](lists ...[]V) (all []V) {
+	for i := 0; slices.ContainsFunc(lists, func(list []V) bool { return i < len(list) }); i++ {
+		for _, list := range lists {
+			if i < len(list) {
+				all = append(all, list[i])
+			}
+		}
+	}
+	return all
+}

@@ -14,3 +14,9 @@ func TestGroups(t *testing.T) {
 		t.Errorf("of nothing: %v", got)
 	}
 }
+
+func TestInTurns(t *testing.T) {
+	if got, want := fmt.Sprint(InTurns([]int{1, 4}, nil, []int{2, 5, 6}, []int{3})), "[1 2 3 4 5 6]"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -29,12 +30,12 @@ func (f *follower) neighbors(ctx context.Context, p *wire.Played) ([]Variant, er
 	// After the adapted steps come the best guesses of where an edit has moved the bug, and then longer faults in case
 	// a timeout has grown.
 	adapted := adaptedToHarness(s, p)
-	likely := inTurns(bestNearby, bestLookalikes, otherPackets(s, p))
+	likely := ordered.InTurns(bestNearby, bestLookalikes, otherPackets(s, p))
 	longer := variantsOf(labelLongerFault, longestFaults(s, p))
 
 	// All other guesses share the remaining runs.
-	visits := inTurns(otherVisits(s), laterVisits(s))
-	unlikely := inTurns(restLookalikes, whileBusy, restNearby, visits, otherTimes(s, p), otherMachines(s, p))
+	visits := ordered.InTurns(otherVisits(s), laterVisits(s))
+	unlikely := ordered.InTurns(restLookalikes, whileBusy, restNearby, visits, otherTimes(s, p), otherMachines(s, p))
 
 	all := withoutDuplicates(s, slices.Concat(adapted, likely, longer, unlikely))
 	return append(all, Variant{Scenario: s, How: "with another seed"}), nil
@@ -112,7 +113,7 @@ func otherPackets(s *scenario.Scenario, p *wire.Played) []Variant {
 		edit.Renumbered(s, firstOfPair),
 	)
 	longer := variantsOf("with longer delays of packets", edit.WithLaterPackets(s, 2), edit.WithLaterPackets(s, 8))
-	return inTurns(others, longer)
+	return ordered.InTurns(others, longer)
 }
 
 // otherMachines returns variants that swap the victim of the last fault with each other server. The clients may no
@@ -212,7 +213,7 @@ func otherVisits(s *scenario.Scenario) []Variant {
 		}
 		lists = append(lists, moved)
 	}
-	return inTurns(lists...)
+	return ordered.InTurns(lists...)
 }
 
 // otherTimes returns the scenario with its times stretched and shrunk, as a changed timeout may require. The
@@ -290,18 +291,6 @@ func withAnyFile(s *scenario.Scenario) *scenario.Scenario {
 func variantsOf(how string, scenarios ...*scenario.Scenario) (all []Variant) {
 	for _, s := range scenarios {
 		all = append(all, Variant{Scenario: s, How: how})
-	}
-	return all
-}
-
-// inTurns returns the first variant of each list, then the second of each, and so on.
-func inTurns(lists ...[]Variant) (all []Variant) {
-	for i := 0; slices.ContainsFunc(lists, func(list []Variant) bool { return i < len(list) }); i++ {
-		for _, list := range lists {
-			if i < len(list) {
-				all = append(all, list[i])
-			}
-		}
 	}
 	return all
 }

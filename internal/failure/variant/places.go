@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/place"
 	"github.com/ijongo/ijongo/internal/failure/repro"
@@ -30,7 +31,7 @@ func (f *follower) otherPlaces(ctx context.Context) (nearby, whileBusy []Variant
 		triggers := repro.CueOf(f.scenario, o.step, o.outcome.Played).Around(placesPerStep)
 		nearbyByStep = append(nearbyByStep, movedTo(f.scenario, o.step, triggers))
 	}
-	return inTurns(nearbyByStep...), whileBusy, nil
+	return ordered.InTurns(nearbyByStep...), whileBusy, nil
 }
 
 // An observation is a run that follows the scenario until a step is due, omits the action of that step, and records
@@ -70,7 +71,7 @@ func (f *follower) observeMovableSteps(ctx context.Context) (all []observation, 
 func (f *follower) busyVariants(o observation) []Variant {
 	s := f.scenario
 	places := place.NewSurvey(s, o.step, o.outcome, f.Description, f.program)
-	return inTurns(delayedAt(s, o.step, places.Unlocks()), afterAndAt(s, o.step, places.LaterWork()))
+	return ordered.InTurns(delayedAt(s, o.step, places.Unlocks()), afterAndAt(s, o.step, places.LaterWork()))
 }
 
 // movedTo returns a variant for each trigger, in which step i acts at that trigger.
