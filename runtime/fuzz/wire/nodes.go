@@ -58,7 +58,7 @@ const (
 // nodesRow returns a record of nodes as a row of a timeline, and reports whether it is of such a kind.
 func (r Record) nodesRow() (string, bool) {
 	const indent = "       "
-	message := r.Machine + "->" + r.To + " " + r.Text
+	message := func() string { return r.Machine + "->" + r.To + " " + r.Text }
 	switch r.Kind {
 	case StepCue, StepAction, RecoveryPhase:
 		return fmt.Sprintf("%4d%s%s", r.Step, StepMark, r.Text), true
@@ -69,11 +69,11 @@ func (r Record) nodesRow() (string, bool) {
 	case NodeState:
 		return indent + "node " + r.Machine + ": " + r.Text, true
 	case MessageArrived:
-		return indent + message, true
+		return indent + message(), true
 	case MessageLost:
-		return indent + "lost " + message, true
+		return indent + "lost " + message(), true
 	case MessageDisturbed:
-		return indent + r.Name + " " + message, true
+		return indent + r.Name + " " + message(), true
 	case Violation:
 		return "violated: " + r.Text, r.Machine == ""
 	}
