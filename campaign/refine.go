@@ -97,8 +97,8 @@ func (r *refiner) limit(ctx context.Context, d time.Duration) (context.Context, 
 	return r.runner.target.pace.limit(ctx, d, r.runner)
 }
 
-// optional returns the context for repeating a shrunk failure, in the copy or in a plain build. For a scenario that work
-// stops with the shrinking, because an unfinished scenario may be long and ijongo test judges it anyway.
+// optional returns the context for repeating a shrunk failure, in the copy or in a plain build. If the failure is a
+// scenario, the repetition stops with the shrinking: an unfinished scenario may be long, and ijongo test judges it anyway.
 func (r *refiner) optional(ctx, limited context.Context) context.Context {
 	if r.kind.Scenarios {
 		return limited
