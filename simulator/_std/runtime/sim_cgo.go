@@ -82,7 +82,7 @@ func simOwnArenas() {
 // simSimulatesC reports whether a call of a C function is simulated. One is the runtime's
 // own, at the start of each program that could call C.
 func simSimulatesC(fn unsafe.Pointer) bool {
-	if !simMember() || fn == _cgo_notify_runtime_init_done {
+	if !simMember() || simHost.on || fn == _cgo_notify_runtime_init_done {
 		return false
 	}
 	c := &simC
