@@ -161,11 +161,14 @@ func callName(trap uintptr) string {
 	return strconv.Itoa(int(trap))
 }
 
+// sleep is replaced in a process that hosts nodes, whose driver decides how long a call waits.
+var sleep = time.Sleep
+
 // sleep lets others run for d. The files are locked, except meanwhile.
 func (f *files) sleep(d time.Duration) {
 	did := f.disk.takeUntold() // or it would count as that of another goroutine
 	f.Unlock()
-	time.Sleep(d)
+	sleep(d)
 	f.Lock()
 	if did != "" {
 		f.disk.untold = did

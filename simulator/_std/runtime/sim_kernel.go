@@ -2,11 +2,11 @@ package runtime
 
 import "unsafe"
 
-// simMember reports whether the system calls of the calling goroutine are simulated.
+// simMember reports whether the system calls of the calling goroutine go to package kernel.
 //
 //go:linkname simMember
 //go:nosplit
-func simMember() bool { return getg().sim != 0 && !simHost.on }
+func simMember() bool { return getg().sim != 0 && (!simHost.on || simNodeDisks) }
 
 // simPin makes an argument of a system call one that stays right when the
 // stack moves: one that points there becomes its distance from the top.

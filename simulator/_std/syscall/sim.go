@@ -100,8 +100,15 @@ func simStart(argv0 string, argv []string, attr *ProcAttr) (pid int, err error) 
 //go:linkname simOwnPID runtime.simOwnPID
 func simOwnPID() int
 
+//go:linkname simHasNodeDisks runtime.simHasNodeDisks
+func simHasNodeDisks() bool
+
 // simPID returns the number of the simulated process, which its kernel sets.
 func simPID() int {
+	if simHasNodeDisks() { // only a node with a disk has a kernel
+		pid, _ := rawSyscallNoError(SYS_GETPID, 0, 0, 0)
+		return int(pid)
+	}
 	if simKernel.call == nil {
 		simInitKernel()
 	}
