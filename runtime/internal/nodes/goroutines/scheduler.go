@@ -43,6 +43,7 @@ func (s *Scheduler) Run(seed uint64, play func()) {
 	*s = Scheduler{epoch: draw.StartOf(seed)}
 	host.beginRun(seed)
 	defer func() {
+		removeDisks()
 		for id := range s.nodes {
 			s.Kill(id)
 		}
@@ -118,6 +119,7 @@ func (s *Scheduler) NextTimer(id int) (time.Duration, bool) {
 // goroutines calls it, it does not return.
 func (s *Scheduler) Kill(id int) {
 	if group := s.nodes[id].group; group != nil {
+		s.CrashDisk(id, DiskLoss{})
 		s.nodes[id].group = nil
 		host.endNode(group)
 	}
