@@ -153,6 +153,9 @@
 // sees neither the accesses nor the locks of the simulation, and nothing of the harness of a
 // cluster (_std/runtime/sim_race.go).
 //
+// In a host of nodes it sees only the library, which it tells from ijongo and the harness by the files of the calls
+// on the stack. It forgets all accesses before each run (_std/runtime/sim_race_node.go).
+//
 // # Environment
 //
 //	IJONGO_SEED=N      a decimal number below 2^64

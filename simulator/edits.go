@@ -351,11 +351,46 @@ func runtime_pollUnblock(ctx uintptr)
 		why: "what the simulation reads and writes is no race"},
 	{file: "runtime/race_arm64.s", after: "TEXT\tracecalladdr<>(SB), NOSPLIT, $0-0\n\tload_g\n", add: "\tMOVBU\tg_simHidden(g), R10\n\tCBNZ\tR10, ret\n",
 		why: "the same"},
-	{file: "runtime/proc.go", in: "func newproc1(", after: "\t\tnewg.raceignore = 0\n", add: "\t\tsimHideNew(newg, callergp.simHidden != 0)\n",
+	{file: "runtime/proc.go", in: "func newproc1(", replace: "\t\tnewg.racectx = racegostart(callerpc)\n\t\tnewg.raceignore = 0\n", with: "\t\tsimRaceStart(newg, callergp, callerpc)\n",
 		why: "nor is what its goroutines do"},
 	{file: "runtime/time.go", in: "type timer struct {", before: "\tsimGroup *simGroup\n", add: "\tsimHidden uint8\n", why: "and its timers"},
 	{file: "runtime/time.go", in: "func (t *timer) modify(", after: "\tt.period = period\n", add: "\tt.simHidden = getg().simHidden\n", why: "the same"},
 	{file: "runtime/time.go", in: "func (t *timer) unlockAndRun(", after: "\tf := t.f\n", add: "\tgetg().simHidden = t.simHidden\n", why: "the same"},
+
+	// The race detector in a host of nodes.
+	{file: "runtime/race_amd64.s", before: "\tMOVQ\tAX, AX\t", add: "\tCMPQ\truntime·simRaceMute(SB), $0\n\tJEQ\t2(PC)\n\tJMP\tsimAccess<>(SB)\n",
+		why: "only the accesses of the library can race"},
+	{file: "runtime/race_arm64.s", after: "\tBGE\tret\ncall:\n", add: "\tMOVD\truntime·simRaceMute(SB), R10\n\tCBZ\tR10, 2(PC)\n\tJMP\tsimAccess<>(SB)\n",
+		why: "the same"},
+	{file: "runtime/race.go", after: "func isvalidaddr(addr unsafe.Pointer) bool {\n", add: "\tif simCallerIsOwn() {\n\t\treturn false\n\t}\n",
+		why: "ijongo's locks and channels order nothing"},
+	{file: "runtime/race_amd64.s", after: "\tMOVBLZX\t(R12), R13\n",
+		add: "\tCMPQ\truntime·simRaceMute(SB), $0\n\tJEQ\twatched\n\tCALL\tsimIsOwn<>(SB)\n\tTESTL\tR13, R13\n\tJNE\tracecallatomic_ignore\n\tMOVQ\t16(SP), R12\nwatched:\n",
+		why: "nor do its atomic variables"},
+	{file: "runtime/race_arm64.s", after: "\tMOVB\t(R3), R13\t// segv here if addr is bad\n",
+		add: "\tMOVD\truntime·simRaceMute(SB), R10\n\tCBZ\tR10, watched\n\tBL\tsimIsOwn<>(SB)\n\tCBNZ\tR13, racecallatomic_ignore\n\tMOVD\t40(RSP), R3\nwatched:\n",
+		why: "the same"},
+	{file: "runtime/race_amd64.s", before: "// func runtime·racefuncenter(pc uintptr)\n",
+		add: "TEXT\tsimAccess<>(SB), NOSPLIT, $32-0\n\tMOVQ\tAX, 0(SP)\n\tMOVQ\tRARG1, 8(SP)\n\tMOVQ\tRARG2, 16(SP)\n\tMOVQ\tRARG3, 24(SP)\n\tCALL\truntime·simRaceAccess(SB)\n\tRET\n\n" +
+			"TEXT\tsimIsOwn<>(SB), NOSPLIT, $16-0\n\tMOVQ\tAX, 8(SP)\n\tCALL\truntime·simCallerIsOwn(SB)\n\tMOVBLZX\t0(SP), R13\n\tMOVQ\t8(SP), AX\n\tRET\n\n",
+		why: "calls of Go need a frame"},
+	{file: "runtime/race_arm64.s", before: "// func runtime·racefuncenter(pc uintptr)\n",
+		add: "TEXT\tsimAccess<>(SB), NOSPLIT, $32-0\n\tMOVD\tR9, 8(RSP)\n\tMOVD\tR1, 16(RSP)\n\tMOVD\tR2, 24(RSP)\n\tMOVD\tR3, 32(RSP)\n\tBL\truntime·simRaceAccess(SB)\n\tRET\n\n" +
+			"TEXT\tsimIsOwn<>(SB), NOSPLIT, $16-0\n\tMOVD\tR9, 16(RSP)\n\tBL\truntime·simCallerIsOwn(SB)\n\tMOVBU\t8(RSP), R13\n\tMOVD\t16(RSP), R9\n\tRET\n\n",
+		why: "the same"},
+	{file: "runtime/race_amd64.s", before: "\t// void __tsan_func_enter(", add: raceSkipMuteAMD64, why: "calls on the mute context would push others out of the history"},
+	{file: "runtime/race_amd64.s", before: "\t// void __tsan_func_exit(", add: raceSkipMuteAMD64, why: "the same"},
+	{file: "runtime/race_arm64.s", before: "\t// void __tsan_func_enter(", add: raceSkipMuteARM64, why: "the same"},
+	{file: "runtime/race_arm64.s", before: "\t// void __tsan_func_exit(", add: raceSkipMuteARM64, why: "the same"},
+	{file: "runtime/race.go", after: "func racegoend() {\n", add: "\tif getg().racectx == simRaceMute {\n\t\treturn\n\t}\n", why: "goroutines share that context"},
+	{file: "runtime/time.go", in: "func (t *timer) unlockAndRun(", before: "\t\tif tsLocal.raceCtx == 0 {\n", add: "\t\tsimRaceFires(tsLocal)\n",
+		why: "a timer does not happen after all earlier ones"},
+	{file: "sync/pool.go", in: "func (p *Pool) Put(", replace: "runtime_randn(4) == 0", with: "simInHostedRun() || runtime_randn(4) == 0",
+		why: "pools order goroutines by the addresses of items, which differ between equal runs"},
+	{file: "runtime/race.go", in: "func RaceErrors(", replace: "return int(n)", with: "return int(n) - simRaceHost.taken",
+		why: "runs judge their reports, and package testing does not"},
+	{file: "runtime/race.go", after: "func racefini() {\n", add: "\tif simRaceMute != 0 && RaceErrors() == 0 {\n\t\treturn\n\t}\n",
+		why: "nor do they change the exit code"},
 
 	// Pools.
 	{file: "sync/pool.go", in: "func (p *Pool) Get(", replace: "\tx := l.private\n\tl.private = nil\n", with: "\tvar x any\n\tif !simMigrated() {\n\t\tx, l.private = l.private, nil\n\t}\n",
@@ -393,3 +428,9 @@ func runtime_pollUnblock(ctx uintptr)
 	{file: "runtime/signal_unix.go", in: "func sighandler(", before: "\texit(2)\n}", add: "\tsimCrashesInC(sig, mp)\n",
 		why: "also after a crash in C"},
 }
+
+// These return from a function of the race detector's assembly if the goroutine has the context simRaceMute.
+const (
+	raceSkipMuteAMD64 = "\tCMPQ\tRARG0, runtime·simRaceMute(SB)\n\tJNE\theard\n\tRET\nheard:\n"
+	raceSkipMuteARM64 = "\tMOVD\truntime·simRaceMute(SB), R10\n\tCMP\tR10, R0\n\tBNE\theard\n\tRET\nheard:\n"
+)

@@ -16,6 +16,7 @@ var simHost struct {
 	waiter guintptr // who waits for the end of the event
 	node   *simNode // that has the event
 	turns  int      // how many are left for the event
+	lives  uintptr  // how many nodes there have been
 }
 
 // A simNode is a group with a clock of its own, which stands still during an event. A host has no other groups.
@@ -25,6 +26,7 @@ type simNode struct {
 	timers timers
 	step   simStep // names the goroutines that events and timers start
 	panics func(value any)
+	life   uintptr // differs from that of any other node of the process
 }
 
 // simHostCalls gives its value to a variable that is zero without the overlay. The fields are described there,
@@ -71,13 +73,19 @@ func simBeginHostedRun(seed uint64) {
 	releasem(mp)
 }
 
+// simInHostedRun is for package sync.
+//
+//go:linkname simInHostedRun
+func simInHostedRun() bool { return simHost.inRun }
+
 func simEndHostedRun() {
 	simHost.inRun = false
 	Gosched() // lets the buried goroutines end
 }
 
 func simNewNode(name uint32, panics func(value any)) unsafe.Pointer {
-	n := &simNode{step: simStep{name: name}, panics: panics}
+	simHost.lives++
+	n := &simNode{step: simStep{name: name}, panics: panics, life: simHost.lives}
 	n.exit = func(string, int) {} // os.Exit ends the process
 	return unsafe.Pointer(n)
 }

@@ -16,3 +16,6 @@ func simHideNew(*g, bool) {}
 func simHideSystem()      {}
 func simShowSystem()      {}
 func simRecordRaces()     {}
+
+func simRaceStart(*g, *g, uintptr) {}
+func simRaceFires(*timers)         {}

@@ -6,3 +6,8 @@ import _ "unsafe"
 //
 //go:linkname simMigrated runtime.simMigrated
 func simMigrated() bool
+
+// simInHostedRun reports whether the process is making a run of nodes with goroutines.
+//
+//go:linkname simInHostedRun runtime.simInHostedRun
+func simInHostedRun() bool
