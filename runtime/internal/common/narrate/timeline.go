@@ -80,6 +80,7 @@ type Captioner interface{ LogsItsCaptions() }
 
 // Describe returns a value on one line, without changing the run.
 func Describe(value interface{}) (text string) {
+	defer ijon.Hide()() // a timeline must not change which races a run has
 	ijon.Run{}.KeepRandom(func() { text = describe(value) })
 	return text
 }

@@ -1,0 +1,26 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"fmt"
+
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+)
+
+// checkRaces fails the run if the race detector has found a race. Call it whenever goroutines of nodes have run.
+func (w *World) checkRaces() {
+	race, err := goroutines.NextRace()
+	if err != nil {
+		w.Refuse(fmt.Errorf("reading the reports of the race detector: %w", err))
+	}
+	if race == nil {
+		return
+	}
+	title := race.Key()
+	if w.running != nil { // or a check has woken the goroutine
+		title = course.Name(w.running.ID()) + ": " + title
+	}
+	w.fail(goroutines.RaceCheck, race.Key(), "%s\n%s", title, race.Brief())
+}
