@@ -10,6 +10,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 )
 
 // never is later than any run lasts. Adding a clock's time to it does not overflow.
@@ -32,7 +33,7 @@ func (p *Process) After(d, period time.Duration, f func()) uint64 {
 	if p.mayAct() {
 		m.w.Ledger.acts++
 		due := m.clock + min(max(d, 0), never)
-		m.timers.add(timer{id: p.lastTimer, due: due, period: min(period, never), f: f})
+		m.timers.add(timer{id: p.lastTimer, due: due, period: min(period, never), f: goroutines.Later(f)})
 	}
 	return p.lastTimer
 }

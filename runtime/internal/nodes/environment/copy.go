@@ -2,7 +2,10 @@
 
 package environment
 
-import "github.com/ijongo/ijongo/runtime/internal/common/deep"
+import (
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/deep"
+)
 
 // A sharedMessage is memory that several nodes can reach, because the user's Copy has not copied it.
 type sharedMessage struct {
@@ -19,6 +22,7 @@ func (w *World) copyMessage(message any) any {
 		}
 		return copied
 	}
+	defer ijon.Hide()() // the receiver reads what c.Copy writes
 	copied := w.spec.Copy(message)
 	if deep.Shares(message, copied) {
 		w.network.shared = append(w.network.shared, sharedMessage{message, copied, deep.Hash(message), deep.Hash(copied)})

@@ -8,6 +8,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 )
 
 // A Process is the life of a node from a start to a crash. Its methods are what the node can ask of the world.
@@ -131,9 +132,11 @@ func (p *Process) call(t *task) {
 func (p *Process) do(t *task) {
 	m := p.machine
 	spec := m.w.spec
+	goroutines.Acquire(p) // a task happens after c.Start has returned
 	switch t.kind {
 	case starting:
 		node := spec.Start(p)
+		goroutines.Release(p)
 		if !p.ended {
 			m.node = node
 		}

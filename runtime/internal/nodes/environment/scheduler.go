@@ -24,7 +24,7 @@ func (h *Harness) CanRun() error {
 	case !goroutines.Available():
 		return errors.New("nodes with Goroutines need the simulator's scheduler (assign c.Goroutines in a _test.go file, and run ijongo fuzz or ijongo test on Linux)")
 	case ijon.Run{}.Race():
-		return errors.New("nodes with Goroutines cannot run with the race detector (leave out -race)")
+		return goroutines.PrepareDetector()
 	}
 	return nil
 }
@@ -36,6 +36,7 @@ func (p *Process) schedule(t task) {
 		do = func() { p.do(&t) }
 	}
 	p.machine.w.Scheduler.Go(p.ID(), p.machine.clock, do)
+	p.machine.w.checkRaces()
 }
 
 // refuseStarted ends a run whose nodes have started a goroutine or a timer, although no scheduler runs them.
@@ -73,6 +74,7 @@ func ask[T any](w *World, name string, f func() T) (result T) {
 		return result
 	}
 	returned := w.Scheduler.Ask(func() { result = f() })
+	w.checkRaces()
 	if !returned {
 		w.Refuse(fmt.Errorf("the function for %q waits for a node that is blocked %s", name, blockedAdvice))
 	}

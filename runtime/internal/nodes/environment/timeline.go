@@ -145,6 +145,7 @@ func (w *World) traceMessage(kind wire.RecordKind, name string, from, to int, me
 	if !ijon.Tracing() {
 		return
 	}
+	defer ijon.Hide()()
 	shown := message // if the closure changed the parameter, every call would allocate
 	if w.spec.Describe != nil {
 		ijon.Run{}.KeepRandom(func() { shown = w.spec.Describe(message) })

@@ -49,7 +49,7 @@ func (s *Scheduler) Run(seed uint64, play func()) {
 		}
 		host.endRun()
 	}()
-	play()
+	watchRaces(play)
 }
 
 // Check is the name of the check that fails if the goroutines of a node stay busy.
@@ -73,6 +73,7 @@ func (s *Scheduler) Ask(f func()) bool { return s.call(asker, f, maxTurns) }
 func (s *Scheduler) Peek(f func()) bool { return s.call(peeker, f, 1) }
 
 func (s *Scheduler) call(id int, f func(), turns int) (returned bool) {
+	defer ijon.Hide()() // f may read fields without their lock
 	s.event(id, func() {
 		f()
 		returned = true

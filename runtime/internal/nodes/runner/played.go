@@ -31,7 +31,7 @@ func (r *Runner) Read(input []byte) ([]byte, *wire.Played, error) {
 	p.NodesTimeout = x.spec.Timeout
 	p.Checks = x.spec.AppendChecks(nil)
 	if x.spec.Goroutines {
-		p.Checks = append(p.Checks, goroutines.Check)
+		p.Checks = append(p.Checks, goroutines.Checks()...)
 	}
 	settings := r.world.NewHeader(&x.spec.Setup)
 	return r.world.Format.Header(x.course.Seed, settings...), p, nil
