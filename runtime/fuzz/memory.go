@@ -6,6 +6,7 @@ import (
 	"runtime/metrics"
 	"syscall"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/common/posix"
 )
@@ -16,16 +17,15 @@ import (
 // (RLIMIT_DATA), not address space that Go or the race detector reserves, and not
 // what was mapped before and never used. Only Linux can do this.
 func limitMemory(limit int64) error {
-	text, err := os.ReadFile("/proc/self/statm")
-	if limit <= 0 || err != nil {
+	resident, data, err := mapped()
+	if _, unreadable := err.(*os.PathError); limit <= 0 || unreadable {
 		return nil
 	}
-	var size, resident, shared, code, lib, data int64
-	if _, err := fmt.Sscan(string(text), &size, &resident, &shared, &code, &lib, &data); err != nil {
+	if err != nil {
 		return err
 	}
 	most := limit
-	if unused := (data - resident) * int64(os.Getpagesize()); unused > 0 {
+	if unused := data - resident; unused > 0 {
 		most += unused
 	}
 	err = posix.SetLimit(posix.Data, uint64(most))
@@ -33,6 +33,18 @@ func limitMemory(limit int64) error {
 		return &crash.Error{Lack: crash.Memory, Detail: "ulimit -d is lower than -memlimit", Err: err}
 	}
 	return err
+}
+
+// mapped returns how many bytes of the process are resident, and how many it may write to.
+func mapped() (resident, data int64, err error) {
+	text, err := os.ReadFile("/proc/self/statm")
+	if err != nil {
+		return 0, 0, err
+	}
+	var size, shared, code, lib int64
+	_, err = fmt.Sscan(string(text), &size, &resident, &shared, &code, &lib, &data)
+	page := int64(os.Getpagesize())
+	return resident * page, data * page, err
 }
 
 // A gauge reads how much memory is in use between runs, by the target and by
@@ -51,8 +63,14 @@ func newGauge(limit int64) gauge {
 }
 
 // held is how much the last collection found in use, with the stacks of all
-// goroutines.
+// goroutines. With the race detector it is the resident memory, because the detector
+// keeps some for each goroutine that has ever run.
 func (g gauge) held() (sum int64) {
+	if (ijon.Run{}).Race() {
+		if resident, _, err := mapped(); err == nil { // only Linux tells
+			return resident
+		}
+	}
 	metrics.Read(g.samples)
 	for _, s := range g.samples {
 		if s.Value.Kind() == metrics.KindUint64 {
