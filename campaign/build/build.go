@@ -188,7 +188,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 		NoCounters: slices.Equal(o.Instrument, []string{NoCounters}),
 		Target:     ijon.Files,
 		Aims:       o.Aims,
-		Hide:       p.Simulated && goenv.From(ctx).Race(),
+		Hide:       p.CanRace() && goenv.From(ctx).Race(),
 		Places:     o.Places,
 		Lenient:    o.Lenient,
 		Nodes:      p.Nodes,
@@ -238,7 +238,11 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 
 // compile builds the test binary of the copy in out.
 func (p *Package) compile(ctx context.Context, c rewrite.Compiler, ldflags, out, path, earlier string) error {
-	return p.localize(ctx, goBuild(ctx, c, out, p.ImportPath, path, earlier, "test", "-c", "-vet=off", ldflags))
+	harnessFiles, err := p.linkHarnessFiles(ctx)
+	if err != nil {
+		return err
+	}
+	return p.localize(ctx, goBuild(ctx, c, out, p.ImportPath, path, earlier, "test", "-c", "-vet=off", ldflags+harnessFiles))
 }
 
 // localize gives the positions in an error of the compiler the paths of the user's files.

@@ -169,7 +169,7 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 	fs.StringVar(&f.Near, "near", "", "try only edits of the cluster's scenario in `FILE`: each single edit, and then pairs; the package may be left out")
 	fs.StringVar(&info.Changed, "changed", "", "focus on the code that has changed since a git `REVISION`; also takes a patch, FILE.diff, or a dependency's older version, MODULE@VERSION")
 	aimFlag(fs, (*list)(&info.Aims))
-	fs.BoolVar(&info.Race, "race", false, "build the servers of a cluster with the race detector")
+	fs.BoolVar(&info.Race, "race", false, "build servers, or nodes with goroutines, with the race detector")
 	fs.Func("date", "start the clock of a simulated cluster at `DATE`, YYYY-MM-DD or RFC 3339 (default: the next full hour)", func(text string) error {
 		_, err := simulator.ParseDate(text)
 		info.Date = text

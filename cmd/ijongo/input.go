@@ -29,7 +29,7 @@ func newInputArg(command string, stderr io.Writer) (*inputArg, *flag.FlagSet) {
 func (a *inputArg) buildFlags() {
 	a.fs.Var((*list)(&a.Annotations), "annotations", "read annotations from `FILE.ijon` instead of the recorded files; may be repeated")
 	a.fs.StringVar(&a.Instrument, "instrument", "", "also instrument the packages that match `PATTERNS`, separated by commas")
-	a.fs.BoolVar(&a.Race, "race", false, "build the servers of a cluster with the race detector")
+	a.fs.BoolVar(&a.Race, "race", false, "build servers, or nodes with goroutines, with the race detector")
 	skipFlag(a.fs, (*list)(&a.Skip))
 	withFlag(a.fs, (*list)(&a.With))
 }

@@ -168,6 +168,9 @@ func (t *Target) Process(b *build.Binary) campaign.Target {
 	if t.Info.Race { // the detector would sleep for a second at each exit
 		env = env.With("GORACE=atexit_sleep_ms=0 " + env.Get("GORACE"))
 	}
+	if t.Info.Race && !t.Package.Simulated { // the runs of nodes decide which reports are failures
+		env = env.With("GORACE=" + env.Get("GORACE") + " halt_on_error=0")
+	}
 	if t.Package.Simulated {
 		env = env.With(t.hostVariable(b.Path, env))
 	}

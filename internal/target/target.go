@@ -128,9 +128,9 @@ func (t *Target) setEnv(ctx context.Context) error {
 	}
 	env := goenv.From(ctx).WithTags(t.Info.Tags)
 	switch {
-	case !t.Package.Simulated && t.Info.Race:
-		return fmt.Errorf("-race is for clusters, and %s has none (for other fuzz functions write GOFLAGS=-race)", t.Package.ImportPath)
-	case !t.Package.Simulated:
+	case !t.Package.CanRace() && t.Info.Race:
+		return fmt.Errorf("-race is for clusters and nodes with Goroutines, and %s has none (for other fuzz functions write GOFLAGS=-race)", t.Package.ImportPath)
+	case !t.Package.CanRace():
 	case t.Info.Race || env.Race():
 		env, t.Info.Race = env.WithRace(), true // so that failures record it
 	}

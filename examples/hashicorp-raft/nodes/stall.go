@@ -4,6 +4,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/go-hclog"
+
+	_ "github.com/ijongo/ijongo/runtime/nodes" // makes the file a part of the harness, which needs no locks with -race
 )
 
 // stalls has the devices whose next write is slow. Unlike a pause, that holds up only one goroutine of the node.

@@ -15,6 +15,7 @@ var badNews = map[string]string{
 	wire.ForbiddenCheck:                    "a machine prints a forbidden line",
 	"no machine recovers from a panic":     "a machine panics, and recovers",
 	"no machine has a data race":           "a machine has a data race",
+	"no node has a data race":              "a node has a data race",
 	"no server is deadlocked":              "a server is deadlocked",
 	"every request ends":                   "a request never ends",
 	"every machine gets ready":             "a machine does not get ready",
