@@ -61,6 +61,7 @@ func (p *Process) Send(to int, message any) {
 		p.Refuse("Send of a nil message (send a value)")
 	case p.survives(course.Send, message):
 		w.send(from, to, message)
+		w.orderDelivery(from, to)
 	}
 }
 

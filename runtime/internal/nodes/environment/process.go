@@ -141,6 +141,7 @@ func (p *Process) do(t *task) {
 			m.node = node
 		}
 	case receiving:
+		goroutines.Acquire(m) // see orderDelivery
 		spec.Receive(m.node, t.from, t.message)
 	case serving:
 		spec.Do[t.request.op](m.node, t.request)

@@ -24,3 +24,11 @@ func (w *World) checkRaces() {
 	}
 	w.fail(goroutines.RaceCheck, race.Key(), "%s\n%s", title, race.Brief())
 }
+
+// orderDelivery makes later calls of Receive happen after a send, if the message stays in the process or may share
+// memory with the original. Other messages order nothing, as between real processes.
+func (w *World) orderDelivery(from, to int) {
+	if from == to || len(w.network.shared) > 0 {
+		goroutines.Release(&w.machines[to])
+	}
+}
