@@ -4,7 +4,9 @@ import (
 	"reflect"
 	"testing"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 )
 
@@ -64,4 +66,18 @@ func (s *server) readNodes(request *wire.Request) (answered bool, err error) {
 	}
 	s.played = played
 	return false, nil
+}
+
+// rehearse plays an input of nodes once more than was asked, if the build has the race detector. The goroutine that
+// fills a cache, or is the first at a sync.Once, happens before all later users. So a race may be hidden in the first
+// run of a process, and not in the second. The run that counts repeats any failure or mistake.
+func (s *server) rehearse(input []byte) {
+	r := s.run
+	if r.nodes == nil || r.request.Redraw > 0 || !(ijon.Run{}).Race() {
+		return
+	}
+	narrate.Stop()
+	r.begin(input)
+	r.invoke(nil) // nodes have no use for a T
+	r.settle(false, false, "")
 }

@@ -49,6 +49,7 @@ func (s *server) next() ([]byte, bool) {
 		return s.next()
 	}
 	s.timeline, s.run.request.Request = nil, request
+	s.rehearse(request.Input)
 	ijon.Run{}.NotePairs(!request.Touch || !s.declared)
 	if request.Trace {
 		s.timeline = narrate.Start()
