@@ -76,6 +76,7 @@ func End() {
 	}
 	current.cleanups = current.cleanups[:0]
 	atomic.StoreUint32(&current.on, 0)
+	SetInNode(false) // a node may have panicked
 }
 
 // AtEnd makes [End] call f once. The function must not draw.
@@ -102,6 +103,9 @@ func SetNode(node uint32) {
 		atomic.StoreUint32(&current.node, node)
 	}
 }
+
+// Node returns the node that [SetNode] has selected.
+func Node() uint32 { return atomic.LoadUint32(&current.node) }
 
 // BeginAside starts work that only some runs of an input do, such as logging. Until [EndAside], no stream
 // advances and no time passes, so the rest of the run is the same without that work.

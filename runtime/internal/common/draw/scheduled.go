@@ -5,21 +5,15 @@ import (
 	"unsafe"
 )
 
-// scheduled is 1 while package goroutines runs a node.
-var scheduled uint32
+// scheduled is set while package goroutines runs a node.
+var scheduled flag
 
 // SetScheduled says whether the simulator's scheduler runs the code under test. Goroutines, select and package time
 // are then deterministic by themselves.
-func SetScheduled(on bool) {
-	var n uint32
-	if on {
-		n = 1
-	}
-	atomic.StoreUint32(&scheduled, n)
-}
+func SetScheduled(on bool) { scheduled.set(on) }
 
 // Scheduled reports what [SetScheduled] has said.
-func Scheduled() bool { return atomic.LoadUint32(&scheduled) == 1 }
+func Scheduled() bool { return scheduled.isSet() }
 
 // KeepsTime reports whether the code under test is to read the clock of this package.
 func KeepsTime() bool { return On() && !Scheduled() }
