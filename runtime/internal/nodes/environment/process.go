@@ -97,12 +97,14 @@ func (m *machine) run(t task) {
 	ijon.Node(m.id)
 	w.Tally.noteTask(m, t.kind, t.from)
 	w.running = m.process
+	draw.SetInNode(true)
 	if w.Scheduler == nil {
 		m.process.call(&t)
 		w.refuseStarted()
 	} else {
 		m.process.schedule(t)
 	}
+	draw.SetInNode(false)
 	w.running = nil
 	if m.crashIsDue {
 		m.crashAsPlanned()
