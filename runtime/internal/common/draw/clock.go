@@ -12,6 +12,15 @@ import (
 // from this clock and given to the standard library has not passed already.
 var firstYear = time.Date(2100, time.January, 1, 0, 0, 0, 0, time.UTC)
 
+// earlyYear replaces firstYear after [SetEarlyDates]. Its seconds fit an int32, it follows the epochs of common
+// generators of IDs, and it has passed, so the real clock never reaches it.
+var earlyYear = time.Date(2025, time.January, 1, 0, 0, 0, 0, time.UTC)
+
+var earlyDates flag
+
+// SetEarlyDates says whether runs begin in the year 2025, and not in 2100. Call it before [Seed] and [StartOf].
+func SetEarlyDates(on bool) { earlyDates.set(on) }
+
 // clock is the time of the run. The nodes share it, apart from nodeClock.
 var clock runClock
 
@@ -27,7 +36,11 @@ type runClock struct {
 // StartOf returns the time at which the run with a seed begins.
 func StartOf(seed uint64) time.Time {
 	const year = 365 * 24 * time.Hour
-	return firstYear.Add(time.Duration(hashing.Mix(seed) % uint64(year)))
+	first := firstYear
+	if earlyDates.isSet() {
+		first = earlyYear
+	}
+	return first.Add(time.Duration(hashing.Mix(seed) % uint64(year)))
 }
 
 func (c *runClock) reset(seed uint64) {
@@ -70,11 +83,17 @@ func (s *Stream) Now() time.Time {
 }
 
 // IsOwn reports whether t has been computed from the clock of a run.
-func IsOwn(t time.Time) bool { return !hasMonotonicReading(t) && t.After(earliestOwn) }
+func IsOwn(t time.Time) bool {
+	if earlyDates.isSet() {
+		return t.After(earliestEarly) && !isReal(t)
+	}
+	return t.After(earliestOwn) && !hasMonotonicReading(t)
+}
 
 var (
-	earliestOwn  = firstYear.AddDate(-20, 0, 0)
-	processStart = time.Now()
+	earliestOwn   = firstYear.AddDate(-20, 0, 0)
+	earliestEarly = earlyYear.AddDate(-20, 0, 0)
+	processStart  = time.Now()
 )
 
 func hasMonotonicReading(t time.Time) bool { return t != t.Round(0) }
@@ -83,7 +102,7 @@ func hasMonotonicReading(t time.Time) bool { return t != t.Round(0) }
 // lies within the life of the process.
 func isReal(t time.Time) bool {
 	const slack = time.Second // file systems have a coarse clock
-	return hasMonotonicReading(t) || !IsOwn(t) && t.Sub(processStart) > -slack && time.Until(t) < slack
+	return hasMonotonicReading(t) || t.Before(earliestOwn) && t.Sub(processStart) > -slack && time.Until(t) < slack
 }
 
 // FromReal returns the time of the run that corresponds to a real time, and any other time as it is. It reports

@@ -106,3 +106,27 @@ func TestCausesAreListedOnce(t *testing.T) {
 		t.Errorf("Causes() = %q", got)
 	}
 }
+
+func TestEarlyDates(t *testing.T) {
+	SetEarlyDates(true)
+	defer SetEarlyDates(false)
+	s := NewStream(1)
+	Begin(1)
+	defer End()
+	now := s.Now()
+	if now.Year() != 2025 || !IsOwn(now) || !IsOwn(now.AddDate(100, 0, 0)) {
+		t.Errorf("the run begins at %v, which is its own time: %v", now, IsOwn(now))
+	}
+	if own, deterministic := FromReal(now); own != now || !deterministic {
+		t.Errorf("%v is converted to %v", now, own)
+	}
+	// The time of a file has no monotonic reading.
+	for _, real := range []time.Time{time.Now(), time.Now().Round(0)} {
+		if own, _ := FromReal(real); IsOwn(real) || own.Sub(now).Abs() > time.Hour {
+			t.Errorf("the real time %v is converted to %v, at %v", real, own, now)
+		}
+	}
+	if left := time.Until(ToReal(now.Add(48 * time.Hour))); left < 47*time.Hour || left > 48*time.Hour {
+		t.Errorf("a deadline in 48 hours is %v ahead", left)
+	}
+}
