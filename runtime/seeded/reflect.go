@@ -55,10 +55,11 @@ func (r reflected) entries() (list []ranked[reflectedEntry]) {
 	return list
 }
 
-func (r reflected) MapKeys() (keys []reflect.Value) {
+func (r reflected) MapKeys() []reflect.Value {
 	if !r.isReplaced() {
 		return r.v.MapKeys()
 	}
+	keys := make([]reflect.Value, 0, r.v.Len()) // never nil, as in package reflect
 	for _, e := range r.entries() {
 		keys = append(keys, e.item.key)
 	}
