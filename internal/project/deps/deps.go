@@ -2,22 +2,13 @@ package deps
 
 import (
 	"context"
-	"regexp"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/golist"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
-
-// utility matches the import paths of libraries whose states are not those of a server's protocol:
-// formats, transports, telemetry, errors, geometry, command lines, and the clients of clouds.
-// Each has states in plenty.
-var utility = regexp.MustCompile(`(?i)^(golang\.org/x|google\.golang\.org|cloud\.google\.com|go\.opentelemetry\.io|modernc\.org)/|` +
-	`json|yaml|toml|xml|protobuf|msgpack|codec|encoding|compress|crypto|pars(e|er|ing)\b|template|regexp|openapi|` +
-	`grpc|http2|httprouter|gorilla/mux|go-chi|websocket|logr|zerolog|logging|hclog|metrics|telemetry|tracing|client_golang|sdk|azure|` +
-	`sentry|redact|` +
-	`\b(hcl|cbor|csv|msgp|zstd|lz4|snappy|brotli|jwt|dns|zap|p?flags?|cli|cobra|viper|kingpin|term|aws|errors|geo)\b`)
 
 // A System is the code of some servers, without utilities.
 type System struct {
@@ -89,7 +80,7 @@ func systemOf(all []listed) System {
 	return s
 }
 
-func (p listed) matters() bool { return len(p.CgoFiles) == 0 && !utility.MatchString(p.ImportPath) }
+func (p listed) matters() bool { return len(p.CgoFiles) == 0 && !gocode.IsUtility(p.ImportPath) }
 
 // wrapped returns the imports that matter of a main package that has none from its own module.
 func (p listed) wrapped(all []listed) (libraries []listed) {
