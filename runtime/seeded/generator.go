@@ -5,17 +5,25 @@ package seeded
 import (
 	mathrand "math/rand"
 	"math/rand/v2"
+	"reflect"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 )
 
 // Generators returns a value whose methods replace rand.New and rand.NewSource. If lasting is set, the generator that
 // the place makes is kept for all later runs, as under a sync.Once.
-func (p *Place) Generators(lasting bool) generators { return generators{p, lasting} }
+func (p *Place) Generators(lasting bool) generators { return generators{place: p, lasting: lasting} }
 
 type generators struct {
 	place   *Place
 	lasting bool
+	fixed   bool
+}
+
+// Fixed says that the seed is a constant, so that every process would get the same numbers.
+func (g generators) Fixed() generators {
+	g.fixed = true
+	return g
 }
 
 // noRun is the result of [draw.Run] between runs.
@@ -25,7 +33,8 @@ const noRun = 0
 //
 // In the run that has seeded it, it returns the numbers of the real source: the seed follows from the input, and a
 // protocol may rely on equal numbers from equal seeds. In any other run the state of the real source would depend on
-// earlier runs, so it is replaced by the random stream of the place.
+// earlier runs, so it is replaced by the random stream of the place. If its seed is fixed, it is replaced by a copy
+// for each node, as each node's process would have one.
 type source struct {
 	real  rand.Source
 	place *Place
@@ -33,10 +42,14 @@ type source struct {
 	// seededIn is the number of the run that has last seeded the source, or noRun. A lasting source begins with noRun,
 	// so that the run which makes it gets the same numbers as a later run would. Seed sets the field on any source.
 	seededIn uint64
+
+	fixed    bool
+	copies   map[uint32]rand.Source // of a fixed source, by node
+	copiedIn uint64                 // the run to which they belong
 }
 
 func (g generators) source(real rand.Source) source {
-	s := source{real: real, place: g.place}
+	s := source{real: real, place: g.place, fixed: g.fixed}
 	if !g.lasting {
 		s.seededIn = draw.Run()
 	}
@@ -60,8 +73,26 @@ func (s *source) Uint64() uint64 {
 		// An earlier run has seeded the source. In a new process this run would seed it, and get other numbers.
 		// Report that nondeterminism.
 		s.place.cause.Ran()
+	} else if s.fixed {
+		return s.copyOfNode().Uint64()
 	}
 	return s.place.stream.Next()
+}
+
+// copyOfNode returns the current node's copy of the real source. No run advances the original.
+func (s *source) copyOfNode() rand.Source {
+	if s.copiedIn != draw.Run() {
+		s.copiedIn = draw.Run()
+		s.copies = map[uint32]rand.Source{}
+	}
+	node := draw.Node()
+	if s.copies[node] == nil {
+		original := reflect.ValueOf(s.real).Elem()
+		clone := reflect.New(original.Type())
+		clone.Elem().Set(original)
+		s.copies[node] = clone.Interface().(rand.Source)
+	}
+	return s.copies[node]
 }
 
 // New2 replaces the function New of math/rand/v2, for a source that nothing else can reach.
@@ -95,6 +126,7 @@ func (generators) New(src mathrand.Source) *mathrand.Rand {
 
 func (s *source1) Seed(seed int64) {
 	s.seededIn = draw.Run()
+	s.fixed = false
 	s.real.(mathrand.Source).Seed(seed)
 }
 

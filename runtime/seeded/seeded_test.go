@@ -4,6 +4,8 @@ package seeded
 
 import (
 	"fmt"
+	"math/rand"
+	"reflect"
 	"slices"
 	"testing"
 
@@ -92,5 +94,48 @@ func BenchmarkRange(b *testing.B) {
 				sink += sum(m)
 			}
 		})
+	}
+}
+
+func TestKeysOfEmptyMapAreNotNil(t *testing.T) {
+	empty := reflect.ValueOf(map[int]int{})
+	if inRun(1, place.Reflected(empty).MapKeys) == nil {
+		t.Error("the keys are nil, unlike those of package reflect")
+	}
+}
+
+func TestFixedSeedBeginsAgainForEachRunAndNode(t *testing.T) {
+	g := place.Generators(false).Fixed()
+	r := g.New(g.NewSource(1))
+	plain := rand.New(rand.NewSource(1))
+	r.Int() // before the first run, as in an init function
+	plain.Int()
+	want := fmt.Sprint(plain.Perm(9))
+	for seed := range uint64(2) {
+		got := inRun(seed, func() [2]string {
+			first := fmt.Sprint(r.Perm(9))
+			draw.SetNode(1)
+			return [2]string{first, fmt.Sprint(r.Perm(9))}
+		})
+		if got != [2]string{want, want} {
+			t.Errorf("seed %d: two nodes got %q, want %s", seed, got, want)
+		}
+	}
+	r.Seed(2) // which may come from the clock
+	if inRun(1, r.Int) == inRun(2, r.Int) {
+		t.Error("a generator that is seeded again does not draw from the input")
+	}
+}
+
+func TestStoredFunctionCrossesOnlyInNodeWithoutDisk(t *testing.T) {
+	c := &Crossing{Cause: draw.Cause{Pos: "stored"}}
+	sprint := Before(c.Writes, fmt.Sprint)
+	defer draw.SetInNode(false)
+	for _, step := range []struct{ inNode, ownDisk, named bool }{{false, false, false}, {true, true, false}, {true, false, true}} {
+		draw.SetInNode(step.inNode)
+		draw.SetOwnDisk(step.ownDisk)
+		if got := sprint(1, 2); got != "1 2" || slices.Contains(draw.Causes(), "stored") != step.named {
+			t.Errorf("%+v: the result is %q, and the causes are %q", step, got, draw.Causes())
+		}
 	}
 }
