@@ -21,6 +21,9 @@ type Cause struct {
 	// In a package that is made deterministic:
 	Remedy  string `json:",omitempty"`
 	Certain bool   `json:",omitempty"` // it is named if it runs, even if no runs are seen to differ
+
+	// Crossing says that a node uses something of the whole process here, such as a package variable or a real file.
+	Crossing bool `json:",omitempty"`
 }
 
 // CauseKind says what helps against a cause.

@@ -27,14 +27,17 @@ type determinism struct {
 	on        map[string]bool              // by import path; the entry of a package also applies to its tests
 	imported  map[string]*packages.Package // all packages of the program that could be edited
 	realClock bool                         // the harness uses testing/synctest, which has a clock of its own
+
+	ofNodes  bool // the harness uses package nodes
+	boundary bool // and go.mod has the default wire.Boundary
 }
 
 // selectDeterministic decides which packages are made deterministic. It returns the chosen packages that are not in
 // sel, and so still have to be loaded.
 //
 // A harness of events is a fuzz function whose input is a list of events, as with the packages nodes and sim. For such
-// a harness, the default is the instrumented packages, the local modules and the libraries under test. For any other
-// harness, only a sidecar turns determinism on.
+// a harness, the default is the instrumented packages, the local modules and the libraries under test. Nodes also
+// get every dependency that uses the clock or the like. For any other harness, only a sidecar turns determinism on.
 func (prog *program) selectDeterministic(sel *selection) (more []string) {
 	d := &prog.determinism
 	d.on = map[string]bool{}
@@ -44,6 +47,7 @@ func (prog *program) selectDeterministic(sel *selection) (more []string) {
 			continue
 		}
 		prog.hasEvents = prog.hasEvents || prog.playsEvents(p)
+		d.ofNodes = d.ofNodes || p.Imports[module.Runtime+"/nodes"] != nil && !prog.cfg.Sites
 		if !d.realClock && p.Imports["testing/synctest"] != nil {
 			d.realClock = slices.ContainsFunc(p.GoFiles, harnessUsesSynctest)
 		}
@@ -58,6 +62,10 @@ func (prog *program) selectDeterministic(sel *selection) (more []string) {
 			isGoLibrary := libraries[p.Module.Path] && hasOnlyGo
 			d.on[path] = sel.has(path) || isLocal(p.Module) || isGoLibrary
 		}
+	}
+	d.boundary = d.ofNodes && wire.HasWith(prog.Main.Runtime, wire.Boundary)
+	if d.boundary {
+		d.addDistant(sel.matched)
 	}
 	prog.applyDeterministicLines()
 	for path, on := range d.on {
@@ -142,6 +150,12 @@ func mentions(name string, texts ...string) bool {
 	return true
 }
 
+// mentionsAny reports whether a file contains one of the texts.
+func mentionsAny(name string, texts []string) bool {
+	src, _ := os.ReadFile(name) // compiling it reports the error
+	return slices.ContainsFunc(texts, func(text string) bool { return bytes.Contains(src, []byte(text)) })
+}
+
 // isLocal reports whether a module is in a directory of the user's, and not in the module cache.
 func isLocal(m *packages.Module) bool {
 	isReplacedByDirectory := m.Replace != nil && m.Replace.Version == ""
@@ -193,15 +207,29 @@ func (d *determinism) isRandom(path string) bool {
 // planDeterminism edits the chosen packages. In a harness's other instrumented packages, it only marks the code by
 // which two runs of one input may differ. It has to come after all other edits.
 func (prog *program) planDeterminism() {
-	for _, p := range slices.Concat(prog.pkgs, prog.sited, prog.seeded, prog.tests) {
+	all := slices.Concat(prog.pkgs, prog.sited, prog.seeded, prog.tests)
+	editors := map[*pkg]*determine.Package{}
+	code := determine.NewCode(prog.determinism.isUtility)
+	for _, p := range all {
 		d := &determine.Package{
 			Types: p.Types, Info: p.TypesInfo, Prefix: p.Prefix, Stem: "place",
 			At:        func(pos token.Pos) string { return prog.At(prog.Fset.PositionFor(pos, false)) },
 			RealClock: prog.determinism.realClock, IsRandom: prog.determinism.isRandom,
+			FixedSeeds: prog.determinism.boundary,
 		}
 		if p.ForTest != "" {
 			d.Stem = "testplace"
 		}
+		editors[p] = d
+		for _, f := range p.files {
+			if prog.determinism.ofNodes && f.cgo == nil {
+				code.Add(d, f.ast)
+			}
+		}
+	}
+	code.FindGoroutines()
+	for _, p := range all {
+		d := editors[p]
 		if prog.determinism.on[cmp.Or(p.ForTest, p.PkgPath)] {
 			prog.makeDeterministic(p, d)
 		} else if prog.cfg.Hook && slices.Contains(prog.pkgs, p) {
@@ -224,8 +252,13 @@ func (prog *program) makeDeterministic(p *pkg, d *determine.Package) {
 			f.raiseLanguage()
 		}
 	}
+	isUtility := prog.determinism.isUtility(p.PkgPath)
 	for _, c := range d.Causes {
-		prog.causes = append(prog.causes, Cause{Pos: c.Pos, Func: c.Func, What: c.What, Kind: CauseKind(c.Kind), Remedy: c.Remedy, Certain: !c.Doubtful})
+		isMinor := isUtility && !c.Crossing // such as the process ID in the lines of a logger
+		prog.causes = append(prog.causes, Cause{
+			Pos: c.Pos, Func: c.Func, What: c.What, Kind: CauseKind(c.Kind), Remedy: c.Remedy,
+			Certain: !c.Doubtful && !isMinor, Crossing: c.Crossing,
+		})
 	}
 }
 

@@ -62,7 +62,7 @@ func (m *Manifest) guessedStates(written []state) *StandIns {
 
 // library returns the packages that a harness of nodes may be testing, including dependencies that are not instrumented yet.
 func (prog *program) library() (list []*packages.Package) {
-	for _, p := range slices.Concat(prog.servers(), prog.seeded) {
+	for _, p := range slices.Concat(prog.servers(), prog.testedDependencies()) {
 		list = append(list, p.Package.Package)
 	}
 	return list

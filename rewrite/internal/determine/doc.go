@@ -9,6 +9,11 @@
 //	for k, v := range m {       for ijongo_l, k, v := ijongo_prange(m).Start(ijongo_p2); ijongo_l.Next(&k, &v); {
 //	go n.run()                  ijongo_p3.Ran(); go n.run()
 //
+// For a harness of nodes it also marks the crossings, by which a node uses something of the whole process; see [Code]:
+//
+//	lastID++                    ijongo_p4.Crosses(); lastID++
+//	os.Remove(name)             ijongo_p6(os.Remove)(name)
+//
 // A loop stays a for statement with the same body, so labels, defer and stack traces are unchanged. Its variables
 // are shared between iterations, or not, as the file's version of Go says.
 //

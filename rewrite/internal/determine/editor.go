@@ -46,6 +46,9 @@ func (e *editor) visit(n ast.Node, parents []ast.Node) (descend bool) {
 	if x, ok := n.(ast.Expr); ok && e.Info.Types[x].Value != nil {
 		return false // a constant, such as len of an array, must not gain a call
 	}
+	if e.code != nil {
+		e.markCrossings(n)
+	}
 	switch n := n.(type) {
 	case *ast.RangeStmt:
 		e.rangeStmt(n)

@@ -19,7 +19,11 @@ type Hazard struct {
 	// Doubtful hazards are mostly harmless. They are named only if runs are seen to differ.
 	Doubtful bool
 
+	// Crossing hazards apply only if a node runs the code; see crossings.go. They have no Kind.
+	Crossing bool
+
 	// method is the method of seeded.Concurrent that is called when the code runs; "" means Ran.
+	// For a crossing it is a method of seeded.Crossing.
 	// Starts and Selects are for hazards that do not apply to nodes with goroutines.
 	method string
 }
@@ -88,6 +92,9 @@ func byFunction(lists map[Hazard]string) map[string]Hazard {
 
 // unreplaced marks the use of another package's function, if that is not deterministic.
 func (e *editor) unreplaced(x ast.Expr, obj types.Object) {
+	if h, ok := crossings[fullName(obj)]; ok && e.code != nil {
+		e.wrapCrossing(x, h)
+	}
 	h := e.hazardOf(x, obj)
 	if e.isHarmless(h) {
 		return

@@ -1,9 +1,7 @@
 package determine
 
 import (
-	"fmt"
 	"go/ast"
-	"go/token"
 	"go/types"
 	"slices"
 	"strings"
@@ -36,7 +34,7 @@ func (e *editor) editImportedName(x ast.Expr, obj types.Object) {
 }
 
 // anyValue names an arbitrary value in each package whose uses are replaced, for a declaration "var _ = time.Now".
-var anyValue = map[string]string{"rand": "Int", "time": "Now", "maps": "Clone[map[struct{}]struct{}]"}
+var anyValue = map[string]string{"rand": "Int", "time": "Now", "expvar": "Get", "maps": "Clone[map[struct{}]struct{}]"}
 
 func fullName(obj types.Object) string {
 	if fn, ok := obj.(*types.Func); ok {
@@ -85,13 +83,17 @@ func (e *editor) replacement(x ast.Expr, obj types.Object) string {
 			return place(earlyNumber) + ".Crypto().Reader()"
 		}
 	case "math/rand.New", "math/rand.NewSource":
-		return e.generators(place(oldGenerator)) + name
+		return e.generators(x, place(oldGenerator)) + name
 	case "math/rand/v2.New":
 		if e.makesPrivateGenerator(e.callOf(x)) {
-			return e.generators(place(oldGenerator)) + "New2"
+			return e.generators(x, place(oldGenerator)) + "New2"
 		}
 	case "math/rand/v2.N":
 		return e.declareNext("func NAME[T ijongo_seeded.Integer](n T) T { return ijongo_seeded.N(" + place(earlyNumber) + ", n) }")
+	case "expvar.NewInt", "expvar.NewFloat", "expvar.NewMap", "expvar.NewString", "expvar.Publish":
+		if e.code != nil {
+			return e.publisher(x, name)
+		}
 	default: // a function such as rand.Intn becomes the method of the same name
 		method, isRand := globalGenerators[obj.Pkg().Path()]
 		if isRand && IsMethodOfRand(obj.Pkg(), name) {
@@ -115,12 +117,12 @@ func IsMethodOfRand(p *types.Package, name string) bool {
 }
 
 // calls reports whether n is a call of one of the functions, which are given by their full names.
-func (e *editor) calls(n ast.Node, functions ...string) bool {
+func (p *Package) calls(n ast.Node, functions ...string) bool {
 	call, ok := n.(*ast.CallExpr)
 	if !ok || call == nil { // n may be a nil result of callOf
 		return false
 	}
-	fn := typeutil.StaticCallee(e.Info, call)
+	fn := typeutil.StaticCallee(p.Info, call)
 	return fn != nil && slices.Contains(functions, fn.FullName())
 }
 
@@ -139,40 +141,7 @@ func (e *editor) isSeed() bool {
 
 // makesPrivateGenerator reports whether a node is like rand.New(rand.NewPCG(a, b)), whose source nothing can seed again.
 func (e *editor) makesPrivateGenerator(n ast.Node) bool {
-	return e.calls(n, "math/rand/v2.New") && e.calls(n.(*ast.CallExpr).Args[0], "math/rand/v2.NewPCG", "math/rand/v2.NewChaCha8")
+	return e.calls(n, "math/rand/v2.New") && e.calls(n.(*ast.CallExpr).Args[0], privateSources...)
 }
 
-// generators returns the text that replaces "rand." in a call that makes a generator, such as rand.New.
-func (e *editor) generators(place string) string {
-	outlivesRun := slices.ContainsFunc(e.parents, e.keepsForLaterRuns)
-	return fmt.Sprintf("%s.Generators(%s).", place, boolExpr(outlivesRun))
-}
-
-// keepsForLaterRuns reports whether a value that is made inside n is reused by later runs. It recognizes the literal
-// of a sync.Pool, a global sync.Once or its like, and "if global == nil { … }".
-func (e *editor) keepsForLaterRuns(n ast.Node) bool {
-	switch n := n.(type) {
-	case *ast.CompositeLit:
-		return types.TypeString(e.Info.TypeOf(n), nil) == "sync.Pool"
-	case *ast.IfStmt:
-		test, ok := n.Cond.(*ast.BinaryExpr)
-		return ok && e.Info.Types[test.Y].IsNil() && test.Op == token.EQL && e.isGlobal(test.X)
-	case *ast.CallExpr:
-		if e.calls(n, "(*sync.Once).Do") {
-			return e.isGlobal(n.Fun)
-		}
-		return e.function == "init" && e.calls(n, "sync.OnceFunc", "sync.OnceValue", "sync.OnceValues")
-	}
-	return false
-}
-
-// isGlobal reports whether x is a variable of the package, or is selected from one.
-func (e *editor) isGlobal(x ast.Expr) bool {
-	switch x := x.(type) {
-	case *ast.SelectorExpr:
-		return e.isGlobal(x.X)
-	case *ast.Ident:
-		return e.Info.ObjectOf(x).Parent() == e.Types.Scope()
-	}
-	return false
-}
+var privateSources = []string{"math/rand/v2.NewPCG", "math/rand/v2.NewChaCha8"}

@@ -31,8 +31,12 @@ type Package struct {
 	RealClock bool                   // the clock and timers are left alone
 	IsRandom  func(path string) bool // reports whether an imported package draws random numbers and is not edited
 
+	// FixedSeeds lets a generator with a constant seed keep its numbers even if it outlives a run. It needs [Code.Add].
+	FixedSeeds bool
+
 	Causes []Cause // what Edit has found
 
+	code         *Code    // nil unless the harness has nodes
 	declarations []string // the source of the added file, in which ijongo_ stands for Prefix
 	imports      map[string]bool
 	places       map[string]int // how many there are of each kind in each function
@@ -74,7 +78,7 @@ func (p *Package) declare(suffix, text string) string {
 	if p.imports == nil {
 		p.imports = map[string]bool{}
 	}
-	for _, imported := range []string{module.Runtime, seededPath, "iter", "slices"} {
+	for _, imported := range []string{module.Runtime, seededPath, "expvar", "iter", "slices"} {
 		if strings.Contains(text, "ijongo_"+path.Base(imported)+".") {
 			p.imports[imported] = true
 		}
@@ -112,16 +116,24 @@ func (p *Package) markWith(method string, f File, n ast.Node, parents []ast.Node
 		value = "ijongo_seeded.Concurrent{Cause: " + value + "}"
 	}
 	cause := p.declareNext("var NAME = " + value)
-	for _, parent := range slices.Backward(parents) {
-		stmt, ok := n.(ast.Stmt)
-		if ok && !isClause(stmt) && slices.Contains(annot.Statements(parent), stmt) {
-			f.InsertFirst(f.Tok.Offset(stmt.Pos()), cause+"."+method+"(); ")
-			return
-		}
-		n = parent
+	if stmt := statementOf(n, parents); stmt != nil {
+		f.InsertFirst(f.Tok.Offset(stmt.Pos()), cause+"."+method+"(); ")
+		return
 	}
 	// No statement encloses the node, so it is in the initializer of a global variable, which always runs.
 	p.declarations = append(p.declarations, "func init() { "+cause+".Ran() }")
+}
+
+// statementOf returns the innermost statement around a node before which another one may stand, or nil.
+func statementOf(n ast.Node, parents []ast.Node) ast.Stmt {
+	for _, parent := range slices.Backward(parents) {
+		stmt, ok := n.(ast.Stmt)
+		if ok && !isClause(stmt) && slices.Contains(annot.Statements(parent), stmt) {
+			return stmt
+		}
+		n = parent
+	}
+	return nil
 }
 
 // boolExpr returns an expression with the value b. It avoids true and false, which the package may have redeclared.

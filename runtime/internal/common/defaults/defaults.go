@@ -69,6 +69,8 @@ const (
 	WritableAgain       Default = "writable again"
 	SentValues          Default = "sent values"
 	NothingCompared     Default = "nothing compared"
+
+	Boundary Default = "boundary"
 )
 
 // Each release has the highest version by which a go.mod can require it. Without a tag that is the
@@ -144,6 +146,8 @@ var table = []row{
 	{Default: WritableAgain, after: releaseC14fc5b, words: "a check that all that was writable is writable after the faults"},
 	{Default: SentValues, after: releaseC14fc5b, words: "comparisons of every value that a client has sent"},
 	{Default: NothingCompared, after: releaseC14fc5b, words: "an error if a search has compared nothing"},
+
+	{Default: Boundary, after: releaseBcbc45f, words: "the clock and random numbers of nodes in all dependencies, and fixed seeds that stay fixed", anyTarget: true},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets
