@@ -37,6 +37,7 @@ func (o *Search) nodesFailure(d *doc.Document, f *campaign.Failure, s *scenario.
 	d.Quote(inputMessage(f.Key, f.Text, o.Sources))
 	d.Gap()
 	d.Sources = o.Sources
+	o.addDoubts(d, f)
 	o.drawEvents(d, f)
 	d.Fields("steps", triggeredSteps(s)...)
 	if len(s.Set) > 0 {

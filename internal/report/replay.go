@@ -67,6 +67,9 @@ func Changes(s *scenario.Scenario, v *rules.Verdict) (lines []string) {
 	} else if s.Tool != "" && s.Tool != campaign.Version() {
 		what = fmt.Sprintf("the code, the harness or ijongo (then %s, now %s) has changed", s.Tool, campaign.Version())
 	}
+	if s.OfNodes && len(s.Steps) == 0 {
+		what += ", or nodes keep something in the process from run to run"
+	}
 	return append(lines, fmt.Sprintf("%s, so the recorded run cannot be repeated exactly (that is normal after a fix)", what))
 }
 

@@ -38,6 +38,7 @@ type Search struct {
 
 	warned bool            // the log has said that the code is not deterministic
 	blamed []rewrite.Cause // that the log has named
+	latest []rewrite.Cause // that have run, by the latest progress
 }
 
 func (o *Search) logf(format string, args ...any) { o.Target.Logf("%s", doc.F(format, args...)) }

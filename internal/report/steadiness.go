@@ -16,6 +16,7 @@ import (
 func (o *Search) Watch(p campaign.Progress) {
 	const enough = 200       // second runs
 	const steadyShare = 0.95 // of them must equal the first, or feedback is mostly noise
+	o.latest = o.ran(p)
 	if !o.warned && p.Checked >= enough && p.Steady() < steadyShare {
 		o.warned = true
 		o.logf("only %.0f %% of second runs give the same feedback as the first: the code is not deterministic; what differs: %s",
@@ -26,42 +27,55 @@ func (o *Search) Watch(p campaign.Progress) {
 
 // Nondeterminism names the code that has run and is not deterministic, unless the log has done so.
 func (o *Search) Nondeterminism(r *campaign.Result) {
+	o.latest = o.ran(r.Progress)
 	runsDiffer := len(r.Unstable) > 0 || slices.ContainsFunc(r.Found, (*campaign.Failure).Flaky)
 	if runsDiffer && !o.warned {
 		o.blame(r.Progress)
 	}
-	rest := slices.DeleteFunc(o.ran(r.Progress), func(c rewrite.Cause) bool { return slices.Contains(o.blamed, c) })
+	reportHasCrossings := !o.AtOnce && slices.ContainsFunc(r.Found, isDoubtful)
+	isNamed := func(c rewrite.Cause) bool { return slices.Contains(o.blamed, c) || c.Crossing && reportHasCrossings }
+	rest := slices.DeleteFunc(o.ran(r.Progress), isNamed)
 	for _, line := range hazardLines(rest) {
 		o.logf("%s", line)
 	}
 }
 
-// ran returns the causes whose code has run.
+// ran returns the causes whose code has run. A crossing replaces another cause at its position, as it says more.
 func (o *Search) ran(p campaign.Progress) []rewrite.Cause {
-	return slices.DeleteFunc(slices.Clone(o.Causes), func(c rewrite.Cause) bool { return !slices.Contains(p.Hazards, c.Pos) })
+	all := slices.DeleteFunc(slices.Clone(o.Causes), func(c rewrite.Cause) bool { return !slices.Contains(p.Hazards, c.Pos) })
+	return slices.DeleteFunc(slices.Clone(all), func(c rewrite.Cause) bool {
+		return !c.Crossing && slices.ContainsFunc(all, func(other rewrite.Cause) bool { return other.Crossing && other.Pos == c.Pos })
+	})
 }
 
 // hazardLines names the causes that matter even if no two runs have differed yet.
 func hazardLines(causes []rewrite.Cause) (lines []string) {
-	const most = 10
 	for _, c := range causes {
-		if c.Certain {
+		if c.Certain && !c.Crossing {
 			lines = append(lines, fmt.Sprintf("%s: not deterministic: %s (%s)", c.Pos, c.What, c.Advice()))
 		}
 	}
+	return append(fewLines(lines, "not deterministic"), crossingLines(causes, false)...)
+}
+
+// fewLines shortens a long list of places, which are as fault says.
+func fewLines(lines []string, fault string) []string {
+	const most = 10
 	if len(lines) > most+1 {
-		return append(lines[:most], fmt.Sprintf("%d more places are not deterministic (-json has their positions in Hazards)", len(lines)-most))
+		return append(lines[:most], fmt.Sprintf("%d more places are %s (-json has their positions in Hazards)", len(lines)-most, fault))
 	}
 	return lines
 }
 
 // blame names what is likely to make two runs of one input differ.
 func (o *Search) blame(p campaign.Progress) {
-	o.blamed = likely(o.ran(p), p.Unstable)
+	ran := o.ran(p)
+	isCrossing := func(c rewrite.Cause) bool { return c.Crossing } // hazardLines or the report of a failure names it
+	o.blamed = likely(slices.DeleteFunc(slices.Clone(ran), isCrossing), p.Unstable)
 	for _, c := range o.blamed {
 		o.logf("%s: a likely cause is %s (%s)", c.Pos, c.What, c.Advice())
 	}
-	if isCluster := o.Target.Package != nil && o.Target.Package.Simulated; len(o.blamed) == 0 && !isCluster {
+	if isCluster := o.Target.Package != nil && o.Target.Package.Simulated; len(o.blamed)+len(crossingLines(ran, false)) == 0 && !isCluster {
 		o.logf("no known cause of differing runs has run (look for state that outlives a run, or write deterministic on in a sidecar for a dependency)")
 	}
 }

@@ -1,0 +1,59 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/report/doc"
+	"github.com/ijongo/ijongo/rewrite"
+)
+
+// crossingLines names what nodes have used of their common process: each variable or function once, and the certain
+// ones first. The doubtful ones are left out unless all is set.
+func crossingLines(ran []rewrite.Cause, all bool) (lines []string) {
+	var named []string
+	for _, certain := range []bool{true, false} {
+		for _, c := range ran {
+			if c.Crossing && c.Certain == certain && (certain || all) && !slices.Contains(named, c.What) {
+				named = append(named, c.What)
+				lines = append(lines, fmt.Sprintf("%s: not simulated: %s (%s)", c.Pos, c.What, c.Advice()))
+			}
+		}
+	}
+	return fewLines(lines, "not simulated")
+}
+
+// isDoubtful reports whether a failure of nodes may well come from the process that they share: it needs no step,
+// or does not repeat.
+func isDoubtful(f *campaign.Failure) bool {
+	s := f.Parsed()
+	return s != nil && s.OfNodes && (len(s.Steps) == 0 || f.Flaky())
+}
+
+// addDoubts lists the crossings that have run, if they may explain a failure.
+func (o *Search) addDoubts(d *doc.Document, f *campaign.Failure) {
+	if !isDoubtful(f) {
+		return
+	}
+	why := "it needs no step"
+	if f.Flaky() {
+		why = "it does not always repeat"
+	}
+	lines := crossingLines(o.latest, true)
+	if len(lines) == 0 {
+		d.Field("doubt", "%s; look for a package variable, goroutine, file or socket that nodes or runs share", why)
+		return
+	}
+	d.Field("doubt", "%s; first rule out what nodes and runs share:", why)
+	for _, line := range lines {
+		d.Field("", "%s", line)
+	}
+}
+
+// Crossings names what nodes have used of their common process. It is for a search that an error has ended.
+func (o *Search) Crossings(p campaign.Progress) {
+	for _, line := range crossingLines(o.ran(p), false) {
+		o.logf("%s", line)
+	}
+}
