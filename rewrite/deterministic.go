@@ -28,8 +28,9 @@ type determinism struct {
 	imported  map[string]*packages.Package // all packages of the program that could be edited
 	realClock bool                         // the harness uses testing/synctest, which has a clock of its own
 
-	ofNodes  bool // the harness uses package nodes
-	boundary bool // and go.mod has the default wire.Boundary
+	ofNodes  bool            // the harness uses package nodes
+	boundary bool            // and go.mod has the default wire.Boundary
+	distant  map[string]bool // the packages that are on only because of what they use
 }
 
 // selectDeterministic decides which packages are made deterministic. It returns the chosen packages that are not in
@@ -252,9 +253,9 @@ func (prog *program) makeDeterministic(p *pkg, d *determine.Package) {
 			f.raiseLanguage()
 		}
 	}
-	isUtility := prog.determinism.isUtility(p.PkgPath)
+	isPeripheral := prog.determinism.distant[p.PkgPath] || prog.determinism.isUtility(p.PkgPath)
 	for _, c := range d.Causes {
-		isMinor := isUtility && !c.Crossing // such as the process ID in the lines of a logger
+		isMinor := isPeripheral && !c.Crossing // such as the process ID in the lines of a logger
 		prog.causes = append(prog.causes, Cause{
 			Pos: c.Pos, Func: c.Func, What: c.What, Kind: CauseKind(c.Kind), Remedy: c.Remedy,
 			Certain: !c.Doubtful && !isMinor, Crossing: c.Crossing,

@@ -16,14 +16,17 @@ import (
 // addDistant turns determinism on for the dependencies, at any depth, that may need it. The others are not copied and
 // compiled again.
 func (d *determinism) addDistant(roots []*packages.Package) {
+	d.distant = map[string]bool{}
 	isC := func(name string) bool { return !slices.Contains([]string{".s", ".h"}, filepath.Ext(name)) }
 	packages.Visit(roots, func(p *packages.Package) bool {
-		if p.Module == nil || slices.Contains(testTools, p.Module.Path) {
+		// Module x/sys is large, and counts as a part of the standard library: its callers are marked.
+		if p.Module == nil || p.Module.Path == "golang.org/x/sys" || slices.Contains(testTools, p.Module.Path) {
 			return false
 		}
 		isCandidate := d.imported[p.PkgPath] != nil && !d.on[p.PkgPath] && !slices.ContainsFunc(p.OtherFiles, isC)
 		if isCandidate && usesProcess(p) {
 			d.on[p.PkgPath] = true
+			d.distant[p.PkgPath] = true
 		}
 		return true
 	}, nil)

@@ -35,7 +35,8 @@ var crossings = byFunction(map[Hazard]string{
 	realFile: `os.WriteFile os.OpenFile os.Create os.CreateTemp os.Mkdir os.MkdirAll os.MkdirTemp os.Rename os.Remove
 		os.RemoveAll os.Truncate os.Link os.Symlink os.CopyFS os.OpenRoot
 		(*os.File).Sync (*os.File).WriteAt (*os.File).Truncate
-		io/ioutil.WriteFile io/ioutil.TempFile io/ioutil.TempDir syscall.Open syscall.Fsync syscall.Fdatasync`,
+		io/ioutil.WriteFile io/ioutil.TempFile io/ioutil.TempDir syscall.Open syscall.Fsync syscall.Fdatasync
+		golang.org/x/sys/unix.Fsync golang.org/x/sys/unix.Fdatasync`,
 	realSocket: `net.Dial net.DialTimeout net.DialTCP net.DialUDP net.DialUnix net.DialIP (*net.Dialer).Dial (*net.Dialer).DialContext
 		net.Listen net.ListenPacket net.ListenTCP net.ListenUDP net.ListenMulticastUDP net.ListenUnix net.ListenUnixgram net.ListenIP
 		(*net.ListenConfig).Listen (*net.ListenConfig).ListenPacket net.LookupHost net.LookupIP net.LookupSRV
