@@ -83,7 +83,8 @@
 //
 // A process without a seed can host the nodes of a library (_std/runtime/sim_node.go). Each node is a group
 // with a clock of its own, and only their goroutines take turns. System calls, the collector and all
-// other goroutines stay real. Package runtime/internal/nodes/goroutines drives them.
+// other goroutines stay real. Package runtime/internal/nodes/goroutines drives them, and decides
+// at which locks and channels a goroutine stops (sim_node_point.go).
 // A node may mount a disk, and its system calls then go to a kernel of its own, which has files as in a
 // cluster, but no sockets, pipes or child processes (_std/internal/syscall/node_call.go). That kernel outlasts
 // a kill, so a later power cut can still lose what was not synced (_std/internal/syscall/node_disk.go).

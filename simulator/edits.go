@@ -329,6 +329,12 @@ func runtime_pollUnblock(ctx uintptr)
 		why: "a run would see when the collector empties a pool"},
 	{file: "runtime/panic.go", in: "func gopanic(", before: "\tpreprintpanics(&p)\n", add: "\tsimNodePanics(p.arg)\n",
 		why: "a panic ends the run, and not the process"},
+	{file: "sync/mutex.go", in: "func (m *Mutex) Unlock(", after: "\tm.mu.Unlock()\n", add: "\tsimNodePoint()\n",
+		why: "nodes are preempted at more places than clusters, whose saved runs depend on theirs"},
+	{file: "sync/rwmutex.go", in: "func (rw *RWMutex) RUnlock(", before: "\tif race.Enabled {\n\t\trace.Enable()\n", add: "\tsimNodePoint()\n", why: "the same"},
+	{file: "runtime/chan.go", in: "func chanrecv2(", after: "(received bool) {\n", add: "\tsimNodePoint()\n", why: "the same"},
+	{file: "runtime/chan.go", in: "func selectnbsend(", after: "(selected bool) {\n", add: "\tsimNodePoint()\n", why: "the same"},
+	{file: "runtime/chan.go", in: "func selectnbrecv(", after: "(selected, received bool) {\n", add: "\tsimNodePoint()\n", why: "the same"},
 
 	// Forks.
 	{file: "runtime/runtime2.go", in: "type m struct {", before: "\tprintlock ", add: "\tsimGhost, simRevived, simTemplate bool\n",

@@ -105,6 +105,10 @@ func simTimers(local *timers) *timers {
 // simNoteTimer notes how long a server of a cluster is ready to wait. Machines that share
 // the process of the harness note it in the State of that.
 func simNoteTimer(when int64) {
+	if gp := getg(); simHosted(gp) {
+		simNoteNodeTimer(gp, when)
+		return
+	}
 	if class, ok := simTimerClass(when - simClock.now); ok {
 		simCluster.shared.State[simCluster.machine].Timers |= 1 << class
 	}

@@ -109,6 +109,10 @@ func simCallLate() {
 //
 //go:linkname simPoint
 func simPoint() {
+	if simHost.on {
+		simNodePoint()
+		return
+	}
 	if getg().sim == 0 || !sim.on || getg().simKeeps {
 		return
 	}

@@ -85,6 +85,9 @@ func simPlaceOf(pc uintptr) *simLockPlace {
 //go:noinline
 func simHolds(lock any, shared bool) {
 	gp, t := getg(), &simLockTable
+	if simHosted(gp) {
+		simNodeHolds(gp, uintptr(efaceOf(&lock).data))
+	}
 	if !simLocksCount(gp) {
 		return
 	}
@@ -112,6 +115,9 @@ func simReleases(lock any, shared bool) {
 	gp, t, address := getg(), &simLockTable, uintptr(efaceOf(&lock).data)
 	if gp.sim == 0 {
 		return
+	}
+	if simHost.on {
+		simNodeReleases(address)
 	}
 	others := -1
 	for i := t.n - 1; i >= 0; i-- {

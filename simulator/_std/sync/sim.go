@@ -7,6 +7,11 @@ import _ "unsafe"
 //go:linkname simPoint runtime.simPoint
 func simPoint()
 
+// simNodePoint is simPoint for the places at which only the goroutines of nodes are preempted.
+//
+//go:linkname simNodePoint runtime.simNodePoint
+func simNodePoint()
+
 // simLocks notes that the goroutine comes to a lock, which ends a gap.
 //
 //go:linkname simLocks runtime.simLocks

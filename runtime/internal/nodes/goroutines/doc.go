@@ -3,6 +3,7 @@
 // The scheduler is the simulator's (simulator/_std/runtime/sim_node.go), so the program has to be built with the
 // simulator's overlay. The rest of the process is not simulated: the engine keeps real time, files and pipes.
 //
-// One goroutine runs at a time, until it ends, calls runtime.Gosched, or blocks at a channel, a lock or a timer. It
-// is never preempted by another goroutine of a node, so the code that nodes call needs no locks.
+// One goroutine runs at a time, until it ends, calls runtime.Gosched, or blocks at a channel, a lock or a timer. The
+// caller can also stop it at the locks and channels of the code under test (point.go). It is never preempted anywhere
+// else, so the code that nodes call needs no locks.
 package goroutines

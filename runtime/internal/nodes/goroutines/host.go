@@ -29,3 +29,19 @@ var host struct {
 
 // Available reports whether the program was built with the simulator's overlay.
 func Available() bool { return host.event != nil }
+
+// points has further functions of the overlay, in a variable of their own because the type of host is released.
+//
+//go:linkname points github.com/ijongo/ijongo/runtime/internal/goroutines.points
+var points struct {
+	// listen makes a goroutine of a node call f before it uses a channel or takes a lock, and after it has released
+	// one. Callers is a hash of the innermost frames of its stack.
+	listen func(f func(callers uint64))
+
+	holdsShared  func() bool           // the calling goroutine holds a lock in a package variable
+	othersCanRun func() bool           // another goroutine waits for its turn
+	group        func() unsafe.Pointer // of the calling goroutine, or nil
+	setClock     func(node unsafe.Pointer, now int64)
+
+	timers *[64]int64 // the longest timer whose duration has so many bits
+}

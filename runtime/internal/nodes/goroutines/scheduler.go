@@ -22,8 +22,11 @@ const maxTurns = 1_000_000
 type Scheduler struct {
 	nodes    [groups]node
 	epoch    time.Time // when the run begins
-	now      int64     // the time of the latest call of Go, in nanoseconds since 1970
+	now      int64     // the time of the latest call of Go or SetClock, in nanoseconds since 1970
 	panicked *run.Panic
+
+	// SameOrigin lets the clocks of all nodes begin at the same nanosecond. Run resets it.
+	SameOrigin bool
 }
 
 type node struct {
@@ -42,7 +45,9 @@ const (
 func (s *Scheduler) Run(seed uint64, play func()) {
 	*s = Scheduler{epoch: draw.StartOf(seed)}
 	host.beginRun(seed)
+	clear(points.timers[:])
 	defer func() {
+		points.listen(nil)
 		removeDisks()
 		for id := range s.nodes {
 			s.Kill(id)
@@ -65,7 +70,7 @@ func (s *Scheduler) Go(id int, now time.Duration, f func()) {
 	}
 }
 
-// Ask calls f on a goroutine of no node, at the time of the latest call of Go. The goroutines that f wakes run too.
+// Ask calls f on a goroutine of no node, at the time of the latest call of Go or SetClock. The goroutines that f wakes run too.
 // It reports whether f has returned when all are blocked.
 func (s *Scheduler) Ask(f func()) bool { return s.call(asker, f, maxTurns) }
 
@@ -102,9 +107,42 @@ func (s *Scheduler) event(id int, f func(), turns int) (blocked bool) {
 	return blocked
 }
 
-// origin returns the time at which the clock of a node begins. It differs by a nanosecond from node to node,
-// because libraries seed the jitter of their timeouts with the time.
-func (s *Scheduler) origin(id int) int64 { return s.epoch.UnixNano() + int64(id) }
+// origin returns the time at which the clock of a node begins. Libraries seed the jitter of their timeouts with the
+// time, so if the work of nodes takes none, the origin differs by a nanosecond from node to node.
+func (s *Scheduler) origin(id int) int64 {
+	if s.SameOrigin {
+		return s.epoch.UnixNano()
+	}
+	return s.epoch.UnixNano() + int64(id)
+}
+
+// TimeOf returns what time.Now returns on a node whose clock has a value.
+func (s *Scheduler) TimeOf(id int, clock time.Duration) time.Time {
+	return time.Unix(0, s.origin(id)+int64(clock))
+}
+
+// SetClock sets the clock of a node without running it. Ask and Peek then use that time.
+func (s *Scheduler) SetClock(id int, now time.Duration) {
+	s.now = s.origin(id) + int64(now)
+	if group := s.nodes[id].group; group != nil {
+		points.setClock(group, s.now)
+	}
+}
+
+// IsOn reports whether the calling goroutine belongs to a node.
+func (s *Scheduler) IsOn(id int) bool {
+	group := s.nodes[id].group
+	return group != nil && group == points.group()
+}
+
+// Timers yields the longest timer of each power of two that the nodes have set in the latest run.
+func (*Scheduler) Timers(yield func(time.Duration) bool) {
+	for _, d := range points.timers {
+		if d != 0 && !yield(time.Duration(d)) {
+			return
+		}
+	}
+}
 
 // NextTimer returns when the next timer of a node fires, by the node's clock.
 func (s *Scheduler) NextTimer(id int) (time.Duration, bool) {
