@@ -99,6 +99,8 @@ func (s State) String() string {
 		return "rare"
 	case s.Kind == Aimed:
 		return "aimed"
+	case s.Kind == Code:
+		return formatCode(s.Name)
 	case s.Kind == Syscall && s.Value != "":
 		return "syscall " + quote(s.Name) + " in " + formatCallers(s.Value)
 	case s.Kind == Syscall:
@@ -133,7 +135,7 @@ func (t Target) String() string {
 func (a Action) String() string {
 	f := a.Verb.move()
 	words := []string{f.Verb}
-	if f.Name == fault.Operation {
+	if f.Name == fault.Operation || f.Name == fault.Callback {
 		if words = append(words, quote(a.Name)); len(a.Args) > 0 {
 			words = append(words, a.Args.String())
 		}

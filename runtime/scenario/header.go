@@ -5,6 +5,7 @@ package scenario
 import (
 	"fmt"
 	"regexp"
+	"strconv"
 	"strings"
 	"time"
 
@@ -50,6 +51,8 @@ var settings = []setting{
 	{key: "timeout", version: Version, example: "timeout 1m", field: func(s *Scenario) any { return &s.Timeout }},
 	{key: "watch", version: Version, example: "watch all", field: func(s *Scenario) any { return toggle{&s.Watch, "watch", "all"} }},
 	{key: "views", version: Version, example: "views rolling kill", field: func(s *Scenario) any { return (*changes)(&s.Views) }},
+	{key: "work", version: NodesVersion, example: "work 5ms", field: func(s *Scenario) any { return &s.Work }},
+	{key: "preempt", version: NodesVersion, example: "preempt 20%", field: func(s *Scenario) any { return (*percentage)(&s.Preempt) }},
 	{key: "set", example: "set compression = s2", field: func(s *Scenario) any { return &s.Set }},
 	{key: "without", version: NodesVersion, example: "without c", field: func(s *Scenario) any { return withoutLine{&s.Without} }},
 	{key: "expect", example: `expect "the members agree"`, result: true, field: func(s *Scenario) any { return &s.Expect }},
@@ -195,6 +198,25 @@ type decimal uint64
 
 func (d *decimal) read(l *line, example string) { *d = decimal(l.number(10, example)) }
 func (d *decimal) String() string               { return fmt.Sprint(uint64(*d)) }
+
+type percentage int
+
+func (p *percentage) read(l *line, example string) {
+	digits, hasSign := strings.CutSuffix(l.word(), "%")
+	n, err := strconv.Atoi(digits)
+	if err != nil || !hasSign || n < 0 || n > 100 {
+		l.missing("a share from 0% to 100%", example)
+	}
+	l.take(l.word())
+	*p = percentage(n)
+}
+
+func (p *percentage) String() string {
+	if *p == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d%%", int(*p))
+}
 
 type digest struct{ s *Scenario }
 

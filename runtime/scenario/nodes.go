@@ -32,6 +32,8 @@ const (
 	Release                               // ends a Postpone, Hold or Block
 	Advance                               // runs the target's clock for Action.By, while other clocks stand still
 	Resume                                // ends a Pause
+	Stall                                 // makes a callback wait
+	Fail                                  // makes a callback return an error
 )
 
 // nodeMoves has the syntax of the verbs that only nodes have.
@@ -45,11 +47,14 @@ var nodeMoves = [...]fault.Move{
 	Release - firstNodeVerb:   {Syntax: fault.Syntax{Verb: "release", Link: "to", Example: "release a to b"}},
 	Advance - firstNodeVerb:   {Syntax: fault.Syntax{Verb: "advance", By: "by", Example: "advance a by 1s"}},
 	Resume - firstNodeVerb:    {Syntax: fault.Syntax{Verb: "resume", Example: "resume a"}},
+	Stall - firstNodeVerb:     {Syntax: fault.Syntax{Verb: "stall", Name: fault.Callback, Lasts: "for", Example: "stall apply on a for 1s"}},
+	Fail - firstNodeVerb:      {Syntax: fault.Syntax{Verb: "fail", Name: fault.Callback, Lasts: "for", Example: "fail store on a for 1s"}},
 }
 
 // nodeVerbs are all verbs of version 2.
 var nodeVerbs = []Verb{
 	Wait, Deliver, Lose, Duplicate, Reorder, Postpone, Hold, Block, Release, Partition, Heal, Advance, Pause, Resume, Kill, PowerCut, Start, Do,
+	Delay, Stall, Fail, SlowDisk, FailDisk,
 }
 
 // A Call is the Nth write, sync or send of a node after a step. The zero value is no call.
@@ -119,6 +124,35 @@ func (p *parser) nodeTrigger(s *Step) {
 	p.triggered = true
 }
 
+// operations are what a goroutine does at a state of kind [Code].
+var operations = []string{"lock", "unlock", "send", "receive", "select", "close"}
+
+// codeState reads the rest of a state of kind [Code], if the name that has been read begins one. The first word is
+// not reserved, so an annotation can have that name.
+func (p *parser) codeState(s *State) {
+	const example = "when lock in kv.(*Log).Append: delay it by 20ms"
+	switch {
+	case s.Name == "callback" && p.atName():
+		s.Kind = Code
+		s.Name += " " + p.name("a callback", example)
+	case p.take("in"):
+		if !slices.Contains(operations, s.Name) {
+			p.fail(s.Pos, "unknown operation %q (write one of %s)", shorten(s.Name), strings.Join(operations, ", "))
+		}
+		s.Kind = Code
+		s.Name += " in " + p.name("a function", example)
+	}
+}
+
+// formatCode returns the name of a state of kind [Code] as it is written.
+func formatCode(name string) string {
+	if callback, ok := strings.CutPrefix(name, "callback "); ok {
+		return "callback " + quote(callback)
+	}
+	operation, function, _ := strings.Cut(name, " in ")
+	return operation + " in " + quote(function)
+}
+
 // whichMessages reads an optional "everything from" or "every KIND from". Without these words, an action applies only
 // to the first message of a link.
 func (p *parser) whichMessages(a *Action) {
@@ -172,7 +206,7 @@ func (p *parser) nodeClause(s *Step) {
 	case "met":
 		p.met(&s.Action)
 	case "losing":
-		p.losingTail(&s.Action)
+		p.nodeLosing(&s.Action)
 	case "before":
 		p.beforeCall(&s.Action)
 	case "seed", "outage":
@@ -185,16 +219,23 @@ func (p *parser) nodeClause(s *Step) {
 	}
 }
 
-// losingTail reads the clause "losing tail" of a power cut.
-func (p *parser) losingTail(a *Action) {
+// nodeLosing reads what a power cut loses: "losing some", "losing tail", or the "writes" or the "tail" of one file.
+func (p *parser) nodeLosing(a *Action) {
 	if a.Losing != "" {
 		p.fail(p.pos(), "a second losing (keep one)")
 	} else if a.Verb != PowerCut {
 		p.fail(p.pos(), "only a power cut can say what it loses (write, for example: %s)", crashExample)
 	}
 	p.take("losing")
-	p.expect("tail", crashExample)
-	a.Losing = "tail"
+	a.Losing = p.word()
+	if !p.take("tail") && !p.take("writes") && !p.take("some") {
+		p.missing("tail, some, or writes of a file", crashExample)
+	}
+	if a.Losing == "writes" || a.Losing == "tail" && p.word() == "of" {
+		const example = "powercut a, losing writes of wal"
+		p.expect("of", example)
+		a.LosingOf = p.text("the name of a file", example)
+	}
 }
 
 // beforeCall reads a clause such as "before 2nd send", which makes a crash wait for that call.

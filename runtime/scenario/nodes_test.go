@@ -3,26 +3,45 @@
 package scenario
 
 import (
+	"fmt"
 	"os"
 	"reflect"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 )
 
-func TestVersion2(t *testing.T) {
-	text, err := os.ReadFile("testdata/version2.scenario")
+// readFixture parses a file that is written as Format writes it.
+func readFixture(t *testing.T, path string) *Scenario {
+	text, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
 	s := mustParse(t, string(text))
 	if got := string(s.Format()); got != string(text) {
-		t.Errorf("formatted as\n%s", got)
+		t.Errorf("%s is formatted as\n%s", path, got)
 	}
+	return s
+}
+
+func TestVersion2(t *testing.T) {
+	s := readFixture(t, "testdata/version2.scenario")
+	work := readFixture(t, "testdata/version2-work.scenario")
 	for _, v := range nodeVerbs {
-		if !slices.ContainsFunc(s.Steps, func(step Step) bool { return step.Verb == v }) {
-			t.Errorf("the fixture lacks %v", v)
+		if !slices.ContainsFunc(slices.Concat(s.Steps, work.Steps), func(step Step) bool { return step.Verb == v }) {
+			t.Errorf("the fixtures lack %v", v)
 		}
+	}
+	if work.Work != 2500*time.Microsecond || work.Preempt != 25 || s.Work != 0 {
+		t.Errorf("got work %v and preempt %d, and work %v without a line", work.Work, work.Preempt, s.Work)
+	}
+	var states []string
+	for _, state := range work.States() {
+		states = append(states, fmt.Sprint(state.Kind == Code, " ", state.Name))
+	}
+	if want := []string{"true lock in kv.(*Log).Append", "true callback save state", "false callback"}; !slices.Equal(states, want) {
+		t.Errorf("got the states %q, want %q", states, want)
 	}
 	want := Action{Verb: PowerCut, Target: Target{Pos: Pos{25, 10}, Kind: Named, Names: []string{"a"}}, Losing: "tail", Before: Call{"send", 2}}
 	if got := s.Steps[18]; !got.AtOnce || !reflect.DeepEqual(got.Action, want) {
@@ -59,7 +78,13 @@ func TestMistakesOfVersions(t *testing.T) {
 		"2\nwait 2s":                            "2:6: the time of a wait is in its cue (write, for example: after 2s: wait)",
 		"2\nreorder everything from a to b":     "2:9: only deliver and lose take everything",
 		"2\nkill a, losing tail":                "2:9: only a power cut",
-		"2\npowercut a, losing names":           `2:20: want "tail"`,
+		"2\npowercut a, losing names":           "2:20: want tail, some, or writes of a file",
+		"2\npowercut a, losing writes":          `2:26: want "of"`,
+		"2\nwhen lokc in kv.put: heal":          `2:6: unknown operation "lokc" (write one of lock, unlock,`,
+		"2\nstall on a":                         "2:7: want a callback",
+		"2\npreempt 20":                         "2:9: want a share from 0% to 100%",
+		"1\nwork 1ms":                           "2:1: the line work is only for nodes",
+		"1\nat 1s: stall apply on a":            "2:8: stall is only for nodes",
 		"2\npause a, before send":               "2:10: only kill and powercut",
 		"2\nkill a, before 0th send":            "2:16: want a count",
 		"2\nkill a, before 2nd read":            "2:20: want one of write, sync, send",

@@ -327,6 +327,8 @@ func (p *parser) state(example string) State {
 	case Annotation:
 		if s.Name = p.name("a state", example); p.take("=") {
 			s.Value = p.text("a value", example)
+		} else if p.s.OfNodes {
+			p.codeState(&s)
 		}
 	case Func:
 		const example = "when func example.com/kv.(*Log).Append after `l.n++`: kill it"
@@ -371,6 +373,10 @@ func (p *parser) action(a *Action) {
 		for p.atChoice() {
 			p.choice(&a.Args, f.Example)
 		}
+		p.expect("on", f.Example)
+	}
+	if f.Name == fault.Callback {
+		a.Name = p.name("a callback", f.Example)
 		p.expect("on", f.Example)
 	}
 	if p.s.OfNodes {

@@ -33,6 +33,11 @@ type Scenario struct {
 	OfNodes bool   // it has version 2
 	Without Target // the nodes that stay away in the first phase of the recovery
 
+	// Work is the longest time that a sync or a restart of a node takes. With 0, nodes work in no time.
+	Work time.Duration
+	// Preempt is the percentage of locks and channels at which the goroutine of a node lets others run first.
+	Preempt int
+
 	Test     string   // the fuzz function
 	Machines []string // that the harness had when the scenario was recorded
 	Seed     uint64
@@ -189,6 +194,7 @@ const (
 	Syscall                     // a system call, such as rename: a rare one, or any with certain callers
 	Rare                        // any rare system call, or annotation not visited for a second
 	Aimed                       // some of the places that the search is aimed at, by the seed
+	Code                        // of nodes: "callback NAME", or an operation in a function, such as "lock in kv.(*Log).Append"
 )
 
 // An Action is a fault, or what an operator does.
@@ -196,7 +202,7 @@ type Action struct {
 	Verb   Verb
 	Target Target
 	Other  Target        // the other end of a link
-	Name   string        // the version of Upgrade, the operation of Do, the file pattern of Corrupt
+	Name   string        // the version of Upgrade, the operation of Do, the callback of Stall and Fail, the file pattern of Corrupt
 	Args   Choices       // of Do
 	By     time.Duration // a delay, skew or deadline
 	Loss   int           // of Drop: packets of 256
@@ -206,6 +212,7 @@ type Action struct {
 	Packet int
 
 	// Losing is what a PowerCut loses: "writes", "all", "names", "tail" or "head". With "" the seed decides.
+	// For nodes it is "writes", "tail" or "some", and "" loses all.
 	// LosingOf limits the loss to the files of one name, in which digits do not count.
 	Losing, LosingOf string
 

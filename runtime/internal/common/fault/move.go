@@ -54,6 +54,7 @@ const (
 	FilePattern NameKind = 1 + iota
 	Version
 	Operation // it follows the verb
+	Callback  // so does this name
 )
 
 // Losses has the word for each abi.Loss.
