@@ -34,6 +34,9 @@ func (c *Copier) Copy(v any) (any, error) {
 	return copied, nil
 }
 
+// Large returns the bytes of the large arrays and strings in all copies so far.
+func (c *Copier) Large() uint64 { return c.heap.large }
+
 func (c *Copier) planOf(t reflect.Type) *plan {
 	for _, p := range c.recent {
 		if p != nil && p.typ == t {
@@ -65,7 +68,11 @@ func (c *Copier) copyValue(p *plan, dst, src unsafe.Pointer) *copyError {
 		case unsignedKind, signedKind:
 			copyBytes(to, from, f.size)
 		case stringKind:
-			*(*string)(to) = *(*string)(from)
+			s := *(*string)(from)
+			*(*string)(to) = s
+			if len(s) > smallSize { // it is shared, but the copy keeps it alive
+				c.heap.large += uint64(len(s))
+			}
 		case timeKind:
 			*(*time.Time)(to) = *(*time.Time)(from)
 		case arrayKind:

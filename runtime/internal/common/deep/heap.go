@@ -14,6 +14,7 @@ type heap struct {
 	words  chunk   // for objects without pointers
 	typed  []chunk // by plan.number
 	chunks int     // how many have been made
+	large  uint64  // the bytes of all objects that were too large for a chunk
 }
 
 // A chunk is an array from whose end objects are cut.
@@ -46,6 +47,7 @@ func (h *heap) newFlat(size uintptr) unsafe.Pointer {
 	case size == 0:
 		return unsafe.Pointer(&empty)
 	case size > smallSize:
+		h.large += uint64(size)
 		return unsafe.Pointer(&make([]uint64, words)[0])
 	case size > h.words.free:
 		h.addWords()
@@ -72,6 +74,7 @@ func (h *heap) newArray(p *plan, n int) unsafe.Pointer {
 	case p.flat || n == 0:
 		return h.newFlat(size)
 	case size > smallSize:
+		h.large += uint64(size)
 		return reflect.MakeSlice(p.slice, n, n).UnsafePointer()
 	case p.number >= len(h.typed) || size > h.typed[p.number].free:
 		h.addChunk(p)
