@@ -107,7 +107,7 @@ var (
 	creator   = regexp.MustCompile(`(?m)^(created by .* in goroutine )[0-9]+$`)
 	arguments = regexp.MustCompile(`(?m)^(\S.*)\((?:[^()\n]|\{[^}\n]*\})*\)$`)
 	register  = regexp.MustCompile(`(?m)^[a-z][a-z0-9]{1,5} +0x[0-9a-f]+\n`)
-	ours      = regexp.MustCompile(`(?m)^(created by )?(testing|runtime/debug|internal/syscall|github\.com/ijongo/ijongo/runtime|github\.com/ijongo/ijongo/runtime/(cluster\.Fuzz|internal/clusters/player)|\S+\.[Ii]jongo[0-9]*_\w+(\.func[0-9]+)*)\b[.(].*\n\t.*\n?`)
+	ours      = regexp.MustCompile(`(?m)^(created by )?(testing|iter|runtime/debug|internal/syscall|github\.com/ijongo/ijongo/runtime|github\.com/ijongo/ijongo/runtime/(cluster\.Fuzz|internal/clusters/player)|\S+\.[Ii]jongo[0-9]*_\w+(\.func[0-9]+)*)\b[.(].*\n\t.*\n?`)
 )
 
 // crashKey returns the first line of a report without its numbers, and the first

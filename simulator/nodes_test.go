@@ -1,8 +1,12 @@
 package simulator
 
 import (
+	"flag"
+	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
 // TestNodes runs the tests of the package that drives sim_node.go. They print hashes of their runs, on which
@@ -18,4 +22,24 @@ func TestNodes(t *testing.T) {
 			t.Errorf("one process prints\n%s\nand another\n%s", first.out, second.out)
 		}
 	})
+}
+
+var draws = flag.String("draws", "2", "how many protocols TestWorkingNodes_Slow draws of each kind")
+
+// TestWorkingNodes_Slow runs those tests of package nodes whose nodes have goroutines.
+func TestWorkingNodes_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
+	binary := build(t, "../../runtime/nodes", true, "test", "-c", "-vet=off")
+	runs := filepath.Join(t.TempDir(), "runs.json")
+	for _, args := range [][]string{
+		{"-test.run=VerdictOfDrawnRuns/server", "-draws=" + *draws},
+		{"-test.run=Goroutines"},
+		{"-test.run=DrawnRunsReplay", "-record=" + runs},
+		{"-test.run=DrawnRunsReplay", "-replay=" + runs},
+	} {
+		got := run(t, binary, "", "", append(args, "-test.v")...)
+		if got.code != 0 || strings.Contains(got.out, "--- SKIP") || !strings.Contains(got.out, "--- PASS") {
+			t.Errorf("%s:\n%s", args, got.out)
+		}
+	}
 }

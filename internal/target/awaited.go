@@ -32,7 +32,7 @@ func (t *Target) awaited() (names []string) {
 	}
 	for _, s := range all {
 		for _, state := range s.States() {
-			if t.Package.Nodes || t.mayLack(s, state) {
+			if t.Package.Nodes && state.Kind != scenario.Code || t.mayLack(s, state) {
 				names = append(names, state.Name)
 			}
 		}

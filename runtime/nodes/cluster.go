@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A Node adapts one instance of a library whose messages have the type M. If it has a String method, diagrams show
@@ -18,24 +19,32 @@ type Node[M any] interface {
 
 // A Cluster describes the nodes of one run, their faults and their checks. Only Start is required.
 type Cluster[N Node[M], M any] struct {
-	// Start returns a new node. It is called again after each crash, which only the files of [Open] survive.
+	// Start returns a new node. It is called again after each crash, which only the files of [Open] and [Env.Dir] survive.
 	Start func(*Env[M]) N
 
 	Nodes  int    // from 1 to 16; the default is 3
-	Faults Faults // the default is all; remove those that the protocol does not claim to survive
+	Faults Faults // the default is all but DiskError; remove those that the protocol does not claim to survive
 
-	// Goroutines must be set if a node starts goroutines, blocks, or uses the timers of package time.
+	// Goroutines must be set if a node starts goroutines, blocks, uses the timers of package time, or calls [Env.Dir].
 	Goroutines bool
 
-	// Timeout is how long the protocol usually waits before it suspects a peer. It is the scale of the search: a
-	// step lets up to four times as much time pass, and a message takes a twentieth. The default is a second.
+	// Timeout is how long the protocol usually waits before it suspects a peer. It is the scale of most waits and
+	// faults, and of the defaults below. The default is a second.
 	Timeout time.Duration
 
-	// Recovery is how long each check of liveness may take to come true. The default is 100 timeouts.
+	// Latency is the most that a message takes without a fault. The default is a twentieth of Timeout, up to 100ms.
+	Latency time.Duration
+
+	// LongestFault bounds how long the search lets a fault last. The default is 600 timeouts, or a third of Recovery
+	// if that is set, but at least 8 timeouts. Few faults last more than 8 timeouts.
+	LongestFault time.Duration
+
+	// Recovery is how long each check of liveness may take to come true. The default is 100 timeouts, and more after
+	// long faults or if the nodes set long timers.
 	Recovery time.Duration
 
 	// Tolerated is how many nodes the protocol can do without. In about half of the runs, up to that many stay away
-	// until the others have recovered.
+	// until the others have recovered. If the nodes have no files, no more than that many crash in a run.
 	Tolerated int
 
 	// Member reports whether node id belongs to the cluster as n knows it, and Quorum whether the present nodes are
@@ -66,25 +75,27 @@ const (
 	Duplication = Faults(course.Duplicates)  // a message arrives twice
 	Reordering  = Faults(course.Reorderings) // a message overtakes another of the same sender and receiver
 	Partition   = Faults(course.Partitions)  // links are cut, in one direction or in both
-	Pause       = Faults(course.Pauses)      // a node does not run, while its clock does
+	Pause       = Faults(course.Pauses)      // a node or one of its goroutines does not run, while its clock does
 	Crash       = Faults(course.Crashes)     // a node loses its memory, and may lose what it has not synced
 	Drift       = Faults(course.Drift)       // a node's clock runs while the others stand still, which breaks leases
+	DiskError   = Faults(course.DiskErrors)  // writes and syncs in [Env.Dir] fail with EIO
 )
 
-// The bounds of Cluster.Timeout. A scenario counts in milliseconds, and none of its times exceeds a day.
+// The bounds of a cluster's times. A scenario counts in milliseconds, and none of its times exceeds a day.
 const (
 	minTimeout = 10 * time.Millisecond
 	maxTimeout = time.Hour
+	minLatency = 10 * time.Microsecond
+
+	maxFaultTimeouts = 10_000
 )
 
 // describerOf adapts the user's function to package environment, which has no type parameters.
 func describerOf[N Node[M], M any](describe func(*Cluster[N, M])) environment.Describer {
 	return func(choose func(course.Setting) int) (*environment.Spec, error) {
-		c := &Cluster[N, M]{Nodes: 3, Faults: Faults(course.AllFaults), Timeout: time.Second, choose: choose}
+		c := &Cluster[N, M]{Nodes: 3, Faults: Faults(course.DefaultFaults), Timeout: time.Second, choose: choose}
 		describe(c)
-		if c.Recovery == 0 {
-			c.Recovery = 100 * c.Timeout
-		}
+		c.setDefaultTimes()
 		c.validate()
 		c.finishOps()
 		c.finishSpec()
@@ -93,7 +104,23 @@ func describerOf[N Node[M], M any](describe func(*Cluster[N, M])) environment.De
 	}
 }
 
+func (c *Cluster[N, M]) setDefaultTimes() {
+	c.spec.RecoveryGrows = c.Recovery == 0
+	c.spec.FaultsBounded = c.LongestFault != 0
+	switch {
+	case c.spec.FaultsBounded:
+	case c.spec.RecoveryGrows:
+		c.LongestFault = min(600*c.Timeout, scenario.MaxDuration)
+	default:
+		c.LongestFault = min(max(c.Recovery/3, 8*c.Timeout), 600*c.Timeout, scenario.MaxDuration)
+	}
+	if c.spec.RecoveryGrows {
+		c.Recovery = 100 * c.Timeout
+	}
+}
+
 func (c *Cluster[N, M]) validate() {
+	longestFault := min(maxFaultTimeouts*c.Timeout, scenario.MaxDuration)
 	switch {
 	case c.Start == nil:
 		c.refuse("c.Start is not set (set it to a function that returns a new node)")
@@ -105,15 +132,21 @@ func (c *Cluster[N, M]) validate() {
 		c.refuse("c.Timeout is %v (write a duration from %v to %v, such as time.Second)", c.Timeout, minTimeout, maxTimeout)
 	case c.Recovery < c.Timeout:
 		c.refuse("c.Recovery is %v, which is less than c.Timeout (write, for example: 100 * c.Timeout)", c.Recovery)
+	case c.Latency != 0 && (c.Latency < minLatency || c.Latency > c.Timeout):
+		c.refuse("c.Latency is %v (write a duration from %v to c.Timeout, which is %v)", c.Latency, minLatency, c.Timeout)
+	case c.LongestFault < time.Millisecond || c.LongestFault > longestFault:
+		c.refuse("c.LongestFault is %v (write a duration from 1ms to %v)", c.LongestFault, longestFault)
 	}
 }
 
 func (c *Cluster[N, M]) finishSpec() {
 	s := &c.spec
 	s.Nodes = c.Nodes
-	s.Faults = course.Faults(c.Faults)
+	s.Faults = course.Faults(c.Faults) | course.Callbacks
 	s.Goroutines = c.Goroutines
 	s.Timeout = c.Timeout
+	s.Latency = c.Latency
+	s.LongestFault = c.LongestFault.Truncate(time.Millisecond)
 	s.Recovery = c.Recovery
 	s.Tolerated = c.Tolerated
 	s.Start = func(p *environment.Process) any { return c.Start(&Env[M]{ID: p.ID(), Nodes: s.Nodes, process: p}) }

@@ -2,7 +2,7 @@
 
 // Package nodes tests a protocol library, such as one for consensus, replication or gossip. You write one node: how
 // it starts, and what it does with a message, a timer or a request. The package runs several of them, and owns their
-// network, clocks and disks. For servers that use sockets and files, use
+// network, clocks and disks. For servers that use sockets, use
 // [github.com/ijongo/ijongo/runtime/cluster] instead.
 //
 //	func FuzzLog(f *testing.F) {

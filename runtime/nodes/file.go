@@ -28,7 +28,7 @@ func Open[T, M any](env *Env[M], name string) *File[T] {
 // Append adds a deep copy of a record.
 func (f *File[T]) Append(record T) { f.process.Append(f.file, record) }
 
-// Sync makes all records of the file survive a crash.
+// Sync makes all records of the file survive a crash. It takes time, during which the node's other goroutines run.
 func (f *File[T]) Sync() { f.process.Sync(f.file) }
 
 // Records returns deep copies of the records, oldest first.
@@ -45,3 +45,8 @@ func (f *File[T]) Records() []T {
 	}
 	return records
 }
+
+// Dir returns a directory for a library that opens its own files. It is empty at the node's first start. From this
+// call until the crash, all files that the node opens are on a simulated disk, which is slow and can lose what is not
+// synced. So call it at the beginning of each start. It needs Cluster.Goroutines.
+func (e *Env[M]) Dir() string { return e.process.Dir() }

@@ -147,7 +147,7 @@ func TestSearchGoesOnFromItsCorpus(t *testing.T) {
 	if v, err := second.Adopt(&first.Course); v != nil || err != nil || second.best < known {
 		t.Fatalf("the entry reaches rung %d: %v, %v", second.best, v, err)
 	}
-	if second.run(60); second.best <= first.best {
+	if second.run(200); second.best <= first.best {
 		t.Errorf("the search stays at rung %d", second.best)
 	}
 }

@@ -22,6 +22,7 @@ import (
 // After a change to the world, draw more of them:
 //
 //	go test ./runtime/nodes -run Verdict -draws 40
+//	go test ./simulator -run TestWorkingNodes_Slow -draws 40
 var draws = flag.Int("draws", 2, "how many protocols the tests of verdicts draw of each kind")
 
 // The bounds of a search, in runs.
@@ -32,6 +33,9 @@ const (
 )
 
 var families = []family{paxosFamily, primaryFamily, streamFamily, registerFamily, leaseFamily, gossipFamily}
+
+// drawnFamilies have bugs that need steps which only a drawn run has.
+var drawnFamilies = []family{indexFamily, serverFamily}
 
 // A family is a protocol, with the bugs that can be planted in it.
 type family struct {
@@ -73,7 +77,7 @@ const (
 	evictsForEver    bugName = "evicts for ever"
 )
 
-const everyFault = Faults(course.AllFaults)
+const everyFault = Faults(course.DefaultFaults)
 
 // A variant is one protocol of a family.
 type variant struct {
@@ -200,7 +204,7 @@ func TestVerdictOnCorrectProtocols(t *testing.T) {
 
 // The search that draws its runs has faults that bytes lack, and has to give the same verdicts.
 func TestVerdictOfDrawnRuns(t *testing.T) {
-	for _, f := range families {
+	for _, f := range slices.Concat(families, drawnFamilies) {
 		for _, b := range append([]bug{{name: noBug}}, f.bugs...) {
 			f.eachVariant(t, b, func(t *testing.T, v variant) {
 				runs := runsToFind
@@ -217,11 +221,7 @@ func TestVerdictOfDrawnRuns(t *testing.T) {
 
 // searchDrawn returns the first violation of the search of package strike, or an empty one.
 func (f family) searchDrawn(t *testing.T, v variant, runs int) sim.Violation {
-	h, err := environment.NewHarness(f.describe(v), nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	search := strike.New(environment.New(h), wire.Config{Seed: v.seed, Steer: wire.SteerOn})
+	search := strike.New(newWorld(t, f.describe(v)), wire.Config{Seed: v.seed, Steer: wire.SteerOn})
 	for range runs {
 		violation, err := search.Run()
 		if err != nil {
@@ -232,6 +232,18 @@ func (f family) searchDrawn(t *testing.T, v variant, runs int) sim.Violation {
 		}
 	}
 	return sim.Violation{}
+}
+
+// newWorld skips the test if its nodes have goroutines, and the build lacks their scheduler.
+func newWorld(t testing.TB, describe environment.Describer) *environment.World {
+	h, err := environment.NewHarness(describe, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if h.CanRun() != nil {
+		t.Skip("needs the overlay; TestWorkingNodes_Slow of package simulator runs it")
+	}
+	return environment.New(h)
 }
 
 func TestVerdictOnBugs(t *testing.T) {
@@ -270,6 +282,7 @@ func TestVerdictsNeedEveryVerb(t *testing.T) {
 			needed = append(needed, b.shownBy...)
 		}
 	}
+	// The verbs after Do are not in byte inputs. The bugs of drawnFamilies need them.
 	for verb := course.Wait; verb <= course.Do; verb++ {
 		if !slices.Contains(needed, verb) {
 			t.Errorf("no bug needs verb %d", verb)

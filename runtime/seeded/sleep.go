@@ -26,5 +26,7 @@ func (p *Place) Sleep(d time.Duration) {
 		time.Sleep(d)
 		return
 	}
-	draw.Advance(d)
+	if draw.NodeSleeps == nil || !draw.NodeSleeps(d) {
+		draw.Advance(d)
+	}
 }

@@ -130,6 +130,23 @@ func (s *search) faults() {
 	}
 	s.list(row{Label: "faults", Lead: "not enabled: ", Items: off}, 0, 5)
 	s.list(row{Label: "faults", Lead: "not injected yet: ", Items: waiting}, 0, 5)
+	if s.account.Nodes != nil {
+		s.limitsOfNodes(s.account.Nodes)
+	}
+}
+
+// limitsOfNodes says how long the faults have lasted, and where the search has held back.
+func (s *search) limitsOfNodes(n *wire.NodesAccount) {
+	if longest := s.account.LongestOutage; longest > 0 {
+		s.say("faults", fmt.Sprintf("the longest lasted %v", rounded(longest))+
+			when(n.LongestTimer > longest, ", less than a timer of %v (c.LongestFault is the limit)", rounded(n.LongestTimer)), 0)
+	}
+	if n.Spared > 0 {
+		s.say("faults", "at most c.Tolerated nodes crashed in a run, because the nodes have no files", 0)
+	}
+	if n.Full > 0 {
+		s.say("memory", fmt.Sprintf("the steps of %s ended early, because messages and records took 96 MB", plural.Of(n.Full, "run")), 0)
+	}
 }
 
 func (s *search) code() {

@@ -32,7 +32,7 @@ type Account struct {
 	OnlyViews     bool          `json:",omitempty"`           // views have to compare something, as the harness has declared no check
 	Machines      []string      `json:",omitempty"`           // the servers
 	Simulated     time.Duration `json:",omitempty"`           // in all runs
-	LongestOutage time.Duration `json:",omitempty" sum:"max"` // for which a machine has been down, paused or partitioned
+	LongestOutage time.Duration `json:",omitempty" sum:"max"` // for which a machine or a node has been down, paused or partitioned
 	OutageLimit   time.Duration `json:",omitempty" sum:"max"` // the longest that the harness allows
 }
 

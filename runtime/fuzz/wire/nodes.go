@@ -3,6 +3,7 @@ package wire
 import (
 	"bytes"
 	"fmt"
+	"time"
 )
 
 // DraftMark begins a draft: the binary form in which a run of nodes writes its steps to [Shared] while it draws them. A
@@ -25,6 +26,10 @@ type NodesAccount struct {
 	Messages  uint64         // that have arrived
 	Away      uint64         `json:",omitempty"` // runs that have recovered while some nodes stayed away
 	Requests  []RequestCount `json:",omitempty"`
+
+	LongestTimer time.Duration `json:",omitempty" sum:"max"` // that a node has set
+	Full         uint64        `json:",omitempty"`           // runs whose steps ended early, because they held much memory
+	Spared       uint64        `json:",omitempty"`           // runs in which Tolerated has kept a node without files from crashing
 }
 
 // A RequestCount counts the calls of an operation of nodes. Many operations need no response.

@@ -40,7 +40,10 @@ func otherCrashes(t *trial, i int) (all []change) {
 	// A power cut may be limited to the last record of each file. If the code has gained a write, the record that
 	// matters is no longer the last, so first try without that limit.
 	if original.Losing != "" {
-		removeLimit := func(s *scenario.Step) { s.Losing = "" }
+		removeLimit := func(s *scenario.Step) {
+			s.Losing = ""
+			s.LosingOf = ""
+		}
 		all = slices.Insert(all, 0, editStep("a power cut that loses more", i, removeLimit))
 	}
 	return all

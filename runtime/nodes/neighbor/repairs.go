@@ -122,11 +122,23 @@ func renameInSteps(old, name string) change {
 		for i := range t.Steps {
 			exchange(&t.Steps[i].Met, old, name)
 			exchange(&t.Steps[i].Every, old, name)
+			if actsOnCallback(&t.Steps[i]) {
+				exchange(&t.Steps[i].Name, old, name)
+			}
 		}
 	}}
 }
 
-// nameIn returns the kind of message or the file that a step names, or "".
-func nameIn(s *scenario.Step) string { return cmp.Or(s.Every, s.Met) }
+// nameIn returns the kind of message, the file or the callback that a step names, or "".
+func nameIn(s *scenario.Step) string {
+	if actsOnCallback(s) {
+		return s.Name
+	}
+	return cmp.Or(s.Every, s.Met)
+}
+
+func actsOnCallback(s *scenario.Step) bool {
+	return s.Verb == scenario.Stall || s.Verb == scenario.Fail
+}
 
 func inPlaceOf(name, old string) string { return fmt.Sprintf("%q in place of %q", name, old) }

@@ -7,7 +7,8 @@ import (
 	"time"
 )
 
-// IsHarness reports whether the calling goroutine runs a test or the main function, by its outermost frame.
+// IsHarness reports whether the calling goroutine runs a test, the main function or a coroutine, by its outermost
+// frame. Nodes without goroutines work in coroutines, during which the goroutine of the test waits.
 func IsHarness() bool {
 	var stack [128]uintptr
 	n := runtime.Callers(0, stack[:])
@@ -16,7 +17,8 @@ func IsHarness() bool {
 		n = runtime.Callers(skip, stack[:])
 	}
 	first := runtime.FuncForPC(stack[n-2] - 1).Name() // the last frame is runtime.goexit
-	return first == "testing.tRunner" || first == "testing.fRunner" || first == "runtime.main"
+	isCoroutine := first == "runtime.corostart"
+	return isCoroutine || first == "testing.tRunner" || first == "testing.fRunner" || first == "runtime.main"
 }
 
 var (

@@ -70,7 +70,8 @@ const (
 	SentValues          Default = "sent values"
 	NothingCompared     Default = "nothing compared"
 
-	Boundary Default = "boundary"
+	WorkingNodes Default = "working nodes"
+	Boundary     Default = "boundary"
 )
 
 // Each release has the highest version by which a go.mod can require it. Without a tag that is the
@@ -147,6 +148,7 @@ var table = []row{
 	{Default: SentValues, after: releaseC14fc5b, words: "comparisons of every value that a client has sent"},
 	{Default: NothingCompared, after: releaseC14fc5b, words: "an error if a search has compared nothing"},
 
+	{Default: WorkingNodes, after: releaseBcbc45f, words: "nodes whose work takes time, delays of their goroutines, long faults and losses in single files", anyTarget: true},
 	{Default: Boundary, after: releaseBcbc45f, words: "the clock and random numbers of nodes in all dependencies, and fixed seeds that stay fixed", anyTarget: true},
 }
 

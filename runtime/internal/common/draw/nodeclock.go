@@ -17,3 +17,17 @@ func TimeOf(seed uint64, d time.Duration) time.Time {
 	defer clock.mu.Unlock()
 	return StartOf(seed).Add(d + clock.elapsed)
 }
+
+// Elapsed returns the time that readings of the clock and sleeps have taken in this run.
+func Elapsed() time.Duration {
+	clock.mu.Lock()
+	defer clock.mu.Unlock()
+	return clock.elapsed
+}
+
+// IsAside reports whether the current code runs only for a timeline, and so must not change the run.
+func IsAside() bool { return isAside() }
+
+// NodeSleeps, if set, lets the running node sleep while the others go on, and reports whether it has. Only the
+// goroutine of the harness may use it.
+var NodeSleeps func(d time.Duration) bool

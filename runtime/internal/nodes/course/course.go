@@ -2,20 +2,48 @@
 
 package course
 
-import "github.com/ijongo/ijongo/runtime/scenario"
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
 
 // A Course is the complete input of a run. Playing the same course again gives the same run.
 type Course struct {
 	Seed     uint64
 	Settings scenario.Choices // a setting that it lacks has the value of -set, or else its first
 	Away     Set              // the nodes that stay cut off in the first phase of the recovery
+	Pace     Pace
 	Steps    []Step
 }
+
+// A Pace says how the work of nodes unfolds between the steps. In the zero Pace nodes work in no time, and get an event
+// only when all their goroutines are blocked. That is the meaning of a scenario without the lines "work" and "preempt".
+type Pace struct {
+	Work    time.Duration // the longest time that a sync or a restart takes
+	Preempt int           // the percentage of locks and channels at which a goroutine lets others run first
+}
+
+// LeastPace returns the pace of runs that have nothing to gain from slow work, such as those of byte inputs.
+func LeastPace() Pace {
+	if !defaults.WorkingNodes.On() {
+		return Pace{}
+	}
+	return Pace{Work: time.Microsecond}
+}
+
+// TakesTime reports whether nodes need time for their work.
+func (p Pace) TakesTime() bool { return p.Work > 0 }
+
+// IsSlow reports whether a sync takes so long that other events come meanwhile.
+func (p Pace) IsSlow() bool { return p.Work >= time.Millisecond }
 
 // A Trigger is the visit of a protocol state for which a [When] step waits, as in "when role becomes Leader, 2nd time".
 // Visits count from the end of the previous Wait or When step.
 type Trigger struct {
-	Name    string // the full name of a states.Topic
+	Name    string // the full name of a states.Topic, or with InCode that of a place
+	InCode  bool   // the trigger waits for a callback, a lock or a channel, and not for an annotation
 	Value   string // "" matches any value
 	Becomes bool   // a visit counts only if the node's value has changed
 	Nth     int    // the number of the awaited visit, counted from 1
@@ -65,6 +93,8 @@ func (s *Step) Endings(yield func(Step) bool) {
 		yield(Step{Verb: Start, Nodes: s.Nodes})
 	case Pause:
 		yield(Step{Verb: Resume, Nodes: s.Nodes})
+	case Delay, Stall, Fail, SlowDisk, FailDisk:
+		yield(Step{Verb: Expire})
 	default:
 		more := yield(Step{Verb: Release, Nodes: s.Nodes, To: s.To, Kind: s.Kind})
 		if more && s.Verb == Partition {

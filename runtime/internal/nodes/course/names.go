@@ -16,14 +16,14 @@ import (
 // faultNames has the name of each fault in package nodes.
 var faultNames = map[Faults]string{
 	Losses: "Loss", Duplicates: "Duplication", Reorderings: "Reordering", Partitions: "Partition",
-	Pauses: "Pause", Crashes: "Crash", Drift: "Drift",
+	Pauses: "Pause", Crashes: "Crash", Drift: "Drift", DiskErrors: "DiskError",
 }
 
 // Names returns the names of the first n nodes.
 func Names(n int) []string { return strings.Fields(AllOf(n).String()) }
 
 func (r *reader) stepOf(a *scenario.Action) Step {
-	s := Step{Time: r.duration(a.By), All: a.Everything, Kind: a.Every}
+	s := Step{All: a.Everything, Kind: a.Every}
 	if a.Verb == scenario.PowerCut {
 		s.Verb = Kill // s.Crash tells the two apart
 	} else {
@@ -37,12 +37,18 @@ func (r *reader) stepOf(a *scenario.Action) Step {
 		s.Meets = a.Met
 	case s.Verb == Do:
 		r.setOperation(&s, a)
-	case s.Verb == Advance && s.Time == 0:
+	case s.Verb == Stall || s.Verb == Fail:
+		s.Callback = a.Name
+	case s.Verb == Delay || s.Verb == SlowDisk:
+		s.By = r.duration(a.By)
+	case s.Verb == Advance && a.By == 0:
 		r.failStep("no time passes (write, for example: advance %v by %v)", a.Target, r.setup.Timeout)
+	case s.Verb == Advance:
+		s.Time = r.duration(a.By)
 	}
 	turnedOff := s.Needs(r.setup.Nodes) &^ r.setup.Faults
 	if turnedOff != 0 {
-		r.failStep("%q needs nodes.%s, which the harness has turned off (delete the step, or leave that fault in c.Faults)", a, faultNames[turnedOff])
+		r.failStep("%q needs nodes.%s, which the harness has turned off (delete the step, or put that fault into c.Faults)", a, faultNames[turnedOff])
 	}
 	return s
 }
@@ -87,7 +93,7 @@ func (r *reader) nodes(t scenario.Target) (nodes Set) {
 }
 
 func (r *reader) crash(a *scenario.Action) Crash {
-	c := Crash{Restart: a.For == 0, Nth: a.Before.Nth}
+	c := Crash{Restart: a.For == 0, Nth: a.Before.Nth, File: a.LosingOf}
 	for _, call := range []Call{Send, Sync, Write} {
 		if call.String() == a.Before.Name {
 			c.Before = call
@@ -96,8 +102,8 @@ func (r *reader) crash(a *scenario.Action) Crash {
 	switch {
 	case a.Verb == scenario.Kill:
 		c.Loses = LosesNothing
-	case a.Losing == losingTail:
-		c.Loses = LosesTail
+	case a.Losing != "":
+		c.Loses = Loss(slices.Index(lossWords[:], a.Losing))
 	}
 	if c.Nth > MaxNth {
 		r.failStep("a crash can wait for at most %d calls (move the step closer to the call)", MaxNth)

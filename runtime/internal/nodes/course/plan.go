@@ -60,16 +60,22 @@ var verbs = [...]scenario.Verb{
 	Resume:    scenario.Resume,
 	Kill:      scenario.Kill,
 	Start:     scenario.Start,
+	Delay:     scenario.Delay,
+	Stall:     scenario.Stall,
+	Fail:      scenario.Fail,
+	SlowDisk:  scenario.SlowDisk,
+	FailDisk:  scenario.FailDisk,
+	Expire:    -1,
 }
 
 // Verbs is the number of verbs.
 const Verbs = Verb(len(verbs))
 
-// Word returns the verb as a scenario writes it. The verb [Nothing] has no word.
+// Word returns the verb as a scenario writes it. [Nothing] and [Expire] have no word.
 func (v Verb) Word() string { return verbs[v].String() }
 
-// losingTail is the word for LosesTail.
-const losingTail = "tail"
+// lossWords has what follows "losing" in a scenario. A power cut that loses all of every file needs no such clause.
+var lossWords = [...]string{LosesAll: "writes", LosesTail: "tail", LosesSome: "some"}
 
 // lacksLink reports whether a step acts on links, but selects no link that it could act on. Only Deliver can act on the
 // link from a node to itself, because that link has no faults.

@@ -30,7 +30,7 @@ type reader struct {
 // Read returns the course of a scenario. The setup has the scenario's settings.
 func (v *Vocabulary) Read(s *scenario.Scenario, setup *Setup, table *states.Table) (*Course, *Plan, *scenario.Error) {
 	r := &reader{Vocabulary: v, setup: setup, states: table, names: Names(setup.Nodes), plan: &Plan{Steps: s.Steps}}
-	r.course = &Course{Seed: s.Seed, Settings: setup.Choices(), Away: r.nodes(s.Without)}
+	r.course = &Course{Seed: s.Seed, Settings: setup.Choices(), Away: r.nodes(s.Without), Pace: Pace{s.Work, s.Preempt}}
 	if away := r.course.Away.Len(); away > setup.Tolerated {
 		r.fail(s.Without.Pos, "the harness tolerates the absence of %d of its nodes, and the line names %d (name fewer, or raise c.Tolerated)",
 			setup.Tolerated, away)
@@ -79,7 +79,10 @@ func (r *reader) readAction(written *scenario.Step) {
 		return
 	}
 	s := r.stepOf(&written.Action)
-	s.AtVisit = written.When != nil && s.Verb == Kill && s.NodesAre == It // "when ...: kill it"
+	s.AtVisit = written.When != nil && s.Verb.Interrupts() && s.NodesAre == It // as in "when ...: kill it"
+	if s.Verb == Delay && !s.AtVisit {
+		r.failStep("only the goroutine of a trigger can be delayed (write, for example: when elected: delay it by 20ms)")
+	}
 	hasDuration := written.For != scenario.Open
 	if hasDuration && !s.Crash.Restart {
 		s.Ends = true
@@ -96,7 +99,7 @@ func (r *reader) readAction(written *scenario.Step) {
 // add appends a step to the course, and its part to the plan. It splits a long Wait or Advance into several steps,
 // because a single step that takes too long would be reported as a hang.
 func (r *reader) add(s Step, part Part) {
-	total := r.now + r.advanced + s.For
+	total := r.now + r.advanced + s.For + s.By
 	if total/r.setup.Timeout > maxTimeouts {
 		r.failStep("the run is too long: it lasts more than %d times c.Timeout (write shorter times)", maxTimeouts)
 	}

@@ -12,12 +12,16 @@ import (
 
 // A Setup is what a harness has declared for one choice of its settings.
 type Setup struct {
-	Nodes     int
-	Timeout   time.Duration // the usual timeout of the protocol
-	Faults    Faults
-	Tolerated int // how many nodes may stay away
-	Settings  []Setting
-	Ops       []Op
+	Nodes      int
+	Timeout    time.Duration // the usual timeout of the protocol
+	Faults     Faults
+	Goroutines bool
+	Tolerated  int // how many nodes may stay away
+	Settings   []Setting
+	Ops        []Op
+
+	LongestFault  time.Duration // that the search draws
+	FaultsBounded bool          // the harness has set LongestFault, so every fault needs a duration
 }
 
 // OpNamed returns the index of an operation, or -1.

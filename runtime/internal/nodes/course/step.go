@@ -20,8 +20,8 @@ type Step struct {
 	// Trigger is the visit for which a When step waits. Only visits by Nodes count.
 	Trigger Trigger
 
-	// AtVisit marks the Kill in "when ...: kill it". It takes effect from the visit on, and so can interrupt the node
-	// in the middle of its work. Other steps act only after the node has returned.
+	// AtVisit marks the action in "when ...: kill it", if its verb [Verb.Interrupts]. It takes effect from the visit on,
+	// in the middle of the node's work. Other steps act only after the node has returned.
 	AtVisit bool
 
 	// Kind, if set, makes Lose and Postpone take every message of that kind, until a Release or Heal.
@@ -30,6 +30,9 @@ type Step struct {
 	// Meets, if set, is the kind of message on which the step is meant to act. The messages that are ahead of it on
 	// the link are delivered first.
 	Meets string
+
+	Callback string        // on which Stall and Fail act
+	By       time.Duration // how long Delay holds a goroutine, and SlowDisk a sync
 
 	Time  time.Duration // how long Wait and Advance last, in whole milliseconds
 	All   bool          // Deliver and Lose take all messages that wait, and not only the first of each link
@@ -62,14 +65,24 @@ const (
 	Start                 // nodes that are down start
 	Do                    // an operation is called
 	When                  // like Wait, until a node visits a state
+	Delay                 // the goroutine that has reached a trigger waits
+	Stall                 // a callback waits
+	Fail                  // a callback returns an error
+	SlowDisk              // syncs take longer
+	FailDisk              // writes and syncs in the node's directory fail
+	Expire                // one of these five faults ends; only the world takes this step
 )
+
+// Interrupts reports whether a step with the verb can act at the visit of its trigger; see [Step.AtVisit].
+func (v Verb) Interrupts() bool { return v == Kill || v == Delay || v == Stall || v == Fail }
 
 // A Crash says how a node crashes.
 type Crash struct {
 	Loses   Loss
-	Restart bool // the node starts again at once
-	Before  Call // the crash waits for this call of the node
-	Nth     int  // the number of the call that the crash prevents, from 1 to MaxNth
+	File    string // if set, only this file has the loss
+	Restart bool   // the node starts again at once
+	Before  Call   // the crash waits for this call of the node
+	Nth     int    // the number of the call that the crash prevents, from 1 to MaxNth
 }
 
 // MaxNth bounds [Crash.Nth].
@@ -83,6 +96,7 @@ const (
 	LosesAll     Loss = iota // a power cut
 	LosesTail                // a power cut that loses the last record of each file
 	LosesNothing             // only the process ends
+	LosesSome                // a power cut in which the seed decides what each file keeps
 )
 
 // A Call is something that a node asks of the world, and before which it can crash.
@@ -110,8 +124,12 @@ const (
 	Pauses
 	Crashes
 	Drift
+	DiskErrors
 
-	AllFaults = Drift<<1 - 1
+	// Callbacks is always allowed. A harness asks for these faults at each callback.
+	Callbacks
+
+	DefaultFaults = Drift<<1 - 1
 )
 
 // Needs returns the fault that a harness has to allow for the step, or 0.
@@ -125,8 +143,12 @@ func (s Step) Needs(nodes int) Faults {
 		return Reorderings
 	case Hold, Block, Partition:
 		return Partitions
-	case Pause:
+	case Pause, Delay, SlowDisk:
 		return Pauses
+	case Stall, Fail:
+		return Callbacks
+	case FailDisk:
+		return DiskErrors
 	case Kill:
 		return Crashes
 	case Advance:

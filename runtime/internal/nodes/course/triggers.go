@@ -18,6 +18,11 @@ func (r *reader) trigger(t *scenario.Trigger) Step {
 	if t.On.Kind != scenario.None {
 		s.Nodes, s.NodesAre = r.target(t.On, scenario.Target{})
 	}
+	if t.Kind == scenario.Code { // only a run can show whether the program has the place
+		s.Trigger.Name = t.Name
+		s.Trigger.InCode = true
+		return s
+	}
 	topics := r.states.Named(t.Name)
 	names, _ := namesOf(topics)
 	switch len(names) {

@@ -23,7 +23,9 @@ func (c *Course) Write(setup *Setup) (*scenario.Scenario, *Plan) {
 		}
 	}
 	away := c.Away.target(noOtherEnd, setup.Nodes)
-	return &scenario.Scenario{OfNodes: true, Seed: c.Seed, Set: setup.Choices(), Without: away, Steps: p.Steps}, p
+	return &scenario.Scenario{
+		OfNodes: true, Seed: c.Seed, Work: c.Pace.Work, Preempt: c.Pace.Preempt, Set: setup.Choices(), Without: away, Steps: p.Steps,
+	}, p
 }
 
 // cueWithoutAction returns the last step if it has no action yet, or else nil.
@@ -59,17 +61,25 @@ func (p *Plan) addAction(event int, s Step, setup *Setup) {
 	last := p.cueWithoutAction()
 	followsTrigger := last != nil && last.When != nil
 	// "when ...: kill it" means a crash at the visit, so a later crash of that node needs a line of its own.
-	crashesAfterTask := s.Verb == Kill && s.NodesAre == It && !s.AtVisit
-	if last == nil || (followsTrigger && crashesAfterTask) {
+	actsAfterTask := s.Verb.Interrupts() && s.NodesAre == It && !s.AtVisit
+	if last == nil || (followsTrigger && actsAfterTask) {
 		p.Steps = append(p.Steps, scenario.Step{Relative: true, AtOnce: true})
 	}
 	p.Steps[len(p.Steps)-1].Action = s.Action(setup)
 	p.Parts = append(p.Parts, Part{Step: len(p.Steps) - 1, Event: event})
 }
 
+// State returns what the trigger waits for, as a scenario has it.
+func (t Trigger) State() scenario.State {
+	if t.InCode {
+		return scenario.State{Kind: scenario.Code, Name: t.Name}
+	}
+	return scenario.State{Name: t.Name, Value: t.Value}
+}
+
 func (s Step) trigger(setup *Setup) *scenario.Trigger {
 	t := s.Trigger
-	written := &scenario.Trigger{State: scenario.State{Name: t.Name, Value: t.Value}, Nth: t.Nth}
+	written := &scenario.Trigger{State: t.State(), Nth: t.Nth}
 	written.Becomes = t.Becomes && t.Value != "" // the word "becomes" needs a value
 	isOnAnyNode := s.NodesAre == Named && s.Nodes == AllOf(setup.Nodes)
 	if !isOnAnyNode {
@@ -85,7 +95,8 @@ func (s Step) Action(setup *Setup) scenario.Action {
 		Verb:       verbs[s.Verb],
 		Target:     s.NodesAre.target(s.Nodes, s.To, setup.Nodes),
 		Other:      s.ToAre.target(s.To, s.Nodes, setup.Nodes),
-		By:         s.Time,
+		Name:       s.Callback,
+		By:         s.Time + s.By, // no verb has both
 		Everything: s.All && s.Kind == "",
 		Every:      s.Kind,
 		Met:        s.Meets,
@@ -112,8 +123,9 @@ func (c Crash) write(a *scenario.Action) {
 	if c.Loses != LosesNothing {
 		a.Verb = scenario.PowerCut
 	}
-	if c.Loses == LosesTail {
-		a.Losing = losingTail
+	if c.Loses != LosesAll || c.File != "" {
+		a.Losing = lossWords[c.Loses]
+		a.LosingOf = c.File
 	}
 	if c.Restart {
 		a.For = 0 // "kill a for 0s"

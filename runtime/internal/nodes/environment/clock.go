@@ -4,6 +4,7 @@ package environment
 
 import (
 	"math"
+	"math/bits"
 	"slices"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // never is later than any run lasts. Adding a clock's time to it does not overflow.
@@ -19,11 +21,14 @@ const never = time.Duration(math.MaxInt64 / 2)
 // Now returns the time on the node's clock.
 func (p *Process) Now() time.Time {
 	m := p.machine
-	if m.w.Scheduler != nil {
-		return time.Now()
+	if s := m.w.Scheduler; s != nil {
+		return s.TimeOf(m.id, m.clock)
 	}
-	return draw.TimeOf(m.w.seed, m.clock)
+	return draw.TimeOf(m.w.seed, m.clock-m.w.work.read)
 }
+
+// after returns what the machine's clock shows when d has passed.
+func (m *machine) after(d time.Duration) time.Duration { return m.clock + min(max(d, 0), never) }
 
 // After calls f once d has passed on the node's clock. If period is not 0, it repeats the call at that interval. It
 // returns the ID of the timer.
@@ -32,10 +37,45 @@ func (p *Process) After(d, period time.Duration, f func()) uint64 {
 	m := p.machine
 	if p.mayAct() {
 		m.w.Ledger.acts++
-		due := m.clock + min(max(d, 0), never)
-		m.timers.add(timer{id: p.lastTimer, due: due, period: min(period, never), f: goroutines.Later(f)})
+		m.w.noteTimer(d)
+		p.catchUp()
+		f = goroutines.Later(f)
+		if period > 0 && m.w.Scheduler != nil {
+			f = m.unlessHeld(f)
+		}
+		m.timers.add(timer{id: p.lastTimer, due: m.after(d), period: min(period, never), f: f})
 	}
 	return p.lastTimer
+}
+
+// unlessHeld returns a function that calls f, unless an earlier call may be held up. A loop over a ticker would not
+// overlap with itself either.
+func (m *machine) unlessHeld(f func()) func() {
+	calls := 0
+	return func() {
+		if calls == 0 || len(m.holds) == 0 {
+			calls++
+			f()
+			calls--
+		}
+	}
+}
+
+// noteTimer notes how long a node is ready to wait.
+func (w *World) noteTimer(d time.Duration) {
+	if d > 0 && d <= scenario.MaxDuration { // a longer timer stands for "never"
+		longest := &w.Timers[bits.Len64(uint64(d))]
+		*longest = max(*longest, d)
+		w.Tally.LongestTimer = max(w.Tally.LongestTimer, d)
+	}
+}
+
+func (w *World) noteScheduledTimers() {
+	if w.Scheduler != nil {
+		for d := range w.Scheduler.Timers {
+			w.noteTimer(d)
+		}
+	}
 }
 
 // Stop removes a timer, if it has yet to fire.
@@ -83,13 +123,16 @@ func (ts *timers) pop() timer {
 
 func (ts *timers) clear() { *ts = slices.Delete(*ts, 0, len(*ts)) }
 
-// untilTimer returns how long it is until a timer of the machine fires. For nodes with goroutines, that includes the
-// timers of package time, which the scheduler keeps.
+// untilTimer returns how long it is until the machine has something to do: a timer fires, a hold ends, or its backlog
+// is due. For nodes with goroutines, that includes the timers of package time, which the scheduler keeps.
 func (m *machine) untilTimer() time.Duration {
 	if !m.runs() {
 		return never
 	}
-	due := m.timers.next()
+	due := m.nextHoldEnd()
+	if !m.isBusy() {
+		due = min(due, m.timers.next(), m.nextBacklogged())
+	}
 	if s := m.w.Scheduler; s != nil {
 		if scheduled, ok := s.NextTimer(m.id); ok {
 			due = min(due, scheduled)
@@ -98,37 +141,69 @@ func (m *machine) untilTimer() time.Duration {
 	return max(due-m.clock, 0)
 }
 
-// fire fires the timers that are due. Like a time.Ticker, a periodic timer drops the ticks that it has missed.
+// fire does what is due on the machine. It stops when that work has taken a latency, because a node that works for
+// longer than its period would otherwise keep the network from running.
 func (m *machine) fire() {
-	for !m.w.mustStop() && m.untilTimer() == 0 {
-		if m.timers.next() > m.clock { // the timer that is due belongs to the scheduler
+	w := m.w
+	limit := w.work.ahead + w.Latency()
+	for !w.mustStop() && m.untilTimer() == 0 && w.work.ahead < limit {
+		switch {
+		case m.nextHoldEnd() <= m.clock:
+			m.run(task{kind: resuming})
+		case m.nextBacklogged() < m.timers.next():
+			m.serveBacklog()
+		case m.timers.next() <= m.clock:
+			m.fireTimer()
+		default: // the timer that is due belongs to the scheduler
 			m.run(task{kind: waking})
-			continue
 		}
-		t := m.timers.pop()
-		if t.period > 0 {
-			t.due = m.clock + t.period
-			m.timers.add(t)
-		}
-		m.run(task{kind: firing, timer: t.f})
 	}
 }
 
-// tick advances the clocks of the nodes until a timer is due, but at most by limit. It returns the time that passed.
-func (w *World) tick(nodes course.Set, limit time.Duration) time.Duration {
-	for id := range nodes.Each {
-		limit = min(limit, w.machines[id].untilTimer())
+// fireTimer fires the next timer. Like a time.Ticker, a periodic timer drops the ticks that it has missed.
+func (m *machine) fireTimer() {
+	t := m.timers.pop()
+	if t.period > 0 {
+		t.due = m.clock + t.period
+		m.timers.add(t)
 	}
+	m.run(task{kind: firing, timer: t.f})
+}
+
+// untilTimer returns how long it is until any of the nodes has something to do.
+func (w *World) untilTimer(nodes course.Set) time.Duration {
+	until := never
 	for id := range nodes.Each {
-		w.machines[id].clock += limit
+		until = min(until, w.machines[id].untilTimer())
 	}
-	return limit
+	return until
+}
+
+// tick advances the clocks of the nodes.
+func (w *World) tick(nodes course.Set, d time.Duration) {
+	for id := range nodes.Each {
+		w.machines[id].clock += d
+	}
+}
+
+// pass lets time pass for all nodes until a timer is due, but at most limit, and returns that time. The clocks already
+// have the time that the nodes have worked, so that passes first, and for the network alone.
+func (w *World) pass(limit time.Duration) time.Duration {
+	untilTimer := w.untilTimer(w.all())
+	if untilTimer == 0 && w.work.ahead < w.Latency() {
+		return 0
+	}
+	worked := min(w.work.ahead, limit)
+	rest := min(untilTimer, limit-worked)
+	w.work.ahead -= worked
+	w.tick(w.all(), rest)
+	return worked + rest
 }
 
 func (w *World) fire(nodes course.Set) {
 	for id := range nodes.Each {
 		m := &w.machines[id]
-		mayBeDue := m.timers.next() <= m.clock || w.Scheduler != nil
+		mayBeDue := m.timers.next() <= m.clock || w.Scheduler != nil || len(m.holds)+len(m.backlog) > 0
 		if mayBeDue { // this cheap test saves most calls
 			m.fire()
 		}
@@ -141,8 +216,12 @@ func (w *World) advance(nodes course.Set, d time.Duration) {
 		w.traceAdvance(nodes, d)
 	}
 	for d > 0 && !w.over {
-		d -= w.tick(nodes, d)
+		passed := min(d, w.untilTimer(nodes))
+		w.tick(nodes, passed)
+		before := w.work.ahead
 		w.fire(nodes)
+		worked := w.work.ahead - before
+		d -= passed + worked
 	}
 }
 
@@ -150,14 +229,14 @@ func (w *World) advance(nodes course.Set, d time.Duration) {
 // are the same as one wait of their sum.
 func (w *World) wait(d time.Duration) {
 	n := &w.network
-	latency := w.latency()
+	latency := w.Latency()
 	for d > 0 && !w.mustStop() {
 		limit := min(d, w.untilEnding())
 		if n.links.InFlight() > 0 {
 			untilDelivery := latency - n.clock%latency
 			limit = min(limit, untilDelivery)
 		}
-		passed := w.tick(w.all(), limit)
+		passed := w.pass(limit)
 		d -= passed
 		n.clock += passed
 		reachedDelivery := passed > 0 && n.clock%latency == 0

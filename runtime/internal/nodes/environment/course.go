@@ -23,6 +23,10 @@ type Guide interface {
 	// Visit is called when a node visits a state. For a [states.Lasting] topic, it is called only when the node's value
 	// changes. It may call [World.Strike].
 	Visit(s *states.State, node int)
+	// Delays reports whether the guide wants to hear of locks and channels in this run.
+	Delays() bool
+	// Pass is like Visit for a place, and may call [World.StrikeAt].
+	Pass(at *Place, node int)
 }
 
 // Follow plays a course. The error is a mistake of the harness.
@@ -30,7 +34,7 @@ func (w *World) Follow(c *course.Course) (*sim.Violation, error) { return w.Lead
 
 // Lead plays a course, and then lets a guide continue it.
 func (w *World) Lead(c *course.Course, guide Guide) (*sim.Violation, error) {
-	return w.host(c.Seed, func() {
+	return w.host(c.Seed, c.Pace, func() {
 		// The engine turns on seeded random numbers for its runs. A test that calls Lead directly has not done so.
 		if !draw.On() {
 			draw.Begin(0)
@@ -99,21 +103,26 @@ func (w *World) noteChange(from int) {
 
 // An ending is a step that ends a fault, at a time on the network's clock.
 type ending struct {
-	at   time.Duration
-	step course.Step
+	at    time.Duration
+	step  course.Step
+	event int // the index of the fault's step
 }
 
-// scheduleEnd schedules the steps that end a fault after its duration. It keeps w.endings sorted by time.
-func (w *World) scheduleEnd(fault *course.Step) {
-	at := w.network.clock + fault.For
+// scheduleEnd schedules the steps that end the fault of the current step after some time.
+func (w *World) scheduleEnd(fault *course.Step, after time.Duration) {
 	for s := range fault.Endings {
-		i := len(w.endings)
-		for i > 0 && w.endings[i-1].at > at {
-			i--
-		}
-		w.endings = slices.Insert(w.endings, i, ending{at, s})
+		w.schedule(ending{w.network.clock + after, s, w.currentStep()})
 	}
 	w.endFaults()
+}
+
+// schedule adds an ending, and keeps w.endings sorted by time.
+func (w *World) schedule(e ending) {
+	i := len(w.endings)
+	for i > 0 && w.endings[i-1].at > e.at {
+		i--
+	}
+	w.endings = slices.Insert(w.endings, i, e)
 }
 
 func (w *World) untilEnding() time.Duration {
@@ -126,10 +135,12 @@ func (w *World) untilEnding() time.Duration {
 // endFaults takes the scheduled steps that are due.
 func (w *World) endFaults() {
 	for w.untilEnding() == 0 && !w.mustStop() {
-		s := w.endings[0].step
+		e := w.endings[0]
 		w.endings = slices.Delete(w.endings, 0, 1)
-		if w.take(s) {
-			w.traceEnding(s)
+		if e.step.Verb == course.Expire {
+			w.expire(e.event)
+		} else if w.take(e.step) {
+			w.traceEnding(e.step)
 		}
 	}
 }
@@ -158,6 +169,9 @@ func (w *World) Busiest() int {
 	}
 	return slices.Index(sent[:], slices.Max(sent[:]))
 }
+
+// InFlight returns the number of messages that wait on links.
+func (w *World) InFlight() int { return w.network.links.InFlight() + w.network.postponed.InFlight() }
 
 // Kinds returns the kinds of message that guided runs have been seen to send.
 func (w *World) Kinds() []string { return w.kinds.names }

@@ -5,6 +5,7 @@ package environment
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
@@ -27,19 +28,30 @@ func (d *disk) erase() {
 }
 
 // crash drops the unsynced records that a crash loses, and returns their number. The remaining records count as synced.
-func (d *disk) crash(loses course.Loss) (lost int) {
+func (d *disk) crash(c course.Crash, seed uint64) (lost int) {
 	for _, f := range *d {
 		kept := len(f.records)
-		switch loses {
-		case course.LosesAll:
+		switch {
+		case c.File != "" && c.File != f.name:
+		case c.Loses == course.LosesAll:
 			kept = f.synced
-		case course.LosesTail:
+		case c.Loses == course.LosesTail:
 			kept = max(f.synced, kept-1)
+		case c.Loses == course.LosesSome:
+			kept = f.drawKept(seed)
 		}
 		lost += len(f.records) - kept
 		f.truncate(kept)
 	}
 	return lost
+}
+
+// drawKept returns how many records of the file survive: the synced ones, all, or any number in between.
+func (f *File) drawKept(seed uint64) int {
+	n := hashing.Text(seed, f.name)
+	unsynced := uint64(len(f.records) - f.synced)
+	choices := [...]uint64{0, unsynced, n / 3 % (unsynced + 1)}
+	return f.synced + int(choices[n%3])
 }
 
 func (f *File) truncate(n int) {
@@ -51,6 +63,11 @@ func (f *File) truncate(n int) {
 func (p *Process) Open(name string) *File {
 	if !p.mayAct() {
 		return new(File)
+	}
+	w := p.machine.w
+	w.hasFiles = true
+	if len(w.Files) < maxKinds {
+		w.Files = appendNew(w.Files, name)
 	}
 	d := &p.machine.disk
 	for _, f := range *d {
@@ -74,10 +91,12 @@ func (p *Process) Append(f *File, record any) {
 	}
 }
 
-// Sync makes the records of a file survive a power cut.
+// Sync makes the records that a file has now survive a power cut.
 func (p *Process) Sync(f *File) {
 	if p.survives(course.Sync, f) {
-		f.synced = len(f.records)
+		written := len(f.records)
+		p.awaitSync(f.name)
+		f.synced = max(f.synced, written)
 	}
 }
 

@@ -15,7 +15,7 @@ import (
 // search does not pay for it.
 type Ledger struct {
 	Steps []Achievement // for each step of the course
-	Names []string      // the kinds of message that were sent, and the files that were written or synced
+	Names []string      // the kinds of message that were sent, the files that were written or synced, and the callbacks
 
 	on      bool                                           // this run keeps the ledger
 	acts    int                                            // how often nodes have sent, written, synced or set a timer
@@ -58,12 +58,12 @@ func (l *Ledger) open(steps int) {
 	l.Steps = append(l.Steps, make([]Achievement, steps)...)
 }
 
-// FirstSend returns when the first message was sent, or 0.
+// FirstSend returns when the first message was sent, or 0. It leaves out the microseconds that the sender has worked.
 func (l *Ledger) FirstSend() time.Duration {
 	if len(l.sent) == 0 {
 		return 0
 	}
-	return l.sent[0].at
+	return l.sent[0].at.Round(100 * time.Microsecond)
 }
 
 // Misses returns how far the step at an index would have to move in time to meet a message of a kind on its links. The
@@ -190,11 +190,15 @@ func (w *World) noteCall(object any) (name string) {
 	} else {
 		name = w.kinds.of(object)
 	}
-	if name != "" && len(l.Names) < maxKinds {
-		l.Names = appendNew(l.Names, name)
-	}
+	l.noteName(name)
 	l.acts++
 	return name
+}
+
+func (l *Ledger) noteName(name string) {
+	if l.on && name != "" && len(l.Names) < maxKinds {
+		l.Names = appendNew(l.Names, name)
+	}
 }
 
 func (w *World) noteSend(from, to int, message any) {

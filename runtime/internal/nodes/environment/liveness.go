@@ -80,6 +80,7 @@ func (w *World) checkFinalState(members course.Set) (s stall, compared bool) {
 	if w.someAway() { // c.Finally applies only when all nodes are back
 		return stall{}, compared
 	}
+	w.furthest().lendClock()
 	name, err := w.firstFailing(w.spec.Finally)
 	return stall{check: name, err: err}, compared || len(w.spec.Finally) > 0
 }
@@ -89,6 +90,7 @@ func (w *World) stateOf(id int) string {
 	if node == nil {
 		return "Start has not returned on " + course.Name(id)
 	}
+	w.machines[id].lendClock()
 	return w.spec.State(node)
 }
 
@@ -126,6 +128,10 @@ func (w *World) explain(s stall) string {
 func (w *World) advice(s stall) string {
 	if s.check == checkProgress && s.nodes != 0 && w.catchesUp(s.nodes.First()) {
 		return " (if the protocol may be that slow, raise c.Recovery)"
+	}
+	hadNoFault := w.Tally.Faults == [course.Verbs]int{} && w.away == 0
+	if hadNoFault && w.NeverBegan(s.check) && w.Tally.Messages > 0 && w.Latency() >= usualLatency {
+		return fmt.Sprintf(" (a message takes up to %v; if the protocol needs a faster network, lower c.Latency)", w.Latency())
 	}
 	return ""
 }

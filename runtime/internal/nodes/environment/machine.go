@@ -6,6 +6,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
@@ -20,6 +21,11 @@ type machine struct {
 	node    any      // the user's value; nil until Start has returned
 	timers  timers
 	paused  bool
+	holds   []hold
+	backlog []backlogged
+
+	crashes   uint64
+	stoppedAt time.Duration // when it has crashed or was paused, on the network's clock
 
 	// A step can plan a crash that interrupts the node later, for example before its second sync.
 	planned    course.Crash // pending if its Before names a call, or if crashIsDue is set
@@ -36,7 +42,7 @@ func (m *machine) reset(w *World, id int) {
 	}
 	m.disk.erase()
 	m.timers.clear()
-	*m = machine{w: w, id: id, disk: m.disk, timers: m.timers}
+	*m = machine{w: w, id: id, disk: m.disk, timers: m.timers, holds: m.holds[:0], backlog: m.backlog[:0]}
 }
 
 // runs reports whether the machine's timers fire.
@@ -55,6 +61,7 @@ func (m *machine) start() bool {
 		return false
 	}
 	m.process = &Process{machine: m}
+	m.w.noteLasted(m.stoppedAt)
 	m.restarts = false
 	clear(m.w.watch.lastState[m.id]) // the new process has visited no state
 	m.trace("starts")
@@ -67,6 +74,7 @@ func (m *machine) pause() bool {
 		return false
 	}
 	m.paused = true
+	m.stoppedAt = m.w.network.clock
 	m.trace("is paused")
 	return true
 }
@@ -77,6 +85,7 @@ func (m *machine) resume() bool {
 		return false
 	}
 	m.paused = false
+	m.w.noteLasted(m.stoppedAt)
 	m.trace("resumes")
 	return true
 }
@@ -84,6 +93,8 @@ func (m *machine) resume() bool {
 // kill crashes the node now, or plans a crash before one of its calls.
 func (m *machine) kill(c course.Crash) bool {
 	switch {
+	case !m.admitCrash():
+		return false
 	case c.Before != course.NoCall: // if the machine is down, the crash can interrupt its next start
 		m.planned = c
 		m.plannedBy = m.w.currentStep()
@@ -95,6 +106,20 @@ func (m *machine) kill(c course.Crash) bool {
 	if m.restarts {
 		m.start()
 	}
+	return true
+}
+
+// admitCrash reports whether the node may crash in this run. Nodes without files lose all that they know in a crash, so
+// no more of them crash than the protocol tolerates.
+func (m *machine) admitCrash() bool {
+	w := m.w
+	crashed := w.crashed | course.Only(m.id)
+	isBounded := w.pace.TakesTime() && w.spec.Tolerated > 0 && !w.hasFiles
+	if isBounded && crashed.Len() > w.spec.Tolerated {
+		w.Tally.Spared = true
+		return false
+	}
+	w.crashed = crashed
 	return true
 }
 
@@ -116,18 +141,30 @@ func (m *machine) crashAsPlanned() {
 
 // crash ends the process. If a goroutine of the process calls it, it does not return.
 func (m *machine) crash(c course.Crash) {
-	lost := m.disk.crash(c.Loses)
+	p := m.process
+	m.crashes++
+	seed := hashing.Fold(m.w.seed, m.crashes<<8|uint64(m.id))
+	lost := m.disk.crash(c, seed)
+	losses := m.crashDirectory(c, seed)
 	if ijon.Tracing() {
-		m.traceCrash(c, lost)
+		m.traceCrash(c, lost, losses)
 	}
-	m.process.ended = true
+	p.ended = true
 	m.process = nil
+	m.stoppedAt = m.w.network.clock
+	m.holds = m.holds[:0]
+	m.backlog = m.backlog[:0]
 	m.node = nil
 	m.paused = false
 	m.restarts = c.Restart
 	m.timers.clear()
 	m.w.log.forget(m.id)
-	if s := m.w.Scheduler; s != nil {
+	switch s := m.w.Scheduler; {
+	case s != nil:
 		s.Kill(m.id)
+	case m.w.running == p:
+		p.coroutine.park() // Process.call abandons the task
+	default:
+		p.abandonTask()
 	}
 }

@@ -24,6 +24,8 @@ type network struct {
 	held    [course.MaxNodes]course.Set // the link delivers nothing
 	blocked [course.MaxNodes]course.Set // it also loses new messages
 
+	cutAt [course.MaxNodes][course.MaxNodes]time.Duration // since when each link is held
+
 	filters       []filter
 	sent          int       // counts the messages of all runs
 	recentSenders [16]uint8 // a ring buffer with the senders of the latest messages
@@ -106,11 +108,15 @@ func (w *World) deliver(senders, receivers course.Set, all bool) (acted bool) {
 			}
 		}
 	}
+	if w.pace.Preempt > 0 && w.Scheduler != nil {
+		acted = w.deliverTogether(receivers)
+	}
 	for _, b := range n.due {
-		for range b.messages {
-			if w.mustStop() || !w.deliverFirst(b.from, b.to) {
-				break
-			}
+		for ; b.messages > 0 && !w.mustStop() && w.deliverFirst(b.from, b.to); b.messages-- {
+			acted = true
+		}
+		if m := &w.machines[b.to]; b.messages > 0 && m.serves() && m.isBusy() {
+			m.backlogMessages(b.from, b.messages)
 			acted = true
 		}
 	}
@@ -130,12 +136,10 @@ func (n *network) count(from, to int, all bool) int {
 func (w *World) deliverFirst(from, to int) bool {
 	m := &w.machines[to]
 	switch {
+	case m.isBusy() || m.mightOvertake(from):
+		return false
 	case m.serves():
-		message := w.network.links.Take(w.link(from, to))
-		w.traceMessage(wire.MessageArrived, "", from, to, message)
-		w.Tally.Messages++
-		w.noteMessage(message)
-		m.run(task{kind: receiving, from: from, message: message})
+		m.run(task{kind: receiving, from: from, message: w.takeArriving(from, to)})
 	case m.process == nil && w.allows(course.Losses):
 		w.loseFirst(from, to)
 	default:
@@ -208,6 +212,9 @@ func (n *network) cut(senders, receivers course.Set, loses bool) (changed bool) 
 		newlyHeld := others &^ n.held[from]
 		changed = changed || newlyHeld != 0
 		n.held[from] |= others
+		for to := range newlyHeld.Each {
+			n.cutAt[from][to] = n.clock
+		}
 		if loses {
 			newlyBlocked := others &^ n.blocked[from]
 			changed = changed || newlyBlocked != 0
@@ -225,7 +232,10 @@ func (w *World) release(senders, receivers course.Set, kind string) bool {
 	changed := n.removeFilters(senders, receivers, kind)
 	for from := range senders.Each {
 		if kind == anyKind {
-			changed = changed || n.held[from]&receivers != 0
+			for to := range (n.held[from] & receivers).Each {
+				w.noteLasted(n.cutAt[from][to])
+				changed = true
+			}
 			n.held[from] &^= receivers
 			n.blocked[from] &^= receivers
 		}

@@ -3,8 +3,6 @@
 package environment
 
 import (
-	"errors"
-
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
@@ -17,6 +15,9 @@ type Process struct {
 	machine   *machine
 	ended     bool
 	lastTimer uint64
+	dir       string                 // "" until it has asked for its directory
+	coroutine *coroutine             // that is in the middle of its task, or nil
+	receiving [course.MaxNodes]int32 // the calls of Receive that have not returned, by sender
 }
 
 // ID returns the number of the node.
@@ -31,11 +32,14 @@ func (p *Process) Refuse(format string, args ...any) {
 
 // mayAct reports whether a call of the process takes effect. It is a mistake if another process makes the call.
 func (p *Process) mayAct() bool {
-	const advice = "(let c.Start create every part of a node, and share nothing between nodes)"
-	running := p.machine.w.running
+	const advice = "(let c.Start create every part of a node, including its goroutines: one that a package starts once works for all nodes)"
+	w := p.machine.w
+	running := w.running
 	switch {
 	case running == p || running == nil: // no process runs during a check
 		return !p.ended
+	case !p.ended && w.Scheduler != nil && w.Scheduler.IsOn(p.ID()): // the other node has released a lock of the harness
+		return true
 	case p.ended:
 		running.Refuse("node %s uses an Env or a File from before a crash, or from an earlier run %s", course.Name(running.ID()), advice)
 	default:
@@ -44,15 +48,13 @@ func (p *Process) mayAct() bool {
 	return false
 }
 
-// errCrash unwinds the stack of a node without goroutines that crashes in the middle of its work.
-var errCrash = errors.New("the node has crashed")
-
 // survives is called before a send, write or sync, and reports whether the call takes effect. If a crash is planned for
 // this call, survives crashes the node and does not return. The object of the call is a message or a *File.
 func (p *Process) survives(call course.Call, object any) bool {
 	if !p.mayAct() {
 		return false
 	}
+	p.workShortly()
 	m := p.machine
 	name := m.w.noteCall(object)
 	crashWaitsForThisKind := m.planned.Before == call || m.crashIsDue
@@ -68,8 +70,22 @@ func (p *Process) survives(call course.Call, object any) bool {
 		a.Met = appendNew(a.Met, name)
 	}
 	m.crashAsPlanned()
-	ijon.Run{}.Suspend() // the panic runs the node's deferred calls, whose annotations must not count
-	panic(errCrash)
+	return false // a check has made the call
+}
+
+// Exit ends the process, and lets the node start again after a timeout. It does not return.
+func (p *Process) Exit() {
+	if !p.mayAct() {
+		return
+	}
+	m := p.machine
+	if m.w.running == nil {
+		p.Refuse("a check calls env.Exit (call it only in a node)")
+		return
+	}
+	m.trace("exits")
+	m.w.schedule(ending{at: m.w.network.clock + m.w.spec.Timeout, step: course.Step{Verb: course.Start, Nodes: course.Only(m.id)}})
+	m.crash(course.Crash{Loses: course.LosesNothing})
 }
 
 // A task is one call of the user's code. It is a struct because a closure would allocate.
@@ -89,6 +105,8 @@ const (
 	receiving
 	serving
 	firing
+	resuming  // the holds that are due end
+	gathering // the messages of several links arrive together
 )
 
 // run lets the node do a task, and checks the result.
@@ -96,20 +114,30 @@ func (m *machine) run(t task) {
 	w := m.w
 	ijon.Node(m.id)
 	w.Tally.noteTask(m, t.kind, t.from)
-	w.running = m.process
+	p := m.process
+	w.running = p
+	w.event++
+	if w.pace.TakesTime() {
+		p.workShortly()
+	} else {
+		m.lendClock()
+	}
 	draw.SetInNode(true)
 	if w.Scheduler == nil {
-		m.process.call(&t)
+		p.call(t)
+		p.catchUp()
 		w.refuseStarted()
 	} else {
-		m.process.schedule(t)
+		p.schedule(t)
 	}
 	draw.SetInNode(false)
+	w.event++
 	w.running = nil
+	w.weigh()
 	if m.crashIsDue {
 		m.crashAsPlanned()
 	}
-	if ijon.Tracing() {
+	if ijon.Tracing() && len(m.holds) == 0 {
 		m.traceState()
 	}
 	w.checkAlways()
@@ -118,36 +146,27 @@ func (m *machine) run(t task) {
 	}
 }
 
-// call does a task on the world's goroutine.
-func (p *Process) call(t *task) {
-	defer func() {
-		// After a crash, the panic is errCrash or comes from a deferred call that a real crash would not have run.
-		if p.ended {
-			_ = recover()
-			ijon.Run{}.Continue()
-		}
-	}()
-	draw.SetClock(p.machine.clock)
-	p.do(t)
-}
-
 func (p *Process) do(t *task) {
 	m := p.machine
 	spec := m.w.spec
 	goroutines.Acquire(p) // a task happens after c.Start has returned
 	switch t.kind {
 	case starting:
+		p.awaitRestart()
 		node := spec.Start(p)
 		goroutines.Release(p)
 		if !p.ended {
 			m.node = node
 		}
 	case receiving:
-		goroutines.Acquire(m) // see orderDelivery
-		spec.Receive(m.node, t.from, t.message)
+		p.receive(t.from, t.message)
 	case serving:
 		spec.Do[t.request.op](m.node, t.request)
 	case firing:
 		t.timer()
+	case resuming:
+		m.wakeDue()
+	case gathering:
+		p.gather()
 	}
 }

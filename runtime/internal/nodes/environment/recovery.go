@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"time"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
@@ -23,6 +24,9 @@ type recovery struct {
 	firstNewSlot uint64 // each member has to decide this slot or a later slot
 	oldDecisions int    // the number of earlier decisions, all of which each member has to know
 	oldRequests  int    // the number of earlier requests, whose answers do not count
+
+	beganAt    time.Duration // when the current phase began, on the clock that is furthest
+	firstTasks int           // Tally.Tasks at that time
 
 	lastAsked int // the node that askNext has chosen last, or -1
 }
@@ -60,6 +64,8 @@ func (w *World) recoverWith(present course.Set) bool {
 	}
 	r.oldRequests = len(w.clients.requests)
 	r.lastAsked = -1
+	r.beganAt = w.furthest().clock
+	r.firstTasks = w.Tally.Tasks
 	w.heal(present)
 	w.onNodes(present, (*machine).start)
 
@@ -78,6 +84,7 @@ func (w *World) recoverWith(present course.Set) bool {
 func (w *World) awaitWork() bool {
 	next := 0 // the poll at which to make the next requests
 	for poll := 0; !w.over; poll++ {
+		w.awaitSleepers()
 		members := w.members()
 		stall := w.checkWork(members)
 		if stall.isNone() {
@@ -131,6 +138,7 @@ func (w *World) awaitFinalState() bool {
 	}
 	held := 0 // the number of polls in a row at which the checks have held
 	for poll := 0; !w.over; poll++ {
+		w.awaitSleepers()
 		stall, compared := w.checkFinalState(w.members())
 		if stall.isNone() {
 			held++
@@ -159,17 +167,49 @@ func (w *World) giveUpIfDue(poll int, s stall) bool {
 	if waited < w.spec.Recovery {
 		return false
 	}
+	if waited < w.spec.Recovery+w.extraTime() {
+		if poll%(course.Patience*pollsPerTimeout) == 0 {
+			ijon.Step() // a long recovery is no hang
+		}
+		return false
+	}
 	switch {
 	case !w.hasQuorum():
 		w.excuse("c.Quorum was false with all nodes present")
 	case w.Searching && !w.anyRunConclusive() && s.needsDecision(): // the harness is probably unfinished
 		w.excuse("no run had decided or answered anything yet")
 	case w.someAway():
-		w.fail(s.check, "with nodes away", "%s, after %v with %v away and no other fault%s", w.explain(s), w.spec.Recovery, w.away, w.advice(s))
+		w.fail(s.check, "with nodes away", "%s, after %v with %v away and no other fault%s", w.explain(s), waited.Round(time.Millisecond), w.away, w.advice(s))
 	default:
-		w.fail(s.check, "", "%s, after %v without faults%s", w.explain(s), w.spec.Recovery, w.advice(s))
+		w.fail(s.check, "", "%s, after %v without faults%s", w.explain(s), waited.Round(time.Millisecond), w.advice(s))
 	}
 	return true
+}
+
+// extraTime returns how much longer than the default the recovery waits. A timeout that doubles during a fault ends up as
+// long as the fault, and may have to run out several times. A node may also wait for a long timer that it has set.
+func (w *World) extraTime() time.Duration {
+	const (
+		mostTasks    = 200_000 // bounds the cost of a real stall
+		mostTimeouts = 3600    // of a timer that is worth waiting for
+	)
+	r := &w.recovery
+	if !w.spec.RecoveryGrows || !w.pace.TakesTime() || w.Tally.Tasks-r.firstTasks > mostTasks {
+		return 0
+	}
+	w.noteScheduledTimers()
+	return max(3*r.beganAt, min(w.Tally.LongestTimer, mostTimeouts*w.spec.Timeout)).Truncate(w.spec.Timeout)
+}
+
+// furthest returns the machine whose clock is ahead of all others.
+func (w *World) furthest() *machine {
+	furthest := &w.machines[0]
+	for id := range w.machines {
+		if m := &w.machines[id]; m.clock > furthest.clock {
+			furthest = m
+		}
+	}
+	return furthest
 }
 
 func (w *World) anyRunConclusive() bool { return w.conclusive || w.Tally.Conclusive() }
@@ -182,7 +222,9 @@ func (w *World) hasQuorum() bool {
 		return true
 	}
 	for _, id := range w.recovery.ids {
-		if node := w.machines[id].node; node != nil && !w.spec.Quorum(node, w.recovery.ids) {
+		m := &w.machines[id]
+		m.lendClock()
+		if m.node != nil && !w.spec.Quorum(m.node, w.recovery.ids) {
 			return false
 		}
 	}
@@ -199,6 +241,7 @@ func (w *World) members() course.Set {
 	if bestInformed == nil {
 		return members
 	}
+	bestInformed.lendClock()
 	for id := range members.Each {
 		if !w.spec.Member(bestInformed.node, id) {
 			members &^= course.Only(id)
@@ -228,7 +271,7 @@ func (w *World) punctualSenders() course.Set {
 		return w.all()
 	}
 	// Only every second delivery has a late node, so that no message is late twice.
-	delivery := w.network.clock / w.latency()
+	delivery := w.network.clock / w.Latency()
 	if delivery%2 == 0 {
 		return w.all()
 	}

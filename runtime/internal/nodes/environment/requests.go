@@ -74,10 +74,19 @@ func (w *World) request(m *machine, op, args int) bool {
 	if ijon.Tracing() {
 		m.traceRequest(r)
 	}
+	if m.isBusy() || len(m.backlog) > 0 {
+		m.backlog = append(m.backlog, backlogged{at: m.clock, request: r})
+	} else {
+		m.serve(r)
+	}
+	return true
+}
+
+func (m *machine) serve(r Request) {
+	w := m.w
 	before := w.activity()
 	m.run(task{kind: serving, request: r})
-	c.requests[r.ID-1].hasActed = w.activity() > before
-	return true
+	w.clients.requests[r.ID-1].hasActed = w.activity() > before
 }
 
 // pendingRequest returns the request with an ID, or nil if it has had a response. A client takes only the first.

@@ -35,6 +35,7 @@ func (p *Process) schedule(t task) {
 	if t.kind != waking {
 		do = func() { p.do(&t) }
 	}
+	draw.SetOwnDisk(p.dir != "")
 	p.machine.w.Scheduler.Go(p.ID(), p.machine.clock, do)
 	p.machine.w.checkRaces()
 }

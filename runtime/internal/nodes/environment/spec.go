@@ -12,8 +12,9 @@ import (
 // A Spec is a harness with one choice of its settings. Package nodes documents its parts.
 type Spec struct {
 	course.Setup
-	Recovery   time.Duration
-	Goroutines bool
+	Latency       time.Duration // or 0 for the default
+	Recovery      time.Duration
+	RecoveryGrows bool // Recovery is the default, which long faults and timers extend
 
 	Start    func(*Process) (node any)
 	Receive  func(node any, from int, message any)
@@ -33,6 +34,20 @@ type Spec struct {
 	Finally  []Check
 
 	Late error // the harness has declared something during the run
+}
+
+// usualLatency bounds the default latency. A protocol with a long timeout often has shorter deadlines too.
+const usualLatency = 100 * time.Millisecond
+
+// LatencyAt returns the latency in a run with some pace.
+func (s *Spec) LatencyAt(pace course.Pace) time.Duration {
+	switch {
+	case s.Latency > 0:
+		return s.Latency
+	case pace.TakesTime():
+		return min(s.Timeout/20, usualLatency)
+	}
+	return s.Timeout / 20
 }
 
 // A Check is a condition of the user on the nodes that are up.

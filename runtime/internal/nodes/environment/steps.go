@@ -35,8 +35,11 @@ func (w *World) playStep(s course.Step) {
 	} else if s.Needs(w.spec.Nodes) != 0 { // the step is a fault
 		w.Tally.noteFault(s.Verb, s.Crash)
 	}
-	if s.Ends {
-		w.scheduleEnd(&s)
+	switch {
+	case s.Ends:
+		w.scheduleEnd(&s, s.For)
+	case s.Verb == course.Delay && hadEffect: // so that the recovery, which ends all faults, waits for this one
+		w.scheduleEnd(&s, s.By)
 	}
 }
 
@@ -72,13 +75,19 @@ func (w *World) take(s course.Step) bool {
 		return w.onNodes(s.Nodes, (*machine).resume)
 	case course.Kill:
 		if s.AtVisit { // the trigger has planned the crash already, so only report whether it has happened
-			return w.onNodes(s.Nodes, func(m *machine) bool { return !m.crashAwaitsCall() })
+			return w.onNodes(s.Nodes, func(m *machine) bool { return w.crashed.Has(m.id) && !m.crashAwaitsCall() })
 		}
 		return w.onNodes(s.Nodes, func(m *machine) bool { return m.kill(s.Crash) })
 	case course.Start:
 		return w.onNodes(s.Nodes, (*machine).start)
 	case course.Do:
 		return w.onNodes(s.Nodes, func(m *machine) bool { return w.request(m, s.Op, s.Args) })
+	case course.Delay: // the trigger has held the goroutine already
+		hasDelayed := w.watch.hasDelayed
+		w.watch.hasDelayed = false
+		return hasDelayed
+	case course.Stall, course.Fail, course.SlowDisk, course.FailDisk:
+		return w.addTrouble(s, w.currentStep())
 	}
 	return false
 }
@@ -93,10 +102,14 @@ func (w *World) onNodes(nodes course.Set, act func(*machine) bool) (acted bool) 
 	return acted
 }
 
-// heal ends the faults of the nodes and of the links between them, and reports whether there were any.
+// heal ends the faults of the nodes and of the links between them, and all delays. It reports whether there were any.
 func (w *World) heal(nodes course.Set) bool {
 	released := w.release(nodes, nodes, anyKind)
 	canceled := w.onNodes(nodes, (*machine).cancelCrash)
 	resumed := w.onNodes(nodes, (*machine).resume)
-	return released || canceled || resumed
+	hadTroubles := len(w.troubles) > 0
+	// A trigger may have begun the fault of a later step already.
+	w.troubles = slices.DeleteFunc(w.troubles, func(t trouble) bool { return t.event <= w.currentStep() })
+	woken := w.onNodes(w.all(), (*machine).endDelays)
+	return released || canceled || resumed || hadTroubles || woken
 }

@@ -31,6 +31,11 @@ type Tally struct {
 
 	PowerCuts int // the crashes among Faults[course.Kill] that a scenario calls "powercut"
 
+	LongestFault time.Duration // for which a node has been down or paused, or a link cut
+	LongestTimer time.Duration // that a node has set
+	Full         bool          // the run holds so much memory that it should get no more steps
+	Spared       bool          // a crash was left out; see machine.admitCrash
+
 	RecoveryHasAsked bool // the recovery has called an operation
 }
 
@@ -58,6 +63,11 @@ func (w *World) currentStep() int { return w.Tally.Events - 1 }
 
 // Waited returns the time on the network's clock: how long the steps and the recovery of the latest run have waited.
 func (w *World) Waited() time.Duration { return w.network.clock }
+
+// noteLasted notes the end of a fault that began at a time on the network's clock.
+func (w *World) noteLasted(since time.Duration) {
+	w.Tally.LongestFault = max(w.Tally.LongestFault, w.network.clock-since)
+}
 
 // Unjudged says which checks the latest run has left without a verdict, and what to change. It is "" if there are none.
 func (w *World) Unjudged() string {

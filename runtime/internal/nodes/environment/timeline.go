@@ -11,7 +11,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
-	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
 
@@ -47,8 +46,7 @@ func (w *World) traceEvent(event int) {
 // traceArrival logs that a node has reached the state for which the step at index cue waits.
 func (w *World) traceArrival(cue, node int) {
 	if ijon.Tracing() {
-		t := w.course.Steps[cue].Trigger
-		w.machines[node].record(wire.TriggerReached, "reaches "+scenario.State{Name: t.Name, Value: t.Value}.String())
+		w.machines[node].record(wire.TriggerReached, "reaches "+w.course.Steps[cue].Trigger.State().String())
 	}
 }
 
@@ -59,10 +57,18 @@ func (w *World) traceEnding(s course.Step) {
 	}
 }
 
+// traceExpiry logs the end of a fault of a callback or a disk.
+func (w *World) traceExpiry(fault course.Step) {
+	if ijon.Tracing() {
+		fault.Ends = false // leaves out the duration
+		w.record(wire.Record{Kind: wire.FaultExpired, Text: "time is up for " + fault.Action(&w.spec.Setup).String()})
+	}
+}
+
 // traceLastWait names the time between the last step and the end of the last fault.
 func (w *World) traceLastWait(d time.Duration) {
 	if w.Plan != nil && ijon.Tracing() {
-		w.record(wire.Record{Kind: wire.StepCue, Step: len(w.Plan.Steps) - 1, Text: "after " + d.String() + ":"})
+		w.record(wire.Record{Kind: wire.StepCue, Step: len(w.Plan.Steps) - 1, Text: "after " + d.Round(100*time.Microsecond).String() + ":"})
 	}
 }
 
@@ -100,6 +106,20 @@ func (m *machine) tracef(format string, args ...any) {
 	ijon.Run{}.KeepRandom(func() { m.trace(fmt.Sprintf(format, args...)) })
 }
 
+// traceName is trace for an action that ends with a name. Without a timeline it does not allocate.
+func (m *machine) traceName(action, name string) {
+	if ijon.Tracing() {
+		m.trace(action + name)
+	}
+}
+
+// traceWait logs a hold, as in "waits 20ms at log.go:12".
+func (m *machine) traceWait(d time.Duration, where, name string) {
+	if ijon.Tracing() {
+		m.trace("waits " + d.Round(time.Microsecond).String() + " " + where + name)
+	}
+}
+
 // traceState logs the result of the node's String method, if that has changed.
 func (m *machine) traceState() {
 	node, ok := m.node.(fmt.Stringer)
@@ -112,7 +132,8 @@ func (m *machine) traceState() {
 	}
 }
 
-func (m *machine) traceCrash(c course.Crash, lost int) {
+// traceCrash logs a crash, with the number of records that it has lost, and the losses in the node's directory.
+func (m *machine) traceCrash(c course.Crash, lost int, losses []string) {
 	text := "crashes"
 	if c.Before != course.NoCall {
 		text += " before a " + c.Before.String()
@@ -124,6 +145,13 @@ func (m *machine) traceCrash(c course.Crash, lost int) {
 		text += fmt.Sprintf(", and loses %d unsynced records", lost)
 	}
 	m.trace(text)
+	const mostLosses = 8
+	for _, loss := range losses[:min(len(losses), mostLosses)] {
+		m.trace("has a " + loss)
+	}
+	if more := len(losses) - mostLosses; more > 0 {
+		m.trace(fmt.Sprintf("has %d more losses", more))
+	}
 }
 
 func (m *machine) traceRequest(r Request) {

@@ -4,6 +4,7 @@ package environment
 
 import (
 	"slices"
+	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
@@ -19,6 +20,9 @@ type watch struct {
 	it         course.Set // the node that steps mean by "it": cameOn of the latest When step that has ended
 	inCue      bool       // the current step is a cue
 	stepsOver  bool       // all steps have been taken
+
+	delay      time.Duration // for which to hold the goroutine whose visit is the trigger's
+	hasDelayed bool          // that has happened, and its step has yet to be taken
 
 	epoch     uint64                           // increases whenever the counts restart
 	visits    []visitCount                     // indexed by State.Index
@@ -37,9 +41,22 @@ type visitCount struct {
 	byNode [course.MaxNodes]int32
 }
 
-// listen makes annotations call the world, if the run depends on them.
+// of returns the counter of a node's visits.
+func (v *visitCount) of(node int, epoch uint64) *int32 {
+	if v.epoch != epoch {
+		*v = visitCount{epoch: epoch}
+	}
+	return &v.byNode[node]
+}
+
+// listen makes annotations, locks and channels call the world, if the run depends on them.
 func (w *World) listen() {
 	w.watchNext()
+	awaitsPlace := slices.ContainsFunc(w.course.Steps, func(s course.Step) bool { return s.Trigger.InCode })
+	needsPoints := awaitsPlace || w.pace.Preempt > 0 || (w.guide != nil && w.guide.Delays())
+	if needsPoints && w.Scheduler != nil {
+		w.Scheduler.Listen(w.onPoint)
+	}
 	hasTrigger := slices.ContainsFunc(w.course.Steps, func(s course.Step) bool { return s.Verb == course.When })
 	needsVisits := hasTrigger || (w.guide != nil && w.guide.Watches())
 	if !needsVisits {
@@ -93,8 +110,8 @@ func (w *World) onVisit(id ijon.ID, value uint64) {
 		w.Ledger.noteVisit(state)
 	}
 	changed := state != previous
-	if w.watch.pending != noStep {
-		w.match(state, node, changed)
+	if t := w.pendingTrigger(); t != nil && matches(t, state, changed) {
+		w.countVisit(node)
 	}
 	// A lasting value, such as a role, is news to the guide only when it changes.
 	isNews := changed || topic.Kind != states.Lasting
@@ -103,6 +120,7 @@ func (w *World) onVisit(id ijon.ID, value uint64) {
 		*visits++
 		w.guide.Visit(state, node)
 	}
+	p.awaitDelay(topic.Name)
 }
 
 // counter returns the counter of a node's visits to a state since the latest cue.
@@ -110,23 +128,25 @@ func (wa *watch) counter(s *states.State, node int) *int32 {
 	for len(wa.visits) <= s.Index {
 		wa.visits = append(wa.visits, visitCount{})
 	}
-	v := &wa.visits[s.Index]
-	if v.epoch != wa.epoch {
-		*v = visitCount{epoch: wa.epoch}
-	}
-	return &v.byNode[node]
+	return wa.visits[s.Index].of(node, wa.epoch)
 }
 
-// match counts a visit if it matches the pending trigger. Changed says whether the node had another value before.
-func (w *World) match(s *states.State, node int, changed bool) {
-	cue := &w.course.Steps[w.watch.pending]
-	if cue.Trigger.Name != s.Topic.Name || !s.Has(cue.Trigger.Value) {
-		return
+// pendingTrigger returns the trigger whose visits are being counted, or nil.
+func (w *World) pendingTrigger() *course.Trigger {
+	if w.watch.pending == noStep {
+		return nil
 	}
-	if cue.Trigger.Becomes && !changed {
-		return
-	}
-	resolved := *cue
+	return &w.course.Steps[w.watch.pending].Trigger
+}
+
+// matches reports whether a trigger waits for a visit. Changed says whether the node had another value before.
+func matches(t *course.Trigger, s *states.State, changed bool) bool {
+	return t.Name == s.Topic.Name && s.Has(t.Value) && (changed || !t.Becomes)
+}
+
+// countVisit counts a visit that matches the pending trigger, unless that waits on other nodes.
+func (w *World) countVisit(node int) {
+	resolved := w.course.Steps[w.watch.pending]
 	resolved.Resolve(w.watch.it, w.all())
 	if !resolved.Nodes.Has(node) {
 		return
@@ -138,16 +158,24 @@ func (w *World) match(s *states.State, node int, changed bool) {
 }
 
 // fireTrigger notes that the trigger of the step at index cue has come. The following steps act only after the node has
-// returned, so a crash that is to interrupt the node has to be planned here.
+// returned, so a fault that is to interrupt the node has to be planned here.
 func (w *World) fireTrigger(cue, node int) {
 	w.watch.pending = noStep
 	w.watch.cameOn = course.Only(node)
 	w.Tally.Came = append(w.Tally.Came, Arrival{cue, node, w.network.clock})
 	w.traceArrival(cue, node)
 	later := w.course.Steps[cue+1:]
-	if len(later) > 0 && later[0].AtVisit { // "when ...: kill it"
-		m := &w.machines[node]
-		m.planned = later[0].Crash
+	if len(later) == 0 || !later[0].AtVisit {
+		return
+	}
+	switch s, m := later[0], &w.machines[node]; {
+	case s.Verb == course.Delay:
+		w.watch.delay = s.By
+	case s.Verb != course.Kill:
+		s.Nodes = course.Only(node)
+		w.addTrouble(s, cue+1)
+	case m.admitCrash():
+		m.planned = s.Crash
 		m.plannedBy = cue + 1
 		m.crashIsDue = !m.crashAwaitsCall()
 	}
@@ -179,18 +207,22 @@ func (w *World) CanStrike() bool {
 // Strike appends a trigger for the current visit to the course, and then the actions. If the visit interrupts a
 // wait, the trigger takes the place of that wait.
 func (w *World) Strike(s *states.State, node int, actions []course.Step) {
+	w.strike(course.Trigger{
+		Name:    s.Topic.Name,
+		Value:   s.Value,
+		Becomes: s.Topic.Kind == states.Lasting,
+		Nth:     int(*w.watch.counter(s, node)),
+	}, node, actions)
+}
+
+func (w *World) strike(t course.Trigger, node int, actions []course.Step) {
 	c := w.course
 	if w.watch.inCue {
 		c.Steps = c.Steps[:len(c.Steps)-1]
 		w.watch.it = course.Only(node)
 	}
 	cue := len(c.Steps)
-	c.Steps = append(c.Steps, course.Step{Verb: course.When, Nodes: course.Only(node), Trigger: course.Trigger{
-		Name:    s.Topic.Name,
-		Value:   s.Value,
-		Becomes: s.Topic.Kind == states.Lasting,
-		Nth:     int(*w.watch.counter(s, node)),
-	}})
+	c.Steps = append(c.Steps, course.Step{Verb: course.When, Nodes: course.Only(node), Trigger: t})
 	c.Steps = append(c.Steps, actions...)
 	w.noteChange(cue)
 	w.fireTrigger(cue, node)

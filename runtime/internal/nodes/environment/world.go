@@ -24,6 +24,12 @@ type World struct {
 	Ledger    Ledger                // of the latest run
 	Plan      *course.Plan          // if set, the timeline of the next run names the steps of this plan
 	States    *states.Table
+	Files     []string // the names of the files of records that any run has opened
+	HasDirs   bool     // a node has asked for its directory in any run
+	places
+
+	// Timers has the longest timer that a node has set in any run, by the number of bits in its duration.
+	Timers [64]time.Duration
 
 	// OnDraw, if set, is called when a guided run begins, and whenever the guide has changed c.Steps[from:].
 	OnDraw func(c *course.Course, from int)
@@ -37,11 +43,24 @@ type World struct {
 	player *sim.Player
 	copier deep.Copier
 	kinds  messageKinds
+	idle   []*coroutine
+
+	heapBefore uint64 // the memory that the process needs without a run
+	weighAt    uint64 // the value of copier.Large at which to measure the heap
 
 	course  *course.Course // nil in a run of bytes
 	guide   Guide          // or nil
 	watch   watch          // counts the visits for which triggers wait
 	endings []ending       // the scheduled ends of faults, the earliest first
+
+	troubles []trouble
+	pace     course.Pace
+	work     timesheet
+	wereHeld course.Set // the nodes that may be in the middle of work; see isMidWork
+	crashed  course.Set // the nodes for which a crash has been planned
+	hasFiles bool       // a node has opened a file or asked for its directory
+	inPoint  bool       // onPoint is looking up a place
+	event    uint64     // counts the beginnings and ends of events
 
 	spec     *Spec
 	seed     uint64
@@ -63,7 +82,8 @@ type World struct {
 
 // New returns a world for a harness.
 func New(h *Harness) *World {
-	w := &World{Harness: h, machines: make([]machine, course.MaxNodes), keys: map[key]statement{}}
+	w := &World{Harness: h, machines: make([]machine, course.MaxNodes), keys: map[key]statement{}, places: newPlaces()}
+	w.heapBefore = liveHeap()
 	w.States = states.NewTable()
 	w.kinds = messageKinds{fields: map[reflect.Type]int{}, known: map[kindKey]string{}}
 	if h.goroutines {
@@ -75,16 +95,22 @@ func New(h *Harness) *World {
 
 // Run plays an input. The error is a mistake of the harness, and says nothing about the library.
 func (w *World) Run(input []byte) (*sim.Violation, error) {
-	return w.host(w.Format.Seed(input), func() { w.player.Play(input) })
+	return w.host(w.Format.Seed(input), course.LeastPace(), func() { w.player.Play(input) })
 }
 
 // host calls a function that plays a run, and returns the run's result.
-func (w *World) host(seed uint64, play func()) (*sim.Violation, error) {
+func (w *World) host(seed uint64, pace course.Pace, play func()) (*sim.Violation, error) {
 	w.seed = seed
+	w.pace = pace
+	draw.SetEarlyDates(pace.TakesTime()) // scenarios without the line "work" were recorded with late dates
+	defer draw.SetEarlyDates(false)
+	defer draw.SetOwnDisk(false)
 	if w.Scheduler == nil {
+		defer w.leaveCoroutines()
 		play()
 	} else {
 		w.Scheduler.Run(seed, play)
+		w.noteScheduledTimers()
 	}
 	w.verifyShared()
 	if w.mistake == nil {
@@ -95,6 +121,11 @@ func (w *World) host(seed uint64, play func()) (*sim.Violation, error) {
 		return nil, w.mistake
 	}
 	return w.violation, nil
+}
+
+func (w *World) leaveCoroutines() {
+	draw.NodeSleeps = nil
+	w.stopCoroutines()
 }
 
 // Spec returns the harness of the latest run.
@@ -119,6 +150,9 @@ func (w *World) prepare(spec *Spec, mistake error) bool {
 	}
 	if w.Scheduler != nil {
 		w.scheduleChecks()
+		w.Scheduler.SameOrigin = w.pace.TakesTime()
+	} else if w.pace.TakesTime() {
+		draw.NodeSleeps = w.sleep
 	}
 	draw.TakeStarted() // forget goroutines and timers that were started before this run
 	w.reset()
@@ -145,6 +179,16 @@ func (w *World) reset() {
 	w.endings = w.endings[:0]
 	w.watch.it = 0
 	w.watch.stepsOver = false
+	w.watch.delay = 0
+	w.watch.hasDelayed = false
+	w.troubles = w.troubles[:0]
+	w.work = timesheet{}
+	w.wereHeld = 0
+	w.crashed = 0
+	w.hasFiles = false
+	for _, at := range w.Places {
+		at.visits = 0
+	}
 	w.machines = w.machines[:w.spec.Nodes]
 	for id := range w.machines {
 		w.machines[id].reset(w, id)
@@ -155,8 +199,8 @@ func (w *World) all() course.Set { return course.AllOf(len(w.machines)) }
 
 func (w *World) allows(f course.Faults) bool { return w.spec.Faults&f != 0 }
 
-// latency is the time between two deliveries on a link without faults.
-func (w *World) latency() time.Duration { return w.spec.Timeout / 20 }
+// Latency returns the time between two deliveries on a link without faults.
+func (w *World) Latency() time.Duration { return w.spec.LatencyAt(w.pace) }
 
 // fail ends the run with a violation. The state tells failures of one check apart, and may be empty.
 func (w *World) fail(check, state, format string, args ...any) {
@@ -183,7 +227,7 @@ func (w *World) Refuse(mistake error) {
 }
 
 func (w *World) checkAlways() {
-	if !w.started || w.over {
+	if !w.started || w.over || len(w.spec.Always) == 0 || w.isMidWork() {
 		return
 	}
 	if name, err := w.firstFailing(w.spec.Always); err != nil {

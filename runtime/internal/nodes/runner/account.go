@@ -24,6 +24,14 @@ func (r *Runner) countRun() {
 	if tally.Away {
 		sum.Away++
 	}
+	if tally.Full {
+		sum.Full++
+	}
+	if tally.Spared {
+		sum.Spared++
+	}
+	sum.LongestTimer = max(sum.LongestTimer, tally.LongestTimer)
+	r.account.LongestOutage = max(r.account.LongestOutage, tally.LongestFault)
 	r.countRequests()
 	r.countFaults()
 	r.listChecks()
@@ -57,7 +65,7 @@ func (r *Runner) countFaults() {
 	for verb := range course.Verbs {
 		// A harness allows faults with a bit mask. A verb that needs no bit of it, such as "wait", is not a fault.
 		neededBit := course.Step{Verb: verb}.Needs(spec.Nodes)
-		if neededBit == 0 {
+		if neededBit == 0 || !r.world.Suits(verb) && r.world.Tally.Faults[verb] == 0 {
 			continue
 		}
 		allowed := spec.Faults&neededBit != 0

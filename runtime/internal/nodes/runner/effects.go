@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
@@ -32,6 +33,9 @@ func (r *Runner) reportLedger(p *wire.Played) {
 	p.Evaluated = map[string]bool{}
 	for _, awaited := range r.latest.scenario.States() {
 		name := awaited.String()
+		if callback, ok := strings.CutPrefix(awaited.Name, "callback "); ok && slices.Contains(ledger.Names, callback) {
+			p.Evaluated[name] = true
+		}
 		hasCome := func(s *states.State) bool { return ledger.Visited(s) && s.Has(awaited.Value) }
 		for _, topic := range r.world.States.Named(awaited.Name) {
 			hasRun := topic.Evaluated() || slices.ContainsFunc(topic.States, ledger.Visited)
@@ -88,7 +92,7 @@ func (r *Runner) reportLoss(p *wire.Played, part course.Part, why string) {
 // effectOfActing returns what a step achieves whenever it does anything at all.
 func effectOfActing(v scenario.Verb) scenario.Effects {
 	switch {
-	case v.TakesMessages():
+	case v.TakesMessages(), v == scenario.SlowDisk, v == scenario.FailDisk:
 		return scenario.WasFelt
 	case v == scenario.Kill, v == scenario.PowerCut, v == scenario.Pause:
 		return scenario.WasReady

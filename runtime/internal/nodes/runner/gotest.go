@@ -145,7 +145,8 @@ func (g *goTest) whyCannotRun(x *translation) string {
 
 // lacksAnnotations reports whether the triggers of a scenario wait for annotations that this build does not have.
 func lacksAnnotations(x *translation) bool {
-	if len(x.scenario.States()) == 0 {
+	isAnnotation := func(s scenario.State) bool { return s.Kind == scenario.Annotation }
+	if !slices.ContainsFunc(x.scenario.States(), isAnnotation) {
 		return false
 	}
 	if !isInstrumented() {

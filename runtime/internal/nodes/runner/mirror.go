@@ -68,6 +68,8 @@ type draft struct {
 func (d *draft) header(c *course.Course) {
 	number(d, &c.Seed)
 	number(d, &c.Away)
+	number(d, &c.Pace.Work)
+	number(d, &c.Pace.Preempt)
 	settings := len(c.Settings)
 	number(d, &settings)
 	if d.reads {
@@ -82,12 +84,12 @@ func (d *draft) step(s *course.Step) {
 	number(d, &s.Verb)
 	number(d, &s.Nodes, &s.To)
 	number(d, &s.NodesAre, &s.ToAre)
-	number(d, &s.For, &s.Time)
+	number(d, &s.For, &s.Time, &s.By)
 	number(d, &s.Op, &s.Args, &s.Trigger.Nth, &s.Crash.Nth)
 	number(d, &s.Crash.Loses)
 	number(d, &s.Crash.Before)
-	d.flags(&s.Ends, &s.AtVisit, &s.All, &s.Trigger.Becomes, &s.Crash.Restart)
-	d.text(&s.Kind, &s.Meets, &s.Trigger.Name, &s.Trigger.Value)
+	d.flags(&s.Ends, &s.AtVisit, &s.All, &s.Trigger.Becomes, &s.Trigger.InCode, &s.Crash.Restart)
+	d.text(&s.Kind, &s.Meets, &s.Trigger.Name, &s.Trigger.Value, &s.Callback, &s.Crash.File)
 }
 
 // number encodes or decodes each field as a varint.

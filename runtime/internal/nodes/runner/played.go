@@ -68,8 +68,20 @@ func (r *Runner) explainIdle(index int, a scenario.Action) wire.Idle {
 		result.Why = "no message waits there"
 	case scenario.Hold, scenario.Block, scenario.Partition:
 		result.Why = "the links are cut already"
+	case scenario.Delay:
+		result.Why = "the goroutine holds a lock in a package variable, which would stop other nodes too"
+	case scenario.Stall, scenario.Fail:
+		result.Why = "the node does not come to that callback meanwhile" + r.otherCallbacks(a)
+	case scenario.SlowDisk:
+		result.Why = "the node syncs nothing meanwhile"
+	case scenario.FailDisk:
+		result.Why = "the node neither writes nor syncs in env.Dir meanwhile"
 	default:
 		result.Why = "the node does not run"
+	}
+	isCrash := a.Verb == scenario.Kill || a.Verb == scenario.PowerCut
+	if isCrash && r.world.Tally.Spared {
+		result.Why += ", or more nodes without files would crash than c.Tolerated allows"
 	}
 	if a.Every != "" { // as in "lose every MsgApp"
 		result.Why = "no such message is sent there meanwhile"
@@ -83,4 +95,18 @@ func (r *Runner) explainIdle(index int, a scenario.Action) wire.Idle {
 	}
 	result.Why = fmt.Sprintf("%q had no effect: %s", a, result.Why)
 	return result
+}
+
+// otherCallbacks returns a hint that lists the callbacks on which an action could act, unless its own is among them.
+func (r *Runner) otherCallbacks(a scenario.Action) string {
+	var names []string
+	for _, at := range r.world.Callbacks {
+		if at.MayFail || a.Verb == scenario.Stall {
+			names = append(names, at.Callback)
+		}
+	}
+	if slices.Contains(names, a.Name) {
+		return ""
+	}
+	return " (" + refusal.Choices(a.Name, "the callbacks that can "+a.Verb.String()+" are", names) + ")"
 }

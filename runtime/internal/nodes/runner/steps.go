@@ -101,6 +101,9 @@ func (r *Runner) reportMissed(p *wire.Played, index int, patience time.Duration)
 
 // otherValues returns a hint that lists the values of a trigger's annotation, if no node has had the awaited value.
 func (r *Runner) otherValues(trigger *scenario.Trigger) string {
+	if trigger.Kind == scenario.Code {
+		return r.otherPlaces(trigger.Name)
+	}
 	var values []string
 	for _, topic := range r.world.States.Named(trigger.Name) {
 		for _, s := range topic.States {
@@ -114,4 +117,14 @@ func (r *Runner) otherValues(trigger *scenario.Trigger) string {
 		return ""
 	}
 	return " (" + refusal.Listed("the nodes had", values) + ")"
+}
+
+// otherPlaces returns a hint with the nearest name of a place, if the nodes have never passed the awaited one.
+func (r *Runner) otherPlaces(awaited string) string {
+	names := r.world.PlaceNames()
+	if slices.Contains(names, awaited) {
+		return ""
+	}
+	slices.Sort(names)
+	return " (" + refusal.Choices(awaited, "the nodes have passed", names) + ")"
 }

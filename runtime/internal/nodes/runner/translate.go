@@ -74,7 +74,7 @@ func (r *Runner) fromBytes(x *translation) (err error) {
 		return err
 	}
 	setup := &x.spec.Setup
-	x.course = &course.Course{Seed: h.Format.Seed(input), Settings: setup.Choices(), Away: header.Away(setup)}
+	x.course = &course.Course{Seed: h.Format.Seed(input), Settings: setup.Choices(), Away: header.Away(setup), Pace: course.LeastPace()}
 	for i := range h.Format.Events(input) {
 		x.course.Steps = append(x.course.Steps, h.Decode(h.Format.Event(input, i), setup))
 	}

@@ -2,7 +2,11 @@
 
 package strike
 
-import "math"
+import (
+	"math"
+
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+)
 
 // An action is what a strike does to a node, in three parts. For example: lose the messages that the node has just
 // sent, isolate it, and then fire a timer of a peer. The peers and the durations are drawn each time that it is taken.
@@ -11,6 +15,10 @@ type action struct {
 	fault  fault
 	sequel sequel
 	op     int // the operation that the sequel calls, modulo the number of operations
+
+	// An action after a trigger can begin with a Delay, Stall or Fail at the visit. The other parts then act meanwhile.
+	interruption course.Verb
+	callback     string // for Stall and Fail
 }
 
 // A fate is what becomes of the messages that the node has just sent.

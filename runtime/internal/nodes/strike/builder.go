@@ -21,22 +21,50 @@ type stepBuilder struct {
 
 // appendAction appends the steps of an action, as far as the harness allows them.
 func (s *Search) appendAction(steps []course.Step, what action, v victim) []course.Step {
-	b := stepBuilder{Search: s, steps: steps, victim: course.Only(v.node), afterTrigger: v.afterTrigger}
-	b.duration = s.timeouts(s.logUniform(1, mostSpan))
-	b.peers = course.AllOf(s.setup().Nodes) &^ b.victim
-	b.peer = s.oneNodeOf(b.peers)
-	b.prepare(what.fault)
+	b := s.newBuilder(steps, v)
+	if !b.interrupt(what) {
+		b.prepare(what.fault)
+	}
 	b.addFate(what.sent)
 	b.addFault(what.fault)
 	b.addSequel(what.sequel, what.op)
 	return b.steps
 }
 
+func (s *Search) newBuilder(steps []course.Step, v victim) stepBuilder {
+	b := stepBuilder{Search: s, steps: steps, victim: course.Only(v.node), afterTrigger: v.afterTrigger}
+	b.duration = s.drawSpan(1)
+	b.peers = course.AllOf(s.setup().Nodes) &^ b.victim
+	b.peer = s.oneNodeOf(b.peers)
+	return b
+}
+
+// interrupt adds the step with which an action begins at its visit, and reports whether there is one. It takes the place
+// of prepare, whose Heal would end it at once.
+func (b *stepBuilder) interrupt(what action) bool {
+	var s course.Step
+	switch what.interruption {
+	case course.Nothing:
+		return false
+	case course.Delay:
+		s = course.Step{Verb: course.Delay, Nodes: b.victim, By: b.drawDelay()}
+	default:
+		s = b.callbackFault(what.interruption, what.callback, b.victim)
+		if s.Verb == course.Fail && b.chance(0.5) {
+			s.For = 0 // only the calls of this event fail
+		}
+	}
+	s.AtVisit = true
+	before := len(b.steps)
+	b.add(s)
+	return len(b.steps) > before
+}
+
 // prepare adds the step that has to come first: a crash that interrupts the node, or the end of earlier faults.
 func (b *stepBuilder) prepare(f fault) {
 	switch {
 	case f == crashAtVisit || f == crashSoon:
-		c := course.Crash{Restart: true, Loses: b.loss()}
+		c := b.crash(restarts)
 		if f == crashSoon {
 			c.Before = oneOf(b.random, course.Send, course.Sync, course.Write)
 			c.Nth = oneOf(b.random, 1, 1, 2, 3)
@@ -71,9 +99,9 @@ func (b *stepBuilder) addFate(sent fate) {
 func (b *stepBuilder) addFault(f fault) {
 	switch f {
 	case restart:
-		b.add(course.Step{Verb: course.Kill, Nodes: b.victim, Crash: course.Crash{Restart: true, Loses: b.loss()}})
+		b.add(course.Step{Verb: course.Kill, Nodes: b.victim, Crash: b.crash(restarts)})
 	case crash:
-		b.add(course.Step{Verb: course.Kill, Nodes: b.victim, Crash: course.Crash{Loses: b.loss()}, Ends: true, For: b.duration})
+		b.add(course.Step{Verb: course.Kill, Nodes: b.victim, Crash: b.crash(!restarts), Ends: true, For: b.duration})
 	case flood:
 		b.takeAll(course.Deliver, b.peers, b.victim)
 	case isolate:
@@ -117,14 +145,24 @@ func (b *stepBuilder) addSequel(then sequel, op int) {
 	}
 }
 
-// loss draws which unsynced records a crash loses.
-func (b *stepBuilder) loss() course.Loss {
-	return oneOf(b.random, course.LosesAll, course.LosesAll, course.LosesTail, course.LosesNothing)
+// restarts names the argument of crash.
+const restarts = true
+
+// crash draws what a crash loses.
+func (b *stepBuilder) crash(restart bool) course.Crash {
+	c := course.Crash{Restart: restart, Loses: oneOf(b.random, course.LosesAll, course.LosesAll, course.LosesTail, course.LosesNothing)}
+	b.varyLoss(&c)
+	return c
 }
 
-// call adds a call of an operation, if the harness has any. Op is taken modulo the number of operations.
+// call adds a call of an operation, if the harness has any. Op is taken modulo the number of operations. The fault of
+// a callback counts as one more operation.
 func (b *stepBuilder) call(op int, node course.Set) {
-	if ops := len(b.setup().Ops); ops > 0 {
+	ops := len(b.setup().Ops)
+	hasCallbacks := len(b.world.Callbacks) > 0 && !b.run.outage.isOn()
+	if hasCallbacks && b.Intn(max(ops+1, 8)) == 0 {
+		b.add(b.anyCallbackFault(node))
+	} else if ops > 0 {
 		b.add(course.Step{Verb: course.Do, Nodes: node, Op: op % ops, Args: b.drawArgs(op % ops)})
 	}
 }

@@ -9,6 +9,8 @@
 // is inversely proportional to how often earlier runs have visited the state. So a heartbeat is left alone, while an
 // election is interrupted again and again.
 //
+// Locks, channels and callbacks are places to strike too (places.go), and a few runs have a long outage (times.go).
+//
 // The search keeps the way to each rare state (ways.go). Some runs replay such a way, strike at its end, and go on.
 //
 // Costs are counted in tasks. A task is one call of a node: a start, a message, a timer or a request.

@@ -8,7 +8,8 @@ import "github.com/ijongo/ijongo/runtime/internal/nodes/course"
 // some kinds of step and has many of another kind reaches states that an average run never does.
 type mixture struct {
 	// cumulative has the running sums of the weights of all choices. There is one choice for each kind of event, then
-	// one for a filter (see drawFilter), and last one for an action (see action.go).
+	// one for a fault of a callback or a disk (see drawTrouble), one for a filter (see drawFilter), and last one for an
+	// action (see action.go).
 	cumulative []float64
 
 	timed      bool    // a fault from drawEvent has a duration; otherwise it lasts until a step ends it
@@ -16,6 +17,9 @@ type mixture struct {
 	strikeRate float64 // the intended number of strikes per task of a node
 	crashing   bool    // actions have many crashes
 	hasty      bool    // all waits are short
+
+	// The intended numbers of strikes in the run at locks and channels, and at callbacks; see places.go.
+	pointStrikes, callbackStrikes float64
 }
 
 // A style has a factor for the weights of each class of steps.
@@ -26,8 +30,12 @@ type style struct {
 	actions  float64 // actions at random moments
 }
 
-// filterWeight is the weight of a filter, on the same scale as the weights of the kinds of event in package course.
-const filterWeight = 4
+// These weights are on the same scale as those of the kinds of event in package course.
+const (
+	filterWeight   = 4
+	diskWeight     = 4
+	callbackWeight = 8 // as for an operation, whatever the style, because the harness has asked for these faults
+)
 
 // drawMixture chooses among three types of run. A striking run acts at the visits of states. A noisy run has many
 // random faults. A calm run mostly lets time pass, so that the protocol advances between its random actions.
@@ -62,6 +70,12 @@ func (s *Search) drawMixture() mixture {
 		style.actions = s.logUniform(leastActions, mostActions)
 	}
 	m.cumulative = s.drawWeights(style)
+	if s.working && s.world.Scheduler != nil && s.chance(delayingShare) {
+		m.pointStrikes = s.logUniform(leastPlaceStrikes, mostPlaceStrikes)
+	}
+	if len(s.world.Callbacks) > 0 && s.chance(delayingShare) {
+		m.callbackStrikes = s.logUniform(leastPlaceStrikes, mostPlaceStrikes/4)
+	}
 	return m
 }
 
@@ -73,7 +87,7 @@ func (s *Search) drawWeights(style style) []float64 {
 	callFactor := s.logUniform(0.3, 2)
 	opShare := oneOf(s.random, 0.25, 0.5, 1, 1) // the share of the operations that the run calls
 
-	cumulative := make([]float64, 0, len(kinds)+2)
+	cumulative := make([]float64, 0, len(kinds)+3)
 	sum := 0.0
 	for i, kind := range kinds {
 		weight := float64(kind.Weight)
@@ -93,6 +107,13 @@ func (s *Search) drawWeights(style style) []float64 {
 		}
 		cumulative = append(cumulative, sum)
 	}
+	switch {
+	case len(s.world.Callbacks) > 0:
+		sum += callbackWeight * oneOf(s.random, 0, 0.25, 1, 2)
+	case s.working && s.world.Scheduler != nil:
+		sum += diskWeight * style.faults * randomFactor()
+	}
+	cumulative = append(cumulative, sum)
 	sum += filterWeight * style.faults * randomFactor()
 	cumulative = append(cumulative, sum)
 	sum += style.actions

@@ -15,6 +15,8 @@ import (
 type model struct {
 	settings scenario.Choices
 	away     course.Set
+	pace     course.Pace
+	places   []string // that its triggers name
 	verbs    [course.Verbs]bool
 	ops      [course.MaxOps]bool
 }
@@ -24,10 +26,13 @@ type model struct {
 // that is known to suffice for the failure.
 func NewLike(w *environment.World, c *course.Course, steps int) *Search {
 	s := New(w, wire.Config{Seed: c.Seed, Steer: wire.SteerOn, Without: "chains", Length: steps})
-	s.model = &model{settings: c.Settings, away: c.Away}
+	s.model = &model{settings: c.Settings, away: c.Away, pace: c.Pace}
 	s.model.verbs[course.Wait] = true
 	for _, taken := range c.Steps {
 		s.model.verbs[taken.Verb] = true
+		if taken.Trigger.InCode {
+			s.model.places = append(s.model.places, taken.Trigger.Name)
+		}
 		if taken.Verb == course.Do {
 			s.model.ops[taken.Op] = true
 		}
@@ -48,3 +53,6 @@ func (m *model) has(s *course.Step) bool {
 	}
 	return m.verbs[s.Verb] && (s.Verb != course.Do || m.ops[s.Op])
 }
+
+// awaits reports whether the failing course has a trigger at a place. A nil model has every trigger.
+func (m *model) awaits(place string) bool { return m == nil || slices.Contains(m.places, place) }

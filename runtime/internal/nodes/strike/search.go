@@ -9,6 +9,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -26,6 +27,10 @@ type Search struct {
 	config wire.Config
 	uses   mechanisms
 	model  *model // the failing run that all runs have to resemble, or nil; see NewLike
+
+	working           bool // go.mod has defaults.WorkingNodes
+	points, callbacks placePool
+	outages           outageBudget
 
 	Course      course.Course // of the latest run
 	run         run
@@ -50,6 +55,7 @@ type run struct {
 	repeat     strike                     // a strike that the run makes again at most visits of its state
 	lastStrike strike                     // the latest strike of the run
 	putOff     []action                   // actions that wire.SteerMoments has put off to a random moment
+	outage     outage
 }
 
 // New returns the search of a worker.
@@ -62,6 +68,7 @@ func New(w *environment.World, config wire.Config) *Search {
 		knowledge: newKnowledge(w.States, config.Goal),
 		world:     w,
 		config:    config,
+		working:   defaults.WorkingNodes.On(),
 		uses: mechanisms{
 			rare:    uses("rare"),
 			untried: uses("untried"),
@@ -100,7 +107,15 @@ func (s *Search) Adopt(c *course.Course) (*sim.Violation, error) {
 
 func (s *Search) play() (*sim.Violation, error) {
 	s.beginRun()
+	if s.run.pointStrikes > 0 {
+		s.points.runs++
+	}
+	if s.run.callbackStrikes > 0 {
+		s.callbacks.runs++
+	}
+	hasOutage := s.run.outage.lasts > 0
 	v, err := s.world.Lead(&s.Course, s)
+	s.outages.noteCost(hasOutage, s.world.Tally.Tasks, s.world.Waited())
 	s.tasks += uint64(max(s.world.Tally.Tasks-s.run.replayed.tasks, 0))
 	s.retireRecords()
 	return v, err
@@ -126,12 +141,15 @@ func (s *Search) begin() error {
 	for _, setting := range spec.Settings {
 		c.Settings = append(c.Settings, scenario.Choice{Name: setting.Name, Value: setting.Values[setting.Chosen]})
 	}
+	c.Pace = s.drawPace(spec)
 	if s.model != nil {
+		c.Pace = s.model.pace
 		c.Settings = s.model.settings
 		c.Away = s.model.away
 	}
 	s.setCourse(&c)
 	s.run.length = s.drawLength()
+	s.planOutage(&spec.Setup)
 	return nil
 }
 
@@ -158,7 +176,7 @@ func (s *Search) isLongEnough() bool {
 	steps := len(s.Course.Steps) - s.run.replayed.steps
 	tasks := s.world.Tally.Tasks - s.run.replayed.tasks
 	switch {
-	case len(s.Course.Steps) >= maxSteps:
+	case len(s.Course.Steps) >= maxSteps, s.world.Tally.Full:
 		return true
 	case s.config.Length > 0: // the caller has fixed the number of steps
 		return steps >= s.config.Length
@@ -174,6 +192,10 @@ func (s *Search) Next() {
 	s.run.way = nil // all steps have been taken, so any replay is over
 	taken := len(c.Steps)
 	if s.run.ended {
+		return
+	}
+	c.Steps = s.appendOutage(c.Steps)
+	if len(c.Steps) > taken {
 		return
 	}
 	if s.isLongEnough() {

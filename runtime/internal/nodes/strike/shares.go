@@ -64,3 +64,25 @@ const (
 	holeWeight   = 4.0 // how much each unreached neighbor of a cross's bin adds to the weight of the way to that bin
 	replaceShare = 0.2 // the chance that a new way to a state replaces the known way although it is not shorter
 )
+
+// These numbers shape the pace of a run, and its strikes at places; see places.go.
+const (
+	goroutinesSlowShare = 0.4  // the share of runs with slow syncs and restarts, for nodes with goroutines
+	passiveSlowShare    = 0.05 // and for other nodes
+	delayingShare       = 0.5  // the share of runs that strike at locks and channels, and likewise at callbacks
+	stateDelayShare     = 0.25 // the chance that a strike at an annotation in such a run holds the goroutine
+
+	// The number of strikes at locks and channels in such a run lies in this range.
+	leastPlaceStrikes = 1.0
+	mostPlaceStrikes  = 24.0
+
+	mostDelay  = 4.0 // of a goroutine, in timeouts
+	leastStall = 0.1 // of a callback
+)
+
+// These numbers say how the search uses the timers of nodes, and long faults; see times.go.
+const (
+	timerShare      = 0.1  // the chance that a wait or a fault takes its duration from a timer
+	outageShare     = 0.08 // the tasks of runs with an outage, relative to those of the other runs
+	mostOutageCalls = 200
+)

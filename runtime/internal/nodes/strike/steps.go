@@ -4,7 +4,6 @@ package strike
 
 import (
 	"slices"
-	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
@@ -16,6 +15,7 @@ import (
 // appendRandom appends the next steps of the mixture, or none if the harness does not allow them.
 func (s *Search) appendRandom(steps []course.Step) []course.Step {
 	cumulative := s.run.cumulative
+	troubleChoice := len(cumulative) - 3
 	filterChoice := len(cumulative) - 2
 	actionChoice := len(cumulative) - 1
 	total := cumulative[actionChoice]
@@ -26,6 +26,8 @@ func (s *Search) appendRandom(steps []course.Step) []course.Step {
 		return s.appendAction(steps, s.drawAction(), s.randomVictim())
 	case filterChoice:
 		next = s.drawFilter()
+	case troubleChoice:
+		next = s.drawTrouble()
 	default:
 		next = s.drawEvent(choice)
 	}
@@ -39,16 +41,22 @@ func (s *Search) appendRandom(steps []course.Step) []course.Step {
 func (s *Search) drawEvent(kind int) course.Step {
 	bits := s.RNG.Next()
 	next := s.world.Decode(sim.Event{Kind: kind, A: byte(bits), B: byte(bits >> 8), C: byte(bits >> 16)}, s.setup())
+	timed := s.run.timed || s.setup().FaultsBounded
+	if next.Verb == course.Kill {
+		s.varyLoss(&next.Crash)
+	}
 	switch {
 	case next.Verb == course.Do:
 		next.Args = s.drawArgs(next.Op)
 	case next.Verb == course.Wait && s.run.hasty:
 		next.Time = min(next.Time, s.timeouts(0.25))
-	case s.run.timed && next.Crash.Before != course.NoCall: // a crash that waits for a call cannot have a duration
+	case next.Verb == course.Wait:
+		next.Time = s.orNearTimer(next.Time)
+	case timed && next.Crash.Before != course.NoCall: // a crash that waits for a call cannot have a duration
 		next.Crash.Restart = true
-	case s.run.timed && lasts(&next):
+	case timed && lasts(&next):
 		next.Ends = true
-		next.For = s.timeouts(s.logUniform(leastSpan, mostSpan))
+		next.For = s.drawSpan(leastSpan)
 	}
 	return next
 }
@@ -85,7 +93,7 @@ func (s *Search) drawFilter() course.Step {
 		Nodes: oneOf(s.random, all, s.oneNodeOf(all)),
 		To:    oneOf(s.random, all, s.oneNodeOf(all)),
 		Ends:  true,
-		For:   s.timeouts(2 * s.logUniform(leastSpan, mostSpan)),
+		For:   s.bounded(s.timeouts(2 * s.logUniform(leastSpan, mostSpan))),
 	}
 }
 
@@ -99,10 +107,4 @@ func (s *Search) allows(next *course.Step) bool {
 	}
 	isTurnedOff := next.Needs(setup.Nodes)&^setup.Faults != 0
 	return !isTurnedOff && s.model.has(next)
-}
-
-// timeouts returns a multiple of the protocol's timeout, rounded up to a tenth of it so that scenarios read well.
-func (s *Search) timeouts(n float64) time.Duration {
-	tenth := (s.setup().Timeout / 10).Truncate(time.Millisecond)
-	return tenth * time.Duration(1+10*n)
 }

@@ -19,7 +19,7 @@ type strike struct {
 func (s *Search) Visit(state *states.State, node int) {
 	at := s.statsOf(state)
 	r := &s.run
-	if !at.guides() {
+	if !at.guides() || r.outage.isOn() {
 		return
 	}
 	if r.way != nil { // the run is still replaying steps whose visits have been counted before
@@ -98,15 +98,23 @@ func (s *Search) chooseAction(at *stateStats) action {
 
 // creditOperation notes the operation that has led to a visit, if any has. A rare state gives more credit.
 func (s *Search) creditOperation(at *stateStats) {
-	current := s.world.Tally.Events - 1 // the index of the current step; -1 while the nodes first start
-	if current < 0 || s.Course.Steps[current].Verb != course.Do {
+	op, ok := s.currentOp()
+	if !ok {
 		return
 	}
 	if at.topic.opCredits == nil {
 		at.topic.opCredits = make([]float64, len(s.world.Ops))
 	}
-	op := s.Course.Steps[current].Op
 	at.topic.opCredits[op] += 1 / float64(at.visits)
+}
+
+// currentOp returns the operation that the current step calls, if it is a call.
+func (s *Search) currentOp() (op int, ok bool) {
+	current := s.world.Tally.Events - 1 // the index of the current step; -1 while the nodes first start
+	if current < 0 || s.Course.Steps[current].Verb != course.Do {
+		return 0, false
+	}
+	return s.Course.Steps[current].Op, true
 }
 
 // strikeAt takes an action at the current visit, unless the harness allows no part of it.
@@ -114,6 +122,10 @@ func (s *Search) strikeAt(at *stateStats, node int, a action) {
 	if s.config.Steer == wire.SteerMoments { // see putOffSteps
 		s.run.putOff = append(s.run.putOff, a)
 		return
+	}
+	crashesAtVisit := a.fault == crashAtVisit || a.fault == crashSoon
+	if s.run.pointStrikes > 0 && !crashesAtVisit && s.chance(stateDelayShare) {
+		a.interruption = course.Delay
 	}
 	s.strikeSteps = s.appendAction(s.strikeSteps[:0], a, victim{node: node, afterTrigger: true})
 	if len(s.strikeSteps) == 0 {

@@ -1,0 +1,115 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"iter"
+	"runtime"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+)
+
+// A coroutine does the tasks of nodes without goroutines. With a stack of its own, a node can wait in the middle of a
+// task, and can crash there without a panic, which the library might recover from.
+type coroutine struct {
+	resume func() (struct{}, bool)
+	yield  func(struct{}) bool
+	stop   func()
+
+	process  *Process // whose task it is doing, or nil
+	task     task
+	exiting  bool
+	panicked *run.Panic
+}
+
+// call does a task, or for a task of the kind resuming the rest of the held one. It returns when the task is done or held.
+func (p *Process) call(t task) {
+	w := p.machine.w
+	if t.kind == resuming {
+		p.machine.wakeDue()
+	} else {
+		p.coroutine = w.takeCoroutine()
+		p.coroutine.process = p
+		p.coroutine.task = t
+	}
+	c := p.coroutine
+	c.resume()
+	switch {
+	case c.panicked != nil:
+		p.coroutine = nil
+		panic(c.panicked)
+	case p.ended:
+		p.abandonTask()
+	case c.process == nil:
+		p.coroutine = nil
+		w.idle = append(w.idle, c)
+	}
+}
+
+func (w *World) takeCoroutine() *coroutine {
+	if last := len(w.idle) - 1; last >= 0 {
+		c := w.idle[last]
+		w.idle = w.idle[:last]
+		return c
+	}
+	c := new(coroutine)
+	c.resume, c.stop = iter.Pull(c.serve)
+	return c
+}
+
+func (c *coroutine) serve(yield func(struct{}) bool) {
+	defer func() {
+		// After a crash, a panic comes from a deferred call that a real crash would not have run.
+		if value := recover(); value != nil && !c.exiting {
+			c.panicked = run.PanicOf(value)
+		}
+	}()
+	c.yield = yield
+	for more := true; more; more = yield(struct{}{}) {
+		c.process.do(&c.task)
+		c.process = nil
+		c.task = task{}
+	}
+}
+
+// park returns control to the world in the middle of a task.
+func (c *coroutine) park() {
+	c.yield(struct{}{})
+	if c.exiting {
+		runtime.Goexit()
+	}
+}
+
+// abandonTask ends the parked task of a process that has ended, if there is one. Go cannot end a goroutine without its
+// deferred calls, but their annotations do not count, their calls of the Env do nothing, and recover returns nil.
+func (p *Process) abandonTask() {
+	c := p.coroutine
+	if c == nil {
+		return
+	}
+	p.coroutine = nil
+	c.exiting = true
+	ijon.Run{}.Suspend()
+	defer ijon.Run{}.Continue()
+	done := make(chan struct{})
+	go func() { // Goexit also ends the goroutine that has resumed the coroutine
+		defer close(done)
+		c.stop()
+	}()
+	<-done
+}
+
+// stopCoroutines leaves no goroutine behind after a run.
+func (w *World) stopCoroutines() {
+	for id := range w.machines {
+		if p := w.machines[id].process; p != nil && p.coroutine != nil {
+			p.ended = true
+			p.abandonTask()
+		}
+	}
+	for _, c := range w.idle {
+		c.stop()
+	}
+	w.idle = w.idle[:0]
+}

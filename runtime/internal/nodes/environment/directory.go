@@ -1,0 +1,91 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+)
+
+// This file connects a node's directory on the simulator's disk to the world, so that its system calls are writes and
+// syncs like those of a [File].
+
+// nowhere takes the place of a directory after a mistake. Nothing can be created there.
+const nowhere = "/dev/null/no-directory"
+
+// Dir returns the node's directory.
+func (p *Process) Dir() string {
+	if !p.mayAct() {
+		return nowhere
+	}
+	w := p.machine.w
+	switch {
+	case p.dir != "":
+		return p.dir
+	case w.Scheduler == nil:
+		p.Refuse("env.Dir needs the simulator (write c.Goroutines = true, or keep the data in a file of nodes.Open)")
+	case w.running == nil:
+		p.Refuse("a check is the first to call env.Dir (call it in c.Start)")
+	default:
+		return p.mount()
+	}
+	return nowhere
+}
+
+func (p *Process) mount() string {
+	w := p.machine.w
+	var syncing string // the file of the latest sync
+	dir, err := w.Scheduler.Mount(p.ID(), goroutines.DiskHooks{
+		Before: func(isSync bool, file string) {
+			call := course.Write
+			if isSync {
+				call = course.Sync
+				syncing = file
+			}
+			if p.isWorking() {
+				p.survives(call, &File{name: file})
+			}
+		},
+		Wait:  func(d time.Duration) { p.awaitKernel(d, syncing) },
+		Fails: func() bool { return p.isWorking() && p.machine.suffers(course.FailDisk, "") != nil },
+	})
+	if err != nil {
+		p.Refuse("env.Dir: %v", err)
+		return nowhere
+	}
+	p.dir = dir
+	draw.SetOwnDisk(true)
+	w.hasFiles = true
+	w.HasDirs = true
+	return dir
+}
+
+// awaitKernel is called when the kernel would sleep. The pace of the run decides how long a sync takes. But a longer sleep
+// stays: with it the kernel slows down a node that retries failing calls without a pause.
+func (p *Process) awaitKernel(d time.Duration, file string) {
+	const longestSync = 5 * time.Millisecond
+	if d > longestSync && p.mayHold() {
+		p.holdFor(d)
+	} else {
+		p.awaitSync(file)
+	}
+}
+
+// diskLosses has the kind of loss in a directory for each loss of a crash.
+var diskLosses = [...]goroutines.LossKind{
+	course.LosesAll:     goroutines.LoseAll,
+	course.LosesTail:    goroutines.LoseTail,
+	course.LosesNothing: goroutines.LoseNothing,
+	course.LosesSome:    goroutines.LoseBySeed,
+}
+
+// crashDirectory applies a crash to the machine's directory, if it has one, and returns what was lost, in words.
+func (m *machine) crashDirectory(c course.Crash, seed uint64) []string {
+	if m.w.Scheduler == nil {
+		return nil
+	}
+	return m.w.Scheduler.CrashDisk(m.id, goroutines.DiskLoss{Kind: diskLosses[c.Loses], File: c.File, Seed: seed})
+}

@@ -1,0 +1,122 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+)
+
+// This file hands events to a node that is doing something else. A node with goroutines gets them at once, as far as
+// the order of its links allows. A node without goroutines gets them from its backlog when it is free again.
+
+// takeArriving takes the first message of a link for its receiver.
+func (w *World) takeArriving(from, to int) any {
+	message := w.network.links.Take(w.link(from, to))
+	w.traceMessage(wire.MessageArrived, "", from, to, message)
+	w.Tally.Messages++
+	w.noteMessage(message)
+	return message
+}
+
+// receive calls the node's Receive.
+func (p *Process) receive(from int, message any) {
+	goroutines.Acquire(p.machine) // see orderDelivery
+	p.receiving[from]++
+	p.machine.w.spec.Receive(p.machine.node, from, message)
+	p.receiving[from]--
+}
+
+// mightOvertake reports whether a message of a link that keeps its order has to wait, because the previous one may be
+// held up inside the node.
+func (m *machine) mightOvertake(from int) bool {
+	keepsOrder := from == m.id || !m.w.allows(course.Reorderings)
+	return len(m.holds) > 0 && keepsOrder && m.process.receiving[from] > 0
+}
+
+// deliverTogether lets each node with goroutines begin all its due batches in one event, and reports whether any message
+// has arrived. It leaves in the batches what could not arrive.
+func (w *World) deliverTogether(receivers course.Set) bool {
+	before := w.Tally.Messages
+	for id := range receivers.Each {
+		m := &w.machines[id]
+		hasBatch := slices.ContainsFunc(w.network.due, func(b batch) bool { return b.to == id })
+		if hasBatch && m.serves() && !w.mustStop() {
+			m.run(task{kind: gathering})
+		}
+	}
+	return w.Tally.Messages > before
+}
+
+// gather starts a goroutine for each link with a due batch.
+func (p *Process) gather() {
+	w := p.machine.w
+	for i := range w.network.due {
+		if b := &w.network.due[i]; b.to == p.ID() {
+			go p.receiveBatch(b, w.event)
+		}
+	}
+}
+
+// receiveBatch receives one message after the other, without waiting for the node's other goroutines. If a call blocks
+// beyond the event, the rest of the batch is left to other goroutines.
+func (p *Process) receiveBatch(b *batch, event uint64) {
+	m := p.machine
+	w := m.w
+	goroutines.Acquire(p) // as in Process.do
+	for w.event == event && b.messages > 0 && !w.mustStop() && !m.mightOvertake(b.from) {
+		b.messages--
+		w.Tally.noteTask(m, receiving, b.from)
+		p.receive(b.from, w.takeArriving(b.from, b.to))
+	}
+}
+
+// A backlogged is a request, or messages of one link, that came while a node without goroutines was busy. The messages
+// stay on their link, where faults can still act on them.
+type backlogged struct {
+	at       time.Duration // when it came, by the machine's clock
+	request  Request       // if messages is 0
+	from     int
+	messages int
+}
+
+// backlogMessages notes that messages of a link are due.
+func (m *machine) backlogMessages(from, messages int) {
+	i := slices.IndexFunc(m.backlog, func(b backlogged) bool { return b.messages > 0 && b.from == from })
+	if i < 0 {
+		m.backlog = append(m.backlog, backlogged{at: m.clock, from: from, messages: messages})
+	} else {
+		m.backlog[i].messages = max(m.backlog[i].messages, messages)
+	}
+}
+
+// nextBacklogged returns when the oldest entry of the backlog came.
+func (m *machine) nextBacklogged() time.Duration {
+	if len(m.backlog) == 0 {
+		return never
+	}
+	return m.backlog[0].at
+}
+
+// serveBacklog lets the node take one request or message of its backlog. Further messages of that link go to the end,
+// so that no link can starve the others or the timers.
+func (m *machine) serveBacklog() {
+	w := m.w
+	b := m.backlog[0]
+	m.backlog = slices.Delete(m.backlog, 0, 1)
+	if b.messages == 0 {
+		m.serve(b.request)
+		return
+	}
+	if w.network.held[b.from].Has(m.id) || w.network.links.Waiting(b.from, m.id) == 0 {
+		return
+	}
+	if b.messages > 1 {
+		m.backlogMessages(b.from, b.messages-1)
+	}
+	w.deliverFirst(b.from, m.id)
+}
