@@ -41,17 +41,35 @@ func (k *nodeShrinker) repeatEdits(ctx context.Context, edits func(s *scenario.S
 	}
 }
 
-// editHeader tries to delete the line "without", which keeps nodes out of the recovery. Then it tries to reset each
-// setting to its first value, unless the user has fixed the setting.
+// editHeader tries to delete the line "without", which keeps nodes out of the recovery, and to make their work plainer.
+// Then it tries to reset each setting to its first value, unless the user has fixed the setting.
 func (k *nodeShrinker) editHeader(ctx context.Context) {
 	withAllNodes := k.best.Scenario.Clone()
 	withAllNodes.Without = scenario.Target{}
 	k.try(withAllNodes)
+	k.editPace()
 	for _, setting := range slices.Backward(withAllNodes.Set) { // later settings may depend on earlier ones
 		isFixed := slices.ContainsFunc(k.Fixed, func(fixed string) bool { return strings.HasPrefix(fixed, setting.Name+"=") })
 		if !isFixed && k.err == nil {
 			k.tryFirstValue(ctx, setting.Name)
 		}
+	}
+}
+
+// editPace tries the best scenario without preemptions, and with quick work. It keeps the line "work", because nodes
+// that work in no time can fail for reasons that real ones do not have.
+func (k *nodeShrinker) editPace() {
+	const quickWork = time.Microsecond
+	const otherSeeds = 4 // the order of goroutines changes, as with another seed
+	if k.best.Scenario.Preempt > 0 {
+		c := k.best.Scenario.Clone()
+		c.Preempt = 0
+		k.tryFirst(withSeeds(c, otherSeeds))
+	}
+	if k.best.Scenario.Work > quickWork {
+		c := k.best.Scenario.Clone()
+		c.Work = quickWork
+		k.tryFirst(withSeeds(c, otherSeeds))
 	}
 }
 
@@ -89,7 +107,7 @@ func withSeeds(s *scenario.Scenario, n uint64) []*scenario.Scenario {
 // a wait, messages arrive and timers fire, so one wait can do the work of many "deliver" and "advance" steps.
 func (k *nodeShrinker) fewerSteps(s *scenario.Scenario, i int) []*scenario.Scenario {
 	const mostReplaced = 8 // steps for one wait
-	all := []*scenario.Scenario{withoutStep(s, i)}
+	all := append([]*scenario.Scenario{withoutStep(s, i)}, withoutAnchor(s, i)...)
 	for end := min(i+mostReplaced, len(s.Steps)-1); end > i; end-- {
 		replaced := s.Steps[i:end]
 		next := s.Steps[end] // the wait is added to the time of this step
@@ -191,7 +209,10 @@ func plainerTiming(step scenario.Step) (all []stepChange) {
 func plainerCrashes(step scenario.Step) []stepChange {
 	all := []stepChange{
 		func(c *scenario.Step) { c.Before = scenario.Call{} },
-		func(c *scenario.Step) { c.Losing = "" },
+		func(c *scenario.Step) {
+			c.Losing = ""
+			c.LosingOf = ""
+		},
 	}
 	if step.Verb == scenario.PowerCut && step.Losing == "" {
 		all = append(all, func(c *scenario.Step) { c.Verb = scenario.Kill })

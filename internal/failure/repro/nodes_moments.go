@@ -47,7 +47,7 @@ func (h Harness) TestTriggers(ctx context.Context, s *scenario.Scenario, key str
 	}
 	random := rand.New(rand.NewPCG(s.Seed, 0))
 	for i, step := range s.Steps {
-		if step.When == nil {
+		if step.When == nil || step.Verb == scenario.Delay { // a delay needs its trigger in any case
 			continue
 		}
 		var variants []*scenario.Scenario

@@ -116,7 +116,8 @@ func (p part) withName() part {
 
 // withIt is the inverse of withName. The run stays the same, but with another seed the part acts on the right node.
 func (p part) withIt() part {
-	if p.hasTrigger() && isCrash(p.Step) { // a crash of "it" would interrupt the node's task
+	interrupts := isCrash(p.Step) || p.Verb == scenario.Stall || p.Verb == scenario.Fail
+	if p.hasTrigger() && interrupts { // with "it", the fault would begin in the middle of the node's task
 		return p
 	}
 	for _, t := range []*scenario.Target{&p.Target, &p.Other} {

@@ -81,6 +81,23 @@ func plainerTriggers(s *scenario.Scenario, i int) (all []*scenario.Scenario) {
 	return append(all, changes(s, i, func(s *scenario.Step) { s.Action = waitPart(0).Action })...)
 }
 
+// withoutAnchor returns scenarios without step i, in which the trigger of the next step waits for more visits. Nodes pass
+// a lock or a channel often, so a trigger before such a place may only serve to restart the count.
+func withoutAnchor(s *scenario.Scenario, i int) (all []*scenario.Scenario) {
+	const mostFurther = 8
+	if i+1 == len(s.Steps) || s.Steps[i].When == nil {
+		return nil
+	}
+	if next := s.Steps[i+1].When; next == nil || next.Kind != scenario.Code {
+		return nil
+	}
+	for further := 1; further <= mostFurther; further++ {
+		c := edit.Steps(s, func(next *scenario.Step) { next.When.Nth += further }, i+1)
+		all = append(all, withoutStep(c, i))
+	}
+	return all
+}
+
 // dropNeedlessTriggers drops a trigger if the scenario also fails when its step acts at once. It then tries the
 // remaining triggers on events without their values. It runs last, when few waits are left to replace a trigger.
 func (k *nodeShrinker) dropNeedlessTriggers() {
