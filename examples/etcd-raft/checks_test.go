@@ -12,7 +12,7 @@ import (
 func (n *node) checkStatus() {
 	old := n.status
 	now := n.raft.BasicStatus()
-	n.status = now //ijon:state role = now.RaftState, len(n.writes.jobs) > 0 ; by n.id ; goal election
+	n.status = now //ijon:state role = now.RaftState, len(n.writes) > 0 ; by n.id ; goal election
 	//ijon:always neverGoesBack = now.GetTerm() >= old.GetTerm() && now.GetCommit() >= old.GetCommit()
 	//ijon:always keepsVote = now.GetVote() == old.GetVote() ; if now.GetTerm() == old.GetTerm() && old.GetVote() != 0
 

@@ -8,7 +8,6 @@ import (
 	"log"
 	"slices"
 	"testing"
-	"time"
 
 	"github.com/ijongo/ijongo/runtime/nodes"
 	"go.etcd.io/raft/v3"
@@ -49,7 +48,6 @@ func FuzzRaft(f *testing.F) {
 		c.Op("campaign", func(n *node, r nodes.Request) { n.finish(r, n.raft.Campaign()) })
 		c.Op("forget", func(n *node, r nodes.Request) { n.finish(r, n.raft.ForgetLeader()) })
 		c.Op("reconnect", (*node).reconnect)
-		c.Op("stall", (*node).stall, nodes.OneOf("queue", "writes", "applies", "acks"), nodes.OneOf("ticks", "1", "5", "20"))
 
 		// Without these two options, a node that is no longer a voter can stop the others for ever.
 		if run.config.PreVote && run.config.StepDownOnRemoval || !run.careful {
@@ -162,9 +160,3 @@ func (n *node) reconnect(nodes.Request) {
 	}
 }
 
-// stall stops a queue for a while, as a slow disk would.
-func (n *node) stall(r nodes.Request) {
-	q := map[string]*queue{"writes": &n.writes, "applies": &n.applies, "acks": &n.acks}[r.Text("queue")]
-	q.stalls++
-	n.env.After(time.Duration(r.Int("ticks"))*tick, func() { q.stalls-- })
-}

@@ -33,20 +33,17 @@ type node struct {
 }
 
 // A queue has the work that a server would leave to another goroutine.
-type queue struct {
-	jobs   []func()
-	stalls int
-}
+type queue []func()
 
-func (q *queue) add(job func()) { q.jobs = append(q.jobs, job) }
+func (q *queue) add(job func()) { *q = append(*q, job) }
 
-// runNext reports whether it has done a job.
-func (q *queue) runNext() bool {
-	if len(q.jobs) == 0 || q.stalls > 0 {
+// runNext reports whether it has done a job of a queue. The search can stall the queue by its name.
+func (n *node) runNext(q *queue, name string) bool {
+	if len(*q) == 0 || n.env.Stalled(name) {
 		return false
 	}
-	job := q.jobs[0]
-	q.jobs = q.jobs[1:]
+	job := (*q)[0]
+	*q = (*q)[1:]
 	job()
 	return true
 }
@@ -99,11 +96,11 @@ func (n *node) Receive(_ int, m *pb.Message) {
 func (n *node) work() {
 	for {
 		n.checkStatus()
-		awaitsAdvance := !n.config.AsyncStorageWrites && len(n.acks.jobs) > 0
+		awaitsAdvance := !n.config.AsyncStorageWrites && len(n.acks) > 0
 		if !awaitsAdvance && n.raft.HasReady() {
 			n.handle(n.raft.Ready())
 		}
-		if !n.acks.runNext() && !n.writes.runNext() && !n.applies.runNext() {
+		if !n.runNext(&n.acks, "acks") && !n.runNext(&n.writes, "writes") && !n.runNext(&n.applies, "applies") {
 			return
 		}
 	}

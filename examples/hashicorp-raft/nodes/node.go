@@ -22,7 +22,6 @@ type node struct {
 	env    *nodes.Env[message]
 	raft   *raft.Raft
 	state  state
-	stalls stalls
 }
 
 // settings are the same for all nodes of a run.
@@ -37,12 +36,12 @@ type settings struct {
 }
 
 func (s settings) start(env *nodes.Env[message]) *node {
-	n := &node{transport: newTransport(env, s), env: env, stalls: stalls{}}
-	store := openStore(env, n.stalls, s.atomicVotes)
+	n := &node{transport: newTransport(env, s), env: env}
+	store := openStore(env, s.atomicVotes)
 
 	config := raft.DefaultConfig()
 	config.LocalID = server(env.ID).ID
-	config.Logger = logger{hclog.NewNullLogger(), n.stalls}
+	config.Logger = logger{hclog.NewNullLogger(), env}
 	config.CommitTimeout = 300 * time.Millisecond
 	config.LeaderLeaseTimeout = time.Second
 	config.ShutdownOnRemove = false
@@ -119,7 +118,13 @@ func (n *node) promote(r nodes.Request) {
 
 func (n *node) demote(r nodes.Request) { n.raft.DemoteVoter(server(r.Int("node")).ID, 0, time.Second) }
 
-func (n *node) stall(r nodes.Request) { n.stalls[r.Text("device")] = true }
+// A logger discards its lines, but can block as a full pipe does.
+type logger struct {
+	hclog.Logger
+	env *nodes.Env[message]
+}
+
+func (l logger) Info(string, ...any) { l.env.MayStall("logger") }
 
 // A state has the index of the latest write, and a checksum of all writes.
 type state struct{ Index, Sum uint64 }

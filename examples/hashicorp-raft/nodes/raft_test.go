@@ -26,7 +26,6 @@ func FuzzRaft(f *testing.F) {
 
 		c.Op("write", (*node).write)
 		c.Op("read", (*node).read)
-		c.Op("stall", (*node).stall, nodes.OneOf("device", "disk", "logger"))
 		if s.snapshots {
 			c.Op("snapshot", (*node).snapshot)
 		}

@@ -18,7 +18,6 @@ import (
 type store struct {
 	mu          sync.Mutex // held during a write
 	file        *nodes.File[record]
-	stalls      stalls
 	atomicVotes bool
 	voteTerm    []pair // waits for its candidate, with atomicVotes
 
@@ -46,8 +45,8 @@ type snapshot struct {
 	data []byte
 }
 
-func openStore(env *nodes.Env[message], stalls stalls, atomicVotes bool) *store {
-	s := &store{file: nodes.Open[record](env, "raft"), stalls: stalls, atomicVotes: atomicVotes, values: map[string]pair{}}
+func openStore(env *nodes.Env[message], atomicVotes bool) *store {
+	s := &store{file: nodes.Open[record](env, "raft"), atomicVotes: atomicVotes, values: map[string]pair{}}
 	for _, r := range s.file.Records() {
 		s.apply(r)
 	}
@@ -57,7 +56,6 @@ func openStore(env *nodes.Env[message], stalls stalls, atomicVotes bool) *store 
 func (s *store) write(r record) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.stalls.await("disk")
 	s.file.Append(r)
 	s.file.Sync()
 	s.apply(r)
