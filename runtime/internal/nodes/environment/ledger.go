@@ -33,6 +33,7 @@ type Achievement struct {
 	Met []string
 
 	Rejected bool // a node has rejected the step's request
+	HeldUp   bool // the node was held when it got the request, so what it does for it may come later
 
 	at       time.Duration // when the step acted
 	from, to course.Set    // the senders and receivers of its links

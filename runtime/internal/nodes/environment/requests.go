@@ -86,7 +86,11 @@ func (m *machine) serve(r Request) {
 	w := m.w
 	before := w.activity()
 	m.run(task{kind: serving, request: r})
-	w.clients.requests[r.ID-1].hasActed = w.activity() > before
+	served := &w.clients.requests[r.ID-1]
+	served.hasActed = w.activity() > before
+	if served.achievement != nil && len(m.holds) > 0 {
+		served.achievement.HeldUp = true
+	}
 }
 
 // pendingRequest returns the request with an ID, or nil if it has had a response. A client takes only the first.

@@ -126,7 +126,7 @@ func (r *Runner) lackOf(s *scenario.Step, a environment.Achievement) string {
 		return "the node rejects the request"
 	case lost&scenario.Succeeded != 0:
 		return "the request gets no answer"
-	case lost&scenario.WasReady != 0:
+	case lost&scenario.WasReady != 0 && !a.HeldUp:
 		return "the node does nothing for it"
 	case s.Met != "" && !slices.Contains(a.Met, s.Met):
 		return refusal.Listed(fmt.Sprintf("in place of %q it meets", s.Met), a.Met)
