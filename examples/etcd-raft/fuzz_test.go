@@ -159,4 +159,3 @@ func (n *node) reconnect(nodes.Request) {
 		}
 	}
 }
-

@@ -19,9 +19,9 @@ import (
 // A node is a server and its raft.FSM.
 type node struct {
 	*transport
-	env    *nodes.Env[message]
-	raft   *raft.Raft
-	state  state
+	env   *nodes.Env[message]
+	raft  *raft.Raft
+	state state
 }
 
 // settings are the same for all nodes of a run.

@@ -131,12 +131,12 @@ func (s *search) faults() {
 	s.list(row{Label: "faults", Lead: "not enabled: ", Items: off}, 0, 5)
 	s.list(row{Label: "faults", Lead: "not injected yet: ", Items: waiting}, 0, 5)
 	if s.account.Nodes != nil {
-		s.limitsOfNodes(s.account.Nodes)
+		s.limits(s.account.Nodes)
 	}
 }
 
-// limitsOfNodes says how long the faults have lasted, and where the search has held back.
-func (s *search) limitsOfNodes(n *wire.NodesAccount) {
+// limits says how long the faults have lasted, and where the search has held back.
+func (s *search) limits(n *wire.NodesAccount) {
 	if longest := s.account.LongestOutage; longest > 0 {
 		s.say("faults", fmt.Sprintf("the longest lasted %v", rounded(longest))+
 			when(n.LongestTimer > longest, ", less than a timer of %v (c.LongestFault is the limit)", rounded(n.LongestTimer)), 0)
