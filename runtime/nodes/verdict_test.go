@@ -35,7 +35,7 @@ const (
 var families = []family{paxosFamily, primaryFamily, streamFamily, registerFamily, leaseFamily, gossipFamily}
 
 // drawnFamilies have bugs that need steps which only a drawn run has.
-var drawnFamilies = []family{indexFamily, serverFamily}
+var drawnFamilies = []family{indexFamily, windowFamily, serverFamily}
 
 // A family is a protocol, with the bugs that can be planted in it.
 type family struct {

@@ -42,10 +42,17 @@ func TestRulesOfCallbacks(t *testing.T) {
 		{"backlog", storing, "stall store on b for 2s; do once n=1 on b; do x on b; do mark on b; after 1.5s: do send n=7 on a; after 1s: wait",
 			"b stores at 2s: <nil>; b marks; b rings at 2s; b gets 7"},
 		{"queue", polling, "stall store on a for 1s; do x on a; after 1s: do x on a", "a true; a false"},
-		{"delay without a trigger", nil, "delay a by 1s",
-			"error: a seed of the search is a scenario, or a mutation of one (move it to testdata/scenarios/FuzzPuppets): " +
-				"2:1: only the goroutine of a trigger can be delayed (write, for example: when elected: delay it by 20ms)"},
 	})
+	for steps, want := range map[string]string{
+		"delay a by 1s":                       "2:1: only the goroutine of a trigger can be delayed",
+		"when callback store: delay it by 0s": "2:1: no time passes (write, for example: delay it by 1s)",
+		"when lock in kv.put: heal":           "2:6: only nodes with goroutines stop at locks and channels",
+		"faildisk a":                          `2:1: "faildisk a" needs nodes.DiskError`,
+	} {
+		if got := playPuppets(nil, steps); !strings.Contains(got, want) {
+			t.Errorf("%s: got %q, want %q", steps, got, want)
+		}
+	}
 }
 
 func TestRulesOfWork(t *testing.T) {

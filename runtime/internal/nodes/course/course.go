@@ -49,6 +49,9 @@ type Trigger struct {
 	Nth     int    // the number of the awaited visit, counted from 1
 }
 
+// CallbackPrefix precedes the name of a callback in the name of its place.
+const CallbackPrefix = "callback "
+
 // Patience is how many timeouts a step waits for its trigger.
 const Patience = 20
 

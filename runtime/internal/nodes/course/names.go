@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -40,17 +41,23 @@ func (r *reader) stepOf(a *scenario.Action) Step {
 	case s.Verb == Stall || s.Verb == Fail:
 		s.Callback = a.Name
 	case s.Verb == Delay || s.Verb == SlowDisk:
-		s.By = r.duration(a.By)
-	case s.Verb == Advance && a.By == 0:
-		r.failStep("no time passes (write, for example: advance %v by %v)", a.Target, r.setup.Timeout)
+		s.By = r.amount(a)
 	case s.Verb == Advance:
-		s.Time = r.duration(a.By)
+		s.Time = r.amount(a)
 	}
 	turnedOff := s.Needs(r.setup.Nodes) &^ r.setup.Faults
 	if turnedOff != 0 {
 		r.failStep("%q needs nodes.%s, which the harness has turned off (delete the step, or put that fault into c.Faults)", a, faultNames[turnedOff])
 	}
 	return s
+}
+
+// amount returns the time after "by".
+func (r *reader) amount(a *scenario.Action) time.Duration {
+	if a.By == 0 {
+		r.failStep("no time passes (write, for example: %v %v by %v)", a.Verb, a.Target, r.setup.Timeout)
+	}
+	return r.duration(a.By)
 }
 
 func (r *reader) setTargets(s *Step, a *scenario.Action) {

@@ -4,6 +4,7 @@ package course
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
@@ -19,6 +20,9 @@ func (r *reader) trigger(t *scenario.Trigger) Step {
 		s.Nodes, s.NodesAre = r.target(t.On, scenario.Target{})
 	}
 	if t.Kind == scenario.Code { // only a run can show whether the program has the place
+		if !r.setup.Goroutines && !strings.HasPrefix(t.Name, CallbackPrefix) {
+			r.fail(t.Pos, "only nodes with goroutines stop at locks and channels (write c.Goroutines = true, or name an annotation or a callback)")
+		}
 		s.Trigger.Name = t.Name
 		s.Trigger.InCode = true
 		return s

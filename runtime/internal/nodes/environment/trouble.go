@@ -87,7 +87,7 @@ func (p *Process) enter(callback string, mayWait, mayFail bool) bool {
 			p.Refuse("callback %q (give each callback a constant name of one line; there can be %d)", callback, maxCallbacks)
 			return false
 		}
-		at = w.addPlace("callback "+callback, "callback "+callback)
+		at = w.addPlace(course.CallbackPrefix+callback, course.CallbackPrefix+callback)
 		at.Callback = callback
 		w.callbacks[callback] = at
 		w.Callbacks = append(w.Callbacks, at)

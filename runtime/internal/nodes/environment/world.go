@@ -84,6 +84,7 @@ type World struct {
 func New(h *Harness) *World {
 	w := &World{Harness: h, machines: make([]machine, course.MaxNodes), keys: map[key]statement{}, places: newPlaces()}
 	w.heapBefore = liveHeap()
+	w.weighAt = weighEvery
 	w.States = states.NewTable()
 	w.kinds = messageKinds{fields: map[reflect.Type]int{}, known: map[kindKey]string{}}
 	if h.goroutines {

@@ -33,7 +33,7 @@ func (r *Runner) reportLedger(p *wire.Played) {
 	p.Evaluated = map[string]bool{}
 	for _, awaited := range r.latest.scenario.States() {
 		name := awaited.String()
-		if callback, ok := strings.CutPrefix(awaited.Name, "callback "); ok && slices.Contains(ledger.Names, callback) {
+		if callback, ok := strings.CutPrefix(awaited.Name, course.CallbackPrefix); ok && slices.Contains(ledger.Names, callback) {
 			p.Evaluated[name] = true
 		}
 		hasCome := func(s *states.State) bool { return ledger.Visited(s) && s.Has(awaited.Value) }
