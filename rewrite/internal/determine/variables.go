@@ -43,11 +43,13 @@ func (p *Package) written(n ast.Node) (list []target) {
 
 var (
 	// mutator matches the name of a function that probably writes its receiver, or else its first argument.
-	mutator = regexp.MustCompile(`^(Add|And|Append|Clear|CompareAnd|Dec|Delete|Inc|Insert|LoadAnd|LoadOr|Move|Next|Or|Pop|Push|Put|` +
+	mutator = regexp.MustCompile(`^(Add|And|Append|Clear|CompareAnd|Copy|Dec|Delete|Inc|Init|Insert|LoadAnd|LoadOr|Move|Next|Or|Pop|Push|Put|` +
 		`Remove|Replace|Reset|Set|Sort|Store|Swap|Write)($|[A-Z0-9])`)
 	// container matches the functions of the standard library that hold data, unlike locks, pools and loggers.
-	container = regexp.MustCompile(`^\(?\*?(sync/atomic|sync\.Map|bytes\.Buffer|strings\.Builder|container/|math/big|slices\.Sort)`)
-	logger    = regexp.MustCompile(`(?i)logger|logging|\blog\.`)
+	container = regexp.MustCompile(`^\(?\*?(sync/atomic|sync\.Map|bytes\.Buffer|strings\.Builder|container/|math/big|slices\.Sort|maps\.)`)
+	// encoder matches the methods such as binary.BigEndian.PutUint64, which write their first argument.
+	encoder = regexp.MustCompile(`^\(encoding/binary\.\w+\)\.Put`)
+	logger  = regexp.MustCompile(`(?i)logger|logging|\blog\.`)
 )
 
 // writtenOperands returns the receiver and the arguments that a call writes.
@@ -64,6 +66,9 @@ func (p *Package) writtenOperands(call *ast.CallExpr) (list []ast.Expr) {
 	case *types.Func:
 		if callee.Pkg() == nil || p.code.isUtility(callee.Pkg().Path()) {
 			return nil
+		}
+		if encoder.MatchString(callee.FullName()) {
+			return call.Args[:1]
 		}
 		f := p.callee(call)
 		if f == nil && len(operands) > 0 && p.code.mayMutate(callee) {

@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"io"
 	"log"
+	"maps"
 	"regexp"
 	"sync"
 	"sync/atomic"
@@ -78,26 +79,29 @@ func increment(p *int)  { *p++ }
 func read(p *int) int   { return *p }
 
 func writes() {
-	count = 1                 // want count
-	count++                   // want count
-	increment(&count)         // want count
-	atomic.AddUint64(&raw, 1) // want raw
-	last.Add(1)               // want last
-	table[1] = 2              // want table
-	delete(table, 1)          // want table
-	items = append(items, 1)  // want items
-	items[0]++                // want items
-	copy(array[:], "a")       // want array
-	value.n = 1               // want value
-	value.record(1)           // want value
-	pointer.bump()            // want pointer
-	shared().bump()           // want pointer
-	generic.keep(1)           // want generic
-	cache.Store(1, 1)         // want cache
-	queue.PushBack(1)         // want queue
-	buffer.WriteString("")    // want buffer
-	store.Put(1)              // want store
-	jobs <- 1                 // want jobs
+	count = 1                    // want count
+	count++                      // want count
+	increment(&count)            // want count
+	atomic.AddUint64(&raw, 1)    // want raw
+	last.Add(1)                  // want last
+	table[1] = 2                 // want table
+	delete(table, 1)             // want table
+	items = append(items, 1)     // want items
+	items[0]++                   // want items
+	copy(array[:], "a")          // want array
+	value.n = 1                  // want value
+	value.record(1)              // want value
+	pointer.bump()               // want pointer
+	shared().bump()              // want pointer
+	generic.keep(1)              // want generic
+	cache.Store(1, 1)            // want cache
+	queue.PushBack(1)            // want queue
+	buffer.WriteString("")       // want buffer
+	store.Put(1)                 // want store
+	jobs <- 1                    // want jobs
+	queue.Init()                 // want queue
+	maps.Copy(table, lazy)       // want table
+	order.PutUint16(array[:], 1) // want array
 	alias := pointer
 	alias.n++ // want pointer
 	for _, r := range all {
