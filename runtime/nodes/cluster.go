@@ -35,8 +35,8 @@ type Cluster[N Node[M], M any] struct {
 	// Latency is the most that a message takes without a fault. The default is a twentieth of Timeout, up to 100ms.
 	Latency time.Duration
 
-	// LongestFault bounds how long the search lets a fault last. The default is 600 timeouts, or a third of Recovery
-	// if that is set, but at least 8 timeouts. Few faults last more than 8 timeouts.
+	// LongestFault bounds how long a fault lasts. If it is set, faults in a row count as one. The default is 600
+	// timeouts, or a third of Recovery if that is set, but at least 8 timeouts. Few faults last more than 8 timeouts.
 	LongestFault time.Duration
 
 	// Recovery is how long each check of liveness may take to come true. The default is 100 timeouts, and more after

@@ -87,6 +87,25 @@ func TestRulesOfWork(t *testing.T) {
 		{"latency without the line", latency(time.Minute, 0), probe, "b marks; b marks; b gets 0"},
 		{"exit", withOp(func(p *puppet, _ Request) { p.Exit(); p.note("goes on") }),
 			"do write n=1 on a; do x on a; after 999ms: do mark on a; after 1ms: do mark on a", "a loads [1]; a marks"},
+		{"exit after the trigger of a crash", withOp(func(p *puppet, _ Request) { p.MayStall("store"); p.Exit() }),
+			"do x on a; when callback store: kill it for 2s; after 1.5s: do mark on a; after 500ms: do mark on a", "a marks"},
+	})
+}
+
+func TestLongestFaultBoundsFaultsInARow(t *testing.T) {
+	bounded := func(c *puppets) {
+		withOp(store)(c)
+		c.LongestFault = 10 * time.Second
+	}
+	testRules(t, []rule{
+		{"one fault", bounded, "stall store on a for 1m; do x on a", "a stores at 10s: <nil>"},
+		{"no end", bounded, "kill a; after 9s: do mark on a; after 1s: do mark on a", "a marks"},
+		{"in a row", bounded, "pause b for 6s; after 9s: stall store on a for 5s; do x on a", "a stores at 10s: <nil>"},
+		{"calm between", bounded, "pause b for 5s; after 9s: stall store on a for 5s; do x on a", "a stores at 14s: <nil>"},
+		{"too early", bounded, "pause b; after 13s: fail store on a; do x on a", "a stores at 13s: <nil>"},
+		{"late enough", bounded, "pause b; after 14s: fail store on a; do x on a", "a stores at 14s: injected failure of store"},
+		{"no deliveries", bounded, "advance all by 6s; advance all by 6s; advance all by 6s; do x on a", "a stores at 10s: <nil>"},
+		{"by default", withOp(store), "stall store on a for 20m; do x on a", "a stores at 20m0s: <nil>"},
 	})
 }
 

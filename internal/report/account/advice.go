@@ -87,7 +87,7 @@ func (s *search) decideRuns() string {
 	if s.account.Nodes != nil && s.Runs > 0 && s.Undecided() >= s.Runs { // the verdict has the details
 		return "give the checks something to judge"
 	}
-	if s.account.Nodes != nil && s.Runs >= fewRuns && s.account.Nodes.Messages == 0 {
+	if n := s.account.Nodes; n != nil && s.Runs >= fewRuns && n.Messages == 0 && n.Alone == 0 {
 		return "connect the library to env.Send: no node has received a message"
 	}
 	return when(4*s.Undecided() > s.Runs, "the checks could not decide %d of %s: %s", s.Undecided(), plural.Of(s.Runs, "run"), s.workloads.Why)

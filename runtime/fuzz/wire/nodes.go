@@ -26,6 +26,7 @@ type NodesAccount struct {
 	Messages  uint64         // that have arrived
 	Away      uint64         `json:",omitempty"` // runs that have recovered while some nodes stayed away
 	Requests  []RequestCount `json:",omitempty"`
+	Alone     uint64         `json:",omitempty"` // runs with a single node, which needs no messages
 
 	LongestTimer time.Duration `json:",omitempty" sum:"max"` // that a node has set
 	Full         uint64        `json:",omitempty"`           // runs whose steps ended early, because they held much memory

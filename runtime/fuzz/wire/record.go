@@ -44,6 +44,8 @@ type Played struct {
 	// For a scenario of nodes, whose Ready is the time of the first message:
 	Met       map[int]string  `json:",omitempty"` // the clause "met" of each step
 	Saw       []string        `json:",omitempty"` // the line "saw"
+	Places    []string        `json:",omitempty"` // the locks and channels that nodes have passed, if a trigger waits for one
+	Exited    []int           `json:",omitempty"` // the steps whose node was down because it had called env.Exit
 	Misses    []time.Duration `json:",omitempty"` // from the first step that is Lost to the nearest messages for it
 	Sends     []time.Duration `json:",omitempty"` // when the first few messages after each step were sent
 	Evaluated map[string]bool `json:",omitempty"` // has each awaited state whose annotation has run; true if it was visited

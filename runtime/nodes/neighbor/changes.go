@@ -49,7 +49,7 @@ func (s *search) nearest(t *trial) []change {
 	}
 	const firstStep = 0
 	laterStarts := s.delaysInTimeouts(firstStep, 1, 2, 5)
-	lists := [][]change{scales, laterStarts, s.swaps(), moreLinks(t)}
+	lists := [][]change{scales, laterStarts, s.swaps(), moreLinks(t), {s.longerTroubles()}}
 	// Go backwards from the last step. Each step needs at least one run, so take no more steps than there are runs.
 	earliest := max(len(t.Steps)-s.runsLeft, 0)
 	for i := len(t.Steps) - 1; i >= earliest; i-- {
@@ -97,7 +97,7 @@ func (s *search) otherSeed() change {
 func (s *search) changesAt(t *trial, i int) (all []change) {
 	original := &t.Steps[i]
 	if original.When != nil {
-		all = otherVisits(original.When, i)
+		all = interleave([][]change{otherVisits(original.When, i), s.otherPlaces(t, i)})
 	}
 	if original.Verb == scenario.Kill || original.Verb == scenario.PowerCut {
 		all = append(all, otherCrashes(t, i)...)

@@ -15,7 +15,7 @@
 //	judge.go    the verdict on a scenario, from other seeds and from neighbors
 //	search.go   the order of the runs
 //	trial.go    one neighbor, and what its run has lost
-//	changes.go  the neighbors of any scenario, with crashes.go, nodes.go and waits.go
+//	changes.go  the neighbors of any scenario, with crashes.go, holds.go, nodes.go and waits.go
 //	repairs.go  the neighbors that may give a step its effect back, with triggers.go
 //	fixed.go    whether a fix explains the effects that no neighbor has, with explain.go
 package neighbor

@@ -4,6 +4,7 @@ package neighbor
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -61,6 +62,9 @@ func explainRequest(t *trial, i int, possible scenario.Effects) explanation {
 // explainFault accepts a step that no longer finds its message or file, provided that the nodes still use it elsewhere.
 func (s *search) explainFault(t *trial, i int) explanation {
 	fault := &t.Steps[i]
+	if slices.Contains(t.played.Exited, i) {
+		return explanation{reason: fmt.Sprintf("%q now comes after its node has exited", fault.Action)}
+	}
 	name := nameIn(fault)
 	hasName := name != ""
 	if hasName && !s.namesInUse[name] {

@@ -86,5 +86,8 @@ func (s *search) distance(t *trial) int {
 		return 0
 	}
 	stepsFromFirstLoss := len(t.Steps) - t.losses[0].Step
+	if t.missesDisk() { // after a fix, a request succeeds only in such a trial, which tests nothing
+		stepsFromFirstLoss += len(t.Steps)
+	}
 	return stepsFromFirstLoss*scenario.MaxNodeSteps + len(t.losses)
 }

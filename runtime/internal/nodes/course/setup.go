@@ -21,7 +21,7 @@ type Setup struct {
 	Ops        []Op
 
 	LongestFault  time.Duration // that the search draws
-	FaultsBounded bool          // the harness has set LongestFault, so every fault needs a duration
+	FaultsBounded bool          // the harness has set LongestFault, so the world enforces it
 }
 
 // OpNamed returns the index of an operation, or -1.

@@ -158,3 +158,12 @@ func (s Step) Needs(nodes int) Faults {
 	}
 	return 0
 }
+
+// Disturbs reports whether the verb begins a fault or makes messages late.
+func (v Verb) Disturbs() bool {
+	switch v {
+	case Nothing, Wait, When, Deliver, Do, Release, Heal, Resume, Start, Expire:
+		return false
+	}
+	return true
+}

@@ -231,7 +231,7 @@ func (w *World) wait(d time.Duration) {
 	n := &w.network
 	latency := w.Latency()
 	for d > 0 && !w.mustStop() {
-		limit := min(d, w.untilEnding())
+		limit := min(d, w.untilEnding(), w.untilSeriesChanges())
 		if n.links.InFlight() > 0 {
 			untilDelivery := latency - n.clock%latency
 			limit = min(limit, untilDelivery)
@@ -239,6 +239,7 @@ func (w *World) wait(d time.Duration) {
 		passed := w.pass(limit)
 		d -= passed
 		n.clock += passed
+		w.passSeries(passed)
 		reachedDelivery := passed > 0 && n.clock%latency == 0
 		if reachedDelivery {
 			const allMessages = true
@@ -246,5 +247,6 @@ func (w *World) wait(d time.Duration) {
 		}
 		w.fire(w.all())
 		w.endFaults()
+		w.endSeries()
 	}
 }

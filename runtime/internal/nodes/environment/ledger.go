@@ -14,8 +14,9 @@ import (
 // with a saved scenario shows whether the steps still test the same thing. Only [World.Follow] keeps a ledger, so a
 // search does not pay for it.
 type Ledger struct {
-	Steps []Achievement // for each step of the course
-	Names []string      // the kinds of message that were sent, the files that were written or synced, and the callbacks
+	Steps  []Achievement // for each step of the course
+	Names  []string      // the kinds of message that were sent, the files that were written or synced, and the callbacks
+	Places []string      // the locks and channels that nodes have passed, if a trigger waits for one
 
 	on      bool                                           // this run keeps the ledger
 	acts    int                                            // how often nodes have sent, written, synced or set a timer
@@ -34,6 +35,7 @@ type Achievement struct {
 
 	Rejected bool // a node has rejected the step's request
 	HeldUp   bool // the node was held when it got the request, so what it does for it may come later
+	Exited   bool // a node of the step was down because it had called Exit
 
 	at       time.Duration // when the step acted
 	from, to course.Set    // the senders and receivers of its links
@@ -50,7 +52,7 @@ const maxSendings = 1 << 14
 
 func (l *Ledger) reset() {
 	if l.on {
-		*l = Ledger{Steps: l.Steps[:0], Names: l.Names[:0], sent: l.sent[:0], visited: l.visited[:0]}
+		*l = Ledger{Steps: l.Steps[:0], Names: l.Names[:0], Places: l.Places[:0], sent: l.sent[:0], visited: l.visited[:0]}
 	}
 }
 
@@ -147,6 +149,9 @@ func (w *World) noteStep(s *course.Step) {
 	a.at = w.network.clock
 	a.from = s.Nodes
 	a.to = s.To
+	for id := range s.Nodes.Each {
+		a.Exited = a.Exited || w.machines[id].hasExited
+	}
 	fault := s.Needs(w.spec.Nodes)
 	nodesHaveWorked := w.Tally.Conclusive() // they have decided or answered something
 	if fault != 0 && nodesHaveWorked {
@@ -199,6 +204,12 @@ func (w *World) noteCall(object any) (name string) {
 func (l *Ledger) noteName(name string) {
 	if l.on && name != "" && len(l.Names) < maxKinds {
 		l.Names = appendNew(l.Names, name)
+	}
+}
+
+func (l *Ledger) notePlace(at *Place) {
+	if l.on && at.visits == 1 {
+		l.Places = appendNew(l.Places, at.Name)
 	}
 }
 

@@ -32,8 +32,9 @@ type machine struct {
 	plannedBy  int          // the index of that step
 	crashIsDue bool         // the crash comes before the next send, write or sync, or else when the node returns
 
-	restarts bool   // the node has crashed, and starts again as soon as the world is back in control
-	shown    string // the state of the node that the timeline has shown last
+	hasExited bool   // the node is down because it has called Exit
+	restarts  bool   // the node has crashed, and starts again as soon as the world is back in control
+	shown     string // the state of the node that the timeline has shown last
 }
 
 func (m *machine) reset(w *World, id int) {
@@ -63,6 +64,7 @@ func (m *machine) start() bool {
 	m.process = &Process{machine: m}
 	m.w.noteLasted(m.stoppedAt)
 	m.restarts = false
+	m.hasExited = false
 	clear(m.w.watch.lastState[m.id]) // the new process has visited no state
 	m.trace("starts")
 	m.run(task{kind: starting})

@@ -83,6 +83,7 @@ func (w *World) onPoint(callers uint64) {
 	p.pass(at)
 	// The choice depends on the visits of this place alone, so that an edit elsewhere leaves it as it is.
 	at.visits++
+	w.Ledger.notePlace(at)
 	if hashing.Fold(w.seed^at.salt, at.visits)%100 < uint64(w.pace.Preempt) {
 		w.Scheduler.Preempt()
 	}

@@ -83,7 +83,12 @@ func (p *Process) Exit() {
 		p.Refuse("a check calls env.Exit (call it only in a node)")
 		return
 	}
+	if m.crashIsDue { // a trigger has come, so its crash is first
+		m.crashAsPlanned()
+		return
+	}
 	m.trace("exits")
+	m.hasExited = true
 	m.w.schedule(ending{at: m.w.network.clock + m.w.spec.Timeout, step: course.Step{Verb: course.Start, Nodes: course.Only(m.id)}})
 	m.crash(course.Crash{Loses: course.LosesNothing})
 }

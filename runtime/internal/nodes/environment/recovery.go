@@ -57,6 +57,7 @@ func (w *World) Settle() *sim.Violation {
 // recoverWith is a phase of the recovery. It reports whether all checks have held.
 func (w *World) recoverWith(present course.Set) bool {
 	r := &w.recovery
+	w.series = series{}
 	r.present = present
 	r.ids = r.ids[:0]
 	for id := range present.Each {

@@ -25,6 +25,10 @@ func (w *World) playStep(s course.Step) {
 	w.Tally.Events++
 	w.traceEvent(event)
 	s.Resolve(w.watch.it, w.all())
+	if !w.admit(&s) {
+		w.Tally.Idle = append(w.Tally.Idle, event)
+		return
+	}
 	w.noteStep(&s)
 	if s.Meets != "" { // the step is meant for one kind of message, which may not be the first on its link
 		w.deliverAhead(&s)

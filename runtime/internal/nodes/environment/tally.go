@@ -34,6 +34,7 @@ type Tally struct {
 	LongestFault time.Duration // for which a node has been down or paused, or a link cut
 	LongestTimer time.Duration // that a node has set
 	Full         bool          // the run holds so much memory that it should get no more steps
+	Shortened    bool          // a fault was ended early or left out; see series.go
 	Spared       bool          // a crash was left out; see machine.admitCrash
 
 	RecoveryHasAsked bool // the recovery has called an operation

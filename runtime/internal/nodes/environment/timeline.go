@@ -65,6 +65,13 @@ func (w *World) traceExpiry(fault course.Step) {
 	}
 }
 
+// traceSpent logs that the faults have lasted as long as the harness allows.
+func (w *World) traceSpent() {
+	if ijon.Tracing() {
+		w.record(wire.Record{Kind: wire.FaultExpired, Text: "time is up for all faults: c.LongestFault is " + w.spec.LongestFault.String()})
+	}
+}
+
 // traceLastWait names the time between the last step and the end of the last fault.
 func (w *World) traceLastWait(d time.Duration) {
 	if w.Plan != nil && ijon.Tracing() {

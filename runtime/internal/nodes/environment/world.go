@@ -54,6 +54,7 @@ type World struct {
 	endings []ending       // the scheduled ends of faults, the earliest first
 
 	troubles []trouble
+	series   series
 	pace     course.Pace
 	work     timesheet
 	wereHeld course.Set // the nodes that may be in the middle of work; see isMidWork
@@ -184,6 +185,7 @@ func (w *World) reset() {
 	w.watch.hasDelayed = false
 	w.troubles = w.troubles[:0]
 	w.work = timesheet{}
+	w.series = series{}
 	w.wereHeld = 0
 	w.crashed = 0
 	w.hasFiles = false

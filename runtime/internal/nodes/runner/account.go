@@ -24,6 +24,9 @@ func (r *Runner) countRun() {
 	if tally.Away {
 		sum.Away++
 	}
+	if r.world.Spec().Nodes == 1 {
+		sum.Alone++
+	}
 	if tally.Full {
 		sum.Full++
 	}

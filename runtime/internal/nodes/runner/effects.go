@@ -28,12 +28,14 @@ func (r *Runner) reportLedger(p *wire.Played) {
 	ledger := &r.world.Ledger
 	p.Ready = ledger.FirstSend()
 	p.Saw = slices.Sorted(slices.Values(ledger.Names))
+	p.Places = slices.Clone(ledger.Places)
 	p.Achieved = make([]uint, len(r.latest.plan.Steps))
 	p.Met = map[int]string{}
 	p.Evaluated = map[string]bool{}
 	for _, awaited := range r.latest.scenario.States() {
 		name := awaited.String()
-		if callback, ok := strings.CutPrefix(awaited.Name, course.CallbackPrefix); ok && slices.Contains(ledger.Names, callback) {
+		callback, isCallback := strings.CutPrefix(awaited.Name, course.CallbackPrefix)
+		if isCallback && slices.Contains(ledger.Names, callback) || slices.Contains(ledger.Places, awaited.Name) {
 			p.Evaluated[name] = true
 		}
 		hasCome := func(s *states.State) bool { return ledger.Visited(s) && s.Has(awaited.Value) }

@@ -93,6 +93,9 @@ func (r *Runner) explainIdle(index int, a scenario.Action) wire.Idle {
 	if a.Before.Nth > 0 { // a crash that waits for a send, write or sync
 		result.Why = fmt.Sprintf("that %s does not come before the next heal, the next such step or the recovery", a.Before.Name)
 	}
+	if r.world.Tally.Shortened && !result.Repair {
+		result.Why += ", or the faults before it have used up c.LongestFault"
+	}
 	result.Why = fmt.Sprintf("%q had no effect: %s", a, result.Why)
 	return result
 }

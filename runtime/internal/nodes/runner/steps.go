@@ -60,6 +60,9 @@ func (r *stepReporter) addAction(part course.Part) {
 	if r.triggerMissed && (hasTrigger || usesNodeOfTrigger) {
 		return
 	}
+	if steps := r.world.Ledger.Steps; len(steps) > 0 && steps[part.Event].Exited {
+		r.report.Exited = append(r.report.Exited, part.Step)
+	}
 	_, isIdle := slices.BinarySearch(r.world.Tally.Idle, part.Event)
 	if isIdle {
 		r.reportIdle(r.report, part)

@@ -41,7 +41,6 @@ func (s *Search) appendRandom(steps []course.Step) []course.Step {
 func (s *Search) drawEvent(kind int) course.Step {
 	bits := s.RNG.Next()
 	next := s.world.Decode(sim.Event{Kind: kind, A: byte(bits), B: byte(bits >> 8), C: byte(bits >> 16)}, s.setup())
-	timed := s.run.timed || s.setup().FaultsBounded
 	if next.Verb == course.Kill {
 		s.varyLoss(&next.Crash)
 	}
@@ -52,9 +51,9 @@ func (s *Search) drawEvent(kind int) course.Step {
 		next.Time = min(next.Time, s.timeouts(0.25))
 	case next.Verb == course.Wait:
 		next.Time = s.orNearTimer(next.Time)
-	case timed && next.Crash.Before != course.NoCall: // a crash that waits for a call cannot have a duration
+	case s.run.timed && next.Crash.Before != course.NoCall: // a crash that waits for a call cannot have a duration
 		next.Crash.Restart = true
-	case timed && lasts(&next):
+	case s.run.timed && lasts(&next):
 		next.Ends = true
 		next.For = s.drawSpan(leastSpan)
 	}

@@ -1,0 +1,87 @@
+//go:build go1.26
+
+package neighbor
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
+)
+
+// This file has the changes of steps that hold a goroutine, or that disturb a callback or a disk.
+
+// The search lets such faults last up to so many timeouts in its ordinary runs.
+const (
+	longestTrouble = 8
+	longestDelay   = 4
+)
+
+// longerTroubles lets each of these faults last as long as the search would. Shrinking makes them as brief as it can, so
+// a wrong fix may outlast them with a few more retries.
+func (s *search) longerTroubles() change {
+	trouble := s.timeouts(longestTrouble)
+	delay := s.timeouts(longestDelay)
+	return change{how: "longer faults", speculative: true, apply: func(t *trial) {
+		for i := range t.Steps {
+			step := &t.Steps[i]
+			switch {
+			case step.Verb == scenario.Delay:
+				step.By = max(step.By, delay)
+			case (actsOnCallback(step) || actsOnDisk(step)) && step.For != scenario.Open:
+				step.For = max(step.For, trouble)
+			}
+		}
+	}}
+}
+
+func actsOnDisk(s *scenario.Step) bool {
+	return s.Verb == scenario.SlowDisk || s.Verb == scenario.FailDisk
+}
+
+// missesDisk reports whether a fault of a disk has met no call, although its node has not exited.
+func (t *trial) missesDisk() bool {
+	return slices.ContainsFunc(t.losses, func(loss wire.Idle) bool {
+		return actsOnDisk(&t.Steps[loss.Step]) && !slices.Contains(t.played.Exited, loss.Step)
+	})
+}
+
+// otherPlaces lets the trigger of step i wait at other locks and channels, if it waits at one. An edit may have moved
+// the statement into another function, which probably belongs to the same type or package.
+func (s *search) otherPlaces(t *trial, i int) (all []change) {
+	const mostPlaces = 16
+	original := t.Steps[i].When
+	function, isPlace := functionOf(original.Name)
+	if !isPlace {
+		return nil
+	}
+	likeness := func(place string) int {
+		other, _ := functionOf(place)
+		return commonPrefix(function, other)
+	}
+	places := slices.DeleteFunc(slices.Clone(s.best.played.Places), func(place string) bool { return place == original.Name })
+	slices.SortStableFunc(places, func(a, b string) int { return likeness(b) - likeness(a) })
+	for _, nth := range slices.Compact([]int{1, original.Nth}) {
+		for _, place := range places[:min(len(places), mostPlaces)] {
+			all = append(all, editStep(inPlaceOf(place, original.Name), i, func(edited *scenario.Step) {
+				edited.When.Name = place
+				edited.When.Nth = nth
+			}))
+		}
+	}
+	return asSpeculative(all)
+}
+
+// functionOf returns the function in the name of a place, such as "lock in kv.(*DB).Put".
+func functionOf(place string) (function string, ok bool) {
+	_, function, ok = strings.Cut(place, " in ")
+	return function, ok
+}
+
+func commonPrefix(a, b string) (n int) {
+	for n < min(len(a), len(b)) && a[n] == b[n] {
+		n++
+	}
+	return n
+}
