@@ -19,7 +19,9 @@ type strike struct {
 func (s *Search) Visit(state *states.State, node int) {
 	at := s.statsOf(state)
 	r := &s.run
-	if !at.guides() || r.outage.isOn() {
+	// What an outage reaches is not learned. Its terms would be records that no ordinary run can beat, and each way to
+	// them would repeat the outage.
+	if !at.guides() || r.outage.hasBegun() {
 		return
 	}
 	if r.way != nil { // the run is still replaying steps whose visits have been counted before

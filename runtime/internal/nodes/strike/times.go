@@ -80,6 +80,8 @@ type outage struct {
 
 func (o *outage) isOn() bool { return o.left > 0 }
 
+func (o *outage) hasBegun() bool { return o.steps > 0 }
+
 // outageBudget is what the search has for outages.
 type outageBudget struct {
 	next   time.Duration // how long the next one lasts, or 0 if that has yet to be drawn
@@ -137,7 +139,7 @@ func (s *Search) appendOutage(steps []course.Step) []course.Step {
 	switch {
 	case o.lasts == 0 || tasks < o.after:
 		return steps
-	case o.steps == 0:
+	case !o.hasBegun():
 		return s.beginOutage(steps)
 	}
 	const mostInFlight = 1000 // without losses, messages pile up during a partition
@@ -147,7 +149,8 @@ func (s *Search) appendOutage(steps []course.Step) []course.Step {
 	// The outage does not count towards the length of the run.
 	s.run.replayed.steps += len(steps) - o.steps
 	s.run.replayed.tasks += tasks - o.tasks
-	*o = outage{}
+	o.lasts = 0
+	o.left = 0
 	all := course.AllOf(s.setup().Nodes)
 	return append(steps, course.Step{Verb: course.Heal}, course.Step{Verb: course.Start, Nodes: all})
 }
