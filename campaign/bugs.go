@@ -267,7 +267,7 @@ func (r *refiner) compare(ctx, limited context.Context, w refinement) (to *bug, 
 	case cause.Different:
 		delete(r.backoffs, f.Key)
 		r.bugs = append(r.bugs, &bug{failure: f, ways: []*cause.Cause{c}})
-		diagnosing, stop := r.limit(limited, r.Shrink-r.shrinkTime(f))
+		diagnosing, stop := r.budget.limit(limited, forCause)
 		defer stop()
 		return nil, true, errors.Join(r.diagnose(diagnosing, w), r.report(f))
 	case cause.Undecided:
@@ -362,7 +362,7 @@ func (r *refiner) study(bounded, limited context.Context, f refinement) (*cause.
 // studyAgain is study for a failure whose [Config.Shrink] is over, and that has to be told from others. No report
 // waits for it, so it gets that time once more.
 func (r *refiner) studyAgain(limited context.Context, f refinement) (*cause.Cause, error) {
-	bounded, stop := r.limit(limited, r.Shrink)
+	bounded, stop := r.budget.limit(limited, whole)
 	defer stop()
 	return r.study(bounded, limited, f)
 }

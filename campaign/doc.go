@@ -41,9 +41,10 @@
 // it has been minimized. A smaller input counts only if it fails with the same key and a similar
 // message ([Failure.Same]); if the message still changes, the failure keeps the original message
 // too. For a flaky failure each candidate runs several times, so many that an equally flaky
-// candidate is missed once in twenty times. Minimizing stops with the context, after
-// [Config.Shrink], or five seconds after [Config.Time]. Each better result is recorded, that of a
-// byte target once a second.
+// candidate is missed once in twenty times. Minimizing stops with the context, or after
+// [Config.Shrink]. The time until five seconds after [Config.Time] is divided equally among the
+// failures that wait, but each gets a second of work, or five if it is a cluster's. Each better
+// result is recorded, that of a byte target once a second.
 //
 // Failures are minimized one after the other, in processes that no confirmation waits for. While
 // workers search on, those processes run for at most half as long as the workers' together, which is a

@@ -111,6 +111,20 @@ func (q *jobs) runsOf(key string) (n int) {
 	return n
 }
 
+// waitingFailures counts the failures that wait for the refiner, and the suspects that are likely to join them.
+func (s *search) waitingFailures() int {
+	n := len(s.queue)
+	if s.busy {
+		n++
+	}
+	for _, j := range s.jobs.waiting {
+		if j.failure != nil {
+			n++
+		}
+	}
+	return n
+}
+
 // nextJob returns the index of the job that is due, or -1. Failures go before runs, and short runs before long
 // ones, which cost more and make known moves by chance. In a repeatable campaign the order must not depend on
 // time, and is that of their arrival. A run waits for the confirmation of its key.

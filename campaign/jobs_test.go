@@ -2,11 +2,14 @@ package campaign
 
 import (
 	"context"
+	"os"
+	"runtime"
 	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/base/worktime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -137,4 +140,26 @@ func TestLimit(t *testing.T) {
 			t.Errorf("runs of %v in %v", ran, time.Since(p.begin))
 		}
 	})
+}
+
+// Runs that are much shorter than a period of the clock use up a limit too, although each is held back.
+func TestLimitOfShortRuns(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("CPU time is not measured")
+	}
+	slow(t)
+	const limit = 500 * time.Millisecond
+	p := &pace{begin: time.Now(), workers: 1}
+	ctx, stop := p.limit(t.Context(), limit)
+	defer stop()
+	before, _ := worktime.CPU(os.Getpid())
+	for ctx.Err() == nil {
+		done := p.start(ctx)
+		for begin := time.Now(); time.Since(begin) < time.Millisecond; {
+		}
+		done()
+		if now, _ := worktime.CPU(os.Getpid()); now-before > 2*limit {
+			t.Fatalf("the runs have taken %v of CPU time, and the limit of %v has not expired", now-before, limit)
+		}
+	}
 }

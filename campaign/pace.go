@@ -20,8 +20,9 @@ type pace struct {
 	over    <-chan struct{} // closed when the search has ended
 	awaited atomic.Bool     // the workers wait for these runs, so they starve nothing
 
-	turn          sync.Mutex // held while a run waits
-	spent, paused atomic.Int64
+	turn    sync.Mutex  // held while a run waits
+	holding atomic.Bool // a run waits
+	spent   atomic.Int64
 }
 
 // due returns how long the next run has to wait.
@@ -36,15 +37,14 @@ func (p *pace) start(ctx context.Context) (done func()) {
 	}
 	p.turn.Lock()
 	defer p.turn.Unlock()
-	now := time.Now()
-	if wait := p.due(now); wait > 0 {
-		p.paused.Add(int64(wait)) // at once, so that no limit expires meanwhile
+	if wait := p.due(time.Now()); wait > 0 {
+		p.holding.Store(true)
 		select {
 		case <-time.After(wait):
 		case <-p.over:
 		case <-ctx.Done():
 		}
-		p.paused.Add(int64(time.Since(now) - wait))
+		p.holding.Store(false)
 	}
 	begun := time.Now()
 	return func() { p.spent.Add(int64(time.Since(begun))) }
@@ -53,17 +53,25 @@ func (p *pace) start(ctx context.Context) (done func()) {
 // limit returns a context that is canceled when some Runners have worked for d. The time in which they wait
 // for a core or are held back does not count. A d of 0 is no limit.
 func (p *pace) limit(ctx context.Context, d time.Duration, runners ...*Runner) (context.Context, context.CancelFunc) {
-	ctx, cancel := context.WithCancel(ctx)
 	if d <= 0 {
+		return context.WithCancel(ctx)
+	}
+	isTooShort := d < (&worktime.Clock{Limit: d}).Period() // the first runs would race with the timer
+	return p.until(ctx, d, func(worked time.Duration) bool { return isTooShort || worked >= d }, runners...)
+}
+
+// until returns a context that is canceled when isOver reports true for the time that some Runners have worked.
+// It asks at once, and then often enough to measure a time of about scale.
+func (p *pace) until(ctx context.Context, scale time.Duration, isOver func(worked time.Duration) bool, runners ...*Runner) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancel(ctx)
+	if isOver(0) {
+		cancel()
 		return ctx, cancel
 	}
-	clock, heldBefore := &worktime.Clock{Limit: d, Own: true}, p.held()
-	if d < clock.Period() { // or the first runs would race with the timer
-		cancel()
-	}
+	clock := &worktime.Clock{Limit: scale, Own: true, Held: p.holds}
 	go func() {
 		defer cancel()
-		for tick := time.Tick(clock.Period()); clock.Worked()-(p.held()-heldBefore) < d; {
+		for tick := time.Tick(clock.Period()); !isOver(clock.Worked()); {
 			select {
 			case <-tick:
 			case <-ctx.Done():
@@ -79,10 +87,5 @@ func (p *pace) limit(ctx context.Context, d time.Duration, runners ...*Runner) (
 	return ctx, cancel
 }
 
-// held returns for how long runs have been held back.
-func (p *pace) held() time.Duration {
-	if p == nil {
-		return 0
-	}
-	return time.Duration(p.paused.Load())
-}
+// holds reports whether a run is held back now.
+func (p *pace) holds() bool { return p != nil && p.holding.Load() }

@@ -20,15 +20,12 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
-// shrinkGrace is how long shrinking goes on after [Config.Time]. It is enough for most
-// targets that are not clusters, even if they fail in the last run.
-const shrinkGrace = 5 * time.Second
-
 // A refiner shrinks failures and tells them apart, one job after the other. It has processes of its
 // own, so that no confirmation waits for it. Of the triage it uses only what does not change.
 type refiner struct {
 	*triage
 	runner *Runner
+	budget *budget
 	status atomic.Pointer[repro.Status] // nil between jobs
 
 	bugs     []*bug
@@ -50,6 +47,10 @@ func newRefiner(t *triage, searched <-chan struct{}) *refiner {
 		backoffs: map[string]*backoff{}, reported: map[string]bool{},
 		in: make(chan suspect), out: make(chan event), ended: make(chan struct{}),
 	}
+	r.budget = &budget{runner: r.runner, most: t.Shrink, least: leastWork}
+	if t.kind.Costly {
+		r.budget.least = leastCostlyWork
+	}
 	r.runner.Note = func(text string) { t.Logf("%s", text) }
 	if t.goesOn() {
 		r.runner.target.pace = &pace{begin: time.Now(), workers: t.Workers, over: searched}
@@ -66,12 +67,11 @@ func newRefiner(t *triage, searched <-chan struct{}) *refiner {
 func (r *refiner) work(ctx context.Context) {
 	defer close(r.ended)
 	defer fatal.OnPanic()
-	limited, stop := context.WithCancel(ctx)
-	defer stop()
 	if r.Time > 0 {
-		defer time.AfterFunc(r.Time+shrinkGrace, stop).Stop()
+		r.budget.end = time.Now().Add(r.Time + shrinkGrace)
 	}
 	for j := range r.in {
+		limited, stop := r.budget.start(ctx, j.failure != nil)
 		var err error
 		switch {
 		case j.failure != nil:
@@ -81,6 +81,7 @@ func (r *refiner) work(ctx context.Context) {
 		default:
 			err = r.examine(ctx, limited, j)
 		}
+		stop()
 		r.status.Store(nil)
 		r.out <- jobEnded{err}
 	}
@@ -90,11 +91,6 @@ func (r *refiner) close() {
 	close(r.in)
 	<-r.ended
 	r.runner.Fresh()
-}
-
-// limit returns a context that is canceled when the refiner has worked for d.
-func (r *refiner) limit(ctx context.Context, d time.Duration) (context.Context, context.CancelFunc) {
-	return r.runner.target.pace.limit(ctx, d, r.runner)
 }
 
 // optional returns the context for repeating a shrunk failure, in the copy or in a plain build. If the failure is a
@@ -157,13 +153,13 @@ func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
 }
 
 // refine shrinks a failure, and adds its timeline, its scenario, the rate of similar inputs and its cause. All
-// work that takes many runs shares [Config.Shrink], and stops with limited. The few other runs stop with ctx.
+// work that takes many runs shares the budget, and stops with limited. The few other runs stop with ctx.
 // The result is nil unless the study of what the failure needs has ended.
 func (r *refiner) refine(ctx, limited context.Context, w refinement) (c *cause.Cause, err error) {
 	f := w.Failure
-	bounded, stop := r.limit(limited, r.Shrink)
+	bounded, stop := r.budget.limit(limited, whole)
 	defer stop()
-	shrinking, stop := r.limit(bounded, r.shrinkTime(f))
+	shrinking, stop := r.budget.limit(bounded, r.forShrinking(f))
 	defer stop()
 	asFound, task := r.leavesAsFound(f), wire.TaskShrink
 	if asFound {
@@ -209,12 +205,12 @@ func (r *refiner) refine(ctx, limited context.Context, w refinement) (c *cause.C
 	return r.study(bounded, bounded, w)
 }
 
-// shrinkTime returns the part of [Config.Shrink] that is for shrinking. The rest is for the cause.
-func (r *refiner) shrinkTime(f *Failure) time.Duration {
+// forShrinking returns the portion of the budget that is for shrinking. The rest is for the cause.
+func (r *refiner) forShrinking(f *Failure) portion {
 	if r.hasCause(f) {
-		return r.Shrink - r.Shrink/3
+		return whole - forCause
 	}
-	return r.Shrink
+	return whole
 }
 
 // diagnose makes the experiments on the scenario of a failure.

@@ -169,6 +169,7 @@ func (s *search) loop(ctx context.Context) {
 	for {
 		s.dropKnown()
 		s.holdWorkers()
+		s.refiner.budget.waiting.Store(int64(s.waitingFailures()))
 		job := s.nextJob()
 		if job < 0 && s.isIdle() {
 			return

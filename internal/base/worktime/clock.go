@@ -14,6 +14,9 @@ type Clock struct {
 	// a job in which this process takes turns with the others.
 	Own bool
 
+	// Held reports whether the owner holds the processes back. Only their CPU time counts then. It may be nil.
+	Held func() bool
+
 	worked time.Duration
 	used   map[int]time.Duration // the CPU time of each process at the last tick
 }
@@ -41,8 +44,15 @@ func (c *Clock) Tick(pids ...int) (over bool) {
 		cpu += used[self] - c.used[self]
 	}
 	c.used = used
-	c.worked += charge(c.Period(), cpu, func() state { return liveliest(pids) })
+	c.worked += charge(c.Period(), cpu, func() state { return c.state(pids) })
 	return c.worked >= c.Limit
+}
+
+func (c *Clock) state(pids []int) state {
+	if c.Held != nil && c.Held() {
+		return ready
+	}
+	return liveliest(pids)
 }
 
 // A state says what threads do. The higher it is, the nearer they are to running.
