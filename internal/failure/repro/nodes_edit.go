@@ -31,9 +31,10 @@ func (k *nodeShrinker) repeatEdits(ctx context.Context, edits func(s *scenario.S
 		before := k.best.Scenario
 		k.editHeader(ctx)
 		for i := len(k.best.Scenario.Steps) - 1; i >= 0 && k.err == nil; i-- {
-			k.tryFirst(edits(k.best.Scenario, i))
+			if i < len(k.best.Scenario.Steps) { // an edit can leave earlier steps without an effect
+				k.tryFirst(edits(k.best.Scenario, i))
+			}
 		}
-		k.tidy()
 		improved := k.best.Scenario != before // each edit that keeps the failure replaces k.best
 		if !improved {
 			return

@@ -57,7 +57,8 @@ func partsOf(s *scenario.Scenario, played *wire.Played) (parts []part) {
 		}
 		// After a trigger that has not come, an action on "it" has had no node to act on.
 		lacksNode := played != nil && it == "" && usesIt(step.Action)
-		if !isWait(step) && !lacksNode {
+		comesTooLate := played != nil && played.Lasted > 0 && played.Acted[i] > played.Lasted
+		if !isWait(step) && !lacksNode && !comesTooLate {
 			parts = append(parts, part{Step: step, trigger: latest, it: it, idle: idle[i] && !isMissed})
 		}
 	}

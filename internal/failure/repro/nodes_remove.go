@@ -15,33 +15,11 @@ import (
 // a trigger by chance.
 func (k *nodeShrinker) removeMost(runs int) {
 	k.lab.Doing = "leaving out steps"
-	k.tidy()
 	k.removeAlike()
 	if slices.ContainsFunc(k.parts(), part.hasTrigger) {
 		k.remove(runs, func(p part) bool { return !p.hasTrigger() })
 	}
 	k.remove(runs, func(part) bool { return true })
-}
-
-// tidy makes the changes that should leave the run as it is. It drops the actions that had no effect or came after the
-// failure, and writes "it" for the node of the latest trigger.
-func (k *nodeShrinker) tidy() {
-	var all, effective []part
-	for _, p := range k.parts() {
-		p = p.withIt()
-		all = append(all, p)
-		// The end of a fault with a duration also ends other faults, which is an effect.
-		hasEffect := !p.idle || p.For > 0
-		if hasEffect {
-			effective = append(effective, p)
-		} else if p.hasTrigger() { // later steps depend on the trigger, so only the action is dropped
-			p.Action = waitPart(0).Action
-			effective = append(effective, p)
-		}
-	}
-	if !k.tryParts(effective) { // a crash that never happened may still have canceled another crash
-		k.tryParts(all)
-	}
 }
 
 // removeAlike tries to do without each kind of fault and each operation. Most failures need few of them.
@@ -70,7 +48,6 @@ func (k *nodeShrinker) remove(runs int, removable func(part) bool) {
 		k.left = runs
 		sublists(k.parts(), removable, k.tryParts, func() bool { return k.left > 0 && k.err == nil })
 		exhausted := k.left <= 0
-		k.tidy()
 		isHalved := 2*len(k.best.Scenario.Steps) < before
 		if !exhausted || !isHalved {
 			return

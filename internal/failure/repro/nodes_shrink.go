@@ -1,10 +1,9 @@
 package repro
 
 import (
-	"bytes"
+	"cmp"
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -18,35 +17,48 @@ const nodeRateSeeds = 100
 type nodeShrinker struct {
 	byteShrinker
 
-	accepts func(input []byte) (bool, error) // reports whether a candidate keeps the failure
-	err     error                            // the first error, after which no candidate runs
-	played  *wire.Played                     // the run of the best scenario; nil if it ends the process, or is flaky
-	longest time.Duration                    // the longest time that a step of the original scenario takes
+	accepts  func(input []byte) (bool, error) // reports whether a candidate keeps the failure
+	err      error                            // the first error, after which no candidate runs
+	played   *wire.Played                     // the run of the best scenario; nil if it ends the process, or is flaky
+	original *wire.Played                     // the run of the original scenario; nil if it ends the process
+	longest  time.Duration                    // the longest time that a step of the original scenario takes
 
 	mostHits  int  // the most failing seeds that keepsRate has counted for a candidate
 	slowSeeds bool // some other seed hangs or ends the process, so keepsRate measures nothing
 }
 
-// nodes shrinks a scenario of nodes, and records its rate.
+// nodes shrinks a scenario of nodes, and records its rate. If ctx has a deadline, the last tenth of the time is for
+// the rate and the records.
 func (m *minimizer) nodes(ctx context.Context, s *scenario.Scenario) error {
-	found := Shrunk{Input: s.Format(), Scenario: s}
-	m.best = found
-	m.lab.SetBudget(ctx)
+	searching, stop := beforeDeadline(ctx, 10)
+	defer stop()
+	m.lab.SetBudget(searching)
 	k := &nodeShrinker{byteShrinker: byteShrinker{minimizer: m}, longest: longestTime(s)}
-	var err error
-	isFlaky := m.Flaky
-	if !isFlaky {
-		err = k.steadySteps(ctx)
-		isFlaky = errors.Is(err, errFlaky)
+	err := k.search(searching)
+	leavesTime := errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil
+	if err != nil && !leavesTime {
+		return err
 	}
-	if isFlaky {
-		m.publish(found) // start from the original scenario
-		err = k.flakySteps(ctx)
-	}
+	m.lab.SetBudget(ctx)
+	return cmp.Or(k.finish(ctx), err)
+}
+
+func (k *nodeShrinker) search(ctx context.Context) error {
+	_, values, err := Read(ctx, k, k.best.Input) // a run that ends its process would not report them
 	if err != nil {
 		return err
 	}
-	return k.finish(ctx)
+	complete := k.best.Scenario.Clone()
+	Complete(complete, values)
+	found := Shrunk{Input: complete.Format(), Scenario: complete}
+	k.best = found
+	if !k.Flaky {
+		if err := k.steadySteps(ctx); !errors.Is(err, errFlaky) {
+			return err
+		}
+	}
+	k.publish(found) // start from the original scenario
+	return k.flakySteps(ctx)
 }
 
 // steadySteps shrinks a scenario that fails in every run, and returns errFlaky if a candidate fails only sometimes.
@@ -63,10 +75,10 @@ func (k *nodeShrinker) steadySteps(ctx context.Context) error {
 		// reader would not see them, and it would stop failing once the harness dropped its check of liveness.
 		return same(o) && (first.RecoveryHasAsked || !o.RecoveryHasAsked)
 	}
+	k.original = first.Played
 	k.played = first.Played
 	k.accepts = k.failsTwice(ctx)
-	k.keepsRate(k.best.Scenario) // sets the first k.mostHits
-	k.tidy()
+	k.tidyOriginal(first)
 	k.redraw(ctx, redrawnSteps)
 	for {
 		k.widenTriggers()
@@ -83,7 +95,6 @@ func (k *nodeShrinker) steadySteps(ctx context.Context) error {
 	k.removeMost(k.byteRuns())
 	k.edit(ctx)
 	k.dropNeedlessTriggers()
-	k.tidy()
 	if k.err != nil {
 		return k.err
 	}
@@ -102,39 +113,6 @@ func (k *nodeShrinker) flakySteps(ctx context.Context) error {
 }
 
 func (k *nodeShrinker) parts() []part { return partsOf(k.best.Scenario, k.played) }
-
-func (k *nodeShrinker) tryParts(parts []part) bool { return k.try(withParts(k.best.Scenario, parts)) }
-
-// tryFirst tries candidates until one has the failure, and reports whether one has.
-func (k *nodeShrinker) tryFirst(candidates []*scenario.Scenario) bool {
-	return slices.ContainsFunc(candidates, k.try)
-}
-
-// try reports whether a candidate has the failure, and then makes it the best.
-func (k *nodeShrinker) try(c *scenario.Scenario) (fails bool) {
-	if k.err != nil {
-		return false
-	}
-	// The records of earlier runs do not hold for an edited scenario.
-	c.Forget()
-	c.Run = 0
-	c.Fails = 0
-	c.Seeds = 0
-	input := c.Format()
-	if bytes.Equal(input, k.best.Input) {
-		return true
-	}
-	fails, k.err = k.accepts(input)
-	if !fails || k.err != nil || !k.keepsRate(c) {
-		return false
-	}
-	if !k.Flaky {
-		k.played = k.failed.Played
-	}
-	k.credit(len(k.best.Scenario.Steps) - len(c.Steps))
-	k.publish(Shrunk{Input: input, Scenario: c, Text: k.failed.Text})
-	return true
-}
 
 // finish records the run of the best scenario, and its rate.
 func (k *nodeShrinker) finish(ctx context.Context) error {

@@ -59,7 +59,7 @@ func widerTriggers(s *scenario.Scenario, i int) []*scenario.Scenario {
 // a removal may change the node on which a trigger comes.
 func (k *nodeShrinker) widenTriggers() {
 	k.lab.Doing = "simplifying triggers"
-	for i := range k.best.Scenario.Steps {
+	for i := 0; i < len(k.best.Scenario.Steps); i++ { // an edit can remove steps
 		k.tryFirst(widerTriggers(k.best.Scenario, i))
 	}
 }
@@ -111,7 +111,8 @@ func (k *nodeShrinker) dropNeedlessTriggers() {
 		setWait(&parts[i].Step, 0)
 		k.tryParts(parts)
 	}
-	for i, step := range k.best.Scenario.Steps {
+	for i := 0; i < len(k.best.Scenario.Steps); i++ {
+		step := k.best.Scenario.Steps[i]
 		if step.When != nil && step.When.Nth <= 1 && k.isEvent(step.When) {
 			k.tryFirst(changes(k.best.Scenario, i, func(s *scenario.Step) { s.When.Value = "" }))
 		}

@@ -72,7 +72,6 @@ func (k *nodeShrinker) vary(ctx context.Context, runs int) {
 			fruitless += guardSeeds // the runs that have measured its rate
 			continue
 		}
-		k.tidy()
 		current = k.best.Scenario
 		parts = k.parts()
 		fewest = len(parts)

@@ -40,12 +40,8 @@ type shrinker struct {
 
 // steps shrinks a scenario. If ctx has a deadline, the last fifth of the time is for the rate of the result.
 func (m *minimizer) steps(ctx context.Context, s *scenario.Scenario) error {
-	searching := ctx
-	if deadline, ok := ctx.Deadline(); ok {
-		var stop context.CancelFunc
-		searching, stop = context.WithDeadline(ctx, deadline.Add(-time.Until(deadline)/5))
-		defer stop()
-	}
+	searching, stop := beforeDeadline(ctx, 5)
+	defer stop()
 	m.best.Input, m.best.Scenario = s.Format(), s
 	for recovery := leastRecovery; ; {
 		attempt, abandon := context.WithCancel(searching)
@@ -65,6 +61,15 @@ func (m *minimizer) steps(ctx context.Context, s *scenario.Scenario) error {
 		}
 		recovery = k.refuted
 	}
+}
+
+// beforeDeadline returns a context that leaves one nth of the time of ctx, if that has a deadline.
+func beforeDeadline(ctx context.Context, n time.Duration) (context.Context, context.CancelFunc) {
+	deadline, ok := ctx.Deadline()
+	if !ok {
+		return context.WithCancel(ctx)
+	}
+	return context.WithDeadline(ctx, deadline.Add(-time.Until(deadline)/n))
 }
 
 // search shrinks the latest result, and reports whether that has failed. Candidates may get only the given time to

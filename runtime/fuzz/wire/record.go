@@ -49,6 +49,8 @@ type Played struct {
 	Misses    []time.Duration `json:",omitempty"` // from the first step that is Lost to the nearest messages for it
 	Sends     []time.Duration `json:",omitempty"` // when the first few messages after each step were sent
 	Evaluated map[string]bool `json:",omitempty"` // has each awaited state whose annotation has run; true if it was visited
+	Lasted    time.Duration   `json:",omitempty"` // the simulated time of the steps and the recovery
+	Tasks     int             `json:",omitempty"` // the calls of nodes, which measure what the run has cost
 
 	Settings []Choice         `json:",omitempty"` // all that the harness has declared, in order
 	Args     map[int][]Choice `json:",omitempty"` // all that a call uses, by the index of its step

@@ -28,6 +28,7 @@ func (r *Runner) Read(input []byte) ([]byte, *wire.Played, error) {
 	for _, s := range x.spec.Settings {
 		p.Settings = append(p.Settings, wire.Choice{Name: s.Name, Value: s.Values[s.Chosen], Implied: s.Chosen == 0})
 	}
+	p.Args = x.arguments()
 	p.NodesTimeout = x.spec.Timeout
 	p.Checks = x.spec.AppendChecks(nil)
 	if x.spec.Goroutines {
@@ -37,10 +38,29 @@ func (r *Runner) Read(input []byte) ([]byte, *wire.Played, error) {
 	return r.world.Format.Header(x.course.Seed, settings...), p, nil
 }
 
+// arguments returns all arguments of each step that calls an operation, including those that the step leaves out.
+func (x *translation) arguments() map[int][]wire.Choice {
+	all := map[int][]wire.Choice{}
+	for _, part := range x.plan.Parts {
+		call := &x.course.Steps[part.Event]
+		if call.Verb != course.Do {
+			continue
+		}
+		op := x.spec.Ops[call.Op]
+		for i, arg := range op.Args {
+			value := op.Value(call.Args, i)
+			all[part.Step] = append(all[part.Step], wire.Choice{Name: arg.Name, Value: arg.Text(value), Implied: value == 0})
+		}
+	}
+	return all
+}
+
 // Report completes the result of Read after the run of its input.
 func (r *Runner) Report(p *wire.Played) {
 	tally := &r.world.Tally
 	p.Hash = tally.Hash
+	p.Lasted = r.world.Waited()
+	p.Tasks = tally.Tasks
 	p.Checks = append(p.Checks, tally.Checks...)
 	if tally.Excused != "" {
 		p.Excused = r.world.Spec().AppendRecoveryChecks(nil)
