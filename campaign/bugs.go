@@ -208,6 +208,7 @@ func (r *refiner) findBug(ctx, limited context.Context, j *suspect) (to *bug, se
 	if f == nil {
 		return nil, false, err
 	}
+	f.FoundIn = j.foundIn
 	// Shrinking prefers what fails most often, and must not turn this run into a way that it has not taken.
 	w := r.begin(ctx, f)
 	w.avoid = slices.DeleteFunc(ways, func(way *cause.Cause) bool { return way.NamedBy(a.Rest) })
@@ -315,6 +316,7 @@ func (r *refiner) learn(b *bug, f *Failure, c *cause.Cause) error {
 	}
 	old := b.failure
 	f.Name, f.Known, f.Symptoms, f.LikeKnown, f.committed = old.Name, old.Known, old.Symptoms, old.LikeKnown, old.committed
+	f.FoundIn = old.FoundIn
 	b.failure = f
 	return r.update(f)
 }

@@ -42,6 +42,9 @@ type Config struct {
 	Shrink      time.Duration        // for shrinking each failure and finding its cause; 0 is no limit
 	AFL         *AFL                 // searches instead of the target's own engine if it is not nil
 
+	// KnownPatterns are the alternatives of Which.Known, as the user has given them; see [Progress.Unmatched].
+	KnownPatterns []string
+
 	// Near is a scenario of a cluster, or nil. The search then tries only edits of it.
 	Near *judge.Scenario
 	near wire.NearConfig

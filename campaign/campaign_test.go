@@ -15,6 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/testseed"
 	"github.com/ijongo/ijongo/internal/base/testslow"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -207,6 +208,9 @@ func TestHang(t *testing.T) {
 		t.Fatalf("found %v, want a hang", r.Found)
 	}
 	contains(t, "text", r.Found[0].Text, "longer than 400ms", "goroutine N [sleep", "target_test.go")
+	if got, want := r.Found[0].FoundIn, (repro.RunNumber{Run: r.Runs}); got != want {
+		t.Errorf("found in %v, want the last run, %v", got, want)
+	}
 }
 
 // A run that is slow under load but not alone, and a process that another program

@@ -5,6 +5,7 @@ import (
 
 	"github.com/ijongo/ijongo/campaign/afl"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -50,7 +51,10 @@ type (
 	mutantsReached struct{ reach *wire.MutantReach }
 
 	// runFailed carries a failing run that its process has survived.
-	runFailed struct{ outcome wire.Outcome }
+	runFailed struct {
+		outcome wire.Outcome
+		number  repro.RunNumber
+	}
 
 	// runsSetAside counts failing runs that the process does not report as failures.
 	runsSetAside struct{ aside wire.Aside }
@@ -68,6 +72,7 @@ type (
 	// processDied carries the run in which the process has crashed or hung.
 	processDied struct {
 		outcome wire.Outcome
+		number  repro.RunNumber
 		causes  []ijon.ID   // the annotations that have led to the run
 		stop    chan<- bool // receives whether the worker is to stop
 	}
@@ -160,14 +165,15 @@ func (s *search) receive(e event) {
 	case mutantsReached:
 		s.Reached(e.reach)
 	case runFailed:
-		s.addSuspect(suspect{Outcome: e.outcome}, compareByCause)
+		s.addSuspect(suspect{Outcome: e.outcome, foundIn: e.number}, compareByCause)
 	case runsSetAside:
+		s.notePatterns(e.aside)
 		s.examineOrSetAside(e.aside)
 
 	case processEnded:
 		s.receiveProcessEnd(e)
 	case processDied:
-		s.addSuspect(suspect{Outcome: e.outcome, died: true, causes: e.causes, stop: e.stop}, compareByKey)
+		s.addSuspect(suspect{Outcome: e.outcome, foundIn: e.number, died: true, causes: e.causes, stop: e.stop}, compareByKey)
 	case processRenewed:
 		s.receiveRenewal(e)
 	case instanceRestarted:

@@ -55,6 +55,8 @@ type Failure struct {
 	Events bool
 	Near   Neighborhood
 
+	FoundIn repro.RunNumber `json:",omitzero"` // of the latest search that has found it
+
 	Steps        bool     `json:",omitempty"` // the input is the text of a scenario, and Size counts its steps
 	Chain        []string `json:",omitempty"` // the states that its scenario waits for, in order
 	Edit         string   `json:",omitempty"` // of a scenario of the user's that has made the run, in words
@@ -106,6 +108,14 @@ type Failure struct {
 	committed bool   // testdata has a scenario with its name, which stays as it is
 
 	kept *keptReason // why the run is in kept/; nil for a failure, and for a run that an earlier release has kept
+}
+
+// runNumber returns the number of a run of the worker with an index.
+func (c *Config) runNumber(index int, run uint64) repro.RunNumber {
+	if c.Workers == 1 {
+		return repro.RunNumber{Run: run}
+	}
+	return repro.RunNumber{Run: run, Worker: index + 1}
 }
 
 // clone returns a copy for another goroutine. Slices are replaced, and never changed.

@@ -123,7 +123,7 @@ func (t *triage) name(ctx context.Context, f *Failure) (_ *Failure, others []sus
 		if again != nil {
 			others = jobsFor(slices.Delete(earlier, i, i+1), f.Input)
 			if !bytes.Equal(old.Input, f.Original) {
-				others = append(others, suspect{Outcome: wire.Outcome{Fault: f.Fault, Key: f.Key, Input: f.Original}})
+				others = append(others, suspect{Outcome: wire.Outcome{Fault: f.Fault, Key: f.Key, Input: f.Original}, foundIn: f.FoundIn})
 			}
 			return again, others, nil
 		}
@@ -190,6 +190,7 @@ func (t *triage) revive(ctx context.Context, r *Runner, old *Failure, counts fun
 		return nil, err
 	}
 	f.Name, f.Known, f.FirstMessage, f.Found = old.Name, true, old.FirstMessage, cmp.Or(old.Found, f.Found)
+	f.FoundIn = old.FoundIn
 	if old.Original != nil {
 		f.Original = old.Original
 	}

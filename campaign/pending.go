@@ -3,8 +3,11 @@ package campaign
 import (
 	"os"
 	"path/filepath"
+	"regexp"
+	"strconv"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -15,6 +18,7 @@ import (
 // confirmed once.
 type pending struct {
 	folder  *Folder
+	config  Config
 	final   bool            // no instance of this campaign writes any more
 	aside   []string        // names in suspects/ when the campaign began
 	records []*Failure      // that were unconfirmed then
@@ -58,6 +62,7 @@ func (p *pending) next() (*suspect, error) {
 		if p.records = p.records[1:]; !p.judged[corpus.Name(f.Original)] {
 			s := newPending(f.Original, f.Fault, leftUnconfirmed)
 			s.record = f
+			s.foundIn = f.FoundIn
 			return s, nil
 		}
 	}
@@ -105,10 +110,30 @@ func (p *pending) saved(list func(root, writer string) ([]corpus.File, error), w
 			continue
 		}
 		if input, err := f.Read(); err == nil && !p.judged[corpus.Name(input)] {
-			return newPending(input, fault, why), nil
+			s := newPending(input, fault, why)
+			s.foundIn = p.numberOf(writer, f.Path)
+			return s, nil
 		}
 	}
 	return nil, nil
+}
+
+// savedAtRun matches the number of runs in the name of a file that AFL++ has saved.
+var savedAtRun = regexp.MustCompile(`,execs:(\d+)`)
+
+// numberOf returns the number that an instance of this campaign has given the run of a file.
+func (p *pending) numberOf(writer, path string) repro.RunNumber {
+	m := savedAtRun.FindStringSubmatch(filepath.Base(path))
+	if m == nil {
+		return repro.RunNumber{}
+	}
+	run, err := strconv.ParseUint(m[1], 10, 64)
+	for i := range p.config.Workers {
+		if err == nil && writer == p.folder.instance(i) {
+			return p.config.runNumber(i, run)
+		}
+	}
+	return repro.RunNumber{}
 }
 
 // seenFiles are the paths of files that AFL++ has written and that have been read.

@@ -83,6 +83,9 @@ type Progress struct {
 	Doubts      []string `json:",omitempty"` // why it is inconclusive, and what to change
 	Unchecked   bool     `json:",omitempty"` // the cluster has no clients and no checks
 
+	// Unmatched are the known patterns that have matched no failure. Only the last report has them.
+	Unmatched []string `json:",omitempty"`
+
 	// Deprecated: These are earlier names of Wanted and Cells.
 	Goals, Pairs int
 	// Deprecated: These are earlier names of Unstable and Forgotten.

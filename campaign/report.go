@@ -60,6 +60,7 @@ func (s *search) report() Progress {
 	s.cover.show(&p) // this also updates the hits that facts reads
 	addVerdict(&p, s.facts())
 	if s.last {
+		p.Unmatched = s.unmatchedPatterns(&p)
 		p.Tested = testedOf(s.cover.profile, s.desc, s.Dependencies, s.Source)
 		p.Tested.Goals = goalsOf(s.cover.profile, s.cover.lateBins(&s.growth, p.Runs))
 	}

@@ -62,6 +62,7 @@ func newSearch(c Config, d *wire.Description, log *os.File, v *coverage) (*searc
 	if err != nil {
 		return nil, err
 	}
+	crashes.config = c
 	crashes.records = t.unconfirmed
 	idle := make(chan struct{})
 	return &search{

@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -10,7 +11,8 @@ import (
 // a failure goes to the refiner alone.
 type suspect struct {
 	wire.Outcome
-	order   int         // the place of the run among those that the campaign has heard of
+	order   int // the place of the run among those that the campaign has heard of
+	foundIn repro.RunNumber
 	size    int         // the size of the input, if the run waits for the refiner
 	died    bool        // the run has ended its process
 	pending bool        // the run does not come from this search; its key says why it is here

@@ -37,7 +37,8 @@ type triage struct {
 	known       map[string][]*Failure // confirmed by earlier campaigns, by key
 	unconfirmed []*Failure            // left by earlier campaigns
 	found       map[string]bool       // keys of this one
-	class       func(*wire.Outcome) wire.Class
+	classOf     func(*wire.Outcome) wire.Class
+	unmatched   *unmatched
 	runner      *Runner
 	in          chan suspect
 	out         chan suspect
@@ -53,8 +54,12 @@ func newTriage(c Config, d *wire.Description) (*triage, error) {
 	if err != nil {
 		return nil, err
 	}
+	unmatched, err := newUnmatched(c.KnownPatterns)
+	if err != nil {
+		return nil, err
+	}
 	t := &triage{
-		Config: c, class: class, desc: d, kind: engine.Of(d), runner: NewRunner(c.Target, 2*c.Timeout),
+		Config: c, classOf: class, unmatched: unmatched, desc: d, kind: engine.Of(d), runner: NewRunner(c.Target, 2*c.Timeout),
 		known: make(map[string][]*Failure), found: make(map[string]bool), in: make(chan suspect), out: make(chan suspect), ended: make(chan struct{}),
 	}
 	t.apart = t.kind.Causes && (c.KeepGoing && !c.Unminimized || c.pastKnown())
@@ -69,6 +74,15 @@ func newTriage(c Config, d *wire.Description) (*triage, error) {
 		}
 	}
 	return t, nil
+}
+
+// class says why a failure does not count, as far as its text says, and notes which patterns have matched it.
+func (t *triage) class(o *wire.Outcome) wire.Class {
+	class := t.classOf(o)
+	if class == wire.Known {
+		t.unmatched.remove(o)
+	}
+	return class
 }
 
 // selects reports whether a failure counts, as far as its text says.
@@ -137,6 +151,7 @@ func (t *triage) confirm(ctx context.Context, s *suspect) error {
 		return err
 	}
 	f := t.newFailure(c.Outcome, s.Input)
+	f.FoundIn = s.foundIn
 	f.Hits, f.Runs = c.Hits, c.Runs
 	if f.Hits == 0 {
 		f.Text += fmt.Sprintf("\nThe same input did not fail in this way in %s: the code is not deterministic.\n", plural.Of(c.Runs, "further run"))
@@ -177,6 +192,7 @@ func (t *triage) record(ctx context.Context, s suspect, f *Failure) (_ *Failure,
 		err = t.prefer(ctx, f)
 	}
 	if err == nil {
+		f.FoundIn = cmp.Or(s.foundIn, f.FoundIn)
 		t.found[f.Key] = true
 		err = t.write(f)
 	}

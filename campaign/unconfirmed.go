@@ -16,6 +16,7 @@ func (s *search) saveUnconfirmed(c suspect) {
 		return
 	}
 	f := s.triage.newFailure(c.Outcome, c.Input)
+	f.FoundIn = c.foundIn
 	f.Name, f.Unconfirmed = nameOf(s.Folder.name+"\x00"+f.Key, "unconfirmed "+f.Key), true
 	if err := f.save(s.Folder.failures(), s.desc); err != nil {
 		s.Logf("%v", err) // the triage tries again, and knows what to do about a full disk

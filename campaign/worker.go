@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/failure/engine"
+	"github.com/ijongo/ijongo/internal/failure/repro"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
@@ -133,6 +134,7 @@ func (w *worker) wire(restarts int) wire.Config {
 	}
 	c.Which.AllApart = c.Which.AllApart || w.triage.apart
 	c.Which.KnownCauses = w.pastKnown()
+	c.KnownPatterns = w.KnownPatterns
 	c.Profile = cover.ProfileIn(w.Folder.home())
 	c.Edited = w.cover.edited
 	c.Near = w.near
@@ -196,7 +198,7 @@ func (w *worker) receive(m wire.Message, end *ending) {
 		end.problem = crash.Explain(errors.New(m.Error))
 	case m.Failure != nil:
 		end.done = end.done || !w.goesOn()
-		w.events <- runFailed{*m.Failure}
+		w.events <- runFailed{*m.Failure, w.number(m.Run)}
 	case m.Stats != nil:
 		end.done = end.done || m.Stats.Done
 		end.held = m.Stats.Held
@@ -214,6 +216,14 @@ func (w *worker) receive(m wire.Message, end *ending) {
 	case m.Aside != nil:
 		w.events <- runsSetAside{*m.Aside}
 	}
+}
+
+// number returns the number of the nth run of the current process. An older runtime reports n as 0.
+func (w *worker) number(n uint64) repro.RunNumber {
+	if n == 0 {
+		return repro.RunNumber{}
+	}
+	return w.runNumber(w.index, w.ran+n)
 }
 
 // outcome returns the outcome of the run in which the process died.
@@ -237,7 +247,7 @@ func (w *worker) suspect(o wire.Outcome, causes []ijon.ID, runs uint64) (over bo
 	stop := make(chan bool, 1)
 	spent := w.spent
 	w.events <- costReported{wire.Message{Failure: &o, Spent: &spent}}
-	w.events <- processDied{o, causes, stop}
+	w.events <- processDied{o, w.runNumber(w.index, w.ran), causes, stop}
 	if !w.KeepGoing && <-stop {
 		return true, nil
 	}

@@ -3,9 +3,12 @@ package main
 import (
 	"errors"
 	"flag"
+	"regexp"
+	"slices"
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/command/fuzzing"
 )
 
@@ -17,8 +20,22 @@ func knownBugsFlag(fs *flag.FlagSet, s *fuzzing.Search) {
 			s.Known = append(s.Known, text)
 			return nil
 		}
+		if text != "" && !slices.Contains(s.Config.KnownPatterns, text) {
+			s.Config.KnownPatterns = append(s.Config.KnownPatterns, text)
+		}
 		return addRegexp(&s.Config.Which.Known, text)
 	})
+}
+
+// logUnmatched warns of patterns of -known that have matched nothing.
+func logUnmatched(logf func(string, ...any), patterns []string) {
+	for _, pattern := range patterns {
+		hint := "compare it with the report of its bug, or remove it if that is fixed"
+		if regexp.QuoteMeta(pattern) != pattern {
+			hint += `; to match it literally, write \Q before it`
+		}
+		logf("%s has matched no failure (%s)", quote.Shell("-known", pattern), hint)
+	}
 }
 
 // shrinkFlag is the flag -shrink.

@@ -133,6 +133,7 @@ func (f *fuzzFlags) runAll(ctx context.Context, functions []target.Function, std
 	f.inTurn = true
 	comments := map[*fuzzing.Tally]string{} // with -markdown: what follows the summary
 	var platform error
+	unmatched := slices.Clone(f.Config.KnownPatterns)
 	all, interrupted := f.InTurns(ctx, functions, func(s *fuzzing.Search, of *fuzzing.Tally) (*campaign.Result, error) {
 		out, comment := stdout, new(strings.Builder)
 		if f.markdown {
@@ -140,6 +141,9 @@ func (f *fuzzFlags) runAll(ctx context.Context, functions []target.Function, std
 		}
 		r, err := f.run(ctx, s, out, stderr)
 		comments[of] = comment.String()
+		if r != nil {
+			unmatched = slices.DeleteFunc(unmatched, func(pattern string) bool { return !slices.Contains(r.Unmatched, pattern) })
+		}
 		if err == nil || isVerdict(err) || ctx.Err() != nil {
 			return r, nil
 		}
@@ -150,6 +154,7 @@ func (f *fuzzFlags) runAll(ctx context.Context, functions []target.Function, std
 		fmt.Fprintln(stderr, err)
 		return r, err
 	})
+	logUnmatched(f.Source.Logf, unmatched)
 	return errors.Join(f.summarize(all, comments, interrupted, stdout), platform)
 }
 

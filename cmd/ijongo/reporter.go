@@ -167,6 +167,9 @@ func (o *reporter) abort(r *campaign.Result, err error) error {
 }
 
 func (o *reporter) end(r *campaign.Result) error {
+	if !o.InTurn { // or a pattern may be meant for another harness
+		logUnmatched(o.Target.Logf, r.Unmatched)
+	}
 	if o.json {
 		fmt.Fprint(o.stderr, o.Account(r))
 		if r.Why != nil {

@@ -64,7 +64,7 @@ func (o *Search) inputFailure(d *doc.Document, f *campaign.Failure) {
 		what = "schedule"
 		o.drawEvents(d, f)
 	}
-	d.Field(what, "%s%s", f.Length(), doc.If(f.Found > f.Size, ", %d before shrinking", f.Found))
+	d.Field(what, "%s%s%s", f.Length(), doc.If(f.Found > f.Size, ", %d before shrinking", f.Found), foundIn(f))
 	addFlakyRate(d, f)
 	o.remarks(d, f)
 	if !f.Events { // the report of a schedule needs the room, and has the file in two commands
@@ -84,6 +84,9 @@ func (o *Search) scenarioFailure(d *doc.Document, f *campaign.Failure, s *scenar
 	o.remarks(d, f)
 	o.scenarioRemarks(d, f, s)
 	d.Field("scenario", "%s, %s", near(f.ScenarioPath()), ScenarioSize(s))
+	if f.FoundIn.Run > 0 {
+		d.Field("found", "in %s", f.FoundIn.String())
+	}
 	d.Field("why", "%s", commandOn("explain", f.ScenarioPath()))
 	d.Field("then", "with the same file, replay prints the timeline, and confirm checks a fix")
 }

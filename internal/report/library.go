@@ -47,9 +47,14 @@ func (o *Search) nodesFailure(d *doc.Document, f *campaign.Failure, s *scenario.
 	o.remarks(d, f)
 	o.noteUnpublished(d)
 	path := near(fileOf(f)) // shortened for printing
-	d.Field("scenario", "%s, %s%s", path, f.Length(), doc.If(f.Found > f.Size, " (%d before shrinking)", f.Found))
+	d.Field("scenario", "%s, %s%s%s", path, f.Length(), doc.If(f.Found > f.Size, " (%d before shrinking)", f.Found), foundIn(f))
 	o.addTestCommand(d, f)
 	d.Field("why", "%s", commandOn("explain", fileOf(f)))
+}
+
+// foundIn returns the number of the failing run as the end of a line, since the screen has no room for another line.
+func foundIn(f *campaign.Failure) doc.Phrase {
+	return doc.If(f.FoundIn.Run > 0, ", found in %s", f.FoundIn.String())
 }
 
 // triggeredSteps returns the steps to print in full below the diagram, which cuts long triggers short. It returns

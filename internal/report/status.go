@@ -139,8 +139,8 @@ func Failures(failures []*campaign.Failure) string {
 	return doc.Text(func(d *doc.Document) {
 		d.Line("  failures     %d%s", n, doc.If(n < len(distinct), ", and %d fixed", len(distinct)-n))
 		for _, f := range slices.SortedFunc(slices.Values(failures), byKey) {
-			d.Row("    %s\t%s\t%s\t%s\t%s", f.Fault, f.Key, f.Record().Words(), f.Length(),
-				strings.TrimSpace(near(fileOf(f))+"  "+causeOf(f)))
+			rest := slices.DeleteFunc([]string{near(fileOf(f)), f.FoundIn.String(), causeOf(f)}, func(s string) bool { return s == "" })
+			d.Row("    %s\t%s\t%s\t%s\t%s", f.Fault, f.Key, f.Record().Words(), f.Length(), strings.Join(rest, "  "))
 		}
 	})
 }

@@ -43,9 +43,9 @@ func (w *worker) classify(o *wire.Outcome) {
 	ran := &w.run.outcome
 	w.noteOverrun()
 	for i := range ran.Passed {
-		f := &ran.Passed[i]
-		if a := w.setAside(wire.Known, ijon.ViolationKey(f.Check, f.State), ""); a != nil {
-			w.sendExample(a, violation(f), ran.Passed[:i])
+		passed := violation(&ran.Passed[i])
+		if a := w.setAside(wire.Known, passed, ""); a != nil {
+			w.sendExample(a, passed, ran.Passed[:i])
 		}
 	}
 	if x := ran.Withdrawn; x != nil {
@@ -53,7 +53,7 @@ func (w *worker) classify(o *wire.Outcome) {
 		if ignored := w.class(withdrawn); ignored != "" {
 			class, why = ignored, ""
 		}
-		if a := w.setAside(class, withdrawn.Key, why); a != nil {
+		if a := w.setAside(class, withdrawn, why); a != nil {
 			w.sendExample(a, withdrawn, ran.Passed)
 		}
 	}
@@ -70,21 +70,34 @@ func (w *worker) classify(o *wire.Outcome) {
 // endsAside counts the run in hand, which has ended with a failure that is not reported.
 func (w *worker) endsAside(class wire.Class, why string, o *wire.Outcome) {
 	w.counts.Silent++
-	if a := w.setAside(class, o.Key, why); a != nil {
+	if a := w.setAside(class, o, why); a != nil {
 		w.sendExample(a, o, w.run.outcome.Passed)
 	}
 }
 
 // setAside counts a failing run. It returns the count if the campaign wants the run as an example.
 // It wants every excused run, since only it can tell whether that has the cause of a known scenario.
-func (w *worker) setAside(class wire.Class, key, why string) *wire.Aside {
-	a, first := w.stats.aside.Of(class, key)
+func (w *worker) setAside(class wire.Class, o *wire.Outcome, why string) *wire.Aside {
+	a, first := w.stats.aside.Of(class, o.Key)
 	a.Runs++
-	if !first && class != wire.Excused {
+	isNewMatch := class == wire.Known && w.firstMatch(o)
+	if !first && !isNewMatch && class != wire.Excused {
 		return nil
 	}
 	a.Why = why
 	return a
+}
+
+// firstMatch reports whether a failure is the first that some known pattern matches.
+func (w *worker) firstMatch(o *wire.Outcome) bool {
+	before := w.unseen
+	w.unseen = w.unseen[:0]
+	for _, class := range before {
+		if class(o) != wire.Known {
+			w.unseen = append(w.unseen, class)
+		}
+	}
+	return len(w.unseen) < len(before)
 }
 
 // sendExample sends a count at once, with the run in hand. That has failed as o says, after some known failures.

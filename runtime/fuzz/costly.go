@@ -65,7 +65,7 @@ func (w *worker) noteOverrun() {
 	if overrun.Cut {
 		class = wire.Cut
 	}
-	if a := w.setAside(class, overrun.Place, ""); a != nil {
+	if a := w.setAside(class, &wire.Outcome{Key: overrun.Place}, ""); a != nil {
 		w.sendExample(a, &wire.Outcome{Key: overrun.Place, Text: "the run has passed the limit of cost " + overrun.Place}, nil)
 	}
 }

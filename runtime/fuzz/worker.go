@@ -56,8 +56,9 @@ type worker struct {
 	reaches []mutantCount // the runs that reach each mutant
 
 	class    func(*wire.Outcome) wire.Class
-	keys     map[string]bool // the keys of the failures that have been reported
-	violated map[string]int  // the number of states in which each oracle has failed
+	unseen   []func(*wire.Outcome) wire.Class // of each known pattern that has matched no failure yet
+	keys     map[string]bool                  // the keys of the failures that have been reported
+	violated map[string]int                   // the number of states in which each oracle has failed
 
 	failed error
 	ended  bool
@@ -82,6 +83,13 @@ func newWorker(r *runner, config wire.Config, link *link, cover *coverage) (w *w
 	}
 	if w.class, err = config.Which.Classes(); err != nil {
 		return nil, err
+	}
+	for _, pattern := range config.KnownPatterns {
+		class, err := wire.Which{Known: pattern}.Classes()
+		if err != nil {
+			return nil, err
+		}
+		w.unseen = append(w.unseen, class)
 	}
 	if err := w.store.open(config); err != nil {
 		return nil, err
@@ -232,7 +240,7 @@ func (w *worker) fail(o *wire.Outcome) {
 		w.notes.reach(&w.feedback)
 	}
 	found := w.reported(o)
-	w.link.send(&wire.Message{Spent: w.spent(), Failure: &found})
+	w.link.send(&wire.Message{Spent: w.spent(), Failure: &found, Run: w.counts.Execs})
 	w.ended = w.ended || !w.config.KeepOn
 }
 

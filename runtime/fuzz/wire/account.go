@@ -29,6 +29,7 @@ type Account struct {
 	Timers  []Timer      `json:",omitempty" sum:"-"` // the long ones of the servers, the shortest first
 
 	BuiltIn       []string      `json:",omitempty" sum:"max"` // what fails a run without a declared check, such as "a panic"
+	TurnedOff     []string      `json:",omitempty"`           // the checks that are not made, because -known matches their names
 	OnlyViews     bool          `json:",omitempty"`           // views have to compare something, as the harness has declared no check
 	Machines      []string      `json:",omitempty"`           // the servers
 	Simulated     time.Duration `json:",omitempty"`           // in all runs

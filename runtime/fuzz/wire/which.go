@@ -41,7 +41,7 @@ func (w Which) Counts() (func(text string) bool, error) {
 }
 
 // Selects returns a function that reports whether a failure counts. The patterns match its text
-// with either of its keys.
+// with either of its keys, or the line that a timeline has for it.
 func (w Which) Selects() (func(*Outcome) bool, error) {
 	class, err := w.Classes()
 	if err != nil {
@@ -79,7 +79,7 @@ var logLine = regexp.MustCompile(`(?m)^\s*[^\s:]+\.go:\d+: `)
 func (o *Outcome) own() *Outcome {
 	text := o.Text
 	switch {
-	case strings.HasPrefix(strings.TrimPrefix(text, "violated: "+o.Key+"\n"), "panic: "):
+	case strings.HasPrefix(strings.TrimPrefix(text, violatedPrefix+o.Key+"\n"), "panic: "):
 		if end := strings.Index(text, "\n\n"); end >= 0 {
 			text = text[:end]
 		}
@@ -90,9 +90,37 @@ func (o *Outcome) own() *Outcome {
 	default:
 		return o
 	}
-	return &Outcome{Key: o.Key, Former: o.Former, Text: text + "\n" + o.Key}
+	return &Outcome{Key: o.Key, Former: o.Former, Oracle: o.Oracle, Facts: o.Facts, Text: text + "\n" + o.Key}
 }
 
 func (o *Outcome) matches(pattern *regexp.Regexp) bool {
-	return pattern.MatchString(o.Text) || o.Former != "" && pattern.MatchString(o.FormerText())
+	if pattern.MatchString(o.Text) || o.Former != "" && pattern.MatchString(o.FormerText()) {
+		return true
+	}
+	for _, line := range o.timelineForms() {
+		if pattern.MatchString(line) || pattern.MatchString(violatedPrefix+line) {
+			return true
+		}
+	}
+	return false
+}
+
+const violatedPrefix = "violated: "
+
+// timelineForms returns the ways in which timelines and reports name a violation after violatedPrefix: by its key,
+// or as "CHECK: MESSAGE". Its text, in contrast, has the message below the key.
+func (o *Outcome) timelineForms() []string {
+	title := violatedPrefix + o.Key + "\n"
+	if !strings.HasPrefix(o.Text, title) {
+		return nil
+	}
+	message := strings.TrimSuffix(o.Text[len(title):], "\n")
+	forms := []string{o.Key, o.Key + ": " + message}
+	if o.Oracle != "" && o.Oracle != o.Key { // a cluster leaves the state out
+		forms = append(forms, o.Oracle+": "+message)
+	}
+	if f := o.Facts; f != nil && f.Panicked {
+		forms = append(forms, o.Oracle+": "+f.Machine+" panics"+strings.TrimPrefix(o.Text, f.Lead))
+	}
+	return forms
 }

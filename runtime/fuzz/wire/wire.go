@@ -88,6 +88,9 @@ type Config struct {
 
 	Mutant int `json:",omitempty"` // in all runs; see ijon.Mutants.On
 
+	// KnownPatterns are the alternatives of Which.Known. The first failure that each matches is sent as an example.
+	KnownPatterns []string `json:",omitempty"`
+
 	Near          NearConfig
 	Steer         SteerMode `json:",omitempty"` // of a simulated cluster, or of nodes
 	Profile       string    `json:",omitempty"` // the path of the coverage so far, whose crosses say what the sweep has done
@@ -106,6 +109,7 @@ type Message struct {
 	Covered     *Covered     `json:",omitempty"`
 	Gain        *Gain        `json:",omitempty"`
 	Failure     *Outcome     `json:",omitempty"` // a failing run of the search, with Input
+	Run         uint64       `json:",omitempty"` // with Failure: its number among the runs of the process, from 1
 	Aside       *Aside       `json:",omitempty"` // failing runs of the search that are no failures, since the last such message
 	Crosses     *[]Cross     `json:",omitempty"` // the bins that have changed since the last such message, with the counts that they have gained
 	Reach       *MutantReach `json:",omitempty"` // in a build with mutants, none of which is on

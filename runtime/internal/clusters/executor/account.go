@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
@@ -27,6 +28,7 @@ func (e *Executor) account() *wire.Account {
 		a.Simulated -= block.Status.Acted[e.meter.from-1]
 	}
 	a.BuiltIn = e.builtIn()
+	a.TurnedOff = e.turnedOff()
 	a.OnlyViews = e.ViewsByDefault && !e.HasOwnChecks() && defaults.NothingCompared.On()
 	e.listMethods(a)
 	e.listFaults(a)
@@ -54,6 +56,12 @@ func (e *Executor) builtIn() (all []string) {
 		}
 	}
 	return all
+}
+
+// turnedOff returns the checks that runs leave out because their names are known, also those that no harness declares.
+func (e *Executor) turnedOff() []string {
+	undeclared := slices.Concat([]string{spec.DeadlockCheck, spec.RequestCheck}, player.ViewChecks)
+	return slices.Concat(e.TurnedOff, slices.DeleteFunc(undeclared, func(check string) bool { return !e.IsKnown(check) }))
 }
 
 // listMethods adds the methods that no account has had yet, so that one is reported even if it is never called.

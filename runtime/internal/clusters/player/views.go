@@ -27,6 +27,9 @@ const (
 	faultsCheck   = "faults change no answer"
 )
 
+// ViewChecks are the checks of views that [spec.Spec.TurnsOff] is asked about.
+var ViewChecks = []string{machinesCheck, leaderCheck, restartCheck, faultsCheck}
+
 // A view that differs is made again after firstPause, and then after pauses that double.
 const firstPause = 500 * time.Millisecond
 

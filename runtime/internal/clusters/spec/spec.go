@@ -220,8 +220,15 @@ func (s *Spec) TurnsOff(check string) bool {
 	return true
 }
 
-// IsKnown reports whether a failure is known, and does not end the run.
-func (s *Spec) IsKnown(failure string) bool { return s.Known != nil && s.Known.MatchString(failure) }
+// IsKnown reports whether a failure is known, and does not end the run. A pattern may begin as the line of a timeline.
+func (s *Spec) IsKnown(failure string) bool {
+	return s.Known != nil && (s.Known.MatchString(failure) || s.isKnownAsLine(failure))
+}
+
+// isKnownAsLine looks at the pattern first, so that runs with other patterns do no more work than recorded ones.
+func (s *Spec) isKnownAsLine(failure string) bool {
+	return strings.Contains(s.Known.String(), "violated") && s.Known.MatchString("violated: "+failure)
+}
 
 // Schedules returns what the searches have to know of the cluster.
 func (c *Spec) Schedules() *schedule.Spec {
