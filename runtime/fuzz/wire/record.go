@@ -40,6 +40,7 @@ type Played struct {
 	Timeout time.Duration `json:"-"` // within which it had to end, or 0; the process that has asked for the run sets it
 
 	NodesTimeout time.Duration `json:",omitempty"` // c.Timeout of a harness of nodes
+	NodesLimits  NodesLimits   `json:",omitzero"`
 
 	// For a scenario of nodes, whose Ready is the time of the first message:
 	Met       map[int]string  `json:",omitempty"` // the clause "met" of each step
@@ -90,6 +91,15 @@ type Played struct {
 	// Doubtful has the steps of a failure's scenario that records no effects, if they may have lost theirs: a call that
 	// has returned an error, or a step that has come before the cluster was ready.
 	Doubtful []Idle `json:",omitempty"`
+}
+
+// NodesLimits says how strong the faults of a harness of nodes may be.
+type NodesLimits struct {
+	LongestFault time.Duration
+	Latency      time.Duration // which also bounds the time of a sync
+	Tolerated    int
+	Goroutines   bool
+	Files        bool // a node has opened a file or asked for its directory, in any run so far
 }
 
 // A Choice is the value of a setting, or of an argument of a call.

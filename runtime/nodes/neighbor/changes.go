@@ -49,7 +49,7 @@ func (s *search) nearest(t *trial) []change {
 	}
 	const firstStep = 0
 	laterStarts := s.delaysInTimeouts(firstStep, 1, 2, 5)
-	lists := [][]change{scales, laterStarts, s.swaps(), moreLinks(t), {s.longerTroubles()}}
+	lists := [][]change{scales, laterStarts, s.swaps(), moreLinks(t)}
 	// Go backwards from the last step. Each step needs at least one run, so take no more steps than there are runs.
 	earliest := max(len(t.Steps)-s.runsLeft, 0)
 	for i := len(t.Steps) - 1; i >= earliest; i-- {
@@ -99,7 +99,7 @@ func (s *search) changesAt(t *trial, i int) (all []change) {
 	if original.When != nil {
 		all = interleave([][]change{otherVisits(original.When, i), s.otherPlaces(t, i)})
 	}
-	if original.Verb == scenario.Kill || original.Verb == scenario.PowerCut {
+	if isCrash(*original) {
 		all = append(all, otherCrashes(t, i)...)
 	}
 	if takesWaitingMessages(original) {
@@ -174,18 +174,4 @@ func deliverOneFirst(i int, a scenario.Action) change {
 func takeOneMore(i int, a scenario.Action) change {
 	a.Met = "" // the further message may be of any kind
 	return change{how: "a repeated step", apply: func(t *trial) { t.insertAction(i, a) }}
-}
-
-func isOperation(s scenario.Step) bool { return s.Verb == scenario.Do }
-
-// repeatOperations calls each operation twice. A shrunk scenario has just enough operations for its failure, so it has
-// too few after an edit that enlarges a packet, a batch or a buffer.
-func repeatOperations() change {
-	return change{how: "each operation twice", speculative: true, apply: func(t *trial) {
-		for i := len(t.Steps) - 1; i >= 0 && len(t.Steps) < scenario.MaxNodeSteps; i-- {
-			if isOperation(t.Steps[i]) {
-				t.insertAction(i, t.Steps[i].Action)
-			}
-		}
-	}}
 }

@@ -3,11 +3,12 @@
 // Package neighbor looks for the failure of a scenario of nodes after an edit of the code may have moved it. The
 // ijongo command and plain go test share it, so that they agree. Harnesses do not need it.
 //
-// A neighbor has the faults and operations of its scenario, at other times, calls, visits or nodes. One neighbor calls
-// each operation twice. A new search would find more, but also any other bug that fails the same check, and so would
-// keep a fixed scenario failing.
+// A near neighbor has the faults and operations of its scenario, at other times, calls, visits or nodes. A stronger
+// neighbor undoes what shrinking has weakened, so that half a fix does not pass. A new search would find more, but also
+// any other bug that fails the same check, and so would keep a fixed scenario failing.
 //
-// Neighbors get at least half of the runs, and the runs double if a step has lost its effect.
+// Near neighbors get at least half of the runs, and the runs double if a step has lost its effect. Stronger neighbors
+// then get half as many again.
 //
 // If steps have lost their effect, the search goes on from the neighbor that has lost least. So it can follow several
 // edits, such as a later start and a further sync.
@@ -18,4 +19,5 @@
 //	changes.go  the neighbors of any scenario, with crashes.go, holds.go, nodes.go and waits.go
 //	repairs.go  the neighbors that may give a step its effect back, with triggers.go
 //	fixed.go    whether a fix explains the effects that no neighbor has, with explain.go
+//	stronger.go the stronger neighbors, with powercuts.go, longer.go, repeats.go and wider.go
 package neighbor

@@ -4,6 +4,7 @@ package neighbor
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -51,50 +52,69 @@ func (s *search) conclude() error {
 	if err != nil {
 		return err
 	}
-	if err := s.noteRemovedState(t); err != nil {
+	if err := s.noteRemovedStates(t); err != nil {
 		return err
 	}
-	s.Remark = s.explainLosses(t, possible)
+	s.explainLosses(t, possible)
 	return nil
 }
 
-// explainLosses returns the remark for a trial all of whose lost effects look like a fix, or else "". Possible has what
-// each step achieves without faults.
-func (s *search) explainLosses(t *trial, possible []scenario.Effects) string {
+// explainLosses sets s.Remark if each lost effect of a trial looks like a fix. Possible has what each step achieves
+// without faults.
+func (s *search) explainLosses(t *trial, possible []scenario.Effects) {
 	var firstReason string
 	for _, loss := range t.losses {
-		e := s.explain(t, loss.Step, possible[loss.Step])
-		if e == unexplained {
-			return ""
+		reason := s.explain(t, loss.Step, possible[loss.Step])
+		if reason == unexplained {
+			if firstReason != "" { // the report would name only the first loss
+				s.noteUnexplained(t, loss)
+			}
+			return
 		}
-		firstReason = cmp.Or(firstReason, e.reason)
-		if e.coversLaterSteps {
-			break
+		firstReason = cmp.Or(firstReason, reason)
+	}
+	for i, step := range t.Steps {
+		if t.isSkipped(i) && !s.explainSkipped(t, i, possible[i]) {
+			why := fmt.Sprintf("%q has lost its effect, also apart from the trigger that no longer comes (adapt the step, or search again)", step.Action)
+			s.noteUnexplained(t, wire.Idle{Step: i, Lost: true, Why: why})
+			return
 		}
 	}
-	return firstReason + ", and no neighbor fails: that counts as a fix"
+	s.Remark = firstReason + ", and no neighbor fails: that counts as a fix"
 }
 
-// noteRemovedState handles a missed trigger whose annotation no run has reached. If s.IsRemoved finds that a fix
+// noteUnexplained keeps the loss of a trial's step for the report. The trial may have more steps than the scenario.
+func (s *search) noteUnexplained(t *trial, loss wire.Idle) {
+	at := t.Steps[loss.Step].Pos
+	loss.Step = slices.IndexFunc(s.Scenario.Steps, func(step scenario.Step) bool { return step.Pos == at })
+	s.unexplained = &loss
+}
+
+// noteRemovedStates handles the missed triggers whose annotations no run has reached. If s.IsRemoved finds that a fix
 // explains this, the state is treated like a state whose annotation has run without ever having the awaited value.
-func (s *search) noteRemovedState(t *trial) error {
-	if t.played.Missed == nil || s.IsRemoved == nil || !s.Scenario.IsShrunk() {
+func (s *search) noteRemovedStates(t *trial) error {
+	if s.IsRemoved == nil || !s.Scenario.IsShrunk() {
 		return nil
 	}
-	i := t.played.Missed.Step
-	state := t.Steps[i].When.State.String()
-	if _, isEvaluated := s.evaluated[state]; isEvaluated {
-		return nil
-	}
-	isRemoved, err := s.IsRemoved(t.Scenario, i)
-	if isRemoved {
+	for _, loss := range t.losses {
+		if !t.missedTrigger(loss.Step) {
+			continue
+		}
+		state := t.Steps[loss.Step].When.State.String()
+		if _, isEvaluated := s.evaluated[state]; isEvaluated {
+			continue
+		}
+		isRemoved, err := s.IsRemoved(t.Scenario, loss.Step)
+		if !isRemoved || err != nil {
+			return err
+		}
 		s.evaluated[state] = false // evaluated, but not visited
 	}
-	return err
+	return nil
 }
 
-// effectsWithoutFaults returns what each step of a trial can achieve if nothing disturbs the nodes. Another node may
-// lead then, so each seed gets a second run that sends the requests to all nodes.
+// effectsWithoutFaults returns what each request of a trial can achieve if nothing disturbs the nodes, by the index of
+// its step. Another node may lead then, so each seed gets a second run that sends the requests to all nodes.
 func (s *search) effectsWithoutFaults(t *trial) ([]scenario.Effects, error) {
 	var batch []*trial
 	for seedOffset := range uint64(controlRuns / 2) {
@@ -105,16 +125,27 @@ func (s *search) effectsWithoutFaults(t *trial) ([]scenario.Effects, error) {
 		allNodes.askAllNodes()
 		batch = append(batch, sameNodes, allNodes)
 	}
+	requests := t.requests()
 	possible := make([]scenario.Effects, len(t.Steps))
-	err := s.play(batch, func(_ *trial, o wire.Outcome) bool {
-		if o.Played != nil {
-			for i, achieved := range o.Played.Achieved {
-				possible[i] |= scenario.Effects(achieved)
+	err := s.play(batch, func(control *trial, o wire.Outcome) bool {
+		for nth, i := range control.requests() {
+			if o.Played != nil && i < len(o.Played.Achieved) {
+				possible[requests[nth]] |= scenario.Effects(o.Played.Achieved[i])
 			}
 		}
 		return true
 	})
 	return possible, err
+}
+
+// requests returns the indexes of the steps that call an operation.
+func (t *trial) requests() (indexes []int) {
+	for i, step := range t.Steps {
+		if isOperation(step) {
+			indexes = append(indexes, i)
+		}
+	}
+	return indexes
 }
 
 // withoutFaults returns a copy of the trial with waits in place of its faults.
@@ -129,11 +160,12 @@ func (t *trial) withoutFaults() *trial {
 	return c
 }
 
-// askAllNodes sends each request of the trial to all nodes.
+// askAllNodes sends each request of the trial to all nodes, even if its trigger does not come.
 func (t *trial) askAllNodes() {
-	for i, s := range t.Steps {
-		if s.Verb == scenario.Do {
-			t.Steps[i].Target = scenario.Target{Kind: scenario.All}
+	for _, i := range slices.Backward(t.requests()) {
+		t.Steps[i].Target = scenario.Target{Kind: scenario.All}
+		if t.Steps[i].When != nil {
+			t.insertAction(i, scenario.Action{Verb: scenario.Wait})
 		}
 	}
 }

@@ -12,30 +12,6 @@ import (
 
 // This file has the changes of steps that hold a goroutine, or that disturb a callback or a disk.
 
-// The search lets such faults last up to so many timeouts in its ordinary runs.
-const (
-	longestTrouble = 8
-	longestDelay   = 4
-)
-
-// longerTroubles lets each of these faults last as long as the search would. Shrinking makes them as brief as it can, so
-// a wrong fix may outlast them with a few more retries.
-func (s *search) longerTroubles() change {
-	trouble := s.timeouts(longestTrouble)
-	delay := s.timeouts(longestDelay)
-	return change{how: "longer faults", speculative: true, apply: func(t *trial) {
-		for i := range t.Steps {
-			step := &t.Steps[i]
-			switch {
-			case step.Verb == scenario.Delay:
-				step.By = max(step.By, delay)
-			case (actsOnCallback(step) || actsOnDisk(step)) && step.For != scenario.Open:
-				step.For = max(step.For, trouble)
-			}
-		}
-	}}
-}
-
 func actsOnDisk(s *scenario.Step) bool {
 	return s.Verb == scenario.SlowDisk || s.Verb == scenario.FailDisk
 }

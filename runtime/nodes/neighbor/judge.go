@@ -55,8 +55,20 @@ func (s Search) Judge(play rules.Player) (*rules.Verdict, error) {
 		v.PassInstead(r.Remark)
 	case v.Result != rules.Fixed: // the neighbors have shown nothing, so the report must not count their runs
 		*v = asWritten
+		if r.unexplained != nil {
+			blame(v, written, *r.unexplained)
+		}
 	}
 	return v, err
+}
+
+// blame makes the loss of a step the reason why a scenario does not pass.
+func blame(v *rules.Verdict, s *scenario.Scenario, loss wire.Idle) {
+	v.Result = rules.Ineffective
+	v.Idle = []wire.Idle{loss}
+	v.Why = loss.Why
+	v.Pos = s.Steps[loss.Step].Pos
+	v.Missed = nil
 }
 
 // counted yields the outcomes of some runs of neighbors, and counts each in v.

@@ -5,7 +5,6 @@ package neighbor
 import (
 	"iter"
 	"math/rand/v2"
-	"slices"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -31,7 +30,7 @@ type Search struct {
 	Scenario *scenario.Scenario
 	Own      *wire.Played // the run of the scenario with its own seed
 	Taken    bool         // with at least one seed, all steps have had their effects
-	Runs     int          // the search makes its [Share] of this many runs, and this many more unless Taken is set
+	Runs     int          // the search makes its [Share] of these, half as many for stronger faults, and as many unless Taken
 
 	// The annotations and covergroup items of the program, for triggers whose state has been renamed.
 	Annotations []ijon.Annotation
@@ -54,6 +53,8 @@ type Result struct {
 	Outcome wire.Outcome       // the outcome of that neighbor, or of the run that Remark is about
 
 	Remark string // if set, why the scenario passes although no seed has taken its steps as written
+
+	unexplained *wire.Idle // if no fix explains the loss of a step in the scenario, that loss
 }
 
 // A plan is a neighbor that has not been made yet.
@@ -110,39 +111,44 @@ func (config Search) Run() (Result, error) {
 	s.written = &trial{Scenario: s.Scenario.WithRelativeCues()}
 	s.learn(s.written, s.Own)
 	s.adopt(s.written)
-	lastBatch := s.reserveLastBatch()
-	for s.Failed == nil && !s.hung {
+	if err := s.tryNear(); err != nil {
+		return Result{}, err
+	}
+	if s.isOver() {
+		return s.Result, nil
+	}
+	if err := s.conclude(); err != nil {
+		return Result{}, err
+	}
+	err := s.tryStronger()
+	return s.Result, err
+}
+
+// isOver reports whether a neighbor has failed as expected, or has hung.
+func (s *search) isOver() bool { return s.Failed != nil || s.hung }
+
+func (s *search) failIn(t *trial, o wire.Outcome) {
+	s.Result = Result{Failed: t.withoutResults(), How: t.how(), Outcome: o}
+}
+
+// tryNear plays the neighbors that have the scenario's own faults, until the search is over or has no runs left.
+func (s *search) tryNear() error {
+	for !s.isOver() {
 		if s.sendsKnownFor != s.best {
 			if err := s.findSends(); err != nil {
-				return Result{}, err
+				return err
 			}
 			continue
 		}
 		batch := s.nextBatch()
 		if len(batch) == 0 {
-			batch = lastBatch
-			lastBatch = nil
-		}
-		if len(batch) == 0 {
-			err := s.conclude()
-			return s.Result, err
+			break
 		}
 		if err := s.try(batch); err != nil {
-			return Result{}, err
+			return err
 		}
 	}
-	return s.Result, nil
-}
-
-// reserveLastBatch sets a run aside for the neighbor with repeated operations, which comes last because it differs
-// most. It returns nil if all runs are needed for nearer neighbors, or to restore lost effects.
-func (s *search) reserveLastBatch() []*trial {
-	canSpareRun := s.Taken && s.runsLeft > batchSize
-	if !canSpareRun || !slices.ContainsFunc(s.written.Steps, isOperation) {
-		return nil
-	}
-	s.runsLeft--
-	return []*trial{s.written.with(repeatOperations())}
+	return nil
 }
 
 // adopt makes t the best trial, and puts its neighbors at the front of the queues.
@@ -152,6 +158,7 @@ func (s *search) adopt(t *trial) {
 		s.repairs = plans(t, s.otherStates(t))
 		return
 	}
+	t.longest = s.longestFault()
 	s.repairs = append(plans(t, s.repairsOf(t)), s.repairs...)
 	s.near = append(plans(t, s.nearest(t)), s.near...)
 }
@@ -211,8 +218,7 @@ func (s *search) markTried(t *trial) bool {
 	return isNew
 }
 
-// randomNeighbor returns a neighbor with one or two random changes. It also changes the seed half of the time, and
-// whenever the neighbor has been tried before.
+// randomNeighbor returns a neighbor with one or two random changes.
 func (s *search) randomNeighbor() *trial {
 	t := s.best
 	// The changes in the best trial may be wrong, so sometimes start from the scenario as written.
@@ -222,6 +228,11 @@ func (s *search) randomNeighbor() *trial {
 	for range 1 + s.random.IntN(2) {
 		t = t.with(s.randomChange(t))
 	}
+	return s.withSomeSeed(t)
+}
+
+// withSomeSeed changes the seed of a neighbor half of the time, and whenever the neighbor has been tried before.
+func (s *search) withSomeSeed(t *trial) *trial {
 	keepsSeed := s.random.IntN(2) != 0
 	if keepsSeed {
 		isNew := s.markTried(t)
@@ -237,7 +248,7 @@ func (s *search) try(batch []*trial) error {
 	best := s.best
 	err := s.play(batch, func(t *trial, o wire.Outcome) bool {
 		if s.Expected(o) {
-			s.Result = Result{Failed: t.withoutResults(), How: t.how(), Outcome: o}
+			s.failIn(t, o)
 			return false
 		}
 		// The pass of a speculative trial proves nothing, so it must not replace a trial that could prove something.

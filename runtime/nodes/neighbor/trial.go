@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -18,6 +19,8 @@ type trial struct {
 	speculative bool     // one of these changes is speculative
 	replaced    []string // the old names of the messages and files that it assumes to be renamed
 
+	longest time.Duration // of a fault in its neighbors, or 0 if that is not known
+
 	played *wire.Played // the report of its run, or nil
 	losses []wire.Idle  // the steps that have lacked their effect in the run, in order
 }
@@ -29,8 +32,10 @@ func (t *trial) with(c change) *trial {
 		hows:        slices.Clip(t.hows),
 		speculative: t.speculative || c.speculative,
 		replaced:    slices.Clip(t.replaced),
+		longest:     t.longest,
 	}
 	c.apply(next)
+	next.boundFaults()
 	if c.how != "" && !slices.Contains(next.hows, c.how) {
 		next.hows = append(next.hows, c.how)
 	}

@@ -22,6 +22,18 @@ import (
 
 const lostAdvice = "if the code has changed, adapt the step or search again; if a fix has removed what it needs, delete the step or the scenario"
 
+// reportLimits adds to p how far a neighbor may strengthen the faults.
+func (r *Runner) reportLimits(p *wire.Played) {
+	spec := r.latest.spec
+	p.NodesLimits = wire.NodesLimits{
+		LongestFault: spec.LongestFault,
+		Latency:      spec.LatencyAt(r.latest.course.Pace),
+		Tolerated:    spec.Tolerated,
+		Goroutines:   spec.Goroutines,
+		Files:        r.world.HasDirs || len(r.world.Files) > 0,
+	}
+}
+
 // reportLedger adds to p what the nodes have done in the whole run. For each state that a trigger awaits, p.Evaluated
 // gets an entry if the state's annotation has run. The entry is true if the annotation has had the awaited value.
 func (r *Runner) reportLedger(p *wire.Played) {

@@ -65,6 +65,7 @@ func (r *Runner) Report(p *wire.Played) {
 	if tally.Excused != "" {
 		p.Excused = r.world.Spec().AppendRecoveryChecks(nil)
 	}
+	r.reportLimits(p)
 	r.reportLedger(p)
 	r.reportSteps(p)
 	p.Sends = r.world.Ledger.SendsAfter(p.Acted)
