@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A failure may depend on anything that only the instrumented copy has: annotations, sidecars, or random
@@ -96,10 +97,13 @@ func (r *refiner) tryPlain(ctx context.Context, f *Failure) error {
 }
 
 // mayDependOnClock reports whether a failing run uses the clock, and does not fail with every seed. Trials of
-// plain go test then prove nothing, because all of them happen at about the same time.
+// plain go test then prove nothing, because all of them happen at about the same time. Nodes have a rule of their own.
 func (r *refiner) mayDependOnClock(ctx context.Context, f *Failure) (bool, error) {
 	if !r.desc.Draws || f.Fault == wire.Hang { // each run of a hang would cost the timeout
 		return false, nil
+	}
+	if s := f.Parsed(); s != nil && s.OfNodes {
+		return r.nodesUseClock(ctx, s)
 	}
 	own, err := r.runner.Run(ctx, f.Input, false)
 	mayHaveUsed := own.UsedClock || repro.Fatal(own.Fault) // a process that has died cannot report UsedClock
@@ -115,6 +119,26 @@ func (r *refiner) mayDependOnClock(ctx context.Context, f *Failure) (bool, error
 		}
 		if time.Since(began) > plainTotalTimeout {
 			return true, nil // the remaining seeds might pass
+		}
+	}
+	return false, nil
+}
+
+// nodesUseClock reports whether nodes use package time in a scenario. In plain go test that clock almost stands still
+// while their timers fire, so the scenario may fail there because nothing expires, even after a fix. A fixed run gets
+// to other code than the failing run, so this also tries the scenario without its last steps.
+func (r *refiner) nodesUseClock(ctx context.Context, s *scenario.Scenario) (bool, error) {
+	const mostLeftOut = 40
+	defer r.runner.Fresh()
+	for leftOut := range min(len(s.Steps), mostLeftOut) + 1 {
+		c := s.Clone()
+		c.Steps = c.Steps[:len(c.Steps)-leftOut]
+		o, err := r.runner.Run(ctx, c.Format(), false)
+		if err != nil || o.UsedClock {
+			return true, err
+		}
+		if o.Fault == wire.Hang { // each further run might cost the timeout
+			break
 		}
 	}
 	return false, nil
@@ -161,7 +185,7 @@ func (r *refiner) failsPlain(ctx context.Context, binary string, f *Failure) (bo
 	var printed output
 	cmd := exec.CommandContext(ctx, binary, "-test.v", "-test.paniconexit0", "-test.run="+test, "-test.timeout="+timeout.String())
 	cmd.Dir = r.Target.Dir
-	cmd.Env = append(cmd.Environ(), args.EnvSaved+"=skip") // otherwise the note in the file would turn a pass into a failure
+	cmd.Env = append(cmd.Environ(), args.EnvSaved+"=skip", args.EnvTrial+"=1") // otherwise the note in the file would decide
 	cmd.Stdout = &printed
 	cmd.Stderr = &printed
 	cmd.SysProcAttr = attributes(syscall.SIGKILL)

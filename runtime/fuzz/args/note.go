@@ -10,6 +10,10 @@ import (
 // the inputs that it cannot judge.
 const EnvSaved = "IJONGO_SAVED"
 
+// EnvTrial names the environment variable with which a search lets plain go test run a scenario that is marked as
+// needing ijongo test, to find out whether the mark can go.
+const EnvTrial = "IJONGO_TRIAL"
+
 // EnvMistakes names the environment variable in which ijongo test passes the path of a file. A harness of nodes
 // appends its mistakes to the file, because the exit code of go test does not tell them from failures.
 const EnvMistakes = "IJONGO_MISTAKES"

@@ -105,13 +105,22 @@ func (g *goTest) replay(t *testing.T, path string) {
 	if x.refused != nil {
 		fuzz.Fatal(t, fmt.Sprintf("%s:%v", path, x.refused))
 	}
-	g.play(t, x.input, "\nijongo explain draws the run of "+path)
+	g.play(t, x.input, "\nijongo explain draws the run of "+path+clockAdvice())
 	if why := g.whyCannotJudge(t, x); why != "" {
 		refuseUnjudged(t, why)
 	}
 	if !ijongoTestReplays() {
 		g.judge(t, path, x.scenario)
 	}
+}
+
+// clockAdvice returns a line for a failure of plain go test, or "". An edit may have made the code read the clock since
+// the search has tried its scenario in this build, and nothing here can notice that.
+func clockAdvice() string {
+	if isInstrumented() {
+		return ""
+	}
+	return "\ngo test has the real clock, so it cannot judge nodes that use package time (then add the line: needs ijongo test)"
 }
 
 // load reads and translates a saved scenario.
@@ -135,6 +144,8 @@ func (g *goTest) whyCannotRun(x *translation) string {
 		return "whose nodes have goroutines"
 	case lacksAnnotations(x):
 		return "whose triggers wait for annotations"
+	case x.scenario.NeedsCopy && !isInstrumented() && os.Getenv(args.EnvTrial) == "": // a failure would prove nothing either
+		return "which is only known to fail in the instrumented build, with its clock, random numbers and annotations"
 	case len(build.With) > 0 || len(build.Env) > 0:
 		return "which has a line with or env"
 	case x.scenario.Test != "" && x.scenario.Test != g.name:
@@ -173,8 +184,6 @@ func (g *goTest) whyCannotJudge(t *testing.T, x *translation) string {
 	switch {
 	case isInstrumented():
 		return ""
-	case s.NeedsCopy:
-		return "which is only known to fail in the instrumented build"
 	case !hasTags(s.Build.Tags):
 		return "which needs -tags " + s.Build.Tags
 	case !expectsFailure && len(s.Build.Annotations) > 0:

@@ -26,9 +26,9 @@ func (g *goTest) judge(t *testing.T, path string, s *scenario.Scenario) {
 	failOn(t, err)
 	switch {
 	case v.Variant != nil:
-		fuzz.Fatal(t, fmt.Sprintf("%s\n%s passes as written, but fails %s:\n\n%s", v.Outcome.Text, path, v.Variant.How, v.Variant.Format()))
+		fuzz.Fatal(t, fmt.Sprintf("%s\n%s passes as written, but fails %s:\n\n%s%s", v.Outcome.Text, path, v.Variant.How, v.Variant.Format(), clockAdvice()))
 	case v.Failed():
-		fuzz.Fatal(t, fmt.Sprintf("%s\n%s fails with seed %d", v.Outcome.Text, path, v.Seed))
+		fuzz.Fatal(t, fmt.Sprintf("%s\n%s fails with seed %d%s", v.Outcome.Text, path, v.Seed, clockAdvice()))
 	case v.Result != rules.Fixed: // no run has tested what the scenario describes
 		fuzz.Fatal(t, fmt.Sprintf("%s:%v", path, v.Pos.Errorf("%s", v.Why)))
 	case v.Undecided():
