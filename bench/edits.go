@@ -50,11 +50,15 @@ func newBuggyDraw(number int) *sample {
 // edits replays the scenarios of many draws after edits, and prints each scenario that gets a wrong verdict.
 func edits(flags *flag.FlagSet) action {
 	rounds := flags.Int("rounds", 25, fmt.Sprintf("make `N` rounds of %d draws", drawsPerRound))
-	from := flags.Int("seed", 1, "begin with the round `N`")
+	from := flags.Int("seed", 1, "begin with the round `N`, or with that draw of nodes")
+	ofNodes := flags.Int("nodes", 0, "make `N` draws of nodes with half fixes, and no rounds")
 	shrink := flags.Duration("shrink", 30*time.Second, "shrink each failure for at most this `time`")
 	keep := flags.String("keep", "", "save the scenarios in `DIR`, and do not search again for those that are there")
 	return withCommand(func(ctx context.Context, dir, ijongo string) error {
 		t := &editTrial{dir: dir, ijongo: ijongo, kept: cmp.Or(*keep, filepath.Join(dir, "kept")), shrink: *shrink, w: os.Stdout}
+		if *ofNodes > 0 {
+			return t.runNodes(ctx, *from, *ofNodes)
+		}
 		return t.run(ctx, *from, *rounds)
 	})
 }
@@ -101,11 +105,17 @@ func (t *editTrial) run(ctx context.Context, from, rounds int) error {
 			return err
 		}
 	}
-	found := rounds*drawsPerRound - t.missed
-	fmt.Fprintf(t.w, "%d cases; left out because the bug was not found: %d\nwith the bug: %v\nwith the fix: %v\n", found, t.missed, t.withBug, t.withFix)
+	return t.conclude(rounds*drawsPerRound, "the bug", "repeat a round with -seed N -rounds 1")
+}
+
+// conclude prints the counts of so many draws, and returns an error unless the property holds. Flaw is what the code has
+// before its fix.
+func (t *editTrial) conclude(draws int, flaw, advice string) error {
+	found := draws - t.missed
+	fmt.Fprintf(t.w, "%d cases; left out because the bug was not found: %d\nwith %s: %v\nwith the fix: %v\n", found, t.missed, flaw, t.withBug, t.withFix)
 	switch {
 	case t.withBug.passed > 0 || t.withFix.failed > 0:
-		return errors.New("some verdicts are wrong (repeat a round with -seed N -rounds 1)")
+		return fmt.Errorf("some verdicts are wrong (%s)", advice)
 	case 10*max(t.withBug.inconclusive, t.withFix.inconclusive) > found:
 		return errors.New("more than a tenth of the verdicts are inconclusive")
 	case t.missed > found:
@@ -120,19 +130,29 @@ func (t *editTrial) round(ctx context.Context, number int) error {
 	if err := errors.Join(os.RemoveAll(module), writeVerdictModule(module)); err != nil {
 		return err
 	}
-	p, err := t.find(ctx, module, (number-1)/roundsPerGroup)
+	group := (number - 1) / roundsPerGroup
+	var draws []*sample
+	for i := range drawsPerRound {
+		draws = append(draws, newBuggyDraw(group*drawsPerRound+i+1))
+	}
+	p, err := t.find(ctx, module, fmt.Sprint(group), draws)
 	if err != nil {
 		return err
 	}
 	if err := t.edit(module, number); err != nil {
 		return err
 	}
+	return t.replayAround(ctx, p, func() error { return fixBugs(module) })
+}
+
+// replayAround replays the scenarios of a package before and after a fix, and records the verdicts.
+func (t *editTrial) replayAround(ctx context.Context, p *drawnPackage, fix func() error) error {
 	replay := func(d *sample) []string { return []string{"replay", "-q", d.scenario.Path} }
 	withBug, err := p.each(ctx, t.ijongo, replay)
 	if err != nil {
 		return err
 	}
-	if err := fixBugs(module); err != nil {
+	if err := fix(); err != nil {
 		return err
 	}
 	withFix, err := p.each(ctx, t.ijongo, replay)
@@ -147,16 +167,12 @@ func (t *editTrial) round(ctx context.Context, number int) error {
 
 // find searches the draws of a group, unless that has been done. It returns their package, with the draws that
 // have a scenario.
-func (t *editTrial) find(ctx context.Context, module string, group int) (*drawnPackage, error) {
-	var draws []*sample
-	for i := range drawsPerRound {
-		draws = append(draws, newBuggyDraw(group*drawsPerRound+i+1))
-	}
+func (t *editTrial) find(ctx context.Context, module, group string, draws []*sample) (*drawnPackage, error) {
 	p, err := writeDraws(module, draws)
 	if err != nil {
 		return nil, err
 	}
-	kept := filepath.Join(t.kept, fmt.Sprint(group))
+	kept := filepath.Join(t.kept, group)
 	if _, err = os.Stat(kept); errors.Is(err, fs.ErrNotExist) {
 		err = t.search(ctx, p, kept)
 	} else {

@@ -66,16 +66,19 @@ func fixBugs(module string) error {
 
 // replaceAll returns a function that replaces all matches of a pattern in the server, and fails if nothing matches.
 func replaceAll(pattern, template string) func(module string) error {
-	matches := regexp.MustCompile(pattern)
 	return func(module string) error {
-		path := filepath.Join(module, "server", "server.go")
-		text, err := os.ReadFile(path)
-		if err != nil {
-			return err
-		}
-		if !matches.Match(text) {
-			return fmt.Errorf("%s: nothing matches %s", path, pattern)
-		}
-		return os.WriteFile(path, matches.ReplaceAll(text, []byte(template)), 0o644)
+		return replaceInFile(filepath.Join(module, "server", "server.go"), pattern, template)
 	}
+}
+
+func replaceInFile(path, pattern, template string) error {
+	matches := regexp.MustCompile(pattern)
+	text, err := os.ReadFile(path)
+	if err != nil {
+		return err
+	}
+	if !matches.Match(text) {
+		return fmt.Errorf("%s: nothing matches %s", path, pattern)
+	}
+	return os.WriteFile(path, matches.ReplaceAll(text, []byte(template)), 0o644)
 }

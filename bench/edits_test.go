@@ -39,3 +39,14 @@ func TestEdits_Slow(t *testing.T) {
 		t.Fatalf("%v\n%s", err, &out)
 	}
 }
+
+// TestHalfFixes_Slow makes one draw of each half fix.
+func TestHalfFixes_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
+	dir, ijongo := prepareDraws(t)
+	var out bytes.Buffer
+	trial := &editTrial{dir: dir, ijongo: ijongo, kept: t.TempDir(), shrink: time.Hour, w: &out}
+	if err := trial.runNodes(t.Context(), 1, len(halfFixes)); err != nil {
+		t.Fatalf("%v\n%s", err, &out)
+	}
+}

@@ -57,7 +57,7 @@ func subcommands() (list []subcommand) {
 		{"mutants", scoring, "the score of the harness of hashicorp/raft, with and without its checks of raft itself"},
 		{"finds", finds, "search for the inputs of shrink again"},
 		{"verdicts", verdicts, "check that no harmless trait of a small server hides a bug, or fails a search"},
-		{"edits", edits, "check that a scenario fails with its bug and passes without it, after harmless edits"},
+		{"edits", edits, "check that a scenario fails with its bug and passes without it, after harmless edits or half fixes"},
 		{"determinism", determinism, "what it costs to make etcd/raft and dBFT deterministic"},
 		{"lock", lock, "how soon the search finds the liveness lock of dBFT, and how short it gets"},
 		{"overhead", overhead, "the CPU time and the memory that the harness of nodes takes on etcd/raft"},

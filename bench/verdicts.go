@@ -51,6 +51,7 @@ type sample struct {
 	Machines int
 	Words    []string // its bug, if it has one, and its traits
 	bug      string
+	ofNodes  bool
 	scenario *judge.Scenario // of its bug, once bench edits has found it
 }
 
@@ -140,13 +141,16 @@ func judgeDraws(ctx context.Context, dir, ijongo string, draws []*sample, w io.W
 
 const verdictSource = "bench/testdata/verdicts"
 
-func writeVerdictModule(dir string) error {
+func writeVerdictModule(dir string) error { return writeModule(dir, verdictSource) }
+
+// writeModule copies the directory source, and makes it a module that uses this repository's runtime.
+func writeModule(dir, source string) error {
 	runtimeDir, err := filepath.Abs("runtime")
 	if err != nil {
 		return err
 	}
 	const gomod = "module example.com/verdicts\n\ngo 1.26\n\nrequire %[1]s v0.0.0\n\nreplace %[1]s => %[2]q\n"
-	return errors.Join(os.CopyFS(dir, os.DirFS(verdictSource)),
+	return errors.Join(os.CopyFS(dir, os.DirFS(source)),
 		os.WriteFile(filepath.Join(dir, "go.mod"), fmt.Appendf(nil, gomod, "github.com/ijongo/ijongo/runtime", runtimeDir), 0o644))
 }
 
@@ -188,6 +192,9 @@ func (p *drawnPackage) search(ctx context.Context, ijongo, shrink string) ([]end
 		runs := "30"
 		if d.bug != "" {
 			runs = "300" // it ends at the first failure
+		}
+		if d.ofNodes {
+			runs = "10000"
 		}
 		return []string{"fuzz", "-run", "^" + d.Test() + "$", "-seed", fmt.Sprint(d.Number),
 			"-execs", runs, "-workers", "1", "-shrink", shrink, "-timeout", "10m", "."}
