@@ -44,6 +44,9 @@ func (prog *program) complete(m *Manifest) (*module.Copy, error) {
 	for _, q := range all {
 		prog.putPackage(q)
 	}
+	if prog.cfg.Nodes { // a run prints positions of any file, which must not be those of the copy
+		prog.copy.AmendRest(func(original string, src []byte) []byte { return prog.copied(prog.Main, original, "", src) })
+	}
 	// The program has the hash of the manifest so far. These names must not outdate its stored coverage.
 	m.Checks = prog.statedChecks()
 	m.Dependencies = prog.dependencies()

@@ -38,7 +38,7 @@ func (p *Package) linkHarnessFiles(ctx context.Context) (string, error) {
 			if err != nil {
 				return "", err
 			}
-			if usesNodes(file) { // a binary has the first name for a file that is rewritten, and else the second
+			if usesNodes(file) { // a binary has the first name for a file with a line directive, and else the second
 				flag += fmt.Sprintf("%x,%x,", onHost, path.Join(pkg.Path(), name))
 			}
 		}

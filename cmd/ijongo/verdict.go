@@ -67,7 +67,7 @@ func printOutcome(ctx context.Context, w printer, in *stored.Input, o wire.Outco
 		o.Timeline = report.NameEvents(o.Timeline)
 	}
 	text := asLines(o.Timeline) + report.Outcome(in, o, r.Verdict) + more
-	if in.Engine.Servers {
+	if in.Engine.Scenarios {
 		text = in.Target.Sources(ctx).Localize(text)
 	}
 	return cmp.Or(w.print("verdict", r, text), exitBy(r.Verdict))

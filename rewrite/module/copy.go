@@ -44,10 +44,11 @@ type Copy struct {
 
 // A File of a copy has Data, or is copied as it is, or is a link.
 type File struct {
-	Data []byte
-	from string
-	link string
-	mode fs.FileMode
+	Data  []byte
+	from  string
+	link  string
+	amend func(original string, src []byte) []byte // of what is copied; may be nil
+	mode  fs.FileMode
 }
 
 // Copy plans a copy without edits, in a directory that need not be there.
@@ -74,6 +75,17 @@ func (b *Build) Copy(out string) (*Copy, error) {
 // Edit gives a file of the original other content.
 func (c *Copy) Edit(name string, data []byte) {
 	c.Files[name] = File{Data: data, mode: c.Files[name].mode}
+}
+
+// AmendRest passes the Go files that are not edited through amend when they are written. Those in testdata stay as
+// they are, since a test may embed them.
+func (c *Copy) AmendRest(amend func(original string, src []byte) []byte) {
+	for name, f := range c.Files {
+		if f.from != "" && path.Ext(name) == ".go" && !strings.Contains("/"+name, "/testdata/") {
+			f.amend = amend
+			c.Files[name] = f
+		}
+	}
 }
 
 // Add adds a file, under another name if there is one of this name.

@@ -124,6 +124,12 @@ func (f File) write(name string) error {
 	switch {
 	case f.link != "":
 		return os.Symlink(f.link, name)
+	case f.amend != nil:
+		src, err := os.ReadFile(f.from)
+		if err != nil {
+			return err
+		}
+		return os.WriteFile(name, f.amend(f.from, src), f.mode)
 	case f.from != "":
 		return copyFile(f.from, name, f.mode)
 	}
