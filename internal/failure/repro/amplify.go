@@ -83,6 +83,28 @@ func (k *shrinker) longer(w witness, i int) (all []*scenario.Scenario) {
 	return all
 }
 
+// later proposes scenarios in which all steps come later. If the first comes right after the start, the clients
+// have done the work that it has to meet with only some seeds.
+func (k *shrinker) later(w witness, _ int) (all []*scenario.Scenario) {
+	if len(w.Steps) == 0 || w.Steps[0].When != nil {
+		return nil
+	}
+	for _, at := range []time.Duration{settle, tail} {
+		by := at - w.Steps[0].At
+		if by < at/2 {
+			continue
+		}
+		c := w.Clone()
+		c.Steps[0].Relative = false
+		c.Steps = allSooner(c.Steps, -by)
+		if c.Until > 0 {
+			c.Until += by
+		}
+		all = append(all, c)
+	}
+	return all
+}
+
 // mostSteps is the most steps that a scenario may have after steps were repeated or added.
 const mostSteps = 6
 

@@ -29,6 +29,7 @@ var (
 		namings[0],
 		{"waiting for states", (*shrinker).afterStates, true},
 		{"delaying the states before the failure", (*shrinker).withDelays, false},
+		{"beginning later", (*shrinker).later, false},
 	}
 	lastCalls = proposer{"moving crashes to disk calls", (*shrinker).atLastCalls, true}
 	needless  = shortenings[2:3]

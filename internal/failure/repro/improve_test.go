@@ -131,6 +131,24 @@ func TestShrinkRepeatsWhatNeedsLuck(t *testing.T) {
 	})
 }
 
+// The fault has to follow some work, which the clients begin at a time that depends on the seed.
+func TestShrinkDelaysAFaultThatComesTooEarly(t *testing.T) {
+	for begun, want := range map[time.Duration]string{400 * time.Millisecond: "500ms", 1900 * time.Millisecond: "2s"} {
+		m := trioModel(func(c *trio) bool { return c.last().Verb == scenario.Kill })
+		inner := m.run
+		m.run = func(s *scenario.Scenario) wire.Outcome {
+			o := inner(s)
+			isLucky := s.Seed%4 == 0
+			if !isLucky && time.Duration(o.Played.Digest.Length) < begun {
+				o = wire.Outcome{Played: o.Played}
+			}
+			return o
+		}
+		s := parse("ijongo scenario 1\nseed 4\nat 49ms: kill a for 1s")
+		wantSteps(t, shrunk(t, m, s, 200), RateSeeds, "at "+want+": kill a for 1s")
+	}
+}
+
 func TestShrinkMergesACrashWithWhatHoldsItsState(t *testing.T) {
 	m := trioModel(func(c *trio) bool {
 		n := len(c.acts)
