@@ -33,14 +33,19 @@ func (q *inquiry) adopt(s *scenario.Scenario) bool {
 
 // killSuffices tries a kill in place of a power cut, and goes on with the kill if the run fails too.
 func (q *inquiry) killSuffices(step int) bool {
+	marks := q.base.acted(step)
+	hasFiles := q.base.changesDisk(marks, never)
 	if !q.adopt(edit.Killed(q.Scenario, step)) {
 		return false
 	}
-	so := "an fsync alone is no fix"
-	if slices.ContainsFunc(q.Needed, func(i int) bool { return q.Scenario.Steps[i].Verb == scenario.PowerCut }) {
-		so = "what that power cut loses does not matter"
+	so := ", so an fsync alone is no fix"
+	switch {
+	case !hasFiles:
+		so = ""
+	case slices.ContainsFunc(q.Needed, func(i int) bool { return q.Scenario.Steps[i].Verb == scenario.PowerCut }):
+		so = ", so what that power cut loses does not matter"
 	}
-	q.note("A kill in place of the power cut of step %d fails too, so %s.", step, so)
+	q.note("A kill in place of the power cut of step %d fails too%s.", step, so)
 	return true
 }
 

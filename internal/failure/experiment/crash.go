@@ -111,8 +111,12 @@ func (q *inquiry) crashAt(step int, of *scenario.Scenario, at time.Duration) *Ca
 	if !slices.ContainsFunc(c.Places, func(p Place) bool { return len(p.Stack) > 0 }) { // it would point at no code
 		return nil
 	}
-	if s.needsLoss(w.known) {
+	switch {
+	case !s.needsPowerCut(w.known):
+	case s.losesData(w.known):
 		c.Control = "A kill there is harmless, so the bug is in what the power cut loses."
+	default:
+		c.Control = "A kill there is harmless, but no file loses anything: unlike a kill, a power cut closes no connection."
 	}
 	return q.confirm(c, s.at(w.known), passing...)
 }
@@ -125,9 +129,21 @@ func (s *slide) answersEarly(w window) bool {
 	return w.begins && opens.Kind == wire.PointSend && opens.Name == scenario.Clients && closes.Kind != wire.PointSend && !s.base.exits
 }
 
-// needsLoss reports whether the step is a power cut that does no harm at a point if it is only a kill.
-func (s *slide) needsLoss(point int) bool {
+// needsPowerCut reports whether the step is a power cut that does no harm at a point if it is only a kill.
+func (s *slide) needsPowerCut(point int) bool {
 	return s.free.scenario.Steps[s.step].Verb == scenario.PowerCut && s.isHarmless(s.at(point).edited(s.step, func(step *scenario.Step) { step.Verb = scenario.Kill }))
+}
+
+// losesData reports whether a power cut at a point takes something from a disk. It assumes so if the machine has
+// files, and the run that would show it does not fail.
+func (s *slide) losesData(point int) bool {
+	if !s.trail.changesDisk(s.base.acted(s.step), s.points[point].At) {
+		return false
+	}
+	o := s.lab.One(s.at(point).census())
+	return !s.lab.Same(o) || slices.ContainsFunc(o.Records(), func(r wire.Record) bool {
+		return r.Kind == wire.Disk && r.Machine == s.free.Machine && (r.Name == wire.DiskLost || r.Name == wire.DiskTorn)
+	})
 }
 
 // failsIfLonger reports whether a crash after a harmless point does harm if the machine stays down for longer. What

@@ -16,14 +16,17 @@ import (
 
 // A model is a machine that makes one write every 10 ms. Write n is in the function fN.
 type model struct {
-	window [2]int // a kill does harm after the writes from the first to the last
-	needed int    // a power cut does harm if it loses this write
-	twin   int    // this write has the same stack as the needed one
-	other  int    // a kill after this write makes a server panic
-	cut    bool   // the window is that of a power cut, whichever writes are spared
-	late   bool   // the failure shows only after all steps
-	clock  bool   // the window is about when the machine starts again
-	lucky  bool   // only the run's own luck makes it fail
+	window  [2]int // a kill does harm after the writes from the first to the last
+	needed  int    // a power cut does harm if it loses this write
+	twin    int    // this write has the same stack as the needed one
+	other   int    // a kill after this write makes a server panic
+	cut     bool   // the window is that of a power cut, whichever writes are spared
+	either  bool   // the window is that of a kill and of a power cut
+	silent  bool   // that power cut loses nothing
+	noFiles bool   // the machine sends in place of writing
+	late    bool   // the failure shows only after all steps
+	clock   bool   // the window is about when the machine starts again
+	lucky   bool   // only the run's own luck makes it fail
 }
 
 const (
@@ -54,6 +57,14 @@ func (m model) run(s *scenario.Scenario, x wire.Experiment) wire.Outcome {
 			At: time.Duration(n) * modelPace, Kind: "write", Name: fmt.Sprint("file", n), Machine: "a", Number: n, Stack: n, Hash: uint32(n),
 		})
 	}
+	if m.noFiles {
+		for i := range o.Played.Trail {
+			o.Played.Trail[i].Kind = wire.PointSend
+		}
+	}
+	if m.cut && !m.silent {
+		o.Played.Records = []wire.Record{{Kind: wire.Disk, Name: wire.DiskLost, Machine: "a"}}
+	}
 	if m.twin > 0 {
 		p := &o.Played.Trail[m.twin-1]
 		p.Stack, p.Hash = m.needed, uint32(m.needed)
@@ -69,7 +80,7 @@ func (m model) run(s *scenario.Scenario, x wire.Experiment) wire.Outcome {
 		o.Played.Acted = append(o.Played.Acted, step.At)
 		o.Played.Trail = append(o.Played.Trail, wire.Point{At: step.At, Kind: wire.PointActed, Machine: "a", Step: i})
 		lost := x.Spare&wire.SpareLoss == 0 || step.At >= x.Until || slices.Contains(x.Except, uint32(m.needed))
-		harms := (step.Verb == scenario.Kill && !m.cut || step.Verb == scenario.PowerCut && m.cut) && m.window[0] <= after && after <= m.window[1] ||
+		harms := (step.Verb == scenario.Kill && !m.cut || step.Verb == scenario.PowerCut && (m.cut || m.either)) && m.window[0] <= after && after <= m.window[1] ||
 			step.Verb == scenario.PowerCut && m.needed > 0 && after >= m.needed && lost
 		if harms && (!m.lucky || x.Salt == 0) {
 			o.Fault = wire.Violated
@@ -99,6 +110,7 @@ func diagnose(ctx context.Context, t *testing.T, m model, steps string) *Diagnos
 
 func TestDiagnose(t *testing.T) {
 	const kill, powerCut = "at 75ms: kill a for 1ms\n", "at 75ms: powercut a for 1ms\n"
+	const closesNothing = "A kill there is harmless, but no file loses anything: unlike a kill, a power cut closes no connection."
 	for _, test := range []struct {
 		name string
 		model
@@ -107,6 +119,10 @@ func TestDiagnose(t *testing.T) {
 	}{
 		{"a power cut in a window", model{window: [2]int{5, 9}, cut: true}, powerCut,
 			"a ends between the write in m.f5 and the write in m.f10. A kill there is harmless, so the bug is in what the power cut loses.", nil},
+		{"a power cut that loses nothing", model{window: [2]int{5, 9}, cut: true, silent: true}, powerCut,
+			"a ends between the write in m.f5 and the write in m.f10. " + closesNothing, nil},
+		{"a power cut without files", model{window: [2]int{5, 9}, cut: true, silent: true, noFiles: true}, powerCut,
+			"a ends between the send in m.f5 and the send in m.f10. " + closesNothing, nil},
 		{"a crash in a window", model{window: [2]int{5, 9}}, kill, "a ends between the write in m.f5 and the write in m.f10", nil},
 		{"a crash at any later time", model{window: [2]int{5, modelWrites}}, kill, "", nil},
 		{"a window that the clock closes", model{window: [2]int{5, 9}, clock: true}, kill, "", nil},
@@ -127,6 +143,16 @@ func TestDiagnose(t *testing.T) {
 				t.Errorf("got %q, which needs %v and not %v; want %q, which does not need %v", got, d.Needed, d.Needless, test.want, test.needless)
 			}
 		})
+	}
+}
+
+func TestNoFsyncIsNamedWithoutFiles(t *testing.T) {
+	const fails = "A kill in place of the power cut of step 0 fails too"
+	for noFiles, want := range map[bool]string{false: fails + ", so an fsync alone is no fix.", true: fails + "."} {
+		m := model{window: [2]int{5, 9}, either: true, noFiles: noFiles}
+		if d := diagnose(t.Context(), t, m, "at 75ms: powercut a for 1ms\n"); !slices.Equal(d.Controls, []string{want}) {
+			t.Errorf("got %q, want %q", d.Controls, want)
+		}
 	}
 }
 

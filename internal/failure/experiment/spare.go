@@ -84,7 +84,7 @@ func (q *inquiry) lostWrite(step int) *Cause {
 		}
 	}
 	changes := q.base.points(func(p wire.Point) bool {
-		return p.Number > 0 && p.Kind != wire.PointSend && p.Kind != "connect" && spared.From <= p.At && p.At < spared.Until && onAny(marks, p.Machine)
+		return isOfDisk(p) && spared.From <= p.At && p.At < spared.Until && onAny(marks, p.Machine)
 	})
 	culprits, only := q.culprits(step, spared, unsynced(changes))
 	if culprits == nil {
@@ -185,6 +185,11 @@ func syncAfter(trail []wire.Point, change wire.Point) (wire.Point, bool) {
 
 func onAny(marks []wire.Point, machine string) bool {
 	return slices.ContainsFunc(marks, func(mark wire.Point) bool { return mark.Machine == machine })
+}
+
+// isOfDisk reports whether a point is a call that changes or syncs a disk.
+func isOfDisk(p wire.Point) bool {
+	return p.Number > 0 && !slices.Contains([]string{wire.PointSend, wire.PointSite, "connect"}, p.Kind)
 }
 
 func isSync(p wire.Point) bool { return p.Kind == "fsync" || p.Kind == "sync" }

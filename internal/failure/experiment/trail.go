@@ -44,6 +44,11 @@ func (t trail) acted(step int) []wire.Point {
 	return t.points(func(p wire.Point) bool { return p.Kind == wire.PointActed && p.Step == step })
 }
 
+// changesDisk reports whether the machine of some mark has changed or synced its disk until an instant.
+func (t trail) changesDisk(marks []wire.Point, until time.Duration) bool {
+	return slices.ContainsFunc(t.Trail, func(p wire.Point) bool { return isOfDisk(p) && p.At <= until && onAny(marks, p.Machine) })
+}
+
 // armed returns when a step has begun to wait for its cue.
 func (t trail) armed(step int) time.Duration {
 	if step == 0 {
