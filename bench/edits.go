@@ -241,7 +241,7 @@ func (t *editTrial) edit(module string, round int) error {
 func (t *editTrial) record(d *sample, withBug, withFix ending) {
 	t.withBug.add(withBug)
 	t.withFix.add(withFix)
-	fmt.Fprintf(t.w, "  draw %d: %s, steps: %d, triggers: %d; exit code %d with the bug, %d with the fix\n",
+	fmt.Fprintf(t.w, "  draw %d: %s, steps: %d, triggers: %d; exit code %d before the fix, %d after it\n",
 		d.Number, d.bug, len(d.scenario.Steps), len(d.scenario.States()), withBug.code, withFix.code)
 	if withBug.code != exitFailed {
 		fmt.Fprintf(t.w, "SHOULD FAIL:\n%s\n%s\n", d.scenario.Format(), withBug.output)

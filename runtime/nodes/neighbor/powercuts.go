@@ -16,20 +16,31 @@ func isCrash(s scenario.Step) bool { return s.Verb == scenario.Kill || s.Verb ==
 
 // powerCuts returns changes that turn all crashes into power cuts, with each kind of loss and before nearby syncs.
 func (s *search) powerCuts(t *trial) []change {
+	if !slices.ContainsFunc(t.Steps, isCrash) || !s.limits().Files {
+		return nil
+	}
+	losses := []change{cutPower(""), cutPower("tail"), cutPower("some")}
+	return interleave([][]change{losses, s.cutsBeforeSyncs(t, ownNodes)})
+}
+
+// ownNodes lets a power cut hit the nodes of the crash from which it is made.
+var ownNodes scenario.Target
+
+// cutsBeforeSyncs returns changes that cut the power of some nodes before a sync near each crash.
+func (s *search) cutsBeforeSyncs(t *trial, nodes scenario.Target) []change {
 	const (
 		firstSyncs   = 3
 		earlierSteps = 3
 	)
-	crashes := t.lastSteps(isCrash)
-	if len(crashes) == 0 || !s.limits().Files {
+	if !s.limits().Files {
 		return nil
 	}
-	lists := [][]change{{cutPower(""), cutPower("tail"), cutPower("some")}}
-	for _, i := range crashes {
+	var lists [][]change
+	for _, i := range t.lastSteps(isCrash) {
 		var list []change
 		for nth := 1; nth <= firstSyncs; nth++ {
 			for from := i; from >= max(i-earlierSteps, 0); from-- {
-				list = append(list, cutBeforeSync(i, from, nth))
+				list = append(list, cutBeforeSync(i, from, nth, nodes))
 			}
 		}
 		lists = append(lists, list)
@@ -48,17 +59,21 @@ func cutPower(losing string) change {
 	}}
 }
 
-// cutBeforeSync is like cutPower, and also cuts the power of the nodes of step i before their nth sync. The count begins
-// before the step from, because the work that a crash has to interrupt is mostly over when its own step comes.
-func cutBeforeSync(i, from, nth int) change {
+// cutBeforeSync is like cutPower, and also cuts the power of some nodes before their nth sync. The count begins before
+// the step from, because the work that the crash of step i has to interrupt is mostly over when that step comes.
+func cutBeforeSync(i, from, nth int, nodes scenario.Target) change {
 	return change{how: "a power cut before a sync", apply: func(t *trial) {
 		cutPower("").apply(t)
 		sync := scenario.Call{Name: course.Sync.String(), Nth: nth}
-		if from == i && isAtVisit(&t.Steps[i]) {
+		hitsOwnNodes := nodes.Kind == ownNodes.Kind
+		if hitsOwnNodes && from == i && isAtVisit(&t.Steps[i]) {
 			t.Steps[i].Before = sync
 			return
 		}
 		early := atOnce(t.Steps[i])
+		if !hitsOwnNodes {
+			early.Target = nodes
+		}
 		early.Before = sync
 		early.For = 0
 		t.Steps = slices.Insert(t.Steps, from, early)

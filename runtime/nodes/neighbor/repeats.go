@@ -34,7 +34,7 @@ func (s *search) repeatedFaults(t *trial) []change {
 	if lists == nil {
 		return nil
 	}
-	return interleave(append(lists, []change{repeatAll(s.timeouts(1))}))
+	return interleave(slices.Insert(lists, 0, []change{s.repeatAll("all steps twice", 1), s.repeatAll("all steps 4 times", 3)}))
 }
 
 // repeatAfter adds copies of the fault of step i. Each begins some time after the end of the previous one.
@@ -65,13 +65,23 @@ func (t *trial) insertCopies(i, copies int, step scenario.Step) {
 	t.Steps = slices.Insert(t.Steps, i+1, slices.Repeat([]scenario.Step{step}, max(copies, 0))...)
 }
 
-// repeatAll takes all steps again after a pause.
-func repeatAll(pause time.Duration) change {
-	return change{how: "all steps twice", apply: func(t *trial) {
-		again := t.Clone().Steps
-		if 2*len(again) < scenario.MaxNodeSteps {
-			t.insertWait(len(t.Steps)-1, pause)
-			t.Steps = append(t.Steps, again...)
+// repeatAll adds copies of all steps. Before each copy the faults end, and the nodes get time to recover.
+func (s *search) repeatAll(how string, copies int) change {
+	const calmTimeouts = 4 // after which c.LongestFault counts anew
+	calm := s.timeouts(calmTimeouts)
+	return change{how: how, apply: func(t *trial) {
+		steps := t.Clone()
+		var longest time.Duration
+		for _, step := range steps.Steps {
+			longest = max(longest, step.For)
+		}
+		heal := scenario.Action{Verb: scenario.Heal, For: scenario.Open}
+		start := scenario.Action{Verb: scenario.Start, Target: scenario.Target{Kind: scenario.All}, For: scenario.Open}
+		for range min(copies, scenario.MaxNodeSteps/len(steps.Steps)/2) {
+			t.insertWait(len(t.Steps)-1, longest)
+			t.Steps = append(t.Steps, atOnce(scenario.Step{Action: heal}), atOnce(scenario.Step{Action: start}))
+			t.insertWait(len(t.Steps)-1, calm)
+			t.Steps = append(t.Steps, steps.Clone().Steps...)
 		}
 	}}
 }

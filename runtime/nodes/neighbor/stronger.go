@@ -66,8 +66,8 @@ func (s *search) playUntil(trials []*trial, fails func(wire.Outcome) bool) error
 // changes of nodes need the run of t, and are left out if it has none.
 func (s *search) strengthenings(t *trial) [][]change {
 	lists := [][]change{
-		s.powerCuts(t), s.longerFaults(t), s.repeatedFaults(t), moreOperations(t), s.lateDuplicates(t),
-		s.slowerWork(t), s.nodesAway(),
+		s.powerCuts(t), s.longerFaults(t), moreOperations(t), s.repeatedFaults(t), s.lateDuplicates(t),
+		s.cutsBeforeSyncs(t, scenario.Target{Kind: scenario.All}), s.slowerWork(t), s.nodesAway(),
 	}
 	if t.played != nil {
 		lists = append(lists, s.onAllNodes(t), s.onOneMoreNode(t), s.onAddedNodes(t))
