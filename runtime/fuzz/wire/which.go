@@ -115,6 +115,7 @@ func (o *Outcome) timelineForms() []string {
 		return nil
 	}
 	message := strings.TrimSuffix(o.Text[len(title):], "\n")
+	message = strings.TrimPrefix(message, o.Oracle+": ") // the text of a cluster repeats the check
 	forms := []string{o.Key, o.Key + ": " + message}
 	if o.Oracle != "" && o.Oracle != o.Key { // a cluster leaves the state out
 		forms = append(forms, o.Oracle+": "+message)
