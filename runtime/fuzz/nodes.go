@@ -64,6 +64,7 @@ func (s *server) readNodes(request *wire.Request) (answered bool, err error) {
 		s.link.send(&wire.Message{Outcome: &wire.Outcome{Input: header, Played: played}})
 		return true, nil
 	}
+	n.SetPatience(request.Patience)
 	s.played = played
 	return false, nil
 }

@@ -7,11 +7,11 @@
 // seeds. For a byte input, they are its mutants.
 //
 // [ShrinkBytes] removes parts (bytes.go), and varies a library's events to remove more (vary.go).
-// [ShrinkNodes] does both for the steps of a scenario, and edits in between (nodes_shrink.go). It keeps its triggers.
+// [ShrinkNodes] does both for the steps of a scenario, and edits in between (nodes_shrink.go).
 //
-// Nodes lose a trigger only if its step fails as well without any cue. A long run of nodes is first replaced by a
-// short run with the same settings and the same failed check, if a few thousand runs find one. Shrinking the flaky
-// input of a library may lose about a quarter of its rate.
+// A long scenario of nodes is first cut down (nodes_thin.go), which may replace it by a new run with the same settings
+// and the same failure. A short one loses a trigger only if its step fails as well without any cue, or if the trigger
+// does not come. Shrinking the flaky input of a library may lose about a quarter of its rate.
 //
 // [ShrinkCluster] is a search for a short scenario with a high rate, in two stages:
 //

@@ -47,7 +47,12 @@ func Read(ctx context.Context, r lab.Runner, input []byte) (*scenario.Scenario, 
 }
 
 func read(ctx context.Context, r lab.Runner, input []byte) (wire.Outcome, error) {
-	for o, err := range r.Ask(ctx, slices.Values([]wire.Request{{Input: input, Read: true}})) {
+	return ask(ctx, r, wire.Request{Input: input, Read: true})
+}
+
+// ask makes one request. Such requests all go to the same process.
+func ask(ctx context.Context, r lab.Runner, request wire.Request) (wire.Outcome, error) {
+	for o, err := range r.Ask(ctx, slices.Values([]wire.Request{request})) {
 		return o, err
 	}
 	return wire.Outcome{}, nil

@@ -18,6 +18,23 @@ import (
 // shrinker first tries to shorten a longer scenario by random changes; see [nodeShrinker.vary].
 const mostEdited = 40
 
+const shorteningWaits = "shortening waits"
+
+// shortenWaits comes before the other edits, because it makes their runs cheaper.
+func (k *nodeShrinker) shortenWaits() {
+	k.lab.Doing = shorteningWaits
+	for i := len(k.best.Scenario.Steps) - 1; i >= 0 && k.played != nil; i-- {
+		shorten := func(s *scenario.Step) { s.At = k.shorterWait(s.At) }
+		for i < len(k.best.Scenario.Steps) && k.tryFirst(changes(k.best.Scenario, i, shorten)) {
+		}
+	}
+}
+
+// shorterWait returns a quarter of a long wait, but no less than the timeout of the protocol.
+func (k *nodeShrinker) shorterWait(d time.Duration) time.Duration {
+	return min(d, max(d/4, k.played.NodesTimeout).Truncate(time.Millisecond))
+}
+
 // edit removes steps, and then also simplifies them, for as long as the scenario still fails.
 func (k *nodeShrinker) edit(ctx context.Context) {
 	k.lab.Doing = "simplifying steps"

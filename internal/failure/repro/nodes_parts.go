@@ -17,11 +17,12 @@ type part struct {
 	scenario.Step
 	trigger *scenario.Trigger // the latest trigger, in this part or before it
 	it      string            // the node on which that trigger has come, or "" if that is not known
+	took    time.Duration     // how long the part has waited
 	idle    bool              // the action has had no effect
 }
 
 func waitPart(d time.Duration) part {
-	return part{Step: scenario.Step{At: d, Relative: true, Action: scenario.Action{Verb: scenario.Wait, For: scenario.Open}}}
+	return part{Step: scenario.Step{At: d, Relative: true, Action: scenario.Action{Verb: scenario.Wait, For: scenario.Open}}, took: d}
 }
 
 // partsOf returns the parts of a scenario, as far as its run got. A trigger that did not come has only let time pass,
@@ -39,6 +40,7 @@ func partsOf(s *scenario.Scenario, played *wire.Played) (parts []part) {
 	var it string // the node on which the latest trigger has come
 	for i, step := range steps {
 		isMissed := false
+		var took time.Duration
 		if step.When != nil && played != nil {
 			it = played.Came[i]
 			isMissed = it == ""
@@ -49,6 +51,9 @@ func partsOf(s *scenario.Scenario, played *wire.Played) (parts []part) {
 			step.When = nil
 		case step.When != nil:
 			latest = step.When
+			if played != nil {
+				took = timeOfCue(played, i)
+			}
 		case step.At > 0:
 			parts = append(parts, waitPart(step.At))
 		}
@@ -59,7 +64,7 @@ func partsOf(s *scenario.Scenario, played *wire.Played) (parts []part) {
 		lacksNode := played != nil && it == "" && usesIt(step.Action)
 		comesTooLate := played != nil && played.Lasted > 0 && played.Acted[i] > played.Lasted
 		if !isWait(step) && !lacksNode && !comesTooLate {
-			parts = append(parts, part{Step: step, trigger: latest, it: it, idle: idle[i] && !isMissed})
+			parts = append(parts, part{Step: step, trigger: latest, it: it, took: took, idle: idle[i] && !isMissed})
 		}
 	}
 	return parts
@@ -72,6 +77,15 @@ func usesIt(a scenario.Action) bool {
 	return has(scenario.It) || meansPeersOfIt
 }
 
+// interruptsIt reports whether an action would begin in the middle of a node's task if its step had a trigger.
+func interruptsIt(a scenario.Action) bool {
+	return a.Target.Kind == scenario.It && interrupts(a.Verb)
+}
+
+func interrupts(v scenario.Verb) bool {
+	return v == scenario.Kill || v == scenario.PowerCut || v == scenario.Stall || v == scenario.Fail || v == scenario.Delay
+}
+
 // timeOfCue returns how long step i has waited in a run, rounded up to a millisecond.
 func timeOfCue(played *wire.Played, i int) time.Duration {
 	d := played.Acted[i]
@@ -82,7 +96,7 @@ func timeOfCue(played *wire.Played, i int) time.Duration {
 }
 
 // withParts returns s with steps that are made of parts. If a trigger was removed, the parts that depended on it name
-// their node. A wait is merged into the next part, unless that part has a trigger.
+// their node. A cue without an action is merged with the next part, if that means the same.
 func withParts(s *scenario.Scenario, parts []part) *scenario.Scenario {
 	c := *s
 	c.Steps = make([]scenario.Step, 0, len(parts))
@@ -99,6 +113,11 @@ func withParts(s *scenario.Scenario, parts []part) *scenario.Scenario {
 		if followsWait && p.When == nil {
 			setWait(&p.Step, c.Steps[last].At+p.At)
 			c.Steps = c.Steps[:last]
+		}
+		followsBareTrigger := last >= 0 && !followsWait && c.Steps[last].Verb == scenario.Wait
+		if followsBareTrigger && p.When == nil && !isWait(p.Step) && !interruptsIt(p.Action) {
+			c.Steps[last].Action = p.Action
+			continue
 		}
 		c.Steps = append(c.Steps, p.Step)
 	}
@@ -117,8 +136,7 @@ func (p part) withName() part {
 
 // withIt is the inverse of withName. The run stays the same, but with another seed the part acts on the right node.
 func (p part) withIt() part {
-	interrupts := isCrash(p.Step) || p.Verb == scenario.Stall || p.Verb == scenario.Fail
-	if p.hasTrigger() && interrupts { // with "it", the fault would begin in the middle of the node's task
+	if p.hasTrigger() && interrupts(p.Verb) { // with "it", the fault would begin in the middle of the node's task
 		return p
 	}
 	for _, t := range []*scenario.Target{&p.Target, &p.Other} {
@@ -130,3 +148,22 @@ func (p part) withIt() part {
 }
 
 func (p part) hasTrigger() bool { return p.When != nil }
+
+func (p part) withoutAction() part {
+	p.Action = waitPart(0).Action
+	return p
+}
+
+// split returns parts in which each trigger is apart from its action, where [withParts] joins the two again.
+func split(parts []part) (pieces []part) {
+	for _, p := range parts {
+		if p.hasTrigger() && p.Verb != scenario.Wait && !interruptsIt(p.Action) {
+			pieces = append(pieces, p.withoutAction())
+			p.When = nil
+			p.took = 0
+			setWait(&p.Step, 0)
+		}
+		pieces = append(pieces, p)
+	}
+	return pieces
+}

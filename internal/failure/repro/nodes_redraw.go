@@ -1,52 +1,51 @@
 package repro
 
 import (
-	"context"
-	"slices"
-
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
+// In a long run, nearly every step influences which node leads later, so hardly any step can be removed. A new search
+// may then be faster, because it uses the settings and the kinds of step that are known to cause the failure.
+
 const (
-	redrawnSteps = 150  // the greatest length of the runs that redraw tries first
-	redrawRuns   = 4000 // redraw gives up on a length after this many runs
+	redrawnSteps = 150  // the greatest length of the runs that are drawn first
+	redrawRuns   = 2000 // after this many runs in vain, they get twice as long if the scenario is longer still
 )
 
-// redraw searches for a new, shorter run with the same failure, if the best scenario has more than maxSteps steps. It
-// reports whether it has found such a run.
-//
-// In a long run, nearly every step influences which node leads later, so hardly any step can be removed. A new search
-// is then faster, because it uses the settings and the kinds of step that are known to cause the failure.
-func (k *nodeShrinker) redraw(ctx context.Context, maxSteps int) bool {
-	steps := len(k.best.Scenario.Steps)
-	if steps <= maxSteps || k.played == nil {
-		return false
-	}
-	k.lab.Doing = "seeking a shorter run"
-	// The search counts a wait or a trigger as a step of its own, so the same run has more steps there.
-	if k.redrawWith(ctx, min(steps*5/4, redrawnSteps)) {
-		return true
-	}
-	return steps > 2*redrawnSteps && k.redrawWith(ctx, 2*redrawnSteps)
+// redrawing is the state of that search.
+type redrawing struct {
+	request    wire.Request // repeating it continues the search, which learns the states meanwhile
+	drawn      int          // the runs of that request
+	hasStopped bool         // a run has ended the process, and the search would begin again with the same runs
 }
 
-// redrawWith is redraw with runs of one length.
-func (k *nodeShrinker) redrawWith(ctx context.Context, steps int) bool {
-	request := []wire.Request{{Input: k.best.Input, Redraw: steps}}
-	for run := 0; run < redrawRuns && k.err == nil; run++ {
-		for o, err := range k.Ask(ctx, slices.Values(request)) { // one at a time, so that one process learns the states
-			k.lab.Count()
-			k.err = err
-			if err != nil || Fatal(o.Fault) {
-				return false
-			}
-			if k.lab.Same(o) && k.tryRedrawn(o.Input) {
-				return true
-			}
-		}
+// hopeOfRedraw is 0 for a scenario that edits can shorten, because a new run may have another bug of the same check.
+func (t *thinner) hopeOfRedraw() float64 {
+	if t.steps() <= mostEdited || t.hasStopped {
+		return 0
 	}
-	return false
+	const chance = 1.0 / 10
+	return chance * float64(t.steps()-min(t.steps(), redrawnSteps)*3/5)
+}
+
+// redraw draws one new run, and tries it if it has the failure.
+func (t *thinner) redraw() {
+	// The search counts a trigger or a wait as a step of its own, so its scenarios have fewer steps than it is asked for.
+	length := t.request.Redraw
+	switch {
+	case length == 0 || t.steps() < length*2/3:
+		t.redrawing = redrawing{request: wire.Request{Input: t.best.Input, Redraw: min(t.steps(), redrawnSteps)}}
+	case t.drawn >= redrawRuns && t.steps() > 2*length:
+		t.redrawing = redrawing{request: wire.Request{Input: t.best.Input, Redraw: 2 * length}}
+	}
+	o, err := ask(t.ctx, t, t.request)
+	t.lab.Count()
+	t.err = err
+	t.drawn++
+	t.hasStopped = Fatal(o.Fault)
+	t.tasks += runTasks + t.typical*min(t.request.Redraw, len(t.pieces))/len(t.pieces) // a drawn run reports no tasks
+	t.isNew = err == nil && !t.hasStopped && t.lab.Same(o) && t.tryRedrawn(o.Input)
 }
 
 // tryRedrawn tries the seed and the steps of a new run, if it is shorter. It reports whether that run is now the best.

@@ -14,7 +14,7 @@ import (
 // removeMost shortens a long run. It removes triggers last, because a long run has many waits, which could replace
 // a trigger by chance.
 func (k *nodeShrinker) removeMost(runs int) {
-	k.lab.Doing = "leaving out steps"
+	k.lab.Doing = leavingOut
 	k.removeAlike()
 	if slices.ContainsFunc(k.parts(), part.hasTrigger) {
 		k.remove(runs, func(p part) bool { return !p.hasTrigger() })
@@ -24,20 +24,31 @@ func (k *nodeShrinker) removeMost(runs int) {
 
 // removeAlike tries to do without each kind of fault and each operation. Most failures need few of them.
 func (k *nodeShrinker) removeAlike() {
-	type kind struct {
-		verb scenario.Verb
-		name string
+	for _, kind := range kindsOf(k.parts()) {
+		k.tryParts(kind.removedFrom(k.parts()))
 	}
-	tried := map[kind]bool{}
-	for _, first := range k.parts() {
-		removed := kind{first.Verb, first.Name}
-		if tried[removed] {
-			continue
+}
+
+// An actionKind is a verb, with the name of its operation or callback.
+type actionKind struct {
+	verb scenario.Verb
+	name string
+}
+
+// kindsOf returns the kinds of the parts that have no trigger.
+func kindsOf(parts []part) (kinds []actionKind) {
+	for _, p := range parts {
+		if kind := (actionKind{p.Verb, p.Name}); !p.hasTrigger() && !slices.Contains(kinds, kind) {
+			kinds = append(kinds, kind)
 		}
-		tried[removed] = true
-		isRemoved := func(p part) bool { return !p.hasTrigger() && kind{p.Verb, p.Name} == removed }
-		k.tryParts(slices.DeleteFunc(k.parts(), isRemoved))
 	}
+	return kinds
+}
+
+// removedFrom returns parts without those of the kind that have no trigger.
+func (kind actionKind) removedFrom(parts []part) []part {
+	isRemoved := func(p part) bool { return !p.hasTrigger() && actionKind{p.Verb, p.Name} == kind }
+	return slices.DeleteFunc(slices.Clone(parts), isRemoved)
 }
 
 // remove uses delta debugging on the parts that removable selects. If it uses up its runs but halves the scenario, it

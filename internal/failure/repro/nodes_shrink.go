@@ -79,15 +79,10 @@ func (k *nodeShrinker) steadySteps(ctx context.Context) error {
 	k.played = first.Played
 	k.accepts = k.failsTwice(ctx)
 	k.tidyOriginal(first)
-	k.redraw(ctx, redrawnSteps)
-	for {
-		k.widenTriggers()
-		k.removeMost(roughRuns)
-		isRedrawn := k.redraw(ctx, mostEdited)
-		if !isRedrawn {
-			break
-		}
-	}
+	k.thin(ctx)
+	k.shortenWaits()
+	k.widenTriggers()
+	k.removeMost(roughRuns)
 	if len(k.best.Scenario.Steps) <= mostEdited {
 		k.edit(ctx)
 	}

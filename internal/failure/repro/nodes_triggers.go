@@ -20,16 +20,27 @@ const guardSeeds = 24
 
 // keepsRate reports whether c fails with at least half as many seeds as the most reliable candidate so far. Without
 // this test, a trigger could be removed just because one seed happens to fail without it.
+//
+// The test takes many runs, so a long scenario gets it only if there is a rate to lose.
 func (k *nodeShrinker) keepsRate(c *scenario.Scenario) bool {
-	if k.played == nil || k.slowSeeds {
-		return true
-	}
+	isLongAndLucky := len(c.Steps) > shortSteps && k.mostHits < guardSeeds/4
+	return isLongAndLucky || k.measure(c)
+}
+
+// measure makes the test of keepsRate, and stops as soon as more seeds would tell nothing.
+func (k *nodeShrinker) measure(c *scenario.Scenario) (keeps bool) {
 	hasTriggers := len(k.best.Scenario.States()) > 0
-	if !hasTriggers || len(c.Steps) > mostEdited { // a long scenario fails only with its own seed
+	if k.played == nil || k.slowSeeds || !hasTriggers {
 		return true
 	}
+	needed := k.mostHits / 2
 	hits := 0
 	for n := range guardSeeds {
+		canRise := k.mostHits < guardSeeds*3/4 && (hits > 0 || n < guardSeeds/3)
+		isDecided := hits >= needed && !canRise || hits+guardSeeds-n < needed
+		if isDecided {
+			break
+		}
 		o := k.lab.One(lab.Variant{Scenario: lab.Trial.Of(c, n)})
 		if Fatal(o.Fault) {
 			k.slowSeeds = true
@@ -40,7 +51,7 @@ func (k *nodeShrinker) keepsRate(c *scenario.Scenario) bool {
 		}
 	}
 	k.mostHits = max(k.mostHits, hits)
-	return hits >= k.mostHits/2
+	return hits >= needed && k.lab.Err() == nil
 }
 
 // widerTriggers returns scenarios in which the trigger of step i accepts any node, or waits for fewer visits.

@@ -32,11 +32,15 @@ func (k *nodeShrinker) try(c *scenario.Scenario) (fails bool) {
 		return k.err == nil
 	}
 	run := k.play(c)
-	if run == nil {
-		return false
-	}
+	return run != nil && k.consider(run)
+}
+
+// consider makes the tidy form of a failing run the best if it is fit for that, and reports whether it is.
+func (k *nodeShrinker) consider(run *failingRun) bool {
 	run = k.tidied(run)
-	if run.awaitsInVain() || k.outlasts(run) || k.isBest(run.Scenario) || !k.admits(run.Scenario) || !k.keepsRate(run.Scenario) {
+	isNoBetter := len(run.Steps) > len(k.best.Scenario.Steps) || k.isBest(run.Scenario)
+	isUnfit := run.awaitsInVain() || k.outlasts(run)
+	if isNoBetter || isUnfit || !k.admits(run.Scenario) || !k.keepsRate(run.Scenario) {
 		return false
 	}
 	k.adopt(run)
@@ -51,7 +55,9 @@ func (k *nodeShrinker) tidyOriginal(o wire.Outcome) {
 	if k.admits(run.Scenario) {
 		k.adopt(run)
 	}
-	k.keepsRate(k.best.Scenario) // sets the first k.mostHits
+	if len(k.best.Scenario.Steps) <= mostEdited { // a longer scenario fails only with its own seed
+		k.measure(k.best.Scenario)
+	}
 }
 
 // play runs a candidate, and returns nil unless it has the failure.
@@ -64,6 +70,11 @@ func (k *nodeShrinker) play(c *scenario.Scenario) *failingRun {
 	if !fails || k.err != nil {
 		return nil
 	}
+	return k.latestRun(c)
+}
+
+// latestRun returns the run that has just failed, whose scenario is c.
+func (k *nodeShrinker) latestRun(c *scenario.Scenario) *failingRun {
 	run := &failingRun{Scenario: c, text: k.failed.Text}
 	if !k.Flaky {
 		run.played = k.failed.Played
@@ -114,8 +125,7 @@ func effective(all []part) (parts []part) {
 		if hasEffect {
 			parts = append(parts, p)
 		} else if p.hasTrigger() { // later steps depend on the trigger, so only the action is dropped
-			p.Action = waitPart(0).Action
-			parts = append(parts, p)
+			parts = append(parts, p.withoutAction())
 		}
 	}
 	return parts

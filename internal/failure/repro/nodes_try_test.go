@@ -57,15 +57,15 @@ func (h toy) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Seq2
 	}
 }
 
-// shrink returns the result for some steps, and the number of runs that it has taken.
-func (h toy) shrink(t *testing.T, steps string, g Goal) (*scenario.Scenario, int) {
+// shrink returns the result for some steps.
+func (h toy) shrink(t *testing.T, steps string, g Goal) *scenario.Scenario {
 	d := &wire.Description{Layout: wire.Layout{OfNodes: true}}
 	l := lab.New(t.Context(), h, func(o wire.Outcome) bool { return o.Fault != wire.OK })
 	got, err := ShrinkNodes(t.Context(), Harness{Runner: h, Description: d}, l, parse("ijongo scenario 2\n"+steps), g)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return got.Scenario, l.Runs
+	return got.Scenario
 }
 
 func has(verb scenario.Verb) func(*scenario.Scenario) bool {
@@ -78,7 +78,7 @@ func has(verb scenario.Verb) func(*scenario.Scenario) bool {
 func TestEachResultOfNodesHasTriggersThatComeAndIsNoLonger(t *testing.T) {
 	const steps = "when echo: hold a to b\nduplicate a to b\nwhen echo: heal\nwhen echo: heal\nwhen elected: pause it\n"
 	h := toy{fails: has(scenario.Pause)}
-	got, _ := h.shrink(t, steps, Goal{Better: func(s Shrunk) {
+	got := h.shrink(t, steps, Goal{Better: func(s Shrunk) {
 		o, _ := h.Run(t.Context(), s.Input, false)
 		if len(o.Played.Came) != len(s.Scenario.States()) || o.Played.Lasted > 20*time.Second {
 			t.Errorf("%d triggers come in a run of %v:\n%s", len(o.Played.Came), o.Played.Lasted, s.Input)
@@ -91,8 +91,29 @@ func TestEachResultOfNodesHasTriggersThatComeAndIsNoLonger(t *testing.T) {
 
 func TestResultsOfNodesAreAdmitted(t *testing.T) {
 	admits := has(scenario.Kill)
-	got, _ := toy{fails: has(scenario.Pause)}.shrink(t, "heal\nkill b\nwhen elected: heal\npause a\n", Goal{Admits: admits})
+	got := toy{fails: has(scenario.Pause)}.shrink(t, "heal\nkill b\nwhen elected: heal\npause a\n", Goal{Admits: admits})
 	if len(got.Steps) != 2 || !admits(got) {
 		t.Errorf("got\n%s", got.Format())
+	}
+}
+
+// Each step before the last two changes the run, so that the failure is lost with this seed. Other seeds need none.
+func TestNodesTryTheLastStepsAlone(t *testing.T) {
+	const lucky = 300
+	h := toy{fails: func(s *scenario.Scenario) bool {
+		hasLuck := len(s.Steps) == lucky+2 || s.Seed%4 == 1
+		return hasLuck && has(scenario.Hold)(s) && has(scenario.Pause)(s)
+	}}
+	runs, runsUntilShort := 0, 0
+	got := h.shrink(t, strings.Repeat("after 1s: kill a\n", lucky)+"when elected: hold it to b\npause it\n", Goal{
+		Status: func(s Status) { runs = s.Runs },
+		Progress: func(size int) {
+			if size <= 20 && runsUntilShort == 0 {
+				runsUntilShort = runs
+			}
+		},
+	})
+	if len(got.Steps) != 2 || runsUntilShort > 500 {
+		t.Errorf("it is short after %d runs, and ends as\n%s", runsUntilShort, got.Format())
 	}
 }

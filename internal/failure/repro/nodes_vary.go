@@ -23,6 +23,11 @@ type varier struct {
 	fresh []part // random replacements for parts; empty if the scenario has triggers, which must not be replaced
 }
 
+// newVarier has a fixed seed, so that the same input shrinks to the same result.
+func (k *nodeShrinker) newVarier() varier {
+	return varier{Rand: rand.New(rand.NewPCG(0, 0)), nodes: k.played.Machines}
+}
+
 // vary changes the scenario at random, and continues from each variant that fails. A shorter variant becomes the best
 // scenario. It gives up if a variant hangs or ends the process, because such runs are slow.
 func (k *nodeShrinker) vary(ctx context.Context, runs int) {
@@ -30,7 +35,7 @@ func (k *nodeShrinker) vary(ctx context.Context, runs int) {
 		return
 	}
 	k.lab.Doing = "varying steps"
-	v := varier{Rand: rand.New(rand.NewPCG(0, 0)), nodes: k.played.Machines} // the same input shrinks to the same result
+	v := k.newVarier()
 	current := k.best.Scenario
 	parts := k.parts()
 	if !slices.ContainsFunc(parts, part.hasTrigger) {

@@ -277,6 +277,9 @@ type Request struct {
 	// the scenario in Input. Each repetition of a request gives another run. If it fails, Outcome.Input is its scenario.
 	Redraw int `json:",omitempty"`
 
+	// Patience shortens the time for which the triggers of a scenario of nodes wait, by the index of their steps.
+	Patience map[int]time.Duration `json:",omitempty"`
+
 	// Spans, with Trace, asks a simulated cluster for its faults and operations, and for all its records.
 	Spans bool `json:",omitempty"`
 

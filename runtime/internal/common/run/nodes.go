@@ -1,6 +1,10 @@
 package run
 
-import "github.com/ijongo/ijongo/runtime/fuzz/wire"
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+)
 
 // Nodes is what the engine needs of a harness of nodes. Unlike a cluster, such a harness runs in the engine's own
 // process. An input is either bytes or the text of a scenario.
@@ -12,6 +16,8 @@ type Nodes interface {
 	// Read converts an input to a scenario without running it. It also returns the input's settings, encoded as the
 	// header of a byte input.
 	Read(input []byte) (header []byte, p *wire.Played, err error)
+	// SetPatience applies [wire.Request].Patience to the input that Read has accepted.
+	SetPatience(map[int]time.Duration)
 	// Report completes the result of Read after the run of its input.
 	Report(p *wire.Played)
 	// RecoveryHasAsked reports whether the latest run has made a request in its recovery, the phase after the faults.

@@ -34,7 +34,7 @@ type Step struct {
 	Callback string        // on which Stall and Fail act
 	By       time.Duration // how long Delay holds a goroutine, and SlowDisk a sync
 
-	Time  time.Duration // how long Wait and Advance last, in whole milliseconds
+	Time  time.Duration // how long Wait and Advance last, in whole milliseconds; for When, see Patience
 	All   bool          // Deliver and Lose take all messages that wait, and not only the first of each link
 	Crash Crash         // how Kill crashes the nodes
 	Op    int           // the operation that Do calls, as an index into Setup.Ops
@@ -166,4 +166,12 @@ func (v Verb) Disturbs() bool {
 		return false
 	}
 	return true
+}
+
+// Patience returns for how long a When step waits for its trigger. Its Time can only shorten that.
+func (s *Step) Patience(timeout time.Duration) time.Duration {
+	if s.Time > 0 {
+		return min(s.Time, Patience*timeout)
+	}
+	return Patience * timeout
 }

@@ -54,7 +54,7 @@ func (w *World) take(s course.Step) bool {
 		w.wait(s.Time)
 		return true
 	case course.When:
-		return w.await()
+		return w.await(s.Patience(w.spec.Timeout))
 	case course.Advance:
 		w.advance(s.Nodes, s.Time)
 		return s.Nodes != 0

@@ -185,8 +185,8 @@ func (w *World) fireTrigger(cue, node int) {
 func (w *World) mustStop() bool { return w.over || (w.watch.inCue && w.watch.hasCome()) }
 
 // await lets time pass until the trigger of the current step has come, and reports whether it has.
-func (w *World) await() bool {
-	w.wait(course.Patience * w.spec.Timeout)
+func (w *World) await(patience time.Duration) bool {
+	w.wait(patience)
 	w.watch.it = w.watch.cameOn
 	return w.watch.it != 0
 }

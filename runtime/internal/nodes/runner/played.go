@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"runtime"
 	"slices"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
@@ -53,6 +54,16 @@ func (x *translation) arguments() map[int][]wire.Choice {
 		}
 	}
 	return all
+}
+
+// SetPatience sets how long the triggers of the latest input wait, by the index of their steps. All others wait as
+// long as usual.
+func (r *Runner) SetPatience(patience map[int]time.Duration) {
+	for _, part := range r.latest.plan.Parts {
+		if cue := &r.latest.course.Steps[part.Event]; cue.Verb == course.When {
+			cue.Time = patience[part.Step]
+		}
+	}
 }
 
 // Report completes the result of Read after the run of its input.

@@ -82,7 +82,7 @@ func (r *stepReporter) addTrigger(part course.Part) {
 		r.triggerMissed = false
 		return
 	}
-	patience := course.Patience * r.latest.spec.Timeout
+	patience := r.latest.course.Steps[part.Event].Patience(r.latest.spec.Timeout)
 	deadline := r.now + patience
 	endOfRun := r.world.Waited()
 	r.now = min(deadline, endOfRun)
