@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -74,5 +75,32 @@ func TestReportOfTriggers(t *testing.T) {
 	}
 	if text != want {
 		t.Errorf("got %s", text)
+	}
+}
+
+// Shrinking relies on both: the wait is shorter, and the next run of the same text waits as usual.
+func TestPatienceOfATrigger(t *testing.T) {
+	h, err := environment.NewHarness(diarists(false), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	n := runner.New("FuzzDiary", environment.New(h))
+	input := []byte("ijongo scenario 2\nafter 1s: heal\nwhen speaks: heal\n")
+	for _, test := range []struct{ patience, acts time.Duration }{
+		{2 * time.Second, 3 * time.Second},
+		{0, 21 * time.Second},
+		{time.Hour, 21 * time.Second},
+	} {
+		_, played, err := n.Read(input)
+		if err != nil {
+			t.Fatal(err)
+		}
+		n.SetPatience(map[int]time.Duration{1: test.patience})
+		annotated(func() { err = n.Run(input, new(run.Outcome)) })
+		n.Report(played)
+		isRecoveryNext := test.acts <= played.Lasted && played.Lasted < test.acts+10*time.Second
+		if err != nil || played.Acted[1] != test.acts || !isRecoveryNext {
+			t.Errorf("with %v, the steps act at %v of %v (error: %v)", test.patience, played.Acted, played.Lasted, err)
+		}
 	}
 }

@@ -25,7 +25,7 @@ func (t *thinner) hopeOfRedraw() float64 {
 	if t.steps() <= mostEdited || t.hasStopped {
 		return 0
 	}
-	const chance = 1.0 / 10
+	const chance = 1.0 / 4 // divided by the runs in vain; a search has found the failure before, so it is not very rare
 	return chance * float64(t.steps()-min(t.steps(), redrawnSteps)*3/5)
 }
 
