@@ -31,7 +31,7 @@ func (t *thinner) hopeOfRedraw() float64 {
 
 // redraw draws one new run, and tries it if it has the failure.
 func (t *thinner) redraw() {
-	// The search counts a trigger or a wait as a step of its own, so its scenarios have fewer steps than it is asked for.
+	// The search counts a trigger or a wait as a step of its own, so its scenarios are shorter than this length.
 	length := t.request.Redraw
 	switch {
 	case length == 0 || t.steps() < length*2/3:
