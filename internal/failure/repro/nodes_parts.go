@@ -45,6 +45,11 @@ func partsOf(s *scenario.Scenario, played *wire.Played) (parts []part) {
 			it = played.Came[i]
 			isMissed = it == ""
 		}
+		comesTooLate := played != nil && played.Lasted > 0 && played.Acted[i] > played.Lasted
+		if comesTooLate { // the run has failed during this wait; the margin is for other seeds
+			used := step.At - (played.Acted[i] - played.Lasted)
+			step.At = min(step.At, (2*used + played.NodesTimeout).Truncate(time.Millisecond))
+		}
 		switch {
 		case isMissed:
 			parts = append(parts, waitPart(timeOfCue(played, i)))
@@ -62,7 +67,6 @@ func partsOf(s *scenario.Scenario, played *wire.Played) (parts []part) {
 		}
 		// After a trigger that has not come, an action on "it" has had no node to act on.
 		lacksNode := played != nil && it == "" && usesIt(step.Action)
-		comesTooLate := played != nil && played.Lasted > 0 && played.Acted[i] > played.Lasted
 		if !isWait(step) && !lacksNode && !comesTooLate {
 			parts = append(parts, part{Step: step, trigger: latest, it: it, took: took, idle: idle[i] && !isMissed})
 		}

@@ -117,3 +117,11 @@ func TestNodesTryTheLastStepsAlone(t *testing.T) {
 		t.Errorf("it is short after %d runs, and ends as\n%s", runsUntilShort, got.Format())
 	}
 }
+
+func TestAWaitIsCutIfTheRunFailsInIt(t *testing.T) {
+	s := parse("ijongo scenario 2\nafter 1s: heal\nafter 60s: kill a\nheal\n")
+	played := &wire.Played{Acted: []time.Duration{time.Second, 61 * time.Second}, Lasted: 3 * time.Second, NodesTimeout: time.Second}
+	if got := withParts(s, partsOf(s, played)).Format(); !strings.HasSuffix(string(got), "after 1s: heal\nafter 5s: wait\n") {
+		t.Errorf("got\n%s", got)
+	}
+}
