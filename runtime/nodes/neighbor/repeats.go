@@ -17,7 +17,7 @@ const repeatedFault = "a repeated fault"
 func (s *search) repeatedFaults(t *trial) []change {
 	var lists [][]change
 	for _, i := range t.lastSteps(isFault) {
-		var list []change
+		list := crashesAfterCall(t, i)
 		for _, copies := range []int{1, 4} {
 			if t.Steps[i].When != nil {
 				list = append(list, repeatAtTrigger(i, copies))
@@ -48,6 +48,22 @@ func repeatAfter(i, copies int, gap time.Duration) change {
 		again.AtOnce = again.At == 0
 		t.insertCopies(i, copies, again)
 	}}
+}
+
+// crashesAfterCall returns changes for a step i whose crash waits for a call. A copy right after it would come too early,
+// so each change lets its nodes crash twice more after one of the next steps.
+func crashesAfterCall(t *trial, i int) (all []change) {
+	const nextSteps = 4
+	if !beginsAtUnknownTime(&t.Steps[i]) {
+		return nil
+	}
+	again := atOnce(t.Steps[i])
+	again.Before = scenario.Call{}
+	again.For = 0
+	for j := i + 1; j < min(i+1+nextSteps, len(t.Steps)); j++ {
+		all = append(all, change{how: repeatedFault, apply: func(t *trial) { t.insertCopies(j, 2, again) }})
+	}
+	return all
 }
 
 // repeatAtTrigger adds copies of step i that act at the next visits of its trigger.
