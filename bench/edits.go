@@ -108,7 +108,7 @@ func (t *editTrial) run(ctx context.Context, from, rounds int) error {
 	return t.conclude(rounds*drawsPerRound, "the bug", "repeat a round with -seed N -rounds 1")
 }
 
-// conclude prints the counts of so many draws, and returns an error unless the property holds. Flaw is what the code has
+// conclude prints the counts of the draws, and returns an error unless the property holds. Flaw is what the code has
 // before its fix.
 func (t *editTrial) conclude(draws int, flaw, advice string) error {
 	found := draws - t.missed

@@ -29,7 +29,7 @@ func newNodesDraw(number int) *sample {
 	return &sample{Number: number, Words: []string{half.protocol, half.name}, bug: half.protocol + "/" + half.name, ofNodes: true}
 }
 
-// runNodes makes n draws, starting with the number from, and returns an error unless the property holds. All draws share
+// runNodes makes n draws, from the number from on, and returns an error unless the property holds. All draws share
 // their three builds.
 func (t *editTrial) runNodes(ctx context.Context, from, n int) error {
 	module := filepath.Join(t.dir, "halves")

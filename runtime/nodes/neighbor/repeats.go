@@ -50,7 +50,7 @@ func repeatAfter(i, copies int, gap time.Duration) change {
 	}}
 }
 
-// crashesAfterCall returns changes for a step i whose crash waits for a call. A copy right after it would come too early,
+// crashesAfterCall returns changes for a step i that crashes before a call. A copy right after it comes too early,
 // so each change lets its nodes crash twice more after one of the next steps.
 func crashesAfterCall(t *trial, i int) (all []change) {
 	const nextSteps = 4
