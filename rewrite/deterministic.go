@@ -242,6 +242,8 @@ func (prog *program) planDeterminism() {
 
 func (prog *program) makeDeterministic(p *pkg, d *determine.Package) {
 	p.placesNeed = &constraint.TagExpr{Tag: "go1.26"} // the added file imports package seeded, which needs this version
+	isPeripheral := prog.determinism.distant[p.PkgPath] || prog.determinism.isUtility(p.PkgPath)
+	d.CountsIterations = prog.determinism.ofNodes && !isPeripheral && wire.HasWith(prog.Main.Runtime, wire.StuckNodes)
 	for _, f := range p.files {
 		if f.cgo != nil {
 			d.MarkCgo(f.forDeterminism())
@@ -253,7 +255,6 @@ func (prog *program) makeDeterministic(p *pkg, d *determine.Package) {
 			f.raiseLanguage()
 		}
 	}
-	isPeripheral := prog.determinism.distant[p.PkgPath] || prog.determinism.isUtility(p.PkgPath)
 	for _, c := range d.Causes {
 		isMinor := isPeripheral && !c.Crossing // such as the process ID in the lines of a logger
 		prog.causes = append(prog.causes, Cause{

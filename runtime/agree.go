@@ -20,6 +20,9 @@ func Agree(id ID, by, hash uint64) {
 		return
 	}
 	where, first, again := differs(id, by, some(hash))
+	if stating != nil && (where != "" || !again) {
+		stating(keyOf(id, by), statementOf(id, by, some(hash)))
+	}
 	if where == "" {
 		tell(id, 0)
 		nearAgreement(id, by, some(hash), again)
@@ -87,3 +90,18 @@ var elsewhere func(key, value uint64) (where string)
 // OnAgree registers a function that compares values across the processes of a run. The
 // function returns where the key had a different value, such as "on b at 5.2s", or "".
 func OnAgree(f func(key, value uint64) (where string)) { elsewhere = f }
+
+var stating func(key uint64, text string)
+
+// OnStatement makes [Agree] call f with the first value of each key and with a value that differs, until it is called
+// with nil. It is for package nodes, whose timeline shows what has led to both.
+func (Run) OnStatement(f func(key uint64, text string)) { stating = f }
+
+// statementOf returns a text such as "leader of 3 is 1".
+func statementOf(id ID, by, value uint64) string {
+	subject := describe(id).Name
+	if by != 0 {
+		subject += " of " + keyText(by)
+	}
+	return subject + " is " + valuesOf(value)
+}

@@ -1,6 +1,7 @@
 package fuzz
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"runtime/metrics"
@@ -82,3 +83,17 @@ func (g gauge) held() (sum int64) {
 
 // full reports whether half of the limit is in use between runs.
 func (g gauge) full() bool { return g.limit > 0 && g.held() > g.limit/2 }
+
+// leaksFiles reports whether half of the file descriptors are in use between runs of nodes. A crash closes none of a
+// node's real files, and the simulator runs no finalizer that would.
+func (w *worker) leaksFiles() bool {
+	if w.run.nodes == nil {
+		return false
+	}
+	f, err := os.Open(os.DevNull) // it gets the lowest free descriptor
+	if err != nil {
+		return errors.Is(err, syscall.EMFILE)
+	}
+	defer f.Close()
+	return uint64(f.Fd()) > posix.Limit(posix.Descriptors)/2
+}

@@ -48,7 +48,11 @@ func addNamed(f *testing.F, name string, seed []byte) {
 func (s *server) readNodes(request *wire.Request) (answered bool, err error) {
 	s.played = nil
 	n := s.run.nodes
-	if n == nil || request.Redraw > 0 {
+	if n == nil {
+		return false, nil
+	}
+	n.SetExperiment(request.Experiment)
+	if request.Redraw > 0 {
 		return false, nil
 	}
 	// Converting a byte input costs about as much as running it, so it is done only on demand.

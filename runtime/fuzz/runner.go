@@ -205,7 +205,7 @@ func (r *runner) settle(failed, skipped bool, output string) {
 			r.res.Key = "panic " + site
 		}
 		r.res.Text = fmt.Sprintf("panic: %s\n\n%s%s", r.exit.value, output, r.exit.stack)
-	case r.outcome.Failure != nil:
+	case r.outcome.Failure != nil && (oracle == "" || r.nodes == nil): // a node that has violated an oracle has done so first
 		r.res = *violation(r.outcome.Failure)
 		return
 	case failed:

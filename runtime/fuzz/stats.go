@@ -54,7 +54,7 @@ func (w *worker) tick() {
 		st.every /= 2
 	}
 	st.looked, st.until = now, st.every
-	w.leaves = w.notes.run >= leakRuns && st.memory.full()
+	w.leaves = w.notes.run >= leakRuns && (st.memory.full() || w.leaksFiles())
 	if now.Sub(st.reported) >= reportEvery {
 		st.reported = now
 		report := w.report()
@@ -109,7 +109,9 @@ func (w *worker) finish() {
 	w.sendCrosses(time.Now())
 	report := w.report()
 	report.Done, report.Why = !w.leaves, w.notes.why()
-	if w.leaves {
+	if w.leaves && w.leaksFiles() {
+		report.LeftFiles = true
+	} else if w.leaves {
 		report.Held = w.stats.memory.held()
 	}
 	w.sendStats(report)

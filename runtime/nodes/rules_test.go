@@ -230,7 +230,7 @@ func TestRulesOfChecks(t *testing.T) {
 	testRules(t, []rule{
 		{"same decision", durable, "do decide n=1 on all", ""},
 		{"other decision", nil, "do decide n=1 on a; kill a for 0s; do decide n=2 on a",
-			"all nodes decide the same: in slot 0, a decides [2], but a has decided [1]"},
+			"all nodes decide the same: in slot 0, a decides [2], but a has decided [1]\nthey differ in [0]: 2 against 1"},
 		{"other value", nil, "do agree n=1 on a b; do agree n=2 on c", "all nodes agree, term: for term 1, c has 2, but a had 1"},
 		{"forgotten", durable, "do decide on all; kill b",
 			"no decision is lost: a has decided [0] in slot 0, but b has neither decided nor restored that slot since its start" + late},

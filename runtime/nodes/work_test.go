@@ -168,7 +168,7 @@ func TestCrashIsNoPanic(t *testing.T) {
 		{"before a send", recovering, "kill a, before send; do x on a", ""},
 		{"in a callback", recovering, "stall work on a; do x on a; kill a", ""},
 		{"at the end of the run", recovering, "stall work on a; do x on a; do decide n=1 on b; do decide n=2 on c",
-			"all nodes decide the same: in slot 0, c decides [2], but b has decided [1]"},
+			"all nodes decide the same: in slot 0, c decides [2], but b has decided [1]\nthey differ in [0]: 2 against 1"},
 	})
 	for try := 0; runtime.NumGoroutine() > before; try++ { // the last one may still be ending
 		if try == 1000 {

@@ -124,3 +124,13 @@ func (l *Loop[K, V]) listAddedKeys() bool {
 	l.count = int(order.salt % uint64(len(added)+1)) // the salt is random, so this takes a random prefix
 	return l.count > 0
 }
+
+// Iterate begins each iteration of a loop in a harness of nodes, so that an endless loop can be ended.
+//
+//go:norace
+func (*Place) Iterate() {
+	draw.IterationsLeft--
+	if draw.IterationsLeft < 0 {
+		draw.Iterated()
+	}
+}

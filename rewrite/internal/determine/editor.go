@@ -51,7 +51,12 @@ func (e *editor) visit(n ast.Node, parents []ast.Node) (descend bool) {
 	}
 	switch n := n.(type) {
 	case *ast.RangeStmt:
+		if t, ok := e.Info.TypeOf(n.X).Underlying().(*types.Basic); ok && t.Info()&types.IsInteger != 0 {
+			e.countIterations(n.Body) // memory bounds the other ranges, or a loop in their function does
+		}
 		e.rangeStmt(n)
+	case *ast.ForStmt:
+		e.countIterations(n.Body)
 	case *ast.IndexExpr:
 		e.editAssignedKey(n)
 	case *ast.CompositeLit:
@@ -70,6 +75,13 @@ func (e *editor) visit(n ast.Node, parents []ast.Node) (descend bool) {
 		e.editImportedName(n, e.Info.Uses[n])
 	}
 	return true
+}
+
+// countIterations lets the runtime end a loop that does not end by itself.
+func (e *editor) countIterations(body *ast.BlockStmt) {
+	if e.CountsIterations {
+		e.Insert(e.offset(body.Lbrace)+1, e.sharedPlace()+".Iterate();")
+	}
 }
 
 // visitSelector handles x.f, which is either a field or method of x, or a name from the package x.

@@ -34,6 +34,8 @@ type Package struct {
 	// FixedSeeds lets a generator with a constant seed keep its numbers even if it outlives a run. It needs [Code.Add].
 	FixedSeeds bool
 
+	CountsIterations bool // each loop tells the runtime of its iterations
+
 	Causes []Cause // what Edit has found
 
 	code         *Code    // nil unless the harness has nodes

@@ -16,6 +16,7 @@ const (
 	HarnessAnnotations = string(defaults.HarnessAnnotations) // test files are annotated, and a check without effect is an error
 	Determinism        = string(defaults.Determinism)        // the code under a harness of events is made deterministic
 	ShippedServers     = string(defaults.ShippedServers)     // a server is built as go build builds it in its own module
+	StuckNodes         = string(defaults.StuckNodes)         // the loops of nodes count their iterations, and a known annotation ends their run
 	Boundary           = string(defaults.Boundary)           // all dependencies of nodes are made deterministic, and fixed seeds stay fixed
 )
 

@@ -1,10 +1,20 @@
 package wire
 
+import (
+	"strings"
+)
+
 // ForbiddenCheck is the check that fails when a machine prints a line that the harness has forbidden.
 const ForbiddenCheck = "no machine prints a forbidden line"
 
 // AgreeCheck is the check that fails when nodes pass different values to Env.Agree.
 const AgreeCheck = "all nodes agree"
+
+// The checks that fail when a node is stuck in one event. Their state is the function at fault.
+const (
+	NodeDeadlockCheck = "no node is deadlocked"
+	NodeHangCheck     = "no node hangs"
+)
 
 // Facts are what a run knows of its failure, beside the check. Reports use them, and never read the failure's
 // text: that is what patterns and the expect lines of scenarios match, so its words cannot change.
@@ -28,4 +38,12 @@ type Facts struct {
 	Stalled    bool     `json:",omitempty"` // something has not happened in time, or a client is stuck
 	Chained    bool     `json:",omitempty"` // the text says who waits for whom, from its second line on
 	Deadlocked []string `json:",omitempty"` // the machines whose requests wait for each other in a cycle
+
+	Repeating []string `json:",omitempty"` // in a stall of nodes: the kinds of message that arrive until the end, sorted
+}
+
+// StallsLike reports whether the same messages repeat in two failures, as far as their facts are known. Stalls of nodes
+// have few checks and few messages, and that tells most of them apart.
+func (f *Facts) StallsLike(other *Facts) bool {
+	return f == nil || other == nil || strings.Join(f.Repeating, "\n") == strings.Join(other.Repeating, "\n")
 }

@@ -39,6 +39,36 @@ type RequestCount struct {
 	Called, Answered, Rejected uint64
 }
 
+// A Deed is something that nodes have done in a run, once or often.
+type Deed struct {
+	Kind DeedKind
+	Edge int    `json:",omitempty"` // the number of its counter
+	Name string `json:",omitempty"` // of the messages that arrive, or of the place of a wait
+
+	// Stack has the calls of a wait. The command adds the place of an edge, and its kind as Name.
+	Stack []Frame `json:",omitempty"`
+
+	First, Last Instant
+	Times       int // the number of tasks in which it was done
+}
+
+// A DeedKind says what a Deed is.
+type DeedKind string
+
+// The kinds of deed.
+const (
+	DeedEdge    DeedKind = "edge"    // a node takes an edge of the control flow
+	DeedArrival DeedKind = "arrival" // it gets a message
+	DeedWait    DeedKind = "wait"    // a goroutine is blocked at the end of the recovery
+)
+
+// An Instant is one task of a node, such as the work for a message or a timer.
+type Instant struct {
+	Task    int // counts the tasks of all nodes
+	At      time.Duration
+	Machine string
+}
+
 // StepMark follows the number of a step in the timeline of nodes, as in "   3 > deliver a to b". The cue of a step
 // has a line of its own, with the same number.
 const StepMark = " > "

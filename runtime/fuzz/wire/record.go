@@ -70,6 +70,9 @@ type Played struct {
 	Trail  []Point   `json:",omitempty"` // for an Experiment with Trail, in order of time
 	Stacks [][]Frame `json:",omitempty"` // of those points, and of the records of a census
 
+	Deeds            []Deed `json:",omitempty"` // of nodes, for an Experiment with Sites, in the order of their first instants
+	EndsWithRequests bool   `json:",omitempty"` // the recovery of nodes has given up while it still made requests
+
 	Journal *Journal `json:",omitempty"` // for a Request with Journal, if the failure is about values
 
 	DefaultFaults bool `json:",omitempty"` // the harness names none
@@ -139,6 +142,11 @@ type Record struct {
 	File    string `json:",omitempty"` // the path that a Disk record is about; of a rename, the new one
 	Locked  bool   `json:",omitempty"` // the goroutine of a Remark waits for a lock whose holder is known
 	Bare    string `json:",omitempty"` // the sentence on a waiter, or the message of a known failure, without what Text puts around it
+
+	// In the timeline of nodes, an arrival, a request and a decision have an ID. After is the arrival or the request for
+	// which a node worked when it sent the message or decided, and 0 for a timer. The Violation of a disagreement has
+	// the two decisions in After and Rival.
+	ID, After, Rival int `json:",omitempty"`
 
 	// In a census:
 	Pos   string        `json:",omitempty"` // file:line of a site

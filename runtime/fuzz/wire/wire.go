@@ -67,22 +67,23 @@ type Config struct {
 	Corpus      string // folder of queues of corpus entries, see package corpus: all are read, also while searching
 	Queue       string // name of the own queue in it, to which finds are added
 	Seed        uint64
-	Worker      int      // index of this worker
-	Workers     int      // how many there are
-	Restarts    int      // how often this worker has been restarted
-	Execs       uint64   // runs to make; 0 is no limit
-	Events      uint64   // schedule records to play, the last run whole; 0 is no limit
-	Length      int      // of random inputs, in events or bytes; 0 is self-tuned
-	Feedback    []string // channels out of edges, set, max, bins, archive, and pairs; empty for random search, but see NoFeedback
-	Goal        string   // objective; empty for everything
-	MaxLen      int      // longest input in bytes
-	MemLimit    int64    `json:",omitempty"` // of the process, in bytes; 0 is no limit
-	AtOnce      bool     `json:",omitempty"` // feedback guides from the first run on, without random ones before
-	Without     string   `json:",omitempty"` // the mutators and rules that the search of a cluster or of nodes leaves out, with commas between them
-	KeepOn      bool     // continue after a failure
-	Which       Which    // failures count
-	NoSnapshots bool     `json:",omitempty"` // replay every run from its start
-	Cover       *Size    `json:",omitempty"` // of the Coverage to count in, if there is one
+	Worker      int           // index of this worker
+	Workers     int           // how many there are
+	Restarts    int           // how often this worker has been restarted
+	Execs       uint64        // runs to make; 0 is no limit
+	Events      uint64        // schedule records to play, the last run whole; 0 is no limit
+	Length      int           // of random inputs, in events or bytes; 0 is self-tuned
+	Feedback    []string      // channels out of edges, set, max, bins, archive, and pairs; empty for random search, but see NoFeedback
+	Timeout     time.Duration `json:",omitempty"` // after which the caller ends a run; 0 is none
+	Goal        string        // objective; empty for everything
+	MaxLen      int           // longest input in bytes
+	MemLimit    int64         `json:",omitempty"` // of the process, in bytes; 0 is no limit
+	AtOnce      bool          `json:",omitempty"` // feedback guides from the first run on, without random ones before
+	Without     string        `json:",omitempty"` // the mutators and rules that the search of a cluster or of nodes leaves out, with commas between them
+	KeepOn      bool          // continue after a failure
+	Which       Which         // failures count
+	NoSnapshots bool          `json:",omitempty"` // replay every run from its start
+	Cover       *Size         `json:",omitempty"` // of the Coverage to count in, if there is one
 
 	SnapshotMemory int64 `json:",omitempty"` // of a simulated cluster, in bytes; 0 is DefaultSnapshotMemory
 
@@ -177,6 +178,7 @@ type Stats struct {
 	Untested    bool       `json:",omitempty"` // every run was skipped
 	Random      bool       `json:",omitempty"` // feedback has guided no run of a library yet
 	Held        int64      `json:",omitempty"` // the process exits because it retains this many bytes between runs
+	LeftFiles   bool       `json:",omitempty"` // the worker ends because its runs have left too many files open; another one goes on
 	Why         *Why       `json:",omitempty"` // every few seconds, and at the end
 	Steering    *Steering  `json:",omitempty"` // of a simulated cluster
 	Done        bool       // last message of this process: Execs used up or stopped

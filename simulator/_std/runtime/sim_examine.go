@@ -18,8 +18,9 @@ var simExamined struct {
 // if a crash has kept the lock for which one waits, which no real crash would do.
 //
 //go:linkname simFindWaiters
-func simFindWaiters(least int64) (notable bool) {
-	group := getg().simGroup
+func simFindWaiters(least int64) (notable bool) { return simFindWaitersOf(getg().simGroup, least) }
+
+func simFindWaitersOf(group *simGroup, least int64) (notable bool) {
 	simExamined.n = 0
 	systemstack(func() {
 		forEachGRace(func(gp *g) {
@@ -88,10 +89,12 @@ func simIsExamined(gp *g) bool {
 // machine, as far as they fit. It returns the size.
 //
 //go:linkname simDescribeWaiters
-func simDescribeWaiters(text []byte) (size int) {
+func simDescribeWaiters(text []byte) (size int) { return simDescribeWaitersOf(getg().simGroup, text) }
+
+func simDescribeWaitersOf(group *simGroup, text []byte) (size int) {
 	self := getg()
 	ofProgram := func(gp *g) bool {
-		return gp.simGroup == self.simGroup && gp.sim != 0 && !gp.simKeeps && !simHidesGoroutine(gp)
+		return gp.simGroup == group && gp.sim != 0 && !gp.simKeeps && (simHost.on || !simHidesGoroutine(gp))
 	}
 	systemstack(func() {
 		g0 := getg()

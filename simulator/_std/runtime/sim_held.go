@@ -2,14 +2,14 @@ package runtime
 
 import "unsafe"
 
-// Go does not know who holds a sync.Mutex or sync.RWMutex. In a cluster the simulator does, so that it
+// Go does not know who holds a sync.Mutex or sync.RWMutex. For clusters and nodes the simulator does, so that it
 // sees a cycle of waits when that forms. Like the requests, this must not change a run, and so has
 // tables of a fixed size.
 //
 // One goroutine may unlock what another one has locked. A cycle is therefore certain only if nothing
 // suggests that a third goroutine will release one of its locks.
 var simLockTable struct {
-	onCycle func() // tells the kernel; nil outside a cluster
+	onCycle func() // tells the kernel, or the host of nodes; nil without either
 
 	n      int              // how many of locks are in use
 	locks  [256]simHeldLock // the oldest first; few are held at a time, as a goroutine that waits seldom has one
@@ -209,13 +209,21 @@ func (w simLockWait) isFor(l *simHeldLock) bool {
 // meanwhile, so the field for that is free.
 func simWaitsSince(gp *g) *int64 { return &gp.sleepWhen }
 
+func simBeginsWait(gp *g) {
+	if simHosted(gp) {
+		*simWaitsSince(gp) = simNodeOf(gp).now
+	} else {
+		*simWaitsSince(gp) = simNow()
+	}
+}
+
 // simBlocks is called when the calling goroutine is about to wait at a semaphore.
 func simBlocks(semaphore *uint32, reason waitReason) {
 	gp, w := getg(), simLockWaitAt(uintptr(unsafe.Pointer(semaphore)), reason)
 	if simLockTable.onCycle == nil || w.address == 0 {
 		return
 	}
-	*simWaitsSince(gp) = simNow()
+	simBeginsWait(gp)
 	if !simLocksCount(gp) {
 		return
 	}

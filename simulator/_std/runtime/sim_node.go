@@ -151,6 +151,7 @@ func simEndNode(node unsafe.Pointer) {
 		w.timer.stop()
 	}
 	n.tidyTimers()
+	simDropLocksOf(&n.simGroup)
 	simEndGroup(node)
 }
 

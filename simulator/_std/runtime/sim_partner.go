@@ -189,7 +189,7 @@ func simAwaitsPartner(gp *g) bool {
 // simParks is called when gp has blocked.
 func simParks(gp *g) {
 	if gp.sim != 0 && simAwaitsPartner(gp) {
-		*simWaitsSince(gp) = simNow()
+		simBeginsWait(gp)
 		if simLocksCount(gp) {
 			simErrandOf(gp).waits++
 		}

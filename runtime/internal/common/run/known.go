@@ -8,6 +8,10 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
+// EndsAtKnown turns [PassKnownAnnotations] off for the next runs. A known violation is then a failure that the
+// engine sets aside.
+var EndsAtKnown bool
+
 // PassKnownAnnotations lets this process go on when it violates an annotation that [wire.EnvKnown]
 // matches. It calls passed for each such violation.
 func PassKnownAnnotations(passed func(*ijon.Violation)) {
@@ -21,7 +25,7 @@ func PassKnownAnnotations(passed func(*ijon.Violation)) {
 	}
 	ijon.Run{}.OnViolation(func(v *ijon.Violation) bool {
 		defer ijon.Hide()() // the pools of package regexp would order the program's goroutines
-		if !known.MatchString("violated: " + v.Oracle + "\npanic: " + v.Error()) {
+		if EndsAtKnown || !known.MatchString("violated: "+v.Oracle+"\npanic: "+v.Error()) {
 			return false
 		}
 		passed(v)

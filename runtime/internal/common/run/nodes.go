@@ -11,6 +11,9 @@ import (
 type Nodes interface {
 	// Run plays an input, and sets Failure and Workloads. The error is a mistake of the harness.
 	Run(input []byte, o *Outcome) error
+	// SetExperiment says how the next calls of Run differ from their input, or with nil that they do not.
+	SetExperiment(x *wire.Experiment)
+
 	// IsText reports whether an input is a scenario.
 	IsText(input []byte) bool
 	// Read converts an input to a scenario without running it. It also returns the input's settings, encoded as the

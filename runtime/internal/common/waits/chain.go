@@ -237,13 +237,10 @@ func (c *Chain) sentence(g int, callers string) string {
 
 // Line returns the sentence about a goroutine, with its first callers.
 func (c *Chain) Line(g int) string {
-	callers := ""
-	for i, f := range Calls(c.stacks[g]) {
-		if 0 < i && i <= mostCallers && c.Deadlocked == nil {
-			callers += " from " + f.Short()
-		}
+	if c.Deadlocked != nil {
+		return c.sentence(g, "")
 	}
-	return c.sentence(g, callers)
+	return c.sentence(g, callersOf(Calls(c.stacks[g])))
 }
 
 // LockMark precedes a position in the result of [Chain.Lines].

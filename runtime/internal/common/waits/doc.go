@@ -7,6 +7,7 @@
 // harness an [Examination] of a machine: when a cycle of waits for locks forms, before a fault ends the
 // process, and when the harness asks. This package reads that, and follows the waits of some goroutines to
 // the one that holds them up ([Chain]). Package player decides whether that fails the run.
+// A harness of nodes asks in the same way, and also lists where all other goroutines wait ([Examination.Blocked]).
 // After a failure, [Across] follows the waits of all servers through their connections.
 //
 // A long wait for a lock is a deadlock only in these cases:

@@ -3,6 +3,7 @@
 package environment
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -14,9 +15,10 @@ import (
 
 // A statement says that a node has given a value to a slot of the replicated log, or to a key of [Process.Agree].
 type statement struct {
-	node  int
-	hash  uint64
-	value any // not a copy, since only the text of a failure needs it
+	node   int
+	hash   uint64
+	value  any // not a copy, since only the text of a failure needs it
+	record int // its ID in the timeline, or 0
 }
 
 func (s statement) String() string {
@@ -24,6 +26,27 @@ func (s statement) String() string {
 		return "another value"
 	}
 	return narrate.Describe(s.value)
+}
+
+// against returns a further line for the message of a disagreement, which names the first field that differs. It
+// returns "" if the values have no parts, or if the node has reused the memory of the earlier one.
+func (s statement) against(earlier statement) string {
+	if deep.Hash(earlier.value) != earlier.hash {
+		return ""
+	}
+	path, own, other := deep.Difference(s.value, earlier.value)
+	if path == "" {
+		return ""
+	}
+	return fmt.Sprintf("\nthey differ in %s: %.80s against %.80s", path, inWords(own), inWords(other))
+}
+
+// inWords describes a part of a value, also if it is empty.
+func inWords(part any) string {
+	if text := narrate.Describe(part); text != "" {
+		return text
+	}
+	return fmt.Sprintf("%#v", part)
 }
 
 // A decision is the first statement about a slot. All later statements have to match it.
@@ -89,9 +112,9 @@ func (p *Process) Decide(slot uint64, value any) {
 		return
 	}
 	w := p.machine.w
-	own := statement{p.ID(), deep.Hash(value), value}
+	own := statement{node: p.ID(), hash: deep.Hash(value), value: value}
 	if ijon.Tracing() {
-		p.machine.tracef("decides slot %d: %v", slot, own)
+		own.record = p.machine.traceStatement("decides slot %d: %v", slot, own)
 	}
 	i, known := w.log.bySlot[slot]
 	if !known {
@@ -105,7 +128,8 @@ func (p *Process) Decide(slot uint64, value any) {
 	first.knownBy |= course.Only(own.node)
 	w.log.reach(own.node, slot, w.network.clock)
 	if first.hash != own.hash {
-		w.fail(checkAgreed, "", "in slot %d, %s decides %v, but %s has decided %v", slot, course.Name(own.node), own, course.Name(first.node), first.statement)
+		w.history.contrast(own, first.statement)
+		w.fail(checkAgreed, "", "in slot %d, %s decides %v, but %s has decided %v%s", slot, course.Name(own.node), own, course.Name(first.node), first.statement, own.against(first.statement))
 	}
 }
 
@@ -135,16 +159,17 @@ func (p *Process) Agree(name string, subject, value any) {
 	}
 	w := p.machine.w
 	k := key{name, deep.Hash(subject)}
-	own := statement{p.ID(), deep.Hash(value), value}
+	own := statement{node: p.ID(), hash: deep.Hash(value), value: value}
 	first, known := w.keys[k]
 	if known && first.hash == own.hash {
 		return
 	}
 	if ijon.Tracing() {
-		p.machine.tracef("says that %s %s is %v", name, narrate.Describe(subject), own)
+		own.record = p.machine.traceStatement("says that %s %s is %v", name, narrate.Describe(subject), own)
 	}
 	if known {
-		w.fail(checkKey, name, "for %s %s, %s has %v, but %s had %v", name, narrate.Describe(subject), course.Name(own.node), own, course.Name(first.node), first)
+		w.history.contrast(own, first)
+		w.fail(checkKey, name, "for %s %s, %s has %v, but %s had %v%s", name, narrate.Describe(subject), course.Name(own.node), own, course.Name(first.node), first, own.against(first))
 		return
 	}
 	w.keys[k] = own

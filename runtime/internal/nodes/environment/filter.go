@@ -34,8 +34,9 @@ func (w *World) addFilter(s course.Step) (acted bool) {
 		for to := range f.receivers[from].Each {
 			// Take each waiting message once, and queue it again unless it has the kind.
 			for range n.links.Waiting(from, to) {
-				message := n.links.Take(w.link(from, to))
-				if w.kinds.of(message) == f.kind {
+				message := w.dequeue(&n.links, from, to)
+				if w.takes(&f, message) {
+					w.noteDisturbed(f.event, f.verb, from, to, message)
 					w.withhold(f.verb, from, to, message)
 					acted = true
 				} else {
@@ -46,6 +47,12 @@ func (w *World) addFilter(s course.Step) (acted bool) {
 	}
 	n.filters = append(n.filters, f)
 	return acted
+}
+
+// takes reports whether a filter applies to a message on one of its links.
+func (w *World) takes(f *filter, message any) bool {
+	hasKind := f.kind == anyKind || w.kinds.of(message) == f.kind
+	return hasKind && (!w.isSelective(f.event) || w.isSelected(message))
 }
 
 // withhold loses or postpones a message that was taken from its link, or was about to enter it.
@@ -67,9 +74,10 @@ func (w *World) applyFilters(from, to int, message any) bool {
 	}
 	for i := range n.filters {
 		f := &n.filters[i]
-		if !f.receivers[from].Has(to) || w.kinds.of(message) != f.kind {
+		if !f.receivers[from].Has(to) || !w.takes(f, message) {
 			continue
 		}
+		w.noteDisturbed(f.event, f.verb, from, to, message)
 		w.Tally.noteLateEffect(f.event, f.verb, course.Crash{})
 		w.withhold(f.verb, from, to, w.copyMessage(message))
 		return true
@@ -116,7 +124,7 @@ func (w *World) deliverAhead(s *course.Step) {
 func (w *World) waitingKinds(from, to int) (kinds []string) {
 	links := &w.network.links
 	for range links.Waiting(from, to) {
-		message := links.Take(w.link(from, to))
+		message := w.dequeue(links, from, to)
 		kinds = append(kinds, w.kinds.of(message))
 		w.enqueue(links, from, to, message)
 	}

@@ -49,6 +49,7 @@ func (p *Process) awaitDelay(pos string) {
 		return
 	}
 	w.watch.hasDelayed = true
+	p.machine.noteActed(w.Tally.Came[len(w.Tally.Came)-1].Event + 1)
 	p.machine.traceWait(d, "at ", pos)
 	p.holdFor(d)
 	p.machine.traceName("goes on at ", pos)

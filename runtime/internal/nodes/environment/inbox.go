@@ -16,10 +16,11 @@ import (
 
 // takeArriving takes the first message of a link for its receiver.
 func (w *World) takeArriving(from, to int) any {
-	message := w.network.links.Take(w.link(from, to))
+	message := w.dequeue(&w.network.links, from, to)
 	w.traceMessage(wire.MessageArrived, "", from, to, message)
 	w.Tally.Messages++
 	w.noteMessage(message)
+	w.noteArrival(to, message)
 	return message
 }
 

@@ -78,6 +78,7 @@ func (m *machine) pause() bool {
 	m.paused = true
 	m.stoppedAt = m.w.network.clock
 	m.trace("is paused")
+	m.noteActed(m.w.currentStep())
 	return true
 }
 
@@ -104,6 +105,7 @@ func (m *machine) kill(c course.Crash) bool {
 	case m.process == nil:
 		return false
 	}
+	m.noteActed(m.w.currentStep())
 	m.crash(c)
 	if m.restarts {
 		m.start()
@@ -138,6 +140,7 @@ func (m *machine) crashAsPlanned() {
 	m.w.Tally.noteLateEffect(m.plannedBy, course.Kill, crash)
 	m.cancelCrash()
 	m.crashIsDue = false
+	m.noteActed(m.plannedBy)
 	m.crash(crash)
 }
 

@@ -69,6 +69,7 @@ func (p *Process) Send(to int, message any) {
 
 func (w *World) send(from, to int, message any) {
 	w.noteSend(from, to, message)
+	w.history.taken.after = w.history.cause
 	n := &w.network
 	if n.blocked[from].Has(to) {
 		w.traceMessage(wire.MessageLost, "", from, to, message)
@@ -79,13 +80,6 @@ func (w *World) send(from, to int, message any) {
 	}
 	n.recentSenders[n.sent%len(n.recentSenders)] = uint8(from)
 	w.enqueue(&n.links, from, to, w.copyMessage(message))
-}
-
-func (w *World) enqueue(links *sim.Network, from, to int, message any) {
-	w.network.busy[from] |= course.Only(to)
-	if !links.Send(from, to, message) {
-		w.excuse("a link had too many messages in flight")
-	}
 }
 
 // deliver delivers the first message of each link from the senders to the receivers, or all their messages. It reports
@@ -149,7 +143,7 @@ func (w *World) deliverFirst(from, to int) bool {
 }
 
 func (w *World) loseFirst(from, to int) {
-	message := w.network.links.Take(w.link(from, to))
+	message := w.dequeue(&w.network.links, from, to)
 	w.noteMessage(message)
 	w.traceMessage(wire.MessageLost, "", from, to, message)
 }
@@ -173,9 +167,9 @@ func (w *World) disturb(s course.Step) (acted bool) {
 
 func (w *World) disturbFirst(verb course.Verb, from, to int) {
 	n := &w.network
-	link := w.link(from, to)
-	message := n.links.Take(link)
+	message := w.dequeue(&n.links, from, to)
 	w.noteMessage(message)
+	w.noteDisturbed(w.currentStep(), verb, from, to, message)
 	switch verb {
 	case course.Lose, course.Postpone:
 		w.withhold(verb, from, to, message)
@@ -188,7 +182,7 @@ func (w *World) disturbFirst(verb course.Verb, from, to int) {
 		w.enqueue(&n.links, from, to, message)
 		w.enqueue(&n.links, from, to, w.copyMessage(message))
 		for range later { // move the other messages behind the two
-			w.enqueue(&n.links, from, to, n.links.Take(link))
+			w.enqueue(&n.links, from, to, w.dequeue(&n.links, from, to))
 		}
 	}
 }
@@ -197,6 +191,9 @@ func (w *World) disturbFirst(verb course.Verb, from, to int) {
 // it holds the links that it would otherwise block.
 func (w *World) cut(s course.Step) bool {
 	loses := s.Verb != course.Hold && w.allows(course.Losses)
+	if w.isSelective(w.currentStep()) {
+		return w.cutSelectively(s, loses)
+	}
 	changed := w.network.cut(s.Nodes, s.To, loses)
 	if s.Verb == course.Partition {
 		changedReverse := w.network.cut(s.To, s.Nodes, loses)
@@ -241,7 +238,7 @@ func (w *World) release(senders, receivers course.Set, kind string) bool {
 		}
 		for to := range receivers.Each {
 			for range n.postponed.Waiting(from, to) {
-				w.enqueue(&n.links, from, to, n.postponed.Take(w.link(from, to)))
+				w.enqueue(&n.links, from, to, w.dequeue(&n.postponed, from, to))
 				changed = true
 			}
 		}

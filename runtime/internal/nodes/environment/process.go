@@ -56,6 +56,9 @@ func (p *Process) survives(call course.Call, object any) bool {
 	}
 	p.workShortly()
 	m := p.machine
+	if m.w.Trail.on {
+		p.passPoint(call, object)
+	}
 	name := m.w.noteCall(object)
 	crashWaitsForThisKind := m.planned.Before == call || m.crashIsDue
 	if !crashWaitsForThisKind {
@@ -122,6 +125,8 @@ func (m *machine) run(t task) {
 	p := m.process
 	w.running = p
 	w.event++
+	w.watcher.events.Add(1)
+	w.history.beginTask(t.kind)
 	if w.pace.TakesTime() {
 		p.workShortly()
 	} else {
@@ -138,6 +143,10 @@ func (m *machine) run(t task) {
 	draw.SetInNode(false)
 	w.event++
 	w.running = nil
+	w.noteEdges(m.id)
+	if w.halted {
+		return
+	}
 	w.weigh()
 	if m.crashIsDue {
 		m.crashAsPlanned()

@@ -4,6 +4,7 @@ package environment
 
 import (
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -26,7 +27,14 @@ type recovery struct {
 	oldRequests  int    // the number of earlier requests, whose answers do not count
 
 	beganAt    time.Duration // when the current phase began, on the clock that is furthest
+	healedAt   time.Duration // the same on the network's clock
 	firstTasks int           // Tally.Tasks at that time
+
+	// arrivedAt has when each kind of message has last arrived. It is nil until half the time to recover is over,
+	// which few runs see.
+	arrivedAt map[string]time.Duration
+
+	firstBeganAt time.Duration // healedAt of the first phase
 
 	lastAsked int // the node that askNext has chosen last, or -1
 }
@@ -40,6 +48,7 @@ func (w *World) Settle() *sim.Violation {
 		return w.violation
 	}
 	w.recovery.begun = true
+	w.recovery.firstBeganAt = w.network.clock
 	w.recovery.random.Seed(w.seed, 0)
 	if w.away != 0 {
 		w.traceRecovery(w.away)
@@ -49,8 +58,12 @@ func (w *World) Settle() *sim.Violation {
 	}
 	if !w.over {
 		w.traceRecovery(0)
-		w.recoverWith(w.all())
+		if w.recoverWith(w.all()) {
+			w.linger()
+			w.awaitLocks()
+		}
 	}
+	w.noteWaitings()
 	return w.violation
 }
 
@@ -66,6 +79,7 @@ func (w *World) recoverWith(present course.Set) bool {
 	r.oldRequests = len(w.clients.requests)
 	r.lastAsked = -1
 	r.beganAt = w.furthest().clock
+	r.healedAt = w.network.clock
 	r.firstTasks = w.Tally.Tasks
 	w.heal(present)
 	w.onNodes(present, (*machine).start)
@@ -165,6 +179,9 @@ func (w *World) giveUpIfDue(poll int, s stall) bool {
 		return true // the protocol promises nothing, so go on to the phase with all nodes
 	}
 	waited := time.Duration(poll) * w.spec.Timeout / pollsPerTimeout
+	if waited >= w.spec.Recovery/2 && w.recovery.arrivedAt == nil {
+		w.recovery.arrivedAt = map[string]time.Duration{}
+	}
 	if waited < w.spec.Recovery {
 		return false
 	}
@@ -174,7 +191,12 @@ func (w *World) giveUpIfDue(poll int, s stall) bool {
 		}
 		return false
 	}
+	if w.endsAtDeadlock() {
+		w.checkLocks()
+	}
 	switch {
+	case w.over:
+		return true
 	case !w.hasQuorum():
 		w.excuse("c.Quorum was false with all nodes present")
 	case w.Searching && !w.anyRunConclusive() && s.needsDecision(): // the harness is probably unfinished
@@ -184,7 +206,24 @@ func (w *World) giveUpIfDue(poll int, s stall) bool {
 	default:
 		w.fail(s.check, "", "%s, after %v without faults%s", w.explain(s), waited.Round(time.Millisecond), w.advice(s))
 	}
+	w.Facts.Stalled = true
+	w.Facts.Repeating = w.repeating()
+	w.Trail.endsWithRequests = s.needsDecision() || s.check == checkDurable
+	if w.violation != nil && w.Scheduler != nil && ijon.Tracing() {
+		w.traceWaits()
+	}
 	return true
+}
+
+// repeating returns the kinds of message that have arrived in the last half of the time to recover.
+func (w *World) repeating() (kinds []string) {
+	for kind, at := range w.recovery.arrivedAt {
+		if w.network.clock-at <= w.spec.Recovery/2 {
+			kinds = append(kinds, kind)
+		}
+	}
+	slices.Sort(kinds)
+	return kinds
 }
 
 // extraTime returns how much longer than the default the recovery waits. A timeout that doubles during a fault ends up as

@@ -38,6 +38,7 @@ func (p *Process) schedule(t task) {
 	draw.SetOwnDisk(p.dir != "")
 	p.machine.w.Scheduler.Go(p.ID(), p.machine.clock, do)
 	p.machine.w.checkRaces()
+	p.machine.w.checkCycles()
 }
 
 // refuseStarted ends a run whose nodes have started a goroutine or a timer, although no scheduler runs them.

@@ -25,7 +25,7 @@ func (w *World) playStep(s course.Step) {
 	w.Tally.Events++
 	w.traceEvent(event)
 	s.Resolve(w.watch.it, w.all())
-	if !w.admit(&s) {
+	if s.Verb == course.Kill && w.isMoved(event) || !w.admit(&s) {
 		w.Tally.Idle = append(w.Tally.Idle, event)
 		return
 	}

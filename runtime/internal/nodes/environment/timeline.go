@@ -93,7 +93,14 @@ func (w *World) traceRecovery(away course.Set) {
 // TraceViolation logs the check that has ended the run.
 func (w *World) TraceViolation(v *sim.Violation) {
 	if ijon.Tracing() {
-		w.record(wire.Record{Kind: wire.Violation, Text: v.Key() + ": " + v.Detail})
+		w.record(wire.Record{Kind: wire.Violation, Text: v.Key() + ": " + v.Detail, After: w.history.own, Rival: w.history.rival})
+	}
+}
+
+// traceRivals logs a violated agree annotation, so that the timeline names its two statements.
+func (w *World) traceRivals(v *ijon.Violation) {
+	if w.history.rival != 0 {
+		w.TraceViolation(&sim.Violation{Oracle: v.Oracle, Detail: v.Detail})
 	}
 }
 
@@ -167,7 +174,8 @@ func (m *machine) traceRequest(r Request) {
 	for i, a := range op.Args {
 		text += " " + a.Name + "=" + a.Text(op.Value(r.args, i))
 	}
-	m.trace(text)
+	m.w.history.cause = 0
+	m.w.history.cause = m.traceStatement("%s", text)
 }
 
 // requestName returns a name such as "read #3".
@@ -180,12 +188,32 @@ func (w *World) traceMessage(kind wire.RecordKind, name string, from, to int, me
 	if !ijon.Tracing() {
 		return
 	}
+	r := wire.Record{Kind: kind, Name: name, Machine: course.Name(from), To: course.Name(to), Text: w.describe(message)}
+	if kind == wire.MessageArrived {
+		r.ID = w.history.nextID()
+		r.After = w.history.taken.after
+		w.history.cause = r.ID
+	}
+	w.record(r)
+}
+
+// describe returns a message in words, without changing the run.
+func (w *World) describe(message any) string {
 	defer ijon.Hide()()
 	shown := message // if the closure changed the parameter, every call would allocate
 	if w.spec.Describe != nil {
 		ijon.Run{}.KeepRandom(func() { shown = w.spec.Describe(message) })
 	}
-	w.record(wire.Record{Kind: kind, Name: name, Machine: course.Name(from), To: course.Name(to), Text: narrate.Describe(shown)})
+	return narrate.Describe(shown)
+}
+
+// traceStatement logs a decision or its like, and returns the ID of the record.
+func (m *machine) traceStatement(format string, args ...any) (id int) {
+	h := &m.w.history
+	r := wire.Record{Kind: wire.NodeAction, Machine: course.Name(m.id), ID: h.nextID(), After: h.cause}
+	ijon.Run{}.KeepRandom(func() { r.Text = fmt.Sprintf(format, args...) })
+	m.w.record(r)
+	return r.ID
 }
 
 func (w *World) traceAdvance(nodes course.Set, d time.Duration) {

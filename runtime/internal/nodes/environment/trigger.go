@@ -165,7 +165,7 @@ func (w *World) fireTrigger(cue, node int) {
 	w.Tally.Came = append(w.Tally.Came, Arrival{cue, node, w.network.clock})
 	w.traceArrival(cue, node)
 	later := w.course.Steps[cue+1:]
-	if len(later) == 0 || !later[0].AtVisit || !w.admit(&later[0]) {
+	if len(later) == 0 || !later[0].AtVisit || w.isMoved(cue+1) || !w.admit(&later[0]) {
 		return
 	}
 	switch s, m := later[0], &w.machines[node]; {

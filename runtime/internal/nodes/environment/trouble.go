@@ -45,6 +45,7 @@ func (m *machine) suffers(verb course.Verb, callback string) *trouble {
 	t := m.trouble(verb, callback)
 	if t != nil && !t.felt {
 		t.felt = true
+		m.noteActed(t.event)
 		m.w.Tally.noteLateEffect(t.event, verb, course.Crash{})
 	}
 	return t

@@ -7,9 +7,12 @@ import (
 	"reflect"
 	"time"
 
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
@@ -39,6 +42,16 @@ type World struct {
 	// wrong.
 	Searching  bool
 	conclusive bool // the checks have had something to judge in at least one run
+
+	// LongestEvent is the CPU time after which a node that is still in a loop hangs. With 0 no node does.
+	LongestEvent time.Duration
+	hangs        hangs
+	watcher      watcher
+
+	// Experiment is how the next runs differ from their course, and what they record; see experiment.go.
+	Experiment wire.Experiment
+	Trail      Trail // of the latest run
+	history    history
 
 	player *sim.Player
 	copier deep.Copier
@@ -77,8 +90,11 @@ type World struct {
 	upNodes  []any // a buffer that firstFailing reuses
 
 	violation *sim.Violation
-	mistake   error // of the harness
-	over      bool  // the run has a violation or a mistake, or has passed a limit
+	Facts     wire.Facts // of the violation
+	violated  *run.Panic // the annotation that has ended the run, or nil
+	halted    bool       // a node was ended in the middle of its work
+	mistake   error      // of the harness
+	over      bool       // the run has a violation or a mistake, or has passed a limit
 }
 
 // New returns a world for a harness.
@@ -107,13 +123,7 @@ func (w *World) host(seed uint64, pace course.Pace, play func()) (*sim.Violation
 	draw.SetEarlyDates(pace.TakesTime()) // scenarios without the line "work" were recorded with late dates
 	defer draw.SetEarlyDates(false)
 	defer draw.SetOwnDisk(false)
-	if w.Scheduler == nil {
-		defer w.leaveCoroutines()
-		play()
-	} else {
-		w.Scheduler.Run(seed, play)
-		w.noteScheduledTimers()
-	}
+	w.oversee(seed, play)
 	w.verifyShared()
 	if w.mistake == nil {
 		w.mistake = w.spec.Late // set if the harness has declared something during the run
@@ -123,6 +133,32 @@ func (w *World) host(seed uint64, pace course.Pace, play func()) (*sim.Violation
 		return nil, w.mistake
 	}
 	return w.violation, nil
+}
+
+// oversee calls play, and ends it where a node violates an annotation, hangs or blocks.
+func (w *World) oversee(seed uint64, play func()) {
+	ijon.OnFail(w.onViolation)
+	defer ijon.OnFail(nil)
+	if w.LongestEvent > 0 {
+		draw.OnIterations = w.onIterations
+		defer func() { draw.OnIterations = nil }()
+	}
+	if ijon.Tracing() {
+		ijon.Run{}.OnStatement(w.onStatement)
+		defer ijon.Run{}.OnStatement(nil)
+	}
+	defer w.keepFirstFailure()
+	if w.Scheduler != nil {
+		w.Scheduler.Run(seed, play)
+		w.noteScheduledTimers()
+		return
+	}
+	defer w.leaveCoroutines()
+	if (ijon.Run{}).Race() { // nothing orders a blocked node before its watcher
+		play()
+	} else {
+		w.playWatched(play)
+	}
 }
 
 func (w *World) leaveCoroutines() {
@@ -144,6 +180,9 @@ func (w *World) Begin(header []byte) {
 func (w *World) prepare(spec *Spec, mistake error) bool {
 	narrate.Typed()
 	w.violation = nil
+	w.Facts = wire.Facts{}
+	w.violated = nil
+	w.halted = false
 	w.spec = spec
 	w.mistake = mistake
 	w.over = mistake != nil
@@ -172,11 +211,14 @@ func (w *World) startAll(away course.Set) {
 func (w *World) reset() {
 	w.Tally.reset(len(w.spec.Ops))
 	w.Ledger.reset()
+	w.Trail.reset(&w.Experiment)
+	w.history = history{}
 	w.network.reset(w.spec.Nodes)
 	w.log.reset()
 	clear(w.keys)
 	w.clients = clients{requests: w.clients.requests[:0]}
 	w.recovery.begun = false
+	w.recovery.arrivedAt = nil
 	w.running = nil
 	w.endings = w.endings[:0]
 	w.watch.it = 0

@@ -24,6 +24,7 @@ type Scheduler struct {
 	epoch    time.Time // when the run begins
 	now      int64     // the time of the latest call of Go or SetClock, in nanoseconds since 1970
 	panicked *run.Panic
+	hasCycle bool // see TakeCycle
 
 	// SameOrigin lets the clocks of all nodes begin at the same nanosecond. Run resets it.
 	SameOrigin bool
@@ -46,6 +47,7 @@ func (s *Scheduler) Run(seed uint64, play func()) {
 	*s = Scheduler{epoch: draw.StartOf(seed)}
 	host.beginRun(seed)
 	clear(points.timers[:])
+	examiner.watch(func() { s.hasCycle = true })
 	defer func() {
 		points.listen(nil)
 		removeDisks()
@@ -161,5 +163,14 @@ func (s *Scheduler) Kill(id int) {
 		s.CrashDisk(id, DiskLoss{})
 		s.nodes[id].group = nil
 		host.endNode(group)
+	}
+}
+
+// KillCaller is Kill for the node of the calling goroutine. It returns only if that belongs to no node.
+func (s *Scheduler) KillCaller() {
+	for id := range s.nodes {
+		if s.IsOn(id) {
+			s.Kill(id)
+		}
 	}
 }

@@ -17,6 +17,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/scenario/rules"
@@ -144,6 +145,8 @@ func (g *goTest) whyCannotRun(x *translation) string {
 		return "whose nodes have goroutines"
 	case lacksAnnotations(x):
 		return "whose triggers wait for annotations"
+	case x.scenario.Check == wire.NodeHangCheck && !isInstrumented():
+		return "whose endless loop only the instrumented build can end"
 	case x.scenario.NeedsCopy && !isInstrumented() && os.Getenv(args.EnvTrial) == "": // a failure would prove nothing either
 		return "which is only known to fail in the instrumented build, with its clock, random numbers and annotations"
 	case len(build.With) > 0 || len(build.Env) > 0:

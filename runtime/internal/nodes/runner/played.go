@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
@@ -34,6 +35,9 @@ func (r *Runner) Read(input []byte) ([]byte, *wire.Played, error) {
 	p.Checks = x.spec.AppendChecks(nil)
 	if x.spec.Goroutines {
 		p.Checks = append(p.Checks, goroutines.Checks()...)
+	}
+	if defaults.StuckNodes.On() {
+		p.Checks = append(p.Checks, wire.NodeDeadlockCheck, wire.NodeHangCheck)
 	}
 	settings := r.world.NewHeader(&x.spec.Setup)
 	return r.world.Format.Header(x.course.Seed, settings...), p, nil
@@ -77,6 +81,7 @@ func (r *Runner) Report(p *wire.Played) {
 		p.Excused = r.world.Spec().AppendRecoveryChecks(nil)
 	}
 	r.reportLimits(p)
+	r.world.Report(p)
 	r.reportLedger(p)
 	r.reportSteps(p)
 	p.Sends = r.world.Ledger.SendsAfter(p.Acted)

@@ -4,11 +4,13 @@ package runner
 
 import (
 	"testing"
+	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/background"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
@@ -58,10 +60,27 @@ func Fuzz(f *testing.F, w *environment.World) {
 	testsMutant := config.Mutant != 0
 	w.Searching = config.Mode == wire.Search && !testsMutant
 	f.Cleanup(background.Exclude())
+	w.LongestEvent = longestEvent(config.Timeout)
+	run.EndsAtKnown = defaults.StuckNodes.On()
+	f.Cleanup(func() { run.EndsAtKnown = false })
 	r := New(f.Name(), w)
 	ijon.Schedule(r.layout)
 	tests := &goTest{Runner: r, f: f}
 	fuzz.HookNodes(f, r, config, tests.addSaved, tests.run)
+}
+
+// longestEvent returns the CPU time for which a node may stay in a loop, given the timeout of a run. It is well below
+// that, so that the loop is ended before the process is.
+func longestEvent(timeout time.Duration) time.Duration {
+	return max(timeout/10, min(timeout/2, time.Second))
+}
+
+// SetExperiment implements [run.Nodes].
+func (r *Runner) SetExperiment(x *wire.Experiment) {
+	r.world.Experiment = wire.Experiment{}
+	if x != nil {
+		r.world.Experiment = *x
+	}
 }
 
 // IsText reports whether an input is a scenario.
@@ -98,6 +117,9 @@ func (r *Runner) conclude(v *sim.Violation, o *run.Outcome) {
 	}
 	r.world.TraceViolation(v)
 	o.Failure = &run.Failure{Check: v.Oracle, State: v.State, Text: v.Detail}
+	if facts := r.world.Facts; facts.Stalled {
+		o.Failure.Facts = &facts
+	}
 }
 
 // undecidedReport says why a check has reached no verdict in the latest run. It returns nil if all checks have a
@@ -123,6 +145,10 @@ func (r *Runner) playScenario(text []byte) (*sim.Violation, error) {
 	}
 	r.world.Plan = translated.plan // lets a timeline quote the scenario's steps
 	defer func() { r.world.Plan = nil }()
+	if translated.scenario.Build.Known != "" { // its run was saved after it had gone past a known annotation
+		defer func(before bool) { run.EndsAtKnown = before }(run.EndsAtKnown)
+		run.EndsAtKnown = false
+	}
 	return r.world.Follow(translated.course)
 }
 

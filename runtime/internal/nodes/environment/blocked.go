@@ -1,0 +1,117 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"runtime"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/common/waits"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+)
+
+// This file finds the deadlock of a node without goroutines. Such a node blocks the goroutine that plays the run, so
+// another one watches it, and gives both up.
+
+// A watcher has what outlasts the runs that it watches.
+type watcher struct {
+	events  atomic.Uint64 // grows with each task
+	givenUp map[int]bool  // the goroutines that earlier runs have left blocked
+}
+
+// firstLook is how long a task runs before the watcher looks at its stack. Each further look comes twice as late.
+const firstLook = 4 * time.Millisecond
+
+// playWatched calls play on another goroutine, and returns when that has ended or is blocked for ever.
+func (w *World) playWatched(play func()) {
+	var returned bool
+	var panicked *run.Panic
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		defer func() {
+			if value := recover(); value != nil {
+				panicked = run.PanicOf(value)
+			}
+		}()
+		play()
+		returned = true
+	}()
+	if !w.watchUntil(done) {
+		return
+	}
+	if panicked != nil {
+		panic(panicked)
+	}
+	if !returned { // as after t.Fatal
+		runtime.Goexit()
+	}
+}
+
+// watchUntil reports whether the run has ended. Otherwise it has been given up.
+func (w *World) watchUntil(done <-chan struct{}) bool {
+	pause := firstLook
+	timer := time.NewTimer(pause)
+	defer timer.Stop()
+	for {
+		before := w.watcher.events.Load()
+		select {
+		case <-done:
+			return true
+		case <-timer.C:
+		}
+		if w.watcher.events.Load() != before {
+			pause = firstLook
+		} else if stack := w.watcher.blockedNode(); stack != "" {
+			w.giveUp(stack)
+			return false
+		} else {
+			pause *= 2
+		}
+		timer.Reset(pause)
+	}
+}
+
+// blockedNode returns the stack of a node that nothing can wake, or "".
+func (wa *watcher) blockedNode() (blocked string) {
+	stacks := waits.Stacks()
+	for _, stack := range stacks {
+		isNode := strings.Contains(stack, servesCoroutine+"(") && !wa.givenUp[waits.GoroutineOf(stack)]
+		if isNode && waits.Alone(stack) != "" {
+			blocked = stack
+		}
+	}
+	if blocked == "" || slices.ContainsFunc(stacks, waits.IsSystems) { // a goroutine of the library may yet wake it
+		return ""
+	}
+	if wa.givenUp == nil {
+		wa.givenUp = map[int]bool{}
+	}
+	wa.givenUp[waits.GoroutineOf(blocked)] = true
+	return blocked
+}
+
+// giveUp ends a run whose goroutine waits for a node that is blocked, and does what that goroutine would have done last.
+func (w *World) giveUp(stack string) {
+	calls := waits.Calls(stack)
+	w.refuseStarted() // it may wait for a real timer
+	switch p := w.running; {
+	case p == nil || p.ended || len(calls) == 0:
+		w.excuse("a deferred call has blocked after a crash")
+	default:
+		p.coroutine = nil
+		w.fail(wire.NodeDeadlockCheck, "in "+calls[0].Short(), "%s waits %s for %s, and has no other goroutine that could end the wait",
+			course.Name(p.ID()), waits.Blocked{Calls: calls}.Where(), waits.Alone(stack))
+	}
+	w.running = nil
+	ijon.Run{}.Continue()
+	draw.SetInNode(false)
+	w.leaveCourse()
+}
