@@ -23,7 +23,8 @@ const (
 //
 // If height is positive, the diagram has at most that many lines below the names of the machines:
 // long labels are cut, and adjacent rows are folded into a line that counts them. A long quiet
-// phase is then always folded.
+// phase is then always folded. The rows that have led to the two sides of a disagreement are marked [1] and [2], and are
+// never folded, even if that takes more lines.
 func (s *Story) Diagram(height int, margin func(event int) string) string {
 	lines := s.lines()
 	if len(lines) == 0 {

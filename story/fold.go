@@ -117,6 +117,7 @@ func (s *Story) fold(lines []line, height int) (folds []fold) {
 			starts = append(starts, i)
 		}
 	}
+	height = max(height, historyFolds(lines, starts)+height/3) // the steps need room too
 	if hasLimit && len(starts) >= height {
 		// There are too many folds. Keep the height-1 boundaries that would cost most to remove.
 		firstRecent := lines[len(lines)-1].Event - height*4/3 // a few more events are recent than would fit
@@ -134,6 +135,16 @@ func (s *Story) fold(lines []line, height int) (folds []fold) {
 	return folds
 }
 
+// historyFolds returns how many of the boundaries at starts keep the histories of a disagreement apart.
+func historyFolds(lines []line, starts []int) (n int) {
+	for _, i := range starts {
+		if lines[i-1].sides|lines[i].sides != 0 {
+			n++
+		}
+	}
+	return n
+}
+
 // foldingCost returns how much a reader loses if line i is folded with the line before it. Events before firstRecent
 // are cheaper to fold than later events, because the end of a run is what leads to the failure.
 func foldingCost(lines []line, i, firstRecent int) weight {
@@ -146,6 +157,8 @@ func foldingCost(lines []line, i, firstRecent int) weight {
 	inSetUp := a.Event < 0
 	inLastEvent := b.Event == lines[len(lines)-1].Event
 	switch {
+	case a.sides|b.sides != 0:
+		return 2 * atEnds
 	case a.Event == b.Event:
 		return a.weight + b.weight
 	case inSetUp || inLastEvent:

@@ -42,7 +42,7 @@ func machinesIn(line string) []string {
 
 func (r *reader) add(kind Kind, machine int, text string) *Row {
 	r.skips = false
-	r.Rows = append(r.Rows, Row{Event: r.event, part: r.part, Kind: kind, Machine: machine, Text: text})
+	r.Rows = append(r.Rows, Row{Event: r.event, part: r.part, Kind: kind, Machine: machine, Text: text, at: r.now})
 	return &r.Rows[len(r.Rows)-1]
 }
 

@@ -3,6 +3,7 @@ package story
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -31,10 +32,12 @@ func AllOf(records []wire.Record, timeline []string) *Story {
 type reader struct {
 	*Story
 	event    int
-	part     int            // of the next rows
-	all      bool           // nothing is left out
-	typed    bool           // the run has records, so no line of text begins an event
-	skips    bool           // the latest row is left out, and so are its further lines
+	part     int  // of the next rows
+	all      bool // nothing is left out
+	typed    bool // the run has records, so no line of text begins an event
+	skips    bool // the latest row is left out, and so are its further lines
+	ofNodes  bool
+	now      time.Duration  // of the latest record of nodes
 	believes map[int]string // what each machine believes
 }
 
@@ -47,6 +50,7 @@ func read(records []wire.Record, timeline []string, all bool) *reader {
 	}
 	for _, rec := range records {
 		r.Machines = append(r.Machines, machinesOf(rec)...)
+		r.ofNodes = r.ofNodes || rec.Kind == wire.NodeAction
 	}
 	r.Machines = inLanes(r.Machines)
 	for _, rec := range withoutStacks(records) {
@@ -94,7 +98,12 @@ var rowKinds = map[wire.RecordKind]Kind{
 func (r *reader) record(rec wire.Record) {
 	lines := wire.Lines(rec.Text)
 	kind, drawn := rowKinds[rec.Kind]
+	if r.ofNodes {
+		r.now = rec.At
+	}
 	switch {
+	case r.ofNodes && rec.Name == wire.RemarkWaiters && !r.all: // reports list these
+		return
 	case rec.Kind == wire.LoggedLine, rec.Kind == wire.Annotation && r.all:
 		r.line(lines[0])
 	case !drawn:
@@ -129,6 +138,11 @@ func (r *reader) addRecord(kind Kind, rec wire.Record, text string) {
 	row := r.add(kind, machine, text)
 	row.vital = rec.Kind == wire.Disk
 	row.triggers = rec.Kind == wire.TriggerReached
+	row.id = rec.ID
+	row.after = rec.After
+	if rec.Rival != 0 {
+		r.markHistories(rec.Rival, rec.After)
+	}
 	if kind == Message || kind == Lost {
 		row.To = r.number(rec.To)
 		row.hash = rec.Hash

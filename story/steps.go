@@ -27,6 +27,8 @@ func (r *reader) beginPart(rec wire.Record) {
 // passesTime reports whether an event is a cue or a phase of the recovery.
 func (e event) passesTime() bool { return e.part == wire.StepCue || e.part == wire.RecoveryPhase }
 
+func (e event) isRecovery() bool { return e.part == wire.RecoveryPhase }
+
 // weighSteps adjusts the weights of the lines, and reports for each line whether it is routine. A line is routine if it
 // precedes the first step, or if it recurs often in one event without changing a role, as a heartbeat does.
 func (s *Story) weighSteps(lines []line) (routine []bool) {
@@ -44,7 +46,7 @@ func (s *Story) weighSteps(lines []line) (routine []bool) {
 	for i := range lines {
 		l := &lines[i]
 		isLastAction := i == len(lines)-1 && l.Kind == Act // such as the decision that violates a check
-		if isLastAction || l.triggers {
+		if isLastAction || l.triggers || l.sides != 0 {
 			l.weight = heaviest
 			continue
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -47,6 +48,11 @@ type Row struct {
 	state     string // all that the machine believes after a Belief
 	continues bool   // it is a further line of the row before
 	triggers  bool   // of nodes: the machine reaches the state for which a step waits
+
+	// Of nodes:
+	at        time.Duration
+	id, after int   // see wire.Record
+	sides     uint8 // bit 0 or 1 is set if it has led to the earlier or the later side of a disagreement
 }
 
 // Kind is what happens in a row.

@@ -37,7 +37,7 @@ func (s *Story) lineSummary(l line) string {
 	if l.Kind == Begin || repeatsKind {
 		return e.arguments
 	}
-	return l.Text
+	return sideMarks[l.sides] + l.Text
 }
 
 // eventsOf counts the events of a fold by their kinds, as in "tick, deliver ×3". Steps are listed in order.

@@ -106,5 +106,8 @@ func repetition(rows []Row) (length, times int) {
 // lookAlike reports whether two rows are drawn alike. Their messages may differ in what is not shown.
 func lookAlike(a, b Row) bool {
 	a.hash = b.hash
+	a.at = b.at
+	a.id = b.id
+	a.after = b.after
 	return a == b
 }
