@@ -41,7 +41,11 @@ func describe(c *cause.Cause) *Cause {
 	for i := range c.Settings {
 		d.Settings = append(d.Settings, c.Settings[i:i+1].String())
 	}
-	for _, t := range c.Traits {
+	traits := c.Traits
+	if !engine.OfScenario(c.Scenario).Servers { // they have one for each edge
+		traits = trait.OnePerFunction(traits)
+	}
+	for _, t := range traits {
 		d.Traits = append(d.Traits, traitText(t.Sighting))
 	}
 	return d
@@ -371,7 +375,7 @@ func (r *refiner) studyAgain(limited context.Context, f refinement) (*cause.Caus
 
 // stateCause writes the cause of a failure into its scenario. It is what -known accepts later.
 func (f *Failure) stateCause(d *wire.Description) {
-	if f.Cause != nil {
+	if f.Cause != nil && engine.Of(d).Servers {
 		f.editScenario(d, func(s *scenario.Scenario) { s.Cause = f.Cause.Text })
 	}
 }

@@ -1,10 +1,8 @@
 package campaign
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -20,7 +18,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
 
-// A Known is the scenario of a known bug of a cluster. A search goes past the runs that have its
+// A Known is the scenario of a known bug of a cluster or of nodes. A search goes past the runs that have its
 // cause, and reports other causes of the same check. A Known belongs to one target.
 type Known struct {
 	Path     string // for messages
@@ -43,12 +41,8 @@ func (c *Config) studyKnown(ctx context.Context, d *wire.Description) error {
 		if k.studied {
 			continue
 		}
-		switch kind := engine.Of(d); {
-		case kind.Scenarios && !kind.Causes:
-			return k.Errorf(scenario.Pos{}, "failures of nodes are told apart by their text, and not by a scenario (give -known a regular expression, such as %s)",
-				quote.Shell(regexp.QuoteMeta(cmp.Or(k.Scenario.Expect, "progress"))))
-		case !kind.Causes:
-			return k.Errorf(scenario.Pos{}, "%s is no simulated cluster (give -known a regular expression)", c.Target.Name)
+		if !engine.Of(d).Causes {
+			return k.Errorf(scenario.Pos{}, "%s is neither a simulated cluster nor a harness of nodes (give -known a regular expression)", c.Target.Name)
 		}
 		if err := c.study(ctx, r, d, k); err != nil {
 			return err
@@ -81,8 +75,11 @@ func (c *Config) study(ctx context.Context, r *Runner, d *wire.Description, k *K
 		return err
 	}
 	c.logf("measuring what the known %s needs, which takes dozens of runs (a regular expression for -known takes none)", k.Path)
-	l := lab.New(ctx, r, (&Failure{Key: v.Outcome.Key, Text: v.Outcome.Text}).Same())
-	found, err := cause.Of(l, s, v.Outcome.Key)
+	l := lab.New(ctx, r, (&Failure{Key: v.Outcome.Key, Text: v.Outcome.Text, Facts: v.Outcome.Facts}).Same())
+	found := &cause.Cause{Key: v.Outcome.Key, Scenario: s}
+	if isLong := !engine.OfScenario(s).Servers && len(s.Steps) > cause.MostNodeSteps; !isLong || c.Unminimized {
+		found, err = cause.Of(l, s, found.Key)
+	}
 	if err == nil && !found.Known() && !c.Unminimized {
 		found, err = c.studyShrunk(ctx, r, h, found, l)
 	}
@@ -112,7 +109,7 @@ func (c *Config) study(ctx context.Context, r *Runner, d *wire.Description, k *K
 func (c *Config) studyShrunk(ctx context.Context, r *Runner, h repro.Harness, vague *cause.Cause, l *lab.Lab) (*cause.Cause, error) {
 	limited, stop := (*pace)(nil).limit(ctx, c.Shrink, r)
 	defer stop()
-	smaller, err := repro.ShrinkCluster(limited, h, l, vague.Scenario.Clone(), repro.Goal{})
+	smaller, err := engine.FailureOf(h, repro.Input{Data: vague.Scenario.Format(), Scenario: vague.Scenario.Clone()}).Shrink(limited, l, repro.Goal{})
 	if err != nil && !errors.Is(err, context.Canceled) {
 		return nil, err
 	}

@@ -65,9 +65,11 @@ func alike(a, b map[string]bool) bool {
 
 // Same returns a function that reports whether a run has this failure: its key and, if it
 // violates an oracle, a message like its own. The keys of other faults contain their message.
+// In a stall of nodes, the same kinds of message also have to repeat.
 func (f *Failure) Same() func(wire.Outcome) bool {
 	key, want := f.Key, gist(f.Key, f.Text)
+	facts := f.Facts
 	return func(o wire.Outcome) bool {
-		return o.FailsWith(key) && (o.Fault != wire.Violated || alike(want, gist(key, o.Text)))
+		return o.FailsWith(key) && facts.StallsLike(o.Facts) && (o.Fault != wire.Violated || alike(want, gist(key, o.Text)))
 	}
 }

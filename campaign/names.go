@@ -27,12 +27,13 @@ import (
 // keepsEarlier reports whether a failure is named in that way. So is a failure of nodes, because an earlier
 // scenario may be the regression test of another bug, or of other settings.
 func (t *triage) keepsEarlier(f *Failure) bool {
-	return t.hasCause(f) || t.kind.Scenarios && !t.kind.Causes
+	return t.hasCause(f) || t.kind.Scenarios && !t.kind.Servers
 }
 
-// hasCause reports whether a failure is told from others by its cause.
+// hasCause reports whether a failure is told from others by its cause. The report of nodes has none, so theirs is
+// sought only if there are failures to tell apart.
 func (t *triage) hasCause(f *Failure) bool {
-	return t.kind.Causes && f.Shrinks() && !repro.Fatal(f.Fault)
+	return (t.kind.Servers || t.apart) && f.Shrinks() && !repro.Fatal(f.Fault)
 }
 
 // namesakes returns the earlier failures with the key of f: those of the directory, of
@@ -194,7 +195,7 @@ func (t *triage) revive(ctx context.Context, r *Runner, old *Failure, counts fun
 	if old.Original != nil {
 		f.Original = old.Original
 	}
-	f.shrunk = old.Steps && (old.Cause != nil || !t.kind.Causes) && !old.Unfinished && bytes.Equal(o.Input, old.Input)
+	f.shrunk = old.Steps && (old.Cause != nil || !t.kind.Servers) && !old.Unfinished && bytes.Equal(o.Input, old.Input)
 	// A scenario in testdata is the user's, unless it is still that of the directory.
 	committed := t.committedText(old.Name)
 	f.committed = committed != nil && (old.Dir == "" || string(committed) != old.Scenario)

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
@@ -102,7 +103,7 @@ func (r *refiner) mayDependOnClock(ctx context.Context, f *Failure) (bool, error
 	if !r.desc.Draws || f.Fault == wire.Hang { // each run of a hang would cost the timeout
 		return false, nil
 	}
-	if s := f.Parsed(); s != nil && s.OfNodes {
+	if s := f.Parsed(); s != nil && !engine.OfScenario(s).Servers {
 		return r.nodesUseClock(ctx, s)
 	}
 	own, err := r.runner.Run(ctx, f.Input, false)

@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/internal/failure/judge"
@@ -51,6 +52,9 @@ type Target struct {
 
 	// Checks is what the build knows of the checks. If it is nil, a scenario passes although its check is gone.
 	Checks *judge.Code
+
+	// Edges are those of the binary's counters. Without them, the branches that nodes take have no places.
+	Edges []*cover.Edge
 
 	pace  *pace  // holds back the runs of its Runners; may be nil
 	meter *meter // counts the CPU time of its processes; may be nil

@@ -11,6 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/failure/cause"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/experiment"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
@@ -216,7 +217,7 @@ func (r *refiner) forShrinking(f *Failure) portion {
 // diagnose makes the experiments on the scenario of a failure.
 func (r *refiner) diagnose(ctx context.Context, f refinement) (err error) {
 	s := f.Parsed()
-	if s == nil {
+	if s == nil || !engine.OfScenario(s).Servers { // the report of nodes has their diagram, and leaves the experiments to ijongo explain
 		return nil
 	}
 	f.lab.SetBudget(ctx)

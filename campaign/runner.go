@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/limits"
@@ -104,7 +105,22 @@ func (r *Runner) ask(ctx context.Context, q wire.Request) (wire.Outcome, error) 
 	if answersWithInput := q.Read || q.Redraw > 0; !answersWithInput {
 		o.Input = q.Input
 	}
+	if o.Played != nil {
+		r.target.placeEdges(o.Played.Deeds)
+	}
 	return o, err
+}
+
+// placeEdges adds to the deeds of nodes what only the build knows of their edges.
+func (t *Target) placeEdges(deeds []wire.Deed) {
+	for i := range deeds {
+		if d := &deeds[i]; d.Kind == wire.DeedEdge && d.Edge < len(t.Edges) && t.Edges[d.Edge] != nil {
+			e := t.Edges[d.Edge]
+			file, line, _ := cover.SplitPos(e.Pos)
+			d.Name = e.Kind
+			d.Stack = []wire.Frame{{Func: e.Package + "." + e.Func, Pos: fmt.Sprintf("%s:%d", file, line)}}
+		}
+	}
 }
 
 // retries reports whether a run may succeed in a new process. Something from an earlier run may
@@ -114,6 +130,10 @@ func (r *Runner) retries(err error) bool {
 	if note != "" {
 		r.note(note)
 	}
+	if e, ok := errors.AsType[*crash.Error](crash.Explain(err)); ok && e.Lack == crash.Descriptors {
+		r.Fresh() // earlier runs of nodes may have left their files open
+		return true
+	}
 	return again || errors.Is(err, errIdle) || errors.Is(err, errSpoiled)
 }
 
@@ -122,7 +142,7 @@ func (r *Runner) once(ctx context.Context, q wire.Request) (wire.Outcome, error)
 		return wire.Outcome{}, err
 	}
 	if r.p == nil {
-		config := wire.Config{Mode: wire.Serve, Workers: 1, MaxLen: wire.MaxInput}
+		config := wire.Config{Mode: wire.Serve, Workers: 1, MaxLen: wire.MaxInput, Timeout: r.Timeout}
 		var file *os.File
 		if r.cover != nil {
 			config.Cover, file = r.cover.size(), r.cover.file

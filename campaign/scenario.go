@@ -55,7 +55,11 @@ func (i *Info) Scenario(ctx context.Context, r *Runner, pkgDir string, input []b
 func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	s.Test = i.Target
 	b := i.buildFlags(pkgDir)
-	s.Build = scenario.Build{Aims: i.Aims, Known: i.Passes, Env: i.Env, Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: b.With, Race: b.Race}
+	known := i.Passes
+	if !engine.OfScenario(s).Servers && s.Build.Known == "" && o.Played != nil && slices.Contains(o.Played.Checks, wire.NodeHangCheck) {
+		known = "" // such nodes end at a known annotation, and the line would let a replay go past it
+	}
+	s.Build = scenario.Build{Aims: i.Aims, Known: known, Env: i.Env, Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: b.With, Race: b.Race}
 	i.stampChange(s, pkgDir)
 	if o.Fault != wire.OK {
 		engine.Expect(s, o)

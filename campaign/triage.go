@@ -308,6 +308,8 @@ func (t *triage) harmless(s suspect, c confirmation) (string, error) {
 			where = "; it was ended in " + frame
 		}
 		return fmt.Sprintf("a run was slower than %v but not when it ran alone; no failure, the input is %s%s", t.Timeout, file, where), nil
+	case s.Oracle == wire.NodeHangCheck:
+		return fmt.Sprintf("a node was ended in a long loop %s, which ends when its run is alone; no failure, the input is %s", s.State, file), t.Folder.keepSuspect(s.Input)
 	case s.Fault == wire.Memory:
 		return fmt.Sprintf("a worker ran out of memory, but not when its run ran alone: earlier runs keep memory; no failure, the input is %s", file), nil
 	case killed(s.Outcome):
@@ -376,7 +378,7 @@ func (t *triage) newFailure(o wire.Outcome, input []byte) *Failure {
 	}
 	f := &Failure{
 		Name: nameOf(o.Key, o.Key), Key: o.Key, Oracle: o.Oracle, State: o.State, Fault: o.Fault, Text: o.Text, Original: input,
-		Setting: t.Folder.info.Setting, Build: t.Folder.info.buildFlags(t.Target.Dir), InCopy: o.Oracle != "" && annotated(o.Oracle, t.desc),
+		Setting: t.Folder.info.Setting, Build: t.Folder.info.buildFlags(t.Target.Dir), InCopy: o.Oracle == wire.NodeHangCheck || o.Oracle != "" && annotated(o.Oracle, t.desc),
 		Facts: o.Facts, former: o.Former, DefaultFaults: o.Played != nil && o.Played.DefaultFaults,
 	}
 	if s := engine.Parse(input, t.desc).Scenario; s != nil {

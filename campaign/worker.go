@@ -52,8 +52,10 @@ type ending struct {
 	done    bool  // it reported that it was done
 	stopped bool  // the campaign ended it
 	held    int64 // it ended because it held so many bytes; a new one goes on
-	hung    bool  // it was killed because a run exceeded the timeout
-	problem error // why it cannot go on
+
+	leftFiles bool  // likewise, because its runs have left many files open
+	hung      bool  // it was killed because a run exceeded the timeout
+	problem   error // why it cannot go on
 }
 
 func (w *worker) run(ctx context.Context) error {
@@ -101,6 +103,8 @@ func (w *worker) process(ctx context.Context, restarts int) (over bool, err erro
 		return true, err
 	case end.done, end.stopped:
 		return true, nil
+	case end.leftFiles:
+		return w.exhausted(), nil
 	case end.held > 0:
 		w.events <- processRenewed{end.held}
 		return w.exhausted(), nil
@@ -131,6 +135,7 @@ func (w *worker) wire(restarts int) wire.Config {
 		Mode: wire.Search, Corpus: w.Folder.Dir, Queue: w.Folder.writer(w.index), Seed: w.Seed, Worker: w.index, Workers: w.Workers,
 		Restarts: restarts, Feedback: w.Feedback, Goal: w.Goal, MaxLen: wire.MaxInput, KeepOn: w.goesOn(), Which: w.Which,
 		Cover: w.cover.size(), Length: w.Length, AtOnce: w.AtOnce, NoSnapshots: w.NoSnapshots, Steer: w.Steer, Without: w.Without,
+		Timeout: w.Timeout,
 	}
 	c.Which.AllApart = c.Which.AllApart || w.triage.apart
 	c.Which.KnownCauses = w.pastKnown()
@@ -202,6 +207,7 @@ func (w *worker) receive(m wire.Message, end *ending) {
 	case m.Stats != nil:
 		end.done = end.done || m.Stats.Done
 		end.held = m.Stats.Held
+		end.leftFiles = m.Stats.LeftFiles
 		w.events <- statsReported{worker: w.index, stats: *m.Stats}
 	case m.Find != nil:
 		w.events <- inputKept{w.index, m.Find}

@@ -28,7 +28,7 @@ func crossingLines(ran []rewrite.Cause, all bool) (lines []string) {
 // or does not repeat.
 func isDoubtful(f *campaign.Failure) bool {
 	s := f.Parsed()
-	return s != nil && s.OfNodes && (len(s.Steps) == 0 || f.Flaky())
+	return s != nil && !hasServers(f) && (len(s.Steps) == 0 || f.Flaky())
 }
 
 // addDoubts lists the crossings that have run, if they may explain a failure.

@@ -10,6 +10,7 @@ import (
 	"github.com/ijongo/ijongo/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/report/explanation"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/story"
 )
@@ -39,7 +40,13 @@ func (o *Search) nodesFailure(d *doc.Document, f *campaign.Failure, s *scenario.
 	d.Sources = o.Sources
 	o.addDoubts(d, f)
 	o.drawEvents(d, f)
+	waits, _ := symptomOf(f).Waits(f.Records)
+	d.Fields("waits", waits[:min(len(waits), reportedWaits)]...)
+	if text := story.Of(f.Records, f.Timeline).Repeats(); symptomOf(f).Stalled && !symptomOf(f).Chained && text != "" {
+		d.Field("repeats", "%s", text)
+	}
 	d.Fields("steps", triggeredSteps(s)...)
+	causeRemarks(d, f)
 	if len(s.Set) > 0 {
 		d.Field("settings", "%s", s.Set.String())
 	}
@@ -83,7 +90,7 @@ func eventNumber(event int) string {
 // a stack.
 func inputMessage(key, text string, sources *source.Finder) string {
 	text = explanation.WithoutKey(key, text)
-	if len(crash.Frames(text)) > 0 {
+	if len(crash.Frames(text)) > 0 || strings.HasPrefix(key, wire.NodeDeadlockCheck) || strings.HasPrefix(key, wire.NodeHangCheck) {
 		return sources.Abbreviate(text)
 	}
 	return text

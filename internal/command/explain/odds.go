@@ -24,7 +24,7 @@ func (r *Report) Odds() (sentences []string) {
 	for sure > 0 && r.Chances[sure-1] == r.Runs {
 		sure--
 	}
-	if r.Engine.Causes && r.Scenario != nil {
+	if r.Engine.Servers && r.Scenario != nil {
 		say("Beside each step: the failure rate of %s in which the later steps have other seeds.", plural.Of(r.Runs, "run"))
 		if sure == 0 {
 			say("They fail whatever the seeds of the steps are.")

@@ -33,7 +33,7 @@ type Report struct {
 
 	Unfinished *Unfinished // nil if all runs were made
 
-	// Of a cluster:
+	// Of a cluster, and in part of nodes:
 	Diagnosis *experiment.Diagnosis // nil if the run has ended its executor, or if there was no time for it
 	Scenario  *scenario.Scenario    // that makes the failing run; nodes have one too
 	Summary   []string              // sentences on what the failure needs with other seeds, and on the main suspect
@@ -57,8 +57,9 @@ type Report struct {
 	Chances []int
 	Runs    int
 
-	Events int // the number of events of a schedule, or of steps of a scenario
-	Spare  int // events of a schedule that can be left out; -1 if that is not known
+	Events     int // the number of events of a schedule, or of steps of a scenario
+	ShrunkFrom int // the steps of a scenario of nodes, if the report is about a shorter one; or 0
+	Spare      int // events of a schedule that can be left out; -1 if that is not known
 
 	failsOtherwise bool // without one of its events, the schedule has another failure
 
@@ -111,10 +112,15 @@ func Of(ctx context.Context, in *stored.Input, opt Options) (*Report, error) {
 	if in.IsScenario() {
 		r.Scenario = in.Scenario.Scenario
 	}
-	r.Key, r.Text, r.Check, r.Records, r.Timeline = o.Key, o.Text, o.Oracle, o.Records(), o.Timeline
-	r.Facts = o.Facts
+	r.show(o)
 	r.Sources = in.Target.Sources(context.WithoutCancel(ctx))
 	return r, r.complete(budget, r.tasks(budget, in, o, opt, l))
+}
+
+// show makes a failing run that of the report.
+func (r *Report) show(o wire.Outcome) {
+	r.Key, r.Text, r.Check, r.Records, r.Timeline = o.Key, o.Text, o.Oracle, o.Records(), o.Timeline
+	r.Facts = o.Facts
 }
 
 // reproduce makes the failing run of an input, with its timeline. The search for a seed ends with budget, and the
@@ -158,6 +164,10 @@ func (r *Report) tasks(budget context.Context, in *stored.Input, failing wire.Ou
 	case !r.Engine.Causes && in.Record == 0: // the input has no events
 	case !r.Engine.Causes:
 		add(continuing, func() error { return r.measureEvents(budget, in) })
+	case !r.Engine.Servers && r.Scenario != nil && !repro.Fatal(failing.Fault):
+		add("shrinking the scenario", func() error { return r.shorten(budget, in, failing, l) })
+		add("looking for the cause", func() error { return r.findCause(l, failing) })
+	case !r.Engine.Servers: // other runs would end their process too
 	case repro.Fatal(failing.Fault):
 		add(continuing, func() error { return r.measureSteps(l) })
 	default:
@@ -187,13 +197,14 @@ func (c counter) Each(ctx context.Context, inputs iter.Seq[[]byte], trace bool) 
 	}, trace)
 }
 
-// findCause adds what experiments say of the failure of a cluster.
+// findCause adds what experiments say of the failure of a cluster or of nodes.
 func (r *Report) findCause(l *lab.Lab, failing wire.Outcome) (err error) {
 	r.Diagnosis, err = experiment.Diagnose(l, r.Scenario, experiment.WithSuspects)
 	if err != nil {
 		return err
 	}
 	r.takeSuspects(failing.Played)
+	r.OtherRun = r.OtherRun && r.Engine.Servers // to record what nodes do changes no run
 	if r.Diagnosis.Unfinished {
 		return partlyDone(r.Diagnosis.Untried)
 	}

@@ -37,6 +37,9 @@ func Ascribe(ctx context.Context, h repro.Harness, causes []*Cause, input repro.
 		return Ascription{}, err
 	}
 	l := lab.New(ctx, h, func(o wire.Outcome) bool { return o.FailsWith(key) })
+	if !engine.OfScenario(rest).Servers {
+		return ascribeNodes(l, causes, rest)
+	}
 	for range mostRemovals {
 		r, err := census(l, rest)
 		if r == nil {
@@ -80,7 +83,7 @@ func (c *Cause) claim(l *lab.Lab, causes []*Cause, r *run, rest *scenario.Scenar
 // scenario of c has never failed with that key, c needs specific moves and rare traits that the run could
 // share.
 func (c *Cause) MayExplain(key string) bool {
-	return slices.Contains(c.Keys(), key) || c.general() && c.specific() && len(c.Traits) > 0
+	return slices.Contains(c.Keys(), key) || engine.OfScenario(c.Scenario).Servers && c.general() && c.specific() && len(c.Traits) > 0
 }
 
 // Explains notes that c is the cause of a run that fails with a key.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -113,6 +114,9 @@ func Briefly(l *lab.Lab, s *scenario.Scenario, key string) (*Cause, error) {
 }
 
 func of(l *lab.Lab, s *scenario.Scenario, key string, seedLimit int) (*Cause, error) {
+	if !engine.OfScenario(s).Servers {
+		return ofNodes(l, s, key)
+	}
 	c := &Cause{Key: key, Scenario: s, Study: &Study{Failing: []*scenario.Scenario{s}}, same: l.Same, seeds: seedsFor(s)}
 	if count(s.Steps, edit.Acts) > MostSteps {
 		return c, nil
@@ -237,6 +241,9 @@ const (
 
 // Detail measures what [Compare] and [Ascribe] need to know of a cause.
 func (c *Cause) Detail(l *lab.Lab) error {
+	if !engine.OfScenario(c.Scenario).Servers { // their study has done that
+		return nil
+	}
 	for i := range c.Moves {
 		c.narrow(l, &c.Moves[i])
 	}

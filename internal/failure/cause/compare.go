@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -22,6 +23,9 @@ const (
 // Compare applies the rules in the package's documentation to a failure a and a later failure b.
 // [Cause.Detail] must have been called for both.
 func Compare(a, b *Cause) Likeness {
+	if !engine.OfScenario(a.Scenario).Servers {
+		return compareNodes(a, b)
+	}
 	ab, ba := b.makes(a), a.makes(b)
 	identical := ab && ba && a.specific()
 	if a.Key != b.Key {

@@ -50,6 +50,16 @@
 // with a kill in place of its power cut, or without its faults. [Cause.NeedsLessThan] compares the result with
 // what the scenario states ([Stated]), so that what a person has accepted does not grow by itself.
 //
+// # Nodes
+//
+// The runs of nodes are cheap, and most faults of their links can stand in for each other. So their failures are told
+// apart mainly by the code that runs. [SampleNodes] varies the scenario in about a hundred runs, and the rare traits are
+// what nearly all failing runs have and few passing ones. A move is a kind of step, at any time.
+//
+// Two failures of one check have one cause if more than half of the fewer rare traits are rare in both. If their checks
+// differ, or other messages repeat in their stalls, that takes four fifths. A run is ascribed to a cause if it makes
+// its moves, has three quarters of its rare traits, and passes without the rarest of those moves.
+//
 // # Limits
 //
 // These are experiments on scenarios, and no analysis of the code.

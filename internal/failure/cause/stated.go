@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
@@ -12,7 +13,7 @@ import (
 // Stated returns what a scenario says that its failure needs, in the words of [Cause.String]: its line
 // "cause", or else its faults. It returns "" for a run that has not been shrunk, most of whose steps are needless.
 func Stated(s *scenario.Scenario) string {
-	if s.Cause != "" || rules.Drawn(s) || count(s.Steps, edit.Acts) > MostSteps {
+	if s.Cause != "" || !engine.OfScenario(s).Servers || rules.Drawn(s) || count(s.Steps, edit.Acts) > MostSteps {
 		return s.Cause
 	}
 	var moves []string

@@ -34,7 +34,7 @@ var (
 		failure: func(f library) Failure { return f },
 	}
 	Nodes = Kind{
-		Name: "harness of nodes", Call: "nodes.Fuzz", Scenarios: true, Converts: true, Strikes: true,
+		Name: "harness of nodes", Call: "nodes.Fuzz", Scenarios: true, Converts: true, Causes: true, Strikes: true,
 		Others: neighbor.LeastRuns, runs: neighbor.Runs, record: repro.RecordNodes,
 		failure: func(f library) Failure { return nodes{stepped{f, repro.ShrinkNodes}} },
 	}

@@ -9,17 +9,21 @@ import (
 
 	"github.com/ijongo/ijongo/internal/failure/cause"
 	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// examinations are the experiments for each kind of step, in the order in which they are made. An error or a
-// lost write is cheap to find, and says most.
-var examinations = []struct {
+// An examination is the experiment for some kinds of step.
+type examination struct {
 	doing   string
 	verbs   []scenario.Verb
 	examine func(q *inquiry, step int) *Cause
-}{
+}
+
+// examinations are the experiments for each kind of step, in the order in which they are made. An error or a
+// lost write is cheap to find, and says most.
+var examinations = []examination{
 	{"letting calls succeed", []scenario.Verb{scenario.FailDisk, scenario.FillDisk, scenario.FillBlocks}, (*inquiry).diskError},
 	{"letting writes survive", []scenario.Verb{scenario.PowerCut}, (*inquiry).lostWrite},
 	{"moving the delay", []scenario.Verb{scenario.Delay}, (*inquiry).delay},
@@ -48,24 +52,33 @@ const (
 // result has what is known by then, and there is no error.
 func Diagnose(l *lab.Lab, s *scenario.Scenario, depth Depth) (*Diagnosis, error) {
 	q, before := &inquiry{Scenario: s, lab: l}, l.Runs
-	q.try("recording the run", func() { q.base = q.trail(q.unchanged()) })
-	if q.base.fails || l.Spent() {
-		q.LastWords = q.base.lastWords()
-		q.try("leaving out steps", q.findNeeded)
-		if l.Spent() { // the experiments depend on which steps are needed
-			q.Untried = append(q.Untried, "examining the needed steps")
-		} else {
-			q.findCauses()
-		}
-		if depth == WithSuspects {
-			q.try("comparing failing and passing runs", q.findSuspects)
-		}
+	if !engine.OfScenario(s).Servers {
+		q.diagnoseNodes()
+	} else {
+		q.diagnoseCluster(depth)
 	}
 	q.Runs, q.Unfinished = l.Runs-before, l.Spent()
 	if q.Unfinished {
 		return new(q.Diagnosis), nil
 	}
 	return new(q.Diagnosis), l.Err()
+}
+
+func (q *inquiry) diagnoseCluster(depth Depth) {
+	q.try("recording the run", func() { q.base = q.trail(q.unchanged()) })
+	if !q.base.fails && !q.lab.Spent() {
+		return
+	}
+	q.LastWords = q.base.lastWords()
+	q.try("leaving out steps", q.findNeeded)
+	if q.lab.Spent() { // the experiments depend on which steps are needed
+		q.Untried = append(q.Untried, "examining the needed steps")
+	} else {
+		q.findCauses(examinations)
+	}
+	if depth == WithSuspects {
+		q.try("comparing failing and passing runs", q.findSuspects)
+	}
 }
 
 // try makes an experiment, and records it as untried if the lab stops before its end.
@@ -115,8 +128,8 @@ func (q *inquiry) findNeeded() {
 }
 
 // findCauses examines the needed steps, the last ones first.
-func (q *inquiry) findCauses() {
-	for _, e := range examinations {
+func (q *inquiry) findCauses(all []examination) {
+	for _, e := range all {
 		steps := slices.DeleteFunc(slices.Clone(q.Needed), func(i int) bool {
 			return !slices.Contains(e.verbs, q.Scenario.Steps[i].Verb) || q.isRepeated(i)
 		})

@@ -1,4 +1,4 @@
-// Package experiment finds the cause of a cluster's failure by changing one thing in the failing run.
+// Package experiment finds the cause of a failure by changing one thing in the failing run.
 //
 // Code that failing runs share is only a suspect. A deterministic simulator can do better: it repeats the run
 // with one change, and sees whether the failure goes away (Fariha et al., "Causality-guided adaptive
@@ -16,6 +16,9 @@
 //	a call              gives each argument its first value       the argument, and its code (argument.go)
 //
 // Before a cause is confirmed, something weaker is tried in its place (control.go).
+//
+// Nodes have their own experiments for delays, crashes and messages (nodes.go). Their twins differ in the seed of the
+// whole run.
 //
 // # Luck
 //

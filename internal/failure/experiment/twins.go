@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
+	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -45,6 +46,10 @@ const wholeRun = -1
 // salted returns the variant with the nth of some other seeds for all that is random from a step on. The
 // first, of number 0, is the variant itself.
 func (v variant) salted(step, n int) variant {
+	if !engine.OfScenario(v.scenario).Servers { // their randomness cannot change in the middle of a run
+		v.scenario = edit.WithSeed(v.scenario, v.scenario.Seed+uint64(n))
+		return v
+	}
 	if step == wholeRun {
 		return variant{scenario: edit.WithSeed(v.scenario, v.scenario.Seed+uint64(n))}
 	}
@@ -83,6 +88,13 @@ func (v variant) repeated(step, n int) []lab.Variant {
 // chance runs a variant with other seeds from a step on until it has failed often enough to be a twin, or
 // until it is unlikely to.
 func (q *inquiry) chance(v variant, step int) lab.Rate {
+	if !engine.OfScenario(v.scenario).Servers { // another seed may elect another node, so more are tried
+		const seeds, mostSeeds = 16, 48
+		if r := q.lab.Rate(v.repeated(step, seeds)...); r.Hits == 0 || r.Hits >= 2*enoughHits {
+			return r
+		}
+		return q.lab.Rate(v.repeated(step, mostSeeds)...)
+	}
 	for n := enoughHits; ; n += 2 {
 		if r := q.lab.Rate(v.repeated(step, n)...); r.Hits >= enoughHits || n == mostSalts || n > enoughHits && r.Hits*mostSalts < n*enoughHits/2 {
 			return r
@@ -149,6 +161,9 @@ func (q *inquiry) confirm(c *Cause, failing variant, passing ...variant) *Cause 
 				c.Confirmed = false
 			}
 		}
+	}
+	if !engine.OfScenario(q.Scenario).Servers && 2*otherwise > c.Without.Runs { // most likely the same bug shows in other words
+		c.Confirmed = false
 	}
 	if c.Confirmed && otherwise > 0 {
 		c.Change += fmt.Sprintf(" (but %d of those fail in another way, so this may be only a part of the bug)", otherwise)

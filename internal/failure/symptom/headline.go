@@ -59,6 +59,8 @@ var badNews = map[string]string{
 	"all nodes agree":             "nodes disagree",
 	"no decision is lost":         "a decision is lost",
 	"every member makes progress": "a member makes no progress",
+	wire.NodeDeadlockCheck:        "a node is deadlocked",
+	wire.NodeHangCheck:            "a node hangs",
 	"goroutines block":            "the goroutines of a node never block",
 	"requests are answered":       "requests are not answered",
 

@@ -23,6 +23,9 @@ const (
 	Log   Kind = "log"   // a line of output, without its data
 	Loss  Kind = "loss"  // what a power cut has lost
 	Stack Kind = "stack" // a function that a crash has interrupted
+
+	Arrival Kind = "arrival" // of nodes: a kind of message that arrives
+	Wait    Kind = "wait"    // of nodes: a place at which a goroutine is blocked at the end
 )
 
 // A Phase is a part of a run. Code that all runs reach may yet be reached in a phase by only some.
@@ -33,6 +36,9 @@ const (
 	Always       Phase = ""
 	AfterStep    Phase = "after the first step" // waits do not count as steps
 	AfterRestart Phase = "after a restart"      // of the machine that has the trait
+
+	AfterLastStep Phase = "after the last needed step" // of nodes
+	AtEnd         Phase = "until the end"              // of nodes: again and again, also in the last quarter of a recovery that stalls
 )
 
 // inCall returns the phase in which a server works for the call of a step.

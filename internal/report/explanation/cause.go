@@ -44,6 +44,9 @@ func Causes(d *experiment.Diagnosis, sources *source.Finder, callers int) (all [
 func (r sections) cause(d *doc.Document)      { r.causeWith(d, mostCallers) }
 func (r sections) briefCause(d *doc.Document) { r.causeWith(d, d.Detail) }
 
+// shortCause leaves room for the suspects, which say more about nodes than the callers of a place do.
+func (r sections) shortCause(d *doc.Document) { r.causeWith(d, 0) }
+
 // manySteps is more faults and calls than a shrunk scenario usually has.
 const manySteps = 12
 
@@ -58,9 +61,10 @@ func (r sections) causeWith(d *doc.Document, callers int) {
 	}
 	causes := Causes(r.Diagnosis, r.Sources, callers)
 	switch {
+	case len(r.Diagnosis.Causes) == 0 && len(r.Diagnosis.Controls) > 0 && !r.Engine.Servers: // it needs no fault
 	case len(r.Diagnosis.Confirmed()) == 0:
 		d.Line("%s", r.NoCause())
-		if r.Scenario != nil && len(edit.Acting(r.Scenario)) > manySteps && !d.Markdown {
+		if r.Scenario != nil && len(edit.Acting(r.Scenario)) > manySteps && !d.Markdown && r.Engine.Servers {
 			d.Line("A shorter scenario is easier to explain: shrink this one with ijongo minimize, and try again.")
 		}
 	case d.Markdown:

@@ -127,6 +127,9 @@ func (r sections) allWaits(d *doc.Document) { r.waitsWithin(d, math.MaxInt) }
 
 func (r sections) waits(d *doc.Document) {
 	most := 3 + d.Detail
+	if !r.Engine.Servers { // their list ends with idle goroutines
+		most = 4 + d.Detail/3
+	}
 	if r.Symptom().Deadlocked != nil { // a part of a cycle explains nothing
 		most = 10
 	}

@@ -1,6 +1,8 @@
 package explanation
 
 import (
+	"strings"
+
 	"github.com/ijongo/ijongo/internal/command/explain"
 	"github.com/ijongo/ijongo/internal/report/doc"
 )
@@ -14,13 +16,17 @@ func Screen(report *explain.Report, more string) string {
 	if !r.Engine.Causes {
 		return doc.Screen(r.join(r.briefFailure, r.unfinished, r.events, r.conclusion), more)
 	}
+	if !r.Engine.Servers { // the diagram follows the screen, because it must not fold what has led to the failure
+		screen := doc.Screen(r.join(r.briefFailure, r.unfinished, r.shortCause, r.waits, r.repeats, r.branches), "")
+		return strings.TrimRight(screen, "\n") + "\n\n" + doc.Text(r.join(r.run)) + "\n" + more + "\n"
+	}
 	return doc.Screen(r.join(r.briefFailure, r.unfinished, r.briefCause, r.waits, r.value, r.suspects, r.steps), more)
 }
 
 // Long returns all of an explanation. Unless whole is set, a long diagram is shortened.
 func Long(report *explain.Report, whole bool) string {
 	r := sections{report}
-	return doc.Text(r.join(r.failure, r.unfinished, r.cause, r.allWaits, r.cycle, r.study, r.shared, r.lives, r.diagram(whole)))
+	return doc.Text(r.join(r.failure, r.unfinished, r.cause, r.allWaits, r.repeats, r.cycle, r.study, r.shared, r.lives, r.diagram(whole)))
 }
 
 // BugReport returns Markdown that has no path of this machine, and fits into an issue.
