@@ -258,9 +258,9 @@ func (r *refiner) compare(ctx, limited context.Context, w refinement) (to *bug, 
 		return nil, false, err
 	case r.Unminimized: // all that is known is that it lacks the known causes
 		r.backoffs[f.Key] = &backoff{skip: math.MaxInt}
-		return nil, true, r.report(f)
+		return nil, true, r.report(limited, f)
 	case c == nil && w.reaches != nil: // its foreign code is evidence enough
-		return nil, true, r.report(f)
+		return nil, true, r.report(limited, f)
 	case c == nil:
 		return nil, false, nil
 	}
@@ -274,18 +274,18 @@ func (r *refiner) compare(ctx, limited context.Context, w refinement) (to *bug, 
 		r.bugs = append(r.bugs, &bug{failure: f, ways: []*cause.Cause{c}})
 		diagnosing, stop := r.budget.limit(limited, forCause)
 		defer stop()
-		return nil, true, errors.Join(r.diagnose(diagnosing, w), r.report(f))
+		return nil, true, errors.Join(r.diagnose(diagnosing, w), r.report(limited, f))
 	case cause.Undecided:
 		return nil, false, nil
 	}
 	if likeness == cause.Identical {
 		c.Explains(b.ways[0].Key)
 	}
-	return b, true, r.learn(b, f, c)
+	return b, true, r.learn(limited, b, f, c)
 }
 
 // report records a further failure of a key. Its name follows from its cause, so that shards agree on it.
-func (r *refiner) report(f *Failure) error {
+func (r *refiner) report(ctx context.Context, f *Failure) error {
 	if !f.Known {
 		text := ""
 		if f.Cause != nil {
@@ -293,7 +293,7 @@ func (r *refiner) report(f *Failure) error {
 		}
 		f.Name = r.freeName(f.Key, text)
 	}
-	if err := r.write(f); err != nil {
+	if err := r.writeTried(ctx, f); err != nil {
 		return err
 	}
 	r.reported[f.Name] = true
@@ -303,7 +303,7 @@ func (r *refiner) report(f *Failure) error {
 }
 
 // learn adds a further way to a bug. If its scenario is clearly better, the failure takes that.
-func (r *refiner) learn(b *bug, f *Failure, c *cause.Cause) error {
+func (r *refiner) learn(ctx context.Context, b *bug, f *Failure, c *cause.Cause) error {
 	own := b.ways[0]
 	better := b.failure != nil && !f.Known && c.Key == own.Key && c.Better(own)
 	if better {
@@ -322,7 +322,17 @@ func (r *refiner) learn(b *bug, f *Failure, c *cause.Cause) error {
 	f.Name, f.Known, f.Symptoms, f.LikeKnown, f.committed = old.Name, old.Known, old.Symptoms, old.LikeKnown, old.committed
 	f.FoundIn = old.FoundIn
 	b.failure = f
-	return r.update(f)
+	err := r.writeTried(ctx, f)
+	r.out <- failureUpdated{f.clone()}
+	return err
+}
+
+// writeTried records a new scenario, and whether plain go test fails with it. That test needs the recorded file.
+func (r *refiner) writeTried(ctx context.Context, f *Failure) error {
+	if err := r.write(f); err != nil || !r.worthPlainBuild(f) {
+		return err
+	}
+	return errors.Join(unlessCanceled(r.tryPlain(ctx, f)), r.write(f))
 }
 
 // update records a failure again that has been reported.
