@@ -49,7 +49,7 @@ func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	case err == nil:
 		defer in.Close()
 		report, err = explain.Of(ctx, in, explain.Options{
-			Runs: *runs, Long: *long || files.needStudy(), Time: *limit,
+			Runs: *runs, Long: *long || files.needStudy(), Time: *limit, AsWritten: arg.Whole || out.json, ForPrograms: out.json,
 			Progress: func(doing string, runs int) { progress(fmt.Sprintf("run %d: %s", runs, doing)) },
 		})
 	case ctx.Err() != nil:

@@ -3,9 +3,11 @@ package explain
 import (
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/internal/failure/cause"
 	"github.com/ijongo/ijongo/internal/failure/engine"
@@ -55,4 +57,13 @@ func (r *Report) shorten(budget context.Context, in *stored.Input, failing wire.
 		r.show(o)
 	}
 	return err
+}
+
+// Shortened returns a sentence if the report is not about the scenario as it is written.
+func (r *Report) Shortened() []string {
+	if r.ShrunkFrom == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("This explains a shorter run with the same failure, which has %s instead of %d (-all keeps the scenario).",
+		plural.Of(len(r.Scenario.Steps), "step"), r.ShrunkFrom)}
 }

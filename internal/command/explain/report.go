@@ -80,6 +80,12 @@ type Options struct {
 	// Long asks a cluster for the chances of its failure and for a study with other seeds, which take many runs.
 	Long bool
 
+	// AsWritten keeps a long scenario of nodes, which is otherwise shrunk first.
+	AsWritten bool
+
+	// ForPrograms also measures the chances of a failure of nodes. They say little, but are a field of [Record].
+	ForPrograms bool
+
 	// Time limits the runs, unless it is 0. The one run that shows the failure may go beyond it.
 	Time time.Duration
 
@@ -165,9 +171,15 @@ func (r *Report) tasks(budget context.Context, in *stored.Input, failing wire.Ou
 	case !r.Engine.Causes:
 		add(continuing, func() error { return r.measureEvents(budget, in) })
 	case !r.Engine.Servers && r.Scenario != nil && !repro.Fatal(failing.Fault):
-		add("shrinking the scenario", func() error { return r.shorten(budget, in, failing, l) })
+		if !opt.AsWritten {
+			add("shrinking the scenario", func() error { return r.shorten(budget, in, failing, l) })
+		}
 		add("looking for the cause", func() error { return r.findCause(l, failing) })
-	case !r.Engine.Servers: // other runs would end their process too
+		fallthrough
+	case !r.Engine.Servers:
+		if opt.ForPrograms && in.Record > 0 {
+			add(continuing, func() error { return r.measureEvents(budget, in) })
+		}
 	case repro.Fatal(failing.Fault):
 		add(continuing, func() error { return r.measureSteps(l) })
 	default:

@@ -246,6 +246,11 @@ func (q *inquiry) crashWindow(c *Cause, points []wire.Point) {
 	}
 	first, opens := lab.Edge(next-own, -1, fails)
 	last, closes := lab.Edge(next-own, len(calls), fails)
+	if !closes { // no later call shows whether a crash is harmless after the last one
+		afterwards := at(calls[last].Number)
+		afterwards.AfterWork = true
+		closes = !q.failsOnce(afterwards)
+	}
 	var sides []string
 	if opens {
 		sides = append(sides, "after it "+callWords(calls[first-1]))

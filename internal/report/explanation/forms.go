@@ -26,7 +26,7 @@ func Screen(report *explain.Report, more string) string {
 // Long returns all of an explanation. Unless whole is set, a long diagram is shortened.
 func Long(report *explain.Report, whole bool) string {
 	r := sections{report}
-	return doc.Text(r.join(r.failure, r.unfinished, r.cause, r.allWaits, r.repeats, r.cycle, r.study, r.shared, r.lives, r.diagram(whole)))
+	return doc.Text(r.join(r.failure, r.unfinished, r.shortened, r.cause, r.allWaits, r.repeats, r.cycle, r.study, r.shared, r.lives, r.diagram(whole)))
 }
 
 // BugReport returns Markdown that has no path of this machine, and fits into an issue.
@@ -35,7 +35,7 @@ func BugReport(report *explain.Report) string {
 	if !r.Reproduced() {
 		return doc.Issue(r.join(r.title, r.unfinished), r.Paths.Hide)
 	}
-	return doc.Issue(r.join(r.title, r.unfinished, r.cause, r.waits, r.suspects, r.reproduced, r.cycle, r.input, r.study, r.lives,
+	return doc.Issue(r.join(r.title, r.unfinished, r.shortened, r.cause, r.waits, r.suspects, r.reproduced, r.cycle, r.input, r.study, r.lives,
 		r.keyLines, r.versions, r.replay), r.Paths.Hide)
 }
 

@@ -38,9 +38,12 @@ const runHeight = 20
 
 // run draws the failing run of nodes.
 func (r sections) run(d *doc.Document) {
-	if r.ShrunkFrom > 0 {
-		d.Line("All this is about a shorter run with the same failure: %s of %d. ijongo minimize saves such a scenario.",
-			plural.Of(len(r.Scenario.Steps), "step"), r.ShrunkFrom)
-	}
+	r.shortened(d)
 	DrawEvents(d, r.Records, r.Timeline, runHeight, r.margin)
+}
+
+func (r sections) shortened(d *doc.Document) {
+	for _, sentence := range r.Shortened() {
+		d.Line("%s", sentence)
+	}
 }

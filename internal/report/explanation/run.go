@@ -83,10 +83,13 @@ func Draw(d *doc.Document, told *story.Story, margin func(event int) string) {
 // margin is what stands beside an event: its number, and how many of the schedules fail that
 // begin like this one.
 func (r sections) margin(event int) string {
-	if event >= 0 && len(r.Chances) == 0 && !r.Engine.Servers {
-		return fmt.Sprintf("%10d  ", event)
-	}
-	if event < 0 || len(r.Chances) == 0 {
+	isNumberAlone := len(r.Chances) == 0 && !r.Engine.Servers
+	switch {
+	case isNumberAlone && event >= 0:
+		return fmt.Sprintf("%5d  ", event)
+	case isNumberAlone:
+		return strings.Repeat(" ", 7)
+	case event < 0 || len(r.Chances) == 0:
 		return strings.Repeat(" ", 12)
 	}
 	return fmt.Sprintf("%5d %3d%%  ", event, 100*r.Chances[min(event+1, len(r.Chances)-1)]/r.Runs)

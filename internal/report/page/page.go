@@ -76,7 +76,7 @@ func (p *page) Sentences() []string {
 	if len(sentences) > 0 { // the first is on the margin of a diagram
 		sentences[0] = fmt.Sprintf("The chance of failure at each %s is that of %s.", p.Unit(), plural.Of(p.Runs, "random continuation"))
 	}
-	return slices.Concat(p.Unfinished.Sentences(), p.Verdict(), p.Summary, sentences)
+	return slices.Concat(p.Unfinished.Sentences(), p.Shortened(), p.Verdict(), p.Summary, sentences)
 }
 
 // A need is a row of the table of steps and settings.

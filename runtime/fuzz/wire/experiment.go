@@ -52,12 +52,14 @@ type Experiment struct {
 	//   - Trail answers its sends, writes and syncs, the marks of steps, and the messages that steps meet. The kind of
 	//     such a point is the verb of what happens to the message.
 	//   - Sites answers Played.Deeds.
-	//   - With Point, the crash of Step comes before that call of Machine.
+	//   - With Point, the crash of Step comes before that call of Machine, or with AfterWork when the node has
+	//     finished the work in which it makes the call.
 	//   - With Selective, the fault of Step meets only the messages with the names in Messages, or with OtherMessages
 	//     all others.
 	//   - A recovery that passes goes on until it has lasted for Until, and with Requests makes requests meanwhile.
 	Messages      []string `json:",omitempty"`
 	OtherMessages bool     `json:",omitempty"`
+	AfterWork     bool     `json:",omitempty"`
 	Requests      bool     `json:",omitempty"`
 }
 

@@ -5,6 +5,7 @@ package environment
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -41,12 +42,12 @@ func (s statement) against(earlier statement) string {
 	return fmt.Sprintf("\nthey differ in %s: %.80s against %.80s", path, inWords(own), inWords(other))
 }
 
-// inWords describes a part of a value, also if it is empty.
+// inWords describes a part of a value. Text is quoted, because it may differ only in its spaces.
 func inWords(part any) string {
-	if text := narrate.Describe(part); text != "" {
-		return text
+	if text, isText := part.(string); isText {
+		return strconv.Quote(text)
 	}
-	return fmt.Sprintf("%#v", part)
+	return narrate.Describe(part)
 }
 
 // A decision is the first statement about a slot. All later statements have to match it.

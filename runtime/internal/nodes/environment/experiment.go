@@ -66,9 +66,10 @@ func (w *World) cutSelectively(s course.Step, loses bool) bool {
 // isMoved reports whether the crash at an index of the course comes at a point of the experiment instead.
 func (w *World) isMoved(event int) bool { return w.Experiment.Point != 0 && w.isExperimentsStep(event) }
 
-// crashAtPoint carries out the crash that the experiment has moved. It does not return.
+// crashAtPoint carries out the crash that the experiment has moved. In a node it does not return.
 func (m *machine) crashAtPoint() {
 	w := m.w
+	w.Trail.crashIsDue = false
 	for event, s := range w.course.Steps {
 		if s.Verb != course.Kill || !w.isMoved(event) {
 			continue
@@ -77,6 +78,7 @@ func (m *machine) crashAtPoint() {
 			w.schedule(ending{at: w.network.clock + s.For, step: course.Step{Verb: course.Start, Nodes: course.Only(m.id)}})
 		}
 		m.crash(s.Crash)
+		return
 	}
 }
 

@@ -151,6 +151,9 @@ func (m *machine) run(t task) {
 	if m.crashIsDue {
 		m.crashAsPlanned()
 	}
+	if w.Trail.crashIsDue && m.process != nil {
+		m.crashAtPoint()
+	}
 	if ijon.Tracing() && len(m.holds) == 0 {
 		m.traceState()
 	}

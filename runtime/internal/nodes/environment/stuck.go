@@ -110,6 +110,7 @@ func (w *World) traceWaits() {
 		pos, isLocked := strings.CutPrefix(pos, waits.LockMark)
 		w.record(wire.Record{Kind: wire.Remark, Name: wire.RemarkWaiters, Pos: pos, Locked: isLocked, Text: "(" + sentence + ")"})
 	}
+	listed := map[string]int{} // goroutines, by position
 	for id := range w.recovery.present.Each {
 		if !w.Scheduler.WaitsForLock(id) {
 			continue
@@ -117,10 +118,15 @@ func (w *World) traceWaits() {
 		e, now := w.Scheduler.Examine(id, w.machines[id].clock)
 		positions, sentences := e.Chain(now, e.AtLocks()...).Lines(course.Name(id))
 		for i, sentence := range strings.Split(sentences, "\n") {
-			remark(strings.Split(positions, "\n")[i], sentence)
+			pos := strings.Split(positions, "\n")[i]
+			listed[pos]++
+			remark(pos, sentence)
 		}
 	}
 	for _, x := range w.waitings() {
+		if x.Goroutines <= listed[x.Calls[0].Pos] {
+			continue
+		}
 		who := "a goroutine waits"
 		if x.Goroutines > 1 {
 			who = fmt.Sprint(x.Goroutines, " goroutines wait")

@@ -23,6 +23,7 @@ type Trail struct {
 	byDeed   map[deedKey]int // an index into deeds; nil if the experiment wants none
 	counters []byte          // as the previous event has left them
 
+	crashIsDue       bool // the crash of the experiment follows the current task
 	endsWithRequests bool // the recovery has given up while it still made requests
 }
 
@@ -89,7 +90,11 @@ func (p *Process) passPoint(call course.Call, object any) {
 		}
 		w.addPoint(p.ID(), point)
 	}
-	if point.Number == w.Experiment.Point && course.Name(p.ID()) == w.Experiment.Machine {
+	if point.Number != w.Experiment.Point || course.Name(p.ID()) != w.Experiment.Machine {
+		return
+	}
+	w.Trail.crashIsDue = w.Experiment.AfterWork
+	if !w.Trail.crashIsDue {
 		p.machine.crashAtPoint()
 	}
 }
