@@ -201,6 +201,9 @@ func (q *queue) len() int { return len(q.msgs) - q.head }
 func (q *queue) push(msg interface{}) {
 	if q.head > 0 && len(q.msgs) == cap(q.msgs) {
 		n := copy(q.msgs, q.msgs[q.head:])
+		for i := n; i < len(q.msgs); i++ { // or else these would keep their messages alive after the run
+			q.msgs[i] = nil
+		}
 		q.msgs, q.head = q.msgs[:n], 0
 	}
 	q.msgs = append(q.msgs, msg)

@@ -71,7 +71,7 @@ func (c *Copier) copyValue(p *plan, dst, src unsafe.Pointer) *copyError {
 			s := *(*string)(from)
 			*(*string)(to) = s
 			if len(s) > smallSize { // it is shared, but the copy keeps it alive
-				c.heap.large += uint64(len(s))
+				c.heap.addLarge(uintptr(len(s)))
 			}
 		case timeKind:
 			*(*time.Time)(to) = *(*time.Time)(from)

@@ -30,11 +30,22 @@ const (
 	// A dead object in a live chunk keeps the chunks that it points to alive, and so on. To end such chains, a heap
 	// abandons its partly used chunks each time it has made this many chunks.
 	chunksInGeneration = 256
+
+	// A dead object also keeps its large arrays alive. So a heap does the same after this many bytes of those.
+	largeInGeneration = 256 << 10
 )
 
 func (c *chunk) cut(size uintptr) unsafe.Pointer {
 	c.free -= size
 	return unsafe.Add(c.array, c.free)
+}
+
+func (h *heap) addLarge(size uintptr) {
+	before := h.large
+	h.large += uint64(size)
+	if h.large/largeInGeneration != before/largeInGeneration {
+		clear(h.typed)
+	}
 }
 
 // empty is the address of every object of size zero.
@@ -47,7 +58,7 @@ func (h *heap) newFlat(size uintptr) unsafe.Pointer {
 	case size == 0:
 		return unsafe.Pointer(&empty)
 	case size > smallSize:
-		h.large += uint64(size)
+		h.addLarge(size)
 		return unsafe.Pointer(&make([]uint64, words)[0])
 	case size > h.words.free:
 		h.addWords()
@@ -74,7 +85,7 @@ func (h *heap) newArray(p *plan, n int) unsafe.Pointer {
 	case p.flat || n == 0:
 		return h.newFlat(size)
 	case size > smallSize:
-		h.large += uint64(size)
+		h.addLarge(size)
 		return reflect.MakeSlice(p.slice, n, n).UnsafePointer()
 	case p.number >= len(h.typed) || size > h.typed[p.number].free:
 		h.addChunk(p)
