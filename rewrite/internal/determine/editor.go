@@ -52,11 +52,15 @@ func (e *editor) visit(n ast.Node, parents []ast.Node) (descend bool) {
 	switch n := n.(type) {
 	case *ast.RangeStmt:
 		if t, ok := e.Info.TypeOf(n.X).Underlying().(*types.Basic); ok && t.Info()&types.IsInteger != 0 {
-			e.countIterations(n.Body) // memory bounds the other ranges, or a loop in their function does
+			e.countIteration(n.Body.Lbrace + 1) // memory bounds the other ranges, or a loop in their function does
 		}
 		e.rangeStmt(n)
 	case *ast.ForStmt:
-		e.countIterations(n.Body)
+		e.countIteration(n.Body.Lbrace + 1)
+	case *ast.BranchStmt:
+		if n.Tok == token.GOTO {
+			e.countIteration(n.Pos())
+		}
 	case *ast.IndexExpr:
 		e.editAssignedKey(n)
 	case *ast.CompositeLit:
@@ -77,10 +81,10 @@ func (e *editor) visit(n ast.Node, parents []ast.Node) (descend bool) {
 	return true
 }
 
-// countIterations lets the runtime end a loop that does not end by itself.
-func (e *editor) countIterations(body *ast.BlockStmt) {
+// countIteration inserts the statement that lets the runtime end a loop which does not end by itself.
+func (e *editor) countIteration(at token.Pos) {
 	if e.CountsIterations {
-		e.Insert(e.offset(body.Lbrace)+1, e.sharedPlace()+".Iterate();")
+		e.Insert(e.offset(at), e.sharedPlace()+".Iterate();")
 	}
 }
 

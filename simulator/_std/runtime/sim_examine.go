@@ -141,10 +141,13 @@ func simPrintWait(gp *g) {
 
 // use says what is known about a lock for which gp waits.
 func (l *simHeldLock) use(gp *g) string {
+	// A node has not passed a lock to a goroutine that it has started and that waits for that very lock.
+	holder := l.liveHolder()
+	startedWaiter := simHost.on && holder != nil && holder.goid == gp.parentGoid
 	switch place := simPlaceOf(l.pc); {
 	case l.inCycle:
 		return simabi.LockInCycle
-	case place.byThird, !place.byHolder && (l.passed || l.isHeldBy(gp)):
+	case place.byThird, !place.byHolder && (l.passed && !startedWaiter || l.isHeldBy(gp)):
 		return simabi.LockIsSignal
 	}
 	return simabi.LockIsPlain

@@ -97,8 +97,9 @@ func simHolds(lock any, shared bool) {
 		switch l := &t.locks[i]; {
 		case l.address == taken.address && !l.shared && !shared: // a lock that was freed, or the Mutex of this RWMutex
 			simDropHeld(i)
-		case l.isHeldBy(gp):
-			l.latest = false
+		case l.isHeldBy(gp) && l.latest:
+			// A node's timeline takes locks on the node's own goroutines, and must not change a verdict.
+			l.latest = simHost.on && funcpkgpath(findfunc(l.pc)) != funcpkgpath(findfunc(taken.pc))
 		}
 	}
 	if t.n == len(t.locks) {

@@ -9,7 +9,8 @@ var simWaitCalls = struct {
 	watch    func(onCycle func())
 	atLocks  func(node unsafe.Pointer) bool
 	describe func(node unsafe.Pointer, text []byte) int
-}{simWatchNodeLocks, simNodeAtLocks, simDescribeNode}
+	leave    func()
+}{simWatchNodeLocks, simNodeAtLocks, simDescribeNode, simLeaveLocks}
 
 func simWatchNodeLocks(onCycle func()) {
 	simForgetLocks()
@@ -32,6 +33,14 @@ func simDropLocksOf(group *simGroup) {
 	for i := simLockTable.n - 1; i >= 0; i-- {
 		if holder := simLockTable.locks[i].liveHolder(); holder != nil && holder.simGroup == group {
 			simDropHeld(i)
+		}
+	}
+}
+
+func simLeaveLocks() {
+	for i := range simLockTable.locks[:simLockTable.n] {
+		if l := &simLockTable.locks[i]; l.isHeldBy(getg()) {
+			l.number = ^uint32(0) // no goroutine has it
 		}
 	}
 }

@@ -181,6 +181,18 @@ func (e *Examination) Culprit() string {
 	return functions[0]
 }
 
+// Leaker returns a function that has taken a lock for which others wait, and whose goroutine has ended, or "".
+func (e *Examination) Leaker() string {
+	for _, w := range e.Locks {
+		for _, p := range w.Partners {
+			if p.Role == roleHolds && p.Goroutine == 0 {
+				return p.Calls[0].Short()
+			}
+		}
+	}
+	return ""
+}
+
 // Stack returns that of a goroutine, or "".
 func (e *Examination) Stack(goroutine int) string { return e.stacks[goroutine] }
 

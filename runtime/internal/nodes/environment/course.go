@@ -141,6 +141,9 @@ func (w *World) endFaults() {
 			w.expire(e.event)
 		} else if w.take(e.step) {
 			w.traceEnding(e.step)
+			if e.step.Verb == course.Release { // it also ends other faults of its links, and then its step has had an effect
+				w.Tally.unlistIdle(e.event)
+			}
 		}
 	}
 }

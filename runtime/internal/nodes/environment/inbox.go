@@ -73,6 +73,7 @@ func (p *Process) receiveBatch(b *batch, event uint64) {
 		b.messages--
 		w.Tally.noteTask(m, receiving, b.from)
 		p.receive(b.from, w.takeArriving(b.from, b.to))
+		goroutines.LeaveLocks()
 	}
 }
 

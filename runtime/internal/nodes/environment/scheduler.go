@@ -36,9 +36,29 @@ func (p *Process) schedule(t task) {
 		do = func() { p.do(&t) }
 	}
 	draw.SetOwnDisk(p.dir != "")
-	p.machine.w.Scheduler.Go(p.ID(), p.machine.clock, do)
-	p.machine.w.checkRaces()
-	p.machine.w.checkCycles()
+	m := p.machine
+	if !m.w.pace.TakesTime() { // such runs were saved with all turns in one piece
+		m.w.Scheduler.Go(m.id, m.clock, do)
+	} else if !m.w.Scheduler.TryGo(m.id, m.clock, do) {
+		m.endSpin()
+	}
+	m.w.checkRaces()
+	m.w.checkCycles()
+}
+
+// endSpin goes on with an event in which goroutines stay busy. They may spin until a held one goes on, while no time
+// passes. So the holds end early, before the node counts as busy for ever.
+func (m *machine) endSpin() {
+	const mostRounds = 100 // a goroutine may be held again
+	for round := 0; round < mostRounds && len(m.holds) > 0; round++ {
+		for i := range m.holds {
+			m.holds[i].due = m.clock
+		}
+		if m.w.Scheduler.TryGo(m.id, m.clock, m.wakeDue) {
+			return
+		}
+	}
+	m.w.Scheduler.Go(m.id, m.clock, m.wakeDue)
 }
 
 // refuseStarted ends a run whose nodes have started a goroutine or a timer, although no scheduler runs them.

@@ -115,10 +115,18 @@ func (t *Tally) noteTask(m *machine, kind taskKind, from int) {
 // noteLateEffect notes that an earlier step is no longer idle. For example, the call for which its crash has waited has
 // come.
 func (t *Tally) noteLateEffect(event int, verb course.Verb, crash course.Crash) {
-	if i, wasIdle := slices.BinarySearch(t.Idle, event); wasIdle {
-		t.Idle = slices.Delete(t.Idle, i, i+1)
+	if t.unlistIdle(event) {
 		t.noteFault(verb, crash)
 	}
+}
+
+// unlistIdle removes a step from t.Idle, and reports whether it was there.
+func (t *Tally) unlistIdle(event int) bool {
+	i, wasIdle := slices.BinarySearch(t.Idle, event)
+	if wasIdle {
+		t.Idle = slices.Delete(t.Idle, i, i+1)
+	}
+	return wasIdle
 }
 
 // noteFault counts a fault that has had an effect. The crash matters only for course.Kill.

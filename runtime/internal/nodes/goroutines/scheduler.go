@@ -72,6 +72,12 @@ func (s *Scheduler) Go(id int, now time.Duration, f func()) {
 	}
 }
 
+// TryGo is like Go, but gives up early if the goroutines stay busy, and reports whether all are blocked.
+func (s *Scheduler) TryGo(id int, now time.Duration, f func()) bool {
+	s.now = s.origin(id) + int64(now)
+	return s.event(id, f, maxTurns/20)
+}
+
 // Ask calls f on a goroutine of no node, at the time of the latest call of Go or SetClock. The goroutines that f wakes run too.
 // It reports whether f has returned when all are blocked.
 func (s *Scheduler) Ask(f func()) bool { return s.call(asker, f, maxTurns) }

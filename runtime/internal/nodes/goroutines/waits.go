@@ -19,6 +19,7 @@ var examiner struct {
 
 	atLocks  func(node unsafe.Pointer) bool             // a goroutine of the node waits for a lock
 	describe func(node unsafe.Pointer, text []byte) int // writes what waits.Read parses, and returns its size
+	leave    func()                                     // see LeaveLocks
 }
 
 // maxExamination bounds the text of an examination, which then lacks the stacks of some goroutines.
@@ -46,3 +47,7 @@ func (s *Scheduler) Examine(id int, clock time.Duration) (e *waits.Examination, 
 	}
 	return waits.Read(string(text)), time.Duration(s.origin(id)) + clock
 }
+
+// LeaveLocks treats the locks of the calling goroutine as those of one that has ended. It is for a goroutine that makes
+// several calls, each of which could have had its own.
+func LeaveLocks() { examiner.leave() }
