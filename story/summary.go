@@ -2,6 +2,7 @@ package story
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -107,11 +108,17 @@ func (s *Story) rowsOf(f fold, alike bool) string {
 // messageName returns the first word of a message, as in "Vote" or "lost Vote".
 func (l line) messageName() string {
 	word, _, _ := strings.Cut(l.Text, " ")
+	if m := taggedMessage.FindStringSubmatch(l.Text); m != nil {
+		word = m[1]
+	}
 	if l.Kind == Lost {
 		return "lost " + word
 	}
 	return word
 }
+
+// taggedMessage matches a message whose first field is its kind, as in "Msg Kind:Vote Term:2".
+var taggedMessage = regexp.MustCompile(`^\w+ (?:Kind|Type):([A-Za-z]\w*)`)
 
 // mostTallied is how many distinct texts a fold lists.
 const mostTallied = 6
