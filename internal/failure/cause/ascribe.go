@@ -38,7 +38,7 @@ func Ascribe(ctx context.Context, h repro.Harness, causes []*Cause, input repro.
 	}
 	l := lab.New(ctx, h, func(o wire.Outcome) bool { return o.FailsWith(key) })
 	if !engine.OfScenario(rest).Servers {
-		return ascribeNodes(l, causes, rest)
+		return ascribeNodes(ctx, h, l, causes, rest)
 	}
 	for range mostRemovals {
 		r, err := census(l, rest)

@@ -29,6 +29,10 @@ type Cause struct {
 	failing []*run
 	passing []trait.Run
 	usual   map[trait.Trait]bool // the traits of the cause's own runs and of passing runs; set by Accept
+
+	// Of nodes:
+	lostFile string // the file whose writes a power cut has to lose, or ""
+	ascribed int    // the runs that have seemed to have this cause
 }
 
 // Known reports whether any need of the failure is known, or that it needs no fault.

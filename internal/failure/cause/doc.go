@@ -57,8 +57,13 @@
 // what nearly all failing runs have and few passing ones. A move is a kind of step, at any time.
 //
 // Two failures of one check have one cause if more than half of the fewer rare traits are rare in both. If their checks
-// differ, or other messages repeat in their stalls, that takes four fifths. A run is ascribed to a cause if it makes
-// its moves, has three quarters of its rare traits, and passes without the rarest of those moves.
+// differ, or other messages repeat in their stalls, that takes four fifths. The later failure also has to need the
+// errors and the power cut of the earlier one, with the same lost file. If the earlier one is a short known scenario,
+// the later one has to have three quarters of its rare traits.
+//
+// A run is ascribed to a cause if it makes its moves, has three quarters of its rare traits, and passes without the
+// rarest of its faults. Long runs do that by chance, so the first eight and then one in eight are shrunk briefly. They
+// then have to fit again, and to take no edge that the sample of the cause lacks.
 //
 // # Limits
 //

@@ -31,6 +31,9 @@ func nodeMove(s scenario.Step) (m Move, ok bool) {
 }
 
 func (m Move) isOf(s scenario.Step) bool {
+	if m.Verb == scenario.PowerCut {
+		return s.Verb == scenario.PowerCut
+	}
 	own, ok := nodeMove(s)
 	return ok && own.Verb == m.Verb && own.Operation == m.Operation
 }
@@ -56,6 +59,12 @@ func ofNodes(l *lab.Lab, s *scenario.Scenario, key string) (*Cause, error) {
 			c.Moves = append(c.Moves, m)
 		}
 	}
+	if i := slices.IndexFunc(c.Moves, func(m Move) bool { return m.Verb == scenario.Kill }); i >= 0 && c.needsPowerCut(l) {
+		c.Moves[i].Verb = scenario.PowerCut
+		if c.lostFile = lostFile(l, s); c.lostFile != "" {
+			c.Moves[i].Operation = "losing writes of " + c.lostFile
+		}
+	}
 	c.NoFault = !slices.ContainsFunc(c.Moves, func(m Move) bool { return m.Verb != scenario.Do })
 
 	// The phases of steps mean nothing in another scenario.
@@ -66,6 +75,50 @@ func ofNodes(l *lab.Lab, s *scenario.Scenario, key string) (*Cause, error) {
 	}
 	c.Traits = slices.DeleteFunc(trait.ContrastNodes(failing, c.passing), func(t trait.Shared) bool { return !t.IsRare() })
 	return c, l.Err()
+}
+
+// needsPowerCut reports whether some failing runs of nodes all pass with kills in place of their power cuts.
+func (c *Cause) needsPowerCut(l *lab.Lab) bool {
+	const tried = 8
+	for _, r := range c.failing[:min(len(c.failing), tried)] {
+		if l.Same(l.One(lab.Variant{Scenario: edit.Killed(r.scenario, powerCuts(r.scenario)...)})) {
+			return false
+		}
+	}
+	return l.Err() == nil
+}
+
+func powerCuts(s *scenario.Scenario) []int {
+	return slices.DeleteFunc(edit.Acting(s), func(i int) bool { return s.Steps[i].Verb != scenario.PowerCut })
+}
+
+// lostFile returns the first file whose lost writes alone make a scenario fail, or "".
+func lostFile(l *lab.Lab, s *scenario.Scenario) string {
+	o := l.One(lab.Variant{Scenario: s, Experiment: &wire.Experiment{Trail: true}})
+	if o.Played == nil {
+		return ""
+	}
+	tried := map[string]bool{}
+	for _, point := range o.Played.Trail {
+		if point.Kind != "write" || tried[point.Name] {
+			continue
+		}
+		tried[point.Name] = true
+		if l.Same(l.One(lab.Variant{Scenario: losingOnly(s, point.Name)})) {
+			return point.Name
+		}
+	}
+	return ""
+}
+
+// losingOnly returns a scenario whose power cuts spare all files but one.
+func losingOnly(s *scenario.Scenario, file string) *scenario.Scenario {
+	return edit.Steps(s, func(step *scenario.Step) {
+		if step.Losing != "tail" {
+			step.Losing = "writes"
+		}
+		step.LosingOf = file
+	}, powerCuts(s)...)
 }
 
 func phasesOf(o wire.Outcome) trait.Phases {
@@ -102,10 +155,27 @@ func (c *Cause) isRare(t trait.Shared) bool {
 
 // needsAllOf reports whether c needs every move of another cause.
 func (c *Cause) needsAllOf(other *Cause) bool {
-	return !slices.ContainsFunc(other.Moves, func(m Move) bool {
-		return !slices.ContainsFunc(c.Moves, func(own Move) bool { return own.Verb == m.Verb && own.Operation == m.Operation })
+	return !slices.ContainsFunc(other.Moves, func(m Move) bool { return !c.needs(m) })
+}
+
+func (c *Cause) needs(m Move) bool {
+	return slices.ContainsFunc(c.Moves, func(own Move) bool {
+		return own.Verb == m.Verb && own.Operation == m.Operation || own.Verb == scenario.PowerCut && m.Verb == scenario.Kill
 	})
 }
+
+// lacksLossOf reports whether c fails without a power cut or an error that another cause needs. Other faults often stand
+// for each other, so a kill counts only if no trait says more.
+func (c *Cause) lacksLossOf(other *Cause) bool {
+	losses := []scenario.Verb{scenario.PowerCut, scenario.Fail, scenario.FailDisk}
+	if len(other.Traits) == 0 {
+		losses = append(losses, scenario.Kill)
+	}
+	return slices.ContainsFunc(other.Moves, func(m Move) bool { return slices.Contains(losses, m.Verb) && !c.needs(m) })
+}
+
+// mostTraits is the part of a cause's rare traits that a run or another failure has to exceed to have that cause.
+const mostTraits = 0.75
 
 // compareNodes is [Compare] for nodes.
 func compareNodes(a, b *Cause) Likeness {
@@ -123,12 +193,18 @@ func compareNodes(a, b *Cause) Likeness {
 	case a.check() != b.check():
 		hasFailedBoth := a.Others[b.Key] > 0 || b.Others[a.Key] > 0
 		alike = oneNeedsLess && (overlap > 0.8 || hasFailedBoth && overlap > 0.5)
-	case len(a.failing) > 0 && !a.failing[0].outcome.Facts.StallsLike(b.failing[0].outcome.Facts):
-		alike = overlap > 0.8
 	case a.namesItsPlace():
 		alike = overlap > 0 || oneNeedsLess
+	case b.lacksLossOf(a):
+	case len(a.failing) > 0 && !a.failing[0].outcome.Facts.StallsLike(b.failing[0].outcome.Facts):
+		alike = overlap > 0.8 && (a.usual == nil || a.share(b.has) > mostTraits)
 	case hasTraits:
-		alike = overlap > 0.5
+		// A known scenario may also run the code of another bug, which must not be accepted with it. In a long one most
+		// traits are incidental.
+		needsAll := a.usual != nil && len(a.Scenario.Steps) <= MostNodeSteps
+		alike = overlap > 0.5 && (!needsAll || a.share(b.has) > mostTraits)
+	case len(a.Traits) > 0: // the passing runs near b may run the same code without harm
+		alike = !most(b.failing, a.unlike) && (a.share(b.has) > mostTraits || a.lostFile != "")
 	default:
 		alike = oneNeedsLess && !most(b.failing, a.unlike) && a.share(b.has) > 0.5 && b.share(a.has) > 0.5
 	}
@@ -136,42 +212,4 @@ func compareNodes(a, b *Cause) Likeness {
 		return Alike
 	}
 	return Different
-}
-
-// fitsNodes reports whether a run of nodes makes the moves of c, and has nearly all of its rare traits.
-func (c *Cause) fitsNodes(r *run) bool {
-	lacksMove := slices.ContainsFunc(c.Moves, func(m Move) bool { return !slices.ContainsFunc(r.scenario.Steps, m.isOf) })
-	switch {
-	case lacksMove || len(c.failing) == 0 || !slices.Contains(c.Keys(), r.outcome.Key):
-		return false
-	case len(c.Traits) == 0:
-		return !c.unlike(r)
-	}
-	return c.share(r.has) > 0.75
-}
-
-// ascribeNodes is [Ascribe] for nodes. A long run may also make the moves of a cause by chance, so it must not fail
-// without the rarest of them.
-func ascribeNodes(l *lab.Lab, causes []*Cause, s *scenario.Scenario) (Ascription, error) {
-	for range mostRemovals {
-		r := &run{outcome: l.One(deeds(s, wire.Outcome{})), scenario: s}
-		if r.outcome.Played == nil || !l.Same(r.outcome) {
-			return Ascription{}, l.Err()
-		}
-		r.Run = trait.OfDeeds(r.outcome.Played, phasesOf(r.outcome))
-		i := slices.IndexFunc(causes, func(c *Cause) bool { return c.fitsNodes(r) })
-		if i < 0 {
-			break
-		}
-		c := causes[i]
-		if len(c.Moves) == 0 {
-			return Ascription{Cause: c}, nil
-		}
-		rarest := slices.MinFunc(c.Moves, func(m, n Move) int { return count(s.Steps, m.isOf) - count(s.Steps, n.isOf) })
-		s = rarest.leftOutOf(s)
-		if !l.Same(l.One(deeds(s, wire.Outcome{}))) {
-			return Ascription{Cause: c}, l.Err()
-		}
-	}
-	return Ascription{Rest: s}, nil
 }

@@ -80,9 +80,16 @@ func disarm(s *scenario.Step) {
 	}
 }
 
-// Killed returns s with plain kills in place of the crashes at some steps.
+// Killed returns s with plain kills in place of the crashes at some steps. Nodes still crash at the same call.
 func Killed(s *scenario.Scenario, steps ...int) *scenario.Scenario {
-	return Steps(s, func(s *scenario.Step) { s.Action = scenario.Action{Verb: scenario.Kill, Target: s.Target, For: s.For} }, steps...)
+	return Steps(s, func(step *scenario.Step) {
+		if !s.OfNodes {
+			step.Action = scenario.Action{Target: step.Target, For: step.For}
+		}
+		step.Verb = scenario.Kill
+		step.Losing = ""
+		step.LosingOf = ""
+	}, steps...)
 }
 
 // Delayed returns s with the actions of some steps later by a time. Each of them also delays the steps after it.

@@ -177,11 +177,7 @@ func (q *inquiry) nodeCrash(step int) *Cause {
 	if len(marks) == 0 {
 		return nil
 	}
-	killed := variant{scenario: edit.Steps(q.Scenario, func(s *scenario.Step) {
-		s.Verb = scenario.Kill
-		s.Losing = ""
-		s.LosingOf = ""
-	}, step)}
+	killed := variant{scenario: edit.Killed(q.Scenario, step)}
 	if q.Scenario.Steps[step].Verb == scenario.PowerCut && !q.failsOnce(killed) {
 		for _, mark := range slices.Backward(marks) {
 			if write, ok := lastUnsynced(p.Trail[:mark], p.Trail[mark].Machine); ok {
