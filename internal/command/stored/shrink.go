@@ -106,7 +106,7 @@ func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (repro.Shrunk, e
 	if o.Played != nil && in.Engine.Servers {
 		s.Machines = o.Played.Machines
 	}
-	same := (&campaign.Failure{Key: o.Key, Fault: o.Fault, Text: o.Text}).Same()
+	same := (&campaign.Failure{Key: o.Key, Fault: o.Fault, Text: o.Text, Facts: o.Facts}).Same()
 	l := lab.New(ctx, in.runner, func(o wire.Outcome) bool { return same(o) && rules.Expected(s, o) })
 	goal := repro.Goal{Fault: o.Fault, Lanes: in.runner.Lanes, Status: w.Status}
 	if w.Better != nil {
