@@ -65,7 +65,7 @@ func ofNodes(l *lab.Lab, s *scenario.Scenario, key string) (*Cause, error) {
 			c.Moves[i].Operation = "losing writes of " + c.lostFile
 		}
 	}
-	c.NoFault = !slices.ContainsFunc(c.Moves, func(m Move) bool { return m.Verb != scenario.Do })
+	c.NoFault = len(c.faults()) == 0
 
 	// The phases of steps mean nothing in another scenario.
 	var failing []trait.Run
@@ -153,9 +153,13 @@ func (c *Cause) isRare(t trait.Shared) bool {
 	return slices.ContainsFunc(c.Traits, func(own trait.Shared) bool { return own.Kind == t.Kind && own.Name == t.Name })
 }
 
-// needsAllOf reports whether c needs every move of another cause.
-func (c *Cause) needsAllOf(other *Cause) bool {
-	return !slices.ContainsFunc(other.Moves, func(m Move) bool { return !c.needs(m) })
+// faults returns the moves of c without its operations.
+func (c *Cause) faults() []Move {
+	return slices.DeleteFunc(slices.Clone(c.Moves), func(m Move) bool { return m.Verb == scenario.Do })
+}
+
+func (c *Cause) needsAll(moves []Move) bool {
+	return !slices.ContainsFunc(moves, func(m Move) bool { return !c.needs(m) })
 }
 
 func (c *Cause) needs(m Move) bool {
@@ -187,22 +191,22 @@ func compareNodes(a, b *Cause) Likeness {
 	if hasTraits {
 		overlap = max(a.share(b.isRare), b.share(a.isRare))
 	}
-	oneNeedsLess := a.needsAllOf(b) || b.needsAllOf(a)
+	oneNeedsLess := a.needsAll(b.Moves) || b.needsAll(a.Moves)
 	var alike bool
 	switch {
 	case a.check() != b.check():
 		hasFailedBoth := a.Others[b.Key] > 0 || b.Others[a.Key] > 0
 		alike = oneNeedsLess && (overlap > 0.8 || hasFailedBoth && overlap > 0.5)
-	case a.namesItsPlace():
-		alike = overlap > 0 || oneNeedsLess
 	case b.lacksLossOf(a):
+	case a.namesItsPlace(): // many operations lead to the same code
+		alike = overlap > 0 || a.needsAll(b.faults()) || b.needsAll(a.faults())
 	case len(a.failing) > 0 && !a.failing[0].outcome.Facts.StallsLike(b.failing[0].outcome.Facts):
 		alike = overlap > 0.8 && (a.usual == nil || a.share(b.has) > mostTraits)
 	case hasTraits:
 		// A known scenario may also run the code of another bug, which must not be accepted with it. In a long one most
 		// traits are incidental.
-		needsAll := a.usual != nil && len(a.Scenario.Steps) <= MostNodeSteps
-		alike = overlap > 0.5 && (!needsAll || a.share(b.has) > mostTraits)
+		isStrict := a.usual != nil && len(a.Scenario.Steps) <= MostNodeSteps
+		alike = overlap > 0.5 && (!isStrict || a.share(b.has) > mostTraits)
 	case len(a.Traits) > 0: // the passing runs near b may run the same code without harm
 		alike = !most(b.failing, a.unlike) && (a.share(b.has) > mostTraits || a.lostFile != "")
 	default:

@@ -84,7 +84,7 @@ func ascribeNodes(ctx context.Context, h repro.Harness, l *lab.Lab, causes []*Ca
 // withoutRarest returns a scenario without the move of c that it makes least often, or nil if c needs no fault. A run
 // without its operations would pass with any bug.
 func (c *Cause) withoutRarest(s *scenario.Scenario) *scenario.Scenario {
-	faults := slices.DeleteFunc(slices.Clone(c.Moves), func(m Move) bool { return m.Verb == scenario.Do })
+	faults := c.faults()
 	if len(faults) == 0 {
 		return nil
 	}
