@@ -83,12 +83,7 @@ func disarm(s *scenario.Step) {
 // Killed returns s with plain kills in place of the crashes at some steps. Nodes still crash at the same call.
 func Killed(s *scenario.Scenario, steps ...int) *scenario.Scenario {
 	return Steps(s, func(step *scenario.Step) {
-		if !s.OfNodes {
-			step.Action = scenario.Action{Target: step.Target, For: step.For}
-		}
-		step.Verb = scenario.Kill
-		step.Losing = ""
-		step.LosingOf = ""
+		step.Action = scenario.Action{Verb: scenario.Kill, Target: step.Target, For: step.For, Before: step.Before, Met: step.Met}
 	}, steps...)
 }
 

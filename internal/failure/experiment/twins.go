@@ -2,6 +2,7 @@ package experiment
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/engine"
@@ -140,6 +141,15 @@ type twins struct {
 	passing []variant
 }
 
+// missesLaterFault reports whether a run has waited in vain for the trigger of a fault that follows a step.
+func (q *inquiry) missesLaterFault(o wire.Outcome, step int) bool {
+	if o.Played == nil || o.Played.Missed == nil || o.Played.Missed.Step <= step {
+		return false
+	}
+	missed := q.Scenario.Steps[o.Played.Missed.Step]
+	return edit.Acts(missed) && missed.Verb != scenario.Do
+}
+
 // confirm runs the twins of a cause with other seeds, and records in the cause what has come of that.
 func (q *inquiry) confirm(c *Cause, failing variant, passing ...variant) *Cause {
 	q.lab.Doing = "confirming the cause"
@@ -154,7 +164,11 @@ func (q *inquiry) confirm(c *Cause, failing variant, passing ...variant) *Cause 
 		r := q.lab.Rate(runs...)
 		c.Without = lab.Rate{Hits: c.Without.Hits + r.Hits, Runs: c.Without.Runs + r.Runs}
 		c.Confirmed = r.Hits == 0 && lab.ClearlyBelow(r, c.With) && q.lab.Err() == nil
-		for _, o := range q.lab.Run(runs...) {
+		outcomes := q.lab.Run(runs...)
+		if c.Kind == Delay && !slices.ContainsFunc(outcomes, func(o wire.Outcome) bool { return !q.missesLaterFault(o, c.Step) }) {
+			c.Confirmed = false // the delay only leads to the state at which another fault strikes
+		}
+		for _, o := range outcomes {
 			if o.Fault != wire.OK {
 				otherwise++
 			} else if v.Point != 0 && len(o.Played.Acted) <= c.Step { // it has passed because its point never came
