@@ -63,7 +63,7 @@
 //
 // A run is ascribed to a cause if it makes its moves, has three quarters of its rare traits, and passes without the
 // rarest of its faults. Long runs do that by chance, so the first eight and then one in eight are shrunk briefly. They
-// then have to fit again, and to take no edge that the sample of the cause lacks.
+// then have to fit again. If the cause has no rare traits, they also must take no edge that its sample lacks.
 //
 // # Limits
 //

@@ -14,7 +14,11 @@ import (
 
 // fitsNodes reports whether a run of nodes makes the moves of c, and has nearly all of its rare traits.
 func (c *Cause) fitsNodes(r *run) bool {
-	lacksMove := slices.ContainsFunc(c.Moves, func(m Move) bool { return !slices.ContainsFunc(r.scenario.Steps, m.isOf) })
+	moves := c.Moves
+	if c.namesItsPlace() { // many operations lead to the same code
+		moves = c.faults()
+	}
+	lacksMove := slices.ContainsFunc(moves, func(m Move) bool { return !slices.ContainsFunc(r.scenario.Steps, m.isOf) })
 	switch {
 	case lacksMove || len(c.failing) == 0 || !slices.Contains(c.Keys(), r.outcome.Key):
 		return false
@@ -24,8 +28,12 @@ func (c *Cause) fitsNodes(r *run) bool {
 	return c.share(r.has) > mostTraits
 }
 
-// isForeign reports whether a run takes an edge that no run of the sample of c has taken.
+// isForeign reports whether a run takes an edge that no run of the sample of c has taken. Most runs of a large library
+// do, so it counts only if c has no trait or place to be known by.
 func (c *Cause) isForeign(r *run) bool {
+	if len(c.Traits) > 0 || c.namesItsPlace() {
+		return false
+	}
 	for t := range r.Traits {
 		has := func(other trait.Run) bool { _, ok := other.Traits[t]; return ok }
 		isUsual := slices.ContainsFunc(c.passing, has) || slices.ContainsFunc(c.failing, func(f *run) bool { return has(f.Run) })
@@ -68,7 +76,8 @@ func ascribeNodes(ctx context.Context, h repro.Harness, l *lab.Lab, causes []*Ca
 		}
 		c.ascribed++
 		isDue := c.ascribed <= shrunkOneIn || c.ascribed%shrunkOneIn == 0
-		if isShrunk || !isDue || l.Err() != nil {
+		isPlain := c.namesItsPlace() && len(c.faults()) == 0 // every failure at that place is like it
+		if isShrunk || !isDue || isPlain || l.Err() != nil {
 			return Ascription{Cause: c}, l.Err()
 		}
 		var err error
