@@ -51,7 +51,8 @@ func (s *server) readNodes(request *wire.Request) (answered bool, err error) {
 	if n == nil {
 		return false, nil
 	}
-	n.SetExperiment(request.Experiment)
+	varied := n.(run.VariedNodes)
+	varied.SetExperiment(request.Experiment)
 	if request.Redraw > 0 {
 		return false, nil
 	}
@@ -68,7 +69,7 @@ func (s *server) readNodes(request *wire.Request) (answered bool, err error) {
 		s.link.send(&wire.Message{Outcome: &wire.Outcome{Input: header, Played: played}})
 		return true, nil
 	}
-	n.SetPatience(request.Patience)
+	varied.SetPatience(request.Patience)
 	s.played = played
 	return false, nil
 }

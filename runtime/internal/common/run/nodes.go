@@ -11,16 +11,11 @@ import (
 type Nodes interface {
 	// Run plays an input, and sets Failure and Workloads. The error is a mistake of the harness.
 	Run(input []byte, o *Outcome) error
-	// SetExperiment says how the next calls of Run differ from their input, or with nil that they do not.
-	SetExperiment(x *wire.Experiment)
-
 	// IsText reports whether an input is a scenario.
 	IsText(input []byte) bool
 	// Read converts an input to a scenario without running it. It also returns the input's settings, encoded as the
 	// header of a byte input.
 	Read(input []byte) (header []byte, p *wire.Played, err error)
-	// SetPatience applies [wire.Request].Patience to the input that Read has accepted.
-	SetPatience(map[int]time.Duration)
 	// Report completes the result of Read after the run of its input.
 	Report(p *wire.Played)
 	// RecoveryHasAsked reports whether the latest run has made a request in its recovery, the phase after the faults.
@@ -45,4 +40,13 @@ type Nodes interface {
 	Drawn() []byte
 	// Steering returns what the search has reached and tried.
 	Steering() *wire.Steering
+}
+
+// VariedNodes has the methods by which a request changes a run of [Nodes]. That interface can gain none, because a
+// released function takes it.
+type VariedNodes interface {
+	// SetExperiment says how the next calls of Run differ from their input, or with nil that they do not.
+	SetExperiment(x *wire.Experiment)
+	// SetPatience applies [wire.Request].Patience to the input that Read has accepted.
+	SetPatience(map[int]time.Duration)
 }

@@ -22,7 +22,7 @@ import (
 // maxSearchedEvents bounds the number of events in the byte inputs that a search makes.
 const maxSearchedEvents = 4000
 
-// A Runner runs the inputs of one fuzz function for the engine. It implements [run.Nodes].
+// A Runner runs the inputs of one fuzz function for the engine. It implements [run.Nodes] and [run.VariedNodes].
 type Runner struct {
 	name    string // the name of the fuzz function
 	world   *environment.World
@@ -75,7 +75,7 @@ func longestEvent(timeout time.Duration) time.Duration {
 	return max(timeout/10, min(timeout/2, time.Second))
 }
 
-// SetExperiment implements [run.Nodes].
+// SetExperiment implements [run.VariedNodes].
 func (r *Runner) SetExperiment(x *wire.Experiment) {
 	r.world.Experiment = wire.Experiment{}
 	if x != nil {
