@@ -141,7 +141,8 @@ func (w *World) endFaults() {
 			w.expire(e.event)
 		} else if w.take(e.step) {
 			w.traceEnding(e.step)
-			if e.step.Verb == course.Release { // it also ends other faults of its links, and then its step has had an effect
+			// The release of a cut also ends other faults of its links, and then its step has had an effect.
+			if e.step.Verb == course.Release && e.step.Kind == "" {
 				w.Tally.unlistIdle(e.event)
 			}
 		}
