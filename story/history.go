@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // This file finds the rows of a run of nodes that explain its failure: the histories of two decisions that disagree,
@@ -11,6 +13,18 @@ import (
 
 // longestHistory is how many rows lead to a decision at most, with the decision.
 const longestHistory = 6
+
+// withoutAgreeing leaves out the statements of agree annotations, apart from two that contradict each other. An
+// annotation may have a statement for each entry of a log.
+func withoutAgreeing(records []wire.Record) []wire.Record {
+	var violation wire.Record
+	if i := slices.IndexFunc(records, func(r wire.Record) bool { return r.Rival != 0 }); i >= 0 {
+		violation = records[i]
+	}
+	return slices.DeleteFunc(slices.Clone(records), func(r wire.Record) bool {
+		return r.Kind == wire.NodeAction && r.Name == "agree" && r.ID != violation.After && r.ID != violation.Rival
+	})
+}
 
 // markHistories marks the rows that have led to each of two statements, given their IDs.
 func (s *Story) markHistories(earlier, later int) {

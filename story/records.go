@@ -53,7 +53,7 @@ func read(records []wire.Record, timeline []string, all bool) *reader {
 		r.ofNodes = r.ofNodes || rec.Kind == wire.NodeAction
 	}
 	r.Machines = inLanes(r.Machines)
-	for _, rec := range withoutStacks(records) {
+	for _, rec := range withoutStacks(withoutAgreeing(records)) {
 		r.record(rec)
 	}
 	return r

@@ -59,7 +59,7 @@ func (w *World) onStatement(key uint64, text string) {
 		return
 	}
 	h := &w.history
-	own := statement{record: w.running.machine.traceStatement("says that %s", text)}
+	own := statement{record: w.running.machine.traceNamedStatement("agree", "says that %s", text)}
 	if first, isKnown := h.stated[key]; isKnown {
 		h.contrast(own, statement{record: first})
 	} else if h.stated == nil {

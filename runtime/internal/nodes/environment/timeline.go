@@ -209,8 +209,13 @@ func (w *World) describe(message any) string {
 
 // traceStatement logs a decision or its like, and returns the ID of the record.
 func (m *machine) traceStatement(format string, args ...any) (id int) {
+	return m.traceNamedStatement("", format, args...)
+}
+
+// traceNamedStatement is like traceStatement for an annotation, whose verb becomes the name of the record.
+func (m *machine) traceNamedStatement(verb, format string, args ...any) (id int) {
 	h := &m.w.history
-	r := wire.Record{Kind: wire.NodeAction, Machine: course.Name(m.id), ID: h.nextID(), After: h.cause}
+	r := wire.Record{Kind: wire.NodeAction, Name: verb, Machine: course.Name(m.id), ID: h.nextID(), After: h.cause}
 	ijon.Run{}.KeepRandom(func() { r.Text = fmt.Sprintf(format, args...) })
 	m.w.record(r)
 	return r.ID
