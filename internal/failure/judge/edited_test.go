@@ -82,8 +82,8 @@ func decide(t *testing.T, h repro.Harness, text string) *rules.Verdict {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if v.Tried > 1+2*n {
-		t.Errorf("%d runs, want at most twice %d, for\n%s", v.Tried, n, text)
+	if most := 1 + 5*n/2; v.Tried > most { // the seeds, a variant, and the neighbors that undo half a fix
+		t.Errorf("%d runs, want at most %d, for\n%s", v.Tried, most, text)
 	}
 	return v
 }
@@ -147,7 +147,7 @@ func TestLostStepsOfNodes_Slow(t *testing.T) {
 	}{
 		{"unanswered", "fix", stale + "do read on b, succeeded", rules.Fixed, "only without the faults"},
 		{"removed message", "fix", gap + "lose b to c, met Entry", rules.Fixed, `no longer meets "Entry"`},
-		{"unused kind", "", gap + "lose a to b, met Snapshot\nsaw Entry Lead Snapshot wal", rules.Ineffective, `in place of "Snapshot"`},
+		{"unused kind", "fix", gap + "lose a to b, met Snapshot\nsaw Entry Lead Snapshot wal", rules.Ineffective, `in place of "Snapshot"`},
 		{"renamed kind", "rename", gap + "lose every Entry from a to b for 1s\n" + write, rules.Fails, ""},
 		{"unknown kind", "rename fix", gap + "lose every Entry from a to b", rules.Ineffective, "no such message"},
 		{"no records", "off", "after 1s: do write on a", rules.Ineffective, "rejects the request"},
