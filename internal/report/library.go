@@ -42,7 +42,7 @@ func (o *Search) nodesFailure(d *doc.Document, f *campaign.Failure, s *scenario.
 	o.drawEvents(d, f)
 	waits, _ := symptomOf(f).Waits(f.Records)
 	d.Fields("waits", waits[:min(len(waits), reportedWaits)]...)
-	if text := story.Of(f.Records, f.Timeline).Repeats(); symptomOf(f).Stalled && !symptomOf(f).Chained && text != "" {
+	if text := explanation.Repeats(symptomOf(f), f.Records, f.Timeline); text != "" {
 		d.Field("repeats", "%s", text)
 	}
 	d.Fields("steps", triggeredSteps(s)...)

@@ -35,9 +35,12 @@ func (c *Cause) isForeign(r *run) bool {
 		return false
 	}
 	for t := range r.Traits {
+		if t.Kind != trait.Site || t.Phase != trait.Always {
+			continue
+		}
 		has := func(other trait.Run) bool { _, ok := other.Traits[t]; return ok }
 		isUsual := slices.ContainsFunc(c.passing, has) || slices.ContainsFunc(c.failing, func(f *run) bool { return has(f.Run) })
-		if t.Kind == trait.Site && t.Phase == trait.Always && !isUsual {
+		if !isUsual {
 			return true
 		}
 	}

@@ -89,7 +89,7 @@ func SampleNodes(l *lab.Lab, s *scenario.Scenario) *Sample {
 		try(varied(from, steps, random))
 	}
 
-	phases := trait.Phases{FirstStep: -1, LastStep: -1, Stalls: stalls(base)}
+	phases := phasesOf(base)
 	if n := len(sample.Needed); n > 0 {
 		phases.FirstStep = sample.Needed[0]
 		phases.LastStep = sample.Needed[n-1]

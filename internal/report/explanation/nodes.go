@@ -4,8 +4,10 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/internal/report/doc"
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/story"
 )
 
@@ -13,7 +15,7 @@ import (
 
 // repeats says what goes on in a recovery that stalls.
 func (r sections) repeats(d *doc.Document) {
-	if text := story.Of(r.Records, r.Timeline).Repeats(); r.Symptom().Stalled && !r.Symptom().Chained && text != "" {
+	if text := Repeats(r.Symptom(), r.Records, r.Timeline); text != "" {
 		d.Line("What repeats until the end: %s", text)
 	}
 }
@@ -46,4 +48,12 @@ func (r sections) shortened(d *doc.Document) {
 	for _, sentence := range r.Shortened() {
 		d.Line("%s", sentence)
 	}
+}
+
+// Repeats lists what goes on until the end of a stall of nodes. It returns "" for any other failure.
+func Repeats(s symptom.Symptom, records []wire.Record, timeline []string) string {
+	if !s.Stalled || s.Chained {
+		return ""
+	}
+	return story.Of(records, timeline).Repeats()
 }
