@@ -4,8 +4,10 @@ package nodes
 
 import (
 	"slices"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // Progress checks that every member decides new slots once the faults have ended; see [Env.Decide]. Meanwhile the
@@ -36,14 +38,73 @@ func (c *Cluster[N, M]) Answers(ops ...string) {
 
 // repeat lets the recovery call an operation, and returns its index.
 func (c *Cluster[N, M]) repeat(name string) int {
-	op := c.spec.OpNamed(name)
-	if op < 0 {
-		c.refuse("unknown operation %q (declare it with c.Op, above this line)", name)
-	}
+	op := c.opNamed(name)
 	if !slices.Contains(c.spec.Repeated, op) {
 		c.spec.Repeated = append(c.spec.Repeated, op)
 	}
 	return op
+}
+
+func (c *Cluster[N, M]) opNamed(name string) int {
+	op := c.spec.OpNamed(name)
+	if op < 0 {
+		c.refuse("unknown operation %q (declare it with c.Op, above this line)", name)
+	}
+	return op
+}
+
+// Returns checks that Start and each call of the operations return once the faults have ended, unless their node
+// crashes. Without names it applies to all operations. It needs Goroutines.
+func (c *Cluster[N, M]) Returns(ops ...string) {
+	if !c.mayDeclare("Returns") {
+		return
+	}
+	c.spec.Returns = true
+	c.allReturn = c.allReturn || len(ops) == 0
+	for _, name := range ops {
+		c.spec.Returning = append(c.spec.Returning, c.opNamed(name))
+	}
+}
+
+// InOrder checks that each node decides its slots in ascending order and once, and skips none that another node
+// decides. After a crash it may begin at any slot, and after [Env.Restored] it goes on from there.
+func (c *Cluster[N, M]) InOrder() {
+	if c.mayDeclare("InOrder") {
+		c.spec.InOrder = true
+	}
+}
+
+// OnlyProposed checks that each decided value is the ID of a request, or was passed to [Env.Proposed], or is one of the
+// arguments, such as the empty entry of a new leader.
+func (c *Cluster[N, M]) OnlyProposed(except ...any) {
+	if c.mayDeclare("OnlyProposed") {
+		c.spec.OnlyProposed = true
+		c.spec.Unproposed = append(c.spec.Unproposed, except...)
+	}
+}
+
+// Quiet checks that once the faults and the requests have ended, there comes a period in which no node sends more than
+// so many messages, such as its heartbeats. A write to a connection counts as a message.
+func (c *Cluster[N, M]) Quiet(most int, period time.Duration) {
+	if !c.mayDeclare("Quiet") {
+		return
+	}
+	if most < 0 || period < time.Millisecond || period > scenario.MaxDuration {
+		c.refuse("c.Quiet(%d, %v) (write a number from 0 on, and a period from 1ms to %v)", most, period, scenario.MaxDuration)
+	}
+	c.spec.Quiet = environment.Quiet{Most: most, Period: period}
+}
+
+// Stops checks that a node leaves no goroutine. At the end of each run it calls stop for one node after the other, which
+// has to shut down the library, and end the goroutines that the harness has started. It needs Goroutines.
+func (c *Cluster[N, M]) Stops(stop func(N)) {
+	if !c.mayDeclare("Stops") {
+		return
+	}
+	if c.spec.Stop != nil || stop == nil {
+		c.refuse("c.Stops needs one function (call it once, with a function that shuts down a node)")
+	}
+	c.spec.Stop = func(n any) { stop(n.(N)) }
 }
 
 // Durable checks that no decision is lost: once the faults have ended, every member gets each slot that any node

@@ -3,6 +3,10 @@
 package nodes
 
 import (
+	"cmp"
+	"errors"
+	"fmt"
+	"reflect"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
@@ -12,13 +16,15 @@ import (
 
 // A Node adapts one instance of a library whose messages have the type M. If it has a String method, diagrams show
 // each change of the result, as in "leader, term 3".
+//
+// A node that uses only connections and calls needs no Receive. Write any for M then; see [Env.Connect] and [Call].
 type Node[M any] interface {
 	// Receive handles a message, which the node may keep and change.
 	Receive(from int, m M)
 }
 
-// A Cluster describes the nodes of one run, their faults and their checks. Only Start is required.
-type Cluster[N Node[M], M any] struct {
+// A Cluster describes the nodes of one run, their faults and their checks. N is a [Node]. Only Start is required.
+type Cluster[N, M any] struct {
 	// Start returns a new node. It is called again after each crash, which only the files of [Open] and [Env.Dir] survive.
 	Start func(*Env[M]) N
 
@@ -56,12 +62,29 @@ type Cluster[N Node[M], M any] struct {
 	Copy func(M) M
 
 	// Describe returns a message for a diagram. The default is its String method, or else its nonzero fields.
+	// If M is any, it also gets the requests and responses of calls, and the []byte of each packet.
 	Describe func(M) string
+
+	// Window is how many bytes a TCP connection sends that its peer has not read. The default is 64 KiB.
+	Window int
+
+	// Mild bounds the faults that must not matter.
+	Mild Mild
 
 	spec     environment.Spec
 	choose   func(course.Setting) int
 	mistake  error
 	finished bool // the function for Fuzz has returned
+
+	allReturn bool // Returns applies to all operations
+}
+
+// A Mild says which runs are mild: those with a few brief faults, which a correct system gets over without giving up.
+// The search makes such runs if the harness sets a field, or calls [Env.Mild], [Env.GaveUp] or [Env.Stream].
+type Mild struct {
+	Count   int           // the most faults; the default is 3
+	Longest time.Duration // for which faults are in force without a break; the default is a quarter of Cluster.Timeout
+	Faults  Faults        // the default is Loss, Duplication, Reordering, Partition and Pause
 }
 
 // Faults is a set of kinds of fault. Messages can always be late. For links that keep their order, as TCP does, write
@@ -79,6 +102,7 @@ const (
 	Crash       = Faults(course.Crashes)     // a node loses its memory, and may lose what it has not synced
 	Drift       = Faults(course.Drift)       // a node's clock runs while the others stand still, which breaks leases
 	DiskError   = Faults(course.DiskErrors)  // writes and syncs in [Env.Dir] fail with EIO
+	Reset       = Faults(course.Resets)      // the TCP connections between two nodes break; see [Env.Connect]
 )
 
 // The bounds of a cluster's times. A scenario counts in milliseconds, and none of its times exceeds a day.
@@ -91,7 +115,7 @@ const (
 )
 
 // describerOf adapts the user's function to package environment, which has no type parameters.
-func describerOf[N Node[M], M any](describe func(*Cluster[N, M])) environment.Describer {
+func describerOf[N, M any](describe func(*Cluster[N, M])) environment.Describer {
 	return func(choose func(course.Setting) int) (*environment.Spec, error) {
 		c := &Cluster[N, M]{Nodes: 3, Faults: Faults(course.DefaultFaults), Timeout: time.Second, choose: choose}
 		describe(c)
@@ -134,6 +158,16 @@ func (c *Cluster[N, M]) validate() {
 		c.refuse("c.Recovery is %v, which is less than c.Timeout (write, for example: 100 * c.Timeout)", c.Recovery)
 	case c.Latency != 0 && (c.Latency < minLatency || c.Latency > c.Timeout):
 		c.refuse("c.Latency is %v (write a duration from %v to c.Timeout, which is %v)", c.Latency, minLatency, c.Timeout)
+	case c.Window < 0:
+		c.refuse("c.Window is %d (write a number of bytes, such as 65536)", c.Window)
+	case c.Mild.Count < 0 || c.Mild.Longest != 0 && (c.Mild.Longest < time.Millisecond || c.Mild.Longest > longestFault):
+		c.refuse("c.Mild has %d faults of %v (write a positive number, and a duration from 1ms to %v)", c.Mild.Count, c.Mild.Longest, longestFault)
+	case c.spec.Stop != nil && !c.Goroutines:
+		c.refuse("c.Stops looks for goroutines (write c.Goroutines = true)")
+	case c.spec.Returns && !c.Goroutines:
+		c.refuse("c.Returns is for calls that block (write c.Goroutines = true)")
+	case needsReceive[N, M]():
+		c.refuse("%s", lacksReceive[M](reflect.TypeFor[N]()))
 	case c.LongestFault < time.Millisecond || c.LongestFault > longestFault:
 		c.refuse("c.LongestFault is %v (write a duration from 1ms to %v)", c.LongestFault, longestFault)
 	}
@@ -150,7 +184,24 @@ func (c *Cluster[N, M]) finishSpec() {
 	s.Recovery = c.Recovery
 	s.Tolerated = c.Tolerated
 	s.Start = func(p *environment.Process) any { return c.Start(&Env[M]{ID: p.ID(), Nodes: s.Nodes, process: p}) }
-	s.Receive = func(n any, from int, m any) { n.(N).Receive(from, m.(M)) }
+	s.Window = cmp.Or(c.Window, 64<<10)
+	s.Mild = environment.Mild{
+		Count:    cmp.Or(c.Mild.Count, 3),
+		Longest:  cmp.Or(c.Mild.Longest, c.Timeout/4).Truncate(time.Millisecond),
+		Faults:   course.Faults(cmp.Or(c.Mild.Faults, Loss|Duplication|Reordering|Partition|Pause)),
+		IsStated: c.Mild != Mild{},
+	}
+	s.IsMessage = func(m any) bool {
+		_, ok := m.(M)
+		return ok
+	}
+	s.Receive = func(n any, from int, m any) {
+		if node, ok := n.(Node[M]); ok {
+			node.Receive(from, m.(M))
+		} else if s.Late == nil {
+			s.Late = errors.New("a node gets a message of env.Send, but " + lacksReceive[M](reflect.TypeOf(n)))
+		}
+	}
 	if c.Member != nil {
 		s.Member = func(n any, id int) bool { return c.Member(n.(N), id) }
 	}
@@ -163,6 +214,17 @@ func (c *Cluster[N, M]) finishSpec() {
 	if c.Describe != nil {
 		s.Describe = func(m any) string { return c.Describe(m.(M)) }
 	}
+}
+
+// needsReceive reports whether the harness has a type of message that its nodes cannot receive.
+func needsReceive[N, M any]() bool {
+	t := reflect.TypeFor[N]()
+	mayReceive := t.Kind() == reflect.Interface || t.Implements(reflect.TypeFor[Node[M]]())
+	return !mayReceive && reflect.TypeFor[M]() != reflect.TypeFor[any]()
+}
+
+func lacksReceive[M any](node reflect.Type) string {
+	return fmt.Sprintf("%v has no method Receive(from int, m %v) (add it, or use only connections and calls)", node, reflect.TypeFor[M]())
 }
 
 // refuse keeps the first mistake of the user's function.

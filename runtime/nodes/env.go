@@ -3,7 +3,9 @@
 package nodes
 
 import (
+	"fmt"
 	"time"
+	"unsafe"
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 )
@@ -34,22 +36,46 @@ func (e *Env[M]) Now() time.Time { return e.process.Now() }
 
 // After calls f once d has passed on the node's clock, unless the node crashes first.
 func (e *Env[M]) After(d time.Duration, f func()) Timer {
-	return Timer{e.process, e.process.After(d, 0, f)}
+	return Timer{process: e.process, id: e.process.After(d, 0, f), f: pointerOf(f)}
 }
 
 // Every calls f each time that d has passed on the node's clock, until the node crashes.
 func (e *Env[M]) Every(d time.Duration, f func()) Timer {
-	if d < time.Millisecond {
-		e.process.Refuse("Every with a period of %v (write at least time.Millisecond)", d)
+	if !isPeriod(e.process, d) {
 		return Timer{}
 	}
-	return Timer{e.process, e.process.After(d, d, f)}
+	return Timer{process: e.process, id: e.process.After(d, d, f), f: pointerOf(f), repeats: true}
+}
+
+func isPeriod(p *environment.Process, d time.Duration) bool {
+	if d < time.Millisecond {
+		p.Refuse("Every with a period of %v (write at least time.Millisecond)", d)
+	}
+	return d >= time.Millisecond
 }
 
 // A Timer is the result of [Env.After] or [Env.Every].
 type Timer struct {
 	process *environment.Process
 	id      uint64
+	f       unsafe.Pointer // a func(), which as such would keep timers from being compared
+	repeats bool
+}
+
+func pointerOf(f func()) unsafe.Pointer { return *(*unsafe.Pointer)(unsafe.Pointer(&f)) }
+
+// Reset sets the timer to d from now, also if it has fired or was stopped. For a timer of [Env.Every], d is the new
+// period. On the zero Timer it does nothing.
+func (t Timer) Reset(d time.Duration) {
+	if t.process == nil || t.repeats && !isPeriod(t.process, d) {
+		return
+	}
+	var period time.Duration
+	if t.repeats {
+		period = d
+	}
+	t.process.Stop(t.id)
+	t.process.SetTimer(t.id, d, period, *(*func())(unsafe.Pointer(&t.f)))
 }
 
 // Stop prevents further calls of the timer's function. On the zero Timer it does nothing.
@@ -60,7 +86,7 @@ func (t Timer) Stop() {
 }
 
 // Decide reports that a slot of the replicated log has its final value. The run fails if any node has ever decided
-// another value for the slot. Values are compared by their content. Slots may have gaps, and come in any order.
+// another value for the slot. Values are compared by their content and type. Slots may have gaps, and come in any order.
 func (e *Env[M]) Decide(slot uint64, value any) { e.process.Decide(slot, value) }
 
 // Restored reports that the node has loaded a snapshot, which stands for all slots up to this one.
@@ -86,3 +112,25 @@ func (e *Env[M]) Read(request uint64, key string, value uint64) { e.process.Read
 
 // Reject reports that a client gets an error, such as "not the leader". The request may still take effect.
 func (e *Env[M]) Reject(request uint64) { e.process.Reject(request) }
+
+// Proposed reports a value that nodes may decide; see [Cluster.OnlyProposed].
+func (e *Env[M]) Proposed(value any) { e.process.Proposed(value) }
+
+// Violated ends the run with the failure of a check that the harness makes itself:
+//
+//	env.Violated("no event comes twice", "%s gets %v again", env.Name(), event)
+func (e *Env[M]) Violated(check, format string, args ...any) {
+	e.process.Violated(check, fmt.Sprintf(format, args...))
+}
+
+// Mild reports whether the run so far has had only a few brief faults, or none; see [Mild].
+func (e *Env[M]) Mild() bool { return e.process.IsMild() }
+
+// GaveUp reports that the library has given up for good, as when a handshake fails or a session ends. In a mild run
+// that is a failure. After more faults it is like [Env.Excuse].
+func (e *Env[M]) GaveUp(err error) { e.process.GaveUp(err) }
+
+// Excuse says that the nodes no longer work together, for example because an operation has closed their session.
+// From then on they may give up, and of the checks of the recovery only [Cluster.Returns] and [Cluster.Stops] remain.
+// The account counts such runs by their reason, so that should be a constant.
+func (e *Env[M]) Excuse(reason string) { e.process.Excuse(reason) }

@@ -3,9 +3,11 @@
 package nodes
 
 import (
+	"encoding/binary"
 	"slices"
 	"strconv"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 )
@@ -14,6 +16,9 @@ import (
 // the arguments. In a scenario, a call reads "do transfer target=b on a":
 //
 //	c.Op("transfer", (*node).transfer, nodes.AnyNode("target"))
+//
+// [On] and [AtMost] can stand among the arguments. The search learns where nodes reject an operation, and calls it less
+// often there; see [Env.Reject].
 func (c *Cluster[N, M]) Op(name string, do func(N, Request), args ...Arg) {
 	if !c.mayDeclare("Op") {
 		return
@@ -23,6 +28,10 @@ func (c *Cluster[N, M]) Op(name string, do func(N, Request), args ...Arg) {
 	}
 	op := course.Op{Name: name}
 	for _, a := range args {
+		if a.limit != nil {
+			a.limit.apply(&op, c.refuse)
+			continue
+		}
 		isTaken := slices.ContainsFunc(op.Args, func(other course.Arg) bool { return other.Name == a.arg.Name })
 		if !isName(a.arg.Name) || isTaken || a.arg.Count < 1 {
 			c.refuse("argument %q of %s (give each argument at least one value, and a name of its own without =)", a.arg.Name, name)
@@ -35,7 +44,13 @@ func (c *Cluster[N, M]) Op(name string, do func(N, Request), args ...Arg) {
 
 // finishOps completes the arguments, once the number of nodes is known.
 func (c *Cluster[N, M]) finishOps() {
-	for _, op := range c.spec.Ops {
+	for index, op := range c.spec.Ops {
+		if c.allReturn {
+			c.spec.Returning = append(c.spec.Returning, index)
+		}
+		if op.On&^course.AllOf(min(max(c.Nodes, 0), course.MaxNodes)) != 0 {
+			c.refuse("%s is limited to %v, but there are %d nodes (write numbers from 0 to %d in nodes.On)", op.Name, op.On, c.Nodes, c.Nodes-1)
+		}
 		for i := range op.Args {
 			if op.Args[i].IsNode {
 				op.Args[i].Count = c.Nodes
@@ -48,20 +63,62 @@ func (c *Cluster[N, M]) finishOps() {
 }
 
 // An Arg declares an argument of an operation. A scenario that leaves it out gets its first value.
-type Arg struct{ arg course.Arg }
+type Arg struct {
+	arg   course.Arg
+	limit *limit // if set, it is no argument
+}
+
+// A limit is the result of On or AtMost.
+type limit struct {
+	on      course.Set
+	most    int
+	mistake string
+}
+
+func (l *limit) apply(op *course.Op, refuse func(format string, args ...any)) {
+	if l.mistake != "" {
+		refuse("operation %q: %s", op.Name, l.mistake)
+	}
+	op.On |= l.on
+	op.Most = max(op.Most, l.most)
+}
+
+// On limits an operation to some nodes, such as the clients. The recovery asks these nodes, even if they are no members.
+func On(ids ...int) Arg {
+	l := new(limit)
+	for _, id := range ids {
+		if id >= 0 && id < course.MaxNodes {
+			l.on |= course.Only(id)
+		} else {
+			l.mistake = "nodes.On has " + strconv.Itoa(id) + ", which is no node (write numbers from 0 on)"
+		}
+	}
+	if len(ids) == 0 {
+		l.mistake = "nodes.On has no node (write the numbers of the nodes to call)"
+	}
+	return Arg{limit: l}
+}
+
+// AtMost limits how often a run calls an operation, on all nodes together. The calls of the recovery do not count.
+func AtMost(calls int) Arg {
+	if calls < 1 {
+		return Arg{limit: &limit{mistake: "nodes.AtMost allows no call (write at least 1, or leave the operation out)"}}
+	}
+	return Arg{limit: &limit{most: calls}}
+}
 
 // OneOf returns an argument that has one of the values.
 func OneOf(name string, values ...string) Arg {
-	return Arg{course.Arg{Name: name, Names: values, Count: len(values)}}
+	return Arg{arg: course.Arg{Name: name, Names: values, Count: len(values)}}
 }
 
 // Between returns an argument that is a number from least to most.
 func Between(name string, least, most int) Arg {
-	return Arg{course.Arg{Name: name, Least: least, Count: most - least + 1}}
+	return Arg{arg: course.Arg{Name: name, Least: least, Count: most - least + 1}}
 }
 
 // AnyNode returns an argument that is a node. [Request.Int] returns its number.
-func AnyNode(name string) Arg { return Arg{course.Arg{Name: name, IsNode: true, Count: 1}} }
+func AnyNode(name string) Arg { return Arg{arg: course.Arg{Name: name, IsNode: true, Count: 1}} }
 
 // A Request is one call of an operation.
 type Request struct {
@@ -69,6 +126,15 @@ type Request struct {
 	ID uint64
 
 	request environment.Request
+}
+
+// Bytes returns n bytes to write, which differ from those of other requests and from place to place.
+func (r Request) Bytes(n int) []byte {
+	data := make([]byte, 0, n+8)
+	for word := r.ID << 32; len(data) < n; word++ {
+		data = binary.LittleEndian.AppendUint64(data, hashing.Mix(word))
+	}
+	return data[:n]
 }
 
 // Text returns the value of an argument.

@@ -54,7 +54,7 @@ var nodeMoves = [...]fault.Move{
 // nodeVerbs are all verbs of version 2.
 var nodeVerbs = []Verb{
 	Wait, Deliver, Lose, Duplicate, Reorder, Postpone, Hold, Block, Release, Partition, Heal, Advance, Pause, Resume, Kill, PowerCut, Start, Do,
-	Delay, Stall, Fail, SlowDisk, FailDisk,
+	Delay, Stall, Fail, SlowDisk, FailDisk, Reset,
 }
 
 // A Call is the Nth write, sync or send of a node after a step. The zero value is no call.

@@ -24,7 +24,7 @@ func nodeMove(s scenario.Step) (m Move, ok bool) {
 		return Move{Verb: s.Verb, Operation: s.Name}, true
 	case scenario.Kill, scenario.PowerCut:
 		return Move{Verb: scenario.Kill}, true
-	case scenario.Duplicate, scenario.Delay, scenario.SlowDisk, scenario.FailDisk:
+	case scenario.Duplicate, scenario.Delay, scenario.SlowDisk, scenario.FailDisk, scenario.Reset:
 		return Move{Verb: s.Verb}, true
 	}
 	return Move{Verb: scenario.Partition, Operation: "or other delay of messages"}, true

@@ -14,7 +14,7 @@ const DraftMark = "\x00ijongo draft\x00"
 func IsDraft(input []byte) bool { return bytes.HasPrefix(input, []byte(DraftMark)) }
 
 // NodesMechanisms are the parts of the search of nodes that [Config].Without can name.
-var NodesMechanisms = []string{"rare", "untried", "chains"}
+var NodesMechanisms = []string{"rare", "untried", "chains", "accepted"}
 
 // NoFeedback, as the only channel in [Config].Feedback, selects random bytes for a harness of nodes. Without any
 // channel, the search draws the runs of such a harness step by step.
@@ -31,6 +31,8 @@ type NodesAccount struct {
 	LongestTimer time.Duration `json:",omitempty" sum:"max"` // that a node has set
 	Full         uint64        `json:",omitempty"`           // runs whose steps ended early, because they held much memory
 	Spared       uint64        `json:",omitempty"`           // runs in which Tolerated has kept a node without files from crashing
+	Mild         uint64        `json:",omitempty"`           // runs with only a few brief faults, if the harness asks for that
+	Streamed     uint64        `json:",omitempty"`           // bytes that checked streams have read
 }
 
 // A RequestCount counts the calls of an operation of nodes. Many operations need no response.

@@ -9,8 +9,18 @@ var simWaitCalls = struct {
 	watch    func(onCycle func())
 	atLocks  func(node unsafe.Pointer) bool
 	describe func(node unsafe.Pointer, text []byte) int
+	count    func(node unsafe.Pointer) int
 	leave    func()
-}{simWatchNodeLocks, simNodeAtLocks, simDescribeNode, simLeaveLocks}
+}{simWatchNodeLocks, simNodeAtLocks, simDescribeNode, simCountGoroutines, simLeaveLocks}
+
+func simCountGoroutines(node unsafe.Pointer) (n int) {
+	forEachGRace(func(gp *g) {
+		if gp.simGroup == (*simGroup)(node) && readgstatus(gp) != _Gdead {
+			n++
+		}
+	})
+	return n
+}
 
 func simWatchNodeLocks(onCycle func()) {
 	simForgetLocks()

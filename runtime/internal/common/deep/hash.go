@@ -26,6 +26,29 @@ func Hash(v any) uint64 {
 	return h.hashInterface(anyKind, unsafe.Pointer(&v))
 }
 
+// TypedHash is like [Hash], but what an interface holds also differs by its type: Committed(1) from Aborted(1) and from
+// 1, and 1 from true. Only the unnamed integers stay alike, as do string and []byte, and a pointer and its target.
+func TypedHash(v any) uint64 {
+	h := hasher{typed: true}
+	return h.hashInterface(anyKind, unsafe.Pointer(&v))
+}
+
+// typeHash returns what [TypedHash] takes of a type, or 0.
+func typeHash(t reflect.Type) uint64 {
+	for t.Kind() == reflect.Pointer && t.Name() == "" {
+		t = t.Elem()
+	}
+	switch kind := t.Kind(); {
+	case t.PkgPath() != "":
+		return hashString(t.PkgPath() + "." + t.Name())
+	case kind == reflect.Bool || kind == reflect.Float32 || kind == reflect.Float64:
+		return uint64(kind)
+	case (kind == reflect.Slice || kind == reflect.Array || kind == reflect.Map) && t.Elem().Kind() != reflect.Interface:
+		return typeHash(t.Elem())
+	}
+	return 0
+}
+
 // Arbitrary numbers that keep different kinds of content apart.
 const (
 	nilHash   = 0x6a09e667f3bcc908
@@ -43,6 +66,7 @@ type hasher struct {
 	known   map[object]uint64 // the hashes of finished objects; nil until rememberAfter objects were entered
 	objects int               // how many were entered
 	cycles  int               // how many were found
+	typed   bool              // see TypedHash
 }
 
 func mix(sum, x uint64) uint64 {
@@ -108,7 +132,11 @@ func (h *hasher) hashInterface(k kind, at unsafe.Pointer) uint64 {
 	if p == nil {
 		return nilHash
 	}
-	return h.hashValue(p, p.inInterface(at))
+	sum := h.hashValue(p, p.inInterface(at))
+	if h.typed {
+		sum += p.typeHash
+	}
+	return sum
 }
 
 // hashObject returns the hash of o, to which f refers. If o is already being hashed, f closes a cycle, and the length

@@ -19,6 +19,7 @@ type plan struct {
 	fields   []field
 	nested   []nestedStruct
 	nameHash uint64 // the hash of a struct's name; 0 if the type is no struct
+	typeHash uint64
 
 	// For copying, the fields are divided into two groups.
 	wordPointers []uintptr // the offsets of pointers to 64-bit numbers, which are most of a protobuf message
@@ -107,6 +108,7 @@ func (made planner) plan(t reflect.Type) *plan {
 	if t.Kind() == reflect.Struct {
 		p.nameHash = hashString(t.Name())
 	}
+	p.typeHash = typeHash(t)
 	planCount++
 	made[t] = p
 	made.add(p, t, field{})

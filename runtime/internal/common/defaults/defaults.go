@@ -73,6 +73,7 @@ const (
 	WorkingNodes Default = "working nodes"
 	Boundary     Default = "boundary"
 	StuckNodes   Default = "stuck nodes"
+	StockChecks  Default = "stock checks"
 )
 
 // Each release has the highest version by which a go.mod can require it. Without a tag that is the
@@ -152,6 +153,7 @@ var table = []row{
 	{Default: WorkingNodes, after: releaseBcbc45f, words: "nodes whose work takes time, delays of their goroutines, long faults and losses in single files", anyTarget: true},
 	{Default: Boundary, after: releaseBcbc45f, words: "the clock and random numbers of nodes in all dependencies, and fixed seeds that stay fixed", anyTarget: true},
 	{Default: StuckNodes, after: releaseBcbc45f, words: "checks for deadlocks and endless loops of nodes, whose runs end at a known annotation too", anyTarget: true},
+	{Default: StockChecks, after: releaseBcbc45f, words: "checks of nodes for storms of messages and for decisions of different types", anyTarget: true},
 }
 
 // Required is the version of the runtime that the harness's go.mod requires, or "". Package ijon sets

@@ -3,6 +3,8 @@
 package course
 
 import (
+	"cmp"
+
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
@@ -81,5 +83,6 @@ func (v *Vocabulary) decodeCall(e sim.Event, setup *Setup) Step {
 		return Step{}
 	}
 	args := (int(e.B) | int(e.C)<<8) % setup.Ops[op].Combinations()
-	return Step{Verb: Do, Nodes: Only(int(e.A) % setup.Nodes), Op: op, Args: args}
+	callees := cmp.Or(setup.Ops[op].On, AllOf(setup.Nodes))
+	return Step{Verb: Do, Nodes: callees.Nth(int(e.A)), Op: op, Args: args}
 }

@@ -17,7 +17,7 @@ import (
 // faultNames has the name of each fault in package nodes.
 var faultNames = map[Faults]string{
 	Losses: "Loss", Duplicates: "Duplication", Reorderings: "Reordering", Partitions: "Partition",
-	Pauses: "Pause", Crashes: "Crash", Drift: "Drift", DiskErrors: "DiskError",
+	Pauses: "Pause", Crashes: "Crash", Drift: "Drift", DiskErrors: "DiskError", Resets: "Reset",
 }
 
 // Names returns the names of the first n nodes.

@@ -66,6 +66,7 @@ var verbs = [...]scenario.Verb{
 	SlowDisk:  scenario.SlowDisk,
 	FailDisk:  scenario.FailDisk,
 	Expire:    -1,
+	Reset:     scenario.Reset,
 }
 
 // Verbs is the number of verbs.
@@ -80,7 +81,7 @@ var lossWords = [...]string{LosesAll: "writes", LosesTail: "tail", LosesSome: "s
 // lacksLink reports whether a step acts on links, but selects no link that it could act on. Only Deliver can act on the
 // link from a node to itself, because that link has no faults.
 func (s Step) lacksLink() bool {
-	actsOnLinks := Deliver <= s.Verb && s.Verb <= Release
+	actsOnLinks := Deliver <= s.Verb && s.Verb <= Release || s.Verb == Reset
 	if !actsOnLinks {
 		return false
 	}

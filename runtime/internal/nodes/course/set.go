@@ -48,3 +48,11 @@ func (s Set) String() string {
 	}
 	return strings.Join(names, " ")
 }
+
+// Nth returns the set of one node. The numbers from 0 on select each node in turn. The empty set stays empty.
+func (s Set) Nth(n int) Set {
+	for range n % max(s.Len(), 1) {
+		s &= s - 1 // removes the lowest node
+	}
+	return s & -s
+}

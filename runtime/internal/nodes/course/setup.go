@@ -49,6 +49,8 @@ type Setting struct {
 type Op struct {
 	Name string
 	Args []Arg
+	On   Set // the nodes that can be called, or 0 for all
+	Most int // how often the steps of a run can call it, or 0 for no limit
 }
 
 // An Arg is an argument of an operation. Its values are Names, or else Count numbers from Least on.

@@ -71,6 +71,7 @@ const (
 	SlowDisk              // syncs take longer
 	FailDisk              // writes and syncs in the node's directory fail
 	Expire                // one of these five faults ends; only the world takes this step
+	Reset                 // the TCP connections between nodes break
 )
 
 // Interrupts reports whether a step with the verb can act at the visit of its trigger; see [Step.AtVisit].
@@ -129,7 +130,9 @@ const (
 	// Callbacks is always allowed. A harness asks for these faults at each callback.
 	Callbacks
 
-	DefaultFaults = Drift<<1 - 1
+	Resets
+
+	DefaultFaults = Drift<<1 - 1 | Resets
 )
 
 // Needs returns the fault that a harness has to allow for the step, or 0.
@@ -149,6 +152,8 @@ func (s Step) Needs(nodes int) Faults {
 		return Callbacks
 	case FailDisk:
 		return DiskErrors
+	case Reset:
+		return Resets
 	case Kill:
 		return Crashes
 	case Advance:

@@ -34,6 +34,12 @@ func (m *machine) after(d time.Duration) time.Duration { return m.clock + min(ma
 // returns the ID of the timer.
 func (p *Process) After(d, period time.Duration, f func()) uint64 {
 	p.lastTimer++
+	p.SetTimer(p.lastTimer, d, period, f)
+	return p.lastTimer
+}
+
+// SetTimer is like After for a timer that has an ID, and is not set.
+func (p *Process) SetTimer(id uint64, d, period time.Duration, f func()) {
 	m := p.machine
 	if p.mayAct() {
 		m.w.Ledger.acts++
@@ -43,9 +49,8 @@ func (p *Process) After(d, period time.Duration, f func()) uint64 {
 		if period > 0 && m.w.Scheduler != nil {
 			f = m.unlessHeld(f)
 		}
-		m.timers.add(timer{id: p.lastTimer, due: m.after(d), period: min(period, never), f: f})
+		m.timers.add(timer{id: id, due: m.after(d), period: min(period, never), f: f})
 	}
-	return p.lastTimer
 }
 
 // unlessHeld returns a function that calls f, unless an earlier call may be held up. A loop over a ticker would not
@@ -87,7 +92,7 @@ func (p *Process) Stop(id uint64) {
 }
 
 type timer struct {
-	id     uint64
+	id     uint64 // 0 for a timer of the sockets
 	due    time.Duration
 	period time.Duration
 	f      func()
@@ -240,10 +245,13 @@ func (w *World) wait(d time.Duration) {
 		d -= passed
 		n.clock += passed
 		w.passSeries(passed)
+		w.passMildness(passed)
 		reachedDelivery := passed > 0 && n.clock%latency == 0
 		if reachedDelivery {
 			const allMessages = true
+			before := n.links.InFlight()
 			w.deliver(w.punctualSenders(), w.all(), allMessages)
+			w.noteDelivery(before)
 		}
 		w.fire(w.all())
 		w.endFaults()

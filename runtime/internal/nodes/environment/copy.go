@@ -5,6 +5,7 @@ package environment
 import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 )
 
 // A sharedMessage is memory that several nodes can reach, because the user's Copy has not copied it.
@@ -15,7 +16,13 @@ type sharedMessage struct {
 
 // copyMessage returns the message that the receiver gets.
 func (w *World) copyMessage(message any) any {
-	if w.spec.Copy == nil {
+	switch m := message.(type) {
+	case *sockets.Packet:
+		return m
+	case *callMessage:
+		return w.copyCall(m)
+	}
+	if w.spec.Copy == nil || !w.spec.IsMessage(message) {
 		copied, err := w.copier.Copy(message)
 		if err != nil {
 			w.Refuse(Mistakef("in a message, %v (send only data, or set c.Copy)", err))

@@ -27,6 +27,8 @@ type Guide interface {
 	Delays() bool
 	// Pass is like Visit for a place, and may call [World.StrikeAt].
 	Pass(at *Place, node int)
+	// Call is called before a node gets the request of a step.
+	Call(op, node int)
 }
 
 // Follow plays a course. The error is a mistake of the harness.
@@ -179,3 +181,17 @@ func (w *World) InFlight() int { return w.network.links.InFlight() + w.network.p
 
 // Kinds returns the kinds of message that guided runs have been seen to send.
 func (w *World) Kinds() []string { return w.kinds.names }
+
+// LastKind returns the kind of the latest message that a node's process has sent, or "".
+func (w *World) LastKind(node int) string {
+	if m := w.machines[node].lastSent; m != nil {
+		return w.kinds.of(m)
+	}
+	return ""
+}
+
+// LastStates returns the state that a node's process has visited last for each topic, or nil for that topic.
+func (w *World) LastStates(node int) []*states.State { return w.watch.lastState[node] }
+
+// Waiting returns the number of messages on a link.
+func (w *World) Waiting(from, to int) int { return w.network.links.Waiting(from, to) }

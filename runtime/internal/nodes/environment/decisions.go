@@ -4,6 +4,7 @@ package environment
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"strconv"
 	"time"
@@ -18,12 +19,18 @@ import (
 type statement struct {
 	node   int
 	hash   uint64
+	hashOf func(any) uint64
 	value  any // not a copy, since only the text of a failure needs it
 	record int // its ID in the timeline, or 0
 }
 
+func (p *Process) statementOf(value any) statement {
+	w := p.machine.w
+	return statement{node: p.ID(), hash: w.hash(value), hashOf: w.hash, value: value}
+}
+
 func (s statement) String() string {
-	if deep.Hash(s.value) != s.hash { // the node has reused the memory
+	if s.hashOf(s.value) != s.hash { // the node has reused the memory
 		return "another value"
 	}
 	return narrate.Describe(s.value)
@@ -32,8 +39,11 @@ func (s statement) String() string {
 // against returns a further line for the message of a disagreement, which names the first field that differs. It
 // returns "" if the values have no parts, or if the node has reused the memory of the earlier one.
 func (s statement) against(earlier statement) string {
-	if deep.Hash(earlier.value) != earlier.hash {
+	if s.hashOf(earlier.value) != earlier.hash {
 		return ""
+	}
+	if own, other := reflect.TypeOf(s.value), reflect.TypeOf(earlier.value); own != other && s.String() == earlier.String() {
+		return fmt.Sprintf("\nthey differ in their types: %v against %v", own, other)
 	}
 	path, own, other := deep.Difference(s.value, earlier.value)
 	if path == "" {
@@ -68,6 +78,7 @@ type decisionLog struct {
 	ends     [course.MaxNodes]uint64        // the end of its log
 	restored [course.MaxNodes]uint64        // the end of its snapshot
 	grewAt   [course.MaxNodes]time.Duration // when its end has last grown
+	spans    [course.MaxNodes]span          // see checkOrder
 }
 
 func (l *decisionLog) reset() {
@@ -82,6 +93,7 @@ func (l *decisionLog) reset() {
 func (l *decisionLog) forget(node int) {
 	l.ends[node] = 0
 	l.restored[node] = 0
+	l.spans[node] = span{}
 	for i := range l.decisions {
 		l.decisions[i].knownBy &^= course.Only(node)
 	}
@@ -113,11 +125,17 @@ func (p *Process) Decide(slot uint64, value any) {
 		return
 	}
 	w := p.machine.w
-	own := statement{node: p.ID(), hash: deep.Hash(value), value: value}
+	own := p.statementOf(value)
 	if ijon.Tracing() {
 		own.record = p.machine.traceStatement("decides slot %d: %v", slot, own)
 	}
 	i, known := w.log.bySlot[slot]
+	if w.spec.InOrder {
+		w.checkOrder(own.node, slot, !known)
+	}
+	if w.spec.OnlyProposed && !known {
+		w.checkProposed(own, slot)
+	}
 	if !known {
 		i = len(w.log.decisions)
 		w.log.bySlot[slot] = i
@@ -144,6 +162,7 @@ func (p *Process) Restored(slot uint64) {
 	}
 	l := &p.machine.w.log
 	l.restored[p.ID()] = max(l.restored[p.ID()], slot+1)
+	l.spans[p.ID()] = span{slot + 1, slot + 1}
 	l.reach(p.ID(), slot, p.machine.w.network.clock)
 }
 
@@ -159,8 +178,8 @@ func (p *Process) Agree(name string, subject, value any) {
 		return
 	}
 	w := p.machine.w
-	k := key{name, deep.Hash(subject)}
-	own := statement{node: p.ID(), hash: deep.Hash(value), value: value}
+	k := key{name, w.hash(subject)}
+	own := p.statementOf(value)
 	first, known := w.keys[k]
 	if known && first.hash == own.hash {
 		return

@@ -11,6 +11,9 @@
 // The work of a node takes time (work.go), and the world can hold it in the middle of that work (hold.go): during a
 // sync, at a lock or a channel (place.go), or in a callback (trouble.go). Other events go on meanwhile (inbox.go).
 //
+// Messages also carry the packets of connections (connections.go) and blocking calls (call.go). Each stock check has
+// a file, such as flow.go for streams, idle.go for quiet and stopped nodes, mild.go and storm.go.
+//
 // A run ends where it fails, also in the middle of work (halt.go): in an endless loop (hang.go), or at a deadlock of a
 // node with goroutines (stuck.go) or without (blocked.go). To explain a failure, a run can differ from its course
 // (experiment.go), and record what the nodes do (trail.go) and which message has led to which (history.go).

@@ -58,7 +58,7 @@ func (w *World) takes(f *filter, message any) bool {
 // withhold loses or postpones a message that was taken from its link, or was about to enter it.
 func (w *World) withhold(verb course.Verb, from, to int, message any) {
 	if verb == course.Lose {
-		w.traceMessage(wire.MessageLost, "", from, to, message)
+		w.lose(from, to, message)
 		return
 	}
 	w.traceMessage(wire.MessageDisturbed, "postponed", from, to, message)

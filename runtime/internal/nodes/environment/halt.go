@@ -3,8 +3,12 @@
 package environment
 
 import (
+	"errors"
+	"strings"
+
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
 // This file ends a run in the middle of a node's work. A panic would not do: the library may recover from it, or block
@@ -22,9 +26,42 @@ func (w *World) onViolation(v *ijon.Violation) {
 		w.over = true
 		w.traceRivals(v)
 	}
-	// A lock in a package variable has to be released for the next run, so there the panic takes its course.
-	if w.Scheduler == nil || w.Scheduler.MayStop() {
-		p.halt()
+	p.stop()
+}
+
+// stop halts the node, in a run that is over. It returns in a check, and also while the goroutine holds a lock in a
+// package variable, which has to be released for the next run.
+func (p *Process) stop() {
+	w := p.machine.w
+	if w.running != nil && !p.ended && (w.Scheduler == nil || w.Scheduler.MayStop()) {
+		w.running.halt()
+	}
+}
+
+// Violated fails the run with a check of the harness.
+func (p *Process) Violated(check, detail string) {
+	if check == "" {
+		p.Refuse("Violated without the name of a check (write, for example: \"no event comes twice\")")
+	}
+	if p.mayAct() {
+		p.machine.w.fail(check, "", "%s", detail)
+		p.stop()
+	}
+}
+
+// FailTest is Violated for the testing.TB of a node. The state is the function that has made the assertion.
+func (p *Process) FailTest(function, detail string) {
+	if p.mayAct() {
+		p.machine.w.fail(checkTest, "in "+function, "on %s, %s", course.Name(p.ID()), detail)
+		p.stop()
+	}
+}
+
+// Skip ends the run without a verdict.
+func (p *Process) Skip() {
+	if p.mayAct() {
+		p.machine.w.excuse("a node had skipped its test")
+		p.stop()
 	}
 }
 
@@ -50,7 +87,24 @@ func (w *World) keepFirstFailure() {
 	case w.violated != nil:
 		_ = recover()
 		panic(w.violated)
-	case w.violation != nil:
+	case w.violation != nil, w.mistake != nil, w.halted:
 		_ = recover()
+	default:
+		if value := recover(); value != nil {
+			w.refuseOrPanic(run.PanicOf(value))
+		}
 	}
+}
+
+// refuseOrPanic goes on with a panic, unless it comes from the testing.F, which refuses to work during a run.
+func (w *World) refuseOrPanic(p *run.Panic) {
+	text, _ := p.Value.(string)
+	if !strings.HasPrefix(text, "testing: f.") {
+		panic(p)
+	}
+	var at string
+	if calls := callsOf(p.Callers); len(calls) > 0 {
+		at = calls[0].Pos + ": "
+	}
+	w.Refuse(errors.New(at + "a node uses the *testing.F, which does not work during a run (write env.T() in place of f)"))
 }

@@ -75,8 +75,9 @@ func (w *World) enqueue(links *sim.Network, from, to int, message any) {
 		message = &envelope{w.history.taken, message}
 	}
 	w.network.busy[from] |= course.Only(to)
-	if !links.Send(from, to, message) {
-		w.excuse("a link had too many messages in flight")
+	links.Send(from, to, message)
+	if links.Waiting(from, to) > w.network.storm.limit {
+		w.excuse(overflow)
 	}
 }
 
@@ -85,7 +86,14 @@ func (w *World) dequeue(links *sim.Network, from, to int) any {
 	message := links.Take(w.link(from, to))
 	if e, ok := message.(*envelope); ok {
 		w.history.taken = e.origin
+	}
+	return unwrap(message)
+}
+
+// unwrap returns the message that an element of a link stands for.
+func unwrap(element any) any {
+	if e, ok := element.(*envelope); ok {
 		return e.message
 	}
-	return message
+	return element
 }

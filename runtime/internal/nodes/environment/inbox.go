@@ -9,6 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 )
 
 // This file hands events to a node that is doing something else. A node with goroutines gets them at once, as far as
@@ -24,11 +25,25 @@ func (w *World) takeArriving(from, to int) any {
 	return message
 }
 
-// receive calls the node's Receive.
+// receive hands a message to the node's sockets, its calls or its Receive.
 func (p *Process) receive(from int, message any) {
+	if packet, ok := message.(*sockets.Packet); ok {
+		p.Host("a packet").Receive(from, packet)
+		return
+	}
 	goroutines.Acquire(p.machine) // see orderDelivery
 	p.receiving[from]++
-	p.machine.w.spec.Receive(p.machine.node, from, message)
+	call, isCall := message.(*callMessage)
+	hasStarted := p.machine.node != nil
+	switch {
+	case p.isStopped && !(isCall && call.isResponse):
+	case isCall && (hasStarted || call.isResponse || p.handle != nil):
+		p.receiveCall(from, call)
+	case hasStarted:
+		p.machine.w.spec.Receive(p.machine.node, from, message)
+	default:
+		p.early = append(p.early, task{from: from, message: message})
+	}
 	p.receiving[from]--
 }
 
@@ -46,7 +61,7 @@ func (w *World) deliverTogether(receivers course.Set) bool {
 	for id := range receivers.Each {
 		m := &w.machines[id]
 		hasBatch := slices.ContainsFunc(w.network.due, func(b batch) bool { return b.to == id })
-		if hasBatch && m.serves() && !w.mustStop() {
+		if hasBatch && m.receives() && !w.mustStop() {
 			m.run(task{kind: gathering})
 		}
 	}

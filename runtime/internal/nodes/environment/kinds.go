@@ -9,10 +9,12 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 )
 
 // messageKinds names the kind of a message, so that a step can say "lose every MsgApp". The first rule that applies
 // gives the name:
+//   - A packet has the kind that package sockets gives it, and a call that of its request or response.
 //   - A struct with a tag, which is a field such as Type or Kind, has the tag's value as its kind.
 //   - A struct with a field of an interface type has the kind of the value in that field.
 //   - Any other message has the name of its type.
@@ -36,7 +38,16 @@ const (
 
 // of returns the kind of a message, and remembers it.
 func (k *messageKinds) of(message any) string {
-	key, isTag := k.keyOf(reflect.ValueOf(message))
+	var key kindKey
+	isTag := true
+	switch m := message.(type) {
+	case *sockets.Packet:
+		key = kindKey{t: reflect.TypeFor[string](), text: m.Kind()}
+	case *callMessage:
+		return k.of(m.content())
+	default:
+		key, isTag = k.keyOf(reflect.ValueOf(message))
+	}
 	name, ok := k.known[key]
 	if ok {
 		return name

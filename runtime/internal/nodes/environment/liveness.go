@@ -3,7 +3,9 @@
 package environment
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/consistency"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
@@ -18,6 +20,9 @@ type stall struct {
 	decision *decision // for checkDurable: the decision that the node lacks
 	op       int       // for checkAnswered: the operation that lacks a response
 	err      error     // for a check of c.Finally: its error
+
+	state string        // tells the failures of one check apart
+	why   func() string // if set, it returns the message
 }
 
 // isNone reports whether all checks hold.
@@ -35,6 +40,9 @@ func (w *World) NeverBegan(check string) bool {
 // returns the first check that does not hold, or the zero stall.
 func (w *World) checkWork(members course.Set) stall {
 	r := &w.recovery
+	if w.Tally.Waived != "" {
+		return stall{}
+	}
 	if w.spec.Progress {
 		var behind course.Set
 		for id := range members.Each {
@@ -49,7 +57,8 @@ func (w *World) checkWork(members course.Set) stall {
 	for _, op := range w.spec.Answered {
 		answeredAt, rejectedAt := w.clients.responses(op, r.oldRequests)
 		// Every member has to respond, and at least one response has to be an answer.
-		silent := members &^ (answeredAt | rejectedAt)
+		asked := cmp.Or(w.spec.Ops[op].On, members) & r.present
+		silent := asked &^ (answeredAt | rejectedAt)
 		if silent != 0 || answeredAt == 0 {
 			return stall{check: checkAnswered, nodes: silent, op: op}
 		}
@@ -67,6 +76,9 @@ func (w *World) checkWork(members course.Set) stall {
 // checkFinalState evaluates the checks that have to hold once the requests have ended: c.Converge and c.Finally. It
 // returns the first check that does not hold, or the zero stall, and whether the checks had anything to judge.
 func (w *World) checkFinalState(members course.Set) (s stall, compared bool) {
+	if w.Tally.Waived != "" {
+		return w.checkReturns(), false
+	}
 	if w.spec.State != nil && members.Len() > 1 {
 		first := course.Only(members.First())
 		state := w.stateOf(members.First())
@@ -80,6 +92,13 @@ func (w *World) checkFinalState(members course.Set) (s stall, compared bool) {
 	if w.someAway() { // c.Finally applies only when all nodes are back
 		return stall{}, compared
 	}
+	if s := w.checkReturns(); !s.isNone() {
+		return s, true
+	}
+	if s := w.checkFlows(); !s.isNone() {
+		return s, true
+	}
+	compared = compared || w.spec.Returns && len(w.clients.requests) > 0
 	w.furthest().lendClock()
 	name, err := w.firstFailing(w.spec.Finally)
 	return stall{check: name, err: err}, compared || len(w.spec.Finally) > 0
@@ -96,6 +115,9 @@ func (w *World) stateOf(id int) string {
 
 // explain returns the message of the failure for a stall.
 func (w *World) explain(s stall) string {
+	if s.why != nil {
+		return s.why()
+	}
 	for id := range w.recovery.present.Each {
 		if w.machines[id].node == nil {
 			return "c.Start has not returned on " + course.Name(id)
@@ -108,6 +130,8 @@ func (w *World) explain(s stall) string {
 		return "no node is a member"
 	case s.check == checkProgress:
 		return w.explainProgress(s.nodes.First())
+	case s.check == checkAnswered && s.nodes == 0 && w.spec.Ops[s.op].On != 0:
+		return w.spec.Ops[s.op].Name + " is rejected on " + w.spec.Ops[s.op].On.String()
 	case s.check == checkAnswered && s.nodes == 0:
 		return "all members reject " + w.spec.Ops[s.op].Name
 	case s.check == checkAnswered:
@@ -160,4 +184,25 @@ func (w *World) explainProgress(behind int) string {
 	default:
 		return fmt.Sprintf("%s stays at slot %d, while others are at slot %d", course.Name(behind), nodeEnd-1, end-1)
 	}
+}
+
+// checkReturns returns the stall for the oldest call that has not returned, or the zero stall. A crash ends a call.
+func (w *World) checkReturns() stall {
+	if !w.spec.Returns || w.someAway() {
+		return stall{}
+	}
+	for i := range w.clients.requests {
+		r := &w.clients.requests[i]
+		if r.server != nil && !r.server.ended && slices.Contains(w.spec.Returning, r.op) {
+			return stall{check: checkReturned, state: w.spec.Ops[r.op].Name, why: func() string {
+				return w.requestName(uint64(i+1)) + " has not returned on " + course.Name(r.node)
+			}}
+		}
+	}
+	for id := range w.machines {
+		if w.machines[id].node == nil && w.Tally.Waived == "" { // it may wait for a peer that has given up
+			return stall{check: checkReturned, state: "c.Start"}
+		}
+	}
+	return stall{}
 }

@@ -24,6 +24,8 @@ type machine struct {
 	holds   []hold
 	backlog []backlogged
 
+	lastSent any // the copy of the process's latest message that has entered a link, or nil
+
 	crashes   uint64
 	stoppedAt time.Duration // when it has crashed or was paused, on the network's clock
 
@@ -49,8 +51,13 @@ func (m *machine) reset(w *World, id int) {
 // runs reports whether the machine's timers fire.
 func (m *machine) runs() bool { return m.process != nil && !m.paused }
 
-// serves reports whether the machine takes messages and requests.
+// serves reports whether the machine takes requests.
 func (m *machine) serves() bool { return m.node != nil && !m.paused }
+
+// receives reports whether the machine takes messages. Start may wait for them, as in a handshake.
+func (m *machine) receives() bool {
+	return m.runs() && (m.node != nil || m.process.hasSockets || m.process.isStopped)
+}
 
 // crashAwaitsCall reports whether a planned crash waits for a particular send, write or sync.
 func (m *machine) crashAwaitsCall() bool { return m.planned.Before != course.NoCall }
@@ -154,12 +161,14 @@ func (m *machine) crash(c course.Crash) {
 	if ijon.Tracing() {
 		m.traceCrash(c, lost, losses)
 	}
+	p.endSockets(c)
 	p.ended = true
 	m.process = nil
 	m.stoppedAt = m.w.network.clock
 	m.holds = m.holds[:0]
 	m.backlog = m.backlog[:0]
 	m.node = nil
+	m.lastSent = nil
 	m.paused = false
 	m.restarts = c.Restart
 	m.timers.clear()

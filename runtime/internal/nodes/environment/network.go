@@ -3,15 +3,14 @@
 package environment
 
 import (
+	"math"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
-
-// maxWaiting bounds the messages of a link, and with them the cost of a protocol that answers each message with two.
-const maxWaiting = 4096
 
 // A network has a link from each node to each node. No fault touches the link of a node to itself.
 type network struct {
@@ -30,6 +29,8 @@ type network struct {
 	sent          int       // counts the messages of all runs
 	recentSenders [16]uint8 // a ring buffer with the senders of the latest messages
 
+	storm storm
+
 	due    []batch // a buffer that deliver reuses
 	shared []sharedMessage
 }
@@ -39,9 +40,10 @@ type batch struct{ from, to, messages int }
 
 func (n *network) reset(nodes int) {
 	n.links.Reset(nodes)
-	n.links.SetCapacity(maxWaiting)
+	n.links.SetCapacity(math.MaxInt32) // enqueue has the bound
 	n.postponed.Reset(nodes)
-	n.postponed.SetCapacity(maxWaiting)
+	n.postponed.SetCapacity(math.MaxInt32)
+	n.storm = storm{limit: maxWaiting}
 	n.clock = 0
 	clear(n.recentSenders[:])
 	n.filters = n.filters[:0]
@@ -71,15 +73,28 @@ func (w *World) send(from, to int, message any) {
 	w.noteSend(from, to, message)
 	w.history.taken.after = w.history.cause
 	n := &w.network
+	if w.recovery.chatter != nil {
+		w.noteChatter(from, message)
+	}
 	if n.blocked[from].Has(to) {
-		w.traceMessage(wire.MessageLost, "", from, to, message)
+		w.lose(from, to, message)
 		return
 	}
 	if w.applyFilters(from, to, message) {
 		return
 	}
 	n.recentSenders[n.sent%len(n.recentSenders)] = uint8(from)
-	w.enqueue(&n.links, from, to, w.copyMessage(message))
+	copied := w.copyMessage(message)
+	w.machines[from].lastSent = copied
+	w.enqueue(&n.links, from, to, copied)
+}
+
+// lose drops a message that was taken from its link, or was about to enter it.
+func (w *World) lose(from, to int, message any) {
+	w.traceMessage(wire.MessageLost, "", from, to, message)
+	if p, ok := message.(*sockets.Packet); ok {
+		p.Lose()
+	}
 }
 
 // deliver delivers the first message of each link from the senders to the receivers, or all their messages. It reports
@@ -132,7 +147,7 @@ func (w *World) deliverFirst(from, to int) bool {
 	switch {
 	case m.isBusy() || m.mightOvertake(from):
 		return false
-	case m.serves():
+	case m.receives():
 		m.run(task{kind: receiving, from: from, message: w.takeArriving(from, to)})
 	case m.process == nil && w.allows(course.Losses):
 		w.loseFirst(from, to)
@@ -145,7 +160,7 @@ func (w *World) deliverFirst(from, to int) bool {
 func (w *World) loseFirst(from, to int) {
 	message := w.dequeue(&w.network.links, from, to)
 	w.noteMessage(message)
-	w.traceMessage(wire.MessageLost, "", from, to, message)
+	w.lose(from, to, message)
 }
 
 // disturb loses, duplicates or moves messages, and reports whether there were any.

@@ -7,6 +7,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 )
 
 // A Process is the life of a node from a start to a crash. Its methods are what the node can ask of the world.
@@ -14,10 +15,16 @@ import (
 type Process struct {
 	machine   *machine
 	ended     bool
+	isStopped bool // the recovery has asked the node to stop, so only its sockets and responses still reach it
 	lastTimer uint64
 	dir       string                 // "" until it has asked for its directory
 	coroutine *coroutine             // that is in the middle of its task, or nil
 	receiving [course.MaxNodes]int32 // the calls of Receive that have not returned, by sender
+
+	hasSockets bool                                     // it uses connections or calls, which work before Start returns
+	host       *sockets.Host                            // or nil
+	handle     func(from int, request any) (any, error) // answers calls, or is nil
+	early      []task                                   // the other messages that have come before Start has returned
 }
 
 // ID returns the number of the node.
@@ -175,10 +182,14 @@ func (p *Process) do(t *task) {
 		if !p.ended {
 			m.node = node
 		}
+		for _, t := range p.early {
+			p.receive(t.from, t.message)
+		}
 	case receiving:
 		p.receive(t.from, t.message)
 	case serving:
 		spec.Do[t.request.op](m.node, t.request)
+		m.w.clients.requests[t.request.ID-1].server = nil
 	case firing:
 		t.timer()
 	case resuming:

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
@@ -37,6 +38,9 @@ type recovery struct {
 	firstBeganAt time.Duration // healedAt of the first phase
 
 	lastAsked int // the node that askNext has chosen last, or -1
+	turns     int // counts the calls of askNext
+
+	chatter *chatter // nil unless awaitQuiet is counting
 }
 
 // pollsPerTimeout is how often the recovery evaluates its checks.
@@ -44,27 +48,34 @@ const pollsPerTimeout = 4
 
 // Settle ends the faults, and waits for the checks of liveness.
 func (w *World) Settle() *sim.Violation {
-	if w.over {
-		return w.violation
+	if !w.over {
+		w.recover()
 	}
+	w.judgeOverflow()
+	return w.violation
+}
+
+func (w *World) recover() {
 	w.recovery.begun = true
+	w.recovery.turns = 0
 	w.recovery.firstBeganAt = w.network.clock
 	w.recovery.random.Seed(w.seed, 0)
 	if w.away != 0 {
 		w.traceRecovery(w.away)
+		w.mildness.isOver = true
 		rest := w.all() &^ w.away
 		w.cut(course.Step{Verb: course.Partition, Nodes: w.away, To: rest})
 		w.Tally.Away = w.recoverWith(rest)
 	}
 	if !w.over {
 		w.traceRecovery(0)
-		if w.recoverWith(w.all()) {
+		if w.recoverWith(w.all()) && w.awaitQuiet() {
 			w.linger()
 			w.awaitLocks()
+			w.stopNodes()
 		}
 	}
 	w.noteWaitings()
-	return w.violation
 }
 
 // recoverWith is a phase of the recovery. It reports whether all checks have held.
@@ -109,7 +120,7 @@ func (w *World) awaitWork() bool {
 			break
 		}
 		if poll == next {
-			w.askNext(members)
+			w.askNext(w.toAsk(members, poll))
 			next += w.pauseAfter(poll)
 		}
 		w.wait(w.spec.Timeout / pollsPerTimeout)
@@ -124,7 +135,18 @@ func (w *World) pauseAfter(poll int) int {
 	return 1 + int(w.recovery.random.Uint64()%uint64(longest))
 }
 
-// askNext calls the repeated operations on the member whose turn it is, with the first value of each argument.
+// toAsk returns the nodes that get the requests of a poll. If the members alone do not get the work done, the others
+// may be their clients.
+func (w *World) toAsk(members course.Set, poll int) course.Set {
+	waited := time.Duration(poll) * w.spec.Timeout / pollsPerTimeout
+	if waited >= w.spec.Recovery/4 && defaults.StockChecks.On() {
+		return w.recovery.present
+	}
+	return members
+}
+
+// askNext calls the repeated operations on the member whose turn it is, with the first value of each argument. An
+// operation that is limited to some nodes goes to those in turn.
 func (w *World) askNext(members course.Set) {
 	r := &w.recovery
 	later := members &^ course.AllOf(r.lastAsked+1) // the members with a higher number
@@ -140,14 +162,19 @@ func (w *World) askNext(members course.Set) {
 	first := int(r.random.Uint64() % course.MaxOps)
 	for i := range ops {
 		w.Tally.RecoveryHasAsked = true
-		w.take(course.Step{Verb: course.Do, Nodes: course.Only(r.lastAsked), Op: ops[(first+i)%len(ops)]})
+		call := course.Step{Verb: course.Do, Nodes: course.Only(r.lastAsked), Op: ops[(first+i)%len(ops)]}
+		if on := w.spec.Ops[call.Op].On; on != 0 {
+			call.Nodes = (on & r.present).Nth(r.turns)
+		}
+		w.take(call)
 	}
+	r.turns++
 }
 
 // awaitFinalState waits without requests until the final checks have held for a whole timeout, and reports whether they
 // have. A single poll could come before a message that makes the replicas differ again.
 func (w *World) awaitFinalState() bool {
-	hasFinalChecks := w.spec.State != nil || len(w.spec.Finally) > 0
+	hasFinalChecks := w.spec.State != nil || len(w.spec.Finally) > 0 || w.spec.Returns || len(w.flows) > 0
 	if !hasFinalChecks && w.spec.Progress {
 		return true // awaitWork has already given the messages in flight time to arrive
 	}
@@ -175,7 +202,7 @@ func (w *World) awaitFinalState() bool {
 // giveUpIfDue reports whether to stop waiting for a check that does not hold. If the time to recover is over, it also
 // fails the run, or ends it without a verdict if the protocol is not to blame.
 func (w *World) giveUpIfDue(poll int, s stall) bool {
-	if w.someAway() && !w.hasQuorum() {
+	if w.someAway() && (!w.hasQuorum() || w.lacksCallees()) {
 		return true // the protocol promises nothing, so go on to the phase with all nodes
 	}
 	waited := time.Duration(poll) * w.spec.Timeout / pollsPerTimeout
@@ -197,14 +224,14 @@ func (w *World) giveUpIfDue(poll int, s stall) bool {
 	switch {
 	case w.over:
 		return true
-	case !w.hasQuorum():
+	case !w.hasQuorum() && s.check != checkStopped:
 		w.excuse("c.Quorum was false with all nodes present")
 	case w.Searching && !w.anyRunConclusive() && s.needsDecision(): // the harness is probably unfinished
 		w.excuse("no run had decided or answered anything yet")
 	case w.someAway():
 		w.fail(s.check, "with nodes away", "%s, after %v with %v away and no other fault%s", w.explain(s), waited.Round(time.Millisecond), w.away, w.advice(s))
 	default:
-		w.fail(s.check, "", "%s, after %v without faults%s", w.explain(s), waited.Round(time.Millisecond), w.advice(s))
+		w.fail(s.check, s.state, "%s, after %v without faults%s", w.explain(s), waited.Round(time.Millisecond), w.advice(s))
 	}
 	w.Facts.Stalled = true
 	w.Facts.Repeating = w.repeating()
@@ -255,6 +282,11 @@ func (w *World) furthest() *machine {
 func (w *World) anyRunConclusive() bool { return w.conclusive || w.Tally.Conclusive() }
 
 func (w *World) someAway() bool { return w.recovery.present != w.all() }
+
+// lacksCallees reports whether an operation that the recovery calls is limited to nodes that are away.
+func (w *World) lacksCallees() bool {
+	return slices.ContainsFunc(w.spec.Repeated, func(op int) bool { return w.Callees(op)&w.recovery.present == 0 })
+}
 
 // hasQuorum reports whether the present nodes are enough, in the view of each of them.
 func (w *World) hasQuorum() bool {

@@ -3,6 +3,8 @@
 package environment
 
 import (
+	"cmp"
+
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
@@ -40,7 +42,8 @@ type clients struct {
 type request struct {
 	op      int
 	node    int
-	before  answer // the value of clients.newest when the request was made
+	server  *Process // that has got the request, until the function of the operation has returned
+	before  answer   // the value of clients.newest when the request was made
 	outcome outcome
 	access  access
 
@@ -62,15 +65,33 @@ const (
 	answered
 )
 
+// Callees returns the nodes on which a step can call an operation now. The recovery ignores the limit of calls.
+func (w *World) Callees(op int) course.Set {
+	o := &w.spec.Ops[op]
+	if o.Most > 0 && w.Tally.Ops[op].Called >= o.Most && !w.recovery.begun {
+		return 0
+	}
+	return cmp.Or(o.On, w.all())
+}
+
+// WasRejected reports whether a request has been rejected. The requests of a run are numbered from 0.
+func (w *World) WasRejected(request int) bool { return w.clients.requests[request].outcome == rejected }
+
 // request calls an operation, and reports whether the node was there to take it.
 func (w *World) request(m *machine, op, args int) bool {
-	if !m.serves() {
+	if !m.serves() || !w.Callees(op).Has(m.id) {
 		return false
 	}
 	c := &w.clients
-	c.requests = append(c.requests, request{op: op, node: m.id, before: c.newest, achievement: w.achievement()})
+	c.requests = append(c.requests, request{op: op, node: m.id, server: m.process, before: c.newest, achievement: w.achievement()})
 	w.Tally.Ops[op].Called++
 	r := Request{ID: uint64(len(c.requests)), w: w, op: op, args: args}
+	if w.spec.OnlyProposed {
+		w.proposed[w.hash(r.ID)] = true
+	}
+	if w.guide != nil && !w.recovery.begun {
+		w.guide.Call(op, m.id)
+	}
 	if ijon.Tracing() {
 		m.traceRequest(r)
 	}

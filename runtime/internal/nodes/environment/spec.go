@@ -22,6 +22,9 @@ type Spec struct {
 	Copy     func(message any) any       // or nil
 	Describe func(message any) string    // or nil
 
+	IsMessage func(value any) bool // it has the type that Copy and Describe take
+	Window    int
+
 	Member func(node any, id int) bool        // or nil
 	Quorum func(node any, present []int) bool // or nil
 
@@ -32,6 +35,15 @@ type Spec struct {
 	State    func(node any) string // on which the members have to converge, or nil
 	Always   []Check
 	Finally  []Check
+
+	Returning    []int // the operations whose calls have to return
+	Returns      bool  // so does Start
+	InOrder      bool
+	OnlyProposed bool
+	Unproposed   []any // the values that may be decided although nobody has proposed them
+	Quiet        Quiet
+	Stop         func(node any) // or nil
+	Mild         Mild
 
 	Late error // the harness has declared something during the run
 }
@@ -66,15 +78,36 @@ const (
 	checkProgress  = "every member makes progress"
 	checkAnswered  = "requests are answered"
 	checkConverged = "all replicas converge"
+	checkReturned  = "every call returns"
+	checkStream    = "a stream delivers what was written"
+	checkInOrder   = "slots are decided in order and once"
+	checkProposed  = "only proposed values are decided"
+	checkQuiet     = "an idle cluster goes quiet"
+	checkStopped   = "a stopped node leaves no goroutine"
+	checkMild      = "nothing gives up after mild faults"
+	checkStorm     = "messages do not multiply"
+	checkTest      = "no node fails its test"
 )
 
 // AppendChecks appends the names of the declared checks.
 func (s *Spec) AppendChecks(names []string) []string {
 	names = s.AppendRecoveryChecks(names)
+	if s.InOrder {
+		names = append(names, checkInOrder)
+	}
+	if s.OnlyProposed {
+		names = append(names, checkProposed)
+	}
 	for _, c := range s.Always {
 		names = append(names, c.Name)
 	}
 	return names
+}
+
+// AppendStandingChecks appends the names of the checks that need no declaration, and that a correct node may never
+// come to.
+func AppendStandingChecks(names []string) []string {
+	return append(names, checkMild, checkStorm, checkTest)
 }
 
 // AppendRecoveryChecks appends the names of the checks that the recovery makes.
@@ -90,6 +123,15 @@ func (s *Spec) AppendRecoveryChecks(names []string) []string {
 	}
 	if s.State != nil {
 		names = append(names, checkConverged)
+	}
+	if s.Returns {
+		names = append(names, checkReturned)
+	}
+	if s.Quiet.Period > 0 {
+		names = append(names, checkQuiet)
+	}
+	if s.Stop != nil {
+		names = append(names, checkStopped)
 	}
 	for _, c := range s.Finally {
 		names = append(names, c.Name)

@@ -30,6 +30,9 @@ func (w *World) playStep(s course.Step) {
 		return
 	}
 	w.noteStep(&s)
+	if !s.AtVisit { // or else its trigger has done so
+		w.weighFault(&s)
+	}
 	if s.Meets != "" { // the step is meant for one kind of message, which may not be the first on its link
 		w.deliverAhead(&s)
 	}
@@ -67,6 +70,8 @@ func (w *World) take(s course.Step) bool {
 		return w.disturb(s)
 	case course.Hold, course.Block, course.Partition:
 		return w.cut(s)
+	case course.Reset:
+		return w.resetStreams(s)
 	case course.Release:
 		return w.release(s.Nodes, s.To, s.Kind)
 	case course.Heal:

@@ -19,6 +19,8 @@ type Tally struct {
 	Settled   bool      // replicas have converged on a state that is not empty, or a final check has held
 	Away      bool      // nodes have stayed away, and the remaining nodes have recovered without them
 	Excused   string    // why the recovery was not checked, or ""
+	Waived    string    // why the recovery demands only that calls return and nodes stop, or ""
+	Streamed  int       // the bytes of streams that were compared
 	Idle      []int     // the indexes of the steps that have had no effect, in order
 	Came      []Arrival // the triggers that have come, in order
 
@@ -56,7 +58,7 @@ func (t *Tally) Conclusive() bool {
 			return true
 		}
 	}
-	return t.Decisions > 0 || t.Settled
+	return t.Decisions > 0 || t.Settled || t.Streamed > 0
 }
 
 // currentStep returns the index of the latest step that has begun.
@@ -70,9 +72,25 @@ func (w *World) noteLasted(since time.Duration) {
 	w.Tally.LongestFault = max(w.Tally.LongestFault, w.network.clock-since)
 }
 
+// Unchecked returns the names of the checks that the latest run has left out.
+func (w *World) Unchecked() []string {
+	switch {
+	case w.Tally.Excused != "":
+		return append(w.spec.AppendRecoveryChecks(nil), checkStream)
+	case w.Tally.Waived != "":
+		remains := func(check string) bool { return check == checkReturned || check == checkStopped }
+		return append(slices.DeleteFunc(w.spec.AppendRecoveryChecks(nil), remains), checkStream, checkMild)
+	}
+	return nil
+}
+
 // Unjudged says which checks the latest run has left without a verdict, and what to change. It is "" if there are none.
 func (w *World) Unjudged() string {
 	switch {
+	case w.Tally.Excused == overflow:
+		return "the run has ended early, because " + overflow + " (look for a storm of messages with ijongo replay, or limit the operations with nodes.AtMost)"
+	case !w.Tally.Conclusive() && w.Tally.Waived != "":
+		return "the checks had nothing to judge before they were waived: " + w.Tally.Waived + " (ijongo replay shows a run without faults)"
 	case !w.Tally.Conclusive():
 		return "the checks had nothing to judge (let the nodes call env.Decide, env.Agree or env.Answer, or add c.Converge or c.Finally; " +
 			"if the harness does that, check that the nodes send messages, that their timers fire, and that c.Timeout suits them)"

@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
 
@@ -201,8 +202,22 @@ func (w *World) traceMessage(kind wire.RecordKind, name string, from, to int, me
 func (w *World) describe(message any) string {
 	defer ijon.Hide()()
 	shown := message // if the closure changed the parameter, every call would allocate
-	if w.spec.Describe != nil {
-		ijon.Run{}.KeepRandom(func() { shown = w.spec.Describe(message) })
+	content := message
+	switch m := message.(type) {
+	case *sockets.Packet:
+		content = nil
+		if m.HasData() {
+			content = m.Data
+		}
+	case *callMessage:
+		content = m.body
+		shown = m.content()
+		if m.err != nil {
+			content = nil
+		}
+	}
+	if w.spec.Describe != nil && w.spec.IsMessage(content) {
+		ijon.Run{}.KeepRandom(func() { shown = w.spec.Describe(content) })
 	}
 	return narrate.Describe(shown)
 }

@@ -168,6 +168,7 @@ func (w *World) fireTrigger(cue, node int) {
 	if len(later) == 0 || !later[0].AtVisit || w.isMoved(cue+1) || !w.admit(&later[0]) {
 		return
 	}
+	w.weighFault(&later[0])
 	switch s, m := later[0], &w.machines[node]; {
 	case s.Verb == course.Delay:
 		w.watch.delay = s.By

@@ -142,6 +142,8 @@ func (w *World) Suits(verb course.Verb) bool {
 		return w.spec.Goroutines && w.pace.TakesTime() && (w.HasDirs || len(w.Files) > 0)
 	case course.FailDisk:
 		return w.HasDirs
+	case course.Reset:
+		return w.HasConns
 	case course.Stall:
 		return len(w.Callbacks) > 0
 	case course.Fail:

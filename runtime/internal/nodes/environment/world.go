@@ -10,6 +10,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
+	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
@@ -29,6 +30,8 @@ type World struct {
 	States    *states.Table
 	Files     []string // the names of the files of records that any run has opened
 	HasDirs   bool     // a node has asked for its directory in any run
+	HasConns  bool     // a node has had a TCP connection in any run
+	AsksMild  bool     // the harness has asked whether a run is mild
 	places
 
 	// Timers has the longest timer that a node has set in any run, by the number of bits in its duration.
@@ -55,6 +58,7 @@ type World struct {
 
 	player *sim.Player
 	copier deep.Copier
+	hash   func(any) uint64 // by which statements are compared
 	kinds  messageKinds
 	idle   []*coroutine
 
@@ -68,6 +72,7 @@ type World struct {
 
 	troubles []trouble
 	series   series
+	mildness mildness
 	pace     course.Pace
 	work     timesheet
 	wereHeld course.Set // the nodes that may be in the middle of work; see isMidWork
@@ -85,6 +90,8 @@ type World struct {
 	network  network
 	log      decisionLog
 	keys     map[key]statement // the values that nodes have passed to Agree
+	proposed map[uint64]bool   // the hashes of the values that nodes have proposed
+	flows    []*flow
 	clients  clients
 	recovery recovery
 	upNodes  []any // a buffer that firstFailing reuses
@@ -100,6 +107,7 @@ type World struct {
 // New returns a world for a harness.
 func New(h *Harness) *World {
 	w := &World{Harness: h, machines: make([]machine, course.MaxNodes), keys: map[key]statement{}, places: newPlaces()}
+	w.proposed = map[uint64]bool{}
 	w.heapBefore = liveHeap()
 	w.weighAt = weighEvery
 	w.States = states.NewTable()
@@ -195,6 +203,11 @@ func (w *World) prepare(spec *Spec, mistake error) bool {
 	} else if w.pace.TakesTime() {
 		draw.NodeSleeps = w.sleep
 	}
+	w.AsksMild = w.AsksMild || spec.Mild.IsStated
+	w.hash = deep.Hash
+	if defaults.StockChecks.On() {
+		w.hash = deep.TypedHash
+	}
 	draw.TakeStarted() // forget goroutines and timers that were started before this run
 	w.reset()
 	return true
@@ -228,6 +241,10 @@ func (w *World) reset() {
 	w.troubles = w.troubles[:0]
 	w.work = timesheet{}
 	w.series = series{}
+	w.mildness = mildness{}
+	w.flows = nil
+	w.recovery.chatter = nil
+	clear(w.proposed)
 	w.wereHeld = 0
 	w.crashed = 0
 	w.hasFiles = false

@@ -19,6 +19,7 @@ var examiner struct {
 
 	atLocks  func(node unsafe.Pointer) bool             // a goroutine of the node waits for a lock
 	describe func(node unsafe.Pointer, text []byte) int // writes what waits.Read parses, and returns its size
+	count    func(node unsafe.Pointer) int              // see Goroutines
 	leave    func()                                     // see LeaveLocks
 }
 
@@ -36,6 +37,14 @@ func (s *Scheduler) TakeCycle() bool {
 func (s *Scheduler) WaitsForLock(id int) bool {
 	group := s.nodes[id].group
 	return group != nil && examiner.atLocks(group)
+}
+
+// Goroutines returns how many goroutines a node has.
+func (s *Scheduler) Goroutines(id int) int {
+	if group := s.nodes[id].group; group != nil {
+		return examiner.count(group)
+	}
+	return 0
 }
 
 // Examine returns the waits of a node's goroutines, and the present instant in their terms, given the node's clock.

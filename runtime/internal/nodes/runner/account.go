@@ -30,6 +30,10 @@ func (r *Runner) countRun() {
 	if tally.Full {
 		sum.Full++
 	}
+	if r.world.AsksMild && r.world.WasMild() {
+		sum.Mild++
+	}
+	sum.Streamed += uint64(tally.Streamed)
 	if tally.Spared {
 		sum.Spared++
 	}

@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"runtime"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -32,7 +34,7 @@ func (r *Runner) Read(input []byte) ([]byte, *wire.Played, error) {
 	}
 	p.Args = x.arguments()
 	p.NodesTimeout = x.spec.Timeout
-	p.Checks = x.spec.AppendChecks(nil)
+	p.Checks = environment.AppendStandingChecks(x.spec.AppendChecks(nil))
 	if x.spec.Goroutines {
 		p.Checks = append(p.Checks, goroutines.Checks()...)
 	}
@@ -77,9 +79,7 @@ func (r *Runner) Report(p *wire.Played) {
 	p.Lasted = r.world.Waited()
 	p.Tasks = tally.Tasks
 	p.Checks = append(p.Checks, tally.Checks...)
-	if tally.Excused != "" {
-		p.Excused = r.world.Spec().AppendRecoveryChecks(nil)
-	}
+	p.Excused = r.world.Unchecked()
 	r.reportLimits(p)
 	r.world.Report(p)
 	r.reportLedger(p)
@@ -113,8 +113,19 @@ func (r *Runner) explainIdle(index int, a scenario.Action) wire.Idle {
 		result.Why = "the node syncs nothing meanwhile"
 	case scenario.FailDisk:
 		result.Why = "the node neither writes nor syncs in env.Dir meanwhile"
+	case scenario.Reset:
+		result.Why = "the nodes have no TCP connection"
 	default:
 		result.Why = "the node does not run"
+	}
+	if spec := r.world.Spec(); a.Verb == scenario.Do {
+		op := spec.Ops[spec.OpNamed(a.Name)]
+		if op.On != 0 {
+			result.Why += ", or is not " + strings.ReplaceAll(op.On.String(), " ", " or ")
+		}
+		if op.Most > 0 {
+			result.Why += fmt.Sprintf(", or the operation has had the %d calls that nodes.AtMost allows", op.Most)
+		}
 	}
 	isCrash := a.Verb == scenario.Kill || a.Verb == scenario.PowerCut
 	if isCrash && r.world.Tally.Spared {

@@ -3,6 +3,7 @@
 package runner
 
 import (
+	"cmp"
 	"testing"
 	"time"
 
@@ -126,11 +127,15 @@ func (r *Runner) conclude(v *sim.Violation, o *run.Outcome) {
 // verdict. The report has the type in which clusters of servers say the same of their workloads.
 func (r *Runner) undecidedReport() *wire.Workloads {
 	why := r.world.Unjudged()
-	if why == "" {
+	reason := cmp.Or(r.world.Tally.Excused, r.world.Tally.Waived)
+	if why == "" && reason == "" {
 		return nil
 	}
-	report := &wire.Workloads{Undecided: 1, Why: why}
-	if reason := r.world.Tally.Excused; reason != "" {
+	report := &wire.Workloads{Why: why}
+	if why != "" {
+		report.Undecided = 1
+	}
+	if reason != "" {
 		notChecked := "the recovery, because " + reason
 		report.Excused = []wire.Note{{Key: notChecked, Runs: 1}}
 	}

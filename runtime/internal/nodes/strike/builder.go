@@ -163,8 +163,15 @@ func (b *stepBuilder) call(op int, node course.Set) {
 	if hasCallbacks && b.Intn(max(ops+1, 8)) == 0 {
 		b.add(b.anyCallbackFault(node))
 	} else if ops > 0 {
-		b.add(course.Step{Verb: course.Do, Nodes: node, Op: op % ops, Args: b.drawArgs(op % ops)})
+		b.addCall(op%ops, node)
 	}
+}
+
+func (b *stepBuilder) addCall(op int, node course.Set) {
+	if node != 0 {
+		node = b.aim(op, node)
+	}
+	b.add(course.Step{Verb: course.Do, Nodes: node, Op: op, Args: b.drawArgs(op)})
 }
 
 // takeAll adds a step that delivers or loses all messages that wait on the links.

@@ -11,6 +11,8 @@
 //
 // Locks, channels and callbacks are places to strike too (places.go), and a few runs have a long outage (times.go).
 //
+// Calls go where they are likely to be accepted (calls.go), and some runs have only a few brief faults (mild.go).
+//
 // The search keeps the way to each rare state (ways.go). Some runs replay such a way, strike at its end, and go on.
 //
 // Costs are counted in tasks. A task is one call of a node: a start, a message, a timer or a request.

@@ -18,6 +18,8 @@ type mixture struct {
 	crashing   bool    // actions have many crashes
 	hasty      bool    // all waits are short
 
+	resetChance float64 // that a random step resets connections
+
 	// The intended numbers of strikes in the run at locks and channels, and at callbacks; see places.go.
 	pointStrikes, callbackStrikes float64
 }
@@ -70,6 +72,9 @@ func (s *Search) drawMixture() mixture {
 		style.actions = s.logUniform(leastActions, mostActions)
 	}
 	m.cumulative = s.drawWeights(style)
+	if s.world.HasConns && s.chance(resetShare) {
+		m.resetChance = s.logUniform(0.005, 0.1)
+	}
 	if s.working && s.world.Scheduler != nil && s.chance(delayingShare) {
 		m.pointStrikes = s.logUniform(leastPlaceStrikes, mostPlaceStrikes)
 	}

@@ -20,12 +20,7 @@ func (r random) logUniform(least, most float64) float64 {
 }
 
 // oneNodeOf returns one node of a set, or no node if the set is empty.
-func (r random) oneNodeOf(nodes course.Set) course.Set {
-	for range r.Intn(max(nodes.Len(), 1)) {
-		nodes &= nodes - 1 // removes the lowest node
-	}
-	return nodes & -nodes // the lowest remaining node
-}
+func (r random) oneNodeOf(nodes course.Set) course.Set { return nodes.Nth(r.Intn(max(nodes.Len(), 1))) }
 
 // weightedIndex returns a random index, with a probability in proportion to its weight.
 func (r random) weightedIndex(weights []float64) int { return indexAt(r.Float64(), weights) }

@@ -31,6 +31,7 @@ type Search struct {
 	working           bool // go.mod has defaults.WorkingNodes
 	points, callbacks placePool
 	outages           outageBudget
+	acceptance        acceptance
 
 	Course      course.Course // of the latest run
 	run         run
@@ -43,6 +44,8 @@ type mechanisms struct {
 	rare    bool // a visit of a rare state is more likely to get a strike
 	untried bool // each state goes through the actions in turn, instead of drawing them
 	chains  bool // runs replay the way to a rare state, and go on from there
+
+	accepted bool // calls go where they are likely to be accepted
 }
 
 // A run is what the search has chosen for the current run.
@@ -56,6 +59,10 @@ type run struct {
 	lastStrike strike                     // the latest strike of the run
 	putOff     []action                   // actions that wire.SteerMoments has put off to a random moment
 	outage     outage
+
+	isMild    bool
+	faultsAt  []int   // the numbers of tasks after which a mild run has its next faults
+	callShare float64 // of the steps of a mild run
 }
 
 // New returns the search of a worker.
@@ -64,15 +71,17 @@ func New(w *environment.World, config wire.Config) *Search {
 		return config.Steer != wire.SteerBlind && !slices.Contains(strings.Split(config.Without, ","), mechanism)
 	}
 	return &Search{
-		random:    random{mutate.NewRNG(config.Seed, config.Worker, config.Restarts)},
-		knowledge: newKnowledge(w.States, config.Goal),
-		world:     w,
-		config:    config,
-		working:   defaults.WorkingNodes.On(),
+		random:     random{mutate.NewRNG(config.Seed, config.Worker, config.Restarts)},
+		knowledge:  newKnowledge(w.States, config.Goal),
+		world:      w,
+		config:     config,
+		working:    defaults.WorkingNodes.On(),
+		acceptance: acceptance{stats: map[sign]*signStats{}},
 		uses: mechanisms{
-			rare:    uses("rare"),
-			untried: uses("untried"),
-			chains:  uses("chains") && config.Steer == wire.SteerOn,
+			accepted: uses("accepted"),
+			rare:     uses("rare"),
+			untried:  uses("untried"),
+			chains:   uses("chains") && config.Steer == wire.SteerOn,
 		},
 	}
 }
@@ -118,6 +127,7 @@ func (s *Search) play() (*sim.Violation, error) {
 	s.outages.noteCost(hasOutage, s.world.Tally.Tasks, s.world.Waited())
 	s.tasks += uint64(max(s.world.Tally.Tasks-s.run.replayed.tasks, 0))
 	s.retireRecords()
+	s.learnRejections()
 	return v, err
 }
 
@@ -150,6 +160,7 @@ func (s *Search) begin() error {
 	s.setCourse(&c)
 	s.run.length = s.drawLength()
 	s.planOutage(&spec.Setup)
+	s.planMild(spec.Mild)
 	return nil
 }
 
@@ -205,7 +216,11 @@ func (s *Search) Next() {
 	}
 	c.Steps = s.appendPutOff(c.Steps)
 	for len(c.Steps) == taken { // draw again until the harness allows a step
-		c.Steps = s.appendRandom(c.Steps)
+		if s.run.isMild {
+			c.Steps = s.appendMild(c.Steps)
+		} else {
+			c.Steps = s.appendRandom(c.Steps)
+		}
 	}
 	if at := s.run.lastStrike.at; at != nil {
 		at.topic.stepsAfter += uint64(len(c.Steps) - taken)

@@ -86,3 +86,10 @@ const (
 	outageShare     = 0.08 // the tasks of runs with an outage, relative to those of the other runs
 	mostOutageCalls = 200
 )
+
+// These numbers shape calls and mild runs; see calls.go and mild.go.
+const (
+	unaimedShare = 0.15 // the share of calls that go to their drawn node, however likely it is to reject them
+	mildShare    = 0.25 // the share of runs that are mild, if the harness asks for them
+	resetShare   = 0.1  // the share of runs with resets, which end a session that does not connect again
+)

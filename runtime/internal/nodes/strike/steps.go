@@ -21,6 +21,11 @@ func (s *Search) appendRandom(steps []course.Step) []course.Step {
 	total := cumulative[actionChoice]
 	choice, _ := slices.BinarySearch(cumulative, s.Float64()*total)
 	var next course.Step
+	if s.run.resetChance > 0 && s.chance(s.run.resetChance) {
+		b := s.newBuilder(steps, s.randomVictim())
+		b.addLinks(course.Step{Verb: course.Reset, Nodes: b.victim, To: b.peer})
+		return b.steps
+	}
 	switch choice {
 	case actionChoice:
 		return s.appendAction(steps, s.drawAction(), s.randomVictim())
@@ -47,6 +52,10 @@ func (s *Search) drawEvent(kind int) course.Step {
 	switch {
 	case next.Verb == course.Do:
 		next.Args = s.drawArgs(next.Op)
+		next.Nodes = s.aim(next.Op, next.Nodes)
+		if next.Nodes == 0 {
+			next.Verb = course.Nothing
+		}
 	case next.Verb == course.Wait && s.run.hasty:
 		next.Time = min(next.Time, s.timeouts(0.25))
 	case next.Verb == course.Wait:

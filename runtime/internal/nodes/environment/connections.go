@@ -1,0 +1,95 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
+)
+
+// This file connects package sockets to the world.
+
+// Host returns the sockets of the process. The method names the caller in an error.
+func (p *Process) Host(method string) *sockets.Host {
+	p.needGoroutines(method)
+	if p.host == nil {
+		w := p.machine.w
+		const splittingRuns = 4 // one in so many
+		p.host = sockets.NewHost(sockets.Config{
+			Nodes:        len(w.machines),
+			Window:       w.spec.Window,
+			Splits:       hashing.Mix(w.seed)%splittingRuns == 1,
+			FirstPause:   4 * w.Latency(),
+			LongestPause: w.spec.Timeout,
+		}, p.ID(), kernel{p})
+	}
+	return p.host
+}
+
+// needGoroutines ends the run with a mistake of the harness unless the calling goroutine can block.
+func (p *Process) needGoroutines(method string) {
+	w := p.machine.w
+	if w.Scheduler == nil {
+		p.Refuse("%s needs goroutines (write c.Goroutines = true)", method)
+		p.stop()
+	}
+	p.hasSockets = true
+}
+
+// A kernel is a [sockets.Machine].
+type kernel struct{ *Process }
+
+func (k kernel) MayAct() bool { return k.mayAct() }
+
+func (k kernel) Transmit(to int, p *sockets.Packet) {
+	if k.survives(course.Send, p) {
+		k.machine.w.HasConns = k.machine.w.HasConns || !p.HasData()
+		k.machine.w.send(k.ID(), to, p)
+	}
+}
+
+func (k kernel) Schedule(d time.Duration, f func()) {
+	k.machine.timers.add(timer{due: k.machine.after(d), f: f})
+}
+
+// endSockets tells the peers of a process that crashes.
+func (p *Process) endSockets(c course.Crash) {
+	if p.host == nil {
+		return
+	}
+	w := p.machine.w
+	staysUp := c.Loses == course.LosesNothing
+	p.host.End(staysUp, func(to int, packet *sockets.Packet) { w.send(p.ID(), to, packet) })
+	for id := range (w.all() &^ course.Only(p.ID())).Each {
+		if h := w.hostOf(id); h != nil {
+			h.NoticeEnd(p.host)
+		}
+	}
+}
+
+// hostOf returns the sockets of a node, or nil.
+func (w *World) hostOf(id int) *sockets.Host {
+	if p := w.machines[id].process; p != nil {
+		return p.host
+	}
+	return nil
+}
+
+// resetStreams breaks both ends of the streams on the links of a step, and reports whether there were any.
+func (w *World) resetStreams(s course.Step) (acted bool) {
+	for from := range s.Nodes.Each {
+		for to := range (s.To &^ course.Only(from)).Each {
+			for _, ends := range [...][2]int{{from, to}, {to, from}} {
+				if h := w.hostOf(ends[0]); h != nil && h.Reset(ends[1]) {
+					w.machines[ends[0]].traceName("loses its connections to ", course.Name(ends[1]))
+					acted = true
+				}
+			}
+		}
+	}
+	w.fire(s.Nodes | s.To)
+	return acted
+}

@@ -1,0 +1,213 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+)
+
+// This file checks the streams that a library provides.
+
+// A flow is one direction of a stream. It keeps only the bytes that one end has seen and the other has not.
+type flow struct {
+	name           string // of the stream
+	from, to       int
+	writer, reader *Process // nil until that end has the stream
+
+	read    int    // bytes
+	unread  []byte // what Write has counted
+	ahead   []byte // what was read, but no Write has counted yet
+	writing []byte // the argument of the Write that is in progress
+	mayLeak bool   // the latest Write has failed, and may have sent more than it has counted
+
+	isClosed bool // by its writer
+	sawEOF   bool
+	isLossy  bool
+	isBroken bool // the reader has closed its end, or an end had an error, so the rest need not arrive
+}
+
+// A StreamEnd is what one node does with a stream.
+type StreamEnd struct {
+	p       *Process
+	in, out *flow
+}
+
+// Stream returns the node's end of a stream with a peer. The key tells the streams of two nodes apart.
+func (p *Process) Stream(peer int, key any) StreamEnd {
+	w := p.machine.w
+	p.needGoroutines("env.Stream")
+	name := "stream " + narrate.Describe(key)
+	s := StreamEnd{p: p, in: &flow{}, out: &flow{}}
+	if peer < 0 || peer >= len(w.machines) || peer == p.ID() {
+		p.Refuse("Stream with node %d (write another node, from 0 to %d)", peer, len(w.machines)-1)
+	}
+	if w.over || !p.mayAct() {
+		return s
+	}
+	w.AsksMild = true
+	w.Tally.noteCheck(checkStream, "")
+	// A key may be used again, so the ends pair up in order.
+	i := slices.IndexFunc(w.flows, func(f *flow) bool {
+		return f.name == name && f.from == peer && f.to == p.ID() && f.reader == nil && !f.writer.ended && !f.isBroken
+	})
+	if i < 0 {
+		s.out = &flow{name: name, from: p.ID(), to: peer}
+		s.in = &flow{name: name, from: peer, to: p.ID()}
+		w.flows = append(w.flows, s.out, s.in)
+	} else {
+		s.in = w.flows[i]
+		s.out = w.flows[i+1]
+	}
+	s.in.reader = p
+	s.out.writer = p
+	return s
+}
+
+// AllowLoss leaves only the check that the reader learns of a Close.
+func (s StreamEnd) AllowLoss() {
+	s.in.isLossy = true
+	s.out.isLossy = true
+}
+
+func (f *flow) String() string {
+	return fmt.Sprintf("%s from %s to %s", f.name, course.Name(f.from), course.Name(f.to))
+}
+
+// Write calls write, and notes what it has written.
+func (s StreamEnd) Write(w io.Writer, b []byte) (int, error) {
+	f := s.out
+	own := bytes.Clone(b)
+	f.writing = b
+	n, err := w.Write(own)
+	clear(own) // an io.Writer must not retain its argument
+	f.writing = nil
+	if n < 0 || n > len(b) || n < len(b) && err == nil {
+		s.fail("count", "a Write of %d bytes to %v returns %d and the error %v", len(b), f, n, err)
+		return n, err
+	}
+	f.unread = append(f.unread, b[:n]...)
+	f.mayLeak = err != nil || f.mayLeak && n == 0
+	s.compare(f)
+	s.noteError(f, "write", err)
+	return n, err
+}
+
+// Read calls read, and checks what it has read.
+func (s StreamEnd) Read(r io.Reader, b []byte) (int, error) {
+	f := s.in
+	n, err := r.Read(b)
+	s.p.machine.w.Tally.Streamed += n
+	f.ahead = append(f.ahead, b[:n]...)
+	s.compare(f)
+	if err == io.EOF && f.isClosed {
+		f.sawEOF = true // checkFlows knows whether it was early for a reason
+	} else {
+		s.noteError(f, "read", err)
+	}
+	return n, err
+}
+
+// Close calls close, after which the peer has to read the rest, and then EOF.
+func (s StreamEnd) Close(c io.Closer) error {
+	s.in.isBroken = s.in.isBroken || !s.in.sawEOF
+	s.out.isBroken = s.out.isBroken || s.out.writing != nil // that Write may fail, or be cut short
+	s.out.isClosed = true
+	err := c.Close()
+	if err != nil && !s.out.sawEOF {
+		s.out.isBroken = true
+	}
+	return err
+}
+
+// noteError notes the error of a Read or a Write. Unless it has a reason, the library has given up.
+func (s StreamEnd) noteError(f *flow, verb string, err error) {
+	var timeout interface{ Timeout() bool }
+	if err == nil || errors.As(err, &timeout) && timeout.Timeout() {
+		return
+	}
+	if isExpected := f.isBroken || s.in.isClosed || s.out.isClosed || f.hasLostAnEnd(); !isExpected {
+		s.p.forbidGivingUp(fmt.Sprintf("cannot %s %v", verb, f), err)
+	}
+	// After its own Close, an error of Write does not take back what was written before.
+	f.isBroken = f.isBroken || !f.isClosed || f == s.in
+}
+
+func (f *flow) hasLostAnEnd() bool {
+	return f.writer != nil && f.writer.ended || f.reader != nil && f.reader.ended
+}
+
+// compare checks the bytes that were read against those that were written.
+func (s StreamEnd) compare(f *flow) {
+	if f.isLossy {
+		f.unread = nil
+		f.ahead = nil
+		return
+	}
+	same := commonPrefix(f.ahead, f.unread)
+	f.read += same
+	f.ahead = f.ahead[same:]
+	f.unread = f.unread[same:]
+	want := f.unread
+	if len(want) == 0 && f.mayLeak {
+		return
+	} else if len(want) == 0 {
+		want = f.writing
+	}
+	if same = commonPrefix(f.ahead, want); same == len(f.ahead) {
+		return
+	}
+	const shown = 8
+	got := f.ahead[same:min(same+shown, len(f.ahead))]
+	if same == len(want) {
+		s.fail("content", "%v has %x at offset %d, which no Write has counted", f, got, f.read+same)
+		return
+	}
+	s.fail("content", "%v has %x at offset %d, where %x was written", f, got, f.read+same, want[same:min(same+shown, len(want))])
+}
+
+func commonPrefix(a, b []byte) (n int) {
+	if n = min(len(a), len(b)); bytes.Equal(a[:n], b[:n]) {
+		return n
+	}
+	for n = 0; a[n] == b[n]; n++ {
+	}
+	return n
+}
+
+func (s StreamEnd) fail(state, format string, args ...any) {
+	if s.p.mayAct() {
+		s.p.machine.w.fail(checkStream, state, format, args...)
+		s.p.stop()
+	}
+}
+
+// checkFlows returns the stall for the first flow whose reader lacks something, or the zero stall. An early EOF fails
+// the run at once. It is judged only now, because a node may report that it has given up after its readers have noticed.
+func (w *World) checkFlows() stall {
+	for _, f := range w.flows {
+		written := f.read + len(f.unread)
+		isComplete := len(f.unread) == 0 && f.sawEOF == f.isClosed
+		switch {
+		case f.hasLostAnEnd():
+		case f.sawEOF && !f.isBroken && len(f.unread) > 0:
+			w.fail(checkStream, "early EOF", "%v ends with EOF after %d of %d bytes", f, f.read, written)
+		case isComplete || f.isBroken:
+		case f.reader == nil && written > 0:
+			return stall{check: checkStream, state: "stalled", why: func() string {
+				return fmt.Sprintf("%d bytes were written to %v, but %s has not passed that stream to env.Stream", written, f, course.Name(f.to))
+			}}
+		case len(f.unread) > 0:
+			return stall{check: checkStream, state: "stalled", why: func() string { return fmt.Sprintf("only %d of %d bytes of %v are read", f.read, written, f) }}
+		case f.reader != nil:
+			return stall{check: checkStream, state: "no EOF", why: func() string { return fmt.Sprintf("%v is closed, but its reader gets no EOF", f) }}
+		}
+	}
+	return stall{}
+}

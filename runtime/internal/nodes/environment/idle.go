@@ -1,0 +1,125 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
+)
+
+// This file has the last checks of a recovery: the nodes go quiet, and then they stop.
+
+// A Quiet says how much an idle node may send. The zero value demands nothing.
+type Quiet struct {
+	Most   int
+	Period time.Duration
+}
+
+// A chatter has what each node has sent in a period, by the names of the messages.
+type chatter struct {
+	sent  [course.MaxNodes]int
+	names [course.MaxNodes]map[string]int // nil except in the last periods, because names are costly
+}
+
+func (w *World) noteChatter(from int, message any) {
+	if p, ok := message.(*sockets.Packet); ok && !p.HasData() {
+		return
+	}
+	c := w.recovery.chatter
+	c.sent[from]++
+	if c.names[from] != nil {
+		c.names[from][w.nameOf(message)]++
+	}
+}
+
+// awaitQuiet waits for a period in which no node sends too much, and reports whether there was one.
+func (w *World) awaitQuiet() bool {
+	q := w.spec.Quiet
+	if q.Period == 0 {
+		return true
+	}
+	defer func() { w.recovery.chatter = nil }()
+	for waited := q.Period; !w.over; waited += q.Period {
+		c := new(chatter)
+		for id := range w.machines {
+			if waited >= w.spec.Recovery {
+				c.names[id] = map[string]int{}
+			}
+		}
+		w.recovery.chatter = c
+		w.waitLong(q.Period)
+		loudest := 0
+		for id, sent := range c.sent {
+			if sent > c.sent[loudest] {
+				loudest = id
+			}
+		}
+		if c.sent[loudest] <= q.Most || w.Tally.Waived != "" {
+			w.Tally.Settled = w.Tally.Settled || w.Tally.Messages > 0
+			return !w.over
+		}
+		s := stall{check: checkQuiet, why: func() string {
+			return fmt.Sprintf("%s still sends %d messages in %v, most of them %s, where c.Quiet allows %d",
+				course.Name(loudest), c.sent[loudest], q.Period, commonest(c.names[loudest]), q.Most)
+		}}
+		if w.giveUpIfDue(int(waited*pollsPerTimeout/w.spec.Timeout), s) {
+			break
+		}
+	}
+	return false
+}
+
+// waitLong is wait for a time that might otherwise look like a hang.
+func (w *World) waitLong(d time.Duration) {
+	for piece := course.Patience * w.spec.Timeout; d > 0 && !w.over; d -= piece {
+		w.wait(min(d, piece))
+		ijon.Step()
+	}
+}
+
+// stopNodes stops one node after the other, each while the later ones still run, and waits until its goroutines have ended.
+func (w *World) stopNodes() {
+	for id := range w.machines {
+		m := &w.machines[id]
+		if w.spec.Stop == nil || w.over || m.node == nil {
+			continue
+		}
+		w.Tally.Waived = cmp.Or(w.Tally.Waived, stopping) // its peers may give up
+		node := m.node
+		p := m.process
+		m.node = nil // so that it gets no more requests, and no check sees it
+		p.isStopped = true
+		m.timers = slices.DeleteFunc(m.timers, func(t timer) bool { return t.id != 0 }) // those of the kernel stay
+		m.trace("is stopped")
+		m.run(task{kind: firing, timer: func() { w.spec.Stop(node) }})
+		s := stall{check: checkStopped, why: func() string { return w.explainLeak(m) }}
+		for poll := 0; !w.over && !p.ended && w.Scheduler.Goroutines(id) > 0; poll++ {
+			if w.giveUpIfDue(poll, s) {
+				return
+			}
+			w.wait(w.spec.Timeout / pollsPerTimeout)
+		}
+		w.Tally.Settled = true
+	}
+	if w.Tally.Waived == stopping {
+		w.Tally.Waived = ""
+	}
+}
+
+const stopping = "the nodes were stopping"
+
+// explainLeak says where the goroutines of a stopped node are.
+func (w *World) explainLeak(m *machine) string {
+	e, now := w.Scheduler.Examine(m.id, m.clock)
+	text := course.Name(m.id) + " has been stopped, but goroutines are left"
+	if blocked := e.Blocked(now); len(blocked) > 0 {
+		text += ": one waits " + blocked[0].Where() + " for " + blocked[0].Awaited
+	}
+	return text
+}

@@ -1,0 +1,11 @@
+//go:build go1.26
+
+// Package sockets turns the messages of nodes into streams and datagrams, with the interfaces of package net.
+//
+// A [Host] has the sockets of one process. It sends each [Packet] as a message of the world, which may lose, duplicate
+// or reorder it. A datagram suffers that. A stream repairs it, as TCP does, but needs no acknowledgments: the world
+// tells the sender of each loss. So a write costs one message.
+//
+// Only the simulator's scheduler may run this code. It lets one goroutine run at a time, and never stops one in this
+// package, so there are no locks.
+package sockets

@@ -1,0 +1,124 @@
+//go:build go1.26
+
+package strike
+
+import (
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
+)
+
+// This file learns where an operation is accepted. Only a leader may take a write, or only a node that knows one, but
+// the search does not know what a leader is. So it counts the rejections for each sign that a node shows.
+
+// A sign is something that can be seen of a node before it gets a call of an operation.
+type sign struct {
+	op       int
+	state    int    // 1 + the index of a state that the node has visited last, or else 0
+	lastKind string // of the node's latest message
+	previous int    // 1 if the node's previous call of the operation was rejected, and 2 if it was not
+}
+
+type signStats struct{ calls, rejected float64 }
+
+// A call is a request that a step of the current run has made.
+type call struct {
+	op, node int
+	signs    int // the end of its signs in acceptance.seen
+}
+
+// An acceptance has what the search knows of rejections.
+type acceptance struct {
+	stats    map[sign]*signStats
+	rejected [course.MaxOps]bool // some call of the operation was
+	calls    []call              // of the current run, by the number of the request
+	seen     []*signStats
+	buffer   []*signStats
+}
+
+// appendSigns appends the statistics of the signs that a node shows now.
+func (s *Search) appendSigns(all []*signStats, op, node int) []*signStats {
+	a := &s.acceptance
+	add := func(x sign) {
+		x.op = op
+		if a.stats[x] == nil {
+			a.stats[x] = new(signStats)
+		}
+		all = append(all, a.stats[x])
+	}
+	habit := sign{lastKind: s.world.LastKind(node)}
+	for i := len(a.calls) - 1; i >= 0 && habit.previous == 0; i-- {
+		if c := a.calls[i]; c.op == op && c.node == node && s.world.WasRejected(i) {
+			habit.previous = 1
+		} else if c.op == op && c.node == node {
+			habit.previous = 2
+		}
+	}
+	add(habit)
+	for _, state := range s.world.LastStates(node) {
+		if state != nil && state.Topic.Kind == states.Lasting {
+			add(sign{state: 1 + state.Index})
+		}
+	}
+	return all
+}
+
+// Call notes the signs of a node that is about to get a request.
+func (s *Search) Call(op, node int) {
+	a := &s.acceptance
+	if a.rejected[op] && s.uses.accepted {
+		a.seen = s.appendSigns(a.seen, op, node)
+	}
+	a.calls = append(a.calls, call{op, node, len(a.seen)})
+}
+
+// learnRejections is called after a run, since a response may come at any time.
+func (s *Search) learnRejections() {
+	a := &s.acceptance
+	begin := 0
+	for i, c := range a.calls {
+		wasRejected := s.world.WasRejected(i)
+		a.rejected[c.op] = a.rejected[c.op] || wasRejected
+		for _, stats := range a.seen[begin:c.signs] {
+			stats.calls++
+			if wasRejected {
+				stats.rejected++
+			}
+		}
+		begin = c.signs
+	}
+	a.calls = a.calls[:0]
+	a.seen = a.seen[:0]
+}
+
+// acceptanceAt estimates the chance that a node accepts an operation now, by the worst of its signs. A sign that was
+// seldom seen counts as a good one, so that the search tries it.
+func (s *Search) acceptanceAt(op, node int) float64 {
+	const benefitOfDoubt = 4 // calls
+	a := &s.acceptance
+	a.buffer = s.appendSigns(a.buffer[:0], op, node)
+	chance := 1.0
+	for _, stats := range a.buffer {
+		chance = min(chance, 1-stats.rejected/(stats.calls+benefitOfDoubt))
+	}
+	return chance
+}
+
+// aim returns the node on which to call an operation that was drawn for a node, or no node if the call is left out.
+func (s *Search) aim(op int, node course.Set) course.Set {
+	callees := s.world.Callees(op)
+	if node&callees == 0 {
+		node = s.oneNodeOf(callees)
+	}
+	if node == 0 || !s.acceptance.rejected[op] || !s.uses.accepted || s.chance(unaimedShare) {
+		return node
+	}
+	// The drawn node comes first, because a strike may have chosen it.
+	for callees != 0 {
+		if s.chance(s.acceptanceAt(op, node.First())) {
+			return node
+		}
+		callees &^= node
+		node = s.oneNodeOf(callees)
+	}
+	return 0
+}

@@ -1,0 +1,56 @@
+//go:build go1.26
+
+package nodes
+
+import (
+	"io"
+
+	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+)
+
+// A Stream is one end of a stream that the library provides, with checks. The peer has to read what was written, in
+// order and once. When the faults have ended it has to get all of it, and after a Close then EOF. An error other than
+// a timeout excuses the rest of the stream. In a mild run it is a failure, unless an end was closed; see [Env.GaveUp].
+type Stream struct {
+	raw     io.ReadWriteCloser
+	process *environment.Process
+	end     environment.StreamEnd
+	turn    chan struct{} // full during a Write
+}
+
+// Stream puts checks around this node's end of a stream. The peer has to do so for its end, with an equal key:
+//
+//	s := env.Stream(peer, raw.ID(), raw)
+//	go s.Drain()
+//	s.Write(r.Bytes(1000))
+func (e *Env[M]) Stream(peer int, key any, raw io.ReadWriteCloser) *Stream {
+	return &Stream{raw: raw, process: e.process, end: e.process.Stream(peer, key), turn: make(chan struct{}, 1)}
+}
+
+// AllowLoss says that the stream may lose or reorder data. Its reader still has to get EOF.
+func (s *Stream) AllowLoss() { s.end.AllowLoss() }
+
+// Read reads from the library's stream.
+func (s *Stream) Read(b []byte) (int, error) { return s.end.Read(s.raw, b) }
+
+// Write writes to the library's stream. Concurrent calls take turns, so that their bytes have an order.
+func (s *Stream) Write(b []byte) (int, error) {
+	s.turn <- struct{}{}
+	defer func() { <-s.turn }()
+	return s.end.Write(s.raw, b)
+}
+
+// Close closes the library's stream. This end need not read anything more.
+func (s *Stream) Close() error { return s.end.Close(s.raw) }
+
+// Drain reads up to 64 KiB at a time until an error, and returns that, which is [io.EOF] at the end of the stream.
+// The search can make it a slow reader, as the callback "reader"; see [Env.MayStall].
+func (s *Stream) Drain() error {
+	buffer := make([]byte, 64<<10)
+	for {
+		s.process.MayStall("reader")
+		if _, err := s.Read(buffer); err != nil {
+			return err
+		}
+	}
+}
