@@ -43,3 +43,12 @@ func TestWorkingNodes_Slow(t *testing.T) {
 		}
 	}
 }
+
+// TestConnsOfNodes_Slow runs golang.org/x/net/nettest on the TCP connections of nodes.
+func TestConnsOfNodes_Slow(t *testing.T) {
+	testslow.SkipUnlessAsked(t)
+	got := run(t, build(t, "conns", true, "test", "-c", "-vet=off"), "", "", "-test.v")
+	if got.code != 0 || !strings.Contains(got.out, "--- PASS: TestConn/ConcurrentMethods") {
+		t.Error(got.out)
+	}
+}

@@ -14,7 +14,7 @@ import (
 )
 
 func FuzzMembers(f *testing.F) {
-	nodes.Fuzz(f, func(c *nodes.Cluster[*node, message]) {
+	nodes.Fuzz(f, func(c *nodes.Cluster[*node, any]) {
 		c.Nodes = c.ChooseInt("nodes", 3, 4, 5)
 		c.Start = start
 		c.Goroutines = true
@@ -22,19 +22,21 @@ func FuzzMembers(f *testing.F) {
 		c.Op("update", (*node).update)
 		c.Op("rejoin", (*node).rejoin)
 		c.Converge((*node).String)
+		c.Returns()
+		c.Quiet(60, 15*time.Second) // an idle member sends a ping and an answer in a second
 	})
 }
 
 // A node is a member whose metadata changes. It keeps nothing across a crash.
 type node struct {
-	*transport
+	env     *nodes.Env[any]
 	list    *memberlist.Memberlist
 	meta    metadata
 	leaving bool
 }
 
-func start(env *nodes.Env[message]) *node {
-	n := &node{transport: newTransport(env)}
+func start(env *nodes.Env[any]) *node {
+	n := &node{env: env}
 	n.create()
 	go n.keepJoining()
 	return n
@@ -42,27 +44,22 @@ func start(env *nodes.Env[message]) *node {
 
 func (n *node) create() {
 	config := memberlist.DefaultLocalConfig()
-	config.Name = nameOf(n.env.ID)
-	config.Transport = n.transport
+	config.Name = n.env.Name()
+	config.Transport = newTransport(n.env)
 	config.Delegate = &n.meta
 	config.EnableCompression = false // it would take most of the CPU time
 	config.LogOutput = io.Discard
-	var err error
-	if n.list, err = memberlist.Create(config); err != nil {
-		panic(err)
-	}
+	n.list = must(memberlist.Create(config))
 }
-
-func nameOf(id int) string { return string(rune('a' + id)) }
 
 // keepJoining joins the peers that are not members. An application has to do so, because memberlist stops talking
 // to a peer soon after it has declared it dead.
 func (n *node) keepJoining() {
 	for ; ; time.Sleep(5 * time.Second) {
 		for id := range n.env.Nodes {
-			isPeer := func(m *memberlist.Node) bool { return m.Name == nameOf(id) }
+			isPeer := func(m *memberlist.Node) bool { return m.Name == nodes.Name(id) }
 			if !slices.ContainsFunc(n.list.Members(), isPeer) {
-				n.list.Join([]string{addressOf(id).String()}) // after an error, the next round tries again
+				n.list.Join([]string{nodes.Addr(id).String()}) // after an error, the next round tries again
 			}
 		}
 	}

@@ -18,7 +18,8 @@ type Stream struct {
 	turn    chan struct{} // full during a Write
 }
 
-// Stream puts checks around this node's end of a stream. The peer has to do so for its end, with an equal key:
+// Stream puts checks around this node's end of a stream. The peer has to do so for its end, with an equal key, which
+// no other stream of the two nodes has in the run:
 //
 //	s := env.Stream(peer, raw.ID(), raw)
 //	go s.Drain()

@@ -38,7 +38,8 @@ func (t *nodeT) caller(skipsHelpers bool) (f runtime.Frame) {
 		if strings.Contains(next.Function, "/runtime/nodes.(*nodeT).") {
 			continue
 		}
-		if f.Function != "" && (crash.Frame{Func: next.Function}).Own() { // a helper is the whole task
+		isOwn := crash.Frame{Func: next.Function}.Own() && !strings.HasSuffix(next.File, "_test.go")
+		if isOwn && f.Function != "" { // a helper is the whole task
 			break
 		}
 		f = next
@@ -77,7 +78,7 @@ func (t *nodeT) Log(args ...any) { t.Logf(strings.Repeat("%v ", len(args)), args
 
 func (t *nodeT) Logf(format string, args ...any) {
 	if ijon.Tracing() {
-		ijon.Run{}.KeepRandom(func() { ijon.Logf("node %s logs: %s", t.Name(), strings.TrimSpace(fmt.Sprintf(format, args...))) })
+		ijon.Run{}.KeepRandom(func() { ijon.Logf("%s logs: %s", t.Name(), strings.TrimSpace(fmt.Sprintf(format, args...))) })
 	}
 }
 

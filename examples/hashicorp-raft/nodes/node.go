@@ -19,7 +19,7 @@ import (
 // A node is a server and its raft.FSM.
 type node struct {
 	*transport
-	env   *nodes.Env[message]
+	env   *nodes.Env[any]
 	raft  *raft.Raft
 	state state
 }
@@ -35,7 +35,7 @@ type settings struct {
 	batch        int
 }
 
-func (s settings) start(env *nodes.Env[message]) *node {
+func (s settings) start(env *nodes.Env[any]) *node {
 	n := &node{transport: newTransport(env, s), env: env}
 	store := openStore(env, s.atomicVotes)
 
@@ -65,6 +65,7 @@ func (s settings) start(env *nodes.Env[message]) *node {
 	if err != nil {
 		panic(err)
 	}
+	env.Serve(n.serve)
 	return n
 }
 
@@ -78,7 +79,7 @@ func (n *node) hasQuorum(present []int) bool {
 	for _, s := range n.raft.GetConfiguration().Configuration().Servers {
 		switch {
 		case s.Suffrage != raft.Voter:
-		case slices.Contains(present, number(s.ID)):
+		case slices.Contains(present, nodes.ID(string(s.ID))):
 			lead++
 		default:
 			lead--
@@ -121,7 +122,7 @@ func (n *node) demote(r nodes.Request) { n.raft.DemoteVoter(server(r.Int("node")
 // A logger discards its lines, but can block as a full pipe does.
 type logger struct {
 	hclog.Logger
-	env *nodes.Env[message]
+	env *nodes.Env[any]
 }
 
 func (l logger) Info(string, ...any) { l.env.MayStall("logger") }

@@ -8,11 +8,12 @@ import (
 )
 
 func FuzzRaft(f *testing.F) {
-	nodes.Fuzz(f, func(c *nodes.Cluster[*node, message]) {
+	nodes.Fuzz(f, func(c *nodes.Cluster[*node, any]) {
 		c.Goroutines = true
 		c.Faults &^= nodes.Duplication // calls travel over several TCP connections
 		c.Tolerated = 1
 		c.Quorum = (*node).hasQuorum
+		c.Describe = describe
 		s := settings{
 			preVote:      c.ChooseBool("prevote"),
 			fastPath:     c.ChooseBool("fastpath"),
@@ -40,5 +41,6 @@ func FuzzRaft(f *testing.F) {
 		c.Progress("write")
 		c.Answers("write", "read")
 		c.Durable()
+		c.InOrder()
 	})
 }

@@ -45,7 +45,7 @@ type snapshot struct {
 	data []byte
 }
 
-func openStore(env *nodes.Env[message], atomicVotes bool) *store {
+func openStore(env *nodes.Env[any], atomicVotes bool) *store {
 	s := &store{file: nodes.Open[record](env, "raft"), atomicVotes: atomicVotes, values: map[string]pair{}}
 	for _, r := range s.file.Records() {
 		s.apply(r)

@@ -100,6 +100,8 @@ func (s *search) runs() {
 	}
 	if n := s.account.Nodes; n != nil {
 		text += when(n.Decisions > 0, ", with %s", plural.Of(n.Decisions, "decision"))
+		text += when(n.Streamed > 0, "; streams have read %s", plural.Of(n.Streamed, "byte"))
+		text += when(n.Mild > 0, "; %d had only mild faults", n.Mild)
 		text += when(n.Away > 0, "; %d recovered with nodes away", n.Away)
 	}
 	text += when(s.Random, "; feedback has guided none of them")

@@ -16,7 +16,7 @@ type Blocked struct {
 	Awaited    string        // such as "a channel"
 	Goroutines int
 	Longest    time.Duration // for which one of them has waited; 0 for a sleep
-	IsIdle     bool          // loops wait like this for work: in a select, a receive or a sleep
+	IsIdle     bool          // loops wait like this for work: in a select, a receive, a read or a sleep
 }
 
 // Blocked returns the places at which goroutines wait at an instant, those with the longest wait first.
@@ -30,7 +30,7 @@ func (e *Examination) Blocked(now time.Duration) (all []Blocked) {
 		if w := e.waits[g]; w != nil {
 			b.Longest = now - w.Since
 		}
-		b.IsIdle = slices.Contains([]string{"a channel", "a sender", "a timer"}, b.Awaited)
+		b.IsIdle = slices.Contains([]string{"a channel", "a sender", "a timer", theNetwork}, b.Awaited)
 		all = append(all, b)
 	}
 	return all

@@ -60,6 +60,12 @@ func awaited(stack string) string {
 			}
 		}
 	}
+	if strings.Contains(stack, "/nodes/sockets.(*endpoint).await(") {
+		return theNetwork
+	}
+	if strings.Contains(stack, "/nodes/environment.(*Process).Call(") {
+		return "a response"
+	}
 	for _, s := range states {
 		if strings.Contains(header(stack), " ["+s.prefix) {
 			return s.awaited

@@ -20,6 +20,7 @@ func (p *Process) Host(method string) *sockets.Host {
 		const splittingRuns = 4 // one in so many
 		p.host = sockets.NewHost(sockets.Config{
 			Nodes:        len(w.machines),
+			Starts:       int(p.machine.crashes),
 			Window:       w.spec.Window,
 			Splits:       hashing.Mix(w.seed)%splittingRuns == 1,
 			FirstPause:   4 * w.Latency(),

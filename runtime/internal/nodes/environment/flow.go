@@ -53,21 +53,25 @@ func (p *Process) Stream(peer int, key any) StreamEnd {
 	}
 	w.AsksMild = true
 	w.Tally.noteCheck(checkStream, "")
-	// A key may be used again, so the ends pair up in order.
-	i := slices.IndexFunc(w.flows, func(f *flow) bool {
-		return f.name == name && f.from == peer && f.to == p.ID() && f.reader == nil && !f.writer.ended && !f.isBroken
-	})
-	if i < 0 {
-		s.out = &flow{name: name, from: p.ID(), to: peer}
-		s.in = &flow{name: name, from: peer, to: p.ID()}
-		w.flows = append(w.flows, s.out, s.in)
-	} else {
-		s.in = w.flows[i]
-		s.out = w.flows[i+1]
+	s.out = w.flow(name, p.ID(), peer)
+	s.in = w.flow(name, peer, p.ID())
+	if s.out.writer != nil { // nothing would say which stream of the peer belongs to which
+		p.Refuse("%s uses the key of %v again (write a key that is unique in the run, such as the stream's ID together with the address of the end that has dialed)",
+			course.Name(p.ID()), s.out)
 	}
 	s.in.reader = p
 	s.out.writer = p
 	return s
+}
+
+// flow returns a direction of a stream, which it adds if necessary.
+func (w *World) flow(name string, from, to int) *flow {
+	i := slices.IndexFunc(w.flows, func(f *flow) bool { return f.from == from && f.to == to && f.name == name })
+	if i < 0 {
+		i = len(w.flows)
+		w.flows = append(w.flows, &flow{name: name, from: from, to: to})
+	}
+	return w.flows[i]
 }
 
 // AllowLoss leaves only the check that the reader learns of a Close.
@@ -135,8 +139,9 @@ func (s StreamEnd) noteError(f *flow, verb string, err error) {
 	if isExpected := f.isBroken || s.in.isClosed || s.out.isClosed || f.hasLostAnEnd(); !isExpected {
 		s.p.forbidGivingUp(fmt.Sprintf("cannot %s %v", verb, f), err)
 	}
-	// After its own Close, an error of Write does not take back what was written before.
-	f.isBroken = f.isBroken || !f.isClosed || f == s.in
+	s.in.isBroken = s.in.isBroken || f == s.in
+	// After this end's Close, an error does not take back what was written before.
+	s.out.isBroken = s.out.isBroken || !s.out.isClosed
 }
 
 func (f *flow) hasLostAnEnd() bool {
@@ -199,13 +204,14 @@ func (w *World) checkFlows() stall {
 		case f.sawEOF && !f.isBroken && len(f.unread) > 0:
 			w.fail(checkStream, "early EOF", "%v ends with EOF after %d of %d bytes", f, f.read, written)
 		case isComplete || f.isBroken:
-		case f.reader == nil && written > 0:
+		case f.reader == nil && (written == 0 || f.isClosed && w.mildness.isOver): // no end would notice a broken session
+		case f.reader == nil:
 			return stall{check: checkStream, state: "stalled", why: func() string {
 				return fmt.Sprintf("%d bytes were written to %v, but %s has not passed that stream to env.Stream", written, f, course.Name(f.to))
 			}}
 		case len(f.unread) > 0:
 			return stall{check: checkStream, state: "stalled", why: func() string { return fmt.Sprintf("only %d of %d bytes of %v are read", f.read, written, f) }}
-		case f.reader != nil:
+		default:
 			return stall{check: checkStream, state: "no EOF", why: func() string { return fmt.Sprintf("%v is closed, but its reader gets no EOF", f) }}
 		}
 	}

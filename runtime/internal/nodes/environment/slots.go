@@ -10,8 +10,8 @@ import (
 
 // This file has the checks of decisions that a harness has to ask for.
 
-// A span is the slots that a process has passed since its first decision or its latest snapshot, from begin to before
-// end. The zero span belongs to a process that may begin anywhere, since it may have stored how far it had come.
+// A span is the slots that a process has passed since its start or its latest snapshot, from begin to before
+// end.
 type span struct{ begin, end uint64 }
 
 // checkOrder fails the run if a node decides a slot that is not its next one. A log may have gaps, but then all nodes
@@ -21,11 +21,11 @@ func (w *World) checkOrder(node int, slot uint64, isNew bool) {
 	own := &l.spans[node]
 	name := course.Name(node)
 	switch {
-	case own.end == 0:
+	case own.end == 0 && w.machines[node].crashes > 0: // it may have stored how far it had come
 		own.begin = slot
 	case slot < own.begin && own.begin == own.end:
 		w.fail(checkInOrder, "again", "%s decides slot %d after it has restored the slots up to %d", name, slot, own.end-1)
-	case slot+1 == own.end:
+	case slot+1 == own.end && own.end > 0:
 		w.fail(checkInOrder, "again", "%s decides slot %d twice", name, slot)
 	case slot < own.end:
 		w.fail(checkInOrder, "again", "%s decides slot %d after slot %d", name, slot, own.end-1)

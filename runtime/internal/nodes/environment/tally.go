@@ -72,14 +72,20 @@ func (w *World) noteLasted(since time.Duration) {
 	w.Tally.LongestFault = max(w.Tally.LongestFault, w.network.clock-since)
 }
 
-// Unchecked returns the names of the checks that the latest run has left out.
-func (w *World) Unchecked() []string {
+// Unchecked returns the names of the checks that the latest run has left out. If the harness itself has waived them,
+// only one that is expected to fail counts.
+func (w *World) Unchecked(isExpected func(check string) bool) []string {
+	names := w.spec.AppendRecoveryChecks(nil)
+	if len(w.flows) > 0 {
+		names = append(names, checkStream)
+	}
 	switch {
 	case w.Tally.Excused != "":
-		return append(w.spec.AppendRecoveryChecks(nil), checkStream)
+		return names
 	case w.Tally.Waived != "":
-		remains := func(check string) bool { return check == checkReturned || check == checkStopped }
-		return append(slices.DeleteFunc(w.spec.AppendRecoveryChecks(nil), remains), checkStream, checkMild)
+		return slices.DeleteFunc(append(names, checkMild), func(check string) bool {
+			return check == checkReturned || check == checkStopped || !isExpected(check)
+		})
 	}
 	return nil
 }

@@ -79,7 +79,7 @@ func (r *Runner) Report(p *wire.Played) {
 	p.Lasted = r.world.Waited()
 	p.Tasks = tally.Tasks
 	p.Checks = append(p.Checks, tally.Checks...)
-	p.Excused = r.world.Unchecked()
+	p.Excused = r.world.Unchecked(r.latest.scenario.Expects)
 	r.reportLimits(p)
 	r.world.Report(p)
 	r.reportLedger(p)

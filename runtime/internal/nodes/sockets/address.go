@@ -90,7 +90,7 @@ func bind[S any](h *Host, address string, bound map[uint16]S) (uint16, error) {
 func ephemeral[S any](h *Host, bound map[uint16]S) uint16 {
 	for {
 		h.ports++
-		port := uint16(firstEphemeral + h.ports%(firstPairPort-firstEphemeral))
+		port := uint16(firstEphemeral + (1000*h.Starts+h.ports)%(firstPairPort-firstEphemeral))
 		if _, isTaken := bound[port]; !isTaken {
 			return port
 		}

@@ -22,9 +22,10 @@ type Machine interface {
 	Schedule(d time.Duration, f func())
 }
 
-// A Config has what the hosts of a run share.
+// A Config describes the network of a host.
 type Config struct {
 	Nodes  int
+	Starts int  // how many processes the node has had before; each takes other ephemeral ports
 	Window int  // how many bytes a stream sends that its peer has not read
 	Splits bool // each write travels in two parts, so that a read may return only the first
 
