@@ -70,13 +70,14 @@ func (a At) String() string { return map[At]string{AtEntry: "entry", AtExit: "ex
 // The positions in Node are those of the caller's file set: fset.Position of
 // a sub-node of an inline directive is its line and byte column inside the
 // comment. For a sidecar file, which belongs to no file set, they are byte
-// offsets plus one. [Expr.Position] resolves both.
+// offsets plus one, as if continued lines were joined. [Expr.Position] resolves both.
 type Expr struct {
 	Text string
 	Pos  token.Position
 	Node ast.Expr
 
-	start token.Pos // what Pos is in the numbering of Node
+	start  token.Pos // what Pos is in the numbering of Node
+	joined *joined   // nil outside a sidecar
 
 	under    *Expr         // what Substitute made this from; nil for one as written
 	replaced []replacement // in Text, by offset
@@ -94,6 +95,9 @@ func (e *Expr) Position(pos token.Pos) token.Position {
 	}
 	p := e.Pos
 	if d := int(pos - e.start); pos.IsValid() && d > 0 {
+		if e.joined != nil {
+			return e.joined.position(int(pos) - 1)
+		}
 		p.Offset += d
 		p.Column += d
 	}

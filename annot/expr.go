@@ -24,7 +24,7 @@ func (p *parser) expr(seg segment) *Expr {
 		p.exprError(s, seg.toks, err)
 		return nil
 	}
-	e := &Expr{Text: p.text(s), Pos: p.position(s.lo), Node: node, start: start}
+	e := &Expr{Text: p.text(s), Pos: p.position(s.lo), Node: node, start: start, joined: p.joined}
 	if !p.pureSyntax(e) {
 		return nil
 	}

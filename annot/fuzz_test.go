@@ -6,6 +6,7 @@ import (
 	"go/parser"
 	"go/token"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -162,6 +163,7 @@ func naiveScan(fset *token.FileSet, file *ast.File, src []byte) (found [][2]int)
 func FuzzParseSidecar(f *testing.F) {
 	seed(f, ".ijon")
 	f.Add([]byte(sidecarOf(positionedCoverage)))
+	f.Add([]byte("ijon 1\npackage p\nat f exit : \\\n# why\n  max n + \\\n  1\n"))
 	f.Add([]byte("\xef\xbb\xbfijon 1\r\npackage p\r\nat f exit : max n\r\n"))
 	f.Fuzz(func(t *testing.T, src []byte) {
 		s, errs := annot.ParseSidecar("f.ijon", src)
@@ -170,6 +172,9 @@ func FuzzParseSidecar(f *testing.F) {
 		}
 		if !strings.HasPrefix(string(src), "\ufeff") {
 			src = textfile.Decode(src)
+		}
+		if regexp.MustCompile(`\\[ \t\r]*\n`).Match(src) {
+			return // the parts of a continued line do not stand in the file as they read
 		}
 		got := 0
 		for _, pkg := range s.Packages {

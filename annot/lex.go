@@ -119,10 +119,13 @@ func (p *parser) goTokens(s span, text []byte) (toks []tok, ok bool) {
 	return toks, ok
 }
 
-// hintFor explains the one illegal character that is likely to be meant.
+// hintFor explains the illegal characters that are likely to be meant.
 func hintFor(text []byte, off int) string {
 	if off < len(text) && text[off] == '#' {
 		return "put a comment on a line of its own"
+	}
+	if off < len(text) && text[off] == '\\' {
+		return "a backslash continues a line only in a sidecar, and nothing may follow it"
 	}
 	return ""
 }

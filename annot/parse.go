@@ -11,9 +11,14 @@ type parser struct {
 	file *token.File
 	src  []byte
 	errs Errors
+
+	joined *joined // of a sidecar, whose offsets are those of the joined text
 }
 
 func (p *parser) position(off int) token.Position {
+	if p.joined != nil {
+		return p.joined.position(off)
+	}
 	return p.file.PositionFor(p.file.Pos(off), false)
 }
 

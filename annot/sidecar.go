@@ -31,7 +31,8 @@ import (
 //	deterministic on|off
 //
 // The first line says the version of the format. Blank lines and lines that
-// begin with # mean nothing; a # further on in a line is no comment. There may be
+// begin with # mean nothing; a # further on in a line is no comment. A line that ends in a
+// backslash continues on the next line that is no comment. There may be
 // any number of module lines. VERSIONS is optional: v3.6, v3.6.1 or a range with
 // both ends included, v3.6..v3.7. A version lies in v3.6 whatever its patch.
 type Sidecar struct {
@@ -40,6 +41,8 @@ type Sidecar struct {
 	Versions string // of the same
 	Modules  []*SidecarModule
 	Packages []*SidecarPackage
+
+	firstLines map[int]int // see FirstLine
 }
 
 // A SidecarModule is a module line.
@@ -146,14 +149,11 @@ func ParseSidecar(filename string, src []byte) (*Sidecar, Errors) {
 	if skipBOM(src) == 0 { // otherwise it is UTF-8, and offsets count the mark
 		src = textfile.Decode(src)
 	}
-	p := &sidecarParser{parser: newParser(filename, src), sidecar: &Sidecar{File: filename}}
-	for lo := skipBOM(src); lo < len(src); {
-		line, _, _ := bytes.Cut(src[lo:], []byte("\n"))
-		hi := lo + len(line)
-		if s := trim(src, span{lo, hi}); s.lo < s.hi && src[s.lo] != '#' {
+	p := &sidecarParser{parser: newParser(filename, src), sidecar: &Sidecar{File: filename, firstLines: map[int]int{}}}
+	for _, s := range p.join() {
+		if s.lo < s.hi { // a backslash may have stood alone
 			p.line(s)
 		}
-		lo = hi + 1
 	}
 	if !p.header {
 		pos := token.Position{Filename: filename, Line: 1, Column: 1} // an empty file has no line
@@ -221,7 +221,12 @@ func (p *sidecarParser) line(s span) {
 			p.errorf(s.lo+at, "write an ordinary space", "a no-break space")
 			break
 		}
-		p.errorf(s.lo, didYouMean(keyword, "lines", sidecarLines), "unknown line %s", keyword)
+		hint := didYouMean(keyword, "lines", sidecarLines)
+		isIndented := p.position(s.lo).Column > 1
+		if strings.ContainsAny(keyword[:1], ";:|&") || isIndented && Nearest(keyword, sidecarLines) == "" {
+			hint = "to continue the line above, end it with a backslash; " + hint
+		}
+		p.errorf(s.lo, hint, "unknown line %s", keyword)
 	}
 }
 

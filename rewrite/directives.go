@@ -52,7 +52,7 @@ func (p *Plan) Directives() ([]*Directive, annot.Errors) {
 		list = append(list, lines...)
 	}
 	p.prog.settle(list)
-	rest := blame(list, p.Faults)
+	rest := p.prog.blame(list, p.Faults)
 	for _, d := range list {
 		if d.Status == Warned && d.Reason == "" {
 			d.Reason = "other lines of its group are in error"
@@ -160,14 +160,14 @@ func (prog *program) settle(list []*Directive) {
 }
 
 // blame gives the faults to their directives, and returns the others.
-func blame(list []*Directive, faults annot.Errors) (rest annot.Errors) {
+func (prog *program) blame(list []*Directive, faults annot.Errors) (rest annot.Errors) {
 	byLine := map[fileLine][]*Directive{}
 	for _, d := range list {
-		at := lineAt(d.Pos)
+		at := prog.lineOf(d.Pos)
 		byLine[at] = append(byLine[at], d)
 	}
 	for _, e := range faults {
-		same := byLine[lineAt(e.Pos)]
+		same := byLine[prog.lineOf(e.Pos)]
 		holds := func(d *Directive) bool {
 			return d.From == "sidecar" || d.Pos.Column <= e.Pos.Column && e.Pos.Column <= d.end
 		}

@@ -24,6 +24,16 @@ type fileLine struct {
 
 func lineAt(pos token.Position) fileLine { return fileLine{pos.Filename, pos.Line} }
 
+// lineOf is like lineAt, but takes all parts of a sidecar's continued line for its first.
+func (prog *program) lineOf(pos token.Position) fileLine {
+	for _, s := range prog.sidecars {
+		if s.File == pos.Filename {
+			pos.Line = s.FirstLine(pos.Line)
+		}
+	}
+	return lineAt(pos)
+}
+
 // staleHints records the hints that had errors in earlier attempts at the plan, and what to do with them.
 type staleHints struct {
 	dropped  []fileLine
@@ -127,7 +137,7 @@ func unitsOf(p *annot.SidecarPackage) (units [][]*annot.Directive) {
 func (prog *program) errorOf(pos token.Position) *annot.Error {
 	named := fmt.Sprintf("%s:%d:", pos.Filename, pos.Line)
 	for _, e := range prog.faults {
-		if !e.Warning && (lineAt(e.Pos) == lineAt(pos) || strings.Contains(e.Msg, named)) {
+		if !e.Warning && (prog.lineOf(e.Pos) == prog.lineOf(pos) || strings.Contains(e.Msg, named)) {
 			return e
 		}
 	}
@@ -142,7 +152,7 @@ func (prog *program) dropIfFaulty(lines ...token.Position) {
 	}
 	h := &prog.cfg.stale
 	for _, pos := range lines {
-		h.dropped = append(h.dropped, lineAt(pos))
+		h.dropped = append(h.dropped, prog.lineOf(pos))
 	}
 	h.noteRevision(&annot.Error{Pos: lines[i], Warning: true,
 		Msg:  fmt.Sprintf("the hint is left out: %s", prog.errorOf(lines[i]).Msg),
