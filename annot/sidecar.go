@@ -25,6 +25,7 @@ import (
 //	watch TYPE.FIELD : DIRECTIVE
 //	replace PKG.FUNC in FUNC : rand
 //	replace VARIABLE in FUNC : rand
+//	const NAME = VALUE, or const NAME in FUNC = VALUE
 //	add FILE
 //	quiet TYPE.METHOD
 //	skip FUNC, or skip FILE.go
@@ -65,6 +66,7 @@ type SidecarPackage struct {
 	Adds     []*Add
 	Quiets   []*Quiet
 	Skips    []*Omission
+	Consts   []*Const
 
 	Deterministic *Deterministic // or nil
 }
@@ -141,7 +143,7 @@ type Omission struct {
 }
 
 // sidecarLines are the kinds of line that are supported, but for the version.
-var sidecarLines = []string{"module", "package", "at", "after", "watch", "replace", "add", "quiet", "skip", "deterministic"}
+var sidecarLines = []string{"module", "package", "at", "after", "watch", "replace", "add", "quiet", "skip", "deterministic", "const"}
 
 // ParseSidecar parses a sidecar file. Lines that have an error are missing
 // from the result. Positions in a UTF-16 file are those in its text as UTF-8.
@@ -204,6 +206,8 @@ func (p *sidecarParser) line(s span) {
 		p.anchor(s, rest)
 	case "replace":
 		p.replace(s, rest)
+	case "const":
+		p.constant(s, rest)
 	case "add":
 		p.add(s, words[1:])
 	case "quiet":

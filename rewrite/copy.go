@@ -96,7 +96,7 @@ func (prog *program) runtime() (list []module.Source, err error) {
 // putPackage puts edited and added files of a package in place.
 func (prog *program) putPackage(p *pkg) {
 	for _, f := range p.edited() {
-		if f.Edited() {
+		if prog.isEdited(f) {
 			prog.copy.Edit(p.inCopy(filepath.Base(f.name)), prog.copied(p.mod, f.name, f.header, f.Bytes(f.tok)))
 		}
 	}
@@ -160,6 +160,7 @@ func (prog *program) manifest() *Manifest {
 		Groups:      []covergroup.Info{},
 		Skipped:     append([]Skipped{}, prog.skipped...),
 		Mutants:     prog.mutants,
+		Constants:   prog.changedConstants,
 	}
 	for _, p := range prog.pkgs {
 		m.Packages = append(m.Packages, p.PkgPath)

@@ -133,6 +133,9 @@ func (prog *program) fromSidecar(s *sidecar) []*Directive {
 				d.Expr = "on"
 			}
 		}
+		for _, c := range sp.Consts {
+			add(c.Pos, "const", c.Subject()+" = "+c.Value.Text)
+		}
 		for _, q := range sp.Quiets {
 			add(q.Pos, "quiet", q.Callee)
 		}
@@ -151,7 +154,7 @@ func (prog *program) settle(list []*Directive) {
 			d.Status = Injected
 		case grouped:
 			d.Status = Warned
-		case slices.Contains([]string{"replace", "add", "quiet", "deterministic", "off", "on", "skip"}, d.Verb):
+		case slices.Contains([]string{"replace", "add", "const", "quiet", "deterministic", "off", "on", "skip"}, d.Verb):
 			d.Status = InEffect
 		default:
 			d.Status = Lost

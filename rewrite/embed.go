@@ -89,7 +89,7 @@ func (f *file) embedWarning(at int, msg, hint string) *annot.Error {
 func (prog *program) edits(name string) bool {
 	for _, f := range filesOf(slices.Concat(prog.pkgs, prog.seeded)) {
 		if f.name == name {
-			return f.Edited()
+			return prog.isEdited(f)
 		}
 	}
 	return false

@@ -86,7 +86,7 @@ func (prog *program) reviseHints() bool {
 
 func (prog *program) reviseHintsOf(p *annot.SidecarPackage) {
 	// A package line is dropped with everything below it, so all of that has to be hints.
-	hasOtherLines := len(p.Replaces) > 0 || len(p.Adds) > 0 || len(p.Quiets) > 0 || len(p.Skips) > 0 || p.Deterministic != nil
+	hasOtherLines := len(p.Replaces)+len(p.Adds)+len(p.Quiets)+len(p.Skips)+len(p.Consts) > 0 || p.Deterministic != nil
 	if !hasOtherLines && areHints(p.Directives()) {
 		prog.dropIfFaulty(p.Pos)
 	}

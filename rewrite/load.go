@@ -129,9 +129,10 @@ func (s *sources) parse(fset *token.FileSet, name string, src []byte) (*ast.File
 }
 
 // typed returns the selected packages with syntax and types, and what has given them those.
-func (c *Config) typed(ctx context.Context, sel *selection) ([]*packages.Package, *checker, error) {
+// It shares them with c.loaded only if they will stay as they are.
+func (c *Config) typed(ctx context.Context, sel *selection, willChange bool) ([]*packages.Package, *checker, error) {
 	others := slices.Concat(sel.others, sel.sited, sel.seeded)
-	if c.loaded != nil && len(sel.tested) == 0 {
+	if c.loaded != nil && len(sel.tested) == 0 && !willChange {
 		if list, ok := c.loaded.pick(slices.Concat(sel.roots, others)); ok {
 			return list, c.loaded.checker, nil
 		}
@@ -168,16 +169,21 @@ type checked struct {
 	selection *selection
 	list      []*packages.Package
 	checker   *checker
+	constants []*constLine
 }
 
 // loadTyped gives the program the selected packages.
 func (prog *program) loadTyped(ctx context.Context, sel *selection) error {
 	if c := prog.cfg; c.checked == nil || !c.checked.selection.equal(sel) {
-		list, k, err := c.typed(ctx, sel)
+		list, k, err := c.typed(ctx, sel, prog.hasConstLines())
 		if err != nil {
 			return err
 		}
-		c.checked = &checked{sel, list, k}
+		constants, err := prog.changeConstants(ctx, k, list)
+		if err != nil {
+			return err
+		}
+		c.checked = &checked{sel, list, k, constants}
 	}
 	loaded, k := prog.cfg.checked.list, prog.cfg.checked.checker
 	prog.Fset, prog.sources, prog.checker = k.fset, k.sources, k

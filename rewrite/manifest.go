@@ -30,6 +30,8 @@ type Manifest struct {
 	Sought      []string        `json:",omitempty"` // the names in Config.Awaited that no state has
 	Mutants     []mutant.Mutant `json:",omitempty"` // by number; see Config.Mutants
 
+	Constants []ChangedConstant `json:",omitempty"` // that sidecars have changed
+
 	Dictionary []string // what the code compares with constants, escaped as in AFL's dictionaries
 	Race       bool     // as in Config
 

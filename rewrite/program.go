@@ -70,6 +70,8 @@ type program struct {
 	checker *checker // that has given the packages their types
 	beyond  *beyond
 
+	changedConstants []ChangedConstant
+
 	unsuggested *annot.Error // why all suggestions were dropped, or nil
 }
 
@@ -199,6 +201,9 @@ func filesOf(pkgs []*pkg) (list []*file) {
 
 // edited are the files that text may be inserted into.
 func (p *pkg) edited() []*file { return slices.Concat(p.files, p.foreign) }
+
+// isEdited reports whether the copy of a file differs from its original.
+func (prog *program) isEdited(f *file) bool { return f.Edited() || prog.checker.overlay[f.name] != nil }
 
 func (p *pkg) isForeign(f *file) bool { return slices.Contains(p.foreign, f) }
 

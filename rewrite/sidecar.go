@@ -44,7 +44,7 @@ func (prog *program) checkModules(s *sidecar) *annot.Error {
 }
 
 func (prog *program) planSidecarPackage(sp *annot.SidecarPackage) annot.Errors {
-	otherLines := len(sp.Directives()) + len(sp.Replaces) + len(sp.Adds) + len(sp.Quiets) + len(sp.Skips)
+	otherLines := len(sp.Directives()) + len(sp.Replaces) + len(sp.Adds) + len(sp.Quiets) + len(sp.Skips) + len(sp.Consts)
 	if sp.Deterministic != nil && otherLines == 0 {
 		return nil // for that line the package need not be instrumented
 	}
@@ -74,6 +74,9 @@ func (prog *program) planSidecarPackage(sp *annot.SidecarPackage) annot.Errors {
 	}
 	for _, r := range sp.Replaces {
 		errs = append(errs, errorsOf(prog.planReplace(p, r))...)
+	}
+	for _, c := range sp.Consts {
+		errs = append(errs, errorsOf(prog.planConst(c))...)
 	}
 	for _, q := range sp.Quiets {
 		errs = append(errs, errorsOf(p.planQuiet(q))...)

@@ -50,6 +50,8 @@ type checker struct {
 	byID   map[string]*packages.Package
 	wanted map[*packages.Package]bool
 
+	overlay map[string][]byte // by name, the files in which const lines have changed something
+
 	exports *exportCache
 	files   map[*packages.Package]string // with the export data of those that are not checked from source
 }
@@ -219,6 +221,9 @@ func (c *checker) parseFiles(ctx context.Context, list []*packages.Package) erro
 	for name, f := range files {
 		g.Go(func() error {
 			src, err := os.ReadFile(name)
+			if changed, ok := c.overlay[name]; ok {
+				src = changed
+			}
 			switch {
 			case err != nil:
 				return err
@@ -375,7 +380,8 @@ func (c *checker) checkAll(ctx context.Context, list []*packages.Package) error 
 }
 
 func (c *checker) checkPackage(p *packages.Package) {
-	config := &types.Config{Importer: importer{p}, IgnoreFuncBodies: !c.wanted[p], Sizes: p.TypesSizes, Error: func(err error) {
+	needsBodies := c.wanted[p] || len(c.overlay) > 0 // a changed constant may break any function that uses it
+	config := &types.Config{Importer: importer{p}, IgnoreFuncBodies: !needsBodies, Sizes: p.TypesSizes, Error: func(err error) {
 		e := err.(types.Error)
 		p.Errors = append(p.Errors, packages.Error{Pos: c.fset.Position(e.Pos).String(), Msg: e.Msg, Kind: packages.TypeError})
 	}}

@@ -125,6 +125,9 @@ func editsOf(p *annot.SidecarPackage) (list []token.Position) {
 	for _, line := range p.Adds {
 		list = append(list, line.Pos)
 	}
+	for _, line := range p.Consts {
+		list = append(list, line.Pos)
+	}
 	for _, line := range p.Quiets {
 		list = append(list, line.Pos)
 	}

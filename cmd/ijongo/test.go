@@ -181,7 +181,12 @@ func (s *seeding) checkBundle(seeds bool) error {
 func (f *testFlags) cover(ctx context.Context, a *gotest.Args, replays bool, stdout, stderr io.Writer) error {
 	c := gotest.Config{Args: *a, Dir: f.dir, Annotations: f.annotations, Buggify: f.buggify, Stdout: unescaped(stdout), Stderr: unescaped(stderr),
 		Logf: logger(stderr),
-		Warn: func(m *rewrite.Manifest) { printWarnings(stderr, m.Warnings) },
+		Warn: func(m *rewrite.Manifest) {
+			printWarnings(stderr, m.Warnings)
+			for _, c := range m.Constants {
+				logTo(stderr, "%s", c)
+			}
+		},
 	}
 	c.Programs = target.Programs(ctx, rewrite.Config{Patterns: a.Packages, Sidecars: f.annotations})
 	var printed bytes.Buffer

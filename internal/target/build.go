@@ -55,8 +55,8 @@ func (t *Target) Build(ctx context.Context) (*build.Binary, error) {
 	return b, err
 }
 
-// loggedHints keeps a command that replays many scenarios from repeating a warning.
-var loggedHints sync.Map
+// logged keeps a command that replays many scenarios from repeating a warning or a note.
+var logged sync.Map
 
 // logStaleHints logs the warnings about the hints of init. They explain why a scenario lacks its state.
 func (t *Target) logStaleHints(b *build.Binary) {
@@ -67,7 +67,7 @@ func (t *Target) logStaleHints(b *build.Binary) {
 		shown := *w
 		file := modfiles.Resolve(t.Package.Module.Dir, w.Pos.Filename) // it is relative in a stored manifest
 		shown.Pos.Filename = quote.ShortPath(file)
-		if _, logged := loggedHints.LoadOrStore(shown.Error(), nil); !logged {
+		if _, was := logged.LoadOrStore(shown.Error(), nil); !was {
 			t.Logf("%s", quote.Line(shown.Error()))
 		}
 	}
@@ -94,8 +94,18 @@ func (t *Target) build(ctx context.Context, to destination) (*build.Binary, erro
 	b, err := t.buildWithC(ctx, to)
 	if err == nil {
 		t.Info.ChangedFuncs = changedFuncs(b.Manifest)
+		t.logConstants(b)
 	}
 	return b, err
+}
+
+// logConstants logs the constants that sidecars have changed, since a failure may depend on them.
+func (t *Target) logConstants(b *build.Binary) {
+	for _, c := range b.Manifest.Constants {
+		if _, was := logged.LoadOrStore(t.Package.ImportPath+" "+t.Name+" "+c.String(), nil); !was {
+			t.Logf("%s", quote.Line(c.String()))
+		}
+	}
 }
 
 // buildWithC builds the target. If C does not compile, and the user has not asked for cgo, it
@@ -196,15 +206,13 @@ func (t *Target) Describe(ctx context.Context, b *build.Binary) (*wire.Descripti
 }
 
 // Sum names the code of the target, as [source.Sum] does.
-func (t *Target) Sum(ctx context.Context) (_ string, err error) {
+func (t *Target) Sum(ctx context.Context) (string, error) {
 	if t.bundled != nil {
 		return t.bundled.Fuzz.Sum, nil
 	}
-	sidecars := t.Info.Annotations
-	if sidecars == nil {
-		if sidecars, err = source.Sidecars(t.Package.Dir); err != nil {
-			return "", err
-		}
+	sidecars, err := t.sidecars()
+	if err != nil {
+		return "", err
 	}
 	return source.Sum(t.Context(ctx), t.Package.Dir, nil, t.patterns(), sidecars)
 }
@@ -225,5 +233,21 @@ func (t *Target) fingerprintOf(ctx context.Context, fuzzFunctions []string) (*fi
 	if err != nil {
 		return nil, err
 	}
-	return source.Fingerprint(l.Built(), fuzzFunctions)
+	sidecars, err := t.sidecars()
+	if err != nil {
+		return nil, err
+	}
+	p, err := source.Fingerprint(l.Built(), fuzzFunctions)
+	if err != nil {
+		return nil, err
+	}
+	return p, source.AddConstants(p, sidecars)
+}
+
+// sidecars returns the files that were chosen, or else those beside the harness.
+func (t *Target) sidecars() ([]string, error) {
+	if t.Info.Annotations != nil {
+		return t.Info.Annotations, nil
+	}
+	return source.Sidecars(t.Package.Dir)
 }

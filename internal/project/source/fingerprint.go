@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/golist"
+	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -58,6 +59,28 @@ func Fingerprint(packages []*golist.Package, fuzzFunctions []string) (*fingerpri
 		p.Functions[d.function] = f
 	}
 	return program, nil
+}
+
+// AddConstants makes the const lines of sidecars a part of the harness. A downloaded package has no hashes that could
+// tell which of its functions they affect.
+func AddConstants(p *fingerprint.Program, sidecars []string) error {
+	var lines []string
+	for _, name := range sidecars {
+		src, err := textfile.Read(name, textfile.MaxSize)
+		if err != nil {
+			return err
+		}
+		parsed, _ := annot.ParseSidecar(name, src) // the build reports the errors
+		for _, sp := range parsed.Packages {
+			for _, c := range sp.Consts {
+				lines = append(lines, sp.Path+" "+c.Subject()+" = "+c.Value.Text)
+			}
+		}
+	}
+	if len(lines) > 0 { // otherwise stored fingerprints still match
+		p.Harness = fingerprint.Sum(append(lines, p.Harness)...)
+	}
+	return nil
 }
 
 // sumWithValues hashes a function together with the constants and variables that it uses.

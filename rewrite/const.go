@@ -1,0 +1,207 @@
+package rewrite
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"go/ast"
+	"go/constant"
+	"go/token"
+	"go/types"
+	"slices"
+	"time"
+
+	"golang.org/x/tools/go/packages"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/runtime/spell"
+)
+
+// A ChangedConstant is a constant to which a sidecar has given another value.
+type ChangedConstant struct {
+	Package  string
+	Name     string // "NAME", or "NAME in FUNC"
+	From, To string
+	Pos      string // file:line:col of the const line
+}
+
+func (c ChangedConstant) String() string {
+	return fmt.Sprintf("%s changes the constant %s of %s from %s to %s", c.Pos, c.Name, c.Package, c.From, c.To)
+}
+
+// A constLine is a const line, and what has become of it.
+type constLine struct {
+	*annot.Const
+	pkg *packages.Package
+	old constDecl // as the original source has it
+	err *annot.Error
+}
+
+// A constDecl is the declaration of a constant.
+type constDecl struct {
+	*types.Const
+	file  *ast.File
+	group *ast.GenDecl
+}
+
+func (prog *program) hasConstLines() bool {
+	return slices.ContainsFunc(prog.sidecars, func(s *sidecar) bool {
+		return slices.ContainsFunc(s.Packages, func(p *annot.SidecarPackage) bool { return len(p.Consts) > 0 })
+	})
+}
+
+// changeConstants applies the const lines to packages that have their types, and checks the packages again. So all
+// else in the plan, such as the bounds of bins, sees the new values.
+func (prog *program) changeConstants(ctx context.Context, k *checker, loaded []*packages.Package) (lines []*constLine, err error) {
+	for _, s := range prog.sidecars {
+		for _, sp := range s.Packages {
+			i := slices.IndexFunc(loaded, func(p *packages.Package) bool { return p.ID == sp.Path })
+			if i < 0 {
+				continue // planSidecarPackage reports it
+			}
+			for _, c := range sp.Consts {
+				l := &constLine{Const: c, pkg: loaded[i]}
+				l.err = l.resolve(lines)
+				lines = append(lines, l)
+			}
+		}
+	}
+	valid := slices.DeleteFunc(slices.Clone(lines), func(l *constLine) bool { return l.err != nil })
+	if len(valid) == 0 {
+		return lines, nil
+	}
+	// An error may be far from its cause. So lines are taken back from the end, and the one without which the
+	// code compiles is blamed.
+	var faults annot.Errors
+	for n := len(valid); ; n-- {
+		err := k.checkWith(ctx, valid[:n])
+		if err == nil {
+			if n < len(valid) {
+				valid[n].err = prog.doesNotCompile(valid[n], faults[0])
+			}
+			return lines, nil
+		}
+		if !errors.As(err, &faults) || n == 0 {
+			return nil, err
+		}
+	}
+}
+
+// resolve finds the constant of a line.
+func (l *constLine) resolve(earlier []*constLine) *annot.Error {
+	fault := func(hint, format string, args ...any) *annot.Error {
+		return &annot.Error{Pos: l.Pos, Msg: fmt.Sprintf(format, args...), Hint: hint}
+	}
+	for _, other := range earlier {
+		if other.pkg == l.pkg && other.Subject() == l.Subject() {
+			return fault("leave one out", "the constant %s is changed at %s already", l.Subject(), other.Pos)
+		}
+	}
+	found, others := l.find()
+	switch {
+	case len(found) > 1:
+		return fault("change it in a copy of the source", "%s has %d constants %s", l.Func, len(found), l.Name)
+	case len(found) == 1 && !slices.Contains(l.pkg.GoFiles, l.pkg.Fset.File(found[0].Pos()).Name()):
+		return fault("change it in a copy of the source", "the constant %s is in a file that imports C", l.Subject())
+	case len(found) == 1:
+		l.old = found[0]
+		return nil
+	case l.namesVariable():
+		return fault("set it in the harness, or in a file of an add line", "%s is a variable, not a constant", l.Subject())
+	}
+	var names []string
+	for _, other := range others {
+		if other.Name == l.Name {
+			return fault("write const "+other.Subject()+" = "+l.Value.Text, "package %s has no constant %s", l.pkg.PkgPath, l.Subject())
+		}
+		names = append(names, other.Subject())
+	}
+	return fault(spell.Hint(l.Subject(), names)+"name a constant that the package declares outside its tests",
+		"package %s has no constant %s", l.pkg.PkgPath, l.Subject())
+}
+
+// find returns the declarations that the line names in the current syntax, and the names of the other constants.
+func (l *constLine) find() (found []constDecl, others []annot.Const) {
+	for _, f := range l.pkg.Syntax {
+		for _, top := range f.Decls {
+			function := ""
+			if fn, ok := top.(*ast.FuncDecl); ok {
+				function = annot.FuncName(fn)
+			}
+			for group := range gocode.Nodes[*ast.GenDecl](top) {
+				if group.Tok != token.CONST || function == "" && group != top {
+					continue
+				}
+				for id := range gocode.Nodes[*ast.Ident](group) {
+					switch c, ok := l.pkg.TypesInfo.Defs[id].(*types.Const); {
+					case ok && id.Name == l.Name && function == l.Func:
+						found = append(found, constDecl{c, f, group})
+					case ok && id.Name != "_":
+						others = append(others, annot.Const{Name: id.Name, Func: function})
+					}
+				}
+			}
+		}
+	}
+	return found, others
+}
+
+func (l *constLine) namesVariable() bool {
+	objects := []types.Object{l.pkg.Types.Scope().Lookup(l.Name)}
+	for _, f := range l.pkg.Syntax {
+		if fn := declOf(f, l.Func); fn != nil {
+			objects = nil
+			for id := range gocode.Nodes[*ast.Ident](fn) {
+				objects = append(objects, l.pkg.TypesInfo.Defs[id])
+			}
+		}
+	}
+	return slices.ContainsFunc(objects, func(o types.Object) bool {
+		v, ok := o.(*types.Var)
+		return ok && v.Name() == l.Name
+	})
+}
+
+func (prog *program) doesNotCompile(l *constLine, cause *annot.Error) *annot.Error {
+	at := l.pkg.Fset.Position(l.old.group.Pos())
+	if lineAt(cause.Pos) == lineAt(at) {
+		return l.misfit(cause.Msg)
+	}
+	return &annot.Error{Pos: l.Value.Pos, Hint: "write another value, or change the constants that depend on it too",
+		Msg: fmt.Sprintf("with %s = %s, %s:%d does not compile: %s", l.Name, l.Value.Text, prog.Show(cause.Pos.Filename), cause.Pos.Line, cause.Msg)}
+}
+
+func (l *constLine) misfit(why string) *annot.Error {
+	return &annot.Error{Pos: l.Value.Pos, Msg: fmt.Sprintf("%s is no value for %s: %s", l.Value.Text, l.Name, why),
+		Hint: fmt.Sprintf("write a constant of type %s, as %s is", l.old.Type(), showConstant(l.old.Const))}
+}
+
+// planConst reports what has become of a const line.
+func (prog *program) planConst(line *annot.Const) *annot.Error {
+	lines := prog.cfg.checked.constants
+	i := slices.IndexFunc(lines, func(l *constLine) bool { return l.Pos == line.Pos })
+	if i < 0 {
+		return &annot.Error{Pos: line.Pos, Msg: "const does not reach into test files", Hint: "edit the test files"}
+	}
+	l := lines[i]
+	if l.err != nil {
+		return l.err
+	}
+	found, _ := l.find()
+	now := found[0].Const
+	if now.Type().String() != l.old.Type().String() { // an untyped constant would take the type of any value
+		return l.misfit("it has type " + now.Type().String())
+	}
+	prog.changedConstants = append(prog.changedConstants, ChangedConstant{
+		Package: l.pkg.PkgPath, Name: l.Subject(), From: showConstant(l.old.Const), To: showConstant(now), Pos: prog.At(l.Pos),
+	})
+	return nil
+}
+
+func showConstant(c *types.Const) string {
+	if n, ok := constant.Int64Val(constant.ToInt(c.Val())); ok && c.Type().String() == "time.Duration" {
+		return time.Duration(n).String()
+	}
+	return c.Val().String()
+}

@@ -1,0 +1,89 @@
+package rewrite
+
+import (
+	"context"
+	"fmt"
+	"go/ast"
+	"go/token"
+	"go/types"
+	"os"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/rewrite/edit"
+)
+
+// checkWith checks the packages again, with the values of some const lines.
+func (c *checker) checkWith(ctx context.Context, lines []*constLine) error {
+	files := map[string]*edit.Buffer{}
+	imported := map[string]bool{}
+	for _, l := range lines {
+		tok := c.fset.File(l.old.Pos())
+		b := files[tok.Name()]
+		if b == nil {
+			src, err := os.ReadFile(tok.Name())
+			if err != nil {
+				return err
+			}
+			b = &edit.Buffer{Src: src}
+			files[tok.Name()] = b
+		}
+		for _, path := range c.redeclare(b, tok, l) {
+			if key := tok.Name() + " " + path; !imported[key] {
+				imported[key] = true
+				b.Insert(tok.Offset(l.old.file.Name.End()), fmt.Sprintf("; import %q", path))
+				l.pkg.Imports[path] = c.byID[path]
+			}
+		}
+	}
+	c.overlay = map[string][]byte{}
+	for name, b := range files {
+		c.overlay[name] = b.Bytes(nil)
+	}
+	for _, p := range c.byID {
+		p.Errors = nil
+	}
+	return c.check(ctx)
+}
+
+// redeclare declares a constant anew, and returns the imports that its file lacks for that. The old declaration stays
+// under a blank name, so that iota and the repeated expressions of its group keep their values, and no line moves:
+//
+//	const ( a Kind = iota; b; c )
+//	const b Kind = 7; const ( a Kind = iota; _; c )
+func (c *checker) redeclare(b *edit.Buffer, tok *token.File, l *constLine) (missing []string) {
+	scope := l.old.Pkg().Scope().Innermost(l.old.Pos())
+	need := func(name, path string) {
+		if _, known := scope.LookupParent(name, token.NoPos); known == nil && c.byID[path] != nil {
+			missing = append(missing, path)
+		}
+	}
+	for sel := range gocode.Nodes[*ast.SelectorExpr](l.Value.Node) {
+		if id, ok := sel.X.(*ast.Ident); ok {
+			need(id.Name, id.Name) // such as time or math
+		}
+	}
+	typ := types.TypeString(l.old.Type(), func(p *types.Package) string {
+		if p == l.old.Pkg() {
+			return ""
+		}
+		for _, spec := range l.old.file.Imports {
+			if spec.Name != nil && token.IsIdentifier(spec.Name.Name) && spec.Name.Name != "_" && spec.Path.Value == `"`+p.Path()+`"` {
+				return spec.Name.Name
+			}
+		}
+		need(p.Name(), p.Path())
+		return p.Name()
+	})
+	rest := typ + " = " + l.Value.Text
+	switch {
+	case typ == "untyped float": // with an integer, a division by the constant would truncate
+		rest = "= 0.0 + (" + l.Value.Text + ")"
+	case strings.HasPrefix(typ, "untyped "):
+		rest = "= " + l.Value.Text
+	}
+	b.Insert(tok.Offset(l.old.group.Pos()), "const "+l.Name+" "+rest+"; ")
+	at := tok.Offset(l.old.Pos())
+	b.Replace(at, at+len(l.Name), "_")
+	return missing
+}
