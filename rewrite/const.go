@@ -8,6 +8,7 @@ import (
 	"go/constant"
 	"go/token"
 	"go/types"
+	"path/filepath"
 	"slices"
 	"time"
 
@@ -36,6 +37,8 @@ type constLine struct {
 	pkg *packages.Package
 	old constDecl // as the original source has it
 	err *annot.Error
+
+	repeats bool // the sidecar of another harness says the same
 }
 
 // A constDecl is the declaration of a constant.
@@ -67,7 +70,7 @@ func (prog *program) changeConstants(ctx context.Context, k *checker, loaded []*
 			}
 		}
 	}
-	valid := slices.DeleteFunc(slices.Clone(lines), func(l *constLine) bool { return l.err != nil })
+	valid := slices.DeleteFunc(slices.Clone(lines), func(l *constLine) bool { return l.err != nil || l.repeats })
 	if len(valid) == 0 {
 		return lines, nil
 	}
@@ -94,7 +97,12 @@ func (l *constLine) resolve(earlier []*constLine) *annot.Error {
 		return &annot.Error{Pos: l.Pos, Msg: fmt.Sprintf(format, args...), Hint: hint}
 	}
 	for _, other := range earlier {
-		if other.pkg == l.pkg && other.Subject() == l.Subject() {
+		if other.pkg != l.pkg || other.Subject() != l.Subject() {
+			continue
+		}
+		// Commands such as test combine the sidecars of several harnesses.
+		l.repeats = filepath.Dir(other.Pos.Filename) != filepath.Dir(l.Pos.Filename) && other.Value.Text == l.Value.Text
+		if !l.repeats {
 			return fault("leave one out", "the constant %s is changed at %s already", l.Subject(), other.Pos)
 		}
 	}

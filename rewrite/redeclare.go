@@ -32,7 +32,7 @@ func (c *checker) checkWith(ctx context.Context, lines []*constLine) error {
 			if key := tok.Name() + " " + path; !imported[key] {
 				imported[key] = true
 				b.Insert(tok.Offset(l.old.file.Name.End()), fmt.Sprintf("; import %q", path))
-				l.pkg.Imports[path] = c.byID[path]
+				c.addImport(l.pkg.PkgPath, path)
 			}
 		}
 	}
@@ -44,6 +44,15 @@ func (c *checker) checkWith(ctx context.Context, lines []*constLine) error {
 		p.Errors = nil
 	}
 	return c.check(ctx)
+}
+
+// addImport lets a package import another, in its variants for tests too.
+func (c *checker) addImport(importer, path string) {
+	for _, p := range c.byID {
+		if p.PkgPath == importer && p.Imports[path] == nil {
+			p.Imports[path] = c.byID[path]
+		}
+	}
 }
 
 // redeclare declares a constant anew, and returns the imports that its file lacks for that. The old declaration stays
