@@ -501,6 +501,10 @@ func (p *sidecarParser) quiet(s span, args []span) {
 		p.errorf(s.lo, usage, "a quiet line takes one method, or one function")
 		return
 	}
+	if bare := strings.NewReplacer("(", "", "*", "", ")", "").Replace(p.text(args[0])); bare != p.text(args[0]) {
+		p.errorf(args[0].lo, "write quiet "+bare, "a quiet line has no parentheses and no star")
+		return
+	}
 	callee, ok := p.dotted(args[0], usage, "a method or a function of a package")
 	if ok && p.inPackage(s) {
 		p.pkg.Quiets = append(p.pkg.Quiets, &Quiet{p.position(s.lo), callee})

@@ -4,10 +4,13 @@ import (
 	"fmt"
 	"go/ast"
 	"go/types"
+	"path"
 	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/runtime/spell"
 )
 
 // planQuiet lets statements that call a function run only where there is a
@@ -19,7 +22,7 @@ import (
 //
 // It is planned after what runs before such a statement in any case: insertions
 // at one place keep their order.
-func (p *pkg) planQuiet(q *annot.Quiet) *annot.Error {
+func (prog *program) planQuiet(p *pkg, q *annot.Quiet) *annot.Error {
 	n := 0
 	for _, f := range p.files {
 		if f.skipped != "" {
@@ -27,7 +30,7 @@ func (p *pkg) planQuiet(q *annot.Quiet) *annot.Error {
 		}
 		for node := range ast.Preorder(f.ast) {
 			for _, s := range annot.Statements(node) {
-				if p.calls(s, q.Callee) {
+				if slices.Contains(p.callee(s), q.Callee) {
 					f.Insert(f.tok.Offset(s.Pos()), "if "+p.Use("tracing")+"() { ")
 					f.InsertFirst(f.tok.Offset(s.End()), " }")
 					f.quiet = append(f.quiet, s)
@@ -37,27 +40,62 @@ func (p *pkg) planQuiet(q *annot.Quiet) *annot.Error {
 		}
 	}
 	if n == 0 {
-		return &annot.Error{Pos: q.Pos, Msg: fmt.Sprintf("no statement of package %s is a call of %s", p.PkgPath, q.Callee)}
+		return &annot.Error{Pos: q.Pos, Msg: fmt.Sprintf("no statement of package %s is a call of %s", p.PkgPath, q.Callee),
+			Hint: prog.quietHint(p, q.Callee)}
 	}
 	return nil
 }
 
-// calls reports whether a statement is a call of a function that a sidecar names.
-func (p *pkg) calls(s ast.Stmt, callee string) bool {
+// quietHint says what to write instead of a callee that p does not call.
+func (prog *program) quietHint(p *pkg, callee string) string {
+	called := p.callees()
+	method := path.Ext(callee)
+	namesakes := slices.DeleteFunc(slices.Clone(called), func(name string) bool { return path.Ext(name) != method })
+	if len(namesakes) > 0 {
+		return "write quiet " + strings.Join(namesakes, " or quiet ")
+	}
+	for _, other := range prog.pkgs {
+		for _, name := range other.callees() {
+			if name == callee || strings.HasSuffix(name, "."+callee) {
+				return fmt.Sprintf("write quiet %s below package %s, which has such calls", name, other.PkgPath)
+			}
+		}
+	}
+	return spell.Hint(callee, called) + "name the type that declares the method, as in PKG.TYPE.METHOD"
+}
+
+// callees returns the shortest spellings of what a quiet line of p can name, sorted.
+func (p *pkg) callees() (names []string) {
+	for _, f := range p.files {
+		for s := range gocode.Nodes[*ast.ExprStmt](f.ast) {
+			if list := p.callee(s); len(list) > 0 && f.skipped == "" {
+				names = append(names, slices.MinFunc(list, func(a, b string) int { return len(a) - len(b) }))
+			}
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// callee returns the spellings of the function that a statement calls, if it is a call that a sidecar can name.
+func (p *pkg) callee(s ast.Stmt) []string {
 	e, ok := s.(*ast.ExprStmt)
 	if !ok {
-		return false
+		return nil
 	}
 	call, ok := ast.Unparen(e.X).(*ast.CallExpr)
 	if !ok {
-		return false
+		return nil
 	}
 	sel, ok := ast.Unparen(call.Fun).(*ast.SelectorExpr)
-	if !ok || !strings.HasSuffix(callee, "."+sel.Sel.Name) {
-		return false
+	if !ok {
+		return nil
 	}
 	fn, ok := p.TypesInfo.Uses[sel.Sel].(*types.Func)
-	return ok && slices.Contains(p.spellings(fn), callee)
+	if !ok {
+		return nil
+	}
+	return p.spellings(fn)
 }
 
 // spellings are the names of a method or of a function of another package.

@@ -79,7 +79,7 @@ func (prog *program) planSidecarPackage(sp *annot.SidecarPackage) annot.Errors {
 		errs = append(errs, errorsOf(prog.planConst(c))...)
 	}
 	for _, q := range sp.Quiets {
-		errs = append(errs, errorsOf(p.planQuiet(q))...)
+		errs = append(errs, errorsOf(prog.planQuiet(p, q))...)
 	}
 	return errs
 }
