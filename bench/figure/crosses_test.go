@@ -16,7 +16,8 @@ func TestSimulatorHasCrossesOfExample(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return regexp.MustCompile(`.* : (group|point|cross) .*`).FindAllString(string(text), -1)
+		joined := regexp.MustCompile(`\\\n\s*`).ReplaceAllString(string(text), "")
+		return regexp.MustCompile(`.* : (group|point|cross) .*`).FindAllString(joined, -1)
 	}
 	want := group(filepath.Join(mutant.Example, "raft.ijon"))
 	if got := group(crossesFile); len(got) == 0 || !slices.Equal(got, want) {
