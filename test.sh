@@ -9,7 +9,7 @@ stages=(format vet simulator tests)
 rest=(pin lint api platforms examples std race browser slow)
 named=(times extra found releases cross)
 # By default the other examples are only formatted.
-small=(dbft dependencies etcd-raft hashicorp-raft memberlist-nodes register small-raft)
+small=(adapters dbft dependencies etcd-raft hashicorp-raft memberlist-nodes register small-raft)
 all=(./... ./runtime/... ./linearizable/... ./bench/...)
 staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
@@ -76,7 +76,7 @@ check_module() (
 	go run "$staticcheck" ./...
 	# Not the fuzz functions: a search leaves what it has found in raft beside it,
 	# where plain go test fails with it.
-	if grep -q '^func Test' ./*_test.go; then
+	if grep -qs '^func Test' ./*_test.go; then
 		go test -vet=off -count=1 -run '^Test' ./... # some limit the size of files, also of the cache's log
 	fi
 )

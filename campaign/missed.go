@@ -1,30 +1,44 @@
 package campaign
 
 import (
+	"bytes"
 	"go/ast"
 	"go/parser"
 	"go/token"
 	"go/types"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/rewrite/module"
 )
 
 // worthRunning chooses a function to recommend to the author of a library's harness, or returns nil. Missed are the
 // functions that never ran. It skips concurrent functions, because such a harness has to avoid goroutines, and
-// functions that only return a string, such as String methods.
+// those that only print or parse text, such as String methods. It also skips the functions of the harness itself.
 func worthRunning(missed []cover.Function, read func(file string) ([]byte, error)) *cover.Function {
 	decls := declarations(missed, read)
 	concurrent := concurrentNames(slices.Collect(maps.Values(decls)))
 	for _, f := range missed {
-		if d := decls[f]; d != nil && !concurrent[d.Name.Name] && !returnsText(d) {
+		d := decls[f]
+		if d == nil || concurrent[d.Name.Name] || returnsText(d) || parsesText(d) {
+			continue
+		}
+		name, _, _ := cover.SplitPos(f.Pos)
+		if text, err := read(name); err == nil && !bytes.Contains(text, []byte(module.Runtime+`/nodes"`)) && !strings.HasSuffix(name, "_test.go") {
 			return &f
 		}
 	}
 	return nil
+}
+
+// parsesText reports whether a function has no receiver, and takes nothing but a string.
+func parsesText(d *ast.FuncDecl) bool {
+	params := d.Type.Params
+	return d.Recv == nil && params.NumFields() == 1 && types.ExprString(params.List[0].Type) == "string"
 }
 
 // worthCalling is worthRunning for a cluster, which runs goroutines too. It leaves out the functions of dependencies.

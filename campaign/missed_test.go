@@ -16,10 +16,11 @@ func Start() { go work() }
 func (n *node) wait() { <-n.done }
 func (n *node) Stop() { n.wait() }
 func Describe() string { return "" }
+func ChangesFromString(s string) ([]Change, error) { return nil, nil }
 func (r *raft) restore() {}
 `
 	var missed []cover.Function
-	for name := range strings.FieldsSeq("(*node).run (*node).drain Start (*node).wait (*node).Stop Describe Start.func (*raft).restore") {
+	for name := range strings.FieldsSeq("(*node).run (*node).drain Start (*node).wait (*node).Stop Describe Start.func ChangesFromString (*raft).restore") {
 		missed = append(missed, cover.Function{Name: name, Pos: "raft.go:1:1"})
 	}
 	if f := worthRunning(missed, func(string) ([]byte, error) { return []byte(source), nil }); f == nil || f.Name != "(*raft).restore" {
@@ -27,6 +28,10 @@ func (r *raft) restore() {}
 	}
 	if f := worthRunning(missed, func(string) ([]byte, error) { return nil, fs.ErrNotExist }); f != nil {
 		t.Errorf("without the source: got %v", f)
+	}
+	harness := strings.Replace(source, "\n", "\nimport \"github.com/ijongo/ijongo/runtime/nodes\"\n", 1)
+	if f := worthRunning(missed, func(string) ([]byte, error) { return []byte(harness), nil }); f != nil {
+		t.Errorf("in a harness: got %v", f)
 	}
 }
 

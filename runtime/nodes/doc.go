@@ -2,7 +2,7 @@
 
 // Package nodes tests a protocol library, such as one for consensus, replication or gossip. You write one node: how
 // it starts, and what it does with a message, a timer or a request. The package runs several of them, and owns their
-// network, clocks and disks. For servers that use sockets, use
+// network, clocks and disks. For servers that open their own sockets, use
 // [github.com/ijongo/ijongo/runtime/cluster] instead.
 //
 //	func FuzzLog(f *testing.F) {
@@ -23,6 +23,8 @@
 //
 //	func (n *node) Receive(from int, m paxos.Message) { n.Step(m) }
 //	func (n *node) propose(r nodes.Request)           { n.Propose(r.ID) }
+//
+// A library that wants a net.Conn or a blocking call needs no Receive; see [Env.Connect], [Env.Listen] and [Call].
 //
 // A run has two parts. First the search takes steps: it lets time pass, delivers messages, calls operations and
 // injects faults, above all where a node passes a comment such as //ijon:cover elected. Then comes the recovery, in

@@ -144,7 +144,10 @@ func TestAddressesOfGoroutines(t *testing.T) {
 	})
 }
 
-var errBusy = errors.New("busy")
+var (
+	errBusy = errors.New("busy")
+	errLate = errors.New("late")
+)
 
 func TestCallsOfGoroutines(t *testing.T) {
 	calling := withGoroutines(t, func(p *puppet, _ Request) {
@@ -213,6 +216,8 @@ func (f *flawed) Write(b []byte) (int, error) {
 			f.Conn.Write(b)
 			return 0, context.DeadlineExceeded
 		}
+	case "is late":
+		return 0, errLate
 	case "fails":
 		return 0, errBusy
 	}
@@ -237,6 +242,7 @@ func describeStreams(flaw string) func(*talkers) {
 				conn := env.Connect("tcp", 1-env.ID)
 				dialer := []net.Addr{conn.LocalAddr(), conn.RemoteAddr()}[env.ID]
 				n.stream = env.Stream(1-env.ID, dialer.(*net.TCPAddr).Port-32769, &flawed{Conn: conn, flaw: flaw})
+				n.stream.TimeoutIs(errLate)
 			}
 			connect()
 			go func() {
@@ -262,10 +268,11 @@ func TestStreamsOfGoroutines(t *testing.T) {
 		{"repeats", write + "wait", check + "content: stream 0 from a to b has "},
 		{"retains", write + "wait", check + "content: stream 0 from a to b has 0000 at offset 0"},
 		{"miscounts", write + "wait", ""},
-		{"miscounts", write + write + "wait", check + "content: "},
+		{"miscounts", write + write + "wait", check + "content after a failed Write: "},
 		{"holds back", write + "wait", check + "stalled: only 0 of 2 bytes of stream 0 from a to b are read"},
 		{"holds back", write + "do close on a", check + "early EOF: stream 0 from a to b ends with EOF after 0 of 2 bytes"},
 		{"stays open", write + "do close on a", check + "no EOF: stream 0 from a to b is closed, but its reader gets no EOF"},
+		{"is late", write + "wait", ""},
 		{"fails", write + "wait", "nothing gives up after mild faults: a cannot write stream 0 from a to b without any fault: busy"},
 	} {
 		got := playOn(t, describeStreams(c.flaw), "work 1us; after 200ms: "+c.steps)

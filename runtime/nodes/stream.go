@@ -31,6 +31,9 @@ func (e *Env[M]) Stream(peer int, key any, raw io.ReadWriteCloser) *Stream {
 // AllowLoss says that the stream may lose or reorder data. Its reader still has to get EOF.
 func (s *Stream) AllowLoss() { s.end.AllowLoss() }
 
+// TimeoutIs names the library's error for a timeout, if that has no method Timeout as a [net.Error] has.
+func (s *Stream) TimeoutIs(err error) { s.end.Timeout = err }
+
 // Read reads from the library's stream.
 func (s *Stream) Read(b []byte) (int, error) { return s.end.Read(s.raw, b) }
 

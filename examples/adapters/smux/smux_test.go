@@ -15,6 +15,7 @@ func FuzzSession(f *testing.F) {
 		c.Nodes = 2
 		c.Goroutines = true
 		c.Faults &^= nodes.Crash // a session does not survive one
+		c.Recovery = 10 * time.Minute
 		c.Window = c.ChooseInt("window", 65536, 16384)
 
 		config := smux.DefaultConfig()
@@ -87,6 +88,7 @@ func (n *node) add(raw *smux.Stream, err error) bool {
 		return false
 	}
 	s := stream{n.env.Stream(1-n.env.ID, raw.ID(), raw), raw}
+	s.TimeoutIs(smux.ErrTimeout)
 	n.streams = append(n.streams, s)
 	go func() {
 		for errors.Is(s.Drain(), smux.ErrTimeout) {

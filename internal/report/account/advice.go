@@ -88,7 +88,7 @@ func (s *search) decideRuns() string {
 		return "give the checks something to judge"
 	}
 	if n := s.account.Nodes; n != nil && s.Runs >= fewRuns && n.Messages == 0 && n.Alone == 0 {
-		return "connect the library to env.Send: no node has received a message"
+		return "connect the library to env.Send or to a connection: no node has received a message"
 	}
 	return when(4*s.Undecided() > s.Runs, "the checks could not decide %d of %s: %s", s.Undecided(), plural.Of(s.Runs, "run"), s.workloads.Why)
 }

@@ -4,6 +4,7 @@
 //	course       describes a run as a list of events, and converts it to and from a scenario
 //	environment  plays a course: all that lies outside a node, and the checks
 //	goroutines   lends the simulator's scheduler to nodes that start goroutines
+//	sockets      makes streams and datagrams of messages
 //	states       numbers the protocol states that nodes visit
 //	strike       is the search, which draws a course while it is played
 //	runner       connects these to the worker and to go test, and reports each run

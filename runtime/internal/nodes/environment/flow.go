@@ -27,6 +27,7 @@ type flow struct {
 	writing []byte // the argument of the Write that is in progress
 	mayLeak bool   // the latest Write has failed, and may have sent more than it has counted
 
+	hadError bool // of a Write
 	isClosed bool // by its writer
 	sawEOF   bool
 	isLossy  bool
@@ -37,6 +38,8 @@ type flow struct {
 type StreamEnd struct {
 	p       *Process
 	in, out *flow
+
+	Timeout error // that the library returns for a timeout, or nil
 }
 
 // Stream returns the node's end of a stream with a peer. The key tells the streams of two nodes apart.
@@ -98,6 +101,7 @@ func (s StreamEnd) Write(w io.Writer, b []byte) (int, error) {
 	}
 	f.unread = append(f.unread, b[:n]...)
 	f.mayLeak = err != nil || f.mayLeak && n == 0
+	f.hadError = f.hadError || err != nil
 	s.compare(f)
 	s.noteError(f, "write", err)
 	return n, err
@@ -133,7 +137,7 @@ func (s StreamEnd) Close(c io.Closer) error {
 // noteError notes the error of a Read or a Write. Unless it has a reason, the library has given up.
 func (s StreamEnd) noteError(f *flow, verb string, err error) {
 	var timeout interface{ Timeout() bool }
-	if err == nil || errors.As(err, &timeout) && timeout.Timeout() {
+	if err == nil || errors.As(err, &timeout) && timeout.Timeout() || errors.Is(err, s.Timeout) {
 		return
 	}
 	if isExpected := f.isBroken || s.in.isClosed || s.out.isClosed || f.hasLostAnEnd(); !isExpected {
@@ -170,11 +174,15 @@ func (s StreamEnd) compare(f *flow) {
 	}
 	const shown = 8
 	got := f.ahead[same:min(same+shown, len(f.ahead))]
+	state := "content"
+	if f.hadError {
+		state = "content after a failed Write"
+	}
 	if same == len(want) {
-		s.fail("content", "%v has %x at offset %d, which no Write has counted", f, got, f.read+same)
+		s.fail(state, "%v has %x at offset %d, which no Write has counted", f, got, f.read+same)
 		return
 	}
-	s.fail("content", "%v has %x at offset %d, where %x was written", f, got, f.read+same, want[same:min(same+shown, len(want))])
+	s.fail(state, "%v has %x at offset %d, where %x was written", f, got, f.read+same, want[same:min(same+shown, len(want))])
 }
 
 func commonPrefix(a, b []byte) (n int) {

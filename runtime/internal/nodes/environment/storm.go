@@ -19,8 +19,8 @@ const (
 	// The messages of a storm multiply in so many deliveries in a row, and go on doing so after the overflow, until they
 	// are stormFactor times as many or have reached mostInStorm.
 	stormRounds = 4
-	stormFactor = 8
-	mostInStorm = 200_000
+	stormFactor = 4
+	mostInStorm = 60_000
 )
 
 type storm struct {

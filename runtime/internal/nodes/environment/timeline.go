@@ -186,7 +186,7 @@ func (w *World) requestName(id uint64) string {
 
 // traceMessage logs what becomes of a message. The name says how it is disturbed, or is "".
 func (w *World) traceMessage(kind wire.RecordKind, name string, from, to int, message any) {
-	if !ijon.Tracing() {
+	if !ijon.Tracing() || w.network.storm.limit > maxWaiting { // a timeline shows a storm only up to the overflow
 		return
 	}
 	r := wire.Record{Kind: kind, Name: name, Machine: course.Name(from), To: course.Name(to), Text: w.describe(message)}

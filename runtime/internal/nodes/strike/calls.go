@@ -3,6 +3,8 @@
 package strike
 
 import (
+	"slices"
+
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
 )
@@ -33,6 +35,7 @@ type acceptance struct {
 	calls    []call              // of the current run, by the number of the request
 	seen     []*signStats
 	buffer   []*signStats
+	owed     []int // the operations of the calls that the current run has put off
 }
 
 // appendSigns appends the statistics of the signs that a node shows now.
@@ -88,6 +91,7 @@ func (s *Search) learnRejections() {
 	}
 	a.calls = a.calls[:0]
 	a.seen = a.seen[:0]
+	a.owed = a.owed[:0]
 }
 
 // acceptanceAt estimates the chance that a node accepts an operation now, by the worst of its signs. A sign that was
@@ -103,7 +107,7 @@ func (s *Search) acceptanceAt(op, node int) float64 {
 	return chance
 }
 
-// aim returns the node on which to call an operation that was drawn for a node, or no node if the call is left out.
+// aim returns the node on which to call an operation that was drawn for a node, or no node if the call is put off.
 func (s *Search) aim(op int, node course.Set) course.Set {
 	callees := s.world.Callees(op)
 	if node&callees == 0 {
@@ -120,5 +124,24 @@ func (s *Search) aim(op int, node course.Set) course.Set {
 		callees &^= node
 		node = s.oneNodeOf(callees)
 	}
+	if a := &s.acceptance; len(a.owed) < mostOwed {
+		a.owed = append(a.owed, op)
+	}
 	return 0
+}
+
+// appendOwed appends a call that was put off, if a node is now likely to accept it.
+func (s *Search) appendOwed(steps []course.Step) []course.Step {
+	a := &s.acceptance
+	if len(a.owed) == 0 || !s.chance(owedShare) {
+		return steps
+	}
+	i := s.Intn(len(a.owed))
+	op := a.owed[i]
+	node := s.oneNodeOf(s.world.Callees(op))
+	if node == 0 || s.acceptanceAt(op, node.First()) < likelyAccepted {
+		return steps
+	}
+	a.owed = slices.Delete(a.owed, i, i+1)
+	return append(steps, course.Step{Verb: course.Do, Nodes: node, Op: op, Args: s.drawArgs(op)})
 }

@@ -3,6 +3,7 @@
 package strike
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -25,16 +26,18 @@ func (s *Search) planMild(bounds environment.Mild) {
 	r.callShare = s.logUniform(0.02, 0.5)
 	s.Course.Away = 0
 	// Early moments get as many faults as all later ones, because a handshake comes only once.
-	moment := int(s.logUniform(1, float64(r.length)))
+	tasks := float64(min(r.length, cmp.Or(s.mildTasks, r.length)))
+	moment := int(s.logUniform(1, tasks))
 	for range 1 + s.Intn(bounds.Count) {
 		r.faultsAt = append(r.faultsAt, moment)
-		moment += int(s.logUniform(1, float64(r.length)/4+2))
+		moment += int(s.logUniform(1, tasks/4+2))
 	}
 }
 
 // appendMild appends the next step of a mild run.
 func (s *Search) appendMild(steps []course.Step) []course.Step {
 	r := &s.run
+	s.mildTasks = s.world.Tally.Tasks
 	hasMessages := s.world.InFlight() > 0
 	if len(r.faultsAt) > 0 && s.world.Tally.Tasks >= r.faultsAt[0] && hasMessages {
 		fault := s.drawBriefFault()

@@ -32,6 +32,7 @@ type Search struct {
 	points, callbacks placePool
 	outages           outageBudget
 	acceptance        acceptance
+	mildTasks         int // before the recovery of the latest mild run; idle nodes do fewer than a run may have
 
 	Course      course.Course // of the latest run
 	run         run
@@ -214,7 +215,7 @@ func (s *Search) Next() {
 		s.run.ended = true
 		return
 	}
-	c.Steps = s.appendPutOff(c.Steps)
+	c.Steps = s.appendOwed(s.appendPutOff(c.Steps))
 	for len(c.Steps) == taken { // draw again until the harness allows a step
 		if s.run.isMild {
 			c.Steps = s.appendMild(c.Steps)
