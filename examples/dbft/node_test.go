@@ -23,6 +23,7 @@ func FuzzDBFT(f *testing.F) {
 			c.Faults &^= nodes.Loss // dBFT's formal model assumes that every message arrives in the end
 		}
 		c.Progress()
+		c.InOrder()
 		c.Always("no liveness lock", checkLock)
 	})
 }

@@ -23,6 +23,7 @@ func FuzzMembers(f *testing.F) {
 		c.Op("rejoin", (*node).rejoin)
 		c.Converge((*node).String)
 		c.Returns()
+		c.Stops((*node).stop)
 		c.Quiet(60, 15*time.Second) // an idle member sends a ping and an answer in a second
 	})
 }
@@ -33,6 +34,7 @@ type node struct {
 	list    *memberlist.Memberlist
 	meta    metadata
 	leaving bool
+	stopped bool
 }
 
 func start(env *nodes.Env[any]) *node {
@@ -55,7 +57,7 @@ func (n *node) create() {
 // keepJoining joins the peers that are not members. An application has to do so, because memberlist stops talking
 // to a peer soon after it has declared it dead.
 func (n *node) keepJoining() {
-	for ; ; time.Sleep(5 * time.Second) {
+	for ; !n.stopped; time.Sleep(5 * time.Second) {
 		for id := range n.env.Nodes {
 			isPeer := func(m *memberlist.Node) bool { return m.Name == nodes.Name(id) }
 			if !slices.ContainsFunc(n.list.Members(), isPeer) {
@@ -83,6 +85,13 @@ func (n *node) rejoin(nodes.Request) {
 	}
 	n.create()
 	n.leaving = false
+}
+
+func (n *node) stop() {
+	n.stopped = true
+	if err := n.list.Shutdown(); err != nil {
+		panic(err)
+	}
 }
 
 // String lists the members that the node knows, with their metadata. A node always knows itself, so the lists are

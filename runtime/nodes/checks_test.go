@@ -260,6 +260,28 @@ func TestCallsGoWhereTheyAreAccepted(t *testing.T) {
 	}
 }
 
+func TestSearchGoesOnAfterAPanic(t *testing.T) {
+	w := newWorld(t, describerOf(func(c *Cluster[*gossiper, any]) {
+		c.Start = func(env *Env[any]) *gossiper { return &gossiper{reject: env.Reject} }
+		c.Op("write", func(n *gossiper, r Request) {
+			if n.reject(r.ID); r.ID == 5 {
+				panic("planted")
+			}
+		})
+	}))
+	search := strike.New(w, wire.Config{Seed: 1, Steer: wire.SteerOn})
+	for range 50 {
+		func() {
+			defer func() {
+				if p, _ := recover().(*run.Panic); p != nil && p.Value != "planted" {
+					t.Fatal(p)
+				}
+			}()
+			search.Run()
+		}()
+	}
+}
+
 type gossiper struct {
 	accepts bool
 	reject  func(uint64)

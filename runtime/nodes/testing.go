@@ -78,7 +78,7 @@ func (t *nodeT) Log(args ...any) { t.Logf(strings.Repeat("%v ", len(args)), args
 
 func (t *nodeT) Logf(format string, args ...any) {
 	if ijon.Tracing() {
-		ijon.Run{}.KeepRandom(func() { ijon.Logf("%s logs: %s", t.Name(), strings.TrimSpace(fmt.Sprintf(format, args...))) })
+		ijon.Run{}.KeepRandom(func() { t.process.Log(strings.TrimSpace(fmt.Sprintf(format, args...))) })
 	}
 }
 

@@ -30,6 +30,8 @@ func FuzzRaft(f *testing.F) {
 		c.Op("write", (*node).write)
 		if c.ChooseBool("snapshots") {
 			c.Op("snapshot", func(n *node, _ nodes.Request) { n.server.TakeSnapshot() })
+		}
+		if c.ChooseBool("flushes") {
 			c.Op("flush", func(n *node, _ nodes.Request) { n.server.FlushCommitIndex() })
 		}
 

@@ -20,7 +20,8 @@ type transport struct {
 }
 
 func newTransport(env *nodes.Env[any]) *transport {
-	t := &transport{env: env, packets: make(chan *memberlist.Packet), accepted: make(chan net.Conn)}
+	const backlog = 64 // also holds what arrives while memberlist shuts down
+	t := &transport{env: env, packets: make(chan *memberlist.Packet, backlog), accepted: make(chan net.Conn, backlog)}
 	t.udp = must(env.ListenPacket("udp", ""))
 	t.tcp = must(env.Listen("tcp", ""))
 	go t.readPackets()

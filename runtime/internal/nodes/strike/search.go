@@ -123,12 +123,12 @@ func (s *Search) play() (*sim.Violation, error) {
 	if s.run.callbackStrikes > 0 {
 		s.callbacks.runs++
 	}
+	defer s.learnRejections() // also if a node panics
 	hasOutage := s.run.outage.lasts > 0
 	v, err := s.world.Lead(&s.Course, s)
 	s.outages.noteCost(hasOutage, s.world.Tally.Tasks, s.world.Waited())
 	s.tasks += uint64(max(s.world.Tally.Tasks-s.run.replayed.tasks, 0))
 	s.retireRecords()
-	s.learnRejections()
 	return v, err
 }
 
