@@ -3,16 +3,14 @@ package scaffold
 import (
 	"fmt"
 	"go/types"
-	"maps"
-	"path"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 )
 
 // A connector is one way to write the function that makes a client for a machine.
 type connector struct {
+	speller
 	name      string // the name of the constructor
 	reach     int
 	result    string   // the type of the client
@@ -21,49 +19,12 @@ type connector struct {
 	body      []string // statements, which may use the variable address
 	addressed bool     // the statements use that variable
 	gaps      []string
-	imports   map[string]string // paths by name
 }
 
-// taken are the names in a harness that an import must not have.
-var taken = []string{"testing", "cluster", "calls", "connect", "services", "machine", "address", "conn", "err", "work"}
+// takenByCluster are the names in the harness of a cluster that an import must not have.
+var takenByCluster = []string{"testing", "cluster", "calls", "connect", "services", "machine", "address", "conn", "err", "work"}
 
-// use returns the name under which a package is imported.
-func (c *connector) use(importPath, name string) string {
-	if c.imports == nil {
-		c.imports = map[string]string{}
-	}
-	for slices.Contains(taken, name) || c.imports[name] != "" && c.imports[name] != importPath {
-		name += "pkg"
-	}
-	c.imports[name] = importPath
-	return name
-}
-
-func (c *connector) qualifier(p *types.Package) string { return c.use(p.Path(), p.Name()) }
-func (c *connector) std(name string) string            { return c.use(name, name) }
-func (c *connector) spell(t types.Type) string         { return types.TypeString(t, c.qualifier) }
-
-// An importSpec is a line of an import declaration.
-type importSpec struct{ name, path string }
-
-// Standard reports whether the package is in the standard library.
-func (s importSpec) Standard() bool { return !strings.Contains(strings.Split(s.path, "/")[0], ".") }
-
-func (s importSpec) String() string {
-	if s.name == path.Base(s.path) {
-		return strconv.Quote(s.path)
-	}
-	return s.name + " " + strconv.Quote(s.path)
-}
-
-func (c *connector) importSpecs() (specs []importSpec) {
-	for _, name := range slices.Sorted(maps.Keys(c.imports)) {
-		if c.imports[name] != "time" { // every harness has it
-			specs = append(specs, importSpec{name, c.imports[name]})
-		}
-	}
-	return specs
-}
+func newConnector() *connector { return &connector{speller: speller{taken: takenByCluster}} }
 
 // source returns the declarations.
 func (c *connector) source(port string) string {
@@ -80,16 +41,6 @@ func (c *connector) source(port string) string {
 
 func (c *connector) returns(t types.Type) {
 	c.reach, c.result, c.zero = reach(t), c.spell(t), c.zeroOf(t)
-}
-
-func (c *connector) zeroOf(t types.Type) string {
-	switch u := t.Underlying().(type) {
-	case *types.Struct, *types.Array:
-		return c.spell(t) + "{}"
-	case *types.Basic:
-		return map[types.BasicInfo]string{0: "0", types.IsString: `""`, types.IsBoolean: "false"}[u.Info()&(types.IsString|types.IsBoolean)]
-	}
-	return "nil"
 }
 
 // made returns the exported type that a function returns, perhaps with an error, or nil.
@@ -122,7 +73,8 @@ func connectorOf(f *types.Func) *connector {
 	if t == nil || reach(t) == 0 {
 		return nil
 	}
-	c := &connector{name: f.Pkg().Name() + "." + f.Name()}
+	c := newConnector()
+	c.name = f.Pkg().Name() + "." + f.Name()
 	c.returns(t)
 	call := c.call(f, true)
 	if !fails {
@@ -199,11 +151,6 @@ func (c *connector) argument(f *types.Func, name string, t types.Type, alone boo
 	return ""
 }
 
-// literal returns a literal of a struct type, or the address of such a literal.
-func (c *connector) literal(t types.Type, fields string) string {
-	return strings.Replace(c.spell(t), "*", "&", 1) + "{" + fields + "}"
-}
-
 // speaksHTTP reports whether a package seems to be a client of HTTP.
 func speaksHTTP(p *types.Package) bool {
 	imports := func(path string) bool {
@@ -248,7 +195,7 @@ func (c *connector) dial(t types.Type) string {
 func dialerOf(t types.Type, p *types.Package) *types.Func {
 	for _, f := range objectsOf[*types.Func](p) {
 		if result, fails := made(f); fails && types.Identical(result, t) {
-			trial := new(connector)
+			trial := newConnector()
 			trial.call(f, false)
 			if trial.addressed && len(trial.gaps) == 0 {
 				return f
@@ -262,7 +209,9 @@ var stubName = regexp.MustCompile(`^New([A-Z]\w*)Client$`)
 
 // stubsOf returns the connector for all services of gRPC in a package, if it has several, or nil.
 func stubsOf(p *types.Package) *connector {
-	c := &connector{result: "*services", zero: "nil"}
+	c := newConnector()
+	c.result = "*services"
+	c.zero = "nil"
 	var names, fields, values []string
 	for _, f := range objectsOf[*types.Func](p) {
 		name := f.Name()
@@ -301,7 +250,7 @@ func bareType(p *types.Package) (best *connector) {
 			t = types.NewPointer(t)
 		}
 		if reach(t) > 0 && (best == nil || reach(t) > best.reach) {
-			best = &connector{}
+			best = newConnector()
 			best.returns(t)
 			best.gaps = []string{"how to make a " + best.result + " for the machine"}
 			best.body = []string{"return nil, " + best.std("errors") + `.New("TODO")`}
