@@ -10,7 +10,7 @@ import (
 )
 
 // completeLibrary gives the new harness of a library its sidecar, and says what was assumed. It runs nothing,
-// because the node is still empty.
+// because the node may be incomplete.
 func completeLibrary(ctx context.Context, m *scaffold.Module, stderr io.Writer) error {
 	if commands := m.Library.Commands; len(commands) > 0 {
 		logTo(stderr, "%s is a library, so the harness calls it directly (to test a server instead, name a main package, such as %s)", m.Server.Path, commands[0])

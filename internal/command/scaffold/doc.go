@@ -12,7 +12,9 @@
 // the most methods, and of those the one that needs nothing but an address. What cannot be found,
 // such as the port, is marked TODO, and the workload is then not attached.
 //
-// A package that is not a main package is a [Library]. Its harness has a node to fill in, for package nodes.
+// A package that is not a main package is a [Library]. Its harness has a node for package nodes, which calls the
+// constructor whose result has the most methods. If that takes a connection, the node runs. Otherwise it passes a stub
+// for each interface that the user has to implement. If there is nothing to pass, the node is a template.
 //
 // A [Workflow] runs the harness in GitHub Actions, and [MissingInClone] says what would keep it from
 // building there.

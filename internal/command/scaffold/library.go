@@ -4,17 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"go/ast"
-	"go/types"
 	"os"
-	"path"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"golang.org/x/tools/go/packages"
 
-	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/project/deps"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
@@ -23,15 +18,17 @@ import (
 
 // A Library is what [Write] has found out about a package that is not a main package.
 type Library struct {
-	Background string   // the first goroutine or timer, such as "time.After at raft/node.go:12", or ""
+	Background string   // why the harness needs c.Goroutines, such as "time.After at raft/node.go:12", or ""
 	Commands   []string // the main packages of its module, in case the user has meant a server
 
-	pkg *packages.Package
-	own []string // the package, and what it imports from its own module
+	pkg    *packages.Package
+	own    []string // the package, and what it imports from its own module
+	module string   // the path of the harness's module
+	traits traits
 }
 
 // inspectLibrary reads a library that the go.mod in dir provides.
-func inspectLibrary(ctx context.Context, dir, importPath string) (*Library, error) {
+func inspectLibrary(ctx context.Context, dir, importPath, harnessModule string) (*Library, error) {
 	system, err := deps.Find(ctx, dir, []string{importPath})
 	if err != nil {
 		return nil, err
@@ -45,13 +42,11 @@ func inspectLibrary(ctx context.Context, dir, importPath string) (*Library, erro
 		return nil, fmt.Errorf("%s: no code to test (name a package with Go files other than tests)", importPath)
 	}
 	pkg := loaded[i]
-	l := &Library{Background: firstBackground(pkg), Commands: commands(pkg.Module.Dir, pkg.Module.Path), pkg: pkg}
+	l := &Library{Commands: commands(pkg.Module.Dir, pkg.Module.Path), pkg: pkg, module: harnessModule}
+	l.traits = traitsOf(pkg, loaded)
 	for _, p := range loaded {
 		if p.Module.Path == pkg.Module.Path {
 			l.own = append(l.own, p.PkgPath)
-		}
-		if l.Background == "" {
-			l.Background = firstBackground(p)
 		}
 	}
 	return l, nil
@@ -66,29 +61,6 @@ func requireImports(ctx context.Context, dir, importPath string) error {
 	}
 	_, err := module.Go(ctx, dir, "list", "-e", "-mod=mod", "-deps", ".")
 	return errors.Join(err, os.Remove(file))
-}
-
-var backgroundFuncs = strings.Fields(gocode.GoroutineFuncs + " " + gocode.TimerFuncs + " time.Sleep")
-
-// firstBackground describes the first place where a package starts a goroutine or uses a timer, or returns "".
-func firstBackground(p *packages.Package) string {
-	describe := func(what string, n ast.Node) string {
-		pos := p.Fset.Position(n.Pos())
-		return fmt.Sprintf("%s at %s:%d", what, path.Join(p.Name, filepath.Base(pos.Filename)), pos.Line)
-	}
-	for _, file := range p.Syntax {
-		for n := range ast.Preorder(file) {
-			switch n := n.(type) {
-			case *ast.GoStmt:
-				return describe("a go statement", n)
-			case *ast.Ident:
-				if f, ok := p.TypesInfo.Uses[n].(*types.Func); ok && slices.Contains(backgroundFuncs, f.FullName()) {
-					return describe(f.FullName(), n)
-				}
-			}
-		}
-	}
-	return ""
 }
 
 // SuggestForLibrary returns at most n suggestions for the module's library. It leaves out other modules, because

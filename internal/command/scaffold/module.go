@@ -159,7 +159,7 @@ func (m *Module) source(ctx context.Context) (_ string, err error) {
 		err = fmt.Errorf("%s: not a main package (name the server's command; for a library, write nothing after the package, and leave out -args, -client, -env, -file and -ready)", m.Server.Path)
 		return "", offer(err, m.Server.Path, commands(provider.Dir, provider.Path))
 	}
-	if m.Library, err = inspectLibrary(ctx, m.Dir, m.Server.Path); err != nil {
+	if m.Library, err = inspectLibrary(ctx, m.Dir, m.Server.Path, m.Server.harnessModule()); err != nil {
 		return "", err
 	}
 	return m.Library.harness(m.Machines)

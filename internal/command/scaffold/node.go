@@ -1,34 +1,68 @@
 package scaffold
 
 import (
-	_ "embed"
+	"cmp"
+	"embed"
 	"go/types"
-	"slices"
+	"strings"
 	"text/template"
 )
 
-//go:embed node.go.tmpl
-var nodeText string
+//go:embed node.go.tmpl connected.go.tmpl
+var nodeFiles embed.FS
 
-var nodeTemplate = template.Must(template.New("node").Parse(nodeText))
+var nodeTemplates = template.Must(template.ParseFS(nodeFiles, "*"))
 
-// takenByNode lists the identifiers that the template uses. The library must be imported under a different name.
-var takenByNode = []string{"testing", "time", "nodes", "node", "message", "start", "init", "env", "from", "c", "f", "m", "n", "r"}
+// takenByNode lists the identifiers that the templates and a draft use. Imports and stubs must have other names.
+var takenByNode = strings.Fields(`testing nodes node message start init main env from c f m n r
+	err lib raw conn listener packets`)
 
-// harness returns the source of a harness with a node to fill in.
+// A nodeFile is the data of the templates.
+type nodeFile struct {
+	Path       string
+	Imports    []importSpec
+	Nodes      int
+	Background string
+	Files      string
+	Setups     []*setup // none, one for all nodes, or those of a client and a server
+	Fields     []*setup // one for each field of the node that holds the library
+	Stubs      []stub
+	StreamType string // that of the stream which the nodes share, or ""
+	Stops      bool   // the library can be closed
+
+	// For a node without setups:
+	Name    string // of the library's import
+	Replica replica
+}
+
+// harness returns the source of a harness, whose node is as complete as the library's types allow. It sets l.Background.
 func (l *Library) harness(nodes int) (string, error) {
-	name := l.pkg.Name
-	if slices.Contains(takenByNode, name) || types.Universe.Lookup(name) != nil {
-		name += "pkg"
+	d := l.newDraft(nodes)
+	file := nodeFile{Path: l.pkg.PkgPath, Nodes: nodes, Background: l.traits.background, Files: l.traits.files}
+	name := "node.go.tmpl"
+	var connection string
+	switch all := l.constructors(); {
+	case len(all) == 0 || !all[0].isWired:
+		file.Replica = guessReplica(l.pkg.Types)
+		file.Name = d.qualifier(l.pkg.Types)
+		if file.Replica.Type == "" || file.Replica.Generic {
+			d.imports = map[string]string{"_": l.pkg.PkgPath} // the harness has no use for the name yet
+		}
+	case len(all[0].links) == 0:
+		file.Setups = []*setup{d.construct(all[0], everyNode, "lib")}
+		file.Fields = file.Setups
+	default:
+		name = "connected.go.tmpl"
+		connection = "a connection in " + l.pkg.Name + "." + all[0].Name()
+		d.connect(&file, all)
 	}
-	r := guessReplica(l.pkg.Types)
-	spec := importSpec{name, l.pkg.PkgPath}
-	if r.Type == "" || r.Generic {
-		spec.name = "_" // the harness has no use for the name yet
+	l.Background = cmp.Or(connection, file.Background)
+	if file.Files != "" {
+		l.Background = strings.TrimPrefix(l.Background+" and files of its own ("+file.Files+")", " and ")
 	}
-	return goSource(nodeTemplate, map[string]any{
-		"Path": l.pkg.PkgPath, "Import": spec, "Name": name, "Replica": r, "Nodes": nodes, "Background": l.Background,
-	})
+	file.Stubs = d.stubs
+	file.Imports = d.importSpecs()
+	return goSource(nodeTemplates.Lookup(name), file)
 }
 
 // A replica is a type of a library that may be one participant of its protocol.
@@ -52,11 +86,7 @@ func guessReplica(p *types.Package) (best replica) {
 			continue
 		}
 		r := replica{Type: obj.Name(), Constructor: constructorOf(t), Generic: t.TypeParams().Len() > 0}
-		for method := range types.NewMethodSet(types.NewPointer(t)).Methods() {
-			if method.Obj().Exported() && method.Obj().Pkg() == p {
-				r.score++
-			}
-		}
+		r.score = ownMethods(types.NewPointer(t), p)
 		if r.Constructor != "" {
 			r.score *= 3
 		}
@@ -65,6 +95,23 @@ func guessReplica(p *types.Package) (best replica) {
 		}
 	}
 	return best
+}
+
+// ownMethods returns how many exported methods t has from a package.
+func ownMethods(t types.Type, p *types.Package) (n int) {
+	for _, m := range methodsOf(t) {
+		if m.Exported() && m.Pkg() == p {
+			n++
+		}
+	}
+	return n
+}
+
+func methodsOf(t types.Type) (list []*types.Func) {
+	for m := range types.NewMethodSet(t).Methods() {
+		list = append(list, m.Obj().(*types.Func))
+	}
+	return list
 }
 
 // constructorOf returns the first exported function of t's package whose first result is t or *t, or "".
