@@ -99,6 +99,13 @@ func TestConnectionsOfGoroutines(t *testing.T) {
 	}
 }
 
+func TestGoroutinesConnectAfterALongPartition(t *testing.T) {
+	needGoroutines(t)
+	if got := playOn(t, describeStreams("none"), "work 1us; hold a to b for 5m; after 6m: do write on a; do write on b"); got != "" {
+		t.Error(got)
+	}
+}
+
 func TestAddressesOfGoroutines(t *testing.T) {
 	trying := func(try func(p *puppet) (any, error)) func(*puppets) {
 		return withGoroutines(t, func(p *puppet, _ Request) {
@@ -216,6 +223,12 @@ func (f *flawed) Write(b []byte) (int, error) {
 			f.Conn.Write(b)
 			return 0, context.DeadlineExceeded
 		}
+	case "fails once":
+		if f.kept == nil {
+			f.kept = b
+			f.Conn.Write(b)
+			return 0, errBusy
+		}
 	case "is late":
 		return 0, errLate
 	case "fails":
@@ -272,6 +285,7 @@ func TestStreamsOfGoroutines(t *testing.T) {
 		{"holds back", write + "wait", check + "stalled: only 0 of 2 bytes of stream 0 from a to b are read"},
 		{"holds back", write + "do close on a", check + "early EOF: stream 0 from a to b ends with EOF after 0 of 2 bytes"},
 		{"stays open", write + "do close on a", check + "no EOF: stream 0 from a to b is closed, but its reader gets no EOF"},
+		{"fails once", "pause a for 1s; after 1s: " + write + write + "wait", ""},
 		{"is late", write + "wait", ""},
 		{"fails", write + "wait", "nothing gives up after mild faults: a cannot write stream 0 from a to b without any fault: busy"},
 	} {

@@ -250,6 +250,30 @@ func TestRulesOfGoroutines(t *testing.T) {
 	})
 }
 
+// spinUntilClosed polls a channel that another goroutine closes.
+func spinUntilClosed(p *puppet, _ Request) {
+	done := make(chan struct{})
+	go func() {
+		p.MayStall("close")
+		close(done)
+	}()
+	for isOpen := true; isOpen; {
+		select {
+		case <-done:
+			isOpen = false
+		default:
+		}
+	}
+	p.note("goes on at %v", p.elapsed())
+}
+
+func TestGoroutinesMaySpin(t *testing.T) {
+	testRules(t, []rule{
+		{"for another", withGoroutines(t, spinUntilClosed), "work 1us; do x on a", "a goes on at 0s"},
+		{"for a held one", withGoroutines(t, spinUntilClosed), "work 1us; stall close on a for 2s; do x on a", "a goes on at 2s"},
+	})
+}
+
 func TestGoroutinesShareOneClock(t *testing.T) {
 	var sent time.Time
 	change := func(c *puppets) {

@@ -172,6 +172,7 @@ func simHostedTurn(pp *p) {
 		return
 	}
 	h.turns--
+	simNodePoints.passed = 0
 	gp := simChoose()
 	gp.simStep.turn()
 	t.holder.set(gp)

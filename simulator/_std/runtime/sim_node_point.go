@@ -9,6 +9,8 @@ import (
 // places. It hears of each point, and stops the goroutine there with Gosched or a channel.
 var simNodePoints struct {
 	listener func(callers uint64)
+	onSpin   func() // is called when a goroutine has passed simSpinPoints in one turn
+	passed   int    // points in the current turn
 
 	// shared has the locks in package variables that are held. All nodes need them, so their holders must not be stopped.
 	shared [16]simSharedLock
@@ -32,7 +34,10 @@ var simPointCalls = struct {
 	group        func() unsafe.Pointer
 	setClock     func(node unsafe.Pointer, now int64)
 	timers       *[64]int64
-}{simListenToPoints, simHoldsShared, simOthersCanRun, simOwnNode, simSetNodeClock, &simNodePoints.timers}
+	onSpin       *func()
+}{simListenToPoints, simHoldsShared, simOthersCanRun, simOwnNode, simSetNodeClock, &simNodePoints.timers, &simNodePoints.onSpin}
+
+const simSpinPoints = 100_000
 
 // simListenToPoints is called before a run, and with nil after it.
 func simListenToPoints(f func(callers uint64)) {
@@ -54,8 +59,16 @@ func simSetNodeClock(node unsafe.Pointer, now int64) { (*simNode)(node).now = no
 func simNodePoint() {
 	const depth = 5
 	gp := getg()
-	listener := simNodePoints.listener
-	if listener == nil || gp.sim == 0 || gp != gp.m.curg || gp.m.locks != 0 || gp.simWorker.inKernel > 0 {
+	p := &simNodePoints
+	if p.onSpin == nil && p.listener == nil || gp.sim == 0 || gp != gp.m.curg || gp.m.locks != 0 || gp.simWorker.inKernel > 0 {
+		return
+	}
+	if p.passed++; p.passed == simSpinPoints && p.onSpin != nil {
+		p.passed = 0
+		p.onSpin()
+	}
+	listener := p.listener
+	if listener == nil {
 		return
 	}
 	var hash uint64

@@ -27,11 +27,12 @@ type flow struct {
 	writing []byte // the argument of the Write that is in progress
 	mayLeak bool   // the latest Write has failed, and may have sent more than it has counted
 
-	hadError bool // of a Write
-	isClosed bool // by its writer
-	sawEOF   bool
-	isLossy  bool
-	isBroken bool // the reader has closed its end, or an end had an error, so the rest need not arrive
+	hadError  bool // of a Write
+	isDamaged bool // a Write had an error other than a timeout, so nothing is known of later bytes
+	isClosed  bool // by its writer
+	sawEOF    bool
+	isLossy   bool
+	isBroken  bool // the reader has closed its end, or an end had an error, so the rest need not arrive
 }
 
 // A StreamEnd is what one node does with a stream.
@@ -87,9 +88,12 @@ func (f *flow) String() string {
 	return fmt.Sprintf("%s from %s to %s", f.name, course.Name(f.from), course.Name(f.to))
 }
 
-// Write calls write, and notes what it has written.
+// Write calls w.Write, and notes what it has written.
 func (s StreamEnd) Write(w io.Writer, b []byte) (int, error) {
 	f := s.out
+	if f.isDamaged {
+		return w.Write(b)
+	}
 	own := bytes.Clone(b)
 	f.writing = b
 	n, err := w.Write(own)
@@ -107,7 +111,7 @@ func (s StreamEnd) Write(w io.Writer, b []byte) (int, error) {
 	return n, err
 }
 
-// Read calls read, and checks what it has read.
+// Read calls r.Read, and checks what it has read.
 func (s StreamEnd) Read(r io.Reader, b []byte) (int, error) {
 	f := s.in
 	n, err := r.Read(b)
@@ -122,7 +126,7 @@ func (s StreamEnd) Read(r io.Reader, b []byte) (int, error) {
 	return n, err
 }
 
-// Close calls close, after which the peer has to read the rest, and then EOF.
+// Close calls c.Close, after which the peer has to read the rest, and then EOF.
 func (s StreamEnd) Close(c io.Closer) error {
 	s.in.isBroken = s.in.isBroken || !s.in.sawEOF
 	s.out.isBroken = s.out.isBroken || s.out.writing != nil // that Write may fail, or be cut short
@@ -143,6 +147,7 @@ func (s StreamEnd) noteError(f *flow, verb string, err error) {
 	if isExpected := f.isBroken || s.in.isClosed || s.out.isClosed || f.hasLostAnEnd(); !isExpected {
 		s.p.forbidGivingUp(fmt.Sprintf("cannot %s %v", verb, f), err)
 	}
+	f.isDamaged = f.isDamaged || f == s.out
 	s.in.isBroken = s.in.isBroken || f == s.in
 	// After this end's Close, an error does not take back what was written before.
 	s.out.isBroken = s.out.isBroken || !s.out.isClosed
@@ -164,9 +169,13 @@ func (s StreamEnd) compare(f *flow) {
 	f.ahead = f.ahead[same:]
 	f.unread = f.unread[same:]
 	want := f.unread
-	if len(want) == 0 && f.mayLeak {
+	switch {
+	case len(want) > 0:
+	case f.isDamaged:
+		f.ahead = nil
+	case f.mayLeak:
 		return
-	} else if len(want) == 0 {
+	default:
 		want = f.writing
 	}
 	if same = commonPrefix(f.ahead, want); same == len(f.ahead) {

@@ -78,7 +78,7 @@ func (p *Process) GaveUp(err error) {
 // forbidGivingUp fails the run if it is mild, and the harness has not excused the nodes.
 func (p *Process) forbidGivingUp(what string, err error) {
 	w := p.machine.w
-	if ijon.Tracing() {
+	if ijon.Tracing() && w.Tally.Waived != stopping {
 		p.machine.tracef("%s: %v", what, err)
 	}
 	w.Tally.noteCheck(checkMild, "")

@@ -61,6 +61,19 @@ func (m *machine) endSpin() {
 	m.w.Scheduler.Go(m.id, m.clock, m.wakeDue)
 }
 
+// onSpin lets the others go on if a goroutine polls a channel or a lock without blocking, as Go would preempt it. If
+// there are none, the loop is left to the check for hangs.
+func (w *World) onSpin() {
+	p := w.running
+	if p == nil || !w.pace.TakesTime() || !p.mayHold() {
+		return
+	}
+	due := p.machine.nextHoldEnd()
+	if !w.Scheduler.Preempt() && len(p.machine.holds) > 0 {
+		p.holdFor(min(due-p.machine.clock, w.spec.Timeout))
+	}
+}
+
 // refuseStarted ends a run whose nodes have started a goroutine or a timer, although no scheduler runs them.
 func (w *World) refuseStarted() {
 	if c := draw.TakeStarted(); c != nil {

@@ -200,6 +200,7 @@ func (w *World) prepare(spec *Spec, mistake error) bool {
 	if w.Scheduler != nil {
 		w.scheduleChecks()
 		w.Scheduler.SameOrigin = w.pace.TakesTime()
+		w.Scheduler.OnSpin(w.onSpin)
 	} else if w.pace.TakesTime() {
 		draw.NodeSleeps = w.sleep
 	}

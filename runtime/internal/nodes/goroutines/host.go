@@ -44,4 +44,5 @@ var points struct {
 	setClock     func(node unsafe.Pointer, now int64)
 
 	timers *[64]int64 // the longest timer whose duration has so many bits
+	onSpin *func()    // see Scheduler.OnSpin
 }

@@ -50,6 +50,7 @@ func (s *Scheduler) Run(seed uint64, play func()) {
 	examiner.watch(func() { s.hasCycle = true })
 	defer func() {
 		points.listen(nil)
+		s.OnSpin(nil)
 		removeDisks()
 		for id := range s.nodes {
 			s.Kill(id)

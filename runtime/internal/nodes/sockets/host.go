@@ -4,8 +4,10 @@ package sockets
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net"
+	"net/netip"
 	"os"
 	"slices"
 	"syscall"
@@ -100,15 +102,33 @@ func (h *Host) Connect(network string, peer int) (net.Conn, error) {
 		return h.newMailbox(own, remote), nil
 	case !isTCP(network):
 		return nil, fmt.Errorf("unknown network %q (write tcp or udp)", network)
-	case h.Node > peer:
-		return h.listenerAt(own).Accept()
 	}
 	for {
-		conn, err := h.dial(context.Background(), remote)
-		if err == nil || err == net.ErrClosed {
+		conn, err := h.pairUp(own, remote)
+		if err == nil || errors.Is(err, net.ErrClosed) {
 			return conn, err
 		}
 	}
+}
+
+// pairUp makes one attempt of Connect. The dialer confirms its connection, since it may have given up earlier ones.
+func (h *Host) pairUp(own uint16, remote netip.AddrPort) (net.Conn, error) {
+	if h.Node < nodeAt(remote) {
+		conn, err := h.dial(context.Background(), remote)
+		if err == nil {
+			conn.(*stream).send(&Packet{kind: window})
+		}
+		return conn, err
+	}
+	conn, err := h.listenerAt(own).Accept()
+	if err != nil {
+		return nil, err
+	}
+	s := conn.(*stream)
+	if err := s.await(new(time.Time), func() bool { return s.hasHeard || s.err != nil }); err != nil || s.hasHeard {
+		return s, err
+	}
+	return nil, s.err
 }
 
 // Receive handles a packet that has arrived.

@@ -41,6 +41,9 @@ func (p *Packet) String() string {
 	if !p.HasData() {
 		return p.Kind()
 	}
+	if len(p.Data) == 1 {
+		return fmt.Sprintf("%s of 1 byte %x", p.Kind(), p.Data)
+	}
 	const shown = 8
 	return fmt.Sprintf("%s of %d bytes %x", p.Kind(), len(p.Data), p.Data[:min(len(p.Data), shown)])
 }

@@ -19,6 +19,7 @@ type stream struct {
 	remote        netip.AddrPort
 	peer          *stream // nil until the SYN has arrived
 	isEstablished bool
+	hasHeard      bool  // a segment other than a reset has arrived
 	err           error // why the connection is broken, or nil
 
 	numbered  int       // the segments that it has sent in order
@@ -103,6 +104,7 @@ func (s *stream) resend() {
 
 func (s *stream) receive(p *Packet) {
 	p.from.pause = 0 // as after an acknowledgment
+	s.hasHeard = s.hasHeard || p.kind != rst
 	switch p.kind {
 	case rst:
 		s.abort(syscall.ECONNRESET)
