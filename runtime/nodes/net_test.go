@@ -237,6 +237,20 @@ func (f *flawed) Write(b []byte) (int, error) {
 	return f.Conn.Write(b)
 }
 
+func (f *flawed) Read(b []byte) (int, error) {
+	switch {
+	case f.flaw == "stops reading" && f.LocalAddr().(*net.TCPAddr).Port > 60000:
+		f.Conn.Read(b)
+		return 0, errBusy
+	case f.flaw == "is idle":
+		return 0, errLate
+	case f.flaw == "has a deadline" && f.kept == nil:
+		f.kept = b
+		f.SetReadDeadline(time.Now())
+	}
+	return f.Conn.Read(b)
+}
+
 func (f *flawed) Close() error {
 	if f.flaw == "stays open" {
 		return nil
@@ -286,6 +300,9 @@ func TestStreamsOfGoroutines(t *testing.T) {
 		{"holds back", write + "do close on a", check + "early EOF: stream 0 from a to b ends with EOF after 0 of 2 bytes"},
 		{"stays open", write + "do close on a", check + "no EOF: stream 0 from a to b is closed, but its reader gets no EOF"},
 		{"fails once", "pause a for 1s; after 1s: " + write + write + "wait", ""},
+		{"has a deadline", write + "wait", ""},
+		{"is idle", "wait", "nothing gives up after mild faults: a cannot read stream 0 from b to a without any fault: late"},
+		{"stops reading", "pause a for 1s; after 1s: " + strings.Repeat("do write size=40 on a; ", 40) + "wait", ""},
 		{"is late", write + "wait", ""},
 		{"fails", write + "wait", "nothing gives up after mild faults: a cannot write stream 0 from a to b without any fault: busy"},
 	} {

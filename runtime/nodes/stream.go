@@ -12,10 +12,9 @@ import (
 // order and once. When the faults have ended it has to get all of it, and after a Close then EOF. An error other than
 // a timeout excuses the rest of the stream. In a mild run it is a failure, unless an end was closed; see [Env.GaveUp].
 type Stream struct {
-	raw     io.ReadWriteCloser
-	process *environment.Process
-	end     environment.StreamEnd
-	turn    chan struct{} // full during a Write
+	raw  io.ReadWriteCloser
+	end  environment.StreamEnd
+	turn chan struct{} // full during a Write
 }
 
 // Stream puts checks around this node's end of a stream. The peer has to do so for its end, with an equal key, which
@@ -25,7 +24,7 @@ type Stream struct {
 //	go s.Drain()
 //	s.Write(r.Bytes(1000))
 func (e *Env[M]) Stream(peer int, key any, raw io.ReadWriteCloser) *Stream {
-	return &Stream{raw: raw, process: e.process, end: e.process.Stream(peer, key), turn: make(chan struct{}, 1)}
+	return &Stream{raw: raw, end: e.process.Stream(peer, key), turn: make(chan struct{}, 1)}
 }
 
 // AllowLoss says that the stream may lose or reorder data. Its reader still has to get EOF.
@@ -47,14 +46,7 @@ func (s *Stream) Write(b []byte) (int, error) {
 // Close closes the library's stream. This end need not read anything more.
 func (s *Stream) Close() error { return s.end.Close(s.raw) }
 
-// Drain reads up to 64 KiB at a time until an error, and returns that, which is [io.EOF] at the end of the stream.
-// The search can make it a slow reader, as the callback "reader"; see [Env.MayStall].
-func (s *Stream) Drain() error {
-	buffer := make([]byte, 64<<10)
-	for {
-		s.process.MayStall("reader")
-		if _, err := s.Read(buffer); err != nil {
-			return err
-		}
-	}
-}
+// Drain reads up to 64 KiB at a time until the stream ends, and returns the error, which is [io.EOF] after a Close of
+// the peer. After a timeout it removes the stream's read deadline, if that has one, and goes on. The search can make it
+// a slow reader, as the callback "reader"; see [Env.MayStall].
+func (s *Stream) Drain() error { return s.end.Drain(s.raw) }

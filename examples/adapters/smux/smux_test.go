@@ -2,7 +2,6 @@
 package smux
 
 import (
-	"errors"
 	"testing"
 	"time"
 
@@ -91,9 +90,7 @@ func (n *node) add(raw *smux.Stream, err error) bool {
 	s.TimeoutIs(smux.ErrTimeout)
 	n.streams = append(n.streams, s)
 	go func() {
-		for errors.Is(s.Drain(), smux.ErrTimeout) {
-			raw.SetReadDeadline(time.Time{})
-		}
+		s.Drain()
 		s.Close()
 	}()
 	return true

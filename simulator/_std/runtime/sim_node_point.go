@@ -9,8 +9,8 @@ import (
 // places. It hears of each point, and stops the goroutine there with Gosched or a channel.
 var simNodePoints struct {
 	listener func(callers uint64)
-	onSpin   func() // is called when a goroutine has passed simSpinPoints in one turn
-	passed   int    // points in the current turn
+	onSpin   func() bool // is called when a goroutine has passed simSpinPoints in one turn
+	passed   int         // points in the current turn
 
 	// shared has the locks in package variables that are held. All nodes need them, so their holders must not be stopped.
 	shared [16]simSharedLock
@@ -34,10 +34,13 @@ var simPointCalls = struct {
 	group        func() unsafe.Pointer
 	setClock     func(node unsafe.Pointer, now int64)
 	timers       *[64]int64
-	onSpin       *func()
+	onSpin       *func() bool
 }{simListenToPoints, simHoldsShared, simOthersCanRun, simOwnNode, simSetNodeClock, &simNodePoints.timers, &simNodePoints.onSpin}
 
-const simSpinPoints = 100_000
+const (
+	simSpinPoints = 10_000
+	simSpinOffers = 16 // the further points at which onSpin is called while it reports false
+)
 
 // simListenToPoints is called before a run, and with nil after it.
 func simListenToPoints(f func(callers uint64)) {
@@ -63,9 +66,12 @@ func simNodePoint() {
 	if p.onSpin == nil && p.listener == nil || gp.sim == 0 || gp != gp.m.curg || gp.m.locks != 0 || gp.simWorker.inKernel > 0 {
 		return
 	}
-	if p.passed++; p.passed == simSpinPoints && p.onSpin != nil {
-		p.passed = 0
-		p.onSpin()
+	p.passed++
+	if passed := p.passed; passed >= simSpinPoints && p.onSpin != nil {
+		p.passed = 0 // onSpin may pass points itself
+		if !p.onSpin() && passed < simSpinPoints+simSpinOffers {
+			p.passed = passed
+		}
 	}
 	listener := p.listener
 	if listener == nil {

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
@@ -27,12 +28,13 @@ type flow struct {
 	writing []byte // the argument of the Write that is in progress
 	mayLeak bool   // the latest Write has failed, and may have sent more than it has counted
 
-	hadError  bool // of a Write
-	isDamaged bool // a Write had an error other than a timeout, so nothing is known of later bytes
-	isClosed  bool // by its writer
-	sawEOF    bool
-	isLossy   bool
-	isBroken  bool // the reader has closed its end, or an end had an error, so the rest need not arrive
+	hadError   bool // of a Write
+	isDamaged  bool // a Write had an error other than a timeout, so nothing is known of later bytes
+	isClosed   bool // by its writer
+	readFailed bool // the reader had an error other than a timeout
+	sawEOF     bool
+	isLossy    bool
+	isBroken   bool // the reader has closed its end, or an end had an error, so the rest need not arrive
 }
 
 // A StreamEnd is what one node does with a stream.
@@ -126,6 +128,39 @@ func (s StreamEnd) Read(r io.Reader, b []byte) (int, error) {
 	return n, err
 }
 
+// Drain reads until the stream ends. Some libraries report the end of an idle session as a timeout, so several that
+// come at once are an end too.
+func (s StreamEnd) Drain(r io.Reader) error {
+	const mostTimeouts = 10
+	buffer := make([]byte, 64<<10)
+	for timeouts := 0; ; {
+		s.p.MayStall("reader")
+		began := time.Now()
+		n, err := s.Read(r, buffer)
+		if n > 0 || time.Since(began) >= time.Millisecond {
+			timeouts = 0
+		}
+		switch {
+		case err == nil:
+			continue
+		case !s.isTimeout(err):
+			return err
+		case timeouts == mostTimeouts:
+			s.noteError(s.in, "read", errors.New(err.Error()))
+			return err
+		}
+		timeouts++
+		if conn, ok := r.(interface{ SetReadDeadline(time.Time) error }); ok {
+			_ = conn.SetReadDeadline(time.Time{}) // the next Read tells if the stream is broken
+		}
+	}
+}
+
+func (s StreamEnd) isTimeout(err error) bool {
+	var timeout interface{ Timeout() bool }
+	return errors.As(err, &timeout) && timeout.Timeout() || errors.Is(err, s.Timeout)
+}
+
 // Close calls c.Close, after which the peer has to read the rest, and then EOF.
 func (s StreamEnd) Close(c io.Closer) error {
 	s.in.isBroken = s.in.isBroken || !s.in.sawEOF
@@ -140,14 +175,14 @@ func (s StreamEnd) Close(c io.Closer) error {
 
 // noteError notes the error of a Read or a Write. Unless it has a reason, the library has given up.
 func (s StreamEnd) noteError(f *flow, verb string, err error) {
-	var timeout interface{ Timeout() bool }
-	if err == nil || errors.As(err, &timeout) && timeout.Timeout() || errors.Is(err, s.Timeout) {
+	if err == nil || s.isTimeout(err) {
 		return
 	}
 	if isExpected := f.isBroken || s.in.isClosed || s.out.isClosed || f.hasLostAnEnd(); !isExpected {
 		s.p.forbidGivingUp(fmt.Sprintf("cannot %s %v", verb, f), err)
 	}
 	f.isDamaged = f.isDamaged || f == s.out
+	f.readFailed = f.readFailed || f == s.in
 	s.in.isBroken = s.in.isBroken || f == s.in
 	// After this end's Close, an error does not take back what was written before.
 	s.out.isBroken = s.out.isBroken || !s.out.isClosed
@@ -208,6 +243,15 @@ func (s StreamEnd) fail(state, format string, args ...any) {
 		s.p.machine.w.fail(checkStream, state, format, args...)
 		s.p.stop()
 	}
+}
+
+// writesInVain reports whether a node is in a Write whose reader has stopped at an error. Unless the reader closes the
+// stream or the writer has an error too, nothing tells the library to end that call.
+func (w *World) writesInVain(node int) bool {
+	return slices.ContainsFunc(w.flows, func(f *flow) bool {
+		back := w.flow(f.name, f.to, f.from)
+		return f.from == node && f.writing != nil && f.readFailed && !back.readFailed && !back.isClosed
+	})
 }
 
 // checkFlows returns the stall for the first flow whose reader lacks something, or the zero stall. An early EOF fails

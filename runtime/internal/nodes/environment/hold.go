@@ -15,6 +15,7 @@ type hold struct {
 	due      time.Duration // when it ends, by the machine's clock
 	callback string        // whose stall it waits for, or ""
 	isSleep  bool          // the node has asked for it, so it is no fault
+	isSpin   bool          // the goroutine has been busy waiting for another hold
 	wake     chan struct{} // nil without goroutines
 }
 

@@ -5,6 +5,7 @@ package environment
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
@@ -61,17 +62,38 @@ func (m *machine) endSpin() {
 	m.w.Scheduler.Go(m.id, m.clock, m.wakeDue)
 }
 
-// onSpin lets the others go on if a goroutine polls a channel or a lock without blocking, as Go would preempt it. If
-// there are none, the loop is left to the check for hangs.
-func (w *World) onSpin() {
+// spins counts the calls of onSpin in an event.
+type spins struct {
+	event uint64
+	count int
+}
+
+// onSpin lets others go on if a goroutine polls a channel or a lock without blocking, as Go would preempt it. If that
+// does not help, it may wait for a held goroutine, and is held as long. A loop that still goes on is a hang. OnSpin
+// reports whether the goroutine is at a place at which it can be stopped.
+func (w *World) onSpin() bool {
+	const yields = 4
 	p := w.running
-	if p == nil || !w.pace.TakesTime() || !p.mayHold() {
-		return
+	if p == nil || w.inPoint || !w.pace.TakesTime() || !p.mayHold() {
+		return false
 	}
-	due := p.machine.nextHoldEnd()
-	if !w.Scheduler.Preempt() && len(p.machine.holds) > 0 {
-		p.holdFor(min(due-p.machine.clock, w.spec.Timeout))
+	w.inPoint = true
+	_, isPlace := goroutines.CurrentPoint()
+	w.inPoint = false
+	if !isPlace {
+		return false
 	}
+	if w.spins.event != w.event {
+		w.spins = spins{event: w.event}
+	}
+	w.spins.count++
+	m := p.machine
+	if w.spins.count > yields && slices.ContainsFunc(m.holds, func(h hold) bool { return !h.isSpin }) {
+		p.hold(hold{due: min(m.nextHoldEnd(), m.after(w.spec.Timeout)), isSpin: true})
+	} else {
+		w.Scheduler.Preempt()
+	}
+	return true
 }
 
 // refuseStarted ends a run whose nodes have started a goroutine or a timer, although no scheduler runs them.

@@ -49,6 +49,7 @@ type World struct {
 	// LongestEvent is the CPU time after which a node that is still in a loop hangs. With 0 no node does.
 	LongestEvent time.Duration
 	hangs        hangs
+	spins        spins
 	watcher      watcher
 
 	// Experiment is how the next runs differ from their course, and what they record; see experiment.go.

@@ -43,6 +43,6 @@ var points struct {
 	group        func() unsafe.Pointer // of the calling goroutine, or nil
 	setClock     func(node unsafe.Pointer, now int64)
 
-	timers *[64]int64 // the longest timer whose duration has so many bits
-	onSpin *func()    // see Scheduler.OnSpin
+	timers *[64]int64   // the longest timer whose duration has so many bits
+	onSpin *func() bool // see Scheduler.OnSpin
 }

@@ -25,20 +25,19 @@ type Point struct {
 // the same place, which [CurrentPoint] describes.
 func (*Scheduler) Listen(f func(callers uint64)) { points.listen(f) }
 
-// OnSpin makes a goroutine call f after very many locks and channels in one turn, until the run ends.
-func (*Scheduler) OnSpin(f func()) { *points.onSpin = f }
+// OnSpin makes a goroutine call f after very many locks and channels in one turn, until the run ends. If f reports
+// false, it is called at a few more.
+func (*Scheduler) OnSpin(f func() bool) { *points.onSpin = f }
 
 // MayStop reports whether the calling goroutine can be stopped without stopping other nodes. It cannot while it holds a
 // lock in a package variable, of which real processes would each have their own.
 func (*Scheduler) MayStop() bool { return !points.holdsShared() }
 
-// Preempt lets other goroutines run before the calling one, and reports whether any could.
-func (*Scheduler) Preempt() bool {
-	othersCanRun := points.othersCanRun()
-	if othersCanRun {
+// Preempt lets other goroutines run before the calling one, if any can.
+func (*Scheduler) Preempt() {
+	if points.othersCanRun() {
 		runtime.Gosched()
 	}
-	return othersCanRun
 }
 
 // operations has the operation of each function that reports a point.

@@ -192,10 +192,14 @@ const keepAlive = 15 * time.Second
 func (h *Host) NoticeEnd(other *Host) {
 	for _, s := range h.streams {
 		if s.peer != nil && s.peer.host == other {
-			h.Machine.Schedule(keepAlive, func() {
-				s.abort(syscall.ECONNRESET)
-				s.wake()
-			})
+			s.expire()
 		}
 	}
+}
+
+func (s *stream) expire() {
+	s.host.Machine.Schedule(keepAlive, func() {
+		s.abort(syscall.ECONNRESET)
+		s.wake()
+	})
 }

@@ -48,6 +48,9 @@ func (h *Host) accept(p *Packet) {
 	s.peer = p.from
 	s.peer.peer = s
 	s.isEstablished = true
+	if s.peer.host.hasEnded {
+		s.expire()
+	}
 	s.send(&Packet{kind: synAck})
 	l := h.listenerAt(p.port)
 	l.waiting = append(l.waiting, s)
@@ -68,10 +71,10 @@ func (h *Host) dial(ctx context.Context, remote netip.AddrPort) (net.Conn, error
 	}
 	switch {
 	case err == net.ErrClosed:
-	case err != nil:
-		err = errTimedOut
 	case s.isEstablished:
 		return s, nil
+	case err != nil:
+		err = errTimedOut
 	case s.err != nil:
 		err = errRefused
 	default:
