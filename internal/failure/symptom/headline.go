@@ -64,6 +64,16 @@ var badNews = map[string]string{
 	"goroutines block":            "the goroutines of a node never block",
 	"requests are answered":       "requests are not answered",
 
+	"every call returns":                  "a call does not return",
+	"a stream delivers what was written":  "a stream does not deliver what was written",
+	"slots are decided in order and once": "a slot is decided out of order",
+	"only proposed values are decided":    "a value is decided that nobody has proposed",
+	"an idle cluster goes quiet":          "an idle cluster keeps sending",
+	"a stopped node leaves no goroutine":  "a stopped node leaves a goroutine",
+	"nothing gives up after mild faults":  "a node gives up after mild faults",
+	"messages do not multiply":            "there is a storm of messages",
+	"no node fails its test":              "a node fails its test",
+
 	"an offset has one value":                 "an offset has two values",
 	"a reader's offsets ascend":               "a reader's offsets go back",
 	"no message is skipped":                   "a message is skipped",

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
@@ -18,9 +19,11 @@ import (
 
 // A flow is one direction of a stream. It keeps only the bytes that one end has seen and the other has not.
 type flow struct {
-	name           string // of the stream
+	key            any // of the stream
+	keyHash        uint64
 	from, to       int
 	writer, reader *Process // nil until that end has the stream
+	back           *flow    // the other direction
 
 	read    int    // bytes
 	unread  []byte // what Write has counted
@@ -49,8 +52,7 @@ type StreamEnd struct {
 func (p *Process) Stream(peer int, key any) StreamEnd {
 	w := p.machine.w
 	p.needGoroutines("env.Stream")
-	name := "stream " + narrate.Describe(key)
-	s := StreamEnd{p: p, in: &flow{}, out: &flow{}}
+	s := StreamEnd{p: p, in: new(flow), out: new(flow)}
 	if peer < 0 || peer >= len(w.machines) || peer == p.ID() {
 		p.Refuse("Stream with node %d (write another node, from 0 to %d)", peer, len(w.machines)-1)
 	}
@@ -59,8 +61,8 @@ func (p *Process) Stream(peer int, key any) StreamEnd {
 	}
 	w.AsksMild = true
 	w.Tally.noteCheck(checkStream, "")
-	s.out = w.flow(name, p.ID(), peer)
-	s.in = w.flow(name, peer, p.ID())
+	s.out = w.flow(key, p.ID(), peer)
+	s.in = s.out.back
 	if s.out.writer != nil { // nothing would say which stream of the peer belongs to which
 		p.Refuse("%s uses the key of %v again (write a key that is unique in the run, such as the stream's ID together with the address of the end that has dialed)",
 			course.Name(p.ID()), s.out)
@@ -71,13 +73,15 @@ func (p *Process) Stream(peer int, key any) StreamEnd {
 }
 
 // flow returns a direction of a stream, which it adds if necessary.
-func (w *World) flow(name string, from, to int) *flow {
-	i := slices.IndexFunc(w.flows, func(f *flow) bool { return f.from == from && f.to == to && f.name == name })
-	if i < 0 {
-		i = len(w.flows)
-		w.flows = append(w.flows, &flow{name: name, from: from, to: to})
+func (w *World) flow(key any, from, to int) *flow {
+	hash := deep.Hash(key)
+	if i := slices.IndexFunc(w.flows, func(f *flow) bool { return f.from == from && f.to == to && f.keyHash == hash }); i >= 0 {
+		return w.flows[i]
 	}
-	return w.flows[i]
+	f := &flow{key: key, keyHash: hash, from: from, to: to}
+	f.back = &flow{key: key, keyHash: hash, from: to, to: from, back: f}
+	w.flows = append(w.flows, f, f.back)
+	return f
 }
 
 // AllowLoss leaves only the check that the reader learns of a Close.
@@ -87,7 +91,7 @@ func (s StreamEnd) AllowLoss() {
 }
 
 func (f *flow) String() string {
-	return fmt.Sprintf("%s from %s to %s", f.name, course.Name(f.from), course.Name(f.to))
+	return fmt.Sprintf("stream %s from %s to %s", narrate.Describe(f.key), course.Name(f.from), course.Name(f.to))
 }
 
 // Write calls w.Write, and notes what it has written.
@@ -249,8 +253,7 @@ func (s StreamEnd) fail(state, format string, args ...any) {
 // stream or the writer has an error too, nothing tells the library to end that call.
 func (w *World) writesInVain(node int) bool {
 	return slices.ContainsFunc(w.flows, func(f *flow) bool {
-		back := w.flow(f.name, f.to, f.from)
-		return f.from == node && f.writing != nil && f.readFailed && !back.readFailed && !back.isClosed
+		return f.from == node && f.writing != nil && f.readFailed && !f.back.readFailed && !f.back.isClosed
 	})
 }
 

@@ -3,7 +3,6 @@
 package environment
 
 import (
-	"math"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -40,9 +39,9 @@ type batch struct{ from, to, messages int }
 
 func (n *network) reset(nodes int) {
 	n.links.Reset(nodes)
-	n.links.SetCapacity(math.MaxInt32) // enqueue has the bound
+	n.links.SetCapacity(mostInStorm + 1) // enqueue ends a run much earlier
 	n.postponed.Reset(nodes)
-	n.postponed.SetCapacity(math.MaxInt32)
+	n.postponed.SetCapacity(mostInStorm + 1)
 	n.storm = storm{limit: maxWaiting}
 	n.clock = 0
 	clear(n.recentSenders[:])
