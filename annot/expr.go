@@ -8,6 +8,7 @@ import (
 	"go/scanner"
 	"go/token"
 	"strings"
+	"time"
 )
 
 // expr parses a segment that has at least one token, or an empty one between
@@ -112,6 +113,8 @@ func (p *parser) exprError(s span, toks []tok, err error) {
 		p.errorf(off, onlyReads, "an annotation must not %s", sideEffect(found.tok))
 	case off > s.lo && findClause(found.text()) != nil:
 		p.errorf(off, "write ; "+found.text(), "a semicolon is missing before the clause %s", found.text())
+	case isDuration(string(p.src[s.lo:s.hi])):
+		p.errorf(s.lo, "write a duration as in Go, such as 5 * time.Second", "%s is no Go expression", strings.TrimSpace(string(p.src[s.lo:s.hi])))
 	case strings.Contains(list[0].Msg, "expected 'EOF'"):
 		p.errorf(off, "arguments are separated by commas, clauses by semicolons", "unexpected %s after the expression", found.text())
 	default:
@@ -139,4 +142,9 @@ func sideEffect(t token.Token) string {
 		token.ASSIGN: "assign", token.DEFINE: "assign", token.INC: "increment", token.DEC: "decrement",
 		token.ARROW: "send to a channel", token.GO: "start a goroutine", token.DEFER: "defer a call",
 	}[t]
+}
+
+func isDuration(text string) bool {
+	_, err := time.ParseDuration(strings.TrimSpace(text))
+	return err == nil
 }

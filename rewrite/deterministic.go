@@ -164,7 +164,7 @@ func isLocal(m *packages.Module) bool {
 }
 
 // testTools are modules that tests import, and that are never what they test.
-var testTools = []string{"github.com/google/go-cmp", "github.com/stretchr/testify", "pgregory.net/rapid"}
+var testTools = []string{"github.com/google/go-cmp", "github.com/stretchr/testify", "go.uber.org/zap", "pgregory.net/rapid"}
 
 // libraryModules guesses which modules a harness is testing: the modules that the user's packages import directly.
 // It leaves out a module that another dependency imports too. Such a module is probably a utility, such as a logger,

@@ -42,7 +42,7 @@ func (o *Search) addDoubts(d *doc.Document, f *campaign.Failure) {
 	}
 	lines := crossingLines(o.latest, true)
 	if len(lines) == 0 {
-		d.Field("doubt", "%s; look for a package variable, goroutine, file or socket that nodes or runs share", why)
+		d.Field("doubt", "%s; unless the library fails so by itself, look for a package variable, goroutine, file or socket that nodes or runs share", why)
 		return
 	}
 	d.Field("doubt", "%s; first rule out what nodes and runs share:", why)

@@ -65,7 +65,7 @@ type (
 
 func TestValuesOfDifferentTypesDiffer(t *testing.T) {
 	type outcome struct{ Value any }
-	values := []any{committed(1), aborted(1), 1, uint8(1), true, outcome{committed(1)}, outcome{aborted(1)}, new(committed(1))}
+	values := []any{committed(1), aborted(1), 1, uint8(1), true, outcome{committed(1)}, outcome{aborted(1)}, new(committed(1)), -1, ^uint64(0)}
 	deciding := withNumber(func(p *puppet, n int) { p.Decide(0, values[n]) })
 	const differ = "all nodes decide the same: in slot 0, b decides 1, but a has decided 1\nthey differ in their types: "
 	testRules(t, []rule{
@@ -75,7 +75,7 @@ func TestValuesOfDifferentTypesDiffer(t *testing.T) {
 		{"pointer", deciding, "do x n=0 on a; do x n=7 on b", ""},
 		{"keys", withNumber(func(p *puppet, n int) { p.Agree("vote", values[n], n) }), "do x n=0 on a; do x n=1 on b", ""},
 	})
-	for _, steps := range []string{"do x n=2 on a; do x n=4 on b", "do x n=5 on a; do x n=6 on b"} {
+	for _, steps := range []string{"do x n=2 on a; do x n=4 on b", "do x n=5 on a; do x n=6 on b", "do x n=8 on a; do x n=9 on b"} {
 		if got := playPuppets(deciding, steps); !strings.HasPrefix(got, "all nodes decide the same") {
 			t.Errorf("%s: got %q", steps, got)
 		}
@@ -111,7 +111,7 @@ func TestRulesOfProposals(t *testing.T) {
 		{"proposed", valid, "do propose on b; do x n=7 on a", ""},
 		{"exempt", valid, "do x n=9 on a", ""},
 		{"invented", valid, "do x n=7 on a",
-			"only proposed values are decided: in slot 0, a decides the int 7, which is neither the ID of a request nor was passed to env.Proposed"},
+			"only proposed values are decided: in slot 0, a decides 7 (of type int), which is neither the ID of a request nor was passed to env.Proposed"},
 	})
 }
 
@@ -196,6 +196,12 @@ func TestRulesOfMildRuns(t *testing.T) {
 		{"other kind", bounded, "pause b for 1ms; do x on a", "a false"},
 		{"gives up", givingUp, brief + "do x on a", "nothing gives up after mild faults: a gives up after only one brief fault: timeout"},
 		{"may give up", givingUp, "pause b for 1s; after 1s: do x on a", ""},
+		{"no node", func(c *puppets) {
+			c.Start = func(env *Env[[]int]) *puppet {
+				env.Excuse("it had failed to start")
+				return nil
+			}
+		}, "do mark on a", ""},
 		{"excused", givingUp, "do hangup on b; do x on a", ""},
 	})
 }

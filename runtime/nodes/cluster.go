@@ -26,6 +26,7 @@ type Node[M any] interface {
 // A Cluster describes the nodes of one run, their faults and their checks. N is a [Node]. Only Start is required.
 type Cluster[N, M any] struct {
 	// Start returns a new node. It is called again after each crash, which only the files of [Open] and [Env.Dir] survive.
+	// After [Env.GaveUp] it may return nil.
 	Start func(*Env[M]) N
 
 	Nodes  int    // from 1 to 16; the default is 3
@@ -183,7 +184,13 @@ func (c *Cluster[N, M]) finishSpec() {
 	s.LongestFault = c.LongestFault.Truncate(time.Millisecond)
 	s.Recovery = c.Recovery
 	s.Tolerated = c.Tolerated
-	s.Start = func(p *environment.Process) any { return c.Start(&Env[M]{ID: p.ID(), Nodes: s.Nodes, process: p}) }
+	s.Start = func(p *environment.Process) any {
+		node := c.Start(&Env[M]{ID: p.ID(), Nodes: s.Nodes, process: p})
+		if p.IsExcused() && reflect.ValueOf(&node).Elem().IsZero() {
+			return nil
+		}
+		return node
+	}
 	s.Window = cmp.Or(c.Window, 64<<10)
 	s.Mild = environment.Mild{
 		Count:    cmp.Or(c.Mild.Count, 3),

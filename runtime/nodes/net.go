@@ -29,7 +29,7 @@ func (e *Env[M]) Name() string { return Name(e.ID) }
 func (e *Env[M]) Addr() netip.AddrPort { return Addr(e.ID) }
 
 // Connect returns a connection to a peer, which has to call Connect for this node too. The network is "tcp" or "udp".
-// For "tcp" it waits for the peer, and can be called again once the connection has broken.
+// For "tcp" it waits for a handshake, and can be called again once the connection has broken.
 //
 // Like all connections and calls, it needs Cluster.Goroutines, and may block in Cluster.Start. Its packets are messages,
 // which suffer the faults of Cluster.Faults. A TCP connection repairs them, so only [Reset] and [Crash] break it.

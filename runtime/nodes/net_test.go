@@ -99,9 +99,26 @@ func TestConnectionsOfGoroutines(t *testing.T) {
 	}
 }
 
-func TestGoroutinesConnectAfterALongPartition(t *testing.T) {
+func TestGoroutinesGetBothEndsOfAConnection(t *testing.T) {
 	needGoroutines(t)
-	if got := playOn(t, describeStreams("none"), "work 1us; hold a to b for 5m; after 6m: do write on a; do write on b"); got != "" {
+	for _, steps := range []string{"hold a to b for 5m; after 6m: wait", "after 50ms: reset a to b", "after 100ms: reset a to b"} {
+		if got := playOn(t, describeStreams("none"), "work 1us; "+steps+"; after 1s: do write on a; do write on b"); got != "" {
+			t.Errorf("%s: %s", steps, got)
+		}
+	}
+}
+
+func TestGoroutinesThatNeverStart(t *testing.T) {
+	needGoroutines(t)
+	got := playOn(t, func(c *talkers) {
+		c.Nodes = 2
+		c.Goroutines = true
+		c.Start = func(env *Env[any]) *talker {
+			env.Decide(0, 0)
+			return &talker{conn: env.Connect([]string{"udp", "tcp"}[env.ID], 1-env.ID)}
+		}
+	}, "")
+	if !strings.HasPrefix(got, "c.Start has not returned on b") {
 		t.Error(got)
 	}
 }

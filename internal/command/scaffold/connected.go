@@ -158,8 +158,7 @@ func (l *Library) streamMethod(c constructor, r role) *types.Func {
 	return methodOf(c.result, name, func(m *types.Func) bool {
 		out := m.Signature().Results()
 		hasOneValue := out.Len() == 1 || out.Len() == 2 && is(out.At(1).Type(), "error")
-		takesLink := slices.ContainsFunc(requiredParams(m), func(v *types.Var) bool { return linkOf(v.Type()) != "" })
-		return hasOneValue && types.Implements(out.At(0).Type(), streamType) && !takesLink && l.canCall(m)
+		return hasOneValue && types.Implements(out.At(0).Type(), streamType) && !takesLink(m) && l.canCall(m)
 	})
 }
 

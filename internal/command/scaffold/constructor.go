@@ -23,7 +23,7 @@ type constructor struct {
 // most methods, where a link and streams count double each.
 func (l *Library) constructors() (all []constructor) {
 	for _, f := range objectsOf[*types.Func](l.pkg.Types) {
-		result, _ := made(f)
+		result, _, _ := madeFirst(f)
 		if result == nil || !l.canSpell(result) || !l.canCall(f) {
 			continue
 		}
@@ -47,7 +47,57 @@ func (l *Library) constructors() (all []constructor) {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b constructor) int { return slices.Compare(b.rank, a.rank) })
+	// A constructor that builds on what another makes of a link gives way to that one, since a stub would replace the protocol.
+	// The shortest name is that of the usual way.
+	best := 0
+	for i, c := range all {
+		if len(all[0].links) == 0 && c.feeds(all[0]) && (best == 0 || len(c.Name()) < len(all[best].Name())) {
+			best = i
+		}
+	}
+	if best > 0 {
+		all[0], all[best] = all[best], all[0]
+	}
 	return all
+}
+
+// feeds reports whether c makes an argument of another constructor from a link.
+func (c constructor) feeds(other constructor) bool {
+	isResult := func(v *types.Var) bool { return types.Identical(c.result, v.Type()) }
+	return len(c.links) > 0 && slices.ContainsFunc(requiredParams(other.Func), isResult)
+}
+
+// madeFirst is like made, but also accepts other results between the first and an error if f takes a link, as the
+// function for a handshake may have.
+func madeFirst(f *types.Func) (t types.Type, others int, fails bool) {
+	out := f.Signature().Results()
+	isHandshake := out.Len() > 2 && is(out.At(out.Len()-1).Type(), "error") && takesLink(f)
+	if !isHandshake || f.Signature().TypeParams() != nil || !f.Exported() {
+		t, fails = made(f)
+		return t, 0, fails
+	}
+	if n := declared(out.At(0).Type()); n == nil || !n.Obj().Exported() {
+		return nil, 0, false
+	}
+	return out.At(0).Type(), out.Len() - 2, true
+}
+
+func takesLink(f *types.Func) bool {
+	return slices.ContainsFunc(requiredParams(f), func(v *types.Var) bool { return linkOf(v.Type()) != "" })
+}
+
+// wrapperOf returns the function that makes a value of an interface from nothing but a link, as a codec does, or nil.
+func (l *Library) wrapperOf(t types.Type) *types.Func {
+	if !types.IsInterface(t) || declared(t) == nil {
+		return nil
+	}
+	for _, f := range objectsOf[*types.Func](l.pkg.Types) {
+		result, fails := made(f)
+		if result != nil && !fails && len(requiredParams(f)) == 1 && takesLink(f) && types.AssignableTo(result, t) {
+			return f
+		}
+	}
+	return nil
 }
 
 // canCall reports whether a harness can write some value for each parameter of f.

@@ -63,8 +63,12 @@ func (s *setup) assign(variable, call string, fails bool) {
 // construct returns a setup that calls c. The caller has to declare the variables of its links.
 func (d *draft) construct(c constructor, r role, field string) *setup {
 	s := &setup{Name: r, Noun: declared(c.result).Obj().Name(), Field: field, Type: d.spell(c.result)}
-	_, fails := made(c.Func)
-	s.assign("lib", d.qualifier(c.Pkg())+"."+d.call(s, c.Func), fails)
+	_, others, fails := madeFirst(c.Func)
+	call := d.qualifier(c.Pkg()) + "." + d.call(s, c.Func)
+	if others > 0 {
+		s.add("// TODO: use the other results of %s.", c.Name())
+	}
+	s.assign("lib"+strings.Repeat(", _", others), call, fails)
 	s.add("n.%s = lib", s.Field)
 	return s
 }
@@ -118,6 +122,9 @@ func (d *draft) value(s *setup, v *types.Var, isRequired bool) string {
 	}
 	if f := d.library.defaultOf(t); f != nil && len(fieldsOf(t)) == 0 {
 		return d.qualifier(f.Pkg()) + "." + f.Name() + "()"
+	}
+	if f := d.library.wrapperOf(t); f != nil && len(s.links) == 0 {
+		return d.qualifier(f.Pkg()) + "." + d.call(s, f)
 	}
 	return d.stubFor(t)
 }

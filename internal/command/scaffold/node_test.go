@@ -107,6 +107,10 @@ func TestNode(t *testing.T) {
 			"n.client = lib\nn.server = lib\nlib.Accept(context.Background())\nnodes.Addr(1-n.env.ID)\n!c.Stops"},
 		{"connection and stub", `import "net"; type Handler interface{ Handle() }; func Dial(net.Conn, Handler) *Node
 			func Accept(net.Conn, Handler) *Node`, "kv.Dial(conn, &handler{n})\nkv.Accept(conn, &handler{n})\n(*node).request"},
+		{"codec", `import "io"; type Codec interface{ Next() }; func Plain(io.ReadWriteCloser) Codec; func New(Codec) *Node
+			func (*Node) Tick()`, "kv.New(kv.Plain(conn))\n!&codec"},
+		{"handshake", `import "net"; type Session interface{ Next() }; func Shake(net.Conn) (Session, chan int, error)
+			func New(Session) *Node; func (*Node) Tick(); func (*Node) Tock()`, "lib, _, err := kv.Shake(conn)\n!&session"},
 		{"small part", `import "net"; type Part struct{}; func (Part) Do(); func NewPart(net.Conn) Part
 			func New() *Node; func (*Node) Tick(); func (*Node) Stop()`, "perhaps with kv.New,"},
 	} {

@@ -90,7 +90,13 @@ func (s *search) decideRuns() string {
 	if n := s.account.Nodes; n != nil && s.Runs >= fewRuns && n.Messages == 0 && n.Alone == 0 {
 		return "connect the library to env.Send or to a connection: no node has received a message"
 	}
-	return when(4*s.Undecided() > s.Runs, "the checks could not decide %d of %s: %s", s.Undecided(), plural.Of(s.Runs, "run"), s.workloads.Why)
+	why := s.workloads.Why // that of the first such run
+	for _, n := range s.workloads.Excused {
+		if s.account.Nodes != nil && 2*n.Runs > s.Undecided() && n.Runs <= s.Undecided() {
+			why = "most have left out " + n.Key
+		}
+	}
+	return when(4*s.Undecided() > s.Runs, "the checks could not decide %d of %s: %s", s.Undecided(), plural.Of(s.Runs, "run"), why)
 }
 
 func (s *search) getAnswers() string {

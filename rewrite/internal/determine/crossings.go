@@ -27,7 +27,7 @@ var (
 	processState = crossing("%, which changes state of the whole process", "call it once, before nodes.Fuzz", "Crosses")
 	realFile     = crossing("% on a real file, which no power cut touches",
 		"set c.Goroutines = true and keep the files in env.Dir(), or use nodes.Open", "Writes")
-	realSocket = crossing("% on the real network, which no fault touches", "give the library a transport that calls env.Send", "Crosses")
+	realSocket = crossing("% on the real network, which no fault touches", "give the library a connection of env.Listen or env.Dial, or a transport that calls env.Send", "Crosses")
 )
 
 // crossings has the functions of other packages that are crossings.

@@ -93,7 +93,11 @@ func (h *hasher) hashField(f *field, at unsafe.Pointer) uint64 {
 		return mix(0, unsignedAt(at, f.size))
 	case signedKind:
 		unused := 64 - 8*f.size // the shifts extend the sign
-		return mix(0, uint64(int64(unsignedAt(at, f.size))<<unused>>unused))
+		n := int64(unsignedAt(at, f.size)) << unused >> unused
+		if h.typed && n < 0 { // or else -1 would be the largest uint64
+			return mix(1, uint64(n))
+		}
+		return mix(0, uint64(n))
 	case stringKind:
 		return hashString(*(*string)(at))
 	case timeKind:

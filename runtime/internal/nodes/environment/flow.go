@@ -226,6 +226,10 @@ func (s StreamEnd) compare(f *flow) {
 	if f.hadError {
 		state = "content after a failed Write"
 	}
+	if f.writer == nil {
+		s.fail("unknown", "%v has data, but %s has not passed that key to env.Stream (give both ends the same key)", f, course.Name(f.from))
+		return
+	}
 	if same == len(want) {
 		s.fail(state, "%v has %x at offset %d, which no Write has counted", f, got, f.read+same)
 		return

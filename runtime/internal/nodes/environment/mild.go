@@ -101,3 +101,6 @@ func (p *Process) Excuse(why string) {
 		t.Waived = cmp.Or(why, "the harness had called env.Excuse")
 	}
 }
+
+// IsExcused reports whether any node has called Excuse or GaveUp.
+func (p *Process) IsExcused() bool { return p.machine.w.Tally.Waived != "" }

@@ -72,6 +72,7 @@ func (w *World) recover() {
 		if w.recoverWith(w.all()) && w.awaitQuiet() {
 			w.linger()
 			w.awaitLocks()
+			w.noteStarting()
 			w.stopNodes()
 		}
 	}
@@ -349,4 +350,13 @@ func (w *World) punctualSenders() course.Set {
 	}
 	late := int(w.recovery.random.Uint64() % uint64(len(w.machines)))
 	return w.all() &^ course.Only(late)
+}
+
+// noteStarting notes the nodes that are stuck in Start, and so have taken no part in the checks.
+func (w *World) noteStarting() {
+	for id := range w.machines {
+		if m := &w.machines[id]; m.process != nil && len(m.holds) == 0 && m.node == nil && w.Tally.Waived == "" {
+			w.Tally.Starting |= course.Only(id)
+		}
+	}
 }

@@ -53,7 +53,7 @@ func (p *Process) Proposed(value any) {
 func (w *World) checkProposed(s statement, slot uint64) {
 	isExempt := func(value any) bool { return w.hash(value) == s.hash }
 	if !w.proposed[s.hash] && !slices.ContainsFunc(w.spec.Unproposed, isExempt) {
-		w.fail(checkProposed, "", "in slot %d, %s decides the %T %v, which is neither the ID of a request nor was passed to env.Proposed",
-			slot, course.Name(s.node), s.value, s)
+		w.fail(checkProposed, "", "in slot %d, %s decides %v (of type %T), which is neither the ID of a request nor was passed to env.Proposed",
+			slot, course.Name(s.node), s, s.value)
 	}
 }

@@ -14,15 +14,16 @@ import (
 
 // A Tally says what one run has tested.
 type Tally struct {
-	Decisions int       // slots and keys that got a value
-	Ops       []OpTally // for each of Spec.Ops
-	Settled   bool      // replicas have converged on a state that is not empty, or a final check has held
-	Away      bool      // nodes have stayed away, and the remaining nodes have recovered without them
-	Excused   string    // why the recovery was not checked, or ""
-	Waived    string    // why the recovery demands only that calls return and nodes stop, or ""
-	Streamed  int       // the bytes of streams that were compared
-	Idle      []int     // the indexes of the steps that have had no effect, in order
-	Came      []Arrival // the triggers that have come, in order
+	Decisions int        // slots and keys that got a value
+	Ops       []OpTally  // for each of Spec.Ops
+	Settled   bool       // replicas have converged on a state that is not empty, or a final check has held
+	Away      bool       // nodes have stayed away, and the remaining nodes have recovered without them
+	Excused   string     // why the recovery was not checked, or ""
+	Waived    string     // why the recovery demands only that calls return and nodes stop, or ""
+	Starting  course.Set // the nodes that were still in Start after the recovery
+	Streamed  int        // the bytes of streams that were compared
+	Idle      []int      // the indexes of the steps that have had no effect, in order
+	Came      []Arrival  // the triggers that have come, in order
 
 	Messages int               // messages that have arrived
 	Tasks    int               // calls of a node: starts, messages, requests and timers
@@ -95,6 +96,8 @@ func (w *World) Unjudged() string {
 	switch {
 	case w.Tally.Excused == overflow:
 		return "the run has ended early, because " + overflow + " (look for a storm of messages with ijongo replay, or limit the operations with nodes.AtMost)"
+	case w.Tally.Starting != 0:
+		return "c.Start has not returned on " + w.Tally.Starting.String() + " (ijongo replay shows a run without faults; with c.Returns this is a failure)"
 	case !w.Tally.Conclusive() && w.Tally.Waived != "":
 		return "the checks had nothing to judge before they were waived: " + w.Tally.Waived + " (ijongo replay shows a run without faults)"
 	case !w.Tally.Conclusive():

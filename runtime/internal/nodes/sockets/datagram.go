@@ -53,17 +53,22 @@ func (m *mailbox) receive(node int, p *Packet) {
 	}
 }
 
-func (m *mailbox) read(b []byte) (n int, from netip.AddrPort, err error) {
+func (m *mailbox) take() (letter, error) {
 	if err := m.await(&m.readDeadline, func() bool { return len(m.unread) > 0 }); err != nil {
-		return 0, from, opError("read", "udp", m.LocalAddr(), err)
+		return letter{}, opError("read", "udp", m.LocalAddr(), err)
 	}
 	first := m.unread[0]
 	m.unread = slices.Delete(m.unread, 0, 1)
-	return copy(b, first.data), first.from, nil
+	return first, nil
 }
 
-func (m *mailbox) write(b []byte, to netip.AddrPort) (int, error) {
+// writeTo sends a datagram to an address, or to the socket's own peer if that is nil.
+func (m *mailbox) writeTo(b []byte, addr net.Addr) (int, error) {
+	to := m.remote
 	err := m.await(&m.writeDeadline, func() bool { return true })
+	if err == nil && addr != nil {
+		to, err = m.host.resolve(addr.String())
+	}
 	switch {
 	case err != nil:
 	case !to.IsValid():
@@ -75,32 +80,6 @@ func (m *mailbox) write(b []byte, to netip.AddrPort) (int, error) {
 		return len(b), nil
 	}
 	return 0, opError("write", "udp", m.LocalAddr(), err)
-}
-
-func (m *mailbox) Read(b []byte) (int, error) {
-	n, _, err := m.read(b)
-	return n, err
-}
-
-func (m *mailbox) ReadFrom(b []byte) (int, net.Addr, error) {
-	n, from, err := m.read(b)
-	if err != nil {
-		return 0, nil, err
-	}
-	return n, net.UDPAddrFromAddrPort(from), nil
-}
-
-func (m *mailbox) Write(b []byte) (int, error) { return m.write(b, m.remote) }
-
-func (m *mailbox) WriteTo(b []byte, addr net.Addr) (int, error) {
-	if addr == nil {
-		return m.write(b, netip.AddrPort{})
-	}
-	to, err := m.host.resolve(addr.String())
-	if err != nil {
-		return 0, opError("write", "udp", addr, err)
-	}
-	return m.write(b, to)
 }
 
 func (m *mailbox) Close() error {

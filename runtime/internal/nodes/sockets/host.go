@@ -125,10 +125,11 @@ func (h *Host) pairUp(own uint16, remote netip.AddrPort) (net.Conn, error) {
 		return nil, err
 	}
 	s := conn.(*stream)
-	if err := s.await(new(time.Time), func() bool { return s.hasHeard || s.err != nil }); err != nil || s.hasHeard {
-		return s, err
+	err = s.await(new(time.Time), func() bool { return s.hasHeard || s.err != nil })
+	if err == nil && s.err != nil && !s.peer.isEstablished {
+		return nil, s.err
 	}
-	return nil, s.err
+	return s, err // it may be broken already, but the peer has its end
 }
 
 // Receive handles a packet that has arrived.

@@ -132,29 +132,30 @@ func (s *stream) assemble() {
 	}
 }
 
-func (s *stream) Read(b []byte) (int, error) {
-	err := s.await(&s.readDeadline, func() bool { return len(b) == 0 || s.unread.Len() > 0 || s.gotEOF || s.err != nil })
+// take returns up to so many bytes, which stay valid until the next segment arrives.
+func (s *stream) take(most int) ([]byte, error) {
+	err := s.await(&s.readDeadline, func() bool { return most == 0 || s.unread.Len() > 0 || s.gotEOF || s.err != nil })
 	switch {
 	case err != nil:
-		return 0, s.opError("read", err)
-	case len(b) == 0:
-		return 0, nil
+		return nil, s.opError("read", err)
+	case most == 0:
+		return nil, nil
 	case s.unread.Len() > 0: // Linux keeps what has arrived before a reset
 	case s.gotEOF:
-		return 0, io.EOF
+		return nil, io.EOF
 	default:
-		return 0, s.opError("read", os.NewSyscallError("read", s.err))
+		return nil, s.opError("read", os.NewSyscallError("read", s.err))
 	}
-	n := copy(b, s.unread.Next(len(b)))
-	s.read += n
+	data := s.unread.Next(most)
+	s.read += len(data)
 	if 2*(s.read-s.reported) >= s.host.Window && s.err == nil && !s.gotEOF {
 		s.reported = s.read
 		s.send(&Packet{kind: window, limit: s.read + s.host.Window})
 	}
-	return n, nil
+	return data, nil
 }
 
-func (s *stream) Write(b []byte) (done int, err error) {
+func (s *stream) write(b []byte) (done int, err error) {
 	if err := s.await(&s.writeDeadline, func() bool { return !s.isWriting }); err != nil {
 		return 0, s.opError("write", err)
 	}

@@ -1,0 +1,54 @@
+//go:build go1.26
+
+package sockets
+
+import (
+	"bytes"
+	"net"
+
+	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+)
+
+// This file has the methods that touch the caller's buffer, and nothing else. The race detector counts what they do for
+// their caller, as it does for package syscall. Package goroutines knows the file by its name.
+
+func (s *stream) Read(b []byte) (int, error) {
+	data, err := s.take(len(b))
+	return copy(b, data), err
+}
+
+func (s *stream) Write(b []byte) (int, error) {
+	n, err := s.write(b)
+	return noteRead(b[:n]), err
+}
+
+func (m *mailbox) Read(b []byte) (int, error) {
+	first, err := m.take()
+	return copy(b, first.data), err
+}
+
+func (m *mailbox) ReadFrom(b []byte) (int, net.Addr, error) {
+	first, err := m.take()
+	if err != nil {
+		return 0, nil, err
+	}
+	return copy(b, first.data), net.UDPAddrFromAddrPort(first.from), nil
+}
+
+func (m *mailbox) Write(b []byte) (int, error) {
+	n, err := m.writeTo(b, nil)
+	return noteRead(b[:n]), err
+}
+
+func (m *mailbox) WriteTo(b []byte, addr net.Addr) (int, error) {
+	n, err := m.writeTo(b, addr)
+	return noteRead(b[:n]), err
+}
+
+// noteRead shows the detector that b was read, and returns its length.
+func noteRead(b []byte) int {
+	if goroutines.DetectsRaces() {
+		return len(bytes.Clone(b))
+	}
+	return len(b)
+}
