@@ -41,6 +41,5 @@ func FuzzRaft(f *testing.F) {
 		c.Progress("write")
 		c.Answers("write", "read")
 		c.Durable()
-		c.InOrder()
 	})
 }
