@@ -30,6 +30,7 @@ func FuzzMembers(f *testing.F) {
 
 // A node is a member whose metadata changes. It keeps nothing across a crash.
 type node struct {
+	nodes.NoMessages
 	env     *nodes.Env[any]
 	list    *memberlist.Memberlist
 	meta    metadata

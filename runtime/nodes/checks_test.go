@@ -19,7 +19,7 @@ import (
 )
 
 // playOn plays steps that are separated by semicolons. It returns the run's error, its failure, or why it has no verdict.
-func playOn[N, M any](t testing.TB, describe func(*Cluster[N, M]), steps string) string {
+func playOn[N Node[M], M any](t testing.TB, describe func(*Cluster[N, M]), steps string) string {
 	h, err := environment.NewHarness(describerOf(describe), nil)
 	var o run.Outcome
 	if err == nil {
@@ -338,15 +338,13 @@ func assertZero(t testing.TB, n int) {
 }
 
 func TestReceiveIsNeededForMessages(t *testing.T) {
-	type mute struct{ *Env[any] }
-	typed := playOn(t, func(c *Cluster[mute, int]) { c.Start = func(*Env[int]) mute { return mute{} } }, "")
-	sent := playOn(t, func(c *Cluster[mute, any]) {
-		c.Start = func(env *Env[any]) mute {
+	got := playOn(t, func(c *Cluster[NoMessages, any]) {
+		c.Start = func(env *Env[any]) NoMessages {
 			env.Broadcast(1)
-			return mute{env}
+			return NoMessages{}
 		}
 	}, "")
-	if !strings.Contains(typed, "nodes.mute has no method Receive(from int, m int)") || !strings.Contains(sent, "gets a message of env.Send, but nodes.mute has no") {
-		t.Errorf("got %q and %q", typed, sent)
+	if !strings.HasPrefix(got, "error: a node gets a message of env.Send, but embeds nodes.NoMessages") {
+		t.Error(got)
 	}
 }

@@ -4,8 +4,6 @@ package nodes
 
 import (
 	"cmp"
-	"errors"
-	"fmt"
 	"reflect"
 	"time"
 
@@ -16,15 +14,20 @@ import (
 
 // A Node adapts one instance of a library whose messages have the type M. If it has a String method, diagrams show
 // each change of the result, as in "leader, term 3".
-//
-// A node that uses only connections and calls needs no Receive. Write any for M then; see [Env.Connect] and [Call].
 type Node[M any] interface {
 	// Receive handles a message, which the node may keep and change.
 	Receive(from int, m M)
 }
 
-// A Cluster describes the nodes of one run, their faults and their checks. N is a [Node]. Only Start is required.
-type Cluster[N, M any] struct {
+// NoMessages is embedded in a node that uses only connections and calls, which makes it a Node[any]; see [Env.Connect]
+// and [Call].
+type NoMessages struct{}
+
+// Receive ends the run with an error, because another node has called [Env.Send].
+func (NoMessages) Receive(int, any) { panic(environment.ErrNoReceive) }
+
+// A Cluster describes the nodes of one run, their faults and their checks. Only Start is required.
+type Cluster[N Node[M], M any] struct {
 	// Start returns a new node. It is called again after each crash, which only the files of [Open] and [Env.Dir] survive.
 	// After [Env.GaveUp] it may return nil.
 	Start func(*Env[M]) N
@@ -116,7 +119,7 @@ const (
 )
 
 // describerOf adapts the user's function to package environment, which has no type parameters.
-func describerOf[N, M any](describe func(*Cluster[N, M])) environment.Describer {
+func describerOf[N Node[M], M any](describe func(*Cluster[N, M])) environment.Describer {
 	return func(choose func(course.Setting) int) (*environment.Spec, error) {
 		c := &Cluster[N, M]{Nodes: 3, Faults: Faults(course.DefaultFaults), Timeout: time.Second, choose: choose}
 		describe(c)
@@ -167,8 +170,6 @@ func (c *Cluster[N, M]) validate() {
 		c.refuse("c.Stops looks for goroutines (write c.Goroutines = true)")
 	case c.spec.Returns && !c.Goroutines:
 		c.refuse("c.Returns is for calls that block (write c.Goroutines = true)")
-	case needsReceive[N, M]():
-		c.refuse("%s", lacksReceive[M](reflect.TypeFor[N]()))
 	case c.LongestFault < time.Millisecond || c.LongestFault > longestFault:
 		c.refuse("c.LongestFault is %v (write a duration from 1ms to %v)", c.LongestFault, longestFault)
 	}
@@ -186,7 +187,7 @@ func (c *Cluster[N, M]) finishSpec() {
 	s.Tolerated = c.Tolerated
 	s.Start = func(p *environment.Process) any {
 		node := c.Start(&Env[M]{ID: p.ID(), Nodes: s.Nodes, process: p})
-		if p.IsExcused() && reflect.ValueOf(&node).Elem().IsZero() {
+		if v := reflect.ValueOf(node); p.IsExcused() && v.Kind() == reflect.Pointer && v.IsNil() {
 			return nil
 		}
 		return node
@@ -202,13 +203,7 @@ func (c *Cluster[N, M]) finishSpec() {
 		_, ok := m.(M)
 		return ok
 	}
-	s.Receive = func(n any, from int, m any) {
-		if node, ok := n.(Node[M]); ok {
-			node.Receive(from, m.(M))
-		} else if s.Late == nil {
-			s.Late = errors.New("a node gets a message of env.Send, but " + lacksReceive[M](reflect.TypeOf(n)))
-		}
-	}
+	s.Receive = func(n any, from int, m any) { n.(N).Receive(from, m.(M)) }
 	if c.Member != nil {
 		s.Member = func(n any, id int) bool { return c.Member(n.(N), id) }
 	}
@@ -221,17 +216,6 @@ func (c *Cluster[N, M]) finishSpec() {
 	if c.Describe != nil {
 		s.Describe = func(m any) string { return c.Describe(m.(M)) }
 	}
-}
-
-// needsReceive reports whether the harness has a type of message that its nodes cannot receive.
-func needsReceive[N, M any]() bool {
-	t := reflect.TypeFor[N]()
-	mayReceive := t.Kind() == reflect.Interface || t.Implements(reflect.TypeFor[Node[M]]())
-	return !mayReceive && reflect.TypeFor[M]() != reflect.TypeFor[any]()
-}
-
-func lacksReceive[M any](node reflect.Type) string {
-	return fmt.Sprintf("%v has no method Receive(from int, m %v) (add it, or use only connections and calls)", node, reflect.TypeFor[M]())
 }
 
 // refuse keeps the first mistake of the user's function.

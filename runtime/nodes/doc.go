@@ -24,7 +24,7 @@
 //	func (n *node) Receive(from int, m paxos.Message) { n.Step(m) }
 //	func (n *node) propose(r nodes.Request)           { n.Propose(r.ID) }
 //
-// A library that wants a net.Conn or a blocking call needs no Receive; see [Env.Connect], [Env.Listen] and [Call].
+// A library that wants a net.Conn or a blocking call needs no Receive; see [NoMessages].
 //
 // A run has two parts. First the search takes steps: it lets time pass, delivers messages, calls operations and
 // injects faults, above all where a node passes a comment such as //ijon:cover elected. Then comes the recovery, in

@@ -18,7 +18,7 @@ import (
 // settings and operations, so the function should be cheap and have no other effect.
 //
 // Plain go test replays the files testdata/scenarios/FuzzXxx/NAME.scenario, as the tests FuzzXxx/NAME.
-func Fuzz[N, M any](f *testing.F, describe func(*Cluster[N, M])) {
+func Fuzz[N Node[M], M any](f *testing.F, describe func(*Cluster[N, M])) {
 	h, err := environment.NewHarness(describerOf(describe), settings.Parse(os.Getenv(wire.EnvSet)))
 	if err != nil {
 		runner.HandOver(f, err)

@@ -28,6 +28,7 @@ func needGoroutines(t testing.TB) {
 
 // A talker is one of two nodes with a connection.
 type talker struct {
+	NoMessages
 	*Env[any]
 	conn   net.Conn
 	stream *Stream

@@ -48,6 +48,7 @@ type settings struct {
 }
 
 type node struct {
+	nodes.NoMessages
 	settings
 	env         *nodes.Env[any]
 	association *sctp.Association

@@ -43,6 +43,7 @@ func FuzzRaft(f *testing.F) {
 
 // A node is a server, its raft.StateMachine and its raft.Transporter.
 type node struct {
+	nodes.NoMessages
 	env      *nodes.Env[any]
 	server   raft.Server
 	patience time.Duration // of a call

@@ -48,6 +48,7 @@ func FuzzMembers(f *testing.F) {
 
 // A node keeps nothing across a crash.
 type node struct {
+	nodes.NoMessages
 	env     *nodes.Env[any]
 	serf    *serf.Serf // nil while the node is no member
 	version string     // its tag

@@ -49,6 +49,7 @@ func FuzzSession(f *testing.F) {
 }
 
 type node struct {
+	nodes.NoMessages
 	env     *nodes.Env[any]
 	session *smux.Session
 	streams []stream

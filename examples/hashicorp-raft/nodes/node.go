@@ -18,6 +18,7 @@ import (
 
 // A node is a server and its raft.FSM.
 type node struct {
+	nodes.NoMessages
 	*transport
 	env   *nodes.Env[any]
 	raft  *raft.Raft

@@ -96,8 +96,16 @@ func (w *World) keepFirstFailure() {
 	}
 }
 
-// refuseOrPanic goes on with a panic, unless it comes from the testing.F, which refuses to work during a run.
+// ErrNoReceive is the value with which a node panics that has no use for a message.
+var ErrNoReceive = errors.New("a node gets a message of env.Send, but embeds nodes.NoMessages (give it a method Receive instead)")
+
+// refuseOrPanic goes on with a panic, unless that shows a mistake of the harness. The testing.F panics if it is used
+// during a run.
 func (w *World) refuseOrPanic(p *run.Panic) {
+	if p.Value == ErrNoReceive {
+		w.Refuse(ErrNoReceive)
+		return
+	}
 	text, _ := p.Value.(string)
 	if !strings.HasPrefix(text, "testing: f.") {
 		panic(p)
