@@ -313,7 +313,7 @@ func TestStreamsOfGoroutines(t *testing.T) {
 		{"repeats", write + "wait", check + "content: stream 0 from a to b has "},
 		{"retains", write + "wait", check + "content: stream 0 from a to b has 0000 at offset 0"},
 		{"miscounts", write + "wait", ""},
-		{"miscounts", write + write + "wait", check + "content after a failed Write: "},
+		{"miscounts", write + write + "wait", check + "content after a timeout: "},
 		{"holds back", write + "wait", check + "stalled: only 0 of 2 bytes of stream 0 from a to b are read"},
 		{"holds back", write + "do close on a", check + "early EOF: stream 0 from a to b ends with EOF after 0 of 2 bytes"},
 		{"stays open", write + "do close on a", check + "no EOF: stream 0 from a to b is closed, but its reader gets no EOF"},

@@ -31,7 +31,7 @@ type flow struct {
 	writing []byte // the argument of the Write that is in progress
 	mayLeak bool   // the latest Write has failed, and may have sent more than it has counted
 
-	hadError   bool // of a Write
+	timedOut   bool // a Write has
 	isDamaged  bool // a Write had an error other than a timeout, so nothing is known of later bytes
 	isClosed   bool // by its writer
 	readFailed bool // the reader had an error other than a timeout
@@ -111,7 +111,7 @@ func (s StreamEnd) Write(w io.Writer, b []byte) (int, error) {
 	}
 	f.unread = append(f.unread, b[:n]...)
 	f.mayLeak = err != nil || f.mayLeak && n == 0
-	f.hadError = f.hadError || err != nil
+	f.timedOut = f.timedOut || err != nil && s.isTimeout(err)
 	s.compare(f)
 	s.noteError(f, "write", err)
 	return n, err
@@ -223,8 +223,8 @@ func (s StreamEnd) compare(f *flow) {
 	const shown = 8
 	got := f.ahead[same:min(same+shown, len(f.ahead))]
 	state := "content"
-	if f.hadError {
-		state = "content after a failed Write"
+	if f.timedOut {
+		state = "content after a timeout"
 	}
 	if f.writer == nil {
 		s.fail("unknown", "%v has data, but %s has not passed that key to env.Stream (give both ends the same key)", f, course.Name(f.from))
