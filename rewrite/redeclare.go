@@ -55,7 +55,7 @@ func (c *checker) addImport(importer, path string) {
 	}
 }
 
-// redeclare declares a constant anew, and returns the imports that its file lacks for that. The old declaration stays
+// redeclare declares a constant again, and returns the imports that its file lacks for that. The old declaration stays
 // under a blank name, so that iota and the repeated expressions of its group keep their values, and no line moves:
 //
 //	const ( a Kind = iota; b; c )

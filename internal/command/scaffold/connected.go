@@ -135,8 +135,8 @@ func (d *draft) open(s *setup, l link, peer constructor) {
 		s.assign(string(l), `n.env.ListenPacket("udp", "")`, true)
 	case slices.Contains(peer.links, listenerLink) && !slices.Contains(peer.links, connLink):
 		s.assign(string(l), `n.env.Dial("tcp", nodes.Addr(1).String())`, true)
-	case traits.mendsLoss && !traits.readsStream:
-		s.add(`// The library seems to mend losses itself. If it needs a reliable stream, write "tcp" at both ends.`)
+	case traits.retransmits && !traits.readsStream:
+		s.add(`// The library seems to retransmit lost packets. If it needs a reliable stream, write "tcp" at both ends.`)
 		s.assign(string(l), `n.env.Connect("udp", 1-n.env.ID)`, false)
 	default:
 		s.add(`// The library seems to need a reliable stream. If it sends datagrams, write "udp" at both ends.`)

@@ -22,7 +22,7 @@ type traits struct {
 	background string // the first place where it starts a goroutine, uses a timer or blocks, or ""
 	files      string // the first place where it writes to the file system, or ""
 
-	mendsLoss   bool            // it has names such as retransmit
+	retransmits bool            // it has names such as retransmit
 	readsStream bool            // it reads as if messages had no boundaries
 	directories map[string]bool // the lowercase names of the variables that it uses as directories
 	mayBeNil    map[string]bool // and of those that it compares with nil, and does not then refuse
@@ -57,7 +57,7 @@ func traitsOf(library *packages.Package, all []*packages.Package) traits {
 		for n := range ast.Preorder(file) {
 			switch n := n.(type) {
 			case *ast.Ident:
-				t.mendsLoss = t.mendsLoss || info.Defs[n] != nil && lossName.MatchString(n.Name)
+				t.retransmits = t.retransmits || info.Defs[n] != nil && lossName.MatchString(n.Name)
 				t.readsStream = t.readsStream || funcAmong(info, n, streamFuncs) != ""
 			case *ast.CallExpr:
 				if len(n.Args) > 0 && calls(info, n, directoryFuncs) {

@@ -22,14 +22,14 @@ type callMessage struct {
 
 // Serve sets the function that answers calls.
 func (p *Process) Serve(handle func(from int, request any) (any, error)) {
-	p.needGoroutines("env.Serve")
+	p.allowBlocking("env.Serve")
 	p.handle = handle
 	goroutines.Release(p)
 }
 
 // Call sends a request, and waits for its response until the context is done.
 func (p *Process) Call(ctx context.Context, to int, request any) (any, error) {
-	p.needGoroutines("nodes.Call")
+	p.allowBlocking("nodes.Call")
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}

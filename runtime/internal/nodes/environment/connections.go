@@ -14,7 +14,12 @@ import (
 
 // Host returns the sockets of the process. The method names the caller in an error.
 func (p *Process) Host(method string) *sockets.Host {
-	p.needGoroutines(method)
+	p.allowBlocking(method)
+	return p.ensureHost()
+}
+
+// ensureHost returns the sockets of the process. A packet may arrive before the node has opened any.
+func (p *Process) ensureHost() *sockets.Host {
 	if p.host == nil {
 		w := p.machine.w
 		const splittingRuns = 4 // one in so many
@@ -30,12 +35,13 @@ func (p *Process) Host(method string) *sockets.Host {
 	return p.host
 }
 
-// needGoroutines ends the run with a mistake of the harness unless the calling goroutine can block.
-func (p *Process) needGoroutines(method string) {
+// allowBlocking lets messages reach the process while Start blocks. Without goroutines nothing can block, so it then
+// ends the run with a mistake of the harness.
+func (p *Process) allowBlocking(method string) {
 	w := p.machine.w
 	if w.Scheduler == nil {
 		p.Refuse("%s needs goroutines (write c.Goroutines = true)", method)
-		p.stop()
+		p.tryHalt()
 	}
 	p.hasSockets = true
 }

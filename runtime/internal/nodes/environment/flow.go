@@ -51,7 +51,7 @@ type StreamEnd struct {
 // Stream returns the node's end of a stream with a peer. The key tells the streams of two nodes apart.
 func (p *Process) Stream(peer int, key any) StreamEnd {
 	w := p.machine.w
-	p.needGoroutines("env.Stream")
+	p.allowBlocking("env.Stream")
 	s := StreamEnd{p: p, in: new(flow), out: new(flow)}
 	if peer < 0 || peer >= len(w.machines) || peer == p.ID() {
 		p.Refuse("Stream with node %d (write another node, from 0 to %d)", peer, len(w.machines)-1)
@@ -106,7 +106,7 @@ func (s StreamEnd) Write(w io.Writer, b []byte) (int, error) {
 	clear(own) // an io.Writer must not retain its argument
 	f.writing = nil
 	if n < 0 || n > len(b) || n < len(b) && err == nil {
-		s.fail("count", "a Write of %d bytes to %v returns %d and the error %v", len(b), f, n, err)
+		s.p.fail(checkStream, "count", "a Write of %d bytes to %v returns %d and the error %v", len(b), f, n, err)
 		return n, err
 	}
 	f.unread = append(f.unread, b[:n]...)
@@ -227,14 +227,14 @@ func (s StreamEnd) compare(f *flow) {
 		state = "content after a timeout"
 	}
 	if f.writer == nil {
-		s.fail("unknown", "%v has data, but %s has not passed that key to env.Stream (give both ends the same key)", f, course.Name(f.from))
+		s.p.fail(checkStream, "unknown", "%v has data, but %s has not passed that key to env.Stream (give both ends the same key)", f, course.Name(f.from))
 		return
 	}
 	if same == len(want) {
-		s.fail(state, "%v has %x at offset %d, which no Write has counted", f, got, f.read+same)
+		s.p.fail(checkStream, state, "%v has %x at offset %d, which no Write has counted", f, got, f.read+same)
 		return
 	}
-	s.fail(state, "%v has %x at offset %d, where %x was written", f, got, f.read+same, want[same:min(same+shown, len(want))])
+	s.p.fail(checkStream, state, "%v has %x at offset %d, where %x was written", f, got, f.read+same, want[same:min(same+shown, len(want))])
 }
 
 func commonPrefix(a, b []byte) (n int) {
@@ -246,16 +246,9 @@ func commonPrefix(a, b []byte) (n int) {
 	return n
 }
 
-func (s StreamEnd) fail(state, format string, args ...any) {
-	if s.p.mayAct() {
-		s.p.machine.w.fail(checkStream, state, format, args...)
-		s.p.stop()
-	}
-}
-
-// writesInVain reports whether a node is in a Write whose reader has stopped at an error. Unless the reader closes the
+// writesToFailedReader reports whether a node is in a Write whose reader has stopped at an error. Unless the reader closes the
 // stream or the writer has an error too, nothing tells the library to end that call.
-func (w *World) writesInVain(node int) bool {
+func (w *World) writesToFailedReader(node int) bool {
 	return slices.ContainsFunc(w.flows, func(f *flow) bool {
 		return f.from == node && f.writing != nil && f.readFailed && !f.back.readFailed && !f.back.isClosed
 	})

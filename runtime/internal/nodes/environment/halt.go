@@ -26,15 +26,23 @@ func (w *World) onViolation(v *ijon.Violation) {
 		w.over = true
 		w.traceRivals(v)
 	}
-	p.stop()
+	p.tryHalt()
 }
 
-// stop halts the node, in a run that is over. It returns in a check, and also while the goroutine holds a lock in a
+// tryHalt halts the node, in a run that is over. It returns in a check, and also while the goroutine holds a lock in a
 // package variable, which has to be released for the next run.
-func (p *Process) stop() {
+func (p *Process) tryHalt() {
 	w := p.machine.w
 	if w.running != nil && !p.ended && (w.Scheduler == nil || w.Scheduler.MayStop()) {
 		w.running.halt()
+	}
+}
+
+// fail is [World.fail] for code that a node calls. It also halts the node.
+func (p *Process) fail(check, state, format string, args ...any) {
+	if p.mayAct() {
+		p.machine.w.fail(check, state, format, args...)
+		p.tryHalt()
 	}
 }
 
@@ -43,25 +51,19 @@ func (p *Process) Violated(check, detail string) {
 	if check == "" {
 		p.Refuse("Violated without the name of a check (write, for example: \"no event comes twice\")")
 	}
-	if p.mayAct() {
-		p.machine.w.fail(check, "", "%s", detail)
-		p.stop()
-	}
+	p.fail(check, "", "%s", detail)
 }
 
 // FailTest is Violated for the testing.TB of a node. The state is the function that has made the assertion.
 func (p *Process) FailTest(function, detail string) {
-	if p.mayAct() {
-		p.machine.w.fail(checkTest, "in "+function, "on %s, %s", course.Name(p.ID()), detail)
-		p.stop()
-	}
+	p.fail(checkTest, "in "+function, "on %s, %s", course.Name(p.ID()), detail)
 }
 
 // Skip ends the run without a verdict.
 func (p *Process) Skip() {
 	if p.mayAct() {
 		p.machine.w.excuse("a node had skipped its test")
-		p.stop()
+		p.tryHalt()
 	}
 }
 

@@ -86,14 +86,7 @@ func (w *World) dequeue(links *sim.Network, from, to int) any {
 	message := links.Take(w.link(from, to))
 	if e, ok := message.(*envelope); ok {
 		w.history.taken = e.origin
-	}
-	return unwrap(message)
-}
-
-// unwrap returns the message that an element of a link stands for.
-func unwrap(element any) any {
-	if e, ok := element.(*envelope); ok {
 		return e.message
 	}
-	return element
+	return message
 }

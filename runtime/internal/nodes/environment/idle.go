@@ -21,17 +21,17 @@ type Quiet struct {
 	Period time.Duration
 }
 
-// A chatter has what each node has sent in a period, by the names of the messages.
-type chatter struct {
+// A traffic has what each node has sent in a period, by the names of the messages.
+type traffic struct {
 	sent  [course.MaxNodes]int
 	names [course.MaxNodes]map[string]int // nil except in the last periods, because names are costly
 }
 
-func (w *World) noteChatter(from int, message any) {
+func (w *World) countSend(from int, message any) {
 	if p, ok := message.(*sockets.Packet); ok && !p.HasData() {
 		return
 	}
-	c := w.recovery.chatter
+	c := w.recovery.traffic
 	c.sent[from]++
 	if c.names[from] != nil {
 		c.names[from][w.nameOf(message)]++
@@ -44,29 +44,29 @@ func (w *World) awaitQuiet() bool {
 	if q.Period == 0 {
 		return true
 	}
-	defer func() { w.recovery.chatter = nil }()
+	defer func() { w.recovery.traffic = nil }()
 	for waited := q.Period; !w.over; waited += q.Period {
-		c := new(chatter)
+		c := new(traffic)
 		for id := range w.machines {
 			if waited >= w.spec.Recovery {
 				c.names[id] = map[string]int{}
 			}
 		}
-		w.recovery.chatter = c
+		w.recovery.traffic = c
 		w.waitLong(q.Period)
-		loudest := 0
+		busiest := 0
 		for id, sent := range c.sent {
-			if sent > c.sent[loudest] {
-				loudest = id
+			if sent > c.sent[busiest] {
+				busiest = id
 			}
 		}
-		if c.sent[loudest] <= q.Most || w.Tally.Waived != "" {
+		if c.sent[busiest] <= q.Most || w.Tally.Waived != "" {
 			w.Tally.Settled = w.Tally.Settled || w.Tally.Messages > 0
 			return !w.over
 		}
 		s := stall{check: checkQuiet, why: func() string {
 			return fmt.Sprintf("%s still sends %d messages in %v, most of them %s, where c.Quiet allows %d",
-				course.Name(loudest), c.sent[loudest], q.Period, commonest(c.names[loudest]), q.Most)
+				course.Name(busiest), c.sent[busiest], q.Period, commonest(c.names[busiest]), q.Most)
 		}}
 		if w.giveUpIfDue(int(waited*pollsPerTimeout/w.spec.Timeout), s) {
 			break

@@ -28,7 +28,7 @@ func (w *World) takeArriving(from, to int) any {
 // receive hands a message to the node's sockets, its calls or its Receive.
 func (p *Process) receive(from int, message any) {
 	if packet, ok := message.(*sockets.Packet); ok {
-		p.Host("a packet").Receive(from, packet)
+		p.ensureHost().Receive(from, packet)
 		return
 	}
 	goroutines.Acquire(p.machine) // see orderDelivery

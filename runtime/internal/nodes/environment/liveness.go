@@ -193,7 +193,7 @@ func (w *World) checkReturns() stall {
 	}
 	for i := range w.clients.requests {
 		r := &w.clients.requests[i]
-		if r.server != nil && !r.server.ended && slices.Contains(w.spec.Returning, r.op) && !w.writesInVain(r.node) {
+		if r.server != nil && !r.server.ended && slices.Contains(w.spec.Returning, r.op) && !w.writesToFailedReader(r.node) {
 			return stall{check: checkReturned, state: w.spec.Ops[r.op].Name, why: func() string {
 				return w.requestName(uint64(i+1)) + " has not returned on " + course.Name(r.node)
 			}}

@@ -72,8 +72,8 @@ func (w *World) send(from, to int, message any) {
 	w.noteSend(from, to, message)
 	w.history.taken.after = w.history.cause
 	n := &w.network
-	if w.recovery.chatter != nil {
-		w.noteChatter(from, message)
+	if w.recovery.traffic != nil {
+		w.countSend(from, message)
 	}
 	if n.blocked[from].Has(to) {
 		w.lose(from, to, message)

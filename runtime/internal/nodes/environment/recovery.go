@@ -40,22 +40,27 @@ type recovery struct {
 	lastAsked int // the node that askNext has chosen last, or -1
 	turns     int // counts the calls of askNext
 
-	chatter *chatter // nil unless awaitQuiet is counting
+	traffic *traffic // nil unless awaitQuiet is counting
 }
 
 // pollsPerTimeout is how often the recovery evaluates its checks.
 const pollsPerTimeout = 4
 
+// waitedAt returns how long a check has been waited for at a poll.
+func (w *World) waitedAt(poll int) time.Duration {
+	return time.Duration(poll) * w.spec.Timeout / pollsPerTimeout
+}
+
 // Settle ends the faults, and waits for the checks of liveness.
 func (w *World) Settle() *sim.Violation {
 	if !w.over {
-		w.recover()
+		w.playRecovery()
 	}
 	w.judgeOverflow()
 	return w.violation
 }
 
-func (w *World) recover() {
+func (w *World) playRecovery() {
 	w.recovery.begun = true
 	w.recovery.turns = 0
 	w.recovery.firstBeganAt = w.network.clock
@@ -139,8 +144,7 @@ func (w *World) pauseAfter(poll int) int {
 // toAsk returns the nodes that get the requests of a poll. If the members alone do not get the work done, the others
 // may be their clients.
 func (w *World) toAsk(members course.Set, poll int) course.Set {
-	waited := time.Duration(poll) * w.spec.Timeout / pollsPerTimeout
-	if waited >= w.spec.Recovery/4 && defaults.StockChecks.On() {
+	if w.waitedAt(poll) >= w.spec.Recovery/4 && defaults.StockChecks.On() {
 		return w.recovery.present
 	}
 	return members
@@ -206,7 +210,7 @@ func (w *World) giveUpIfDue(poll int, s stall) bool {
 	if w.someAway() && (!w.hasQuorum() || w.lacksCallees()) {
 		return true // the protocol promises nothing, so go on to the phase with all nodes
 	}
-	waited := time.Duration(poll) * w.spec.Timeout / pollsPerTimeout
+	waited := w.waitedAt(poll)
 	if waited >= w.spec.Recovery/2 && w.recovery.arrivedAt == nil {
 		w.recovery.arrivedAt = map[string]time.Duration{}
 	}

@@ -10,8 +10,7 @@ import (
 
 // This file has the checks of decisions that a harness has to ask for.
 
-// A span is the slots that a process has passed since its start or its latest snapshot, from begin to before
-// end.
+// A span is the slots that a process has passed since its start or its latest snapshot, from begin up to end.
 type span struct{ begin, end uint64 }
 
 // checkOrder fails the run if a node decides a slot that is not its next one. A log may have gaps, but then all nodes
@@ -35,8 +34,8 @@ func (w *World) checkOrder(node int, slot uint64, isNew bool) {
 			w.fail(checkInOrder, "skipped", "%s decides slot %d, and skips slot %d, which %s has decided", name, slot, skipped.slot, course.Name(skipped.node))
 		}
 	}
-	for other, passed := range l.spans[:len(w.machines)] {
-		if isNew && passed.begin <= slot && slot < passed.end {
+	if isNew {
+		if other := slices.IndexFunc(l.spans[:], func(s span) bool { return s.begin <= slot && slot < s.end }); other >= 0 {
 			w.fail(checkInOrder, "skipped", "%s decides slot %d, which %s has skipped", name, slot, course.Name(other))
 		}
 	}

@@ -59,9 +59,15 @@ func (w *World) judgeOverflow() {
 		w.noteDelivery(before)
 	}
 	if w.violation == nil && w.violated == nil && n.storm.rounds >= stormRounds {
-		w.over = false
 		kinds := map[string]int{}
-		n.links.Visit(func(_, _ int, message any) { kinds[w.kinds.of(unwrap(message))]++ })
+		for from := range w.machines {
+			for to := range w.machines {
+				for _, kind := range w.waitingKinds(from, to) {
+					kinds[kind]++
+				}
+			}
+		}
+		w.over = false
 		w.fail(checkStorm, "", "a storm of messages: they have multiplied in %d deliveries in a row, and %d are in flight, most of them %s",
 			n.storm.rounds, n.links.InFlight(), commonest(kinds))
 	}

@@ -245,7 +245,7 @@ func (w *World) reset() {
 	w.series = series{}
 	w.mildness = mildness{}
 	w.flows = nil
-	w.recovery.chatter = nil
+	w.recovery.traffic = nil
 	clear(w.proposed)
 	w.wereHeld = 0
 	w.crashed = 0

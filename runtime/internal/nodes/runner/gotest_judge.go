@@ -58,6 +58,9 @@ func (g *goTest) makesCheck(t *testing.T, x *translation) bool {
 // sourceStates reports whether the files of the tested package may pass a name to Env.Violated, which no run shows
 // while that check holds. The ijongo command knows that from its build.
 func sourceStates(t *testing.T, check string) bool {
+	if check == "" {
+		return false
+	}
 	names, err := filepath.Glob("*.go")
 	failOn(t, err)
 	var source []byte
@@ -66,7 +69,7 @@ func sourceStates(t *testing.T, check string) bool {
 		failOn(t, err)
 		source = append(source, text...)
 	}
-	return check != "" && bytes.Contains(source, []byte(".Violated(")) && bytes.Contains(source, []byte(strconv.Quote(check)))
+	return bytes.Contains(source, []byte(".Violated(")) && bytes.Contains(source, []byte(strconv.Quote(check)))
 }
 
 // playEach is a [rules.Player].

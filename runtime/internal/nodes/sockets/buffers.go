@@ -22,26 +22,26 @@ func (s *stream) Write(b []byte) (int, error) {
 	return noteRead(b[:n]), err
 }
 
-func (m *mailbox) Read(b []byte) (int, error) {
-	first, err := m.take()
+func (u *udpSocket) Read(b []byte) (int, error) {
+	first, err := u.take()
 	return copy(b, first.data), err
 }
 
-func (m *mailbox) ReadFrom(b []byte) (int, net.Addr, error) {
-	first, err := m.take()
+func (u *udpSocket) ReadFrom(b []byte) (int, net.Addr, error) {
+	first, err := u.take()
 	if err != nil {
 		return 0, nil, err
 	}
 	return copy(b, first.data), net.UDPAddrFromAddrPort(first.from), nil
 }
 
-func (m *mailbox) Write(b []byte) (int, error) {
-	n, err := m.writeTo(b, nil)
+func (u *udpSocket) Write(b []byte) (int, error) {
+	n, err := u.writeTo(b, nil)
 	return noteRead(b[:n]), err
 }
 
-func (m *mailbox) WriteTo(b []byte, addr net.Addr) (int, error) {
-	n, err := m.writeTo(b, addr)
+func (u *udpSocket) WriteTo(b []byte, addr net.Addr) (int, error) {
+	n, err := u.writeTo(b, addr)
 	return noteRead(b[:n]), err
 }
 

@@ -14,60 +14,60 @@ const (
 	maxUnread   = 256   // datagrams; about what the default buffer of Linux holds
 )
 
-// A mailbox is a UDP socket. It is a [net.PacketConn], and also a [net.Conn] if it has a remote address.
-type mailbox struct {
+// A udpSocket is a [net.PacketConn], and also a [net.Conn] if it has a remote address.
+type udpSocket struct {
 	endpoint
 	remote netip.AddrPort
-	unread []letter
+	unread []received
 }
 
-type letter struct {
+type received struct {
 	from netip.AddrPort
 	data []byte
 }
 
 // ListenPacket is like [net.ListenPacket].
 func (h *Host) ListenPacket(network, address string) (net.PacketConn, error) {
-	port, err := bind(h, address, h.mailboxes)
+	port, err := bind(h, address, h.udpSockets)
 	if !isUDP(network) {
 		err = net.UnknownNetworkError(network)
 	}
 	if err != nil {
 		return nil, opError("listen", network, nil, err)
 	}
-	return h.newMailbox(port, netip.AddrPort{}), nil
+	return h.newUDPSocket(port, netip.AddrPort{}), nil
 }
 
-func (h *Host) newMailbox(port uint16, remote netip.AddrPort) *mailbox {
-	m := &mailbox{endpoint: h.newEndpoint(port), remote: remote}
-	h.mailboxes[port] = m
-	return m
+func (h *Host) newUDPSocket(port uint16, remote netip.AddrPort) *udpSocket {
+	u := &udpSocket{endpoint: h.newEndpoint(port), remote: remote}
+	h.udpSockets[port] = u
+	return u
 }
 
-func (m *mailbox) receive(node int, p *Packet) {
+func (u *udpSocket) receive(node int, p *Packet) {
 	from := addrOf(node, p.fromPort)
-	isWelcome := !m.remote.IsValid() || m.remote == from
-	if isWelcome && len(m.unread) < maxUnread {
-		m.unread = append(m.unread, letter{from, p.Data})
-		m.wake()
+	isWelcome := !u.remote.IsValid() || u.remote == from
+	if isWelcome && len(u.unread) < maxUnread {
+		u.unread = append(u.unread, received{from, p.Data})
+		u.wake()
 	}
 }
 
-func (m *mailbox) take() (letter, error) {
-	if err := m.await(&m.readDeadline, func() bool { return len(m.unread) > 0 }); err != nil {
-		return letter{}, opError("read", "udp", m.LocalAddr(), err)
+func (u *udpSocket) take() (received, error) {
+	if err := u.await(&u.readDeadline, func() bool { return len(u.unread) > 0 }); err != nil {
+		return received{}, opError("read", "udp", u.LocalAddr(), err)
 	}
-	first := m.unread[0]
-	m.unread = slices.Delete(m.unread, 0, 1)
+	first := u.unread[0]
+	u.unread = slices.Delete(u.unread, 0, 1)
 	return first, nil
 }
 
 // writeTo sends a datagram to an address, or to the socket's own peer if that is nil.
-func (m *mailbox) writeTo(b []byte, addr net.Addr) (int, error) {
-	to := m.remote
-	err := m.await(&m.writeDeadline, func() bool { return true })
+func (u *udpSocket) writeTo(b []byte, addr net.Addr) (int, error) {
+	to := u.remote
+	err := u.await(&u.writeDeadline, func() bool { return true })
 	if err == nil && addr != nil {
-		to, err = m.host.resolve(addr.String())
+		to, err = u.host.resolve(addr.String())
 	}
 	switch {
 	case err != nil:
@@ -76,19 +76,19 @@ func (m *mailbox) writeTo(b []byte, addr net.Addr) (int, error) {
 	case len(b) > maxDatagram:
 		err = errTooLong
 	default:
-		m.host.Machine.Transmit(nodeAt(to), &Packet{Data: bytes.Clone(b), port: to.Port(), fromPort: m.local.Port()})
+		u.host.Machine.Transmit(nodeAt(to), &Packet{Data: bytes.Clone(b), port: to.Port(), fromPort: u.local.Port()})
 		return len(b), nil
 	}
-	return 0, opError("write", "udp", m.LocalAddr(), err)
+	return 0, opError("write", "udp", u.LocalAddr(), err)
 }
 
-func (m *mailbox) Close() error {
-	err := m.close()
+func (u *udpSocket) Close() error {
+	err := u.close()
 	if err == nil {
-		delete(m.host.mailboxes, m.local.Port())
+		delete(u.host.udpSockets, u.local.Port())
 	}
-	return opError("close", "udp", m.LocalAddr(), err)
+	return opError("close", "udp", u.LocalAddr(), err)
 }
 
-func (m *mailbox) LocalAddr() net.Addr  { return net.UDPAddrFromAddrPort(m.local) }
-func (m *mailbox) RemoteAddr() net.Addr { return net.UDPAddrFromAddrPort(m.remote) }
+func (u *udpSocket) LocalAddr() net.Addr  { return net.UDPAddrFromAddrPort(u.local) }
+func (u *udpSocket) RemoteAddr() net.Addr { return net.UDPAddrFromAddrPort(u.remote) }

@@ -41,11 +41,11 @@ type Host struct {
 	Node    int
 	Machine Machine
 
-	listeners map[uint16]*listener
-	mailboxes map[uint16]*mailbox
-	streams   []*stream // those that are neither closed nor reset
-	ports     int       // counts the ephemeral ports
-	hasEnded  bool
+	listeners  map[uint16]*listener
+	udpSockets map[uint16]*udpSocket
+	streams    []*stream // those that are neither closed nor reset
+	ports      int       // counts the ephemeral ports
+	hasEnded   bool
 }
 
 // The errors are those of Linux.
@@ -59,7 +59,7 @@ var (
 
 // NewHost returns a host without sockets.
 func NewHost(c Config, node int, m Machine) *Host {
-	return &Host{Config: c, Node: node, Machine: m, listeners: map[uint16]*listener{}, mailboxes: map[uint16]*mailbox{}}
+	return &Host{Config: c, Node: node, Machine: m, listeners: map[uint16]*listener{}, udpSockets: map[uint16]*udpSocket{}}
 }
 
 func isTCP(network string) bool { return network == "tcp" || network == "tcp4" }
@@ -83,7 +83,7 @@ func (h *Host) Dial(ctx context.Context, network, address string) (conn net.Conn
 		conn, err = h.dial(ctx, remote)
 		return conn, opError("dial", network, net.TCPAddrFromAddrPort(remote), err)
 	case isUDP(network):
-		return h.newMailbox(ephemeral(h, h.mailboxes), remote), nil
+		return h.newUDPSocket(ephemeral(h, h.udpSockets), remote), nil
 	}
 	return nil, opError("dial", network, nil, net.UnknownNetworkError(network))
 }
@@ -96,10 +96,10 @@ func (h *Host) Connect(network string, peer int) (net.Conn, error) {
 	switch {
 	case peer < 0 || peer >= h.Nodes || peer == h.Node:
 		return nil, fmt.Errorf("node %d is no peer (write another node, from 0 to %d)", peer, h.Nodes-1)
-	case isUDP(network) && h.mailboxes[own] != nil:
+	case isUDP(network) && h.udpSockets[own] != nil:
 		return nil, fmt.Errorf("the node has such a connection already (close that first)")
 	case isUDP(network):
-		return h.newMailbox(own, remote), nil
+		return h.newUDPSocket(own, remote), nil
 	case !isTCP(network):
 		return nil, fmt.Errorf("unknown network %q (write tcp or udp)", network)
 	}
@@ -135,8 +135,8 @@ func (h *Host) pairUp(own uint16, remote netip.AddrPort) (net.Conn, error) {
 // Receive handles a packet that has arrived.
 func (h *Host) Receive(from int, p *Packet) {
 	if p.kind == datagram {
-		if m := h.mailboxes[p.port]; m != nil {
-			m.receive(from, p)
+		if u := h.udpSockets[p.port]; u != nil {
+			u.receive(from, p)
 		}
 		return
 	}
@@ -179,7 +179,7 @@ func (h *Host) End(staysUp bool, send func(to int, p *Packet)) {
 		return
 	}
 	for _, s := range h.streams {
-		if p := s.farewell(); p != nil {
+		if p := s.closingSegment(); p != nil {
 			send(nodeAt(s.remote), s.label(p))
 		}
 	}

@@ -194,8 +194,8 @@ func (s *stream) sendData(b []byte) {
 	s.send(&Packet{kind: data, Data: bytes.Clone(b)})
 }
 
-// farewell returns the segment that the closing of the stream sends, or nil. As on Linux, unread data makes it a reset.
-func (s *stream) farewell() *Packet {
+// closingSegment returns the segment that the closing of the stream sends, or nil. As on Linux, unread data makes it a reset.
+func (s *stream) closingSegment() *Packet {
 	switch {
 	case s.err != nil || s.peer == nil:
 		return nil
@@ -211,7 +211,7 @@ func (s *stream) Close() error {
 	if err := s.close(); err != nil {
 		return s.opError("close", err)
 	}
-	if p := s.farewell(); p != nil {
+	if p := s.closingSegment(); p != nil {
 		s.send(p)
 	}
 	s.unlist()

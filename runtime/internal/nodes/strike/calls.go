@@ -17,7 +17,9 @@ type sign struct {
 	op       int
 	state    int    // 1 + the index of a state that the node has visited last, or else 0
 	lastKind string // of the node's latest message
-	previous int    // 1 if the node's previous call of the operation was rejected, and 2 if it was not
+
+	wasCalled   bool // the node has had a call of the operation in this run
+	wasRejected bool // it has rejected the latest of those
 }
 
 type signStats struct{ calls, rejected float64 }
@@ -48,15 +50,15 @@ func (s *Search) appendSigns(all []*signStats, op, node int) []*signStats {
 		}
 		all = append(all, a.stats[x])
 	}
-	habit := sign{lastKind: s.world.LastKind(node)}
-	for i := len(a.calls) - 1; i >= 0 && habit.previous == 0; i-- {
-		if c := a.calls[i]; c.op == op && c.node == node && s.world.WasRejected(i) {
-			habit.previous = 1
-		} else if c.op == op && c.node == node {
-			habit.previous = 2
+	latest := sign{lastKind: s.world.LastKind(node)}
+	for i, c := range slices.Backward(a.calls) {
+		if c.op == op && c.node == node {
+			latest.wasCalled = true
+			latest.wasRejected = s.world.WasRejected(i)
+			break
 		}
 	}
-	add(habit)
+	add(latest)
 	for _, state := range s.world.LastStates(node) {
 		if state != nil && state.Topic.Kind == states.Lasting {
 			add(sign{state: 1 + state.Index})
