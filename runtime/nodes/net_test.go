@@ -111,16 +111,20 @@ func TestGoroutinesGetBothEndsOfAConnection(t *testing.T) {
 
 func TestGoroutinesThatNeverStart(t *testing.T) {
 	needGoroutines(t)
-	got := playOn(t, func(c *talkers) {
+	mismatched := func(c *talkers) {
 		c.Nodes = 2
 		c.Goroutines = true
 		c.Start = func(env *Env[any]) *talker {
 			env.Decide(0, 0)
 			return &talker{conn: env.Connect([]string{"udp", "tcp"}[env.ID], 1-env.ID)}
 		}
-	}, "")
-	if !strings.HasPrefix(got, "c.Start has not returned on b") {
+	}
+	if got := playOn(t, mismatched, ""); !strings.HasPrefix(got, "c.Start has not returned on b") {
 		t.Error(got)
+	}
+	requireFirstRelease(t)
+	if got := playOn(t, mismatched, ""); got != "" {
+		t.Errorf("with an earlier release: %s", got)
 	}
 }
 

@@ -358,6 +358,9 @@ func (w *World) punctualSenders() course.Set {
 
 // noteStarting notes the nodes that are stuck in Start, and so have taken no part in the checks.
 func (w *World) noteStarting() {
+	if !defaults.StockChecks.On() {
+		return
+	}
 	for id := range w.machines {
 		if m := &w.machines[id]; m.process != nil && len(m.holds) == 0 && m.node == nil && w.Tally.Waived == "" {
 			w.Tally.Starting |= course.Only(id)
