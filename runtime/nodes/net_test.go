@@ -280,6 +280,13 @@ func (f *flawed) Close() error {
 	return f.Conn.Close()
 }
 
+func (f *flawed) CloseWrite() error {
+	if f.flaw == "closes both" {
+		return f.Conn.Close()
+	}
+	return f.Conn.(interface{ CloseWrite() error }).CloseWrite()
+}
+
 func describeStreams(flaw string) func(*talkers) {
 	return func(c *talkers) {
 		c.Nodes = 2
@@ -304,6 +311,7 @@ func describeStreams(flaw string) func(*talkers) {
 		}
 		c.Op("write", func(n *talker, r Request) { n.stream.Write(r.Bytes(r.Int("size"))) }, Between("size", 1, 40), AtMost(40))
 		c.Op("close", func(n *talker, _ Request) { n.stream.Close() }, AtMost(3))
+		c.Op("finish", func(n *talker, _ Request) { n.stream.CloseWrite() }, AtMost(3))
 		c.Returns()
 	}
 }
@@ -313,6 +321,10 @@ func TestStreamsOfGoroutines(t *testing.T) {
 	const check, write = "a stream delivers what was written, ", "do write size=2 on a; "
 	for _, c := range []struct{ flaw, steps, want string }{
 		{"none", write + "do close on a", ""},
+		{"none", write + "do finish on a; after 1s: do write on b; " + write + "do finish on b", ""},
+		{"holds back", "do finish on b; " + write + "wait", check + "stalled: only 0 of 2 bytes of stream 0 from a to b are read"},
+		{"holds back", write + "do finish on a", check + "early EOF: "},
+		{"closes both", "do finish on a", "nothing gives up after mild faults: a cannot read stream 0 from b to a without any fault: "},
 		{"corrupts", write + "wait", check + "content: stream 0 from a to b has "},
 		{"repeats", write + "wait", check + "content: stream 0 from a to b has "},
 		{"retains", write + "wait", check + "content: stream 0 from a to b has 0000 at offset 0"},

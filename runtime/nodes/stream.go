@@ -46,6 +46,10 @@ func (s *Stream) Write(b []byte) (int, error) {
 // Close closes the library's stream. This end need not read anything more.
 func (s *Stream) Close() error { return s.end.Close(s.raw) }
 
+// CloseWrite ends only this end's writing, so it still has to get all that the peer writes. It calls the method
+// CloseWrite of the library's stream. If there is none it calls Close, for a library in which that ends one direction.
+func (s *Stream) CloseWrite() error { return s.end.CloseWrite(s.raw) }
+
 // Drain reads up to 64 KiB at a time until the stream ends, and returns the error, which is [io.EOF] after a Close of
 // the peer. After a timeout it removes the stream's read deadline, if that has one, and goes on. The search can make it
 // a slow reader, as the callback "reader"; see [Env.MayStall].

@@ -34,6 +34,7 @@ type flow struct {
 	timedOut   bool // a Write has
 	isDamaged  bool // a Write had an error other than a timeout, so nothing is known of later bytes
 	isClosed   bool // by its writer
+	isLeft     bool // its writer has closed both directions
 	readFailed bool // the reader had an error other than a timeout
 	sawEOF     bool
 	isLossy    bool
@@ -168,9 +169,22 @@ func (s StreamEnd) isTimeout(err error) bool {
 // Close calls c.Close, after which the peer has to read the rest, and then EOF.
 func (s StreamEnd) Close(c io.Closer) error {
 	s.in.isBroken = s.in.isBroken || !s.in.sawEOF
+	s.out.isLeft = true
+	return s.endOutput(c.Close)
+}
+
+// CloseWrite is like Close, but this end still has to get what the peer writes.
+func (s StreamEnd) CloseWrite(c io.Closer) error {
+	if half, ok := c.(interface{ CloseWrite() error }); ok {
+		return s.endOutput(half.CloseWrite)
+	}
+	return s.endOutput(c.Close)
+}
+
+func (s StreamEnd) endOutput(end func() error) error {
 	s.out.isBroken = s.out.isBroken || s.out.writing != nil // that Write may fail, or be cut short
 	s.out.isClosed = true
-	err := c.Close()
+	err := end()
 	if err != nil && !s.out.sawEOF {
 		s.out.isBroken = true
 	}
@@ -182,7 +196,7 @@ func (s StreamEnd) noteError(f *flow, verb string, err error) {
 	if err == nil || s.isTimeout(err) {
 		return
 	}
-	if isExpected := f.isBroken || s.in.isClosed || s.out.isClosed || f.hasLostAnEnd(); !isExpected {
+	if isExpected := f.isBroken || f.isClosed && f == s.out || s.in.isLeft || s.out.isLeft || f.hasLostAnEnd(); !isExpected {
 		s.p.forbidGivingUp(fmt.Sprintf("cannot %s %v", verb, f), err)
 	}
 	f.isDamaged = f.isDamaged || f == s.out
@@ -251,7 +265,7 @@ func commonPrefix(a, b []byte) (n int) {
 // stream or the writer has an error too, nothing tells the library to end that call.
 func (w *World) writesToFailedReader(node int) bool {
 	return slices.ContainsFunc(w.flows, func(f *flow) bool {
-		return f.from == node && f.writing != nil && f.readFailed && !f.back.readFailed && !f.back.isClosed
+		return f.from == node && f.writing != nil && f.readFailed && !f.back.readFailed && !f.back.isLeft
 	})
 }
 
