@@ -13,8 +13,8 @@ import (
 // A run may have any number of keys. Only a simulated cluster has a limit, of about 60,000, and a run
 // that exceeds it is not decided.
 func Agree(id ID, by, hash uint64) {
-	if counting {
-		hitBin(propertyBin[id])
+	if bin := propertyBin[id]; counting && !hitAgain(bin) {
+		hitBin(bin)
 	}
 	if !on || unjudged {
 		return

@@ -90,6 +90,18 @@ func (b *binMap) add(t Touch) {
 // hitBin counts a hit and reports whether it is the first.
 func hitBin(bin uint32) bool { return hitBinIn(bin, Event) }
 
+// hitAgain counts a hit if that needs no atomic operation, and reports whether it has. That is so for a bin that has
+// been hit before, in a program with a listener, since that runs one goroutine at a time.
+//
+//go:norace
+func hitAgain(bin uint32) bool {
+	if listener == nil || hits[bin] == 0 {
+		return false
+	}
+	hits[bin]++
+	return true
+}
+
 // hitBinIn is hitBin with the function that returns the event of a first hit.
 func hitBinIn(bin uint32, event func() uint32) bool {
 	if collected != nil {

@@ -83,7 +83,19 @@ func margin(gap, equal uint64) uint64 {
 	return uint64(bits.Len64(gap | 1))
 }
 
-func near(id ID, distance uint64) { raise(id, nearKey, farthest-distance) }
+// nearSlots has the slot of each property's near misses plus 1, or 0 before the first. A slot lasts for all runs.
+var nearSlots [maxIDs]uint32
+
+// near notes a near miss. Few are closer than all before, so the others do not search for their slot.
+func near(id ID, distance uint64) {
+	slot := atomic.LoadUint32(&nearSlots[id])
+	if slot == 0 {
+		atomic.StoreUint32(&nearSlots[id], uint32(slots.find(id, nearKey)+1))
+	} else if farthest-distance < atomic.LoadUint64(&slots.value[slot-1]) {
+		return
+	}
+	raise(id, nearKey, farthest-distance)
+}
 
 // reportNear reports the new record of a near miss. A hit is reported as such.
 func reportNear(a *Annotation, ord uint64) {
@@ -124,7 +136,8 @@ func nearAgreement(id ID, by, value uint64, again bool) {
 	if i < 0 || !isInteger(by) {
 		return
 	}
-	before, key := atomic.SwapUint64(&insts.now[i], value), atomic.SwapUint64(&insts.action[i], by)
+	before := swap(&insts.now[i], value)
+	key := swap(&insts.action[i], by)
 	if before != 0 && before != value && key != by {
 		near(id, MarginUint(key, by, 0))
 	}

@@ -237,13 +237,19 @@ func GapUint(a, b uint64) uint64 {
 // Always reports a condition that must hold. If it is false, Always records the
 // violation for the engine and panics.
 func Always(id ID, ok bool) {
-	if counting {
-		decided(id, ok)
-	}
 	if !ok {
-		a := describe(id)
-		fail(&Violation{Oracle: "always " + a.Name, Pos: a.Pos, Detail: takeShown()})
+		alwaysFailed(id)
+	} else if counting {
+		wasTrue(id)
 	}
+}
+
+func alwaysFailed(id ID) {
+	if counting {
+		decided(id, false)
+	}
+	a := describe(id)
+	fail(&Violation{Oracle: "always " + a.Name, Pos: a.Pos, Detail: takeShown()})
 }
 
 // Guard, deferred around the evaluation of an annotation, recovers from a panic in its

@@ -117,7 +117,7 @@ func decided(id ID, ok bool) {
 
 // wasTrue counts a property that is true.
 func wasTrue(id ID) {
-	if hitBin(propertyBin[id]) && tracing() {
+	if bin := propertyBin[id]; !hitAgain(bin) && hitBin(bin) && tracing() {
 		traceHit(id)
 	}
 	visit(id)

@@ -69,7 +69,7 @@ func State(group ID, by, hash uint64) {
 		return
 	}
 	now := some(hash)
-	before := atomic.SwapUint64(&insts.now[i], now)
+	before := swap(&insts.now[i], now)
 	action := atomic.LoadUint64(&insts.action[i])
 	if action == 0 {
 		if g := insts.find(group, wholeGroup); g >= 0 {
@@ -101,6 +101,14 @@ func ActionBy(group ID, by, hash uint64) {
 	if tracing() {
 		noteOfGroup(group, hash, true)
 	}
+}
+
+// swap is [atomic.SwapUint64] for a word that seldom changes. A load is much cheaper than a store.
+func swap(word *uint64, value uint64) (old uint64) {
+	if atomic.LoadUint64(word) == value {
+		return value
+	}
+	return atomic.SwapUint64(word, value)
 }
 
 // some is a hash that is not 0, because 0 means that there is none.
