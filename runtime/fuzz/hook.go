@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"reflect"
+	"runtime"
 	"runtime/debug"
 	"testing"
 
@@ -142,6 +143,7 @@ func tune(stack int) {
 		debug.SetGCPercent(400)
 	}
 	debug.SetMaxStack(stack)
+	runtime.MemProfileRate = 0 // nobody reads the profile, and its stack traces take 1 % of the time
 }
 
 // describe collects the seeds without running the user's code.

@@ -90,10 +90,11 @@ func (w *worker) leaksFiles() bool {
 	if w.run.nodes == nil {
 		return false
 	}
-	f, err := os.Open(os.DevNull) // it gets the lowest free descriptor
+	// It gets the lowest free descriptor. Package os would also offer that to the poller, in several system calls.
+	fd, err := syscall.Open(os.DevNull, syscall.O_RDONLY|syscall.O_CLOEXEC, 0)
 	if err != nil {
 		return errors.Is(err, syscall.EMFILE)
 	}
-	defer f.Close()
-	return uint64(f.Fd()) > posix.Limit(posix.Descriptors)/2
+	defer syscall.Close(fd)
+	return uint64(fd) > posix.Limit(posix.Descriptors)/2
 }
