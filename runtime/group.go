@@ -9,6 +9,7 @@ import (
 // A Group is a declared covergroup: its lookup tables and the state of its instances.
 type Group struct {
 	spec    *GroupSpec
+	number  int // in the order of declaration
 	points  []point
 	crosses []cross
 

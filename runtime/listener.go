@@ -20,8 +20,18 @@ func (Run) Listen(f func(id ID, value uint64)) {
 	trail.on = trail.on || f != nil
 }
 
+// isRepeat is what [Run.SkipSamples] has set.
+var isRepeat func(group int, sample uint64) bool
+
+// SkipSamples lets f keep a sample from the listener, until it is called with nil. The arguments are the number of the
+// group, and a number that is equal for equal bins of its points, and never 0. If f reports true, the listener hears of
+// none of the points and their crosses. It still hears of what depends on other samples, such as a transition.
+func (Run) SkipSamples(f func(group int, sample uint64) bool) { isRepeat = f }
+
+func isListening() bool { return listener != nil && atomic.LoadUint32(&naming) == 0 }
+
 func tell(id ID, value uint64) {
-	if listener != nil && atomic.LoadUint32(&naming) == 0 {
+	if isListening() {
 		listener(id, value)
 	}
 }
@@ -75,6 +85,19 @@ func (g *Group) sampleListened(key, by uint64, object interface{}, events uint64
 		collected = nil
 	}
 	g.mu.Unlock()
+	keyIsUnique := g.tally.tuples != nil
+	isSkipped := keyIsUnique && isRepeat != nil && isListening() && isRepeat(g.number, key+1)
+	if !isSkipped {
+		g.tellPoints(bins)
+	}
+	for _, bin := range listenedBins {
+		tellBin(binRef(bin))
+	}
+	return bad
+}
+
+// tellPoints tells the listener of the points of a sample, and of their crosses.
+func (g *Group) tellPoints(bins []int) {
 	for i, p := range g.points {
 		tellBin(p[bins[i]+beforeBins])
 	}
@@ -83,10 +106,6 @@ func (g *Group) sampleListened(key, by uint64, object interface{}, events uint64
 			tellBin(g.crosses[i].bins[at])
 		}
 	}
-	for _, bin := range listenedBins {
-		tellBin(binRef(bin))
-	}
-	return bad
 }
 
 func tellBin(c binRef) {

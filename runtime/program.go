@@ -88,6 +88,7 @@ func (r *registry) addGroup(spec *GroupSpec) (*Group, error) {
 		r.byKey = make(map[string]*Group)
 	}
 	r.byKey[b.key] = b.group
+	b.group.number = len(r.groups)
 	r.groups = append(r.groups, b.group)
 	return b.group, nil
 }

@@ -68,6 +68,7 @@ func (w *World) Lead(c *course.Course, guide Guide) (*sim.Violation, error) {
 
 func (w *World) leaveCourse() {
 	ijon.Run{}.Listen(nil)
+	ijon.Run{}.SkipSamples(nil)
 	w.course = nil
 	w.guide = nil
 	w.watch.inCue = false
@@ -188,10 +189,12 @@ func (w *World) Kinds() []string { return w.kinds.names }
 
 // LastKind returns the kind of the latest message that a node's process has sent, or "".
 func (w *World) LastKind(node int) string {
-	if m := w.machines[node].lastSent; m != nil {
-		return w.kinds.of(m)
+	m := &w.machines[node]
+	if m.lastSent != nil {
+		m.lastKind = w.kinds.of(m.lastSent)
+		m.lastSent = nil
 	}
-	return ""
+	return m.lastKind
 }
 
 // LastStates returns the state that a node's process has visited last for each topic, or nil for that topic.

@@ -27,7 +27,8 @@ type machine struct {
 	holds   []hold
 	backlog []backlogged
 
-	lastSent any // the copy of the process's latest message that has entered a link, or nil
+	lastSent any    // the copy of the process's latest message that has entered a link, until LastKind has named it
+	lastKind string // that name
 
 	crashes   uint64
 	stoppedAt time.Duration // when it has crashed or was paused, on the network's clock
@@ -173,6 +174,7 @@ func (m *machine) crash(c course.Crash) {
 	m.backlog = m.backlog[:0]
 	m.node = nil
 	m.lastSent = nil
+	m.lastKind = ""
 	m.paused = false
 	m.restarts = c.Restart
 	m.timers.clear()

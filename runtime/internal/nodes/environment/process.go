@@ -20,6 +20,7 @@ type Process struct {
 	dir       string                 // "" until it has asked for its directory
 	coroutine *coroutine             // that is in the middle of its task, or nil
 	receiving [course.MaxNodes]int32 // the calls of Receive that have not returned, by sender
+	samples   [8]sample              // the latest of each covergroup; groups beyond these share the places
 
 	hasSockets bool                                     // it uses connections or calls, which work before Start returns
 	host       *sockets.Host                            // or nil

@@ -68,6 +68,7 @@ func (w *World) listen() {
 		}
 	}
 	ijon.Run{}.Listen(w.onVisit)
+	ijon.Run{}.SkipSamples(w.isRepeat)
 }
 
 // watchNext restarts the counts for the next cue. Visits during the actions before that cue count too.
@@ -91,6 +92,28 @@ func (w *World) nextCue() int {
 		}
 	}
 	return noStep
+}
+
+// A sample is the bins of the points of a covergroup, as [ijon.Run.SkipSamples] reports them.
+type sample struct {
+	group int
+	bins  uint64
+}
+
+// isRepeat reports whether onVisit can do without a sample: the running node has had the same before, and no trigger
+// counts visits that change nothing.
+func (w *World) isRepeat(group int, bins uint64) bool {
+	p := w.running
+	if p == nil {
+		return true
+	}
+	latest := &p.samples[group%len(p.samples)]
+	if now := (sample{group, bins}); *latest != now {
+		*latest = now
+		return false
+	}
+	t := w.pendingTrigger()
+	return t == nil || t.Becomes
 }
 
 // onVisit is called when the program passes an annotation. It ignores calls from checks and String methods, which
@@ -123,7 +146,12 @@ func (w *World) onVisit(id ijon.ID, value uint64) {
 		*visits++
 		w.guide.Visit(state, node)
 	}
-	p.awaitDelay(topic.Name)
+	if w.watch.delay != 0 {
+		// Another goroutine may come between two points of a sample, and then neither sample is the latest.
+		clear(p.samples[:])
+		p.awaitDelay(topic.Name)
+		clear(p.samples[:])
+	}
 }
 
 // counter returns the counter of a node's visits to a state since the latest cue.
