@@ -12,10 +12,10 @@ import (
 // This file learns where an operation is accepted. Only a leader may take a write, or only a node that knows one, but
 // the search does not know what a leader is. So it counts the rejections for each sign that a node shows.
 
-// A sign is something that can be seen of a node before it gets a call of an operation.
+// A sign is something that can be seen of a node before it gets a call of an operation. The lasting states that it has
+// visited last are signs too.
 type sign struct {
 	op       int
-	state    int    // 1 + the index of a state that the node has visited last, or else 0
 	lastKind string // of the node's latest message
 
 	wasCalled   bool // the node has had a call of the operation in this run
@@ -33,24 +33,29 @@ type call struct {
 // An acceptance has what the search knows of rejections.
 type acceptance struct {
 	stats    map[sign]*signStats
-	rejected [course.MaxOps]bool // some call of the operation was
-	calls    []call              // of the current run, by the number of the request
+	ofStates [course.MaxOps][]*signStats // indexed by State.Index; a map would take a tenth of the search's time
+	lasting  []int                       // the indexes of the topics that are states.Lasting
+	rejected [course.MaxOps]bool         // some call of the operation was
+	calls    []call                      // of the current run, by the number of the request
 	seen     []*signStats
 	buffer   []*signStats
 	owed     []int // the operations of the calls that the current run has put off
 }
 
+func newAcceptance(table *states.Table) acceptance {
+	a := acceptance{stats: map[sign]*signStats{}}
+	for _, topic := range table.Topics {
+		if topic.Kind == states.Lasting {
+			a.lasting = append(a.lasting, topic.Index)
+		}
+	}
+	return a
+}
+
 // appendSigns appends the statistics of the signs that a node shows now.
 func (s *Search) appendSigns(all []*signStats, op, node int) []*signStats {
 	a := &s.acceptance
-	add := func(x sign) {
-		x.op = op
-		if a.stats[x] == nil {
-			a.stats[x] = new(signStats)
-		}
-		all = append(all, a.stats[x])
-	}
-	latest := sign{lastKind: s.world.LastKind(node)}
+	latest := sign{op: op, lastKind: s.world.LastKind(node)}
 	for i, c := range slices.Backward(a.calls) {
 		if c.op == op && c.node == node {
 			latest.wasCalled = true
@@ -58,10 +63,22 @@ func (s *Search) appendSigns(all []*signStats, op, node int) []*signStats {
 			break
 		}
 	}
-	add(latest)
-	for _, state := range s.world.LastStates(node) {
-		if state != nil && state.Topic.Kind == states.Lasting {
-			add(sign{state: 1 + state.Index})
+	stats := a.stats[latest]
+	if stats == nil {
+		stats = new(signStats)
+		a.stats[latest] = stats
+	}
+	all = append(all, stats)
+	last := s.world.LastStates(node)
+	if last == nil { // the search does not watch
+		return all
+	}
+	for len(a.ofStates[op]) < len(s.table.States) {
+		a.ofStates[op] = append(a.ofStates[op], new(signStats))
+	}
+	for _, topic := range a.lasting {
+		if state := last[topic]; state != nil {
+			all = append(all, a.ofStates[op][state.Index])
 		}
 	}
 	return all

@@ -82,7 +82,7 @@ func New(w *environment.World, config wire.Config) *Search {
 		world:      w,
 		config:     config,
 		working:    defaults.WorkingNodes.On(),
-		acceptance: acceptance{stats: map[sign]*signStats{}},
+		acceptance: newAcceptance(w.States),
 		lies:       lieBook{byKey: map[lieKey]*lieStats{}, samples: map[string]int{}},
 		uses: mechanisms{
 			accepted: uses("accepted"),
