@@ -123,6 +123,39 @@ func TestRareStatesComeFirst(t *testing.T) {
 	}
 }
 
+// A check has a tenth of the weight of an annotation. Few runs pay for its visits, and yet it gets its strikes.
+func TestFewRunsWatchChecks(t *testing.T) {
+	holds := ijon.Declare(ijon.VerbAlways, "holds")
+	ijon.Enable()
+	h, err := environment.NewHarness(describerOf(func(c *Cluster[*climber, int]) {
+		c.Nodes = 1
+		c.Op("climb", func(*climber, Request) {})
+		c.Start = func(env *Env[int]) *climber {
+			env.Every(50*time.Millisecond, func() { ijon.Always(holds, true) })
+			return startClimber(env)
+		}
+	}), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	x := &climb{t: t, Search: strike.New(environment.New(h), wire.Config{Steer: wire.SteerOn, Without: "chains"})}
+	const runs = 400
+	watching := 0
+	for range runs {
+		if x.run(1).WatchesChecks() {
+			watching++
+		}
+	}
+	if watching == 0 || watching > runs/5 {
+		t.Errorf("%d of %d runs watch checks", watching, runs)
+	}
+	all := x.Steering()
+	i := slices.IndexFunc(all.Topics, func(topic wire.Topic) bool { return topic.Name == "holds" })
+	if share := float64(all.Topics[i].Strikes) / float64(all.Strikes); share < 0.01 || share > 0.15 {
+		t.Errorf("the check gets %.3f of the strikes", share)
+	}
+}
+
 func TestManyRunsHaveNoStrike(t *testing.T) {
 	x := newClimb(t, wire.Config{Steer: wire.SteerOn, Without: "chains"})
 	plain := 0

@@ -20,6 +20,8 @@ type Guide interface {
 	Next()
 	// Watches reports whether the guide wants to hear of visits.
 	Watches() bool
+	// WatchesChecks reports whether that includes, in this run, the visits of checks that hold.
+	WatchesChecks() bool
 	// Visit is called when a node visits a state. For a [states.Lasting] topic, it is called only when the node's value
 	// changes. It may call [World.Strike].
 	Visit(s *states.State, node int)

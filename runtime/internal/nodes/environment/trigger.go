@@ -21,6 +21,8 @@ type watch struct {
 	inCue      bool       // the current step is a cue
 	stepsOver  bool       // all steps have been taken
 
+	hearsChecks bool // a trigger or the guide may need the visits of checks
+
 	delay      time.Duration // for which to hold the goroutine whose visit is the trigger's
 	hasDelayed bool          // that has happened, and its step has yet to be taken
 
@@ -62,6 +64,7 @@ func (w *World) listen() {
 	if !needsVisits {
 		return
 	}
+	w.watch.hearsChecks = hasTrigger || w.guide.WatchesChecks()
 	for id := range w.machines {
 		if w.watch.lastState[id] == nil {
 			w.watch.lastState[id] = make([]*states.State, len(w.States.Topics))
@@ -122,6 +125,9 @@ func (w *World) onVisit(id ijon.ID, value uint64) {
 	p := w.running
 	topic := w.States.TopicOf(id)
 	if p == nil || p.ended || topic == nil {
+		return
+	}
+	if topic.Kind == states.Check && !w.watch.hearsChecks {
 		return
 	}
 	node := p.ID()

@@ -3,6 +3,8 @@
 package strike
 
 import (
+	"math"
+
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
@@ -24,6 +26,10 @@ type knowledge struct {
 
 	weightPerRun float64 // the total weight of the states that a typical run visits
 	risingUntil  uint64  // after a "max" annotation has improved, ways are used more often until this run
+
+	// checksShare is the part of the topics' weight that belongs to checks. A run passes thousands of checks, and strikes
+	// at few. So only this share of the runs hears of them, and makes all those strikes.
+	checksShare float64
 
 	slots []ijon.Touch // a buffer that retireRecords reuses
 }
@@ -81,6 +87,11 @@ func (k *knowledge) statsOf(state *states.State) *stateStats {
 	return k.states[state.Index]
 }
 
+// isTurnOfChecks reports whether the current run is among those of checksShare, which are evenly spread.
+func (k *knowledge) isTurnOfChecks() bool {
+	return math.Mod(float64(k.runs)*math.Phi, 1) < k.checksShare
+}
+
 // recountEvery is the number of runs between two calls of estimateStatesPerRun, which passes over all states. At the
 // start of a search the counts change quickly, so every run calls it.
 const recountEvery = 16
@@ -96,8 +107,15 @@ func (k *knowledge) beginRun() {
 // fully, and a state with one visit in ten runs counts as a tenth.
 func (k *knowledge) estimateStatesPerRun() {
 	k.weightPerRun = 0
+	var weightOfAll, weightOfChecks float64
 	for i, topic := range k.table.Topics {
 		t := &k.topics[i]
+		if topic.Kind == states.Check {
+			weightOfChecks += t.weight
+		}
+		if topic.Kind == states.Check || len(topic.States) > 0 && !topic.Observe {
+			weightOfAll += t.weight
+		}
 		t.statesPerRun = 0
 		for _, state := range topic.States {
 			visitsPerRun := float64(k.statsOf(state).visits) / float64(max(k.runs, 1))
@@ -105,6 +123,7 @@ func (k *knowledge) estimateStatesPerRun() {
 		}
 		k.weightPerRun += t.weight * min(t.statesPerRun, mostStatesPerRun)
 	}
+	k.checksShare = weightOfChecks / max(weightOfAll, checkWeight)
 }
 
 // countVisit counts a visit, and reports whether it is the state's first in this run. Struck is the state of the run's

@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
@@ -62,6 +63,8 @@ type run struct {
 	lastStrike strike                     // the latest strike of the run
 	putOff     []action                   // actions that wire.SteerMoments has put off to a random moment
 	outage     outage
+
+	watchesChecks bool // see knowledge.checksShare
 
 	hasRounds bool       // a round has begun; see twins.go
 	side      course.Set // one side of the latest partition of twins
@@ -130,6 +133,8 @@ func (s *Search) Adopt(c *course.Course) (*sim.Violation, error) {
 
 func (s *Search) play() (*sim.Violation, error) {
 	s.beginRun()
+	leadsToCheck := s.run.way != nil && s.run.way.to.Topic.Kind == states.Check
+	s.run.watchesChecks = leadsToCheck || s.isTurnOfChecks()
 	if s.run.pointStrikes > 0 {
 		s.points.runs++
 	}
@@ -255,3 +260,6 @@ func (s *Search) Next() {
 
 // Watches reports whether the search uses states at all.
 func (s *Search) Watches() bool { return s.config.Steer != wire.SteerOff }
+
+// WatchesChecks reports whether the run may strike at checks.
+func (s *Search) WatchesChecks() bool { return s.run.watchesChecks }

@@ -17,8 +17,11 @@ type strike struct {
 
 // Visit learns of a visit, and decides whether to strike there.
 func (s *Search) Visit(state *states.State, node int) {
-	at := s.statsOf(state)
 	r := &s.run
+	if state.Topic.Kind == states.Check && !r.watchesChecks {
+		return
+	}
+	at := s.statsOf(state)
 	// What an outage reaches is not learned. Its terms would be records that no ordinary run can beat, and each way to
 	// them would repeat the outage.
 	if !at.guides() || r.outage.hasBegun() {

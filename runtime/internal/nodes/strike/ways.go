@@ -33,7 +33,11 @@ func (s *Search) deservesWay(at *stateStats) bool {
 	if at.Topic.Kind == states.Record {
 		return at == at.topic.best
 	}
-	isRare := float64(at.runs) <= 1+rareShare*float64(s.runs)
+	watching := float64(s.runs)
+	if at.Topic.Kind == states.Check {
+		watching *= s.checksShare
+	}
+	isRare := float64(at.runs) <= 1+rareShare*watching
 	return isRare || (s.seeksStates() && at.holes > 0)
 }
 
