@@ -27,9 +27,10 @@
 //
 // # Goals
 //
-// A run for a goal is a series of episodes (episode.go), such as an absence, some writes and a snapshot. A model
-// learns which new ones lead to the goal's states (episode_model.go). Each state keeps the episodes that have led
-// to it, and edits of those (episode_edits.go) reach the holes next to it (goal.go).
+// A run for a goal is a series of episodes (episode.go), such as an absence, some writes and a snapshot, or
+// random faults on a bad network (network.go). A model learns which new ones lead to the goal's states
+// (episode_model.go). Each state keeps the episodes that have led to it, and edits of those (episode_edits.go) reach
+// the holes next to it (goal.go).
 //
 // # The sweep
 //

@@ -30,8 +30,9 @@ type phase struct {
 	gap   time.Duration // after each time
 	pause time.Duration // after the last time
 
-	roams bool // calls go to the present servers in turn, and faults follow the leader
-	holds bool // the fault lasts until the last phase is over
+	roams   bool // calls go to the present servers in turn, and faults follow the leader
+	holds   bool // the fault lasts until the last phase is over
+	network bool // the fault is one of a bad network
 }
 
 // Limits of an episode.

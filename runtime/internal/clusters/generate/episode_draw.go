@@ -19,9 +19,39 @@ type composer struct {
 	skipped uint64 // the operations that new phases leave out, by their index modulo 64
 }
 
-// newEpisode draws an episode. In most of them a server is away while the others go on. It may not know that
-// yet, so it gets some of the load too. The others are a few short faults.
+// newEpisode draws an episode. If the user has chosen the goal, most have a bad network. On a sound one the servers
+// agree soon after each fault, so the next fault meets the same few states. The model learns whether a goal gains by it.
 func (c *composer) newEpisode() *episode {
+	e := c.plainEpisode()
+	if !c.Goal || c.oneIn(4) {
+		return e
+	}
+	if !c.oneIn(3) {
+		e.phases = c.mixedPhases()
+	}
+	otherNetwork(c, e, 0)
+	return e
+}
+
+// mixedPhases draws random faults, load and other calls in any order, as the scene [Faults] has them.
+func (c *composer) mixedPhases() []phase {
+	phases := make([]phase, 3+c.RNG.Intn(6))
+	for i := range phases {
+		switch load := c.loadOp(); {
+		case c.oneIn(3):
+			phases[i] = phase{Action: c.faults.randomFault(), times: 1, gap: c.drawPause()}
+		case load != nil && c.oneIn(2):
+			phases[i] = c.callPhase(load)
+		default:
+			phases[i] = c.newPhase()
+		}
+	}
+	return phases
+}
+
+// plainEpisode draws an episode on a sound network. In most of them a server is away while the others go on. It may
+// not know that yet, so it gets some of the load too. The others are a few short faults.
+func (c *composer) plainEpisode() *episode {
 	e := &episode{leader: c.leader.machine + int(oneIf(c.leader.machine < 0)), rest: c.drawPause()}
 	if c.oneIn(10) {
 		for n := 2 + c.RNG.Intn(4); n > 0; n-- {

@@ -13,13 +13,14 @@ import (
 // removed, or nil if it does not apply there.
 type episodeEdit func(c *composer, e *episode, i int) *phase
 
-// episodeEdits are those that a run draws from, with their weights.
+// episodeEdits are those that a run draws from, with their weights. The last is only for a goal that the user has chosen.
 var episodeEdits = []struct {
 	weight float64
 	apply  episodeEdit
 }{
 	{3, moreTimes}, {2, fewerTimes}, {2, longerPause}, {2, shorterPause}, {2, otherMachine},
 	{2, otherAction}, {5, addPhase}, {3, removePhase}, {1, swapPhases}, {2, otherRest},
+	{3, otherNetwork},
 }
 
 func moreTimes(c *composer, e *episode, i int) *phase {
@@ -86,7 +87,7 @@ func otherAction(c *composer, e *episode, i int) *phase {
 }
 
 func addPhase(c *composer, e *episode, i int) *phase {
-	if len(e.phases) == mostPhases {
+	if len(e.phases) >= mostPhases {
 		return nil
 	}
 	i += c.RNG.Intn(2)
@@ -116,6 +117,30 @@ func otherRest(c *composer, e *episode, _ int) *phase {
 	return &phase{Action: nothing}
 }
 
+// otherNetwork gives an episode a new bad network, if the harness allows one. It often spreads the other phases over the
+// time that a random run would give that network, since delayed packets would otherwise arrive only after them.
+func otherNetwork(c *composer, e *episode, _ int) *phase {
+	var network []phase
+	faults, lasts := new(badNetwork).draw(c.runState)
+	for _, a := range faults {
+		a.For = lasts
+		if a, permitted := c.faults.permit(a); permitted {
+			network = append(network, phase{Action: a, times: 1, gap: time.Millisecond, holds: true, network: true})
+		}
+	}
+	if network == nil {
+		return nil
+	}
+	e.phases = slices.DeleteFunc(e.phases, func(p phase) bool { return p.network })
+	if spare := lasts - e.lengthFrom(0); spare > 0 && !c.oneIn(3) {
+		for i := range e.phases {
+			e.phases[i].pause += (spare / time.Duration(len(e.phases))).Round(time.Millisecond)
+		}
+	}
+	e.phases = append(network, e.phases...)
+	return &e.phases[0]
+}
+
 // An editKind is a row of episodeEdits and the subject of its phase, as in "more times of write".
 type editKind struct {
 	row     int
@@ -124,8 +149,9 @@ type editKind struct {
 
 // edited returns a copy of an episode with a random edit.
 func (c *composer) edited(e *episode) (*episode, editKind) {
+	rows := len(episodeEdits) - int(oneIf(!c.Goal))
 	for e = e.clone(); ; { // some edits apply to any phase
-		row := c.pick(len(episodeEdits), func(i int) float64 { return episodeEdits[i].weight })
+		row := c.pick(rows, func(i int) float64 { return episodeEdits[i].weight })
 		if p := episodeEdits[row].apply(c, e, c.RNG.Intn(len(e.phases))); p != nil {
 			return e, editKind{row, p.subject()}
 		}

@@ -34,6 +34,8 @@ func (s *series) traitsOf(e *episode) (all []trait) {
 		p := &e.phases[i]
 		add("in the run", p.subject(), 0)
 		switch o := s.variant.named[p.Name]; {
+		case p.network:
+			add("network", p.subject(), int(p.By/(128*time.Millisecond)))
 		case p.holds:
 			add("holds", p.subject(), 0)
 			add("holds the leader", "", int(oneIf(len(p.Target.Names) > 0 && s.indexOf(p.Target.Names[0]) == e.leader)))

@@ -24,7 +24,8 @@ type badNetwork struct {
 const longestJitter = 10*time.Second - longestOrdinary
 
 // drawNetwork decides whether a run has a bad network. A run that tries changed arguments or gaps between locks never
-// has one, because its cases count only if their calls succeed in time.
+// has one, because its cases count only if their calls succeed in time. Episodes bring their own, so that they can
+// repeat it: see [otherNetwork].
 func drawNetwork(r *runState) badNetwork {
 	p := r.plan
 	replacesScenes := len(r.Machines) > 1 && r.size != shortRun && !p.Long && p.Goal == "" && r.oneIn(2)
@@ -64,24 +65,7 @@ func (n *badNetwork) renew(r *run) {
 	if !n.on || r.at.Now < n.until || r.faults.outage {
 		return
 	}
-	maxDelay := longestJitter
-	maxDuration := longestOrdinary
-	if r.size == shortRun {
-		maxDelay = longestFault
-		maxDuration = 2 * longestFault
-	}
-	if r.LongestOutage > 0 {
-		maxDelay = min(maxDelay, r.LongestOutage)
-	}
-	if n.delay == 0 {
-		n.delay = (r.timeouts | r.at.Timeouts).DrawJitter(r.RNG, maxDelay)
-	}
-	lasts := min(r.between(4*n.delay, 32*n.delay), maxDuration)
-	faults := []scenario.Action{n.onAllLinks(r)}
-	single := r.oneIn(4) || r.plan.Calls && r.oneIn(2)
-	if single && len(r.Machines) > 1 {
-		faults = n.onSingleLinks(r)
-	}
+	faults, lasts := n.draw(r.runState)
 	spreadsCalls := r.oneIn(2) // so that what one call has sent can arrive before the next call
 	for _, a := range faults {
 		a.For = lasts
@@ -97,8 +81,31 @@ func (n *badNetwork) renew(r *run) {
 	}
 }
 
+// draw returns some faults of links, and how long they are to last.
+func (n *badNetwork) draw(r *runState) (faults []scenario.Action, lasts time.Duration) {
+	maxDelay := longestJitter
+	maxDuration := longestOrdinary
+	if r.size == shortRun {
+		maxDelay = longestFault
+		maxDuration = 2 * longestFault
+	}
+	if r.LongestOutage > 0 {
+		maxDelay = min(maxDelay, r.LongestOutage)
+	}
+	if n.delay == 0 {
+		n.delay = (r.timeouts | r.at.Timeouts).DrawJitter(r.RNG, maxDelay)
+	}
+	lasts = min(r.between(4*n.delay, 32*n.delay), maxDuration)
+	faults = []scenario.Action{n.onAllLinks(r)}
+	single := r.oneIn(4) || r.plan.Calls && r.oneIn(2)
+	if single && len(r.Machines) > 1 {
+		faults = n.onSingleLinks(r)
+	}
+	return faults, lasts
+}
+
 // onAllLinks returns jitter among the servers. It includes the clients now and then, or if no server talks to another.
-func (n *badNetwork) onAllLinks(r *run) scenario.Action {
+func (n *badNetwork) onAllLinks(r *runState) scenario.Action {
 	machines := r.Servers()
 	hasPeers := r.usage.Feels(&fault.Moves[scenario.Jitter], machines, machines)
 	hasClients := r.usage.Feels(&fault.Moves[scenario.Jitter], schedule.ClientsBit, machines)
@@ -109,7 +116,7 @@ func (n *badNetwork) onAllLinks(r *run) scenario.Action {
 }
 
 // onSingleLinks returns a fault for each of a few links, so that servers learn of the same calls in different orders.
-func (n *badNetwork) onSingleLinks(r *run) (faults []scenario.Action) {
+func (n *badNetwork) onSingleLinks(r *runState) (faults []scenario.Action) {
 	servers := len(r.Machines)
 	taken := map[int]bool{}         // by link, which is sender*servers + receiver
 	favorite := r.RNG.Intn(servers) // links to it weigh more, since only messages to one server overtake each other

@@ -121,3 +121,40 @@ func TestFaultsMeetOnlyWhatIsUsed(t *testing.T) {
 		}
 	}
 }
+
+// Episodes have most of the cost of a search with a goal, so that search loses to a random one if they lack a fault.
+func TestEpisodesOfAChosenGoalHaveABadNetwork(t *testing.T) {
+	const runs = 20
+	episodes := generate.Profile{Scenes: scenes(generate.Episodes), Length: 8, Long: true, Goal: "g", Calls: true, Faultless: true}
+	for name, test := range map[string]struct {
+		chosen, noJitter bool
+		least, most      int // runs with jitter
+	}{
+		"a chosen goal": {chosen: true, least: runs / 2, most: runs},
+		"NoJitter":      {chosen: true, noJitter: true},
+		"no goal":       {},
+	} {
+		model := testcluster.Servers(3, fault.Slow|fault.Cut|fault.Kill)
+		model.Spec.NoJitter = test.noJitter
+		p := newPlayer(t, model)
+		p.Goal = test.chosen
+		jittered, overlaps := 0, 0
+		for _, o := range p.draw(runs, episodes) {
+			var until time.Duration // the end of the latest jitter
+			for i, at := range o.Run.Times {
+				switch s := o.Scenario.Steps[i]; {
+				case s.Verb == scenario.Jitter:
+					until = at + s.For
+				case s.Verb == scenario.Kill && at < until:
+					overlaps++
+				}
+			}
+			if until > 0 {
+				jittered++
+			}
+		}
+		if jittered < test.least || jittered > test.most || jittered > 0 && overlaps == 0 {
+			t.Errorf("%s: %d of %d runs have jitter, and %d crashes come during it", name, jittered, runs, overlaps)
+		}
+	}
+}
