@@ -184,3 +184,24 @@ func TestWrongOffsets(t *testing.T) {
 		}
 	})
 }
+
+func TestEndlessCandidate(t *testing.T) {
+	withAndWithout(t, "compact", func(t *testing.T, compact bool) {
+		n, a, _, c := found(t)
+		n.isolate("c")
+		for i := range raft.NumberOfLogEntriesAfterSnapshot + 10 {
+			n.do(a, &add{i})
+		}
+		if compact {
+			must(a.TakeSnapshot())
+		}
+		time.Sleep(3 * time.Second)
+		n.isolate()
+		n.do(a, &add{-1})
+		time.Sleep(time.Minute)
+		got := len(listOf(c).get())
+		if stuck := c.State() == raft.Candidate && got == 0; stuck != compact {
+			t.Errorf("c is a %s with %d of %d commands", c.State(), got, len(listOf(a).get()))
+		}
+	})
+}
