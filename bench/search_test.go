@@ -90,11 +90,11 @@ func TestSearchAndCompare_Slow(t *testing.T) {
 	if errors.Is(err, isolate.ErrUnavailable) {
 		t.Skip(err)
 	}
-	if err != nil || !strings.Contains(text, "| injected | bugs | swarm@7 | 1 of 1 |") || !strings.Contains(text, "| all | bugs | swarm@7 | 1 |") {
+	if err != nil || !strings.Contains(text, "| injected | bugs | swarm@7 | 1 of 1 |") || !strings.Contains(text, "| injected | bugs | swarm@7 | 1 |") {
 		t.Fatalf("%v: %s", err, text)
 	}
 	text, err = output(t, slices.Concat(flags, []string{"-report", "-arms", "swarm", "-base", "swarm@7", "-from", saved})...)
-	if err != nil || !strings.Contains(text, "Speedups over swarm@7, stored") || !strings.Contains(text, "| all | bugs | swarm | 1 |") {
+	if err != nil || !strings.Contains(text, "Speedups over swarm@7, stored") || !strings.Contains(text, "| injected | bugs | swarm | 1 |") {
 		t.Errorf("%v: %s", err, text)
 	}
 }

@@ -10,16 +10,19 @@ import (
 	"github.com/ijongo/ijongo/bench/mutant"
 )
 
-// Figure8 is the bug of Figure 8 in the Raft paper.
-const Figure8 = "commit-counts-earlier-term"
-
-// A Bug is a row of the table LIBRARY.tsv, which was frozen before the search was tuned.
+// A Bug is a row of a figure's table.
 type Bug struct {
-	Name  string
-	Set   string    // reported, tuning, shallow, or spare for a bug that is not measured
-	Steps Screening // the random searches over steps, with -x steer=off
-	Bytes Screening // the random searches over bytes, with -x feedback=none
+	Library  Library
+	Name     string
+	Set      string
+	Random   Screening // with -x steer=off
+	Swarm    Screening // with -x feedback=none
+	Source   string    // the release that has the bug, or the commit that has fixed it
+	Settings string    // NAME=VALUE, separated by spaces
+	Failure  string    // a pattern for the text of its failures; "" matches any
+	Evidence string    // a pattern for their timelines
 
+	HasRule     bool // it is off unless Variable names it
 	InSimulator bool // the specialized simulator has the bug too
 }
 
@@ -29,35 +32,63 @@ type Screening struct {
 	Finds int
 }
 
-// Bugs returns the frozen table of the library. Root is the root of ijongo's repository.
-func (l Library) Bugs(root string) ([]Bug, error) {
-	rules, err := l.rules(root)
+// Bugs returns the table of a figure. Root is the root of ijongo's repository.
+func Bugs(root, figure string) ([]Bug, error) {
+	libraries, err := Libraries(root)
 	if err != nil {
 		return nil, err
 	}
-	file := filepath.Join(root, Dir, l.Name+".tsv")
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return nil, err
-	}
-	var bugs []Bug
-	for i, line := range strings.Split(string(text), "\n") {
-		if line == "" || line[0] == '#' {
-			continue
+	bugs, err := readTable(root, figure, func(b *Bug) []any {
+		return []any{
+			&b.Library.Name, &b.Name, &b.Set, &b.Random.CPU, &b.Random.Finds, &b.Swarm.CPU, &b.Swarm.Finds,
+			&b.Source, &b.Settings, &b.Failure, &b.Evidence,
 		}
-		var b Bug
-		if _, err := fmt.Sscanln(line, &b.Name, &b.Set, &b.Steps.CPU, &b.Steps.Finds, &b.Bytes.CPU, &b.Bytes.Finds); err != nil {
-			return nil, fmt.Errorf("%s:%d:1: %w (write a name, a set and four numbers)", file, i+1, err)
+	})
+	for i := range bugs {
+		b := &bugs[i]
+		library := slices.IndexFunc(libraries, func(l Library) bool { return l.Name == b.Library.Name })
+		if library < 0 {
+			return nil, fmt.Errorf("%s.tsv: no library %s (add it to libraries.tsv)", figure, b.Library.Name)
+		}
+		b.Library = libraries[library]
+		rules, err := b.Library.rules(root)
+		if err != nil {
+			return nil, err
 		}
 		rule := slices.IndexFunc(rules, func(m mutant.Mutant) bool { return m.Name == b.Name })
-		if rule < 0 {
-			return nil, fmt.Errorf("%s:%d:1: no rule %s (add it to %s.rules)", file, i+1, b.Name, l.Name)
+		b.HasRule = rule >= 0
+		if !b.HasRule && b.Failure == "" {
+			return nil, fmt.Errorf("%s.tsv: nothing identifies %s (give it a rule or a pattern)", figure, b.Name)
 		}
-		b.InSimulator = l.Simulator != "" && slices.ContainsFunc(rules[rule].Edits, isOutsideHarness)
-		bugs = append(bugs, b)
+		b.InSimulator = b.HasRule && b.Library.Simulator != "" && slices.ContainsFunc(rules[rule].Edits, isOutsideHarness)
 	}
-	return bugs, nil
+	return bugs, err
 }
 
 // isOutsideHarness reports whether an edit applies to the library or the simulator, and not to the example's harness.
 func isOutsideHarness(e mutant.Edit) bool { return !strings.HasPrefix(e.File, "harness/") }
+
+// readTable reads NAME.tsv into the fields that columns points to. A cell that is "-" or missing leaves its field zero.
+func readTable[Row any](root, name string, columns func(*Row) []any) (rows []Row, err error) {
+	file := filepath.Join(root, Dir, name+".tsv")
+	text, err := os.ReadFile(file)
+	for i, line := range strings.Split(string(text), "\n") {
+		if line == "" || line[0] == '#' {
+			continue
+		}
+		var row Row
+		fields := columns(&row)
+		for column, cell := range strings.SplitN(line, "\t", len(fields)) {
+			if cell == "-" {
+				continue
+			}
+			if field, isText := fields[column].(*string); isText {
+				*field = cell
+			} else if _, err := fmt.Sscanln(cell, fields[column]); err != nil {
+				return nil, fmt.Errorf("%s:%d:1: column %d: %w", file, i+1, column+1, err)
+			}
+		}
+		rows = append(rows, row)
+	}
+	return rows, err
+}

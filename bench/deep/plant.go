@@ -2,7 +2,9 @@ package deep
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -22,29 +24,23 @@ const SimulatorDir = "simulator"
 // Variable is the environment variable that names the bug to turn on.
 const Variable = "PLANTED_BUG"
 
-// A Library is a module with a harness of nodes in examples/NAME.
+// A Library is a module with a harness of nodes.
 type Library struct {
-	Name       string
+	Name       string // of its files in Dir, without their extensions
 	Module     string
 	Version    string
+	Example    string // the directory of the harness's module, within examples
 	Package    string // of the harness, within the example
 	Test       string // the fuzz function
 	Simulator  string // the directory of a specialized simulator, or ""
 	Goroutines bool   // the harness has goroutines, so plain go test cannot run it
-	Liars      bool   // its rules are in the directory liars, and the harness keeps its own annotations
 }
 
-// Libraries are the libraries that have bugs.
-var Libraries = []Library{
-	{Name: "etcd-raft", Module: mutant.Module, Version: mutant.Version, Test: "FuzzRaft", Simulator: mutant.Simulator},
-	{Name: "hashicorp-raft", Module: "github.com/hashicorp/raft", Version: "v1.7.2", Package: "nodes", Test: "FuzzRaft", Goroutines: true},
-	{Name: "dbft", Module: "github.com/nspcc-dev/dbft", Version: "v0.4.0", Test: "FuzzDBFT"},
-}
-
-// WithLiars are the libraries that have bugs which only a faulty node can exploit.
-var WithLiars = []Library{
-	{Name: "hotstuff", Module: "github.com/relab/hotstuff", Version: "v0.5.0", Test: "FuzzHotStuff", Goroutines: true, Liars: true},
-	{Name: "dbft", Module: "github.com/nspcc-dev/dbft", Version: "v0.4.0", Test: "FuzzDBFT", Liars: true},
+// Libraries returns the rows of libraries.tsv. Root is the root of ijongo's repository.
+func Libraries(root string) ([]Library, error) {
+	return readTable(root, "libraries", func(l *Library) []any {
+		return []any{&l.Name, &l.Module, &l.Version, &l.Example, &l.Test, &l.Goroutines, &l.Package, &l.Simulator}
+	})
 }
 
 // Plant copies the library with all its bugs, and its example, into dir. It returns the directory of the harness.
@@ -55,7 +51,7 @@ func (l Library) Plant(ctx context.Context, root, dir string) (string, error) {
 		return "", err
 	}
 	example := filepath.Join(dir, "harness")
-	if err := mutant.CopyHarness(ctx, root, "examples/"+l.Name, example, l.Module, "../library"); err != nil {
+	if err := mutant.CopyHarness(ctx, root, "examples/"+l.Example, example, l.Module, "../library"); err != nil {
 		return "", err
 	}
 	if l.Simulator != "" {
@@ -70,37 +66,24 @@ func (l Library) Plant(ctx context.Context, root, dir string) (string, error) {
 	if err := l.apply(rules, dir); err != nil {
 		return "", err
 	}
-	if l.Liars {
-		return example, nil
-	}
-	if err := removeAnnotations(example); err != nil {
-		return "", err
-	}
-	sidecar, err := os.ReadFile(filepath.Join(root, Dir, l.Name+".ijon"))
-	if err != nil {
-		return "", err
-	}
 	harness := filepath.Join(example, l.Package)
-	return harness, os.WriteFile(filepath.Join(harness, l.Name+".ijon"), sidecar, 0o666)
+	sidecar, err := os.ReadFile(filepath.Join(root, Dir, l.Name+".ijon"))
+	if errors.Is(err, fs.ErrNotExist) { // the harness keeps its own annotations
+		return harness, nil
+	}
+	if err := cmp.Or(err, removeAnnotations(example)); err != nil {
+		return "", err
+	}
+	return harness, os.WriteFile(filepath.Join(harness, l.Example+".ijon"), sidecar, 0o666)
 }
 
+// rules returns none for a library that is searched as it was released.
 func (l Library) rules(root string) ([]mutant.Mutant, error) {
-	dir := filepath.Join(root, Dir)
-	if l.Liars {
-		dir = filepath.Join(dir, "liars")
+	rules, err := mutant.ReadFile(filepath.Join(root, Dir, l.Name+".rules"))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
 	}
-	return mutant.ReadFile(filepath.Join(dir, l.Name+".rules"))
-}
-
-// Planted returns the names of all bugs of the library.
-func (l Library) Planted(root string) (names []string, err error) {
-	rules, err := l.rules(root)
-	for _, rule := range rules {
-		if rule.Name != "always" {
-			names = append(names, rule.Name)
-		}
-	}
-	return names, err
+	return rules, err
 }
 
 var (

@@ -115,10 +115,15 @@ var Figures = []Figure{
 		Sets: []string{Unknown}, Arms: defaultAlone, Limit: seconds(900), tables: (*report).bugs,
 	},
 	{
+		Name: "real", About: "real bugs of libraries, with annotations and with both random searches",
+		Sets: []string{Reported}, Optional: []string{Tuning, Spare}, Limit: seconds(5), Seeds: 10,
+		Arms: []string{runner.Random, runner.Swarm, runner.Default}, list: deepSubjects("real"), tables: (*report).deep,
+	},
+	{
 		Name: "deep", About: "deep bugs of three libraries, with annotations and in six other ways",
 		Sets: []string{Figure8, Reported}, Optional: []string{Tuning, Shallow, Spare}, Limit: seconds(3), Seeds: 10,
 		Arms: append([]string{runner.Random, runner.Default, "moments"}, otherFuzzers...), Brief: otherFuzzers,
-		list: deepSubjects, tables: (*report).deep,
+		list: deepSubjects("deep"), tables: (*report).deep,
 	},
 	{
 		Name: "liars", About: "bugs of HotStuff and dBFT that need a faulty node, with and without feedback on lies",
@@ -127,7 +132,7 @@ var Figures = []Figure{
 	},
 	{
 		Name: "liars-cost", About: "the cost of a run of HotStuff and dBFT, with and without a faulty node",
-		Sets: []string{Fixed}, Arms: defaultAlone, Limit: seconds(5), Seeds: 3, list: liarCostSubjects, tables: (*report).costOfRuns,
+		Sets: []string{Fixed}, Arms: defaultAlone, Limit: seconds(5), Seeds: 3, list: deepSubjects("liars-cost"), tables: (*report).costOfRuns,
 	},
 	{
 		Name: "raft-bins", About: "rare bins of the library etcd/raft",
@@ -148,7 +153,7 @@ var Figures = []Figure{
 	},
 	{
 		Name: "raft-bugs", About: "bugs that are injected into etcd/raft",
-		Sets: []string{Injected}, Arms: againstSwarm, Limit: runner.Cost{Events: 3_000_000}, list: raftSubjects, tables: (*report).injected,
+		Sets: []string{Injected}, Arms: againstSwarm, Limit: runner.Cost{Events: 3_000_000}, list: raftSubjects, tables: (*report).bugs,
 	},
 	{
 		Name: "raft-harnesses", About: "injected bugs that the example of etcd/raft finds, beside the specialized simulator",

@@ -101,24 +101,6 @@ func TestLuckIsNoLead(t *testing.T) {
 	}
 }
 
-// The first bug is easy, and the arms find it alike. The second is deep, and the arm is twice as fast.
-func TestEasyAndDeepBugs(t *testing.T) {
-	var subjects []runner.Subject
-	columns := []Column{{Name: "base"}, {Name: "arm"}}
-	for name, events := range map[string][2]uint64{"shallow": {20_000, 20_000}, "low": {400_000, 200_000}} {
-		subjects = append(subjects, runner.Subject{Name: name, Set: Injected, Bugs: []runner.Bug{{Name: name}}})
-		for i := range columns {
-			list := campaigns(name, firsts{name: 1})
-			list[0].Bugs[name] = runner.Cost{CPU: 1, Events: events[i]}
-			columns[i].Records = append(columns[i].Records, list...)
-		}
-	}
-	got := reportOf(t, "raft-bugs", subjects, columns...)
-	if !regexp.MustCompile(`(?s)all \| bugs \| arm \| 2 .* 1.41 .*easy \| bugs \| arm \| 1 .*deep \| bugs \| arm \| 1 .* 2.00 without`).MatchString(got) {
-		t.Error(got)
-	}
-}
-
 // reportOf returns the tables of a figure, without the blanks that align them.
 func reportOf(t *testing.T, name string, subjects []runner.Subject, columns ...Column) string {
 	t.Helper()

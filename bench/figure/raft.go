@@ -121,24 +121,3 @@ func copyMutant(ctx context.Context, dir, name string) (example string, err erro
 	}
 	return m.Copy(ctx, ".", harness, dir)
 }
-
-// injected compares the arms by all bugs, by the easy ones, and by the deep ones.
-func (r *report) injected() []*table {
-	deep := threshold{200_000, inEvents}
-	isEasy := func(costs []runner.Until) bool { return !deep.exceeded(costs) }
-	t := r.speedups()
-	t.title += fmt.Sprintf("\nA bug is deep if the other half of the seeds of %s needs %v.", r.columns[0].Name, deep)
-	for _, c := range r.columns[1:] {
-		var all, easy, hard []contest
-		for _, s := range r.subjects {
-			base, arm, names := r.columns[0].of(&s), c.of(&s), r.bugNames(&s)
-			all = append(all, newContest(base, arm, ofBugs.until, names))
-			easy = append(easy, splitContests(base, arm, ofBugs.until, names, isEasy)...)
-			hard = append(hard, splitContests(base, arm, ofBugs.until, names, deep.exceeded)...)
-		}
-		r.addSpeedup(t, "all", ofBugs.name, c.Name, all)
-		r.addSpeedup(t, "easy", ofBugs.name, c.Name, easy)
-		r.addSpeedup(t, "deep", ofBugs.name, c.Name, hard)
-	}
-	return []*table{r.firstFinds(), r.totals(), t}
-}

@@ -47,7 +47,7 @@ func (u unit) of(costs []runner.Until) (all []stat.Cost) {
 	return all
 }
 
-// A threshold is the median cost beyond which a bin is rare, or a bug deep.
+// A threshold is the median cost beyond which a bin is rare.
 type threshold struct {
 	cost float64
 	unit unit
