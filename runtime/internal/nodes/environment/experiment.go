@@ -5,9 +5,8 @@ package environment
 import (
 	"fmt"
 	"reflect"
+	"regexp"
 	"slices"
-	"strings"
-	"unicode"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
@@ -36,14 +35,16 @@ func (w *World) isSelected(message any) bool {
 	return slices.Contains(w.Experiment.Messages, w.nameOf(message)) != w.Experiment.OtherMessages
 }
 
+// word leaves out numbers, which differ between messages of one kind, unless they begin a name such as 0-RTT.
+var word = regexp.MustCompile(`(\d+-\pL|[\pL_.-])[\pL_.-]*`)
+
 // nameOf returns the kind of a message. Bytes have only one kind, so the first word of c.Describe or of their String
 // method takes its place.
 func (w *World) nameOf(message any) string {
 	_, isStringer := message.(fmt.Stringer)
 	if w.spec.Describe != nil || isStringer && reflect.TypeOf(message).Kind() == reflect.Slice {
-		isSeparator := func(c rune) bool { return !unicode.IsLetter(c) && !strings.ContainsRune("-_.", c) }
-		if words := strings.FieldsFunc(w.describe(message), isSeparator); len(words) > 0 {
-			return words[0]
+		if name := word.FindString(w.describe(message)); name != "" {
+			return name
 		}
 	}
 	return w.kinds.of(message)
