@@ -38,7 +38,8 @@ type replica struct {
 	id      hotstuff.ID
 	loop    *eventloop.EventLoop
 	chain   modules.BlockChain
-	idle    bool // it has no command to propose
+	idle    bool            // it has no command to propose
+	madeUp  *hotstuff.Block // which a liar serves to others, but keeps out of its own chain
 
 	executed []*hotstuff.Block
 	newViews []hotstuff.SyncInfo // that it has sent
@@ -119,11 +120,18 @@ func (r *replica) Fetch(_ context.Context, hash hotstuff.Hash) (*hotstuff.Block,
 	c := r.cluster
 	for id := range keys {
 		reachable := !c.links[r.id][id].held && !c.links[id][r.id].held
-		if b, ok := c.replicas[id].chain.LocalGet(hash); ok && reachable {
+		if b, ok := c.replicas[id].serve(hash); ok && reachable {
 			return b, true
 		}
 	}
 	return nil, false
+}
+
+func (r *replica) serve(hash hotstuff.Hash) (*hotstuff.Block, bool) {
+	if r.madeUp != nil && r.madeUp.Hash() == hash {
+		return r.madeUp, true
+	}
+	return r.chain.LocalGet(hash)
 }
 
 func (r *replica) Get(context.Context) (hotstuff.Command, bool) {
