@@ -131,6 +131,36 @@ func TestConcurrentWriteBlamesThePeer(t *testing.T) {
 	})
 }
 
+// The reader has to be interrupted between two statements. It polls on a single processor, so in some try the
+// scheduler preempts it there. That needs the real clock.
+func TestEOFComesBeforeTheReply(t *testing.T) {
+	defer runtime.GC()
+	defer runtime.GC() // see inBubble
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+	client, server, _ := connect(t, 1)
+	for range 5000 {
+		caller, callee := open(t, client, server)
+		if err := caller.CloseWrite(); err != nil {
+			t.Fatal(err)
+		}
+		go func() {
+			callee.Write([]byte{0})
+			callee.Close()
+		}()
+		caller.SetReadDeadline(time.Now())
+		reply := make([]byte, 1)
+		_, err := caller.Read(reply)
+		for err == smux.ErrTimeout {
+			_, err = caller.Read(reply)
+		}
+		if n, _ := caller.Read(reply); err == io.EOF && n > 0 {
+			return
+		}
+		caller.Close()
+	}
+	t.Error("the reply always comes before EOF")
+}
+
 // inBubble runs f with a fake clock. Smux pools channels, which must not get from one bubble into the next.
 func inBubble(t *testing.T, f func(*testing.T)) {
 	defer runtime.GC()
