@@ -197,6 +197,9 @@ func (p Progress) String() string {
 	if p.AFL != nil {
 		fmt.Fprintf(&b, ", %v", p.AFL)
 	}
+	if p.Unexamined > 0 { // examining them can go on long after the last run
+		fmt.Fprintf(&b, ", failing runs not examined: %d", p.Unexamined)
+	}
 	fmt.Fprintf(&b, ", failures: %d", p.Failures)
 	if p.Known > 0 {
 		fmt.Fprintf(&b, ", known: %d", p.Known)

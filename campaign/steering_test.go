@@ -73,6 +73,13 @@ func TestProgressLineOfACluster(t *testing.T) {
 	}
 }
 
+func TestProgressLineCountsRunsThatWait(t *testing.T) {
+	p := Progress{Runs: 2000, Failures: 2, Unexamined: 140}
+	if got, want := p.String(), ", failing runs not examined: 140, failures: 2"; !strings.HasSuffix(got, want) {
+		t.Errorf("%q does not end in %q", got, want)
+	}
+}
+
 func TestSteeringOfNodes(t *testing.T) {
 	edges := []string{"edges"}
 	d := &wire.Description{Layout: wire.Layout{OfNodes: true}}
