@@ -28,7 +28,12 @@ func Sentence(s string) string {
 			if clause.MatchString(text) { // the mark is the sentence's
 				text, mark = text[:len(text)-1], text[len(text)-1:]
 			}
-			parts, code = append(parts, Code(text)+mark), nil
+			opening := ""
+			if strings.HasPrefix(text, "(-") { // a flag begins a remark
+				opening = "("
+			}
+			parts = append(parts, opening+Code(text[len(opening):])+mark)
+			code = nil
 		}
 	}
 	for i, w := range field.FindAllString(Line(s)+" ", -1) {

@@ -98,7 +98,7 @@ func (q *inquiry) nodeTrouble(step int) *Cause {
 	case scenario.SlowDisk:
 		c.Sentence = fmt.Sprintf("a sync of %s has to be slow, here by %v", mark.Machine, s.By)
 	case scenario.Pause:
-		c.Sentence = mark.Machine + " has to be paused"
+		c.Sentence = "node " + mark.Machine + " has to be paused"
 		c.Change = "without the pause"
 	default:
 		c.Kind = Error
@@ -244,7 +244,7 @@ func callWords(call wire.Point) string {
 // points are those of the failing run up to the crash.
 func (q *inquiry) crashWindow(c *Cause, points []wire.Point) {
 	node := points[len(points)-1].Machine
-	c.Sentence = node + " has to crash"
+	c.Sentence = "node " + node + " has to crash"
 	at := func(number int) variant {
 		return variant{q.Scenario, wire.Experiment{Step: c.Step, Machine: node, Point: number}}
 	}
