@@ -73,13 +73,18 @@ type stream struct {
 // A watched stream knows since when its reader is blocked.
 type watched struct {
 	*yamux.Stream
-	began time.Time // of the Read in progress, or zero
+	began  time.Time // of the Read in progress, or zero
+	expiry time.Time // of StreamCloseTimeout, or zero
 }
 
 func (w *watched) Read(b []byte) (int, error) {
 	w.began = time.Now()
 	defer func() { w.began = time.Time{} }()
-	return w.Stream.Read(b)
+	n, err := w.Stream.Read(b)
+	if isForced := !w.expiry.IsZero() && !time.Now().Before(w.expiry); isForced && err == io.EOF {
+		err = yamux.ErrConnectionReset // a forced close may drop data, and looks like EOF
+	}
+	return n, err
 }
 
 func start(env *nodes.Env[any], config *yamux.Config, replies bool) *node {
@@ -144,7 +149,8 @@ func (n *node) giveUp(err error) {
 
 // finish closes a stream, which in yamux ends one direction.
 func (n *node) finish(s *stream) {
-	if timeout := n.config.StreamCloseTimeout; timeout > 0 {
+	if timeout := n.config.StreamCloseTimeout; timeout > 0 && s.raw.expiry.IsZero() {
+		s.raw.expiry = time.Now().Add(timeout)
 		// Yamux may then reset the stream, so nothing more has to arrive.
 		n.env.After(timeout/2, func() { s.Close() })
 	}
