@@ -72,7 +72,7 @@ func TestEventsDoNotAllocate(t *testing.T) {
 	play := thriftyRuns(t, everyFault&^Crash, 7)
 	long := testing.AllocsPerRun(10, func() { play(4000) })
 	short := testing.AllocsPerRun(10, func() { play(1000) })
-	if long > short {
+	if long > short+2 { // the collector may empty a pool meanwhile
 		t.Errorf("%v allocations for 1000 events, and %v for 4000", short, long)
 	}
 }

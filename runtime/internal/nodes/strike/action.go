@@ -2,11 +2,7 @@
 
 package strike
 
-import (
-	"math"
-
-	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
-)
+import "github.com/ijongo/ijongo/runtime/internal/nodes/course"
 
 // An action is what a strike does to a node, in three parts. For example: lose the messages that the node has just
 // sent, isolate it, and then fire a timer of a peer. The peers and the durations are drawn each time that it is taken.
@@ -76,25 +72,46 @@ var (
 	sequelWeights = []float64{noSequel: 5, fireTimer: 1, callOnce: 2, callPeer: 1, callSeveral: 3}
 )
 
-// turns bounds a random position in the sequence of actionOf.
-const turns = 1 << 24
+// drawOp returns a number that selects any operation with about the same chance; see action.op.
+func (r random) drawOp() int { return r.Intn(1 << 24) }
 
-func (s *Search) drawAction() action { return s.actionOf(s.Intn(turns)) }
+// drawParts returns an action whose parts are drawn by their weights.
+func (r random) drawParts() action {
+	return action{
+		sent:   fate(r.weightedIndex(fateWeights)),
+		fault:  fault(r.weightedIndex(faultWeights)),
+		sequel: sequel(r.weightedIndex(sequelWeights)),
+		op:     r.drawOp(),
+	}
+}
 
-// actionOf returns the action at a position, or turn, of a low-discrepancy sequence. The multiples of an irrational
-// number spread evenly modulo 1, so even a few consecutive turns have each fate, fault and sequel about as often as its
-// weight says. They reach untried actions sooner than independent random draws would.
-func (s *Search) actionOf(turn int) action {
-	fraction := func(irrational float64) float64 { return math.Mod(float64(turn)*irrational, 1) }
-	a := action{
-		sent:   fate(indexAt(fraction(math.Sqrt2), fateWeights)),
-		fault:  fault(indexAt(fraction(math.Phi), faultWeights)),
-		sequel: sequel(indexAt(fraction(math.E), sequelWeights)),
-		op:     turn,
+// drawAction returns an action that suits the run's mixture.
+func (s *Search) drawAction() action {
+	a := s.drawParts()
+	if s.run.hasFavorites {
+		a = s.withFavorites(a)
 	}
 	// In a run with many crashes, crashes replace half of the partitions.
 	if s.run.crashing && a.fault.isPartition() && s.chance(0.5) {
 		a.fault = oneOf(s.random, crashAtVisit, crashSoon, crashSoon, restart)
+	}
+	return a
+}
+
+// withFavorites mostly gives an action the fault of one of the run's favorites, and the operation of one. Many bugs need
+// the same thing twice, such as two changes of the members, which independent draws seldom give.
+func (s *Search) withFavorites(a action) action {
+	favorites := &s.run.favorites
+	if s.chance(favoriteShare) {
+		favorite := oneOf(s.random, favorites[:]...)
+		a.sent = favorite.sent
+		a.fault = favorite.fault
+	}
+	if s.chance(favoriteShare) {
+		a.op = oneOf(s.random, favorites[0].op, favorites[0].op, favorites[1].op)
+		if a.sequel == noSequel && s.chance(0.5) {
+			a.sequel = callOnce
+		}
 	}
 	return a
 }

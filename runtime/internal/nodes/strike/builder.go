@@ -139,7 +139,7 @@ func (b *stepBuilder) addSequel(then sequel, op int) {
 	case callSeveral: // the first operation of a harness is usually its write
 		for range 2 + b.Intn(4) {
 			const firstOp = 0
-			randomOp := b.Intn(turns)
+			randomOp := b.drawOp()
 			b.call(oneOf(b.random, firstOp, op, randomOp), b.victim)
 		}
 	}

@@ -27,9 +27,12 @@
 //
 //   - A run strikes at all states by their rarity, because a few fixed rules seldom name all the states that a bug needs.
 //   - A new partition usually replaces the previous one, and crashes are few, so that the cluster keeps making progress.
-//   - Runs are short, because a bug is no more likely late in a run than early.
+//     Leaving a fault in place, and aiming the next calls at its node, may gain a fifth, which was not significant.
+//   - Many runs repeat a few favorite actions, because real bugs often need the same operation or fault twice.
+//   - Runs are short, because a bug is no more likely late in a run than early. Still shorter runs gain nothing.
 //   - Few runs continue a way, unless there is a goal or a rising max. Ways help to reach states, and have not been
 //     shown to find bugs sooner.
 //   - The search does not count pairs of states, prefer the leader's visits, act when nothing is visited, or end a run
-//     that finds nothing new, because none of that finds bugs sooner.
+//     that finds nothing new, because none of that finds bugs sooner. Nor does it return to new combinations of the
+//     states of all nodes or to rare edges, reuse the settings of runs with rare states, or try a state's actions in turn.
 package strike

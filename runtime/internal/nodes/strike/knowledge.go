@@ -52,7 +52,6 @@ type stateStats struct {
 	visits, strikes uint64
 	runs            uint64 // the number of runs that have visited the state
 	latestRun       uint64 // the latest of these runs
-	turn            int    // the position of the state's latest action in the sequence of actionOf
 
 	way    *way   // steps that lead to the state, or nil
 	chosen uint64 // runs that have continued a way to it

@@ -18,6 +18,9 @@ type mixture struct {
 	crashing   bool    // actions have many crashes
 	hasty      bool    // all waits are short
 
+	hasFavorites bool // most actions repeat parts of these:
+	favorites    [3]action
+
 	lying lying // zero in a run without faulty nodes
 
 	resetChance float64 // that a random step resets connections
@@ -72,6 +75,12 @@ func (s *Search) drawMixture() mixture {
 		}
 	default: // a calm run
 		style.actions = s.logUniform(leastActions, mostActions)
+	}
+	if s.uses.favorites && s.chance(favoringShare) {
+		m.hasFavorites = true
+		for i := range m.favorites {
+			m.favorites[i] = s.drawParts()
+		}
 	}
 	m.cumulative = s.drawWeights(style)
 	if s.world.HasConns && s.chance(resetShare) {

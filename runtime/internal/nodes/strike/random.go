@@ -23,10 +23,8 @@ func (r random) logUniform(least, most float64) float64 {
 func (r random) oneNodeOf(nodes course.Set) course.Set { return nodes.Nth(r.Intn(max(nodes.Len(), 1))) }
 
 // weightedIndex returns a random index, with a probability in proportion to its weight.
-func (r random) weightedIndex(weights []float64) int { return indexAt(r.Float64(), weights) }
-
-// indexAt returns the first index at which the running sum of the weights exceeds a fraction of their total.
-func indexAt(fraction float64, weights []float64) int {
+func (r random) weightedIndex(weights []float64) int {
+	fraction := r.Float64()
 	left := 0.0
 	for _, w := range weights {
 		left += fraction * w

@@ -42,14 +42,16 @@ type Search struct {
 	wayWeights  []float64     // a buffer that chooseWay reuses
 }
 
-// mechanisms are the kinds of feedback, which a measurement can leave out.
+// mechanisms are the parts of the search that a measurement can leave out.
 type mechanisms struct {
-	rare    bool // a visit of a rare state is more likely to get a strike
-	untried bool // each state goes through the actions in turn, instead of drawing them
-	chains  bool // runs replay the way to a rare state, and go on from there
+	rare   bool // a visit of a rare state is more likely to get a strike
+	chains bool // runs replay the way to a rare state, and go on from there
 
 	accepted bool // calls go where they are likely to be accepted
 	lies     bool // lies that are accepted or reach rare code are drawn more often, and combined with others
+
+	// This needs no feedback, so random search has it too.
+	favorites bool // some runs repeat a few faults and operations
 }
 
 // A run is what the search has chosen for the current run.
@@ -76,9 +78,8 @@ type run struct {
 
 // New returns the search of a worker.
 func New(w *environment.World, config wire.Config) *Search {
-	uses := func(mechanism string) bool {
-		return config.Steer != wire.SteerBlind && !slices.Contains(strings.Split(config.Without, ","), mechanism)
-	}
+	has := func(mechanism string) bool { return !slices.Contains(strings.Split(config.Without, ","), mechanism) }
+	uses := func(feedback string) bool { return config.Steer != wire.SteerBlind && has(feedback) }
 	s := &Search{
 		random:     random{mutate.NewRNG(config.Seed, config.Worker, config.Restarts)},
 		knowledge:  newKnowledge(w.States, config.Goal),
@@ -88,11 +89,11 @@ func New(w *environment.World, config wire.Config) *Search {
 		acceptance: newAcceptance(w.States),
 		lies:       lieBook{byKey: map[lieKey]*lieStats{}, samples: map[string]int{}},
 		uses: mechanisms{
-			accepted: uses("accepted"),
-			lies:     uses("lies"),
-			rare:     uses("rare"),
-			untried:  uses("untried"),
-			chains:   uses("chains") && config.Steer == wire.SteerOn,
+			accepted:  uses("accepted"),
+			lies:      uses("lies"),
+			rare:      uses("rare"),
+			favorites: has("favorites"),
+			chains:    uses("chains") && config.Steer == wire.SteerOn,
 		},
 	}
 	for _, round := range w.States.Named(roundTopic) {

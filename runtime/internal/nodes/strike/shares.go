@@ -19,6 +19,9 @@ const (
 	noisyShare    = 0.5  // the chance that a run without strikes is noisy, which means that it has many random faults
 	calmFaults    = 0.12 // multiplies the weights of random faults in runs that are not noisy
 
+	favoringShare = 0.6 // the share of runs that have favorite actions
+	favoriteShare = 0.7 // the chance that an action of such a run takes a favorite's fault, and likewise its operation
+
 	// The weight of actions at random moments lies in this range. For comparison, waits have a weight of up to 48.
 	leastActions = 2.0
 	mostActions  = 24.0

@@ -94,15 +94,7 @@ func (s *Search) chooseAction(at *stateStats) action {
 	if s.seeksStates() && knowsUsefulOps && s.chance(leadingShare) {
 		return action{sequel: callRepeatedly, op: s.weightedIndex(at.topic.opCredits)}
 	}
-	if !s.uses.untried {
-		return s.drawAction()
-	}
-	// Each state goes through the sequence of actionOf, and begins at a random position.
-	if at.turn == 0 {
-		at.turn = s.Intn(turns)
-	}
-	at.turn++
-	return s.actionOf(at.turn)
+	return s.drawAction()
 }
 
 // creditOperation notes the operation that has led to a visit, if any has. A rare state gives more credit.

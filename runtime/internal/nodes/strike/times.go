@@ -171,7 +171,7 @@ func (s *Search) beginOutage(steps []course.Step) []course.Step {
 	case 2:
 		b.add(course.Step{Verb: course.Pause, Nodes: b.victim, Ends: true, For: b.duration})
 	case 3: // a duplicate arrives after a window of later messages
-		b.call(s.Intn(turns), b.victim)
+		b.call(s.drawOp(), b.victim)
 		b.addFate(twice)
 		o.calls = mostOutageCalls
 	default:
@@ -187,7 +187,7 @@ func (s *Search) continueOutage(steps []course.Step) []course.Step {
 	wait := course.Patience * s.setup().Timeout
 	if o.calls > 0 {
 		o.calls--
-		b.call(oneOf(s.random, 0, s.Intn(turns)), b.victim)
+		b.call(oneOf(s.random, 0, s.drawOp()), b.victim)
 		wait = min(o.lasts/(2*mostOutageCalls), s.setup().Timeout)
 	}
 	wait = min(wholeMilliseconds(wait), o.left)
