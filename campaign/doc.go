@@ -53,6 +53,19 @@
 // The input of a cluster is a schedule of bytes, or the text of a scenario. Text is shrunk by
 // its steps, and is never mutated as bytes.
 //
+// # Keys of crashes
+//
+// The key of a crash is its kind and the user's topmost function on the stack. If a machine exits, the key is its
+// last log message above the level INFO, without numbers, addresses and machine names. If a library panics or calls
+// log.Fatal, the key is the innermost call outside the standard library, loggers, and helpers such as must. A
+// library's other exits are known only by their status.
+//
+// # The timeout
+//
+// A long run is no hang. For nodes the timeout begins again after each step, and for other libraries after each
+// event. For a cluster it begins again at a step or during an outage, if the run has made another 10,000 scheduling
+// decisions.
+//
 // # Causes
 //
 // One key of a cluster may have several causes ([Cause]; package internal/failure/cause has the
@@ -133,6 +146,43 @@
 //
 // Inputs are kept in their flat form (package
 // [github.com/ijongo/ijongo/runtime/fuzz/args]), which every engine of a target can run.
+//
+// # JSON
+//
+// "ijongo fuzz -json" prints objects with these values of Type and Data:
+//
+//	start     the target, seed, workers and feedback
+//	progress  a Progress, every second
+//	found     a Failure with Text, File and GoFile, once it is confirmed
+//	failure   the same, once it is shrunk or the search ends; Diagnosis has the causes
+//	update    the same, when it gains a symptom or a better scenario
+//	why       a Why, at the end
+//	end       a Progress with Interrupted; what was tested is in Account, Workloads, Sweep, Tested
+//	          and Advice, the verdict in Verdict, and its reasons in Doubts
+//	summary   after several fuzz functions: Interrupted, and Targets, each with Package, Target,
+//	          Runs, Elapsed, Failures and Error
+//
+// The file stats.jsonl keeps lines of the form {"Type": "progress", "Progress": {…}}.
+//
+// # Versions of formats
+//
+// ijongo writes these versions of its files, inside and outside a campaign directory:
+//
+//	campaign.json, objects of a store      2
+//	failure.json, goal.json, stats.jsonl   1
+//	ijongo-bundle.json                     1
+//	verdicts on mutants                    1
+//	timeline.json                          1; for nodes 2
+//	scenario                               ijongo scenario 1; for nodes 2
+//	masks                                  ijongo masks 3; 2 or 1 with an earlier runtime
+//	harmless mutants                       ijongo harmless 1
+//	coverage.json                          ijongo profile 1; with automatic crosses 2; with records or values 3
+//	coverage/inputs.json                   ijongo inputs 1
+//	coverage/code.json                     ijongo code 1; of a cluster 2
+//	raw coverage of a process              ijongo coverage 1
+//	manifest.json of an instrumented copy  ijongo 1
+//	the comment on a saved input           ijongo 1
+//	_ijongo.tar.gz                         2, in a comment in its .gitignore
 //
 // # AFL++
 //

@@ -21,6 +21,21 @@
 // The search of a cluster adds crosses that no annotation has declared; see [Cross]. They have bins
 // and holes as the items do, and are counted separately too.
 //
+// There are eight, with these rows and columns:
+//
+//	arguments   operations, and the values of arguments and settings, such as mode=2
+//	situations  operations, and "no fault", "a replica away", "a replica catching up", "a new leader"
+//	            and "a restart after it"
+//	pairs       the previous operation on an object, and the next one
+//	states      annotated states and the system calls, log calls and error paths at which a step has
+//	            acted, and faults and operations, such as "kill it" and "do compact"
+//	changes, places, gaps, timers
+//	            the lists of simple cases that the search tries (the sweep), which have their own rules
+//	            for hits and for giving up
+//
+// The leader is taken to be the server that sends most packets to its peers, so in a system without leaders that
+// column says little.
+//
 // In the cross "situations", a replica is away while it is down, paused or partitioned from all other
 // servers. It is then catching up for half a second. A leader is new for a second. A call counts for
 // an absence only if it returns before the replica is back. In the cross "pairs", both calls have to
@@ -39,6 +54,9 @@
 //     each bin, and At is the index of the bin's column. GivenUp lists bins by their index in At.
 //   - coverage/inputs.json lists the bins that each [Input] covers.
 //   - coverage/code.json identifies the [Code] that the search has run.
+//
+// To add a report of coverage, write a function from a [Profile] to an io.Writer, and give it a flag in
+// cmd/ijongo/cover_files.go.
 //
 // # What counts
 //

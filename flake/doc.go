@@ -15,6 +15,31 @@
 //	Search      runs many tests under many seeds
 //	Flake       a failing test and its cause
 //
+// # Conditions
+//
+// Some seeds also vary these conditions. A finding names those that it needs, apart from ports.
+//
+//	all but seed 0    the clock starts anywhere within a second after -date
+//	1 in 64           a day or a year turns during the test, in the local time zone
+//	the same 1 in 64  package initialization has its own map order and random numbers
+//	1 in 4            Get of a sync.Pool misses the latest Put, unless GOMAXPROCS is 1
+//	1 in 2            directories list their entries in shuffled order
+//	1 in 16           a port that was just closed is handed out again
+//
+// # Tests that affect each other
+//
+// A test that changes files outside TMPDIR does not run at the same time as other tests of its package. For the
+// runs of several tests in one process, a large package is split into groups of at most 500 tests, and tests in
+// different groups never run together.
+//
+// If a test leaves a timer, one more run lets it fire for up to ten simulated minutes, as it would during later
+// tests. A panic in that time is a note, and with -leaks a failure.
+//
+// # The baseline
+//
+// An entry of the baseline has the package, the test, "race" or "stall", the outcome and the source text of the
+// failing line. So it survives edits elsewhere, and a known stall does not hide a new race.
+//
 // # Recipes
 //
 // Each run reports the statements that its goroutines reached. A guided search adds a

@@ -32,4 +32,14 @@
 // The package knows neither what a field means nor whether a state can be reached. A [Trial] tests
 // the suggestions on a cluster. It drops the states that no run visits, and the maxima that simply
 // rise with time.
+//
+// # Guessed states
+//
+// A search without annotations guesses states, mostly with this package.
+//
+// For a cluster, a module from the module cache needs -instrument for that, except for the functions of a Program.
+// A guessed state may lie in a hot loop, so a search sees only its first 32 changes to each value in a step.
+//
+// For nodes, the states come from the instrumented packages, and from the modules that the harness itself imports,
+// but not from utilities such as a logger. A library with any annotation is instrumented.
 package suggest

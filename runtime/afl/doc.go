@@ -3,6 +3,20 @@
 //
 // This package is a part of the ijongo tool. A harness need not import it.
 //
+// # Running afl-fuzz by hand
+//
+// The binary of "ijongo build" also works with afl-showmap, afl-cmin and afl-tmin. To use the mutator of "ijongo
+// mutator", set these variables:
+//
+//	AFL_CUSTOM_MUTATOR_LIBRARY=$PWD/raft.so AFL_CUSTOM_MUTATOR_ONLY=1 AFL_DISABLE_TRIM=1
+//
+// Panics, t.Fatal, violated checks, os.Exit and exhausted memory count as crashes, and AFL_DEBUG_CHILD=1 shows
+// their reports. The binary takes its settings from the environment variables in settings.go, such as
+// IJONGO_AFL_GOAL in place of -goal.
+//
+// If several hosts share a sync directory with "ijongo fuzz", give each a -name, and run at most one -M instance on
+// each.
+//
 // # Processes
 //
 // The process that an AFL++ tool starts becomes a supervisor, before any user code or

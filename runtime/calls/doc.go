@@ -97,6 +97,9 @@
 // panic in the client and a call that never returns do not fail the run either, but the report says
 // where they happened. All three outcomes guide the search.
 //
+// A deadlock in the client is only noted too, because the search calls it in ways that its authors may have ruled
+// out. So is a call or a request that merely waits for long, because a long poll does that on purpose.
+//
 // After Close, or when a connection seems broken, the next call connects again. If a step cannot
 // call its method because there is no connection or no handle, the step has no effect, and its
 // scenario does not pass.
@@ -120,6 +123,20 @@
 // A view is the answers of all read-only methods, taken once the cluster is quiet. The view has to
 // be the same through every machine, after a change of the leader, and after a restart, if the
 // cluster's faults allow restarts.
+//
+// A method is part of the view if its name says that it reads, as with Get and Status, or if its calls never made a
+// server write to disk or send to a peer. A view calls these methods with the names that the run has used, and with
+// the names and IDs that it finds in answers. Views have these limits:
+//
+//   - The order of a list is ignored, also that of the lines in a text. Any other order within a text is compared.
+//   - A list with 1,000 elements or more is not compared.
+//   - A method that decodes into a parameter of type any is not part of a view. Wrap it in one that returns its
+//     data.
+//   - If a range has more than 16 sequence numbers, only its two ends are read.
+//   - A replica that never answers a read is compared only if it becomes the leader.
+//   - The runs of -engine afl have no views.
+//   - While an object matches a pattern such as Storage=Memory in Volatile or Local, totals and lists are not
+//     compared.
 //
 // Some fields, such as an uptime, differ in nearly every run even without faults. These fields are
 // masked, which means that they are not compared. The first search lists them in testdata/masks.

@@ -90,15 +90,106 @@
 // file descriptor that is followed by a read of any descriptor, and two timers that fire one after
 // the other.
 //
+// # What a machine sees
+//
+// In the repository, docs/reference/simulator.md describes the simulated machines. This section and the following
+// ones have the details.
+//
+// A program is process 1000, and the later processes of a machine are 1100, 1200 and so on. It sees an idle Linux
+// 6.12 with four processors and 8 GiB of memory, but with the host's CPU features. /sys has only the files that
+// servers commonly read. The limit of open files is initially 1,048,576. These names are the same on every host:
+//
+//   - The program is /usr/bin/NAME. The harness and the machines that run a function are /usr/bin/target.test.
+//   - The user is ijongo, with user and group 1000, home /tmp and umask 022. This user owns all files.
+//   - The variables are HOME, USER, LOGNAME, PWD, a usual PATH, TZ=UTC, and those of [Cluster.Setenv].
+//   - The harness's directory is /ijongo/go/src/ and the import path, such as
+//     /ijongo/go/src/example.com/kv/harness.
+//   - Source files in stacks and runtime.Caller have names such as /ijongo/go/src/example.com/kv/store.go. A
+//     machine can open such a file only if it is in the harness's module.
+//
+// # The network
+//
+// A packet takes at least 100 µs between machines. Datagrams may be reordered. Each connection has its own gigabit
+// per second. TCP retransmits with backoff, even after a kill, and gives up after 15 minutes, TCP_USER_TIMEOUT or
+// unanswered keep-alive probes. A reset drops what was not sent.
+//
+// Congestion, corruption, lost acknowledgments, Nagle's algorithm, TIME_WAIT, SIGPIPE from sockets and IP control
+// messages are not modelled.
+//
+// Raw and packet sockets, out-of-band data, socket filters, UDP_CORK, SO_ZEROCOPY, kernel TLS and passing a socket
+// to a child process are refused, with a message.
+//
+// # Disks
+//
+// Renames and links across devices fail with EXDEV. Free space shrinks and grows with the files. On a full disk,
+// writes succeed only in allocated blocks, including those reserved by fallocate. O_DIRECT demands 512-byte
+// alignment.
+//
+// A power failure can lose what an earlier process has written and not synced. That ends 35 seconds after the end
+// of that process, when Linux has written the data back. It also ends when the harness writes a file to the
+// machine. What the running process has not synced can be lost at any age.
+//
+// While a disk fails, writes and syncs return EIO. As on Linux, each open file gets the error only once, and the
+// call sync has no result, so it fails silently. Any part of the unsynced data may have reached the disk, and the
+// file keeps its length. The pages are marked as clean all the same, and the seed chooses one of two cases:
+//
+//   - They stay in the cache, as on ext4 and XFS. Reads return the new data, also after a restart of the process,
+//     until a power failure loses it. The data becomes durable only if the program writes to its 4096-byte block
+//     again and syncs that.
+//   - They are dropped, as on ext4 and XFS once they are evicted. Reads return what the disk has: old data, or
+//     zeros. With Btrfs they are always dropped.
+//
+// The sources are the kernel's [Handling errors during writeback], and [Can Applications Recover from fsync
+// Failures?] by Rebello et al. (USENIX ATC 2020), with its model of the three file systems, [CuttleFS].
+//
+// Real disks can do more harm than the simulated ones:
+//
+//   - Cached pages of a failed sync are evicted only by another failed sync of the file.
+//   - The simulator cannot see stores through a mapping, so the next sync of a file that is mapped for writing
+//     writes all of its range, including the data of a failed sync.
+//   - The journal of the file system never fails: nothing is remounted read-only, and a later sync makes the names
+//     durable.
+//   - fdatasync and O_SYNC make as much durable as fsync.
+//   - Modes, owners, times and extended attributes are durable at once.
+//   - Stores to a mapping do not fail on a full disk.
+//   - A restart renumbers inodes and forgets reserved space, after which holes stay writable and take no space.
+//
+// # C code and child processes
+//
+// Simulated C code has these limits:
+//
+//   - The simulator switches away from C only at a system call or a callback. A thread that busy-waits without
+//     either hangs.
+//   - C cannot start a process, or signal or cancel another thread.
+//   - A signal handler in C is simulated only for a trap, raise or abort.
+//   - Constructors that run before main, the addresses of shared libraries, RDTSC and RDRAND are the host's, and
+//     are not reported.
+//
+// Child processes are confined:
+//
+//   - They cannot open or inherit sockets, gain privileges, or signal processes other than their descendants. They
+//     are killed when the program ends.
+//   - A machine's child can write only the machine's files, and cannot change their modes, owners or extended
+//     attributes. It reaches them through absolute paths in its arguments and through $TMPDIR, but not through
+//     relative paths. A power failure loses none of its writes, nor the program that it runs.
+//   - inotify and FIFOs do not see child processes.
+//
 // # Limitations
 //
 // The limitations of [github.com/ijongo/ijongo/simulator] apply to each machine. The network loses,
 // delays and reorders packets, but never corrupts them. A run in which a machine starts a child
 // process may not replay exactly.
 //
+// Snapshots of a cluster do not work with unsimulated C code, child processes, private memory mappings, OneProcess
+// or Linux before 5.3. The search then says so, and replays runs from their start instead.
+//
 // [Cluster.Ready] and [Cluster.Forbid] see what a machine writes to standard output and standard
 // error, including through println, a duplicated descriptor or /dev/stderr. They do not see log
 // files or the output of child processes.
 //
 // The package needs a toolchain of Go 1.26 or later, whatever your go.mod says, and no other module.
+//
+// [Handling errors during writeback]: https://github.com/torvalds/linux/blob/master/Documentation/filesystems/vfs.rst
+// [Can Applications Recover from fsync Failures?]: https://www.usenix.org/conference/atc20/presentation/rebello
+// [CuttleFS]: https://github.com/WiscADSL/cuttlefs
 package cluster

@@ -33,5 +33,70 @@
 //
 // In the repository, docs/guides/libraries.md is the guide, and docs/reference/nodes.md has the exact rules.
 //
+// # Long faults
+//
+// If [Cluster.LongestFault] is set, faults with less than four timeouts between them count as one, and so does time
+// in which no message arrives. When that limit is reached, all faults end, also in a scenario, and none begins for
+// four timeouts. Only the nodes that [Cluster.Tolerated] keeps out of the recovery can stay away for longer.
+//
+// # Goroutines
+//
+// In some runs, goroutines let others run first at locks and channels, and the messages that are due at a node
+// arrive together. This happens only in instrumented packages and test files, and never while a goroutine holds a
+// lock in a package variable. In every run, a goroutine lets others run after 10,000 such operations without
+// blocking, because it may be polling for one of them.
+//
+// Only the first endless loop of a function costs the CPU time after which a node counts as hanging. Later, the
+// loop is ended when it has run far longer than any loop that has finished, so hangs shrink and the search goes on.
+//
+// # The recovery
+//
+// The recovery calls the operations of Progress and Answers on one member after the other, with the first value of
+// each argument, until those checks and Durable hold. An operation with [On] goes to those nodes, and if the
+// members alone make no progress, the other nodes are asked too. Then the requests stop, and Converge, Finally,
+// Returns and the streams have to hold for one Timeout. Quiet and Stops come last.
+//
+// Each wait may last [Cluster.Recovery]. Its default is 100 timeouts, plus three times the time of the steps or the
+// longest timer of a node.
+//
+// # Connections
+//
+//   - A datagram has up to 65,507 bytes. A socket keeps 256 that are unread, and drops the rest.
+//   - TCP sends a lost segment again after four latencies, and then at longer intervals of up to Timeout. In a
+//     quarter of the runs, each write arrives in two parts.
+//   - Write blocks while [Cluster.Window] bytes are unread. CloseWrite ends one direction, as for a *net.TCPConn.
+//   - A connection breaks at the fault [Reset], or if an end is closed with unread data or gets data afterwards.
+//   - A kill closes the node's connections. After a power cut, the peer gets a reset when it sends, or within 15 s.
+//   - A dial is refused if nothing listens, and waits up to 127 s for a node that is down or cut off.
+//   - The request and the response of a [Call] are deep copies, and are not sent again.
+//
+// For a [Stream], a timeout is no failure, and Drain goes on after it; see [Stream.TimeoutIs]. Any other error
+// means that the stream is broken, so the rest need not arrive. In a mild run such an error is a failure, unless a
+// node has closed the stream. A node that has called Close need not read more, but after CloseWrite it must. For a
+// stream that may lose or reorder data, call [Stream.AllowLoss].
+//
+// # Liars
+//
+// An error of [Cluster.Encode] means that the wire cannot carry the message. After an error of [Cluster.Decode],
+// the message counts as plain bytes, and the search reports the error. If the type of messages is any, these
+// functions and [Cluster.Sign] also get the requests and responses of calls, and the []byte of each datagram.
+//
+// For twins, a round begins when the first node has a new value of the annotation "round". The twins then get new
+// sides of the partition, or change places. Without such an annotation, the first visit of any state in a run can
+// begin a round.
+//
+// The search counts how often the process of a faulty node ends. Such a node still fails the run with a data race,
+// a stack overflow, or a panic or a hang that leaves a lock in a package variable held, since all nodes share that
+// lock. If a faulty node without goroutines blocks, the run is not decided.
+//
+// Lies reach twelve levels into a message. Searches of byte inputs, such as "go test -fuzz", draw twins but no
+// lies.
+//
+// # Limits
+//
+// A run ends early if 4,096 messages wait on one link or if it holds 256 MB. The search adds no steps beyond 96 MB.
+// A full link is a failure only if the messages have multiplied in four deliveries in a row, and go on to four
+// times their number or to 60,000.
+//
 // The package needs a toolchain of Go 1.26 or later, and no other module.
 package nodes

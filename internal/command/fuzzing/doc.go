@@ -5,4 +5,30 @@
 // returns its [Campaign], which the caller observes and runs with package campaign. [Search.InTurns]
 // derives a Search for each of several functions. The package prints nothing; its errors name the
 // flags of the command.
+//
+// # Several fuzz functions
+//
+// Without -time or -execs, fuzz functions take turns of 30 seconds until a round has a failure. With -dir DIR, each
+// function's campaign directory is DIR/IMPORTPATH/FuzzXxx.
+//
+// # Known failures of ordinary fuzz functions
+//
+// For a panic or a Fatal, the pattern of -known sees the last message and the failure's key. Go does not tell
+// t.Error from t.Log, so a run that only calls t.Error is known if any line of its log matches.
+//
+// # Triggers in changed code
+//
+// With -changed and -aim, a trigger names a condition or a statement. Later builds find that place by its name, or
+// else take the most similar place in its function. The times of a cluster's replay then differ slightly.
+//
+// # Experiments
+//
+// The flag -x serves to measure a part of the search.
+//
+// For a cluster, "-x without" takes the names of the mutators and rules in docs/internals/search.md. For nodes it
+// takes rare, chains, favorites, accepted and lies.
+//
+// In "-x feedback", archive means returning to known states, and pairs means pairs of the values of a set. With
+// that flag, nodes are searched as bytes. For a cluster, only feedback=none has an effect. With -engine afl it
+// chooses among edges, set, bins and max, or the two parts of max, levels and slots.
 package fuzzing

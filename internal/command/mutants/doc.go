@@ -11,6 +11,12 @@
 // worker, so a seed gives the same verdicts on any machine and in any order. That is why they can be stored one
 // by one, for a session that resumes and for shards.
 //
+// # JSON
+//
+// With -json, the object of the type "mutants" has Score and NeedFault, each with Percent, Low and High. Each of
+// its Verdicts has Name, Kind, Func, Pos, File, Line, Changed and Fate. The fate is "caught", "caught without a
+// fault", "reached but not noticed", "never reached" or "invalid". A caught mutant adds Check, Text and Scenario.
+//
 // # Limits
 //
 //   - Verdicts repeat only if the runs replay, and none is near the timeout.

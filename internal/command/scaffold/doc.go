@@ -21,4 +21,40 @@
 //
 // Nothing of the user's is overwritten: the directory must be new, or have only hidden files, and
 // [Times.Write] replaces only values that it has written.
+//
+// # The node of a library
+//
+// The node is as complete as the library's types allow:
+//
+//   - If the library takes a net.Conn, io.ReadWriteCloser, net.Listener or net.PacketConn, the node runs on
+//     simulated connections. A client and a server are two nodes, whatever -machines says.
+//   - If it also has streams, or is one, the node writes to a stream and checks what the peer reads.
+//   - If it needs interfaces, such as a transport or a store, the node passes a stub for each, with a TODO in each
+//     method.
+//   - If it starts goroutines, uses timers or blocks, the harness sets Goroutines.
+//   - If it keeps files, the node calls Env.Dir, and passes that where the constructor takes a path.
+//
+// # The times of a server
+//
+// The flag -measure sets Startup to the time until the machines log nothing new, and Recovery to three times the
+// longest measured recovery, but at least two minutes.
+//
+// # Differences from the server's go.mod
+//
+// Builds correct a copy of the harness's go.mod only in a module that init wrote, or that has only test files. In
+// other modules, and for downloaded servers, other versions cause a warning. Other replace lines than a local
+// server's stop the build. Two servers must agree on their dependencies, and GOFLAGS=-modfile is not supported.
+//
+// Every Program has its own GODEBUG defaults. Machines and nodes share theirs with the harness, whose godebug lines
+// override them.
+//
+// # JSON
+//
+// "ijongo init -json" prints objects with these values of Type and these fields of Data:
+//
+//	verdict  as for ijongo replay, of the run without faults
+//	trial    Action and Recovery of each run of -measure; a failure adds Key, Text and File
+//	times    Startup, Recovery, Statements, Written, and Changes, each with File, Line, Text and Written
+//	harness  Dir, File, Next (what is left to do), Commands, Commit (the files in Dir that belong in
+//	         the repository)
 package scaffold

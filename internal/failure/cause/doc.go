@@ -65,6 +65,9 @@
 // rarest of its faults. Long runs do that by chance, so the first eight and then one in eight are shrunk briefly. They
 // then have to fit again. If the cause has no rare traits, they also must take no edge that its sample lacks.
 //
+// Branches in test files do not count, so a bug without a branch of its own may be reported once for each kind of
+// fault. For example, "needs: do add, then duplicate" and "needs: do add, then kill" are then two failures.
+//
 // # Limits
 //
 // These are experiments on scenarios, and no analysis of the code.

@@ -20,6 +20,17 @@
 // A search judges the committed scenarios before its -time begins, and remembers a cluster's passes until the build
 // changes. It makes one run of each failure that is already fixed.
 //
+// To add a kind of stored failure, list it in kinds.go, and its exit codes in testdata/script/judge.txtar.
+//
+// # The number of runs
+//
+// Let p be the lower bound of a failure's recorded rate (Wilson, 95%). A bug that is still there passes n runs with
+// a chance of at most (1 − p)ⁿ. Each command chooses the least n that brings this chance below its miss rate, which
+// docs/reference/failures.md gives together with the minimum of n.
+//
+// Without a recorded rate, n is the minimum. It is at most 100 for a cluster and 1,000 for nodes, or ten times that
+// in ijongo confirm. Variations of the steps take further runs, and for a cluster they need an n of 10 or more.
+//
 // # The expected check
 //
 // Each annotation, each call of Forbid and each check of a workload counts by itself. The build finds the names in

@@ -1,6 +1,17 @@
 // Package shard lets the shards of a campaign work together through an object store,
 // and reads their result. There is no coordinator.
 //
+// # What a user sees
+//
+// A job that has no ID is named by a hash of the code.
+//
+// A shard that finds a failure exits with 1, and keeps the failure locally even if the store is down or full. At
+// SIGTERM it writes its state to the store, and exits with 2 if -time is not used up.
+//
+// When a new job begins, a shard reruns earlier failures with its own environment variables, ignoring their lines
+// "env". With the same build and settings, it continues its coverage and its sweep. A cluster also does after an
+// edit.
+//
 // # Layout
 //
 // Format 2 has these objects, where I is the index of a shard in four digits:

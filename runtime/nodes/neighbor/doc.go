@@ -7,6 +7,16 @@
 // neighbor undoes what shrinking has weakened, so that half a fix does not pass. A new search would find more, but also
 // any other bug that fails the same check, and so would keep a fixed scenario failing.
 //
+// Stronger neighbors stay within the harness's Faults, LongestFault and Tolerated:
+//
+//	after half a fix that       a neighbor has
+//	syncs late or never         a power cut for a kill, also before a sync
+//	waits or retries longer     longer faults
+//	survives one fault          repeated faults, or slower work
+//	adds a copy or nodes        faults on more nodes, or nodes away
+//	rejects one value of a lie  other values, or the lie in every message
+//	enlarges a batch or window  repeated operations, or a late duplicate
+//
 // Near neighbors get at least half of the runs, and the runs double if a step has lost its effect. Stronger neighbors
 // then get half as many again.
 //

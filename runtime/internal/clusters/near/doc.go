@@ -10,4 +10,11 @@
 // only on the scenario, the harness and a [Survey] of one run, so every worker has the same order. Most weight
 // goes to one more call on the scenario's own objects (calls.go), and to one more fault between the steps or at a
 // state that few of them pass (faults.go). The rest goes to changes of the steps that are there (steps.go).
+//
+// The search tries up to 10,000 single edits, the likeliest first, and then random pairs. Every search begins again
+// with the first edit, whatever its -seed. No edit changes an outage, a window, a change of version or a view. A
+// new fault lasts at most 4 s.
+//
+// Searches without -near and -set spend about a twentieth of their cost on edits of the committed scenarios. They
+// leave out scenarios that fail, need another build, or have a step such as an outage or a heal.
 package near

@@ -21,6 +21,21 @@
 // Costs are counted in tasks. A task is one call of a node: a start, a message, a timer or a request.
 // No choice depends on time, so a seed and a number of runs repeat a search.
 //
+// # Long faults and rejected calls
+//
+// About 8% of the search goes to runs with one long fault, and some waits follow the timers that the nodes set.
+//
+// If a node rejects a call, the search learns in which states and after which messages it does so, and then calls
+// another node or waits. One call in ten ignores that knowledge, since a bug may lie in the rejection itself.
+//
+// # Lies
+//
+// Each run tells a few lies again and again. Some runs tell one lie about a field in all kinds of message, so that
+// the liar votes for the value that it has proposed. Other runs give an old message the current round, because
+// receivers mostly reject an old message for its round alone. Lies that receivers accept, or that take them to rare
+// edges of the code and to rare states, are drawn more often, and get further lies added. A lie whose runs have
+// often failed is drawn less often, so that a known panic does not crowd out the others.
+//
 // # Reasons
 //
 // These choices rest on measurements with few seeds, so measure again before you build on one.

@@ -7,4 +7,16 @@
 //
 // The package forges nothing. Bytes, strings, times and the sealed types of a harness are atoms, which have no parts. An
 // atom can be left out, or be replaced by one from another message, but is never edited.
+//
+// A path survives a new field, because it has names. The bookkeeping of generated protobuf types is left alone.
+//
+// # What the search passes to this package
+//
+// An earlier value has the field's type, and comes from the latest 64 messages that faulty nodes have sent or
+// received. For a plain number it also has the field's name, and for bytes the name or the length. A message that
+// is itself a lie supplies only numbers, bytes and sealed values.
+//
+// A field seems to name the sender if its value has been fixed for each sender, and different between senders.
+// Without the lie Impersonation, the search changes neither such a field nor a struct around it. A forwarded
+// message keeps that field, so it is forwarded only if the harness has Sign or Sealed.
 package tamper
