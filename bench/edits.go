@@ -19,10 +19,13 @@ import (
 )
 
 // This file tests a property: after harmless edits, a shrunk scenario fails while its bug is there, and passes once
-// it is fixed. It may also say that it no longer applies, but seldom.
+// it is fixed. At most a tenth of the scenarios may say instead that they no longer apply.
 //
-// A draw is a test server with a random bug and random traits; see newDraw. A round edits the server's source, and
-// replays the scenarios of a group of draws.
+// A draw is the small replicated map of testdata/verdicts on one to three machines, with a random bug and random
+// harmless traits (verdicts.go), such as a method DeleteNode that deletes a key; see newDraw. A round takes the
+// shrunk scenarios of four draws, and makes two to six of 21 edits (edits.rules) and renames (edits_source.go). It
+// replays the scenarios, deletes the code of the bugs, and replays them again. Five rounds share their scenarios. The
+// slow tests make one round.
 
 // timingBugs need a crash or a delay at the right moment, while clients write. So their scenarios name places in
 // the code, which an edit can move. The scenarios of other bugs seldom do.

@@ -9,6 +9,7 @@ import (
 )
 
 // This file tests a property of nodes: a shrunk scenario still fails after half a fix, and passes after a true fix.
+// With -nodes N, each draw is one of the five small protocols in testdata/halves, with random sizes and timeouts.
 
 const halvesSource = "bench/testdata/halves"
 

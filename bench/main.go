@@ -4,7 +4,24 @@
 //	go run ./bench
 //	go run ./bench search small
 //
-// README.md has the methods of the published figures.
+// README.md says how searches are compared, and where the method of each published figure is.
+//
+// # Judging a change of the search
+//
+// Record the search as it is, change it, and compare:
+//
+//	go run ./bench search effort -arms default -seeds 3 -save before.jsonl
+//	go run ./bench search effort -arms default -seeds 3 -from before.jsonl
+//
+// Each command searches nats-server and hashicorp/raft as clusters, and counts what does not depend on the luck of a
+// find (figure/effort.go). Package deep has the command for the search of nodes.
+//
+// If the change can be switched by -x, add it as a row to runner/arm.go and write -arms default,NAME. Both arms then
+// run in turn, which is fairer: on a busy machine the same work can take twice the CPU time. The speedup in runs does
+// not depend on the machine.
+//
+// Expect noise: -arms default,default@2001 compares a search with itself, on the seeds from 2001. A change that gains
+// here should then be measured on the bugs of real servers, with the figures field and recent, which takes CPU hours.
 package main
 
 import (

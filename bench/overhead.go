@@ -18,7 +18,11 @@ import (
 //go:embed testdata/overhead_test.go
 var overheadProbe string
 
-// overhead measures what the harness of nodes costs in searches of etcd/raft.
+// overhead measures what the harness of nodes costs in searches of etcd/raft. It charges each sample of a profile to
+// the innermost function of the harness, the search or raft, so an allocation counts for its caller. Its runs for
+// memory are random, and have no checks of liveness. This command shows that events allocate only copies:
+//
+//	go test ./runtime/nodes -run Allocate -bench . -benchmem
 func overhead(flags *flag.FlagSet) action {
 	runs := flags.Int("runs", 10000, "profile searches of `N` runs; 0 leaves them out")
 	short := flags.Int("short", 1000000, "measure the memory after `N` short runs, and after a hundredth of them; 0 leaves that out")

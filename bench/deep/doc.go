@@ -18,5 +18,36 @@
 // LIBRARY.ijon, if it exists, replaces the annotations of the harness. It was written without knowledge of the bugs.
 // The scenario witnesses/NAME.scenario fails with a bug, and passes if its rule is off.
 //
-// The directory liars has the rules for harnesses with a faulty node.
+// # The figure real
+//
+// Each bug is in a release, or is a public fix reverted. Each harness has at most 15 annotations, which aim at no
+// bug. A find counts only if the same input passes that check with the bug off. In an unmodified release, settings
+// and a pattern of the failure identify the bug instead.
+//
+// Each bug has cost both random and swarm over a CPU second for a find, in a few short campaigns. One of them found
+// it, or it has a witness. In order of cost, a library's bugs alternate between the sets tuning and reported. The
+// base of a speedup is the faster random search on the set. These commands replay the witnesses, and tune the search:
+//
+//	go test ./bench/deep -witnesses $(which ijongo)
+//	go run ./bench search real -sets tuning -first 1 -arms default,without-chains
+//
+// # The figure deep
+//
+// This figure compares more engines, on a table that also has mistakes from papers. Its bugs cost over 3 CPU seconds
+// when it was frozen, and random was tuned further afterwards. The arms and their limits in CPU seconds are:
+//
+//	default, random  3  with and without annotations
+//	moments          3  the actions of default, about ten steps later, on the busiest or a random node
+//	edges            1  a search of bytes, guided by edges
+//	simulator        1  the specialized simulator, without its checks of inner state
+//	gofuzz           1  go test -fuzz, which takes no seed and cannot run hashicorp/raft
+//	afl              1  AFL++ 5, which $IJONGO_AFL_FUZZ names, with ijongo's mutator
+//
+// The script testdata/afl/get-5.02c.sh gets that AFL++. The flag -cpu scales all limits. A speedup counts the base
+// only up to the arm's limit.
+//
+// # The figure liars
+//
+// The directory liars has the rules for harnesses with a faulty node. These copies keep the annotations of their
+// examples. The arm without-lies draws lies without feedback, although it too avoids those that keep failing.
 package deep

@@ -6,9 +6,21 @@
 //
 // The annotations in ../steer/frozen, the bugs of real servers and their division into sets were fixed
 // before the search was written. Changing them for a better figure would make the figure worthless.
-// bench/README.md has the common method, and the methods of the published figures.
+// bench/README.md has the common method.
 //
 // # Figures of servers
+//
+// The file subjects.go has the settings of each harness, and the patterns that identify each bug by its message and,
+// where that is ambiguous, by its timeline.
+//
+// The figure field seeks bugs that ijongo has found. A model wrote the harnesses from each system's documentation
+// and, in most cases, its source. It suspected many of the bugs from that source, and chose checks and sizes with
+// them in mind.
+//
+// The figure recent seeks recently fixed bugs of nats-server and etcd. A model wrote the harnesses FuzzEverything
+// from the documentation, and they were frozen before the fixes were read, except for the removal of false alarms.
+// Each bug has a scenario that fails on the affected release and passes on the fixed one. Several bugs fail the same
+// check, so replay each find on the fixed release.
 //
 // The figure bugs seeks bugs that were chosen because random search needed over 150 runs for them, which favors any
 // other arm. Annotations that were added for a particular bug are left out, but some workloads were written with a bug
@@ -26,4 +38,13 @@
 // The figures raft-bins, raft-goals, raft-depth and raft-bugs count the events of the specialized simulator, which are
 // the same on every machine. Replayed events count, and events that a snapshot restores do not. The arm swarm is a
 // random search that redraws the weights of event kinds for each run and tunes its length.
+//
+// The figures raft-harnesses and raft-crosses give examples/etcd-raft and the specialized simulator the same CPU
+// time. The latter figure compares each -goal of the example with random searches of both, on the example's crosses.
+// The arm random decides which bins are rare. The two harnesses differ, so a bin may be impossible in one of them.
+//
+// The planted bugs are in ../mutants.rules. A failure is no find if unmodified raft fails the same check with the
+// same input. This command checks that the simulator can detect each bug:
+//
+//	go test ./bench -run WitnessesKill_Slow -witnesses .
 package figure

@@ -24,9 +24,40 @@
 //     which raft would panic. New nodes start empty.
 //   - Each node has its own clock, which events advance. Election timeouts come from the seed.
 //
+// The model lacks ReadOnlyLeaseBased, disk corruption and message encoding. Its nodes differ in no setting but
+// AsyncStorageWrites.
+//
+// # Checks
+//
+// After every event the harness checks Raft's guarantees (oracle_test.go), and invariants that break long before a
+// bug does harm (invariants_test.go). Package figure says how to test that these checks notice planted bugs.
+//
 // After the last event the faults heal, and the cluster must recover (quiet_test.go, converge_test.go). One
 // stall is accepted besides those named there: without StepDownOnRemoval, a demoted leader rejects proposals
 // until a transfer to another demoted node times out.
+//
+// A removed leader can answer a stale read, which removed_test.go confirms and StepDownOnRemoval prevents. Plain go
+// test replays docs/found/etcd-raft-removed-leader/schedule if you copy that into testdata/fuzz/FuzzRaft. The file
+// witness_test.go explains the other known violations, such as a leader that is elected twice in a term.
+//
+// # Variables
+//
+//	RAFT_STEPDOWN=always  StepDownOnRemoval is on in every run
+//	RAFT_KNOWN=fail       all known violations fail the run; with the value pass, none does
+//	RAFT_INVARIANTS=off   a bug is found only when it does harm
+//	RAFT_TORN=on          a crash may separate the entries and the hard state of a Ready, which raft does not tolerate
+//	RAFT_FEEDBACK=off     features and covergroups are not evaluated, for random search
+//
+// # What raft's own tests miss
+//
+// The simulator has covergroups of the cluster (covergroup_test.go), without the impossible combinations
+// (impossible_test.go), and the sidecar cover.ijon for what is visible only inside raft. Measured with that sidecar,
+// raft's own tests hit every bin of every point, but miss combinations such as these:
+//
+//   - A removed leader with learners or an odd number of voters. The stale read needs one remaining voter.
+//   - PreVote in a joint configuration.
+//   - A leadership transfer with uncommitted entries, or by a removed or demoted leader.
+//   - Paused replication to a learner.
 //
 // # An input
 //

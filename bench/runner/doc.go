@@ -4,18 +4,22 @@
 // ijongo fuzz. A [Job] is one campaign of an arm on a subject, with a seed and a limit. Its [Record] has
 // the cost of each first find: of a bug, a stage, a bin, or a value of a max.
 //
-// A campaign is built and configured by the code of ijongo fuzz, as with -workers 1 -keep-going
-// -shrink off and a fixed -date. It starts with an empty corpus, in namespaces of its own, and ends at
-// its limit or when it has found every bug of its subject. A find counts if a replay from the start
-// fails in the same way. The cost is that of the worker's processes; confirming a failure is free.
+// A campaign is built and configured by the code of ijongo fuzz, as with -workers 1 -keep-going -shrink off and a
+// fixed -date. It starts with an empty corpus, in its own PID and network namespaces, and ends at its limit or when
+// it has found every bug of its subject. A find counts if a replay from the start fails in the same way.
+//
+// The cost is the CPU time of the worker's processes. Builds and the confirmation of failures are free. A table
+// compares that cost with the time of all processes. If the gap differs much between arms, distrust the result.
 //
 // Each finished campaign is appended to results.jsonl, and the directory finds gets the input and timeline of each
 // find. A record is reused only for the same binary, source and settings.
 //
 // An arm may use another [Engine] instead, which is charged the time of all its processes.
 //
-// The [Stage]s of a bug are covers that only observe. The campaign counts the runs that reach each,
-// and makes the same runs as without them. [Reaches] tells which of them a scenario reaches.
+// A bug may declare the states that lead to it, so that a search that misses the bug still shows how close it came.
+// These [Stage]s are covers that only observe. The campaign counts the runs that reach each, and makes the same runs
+// as without them (go test -run ChangeNoRun_Slow). Like any change of the code, they move the addresses of objects,
+// so all arms have them in their build. [Reaches] tells which of them a scenario reaches.
 //
 // Paths are relative to the current directory, which for the benchmarks is the root of the repository.
 package runner

@@ -19,4 +19,14 @@
 // "bench search small" has three sets. The set tuning is for work on the search. Another model wrote the servers of
 // the set apart, which are held out from tuning, so the command prints only their totals unless it gets -reveal. The
 // set fixed is the control, and any failure there is an error.
+//
+// The five servers of the set apart were written without sight of the search and of the other small servers, from
+// this list alone. Each has one bug, of one shape:
+//
+//   - One option of one call: an optional argument, in a particular state, corrupts or stalls something.
+//   - A sequence of four to six calls, and then a restart.
+//   - Particular calls while a replica is away, which it handles wrongly when it returns.
+//   - A rival in a gap: a handler releases a lock and takes it again, and a particular other call in between does
+//     harm.
+//   - A leader change between two messages, or a chain of three rare states of which each opens the next.
 package small
