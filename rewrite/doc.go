@@ -46,4 +46,11 @@
 // type-checked. They get counters, so that other builds of the copy have them,
 // and a directive in one of them is reported. A workspace that is built from its
 // vendor directory is refused.
+//
+// # From comment to guidance
+//
+// Package annot finds the comment "//ijon:max x" and the position of its call. Package expr type-checks x there, and
+// emits ijongo_maxi(7, 0, x), which package glue declares. At run time, runtime/slots.go keeps the best value of
+// annotation 7, and runtime/fuzz/max.go compares it with the record. In a search of bytes, an improvement that a
+// second run confirms enters the corpus.
 package rewrite

@@ -94,4 +94,8 @@
 // The package is copied into instrumented modules, whose go directive may be old. It
 // uses Go 1.17 syntax and imports only the standard library, and nothing that it
 // imports can be instrumented.
+//
+// For the same reason runtime/go.mod says Go 1.17, and all that instrumented code and harnesses of bytes import must
+// compile with that release. The exceptions are the packages seeded and nodes, and those that only nodes or clusters
+// import. Their files begin with a build constraint for go1.26, the oldest Go that ijongo supports.
 package ijon

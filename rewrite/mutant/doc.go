@@ -25,4 +25,7 @@
 // It leaves out what would say little about a harness: assignments to local variables, comparisons with nil,
 // the conditions of counting loops, conditions that only decide what is logged, methods that format, and
 // code that runs while packages are initialized.
+//
+// To add a kind of mutant, find its places in this package, and declare what its text calls in ../glue/mutants.txt.
+// The called function has to evaluate the original code first, and tell ijon.Mutant whether the mutant would differ.
 package mutant

@@ -10,6 +10,15 @@
 // paths and aimed code are states, and those just before a second lock are gaps. Other new code, and a new
 // result of an operation, are features at which no step can wait.
 //
+// A state is written if the code declares it: a value of an annotation without observe, a bin of a covergroup, or a
+// failpoint. The search prefers those. It finds the unwritten states by itself: a rare system call, a disk call
+// together with its callers, a log call or error path that only faults reach, and in code without annotations the
+// entry of a function.
+//
+// A point of a covergroup counts as reached when its value changes. An eventually has two states: eventually(NAME)
+// where the obligation opens, and NAME where it is fulfilled. New code is the first new statement that a step has
+// reached, or a new edge. A new result is the first success of an operation, or a new error from it.
+//
 // # Priority
 //
 // [Table.Pick] draws a kind of feature by a fixed weight, and takes the feature of that kind whose load is

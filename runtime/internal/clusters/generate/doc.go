@@ -23,7 +23,11 @@
 // keeps to one object and to a swarm of a few operations (swarm.go; Groce et al., Swarm Testing, ISSTA
 // 2012). From the results the generator learns (method.go) which operations change state, which remove
 // their object, which reach the user's annotations, and the shortest calls after which each succeeds. It
-// makes those calls first. Each such rule has a name (rules.go).
+// makes those calls first. Each such rule has a name (rules.go). The evidence for the first eight rules is one seed
+// of "bench search field", which finds less without them.
+//
+// The objects are the values of the first required argument of an operation that Makes a resource. A harness should
+// therefore give the same values to all arguments that name such an object.
 //
 // # Goals
 //
@@ -43,6 +47,10 @@
 //
 // A case is hit only when its run has passed the checks. So a run that has tried an open case, or has reached a
 // new state or result, always ends with the recovery and the views (views.go).
+//
+// A crash may erase a failure before a check sees it. So a third of the runs of the mutators random, calls and sites,
+// and two thirds of those of gaps, have no step that crashes a server. And if a crash has interrupted a wait, the
+// next run may play only the steps before that crash.
 //
 // Four more crosses have no end (crosses.go). The cross of states guides the choice of injections. The crosses
 // of arguments, situations and pairs are only reported.

@@ -1,6 +1,9 @@
 //go:build go1.26
 
-// Package search is the loop that searches a simulated cluster:
+// Package search is the loop that searches a simulated cluster. It has two jobs. The sweep tries every simple thing
+// once, and checks it; most real bugs need no more. For the bugs that need a chain of rare states, the search also
+// goes on from such states. So a bug that needs twelve unlikely steps can be reached one step at a time, whereas a
+// random search needs luck twelve times in the same run. A scenario grows to at most 400 steps. The loop is:
 //
 //	pick the mutator that lacks most of its share of the cost          mutators.go, shares.go
 //	if it needs one, pick a rare feature and its cheapest scenario     package feature
@@ -18,4 +21,44 @@
 //
 // Snapshots are a cache of the executor, so the loop does not know of them. It counts cost in scheduling
 // steps and never in time, so one worker with a seed is deterministic while its snapshots fit in memory.
+//
+// # Mutators
+//
+// The shares depend on the number of operations, because a server with a large API runs most of its code only after
+// the right calls.
+//
+//	random    injects many faults at random times, and some right after rare system calls
+//	scatter   injects at the states that have had the fewest faults, first the kinds that they have not had
+//	changes   makes some objects, and changes one argument at a time
+//	calls     calls a few operations on one object: without a fault, while a server is away, or before a restart
+//	gaps      delays goroutines at gaps and calls competing operations, so that what they have read gets out of date
+//	sites     delays goroutines briefly at other statements
+//	outage    keeps a server away for longer than its timers
+//	near      plays an edit of a committed scenario, if there is one
+//	revisit   plays the scenario of the state or gap with the fewest visits, and tries one of its open cases
+//	inject    plays the scenario of a state, and adds the fault or operation that has been tried least there
+//	continue  plays the scenario of a feature, and draws further steps
+//	episodes  repeats and varies the steps that lead to a goal, if there is one
+//
+// A mutator with little work, such as changes without an open case, leaves most of its share to the others. With
+// -goal, only the states of that goal count as written (see package feature), and changes, gaps, sites and revisit
+// are off.
+//
+// The search does not splice or trim scenarios, mutate them as bytes, or adapt the shares to finds. In measurements
+// with few seeds, none of that finds bugs sooner.
+//
+// To add a mutator, give it a row in mutators.go. Keep it only if the search is worse without it, on real servers.
+// The doc comment of bench says how to measure that.
+//
+// # Sizes of runs
+//
+//   - A heavy run may have much load and long waits, for bugs that need volume. Such runs get an eighth to a third of
+//     the cost.
+//   - A lean run has little load, and calls a costly operation less often. On a cheap cluster, all other runs are
+//     lean.
+//   - A short run has still less load, and its steps cost about as much as its checks. The other runs are short if
+//     the start is costly and the mean run exceeds 20,000 steps.
+//
+// Most short runs begin at the snapshot of a working cluster, whose seed and settings change after about 15 runs. A
+// run with faults during the start has a cluster of its own. Every run still replays from its scenario alone.
 package search
