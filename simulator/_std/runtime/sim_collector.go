@@ -58,6 +58,9 @@ func simAfterGC() {
 	if gp := wakefing(); gp != nil {
 		systemstack(func() { ready(gp, 0, true) })
 	}
+	// The goroutine is awake by now, and will run all finalizers. If the scheduler has woken it in the middle of the
+	// sweep, which depends on real time, a later finalizer has asked for it again.
+	fingStatus.And(^fingWake)
 	if gcCleanups.needsWake() {
 		gcCleanups.wake()
 	}
