@@ -77,7 +77,6 @@ func subcommands() (list []subcommand) {
 		{"edits", edits, "check that a scenario fails with its bug and passes without it, after harmless edits or half fixes"},
 		{"determinism", determinism, "what it costs to make etcd/raft and dBFT deterministic"},
 		{"lock", lock, "how soon the search finds the liveness lock of dBFT, and how short it gets"},
-		{"overhead", overhead, "the CPU time and the memory that the harness of nodes takes on etcd/raft"},
 		{"elections", elections, "count the elections of hashicorp/raft in a CPU second, as servers and as nodes"},
 		{"clusters", clusters, "run random schedules of whole servers twice, compare them, and say what they cost"},
 		{"clones", clones, "replay runs of whole servers in another clone, as another user, and compare them"},

@@ -90,10 +90,6 @@ var Figures = []Figure{
 		Sets: []string{Chains}, Arms: []string{runner.Random, "goal-protocol"}, Limit: seconds(900), list: chainSubjects, tables: (*report).bugs,
 	},
 	{
-		Name: "near", About: "bugs that -near finds again after a step of their scenario is removed",
-		Sets: []string{Tuning, Apart}, Optional: []string{Field}, Arms: defaultAlone, Limit: runner.Cost{Runs: 100}, list: nearSubjects, tables: (*report).near,
-	},
-	{
 		Name: "depth", About: "the highest term on etcd",
 		Sets: []string{Depth}, Arms: againstRandom, Limit: seconds(300), tables: (*report).depth,
 	},
@@ -109,10 +105,6 @@ var Figures = []Figure{
 	{
 		Name: "mutants", About: "the mutants of hashicorp/raft that only faults show",
 		Sets: []string{Mutants}, Arms: againstRandom, Limit: seconds(20), list: caughtSubjects, tables: (*report).bugs,
-	},
-	{
-		Name: "unknown", About: "further failures of the systems of the field trial",
-		Sets: []string{Unknown}, Arms: defaultAlone, Limit: seconds(900), tables: (*report).bugs,
 	},
 	{
 		Name: "real", About: "real bugs of libraries, with annotations and with both random searches",

@@ -44,7 +44,6 @@ const (
 	Example    = "example"    // the same in the generic harness of nodes
 	Mutants    = "mutants"    // hashicorp/raft with a mutant that only faults show
 	Unmodified = "unmodified" // etcd/raft as it is
-	Unknown    = "unknown"    // the systems of the field trial, past their known failures
 )
 
 var (
@@ -184,4 +183,7 @@ var Subjects = slices.Concat([]runner.Subject{
 	{Name: "etcd-members", Set: Goals, Build: etcdGoals, Test: "FuzzMembers", Bins: true},
 	{Name: "raft-goals", Set: Closure, Build: raftGoals, Test: "FuzzServers", Env: []string{"KV=operator"}, Known: ".", Bins: true},
 	{Name: "etcd-edges", Set: Edges, Build: newestEtcd, Test: "FuzzEverything", Known: newestEtcdKnown, Edges: true},
-}, field, pastKnown, effort)
+}, field, effort)
+
+// newestEtcdKnown matches the known failures of newestEtcd.
+const newestEtcdKnown = "corrupt|v3compactor|a progress notification|consistent_index"

@@ -67,7 +67,6 @@ func (j *Job) search(ctx context.Context, dir string, sidecars []string) (*fuzzi
 	info.Annotations, info.Instrument, info.With = sidecars, strings.Join(subject.Build.Instrument, ","), subject.Build.With
 	info.Skip, s.Spec.Mutants = subject.Build.Skip, subject.Mutant != ""
 	info.Set, info.Env, info.Date = subject.Settings, slices.Clone(subject.Env), abi.FixedDate
-	s.Near = subject.Near
 	info.Aims, info.Changed = j.Arm.aim(subject)
 	c.Workers, c.KeepGoing, c.Unminimized, c.ConfirmOnce, c.Which = 1, true, true, true, subject.which()
 	if err := errors.Join(j.Arm.apply(&s), s.Check()); err != nil {
@@ -103,9 +102,6 @@ func (j *Job) prepare(ctx context.Context, dir string) (*campaign.Folder, error)
 	folder := opened.Config.Folder
 	j.Config = opened.Config
 	j.Config.Folder = nil
-	if f, i := j.Config.Near, j.Subject.Removed; f != nil {
-		f.Scenario.Steps = slices.Delete(f.Scenario.Steps, i, i+1)
-	}
 	if err := errors.Join(stages.checkBuild(opened.Binary.Manifest, sidecars), j.mutate(opened.Binary.Manifest), j.identify()); err != nil {
 		return nil, errors.Join(err, folder.Close())
 	}

@@ -13,7 +13,6 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A Job is one campaign.
@@ -75,10 +74,6 @@ func (j *Job) run(ctx context.Context) (*Record, error) {
 		}
 	}
 	result, err := campaign.RunInTemp(searching, c)
-	if mistake, ok := errors.AsType[*scenario.Error](err); ok && c.Near != nil {
-		w.note("-near refuses the scenario: " + mistake.Msg)
-		return &w.Record, nil
-	}
 	if err := cmp.Or(ctx.Err(), err, w.err); err != nil {
 		return nil, err
 	}

@@ -36,9 +36,6 @@ type Subject struct {
 	Aims    []string // as for -aim, in the arms that are told functions
 	Changed string   // as for -changed, in the arms that are told a change
 
-	Near    string // as for -near
-	Removed int    // the index of the step of that scenario which the search is not given
-
 	Plain  bool // go test -fuzz can search it
 	Others bool // failures that are none of the bugs are recorded too; else the search skips them
 	Bins   bool // the first hit of each bin of a covergroup is recorded
