@@ -16,6 +16,7 @@ import (
 	"golang.org/x/tools/go/gcexportdata"
 	"golang.org/x/tools/go/packages"
 
+	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/golist"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/rewrite/module"
@@ -27,6 +28,7 @@ import (
 // would be of no use to the build. A package that is missing is compiled or checked again.
 type exportCache struct {
 	dir      string
+	version  string // of the go command
 	settings string
 	keys     map[*packages.Package]string
 }
@@ -36,7 +38,7 @@ func newExportCache(settings golist.Settings, flags []string) *exportCache {
 	settings = maps.Clone(settings)
 	delete(settings, "GOMOD") // the modules that matter are in the keys
 	delete(settings, "GOWORK")
-	return &exportCache{dir, fmt.Sprintf("%q %q %s", settings, flags, runtime.Version()), map[*packages.Package]string{}}
+	return &exportCache{dir, settings["GOVERSION"], fmt.Sprintf("%q %q %s", settings, flags, runtime.Version()), map[*packages.Package]string{}}
 }
 
 func inRuntime(p *packages.Package) bool { return p.Module != nil && p.Module.Path == module.Runtime }
@@ -81,7 +83,16 @@ func (c *exportCache) write(p *packages.Package, fset *token.FileSet) {
 	}
 }
 
-// readExport reads the types of a package from an archive of the compiler, or from what write has stored.
+// read reads the types of a package from a file of the go command, or from what write has stored.
+func (c *exportCache) read(name string, fset *token.FileSet, imported map[string]*types.Package, path string) (*types.Package, error) {
+	p, err := readExport(name, fset, imported, path)
+	if err != nil && goenv.IsNewer(c.version) { // the error itself would ask for a report to the Go project
+		err = fmt.Errorf("ijongo was built with %s, and cannot read the package %s of %s (%s)", runtime.Version(), path, c.version, goenv.Reinstall(c.version))
+	}
+	return p, err
+}
+
+// readExport reads export data, which before Go 1.28 the go command gives out within an archive.
 func readExport(name string, fset *token.FileSet, imported map[string]*types.Package, path string) (*types.Package, error) {
 	f, err := os.Open(name)
 	if err != nil {
@@ -98,9 +109,5 @@ func readExport(name string, fset *token.FileSet, imported map[string]*types.Pac
 	if err != nil {
 		return nil, err
 	}
-	read, err := gcexportdata.Read(r, fset, imported, path)
-	if err != nil {
-		return nil, fmt.Errorf("%w (ijongo was built with %s: if this build uses a newer Go, reinstall ijongo with that)", err, runtime.Version())
-	}
-	return read, nil
+	return gcexportdata.Read(r, fset, imported, path)
 }

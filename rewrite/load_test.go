@@ -29,7 +29,8 @@ func TestExportDataOfANewerGo(t *testing.T) {
 	if err := os.WriteFile(name, fmt.Appendf(nil, "!<arch>\n%-48s%-10d`\n%s", "__.PKGDEF", len(data), data), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := readExport(name, token.NewFileSet(), map[string]*types.Package{}, "p"); err == nil || !strings.Contains(err.Error(), "reinstall ijongo") {
+	_, err := (&exportCache{version: "go1.99.1"}).read(name, token.NewFileSet(), map[string]*types.Package{}, "p")
+	if err == nil || !strings.Contains(err.Error(), "cannot read the package p of go1.99.1 (write GOTOOLCHAIN=go1.99.1 go install ") {
 		t.Errorf("got %v", err)
 	}
 }

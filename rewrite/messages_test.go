@@ -35,7 +35,7 @@ var unreached = map[string]bool{
 	"not one statement":                                        true, // the message says what is none
 	"without its directives the file would mean something else, from %q at byte %d on": true,
 
-	"%w (ijongo was built with %s: if this build uses a newer Go, reinstall ijongo with that)": true, // see TestExportDataOfANewerGo
+	"ijongo was built with %s, and cannot read the package %s of %s (%s)": true, // see TestExportDataOfANewerGo
 
 	// Only a fault of package suggest leads to these.
 	"no suggested state guides the search, because one of them causes an error: %s": true,

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/scanner"
@@ -106,6 +107,9 @@ func (c *checker) check(ctx context.Context) error {
 	settings, err := golist.SettingsOf(ctx, module.Runner(ctx, c.dir))
 	if err != nil {
 		return err
+	}
+	if v := settings["GOVERSION"]; goenv.IsNewer(v) { // say it now, because compiling the imports can take minutes
+		goenv.Warn(ctx, fmt.Sprintf("this command was built with %s, and may not understand %s (%s)", runtime.Version(), v, goenv.Reinstall(v)))
 	}
 	c.exports = newExportCache(settings, c.Flags)
 	source := c.fromSource(roots)
@@ -267,7 +271,7 @@ func (c *checker) importAll(ctx context.Context, source []*packages.Package) err
 	imported := map[string]*types.Package{}
 	for _, p := range list {
 		if c.files[p] != "" && err == nil {
-			p.Types, err = readExport(c.files[p], c.fset, imported, p.PkgPath)
+			p.Types, err = c.exports.read(c.files[p], c.fset, imported, p.PkgPath)
 		}
 	}
 	return err
@@ -313,7 +317,7 @@ func (c *checker) completer(ctx context.Context, p *packages.Package) func(path 
 			if err := c.findExports(ctx, []*packages.Package{q}); err != nil {
 				return nil, err
 			}
-			return readExport(c.files[q], c.fset, imported, path)
+			return c.exports.read(c.files[q], c.fset, imported, path)
 		}
 	}
 }

@@ -22,6 +22,7 @@ var passive = map[string]bool{"version": true, "completion": true, "status": tru
 // adapt returns the context in which a command runs on this host.
 func adapt(ctx context.Context, bundled bool, stderr io.Writer) (context.Context, error) {
 	ctx = shipped.Remember(ctx)
+	ctx = goenv.WithWarnings(ctx, func(text string) { logTo(stderr, "%s", text) })
 	env := goenv.From(ctx).With(fitCPUs(stderr)...)
 	if runtime.GOOS != "linux" || bundled { // a bundle needs no caches
 		return env.Context(ctx), nil

@@ -118,20 +118,14 @@ func checkGoVersion(gomod string) error {
 	if err != nil {
 		return err
 	}
-	if f.Go == nil || version.Compare(version.Lang("go"+f.Go.Version), languageOf(runtime.Version())) <= 0 {
+	if f.Go == nil || !goenv.IsNewer("go"+f.Go.Version) {
 		return nil
 	}
 	return annot.Errors{{
 		Pos:  modfiles.Position(f, f.Go.Syntax),
 		Msg:  fmt.Sprintf("module requires go %s, ijongo was built with %s", f.Go.Version, runtime.Version()),
-		Hint: "reinstall ijongo with a newer Go",
+		Hint: goenv.Reinstall("go" + f.Go.Version),
 	}}
-}
-
-// languageOf strips what a custom toolchain may add to its version.
-func languageOf(v string) string {
-	v, _, _ = strings.Cut(v, " ")
-	return v
 }
 
 // Env is the environment of go commands about the module around dir: with

@@ -1,17 +1,18 @@
 package module
 
 import (
-	"go/version"
 	"os"
 	"path/filepath"
 	"runtime"
 	"strings"
 	"testing"
+
+	"github.com/ijongo/ijongo/internal/base/goenv"
 )
 
 func TestOnlyANewerLanguageIsRefused(t *testing.T) {
 	gomod := filepath.Join(t.TempDir(), "go.mod")
-	language := strings.TrimPrefix(version.Lang(languageOf(runtime.Version())), "go")
+	language := strings.TrimPrefix(goenv.Release(runtime.Version()), "go")
 	for line, refused := range map[string]bool{language + ".999": false, "1.999": true} {
 		if err := os.WriteFile(gomod, []byte("module m\ngo "+line+"\n"), 0o666); err != nil {
 			t.Fatal(err)
