@@ -35,8 +35,9 @@ type toolchain struct {
 
 // Prepare writes the overlay for the Go that the go command uses in dir, if it
 // is not there yet, and returns the name of its file: what go build -overlay
-// wants. It refuses a Go that is newer than the tested ones, or has gained reads of the real
-// clock or of randomness, unless IJONGO_UNTESTED_GO is set.
+// wants. It refuses a Go in which a patch finds no place, or which has gained reads of the real
+// clock or of randomness. With a Go that is newer than the tested ones, it also builds a small program,
+// and checks that its runs repeat. IJONGO_UNTESTED_GO turns off the last two checks.
 //
 // The go command refuses overlays for a Go that it has downloaded itself. Then
 // env has values for GOROOT, GOTOOLCHAIN and PATH, each NAME=VALUE, under which the
@@ -64,6 +65,9 @@ func Prepare(ctx context.Context, dir string) (overlay string, env []string, err
 	files, err := tc.files()
 	if err == nil {
 		overlay, err = tc.keep(cache, files)
+	}
+	if err == nil && tc.isUnknown() {
+		err = tc.admitUnknown(ctx, overlay)
 	}
 	return overlay, env, err
 }
@@ -143,7 +147,7 @@ func (tc *toolchain) files() (map[string]string, error) {
 		text, ok := files[e.file]
 		if !ok {
 			b, err := os.ReadFile(filepath.Join(tc.GOROOT, "src", e.file))
-			if err != nil {
+			if err != nil && !errors.Is(err, fs.ErrNotExist) { // the edit names a file that is gone
 				return nil, err
 			}
 			text = string(b)
@@ -156,7 +160,7 @@ func (tc *toolchain) files() (map[string]string, error) {
 		files[e.file] = edited
 	}
 	if moved != nil {
-		return nil, fmt.Errorf("%s cannot be simulated, as its sources are not those of Go 1.26 or 1.27 (%s)\n%w", tc.GOVERSION, tc.useInstead(oldest), errors.Join(moved...))
+		return nil, fmt.Errorf("%s cannot be simulated, as its sources are not those of Go 1.26 or 1.27 (%s)\n%w", tc.GOVERSION, tc.useInstead(newest), errors.Join(moved...))
 	}
 	err := fs.WalkDir(added, ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || strings.HasSuffix(name, "_test.go") {

@@ -108,19 +108,19 @@ func TestNewRead(t *testing.T) {
 }
 
 func TestReleases(t *testing.T) {
-	const tested, untested, old = "", envUntested, "cannot be simulated"
+	const tested, unknown, old = "tested", "unknown", "old"
 	for name, want := range map[string]string{
 		"go1.26.0": tested, "go1.26rc1": tested, "go1.27.12": tested, "go1.27.1-X:nodwarf5": tested, "go1.26.8 (Red Hat 1.26.8-1)": tested,
-		"go1.28rc1": untested, "go1.28.0": untested, "go1.100.0": untested, "go2.0.0": untested, "devel +1a2b3c": untested,
-		"go1.28-devel_1a2b3c Mon Jan 4": untested, "devel go1.28-1a2b3c Mon Jan 4": untested,
+		"go1.28rc1": unknown, "go1.28.0": unknown, "go1.100.0": unknown, "go2.0.0": unknown, "devel +1a2b3c": unknown,
+		"go1.28-devel_1a2b3c Mon Jan 4": unknown, "devel go1.28-1a2b3c Mon Jan 4": unknown,
 		"go1.25.9": old, "go1.9": old,
 	} {
-		err := (&toolchain{GOVERSION: name}).checkRelease()
-		if (err == nil) != (want == tested) || err != nil && !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: %v, want %q", name, err, want)
+		tc := &toolchain{GOVERSION: name}
+		if err := tc.checkRelease(); (err != nil) != (want == old) {
+			t.Errorf("%s is %s, but its error is %v", name, want, err)
 		}
-		if err := (&toolchain{GOVERSION: name, untested: true}).checkRelease(); (err != nil) != (want == old) {
-			t.Errorf("%s with %s: %v", name, envUntested, err)
+		if tc.isUnknown() != (want == unknown) {
+			t.Errorf("%s is %s, but isUnknown returns %t", name, want, tc.isUnknown())
 		}
 	}
 }
@@ -128,15 +128,15 @@ func TestReleases(t *testing.T) {
 func TestAdviceSuitsTheGoLine(t *testing.T) {
 	tc := &toolchain{GOVERSION: "go1.99.0", GOMOD: filepath.Join(t.TempDir(), "go.mod")}
 	for line, want := range map[string]string{
-		"1.26.0":            "GOTOOLCHAIN=" + NewestGo + ".0,",
-		NewestGo[2:] + ".3": "GOTOOLCHAIN=" + NewestGo + ".3,",
-		"1.99":              "needs go1.99, so upgrade ijongo",
+		"1.26.0":            "use GOTOOLCHAIN=" + NewestGo + ".0,",
+		NewestGo[2:] + ".3": "use GOTOOLCHAIN=" + NewestGo + ".3,",
+		"1.99":              "upgrade ijongo, or lower the module's go line from 1.99 ",
 	} {
 		if err := os.WriteFile(tc.GOMOD, []byte("module m\n\ngo "+line+"\n"), 0o666); err != nil {
 			t.Fatal(err)
 		}
-		if err := tc.checkRelease(); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("go %s: %v, want %q", line, err, want)
+		if got := tc.remedy(); !strings.HasPrefix(got, want) {
+			t.Errorf("go %s: %s, want %q", line, got, want)
 		}
 	}
 }

@@ -1,23 +1,29 @@
 package simulator
 
 import (
+	"context"
 	"fmt"
 	"go/version"
 	"os"
 	"regexp"
+
+	"github.com/ijongo/ijongo/internal/base/goenv"
 )
 
 // NewestGo is the last release of Go with which the simulator has been tested.
 const NewestGo = "go1.27"
 
+// newest is a variable so that tests can treat a known release as unknown.
+var newest = NewestGo
+
 const oldest = "go1.26"
 
-// envUntested, if it is not empty, admits a newer Go, and sources with unknown reads.
+// envUntested, if it is not empty, admits sources with unknown reads, and a newer Go without checking it.
 const envUntested = "IJONGO_UNTESTED_GO"
 
-// remedy is for a Go that is refused for lack of tests.
+// remedy is for a Go that fails a check.
 func (tc *toolchain) remedy() string {
-	return tc.useInstead(NewestGo) + ", or set " + envUntested + "=1 to try it all the same: runs may then not replay"
+	return tc.useInstead(newest) + ", or set " + envUntested + "=1 to try it all the same: runs may then not replay"
 }
 
 // goLine matches the go line of a go.mod or go.work.
@@ -33,8 +39,8 @@ func (tc *toolchain) useInstead(release string) string {
 			least = "go" + string(m[1])
 		}
 	}
-	if version.Compare(version.Lang(least), NewestGo) > 0 {
-		return "the module needs " + least + ", so upgrade ijongo or lower the go line"
+	if version.Compare(version.Lang(least), newest) > 0 {
+		return "upgrade ijongo, or lower the module's go line from " + least[2:] + " and use GOTOOLCHAIN=" + release + ".0"
 	}
 	if least == version.Lang(least) { // which names no toolchain
 		least += ".0"
@@ -42,17 +48,29 @@ func (tc *toolchain) useInstead(release string) string {
 	return "use GOTOOLCHAIN=" + least
 }
 
-// releaseIn finds the release in versions such as go1.27.3, go1.28rc1, "go1.28-devel_1a2b3c DATE"
-// and "devel go1.28-1a2b3c DATE".
-var releaseIn = regexp.MustCompile(`\bgo\d+\.\d+`)
-
-// checkRelease returns an error unless the simulator has been tested with the release.
+// checkRelease returns an error for a release that is too old.
 func (tc *toolchain) checkRelease() error {
-	switch release := releaseIn.FindString(tc.GOVERSION); {
-	case release != "" && version.Compare(release, oldest) < 0:
+	if release := goenv.Release(tc.GOVERSION); release != "" && version.Compare(release, oldest) < 0 {
 		return fmt.Errorf("%s cannot be simulated (use GOTOOLCHAIN=%s.0)", tc.GOVERSION, oldest)
-	case !tc.untested && (release == "" || version.Compare(release, NewestGo) > 0):
-		return fmt.Errorf("the simulator has not been tested with %s, only up to %s.x (%s)", tc.GOVERSION, NewestGo, tc.remedy())
 	}
+	return nil
+}
+
+// isUnknown reports whether the simulator has not been tested with the release.
+func (tc *toolchain) isUnknown() bool {
+	release := goenv.Release(tc.GOVERSION)
+	return release == "" || version.Compare(release, newest) > 0
+}
+
+// admitUnknown checks an overlay for a release with which the simulator has not been tested, and warns of that.
+func (tc *toolchain) admitUnknown(ctx context.Context, overlay string) error {
+	doubt := "and " + envUntested + " turns its own check off"
+	if !tc.untested {
+		if err := tc.checkSelf(ctx, overlay); err != nil {
+			return err
+		}
+		doubt = "but passes its own check"
+	}
+	goenv.Warn(ctx, fmt.Sprintf("the simulator has not been tested with %s, %s (if a run does not replay, %s)", tc.GOVERSION, doubt, tc.useInstead(newest)))
 	return nil
 }

@@ -20,7 +20,7 @@ import (
 // overlay or without it, and returns the name of the binary.
 func build(t testing.TB, dir string, overlaid bool, args ...string) string {
 	t.Helper()
-	if testing.Short() && dir != "seen" {
+	if testing.Short() {
 		t.Skip("builds packages of the standard library that the other tests do not need")
 	}
 	binary := filepath.Join(t.TempDir(), filepath.Base(dir))
@@ -93,7 +93,7 @@ func TestSeed_Slow(t *testing.T) {
 }
 
 func testSeed(t *testing.T) {
-	seen := build(t, "seen", true, "build")
+	seen := seenBinary(t)
 	first := sameRuns(t, seen, 20)
 	lines := strings.Split(first.out, "\n")
 	fixed := map[string]bool{}
@@ -215,7 +215,7 @@ func TestNeverBlocking(t *testing.T) {
 
 // TestEnvironment checks what is said about a variable that makes no sense.
 func TestEnvironment(t *testing.T) {
-	seen := build(t, "seen", true, "build")
+	seen := seenBinary(t)
 	for _, test := range []struct{ seed, world, want string }{
 		{"-1", "", "ijongo: IJONGO_SEED: want a decimal number\n"},
 		{"18446744073709551616", "", "ijongo: IJONGO_SEED: want a decimal number\n"},

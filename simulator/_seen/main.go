@@ -207,7 +207,6 @@ func finalizers() any {
 	return order
 }
 
-// weakPointers returns how long each of some objects was there.
 func statistics() any {
 	time.Sleep(time.Duration(rand.Intn(1e9)))
 	runtime.GC()
@@ -216,6 +215,7 @@ func statistics() any {
 	return []any{s.LastGC, s.PauseTotalNs, s.GCCPUFraction, s.OtherSys, s.BuckHashSys}
 }
 
+// weakPointers returns how long each of some objects was there.
 func weakPointers() any {
 	var ages []int
 	for i := range 10 {
