@@ -112,17 +112,19 @@ func (e *editor) editLiteralKeys(lit *ast.CompositeLit) {
 	}
 	for _, element := range lit.Elts {
 		key := element.(*ast.KeyValueExpr).Key
-		inner, ok := key.(*ast.CompositeLit)
-		lacksType := ok && inner.Type == nil
-		if lacksType {
-			name := elidedKeyType(lit)
-			if name == "" {
-				continue
-			}
+		if name := elidedKeyType(lit); name != "" && lacksType(key) {
 			e.Insert(e.offset(key.Pos()), name) // the key becomes an argument, which cannot leave out its type
+			e.wrapKey(key)
+		} else {
+			e.insertedKey(key)
 		}
-		e.insertedKey(key)
 	}
+}
+
+// lacksType reports whether x is a literal like {id: 1}, whose type follows from the place where it stands.
+func lacksType(x ast.Expr) bool {
+	lit, ok := ast.Unparen(x).(*ast.CompositeLit)
+	return ok && lit.Type == nil
 }
 
 // elidedKeyType returns the text that the keys of a literal may leave out: in map[*peer]int{{id: 1}: 0}, it is "&peer".
@@ -145,7 +147,22 @@ func elidedKeyType(lit *ast.CompositeLit) string {
 
 // insertedKey passes a key that is inserted into a map through seeded.Key, if it may contain addresses. Addresses
 // differ between runs, so the runtime numbers them as they are inserted, and sorts the keys by these numbers.
+//
+// A key without its type, as in m[{p, 1}] = v, could not be an argument. Its elements are passed instead.
 func (e *editor) insertedKey(key ast.Expr) {
+	if !lacksType(key) {
+		e.wrapKey(key)
+		return
+	}
+	for _, element := range ast.Unparen(key).(*ast.CompositeLit).Elts {
+		if field, ok := element.(*ast.KeyValueExpr); ok {
+			element = field.Value
+		}
+		e.insertedKey(element)
+	}
+}
+
+func (e *editor) wrapKey(key ast.Expr) {
 	tv := e.Info.Types[key]
 	isConstant := tv.Value != nil || tv.IsNil()
 	if !isConstant && mayHoldAddress(tv.Type) {
