@@ -18,9 +18,10 @@ type Cause struct {
 	What string // such as time.Now, rand.Intn, "go statement"
 	Kind CauseKind
 
+	Remedy string `json:",omitempty"` // if it is empty, Advice derives one from Kind
+
 	// In a package that is made deterministic:
-	Remedy  string `json:",omitempty"`
-	Certain bool   `json:",omitempty"` // it is named if it runs, even if no runs are seen to differ
+	Certain bool `json:",omitempty"` // it is named if it runs, even if no runs are seen to differ
 
 	// Crossing says that a node uses something of the whole process here, such as a package variable or a real file.
 	Crossing bool `json:",omitempty"`
@@ -52,10 +53,16 @@ func (prog *program) planCauses(p *pkg, d *determine.Package) {
 		for _, fn := range gocode.Funcs(f.ast) {
 			ast.PreorderStack(fn.Body, nil, func(n ast.Node, parents []ast.Node) bool {
 				what, kind := f.causeAt(n)
+				remedy := ""
+				if sel, ok := n.(*ast.SelectorExpr); ok && what == "" && !slices.Contains(f.replaced, sel) {
+					if h := determine.StdHazard(d.Reads, p.TypesInfo.Uses[sel.Sel]); h.What != "" && !h.Doubtful {
+						what, kind, remedy = types.ExprString(sel), ByRandom, h.Remedy
+					}
+				}
 				if what == "" {
 					return true
 				}
-				prog.causes = append(prog.causes, Cause{Pos: d.At(n.Pos()), Func: annot.FuncName(fn), What: what, Kind: kind})
+				prog.causes = append(prog.causes, Cause{Pos: d.At(n.Pos()), Func: annot.FuncName(fn), What: what, Kind: kind, Remedy: remedy})
 				if len(prog.harness) == 0 { // in a cluster, the simulator makes them deterministic
 					d.Mark(f.forDeterminism(), n, parents)
 				}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/rewrite/internal/determine"
+	"github.com/ijongo/ijongo/rewrite/internal/stdreads"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -27,10 +28,13 @@ type determinism struct {
 	on        map[string]bool              // by import path; the entry of a package also applies to its tests
 	imported  map[string]*packages.Package // all packages of the program that could be edited
 	realClock bool                         // the harness uses testing/synctest, which has a clock of its own
+	reads     stdreads.Table               // the functions of the standard library that read the clock or randomness
 
 	ofNodes  bool            // the harness uses package nodes
 	boundary bool            // and go.mod has the default wire.Boundary
 	distant  map[string]bool // the packages that are on only because of what they use
+
+	random map[*packages.Package]bool // what drawsRandom has found
 }
 
 // selectDeterministic decides which packages are made deterministic. It returns the chosen packages that are not in
@@ -42,6 +46,7 @@ type determinism struct {
 func (prog *program) selectDeterministic(sel *selection) (more []string) {
 	d := &prog.determinism
 	d.on = map[string]bool{}
+	d.random = map[*packages.Package]bool{}
 	d.imported = map[string]*packages.Package{}
 	for p := range packages.Postorder(sel.listed) {
 		if !isInstrumentable(p) || p.Module.Path == commandModule {
@@ -151,10 +156,12 @@ func mentions(name string, texts ...string) bool {
 	return true
 }
 
-// mentionsAny reports whether a file contains one of the texts.
-func mentionsAny(name string, texts []string) bool {
-	src, _ := os.ReadFile(name) // compiling it reports the error
-	return slices.ContainsFunc(texts, func(text string) bool { return bytes.Contains(src, []byte(text)) })
+// anyMentions reports whether one of the files contains one of the texts.
+func anyMentions(files, texts []string) bool {
+	return len(texts) > 0 && slices.ContainsFunc(files, func(name string) bool {
+		src, _ := os.ReadFile(name) // compiling it reports the error
+		return slices.ContainsFunc(texts, func(text string) bool { return bytes.Contains(src, []byte(text)) })
+	})
 }
 
 // isLocal reports whether a module is in a directory of the user's, and not in the module cache.
@@ -197,12 +204,22 @@ func (d *determinism) isRandom(path string) bool {
 	if p == nil || d.on[path] {
 		return false
 	}
-	for random := range streams { // math/rand and its like
-		if p.Imports[random] != nil {
-			return true
-		}
+	return d.drawsRandom(p)
+}
+
+// drawsRandom reports whether a package imports math/rand or its like, or calls a function such as uuid.New.
+func (d *determinism) drawsRandom(p *packages.Package) bool {
+	is, known := d.random[p]
+	if known {
+		return is
 	}
-	return false
+	var words []string
+	for path := range p.Imports {
+		is = is || streams[path].name != ""
+		words = append(words, d.reads.RandomIn(path)...)
+	}
+	d.random[p] = is || anyMentions(p.GoFiles, words)
+	return d.random[p]
 }
 
 // planDeterminism edits the chosen packages. In a harness's other instrumented packages, it only marks the code by
@@ -216,7 +233,7 @@ func (prog *program) planDeterminism() {
 			Types: p.Types, Info: p.TypesInfo, Prefix: p.Prefix, Stem: "place",
 			At:        func(pos token.Pos) string { return prog.At(prog.Fset.PositionFor(pos, false)) },
 			RealClock: prog.determinism.realClock, IsRandom: prog.determinism.isRandom,
-			FixedSeeds: prog.determinism.boundary,
+			FixedSeeds: prog.determinism.boundary, Reads: prog.determinism.reads,
 		}
 		if p.ForTest != "" {
 			d.Stem = "testplace"

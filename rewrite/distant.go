@@ -24,7 +24,7 @@ func (d *determinism) addDistant(roots []*packages.Package) {
 			return false
 		}
 		isCandidate := d.imported[p.PkgPath] != nil && !d.on[p.PkgPath] && !slices.ContainsFunc(p.OtherFiles, isC)
-		if isCandidate && usesProcess(p) {
+		if isCandidate && (d.drawsRandom(p) || usesProcess(p)) {
 			d.on[p.PkgPath] = true
 			d.distant[p.PkgPath] = true
 		}
@@ -32,20 +32,17 @@ func (d *determinism) addDistant(roots []*packages.Package) {
 	}, nil)
 }
 
-// usesProcess reports whether a package may use the clock, random numbers, files or sockets. Unless it is a utility,
+// usesProcess reports whether a package may use the clock, files or sockets. Unless it is a utility,
 // a lock or a go statement is enough, as a sign of variables and goroutines that nodes would share.
 func usesProcess(p *packages.Package) bool {
 	var words []string
 	for path := range p.Imports {
-		if streams[path].name != "" {
-			return true
-		}
 		words = append(words, determine.Uses(path)...)
 	}
 	if !gocode.IsUtility(p.PkgPath) {
 		words = append(words, `"sync`, "\tgo ")
 	}
-	return len(words) > 0 && slices.ContainsFunc(p.GoFiles, func(name string) bool { return mentionsAny(name, words) })
+	return anyMentions(p.GoFiles, words)
 }
 
 // isUtility reports whether a package is a logger or the like, whose variables and goroutines are no state of a node.

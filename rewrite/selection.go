@@ -12,7 +12,9 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/internal/base/golist"
 	"github.com/ijongo/ijongo/internal/base/textfile"
+	"github.com/ijongo/ijongo/rewrite/internal/stdreads"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -92,6 +94,14 @@ func (prog *program) selectPackages(ctx context.Context) (*selection, error) {
 	}
 	slices.Sort(sel.others)
 	sel.sited = prog.selectSited(sel, roots, programs)
+	run := module.Runner(ctx, prog.cfg.Dir)
+	settings, err := golist.SettingsOf(ctx, run)
+	if err != nil {
+		return nil, err
+	}
+	if prog.determinism.reads, err = stdreads.Load(settings, run); err != nil {
+		return nil, err
+	}
 	sel.seeded = prog.selectDeterministic(sel)
 	return sel, nil
 }

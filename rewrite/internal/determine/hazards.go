@@ -8,6 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/rewrite/internal/stdreads"
 )
 
 // A Hazard says why some code is not deterministic, and what to do about it.
@@ -59,6 +60,8 @@ var (
 	timer      = Hazard{What: "%, which uses real time", Kind: "clock", Remedy: "let an event fire the timer" + useCluster, method: "Starts"}
 	realOrder  = Hazard{What: "%", Kind: "order", Remedy: "sort the keys" + useCluster}
 	entropy    = Hazard{What: "%", Kind: "random", Remedy: "let the harness supply the value" + useCluster}
+	realClock  = Hazard{What: "%, which may read the real clock", Kind: "clock", Remedy: entropy.Remedy, Doubtful: true, method: "Selects"}
+	guessed    = Hazard{What: "%, which may read the real clock or randomness", Kind: "clock", Remedy: entropy.Remedy, Doubtful: true}
 	ownSource  = Hazard{What: "%, if its generator outlives a run", Kind: "random", Remedy: "make or seed it in every run", Doubtful: true}
 	cgoFile    = Hazard{What: "%, which is not rewritten because its file uses cgo", Kind: "order", Remedy: "move its Go code to another file", Doubtful: true}
 	reusedItem = Hazard{What: "%, if the item keeps data", Kind: "thread", Remedy: "reset the item before it is used", Doubtful: true}
@@ -70,11 +73,9 @@ var hazards = byFunction(map[Hazard]string{
 	finalizer: `runtime.SetFinalizer runtime.AddCleanup`,
 	timer:     gocode.TimerFuncs,
 	realOrder: `(*reflect.MapIter).Reset`,
-	// The functions of the crypto packages ignore the reader that they are given.
-	entropy: `hash/maphash.MakeSeed (*hash/maphash.Hash).Sum64 (*hash/maphash.Hash).Sum
-		os.Getpid os.Getppid os.Hostname runtime.NumGoroutine runtime.ReadMemStats
-		crypto/rand.Prime crypto/rsa.GenerateKey (crypto/ecdh.Curve).GenerateKey
-		crypto/ecdsa.GenerateKey crypto/ecdsa.Sign crypto/ecdsa.SignASN1 (*crypto/ecdsa.PrivateKey).Sign`,
+	// The first line depends on the process. Of the second, package stdreads finds the randomness only by a guess.
+	entropy: `os.Getpid os.Getppid os.Hostname runtime.NumGoroutine runtime.ReadMemStats
+		(*hash/maphash.Hash).Sum64 (*hash/maphash.Hash).Sum crypto/rand.Prime (crypto/ecdh.Curve).GenerateKey`,
 	ownSource:  `math/rand/v2.NewPCG math/rand/v2.NewChaCha8`,
 	reusedItem: `(*sync.Pool).Get`,
 })
@@ -110,7 +111,7 @@ func (e *editor) isHarmless(h Hazard) bool {
 	switch h {
 	case noHazard:
 		return true
-	case timer:
+	case timer, realClock:
 		return e.RealClock
 	case ownSource:
 		return slices.ContainsFunc(e.parents, e.makesPrivateGenerator)
@@ -139,14 +140,29 @@ func (e *editor) hazardOf(x ast.Expr, obj types.Object) Hazard {
 	call := e.callOf(x)
 	path := obj.Pkg().Path()
 	switch {
-	case e.calls(call, "crypto/ed25519.GenerateKey") && e.Info.Types[call.Args[0]].IsNil():
-		return entropy
+	case e.calls(call, "crypto/ed25519.GenerateKey") && !e.Info.Types[call.Args[0]].IsNil():
+		return noHazard // unlike the other crypto packages, it uses the reader that it is given
 	case e.calls(call, "os.Open", "os.OpenFile") && isRandomDevice(gocode.ConstantString(e.Info, call.Args[0])):
 		return entropy.named("% of a random device")
 	case call != nil && e.IsRandom(path):
 		return Hazard{What: "%", Kind: "random", Remedy: "write in a sidecar, below package " + path + ": deterministic on", Doubtful: true}
 	}
-	return noHazard
+	return StdHazard(e.Reads, obj)
+}
+
+// StdHazard returns the hazard of a function of the standard library that reads the clock or randomness. For any other
+// object its What is "".
+func StdHazard(reads stdreads.Table, obj types.Object) Hazard {
+	r, ok := reads.Of(obj)
+	switch {
+	case !ok || globalGenerators[obj.Pkg().Path()] != "": // a generator follows its source
+		return noHazard
+	case r.Guess || crossings[fullName(obj)].Crossing: // the name of a temporary file rarely matters
+		return guessed
+	case r.Random:
+		return entropy
+	}
+	return realClock
 }
 
 func isRandomDevice(name string) bool {

@@ -34,7 +34,7 @@ func (e *editor) editImportedName(x ast.Expr, obj types.Object) {
 }
 
 // anyValue names an arbitrary value in each package whose uses are replaced, for a declaration "var _ = time.Now".
-var anyValue = map[string]string{"rand": "Int", "time": "Now", "expvar": "Get", "maps": "Clone[map[struct{}]struct{}]"}
+var anyValue = map[string]string{"rand": "Int", "time": "Now", "expvar": "Get", "uuid": "Nil", "maps": "Clone[map[struct{}]struct{}]"}
 
 func fullName(obj types.Object) string {
 	if fn, ok := obj.(*types.Func); ok {
@@ -82,6 +82,8 @@ func (e *editor) replacement(x ast.Expr, obj types.Object) string {
 		if !e.isWritten(x) { // a call cannot be assigned to
 			return place(earlyNumber) + ".Crypto().Reader()"
 		}
+	case "uuid.New", "uuid.NewV4":
+		return e.declareNext(strings.Replace(uuidFunc, "PLACE", place(earlyNumber), 1))
 	case "math/rand.New", "math/rand.NewSource":
 		return e.generators(x, place(oldGenerator)) + name
 	case "math/rand/v2.New":
@@ -102,6 +104,9 @@ func (e *editor) replacement(x ast.Expr, obj types.Object) string {
 	}
 	return ""
 }
+
+// uuidFunc returns random bytes with the version and the variant that RFC 9562 gives a random UUID.
+const uuidFunc = `func NAME() (u ijongo_uuid.UUID) { PLACE.Crypto().Read(u[:]); u[6] = u[6]&0x0f | 0x40; u[8] = u[8]&0x3f | 0x80; return u }`
 
 // globalGenerators has, for each package, the call of a place's method that replaces the package's global generator.
 var globalGenerators = map[string]string{"math/rand": ".Rand1().", "math/rand/v2": ".Rand2()."}

@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/edit"
+	"github.com/ijongo/ijongo/rewrite/internal/stdreads"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
@@ -30,6 +31,7 @@ type Package struct {
 
 	RealClock bool                   // the clock and timers are left alone
 	IsRandom  func(path string) bool // reports whether an imported package draws random numbers and is not edited
+	Reads     stdreads.Table         // what the standard library reads
 
 	// FixedSeeds lets a generator with a constant seed keep its numbers even if it outlives a run. It needs [Code.Add].
 	FixedSeeds bool
@@ -80,7 +82,7 @@ func (p *Package) declare(suffix, text string) string {
 	if p.imports == nil {
 		p.imports = map[string]bool{}
 	}
-	for _, imported := range []string{module.Runtime, seededPath, "expvar", "iter", "slices"} {
+	for _, imported := range []string{module.Runtime, seededPath, "expvar", "iter", "slices", "uuid"} {
 		if strings.Contains(text, "ijongo_"+path.Base(imported)+".") {
 			p.imports[imported] = true
 		}
