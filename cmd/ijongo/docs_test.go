@@ -1,6 +1,7 @@
 package main
 
 import (
+	"flag"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -11,6 +12,8 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/testslow"
 )
+
+var installed = flag.String("installed", "", "follow the pages with the ijongo command in `DIR`")
 
 // TestDocs_Slow follows the pages of the reference that show commands with their exact output.
 func TestDocs_Slow(t *testing.T) {
@@ -77,6 +80,9 @@ type walk struct {
 func (w walk) run(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds programs")
+	}
+	if *installed != "" {
+		w.setup += "\nenv PATH='" + *installed + "'${:}$PATH"
 	}
 	script := filepath.Join(t.TempDir(), strings.TrimSuffix(filepath.Base(w.page), ".md")+".txtar")
 	if err := os.WriteFile(script, []byte(w.setup+"\nmkdir m\ncd m\nfollow $ROOT/docs/"+w.page+"\n"), 0o666); err != nil {
