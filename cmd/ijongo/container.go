@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
@@ -43,15 +45,47 @@ func withContainer(ctx context.Context, err error, args []string) error {
 	if hostOS == "windows" {
 		what += " from PowerShell"
 	}
-	mounts, git := containerMounts(ctx, dir, args)
 	settings, cache, unread := goSettings(ctx)
 	if unread != nil {
 		err = errors.Join(err, fmt.Errorf("ijongo: the container gets none of your Go settings: %w", unread))
 	}
-	return &containerError{err, what, container.Invocation{
-		GOOS: hostOS, Mounts: mounts, Git: git, Dir: dir, Settings: settings, ModCache: cache,
-		Install: install.script, Go: containerGo(mounts), Args: args, Exists: exists,
-	}.Command()}
+	in := container.Invocation{
+		GOOS: hostOS, UID: os.Getuid(), GID: os.Getgid(), Dir: dir, Settings: settings, ModCache: cache,
+		Install: install.script, Args: args, Exists: exists,
+	}
+	// Settings name paths too, such as a proxy of files.
+	named := strings.FieldsFunc(settings["GOPROXY"], func(r rune) bool { return r == ',' || r == '|' })
+	named = append(named, strings.Fields(settings["GOFLAGS"])...)
+	named = append(named, passEnvironment(&in)...)
+	in.Mounts, in.Git = containerMounts(ctx, dir, append(placesOf(dir, args), placesOf(dir, named)...))
+	in.Go = containerGo(in.Mounts)
+	if cache != "" {
+		in.Mounts = append(in.Mounts, cache)
+	}
+	return &containerError{err, what, in.Command()}
+}
+
+var namesBucket = regexp.MustCompile(`(^|=)s3://`)
+
+// passEnvironment gives the container the variables of ijongo, and the user's configuration for AWS if the command
+// names a bucket. It returns the files that this configuration names.
+func passEnvironment(in *container.Invocation) (files []string) {
+	needsAWS := slices.ContainsFunc(in.Args, namesBucket.MatchString)
+	for _, variable := range os.Environ() {
+		name, value, _ := strings.Cut(variable, "=")
+		isAWS := needsAWS && strings.HasPrefix(name, "AWS_")
+		if isAWS || strings.HasPrefix(name, "IJONGO_") {
+			in.Variables = append(in.Variables, name)
+		}
+		if isAWS && (strings.HasSuffix(name, "_FILE") || name == "AWS_CA_BUNDLE") {
+			files = append(files, value)
+		}
+	}
+	home, err := os.UserHomeDir()
+	if dir := filepath.Join(home, ".aws"); needsAWS && err == nil && isDirectory(dir) {
+		in.AWSDir = dir
+	}
+	return files
 }
 
 // goSettings returns what the user has set in the environment or with go env -w, and the module cache if it exists.

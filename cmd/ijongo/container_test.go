@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -23,6 +24,7 @@ func TestContainerCommand(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Chdir(filepath.Join(root, "a"))
+	t.Setenv("GOMODCACHE", filepath.Join(root, "missing"))
 	t.Setenv("GOWORK", "off")
 	defer func(goos string) { hostOS = goos }(hostOS)
 	for _, c := range []struct{ goos, args, want string }{
@@ -50,6 +52,10 @@ func TestContainerMounts(t *testing.T) {
 		"repo/kv/harness/go.mod": {Data: []byte(harness)},
 		"lib/go.mod":             {Data: []byte("module lib\n")},
 		"work/go.work":           {Data: []byte("use ../lib\n")},
+		"a=b/lost.scenario":      {},
+		"out/kept":               {},
+		"lib/near":               {Mode: fs.ModeSymlink, Data: []byte("../far")},
+		"far":                    {Mode: fs.ModeSymlink, Data: []byte("out")},
 	}); err != nil {
 		t.Fatal(err)
 	}
@@ -63,10 +69,19 @@ func TestContainerMounts(t *testing.T) {
 		{"repo/kv", "init . -data /tmp -root /", "amd64", "/repo"},
 		{"lib", "init -o=../work/new .", "amd64", "/lib /work"},
 		{"work", "overlay", "amd64", "/lib /work"},
+		{"lib", "replay ROOT/a=b/lost.scenario", "amd64", "/a=b /lib"},
+		{"lib", "fuzz -dir ROOT/out/new/campaign", "amd64", "/lib /out"},
+		{"lib", "explain -html=ROOT/out/new.html", "amd64", "/lib /out"},
+		{"lib", "status file://ROOT/out/store#name", "amd64", "/lib /out"},
+		{"lib", "fuzz -dir near/new", "amd64", "/far /lib /out"},
+		{"lib", "init -file conf=ROOT/out/kept .", "amd64", "/lib /out"},
+		{"lib", "init -o ROOT/out/new . -data ROOT/a=b", "amd64", "/lib /out"},
+		{"lib", "init -env DATA=ROOT/out .", "amd64", "/lib"},
+		{"lib", "explain -html /dev/stdout -run /usr -dir /missing/x -dict /etc/passwd", "amd64", "/etc/passwd /lib"},
 	} {
 		t.Chdir(filepath.Join(root, c.dir))
 		hostOS, hostArch = "darwin", c.arch
-		e, _ := errors.AsType[*containerError](withContainer(t.Context(), simulator.ErrPlatform, strings.Fields(c.args)))
+		e, _ := errors.AsType[*containerError](withContainer(t.Context(), simulator.ErrPlatform, strings.Fields(strings.ReplaceAll(c.args, "ROOT", root))))
 		var mounts []string
 		for _, m := range regexp.MustCompile(` -v (/\S*):`).FindAllStringSubmatch(e.command, -1) {
 			mounts = append(mounts, strings.TrimPrefix(m[1], root))
@@ -87,15 +102,36 @@ func TestContainerSettings(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Chdir(dir)
-	for name, value := range map[string]string{"GOENV": written, "GOPRIVATE": "", "GOMODCACHE": dir, "GOFLAGS": "-mod=vendor", "GOPROXY": "off"} {
+	for name, value := range map[string]string{"GOENV": written, "GOPRIVATE": "", "GOMODCACHE": dir, "GOFLAGS": "-mod=vendor", "GOPROXY": "off", "IJONGO_JOB": "7"} {
 		t.Setenv(name, value)
 	}
 	defer func(goos string) { hostOS = goos }(hostOS)
 	hostOS = "darwin"
 	e, _ := errors.AsType[*containerError](withContainer(t.Context(), simulator.ErrPlatform, []string{"fuzz", "-ui", "."}))
-	for _, want := range []string{" -it ", " -e 'GOPRIVATE=*.corp.example' ", "GOPROXY=off", "GOFLAGS=-mod=vendor", " -v " + dir + ":/go/pkg/mod ", "'(unset GOFLAGS; "} {
+	for _, want := range []string{" -it ", " -e IJONGO_JOB ", " -e 'GOPRIVATE=*.corp.example' ", "GOPROXY=off", "GOFLAGS=-mod=vendor", " -e GOMODCACHE=" + dir + " ", " -v " + dir + ":" + dir + " ", "(unset GOFLAGS; "} {
 		if !strings.Contains(e.command, want) {
 			t.Errorf("want %q in %s", want, e.command)
+		}
+	}
+}
+
+func TestContainerCredentials(t *testing.T) {
+	home := t.TempDir()
+	if err := os.CopyFS(home, fstest.MapFS{".aws/config": {}, "keys/token": {}, "kv/go.mod": {}}); err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(filepath.Join(home, "kv"))
+	t.Setenv("HOME", home)
+	t.Setenv("AWS_SECRET_ACCESS_KEY", "hidden")
+	t.Setenv("AWS_WEB_IDENTITY_TOKEN_FILE", home+"/keys/token")
+	defer func(goos string) { hostOS = goos }(hostOS)
+	hostOS = "darwin"
+	for arg, want := range map[string]bool{"s3://bucket/kv": true, "-store=s3://bucket/kv": true, ".": false} {
+		e, _ := errors.AsType[*containerError](withContainer(t.Context(), simulator.ErrPlatform, []string{"fuzz", arg}))
+		for _, part := range []string{" -e AWS_SECRET_ACCESS_KEY ", " -v " + home + "/.aws:/go/.aws ", " -v " + home + "/keys:"} {
+			if strings.Contains(e.command, part) != want || strings.Contains(e.command, "hidden") {
+				t.Errorf("%s\nwant no secret, and %q: %v", e.command, part, want)
+			}
 		}
 	}
 }

@@ -37,7 +37,7 @@ func installationOf(info *debug.BuildInfo) installation {
 	if strings.HasPrefix(version, devel) {
 		// The command does not know its own commit, so it installs the commit of the pinned runtime. The go.mod of that
 		// commit still requires the previous runtime, so a temporary module has to require both modules at that commit.
-		const script = "(mkdir /tmp/ijongo-$$ && cd /tmp/ijongo-$$ && go mod init install && go get %[1]s@%[3]s %[2]s@%[3]s && go install %[1]s)"
+		const script = "(cd $(mktemp -d) && go mod init install && go get %[1]s@%[3]s %[2]s@%[3]s && go install %[1]s)"
 		return installation{
 			script: fmt.Sprintf(script, command, module.Runtime, ownRuntime(info).Version),
 			what:   "the last commit of ijongo that changed the runtime, as this command has not recorded its own",

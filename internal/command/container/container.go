@@ -4,6 +4,8 @@ package container
 
 import (
 	"cmp"
+	"fmt"
+	"hash/crc32"
 	"path"
 	"regexp"
 	"slices"
@@ -16,7 +18,9 @@ import (
 // An Invocation is a command of ijongo on a host.
 type Invocation struct {
 	GOOS    string
-	Mounts  []string // absolute directories that the command needs; some may be in others
+	UID     int      // of the user, or -1 on Windows
+	GID     int      // of the user's group
+	Mounts  []string // absolute paths that the command needs; some may be in others
 	Git     bool     // one of them is a git repository
 	Dir     string   // the working directory, in one of them
 	Install string   // the shell command that installs ijongo
@@ -26,7 +30,10 @@ type Invocation struct {
 	Exists func(name string) bool // reports whether there is such a file
 
 	Settings map[string]string // the variables of the go command that the user has changed
-	ModCache string            // the host's module cache, or ""
+	ModCache string            // the host's module cache, which is one of the mounts, or ""
+
+	Variables []string // names that the container looks up in the shell, because their values may be secret
+	AWSDir    string   // the user's .aws directory if the command needs it, or ""
 }
 
 // passed are the settings that say where modules come from and how they are built. The others describe the host.
@@ -44,7 +51,9 @@ func (in Invocation) Command() string {
 	if in.Settings["GOFLAGS"] != "" { // a flag such as -mod=vendor is meant for the user's module
 		install = "(unset GOFLAGS; " + install + ")"
 	}
-	install += " && exec ijongo "
+	// Each version is installed once. A shell heeds Ctrl-C at once only if it waits with the command wait.
+	const script = "export GOBIN=%s/bin/%08x; PATH=$GOBIN:$PATH; ijongo version >/dev/null 2>&1 || { %s & wait $!; } && exec ijongo "
+	install = fmt.Sprintf(script, home, crc32.ChecksumIEEE([]byte(in.Go+in.Install)), install)
 	if in.GOOS != "windows" {
 		// Under the same name, so that the paths in arguments and in the output hold on both sides.
 		return in.start(quote.Shell) + quote.Shell(append(append(in.docker(func(dir string) string { return dir }), install+`"$@"`, "ijongo"), in.Args...)...)
@@ -71,23 +80,49 @@ func (in Invocation) start(quoted func(...string) string) string {
 			line += quoted("-e", name+"="+value) + " "
 		}
 	}
+	for _, name := range in.Variables {
+		line += quoted("-e", name) + " "
+	}
 	return line
 }
 
-// docker returns the other words before the script. Two volumes keep the caches of Go. inside returns the
-// name of a directory in the container.
+// home is the GOPATH of the golang image. Every user may write to it, and so to a new volume in its place.
+const home = "/go"
+
+// docker returns the other words before the script. A volume for each user keeps ijongo and the caches. inside returns
+// the name of a directory in the container.
 func (in Invocation) docker(inside func(dir string) string) []string {
-	words := []string{"--tmpfs", "/dev/shm:exec,size=2g", "-v", "ijongo-go:/go", "-v", "ijongo-cache:/root/.cache"}
-	if in.ModCache != "" { // it has the private modules, for which the container has no credentials
-		words = append(words, "-v", in.ModCache+":/go/pkg/mod")
+	volume := "ijongo"
+	// /tmp may be mounted from the host, which is slow on a Mac.
+	words := []string{"--tmpfs", "/dev/shm:exec,size=2g", "-e", "TMPDIR=/var/tmp", "-e", "HOME=" + home}
+	if in.UID >= 0 {
+		volume += fmt.Sprint("-", in.UID)
+		words = append(words, "--user", fmt.Sprint(in.UID, ":", in.GID))
 	}
+	if in.ModCache != "" { // it has the private modules, for which the container has no credentials
+		words = append(words, "-e", "GOMODCACHE="+inside(in.ModCache))
+	}
+	if in.AWSDir != "" {
+		words = append(words, in.mount(in.AWSDir, home+"/.aws")...)
+	}
+	words = append(words, "-v", volume+":"+home)
 	for _, dir := range in.outermost() {
-		words = append(words, "-v", dir+":"+inside(dir))
+		words = append(words, in.mount(dir, inside(dir))...)
 	}
 	if in.Git { // git refuses a repository that belongs to another user, as a mounted one may
 		words = append(words, "-e", "GIT_CONFIG_COUNT=1", "-e", "GIT_CONFIG_KEY_0=safe.directory", "-e", "GIT_CONFIG_VALUE_0=*")
 	}
 	return append(words, "-w", inside(in.Dir), "golang:"+in.Go, "sh", "-c")
+}
+
+// mount returns the flag that mounts a path of the host. The value of -v cannot have a colon other than that of a
+// drive, and the value of --mount is a line of CSV.
+func (in Invocation) mount(source, target string) []string {
+	if in.GOOS == "windows" || !strings.Contains(source, ":") {
+		return []string{"-v", source + ":" + target}
+	}
+	escape := strings.NewReplacer(`"`, `""`).Replace
+	return []string{"--mount", `type=bind,"source=` + escape(source) + `","target=` + escape(target) + `"`}
 }
 
 // outermost returns the mounts that are in no other, sorted.

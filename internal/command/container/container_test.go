@@ -4,15 +4,19 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
 
+var hash = regexp.MustCompile(`[0-9a-f]{8}`)
+
 func TestCommand(t *testing.T) {
 	const (
 		shm     = "/dev/shm:exec,size=2g"
-		docker  = "docker run --rm --init --tmpfs " + shm + " -v ijongo-go:/go -v ijongo-cache:/root/.cache -v "
-		install = " golang:1.27 sh -c 'go install github.com/ijongo/ijongo/cmd/ijongo@v0.3.0 && exec ijongo "
+		docker  = "docker run --rm --init --tmpfs " + shm + " -e TMPDIR=/var/tmp -e HOME=/go "
+		install = " golang:1.27 sh -c 'export GOBIN=/go/bin/HASH; PATH=$GOBIN:$PATH; ijongo version >/dev/null 2>&1 || " +
+			"{ go install github.com/ijongo/ijongo/cmd/ijongo@v0.3.0 & wait $!; } && exec ijongo "
 	)
 	for _, c := range []struct {
 		goos, root, dir string
@@ -30,13 +34,29 @@ func TestCommand(t *testing.T) {
 		{"windows", `D:\`, `D:\`, []string{"test"}, `D:\:/src -w /src` + install + `test'`},
 	} {
 		exists := func(name string) bool { return strings.HasPrefix(name, "testdata") }
-		want := docker + c.want
-		if c.goos == "windows" { // in PowerShell a comma makes an array
-			want = strings.Replace(want, shm, "'"+shm+"'", 1)
+		in := Invocation{
+			GOOS: c.goos, UID: 501, GID: 20, Mounts: []string{c.root}, Dir: c.dir, Args: c.args, Exists: exists,
+			Install: "go install github.com/ijongo/ijongo/cmd/ijongo@v0.3.0", Go: "1.27",
 		}
-		if got := (Invocation{c.goos, []string{c.root}, false, c.dir, "go install github.com/ijongo/ijongo/cmd/ijongo@v0.3.0", "1.27", c.args, exists, nil, ""}).Command(); got != want {
+		want := docker + "--user 501:20 -v ijongo-501:/go -v " + c.want
+		if c.goos == "windows" { // in PowerShell a comma makes an array
+			in.UID = -1
+			want = strings.Replace(docker, shm, "'"+shm+"'", 1) + "-v ijongo:/go -v " + c.want
+		}
+		if got := hash.ReplaceAllString(in.Command(), "HASH"); got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
 		}
+	}
+}
+
+func TestEachVersionIsInstalled(t *testing.T) {
+	seen := map[string]bool{}
+	for _, in := range []Invocation{{Install: "v1", Go: "1.26"}, {Install: "v2", Go: "1.26"}, {Install: "v1", Go: "1.27"}} {
+		dir := hash.FindString(in.Command())
+		if seen[dir] {
+			t.Errorf("%s with Go %s would use the command of another version", in.Install, in.Go)
+		}
+		seen[dir] = true
 	}
 }
 
@@ -47,11 +67,12 @@ func TestSeveralMounts(t *testing.T) {
 		want   string
 	}{
 		{"darwin", []string{"/src/kv/harness", "/src/kv", "/src/kv-lib", "/src/kv"}, "-v /src/kv:/src/kv -v /src/kv-lib:/src/kv-lib -w /src/kv/harness "},
+		{"darwin", []string{"/kv", `/x:"y",z`}, `-v /kv:/kv --mount 'type=bind,"source=/x:""y"",z","target=/x:""y"",z"' -w /kv `},
 		{"windows", []string{`C:\kv\harness`, `C:\kv`}, `-v C:\kv:/src -w /src/harness `},
 		{"windows", []string{`C:\a\harness`, `C:\a\kv`}, `-v C:\a\harness:/src/harness -v C:\a\kv:/src/kv -w /src/harness `},
 		{"windows", []string{`C:\kv`, `D:\lib`}, `-v C:\kv:/src/C/kv -v D:\lib:/src/D/lib -w /src/C/kv `},
 	} {
-		if got := (Invocation{GOOS: c.goos, Mounts: c.mounts, Dir: c.mounts[0]}).Command(); !strings.Contains(got, ".cache "+c.want) {
+		if got := (Invocation{GOOS: c.goos, Mounts: c.mounts, Dir: c.mounts[0]}).Command(); !strings.Contains(got, ":/go "+c.want) {
 			t.Errorf("got %s\nwant in it %s", got, c.want)
 		}
 	}
