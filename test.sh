@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
 # Checks the format of all code, vets it, and tests every package and command. It prints how long each stage takes.
 # With arguments it runs other stages: ./test.sh lint slow
-# ./test.sh rest runs what CI adds to that. The stages extra, found and releases build real servers.
+# CI adds ./test.sh rest and ./test.sh docker. The stages extra, found and releases build real servers.
 set -euo pipefail
 cd "$(dirname "$0")"
 
 stages=(format vet simulator tests)
 rest=(pin lint api platforms examples std race browser slow)
-named=(times extra found releases cross)
+named=(times extra found releases cross docker)
 # By default the other examples are only formatted.
-small=(adapters dbft dependencies etcd-raft hashicorp-raft hotstuff memberlist-nodes register small-raft)
+small=(adapters dbft dependencies etcd-raft first hashicorp-raft hotstuff memberlist-nodes register small-raft)
 all=(./... ./runtime/... ./linearizable/... ./bench/...)
 staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
@@ -40,7 +40,7 @@ stage_pin() { go run ./internal/cmd/pin -check; }
 
 stage_vet() { go vet "$no_gc" "${all[@]}"; }
 
-stage_lint() { go run "$staticcheck" -tags browser "${all[@]}"; }
+stage_lint() { go run "$staticcheck" -tags browser,docker "${all[@]}"; }
 
 # Commands, flags and JSON fields are checked by the tests of cmd/ijongo.
 stage_api() {
@@ -160,6 +160,28 @@ stage_browser() {
 	pages=(./cover/report ./internal/report/page)
 	go vet -tags browser ./internal/base/web/browsertest "${pages[@]}"
 	go test -tags browser -vet=off -run Browser "${pages[@]}"
+}
+
+# This runs the line that ijongo prints on macOS. It needs a Docker engine, and debootstrap unless IMAGE names a
+# golang image: IMAGE=golang:1.26 ./test.sh docker. With WHOLE=true it follows the tutorial to its end.
+stage_docker() {
+	own=ijongo-test-$$-$RANDOM
+	trap remove_docker EXIT
+	docker volume create "$own" >/dev/null
+	if [ -z "${IMAGE:-}" ]; then
+		sudo=
+		[ "$(id -u)" = 0 ] || sudo=sudo
+		$sudo env GOROOT="$GOROOT" testdata/docker/image.sh "$own"
+	fi
+	TEST_IMAGE=${IMAGE:-$own} TEST_VOLUME=$own \
+		go test -tags docker -vet=off -count=1 -timeout 60m -parallel $busy -run '^TestDocker$' ./cmd/ijongo -whole="${WHOLE:-false}"
+}
+
+# remove_docker removes what stage_docker has made, including the containers of an interrupted test.
+remove_docker() {
+	docker ps -aq --filter "label=$own" | xargs -r docker rm -f >/dev/null
+	docker volume rm "$own" >/dev/null
+	[ -z "$(docker images -q "$own")" ] || docker rmi "$own" >/dev/null
 }
 
 stage_slow() {
