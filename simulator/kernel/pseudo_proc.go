@@ -13,7 +13,7 @@ import (
 
 // procFiles are the simulated files of /proc. The figures are those of hostcalls.go. Nothing is
 // measured: the machine is idle, and its counters are zero. Programs shed load by such figures.
-var procFiles = slices.Concat(ancestorFiles(initPID, 0, "init"), ancestorFiles(parentPID, initPID, "sh"), []pseudoFile{
+var procFiles = slices.Concat(ancestorFiles(initPID, 0, "init"), ancestorFiles(parentPID, initPID, "sh"), archFiles, []pseudoFile{
 	{name: "/proc/sys/net/core/somaxconn", text: "4096\n"}, // the longest backlog
 
 	{name: "/proc/1000", kind: syscall.S_IFDIR},

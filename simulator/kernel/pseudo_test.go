@@ -38,7 +38,8 @@ func linkAt(k *Kernel, name string) string {
 func TestPseudoFiles(t *testing.T) {
 	leaks := bothTrees(t, func(t *testing.T, k *Kernel) {
 		for _, r := range append(k.sysFiles(), procFiles...) {
-			if r.kind == 0 && (!strings.HasSuffix(contents(k, r.name), "\n") && !strings.HasSuffix(r.name, "/cmdline") || stat(t, k, r.name).Mode != r.mode()) {
+			binary := strings.HasSuffix(r.name, "/cmdline") || r.name == "/proc/self/auxv"
+			if r.kind == 0 && (!strings.HasSuffix(contents(k, r.name), "\n") && !binary || stat(t, k, r.name).Mode != r.mode()) {
 				t.Errorf("%s: %q", r.name, contents(k, r.name))
 			}
 		}
