@@ -190,3 +190,18 @@ func TestChild(t *testing.T) {
 		check(t, "leaks", leaks, "")
 	})
 }
+
+// Package net asks for the status of these files, and a small container may have none of them.
+func TestOwnFilesThatTheHostLacks(t *testing.T) {
+	run(t, "machine", func(t *testing.T, k *Kernel) {
+		check(t, "root", k.Root(t.TempDir()), nil)
+		for _, name := range []string{"/etc/hosts", "/etc/resolv.conf", "/etc/nsswitch.conf"} {
+			k.files.tree.hidden[name] = true
+			st := stat(t, k, name)
+			check(t, "kind of "+name, st.Mode&syscall.S_IFMT, syscall.S_IFREG)
+			check(t, name+" is old", st.Mtim.Nano() < k.net.Start.UnixNano(), true)
+			check(t, "size of "+name, st.Size, len(contents(k, name)))
+		}
+		check(t, "another file", errorOf(call(k, sysFstatat, cwd, "/etc/no such file", new(syscall.Stat_t), 0)), syscall.ENOENT)
+	})
+}

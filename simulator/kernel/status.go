@@ -80,10 +80,31 @@ func (k *Kernel) callFstatat(a Args) (int, error) {
 		give(a.C, k.pseudoStatus(p))
 		return 0, nil
 	}
-	if _, err := p.call(sysFstatat, a.C, p.flags(a.D), 0); err != nil {
+	if _, err := p.call(sysFstatat, a.C, p.flags(a.D), 0); err == syscall.ENOENT {
+		return k.statOwn(p.name, a.C)
+	} else if err != nil {
 		return 0, err
 	}
 	f.disguise((*syscall.Stat_t)(pointer(a.C)), p)
+	return 0, nil
+}
+
+// statOwn is stat for a file that the host lacks. Those of [Kernel.own] are there on every host.
+func (k *Kernel) statOwn(name string, status uintptr) (int, error) {
+	text := k.own(name)
+	if text == "" {
+		return 0, syscall.ENOENT
+	}
+	fd, err := memfd(name, text)
+	if err != nil {
+		return 0, err
+	}
+	defer closeRaw(fd)
+	if _, err := k.callFstatFile(Args{Trap: syscall.SYS_FSTAT, A: uintptr(fd), B: status}); err != nil {
+		return 0, err
+	}
+	// It is as old as a host's file usually is, for that decides whether package net reads it again.
+	(*syscall.Stat_t)(pointer(status)).Mtim = syscall.Timespec{}
 	return 0, nil
 }
 
