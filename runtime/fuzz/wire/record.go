@@ -18,7 +18,7 @@ type Played struct {
 	Records  []Record `json:",omitempty"` // for a Request with Trace or Census, in order of time
 	Scenario string   `json:",omitempty"` // the input as text, for a Request with Census
 	Machines []string // of the harness
-	Go       string   // the version that built it
+	Go       string   // the version that built it; for a cluster with the architecture, unless that is amd64
 	Digest   Digest
 	Acted    []time.Duration `json:",omitempty"` // when each step did, as far as the run got
 	Came     map[int]string  `json:",omitempty"` // of nodes: who came for the trigger of each step

@@ -272,7 +272,7 @@ func (e *Executor) Read(input []byte) *wire.Played {
 	if refused != nil {
 		return nil
 	}
-	p := &wire.Played{Scenario: string(j.Scenario.Format()), Machines: j.Cluster.Roster()[1:], Go: runtime.Version(), DefaultFaults: j.Cluster.DefaultFaults}
+	p := &wire.Played{Scenario: string(j.Scenario.Format()), Machines: j.Cluster.Roster()[1:], Go: goVersion(runtime.GOARCH), DefaultFaults: j.Cluster.DefaultFaults}
 	p.Settings, p.Args = choicesOf(j)
 	p.Build = e.build()
 	return p
@@ -284,7 +284,7 @@ func (e *Executor) play() (run.Outcome, error) { return e.playInput(e.request.In
 func (e *Executor) playInput(input []byte) (o run.Outcome, err error) {
 	j, refused := compiled.Prepare(e.Variants, input)
 	e.Spec = cmp.Or(j.Cluster, e.Spec)
-	played := &wire.Played{Machines: e.Roster()[1:], Go: runtime.Version(), DefaultFaults: e.DefaultFaults}
+	played := &wire.Played{Machines: e.Roster()[1:], Go: goVersion(runtime.GOARCH), DefaultFaults: e.DefaultFaults}
 	o.Played = played
 	if refused != nil && !j.Written { // the harness function does not work with these settings
 		return o, errors.New(refused.Msg)

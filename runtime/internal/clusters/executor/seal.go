@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -128,6 +129,15 @@ func (e *Executor) build() string {
 	}
 	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %d", e.host.Build, os.Getenv(wire.EnvKnown), e.masksText, e.config.Mutant))
 	return fmt.Sprintf("%x", sum[:8])
+}
+
+// goVersion returns [wire.Played.Go]. It names any architecture but amd64, because large maps have
+// another order there, and so a recorded run may not repeat.
+func goVersion(arch string) string {
+	if arch == "amd64" {
+		return runtime.Version()
+	}
+	return runtime.Version() + "/" + arch
 }
 
 // outside returns [wire.Played.Outside], for the run that has just ended.
