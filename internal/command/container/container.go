@@ -95,9 +95,14 @@ func (in Invocation) docker(inside func(dir string) string) []string {
 	volume := "ijongo"
 	// /tmp may be mounted from the host, which is slow on a Mac.
 	words := []string{"--tmpfs", "/dev/shm:exec,size=2g", "-e", "TMPDIR=/var/tmp", "-e", "HOME=" + home}
-	if in.UID >= 0 {
+	command := []string{"sh", "-c"}
+	if in.UID > 0 {
 		volume += fmt.Sprint("-", in.UID)
-		words = append(words, "--user", fmt.Sprint(in.UID, ":", in.GID))
+		// Unlike --user, this makes the user own the root directory. For anyone else, the storage driver fuse-overlayfs
+		// is asked about every absolute path, which costs a cluster a third of its runs. It stays read-only,
+		// because results that are written there would be lost.
+		const asUser = `chown %d / && chmod 555 / && exec setpriv --reuid=%[1]d --regid=%d --clear-groups sh -c "$@"`
+		command = append(command, fmt.Sprintf(asUser, in.UID, in.GID), "sh")
 	}
 	if in.ModCache != "" { // it has the private modules, for which the container has no credentials
 		words = append(words, "-e", "GOMODCACHE="+inside(in.ModCache))
@@ -112,7 +117,7 @@ func (in Invocation) docker(inside func(dir string) string) []string {
 	if in.Git { // git refuses a repository that belongs to another user, as a mounted one may
 		words = append(words, "-e", "GIT_CONFIG_COUNT=1", "-e", "GIT_CONFIG_KEY_0=safe.directory", "-e", "GIT_CONFIG_VALUE_0=*")
 	}
-	return append(words, "-w", inside(in.Dir), "golang:"+in.Go, "sh", "-c")
+	return append(append(words, "-w", inside(in.Dir), "golang:"+in.Go), command...)
 }
 
 // mount returns the flag that mounts a path of the host. The value of -v cannot have a colon other than that of a

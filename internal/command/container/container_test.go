@@ -15,6 +15,7 @@ func TestCommand(t *testing.T) {
 	const (
 		shm     = "/dev/shm:exec,size=2g"
 		docker  = "docker run --rm --init --tmpfs " + shm + " -e TMPDIR=/var/tmp -e HOME=/go "
+		asUser  = ` sh -c 'chown 501 / && chmod 555 / && exec setpriv --reuid=501 --regid=20 --clear-groups sh -c "$@"' sh `
 		install = " golang:1.27 sh -c 'export GOBIN=/go/bin/HASH; PATH=$GOBIN:$PATH; ijongo version >/dev/null 2>&1 || " +
 			"{ go install github.com/ijongo/ijongo/cmd/ijongo@v0.3.0 & wait $!; } && exec ijongo "
 	)
@@ -38,7 +39,7 @@ func TestCommand(t *testing.T) {
 			GOOS: c.goos, UID: 501, GID: 20, Mounts: []string{c.root}, Dir: c.dir, Args: c.args, Exists: exists,
 			Install: "go install github.com/ijongo/ijongo/cmd/ijongo@v0.3.0", Go: "1.27",
 		}
-		want := docker + "--user 501:20 -v ijongo-501:/go -v " + c.want
+		want := docker + "-v ijongo-501:/go -v " + strings.Replace(c.want, " sh -c ", asUser, 1)
 		if c.goos == "windows" { // in PowerShell a comma makes an array
 			in.UID = -1
 			want = strings.Replace(docker, shm, "'"+shm+"'", 1) + "-v ijongo:/go -v " + c.want
@@ -78,21 +79,27 @@ func TestSeveralMounts(t *testing.T) {
 	}
 }
 
-// TestArgumentsArrive runs the line in a shell, with scripts in place of docker, go and ijongo.
+// TestArgumentsArrive runs the line in a shell, with scripts in place of the programs that it names.
 func TestArgumentsArrive(t *testing.T) {
 	dir := t.TempDir()
 	for name, script := range map[string]string{
-		"docker": `while [ "$1" != golang:1.27 ]; do shift; done; shift; exec "$@"`,
-		"go":     "",
-		"ijongo": `printf '[%s]' "$@"; exit 7`,
+		"docker":  `while [ "$1" != golang:1.27 ]; do shift; done; shift; exec "$@"`,
+		"chown":   "",
+		"chmod":   "",
+		"setpriv": `shift 3; exec "$@"`,
+		"go":      "",
+		"ijongo":  `printf '[%s]' "$@"; exit 7`,
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte("#!/bin/sh\n"+script+"\n"), 0o700); err != nil {
 			t.Fatal(err)
 		}
 	}
-	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
+	if err := os.Symlink("/bin/sh", filepath.Join(dir, "sh")); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("PATH", dir) // the real chown and chmod must be out of reach
 	args := []string{"fuzz", "", "a b", `it's "so"`, "$(echo x)", "*", "a\nb", "\x1b"}
-	cmd := exec.Command("sh", "-c", Invocation{GOOS: "darwin", Mounts: []string{dir}, Git: true, Dir: dir, Install: "go install", Go: "1.27", Args: args}.Command())
+	cmd := exec.Command("sh", "-c", Invocation{GOOS: "darwin", UID: 501, Mounts: []string{dir}, Git: true, Dir: dir, Install: "go install", Go: "1.27", Args: args}.Command())
 	out, err := cmd.CombinedOutput()
 	if want := "[" + strings.Join(args, "][") + "]"; string(out) != want || cmd.ProcessState.ExitCode() != 7 {
 		t.Errorf("got %q and %v, want %q and exit status 7", out, err, want)
