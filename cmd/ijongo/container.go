@@ -65,13 +65,16 @@ func withContainer(ctx context.Context, err error, args []string) error {
 	return &containerError{err, what, in.Command()}
 }
 
+// firstEnviron is the environment of the shell. A command that has opened a bucket has removed the secrets from its own.
+var firstEnviron = os.Environ()
+
 var namesBucket = regexp.MustCompile(`(^|=)s3://`)
 
 // passEnvironment gives the container the variables of ijongo, and the user's configuration for AWS if the command
 // names a bucket. It returns the files that this configuration names.
 func passEnvironment(in *container.Invocation) (files []string) {
 	needsAWS := slices.ContainsFunc(in.Args, namesBucket.MatchString)
-	for _, variable := range os.Environ() {
+	for _, variable := range firstEnviron {
 		name, value, _ := strings.Cut(variable, "=")
 		isAWS := needsAWS && strings.HasPrefix(name, "AWS_")
 		if isAWS || strings.HasPrefix(name, "IJONGO_") {

@@ -102,13 +102,13 @@ func TestContainerSettings(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Chdir(dir)
-	for name, value := range map[string]string{"GOENV": written, "GOPRIVATE": "", "GOMODCACHE": dir, "GOFLAGS": "-mod=vendor", "GOPROXY": "off", "IJONGO_JOB": "7"} {
+	for name, value := range map[string]string{"GOENV": written, "GOPRIVATE": "", "GOMODCACHE": dir, "GOFLAGS": "-mod=vendor", "GOPROXY": "off"} {
 		t.Setenv(name, value)
 	}
 	defer func(goos string) { hostOS = goos }(hostOS)
 	hostOS = "darwin"
 	e, _ := errors.AsType[*containerError](withContainer(t.Context(), simulator.ErrPlatform, []string{"fuzz", "-ui", "."}))
-	for _, want := range []string{" -it ", " -e IJONGO_JOB ", " -e 'GOPRIVATE=*.corp.example' ", "GOPROXY=off", "GOFLAGS=-mod=vendor", " -e GOMODCACHE=" + dir + " ", " -v " + dir + ":" + dir + " ", "(unset GOFLAGS; "} {
+	for _, want := range []string{" -it ", " -e 'GOPRIVATE=*.corp.example' ", "GOPROXY=off", "GOFLAGS=-mod=vendor", " -e GOMODCACHE=" + dir + " ", " -v " + dir + ":" + dir + " ", "(unset GOFLAGS; "} {
 		if !strings.Contains(e.command, want) {
 			t.Errorf("want %q in %s", want, e.command)
 		}
@@ -122,12 +122,15 @@ func TestContainerCredentials(t *testing.T) {
 	}
 	t.Chdir(filepath.Join(home, "kv"))
 	t.Setenv("HOME", home)
-	t.Setenv("AWS_SECRET_ACCESS_KEY", "hidden")
-	t.Setenv("AWS_WEB_IDENTITY_TOKEN_FILE", home+"/keys/token")
+	defer func(env []string) { firstEnviron = env }(firstEnviron)
+	firstEnviron = []string{"AWS_SECRET_ACCESS_KEY=hidden", "AWS_WEB_IDENTITY_TOKEN_FILE=" + home + "/keys/token", "IJONGO_JOB=7"}
 	defer func(goos string) { hostOS = goos }(hostOS)
 	hostOS = "darwin"
 	for arg, want := range map[string]bool{"s3://bucket/kv": true, "-store=s3://bucket/kv": true, ".": false} {
 		e, _ := errors.AsType[*containerError](withContainer(t.Context(), simulator.ErrPlatform, []string{"fuzz", arg}))
+		if !strings.Contains(e.command, " -e IJONGO_JOB ") {
+			t.Errorf("want IJONGO_JOB in %s", e.command)
+		}
 		for _, part := range []string{" -e AWS_SECRET_ACCESS_KEY ", " -v " + home + "/.aws:/go/.aws ", " -v " + home + "/keys:"} {
 			if strings.Contains(e.command, part) != want || strings.Contains(e.command, "hidden") {
 				t.Errorf("%s\nwant no secret, and %q: %v", e.command, part, want)
