@@ -121,7 +121,7 @@ func (w *World) explain(s stall) string {
 	for id := range w.honest(w.recovery.present).Each {
 		if w.machines[id].node == nil {
 			text := "c.Start has not returned on " + course.Name(id)
-			if len(w.course.Steps) == 0 {
+			if w.course == nil || len(w.course.Steps) == 0 { // a run from bytes has no course
 				text += " (it may wait for a goroutine or a socket that is not simulated; ijongo fuzz names those)"
 			}
 			return text
