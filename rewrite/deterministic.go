@@ -9,7 +9,9 @@ import (
 	"go/version"
 	"os"
 	"path"
+	"regexp"
 	"slices"
+	"strings"
 
 	"golang.org/x/tools/go/packages"
 
@@ -156,13 +158,19 @@ func mentions(name string, texts ...string) bool {
 	return true
 }
 
-// anyMentions reports whether one of the files contains one of the texts.
+// anyMentions reports whether one of the files contains one of the texts. In a file with a dot import, a text such as
+// ".Now" needs no dot.
 func anyMentions(files, texts []string) bool {
 	return len(texts) > 0 && slices.ContainsFunc(files, func(name string) bool {
 		src, _ := os.ReadFile(name) // compiling it reports the error
-		return slices.ContainsFunc(texts, func(text string) bool { return bytes.Contains(src, []byte(text)) })
+		hasDotImport := dotImport.Match(src)
+		return slices.ContainsFunc(texts, func(text string) bool {
+			return bytes.Contains(src, []byte(text)) || hasDotImport && bytes.Contains(src, []byte(strings.TrimPrefix(text, ".")))
+		})
 	})
 }
+
+var dotImport = regexp.MustCompile(`\n(import)?\s*\. "`)
 
 // isLocal reports whether a module is in a directory of the user's, and not in the module cache.
 func isLocal(m *packages.Module) bool {

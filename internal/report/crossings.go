@@ -15,7 +15,8 @@ func crossingLines(ran []rewrite.Cause, all bool) (lines []string) {
 	var named []string
 	for _, certain := range []bool{true, false} {
 		for _, c := range ran {
-			if c.Crossing && c.Certain == certain && (certain || all) && !slices.Contains(named, c.What) {
+			mayReadClock := c.Kind == rewrite.ByClock && !c.Certain // the real one, which is years from that of a node
+			if (c.Crossing || mayReadClock) && c.Certain == certain && (certain || all) && !slices.Contains(named, c.What) {
 				named = append(named, c.What)
 				lines = append(lines, fmt.Sprintf("%s: not simulated: %s (%s)", c.Pos, c.What, c.Advice()))
 			}

@@ -48,7 +48,7 @@ var crossings = byFunction(map[Hazard]string{
 })
 
 // Uses returns texts of which a file has one if it uses the clock, a timer or a crossing of an imported package.
-// They hold for any name of the import but a dot.
+// They hold for any name of the import, and for a dot import without their first dot.
 func Uses(path string) (texts []string) {
 	if path == "time" {
 		texts = []string{".Now", ".Since", ".Until", ".Sleep"}

@@ -60,11 +60,17 @@ var (
 	timer      = Hazard{What: "%, which uses real time", Kind: "clock", Remedy: "let an event fire the timer" + useCluster, method: "Starts"}
 	realOrder  = Hazard{What: "%", Kind: "order", Remedy: "sort the keys" + useCluster}
 	entropy    = Hazard{What: "%", Kind: "random", Remedy: "let the harness supply the value" + useCluster}
-	realClock  = Hazard{What: "%, which may read the real clock", Kind: "clock", Remedy: entropy.Remedy, Doubtful: true, method: "Selects"}
-	guessed    = Hazard{What: "%, which may read the real clock or randomness", Kind: "clock", Remedy: entropy.Remedy, Doubtful: true}
+	encodedMap = Hazard{What: "%, if it encodes a map", Kind: "order", Remedy: "encode a sorted slice" + useCluster, Doubtful: true}
 	ownSource  = Hazard{What: "%, if its generator outlives a run", Kind: "random", Remedy: "make or seed it in every run", Doubtful: true}
 	cgoFile    = Hazard{What: "%, which is not rewritten because its file uses cgo", Kind: "order", Remedy: "move its Go code to another file", Doubtful: true}
 	reusedItem = Hazard{What: "%, if the item keeps data", Kind: "thread", Remedy: "reset the item before it is used", Doubtful: true}
+)
+
+// The hazards of what the standard library reads by itself. For nodes with goroutines, the simulator supplies that.
+var (
+	realRandom = Hazard{What: "%", Kind: "random", Remedy: entropy.Remedy, method: "Selects"}
+	realClock  = Hazard{What: "%, which may read the real clock", Kind: "clock", Remedy: entropy.Remedy, Doubtful: true, method: "Selects"}
+	guessed    = Hazard{What: "%, which may read the real clock or randomness", Kind: "clock", Remedy: entropy.Remedy, Doubtful: true, method: "Selects"}
 )
 
 // hazards has the functions of other packages that stay as they are and are not deterministic.
@@ -73,9 +79,11 @@ var hazards = byFunction(map[Hazard]string{
 	finalizer: `runtime.SetFinalizer runtime.AddCleanup`,
 	timer:     gocode.TimerFuncs,
 	realOrder: `(*reflect.MapIter).Reset`,
-	// The first line depends on the process. Of the second, package stdreads finds the randomness only by a guess.
+	// These depend on the process, and so do the keys of hash functions.
 	entropy: `os.Getpid os.Getppid os.Hostname runtime.NumGoroutine runtime.ReadMemStats
-		(*hash/maphash.Hash).Sum64 (*hash/maphash.Hash).Sum crypto/rand.Prime (crypto/ecdh.Curve).GenerateKey`,
+		hash/maphash.MakeSeed (*hash/maphash.Hash).Sum64 (*hash/maphash.Hash).Sum`,
+	realRandom: `crypto/rand.Prime (crypto/ecdh.Curve).GenerateKey`, // package stdreads finds these only by a guess
+	encodedMap: `(*encoding/gob.Encoder).Encode encoding/json/v2.Marshal encoding/json/v2.MarshalWrite`,
 	ownSource:  `math/rand/v2.NewPCG math/rand/v2.NewChaCha8`,
 	reusedItem: `(*sync.Pool).Get`,
 })
@@ -160,7 +168,7 @@ func StdHazard(reads stdreads.Table, obj types.Object) Hazard {
 	case r.Guess || crossings[fullName(obj)].Crossing: // the name of a temporary file rarely matters
 		return guessed
 	case r.Random:
-		return entropy
+		return realRandom
 	}
 	return realClock
 }

@@ -34,7 +34,7 @@ func (e *editor) editImportedName(x ast.Expr, obj types.Object) {
 }
 
 // anyValue names an arbitrary value in each package whose uses are replaced, for a declaration "var _ = time.Now".
-var anyValue = map[string]string{"rand": "Int", "time": "Now", "expvar": "Get", "uuid": "Nil", "maps": "Clone[map[struct{}]struct{}]"}
+var anyValue = map[string]string{"rand": "Int", "time": "Now", "expvar": "Get", "uuid": "New", "maps": "Clone[map[struct{}]struct{}]"}
 
 func fullName(obj types.Object) string {
 	if fn, ok := obj.(*types.Func); ok {
