@@ -30,7 +30,7 @@ func TestExportDataOfANewerGo(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err := (&exportCache{version: "go1.99.1"}).read(name, token.NewFileSet(), map[string]*types.Package{}, "p")
-	if err == nil || !strings.Contains(err.Error(), "cannot read the package p of go1.99.1 (write GOTOOLCHAIN=go1.99.1 go install ") {
+	if err == nil || !strings.Contains(err.Error(), "cannot read the package p of go1.99.1 (run GOTOOLCHAIN=go1.99.1 go install ") {
 		t.Errorf("got %v", err)
 	}
 }

@@ -33,7 +33,7 @@ func Reinstall(goVersion string) string {
 	if toolchain == "" {
 		toolchain = Release(goVersion) + ".0"
 	}
-	install := "write GOTOOLCHAIN=" + toolchain + " go install "
+	install := "run GOTOOLCHAIN=" + toolchain + " go install "
 	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Sum != "" { // it was downloaded
 		return install + info.Path + "@" + info.Main.Version
 	}

@@ -24,7 +24,7 @@ func TestReinstall(t *testing.T) {
 	for goVersion, toolchain := range map[string]string{
 		"go1.28": "go1.28.0", "go1.28rc2": "go1.28rc2", "go1.27.3-X:nodwarf5": "go1.27.3", "go1.27.3 (Red Hat)": "go1.27.3",
 	} {
-		if got := Reinstall(goVersion); !strings.HasPrefix(got, "write GOTOOLCHAIN="+toolchain+" go install ") {
+		if got := Reinstall(goVersion); !strings.HasPrefix(got, "run GOTOOLCHAIN="+toolchain+" go install ") {
 			t.Errorf("Reinstall(%q) = %q", goVersion, got)
 		}
 	}
