@@ -374,8 +374,8 @@ func runtime_pollUnblock(ctx uintptr)
 		add: "\tCMPQ\truntime·simRaceMute(SB), $0\n\tJEQ\twatched\n\tCALL\tsimIsOwn<>(SB)\n\tTESTL\tR13, R13\n\tJNE\tracecallatomic_ignore\n\tMOVQ\t16(SP), R12\nwatched:\n",
 		why: "nor do its atomic variables"},
 	{file: "runtime/race_arm64.s", after: "\tMOVB\t(R3), R13\t// segv here if addr is bad\n",
-		add: "\tMOVD\truntime·simRaceMute(SB), R10\n\tCBZ\tR10, watched\n\tBL\tsimIsOwn<>(SB)\n\tCBNZ\tR13, racecallatomic_ignore\n\tMOVD\t40(RSP), R3\nwatched:\n",
-		why: "the same"},
+		add: "\tMOVD\truntime·simRaceMute(SB), R10\n\tCBZ\tR10, watched\n\tBL\tsimIsOwn<>(SB)\n\tCBNZ\tR13, racecallatomic_ignore\n\tMOVD\t40(RSP), R3\n\tMOVD\t0(RSP), R30\nwatched:\n",
+		why: "the same; the function ends with a jump, and so needs its link register back"},
 	{file: "runtime/race_amd64.s", before: "// func runtime·racefuncenter(pc uintptr)\n",
 		add: "TEXT\tsimAccess<>(SB), NOSPLIT, $32-0\n\tMOVQ\tAX, 0(SP)\n\tMOVQ\tRARG1, 8(SP)\n\tMOVQ\tRARG2, 16(SP)\n\tMOVQ\tRARG3, 24(SP)\n\tCALL\truntime·simRaceAccess(SB)\n\tRET\n\n" +
 			"TEXT\tsimIsOwn<>(SB), NOSPLIT, $16-0\n\tMOVQ\tAX, 8(SP)\n\tCALL\truntime·simCallerIsOwn(SB)\n\tMOVBLZX\t0(SP), R13\n\tMOVQ\t8(SP), AX\n\tRET\n\n",
