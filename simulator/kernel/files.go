@@ -109,6 +109,8 @@ func (f *files) impersonate(fd int, st *syscall.Stat_t) {
 	}
 	if _, err := rawPath(sysFstatat, name, f.statAddress(), 0, 0); err == nil {
 		st.Dev, st.Ino = f.stat.Dev, f.number(f.inode(&f.stat))
+	} else { // the host lacks it
+		st.Ino = pseudoInode(name)
 	}
 }
 

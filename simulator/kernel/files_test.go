@@ -201,6 +201,7 @@ func TestOwnFilesThatTheHostLacks(t *testing.T) {
 			check(t, "kind of "+name, st.Mode&syscall.S_IFMT, syscall.S_IFREG)
 			check(t, name+" is old", st.Mtim.Nano() < k.net.Start.UnixNano(), true)
 			check(t, "size of "+name, st.Size, len(contents(k, name)))
+			check(t, "inode of "+name, stat(t, k, name).Ino, st.Ino)
 		}
 		check(t, "another file", errorOf(call(k, sysFstatat, cwd, "/etc/no such file", new(syscall.Stat_t), 0)), syscall.ENOENT)
 	})
