@@ -206,3 +206,13 @@ func TestOwnFilesThatTheHostLacks(t *testing.T) {
 		check(t, "another file", errorOf(call(k, sysFstatat, cwd, "/etc/no such file", new(syscall.Stat_t), 0)), syscall.ENOENT)
 	})
 }
+
+// A container's files are newer than the date of a saved scenario.
+func TestOwnFilesAreOldOnEveryHost(t *testing.T) {
+	run(t, "machine", func(t *testing.T, k *Kernel) {
+		check(t, "root", k.Root(t.TempDir()), nil)
+		for _, name := range []string{"/etc/resolv.conf", "/etc/nsswitch.conf"} {
+			check(t, "time of "+name, stat(t, k, name).Mtim, syscall.Timespec{})
+		}
+	})
+}

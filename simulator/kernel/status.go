@@ -86,6 +86,10 @@ func (k *Kernel) callFstatat(a Args) (int, error) {
 		return 0, err
 	}
 	f.disguise((*syscall.Stat_t)(pointer(a.C)), p)
+	if p.name == "/etc/resolv.conf" || p.name == "/etc/nsswitch.conf" {
+		// Package net reads them again if they are old, and a container has new ones.
+		(*syscall.Stat_t)(pointer(a.C)).Mtim = syscall.Timespec{}
+	}
 	return 0, nil
 }
 
