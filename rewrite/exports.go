@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"runtime/debug"
 	"slices"
 
 	"golang.org/x/tools/go/gcexportdata"
@@ -38,7 +39,23 @@ func newExportCache(settings golist.Settings, flags []string) *exportCache {
 	settings = maps.Clone(settings)
 	delete(settings, "GOMOD") // the modules that matter are in the keys
 	delete(settings, "GOWORK")
-	return &exportCache{dir, settings["GOVERSION"], fmt.Sprintf("%q %q %s", settings, flags, runtime.Version()), map[*packages.Package]string{}}
+	return &exportCache{dir, settings["GOVERSION"], fmt.Sprintf("%q %q %s %s", settings, flags, runtime.Version(), toolsVersion()), map[*packages.Package]string{}}
+}
+
+// readBuildInfo is a variable for tests, whose binaries list no modules.
+var readBuildInfo = debug.ReadBuildInfo
+
+// toolsVersion returns the version of x/tools. Each version reads only the types that it has written itself, and
+// several versions of ijongo may share a cache.
+func toolsVersion() string {
+	if info, ok := readBuildInfo(); ok {
+		for _, m := range info.Deps {
+			if m.Path == "golang.org/x/tools" {
+				return m.Version
+			}
+		}
+	}
+	return ""
 }
 
 func inRuntime(p *packages.Package) bool { return p.Module != nil && p.Module.Path == module.Runtime }

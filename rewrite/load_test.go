@@ -6,12 +6,14 @@ import (
 	"go/types"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"strings"
 	"testing"
 
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/golist"
 )
 
 // TestLoadWithOtherToolchain: the go command in PATH cannot use the GOROOT of a downloaded Go.
@@ -20,6 +22,19 @@ func TestLoadWithOtherToolchain(t *testing.T) {
 	loaded, err := loadPackages(&packages.Config{Mode: packages.NeedFiles, Context: ctx}, []string{"errors"})
 	if err != nil || len(loaded) != 1 || len(loaded[0].GoFiles) == 0 {
 		t.Errorf("loaded %v (error: %v)", loaded, err)
+	}
+}
+
+func TestExportsDependOnTheirWriter(t *testing.T) {
+	defer func() { readBuildInfo = debug.ReadBuildInfo }()
+	fileWith := func(version string) string {
+		readBuildInfo = func() (*debug.BuildInfo, bool) {
+			return &debug.BuildInfo{Deps: []*debug.Module{{Path: "golang.org/x/tools", Version: version}}}, true
+		}
+		return newExportCache(golist.Settings{}, nil).file(&packages.Package{ID: "p"})
+	}
+	if name := fileWith("v0.1.0"); name == fileWith("v0.2.0") {
+		t.Errorf("two versions of x/tools share %s", name)
 	}
 }
 
