@@ -4,7 +4,6 @@ import "github.com/ijongo/ijongo/bench/runner"
 
 var (
 	alertmanager = example("alertmanager", "github.com/prometheus/alertmanager/silence")
-	badger       = example("badger", "github.com/dgraph-io/badger/v4")
 	bleve        = example("bleve", "github.com/blevesearch/bleve/v2/index/scorch")
 	nsq          = example("nsq", "github.com/nsqio/nsq/nsqd", "github.com/nsqio/go-diskqueue")
 	paho         = example("paho", "github.com/eclipse/paho.golang/...")
