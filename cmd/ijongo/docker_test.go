@@ -135,11 +135,21 @@ func pasteLine(args []string) (code int, err error) {
 	line := printed.command
 	// The test has its own image, volume and release. The volume has links into the host's build cache.
 	additions := ` --network none --label "$TEST_VOLUME" -v "$HOST_CACHE:/seeds:ro" $DOCKER_FLAGS `
-	for pattern, own := range map[string]string{
+	edits := map[string]string{
 		` golang:[\w.]+ `: additions + `"$TEST_IMAGE" `,
 		` ijongo-\d+:`:    ` "$TEST_VOLUME":`,
 		regexp.QuoteMeta(installationOf(buildInfo()).script): "go install " + commandModule + "/cmd/ijongo@v0.1.0",
-	} {
+	}
+	// Docker keeps no order between the two streams, so a command that joins them must do so in the container.
+	stdout, outErr := os.Stdout.Stat()
+	stderr, errErr := os.Stderr.Stat()
+	if err := errors.Join(outErr, errErr); err != nil {
+		return 0, err
+	}
+	if os.SameFile(stdout, stderr) {
+		edits[` exec ijongo `] = " exec 2>&1 ijongo "
+	}
+	for pattern, own := range edits {
 		re := regexp.MustCompile(pattern)
 		if !re.MatchString(line) {
 			return 0, fmt.Errorf("no %q in %s", pattern, line)
