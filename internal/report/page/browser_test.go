@@ -30,8 +30,9 @@ func TestBrowser(t *testing.T) {
 		name string
 		run  func(tab)
 	}{
-		{"Chart", testChart}, {"Zoom", testZoom}, {"Filter", testFilter}, {"Links", testLinks}, {"Hostile", testHostile},
-		{"Cause", testCause}, {"Cycle", testCycle}, {"Large", testLarge}, {"Library", testLibrary}, {"Dark", testDark}, {"Narrow", testNarrow},
+		{"Chart", testChart}, {"Zoom", testZoom}, {"Filter", testFilter}, {"FastKeys", testFastKeys}, {"Links", testLinks},
+		{"Hostile", testHostile}, {"Cause", testCause}, {"Cycle", testCycle}, {"Large", testLarge},
+		{"Library", testLibrary}, {"Dark", testDark}, {"Narrow", testNarrow},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			p.T = t
@@ -155,6 +156,50 @@ func testFilter(p tab) {
 	p.Want("[...document.querySelectorAll('.row')].every(e => e.matches('.key'))")
 	if keys := p.texts(".row .text"); !strings.Contains(keys, "step 1: powercut b for 2s") {
 		p.Errorf("the key lines are\n%s", keys)
+	}
+}
+
+// pressInOneFrame types keys from a script, so that the browser cannot draw between them.
+// The keys are named as in a KeyboardEvent, and separated by spaces.
+func (p tab) pressInOneFrame(keys string) {
+	p.Helper()
+	p.Want(fmt.Sprintf(`{
+		for (const key of %q.split(" ")) {
+			const event = new KeyboardEvent("keydown", {key, bubbles: true, cancelable: true});
+			if (document.activeElement.dispatchEvent(event)) document.execCommand("insertText", false, key);
+		}
+		true}`, keys))
+	p.Settle()
+}
+
+// A key has the same effect whether or not the page has drawn what the keys before it have done.
+func testFastKeys(p tab) {
+	const state = "#range, #count, #selected"
+	for _, test := range []struct{ before, keys string }{
+		{"", "/ n e e d l e Enter"},
+		{"/needle" + kb.Escape, "Escape Home"},
+		{"/needle" + kb.Escape, "Escape End"},
+		{"/needle" + kb.Enter, "Escape ArrowDown PageUp"},
+		{"/" + kb.Escape, "+ + End"},
+		{"/" + kb.Escape, "+ + ArrowRight ArrowRight ArrowRight k"},
+	} {
+		p.open(clusterReport(p.T, 300))
+		p.Press(test.before)
+		for key := range strings.FieldsSeq(test.keys) {
+			p.pressInOneFrame(key)
+		}
+		slow := p.texts(state)
+
+		p.open(clusterReport(p.T, 300))
+		p.Press(test.before)
+		unchanged := p.texts(state)
+		p.pressInOneFrame(test.keys)
+		if slow == unchanged {
+			p.Errorf("the keys %s change nothing", test.keys)
+		}
+		if fast := p.texts(state); fast != slow {
+			p.Errorf("in one frame, the keys %s show\n%s\nwant\n%s", test.keys, fast, slow)
+		}
 	}
 }
 

@@ -39,6 +39,8 @@ document.addEventListener("keydown", (event) => {
   const action = event.target === field ? fieldActions[event.key] : (event.target === list && listActions[event.key]) || actions[event.key];
   if (!action) return;
   event.preventDefault();
+  // Actions read the rows as they were last drawn, and several keys can arrive before the next frame.
+  drawChanges();
   action();
 });
 

@@ -25,10 +25,14 @@ function update(changes) {
   Object.assign(view, changes);
   if (painting) return;
   painting = true;
-  requestAnimationFrame(() => {
-    painting = false;
-    for (const paint of painters) paint();
-  });
+  requestAnimationFrame(drawChanges);
+}
+
+// drawChanges draws the view now, if it has changed since it was last drawn.
+function drawChanges() {
+  if (!painting) return;
+  painting = false;
+  for (const paint of painters) paint();
 }
 
 const clamp = (x, least, most) => Math.max(least, Math.min(most, x));
