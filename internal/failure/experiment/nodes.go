@@ -201,10 +201,8 @@ func (q *inquiry) nodeCrash(step int) *Cause {
 	killed := variant{scenario: edit.Killed(q.Scenario, step)}
 	if q.Scenario.Steps[step].Verb == scenario.PowerCut && !q.failsOnce(killed) {
 		for _, mark := range slices.Backward(marks) {
-			if write, ok := lastUnsynced(p.Trail[:mark], p.Trail[mark].Machine); ok {
-				c := &Cause{Kind: Loss, Step: step, Change: "with a kill in place of the power cut"}
-				c.Sentence = fmt.Sprintf("a power cut of %s has to lose what it has written to %s and not synced", write.Machine, write.Name)
-				c.Places = []Place{placeAt(p, write, "lost", callWords(write))}
+			if c := nodeLoss(p, mark); c != nil {
+				c.Step = step
 				return q.confirm(c, q.unchanged(), killed)
 			}
 		}
@@ -216,27 +214,70 @@ func (q *inquiry) nodeCrash(step int) *Cause {
 	return q.confirm(c, q.unchanged(), q.without(step))
 }
 
-// lastUnsynced returns the latest write of a node that no sync of its file has followed.
-func lastUnsynced(points []wire.Point, node string) (write wire.Point, ok bool) {
-	synced := map[string]bool{}
-	prevented := true // the crash may have come in place of the latest call
-	for _, point := range slices.Backward(points) {
-		if point.Machine != node || point.Number == 0 {
-			continue
-		}
-		isPrevented := prevented && point.At == points[len(points)-1].At && point.Kind == "sync"
-		prevented = false
-		switch {
-		case point.Kind == "sync" && !isPrevented:
-			synced[point.Name] = true
-		case point.Kind == "write" && !synced[point.Name]:
-			return point, true
+// nodeLoss names the latest write that a power cut loses, and the sync of it that the power cut has interrupted, if
+// any. The power cut is the mark at an index of the trail. The result is nil if all writes are synced.
+func nodeLoss(p *wire.Played, mark int) *Cause {
+	cut := p.Trail[mark]
+	calls := callsOf(cut.Machine, p.Trail[:mark])
+	if len(calls) == 0 {
+		return nil
+	}
+	last := calls[len(calls)-1]
+	lost := lastUnsynced(calls)
+	isInterrupted := false
+	if last.Kind == "sync" {
+		unended := lastUnsynced(calls[:len(calls)-1])
+		isInPlaceOfSync := slices.Equal(p.CallersOf(last), p.CallersOf(cut))
+		isInterrupted = isInPlaceOfSync && unended != lost
+		// The trail does not show when a slow sync ends.
+		mayBeRunning := lost < 0 && last.At == p.Trail[mark-1].At
+		if isInterrupted || mayBeRunning {
+			lost = unended
 		}
 	}
-	return write, false
+	if lost < 0 {
+		return nil
+	}
+	write := calls[lost]
+	c := &Cause{Kind: Loss, Change: "with a kill in place of the power cut"}
+	c.Places = []Place{placeAt(p, write, "lost", callWords(write))}
+	switch {
+	case isInterrupted:
+		c.Sentence = fmt.Sprintf("node %s has to lose power after it %s, and before it has synced that", cut.Machine, callWords(write))
+		c.Places = append(c.Places, placeAt(p, last, "would sync", callWords(last)))
+	case write.OfName:
+		c.Sentence = fmt.Sprintf("a power cut of %s has to lose its change of the directory entry %s, which it has not synced", cut.Machine, write.Name)
+	default:
+		c.Sentence = fmt.Sprintf("a power cut of %s has to lose what it has written to %s and not synced", cut.Machine, write.Name)
+	}
+	return c
+}
+
+// lastUnsynced returns the index of the latest write among the calls of a node that no sync has made durable, or -1.
+// As on ext4, the sync of any file makes a directory entry durable.
+func lastUnsynced(calls []wire.Point) int {
+	synced := map[string]bool{}
+	for i, call := range slices.Backward(calls) {
+		isDurable := synced[call.Name] || call.OfName && len(synced) > 0
+		switch {
+		case call.Kind == "sync":
+			synced[call.Name] = true
+		case call.Kind == "write" && !isDurable:
+			return i
+		}
+	}
+	return -1
+}
+
+// callsOf returns the sends, writes and syncs of a node.
+func callsOf(node string, points []wire.Point) []wire.Point {
+	return slices.DeleteFunc(slices.Clone(points), func(p wire.Point) bool { return p.Machine != node || p.Number == 0 })
 }
 
 func callWords(call wire.Point) string {
+	if call.OfName {
+		return "changes the directory entry " + call.Name
+	}
 	return map[string]string{wire.PointSend: "sends ", "write": "writes to ", "sync": "syncs "}[call.Kind] + call.Name
 }
 
@@ -248,15 +289,12 @@ func (q *inquiry) crashWindow(c *Cause, points []wire.Point) {
 	at := func(number int) variant {
 		return variant{q.Scenario, wire.Experiment{Step: c.Step, Machine: node, Point: number}}
 	}
-	callsOf := func(points []wire.Point) []wire.Point {
-		return slices.DeleteFunc(slices.Clone(points), func(p wire.Point) bool { return p.Machine != node || p.Number == 0 })
-	}
 	free, _ := q.points(at(wire.NoPoint))
-	calls := callsOf(free.Trail)
+	calls := callsOf(node, free.Trail)
 	fails := func(i int) bool { return q.failsOnce(at(calls[i].Number)) } // with the crash before that call
 
 	// The crash has come after the last call so far, or in its place.
-	next := len(callsOf(points))
+	next := len(callsOf(node, points))
 	own := slices.IndexFunc([]int{next, next - 1}, func(i int) bool { return 0 <= i && i < len(calls) && fails(i) })
 	if own < 0 {
 		return

@@ -97,6 +97,10 @@ type Point struct {
 	Hash     uint32 `json:",omitempty"` // of that stack
 	Step     int    `json:",omitempty"` // of a mark
 
+	// OfName is set if the write of a node renames, links or removes a file, or makes a directory. For a rename,
+	// Name is the new name.
+	OfName bool `json:",omitempty"`
+
 	// Of a message:
 	Packet int           `json:",omitempty"` // its number on its link, while a step counts packets
 	Late   time.Duration `json:",omitempty"` // by how much faults delay it

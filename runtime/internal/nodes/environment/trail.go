@@ -4,9 +4,12 @@ package environment
 
 import (
 	"bytes"
+	"regexp"
 	"runtime"
+	"slices"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
@@ -85,6 +88,7 @@ func (p *Process) passPoint(call course.Call, object any) {
 		w.history.taken.stack = point.Stack
 		if f, isFile := object.(*File); isFile {
 			point.Name = f.name
+			point.OfName = p.dir != "" && isChangingName()
 		} else {
 			point.Name = w.nameOf(object)
 		}
@@ -97,6 +101,17 @@ func (p *Process) passPoint(call course.Call, object any) {
 	if !w.Trail.crashIsDue {
 		p.machine.crashAtPoint()
 	}
+}
+
+// namingCall matches the functions of packages syscall and unix that change a directory entry.
+var namingCall = regexp.MustCompile(`(?i)^(syscall|.*/unix)\.(rename|link|symlink|unlink|mkdir|rmdir)`)
+
+// isChangingName reports whether the calling goroutine is in a system call that changes a directory entry. Only the
+// stack shows that, because the hooks of a disk have a fixed layout, in which such a call is a write.
+func isChangingName() bool {
+	var stack [stackDepth]uintptr
+	n := runtime.Callers(0, stack[:])
+	return slices.ContainsFunc(framesOf(stack[:n]), func(f crash.Frame) bool { return namingCall.MatchString(f.Func) })
 }
 
 // noteActed records that the action at an index of the course acts on a machine. If the caller is a goroutine of the
