@@ -96,6 +96,9 @@ func (r *regressions) addModule(ctx context.Context, m *patterns.Module, run, sk
 // add takes the results of [stored.List], and names the files that are skipped.
 func (r *regressions) add(listed *stored.Listing) {
 	r.idle = append(r.idle, listed.Idle...)
+	if len(listed.Tests) == 0 && listed.Unmatched {
+		r.logf("nothing is replayed, because -run matches no stored failure of that function (write -run=FuzzXxx to replay all)")
+	}
 	for _, file := range listed.Strays {
 		r.logf("skipped %s: only testdata/scenarios/FuzzXxx/NAME%s is replayed (move it there, or run %s)",
 			quote.Line(near(file)), campaign.ScenarioExt, selfCommand("replay", pathArg(file)))

@@ -47,6 +47,9 @@ type Listing struct {
 	Tests  []Test
 	Strays []string // files that look like scenarios, but lie elsewhere
 	Idle   []string // import paths of the packages that have a cluster, and none of the Tests
+
+	// Unmatched is set if -run matches the fuzz function of some file, but not the name of the file.
+	Unmatched bool
 }
 
 // List returns the scenarios and goals in the testdata of the packages that patterns name, those byte inputs of
@@ -122,6 +125,9 @@ func noteOf(f judge.File) args.Note {
 
 // addTest adds a file if the patterns select the elements of its name.
 func (l *lister) addTest(p *build.Package, file string, name ...string) {
+	if selects(l.run, name[:1]) && !selects(l.run, name) {
+		l.Unmatched = true
+	}
 	if selects(l.run, name) && (l.skip == "" || !selects(l.skip, name)) {
 		l.Tests = append(l.Tests, Test{p.ImportPath, strings.Join(name, "/"), file, !p.Simulated && !l.libraries})
 	}
