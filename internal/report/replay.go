@@ -70,7 +70,7 @@ func Changes(s *scenario.Scenario, v *rules.Verdict) (lines []string) {
 	if s.OfNodes && len(s.Steps) == 0 {
 		what += ", or nodes keep something in the process from run to run"
 	}
-	return append(lines, fmt.Sprintf("%s, so the recorded run cannot be repeated exactly (that is normal after a fix)", what))
+	return append(lines, fmt.Sprintf("%s, so the recorded run cannot be repeated exactly (that is normal after a fix or an upgrade)", what))
 }
 
 // Verdict says what the runs have shown.

@@ -45,7 +45,7 @@ func (s *search) conclude() error {
 	}
 	s.Outcome.Played = t.played
 	if len(t.losses) == 0 {
-		s.Remark = "the steps no longer act as written, but they do " + t.how()
+		s.Remark = "some steps now have their effect only " + t.how() + ", and that run passes (the bug may have moved, so run ijongo fuzz again)"
 		return nil
 	}
 	possible, err := s.effectsWithoutFaults(t)
