@@ -4,9 +4,9 @@ package environment
 
 import (
 	"bytes"
-	"regexp"
 	"runtime"
 	"slices"
+	"strings"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
@@ -20,6 +20,7 @@ type Trail struct {
 	numbers [course.MaxNodes]int // of the latest point of each node
 	points  []wire.Point
 	stacks  [][]wire.Frame
+	ofName  []bool                      // for each of the stacks, whether its system call changes a directory entry
 	byCalls map[[stackDepth]uintptr]int // 1 + an index into stacks
 
 	deeds    []wire.Deed
@@ -61,6 +62,7 @@ func (t *Trail) callers() int {
 			frames = append(frames, wire.Frame{Func: f.Func, Pos: f.Pos})
 		}
 		t.stacks = append(t.stacks, frames)
+		t.ofName = append(t.ofName, slices.ContainsFunc(framesOf(stack[:n]), changesName))
 		t.byCalls[stack] = len(t.stacks)
 	}
 	return t.byCalls[stack]
@@ -88,7 +90,7 @@ func (p *Process) passPoint(call course.Call, object any) {
 		w.history.taken.stack = point.Stack
 		if f, isFile := object.(*File); isFile {
 			point.Name = f.name
-			point.OfName = p.dir != "" && isChangingName()
+			point.OfName = w.Trail.ofName[point.Stack-1]
 		} else {
 			point.Name = w.nameOf(object)
 		}
@@ -103,15 +105,18 @@ func (p *Process) passPoint(call course.Call, object any) {
 	}
 }
 
-// namingCall matches the functions of packages syscall and unix that change a directory entry.
-var namingCall = regexp.MustCompile(`(?i)^(syscall|.*/unix)\.(rename|link|symlink|unlink|mkdir|rmdir)`)
+// namingCalls are the system calls that change a directory entry, without endings such as "at".
+var namingCalls = []string{"rename", "link", "symlink", "unlink", "mkdir", "rmdir"}
 
-// isChangingName reports whether the calling goroutine is in a system call that changes a directory entry. Only the
-// stack shows that, because the hooks of a disk have a fixed layout, in which such a call is a write.
-func isChangingName() bool {
-	var stack [stackDepth]uintptr
-	n := runtime.Callers(0, stack[:])
-	return slices.ContainsFunc(framesOf(stack[:n]), func(f crash.Frame) bool { return namingCall.MatchString(f.Func) })
+// changesName reports whether a frame is such a call of package syscall or unix. Only the stack shows that, because
+// the hooks of a disk have a fixed layout, in which such a call is a write.
+func changesName(f crash.Frame) bool {
+	name, isSystemCall := strings.CutPrefix(f.Func, "syscall.")
+	if !isSystemCall {
+		_, name, isSystemCall = strings.Cut(f.Func, "/unix.")
+	}
+	name = strings.ToLower(name)
+	return isSystemCall && slices.ContainsFunc(namingCalls, func(call string) bool { return strings.HasPrefix(name, call) })
 }
 
 // noteActed records that the action at an index of the course acts on a machine. If the caller is a goroutine of the
