@@ -125,10 +125,11 @@ func noteOf(f judge.File) args.Note {
 
 // addTest adds a file if the patterns select the elements of its name.
 func (l *lister) addTest(p *build.Package, file string, name ...string) {
-	if selects(l.run, name[:1]) && !selects(l.run, name) {
-		l.Unmatched = true
+	if !selects(l.run, name) {
+		l.Unmatched = l.Unmatched || selects(l.run, name[:1])
+		return
 	}
-	if selects(l.run, name) && (l.skip == "" || !selects(l.skip, name)) {
+	if l.skip == "" || !selects(l.skip, name) {
 		l.Tests = append(l.Tests, Test{p.ImportPath, strings.Join(name, "/"), file, !p.Simulated && !l.libraries})
 	}
 }
