@@ -20,7 +20,7 @@ require (
 	github.com/creack/pty v1.1.24
 	github.com/dave/dst v0.28.0
 	github.com/go-json-experiment/json v1.27.2
-	github.com/ijongo/ijongo/runtime v0.0.0-20270105082925-8c1f0b32f8e7
+	github.com/ijongo/ijongo/runtime v0.0.0-20270105093644-d517969726d3
 	github.com/johannesboyne/gofakes3 v1.2.0
 	github.com/rogpeppe/go-internal v1.16.0
 	golang.org/x/exp v0.0.0-20261014143641-f0251eb4aa3e
