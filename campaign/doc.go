@@ -97,7 +97,7 @@
 //
 // A failing run that is not reported as a failure, nor ascribed to one, is set aside:
 // [Progress.Aside] counts these by class and key, and the first of each is kept. [Progress.Verdict]
-// follows from the counts by the rule of package internal/base/verdict. At its end a search runs
+// follows from the counts by the rule of package runtime/verdict. At its end a search runs
 // the failures of earlier searches that it has not found again: each is marked as fixed, or is
 // reported again.
 //

@@ -11,8 +11,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/ijongo/screen"
 	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/report"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 // unescaped returns the writer below a command's stdout or stderr, which

@@ -9,10 +9,10 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/report"
 	"github.com/ijongo/ijongo/internal/report/account"
 	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 // A reporter prints the events of a campaign in the form that the flags ask for.

@@ -20,10 +20,10 @@ import (
 	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/base/goenv"
-	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	fuzzargs "github.com/ijongo/ijongo/runtime/fuzz/args"
+	"github.com/ijongo/ijongo/runtime/verdict"
 	"github.com/ijongo/ijongo/simulator/abi"
 )
 

@@ -8,10 +8,10 @@ import (
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/fleet"
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/report/doc"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 // A Store is what ijongo status says of a store.

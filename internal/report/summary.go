@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/internal/report/doc"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 // Summary has a line for each of several fuzz functions, and counts them.

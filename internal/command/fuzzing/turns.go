@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 // defaultTurn is how long each of several fuzz functions runs at a time if

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/flake"
-	"github.com/ijongo/ijongo/internal/base/verdict"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 // A Result is what a search has run and found.

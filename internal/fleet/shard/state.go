@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/base/verdict"
 	"github.com/ijongo/ijongo/internal/fleet/bucket"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 // A Phase is what a shard is doing, or how it has ended.

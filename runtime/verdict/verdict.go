@@ -1,7 +1,5 @@
 package verdict
 
-import "slices"
-
 // A Verdict says what some runs have shown. Its values are stored, and printed as JSON.
 type Verdict string
 
@@ -38,8 +36,7 @@ func (a Account) ToldNothing() bool { return a.Silent >= a.Runs }
 // And returns the verdict on two things together, such as two fuzz functions. The empty verdict
 // is that on nothing.
 func (v Verdict) And(other Verdict) Verdict {
-	order := []Verdict{Passed, Inconclusive, Failed}
-	if slices.Index(order, other) > slices.Index(order, v) {
+	if v == "" || v == Passed && other != "" || other == Failed {
 		return other
 	}
 	return v
