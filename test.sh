@@ -6,7 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")"
 
 stages=(format vet simulator tests)
-rest=(pin lint api platforms examples std race browser slow)
+rest=(pin lint platforms examples std race browser slow)
 named=(times extra found releases cross docker)
 # By default the other examples are only formatted.
 small=(adapters dbft dependencies etcd-raft first hashicorp-raft hotstuff memberlist-nodes register small-raft)
@@ -41,13 +41,6 @@ stage_pin() { go run ./internal/cmd/pin -check; }
 stage_vet() { go vet "$no_gc" "${all[@]}"; }
 
 stage_lint() { go run "$staticcheck" -tags browser,docker "${all[@]}"; }
-
-# Commands, flags and JSON fields are checked by the tests of cmd/ijongo.
-stage_api() {
-	for release in testdata/api/go/*.txt; do
-		go run ./internal/cmd/apicheck -against "$release" ./... ./runtime/... ./linearizable/...
-	done
-}
 
 # The command is built for Windows only to name a container.
 stage_windows() {

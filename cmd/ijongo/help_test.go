@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"errors"
 	"flag"
 	"fmt"
@@ -195,3 +196,12 @@ func TestSeedsOrCoverage(t *testing.T) {
 		}
 	})
 }
+
+// output returns all that a command line prints.
+func output(t *testing.T, args ...string) string {
+	var out bytes.Buffer
+	run(t.Context(), args, &out, &out)
+	return out.String()
+}
+
+var flagUsage = regexp.MustCompile(`(?m)^  -[\w-]+`)

@@ -103,7 +103,7 @@ func runScripts(t *testing.T, files []string, setup func(*testscript.Env) error)
 		UpdateScripts:       *update,
 		Setup:               setup,
 		Condition:           condition,
-		Cmds:                map[string]func(ts *testscript.TestScript, neg bool, args []string){"exits": exits, "bins": bins, "promised": promisedFields, "release": release, "drawsearches": drawSearches},
+		Cmds:                map[string]func(ts *testscript.TestScript, neg bool, args []string){"exits": exits, "bins": bins, "release": release, "drawsearches": drawSearches},
 	})
 }
 

@@ -10,6 +10,11 @@ import (
 	"testing"
 )
 
+// ofHarnesses are the packages that harnesses import.
+var ofHarnesses = []string{
+	"linearizable", "runtime", "runtime/calls", "runtime/cluster", "runtime/history", "runtime/nodes", "runtime/sim", "runtime/workload",
+}
+
 // TestHarnessPackagesHaveExamples demands an example with output, because go test does not run any other example.
 func TestHarnessPackagesHaveExamples(t *testing.T) {
 	hasOutput := func(e *doc.Example) bool { return e.Output != "" }
