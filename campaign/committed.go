@@ -115,7 +115,7 @@ func (s *search) judgeScenario(ctx context.Context, f *judge.Scenario) error {
 		return nil
 	}
 	isWithinLimits := first.Played != nil && !first.Played.BeyondLimits
-	if !isWithinLimits && !s.needsEveryVerdict() {
+	if !isWithinLimits && s.trustsOneRun() {
 		s.noteUnjudged(f, "it goes beyond the limits of the harness")
 		return nil
 	}
@@ -129,13 +129,6 @@ func (s *search) judgeScenario(ctx context.Context, f *judge.Scenario) error {
 // trustsOneRun reports whether one passing run is enough for a scenario. That holds for the mutants of a cluster,
 // whose searches set NoSeeds: runs are slow, and every mutant would repeat them.
 func (s *search) trustsOneRun() bool { return s.NoSeeds && engine.Of(s.desc).Costly }
-
-// needsEveryVerdict reports whether a scenario that neither fails nor passes makes the search inconclusive.
-// For a cluster, that depends on the version of the runtime that its go.mod requires.
-func (s *search) needsEveryVerdict() bool {
-	isStrict := !engine.Of(s.desc).Servers || s.desc.Has(judge.StrictScenarios)
-	return isStrict && !s.trustsOneRun()
-}
 
 // recordScenario records the verdict on a scenario, given its first run. It writes pass if the scenario has passed.
 func (s *search) recordScenario(f *judge.Scenario, first wire.Outcome, v *rules.Verdict, pass passFile) error {
@@ -152,7 +145,7 @@ func (s *search) recordScenario(f *judge.Scenario, first wire.Outcome, v *rules.
 		return nil
 	}
 	// No run has failed. That proves nothing if each run has left a check undecided.
-	if v.Undecided() && s.needsEveryVerdict() {
+	if v.Undecided() && !s.trustsOneRun() {
 		s.addStale(f, scenario.Pos{}, "no run of the scenario was decided: "+v.Workloads.Why)
 		return nil
 	}
@@ -164,7 +157,7 @@ func (s *search) recordInconclusive(f *judge.Scenario, first wire.Outcome, v *ru
 	switch {
 	case !v.CheckIsGone && s.needsOtherBuild(f, first): // no other build would restore a deleted check
 		s.noteUnjudged(f, "its steps do not act in this build")
-	case s.needsEveryVerdict():
+	case !s.trustsOneRun():
 		s.addStale(f, v.Pos, v.Doubt())
 	default:
 		s.noteDoubt(filepath.Base(f.Path), v)

@@ -20,8 +20,8 @@ import (
 // The results are the coverage of edges, and the [Sweep]: the lists of cases that a search tries once each.
 // A row of such a list has the cases of one subject, such as the faults at one place in the code.
 
-// withAnnotations returns a fingerprint that also covers what only the binary knows: its states, the checks among its
-// annotations, and the faults and checks that its go.mod turns on.
+// withAnnotations returns a fingerprint that also covers what only the binary knows: its states, and the checks among
+// its annotations.
 func withAnnotations(p fingerprint.Program, d *wire.Description, functions outline.Program) *fingerprint.Program {
 	p.States = map[string]fingerprint.State{}
 	addState := func(name, expr, pos string) {
@@ -38,7 +38,7 @@ func withAnnotations(p fingerprint.Program, d *wire.Description, functions outli
 			addState(a.AntecedentName(), a.Expr, a.Pos)
 		}
 	}
-	checks := append([]string{p.Harness}, d.Defaults...)
+	checks := []string{p.Harness}
 	for _, item := range d.Items {
 		if item.Group != "" {
 			addState(item.Title(), item.Expr, item.Pos)

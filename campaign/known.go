@@ -92,12 +92,8 @@ func (c *Config) study(ctx context.Context, r *Runner, d *wire.Description, k *K
 	// A scenario without a line "cause" may have needless steps. In the binary that has recorded it, no bug is new.
 	asRecorded := s.Cause == "" && s.Digest != 0 && s.Digest == repro.Digest(k.Scenario, v.Outcome.Played)
 	if stated := cause.Stated(k.Scenario); !asRecorded && found.NeedsLessThan(stated) {
-		err := k.Errorf(k.Scenario.PosOf("cause", stated), "its failure needs less now than it states: %q, and not %q (if another bug is the reason, fix that; to accept this too, write the line: cause %[1]q)",
+		return k.Errorf(k.Scenario.PosOf("cause", stated), "its failure needs less now than it states: %q, and not %q (if another bug is the reason, fix that; to accept this too, write the line: cause %[1]q)",
 			found.String(), stated)
-		if h.Has(wire.KnownCauses) {
-			return err
-		}
-		c.logf("%v", err)
 	}
 	found.Accept()
 	k.cause = found

@@ -46,7 +46,7 @@ func (t *triage) note(f *Failure) args.Note {
 	flags := t.Folder.info.buildFlags(t.Target.Dir)
 	failsOnlyInCopy := f.Hits > 0 && f.GoTestCount == 0
 	n := args.Note{
-		NeedsCopy:   failsOnlyInCopy && t.desc.Has(wire.PlainTests),
+		NeedsCopy:   failsOnlyInCopy,
 		Annotations: flags.Annotations,
 		Instrument:  flags.Instrument,
 		Skip:        flags.Skip,

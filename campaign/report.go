@@ -37,8 +37,7 @@ type Start struct {
 	Seed     uint64
 	Workers  int
 	Feedback []string
-	Goal     string   `json:",omitempty"`
-	Defaults []string `json:",omitempty"` // see [wire.Description.Has]
+	Goal     string `json:",omitempty"`
 }
 
 // report sums up the search so far, and passes the result to stats.jsonl and to [Config.Progress].

@@ -88,7 +88,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	}
 	s.halt = halt
 	s.fail(unjudged)
-	s.write(line{Type: "start", Start: &Start{time.Now().UTC().Truncate(time.Second), s.AFL.Name(), s.Seed, s.Workers, s.Feedback, s.Goal, s.desc.Defaults}})
+	s.write(line{Type: "start", Start: &Start{time.Now().UTC().Truncate(time.Second), s.AFL.Name(), s.Seed, s.Workers, s.Feedback, s.Goal}})
 	for _, o := range s.Suspects {
 		s.addSuspect(suspect{Outcome: o}, compareByKey)
 	}

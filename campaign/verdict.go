@@ -6,7 +6,6 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/failure/judge"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/verdict"
@@ -64,9 +63,6 @@ func addVerdict(p *Progress, facts searchFacts) {
 	doubtViews(p, facts)
 	doubtRunsSetAside(p, facts)
 	doubtOperations(p, facts)
-	if !facts.harness.Has(wire.UndecidedSearches) {
-		p.Silent = 0
-	}
 	account := verdict.Account{Runs: p.Runs, Silent: p.Silent, Failures: p.Failures, Unaccounted: p.Unaccounted, Untested: p.Untested}
 	if account.ToldNothing() && len(p.Doubts) == 0 {
 		p.Doubts = append(p.Doubts, toldNothing(p))
@@ -100,18 +96,16 @@ func doubtScenariosAndChecks(p *Progress, facts searchFacts) {
 	if facts.unrepeated {
 		p.addUntested("an earlier failure did not repeat, although the code is the same (replay its scenario, and do what that says)")
 	}
-	if facts.unreadable > 0 && facts.harness.Has(judge.StaleScenarios) {
+	if facts.unreadable > 0 {
 		p.addUntested(plural.Of(facts.unreadable, "scenario") + " in testdata cannot be read (correct the line that ijongo test names, or delete the file)")
 	}
 	hasEdits := p.Steering != nil && p.Steering.Near != nil
 	if facts.near && hasEdits && p.Steering.Near.Whole == 0 {
 		p.addUntested("no edit has passed with all steps of the scenario (correct a step that never comes or has no effect, or search longer)")
 	}
-	if facts.harness.Has(wire.HarnessAnnotations) {
-		for _, check := range facts.panicked {
-			p.addUntested(fmt.Sprintf("%s: %s %s has checked nothing, because its expression panicked in %s (correct it, or move it to where it has a value)",
-				quote.Line(check.pos), check.verb, quote.Line(check.title), plural.Of(check.visits, "visit")))
-		}
+	for _, check := range facts.panicked {
+		p.addUntested(fmt.Sprintf("%s: %s %s has checked nothing, because its expression panicked in %s (correct it, or move it to where it has a value)",
+			quote.Line(check.pos), check.verb, quote.Line(check.title), plural.Of(check.visits, "visit")))
 	}
 	for _, reason := range facts.stale {
 		p.addUntested(reason)
@@ -150,7 +144,7 @@ func doubtRunsSetAside(p *Progress, facts searchFacts) {
 		p.addUnaccounted(p.Unexamined, fmt.Sprintf("%s may have another cause than the known ones (replay the run that was kept; search again with more -time or -shrink)",
 			plural.Of(p.Unexamined, "failing run")))
 	}
-	if excused := p.runsOf(wire.Excused); excused > 0 && facts.harness.Has(wire.InconclusiveOutage) {
+	if excused := p.runsOf(wire.Excused); excused > 0 {
 		p.addUnaccounted(excused, fmt.Sprintf("%s failed after a long outage, which a correct system may or may not have to survive (set Cluster.LongestOutage to the longest that it must, or to -1 for none)",
 			plural.Of(excused, "run")))
 	}
@@ -177,7 +171,7 @@ func doubtOperations(p *Progress, facts searchFacts) {
 		p.addUntested("no call of an operation has succeeded, so the search has tested nothing (fix the harness: ijongo replay shows a run, and its errors)")
 		return
 	}
-	if p.Workloads == nil || !facts.harness.Has(wire.FailingOperations) {
+	if p.Workloads == nil {
 		return
 	}
 	for _, k := range p.Workloads.Kinds {

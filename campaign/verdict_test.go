@@ -5,37 +5,30 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
-
-var newestHarness = &wire.Description{Defaults: []string{
-	wire.FailingOperations, wire.InconclusiveOutage, wire.UndecidedSearches, wire.HarnessAnnotations, judge.StaleScenarios,
-}}
 
 func TestJudge(t *testing.T) {
 	inVain := &wire.Workloads{Kinds: []wire.OpKind{{Workload: "Set", Name: "add", Results: wire.Results{Rejected: enoughOperations}}}}
 	for name, test := range map[string]struct {
-		p               Progress
-		newest, earlier string // the verdict, and a part of its reason
+		p    Progress
+		want string // the verdict, and a part of its reason
 	}{
-		"a pass":         {Progress{Runs: 9, Silent: 8}, "passed", "passed"},
-		"a failure":      {Progress{Runs: 9, Failures: 1, Unexamined: 1}, "failed", "failed"},
-		"accepted runs":  {Progress{Runs: 9, Aside: []Aside{{Class: wire.Known, Runs: 1}, {Class: wire.Unsought, Runs: 1}, {Class: wire.Dismissed, Runs: 1}}}, "passed", "passed"},
-		"not examined":   {Progress{Runs: 9, Unexamined: 1}, "inconclusive: another cause", "inconclusive: another cause"},
-		"an outage":      {Progress{Runs: 9, Aside: []Aside{{Class: wire.Excused, Runs: 1}}}, "inconclusive: LongestOutage", "passed"},
-		"all skipped":    {Progress{Runs: 9, Silent: 9}, "inconclusive: skipped", "passed"},
-		"all undecided":  {Progress{Runs: 9, Silent: 9, Workloads: &wire.Workloads{Undecided: 9, Why: "no holder"}}, "inconclusive: no holder", "passed"},
-		"no run":         {Progress{}, "inconclusive: no run", "inconclusive: no run"},
-		"never succeeds": {Progress{Runs: 9, Workloads: inVain}, "inconclusive: calls of add", "passed"},
+		"a pass":         {Progress{Runs: 9, Silent: 8}, "passed"},
+		"a failure":      {Progress{Runs: 9, Failures: 1, Unexamined: 1}, "failed"},
+		"accepted runs":  {Progress{Runs: 9, Aside: []Aside{{Class: wire.Known, Runs: 1}, {Class: wire.Unsought, Runs: 1}, {Class: wire.Dismissed, Runs: 1}}}, "passed"},
+		"not examined":   {Progress{Runs: 9, Unexamined: 1}, "inconclusive: another cause"},
+		"an outage":      {Progress{Runs: 9, Aside: []Aside{{Class: wire.Excused, Runs: 1}}}, "inconclusive: LongestOutage"},
+		"all skipped":    {Progress{Runs: 9, Silent: 9}, "inconclusive: skipped"},
+		"all undecided":  {Progress{Runs: 9, Silent: 9, Workloads: &wire.Workloads{Undecided: 9, Why: "no holder"}}, "inconclusive: no holder"},
+		"no run":         {Progress{}, "inconclusive: no run"},
+		"never succeeds": {Progress{Runs: 9, Workloads: inVain}, "inconclusive: calls of add"},
 	} {
-		for d, want := range map[*wire.Description]string{newestHarness: test.newest, new(wire.Description): test.earlier} {
-			p := test.p
-			addVerdict(&p, searchFacts{harness: d, ended: true})
-			verdict, reason, doubtful := strings.Cut(want, ": ")
-			if doubts := strings.Join(p.Doubts, "\n"); p.Verdict != verdict || doubtful != (doubts != "") || !strings.Contains(doubts, reason) {
-				t.Errorf("%s, with the defaults %q: %s %q, want %s", name, d.Defaults, p.Verdict, p.Doubts, want)
-			}
+		p := test.p
+		addVerdict(&p, searchFacts{harness: new(wire.Description), ended: true})
+		verdict, reason, doubtful := strings.Cut(test.want, ": ")
+		if doubts := strings.Join(p.Doubts, "\n"); p.Verdict != verdict || doubtful != (doubts != "") || !strings.Contains(doubts, reason) {
+			t.Errorf("%s: %s %q, want %s", name, p.Verdict, p.Doubts, test.want)
 		}
 	}
 }
@@ -77,7 +70,7 @@ func TestDoubts(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			p := test.p
 			facts := test.facts
-			facts.harness = cmp.Or(facts.harness, newestHarness)
+			facts.harness = cmp.Or(facts.harness, new(wire.Description))
 			facts.ended = true
 			addVerdict(&p, facts)
 			if p.Untested != test.untested {

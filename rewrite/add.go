@@ -67,10 +67,8 @@ func (prog *program) planAdd(p *pkg, line *annot.Add) annot.Errors {
 			return annot.Errors{{Pos: line.Pos, Msg: fmt.Sprintf("a file %s is added to the package already", filepath.Base(line.File))}}
 		}
 	}
-	if prog.enforcesChecks() {
-		placed, faults := annot.ParseFile(prog.Fset, f, src)
-		prog.faults = append(prog.faults, leaveOut(placed, faults, "a file that a sidecar adds is not instrumented")...)
-	}
+	placed, faults := annot.ParseFile(prog.Fset, f, src)
+	prog.faults = append(prog.faults, leaveOut(placed, faults, "a file that a sidecar adds is not instrumented")...)
 	errs := prog.redeclared(p, f)
 	p.adds = append(p.adds, &addition{line, src, f})
 	return errs

@@ -15,7 +15,7 @@ func (prog *program) statement(f *file, at expr.Spot, d *annot.Directive, level 
 	if d.Verb == annot.Buggify && d.Unusual.Variable == nil {
 		return "", prog.planDecision(f, at, from, d)
 	}
-	if d.Verb == annot.Eventually && prog.enforcesChecks() && (prog.lacksCluster(f.pkg) || prog.onlyEventsReach(d)) {
+	if d.Verb == annot.Eventually && (prog.lacksCluster(f.pkg) || prog.onlyEventsReach(d)) {
 		prog.faults = append(prog.faults, &annot.Error{Pos: d.Pos, Msg: "an eventually can fail only in a cluster, and these tests have none",
 			Hint: "write an always at the end of the run"})
 	}

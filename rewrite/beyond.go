@@ -68,9 +68,6 @@ func (b *beyond) load(path string) (*packages.Package, error) {
 
 // withMethod returns the packages that seem to declare a method of that name. It implements [expr.Program.WithMethod].
 func (b *beyond) withMethod(name string) []string {
-	if !b.prog.enforcesChecks() {
-		return nil
-	}
 	method := regexp.MustCompile(fmt.Sprintf(`func\s*\(.*\)\s*%s\(`, name))
 	return b.find(func(p *packages.Package) bool { return anyMatches(p.GoFiles, method) })
 }
@@ -91,7 +88,7 @@ func (b *beyond) withDirective(verb annot.Verb, name string) []string {
 // It returns nothing for the build of a harness, which does not link such packages.
 func (b *beyond) counterparts() (paths []string) {
 	prog := b.prog
-	if prog.cfg.Harness || !prog.enforcesChecks() {
+	if prog.cfg.Harness {
 		return nil
 	}
 	paths = slices.Concat(b.withMissingHalves(), b.possibleWriters())

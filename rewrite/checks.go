@@ -15,17 +15,10 @@ import (
 	"github.com/ijongo/ijongo/internal/base/golist"
 	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/rewrite/module"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // A check is an annotation that can fail a run, such as //ijon:always. If a build left one out, the tests would pass
 // without evaluating it. This file makes sure that each check is either built or reported as an error.
-
-// enforcesChecks reports whether every check has to take effect, in test files too. That depends on the version of
-// the runtime that the user's go.mod requires.
-func (prog *program) enforcesChecks() bool {
-	return wire.HasWith(prog.Main.Runtime, wire.HarnessAnnotations)
-}
 
 // isInstrumentable reports whether p is outside the standard library and ijongo's runtime.
 func isInstrumentable(p *packages.Package) bool { return mayInstrument(p) == nil }
@@ -34,9 +27,6 @@ func isInstrumentable(p *packages.Package) bool { return mayInstrument(p) == nil
 // is enough. When a selected package is in a dependency, the other imported packages of that module are selected too,
 // because any of them may write a watched field.
 func (prog *program) addAnnotated(sel *selection, loaded []*packages.Package) {
-	if !prog.enforcesChecks() {
-		return
-	}
 	var rest []*packages.Package
 	inNodes := linkedWithNodes(loaded)
 	annotatedDependencies := map[string]bool{} // by module path
@@ -86,9 +76,6 @@ func linkedWithNodes(loaded []*packages.Package) map[*packages.Package]bool {
 
 // refuseLostChecks turns the warnings about checks into errors, because a pass would claim that the checks hold.
 func (prog *program) refuseLostChecks() {
-	if !prog.enforcesChecks() {
-		return
-	}
 	for _, e := range prog.faults {
 		if e.Warning && e.Check && prog.editable(e.Pos.Filename) {
 			e.Warning = false
@@ -152,9 +139,7 @@ func (prog *program) leaveOutExcluded(name string, tree *ast.File, placed []*ann
 			e.Check = false // so that refuseLostChecks leaves it a warning
 			continue
 		}
-		if prog.enforcesChecks() {
-			e.Hint = cmp.Or(e.Hint, "a check has to take effect: set GOFLAGS=-tags="+strings.Join(tags, ","))
-		}
+		e.Hint = cmp.Or(e.Hint, "a check has to take effect: set GOFLAGS=-tags="+strings.Join(tags, ","))
 	}
 	return errs
 }

@@ -19,7 +19,6 @@ import (
 	"github.com/ijongo/ijongo/rewrite/internal/determine"
 	"github.com/ijongo/ijongo/rewrite/internal/stdreads"
 	"github.com/ijongo/ijongo/rewrite/module"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // commandModule is the path of ijongo's main module. It has the earlier import path of package sim.
@@ -32,9 +31,8 @@ type determinism struct {
 	realClock bool                         // the harness uses testing/synctest, which has a clock of its own
 	reads     stdreads.Table               // the functions of the standard library that read the clock or randomness
 
-	ofNodes  bool            // the harness uses package nodes
-	boundary bool            // and go.mod has the default wire.Boundary
-	distant  map[string]bool // the packages that are on only because of what they use
+	ofNodes bool            // the harness uses package nodes
+	distant map[string]bool // the packages that are on only because of what they use
 
 	random map[*packages.Package]bool // what drawsRandom has found
 }
@@ -71,8 +69,7 @@ func (prog *program) selectDeterministic(sel *selection) (more []string) {
 			d.on[path] = sel.has(path) || isLocal(p.Module) || isGoLibrary
 		}
 	}
-	d.boundary = d.ofNodes && wire.HasWith(prog.Main.Runtime, wire.Boundary)
-	if d.boundary {
+	if d.ofNodes {
 		d.addDistant(sel.matched)
 	}
 	prog.applyDeterministicLines()
@@ -115,7 +112,7 @@ func (prog *program) playsEvents(p *packages.Package) bool {
 	// Look at the imports first, so that the files of most packages need not be read.
 	for imported := range p.Imports {
 		if imported == module.Runtime || imported == module.Runtime+"/nodes" || path.Base(imported) == "sim" {
-			return prog.anyPlaysEvents(p.GoFiles)
+			return slices.ContainsFunc(p.GoFiles, filePlaysEvents)
 		}
 	}
 	return false
@@ -124,13 +121,7 @@ func (prog *program) playsEvents(p *packages.Package) bool {
 // testsPlayEvents is like playsEvents for the tests of a package, which are not listed yet.
 func (prog *program) testsPlayEvents(p *packages.Package) bool {
 	names, _ := module.Sources(p.Dir, "_test.go") // copying the directory reports the error
-	return p.Module.Main && prog.anyPlaysEvents(names)
-}
-
-// anyPlaysEvents reports whether a file has a harness of events, and go.mod requires a runtime that is recent enough
-// to make it deterministic by default.
-func (prog *program) anyPlaysEvents(files []string) bool {
-	return wire.HasWith(prog.Main.Runtime, wire.Determinism) && slices.ContainsFunc(files, filePlaysEvents)
+	return p.Module.Main && slices.ContainsFunc(names, filePlaysEvents)
 }
 
 // filePlaysEvents reports whether a file imports package nodes or sim, or declares events itself.
@@ -241,7 +232,7 @@ func (prog *program) planDeterminism() {
 			Types: p.Types, Info: p.TypesInfo, Prefix: p.Prefix, Stem: "place",
 			At:        func(pos token.Pos) string { return prog.At(prog.Fset.PositionFor(pos, false)) },
 			RealClock: prog.determinism.realClock, IsRandom: prog.determinism.isRandom,
-			FixedSeeds: prog.determinism.boundary, Reads: prog.determinism.reads,
+			FixedSeeds: prog.determinism.ofNodes, Reads: prog.determinism.reads,
 		}
 		if p.ForTest != "" {
 			d.Stem = "testplace"
@@ -268,7 +259,7 @@ func (prog *program) planDeterminism() {
 func (prog *program) makeDeterministic(p *pkg, d *determine.Package) {
 	p.placesNeed = &constraint.TagExpr{Tag: "go1.26"} // the added file imports package seeded, which needs this version
 	isPeripheral := prog.determinism.distant[p.PkgPath] || prog.determinism.isUtility(p.PkgPath)
-	d.CountsIterations = prog.determinism.ofNodes && !isPeripheral && wire.HasWith(prog.Main.Runtime, wire.StuckNodes)
+	d.CountsIterations = prog.determinism.ofNodes && !isPeripheral
 	for _, f := range p.files {
 		if f.cgo != nil {
 			d.MarkCgo(f.forDeterminism())

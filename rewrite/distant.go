@@ -54,7 +54,7 @@ func (d *determinism) isUtility(path string) bool {
 // testedDependencies returns those of the packages without instrumentation that may be the library under test: the
 // modules that the harness itself imports. A utility counts only if there is nothing else to test.
 func (prog *program) testedDependencies() []*pkg {
-	if !prog.determinism.boundary {
+	if !prog.determinism.ofNodes {
 		return prog.seeded
 	}
 	imported := map[string]bool{} // by the path of a module

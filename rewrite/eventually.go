@@ -100,7 +100,7 @@ func (prog *program) checkImplications() (errs annot.Errors) {
 					Hint: l.counterpart(p.Name, "write fulfill "+p.Name+" where it happens")})
 			case a.Verb != ijon.VerbEventually:
 				// An eventually elsewhere in the module is the check of another binary.
-				isLost := prog.enforcesChecks() && len(prog.beyond.withDirective(annot.Eventually, p.Name)) == 0
+				isLost := len(prog.beyond.withDirective(annot.Eventually, p.Name)) == 0
 				errs = append(errs, &annot.Error{Pos: p.Pos, Warning: true, Check: isLost, Msg: fmt.Sprintf("this build has no eventually %s: nothing is checked", p.Name),
 					Hint: l.counterpart(p.Name, "write eventually "+p.Name+" ; within DURATION where the time begins")})
 			}

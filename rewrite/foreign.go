@@ -26,7 +26,7 @@ func (prog *program) planForeign(p *pkg) (annot.Errors, error) {
 	}
 	tests = slices.DeleteFunc(tests, prog.isPlannedTest)
 	for _, name := range tests {
-		if prog.enforcesChecks() && !prog.loadedTestsOf(p) { // the file belongs to another test binary
+		if !prog.loadedTestsOf(p) { // the file belongs to another test binary
 			placed, _ := directivesIn(name)
 			for _, d := range placed {
 				prog.groups.LeaveOut(p.Package, d.Directive)
@@ -70,7 +70,7 @@ func (prog *program) leftOut(name, why string) (annot.Errors, error) {
 // isPlannedTest reports whether a file is a test file of this build that is
 // instrumented as well.
 func (prog *program) isPlannedTest(name string) bool {
-	return slices.ContainsFunc(filesOf(prog.annotatedTests()), func(f *file) bool { return f.name == name })
+	return slices.ContainsFunc(filesOf(prog.tests), func(f *file) bool { return f.name == name })
 }
 
 // planUntyped plans the counters of a file that this build excludes. Its

@@ -36,7 +36,7 @@ func (prog *program) injectedFiles(manifest []byte) []module.Source {
 // injectedInPrograms returns what a Program has to know in order to report to its harness.
 func (prog *program) injectedInPrograms() ijon.Injected {
 	in := ijon.Injected{
-		Module: prog.Main.Path, Runtime: prog.Main.Runtime,
+		Module:    prog.Main.Path,
 		Guessed:   prog.guessed,
 		Unguiding: prog.unguiding, Mutants: len(prog.mutants), MutantID: ijon.ID(prog.mutantID),
 	}

@@ -15,7 +15,6 @@ import (
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/rewrite/module"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // selectSited returns the packages that get sites and nothing else: those in the module of each
@@ -53,7 +52,7 @@ func (prog *program) selectSited(sel *selection, roots, programs []*packages.Pac
 			}
 		}
 	}
-	if len(programs) == 0 && prog.cfg.Sites && wire.HasWith(prog.Main.Runtime, wire.WholeModules) {
+	if len(programs) == 0 && prog.cfg.Sites {
 		for _, p := range serverPackages(roots, slices.Concat(sited, sequential)) {
 			before := len(sited)
 			add(p)

@@ -63,7 +63,7 @@ func (p *Plan) WithStandIns(ctx context.Context, suggest func([]*packages.Packag
 
 // annotatable returns the packages in which the lines of a sidecar take effect.
 func (prog *program) annotatable() []*pkg {
-	all := slices.Concat(prog.pkgs, prog.annotatedTests())
+	all := slices.Concat(prog.pkgs, prog.tests)
 	for _, p := range prog.sited {
 		if slices.Contains(prog.cfg.guessedIn, p.PkgPath) {
 			all = append(all, p)

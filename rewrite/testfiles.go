@@ -19,14 +19,6 @@ func isTestFile(name string) bool { return strings.HasSuffix(name, "_test.go") }
 // loadsAllTests reports whether the test files of Patterns need types even if nothing annotates them.
 func (c *Config) loadsAllTests() bool { return c.Hook || c.Tests || c.TestFiles }
 
-// annotatedTests returns the packages of test files whose annotations take effect.
-func (prog *program) annotatedTests() []*pkg {
-	if prog.cfg.TestFiles || prog.enforcesChecks() {
-		return prog.tests
-	}
-	return nil
-}
-
 // matchRoots lists the packages of the patterns, and returns the paths of the packages whose tests need
 // types. The other tests may not even compile, which must not keep their package from being instrumented.
 func (prog *program) matchRoots(ctx context.Context, patterns []string) (roots []*packages.Package, tested []string, err error) {
@@ -59,7 +51,7 @@ func (prog *program) needsTestsOf(p *packages.Package) bool {
 
 // hasAnnotatedTests reports whether a comment or a sidecar annotates a test file of p.
 func (prog *program) hasAnnotatedTests(p *packages.Package) bool {
-	if !prog.enforcesChecks() || !p.Module.Main {
+	if !p.Module.Main {
 		return false
 	}
 	names, err := module.Sources(p.Dir, "_test.go")
@@ -117,7 +109,7 @@ func (prog *program) sidecarPackage(path string) *pkg {
 
 // declaring returns the package of p's test files if only they declare the named function or type, and otherwise p.
 func (prog *program) declaring(p *pkg, name string) *pkg {
-	for _, f := range slices.Concat(p.files, filesOf(prog.annotatedTests())) {
+	for _, f := range slices.Concat(p.files, filesOf(prog.tests)) {
 		isInPackageOrTests := f.pkg == p || f.pkg.ForTest == p.PkgPath
 		if isInPackageOrTests && declares(f.ast, name) {
 			return f.pkg
@@ -129,7 +121,7 @@ func (prog *program) declaring(p *pkg, name string) *pkg {
 // planTestFiles plans the annotations of test files. It skips a file without annotations, so that an ordinary test
 // does not change the manifest. The manifest's hash decides whether stored coverage belongs to the same program.
 func (prog *program) planTestFiles() (errs annot.Errors) {
-	for _, f := range filesOf(prog.annotatedTests()) {
+	for _, f := range filesOf(prog.tests) {
 		placed, faults := annot.ParseFile(prog.Fset, f.ast, f.Src)
 		isAnnotated := len(placed) > 0 || len(faults) > 0
 		if prog.cfg.TestFiles || isAnnotated {

@@ -65,7 +65,7 @@ type writer struct {
 func (w *writer) warn(pos token.Pos, what string, missing ...*watch) {
 	e := &annot.Error{Pos: w.file.tok.PositionFor(pos, false), Warning: true, Msg: what}
 	for _, t := range missing {
-		if t.check && w.prog.enforcesChecks() && w.prog.editable(t.pos.Filename) {
+		if t.check && w.prog.editable(t.pos.Filename) {
 			e.Warning = false
 			e.Hint = fmt.Sprintf("the check at %s has to see every write: move it into a function", t.pos)
 		}

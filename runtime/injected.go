@@ -4,7 +4,6 @@ import (
 	_ "unsafe" // for go:linkname
 
 	"github.com/ijongo/ijongo/runtime/internal/common/constants"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // MaxCounters is the maximum number of edge counters. Unused ones are never touched
@@ -40,8 +39,6 @@ type Injected struct {
 
 	// Deprecated: The entries of functions are among Sites.
 	Functions []string
-
-	Runtime string // the version of this module that the main module requires, which selects the defaults
 }
 
 // injected is empty here. An instrumented copy has a package that defines this
@@ -56,7 +53,6 @@ type Injected struct {
 var injected Injected
 
 func init() {
-	defaults.Required = injected.Runtime
 	constants.Found.Names, constants.Found.Limits = injected.Names, injected.Limits
 }
 

@@ -197,9 +197,7 @@ func construct(ctx context.Context, p *Package, o Options, dir string, peers []s
 		Compiler:   compiler,
 	}
 	c.Sites = p.Simulated && !c.NoCounters
-	if c.Portable, err = p.portable(ctx); err != nil {
-		return nil, err
-	}
+	c.Portable = p.portable(ctx)
 	if o.Lenient {
 		if c.Aims, err = p.withoutDeletedPackages(ctx, o.Aims); err != nil {
 			return nil, err

@@ -16,7 +16,6 @@ import (
 	"github.com/ijongo/ijongo/internal/base/shipped"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/rewrite/module"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // checkVersions names the releases of the Programs, and the dependencies of the servers that the harness has
@@ -75,10 +74,6 @@ func (p *Package) checkVersions(ctx context.Context, dir string, logf func(strin
 // if that is allowed.
 func (p *Package) refuseReplacement(server *module.Listed, d module.Drift) error {
 	name := filepath.Join(p.Module.Dir, "go.mod")
-	required, err := module.RequiredRuntime(name)
-	if err != nil || !wire.HasWith(required, wire.SameReplacements) {
-		return err
-	}
 	f, err := modfiles.Parse(name)
 	if err != nil {
 		return err

@@ -15,7 +15,6 @@ import (
 	"github.com/ijongo/ijongo/internal/base/shipped"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/simulator"
 )
 
@@ -108,7 +107,7 @@ func (p *Package) compilePrograms(ctx context.Context, c rewrite.Compiler, out, 
 			}
 			continue
 		}
-		godebug, err := p.linkGodebug(ctx, p.Dir, path)
+		godebug, err := shipped.LinkerFlags(ctx, module.Runner(ctx, p.Dir), path)
 		if err != nil {
 			return err
 		}
@@ -119,26 +118,8 @@ func (p *Package) compilePrograms(ctx context.Context, c rewrite.Compiler, out, 
 	return nil
 }
 
-// linkGodebug returns [shipped.LinkerFlags] for a program of the module around dir, unless the package
-// requires an earlier runtime.
-func (p *Package) linkGodebug(ctx context.Context, dir, program string) (string, error) {
-	required, err := module.RequiredRuntime(filepath.Join(p.Module.Dir, "go.mod"))
-	if err != nil || !wire.HasWith(required, wire.ShippedServers) {
-		return "", err
-	}
-	return shipped.LinkerFlags(ctx, module.Runner(ctx, dir), program)
-}
-
 // portable reports whether the binaries are to have nothing of this host. That takes -trimpath.
-func (p *Package) portable(ctx context.Context) (bool, error) {
-	if trims, err := strconv.ParseBool(goenv.From(ctx).Flag("trimpath")); !p.Simulated || err == nil && !trims {
-		return false, nil
-	}
-	return p.Sealed()
-}
-
-// Sealed reports whether the package's module requires a runtime whose clusters do not see the host.
-func (p *Package) Sealed() (bool, error) {
-	required, err := module.RequiredRuntime(filepath.Join(p.Module.Dir, "go.mod"))
-	return wire.Seals(required), err
+func (p *Package) portable(ctx context.Context) bool {
+	trims, err := strconv.ParseBool(goenv.From(ctx).Flag("trimpath"))
+	return p.Simulated && (err != nil || trims)
 }

@@ -1,24 +1,17 @@
 package build
 
 import (
-	"path/filepath"
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/golist"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/project/source"
-	"github.com/ijongo/ijongo/rewrite/module"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // refuseStrayChecks returns an error for a check in a sidecar beside a package that the harness imports.
 // Vet accepts such a sidecar, but no search uses it unless that package is a harness itself.
 func (p *Package) refuseStrayChecks(l *golist.Listing) error {
-	required, err := module.RequiredRuntime(filepath.Join(p.Module.Dir, "go.mod"))
-	if err != nil || !wire.HasWith(required, wire.HarnessAnnotations) {
-		return err
-	}
 	for _, q := range l.Built() {
 		if q.Module == nil || !q.Module.Main || q.Dir == p.Dir {
 			continue

@@ -10,6 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/lease"
+	"github.com/ijongo/ijongo/internal/base/shipped"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
@@ -56,7 +57,8 @@ func (p *Package) compileVersion(ctx context.Context, c rewrite.Compiler, progra
 	if err != nil {
 		return err
 	}
-	godebug, err := p.linkGodebug(env.Context(ctx), temp.Dir, path)
+	inTemp := env.Context(ctx)
+	godebug, err := shipped.LinkerFlags(inTemp, module.Runner(inTemp, temp.Dir), path)
 	if err != nil {
 		return err
 	}

@@ -15,7 +15,6 @@ import (
 	"github.com/ijongo/ijongo/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/report"
 	"github.com/ijongo/ijongo/internal/report/doc"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
@@ -25,7 +24,7 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 	ui := flags.Bool("ui", false, "follow the search in a full-screen view; press q to leave")
 	why := flags.Bool("why", false, "print only which annotations helped the search")
 	accounts := flags.Bool("account", false, "print only the full account of what the search has tested, and where its CPU time has gone")
-	byVerdict := flags.Bool("verdict", false, "exit with the exit code of the search, whichever version of the runtime go.mod requires")
+	byVerdict := flags.Bool("verdict", false, "exit with the exit code of the search with -why and -account too")
 	markdown := flags.Bool("markdown", false, "print the result of a store as Markdown")
 	job := flags.String("job", "", "show the job `ID` of a store (default $"+shard.EnvJob+", or the job that started last)")
 	if err := parseFlags(flags, args); err != nil {
@@ -59,9 +58,7 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 			return fmt.Errorf("ijongo status: %w", err)
 		}
 		for _, s := range all {
-			if *byVerdict || s.Start != nil && slices.Contains(s.Start.Defaults, wire.StatusVerdict) {
-				sum = sum.And(verdict.Verdict(s.Verdict()))
-			}
+			sum = sum.And(verdict.Verdict(s.Verdict()))
 			switch {
 			case *asJSON:
 				err = json.NewEncoder(stdout).Encode(s)

@@ -22,10 +22,10 @@ func (t *Target) code(b *build.Binary) *judge.Code {
 	return c
 }
 
-func (t *Target) hasMessage(ctx context.Context, phrase string, anyString bool) (bool, error) {
+func (t *Target) hasMessage(ctx context.Context, phrase string) (bool, error) {
 	l, err := t.Listing(ctx)
 	if err != nil {
 		return false, err
 	}
-	return messages.Has(l.Built(), phrase, anyString)
+	return messages.Has(l.Built(), phrase)
 }

@@ -22,7 +22,7 @@ func (t *Target) RecordVariables() error {
 	names, err := t.variables()
 	for _, name := range names {
 		switch value, set := os.LookupEnv(name); {
-		case set && describesHost(name) && t.sealed():
+		case set && describesHost(name):
 			t.Logf("the harness reads $%s, but does not get the host's value (choose another name, or write the value in the harness)", name)
 		case !set || untrusted.ConfiguresTools(name):
 		case t.Scenario != nil && (t.Scenario.Digest != 0 || slices.ContainsFunc(t.Info.Env, func(v string) bool { return strings.HasPrefix(v, name+"=") })):
@@ -39,15 +39,6 @@ func (t *Target) RecordVariables() error {
 // describesHost reports whether a variable means something on this host only, or may not stand in a scenario.
 func describesHost(name string) bool {
 	return untrusted.ConfiguresTools(name) || slices.Contains([]string{"USER", "LOGNAME", "PWD", "TMPDIR"}, name)
-}
-
-// sealed reports whether the machines get only the variables of [Target.passedVariables].
-func (t *Target) sealed() bool {
-	if t.bundled != nil {
-		return false // it has no go.mod, so it records what either kind of cluster may read
-	}
-	sealed, _ := t.Package.Sealed() // the build reports the error
-	return sealed
 }
 
 // passedVariables returns the names of the variables that a sealed cluster gets, and those of the host that it
@@ -92,7 +83,7 @@ func (t *Target) harnessVariables() (env []string) {
 
 // noteVariables says so if a scenario has a variable that only a build would read, or lacks one of the host.
 func (t *Target) noteVariables() {
-	if _, withheld := t.passedVariables(); len(withheld) > 0 && t.sealed() {
+	if _, withheld := t.passedVariables(); len(withheld) > 0 {
 		t.Logf("the scenario was recorded without $%s, and is replayed without (to pass it on, add a line: env %s=VALUE)",
 			strings.Join(withheld, " and $"), withheld[0])
 	}

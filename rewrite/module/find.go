@@ -76,14 +76,13 @@ func mainModule(ctx context.Context, dir string) (*Module, error) {
 }
 
 // RequiredRuntime returns the version of the runtime that a go.mod requires, or "". The go command may
-// select another one, because of a replacement, a workspace or another module. If the requirement names no
-// release and the module has its own copy of the runtime, the result is the version of that copy.
+// select another one, because of a replacement, a workspace or another module.
 func RequiredRuntime(gomod string) (string, error) {
 	f, err := modfiles.Parse(gomod)
 	if err != nil {
 		return "", err
 	}
-	return modfiles.RuntimeVersion(f)
+	return modfiles.Required(f, Runtime), nil
 }
 
 // IsRoot reports whether dir has a go.mod.

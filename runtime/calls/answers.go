@@ -12,7 +12,6 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // findProbes returns the move that the harness names, or else the client's methods that only read,
@@ -87,7 +86,7 @@ func (s *session) demandAnswer(machine string) error {
 // anything. A client that connects lazily reports a wrong address only in its calls.
 func (s *session) doubtAddress(err error) {
 	var own ownError
-	if run := s.cluster.Run; run != nil && errors.As(err, &own) && s.traffic().answered == 0 && defaults.Behavior.On() {
+	if run := s.cluster.Run; run != nil && errors.As(err, &own) && s.traffic().answered == 0 {
 		run.CannotDecide(fmt.Sprintf("calls.Client: no call has reached a server, and the probe fails with %q (check the address in Connect)", own.error))
 	}
 }

@@ -15,7 +15,6 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/cluster"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // A fixture is a session with a fake client.
@@ -299,29 +298,10 @@ func TestOnlyTheHarnessLetsServersLeave(t *testing.T) {
 	}
 }
 
-// With an earlier runtime the words of errors and names decide.
 func TestEveryServerAnswers(t *testing.T) {
-	defaults.Required = "v0.0.0-20261231133548-bc3f1db84fc1"
-	defer func() { defaults.Required = "" }()
-	probe := func(answer string) *fixture {
-		return newFixture(t, Client{Probe: "Fail", Values: map[string][]string{"message": {answer}}}, storeSource)
-	}
-	if err := probe("permission denied").everyServerAnswers(); err != nil {
+	f := newFixture(t, Client{Probe: "Fail", Values: map[string][]string{"message": {"request timed out"}}}, storeSource)
+	if err := f.everyServerAnswers(); err != nil {
 		t.Errorf("an error is no answer: %v", err)
-	}
-	for _, wrong := range []string{"dial tcp: address a: missing port in address", "lookup a.local: no such host"} {
-		if probe(wrong).everyServerAnswers() == nil {
-			t.Errorf("%q counts as an answer", wrong)
-		}
-	}
-	f := probe("request timed out")
-	if err := f.everyServerAnswers(); fmt.Sprint(err) != "a: Admin.Fail: request timed out" {
-		t.Errorf("a silent server: %v", err)
-	}
-	f.journal.flush()
-	f.play("Admin.MemberRemove", "connect a")
-	if err := f.everyServerAnswers(); err != nil || len(f.left) != 2 {
-		t.Errorf("after a removal: %v, and %v may leave", err, f.left)
 	}
 	f = newFixture(t, Client{Connect: func(string) (KV, error) { return nil, errors.New("no certificate") }})
 	if err := f.everyServerAnswers(); fmt.Sprint(err) != "a: connecting: no certificate" {

@@ -18,7 +18,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/executor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // A Client is the workload of all methods of a client. Only Connect is required.
@@ -109,9 +108,7 @@ func (w Client) Attach(c *cluster.Cluster) {
 	for _, text := range recoveredPanics {
 		inside.Patterns = append(inside.Patterns, spec.Pattern{Text: text, Forbidden: true, Recovered: true})
 	}
-	if !c.OneProcess || defaults.Hangs.On() {
-		c.Finally(spec.DeadlockCheck, func() error { inside.Run.CheckLocks(); return nil })
-	}
+	c.Finally(spec.DeadlockCheck, func() error { inside.Run.CheckLocks(); return nil })
 	silent := false
 	c.Finally(spec.AnswersCheck, func() error {
 		err := s.everyServerAnswers()
@@ -123,7 +120,7 @@ func (w Client) Attach(c *cluster.Cluster) {
 	})
 	inside.AtEnd = append(inside.AtEnd, s.noteUnreturned)
 	if !w.NoViews {
-		inside.AddViews(s, defaults.Views.On() || len(w.Reads)+len(w.Neutral)+len(w.Volatile)+len(w.Local) > 0)
+		inside.AddViews(s)
 	}
 }
 

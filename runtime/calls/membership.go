@@ -2,19 +2,13 @@
 
 package calls
 
-import (
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
-)
-
 // This file has the calls that change the members of the cluster. Only the harness can say which those are:
 // DeleteNode may as well be about a node of a tree.
 
-// findMembership marks the moves that the harness names. With an earlier runtime their own names count too.
+// findMembership marks the moves that the harness names.
 func (c *catalog) findMembership() {
 	for _, m := range c.moves {
-		named := c.membership.match(m.name) != nil
-		m.removes = named || !defaults.Behavior.On() && m.seemsToRemove()
-		m.reshapes = named || !defaults.Behavior.On() && m.seemsToReshape()
+		m.reshapes = c.membership.match(m.name) != nil
 	}
 }
 
@@ -29,7 +23,7 @@ func (m *move) seemsToReshape() bool {
 // allowLeaving lets the servers exit before such a call: one may do so before it has answered. If only its name
 // suggests that, a failure of the run says what the harness can do.
 func (s *session) allowLeaving(m *move) {
-	for i := 0; m.removes && i < len(s.machines); i++ {
+	for i := 0; m.reshapes && i < len(s.machines); i++ {
 		s.mayLeave(s.machines[i])
 	}
 	if !m.reshapes && len(s.machines) > 1 && m.seemsToReshape() {

@@ -5,8 +5,6 @@ package calls
 import (
 	"reflect"
 	"strings"
-
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // A message of protobuf's Opaque API hides its fields, and has the methods GetX and SetX for each.
@@ -29,7 +27,7 @@ func membersOf(t reflect.Type) (members []member) {
 	for _, f := range fieldsOf(t) {
 		members = append(members, member{StructField: f})
 	}
-	if t = indirect(t); len(members) > 0 || t.Kind() != reflect.Struct || !isMessage(t) || !defaults.ProtobufFields.On() {
+	if t = indirect(t); len(members) > 0 || t.Kind() != reflect.Struct || !isMessage(t) {
 		return members
 	}
 	add := func(name string, oneof bool) {

@@ -11,7 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
@@ -48,8 +47,6 @@ func (s *session) judge(err error, began time.Duration) error {
 
 func lacksAnswer(err error, began time.Duration, t traffic) bool {
 	switch {
-	case !defaults.Behavior.On():
-		return errors.Is(err, errSilent) || errors.Is(err, context.DeadlineExceeded) || isClosed(err) || mentions(err, formerSilentWords)
 	case errors.Is(err, errSilent), errors.As(err, new(*net.OpError)):
 		return true
 	case t.answered > began && t.now-t.answered < prompt:
@@ -64,12 +61,7 @@ func lacksAnswer(err error, began time.Duration, t traffic) bool {
 
 // isRefusal reports whether an error sends the client to another server.
 func isRefusal(err error, refusals []string) bool {
-	return err != nil && (view.ContainsOneOf(err.Error(), refusals) || !defaults.Behavior.On() && mentions(err, formerRedirectWords))
-}
-
-// isUnavailable reports whether a server says that it cannot answer now, with an earlier runtime.
-func isUnavailable(err error) bool {
-	return !defaults.Behavior.On() && mentions(err, formerUnavailableWords)
+	return err != nil && view.ContainsOneOf(err.Error(), refusals)
 }
 
 // isClosed reports whether an error suggests that a connection or a handle has ended, so that the next call had
@@ -77,16 +69,6 @@ func isUnavailable(err error) bool {
 func isClosed(err error) bool { return errors.Is(err, io.EOF) || mentions(err, closedWords) }
 
 var closedWords = []string{"closed", "closing", "draining", "shut down", "broken pipe", "connection reset", ": eof", "unexpected eof"}
-
-// By these words a harness that requires an earlier runtime judges errors.
-var (
-	formerSilentWords = []string{
-		"timeout", "timed out", "deadline", "connection refused", "unreachable", "no route", "no servers",
-		"dial ", "no such host", "missing port", "unknown port", "too many colons", "protocol scheme", "name resolver",
-	}
-	formerRedirectWords    = []string{"not leader", "not the leader", "not a leader", "notleader", "not primary", "not the primary", "redirect"}
-	formerUnavailableWords = []string{"unavailable", "no leader", "offline"}
-)
 
 func mentions(err error, words []string) bool {
 	return err != nil && view.ContainsOneOf(": "+strings.ToLower(err.Error()), words)

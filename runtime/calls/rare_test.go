@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/constants"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 type shelf struct{}
@@ -75,16 +74,6 @@ func TestRareValuesAreFew(t *testing.T) {
 	for _, field := range []string{"Name", "Data", "BlockSize", "Batch"} {
 		if len(rare[field]) != constants.MostRare {
 			t.Errorf("%s has the rare values %q", field, rare[field])
-		}
-	}
-}
-
-func TestEarlierRuntimeHasNoRareValues(t *testing.T) {
-	defer func(before string) { defaults.Required = before }(defaults.Required)
-	defaults.Required = "v0.0.0-20261229212339-3756d54b606f"
-	for field, values := range rareOfShelf(t, []string{"meta"}, constants.Limit{Value: 255, Bytes: true}, constants.Limit{Value: 64}) {
-		if len(values) > 0 {
-			t.Errorf("%s has the rare values %q", field, values)
 		}
 	}
 }

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
@@ -112,7 +111,7 @@ func (m *move) returnsData() bool { return len(m.data()) > 0 && m.data()[0] != e
 // seemsToFill reports whether a method may read into its last parameter, as Get(key string, into *Entry) error does.
 func (c *catalog) seemsToFill(m *move) bool {
 	f := m.last()
-	if len(f.out) != 1 || !f.mayFail() || len(f.in) == 0 || !defaults.NarrowMasks.On() {
+	if len(f.out) != 1 || !f.mayFail() || len(f.in) == 0 {
 		return false
 	}
 	into, isAlone := f.in[len(f.in)-1], len(f.in) == 1 || len(f.in) == 2 && f.takesContext()

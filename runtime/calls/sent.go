@@ -14,7 +14,6 @@ import (
 	"unicode"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/constants"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
@@ -38,8 +37,6 @@ var decoders = []func(string) ([]byte, error){
 func (s *session) sentIn(text string) string {
 	if whole := quoted(text); s.sent[whole] {
 		return whole
-	} else if !defaults.NarrowMasks.On() {
-		return ""
 	}
 	found := view.Set{}
 	words := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
@@ -58,9 +55,6 @@ type source struct{ name, object string }
 
 // noteValues keeps the values that a call has sent. A time is as distinctive as a text.
 func (s *session) noteValues(m *move, c *call) {
-	if !defaults.NarrowMasks.On() {
-		return
-	}
 	c.state.Lock()
 	inputs := c.inputs
 	c.state.Unlock()
@@ -74,7 +68,7 @@ func (s *session) noteValues(m *move, c *call) {
 				if s.latest[source{name, c.label}] = text; v.Type() == timeType && !v.IsZero() {
 					s.sent[text] = true
 				}
-				if defaults.SentValues.On() && m.role != reads && m.role != movesLeader {
+				if m.role != reads && m.role != movesLeader {
 					s.keepValue(c, v)
 				}
 			})
@@ -150,19 +144,15 @@ func eachScalar(v reflect.Value, name string, f func(name string, v reflect.Valu
 		f(name, v)
 	case isPlainPointer(t):
 		eachScalar(v.Elem(), name, f)
-	case (t.Kind() == reflect.Slice || t.Kind() == reflect.Array) && defaults.SentValues.On():
+	case t.Kind() == reflect.Slice || t.Kind() == reflect.Array:
 		for i := v.Len() - 1; i >= 0; i-- { // so the first element counts as the latest value
 			eachScalar(v.Index(i), name+".", f)
 		}
-	case t.Kind() == reflect.Map && defaults.SentValues.On():
+	case t.Kind() == reflect.Map:
 		for key, value := range v.Seq2() {
 			eachScalar(key, name+".key", f)
 			eachScalar(value, name+".", f)
 		}
-	case t.Kind() == reflect.Slice && v.Len() > 0:
-		eachScalar(v.Index(0), name+".", f)
-	case t.Kind() == reflect.Map && v.Len() == 1:
-		eachScalar(v.MapIndex(v.MapKeys()[0]), name+".", f)
 	default:
 		for _, m := range membersOf(t) {
 			eachScalar(m.get(v), name+"."+m.Name, f)

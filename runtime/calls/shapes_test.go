@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -126,13 +125,6 @@ func TestOpaqueMessages(t *testing.T) {
 	if a := f.arg(f.move("Lock"), "lockRequest.Expiry.Seconds"); !slices.Contains(a.Values, "+10s") || a.Check("soon") == nil {
 		t.Errorf("a Timestamp has the values %q, and Check says %v of a wrong one", a.Values, a.Check("soon"))
 	}
-
-	// A harness that requires an earlier version makes the calls that it made then, and is told.
-	defer func(version string) { defaults.Required = version }(defaults.Required)
-	defaults.Required = "v0.0.0-20261229163240-39ab377dae75"
-	f = fixtureOf(t, Client{}, client)
-	f.play("Lock", "lock ")
-	f.wantUnfilled("Lock.lockRequest (*calls.LockRequest)")
 }
 
 // A joiner returns an ID in a oneof.

@@ -13,7 +13,6 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
@@ -143,7 +142,7 @@ func (w *crawl) call(m *move, h *handle, args combination, take func(*call, []re
 		}
 		return take(c, results)
 	})
-	if err != nil && c.ctx.Err() != nil && defaults.Behavior.On() { // even if a stream has delivered something
+	if err != nil && c.ctx.Err() != nil { // even if a stream has delivered something
 		return unanswered{err}
 	}
 	return w.judge(err, began)
@@ -165,7 +164,7 @@ func (w *crawl) read(into *view.Node, m *move, h *handle, args combination, dept
 		return
 	}
 	switch k := w.kindOf(m.data()[0]); {
-	case isSilence(err) || isRefusal(err, w.order.Refusals) || isUnavailable(err):
+	case isSilence(err) || isRefusal(err, w.order.Refusals):
 		n, w.silent = &view.Node{Text: "no answer: " + err.Error(), Traits: view.Silent}, true
 		w.Masked[m.name+"()"] = true
 	case err != nil:

@@ -7,10 +7,8 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
-	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // Faults is a set of kinds of fault.
@@ -68,17 +66,6 @@ func (f Faults) orNone() Faults {
 	return f
 }
 
-// orDefault is for the earlier runtimes, in which 0 stands for the default.
-func (f Faults) orDefault() Faults {
-	switch {
-	case f != 0:
-		return f
-	case defaults.StopAndJoin.On():
-		return DefaultFaults
-	}
-	return DefaultFaults &^ (Stop | Join)
-}
-
 // FaultsOn gives a machine its own kinds of fault, in place of [Cluster.Faults]. Here 0 means no
 // faults:
 //
@@ -111,24 +98,10 @@ func (c *Cluster) limitFaults() error {
 	switch d := c.LongestOutage; {
 	case d > schedule.MaxOutage:
 		return fmt.Errorf("LongestOutage is %v (write at most %v)", d, schedule.MaxOutage)
-	case d == 0 && defaults.Outages.On():
+	case d == 0:
 		s.LongestOutage, s.DefaultOutage = schedule.DefaultOutage, true
 	case d > 0:
 		s.LongestOutage = d
 	}
 	return nil
-}
-
-// overridden returns the defaults of which the harness has made its own choice.
-func (c *Cluster) overridden() map[defaults.Default]bool {
-	_, ownLinks := c.spec.OwnFaults[scenario.Clients]
-	return map[defaults.Default]bool{
-		defaults.StopAndJoin:        !c.spec.DefaultFaults,
-		defaults.Outages:            c.LongestOutage != 0,
-		defaults.InconclusiveOutage: c.LongestOutage != 0,
-		defaults.TimerOutages:       c.LongestOutage != 0,
-		defaults.CutRuns:            c.CostLimit != 0,
-		defaults.ClientLinks:        ownLinks,
-		defaults.Jitter:             c.NoJitter,
-	}
 }

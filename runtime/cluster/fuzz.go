@@ -12,7 +12,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/executor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -107,7 +106,6 @@ func (c *Cluster) search(f *testing.F, describe func(*Cluster)) {
 		if layout.Note, err = e.Note(); err != nil {
 			f.Fatalf("cluster.Fuzz: %v", err)
 		}
-		layout.Note = defaults.Advise(layout.Note, true, c.overridden())
 	}
 	if config.Target == f.Name() { // not for AFL++, which maps its memory over the program's counters
 		ijon.Remote()

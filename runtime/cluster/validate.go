@@ -17,7 +17,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -31,9 +30,7 @@ func newCluster(describe func(c *Cluster), chosen func() scenario.Choices) (*Clu
 			return nil, fmt.Errorf("%s: %v", wire.EnvKnown, err)
 		}
 	}
-	if defaults.PresetFaults.On() {
-		c.Faults = DefaultFaults
-	}
+	c.Faults = DefaultFaults
 	describe(c)
 	if c.described = true; c.mistake != nil {
 		return c, c.mistake
@@ -48,17 +45,13 @@ const (
 
 // complete sets what was left open, and says what is wrong.
 func (c *Cluster) complete() error {
-	if defaults.PresetFaults.On() {
-		c.spec.DefaultFaults, c.Faults = c.Faults == DefaultFaults, c.Faults.orNone().meant()
-	} else {
-		c.spec.DefaultFaults, c.Faults = c.Faults == 0, c.Faults.orDefault().meant()
-	}
+	c.spec.DefaultFaults, c.Faults = c.Faults == DefaultFaults, c.Faults.orNone().meant()
 	s := &c.spec
 	s.Faults, s.MostDown, s.Startup, s.OneProcess = fault.Class(c.Faults), c.MostDown, c.Startup, c.OneProcess
 	if s.Grace = c.Grace; c.Grace < 0 || c.Grace > maxGrace {
 		return fmt.Errorf("a Grace of %v (write 0 to %v)", c.Grace, maxGrace)
 	}
-	if s.CostLimit, s.CutsRuns = c.CostLimit, c.CostLimit > 0 || defaults.CutRuns.On(); c.CostLimit == 0 {
+	if s.CostLimit = c.CostLimit; c.CostLimit == 0 {
 		s.CostLimit = wire.DefaultCostLimit
 	}
 	s.Recovery, s.MayExit, s.Hear = &c.Recovery, &c.MayExit, c.hear

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // Volume gives a machine a further file system of size bytes, mounted at the absolute name dir. It is
@@ -77,16 +76,7 @@ func (v volume) problem(earlier map[string]bool) string {
 
 // diskWords describes the disk of a machine to its kernel.
 func (c *Cluster) diskWords(machine string) string {
-	var words []string
-	if defaults.DeviceSync.On() {
-		words = append(words, "sync=volume")
-	}
-	if defaults.FailedSync.On() {
-		words = append(words, "failed=cached")
-	}
-	if defaults.Reboots.On() {
-		words = append(words, "cache=kept")
-	}
+	words := []string{"sync=volume", "failed=cached", "cache=kept"}
 	if c.Disks != "" {
 		words = append(words, string(c.Disks))
 	}

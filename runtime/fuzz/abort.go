@@ -7,7 +7,6 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // ownFault returns an error if the run that has just been settled has failed because of ijongo
@@ -62,7 +61,7 @@ func (s *skipping) count(o *wire.Outcome, corpus int) error {
 	if corpus != s.corpus {
 		s.corpus, s.runs = corpus, 0
 	}
-	if s.runs++; s.runs < maxSkipped || !defaults.SkippedSearches.On() {
+	if s.runs++; s.runs < maxSkipped {
 		return nil
 	}
 	return fmt.Errorf("the fuzz function has skipped every run, the last %d without new coverage (add an input that it accepts with f.Add)", s.runs)

@@ -11,7 +11,6 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 )
@@ -155,11 +154,9 @@ func describe(f *testing.F, fn interface{}, signature args.Signature, link *link
 		Items:       ijon.Items(),
 		Servers:     ijon.ServerPackages(),
 		Layout:      layoutOf(ijon.Declared()),
-		Defaults:    defaults.Names(),
 	}
 	d.Module, d.Manifest = ijon.Program()
-	if !d.IsCluster() { // package cluster knows what its harness has overridden
-		d.Note = defaults.Advise(d.Note, false, nil)
+	if !d.IsCluster() {
 		d.Readings = emptyReadings(d.Annotations)
 		d.Draws = draw.Wanted()
 		d.Early = hitCounters(ijon.Counters())

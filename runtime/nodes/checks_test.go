@@ -11,7 +11,6 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
@@ -51,13 +50,6 @@ func with(changes ...func(*puppets)) func(*puppets) {
 	}
 }
 
-// requireFirstRelease gives the test the defaults of the first release with nodes.
-func requireFirstRelease(t *testing.T) {
-	before := defaults.Required
-	defaults.Required = "v0.0.0-20270103043254-bcbc45f77e27"
-	t.Cleanup(func() { defaults.Required = before })
-}
-
 type (
 	committed uint64
 	aborted   uint64
@@ -80,8 +72,6 @@ func TestValuesOfDifferentTypesDiffer(t *testing.T) {
 			t.Errorf("%s: got %q", steps, got)
 		}
 	}
-	requireFirstRelease(t)
-	testRules(t, []rule{{"earlier release", deciding, "do x n=0 on a; do x n=1 on b", ""}})
 }
 
 func TestRulesOfOrder(t *testing.T) {
@@ -169,10 +159,6 @@ func TestStorms(t *testing.T) {
 		if !strings.HasPrefix(c.got, c.want) {
 			t.Errorf("%s: got %q, want %q", c.name, c.got, c.want)
 		}
-	}
-	requireFirstRelease(t)
-	if got := play(1, 100, "do x on a"); !strings.HasPrefix(got, excused) {
-		t.Errorf("with an earlier release: %q", got)
 	}
 }
 

@@ -129,10 +129,6 @@ func TestGoroutinesThatNeverStart(t *testing.T) {
 	if got := playOn(t, returning, ""); !strings.Contains(got, "has not returned on b (it may wait for a goroutine") {
 		t.Errorf("with c.Returns: %s", got)
 	}
-	requireFirstRelease(t)
-	if got := playOn(t, mismatched, ""); got != "" {
-		t.Errorf("with an earlier release: %s", got)
-	}
 }
 
 func TestAddressesOfGoroutines(t *testing.T) {

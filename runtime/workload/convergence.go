@@ -56,7 +56,7 @@ func (s Convergence) settle(l *ledger) error {
 		return err
 	}
 	if l.needTwo(len(answers)); len(l.acked) > 0 && answers[0].result == "" {
-		l.hasNothingToCompare("every machine has an empty state after " + count(len(l.acked), "write") + " (let Read return what Write changes)")
+		l.cannotDecide("every machine has an empty state after " + count(len(l.acked), "write") + " (let Read return what Write changes)")
 	}
 	return nil
 }

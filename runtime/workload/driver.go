@@ -10,7 +10,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/cluster"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // Tests replace these.
@@ -212,9 +211,6 @@ func (d *driver) beforeWrites(name string, holds func() error) {
 
 // alsoBeforeWrites is beforeWrites for a check that is made again after the write, which may destroy data too.
 func (d *driver) alsoBeforeWrites(name string, holds func() error) {
-	if !defaults.EarlyReads.On() {
-		return
-	}
 	read := d.patiently(name, holds)
 	d.early(func() {
 		d.cluster.Finally(name, func() error {
@@ -229,7 +225,7 @@ func (d *driver) alsoBeforeWrites(name string, holds func() error) {
 
 // early moves the checks that a function adds before the first check that writes.
 func (d *driver) early(add func()) {
-	if d.inside == nil || !defaults.EarlyReads.On() {
+	if d.inside == nil {
 		add()
 		return
 	}

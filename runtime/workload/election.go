@@ -96,7 +96,7 @@ func (e *election) decide() error {
 		}
 	}
 	if len(e.latest) == 0 {
-		e.hasNothingToCompare("no machine has said that it leads (check Leads)")
+		e.cannotDecide("no machine has said that it leads (check Leads)")
 	}
 	e.needTwo(len(e.answered))
 	return nil

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // A ledger follows unique values from their writes to the reads that return them. Sets,
@@ -173,7 +172,7 @@ func (c *collection) complete(at route) (*op, error) {
 		return o, nil
 	}
 	c.check(o, values)
-	return o, c.stale(o, !c.forgets && defaults.ShownValues.On())
+	return o, c.stale(o, !c.forgets)
 }
 
 // anyReceived reports whether any operation has returned a value that was written.

@@ -77,9 +77,9 @@ func (s Lock) Attach(c Cluster) {
 		case s.Validity != nil:
 			d.cannotDecide("nobody was sure to hold the lock (let Validity return the time that is left)")
 		case s.Lease > 0:
-			d.hasNothingToCompare(fmt.Sprintf("nobody was sure to hold the lock: no Acquire has succeeded within the Lease of %v (write how long the system guarantees it, such as 30*time.Second)", s.Lease))
+			d.cannotDecide(fmt.Sprintf("nobody was sure to hold the lock: no Acquire has succeeded within the Lease of %v (write how long the system guarantees it, such as 30*time.Second)", s.Lease))
 		default:
-			d.hasNothingToCompare("nobody was sure to hold the lock (check Acquire)")
+			d.cannotDecide("nobody was sure to hold the lock (check Acquire)")
 		}
 		return nil
 	})

@@ -14,7 +14,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/common/consistency"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // An op is one call of a function of the harness.
@@ -42,7 +41,7 @@ func (o *op) rejected() bool { return errors.Is(o.err, ErrRejected) }
 // declined reports whether a running server has rejected the operation. A refused connection has no effect
 // either, but means that nothing listens.
 func (o *op) declined() bool {
-	return o.rejected() && !(errors.Is(o.err, syscall.ECONNREFUSED) && defaults.RefusedReads.On())
+	return o.rejected() && !errors.Is(o.err, syscall.ECONNREFUSED)
 }
 
 func (o *op) completion() control.Completion {

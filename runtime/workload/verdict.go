@@ -6,7 +6,6 @@ import (
 	"fmt"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // A verdict is what a run without a failure has shown.
@@ -77,25 +76,18 @@ func (d *driver) cannotDecide(why string) {
 	}
 }
 
-// hasNothingToCompare is cannotDecide for a check that has passed because it has seen nothing.
-func (d *driver) hasNothingToCompare(why string) {
-	if defaults.EmptyComparisons.On() {
-		d.cannotDecide(why)
-	}
-}
-
 // needTwo leaves the run undecided if a check that compares machines has had the answers of fewer
 // than two, unless the cluster has no more.
 func (d *driver) needTwo(answered int) {
 	if answered < 2 && len(d.cluster.Machines()) > 1 {
-		d.hasNothingToCompare("fewer than two machines have answered, so none were compared (name each in Options.Machines, and return Rejected only for one that takes no part)")
+		d.cannotDecide("fewer than two machines have answered, so none were compared (name each in Options.Machines, and return Rejected only for one that takes no part)")
 	}
 }
 
 // doubtUnproven leaves a run without faults undecided if a kind of operation has never succeeded:
 // it tests nothing, and may exempt values from the checks.
 func (d *driver) doubtUnproven() {
-	if run := d.run(); run == nil || !run.Faultless() || !defaults.FailingOperations.On() {
+	if run := d.run(); run == nil || !run.Faultless() {
 		return
 	}
 	for _, k := range d.done.Kinds {

@@ -12,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/testslow"
 )
 
@@ -271,19 +270,15 @@ func TestSnapshotBeforeOpen(t *testing.T) {
 
 // A machine that does not listen is no witness, although a refused connection is a rejection.
 func TestRefusedFinalRead(t *testing.T) {
-	defer func(old string) { defaults.Required = old }(defaults.Required)
-	for required, want := range map[string]string{"": "c does not answer", "v0.0.0-20261231133548-bc3f1db84fc1": "^$"} {
-		defaults.Required = required
-		f := newFake(t, 1, "")
-		Convergence{Options: patient, Read: func(machine string) (string, error) {
-			if machine == "c" {
-				return "", Rejected(fmt.Errorf("dial: %w", syscall.ECONNREFUSED))
-			}
-			return "state", nil
-		}}.Attach(f)
-		if failure := f.run(0); !regexp.MustCompile(want).MatchString(failure) {
-			t.Errorf("runtime %q: failure %q, want %#q", required, failure, want)
+	f := newFake(t, 1, "")
+	Convergence{Options: patient, Read: func(machine string) (string, error) {
+		if machine == "c" {
+			return "", Rejected(fmt.Errorf("dial: %w", syscall.ECONNREFUSED))
 		}
+		return "state", nil
+	}}.Attach(f)
+	if failure := f.run(0); !strings.Contains(failure, "c does not answer") {
+		t.Errorf("failure %q, want that c does not answer", failure)
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // writables are the objects that have accepted a write in the run, and so must accept another after the faults.
@@ -108,7 +107,7 @@ func (ws *writables) note(write *op, name string, again action) {
 // finallyRewrites adds the check that all that was writable is writable again. In a cluster it follows all other
 // final checks, because its writes would erase their evidence.
 func (d *driver) finallyRewrites() {
-	if !defaults.WritableAgain.On() || d.finalWrite == nil {
+	if d.finalWrite == nil {
 		return
 	}
 	inCluster := d.inside != nil

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // A gate returns the error of a write of something through a machine, or nil if the store is to apply it.
@@ -131,13 +129,5 @@ func TestWhatNeedNotBeWritablePasses(t *testing.T) {
 				t.Errorf("%s, %s: %s", workload, name, failure)
 			}
 		}
-	}
-}
-
-func TestAnEarlierRuntimeWritesOnce(t *testing.T) {
-	defer func(required string) { defaults.Required = required }(defaults.Required)
-	defaults.Required = "v0.0.0-20270102023346-c14fc5ba0c5f"
-	if failure := playGated(t, "register", refusing(nil), refusing(errReadOnly, "key2")); failure != "" {
-		t.Error(failure)
 	}
 }

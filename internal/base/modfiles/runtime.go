@@ -1,15 +1,11 @@
 package modfiles
 
 import (
-	"cmp"
 	"path"
-	"path/filepath"
 	"slices"
 
 	"golang.org/x/mod/modfile"
 	"golang.org/x/mod/module"
-
-	"github.com/ijongo/ijongo/internal/base/packed"
 )
 
 // Runtime is the module that harnesses and instrumented code import.
@@ -35,17 +31,4 @@ func LeadsTo(f *modfile.File, modulePath, dir string) bool {
 	return slices.ContainsFunc(f.Replace, func(r *modfile.Replace) bool {
 		return r.Old == module.Version{Path: modulePath} && r.New.Version == "" && path.Clean(r.New.Path) == dir
 	})
-}
-
-// RuntimeVersion returns the version of the runtime that decides a module's defaults, or "". That is usually the
-// required version. If go.mod requires a placeholder such as v0.0.0, and replaces the runtime by a copy in the
-// module, it is the version of the copy.
-func RuntimeVersion(f *modfile.File) (string, error) {
-	version := Required(f, Runtime)
-	isPlaceholder := version == "v0.0.0" || module.IsZeroPseudoVersion(version)
-	if !isPlaceholder || !LeadsTo(f, Runtime, packed.Dir) {
-		return version, nil
-	}
-	copied, err := packed.Version(filepath.Dir(f.Syntax.Name))
-	return cmp.Or(copied, version), err
 }

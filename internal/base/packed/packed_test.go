@@ -8,7 +8,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"testing/fstest"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -74,29 +73,8 @@ func TestUnpackOnce(t *testing.T) {
 	check(t, os.CopyFS(root, os.DirFS("testdata/format2")))
 	check(t, Unpack(root))
 	check(t, os.Truncate(filepath.Join(root, Archive), 0))
-	if got, err := Version(root); got != "v0.1.0" || err != nil {
-		t.Errorf("got %q and %v, want v0.1.0 without another look at the archive", got, err)
-	}
-}
-
-func TestUnstampedVersions(t *testing.T) {
-	files := fstest.MapFS{}
-	for _, c := range []struct{ file, text, commit string }{ // each release adds to the one before
-		{"files.go", "package ijon", "1b1ab79"},
-		{"internal/harness/outage.go", "package harness", "3756d54"},
-		{defaultsFile, "release1b1ab79 release3756d54", "bc3f1db8"},
-		{defaultsFile, "release1b1ab79 release3756d54 releaseBc3f1db", "c14fc5ba"},
-		{"internal/common/doc.go", "package common", "bcbc45f7"},
-	} {
-		root := t.TempDir()
-		files[Dir+"/"+c.file] = &fstest.MapFile{Data: []byte(c.text)}
-		check(t, os.CopyFS(root, files))
-		if got, err := Version(root); !strings.Contains(got, "-"+c.commit) || err != nil {
-			t.Errorf("got %q and %v, want the version of %s", got, err, c.commit)
-		}
-		if Remove(root) == nil {
-			t.Errorf("a committed copy of %s was removed", c.commit)
-		}
+	if err := Unpack(root); err != nil {
+		t.Errorf("got %v, want no other look at the archive", err)
 	}
 }
 

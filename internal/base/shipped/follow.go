@@ -41,9 +41,6 @@ func (f *follower) run(ctx context.Context, servers []*server) error {
 	for _, dir := range f.local {
 		f.Files = append(f.Files, filepath.Join(dir, "go.mod"))
 	}
-	if !f.mayFollow {
-		return f.checkVendor(ctx, servers)
-	}
 	for _, s := range servers {
 		if err := f.add(ctx, s); err != nil {
 			return err
@@ -86,27 +83,6 @@ func (f *follower) list(ctx context.Context, packages []string) (parts, error) {
 		err = missing.at(f.root, f.root)
 	}
 	return have, err
-}
-
-// checkVendor returns an error if the harness's vendor directory has an outdated copy of a server, because the tests
-// would then pass without running the user's edits. It is for harnesses that do not follow their servers.
-func (f *follower) checkVendor(ctx context.Context, servers []*server) error {
-	for _, s := range servers {
-		have, err := f.list(ctx, s.packages())
-		if err != nil {
-			return err
-		}
-		own, _ := s.list(ctx) // a server that is not followed need not load in its own module
-		f.Files = append(f.Files, s.inputs()...)
-		f.Dirs = append(f.Dirs, own.dirs()...)
-		original := own[s.path]
-		copied := have[s.path]
-		if original != nil && copied != nil && !original.hasCodeOf(copied) {
-			return fmt.Errorf("%s: the harness's vendor directory has an outdated copy of %s (run %s mod vendor, or delete that directory)",
-				f.position(s.path), s.path, goenv.GoIn(f.root))
-		}
-	}
-	return ctx.Err()
 }
 
 // add lists a server in its own module, and adds the modules of that build to f.want.

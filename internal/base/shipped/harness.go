@@ -18,7 +18,6 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/modfiles"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 // HarnessName is the last element of the module path that ijongo init gives the harness of a local server.
@@ -32,11 +31,10 @@ func isTool(path string) bool { return strings.HasPrefix(path+"/", "github.com/i
 
 // A harness is a module that only tests other modules: ijongo init has written it, or it has only test files.
 type harness struct {
-	root      string
-	env       goenv.Env
-	gomod     *modfile.File
-	mayFollow bool              // the required runtime is recent enough to build servers as in their own modules
-	local     map[string]string // the directories that replace modules, by module path
+	root  string
+	env   goenv.Env
+	gomod *modfile.File
+	local map[string]string // the directories that replace modules, by module path
 
 	literals      map[string]bool // the string literals in its source, which include the paths of the packages that it runs
 	runsInProcess bool            // it has nodes or calls Machine, so a server may be in the test binary
@@ -58,15 +56,7 @@ func openHarness(env goenv.Env, root string) (*harness, error) {
 	if isInstrumentedCopy || len(h.local) == 0 {
 		return nil, nil
 	}
-	runtime, err := modfiles.RuntimeVersion(f)
-	if err != nil {
-		return nil, err
-	}
-	h.mayFollow = wire.HasWith(runtime, wire.ShippedServers)
-	if runtime == "" || h.isOverridden() {
-		return nil, nil
-	}
-	if !h.mayFollow && !modfiles.HasVendor(root) { // with an older runtime, only a vendor directory is checked
+	if modfiles.Required(f, modfiles.Runtime) == "" || h.isOverridden() {
 		return nil, nil
 	}
 	isHarness, err := h.readSources()

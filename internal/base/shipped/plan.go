@@ -112,7 +112,7 @@ func load(ctx context.Context, env goenv.Env, root string) (Plan, error) {
 	if err != nil {
 		return Plan{}, err
 	}
-	key := fmt.Sprint(keyOf(env, root), h.mayFollow, h.runsInProcess)
+	key := fmt.Sprint(keyOf(env, root), h.runsInProcess)
 	for _, s := range servers {
 		key += fmt.Sprintf("%q %q %q", s.programs, s.libraries, s.env.Get("GOWORK"))
 	}

@@ -246,12 +246,9 @@ func (t *trial) upToMutant(r reach) []byte {
 func (t *trial) playFaultless(ctx context.Context, s *scenario.Scenario, acted []time.Duration) (wire.Outcome, bool, error) {
 	calm := edit.WithoutRestarts(edit.Faultless(edit.Timed(s, acted)))
 	o, failed, err := t.play(ctx, t.on, calm.Format())
-	if err != nil || failed || s.Views != nil || !t.desc.Has(defaultViews) {
+	if err != nil || failed || s.Views != nil {
 		return o, failed, err
 	}
 	calm.Views = []string{edit.CompareMachines} // a harness without views refuses that without a run
 	return t.play(ctx, t.on, calm.Format())
 }
-
-// defaultViews is the default by which a scenario without the line "views" makes all that its harness has.
-const defaultViews = "views"

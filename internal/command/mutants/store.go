@@ -35,7 +35,7 @@ func (s *Session) key() (string, error) {
 	h, i := sha256.New(), &s.Target.Info
 	fmt.Fprintf(h, "%q %q %q %d %d\n", s.Version, s.Target.Name, s.Config.Code, s.Seed, s.Execs)
 	fmt.Fprintf(h, "%q %q %q %q %q %v %v %v\n", i.Set, i.Env, i.Passes, i.Date, i.Tags, i.Race, i.Timeout, i.MemLimit)
-	fmt.Fprintln(h, s.desc.Seeds, s.inputs, s.desc.Counters, s.desc.Defaults)
+	fmt.Fprintln(h, s.desc.Seeds, s.inputs, s.desc.Counters)
 	for _, m := range s.Binary.Manifest.Mutants {
 		fmt.Fprintln(h, m.Name)
 	}

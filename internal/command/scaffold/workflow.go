@@ -17,7 +17,6 @@ import (
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/rewrite/module"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
 //go:embed workflow.yml.tmpl
@@ -93,11 +92,6 @@ func (w *Workflow) Write(install string) error {
 		return err
 	}
 	j := job{Install: install, Module: prefix(filepath.ToSlash(rel)), GoMods: quote.Shell(goMods...)}
-	if len(goMods) > 1 {
-		if j.Tidy, err = tidyCommand(dir, root); err != nil {
-			return err
-		}
-	}
 	text, err := w.text(j)
 	if err != nil {
 		return err
@@ -127,25 +121,11 @@ func (w *Workflow) goMods(dir, root string, replaced []*modfile.Replace) ([]stri
 	return names, nil
 }
 
-// tidyCommand returns what to run in dir so that the module in root follows the server's go.mod. That is "" with a
-// runtime whose builds follow it by themselves.
-func tidyCommand(dir, root string) (string, error) {
-	required, err := module.RequiredRuntime(filepath.Join(root, "go.mod"))
-	if err != nil || wire.HasWith(required, wire.ShippedServers) {
-		return "", err
-	}
-	if packed.In(root) {
-		return "(cd " + module.Relative(dir, root) + " && tar -xzmf " + packed.Archive + ") && go mod tidy", nil
-	}
-	return "go mod tidy", nil
-}
-
 // A job is what the template needs to know beside the directory of the harness.
 type job struct {
 	Install string // the command that installs ijongo
 	Module  string // the prefix of the files of the harness's module
 	GoMods  string // the files that choose the Go release, as words of a shell
-	Tidy    string // the command that updates go.mod, or ""
 }
 
 func (w *Workflow) text(j job) (string, error) {

@@ -103,15 +103,6 @@ func TestWorkflowFollowsGo(t *testing.T) {
 	}
 }
 
-func TestOnlyEarlierRuntimesAreTidied(t *testing.T) {
-	for version, want := range map[string]string{"v0.0.0-20270102023346-c14fc5ba0c5f": "go mod tidy", "v0.1.0": ""} {
-		top := repository(t, map[string]string{"go.mod": "module h\nrequire " + module.Runtime + " " + version + "\n"})
-		if got, err := tidyCommand(top, top); got != want || err != nil {
-			t.Errorf("%s: got %q and %v, want %q", version, got, err, want)
-		}
-	}
-}
-
 func TestMissingInClone(t *testing.T) {
 	top := repository(t, map[string]string{
 		".gitignore":     "go.work\n*.sum\ntestdata/\n",

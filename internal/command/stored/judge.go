@@ -82,7 +82,7 @@ func (in *Input) Account(v *rules.Verdict) verdict.Account {
 	case v.Doubt() != "":
 		a.Untested = 1
 	}
-	if v.Workloads != nil && in.Has(wire.UndecidedSearches) {
+	if v.Workloads != nil {
 		a.Silent = v.Workloads.Undecided
 	}
 	return a
@@ -92,7 +92,7 @@ func (in *Input) Account(v *rules.Verdict) verdict.Account {
 // does not count as fixed.
 func (in *Input) AccountOf(o wire.Outcome) verdict.Account {
 	a := in.Account(rules.OfRun(o, ""))
-	if o.Skipped && in.InFailure && in.Has(wire.UndecidedSearches) {
+	if o.Skipped && in.InFailure {
 		a.Silent = 1
 	}
 	return a

@@ -17,20 +17,13 @@ import (
 	"github.com/ijongo/ijongo/runtime/spell"
 )
 
-// The defaults on which verdicts depend. See [wire.Description.Has].
-const (
-	StaleScenarios  = "stale scenarios"  // a scenario is no pass if it cannot be read, or if its check is gone
-	StrictScenarios = "strict scenarios" // that holds for any name, and a search is no pass if a scenario is none
-)
-
 // Code is what only the build of a harness knows of its checks.
 type Code struct {
 	// Checks has a regular expression for each name of a check that the harness states only during a run.
 	Checks []string
 
-	// HasMessage reports whether the message of a failure can contain a phrase, or with anyString, whether any
-	// string of the code does. It is nil if that is not known.
-	HasMessage func(ctx context.Context, phrase string, anyString bool) (bool, error)
+	// HasMessage reports whether the message of a failure can contain a phrase. It is nil if that is not known.
+	HasMessage func(ctx context.Context, phrase string) (bool, error)
 }
 
 // requireCheck makes the pass of a scenario inapplicable if nothing could have reported its recorded failure.
@@ -59,17 +52,17 @@ func (j Judge) needsCheck(s *scenario.Scenario) bool {
 	if j.Code == nil || !rules.NeedsCheck(s) {
 		return false
 	}
-	return s.Check != "" || !engine.OfScenario(s).Servers || j.expectNeedsCheck(s)
+	return s.Check != "" || !engine.OfScenario(s).Servers || expectNeedsCheck(s)
 }
 
 func (j Judge) lacksAllChecks(s *scenario.Scenario) bool {
-	return j.Unchecked && j.Has(wire.RemovedChecks) && s.Run != 0
+	return j.Unchecked && s.Run != 0
 }
 
 // hasCheck reports whether a harness that declares some checks can still fail as a scenario expects.
 func (j Judge) hasCheck(ctx context.Context, s *scenario.Scenario, declared []string) (bool, error) {
 	switch {
-	case slices.ContainsFunc(declared, s.Expects), j.impliesCheck(s, declared):
+	case slices.ContainsFunc(declared, s.Expects), impliesCheck(s, declared):
 		return true, nil
 	case j.lacksAllChecks(s):
 		return false, nil

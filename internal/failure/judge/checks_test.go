@@ -12,18 +12,17 @@ import (
 )
 
 // checkedJudge returns a judge whose runs all pass, in a harness with each kind of check.
-func checkedJudge(defaults ...string) Judge {
+func checkedJudge() Judge {
 	declared := []string{"no loss", wire.ExitCheck, wire.ForbiddenCheck + ", torn"}
 	m := &model{bytes: func([]byte) wire.Outcome { return wire.Outcome{Played: &wire.Played{Checks: declared}} }}
 	j := m.judge()
-	j.Defaults = defaults
 	j.Items = []ijon.Item{
 		{Kind: "always", Name: "termsRise", Bins: []ijon.Bin{{Kind: ijon.Never}}},
 		{Kind: "cover", Name: "durable", Bins: []ijon.Bin{{}}},
 		{Kind: "point", Group: "g", Name: "role", Bins: []ijon.Bin{{Name: "odd", Kind: ijon.Never}, {Name: "even"}}},
 	}
 	j.Code = &Code{Checks: []string{"key .* is kept"}}
-	j.Code.HasMessage = func(_ context.Context, phrase string, _ bool) (bool, error) {
+	j.Code.HasMessage = func(_ context.Context, phrase string) (bool, error) {
 		return strings.Contains("failed to open backend|%s lacks %s|all|reads never go back", phrase), nil
 	}
 	return j
@@ -31,57 +30,52 @@ func checkedJudge(defaults ...string) Judge {
 
 func TestCheckIsGone(t *testing.T) {
 	const forbidden = wire.ForbiddenCheck
-	for line, want := range map[string]struct{ gone, withEarlierRuntime bool }{
-		`check "no loss"`:                                 {},
-		`check "loss"`:                                    {true, true},
-		`check "failed to open backend"`:                  {true, true},
-		`check "key k1 is kept"`:                          {},
-		`check "key k1 is kept twice"`:                    {true, true},
-		`check "always termsRise"`:                        {},
-		`check "never g.role: odd"`:                       {},
-		`check "never g.role: even"`:                      {true, true},
-		`check hang`:                                      {},
-		`check "` + forbidden + `, torn"`:                 {},
-		`check "` + forbidden + `, gap"`:                  {true, true},
-		"expect deleted\ncheck \"" + wire.ExitCheck + `"`: {},
+	for line, gone := range map[string]bool{
+		`check "no loss"`:                                 false,
+		`check "loss"`:                                    true,
+		`check "failed to open backend"`:                  true,
+		`check "key k1 is kept"`:                          false,
+		`check "key k1 is kept twice"`:                    true,
+		`check "always termsRise"`:                        false,
+		`check "never g.role: odd"`:                       false,
+		`check "never g.role: even"`:                      true,
+		`check hang`:                                      false,
+		`check "` + forbidden + `, torn"`:                 false,
+		`check "` + forbidden + `, gap"`:                  true,
+		"expect deleted\ncheck \"" + wire.ExitCheck + `"`: false,
 
-		`expect "no loss: reworded"`:                 {},
-		`expect "no loss of acks"`:                   {true, true},
-		`expect "key k1 is kept: reworded"`:          {},
-		`expect durable`:                             {true, true},
-		`expect no_loss`:                             {true, false},
-		`expect inv3`:                                {true, false},
-		`expect "all 3 copies are kept"`:             {true, false},
-		`expect "reads never go back"`:               {true, true},
-		`expect "there is no G2-item anomaly"`:       {true, false},
-		`expect "unreachable reset"`:                 {true, false},
-		`expect termsRise`:                           {},
-		`expect "failed to open backend"`:            {},
-		`expect "a: failed to open backend"`:         {},
-		`expect "it starts: failed to open"`:         {true, true},
-		`expect "a lacks v3"`:                        {},
-		`expect "go.etcd.io/bbolt"`:                  {},
-		`expect "panic: deleted"`:                    {},
-		`expect "` + wire.ExitCheck + `, deleted"`:   {},
-		`expect "` + forbidden + `, page N is torn"`: {},
-		`expect "` + forbidden + `, a gap"`:          {true, false},
+		`expect "no loss: reworded"`:                 false,
+		`expect "no loss of acks"`:                   true,
+		`expect "key k1 is kept: reworded"`:          false,
+		`expect durable`:                             true,
+		`expect no_loss`:                             true,
+		`expect inv3`:                                true,
+		`expect "all 3 copies are kept"`:             true,
+		`expect "reads never go back"`:               true,
+		`expect "there is no G2-item anomaly"`:       true,
+		`expect "unreachable reset"`:                 true,
+		`expect termsRise`:                           false,
+		`expect "failed to open backend"`:            false,
+		`expect "a: failed to open backend"`:         false,
+		`expect "it starts: failed to open"`:         true,
+		`expect "a lacks v3"`:                        false,
+		`expect "go.etcd.io/bbolt"`:                  false,
+		`expect "panic: deleted"`:                    false,
+		`expect "` + wire.ExitCheck + `, deleted"`:   false,
+		`expect "` + forbidden + `, page N is torn"`: false,
+		`expect "` + forbidden + `, a gap"`:          true,
 	} {
 		s := &Scenario{Scenario: parse("ijongo scenario 1\nfails 20 of 20\n" + line)}
-		verify := func(j Judge, gone bool) {
-			v, err := j.Decide(t.Context(), s, 1)
-			if err != nil || (v.Result == rules.Fixed) == gone || gone && v.Pos.Line != 3 {
-				t.Errorf("%s with %q: got %+v, %v; want gone = %v", line, j.Defaults, v, err, gone)
-			}
+		v, err := checkedJudge().Decide(t.Context(), s, 1)
+		if err != nil || (v.Result == rules.Fixed) == gone || gone && v.Pos.Line != 3 {
+			t.Errorf("%s: got %+v, %v; want gone = %v", line, v, err, gone)
 		}
-		verify(checkedJudge(StaleScenarios, StrictScenarios), want.gone)
-		verify(checkedJudge(StaleScenarios), want.withEarlierRuntime)
-		verify(checkedJudge(), want.gone && s.Check != "")
 	}
 }
 
 func TestHunchNeedsNoCheck(t *testing.T) {
 	hunch := &Scenario{Scenario: parse("ijongo scenario 1\nexpect anything")}
-	if v, err := checkedJudge(StaleScenarios, StrictScenarios).Decide(t.Context(), hunch, 1); err != nil || v.Result != rules.Fixed {
+	if v, err := checkedJudge().Decide(t.Context(), hunch, 1); err != nil || v.Result != rules.Fixed {
 		t.Errorf("got %+v, %v; want a pass", v, err)
 	}
 }

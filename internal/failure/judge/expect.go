@@ -17,12 +17,6 @@ import (
 // the line "expect" instead, which may hold the name of a check or any part of a message.
 
 var (
-	// plainName matches the words at the start of a text, such as "lost write: " in "lost write: key 7".
-	plainName = regexp.MustCompile(`^[\pL' -]+($|[,:] )`)
-
-	// optionalCheck matches the failures whose checks a harness may drop, unless it has [StrictScenarios].
-	optionalCheck = regexp.MustCompile(`^(never |unreachable |panic\b|` + wire.ExitCheck + `)| anomaly\b`)
-
 	// codeName matches a name from a stack or a view, such as go.etcd.io/bbolt or (*Log).Append.
 	codeName = regexp.MustCompile(`^\S*[.(]\S*$`)
 
@@ -36,24 +30,13 @@ var (
 
 // expectNeedsCheck reports whether the scenario of a cluster may pass only while the harness still has the check in
 // its line "expect".
-func (j Judge) expectNeedsCheck(s *scenario.Scenario) bool {
+func expectNeedsCheck(s *scenario.Scenario) bool {
 	hasFailed := s.Run != 0 || s.Seeds > 0 // it has a line "run" or "fails"
-	if !hasFailed || strings.HasPrefix(s.Expect, "out of memory") {
-		return false
-	}
-	if j.Has(StrictScenarios) {
-		return true
-	}
-	// A harness that requires an earlier runtime keeps the laxer rules of that runtime.
-	if optionalCheck.MatchString(s.Expect) {
-		return false
-	}
-	mayNameCheck := j.Has(StaleScenarios) && plainName.MatchString(s.Expect)
-	return j.lacksAllChecks(s) || mayNameCheck
+	return hasFailed && !strings.HasPrefix(s.Expect, "out of memory")
 }
 
 // impliesCheck reports whether s expects a panic or a forbidden log line that one of the declared checks would report.
-func (j Judge) impliesCheck(s *scenario.Scenario, declared []string) bool {
+func impliesCheck(s *scenario.Scenario, declared []string) bool {
 	if s.Check != "" {
 		return false
 	}
@@ -62,18 +45,18 @@ func (j Judge) impliesCheck(s *scenario.Scenario, declared []string) bool {
 		if !isForbid {
 			return check == wire.ExitCheck && rules.ExpectsPanic(s)
 		}
-		return j.mayExpectForbidden(s, forbidden)
+		return mayExpectForbidden(s, forbidden)
 	})
 }
 
 // mayExpectForbidden reports whether s may expect the failure of a log line that contains the forbidden text.
-func (j Judge) mayExpectForbidden(s *scenario.Scenario, forbidden string) bool {
+func mayExpectForbidden(s *scenario.Scenario, forbidden string) bool {
 	line, expectsKey := strings.CutPrefix(s.Expect, wire.ForbiddenCheck)
 	if strings.Contains(line, forbidden) {
 		return true
 	}
 	// The key of a failure has only a part of its log line, so it may lack a forbidden text such as "ERROR".
-	keyMayOmitText := notInKey.MatchString(forbidden) || !j.Has(StrictScenarios)
+	keyMayOmitText := notInKey.MatchString(forbidden)
 	return expectsKey && keyMayOmitText
 }
 
@@ -86,13 +69,8 @@ func (j Judge) hasMessage(ctx context.Context, s *scenario.Scenario) (bool, erro
 	if j.Code.HasMessage == nil || codeName.MatchString(s.Expect) {
 		return true, nil
 	}
-	anyString := !j.Has(StrictScenarios) // any string literal counts, and not only a message
-	if anyString {
-		firstWords := strings.TrimRight(plainName.FindString(s.Expect), ",: ")
-		return j.Code.HasMessage(ctx, firstWords, anyString)
-	}
 	for _, phrase := range phrasesOf(s.Expect) {
-		if found, err := j.Code.HasMessage(ctx, phrase, anyString); !found || err != nil {
+		if found, err := j.Code.HasMessage(ctx, phrase); !found || err != nil {
 			return false, err
 		}
 	}

@@ -25,12 +25,11 @@ var (
 	fails      = regexp.MustCompile(`(?i)^(new$|wrap|error|panic|fatal|fail|must|assert|violated)`)
 )
 
-// Has reports whether a failure message of the packages can contain a phrase. With anyString, every string literal
-// counts as a message.
-func Has(packages []*golist.Package, phrase string, anyString bool) (bool, error) {
+// Has reports whether a failure message of the packages can contain a phrase.
+func Has(packages []*golist.Package, phrase string) (bool, error) {
 	// Almost any single word occurs in a dependency. So a word counts only in the errors of the user's code, and in
 	// package workload.
-	isWord := !anyString && !strings.Contains(phrase, " ")
+	isWord := !strings.Contains(phrase, " ")
 	for _, p := range slices.Backward(packages) { // the user's packages come last
 		inRuntime := p.Module != nil && p.Module.Path == module.Runtime
 		isOwn := p.Module != nil && !inRuntime && !golist.InCache(p.Module)
@@ -42,7 +41,7 @@ func Has(packages []*golist.Package, phrase string, anyString bool) (bool, error
 			if filepath.IsAbs(name) { // the go command has generated it
 				continue
 			}
-			q := query{phrase: phrase, anyString: anyString, onlyErrors: isWord && isOwn}
+			q := query{phrase: phrase, onlyErrors: isWord && isOwn}
 			q.constantsAreNames = inRuntime || strings.HasSuffix(name, "_test.go")
 			if found, err := q.inFile(filepath.Join(p.Dir, name)); found || err != nil {
 				return found, err
@@ -55,7 +54,6 @@ func Has(packages []*golist.Package, phrase string, anyString bool) (bool, error
 // A query is the search for a phrase in one file.
 type query struct {
 	phrase            string
-	anyString         bool
 	onlyErrors        bool // a literal has to be in a call that makes an error, or ends the process
 	constantsAreNames bool // a string constant is taken for the name of a check
 }
@@ -77,7 +75,7 @@ func (q query) inFile(path string) (found bool, err error) {
 		if literal, ok := n.(*ast.BasicLit); ok && literal.Kind == token.STRING {
 			value, _ := strconv.Unquote(literal.Value) // the parser has checked it
 			if !found && strings.Contains(value, q.phrase) {
-				found = q.anyString || q.isMessage(literal, value == q.phrase, stack)
+				found = q.isMessage(literal, value == q.phrase, stack)
 			}
 		}
 		return !found

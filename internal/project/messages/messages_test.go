@@ -31,28 +31,28 @@ func TestHas(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "p.go"), []byte(source), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	type answers struct{ own, library, anyString bool }
+	type answers struct{ own, library bool }
 	for phrase, want := range map[string]answers{
-		"failed to open": {true, true, true},
-		"torn":           {true, false, true},
-		"is kept":        {true, true, true},
-		"kept":           {false, false, true},
-		"giving up":      {true, true, true},
-		"is durable":     {false, false, true},
-		"no loss at all": {false, false, true},
-		"no loss":        {true, true, true},
+		"failed to open": {true, true},
+		"torn":           {true, false},
+		"is kept":        {true, true},
+		"kept":           {},
+		"giving up":      {true, true},
+		"is durable":     {},
+		"no loss at all": {},
+		"no loss":        {true, true},
 		"in a comment":   {},
 		"reason":         {},
 	} {
-		has := func(version string, anyString bool) bool {
+		has := func(version string) bool {
 			p := &golist.Package{Dir: dir, GoFiles: []string{"p.go"}, Module: &packages.Module{Version: version, Dir: dir}}
-			found, err := Has([]*golist.Package{p}, phrase, anyString)
+			found, err := Has([]*golist.Package{p}, phrase)
 			if err != nil {
 				t.Fatal(err)
 			}
 			return found
 		}
-		if got := (answers{has("", false), has("v1.0.0", false), has("v1.0.0", true)}); got != want {
+		if got := (answers{has(""), has("v1.0.0")}); got != want {
 			t.Errorf("%q: got %+v, want %+v", phrase, got, want)
 		}
 	}

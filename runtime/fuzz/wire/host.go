@@ -1,9 +1,6 @@
 package wire
 
-import (
-	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
-)
+import "github.com/ijongo/ijongo/runtime/internal/common/abi"
 
 // EnvHost is the variable that has the [Host] of a cluster, as JSON. Without it, machines see the
 // variables, the user and the paths of the real host.
@@ -18,6 +15,3 @@ type Host struct {
 	Variables []string // the names of those that the machines get
 	Build     string   // identifies the binaries, and the values of those variables; "" if they cannot be told from others
 }
-
-// Seals reports whether a harness that requires a version of the runtime has its host hidden.
-func Seals(required string) bool { return defaults.SealedHost.OnWith(required) }

@@ -142,8 +142,6 @@ type Description struct {
 	Module, Manifest string            // path of the main module, and the hash of the copy's manifest.json
 	Servers          []string          `json:",omitempty"` // the packages of the code under test
 	Layout
-
-	Defaults []string `json:",omitempty"` // see Has
 }
 
 // Stats is the state of a worker, sent about ten times a second and at the end.

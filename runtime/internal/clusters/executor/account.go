@@ -13,7 +13,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 )
 
@@ -29,7 +28,7 @@ func (e *Executor) account() *wire.Account {
 	}
 	a.BuiltIn = e.builtIn()
 	a.TurnedOff = e.turnedOff()
-	a.OnlyViews = e.ViewsByDefault && !e.HasOwnChecks() && defaults.NothingCompared.On()
+	a.OnlyViews = e.ViewsByDefault && !e.HasOwnChecks()
 	e.listMethods(a)
 	e.listFaults(a)
 	e.listTimers(a)
@@ -48,8 +47,8 @@ func (e *Executor) builtIn() (all []string) {
 	}{
 		{"an exit", !mayEnd && e.Roster().Servers()&^e.Exiting != 0},
 		{"a panic", !mayEnd},
-		{"a deadlock", defaults.Hangs.On() && !e.IsKnown(spec.DeadlockCheck)},
-		{"a stuck request", defaults.StuckRequests.On() && !e.IsKnown(spec.RequestCheck)},
+		{"a deadlock", !e.IsKnown(spec.DeadlockCheck)},
+		{"a stuck request", !e.IsKnown(spec.RequestCheck)},
 	} {
 		if c.on {
 			all = append(all, c.what)

@@ -17,7 +17,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/timeline"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // turnsPerTimeout is how many scheduling steps earn a run another timeout. A step usually takes some
@@ -29,7 +28,7 @@ const turnsPerTimeout = 10_000
 // An input that is not nil is now that of the run.
 func (x *execution) advance(input []byte) {
 	request := x.executor.request
-	if made := x.turns(); made-x.made >= turnsPerTimeout || !defaults.ComputingRuns.On() {
+	if made := x.turns(); made-x.made >= turnsPerTimeout {
 		x.made = made
 		request.Alive(input)
 	} else {

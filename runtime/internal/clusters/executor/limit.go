@@ -42,9 +42,6 @@ func (l *limiter) open(r *run.Request, c *spec.Spec) {
 	}
 	l.turns = max(uint64(r.Usual*float64(c.CostLimit)), wire.CostlyTurns)
 	l.terms.Turns = l.turns
-	if !c.CutsRuns {
-		return
-	}
 	if l.excess*excessOneIn > l.total {
 		copy(l.terms.Cuts[:], l.spent)
 	}

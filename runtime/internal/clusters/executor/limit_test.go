@@ -13,7 +13,7 @@ import (
 
 const usualTurns = 100_000
 
-var cutting = &spec.Spec{CostLimit: 10, CutsRuns: true}
+var cutting = &spec.Spec{CostLimit: 10}
 
 // limited plays a run that takes some times the usual turns while a check fails, and returns its overrun.
 func limited(l *limiter, c *spec.Spec, times uint64, check string, fails bool, reported ...string) *run.Overrun {
@@ -33,31 +33,29 @@ func limited(l *limiter, c *spec.Spec, times uint64, check string, fails bool, r
 func TestWhichOverrunsAreCut(t *testing.T) {
 	for _, test := range []struct {
 		name    string
-		cluster *spec.Spec
 		between int // usual runs before each long one
 		fails   bool
 		played  int // of 10 long runs
 	}{
-		{"frequent", cutting, 0, false, freeOverruns},
-		{"failing", cutting, 0, true, 1},
-		{"occasional", cutting, 500, false, 10},
-		{"of an earlier runtime", &spec.Spec{CostLimit: 10}, 0, false, 10},
+		{"frequent", 0, false, freeOverruns},
+		{"failing", 0, true, 1},
+		{"occasional", 500, false, 10},
 	} {
 		l, played := new(limiter), 0
 		for range 10 {
 			for k := 0; k < test.between; k++ {
-				if o := limited(l, test.cluster, 1, "", false); o != nil {
+				if o := limited(l, cutting, 1, "", false); o != nil {
 					t.Fatalf("%s: a usual run has the overrun %+v", test.name, o)
 				}
 			}
-			if !limited(l, test.cluster, 100, "it settles", test.fails).Cut {
+			if !limited(l, cutting, 100, "it settles", test.fails).Cut {
 				played++
 			}
 		}
 		if played != test.played {
 			t.Errorf("%s: %d runs went on to their end, want %d", test.name, played, test.played)
 		}
-		if o := limited(l, test.cluster, 100, "another check", false); o.Cut || o.Place != `while "another check" was failing` {
+		if o := limited(l, cutting, 100, "another check", false); o.Cut || o.Place != `while "another check" was failing` {
 			t.Errorf("%s: the first of a new kind: %+v", test.name, o)
 		}
 	}

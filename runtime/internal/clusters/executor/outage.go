@@ -10,7 +10,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -74,7 +73,7 @@ func (e *Executor) excuse(f *run.Failure, input []byte) (why string, err error) 
 	switch byClient := f.Check == control.HarnessCheck || status.Accused == compiled.Key(f.Check); {
 	case lasted <= tolerated || f.Check == spec.ProgressCheck || !byClient && !e.Declares(f.Check):
 		return "", nil
-	case f.Check == spec.DeadlockCheck && defaults.Hangs.On(): // it has left out the time of the outage
+	case f.Check == spec.DeadlockCheck: // it has left out the time of the outage
 		return "", nil
 	case (byClient || cutsOffClients(step)) && len(e.Clients)+len(e.Operations)+len(e.Setup) > 0:
 		return fmt.Sprintf("after an outage of %v, which may have ended a lease or session of the clients", lasted), nil

@@ -15,7 +15,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
@@ -118,7 +117,7 @@ func (e *Executor) dueRechecks(o *run.Outcome) []suspectCrash {
 	r := e.request
 	passed := o.Failure == nil && o.Withdrawn == nil && o.LeftOut == "" && o.Overrun == nil
 	isCut := r.Shortcut != nil && r.Shortcut.Cut // the run has ended before the recovery and its checks
-	if !passed || isCut || !defaults.ChecksBeforeCrashes.On() {
+	if !passed || isCut {
 		return nil
 	}
 	crashes := suspectCrashes(e.head)

@@ -19,7 +19,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/timeline"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // This file keeps the host out of a run. A text of another length moves all that is allocated after it, and
@@ -55,11 +54,9 @@ func newHost() (h host, err error) {
 	if err := json.Unmarshal([]byte(text), &h.Host); err != nil {
 		return h, fmt.Errorf("%s: %w", wire.EnvHost, err)
 	}
-	h.sealed = defaults.SealedHost.On()
-	if h.sealed {
-		h.workDir = abi.SourceRoot + h.Package
-		withholdDescriptors()
-	}
+	h.sealed = true
+	h.workDir = abi.SourceRoot + h.Package
+	withholdDescriptors()
 	return h, nil
 }
 
@@ -144,7 +141,7 @@ func goVersion(arch string) string {
 func (e *Executor) outside() ([]string, error) {
 	list, err := timeline.Leaks(e.dir)
 	if !e.host.sealed {
-		list = append(list, "the machines see the variables, the user and the paths of the host, since go.mod requires runtime "+defaults.Required)
+		list = append(list, "the machines see the variables, the user and the paths of the host")
 	}
 	if parent := e.dir.Parent(); len(parent) > longestParent {
 		list = append(list, fmt.Sprintf("the machines keep their files in %s, a name of more than %d bytes", parent, longestParent))

@@ -18,7 +18,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/search"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -39,11 +38,10 @@ func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the sweep so far: %w", err)
 	}
-	preempts := defaults.Preemptions.On()
 	c := search.Config{
-		Features: feature.Config{Topics: topics(config.Goal), Sites: ijon.Sites(), Code: config.Goal == "", Symptoms: config.Goal == "" && preempts},
+		Features: feature.Config{Topics: topics(config.Goal), Sites: ijon.Sites(), Code: config.Goal == "", Symptoms: config.Goal == ""},
 		Spec:     e.searched(e.Spec), RNG: mutate.NewRNG(^config.Seed+uint64(config.Shard), config.Worker, config.Restarts), Date: os.Getenv(abi.EnvDate), Faults: config.Length,
-		Mode: cmp.Or(config.Steer, wire.SteerOff), Without: leftOut(config), Delays: preempts && !e.onlyFaults,
+		Mode: cmp.Or(config.Steer, wire.SteerOff), Without: leftOut(config), Delays: !e.onlyFaults,
 		Goal: config.Goal != "", AtOnce: config.AtOnce || config.Restarts > 0, OneProcess: e.OneProcess,
 		Part: feature.Part{Shard: config.Shard, Shards: config.Shards, Worker: config.Worker, Workers: config.Workers}, Swept: swept,
 	}

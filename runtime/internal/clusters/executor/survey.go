@@ -13,7 +13,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/near"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -52,8 +51,7 @@ func (e *editor) placesOf(s *scenario.Scenario, usage *schedule.Usage) (passed [
 	for i := range j.Scenario.Steps {
 		j.Steps[i].Pause = true
 	}
-	sites := defaults.Preemptions.On()
-	table := feature.New(feature.Config{Topics: topics(""), Sites: ijon.Sites(), StandIns: len(ijon.Functions()), Code: sites, Symptoms: sites, Blind: true})
+	table := feature.New(feature.Config{Topics: topics(""), Sites: ijon.Sites(), StandIns: len(ijon.Functions()), Code: true, Symptoms: true, Blind: true})
 	wants := &monitor.Wants{Known: &table.Known}
 	e.request.Alive(j.Scenario.Format())
 	if e.current, err = e.begin(j, func(b *control.Block) { b.Want(wants) }); err != nil {

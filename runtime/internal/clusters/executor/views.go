@@ -19,7 +19,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -59,7 +58,7 @@ func (e *Executor) readMasks() error {
 	if e.order.Masks, err = view.Parse(text); err != nil {
 		return fmt.Errorf("%s:%v", e.order.File, err)
 	}
-	if suspects := view.Suspects(text); len(suspects) > 0 && defaults.SentValues.On() {
+	if suspects := view.Suspects(text); len(suspects) > 0 {
 		e.outdated = text
 		e.order.Fields = slices.DeleteFunc(e.order.Fields, func(mask string) bool { return suspects[mask] })
 		return nil
@@ -161,7 +160,7 @@ func (e *Executor) learnMasks(alive func([]byte)) error {
 }
 
 func (e *Executor) newLearner() *view.Learner {
-	l := &view.Learner{Wide: !defaults.NarrowMasks.On(), Narrow: !defaults.SentValues.On(), Alone: len(e.Viewed.Numbers()) == 1}
+	l := &view.Learner{Alone: len(e.Viewed.Numbers()) == 1}
 	for _, client := range e.Views {
 		l.Spots = append(l.Spots, client.Spots()...)
 	}

@@ -7,7 +7,6 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -117,8 +116,8 @@ func linksOf(c *schedule.Spec, m *fault.Move) (all []way) {
 	add(toOnePeer, false, machines > 2 && !degrades)
 	add(toOthers, false, machines > 4 && m.Has(fault.Symmetric))
 	add(toAll, false, machines > 1 && clients && m.Has(fault.Symmetric))
-	add(toClients, false, (clients || machines == 1) && (!degrades || c.DegradesClientLinks()))
-	add(toClients, true, (clients || machines == 1) && (m.Search.Inbound || degrades && c.DegradesClientLinks()))
+	add(toClients, false, (clients || machines == 1))
+	add(toClients, true, (clients || machines == 1) && (m.Search.Inbound || degrades))
 	return all
 }
 
@@ -294,7 +293,7 @@ func (fr *faulter) noteFault(s *scenario.Step, at time.Duration, it int) {
 
 // mayDelay reports whether the last step may delay the goroutine of its trigger for so long.
 func (fr *faulter) mayDelay(by time.Duration) bool {
-	canWait := fr.at.Triggered && fr.at.Waits && (!fr.at.Clients || defaults.Preemptions.On())
+	canWait := fr.at.Triggered && fr.at.Waits
 	return canWait && (by <= preemption && fr.last().When.Kind == scenario.Func || fr.mayPause())
 }
 

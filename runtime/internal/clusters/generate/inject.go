@@ -9,7 +9,6 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -64,9 +63,6 @@ func (in *injector) wants() monitor.Wants {
 		in.Table.WatchGaps(in.RNG, w)
 	case Sites:
 		in.Table.WatchSites(in.RNG, w)
-	}
-	if !defaults.Preemptions.On() && len(in.Table.Aimed) == 0 && in.Table.StandIns == 0 {
-		w.Sites = nil
 	}
 	in.watched = w
 	return *w

@@ -109,7 +109,7 @@ func (n *badNetwork) onAllLinks(r *runState) scenario.Action {
 	machines := r.Servers()
 	hasPeers := r.usage.Feels(&fault.Moves[scenario.Jitter], machines, machines)
 	hasClients := r.usage.Feels(&fault.Moves[scenario.Jitter], schedule.ClientsBit, machines)
-	if hasClients && r.DegradesClientLinks() && (!hasPeers || r.oneIn(4)) {
+	if hasClients && (!hasPeers || r.oneIn(4)) {
 		machines |= schedule.ClientsBit
 	}
 	return scenario.Action{Verb: scenario.Jitter, Target: r.Target(machines), Other: r.Target(machines), By: n.delay}

@@ -13,7 +13,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/testcluster"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -42,19 +41,15 @@ func TestJitterIsNearTheTimeouts(t *testing.T) {
 }
 
 func TestJitterKeepsToTheHarness(t *testing.T) {
-	defer func(required string) { defaults.Required = required }(defaults.Required)
 	for name, test := range map[string]struct {
-		required string
 		noJitter bool
 		own      map[string]fault.Class
 		want     []string
 	}{
-		"by default":     {want: []string{"a", "b", "c", "harness"}},
-		"FaultsOn":       {own: map[string]fault.Class{"c": 0, "harness": fault.Cut}, want: []string{"a", "b"}},
-		"NoJitter":       {noJitter: true},
-		"an old runtime": {required: "v0.0.0-20270102023346-c14fc5ba0c5f"},
+		"by default": {want: []string{"a", "b", "c", "harness"}},
+		"FaultsOn":   {own: map[string]fault.Class{"c": 0, "harness": fault.Cut}, want: []string{"a", "b"}},
+		"NoJitter":   {noJitter: true},
 	} {
-		defaults.Required = test.required
 		model := testcluster.Servers(3, fault.Slow)
 		model.Spec.Own = test.own
 		model.Spec.NoJitter = test.noJitter

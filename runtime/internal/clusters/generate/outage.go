@@ -11,7 +11,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -162,7 +161,7 @@ func (o *outages) awaitStart(r *run) (scenario.Action, time.Duration) {
 }
 
 // sweepsTimers reports whether the outage of a scenario counts for the sweep. Working clients keep resetting timers.
-func sweepsTimers(s *scenario.Scenario) bool { return s.QuietOutages || !defaults.QuietOutages.On() }
+func sweepsTimers(s *scenario.Scenario) bool { return s.QuietOutages }
 
 // attemptCases notes the cases of an outage that ends at some time: the timers that are set soon enough to fire in it.
 func (o *outages) attemptCases(r *run, verb scenario.Verb, back time.Duration) {

@@ -8,7 +8,6 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -233,7 +232,7 @@ func (r *run) newScenario() *scenario.Scenario {
 	s := &scenario.Scenario{
 		Machines: r.Machines, Set: r.Chosen(), Date: r.Date, Watch: true, Views: r.noViews(),
 		Seed: r.RNG.Next(), Think: r.think,
-		Sticky: r.Paced && len(r.Machines) > 1 && r.uses(leanRule), QuietOutages: r.plan.Quiet && defaults.QuietOutages.On(),
+		Sticky: r.Paced && len(r.Machines) > 1 && r.uses(leanRule), QuietOutages: r.plan.Quiet,
 	}
 	ready := r.Startup
 	if r.setUp > ready && len(r.ops) > 0 { // calls that wait for the set-up would all be made at once
@@ -241,7 +240,7 @@ func (r *run) newScenario() *scenario.Scenario {
 	}
 	forCalls := r.plan.Calls && WorkloadOf(r.Spec) >= SomeCalls
 	if forCalls || r.size == shortRun {
-		s.NearSteps = r.Paced && defaults.NearSteps.On() && (r.size == shortRun || !r.oneIn(4))
+		s.NearSteps = r.Paced && (r.size == shortRun || !r.oneIn(4))
 	}
 	mayDisturb := r.size != shortRun || r.oneIn(2) // a start of its own doubles the cost of a short run
 	early := mayDisturb && !forCalls && r.oneIn(earlyOneIn)

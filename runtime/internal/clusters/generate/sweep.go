@@ -6,7 +6,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -82,7 +81,7 @@ func (cl *caseLog) attempt(b *feature.Bin, c *call) {
 func (a attempt) succeeded() bool { return a.call == nil || a.call.Status == operation.Succeeded }
 
 // checked reports whether a run that is over has passed all checks that the harness has.
-func (r *run) checked() bool { return r.at.Passed && (!r.mayView() || r.at.Viewed != 0) }
+func (r *run) checked() bool { return r.at.Passed && (!r.Views || r.at.Viewed != 0) }
 
 // needsCheck reports whether the run has reached something that no check has followed yet.
 func (cl *caseLog) needsCheck() bool {
@@ -138,9 +137,7 @@ func (cl *caseLog) list(f *feature.Feature, present bool) {
 			f.List(cl.lists[Places], cl.kinds, present)
 		}
 	case feature.Gap:
-		if defaults.Preemptions.On() {
-			f.List(cl.lists[Rivals], cl.rivalsOf(cl.owners[f]), present)
-		}
+		f.List(cl.lists[Rivals], cl.rivalsOf(cl.owners[f]), present)
 	}
 }
 

@@ -5,7 +5,6 @@ package generate
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -18,9 +17,6 @@ func (r *runState) noViews() []string {
 	return []string{view.None}
 }
 
-// mayView reports whether views are among the checks of the run.
-func (r *run) mayView() bool { return r.Views && (!r.faults.outage || defaults.QuietOutages.On()) }
-
 // endsWithViews reports whether the run ends with views, given whether it needs a check. Views cost as much as
 // the rest of a run, and one without a call has little to show.
 func (r *run) endsWithViews(needed bool) bool {
@@ -31,7 +27,7 @@ func (r *run) endsWithViews(needed bool) bool {
 	case r.plan.Views != SomeViews:
 		return r.plan.Views == AllViews
 	}
-	return r.mayView() && (needed || (len(r.calls.all) > 0 || r.Clients) && r.oneIn(anywayOneIn))
+	return r.Views && (needed || (len(r.calls.all) > 0 || r.Clients) && r.oneIn(anywayOneIn))
 }
 
 // chooseViews draws what happens between the views: one change at the end of the run, or some faults. What is

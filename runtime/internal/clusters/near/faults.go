@@ -55,8 +55,8 @@ func (n *Neighborhood) faultsOn(target scenario.Target, lasts time.Duration, add
 
 // ifAllowed calls a function with a fault as the harness's limits have it, unless those rule it out.
 func (n *Neighborhood) ifAllowed(weight float64, a scenario.Action, add func(float64, scenario.Action)) {
-	m, toClients := &fault.Moves[a.Verb], len(a.Other.Names) > 0 && a.Other.Names[0] == scenario.Clients
-	if m.Has(fault.Crashes) && n.mayKeepLock() || toClients && m.Search.Clients && !n.cluster.DegradesClientLinks() {
+	m := &fault.Moves[a.Verb]
+	if m.Has(fault.Crashes) && n.mayKeepLock() {
 		return
 	}
 	anyMachine := n.cluster.Servers() | schedule.ClientsBit // an edit may give the servers other roles

@@ -12,7 +12,6 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // writeFiles writes the files that a machine has not got yet. The machine is down.
@@ -28,9 +27,7 @@ func (h *Harness) install(p spec.File) {
 	if err := install(p, control.OwnDir().Files(p.Machine)); err != nil {
 		giveUp("cannot write %s on %s: %v", p.Name, p.Machine, err)
 	}
-	if defaults.Reboots.On() {
-		syncDisk(p.Machine)
-	}
+	syncDisk(p.Machine)
 }
 
 // install writes below root, the real directory that the machine sees as /.

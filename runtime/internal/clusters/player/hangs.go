@@ -14,7 +14,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/waits"
 )
@@ -52,10 +51,7 @@ type hangs struct {
 
 // examines returns when machines are to report without being asked.
 func (h *Harness) examines() abi.Examines {
-	if !defaults.Hangs.On() {
-		return abi.Examines{}
-	}
-	e := abi.Examines{Cycles: true, LeastWait: int64(remarkableTime), LeastGrace: int64(h.Grace), Requests: defaults.StuckRequests.On()}
+	e := abi.Examines{Cycles: true, LeastWait: int64(remarkableTime), LeastGrace: int64(h.Grace), Requests: true}
 	if h.Grace == 0 {
 		e.LeastGrace = int64(remarkableTime)
 	}
@@ -83,16 +79,13 @@ func (h *Harness) examined(m int, at time.Duration, message string) {
 
 // lockPatience returns for how long a goroutine may wait for a lock without a fault.
 func (h *Harness) lockPatience() time.Duration {
-	if !defaults.Hangs.On() {
-		return max(*h.Recovery, spec.Patience)
-	}
 	return max(h.recovery()/2, spec.Patience)
 }
 
 // judgeLocks reports whether an examination shows a deadlock, which fails the run if it is of a server.
 func (h *Harness) judgeLocks(m int, at time.Duration, e *waits.Examination) bool {
 	what := "goroutines wait for locks in a cycle"
-	if !defaults.Hangs.On() || !e.KeepCycles() {
+	if !e.KeepCycles() {
 		patience := h.lockPatience()
 		if e.KeepDeadlocked(); len(e.Locks) == 0 || h.calmBetween(e.Locks[0].Since, at, m) < patience {
 			return false
@@ -152,7 +145,7 @@ func (h *Harness) judgeShutdown(m int, at time.Duration, e *waits.Examination) {
 
 // checkHangs is the last check of a run.
 func (h *Harness) checkHangs() {
-	locks, requests := defaults.Hangs.On() && !h.IsKnown(spec.DeadlockCheck), defaults.StuckRequests.On() && !h.IsKnown(spec.RequestCheck)
+	locks, requests := !h.IsKnown(spec.DeadlockCheck), !h.IsKnown(spec.RequestCheck)
 	if locks || requests {
 		h.checkWaits(locks, requests)
 	}
@@ -164,9 +157,7 @@ func (h *Harness) checkHangs() {
 
 // CheckLocks fails the run if a goroutine of a server that waits for a lock now goes on doing so for too long.
 func (h *Harness) CheckLocks() {
-	if !h.OneProcess || defaults.Hangs.On() {
-		h.checkWaits(true, false)
-	}
+	h.checkWaits(true, false)
 }
 
 // checkWaits examines the servers until the waits for locks, or those of abandoned requests, have ended or

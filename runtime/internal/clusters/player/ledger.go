@@ -7,7 +7,6 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // A ledger has the obligations of a run, by the rules that [ijon.Eventually] states. It is told of
@@ -53,7 +52,7 @@ type obligation struct {
 
 // recurs reports whether the obligation has no key that tells one occasion from the next. Then a
 // consequent from before it may belong to an earlier occasion, such as the election of a dead leader.
-func (o *obligation) recurs() bool { return o.by == 0 && o.key == "" && defaults.StaleConsequents.On() }
+func (o *obligation) recurs() bool { return o.by == 0 && o.key == "" }
 
 // An outcome is the end of an obligation.
 type outcome struct {

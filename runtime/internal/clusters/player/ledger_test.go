@@ -10,7 +10,6 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // playLedger tells a ledger of some events, one a second from 1s on, and returns its outcomes. The
@@ -100,14 +99,6 @@ func TestLedger(t *testing.T) {
 		if got := playLedger(c.survives, c.events); got != c.want {
 			t.Errorf("%s: %s gives %q, want %q", c.name, c.events, got, c.want)
 		}
-	}
-}
-
-func TestAnyEarlierConsequentCountsUpTo3756d54(t *testing.T) {
-	defaults.Required = "v0.0.0-20261229163240-39ab377dae75"
-	defer func() { defaults.Required = "" }()
-	if got := playLedger(ijon.SurvivesCrash, "a!0 +a =bc b?0 . . . ."); got != "b0 early 0s" {
-		t.Errorf("after the leader has died: %s", got)
 	}
 }
 

@@ -13,7 +13,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/logline"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 )
@@ -66,7 +65,7 @@ func (h *Harness) boot(m int) {
 	if l.version > 0 {
 		l.program.File = spec.ProgramFile(machine.Versions[l.version])
 	}
-	if len(l.starts) > 0 && defaults.Reboots.On() {
+	if len(l.starts) > 0 {
 		h.prepareRestart(m)
 	}
 	h.writeFiles(m)
@@ -208,7 +207,7 @@ func (h *Harness) excuseOfEnd(m int, how string, at time.Duration) string {
 // failed none of its calls can only have been a slow or full disk that the process has just noticed.
 func (h *Harness) diskMattersSince(m int, at time.Duration) time.Duration {
 	began := h.lives[m].began
-	if !defaults.Behavior.On() || time.Duration(h.block.Credit.DiskFailed[m]) > began {
+	if time.Duration(h.block.Credit.DiskFailed[m]) > began {
 		return began
 	}
 	return max(began, at-spec.Patience)

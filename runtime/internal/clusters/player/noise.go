@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
@@ -109,7 +108,7 @@ func (h *Harness) noteNoise(before, after *view.Node, c view.Change) *view.Node 
 			d.Data, d.About = false, false
 		}
 		n := view.Noise{Difference: d, By: c}
-		if c != view.Time && defaults.SentValues.On() {
+		if c != view.Time {
 			n.Scalars = h.lostScalars(d)
 		}
 		for _, client := range h.Views {

@@ -5,8 +5,6 @@ package player
 import (
 	"fmt"
 	"time"
-
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 const (
@@ -32,7 +30,7 @@ type backoff struct {
 // fail counts an attempt that has failed, and reports whether the next pause is a longer one.
 func (b *backoff) fail() bool {
 	b.failures++
-	return b.failures > steadyAttempts && defaults.BackOff.On()
+	return b.failures > steadyAttempts
 }
 
 // next returns the pause in place of the usual one, when some time is left until the deadline.

@@ -5,8 +5,6 @@ package player
 import (
 	"testing"
 	"time"
-
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // attemptTimes returns when a check is made that fails until a deadline, and takes no time.
@@ -34,13 +32,5 @@ func TestAttemptsBackOff(t *testing.T) {
 		if at != time.Duration(i)*retryPause {
 			t.Errorf("attempt %d is at %v", i, at)
 		}
-	}
-}
-
-func TestAHarnessOfAnEarlierRuntimeKeepsItsAttempts(t *testing.T) {
-	defer func(version string) { defaults.Required = version }(defaults.Required)
-	defaults.Required = "v0.0.0-20261229212339-3756d54b606f"
-	if n := len(attemptTimes(3 * time.Minute)); n != 901 {
-		t.Errorf("%d attempts, want 901", n)
 	}
 }

@@ -5,7 +5,6 @@ package player
 import (
 	"fmt"
 
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 )
 
@@ -56,7 +55,7 @@ func repeatAll(writes []write) (failed []write) {
 // repeatWrites demands that calls succeed again after the restarts between views. A correct server may refuse a
 // call, for example because a quota is used up. So the failure counts only if the call succeeds in a twin.
 func (h *Harness) repeatWrites() {
-	if !defaults.WritableAgain.On() || h.order.Learn {
+	if h.order.Learn {
 		return
 	}
 	hasRestarted := h.viewed.Made&view.Restarts != 0

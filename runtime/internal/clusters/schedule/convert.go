@@ -72,7 +72,7 @@ func (c *converter) step(e event) scenario.Step {
 	m, wait := e.move, scenario.Step{At: e.at, Seed: e.seed}
 	late := m.Has(fault.AtStart) && c.begun
 	c.begun = true
-	if e.verb == scenario.Wait || !c.allowsKind(e.kind) || late || e.Span == fault.Long && (c.outage || e.lasts == 0) {
+	if e.verb == scenario.Wait || !c.Allows(e.kind.move) || late || e.Span == fault.Long && (c.outage || e.lasts == 0) {
 		return wait
 	}
 	s := wait

@@ -8,7 +8,6 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -58,7 +57,7 @@ func (c *Spec) Allows(m *fault.Move) bool {
 	if m.Kind == abi.Jitter && c.NoJitter {
 		return false
 	}
-	allowed := c.anyFaults()&m.Class != 0 && (m.Default == "" || m.Default.On())
+	allowed := c.anyFaults()&m.Class != 0
 	if m.Name != fault.Version {
 		return allowed
 	}
@@ -68,18 +67,6 @@ func (c *Spec) Allows(m *fault.Move) bool {
 		}
 	}
 	return false
-}
-
-// DegradesClientLinks reports whether a search may make the links of the clients slow or lossy. A
-// harness that names the faults of their machine has decided that itself: see [Spec.Restrict].
-func (c *Spec) DegradesClientLinks() bool {
-	_, own := c.Own[scenario.Clients]
-	return own || defaults.ClientLinks.On()
-}
-
-// allowsKind reports whether a search may choose a kind of event.
-func (c *Spec) allowsKind(k *kind) bool {
-	return c.Allows(k.move) && (k.Shape != fault.ToClients || c.DegradesClientLinks())
 }
 
 // NextVersion returns the index of the version that a machine may change to, and reports whether
@@ -163,5 +150,5 @@ func (k *kind) describe() ijon.Kind {
 
 // generates reports whether the engine is to put a kind of event in its inputs. It makes no outages.
 func (c *Spec) generates(k *kind) bool {
-	return c.allowsKind(k) && k.Span == fault.Brief && (k.verb != scenario.Do || c.HasWorkload())
+	return c.Allows(k.move) && k.Span == fault.Brief && (k.verb != scenario.Do || c.HasWorkload())
 }

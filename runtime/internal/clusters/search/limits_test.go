@@ -11,7 +11,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/testcluster"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/testslow"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -108,31 +107,23 @@ func TestLaterRunsChangeNoEarlierScenario(t *testing.T) {
 	}
 }
 
-func TestTheSearchFollowsTheRequiredVersion(t *testing.T) {
-	counts := func() (fills, links, delays, near int) {
-		model := shaped(func(c *testcluster.Cluster) {
-			c.Spec.Faults, c.Spec.Clients, c.Spec.Paced = fault.Disk|fault.Slow|fault.Pause, true, true
-		})
-		c := start(t, model, 1, func(c *Config) { c.Delays, c.Features.Symptoms = defaults.Preemptions.On(), false }).run(200)
-		fills = c.count(func(s *scenario.Step) bool { return s.Verb.String() == "fillblocks" })
-		links = c.count(func(s *scenario.Step) bool {
-			return s.Other.String() == scenario.Clients || s.Target.String() == scenario.Clients
-		})
-		delays = c.count(func(s *scenario.Step) bool { return s.Verb == scenario.Delay && s.When.Kind == scenario.Func })
-		for _, r := range c.played {
-			if r.Scenario.NearSteps {
-				near++
-			}
+func TestTheSearchUsesEveryDefault(t *testing.T) {
+	model := shaped(func(c *testcluster.Cluster) {
+		c.Spec.Faults, c.Spec.Clients, c.Spec.Paced = fault.Disk|fault.Slow|fault.Pause, true, true
+	})
+	c := start(t, model, 1, func(c *Config) { c.Features.Symptoms = false }).run(200)
+	fills := c.count(func(s *scenario.Step) bool { return s.Verb.String() == "fillblocks" })
+	links := c.count(func(s *scenario.Step) bool {
+		return s.Other.String() == scenario.Clients || s.Target.String() == scenario.Clients
+	})
+	delays := c.count(func(s *scenario.Step) bool { return s.Verb == scenario.Delay && s.When.Kind == scenario.Func })
+	near := 0
+	for _, r := range c.played {
+		if r.Scenario.NearSteps {
+			near++
 		}
-		return fills, links, delays, near
 	}
-	const format = "%s fills blocks %d times, slows the clients' links %d times, delays %d times at sites, and has %d runs with clients near the steps"
-	if fills, links, delays, near := counts(); fills == 0 || links == 0 || delays == 0 || near == 0 {
-		t.Errorf(format, "the newest version", fills, links, delays, near)
-	}
-	defaults.Required = "v0.0.0-20261226160128-e4f03505021a"
-	defer func() { defaults.Required = "" }()
-	if fills, links, delays, near := counts(); fills+links+delays+near > 0 {
-		t.Errorf(format, "1b1ab79", fills, links, delays, near)
+	if fills == 0 || links == 0 || delays == 0 || near == 0 {
+		t.Errorf("it fills blocks %d times, slows the clients' links %d times, delays %d times at sites, and has %d runs with clients near the steps", fills, links, delays, near)
 	}
 }

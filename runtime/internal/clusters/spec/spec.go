@@ -17,7 +17,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 	"github.com/ijongo/ijongo/runtime/scenario"
@@ -33,7 +32,6 @@ type Spec struct {
 	LongestOutage time.Duration          // 0: there are none
 	DefaultOutage bool                   // the harness names no limit
 	CostLimit     int                    // in usual runs; none if negative
-	CutsRuns      bool                   // a run may be ended at that limit
 	NoJitter      bool
 	MostDown      int
 	Startup       time.Duration
@@ -201,8 +199,8 @@ func (s *Spec) HasOwnChecks() bool {
 }
 
 // AddViews adds a client that makes views through the machines so far.
-func (s *Spec) AddViews(client view.Client, byDefault bool) {
-	s.Views, s.Viewed, s.ViewsByDefault = append(s.Views, client), s.Viewed|s.Roster().Servers(), s.ViewsByDefault || byDefault
+func (s *Spec) AddViews(client view.Client) {
+	s.Views, s.Viewed, s.ViewsByDefault = append(s.Views, client), s.Viewed|s.Roster().Servers(), true
 }
 
 // ReadyCheck is the name of the check that waits for the lines of Cluster.Ready.
@@ -237,7 +235,7 @@ func (c *Spec) Schedules() *schedule.Spec {
 		WithoutOne: len(c.WithoutOne) > 0, Aimed: len(Aims()) > 0, Settings: c.Settings, Clients: len(c.Clients) > 0, Paced: len(c.Paced) > 0,
 	}
 	s.NoJitter = c.NoJitter
-	s.OutlastsTimers = c.DefaultOutage && defaults.TimerOutages.On()
+	s.OutlastsTimers = c.DefaultOutage
 	s.Views, s.ViewSteps = c.ViewsByDefault, len(c.Clients) == 0 || !c.HasOwnChecks()
 	for _, client := range c.Views {
 		s.MovesLeader = s.MovesLeader || client.MovesLeader()

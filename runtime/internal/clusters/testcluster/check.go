@@ -13,7 +13,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
@@ -75,8 +74,6 @@ func (w *world) checkLimits(s *scenario.Step, it int) error {
 		text   string
 	}{
 		{near == 0, "it has no machine"},
-		{m.Default != "" && !m.Default.On(), "the required version lacks the move"},
-		{m.Search.Clients && (near|far)&schedule.ClientsBit != 0 && !c.DegradesClientLinks(), "the required version spares the clients' links"},
 		{s.Verb != scenario.Do && !allows(c, m, near|far), "its machines must not have this fault"},
 		{m.Has(fault.Stops) && c.MostDown > 0 && bits.OnesCount64(now.Down|near) > c.MostDown, "too many machines are down"},
 		{s.Verb == scenario.Stop && s.By < c.Grace, "its deadline is within the grace period"},
@@ -127,8 +124,6 @@ func (w *world) checkDelay(s *scenario.Step, it int) error {
 	switch {
 	case !w.triggered && !s.When.Window():
 		return errors.New("no goroutine waits")
-	case it < 0 && !defaults.Preemptions.On():
-		return errors.New("the required version does not delay clients")
 	case !isPreemption && !allows(w.spec, &fault.Moves[scenario.Pause], machine):
 		return errors.New("the machine must not have pauses")
 	}

@@ -8,8 +8,6 @@ package constants
 import (
 	"sort"
 	"strings"
-
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // MostRare bounds the rare values of one argument.
@@ -31,18 +29,12 @@ var Found struct {
 
 // Names returns the strings that could be names, the most promising first.
 func Names() []string {
-	if !defaults.ServerConstants.On() {
-		return nil
-	}
 	return Found.Names
 }
 
 // NearLimits returns the limits that suit an argument, each followed by the integers just above and below it.
 // No integer comes twice. The limits whose labels have most of some words, in lower case, come first.
 func NearLimits(words []string, suits func(Limit) bool) (near []int) {
-	if !defaults.ServerConstants.On() {
-		return nil
-	}
 	type candidate struct{ value, shared int }
 	var candidates []candidate
 	for _, limit := range Found.Limits {

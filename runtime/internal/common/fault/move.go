@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // A Move is a kind of action.
@@ -18,8 +17,6 @@ type Move struct {
 
 	Class Class // any of these lets a search choose it; 0: only scenarios do
 	Traits
-
-	Default defaults.Default // without which a search does not choose it, or ""
 
 	Kind     abi.FaultKind // what the kernel injects; 0: the harness does all
 	Arg      int64         // of that fault, if the move has no amount

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 const ms = time.Millisecond
@@ -169,7 +168,7 @@ var Moves = [...]Move{{
 }, {
 	Syntax: Syntax{Verb: "fillblocks", Lasts: "for", Example: "fillblocks a for 1s"},
 	Effect: "is like `filldisk`, but empty files can still be created",
-	Class:  Disk, Kind: abi.DiskFull, Arg: 1, Errno: syscall.ENOSPC, Traits: Stops | OnDisk, Default: defaults.FullBlocks,
+	Class:  Disk, Kind: abi.DiskFull, Arg: 1, Errno: syscall.ENOSPC, Traits: Stops | OnDisk,
 	Events: []Event{{Position: 31, Weight: 1}},
 	Search: Search{Weight: 1},
 }, {
@@ -179,6 +178,6 @@ var Moves = [...]Move{{
 	// It has no event, since a new position would change the meaning of stored schedules.
 	Syntax: Syntax{Verb: "jitter", Link: "to", By: "by", Lasts: "for", Example: "jitter all to all by 300ms for 2s"},
 	Effect: "delays half of the packets, each by [a time of its own](#late-packets) up to that amount",
-	Class:  Slow, Kind: abi.Jitter, Default: defaults.Jitter,
+	Class:  Slow, Kind: abi.Jitter,
 	Search: Search{Amount: drawnJitter, Clients: true, Skip: "it lasts while other steps go on"},
 }}

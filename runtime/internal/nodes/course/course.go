@@ -5,7 +5,6 @@ package course
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
@@ -26,12 +25,7 @@ type Pace struct {
 }
 
 // LeastPace returns the pace of runs that have nothing to gain from slow work, such as those of byte inputs.
-func LeastPace() Pace {
-	if !defaults.WorkingNodes.On() {
-		return Pace{}
-	}
-	return Pace{Work: time.Microsecond}
-}
+func LeastPace() Pace { return Pace{Work: time.Microsecond} }
 
 // TakesTime reports whether nodes need time for their work.
 func (p Pace) TakesTime() bool { return p.Work > 0 }

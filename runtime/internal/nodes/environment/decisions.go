@@ -19,18 +19,16 @@ import (
 type statement struct {
 	node   int
 	hash   uint64
-	hashOf func(any) uint64
 	value  any // not a copy, since only the text of a failure needs it
 	record int // its ID in the timeline, or 0
 }
 
 func (p *Process) statementOf(value any) statement {
-	w := p.machine.w
-	return statement{node: p.ID(), hash: w.hash(value), hashOf: w.hash, value: value}
+	return statement{node: p.ID(), hash: deep.TypedHash(value), value: value}
 }
 
 func (s statement) String() string {
-	if s.hashOf(s.value) != s.hash { // the node has reused the memory
+	if deep.TypedHash(s.value) != s.hash { // the node has reused the memory
 		return "another value"
 	}
 	return narrate.Describe(s.value)
@@ -39,7 +37,7 @@ func (s statement) String() string {
 // against returns a further line for the message of a disagreement, which names the first field that differs. It
 // returns "" if the values have no parts, or if the node has reused the memory of the earlier one.
 func (s statement) against(earlier statement) string {
-	if s.hashOf(earlier.value) != earlier.hash {
+	if deep.TypedHash(earlier.value) != earlier.hash {
 		return ""
 	}
 	if own, other := reflect.TypeOf(s.value), reflect.TypeOf(earlier.value); own != other && s.String() == earlier.String() {
@@ -179,7 +177,7 @@ func (p *Process) Agree(name string, subject, value any) {
 		return
 	}
 	w := p.machine.w
-	k := key{name, w.hash(subject)}
+	k := key{name, deep.TypedHash(subject)}
 	own := p.statementOf(value)
 	first, known := w.keys[k]
 	if known && first.hash == own.hash {

@@ -5,6 +5,7 @@ package environment
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
 )
 
@@ -60,7 +61,7 @@ func (w *World) nthKnown(kind string, wasSent bool, nth int) (message any) {
 		if k.Kind != kind || k.WasSent != wasSent {
 			continue
 		}
-		if hash := w.hash(k.Content); !slices.Contains(seen, hash) {
+		if hash := deep.TypedHash(k.Content); !slices.Contains(seen, hash) {
 			seen = append(seen, hash)
 			message = k.message
 		}

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/sim"
 )
@@ -144,7 +143,7 @@ func (w *World) pauseAfter(poll int) int {
 // toAsk returns the nodes that get the requests of a poll. If the members alone do not get the work done, the others
 // may be their clients.
 func (w *World) toAsk(members course.Set, poll int) course.Set {
-	if w.waitedAt(poll) >= w.spec.Recovery/4 && defaults.StockChecks.On() {
+	if w.waitedAt(poll) >= w.spec.Recovery/4 {
 		return w.honest(w.recovery.present)
 	}
 	return members
@@ -366,9 +365,6 @@ func (w *World) punctualSenders() course.Set {
 
 // noteStarting notes the nodes that are stuck in Start, and so have taken no part in the checks.
 func (w *World) noteStarting() {
-	if !defaults.StockChecks.On() {
-		return
-	}
 	for id := range w.honest(w.all()).Each {
 		if m := &w.machines[id]; m.process != nil && len(m.holds) == 0 && m.node == nil && w.Tally.Waived == "" {
 			w.Tally.Starting |= course.Only(id)

@@ -6,6 +6,7 @@ import (
 	"cmp"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
@@ -87,7 +88,7 @@ func (w *World) request(m *machine, op, args int) bool {
 	w.Tally.Ops[op].Called++
 	r := Request{ID: uint64(len(c.requests)), w: w, op: op, args: args}
 	if w.spec.OnlyProposed {
-		w.proposed[w.hash(r.ID)] = true
+		w.proposed[deep.TypedHash(r.ID)] = true
 	}
 	if w.guide != nil && !w.recovery.begun {
 		w.guide.Call(op, m.id)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
@@ -86,8 +87,8 @@ func (w *World) falsify(l *lie, o *outgoing) (r tamper.Result, ok bool) {
 		w.callHook("c.Encode", cannotCarry("an error"), func() { changed = w.spec.Encode(own) })
 	}
 	signed := w.sign(o.from, changed)
-	isUndone := signed != nil && w.hash(signed) == w.hash(bodyOf(o.message)) // as when the hook recomputes a hash
-	if isUndone && r.IsSealed {                                              // the signature itself is the lie
+	isUndone := signed != nil && deep.TypedHash(signed) == deep.TypedHash(bodyOf(o.message)) // as when the hook recomputes a hash
+	if isUndone && r.IsSealed {                                                              // the signature itself is the lie
 		signed = changed
 	} else if isUndone || signed == nil {
 		w.Tally.Refused = append(w.Tally.Refused, l.Lie)

@@ -5,6 +5,7 @@ package environment
 import (
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
@@ -45,12 +46,12 @@ func (w *World) checkOrder(node int, slot uint64, isNew bool) {
 // Proposed notes that a value may be decided.
 func (p *Process) Proposed(value any) {
 	if w := p.machine.w; p.mayAct() {
-		w.proposed[w.hash(value)] = true
+		w.proposed[deep.TypedHash(value)] = true
 	}
 }
 
 func (w *World) checkProposed(s statement, slot uint64) {
-	isExempt := func(value any) bool { return w.hash(value) == s.hash }
+	isExempt := func(value any) bool { return deep.TypedHash(value) == s.hash }
 	if !w.proposed[s.hash] && !slices.ContainsFunc(w.spec.Unproposed, isExempt) {
 		w.fail(checkProposed, "", "in slot %d, %s decides %v (of type %T), which is neither the ID of a request nor was passed to env.Proposed",
 			slot, course.Name(s.node), s, s.value)

@@ -6,8 +6,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 )
 
 // This file tells a storm, in which messages cause ever more messages, from a burst or the backlog of a partition.
@@ -43,7 +41,7 @@ func (w *World) noteDelivery(before int) {
 // judgeOverflow goes on with a run that an overflow has ended, without faults and requests. If the messages keep
 // multiplying, the run fails. Otherwise it stays excused.
 func (w *World) judgeOverflow() {
-	if w.Tally.Excused != overflow || w.mistake != nil || w.halted || !defaults.StockChecks.On() {
+	if w.Tally.Excused != overflow || w.mistake != nil || w.halted {
 		return
 	}
 	n := &w.network

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/waits"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
@@ -19,7 +18,7 @@ import (
 
 // endsAtDeadlock reports whether a deadlock fails the run before its other checks do. A scenario without the line "work"
 // was saved with the failure of such a check.
-func (w *World) endsAtDeadlock() bool { return w.pace.TakesTime() && defaults.StuckNodes.On() }
+func (w *World) endsAtDeadlock() bool { return w.pace.TakesTime() }
 
 // checkCycles fails the run if goroutines have just begun to wait for each other's locks.
 func (w *World) checkCycles() {
@@ -36,7 +35,7 @@ func (w *World) checkCycles() {
 // checkLocks fails the run if a goroutine has waited for half the time to recover for a lock that can never be released.
 // It reports whether there is such a wait that is still shorter.
 func (w *World) checkLocks() (isPending bool) {
-	if w.Scheduler == nil || !defaults.StuckNodes.On() {
+	if w.Scheduler == nil {
 		return false
 	}
 	for id := range w.honest(w.recovery.present).Each {

@@ -10,7 +10,6 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
@@ -64,7 +63,6 @@ type World struct {
 
 	player *sim.Player
 	copier deep.Copier
-	hash   func(any) uint64 // by which statements are compared
 	kinds  messageKinds
 	idle   []*coroutine
 
@@ -213,10 +211,6 @@ func (w *World) prepare(spec *Spec, mistake error) bool {
 		draw.NodeSleeps = w.sleep
 	}
 	w.AsksMild = w.AsksMild || spec.Mild.IsStated
-	w.hash = deep.Hash
-	if defaults.StockChecks.On() {
-		w.hash = deep.TypedHash
-	}
 	draw.TakeStarted() // forget goroutines and timers that were started before this run
 	w.reset()
 	return true

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
@@ -38,9 +37,7 @@ func (r *Runner) Read(input []byte) ([]byte, *wire.Played, error) {
 	if x.spec.Goroutines {
 		p.Checks = append(p.Checks, goroutines.Checks()...)
 	}
-	if defaults.StuckNodes.On() {
-		p.Checks = append(p.Checks, wire.NodeDeadlockCheck, wire.NodeHangCheck)
-	}
+	p.Checks = append(p.Checks, wire.NodeDeadlockCheck, wire.NodeHangCheck)
 	settings := r.world.NewHeader(&x.spec.Setup)
 	return r.world.Format.Header(x.course.Seed, settings...), p, nil
 }

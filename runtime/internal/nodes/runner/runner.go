@@ -11,7 +11,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/background"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
@@ -63,7 +62,7 @@ func Fuzz(f *testing.F, w *environment.World) {
 	w.Searching = config.Mode == wire.Search && !testsMutant
 	f.Cleanup(background.Exclude())
 	w.LongestEvent = longestEvent(config.Timeout)
-	run.EndsAtKnown = defaults.StuckNodes.On()
+	run.EndsAtKnown = true
 	f.Cleanup(func() { run.EndsAtKnown = false })
 	r := New(f.Name(), w)
 	ijon.Schedule(r.layout)

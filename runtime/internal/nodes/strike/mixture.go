@@ -86,7 +86,7 @@ func (s *Search) drawMixture() mixture {
 	if s.world.HasConns && s.chance(resetShare) {
 		m.resetChance = s.logUniform(0.005, 0.1)
 	}
-	if s.working && s.world.Scheduler != nil && s.chance(delayingShare) {
+	if s.world.Scheduler != nil && s.chance(delayingShare) {
 		m.pointStrikes = s.logUniform(leastPlaceStrikes, mostPlaceStrikes)
 	}
 	if len(s.world.Callbacks) > 0 && s.chance(delayingShare) {
@@ -126,7 +126,7 @@ func (s *Search) drawWeights(style style) []float64 {
 	switch {
 	case len(s.world.Callbacks) > 0:
 		sum += callbackWeight * oneOf(s.random, 0, 0.25, 1, 2)
-	case s.working && s.world.Scheduler != nil:
+	case s.world.Scheduler != nil:
 		sum += diskWeight * style.faults * randomFactor()
 	}
 	cumulative = append(cumulative, sum)

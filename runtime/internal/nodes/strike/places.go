@@ -35,9 +35,6 @@ func (p *placePool) count(at *environment.Place, strikes float64) (chance float6
 // drawPace returns the pace of a new run. Slow work mostly matters if goroutines can use the time.
 func (s *Search) drawPace(spec *environment.Spec) course.Pace {
 	pace := course.LeastPace()
-	if !s.working {
-		return pace
-	}
 	slowShare := passiveSlowShare
 	if spec.Goroutines {
 		slowShare = goroutinesSlowShare
@@ -140,7 +137,7 @@ func (s *Search) drawTrouble() course.Step {
 func (s *Search) varyLoss(c *course.Crash) {
 	hasSeveralFiles := len(s.world.Files) > 1
 	switch {
-	case !s.working || c.Loses == course.LosesNothing:
+	case c.Loses == course.LosesNothing:
 	case hasSeveralFiles && s.chance(0.3):
 		c.File = oneOf(s.random, s.world.Files...)
 	case (hasSeveralFiles || s.world.HasDirs) && s.chance(0.4), s.chance(0.1):

@@ -9,7 +9,6 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/internal/common/defaults"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
@@ -29,7 +28,6 @@ type Search struct {
 	uses   mechanisms
 	model  *model // the failing run that all runs have to resemble, or nil; see NewLike
 
-	working           bool // go.mod has defaults.WorkingNodes
 	points, callbacks placePool
 	outages           outageBudget
 	acceptance        acceptance
@@ -85,7 +83,6 @@ func New(w *environment.World, config wire.Config) *Search {
 		knowledge:  newKnowledge(w.States, config.Goal),
 		world:      w,
 		config:     config,
-		working:    defaults.WorkingNodes.On(),
 		acceptance: newAcceptance(w.States),
 		lies:       lieBook{byKey: map[lieKey]*lieStats{}, samples: map[string]int{}},
 		uses: mechanisms{

@@ -37,7 +37,7 @@ func (s *Search) drawTimer(least, most time.Duration) (chosen time.Duration) {
 
 // orNearTimer mostly returns d, and otherwise a time at which a timer that is set now is about to fire, or just has.
 func (s *Search) orNearTimer(d time.Duration) time.Duration {
-	if !s.working || !s.chance(timerShare) {
+	if !s.chance(timerShare) {
 		return d
 	}
 	timer := s.drawTimer(0, s.timeouts(mostSpan))
@@ -93,7 +93,7 @@ type outageBudget struct {
 // planOutage gives a new run an outage, if the search can afford that.
 func (s *Search) planOutage(setup *course.Setup) {
 	b := &s.outages
-	if !s.working || s.model != nil || b.waited == 0 {
+	if s.model != nil || b.waited == 0 {
 		return
 	}
 	if b.next == 0 || b.next > setup.LongestFault { // that may depend on the settings
