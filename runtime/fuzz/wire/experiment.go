@@ -56,8 +56,10 @@ type Experiment struct {
 	//     finished the work in which it makes the call.
 	//   - With Selective, the fault of Step meets only the messages with the names in Messages, or with OtherMessages
 	//     all others.
+	//   - No goroutine is preempted in the functions in Unpreempted.
 	//   - A recovery that passes goes on until it has lasted for Until, and with Requests makes requests meanwhile.
 	Messages      []string `json:",omitempty"`
+	Unpreempted   []string `json:",omitempty"`
 	OtherMessages bool     `json:",omitempty"`
 	AfterWork     bool     `json:",omitempty"`
 	Requests      bool     `json:",omitempty"`
@@ -118,6 +120,10 @@ const (
 	PointSite    = "site"    // the statement Name has run; at the entry of a function Name is empty
 	PointTrigger = "trigger" // a mark: the goroutine visits the state for which Step waits
 	PointActed   = "acted"   // a mark: Step acts on Machine, and its trigger has come on the machine Name
+
+	// Of nodes:
+	PointPreempted = "preempted" // a goroutine is preempted in the function Name, for the first time
+	PointLost      = "lost"      // the crash of Machine has lost some change in its env.Dir
 )
 
 // RecordFailed is the kind of a record in the census of an Experiment: the system call Name has failed with

@@ -5,6 +5,7 @@ package environment
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
@@ -87,5 +88,9 @@ func (m *machine) crashDirectory(c course.Crash, seed uint64) []string {
 	if m.w.Scheduler == nil {
 		return nil
 	}
-	return m.w.Scheduler.CrashDisk(m.id, goroutines.DiskLoss{Kind: diskLosses[c.Loses], File: c.File, Seed: seed})
+	losses := m.w.Scheduler.CrashDisk(m.id, goroutines.DiskLoss{Kind: diskLosses[c.Loses], File: c.File, Seed: seed})
+	if len(losses) > 0 {
+		m.w.addPoint(m.id, wire.Point{Kind: wire.PointLost})
+	}
+	return losses
 }

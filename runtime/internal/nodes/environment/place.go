@@ -5,6 +5,7 @@ package environment
 import (
 	"fmt"
 	"path"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
@@ -20,10 +21,11 @@ type Place struct {
 	Callback         string
 	MayWait, MayFail bool // what the harness has allowed there so far
 
-	pos    string      // for timelines
-	counts *visitCount // shared by the places of one name
-	salt   uint64      // a hash of the name
-	visits uint64      // in this run
+	function string      // of a statement
+	pos      string      // for timelines
+	counts   *visitCount // shared by the places of one name
+	salt     uint64      // a hash of the name
+	visits   uint64      // in this run
 }
 
 // places has the places that nodes have passed in any run.
@@ -63,6 +65,7 @@ func (ps *places) currentPlace(callers uint64) *Place {
 	}
 	if ps.byPoint[point] == nil {
 		ps.byPoint[point] = ps.addPlace(point.Operation+" in "+point.Func, fmt.Sprintf("%s:%d", path.Base(point.File), point.Line))
+		ps.byPoint[point].function = point.Func
 	}
 	ps.byCallers[callers] = ps.byPoint[point]
 	return ps.byPoint[point]
@@ -84,7 +87,8 @@ func (w *World) onPoint(callers uint64) {
 	// The choice depends on the visits of this place alone, so that an edit elsewhere leaves it as it is.
 	at.visits++
 	w.Ledger.notePlace(at)
-	if hashing.Fold(w.seed^at.salt, at.visits)%100 < uint64(w.pace.Preempt) {
+	if hashing.Fold(w.seed^at.salt, at.visits)%100 < uint64(w.pace.Preempt) && !slices.Contains(w.Experiment.Unpreempted, at.function) {
+		w.notePreempted(p.ID(), at)
 		w.Scheduler.Preempt()
 	}
 }

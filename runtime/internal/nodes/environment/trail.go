@@ -23,6 +23,8 @@ type Trail struct {
 	ofName  []bool                      // for each of the stacks, whether its system call changes a directory entry
 	byCalls map[[stackDepth]uintptr]int // 1 + an index into stacks
 
+	preempted []string // the functions that have a point for that
+
 	deeds    []wire.Deed
 	byDeed   map[deedKey]int // an index into deeds; nil if the experiment wants none
 	counters []byte          // as the previous event has left them
@@ -138,6 +140,14 @@ func (w *World) noteDisturbed(event int, verb course.Verb, from, to int, message
 			Kind: verb.Word(), Step: w.stepOf(event), To: course.Name(to), Name: w.nameOf(message), Data: w.describe(message),
 			Stack: w.history.taken.stack,
 		})
+	}
+}
+
+// notePreempted records the first preemption in each function.
+func (w *World) notePreempted(node int, at *Place) {
+	if w.Experiment.Trail && !slices.Contains(w.Trail.preempted, at.function) {
+		w.Trail.preempted = append(w.Trail.preempted, at.function)
+		w.addPoint(node, wire.Point{Kind: wire.PointPreempted, Name: at.function})
 	}
 }
 
