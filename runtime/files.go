@@ -7,5 +7,5 @@ import "embed"
 // does not contain them.
 //
 //go:embed *.go afl/*.go calls/*.go cluster/*.go history/*.go internal/*/*.go internal/*/*/*.go nodes/*.go scenario/*.go seeded/*.go sim/*.go spell/*.go fuzz/*.go fuzz/args/*.go fuzz/corpus/*.go fuzz/crash/*.go fuzz/limits/*.go fuzz/wire/*.go
-//go:embed fuzz/mutate/*.go fuzz/mutate/custom/*.go fuzz/mutate/custom/library/*.go nodes/neighbor/*.go scenario/rules/*.go workload/*.go
+//go:embed fuzz/mutate/*.go fuzz/mutate/custom/*.go fuzz/mutate/custom/library/*.go nodes/neighbor/*.go scenario/rules/*.go verdict/*.go workload/*.go
 var Files embed.FS
