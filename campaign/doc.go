@@ -174,7 +174,7 @@
 //	verdicts on mutants                    1
 //	timeline.json                          1; for nodes 2
 //	scenario                               ijongo scenario 1; for nodes 2
-//	masks                                  ijongo masks 3; 2 or 1 with an earlier runtime
+//	masks                                  ijongo masks 3
 //	harmless mutants                       ijongo harmless 1
 //	coverage.json                          ijongo profile 1; with automatic crosses 2; with records or values 3
 //	coverage/inputs.json                   ijongo inputs 1

@@ -22,13 +22,13 @@ const (
 
 // searchFacts are what the verdict of a search depends on, besides the counts in its [Progress].
 type searchFacts struct {
-	harness       *wire.Description // its defaults say which doubts apply, so that an older harness keeps passing
-	ended         bool              // the search has ended without an error
-	near          bool              // the search tries only edits of the user's scenario
-	hasAssertions bool              // an annotation or a call of Violated can fail a run
-	unrepeated    bool              // a stored failure has not repeated, although the code is the same
-	unreadable    int               // the number of scenarios in testdata that cannot be read
-	stale         []string          // for each scenario in testdata that neither fails nor passes, its position and the reason
+	harness       *wire.Description
+	ended         bool     // the search has ended without an error
+	near          bool     // the search tries only edits of the user's scenario
+	hasAssertions bool     // an annotation or a call of Violated can fail a run
+	unrepeated    bool     // a stored failure has not repeated, although the code is the same
+	unreadable    int      // the number of scenarios in testdata that cannot be read
+	stale         []string // for each scenario in testdata that neither fails nor passes, its position and the reason
 	panicked      []panickedCheck
 }
 

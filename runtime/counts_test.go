@@ -84,7 +84,7 @@ func buildCounts(t *testing.T) (exe string) {
 	t.Helper()
 	dir := t.TempDir()
 	var sources []string
-	for _, pattern := range []string{"*.go", "afl/*.go", "internal/common/defaults/*.go", "internal/common/constants/*.go", "internal/common/draw/*.go", "internal/common/hashing/*.go"} {
+	for _, pattern := range []string{"*.go", "afl/*.go", "internal/common/constants/*.go", "internal/common/draw/*.go", "internal/common/hashing/*.go"} {
 		found, err := filepath.Glob(pattern)
 		if err != nil {
 			t.Fatal(err)

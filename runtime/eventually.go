@@ -28,8 +28,7 @@ import (
 // Without a key, that consequent may belong to an earlier occasion, as the election of a leader does
 // that has died since. So it counts only while its process runs and is in the majority, and only for
 // as long as the other machine may be behind: for Within after it, or after the latest fault. If
-// that process is cut off, the obligation stays open until it is back. These limits apply if go.mod
-// requires a later runtime than that of release 3756d54.
+// that process is cut off, the obligation stays open until it is back.
 //
 // When its checks are done, a run goes on until the obligations that are open then have ended.
 //

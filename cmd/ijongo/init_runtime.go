@@ -26,7 +26,7 @@ func updateRuntime(ctx context.Context, dir string, stderr io.Writer) error {
 	if err := scaffold.UpdateRuntime(ctx, root, r); err != nil {
 		return fmt.Errorf("ijongo init: -runtime: %w", err)
 	}
-	logTo(stderr, "%s now requires runtime %s, whose defaults apply (commit the changes, and let CI install this ijongo too)",
+	logTo(stderr, "%s now requires runtime %s (commit the changes, and let CI install this ijongo too)",
 		quote.Line(near(filepath.Join(root, "go.mod"))), r.Version)
 	return prepareForCI(ctx, abs, nil, stderr)
 }

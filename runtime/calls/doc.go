@@ -88,8 +88,7 @@
 // limit. It ranks constants by how and how often the code uses them, and prefers a limit whose name
 // shares words with the argument's name.
 //
-// To keep these values from an argument, give it [Client.Values]. A harness that requires the
-// runtime of 3756d54 or earlier does not get them at all.
+// To keep these values from an argument, give it [Client.Values].
 //
 // # Failures
 //
@@ -144,8 +143,7 @@
 //
 // If ijongo does not recognize that a method only reads or changes no answer, name it in
 // [Client.Reads] or [Client.Neutral]. Name the answers that may differ in [Client.Volatile] or
-// [Client.Local]. A harness that requires the runtime of 3756d54 or earlier has views only if it
-// sets one of these four fields. The full rules are in docs/reference/views.md in the repository.
+// [Client.Local]. The full rules are in docs/reference/views.md in the repository.
 //
 // # Limitations
 //
@@ -157,8 +155,8 @@
 // a goroutine that the client has started ends the run.
 //
 // The package guesses from English words in their names what methods and fields mean, and so what to
-// try. No such guess excuses a failure, unless go.mod requires the runtime of bc3f1db8 or earlier. A
-// recursive field stays zero, and so does a field that is more than five structs deep.
+// try. No such guess excuses a failure. A recursive field stays zero, and so does a field that is more
+// than five structs deep.
 //
 // The package needs a toolchain of Go 1.26 or later, whatever your go.mod says, and no other module.
 package calls

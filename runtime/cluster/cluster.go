@@ -18,8 +18,6 @@ type Cluster struct {
 	// Faults are the kinds of fault that the search may inject. The field starts as [DefaultFaults]: all
 	// but Clock, Wipe, Corrupt and Downgrade. It does not restrict a scenario that you write. See also
 	// [Cluster.FaultsOn].
-	//
-	// If go.mod requires the runtime of release bc3f1db8 or earlier, it starts as 0, which then means the default.
 	Faults Faults
 
 	// NoJitter takes jitter out of the fault Slow. Jitter gives each packet a delay of its own, near the
@@ -46,9 +44,6 @@ type Cluster struct {
 	// failure of a server itself, such as a panic, and a lack of the progress that a workload demands.
 	// By setting a limit you say that the harness tolerates outages of that length, and then all
 	// failures are reported.
-	//
-	// If go.mod requires the runtime of release 3756d54, timers do not extend the default. With 1b1ab79
-	// or earlier, there are no long outages by default.
 	LongestOutage time.Duration
 
 	// MostDown is how many machines may be down, paused or without a working disk at the same time. The

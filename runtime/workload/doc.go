@@ -76,7 +76,7 @@
 //
 // The first reads of all workloads come before the write of any, because a write may repair a
 // replica that would never have caught up by itself. That does not hold with [Options.Progress],
-// which goes on writing, or if go.mod requires the runtime of bc3f1db8 or earlier.
+// which goes on writing.
 //
 // After all final checks, each key, partition and account that has accepted a write has to accept
 // another. If the run has shown that several machines accept writes side by side, that holds through

@@ -13,7 +13,7 @@
 //   - Also the changes of an operation, if that function is named after it, as put and handlePut are after Put.
 //   - All changes and timers, if a type, a constant, a variable, an embedded file or a module's version has changed.
 //   - Every case, if the harness has changed, or its variables, an annotation that checks, a const line of a
-//     sidecar, the defaults or -set.
+//     sidecar or -set.
 //
 // The harness is the fuzz function and what it uses in test files, or in files that import cluster, workload or
 // calls.

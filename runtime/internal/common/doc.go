@@ -12,7 +12,6 @@
 //	consistency  linearizability, and where two replicas differ
 //	view         the answers of a system, compared without a model
 //	refusal      the mistakes for which a harness refuses a scenario
-//	defaults     the faults and checks that a version of the runtime has
 //
 // These connect a run to the worker and to the code under test:
 //

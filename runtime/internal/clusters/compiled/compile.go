@@ -60,7 +60,7 @@ const needsViews = "needs a calls.Client without NoViews (add one to the harness
 
 // ViewsOf returns the changes with which the run of a scenario ends.
 func ViewsOf(c *spec.Spec, s *scenario.Scenario) (all view.Change) {
-	if s.Views == nil && c.ViewsByDefault {
+	if s.Views == nil && len(c.Views) > 0 {
 		return c.Schedules().Changes()
 	}
 	for _, word := range s.Views {

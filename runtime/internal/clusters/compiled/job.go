@@ -47,7 +47,7 @@ func Prepare(v *spec.Variants, input []byte) (*Job, *scenario.Error) {
 		s := c.Schedules().Decode(input)
 		j.Scenario, j.Event = s.Scenario(), s.EventAt
 		j.Scenario.Date = os.Getenv(abi.EnvDate)
-		if c.ViewsByDefault { // bytes have no word for them
+		if len(c.Views) > 0 { // bytes have no word for them
 			j.Scenario.Views = []string{view.None}
 		}
 	}

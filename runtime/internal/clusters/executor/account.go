@@ -28,7 +28,7 @@ func (e *Executor) account() *wire.Account {
 	}
 	a.BuiltIn = e.builtIn()
 	a.TurnedOff = e.turnedOff()
-	a.OnlyViews = e.ViewsByDefault && !e.HasOwnChecks()
+	a.OnlyViews = len(e.Views) > 0 && !e.HasOwnChecks()
 	e.listMethods(a)
 	e.listFaults(a)
 	e.listTimers(a)

@@ -69,7 +69,7 @@ func (e *Executor) readMasks() error {
 
 // masksNote returns lines for the beginning of a search, or "".
 func (e *Executor) masksNote() string {
-	if !e.ViewsByDefault {
+	if len(e.Views) == 0 {
 		return ""
 	}
 	if e.outdated != nil {
@@ -90,8 +90,8 @@ func (e *Executor) needsMasks(r *run.Request) bool {
 	if e.masksText != nil || len(e.Views) == 0 {
 		return false
 	}
-	if r.Drawn || e.searcher != nil && e.ViewsByDefault { // so a search that ends while it learns has no run, and does not pass
-		return e.ViewsByDefault
+	if r.Drawn || e.searcher != nil { // so a search that ends while it learns has no run, and does not pass
+		return true
 	}
 	j, refused := compiled.Prepare(e.Variants, r.Input)
 	return refused == nil && (j.Views != 0 || viewStep(j) >= 0)
@@ -130,14 +130,14 @@ func (e *Executor) learnMasks(alive func([]byte)) error {
 		}
 		return err
 	}
-	e.order.Wide = l.Wide
+	e.order.Wide = false
 	for i := 0; i < leastCallRuns || i < mostCallRuns && g.Learning(); i++ {
 		if err := play(generate.SimplePlan(generate.NoViews)); err != nil {
 			return err
 		}
 		e.teachCalls(l)
 	}
-	if !l.Alone && !l.Wide {
+	if !l.Alone {
 		empty := generate.SimplePlan(generate.AllViews)
 		empty.Scenes, e.order.Empty = nil, true
 		err := play(empty)

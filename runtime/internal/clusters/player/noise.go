@@ -104,7 +104,7 @@ func (h *Harness) learn(before *view.Node, c view.Change, machine string) *view.
 // returns the second view.
 func (h *Harness) noteNoise(before, after *view.Node, c view.Change) *view.Node {
 	for _, d := range h.diff(before, after, c) {
-		if d.Around && c == view.Time && !h.order.Wide { // such as the ID of a trace after a value
+		if d.Around && c == view.Time { // such as the ID of a trace after a value
 			d.Data, d.About = false, false
 		}
 		n := view.Noise{Difference: d, By: c}
@@ -122,8 +122,6 @@ func (h *Harness) noteNoise(before, after *view.Node, c view.Change) *view.Node 
 		switch {
 		case d.Silent:
 			h.stopCalling(d)
-		case h.order.Wide && (!d.Data || c == view.Time):
-			h.filter.Masked[d.Field()] = true
 		case (d.Data || d.Failed) && c == view.Leader: // the method may have stored it, and later changes should see it
 		case d.Data || d.Failed:
 			h.filter.Expired[d.Place] = true

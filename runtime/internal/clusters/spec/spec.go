@@ -59,9 +59,8 @@ type Spec struct {
 	TurnedOff                   []string       // the checks that are left out because Known matches their names
 	ClientChecks                []string       // the checks that the clients of workloads make
 
-	Views          []view.Client
-	Viewed         Set  // the machines through which they make views
-	ViewsByDefault bool // also if a scenario does not ask for them
+	Views  []view.Client
+	Viewed Set // the machines through which they make views
 
 	Reshaped string // a call that may have changed the members of the cluster, after which a correct server may be silent
 	Hint     string // for the failures of the run
@@ -200,7 +199,8 @@ func (s *Spec) HasOwnChecks() bool {
 
 // AddViews adds a client that makes views through the machines so far.
 func (s *Spec) AddViews(client view.Client) {
-	s.Views, s.Viewed, s.ViewsByDefault = append(s.Views, client), s.Viewed|s.Roster().Servers(), true
+	s.Views = append(s.Views, client)
+	s.Viewed |= s.Roster().Servers()
 }
 
 // ReadyCheck is the name of the check that waits for the lines of Cluster.Ready.
@@ -236,7 +236,7 @@ func (c *Spec) Schedules() *schedule.Spec {
 	}
 	s.NoJitter = c.NoJitter
 	s.OutlastsTimers = c.DefaultOutage
-	s.Views, s.ViewSteps = c.ViewsByDefault, len(c.Clients) == 0 || !c.HasOwnChecks()
+	s.Views, s.ViewSteps = len(c.Views) > 0, len(c.Clients) == 0 || !c.HasOwnChecks()
 	for _, client := range c.Views {
 		s.MovesLeader = s.MovesLeader || client.MovesLeader()
 	}

@@ -28,9 +28,7 @@ var Found struct {
 }
 
 // Names returns the strings that could be names, the most promising first.
-func Names() []string {
-	return Found.Names
-}
+func Names() []string { return Found.Names }
 
 // NearLimits returns the limits that suit an argument, each followed by the integers just above and below it.
 // No integer comes twice. The limits whose labels have most of some words, in lower case, come first.

@@ -16,7 +16,4 @@
 // last position, as AFL++ writes them, change their meaning. A fault that a correct system need not
 // survive also needs a bit in cluster.Faults, outside the default. A fault of links reaches
 // transports in memory through runtime/internal/clusters/player/carry.go.
-//
-// A fault or check that is on by default also needs a row in package defaults, whose field after is the latest
-// release, so that existing harnesses keep passing.
 package fault

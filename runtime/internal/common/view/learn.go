@@ -8,8 +8,6 @@ import (
 
 // A Learner finds the masks of a client, from simple runs.
 type Learner struct {
-	Wide     bool   // it learns masks of version 1, for a harness that requires an earlier runtime
-	Narrow   bool   // likewise of version 2, unless Wide is set
 	Alone    bool   // the cluster has one machine
 	Spots    []Spot // that the client's results may have
 	Refusals []string
@@ -90,7 +88,7 @@ func (l *Learner) Reads() (all, doubted []string) {
 		case h.guess == NoRead || h.effects > 0 || h.calls < leastReads:
 		case h.guess == Likely && visible:
 			reads[name] = true
-		case (common || l.Alone) && !l.distrusted && !l.Wide:
+		case (common || l.Alone) && !l.distrusted:
 			reads[name], doubts[name] = true, true
 		}
 	}
@@ -124,14 +122,8 @@ func (l *Learner) Format() []byte {
 			width = len(line[0])
 		}
 	}
-	first := header
-	if l.Wide {
-		first = wideHeader
-	} else if l.Narrow {
-		first = narrowHeader
-	}
 	var b strings.Builder
-	b.WriteString(first + "\n" + preamble)
+	b.WriteString(header + "\n" + preamble)
 	for _, line := range lines {
 		fmt.Fprintf(&b, "%-*s  # %s\n", width, line[0], line[1])
 	}
@@ -153,7 +145,7 @@ func (l *Learner) unread(reads Set) []string {
 
 // compared returns the fields of the views that some masks leave.
 func (l *Learner) compared(masks evidence) []string {
-	fields, leaves, f := Set{}, Set{}, &Filter{Masked: SetOf(masks.names()), Wide: l.Wide}
+	fields, leaves, f := Set{}, Set{}, &Filter{Masked: SetOf(masks.names())}
 	for _, r := range l.reports {
 		for _, field := range r.Fields {
 			leaves[field] = true

@@ -99,7 +99,6 @@ func (l *Learner) histories(name func(Spot) string, counts func(Noise) bool) map
 
 func byPath(s Spot) string     { return s.Path }
 func byElements(s Spot) string { return withoutKeys(s.Path) }
-func byField(s Spot) string    { return s.Field }
 func byMethod(s Spot) string   { return methodOf(s.Path) }
 
 // methodOf returns the beginning of a path, such as "Status()".
@@ -117,10 +116,6 @@ func (l *Learner) masks() evidence {
 				masks[name] = h.String()
 			}
 		}
-	}
-	if l.Wide {
-		add(l.histories(byField, func(n Noise) bool { return !n.Data || n.By == Time }))
-		return l.fit(masks)
 	}
 	// A key that nearly all runs have, such as "requests" in a map of statistics, is like a field.
 	elements := l.histories(byElements, mayBeNoise)
@@ -140,7 +135,7 @@ func (l *Learner) masks() evidence {
 	// If data changes from one view to the next, the method that shows it does not only read.
 	add(l.histories(byMethod, func(n Noise) bool { return n.By == Time && !mayBeNoise(n) && !n.Silent }))
 	l.addWriters(masks)
-	return l.fit(masks)
+	return fit(masks)
 }
 
 // addRelatives masks a field that is noise in other methods at the paths whose own runs say too little.
@@ -199,20 +194,11 @@ func (l *Learner) addWriters(masks evidence) {
 
 // fit leaves out the masks that a wider one covers. If the rest is too much for a file, it masks whole methods,
 // beginning with the one that has most.
-func (l *Learner) fit(masks evidence) evidence {
-	methods := map[string]string{} // of a field in version 1
-	for _, r := range l.reports {
-		for _, n := range r.Noise {
-			methods[n.Field()] = n.Method + "()"
-		}
-	}
+func fit(masks evidence) evidence {
 	for {
 		size, count, most := 0, map[string]int{}, ""
 		for _, name := range masks.names() {
 			method := methodOf(name)
-			if l.Wide {
-				method = methods[name]
-			}
 			if name != method && masks[method] != "" || name != withoutKeys(name) && masks[withoutKeys(name)] != "" {
 				delete(masks, name)
 			} else if size, count[method] = size+len("mask ")+len(name), count[method]+oneIf(name != method); count[method] > count[most] {

@@ -113,13 +113,9 @@ func TestLearner(t *testing.T) {
 			r.Noise = append(r.Noise, noise("Status().Rare", "Status.Rare", Kill))
 		}
 	}
-	for wide, want := range map[bool]string{
-		false: "Peers()[] Stats()[hits].Value Status().Boot Status().Puts",
-		true:  "List() Pair.Value Peers()[] Status.Boot Status.Puts Wait()",
-	} {
-		if got, _ := learn(t, &Learner{Wide: wide}, run); got != want {
-			t.Errorf("got %s, want %s", got, want)
-		}
+	const want = "Peers()[] Stats()[hits].Value Status().Boot Status().Puts"
+	if got, _ := learn(t, new(Learner), run); got != want {
+		t.Errorf("got %s, want %s", got, want)
 	}
 }
 
