@@ -107,6 +107,9 @@ func replaceFailure(dir string, write func() error) error {
 	// Campaigns that share the directory take turns, if the file system can lock it.
 	_ = posix.Flock(lock, posix.Exclusive)
 	if old, _, err := readRecord(dir); err == nil { // an unreadable one is about to be replaced
+		if err := old.keepEditedScenario(dir); err != nil {
+			return err
+		}
 		old.Files = nil
 		if err := old.write(dir); err != nil {
 			return err

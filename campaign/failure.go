@@ -1,13 +1,13 @@
 package campaign
 
 import (
+	"bytes"
 	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -297,11 +297,9 @@ func timelineText(lines []string) (text []byte) {
 }
 
 // publish writes the input to dir, the directory testdata/fuzz/FuzzXxx of the package,
-// where plain go test runs it.
-func (f *Failure) publish(dir string, d *wire.Description, note args.Note) error {
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return err
-	}
-	f.GoFile = filepath.Join(dir, f.Name)
-	return wholefile.Write(f.GoFile, note.AddTo(args.Signature(d.Args).GoFile(f.Input)), 0o644)
+// where plain go test runs it. It replaces only its last version.
+func (f *Failure) publish(dir string, d *wire.Description, note args.Note, last []byte) (err error) {
+	isLast := func(old []byte) bool { return bytes.Equal(old, args.NoteOf(old).AddTo(last)) }
+	f.GoFile, err = writeBeside(filepath.Join(dir, f.Name), "", note.AddTo(args.Signature(d.Args).GoFile(f.Input)), isLast)
+	return err
 }

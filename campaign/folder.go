@@ -153,6 +153,9 @@ func Open(dir, name string, info Info) (*Folder, error) {
 		return nil, err
 	}
 	f := &Folder{Dir: dir, name: name, info: info}
+	if err := results.Claim(dir, name); err != nil {
+		return nil, err
+	}
 	for _, sub := range []string{f.home(), f.inbox(), f.failures()} {
 		if err := results.Make(sub); err != nil {
 			return nil, err

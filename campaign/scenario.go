@@ -1,15 +1,14 @@
 package campaign
 
 import (
+	"bytes"
 	"context"
-	"os"
 	"path/filepath"
 	"runtime/debug"
 	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/revision"
-	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
@@ -183,14 +182,11 @@ func scenariosBeside(inputs string) string {
 	return ScenarioDir(filepath.Join(inputs, "..", "..", ".."), filepath.Base(inputs))
 }
 
-// publishScenario writes the scenario beside the directory of the inputs for go test.
-func (f *Failure) publishScenario(inputs string) error {
-	dir := scenariosBeside(inputs)
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return err
-	}
-	f.ScenarioFile = filepath.Join(dir, f.Name+ScenarioExt)
-	return wholefile.Write(f.ScenarioFile, []byte(f.Scenario), 0o644)
+// publishScenario writes the scenario beside the directory of the inputs for go test, in place of its last version.
+func (f *Failure) publishScenario(inputs string, last []byte) (err error) {
+	isLast := func(old []byte) bool { return bytes.Equal(old, last) }
+	f.ScenarioFile, err = writeBeside(filepath.Join(scenariosBeside(inputs), f.Name), ScenarioExt, []byte(f.Scenario), isLast)
+	return err
 }
 
 // ScenarioPath returns the file of the failure's scenario, or "" if it has none.

@@ -407,6 +407,7 @@ func (t *triage) write(f *Failure) error {
 	if f.Steps && !t.kind.Servers { // plain go test runs it too
 		f.editScenario(t.desc, func(s *scenario.Scenario) { s.NeedsCopy = t.note(f).NeedsCopy })
 	}
+	lastScenario, lastInput := f.storedFile(t.Folder.failures(), scenarioFile), f.storedFile(t.Folder.failures(), goFile)
 	if err := f.save(t.Folder.failures(), t.desc); err != nil {
 		return t.rescue(f, err)
 	}
@@ -415,9 +416,9 @@ func (t *triage) write(f *Failure) error {
 	}
 	var err error
 	if f.Scenario != "" && !t.NoScenarios {
-		f.GoFile, err = filepath.Join(f.Dir, goFile), f.publishScenario(t.Testdata)
+		f.GoFile, err = filepath.Join(f.Dir, goFile), f.publishScenario(t.Testdata, lastScenario)
 	} else {
-		err = f.publish(t.Testdata, t.desc, t.note(f))
+		err = f.publish(t.Testdata, t.desc, t.note(f), lastInput)
 	}
 	if err != nil {
 		return fmt.Errorf("%w (the failure is in %s)", err, f.Dir)

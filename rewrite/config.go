@@ -21,6 +21,10 @@ type Config struct {
 	Sidecars []string // annotation files; the modules they name are instrumented
 	Out      string   // the copy; replaced as a whole
 
+	// ForUser says that users work in Out. The files that they have added to an earlier copy stay, and it is an error
+	// if they have changed one of the others.
+	ForUser bool
+
 	// Hook turns f.Fuzz in the test files of Patterns, and in the packages
 	// of the main module, into a call of the embedded engine. The packages
 	// of the main module that Patterns and their tests import are

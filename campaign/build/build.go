@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -12,9 +13,9 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/lease"
+	"github.com/ijongo/ijongo/internal/base/owned"
 	"github.com/ijongo/ijongo/internal/base/slot"
 	position "github.com/ijongo/ijongo/internal/base/source"
-	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/change"
@@ -298,8 +299,17 @@ func linkTarget(env goenv.Env, target string, dwarf bool) string {
 
 const targetVariable = "github.com/ijongo/ijongo/runtime/afl.target"
 
-// Install copies what was built to where it is wanted.
-func Install(made, path string) error { return wholefile.Copy(path, made, 0o755) }
+// Install copies what was built to where it is wanted. It replaces no file other than an earlier build.
+func Install(made, path string) error {
+	if err := owned.Check(path, owned.Binary); err != nil {
+		return err
+	}
+	data, err := os.ReadFile(made)
+	if err != nil {
+		return err
+	}
+	return owned.Write(path, data, 0o755)
+}
 
 // ForDebugger links the target at a path and its Programs once more, with what a debugger reads, and returns
 // the path of the new test binary. Both have the same code and data at the same addresses if target is

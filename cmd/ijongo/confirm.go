@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/ijongo/ijongo/internal/base/owned"
 	"github.com/ijongo/ijongo/internal/report"
 	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
@@ -36,6 +37,9 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	text, again := report.Confirmation(in, v), ""
 	if v.Result == rules.Fails && v.Tried > 1 {
 		again = in.Path + ".again"
+		if err := owned.Check(again, owned.Editable); err != nil {
+			return err
+		}
 		if err := in.Save(again, v.Outcome.Input); err != nil {
 			return err
 		}

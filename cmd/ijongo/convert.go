@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/base/owned"
 	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -33,7 +33,7 @@ func runConvert(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 		logTo(stderr, "the input does not fail")
 	}
 	if *out != "" {
-		return wholefile.Write(*out, converted.Format(), 0o644)
+		return writeOutput(*out, owned.Editable, converted.Format(), stdout)
 	}
 	_, err = stdout.Write(converted.Format())
 	return err

@@ -10,7 +10,7 @@ import (
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/cover/lines"
 	"github.com/ijongo/ijongo/cover/ucis"
-	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/base/owned"
 )
 
 func runCoverMerge(ctx context.Context, args []string, stdout, stderr io.Writer) error {
@@ -34,16 +34,19 @@ func writeProfile(path string, p *cover.Profile, stdout io.Writer) error {
 	if err != nil {
 		return err
 	}
-	return writeOutput(path, text, stdout)
+	return writeOutput(path, owned.Coverage, text, stdout)
 }
 
-// writeOutput writes a file; - is standard output.
-func writeOutput(path string, data []byte, stdout io.Writer) error {
+// writeOutput writes a file that the user has named, unless that would lose something; - is standard output.
+func writeOutput(path string, kind owned.Kind, data []byte, stdout io.Writer) error {
 	if path == "-" {
 		_, err := verbatim(stdout).Write(data)
 		return err
 	}
-	return wholefile.Write(path, data, 0o644)
+	if err := owned.Check(path, kind); err != nil {
+		return err
+	}
+	return owned.Write(path, data, 0o644)
 }
 
 // An exportFormat is a format that ijongo cover export writes.
@@ -60,7 +63,10 @@ func (f *exportFormat) export(file string, p *cover.Profile, paths []string, std
 	if err := f.write(&text, p, paths); err != nil {
 		return err
 	}
-	return writeOutput(file, text.Bytes(), stdout)
+	if f.name == "html" {
+		return writeOutput(file, owned.Page, text.Bytes(), stdout)
+	}
+	return writeOutput(file, owned.Coverage, text.Bytes(), stdout)
 }
 
 func htmlFormat(ctx context.Context) *exportFormat {

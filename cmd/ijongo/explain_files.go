@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/base/owned"
 	"github.com/ijongo/ijongo/internal/command/explain"
 	"github.com/ijongo/ijongo/internal/report/explanation"
 	"github.com/ijongo/ijongo/internal/report/page"
@@ -20,6 +20,7 @@ import (
 type explainFile struct {
 	flag, usage string
 	write       func(io.Writer, *explain.Report) error
+	kind        owned.Kind
 	prose       bool   // people read it as it is, so on standard output it is escaped like any text
 	charts      bool   // it shows the chances of the failure
 	path        string // where to; empty is not at all
@@ -29,8 +30,8 @@ type explainFiles []*explainFile
 
 func explainFileFlags(fs *flag.FlagSet) explainFiles {
 	files := explainFiles{
-		{flag: "html", usage: "write a web page with a chart and the whole timeline", charts: true, write: page.Write},
-		{flag: "markdown", usage: "write a bug report", prose: true, write: func(w io.Writer, r *explain.Report) error { return write(w, explanation.BugReport(r)) }},
+		{flag: "html", usage: "write a web page with a chart and the whole timeline", kind: owned.Page, charts: true, write: page.Write},
+		{flag: "markdown", usage: "write a bug report", kind: owned.Editable, prose: true, write: func(w io.Writer, r *explain.Report) error { return write(w, explanation.BugReport(r)) }},
 	}
 	for _, f := range files {
 		fs.StringVar(&f.path, f.flag, "", f.usage+" to `FILE`; - is standard output")
@@ -50,7 +51,7 @@ func (files explainFiles) wanted(input string) (explainFiles, error) {
 		case sameFile(f.path, input):
 			err = errors.New("that is the input (name another file)")
 		default:
-			err = wholefile.Check(f.path)
+			err = owned.Check(f.path, f.kind)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("ijongo explain: -%s %s: %w", f.flag, f.path, err)
@@ -96,5 +97,5 @@ func (f *explainFile) save(data []byte, stdout io.Writer) error {
 	if f.prose && f.path == "-" {
 		return write(stdout, string(data))
 	}
-	return writeOutput(f.path, data, stdout)
+	return writeOutput(f.path, f.kind, data, stdout)
 }

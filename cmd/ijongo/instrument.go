@@ -14,7 +14,7 @@ import (
 )
 
 func runInstrument(ctx context.Context, args []string, stdout, stderr io.Writer) (err error) {
-	c := rewrite.Config{Dir: ".", Target: ijon.Files}
+	c := rewrite.Config{Dir: ".", Target: ijon.Files, ForUser: true}
 	fs := newFlags("instrument")
 	fs.StringVar(&c.Out, "o", "", "write the copy to `DIR`, which must be new, empty, or an earlier copy (default "+defaultCopy+" in the root of the module)")
 	selectionFlags(fs, &c)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/lease"
+	"github.com/ijongo/ijongo/internal/base/owned"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/results"
 	"github.com/ijongo/ijongo/internal/base/slot"
@@ -28,7 +29,7 @@ func defaultSlot(ctx context.Context, root string) (*lease.Lease, error) {
 	if err != nil {
 		return nil, fmt.Errorf("ijongo instrument: %w (write -o DIR)", err)
 	}
-	return store.Take(filepath.Join(root, results.Home), "instrument")
+	return store.Take(filepath.Join(root, results.Home), "instrument "+owned.List) // a copy without the list cannot be replaced
 }
 
 // linkDefault lets the default copy of the module at root lead to out.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/owned"
 	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/repro"
@@ -51,6 +52,9 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 		path += campaign.ScenarioExt
 	}
 	path = cmp.Or(*file, path)
+	if err := owned.Check(path, owned.Editable); err != nil {
+		return fmt.Errorf("ijongo minimize: %w", err)
+	}
 	smaller, err := shrinkInto(ctx, in, path, *limit, progressOf(stderr))
 	if err != nil {
 		return err

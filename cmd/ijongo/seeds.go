@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/cover/gotest"
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/suite"
+	"github.com/ijongo/ijongo/internal/base/owned"
 	"github.com/ijongo/ijongo/internal/command/seeds"
 	"github.com/ijongo/ijongo/internal/fleet"
 	"github.com/ijongo/ijongo/internal/target"
@@ -152,6 +153,11 @@ func (s *seeding) check(ctx context.Context) error {
 		return errors.New("-store is for a search, and another module has only its stored failures replayed (run the command there)")
 	case s.events && s.args.JSON:
 		return errors.New("-json and -test2json both write to standard output (choose one)")
+	}
+	if s.junit != "" {
+		if err := owned.Check(s.junit, owned.JUnit); err != nil {
+			return fmt.Errorf("-junit: %w", err)
+		}
 	}
 	if err := s.shard.open(ctx, s.args.JSON, s.stdout, s.stderr); err != nil {
 		return err

@@ -1,11 +1,11 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 	"time"
@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/format"
+	"github.com/ijongo/ijongo/internal/base/owned"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/command/seeds"
@@ -150,11 +151,11 @@ func (s *seeding) printJSON(trials []*flake.Trial, total report.Totals) error {
 }
 
 func (s *seeding) writeJUnit(trials []*flake.Trial) error {
-	f, err := os.Create(s.junit)
-	if err != nil {
+	var text bytes.Buffer
+	if err := s.stored.replays.JUnit(&text, trials, s.again); err != nil {
 		return err
 	}
-	return errors.Join(s.stored.replays.JUnit(f, trials, s.again), f.Close())
+	return owned.Write(s.junit, text.Bytes(), 0o644)
 }
 
 // again is the command that runs a flake again from the current directory.

@@ -67,6 +67,9 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if c.Dir, err = filepath.Abs(c.Dir); err != nil {
 		return nil, err
 	}
+	if err := results.Claim(c.Dir, ""); err != nil {
+		return nil, err
+	}
 	if err := results.Make(c.Dir); err != nil {
 		return nil, err
 	}

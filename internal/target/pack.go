@@ -112,7 +112,7 @@ func (p *packer) addFile(ctx context.Context, name string) error {
 	if err != nil || !filepath.IsLocal(rel) {
 		return fmt.Errorf("outside the module %s (copy it into the module)", b.Main.Path)
 	}
-	return p.w.AddFiles(abs, b.Main.Path, rel)
+	return p.w.AddFiles(b.Main.Dir, b.Main.Path, rel)
 }
 
 // addTargets adds the fuzz functions, with one binary for those of a package.

@@ -35,6 +35,8 @@ type Copy struct {
 	Portable bool
 	// Linked says that users reach the copy through a symbolic link, from which relative paths out of it lead elsewhere.
 	Linked bool
+	// ForUser says that users work in the copy, so Write loses nothing that they have added or changed there.
+	ForUser bool
 
 	added  []*Module         // that the original does not have
 	shared *shared           // nil if the runtime is in the copy

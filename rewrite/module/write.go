@@ -13,6 +13,8 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
+
+	"github.com/ijongo/ijongo/internal/base/owned"
 )
 
 // CheckOut refuses to replace a directory that is not an instrumented copy.
@@ -37,11 +39,23 @@ func (c *Copy) Write(ctx context.Context) error {
 			return err
 		}
 	}
-	return replaceTree(ctx, c.out, c.Files)
+	if !c.ForUser {
+		return replaceTree(c.out, func(fresh string) error { return writeTree(ctx, fresh, c.Files) })
+	}
+	kept, err := c.keepAdded()
+	if err != nil {
+		return err
+	}
+	return replaceTree(c.out, func(fresh string) error {
+		if err := writeTree(ctx, fresh, c.Files); err != nil {
+			return err
+		}
+		return errors.Join(owned.Seal(fresh), writeTree(ctx, fresh, kept))
+	})
 }
 
-// replaceTree writes the files beside out and puts them in its place.
-func replaceTree(ctx context.Context, out string, files map[string]File) (err error) {
+// replaceTree lets write make a directory beside out, and puts that in its place.
+func replaceTree(out string, write func(fresh string) error) (err error) {
 	parent := filepath.Dir(out)
 	if err := os.MkdirAll(parent, 0o777); err != nil {
 		return err
@@ -52,7 +66,7 @@ func replaceTree(ctx context.Context, out string, files map[string]File) (err er
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(tmp)) }()
 	fresh := filepath.Join(tmp, "new")
-	if err := writeTree(ctx, fresh, files); err != nil {
+	if err := write(fresh); err != nil {
 		return err
 	}
 	return swap(fresh, out, filepath.Join(tmp, "old"))

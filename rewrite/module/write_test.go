@@ -9,6 +9,10 @@ import (
 	"testing"
 )
 
+func writeCopy(ctx context.Context, out string, files map[string]File) error {
+	return (&Copy{Files: files, out: out}).Write(ctx)
+}
+
 // oldCopy makes a directory that looks like an instrumented copy.
 func oldCopy(t *testing.T) string {
 	t.Helper()
@@ -17,7 +21,7 @@ func oldCopy(t *testing.T) string {
 		Manifest:   {Data: []byte(`{"Format":"` + Format + `"}`), mode: 0o644},
 		"old/file": {Data: []byte("old"), mode: 0o644},
 	}
-	if err := replaceTree(context.Background(), out, files); err != nil {
+	if err := writeCopy(context.Background(), out, files); err != nil {
 		t.Fatal(err)
 	}
 	return out
@@ -42,7 +46,7 @@ func TestReplaceTree(t *testing.T) {
 	if err := CheckOut(out); err != nil {
 		t.Fatal(err)
 	}
-	err := replaceTree(context.Background(), out, map[string]File{"new/file": {Data: []byte("new"), mode: 0o600}})
+	err := writeCopy(context.Background(), out, map[string]File{"new/file": {Data: []byte("new"), mode: 0o600}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -62,14 +66,14 @@ func TestReplaceTreeFails(t *testing.T) {
 		"a": {Data: []byte("new"), mode: 0o644},
 		"b": {from: filepath.Join(out, "no such file"), mode: 0o644},
 	}
-	if err := replaceTree(context.Background(), out, files); err == nil {
+	if err := writeCopy(context.Background(), out, files); err == nil {
 		t.Error("no error for a file that cannot be read")
 	}
 	mustHold(t, out, "old/file")
 
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
-	if err := replaceTree(ctx, out, files); err == nil {
+	if err := writeCopy(ctx, out, files); err == nil {
 		t.Error("no error when cancelled")
 	}
 	mustHold(t, out, "old/file")
@@ -90,7 +94,7 @@ func TestScratch(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := replaceTree(context.Background(), out, map[string]File{"a": {mode: 0o644}}); err != nil {
+	if err := writeCopy(context.Background(), out, map[string]File{"a": {mode: 0o644}}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := os.Stat(left); err == nil {

@@ -43,6 +43,37 @@ func Make(dir string) error {
 	return errors.Join(err, file.Close())
 }
 
+// replaced has what searches, tests and mutants overwrite or remove in their directories.
+var replaced = []string{
+	".afl", "baseline", "build", "copy", "coverage", "coverage.json", "judged", "kept", "passed", "raw", "stats.jsonl", "suspects",
+}
+
+// Claim returns an error if results in dir, or in its subdirectory name, could replace files of the user. That is so if
+// ijongo has not worked there yet, and one of the names that it needs is in use. Other files may stay, such as a log.
+func Claim(dir, name string) error {
+	if hasContent(filepath.Join(dir, "campaign.json")) || strings.Contains(filepath.ToSlash(dir), "/"+Home+"/") {
+		return nil
+	}
+	for _, home := range []string{dir, filepath.Join(dir, name)} {
+		if lock, err := os.Lstat(filepath.Join(home, LockFile)); err == nil && lock.Mode().IsRegular() && lock.Size() == 0 {
+			continue
+		}
+		for _, entry := range replaced {
+			if path := filepath.Join(home, entry); hasContent(path) {
+				return fmt.Errorf("%s is not from ijongo, which needs that name for its results (name a new or empty directory)", path)
+			}
+		}
+	}
+	return nil
+}
+
+// hasContent reports whether a path is anything but missing, or an empty directory.
+func hasContent(path string) bool {
+	entries, err := os.ReadDir(path)
+	_, missing := os.Lstat(path)
+	return missing == nil && (err != nil || len(entries) > 0)
+}
+
 // LockFile is the file that [Lock] locks.
 const LockFile = "lock"
 

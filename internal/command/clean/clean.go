@@ -171,10 +171,14 @@ func (c *Cleaner) campaignBuild(dir string) error {
 			paths = append(paths, filepath.Join(dir, e.Name()))
 		}
 	}
-	if err := c.remove(dir, paths...); err != nil || c.DryRun {
+	isUsers := func(e fs.DirEntry) bool { return !slices.Contains(paths, filepath.Join(dir, e.Name())) }
+	if slices.ContainsFunc(entries, isUsers) { // the directory stays, so it is not what is reported
+		for _, path := range paths {
+			err = errors.Join(err, c.remove(path, path))
+		}
 		return err
 	}
-	if rest, err := os.ReadDir(dir); err != nil || len(rest) > 0 {
+	if err := c.remove(dir, paths...); err != nil || c.DryRun {
 		return err
 	}
 	return os.Remove(dir)

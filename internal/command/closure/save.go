@@ -278,7 +278,7 @@ func (s *saver) write(dir, goal string, chosen []*candidate, old []string) (*Sav
 			c.Limit = s.Info.Timeout
 		}
 		text := c.Format()
-		e := entry{File: corpus.Name(text)[:8] + campaign.ScenarioExt, Bins: s.onlyIn(c, chosen[:i])}
+		e := entry{File: fileName(text), Bins: s.onlyIn(c, chosen[:i])}
 		if err := wholefile.Write(filepath.Join(dir, e.File), text, 0o644); err != nil {
 			return nil, err
 		}
@@ -290,9 +290,21 @@ func (s *saver) write(dir, goal string, chosen []*candidate, old []string) (*Sav
 		err = wholefile.Write(filepath.Join(dir, IndexName), append(text, '\n'), 0o644)
 	}
 	for i := 0; i < len(old) && err == nil; i++ {
-		if err = os.Remove(old[i]); errors.Is(err, fs.ErrNotExist) {
-			err = nil
-		}
+		err = removeUnedited(old[i])
 	}
 	return saved, err
+}
+
+func fileName(text []byte) string { return corpus.Name(text)[:8] + campaign.ScenarioExt }
+
+// removeUnedited removes a saved scenario, unless its name shows that the user has changed its text.
+func removeUnedited(path string) error {
+	text, err := os.ReadFile(path)
+	if err == nil && filepath.Base(path) == fileName(text) {
+		err = os.Remove(path)
+	}
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
 }

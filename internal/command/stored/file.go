@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/internal/base/owned"
 	"github.com/ijongo/ijongo/internal/base/textfile"
-	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
@@ -147,10 +147,10 @@ func (in *Input) decode() ([]byte, error) {
 	return flat, nil
 }
 
-// Save writes another input in the format of this one, or a scenario as its text.
+// Save writes another input in the format of this one, or a scenario as its text. The path has passed [owned.Check].
 func (in *Input) Save(path string, input []byte) error {
 	if campaign.IsGoFile(in.text) { // that of a scenario has been unwrapped
 		input = args.NoteOf(in.text).AddTo(args.Signature(in.Args).GoFile(input))
 	}
-	return wholefile.Write(path, input, 0o644)
+	return owned.Write(path, input, 0o644)
 }

@@ -127,3 +127,37 @@ func TestWrite(t *testing.T) {
 		t.Errorf("replacing a bundle with a file of the user's: %v", err)
 	}
 }
+
+func TestNothingLeaks(t *testing.T) {
+	t.Chdir(t.TempDir())
+	must(t, os.MkdirAll("m/testdata/private", 0o755), os.Chmod("m/testdata/private", 0o700), os.Mkdir("keys", 0o700),
+		os.WriteFile("m/go.mod", nil, 0o644), os.WriteFile("m/testdata/own.pem", nil, 0o600), os.WriteFile("keys/key.pem", nil, 0o644))
+	write := func() error {
+		w, err := Create("out", "m/go.mod", new(Tests))
+		must(t, err)
+		defer func() { must(t, w.Close()) }()
+		if err := w.Add(&Package{ImportPath: "m"}, "m", "m/go.mod"); err != nil {
+			return err
+		}
+		return w.Commit()
+	}
+	must(t, write())
+	for name, want := range map[string]fs.FileMode{"own.pem": 0o600, "private": 0o700} {
+		if info, err := os.Stat("out/files/m/testdata/" + name); err != nil || info.Mode().Perm() != want {
+			t.Errorf("%s: got %v and %v, want mode %v", name, info, err, want)
+		}
+	}
+	keys, err := filepath.Abs("keys")
+	must(t, err, os.Symlink(keys, "m/hop"))
+	for _, target := range []string{keys, "../../keys/key.pem", "../hop", "../.."} {
+		must(t, os.Symlink(target, "m/testdata/link"))
+		if err := write(); err == nil || !strings.Contains(err.Error(), "leads out of the module") {
+			t.Errorf("a link to %s: %v", target, err)
+		}
+		must(t, os.Remove("m/testdata/link"))
+	}
+	must(t, os.RemoveAll("m/testdata"), os.Symlink(keys, "m/testdata"))
+	if err := write(); err == nil || !strings.Contains(err.Error(), "leads out of the module") {
+		t.Errorf("testdata as a link: %v", err)
+	}
+}

@@ -1,0 +1,6 @@
+// Package owned tells what ijongo has written from the user's files, at the paths that the user names. Only the
+// former may be replaced.
+//
+// A single file goes through [Check] and [Write]. A directory that is replaced as a whole, such as a bundle, lists its
+// files with [Seal], and [Added] finds what has happened to it since.
+package owned
