@@ -11,9 +11,9 @@ on:
 
 permissions: {} # each job asks for its own
 
-concurrency:
-  group: ijongo-harness-${{ github.event_name }}-${{ github.ref }}
-  cancel-in-progress: true
+concurrency: # the searches of a branch take turns, so that each starts from what the last has found
+  group: ijongo-harness-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 defaults:
   run:
@@ -32,7 +32,10 @@ jobs:
           persist-credentials: false
       - name: Choose the latest Go that a go or toolchain line asks for, or else the oldest that ijongo supports
         run: |
-          awk -F. -v minor=26 '/^(go |toolchain go)1\./ && $2+0 > minor { minor = $2+0 } END { print "1." minor }' \
+          awk -F. -v latest=26000 '
+            /^(go |toolchain go)1\./ { v = $2*1000 + $3; if (v > latest) latest = v }
+            /^toolchain go1\.[0-9]+\./ { exact[v] = "." ($3+0) } # a replay repeats exactly with this patch release
+            END { print "1." int(latest/1000) exact[latest] }' \
             ./go.mod ../go.mod >"$RUNNER_TEMP/.go-version"
       - uses: actions/setup-go@v6
         with:
@@ -55,7 +58,10 @@ jobs:
           persist-credentials: false
       - name: Choose the latest Go that a go or toolchain line asks for, or else the oldest that ijongo supports
         run: |
-          awk -F. -v minor=26 '/^(go |toolchain go)1\./ && $2+0 > minor { minor = $2+0 } END { print "1." minor }' \
+          awk -F. -v latest=26000 '
+            /^(go |toolchain go)1\./ { v = $2*1000 + $3; if (v > latest) latest = v }
+            /^toolchain go1\.[0-9]+\./ { exact[v] = "." ($3+0) } # a replay repeats exactly with this patch release
+            END { print "1." int(latest/1000) exact[latest] }' \
             ./go.mod ../go.mod >"$RUNNER_TEMP/.go-version"
       - uses: actions/setup-go@v6
         with:
@@ -69,6 +75,11 @@ jobs:
           path: "harness/**/.ijongo"
           key: ijongo-harness/${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: ijongo-harness/
+      - uses: actions/cache/restore@v5 # only red runs save this one, so no green run displaces a failure
+        with:
+          path: "harness/**/.ijongo/*/failures"
+          key: ijongo-harness:failures/${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: "ijongo-harness:failures/"
       - run: ijongo fuzz -time 10m -markdown ./... >>"$GITHUB_STEP_SUMMARY"
       - if: failure() || cancelled()
         uses: actions/upload-artifact@v6
@@ -82,6 +93,11 @@ jobs:
             harness/**/.ijongo/*/kept
             !harness/**/.ijongo/*/build
           include-hidden-files: true
+      - if: (failure() || cancelled()) && github.event_name != 'pull_request'
+        uses: actions/cache/save@v5
+        with:
+          path: "harness/**/.ijongo/*/failures"
+          key: ijongo-harness:failures/${{ github.run_id }}-${{ github.run_attempt }}
       - name: Bound the size of the campaigns
         if: always()
         run: |

@@ -46,6 +46,21 @@ func TestWorkflowExample(t *testing.T) {
 	}
 }
 
+// GitHub restores the newest cache with a prefix. So a failure needs one that green runs do not save, and two red runs
+// must not start from the same one.
+func TestWorkflowKeepsFailures(t *testing.T) {
+	text, err := (&Workflow{dir: "."}).text(job{})
+	for _, want := range []string{
+		`if: \(failure\(\) \|\| cancelled\(\)\).*\n.*cache/save.*\n.*\n.*/failures"\n +key: ijongo-harness:failures/`,
+		`restore-keys: "ijongo-harness:failures/"\n +- run: ijongo fuzz`,
+		`group: ijongo-harness-\$\{\{ github.ref }}\n +cancel-in-progress: .* == 'pull_request'`,
+	} {
+		if err != nil || !regexp.MustCompile(want).MatchString(text) {
+			t.Errorf("error %v, want %s in\n%s", err, want, text)
+		}
+	}
+}
+
 func TestWorkflowPaths(t *testing.T) {
 	top := repository(t, map[string]string{"go.mod": "module m\n", "my kv/raft/raft.go": "", "my kv/go.mod": "module kv\n"})
 	for _, c := range []struct{ dir, file, inModule, artifact string }{
@@ -88,10 +103,11 @@ func TestWorkflowFollowsGo(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	step := regexp.MustCompile(`awk .*\n.*\n`).FindString(string(text))
+	step := regexp.MustCompile(`(?s)awk .*?go-version"\n`).FindString(string(text))
 	t.Setenv("RUNNER_TEMP", top)
 	for lines, want := range map[string]string{
-		"go 1.9": "1.26", "go 1.26.3": "1.26", "go 1.27 // why": "1.27", "go 1.28rc1": "1.28", "go 1.21\r\ntoolchain go1.27.1": "1.27",
+		"go 1.9": "1.26", "go 1.26.3": "1.26", "go 1.27 // why": "1.27", "go 1.28rc1": "1.28", "go 1.21\r\ntoolchain go1.27.1": "1.27.1",
+		"toolchain go1.26.0": "1.26.0", "toolchain go1.25.3": "1.26", "go 1.26.5\ntoolchain go1.26.2": "1.26", "toolchain go1.28rc1": "1.28",
 	} {
 		if err := os.WriteFile("my kv/go.mod", []byte("module kv\n"+lines+"\n"), 0o600); err != nil {
 			t.Fatal(err)
