@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -11,7 +12,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/base/modfiles"
+	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/command/container"
 	"github.com/ijongo/ijongo/simulator"
 )
@@ -53,16 +57,16 @@ func withContainer(ctx context.Context, err error, args []string) error {
 		GOOS: hostOS, UID: os.Getuid(), GID: os.Getgid(), Dir: dir, Settings: settings, ModCache: cache,
 		Install: install.script, Args: args, Exists: exists,
 	}
-	// Settings name paths too, such as a proxy of files.
-	named := strings.FieldsFunc(settings["GOPROXY"], func(r rune) bool { return r == ',' || r == '|' })
-	named = append(named, strings.Fields(settings["GOFLAGS"])...)
-	named = append(named, passEnvironment(&in)...)
-	in.Mounts, in.Git = containerMounts(ctx, dir, append(placesOf(dir, args), placesOf(dir, named)...))
-	in.Go = containerGo(in.Mounts)
-	if cache != "" {
-		in.Mounts = append(in.Mounts, cache)
+	m := &mounter{Invocation: &in}
+	m.addModule(ctx, dir, writable)
+	m.addArgs(ctx)
+	m.addSettings()
+	if cache != "" { // the container downloads into it
+		m.add(cache, writable)
 	}
-	return &containerError{err, what, in.Command()}
+	m.passEnvironment()
+	in.Go = containerGo(m.modules, goenv.From(ctx).Get("GOTOOLCHAIN"))
+	return &containerError{err, what, in.Command(), m.withheld}
 }
 
 // firstEnviron is the environment of the shell. A command that has opened a bucket has removed the secrets from its own.
@@ -70,25 +74,56 @@ var firstEnviron = os.Environ()
 
 var namesBucket = regexp.MustCompile(`(^|=)s3://`)
 
-// passEnvironment gives the container the variables of ijongo, and the user's configuration for AWS if the command
-// names a bucket. It returns the files that this configuration names.
-func passEnvironment(in *container.Invocation) (files []string) {
-	needsAWS := slices.ContainsFunc(in.Args, namesBucket.MatchString)
+var (
+	// ofRuns matches the variables that ijongo, or Go's runtime, reads in any run.
+	ofRuns = regexp.MustCompile(`^(IJONGO_.*|GITHUB_RUN_ID|SLURM_ARRAY_.*|GODEBUG|GOGC|GOMAXPROCS|GOMEMLIMIT|GORACE|GOTRACEBACK|TZ)$`)
+
+	// ofHost matches the variables whose values would be wrong in a container, or that the line sets itself.
+	ofHost = regexp.MustCompile(`^(HOME|HOSTNAME|LOGNAME|PATH|PWD|SHELL|TE?MP|TMPDIR|USER|(DOCKER|SSH|XDG)_.*|` +
+		`GO(ARCH|BIN|CACHE|ENV|MODCACHE|OS|PATH|ROOT|TMPDIR|TOOLCHAIN))$`)
+)
+
+// passEnvironment gives the container the variables that ijongo or the mounted modules read, and the user's
+// configuration for AWS if the command names a bucket.
+func (m *mounter) passEnvironment() {
+	needsAWS := slices.ContainsFunc(m.Args, namesBucket.MatchString)
+	read := variablesBelow(m.modules)
 	for _, variable := range firstEnviron {
 		name, value, _ := strings.Cut(variable, "=")
 		isAWS := needsAWS && strings.HasPrefix(name, "AWS_")
-		if isAWS || strings.HasPrefix(name, "IJONGO_") {
-			in.Variables = append(in.Variables, name)
+		if isAWS || ofRuns.MatchString(name) || slices.Contains(read, name) && !ofHost.MatchString(name) {
+			m.Variables = append(m.Variables, name)
 		}
 		if isAWS && (strings.HasSuffix(name, "_FILE") || name == "AWS_CA_BUNDLE") {
-			files = append(files, value)
+			m.addInput(m.pathOf(value))
 		}
 	}
 	home, err := os.UserHomeDir()
 	if dir := filepath.Join(home, ".aws"); needsAWS && err == nil && isDirectory(dir) {
-		in.AWSDir = dir
+		m.AWSDir = dir
 	}
-	return files
+}
+
+// variablesBelow returns the names of the variables that the packages in and below some directories read. It leaves
+// what it cannot read to the build.
+func variablesBelow(roots []string) (names []string) {
+	for _, root := range slices.Compact(slices.Sorted(slices.Values(roots))) {
+		if hasHome(root) && !exists(filepath.Join(root, "go.mod")) {
+			continue
+		}
+		_ = fs.WalkDir(os.DirFS(root), ".", func(dir string, d fs.DirEntry, err error) error {
+			if err != nil || !d.IsDir() {
+				return nil
+			}
+			if dir != "." && (modfiles.IsHidden(d.Name()) || d.Name() == "testdata") {
+				return fs.SkipDir
+			}
+			read, _ := (&build.Package{Dir: filepath.Join(root, dir)}).Variables()
+			names = append(names, read...)
+			return nil
+		})
+	}
+	return names
 }
 
 // goSettings returns what the user has set in the environment or with go env -w, and the module cache if it exists.
@@ -97,6 +132,7 @@ func goSettings(ctx context.Context) (changed map[string]string, cache string, e
 	if changed, err = goenv.DecodeOne[map[string]string](env.Go(ctx, "", "env", "-changed", "-json")); err != nil {
 		return nil, "", err
 	}
+	changed["GOWORK"] = env.Get("GOWORK") // go env has the file that it finds
 	out, err := env.Go(ctx, "", "env", "GOMODCACHE")
 	if dir := strings.TrimSpace(string(out)); isDirectory(dir) {
 		cache = dir
@@ -108,6 +144,7 @@ func goSettings(ctx context.Context) (changed map[string]string, cache string, e
 type containerError struct {
 	error
 	what, command string
+	withheld      string // see mounter
 }
 
 func (e *containerError) Unwrap() error { return e.error }
@@ -115,6 +152,9 @@ func (e *containerError) Unwrap() error { return e.error }
 func (e *containerError) hint() string {
 	text := fmt.Sprintf("This does %s in a container:\n\n    %s\n", e.what, e.command)
 	text += "\nIf you use private modules, run go mod download first: the container shares your module cache, but not your keys.\n"
+	if e.withheld != "" {
+		text += fmt.Sprintf("\nThe container does not get all of %s, so it cannot keep results there. Work in a directory below it.\n", quote.Line(e.withheld))
+	}
 	if hostArch == "arm64" {
 		text += "\nOn arm64 hosts such as Apple silicon, C code is not simulated: it uses the container's files and clock.\n" +
 			"Test a server that needs cgo on Linux for amd64, such as in CI.\n"

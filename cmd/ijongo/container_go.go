@@ -14,8 +14,11 @@ import (
 var goLine = regexp.MustCompile(`(?m)^\s*(?:go\s+|toolchain\s+go)(1\.[\w.]+)`)
 
 // containerGo returns the tag of the golang image that can build the modules and workspaces in dirs. The image does not
-// switch toolchains, so this is the latest version of Go that they or ijongo require.
-func containerGo(dirs []string) string {
+// switch toolchains, so this is the latest version of Go that they or ijongo require, unless GOTOOLCHAIN names one.
+func containerGo(dirs []string, toolchain string) string {
+	if version.IsValid(toolchain) {
+		return strings.TrimPrefix(toolchain, "go")
+	}
 	latest := scaffold.LeastGo
 	for _, dir := range dirs {
 		for _, name := range []string{"go.mod", "go.work"} {

@@ -14,76 +14,202 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/base/revision"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/command/container"
 	"github.com/ijongo/ijongo/internal/project/patterns"
 )
 
-// containerMounts returns the paths that a command in dir may need if it names places: the modules and workspaces
-// that it works on, the directories that those use or replace modules with, and their repositories.
-func containerMounts(ctx context.Context, dir string, places []string) (mounts []string, git bool) {
-	places = append(places, dir)
-	for _, place := range slices.Compact(slices.Sorted(slices.Values(places))) {
-		mod, work := nearest(place, "go.mod"), nearest(place, "go.work")
-		mounts = append(mounts, cmp.Or(mod, work, place))
-		if mod != "" {
-			mounts = append(mounts, dirsOf(filepath.Join(mod, "go.mod"))...)
-		}
-		if work != "" {
-			mounts = append(append(mounts, work), dirsOf(filepath.Join(work, "go.work"))...)
-		}
-		if top, ok := revision.Top(place); ok {
-			mounts, git = append(mounts, top), true
-			if storage, err := revision.Storage(ctx, top); err == nil && !isDirectory(filepath.Join(top, ".git")) {
-				mounts = append(mounts, storage)
-			}
-		}
-	}
-	return mounts, git
+// A mounter gives an invocation the paths that its command needs, and no others.
+type mounter struct {
+	*container.Invocation
+	modules  []string // the roots of the modules and workspaces among them
+	withheld string   // the home directory or one above it, if the command would have written there
 }
 
-var (
-	// initPath matches the flags of ijongo init that take a path of this host.
-	initPath = regexp.MustCompile(`^--?(o|file)(=|$)`)
+// access says whether a command may change a path.
+type access bool
 
-	// ofImage matches the paths that the container needs for itself.
-	ofImage = regexp.MustCompile(`^/((dev|proc|sys|usr/local/go)(/.*)?|go|etc|var|usr(/local)?|(usr/)?(s?bin|lib|include|share))?$`)
-)
+const readOnly, writable access = false, true
 
-// placesOf returns what has to be mounted for the paths in the arguments of a command. Any argument may be a path,
-// or end in one: -flag=PATH, NAME=PATH.
-func placesOf(dir string, args []string) (places []string) {
-	for i, arg := range args {
-		// An absolute path outside a module may be meant for the disk of the server.
-		forServer := i > 0 && args[0] == "init" && !initPath.MatchString(arg) && !initPath.MatchString(args[i-1])
-		for more := true; more; _, arg, more = strings.Cut(arg, "=") {
-			name := filepath.ToSlash(arg)
-			if u, err := url.Parse(name); err == nil && u.Scheme == "file" {
-				name = u.Path
-			}
-			if forServer && filepath.IsAbs(name) && nearest(name, "go.mod") == "" {
-				continue
-			}
-			places = append(places, patterns.ModuleDirs(name)...)
-			for _, alias := range throughLinks(filepath.Clean(modfiles.Resolve(dir, name))) {
-				places = append(places, placeOf(alias)...)
-			}
+// ofImage matches the paths that the container needs for itself.
+var ofImage = regexp.MustCompile(`^/((dev|proc|sys|usr/local/go)(/.*)?|go|etc|var|usr(/local)?|(usr/)?(s?bin|lib|include|share))?$`)
+
+// add mounts a path, unless that would hide a part of the image, or show all of the user's files.
+func (m *mounter) add(name string, a access) {
+	switch {
+	case name == filepath.Dir(name) || ofImage.MatchString(name):
+	case hasHome(name) && !exists(filepath.Join(name, "go.mod")):
+		if a == writable {
+			m.withheld = name
 		}
+	case a == writable:
+		m.Mounts = append(m.Mounts, name)
+	default:
+		m.ReadOnly = append(m.ReadOnly, name)
 	}
-	return places
 }
 
-// placeOf returns the innermost directory of a path that exists, because a command may create the rest, or write
-// beside a file. If that would hide a part of the image, it returns only the file, or nothing.
-func placeOf(name string) []string {
-	dir := name
-	for !isDirectory(dir) && dir != filepath.Dir(dir) {
-		dir = filepath.Dir(dir)
+// hasHome reports whether the user's home directory is dir, or below it.
+func hasHome(dir string) bool {
+	home, _ := os.UserHomeDir() // without one, Rel fails
+	rel, err := filepath.Rel(dir, home)
+	return err == nil && filepath.IsLocal(rel)
+}
+
+// addModule mounts the module and the workspace around a place, or else the place itself. What they use or replace
+// modules with, and their repository, are only read.
+func (m *mounter) addModule(ctx context.Context, place string, a access) {
+	var files []string
+	if mod := nearest(place, "go.mod"); mod != "" {
+		files = append(files, filepath.Join(mod, "go.mod"))
 	}
-	for _, place := range []string{dir, name} {
-		if exists(place) && place != filepath.Dir(place) && !ofImage.MatchString(place) {
-			return []string{place}
+	if work := m.workspaceOf(place); work != "" {
+		files = append(files, work)
+		m.add(work, readOnly) // its directory may be withheld
+	}
+	if nearest(place, "go.mod") == "" {
+		m.add(place, a)
+	}
+	editsSource := m.Args[0] == "suggest" || m.Args[0] == "strip"
+	for _, file := range files {
+		m.add(filepath.Dir(file), a) // the go command may write go.work.sum
+		m.modules = append(m.modules, filepath.Dir(file))
+		for _, dir := range dirsOf(file) {
+			m.add(dir, access(editsSource))
+			m.modules = append(m.modules, dir)
 		}
 	}
-	return nil
+	top, ok := revision.Top(place)
+	if !ok || hasHome(top) {
+		return
+	}
+	m.Git = true
+	m.add(top, readOnly)
+	if storage, err := revision.Storage(ctx, top); err == nil && !isDirectory(filepath.Join(top, ".git")) {
+		m.add(storage, readOnly)
+	}
+	if m.Args[0] == "init" && hasFlag(m.Args, "workflow") {
+		m.addOutput(filepath.Join(top, ".github", "workflows"), &m.NewDirs)
+	}
+}
+
+// workspaceOf returns the go.work that applies to a place, or "".
+func (m *mounter) workspaceOf(place string) string {
+	switch work := m.Settings["GOWORK"]; work {
+	case "off":
+		return ""
+	case "", "auto":
+		return modfiles.Above(place, "go.work")
+	default:
+		return work
+	}
+}
+
+// addOutput mounts a path that the command writes. If it is missing, it joins those that the line makes first.
+func (m *mounter) addOutput(name string, missing *[]string) {
+	for _, alias := range throughLinks(name) {
+		m.add(alias, writable)
+		if !exists(alias) && slices.Contains(m.Mounts, alias) {
+			*missing = append(*missing, alias)
+		}
+	}
+}
+
+// addInput mounts a path that the command only reads, if it exists.
+func (m *mounter) addInput(name string) {
+	if exists(name) {
+		for _, alias := range throughLinks(name) {
+			m.add(alias, readOnly)
+		}
+	}
+}
+
+// addOperand mounts the module or the campaign directory of a path, or else only the path.
+func (m *mounter) addOperand(ctx context.Context, name string, a access) {
+	name, _, _ = strings.Cut(name, string(filepath.Separator)+"...")
+	if !exists(name) {
+		return
+	}
+	for _, alias := range throughLinks(name) {
+		if nearest(alias, "go.mod") != "" || exists(filepath.Join(alias, "go.work")) {
+			m.addModule(ctx, alias, a)
+		} else if campaign := nearest(alias, "campaign.json"); campaign != "" {
+			m.add(campaign, a)
+		} else {
+			m.add(alias, readOnly)
+		}
+	}
+}
+
+// addArgs mounts what the arguments of the command name.
+func (m *mounter) addArgs(ctx context.Context) {
+	command := m.Args[0]
+	operands := access(!slices.Contains([]string{"init", "cover", "status"}, command))
+	for _, arg := range splitFlags(m.Args) {
+		name := m.pathOf(arg.value)
+		switch use := useOf(m.Args, arg.flag); {
+		case name == "":
+		case use == inputPath:
+			file, _, _ := strings.Cut(name, "@") // as in -dict FILE@LEVEL
+			m.addInput(name)
+			if !isDirectory(file) {
+				m.addInput(file)
+			}
+		case use == namedPath:
+			_, path, _ := strings.Cut(arg.value, "=")
+			if path = m.pathOf(path); isDirectory(path) {
+				m.addOperand(ctx, path, readOnly)
+			} else {
+				m.addInput(path)
+			}
+		case use == outputFile:
+			m.addOutput(name, &m.NewFiles)
+		case use == outputDir:
+			m.addOutput(name, &m.NewDirs)
+		case use == replacedDir:
+			m.addOutput(filepath.Dir(name), &m.NewDirs)
+		case command == "init" && nearest(name, "go.mod") == "": // it may be meant for the disk of the server
+		default:
+			for _, dir := range patterns.ModuleDirs(filepath.ToSlash(arg.value)) {
+				m.addModule(ctx, dir, operands)
+			}
+			m.addOperand(ctx, name, operands)
+			if command == "minimize" && !hasFlag(m.Args, "o") && exists(name) && !isDirectory(name) {
+				m.addOutput(name+".min", &m.NewFiles)
+			}
+		}
+	}
+}
+
+// addSettings mounts what Go's settings name, such as a proxy of files or an overlay.
+func (m *mounter) addSettings() {
+	for _, proxy := range strings.FieldsFunc(m.Settings["GOPROXY"], func(r rune) bool { return r == ',' || r == '|' }) {
+		m.addInput(m.pathOf(proxy))
+	}
+	for word := range strings.FieldsSeq(m.Settings["GOFLAGS"]) {
+		flag, value, _ := strings.Cut(strings.TrimLeft(word, "-"), "=")
+		name := m.pathOf(value)
+		m.addInput(name)
+		var overlay struct{ Replace map[string]string }
+		if flag == "modfile" {
+			m.addInput(strings.TrimSuffix(name, ".mod") + ".sum")
+		} else if flag == "overlay" && wholefile.ReadJSON(name, &overlay, "") == nil { // the go command reports an error
+			for _, file := range overlay.Replace {
+				m.addInput(m.pathOf(file))
+			}
+		}
+	}
+}
+
+// pathOf returns the absolute path that a word may be, or "".
+func (m *mounter) pathOf(word string) string {
+	if u, err := url.Parse(word); err == nil && u.Scheme == "file" {
+		word = u.Path
+	}
+	if cmp.Or(word, "-") == "-" || strings.Contains(word, "://") {
+		return ""
+	}
+	return filepath.Clean(modfiles.Resolve(m.Dir, word))
 }
 
 // throughLinks returns a path, and the others that it becomes as its symbolic links are followed one by one.

@@ -157,7 +157,7 @@ func pasteLine(args []string) (code int, err error) {
 		line = re.ReplaceAllLiteralString(line, own)
 	}
 
-	cmd := exec.Command("sh", "-c", "exec "+line)
+	cmd := exec.Command("sh", "-c", strings.Replace(line, "docker run", "exec docker run", 1)) // the line may first make its outputs
 	cmd.Stdout = os.Stdout
 	cmd.Stderr = os.Stderr
 	interrupts := make(chan os.Signal, 1)

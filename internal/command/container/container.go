@@ -17,15 +17,18 @@ import (
 
 // An Invocation is a command of ijongo on a host.
 type Invocation struct {
-	GOOS    string
-	UID     int      // of the user, or -1 on Windows
-	GID     int      // of the user's group
-	Mounts  []string // absolute paths that the command needs; some may be in others
-	Git     bool     // one of them is a git repository
-	Dir     string   // the working directory, in one of them
-	Install string   // the shell command that installs ijongo
-	Go      string   // the tag of the golang image, such as 1.27
-	Args    []string // after "ijongo"
+	GOOS     string
+	UID      int      // of the user, or -1 on Windows
+	GID      int      // of the user's group
+	Mounts   []string // absolute paths that the command may change; some may be in others
+	ReadOnly []string // the same for those that it only reads
+	Git      bool     // one of them is a git repository
+	Dir      string   // the working directory, in one of them
+	Install  string   // the shell command that installs ijongo
+	Go       string   // the tag of the golang image, such as 1.27
+	Args     []string // after "ijongo"
+
+	NewDirs, NewFiles []string // the mounts that do not exist yet; Docker would make directories that belong to root
 
 	Exists func(name string) bool // reports whether there is such a file
 
@@ -37,10 +40,10 @@ type Invocation struct {
 }
 
 // passed are the settings that say where modules come from and how they are built. The others describe the host.
-var passed = []string{"GOPRIVATE", "GOPROXY", "GONOPROXY", "GOSUMDB", "GONOSUMDB", "GOINSECURE", "GOVCS", "GOFLAGS", "GOEXPERIMENT", "GOFIPS140", "CGO_ENABLED"}
+var passed = []string{"GOPRIVATE", "GOPROXY", "GONOPROXY", "GOSUMDB", "GONOSUMDB", "GOINSECURE", "GOVCS", "GOFLAGS", "GOWORK", "GOEXPERIMENT", "GOFIPS140", "CGO_ENABLED"}
 
-// secret matches a value that may have credentials: in the user, the query or the path of a URL.
-var secret = regexp.MustCompile(`[@?]|://[^/,|]+/[^,|]`)
+// secret matches a value that may have credentials: in the user, the query or the path of a URL, or for the linker.
+var secret = regexp.MustCompile(`[@?]|-X[ =]|://[^/,|]+/[^,|]`)
 
 // uiFlag matches the flag that needs a terminal.
 var uiFlag = regexp.MustCompile(`^--?ui(=(?i:1|t|true))?$`)
@@ -69,7 +72,7 @@ func (in Invocation) Command() string {
 // start returns the beginning of the line, with the settings. One that may be secret is left for the
 // shell to look up, which both shells write alike.
 func (in Invocation) start(quoted func(...string) string) string {
-	line := "docker run --rm --init "
+	line := in.prepare(quoted) + "docker run --rm --init "
 	if slices.ContainsFunc(in.Args, uiFlag.MatchString) {
 		line += "-it "
 	}
@@ -77,11 +80,35 @@ func (in Invocation) start(quoted func(...string) string) string {
 		if value := in.Settings[name]; secret.MatchString(value) {
 			line += `-e "` + name + "=$(go env " + name + `)" `
 		} else if value != "" {
+			if name == "GOWORK" && in.GOOS == "windows" {
+				value = in.translate(value)
+			}
 			line += quoted("-e", name+"="+value) + " "
 		}
 	}
 	for _, name := range in.Variables {
-		line += quoted("-e", name) + " "
+		if !slices.Contains(passed, name) {
+			line += quoted("-e", name) + " "
+		}
+	}
+	return line
+}
+
+// prepare returns the commands that make the missing mounts, each with the operator that leads to the next.
+func (in Invocation) prepare(quoted func(...string) string) (line string) {
+	for _, name := range in.outermost() {
+		isFile := slices.Contains(in.NewFiles, name)
+		switch {
+		case !isFile && !slices.Contains(in.NewDirs, name):
+		case in.GOOS == "windows" && isFile:
+			line += quoted("New-Item", "-ErrorAction", "Ignore", name) + "; "
+		case in.GOOS == "windows":
+			line += quoted("mkdir", "-Force", name) + "; "
+		case isFile:
+			line += quoted("touch", name) + " && "
+		default:
+			line += quoted("mkdir", "-p", name) + " && "
+		}
 	}
 	return line
 }
@@ -108,11 +135,11 @@ func (in Invocation) docker(inside func(dir string) string) []string {
 		words = append(words, "-e", "GOMODCACHE="+inside(in.ModCache))
 	}
 	if in.AWSDir != "" {
-		words = append(words, in.mount(in.AWSDir, home+"/.aws")...)
+		words = append(words, in.mount(in.AWSDir, home+"/.aws", true)...)
 	}
 	words = append(words, "-v", volume+":"+home)
 	for _, dir := range in.outermost() {
-		words = append(words, in.mount(dir, inside(dir))...)
+		words = append(words, in.mount(dir, inside(dir), !slices.Contains(in.Mounts, dir))...)
 	}
 	if in.Git { // git refuses a repository that belongs to another user, as a mounted one may
 		words = append(words, "-e", "GIT_CONFIG_COUNT=1", "-e", "GIT_CONFIG_KEY_0=safe.directory", "-e", "GIT_CONFIG_VALUE_0=*")
@@ -122,18 +149,26 @@ func (in Invocation) docker(inside func(dir string) string) []string {
 
 // mount returns the flag that mounts a path of the host. The value of -v cannot have a colon other than that of a
 // drive, and the value of --mount is a line of CSV.
-func (in Invocation) mount(source, target string) []string {
-	if in.GOOS == "windows" || !strings.Contains(source, ":") {
-		return []string{"-v", source + ":" + target}
-	}
+func (in Invocation) mount(source, target string, readOnly bool) []string {
 	escape := strings.NewReplacer(`"`, `""`).Replace
-	return []string{"--mount", `type=bind,"source=` + escape(source) + `","target=` + escape(target) + `"`}
+	flag, value, option := "-v", source+":"+target, ":ro"
+	if in.GOOS != "windows" && strings.Contains(source, ":") {
+		flag, value, option = "--mount", `type=bind,"source=`+escape(source)+`","target=`+escape(target)+`"`, ",readonly"
+	}
+	if readOnly {
+		value += option
+	}
+	return []string{flag, value}
 }
 
-// outermost returns the mounts that are in no other, sorted.
+// outermost returns the sorted mounts that no other makes needless. A writable one may be in one that is read-only.
 func (in Invocation) outermost() (dirs []string) {
-	for _, dir := range slices.Sorted(slices.Values(in.Mounts)) {
-		if !slices.ContainsFunc(dirs, func(outer string) bool { return in.shared(outer, dir) == len(in.elements(outer)) }) {
+	for _, dir := range slices.Sorted(slices.Values(slices.Concat(in.Mounts, in.ReadOnly))) {
+		covers := func(outer string) bool {
+			allowsAsMuch := slices.Contains(in.Mounts, outer) || !slices.Contains(in.Mounts, dir)
+			return allowsAsMuch && in.shared(outer, dir) == len(in.elements(outer))
+		}
+		if !slices.ContainsFunc(dirs, covers) {
 			dirs = append(dirs, dir)
 		}
 	}
@@ -165,7 +200,7 @@ func (in Invocation) translate(arg string) string {
 		return flag + "=" + in.translate(value)
 	}
 	common, mounted := len(in.elements(in.Dir)), false
-	for _, dir := range in.Mounts {
+	for _, dir := range slices.Concat(in.Mounts, in.ReadOnly) {
 		common = min(common, in.shared(in.Dir, dir))
 		mounted = mounted || in.shared(arg, dir) == len(in.elements(dir))
 	}
