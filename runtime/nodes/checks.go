@@ -6,19 +6,21 @@ import (
 	"slices"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // Progress checks that every member decides new slots once the faults have ended; see [Env.Decide]. Meanwhile the
-// given operations are called on one member after the other. A protocol that decides by itself needs none.
+// given operations are called on one member after the other. A protocol that decides by itself needs none. The other
+// checks have to hold without these calls too.
 func (c *Cluster[N, M]) Progress(ops ...string) {
 	if !c.mayDeclare("Progress") {
 		return
 	}
 	c.spec.Progress = true
 	for _, name := range ops {
-		c.repeat(name)
+		c.progressOps = append(c.progressOps, c.repeat(name))
 	}
 }
 
@@ -43,6 +45,40 @@ func (c *Cluster[N, M]) repeat(name string) int {
 		c.spec.Repeated = append(c.spec.Repeated, op)
 	}
 	return op
+}
+
+// chooseFirstChecks adds the setting by which some runs begin their recovery with fewer requests. The requests of one
+// check could otherwise repair what another check is there to find.
+func (c *Cluster[N, M]) chooseFirstChecks() {
+	s := &c.spec
+	if len(s.Repeated) == 0 {
+		return
+	}
+	lacksSome := func(ops []int) bool {
+		return slices.ContainsFunc(s.Repeated, func(op int) bool { return !slices.Contains(ops, op) })
+	}
+	values := []string{course.AllFirst}
+	// Streams, calls and deadlocks need goroutines.
+	if s.Durable || s.State != nil || len(s.Finally) > 0 || s.Quiet.Period > 0 || s.Goroutines {
+		values = append(values, course.IdleFirst)
+	}
+	if s.Progress && lacksSome(c.progressOps) {
+		values = append(values, course.ProgressFirst)
+	}
+	if len(s.Answered) > 0 && lacksSome(s.Answered) {
+		values = append(values, course.AnswersFirst)
+	}
+	if len(values) == 1 {
+		return
+	}
+	switch c.Choose(course.CheckedFirst, values...) {
+	case course.IdleFirst:
+		s.First = &environment.Demands{}
+	case course.ProgressFirst:
+		s.First = &environment.Demands{Progress: true, Repeated: c.progressOps}
+	case course.AnswersFirst:
+		s.First = &environment.Demands{Answered: s.Answered, Repeated: s.Answered}
+	}
 }
 
 func (c *Cluster[N, M]) opNamed(name string) int {

@@ -135,6 +135,51 @@ func (e echo) Receive(from, n int) {
 	}
 }
 
+// A repeater answers each message with so many copies.
+type repeater struct {
+	*Env[[]byte]
+	copies int
+}
+
+func (r repeater) Receive(from int, m []byte) {
+	for range r.copies {
+		r.Send(from, m)
+	}
+}
+
+func playStorm(t *testing.T, messages, copies int, isLarge bool) string {
+	var message []byte
+	if isLarge {
+		message = make([]byte, 1<<20)
+	}
+	return playOn(t, func(c *Cluster[repeater, []byte]) {
+		c.Start = func(env *Env[[]byte]) repeater { return repeater{env, copies} }
+		c.Op("x", func(r repeater, _ Request) {
+			for range messages {
+				r.Send(1, message)
+			}
+		})
+	}, "work 1us; do x on a; after 2s: wait")
+}
+
+func TestFullLinkDoesNotExcuseNoise(t *testing.T) {
+	got := playOn(t, func(c *Cluster[echo, int]) {
+		c.Recovery = 10 * time.Second
+		c.Quiet(10, 5*time.Second)
+		c.Start = func(env *Env[int]) echo {
+			env.Every(2*time.Second, func() {
+				for range 5000 {
+					env.Send(0, 0)
+				}
+			})
+			return echo{env}
+		}
+	}, "after 3s: wait")
+	if !strings.HasPrefix(got, "an idle cluster goes quiet: ") {
+		t.Error(got)
+	}
+}
+
 func TestStorms(t *testing.T) {
 	play := func(messages, n int, steps string) string {
 		return playOn(t, func(c *Cluster[echo, int]) {
@@ -154,6 +199,9 @@ func TestStorms(t *testing.T) {
 		{"burst", play(5000, 0, "do x on a"), excused},
 		{"answers to a burst", play(3000, 2, "do x on a"), excused},
 		{"tree", play(1, 13, "do x on a"), excused},
+		{"steady", playStorm(t, 5000, 1, false), "messages do not multiply: a storm of messages: they have kept a link full for 32 deliveries"},
+		{"sudden", playStorm(t, 1, 1000, false), "messages do not multiply: a storm of messages: they have grown from "},
+		{"large", playStorm(t, 1, 2, true), "messages do not multiply: a storm of messages: they have multiplied in "},
 		{"backlog", play(3000, 1, "partition a from b; do x on a; do x on a"), excused},
 	} {
 		if !strings.HasPrefix(c.got, c.want) {

@@ -94,7 +94,8 @@ type Cluster[N Node[M], M any] struct {
 	mistake  error
 	finished bool // the function for Fuzz has returned
 
-	allReturn bool // Returns applies to all operations
+	allReturn   bool  // Returns applies to all operations
+	progressOps []int // that Progress has named
 }
 
 // A Mild says which runs are mild: those with a few brief faults, which a correct system gets over without giving up.
@@ -142,6 +143,7 @@ func describerOf[N Node[M], M any](describe func(*Cluster[N, M])) environment.De
 		c.finishOps()
 		c.finishSpec()
 		c.finishLiars()
+		c.chooseFirstChecks()
 		c.finished = true
 		return &c.spec, c.mistake
 	}

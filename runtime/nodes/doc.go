@@ -54,7 +54,8 @@
 // The recovery calls the operations of Progress and Answers on one member after the other, with the first value of
 // each argument, until those checks and Durable hold. An operation with [On] goes to those nodes, and if the
 // members alone make no progress, the other nodes are asked too. Then the requests stop, and Converge, Finally,
-// Returns and the streams have to hold for one Timeout. Quiet and Stops come last.
+// Returns and the streams have to hold for one Timeout. By then each member that has exited or crashed has to be
+// through Start again. Quiet and Stops come last.
 //
 // Each wait may last [Cluster.Recovery]. Its default is 100 timeouts, plus three times the time of the steps or the
 // longest timer of a node.
@@ -71,9 +72,10 @@
 //   - The request and the response of a [Call] are deep copies, and are not sent again.
 //
 // For a [Stream], a timeout is no failure, and Drain goes on after it; see [Stream.TimeoutIs]. Any other error
-// means that the stream is broken, so the rest need not arrive. In a mild run such an error is a failure, unless a
-// node has closed the stream. A node that has called Close need not read more, but after CloseWrite it must. For a
-// stream that may lose or reorder data, call [Stream.AllowLoss].
+// means that the stream is broken, so the rest need not arrive. In a mild run such an error is a failure, also of the
+// first Close. A node that has called Close need not read more, but after CloseWrite it must. After the peer's Close
+// a Write may fail. A Read may fail then only if the peer has left data of this end unread, which resets a TCP
+// connection too. For a stream that may lose or reorder data, call [Stream.AllowLoss].
 //
 // # Liars
 //
@@ -95,8 +97,9 @@
 // # Limits
 //
 // A run ends early if 4,096 messages wait on one link or if it holds 256 MB. The search adds no steps beyond 96 MB.
-// A full link is a failure only if the messages have multiplied in four deliveries in a row, and go on to four
-// times their number or to 60,000.
+// After a full link, the nodes go on without faults and requests, and Quiet is still checked. The run has a storm if
+// the messages multiply in four deliveries in a row, if they grow to 60,000 on a link, or if a link stays half full
+// for 32 deliveries. The first of these also applies at the limit of memory.
 //
 // The package needs a toolchain of Go 1.26 or later, and no other module.
 package nodes

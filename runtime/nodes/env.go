@@ -116,7 +116,7 @@ func (e *Env[M]) Reject(request uint64) { e.process.Reject(request) }
 // Proposed reports a value that nodes may decide; see [Cluster.OnlyProposed].
 func (e *Env[M]) Proposed(value any) { e.process.Proposed(value) }
 
-// Violated ends the run with the failure of a check that the harness makes itself:
+// Violated ends the run with the failure of a check that the harness makes itself. It returns if -known accepts that:
 //
 //	env.Violated("no event comes twice", "%s gets %v again", env.Name(), event)
 func (e *Env[M]) Violated(check, format string, args ...any) {

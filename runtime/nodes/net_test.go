@@ -273,11 +273,19 @@ func (f *flawed) Read(b []byte) (int, error) {
 		f.kept = b
 		f.SetReadDeadline(time.Now())
 	}
-	return f.Conn.Read(b)
+	n, err := f.Conn.Read(b)
+	if f.flaw == "ends with an error" && err != nil {
+		err = errBusy
+	}
+	return n, err
 }
 
 func (f *flawed) Close() error {
-	if f.flaw == "stays open" {
+	switch {
+	case f.flaw == "cannot close", f.flaw == "stays open" && f.kept != nil:
+		return errBusy
+	case f.flaw == "stays open":
+		f.kept = []byte{}
 		return nil
 	}
 	return f.Conn.Close()
@@ -335,6 +343,10 @@ func TestStreamsOfGoroutines(t *testing.T) {
 		{"miscounts", write + write + "wait", check + "content after a timeout: "},
 		{"holds back", write + "wait", check + "stalled: only 0 of 2 bytes of stream 0 from a to b are read"},
 		{"holds back", write + "do close on a", check + "early EOF: stream 0 from a to b ends with EOF after 0 of 2 bytes"},
+		{"ends with an error", write + "do close on a", "nothing gives up after mild faults: b cannot read stream 0 from a to b without any fault: "},
+		{"ends with an error", "do close on a; do write on b", ""},
+		{"cannot close", write + "do close on a", "nothing gives up after mild faults: a cannot close stream 0 from a to b without any fault: "},
+		{"stays open", write + "do close on a; do close on a", check + "no EOF: "},
 		{"stays open", write + "do close on a", check + "no EOF: stream 0 from a to b is closed, but its reader gets no EOF"},
 		{"fails once", "pause a for 1s; after 1s: " + write + write + "wait", ""},
 		{"has a deadline", write + "wait", ""},

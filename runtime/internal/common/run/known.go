@@ -8,9 +8,18 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// EndsAtKnown turns [PassKnownAnnotations] off for the next runs. A known violation is then a failure that the
-// engine sets aside.
-var EndsAtKnown bool
+// KnownBy returns a function that reports whether a pattern of -known accepts a failure, as it would if the failure
+// ended its run. It returns nil if the pattern is empty or invalid, which the command reports.
+func KnownBy(pattern string) func(*Failure) bool {
+	class, err := wire.Which{Known: pattern}.Classes()
+	if pattern == "" || err != nil {
+		return nil
+	}
+	return func(f *Failure) bool {
+		key := ijon.ViolationKey(f.Check, f.State)
+		return class(&wire.Outcome{Key: key, Oracle: f.Check, Text: "violated: " + key + "\n" + f.Text + "\n"}) == wire.Known
+	}
+}
 
 // PassKnownAnnotations lets this process go on when it violates an annotation that [wire.EnvKnown]
 // matches. It calls passed for each such violation.
@@ -25,7 +34,7 @@ func PassKnownAnnotations(passed func(*ijon.Violation)) {
 	}
 	ijon.Run{}.OnViolation(func(v *ijon.Violation) bool {
 		defer ijon.Hide()() // the pools of package regexp would order the program's goroutines
-		if EndsAtKnown || !known.MatchString("violated: "+v.Oracle+"\npanic: "+v.Error()) {
+		if !known.MatchString("violated: " + v.Oracle + "\npanic: " + v.Error()) {
 			return false
 		}
 		passed(v)

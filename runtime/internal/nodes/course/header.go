@@ -24,7 +24,9 @@ const (
 func (v *Vocabulary) NewHeader(setup *Setup) Header {
 	h := make(Header, settingsAt+len(v.Settings))
 	for _, s := range setup.Settings {
-		h[settingsAt+slices.Index(v.Settings, s.Name)] = byte(s.Chosen)
+		if s.IsInBytes() {
+			h[settingsAt+slices.Index(v.Settings, s.Name)] = byte(s.Chosen)
+		}
 	}
 	binary.LittleEndian.PutUint32(h[sealAt:], h.seal())
 	return h

@@ -110,7 +110,7 @@ func (w *World) giveUp(stack string) {
 		w.excuse("a faulty node without goroutines had blocked")
 	default:
 		p.coroutine = nil
-		w.fail(wire.NodeDeadlockCheck, "in "+calls[0].Short(), "%s waits %s for %s, and has no other goroutine that could end the wait",
+		w.failFatally(wire.NodeDeadlockCheck, "in "+calls[0].Short(), "%s waits %s for %s, and has no other goroutine that could end the wait",
 			course.Name(p.ID()), waits.Blocked{Calls: calls}.Where(), waits.Alone(stack))
 	}
 	w.running = nil

@@ -106,11 +106,15 @@ func (l *decisionLog) reach(node int, slot uint64, now time.Duration) {
 	l.end = max(l.end, slot+1)
 }
 
-// missing returns one of the first n decisions that a node has neither decided nor restored, or nil.
-func (l *decisionLog) missing(node, n int) *decision {
+// missing returns one of the first n decisions that a node has neither decided nor restored, or nil. With onlyHeld it
+// leaves out those that no other node has either.
+func (l *decisionLog) missing(node, n int, onlyHeld bool) *decision {
 	for i := range n {
 		d := &l.decisions[i]
-		if !d.knownBy.Has(node) && d.slot >= l.restored[node] {
+		if d.knownBy.Has(node) || d.slot < l.restored[node] {
+			continue
+		}
+		if !onlyHeld || d.knownBy != 0 || d.slot < slices.Max(l.restored[:]) {
 			return d
 		}
 	}

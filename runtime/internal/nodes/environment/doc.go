@@ -16,7 +16,7 @@
 //
 // Faulty nodes are not judged (faulty.go), and steps change what they send (lies.go, sign.go, known.go).
 //
-// A run ends where it fails, also in the middle of work (halt.go): in an endless loop (hang.go), or at a deadlock of a
+// A run goes on past a known failure (passed.go). Otherwise it ends where it fails, also in the middle of work (halt.go): in an endless loop (hang.go), or at a deadlock of a
 // node with goroutines (stuck.go) or without (blocked.go). To explain a failure, a run can differ from its course
 // (experiment.go), and record what the nodes do (trail.go) and which message has led to which (history.go).
 //

@@ -35,10 +35,13 @@ type flow struct {
 	isDamaged  bool // a Write had an error other than a timeout, so nothing is known of later bytes
 	isClosed   bool // by its writer
 	isLeft     bool // its writer has closed both directions
+	isRefused  bool // it had data for a reader that had closed both directions, which may reset the stream as in TCP
 	readFailed bool // the reader had an error other than a timeout
 	sawEOF     bool
 	isLossy    bool
 	isBroken   bool // the reader has closed its end, or an end had an error, so the rest need not arrive
+
+	hasUncounted bool // it is lossy and has had data, so nobody knows whether its reader has all that is to come
 }
 
 // A StreamEnd is what one node does with a stream.
@@ -101,6 +104,7 @@ func (s StreamEnd) Write(w io.Writer, b []byte) (int, error) {
 	if f.isDamaged {
 		return w.Write(b)
 	}
+	f.isRefused = f.isRefused || s.in.isLeft
 	own := bytes.Clone(b)
 	f.writing = b
 	n, err := w.Write(own)
@@ -169,6 +173,7 @@ func (s StreamEnd) isTimeout(err error) bool {
 // Close calls c.Close, after which the peer has to read the rest, and then EOF.
 func (s StreamEnd) Close(c io.Closer) error {
 	s.in.isBroken = s.in.isBroken || !s.in.sawEOF
+	s.in.isRefused = s.in.isRefused || s.in.mayHaveUnread()
 	s.out.isLeft = true
 	return s.endOutput(c.Close)
 }
@@ -181,14 +186,39 @@ func (s StreamEnd) CloseWrite(c io.Closer) error {
 	return s.endOutput(c.Close)
 }
 
+// mayHaveUnread reports whether the writer may have sent bytes that the reader has not read.
+func (f *flow) mayHaveUnread() bool {
+	return len(f.unread) > 0 || f.writing != nil || f.mayLeak || f.hasUncounted
+}
+
 func (s StreamEnd) endOutput(end func() error) error {
-	s.out.isBroken = s.out.isBroken || s.out.writing != nil // that Write may fail, or be cut short
-	s.out.isClosed = true
-	err := end()
-	if err != nil && !s.out.sawEOF {
-		s.out.isBroken = true
+	f := s.out
+	if f.isClosed { // many libraries return an error then, which takes nothing back
+		return end()
 	}
+	f.isBroken = f.isBroken || f.writing != nil // that Write may fail, or be cut short
+	f.isClosed = true
+	err := end()
+	if err == nil || f.sawEOF {
+		return err
+	}
+	if hasReason := s.isTimeout(err) || f.isBroken || f.hasLostAnEnd(); !hasReason {
+		s.p.forbidGivingUp(fmt.Sprintf("cannot close %v", f), err)
+	}
+	f.isBroken = true
 	return err
+}
+
+// explainsError reports whether a Close or an earlier error is a reason for an error of a Read or Write of f. After the
+// peer's Close, a Read still has to get the rest and then EOF, unless the peer has refused data of this end.
+func (s StreamEnd) explainsError(f *flow) bool {
+	switch {
+	case f.isBroken || s.out.isLeft || f.hasLostAnEnd():
+		return true
+	case f == s.out:
+		return f.isClosed || s.in.isLeft
+	}
+	return f.isLeft && (f.sawEOF || s.out.isRefused)
 }
 
 // noteError notes the error of a Read or a Write. Unless it has a reason, the library has given up.
@@ -196,7 +226,7 @@ func (s StreamEnd) noteError(f *flow, verb string, err error) {
 	if err == nil || s.isTimeout(err) {
 		return
 	}
-	if isExpected := f.isBroken || f.isClosed && f == s.out || s.in.isLeft || s.out.isLeft || f.hasLostAnEnd(); !isExpected {
+	if !s.explainsError(f) {
 		s.p.forbidGivingUp(fmt.Sprintf("cannot %s %v", verb, f), err)
 	}
 	f.isDamaged = f.isDamaged || f == s.out
@@ -214,6 +244,7 @@ func (f *flow) hasLostAnEnd() bool {
 // compare checks the bytes that were read against those that were written.
 func (s StreamEnd) compare(f *flow) {
 	if f.isLossy {
+		f.hasUncounted = f.hasUncounted || len(f.unread) > 0
 		f.unread = nil
 		f.ahead = nil
 		return
@@ -235,6 +266,7 @@ func (s StreamEnd) compare(f *flow) {
 	if same = commonPrefix(f.ahead, want); same == len(f.ahead) {
 		return
 	}
+	f.isLossy = true // in case the failure is known, since no later byte has its offset
 	const shown = 8
 	got := f.ahead[same:min(same+shown, len(f.ahead))]
 	state := "content"
@@ -272,23 +304,23 @@ func (w *World) writesToFailedReader(node int) bool {
 // checkFlows returns the stall for the first flow whose reader lacks something, or the zero stall. An early EOF fails
 // the run at once. It is judged only now, because a node may report that it has given up after its readers have noticed.
 func (w *World) checkFlows() stall {
-	for _, f := range w.flows {
+	for i, f := range w.flows {
 		written := f.read + len(f.unread)
 		isComplete := len(f.unread) == 0 && f.sawEOF == f.isClosed
 		switch {
-		case f.hasLostAnEnd():
+		case f.hasLostAnEnd() || w.hasPassed(checkStream, i):
 		case f.sawEOF && !f.isBroken && len(f.unread) > 0:
 			w.fail(checkStream, "early EOF", "%v ends with EOF after %d of %d bytes", f, f.read, written)
 		case isComplete || f.isBroken:
 		case f.reader == nil && (written == 0 || f.isClosed && w.mildness.isOver): // no end would notice a broken session
 		case f.reader == nil:
-			return stall{check: checkStream, state: "stalled", why: func() string {
+			return stall{check: checkStream, part: i, state: "stalled", why: func() string {
 				return fmt.Sprintf("%d bytes were written to %v, but %s has not passed that stream to env.Stream", written, f, course.Name(f.to))
 			}}
 		case len(f.unread) > 0:
-			return stall{check: checkStream, state: "stalled", why: func() string { return fmt.Sprintf("only %d of %d bytes of %v are read", f.read, written, f) }}
+			return stall{check: checkStream, part: i, state: "stalled", why: func() string { return fmt.Sprintf("only %d of %d bytes of %v are read", f.read, written, f) }}
 		default:
-			return stall{check: checkStream, state: "no EOF", why: func() string { return fmt.Sprintf("%v is closed, but its reader gets no EOF", f) }}
+			return stall{check: checkStream, part: i, state: "no EOF", why: func() string { return fmt.Sprintf("%v is closed, but its reader gets no EOF", f) }}
 		}
 	}
 	return stall{}

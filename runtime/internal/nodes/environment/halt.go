@@ -38,11 +38,18 @@ func (p *Process) tryHalt() {
 	}
 }
 
-// fail is [World.fail] for code that a node calls. It also halts the node.
+// haltIfOver is tryHalt after a failure, which may be known.
+func (p *Process) haltIfOver() {
+	if p.machine.w.over {
+		p.tryHalt()
+	}
+}
+
+// fail is [World.fail] for code that a node calls. It also halts the node, unless the failure is known.
 func (p *Process) fail(check, state, format string, args ...any) {
 	if p.isJudged() {
 		p.machine.w.fail(check, state, format, args...)
-		p.tryHalt()
+		p.haltIfOver()
 	}
 }
 
@@ -54,9 +61,13 @@ func (p *Process) Violated(check, detail string) {
 	p.fail(check, "", "%s", detail)
 }
 
-// FailTest is Violated for the testing.TB of a node. The state is the function that has made the assertion.
+// FailTest is Violated for the testing.TB of a node. The state is the function that has made the assertion. Even a known
+// failure ends the run, because FailNow must not return.
 func (p *Process) FailTest(function, detail string) {
-	p.fail(checkTest, "in "+function, "on %s, %s", course.Name(p.ID()), detail)
+	if p.isJudged() {
+		p.machine.w.failFatally(checkTest, "in "+function, "on %s, %s", course.Name(p.ID()), detail)
+		p.tryHalt()
+	}
 }
 
 // Skip ends the run without a verdict.

@@ -102,7 +102,7 @@ func (p *Process) sampleLoop() (iterations int) {
 	}
 	if w.violation == nil { // the loop may have filled a link, which has excused the run
 		w.over = false
-		w.fail(wire.NodeHangCheck, "in "+calls[0].Short(), "%s does not leave a loop %s\n(if it needs more than %v of CPU time, raise -timeout)",
+		w.failFatally(wire.NodeHangCheck, "in "+calls[0].Short(), "%s does not leave a loop %s\n(if it needs more than %v of CPU time, raise -timeout)",
 			course.Name(p.ID()), waits.Blocked{Calls: calls}.Where(), w.LongestEvent.Round(time.Millisecond))
 	}
 	p.halt()

@@ -66,7 +66,9 @@ func (h *Harness) learn(spec *Spec) {
 	h.MayHaveLiars = h.MayHaveLiars || spec.HasLiars
 	h.goroutines = h.goroutines || spec.Goroutines
 	for _, s := range spec.Settings {
-		h.Settings = appendNew(h.Settings, s.Name)
+		if s.IsInBytes() {
+			h.Settings = appendNew(h.Settings, s.Name)
+		}
 		for _, value := range s.Values {
 			h.values[s.Name] = appendNew(h.values[s.Name], value)
 		}
@@ -87,7 +89,7 @@ func appendNew(list []string, s string) []string {
 func (h *Harness) CheckChoice(c scenario.Choice) error {
 	values := h.values[c.Name]
 	switch {
-	case len(h.Settings) == 0:
+	case values == nil && len(h.Settings) == 0:
 		return fmt.Errorf("unknown setting %q (the harness has none: declare it with c.Choose)", c.Name)
 	case values == nil:
 		return fmt.Errorf("unknown setting %q (%sthe harness has %s)", c.Name, spell.Hint(c.Name, h.Settings), strings.Join(h.Settings, ", "))
@@ -157,7 +159,7 @@ func (h *Harness) SpecWith(chosen scenario.Choices) (*Spec, error) {
 func (h *Harness) checkNames(spec *Spec) error {
 	const rare = "%q is declared in very few runs (declare it whatever the other settings are)"
 	for _, s := range spec.Settings {
-		if !slices.Contains(h.Settings, s.Name) {
+		if s.IsInBytes() && !slices.Contains(h.Settings, s.Name) {
 			return Mistakef("the setting "+rare, s.Name)
 		}
 	}

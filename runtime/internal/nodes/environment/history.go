@@ -78,7 +78,7 @@ func (w *World) enqueue(links *sim.Network, from, to int, message any) {
 	w.network.busy[from] |= course.Only(to)
 	links.Send(from, to, message)
 	if links.Waiting(from, to) > w.network.storm.limit {
-		w.excuse(overflow)
+		w.noteOverflow()
 	}
 }
 

@@ -41,7 +41,7 @@ func (w *World) countSend(from int, message any) {
 // awaitQuiet waits for a period in which no node sends too much, and reports whether there was one.
 func (w *World) awaitQuiet() bool {
 	q := w.spec.Quiet
-	if q.Period == 0 {
+	if q.Period == 0 || w.hasPassed(checkQuiet, 0) {
 		return true
 	}
 	defer func() { w.recovery.traffic = nil }()
@@ -71,6 +71,9 @@ func (w *World) awaitQuiet() bool {
 		if w.giveUpIfDue(int(waited*pollsPerTimeout/w.spec.Timeout), s) {
 			break
 		}
+		if w.hasPassed(checkQuiet, 0) {
+			return true
+		}
 	}
 	return false
 }
@@ -98,8 +101,8 @@ func (w *World) stopNodes() {
 		m.timers = slices.DeleteFunc(m.timers, func(t timer) bool { return t.id != 0 }) // those of the kernel stay
 		m.trace("is stopped")
 		m.run(task{kind: firing, timer: func() { w.spec.Stop(node) }})
-		s := stall{check: checkStopped, why: func() string { return w.explainLeak(m) }}
-		for poll := 0; !w.over && !p.ended && w.Scheduler.Goroutines(id) > 0; poll++ {
+		s := stall{check: checkStopped, part: id, why: func() string { return w.explainLeak(m) }}
+		for poll := 0; !w.over && !p.ended && w.Scheduler.Goroutines(id) > 0 && !w.hasPassed(checkStopped, id); poll++ {
 			if w.giveUpIfDue(poll, s) {
 				return
 			}

@@ -17,8 +17,10 @@ type stall struct {
 	check string     // "" if all checks hold
 	nodes course.Set // the nodes for which the check does not hold
 
+	// part is the index of the operation, the flow, the node or the check of c.Finally, if the check has such parts.
+	part int
+
 	decision *decision // for checkDurable: the decision that the node lacks
-	op       int       // for checkAnswered: the operation that lacks a response
 	err      error     // for a check of c.Finally: its error
 
 	state string        // tells the failures of one check apart
@@ -33,7 +35,7 @@ func (s stall) needsDecision() bool { return s.check == checkProgress || s.check
 
 // NeverBegan reports whether a check has failed in the latest run because nothing at all was decided or answered.
 func (w *World) NeverBegan(check string) bool {
-	return stall{check: check}.needsDecision() && !w.Tally.Conclusive()
+	return stall{check: check}.needsDecision() && !w.Tally.hasResults()
 }
 
 // checkWork evaluates the checks for which the recovery keeps making requests: progress, answers and durability. It
@@ -43,7 +45,7 @@ func (w *World) checkWork(members course.Set) stall {
 	if w.Tally.Waived != "" {
 		return stall{}
 	}
-	if w.spec.Progress {
+	if r.demands.Progress && !w.hasPassed(checkProgress, 0) {
 		var behind course.Set
 		for id := range members.Each {
 			if w.log.ends[id] <= r.firstNewSlot {
@@ -54,18 +56,20 @@ func (w *World) checkWork(members course.Set) stall {
 			return stall{check: checkProgress, nodes: behind}
 		}
 	}
-	for _, op := range w.spec.Answered {
+	for _, op := range r.demands.Answered {
 		answeredAt, rejectedAt := w.clients.responses(op, r.oldRequests)
 		// Every member has to respond, and at least one response has to be an answer.
 		asked := w.honest(cmp.Or(w.spec.Ops[op].On, members) & r.present)
 		silent := asked &^ (answeredAt | rejectedAt)
-		if silent != 0 || answeredAt == 0 {
-			return stall{check: checkAnswered, nodes: silent, op: op}
+		if (silent != 0 || answeredAt == 0) && !w.hasPassed(checkAnswered, op) {
+			return stall{check: checkAnswered, part: op, nodes: silent}
 		}
 	}
-	if w.spec.Durable && !w.someAway() {
+	if w.spec.Durable && !w.someAway() && !w.hasPassed(checkDurable, 0) {
+		// If all nodes have forgotten in a crash that a slot is decided, Paxos needs a new proposal to find that out again.
+		onlyHeld := r.demands == w.spec.First
 		for id := range members.Each {
-			if d := w.log.missing(id, r.oldDecisions); d != nil {
+			if d := w.log.missing(id, r.oldDecisions, onlyHeld); d != nil {
 				return stall{check: checkDurable, nodes: course.Only(id), decision: d}
 			}
 		}
@@ -79,7 +83,7 @@ func (w *World) checkFinalState(members course.Set) (s stall, compared bool) {
 	if w.Tally.Waived != "" {
 		return w.checkReturns(), false
 	}
-	if w.spec.State != nil && members.Len() > 1 {
+	if w.spec.State != nil && members.Len() > 1 && !w.hasPassed(checkConverged, 0) {
 		first := course.Only(members.First())
 		state := w.stateOf(members.First())
 		for id := range (members &^ first).Each {
@@ -100,8 +104,39 @@ func (w *World) checkFinalState(members course.Set) (s stall, compared bool) {
 	}
 	compared = compared || w.spec.Returns && len(w.clients.requests) > 0
 	w.furthest().lendClock()
-	name, err := w.firstFailing(w.spec.Finally)
-	return stall{check: name, err: err}, compared || len(w.spec.Finally) > 0
+	up := w.honestNodes()
+	for i, c := range w.spec.Finally {
+		if w.hasPassed(c.Name, i) {
+			continue
+		}
+		if err := c.Holds(up); err != nil {
+			return stall{check: c.Name, part: i, err: err}, true
+		}
+	}
+	return w.checkStarted(members), compared || len(w.spec.Finally) > 0
+}
+
+// checkStarted returns the stall for a member that exits, or that has run before and does not get through Start again.
+// The other checks do not see such a node. A first Start that blocks is more likely a mistake of the harness.
+func (w *World) checkStarted(members course.Set) stall {
+	for id := range members.Each {
+		if m := &w.machines[id]; m.node == nil && (m.exits > 0 || m.hasStarted) && !w.hasPassed(checkStarts, id) {
+			return stall{check: checkStarts, part: id, why: func() string { return w.explainAbsence(m) }}
+		}
+	}
+	return stall{}
+}
+
+// explainAbsence says why a machine has no node in the recovery.
+func (w *World) explainAbsence(m *machine) string {
+	if m.hasExited {
+		return fmt.Sprintf("%s does not stay up: it has called env.Exit %d times", course.Name(m.id), m.exits)
+	}
+	text := "c.Start has not returned on " + course.Name(m.id)
+	if w.course == nil || len(w.course.Steps) == 0 { // a run from bytes has no course
+		text += " (it may wait for a goroutine or a socket that is not simulated; ijongo fuzz names those)"
+	}
+	return text
 }
 
 func (w *World) stateOf(id int) string {
@@ -119,12 +154,8 @@ func (w *World) explain(s stall) string {
 		return s.why()
 	}
 	for id := range w.honest(w.recovery.present).Each {
-		if w.machines[id].node == nil {
-			text := "c.Start has not returned on " + course.Name(id)
-			if w.course == nil || len(w.course.Steps) == 0 { // a run from bytes has no course
-				text += " (it may wait for a goroutine or a socket that is not simulated; ijongo fuzz names those)"
-			}
-			return text
+		if m := &w.machines[id]; m.node == nil {
+			return w.explainAbsence(m)
 		}
 	}
 	switch {
@@ -134,12 +165,12 @@ func (w *World) explain(s stall) string {
 		return "no node is a member"
 	case s.check == checkProgress:
 		return w.explainProgress(s.nodes.First())
-	case s.check == checkAnswered && s.nodes == 0 && w.spec.Ops[s.op].On != 0:
-		return w.spec.Ops[s.op].Name + " is rejected on " + w.spec.Ops[s.op].On.String()
+	case s.check == checkAnswered && s.nodes == 0 && w.spec.Ops[s.part].On != 0:
+		return w.spec.Ops[s.part].Name + " is rejected on " + w.spec.Ops[s.part].On.String()
 	case s.check == checkAnswered && s.nodes == 0:
-		return "all members reject " + w.spec.Ops[s.op].Name
+		return "all members reject " + w.spec.Ops[s.part].Name
 	case s.check == checkAnswered:
-		return fmt.Sprintf("%s gets no response on %v", w.spec.Ops[s.op].Name, s.nodes)
+		return fmt.Sprintf("%s gets no response on %v", w.spec.Ops[s.part].Name, s.nodes)
 	case s.check == checkDurable:
 		d := s.decision
 		return fmt.Sprintf("%s has decided %v in slot %d, but %v has neither decided nor restored that slot since its start",
@@ -197,15 +228,17 @@ func (w *World) checkReturns() stall {
 	}
 	for i := range w.clients.requests {
 		r := &w.clients.requests[i]
-		if r.server != nil && !r.server.ended && !r.server.IsFaulty() && slices.Contains(w.spec.Returning, r.op) && !w.writesToFailedReader(r.node) {
-			return stall{check: checkReturned, state: w.spec.Ops[r.op].Name, why: func() string {
+		isOpen := r.server != nil && !r.server.ended && !r.server.IsFaulty()
+		if isOpen && slices.Contains(w.spec.Returning, r.op) && !w.writesToFailedReader(r.node) && !w.hasPassed(checkReturned, r.op) {
+			return stall{check: checkReturned, part: r.op, state: w.spec.Ops[r.op].Name, why: func() string {
 				return w.requestName(uint64(i+1)) + " has not returned on " + course.Name(r.node)
 			}}
 		}
 	}
+	const start = -1 // in place of an operation
 	for id := range w.honest(w.all()).Each {
-		if w.machines[id].node == nil && w.Tally.Waived == "" { // it may wait for a peer that has given up
-			return stall{check: checkReturned, state: "c.Start"}
+		if w.machines[id].node == nil && w.Tally.Waived == "" && !w.hasPassed(checkReturned, start) { // it may wait for a peer that has given up
+			return stall{check: checkReturned, part: start, state: "c.Start"}
 		}
 	}
 	return stall{}

@@ -30,6 +30,9 @@ type machine struct {
 	lastSent any    // the copy of the process's latest message that has entered a link, until LastKind has named it
 	lastKind string // that name
 
+	hasStarted bool // Start has returned in this run
+	exits      int
+
 	crashes   uint64
 	stoppedAt time.Duration // when it has crashed or was paused, on the network's clock
 

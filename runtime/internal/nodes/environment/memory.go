@@ -25,6 +25,9 @@ func (w *World) weigh() {
 	held := liveHeap() - min(w.heapBefore, liveHeap())
 	w.Tally.Full = w.Tally.Full || held > fullHeap
 	if held > mostHeap && w.pace.TakesTime() {
+		if w.network.links.InFlight() >= leastInStorm { // large messages use up the memory before they fill a link
+			w.failIfMultiplying()
+		}
 		w.excuse("its messages and records took more than 256 MB")
 	}
 }

@@ -92,7 +92,7 @@ func (p *Process) forbidGivingUp(what string, err error) {
 		after = fmt.Sprintf("after only %d brief faults", n)
 	}
 	w.fail(checkMild, "", "%s %s %s: %v", course.Name(p.ID()), what, after, err)
-	p.tryHalt()
+	p.haltIfOver()
 }
 
 // Excuse waives the checks that need nodes which still work together.

@@ -106,6 +106,7 @@ func (p *Process) Exit() {
 // exit ends the process, and may let the node start again after a timeout.
 func (m *machine) exit(restarts bool) {
 	m.hasExited = true
+	m.exits++
 	if restarts {
 		m.w.schedule(ending{at: m.w.network.clock + m.w.spec.Timeout, step: course.Step{Verb: course.Start, Nodes: course.Only(m.id)}})
 	}
@@ -207,6 +208,7 @@ func (p *Process) do(t *task) {
 		goroutines.Release(p)
 		if !p.ended {
 			m.node = node
+			m.hasStarted = true
 		}
 		for _, t := range p.early {
 			p.receive(t.from, t.message)

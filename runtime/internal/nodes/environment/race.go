@@ -11,18 +11,17 @@ import (
 
 // checkRaces fails the run if the race detector has found a race. Call it whenever goroutines of nodes have run.
 func (w *World) checkRaces() {
-	race, err := goroutines.NextRace()
+	races, err := goroutines.NextRaces()
 	if err != nil {
 		w.Refuse(fmt.Errorf("reading the reports of the race detector: %w", err))
 	}
-	if race == nil {
-		return
+	for _, race := range races {
+		title := race.Key()
+		if w.running != nil { // or a check has woken the goroutine
+			title = course.Name(w.running.ID()) + ": " + title
+		}
+		w.fail(goroutines.RaceCheck, race.Key(), "%s\n%s", title, race.Brief())
 	}
-	title := race.Key()
-	if w.running != nil { // or a check has woken the goroutine
-		title = course.Name(w.running.ID()) + ": " + title
-	}
-	w.fail(goroutines.RaceCheck, race.Key(), "%s\n%s", title, race.Brief())
 }
 
 // orderDelivery makes later calls of Receive happen after a send, if the message stays in the process or may share

@@ -15,11 +15,16 @@ import (
 // A recovery is the end of a run, in which the faults are over and the checks of liveness have to come true. If the
 // input names nodes that stay away, the other nodes first have to recover without them. That finds stalls which the
 // return of a node would hide. The last phase has all nodes.
+//
+// Requests can hide a stall too, as a new write brings a lost one along. So a phase may first have to succeed with
+// fewer requests, or with none; see [Spec.First].
 type recovery struct {
 	begun   bool
 	random  rand.PCG
-	present course.Set // the nodes that take part in the current phase
-	ids     []int      // the honest ones among them, as a list for c.Quorum
+	present course.Set  // the nodes that take part in the current phase
+	ids     []int       // the honest ones among them, as a list for c.Quorum
+	demands *Demands    // for which it makes requests now
+	passed  []checkPart // that have ended in a known failure in this phase
 
 	// These fields separate earlier work from the new work that awaitWork demands.
 	firstNewSlot uint64 // each member has to decide this slot or a later slot
@@ -60,10 +65,7 @@ func (w *World) Settle() *sim.Violation {
 }
 
 func (w *World) playRecovery() {
-	w.recovery.begun = true
-	w.recovery.turns = 0
-	w.recovery.firstBeganAt = w.network.clock
-	w.recovery.random.Seed(w.seed, 0)
+	w.beginRecovery()
 	if w.away != 0 {
 		w.traceRecovery(w.away)
 		w.mildness.isOver = true
@@ -77,29 +79,63 @@ func (w *World) playRecovery() {
 			w.linger()
 			w.awaitLocks()
 			w.noteStarting()
-			w.stopNodes()
 		}
+		w.stopNodes() // also without a quorum
 	}
 	w.noteWaitings()
 }
 
+func (w *World) beginRecovery() {
+	r := &w.recovery
+	r.begun = true
+	r.turns = 0
+	r.firstBeganAt = w.network.clock
+	r.random.Seed(w.seed, 0)
+}
+
 // recoverWith is a phase of the recovery. It reports whether all checks have held.
 func (w *World) recoverWith(present course.Set) bool {
+	w.beginPhase(present)
+	if first := w.spec.First; first != nil {
+		if !w.awaitChecks(first) {
+			return false
+		}
+		if isIdle := len(first.Repeated) == 0; isIdle && !w.someAway() {
+			if w.spec.Stop != nil { // nodes stop only once, and a request might free a goroutine that would stay
+				return true
+			}
+			if !w.awaitQuiet() {
+				return false
+			}
+		}
+	}
+	return w.awaitChecks(&w.spec.Demands)
+}
+
+// beginPhase ends the faults of some nodes, and starts those that are down.
+func (w *World) beginPhase(present course.Set) {
 	r := &w.recovery
+	r.demands = &w.spec.Demands
+	r.passed = r.passed[:0]
 	w.series = series{}
 	r.present = present
 	r.ids = r.ids[:0]
 	for id := range w.honest(present).Each {
 		r.ids = append(r.ids, id)
 	}
-	r.oldRequests = len(w.clients.requests)
 	r.lastAsked = -1
 	r.beganAt = w.furthest().clock
 	r.healedAt = w.network.clock
 	r.firstTasks = w.Tally.Tasks
 	w.heal(present)
 	w.onNodes(present, (*machine).start)
+}
 
+// awaitChecks waits for some demands, and then for the final checks. It reports whether all have held.
+func (w *World) awaitChecks(demands *Demands) bool {
+	r := &w.recovery
+	r.demands = demands
+	r.oldRequests = len(w.clients.requests)
 	// The first decision may have been under way already, so only the second shows that the protocol still works.
 	for range 2 {
 		r.firstNewSlot = w.log.end
@@ -162,7 +198,7 @@ func (w *World) askNext(members course.Set) {
 	}
 	r.lastAsked = members.First()
 	// An operation may cancel the previous operation on its node. Rotate their order, so that each is sometimes last.
-	ops := w.spec.Repeated
+	ops := r.demands.Repeated
 	first := int(r.random.Uint64() % course.MaxOps)
 	for i := range ops {
 		w.Tally.RecoveryHasAsked = true
@@ -179,7 +215,7 @@ func (w *World) askNext(members course.Set) {
 // have. A single poll could come before a message that makes the replicas differ again.
 func (w *World) awaitFinalState() bool {
 	hasFinalChecks := w.spec.State != nil || len(w.spec.Finally) > 0 || w.spec.Returns || len(w.flows) > 0
-	if !hasFinalChecks && w.spec.Progress {
+	if !hasFinalChecks && w.recovery.demands.Progress {
 		return true // awaitWork has already given the messages in flight time to arrive
 	}
 	held := 0 // the number of polls in a row at which the checks have held
@@ -204,7 +240,8 @@ func (w *World) awaitFinalState() bool {
 }
 
 // giveUpIfDue reports whether to stop waiting for a check that does not hold. If the time to recover is over, it also
-// fails the run, or ends it without a verdict if the protocol is not to blame.
+// fails the run, or excuses it if the protocol is not to blame. After a known failure the wait goes on for the other
+// checks.
 func (w *World) giveUpIfDue(poll int, s stall) bool {
 	if w.someAway() && (!w.hasQuorum() || w.lacksCallees()) {
 		return true // the protocol promises nothing, so go on to the phase with all nodes
@@ -233,7 +270,8 @@ func (w *World) giveUpIfDue(poll int, s stall) bool {
 	case w.over:
 		return true
 	case !w.hasQuorum() && s.check != checkStopped:
-		w.excuse("c.Quorum was false with all nodes present")
+		w.Tally.Excused = "c.Quorum was false with all nodes present"
+		return true
 	case w.Searching && !w.anyRunConclusive() && s.needsDecision(): // the harness is probably unfinished
 		w.excuse("no run had decided or answered anything yet")
 	case w.someAway():
@@ -244,6 +282,10 @@ func (w *World) giveUpIfDue(poll int, s stall) bool {
 			liars = " but those of " + w.spec.Faulty.String()
 		}
 		w.fail(s.check, s.state, "%s, after %v without faults%s%s", w.explain(s), waited.Round(time.Millisecond), liars, w.advice(s))
+	}
+	if !w.over {
+		w.recovery.passed = append(w.recovery.passed, checkPart{s.check, s.part})
+		return false
 	}
 	w.Facts.Stalled = true
 	w.Facts.Repeating = w.repeating()
@@ -291,13 +333,13 @@ func (w *World) furthest() *machine {
 	return furthest
 }
 
-func (w *World) anyRunConclusive() bool { return w.conclusive || w.Tally.Conclusive() }
+func (w *World) anyRunConclusive() bool { return w.conclusive || w.Tally.hasResults() }
 
 func (w *World) someAway() bool { return w.recovery.present != w.all() }
 
 // lacksCallees reports whether an operation that the recovery calls is limited to nodes that are away or faulty.
 func (w *World) lacksCallees() bool {
-	return slices.ContainsFunc(w.spec.Repeated, func(op int) bool { return w.honest(w.Callees(op)&w.recovery.present) == 0 })
+	return slices.ContainsFunc(w.recovery.demands.Repeated, func(op int) bool { return w.honest(w.Callees(op)&w.recovery.present) == 0 })
 }
 
 // hasQuorum reports whether the present nodes are enough, in the view of each of them.

@@ -34,13 +34,13 @@ type Spec struct {
 	Member func(node any, id int) bool        // or nil
 	Quorum func(node any, present []int) bool // or nil
 
-	Progress bool
-	Durable  bool
-	Repeated []int                 // the operations that the recovery calls
-	Answered []int                 // the repeated operations that need an answer
-	State    func(node any) string // on which the members have to converge, or nil
-	Always   []Check
-	Finally  []Check
+	Demands          // of c.Progress and c.Answers together
+	First   *Demands // a part of those that the recovery checks alone before it checks all, or nil
+
+	Durable bool
+	State   func(node any) string // on which the members have to converge, or nil
+	Always  []Check
+	Finally []Check
 
 	Returning    []int // the operations whose calls have to return
 	Returns      bool  // so does Start
@@ -52,6 +52,13 @@ type Spec struct {
 	Mild         Mild
 
 	Late error // the harness has declared something during the run
+}
+
+// Demands are the checks for which the recovery makes requests.
+type Demands struct {
+	Progress bool
+	Repeated []int // the operations that the recovery calls
+	Answered []int // the repeated operations that need an answer
 }
 
 // usualLatency bounds the default latency. A protocol with a long timeout often has shorter deadlines too.
@@ -92,6 +99,7 @@ const (
 	checkStopped   = "a stopped node leaves no goroutine"
 	checkMild      = "nothing gives up after mild faults"
 	checkStorm     = "messages do not multiply"
+	checkStarts    = "every member starts again"
 	checkTest      = "no node fails its test"
 )
 
@@ -113,7 +121,7 @@ func (s *Spec) AppendChecks(names []string) []string {
 // AppendStandingChecks appends the names of the checks that need no declaration, and that a correct node may never
 // come to.
 func AppendStandingChecks(names []string) []string {
-	return append(names, checkMild, checkStorm, checkTest)
+	return append(names, checkMild, checkStorm, checkStarts, checkTest)
 }
 
 // AppendRecoveryChecks appends the names of the checks that the recovery makes.

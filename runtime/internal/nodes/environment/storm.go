@@ -3,9 +3,12 @@
 package environment
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
+
+	ijon "github.com/ijongo/ijongo/runtime"
 )
 
 // This file tells a storm, in which messages cause ever more messages, from a burst or the backlog of a partition.
@@ -19,11 +22,30 @@ const (
 	stormRounds = 4
 	stormFactor = 4
 	mostInStorm = 60_000
+
+	leastInStorm = 64 // messages in flight, in a run that has reached its limit of memory
+
+	// Or they keep a link at least half full in so many deliveries in a row, within some timeouts after the overflow.
+	fullDeliveries    = 32
+	drainTimeouts     = 8
+	deliveriesPerLook = 2 // the recovery lets one sender be late in every second delivery
 )
 
 type storm struct {
 	limit  int // of the messages on a link
 	rounds int // the latest deliveries in a row after which clearly more messages were in flight than before
+
+	isBeyond bool // a link has passed mostInStorm too
+}
+
+// hasGrown reports whether clearly more messages are in flight than before.
+func hasGrown(before, now int) bool { return now > before+before/8 }
+
+// noteOverflow ends a run in which a link has passed its limit.
+func (w *World) noteOverflow() {
+	s := &w.network.storm
+	s.isBeyond = s.limit == mostInStorm
+	w.excuse(overflow)
 }
 
 // noteDelivery is called after each link has delivered its messages, of which there were so many before.
@@ -31,15 +53,15 @@ func (w *World) noteDelivery(before int) {
 	n := &w.network
 	switch {
 	case w.mustStop(): // the delivery is incomplete
-	case n.links.InFlight() > before+before/8:
+	case hasGrown(before, n.links.InFlight()):
 		n.storm.rounds++
 	default:
 		n.storm.rounds = 0
 	}
 }
 
-// judgeOverflow goes on with a run that an overflow has ended, without faults and requests. If the messages keep
-// multiplying, the run fails. Otherwise it stays excused.
+// judgeOverflow goes on with a run that an overflow has ended, without faults and requests. It fails if the messages
+// keep multiplying, if they keep a link full, or if the nodes do not go quiet. Otherwise it stays excused.
 func (w *World) judgeOverflow() {
 	if w.Tally.Excused != overflow || w.mistake != nil || w.halted {
 		return
@@ -50,29 +72,84 @@ func (w *World) judgeOverflow() {
 	w.watch.inCue = false
 	w.watch.stepsOver = true
 	w.heal(w.all())
-	target := min(stormFactor*n.links.InFlight(), mostInStorm)
+	atOverflow := n.links.InFlight()
+	w.awaitMultiplying(min(stormFactor*atOverflow, mostInStorm))
+	if !w.over {
+		w.awaitDraining()
+	}
+	if !w.over {
+		w.awaitQuiet()
+	}
+	if n.storm.isBeyond && hasGrown(atOverflow, n.links.InFlight()) {
+		w.failStorm(fmt.Sprintf("they have grown from %d without faults and requests", atOverflow))
+	}
+	w.over = true
+}
+
+// awaitMultiplying delivers messages for as long as they multiply, until a target is in flight.
+func (w *World) awaitMultiplying(target int) {
+	n := &w.network
 	for multiplies := true; multiplies && !w.over && n.links.InFlight() < target; multiplies = n.storm.rounds > 0 {
 		before := n.links.InFlight()
 		w.deliver(w.all(), w.all(), true)
 		w.noteDelivery(before)
 	}
-	if w.violation == nil && w.violated == nil && n.storm.rounds >= stormRounds {
-		kinds := map[string]int{}
-		for from := range w.machines {
-			for to := range w.machines {
-				for _, kind := range w.waitingKinds(from, to) {
-					kinds[kind]++
-				}
+	w.failIfMultiplying()
+}
+
+func (w *World) failIfMultiplying() {
+	if rounds := w.network.storm.rounds; rounds >= stormRounds {
+		w.failStorm(fmt.Sprintf("they have multiplied in %d deliveries in a row", rounds))
+	}
+}
+
+// awaitDraining lets time pass, and fails the run if a link stays full. Such a storm has only stopped growing because
+// something drops messages, as a full socket does.
+func (w *World) awaitDraining() {
+	w.beginRecovery()
+	w.beginPhase(w.all())
+	full := 0 // deliveries in a row
+	for end := w.network.clock + drainTimeouts*w.spec.Timeout; !w.over && (full > 0 || w.network.clock < end); {
+		before := w.Tally.Messages
+		w.wait(deliveriesPerLook * w.Latency())
+		ijon.Step()
+		if arrived := w.Tally.Messages - before; arrived < maxWaiting || w.longestLink() < maxWaiting/2 {
+			full = 0
+		} else if full += deliveriesPerLook; full >= fullDeliveries {
+			w.failStorm(fmt.Sprintf("they have kept a link full for %d deliveries without faults and requests", full))
+		}
+	}
+}
+
+// longestLink returns the most messages that wait on any link.
+func (w *World) longestLink() (most int) {
+	for from := range w.machines {
+		for to := range w.machines {
+			most = max(most, w.Waiting(from, to))
+		}
+	}
+	return most
+}
+
+// failStorm fails a run that has no failure yet, even if a limit has ended it.
+func (w *World) failStorm(evidence string) {
+	if w.violation != nil || w.violated != nil || w.mistake != nil {
+		return
+	}
+	kinds := map[string]int{}
+	for from := range w.machines {
+		for to := range w.machines {
+			for _, kind := range w.waitingKinds(from, to) {
+				kinds[kind]++
 			}
 		}
-		w.over = false
-		w.fail(checkStorm, "", "a storm of messages: they have multiplied in %d deliveries in a row, and %d are in flight, most of them %s",
-			n.storm.rounds, n.links.InFlight(), commonest(kinds))
 	}
-	if w.violation != nil {
-		w.Tally.Excused = ""
+	var most string
+	if len(kinds) > 0 {
+		most = ", most of them " + commonest(kinds)
 	}
-	w.over = true
+	w.over = false
+	w.failFatally(checkStorm, "", "a storm of messages: %s, and %d are in flight%s", evidence, w.network.links.InFlight(), most)
 }
 
 // commonest returns the name with the highest count.

@@ -70,7 +70,7 @@ func (w *World) failDeadlocked(id int, e *waits.Examination, now time.Duration, 
 		return
 	}
 	_, sentences := e.Chain(now, e.AtLocks()...).Lines(course.Name(id))
-	w.fail(wire.NodeDeadlockCheck, "in "+cmp.Or(e.Leaker(), e.Culprit()), "goroutines of %s wait for locks %s\n%s", course.Name(id), how, sentences)
+	w.failFatally(wire.NodeDeadlockCheck, "in "+cmp.Or(e.Leaker(), e.Culprit()), "goroutines of %s wait for locks %s\n%s", course.Name(id), how, sentences)
 	w.Facts = wire.Facts{Stalled: true, Chained: true}
 }
 

@@ -61,13 +61,16 @@ type Arrival struct {
 type OpTally struct{ Called, Answered, Rejected int }
 
 // Conclusive reports whether the checks of the run have had anything to judge.
-func (t *Tally) Conclusive() bool {
+func (t *Tally) Conclusive() bool { return t.hasResults() || t.Settled && t.Excused == "" }
+
+// hasResults reports whether the nodes have decided, answered or streamed anything.
+func (t *Tally) hasResults() bool {
 	for _, op := range t.Ops {
 		if op.Answered > 0 {
 			return true
 		}
 	}
-	return t.Decisions > 0 || t.Settled || t.Streamed > 0
+	return t.Decisions > 0 || t.Streamed > 0
 }
 
 // currentStep returns the index of the latest step that has begun.

@@ -50,6 +50,10 @@ type World struct {
 	Searching  bool
 	conclusive bool // the checks have had something to judge in at least one run
 
+	// IsKnown, if set, reports whether the user has accepted a failure. A run goes on past those; see passed.go.
+	IsKnown func(*run.Failure) bool
+	Passed  []run.Failure // by the latest run, one of each key
+
 	// LongestEvent is the CPU time after which a node that is still in a loop hangs. With 0 no node does.
 	LongestEvent time.Duration
 	hangs        hangs
@@ -100,7 +104,7 @@ type World struct {
 	flows    []*flow
 	clients  clients
 	recovery recovery
-	upNodes  []any // a buffer that firstFailing reuses
+	upNodes  []any // a buffer that honestNodes reuses
 
 	violation *sim.Violation
 	Facts     wire.Facts // of the violation
@@ -153,6 +157,8 @@ func (w *World) host(seed uint64, pace course.Pace, play func()) (*sim.Violation
 func (w *World) oversee(seed uint64, play func()) {
 	ijon.OnFail(w.onViolation)
 	defer ijon.OnFail(nil)
+	ijon.Run{}.OnViolation(w.passesAnnotation)
+	defer ijon.Run{}.OnViolation(nil)
 	if w.LongestEvent > 0 {
 		draw.OnIterations = w.onIterations
 		defer func() { draw.OnIterations = nil }()
@@ -194,6 +200,7 @@ func (w *World) Begin(header []byte) {
 func (w *World) prepare(spec *Spec, mistake error) bool {
 	narrate.Typed()
 	w.violation = nil
+	w.Passed = nil
 	w.Facts = wire.Facts{}
 	w.violated = nil
 	w.halted = false
@@ -269,10 +276,21 @@ func (w *World) allows(f course.Faults) bool { return w.spec.Faults&f != 0 }
 // Latency returns the time between two deliveries on a link without faults.
 func (w *World) Latency() time.Duration { return w.spec.LatencyAt(w.pace) }
 
-// fail ends the run with a violation. The state tells failures of one check apart, and may be empty.
+// fail ends the run with a violation, unless that is known. The state tells failures of one check apart, and may be empty.
 func (w *World) fail(check, state, format string, args ...any) {
+	if w.over {
+		return
+	}
+	if detail := fmt.Sprintf(format, args...); !w.passes(run.Failure{Check: check, State: state, Text: detail}) {
+		w.failFatally(check, state, "%s", detail)
+	}
+}
+
+// failFatally is fail for a violation after which the run cannot go on, such as a deadlock.
+func (w *World) failFatally(check, state, format string, args ...any) {
 	if !w.over {
 		w.violation = &sim.Violation{Oracle: check, State: state, Detail: fmt.Sprintf(format, args...)}
+		w.Tally.Excused = ""
 		w.over = true
 	}
 }
@@ -297,26 +315,24 @@ func (w *World) checkAlways() {
 	if !w.started || w.over || len(w.spec.Always) == 0 || w.isMidWork() {
 		return
 	}
-	if name, err := w.firstFailing(w.spec.Always); err != nil {
-		w.fail(name, "", "%v", err)
+	up := w.honestNodes()
+	for _, c := range w.spec.Always {
+		if err := c.Holds(up); err != nil {
+			w.fail(c.Name, "", "%v", err)
+		}
+		if w.over {
+			return
+		}
 	}
 }
 
-// firstFailing returns the first check that does not hold.
-func (w *World) firstFailing(checks []Check) (name string, err error) {
-	if len(checks) == 0 {
-		return "", nil
-	}
+// honestNodes returns the nodes that are up and not faulty. The result is valid until the next call.
+func (w *World) honestNodes() []any {
 	w.upNodes = w.upNodes[:0]
 	for i := range w.machines {
 		if m := &w.machines[i]; m.node != nil && !m.isFaulty {
 			w.upNodes = append(w.upNodes, m.node)
 		}
 	}
-	for _, c := range checks {
-		if err := c.Holds(w.upNodes); err != nil {
-			return c.Name, err
-		}
-	}
-	return "", nil
+	return w.upNodes
 }

@@ -160,8 +160,8 @@ func Later(f func()) func() {
 	}
 }
 
-// NextRace returns the first race within one life of a node since the previous call, or nil.
-func NextRace() (*crash.Race, error) {
+// NextRaces returns the races within one life of a node since the previous call.
+func NextRaces() (own []crash.Race, err error) {
 	if reportFile == nil || detector.reports() == reportsSeen {
 		return nil, nil
 	}
@@ -170,10 +170,10 @@ func NextRace() (*crash.Race, error) {
 	for _, r := range races {
 		if isLibrarys(r) {
 			tidy, _ := crash.Races(patterns().noise.ReplaceAllString(r.Text, ""))
-			return &tidy[0], err
+			own = append(own, tidy[0])
 		}
 	}
-	return nil, err
+	return own, err
 }
 
 func takeReports() (string, error) {

@@ -4,6 +4,7 @@ package runner
 
 import (
 	"cmp"
+	"os"
 	"testing"
 	"time"
 
@@ -30,6 +31,8 @@ type Runner struct {
 	latest  *translation                // the input that was translated last, which Report describes
 	account wire.Account                // what the runs have tested since the last call of TakeAccount
 	fields  map[string]*wire.FieldCount // the lies since then, by the name of their field
+
+	isPlainGoTest bool
 
 	// These fields are used only if the runner generates its own runs; see search.go.
 	search     *strike.Search
@@ -62,9 +65,9 @@ func Fuzz(f *testing.F, w *environment.World) {
 	w.Searching = config.Mode == wire.Search && !testsMutant
 	f.Cleanup(background.Exclude())
 	w.LongestEvent = longestEvent(config.Timeout)
-	run.EndsAtKnown = true
-	f.Cleanup(func() { run.EndsAtKnown = false })
+	w.IsKnown = run.KnownBy(os.Getenv(wire.EnvKnown))
 	r := New(f.Name(), w)
+	r.isPlainGoTest = isPlainGoTest
 	ijon.Schedule(r.layout)
 	tests := &goTest{Runner: r, f: f}
 	fuzz.HookNodes(f, r, config, tests.addSaved, tests.run)
@@ -92,6 +95,7 @@ func (r *Runner) Run(input []byte, o *run.Outcome) error {
 	if err := r.world.CanRun(); err != nil {
 		return err
 	}
+	defer r.notePassed(o)
 	play := r.playBytes
 	if r.IsText(input) {
 		play = r.playScenario
@@ -103,6 +107,9 @@ func (r *Runner) Run(input []byte, o *run.Outcome) error {
 	r.conclude(v, o)
 	return nil
 }
+
+// notePassed stores the known failures of the latest run in o. Defer it, because the run may go on to a panic.
+func (r *Runner) notePassed(o *run.Outcome) { o.Passed = r.world.Passed }
 
 // conclude adds the latest run to the account, and stores its result in o. The violation is nil if no check has failed.
 func (r *Runner) conclude(v *sim.Violation, o *run.Outcome) {
@@ -150,9 +157,9 @@ func (r *Runner) playScenario(text []byte) (*sim.Violation, error) {
 	}
 	r.world.Plan = translated.plan // lets a timeline quote the scenario's steps
 	defer func() { r.world.Plan = nil }()
-	if translated.scenario.Build.Known != "" { // its run was saved after it had gone past a known annotation
-		defer func(before bool) { run.EndsAtKnown = before }(run.EndsAtKnown)
-		run.EndsAtKnown = false
+	if known := translated.scenario.Build.Known; known != "" && r.isPlainGoTest { // no command has read that line
+		defer func(before func(*run.Failure) bool) { r.world.IsKnown = before }(r.world.IsKnown)
+		r.world.IsKnown = run.KnownBy(known)
 	}
 	return r.world.Follow(translated.course)
 }

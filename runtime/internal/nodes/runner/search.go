@@ -23,6 +23,7 @@ func (r *Runner) BeginSearch(config wire.Config, shared *wire.Shared) {
 
 // Draw is like [Runner.Run] for a run that the search chooses.
 func (r *Runner) Draw(o *run.Outcome) error {
+	defer r.notePassed(o)
 	r.mirror.reset()
 	v, err := r.search.Run()
 	if err == nil {
@@ -61,6 +62,7 @@ func (r *Runner) Adopt(input []byte, o *run.Outcome) error {
 	}
 	r.world.OnDraw = nil // the campaign has this input already
 	defer func() { r.world.OnDraw = r.mirror.update }()
+	defer r.notePassed(o)
 	v, err := r.search.Adopt(x.course)
 	if err == nil {
 		r.conclude(v, o)

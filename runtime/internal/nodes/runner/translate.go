@@ -128,6 +128,9 @@ func (r *Runner) checkSetting(c scenario.Choice, declared []course.Setting) erro
 	if i >= 0 && slices.Contains(declared[i].Values, c.Value) {
 		return nil
 	}
+	if c.Name == course.CheckedFirst && slices.Contains(course.FirstChecks, c.Value) { // the harness has had other checks
+		return nil
+	}
 	if err := r.world.CheckChoice(c); err != nil {
 		return c.Pos.Errorf("%v", err)
 	}

@@ -169,6 +169,9 @@ func (s *Search) begin() error {
 	const seeds = 10_000_000 // keeps the seeds in scenarios short
 	c := course.Course{Seed: uint64(s.Intn(seeds)), Away: header.Away(&spec.Setup)}
 	for _, setting := range spec.Settings {
+		if _, isFixed := s.world.FixedValue(setting); !isFixed && !setting.IsInBytes() {
+			setting.Chosen = int(c.Seed) % len(setting.Values)
+		}
 		c.Settings = append(c.Settings, scenario.Choice{Name: setting.Name, Value: setting.Values[setting.Chosen]})
 	}
 	c.Pace = s.drawPace(spec)
