@@ -55,7 +55,11 @@ func (f library) Chances(ctx context.Context, key string, runs int) ([]int, erro
 // Trace replaces the quiet phase of a substitute by the fatal event. The lines are those of package sim, and any other
 // timeline stays as it is.
 func (f library) Trace(ctx context.Context) (wire.Outcome, error) {
-	return f.trace(ctx, func(o *wire.Outcome, survived wire.Outcome, n int) {
+	o, err := f.Run(ctx, f.in.Data, true)
+	if err != nil {
+		return o, err
+	}
+	return f.complete(ctx, o, func(o *wire.Outcome, survived wire.Outcome, n int) {
 		o.Timeline = survived.Timeline
 		quiet := slices.Index(o.Timeline, fmt.Sprintf("%4d quiet phase", n))
 		if quiet < 0 || n == f.Len(f.in) || len(f.Kinds) == 0 {
@@ -67,12 +71,11 @@ func (f library) Trace(ctx context.Context) (wire.Outcome, error) {
 	})
 }
 
-// trace runs the input with a timeline. If the process dies, the timeline is lost. Then trace finds the longest prefix
-// that the target survives, which has n events, and lets substitute give the outcome a timeline from that run.
-func (f library) trace(ctx context.Context, substitute func(o *wire.Outcome, survived wire.Outcome, n int)) (wire.Outcome, error) {
-	o, err := f.Run(ctx, f.in.Data, true)
-	if err != nil || !repro.Fatal(o.Fault) || f.Record == 0 {
-		return o, err
+// complete takes the outcome of a run with a timeline. If the process has died, the timeline is lost. Then complete finds
+// the longest prefix that the target survives, which has n events, and lets substitute give o a timeline from that run.
+func (f library) complete(ctx context.Context, o wire.Outcome, substitute func(o *wire.Outcome, survived wire.Outcome, n int)) (_ wire.Outcome, err error) {
+	if !repro.Fatal(o.Fault) || f.Record == 0 {
+		return o, nil
 	}
 	survived := o
 	n := sort.Search(f.Len(f.in), func(n int) bool {

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -40,9 +41,48 @@ func (f nodes) isRemoved(ctx context.Context, s *scenario.Scenario, step int) (b
 	return false, nil
 }
 
+// sparerTimelines are the timelines that call less of the user's code, each with the note that it begins with.
+var sparerTimelines = []struct {
+	wire.Experiment
+	note string
+}{
+	{wire.Experiment{WithoutStates: true}, "(no states are shown, because the String method of a node blocks, does not end, or changes the run)"},
+	{wire.Experiment{WithoutStates: true, WithoutContents: true},
+		"(only the kinds of messages are shown, because c.Describe or a String method blocks, panics, does not end, or changes the run)"},
+}
+
+// traceUnchanged runs the input with a timeline. Only such a run calls the user's functions that describe nodes and
+// messages, and a bug in those must not change the verdict. So it leaves them out if the run ends otherwise with them.
+func (f nodes) traceUnchanged(ctx context.Context) (wire.Outcome, error) {
+	traced, traceErr := f.Run(ctx, f.in.Data, true)
+	plain, err := f.Run(ctx, f.in.Data, false)
+	if err != nil || traceErr == nil && traced.Key == plain.Key {
+		return traced, cmp.Or(err, traceErr)
+	}
+	for _, spare := range sparerTimelines {
+		request := wire.Request{Input: f.in.Data, Trace: true, Experiment: &spare.Experiment}
+		for o, err := range f.Ask(ctx, slices.Values([]wire.Request{request})) {
+			if err == nil && o.Key == plain.Key {
+				note := wire.Record{Kind: wire.Remark, Text: spare.note}
+				o.Narrated = slices.Insert(o.Records(), 0, note)
+				o.Timeline = slices.Insert(o.Timeline, 0, note.String())
+				return o, nil
+			}
+		}
+	}
+	if traceErr != nil {
+		return plain, ctx.Err()
+	}
+	return traced, ctx.Err() // the code is not deterministic, which the caller reports
+}
+
 // Trace replaces the recovery of a substitute by the fatal step.
 func (f nodes) Trace(ctx context.Context) (wire.Outcome, error) {
-	return f.trace(ctx, func(o *wire.Outcome, survived wire.Outcome, n int) {
+	o, err := f.traceUnchanged(ctx)
+	if err != nil {
+		return o, err
+	}
+	return f.complete(ctx, o, func(o *wire.Outcome, survived wire.Outcome, n int) {
 		records := survived.Records()
 		recovery := slices.IndexFunc(records, func(r wire.Record) bool { return r.Kind == wire.RecoveryPhase })
 		if s := f.in.Scenario; s != nil && recovery >= 0 && n < len(s.Steps) {

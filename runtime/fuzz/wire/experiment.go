@@ -63,6 +63,10 @@ type Experiment struct {
 	OtherMessages bool     `json:",omitempty"`
 	AfterWork     bool     `json:",omitempty"`
 	Requests      bool     `json:",omitempty"`
+
+	// The timeline of nodes can do without their String methods, and can show only the kind of each message.
+	WithoutStates   bool `json:",omitempty"`
+	WithoutContents bool `json:",omitempty"`
 }
 
 const (

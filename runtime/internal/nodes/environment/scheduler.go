@@ -138,7 +138,7 @@ func ask[T any](w *World, name string, f func() T) (result T) {
 	return result
 }
 
-// describe returns the result of the node's String method.
+// describe returns the result of the node's String method. After the error, a command asks for the run without states.
 func (m *machine) describe(node fmt.Stringer) (text string) {
 	s := m.w.Scheduler
 	if s == nil {

@@ -146,7 +146,7 @@ func (m *machine) traceWait(d time.Duration, where, name string) {
 // traceState logs the result of the node's String method, if that has changed.
 func (m *machine) traceState() {
 	node, ok := m.node.(fmt.Stringer)
-	if !ok {
+	if !ok || m.w.Experiment.WithoutStates {
 		return
 	}
 	if state := m.describe(node); state != m.shown {
@@ -213,6 +213,9 @@ func (w *World) traceMessage(kind wire.RecordKind, name string, from, to int, me
 // describe returns a message in words, without changing the run.
 func (w *World) describe(message any) string {
 	defer ijon.Hide()()
+	if w.Experiment.WithoutContents {
+		return w.kinds.of(message)
+	}
 	shown := message // if the closure changed the parameter, every call would allocate
 	content := message
 	switch m := message.(type) {
