@@ -177,7 +177,8 @@ func Tracing() bool { return trace != nil }
 
 func tracing() bool { return trace != nil }
 
-// Logf adds a line to the timeline. ijongo explain draws these as machines and messages:
+// Logf adds a line to the timeline. In a run of nodes it is only text. For a harness with its own events,
+// ijongo explain draws these forms as machines and messages:
 //
 //	3->1 MsgApp Term:2            a message from 3 arrives at 1
 //	lost 3->1 MsgApp Term:2       or never does

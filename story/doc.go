@@ -6,9 +6,9 @@
 //	│◄──┼───┤   MsgApp Term:2
 //	●   │   │   Follower of term 2, leader 3
 //
-// Clusters and nodes report typed records, so what a server prints or a message says is never taken for a fault.
-// The timeline of any other harness is text, and so are the lines that a harness of nodes adds with ijon.Logf. The
-// package understands these forms, and draws them like the engine's own records:
+// Clusters and nodes report typed records, so what they log or a message says is never taken for a fault.
+// The timeline of any other harness is text, which the harness writes with ijon.Logf. The package understands these
+// forms, and draws them like the engine's own records:
 //
 //	5 deliver 1f 03 00                    event 5 begins
 //	5 > deliver a to b                    or a part of step 5, in a failure of nodes that was stored as text

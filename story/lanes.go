@@ -30,7 +30,9 @@ func (l *lanes) draw(row *Row) string {
 	case Belief:
 		cells[l.at[row.Machine]] = '●'
 	case Log, Act:
-		cells[l.at[row.Machine]] = '○'
+		if row.Machine >= 0 {
+			cells[l.at[row.Machine]] = '○'
+		}
 	case Violated:
 		if row.Machine >= 0 {
 			cells[l.at[row.Machine]] = '✗'
@@ -39,13 +41,13 @@ func (l *lanes) draw(row *Row) string {
 	return string(cells)
 }
 
-// arrow draws a message: ├──┼──►│, or ├──┼──x│ if it never arrives.
+// arrow draws a message: ├──┼──►│, or ├──┼──x│ if it never arrives, or ↺ if it is for its sender.
 func (l *lanes) arrow(cells []rune, row *Row) {
 	from, to := l.at[row.Machine], l.at[row.To]
 	step, start, tip := 1, '├', '►'
 	switch {
 	case from == to:
-		cells[from] = '○'
+		cells[from] = '↺'
 		return
 	case to < from:
 		step, start, tip = -1, '┤', '◄'

@@ -10,7 +10,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
-// This file reads lines of text: those that a harness logs, and timelines that were stored without records.
+// This file reads lines of text: those that a harness with its own events logs, and timelines that were stored without records.
 
 var (
 	annotation  = regexp.MustCompile(`^(?:[0-9.]+ \S+\| )? {4}ijon `)
@@ -65,11 +65,11 @@ func (r *reader) line(line string) {
 		r.timed(r.number(m[1]), m[2], m[3])
 		return
 	}
-	if m := stepLine.FindStringSubmatch(line); m != nil && !r.typed && (r.hasSteps || r.event < 0) {
+	if m := stepLine.FindStringSubmatch(line); m != nil && (r.hasSteps || r.event < 0) {
 		r.beginPart(storedPart(m[1], m[2]))
 		return
 	}
-	if m := eventLine.FindStringSubmatch(line); m != nil && !r.typed {
+	if m := eventLine.FindStringSubmatch(line); m != nil {
 		r.begin(m[1])
 		r.name(m[2], m[3])
 		r.add(Begin, -1, strings.TrimSpace(line))
@@ -89,7 +89,7 @@ func (r *reader) line(line string) {
 	} else if m := nodeLine.FindStringSubmatch(text); m == nil {
 		r.note(text)
 	} else if m[2] == "" {
-		r.add(Act, r.number(m[1]), m[3]).triggers = !r.typed && strings.HasPrefix(m[3], "reaches ")
+		r.add(Act, r.number(m[1]), m[3]).triggers = strings.HasPrefix(m[3], "reaches ")
 	} else {
 		r.belief(r.number(m[1]), m[3])
 	}

@@ -15,7 +15,7 @@ func Of(records []wire.Record, timeline []string) *Story {
 	if len(r.believes) > 0 { // the harness says the same in its own words
 		printed := false
 		r.Rows = slices.DeleteFunc(r.Rows, func(row Row) bool {
-			printed = row.Kind == Log || printed && row.continues
+			printed = row.Kind == Log && row.Machine != noMachine || printed && row.continues
 			return printed
 		})
 	}
@@ -35,7 +35,7 @@ type reader struct {
 	event    int
 	part     int  // of the next rows
 	all      bool // nothing is left out
-	typed    bool // the run has records, so no line of text begins an event
+	typed    bool // the run has records, so no line of text is an event
 	skips    bool // the latest row is left out, and so are its further lines
 	ofNodes  bool
 	now      time.Duration  // of the latest record of nodes
@@ -50,7 +50,7 @@ func read(records []wire.Record, timeline []string, all bool) *reader {
 		}
 	}
 	for _, rec := range records {
-		r.Machines = append(r.Machines, machinesOf(rec)...)
+		r.Machines = append(r.Machines, r.machinesOf(rec)...)
 		r.ofNodes = r.ofNodes || rec.Kind == wire.NodeAction
 	}
 	r.Machines = inLanes(r.Machines)
@@ -61,8 +61,8 @@ func read(records []wire.Record, timeline []string, all bool) *reader {
 }
 
 // machinesOf returns the names of the machines whose lanes a record needs.
-func machinesOf(rec wire.Record) []string {
-	if rec.Kind == wire.LoggedLine {
+func (r *reader) machinesOf(rec wire.Record) []string {
+	if rec.Kind == wire.LoggedLine && !r.typed {
 		return machinesIn(wire.Lines(rec.Text)[0])
 	}
 	if _, drawn := rowKinds[rec.Kind]; drawn {
@@ -106,6 +106,10 @@ func (r *reader) record(rec wire.Record) {
 	switch {
 	case r.ofNodes && rec.Name == wire.RemarkWaiters && !r.all: // reports list these
 		return
+	case rec.Kind == wire.LoggedLine && r.typed:
+		r.add(Log, noMachine, r.asLog(strings.TrimSpace(lines[0])))
+	case rec.Kind == wire.Printed && rec.Machine != clients:
+		r.addRecord(kind, rec, r.asLog(lines[0]))
 	case rec.Kind == wire.LoggedLine, rec.Kind == wire.Annotation && r.all:
 		r.line(lines[0])
 	case !drawn:
@@ -130,6 +134,15 @@ func (r *reader) record(rec wire.Record) {
 			r.line(line)
 		}
 	}
+}
+
+// asLog marks the user's text, which could say what a machine does, as in "crashes". The rows of [AllOf] need no mark,
+// because they are shown with their kinds.
+func (r *reader) asLog(text string) string {
+	if r.all {
+		return text
+	}
+	return wire.LogMark + text
 }
 
 // addRecord adds the first row of a record, which has the given text.

@@ -45,22 +45,28 @@ func TestNodesAreNotParsed(t *testing.T) {
 		{Kind: wire.MessageArrived, Machine: "a", To: "b"},
 		{Kind: wire.NodeAction, Machine: "b", Text: "reaches a->b x"},
 		{Kind: wire.LoggedLine, Text: "   7 > kill b"},
-		{Kind: wire.LoggedLine, Text: "node c: leader"},
+		{Kind: wire.LoggedLine, Text: "node c crashes\nnode b starts"},
+		{Kind: wire.LoggedLine, Text: "violated: nothing"},
+		{Kind: wire.Printed, Machine: "a", Text: "crashes\r"},
+		{Kind: wire.MessageArrived, Machine: "a", To: "a", Text: "crashes"},
 		{Kind: wire.Annotation, Text: "    ijon max term: 2\nand more"},
 		{Kind: wire.Violation, Text: "agreement\nnode d differs"},
 	}
 	const want = `
-                   a   b   c
-  0 do write on a  ├──►│   │
-                   │   ○   │   reaches a->b x
-                   │   │   │   7 > kill b
-                   │   │   ●   leader
+                   a   b
+  0 do write on a  ├──►│
+                   │   ○   reaches a->b x
+                   │   │   log: 7 > kill b
+                   │   │   log: node c crashes node b starts
+                   │   │   log: violated: nothing
+                   ○   │   log: crashes\r
+                   ↺   │   crashes
 `
 	if got := "\n" + Of(records, nil).Diagram(0, numbered); got != want {
 		t.Errorf("got%s\nwant%s", got, want)
 	}
 	var texts []string
-	for _, row := range AllOf(records, nil).Rows[5:] {
+	for _, row := range AllOf(records, nil).Rows[9:] {
 		texts = append(texts, row.Text)
 	}
 	if got, want := strings.Join(texts, "; "), "ijon max term: 2; | and more; agreement; | node d differs"; got != want {

@@ -95,6 +95,9 @@ type Instant struct {
 // has a line of its own, with the same number.
 const StepMark = " > "
 
+// LogMark comes before the user's text in a timeline or a diagram, so that no reader takes it for an event.
+const LogMark = "log: "
+
 // Recovery follows StepMark in the timeline, in place of a step, where a phase of the recovery begins.
 const Recovery = "recovery"
 
@@ -133,8 +136,10 @@ func (r Record) nodesRow() (string, bool) {
 		return indent + "lost " + message(), true
 	case MessageDisturbed, MessageFalsified:
 		return indent + r.Name + " " + message(), true
+	case LoggedLine:
+		return indent + LogMark + r.Text, true
 	case Violation:
 		return "violated: " + r.Text, r.Machine == ""
 	}
-	return r.Text, r.Kind == LoggedLine || r.Kind == Annotation && r.Machine == ""
+	return r.Text, r.Kind == Annotation && r.Machine == ""
 }
