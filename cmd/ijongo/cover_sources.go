@@ -32,14 +32,14 @@ func shownPath(sources *source.Finder, file string) string {
 	return source.Public(file)
 }
 
-// exportedPaths returns the function that gives LCOV and Cobertura the path of a file. That of a file in the main
-// module stays relative to its root.
+// exportedPaths returns the function that gives LCOV and Cobertura the path of a file, relative to the root of the
+// main module.
 func exportedPaths(sources *source.Finder) func(name string) string {
 	return func(name string) string {
 		if !strings.Contains(name, "@") {
 			return name
 		}
-		return cmp.Or(sources.Path(name), name)
+		return cmp.Or(sources.FromRoot(name), name)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/base/web"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -72,7 +73,7 @@ type Failure struct {
 
 // Write writes the report to w.
 func Write(w io.Writer, d Data) error {
-	return pages.ExecuteTemplate(w, "page.html", newPage(&d))
+	return web.Write(w, pages, newPage(&d), source.Machine().Hide)
 }
 
 //go:embed assets/page.html assets/parts.html assets/css/*.css assets/js/*.js assets/uplot/*

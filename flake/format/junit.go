@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/internal/base/source"
 )
 
 type suites struct {
@@ -54,7 +55,7 @@ func (all suites) write(w io.Writer) error {
 	if err != nil {
 		return err
 	}
-	_, err = io.WriteString(w, xml.Header+string(text))
+	_, err = io.WriteString(w, xml.Header+source.Machine().Hide(string(text)))
 	return err
 }
 

@@ -114,7 +114,7 @@ func Finding(f *campaign.Failure, sources *source.Finder) string {
 			d.Line("%s", headline(f))
 			(&Search{Sources: sources}).evidence(d, f, f.Parsed())
 		} else {
-			d.Line("%s", f.Key)
+			d.Line("%s", doc.Words(f.Key))
 			d.Sources = sources
 			d.Quote(f.Text)
 			d.Gap()

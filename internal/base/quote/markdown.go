@@ -20,7 +20,12 @@ var prose = regexp.MustCompile(`^\pL(?:_*[\pL\pN]|[ .,:;/()'"=%+?-]+[\pL\pN])*[.
 
 // Sentence is like [Markdown] for a long text: only the words that could be markup become code spans.
 // Words in backquotes stay one span.
-func Sentence(s string) string {
+func Sentence(s string) string { return sentence(s, true) }
+
+// Words is like [Sentence] for a text that is not ijongo's, so that its backquotes are shown too.
+func Words(s string) string { return sentence(s, false) }
+
+func sentence(s string, hasSpans bool) string {
 	var parts, code []string
 	flush := func() {
 		if len(code) > 0 {
@@ -38,7 +43,7 @@ func Sentence(s string) string {
 	}
 	for i, w := range field.FindAllString(Line(s)+" ", -1) {
 		w = strings.TrimSuffix(w, " ")
-		if m := backquoted.FindStringSubmatch(w); m != nil {
+		if m := backquoted.FindStringSubmatch(w); m != nil && hasSpans {
 			flush()
 			parts = append(parts, Code(m[1])+m[2])
 			continue

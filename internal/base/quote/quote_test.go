@@ -54,6 +54,7 @@ func TestSpelling(t *testing.T) {
 		{Sentence("1. ask @a #2 or GH-3 of (*T).m at http://a.b, www.a.b\n# :x:"), "`1.` ask `@a #2` or `GH-3` of `(*T).m` at `http://a.b, www.a.b\\n# :x`:"},
 		{Sentence("It is in (*T).m."), "It is in `(*T).m`."},
 		{Sentence("(*T).m takes `if err != nil {`, and `a`<b> `c"), "`(*T).m` takes `if err != nil {`, and `` `a`<b> `c ``"},
+		{Words("the `a b` lock"), "the `` `a b` `` lock"},
 		{Sentence("It has ended (-time sets it)."), "It has ended (`-time` sets it)."},
 		{Sentence("Run ./..."), "Run `./...`"},
 		{Sentence("- <b> a`b [c](d)"), "``- <b> a`b [c](d)``"},

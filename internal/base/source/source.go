@@ -113,6 +113,16 @@ func (f *Finder) Path(name string) string {
 	return ""
 }
 
+// FromRoot is like Path, but relative to the root of the main module.
+func (f *Finder) FromRoot(name string) string {
+	path := f.Path(name)
+	if path == "" {
+		return ""
+	}
+	rel, _ := filepath.Rel(f.root, path) // "" if the root is not known
+	return rel
+}
+
 // Read returns the text of a file.
 func (f *Finder) Read(name string) ([]byte, error) {
 	path := f.Path(name)

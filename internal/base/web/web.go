@@ -6,7 +6,10 @@ import (
 	"crypto/sha256"
 	"embed"
 	"encoding/base64"
+	"html/template"
+	"io"
 	"path"
+	"regexp"
 	"strings"
 )
 
@@ -38,4 +41,22 @@ func Concat(files embed.FS, dir string, names ...string) string {
 func Hash[T ~string](text T) string {
 	sum := sha256.Sum256([]byte(text))
 	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
+}
+
+// code matches the scripts and the style sheet of a page, but no data. The page's policy has their hashes.
+var code = regexp.MustCompile(`(?s)<script(?: type="module")?>.*?</script>|<style>.*?</style>`)
+
+// Write writes the template page.html. All but its code passes through hide, since pages are published.
+func Write(w io.Writer, t *template.Template, data any, hide func(string) string) error {
+	var page, public strings.Builder
+	if err := t.ExecuteTemplate(&page, "page.html", data); err != nil {
+		return err
+	}
+	text, done := page.String(), 0
+	for _, span := range code.FindAllStringIndex(text, -1) {
+		public.WriteString(hide(text[done:span[0]]) + text[span[0]:span[1]])
+		done = span[1]
+	}
+	_, err := io.WriteString(w, public.String()+hide(text[done:]))
+	return err
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
+	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/command/stored"
 	"github.com/ijongo/ijongo/internal/target"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
@@ -26,7 +27,7 @@ type Origin struct {
 	Dependencies []Version // the other modules
 	Replay       Replay
 
-	Paths LocalPaths
+	Paths source.Paths
 }
 
 // A Version names a module or a tool, and its version.
@@ -154,7 +155,7 @@ func (r *Report) replayScenario(t *target.Target, o *Origin) {
 	s := r.Scenario.Clone()
 	s.Run = 0 // may be that of another seed
 	t.Info.Stamp(s, t.Package.Dir, wire.Outcome{})
-	s.Expect = o.Paths.before(r.Key) // a part will do
+	s.Expect = o.Paths.Before(r.Key) // a part will do
 	o.Replay.File, o.Replay.Input, o.Replay.Scenario = "failure"+campaign.ScenarioExt, string(s.Format()), true
 	o.Replay.Commands = []string{quote.Shell("ijongo", "replay", o.Replay.File)}
 }

@@ -42,7 +42,7 @@ func Unreproduced(budget context.Context, f stored.File) (*Report, error) {
 		return nil, err
 	}
 	r := &Report{Test: filepath.Base(f.Path), Key: "no failure is recorded", Text: text}
-	r.Paths.addEnvironment()
+	r.Paths.AddMachine()
 	if key != "" {
 		r.Key = "expected to fail with: " + key
 	}

@@ -9,9 +9,9 @@ import (
 	"github.com/ijongo/ijongo/internal/base/source"
 )
 
-// Markdown returns a report as a comment, or as the summary of a job.
+// Markdown returns a report as a comment, or as the summary of a job. It has no path of this machine.
 func Markdown(r Report) string {
-	return markdown{hide: func(text string) string { return text }}.write(r)
+	return markdown{hide: source.Machine().Hide}.write(r)
 }
 
 // MaxIssue is the longest text that GitHub takes for an issue. GitHub counts characters, so a limit in bytes
@@ -85,6 +85,8 @@ func (m markdown) prose(b block, most int) (lines []string) {
 		switch arg.(type) {
 		case Name:
 			return quote.Markdown(text)
+		case Words:
+			return quote.Words(text)
 		case Code, Verbatim:
 			return quote.Code(text)
 		}

@@ -16,6 +16,7 @@ type Phrase struct {
 // of its words that could be markup become code.
 type (
 	Name     string // Markdown makes all of it code if any part could be markup
+	Words    string // like any other type, but its backquotes are the user's text too
 	Code     string // Markdown always makes it code
 	Verbatim string // like Code, but text keeps its tabs and line breaks, so that a command can be pasted
 )

@@ -74,7 +74,7 @@ func (r sections) title(d *doc.Document) {
 	} else if r.Scenario != nil {
 		title = r.Test + ": " + r.headline()
 	}
-	d.Heading(1, "%s", title)
+	d.Heading(1, "%s", doc.Words(title))
 }
 
 // occasions has how a title ends, by the kind of the first cause.

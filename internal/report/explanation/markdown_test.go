@@ -127,6 +127,13 @@ func TestMarkdownHidesPaths(t *testing.T) {
 	}
 }
 
+func TestTitleKeepsBackquotes(t *testing.T) {
+	r := reportOf("the `lock` is held", 2)
+	if title, _, _ := strings.Cut(BugReport(r), "\n"); !strings.Contains(title, "`` `lock` ``") {
+		t.Errorf("got %s", title)
+	}
+}
+
 func TestMarkdownClones(t *testing.T) {
 	r := reportOf("a", 1)
 	r.Replay.Checkout = &revision.Checkout{Commit: "1234abc", Dir: "test/my harness", Remote: "https://example.com/kv"}

@@ -30,7 +30,7 @@ func (r sections) value(d *doc.Document) {
 
 func (r sections) lives(d *doc.Document) {
 	for _, l := range r.Lives {
-		d.Section("%s", l.Title())
+		d.Section("%s", doc.Words(l.Title()))
 		for _, e := range l.Events {
 			if e.Kind == life.Omitted {
 				d.Draw("%13s%s", "", e.Text)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/base/web"
 	"github.com/ijongo/ijongo/internal/command/explain"
 	"github.com/ijongo/ijongo/internal/failure/lab"
@@ -57,7 +58,7 @@ func Write(w io.Writer, r *explain.Report) error {
 	}
 	p.Script = template.JS(web.Script + web.Concat(assets, "assets", own...))
 	p.Policy = "default-src 'none'; base-uri 'none'; form-action 'none'; style-src " + web.Hash(p.Style) + "; script-src " + web.Hash(p.Script)
-	return templates.ExecuteTemplate(w, "page.html", p)
+	return web.Write(w, templates, p, r.Paths.Hide)
 }
 
 // Failure returns the text of the failure without what the title says, and who waits for whom.
@@ -67,7 +68,8 @@ func (p *page) Failure() string {
 	if p.Engine.Servers {
 		text = symptom.Text(append(symptom.Lines(text, symptom.AllCalls), s.Circumstances(symptom.AllCalls)...))
 	}
-	return p.Sources.Abbreviate(strings.TrimRight(text+strings.Join(p.Waits(), "\n"), "\n"))
+	text = p.Sources.Localize(strings.TrimRight(text+strings.Join(p.Waits(), "\n"), "\n"))
+	return new(source.Finder).Abbreviate(p.Paths.Hide(text)) // a directory that is cut could no longer be hidden
 }
 
 // Sentences returns what is said of the cause.
