@@ -29,7 +29,7 @@ var clauses = []clauseRule{
 	{"until", "until COND", slotVerbs, "stops guiding the search once COND has been true"},
 	{"cap", "cap N", cellVerbs, "guides the search for up to N values instead of 256"},
 	{"observe", "observe", slices.Concat(slotVerbs, cellVerbs, binVerbs, []Verb{Always, Agree}), "reports the annotation, but never lets it guide the search"},
-	{"rare", "rare", binVerbs, "exempts the annotation from [coverage gates](coverage.md#gates), so it may stay uncovered"},
+	{"rare", "rare", slices.Concat(binVerbs, []Verb{Always, Agree}), "exempts the annotation from [coverage gates](coverage.md#gates), and lets a search pass that never evaluates this check"},
 	{"atleast", "atleast N", binVerbs, "counts a bin as covered only after N hits"},
 	{"weight", "weight N", binVerbs, "sets the annotation's weight in coverage totals, and in the effort of the search"},
 	{"goal", "goal TAG", slices.Concat(slotVerbs, cellVerbs, binVerbs), "tags the annotation, so that `ijongo fuzz -goal TAG` can concentrate on it"},

@@ -6,6 +6,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 // An Aside counts the failing runs of one class and key that a search has not reported as failures, or
@@ -62,7 +63,7 @@ func (s *search) setAside(more wire.Aside) {
 
 // setAsideEnded is setAside for a run that a worker has reported as failing. It has told nothing else.
 func (s *search) setAsideEnded(a wire.Aside) {
-	s.tally.past.Silent++
+	s.tally.past.Count(verdict.Untold, true)
 	s.setAside(a)
 }
 

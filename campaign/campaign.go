@@ -73,6 +73,10 @@ type Config struct {
 	// and the next search would take what this one has found for one of them.
 	NoScenarios bool
 
+	// SharesChecks leaves [Result.Evaluations] out of the verdict. The caller searches several fuzz functions, and
+	// judges them together.
+	SharesChecks bool
+
 	NoSeeds     bool // leave out the inputs of f.Add and testdata
 	ConfirmOnce bool // one more failing run confirms a failure
 	NoSnapshots bool // play every run from its beginning, even if the harness can load a state
@@ -113,6 +117,7 @@ type Result struct {
 	Progress
 	Why         *Why       // nil with AFL
 	Found       []*Failure // in the order in which they were found, without those that are symptoms of another
+	Evaluations Evaluations
 	Interrupted bool
 }
 

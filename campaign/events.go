@@ -8,6 +8,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 // An event is a message to the search from a worker, the observer or the refiner. Each of these has its own
@@ -67,6 +68,7 @@ type (
 		worker     int
 		runs       uint64
 		unfinished bool // the search has ended during the last run
+		stalled    bool // that run had stopped making progress, and there is no timeout to judge it by
 	}
 
 	// processDied carries the run in which the process has crashed or hung.
@@ -220,8 +222,9 @@ func (s *search) receiveProcessEnd(e processEnded) {
 	s.tally.ended(e.worker, e.runs)
 	s.cover.ended(e.worker)
 	if e.unfinished {
-		s.tally.past.Silent++
+		s.tally.past.Count(verdict.Untold, false)
 	}
+	s.stalled = s.stalled || e.stalled
 }
 
 func (s *search) receiveRenewal(e processRenewed) {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 // Progress is the state of a campaign. Workers share their finds, so Corpus, Values,
@@ -75,9 +76,9 @@ type Progress struct {
 	Tested      *Tested `json:",omitempty"`
 
 	// Verdict is passed, failed or inconclusive, or pending until the search has ended or found a failure.
-	// It follows from Runs, Failures and the next three counts.
-	Verdict     string   `json:",omitempty"`
-	Silent      uint64   `json:",omitempty"` // runs that have told nothing
+	// It follows from Runs, Failures and the counts below.
+	Verdict string `json:",omitempty"`
+	verdict.Gaps
 	Unaccounted uint64   `json:",omitempty"` // failing runs that are neither reported nor accepted
 	Untested    int      `json:",omitempty"` // operations, checks and scenarios that have tested nothing
 	Doubts      []string `json:",omitempty"` // why it is inconclusive, and what to change

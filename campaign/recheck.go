@@ -29,8 +29,15 @@ func (s *search) recheck(ctx context.Context) error {
 			if !s.needsRecheck(f, mayPass) {
 				continue
 			}
-			if err := s.recheckFailure(ctx, f, mayPass); err != nil {
+			err := ctx.Err()
+			if err == nil {
+				err = s.recheckFailure(ctx, f, mayPass)
+			}
+			if err != nil && ctx.Err() == nil {
 				return err
+			}
+			if err != nil && f.Fixed.IsZero() {
+				s.notRechecked++
 			}
 		}
 	}

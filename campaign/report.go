@@ -2,7 +2,9 @@ package campaign
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -19,7 +21,7 @@ const (
 
 // A line is one line of stats.jsonl.
 type line struct {
-	Type     string    // start, progress, failure, why or end
+	Type     string    // preparing, start, progress, failure, why or end
 	Start    *Start    `json:",omitempty"`
 	Progress *Progress `json:",omitempty"`
 	Failure  *Failure  `json:",omitempty"`
@@ -28,6 +30,26 @@ type line struct {
 	Interrupted bool `json:",omitempty"` // only for the type end
 
 	Format int
+}
+
+// preparing is the type of the line that a search writes before it builds its target.
+const preparing = "preparing"
+
+// OpenForSearch is like [Open], and notes that a search is being prepared. If that dies before it reports, the
+// verdict of the search before it is not taken for its own.
+func OpenForSearch(dir, name string, info Info) (*Folder, error) {
+	f, err := Open(dir, name, info)
+	if err != nil {
+		return nil, err
+	}
+	log, err := openLog(f.statistics())
+	if err == nil {
+		err = errors.Join(line{Type: preparing}.writeTo(log), log.Close())
+	}
+	if err != nil {
+		return nil, errors.Join(err, f.Close())
+	}
+	return f, nil
 }
 
 // A Start is how a campaign began.
@@ -122,11 +144,9 @@ func (s *search) locate(names []string) {
 }
 
 // write appends a line to stats.jsonl.
-func (s *search) write(l line) {
+func (s *search) write(l line) { s.fail(l.writeTo(s.log)) }
+
+func (l line) writeTo(w io.Writer) error {
 	l.Format = statsFormat
-	text, err := json.Marshal(l)
-	if err == nil {
-		_, err = s.log.Write(append(text, '\n'))
-	}
-	s.fail(err)
+	return json.NewEncoder(w).Encode(l)
 }

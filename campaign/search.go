@@ -13,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 // A search is the state of a running campaign. It belongs to the goroutine of run.
@@ -33,24 +34,28 @@ type search struct {
 	growth   growthLog
 	halt     context.CancelFunc // ends the workers
 
+	halted context.Context // ends with halt or an interrupt, but not when the time is over
+
 	watching bool          // an observer is running
 	idle     chan struct{} // closed when the workers have ended
 
-	queue       []suspect        // to be confirmed
-	stale       []string         // why scenarios in testdata neither fail nor pass
-	failing     *failingScenario // the first of them that fails, or nil
-	unrepeated  bool             // a stored failure has passed in another run than the recorded one, with the same code
-	busy        bool             // a suspect is being confirmed
-	seen        map[string]bool  // keys that have been queued
-	found       []*Failure
-	needs       []Need              // of those failures, once the search has ended
-	unconfirmed map[string]*Failure // saved suspects, by key
-	gone        bool                // ctx has ended
-	ended       bool                // the search has ended without an error, and every run has its class
-	last        bool                // the next report is the last
-	reports     int                 // the number of progress reports so far
-	nextWhy     int                 // the number of reports at which to write the next report on the annotations
-	err         error               // the first error
+	queue        []suspect        // to be confirmed
+	stale        []string         // why scenarios in testdata neither fail nor pass
+	failing      *failingScenario // the first of them that fails, or nil
+	unrepeated   bool             // a stored failure has passed in another run than the recorded one, with the same code
+	stalled      bool             // a run made no progress when the search ended, and there is no timeout
+	notRechecked int              // the number of earlier failures that an interrupt has kept from running again
+	busy         bool             // a suspect is being confirmed
+	seen         map[string]bool  // keys that have been queued
+	found        []*Failure
+	needs        []Need              // of those failures, once the search has ended
+	unconfirmed  map[string]*Failure // saved suspects, by key
+	gone         bool                // ctx has ended
+	ended        bool                // the search has ended without an error, and every run has its class
+	last         bool                // the next report is the last
+	reports      int                 // the number of progress reports so far
+	nextWhy      int                 // the number of reports at which to write the next report on the annotations
+	err          error               // the first error
 }
 
 func newSearch(c Config, d *wire.Description, log *os.File, v *coverage) (*search, error) {
@@ -81,6 +86,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	s.tally = newTally(s.desc.Annotations, s.Workers) // the time of the search begins here
 	working, halt := context.WithCancel(ctx)
 	defer halt()
+	s.halted = working
 	if s.Time > 0 {
 		var cancel context.CancelFunc
 		working, cancel = context.WithTimeout(working, s.Time)
@@ -101,8 +107,8 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	s.triage.close()
 	s.refiner.close()
 	s.reportUnconfirmed()
-	if ctx.Err() == nil && s.err == nil {
-		s.fail(unlessCanceled(s.recheck(confirming)))
+	if s.err == nil {
+		s.fail(s.recheck(confirming))
 	}
 	if s.err == nil {
 		s.fail(s.reportCommitted(confirming))
@@ -118,7 +124,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	s.fail(s.cover.save(p))
 	s.write(line{Type: "end", Interrupted: ctx.Err() != nil})
 	found := slices.DeleteFunc(s.found, func(f *Failure) bool { return f.SymptomOf != "" })
-	return &Result{Progress: p, Why: why, Found: found, Interrupted: ctx.Err() != nil}, s.result()
+	return &Result{Progress: p, Why: why, Found: found, Evaluations: s.evaluations(), Interrupted: ctx.Err() != nil}, s.result()
 }
 
 // startWorkers starts the workers, which run until ctx ends. With AFL++ it also starts an observer, which runs until
@@ -243,7 +249,7 @@ func (s *search) addSuspect(c suspect, how comparison) {
 		return
 	}
 	if how == compareByCause && s.isRepeat(&c.Outcome) {
-		s.tally.past.Silent++
+		s.tally.past.Count(verdict.Known, true)
 		s.addRepeat(c)
 		return
 	}

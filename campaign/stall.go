@@ -28,8 +28,11 @@ func (s *stall) tick(shared *wire.Shared) bool {
 		s.clock.Reset()
 		return false
 	}
-	return s.since(shared.Execs()+shared.Beats(), s.clock.Limit)
+	return s.since(progressOf(shared), s.clock.Limit)
 }
+
+// progressOf returns a number that grows with each run of a process, and with each step of a run.
+func progressOf(shared *wire.Shared) uint64 { return shared.Execs() + shared.Beats() }
 
 // since counts a period, unless a count of the process's progress has changed. It reports whether the
 // process has worked for a limit since the last change.

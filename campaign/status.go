@@ -14,6 +14,8 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/internal/failure/judge"
+	"github.com/ijongo/ijongo/runtime/scenario/rules"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 // A Status is the state of a campaign as its directory shows it, during the campaign or
@@ -33,6 +35,8 @@ type Status struct {
 	Why      *Why       `json:",omitempty"`
 	Damaged  []*Damage  `json:",omitempty"` // files of failures that are missing or have changed
 	Unread   []string   `json:",omitempty"` // an error for each scenario in testdata that cannot be read
+
+	isPreparing bool // the last search has not got to its first run, so Start and Progress are of the one before
 }
 
 // A Sum adds up several campaigns.
@@ -45,16 +49,34 @@ type Sum struct {
 // State returns the state of the campaign in a word or two.
 func (s *Status) State() string {
 	switch {
-	case s.Running && (s.Ended || s.Start == nil):
+	case s.Running && (s.Ended || s.Start == nil || s.isPreparing):
 		return "building" // what the file says is of the one before
 	case s.Running:
 		return "running"
 	case s.Ended:
 		return "ended"
-	case s.Progress == nil:
+	case s.isPreparing:
+		return "stopped before its first run"
+	case s.Start == nil && s.Progress == nil:
 		return "not begun"
 	}
 	return "killed"
+}
+
+// Verdict returns what the last search of the campaign has shown. A search that has not got to its verdict has not
+// passed, whether it still runs or has died. The verdict is empty for a search that has ended without storing one.
+func (s *Status) Verdict() verdict.Verdict {
+	p := s.Progress
+	if p != nil && !s.isPreparing && p.Verdict != pendingVerdict && (s.Ended || p.Verdict != "") {
+		return verdict.Verdict(p.Verdict)
+	}
+	unfinished := verdict.Account{Untested: 1}
+	for _, f := range s.Failures {
+		if !f.Unconfirmed && f.Record().Result == rules.Fails {
+			unfinished.Failures++
+		}
+	}
+	return unfinished.Verdict()
 }
 
 // ReadStatus reads the status of all campaigns in the directory dir, the one without a name
@@ -145,9 +167,11 @@ func readLog(path string) (rows []line, err error) {
 
 func (s *Status) add(l line) {
 	switch {
+	case l.Type == preparing:
+		s.Ended, s.isPreparing = false, true
 	case l.Start != nil:
 		s.over()
-		s.Start, s.Ended = l.Start, false
+		s.Start, s.Ended, s.isPreparing = l.Start, false, false
 	case l.Progress != nil:
 		if s.Progress != nil && l.Progress.Elapsed < s.Progress.Elapsed {
 			s.over() // the start line of this campaign was cut off

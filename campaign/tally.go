@@ -165,7 +165,7 @@ func (t *tally) progress() Progress {
 		Unstable: now.Unstable, Muted: now.Muted, Arms: t.meanShares(now.Arms), Mutators: t.meanShares(now.Mutators),
 
 		Runs: all.Execs, PerSec: t.rate(all.Execs), Events: all.Events, Checked: all.Checked, Equal: all.Equal,
-		Known: all.Known, Silent: all.Silent, Costly: all.Costly, Steps: all.Steps, IdleSteps: all.IdleSteps,
+		Known: all.Known, Gaps: all.Gaps, Costly: all.Costly, Steps: all.Steps, IdleSteps: all.IdleSteps,
 		Excused: all.Excused, LeftOut: all.LeftOut, Unsimulated: all.Unsimulated, Hazards: all.Hazards, Channels: all.Channels,
 		Best: t.best(all.Best), Skipped: t.skipped(all.Skipped), Steering: all.Steering,
 		Workloads: all.Workloads.Plus(nil), // that sorts and bounds its lists

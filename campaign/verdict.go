@@ -14,37 +14,37 @@ import (
 // pendingVerdict is the verdict of a search that has not ended, and has no failure so far.
 const pendingVerdict = "pending"
 
-// If this many operations or calls have all failed, faults and contention cannot be the reason.
-const (
-	enoughOperations = 20
-	enoughCalls      = 200
-)
-
 // searchFacts are what the verdict of a search depends on, besides the counts in its [Progress].
 type searchFacts struct {
-	harness       *wire.Description
-	ended         bool     // the search has ended without an error
-	near          bool     // the search tries only edits of the user's scenario
-	hasAssertions bool     // an annotation or a call of Violated can fail a run
-	unrepeated    bool     // a stored failure has not repeated, although the code is the same
-	unreadable    int      // the number of scenarios in testdata that cannot be read
-	stale         []string // for each scenario in testdata that neither fails nor passes, its position and the reason
-	panicked      []panickedCheck
+	unchecked     bool        // the cluster has no clients and no checks
+	ended         bool        // the search has ended without an error
+	near          bool        // the search tries only edits of the user's scenario
+	hasAssertions bool        // an annotation or a call of Violated can fail a run
+	unrepeated    bool        // a stored failure has not repeated, although the code is the same
+	unreadable    int         // the number of scenarios in testdata that cannot be read
+	stale         []string    // for each scenario in testdata that neither fails nor passes, its position and the reason
+	evaluations   Evaluations // of the annotated checks that this search has to reach
+	seeksRaces    bool        // the user has asked for the race detector
+	stalled       bool        // a run made no progress when the search ended, and there is no timeout
+	notRechecked  int         // the number of earlier failures that an interrupt has kept from running again
 }
 
 // facts collects what the search has recorded for its verdict.
 func (s *search) facts() searchFacts {
 	facts := searchFacts{
-		harness:       s.desc,
+		unchecked:     s.desc.Unchecked,
 		ended:         s.ended,
 		near:          s.Near != nil,
 		hasAssertions: s.hasAssertions(),
 		unrepeated:    s.unrepeated,
 		unreadable:    len(s.unread),
 		stale:         s.stale,
+		seeksRaces:    s.Folder.info.Race,
+		stalled:       s.stalled,
+		notRechecked:  s.notRechecked,
 	}
-	if s.ended { // until then, a later run may still evaluate a check
-		facts.panicked = s.panickedChecks()
+	if s.ended && !s.SharesChecks && s.Near == nil {
+		facts.evaluations = s.evaluations()
 	}
 	return facts
 }
@@ -58,16 +58,23 @@ func (s *search) hasAssertions() bool {
 // addVerdict decides the verdict of a search, and adds it to a report. It also adds the doubts, each of which tells
 // the user why the search cannot pass and what to change. It reads nothing but its arguments.
 func addVerdict(p *Progress, facts searchFacts) {
-	p.Unchecked = facts.harness.Unchecked
-	doubtScenariosAndChecks(p, facts)
+	p.Unchecked = facts.unchecked
+	doubtScenarios(p, facts)
 	doubtViews(p, facts)
 	doubtRunsSetAside(p, facts)
 	doubtOperations(p, facts)
-	account := verdict.Account{Runs: p.Runs, Silent: p.Silent, Failures: p.Failures, Unaccounted: p.Unaccounted, Untested: p.Untested}
-	if account.ToldNothing() && len(p.Doubts) == 0 {
-		p.Doubts = append(p.Doubts, toldNothing(p))
+	// What keeps most runs from their checks also explains a check that was never made, so only that is said.
+	switch runs := p.account(); {
+	case runs.ToldNothing():
+		if len(p.Doubts) == 0 {
+			p.Doubts = append(p.Doubts, toldNothing(p))
+		}
+	case runs.MostlyUnfinished():
+		p.Doubts = append(p.Doubts, mostlyUnfinished(p))
+	default:
+		doubtChecks(p, facts)
 	}
-	switch v := account.Verdict(); {
+	switch v := p.account().Verdict(); {
 	case v == verdict.Failed:
 		p.Verdict = string(v)
 		p.Doubts = nil
@@ -77,6 +84,11 @@ func addVerdict(p *Progress, facts searchFacts) {
 		p.Verdict = pendingVerdict
 		p.Doubts = nil
 	}
+}
+
+// account returns the counts that decide the verdict.
+func (p *Progress) account() verdict.Account {
+	return verdict.Account{Runs: p.Runs, Gaps: p.Gaps, Failures: p.Failures, Unaccounted: p.Unaccounted, Untested: p.Untested}
 }
 
 // addUntested adds a doubt about something that the search was to test, and has not tested.
@@ -91,8 +103,11 @@ func (p *Progress) addUnaccounted(runs uint64, doubt string) {
 	p.Doubts = append(p.Doubts, doubt)
 }
 
-// doubtScenariosAndChecks adds the doubts about stored failures, scenarios and checks that have tested nothing.
-func doubtScenariosAndChecks(p *Progress, facts searchFacts) {
+// doubtScenarios adds the doubts about stored failures and scenarios that have tested nothing.
+func doubtScenarios(p *Progress, facts searchFacts) {
+	if facts.notRechecked > 0 {
+		p.addUntested("the interrupt has kept " + plural.Of(facts.notRechecked, "earlier failure") + " from running again (let a search end by -time or -execs)")
+	}
 	if facts.unrepeated {
 		p.addUntested("an earlier failure did not repeat, although the code is the same (replay its scenario, and do what that says)")
 	}
@@ -102,10 +117,6 @@ func doubtScenariosAndChecks(p *Progress, facts searchFacts) {
 	hasEdits := p.Steering != nil && p.Steering.Near != nil
 	if facts.near && hasEdits && p.Steering.Near.Whole == 0 {
 		p.addUntested("no edit has passed with all steps of the scenario (correct a step that never comes or has no effect, or search longer)")
-	}
-	for _, check := range facts.panicked {
-		p.addUntested(fmt.Sprintf("%s: %s %s has checked nothing, because its expression panicked in %s (correct it, or move it to where it has a value)",
-			quote.Line(check.pos), check.verb, quote.Line(check.title), plural.Of(check.visits, "visit")))
 	}
 	for _, reason := range facts.stale {
 		p.addUntested(reason)
@@ -134,12 +145,15 @@ func doubtViews(p *Progress, facts searchFacts) {
 	default:
 		return
 	}
-	p.Silent = p.Runs
+	p.Gaps = verdict.Gaps{Silent: p.Runs}
 	p.Doubts = append(p.Doubts, fmt.Sprintf("the search has compared nothing: %s (%s; to look only for crashes and hangs, set NoViews)", why, advice))
 }
 
 // doubtRunsSetAside adds a doubt for each class of runs that were set aside and may hide a bug.
 func doubtRunsSetAside(p *Progress, facts searchFacts) {
+	if facts.stalled {
+		p.addUnaccounted(1, "a run had stopped making progress when the search ended (set -timeout, so that a hang fails)")
+	}
 	if p.Unexamined > 0 {
 		p.addUnaccounted(p.Unexamined, fmt.Sprintf("%s may have another cause than the known ones (replay the run that was kept; search again with more -time or -shrink)",
 			plural.Of(p.Unexamined, "failing run")))
@@ -164,30 +178,6 @@ func (p *Progress) runsOf(class wire.Class) (n uint64) {
 	return n
 }
 
-// doubtOperations adds a doubt for each kind of operation that was tried often and has never succeeded.
-func doubtOperations(p *Progress, facts searchFacts) {
-	calls, succeeded := p.Steering.Calls()
-	if calls >= enoughCalls && succeeded == 0 && !p.workloadSucceeds() {
-		p.addUntested("no call of an operation has succeeded, so the search has tested nothing (fix the harness: ijongo replay shows a run, and its errors)")
-		return
-	}
-	if p.Workloads == nil {
-		return
-	}
-	for _, k := range p.Workloads.Kinds {
-		if k.OK == 0 && k.Total() >= enoughOperations {
-			p.addUntested(fmt.Sprintf("workload.%s: none of %d calls of %s has succeeded, so it is not tested; the first failed with: %s (fix that function of the harness, or set it to nil if it is optional)",
-				k.Workload, k.Total(), k.Name, quote.Line(k.Error)))
-		}
-	}
-}
-
-// workloadSucceeds reports whether any operation of a workload has succeeded. The calls that steps make
-// may all have failed even then, because they found the workload's clients busy.
-func (p *Progress) workloadSucceeds() bool {
-	return p.Workloads != nil && slices.ContainsFunc(p.Workloads.Kinds, func(k wire.OpKind) bool { return k.OK > 0 })
-}
-
 // toldNothing says why no run of a search has got through its checks.
 func toldNothing(p *Progress) string {
 	switch runs := plural.Of(p.Runs, "run"); {
@@ -202,15 +192,23 @@ func toldNothing(p *Progress) string {
 	}
 }
 
-// Verdict returns what the last search of the campaign has shown: passed, failed or inconclusive. It is
-// empty while a search without a failure goes on, and for one that an earlier release has made.
-func (s *Status) Verdict() string {
-	switch p := s.Progress; {
-	case p == nil, s.Running && (s.Ended || p.Verdict == pendingVerdict):
-		return ""
-	case p.Verdict == pendingVerdict: // it was killed
-		return string(verdict.Inconclusive)
-	default:
-		return p.Verdict
+// mostlyUnfinished says why most of the runs that did some work have not got through their checks.
+func mostlyUnfinished(p *Progress) string {
+	// These are the reasons for which a run may be unfinished. The commonest one is named.
+	most := p.Undecided()
+	var why string
+	if most > 0 {
+		why = quote.Line(p.Workloads.Why)
 	}
+	if p.Account != nil && p.Account.Nodes != nil && p.Workloads != nil {
+		for _, note := range p.Workloads.Excused {
+			if note.Runs > most {
+				most, why = note.Runs, "they left out "+quote.Line(note.Key)+" (make that rarer, for example by declaring its operation only if c.ChooseBool says so)"
+			}
+		}
+	}
+	if p.Unfinished > 2*most {
+		why = "they ended with a failure that is known or set aside (fix it, or avoid it with -set or in the harness)"
+	}
+	return fmt.Sprintf("%d of the %s that did some work have not got through their checks: %s", p.Unfinished, plural.Of(p.account().Worked(), "run"), why)
 }

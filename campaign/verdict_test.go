@@ -1,11 +1,11 @@
 package campaign
 
 import (
-	"cmp"
 	"strings"
 	"testing"
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 func TestJudge(t *testing.T) {
@@ -14,20 +14,20 @@ func TestJudge(t *testing.T) {
 		p    Progress
 		want string // the verdict, and a part of its reason
 	}{
-		"a pass":         {Progress{Runs: 9, Silent: 8}, "passed"},
+		"a pass":         {Progress{Runs: 9, Gaps: verdict.Gaps{Silent: 8}}, "passed"},
 		"a failure":      {Progress{Runs: 9, Failures: 1, Unexamined: 1}, "failed"},
 		"accepted runs":  {Progress{Runs: 9, Aside: []Aside{{Class: wire.Known, Runs: 1}, {Class: wire.Unsought, Runs: 1}, {Class: wire.Dismissed, Runs: 1}}}, "passed"},
 		"not examined":   {Progress{Runs: 9, Unexamined: 1}, "inconclusive: another cause"},
 		"an outage":      {Progress{Runs: 9, Aside: []Aside{{Class: wire.Excused, Runs: 1}}}, "inconclusive: LongestOutage"},
-		"all skipped":    {Progress{Runs: 9, Silent: 9}, "inconclusive: skipped"},
-		"all undecided":  {Progress{Runs: 9, Silent: 9, Workloads: &wire.Workloads{Undecided: 9, Why: "no holder"}}, "inconclusive: no holder"},
+		"all skipped":    {Progress{Runs: 9, Gaps: verdict.Gaps{Silent: 9}}, "inconclusive: skipped"},
+		"all undecided":  {Progress{Runs: 9, Gaps: verdict.Gaps{Silent: 9}, Workloads: &wire.Workloads{Undecided: 9, Why: "no holder"}}, "inconclusive: no holder"},
 		"no run":         {Progress{}, "inconclusive: no run"},
 		"never succeeds": {Progress{Runs: 9, Workloads: inVain}, "inconclusive: calls of add"},
 	} {
 		p := test.p
-		addVerdict(&p, searchFacts{harness: new(wire.Description), ended: true})
-		verdict, reason, doubtful := strings.Cut(test.want, ": ")
-		if doubts := strings.Join(p.Doubts, "\n"); p.Verdict != verdict || doubtful != (doubts != "") || !strings.Contains(doubts, reason) {
+		addVerdict(&p, searchFacts{ended: true})
+		want, reason, doubtful := strings.Cut(test.want, ": ")
+		if doubts := strings.Join(p.Doubts, "\n"); p.Verdict != want || doubtful != (doubts != "") || !strings.Contains(doubts, reason) {
 			t.Errorf("%s: %s %q, want %s", name, p.Verdict, p.Doubts, test.want)
 		}
 	}
@@ -42,8 +42,13 @@ func TestDoubts(t *testing.T) {
 		p.Account.OnlyViews = true
 		return p
 	}
-	panicked := []panickedCheck{{pos: "m.go:3", verb: "always", title: "small", visits: 2}}
-	oldHarness := new(wire.Description)
+	withAccount := func(a wire.Account) Progress { return Progress{Runs: 9, Account: &a} }
+	withRequests := func(c wire.RequestCount) Progress {
+		return withAccount(wire.Account{Nodes: &wire.NodesAccount{Requests: []wire.RequestCount{c}}})
+	}
+	unfinished := verdict.Gaps{Silent: 4, Unfinished: 4, Idle: 2}
+	excused := withAccount(wire.Account{Nodes: new(wire.NodesAccount)})
+	excused.Gaps, excused.Workloads = unfinished, &wire.Workloads{Excused: []wire.Note{{Key: "the recovery, because a had closed", Runs: 4}}}
 	for _, test := range []struct {
 		name     string
 		p        Progress
@@ -53,10 +58,20 @@ func TestDoubts(t *testing.T) {
 	}{
 		{"unrepeated failure", passing, searchFacts{unrepeated: true}, "did not repeat", 1},
 		{"unreadable scenarios", passing, searchFacts{unreadable: 2}, "2 scenarios in testdata cannot be read", 1},
-		{"unreadable scenarios, old harness", passing, searchFacts{unreadable: 2, harness: oldHarness}, "", 0},
 		{"stale scenario", passing, searchFacts{stale: []string{"a.scenario: gone"}}, "a.scenario: gone", 1},
-		{"panicked check", passing, searchFacts{panicked: panicked}, "m.go:3: always small has checked nothing", 1},
-		{"panicked check, old harness", passing, searchFacts{panicked: panicked, harness: oldHarness}, "", 0},
+		{"interrupt before an earlier failure", passing, searchFacts{notRechecked: 1}, "1 earlier failure", 1},
+		{"stalled run without a timeout", passing, searchFacts{stalled: true}, "set -timeout", 0},
+		{"unevaluated annotation", passing, searchFacts{evaluations: Evaluations{"m.go:3: always a": true, "m.go:4: always b": false}}, "always b was never evaluated", 1},
+		{"final check that never ran", withAccount(wire.Account{Checks: []wire.Check{{Name: "all is read", Final: true}}}), searchFacts{}, `"all is read" had nothing`, 1},
+		{"check of nodes that never ran", withAccount(wire.Account{Nodes: new(wire.NodesAccount), Checks: []wire.Check{{Name: "in order"}}}), searchFacts{}, `"in order" had nothing`, 1},
+		{"no race could be seen", withAccount(wire.Account{Nodes: new(wire.NodesAccount)}), searchFacts{seeksRaces: true}, "nothing to watch", 1},
+		{"races could be seen", withAccount(wire.Account{Nodes: &wire.NodesAccount{Watched: true}}), searchFacts{seeksRaces: true}, "", 0},
+		{"rejected requests", withRequests(wire.RequestCount{Name: "put", Called: 5, Rejected: 4}), searchFacts{}, "none of 5 calls of put", 1},
+		{"a request without a response", withRequests(wire.RequestCount{Name: "put", Called: 5, Rejected: 4, Taken: 1}), searchFacts{}, "", 0},
+		{"failing move", withAccount(wire.Account{Calls: []wire.Operation{{Name: "put", Calls: enoughOperations}}}), searchFacts{}, "calls of put", 1},
+		{"failing method of a client", withAccount(wire.Account{Calls: []wire.Operation{{Name: "Put", Calls: enoughOperations, OfClient: true}}}), searchFacts{}, "", 0},
+		{"mostly known", Progress{Runs: 9, Gaps: unfinished}, searchFacts{}, "4 of the 7 runs that did some work have not got through their checks: they ended with a failure", 0},
+		{"mostly excused", excused, searchFacts{}, "because a had closed", 0},
 		{"no whole edit", noWholeEdit, searchFacts{near: true}, "no edit has passed", 1},
 		{"no whole edit, without -near", noWholeEdit, searchFacts{}, "", 0},
 		{"a whole edit", wholeEdit, searchFacts{near: true}, "", 0},
@@ -70,7 +85,6 @@ func TestDoubts(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			p := test.p
 			facts := test.facts
-			facts.harness = cmp.Or(facts.harness, new(wire.Description))
 			facts.ended = true
 			addVerdict(&p, facts)
 			if p.Untested != test.untested {
@@ -90,14 +104,30 @@ func TestDoubts(t *testing.T) {
 	}
 }
 
-// A search that has not got to its end has not passed.
+// A search that has not got to its end has not passed, and a confirmed failure counts however the search has ended.
 func TestVerdictOfAnUnfinishedSearch(t *testing.T) {
-	p := &Progress{Runs: 9}
-	addVerdict(p, searchFacts{harness: new(wire.Description)})
-	if got := (&Status{Progress: p, Running: true}).Verdict(); got != "" {
-		t.Errorf("while it runs: %q", got)
-	}
-	if got := (&Status{Progress: p}).Verdict(); got != "inconclusive" {
-		t.Errorf("after a kill: %q", got)
+	prepare, start, end := line{Type: preparing}, line{Start: new(Start)}, line{Type: "end"}
+	report := func(verdict string) line { return line{Progress: &Progress{Runs: 9, Verdict: verdict}} }
+	for name, test := range map[string]struct {
+		lines    []line
+		failures []*Failure
+		want     verdict.Verdict
+	}{
+		"passed":                         {[]line{prepare, start, report("passed"), end}, nil, verdict.Passed},
+		"killed in the build":            {[]line{prepare}, nil, verdict.Inconclusive},
+		"killed before a report":         {[]line{prepare, start}, nil, verdict.Inconclusive},
+		"killed after a report":          {[]line{prepare, start, report(pendingVerdict)}, nil, verdict.Inconclusive},
+		"ended by an error":              {[]line{prepare, start, report(pendingVerdict), end}, nil, verdict.Inconclusive},
+		"killed in a build after a pass": {[]line{start, report("passed"), end, prepare}, nil, verdict.Inconclusive},
+		"killed with a failure":          {[]line{prepare, start}, []*Failure{{Hits: 1, Runs: 1}}, verdict.Failed},
+		"killed with a suspect":          {[]line{prepare, start}, []*Failure{{Unconfirmed: true}}, verdict.Inconclusive},
+	} {
+		s := &Status{Failures: test.failures}
+		for _, l := range test.lines {
+			s.add(l)
+		}
+		if got := s.Verdict(); got != test.want {
+			t.Errorf("%s: %q, want %q", name, got, test.want)
+		}
 	}
 }

@@ -55,6 +55,7 @@ type ending struct {
 
 	leftFiles bool  // likewise, because its runs have left many files open
 	hung      bool  // it was killed because a run exceeded the timeout
+	stalled   bool  // when it was stopped, its run made no progress
 	problem   error // why it cannot go on
 }
 
@@ -95,7 +96,7 @@ func (w *worker) process(ctx context.Context, restarts int) (over bool, err erro
 	// A process that is killed has not reaped its snapshots.
 	w.spent.CPU += max(p.cmd.ProcessState.UserTime()+p.cmd.ProcessState.SystemTime(), w.now.CPU)
 	w.now = wire.Spent{}
-	w.events <- processEnded{w.index, runs, unfinished}
+	w.events <- processEnded{w.index, runs, unfinished, unfinished && end.stalled}
 	switch {
 	case end.problem != nil:
 		return true, end.problem
@@ -164,6 +165,8 @@ func (w *worker) watch(ctx context.Context, p *process) (end ending) {
 	slow := newStall(w.Timeout, p.cmd.Process.Pid)
 	tick := time.Tick(slow.period())
 	stop := ctx.Done()
+	var overdue <-chan time.Time // when the process has had its time to stop
+	var progressAtStop uint64
 	for {
 		p.shared.Hold(w.held.Load())
 		select {
@@ -175,15 +178,22 @@ func (w *worker) watch(ctx context.Context, p *process) (end ending) {
 			w.receive(m, &end)
 		case <-tick:
 			if slow.tick(p.shared) {
-				end.hung = true
+				end.hung, end.stopped = true, false
 				p.dump()
 				return end
 			}
 		case <-stop:
-			stop = nil
+			stop, overdue = nil, time.After(grace)
+			progressAtStop = progressOf(p.shared)
 			end.stopped = true
 			p.stop()
-			defer time.AfterFunc(grace, p.abandon).Stop()
+		case <-overdue:
+			end.stalled = p.shared.Running() && progressOf(p.shared) == progressAtStop && w.halted.Err() == nil
+			if end.stalled && w.Timeout > 0 { // the time of the search is over, and only the timeout can tell whether this is a hang
+				overdue = time.After(slow.period())
+			} else {
+				p.abandon()
+			}
 		}
 	}
 }

@@ -76,6 +76,11 @@ func (b *builder) cross(s *CrossSpec) error {
 	if err != nil {
 		return err
 	}
+	if len(s.Never) > 0 {
+		for _, axis := range axes {
+			b.group.points[axis.point].forbidPanic()
+		}
+	}
 	if s.Axes[0].Instance == 0 {
 		b.group.crosses = append(b.group.crosses, cross{axes, cells})
 		return nil

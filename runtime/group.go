@@ -161,7 +161,11 @@ func (g *Group) fail(c binRef) { fail(violationOf(c)) }
 
 func violationOf(c binRef) *Violation {
 	item, bin := program.find(uint32(c &^ neverBin))
-	return &Violation{Oracle: "never " + item.Title() + ": " + bin.Name, Pos: item.Pos}
+	v := &Violation{Oracle: "never " + item.Title() + ": " + bin.Name, Pos: item.Pos}
+	if bin.Kind != Never { // see forbidPanic
+		v.Detail = "\n" + checkPanics
+	}
+	return v
 }
 
 // forget forgets the instances, and what hits were not asked for.

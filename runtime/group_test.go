@@ -182,7 +182,7 @@ func TestTransitionsOfEachInstance(t *testing.T) {
 		{"of one instance", func() { role(1, 0); role(2, 1); role(1, 1); role(2, 2) }, []string{"follower=>candidate", "candidate=>leader"}},
 		{"to stay is none", func() { role(1, 0); role(1, 0) }, nil},
 		{"an ignored one", func() { role(1, 2); role(1, 1) }, nil},
-		{"what was not sampled does not lie between", func() { role(1, 0); role(1, NotSampled); role(1, Panicked); role(1, 1) }, []string{"follower=>candidate"}},
+		{"what was not sampled does not lie between", func() { role(1, 0); role(1, NotSampled); role(1, 1) }, []string{"follower=>candidate"}},
 		{"a value outside does", func() { role(1, 0); role(1, Outside); role(1, 1) }, nil},
 		{"a never one", func() {
 			defer func() {

@@ -1,5 +1,13 @@
 package ijon
 
+import (
+	"fmt"
+	"sync/atomic"
+)
+
+// An annotation must not crash the program, so a visit whose expression panics is skipped. A check is the exception:
+// its expression often panics in the very state that it forbids, such as an index beyond the end of a log.
+
 // Observed reports whether samples of groups are being recorded. Instrumented code
 // evaluates points only if so.
 func Observed() bool { return counting }
@@ -16,6 +24,29 @@ func recovered(r interface{}) bool {
 	return r != nil
 }
 
+// Guard, deferred around the evaluation of an annotation, recovers from a panic in its expression.
+func Guard(id ID) {
+	if r := recover(); recovered(r) {
+		panicked(id, r)
+	}
+}
+
+// Skip takes the place of a visit whose expression would dereference a nil pointer.
+func Skip(id ID) { panicked(id, "nil pointer dereference") }
+
+// panicked fails the run if the annotation is a check, and otherwise counts the visit as skipped.
+func panicked(id ID, value interface{}) {
+	switch a := describe(id); a.Verb {
+	case VerbAlways, VerbAgree, VerbUnreachable, VerbEventually:
+		fail(&Violation{Oracle: string(a.Verb) + " " + a.Name, Pos: a.Pos, Detail: fmt.Sprintf("\n%s: %v", checkPanics, value)})
+	default:
+		atomic.AddUint32(&skips[id], 1)
+	}
+}
+
+// checkPanics is the detail of the violation of a check that could not be evaluated.
+const checkPanics = "the expression of the check panics"
+
 // GuardGroup, deferred around a sample of the i-th injected group, recovers from a
 // panic in its key or guard. The sample is counted as skipped at every point.
 func GuardGroup(i int) {
@@ -25,9 +56,13 @@ func GuardGroup(i int) {
 }
 
 // SkipGroup counts a sample of the i-th group that the rewriter injected as
-// skipped at every point.
+// skipped at every point. That fails the run if the group has a Never bin.
 func SkipGroup(i int) {
-	for _, p := range program.injected[i].points {
-		hitRef(p[beforeBins+Panicked], noBin)
+	g, bad := program.injected[i], noBin
+	for _, p := range g.points {
+		bad = hitRef(p[beforeBins+Panicked], bad)
+	}
+	if bad != noBin {
+		g.fail(bad)
 	}
 }

@@ -252,14 +252,6 @@ func alwaysFailed(id ID) {
 	fail(&Violation{Oracle: "always " + a.Name, Pos: a.Pos, Detail: takeShown()})
 }
 
-// Guard, deferred around the evaluation of an annotation, recovers from a panic in its
-// expression. The visit is counted as skipped.
-func Guard(id ID) {
-	if recovered(recover()) {
-		Skip(id)
-	}
-}
-
 // ordInt maps the order of int64 to that of uint64.
 func ordInt(v int64) uint64 { return uint64(v) ^ 1<<63 }
 

@@ -11,6 +11,9 @@ type point []binRef
 
 const beforeBins = 3
 
+// forbidPanic makes a panic in the expression of the point fail the run. It is for a point on which a Never bin depends.
+func (p point) forbidPanic() { p[beforeBins+Panicked] |= neverBin }
+
 func (b *builder) point(s *PointSpec) error {
 	if err := b.begin("point", &s.ItemSpec); err != nil {
 		return err
@@ -42,6 +45,11 @@ func (b *builder) point(s *PointSpec) error {
 		return err
 	}
 	p[beforeBins+NotSampled] = noBin
+	for _, bin := range s.Bins {
+		if bin.Kind == Never {
+			p.forbidPanic()
+		}
+	}
 	b.group.points = append(b.group.points, p)
 	return nil
 }

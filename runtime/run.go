@@ -68,9 +68,6 @@ func (Run) Work() uint64 { return work }
 // skips counts the visits of each annotation that a panic skipped.
 var skips [maxIDs]uint32
 
-// Skip counts a visit of an annotation that is not evaluated, because it would panic.
-func Skip(id ID) { atomic.AddUint32(&skips[id], 1) }
-
 // Skipped returns how many visits to an annotation were skipped in this process
 // because its expression panicked.
 func (Run) Skipped(id ID) uint32 { return atomic.LoadUint32(&skips[id]) }

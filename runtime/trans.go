@@ -111,6 +111,9 @@ func (b *builder) path(t *transitions, p *PointSpec, s *PathSpec, listed map[str
 	if s.Kind == Ignore {
 		return nil
 	}
+	if s.Kind == Never {
+		b.group.points[t.point].forbidPanic()
+	}
 	from, to, pair := s.pair()
 	info := Bin{Name: pathName(p, s), Kind: s.Kind}
 	if pair {

@@ -76,6 +76,9 @@ func runFuzz(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		return err
 	}
 	r, err := f.run(ctx, &f.Search, stdout, stderr)
+	if r != nil && len(r.Found) > 0 && !isVerdict(err) { // an error that follows a failure does not undo it
+		err = withCode(verdict.Failed.ExitCode(), err)
+	}
 	if f.markdown && r == nil && err != nil && !isVerdict(err) { // or the summary of a job would be empty
 		return errors.Join(err, write(stdout, report.Untested(shortPaths(message(err)))))
 	}
@@ -286,7 +289,7 @@ type summaryRecord struct {
 }
 
 // summarize prints the result of several fuzz functions, and returns what
-// makes the exit code. One that could not be searched outweighs a failure.
+// makes the exit code.
 func (f *fuzzFlags) summarize(all []*fuzzing.Tally, comments map[*fuzzing.Tally]string, interrupted bool, stdout io.Writer) (err error) {
 	switch {
 	case f.json:
@@ -296,15 +299,12 @@ func (f *fuzzFlags) summarize(all []*fuzzing.Tally, comments map[*fuzzing.Tally]
 	default:
 		err = write(stdout, doc.Text(report.Summary(all, interrupted)))
 	}
-	switch {
-	case err != nil:
-		return err
-	case slices.ContainsFunc(all, func(fn *fuzzing.Tally) bool { return fn.Error != "" }):
-		return &exitError{Code: 2}
-	}
 	var v verdict.Verdict
 	for _, fn := range all {
 		v = v.And(fn.Verdict)
+		if fn.Error != "" {
+			v = v.And(verdict.Inconclusive)
+		}
 	}
-	return exitBy(v)
+	return withCode(v.ExitCode(), err)
 }

@@ -58,7 +58,7 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 			return fmt.Errorf("ijongo status: %w", err)
 		}
 		for _, s := range all {
-			sum = sum.And(verdict.Verdict(s.Verdict()))
+			sum = sum.And(s.Verdict())
 			switch {
 			case *asJSON:
 				err = json.NewEncoder(stdout).Encode(s)

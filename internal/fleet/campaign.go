@@ -107,7 +107,7 @@ func (m *Campaign) LogUnstored() {
 func (m *Campaign) progress(p campaign.Progress) { m.shard.Progress(countsOf(p)) }
 
 func countsOf(p campaign.Progress) shard.Counts {
-	counts := shard.Counts{Elapsed: p.Elapsed, Runs: p.Runs, Undecided: p.Undecided(), Silent: p.Silent, Unaccounted: p.Unaccounted, Untested: p.Untested}
+	counts := shard.Counts{Elapsed: p.Elapsed, Runs: p.Runs, Undecided: p.Undecided(), Gaps: p.Gaps, Unaccounted: p.Unaccounted, Untested: p.Untested}
 	if p.Steering != nil {
 		counts.Adopted = p.Steering.Adopted
 	}

@@ -27,6 +27,9 @@ func Status(s *campaign.Status) string {
 		if s.Start != nil {
 			d.Row("  begun\t%s, seed %d%s", s.Start.Time.Local().Format(time.DateTime), s.Start.Seed, WithEngine(s.Start.Engine))
 		}
+		if v := s.Verdict(); v != "" {
+			d.Row("  verdict\t%s", verdictText(v, s))
+		}
 		if s.Progress != nil {
 			resultRows(d, s)
 			coverageRows(d, s)
@@ -45,9 +48,6 @@ func campaignName(s *campaign.Status) string {
 
 func resultRows(d *doc.Document, s *campaign.Status) {
 	p := s.Progress
-	if v := s.Verdict(); v != "" {
-		d.Row("  verdict\t%s", verdictText(v, s))
-	}
 	unit := "event"
 	if engine.OfSearch(p.Steering).Strikes {
 		unit = "step"
@@ -157,16 +157,19 @@ func causeOf(f *campaign.Failure) string {
 }
 
 // verdictText returns the verdict of a campaign with its reasons.
-func verdictText(v string, s *campaign.Status) string {
+func verdictText(v verdict.Verdict, s *campaign.Status) string {
+	text := string(v)
 	switch p := s.Progress; {
-	case len(p.Doubts) > 0:
-		return v + ": " + strings.Join(p.Doubts, "; ")
-	case v == string(verdict.Inconclusive):
-		return v + ": the search has not finished"
-	case v == string(verdict.Passed) && p.Unchecked:
-		return v + ", but " + Unchecked
+	case v == verdict.Inconclusive && s.Ended && p != nil && len(p.Doubts) > 0:
+		return text + ": " + strings.Join(p.Doubts, "; ")
+	case v == verdict.Inconclusive && s.Running:
+		return text + ": the search has not finished (wait for it)"
+	case v == verdict.Inconclusive:
+		return text + ": the search has not finished (run ijongo fuzz again, which resumes it)"
+	case v == verdict.Passed && p.Unchecked:
+		return text + ", but " + Unchecked
 	}
-	return v
+	return text
 }
 
 // Current returns the failures that are not fixed.

@@ -169,11 +169,13 @@ func (s *Store) incomplete(d *doc.Document, label string) {
 			say("shard %d has %s that it cannot account for (see its log)", one.Index, plural.Of(one.Unaccounted, "failing run"))
 		}
 		if one.Untested > 0 {
-			say("shard %d has operations that have never succeeded (see its log)", one.Index)
+			say("shard %d has left a check, an operation or a scenario untested (see its log)", one.Index)
 		}
 	}
-	if s.Account().ToldNothing() {
+	if a := s.Account(); a.ToldNothing() {
 		say("no run has got through its checks (the shards' logs say why)")
+	} else if a.MostlyUnfinished() {
+		say("most runs that did some work have not got through their checks (the shards' logs say why)")
 	}
 	for _, f := range s.Pending() {
 		say("the earlier failure %s has not passed in this job", f.Name)

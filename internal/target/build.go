@@ -25,7 +25,16 @@ import (
 
 // Lock locks the campaign directory and builds the target for it.
 func (t *Target) Lock(ctx context.Context) (*campaign.Folder, *build.Binary, error) {
-	f, err := campaign.Open(t.Dir, t.Campaign, t.Info)
+	return t.lock(ctx, campaign.Open)
+}
+
+// LockForSearch is like Lock, and the verdict of the previous search no longer stands.
+func (t *Target) LockForSearch(ctx context.Context) (*campaign.Folder, *build.Binary, error) {
+	return t.lock(ctx, campaign.OpenForSearch)
+}
+
+func (t *Target) lock(ctx context.Context, open func(dir, name string, info campaign.Info) (*campaign.Folder, error)) (*campaign.Folder, *build.Binary, error) {
+	f, err := open(t.Dir, t.Campaign, t.Info)
 	if err != nil {
 		return nil, nil, err
 	}

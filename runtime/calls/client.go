@@ -101,7 +101,9 @@ func (w Client) Attach(c *cluster.Cluster) {
 	for _, m := range cat.moves {
 		move := c.Move(m.name, func(call cluster.Call) error { return s.do(m, call.Machine, call.Lookup) }, m.args...)
 		move.Needs, move.Makes, move.Weight = m.needs, m.makes, m.weight
-		spec.Detail(move, m.details)
+		details := m.details
+		details.OfClient = true
+		spec.Detail(move, details)
 		spec.SetRare(move, func(arg int) []string { return cat.rareValues(m, arg) })
 		inside.Hints = union(inside.Hints, m.needs)
 	}

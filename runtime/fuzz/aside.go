@@ -6,6 +6,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 // A passing lets the runs of a library go past the violations of known annotations, and lists
@@ -57,19 +58,30 @@ func (w *worker) classify(o *wire.Outcome) {
 			w.sendExample(a, withdrawn, ran.Passed)
 		}
 	}
-	switch {
-	case o.Fault != wire.OK:
-	case o.Skipped, ran.Withdrawn != nil, ran.LeftOut != "", ran.Overrun != nil && ran.Overrun.Cut, ran.Workloads != nil && ran.Workloads.Undecided > 0:
-		w.counts.Silent++
+	if o.Fault != wire.OK {
+		return
 	}
-	if o.Fault == wire.OK && len(ran.Passed) > 0 {
+	w.counts.Count(classOf(o, ran), !o.Skipped && ran.LeftOut == "" && !ran.NoWork)
+	if len(ran.Passed) > 0 {
 		w.counts.Known++
 	}
 }
 
+// classOf returns the class of a run that has not ended with a failure.
+func classOf(o *wire.Outcome, ran *run.Outcome) verdict.Class {
+	isLeftOut := o.Skipped || ran.LeftOut != ""
+	isExcused := ran.Withdrawn != nil || ran.Waived
+	isCut := ran.Overrun != nil && ran.Overrun.Cut
+	isUndecided := ran.Workloads != nil && ran.Workloads.Undecided > 0
+	if isLeftOut || isExcused || isCut || isUndecided {
+		return verdict.Untold
+	}
+	return verdict.Pass
+}
+
 // endsAside counts the run in hand, which has ended with a failure that is not reported.
 func (w *worker) endsAside(class wire.Class, why string, o *wire.Outcome) {
-	w.counts.Silent++
+	w.counts.Count(verdict.Known, true)
 	if a := w.setAside(class, o, why); a != nil {
 		w.sendExample(a, o, w.run.outcome.Passed)
 	}

@@ -9,10 +9,45 @@ const (
 	Failed       Verdict = "failed"
 )
 
+// A Class says how a run has ended. Each run has exactly one.
+type Class uint8
+
+const (
+	Pass   Class = iota // it has got through its checks, perhaps past a known failure
+	Fail                // it has a failure that no person has accepted
+	Known               // it has ended at an accepted failure, so its remaining checks were not made
+	Untold              // it was skipped, excused or cut off, or its checks had nothing to judge
+)
+
+// Gaps counts the runs that have neither failed nor shown that the checks hold.
+type Gaps struct {
+	Silent     uint64 `json:",omitempty"` // runs that have not got through their checks
+	Unfinished uint64 `json:",omitempty"` // those among them that had done some work
+	Idle       uint64 `json:",omitempty"` // runs that have passed without any work, such as an operation
+}
+
+// Count adds a run. A failing run is left to [Account].Failures, because many runs may have one failure.
+func (g *Gaps) Count(class Class, worked bool) {
+	switch {
+	case class == Known || class == Untold:
+		g.Silent++
+		if worked {
+			g.Unfinished++
+		}
+	case class == Pass && !worked:
+		g.Idle++
+	}
+}
+
+// Plus returns the sum of two counts.
+func (g Gaps) Plus(h Gaps) Gaps {
+	return Gaps{g.Silent + h.Silent, g.Unfinished + h.Unfinished, g.Idle + h.Idle}
+}
+
 // An Account counts what decides a verdict.
 type Account struct {
-	Runs   uint64
-	Silent uint64 // runs that have told nothing: skipped, not decided, or ended by a failure that is set aside
+	Runs uint64
+	Gaps
 
 	Failures    int    // that are reported, and that no person has accepted
 	Unaccounted uint64 // failing runs that are neither reported nor accepted
@@ -24,7 +59,7 @@ func (a Account) Verdict() Verdict {
 	switch {
 	case a.Failures > 0:
 		return Failed
-	case a.Unaccounted > 0, a.Untested > 0, a.ToldNothing():
+	case a.Unaccounted > 0, a.Untested > 0, a.ToldNothing(), a.MostlyUnfinished():
 		return Inconclusive
 	}
 	return Passed
@@ -32,6 +67,13 @@ func (a Account) Verdict() Verdict {
 
 // ToldNothing reports whether no run has got through its checks, as when there was none.
 func (a Account) ToldNothing() bool { return a.Silent >= a.Runs }
+
+// Worked returns the number of runs that have done some work.
+func (a Account) Worked() uint64 { return a.Runs - (a.Silent - a.Unfinished) - a.Idle }
+
+// MostlyUnfinished reports whether most of the runs that have done some work have not got through their checks. The
+// runs that pass are then the short and easy ones, in which few bugs show.
+func (a Account) MostlyUnfinished() bool { return 2*a.Unfinished > a.Worked() }
 
 // And returns the verdict on two things together, such as two fuzz functions. The empty verdict
 // is that on nothing.

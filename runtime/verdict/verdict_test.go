@@ -6,17 +6,46 @@ import "testing"
 
 func TestVerdict(t *testing.T) {
 	for account, code := range map[Account]int{
-		{Runs: 10}:                               0,
-		{Runs: 10, Silent: 9}:                    0,
-		{Runs: 10, Silent: 10}:                   2,
-		{}:                                       2,
-		{Runs: 10, Unaccounted: 1}:               2,
-		{Runs: 10, Untested: 1}:                  2,
-		{Runs: 10, Failures: 1}:                  1,
-		{Failures: 1, Unaccounted: 1, Silent: 1}: 1,
+		{Runs: 10}:                         0,
+		{Runs: 10, Gaps: Gaps{Silent: 9}}:  0,
+		{Runs: 10, Gaps: Gaps{Silent: 10}}: 2,
+		{}:                                 2,
+		{Runs: 10, Unaccounted: 1}:         2,
+		{Runs: 10, Untested: 1}:            2,
+		{Runs: 10, Failures: 1}:            1,
+		{Failures: 1, Unaccounted: 1, Gaps: Gaps{Silent: 1}}: 1,
 	} {
 		if got := account.Verdict().ExitCode(); got != code {
 			t.Errorf("%+v: exit code %d, want %d", account, got, code)
+		}
+	}
+}
+
+func TestClasses(t *testing.T) {
+	type runs struct {
+		n      int
+		class  Class
+		worked bool
+	}
+	for name, test := range map[string]struct {
+		runs []runs
+		want Verdict
+	}{
+		"most inputs are skipped":       {[]runs{{99, Untold, false}, {1, Pass, true}}, Passed},
+		"half end at a known failure":   {[]runs{{5, Known, true}, {5, Pass, true}}, Passed},
+		"most end at a known failure":   {[]runs{{6, Known, true}, {5, Pass, true}}, Inconclusive},
+		"only runs without work pass":   {[]runs{{1, Untold, true}, {99, Pass, false}}, Inconclusive},
+		"excused and known runs add up": {[]runs{{3, Untold, true}, {3, Known, true}, {5, Pass, true}}, Inconclusive},
+	} {
+		var a Account
+		for _, r := range test.runs {
+			for range r.n {
+				a.Runs++
+				a.Count(r.class, r.worked)
+			}
+		}
+		if got := a.Verdict(); got != test.want {
+			t.Errorf("%s: %+v is %s, want %s", name, a, got, test.want)
 		}
 	}
 }

@@ -98,7 +98,7 @@ func (s *Search) Open(ctx context.Context) (*Campaign, error) {
 	if err := t.RecordVariables(); err != nil {
 		return nil, err
 	}
-	folder, bin, err := t.Lock(ctx)
+	folder, bin, err := t.LockForSearch(ctx)
 	if errors.Is(err, context.Canceled) {
 		return nil, errors.New("ijongo: interrupted before the search began")
 	}

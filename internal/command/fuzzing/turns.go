@@ -29,7 +29,8 @@ type Tally struct {
 	Doubts    []string        `json:",omitempty"` // the doubts of the last search that was inconclusive
 	Unchecked bool            `json:",omitempty"` // its cluster has no clients and no checks
 
-	function target.Function
+	function    target.Function
+	evaluations campaign.Evaluations
 }
 
 // Failed reports whether a search has found a failure.
@@ -43,6 +44,7 @@ func (t *Tally) add(r *campaign.Result) {
 		t.Verdict = t.Verdict.And(verdict.Verdict(r.Verdict))
 	}
 	t.Unchecked = r.Unchecked
+	t.evaluations.Add(r.Evaluations)
 	if len(r.Doubts) > 0 {
 		t.Doubts = r.Doubts
 	}
@@ -60,9 +62,10 @@ type Turn func(s *Search, of *Tally) (*campaign.Result, error)
 // InTurns searches each function in turn. Without a limit it goes round until one fails.
 func (s Search) InTurns(ctx context.Context, functions []target.Function, turn Turn) (all []*Tally, interrupted bool) {
 	for _, fn := range functions {
-		all = append(all, &Tally{Package: fn.Package.ImportPath, Target: fn.Name, function: fn})
+		all = append(all, &Tally{Package: fn.Package.ImportPath, Target: fn.Name, function: fn, evaluations: campaign.Evaluations{}})
 	}
 	s.several = true
+	s.Config.SharesChecks = true
 	endless := !s.Limited()
 	for left := slices.Clone(all); len(left) > 0; s.Config.Seed++ {
 		if endless {
@@ -74,7 +77,26 @@ func (s Search) InTurns(ctx context.Context, functions []target.Function, turn T
 			break
 		}
 	}
+	doubtUnevaluated(all)
 	return all, interrupted
+}
+
+// doubtUnevaluated makes the functions inconclusive that have an annotated check which none of them has evaluated.
+// A function need not reach a check that another one reaches, since they share the code of their packages.
+func doubtUnevaluated(all []*Tally) {
+	ofAll := campaign.Evaluations{}
+	for _, t := range all {
+		ofAll.Add(t.evaluations)
+	}
+	for _, t := range all {
+		for check := range t.evaluations {
+			t.evaluations[check] = ofAll[check]
+		}
+		if doubt := t.evaluations.Doubt(); doubt != "" && !t.Failed() {
+			t.Verdict = t.Verdict.And(verdict.Inconclusive)
+			t.Doubts = append(t.Doubts, doubt)
+		}
+	}
 }
 
 // round gives each function one turn, and reports whether it was interrupted.

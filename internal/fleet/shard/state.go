@@ -71,20 +71,21 @@ type Counts struct {
 	Undecided uint64 `json:",omitempty"` // runs
 
 	// As in a [verdict.Account]:
-	Silent, Unaccounted uint64 `json:",omitempty"`
-	Untested            int    `json:",omitempty"`
+	verdict.Gaps
+	Unaccounted uint64 `json:",omitempty"`
+	Untested    int    `json:",omitempty"`
 }
 
 // Account returns the counts that decide a verdict. Without any run it is a pass, as tests may have none to run.
 func (c Counts) Account() verdict.Account {
-	return verdict.Account{Runs: max(c.Runs, 1), Silent: c.Silent, Unaccounted: c.Unaccounted, Untested: c.Untested}
+	return verdict.Account{Runs: max(c.Runs, 1), Gaps: c.Gaps, Unaccounted: c.Unaccounted, Untested: c.Untested}
 }
 
 // Plus returns the sum of two counts.
 func (c Counts) Plus(d Counts) Counts {
 	return Counts{
 		c.Elapsed + d.Elapsed, c.Runs + d.Runs, c.Adopted + d.Adopted, c.Undecided + d.Undecided,
-		c.Silent + d.Silent, c.Unaccounted + d.Unaccounted, c.Untested + d.Untested,
+		c.Gaps.Plus(d.Gaps), c.Unaccounted + d.Unaccounted, c.Untested + d.Untested,
 	}
 }
 

@@ -8,7 +8,7 @@ import (
 )
 
 // An Account says what a search has tested, and where its CPU time has gone.
-// It is for people and measurements, and decides nothing.
+// Its checks and calls also say whether the search is conclusive.
 type Account struct {
 	// CPU is that of all processes of a campaign, without the build. It is the sum of Tasks.
 	CPU   time.Duration `json:",omitempty"`

@@ -33,6 +33,7 @@ type NodesAccount struct {
 	Spared       uint64        `json:",omitempty"`           // runs in which Tolerated has kept a node without files from crashing
 	Mild         uint64        `json:",omitempty"`           // runs with only a few brief faults, if the harness asks for that
 	Streamed     uint64        `json:",omitempty"`           // bytes that checked streams have read
+	Watched      bool          `json:",omitempty"`           // the race detector has seen code outside the harness
 
 	// Of a harness with liars:
 	Faulty      uint64       `json:",omitempty"` // runs with a faulty node
@@ -59,6 +60,7 @@ const FaultyNode = "faulty"
 type RequestCount struct {
 	Name                       string `sum:"key"`
 	Called, Answered, Rejected uint64
+	Taken                      uint64 `json:",omitempty"` // calls that have returned without a response, on a node that ran to the end
 }
 
 // A Deed is something that nodes have done in a run, once or often.

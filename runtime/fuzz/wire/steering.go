@@ -97,6 +97,7 @@ type Operation struct {
 	Error     string `json:",omitempty" sum:"last"` // the latest, if none has succeeded
 
 	OfWorkload bool `json:",omitempty"` // it is a step of a workload, which also counts it
+	OfClient   bool `json:",omitempty"` // package calls has made it of a method of a client
 }
 
 // A Setting is a value of a harness's setting.

@@ -66,7 +66,7 @@ func (a *Account) AddError(e ErrorCount) {
 type Check struct {
 	Name  string `sum:"key"`
 	Final bool   `json:",omitempty"` // it is made after the faults
-	Runs  uint64 `json:",omitempty"` // in which a final check was made
+	Runs  uint64 `json:",omitempty"` // in which a final check, or any check of nodes, was made
 
 	// Answered has, for each server, the runs in which that has sent data to the clients during the check.
 	Answered map[string]uint64 `json:",omitempty"`

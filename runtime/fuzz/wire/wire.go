@@ -24,6 +24,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 // EnvConfig names the environment variable that holds a Config as JSON. A
@@ -146,26 +147,26 @@ type Description struct {
 
 // Stats is the state of a worker, sent about ten times a second and at the end.
 type Stats struct {
-	Execs       uint64 // runs of this process
-	Events      uint64 // schedule records played
-	Corpus      int    `sum:"max"` // entries
-	Edges       int    `sum:"max"` // edges ever hit
-	Values      int    `sum:"max"` // cells of set and inc ever hit
-	Cells       int    `sum:"max"` // archive cells
-	Best        []Best // best value of each max-like annotation, without by classes
-	Arms        []Arm
-	Mutators    []Arm    // ways of changing an input; a run counts for all that have made it
-	Length      int      `sum:"max"` // self-tuned length of random schedules, in events
-	Checked     uint64   // candidates for the corpus that were run a second time
-	Equal       uint64   // and of those, how many gave the same feedback again
-	Unstable    []string // annotations and counters that differed, most frequent first
-	Hazards     []string `json:",omitempty"` // positions of code that has run and may not be deterministic
-	Muted       []string // annotations that admit too much and only observe, by name
-	Skipped     []Skip   // annotations whose expression has panicked
-	Forgotten   []int    `json:",omitempty"` // items that depend on instances, of which some were forgotten
-	Channels    []Channel
-	Known       uint64     `json:",omitempty"` // runs whose failure does not count
-	Silent      uint64     `json:",omitempty"` // runs that have told nothing: skipped, not decided, or ended by a failure that is set aside
+	Execs     uint64 // runs of this process
+	Events    uint64 // schedule records played
+	Corpus    int    `sum:"max"` // entries
+	Edges     int    `sum:"max"` // edges ever hit
+	Values    int    `sum:"max"` // cells of set and inc ever hit
+	Cells     int    `sum:"max"` // archive cells
+	Best      []Best // best value of each max-like annotation, without by classes
+	Arms      []Arm
+	Mutators  []Arm    // ways of changing an input; a run counts for all that have made it
+	Length    int      `sum:"max"` // self-tuned length of random schedules, in events
+	Checked   uint64   // candidates for the corpus that were run a second time
+	Equal     uint64   // and of those, how many gave the same feedback again
+	Unstable  []string // annotations and counters that differed, most frequent first
+	Hazards   []string `json:",omitempty"` // positions of code that has run and may not be deterministic
+	Muted     []string // annotations that admit too much and only observe, by name
+	Skipped   []Skip   // annotations whose expression has panicked
+	Forgotten []int    `json:",omitempty"` // items that depend on instances, of which some were forgotten
+	Channels  []Channel
+	Known     uint64 `json:",omitempty"` // runs whose failure does not count
+	verdict.Gaps
 	Costly      uint64     `json:",omitempty"` // runs that did many times the usual work
 	Steps       uint64     `json:",omitempty"` // of a cluster's scenarios that the search has drawn
 	IdleSteps   uint64     `json:",omitempty"` // those that had no effect, but for windows

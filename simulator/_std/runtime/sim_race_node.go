@@ -21,6 +21,8 @@ var simRaceHost struct {
 	files []uint8 // kinds, by the offset of the name in filetab
 	code  []uint8 // kinds, by the offset in the text; 0 until it is needed
 	taken int     // reports that were made during runs
+
+	watched bool // a goroutine of a node has run the code of a library
 }
 
 // simRaceMute is 0 before the first run. It is the context of the world and of hidden goroutines of nodes, for
@@ -34,7 +36,10 @@ var simRaceCalls = struct {
 	reports          func() int
 	hide, show       func()
 	acquire, release func(unsafe.Pointer)
-}{simRaceBegin, simRaceRun, RaceErrors, simHide, simShow, simRaceAcquire, simRaceRelease}
+	watched          func() bool
+}{simRaceBegin, simRaceRun, RaceErrors, simHide, simShow, simRaceAcquire, simRaceRelease, simRaceWatched}
+
+func simRaceWatched() bool { return simRaceHost.watched }
 
 //go:linkname simTsanReset _ZN6__tsan7DoResetEPNS_11ThreadStateEm
 //go:linkname simTsanSetReportFD __sanitizer_set_report_fd
@@ -177,6 +182,9 @@ func simCallerKind() uint8 {
 	}
 	for fp := getfp(); gp.stack.lo <= fp && fp < gp.stack.hi; fp = *(*uintptr)(unsafe.Pointer(fp)) {
 		if kind := simKindAt(*(*uintptr)(unsafe.Pointer(fp + goarch.PtrSize))); kind != simNeutralFile {
+			if kind == simLibraryFile && gp.simHidden == 0 {
+				simRaceHost.watched = true
+			}
 			return kind
 		}
 	}

@@ -68,7 +68,8 @@ func (e *Executor) listMethods(a *wire.Account) {
 	for i := range e.Operations {
 		if o := &e.Operations[i]; o.Searched && !e.listed[o.Name] {
 			e.listed[o.Name] = true
-			a.Method(o.Name).OfWorkload = o.OfWorkload
+			m := a.Method(o.Name)
+			m.OfWorkload, m.OfClient = o.OfWorkload, o.OfClient
 		}
 	}
 }

@@ -24,6 +24,7 @@ type Operation struct {
 // Details are what packages calls and workload know of their moves, beyond the fields of a cluster.Move.
 type Details struct {
 	OfWorkload   bool     // its workload counts its calls, with those that the clients make by themselves
+	OfClient     bool     // package calls has made it of a method of a client
 	Servers      []string // the only machines that its workload uses, or nil; a call on another machine goes to one of these
 	Implications []Implication
 	Unfilled     []string // the parameters for which every call has an empty value, each with its type

@@ -79,6 +79,10 @@ type Outcome struct {
 	Unsimulated string          // what a machine has asked for in vain: a system call of C, or a variable of the host
 	Workloads   *wire.Workloads // nil if the cluster has none
 
+	// Of nodes:
+	NoWork bool // the harness has operations, and no node has accepted a call
+	Waived bool // the harness has excused the nodes from checks that it has declared
+
 	// In a search:
 	Cost    wire.Cost     // the executor sets the limit, and the kind of a drawn run
 	Overrun *Overrun      // it has passed that limit

@@ -92,6 +92,7 @@ func (w *World) checkFinalState(members course.Set) (s stall, compared bool) {
 			}
 		}
 		compared = state != "" // agreement on an empty state shows nothing
+		w.Tally.Compared = w.Tally.Compared || compared
 	}
 	if w.someAway() { // c.Finally applies only when all nodes are back
 		return stall{}, compared

@@ -43,7 +43,8 @@ type clients struct {
 type request struct {
 	op      int
 	node    int
-	server  *Process // that has got the request, until the function of the operation has returned
+	callee  *Process // that has got the request
+	server  *Process // the same, until the function of the operation has returned
 	before  answer   // the value of clients.newest when the request was made
 	outcome outcome
 	access  access
@@ -84,7 +85,7 @@ func (w *World) request(m *machine, op, args int) bool {
 		return false
 	}
 	c := &w.clients
-	c.requests = append(c.requests, request{op: op, node: m.id, server: m.process, before: c.newest, achievement: w.achievement()})
+	c.requests = append(c.requests, request{op: op, node: m.id, callee: m.process, server: m.process, before: c.newest, achievement: w.achievement()})
 	w.Tally.Ops[op].Called++
 	r := Request{ID: uint64(len(c.requests)), w: w, op: op, args: args}
 	if w.spec.OnlyProposed {

@@ -18,6 +18,7 @@ type Tally struct {
 	Decisions int        // slots and keys that got a value
 	Ops       []OpTally  // for each of Spec.Ops
 	Settled   bool       // replicas have converged on a state that is not empty, or a final check has held
+	Compared  bool       // c.Converge has compared states that are not empty
 	Away      bool       // nodes have stayed away, and the remaining nodes have recovered without them
 	Excused   string     // why the recovery was not checked, or ""
 	Waived    string     // why the recovery demands only that calls return and nodes stop, or ""

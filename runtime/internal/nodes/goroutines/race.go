@@ -33,6 +33,7 @@ var detector struct {
 	reports          func() int                           // grows with each report
 	hide, show       func()
 	acquire, release func(unsafe.Pointer)
+	watched          func() bool
 }
 
 // The kinds of source files.
@@ -130,6 +131,9 @@ func watchRaces(play func()) {
 
 // DetectsRaces reports whether runs use the race detector.
 func DetectsRaces() bool { return reportFile != nil }
+
+// HasWatched reports whether the race detector has seen a node run code outside the harness, in any run so far.
+func HasWatched() bool { return DetectsRaces() && detector.watched() }
 
 // Release makes what the calling goroutine has done happen before what follows a later [Acquire] of p, which must
 // point to the heap.

@@ -7,13 +7,15 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/sim"
 )
 
 // This file keeps the account: the sums of what the runs have tested, which a campaign shows in its report.
 
-// countRun adds the latest run to the account.
-func (r *Runner) countRun() {
+// countRun adds the latest run to the account. The violation is nil if no check has failed.
+func (r *Runner) countRun(v *sim.Violation) {
 	if r.account.Nodes == nil {
 		r.account.Nodes = newNodesAccount(r.world.Ops)
 	}
@@ -37,12 +39,13 @@ func (r *Runner) countRun() {
 	if tally.Spared {
 		sum.Spared++
 	}
+	sum.Watched = goroutines.HasWatched()
 	sum.LongestTimer = max(sum.LongestTimer, tally.LongestTimer)
 	r.account.LongestOutage = max(r.account.LongestOutage, tally.LongestFault)
 	r.countLies()
 	r.countRequests()
 	r.countFaults()
-	r.listChecks()
+	r.countChecks(v)
 }
 
 // newNodesAccount returns an account with an entry for each operation, so that it also shows operations without calls.
@@ -64,6 +67,9 @@ func (r *Runner) countRequests() {
 		sums[entry].Called += uint64(inRun.Called)
 		sums[entry].Answered += uint64(inRun.Answered)
 		sums[entry].Rejected += uint64(inRun.Rejected)
+		if inRun.Called > inRun.Answered+inRun.Rejected && r.world.Tally.Excused == "" {
+			sums[entry].Taken += uint64(r.world.Taken(i))
+		}
 	}
 }
 
@@ -94,13 +100,19 @@ func (r *Runner) countFault(verb string, injected int, allowed bool) {
 	}
 }
 
-// listChecks lists the checks that the nodes have made in the latest run, and the checks that the harness declares.
-func (r *Runner) listChecks() {
+// countChecks counts the checks that the latest run has made, and lists the other checks that the harness declares.
+func (r *Runner) countChecks(v *sim.Violation) {
+	for _, name := range r.world.Tally.Checks {
+		r.account.Check(name).Runs++
+	}
+	leftOut := r.world.Unchecked(func(string) bool { return true })
 	var buffer [16]string // saves an allocation in each run
-	names := append(buffer[:0], r.world.Tally.Checks...)
-	names = r.world.Spec().AppendChecks(names)
-	for _, name := range names {
-		r.account.Check(name) // adds an entry unless there is one
+	for _, name := range r.world.Spec().AppendChecks(buffer[:0]) {
+		check := r.account.Check(name) // adds an entry unless there is one
+		hasHeld := v == nil && !slices.Contains(leftOut, name) && r.world.HadSubject(name)
+		if hasHeld || v != nil && v.Oracle == name {
+			check.Runs++
+		}
 	}
 }
 

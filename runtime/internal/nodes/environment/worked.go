@@ -1,0 +1,37 @@
+//go:build go1.26
+
+package environment
+
+// This file says what the latest run is worth to a search: whether its nodes had work, and its checks something to judge.
+
+// HasWorked reports whether a node has accepted a request. Without operations, nodes work by themselves.
+func (w *World) HasWorked() bool {
+	for _, op := range w.Tally.Ops {
+		if op.Called > op.Rejected {
+			return true
+		}
+	}
+	return len(w.Tally.Ops) == 0
+}
+
+// Taken returns how many calls of an operation have returned without a response, as those do that need none. A call on
+// a node that has crashed since does not count, because that node might still have rejected it.
+func (w *World) Taken(op int) (n int) {
+	for i := range w.clients.requests {
+		if r := &w.clients.requests[i]; r.op == op && r.outcome == pending && r.server == nil && !r.callee.ended {
+			n++
+		}
+	}
+	return n
+}
+
+// HadSubject reports whether the run has given a declared check something to judge.
+func (w *World) HadSubject(check string) bool {
+	switch check {
+	case checkDurable, checkInOrder, checkProposed:
+		return len(w.log.decisions) > 0
+	case checkConverged:
+		return w.Tally.Compared
+	}
+	return true
+}
