@@ -25,6 +25,7 @@ func doubtOperations(p *Progress, facts searchFacts) {
 	if p.Account != nil && !facts.near { // with -near the user has chosen the calls, which may be meant to fail
 		doubtMoves(p)
 		doubtRequests(p)
+		doubtLies(p)
 	}
 	if p.Workloads == nil {
 		return
@@ -59,6 +60,20 @@ func doubtRequests(p *Progress) {
 			p.addUntested(fmt.Sprintf("the nodes have accepted none of %s of %s, so it is not tested (search longer; if that does not help, see in ijongo replay why they call env.Reject)",
 				plural.Of(op.Called, "call"), quote.Line(op.Name)))
 		}
+	}
+}
+
+// doubtLies adds a doubt if the harness has liars, and has refused every message that they have changed.
+func doubtLies(p *Progress) {
+	if p.Account.Nodes == nil {
+		return
+	}
+	var changed, refused uint64
+	for _, f := range p.Account.Nodes.Fields {
+		changed, refused = changed+f.Changed, refused+f.Refused
+	}
+	if changed == 0 && refused >= enoughOperations {
+		p.addUntested(fmt.Sprintf("the harness has refused or undone all %d changed messages, so no lie is tested (check c.Sign and c.Encode)", refused))
 	}
 }
 

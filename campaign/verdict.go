@@ -203,7 +203,7 @@ func mostlyUnfinished(p *Progress) string {
 	if p.Account != nil && p.Account.Nodes != nil && p.Workloads != nil {
 		for _, note := range p.Workloads.Excused {
 			if note.Runs > most {
-				most, why = note.Runs, "they left out "+quote.Line(note.Key)+" (make that rarer, for example by declaring its operation only if c.ChooseBool says so)"
+				most, why = note.Runs, "they left out "+quote.Line(note.Key)+" (make that rarer; if an operation ends the session on purpose, give it nodes.AtMost(1))"
 			}
 		}
 	}

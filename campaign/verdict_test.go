@@ -68,6 +68,7 @@ func TestDoubts(t *testing.T) {
 		{"races could be seen", withAccount(wire.Account{Nodes: &wire.NodesAccount{Watched: true}}), searchFacts{seeksRaces: true}, "", 0},
 		{"rejected requests", withRequests(wire.RequestCount{Name: "put", Called: 5, Rejected: 4}), searchFacts{}, "none of 5 calls of put", 1},
 		{"a request without a response", withRequests(wire.RequestCount{Name: "put", Called: 5, Rejected: 4, Taken: 1}), searchFacts{}, "", 0},
+		{"refused lies", withAccount(wire.Account{Nodes: &wire.NodesAccount{Fields: []wire.FieldCount{{Refused: enoughOperations}}}}), searchFacts{}, "no lie is tested", 1},
 		{"failing move", withAccount(wire.Account{Calls: []wire.Operation{{Name: "put", Calls: enoughOperations}}}), searchFacts{}, "calls of put", 1},
 		{"failing method of a client", withAccount(wire.Account{Calls: []wire.Operation{{Name: "Put", Calls: enoughOperations, OfClient: true}}}), searchFacts{}, "", 0},
 		{"mostly known", Progress{Runs: 9, Gaps: unfinished}, searchFacts{}, "4 of the 7 runs that did some work have not got through their checks: they ended with a failure", 0},

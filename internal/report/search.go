@@ -113,9 +113,6 @@ func (o *Search) Doubts(p campaign.Progress) {
 	name("groups with more than 256 instances at once, some of which were forgotten (transitions, sequences and crosses of two instances may lack hits)", p.Forgotten)
 	name("nondeterministic, so their inputs are not kept", p.Unstable)
 	o.ascriptions(p)
-	if 2*p.Known > p.Runs {
-		o.logf("%d of %s had a failure that does not count, which may hide others", p.Known, plural.Of(p.Runs, "run"))
-	}
 	if p.LeftOut != "" {
 		o.logf("not run: a stored scenario %s", p.LeftOut)
 	}

@@ -80,7 +80,7 @@ type Outcome struct {
 	Workloads   *wire.Workloads // nil if the cluster has none
 
 	// Of nodes:
-	NoWork bool // the harness has operations, and no node has accepted a call
+	NoWork bool // no node has accepted a call, or one has given up as it may
 	Waived bool // the harness has excused the nodes from checks that it has declared
 
 	// In a search:

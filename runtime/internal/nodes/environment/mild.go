@@ -67,11 +67,15 @@ func (p *Process) IsMild() bool {
 // WasMild reports whether the latest run has had faults, and has stayed within the bounds.
 func (w *World) WasMild() bool { return w.mildness.faults > 0 && !w.mildness.isOver }
 
+// gaveUp is the reason for which GaveUp waives checks.
+const gaveUp = "a node had given up"
+
 // GaveUp fails a mild run, and otherwise waives the checks of liveness.
 func (p *Process) GaveUp(err error) {
 	if p.isJudged() {
 		p.forbidGivingUp("gives up", err)
-		p.Excuse("a node had given up")
+		t := &p.machine.w.Tally
+		t.Waived = cmp.Or(t.Waived, gaveUp)
 	}
 }
 
@@ -97,8 +101,15 @@ func (p *Process) forbidGivingUp(what string, err error) {
 
 // Excuse waives the checks that need nodes which still work together.
 func (p *Process) Excuse(why string) {
-	if t := &p.machine.w.Tally; p.isJudged() && t.Waived == "" {
-		t.Waived = cmp.Or(why, "the harness had called env.Excuse")
+	w := p.machine.w
+	if !p.isJudged() || w.Tally.Waived != "" {
+		return
+	}
+	w.Tally.Waived = cmp.Or(why, "the harness had called env.Excuse")
+	for _, r := range w.clients.requests {
+		if r.server == p { // the latest call that has not returned
+			w.Tally.IsWaivedByOp, w.Tally.WaivingOp = true, r.op
+		}
 	}
 }
 

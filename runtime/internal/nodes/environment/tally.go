@@ -47,6 +47,9 @@ type Tally struct {
 	Accepted []*scenario.Lie // that an honest node has then accepted; only a guided run notes these
 	Refused  []*scenario.Lie // that c.Encode or c.Sign has refused or undone
 
+	IsWaivedByOp bool // env.Excuse was called during a call of an operation
+	WaivingOp    int  // that operation
+
 	Breakdowns int // panics and hangs of faulty nodes
 
 	RecoveryHasAsked bool // the recovery has called an operation

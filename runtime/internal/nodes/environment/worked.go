@@ -14,6 +14,10 @@ func (w *World) HasWorked() bool {
 	return len(w.Tally.Ops) == 0
 }
 
+// HasGivenUp reports whether a node has given up after faults that allow it to. That is the end for which the search
+// has drawn those faults, and the mild runs test the rest.
+func (w *World) HasGivenUp() bool { return w.Tally.Waived == gaveUp }
+
 // Taken returns how many calls of an operation have returned without a response, as those do that need none. A call on
 // a node that has crashed since does not count, because that node might still have rejected it.
 func (w *World) Taken(op int) (n int) {

@@ -114,7 +114,7 @@ func (r *Runner) notePassed(o *run.Outcome) { o.Passed = r.world.Passed }
 // conclude adds the latest run to the account, and stores its result in o. The violation is nil if no check has failed.
 func (r *Runner) conclude(v *sim.Violation, o *run.Outcome) {
 	r.countRun(v)
-	o.NoWork = !r.world.HasWorked()
+	o.NoWork = !r.world.HasWorked() || v == nil && r.world.HasGivenUp()
 	if v == nil {
 		o.Waived = r.world.Tally.Waived != ""
 		o.Workloads = r.undecidedReport()

@@ -128,6 +128,9 @@ func (s *Search) acceptanceAt(op, node int) float64 {
 
 // aim returns the node on which to call an operation that was drawn for a node, or no node if the call is put off.
 func (s *Search) aim(op int, node course.Set) course.Set {
+	if s.excuses.forbids(op) && s.model == nil {
+		return 0
+	}
 	callees := s.world.Callees(op)
 	if node&callees == 0 {
 		node = s.oneNodeOf(callees)

@@ -31,6 +31,7 @@ type Search struct {
 	points, callbacks placePool
 	outages           outageBudget
 	acceptance        acceptance
+	excuses           excuses
 	lies              lieBook
 	mildTasks         int // before the recovery of the latest mild run; idle nodes do fewer than a run may have
 
@@ -148,6 +149,7 @@ func (s *Search) play() (*sim.Violation, error) {
 	s.outages.noteCost(hasOutage, s.world.Tally.Tasks, s.world.Waited())
 	s.tasks += uint64(max(s.world.Tally.Tasks-s.run.replayed.tasks, 0))
 	s.retireRecords()
+	s.learnExcuses()
 	return v, err
 }
 
