@@ -15,9 +15,15 @@ func (t *Timeline) Lines() (lines []string) {
 	if t == nil {
 		return nil
 	}
+	add := func(row string) { lines = append(lines, wire.Lines(row)...) }
+	if records := t.Records(); records != nil {
+		for _, r := range records {
+			add(r.String())
+		}
+		return lines
+	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	add := func(row string) { lines = append(lines, wire.Lines(row)...) }
 	n := t.narrator()
 	for i, e := range t.events {
 		log := e.harnessLog()
