@@ -49,6 +49,7 @@ type Flake struct {
 	Hash   string // of that run
 	Needed []Disturbance
 	Rough  bool     // shrinking ran out of time
+	Spins  bool     `json:",omitempty"` // with fewer delays a run was killed, so they may only have let its time pass
 	Plain  *Failure // of one that fails with every seed: how it ends in plain go test
 	Split  *Split   // where the nearest passing run diverges; for Loose, where a repetition does
 	Parts  *Parting // where its log diverges
@@ -161,6 +162,12 @@ func (f *Flake) reduce(ctx context.Context, r *reduction) error {
 	needed, err := r.reduce(ctx)
 	if err != nil {
 		return err
+	}
+	f.Spins = r.endless
+	if len(r.failing.Disturbances) > mostKept { // so no run can be made that lacks one of them
+		f.Rough = true
+		r.test.show(f, r.failing)
+		return nil
 	}
 	f.Rough = len(needed) > 1 && !r.more()
 	if err := f.findConditions(ctx, r); err != nil {

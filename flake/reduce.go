@@ -17,6 +17,7 @@ type reduction struct {
 	time time.Duration // that they may use of a processor
 
 	failing, passing *Run // the smallest that fails, and the nearest to it that does not
+	endless          bool // a run with fewer disturbances was killed
 }
 
 // A reduction is given up after so many runs, and so much processor time. Most need
@@ -25,6 +26,10 @@ const (
 	reduceRuns = 300
 	reduceTime = 30 * time.Second
 )
+
+// mostKept is the length of the longest [Set] that a world is given. A test that spins may have far more disturbances,
+// but Linux limits a variable of the environment to 128 KiB, and each number takes up to 11 bytes of it.
+const mostKept = 4096
 
 func reduceFrom(t *Test, failed *Run) *reduction {
 	return &reduction{test: t, from: failed, runs: reduceRuns, time: reduceTime, failing: failed}
@@ -56,6 +61,7 @@ func (r *reduction) try(ctx context.Context, w World) (bool, error) {
 	if !run.Failed() {
 		r.passing = run
 	}
+	r.endless = r.endless || run.Outcome == Killed
 	return false, nil
 }
 
@@ -84,6 +90,12 @@ func (r *reduction) fewest(ctx context.Context) (Set, error) {
 		return one, err
 	}
 	all := r.failing.numbers()
+	if len(all) > mostKept {
+		if fails, err := r.fails(ctx, all[:mostKept]); !fails {
+			return all, err
+		}
+		all = all[:mostKept]
+	}
 	last, err := r.last(ctx, all)
 	if err != nil || last == 0 {
 		return all, err

@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/campaign/build"
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/format"
+	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/owned"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -88,8 +89,15 @@ func (s *seeding) printText(r *seeds.Result, total report.Totals, stopped bool) 
 	return write(s.stdout, doc.Text(total.Tally))
 }
 
-// untested names the tests and packages for which the time did not suffice.
+// untested names the tests without a verdict, and the tests and packages for which the time did not suffice.
 func (s *seeding) untested(r *seeds.Result) {
+	var undecided []string
+	for _, f := range r.Undecided() {
+		undecided = ordered.Add(undecided, f.Test)
+	}
+	if undecided != nil {
+		fmt.Fprintf(s.alerts, "ijongo: no verdict on %s (follow the advice of the finding, exclude the test with -skip, or accept it with -update-baseline)\n", strings.Join(undecided, ", "))
+	}
 	const hint = " (raise -time, or use -seeds)\n"
 	if r.Untested != nil {
 		fmt.Fprintf(s.alerts, "ijongo: %s never ran: %s"+hint, plural.Of(len(r.Untested), "test"), strings.Join(r.Untested, ", "))

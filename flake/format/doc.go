@@ -13,7 +13,7 @@
 //	test    Package, Test, Skipped, Runs, Failed, Simulated, CPU, Wall
 //	slack   Package, Test, Times, Failure
 //	replay  Package, Test, File, Code (the exit code of the replay), Output, Wall
-//	end     Tests, Runs, Flakes, Notes, Together, Replays, ReplaysFailed, Simulated, CPU, Elapsed
+//	end     Tests, Runs, Flakes, Notes, Undecided, Together, Replays, ReplaysFailed, Simulated, CPU, Elapsed
 //
 // A flake comes again if another seed has a simpler cause.
 package format

@@ -109,6 +109,9 @@ func Why(f *flake.Flake) []string {
 	if len(f.With) > 0 {
 		lines = append(lines, company(f))
 	}
+	if f.Spins {
+		lines = append(lines, "with fewer delays, a run did not end within -wall")
+	}
 	for _, c := range f.Conditions {
 		causes = append(causes, c.Text)
 	}

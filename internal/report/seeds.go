@@ -15,13 +15,14 @@ type Totals struct {
 	CPU                    time.Duration
 	Elapsed                time.Duration
 	Notes                  int `json:",omitempty"` // the notes among Flakes
+	Undecided              int `json:",omitempty"` // those of Flakes that are neither a failure nor a note
 	Together               int `json:",omitempty"` // runs of several tests in one process, besides Runs
 	Replays, ReplaysFailed int `json:",omitempty"` // stored failures, and those of them that do not pass
 }
 
 // TotalsOf sums the runs of a search with seeds. It leaves the elapsed time and the replays to the caller.
 func TotalsOf(r *seeds.Result) Totals {
-	t := Totals{Tests: len(r.Trials)}
+	t := Totals{Tests: len(r.Trials), Undecided: len(r.Undecided())}
 	for _, trial := range r.Trials {
 		t.Runs += trial.Runs
 		t.Flakes += len(trial.Flakes)
@@ -49,5 +50,5 @@ func (t Totals) Effort(d *doc.Document) {
 
 // Tally counts the findings, which package flake/format prints.
 func (t Totals) Tally(d *doc.Document) {
-	d.Line("%s, %s", plural.Of(t.Flakes-t.Notes, "failure"), plural.Of(t.Notes, "note"))
+	d.Line("%s, %s%s", plural.Of(t.Flakes-t.Notes-t.Undecided, "failure"), plural.Of(t.Notes, "note"), doc.If(t.Undecided > 0, ", %d without a verdict", t.Undecided))
 }

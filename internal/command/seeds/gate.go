@@ -14,7 +14,7 @@ import (
 // A Gate decides which findings fail a build, and which are only notes.
 type Gate struct {
 	MaxDelay time.Duration       // a failure that needs more is a stall, and not a race
-	Bounded  bool                // only races fail
+	Bounded  bool                // stalls and failures on a later date are notes
 	File     string              // the file of the baseline
 	Known    baseline.File       // the findings that the baseline lists
 	Lines    map[string][]string // the source that Known quotes, on a machine without it
@@ -30,11 +30,9 @@ func (g *Gate) note(f *flake.Flake) string {
 		return "known, listed in " + quote.ShortPath(g.File)
 	case needs(f, "timer") && !f.World.Leaks:
 		return "the test itself passes (-leaks makes this a failure)"
-	case !g.Bounded:
+	case !g.Bounded, f.Inconclusive(): // a test without a verdict has not passed
 		return ""
-	case f.Inconclusive():
-		return "nothing shows that the test is at fault"
-	case f.Late() > g.MaxDelay:
+	case f.Late() > g.MaxDelay && !f.Spins:
 		return fmt.Sprintf("needs a stall of more than %v", g.MaxDelay.Round(time.Microsecond))
 	case needs(f, "date"):
 		return "fails on a later date"

@@ -40,6 +40,11 @@ func (r *Result) Add(trials []*flake.Trial, g *Gate) {
 	}
 }
 
+// Undecided returns the findings that show neither a pass nor a failure, unless the baseline has them.
+func (r *Result) Undecided() []*flake.Flake {
+	return slices.DeleteFunc(r.Flakes(), func(f *flake.Flake) bool { return f.Note != "" || !f.Inconclusive() })
+}
+
 // ExitCode returns the exit code of the verdict: 1 if a test is at fault, or else 2 if some tests have no
 // verdict.
 func (r *Result) ExitCode() int {

@@ -26,7 +26,7 @@ func TestGate(t *testing.T) {
 	race, stall, limit, dated := finding("TestA", time.Millisecond), finding("TestB", time.Second), finding("TestC", 0), finding("TestD", 0)
 	limit.Kind, dated.Conditions = flake.Limit, []flake.Condition{{Name: "date"}}
 	all := []*flake.Flake{race, stall, limit, dated}
-	for i, want := range []string{"", "needs a stall of more than 1ms", "nothing shows that the test is at fault", "fails on a later date"} {
+	for i, want := range []string{"", "needs a stall of more than 1ms", "", "fails on a later date"} {
 		if g.Bounded = false; g.note(all[i]) != "" {
 			t.Errorf("%s is a note without a bound", all[i].Test)
 		}
@@ -35,7 +35,16 @@ func TestGate(t *testing.T) {
 			t.Errorf("%s: note %q, want %q", all[i].Test, all[i].Note, want)
 		}
 	}
-	if added, err := g.Accept(all); added != 1 || err != nil || race.Note != "known, listed in "+g.File {
+	killed := finding("TestE", time.Second)
+	killed.Kind, killed.Failure.Outcome = flake.Loose, flake.Killed
+	spinning := finding("TestF", time.Second)
+	spinning.Spins = true
+	for _, f := range []*flake.Flake{killed, spinning} {
+		if note := g.note(f); note != "" {
+			t.Errorf("%s, whose run was killed, has the note %q", f.Test, note)
+		}
+	}
+	if added, err := g.Accept(all); added != 2 || err != nil || race.Note != "known, listed in "+g.File {
 		t.Fatalf("Accept: %d, %v, note %q", added, err, race.Note)
 	}
 	known, err := baseline.Read(g.File)
