@@ -28,6 +28,9 @@ func (prog *program) complete(m *Manifest) (*module.Copy, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := prog.refuseChangedRuntime(prog.cfg.checked.selection.listed); err != nil {
+		return nil, err
+	}
 	runtime, err := prog.runtime()
 	if err != nil {
 		return nil, err
