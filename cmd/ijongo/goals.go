@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -37,7 +38,8 @@ func (r *regressions) replayGoal(ctx context.Context, index string, w io.Writer)
 	if err != nil {
 		return err
 	}
-	if err := write(w, report.Goal(result, r.keepBins, r.withFlags())); err != nil || result.Kept() >= r.keepBins && len(result.Failures) == 0 {
+	keep := cmp.Or(r.keepBins, closure.DefaultKept)
+	if err := write(w, report.Goal(result, keep, r.withFlags())); err != nil || result.Kept() >= keep && len(result.Failures) == 0 {
 		return err
 	}
 	return errFound

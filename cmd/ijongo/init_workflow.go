@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/command/closure"
 	"github.com/ijongo/ijongo/internal/command/scaffold"
 )
 
@@ -52,9 +51,6 @@ func prepareForCI(ctx context.Context, dir string, w *scaffold.Workflow, stderr 
 		logTo(stderr, "wrote %s", quote.Line(near(w.Path)))
 		if install.what != "" {
 			logTo(stderr, "the workflow installs %s (if that is not published, change the version there)", install.what)
-		}
-		if goals, _ := closure.In(dir); len(goals) > 0 {
-			logTo(stderr, "to fail when a saved goal loses its bins, add -keep-bins 60 to the workflow's ijongo test")
 		}
 	}
 	warnings, err := scaffold.MissingInClone(ctx, dir, written...)

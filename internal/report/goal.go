@@ -26,9 +26,7 @@ func Goal(result *closure.Result, keepBins float64, flags []string) string {
 			d.Line("lost: %s", cmp.Or(result.Labels[bin], bin))
 		}
 		if result.Kept() < keepBins {
-			d.Line("%s of the bins are kept, less than -keep-bins %v", table.Percent(result.Kept()), keepBins)
-		} else if len(result.Lost) > 0 && keepBins == 0 {
-			d.Line("lost bins fail the test only with -keep-bins PERCENT")
+			d.Line("%s of the bins are kept, less than -keep-bins %v (to get them back, search for the goal and run ijongo cmin -goal again)", table.Percent(result.Kept()), keepBins)
 		}
 	})
 }

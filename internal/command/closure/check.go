@@ -46,6 +46,10 @@ func fails(o wire.Outcome) bool {
 	return o.Fault != wire.OK && (o.Played == nil || !o.Played.BeyondLimits)
 }
 
+// DefaultKept is the percentage of its bins that a goal has to keep, unless the user says otherwise. Any edit changes
+// the timing and may lose a rare bin, but scenarios that miss most of their bins no longer test the goal.
+const DefaultKept = 50
+
 // Kept returns the percentage of the saved bins that are still hit.
 func (r *Result) Kept() float64 { return 100 * float64(r.Bins-len(r.Lost)) / float64(r.Bins) }
 
