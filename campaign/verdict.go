@@ -63,6 +63,7 @@ func addVerdict(p *Progress, facts searchFacts) {
 	doubtViews(p, facts)
 	doubtRunsSetAside(p, facts)
 	doubtOperations(p, facts)
+	doubtRealC(p)
 	// What keeps most runs from their checks also explains a check that was never made, so only that is said.
 	switch runs := p.account(); {
 	case runs.ToldNothing():
