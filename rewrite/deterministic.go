@@ -233,6 +233,7 @@ func (prog *program) planDeterminism() {
 			At:        func(pos token.Pos) string { return prog.At(prog.Fset.PositionFor(pos, false)) },
 			RealClock: prog.determinism.realClock, IsRandom: prog.determinism.isRandom,
 			FixedSeeds: prog.determinism.ofNodes, Reads: prog.determinism.reads,
+			IsEdited: prog.determinism.on[cmp.Or(p.ForTest, p.PkgPath)],
 		}
 		if p.ForTest != "" {
 			d.Stem = "testplace"
@@ -240,14 +241,14 @@ func (prog *program) planDeterminism() {
 		editors[p] = d
 		for _, f := range p.files {
 			if prog.determinism.ofNodes && f.cgo == nil {
-				code.Add(d, f.ast)
+				code.Add(d, f.ast, strings.HasSuffix(f.name, "_test.go") || slices.ContainsFunc(f.ast.Imports, isForHarnesses))
 			}
 		}
 	}
-	code.FindGoroutines()
+	code.Analyze()
 	for _, p := range all {
 		d := editors[p]
-		if prog.determinism.on[cmp.Or(p.ForTest, p.PkgPath)] {
+		if d.IsEdited {
 			prog.makeDeterministic(p, d)
 		} else if prog.cfg.Hook && slices.Contains(prog.pkgs, p) {
 			prog.planCauses(p, d)
@@ -272,7 +273,8 @@ func (prog *program) makeDeterministic(p *pkg, d *determine.Package) {
 		}
 	}
 	for _, c := range d.Causes {
-		isMinor := isPeripheral && !c.Crossing // such as the process ID in the lines of a logger
+		// The process ID in the lines of a logger is minor, and a run that a crossing affects says so itself.
+		isMinor := isPeripheral || c.Crossing
 		prog.causes = append(prog.causes, Cause{
 			Pos: c.Pos, Func: c.Func, What: c.What, Kind: CauseKind(c.Kind), Remedy: c.Remedy,
 			Certain: !c.Doubtful && !isMinor, Crossing: c.Crossing,

@@ -157,9 +157,6 @@ func (o *reporter) result(r *campaign.Result) error {
 
 // abort prints the failures that a campaign had found before an error ended it, and returns the error.
 func (o *reporter) abort(r *campaign.Result, err error) error {
-	if r != nil {
-		o.Crossings(r.Progress)
-	}
 	if r != nil && !o.json && !o.comment && !o.AtOnce {
 		o.show(r.Found...)
 	}

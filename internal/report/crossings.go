@@ -9,17 +9,14 @@ import (
 	"github.com/ijongo/ijongo/rewrite"
 )
 
-// crossingLines names what nodes have used of their common process: each variable or function once, and the certain
-// ones first. The doubtful ones are left out unless all is set.
-func crossingLines(ran []rewrite.Cause, all bool) (lines []string) {
+// crossingLines names what nodes have used of their common process, each variable or function once.
+func crossingLines(ran []rewrite.Cause) (lines []string) {
 	var named []string
-	for _, certain := range []bool{true, false} {
-		for _, c := range ran {
-			mayReadClock := c.Kind == rewrite.ByClock && !c.Certain // the real one, which is years from that of a node
-			if (c.Crossing || mayReadClock) && c.Certain == certain && (certain || all) && !slices.Contains(named, c.What) {
-				named = append(named, c.What)
-				lines = append(lines, fmt.Sprintf("%s: not simulated: %s (%s)", c.Pos, c.What, c.Advice()))
-			}
+	for _, c := range ran {
+		mayReadClock := c.Kind == rewrite.ByClock && !c.Certain // the real one, which is years from that of a node
+		if (c.Crossing || mayReadClock) && !slices.Contains(named, c.What) {
+			named = append(named, c.What)
+			lines = append(lines, fmt.Sprintf("%s: not simulated: %s (%s)", c.Pos, c.What, c.Advice()))
 		}
 	}
 	return fewLines(lines, "not simulated")
@@ -41,7 +38,7 @@ func (o *Search) addDoubts(d *doc.Document, f *campaign.Failure) {
 	if f.Flaky() {
 		why = "it does not always repeat"
 	}
-	lines := crossingLines(o.latest, true)
+	lines := crossingLines(o.latest)
 	if len(lines) == 0 {
 		d.Field("doubt", "%s; unless the library fails so by itself, look for a package variable, goroutine, file or socket that nodes or runs share", why)
 		return
@@ -49,12 +46,5 @@ func (o *Search) addDoubts(d *doc.Document, f *campaign.Failure) {
 	d.Field("doubt", "%s; first rule out what nodes and runs share:", why)
 	for _, line := range lines {
 		d.Field("", "%s", line)
-	}
-}
-
-// Crossings names what nodes have used of their common process. It is for a search that an error has ended.
-func (o *Search) Crossings(p campaign.Progress) {
-	for _, line := range crossingLines(o.ran(p), false) {
-		o.logf("%s", line)
 	}
 }

@@ -32,10 +32,12 @@ func (o *Search) Nondeterminism(r *campaign.Result) {
 	if runsDiffer && !o.warned {
 		o.blame(r.Progress)
 	}
-	reportHasCrossings := !o.AtOnce && slices.ContainsFunc(r.Found, isDoubtful)
-	isNamed := func(c rewrite.Cause) bool { return slices.Contains(o.blamed, c) || c.Crossing && reportHasCrossings }
-	rest := slices.DeleteFunc(o.ran(r.Progress), isNamed)
-	for _, line := range hazardLines(rest) {
+	rest := slices.DeleteFunc(o.ran(r.Progress), func(c rewrite.Cause) bool { return slices.Contains(o.blamed, c) })
+	lines := hazardLines(rest)
+	if reportHasCrossings := !o.AtOnce && slices.ContainsFunc(r.Found, isDoubtful); runsDiffer && !reportHasCrossings {
+		lines = append(lines, crossingLines(slices.DeleteFunc(rest, func(c rewrite.Cause) bool { return !c.Crossing }))...)
+	}
+	for _, line := range lines {
 		o.logf("%s", line)
 	}
 }
@@ -51,11 +53,11 @@ func (o *Search) ran(p campaign.Progress) []rewrite.Cause {
 // hazardLines names the causes that matter even if no two runs have differed yet.
 func hazardLines(causes []rewrite.Cause) (lines []string) {
 	for _, c := range causes {
-		if c.Certain && !c.Crossing {
+		if c.Certain {
 			lines = append(lines, fmt.Sprintf("%s: not deterministic: %s (%s)", c.Pos, c.What, c.Advice()))
 		}
 	}
-	return append(fewLines(lines, "not deterministic"), crossingLines(causes, false)...)
+	return fewLines(lines, "not deterministic")
 }
 
 // fewLines shortens a long list of places, which are as fault says.
@@ -70,12 +72,12 @@ func fewLines(lines []string, fault string) []string {
 // blame names what is likely to make two runs of one input differ.
 func (o *Search) blame(p campaign.Progress) {
 	ran := o.ran(p)
-	isCrossing := func(c rewrite.Cause) bool { return c.Crossing } // hazardLines or the report of a failure names it
+	isCrossing := func(c rewrite.Cause) bool { return c.Crossing } // Nondeterminism or the report of a failure names it
 	o.blamed = likely(slices.DeleteFunc(slices.Clone(ran), isCrossing), p.Unstable)
 	for _, c := range o.blamed {
 		o.logf("%s: a likely cause is %s (%s)", c.Pos, c.What, c.Advice())
 	}
-	if isCluster := o.Target.Package != nil && o.Target.Package.Simulated; len(o.blamed)+len(crossingLines(ran, false)) == 0 && !isCluster {
+	if isCluster := o.Target.Package != nil && o.Target.Package.Simulated; len(ran) == 0 && !isCluster {
 		o.logf("no known cause of differing runs has run (look for state that outlives a run, or write deterministic on in a sidecar for a dependency)")
 	}
 }

@@ -65,6 +65,19 @@ func (b *Buffer) Cut(from, to int) string {
 	return string(part.Bytes(nil)[from:])
 }
 
+// Excerpt returns the expression between two offsets with the edits in it, for use elsewhere in the file. It keeps its
+// positions there.
+func (b *Buffer) Excerpt(tok *token.File, from, to int) string {
+	part := Buffer{Src: b.Src[:to]}
+	for _, e := range b.list {
+		isBeside := e.isStatement() && (e.to == from || e.from == to)
+		if from <= e.from && e.to <= to && !isBeside {
+			part.list = append(part.list, e)
+		}
+	}
+	return b.restore(tok, from) + string(part.Bytes(tok)[from:])
+}
+
 func (b *Buffer) checked(e edit) edit {
 	if e.from < 0 || e.to < e.from || len(b.Src) < e.to {
 		panic(fmt.Sprintf("edit: %d to %d in a file of %d bytes", e.from, e.to, len(b.Src)))

@@ -72,6 +72,11 @@ type Cluster[N Node[M], M any] struct {
 	// Window is how many bytes a TCP connection sends that its peer has not read. The default is 64 KiB.
 	Window int
 
+	// Shared names what all nodes and runs may share: package variables, such as "raft.cache", and functions that use
+	// real files or sockets, such as "raft.(*Node).dump". Each node has its own value of most other variables, and any
+	// other sharing makes a run inconclusive. In the repository, docs/reference/determinism.md has the rules.
+	Shared []string
+
 	// Mild bounds the faults that must not matter.
 	Mild Mild
 
@@ -202,6 +207,7 @@ func (c *Cluster[N, M]) finishSpec() {
 	s.LongestFault = c.LongestFault.Truncate(time.Millisecond)
 	s.Recovery = c.Recovery
 	s.Tolerated = c.Tolerated
+	s.Shared = c.Shared
 	s.Start = func(p *environment.Process) any {
 		node := c.Start(&Env[M]{ID: p.Identity(), Nodes: s.Identities(), process: p})
 		if v := reflect.ValueOf(node); p.IsExcused() && v.Kind() == reflect.Pointer && v.IsNil() {

@@ -5,12 +5,18 @@ package seeded
 import (
 	"reflect"
 
-	"github.com/ijongo/ijongo/runtime/internal/common/background"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
 )
 
 // Crossing marks code that stays as it is, and by which a node would use something of the whole process.
-type Crossing = background.Crossing
+type Crossing = sharing.Crossing
+
+// Declaration says how each node gets its own value of a package variable.
+type Declaration = sharing.Declaration
+
+// VariableOf returns the record of a package variable that nodes may change. The key is its import path and its name.
+func VariableOf(key string) *sharing.Variable { return sharing.VariableOf(key) }
 
 // Before returns a function that calls note and then the function f. It wraps a function that is stored as a value,
 // because a node may call what other code has stored.

@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
+	"maps"
 	"slices"
 
 	"golang.org/x/tools/go/types/typeutil"
@@ -17,12 +18,38 @@ import (
 type Code struct {
 	isUtility func(path string) bool
 
-	packages   map[string]bool
-	funcs      map[string]*function
-	users      map[string][]string     // the functions that name a function; "" stands for code that runs once
-	values     map[*types.Var]ast.Expr // the only value of a variable; nil if it is assigned again
-	starts     []start
-	goroutines map[string]token.Pos // the goroutine of the whole process to which a package variable leads
+	packages map[string]bool
+	funcs    map[string]*function
+	users    map[string][]string     // the functions that name a function; "" stands for code that runs once
+	values   map[*types.Var]ast.Expr // the only value of a variable; nil if it is assigned again
+	starts   []start
+	files    []source
+
+	variables    map[string]*variable
+	writtenTypes map[string]bool // the types of the references through which any code writes
+}
+
+// A source is a file of the code.
+type source struct {
+	*Package
+	file      *ast.File
+	isHarness bool
+}
+
+// inspect visits the nodes of the file.
+func (s source) inspect(visit func(*editor, ast.Node)) {
+	e := &editor{Package: s.Package}
+	for _, decl := range s.file.Decls {
+		e.function = "init"
+		if fn, ok := decl.(*ast.FuncDecl); ok {
+			e.function = annot.FuncName(fn)
+		}
+		ast.PreorderStack(decl, nil, func(n ast.Node, parents []ast.Node) bool {
+			e.parents = parents
+			visit(e, n)
+			return true
+		})
+	}
 }
 
 // A function is a declaration with a body.
@@ -37,28 +64,46 @@ type function struct {
 func NewCode(isUtility func(path string) bool) *Code {
 	return &Code{
 		isUtility: isUtility, packages: map[string]bool{}, funcs: map[string]*function{},
-		users: map[string][]string{}, values: map[*types.Var]ast.Expr{}, goroutines: map[string]token.Pos{},
+		users: map[string][]string{}, values: map[*types.Var]ast.Expr{},
+		variables: map[string]*variable{}, writtenTypes: map[string]bool{},
 	}
 }
 
-// Add adds a file, and makes [Package.Edit] mark the crossings of its package.
-func (c *Code) Add(p *Package, file *ast.File) {
+// Add adds a file, and makes [Package.Edit] mark the crossings of its package. The variables of a harness are shared
+// by all nodes.
+func (c *Code) Add(p *Package, file *ast.File, isHarness bool) {
 	p.code = c
 	c.packages[p.Types.Path()] = true
-	e := &editor{Package: p}
-	for _, decl := range file.Decls {
-		e.function = "init"
-		if fn, ok := decl.(*ast.FuncDecl); ok && fn.Body != nil {
-			e.function = annot.FuncName(fn)
+	s := source{p, file, isHarness}
+	c.files = append(c.files, s)
+	s.inspect(func(e *editor, n ast.Node) {
+		if fn, ok := n.(*ast.FuncDecl); ok && fn.Body != nil {
 			c.funcs[fullName(p.Info.Defs[fn.Name])] = &function{Package: p, decl: fn}
 		}
-		ast.PreorderStack(decl, nil, func(n ast.Node, parents []ast.Node) bool {
-			e.parents = parents
-			e.noteValues(n)
-			e.noteUser(n)
-			e.noteStart(n)
-			return true
+		e.noteValues(n)
+		e.noteUser(n)
+		e.noteStart(n)
+	})
+}
+
+// Analyze has to follow the last call of [Code.Add].
+func (c *Code) Analyze() {
+	for _, name := range slices.Sorted(maps.Keys(c.funcs)) { // within a recursion, the result depends on the order
+		c.funcs[name].writes()
+	}
+	for _, s := range c.files {
+		s.inspect(func(e *editor, n ast.Node) {
+			e.noteWrites(n)
+			e.noteMention(n, s.isHarness)
 		})
+	}
+	for _, s := range c.starts {
+		s.analyze()
+	}
+	for _, v := range c.variables {
+		if v.group.variables[0] == v {
+			v.group.decide(c)
+		}
 	}
 }
 
@@ -99,7 +144,8 @@ func (e *editor) noteUser(n ast.Node) {
 	id, _ := n.(*ast.Ident)
 	if fn, ok := e.Info.Uses[id].(*types.Func); ok {
 		user := ""
-		if !slices.ContainsFunc(e.parents, e.keepsForLaterRuns) {
+		fillsTable := e.initializes() && e.callOf(id) != nil // unlike a function that is stored, or a method
+		if !fillsTable && !slices.ContainsFunc(e.parents, e.keepsForLaterRuns) {
 			user = e.enclosingName()
 		}
 		name := fn.Origin().FullName()

@@ -16,9 +16,9 @@ import (
 	"github.com/ijongo/ijongo/rewrite/edit"
 )
 
-// editFile edits a file of testdata as for a harness of nodes. It returns the lines before and after, and the causes,
+// editFile edits a file of testdata as for a harness of nodes. It returns the lines before and after, and the package,
 // whose positions are line numbers.
-func editFile(t *testing.T, name string) (before, after []string, causes []Cause) {
+func editFile(t *testing.T, name string) (before, after []string, p *Package) {
 	src, err := os.ReadFile("testdata/" + name)
 	if err != nil {
 		t.Fatal(err)
@@ -37,33 +37,33 @@ func editFile(t *testing.T, name string) (before, after []string, causes []Cause
 		t.Fatal(err)
 	}
 	never := func(string) bool { return false }
-	p := &Package{
-		Types: checked, Info: info, Prefix: "ijongo_", IsRandom: never, FixedSeeds: true,
+	p = &Package{
+		Types: checked, Info: info, Prefix: "ijongo_", IsRandom: never, FixedSeeds: true, IsEdited: true,
 		At: func(pos token.Pos) string { return strconv.Itoa(fset.Position(pos).Line) },
 	}
 	code := NewCode(never)
-	code.Add(p, file)
-	code.FindGoroutines()
+	code.Add(p, file, false)
+	code.Analyze()
 	buffer := &edit.Buffer{Src: src}
 	p.Edit(File{Buffer: buffer, AST: file, Tok: fset.File(file.Pos())})
-	return strings.Split(string(src), "\n"), strings.Split(string(buffer.Bytes(nil)), "\n"), p.Causes
+	return strings.Split(string(src), "\n"), strings.Split(string(buffer.Bytes(nil)), "\n"), p
 }
 
-// A comment "// want" names the crossing of its line. A question mark means that it is doubtful.
+// A comment "// want" names the crossing of its line. A question mark means that the write happens only once.
 func TestCrossings(t *testing.T) {
 	for _, name := range []string{"variables.go", "goroutines.go"} {
-		lines, _, causes := editFile(t, name)
+		lines, _, p := editFile(t, name)
 		for i, line := range lines {
 			var got []string
-			for _, c := range causes {
+			for _, c := range p.Causes {
 				_, variable, isWrite := strings.Cut(c.What, "variable p.")
 				switch {
-				case c.Pos != fmt.Sprint(i+1):
+				case c.Pos != fmt.Sprint(i+1) || c.method == "":
 				case c.Hazard == sharedGoroutine:
 					got = append(got, "goroutine")
 				case isWrite && name == "variables.go":
 					variable, _, _ = strings.Cut(variable, ",")
-					if c.Doubtful {
+					if c.Doubtful && p.code.variables["example.com/p."+variable].isRead {
 						variable += "?"
 					}
 					got = append(got, variable)
@@ -73,6 +73,37 @@ func TestCrossings(t *testing.T) {
 			if strings.Join(slices.Compact(got), " ") != want {
 				t.Errorf("%s:%d: got %q: %s", name, i+1, got, line)
 			}
+		}
+	}
+}
+
+// A comment "// want" says what becomes of the variable that its line declares.
+func TestOwnedVariables(t *testing.T) {
+	lines, after, p := editFile(t, "owned.go")
+	for i, line := range lines {
+		_, want, ok := strings.Cut(line, "// want ")
+		if !ok {
+			continue
+		}
+		name := strings.Fields(line)[0]
+		v := p.code.variables["example.com/p."+name]
+		got := "copied"
+		switch {
+		case !v.group.isState:
+			got = "constant"
+		case !v.group.isOwned:
+			got = "shared"
+		case !strings.Contains(strings.Join(after, "\n"), "(&"+name+", nil)"):
+			got = "initialized"
+		}
+		if !v.isRead {
+			got += ", unread"
+		}
+		if v.isDrawn {
+			got += ", drawn"
+		}
+		if got != want {
+			t.Errorf("owned.go:%d: got %q: %s", i+1, got, line)
 		}
 	}
 }

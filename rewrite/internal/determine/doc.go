@@ -9,8 +9,11 @@
 //	for k, v := range m {       for ijongo_l, k, v := ijongo_prange(m).Start(ijongo_p2); ijongo_l.Next(&k, &v); {
 //	go n.run()                  ijongo_p3.Ran(); go n.run()
 //
-// For a harness of nodes it also marks the crossings, by which a node uses something of the whole process; see [Code]:
+// For a harness of nodes it also lets the runtime give each node its own package variables, and marks the crossings, by
+// which a node may use something of the whole process; see [Code]:
 //
+//	var seen = newSet()         var seen = newSet(); var _ = ijongo_p7(&seen, func() { seen = newSet() })
+//	return seen.has(id)         ijongo_p8.Use(); return seen.has(id)
 //	lastID++                    ijongo_p4.Crosses(); lastID++
 //	os.Remove(name)             ijongo_p6(os.Remove)(name)
 //

@@ -14,16 +14,18 @@ import (
 type editor struct {
 	*Package
 	File
-	function   string     // the name of the function that is being visited, or "init" outside of functions
-	parents    []ast.Node // of the node that is being visited
-	loops      []mapLoop  // the loops over maps, which are edited after all other nodes
-	importUses []string   // expressions such as time.Now, which keep an import in use after its uses were replaced
-	generic    bool       // an edit calls a generic function
+	function   string       // the name of the function that is being visited, or "init" outside of functions
+	parents    []ast.Node   // of the node that is being visited
+	loops      []mapLoop    // the loops over maps, which are edited after all other nodes
+	importUses []string     // expressions such as time.Now, which keep an import in use after its uses were replaced
+	declared   []*ast.Ident // the package variables of the file that may be state
+	marked     map[mark]bool
+	generic    bool // an edit calls a generic function
 }
 
 // Edit edits a file, and reports whether it then needs generics, which its version of Go may lack.
 func (p *Package) Edit(f File) (generic bool) {
-	e := &editor{Package: p, File: f}
+	e := &editor{Package: p, File: f, marked: map[mark]bool{}}
 	for _, decl := range f.AST.Decls {
 		e.function = "init"
 		if fn, ok := decl.(*ast.FuncDecl); ok {
@@ -34,6 +36,9 @@ func (p *Package) Edit(f File) (generic bool) {
 	// Editing a loop moves text, so the edits within that text must have been made. Inner loops come first.
 	for _, l := range slices.Backward(e.loops) {
 		e.editLoop(l)
+	}
+	if len(e.declared) > 0 {
+		e.declareOwned()
 	}
 	for _, use := range e.importUses {
 		e.Insert(e.offset(f.AST.Decls[len(f.AST.Decls)-1].End()), "; var _ = "+use)

@@ -18,6 +18,7 @@ type Hazard struct {
 	Remedy string
 
 	// Doubtful hazards are mostly harmless. They are named only if runs are seen to differ.
+	// Any other crossing makes a run inconclusive.
 	Doubtful bool
 
 	// Crossing hazards apply only if a node runs the code; see crossings.go. They have no Kind.
@@ -103,6 +104,8 @@ func byFunction(lists map[Hazard]string) map[string]Hazard {
 func (e *editor) unreplaced(x ast.Expr, obj types.Object) {
 	if h, ok := crossings[fullName(obj)]; ok && e.code != nil {
 		e.wrapCrossing(x, h)
+	} else if e.code != nil && writesOpenFile(x, obj) {
+		e.wrapCrossing(x, realFile)
 	}
 	h := e.hazardOf(x, obj)
 	if e.isHarmless(h) {

@@ -91,7 +91,7 @@ func (e *editor) keepsForLaterRuns(n ast.Node) bool {
 		if e.calls(n, "(*sync.Once).Do") {
 			return e.isGlobal(n.Fun)
 		}
-		return e.function == "init" && e.calls(n, "sync.OnceFunc", "sync.OnceValue", "sync.OnceValues")
+		return e.function == "init" && e.calls(n, onceFuncs...)
 	}
 	return false
 }

@@ -36,6 +36,7 @@ type Package struct {
 	// FixedSeeds lets a generator with a constant seed keep its numbers even if it outlives a run. It needs [Code.Add].
 	FixedSeeds bool
 
+	IsEdited         bool // [Package.Edit] is going to be called for its files
 	CountsIterations bool // each loop tells the runtime of its iterations
 
 	Causes []Cause // what Edit has found
@@ -43,7 +44,8 @@ type Package struct {
 	code         *Code    // nil unless the harness has nodes
 	declarations []string // the source of the added file, in which ijongo_ stands for Prefix
 	imports      map[string]bool
-	places       map[string]int // how many there are of each kind in each function
+	records      map[*variable]string // see declareVariable
+	places       map[string]int       // how many there are of each kind in each function
 }
 
 // A File is a file of a package.

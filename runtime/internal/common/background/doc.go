@@ -3,6 +3,4 @@
 //
 // A harness of nodes calls [Exclude], so that its nodes are not blamed for what those goroutines do. The goroutines
 // stay real: if they read the clock or reach an annotation during a run, they change the run.
-//
-// A [Crossing] likewise tells what a node does from what other code does.
 package background

@@ -8,6 +8,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
 )
 
 // A coroutine does the tasks of nodes without goroutines. With a stack of its own, a node can wait in the middle of a
@@ -90,6 +91,7 @@ func (p *Process) abandonTask() {
 	}
 	p.coroutine = nil
 	c.exiting = true
+	defer sharing.Enter(sharing.Enter(p.ID()))
 	ijon.Run{}.Suspend()
 	defer ijon.Run{}.Continue()
 	done := make(chan struct{})

@@ -110,7 +110,7 @@ func (w *World) checkFinalState(members course.Set) (s stall, compared bool) {
 		if w.hasPassed(c.Name, i) {
 			continue
 		}
-		if err := c.Holds(up); err != nil {
+		if err := c.on(up); err != nil {
 			return stall{check: c.Name, part: i, err: err}, true
 		}
 	}
@@ -145,7 +145,7 @@ func (w *World) stateOf(id int) string {
 	if node == nil {
 		return "Start has not returned on " + course.Name(id)
 	}
-	w.machines[id].lendClock()
+	w.machines[id].inspect()
 	return w.spec.State(node)
 }
 

@@ -7,6 +7,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
+	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 )
 
@@ -81,6 +82,7 @@ func (m *machine) start() bool {
 	m.hasExited = false
 	clear(m.w.watch.lastState[m.id]) // the new process has visited no state
 	m.trace("starts")
+	sharing.Restart(m.id)
 	m.run(task{kind: starting})
 	return true
 }

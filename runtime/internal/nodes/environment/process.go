@@ -5,6 +5,7 @@ package environment
 import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
@@ -138,6 +139,7 @@ const (
 func (m *machine) run(t task) {
 	w := m.w
 	ijon.Node(m.id)
+	sharing.Enter(m.id)
 	w.Tally.noteTask(m, t.kind, t.from)
 	p := m.process
 	w.running = p

@@ -349,7 +349,7 @@ func (w *World) hasQuorum() bool {
 	}
 	for _, id := range w.recovery.ids {
 		m := &w.machines[id]
-		m.lendClock()
+		m.inspect()
 		if m.node != nil && !w.spec.Quorum(m.node, w.recovery.ids) {
 			return false
 		}
@@ -367,7 +367,7 @@ func (w *World) members() course.Set {
 	if bestInformed == nil {
 		return members
 	}
-	bestInformed.lendClock()
+	bestInformed.inspect()
 	for id := range members.Each {
 		if !w.spec.Member(bestInformed.node, id) {
 			members &^= course.Only(id)

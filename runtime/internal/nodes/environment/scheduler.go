@@ -10,6 +10,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
+	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 )
@@ -42,6 +43,9 @@ func (p *Process) schedule(t task) {
 		m.w.Scheduler.Go(m.id, m.clock, do)
 	} else if !m.w.Scheduler.TryGo(m.id, m.clock, do) {
 		m.endSpin()
+	}
+	if !p.ended {
+		sharing.NoteHeldLocks()
 	}
 	m.w.checkRaces()
 	m.w.checkCycles()

@@ -123,7 +123,7 @@ func (w *World) sign(from int, changed any) (signed any) {
 	var result any // a call that has blocked may set it later
 	call := func() { w.callHook("c.Sign", cannotCarry("false"), func() { result = w.spec.Sign(signer, own) }) }
 	ijon.Node(from)
-	m.lendClock()
+	m.inspect()
 	if w.Scheduler == nil {
 		call()
 	} else if !w.Scheduler.Ask(call) {

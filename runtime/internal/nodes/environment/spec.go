@@ -30,6 +30,7 @@ type Spec struct {
 
 	IsMessage func(value any) bool // it has the type that Copy and Describe take
 	Window    int
+	Shared    []string
 
 	Member func(node any, id int) bool        // or nil
 	Quorum func(node any, present []int) bool // or nil

@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
@@ -143,6 +144,9 @@ func (w *World) host(seed uint64, pace course.Pace, play func()) (*sim.Violation
 	defer draw.SetOwnDisk(false)
 	w.oversee(seed, play)
 	w.verifyShared()
+	if w.violation == nil {
+		w.refuseShared()
+	}
 	if w.mistake == nil {
 		w.mistake = w.spec.Late // set if the harness has declared something during the run
 	}
@@ -167,7 +171,9 @@ func (w *World) oversee(seed uint64, play func()) {
 		ijon.Run{}.OnStatement(w.onStatement)
 		defer ijon.Run{}.OnStatement(nil)
 	}
+	defer sharing.End()
 	defer w.keepFirstFailure()
+	defer w.distrustFailure()
 	if w.Scheduler != nil {
 		w.Scheduler.Run(seed, play)
 		w.noteScheduledTimers()
@@ -220,6 +226,7 @@ func (w *World) prepare(spec *Spec, mistake error) bool {
 	w.AsksMild = w.AsksMild || spec.Mild.IsStated
 	draw.TakeStarted() // forget goroutines and timers that were started before this run
 	w.reset()
+	w.beginSharing()
 	return true
 }
 
@@ -317,7 +324,7 @@ func (w *World) checkAlways() {
 	}
 	up := w.honestNodes()
 	for _, c := range w.spec.Always {
-		if err := c.Holds(up); err != nil {
+		if err := c.on(up); err != nil {
 			w.fail(c.Name, "", "%v", err)
 		}
 		if w.over {

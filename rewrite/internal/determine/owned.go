@@ -1,0 +1,183 @@
+package determine
+
+import (
+	"fmt"
+	"go/ast"
+	"go/types"
+	"regexp"
+	"slices"
+
+	"golang.org/x/tools/go/types/typeutil"
+
+	"github.com/ijongo/ijongo/internal/base/gocode"
+)
+
+// This file decides which package variables each node gets for itself, and declares them to the runtime.
+
+// A group has variables that depend on each other, such as a sync.Once and what it sets. A node gets all or none.
+type group struct {
+	variables []*variable
+
+	isState bool // nodes may change one of them, or give it different values
+	isOwned bool
+	goes    bool // one of them leads to a goroutine
+}
+
+// join moves the variables of another group into g.
+func (g *group) join(other *group) {
+	if other != g {
+		for _, v := range other.variables {
+			v.group = g
+		}
+		g.variables = append(g.variables, other.variables...)
+	}
+}
+
+// decide sets the fields that follow from the variables.
+func (g *group) decide(c *Code) {
+	g.isOwned = true
+	for _, v := range g.variables {
+		mayChangeElsewhere := slices.ContainsFunc(v.passedAs, func(t string) bool { return c.writtenTypes[t] })
+		v.isDeep = v.isDeep || mayChangeElsewhere
+		g.goes = g.goes || v.goroutine.IsValid()
+		g.isState = g.isState || v.changes || v.isDrawn || g.goes || mayChangeElsewhere || v.hasClosure()
+		g.isOwned = g.isOwned && v.owner != nil && v.owner.IsEdited && !v.ofHarness && !v.isPinned
+	}
+	g.isOwned = g.isOwned && g.isState
+}
+
+// hasClosure reports whether the value of v is a function that a call has made, and which writes variables of that call.
+func (v *variable) hasClosure() bool {
+	call, ok := v.value.(*ast.CallExpr)
+	if !ok || !v.isFunction() {
+		return false
+	}
+	maker := v.owner
+	var body ast.Node = call.Fun
+	if f := v.owner.callee(call); f != nil {
+		maker, body = f.Package, f.decl.Body
+	}
+	for literal := range gocode.Nodes[*ast.FuncLit](body) {
+		for n := range gocode.Nodes[ast.Node](literal) {
+			if slices.ContainsFunc(maker.written(n), func(x target) bool { return maker.captures(literal, x.Expr) }) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func (v *variable) isFunction() bool {
+	return v.value != nil && gocode.Is[*types.Signature](v.owner.Info.TypeOf(v.value))
+}
+
+// captures reports whether part, which is in code, names a local variable from outside that code.
+func (p *Package) captures(code, part ast.Node) bool {
+	for id := range gocode.Nodes[*ast.Ident](part) {
+		v, ok := p.Info.Uses[id].(*types.Var)
+		if ok && v.Kind() != types.PackageVar && !v.IsField() && (v.Pos() < code.Pos() || v.Pos() >= code.End()) {
+			return true
+		}
+	}
+	return false
+}
+
+// pure matches the functions of the standard library that an initializer may call again for each node.
+var pure = regexp.MustCompile(`^\(?\*?(bytes|container/\w+|errors|maps|math|math/big|slices|strconv|strings|sync|sync/atomic)\.|^(fmt\.(Sprint|Errorf)|time\.Now)`)
+
+// isRepeatable reports whether the initializer of v makes a new value, and does nothing else.
+func (v *variable) isRepeatable() bool {
+	if v.value == nil {
+		return len(v.spec.Values) == 0
+	}
+	if call, ok := v.value.(*ast.CallExpr); ok && v.owner.calls(call, onceFuncs...) {
+		_, callsMore := call.Args[0].(*ast.CallExpr)
+		return !callsMore
+	}
+	ok := true
+	v.owner.walk(v.spec, map[*function]bool{}, func(p *Package, n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.GoStmt:
+			ok = false
+		case *ast.Ident:
+			if other, isVar := p.Info.Uses[n].(*types.Var); isVar && other.Kind() == types.PackageVar {
+				x := p.code.variable(other)
+				ok = ok && (x == nil || gocode.Is[*types.Basic](other.Type()) && !x.isWritten)
+			}
+		case *ast.CallExpr:
+			ok = ok && p.hasNoOtherEffect(n)
+		}
+		return ok
+	})
+	return ok
+}
+
+// hasNoOtherEffect reports whether a call does nothing but what [Package.walk] visits.
+func (p *Package) hasNoOtherEffect(call *ast.CallExpr) bool {
+	_, isLiteral := call.Fun.(*ast.FuncLit)
+	if kind := p.Info.Types[call.Fun]; kind.IsType() || kind.IsBuiltin() || isLiteral {
+		return true
+	}
+	if f := p.callee(call); f != nil {
+		return !p.code.isUtility(f.Types.Path())
+	}
+	fn := typeutil.StaticCallee(p.Info, call)
+	return fn != nil && pure.MatchString(fn.FullName())
+}
+
+// These are the values of the runtime's sharing.Depth.
+const (
+	noCopy = iota
+	shallow
+	deep
+)
+
+// depth returns how much of the process's value a node may copy.
+func (v *variable) depth(t types.Type) int {
+	_, isCall := v.value.(*ast.CallExpr)
+	switch {
+	case v.group.goes || v.isFunction() && isCall:
+		return noCopy
+	case !v.isDeep && (gocode.Is[*types.Map](t) || gocode.Is[*types.Slice](t)):
+		return shallow
+	}
+	return deep
+}
+
+// declareVariable returns the name of the variable that has the runtime's record of v.
+func (e *editor) declareVariable(v *variable) string {
+	if e.records[v] == "" {
+		if e.records == nil {
+			e.records = map[*variable]string{}
+		}
+		e.records[v] = e.declareNext(fmt.Sprintf("var NAME = ijongo_seeded.VariableOf(%q)", v.key))
+	}
+	return e.records[v]
+}
+
+// declareOwned tells the runtime of the variables of the file that each node gets for itself. It has to follow all other
+// edits, because it repeats the initializers.
+func (e *editor) declareOwned() {
+	end := e.offset(e.AST.Decls[len(e.AST.Decls)-1].End())
+	for _, id := range e.declared {
+		obj := e.stateIn(id)
+		v := e.code.variable(obj)
+		if !v.group.isOwned || id.Name == "_" {
+			continue
+		}
+		depth := v.depth(obj.Type())
+		initialize := "nil"
+		switch copyIsAsGood := depth == shallow || depth == deep && gocode.Is[*types.Basic](obj.Type()); {
+		case copyIsAsGood || !v.isRepeatable():
+		case v.value == nil:
+			initialize = "func() {}"
+		default:
+			initialize = fmt.Sprintf("func() { %s = %s }", id.Name, e.Excerpt(e.Tok, e.offset(v.value.Pos()), e.offset(v.value.End())))
+		}
+		e.Causes = append(e.Causes, Cause{e.At(id.Pos()), "init", ownVariable.named(v.name)})
+		own := e.declareNext(fmt.Sprintf("func NAME(pointer interface{}, initialize func()) interface{} { return %s.Own(ijongo_seeded.Declaration{"+
+			"Name: %q, Pos: %q, Group: %q, Pointer: pointer, Init: initialize, Copy: %d, Goes: %s}) }",
+			e.declareVariable(v), v.name, e.At(id.Pos()), v.group.variables[0].key, depth, boolExpr(v.group.goes)))
+		e.Insert(end, fmt.Sprintf("; var _ = %s(&%s, %s)", own, id.Name, initialize))
+	}
+}

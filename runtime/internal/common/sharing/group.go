@@ -1,0 +1,110 @@
+//go:build go1.26
+
+package sharing
+
+import (
+	"reflect"
+	"slices"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+)
+
+// A group has variables of which a node has all or none for itself. Its slices of values are in their order.
+type group struct {
+	variables []*Variable
+
+	// These fields belong to the current run.
+	isListed bool // in current.groups
+	isShared bool
+	base     []reflect.Value           // the values of the process
+	values   [maxNodes][]reflect.Value // nil for a node that has none; those of the current node are in the variables
+}
+
+// acquire gives the current node its own values if it can, and reports whether the node has them.
+func (g *group) acquire() bool {
+	if g.values[current.node] != nil {
+		return true
+	}
+	if g.isShared || isInBackground() {
+		return false
+	}
+	defer ijon.Hide()() // a process initializes its variables before it starts any goroutine
+	values := g.firstValues()
+	if !g.isListed {
+		g.isListed = true
+		current.groups = append(current.groups, g)
+	}
+	if values == nil {
+		g.isShared = true
+		return false
+	}
+	if g.base == nil {
+		for _, v := range g.variables {
+			g.base = append(g.base, snapshot(v.value))
+		}
+	}
+	g.values[current.node] = values
+	g.load(values)
+	for _, v := range g.variables {
+		v.checked.Ran() // so that the report of a doubtful failure names the variable
+		if v.usesInit() {
+			v.Init()
+		}
+	}
+	return true
+}
+
+// firstValues returns the values with which a node starts, or nil if nodes share the variables.
+func (g *group) firstValues() (values []reflect.Value) {
+	// A goroutine that a node starts ends with that node, so sharing it cannot work.
+	if g.isAccepted() && !slices.ContainsFunc(g.variables, func(v *Variable) bool { return v.Goes }) {
+		return nil
+	}
+	for _, v := range g.variables {
+		value, ok := v.first()
+		if !ok {
+			return nil
+		}
+		values = append(values, value)
+	}
+	return values
+}
+
+// isAccepted reports whether the harness lets nodes share one of the variables. A nil group has none.
+func (g *group) isAccepted() bool {
+	return g != nil && slices.ContainsFunc(g.variables, func(v *Variable) bool { return accepts(v.Name) })
+}
+
+func (g *group) load(values []reflect.Value) {
+	for i, v := range g.variables {
+		v.value.Set(values[i])
+	}
+}
+
+// exchange replaces the values of one node by those of another.
+func (g *group) exchange(from, to int) {
+	for i, value := range g.values[from] {
+		value.Set(g.variables[i].value)
+	}
+	if g.values[to] != nil {
+		g.load(g.values[to])
+	} else if g.values[from] != nil {
+		g.load(g.base)
+	}
+}
+
+// forget drops the values of the current node.
+func (g *group) forget(node int) {
+	if g.values[node] != nil {
+		g.values[node] = nil
+		g.load(g.base)
+	}
+}
+
+func (g *group) reset() {
+	g.forget(current.node)
+	for _, v := range g.variables {
+		v.isChanged = false
+	}
+	*g = group{variables: g.variables}
+}

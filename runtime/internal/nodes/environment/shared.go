@@ -1,0 +1,66 @@
+//go:build go1.26
+
+package environment
+
+import (
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/ijongo/ijongo/runtime/internal/common/sharing"
+)
+
+// This file ends a run without a verdict if its nodes have shared something of the process; see package sharing.
+
+// errShared is the panic that keeps a node from using a shared goroutine.
+var errShared = errors.New("a node uses a goroutine of the whole process")
+
+func (w *World) beginSharing() {
+	sharing.Begin(sharing.Run{Nodes: w.spec.Nodes, Accepted: w.spec.Shared, Stop: func() {
+		w.refuseShared()
+		panic(errShared)
+	}})
+}
+
+// inspect prepares a call that asks about one node. That call then sees the node's clock and package variables.
+func (m *machine) inspect() {
+	m.lendClock()
+	sharing.Enter(m.id)
+}
+
+// on makes the check on the nodes that are up.
+func (c Check) on(up []any) error {
+	sharing.SetChecking(true)
+	defer sharing.SetChecking(false)
+	return c.Holds(up)
+}
+
+// distrustFailure is deferred by a run. A search reports no failure that sharing may have caused. A replay keeps the
+// failure that was saved, unless the crossing is of a kind that fails correct code.
+func (w *World) distrustFailure() {
+	if list := sharing.Unaccepted(); len(list) > 0 && (w.Searching || list[0].Spoils) {
+		w.refuseShared()
+	}
+	if c := sharing.Lasting(); c != nil && w.violation != nil && w.violation.Oracle == checkStopped {
+		w.Refuse(fmt.Errorf("%s: c.Stops cannot tell a leak from this goroutine, which its package starts once for a process (end it in c.Stops, or leave that check out)", c.Pos))
+	}
+}
+
+// refuseShared ends the run with a mistake if it has crossings that the harness has not accepted.
+func (w *World) refuseShared() {
+	list := sharing.Unaccepted()
+	if len(list) == 0 {
+		return
+	}
+	first := list[0]
+	what := first.What
+	names := []string{strconv.Quote(first.Name)}
+	for _, c := range list[1:] {
+		what += fmt.Sprintf("; %s: %s", c.Pos, c.What)
+		names = append(names, strconv.Quote(c.Name))
+	}
+	w.violated = nil
+	w.Refuse(fmt.Errorf("%s: the runs are inconclusive: %s (%s; if it is harmless, write c.Shared = append(c.Shared, %s))",
+		first.Pos, what, first.Remedy, strings.Join(names, ", ")))
+}
