@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/failure/cause"
@@ -62,8 +61,8 @@ func traitText(t trait.Sighting) string {
 type bug struct {
 	failure *Failure
 	known   *Known
-	ways    []*cause.Cause // its own, and those of its symptoms
-	learned []*cause.Cause // of later runs; they are compared only within their keys, lest they join two bugs
+	own     *cause.Cause
+	learned []*cause.Cause // of later runs; no cause is compared with them, lest a chain of them join two bugs
 }
 
 // mostLearned bounds the ways that a bug learns.
@@ -76,75 +75,17 @@ func (b *bug) ascription() *Ascription {
 	return &Ascription{To: b.failure.Name}
 }
 
-// waysTo returns the causes that may explain a failure with a key, and the bug of each. A known scenario
-// explains only the keys with which it has failed.
+// waysTo returns the causes that may explain a failure with a key, and the bug of each.
 func (r *refiner) waysTo(key string) (ways []*cause.Cause, of map[*cause.Cause]*bug) {
 	of = map[*cause.Cause]*bug{}
 	for _, b := range r.bugs {
-		for _, way := range slices.Concat(b.ways, b.learned) {
-			if slices.Contains(way.Keys(), key) || b.known == nil && way.MayExplain(key) {
+		for _, way := range append([]*cause.Cause{b.own}, b.learned...) {
+			if way.Concerns(key) {
 				ways, of[way] = append(ways, way), b
 			}
 		}
 	}
 	return ways, of
-}
-
-// closest returns the first bug that is most like a cause.
-func (r *refiner) closest(c *cause.Cause) (closest *bug, most cause.Likeness) {
-	for _, b := range r.bugs {
-		for i, way := range slices.Concat(b.ways, b.learned) {
-			if i >= len(b.ways) && !slices.Contains(way.Keys(), c.Key) {
-				continue
-			}
-			if l := cause.Compare(way, c); l > most {
-				closest, most = b, l
-			}
-		}
-	}
-	return closest, most
-}
-
-// classify makes the first failure of a key a bug, or a symptom of one. A check that no known scenario
-// has violated stays a failure.
-func (r *refiner) classify(f *Failure, c *cause.Cause) (changed *Failure) {
-	switch b, likeness := r.closest(c); {
-	case likeness < cause.Alike:
-	case b.known != nil:
-		f.LikeKnown = b.known.Path
-	default:
-		b.ways = append(b.ways, c)
-		return b.addSymptom(f)
-	}
-	r.bugs = append(r.bugs, &bug{failure: f, ways: []*cause.Cause{c}})
-	return nil
-}
-
-// addSymptom makes f a symptom of the bug's failure, and returns that.
-func (b *bug) addSymptom(f *Failure) *Failure {
-	f.SymptomOf, b.failure = b.failure.Name, b.failure.clone()
-	b.failure.Symptoms = append(slices.Clone(b.failure.Symptoms), Symptom{f.Key, f.Name})
-	return b.failure
-}
-
-// recognize makes the first failure of a key a symptom if its run has the cause of an earlier failure, which
-// it returns then. That takes two runs, and saves the hundreds that shrink and study it.
-func (r *refiner) recognize(ctx context.Context, f *Failure) (changed *Failure, err error) {
-	ways, of := r.waysTo(f.Key)
-	ways = slices.DeleteFunc(ways, func(way *cause.Cause) bool { return of[way].known != nil || len(way.Moves) == 0 })
-	if len(ways) == 0 || f.Known || !r.hasCause(f) {
-		return nil, nil
-	}
-	a, err := cause.Ascribe(ctx, r.harness(), ways, f.input(), f.Key)
-	way := a.Cause
-	if way == nil {
-		if errors.Is(err, context.Canceled) {
-			err = nil
-		}
-		return nil, err
-	}
-	way.Explains(f.Key)
-	return of[way].addSymptom(f), nil
 }
 
 // A backoff keeps the runs of a key from taking all the time, if they always have an old cause.
@@ -167,6 +108,16 @@ func (b *backoff) due() bool {
 // mayPass reports whether the search has no failure yet, and no run whose cause it has not found.
 func (r *refiner) mayPass() bool { return len(r.reported) == 0 && !r.doubtful }
 
+// isReported reports whether the search has a failure with the check and the message of a run.
+func (r *refiner) isReported(o wire.Outcome) bool {
+	for _, f := range r.reported {
+		if f.Same()(o) {
+			return true
+		}
+	}
+	return false
+}
+
 // examine ascribes a failing run to a bug, reports it as a failure with another cause, or sets it aside.
 func (r *refiner) examine(ctx, limited context.Context, j suspect) error {
 	to, settled, err := r.findBug(ctx, limited, &j)
@@ -174,6 +125,9 @@ func (r *refiner) examine(ctx, limited context.Context, j suspect) error {
 	case !settled:
 		r.doubtful = true
 		left := j.left("and the search could not tell whether it has another cause")
+		if r.Unminimized {
+			left = j.left("with the message of a reported failure, and maybe another cause (to tell them apart, leave out -shrink off)")
+		}
 		r.out <- runExamined{aside: &left}
 	case to == nil: // findBug has reported the run as a new failure
 	case to.known != nil:
@@ -190,32 +144,40 @@ func (r *refiner) examine(ctx, limited context.Context, j suspect) error {
 func (r *refiner) findBug(ctx, limited context.Context, j *suspect) (to *bug, settled bool, err error) {
 	o := j.Outcome
 	ways, of := r.waysTo(o.Key)
-	if len(ways) == 0 {
-		return nil, false, nil
-	}
-	ascribing := limited
-	if r.mayPass() { // few runs wait then, and each takes only a few more
-		ascribing = ctx
-	}
-	a, err := cause.Ascribe(ascribing, r.harness(), ways, engine.Parse(o.Input, r.desc), o.Key)
-	if a.Cause != nil {
-		return of[a.Cause], true, nil
+	a := cause.Ascription{}
+	if len(ways) > 0 {
+		ascribing := limited
+		if r.mayPass() { // few runs wait then, and each takes only a few more
+			ascribing = ctx
+		}
+		spare, stop := r.share.spare(limited, r.runner)
+		defer stop()
+		switch a, err = cause.Ascribe(ascribing, spare, r.harness(), ways, engine.Parse(o.Input, r.desc), o.Key); {
+		case a.Cause != nil:
+			return of[a.Cause], true, nil
+		case a.Rest == nil:
+			return nil, false, err
+		}
+		o.Input = a.Rest.Format()
 	}
 	if r.backoffs[o.Key] == nil {
 		r.backoffs[o.Key] = new(backoff)
 	}
-	if a.Rest == nil || j.excuse != "" || !r.mayPass() && !r.backoffs[o.Key].due() {
+	onlyMessagesDiffer := r.Unminimized || len(ways) == 0
+	if j.excuse != "" || r.isReported(o) && (onlyMessagesDiffer || !r.backoffs[o.Key].due()) {
 		return nil, false, err
 	}
-	o.Input = a.Rest.Format()
 	f, err := r.establish(limited, r.runner, o)
 	if f == nil {
 		return nil, false, err
 	}
+	if r.Unminimized && r.isReported(wire.Outcome{Fault: f.Fault, Key: f.Key, Text: f.Text, Facts: f.Facts}) { // what is left of it is
+		return nil, false, nil
+	}
 	f.FoundIn = j.foundIn
 	// Shrinking prefers what fails most often, and must not turn this run into a way that it has not taken.
 	w := r.begin(ctx, f)
-	w.avoid = slices.DeleteFunc(ways, func(way *cause.Cause) bool { return way.NamedBy(a.Rest) })
+	w.avoid = slices.DeleteFunc(ways, func(way *cause.Cause) bool { return r.Unminimized || way.TakenBy(w.lab, a.Rest) })
 	if len(a.Foreign) > 0 {
 		w.reaches = new(cause.Telling(a.Foreign))
 		f.Foreign = traitText(*w.reaches)
@@ -231,7 +193,7 @@ func (r *refiner) findBug(ctx, limited context.Context, j *suspect) (to *bug, se
 // own is an input of this campaign.
 func (r *refiner) recall(ctx, limited context.Context, old *Failure, own []byte) error {
 	ways, _ := r.waysTo(old.Key)
-	if len(ways) == 0 || len(old.Damaged) > 0 || r.reported[old.Name] {
+	if len(ways) == 0 || len(old.Damaged) > 0 || r.reported[old.Name] != nil {
 		return nil
 	}
 	if within, err := r.withinSettings(limited, r.runner, own, []*Failure{old}); len(within) == 0 {
@@ -256,32 +218,21 @@ func (r *refiner) compare(ctx, limited context.Context, w refinement) (to *bug, 
 	switch {
 	case err != nil:
 		return nil, false, err
-	case r.Unminimized: // all that is known is that it lacks the known causes
-		r.backoffs[f.Key] = &backoff{skip: math.MaxInt}
-		return nil, true, r.report(limited, f)
-	case c == nil && w.reaches != nil: // its foreign code is evidence enough
+	case r.Unminimized, c == nil && w.reaches != nil: // it lacks the known causes, or its foreign code is evidence enough
 		return nil, true, r.report(limited, f)
 	case c == nil:
 		return nil, false, nil
 	}
-	b, likeness := r.closest(c)
-	if likeness == cause.Undecided && b.known != nil && w.reaches != nil {
-		likeness = cause.Different
+	if i := slices.IndexFunc(r.bugs, func(b *bug) bool { return cause.Same(b.own, c) }); i >= 0 {
+		return r.bugs[i], true, r.learn(limited, r.bugs[i], f, c)
 	}
-	switch likeness {
-	case cause.Different:
+	if c.Known() { // or each further run would be reported too
 		delete(r.backoffs, f.Key)
-		r.bugs = append(r.bugs, &bug{failure: f, ways: []*cause.Cause{c}})
-		diagnosing, stop := r.budget.limit(limited, forCause)
-		defer stop()
-		return nil, true, errors.Join(r.diagnose(diagnosing, w), r.report(limited, f))
-	case cause.Undecided:
-		return nil, false, nil
 	}
-	if likeness == cause.Identical {
-		c.Explains(b.ways[0].Key)
-	}
-	return b, true, r.learn(limited, b, f, c)
+	r.bugs = append(r.bugs, &bug{failure: f, own: c})
+	diagnosing, stop := r.budget.limit(limited, forCause)
+	defer stop()
+	return nil, true, errors.Join(r.diagnose(diagnosing, w), r.report(limited, f))
 }
 
 // report records a further failure of a key. Its name follows from its cause, so that shards agree on it.
@@ -296,7 +247,7 @@ func (r *refiner) report(ctx context.Context, f *Failure) error {
 	if err := r.writeTried(ctx, f); err != nil {
 		return err
 	}
-	r.reported[f.Name] = true
+	r.reported[f.Name] = f
 	r.out <- failureFound{f.clone()}
 	r.out <- failureMinimized{f.clone()}
 	return nil
@@ -304,10 +255,10 @@ func (r *refiner) report(ctx context.Context, f *Failure) error {
 
 // learn adds a further way to a bug. If its scenario is clearly better, the failure takes that.
 func (r *refiner) learn(ctx context.Context, b *bug, f *Failure, c *cause.Cause) error {
-	own := b.ways[0]
+	own := b.own
 	better := b.failure != nil && !f.Known && c.Key == own.Key && c.Better(own)
 	if better {
-		b.ways[0], c = c, own
+		b.own, c = c, own
 	}
 	if b.known != nil {
 		c.Accept()
@@ -319,7 +270,7 @@ func (r *refiner) learn(ctx context.Context, b *bug, f *Failure, c *cause.Cause)
 		return nil
 	}
 	old := b.failure
-	f.Name, f.Known, f.Symptoms, f.LikeKnown, f.committed = old.Name, old.Known, old.Symptoms, old.LikeKnown, old.committed
+	f.Name, f.Known, f.committed = old.Name, old.Known, old.committed
 	f.FoundIn = old.FoundIn
 	b.failure = f
 	err := r.writeTried(ctx, f)
@@ -344,7 +295,7 @@ func (r *refiner) update(f *Failure) error {
 
 // studies reports whether the cause of a failure is looked for.
 func (r *refiner) studies(f *Failure) bool {
-	return f.Scenario != "" && !r.leavesAsFound(f) && r.hasCause(f)
+	return f.Scenario != "" && !r.Unminimized && r.hasCause(f)
 }
 
 // study finds what a failure needs. The search for that ends with bounded, and what is known by then is compared

@@ -63,7 +63,7 @@ type Config struct {
 	Without string // the mutators that the search of a cluster or of nodes leaves out, as in "gaps,sites"; for measurements
 
 	AtOnce        bool // guide from the first run on
-	Unminimized   bool // failures stay as they were found, and each key is one
+	Unminimized   bool // failures stay as they were found, and are told apart by keys and messages alone
 	Shard, Shards int  // this campaign is one of several, counted from 1, that share a corpus; 0 if it is alone
 
 	// Deprecated: Unmuted has no effect.

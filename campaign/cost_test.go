@@ -2,9 +2,7 @@ package campaign
 
 import (
 	"testing"
-	"time"
 
-	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -19,25 +17,6 @@ func TestAConfirmationKeepsToTheLimitOfCost(t *testing.T) {
 		s := suspect{Outcome: wire.Outcome{Played: &wire.Played{Cost: &cost}}}
 		if got := s.affords(); got != want {
 			t.Errorf("%+v: %d runs, want %d", cost, got, want)
-		}
-	}
-}
-
-func TestADearFailureIsConfirmedOnce(t *testing.T) {
-	for _, c := range []struct {
-		hits, runs int
-		cpu, usual time.Duration
-		want       bool
-	}{
-		{1, 1, 15 * time.Second, time.Second, true},
-		{0, 1, 15 * time.Second, time.Second, false}, // it is not confirmed yet
-		{1, 1, 15 * time.Second, 4 * time.Second, false},
-		{2, 2, 4 * time.Second, time.Millisecond, false},
-		{2, 2, 6 * time.Second, time.Millisecond, true},
-	} {
-		so := confirmation{Rate: lab.Rate{Hits: c.hits, Runs: c.runs}, cpu: c.cpu}
-		if got := so.tooDear(c.usual); got != c.want {
-			t.Errorf("%+v: got %v", c, got)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -86,7 +87,7 @@ func silent(state *os.ProcessState, printed string) wire.Outcome {
 }
 
 // violationPanic begins the report of a violated annotation.
-const violationPanic = "panic: ijon: violated: "
+const violationPanic = symptom.ViolationPanic
 
 var (
 	// An annotation that fails on a goroutine of its own ends the process.

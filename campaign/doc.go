@@ -80,14 +80,13 @@
 // whose scenario it replaces if it is clearly better. As long as this finds nothing new, up to 31
 // runs are skipped between two that are examined.
 //
-// A search that has no failure yet leaves out no run that may have a known cause, since it could not pass
-// then. Its workers wait while more such runs are queued than there are workers.
+// A search that has no failure yet cannot pass unless it examines every run that may have a known cause. Its workers wait
+// while more such runs are queued than there are workers, but only as long as examining has not used up its share of the
+// CPU time (share.go). The runs that are left at the end are set aside as not examined.
 //
-// The first failure of another key is always recorded. If it has the same cause as an earlier
-// failure, it is listed in that failure's [Failure.Symptoms] and not in [Result.Found]. If the
-// original run already shows the common cause, it is not minimized. A known scenario covers only
-// the keys with which it fails itself. Runs that end their process are told apart by their keys
-// alone, and so are all in a campaign that leaves minimizing to another ([Config.MayShrink]).
+// Failures of different checks are never one. Runs that end their process are told apart by their keys alone. With
+// [Config.Unminimized], or if the first failure is left to another campaign ([Config.MayShrink]), runs are told apart by
+// their keys and messages.
 //
 // A failure of a cluster never replaces a stored failure or a scenario in testdata. If an earlier
 // failure with the same key still fails, the campaign reports it, and compares the new run with it.

@@ -76,7 +76,8 @@ type Failure struct {
 	// Diagnosis is what experiments say of a cluster's failure; nil if none was made.
 	Diagnosis *experiment.Diagnosis `json:",omitempty"`
 
-	Cause     *Cause    `json:",omitempty"` // what a cluster's failure needs; nil if it is not known
+	Cause *Cause `json:",omitempty"` // what a cluster's failure needs; nil if it is not known
+	// Only earlier releases have set the next three fields.
 	Symptoms  []Symptom `json:",omitempty"` // failures of other checks with the same cause
 	SymptomOf string    `json:",omitempty"` // the name of the failure that has this one among its Symptoms
 	LikeKnown string    `json:",omitempty"` // the path of a known scenario of another check with the same cause

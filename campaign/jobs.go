@@ -4,6 +4,7 @@ import (
 	"math/bits"
 	"slices"
 
+	"github.com/ijongo/ijongo/internal/failure/cause"
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
@@ -19,6 +20,8 @@ type Ascription struct {
 const (
 	poolSize  = 64  // at a time, if the search is not bounded by runs
 	unthinned = 128 // otherwise all of the first so many are, and half as many each time that their number doubles
+
+	mostWaiting = 4096 // of all keys, also in a search that may still pass
 )
 
 // jobs is the queue of the refiner, and what has come of the runs in it.
@@ -35,7 +38,15 @@ func (c *Config) byRuns() bool { return c.Time == 0 && (c.Execs > 0 || c.Events 
 
 // isRepeat reports whether a failing run is to be compared with what is known of its key.
 func (s *search) isRepeat(o *wire.Outcome) bool {
-	return s.triage.apart && !repro.Fatal(o.Fault) && (s.seen[o.Key] || len(s.knownCauses(o.Key)) > 0)
+	if !s.triage.apart || repro.Fatal(o.Fault) {
+		return false
+	}
+	for key := range s.seen {
+		if cause.CheckOf(key) == cause.CheckOf(o.Key) {
+			return true
+		}
+	}
+	return len(s.knownCauses(o.Key)) > 0
 }
 
 // examineOrSetAside takes runs that a worker has set aside. An excused one may have the cause of a known scenario.
@@ -50,7 +61,7 @@ func (s *search) examineOrSetAside(a wire.Aside) {
 
 // addRepeat queues a run, if there is room. In a search that is bounded by runs that does not depend
 // on how fast they are examined. A search can pass only if it examines every run that may have a known
-// cause, so there is always room for those.
+// cause, so there is more room for those.
 func (s *search) addRepeat(j suspect) {
 	key, n := j.Key, s.jobs.repeats[j.Key]
 	s.jobs.repeats[key]++
@@ -63,7 +74,8 @@ func (s *search) addRepeat(j suspect) {
 	if !s.byRuns() {
 		room = s.jobs.runsOf(key) < poolSize
 	}
-	if !room && (len(s.knownCauses(key)) == 0 || !s.byRuns() && len(s.found) > 0) {
+	isNeeded := len(s.knownCauses(key)) > 0 && (s.byRuns() || len(s.found) == 0)
+	if !room && !isNeeded || len(s.jobs.waiting) >= mostWaiting {
 		s.setAside(j.left("while too many others waited to be examined"))
 		return
 	}
@@ -72,9 +84,9 @@ func (s *search) addRepeat(j suspect) {
 }
 
 // holdWorkers makes the workers wait while a search that may still pass finds failing runs faster than
-// it examines them. Otherwise many would be left when its time is over.
+// it examines them. Otherwise many would be left when its time is over. They go on once examining has had its share.
 func (s *search) holdWorkers() {
-	held := len(s.found) == 0 && len(s.jobs.waiting) > s.Workers
+	held := len(s.found) == 0 && len(s.jobs.waiting) > s.Workers && !s.refiner.share.isSpent()
 	s.held.Store(held)
 	if p := s.refiner.runner.target.pace; p != nil {
 		p.awaited.Store(held)
@@ -131,26 +143,35 @@ func (s *search) waitingFailures() int {
 func (s *search) nextJob() int {
 	q := &s.jobs
 	isFailure := func(j suspect) bool { return j.failure != nil }
-	if s.gone || s.err != nil || len(s.found) > 0 && !s.KeepGoing {
-		for _, j := range q.waiting {
-			if j.isRun() {
-				s.setAside(j.left("and the search ended before that was examined"))
-			}
-		}
-		q.waiting = slices.DeleteFunc(q.waiting, func(j suspect) bool { return !isFailure(j) })
+	isSpent := len(q.waiting) > 0 && !q.refining && s.refiner.share.isSpent()
+	switch {
+	case s.gone || s.err != nil || len(s.found) > 0 && !s.KeepGoing:
+		s.leaveRuns("and the search ended before that was examined")
+	case isSpent && s.tally.alive == 0:
+		s.leaveRuns("and examining had used up its share of the CPU time (avoid the known bug with -set, or give -known its message)")
 	}
 	repeatable := s.byRuns() && s.Workers == 1
 	switch i := slices.IndexFunc(q.waiting, isFailure); {
 	case q.refining || len(q.waiting) == 0:
 		return -1
-	case i == 0, i > 0 && !repeatable:
+	case i == 0, i > 0 && (!repeatable || isSpent):
 		return i
-	case s.busy || len(s.queue) > 0:
+	case s.busy || len(s.queue) > 0 || isSpent:
 		return -1
 	case repeatable:
 		return 0
 	}
 	return q.shortest()
+}
+
+// leaveRuns sets aside the runs that wait, and keeps only the failures.
+func (s *search) leaveRuns(why string) {
+	for _, j := range s.jobs.waiting {
+		if j.isRun() {
+			s.setAside(j.left(why))
+		}
+	}
+	s.jobs.waiting = slices.DeleteFunc(s.jobs.waiting, func(j suspect) bool { return j.failure == nil })
 }
 
 // shortest returns the index of the first of the shortest runs. A stored failure counts as empty.
@@ -166,9 +187,6 @@ func (q *jobs) shortest() (i int) {
 // replace takes a later state of a failure.
 func (s *search) replace(f *Failure) {
 	i := slices.IndexFunc(s.found, func(old *Failure) bool { return old.Name == f.Name })
-	if f.SymptomOf != "" && s.found[i].SymptomOf == "" {
-		s.tally.failures--
-	}
 	s.found[i] = f
 	s.write(line{Type: "failure", Failure: f})
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -97,7 +96,7 @@ func (c *Config) study(ctx context.Context, r *Runner, d *wire.Description, k *K
 	}
 	found.Accept()
 	k.cause = found
-	c.logf("known %s: %s; cause: %s", k.Path, quote.Line(strings.Join(found.Keys(), "; ")), quote.Line(found.String()))
+	c.logf("known %s: %s; cause: %s", k.Path, quote.Line(found.Key), quote.Line(found.String()))
 	return nil
 }
 
@@ -122,7 +121,7 @@ func (c *Config) logf(format string, args ...any) {
 // knownCauses returns those of the known scenarios that fail with a key.
 func (c *Config) knownCauses(key string) (all []*cause.Cause) {
 	for _, k := range c.Known {
-		if k.cause != nil && slices.Contains(k.cause.Keys(), key) {
+		if k.cause != nil && k.cause.Concerns(key) {
 			all = append(all, k.cause)
 		}
 	}
@@ -159,6 +158,6 @@ func (c *Config) IsKnown(ctx context.Context, r *Runner, d *wire.Description, o 
 	if len(causes) == 0 || repro.Fatal(o.Fault) {
 		return false, nil
 	}
-	a, err := cause.Ascribe(ctx, r.harness(d), causes, engine.Parse(o.Input, d), o.Key)
+	a, err := cause.Ascribe(ctx, ctx, r.harness(d), causes, engine.Parse(o.Input, d), o.Key)
 	return a.Cause != nil, err
 }

@@ -51,6 +51,7 @@ type Progress struct {
 	Excused     string          `json:",omitempty"` // the first failure that did not count because of an outage
 	LeftOut     string          `json:",omitempty"` // why the first stored scenario that was not run was not
 	Unsimulated string          `json:",omitempty"` // the first thing that a machine has asked for in vain: a system call of C, or a variable of the host
+	Confirming  string          `json:",omitempty"` // the failing run that is being confirmed, such as "run 2"
 	Minimising  int             `json:",omitempty"` // events or bytes that are left of a failure that is being minimised
 	Shrinking   string          `json:",omitempty"` // how far that has got, in words
 	Ascribed    []Ascription    `json:",omitempty"` // failing runs of a cluster that have the cause of a failure or known scenario
@@ -201,7 +202,12 @@ func (p Progress) String() string {
 	if p.Unexamined > 0 { // examining them can go on long after the last run
 		fmt.Fprintf(&b, ", failing runs not examined: %d", p.Unexamined)
 	}
-	fmt.Fprintf(&b, ", failures: %d", p.Failures)
+	if p.Confirming == "" || p.Failures > 0 {
+		fmt.Fprintf(&b, ", failures: %d", p.Failures)
+	}
+	if p.Confirming != "" {
+		fmt.Fprintf(&b, ", %s has failed and is being confirmed", p.Confirming)
+	}
 	if p.Known > 0 {
 		fmt.Fprintf(&b, ", known: %d", p.Known)
 	}

@@ -27,11 +27,12 @@ type refiner struct {
 	*triage
 	runner *Runner
 	budget *budget
+	share  *examiningShare              // nil without known scenarios
 	status atomic.Pointer[repro.Status] // nil between jobs
 
 	bugs     []*bug
 	backoffs map[string]*backoff // by key
-	reported map[string]bool     // names of failures
+	reported map[string]*Failure // by name
 	doubtful bool                // the cause of some run has not been found
 
 	builtPlain bool // the test binary without instrumentation
@@ -45,12 +46,18 @@ type refiner struct {
 func newRefiner(t *triage, searched <-chan struct{}) *refiner {
 	r := &refiner{
 		triage: t, runner: NewRunner(t.Target, 2*t.Timeout),
-		backoffs: map[string]*backoff{}, reported: map[string]bool{},
+		backoffs: map[string]*backoff{}, reported: map[string]*Failure{},
 		in: make(chan suspect), out: make(chan event), ended: make(chan struct{}),
 	}
 	r.budget = &budget{runner: r.runner, most: t.Shrink, least: leastWork}
 	if t.kind.Costly {
 		r.budget.least = leastCostlyWork
+	}
+	if t.pastKnown() {
+		r.share = &examiningShare{meter: t.Target.meter, least: r.budget.least}
+		if t.byRuns() {
+			r.share.least *= leastByRuns
+		}
 	}
 	r.runner.Note = func(text string) { t.Logf("%s", text) }
 	if t.goesOn() {
@@ -58,7 +65,7 @@ func newRefiner(t *triage, searched <-chan struct{}) *refiner {
 	}
 	for _, k := range t.Known {
 		if k.cause != nil {
-			r.bugs = append(r.bugs, &bug{known: k, ways: []*cause.Cause{k.cause}})
+			r.bugs = append(r.bugs, &bug{known: k, own: k.cause})
 		}
 	}
 	return r
@@ -80,7 +87,10 @@ func (r *refiner) work(ctx context.Context) {
 		case j.stored != nil:
 			err = r.recall(ctx, limited, j.stored, j.Input)
 		default:
+			reported := len(r.reported)
+			r.share.begin()
 			err = r.examine(ctx, limited, j)
+			r.share.end(len(r.reported) > reported)
 		}
 		stop()
 		r.status.Store(nil)
@@ -121,20 +131,13 @@ func (r *refiner) begin(ctx context.Context, f *Failure) refinement {
 
 // first refines and records the first failure of a key.
 func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
-	r.reported[f.Name] = true
+	r.reported[f.Name] = f
 	if !r.Unminimized && r.MayShrink != nil && !r.MayShrink(ctx, f) {
 		r.out <- failureMinimized{f}
 		return nil
 	}
-	changed, err := r.recognize(limited, f)
-	if err != nil {
-		return err
-	}
 	w := r.begin(ctx, f)
 	c, err := r.refine(ctx, limited, w)
-	if err == nil && c != nil && r.apart {
-		changed = r.classify(f, c)
-	}
 	if err == nil {
 		err = unlessCanceled(r.tryPlain(r.optional(ctx, limited), f))
 	}
@@ -144,13 +147,13 @@ func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
 	r.out <- failureMinimized{f.clone()}
 	if err == nil && c == nil && r.apart && r.studies(f) { // the report has not waited, but later runs need the cause
 		if c, err = r.studyAgain(limited, w); c != nil {
-			changed, err = r.classify(f, c), r.update(f)
+			err = r.update(f)
 		}
 	}
-	if err != nil || changed == nil {
-		return err
+	if c != nil && r.apart {
+		r.bugs = append(r.bugs, &bug{failure: f, own: c})
 	}
-	return r.update(changed)
+	return err
 }
 
 // refine shrinks a failure, and adds its timeline, its scenario, the rate of similar inputs and its cause. All
@@ -162,7 +165,7 @@ func (r *refiner) refine(ctx, limited context.Context, w refinement) (c *cause.C
 	defer stop()
 	shrinking, stop := r.budget.limit(bounded, r.forShrinking(f))
 	defer stop()
-	asFound, task := r.leavesAsFound(f), wire.TaskShrink
+	asFound, task := r.Unminimized, wire.TaskShrink
 	if asFound {
 		task = wire.TaskConfirm
 	} else {
@@ -224,9 +227,6 @@ func (r *refiner) diagnose(ctx context.Context, f refinement) (err error) {
 	f.Diagnosis, err = experiment.Diagnose(f.lab, s.Clone(), experiment.CausesOnly)
 	return err
 }
-
-// leavesAsFound reports whether a failure is neither shrunk nor studied.
-func (r *refiner) leavesAsFound(f *Failure) bool { return r.Unminimized || f.SymptomOf != "" }
 
 // saveMeanwhile records a failure on which work goes on, if it has been recorded before.
 func (r *refiner) saveMeanwhile(f *Failure) error {
@@ -294,7 +294,7 @@ func (r *refiner) dropUntaken(ctx context.Context, f refinement) error {
 
 // keepsItsWay reports whether a smaller input of a failure has not turned into one of a known cause.
 func (f refinement) keepsItsWay(s *scenario.Scenario) (bool, error) {
-	if slices.ContainsFunc(f.avoid, func(c *cause.Cause) bool { return c.NamedBy(s) }) {
+	if slices.ContainsFunc(f.avoid, func(c *cause.Cause) bool { return c.TakenBy(f.lab, s) }) {
 		return false, nil
 	}
 	if f.reaches == nil {

@@ -69,6 +69,7 @@ func (s *search) report() Progress {
 		p.Minimising = status.Size
 		p.Shrinking = status.String()
 	}
+	p.Confirming = s.confirming
 	s.jobs.show(&p)
 	s.aside.show(&p)
 	s.growth.show(&p)

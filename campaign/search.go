@@ -46,6 +46,7 @@ type search struct {
 	stalled      bool             // a run made no progress when the search ended, and there is no timeout
 	notRechecked int              // the number of earlier failures that an interrupt has kept from running again
 	busy         bool             // a suspect is being confirmed
+	confirming   string           // its title
 	seen         map[string]bool  // keys that have been queued
 	found        []*Failure
 	needs        []Need              // of those failures, once the search has ended
@@ -123,8 +124,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	s.fail(s.shortenDifferences(ctx))
 	s.fail(s.cover.save(p))
 	s.write(line{Type: "end", Interrupted: ctx.Err() != nil})
-	found := slices.DeleteFunc(s.found, func(f *Failure) bool { return f.SymptomOf != "" })
-	return &Result{Progress: p, Why: why, Found: found, Evaluations: s.evaluations(), Interrupted: ctx.Err() != nil}, s.result()
+	return &Result{Progress: p, Why: why, Found: s.found, Evaluations: s.evaluations(), Interrupted: ctx.Err() != nil}, s.result()
 }
 
 // startWorkers starts the workers, which run until ctx ends. With AFL++ it also starts an observer, which runs until
@@ -198,6 +198,7 @@ func (s *search) loop(ctx context.Context) {
 		case toTriage <- nextSuspect:
 			s.queue = s.queue[1:]
 			s.busy = true
+			s.confirming = nextSuspect.title()
 		case v := <-s.triage.out:
 			s.confirmed(v)
 		case toRefiner <- nextJob:
@@ -317,6 +318,7 @@ func (s *search) leaveSuspect(c suspect) {
 // confirmed takes a suspect back from the triage, with its failure or the reason why it has none.
 func (s *search) confirmed(v suspect) {
 	s.busy = false
+	s.confirming = ""
 	s.fail(unlessCanceled(v.err))
 	if v.failure != nil {
 		s.tally.credit(creditTo(s.desc, v.causes, wire.Yield{Failures: 1}))

@@ -1,6 +1,8 @@
 package campaign
 
 import (
+	"cmp"
+
 	"github.com/ijongo/ijongo/internal/failure/repro"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -55,6 +57,17 @@ func (s suspect) affords() int {
 		return confirmRuns
 	}
 	return int(min(max(cost.Limit/cost.Turns, 1), confirmRuns))
+}
+
+// mayBeHarmless reports whether the suspect may be no failure if it does not happen again; see [triage.harmless].
+func (s suspect) mayBeHarmless() bool { return s.died || s.pending || s.Oracle == wire.NodeHangCheck }
+
+// title names a suspect for the progress line. It is "" unless the suspect is a run of this search.
+func (s suspect) title() string {
+	if s.pending {
+		return ""
+	}
+	return cmp.Or(s.foundIn.String(), "a run")
 }
 
 // isRun reports whether the suspect is only a failing run of the search, whose cause is to be found.

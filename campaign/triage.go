@@ -33,7 +33,7 @@ type triage struct {
 	Config
 	desc        *wire.Description
 	kind        engine.Kind
-	apart       bool                  // failures of one key are told apart by their causes
+	apart       bool                  // failures of one key are told apart by their causes, or without shrinking by their messages
 	known       map[string][]*Failure // confirmed by earlier campaigns, by key
 	unconfirmed []*Failure            // left by earlier campaigns
 	found       map[string]bool       // keys of this one
@@ -62,7 +62,7 @@ func newTriage(c Config, d *wire.Description) (*triage, error) {
 		Config: c, classOf: class, unmatched: unmatched, desc: d, kind: engine.Of(d), runner: NewRunner(c.Target, 2*c.Timeout),
 		known: make(map[string][]*Failure), found: make(map[string]bool), in: make(chan suspect), out: make(chan suspect), ended: make(chan struct{}),
 	}
-	t.apart = t.kind.Causes && (c.KeepGoing && !c.Unminimized || c.pastKnown())
+	t.apart = t.kind.Causes && (c.KeepGoing || c.pastKnown())
 	for _, f := range failures {
 		if !f.Unconfirmed {
 			t.known[f.Key] = append(t.known[f.Key], f)
@@ -215,16 +215,23 @@ type confirmation struct {
 	wire.Outcome
 	lab.Rate
 	exact int           // runs of a cluster that were the same as the one before, in every decision
-	cpu   time.Duration // that the runs of a cluster have taken
+	cpu   time.Duration // that the runs have taken
 }
 
-// confirmCPU is the CPU time that any confirmation may take.
-const confirmCPU = 8 * time.Second
+// The CPU time that a confirmation may take. Its first run is always made.
+const (
+	confirmCPU       = 3 * time.Second
+	confirmCostlyCPU = 8 * time.Second // of a cluster, unless its usual runs allow more
+)
 
-// tooDear reports whether the failure has happened again, and another run would take the confirmation past
-// its limit of CPU time. Scheduling steps do not show every cost, as of a server that fills its memory.
-func (c *confirmation) tooDear(usualRun time.Duration) bool {
-	return c.Hits > 0 && c.cpu+c.cpu/time.Duration(c.Runs) > max(confirmCPU, wire.DefaultCostLimit*usualRun)
+// tooDear reports whether another run would take a confirmation past its limit of CPU time. Scheduling steps do not show
+// every cost, as of a server that fills its memory.
+func (t *triage) tooDear(c *confirmation) bool {
+	limit := confirmCPU
+	if t.kind.Costly {
+		limit = max(confirmCostlyCPU, wire.DefaultCostLimit*t.Target.meter.usualRun())
+	}
+	return c.cpu+c.cpu/time.Duration(c.Runs) > limit
 }
 
 // repeat counts how often the suspect fails in the same way. If it never does but
@@ -241,9 +248,7 @@ func (t *triage) repeat(ctx context.Context, r *Runner, s suspect) (confirmation
 			return c, err
 		}
 		c.Runs++
-		if t.kind.Costly {
-			c.cpu = meter.spentWith(r.p, task) - before
-		}
+		c.cpu = meter.spentWith(r.p, task) - before
 		if o.Fault != wire.OK && (o.Key == c.Key || c.Runs == 1) {
 			c.Hits++
 			if t.kind.Costly && o.Played != nil && c.Played != nil && c.Runs > 1 && o.Played.Hash == c.Played.Hash {
@@ -280,8 +285,8 @@ func (t *triage) enough(s *suspect, c *confirmation) bool {
 		return true
 	case c.Hits == c.Runs && c.Key == s.Key && c.Played != nil && c.Played.Digest.Turns >= costlyTurns:
 		return true
-	case c.tooDear(t.Target.meter.usualRun()):
-		return true
+	case (c.Hits > 0 || c.Runs >= confirmFirst && !s.mayBeHarmless()) && t.tooDear(c):
+		return true // it is a failure, whatever further runs show
 	case s.Fault == wire.Hang && c.Fault == wire.Hang:
 		return true // each run takes as long as the timeout
 	case s.died && c.Runs == confirmFirst && c.Hits == c.Runs && (!s.pending || repro.Fatal(c.Fault)):

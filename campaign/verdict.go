@@ -156,7 +156,7 @@ func doubtRunsSetAside(p *Progress, facts searchFacts) {
 		p.addUnaccounted(1, "a run had stopped making progress when the search ended (set -timeout, so that a hang fails)")
 	}
 	if p.Unexamined > 0 {
-		p.addUnaccounted(p.Unexamined, fmt.Sprintf("%s may have another cause than the known ones (replay the run that was kept; search again with more -time or -shrink)",
+		p.addUnaccounted(p.Unexamined, fmt.Sprintf("%s may have another cause than the known ones (replay the run that was kept; raise -time or -shrink, or avoid a frequent known bug with -set)",
 			plural.Of(p.Unexamined, "failing run")))
 	}
 	if excused := p.runsOf(wire.Excused); excused > 0 {

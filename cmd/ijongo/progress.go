@@ -26,17 +26,20 @@ const (
 
 // show reports a line, some time after the command has begun. It returns whether the line stays.
 func (p *progress) show(elapsed time.Duration, line string) (stays bool) {
+	pause := min(max(p.shown, firstPause), longestPause)
 	if isTerminal(p.w) {
-		if elapsed-p.shown >= terminalPause {
-			p.shown = elapsed
-			transient.show(unescaped(p.w).(*os.File), line)
-		}
-		return false
+		pause = terminalPause
 	}
-	if elapsed-p.shown < min(max(p.shown, firstPause), longestPause) {
-		return false
-	}
+	return elapsed-p.shown >= pause && p.showNow(elapsed, line)
+}
+
+// showNow is like show, for a line that must not wait.
+func (p *progress) showNow(elapsed time.Duration, line string) (stays bool) {
 	p.shown = elapsed
+	if isTerminal(p.w) {
+		transient.show(unescaped(p.w).(*os.File), line)
+		return false
+	}
 	io.WriteString(p.w, line+"\n") // like every message
 	return true
 }

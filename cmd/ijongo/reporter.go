@@ -8,7 +8,6 @@ import (
 
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/flake/format"
-	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/report"
 	"github.com/ijongo/ijongo/internal/report/account"
 	"github.com/ijongo/ijongo/rewrite"
@@ -49,11 +48,15 @@ func (o *reporter) start(c *campaign.Config, m *rewrite.Manifest) {
 }
 
 func (o *reporter) progress(p campaign.Progress) {
+	show := o.pace.show
+	if p.Confirming != "" && p.Confirming != o.last.Confirming {
+		show = o.pace.showNow
+	}
 	switch {
 	case o.json:
 		o.line("progress", p)
 	case o.shrinking && !isTerminal(o.stderr): // in a log these lines would stay above the failure
-	case o.pace.show(p.Elapsed, p.String()):
+	case show(p.Elapsed, p.String()):
 		o.shown = p
 		if !o.keepGoing {
 			o.ProgressLines++
@@ -102,8 +105,6 @@ func (o *reporter) minimized(f *campaign.Failure) {
 	switch {
 	case o.json:
 		o.failure("failure", f)
-	case f.SymptomOf != "":
-		o.Target.Logf("%s is another symptom of %s: %s", quote.Line(f.Key), f.SymptomOf, near(f.Dir))
 	case o.AtOnce:
 		o.printed[f.Name] = f
 		o.show(f)

@@ -11,7 +11,6 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/source"
 	"github.com/ijongo/ijongo/internal/command/fuzzing"
-	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/report/account"
 	"github.com/ijongo/ijongo/internal/report/doc"
@@ -88,10 +87,6 @@ func (o *Search) Notes(r *campaign.Result) {
 		if line != noDrawnRun || len(r.Found) == 0 {
 			o.Target.Logf("%s", line)
 		}
-	}
-	hasCauses := func(f *campaign.Failure) bool { return engine.OfScenario(f.Parsed()).Causes }
-	if o.Unshrunk && o.AtOnce && slices.ContainsFunc(r.Found, hasCauses) {
-		o.Target.Logf("without shrinking, only the first new failure of each check is reported (others may have other causes)")
 	}
 	o.Doubts(r.Progress)
 	o.Nondeterminism(r)

@@ -28,8 +28,8 @@ type Ascription struct {
 }
 
 // Ascribe finds which of the causes explains an input that fails with key. [Cause.Detail] must have been
-// called for each cause.
-func Ascribe(ctx context.Context, h repro.Harness, causes []*Cause, input repro.Input, key string) (Ascription, error) {
+// called for each cause. It makes further tests of a run that has shown enough, but only until spare ends.
+func Ascribe(ctx, spare context.Context, h repro.Harness, causes []*Cause, input repro.Input, key string) (Ascription, error) {
 	causes = slices.Clone(causes)
 	slices.SortStableFunc(causes, func(a, b *Cause) int { return cmp.Compare(b.specificity(), a.specificity()) })
 	rest, err := engine.FailureOf(h, input).Steps(ctx)
@@ -38,7 +38,7 @@ func Ascribe(ctx context.Context, h repro.Harness, causes []*Cause, input repro.
 	}
 	l := lab.New(ctx, h, func(o wire.Outcome) bool { return o.FailsWith(key) })
 	if !engine.OfScenario(rest).Servers {
-		return ascribeNodes(ctx, h, l, causes, rest)
+		return ascribeNodes(ctx, spare, h, l, causes, rest)
 	}
 	for range mostRemovals {
 		r, err := census(l, rest)
@@ -79,20 +79,6 @@ func (c *Cause) claim(l *lab.Lab, causes []*Cause, r *run, rest *scenario.Scenar
 	return Ascription{Cause: c}, nil
 }
 
-// MayExplain reports whether [Ascribe] can find c to be the cause of a run that fails with key. If the
-// scenario of c has never failed with that key, c needs specific moves and rare traits that the run could
-// share.
-func (c *Cause) MayExplain(key string) bool {
-	return slices.Contains(c.Keys(), key) || engine.OfScenario(c.Scenario).Servers && c.general() && c.specific() && len(c.Traits) > 0
-}
-
-// Explains notes that c is the cause of a run that fails with a key.
-func (c *Cause) Explains(key string) {
-	if key != c.Key {
-		c.Others[key] = max(c.Others[key], 1)
-	}
-}
-
 // specificity scores c. The higher the score, the fewer runs make the moves of c by chance.
 func (c *Cause) specificity() int {
 	return len(c.Moves) + len(c.Settings) + 2*count(c.Moves, func(m Move) bool { return m.When != nil })
@@ -109,9 +95,13 @@ func (c *Cause) madeIn(r *run) bool {
 	return inOrder(c.Moves, len(r.actions), func(m Move, i int) bool { return r.mayMake(m, r.actions[i]) })
 }
 
-// NamedBy reports whether the steps of a scenario wait for the states of c, and make its moves there. It is
-// false for a cause without states.
-func (c *Cause) NamedBy(s *scenario.Scenario) bool {
+// TakenBy reports whether a failing scenario takes the way of c. That of a cluster does if its steps wait for the states of
+// c, and make its moves there, so none does if c has no states. That of nodes is run a few times.
+func (c *Cause) TakenBy(l *lab.Lab, s *scenario.Scenario) bool {
+	if !engine.OfScenario(s).Servers {
+		r := record(l, lab.Variant{Scenario: s}, c.needsTrail())
+		return r != nil && c.fitsNodes(r) && c.failsWithout(l, r) == nil
+	}
 	return slices.ContainsFunc(c.Moves, func(m Move) bool { return m.When != nil }) &&
 		inOrder(c.Moves, len(s.Steps), func(m Move, i int) bool { return m.namedBy(s.Steps[i]) })
 }

@@ -31,8 +31,9 @@ type Cause struct {
 	usual   map[trait.Trait]bool // the traits of the cause's own runs and of passing runs; set by Accept
 
 	// Of nodes:
-	lostFile string // the file whose writes a power cut has to lose, or ""
-	ascribed int    // the runs that have seemed to have this cause
+	lostFile string               // the file whose writes a power cut has to lose, or ""
+	edges    map[trait.Trait]bool // those that are no sign of another bug
+	doubted  int                  // the runs that have needed the moves of this cause, and others too
 }
 
 // Known reports whether any need of the failure is known, or that it needs no fault.
@@ -73,17 +74,14 @@ func (c *Cause) String() string {
 	return text
 }
 
-// Keys returns the keys with which the scenario has failed, beginning with c.Key.
-func (c *Cause) Keys() []string {
-	keys := []string{c.Key}
-	for key := range c.Others {
-		if key != c.Key {
-			keys = append(keys, key)
-		}
-	}
-	slices.Sort(keys[1:])
-	return keys
-}
+// awaySuffix ends the key of a stall of nodes that comes while some of them stay away.
+const awaySuffix = ", with nodes away"
+
+// CheckOf returns a key without what says nothing about the bug. Only failures with the same result can be one bug.
+func CheckOf(key string) string { return strings.TrimSuffix(key, awaySuffix) }
+
+// Concerns reports whether a failure with a key can have the cause c.
+func (c *Cause) Concerns(key string) bool { return CheckOf(key) == CheckOf(c.Key) }
 
 // The seeds of a study. Few are enough if nearly all fail.
 const (
@@ -169,12 +167,8 @@ func (c *Cause) measurement(l *lab.Lab) *measurement {
 	return m
 }
 
-// inherit copies the other keys from the cause of which c is a simpler form. If c has too few failing runs,
-// it copies the failing runs too.
+// inherit copies the failing runs of the cause of which c is a simpler form, if c has too few.
 func (c *Cause) inherit(from *Cause) {
-	for key, n := range from.Others {
-		c.Others[key] = max(c.Others[key], n)
-	}
 	if len(c.Failing) < leastRuns {
 		c.Failing = append(c.Failing, from.Failing...)
 	}
@@ -243,7 +237,7 @@ const (
 	passingRuns = 8
 )
 
-// Detail measures what [Compare] and [Ascribe] need to know of a cause.
+// Detail measures what [Same] and [Ascribe] need to know of a cause.
 func (c *Cause) Detail(l *lab.Lab) error {
 	if !engine.OfScenario(c.Scenario).Servers { // their study has done that
 		return nil

@@ -127,8 +127,8 @@ func TestOf(t *testing.T) {
 	}
 }
 
-// Each case has the ways to each of its bugs. Any two ways are one cause if they are of one bug.
-func TestCompare(t *testing.T) {
+// Each case has the ways to each of its bugs. Any two ways are one cause if they are of one bug, and fail one check.
+func TestSame(t *testing.T) {
 	twoChecks := func(s *scenario.Scenario, deeds []deed) (string, string) {
 		key, _ := by("lost", "", scenario.PowerCut)(s, deeds)
 		if key != "" && deeds[0].luck < 0.5 {
@@ -171,6 +171,10 @@ func TestCompare(t *testing.T) {
 			[]bug{fullThenCrash, by("lost: refused", "", scenario.Kill)},
 			[][]string{{"at 1s: kill a"}, {"at 1s: filldisk a\nafter 1s: kill a"}},
 		},
+		"a further move, and the same message": {
+			[]bug{fullThenCrash, anyDeed("lost", "", func(d deed) bool { return d.For == time.Minute })},
+			[][]string{{"at 1s: kill a for 1m"}, {"at 1s: filldisk a\nafter 1s: kill a"}},
+		},
 		"one move, and other traits": {
 			[]bug{
 				anyDeed("lost", "left", func(d deed) bool { return d.For == time.Second }),
@@ -201,21 +205,21 @@ func TestCompare(t *testing.T) {
 		}
 		for i, a := range causes {
 			for j, b := range causes {
-				if got := Compare(a, b); i != j && (got >= Alike) != (bugs[i] == bugs[j]) || got == Undecided && i != j {
-					t.Errorf("%s: likeness %d of %v (%s: %v) and %v (%s: %v)", name, got, a.Scenario.Steps, a.Key, a, b.Scenario.Steps, b.Key, b)
+				if got := Same(a, b); i != j && got != (bugs[i] == bugs[j] && a.Key == b.Key) {
+					t.Errorf("%s: Same is %v for %v (%s: %v) and %v (%s: %v)", name, got, a.Scenario.Steps, a.Key, a, b.Scenario.Steps, b.Key, b)
 				}
 			}
 		}
 	}
 }
 
-// A later failure of which nothing is known is no evidence of another cause, and an earlier one hides none.
-func TestCompareUnknown(t *testing.T) {
+// A failure whose needs are not known has a cause only if its runs make the moves of that.
+func TestSameUnknown(t *testing.T) {
 	h, _ := harness(crashAt("lost", "acked"), crashAt("lost", "rotates"))
 	long := causeOf(t, h, "at 501ms: kill a"+strings.Repeat("\nafter 1s: reset a to harness", MostSteps))
 	same, other := causeOf(t, h, "when acked: kill it"), causeOf(t, h, "when rotates: kill it")
-	if got := []Likeness{Compare(long, same), Compare(long, other), Compare(other, long)}; !slices.Equal(got, []Likeness{Alike, Different, Undecided}) {
-		t.Errorf("likenesses %v", got)
+	if got := []bool{Same(long, same), Same(long, other), Same(other, long)}; !slices.Equal(got, []bool{true, false, false}) {
+		t.Errorf("Same is %v", got)
 	}
 	padded := causeOf(t, h, "at 1ms: wait\nwhen acked: kill it")
 	if !same.Better(long) || long.Better(same) || same.Better(same) || !same.Better(padded) || causeOf(t, h, "at 501ms: kill a").Better(padded) {
@@ -223,8 +227,8 @@ func TestCompareUnknown(t *testing.T) {
 	}
 }
 
-// Several moves at an instant that has no state are no evidence of another cause than the same moves at states.
-func TestCompareInstants(t *testing.T) {
+// Several moves at an instant that has no state are no evidence of the same cause as those moves at another state.
+func TestSameInstants(t *testing.T) {
 	h, _ := harness(func(s *scenario.Scenario, deeds []deed) (string, string) {
 		if len(deeds) > 0 && (deeds[0].within("acked", soon) || deeds[0].within("rotates", soon)) {
 			return fullThenCrash(s, deeds)
@@ -232,8 +236,8 @@ func TestCompareInstants(t *testing.T) {
 		return "", ""
 	})
 	named, timed := causeOf(t, h, "when acked: filldisk it\nafter 1s: kill a"), causeOf(t, h, "at 5.001s: filldisk a\nafter 1s: kill a")
-	if got := min(Compare(named, timed), Compare(timed, named)); got != Alike {
-		t.Errorf("likeness %d of %v and %v", got, named, timed)
+	if Same(named, timed) || Same(timed, named) {
+		t.Errorf("%v and %v are one cause", named, timed)
 	}
 }
 
@@ -250,7 +254,7 @@ func TestAscribe(t *testing.T) {
 	} {
 		s, key := failing(t, h, steps)
 		m.runs = 0
-		a, err := Ascribe(t.Context(), h, []*Cause{known}, repro.Input{Scenario: s}, key)
+		a, err := Ascribe(t.Context(), t.Context(), h, []*Cause{known}, repro.Input{Scenario: s}, key)
 		switch got, rest := a.Cause, a.Rest; {
 		case err != nil:
 			t.Fatal(err)
@@ -266,7 +270,7 @@ func TestAscribeByTraits(t *testing.T) {
 	known := []*Cause{causeOf(t, h, "at 1s: kill a for 1s")}
 	for steps, want := range map[string]bool{"at 3s: stop a for 1s": true, "when acked: kill it": false} {
 		s, key := failing(t, h, steps)
-		if got, err := Ascribe(t.Context(), h, known, repro.Input{Scenario: s}, key); err != nil || (got.Cause != nil) != want {
+		if got, err := Ascribe(t.Context(), t.Context(), h, known, repro.Input{Scenario: s}, key); err != nil || (got.Cause != nil) != want {
 			t.Errorf("%s: cause %v, %v", steps, got, err)
 		}
 	}
@@ -279,24 +283,24 @@ func TestAcceptedCauseDoesNotExplainForeignCode(t *testing.T) {
 	h, _ := harness(anyDeed("lost", "compacting", late), by("lost", "", scenario.Kill))
 	known := causeOf(t, h, "at 1s: kill a")
 	s, key := failing(t, h, "at 8s: kill a")
-	if a, err := Ascribe(t.Context(), h, []*Cause{known}, repro.Input{Scenario: s}, key); err != nil || a.Cause != known {
+	if a, err := Ascribe(t.Context(), t.Context(), h, []*Cause{known}, repro.Input{Scenario: s}, key); err != nil || a.Cause != known {
 		t.Fatalf("before it is accepted: %+v, %v", a, err)
 	}
 	known.Accept()
-	a, err := Ascribe(t.Context(), h, []*Cause{known}, repro.Input{Scenario: s}, key)
+	a, err := Ascribe(t.Context(), t.Context(), h, []*Cause{known}, repro.Input{Scenario: s}, key)
 	if err != nil || a.Cause != nil || len(a.Foreign) != 1 || a.Foreign[0].Name != "compacting" {
 		t.Errorf("a late kill: %+v, %v", a, err)
 	}
 	other := causeOf(t, h, "at 8s: kill a")
-	if got := Compare(known, other); got != Different {
-		t.Errorf("likeness %d", got)
+	if Same(known, other) {
+		t.Errorf("%v and %v are one cause", known, other)
 	}
 	early, _ := failing(t, h, "at 300ms: pause a for 1ms\nat 700ms: kill a")
-	if a, err := Ascribe(t.Context(), h, []*Cause{known}, repro.Input{Scenario: early}, key); err != nil || a.Cause != known {
+	if a, err := Ascribe(t.Context(), t.Context(), h, []*Cause{known}, repro.Input{Scenario: early}, key); err != nil || a.Cause != known {
 		t.Errorf("another early kill: %+v, %v", a, err)
 	}
 	other.Accept()
-	if a, err := Ascribe(t.Context(), h, []*Cause{known, other}, repro.Input{Scenario: s}, key); err != nil || a.Cause == nil {
+	if a, err := Ascribe(t.Context(), t.Context(), h, []*Cause{known, other}, repro.Input{Scenario: s}, key); err != nil || a.Cause == nil {
 		t.Errorf("a late kill, when both are accepted: %+v, %v", a, err)
 	}
 }

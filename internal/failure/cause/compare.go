@@ -3,61 +3,38 @@ package cause
 import (
 	"slices"
 
-	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
-// A Likeness is the evidence that two failures have one cause.
-type Likeness int
-
-// The likenesses are in order from the weakest evidence to the strongest.
-const (
-	Different Likeness = iota
-	Undecided          // too little is known of one failure to tell the two apart
-	Alike
-	Identical // they need the same moves at the same states
-)
-
-// Compare applies the rules in the package's documentation to a failure a and a later failure b.
-// [Cause.Detail] must have been called for both.
-func Compare(a, b *Cause) Likeness {
-	if !engine.OfScenario(a.Scenario).Servers {
-		return compareNodes(a, b)
-	}
-	ab, ba := b.makes(a), a.makes(b)
-	identical := ab && ba && a.specific()
-	if a.Key != b.Key {
-		switch {
-		case !a.Known() || !b.Known():
-		case identical:
-			return Identical
-		case ab && len(a.Moves) > 0 && a.Others[b.Key] > 0, ba && len(b.Moves) > 0 && b.Others[a.Key] > 0:
-			return Alike
-		}
-		return Different
-	}
-	if !(ab && ba) && most(b.failing, a.unlike) && most(a.failing, b.unlike) {
-		ab, ba = false, false // the messages differ, so it is evidence if one cause needs more than the other
+// Same reports whether there is evidence that a failure a and a later failure b are one bug, by the rules in the
+// package's documentation. [Cause.Detail] must have been called for both.
+func Same(a, b *Cause) bool {
+	switch {
+	case !a.Concerns(b.Key):
+		return false
+	case !engine.OfScenario(a.Scenario).Servers:
+		return sameInNodes(a, b)
 	}
 	shared, disjoint := compareTraits(a, b)
-	switch {
-	case disjoint, len(b.Foreign(a)) > 0:
-		return Different
-	case identical:
-		return Identical
-	case ab, ba, atOneState(a, b), sameSequence(a, b), shared && !(a.crashesAtState() && b.crashesAtState()):
-		return Alike
-	case !b.Known() && b.mayMake(a), !b.general() && !a.general() && (a.mayMake(b) || b.mayMake(a)), len(a.failing) == 0 && a.mayMake(b):
-		return Undecided
+	if disjoint || len(b.Foreign(a)) > 0 || most(b.failing, a.unlike) {
+		return false
 	}
-	return Different
+	needSameMoves := a.makes(b) && b.makes(a) || a.names(b) || b.names(a)
+	shareCode := shared && !(a.crashesAtState() && b.crashesAtState()) // crashes share the code that recovers
+	return needSameMoves || atOneState(a, b) || shareCode
 }
 
-// unlike reports whether a run fails the check of c with a message that the scenario of c has never had.
+// unlike reports whether a run fails the check of c with another message.
 func (c *Cause) unlike(r *run) bool {
-	return r.outcome.FailsWith(c.Key) && !c.same(r.outcome) && c.Others[r.outcome.Key] == 0
+	return r.outcome.FailsWith(c.Key) && !c.same(r.outcome)
+}
+
+// names reports whether the states of c are those that a vaguer cause only hits: its failing runs make the moves of c, and
+// are not known to need more.
+func (c *Cause) names(vague *Cause) bool {
+	return c.specific() && !vague.general() && len(vague.Moves) <= len(c.Moves) && vague.makes(c)
 }
 
 // specific reports whether the moves are too particular for unrelated bugs to share them.
@@ -102,21 +79,6 @@ func atOneState(a, b *Cause) bool {
 	return a.comesAt(a.Moves[0], b.Moves[0]) || b.comesAt(b.Moves[0], a.Moves[0])
 }
 
-// sameSequence reports whether two causes need the same kinds of several moves, and one of them needs
-// instants for which it has no state. Those may be the states of the other.
-func sameSequence(a, b *Cause) bool {
-	return len(a.Moves) > 1 && !(a.general() && b.general()) &&
-		slices.EqualFunc(a.Moves, b.Moves, func(m, n Move) bool { return m.madeBy(n) && n.madeBy(m) })
-}
-
-// mayMake reports whether the scenario of c has the kinds of move that another cause needs.
-func (c *Cause) mayMake(other *Cause) bool {
-	steps := c.Scenario.Steps
-	return inOrder(other.Moves, len(steps), func(m Move, i int) bool {
-		return edit.Acts(steps[i]) && (m.madeBy(moveOf(steps[i])) || m.isCrash() && moveOf(steps[i]).isCrash())
-	})
-}
-
 func hasSettings(s *scenario.Scenario, settings scenario.Choices) bool {
 	return !slices.ContainsFunc(settings, func(c scenario.Choice) bool {
 		value, ok := s.Set.Lookup(c.Name)
@@ -124,17 +86,16 @@ func hasSettings(s *scenario.Scenario, settings scenario.Choices) bool {
 	})
 }
 
-// compareTraits compares the rare traits of two causes. It takes the cause that has fewer of them, and sets
-// shared if more than half are in the failing runs of the other cause. It sets disjoint if both causes have
-// rare traits and neither has any of the other's. Rarity is judged by the passing runs of both causes, so a
-// trait that merely follows from the faults of either is not rare.
+// compareTraits compares the rare traits of two causes. It sets shared if there are some, and more than half of those of
+// each cause are in the failing runs of the other. It sets disjoint if both causes have rare traits and neither has any of
+// the other's. Rarity is judged by the passing runs of both causes, so a trait that merely follows from the faults of
+// either is not rare.
 func compareTraits(a, b *Cause) (shared, disjoint bool) {
 	passing := slices.Concat(a.passing, b.passing)
-	fewer, more := a.rare(passing), b.rare(passing)
-	if len(fewer) == 0 || len(more) > 0 && len(more) < len(fewer) {
-		a, b, fewer, more = b, a, more, fewer
-	}
-	return most(fewer, b.has), len(more) > 0 && !slices.ContainsFunc(fewer, b.has) && !slices.ContainsFunc(more, a.has)
+	ofA, ofB := a.rare(passing), b.rare(passing)
+	shared = len(ofA)+len(ofB) > 0 && (len(ofA) == 0 || most(ofA, b.has)) && (len(ofB) == 0 || most(ofB, a.has))
+	disjoint = len(ofA) > 0 && len(ofB) > 0 && !slices.ContainsFunc(ofA, b.has) && !slices.ContainsFunc(ofB, a.has)
+	return shared, disjoint
 }
 
 // has reports whether most failing runs have a trait.

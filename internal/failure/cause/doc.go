@@ -18,24 +18,19 @@
 // passing ones lack (package trait), but for the last 5 ms before the violation. Jitter is the move "slow", and so is
 // any number of late packets in a row.
 //
-// [Compare] needs positive evidence to tell two failures of one check apart. They have one cause if
+// [Same] needs evidence to take two failures for one bug: a bug that is reported twice costs less than one that is hidden.
+// They have to fail the same check with like messages, and
 //
-//   - the failing runs of one make the moves of the other at its states, or each needs one move and
-//     at the same state; unless both have rare traits, and the runs of neither have any of the other's.
-//     If their messages are unlike, each has to make the moves of the other.
-//   - more than half of the fewer rare traits are in the runs of the other; unless they need crashes at
-//     different states, which share the code that recovers.
-//   - they need the same kinds of several moves, and one needs instants for which it has no state.
-//   - the needs of the later one are not known, or both need instants for which they have no state, and
-//     the kinds of their moves agree. Such a comparison is [Undecided].
+//   - the failing runs of each make the moves of the other at its states; or each needs one move, and at the same state; or
+//     the runs of one that has no states hit those of the other, and it is not known to need more; or
+//   - more than half of the rare traits of each are in the runs of the other; unless they need crashes at different
+//     states, which share the code that recovers.
 //
-// Failures of two checks have one cause only on strong evidence: they need the same moves, among which
-// is one at a state or a second one; or a scenario also fails the other check, whose runs make its moves.
+// They are two bugs all the same if both have rare traits, and the runs of neither have any of the other's.
 //
 // A comparison costs a shrunk scenario and some 100 runs. [Ascribe] costs two: a failing run has a
-// known cause if it makes its moves at its states, has most of its rare traits, and passes without the
-// most specific of those moves. If it fails a check that the cause's scenario never has, the cause must have
-// rare traits, and a move at a state or a second one.
+// known cause if it has its check and message, makes its moves at its states, has most of its rare traits, and passes
+// without the most specific of those moves.
 //
 // # Accepted causes
 //
@@ -52,30 +47,31 @@
 //
 // # Nodes
 //
-// The runs of nodes are cheap, and most faults of their links can stand in for each other. So their failures are told
-// apart mainly by the code that runs. [SampleNodes] varies the scenario in about a hundred runs, and the rare traits are
-// what nearly all failing runs have and few passing ones. A move is a kind of step, at any time.
+// The runs of nodes are cheap, and most faults of their links can stand in for each other. [SampleNodes] varies the scenario
+// in about a hundred runs, and the rare traits are what nearly all failing runs have and few passing ones. A move is a kind
+// of step, at any time. Some moves have a place: the function of a delay or a preemption, the file that a power cut loses,
+// the callback that stalls or fails, and the field of a lie.
 //
-// Two failures of one check have one cause if more than half of the fewer rare traits are rare in both. If their checks
-// differ, or other messages repeat in their stalls, that takes four fifths. The later failure also has to need the
-// errors and the power cut of the earlier one, with the same lost file. If the earlier one is a short known scenario,
-// the later one has to have three quarters of its rare traits.
+// Two failures are one bug if they have the same check and message, the same messages repeat in their stalls, and they need
+// the same places. Each also has to have more than half of the rare traits of the other, or three quarters if the earlier
+// one is accepted. Without a rare branch in common they have to need the same operations and faults, on the same kinds of
+// message, with crashes between the same calls. Branches in test files do not count. For a panic, a deadlock or a hang the
+// key has the place, so operations do not count.
 //
-// A run is ascribed to a cause if it makes its moves, has three quarters of its rare traits, and passes without the
-// rarest of its faults. Long runs do that by chance, so the first eight and then one in eight are shrunk briefly. They
-// then have to fit again. If the cause has no rare traits, they also must take no edge that its sample lacks.
-//
-// Branches in test files do not count, so a bug without a branch of its own may be reported once for each kind of
-// fault. For example, "needs: do add, then duplicate" and "needs: do add, then kill" are then two failures.
+// A run is ascribed to a cause if it has its message, makes its moves, has three quarters of its rare traits, and passes
+// without each of the moves. If it also needs other steps, or takes an unknown branch, it is shrunk briefly and tested
+// again. For a cause with eight or more rare traits that is done only to some runs.
 //
 // # Limits
 //
 // These are experiments on scenarios, and no analysis of the code.
 //
 //   - Two bugs that need the same moves at the same states, or at none, are one cause unless their rare
-//     traits are disjoint, or the first is accepted and the second runs other code. So are two at statements of one function.
+//     traits are disjoint, or the first is accepted and the second runs other code. So are two at statements of one
+//     function.
 //   - One bug that is reached by different kinds of move at different states is several causes, unless
-//     the runs share rare traits. That needs code with sites, a state or a log line that only they reach.
+//     the runs share rare traits. That needs code with sites, a state or a log line that only they reach. One bug that
+//     violates two checks is always two causes.
 //   - A failure that needs no fault explains every run of its check that has its rare traits, and if it
 //     is accepted, every run that also fails without its faults.
 //   - Removing a step changes all that follows it. A run of another cause that happens to make the known

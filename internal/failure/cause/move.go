@@ -20,6 +20,10 @@ type Move struct {
 
 	need Need
 
+	// meets has the kinds of message that a fault of nodes has to meet, or the calls before which a crash has to come.
+	// It is nil if they do not matter, or are not known.
+	meets []string
+
 	// timed marks a move without a state that leads to the failure only at some times, or with few seeds.
 	// That a run has a step of the same kind is then no sign that the run makes this move.
 	timed bool

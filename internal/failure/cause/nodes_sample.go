@@ -19,7 +19,6 @@ type Sample struct {
 	Needed, Needless []int       // of the last MostNodeSteps steps that act
 
 	failing []*run
-	others  map[string]int // the keys of the runs that fail in another way
 }
 
 // MostNodeSteps is [MostSteps] for nodes, whose runs are cheaper.
@@ -50,7 +49,7 @@ func stalls(o wire.Outcome) bool {
 // SampleNodes returns the sample of a scenario, which is empty unless that fails with its own seed. If the lab stops,
 // the sample has the runs so far.
 func SampleNodes(l *lab.Lab, s *scenario.Scenario) *Sample {
-	sample := &Sample{others: map[string]int{}}
+	sample := new(Sample)
 	base := l.One(deeds(s, wire.Outcome{}))
 	if !l.Same(base) || base.Played == nil {
 		return sample
@@ -66,9 +65,7 @@ func SampleNodes(l *lab.Lab, s *scenario.Scenario) *Sample {
 			return false
 		case l.Same(o):
 			sample.failing = append(sample.failing, &run{outcome: o, scenario: v})
-		case o.Fault != wire.OK:
-			sample.others[o.Key]++
-		case len(o.Played.Excused) == 0:
+		case o.Fault == wire.OK && len(o.Played.Excused) == 0:
 			passing = append(passing, o.Played)
 		}
 		tasks += o.Played.Tasks

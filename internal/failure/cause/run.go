@@ -20,6 +20,8 @@ type run struct {
 	outcome   wire.Outcome
 	scenario  *scenario.Scenario
 	actions   []action // in order of time
+
+	unpreempted []string // of nodes: the functions in which no goroutine was preempted
 }
 
 // An action is a step that has had an effect.

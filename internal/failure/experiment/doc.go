@@ -35,7 +35,7 @@
 //   - A crash or a stop is moved only if it ends one machine, and at most three seconds beyond its time.
 //   - A write that survives keeps the earlier ones to its sector, so a cause may name a harmless write beside
 //     the one that matters.
-//   - Of the writes that a power cut of a node loses, a cause names the latest, although an earlier one may matter.
+//   - A power cut of a node is tried file by file (nodes_loss.go). Of the lost writes to that file, a cause names the latest.
 //   - Calls with the same stack are spared together, and the stack includes only the innermost 64 calls.
 //   - Only errors of the disk, and writes to a connection that has been reset, can be made to succeed.
 //   - A message is what one write or connect sends. On a stream it holds up the later ones.

@@ -9,6 +9,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/failure/cause"
 	"github.com/ijongo/ijongo/internal/failure/edit"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
@@ -86,9 +87,13 @@ func (q *inquiry) lostWrite(step int) *Cause {
 	changes := q.base.points(func(p wire.Point) bool {
 		return isOfDisk(p) && spared.From <= p.At && p.At < spared.Until && onAny(marks, p.Machine)
 	})
-	culprits, only := q.culprits(step, spared, unsynced(changes))
+	culprits, only := q.culprits(step, spared, dataBeforeRenames(unsynced(changes)))
 	if culprits == nil {
 		return nil
+	}
+	isOneFile := true
+	if len(culprits) == 1 {
+		culprits[0], only, isOneFile = q.lostFile(step, only, culprits[0], unsynced(changes))
 	}
 	c := &Cause{Kind: Loss, Step: step, Change: "if it loses nothing"}
 	for _, p := range culprits {
@@ -96,7 +101,7 @@ func (q *inquiry) lostWrite(step int) *Cause {
 	}
 	last := culprits[len(culprits)-1]
 	var syncs bool
-	c.Sentence, syncs = q.describeLoss(c, culprits, changes)
+	c.Sentence, syncs = q.describeLoss(c, culprits, changes, isOneFile)
 	if q.killBefore(step, last) {
 		c.Control = "A kill just before that " + last.Kind + " fails too, so an fsync alone is no fix."
 		if syncs {
@@ -107,13 +112,54 @@ func (q *inquiry) lostWrite(step int) *Cause {
 	return q.confirm(c, only, spared)
 }
 
+// dataBeforeRenames moves each rename behind the unsynced writes of its file, so that a missing fsync is named first. The
+// changes are the latest first.
+func dataBeforeRenames(changes []wire.Point) []wire.Point {
+	var first, last []wire.Point
+	for i, p := range changes {
+		isItsData := func(w wire.Point) bool { return w.Kind == "write" && w.Machine == p.Machine && w.Name == p.Name }
+		if p.Kind == "rename" && slices.ContainsFunc(changes[i:], isItsData) {
+			last = append(last, p)
+		} else {
+			first = append(first, p)
+		}
+	}
+	return append(first, last...)
+}
+
+// lostFile tells apart the files that one stack writes, which the variant only loses together. It returns the write whose
+// file is enough, and the variant that loses only that. If it finds none, it returns its arguments and reports false.
+func (q *inquiry) lostFile(step int, only variant, lost wire.Point, changes []wire.Point) (wire.Point, variant, bool) {
+	var writes []wire.Point // the latest of each file
+	for _, p := range changes {
+		isListed := slices.ContainsFunc(writes, func(w wire.Point) bool { return w.Name == p.Name })
+		if p.Kind == "write" && p.Hash == lost.Hash && !isListed {
+			writes = append(writes, p)
+		}
+	}
+	if len(writes) < 2 {
+		return lost, only, true
+	}
+	for _, w := range writes {
+		name := path.Base(w.Name)
+		isNamesake := func(other wire.Point) bool { return other != w && cause.SameFile(path.Base(other.Name), name) }
+		if strings.Contains(name, "*") || slices.ContainsFunc(writes, isNamesake) { // a step cannot name it alone
+			continue
+		}
+		if one := only.edited(step, func(s *scenario.Step) { s.Losing, s.LosingOf = "writes", name }); q.failsOnce(one) {
+			return w, one, true
+		}
+	}
+	return lost, only, false
+}
+
 // describeLoss returns the sentence of a cause with some lost changes. It adds the call that would have synced the
 // last one, or else the call that relies on it, and reports whether there is such an fsync.
-func (q *inquiry) describeLoss(c *Cause, lost, changes []wire.Point) (text string, syncs bool) {
+func (q *inquiry) describeLoss(c *Cause, lost, changes []wire.Point, isOneFile bool) (text string, syncs bool) {
 	last, function := lost[len(lost)-1], c.Places[len(lost)-1].function()
 	what := fmt.Sprintf("the %s of %s in %s", last.Kind, last.Name, function)
-	if slices.ContainsFunc(unsynced(changes), func(p wire.Point) bool { return p.Kind == "write" && p.Hash == last.Hash && p.Name != last.Name }) {
-		what += " (or its write of another file)" // the experiment tells stacks apart, and not files
+	if !isOneFile {
+		what += " (or its write of another file)"
 	}
 	if len(lost) > 1 {
 		what = "the changes below, in " + strings.Join(functionsOf(c.Places), " and ")

@@ -1,6 +1,6 @@
 // Package symptom puts the failure of a cluster into words for a reader: a headline that says what went wrong,
 // a message with short stacks, and who waits for whom. What is stored, and what -known matches, stays as the run
-// has reported it.
+// has reported it. [Words] compares the messages of failures.
 //
 // It works from the facts of a failure. Older runtimes, and the failures that they have stored, have only a text.
 // former.go reads the facts from that, and no other code may.
