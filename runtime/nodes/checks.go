@@ -25,7 +25,8 @@ func (c *Cluster[N, M]) Progress(ops ...string) {
 }
 
 // Answers checks that the operations work once the faults have ended, for clients that keep trying. Some member has
-// to answer a request of each, and every member has to answer or reject one; see [Env.Answer].
+// to answer a request of each, and every member has to answer or reject one; see [Env.Answer]. The operations
+// of one call have to work without any others.
 func (c *Cluster[N, M]) Answers(ops ...string) {
 	if !c.mayDeclare("Answers") {
 		return
@@ -33,9 +34,12 @@ func (c *Cluster[N, M]) Answers(ops ...string) {
 	if len(ops) == 0 {
 		c.refuse("c.Answers has no operation (name those that call env.Answer)")
 	}
+	var together []int
 	for _, name := range ops {
-		c.spec.Answered = append(c.spec.Answered, c.repeat(name))
+		together = append(together, c.repeat(name))
 	}
+	c.spec.Answered = append(c.spec.Answered, together...)
+	c.answerOps = append(c.answerOps, together)
 }
 
 // repeat lets the recovery call an operation, and returns its index.
@@ -51,33 +55,30 @@ func (c *Cluster[N, M]) repeat(name string) int {
 // check could otherwise repair what another check is there to find.
 func (c *Cluster[N, M]) chooseFirstChecks() {
 	s := &c.spec
-	if len(s.Repeated) == 0 {
+	if len(s.Repeated) == 0 || c.mistake != nil {
 		return
 	}
-	lacksSome := func(ops []int) bool {
-		return slices.ContainsFunc(s.Repeated, func(op int) bool { return !slices.Contains(ops, op) })
+	values := []string{"all"}
+	firsts := []*environment.Demands{nil}
+	add := func(value string, first environment.Demands) {
+		if slices.ContainsFunc(s.Repeated, func(op int) bool { return !slices.Contains(first.Repeated, op) }) {
+			values = append(values, value)
+			firsts = append(firsts, &first)
+		}
 	}
-	values := []string{course.AllFirst}
 	// Streams, calls and deadlocks need goroutines.
 	if s.Durable || s.State != nil || len(s.Finally) > 0 || s.Quiet.Period > 0 || s.Goroutines {
-		values = append(values, course.IdleFirst)
+		add("idle", environment.Demands{})
 	}
-	if s.Progress && lacksSome(c.progressOps) {
-		values = append(values, course.ProgressFirst)
+	if s.Progress {
+		add("progress", environment.Demands{Progress: true, Repeated: c.progressOps})
 	}
-	if len(s.Answered) > 0 && lacksSome(s.Answered) {
-		values = append(values, course.AnswersFirst)
+	for _, ops := range c.answerOps {
+		add("answers-"+s.Ops[ops[0]].Name, environment.Demands{Answered: ops, Repeated: ops})
 	}
-	if len(values) == 1 {
-		return
-	}
-	switch c.Choose(course.CheckedFirst, values...) {
-	case course.IdleFirst:
-		s.First = &environment.Demands{}
-	case course.ProgressFirst:
-		s.First = &environment.Demands{Progress: true, Repeated: c.progressOps}
-	case course.AnswersFirst:
-		s.First = &environment.Demands{Answered: s.Answered, Repeated: s.Answered}
+	if len(values) > 1 {
+		chosen := c.Choose(course.CheckedFirst, values...)
+		s.First = firsts[max(slices.Index(values, chosen), 0)] // a setting of the user's with that name is refused
 	}
 }
 

@@ -99,8 +99,9 @@ type Cluster[N Node[M], M any] struct {
 	mistake  error
 	finished bool // the function for Fuzz has returned
 
-	allReturn   bool  // Returns applies to all operations
-	progressOps []int // that Progress has named
+	allReturn   bool    // Returns applies to all operations
+	progressOps []int   // that Progress has named
+	answerOps   [][]int // that each call of Answers has named
 }
 
 // A Mild says which runs are mild: those with a few brief faults, which a correct system gets over without giving up.

@@ -68,6 +68,7 @@ func TestRequestsHideNothing(t *testing.T) {
 		{"all replicas converge", func(c *lazies) { c.Converge(func(n *lazy) string { return fmt.Sprint(n.log) }) }, progress},
 		{"b catches up", func(c *lazies) { c.Finally("b catches up", sameLength) }, answers},
 		{"requests are answered", func(c *lazies) { c.Answers("read") }, progress},
+		{"requests are answered", func(c *lazies) { c.Answers("read") }, answers},
 		{"every member makes progress", func(c *lazies) { c.Progress() }, answers},
 	} {
 		w := newWorld(t, describerOf(func(cluster *lazies) {

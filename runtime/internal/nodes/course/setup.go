@@ -52,17 +52,6 @@ type Setting struct {
 // CheckedFirst names the setting that says with which requests the recovery begins.
 const CheckedFirst = "checked-first"
 
-// The values of [CheckedFirst]. A harness has only those that make a difference to it.
-const (
-	AllFirst      = "all"
-	IdleFirst     = "idle"
-	ProgressFirst = "progress"
-	AnswersFirst  = "answers"
-)
-
-// FirstChecks lists those values.
-var FirstChecks = []string{AllFirst, IdleFirst, ProgressFirst, AnswersFirst}
-
 // IsInBytes reports whether the header of a byte input has a place for the setting. It has none for [CheckedFirst],
 // which would move the events of stored inputs. Their runs have its first value.
 func (s Setting) IsInBytes() bool { return s.Name != CheckedFirst }

@@ -128,7 +128,8 @@ func (r *Runner) checkSetting(c scenario.Choice, declared []course.Setting) erro
 	if i >= 0 && slices.Contains(declared[i].Values, c.Value) {
 		return nil
 	}
-	if c.Name == course.CheckedFirst && slices.Contains(course.FirstChecks, c.Value) { // the harness has had other checks
+	// Without the setting, the harness has no requests left that could hide anything.
+	if c.Name == course.CheckedFirst && i < 0 {
 		return nil
 	}
 	if err := r.world.CheckChoice(c); err != nil {
