@@ -47,6 +47,9 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 	r := &Replay{Outcome: o}
 	if n > 1 {
 		all, err := campaign.Repeat(ctx, in.runner, in.Data, o.Key, n, true)
+		if err != nil { // a String method may block, which only a run with a timeline calls
+			all, err = campaign.Repeat(ctx, in.runner, in.Data, o.Key, n, false)
+		}
 		if err != nil {
 			return nil, err
 		}
