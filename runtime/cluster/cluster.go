@@ -79,7 +79,8 @@ type Cluster struct {
 	CostLimit int
 
 	// MayExit allows machines to panic or exit by themselves, and restarts them after a second. A
-	// violated annotation still fails the run. See also [Cluster.MayExitOn].
+	// violated annotation still fails the run, and so does a server that has listened or been ready,
+	// and no longer stays up for five seconds after the faults. See also [Cluster.MayExitOn].
 	//
 	// Without MayExit, a panic or an exit fails the run, unless a fault has broken the machine's disk.
 	// Such failures are grouped by the panic, or by the last message that the machine printed.

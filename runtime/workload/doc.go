@@ -75,8 +75,8 @@
 // read once more after that write.
 //
 // The first reads of all workloads come before the write of any, because a write may repair a
-// replica that would never have caught up by itself. That does not hold with [Options.Progress],
-// which goes on writing.
+// replica that would never have caught up by itself. Since [Options.Progress] goes on writing, it
+// adds the setting "workload-progress", by which the search turns it off in some runs.
 //
 // After all final checks, each key, partition and account that has accepted a write has to accept
 // another. If the run has shown that several machines accept writes side by side, that holds through

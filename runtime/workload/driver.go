@@ -59,7 +59,10 @@ func newDriver(c Cluster, name string, o Options) *driver {
 	_, hasSteps := c.(mover)
 	d.require(hasSteps || !o.OnlySteps, "OnlySteps is set, but the cluster has no steps (attach it to a *cluster.Cluster)")
 	d.require(d.inside != nil || o.Progress == 0, "Progress is set, but the cluster does not report its faults (attach it to a *cluster.Cluster)")
-	if o.Progress > 0 {
+	if o.Progress > 0 && c.(*cluster.Cluster).Choose(progressSetting, "on", "off") == "off" {
+		d.Progress = 0
+	}
+	if d.Progress > 0 {
 		d.demandProgress()
 	}
 	return d

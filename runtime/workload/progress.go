@@ -47,6 +47,10 @@ func (m *demand) postponedBy(do action, c Cluster) action {
 	}
 }
 
+// progressSetting lets the search make some runs without the demands. Their writes may repair a replica that would
+// never have caught up by itself, which the first final reads are there to find.
+const progressSetting = "workload-progress"
+
 // The fractions of Progress.
 const (
 	probeFrom    = 2  // clients are directed at the majority

@@ -11,7 +11,7 @@ import (
 // Checks returns the names of the checks that can fail a run of a cluster, as its harness has described it. It does
 // not know the annotations, or the names that the user's code passes to Violated.
 func Checks(c *spec.Spec) []string {
-	names := append(c.CheckNames(), control.HarnessCheck, spec.DeadlockCheck, spec.RequestCheck, shutdownCheck)
+	names := append(c.CheckNames(), control.HarnessCheck, spec.DeadlockCheck, spec.RequestCheck, shutdownCheck, startsCheck)
 	if !*c.MayExit {
 		names = append(names, control.ExitCheck)
 	}

@@ -50,7 +50,7 @@ type Factual interface {
 }
 
 // timedChecks are those that fail when something takes too long.
-var timedChecks = []string{spec.AnswersCheck, spec.ProgressCheck, spec.ReadyCheck, answeredCheck, shutdownCheck}
+var timedChecks = []string{spec.AnswersCheck, spec.ProgressCheck, spec.ReadyCheck, answeredCheck, shutdownCheck, startsCheck}
 
 func factsOf(check string, causes []any) (facts wire.Facts) {
 	for _, cause := range causes {

@@ -84,6 +84,7 @@ func (h *Harness) Run() {
 		h.watchdog.Stop()
 		h.awaitObligations()
 	}
+	h.checkStarts()
 	os.Exit(0)
 }
 

@@ -3,6 +3,7 @@
 package player
 
 import (
+	"fmt"
 	"os"
 	"strings"
 	"time"
@@ -28,6 +29,7 @@ type life struct {
 	pending []func() error  // before it does
 	starts  []time.Duration // all so far
 	leaves  bool            // it may have been removed from its cluster
+	hasQuit bool            // its latest process to end has done so by itself, with an excuse
 
 	lostPower bool          // at the end of its latest process
 	booted    time.Duration // when it last got power
@@ -130,6 +132,7 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 	h.ready()
 	l.wasReady = l.wasReady || h.readySince(m) != 0
 	l.up, l.ended, l.back, l.lostPower = false, at, own.back(m, at), how == "power"
+	l.hasQuit = false
 	h.forget(m)
 	h.countEnd(m)
 	h.meterEnd()
@@ -155,6 +158,7 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 		}
 		if excuse := h.excuseOfEnd(m, how, at); excuse != "" {
 			h.Excuse(excuse)
+			l.hasQuit = true
 		} else {
 			h.failEnd(m, how, cause)
 			h.recoverFromKnownEnd(m)
@@ -166,6 +170,29 @@ func (h *Harness) ended(m int, at time.Duration, cause string) {
 	}
 	h.notify()
 	go h.restart(m)
+}
+
+// startsCheck fails for a server that is allowed to exit, and does so at every start.
+const startsCheck = "every server starts again"
+
+// checkStarts is the last check, so that a run without such a server is the same as if there were none.
+func (h *Harness) checkStarts() {
+	if h.keepsQuitting() != nil {
+		h.extendRecovery(h.recovery())
+		h.await(spec.Check{Name: startsCheck, Holds: h.keepsQuitting})
+	}
+}
+
+// keepsQuitting returns an error for a server that has not stayed up since it has last ended by itself. A machine that
+// has never been ready may be a job, which is meant to end.
+func (h *Harness) keepsQuitting() error {
+	const staysUp = 5 * time.Second
+	for _, m := range h.names.Servers().Numbers() {
+		if l := &h.lives[m]; l.hasQuit && l.wasReady && !l.leaves && (!l.up || Now()-l.began < staysUp) {
+			return fmt.Errorf("%s does not stay up for %v, in %d starts%s", h.names[m], staysUp, len(l.starts), h.lastMessage(m).Quote(h.names[m]))
+		}
+	}
+	return nil
 }
 
 // failEnd reports a process that has ended by itself.
