@@ -280,6 +280,9 @@ func (r *refiner) learn(ctx context.Context, b *bug, f *Failure, c *cause.Cause)
 
 // writeTried records a new scenario, and whether plain go test fails with it. That test needs the recorded file.
 func (r *refiner) writeTried(ctx context.Context, f *Failure) error {
+	if err := unlessCanceled(r.tryVariables(ctx, f)); err != nil {
+		return err
+	}
 	if err := r.write(f); err != nil || !r.worthPlainBuild(f) {
 		return err
 	}

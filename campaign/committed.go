@@ -22,8 +22,8 @@ import (
 
 // A failingScenario is a scenario in testdata, with a run in which it fails.
 type failingScenario struct {
-	path string
-	run  wire.Outcome
+	*judge.Scenario
+	run wire.Outcome
 }
 
 // readCommitted sets c.scenarios to the committed scenarios that the campaign's build can judge, apart from known
@@ -45,9 +45,7 @@ func (c *Config) readCommitted(d *wire.Description) {
 		switch {
 		case len(c.Folder.info.Set) > 0:
 			c.noteUnjudged(f, "-set would change its settings")
-		case f.Test != "" && f.Test != c.Target.Name:
-			c.noteUnjudged(f, "it is of "+f.Test)
-		case !canJudge(f.Build, c.ownBuild()):
+		case !canJudge(f.Build, c.ownBuild()) || !c.Target.HasValues(f.Build.Env):
 			c.noteUnjudged(f, "it needs other flags or variables")
 		default:
 			c.scenarios = append(c.scenarios, f)
@@ -77,9 +75,10 @@ func canJudge(stored, own scenario.Build) bool {
 }
 
 // sameBuild reports whether the flags that are stored in a scenario equal the campaign's own flags. A scenario
-// without -known or -tags inherits that flag from the campaign.
+// without -known or -tags inherits that flag from the campaign. [Target.HasValues] compares the variables.
 func sameBuild(stored, own scenario.Build) bool {
 	stored.Known = cmp.Or(stored.Known, own.Known)
+	stored.Env, stored.Unset = own.Env, own.Unset
 	stored.Tags = cmp.Or(stored.Tags, own.Tags)
 	return bytes.Equal((&scenario.Scenario{Build: stored}).Format(), (&scenario.Scenario{Build: own}).Format())
 }
@@ -102,6 +101,7 @@ func (s *search) judgeCommitted(ctx context.Context) error {
 
 // judgeScenario judges one scenario. A verdict takes many runs, so a first run shows whether they can be skipped.
 func (s *search) judgeScenario(ctx context.Context, f *judge.Scenario) error {
+	defer s.triage.runner.withhold(f.Build.Unset)()
 	j := s.judge()
 	first, err := j.Run(ctx, f.Format(), false)
 	if err != nil {
@@ -132,36 +132,22 @@ func (s *search) trustsOneRun() bool { return s.NoSeeds && engine.Of(s.desc).Cos
 
 // recordScenario records the verdict on a scenario, given its first run. It writes pass if the scenario has passed.
 func (s *search) recordScenario(f *judge.Scenario, first wire.Outcome, v *rules.Verdict, pass passFile) error {
-	if v.Failed() {
-		s.failing = &failingScenario{f.Path, v.Outcome}
+	mayApplyElsewhere := v.Result != rules.Fixed && v.LacksValue() == nil && !v.CheckIsGone // no build would restore a deleted check
+	switch doubt := v.Inconclusive(); {
+	case v.Failed():
+		s.failing = &failingScenario{f, v.Outcome}
 		s.Logf("the scenario %s fails, so this search cannot pass", quote.Line(judge.Scenarios.Name(f.Path)))
-		return nil
-	}
-	if v.Result == rules.Known {
-		return nil
-	}
-	if v.Doubt() != "" {
-		s.recordInconclusive(f, first, v)
-		return nil
-	}
-	// No run has failed. That proves nothing if each run has left a check undecided.
-	if v.Undecided() && !s.trustsOneRun() {
-		s.addStale(f, scenario.Pos{}, "no run of the scenario was decided: "+v.Workloads.Why)
-		return nil
-	}
-	return pass.write()
-}
-
-// recordInconclusive records a scenario whose runs neither fail nor show that its bug is fixed.
-func (s *search) recordInconclusive(f *judge.Scenario, first wire.Outcome, v *rules.Verdict) {
-	switch {
-	case !v.CheckIsGone && s.needsOtherBuild(f, first): // no other build would restore a deleted check
+	case v.Result == rules.Known:
+	case doubt == nil:
+		return pass.write()
+	case mayApplyElsewhere && s.needsOtherBuild(f, first):
 		s.noteUnjudged(f, "its steps do not act in this build")
 	case !s.trustsOneRun():
-		s.addStale(f, v.Pos, v.Doubt())
-	default:
+		s.addStale(f, doubt.Pos, doubt.Msg)
+	case v.Doubt() != "":
 		s.noteDoubt(filepath.Base(f.Path), v)
 	}
+	return nil
 }
 
 // needsOtherBuild reports whether ijongo test would make another build for the scenario, in which it may still apply.
@@ -193,5 +179,6 @@ func (s *search) reportCommitted(ctx context.Context) error {
 		return nil
 	}
 	defer s.triage.runner.Fresh()
-	return s.reportScenario(context.WithoutCancel(ctx), judge.Scenarios.Name(s.failing.path), s.failing.path, s.failing.run)
+	defer s.triage.runner.withhold(s.failing.Build.Unset)()
+	return s.reportScenario(context.WithoutCancel(ctx), judge.Scenarios.Name(s.failing.Path), s.failing.Path, s.failing.run)
 }

@@ -57,7 +57,8 @@ type Setting struct {
 	Aims    []string `json:",omitempty"` // -aim
 	Passes  string   `json:",omitempty"` // -known
 	Date    string   `json:",omitempty"` // -date: when the clock of a simulated cluster starts
-	Env     []string `json:",omitempty"` // KEY=VALUE, of the variables that its harness reads
+	Env     []string `json:",omitempty"` // the variables that the code reads: KEY, or KEY=VALUE for -env
+	Unset   []string `json:",omitempty"` // the names of those that are not set, or that a failure does not need
 	Set     []string `json:",omitempty"` // -set: NAME=VALUE, of the settings that no run draws
 }
 

@@ -52,6 +52,8 @@ func (t *triage) note(f *Failure) args.Note {
 		Skip:        flags.Skip,
 		Tags:        flags.Tags,
 		Race:        goenv.Env(t.Target.Env).Race(),
+		Env:         f.Env,
+		Unset:       f.Unset,
 	}
 	if tries := f.tries(); tries > 1 {
 		n.Repeat = tries
@@ -186,7 +188,7 @@ func (r *refiner) failsPlain(ctx context.Context, binary string, f *Failure) (bo
 	var printed output
 	cmd := exec.CommandContext(ctx, binary, "-test.v", "-test.paniconexit0", "-test.run="+test, "-test.timeout="+timeout.String())
 	cmd.Dir = r.Target.Dir
-	cmd.Env = append(cmd.Environ(), args.EnvSaved+"=skip", args.EnvTrial+"=1") // otherwise the note in the file would decide
+	cmd.Env = append(Target{Unset: f.Unset}.environ(cmd.Environ()), args.EnvSaved+"=skip", args.EnvTrial+"=1") // otherwise the note in the file would decide
 	cmd.Stdout = &printed
 	cmd.Stderr = &printed
 	cmd.SysProcAttr = attributes(syscall.SIGKILL)

@@ -35,7 +35,11 @@ type Target struct {
 	Dir    string // where it runs: the directory of its package
 	Name   string // FuzzXxx
 
-	Env []string // NAME=VALUE, in addition to those of this process
+	Env   []string // NAME=VALUE, in addition to those of this process
+	Unset []string // the names of variables that it does not get
+
+	// Optional has the names of the variables that it gets, and whose values no failure records.
+	Optional []string
 
 	MemLimit int64 // of a process, in bytes; 0 is none
 
@@ -141,7 +145,7 @@ func (p *process) start(t Target, config wire.Config, coverage *os.File) error {
 	p.cmd = exec.Command(command[0], command[1:]...)
 	p.cmd.Dir = t.Dir
 	// Cmd.Environ sets PWD. With that of the user, os.Getwd would make a run depend on where the command was typed.
-	p.cmd.Env = environment(append(append(p.cmd.Environ(), t.Env...), crash.EnvShared+"="+crash.SharedMemory()), string(settings), softLimit(t.MemLimit, config.Workers))
+	p.cmd.Env = environment(append(t.environ(p.cmd.Environ()), crash.EnvShared+"="+crash.SharedMemory()), string(settings), softLimit(t.MemLimit, config.Workers))
 	p.cmd.Stdout, p.cmd.Stderr = pipes.theirs[0], pipes.theirs[0]
 	p.cmd.ExtraFiles = []*os.File{pipes.theirs[1], pipes.theirs[2]} // wire.OutFD, wire.InFD
 	if coverage != nil {

@@ -66,7 +66,7 @@ func (s *search) needsRecheck(f *Failure, mayPass bool) bool {
 func (s *search) sameTarget(f *Failure) bool {
 	now := &s.Folder.info
 	sameAims := f.Changed == now.Changed && slices.Equal(f.Aims, now.Aims)
-	sameSettings := slices.Equal(f.Env, now.Env) && slices.Equal(f.Set, now.Set)
+	sameSettings := s.Target.HasValues(f.Env) && slices.Equal(f.Set, now.Set)
 	sameFlags := f.Build == nil || reflect.DeepEqual(f.Build, now.buildFlags(s.Target.Dir))
 	return sameAims && sameSettings && sameFlags
 }
@@ -89,6 +89,7 @@ func (s *search) noteDoubt(name string, v *rules.Verdict) {
 // recheckFailure records whether an earlier failure is fixed. If it still fails and report is set, the search
 // reports it again.
 func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) error {
+	defer s.triage.runner.withhold(f.Unset)()
 	stored := f.Record()
 	wasFixed := stored.Result == rules.Fixed
 	runs := 0 // the judge always makes one run, which is enough to notice that a fix has been reverted
@@ -101,7 +102,9 @@ func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) er
 		return err
 	}
 	isNewlyFixed := v.Result == rules.Fixed && !wasFixed && !v.Outcome.Skipped
-	switch {
+	switch why := rules.WhyUnrecorded(f.Env); {
+	case why != "" && !v.Failed():
+		s.Logf("cannot tell whether %s is fixed: %s", f.Name, quote.Line(why))
 	case v.Doubt() != "":
 		s.noteDoubt(f.Name, v)
 		return f.settle(v.Result)

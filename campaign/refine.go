@@ -139,6 +139,9 @@ func (r *refiner) first(ctx, limited context.Context, f *Failure) error {
 	w := r.begin(ctx, f)
 	c, err := r.refine(ctx, limited, w)
 	if err == nil {
+		err = unlessCanceled(r.tryVariables(ctx, f))
+	}
+	if err == nil {
 		err = unlessCanceled(r.tryPlain(r.optional(ctx, limited), f))
 	}
 	if err == nil {

@@ -54,11 +54,7 @@ func (i *Info) Scenario(ctx context.Context, r *Runner, pkgDir string, input []b
 func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 	s.Test = i.Target
 	b := i.buildFlags(pkgDir)
-	known := i.Passes
-	if !engine.OfScenario(s).Servers && s.Build.Known == "" && o.Played != nil && slices.Contains(o.Played.Checks, wire.NodeHangCheck) {
-		known = "" // such nodes end at a known annotation, and the line would let a replay go past it
-	}
-	s.Build = scenario.Build{Aims: i.Aims, Known: known, Env: i.Env, Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: b.With, Race: b.Race}
+	s.Build = scenario.Build{Aims: i.Aims, Known: i.Passes, Env: i.Env, Unset: i.Unset, Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: b.With, Race: b.Race}
 	i.stampChange(s, pkgDir)
 	if o.Fault != wire.OK {
 		engine.Expect(s, o)
@@ -84,7 +80,7 @@ func (i *Info) Stamp(s *scenario.Scenario, pkgDir string, o wire.Outcome) {
 // Use makes i describe the target that a scenario needs. Its package is in pkgDir.
 func (i *Info) Use(s *scenario.Scenario, pkgDir string) {
 	b := s.Build
-	i.Setting = Setting{Changed: b.Changed, Aims: b.Aims, Passes: b.Known, Date: s.Date, Env: b.Env}
+	i.Setting = Setting{Changed: b.Changed, Aims: b.Aims, Passes: b.Known, Date: s.Date, Env: b.Env, Unset: b.Unset}
 	if revision.IsPatch(b.Changed) {
 		i.Changed = absolute(pkgDir, b.Changed)
 	}

@@ -34,6 +34,9 @@ func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	} else if ofScenario {
 		return printVerdict(ctx, out, in, v, nil, "")
 	}
+	if !v.Failed() && in.LacksValue() != nil {
+		return printOutcome(ctx, out, in, v.Outcome, in.Account(v), "")
+	}
 	text, again := report.Confirmation(in, v), ""
 	if v.Result == rules.Fails && v.Tried > 1 {
 		again = in.Path + ".again"

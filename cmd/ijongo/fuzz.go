@@ -173,6 +173,7 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 	fs.Lookup("seed").DefValue, fs.Lookup("workers").DefValue = "random", "one per CPU" // help is the same everywhere
 	fs.StringVar(&f.Spec.Dir, "dir", "", "use `DIR` as the campaign directory, and write nothing to the package's directory (default .ijongo/FuzzXxx in the package's directory)")
 	fs.StringVar(&f.Spec.Campaign, "name", "", "call this search `NAME`; searches with different names can share a campaign directory, even from different hosts")
+	fs.Var((*list)(&f.Variables), "env", "write the value of the environment variable `NAME` into scenarios and reports, which otherwise have only its name; may be repeated")
 	fs.StringVar(&c.Goal, "goal", "", "concentrate on the annotations that have goal `TAG`")
 	fs.StringVar(&f.Near, "near", "", "try only edits of the cluster's scenario in `FILE`: each single edit, and then pairs; the package may be left out")
 	fs.StringVar(&info.Changed, "changed", "", "focus on the code that has changed since a git `REVISION`; also takes a patch, FILE.diff, or a dependency's older version, MODULE@VERSION")

@@ -24,7 +24,6 @@ import (
 	"github.com/ijongo/ijongo/rewrite"
 	fuzzargs "github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/verdict"
-	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // testFlags are the flags of ijongo test that are not go test's.
@@ -126,7 +125,7 @@ func (f *testFlags) coverAndReplay(ctx context.Context, a *gotest.Args, r *regre
 	if done {
 		tested = refuseMisspelled(a.Rest)
 	} else if len(a.Packages) > 0 {
-		env := goenv.From(ctx).With(abi.EnvScenarios+"=1", fuzzargs.EnvSaved+"=skip") // the replays judge what go test cannot
+		env := goenv.From(ctx).With(fuzzargs.EnvSaved + "=skip") // the replays judge what go test cannot
 		mistakes = collectMistakes(func(setting string) {
 			tested = f.cover(env.With(setting).Context(ctx), a, len(r.tests) > 0, stdout, stderr)
 		})

@@ -12,7 +12,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cover/gotest"
 	"github.com/ijongo/ijongo/flake/format"
 	"github.com/ijongo/ijongo/internal/base/goenv"
@@ -29,6 +28,7 @@ import (
 type regressions struct {
 	tests    []stored.Test
 	idle     []string  // the packages that have a cluster, and nothing to replay
+	others   bool      // -run selects a test that go test runs
 	env      goenv.Env // without -with, which a replay applies itself
 	with     []string
 	keepBins float64 // the percentage of its saved bins that a goal has to keep
@@ -43,7 +43,7 @@ type regressions struct {
 // findRegressions finds the stored failures of the packages, and of the harness modules below them.
 // It leaves in a.Packages the patterns whose tests are to run, which may be none.
 func findRegressions(ctx context.Context, source target.Source, a *gotest.Args, with []string) (*regressions, error) {
-	r := &regressions{env: goenv.From(ctx), with: with, logf: source.Logf}
+	r := &regressions{env: withBuildFlags(goenv.From(ctx), a), with: with, logf: source.Logf}
 	if source.Bundle != nil {
 		return r, nil
 	}
@@ -69,7 +69,20 @@ func findRegressions(ctx context.Context, source target.Source, a *gotest.Args, 
 			return nil, err
 		}
 	}
+	if run != "" && len(r.tests) == 0 && !r.others && !a.Has("bench") {
+		return nil, fmt.Errorf("ijongo test: -run %s selects no test and no stored failure, so nothing would be tested (-run=FuzzXxx selects all failures of that function)", quote.Line(run))
+	}
 	return r, nil
+}
+
+// withBuildFlags returns env with those flags of go test that change the program, so that replays test the same one.
+func withBuildFlags(env goenv.Env, a *gotest.Args) goenv.Env {
+	for _, name := range []string{"asmflags", "gcflags", "ldflags", "mod", "toolexec"} {
+		if a.Has(name) {
+			env = env.WithFlags("-" + name + "=" + a.Value(name))
+		}
+	}
+	return env
 }
 
 // addModule adds the stored failures of another module, and says what else it has.
@@ -96,12 +109,10 @@ func (r *regressions) addModule(ctx context.Context, m *patterns.Module, run, sk
 // add takes the results of [stored.List], and names the files that are skipped.
 func (r *regressions) add(listed *stored.Listing) {
 	r.idle = append(r.idle, listed.Idle...)
-	if len(listed.Tests) == 0 && listed.Unmatched {
-		r.logf("nothing is replayed, because -run matches no stored failure of that function (write -run=FuzzXxx to replay all)")
-	}
+	r.others = r.others || listed.Others
 	for _, file := range listed.Strays {
-		r.logf("skipped %s: only testdata/scenarios/FuzzXxx/NAME%s is replayed (move it there, or run %s)",
-			quote.Line(near(file)), campaign.ScenarioExt, selfCommand("replay", pathArg(file)))
+		r.logf("skipped %s: only the scenarios in testdata/scenarios are replayed (move it there, or run %s)",
+			quote.Line(near(file)), selfCommand("replay", pathArg(file)))
 	}
 	for _, t := range listed.Tests {
 		if !slices.Contains(r.tests, t) {
@@ -121,7 +132,7 @@ func (r *regressions) skipFailing(ctx context.Context, a *gotest.Args) (done boo
 				return false, err
 			}
 		}
-		fails := r.early[t].Code == 1 || r.early[t].Code != 0 && t.IsScenario()
+		fails := r.early[t].Code == 1 || r.early[t].Code != 0 && t.IsScenario
 		if fails || t.IsHang() {
 			pattern := "^" + strings.Replace(regexp.QuoteMeta(t.Name), "/", "$/^", 1) + "$"
 			a.Flags = append(a.Flags, "-skip="+strings.TrimPrefix(a.Value("skip")+"|"+pattern, "|")) // the last -skip counts

@@ -60,6 +60,9 @@ func recordOf(in *stored.Input, o wire.Outcome, account verdict.Account, more st
 // printOutcome prints the timeline of a run, how it and the runs like it have ended, and what else there is to say.
 func printOutcome(ctx context.Context, w printer, in *stored.Input, o wire.Outcome, account verdict.Account, more string) error {
 	r := recordOf(in, o, account, more)
+	if err := in.LacksValue(); err != nil && r.Verdict == verdict.Inconclusive {
+		return cmp.Or(w.print("verdict", recordOf(in, o, account, shortPaths(err.Error())), ""), withCode(r.Verdict.ExitCode(), err))
+	}
 	if r.Verdict == verdict.Passed && in.Unchecked && in.Kind != stored.NoFaults {
 		in.Target.Logf("%s", report.Unchecked)
 	}

@@ -194,6 +194,7 @@ func (t *Target) Process(b *build.Binary) campaign.Target {
 		env = env.With(t.hostVariable(b.Path, env))
 	}
 	process := campaign.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, MemLimit: t.Info.MemLimit, Env: env, Checks: t.code(b)}
+	process.Unset, process.Optional = t.withheldVariables(), t.optionalVariables()
 	if b.Manifest != nil {
 		process.Edges = b.Manifest.Counters
 	}

@@ -21,12 +21,14 @@ var loaderVariables = []string{"LD_LIBRARY_PATH", "LD_PRELOAD"}
 // hostVariable returns the variable that tells the cluster in a binary what its machines may see of the host.
 // The binary runs with env.
 func (t *Target) hostVariable(binary string, env goenv.Env) string {
-	names, _ := t.passedVariables()
+	names := t.passedVariables()
 	files := []string{binary}
 	for _, path := range t.Package.Programs {
 		files = append(files, filepath.Join(filepath.Dir(binary), abi.ProgramLink, filepath.FromSlash(path)))
 	}
-	h, known := sha256.New(), true
+	// The digest is in files that are shared, and the hash of a short secret would give that secret away.
+	isUnrecorded := func(name string) bool { return !slices.Contains(t.Info.Env, name+"="+env.Get(name)) }
+	h, known := sha256.New(), !slices.ContainsFunc(names, isUnrecorded)
 	for _, file := range files {
 		id, dynamic := identify(file)
 		fmt.Fprintln(h, id)
@@ -36,11 +38,7 @@ func (t *Target) hostVariable(binary string, env goenv.Env) string {
 	}
 	host := wire.Host{Package: t.Package.ImportPath, Variables: slices.Compact(slices.Sorted(slices.Values(names)))}
 	for _, name := range slices.Concat(host.Variables, []string{abi.EnvC}) {
-		value := env.Get(name)
-		if secretVariable.MatchString(name) { // the digest is in files that are shared
-			value = fmt.Sprint(len(value))
-		}
-		fmt.Fprintf(h, "%s=%q\n", name, value)
+		fmt.Fprintf(h, "%s=%q\n", name, env.Get(name))
 	}
 	if known {
 		host.Build = fmt.Sprintf("%.16x", h.Sum(nil))

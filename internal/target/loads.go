@@ -1,7 +1,6 @@
 package target
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -112,16 +111,16 @@ func checkSaved(ctx context.Context, in patterns.Package) error {
 	// A pattern such as ./... skips a package whose files are all excluded.
 	isSelected := in.Named || len(p.GoFiles)+len(p.TestGoFiles)+len(p.XTestGoFiles) > 0
 	for _, f := range failures {
-		if slices.Contains(p.Targets, f.fuzzFunc) {
+		if slices.Contains(p.Targets, f.Test) || f.Test == "" && len(p.Targets) > 0 {
 			continue
 		}
-		if !p.excludesFunc(f.fuzzFunc + "(") {
+		if !p.excludesFunc(f.Test + "(") {
 			return f.orphaned(p.Targets)
 		}
 		// The fuzz function exists, but is excluded. That is fine if the replay builds with the tags of the failure.
 		replaySetsTags := f.tags != "" && isSelected
 		if !replaySetsTags {
-			return fmt.Errorf("%s: build constraints exclude %s (%s)", quote.Line(f.Path), quote.Line(f.fuzzFunc), tagsAdvice)
+			return fmt.Errorf("%s: build constraints exclude %s (%s)", quote.Line(f.Path), quote.Line(f.Test), tagsAdvice)
 		}
 	}
 	return nil
@@ -130,7 +129,6 @@ func checkSaved(ctx context.Context, in patterns.Package) error {
 // A savedFailure is a scenario in testdata, or an input that a search has saved there.
 type savedFailure struct {
 	judge.File
-	fuzzFunc string          // the fuzz function that replays it; File.Test is the name of its directory
 	tags     string          // the build tags of that replay
 	scenario *judge.Scenario // nil for an input
 }
@@ -141,11 +139,11 @@ func savedIn(dir string) (list []savedFailure) {
 	for _, f := range judge.List(dir) {
 		if f.Place == judge.Inputs {
 			text, _ := os.ReadFile(f.Path)
-			if note := args.NoteOf(text); !note.IsZero() {
-				list = append(list, savedFailure{File: f, fuzzFunc: f.Test, tags: note.Tags})
+			if note := args.NoteOf(text); judge.IsSaved(f.Name, note) {
+				list = append(list, savedFailure{File: f, tags: note.Tags})
 			}
 		} else if s, err := judge.ReadScenario(f.Path); err == nil {
-			list = append(list, savedFailure{File: f, fuzzFunc: cmp.Or(s.Test, f.Test), tags: s.Build.Tags, scenario: s})
+			list = append(list, savedFailure{File: f, tags: s.Build.Tags, scenario: s})
 		}
 	}
 	return list
@@ -158,18 +156,21 @@ func (f savedFailure) orphaned(targets []string) error {
 		successor = targets[0]
 	}
 	var steps []string
-	if slices.Contains(targets, f.Test) { // the directory has the new name already
-		successor = f.Test
-	} else {
-		dir := filepath.Dir(f.Path)
+	dir := filepath.Dir(f.Path)
+	switch _, folder, isInPlace := judge.Owner(dir); {
+	case !isInPlace:
+		steps = append(steps, "move the file to testdata/scenarios/"+successor)
+	case slices.Contains(targets, folder): // the directory has the new name already
+		successor = folder
+	default:
 		steps = append(steps, "run mv "+shellPath(dir)+" "+shellPath(filepath.Join(dir, "..", successor)))
 	}
 	const format = "no fuzz function %q in this package (if it was renamed, %s; or else move or delete the file)"
 	if s := f.scenario; s != nil && s.Test != "" {
 		steps = append(steps, "write test "+successor+" here")
-		return s.Errorf(s.PosOf("test", s.Test), format, f.fuzzFunc, strings.Join(steps, " and "))
+		return s.Errorf(s.PosOf("test", s.Test), format, f.Test, strings.Join(steps, " and "))
 	}
-	return fmt.Errorf("%s: "+format, quote.Line(f.Path), f.fuzzFunc, steps[0])
+	return fmt.Errorf("%s: "+format, quote.Line(f.Path), f.Test, steps[0])
 }
 
 // A listedDir is a package that may have no file left to build.

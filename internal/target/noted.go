@@ -36,7 +36,7 @@ func ReadNote(path string, text []byte) (*Note, error) {
 	line := 1 + bytes.Count(beforeComment, []byte("\n"))
 	column := len(beforeComment) - bytes.LastIndexByte(beforeComment, '\n')
 	n := &Note{
-		build: scenario.Build{Annotations: parsed.Annotations, Instrument: parsed.Instrument, Skip: parsed.Skip, Tags: parsed.Tags, Race: parsed.Race},
+		build: scenario.Build{Annotations: parsed.Annotations, Instrument: parsed.Instrument, Skip: parsed.Skip, Tags: parsed.Tags, Race: parsed.Race, Env: parsed.Env, Unset: parsed.Unset},
 		at:    fmt.Sprintf("%s:%d:%d", path, line, column),
 	}
 	if r := untrusted.Check(n.build); r != nil {
@@ -63,6 +63,7 @@ func (t *Target) UseNote(ctx context.Context, n *Note) error {
 		return nil
 	}
 	b := n.build
+	t.Info.Env, t.Info.Unset, t.ofFailure = b.Env, b.Unset, true
 	before := t.options()
 	tags := t.Info.Tags
 	t.Info.UseBuildFlags(&campaign.BuildFlags{Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: t.Info.With}, t.Package.Dir)

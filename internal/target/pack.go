@@ -147,7 +147,7 @@ func (p *packer) addPackage(ctx context.Context, functions []Function) error {
 		for _, fn := range functions[1:] {
 			fuzz.Targets = append(fuzz.Targets, fn.Name)
 		}
-		if fuzz.Variables, err = t.variables(); err != nil {
+		if fuzz.Variables, err = t.Variables(ctx); err != nil {
 			return err
 		}
 		if fuzz.Sum, err = t.Sum(ctx); err != nil {

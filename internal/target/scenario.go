@@ -87,7 +87,6 @@ func (s Source) openScenarioOf(ctx context.Context, f *judge.Scenario, dir, impo
 	}
 	t.Scenario = f
 	t.forgetLostChange(ctx)
-	t.noteVariables()
 	return t, nil
 }
 
@@ -126,6 +125,7 @@ func completed(given campaign.Info, own *campaign.Info) campaign.Info {
 	given.Instrument, given.Tags = cmp.Or(given.Instrument, own.Instrument), cmp.Or(given.Tags, own.Tags)
 	given.Changed, given.Passes = cmp.Or(given.Changed, own.Changed), cmp.Or(given.Passes, own.Passes)
 	given.With, given.Env, given.Race = slices.Concat(own.With, given.With), slices.Concat(own.Env, given.Env), given.Race || own.Race
+	given.Unset = own.Unset
 	given.Aims, given.Skip = slices.Concat(own.Aims, given.Aims), slices.Concat(own.Skip, given.Skip)
 	if given.Annotations == nil {
 		given.Annotations = own.Annotations

@@ -142,6 +142,7 @@ func (s Source) openDefault(ctx context.Context, fn Function) (*Target, error) {
 // UseSettings gives t those of the search that has recorded a failure.
 func (t *Target) UseSettings(ctx context.Context, f *campaign.Failure) error {
 	tags, race, versions := t.Info.Tags, t.Info.Race, t.Info.With
+	t.ofFailure = true
 	if t.Info.Setting = f.Setting; f.Build != nil {
 		t.Info.UseBuildFlags(f.Build, t.Package.Dir)
 	}

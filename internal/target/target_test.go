@@ -183,7 +183,7 @@ func TestVariables(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := target.RecordVariables(); err != nil || !slices.Equal(target.Info.Env, []string{"LIMIT=3"}) {
+	if err := target.RecordVariables(t.Context(), []string{"LIMIT"}); err != nil || !slices.Equal(target.Info.Env, []string{"API_KEY", "LIMIT=3"}) {
 		t.Fatalf("recorded %q, %v", target.Info.Env, err)
 	}
 	t.Setenv("LIMIT", "4")

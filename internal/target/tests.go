@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/flake"
 	"github.com/ijongo/ijongo/flake/suite"
+	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/project/source"
 	"github.com/ijongo/ijongo/internal/target/bundle"
 	"github.com/ijongo/ijongo/rewrite/module"
@@ -44,6 +45,9 @@ func (s Source) TestContext(ctx context.Context, patterns []string, info campaig
 // adopts the flags and the change with which a bundle was built.
 func (s Source) Tests(ctx context.Context, c *suite.Config) (packages []suite.Package, err error) {
 	if s.Bundle == nil {
+		if err := goenv.From(ctx).RefuseOtherFiles(); err != nil {
+			return nil, err
+		}
 		if c.Overlay, c.Env, err = simulator.Prepare(ctx, "."); err != nil {
 			return nil, err
 		}

@@ -51,7 +51,7 @@ func mainModule(ctx context.Context, dir string) (*Module, error) {
 	if err := checkGoVersion(gomod); err != nil {
 		return nil, err
 	}
-	if err := goenv.From(ctx).RefuseModfile(); err != nil {
+	if err := goenv.From(ctx).RefuseOtherFiles(); err != nil {
 		return nil, err
 	}
 	list, err := goenv.Decode[struct{ Path, Dir, GoVersion string }](Go(ctx, dir, "list", "-m", "-json"))

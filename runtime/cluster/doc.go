@@ -19,8 +19,8 @@
 //		})
 //	}
 //
-// Run it with "ijongo fuzz". Plain "go test" skips the harness, because the simulation needs an
-// edited copy of Go's standard library, which ijongo adds to the build.
+// Run it with "ijongo fuzz". The simulation needs an edited copy of Go's standard library, which
+// ijongo adds to the build. So plain "go test" skips the harness, and fails if it has saved failures.
 //
 // You rarely need to write clients and checks yourself. [github.com/ijongo/ijongo/runtime/workload]
 // has them for registers, sets, queues and more, and [github.com/ijongo/ijongo/runtime/calls]

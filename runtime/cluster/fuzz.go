@@ -83,7 +83,7 @@ func (c *Cluster) search(f *testing.F, describe func(*Cluster)) {
 	engine := config.Mode != ""
 	simulated := engine || executor.Simulates()
 	if !engine {
-		announceLeftOut(f.Name(), simulated)
+		refuseSaved(f, simulated)
 	}
 	if !simulated {
 		f.Skipf("this needs a simulated cluster (write: ijongo fuzz -run '^%s$' .)", f.Name())

@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/common/saved"
 )
 
 // maxStack bounds the stack of a goroutine: endless recursion is then a crash
@@ -36,6 +37,9 @@ func hook(f *testing.F, e run.Executor, n run.Nodes, config wire.Config) func(in
 		return hosted(f, func(fn interface{}, signature args.Signature) { hostAFL(f, fn, signature, e, n) })
 	}
 	if config.Target != f.Name() {
+		if path := saved.OrphanedInput(f.Name()); path != "" && !saved.Skips() {
+			Fatal(f, saved.Unjudged(f, path+", whose fuzz function is renamed, deleted or behind a build tag"))
+		}
 		if e == nil && draw.Wanted() {
 			return hosted(f, func(fn interface{}, signature args.Signature) { f.Fuzz(asRun(fn, signature)) })
 		}

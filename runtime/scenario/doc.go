@@ -31,7 +31,7 @@
 //	cause "powercut"    what the failure has needed
 //	fails 17 of 20      how many other seeds have failed
 //	run HASH GO IJONGO  a hash of the run, and the versions that have made it
-//	digest HASH         a hash of its binaries, variables and lines
+//	digest HASH         a hash of its binaries, variables and lines, if all values are recorded
 //
 // Only a cluster has these:
 //

@@ -41,6 +41,7 @@ var settings = []setting{
 	{key: "changed", example: "changed v1.2.0", field: func(s *Scenario) any { return &s.Build.Changed }},
 	{key: "known", example: `known "lease.*revoked"`, field: func(s *Scenario) any { return &s.Build.Known }, check: checkRegexp},
 	{key: "env", example: `env "KEY=value"`, field: func(s *Scenario) any { return &s.Build.Env }, check: checkVariable},
+	{key: "unset", example: "unset KV_ENGINE KV_SYNC", field: func(s *Scenario) any { return (*names)(&s.Build.Unset) }},
 	{key: "date", version: Version, example: "date 2030-01-31", field: func(s *Scenario) any { return &s.Date }, check: checkDate},
 	{key: "seed", example: "seed 4711", field: func(s *Scenario) any { return (*decimal)(&s.Seed) }},
 	{key: "think", version: Version, example: "think 8ms", field: func(s *Scenario) any { return &s.Think }},
@@ -147,8 +148,8 @@ func checkRegexp(text string) string {
 }
 
 func checkVariable(text string) string {
-	if strings.Index(text, "=") < 1 || strings.Contains(text, "\x00") {
-		return "not a variable with its value"
+	if text == "" || text[0] == '=' || strings.Contains(text, "\x00") {
+		return "not a variable"
 	}
 	return ""
 }

@@ -136,7 +136,8 @@ type Build struct {
 	Tags        string
 	Race        bool
 	Known       string
-	Env         []string // KEY=VALUE
+	Env         []string // KEY=VALUE, or KEY alone for a variable whose value is not recorded
+	Unset       []string // the names of variables that the code reads, and that a replay does not get
 }
 
 // A Step waits for something, and then takes an action.

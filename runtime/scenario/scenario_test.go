@@ -158,7 +158,7 @@ func TestMistakes(t *testing.T) {
 		"sead 1":                                 `2:1: unknown word "sead"`,
 		"known (":                                "2:7: error parsing regexp",
 		"date 31.1.2030":                         "2:6: not a date",
-		"env KV":                                 "2:5: not a variable",
+		"env \"=on\"":                            "2:5: not a variable",
 		"fails 3 of 2":                           "2:7: 3 of 2 seeds",
 		strings.Repeat("at 1s: wait\n", 402):     "403:1: too many steps",
 	} {

@@ -9,10 +9,10 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
+	"github.com/ijongo/ijongo/runtime/internal/common/saved"
 )
 
-// refuseUnjudged fails the test of a saved input if the input needs the instrumented build, and this is plain go test.
-// A pass would prove nothing then. A skip or a warning would not do, because go test ./... hides both.
+// refuseUnjudged ends the test of a saved input that has passed in plain go test, if that pass proves nothing.
 func refuseUnjudged(t T) {
 	if module, _ := ijon.Program(); module != "" { // the build is instrumented
 		return
@@ -22,12 +22,16 @@ func refuseUnjudged(t T) {
 		return
 	}
 	file, _ := os.ReadFile(filepath.Join("testdata", "fuzz", test.Name())) // an input of f.Add has no file
-	if !args.NoteOf(file).NeedsCopy {
-		return
+	note := args.NoteOf(file)
+	if note.NeedsCopy {
+		fuzz.Fatal(test, saved.Unjudged(test, "this input, which is only known to fail in the instrumented build"))
 	}
-	const reason = "go test cannot judge this input, which is only known to fail in the instrumented build"
-	if os.Getenv(args.EnvSaved) == "skip" {
-		test.Skip(reason)
+	for _, v := range note.Env {
+		if name := strings.SplitN(v, "=", 2)[0]; name == v || saved.Lacking([]string{v}) != "" {
+			fuzz.Fatal(test, saved.Unjudged(test, "this input, which was found with a value of $"+name+" that may differ now"))
+		}
 	}
-	fuzz.Fatal(test, reason+" (run ijongo test; where that runs too, set "+args.EnvSaved+"=skip for go test)")
+	if _, err := saved.RunWithout(test, note.Unset); err != nil {
+		fuzz.Fatal(test, err.Error())
+	}
 }

@@ -16,15 +16,14 @@ const (
 
 // The environment of a cluster, which package cluster reads.
 const (
-	EnvRun       = EnvPrefix + "RUN"       // the directory of the run
-	EnvSigns     = EnvPrefix + "SIGNS"     // texts, one a line: the harness gets the lines of the machine that have one
-	EnvProgram   = EnvPrefix + "PROGRAM"   // set for a machine that is not the test binary
-	EnvOrders    = EnvPrefix + "ORDERS"    // no longer used
-	EnvRecovery  = EnvPrefix + "RECOVERY"  // an upper bound on the time to recover
-	EnvTurns     = EnvPrefix + "TURNS"     // the prefix of each process's EnvTrace
-	EnvReuse     = EnvPrefix + "REUSE"     // all runs share a process, as in a search; for measurements
-	EnvScenarios = EnvPrefix + "SCENARIOS" // set for go test when ijongo test runs the scenarios itself
-	EnvSource    = EnvPrefix + "SOURCE"    // the name below SourceRoot of the harness's directory; it hides the host's names
+	EnvRun      = EnvPrefix + "RUN"      // the directory of the run
+	EnvSigns    = EnvPrefix + "SIGNS"    // texts, one a line: the harness gets the lines of the machine that have one
+	EnvProgram  = EnvPrefix + "PROGRAM"  // set for a machine that is not the test binary
+	EnvOrders   = EnvPrefix + "ORDERS"   // no longer used
+	EnvRecovery = EnvPrefix + "RECOVERY" // an upper bound on the time to recover
+	EnvTurns    = EnvPrefix + "TURNS"    // the prefix of each process's EnvTrace
+	EnvReuse    = EnvPrefix + "REUSE"    // all runs share a process, as in a search; for measurements
+	EnvSource   = EnvPrefix + "SOURCE"   // the name below SourceRoot of the harness's directory; it hides the host's names
 )
 
 // What a cluster with EnvSource sees on every host.

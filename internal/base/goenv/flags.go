@@ -57,7 +57,11 @@ func (e Env) Flag(name string) (last string) {
 func (e Env) WithFlags(flags ...string) Env {
 	words := e.flags()
 	for _, flag := range flags {
-		if strings.ContainsAny(flag, " \t") {
+		switch {
+		case !strings.ContainsAny(flag, " \t"):
+		case strings.Contains(flag, `"`):
+			flag = `'` + flag + `'`
+		default:
 			flag = `"` + flag + `"`
 		}
 		words = append(words, flag)
@@ -107,9 +111,12 @@ func (e Env) Race() (on bool) {
 	return on
 }
 
-// RefuseModfile returns an error if GOFLAGS names another go.mod. That would also apply to the other modules in
-// which ijongo runs the go command.
-func (e Env) RefuseModfile() error {
+// RefuseOtherFiles returns an error if GOFLAGS replaces source files or go.mod. An overlay would not reach the
+// instrumented copy, and another go.mod would also apply to the other modules in which ijongo runs the go command.
+func (e Env) RefuseOtherFiles() error {
+	if name := e.Flag("overlay"); name != "" {
+		return fmt.Errorf("GOFLAGS has -overlay=%s, which ijongo does not support, because it builds a copy of the files (remove the flag, and change the files themselves)", name)
+	}
 	if name := e.Flag("modfile"); name != "" && filepath.Clean(name) != "go.mod" {
 		return fmt.Errorf("GOFLAGS has -modfile=%s, which ijongo does not support (remove the flag; a go.work or -with can choose other versions)", name)
 	}

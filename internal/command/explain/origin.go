@@ -175,7 +175,7 @@ func replayBytes(in *stored.Input, r *Replay) {
 	if info.Passes != "" {
 		words = append(words, "-known", info.Passes)
 	}
-	env := slices.Clone(info.Env)
+	env := slices.DeleteFunc(slices.Clone(info.Env), func(v string) bool { return !strings.Contains(v, "=") })
 	if info.Tags != "" {
 		env = append(env, "GOFLAGS=-tags="+strings.Join(strings.Fields(info.Tags), ","))
 	}

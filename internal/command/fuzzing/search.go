@@ -27,6 +27,7 @@ type Search struct {
 	SnapshotMemory int64           // of each worker, in bytes
 	Given          map[string]bool // the flags that the user has set, such as -time and -x length
 	Known          []string        // scenarios of known bugs, and directories of them
+	Variables      []string        // the names of the environment variables whose values failures record
 	Near           string          // the file of the scenario that the search edits, or ""
 
 	known   []known
@@ -95,7 +96,7 @@ func (s *Search) Open(ctx context.Context) (*Campaign, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := t.RecordVariables(); err != nil {
+	if err := t.RecordVariables(ctx, s.Variables); err != nil {
 		return nil, err
 	}
 	folder, bin, err := t.LockForSearch(ctx)

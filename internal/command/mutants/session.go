@@ -179,7 +179,7 @@ func (s *Session) readRegressions() error {
 	}
 	all, unread := judge.Committed(s.Target.Package.Dir, s.Target.Name)
 	for _, stored := range all {
-		if b := stored.Build; b.Known == "" && b.Tags == s.Target.Info.Tags && len(b.Env)+len(b.With) == 0 {
+		if b := stored.Build; b.Known == "" && b.Tags == s.Target.Info.Tags && len(b.With) == 0 && s.Config.Target.HasValues(b.Env) {
 			s.regressions = append(s.regressions, stored.Format())
 		}
 	}

@@ -33,7 +33,7 @@ type Server struct {
 // optional @VERSION. Without one it is the version that the module in the current directory
 // builds, or else the latest.
 func FindServer(ctx context.Context, arg string) (*Server, error) {
-	if err := goenv.From(ctx).RefuseModfile(); err != nil { // go mod edit would change that file
+	if err := goenv.From(ctx).RefuseOtherFiles(); err != nil { // go mod edit would change that file
 		return nil, err
 	}
 	info, err := os.Stat(arg)

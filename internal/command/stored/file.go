@@ -59,7 +59,7 @@ func Read(name string) (f File, err error) {
 	_, err = os.Stat(filepath.Join(filepath.Dir(f.Path), "failure.json"))
 	f.InFailure = err == nil
 	limit := int64(16 * wire.MaxInput) // go test's format takes up to four bytes for one of a string, and more for numbers
-	if strings.HasSuffix(f.Path, campaign.ScenarioExt) {
+	if strings.EqualFold(filepath.Ext(f.Path), campaign.ScenarioExt) {
 		f.Kind, limit = Scenario, scenario.MaxSize
 	}
 	f.text, err = textfile.Read(f.Path, limit)

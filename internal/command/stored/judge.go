@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/verdict"
@@ -75,17 +76,21 @@ func (in *Input) judge(ctx context.Context, f judge.Failure, rule engine.Rule, n
 
 // Account returns what decides the exit code of the runs behind a verdict.
 func (in *Input) Account(v *rules.Verdict) verdict.Account {
-	a := verdict.Account{Runs: uint64(v.Tried)}
-	switch {
-	case v.Failed():
-		a.Failures = 1
-	case v.Doubt() != "":
-		a.Untested = 1
-	}
-	if v.Workloads != nil {
-		a.Silent = v.Workloads.Undecided
+	a := v.Account()
+	if !v.Failed() && in.LacksValue() != nil {
+		a.Untested++
 	}
 	return a
+}
+
+// LacksValue returns an error if a pass of saved bytes proves nothing, because the value of a variable is not
+// recorded. For a scenario, its verdict says that.
+func (in *Input) LacksValue() error {
+	isFailure := in.Recorded.Key != "" || !args.NoteOf(in.text).IsZero()
+	if why := rules.WhyUnrecorded(in.Target.Info.Env); why != "" && isFailure && !in.IsScenario() {
+		return fmt.Errorf("%s: %s", in.Path, quote.Line(why))
+	}
+	return nil
 }
 
 // AccountOf is like Account, for a single run. If the target now skips the input of a failure, the failure
@@ -106,7 +111,9 @@ var errNodesTriggerGone = errors.New("ijongo: if the annotation or its values ha
 
 // Inconclusive returns an error at the steps of the scenario if a verdict is neither a failure nor a pass.
 func (in *Input) Inconclusive(v *rules.Verdict) error {
-	switch {
+	switch lacking := v.LacksValue(); {
+	case lacking != nil:
+		return in.Scenario.Errorf(lacking.Pos, "%s", quote.Line(lacking.Msg))
 	case v.Result == rules.Inapplicable && (v.Tried == 1 || v.Effective > 0), v.Result == rules.Unrepeated:
 		return in.Scenario.Errorf(v.Pos, "%s", v.Doubt())
 	case v.Result == rules.Inapplicable:
@@ -168,7 +175,7 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 // The file stays as it is.
 func (in *Input) Redraw(ctx context.Context) error {
 	saved := campaign.Failure{Name: filepath.Base(in.Path), Key: in.Recorded.Key}
-	isFailure := saved.Key != "" || failureName.MatchString(saved.Name)
+	isFailure := saved.Key != "" || judge.FailureName.MatchString(saved.Name)
 	isHang := strings.HasPrefix(cmp.Or(saved.Key, saved.Name), string(wire.Hang)) // a further run would cost the timeout
 	if !in.Draws || in.IsScenario() || !isFailure || isHang {
 		return nil

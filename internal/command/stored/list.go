@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -14,13 +15,11 @@ import (
 	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/testpattern"
-	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/command/closure"
 	"github.com/ijongo/ijongo/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/project/patterns"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
-	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A Test is a stored failure or a saved goal as a regression test.
@@ -29,6 +28,8 @@ type Test struct {
 	Name    string // FuzzXxx/NAME
 	File    string
 	Library bool // it belongs to a library whose tests run too
+
+	IsScenario bool
 }
 
 // IsGoal reports whether the file is the index of a saved goal.
@@ -36,11 +37,8 @@ func (t Test) IsGoal() bool { return filepath.Base(t.File) == closure.IndexName 
 
 // IsHang reports whether the file is an input that a search has saved as a hang.
 func (t Test) IsHang() bool {
-	return failureName.ReplaceAllString(judge.Scenarios.Name(t.File), "") == "hang"
+	return judge.FailureName.ReplaceAllString(judge.Scenarios.Name(t.File), "") == "hang"
 }
-
-// IsScenario reports whether the file is a scenario.
-func (t Test) IsScenario() bool { return filepath.Ext(t.File) == judge.ScenarioExt }
 
 // A Listing is what some packages have to replay.
 type Listing struct {
@@ -48,8 +46,7 @@ type Listing struct {
 	Strays []string // files that look like scenarios, but lie elsewhere
 	Idle   []string // import paths of the packages that have a cluster, and none of the Tests
 
-	// Unmatched is set if -run matches the fuzz function of some file, but not the name of the file.
-	Unmatched bool
+	Others bool // -run selects a test that go test runs
 }
 
 // List returns the scenarios and goals in the testdata of the packages that patterns name, those byte inputs of
@@ -76,7 +73,9 @@ func (l *lister) list(ctx context.Context, patterns ...string) (*Listing, error)
 	words := append([]string{"list", "-e", "-json=ImportPath,Dir,TestGoFiles,XTestGoFiles", "--"}, patterns...)
 	packages, err := goenv.Decode[build.Package](module.Go(ctx, l.dir, words...))
 	for _, p := range packages {
-		if err == nil && p.Dir != "" { // go test reports one that is missing
+		if p.Dir == "" { // go test reports one that is missing
+			l.Others = true
+		} else if err == nil {
 			err = l.addPackage(&p)
 		}
 	}
@@ -92,15 +91,20 @@ func (l *lister) addPackage(p *build.Package) error {
 		case unscanned != nil && l.libraries:
 			return unscanned
 		case unscanned == nil && noteOf(f).Tags != "": // its fuzz function may exist only with the tags
-		case unscanned != nil, !p.Simulated && !l.libraries && !savedBySearch(f), !slices.Contains(p.Targets, f.Test):
+		case unscanned != nil, !p.Simulated && !l.libraries && !judge.IsSaved(f.Name, noteOf(f)), !slices.Contains(p.Targets, f.Test):
+			l.Others = l.Others || selects(l.run, []string{f.Test, f.Name})
 			continue // go test runs it, or says what is wrong
 		}
 		replayed = append(replayed, f.Path)
-		l.addTest(p, f.Path, f.Test, f.Name)
+		if f.Test == "" && len(p.Targets) > 0 { // with several, the replay asks for a line "test"
+			f.Test = p.Targets[0]
+		}
+		l.addTest(p, Test{File: f.Path, IsScenario: f.Place == judge.Scenarios}, f.Test, f.Name)
 	}
+	l.Others = l.Others || !l.libraries && (unscanned != nil || l.selectsFunction(p))
 	for _, index := range goals {
 		dir := filepath.Dir(index)
-		l.addTest(p, index, filepath.Base(filepath.Dir(dir)), "goal-"+filepath.Base(dir))
+		l.addTest(p, Test{File: index}, filepath.Base(filepath.Dir(dir)), "goal-"+filepath.Base(dir))
 	}
 	if p.Simulated && len(p.Targets) > 0 && len(l.Tests) == before {
 		l.Idle = append(l.Idle, p.ImportPath)
@@ -110,28 +114,40 @@ func (l *lister) addPackage(p *build.Package) error {
 	return err
 }
 
-// failureName matches the names that a search gives to failures.
-var failureName = regexp.MustCompile(`-[0-9a-f]{8}$`)
-
-// savedBySearch reports whether a search has saved an input. It may fail only in the build of a search.
-func savedBySearch(f judge.File) bool {
-	return failureName.MatchString(f.Name) || !noteOf(f).IsZero()
-}
-
 func noteOf(f judge.File) args.Note {
 	file, _ := Read(f.Path) // go test reports a file that cannot be read
 	return args.NoteOf(file.text)
 }
 
 // addTest adds a file if the patterns select the elements of its name.
-func (l *lister) addTest(p *build.Package, file string, name ...string) {
-	if !selects(l.run, name) {
-		l.Unmatched = l.Unmatched || selects(l.run, name[:1])
-		return
+func (l *lister) addTest(p *build.Package, t Test, name ...string) {
+	t.Package, t.Name, t.Library = p.ImportPath, strings.Join(name, "/"), !p.Simulated && !l.libraries
+	if selects(l.run, name) && (l.skip == "" || !selects(l.skip, name)) {
+		l.Tests = append(l.Tests, t)
 	}
-	if l.skip == "" || !selects(l.skip, name) {
-		l.Tests = append(l.Tests, Test{p.ImportPath, strings.Join(name, "/"), file, !p.Simulated && !l.libraries})
+}
+
+// testFunc matches the declaration of a function that -run can select, with its name and its kind.
+var testFunc = regexp.MustCompile(`(?m)^func ((Test|Example|Fuzz)[^\s(]*)\(`)
+
+// selectsFunction reports whether -run selects a test or an example of a package, or an input of f.Add.
+func (l *lister) selectsFunction(p *build.Package) bool {
+	const mostSeeds = 1000
+	for _, file := range slices.Concat(p.TestGoFiles, p.XTestGoFiles) {
+		text, _ := os.ReadFile(filepath.Join(p.Dir, file)) // Scan has just read it
+		for _, match := range testFunc.FindAllStringSubmatch(string(text), -1) {
+			name, kind := match[1], match[2]
+			if name == "TestMain" || !selects(l.run, []string{name}) {
+				continue
+			}
+			for i := range mostSeeds {
+				if kind != "Fuzz" || selects(l.run, []string{name, fmt.Sprint("seed#", i)}) {
+					return true
+				}
+			}
+		}
 	}
+	return false
 }
 
 // strayScenarios returns the files in a package's directory and below its testdata that look like scenarios
@@ -145,26 +161,12 @@ func strayScenarios(dir string, replayed []string) (strays []string, err error) 
 		case err != nil: // a test may need a directory that it cannot read
 		case d.IsDir() && (!inside || module.IsRoot(path)):
 			return fs.SkipDir
-		case !d.IsDir() && !slices.Contains(replayed, path) && looksLikeScenario(path, dir):
+		case !d.IsDir() && !slices.Contains(replayed, path) && strings.HasSuffix(strings.TrimSuffix(strings.ToLower(path), ".txt"), campaign.ScenarioExt):
 			strays = append(strays, path)
 		}
 		return nil
 	})
 	return strays, err
-}
-
-// looksLikeScenario reports whether a file seems to be a scenario. It judges by the name, such as
-// x.scenario.txt, and in a directory for scenarios also by the first line.
-func looksLikeScenario(path, pkgDir string) bool {
-	name := strings.ToLower(filepath.Base(path))
-	if strings.HasSuffix(strings.TrimSuffix(name, ".txt"), campaign.ScenarioExt) {
-		return true
-	}
-	if !strings.HasPrefix(path, campaign.ScenarioDir(pkgDir, "")+string(filepath.Separator)) {
-		return false
-	}
-	text, err := textfile.Read(path, scenario.MaxSize)
-	return err == nil && scenario.Is(text)
 }
 
 // CheckPattern returns an error if the value of a flag is no pattern of go test.

@@ -92,6 +92,7 @@ func locate(ctx context.Context, f File, o Options) (*Input, error) {
 	if err := in.Target.UseAnnotations(ctx, o.Annotations); err != nil {
 		return nil, err
 	}
+	in.Target.NoteVariables()
 	info := &in.Target.Info
 	info.Passes = cmp.Or(o.Known, info.Passes)
 	if in.Scenario != nil {
@@ -177,6 +178,11 @@ func (in *Input) Trace(ctx context.Context, data []byte) (wire.Outcome, error) {
 // Convert returns the scenario that makes the same run as an input, and the outcome
 // of that run. If it passes, the scenario expects the recorded failure.
 func (in *Input) Convert(ctx context.Context, input []byte) (*scenario.Scenario, wire.Outcome, error) {
+	if in.Engine.Servers && in.Scenario == nil && in.Recorded.Key == "" { // no search has recorded the variables
+		if err := in.Target.RecordVariables(ctx, nil); err != nil {
+			return nil, wire.Outcome{}, err
+		}
+	}
 	s, o, err := in.Target.Info.Scenario(ctx, in.runner, in.Target.Package.Dir, input)
 	if err == nil && o.Fault == wire.OK {
 		s.Expect = in.Recorded.Key

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -11,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/failure/lab"
 	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/scenario/rules"
@@ -20,7 +22,7 @@ import (
 type Place struct{ dir, ext string }
 
 // ScenarioExt ends the name of a file with a scenario.
-const ScenarioExt = ".scenario"
+const ScenarioExt = scenario.Ext
 
 // The places.
 var (
@@ -47,44 +49,45 @@ func Owner(dir string) (pkgDir, test string, ok bool) {
 // Name returns the name of the failure in a file.
 func (p Place) Name(path string) string { return strings.TrimSuffix(filepath.Base(path), p.ext) }
 
-// files returns the paths of the failures of the fuzz functions that match a pattern.
-func (p Place) files(pkgDir, tests string) []string {
-	paths, _ := filepath.Glob(p.Path(quote.Glob(pkgDir), tests, "*")) // the pattern is valid
-	return paths
-}
-
 // A File is a failure in testdata.
 type File struct {
-	Place      Place
-	Test, Name string
-	Path       string
+	Place Place
+	scenario.File
 }
 
-// List returns the failures in the testdata of a package. One that is in several places is taken from the first.
+// FailureName matches the end of the names that a search gives to failures.
+var FailureName = regexp.MustCompile(`-[0-9a-f]{8}$`)
+
+// IsSaved reports whether a search has saved the input with a name and a note. It may fail only in the build of a search.
+func IsSaved(name string, note args.Note) bool {
+	return FailureName.MatchString(name) || !note.IsZero()
+}
+
+// List returns the failures in the testdata of a package. Of a scenario and an input with one name, it returns the
+// scenario.
 func List(pkgDir string) (files []File) {
-	seen := map[[2]string]bool{}
-	for _, p := range places {
-		for _, path := range p.files(pkgDir, "*") {
-			test, name := filepath.Base(filepath.Dir(path)), p.Name(path)
-			if id := [2]string{test, name}; !seen[id] {
-				seen[id] = true
-				files = append(files, File{p, test, name, path})
-			}
+	scenarios := scenario.Saved(pkgDir)
+	for _, f := range scenarios {
+		files = append(files, File{Scenarios, f})
+	}
+	paths, _ := filepath.Glob(Inputs.Path(quote.Glob(pkgDir), "*", "*")) // the pattern is valid
+	for _, path := range paths {
+		input := scenario.File{Path: path, Test: filepath.Base(filepath.Dir(path)), Name: Inputs.Name(path)}
+		if !slices.ContainsFunc(scenarios, func(f scenario.File) bool { return f.Test == input.Test && f.Name == input.Name }) {
+			files = append(files, File{Inputs, input})
 		}
 	}
 	return files
 }
 
-// Committed reads the scenarios of a fuzz function in testdata. It returns an error for each that it cannot read.
+// Committed reads the scenarios in testdata that are of a fuzz function, or name none. It returns an error for each
+// that it cannot read.
 func Committed(pkgDir, test string) (all []*Scenario, unread []error) {
-	var paths []string
-	for _, p := range places {
-		if p.ext == ScenarioExt {
-			paths = append(paths, p.files(pkgDir, test)...)
+	for _, f := range scenario.Saved(pkgDir) {
+		if f.Test != test && f.Test != "" {
+			continue
 		}
-	}
-	for _, path := range paths {
-		if s, err := ReadScenario(path); err != nil {
+		if s, err := ReadScenario(f.Path); err != nil {
 			unread = append(unread, err)
 		} else {
 			all = append(all, s)

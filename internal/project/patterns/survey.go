@@ -16,9 +16,9 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/base/ordered"
-	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/scenario"
 )
 
 // A surveyor walks directories as the go command does for a pattern, but goes on into other modules.
@@ -115,12 +115,8 @@ func (s *surveyor) visit(dir string, in scope) error {
 
 // noteSaved looks into the testdata of the package in dir.
 func (s *surveyor) noteSaved(dir string, m *Module) {
-	has := func(pattern string) bool {
-		found, _ := filepath.Glob(filepath.Join(quote.Glob(dir), "testdata", pattern)) // the pattern is well-formed
-		return len(found) > 0
-	}
-	scenarios := has("scenarios/Fuzz*/*.scenario")
-	if scenarios || has("fuzz") {
+	scenarios := len(scenario.Saved(dir)) > 0
+	if _, err := os.Stat(filepath.Join(dir, "testdata", "fuzz")); scenarios || err == nil {
 		s.saved = append(s.saved, Package{Dir: dir, Named: !s.tree, module: m})
 	}
 	if scenarios && m != nil {

@@ -34,6 +34,8 @@ type Note struct {
 	Skip        []string
 	Tags        string
 	Race        bool
+	Env         []string // KEY=VALUE, or KEY alone
+	Unset       []string
 }
 
 const (
@@ -62,6 +64,8 @@ func (n Note) parts() (parts []string) {
 	add("instrument", n.Instrument)
 	add("skip", n.Skip...)
 	add("tags", n.Tags)
+	add("env", n.Env...)
+	add("unset", n.Unset...)
 	if n.Race {
 		parts = append(parts, "race")
 	}
@@ -121,6 +125,10 @@ func (n *Note) read(part string) {
 		n.Skip = append(n.Skip, value)
 	case "tags":
 		n.Tags = value
+	case "env":
+		n.Env = append(n.Env, value)
+	case "unset":
+		n.Unset = append(n.Unset, value)
 	case "race":
 		n.Race = true
 	}

@@ -21,6 +21,7 @@
 //	draw        the random numbers and the clock of such a run
 //	background  the goroutines that belong to no run
 //	sharing     the package variables of each node, and what nodes still share
+//	saved       the saved failures that plain go test replays, or cannot judge
 //	constants   the names and limits that the build has found in the code
 //
 // The utilities are counts, deep, hashing, posix, testseed and testslow.

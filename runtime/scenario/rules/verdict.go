@@ -5,6 +5,7 @@ package rules
 import (
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 // A Result says whether a failure is still there.
@@ -37,6 +38,8 @@ type Verdict struct {
 	Pos       scenario.Pos // if Inapplicable or Ineffective: the position of the mistake; if Unrepeated: of the line "digest"
 	Departure string       // why the run with its own seed should have been the recorded one, or ""
 
+	unrecorded *scenario.Error // if a pass proves nothing because of an [Unrecorded] variable
+
 	Variant *Variant          // the scenario of Outcome, if only a variant has failed
 	Remark  string            // if Fixed: why, although no run has taken the steps as written
 	Missed  *scenario.Trigger // if no run has taken all steps: the furthest trigger that has not come
@@ -57,7 +60,13 @@ type Verdict struct {
 }
 
 // NewVerdict returns the verdict on a scenario that has had no run yet.
-func NewVerdict(s *scenario.Scenario) *Verdict { return &Verdict{Result: Inapplicable, Seed: s.Seed} }
+func NewVerdict(s *scenario.Scenario) *Verdict {
+	v := &Verdict{Result: Inapplicable, Seed: s.Seed}
+	if names := Unrecorded(s.Build.Env); names != nil && s.Expect != "" {
+		v.unrecorded = s.PosOf("env", names[0]).Errorf("%s", WhyUnrecorded(s.Build.Env))
+	}
+	return v
+}
 
 // OfRun returns the verdict of a single run, on a failure with a key. An empty key stands for any failure.
 func OfRun(o wire.Outcome, key string) *Verdict {
@@ -79,16 +88,53 @@ func (r Result) Failed() bool { return r == Fails || r == FailsOtherwise }
 // most of them keep its seed.
 func (v *Verdict) Seeds() int { return v.Tried - v.NeighborRuns }
 
-// Undecided reports whether each run has left a check undecided. Their passes then prove nothing.
-func (v *Verdict) Undecided() bool {
-	return v.Workloads != nil && v.Workloads.Undecided >= uint64(v.Tried)
-}
-
 // NoLongerApplies begins the message for a scenario that names what the harness or the code does not have.
 const NoLongerApplies = "the scenario no longer applies"
 
+// LacksValue returns an error at a line "env" without a value if that line keeps the runs from showing a fix.
+// Otherwise it returns nil.
+func (v *Verdict) LacksValue() *scenario.Error {
+	if v.Failed() || v.Result == Known {
+		return nil
+	}
+	return v.unrecorded
+}
+
+// Account returns what decides the exit code of the runs.
+func (v *Verdict) Account() verdict.Account {
+	a := verdict.Account{Runs: uint64(v.Tried)}
+	switch {
+	case v.Failed():
+		a.Failures = 1
+	case v.Doubt() != "":
+		a.Untested = 1
+	}
+	if v.Workloads != nil {
+		a.Silent = v.Workloads.Undecided
+	}
+	return a
+}
+
+// Inconclusive says where and why the verdict of the [Verdict.Account] is inconclusive. Otherwise it returns nil.
+func (v *Verdict) Inconclusive() *scenario.Error {
+	switch {
+	case v.Account().Verdict() != verdict.Inconclusive:
+		return nil
+	case v.LacksValue() != nil:
+		return v.LacksValue()
+	case v.Doubt() != "":
+		return v.Pos.Errorf("%s", v.Doubt())
+	case v.Workloads != nil:
+		return scenario.Pos{}.Errorf("no run of the scenario was decided: %s", v.Workloads.Why)
+	}
+	return scenario.Pos{}.Errorf("the scenario has had no run")
+}
+
 // Doubt says why the runs neither fail nor show that the failure is fixed. Otherwise it returns "".
 func (v *Verdict) Doubt() string {
+	if e := v.LacksValue(); e != nil {
+		return e.Msg
+	}
 	switch v.Result {
 	case Inapplicable:
 		return NoLongerApplies + ": " + v.Why

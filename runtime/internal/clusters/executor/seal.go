@@ -115,7 +115,7 @@ func (e *Executor) hiddenVariables() (warning string, err error) {
 	if len(hidden) == 0 {
 		return "", err
 	}
-	return fmt.Sprintf("a machine looks for $%s, which it does not get from the host (to pass it on and record it, call os.Getenv(%q) in the harness)",
+	return fmt.Sprintf("a machine looks for $%s, which it does not get from the host (to pass it on, call os.Getenv(%q) in the harness)",
 		strings.Join(hidden, " and $"), hidden[0]), err
 }
 

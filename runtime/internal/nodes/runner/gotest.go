@@ -6,9 +6,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
-	"path/filepath"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -19,6 +17,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/common/saved"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/scenario/rules"
 )
@@ -27,23 +26,17 @@ import (
 type goTest struct {
 	*Runner
 	f     *testing.F
-	saved []string // the paths of its scenarios
+	saved map[string]scenario.File // by path: its scenarios, and those that no other fuzz function replays
 }
 
 // addSaved adds a seed input for each saved scenario. The input is the file's path, because go test -fuzz would mutate
 // a scenario's text into invalid scenarios.
 func (g *goTest) addSaved(add func(name string, seed []byte)) {
-	dir := filepath.Join("testdata", "scenarios", g.name)
-	files, err := os.ReadDir(dir)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		fuzz.Fatal(g.f, err.Error())
-	}
-	for _, file := range files {
-		name, isScenario := strings.CutSuffix(file.Name(), ".scenario")
-		if isScenario && !strings.HasPrefix(name, ".") { // editors leave such files
-			path := filepath.Join(dir, file.Name())
-			g.saved = append(g.saved, path)
-			add(name, []byte(path))
+	g.saved = map[string]scenario.File{}
+	for _, file := range scenario.Saved(".") {
+		if saved.Takes(g.name, file.Test) {
+			g.saved[file.Path] = file
+			add(file.Name, []byte(file.Path))
 		}
 	}
 	if err := g.world.CanRun(); err != nil && len(g.saved) == 0 {
@@ -52,10 +45,13 @@ func (g *goTest) addSaved(add func(name string, seed []byte)) {
 }
 
 func (g *goTest) run(t *testing.T, seed []byte) {
-	if path := string(seed); slices.Contains(g.saved, path) {
-		g.replay(t, path)
-	} else {
+	switch file, isSaved := g.saved[string(seed)]; {
+	case !isSaved:
 		g.play(t, seed, "")
+	case file.Test != "" && file.Test != g.name:
+		fuzz.Fatal(t, saved.Unjudged(t, file.Path+", whose fuzz function "+file.Test+" is renamed, deleted or behind a build tag"))
+	default:
+		g.replay(t, file.Path)
 	}
 }
 
@@ -103,6 +99,11 @@ func (g *goTest) replay(t *testing.T, path string) {
 	if why := g.whyCannotRun(x); why != "" {
 		refuseUnjudged(t, why)
 	}
+	if ran, err := saved.RunWithout(t, x.scenario.Build.Unset); err != nil {
+		fuzz.Fatal(t, err.Error())
+	} else if ran {
+		return
+	}
 	if x.refused != nil {
 		fuzz.Fatal(t, fmt.Sprintf("%s:%v", path, x.refused))
 	}
@@ -110,7 +111,7 @@ func (g *goTest) replay(t *testing.T, path string) {
 	if why := g.whyCannotJudge(t, x); why != "" {
 		refuseUnjudged(t, why)
 	}
-	if !ijongoTestReplays() {
+	if !saved.Skips() {
 		g.judge(t, path, x.scenario)
 	}
 }
@@ -149,10 +150,10 @@ func (g *goTest) whyCannotRun(x *translation) string {
 		return "whose endless loop only the instrumented build can end"
 	case x.scenario.NeedsCopy && !isInstrumented() && os.Getenv(args.EnvTrial) == "": // a failure would prove nothing either
 		return "which is only known to fail in the instrumented build, with its clock, random numbers and annotations"
-	case len(build.With) > 0 || len(build.Env) > 0:
-		return "which has a line with or env"
-	case x.scenario.Test != "" && x.scenario.Test != g.name:
-		return "whose line test names " + x.scenario.Test
+	case len(build.With) > 0:
+		return "which has a line with"
+	case saved.Lacking(build.Env) != "":
+		return "which needs $" + saved.Lacking(build.Env) + " as its line env says"
 	}
 	return ""
 }
@@ -168,7 +169,7 @@ func lacksAnnotations(x *translation) bool {
 	}
 	// ijongo test measures coverage in an instrumented build that lacks the automatically added annotations. If that
 	// build refuses the scenario, assume that a trigger names such an annotation. The separate replay has them all.
-	return x.refused != nil && ijongoTestReplays()
+	return x.refused != nil && saved.Skips()
 }
 
 // isInstrumented reports whether ijongo has built the program, so that annotations are more than comments.
@@ -176,9 +177,6 @@ func isInstrumented() bool {
 	module, _ := ijon.Program()
 	return module != ""
 }
-
-// ijongoTestReplays reports whether ijongo test replays the saved scenarios separately from this go test.
-func ijongoTestReplays() bool { return os.Getenv(args.EnvSaved) == "skip" }
 
 // whyCannotJudge says why the pass of a scenario proves nothing, as a clause for refuseUnjudged, or returns "".
 func (g *goTest) whyCannotJudge(t *testing.T, x *translation) string {
@@ -213,12 +211,7 @@ func hasTags(list string) bool {
 	return !slices.ContainsFunc(wanted, func(tag string) bool { return !slices.Contains(built, tag) })
 }
 
-// refuseUnjudged fails the test of a scenario that go test cannot judge, unless ijongo test judges it. A skip or a
-// warning alone would go unnoticed, because go test ./... hides both.
+// refuseUnjudged ends the test of a scenario that go test cannot judge.
 func refuseUnjudged(t *testing.T, why string) {
-	reason := "go test cannot judge this scenario, " + why
-	if ijongoTestReplays() {
-		t.Skip(reason)
-	}
-	fuzz.Fatal(t, reason+" (run ijongo test; where that runs too, set "+args.EnvSaved+"=skip for go test)")
+	fuzz.Fatal(t, saved.Unjudged(t, "this scenario, "+why))
 }

@@ -20,6 +20,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/nodes/neighbor"
 	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/scenario/rules"
+	"github.com/ijongo/ijongo/runtime/verdict"
 )
 
 // judge checks that a scenario has not passed by luck. It asks for the verdict that ijongo test would give, and makes
@@ -28,16 +29,18 @@ func (g *goTest) judge(t *testing.T, path string, s *scenario.Scenario) {
 	runs := max(neighbor.Runs(s.Fails, s.Seeds, rules.TestMiss), neighbor.LeastRuns)
 	v, err := neighbor.Search{Scenario: s, Runs: runs}.Judge(g.playEach)
 	failOn(t, err)
-	switch {
-	case v.Variant != nil:
-		fuzz.Fatal(t, fmt.Sprintf("%s\n%s passes as written, but fails %s:\n\n%s%s", v.Outcome.Text, path, v.Variant.How, v.Variant.Format(), clockAdvice()))
-	case v.Failed():
-		fuzz.Fatal(t, fmt.Sprintf("%s\n%s fails with seed %d%s", v.Outcome.Text, path, v.Seed, clockAdvice()))
-	case v.Result != rules.Fixed: // no run has tested what the scenario describes
-		fuzz.Fatal(t, fmt.Sprintf("%s:%v", path, v.Pos.Errorf("%s", v.Why)))
-	case v.Undecided():
-		fuzz.Fatal(t, fmt.Sprintf("%s: no run of the scenario was decided: %s", path, v.Workloads.Why))
-	case v.Remark != "": // a step has lost its effect, but for a harmless reason
+	switch v.Account().Verdict() {
+	case verdict.Failed:
+		how := fmt.Sprintf("fails with seed %d", v.Seed)
+		if v.Variant != nil {
+			how = fmt.Sprintf("passes as written, but fails %s:\n\n%s", v.Variant.How, v.Variant.Format())
+		}
+		fuzz.Fatal(t, fmt.Sprintf("%s\n%s %s%s", v.Outcome.Text, path, how, clockAdvice()))
+	case verdict.Inconclusive: // go test has only one exit code for both
+		doubt := v.Inconclusive()
+		fuzz.Fatal(t, fmt.Sprintf("%s:%d:%d: %s", path, max(doubt.Line, 1), max(doubt.Col, 1), doubt.Msg))
+	}
+	if v.Remark != "" { // a step has lost its effect, but for a harmless reason
 		t.Log(v.Remark)
 	}
 }

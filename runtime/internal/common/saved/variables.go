@@ -1,0 +1,71 @@
+package saved
+
+import (
+	"errors"
+	"os"
+	"os/exec"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// envChild is set in a process that RunWithout has started.
+const envChild = "IJONGO_WITHOUT"
+
+// shell is the environment before the tests have changed it.
+var shell = os.Environ()
+
+// Lacking returns the name of the first variable that the shell does not have, or "". Env has NAME=VALUE, or NAME
+// alone for any value.
+func Lacking(env []string) string {
+	var names []string
+	for _, v := range shell {
+		names = append(names, nameOf(v))
+	}
+	for _, v := range env {
+		if !contains(shell, v) && !contains(names, v) {
+			return nameOf(v)
+		}
+	}
+	return ""
+}
+
+// RunWithout repeats a test in a process without some variables, if the shell has any of them. A package may have read
+// them during its initialization, so it is too late to unset them here. It reports whether it has done so. The error
+// has the output of a test that has failed.
+func RunWithout(t *testing.T, names []string) (ran bool, err error) {
+	var env []string
+	for _, v := range shell {
+		if !contains(names, nameOf(v)) {
+			env = append(env, v)
+		}
+	}
+	if len(env) == len(shell) || os.Getenv(envChild) != "" {
+		return false, nil
+	}
+	if Skips() {
+		t.Skip("the failure was saved without $" + strings.Join(names, " and $"))
+	}
+	program, err := os.Executable()
+	if err != nil {
+		return true, err
+	}
+	cmd := exec.Command(program, "-test.run=^"+strings.ReplaceAll(regexp.QuoteMeta(t.Name()), "/", "$/^")+"$", "-test.v")
+	cmd.Env = append(env, envChild+"=1")
+	printed, err := cmd.CombinedOutput()
+	if err == nil && strings.Contains(string(printed), "--- PASS: "+t.Name()+" ") {
+		return true, nil
+	}
+	return true, errors.New("the failure was saved without $" + strings.Join(names, " and $") + ", and so its test does not pass:\n" + string(printed))
+}
+
+func nameOf(variable string) string { return strings.SplitN(variable, "=", 2)[0] }
+
+func contains(list []string, s string) bool {
+	for _, element := range list {
+		if element == s {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,29 @@
+//go:build go1.26
+
+package rules
+
+import (
+	"fmt"
+	"strings"
+)
+
+// Unrecorded returns the variables that a failure was found with, and whose values are not recorded. Env has
+// NAME=VALUE, or NAME alone. Such a variable may have another value now, or none, so a pass proves nothing.
+func Unrecorded(env []string) (names []string) {
+	for _, v := range env {
+		if !strings.Contains(v, "=") {
+			names = append(names, v)
+		}
+	}
+	return names
+}
+
+// WhyUnrecorded says why a pass proves nothing if env has [Unrecorded] variables. Otherwise it returns "".
+func WhyUnrecorded(env []string) string {
+	names := Unrecorded(env)
+	if names == nil {
+		return ""
+	}
+	return fmt.Sprintf("no run fails, but the failure was found with $%s, whose value is not recorded "+
+		"(write env %s=VALUE; if the value is secret and all replays get it, delete env %[2]s)", strings.Join(names, " and $"), names[0])
+}
