@@ -133,6 +133,9 @@ func (r *refiner) examine(ctx, limited context.Context, j suspect) error {
 	case to.known != nil:
 		known := aside(wire.Known, "with the cause of a known scenario", j.Outcome)
 		r.out <- runExamined{ascribed: to.ascription(), aside: &known}
+		if err == nil && j.excuse == "" {
+			err = r.goPast(ctx, j.Outcome)
+		}
 	default:
 		r.out <- runExamined{ascribed: to.ascription()}
 	}

@@ -119,6 +119,8 @@ type (
 	runExamined struct {
 		ascribed *Ascription // nil if the cause of the run was not found
 		aside    *wire.Aside // nil if the run has the cause of a reported failure
+
+		hasPassed bool // the run has ended at a known failure, and has now got through its other checks
 	}
 
 	// jobEnded says that the refiner is ready for its next job.
@@ -259,5 +261,9 @@ func (s *search) receiveExamined(e runExamined) {
 	}
 	if e.aside != nil {
 		s.setAside(*e.aside)
+	}
+	if e.hasPassed { // addSuspect has counted it as unfinished
+		s.tally.past.Silent--
+		s.tally.past.Unfinished--
 	}
 }

@@ -65,7 +65,8 @@ func (s *search) keep(a wire.Aside) string {
 	f.Name = f.kept.dirName()
 	f.Unconfirmed = true
 	isKnownByPattern := a.Class == wire.Known && a.Why == ""
-	if isKnownByPattern {
+	followsKnown := a.Class == wire.Unexamined && len(e.Before) > 0
+	if isKnownByPattern || followsKnown {
 		// With the campaign's -known, a replay would ignore this failure too. It must ignore only the earlier failures.
 		s.ignoreInReplay(f, e.Before)
 	}

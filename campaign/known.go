@@ -3,7 +3,9 @@ package campaign
 import (
 	"context"
 	"errors"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -146,6 +148,39 @@ func (c *Config) goesOn() bool { return c.KeepGoing || c.pastKnown() }
 
 func (c *Config) pastKnown() bool {
 	return slices.ContainsFunc(c.Known, func(k *Known) bool { return k.cause != nil })
+}
+
+// runnerPastKnown returns a Runner whose runs go on past the checks of the known scenarios, as with patterns for them.
+func (c *Config) runnerPastKnown() *Runner {
+	var patterns []string
+	if c.Folder.info.Passes != "" {
+		patterns = append(patterns, c.Folder.info.Passes)
+	}
+	for _, k := range c.Known {
+		if k.cause != nil {
+			patterns = append(patterns, regexp.QuoteMeta(cause.CheckOf(k.cause.Key)))
+		}
+	}
+	t := c.Target
+	t.Env = append(slices.Clip(t.Env), wire.EnvKnown+"="+strings.Join(patterns, "|"))
+	return NewRunner(t, 2*c.Timeout)
+}
+
+// goPast makes the remaining checks of a run that has ended with the cause of a known scenario. A worker cannot, because
+// it does not know the cause.
+func (r *refiner) goPast(ctx context.Context, known wire.Outcome) error {
+	o, err := r.past.Run(ctx, known.Input, false)
+	switch {
+	case err != nil:
+		return err
+	case o.Fault == wire.OK:
+		r.out <- runExamined{hasPassed: !o.Skipped && (o.Played == nil || len(o.Played.Excused) == 0)}
+	case len(r.knownCauses(o.Key)) == 0 && r.selects(&o):
+		hidden := aside(wire.Unexamined, "after a known failure, as its effect or as another bug (give -known the message of that one to get a report, or of this one to accept it)", o)
+		hidden.Example.Before = []string{known.Key}
+		r.out <- runExamined{aside: &hidden}
+	}
+	return nil
 }
 
 // IsKnown reports whether a failing run of the target, which d describes, has the cause of one of

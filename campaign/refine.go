@@ -26,6 +26,7 @@ import (
 type refiner struct {
 	*triage
 	runner *Runner
+	past   *Runner // its runs go on past the checks of the known scenarios; nil without any
 	budget *budget
 	share  *examiningShare              // nil without known scenarios
 	status atomic.Pointer[repro.Status] // nil between jobs
@@ -54,6 +55,7 @@ func newRefiner(t *triage, searched <-chan struct{}) *refiner {
 		r.budget.least = leastCostlyWork
 	}
 	if t.pastKnown() {
+		r.past = t.runnerPastKnown()
 		r.share = &examiningShare{meter: t.Target.meter, least: r.budget.least}
 		if t.byRuns() {
 			r.share.least *= leastByRuns
@@ -102,6 +104,9 @@ func (r *refiner) close() {
 	close(r.in)
 	<-r.ended
 	r.runner.Fresh()
+	if r.past != nil {
+		r.past.Fresh()
+	}
 }
 
 // optional returns the context for repeating a shrunk failure, in the copy or in a plain build. If the failure is a
