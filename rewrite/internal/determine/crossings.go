@@ -143,7 +143,7 @@ func (e *editor) markCrossings(n ast.Node) {
 	}
 	if v.goroutine.IsValid() {
 		cross(v, v.goroutine, sharedGoroutine)
-	} else if v.isDrawn {
+	} else if v.isDrawn && !e.initializes() {
 		cross(v, n.Pos(), drawnValue.named(v.name))
 	}
 	if !e.isOnlyUpdated(n.(ast.Expr)) || !v.isWritten { // otherwise the mark of the write is enough

@@ -40,16 +40,22 @@ func (g *group) decide(c *Code) {
 		mayChangeElsewhere := slices.ContainsFunc(v.passedAs, func(t string) bool { return c.writtenTypes[t] })
 		v.isDeep = v.isDeep || mayChangeElsewhere
 		g.goes = g.goes || v.goroutine.IsValid()
-		g.isState = g.isState || v.changes || v.isDrawn || g.goes || mayChangeElsewhere || v.hasClosure()
+		g.isState = g.isState || v.changes || v.isDrawn || g.goes || mayChangeElsewhere || v.hasClosure() || v.isLock()
 		g.isOwned = g.isOwned && v.owner != nil && v.owner.IsEdited && !v.ofHarness && !v.isPinned
 	}
 	g.isOwned = g.isOwned && g.isState
 }
 
+// isLock reports whether v is a lock that code uses only by its name. If nodes shared it, a crash could leave it taken.
+func (v *variable) isLock() bool {
+	name := v.typ.String()
+	return (name == "sync.Mutex" || name == "sync.RWMutex") && len(v.passedAs) == 0
+}
+
 // hasClosure reports whether the value of v is a function that a call has made, and which writes variables of that call.
 func (v *variable) hasClosure() bool {
 	call, ok := v.value.(*ast.CallExpr)
-	if !ok || !v.isFunction() {
+	if !ok || !gocode.Is[*types.Signature](v.typ) {
 		return false
 	}
 	maker := v.owner
@@ -65,10 +71,6 @@ func (v *variable) hasClosure() bool {
 		}
 	}
 	return false
-}
-
-func (v *variable) isFunction() bool {
-	return v.value != nil && gocode.Is[*types.Signature](v.owner.Info.TypeOf(v.value))
 }
 
 // captures reports whether part, which is in code, names a local variable from outside that code.
@@ -90,10 +92,6 @@ func (v *variable) isRepeatable() bool {
 	if v.value == nil {
 		return len(v.spec.Values) == 0
 	}
-	if call, ok := v.value.(*ast.CallExpr); ok && v.owner.calls(call, onceFuncs...) {
-		_, callsMore := call.Args[0].(*ast.CallExpr)
-		return !callsMore
-	}
 	ok := true
 	v.owner.walk(v.spec, map[*function]bool{}, func(p *Package, n ast.Node) bool {
 		switch n := n.(type) {
@@ -105,6 +103,11 @@ func (v *variable) isRepeatable() bool {
 				ok = ok && (x == nil || gocode.Is[*types.Basic](other.Type()) && !x.isWritten)
 			}
 		case *ast.CallExpr:
+			if p.calls(n, onceFuncs...) { // it does not call its function yet
+				_, callsMore := n.Args[0].(*ast.CallExpr)
+				ok = ok && !callsMore
+				return false
+			}
 			ok = ok && p.hasNoOtherEffect(n)
 		}
 		return ok
@@ -133,12 +136,13 @@ const (
 )
 
 // depth returns how much of the process's value a node may copy.
-func (v *variable) depth(t types.Type) int {
+func (v *variable) depth() int {
 	_, isCall := v.value.(*ast.CallExpr)
+	hasFunction := hasPart(v.typ, gocode.Is[*types.Signature])
 	switch {
-	case v.group.goes || v.isFunction() && isCall:
+	case v.group.goes || hasFunction && v.isDrawn || isCall && gocode.Is[*types.Signature](v.typ):
 		return noCopy
-	case !v.isDeep && (gocode.Is[*types.Map](t) || gocode.Is[*types.Slice](t)):
+	case !v.isDeep && (gocode.Is[*types.Map](v.typ) || gocode.Is[*types.Slice](v.typ)):
 		return shallow
 	}
 	return deep
@@ -160,14 +164,13 @@ func (e *editor) declareVariable(v *variable) string {
 func (e *editor) declareOwned() {
 	end := e.offset(e.AST.Decls[len(e.AST.Decls)-1].End())
 	for _, id := range e.declared {
-		obj := e.stateIn(id)
-		v := e.code.variable(obj)
+		v := e.code.variable(e.stateIn(id))
 		if !v.group.isOwned || id.Name == "_" {
 			continue
 		}
-		depth := v.depth(obj.Type())
+		depth := v.depth()
 		initialize := "nil"
-		switch copyIsAsGood := depth == shallow || depth == deep && gocode.Is[*types.Basic](obj.Type()); {
+		switch copyIsAsGood := depth == shallow || depth == deep && gocode.Is[*types.Basic](v.typ); {
 		case copyIsAsGood || !v.isRepeatable():
 		case v.value == nil:
 			initialize = "func() {}"

@@ -6,6 +6,7 @@ import (
 	"go/types"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/ordered"
@@ -36,12 +37,8 @@ func (e *editor) noteStart(n ast.Node) {
 			add(start{code: n.Body})
 		}
 	case *ast.ValueSpec:
-		if len(e.parents) == 1 {
-			if len(n.Values) > 0 && e.calls(n.Values[0], onceFuncs...) {
-				add(start{code: n, guard: n.Names[0]})
-			} else {
-				add(start{code: n})
-			}
+		if len(e.parents) == 1 && len(n.Values) > 0 && !e.calls(n.Values[0], onceFuncs...) {
+			add(start{code: n})
 		}
 	case *ast.IfStmt: // such as "if started { return }"
 		if e.keepsForLaterRuns(n) {
@@ -51,6 +48,10 @@ func (e *editor) noteStart(n ast.Node) {
 	case *ast.CallExpr: // once.Do(f), or a method that has the Once in its receiver
 		sel, ok := n.Fun.(*ast.SelectorExpr)
 		switch {
+		case e.calls(n, onceFuncs...):
+			if target := e.assignedTo(); target != nil && len(e.statesIn(target)) > 0 {
+				add(start{code: n, guard: target})
+			}
 		case !ok || len(e.statesIn(sel.X)) == 0:
 		case e.calls(n, "(*sync.Once).Do"):
 			add(start{code: n, guard: sel.X, body: n.Args[0]})
@@ -58,6 +59,21 @@ func (e *editor) noteStart(n ast.Node) {
 			add(start{code: n, guard: sel.X, lazy: true})
 		}
 	}
+}
+
+// assignedTo returns the first target of the declaration or assignment around the visited node, or nil.
+func (e *editor) assignedTo() ast.Expr {
+	for _, n := range slices.Backward(e.parents) {
+		switch n := n.(type) {
+		case *ast.ValueSpec:
+			return n.Names[0]
+		case *ast.AssignStmt:
+			return n.Lhs[0]
+		case ast.Stmt:
+			return nil
+		}
+	}
+	return nil
 }
 
 // statesIn returns the package variables that a node names.
@@ -99,7 +115,7 @@ func (s start) analyze() {
 	}
 	for _, v := range guards {
 		v.isPinned = v.isPinned || e.isUnrepeatable
-		v.isDrawn = v.isDrawn || s.isOnce(e) && (e.draws || s.takesArguments())
+		v.isDrawn = v.isDrawn || s.isOnce(e) && (e.draws() || s.takesArguments() || e.callsOnce && v.holdsDraw())
 		for _, other := range slices.Concat(guards, e.written, e.waking) {
 			v.group.join(other.group)
 		}
@@ -111,13 +127,32 @@ type effects struct {
 	named, written []*variable
 	waking         []*variable // the named ones that have a channel or a sync.Cond
 
-	callsOnce      bool // it calls the method Do of a sync.Once
-	draws          bool // it takes a random number or the time
-	isUnrepeatable bool // a second run of it may fail, or would take long
+	callsOnce      bool   // it calls the method Do of a sync.Once
+	readsChance    bool   // it takes a random number or the time
+	usesGenerator  bool   // it calls a method of a rand.Rand
+	seeds          []bool // whether the seed is fixed, for each generator that it makes
+	isUnrepeatable bool   // a second run of it may fail, or would take long
+}
+
+// draws reports whether the code gets other values in another process.
+func (e effects) draws() bool {
+	onlyFixedSeeds := len(e.seeds) > 0 && !slices.Contains(e.seeds, false)
+	return e.readsChance || e.usesGenerator && !onlyFixedSeeds
+}
+
+// holdsDraw reports whether the initializer of v names a function that draws, which a sync.Once in v may then call.
+func (v *variable) holdsDraw() bool {
+	var e effects
+	if v.value != nil {
+		for id := range gocode.Nodes[*ast.Ident](v.value) {
+			e.noteUse(v.owner.code, v.owner.Info.Uses[id])
+		}
+	}
+	return e.readsChance && hasOnce(v.typ)
 }
 
 var (
-	// drawing matches what returns another value each time. Seeds do not count, since the runtime replaces their generators.
+	// drawing matches what returns another value each time. A seed does not count, since the runtime replaces its generator.
 	drawing = regexp.MustCompile(`^(math/rand|math/rand/v2|crypto/rand)\.|^time\.(Now|Since|Until)$|uuid\.New`)
 	// unrepeatable matches the functions that register a name for the process, or search for primes.
 	unrepeatable = regexp.MustCompile(`\.(Must)?Register|^(flag|expvar|crypto/rsa)\.|/promauto\.`)
@@ -141,7 +176,12 @@ func (s start) effects() (e effects) {
 		if id, ok := n.(*ast.Ident); ok {
 			e.noteUse(c, p.Info.Uses[id])
 		}
-		return !p.calls(n, "math/rand.New", "math/rand/v2.New", "math/rand.NewSource", "math/rand.Seed")
+		if p.calls(n, "math/rand.New", "math/rand/v2.New") {
+			source := n.(*ast.CallExpr).Args[0]
+			e.seeds = append(e.seeds, (&editor{Package: p}).isFixed(source))
+			return false
+		}
+		return !p.calls(n, "math/rand.NewSource", "math/rand.Seed")
 	})
 	return e
 }
@@ -153,7 +193,8 @@ func (e *effects) noteUse(c *Code, obj types.Object) {
 	}
 	name := fullName(obj)
 	isOpaque := c.funcs[name] == nil || c.isUtility(obj.Pkg().Path())
-	e.draws = e.draws || drawing.MatchString(name)
+	e.readsChance = e.readsChance || drawing.MatchString(name)
+	e.usesGenerator = e.usesGenerator || strings.HasPrefix(name, "(*math/rand")
 	e.isUnrepeatable = e.isUnrepeatable || isOpaque && unrepeatable.MatchString(name) || crossings[name] == processState
 }
 

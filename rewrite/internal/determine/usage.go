@@ -17,7 +17,8 @@ import (
 
 // A variable is what is known of a package variable for which [Code.isState] holds.
 type variable struct {
-	name  string   // as the user accepts it, such as "raft.lastID"
+	name  string // as the user accepts it, such as "raft.lastID"
+	typ   types.Type
 	key   string   // its full name
 	owner *Package // that declares it; nil if the code lacks the declaration
 	spec  *ast.ValueSpec
@@ -46,7 +47,7 @@ func (c *Code) variable(v *types.Var) *variable {
 	}
 	key := fullName(v)
 	if c.variables[key] == nil {
-		x := &variable{name: shortName(v), key: key}
+		x := &variable{name: shortName(v), typ: v.Type(), key: key}
 		x.group = &group{variables: []*variable{x}}
 		c.variables[key] = x
 	}

@@ -36,6 +36,17 @@ func (l *lazySalt) get() int {
 	return l.salt
 }
 
+type lazy struct {
+	once    sync.Once
+	compute func() int
+	value   int
+}
+
+func (l *lazy) get() int {
+	l.once.Do(func() { l.value = l.compute() })
+	return l.value
+}
+
 var (
 	lastID   int                 // want copied
 	requests atomic.Int64        // want initialized, unread
@@ -51,20 +62,25 @@ var (
 	names    = []string{"a"}     // want constant
 	squares  [8]int              // want constant
 
-	salt      = sync.OnceValue(rand.Int)                    // want initialized, drawn
-	primes    = sync.OnceValue(func() []int { return nil }) // want constant
-	inField   lazySalt                                      // want initialized, drawn
-	tableOnce sync.Once                                     // want constant
-	table     []int                                         // want constant
-	selfOnce  sync.Once                                     // want initialized, drawn
-	self      int                                           // want copied
-	instance  *registry                                     // want initialized, drawn
-	cacheOnce sync.Once                                     // want initialized
-	cache     map[int]int                                   // want copied
-	published sync.Once                                     // want shared, drawn
-	started   sync.Once                                     // want initialized
-	jobs      = make(chan int)                              // want initialized
-	earlyJobs = make(chan int)                              // want shared
+	salt      = sync.OnceValue(rand.Int)                            // want initialized, drawn
+	fromRng   = sync.OnceValue(func() int { return rng.Int() })     // want initialized, drawn
+	rng       = rand.New(rand.NewPCG(rand.Uint64(), 0))             // want constant
+	wrapped   = &lazy{compute: rand.Int}                            // want initialized, drawn
+	nested    = struct{ salt func() int }{sync.OnceValue(rand.Int)} // want initialized, drawn
+	mu        sync.Mutex                                            // want initialized
+	primes    = sync.OnceValue(func() []int { return nil })         // want constant
+	inField   lazySalt                                              // want initialized, drawn
+	tableOnce sync.Once                                             // want constant
+	table     []int                                                 // want constant
+	selfOnce  sync.Once                                             // want initialized, drawn
+	self      int                                                   // want copied
+	instance  *registry                                             // want initialized, drawn
+	cacheOnce sync.Once                                             // want initialized
+	cache     map[int]int                                           // want copied
+	published sync.Once                                             // want shared, drawn
+	started   sync.Once                                             // want initialized
+	jobs      = make(chan int)                                      // want initialized
+	earlyJobs = make(chan int)                                      // want shared
 )
 
 func init() {
@@ -77,6 +93,8 @@ func fillSquares() { squares[2] = 4 }
 type node struct{ registry *registry }
 
 func use(id int) []any {
+	mu.Lock()
+	defer mu.Unlock()
 	lastID++
 	requests.Add(1)
 	seen[id] = true
@@ -93,7 +111,7 @@ func use(id int) []any {
 	earlyJobs <- id
 	return []any{
 		lastID, seen[0], node{kept}, node{none}.registry == none, first.has(id), next(), plusOne(id), names[0], squares[id],
-		salt(), primes(), inField.get(), table[0], self, cache[0],
+		salt(), fromRng(), wrapped.get(), nested.salt(), primes(), inField.get(), table[0], self, cache[0],
 	}
 }
 

@@ -53,8 +53,10 @@ func (c *Crossing) Records() {
 
 // Draws is like Crosses for code that gives its variable a value once, which may be another in each process.
 func (c *Crossing) Draws() {
-	isOfAnyRun := !c.Of.usedOutside.Load() // otherwise no run has drawn the value
-	if !c.Of.change() && isOfAnyRun && draw.InNode() {
+	if !current.started { // then no node draws the value
+		set(&c.Of.drawnOutside)
+	}
+	if !c.Of.change() && !c.Of.drawnOutside.Load() && draw.InNode() {
 		c.note()
 	}
 }

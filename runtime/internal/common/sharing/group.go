@@ -97,6 +97,9 @@ func (g *group) exchange(from, to int) {
 func (g *group) forget(node int) {
 	if g.values[node] != nil {
 		g.values[node] = nil
+		for _, v := range g.variables {
+			v.holders &^= 1 << node
+		}
 		g.load(g.base)
 	}
 }
@@ -105,6 +108,7 @@ func (g *group) reset() {
 	g.forget(current.node)
 	for _, v := range g.variables {
 		v.isChanged = false
+		v.holders = 0
 	}
 	*g = group{variables: g.variables}
 }

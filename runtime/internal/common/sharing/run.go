@@ -74,15 +74,19 @@ func Restart(node int) {
 func SetChecking(on bool) { current.checking = on }
 
 // NoteHeldLocks is called when all goroutines of a node are blocked. Go finds the goroutines that wait for a lock by
-// its address, which is the same for all nodes. So a lock that stays held in a node's variable is a crossing.
+// its address, which is the same for all nodes. So it is a crossing if two nodes hold their locks in a variable.
 func NoteHeldLocks() {
 	for _, g := range current.groups {
 		if g.values[current.node] == nil {
 			continue
 		}
 		for _, v := range g.variables {
+			v.holders &^= 1 << current.node
 			if slices.ContainsFunc(v.locks, isHeld) {
-				v.held.note()
+				if v.holders != 0 {
+					v.held.note()
+				}
+				v.holders |= 1 << current.node
 			}
 		}
 	}

@@ -85,19 +85,19 @@ func TestInitializerCountsUntilOtherCodeUsesVariable(t *testing.T) {
 	}
 }
 
-func TestHeldLockSpoilsRun(t *testing.T) {
+func TestLockThatTwoNodesHoldSpoilsRun(t *testing.T) {
 	var table struct{ mu sync.Mutex }
 	write := own(t, Declaration{Pointer: &table, Copy: Deep})
 	begin(t)
-	write.Crosses()
-	NoteHeldLocks()
-	if list := Unaccepted(); len(list) > 0 {
-		t.Errorf("a free lock gives %v", list)
-	}
-	table.mu.Lock()
-	defer table.mu.Unlock()
-	NoteHeldLocks()
-	if list := Unaccepted(); len(list) != 1 || !list[0].Spoils {
-		t.Errorf("a held lock gives %v", list)
+	for i, node := range []int{0, 0, 1} { // a restart frees the lock
+		Restart(node)
+		write.Crosses()
+		if !table.mu.TryLock() {
+			t.Fatalf("start %d finds the lock taken", i)
+		}
+		NoteHeldLocks()
+		if list := Unaccepted(); len(list) != node {
+			t.Errorf("start %d has the crossings %v", i, list)
+		}
 	}
 }

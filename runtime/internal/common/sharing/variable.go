@@ -14,13 +14,15 @@ type Variable struct {
 	usedOutside   atomic.Bool // code has used it before the nodes of a run, so its initializer may not give its value
 	usedByHarness atomic.Bool // the function that describes a run has used it, or a check has
 	setByHarness  atomic.Bool // that function has changed it, probably so that the nodes share the new value
+	drawnOutside  atomic.Bool // see Crossing.Draws
 
 	Declaration
 	group *group
 	value reflect.Value   // the variable itself
 	locks []reflect.Value // that are a part of it
 
-	isChanged bool // a node has changed its own value in this run
+	isChanged bool   // a node has changed its own value in this run
+	holders   uint64 // has a bit for each node that is blocked while it holds one of the locks
 
 	checked, held Crossing
 }
@@ -60,7 +62,7 @@ func (v *Variable) Own(d Declaration) *Variable {
 	v.locks = appendLocks(nil, v.value)
 	v.checked.describe(v, "a check reads the package variable "+d.Name+", of which each node has its own value",
 		"keep the value in the node, or read it in c.Converge")
-	v.held.describe(v, "a node blocks while it holds a lock in the package variable "+d.Name,
+	v.held.describe(v, "two nodes block while they hold a lock in the package variable "+d.Name,
 		"keep the value in the node that c.Start returns")
 	if groups[d.Group] == nil {
 		groups[d.Group] = new(group)
