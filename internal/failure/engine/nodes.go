@@ -25,7 +25,7 @@ func (f nodes) Judge(ctx context.Context, n int) (*rules.Verdict, error) {
 }
 
 // isRemoved reports whether a fix explains that the trigger of a step no longer comes. That is so if its annotation
-// marks a bad state, in a function that still runs.
+// marks a bad state, or its lock or channel is gone, in a function that still runs.
 func (f nodes) isRemoved(ctx context.Context, s *scenario.Scenario, step int) (bool, error) {
 	program, err := outline.Read(f.Executable)
 	if err != nil {

@@ -82,7 +82,7 @@ func decide(t *testing.T, h repro.Harness, text string) *rules.Verdict {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if most := 1 + 5*n/2; v.Tried > most { // the seeds, a variant, and the neighbors that undo half a fix
+	if most := 1 + 7*n/2; v.Tried > most { // the seeds, a variant, and the neighbors that undo half a fix
 		t.Errorf("%d runs, want at most %d, for\n%s", v.Tried, most, text)
 	}
 	return v

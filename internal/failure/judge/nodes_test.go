@@ -33,10 +33,10 @@ func TestOtherWaits(t *testing.T) {
 		switch {
 		case err != nil || v.Result != test.want:
 			t.Errorf("%s: got %+v, %v; want result %d", test.name, v, err, test.want)
-		case v.Result == rules.Fixed && v.Tried != 301:
-			t.Errorf("%s: %d runs, want 301", test.name, v.Tried)
-		case v.Result == rules.Fixed && (v.Seeds() != 51 || v.NeighborRuns != 250):
-			t.Errorf("%s: %d seeds and %d runs of neighbors, want 51 and 250", test.name, v.Seeds(), v.NeighborRuns)
+		case v.Result == rules.Fixed && v.Tried != 501:
+			t.Errorf("%s: %d runs, want 501", test.name, v.Tried)
+		case v.Result == rules.Fixed && (v.Seeds() != 51 || v.NeighborRuns != 450):
+			t.Errorf("%s: %d seeds and %d runs of neighbors, want 51 and 450", test.name, v.Seeds(), v.NeighborRuns)
 		case v.Result == rules.Fails && m.run(parse(string(v.Variant.Format()))).Key != test.key:
 			t.Errorf("%s: the reported scenario passes:\n%s", test.name, v.Variant.Format())
 		}

@@ -157,6 +157,8 @@ func (v *Survey) Follow() Result {
 		return v.followSite(nameOf(t.Name), t.Value)
 	case scenario.Aimed:
 		return v.followAims()
+	case scenario.Code:
+		return v.followCode()
 	}
 	return v.followState()
 }

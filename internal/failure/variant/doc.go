@@ -6,6 +6,7 @@
 //	neighbors.go the scenario at other visits, times and machines, and the order of all neighbors
 //	places.go    the same at other places in the code
 //	outage.go    the same with longer faults
+//	stronger.go  the same with harsher faults, or more operations
 //	follow.go    the scenario at what has become of its places
 //
 // Neighbors stay within the limits of the harness. They get the runs that the scenario's rate can spare, or else up to

@@ -27,8 +27,8 @@ func (f *follower) neighbors(ctx context.Context, p *wire.Played) ([]Variant, er
 	bestNearby, restNearby := splitBest(nearby)
 	bestLookalikes, restLookalikes := splitBest(f.lookalikes()) // places that resemble a trigger that no longer comes
 
-	// After the adapted steps come the best guesses of where an edit has moved the bug, and then longer faults in case
-	// a timeout has grown.
+	// After the adapted steps come the best guesses of where an edit has moved the bug, and then longer and stronger
+	// faults, in case a fix is incomplete.
 	adapted := adaptedToHarness(s, p)
 	likely := ordered.InTurns(bestNearby, bestLookalikes, otherPackets(s, p))
 	longer := variantsOf(labelLongerFault, longestFaults(s, p))
@@ -37,7 +37,7 @@ func (f *follower) neighbors(ctx context.Context, p *wire.Played) ([]Variant, er
 	visits := ordered.InTurns(otherVisits(s), laterVisits(s))
 	unlikely := ordered.InTurns(restLookalikes, whileBusy, restNearby, visits, otherTimes(s, p), otherMachines(s, p))
 
-	all := withoutDuplicates(s, slices.Concat(adapted, likely, longer, unlikely))
+	all := withoutDuplicates(s, slices.Concat(adapted, likely, longer, stronger(s, p), unlikely))
 	return append(all, Variant{Scenario: s, How: "with another seed"}), nil
 }
 

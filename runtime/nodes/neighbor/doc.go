@@ -16,9 +16,10 @@
 //	adds a copy or nodes        faults on more nodes, or nodes away
 //	rejects one value of a lie  other values, or the lie in every message
 //	enlarges a batch or window  repeated operations, or a late duplicate
+//	copes with one more call    further operations between the steps
 //
 // Near neighbors get at least half of the runs, and the runs double if a step has lost its effect. Stronger neighbors
-// then get half as many again.
+// then get half as many again, and those with further operations as many again.
 //
 // If steps have lost their effect, the search goes on from the neighbor that has lost least. So it can follow several
 // edits, such as a later start and a further sync.
@@ -28,6 +29,6 @@
 //	trial.go    one neighbor, and what its run has lost
 //	changes.go  the neighbors of any scenario, with crashes.go, holds.go, nodes.go and waits.go
 //	repairs.go  the neighbors that may give a step its effect back, with triggers.go
-//	fixed.go    whether a fix explains the effects that no neighbor has, with explain.go
-//	stronger.go the stronger neighbors, with powercuts.go, longer.go, repeats.go and wider.go
+//	fixed.go    whether a fix explains the effects that no neighbor has, with explain.go and successors.go
+//	stronger.go the stronger neighbors, with powercuts.go, longer.go, repeats.go, wider.go and crowds.go
 package neighbor

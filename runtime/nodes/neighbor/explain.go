@@ -96,9 +96,13 @@ func (s *search) explainSkipped(t *trial, i int, possible scenario.Effects) bool
 
 // isSkipped reports whether step i has not acted because its own trigger or that of its "it" has not come.
 func (t *trial) isSkipped(i int) bool {
+	return t.usesTrigger(i) && t.missedTrigger(t.lastTriggerUpTo(i))
+}
+
+// usesTrigger reports whether step i has a trigger, or acts on the node of one.
+func (t *trial) usesTrigger(i int) bool {
 	step := &t.Steps[i]
-	usesTrigger := step.When != nil || step.Target.Kind == scenario.It || step.Other.Kind == scenario.It
-	return usesTrigger && t.missedTrigger(t.lastTriggerUpTo(i))
+	return step.When != nil || step.Target.Kind == scenario.It || step.Other.Kind == scenario.It
 }
 
 // lastTriggerUpTo returns the index of the latest step up to step i that has a trigger, or else 0.

@@ -43,6 +43,11 @@ func (s *search) conclude() error {
 	if provesNothing || !recordsFailure(s.Scenario) {
 		return nil
 	}
+	t, err := s.withSuccessors(t)
+	if err != nil || s.isOver() {
+		return err
+	}
+	s.best = t
 	s.Outcome.Played = t.played
 	if len(t.losses) == 0 {
 		s.Remark = "some steps now have their effect only " + t.how() + ", and that run passes (the bug may have moved, so run ijongo fuzz again)"

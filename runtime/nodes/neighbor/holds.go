@@ -40,13 +40,18 @@ func (s *search) otherPlaces(t *trial, i int) (all []change) {
 	slices.SortStableFunc(places, func(a, b string) int { return likeness(b) - likeness(a) })
 	for _, nth := range slices.Compact([]int{1, original.Nth}) {
 		for _, place := range places[:min(len(places), mostPlaces)] {
-			all = append(all, editStep(inPlaceOf(place, original.Name), i, func(edited *scenario.Step) {
-				edited.When.Name = place
-				edited.When.Nth = nth
-			}))
+			all = append(all, waitAt(i, original.Name, place, nth))
 		}
 	}
 	return asSpeculative(all)
+}
+
+// waitAt lets the trigger of step i wait for the nth visit of a place, and not at its old place.
+func waitAt(i int, old, place string, nth int) change {
+	return editStep(inPlaceOf(place, old), i, func(edited *scenario.Step) {
+		edited.When.Name = place
+		edited.When.Nth = nth
+	})
 }
 
 // functionOf returns the function in the name of a place, such as "lock in kv.(*DB).Put".

@@ -30,7 +30,7 @@ type Search struct {
 	Scenario *scenario.Scenario
 	Own      *wire.Played // the run of the scenario with its own seed
 	Taken    bool         // with at least one seed, all steps have had their effects
-	Runs     int          // the search makes its [Share] of these, half as many for stronger faults, and as many unless Taken
+	Runs     int          // the search makes its [Share] of these, half as many for stronger faults, as many for crowds, and as many unless Taken
 
 	// The annotations and covergroup items of the program, for triggers whose state has been renamed.
 	Annotations []ijon.Annotation

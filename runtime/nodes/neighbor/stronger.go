@@ -25,20 +25,31 @@ func (s *search) tryStronger() error {
 	if err := s.playUntil(single, s.Expected); err != nil {
 		return err
 	}
+	if err := s.playRandom(s.randomStronger); err != nil {
+		return err
+	}
+	if err := s.tryCrowds(); err != nil {
+		return err
+	}
+	// Outages come last because they cost most. The limits of time and memory are meant for shorter runs.
+	return s.playUntil(outages, func(o wire.Outcome) bool {
+		return o.Fault != wire.Hang && o.Fault != wire.Memory && s.Expected(o)
+	})
+}
+
+// playRandom spends the remaining runs on the trials that draw returns, until one fails as expected.
+func (s *search) playRandom(draw func() *trial) error {
 	for s.runsLeft > 0 && !s.isOver() {
 		var batch []*trial
 		for range min(batchSize, s.runsLeft) {
-			batch = append(batch, s.randomStronger())
+			batch = append(batch, draw())
 		}
 		s.runsLeft -= len(batch)
 		if err := s.playUntil(batch, s.Expected); err != nil {
 			return err
 		}
 	}
-	// Outages come last because they cost most. The limits of time and memory are meant for shorter runs.
-	return s.playUntil(outages, func(o wire.Outcome) bool {
-		return o.Fault != wire.Hang && o.Fault != wire.Memory && s.Expected(o)
-	})
+	return nil
 }
 
 // take applies changes to the best trial, and returns up to so many new neighbors. It counts their runs as spent.
