@@ -1,11 +1,13 @@
 package campaign
 
 import (
+	"fmt"
 	"math/bits"
 	"slices"
 
 	"github.com/ijongo/ijongo/internal/failure/cause"
 	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/failure/symptom"
 	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 )
 
@@ -31,6 +33,7 @@ type jobs struct {
 	heard    int            // suspects and runs
 	repeats  map[string]int // runs, by key
 	ascribed []Ascription
+	symptoms map[string]bool // of the runs so far; see isNovel
 }
 
 // byRuns reports whether the search ends after some runs, and at no time.
@@ -75,12 +78,31 @@ func (s *search) addRepeat(j suspect) {
 		room = s.jobs.runsOf(key) < poolSize
 	}
 	isNeeded := len(s.knownCauses(key)) > 0 && (s.byRuns() || len(s.found) == 0)
-	if !room && !isNeeded || len(s.jobs.waiting) >= mostWaiting {
+	j.isNovel = s.jobs.isNovel(j.Outcome)
+	if !j.isNovel && (!room && !isNeeded || len(s.jobs.waiting) >= mostWaiting) {
 		s.setAside(j.left("while too many others waited to be examined"))
 		return
 	}
 	j.size, _ = Size(j.Input, s.triage.desc)
 	s.jobs.add(j)
+}
+
+// mostNovel bounds the runs that are examined only because of their messages, which may have data that looks like words.
+const mostNovel = 16
+
+// isNovel reports whether a run is the first with its key and the words of its message, and in a stall with the kinds of
+// message that repeat. Such a run is the likeliest to have another bug, so it is examined whatever that costs.
+func (q *jobs) isNovel(o wire.Outcome) bool {
+	var repeating []string
+	if o.Facts != nil {
+		repeating = o.Facts.Repeating
+	}
+	text := fmt.Sprint(o.Key, symptom.WordsOf(o.Key, o.Text).Stems(), repeating)
+	if q.symptoms[text] || len(q.symptoms) == mostNovel {
+		return false
+	}
+	q.symptoms[text] = true
+	return true
 }
 
 // holdWorkers makes the workers wait while a search that may still pass finds failing runs faster than
@@ -143,11 +165,12 @@ func (s *search) waitingFailures() int {
 func (s *search) nextJob() int {
 	q := &s.jobs
 	isFailure := func(j suspect) bool { return j.failure != nil }
+	isNovel := func(j suspect) bool { return j.isNovel }
 	isSpent := len(q.waiting) > 0 && !q.refining && s.refiner.share.isSpent()
 	switch {
 	case s.gone || s.err != nil || len(s.found) > 0 && !s.KeepGoing:
 		s.leaveRuns("and the search ended before that was examined")
-	case isSpent && s.tally.alive == 0:
+	case isSpent && s.tally.alive == 0 && !slices.ContainsFunc(q.waiting, isNovel):
 		s.leaveRuns("and examining had used up its share of the CPU time (avoid the known bug with -set, or give -known its message)")
 	}
 	repeatable := s.byRuns() && s.Workers == 1
@@ -156,8 +179,10 @@ func (s *search) nextJob() int {
 		return -1
 	case i == 0, i > 0 && (!repeatable || isSpent):
 		return i
-	case s.busy || len(s.queue) > 0 || isSpent:
+	case s.busy || len(s.queue) > 0:
 		return -1
+	case isSpent:
+		return slices.IndexFunc(q.waiting, isNovel)
 	case repeatable:
 		return 0
 	}

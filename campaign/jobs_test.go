@@ -14,7 +14,7 @@ import (
 )
 
 func searchWith(c Config) *search {
-	return &search{Config: c, refiner: new(refiner), triage: &triage{desc: new(wire.Description)}, jobs: jobs{repeats: map[string]int{}}, seen: map[string]bool{"old": true}}
+	return &search{Config: c, refiner: new(refiner), triage: &triage{desc: new(wire.Description)}, jobs: jobs{repeats: map[string]int{}, symptoms: map[string]bool{}}, seen: map[string]bool{"old": true}}
 }
 
 // The pool is bounded, and every run that is not examined is counted.

@@ -166,6 +166,9 @@ func (c *Config) runnerPastKnown() *Runner {
 	return NewRunner(t, 2*c.Timeout)
 }
 
+// recoveryChecks are those of package nodes that a system is expected to fail once a known bug has stalled or split it.
+var recoveryChecks = []string{"every member makes progress", "requests are answered", "no decision is lost", "all replicas converge"}
+
 // goPast makes the remaining checks of a run that has ended with the cause of a known scenario. A worker cannot, because
 // it does not know the cause.
 func (r *refiner) goPast(ctx context.Context, known wire.Outcome) error {
@@ -175,6 +178,7 @@ func (r *refiner) goPast(ctx context.Context, known wire.Outcome) error {
 		return err
 	case o.Fault == wire.OK:
 		r.out <- runExamined{hasPassed: !o.Skipped && (o.Played == nil || len(o.Played.Excused) == 0)}
+	case slices.Contains(recoveryChecks, o.Oracle): // the run stays unfinished
 	case len(r.knownCauses(o.Key)) == 0 && r.selects(&o):
 		hidden := aside(wire.Unexamined, "after a known failure, as its effect or as another bug (give -known the message of that one to get a report, or of this one to accept it)", o)
 		hidden.Example.Before = []string{known.Key}

@@ -72,7 +72,7 @@ func newSearch(c Config, d *wire.Description, log *os.File, v *coverage) (*searc
 	crashes.records = t.unconfirmed
 	idle := make(chan struct{})
 	return &search{
-		Config: c, desc: d, log: log, triage: t, refiner: newRefiner(t, idle), jobs: jobs{repeats: map[string]int{}}, pending: crashes, cover: v,
+		Config: c, desc: d, log: log, triage: t, refiner: newRefiner(t, idle), jobs: jobs{repeats: map[string]int{}, symptoms: map[string]bool{}}, pending: crashes, cover: v,
 		events: make(chan event, 64),
 		tally:  newTally(d.Annotations, c.Workers),
 		seen:   make(map[string]bool), unconfirmed: make(map[string]*Failure),

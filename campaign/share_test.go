@@ -14,9 +14,10 @@ func TestExaminingShare(t *testing.T) {
 	s.refiner = &refiner{runner: new(Runner), share: &examiningShare{meter: m, least: time.Second}}
 	s.aside.counts.Of(wire.Unexamined, "old") // its example has been kept
 	s.aside.files = []string{"kept"}
-	for i := range 3 {
+	for i := range 4 {
 		s.addRepeat(suspect{order: i, Outcome: wire.Outcome{Key: "old"}})
 	}
+	s.jobs.waiting = s.jobs.waiting[1:] // the first with its message has been examined
 	for _, test := range []struct {
 		searched, examined time.Duration
 		examines           bool
@@ -35,6 +36,11 @@ func TestExaminingShare(t *testing.T) {
 	}
 
 	s.tally.alive = 0
+	s.addRepeat(suspect{order: 4, Outcome: wire.Outcome{Key: "old", Text: "another message"}})
+	if job := s.nextJob(); job != 3 {
+		t.Fatalf("job %d is due, and not the run with a new message", job)
+	}
+	s.jobs.waiting = s.jobs.waiting[:3]
 	job := s.nextJob()
 	var p Progress
 	s.aside.show(&p)

@@ -16,6 +16,7 @@ type suspect struct {
 	order   int // the place of the run among those that the campaign has heard of
 	foundIn repro.RunNumber
 	size    int         // the size of the input, if the run waits for the refiner
+	isNovel bool        // no earlier run that has waited there had its message
 	died    bool        // the run has ended its process
 	pending bool        // the run does not come from this search; its key says why it is here
 	keep    bool        // its file stays in suspects/ if the input does no harm
