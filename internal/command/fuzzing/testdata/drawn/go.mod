@@ -1,0 +1,7 @@
+module example.com/drawn
+
+go 1.26.0
+
+require github.com/ijongo/ijongo/runtime v0.0.0
+
+replace github.com/ijongo/ijongo/runtime => ../../../../../runtime
