@@ -79,6 +79,7 @@ func (w *World) playRecovery() {
 			w.linger()
 			w.awaitLocks()
 			w.noteStarting()
+			w.noteQuorum()
 		}
 		w.stopNodes() // also without a quorum
 	}
@@ -270,7 +271,7 @@ func (w *World) giveUpIfDue(poll int, s stall) bool {
 	case w.over:
 		return true
 	case !w.hasQuorum() && s.check != checkStopped:
-		w.Tally.Excused = "c.Quorum was false with all nodes present"
+		w.Tally.Excused = noQuorum
 		return true
 	case w.Searching && !w.anyRunConclusive() && s.needsDecision(): // the harness is probably unfinished
 		w.excuse("no run had decided or answered anything yet")
@@ -340,6 +341,16 @@ func (w *World) someAway() bool { return w.recovery.present != w.all() }
 // lacksCallees reports whether an operation that the recovery calls is limited to nodes that are away or faulty.
 func (w *World) lacksCallees() bool {
 	return slices.ContainsFunc(w.recovery.demands.Repeated, func(op int) bool { return w.honest(w.Callees(op)&w.recovery.present) == 0 })
+}
+
+const noQuorum = "c.Quorum was false with all nodes present"
+
+// noteQuorum excuses a run of a search whose checks have held, but could not have failed. If only the stalls counted as
+// excused, a c.Quorum that is always false would let a search pass whose other runs happen to recover.
+func (w *World) noteQuorum() {
+	if w.Searching && !w.over && !w.hasQuorum() {
+		w.Tally.Excused = noQuorum
+	}
 }
 
 // hasQuorum reports whether the present nodes are enough, in the view of each of them.
