@@ -21,12 +21,12 @@ func (s *search) tryCrowds() error {
 	return s.playRandom(func() *trial { return s.best.with(s.crowd()).with(s.otherSeed()) })
 }
 
-// crowd returns a change that adds up to a dozen copies of operations anywhere, and sometimes a copy of a fault.
+// crowd returns a change that adds copies of operations anywhere, and some copies of the faults that have no duration.
 func (s *search) crowd() change {
-	const mostOperations = 12
+	size := 1 + s.random.IntN(3)
 	return change{how: "more operations", apply: func(t *trial) {
-		s.copySome(t, 1+s.random.IntN(mostOperations), isOperation)
-		s.copySome(t, s.random.IntN(2), func(step scenario.Step) bool { return isFault(step) && !lasts(&step) && step.When == nil })
+		s.copySome(t, 1+s.random.IntN(12*size), isOperation)
+		s.copySome(t, s.random.IntN(2*size), func(step scenario.Step) bool { return isFault(step) && !lasts(&step) && step.When == nil })
 	}}
 }
 

@@ -11,6 +11,7 @@ import (
 	"runtime/debug"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -38,7 +39,8 @@ func (g *goTest) judge(t *testing.T, path string, s *scenario.Scenario) {
 		fuzz.Fatal(t, fmt.Sprintf("%s\n%s %s%s", v.Outcome.Text, path, how, clockAdvice()))
 	case verdict.Inconclusive: // go test has only one exit code for both
 		doubt := v.Inconclusive()
-		fuzz.Fatal(t, fmt.Sprintf("%s:%d:%d: %s", path, max(doubt.Line, 1), max(doubt.Col, 1), doubt.Msg))
+		why := strings.TrimPrefix(doubt.Msg, rules.NoLongerApplies+": ") // the reason alone says what to do
+		fuzz.Fatal(t, fmt.Sprintf("%s:%d:%d: %s", path, max(doubt.Line, 1), max(doubt.Col, 1), why))
 	}
 	if v.Remark != "" { // a step has lost its effect, but for a harmless reason
 		t.Log(v.Remark)
