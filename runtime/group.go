@@ -163,7 +163,7 @@ func violationOf(c binRef) *Violation {
 	item, bin := program.find(uint32(c &^ neverBin))
 	v := &Violation{Oracle: "never " + item.Title() + ": " + bin.Name, Pos: item.Pos}
 	if bin.Kind != Never { // see forbidPanic
-		v.Detail = "\n" + checkPanics
+		v.Detail = "\n" + unevaluable
 	}
 	return v
 }

@@ -38,14 +38,14 @@ func Skip(id ID) { panicked(id, "nil pointer dereference") }
 func panicked(id ID, value interface{}) {
 	switch a := describe(id); a.Verb {
 	case VerbAlways, VerbAgree, VerbUnreachable, VerbEventually:
-		fail(&Violation{Oracle: string(a.Verb) + " " + a.Name, Pos: a.Pos, Detail: fmt.Sprintf("\n%s: %v", checkPanics, value)})
+		fail(&Violation{Oracle: string(a.Verb) + " " + a.Name, Pos: a.Pos, Detail: fmt.Sprintf("\n%s: %v", unevaluable, value)})
 	default:
 		atomic.AddUint32(&skips[id], 1)
 	}
 }
 
-// checkPanics is the detail of the violation of a check that could not be evaluated.
-const checkPanics = "the expression of the check panics"
+// unevaluable is the detail of the violation of a check that could not be evaluated.
+const unevaluable = "the expression of the check panics"
 
 // GuardGroup, deferred around a sample of the i-th injected group, recovers from a
 // panic in its key or guard. The sample is counted as skipped at every point.

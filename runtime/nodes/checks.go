@@ -77,7 +77,7 @@ func (c *Cluster[N, M]) chooseFirstChecks() {
 		add("answers-"+s.Ops[ops[0]].Name, environment.Demands{Answered: ops, Repeated: ops})
 	}
 	if len(values) > 1 {
-		chosen := c.Choose(course.CheckedFirst, values...)
+		chosen := c.Choose(course.FirstPhaseSetting, values...)
 		s.First = firsts[max(slices.Index(values, chosen), 0)] // a setting of the user's with that name is refused
 	}
 }

@@ -65,6 +65,8 @@ var badNews = map[string]string{
 	"requests are answered":       "requests are not answered",
 
 	"every call returns":                  "a call does not return",
+	"every member starts again":           "a member never starts again",
+	"every server starts again":           "a server never starts again",
 	"a stream delivers what was written":  "a stream does not deliver what was written",
 	"slots are decided in order and once": "a slot is decided out of order",
 	"only proposed values are decided":    "a value is decided that nobody has proposed",

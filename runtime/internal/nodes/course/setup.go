@@ -49,12 +49,12 @@ type Setting struct {
 	Chosen int  // an index into Values
 }
 
-// CheckedFirst names the setting that says with which requests the recovery begins.
-const CheckedFirst = "checked-first"
+// FirstPhaseSetting names the setting that says with which requests the recovery begins.
+const FirstPhaseSetting = "checked-first"
 
-// IsInBytes reports whether the header of a byte input has a place for the setting. It has none for [CheckedFirst],
+// IsInBytes reports whether the header of a byte input has a place for the setting. It has none for [FirstPhaseSetting],
 // which would move the events of stored inputs. Their runs have its first value.
-func (s Setting) IsInBytes() bool { return s.Name != CheckedFirst }
+func (s Setting) IsInBytes() bool { return s.Name != FirstPhaseSetting }
 
 // An Op is an operation that steps can call.
 type Op struct {

@@ -129,7 +129,7 @@ func (r *Runner) checkSetting(c scenario.Choice, declared []course.Setting) erro
 		return nil
 	}
 	// Without the setting, the harness has no requests left that could hide anything.
-	if c.Name == course.CheckedFirst && i < 0 {
+	if c.Name == course.FirstPhaseSetting && i < 0 {
 		return nil
 	}
 	if err := r.world.CheckChoice(c); err != nil {
