@@ -118,6 +118,11 @@ func (r *refiner) isReported(o wire.Outcome) bool {
 	return false
 }
 
+// outcome returns how the run of a failure has failed.
+func (f *Failure) outcome() wire.Outcome {
+	return wire.Outcome{Fault: f.Fault, Key: f.Key, Text: f.Text, Facts: f.Facts}
+}
+
 // examine ascribes a failing run to a bug, reports it as a failure with another cause, or sets it aside.
 func (r *refiner) examine(ctx, limited context.Context, j suspect) error {
 	to, settled, err := r.findBug(ctx, limited, &j)
@@ -174,7 +179,7 @@ func (r *refiner) findBug(ctx, limited context.Context, j *suspect) (to *bug, se
 	if f == nil {
 		return nil, false, err
 	}
-	if r.Unminimized && r.isReported(wire.Outcome{Fault: f.Fault, Key: f.Key, Text: f.Text, Facts: f.Facts}) { // what is left of it is
+	if r.Unminimized && r.isReported(f.outcome()) { // without the known moves, the run may have another message
 		return nil, false, nil
 	}
 	f.FoundIn = j.foundIn
@@ -229,9 +234,10 @@ func (r *refiner) compare(ctx, limited context.Context, w refinement) (to *bug, 
 	if i := slices.IndexFunc(r.bugs, func(b *bug) bool { return cause.Same(b.own, c) }); i >= 0 {
 		return r.bugs[i], true, r.learn(limited, r.bugs[i], f, c)
 	}
-	if c.Known() { // or each further run would be reported too
-		delete(r.backoffs, f.Key)
+	if !c.Known() && r.isReported(f.outcome()) { // a further report would say nothing new, so the run is only counted
+		return nil, false, nil
 	}
+	delete(r.backoffs, f.Key)
 	r.bugs = append(r.bugs, &bug{failure: f, own: c})
 	diagnosing, stop := r.budget.limit(limited, forCause)
 	defer stop()
