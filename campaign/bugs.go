@@ -139,7 +139,7 @@ func (r *refiner) examine(ctx, limited context.Context, j suspect) error {
 		known := aside(wire.Known, "with the cause of a known scenario", j.Outcome)
 		r.out <- runExamined{ascribed: to.ascription(), aside: &known}
 		if err == nil && j.excuse == "" {
-			err = r.goPast(ctx, j.Outcome)
+			err = r.goPast(ctx, j)
 		}
 	default:
 		r.out <- runExamined{ascribed: to.ascription()}

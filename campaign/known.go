@@ -171,13 +171,14 @@ var recoveryChecks = []string{"every member makes progress", "requests are answe
 
 // goPast makes the remaining checks of a run that has ended with the cause of a known scenario. A worker cannot, because
 // it does not know the cause.
-func (r *refiner) goPast(ctx context.Context, known wire.Outcome) error {
+func (r *refiner) goPast(ctx context.Context, known suspect) error {
 	o, err := r.past.Run(ctx, known.Input, false)
 	switch {
 	case err != nil:
 		return err
 	case o.Fault == wire.OK:
-		r.out <- runExamined{hasPassed: !o.Skipped && (o.Played == nil || len(o.Played.Excused) == 0)}
+		isChecked := !o.Skipped && (o.Played == nil || len(o.Played.Excused) == 0)
+		r.out <- runExamined{hasPassed: known.isCounted && isChecked}
 	case slices.Contains(recoveryChecks, o.Oracle): // the run stays unfinished
 	case len(r.knownCauses(o.Key)) == 0 && r.selects(&o):
 		hidden := aside(wire.Unexamined, "after a known failure, as its effect or as another bug (give -known the message of that one to get a report, or of this one to accept it)", o)

@@ -251,6 +251,7 @@ func (s *search) addSuspect(c suspect, how comparison) {
 	}
 	if how == compareByCause && s.isRepeat(&c.Outcome) {
 		s.tally.past.Count(verdict.Known, true)
+		c.isCounted = true
 		s.addRepeat(c)
 		return
 	}

@@ -13,18 +13,19 @@ import (
 // a failure goes to the refiner alone.
 type suspect struct {
 	wire.Outcome
-	order   int // the place of the run among those that the campaign has heard of
-	foundIn repro.RunNumber
-	size    int         // the size of the input, if the run waits for the refiner
-	isNovel bool        // no earlier run that has waited there had its message
-	died    bool        // the run has ended its process
-	pending bool        // the run does not come from this search; its key says why it is here
-	keep    bool        // its file stays in suspects/ if the input does no harm
-	excuse  string      // the outage that may explain the run, unless a known scenario does
-	causes  []ijon.ID   // the annotations that have led to a run that died; other runs are credited by their process
-	stop    chan<- bool // the answer for a worker that waits, or nil
-	record  *Failure    // the failure that an earlier campaign has left unconfirmed, or nil
-	stored  *Failure    // an earlier failure that is to run first; the outcome then has only its key and a new input
+	order     int // the place of the run among those that the campaign has heard of
+	foundIn   repro.RunNumber
+	size      int         // the size of the input, if the run waits for the refiner
+	isNovel   bool        // no earlier run that has waited there had its message
+	isCounted bool        // the tally has it as an unfinished run
+	died      bool        // the run has ended its process
+	pending   bool        // the run does not come from this search; its key says why it is here
+	keep      bool        // its file stays in suspects/ if the input does no harm
+	excuse    string      // the outage that may explain the run, unless a known scenario does
+	causes    []ijon.ID   // the annotations that have led to a run that died; other runs are credited by their process
+	stop      chan<- bool // the answer for a worker that waits, or nil
+	record    *Failure    // the failure that an earlier campaign has left unconfirmed, or nil
+	stored    *Failure    // an earlier failure that is to run first; the outcome then has only its key and a new input
 
 	// The triage sets these fields.
 	failure *Failure
