@@ -234,7 +234,8 @@ func (r *refiner) compare(ctx, limited context.Context, w refinement) (to *bug, 
 	if i := slices.IndexFunc(r.bugs, func(b *bug) bool { return cause.Same(b.own, c) }); i >= 0 {
 		return r.bugs[i], true, r.learn(limited, r.bugs[i], f, c)
 	}
-	if !c.Known() && r.isReported(f.outcome()) { // a further report would say nothing new, so the run is only counted
+	lacksTime := f.Unfinished && w.reaches == nil && len(r.knownCauses(f.Key)) > 0
+	if !c.Known() && (lacksTime || r.isReported(f.outcome())) { // a report would say nothing new, so the run is only counted
 		return nil, false, nil
 	}
 	delete(r.backoffs, f.Key)
