@@ -82,6 +82,7 @@ func (r *refiner) work(ctx context.Context) {
 	}
 	for j := range r.in {
 		limited, stop := r.budget.start(ctx, j.failure != nil)
+		reported, before := len(r.reported), r.share.besideSearch()
 		var err error
 		switch {
 		case j.failure != nil:
@@ -89,10 +90,10 @@ func (r *refiner) work(ctx context.Context) {
 		case j.stored != nil:
 			err = r.recall(ctx, limited, j.stored, j.Input)
 		default:
-			reported := len(r.reported)
-			r.share.begin()
 			err = r.examine(ctx, limited, j)
-			r.share.end(len(r.reported) > reported)
+		}
+		if j.failure != nil || len(r.reported) > reported { // Config.Shrink bounds the work on a new failure
+			r.share.waive(before)
 		}
 		stop()
 		r.status.Store(nil)

@@ -93,6 +93,7 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 		working, cancel = context.WithTimeout(working, s.Time)
 		defer cancel()
 	}
+	s.refiner.share.waive(0)
 	s.halt = halt
 	s.fail(unjudged)
 	s.write(line{Type: "start", Start: &Start{time.Now().UTC().Truncate(time.Second), s.AFL.Name(), s.Seed, s.Workers, s.Feedback, s.Goal}})

@@ -11,7 +11,7 @@ import (
 )
 
 // examiningPortion is the CPU time for examining, as a portion of that of the search. The rest of the search's half is for
-// the work that no job is charged for.
+// the study of the known scenarios, and for a job that has begun.
 const examiningPortion portion = 0.75
 
 // leastByRuns multiplies the least time for examining in a search that is bounded by runs. Such a search may take only
@@ -23,8 +23,7 @@ const leastByRuns = 10
 type examiningShare struct {
 	meter *meter
 	least time.Duration // that examining gets, however short the search is
-	spent atomic.Int64  // on the runs that have not become failures
-	began atomic.Int64  // what besideSearch returned when the current run was begun, or 0
+	free  atomic.Int64  // the part of besideSearch that was before the search, or for new failures
 }
 
 // limit returns the CPU time that examining may have taken by now.
@@ -33,15 +32,11 @@ func (e *examiningShare) limit() time.Duration {
 }
 
 // isSpent reports whether the next run has to wait until the workers have searched for longer.
-func (e *examiningShare) isSpent() bool {
-	if e == nil {
-		return false
-	}
-	spent := time.Duration(e.spent.Load())
-	if began := time.Duration(e.began.Load()); began > 0 {
-		spent += e.besideSearch() - began
-	}
-	return spent >= e.limit()
+func (e *examiningShare) isSpent() bool { return e != nil && e.spent() >= e.limit() }
+
+// spent returns the CPU time for receiving and examining the runs that have not become failures.
+func (e *examiningShare) spent() time.Duration {
+	return e.besideSearch() - time.Duration(e.free.Load())
 }
 
 // spare returns a context for optional tests of a run, which may use the first half of the share.
@@ -49,11 +44,14 @@ func (e *examiningShare) spare(ctx context.Context, r *Runner) (context.Context,
 	if e == nil {
 		return context.WithCancel(ctx)
 	}
-	return r.target.pace.limit(ctx, max(e.limit()/2-time.Duration(e.spent.Load()), time.Nanosecond), r)
+	return r.target.pace.limit(ctx, max(e.limit()/2-e.spent(), time.Nanosecond), r)
 }
 
 // besideSearch returns the CPU time of this process, and of all others but the workers.
 func (e *examiningShare) besideSearch() time.Duration {
+	if e == nil {
+		return 0
+	}
 	cpu, _ := worktime.CPU(os.Getpid()) // it is 0 where the host does not say
 	for _, task := range []string{wire.TaskConfirm, wire.TaskExamine, wire.TaskShrink} {
 		cpu += e.meter.spentOn(task)
@@ -61,19 +59,9 @@ func (e *examiningShare) besideSearch() time.Duration {
 	return cpu
 }
 
-// begin starts to count the time of a run.
-func (e *examiningShare) begin() {
+// waive takes the time since besideSearch returned before out of the share.
+func (e *examiningShare) waive(before time.Duration) {
 	if e != nil {
-		e.began.Store(int64(max(e.besideSearch(), time.Nanosecond)))
-	}
-}
-
-// end stops counting. The work on a new failure is free, since [Config.Shrink] bounds it.
-func (e *examiningShare) end(isNewFailure bool) {
-	if e == nil {
-		return
-	}
-	if began := e.began.Swap(0); !isNewFailure {
-		e.spent.Add(int64(e.besideSearch()) - began)
+		e.free.Add(int64(e.besideSearch() - before))
 	}
 }

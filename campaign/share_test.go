@@ -11,7 +11,7 @@ import (
 func TestExaminingShare(t *testing.T) {
 	s, m := searchWith(Config{Workers: 1, Time: time.Hour}), newMeter()
 	s.tally = newTally(nil, 1)
-	s.refiner = &refiner{runner: new(Runner), share: &examiningShare{meter: m, least: time.Second}}
+	s.refiner = &refiner{runner: new(Runner), share: &examiningShare{meter: m, least: 10 * time.Second}}
 	s.aside.counts.Of(wire.Unexamined, "old") // its example has been kept
 	s.aside.files = []string{"kept"}
 	for i := range 4 {
@@ -22,13 +22,13 @@ func TestExaminingShare(t *testing.T) {
 		searched, examined time.Duration
 		examines           bool
 	}{
-		{0, time.Second / 2, true},
-		{0, time.Second, false},
+		{0, 0, true},
+		{0, 10 * time.Second, false},
 		{time.Minute, 30 * time.Second, true},
 		{time.Minute, 50 * time.Second, false},
 	} {
 		m.tasks[wire.TaskSearch] = test.searched
-		s.refiner.share.spent.Store(int64(test.examined))
+		s.refiner.share.free.Store(int64(s.refiner.share.besideSearch() - test.examined))
 		s.holdWorkers()
 		if examines := s.nextJob() >= 0; examines != test.examines || s.held.Load() != examines || len(s.jobs.waiting) != 3 {
 			t.Errorf("%+v: examines %v, holds the workers %v, %d runs wait", test, examines, s.held.Load(), len(s.jobs.waiting))
