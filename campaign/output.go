@@ -15,6 +15,8 @@ type output struct {
 	head []byte
 	tail [keep]byte
 	n    int // bytes after the head
+
+	secrets Secrets
 }
 
 func (o *output) Write(p []byte) (int, error) {
@@ -34,8 +36,8 @@ func (o *output) String() string {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.n <= keep {
-		return string(o.head) + string(o.tail[:o.n])
+		return o.secrets.hide(string(o.head) + string(o.tail[:o.n]))
 	}
 	at := o.n % keep
-	return fmt.Sprintf("%s\n[... %d bytes left out ...]\n%s%s", o.head, o.n-keep, o.tail[at:], o.tail[:at])
+	return o.secrets.hide(fmt.Sprintf("%s\n[... %d bytes left out ...]\n%s%s", o.head, o.n-keep, o.tail[at:], o.tail[:at]))
 }

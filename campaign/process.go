@@ -40,6 +40,7 @@ type Target struct {
 
 	// Optional has the names of the variables that it gets, and whose values no failure records.
 	Optional []string
+	Secrets  Secrets // their values
 
 	MemLimit int64 // of a process, in bytes; 0 is none
 
@@ -92,6 +93,7 @@ type process struct {
 // coverage, which may be nil.
 func (t Target) launch(config wire.Config, coverage *os.File) (*process, error) {
 	p := &process{ended: make(chan struct{}), memLimit: t.MemLimit, oomKills: crash.OOMKills(), hits: limits.Host().Hits()}
+	p.output.secrets = t.Secrets
 	if p.meter, p.tab.task = t.meter, wire.Remainder; config.Mode == wire.Search {
 		p.tab.task = wire.TaskSearch
 	}
@@ -243,8 +245,13 @@ func (p *process) decode(r io.Reader, messages chan<- wire.Message) error {
 	var once sync.Once
 	d := json.NewDecoder(r)
 	for {
+		var raw json.RawMessage
 		var m wire.Message
-		if err := d.Decode(&m); err != nil {
+		err := d.Decode(&raw)
+		if err == nil {
+			err = p.output.secrets.unmarshal(raw, &m)
+		}
+		if err != nil {
 			if errors.Is(err, io.EOF) || errors.Is(err, os.ErrDeadlineExceeded) || errors.Is(err, io.ErrUnexpectedEOF) {
 				return nil // ended, or died in the middle of a line
 			}
