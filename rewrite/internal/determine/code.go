@@ -25,8 +25,11 @@ type Code struct {
 	starts   []start
 	files    []source
 
-	variables    map[string]*variable
-	writtenTypes map[string]bool // the types of the references through which any code writes
+	variables map[string]*variable
+
+	// These go by [typeKey].
+	writtenTypes  map[string]bool // the references through which any code writes
+	comparedTypes map[string]bool // the references that any code compares, or uses as keys
 }
 
 // A source is a file of the code.
@@ -65,7 +68,7 @@ func NewCode(isUtility func(path string) bool) *Code {
 	return &Code{
 		isUtility: isUtility, packages: map[string]bool{}, funcs: map[string]*function{},
 		users: map[string][]string{}, values: map[*types.Var]ast.Expr{},
-		variables: map[string]*variable{}, writtenTypes: map[string]bool{},
+		variables: map[string]*variable{}, writtenTypes: map[string]bool{}, comparedTypes: map[string]bool{},
 	}
 }
 
@@ -94,6 +97,7 @@ func (c *Code) Analyze() {
 	for _, s := range c.files {
 		s.inspect(func(e *editor, n ast.Node) {
 			e.noteWrites(n)
+			e.noteComparison(n)
 			e.noteMention(n, s.isHarness)
 		})
 	}

@@ -78,8 +78,12 @@ func TestCrossings(t *testing.T) {
 }
 
 // A comment "// want" says what becomes of the variable that its line declares.
-func TestOwnedVariables(t *testing.T) {
-	lines, after, p := editFile(t, "owned.go")
+func TestOwnedVariables(t *testing.T) { checkVariables(t, "owned.go") }
+
+func TestUnseenWrites(t *testing.T) { checkVariables(t, "unseen.go") }
+
+func checkVariables(t *testing.T, file string) {
+	lines, after, p := editFile(t, file)
 	for i, line := range lines {
 		_, want, ok := strings.Cut(line, "// want ")
 		if !ok {
@@ -103,7 +107,7 @@ func TestOwnedVariables(t *testing.T) {
 			got += ", drawn"
 		}
 		if got != want {
-			t.Errorf("owned.go:%d: got %q: %s", i+1, got, line)
+			t.Errorf("%s:%d: got %q: %s", file, i+1, got, line)
 		}
 	}
 }

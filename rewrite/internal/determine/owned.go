@@ -20,6 +20,7 @@ type group struct {
 
 	isState bool // nodes may change one of them, or give it different values
 	isOwned bool
+	isGuess bool // it is state only by [variable.mayChangeUnseen]
 	goes    bool // one of them leads to a goroutine
 }
 
@@ -42,6 +43,9 @@ func (g *group) decide(c *Code) {
 		g.goes = g.goes || v.goroutine.IsValid()
 		g.isState = g.isState || v.changes || v.isDrawn || g.goes || mayChangeElsewhere || v.hasClosure() || v.isLock()
 		g.isOwned = g.isOwned && v.owner != nil && v.owner.IsEdited && !v.ofHarness && !v.isPinned
+	}
+	if v := g.variables[0]; g.isOwned && !g.isState && len(g.variables) == 1 && v.mayChangeUnseen(c) {
+		g.isState, g.isGuess, v.isDeep = true, true, true
 	}
 	g.isOwned = g.isOwned && g.isState
 }
@@ -85,7 +89,8 @@ func (p *Package) captures(code, part ast.Node) bool {
 }
 
 // pure matches the functions of the standard library that an initializer may call again for each node.
-var pure = regexp.MustCompile(`^\(?\*?(bytes|container/\w+|errors|maps|math|math/big|slices|strconv|strings|sync|sync/atomic)\.|^(fmt\.(Sprint|Errorf)|time\.Now)`)
+var pure = regexp.MustCompile(`^\(?\*?(bytes|container/\w+|errors|maps|math|math/big|slices|strconv|strings|sync|sync/atomic)\.|` +
+	`^(context\.(Background|TODO|WithValue)|fmt\.(Sprint|Errorf)|time\.Now)`)
 
 // isRepeatable reports whether the initializer of v makes a new value, and does nothing else.
 func (v *variable) isRepeatable() bool {
@@ -94,25 +99,30 @@ func (v *variable) isRepeatable() bool {
 	}
 	ok := true
 	v.owner.walk(v.spec, map[*function]bool{}, func(p *Package, n ast.Node) bool {
-		switch n := n.(type) {
-		case *ast.GoStmt:
-			ok = false
-		case *ast.Ident:
-			if other, isVar := p.Info.Uses[n].(*types.Var); isVar && other.Kind() == types.PackageVar {
-				x := p.code.variable(other)
-				ok = ok && (x == nil || gocode.Is[*types.Basic](other.Type()) && !x.isWritten)
-			}
-		case *ast.CallExpr:
-			if p.calls(n, onceFuncs...) { // it does not call its function yet
-				_, callsMore := n.Args[0].(*ast.CallExpr)
-				ok = ok && !callsMore
-				return false
-			}
-			ok = ok && p.hasNoOtherEffect(n)
+		if p.calls(n, onceFuncs...) { // it does not call its function yet
+			_, callsMore := n.(*ast.CallExpr).Args[0].(*ast.CallExpr)
+			ok = ok && !callsMore
+			return false
 		}
+		ok = ok && p.isRepeatable(n)
 		return ok
 	})
 	return ok
+}
+
+// isRepeatable reports whether a node itself may run again as a part of an initializer.
+func (p *Package) isRepeatable(n ast.Node) bool {
+	switch n := n.(type) {
+	case *ast.GoStmt:
+		return false
+	case *ast.Ident:
+		other, _ := p.Info.Uses[n].(*types.Var)
+		x := p.code.variable(other)
+		return x == nil || gocode.Is[*types.Basic](other.Type()) && !x.isWritten
+	case *ast.CallExpr:
+		return p.hasNoOtherEffect(n)
+	}
+	return true
 }
 
 // hasNoOtherEffect reports whether a call does nothing but what [Package.walk] visits.
@@ -172,6 +182,7 @@ func (e *editor) declareOwned() {
 		initialize := "nil"
 		switch copyIsAsGood := depth == shallow || depth == deep && gocode.Is[*types.Basic](v.typ); {
 		case copyIsAsGood || !v.isRepeatable():
+		case v.value == nil && v.group.isGuess: // go:embed or assembly may have given it a value
 		case v.value == nil:
 			initialize = "func() {}"
 		default:

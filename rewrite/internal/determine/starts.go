@@ -113,6 +113,9 @@ func (s start) analyze() {
 		}
 		return
 	}
+	for _, v := range e.named {
+		v.isPrepared = v.isPrepared || s.isOnce(e)
+	}
 	for _, v := range guards {
 		v.isPinned = v.isPinned || e.isUnrepeatable
 		v.isDrawn = v.isDrawn || s.isOnce(e) && (e.draws() || s.takesArguments() || e.callsOnce && v.holdsDraw())

@@ -33,6 +33,10 @@ type variable struct {
 	isPinned    bool     // it has to stay one variable for the process
 	passedAs    []string // the types of the references to it that code hands on
 
+	isExposed   bool // code takes a reference or a function out of it, or its address
+	isAddressed bool // code takes its address, or that of a part
+	isPrepared  bool // code that runs once uses it
+
 	isDrawn   bool      // it guards code that runs once, and whose result may differ from node to node
 	goroutine token.Pos // of the whole process, to which it leads
 	starter   *variable // the first variable that leads to that goroutine
@@ -57,7 +61,10 @@ func (c *Code) variable(v *types.Var) *variable {
 // noteWrites records what the visited node writes.
 func (e *editor) noteWrites(n ast.Node) {
 	for _, x := range e.written(n) {
-		e.noteWrittenTypes(x)
+		// A call that decodes a table once does not make it state. A function with a body has its own writes.
+		if _, isCall := n.(*ast.CallExpr); !isCall || !e.prepares() {
+			e.noteWrittenTypes(x)
+		}
 		v := e.code.variable(e.owner(x.Expr, x.indirect))
 		if v == nil || e.initializes() {
 			continue
@@ -72,9 +79,20 @@ func (e *editor) noteWrites(n ast.Node) {
 func (e *editor) noteWrittenTypes(x target) {
 	for part, isOuter := x.Expr, true; part != nil; part, isOuter = operand(part), false {
 		if t := e.Info.TypeOf(part); isReference(t) && (x.indirect || !isOuter) {
-			e.code.writtenTypes[t.String()] = true
+			e.code.writtenTypes[typeKey(t)] = true
 		}
 	}
+}
+
+// typeKey returns a name that is the same for all instances of a generic type.
+func typeKey(t types.Type) string {
+	switch t := types.Unalias(t).(type) {
+	case *types.Pointer:
+		return "*" + typeKey(t.Elem())
+	case *types.Named:
+		return t.Origin().String()
+	}
+	return t.String()
 }
 
 // operand returns the x of x.f, x[i], *x or (x), and otherwise nil.
@@ -114,6 +132,9 @@ func (e *editor) runsOnce() bool {
 	return slices.ContainsFunc(e.parents, e.keepsForLaterRuns) || e.code.runsOnce(e.enclosingName())
 }
 
+// prepares reports whether the visited node runs only during the initialization, or only once after it.
+func (e *editor) prepares() bool { return e.initializes() || e.runsOnce() }
+
 // noteMention records the visited node if it names a variable.
 func (e *editor) noteMention(n ast.Node, inHarness bool) {
 	obj := e.stateIn(n)
@@ -133,8 +154,10 @@ func (e *editor) noteMention(n ast.Node, inHarness bool) {
 	v.isRead = v.isRead || !e.isOnlyUpdated(x)
 	v.isDescribed = v.isDescribed || inHarness && e.describesCluster(e.parents[0])
 	if t := e.handedOn(x); t != nil {
-		v.passedAs = append(v.passedAs, t.String())
+		v.passedAs = append(v.passedAs, typeKey(t))
 	}
+	e.noteExposure(v, x)
+	v.isPrepared = v.isPrepared || e.prepares()
 	v.isPinned = v.isPinned || e.isSentinel(x)
 	// An initializer may keep a reference to the variable, which a copy of either would break.
 	if gocode.EnclosingFunc(e.parents) == nil && !gocode.Is[*types.Basic](obj.Type()) {
@@ -222,6 +245,10 @@ func (e *editor) isSentinel(x ast.Expr) bool {
 	case *ast.CaseClause:
 		return true
 	}
+	return isError(t)
+}
+
+func isError(t types.Type) bool {
 	return types.Implements(t, types.Universe.Lookup("error").Type().Underlying().(*types.Interface))
 }
 

@@ -49,6 +49,8 @@ var (
 	container = regexp.MustCompile(`^\(?\*?(sync/atomic|sync\.Map|bytes\.Buffer|strings\.Builder|container/|math/big|slices\.Sort|maps\.)`)
 	// encoder matches the methods such as binary.BigEndian.PutUint64, which write their first argument.
 	encoder = regexp.MustCompile(`^\(encoding/binary\.\w+\)\.Put`)
+	// decoder matches the name of a function that fills its last parameter by reflection, if that has the type any.
+	decoder = regexp.MustCompile(`^(Decode|Read|Unmarshal|Scan|[FS]scan)`)
 	logger  = regexp.MustCompile(`(?i)logger|logging|\blog\.`)
 )
 
@@ -64,8 +66,9 @@ func (p *Package) writtenOperands(call *ast.CallExpr) (list []ast.Expr) {
 			return operands[:1]
 		}
 	case *types.Func:
+		list = p.decodedInto(callee, call)
 		if callee.Pkg() == nil || p.code.isUtility(callee.Pkg().Path()) {
-			return nil
+			return list
 		}
 		if encoder.MatchString(callee.FullName()) {
 			return call.Args[:1]
@@ -81,6 +84,20 @@ func (p *Package) writtenOperands(call *ast.CallExpr) (list []ast.Expr) {
 		}
 	}
 	return list
+}
+
+// decodedInto returns the arguments that a call of a function such as json.Unmarshal fills.
+func (p *Package) decodedInto(fn *types.Func, call *ast.CallExpr) []ast.Expr {
+	params := fn.Signature().Params()
+	last := params.Len() - 1
+	if last < 0 || last >= len(call.Args) || !decoder.MatchString(fn.Name()) {
+		return nil
+	}
+	if !slices.Contains([]string{"any", "interface{}"}, strings.TrimPrefix(params.At(last).Type().String(), "[]")) {
+		return nil
+	}
+	isValue := func(x ast.Expr) bool { return !isReference(p.Info.TypeOf(x)) }
+	return slices.DeleteFunc(slices.Clone(call.Args[last:]), isValue)
 }
 
 // mayMutate guesses by its name whether a function whose body is unknown writes its first operand.
