@@ -25,6 +25,7 @@ type Cause struct {
 
 	// Crossing says that a node uses something of the whole process here, such as a package variable or a real file.
 	Crossing bool `json:",omitempty"`
+	Own      bool `json:",omitempty"` // the crossing is a variable of which each node has its own value
 }
 
 // CauseKind says what helps against a cause.

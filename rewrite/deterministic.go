@@ -277,7 +277,7 @@ func (prog *program) makeDeterministic(p *pkg, d *determine.Package) {
 		isMinor := isPeripheral || c.Crossing
 		prog.causes = append(prog.causes, Cause{
 			Pos: c.Pos, Func: c.Func, What: c.What, Kind: CauseKind(c.Kind), Remedy: c.Remedy,
-			Certain: !c.Doubtful && !isMinor, Crossing: c.Crossing,
+			Certain: !c.Doubtful && !isMinor, Crossing: c.Crossing, Own: c.Own,
 		})
 	}
 }

@@ -9,17 +9,23 @@ import (
 	"github.com/ijongo/ijongo/rewrite"
 )
 
-// crossingLines names what nodes have used of their common process, each variable or function once.
-func crossingLines(ran []rewrite.Cause) (lines []string) {
-	var named []string
+// crossingLines names what nodes have used of their common process, each variable or function once. The variables of
+// which each node has its own value come last, because they seldom explain a failure.
+func crossingLines(ran []rewrite.Cause) []string {
+	var named, shared, own []string
 	for _, c := range ran {
 		mayReadClock := c.Kind == rewrite.ByClock && !c.Certain // the real one, which is years from that of a node
-		if (c.Crossing || mayReadClock) && !slices.Contains(named, c.What) {
-			named = append(named, c.What)
-			lines = append(lines, fmt.Sprintf("%s: not simulated: %s (%s)", c.Pos, c.What, c.Advice()))
+		if !c.Crossing && !mayReadClock || slices.Contains(named, c.What) {
+			continue
+		}
+		named = append(named, c.What)
+		if c.Own {
+			own = append(own, fmt.Sprintf("%s: not shared: %s (%s)", c.Pos, c.What, c.Advice()))
+		} else {
+			shared = append(shared, fmt.Sprintf("%s: not simulated: %s (%s)", c.Pos, c.What, c.Advice()))
 		}
 	}
-	return fewLines(lines, "not simulated")
+	return slices.Concat(fewLines(shared, "not simulated"), fewLines(own, "not shared"))
 }
 
 // isDoubtful reports whether a failure of nodes may well come from the process that they share: it needs no step,
@@ -43,7 +49,7 @@ func (o *Search) addDoubts(d *doc.Document, f *campaign.Failure) {
 		d.Field("doubt", "%s; unless the library fails so by itself, look for a package variable, goroutine, file or socket that nodes or runs share", why)
 		return
 	}
-	d.Field("doubt", "%s; first rule out what nodes and runs share:", why)
+	d.Field("doubt", "%s; first rule out these places, which nodes have used in this search:", why)
 	for _, line := range lines {
 		d.Field("", "%s", line)
 	}

@@ -33,7 +33,10 @@ var (
 		"set c.Goroutines = true and keep the files in env.Dir(), or use nodes.Open", "Writes")
 	realSocket = crossing("% on the real network, which no fault touches", "give the library a connection of env.Listen or env.Dial, or a transport that calls env.Send", "Crosses")
 
-	ownVariable = crossing("the package variable %, of which each node has its own value", "if nodes are to share it, add it to c.Shared", "").harmless()
+	ownVariable = Hazard{
+		What: "each node has its own value of the package variable %", Remedy: "if nodes are to share it, add it to c.Shared",
+		Crossing: true, Own: true, Doubtful: true,
+	}
 )
 
 // harmless returns h as a crossing that changes no verdict.

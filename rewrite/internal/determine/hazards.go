@@ -23,6 +23,7 @@ type Hazard struct {
 
 	// Crossing hazards apply only if a node runs the code; see crossings.go. They have no Kind.
 	Crossing bool
+	Own      bool // the crossing only says that each node has its own value of a variable
 
 	// method is the method of seeded.Concurrent that is called when the code runs; "" means Ran.
 	// For a crossing it is a method of seeded.Crossing.
