@@ -43,14 +43,22 @@ func (c *Config) readCommitted(d *wire.Description) {
 			continue
 		}
 		switch {
-		case len(c.Folder.info.Set) > 0:
-			c.noteUnjudged(f, "-set would change its settings")
+		case !statesAll(f.Scenario, c.Folder.info.Set):
+			c.noteUnjudged(f, "-set asks for other settings")
 		case !canJudge(f.Build, c.ownBuild()) || !c.Target.HasValues(f.Build.Env):
 			c.noteUnjudged(f, "it needs other flags or variables")
 		default:
 			c.scenarios = append(c.scenarios, f)
 		}
 	}
+}
+
+// statesAll reports whether a scenario has a line for each of some settings, which have the form NAME=VALUE.
+func statesAll(s *scenario.Scenario, settings []string) bool {
+	return !slices.ContainsFunc(settings, func(setting string) bool {
+		name, value, _ := strings.Cut(setting, "=")
+		return !slices.ContainsFunc(s.Set, func(c scenario.Choice) bool { return c.Name == name && c.Value == value })
+	})
 }
 
 func (c *Config) noteUnjudged(f *judge.Scenario, why string) {

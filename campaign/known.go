@@ -169,6 +169,11 @@ func (c *Config) runnerPastKnown() *Runner {
 // recoveryChecks are those of package nodes that a system is expected to fail once a known bug has stalled or split it.
 var recoveryChecks = []string{"every member makes progress", "requests are answered", "no decision is lost", "all replicas converge"}
 
+// stallsOrSplits reports whether a failure leaves the nodes in a state from which they cannot be expected to recover.
+func stallsOrSplits(o *wire.Outcome) bool {
+	return o.Facts != nil && o.Facts.Stalled || o.Oracle == "all nodes decide the same"
+}
+
 // goPast makes the remaining checks of a run that has ended with the cause of a known scenario. A worker cannot, because
 // it does not know the cause.
 func (r *refiner) goPast(ctx context.Context, known suspect) error {
@@ -179,7 +184,7 @@ func (r *refiner) goPast(ctx context.Context, known suspect) error {
 	case o.Fault == wire.OK:
 		isChecked := !o.Skipped && (o.Played == nil || len(o.Played.Excused) == 0)
 		r.out <- runExamined{hasPassed: known.isCounted && isChecked}
-	case slices.Contains(recoveryChecks, o.Oracle): // the run stays unfinished
+	case slices.Contains(recoveryChecks, o.Oracle) && stallsOrSplits(&known.Outcome): // the run stays unfinished
 	case len(r.knownCauses(o.Key)) == 0 && r.selects(&o):
 		hidden := aside(wire.Unexamined, "after a known failure, as its effect or as another bug (give -known the message of that one to get a report, or of this one to accept it)", o)
 		hidden.Example.Before = []string{known.Key}

@@ -16,7 +16,7 @@ type output struct {
 	tail [keep]byte
 	n    int // bytes after the head
 
-	secrets Secrets
+	secrets secrets
 }
 
 func (o *output) Write(p []byte) (int, error) {

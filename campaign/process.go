@@ -40,7 +40,7 @@ type Target struct {
 
 	// Optional has the names of the variables that it gets, and whose values no failure records.
 	Optional []string
-	Secrets  Secrets // their values
+	secrets  secrets // their values, after HideValues
 
 	MemLimit int64 // of a process, in bytes; 0 is none
 
@@ -93,7 +93,7 @@ type process struct {
 // coverage, which may be nil.
 func (t Target) launch(config wire.Config, coverage *os.File) (*process, error) {
 	p := &process{ended: make(chan struct{}), memLimit: t.MemLimit, oomKills: crash.OOMKills(), hits: limits.Host().Hits()}
-	p.output.secrets = t.Secrets
+	p.output.secrets = t.secrets
 	if p.meter, p.tab.task = t.meter, wire.Remainder; config.Mode == wire.Search {
 		p.tab.task = wire.TaskSearch
 	}

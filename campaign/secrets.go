@@ -11,9 +11,9 @@ import (
 	"sync"
 )
 
-// Secrets keeps the values of environment variables out of all that a target says. A server that logs its
+// secrets keeps the values of environment variables out of all that a target says. A server that logs its
 // configuration would otherwise put its password into timelines, reports and the key of its failure.
-type Secrets []secret
+type secrets []secret
 
 type secret struct {
 	name, value string
@@ -24,10 +24,12 @@ type secret struct {
 // shortestSecret is the length below which a value would match unrelated numbers and words.
 const shortestSecret = 6
 
-// NewSecrets returns the secrets of a binary that gets some variables of this process. Paths are left alone, because
+// HideValues keeps the values of the variables in t.Optional out of the results of t. Paths are left alone, because
 // reports need them to find the source.
-func NewSecrets(binary string, names []string) (all Secrets) {
-	for _, name := range names {
+func (t *Target) HideValues() {
+	var all secrets
+	binary := t.Binary
+	for _, name := range t.Optional {
 		value := os.Getenv(name)
 		if len(value) < shortestSecret || filepath.IsAbs(value) {
 			continue
@@ -39,11 +41,11 @@ func NewSecrets(binary string, names []string) (all Secrets) {
 		})})
 	}
 	slices.SortFunc(all, func(a, b secret) int { return len(b.value) - len(a.value) }) // a URL may contain a password
-	return all
+	t.secrets = all
 }
 
 // hide replaces each value in a text by the name of its variable, as in $DB_PASS.
-func (all Secrets) hide(text string) string {
+func (all secrets) hide(text string) string {
 	for _, s := range all {
 		if strings.Contains(text, s.value) && !s.isPublic() {
 			text = strings.ReplaceAll(text, s.value, "$"+s.name)
@@ -53,7 +55,7 @@ func (all Secrets) hide(text string) string {
 }
 
 // unmarshal is like json.Unmarshal, and hides the values in the texts of the result.
-func (all Secrets) unmarshal(data []byte, to any) error {
+func (all secrets) unmarshal(data []byte, to any) error {
 	err := json.Unmarshal(data, to)
 	if slices.ContainsFunc(all, func(s secret) bool { return bytes.Contains(data, s.inJSON) && !s.isPublic() }) {
 		all.hideIn(reflect.ValueOf(to))
@@ -61,7 +63,7 @@ func (all Secrets) unmarshal(data []byte, to any) error {
 	return err
 }
 
-func (all Secrets) hideIn(v reflect.Value) {
+func (all secrets) hideIn(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.String:
 		v.SetString(all.hide(v.String()))

@@ -248,7 +248,11 @@ func (t *triage) repeat(ctx context.Context, r *Runner, s suspect) (confirmation
 			return c, err
 		}
 		c.Runs++
-		c.cpu = meter.spentWith(r.p, task) - before
+		var idle *process // the later runs overlap, and their processes are read once a second
+		if c.Runs <= confirmFirst {
+			idle = r.p
+		}
+		c.cpu = meter.spentWith(idle, task) - before
 		if o.Fault != wire.OK && (o.Key == c.Key || c.Runs == 1) {
 			c.Hits++
 			if t.kind.Costly && o.Played != nil && c.Played != nil && c.Runs > 1 && o.Played.Hash == c.Played.Hash {

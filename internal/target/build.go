@@ -195,7 +195,7 @@ func (t *Target) Process(b *build.Binary) campaign.Target {
 	}
 	process := campaign.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, MemLimit: t.Info.MemLimit, Env: env, Checks: t.code(b)}
 	process.Unset, process.Optional = t.withheldVariables(), t.optionalVariables()
-	process.Secrets = campaign.NewSecrets(b.Path, process.Optional)
+	process.HideValues()
 	if b.Manifest != nil {
 		process.Edges = b.Manifest.Counters
 	}

@@ -51,7 +51,8 @@ var replaced = []string{
 // Claim returns an error if results in dir, or in its subdirectory name, could replace files of the user. That is so if
 // ijongo has not worked there yet, and one of the names that it needs is in use. Other files may stay, such as a log.
 func Claim(dir, name string) error {
-	if hasContent(filepath.Join(dir, "campaign.json")) || strings.Contains(filepath.ToSlash(dir), "/"+Home+"/") {
+	isCampaign := func(dir string) bool { return hasContent(filepath.Join(dir, "campaign.json")) }
+	if isCampaign(dir) || strings.Contains(filepath.ToSlash(dir), "/"+Home+"/") {
 		return nil
 	}
 	for _, home := range []string{dir, filepath.Join(dir, name)} {
@@ -59,7 +60,7 @@ func Claim(dir, name string) error {
 			continue
 		}
 		for _, entry := range replaced {
-			if path := filepath.Join(home, entry); hasContent(path) {
+			if path := filepath.Join(home, entry); hasContent(path) && !(entry == "baseline" && isCampaign(path)) {
 				return fmt.Errorf("%s is not from ijongo, which needs that name for its results (name a new or empty directory)", path)
 			}
 		}
