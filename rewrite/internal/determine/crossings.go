@@ -6,8 +6,10 @@ import (
 	"go/constant"
 	"go/token"
 	"go/types"
+	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/base/gocode"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
@@ -183,10 +185,26 @@ func (e *editor) wrapCrossing(x ast.Expr, h Hazard) {
 	body := "return ijongo_seeded.Before(" + note + ", f)"
 	if call != nil {
 		body = note + "(); return f"
+		if arg := e.lastWithCall(call.Args); arg != nil && h.method == realFile.method {
+			x = arg // the file is real unless an argument has called env.Dir by then
+		}
 	}
 	e.Insert(e.offset(x.Pos()), e.declareNext("func NAME[F interface{}](f F) F { "+body+" }")+"(")
 	e.InsertFirst(e.offset(x.End()), ")")
 	e.generic = true
+}
+
+// lastWithCall returns the last of some arguments whose single value takes a call to compute, or nil.
+func (e *editor) lastWithCall(args []ast.Expr) ast.Expr {
+	for _, arg := range slices.Backward(args) {
+		if tv := e.Info.Types[arg]; tv.Value != nil || gocode.Is[*types.Tuple](tv.Type) {
+			continue
+		}
+		for range gocode.Nodes[*ast.CallExpr](arg) {
+			return arg
+		}
+	}
+	return nil
 }
 
 // publisher returns the function that replaces the visited function of package expvar.
