@@ -4,6 +4,7 @@ package etcdraft
 
 import (
 	"encoding/binary"
+	"slices"
 
 	"github.com/ijongo/ijongo/runtime/nodes"
 	"go.etcd.io/raft/v3"
@@ -32,6 +33,10 @@ func (n *node) read(r nodes.Request) {
 	if n.readsTooEarly() {
 		return
 	}
+	if n.careful && n.leadsJointAlone() {
+		n.leaveJoint(r)
+		return
+	}
 	//ijon:agree reader = n.id ; by r.ID
 	n.raft.ReadIndex(binary.BigEndian.AppendUint64(nil, r.ID))
 	n.work()
@@ -41,6 +46,13 @@ func (n *node) read(r nodes.Request) {
 func (n *node) readsTooEarly() bool {
 	leadsAlone := n.status.RaftState == raft.StateLeader && len(n.members.Voters) == 1
 	return n.careful && leadsAlone && !n.hasCommittedInTerm()
+}
+
+// leadsJointAlone reports whether n is the only voter in both halves of a joint configuration. Raft then holds each read
+// until a heartbeat is answered, and there may be no node to answer one.
+func (n *node) leadsJointAlone() bool {
+	isAlone := len(n.members.Voters) == 1 && slices.Equal(n.members.Voters, n.members.VotersOutgoing)
+	return n.status.RaftState == raft.StateLeader && isAlone
 }
 
 func (n *node) hasCommittedInTerm() bool {
