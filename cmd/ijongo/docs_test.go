@@ -60,7 +60,10 @@ rm m/examples/hashicorp-raft/.ijongo m/examples/hashicorp-raft/testdata
 exec go -C m/examples/hashicorp-raft mod edit -replace github.com/ijongo/ijongo/runtime=$ROOT/runtime
 exec git init -q m`
 	t.Parallel()
-	edits := []string{"-time 5m", "-execs 4 -workers 1 -seed 1 -timeout 10m"}
+	edits := []string{
+		"-time 5m", "-execs 4 -workers 1 -seed 1 -timeout 10m",
+		"no server leads'", "no server leads|two servers have'", // so few runs lose no machine, which that check needs
+	}
 	walk{page: "guides/goals.md", commands: 9, setup: setup, edits: edits, matches: resembles}.run(t)
 }
 

@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"bytes"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io/fs"
 	"net/http"
@@ -188,16 +187,8 @@ func (f *testFleet) write(name, text string) {
 	f.check(os.WriteFile(filepath.Join(f.pkg, name), []byte(text), 0o644))
 }
 
-// wipe empties the directory of a shard, except for the build, which only saves time.
-func (f *testFleet) wipe(dir string) {
-	entries, err := os.ReadDir(dir)
-	for _, e := range entries {
-		if e.Name() != "build" {
-			err = errors.Join(err, os.RemoveAll(filepath.Join(dir, e.Name())))
-		}
-	}
-	f.check(err)
-}
+// wipe removes the directory of a shard.
+func (f *testFleet) wipe(dir string) { f.check(os.RemoveAll(dir)) }
 
 func (f *testFleet) command(args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(f.t.Context(), "ijongo", args...)

@@ -60,7 +60,7 @@ type move struct {
 	role    role
 	fills   bool // its result is what its last parameter points to
 
-	reshapes, removes bool // it changes the members of the cluster; a server may then exit
+	reshapes bool // it changes the members of the cluster; a server may then exit
 }
 
 // A link is one call in the chain of a move.
