@@ -56,7 +56,7 @@ func (s *Status) State() string {
 	case s.Ended:
 		return "ended"
 	case s.isPreparing:
-		return "stopped before its first run"
+		return "killed or stopped before its first run"
 	case s.Start == nil && s.Progress == nil:
 		return "not begun"
 	}
@@ -84,7 +84,7 @@ func (s *Status) Verdict() verdict.Verdict {
 func ReadStatus(dir string) ([]*Status, error) {
 	info, err := ReadInfo(dir)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, NoFolder(dir)
+		return statusOfFirstBuild(dir)
 	}
 	if err != nil {
 		return nil, err
@@ -128,6 +128,15 @@ func ReadStatus(dir string) ([]*Status, error) {
 		}
 	}
 	return all, nil
+}
+
+// statusOfFirstBuild returns the status of a directory whose first search has not yet described its target.
+func statusOfFirstBuild(dir string) ([]*Status, error) {
+	s := &Status{Dir: dir}
+	if err := s.load(dir); err != nil || !s.isPreparing {
+		return nil, NoFolder(dir)
+	}
+	return []*Status{s}, nil
 }
 
 // load reads the files of a campaign in home.

@@ -43,6 +43,9 @@ func Status(s *campaign.Status) string {
 }
 
 func campaignName(s *campaign.Status) string {
+	if s.Target == "" {
+		return s.Dir
+	}
 	return s.Target + " of " + s.Package + " in " + filepath.Join(s.Dir, s.Name)
 }
 
