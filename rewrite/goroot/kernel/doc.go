@@ -1,4 +1,0 @@
-// Package kernel forwards to package simulator/kernel.
-//
-// Deprecated: Use [github.com/ijongo/ijongo/simulator/kernel].
-package kernel
