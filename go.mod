@@ -2,7 +2,7 @@ module github.com/ijongo/ijongo
 
 go 1.26.0
 
-// The version of the runtime is written by go run ./internal/cmd/pin.
+// The version of the runtime is written by go run ./internal/dev/pin.
 require (
 	charm.land/bubbletea/v2 v2.1.1
 	charm.land/lipgloss/v2 v2.0.6

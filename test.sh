@@ -36,7 +36,7 @@ stage_format() {
 }
 
 # go install builds the command with the runtime that go.mod requires. Only what is pushed has to pass this.
-stage_pin() { go run ./internal/cmd/pin -check; }
+stage_pin() { go run ./internal/dev/pin -check; }
 
 stage_vet() { go vet "$no_gc" "${all[@]}"; }
 
@@ -55,7 +55,7 @@ stage_cross() {
 	done
 }
 
-# What runs inside the user's program builds for linux/arm64, with simulator/_std.
+# What runs inside the user's program builds for linux/arm64, with internal/simulator/_std.
 stage_platforms() {
 	overlay=$(go run -exec 'env GOOS=linux GOARCH=arm64' ./cmd/ijongo overlay)
 	CGO_ENABLED=0 GOOS=linux GOARCH=arm64 go build -overlay="$overlay" ./runtime/... crypto/rand net/http os/signal
@@ -111,12 +111,12 @@ simulated() {
 
 stage_simulator() { simulated 0 -trimpath net; }
 
-# Only in the simulated standard library can simulator/_std be checked.
+# Only in the simulated standard library can internal/simulator/_std be checked.
 stage_std() {
 	bin=$(mktemp -d)
 	trap 'rm -r "$bin"' EXIT
 	GOBIN=$bin go install "$staticcheck"
-	go run ./internal/cmd/lintstd "$bin/staticcheck"
+	go run ./internal/dev/lintstd "$bin/staticcheck"
 }
 
 # racy lists the directories of the packages that are tested with the race detector: those that
@@ -124,7 +124,7 @@ stage_std() {
 # the command, whose tests start programs that the detector would not see.
 racy() {
 	go list -f '{{range .Imports}}{{if eq . "sync" "sync/atomic"}}{{$.Dir}}{{"\n"}}{{end}}{{end}}' "${all[@]}" |
-		grep -v -e '/cmd/ijongo$' -e '/cmd/ijongo/' -e '/rewrite$' -e '/runtime/fuzz$'
+		grep -v -e '/cmd/ijongo$' -e '/cmd/ijongo/' -e '/rewrite$' -e '/runtime/tool/worker$'
 }
 
 # declaring lists the directories of the packages whose test files declare a function with a name
@@ -150,8 +150,8 @@ stage_tests() { run_tests "$(declaring '(Test|Example)')" -skip '_Slow$' "$@"; }
 stage_race() { run_tests "$(declaring '(Test|Example)' | grep -xFf <(racy))" -race -skip '_Slow$'; }
 
 stage_browser() {
-	pages=(./cover/report ./internal/report/page)
-	go vet -tags browser ./internal/base/web/browsertest "${pages[@]}"
+	pages=(./cmd/internal/report/coverpage ./cmd/internal/report/page)
+	go vet -tags browser ./cmd/internal/report/web/browsertest "${pages[@]}"
 	go test -tags browser -vet=off -run Browser "${pages[@]}"
 }
 

@@ -82,7 +82,7 @@
 //
 // # Adding a verb
 //
-// Declare it in verb.go, emit it in rewrite/expr/call.go and rewrite/glue/declarations.txt, and implement it in the
+// Declare it in verb.go, emit it in rewrite/internal/expr/call.go and rewrite/internal/glue/declarations.txt, and implement it in the
 // runtime. Then "go test ./annot -run TestManual -update" regenerates the tables in docs/reference/annotations.md.
 // Tests also require an example on that page, and a script in testdata/script for each error message.
 package annot

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/spell"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
 // Nearest returns the candidate that word was probably meant to be, or "". Case does

@@ -12,10 +12,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // branchExamples have a process for each machine.
@@ -25,8 +25,8 @@ var branchExamples = []struct{ dir, target string }{
 	{"examples/hashicorp-raft", "FuzzServers"},
 	{"examples/nats", "FuzzStream"},
 	{"examples/etcd", "FuzzEtcd"},
-	{"simulator/testdata/libraries/sqlite", "FuzzFull"},
-	{"simulator/testdata/libraries/lmdb", "FuzzDurable"},
+	{"internal/simulator/testdata/libraries/sqlite", "FuzzFull"},
+	{"internal/simulator/testdata/libraries/lmdb", "FuzzDurable"},
 	{"examples/kine", "FuzzKine"},
 }
 

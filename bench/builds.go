@@ -13,8 +13,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/mutant"
-	"github.com/ijongo/ijongo/bench/stat"
+	"github.com/ijongo/ijongo/cmd/bench/mutant"
+	"github.com/ijongo/ijongo/cmd/bench/stat"
 	"github.com/ijongo/ijongo/internal/base/worktime"
 )
 

@@ -8,9 +8,9 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/ijongo/ijongo/bench/causes"
-	"github.com/ijongo/ijongo/bench/isolate"
-	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/cmd/bench/causes"
+	"github.com/ijongo/ijongo/cmd/bench/isolate"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 )
 
 // An explaining is a measurement of ijongo explain, in the checkout.

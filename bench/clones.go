@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
+	"github.com/ijongo/ijongo/runtime/tool/corpus"
 )
 
 var cloneExamples = []struct{ dir, target string }{

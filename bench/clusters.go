@@ -11,12 +11,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/rig"
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/cmd/bench/rig"
+	"github.com/ijongo/ijongo/cmd/internal/build"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // clusterExamples are fuzz functions with whole servers in which nothing is to be found.

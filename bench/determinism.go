@@ -9,13 +9,13 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/rig"
-	"github.com/ijongo/ijongo/bench/stat"
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/target"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/cmd/bench/rig"
+	"github.com/ijongo/ijongo/cmd/bench/stat"
+	"github.com/ijongo/ijongo/cmd/internal/build"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A library is a module with an example on which determinism is measured.

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 )
 
 // This file tests a property: after harmless edits, a shrunk scenario fails while its bug is there, and passes once

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/bench/mutant"
+	"github.com/ijongo/ijongo/cmd/bench/mutant"
 )
 
 // This file edits the source of the server in testdata/verdicts.

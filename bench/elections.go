@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/cover"
 )
 
 // electionSidecar counts the elections that a server has won, without guiding the search.

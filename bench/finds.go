@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/bench/shrink"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/shrink"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 

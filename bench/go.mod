@@ -1,4 +1,5 @@
-module github.com/ijongo/ijongo/bench
+// The path lies below cmd so that the benchmarks may import the packages of cmd/internal.
+module github.com/ijongo/ijongo/cmd/bench
 
 go 1.26.0
 

@@ -36,8 +36,8 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/ijongo/ijongo/bench/figure"
-	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/figure"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
 )
 
 func main() {

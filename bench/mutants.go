@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/bench/figure"
+	"github.com/ijongo/ijongo/cmd/bench/figure"
+	"github.com/ijongo/ijongo/cmd/internal/command/mutants"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
-	"github.com/ijongo/ijongo/internal/command/mutants"
 )
 
 // scoring scores the harness of hashicorp/raft with ijongo mutants, in an empty directory each time.

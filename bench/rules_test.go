@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"testing"
 
-	"github.com/ijongo/ijongo/bench/mutant"
+	"github.com/ijongo/ijongo/cmd/bench/mutant"
 	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 

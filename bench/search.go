@@ -13,10 +13,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/figure"
-	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/internal/base/modfiles"
+	"github.com/ijongo/ijongo/cmd/bench/figure"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
 
 // A measurement is one figure, or a part of it.

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/bench/isolate"
-	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/isolate"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
 	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/isolate"
-	"github.com/ijongo/ijongo/bench/shrink"
+	"github.com/ijongo/ijongo/cmd/bench/isolate"
+	"github.com/ijongo/ijongo/cmd/bench/shrink"
 )
 
 // A shrinkage is a measurement of one command's ijongo minimize.

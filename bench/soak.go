@@ -18,9 +18,9 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/rig"
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
+	"github.com/ijongo/ijongo/cmd/bench/rig"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/runtime/tool/corpus"
 )
 
 // A soakTest kills a campaign again and again, and remembers what was in its directory:

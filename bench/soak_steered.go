@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/runtime/tool/corpus"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // regainRuns are enough for a steered search to play the best prefix of each max in its corpus.

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/bench/figure"
-	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/figure"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
 )
 
 // stages checks that the scenario of each bug fails and reaches all stages of the bug.

@@ -13,10 +13,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/isolate"
-	"github.com/ijongo/ijongo/flake"
-	"github.com/ijongo/ijongo/internal/base/goenv"
-	"github.com/ijongo/ijongo/simulator"
+	"github.com/ijongo/ijongo/cmd/bench/isolate"
+	"github.com/ijongo/ijongo/cmd/internal/flake"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
+	"github.com/ijongo/ijongo/internal/simulator"
 	"golang.org/x/sync/errgroup"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/cmd/internal/flake"
 )
 
 func TestPrintStd(t *testing.T) {

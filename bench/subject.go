@@ -11,10 +11,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/mutant"
-	"github.com/ijongo/ijongo/flake"
-	"github.com/ijongo/ijongo/flake/suite"
-	"github.com/ijongo/ijongo/simulator"
+	"github.com/ijongo/ijongo/cmd/bench/mutant"
+	"github.com/ijongo/ijongo/cmd/internal/flake"
+	"github.com/ijongo/ijongo/cmd/internal/flake/suite"
+	"github.com/ijongo/ijongo/internal/simulator"
 )
 
 // A subject is a module whose tests are run, and which of them.

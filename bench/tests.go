@@ -15,8 +15,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ijongo/ijongo/flake"
-	"github.com/ijongo/ijongo/flake/format"
+	"github.com/ijongo/ijongo/cmd/internal/flake"
+	"github.com/ijongo/ijongo/cmd/internal/flake/format"
 )
 
 var subjects = []subject{

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/stat"
+	"github.com/ijongo/ijongo/cmd/bench/stat"
 )
 
 // dependencies are tested from a module that requires them, so they get no preemption

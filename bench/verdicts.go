@@ -20,7 +20,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/ijongo/ijongo/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 )
 
 // This file tests a property: a search fails if a server has a bug, and passes if it has none, whatever harmless

@@ -8,8 +8,8 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/rewrite/edit"
-	"github.com/ijongo/ijongo/rewrite/expr"
+	"github.com/ijongo/ijongo/rewrite/internal/edit"
+	"github.com/ijongo/ijongo/rewrite/internal/expr"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 

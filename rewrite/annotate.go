@@ -5,7 +5,7 @@ import (
 	"go/token"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/rewrite/expr"
+	"github.com/ijongo/ijongo/rewrite/internal/expr"
 )
 
 // statement makes the Go statement of a directive and registers its annotation.

@@ -4,7 +4,7 @@ import (
 	"go/ast"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/rewrite/expr"
+	"github.com/ijongo/ijongo/rewrite/internal/expr"
 )
 
 // planDecision plans a buggify that decides an if statement. The condition is still evaluated,

@@ -6,7 +6,7 @@ import (
 	"go/types"
 	"slices"
 
-	"github.com/ijongo/ijongo/rewrite/client"
+	"github.com/ijongo/ijongo/rewrite/internal/client"
 )
 
 // planClients gives each package that makes a workload of a client a file with what the

@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/rewrite/edge"
+	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/rewrite/internal/edge"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 

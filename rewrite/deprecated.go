@@ -1,9 +1,9 @@
 package rewrite
 
 import (
-	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
-	"github.com/ijongo/ijongo/rewrite/edge"
+	"github.com/ijongo/ijongo/rewrite/internal/edge"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 

@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/base/textfile"
+	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
 
 // Expand is the instrumented source of one file as a person would read it: the

@@ -5,7 +5,7 @@ import (
 	"go/build/constraint"
 	"strings"
 
-	"github.com/ijongo/ijongo/rewrite/glue"
+	"github.com/ijongo/ijongo/rewrite/internal/glue"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 

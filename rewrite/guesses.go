@@ -7,7 +7,7 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // mostGuesses is how many states are guessed for a harness of nodes, as many as ijongo suggest proposes.

@@ -34,7 +34,7 @@ func (prog *program) planHooks() {
 }
 
 const hookText = `import (
-	ijongo_engine "github.com/ijongo/ijongo/runtime/fuzz"
+	ijongo_engine "github.com/ijongo/ijongo/runtime/tool/worker"
 	ijongo_testing "testing"
 )
 

@@ -18,9 +18,9 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/base/goenv"
-	"github.com/ijongo/ijongo/internal/base/golist"
-	"github.com/ijongo/ijongo/rewrite/edit"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
+	"github.com/ijongo/ijongo/internal/gobuild/golist"
+	"github.com/ijongo/ijongo/rewrite/internal/edit"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 

@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/cover"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
 	"github.com/ijongo/ijongo/rewrite/module"
 	"github.com/ijongo/ijongo/rewrite/mutant"

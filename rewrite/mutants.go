@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/rewrite/edge"
-	"github.com/ijongo/ijongo/rewrite/edit"
+	"github.com/ijongo/ijongo/rewrite/internal/edge"
+	"github.com/ijongo/ijongo/rewrite/internal/edit"
 	"github.com/ijongo/ijongo/rewrite/mutant"
 	ijon "github.com/ijongo/ijongo/runtime"
 )

@@ -9,8 +9,8 @@ import (
 
 	"golang.org/x/tools/go/packages"
 
-	"github.com/ijongo/ijongo/internal/base/packed"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/gobuild/packed"
 )
 
 // refuseChangedRuntime returns an error if a replace line or a workspace names a runtime with changes. The copy gets

@@ -10,7 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/runtime/spell"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
 // planQuiet lets statements that call a function run only where there is a

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/rewrite/edit"
+	"github.com/ijongo/ijongo/rewrite/internal/edit"
 )
 
 // checkWith checks the packages again, with the values of some const lines.

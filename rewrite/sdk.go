@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/rewrite/antithesis"
+	"github.com/ijongo/ijongo/rewrite/internal/antithesis"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 

@@ -13,11 +13,11 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/rewrite/edge"
-	"github.com/ijongo/ijongo/rewrite/site"
+	"github.com/ijongo/ijongo/rewrite/internal/edge"
+	"github.com/ijongo/ijongo/rewrite/internal/site"
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/scenario"
-	"github.com/ijongo/ijongo/runtime/spell"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
 // sitesFile has the sites of a copy. They are not in the manifest, whose hash says whether stored

@@ -10,9 +10,9 @@ import (
 	"golang.org/x/tools/go/packages"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/rewrite/site"
+	"github.com/ijongo/ijongo/rewrite/internal/site"
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // StandIns are what steers the search of a cluster or of nodes whose program has no annotations.

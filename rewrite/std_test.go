@@ -17,7 +17,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/rewrite/edit"
+	"github.com/ijongo/ijongo/rewrite/internal/edit"
 )
 
 // stdModule is the module of packages copied out of the standard library.

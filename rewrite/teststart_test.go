@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/rewrite/module"
 	ijon "github.com/ijongo/ijongo/runtime"
 )

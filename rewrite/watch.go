@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/rewrite/expr"
+	"github.com/ijongo/ijongo/rewrite/internal/expr"
 )
 
 // base is the name without the prefix of a package.

@@ -1,6 +1,6 @@
 package ijon
 
-import "github.com/ijongo/ijongo/runtime/afl"
+import "github.com/ijongo/ijongo/runtime/tool/afl"
 
 // A tool of AFL++ is served before anything else of the program begins. Only
 // an instrumented program is a target: this package is also in the mutator

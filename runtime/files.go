@@ -6,6 +6,6 @@ import "embed"
 // so that building them downloads nothing. A program that does not mention them
 // does not contain them.
 //
-//go:embed *.go afl/*.go calls/*.go cluster/*.go history/*.go internal/*/*.go internal/*/*/*.go nodes/*.go scenario/*.go seeded/*.go sim/*.go spell/*.go fuzz/*.go fuzz/args/*.go fuzz/corpus/*.go fuzz/crash/*.go fuzz/limits/*.go fuzz/wire/*.go
-//go:embed fuzz/mutate/*.go fuzz/mutate/custom/*.go fuzz/mutate/custom/library/*.go nodes/neighbor/*.go scenario/rules/*.go verdict/*.go workload/*.go
+//go:embed *.go calls/*.go cluster/*.go history/*.go nodes/*.go sim/*.go workload/*.go internal/*/*.go internal/*/*/*.go
+//go:embed tool/*.go tool/*/*.go tool/mutate/custom/*.go tool/mutate/custom/library/*.go tool/scenario/rules/*.go
 var Files embed.FS

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/rig"
-	"github.com/ijongo/ijongo/bench/stat"
+	"github.com/ijongo/ijongo/cmd/bench/rig"
+	"github.com/ijongo/ijongo/cmd/bench/stat"
 )
 
 // A Job is one failure, and how to explain it.

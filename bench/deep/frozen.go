@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/bench/mutant"
+	"github.com/ijongo/ijongo/cmd/bench/mutant"
 )
 
 // A Bug is a row of a figure's table.

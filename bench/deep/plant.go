@@ -11,7 +11,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/ijongo/ijongo/bench/mutant"
+	"github.com/ijongo/ijongo/cmd/bench/mutant"
 )
 
 // Dir is the directory of this package, from the root of ijongo.

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/bench/stat"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/stat"
 )
 
 // A group is some sets of subjects that are summed up.

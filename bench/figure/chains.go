@@ -3,7 +3,7 @@ package figure
 import (
 	"slices"
 
-	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
 )
 
 // chains has the bugs of clusters that need a chain of rare steps, by their subjects.

@@ -6,9 +6,9 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/ijongo/ijongo/bench/mutant"
-	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/bench/stat"
+	"github.com/ijongo/ijongo/cmd/bench/mutant"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/stat"
 )
 
 // crossesFile gives the specialized simulator the covergroup of the example.

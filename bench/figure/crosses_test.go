@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/ijongo/ijongo/bench/mutant"
+	"github.com/ijongo/ijongo/cmd/bench/mutant"
 )
 
 func TestSimulatorHasCrossesOfExample(t *testing.T) {

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/bench/deep"
-	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/bench/stat"
+	"github.com/ijongo/ijongo/cmd/bench/deep"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/stat"
 )
 
 // The tables of package deep divide their bugs into these sets, and into Tuning and Shallow.

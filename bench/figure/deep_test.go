@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
 )
 
 func TestRealTakesHalfAnHour(t *testing.T) {

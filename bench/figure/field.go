@@ -1,6 +1,6 @@
 package figure
 
-import "github.com/ijongo/ijongo/bench/runner"
+import "github.com/ijongo/ijongo/cmd/bench/runner"
 
 var (
 	alertmanager = example("alertmanager", "github.com/prometheus/alertmanager/silence")

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
 )
 
 // A Figure is one measurement, with its defaults.

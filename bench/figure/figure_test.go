@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/bench/stat"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/stat"
 )
 
 // firsts are CPU seconds, by name.

@@ -10,8 +10,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // knownFile has a line for each bug of a released version. Its comment describes the fields.

@@ -3,7 +3,7 @@ package figure
 import (
 	"fmt"
 
-	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
 )
 
 // Twins is the set of the figure "liars" whose bug needs no other lie.

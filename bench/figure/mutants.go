@@ -4,7 +4,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
 )
 
 // CaughtFile has the mutants of hashicorp/raft that its harness catches, but only with faults: on each line a

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/bench/mutant"
-	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/mutant"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
 )
 
 // ruleFiles have the faults that are injected into etcd/raft. Those of the second were never used for tuning.

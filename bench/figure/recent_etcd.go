@@ -3,7 +3,7 @@ package figure
 import (
 	"strings"
 
-	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
 )
 
 // recentEtcd has the bugs that the scenarios in examples/etcd/everything/found show in v3.6.1.

@@ -1,6 +1,6 @@
 package figure
 
-import "github.com/ijongo/ijongo/bench/runner"
+import "github.com/ijongo/ijongo/cmd/bench/runner"
 
 // streamReplicas is the check that most of the recent bugs of nats-server fail.
 const streamReplicas = "the replicas of a stream agree"

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/bench/stat"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/stat"
 	"github.com/ijongo/ijongo/internal/base/plural"
 )
 

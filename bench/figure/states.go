@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/bench/stat"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/stat"
 )
 
 // The figures in this file have one subject.

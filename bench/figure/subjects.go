@@ -4,7 +4,7 @@ import (
 	"path"
 	"slices"
 
-	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
 )
 
 // frozen returns the paths of some frozen sidecars.

@@ -10,10 +10,10 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/internal/failure/judge"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 const root = "../.."

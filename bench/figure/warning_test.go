@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
 )
 
 func TestWarnings(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ijongo/ijongo/campaign/afl"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/afl"
 )
 
 // alone lets afl-fuzz run in a container, without a screen, on a busy machine.

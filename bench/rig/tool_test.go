@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/ijongo/ijongo/campaign/afl"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/afl"
 )
 
 // EnvTools names the directory with the commands of the version that has IJON.

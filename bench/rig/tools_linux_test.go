@@ -16,9 +16,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/rig"
-	aflfuzz "github.com/ijongo/ijongo/campaign/afl"
-	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/cmd/bench/rig"
+	"github.com/ijongo/ijongo/cmd/internal/build"
+	aflfuzz "github.com/ijongo/ijongo/cmd/internal/campaign/afl"
 	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 

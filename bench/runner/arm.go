@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/command/fuzzing"
+	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
 )
 
 // An Arm is a way to search: flags of ijongo fuzz.

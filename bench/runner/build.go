@@ -11,13 +11,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/command/fuzzing"
-	"github.com/ijongo/ijongo/internal/project/source"
-	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
+	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
+	"github.com/ijongo/ijongo/cmd/internal/target"
+	"github.com/ijongo/ijongo/internal/simulator/abi"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/mutant"
-	"github.com/ijongo/ijongo/simulator/abi"
 )
 
 // checkout is the source of all targets. A benchmark has no use for the progress of builds.
@@ -50,7 +50,7 @@ func (j *Job) sidecars() (paths []string, err error) {
 	case b.Sidecars != nil:
 		paths = b.Sidecars
 	default:
-		paths, err = source.Sidecars(b.Dir)
+		paths, err = buildid.Sidecars(b.Dir)
 	}
 	return append([]string{}, paths...), err
 }

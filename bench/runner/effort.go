@@ -3,8 +3,8 @@ package runner
 import (
 	"regexp"
 
-	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // An Effort says what a campaign has tested. Its counts are in the tens or hundreds where a find is 0 or 1,

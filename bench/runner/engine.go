@@ -12,14 +12,14 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/rig"
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/campaign/afl"
-	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/base/goenv"
-	"github.com/ijongo/ijongo/runtime/fuzz/args"
-	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/cmd/bench/rig"
+	"github.com/ijongo/ijongo/cmd/internal/build"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/afl"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
+	"github.com/ijongo/ijongo/runtime/tool/args"
+	"github.com/ijongo/ijongo/runtime/tool/corpus"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // An Engine is a fuzzer other than ijongo's own. It does not report its CPU time, so the runner asks the kernel.

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Job is one campaign.

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 func spent(seconds int) *wire.Spent { return &wire.Spent{CPU: time.Duration(seconds) * time.Second} }

@@ -12,9 +12,9 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/ijongo/ijongo/bench/isolate"
-	"github.com/ijongo/ijongo/bench/rig"
-	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/cmd/bench/isolate"
+	"github.com/ijongo/ijongo/cmd/bench/rig"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 

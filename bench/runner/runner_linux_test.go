@@ -14,11 +14,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/bench/isolate"
-	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/cmd/bench/isolate"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/internal/base/testseed"
 	"github.com/ijongo/ijongo/internal/base/testslow"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 var server = flag.String("server", "", "compare the runs of the small server in `DIR` instead, with and without its stages")

@@ -9,16 +9,16 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/command/fuzzing"
-	"github.com/ijongo/ijongo/internal/failure/judge"
-	"github.com/ijongo/ijongo/internal/project/source"
-	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
+	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/scenario"
-	"github.com/ijongo/ijongo/runtime/scenario/rules"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Stage is a state on the way to a bug. The stages of one bug are the lines of a sidecar, in the
@@ -232,7 +232,7 @@ func openScenario(ctx context.Context, dir string, s *Subject, played *judge.Sce
 	info := &spec.Info
 	info.Use(played.Scenario, pkg)
 	if info.Annotations == nil {
-		if info.Annotations, err = source.Sidecars(pkg); err != nil {
+		if info.Annotations, err = buildid.Sidecars(pkg); err != nil {
 			return nil, err
 		}
 	}

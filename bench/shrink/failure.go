@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/ijongo/ijongo/bench/figure"
-	"github.com/ijongo/ijongo/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/figure"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
 )
 
 // A Failure is one row of the benchmark.

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/failure/repro"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // Seeds is with how many seeds a result is rated.

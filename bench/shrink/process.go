@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/rig"
+	"github.com/ijongo/ijongo/cmd/bench/rig"
 )
 
 // A process is a command that has ended.

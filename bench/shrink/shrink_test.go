@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
+	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 )
 
 const root = "../.."

@@ -13,12 +13,12 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/bench/figure"
-	"github.com/ijongo/ijongo/bench/runner"
-	"github.com/ijongo/ijongo/bench/small/kit"
+	"github.com/ijongo/ijongo/cmd/bench/figure"
+	"github.com/ijongo/ijongo/cmd/bench/runner"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/testslow"
-	"github.com/ijongo/ijongo/internal/failure/judge"
-	"github.com/ijongo/ijongo/rewrite/site"
+	"github.com/ijongo/ijongo/rewrite/internal/site"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 

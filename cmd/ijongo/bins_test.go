@@ -8,7 +8,7 @@ import (
 	"github.com/rogpeppe/go-internal/diff"
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/internal/cover"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 )

@@ -7,9 +7,9 @@ import (
 	"io"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/command/stored"
-	"github.com/ijongo/ijongo/internal/failure/engine"
-	"github.com/ijongo/ijongo/internal/report"
+	"github.com/ijongo/ijongo/cmd/internal/command/stored"
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/report"
 )
 
 func runBisect(ctx context.Context, argv []string, stdout, stderr io.Writer) error {

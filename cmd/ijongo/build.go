@@ -9,12 +9,12 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/cmd/internal/build"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
+	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/command/fuzzing"
-	"github.com/ijongo/ijongo/internal/target"
-	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
+	"github.com/ijongo/ijongo/runtime/tool/corpus"
 )
 
 // buildFlags are the flags of ijongo build.

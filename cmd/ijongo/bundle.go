@@ -10,11 +10,11 @@ import (
 	"runtime"
 	"slices"
 
-	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/cmd/internal/build"
+	"github.com/ijongo/ijongo/cmd/internal/target"
+	"github.com/ijongo/ijongo/cmd/internal/target/bundle"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/target"
-	"github.com/ijongo/ijongo/internal/target/bundle"
 )
 
 func runBundle(ctx context.Context, args []string, stdout, stderr io.Writer) error {

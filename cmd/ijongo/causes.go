@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/command/fuzzing"
 )
 
 // knownBugsFlag is the flag -known of a search, which also takes scenarios.

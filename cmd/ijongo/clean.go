@@ -7,7 +7,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/command/clean"
+	"github.com/ijongo/ijongo/cmd/internal/command/clean"
 )
 
 func runClean(ctx context.Context, args []string, stdout, _ io.Writer) error {

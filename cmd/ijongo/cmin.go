@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/target"
 )
 
 func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error {

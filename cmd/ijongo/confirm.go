@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/internal/base/owned"
-	"github.com/ijongo/ijongo/internal/report"
-	"github.com/ijongo/ijongo/runtime/scenario/rules"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 )
 
 func runConfirm(ctx context.Context, argv []string, stdout, stderr io.Writer) error {

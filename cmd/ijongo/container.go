@@ -12,12 +12,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/base/goenv"
-	"github.com/ijongo/ijongo/internal/base/modfiles"
+	"github.com/ijongo/ijongo/cmd/internal/build"
+	"github.com/ijongo/ijongo/cmd/internal/command/container"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/command/container"
-	"github.com/ijongo/ijongo/simulator"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
+	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
+	"github.com/ijongo/ijongo/internal/simulator"
 )
 
 // hostOS and hostArch are variables for tests.

@@ -7,7 +7,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/command/scaffold"
+	"github.com/ijongo/ijongo/cmd/internal/command/scaffold"
 )
 
 // goLine matches the go and toolchain lines of a go.mod or go.work.

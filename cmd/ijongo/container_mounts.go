@@ -12,11 +12,11 @@ import (
 
 	"golang.org/x/mod/modfile"
 
-	"github.com/ijongo/ijongo/internal/base/modfiles"
+	"github.com/ijongo/ijongo/cmd/internal/command/container"
+	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
-	"github.com/ijongo/ijongo/internal/command/container"
-	"github.com/ijongo/ijongo/internal/project/patterns"
+	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
 
 // A mounter gives an invocation the paths that its command needs, and no others.

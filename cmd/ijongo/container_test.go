@@ -10,8 +10,8 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/ijongo/ijongo/internal/command/container"
-	"github.com/ijongo/ijongo/simulator"
+	"github.com/ijongo/ijongo/cmd/internal/command/container"
+	"github.com/ijongo/ijongo/internal/simulator"
 )
 
 // TestContainerCommand pretends that this is another system, for the command and for the go command.

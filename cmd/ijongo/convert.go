@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/ijongo/ijongo/cmd/internal/command/stored"
 	"github.com/ijongo/ijongo/internal/base/owned"
-	"github.com/ijongo/ijongo/internal/command/stored"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 func runConvert(ctx context.Context, argv []string, stdout, stderr io.Writer) error {

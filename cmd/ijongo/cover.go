@@ -12,12 +12,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/cover/table"
+	"github.com/ijongo/ijongo/cmd/internal/fleet"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/fleet"
-	"github.com/ijongo/ijongo/runtime/spell"
+	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/internal/cover/table"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
 // coverCommands are the subcommands of ijongo cover.

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/cover/table"
+	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/internal/cover/table"
 )
 
 // firstCrossHoles is how many holes of an automatic cross the summary of ijongo cover lists.

@@ -7,10 +7,10 @@ import (
 	"io"
 	"slices"
 
-	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/cover/lines"
-	"github.com/ijongo/ijongo/cover/ucis"
 	"github.com/ijongo/ijongo/internal/base/owned"
+	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/internal/cover/lines"
+	"github.com/ijongo/ijongo/internal/cover/ucis"
 )
 
 func runCoverMerge(ctx context.Context, args []string, stdout, stderr io.Writer) error {

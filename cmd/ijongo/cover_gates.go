@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/cover/table"
+	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/internal/cover/table"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 

@@ -11,14 +11,14 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/cover"
-	page "github.com/ijongo/ijongo/cover/report"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/fleet/mirror"
+	"github.com/ijongo/ijongo/cmd/internal/report"
+	"github.com/ijongo/ijongo/cmd/internal/report/account"
+	page "github.com/ijongo/ijongo/cmd/internal/report/coverpage"
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/base/source"
-	"github.com/ijongo/ijongo/internal/fleet/mirror"
-	"github.com/ijongo/ijongo/internal/report"
-	"github.com/ijongo/ijongo/internal/report/account"
+	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/internal/gobuild/source"
 )
 
 // writeHTML writes the report of a profile that was read from paths. The report of a

@@ -8,9 +8,9 @@ import (
 	"os"
 	"strings"
 
-	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/cover/table"
 	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/internal/cover/table"
 )
 
 // mostHoles is how many holes of an item are listed without -all.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/base/source"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/internal/gobuild/source"
 )
 
 // sourcesOf returns what finds the files of a profile that was read from paths.

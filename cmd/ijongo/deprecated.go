@@ -8,8 +8,8 @@ import (
 	"io"
 	"os"
 
-	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/cover/ucis"
+	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/internal/cover/ucis"
 )
 
 // deprecated is the usage of a flag that works but is not advertised.

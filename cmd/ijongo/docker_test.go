@@ -19,7 +19,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"github.com/ijongo/ijongo/simulator"
+	"github.com/ijongo/ijongo/internal/simulator"
 )
 
 var wholePages = flag.Bool("whole", false, "follow the pages to their ends in Docker")

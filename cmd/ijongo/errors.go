@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
 const (

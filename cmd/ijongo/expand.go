@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/ijongo/ijongo/internal/project/source"
+	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
 	"github.com/ijongo/ijongo/rewrite"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
@@ -27,7 +27,7 @@ func runExpand(ctx context.Context, args []string, stdout, stderr io.Writer) err
 		return errors.New("ijongo expand: no file, or several (name one, such as ./raft.go, or go.etcd.io/raft/v3/raft.go of a dependency)")
 	}
 	if _, err := os.Stat(fs.Arg(0)); err == nil && c.Sidecars == nil { // not a file of a dependency
-		if c.Sidecars, err = source.Sidecars(filepath.Dir(fs.Arg(0))); err != nil {
+		if c.Sidecars, err = buildid.Sidecars(filepath.Dir(fs.Arg(0))); err != nil {
 			return err
 		}
 	}

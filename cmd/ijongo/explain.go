@@ -7,9 +7,9 @@ import (
 	"io"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/command/explain"
-	"github.com/ijongo/ijongo/internal/command/stored"
-	"github.com/ijongo/ijongo/internal/report/explanation"
+	"github.com/ijongo/ijongo/cmd/internal/command/explain"
+	"github.com/ijongo/ijongo/cmd/internal/command/stored"
+	"github.com/ijongo/ijongo/cmd/internal/report/explanation"
 )
 
 func runExplain(ctx context.Context, argv []string, stdout, stderr io.Writer) error {

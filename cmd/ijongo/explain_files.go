@@ -10,10 +10,10 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/ijongo/ijongo/cmd/internal/command/explain"
+	"github.com/ijongo/ijongo/cmd/internal/report/explanation"
+	"github.com/ijongo/ijongo/cmd/internal/report/page"
 	"github.com/ijongo/ijongo/internal/base/owned"
-	"github.com/ijongo/ijongo/internal/command/explain"
-	"github.com/ijongo/ijongo/internal/report/explanation"
-	"github.com/ijongo/ijongo/internal/report/page"
 )
 
 // An explainFile is a form of an explanation other than its text.

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/spell"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
 // aliases are names that a command takes for one of its flags, but does not advertise.

@@ -7,12 +7,12 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/command/closure"
+	"github.com/ijongo/ijongo/cmd/internal/report"
+	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/command/closure"
-	"github.com/ijongo/ijongo/internal/report"
-	"github.com/ijongo/ijongo/internal/target"
 )
 
 // saveGoal is ijongo cmin -goal.

@@ -15,8 +15,8 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/cover"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/internal/cover"
 )
 
 var moreDraws = flag.Int("draws", 0, "let the script green draw `N` searches, in place of its own number")

@@ -9,11 +9,11 @@ import (
 	"runtime"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/posix"
-	"github.com/ijongo/ijongo/internal/base/shipped"
-	"github.com/ijongo/ijongo/runtime/fuzz/crash"
-	"github.com/ijongo/ijongo/runtime/fuzz/limits"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
+	"github.com/ijongo/ijongo/internal/gobuild/shipped"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/limits"
 )
 
 // passive are the commands that neither compile nor run anything.

@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/command/scaffold"
-	"github.com/ijongo/ijongo/internal/report/doc"
-	"github.com/ijongo/ijongo/simulator"
+	"github.com/ijongo/ijongo/cmd/internal/command/scaffold"
+	"github.com/ijongo/ijongo/cmd/internal/report/doc"
+	"github.com/ijongo/ijongo/internal/simulator"
 )
 
 // A harnessRecord is what -json says of a new harness.

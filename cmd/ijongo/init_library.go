@@ -5,8 +5,8 @@ import (
 	"io"
 	"path/filepath"
 
+	"github.com/ijongo/ijongo/cmd/internal/command/scaffold"
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/command/scaffold"
 )
 
 // completeLibrary gives the new harness of a library its sidecar, and says what was assumed. It runs nothing,

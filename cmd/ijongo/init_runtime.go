@@ -6,9 +6,9 @@ import (
 	"io"
 	"path/filepath"
 
+	"github.com/ijongo/ijongo/cmd/internal/command/scaffold"
+	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/command/scaffold"
-	"github.com/ijongo/ijongo/internal/project/patterns"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 

@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/cmd/internal/command/scaffold"
+	"github.com/ijongo/ijongo/cmd/internal/command/stored"
+	"github.com/ijongo/ijongo/cmd/internal/project/suggest"
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/command/scaffold"
-	"github.com/ijongo/ijongo/internal/command/stored"
-	"github.com/ijongo/ijongo/suggest"
 )
 
 // suggestions is how many annotations steer a new harness.

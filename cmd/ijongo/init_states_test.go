@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/ijongo/ijongo/suggest"
+	"github.com/ijongo/ijongo/cmd/internal/project/suggest"
 )
 
 func TestKeepUnvisited(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"io"
 	"path/filepath"
 
+	"github.com/ijongo/ijongo/cmd/internal/command/scaffold"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/command/scaffold"
 )
 
 // planWorkflow returns the workflow of the harness in dir, if it can be written.

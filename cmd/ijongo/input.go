@@ -7,7 +7,7 @@ import (
 	"io"
 	"time"
 
-	"github.com/ijongo/ijongo/internal/command/stored"
+	"github.com/ijongo/ijongo/cmd/internal/command/stored"
 )
 
 // An inputArg is the argument of a command that runs one stored input, with its flags.

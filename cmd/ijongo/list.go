@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/report/doc"
-	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/cmd/internal/report/doc"
+	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/rewrite/covergroup"
 	ijon "github.com/ijongo/ijongo/runtime"

@@ -18,13 +18,13 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/ijongo/ijongo/cmd/internal/target/bundle"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/target/bundle"
+	"github.com/ijongo/ijongo/internal/simulator"
+	"github.com/ijongo/ijongo/internal/simulator/abi"
 	"github.com/ijongo/ijongo/rewrite"
-	"github.com/ijongo/ijongo/runtime/spell"
-	"github.com/ijongo/ijongo/simulator"
-	"github.com/ijongo/ijongo/simulator/abi"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 	"golang.org/x/tools/go/analysis/unitchecker"
 )
 

@@ -9,11 +9,11 @@ import (
 	"io/fs"
 	"path/filepath"
 
-	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/fleet"
+	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/fleet"
-	"github.com/ijongo/ijongo/internal/fleet/bucket"
 )
 
 func runMerge(ctx context.Context, args []string, stdout, stderr io.Writer) error {

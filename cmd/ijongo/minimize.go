@@ -9,12 +9,12 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/ijongo/ijongo/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/command/stored"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/internal/base/owned"
-	"github.com/ijongo/ijongo/internal/command/stored"
-	"github.com/ijongo/ijongo/internal/failure/judge"
-	"github.com/ijongo/ijongo/internal/failure/repro"
-	"github.com/ijongo/ijongo/internal/report"
 )
 
 // A minimizedRecord is what -json says of the result.

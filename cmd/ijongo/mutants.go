@@ -8,18 +8,18 @@ import (
 	"regexp"
 	"runtime"
 
-	"github.com/ijongo/ijongo/flake/format"
+	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
+	"github.com/ijongo/ijongo/cmd/internal/command/mutants"
+	"github.com/ijongo/ijongo/cmd/internal/flake/format"
+	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket"
+	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket/cloud"
+	"github.com/ijongo/ijongo/cmd/internal/fleet/shard"
+	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/command/fuzzing"
-	"github.com/ijongo/ijongo/internal/command/mutants"
-	"github.com/ijongo/ijongo/internal/fleet/bucket"
-	"github.com/ijongo/ijongo/internal/fleet/bucket/cloud"
-	"github.com/ijongo/ijongo/internal/fleet/shard"
-	"github.com/ijongo/ijongo/internal/report"
-	"github.com/ijongo/ijongo/runtime/verdict"
-	"github.com/ijongo/ijongo/simulator"
-	"github.com/ijongo/ijongo/simulator/abi"
+	"github.com/ijongo/ijongo/internal/simulator"
+	"github.com/ijongo/ijongo/internal/simulator/abi"
+	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
 // mutantsFlags are the flags of ijongo mutants.

@@ -7,8 +7,8 @@ import (
 	"io"
 	"path/filepath"
 
-	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/cmd/internal/build"
+	"github.com/ijongo/ijongo/cmd/internal/target"
 )
 
 func runMutator(ctx context.Context, args []string, stdout, stderr io.Writer) error {

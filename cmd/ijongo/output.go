@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/ijongo/screen"
-	"github.com/ijongo/ijongo/flake/format"
+	"github.com/ijongo/ijongo/cmd/internal/flake/format"
+	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/report"
-	"github.com/ijongo/ijongo/runtime/verdict"
+	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
 // unescaped returns the writer below a command's stdout or stderr, which

@@ -6,9 +6,9 @@ import (
 	"io"
 	"os"
 
-	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/simulator"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
+	"github.com/ijongo/ijongo/internal/simulator"
 )
 
 func runOverlay(ctx context.Context, args []string, stdout, stderr io.Writer) error {

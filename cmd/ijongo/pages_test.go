@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/cmd/internal/build"
 )
 
 // pages are the pages of the documentation, by their path from the root.

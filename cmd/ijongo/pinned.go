@@ -6,11 +6,11 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/command/scaffold"
+	"github.com/ijongo/ijongo/cmd/internal/command/scaffold"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-// pinned is the version of the runtime that the checkout's go.mod requires, as internal/cmd/pin has written it.
+// pinned is the version of the runtime that the checkout's go.mod requires, as internal/dev/pin has written it.
 // The build information of a workspace does not have it.
 //
 //go:embed pinned.txt

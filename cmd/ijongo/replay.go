@@ -9,11 +9,11 @@ import (
 	"io"
 	"strconv"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/command/stored"
+	"github.com/ijongo/ijongo/cmd/internal/flake"
+	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/command/stored"
-	"github.com/ijongo/ijongo/internal/report"
 )
 
 func runReplay(ctx context.Context, argv []string, stdout, stderr io.Writer) error {

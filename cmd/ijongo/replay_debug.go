@@ -8,8 +8,8 @@ import (
 	"os"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/command/stored"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/cmd/internal/command/stored"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // stopFlags are the flags of ijongo replay that stop a machine.

@@ -6,12 +6,12 @@ import (
 	"io"
 	"path/filepath"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/flake/format"
-	"github.com/ijongo/ijongo/internal/report"
-	"github.com/ijongo/ijongo/internal/report/account"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/flake/format"
+	"github.com/ijongo/ijongo/cmd/internal/report"
+	"github.com/ijongo/ijongo/cmd/internal/report/account"
 	"github.com/ijongo/ijongo/rewrite"
-	"github.com/ijongo/ijongo/runtime/verdict"
+	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
 // A reporter prints the events of a campaign in the form that the flags ask for.

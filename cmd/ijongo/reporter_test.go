@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/internal/report"
-	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/cmd/internal/build"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/report"
+	"github.com/ijongo/ijongo/cmd/internal/target"
 )
 
 // TestProgressThinsOut: in a log the lines get rarer, and the last is that of the end.

@@ -16,7 +16,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"github.com/ijongo/ijongo/internal/base/testslow"
-	"github.com/ijongo/ijongo/simulator/abi"
+	"github.com/ijongo/ijongo/internal/simulator/abi"
 )
 
 func TestMain(m *testing.M) {

@@ -13,15 +13,15 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/cover/gotest"
-	"github.com/ijongo/ijongo/flake"
-	"github.com/ijongo/ijongo/flake/suite"
+	"github.com/ijongo/ijongo/cmd/internal/command/gotest"
+	"github.com/ijongo/ijongo/cmd/internal/command/seeds"
+	"github.com/ijongo/ijongo/cmd/internal/flake"
+	"github.com/ijongo/ijongo/cmd/internal/flake/suite"
+	"github.com/ijongo/ijongo/cmd/internal/fleet"
+	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/owned"
-	"github.com/ijongo/ijongo/internal/command/seeds"
-	"github.com/ijongo/ijongo/internal/fleet"
-	"github.com/ijongo/ijongo/internal/target"
-	"github.com/ijongo/ijongo/runtime/fuzz/limits"
-	"github.com/ijongo/ijongo/simulator"
+	"github.com/ijongo/ijongo/internal/simulator"
+	"github.com/ijongo/ijongo/runtime/tool/limits"
 )
 
 // A seeding is ijongo test with seeds: each test runs deterministically under many of

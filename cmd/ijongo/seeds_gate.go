@@ -9,12 +9,12 @@ import (
 	"os"
 	"time"
 
-	"github.com/ijongo/ijongo/flake"
+	"github.com/ijongo/ijongo/cmd/internal/command/seeds"
+	"github.com/ijongo/ijongo/cmd/internal/flake"
+	"github.com/ijongo/ijongo/cmd/internal/flake/baseline"
+	"github.com/ijongo/ijongo/cmd/internal/target"
+	"github.com/ijongo/ijongo/cmd/internal/target/bundle"
 	"github.com/ijongo/ijongo/internal/base/revision"
-	"github.com/ijongo/ijongo/internal/command/seeds"
-	"github.com/ijongo/ijongo/internal/project/baseline"
-	"github.com/ijongo/ijongo/internal/target"
-	"github.com/ijongo/ijongo/internal/target/bundle"
 )
 
 // A seedGate has the flags that say which findings fail the command.

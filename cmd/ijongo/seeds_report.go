@@ -10,17 +10,17 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/campaign/build"
-	"github.com/ijongo/ijongo/flake"
-	"github.com/ijongo/ijongo/flake/format"
+	"github.com/ijongo/ijongo/cmd/internal/build"
+	"github.com/ijongo/ijongo/cmd/internal/command/seeds"
+	"github.com/ijongo/ijongo/cmd/internal/flake"
+	"github.com/ijongo/ijongo/cmd/internal/flake/format"
+	"github.com/ijongo/ijongo/cmd/internal/report"
+	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/owned"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/command/seeds"
-	"github.com/ijongo/ijongo/internal/report"
-	"github.com/ijongo/ijongo/internal/report/doc"
-	"github.com/ijongo/ijongo/simulator"
+	"github.com/ijongo/ijongo/internal/simulator"
 )
 
 // found says at once that a test has failed. Text says at the end what is known

@@ -9,11 +9,11 @@ import (
 	"io"
 	"time"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/flake/format"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/flake/format"
+	"github.com/ijongo/ijongo/cmd/internal/fleet"
+	"github.com/ijongo/ijongo/cmd/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/fleet"
-	"github.com/ijongo/ijongo/internal/fleet/shard"
 )
 
 // shardFlags make a search one shard of a campaign on many machines. Without a store only

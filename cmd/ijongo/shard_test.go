@@ -18,10 +18,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket/s3test"
+	"github.com/ijongo/ijongo/cmd/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/base/testslow"
-	"github.com/ijongo/ijongo/internal/fleet/bucket/s3test"
-	"github.com/ijongo/ijongo/internal/fleet/shard"
-	"github.com/ijongo/ijongo/runtime/fuzz/corpus"
+	"github.com/ijongo/ijongo/runtime/tool/corpus"
 )
 
 // TestScriptedShards_Slow runs shards as processes, with an S3 server.

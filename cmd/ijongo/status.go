@@ -9,13 +9,13 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/fleet"
-	"github.com/ijongo/ijongo/internal/fleet/bucket"
-	"github.com/ijongo/ijongo/internal/fleet/shard"
-	"github.com/ijongo/ijongo/internal/report"
-	"github.com/ijongo/ijongo/internal/report/doc"
-	"github.com/ijongo/ijongo/runtime/verdict"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/fleet"
+	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket"
+	"github.com/ijongo/ijongo/cmd/internal/fleet/shard"
+	"github.com/ijongo/ijongo/cmd/internal/report"
+	"github.com/ijongo/ijongo/cmd/internal/report/doc"
+	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
 func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {

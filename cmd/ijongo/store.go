@@ -6,11 +6,11 @@ import (
 	"io"
 	"strings"
 
+	"github.com/ijongo/ijongo/cmd/internal/fleet"
+	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket"
+	"github.com/ijongo/ijongo/cmd/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/fleet"
-	"github.com/ijongo/ijongo/internal/fleet/bucket"
-	"github.com/ijongo/ijongo/internal/fleet/shard"
 )
 
 // localDir returns arg if it is a path. If it is the URL of a store, it downloads a part of its

@@ -11,12 +11,12 @@ import (
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/command/scaffold"
+	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
+	"github.com/ijongo/ijongo/cmd/internal/project/suggest"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
-	"github.com/ijongo/ijongo/internal/command/scaffold"
-	"github.com/ijongo/ijongo/internal/project/patterns"
 	"github.com/ijongo/ijongo/rewrite"
-	"github.com/ijongo/ijongo/suggest"
 )
 
 func runSuggest(ctx context.Context, args []string, stdout, stderr io.Writer) error {

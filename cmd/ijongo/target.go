@@ -9,12 +9,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/campaign/build"
+	"github.com/ijongo/ijongo/cmd/internal/build"
+	"github.com/ijongo/ijongo/cmd/internal/project/deps"
+	"github.com/ijongo/ijongo/cmd/internal/report"
+	"github.com/ijongo/ijongo/cmd/internal/target"
+	"github.com/ijongo/ijongo/cmd/internal/target/bundle"
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/project/deps"
-	"github.com/ijongo/ijongo/internal/report"
-	"github.com/ijongo/ijongo/internal/target"
-	"github.com/ijongo/ijongo/internal/target/bundle"
 )
 
 // ownSource returns the bundle that this command is part of, or else the checkout.

@@ -14,16 +14,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/cover/gotest"
-	"github.com/ijongo/ijongo/cover/table"
-	"github.com/ijongo/ijongo/flake/format"
-	"github.com/ijongo/ijongo/internal/base/goenv"
-	"github.com/ijongo/ijongo/internal/target"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/command/gotest"
+	"github.com/ijongo/ijongo/cmd/internal/flake/format"
+	"github.com/ijongo/ijongo/cmd/internal/target"
+	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/internal/cover/table"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/rewrite"
-	fuzzargs "github.com/ijongo/ijongo/runtime/fuzz/args"
-	"github.com/ijongo/ijongo/runtime/verdict"
+	fuzzargs "github.com/ijongo/ijongo/runtime/tool/args"
+	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
 
 // testFlags are the flags of ijongo test that are not go test's.

@@ -12,16 +12,16 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/cover/gotest"
-	"github.com/ijongo/ijongo/flake/format"
-	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/cmd/internal/command/gotest"
+	"github.com/ijongo/ijongo/cmd/internal/command/stored"
+	"github.com/ijongo/ijongo/cmd/internal/flake/format"
+	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
+	"github.com/ijongo/ijongo/cmd/internal/report/doc"
+	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
-	"github.com/ijongo/ijongo/internal/command/stored"
-	"github.com/ijongo/ijongo/internal/project/patterns"
-	"github.com/ijongo/ijongo/internal/report/doc"
-	"github.com/ijongo/ijongo/internal/target"
-	"github.com/ijongo/ijongo/simulator"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
+	"github.com/ijongo/ijongo/internal/simulator"
 )
 
 // regressions are the stored failures and saved goals that ijongo test replays.

@@ -11,12 +11,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ijongo/ijongo/campaign"
 	"github.com/ijongo/ijongo/cmd/ijongo/screen"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/base/source"
-	"github.com/ijongo/ijongo/internal/report"
+	"github.com/ijongo/ijongo/internal/gobuild/source"
 )
 
 // errNoScreen is the error of -ui without a terminal.

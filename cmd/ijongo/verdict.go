@@ -7,13 +7,13 @@ import (
 	"io"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/command/stored"
-	"github.com/ijongo/ijongo/internal/failure/engine"
-	"github.com/ijongo/ijongo/internal/failure/symptom"
-	"github.com/ijongo/ijongo/internal/report"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/scenario/rules"
-	"github.com/ijongo/ijongo/runtime/verdict"
+	"github.com/ijongo/ijongo/cmd/internal/command/stored"
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
+	"github.com/ijongo/ijongo/cmd/internal/report"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
+	"github.com/ijongo/ijongo/runtime/tool/verdict"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // printFound prints the report of a failure, and returns errFound.

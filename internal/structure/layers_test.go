@@ -10,16 +10,20 @@ import (
 // layers are the directories of the repository, from the top. A package is in the layer of the
 // nearest directory around it, and imports only from that layer and from those below.
 var layers = [][]string{
-	{"cmd", "bench", "internal/cmd", "fuzz", "sim"}, // programs, and earlier import paths
-	{"internal/report"},
-	{"internal/fleet"},
-	{"internal/command"},
-	{"internal/target"},
-	{"campaign"},
-	{"internal/failure"},
-	{"internal/project", "flake", "suggest", "cover/gotest"},
+	{"bench"},
+	{"cmd/ijongo"},
+	{"cmd/internal/report"},
+	{"cmd/internal/fleet"},
+	{"cmd/internal/command"},
+	{"cmd/internal/target"},
+	{"cmd/internal/campaign"},
+	{"cmd/internal/failure", "cmd/internal/build"},
+	{"cmd/internal/project", "cmd/internal/flake"},
 	{"rewrite"},
-	{"annot", "cover", "story", "simulator", "linearizable"},
+	{"annot", "linearizable"},
+	{"internal/dev"},
+	{"internal/cover", "internal/simulator"},
+	{"internal/gobuild"},
 	{"internal/base"},
 	{"runtime"}, // in the user's program
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/rewrite/expr"
+	"github.com/ijongo/ijongo/rewrite/internal/expr"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/rewrite/expr"
+	"github.com/ijongo/ijongo/rewrite/internal/expr"
 )
 
 // The clauses ignore and never of a cross are decided for each tuple of bins

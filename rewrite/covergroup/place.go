@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/rewrite/expr"
+	"github.com/ijongo/ijongo/rewrite/internal/expr"
 )
 
 // owner is the struct on whose field a member stands: the one that is written, or else the

@@ -9,7 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/rewrite/expr"
+	"github.com/ijongo/ijongo/rewrite/internal/expr"
 )
 
 // evaluate checks all that is evaluated at a place. It reports whether the

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/base/goenv"
-	"github.com/ijongo/ijongo/internal/base/modfiles"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
+	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
 
 // Anchor returns a directory within a module, and patterns that mean there

@@ -4,7 +4,7 @@ import (
 	"context"
 	"os"
 
-	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 )
 
 // ownWork is the workspace that the user has chosen, if any.

@@ -4,7 +4,7 @@
 // This package is a part of the ijongo tool. A harness need not import it.
 //
 // The build list stays what it was, except that a harness module follows its server: see
-// internal/base/shipped. The go.mod of the copy has two more
+// internal/gobuild/shipped. The go.mod of the copy has two more
 // requirements, [Runtime] and [Injected], which are replaced by directories that need
 // nothing else:
 //

@@ -15,10 +15,10 @@ import (
 	"golang.org/x/mod/modfile"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/base/goenv"
-	"github.com/ijongo/ijongo/internal/base/modfiles"
-	"github.com/ijongo/ijongo/internal/base/packed"
-	"github.com/ijongo/ijongo/internal/base/shipped"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
+	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
+	"github.com/ijongo/ijongo/internal/gobuild/packed"
+	"github.com/ijongo/ijongo/internal/gobuild/shipped"
 )
 
 // Find finds the module around dir.

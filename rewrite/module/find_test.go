@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/internal/base/goenv"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 )
 
 func TestOnlyANewerLanguageIsRefused(t *testing.T) {

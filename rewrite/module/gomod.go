@@ -12,8 +12,8 @@ import (
 	"golang.org/x/mod/modfile"
 	"golang.org/x/mod/semver"
 
-	"github.com/ijongo/ijongo/internal/base/modfiles"
 	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
 
 // Require lets the modules of the copy require the runtime and the package that tells

@@ -11,8 +11,8 @@ import (
 	"golang.org/x/mod/modfile"
 	"golang.org/x/mod/module"
 
-	"github.com/ijongo/ijongo/internal/base/goenv"
-	"github.com/ijongo/ijongo/internal/base/modfiles"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
+	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
 
 // A Listed is a module as go list describes it.

@@ -9,7 +9,7 @@ import (
 	"golang.org/x/mod/modfile"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/internal/base/modfiles"
+	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
 
 // checkRuntime refuses a go.mod that requires a version of ijongo from before the runtime

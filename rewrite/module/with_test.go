@@ -6,8 +6,8 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/ijongo/ijongo/internal/base/goenv"
 	"github.com/ijongo/ijongo/internal/base/testslow"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 )
 
 // TestWithFollows_Slow builds a harness for etcd v3.5.5 with v3.5.1, which imports packages that

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/mod/modfile"
 
-	"github.com/ijongo/ijongo/internal/base/modfiles"
+	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
 
 // workFile adds the go.work of the copy: the modules of the workspace, of

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/rewrite/site"
+	"github.com/ijongo/ijongo/rewrite/internal/site"
 )
 
 // A Kind is a way to break code. Its values are stored, and printed as JSON.

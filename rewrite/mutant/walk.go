@@ -8,7 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/rewrite/site"
+	"github.com/ijongo/ijongo/rewrite/internal/site"
 )
 
 // A walker collects the places of one function.

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/spell"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
 // A pattern selects methods, parameters or fields by the end of their names.

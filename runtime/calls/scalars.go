@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/cluster"
-	"github.com/ijongo/ijongo/runtime/spell"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
 // What the search draws. Few names make calls meet.

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // fixtureOf returns a fixture for the client that a function makes.

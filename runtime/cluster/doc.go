@@ -176,7 +176,7 @@
 //
 // # Limitations
 //
-// The limitations of [github.com/ijongo/ijongo/simulator] apply to each machine. The network loses,
+// The limitations of [github.com/ijongo/ijongo/internal/simulator] apply to each machine. The network loses,
 // delays and reorders packets, but never corrupts them. A run in which a machine starts a child
 // process may not replay exactly.
 //

@@ -7,13 +7,13 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/executor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
 
 // Fuzz makes f a harness, in which "ijongo fuzz" searches for a run that violates a check. The
@@ -112,5 +112,5 @@ func (c *Cluster) search(f *testing.F, describe func(*Cluster)) {
 	}
 	ijon.Schedule(layout)
 	f.Add([]byte(nil)) // a run without faults
-	fuzz.HookExecutor(f, e)
+	worker.HookExecutor(f, e)
 }

@@ -6,9 +6,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/internal/common/saved"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
 
 // refuseSaved fails plain go test if it leaves out a saved failure of the fuzz function, or of one that is gone. A
@@ -27,6 +27,6 @@ func refuseSaved(f *testing.F, simulates bool) {
 		left, _ = filepath.Glob(filepath.Join("testdata", "fuzz", f.Name(), "*")) // the pattern is right
 	}
 	if left != nil {
-		fuzz.Fatal(f, saved.Unjudged(f, left[0]+", which needs the simulator"))
+		worker.Fatal(f, saved.Unjudged(f, left[0]+", which needs the simulator"))
 	}
 }

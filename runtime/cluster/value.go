@@ -2,7 +2,7 @@
 
 package cluster
 
-import "github.com/ijongo/ijongo/runtime/fuzz/wire"
+import "github.com/ijongo/ijongo/runtime/tool/wire"
 
 // Lost returns an error that marks a written value as missing. Its text is the value. If a check
 // returns the error, wrapped or not, or passes it to [Cluster.Violated], "ijongo explain" traces

@@ -5,10 +5,10 @@ package nodes
 import (
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 func TestKillsAndPowerCutsAreCountedApart(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // Progress checks that every member decides new slots once the faults have ended; see [Env.Decide]. Meanwhile the

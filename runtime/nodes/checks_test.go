@@ -10,11 +10,11 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // playOn plays steps that are separated by semicolons. It returns the run's error, its failure, or why it has no verdict.

@@ -6,10 +6,10 @@ import (
 	"runtime"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
+	"github.com/ijongo/ijongo/runtime/tool/mutate"
 )
 
 // A thriftyNode uses all of its Env. Once it has started it allocates nothing, so all the cost is the harness's.

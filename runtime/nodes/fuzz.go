@@ -6,11 +6,11 @@ import (
 	"os"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/fuzz"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/settings"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
 
 // Fuzz searches for a run in which a check fails or a node panics. It calls describe again for each run, so the
@@ -22,7 +22,7 @@ func Fuzz[N Node[M], M any](f *testing.F, describe func(*Cluster[N, M])) {
 	h, err := environment.NewHarness(describerOf(describe), settings.Parse(os.Getenv(wire.EnvSet)))
 	if err != nil {
 		runner.HandOver(f, err)
-		fuzz.Refuse(f, err)
+		worker.Refuse(f, err)
 	}
 	runner.Fuzz(f, environment.New(h))
 }

@@ -10,10 +10,10 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // These tests show that no check, excuse or known failure hides what another check finds.

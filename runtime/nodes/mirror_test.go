@@ -8,10 +8,10 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 var whispered = ijon.Declare(ijon.VerbCover, "whispered")

@@ -10,11 +10,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 var (

@@ -13,8 +13,8 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
 // T returns a [testing.TB] for this node, as testify and zaptest need one. An error ends the run with a failure, and

@@ -9,10 +9,10 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/runner"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // The states of a diarist.

@@ -9,13 +9,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // The tests in this file draw small protocols with and without a bug, and demand the right verdict on each.

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
 
 // A Harness drives the nodes of the system under test. It calls [ijon.Node] before
@@ -117,7 +117,7 @@ func (p *Player) Play(data []byte) *Violation {
 func Fuzz(f *testing.F, format *Format, h Harness) {
 	ijon.Schedule(format.Layout())
 	p := NewPlayer(format, h)
-	fuzz.Hook(f)(func(t *testing.T, data []byte) { run(t, p, data) })
+	worker.Hook(f)(func(t *testing.T, data []byte) { run(t, p, data) })
 }
 
 // T is the part of testing.TB that Run needs.
@@ -139,7 +139,7 @@ func Run(t T, p *Player, data []byte) {
 // run is Run without a position in this package before the message.
 func run(t testing.TB, p *Player, data []byte) {
 	if v := p.verdict(data); v != nil {
-		fuzz.Fatal(t, v.Error())
+		worker.Fatal(t, v.Error())
 	}
 	refuseUnjudged(t)
 }

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz"
-	"github.com/ijongo/ijongo/runtime/fuzz/args"
 	"github.com/ijongo/ijongo/runtime/internal/common/saved"
+	"github.com/ijongo/ijongo/runtime/tool/args"
+	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
 
 // refuseUnjudged ends the test of a saved input that has passed in plain go test, if that pass proves nothing.
@@ -24,14 +24,14 @@ func refuseUnjudged(t T) {
 	file, _ := os.ReadFile(filepath.Join("testdata", "fuzz", test.Name())) // an input of f.Add has no file
 	note := args.NoteOf(file)
 	if note.NeedsCopy {
-		fuzz.Fatal(test, saved.Unjudged(test, "this input, which is only known to fail in the instrumented build"))
+		worker.Fatal(test, saved.Unjudged(test, "this input, which is only known to fail in the instrumented build"))
 	}
 	for _, v := range note.Env {
 		if name := strings.SplitN(v, "=", 2)[0]; name == v || saved.Lacking([]string{v}) != "" {
-			fuzz.Fatal(test, saved.Unjudged(test, "this input, which was found with a value of $"+name+" that may differ now"))
+			worker.Fatal(test, saved.Unjudged(test, "this input, which was found with a value of $"+name+" that may differ now"))
 		}
 	}
 	if _, err := saved.RunWithout(test, note.Unset); err != nil {
-		fuzz.Fatal(test, err.Error())
+		worker.Fatal(test, err.Error())
 	}
 }

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // The values of a failure are among those that its text has.

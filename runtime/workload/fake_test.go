@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A fake is a cluster without the simulator. Its clients run one at a time, in a random

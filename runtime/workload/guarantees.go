@@ -5,7 +5,7 @@ package workload
 import (
 	"fmt"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // Sessions checks the session guarantees of a store whose reads may be stale (Terry et al., 1994). Each

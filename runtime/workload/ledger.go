@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A ledger follows unique values from their writes to the reads that return them. Sets,

@@ -11,9 +11,9 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/common/consistency"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // An op is one call of a function of the harness.

@@ -5,7 +5,7 @@ package workload
 import (
 	"context"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A consumption is what the consumer has done with a value.

@@ -5,7 +5,7 @@ package workload
 import (
 	"fmt"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // mostRetries is how often a failed read is repeated at a machine that has answered.

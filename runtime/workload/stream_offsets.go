@@ -7,7 +7,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A partition is what the clients have learned of one log.

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A source is Poll or Watch.

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/testslow"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 func playStream(t *testing.T, name, bug string, seed int64) *fake {

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/isolation"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // checkIsolated only names the final checks: each anomaly fails under a name of its own.

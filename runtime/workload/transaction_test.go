@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/common/testslow"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A witness is a fake that keeps the names of all violations, and the first cycle.

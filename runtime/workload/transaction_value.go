@@ -7,8 +7,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/isolation"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // An object is a list or a register of transactions.

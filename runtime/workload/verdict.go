@@ -5,7 +5,7 @@ package workload
 import (
 	"fmt"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A verdict is what a run without a failure has shown.

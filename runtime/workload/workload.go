@@ -7,7 +7,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Cluster is what a workload is attached to: a *cluster.Cluster.

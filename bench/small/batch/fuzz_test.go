@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/ijongo/ijongo/bench/small/kit/harness"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit/harness"
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
 

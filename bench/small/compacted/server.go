@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/ijongo/ijongo/bench/small/kit"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit"
 )
 
 var errCompacted = errors.New("the revision is compacted")

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/small/kit"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit"
 )
 
 // A record is one write in the database. One without a name only says how far the database has got.

@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/small/kit"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit"
 )
 
 // A phase is how far the source of a move has got.

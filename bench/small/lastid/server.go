@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/ijongo/ijongo/bench/small/kit"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit"
 )
 
 type message struct {

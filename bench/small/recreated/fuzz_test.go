@@ -3,7 +3,7 @@ package recreated
 import (
 	"testing"
 
-	"github.com/ijongo/ijongo/bench/small/kit/harness"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit/harness"
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
 

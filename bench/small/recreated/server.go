@@ -4,7 +4,7 @@ import (
 	"errors"
 	"sync"
 
-	"github.com/ijongo/ijongo/bench/small/kit"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit"
 )
 
 type stream struct {

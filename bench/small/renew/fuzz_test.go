@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/small/kit"
-	"github.com/ijongo/ijongo/bench/small/kit/harness"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit/harness"
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
 

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/small/kit"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit"
 )
 
 var errExpired = errors.New("the lease has expired")

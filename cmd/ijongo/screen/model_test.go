@@ -12,10 +12,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/cover"
-	"github.com/ijongo/ijongo/internal/report"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/report"
+	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 var update = flag.Bool("update", false, "update the golden screens")

@@ -8,8 +8,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/term"
 
-	"github.com/ijongo/ijongo/campaign"
-	"github.com/ijongo/ijongo/internal/report"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/report"
 )
 
 // A Screen shows a campaign while Run runs. What it receives before or after that is lost.

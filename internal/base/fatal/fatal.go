@@ -5,7 +5,7 @@ import (
 	"os"
 	"runtime/debug"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
 // OnPanic, deferred by a goroutine, ends the process with exit code 2 if that panics.

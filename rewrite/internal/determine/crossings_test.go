@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/rewrite/edit"
+	"github.com/ijongo/ijongo/rewrite/internal/edit"
 )
 
 // editFile edits a file of testdata as for a harness of nodes. It returns the lines before and after, and the package,

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/internal/base/gocode"
-	"github.com/ijongo/ijongo/rewrite/edit"
+	"github.com/ijongo/ijongo/rewrite/internal/edit"
 )
 
 // TestKeyWithoutType edits keys that leave out their type. No Go that runs the test can parse such a key in an index

@@ -14,12 +14,12 @@ import (
 
 	"github.com/ijongo/ijongo/annot"
 	"github.com/ijongo/ijongo/internal/base/ordered"
-	"github.com/ijongo/ijongo/rewrite/edit"
+	"github.com/ijongo/ijongo/rewrite/internal/edit"
 	"github.com/ijongo/ijongo/rewrite/internal/stdreads"
 	"github.com/ijongo/ijongo/rewrite/module"
 )
 
-const seededPath = module.Runtime + "/seeded"
+const seededPath = module.Runtime + "/tool/seeded"
 
 // A Package collects the declarations that its edited files need.
 type Package struct {

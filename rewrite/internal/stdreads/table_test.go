@@ -8,8 +8,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/ijongo/ijongo/internal/base/goenv"
-	"github.com/ijongo/ijongo/internal/base/golist"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
+	"github.com/ijongo/ijongo/internal/gobuild/golist"
 )
 
 // TestLoad analyzes the Go that runs the test, and then takes the table from the cache.

@@ -12,7 +12,7 @@
 //
 // A package belongs here if only nodes need it. It may import the packages below common, but none below clusters.
 //
-// To add a step, give it a verb and a kind of event in package course, its words in runtime/scenario, and its effect
+// To add a step, give it a verb and a kind of event in package course, its words in runtime/tool/scenario, and its effect
 // in package environment. TestVerdictsNeedEveryVerb then asks for a bug that needs it. A step that only a drawn run
 // has needs no event, and its bug goes into drawnFamilies. Add its records to a transcript in
 // testdata/script/nodes_transcripts.txtar.

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/ijongo/ijongo/bench/small/kit"
-	"github.com/ijongo/ijongo/bench/small/kit/harness"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit/harness"
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
 

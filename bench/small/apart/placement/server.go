@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/small/kit"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit"
 )
 
 const (

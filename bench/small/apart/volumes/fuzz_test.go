@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/ijongo/ijongo/bench/small/kit/harness"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit/harness"
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
 

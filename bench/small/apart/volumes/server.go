@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/ijongo/ijongo/bench/small/kit"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit"
 )
 
 const (

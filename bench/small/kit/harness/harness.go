@@ -15,7 +15,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/ijongo/ijongo/bench/small/kit"
+	"github.com/ijongo/ijongo/cmd/bench/small/kit"
 	"github.com/ijongo/ijongo/runtime/cluster"
 )
 

@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A SiteRange is the sites from one number up to another. The zero value is empty.

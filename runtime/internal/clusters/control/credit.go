@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // RequestOf returns the request for which the call of a step works. The request 0 is background work.

@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"unsafe"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/posix"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
 // A Dir has the files of a run. They are real for all machines.

@@ -5,8 +5,8 @@ package control
 import (
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // Errors counts the errors of a run's operations by their causes. It has no pointers, and counting does

@@ -8,8 +8,8 @@ import (
 	"io/fs"
 	"os"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // The checks that every cluster has.

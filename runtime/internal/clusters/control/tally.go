@@ -3,9 +3,9 @@
 package control
 
 import (
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Tally is what the workloads of a run have done. It has no pointers, and counting does not allocate.

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
@@ -14,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // account returns that of the request's run, which has to be the latest, or nil if there was none.

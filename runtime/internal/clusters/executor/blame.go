@@ -7,10 +7,10 @@ import (
 	"os"
 	"syscall"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/timeline"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
 // This file keeps faults of ijongo and of the host from counting as those of the cluster.

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/limits"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/fork"
+	"github.com/ijongo/ijongo/runtime/tool/limits"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A snapshotCache keeps an executor's snapshots by key. When they exceed a limit it closes the least

@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/limits"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/fork"
+	"github.com/ijongo/ijongo/runtime/tool/limits"
 )
 
 // A fakeSnapshot notes its name when it is closed.

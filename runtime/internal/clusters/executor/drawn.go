@@ -14,7 +14,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A drawnCluster makes runs whose steps a search draws while they are in progress. It is a search.Cluster.

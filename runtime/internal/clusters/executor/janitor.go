@@ -13,10 +13,10 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/posix"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
 // The directories of an executor are in memory, and nothing that is killed can remove them. So

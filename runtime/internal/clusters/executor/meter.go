@@ -5,9 +5,9 @@ package executor
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/common/posix"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A meter divides the CPU time of a request among the phases of its runs. The time between runs is in none.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 func TestRechecksOfAHarmlessWaitGetRare(t *testing.T) {

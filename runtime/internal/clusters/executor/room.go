@@ -7,8 +7,8 @@ import (
 	"io/fs"
 	"path/filepath"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/common/posix"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
 // noRoom returns the error for a run that has filled its file system.

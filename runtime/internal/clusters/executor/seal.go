@@ -16,9 +16,9 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/timeline"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // This file keeps the host out of a run. A text of another length moves all that is allocated after it, and

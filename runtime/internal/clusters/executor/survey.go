@@ -14,7 +14,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/near"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // survey returns what a scenario and its probe pass.

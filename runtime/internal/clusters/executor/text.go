@@ -5,7 +5,7 @@ package executor
 import (
 	"fmt"
 
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A growingText is the scenario of a drawn run so far. The engine needs it if the run hangs, or ends the

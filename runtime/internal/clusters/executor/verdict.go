@@ -7,12 +7,12 @@ import (
 	"strings"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/logline"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/timeline"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // verdict reads what has come of a run that could be made.

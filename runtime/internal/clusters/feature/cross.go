@@ -4,8 +4,8 @@ package feature
 
 import (
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Cross counts the tries and hits of pairs. Its rows and bins grow with what the search learns.

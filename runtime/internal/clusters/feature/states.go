@@ -5,10 +5,10 @@ package feature
 import (
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Topic is an annotation, an item of a covergroup or a system call. Its values are states.

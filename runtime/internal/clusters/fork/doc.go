@@ -7,7 +7,7 @@
 // A snapshot is the frozen processes of the cluster and its directory, moved aside. A branch is
 // a copy of the directory under the old name, and a fork of each process, which opens, maps
 // and locks the copies in place of what it has inherited. So a process can have many snapshots
-// but one run at a time. The other half is simulator/_std/runtime/sim_snapshot.go; the two meet
+// but one run at a time. The other half is internal/simulator/_std/runtime/sim_snapshot.go; the two meet
 // in abi.Snapshot.
 //
 // All frozen processes and their forks are children of the caller, which becomes a subreaper

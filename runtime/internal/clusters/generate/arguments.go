@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // An argumentDrawer draws the arguments of calls.

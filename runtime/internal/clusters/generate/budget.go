@@ -2,7 +2,7 @@
 
 package generate
 
-import "github.com/ijongo/ijongo/runtime/scenario"
+import "github.com/ijongo/ijongo/runtime/tool/scenario"
 
 // A size says how much a run may cost.
 type size int

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // This file has the scene that sweeps the changes. It makes some resources, lets the clients fill them,

@@ -5,9 +5,9 @@ package generate
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // crosses are the tables that nobody has to write. A call hits a bin if it succeeds.

@@ -5,9 +5,9 @@ package generate
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/tool/mutate"
 )
 
 // dice make the random choices of a run.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // An episodeEdit changes an episode at one of its phases. It returns the phase that it has changed, added or

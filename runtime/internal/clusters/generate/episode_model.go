@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A trait is something that an episode has, such as "a snapshot after the load" or "8 to 15 writes".

@@ -5,8 +5,8 @@ package generate
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // Learnt returns what the generator knows of an operation: whether it changes state, whether it removes its

@@ -4,7 +4,7 @@ package generate
 
 import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A Plan says how a run begins, and how it draws the rest.

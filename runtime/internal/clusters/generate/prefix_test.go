@@ -8,7 +8,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/testcluster"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 func parse(t *testing.T, steps string) *scenario.Scenario {

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A recipe is the shortest known list of calls that lets an operation succeed, such as CreateBucket and Put for Get.

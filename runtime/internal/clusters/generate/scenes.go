@@ -7,7 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A Scene is a way to draw some steps of a run. A scene of calls needs a cluster that has operations, and

@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/testcluster"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 var oneByOne = generate.Profile{Scenes: scenes(generate.OneByOne), Calls: true}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // noViews returns the line "views" of a scenario that makes none.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // addCalls lists the edits that add a call before step i.

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A Kind is a class of edits, in the words of a report.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // changeHeader lists the edits of the seed, the load and the settings.

@@ -5,7 +5,7 @@ package operation
 import (
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A step may leave out an argument that has its first value. A stored scenario must not, since the

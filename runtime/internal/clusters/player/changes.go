@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // changes has what is done to a quiet cluster, and should change no answer. The hardest restart comes first,

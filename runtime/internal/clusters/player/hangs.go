@@ -10,12 +10,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/waits"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // This file judges what hangs: goroutines at locks, shutdowns, and clients. The machines say who waits

@@ -12,8 +12,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
-	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // three is a cluster of a, b and c.

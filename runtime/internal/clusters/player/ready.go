@@ -9,7 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // This file observes when the cluster is ready, and what steps achieve. That only reads and writes memory, and so

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // Stored schedules have to mean for ever what they meant, so the golden file has no -update.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // arbitrary is noise for the tests that hold for any bytes. The golden file keeps its seeds.

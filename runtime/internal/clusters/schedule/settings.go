@@ -6,7 +6,7 @@ import (
 	"encoding/binary"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A Setting is a choice that the harness function has asked for.

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A set is some machines, with a bit for each index of Spec.Machines, and ClientsBit.

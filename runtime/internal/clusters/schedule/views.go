@@ -7,7 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // restarts has the ways to end a process, the mildest first, and the change that does so with all machines.

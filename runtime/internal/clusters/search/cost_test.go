@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/testcluster"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // costlyStore returns a cluster that takes long to start. Its runs are long too, since their length follows that.

@@ -5,12 +5,12 @@ package search
 import (
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/testcluster"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/mutate"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A campaign is a search of a model, and what has come of its runs.

@@ -8,12 +8,12 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/testcluster"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/testslow"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // shapes change a store of three servers that allows all faults.

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A mutator is a source of plans with its name, and with its part of a search.

@@ -3,9 +3,9 @@
 package search
 
 import (
-	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
+	"github.com/ijongo/ijongo/runtime/tool/mutate"
 )
 
 // rareFeatures is a source that goes on from the scenario of a rare feature.

@@ -5,7 +5,7 @@ package spec
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Run is the one in progress, as packages workload and calls see it.

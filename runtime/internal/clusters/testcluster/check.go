@@ -14,7 +14,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // The checks state the limits a second time. They do not call schedule.Spec.Permit, which is under test.

@@ -9,7 +9,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // Operations returns those of the store:

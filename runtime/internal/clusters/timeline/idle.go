@@ -8,11 +8,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
-	"github.com/ijongo/ijongo/runtime/scenario"
-	"github.com/ijongo/ijongo/runtime/spell"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // idleTexts have MACHINES for those of the step.

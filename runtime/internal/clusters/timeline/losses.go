@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // losses is what the simulation has reported of disks: the operations after which faults came, and

@@ -12,8 +12,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A packet is data in the report of the simulation. Its stream is 0 if it is a datagram, and

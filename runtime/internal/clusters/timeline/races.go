@@ -5,8 +5,8 @@ package timeline
 import (
 	"unsafe"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
 // A RaceJudge says what a timeline has in place of a report of the race detector, and whether that

@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // The bounds of a timeline, in records. Faults and what happens to machines do not count.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // TestShorten has one fault in the middle of the time of the faults, and a recovery.

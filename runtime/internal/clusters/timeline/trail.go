@@ -12,9 +12,9 @@ import (
 	"unsafe"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // point takes a control.RecordPoint. For a census it adds a record of a call that has failed, and gives a line

@@ -5,8 +5,8 @@ import (
 	"reflect"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/counts"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 type record struct {

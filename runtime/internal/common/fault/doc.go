@@ -10,8 +10,8 @@
 //
 // The table of actions in docs/reference/scenarios.md is generated: go test -update.
 //
-// To add a fault, append a row to table.go, and write its kernel code: a kind in simulator/abi, and
-// its effect in simulator/kernel. Then run go generate ./simulator/abi and go test -update. Its event
+// To add a fault, append a row to table.go, and write its kernel code: a kind in internal/simulator/abi, and
+// its effect in internal/simulator/kernel. Then run go generate ./internal/simulator/abi and go test -update. Its event
 // takes the next position, by which stored schedules select it; only inputs whose kind is beyond the
 // last position, as AFL++ writes them, change their meaning. A fault that a correct system need not
 // survive also needs a bit in cluster.Faults, outside the default. A fault of links reaches

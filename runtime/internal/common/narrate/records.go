@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // Nodes know what happens in their run, so nothing has to be guessed from lines. They report typed records, and each

@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Timeline collects the lines that the harness logs in one run, and the facts that package sim reports, such as the

@@ -5,7 +5,7 @@ package refusal
 import (
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/spell"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
 // Choices says what could be written instead of a wrong name: the nearest one, and the list.

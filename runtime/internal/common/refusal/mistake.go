@@ -5,8 +5,8 @@ package refusal
 import (
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // Mistake converts an error in the scenario s to a [wire.Mistake]. It adds the step and the part of the step at the

@@ -5,7 +5,7 @@ import (
 	"regexp"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // KnownBy returns a function that reports whether a pattern of -known accepts a failure, as it would if the failure

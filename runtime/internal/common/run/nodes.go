@@ -3,7 +3,7 @@ package run
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // Nodes is what the engine needs of a harness of nodes. Unlike a cluster, such a harness runs in the engine's own

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // ReadConfig returns what a campaign wants of this process. Outside a campaign it is zero.

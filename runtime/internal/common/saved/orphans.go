@@ -7,7 +7,7 @@ import (
 	"regexp"
 	"sync"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/args"
+	"github.com/ijongo/ijongo/runtime/tool/args"
 )
 
 // program is the content of the test binary, or nil if that cannot be read.

@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/args"
+	"github.com/ijongo/ijongo/runtime/tool/args"
 )
 
 // Skips reports whether go test may skip what it cannot judge, because ijongo test replays the saved failures.

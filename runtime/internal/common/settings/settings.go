@@ -6,7 +6,7 @@ package settings
 import (
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // Parse reads lines of NAME=VALUE, as the command writes them to the variable wire.EnvSet.

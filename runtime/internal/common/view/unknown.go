@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/spell"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
 // Unknown returns a message for each line of a file of masks that certainly names nothing of some clients.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/crash"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
 // The bounds of a chain.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
 // A Blocked is the goroutines of an examination that wait at one place, for anything but a lock.

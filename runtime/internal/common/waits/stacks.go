@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
 // This file reads the stack of a goroutine, as Go prints it.

@@ -5,7 +5,7 @@ package course
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A Course is the complete input of a run. Playing the same course again gives the same run.

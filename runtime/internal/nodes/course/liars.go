@@ -5,7 +5,7 @@ package course
 import (
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // The kinds of lie. Package nodes documents them.

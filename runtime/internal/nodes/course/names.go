@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // This file converts the action of a scenario to a step. It looks up the names of nodes, operations and arguments.

@@ -5,7 +5,7 @@ package course
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // MaxEvents bounds the events of a byte input, so that every input can be written as a scenario.

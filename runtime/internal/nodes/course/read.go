@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // maxTimeouts bounds the time that the steps of a scenario let pass, in timeouts of the protocol.

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A Setup is what a harness has declared for one choice of its settings.

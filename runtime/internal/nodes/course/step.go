@@ -5,7 +5,7 @@ package course
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A Step is one action of a run.

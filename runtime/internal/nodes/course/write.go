@@ -5,7 +5,7 @@ package course
 import (
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // Write returns the scenario of a course that has run with a setup. A course has separate steps for a cue, such as

@@ -5,10 +5,10 @@ package environment
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // This file connects a node's directory on the simulator's disk to the world, so that its system calls are writes and

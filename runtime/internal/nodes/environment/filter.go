@@ -5,8 +5,8 @@ package environment
 import (
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A filter loses or postpones each message of one kind that is sent on some links.

@@ -9,11 +9,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/crash"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/posix"
 	"github.com/ijongo/ijongo/runtime/internal/common/waits"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // This file turns an endless loop of a node into an ordinary failure, so that the process goes on with the next run.

@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
-	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/sim"
-	"github.com/ijongo/ijongo/runtime/spell"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
 // A Describer calls the function that the user has passed to nodes.Fuzz, and returns the Spec that the function has

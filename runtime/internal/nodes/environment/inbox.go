@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // This file hands events to a node that is doing something else. A node with goroutines gets them at once, as far as

@@ -7,10 +7,10 @@ import (
 	"reflect"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // This file reports the records of the timeline that concern faulty nodes.

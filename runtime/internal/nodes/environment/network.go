@@ -5,10 +5,10 @@ package environment
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A network has a link from each node to each node. No fault touches the link of a node to itself.

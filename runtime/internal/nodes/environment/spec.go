@@ -5,9 +5,9 @@ package environment
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Spec is a harness with one choice of its settings. Package nodes documents its parts.

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/waits"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // This file says who waits for whom in nodes with goroutines. Package waits has the rules for a deadlock.

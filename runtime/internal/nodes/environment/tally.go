@@ -10,7 +10,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/hashing"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A Tally says what one run has tested.

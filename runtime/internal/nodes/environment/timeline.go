@@ -9,11 +9,11 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/sockets"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // This file reports the records of the timeline.

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
@@ -19,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A World plays inputs on a harness, one after the other. It is a [sim.Harness].

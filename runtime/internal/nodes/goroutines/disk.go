@@ -8,10 +8,10 @@ import (
 	"time"
 	"unsafe"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
-// disks has the functions that the overlay adds for the disks of nodes (simulator/_std/internal/syscall/node_disk.go).
+// disks has the functions that the overlay adds for the disks of nodes (internal/simulator/_std/internal/syscall/node_disk.go).
 // It is zero with an overlay that has none. As with host, the name and the layout never change.
 //
 //go:linkname disks github.com/ijongo/ijongo/runtime/internal/goroutines.disks

@@ -15,7 +15,7 @@ import (
 	"unsafe"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/crash"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
 
 // The race detector sees neither the accesses nor the synchronization of this module, and a goroutine that this module
@@ -190,7 +190,7 @@ func takeReports() (string, error) {
 var patterns = sync.OnceValue(func() (p struct{ life, noise *regexp.Regexp }) {
 	p.life = regexp.MustCompile(`-:0 \+0x1[0-9a-f]{10}\n`) // the overlay begins each stack with such a call
 	p.noise = regexp.MustCompile(`\nGoroutine .*\n  (runtime\.simEvent|github\.com/ijongo/ijongo/runtime/internal/).*\n.*\n` +
-		`|  (\?\?|runtime\.goexit|github\.com/ijongo/ijongo/runtime/seeded\..*)\(\)\n.*\n`)
+		`|  (\?\?|runtime\.goexit|github\.com/ijongo/ijongo/runtime/tool/seeded\..*)\(\)\n.*\n`)
 	return p
 })
 

@@ -9,7 +9,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/waits"
 )
 
-// examiner has the functions of the overlay that say who waits for whom (simulator/_std/runtime/sim_node_waits.go). As
+// examiner has the functions of the overlay that say who waits for whom (internal/simulator/_std/runtime/sim_node_waits.go). As
 // with host, the name and the layout never change.
 //
 //go:linkname examiner github.com/ijongo/ijongo/runtime/internal/goroutines.examiner

@@ -13,13 +13,13 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz"
-	"github.com/ijongo/ijongo/runtime/fuzz/args"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/saved"
-	"github.com/ijongo/ijongo/runtime/scenario"
-	"github.com/ijongo/ijongo/runtime/scenario/rules"
+	"github.com/ijongo/ijongo/runtime/tool/args"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
 
 // A goTest runs a harness under plain go test.
@@ -49,7 +49,7 @@ func (g *goTest) run(t *testing.T, seed []byte) {
 	case !isSaved:
 		g.play(t, seed, "")
 	case file.Test != "" && file.Test != g.name:
-		fuzz.Fatal(t, saved.Unjudged(t, file.Path+", whose fuzz function "+file.Test+" is renamed, deleted or behind a build tag"))
+		worker.Fatal(t, saved.Unjudged(t, file.Path+", whose fuzz function "+file.Test+" is renamed, deleted or behind a build tag"))
 	default:
 		g.replay(t, file.Path)
 	}
@@ -60,7 +60,7 @@ func (g *goTest) play(t *testing.T, input []byte, advice string) {
 	var o run.Outcome
 	failOn(t, g.Run(input, &o))
 	if f := o.Failure; f != nil {
-		fuzz.Fatal(t, violationText(f)+advice)
+		worker.Fatal(t, violationText(f)+advice)
 	}
 }
 
@@ -68,7 +68,7 @@ func (g *goTest) play(t *testing.T, input []byte, advice string) {
 func failOn(t *testing.T, mistake error) {
 	if mistake != nil {
 		HandOver(t, mistake)
-		fuzz.Fatal(t, mistake.Error())
+		worker.Fatal(t, mistake.Error())
 	}
 }
 
@@ -85,7 +85,7 @@ func HandOver(t testing.TB, mistake error) {
 		err = errors.Join(err, file.Close())
 	}
 	if err != nil {
-		fuzz.Fatal(t, errors.Join(mistake, err).Error())
+		worker.Fatal(t, errors.Join(mistake, err).Error())
 	}
 	t.Skip(mistake)
 }
@@ -94,18 +94,18 @@ func HandOver(t testing.TB, mistake error) {
 func (g *goTest) replay(t *testing.T, path string) {
 	x, err := g.load(path)
 	if err != nil {
-		fuzz.Fatal(t, err.Error())
+		worker.Fatal(t, err.Error())
 	}
 	if why := g.whyCannotRun(x); why != "" {
 		refuseUnjudged(t, why)
 	}
 	if ran, err := saved.RunWithout(t, x.scenario.Build.Unset); err != nil {
-		fuzz.Fatal(t, err.Error())
+		worker.Fatal(t, err.Error())
 	} else if ran {
 		return
 	}
 	if x.refused != nil {
-		fuzz.Fatal(t, fmt.Sprintf("%s:%v", path, x.refused))
+		worker.Fatal(t, fmt.Sprintf("%s:%v", path, x.refused))
 	}
 	g.play(t, x.input, "\nijongo explain draws the run of "+path+clockAdvice())
 	if why := g.whyCannotJudge(t, x); why != "" {
@@ -213,5 +213,5 @@ func hasTags(list string) bool {
 
 // refuseUnjudged ends the test of a scenario that go test cannot judge.
 func refuseUnjudged(t *testing.T, why string) {
-	fuzz.Fatal(t, saved.Unjudged(t, "this scenario, "+why))
+	worker.Fatal(t, saved.Unjudged(t, "this scenario, "+why))
 }

@@ -15,13 +15,13 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
-	"github.com/ijongo/ijongo/runtime/nodes/neighbor"
-	"github.com/ijongo/ijongo/runtime/scenario"
-	"github.com/ijongo/ijongo/runtime/scenario/rules"
-	"github.com/ijongo/ijongo/runtime/verdict"
+	"github.com/ijongo/ijongo/runtime/tool/neighbor"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
+	"github.com/ijongo/ijongo/runtime/tool/verdict"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
 
 // judge checks that a scenario has not passed by luck. It asks for the verdict that ijongo test would give, and makes
@@ -36,11 +36,11 @@ func (g *goTest) judge(t *testing.T, path string, s *scenario.Scenario) {
 		if v.Variant != nil {
 			how = fmt.Sprintf("passes as written, but fails %s:\n\n%s", v.Variant.How, v.Variant.Format())
 		}
-		fuzz.Fatal(t, fmt.Sprintf("%s\n%s %s%s", v.Outcome.Text, path, how, clockAdvice()))
+		worker.Fatal(t, fmt.Sprintf("%s\n%s %s%s", v.Outcome.Text, path, how, clockAdvice()))
 	case verdict.Inconclusive: // go test has only one exit code for both
 		doubt := v.Inconclusive()
 		why := strings.TrimPrefix(doubt.Msg, rules.NoLongerApplies+": ") // the reason alone says what to do
-		fuzz.Fatal(t, fmt.Sprintf("%s:%d:%d: %s", path, max(doubt.Line, 1), max(doubt.Col, 1), why))
+		worker.Fatal(t, fmt.Sprintf("%s:%d:%d: %s", path, max(doubt.Line, 1), max(doubt.Col, 1), why))
 	}
 	if v.Remark != "" { // a step has lost its effect, but for a harmless reason
 		t.Log(v.Remark)

@@ -9,12 +9,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/goroutines"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // Read describes an input without running it. It returns the header of a byte input that has the same seed and

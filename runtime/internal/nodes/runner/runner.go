@@ -9,15 +9,15 @@ import (
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/background"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
-	"github.com/ijongo/ijongo/runtime/scenario"
 	"github.com/ijongo/ijongo/runtime/sim"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
 
 // maxSearchedEvents bounds the number of events in the byte inputs that a search makes.
@@ -53,12 +53,12 @@ func New(name string, w *environment.World) *Runner {
 func Fuzz(f *testing.F, w *environment.World) {
 	config, err := run.ReadConfig()
 	if err != nil {
-		fuzz.Fatal(f, err.Error())
+		worker.Fatal(f, err.Error())
 	}
 	// Plain go test has no mode. There, goTest decides for each scenario what to do if this build cannot run it.
 	isPlainGoTest := config.Mode == ""
 	if err := w.CanRun(); err != nil && !isPlainGoTest {
-		fuzz.Refuse(f, err)
+		worker.Refuse(f, err)
 	}
 	// A searching world excuses nodes that never make progress. In mutation testing that would hide the planted bug.
 	testsMutant := config.Mutant != 0
@@ -70,7 +70,7 @@ func Fuzz(f *testing.F, w *environment.World) {
 	r.isPlainGoTest = isPlainGoTest
 	ijon.Schedule(r.layout)
 	tests := &goTest{Runner: r, f: f}
-	fuzz.HookNodes(f, r, config, tests.addSaved, tests.run)
+	worker.HookNodes(f, r, config, tests.addSaved, tests.run)
 }
 
 // longestEvent returns the CPU time for which a node may stay in a loop, given the timeout of a run. It is well below

@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/strike"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // BeginSearch prepares the runner for [Runner.Draw].

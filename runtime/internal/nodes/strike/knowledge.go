@@ -6,8 +6,8 @@ import (
 	"math"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // knowledge is what the runs so far have shown of the states. A topic is an annotation, such as "role", and a state is

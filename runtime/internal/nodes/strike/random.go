@@ -5,8 +5,8 @@ package strike
 import (
 	"math"
 
-	"github.com/ijongo/ijongo/runtime/fuzz/mutate"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
+	"github.com/ijongo/ijongo/runtime/tool/mutate"
 )
 
 // random makes all choices of a search.

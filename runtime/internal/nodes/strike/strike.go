@@ -3,9 +3,9 @@
 package strike
 
 import (
-	"github.com/ijongo/ijongo/runtime/fuzz/wire"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A strike is an action that is taken when a node visits a state, as in "when it becomes the leader, isolate it". The

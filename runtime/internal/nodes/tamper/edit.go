@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A Result is a changed message. It shares memory with the original and with earlier messages, so it must be copied

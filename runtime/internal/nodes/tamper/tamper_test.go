@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/deep"
-	"github.com/ijongo/ijongo/runtime/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 type (

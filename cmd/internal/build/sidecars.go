@@ -1,0 +1,58 @@
+package build
+
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/annot"
+	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
+	"github.com/ijongo/ijongo/internal/base/textfile"
+	"github.com/ijongo/ijongo/internal/gobuild/golist"
+)
+
+// refuseStrayChecks returns an error for a check in a sidecar beside a package that the harness imports.
+// Vet accepts such a sidecar, but no search uses it unless that package is a harness itself.
+func (p *Package) refuseStrayChecks(l *golist.Listing) error {
+	for _, q := range l.Built() {
+		if q.Module == nil || !q.Module.Main || q.Dir == p.Dir {
+			continue
+		}
+		check, err := firstCheckBeside(q.Dir)
+		if err != nil {
+			return err
+		}
+		if check == nil {
+			continue
+		}
+		other := &Package{Dir: q.Dir, ImportPath: q.Path(), TestGoFiles: q.TestGoFiles, XTestGoFiles: q.XTestGoFiles}
+		if err := other.Scan(); err != nil {
+			return err
+		}
+		if len(other.Targets) == 0 {
+			return annot.Errors{{Pos: check.Pos, Msg: "the check is left out, because its sidecar is not beside the harness",
+				Hint: "move the file there, or choose the sidecars with -annotations"}}
+		}
+	}
+	return nil
+}
+
+// firstCheckBeside returns the first check in the sidecars of a directory, or nil.
+func firstCheckBeside(dir string) (*annot.Directive, error) {
+	names, err := buildid.Sidecars(dir)
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range names {
+		src, err := textfile.Read(name, textfile.MaxSize)
+		if err != nil {
+			return nil, err
+		}
+		parsed, _ := annot.ParseSidecar(name, src) // the commands that use the file report its faults
+		for _, p := range parsed.Packages {
+			directives := p.Directives()
+			if i := slices.IndexFunc(directives, (*annot.Directive).IsCheck); i >= 0 {
+				return directives[i], nil
+			}
+		}
+	}
+	return nil, nil
+}

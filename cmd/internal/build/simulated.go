@@ -1,0 +1,95 @@
+package build
+
+import (
+	"context"
+	"go/ast"
+	"go/constant"
+	"go/token"
+	"go/types"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
+	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+// needsOverlay reports whether the package is built with the simulator's standard library.
+func (p *Package) needsOverlay() bool { return p.Simulated || p.goroutines }
+
+// context returns the context for go commands about the package. They build a simulated one
+// with cgo only if it has C, unless the user has set CGO_ENABLED or the race detector needs it.
+func (p *Package) context(ctx context.Context) context.Context {
+	if !p.needsOverlay() {
+		return ctx
+	}
+	return buildid.ChooseCgo(ctx, p.Dir, p.patterns()).Context(ctx)
+}
+
+// patterns name the target and its programs for go list.
+func (p *Package) patterns() []string { return append([]string{"."}, p.RequiredPrograms()...) }
+
+// findPrograms finds the calls of Program and Upgrade in the test files of one package. Those whose path is
+// not a constant fail when the harness runs.
+func (p *Package) findPrograms(fset *token.FileSet, files []*ast.File) {
+	harnesses := slices.DeleteFunc(slices.Clone(files), func(f *ast.File) bool { return !isHarness(f) })
+	if len(harnesses) == 0 {
+		return
+	}
+	// Without its imports the package has type errors, but its own constants still get their values.
+	info := &types.Info{Types: map[ast.Expr]types.TypeAndValue{}}
+	_, _ = (&types.Config{Error: func(error) {}}).Check("", fset, files, info)
+	for _, file := range harnesses {
+		for call := range gocode.Nodes[*ast.CallExpr](file) {
+			if path := programOf(call, info); path != "" && !slices.Contains(p.Programs, path) {
+				p.Programs = append(p.Programs, path)
+			}
+		}
+	}
+}
+
+func isHarness(file *ast.File) bool { return imports(file, module.Runtime+"/cluster") }
+
+func usesNodes(file *ast.File) bool { return imports(file, module.Runtime+"/nodes") }
+
+// hasGoroutines reports whether test files use package nodes, and assign to the field Goroutines.
+func hasGoroutines(files []*ast.File) bool {
+	return slices.ContainsFunc(files, usesNodes) && slices.ContainsFunc(files, setsGoroutines)
+}
+
+func setsGoroutines(file *ast.File) bool {
+	for s := range gocode.Nodes[*ast.AssignStmt](file) {
+		isOff := len(s.Rhs) == 1 && types.ExprString(s.Rhs[0]) == "false"
+		for _, x := range s.Lhs {
+			if field, ok := x.(*ast.SelectorExpr); ok && field.Sel.Name == "Goroutines" && !isOff {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// programOf returns the path in a call of Program or Upgrade, or "".
+func programOf(call *ast.CallExpr, info *types.Info) string {
+	method, isMethod := call.Fun.(*ast.SelectorExpr)
+	if !isMethod || len(call.Args) < 2 || method.Sel.Name != "Program" && method.Sel.Name != "Upgrade" {
+		return ""
+	}
+	if value := info.Types[call.Args[1]].Value; value != nil && value.Kind() == constant.String {
+		// A client may have a method Upgrade too, whose argument is no path.
+		if path := constant.StringVal(value); method.Sel.Name == "Program" || strings.Contains(path, "/") {
+			return path
+		}
+	}
+	return stringOf(call.Args[1])
+}
+
+// OwnPrograms returns the Programs in the main module, which are instrumented.
+func (p *Package) OwnPrograms() (own []string) {
+	for _, path := range p.RequiredPrograms() {
+		if strings.HasPrefix(path+"/", p.Module.Path+"/") {
+			own = append(own, path)
+		}
+	}
+	return own
+}

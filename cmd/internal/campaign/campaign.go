@@ -1,0 +1,297 @@
+package campaign
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/internal/base/fingerprint"
+	"github.com/ijongo/ijongo/internal/base/lease"
+	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// Config says what to search, and how.
+type Config struct {
+	Target      Target
+	Folder      *Folder       // for everything that the campaign keeps
+	Testdata    string        // directory for failing inputs in go test's format, "" for none
+	Time        time.Duration // of the search, and a few seconds more for minimizing; 0 is no limit
+	Execs       uint64        // runs of all workers together; 0 is no limit
+	Events      uint64        // of schedules that they play together, to the end of a run; 0 is no limit
+	Length      int           // of random inputs, in events or bytes; 0 is self-tuned
+	Seed        uint64
+	Workers     int
+	Feedback    []string             // channels out of edges, set, max, bins, archive, and pairs; for AFL those of package runtime/tool/afl, nil for the default
+	Goal        string               // the annotations that the search is for; "" for all
+	Edges       []*cover.Edge        // of the target's counters; nil to leave them out of the coverage
+	Code        string               // a hash of the target's source, which tells whether earlier violations still count; may be ""
+	Fingerprint *fingerprint.Program // of a cluster's source; without it, any edit begins the sweep again
+	Timeout     time.Duration        // of one run; 0 is none
+	KeepGoing   bool                 // go on after a failure
+	Which       wire.Which           // failures count; the search skips the others
+	Known       []*Known             // scenarios of a cluster whose causes do not count
+	Shrink      time.Duration        // for shrinking each failure and finding its cause; 0 is no limit
+	AFL         *AFL                 // searches instead of the target's own engine if it is not nil
+
+	// KnownPatterns are the alternatives of Which.Known, as the user has given them; see [Progress.Unmatched].
+	KnownPatterns []string
+
+	// Near is a scenario of a cluster, or nil. The search then tries only edits of it.
+	Near *judge.Scenario
+	near wire.NearConfig
+
+	scenarios []*judge.Scenario // the scenarios in testdata that the campaign runs
+	unread    []error           // an error for each scenario there that cannot be read
+
+	Steer wire.SteerMode // of a simulated cluster, or of nodes; the default is wire.SteerOn
+
+	// AsBytes searches a harness of nodes as bytes, which Feedback guides; for measurements.
+	AsBytes bool
+
+	// TestTriggers lets a search of nodes end with experiments on which triggers its failures need; see [Need].
+	TestTriggers bool
+
+	Without string // the mutators that the search of a cluster or of nodes leaves out, as in "gaps,sites"; for measurements
+
+	AtOnce        bool // guide from the first run on
+	Unminimized   bool // failures stay as they were found, and are told apart by keys and messages alone
+	Shard, Shards int  // this campaign is one of several, counted from 1, that share a corpus; 0 if it is alone
+
+	// Deprecated: Unmuted has no effect.
+	Unmuted bool
+
+	// NoScenarios keeps the scenarios of failures out of testdata. The user reads known bugs from there,
+	// and the next search would take what this one has found for one of them.
+	NoScenarios bool
+
+	// SharesChecks leaves [Result.Evaluations] out of the verdict. The caller searches several fuzz functions, and
+	// judges them together.
+	SharesChecks bool
+
+	NoSeeds     bool // leave out the inputs of f.Add and testdata
+	ConfirmOnce bool // one more failing run confirms a failure
+	NoSnapshots bool // play every run from its beginning, even if the harness can load a state
+
+	// Inputs are added to the corpus, as the seeds of the target are.
+	Inputs [][]byte
+
+	// Suspects are failing runs of the target from before the campaign. It confirms them first.
+	Suspects []wire.Outcome
+
+	// Stored are earlier failures of a cluster that are kept elsewhere. Like those of the directory,
+	// they keep their names.
+	Stored []*Failure
+
+	// MayShrink reports whether this campaign is to minimize a failure that it has recorded; another
+	// one may have claimed it. Nil is always. It is called on another goroutine, and may block.
+	MayShrink func(context.Context, *Failure) bool
+
+	// These functions are called during the campaign. Each may be nil.
+	Received  func(wire.Message)       // with messages of workers; Spent is the sum over the processes of the worker
+	Progress  func(Progress)           // about once a second and at the end
+	Reached   func(*wire.MutantReach)  // in a build with mutants, none of which is on
+	Suspected func(*Failure)           // when a failure has been saved, before it is confirmed
+	Failed    func(*Failure)           // when it has been confirmed and recorded
+	Minimized func(*Failure)           // when it has been minimized, or the campaign ends before
+	Updated   func(*Failure)           // after that, when a cluster's has got a symptom or a better scenario
+	Logf      func(f string, a ...any) // with everything else
+
+	// Source returns the text of a file that the position of an edge names. It may be nil.
+	Source func(file string) ([]byte, error)
+
+	// Dependencies are the counted packages whose functions a harness need not run.
+	Dependencies []string
+}
+
+// Result is the end of a campaign.
+type Result struct {
+	Progress
+	Why         *Why       // nil with AFL
+	Found       []*Failure // in the order in which they were found, without those that are symptoms of another
+	Evaluations Evaluations
+	Interrupted bool
+}
+
+// DefaultTimeout is the timeout of a run if the user sets none.
+const DefaultTimeout = 10 * time.Second
+
+// DefaultShrink is the time for shrinking a failure if the user sets none.
+const DefaultShrink = 2 * time.Minute
+
+// DefaultMemLimit is the memory of a process if the user sets no limit.
+const DefaultMemLimit = 2 << 30
+
+// Run runs a campaign, from the seeds to the minimized failure. When ctx ends, it
+// stops in order. An error means that the search could not go on. The directory and the
+// result have what it had found until then.
+func Run(ctx context.Context, c Config) (*Result, error) {
+	c.fill()
+	c.Target.meter = newMeter()
+	d, err := c.Target.describe(ctx, c.Timeout, c.Without)
+	if err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(c.checkGoal(d), c.checkSteering(d)); err != nil {
+		return nil, err
+	}
+	for line := range strings.Lines(d.Note) {
+		c.Logf("%s", strings.TrimSuffix(line, "\n"))
+	}
+	if err := c.fit(ctx, d); err != nil {
+		return nil, err
+	}
+	if err := c.studyKnown(forTask(ctx, wire.TaskExamine), d); err != nil {
+		return nil, err
+	}
+	c.chooseSteering(d)
+	if err := c.Folder.describe(); err != nil {
+		return nil, err
+	}
+	c.readCommitted(d)
+	if err := c.prepareNear(ctx, d); err != nil {
+		return nil, err
+	}
+	if err := c.seed(d); err != nil {
+		return nil, err
+	}
+	stats, err := openLog(c.Folder.statistics())
+	if err != nil {
+		return nil, err
+	}
+	defer stats.Close()
+	covered, err := newCoverage(c, d)
+	if err != nil {
+		return nil, err
+	}
+	s, err := newSearch(c, d, stats, covered)
+	if err != nil {
+		return nil, errors.Join(err, covered.close())
+	}
+	r, err := s.run(ctx)
+	return r, errors.Join(err, covered.close())
+}
+
+// RunInTemp is like [Run] in a directory that lasts as long as the campaign.
+func RunInTemp(ctx context.Context, c Config) (_ *Result, err error) {
+	temp, err := lease.Temp("campaign")
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, temp.Remove()) }()
+	if c.Folder, err = Open(temp.Dir, "", Info{Target: c.Target.Name, Dir: c.Target.Dir}); err != nil {
+		return nil, err
+	}
+	defer c.Folder.Close() // it only releases the lock
+	return Run(ctx, c)
+}
+
+func (c *Config) fill() {
+	c.Workers = max(1, c.Workers)
+	for _, limit := range []uint64{c.Execs, c.Events} {
+		if limit > 0 {
+			c.Workers = int(min(uint64(c.Workers), limit))
+		}
+	}
+	if c.Logf == nil {
+		c.Logf = func(string, ...any) {}
+	}
+	orNothing(&c.Received)
+	orNothing(&c.Progress)
+	orNothing(&c.Reached)
+	orNothing(&c.Suspected)
+	orNothing(&c.Failed)
+	orNothing(&c.Minimized)
+	orNothing(&c.Updated)
+}
+
+// orNothing makes a nil callback do nothing.
+func orNothing[T any](f *func(T)) {
+	if *f == nil {
+		*f = func(T) {}
+	}
+}
+
+// checkGoal returns an error if nothing in the target has the goal.
+func (c *Config) checkGoal(d *wire.Description) error {
+	known := make(map[string]bool)
+	for _, a := range d.Annotations {
+		known[a.Goal] = true
+	}
+	for _, i := range d.Items {
+		known[i.Goal] = true
+	}
+	if known[c.Goal] || c.Goal == "" {
+		return nil
+	}
+	delete(known, "")
+	if len(known) == 0 {
+		return fmt.Errorf("goal %s: no annotation has a goal (give some the clause goal %s)", c.Goal, c.Goal)
+	}
+	return fmt.Errorf("goal %s: no annotation has it (there are %s)", c.Goal, strings.Join(slices.Sorted(maps.Keys(known)), ", "))
+}
+
+// seed counts the corpus, and adds the files in corpus/ and the target's seeds. Every
+// campaign runs the seeds, even one that ended a process of an earlier campaign.
+func (c *Config) seed(d *wire.Description) error {
+	in, bad, err := c.Folder.takeIn()
+	if err != nil {
+		return err
+	}
+	n, more, err := c.Folder.inspect()
+	if err != nil {
+		return err
+	}
+	for _, b := range append(bad, more...) {
+		c.Logf("%v; the search continues without it", b)
+	}
+	switch {
+	case n == 1:
+		c.Logf("resuming: 1 corpus entry, which an earlier search has kept")
+	case n > 0 && d.Random > 0 && c.AFL == nil:
+		c.Logf("resuming: %d corpus entries, which are scenarios that earlier searches have kept", n)
+	case n > 0:
+		c.Logf("resuming: %d corpus entries are run first", n)
+	}
+	seeds := c.Inputs
+	if !c.NoSeeds {
+		seeds = slices.Concat(d.Seeds, seeds)
+	}
+	for _, seed := range seeds {
+		if len(seed) > wire.MaxInput {
+			return &TargetError{What: fmt.Sprintf("a seed of %d bytes: the longest input is %d", len(seed), wire.MaxInput)}
+		}
+		if err := in.force(seed); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// openLog opens a file to append lines to. If a killed campaign left half a line, it
+// ends that first.
+func openLog(path string) (*os.File, error) {
+	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o644)
+	if err != nil {
+		return nil, err
+	}
+	end, err := f.Seek(0, io.SeekEnd)
+	if err == nil && end > 0 {
+		last := make([]byte, 1)
+		if _, err = f.ReadAt(last, end-1); err == nil && last[0] != '\n' {
+			_, err = f.WriteString("\n")
+		}
+	}
+	if err != nil {
+		return nil, errors.Join(err, f.Close())
+	}
+	return f, nil
+}

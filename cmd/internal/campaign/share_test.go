@@ -1,0 +1,51 @@
+package campaign
+
+import (
+	"testing"
+	"time"
+
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// Once examining has had its share, the workers go on and the failing runs wait. Those that are left forbid a pass.
+func TestExaminingShare(t *testing.T) {
+	s, m := searchWith(Config{Workers: 1, Time: time.Hour}), newMeter()
+	s.tally = newTally(nil, 1)
+	s.refiner = &refiner{runner: new(Runner), share: &examiningShare{meter: m, least: 10 * time.Second}}
+	s.aside.counts.Of(wire.Unexamined, "old") // its example has been kept
+	s.aside.files = []string{"kept"}
+	for i := range 4 {
+		s.addRepeat(suspect{order: i, Outcome: wire.Outcome{Key: "old"}})
+	}
+	s.jobs.waiting = s.jobs.waiting[1:] // the first with its message has been examined
+	for _, test := range []struct {
+		searched, examined time.Duration
+		examines           bool
+	}{
+		{0, 0, true},
+		{0, 10 * time.Second, false},
+		{time.Minute, 30 * time.Second, true},
+		{time.Minute, 50 * time.Second, false},
+	} {
+		m.tasks[wire.TaskSearch] = test.searched
+		s.refiner.share.free.Store(int64(s.refiner.share.besideSearch() - test.examined))
+		s.holdWorkers()
+		if examines := s.nextJob() >= 0; examines != test.examines || s.held.Load() != examines || len(s.jobs.waiting) != 3 {
+			t.Errorf("%+v: examines %v, holds the workers %v, %d runs wait", test, examines, s.held.Load(), len(s.jobs.waiting))
+		}
+	}
+
+	s.tally.alive = 0
+	s.addRepeat(suspect{order: 4, Outcome: wire.Outcome{Key: "old", Text: "another message"}})
+	if job := s.nextJob(); job != 3 {
+		t.Fatalf("job %d is due, and not the run with a new message", job)
+	}
+	s.jobs.waiting = s.jobs.waiting[:3]
+	job := s.nextJob()
+	var p Progress
+	s.aside.show(&p)
+	doubtRunsSetAside(&p, searchFacts{})
+	if job >= 0 || len(s.jobs.waiting) > 0 || p.Unaccounted != 3 {
+		t.Errorf("after the workers have ended: job %d, %d runs wait, %d are unaccounted", job, len(s.jobs.waiting), p.Unaccounted)
+	}
+}

@@ -1,0 +1,137 @@
+package campaign
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// retiredMechanism is no part of the search of nodes, but scripts may still name it in "-x without".
+const retiredMechanism = "untried"
+
+// checkSteering returns an error if the target has no such search as the experiments ask for.
+func (c *Config) checkSteering(d *wire.Description) error {
+	isVariant := !slices.Contains([]wire.SteerMode{"", wire.SteerOn, wire.SteerOff}, c.Steer)
+	switch strikes := engine.Of(d).Strikes; {
+	case !strikes && c.Steer == wire.SteerMoments:
+		return fmt.Errorf("-x steer=moments is for a harness of nodes, and %s is none (-x feedback=none makes any search random)", c.Target.Name)
+	case !strikes:
+		return nil
+	case c.Steer == wire.SteerFaults:
+		return fmt.Errorf("-x steer=faults is for clusters, and %s is a harness of nodes (write on, off, blind, moments or check)", c.Target.Name)
+	case c.AsBytes && isVariant:
+		return fmt.Errorf("-x feedback searches nodes as bytes, and -x steer=%s draws their steps (leave out one of them)", c.Steer)
+	case c.AsBytes && c.Without != "":
+		return errors.New("-x feedback searches nodes as bytes, and -x without names a part of their default search (leave out one of them)")
+	}
+	for name := range strings.SplitSeq(c.Without, ",") {
+		if name != "" && name != retiredMechanism && !slices.Contains(wire.NodesMechanisms, name) {
+			return fmt.Errorf("-x without: the search of nodes has no mechanism %q (write some of %s)", name, strings.Join(wire.NodesMechanisms, ", "))
+		}
+	}
+	return nil
+}
+
+// drawsSteps reports whether the target has a search of its own, which draws scenarios instead of bytes.
+func (c *Config) drawsSteps(d *wire.Description) bool {
+	return c.AFL == nil && (d.Random > 0 || engine.Of(d).Strikes && !c.AsBytes)
+}
+
+// chooseSteering decides how a target is searched. No channel of the engine guides a search that draws steps.
+func (c *Config) chooseSteering(d *wire.Description) {
+	if !c.drawsSteps(d) {
+		if c.Without != "" {
+			c.Logf("-x without has no effect: it names parts of the search of a cluster or of nodes, and this harness has neither")
+		}
+		if engine.Of(d).Strikes && c.AFL == nil && len(c.Feedback) == 0 {
+			c.Feedback = []string{wire.NoFeedback}
+		}
+		c.Steer = wire.SteerOff
+		return
+	}
+	c.Feedback, c.Steer = nil, cmp.Or(c.Steer, wire.SteerOn)
+	if c.Steer == wire.SteerOff {
+		c.Logf("the search is random")
+	}
+}
+
+// injected returns the part of the progress line about injections at states.
+func (p Progress) injected() string {
+	if p.Steering == nil || p.Steering.Strikes == 0 {
+		return ""
+	}
+	verb := "injected"
+	if engine.OfSearch(p.Steering).Strikes {
+		verb = "struck"
+	}
+	return fmt.Sprintf(", %s: %d/%d states", verb, p.Steering.Struck, p.Steering.States)
+}
+
+// creditSteering tells of each annotation that was a place for injections what came of that. The
+// channels of the engine know nothing of it: for them it only observes.
+func (w *Why) creditSteering(s *wire.Steering) {
+	if s == nil {
+		return
+	}
+	if w.Nodes = engine.OfSearch(s).Strikes; w.Nodes {
+		w.dropNamesakes()
+	}
+	for i := range w.Yields {
+		y := &w.Yields[i]
+		k := slices.IndexFunc(s.Topics, func(t wire.Topic) bool { return t.Name == y.state })
+		if k < 0 {
+			continue
+		}
+		t := s.Topics[k]
+		y.Observe = false
+		y.Admitted = uint64(t.States)
+		y.Led = t.Led
+		y.Runs = t.Strikes
+		if w.Nodes {
+			y.Cost = float64(t.Cost)
+			y.Share = y.Cost / max(w.Cost, 1)
+		} else if t.Strikes > 0 {
+			y.Share = float64(t.Strikes) / float64(s.Strikes)
+		}
+		if !y.isCheck() {
+			y.Advice, y.Reason = y.judgeTopic(s, t)
+		}
+	}
+	slices.SortStableFunc(w.Yields, func(a, b Yield) int { return cmp.Compare(b.Share, a.Share) })
+}
+
+// judgeTopic gives advice on a place for injections. Only a failure can prove its worth; see creditNeeds.
+func (y *Yield) judgeTopic(s *wire.Steering, t wire.Topic) (Advice, string) {
+	strikes := fmt.Sprintf("%s at %d of its %s", plural.Of(t.Strikes, s.Strike()), t.Struck, plural.Of(t.States, "state"))
+	switch {
+	case t.Strikes > 0 && t.Retired:
+		return unproven, strikes + "; its until has been true"
+	case t.Strikes > 0:
+		return unproven, strikes
+	case t.Retired:
+		return unproven, "its until has been true"
+	case !y.Reached():
+		return unreached, "it was never visited"
+	case s.IgnoresStates():
+		return unused, "this search strikes at no state"
+	}
+	return unproven, "it was visited, but has had no " + s.Strike() + " yet"
+}
+
+// dropNamesakes leaves one row for a point and its transitions, which share their strikes. Edges guide no search of nodes.
+func (w *Why) dropNamesakes() {
+	var rows []Yield
+	for _, y := range w.Yields {
+		i := slices.IndexFunc(rows, func(first Yield) bool { return first.state == y.state && first.Pos == y.Pos })
+		if i < 0 && y.Verb != "edges" {
+			rows = append(rows, y)
+		}
+	}
+	w.Yields = rows
+}

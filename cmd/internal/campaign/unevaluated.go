@@ -1,0 +1,102 @@
+package campaign
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/cover"
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// Evaluations says of each annotated check whether some run has evaluated it. A key is the position and the name of a
+// check, such as "log.go:12:2: always commitInLog".
+type Evaluations map[string]bool
+
+// Add adds those of another search.
+func (e Evaluations) Add(more Evaluations) {
+	for check, isEvaluated := range more {
+		e[check] = e[check] || isEvaluated
+	}
+}
+
+// Doubt returns why a search with these evaluations is inconclusive, or "".
+func (e Evaluations) Doubt() string {
+	missed := slices.DeleteFunc(slices.Sorted(maps.Keys(e)), func(check string) bool { return e[check] })
+	if len(missed) == 0 {
+		return ""
+	}
+	var others string
+	if n := len(missed) - 1; n > 0 {
+		others = ", nor " + plural.Of(n, "other check") + " that the account lists"
+	}
+	return fmt.Sprintf("%s was never evaluated%s (search longer, or make the harness reach it; if a search may miss it, add \"; rare\" to it)",
+		quote.Line(missed[0]), others)
+}
+
+// evaluations returns those of this search. Hits of earlier searches do not count, since their code may have been
+// different.
+func (s *search) evaluations() Evaluations {
+	// The points of a covergroup are sampled together, and its crosses and transitions may have no bin for a sample.
+	type unit struct{ pkg, group, key string }
+	unitOf := func(i *cover.Item) unit {
+		if i.Kind == "cross" || i.Kind == "trans" {
+			return unit{pkg: i.Package, group: i.Group}
+		}
+		return unit{pkg: i.Package, group: i.Group, key: i.Kind + i.Key}
+	}
+	isHit := map[unit]bool{}
+	for k, bin := range s.cover.bins {
+		if item := s.cover.owners[k]; bin.Hits > s.cover.past.bins[k] {
+			isHit[unitOf(item)] = true
+			isHit[unit{pkg: item.Package, group: item.Group}] = true
+		}
+	}
+	all := Evaluations{}
+	for _, item := range s.cover.profile.Items {
+		if s.mustEvaluate(item) {
+			name := item.Kind + " " + item.Title()
+			if item.Pos != "" {
+				name = item.Pos + ": " + name
+			}
+			all[name] = isHit[unitOf(item)]
+		}
+	}
+	return all
+}
+
+// mustEvaluate reports whether an item is a check that holds only as far as it is evaluated. That leaves out
+// unreachable, and the assertions that a program has for another tool, since the user has not declared those.
+func (s *search) mustEvaluate(item *cover.Item) bool {
+	if item.Rare || !forbids(item.Bins) || item.Kind == string(ijon.VerbUnreachable) {
+		return false
+	}
+	return !slices.ContainsFunc(s.desc.Annotations, func(a ijon.Annotation) bool {
+		return a.Key == item.Key && a.From == ijon.FromAntithesis
+	})
+}
+
+// doubtChecks adds the doubts about checks that the user has declared or asked for, and that no run has made.
+func doubtChecks(p *Progress, facts searchFacts) {
+	if doubt := facts.evaluations.Doubt(); doubt != "" {
+		p.addUntested(doubt)
+	}
+	if p.Account == nil || facts.near {
+		return
+	}
+	if nodes := p.Account.Nodes; facts.seeksRaces && nodes != nil && !nodes.Watched {
+		p.addUntested("-race had nothing to watch: no goroutine of a node has run code outside the harness " +
+			"(set c.Goroutines, and move the system out of test files and of files that import package nodes)")
+	}
+	for _, c := range p.Account.Checks {
+		isCounted := c.Final || p.Account.Nodes != nil
+		if isCounted && c.Runs == 0 && c.Name != wire.DecidedCheck {
+			p.addUntested(fmt.Sprintf("the check %s had nothing to judge in any run (search longer; if that does not help, "+
+				"see what the account lists as excused, and give the check something to compare or remove it)", strconv.Quote(c.Name)))
+		}
+	}
+}

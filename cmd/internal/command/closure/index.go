@@ -1,0 +1,136 @@
+package closure
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/textfile"
+	"github.com/ijongo/ijongo/internal/cover"
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// IndexName is the file that lists the scenarios in the directory of a goal.
+const IndexName = "goal.json"
+
+const (
+	format       = 1
+	maxIndexSize = 16 << 20
+)
+
+// Dir returns where a package keeps the scenarios of a goal.
+func Dir(pkgDir, target, goal string) string {
+	return filepath.Join(pkgDir, "testdata", "goals", target, goal)
+}
+
+// In returns the indexes of a package's goals, and the scenarios that belong to them. It includes an index that is
+// missing or damaged, so that [Check] reports that.
+func In(pkgDir string) (indexes, scenarios []string) {
+	dirs, _ := filepath.Glob(Dir(quote.Glob(pkgDir), "Fuzz*", "*")) // the patterns are right
+	for _, dir := range dirs {
+		path := filepath.Join(dir, IndexName)
+		files, _ := filepath.Glob(filepath.Join(quote.Glob(dir), "*"+campaign.ScenarioExt))
+		x, err := readIndex(path)
+		if _, missing := os.Stat(path); missing == nil || len(files) > 0 {
+			indexes = append(indexes, path)
+		}
+		for _, file := range files {
+			if err != nil || slices.ContainsFunc(x.Scenarios, func(e entry) bool { return e.File == filepath.Base(file) }) {
+				scenarios = append(scenarios, file)
+			}
+		}
+	}
+	return indexes, scenarios
+}
+
+// An index lists the scenarios of a goal.
+type index struct {
+	Format    int
+	Goal      string
+	Scenarios []entry
+}
+
+type entry struct {
+	File string   // beside the index
+	Bins []string // that it hits, and no earlier entry does
+}
+
+func readIndex(path string) (*index, error) {
+	const remedy = "restore the file, or delete its directory and run ijongo cmin -goal"
+	text, err := textfile.Read(path, maxIndexSize)
+	if err != nil {
+		return nil, fmt.Errorf("%w (%s)", err, remedy)
+	}
+	x, text := new(index), textfile.Decode(text)
+	err = json.Unmarshal(text, x)
+	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
+		before := text[:max(0, syntax.Offset-1)]
+		return nil, fmt.Errorf("%s:%d:%d: %w (%s)", path, 1+bytes.Count(before, []byte("\n")), len(before)-bytes.LastIndexByte(before, '\n'), err, remedy)
+	}
+	if x.Format > format {
+		return nil, fmt.Errorf("%s:1:1: format %d, and this ijongo reads format %d (install a newer one)", path, x.Format, format)
+	}
+	if err == nil {
+		err = x.check()
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s:1:1: %w (%s)", path, err, remedy)
+	}
+	return x, nil
+}
+
+func (x *index) check() error {
+	if x.Format != format || x.Goal == "" || len(x.Scenarios) == 0 {
+		return errors.New("it lacks Format, Goal or Scenarios")
+	}
+	for _, e := range x.Scenarios {
+		if e.File != filepath.Base(e.File) || filepath.Ext(e.File) != campaign.ScenarioExt || len(e.Bins) == 0 {
+			return fmt.Errorf("%q is no scenario in the same directory, or has no Bins", e.File)
+		}
+	}
+	return nil
+}
+
+// binName names a bin as the step of a scenario does.
+func binName(item *ijon.Item, bin *ijon.Bin) string { return item.Title() + " = " + bin.Name }
+
+// A binList has the name of each bin of a program, by its number.
+type binList []string
+
+func binsOf(d *wire.Description) (all binList) {
+	for i := range d.Items {
+		for k := range d.Items[i].Bins {
+			all = append(all, binName(&d.Items[i], &d.Items[i].Bins[k]))
+		}
+	}
+	return all
+}
+
+// labelsOf returns what people call each bin, by its name.
+func labelsOf(d *wire.Description) map[string]string {
+	labels := map[string]string{}
+	for _, item := range cover.Items(d.Items) {
+		for _, bin := range item.Bins {
+			labels[binName((*ijon.Item)(item), &bin)] = item.FullLabel(&bin)
+		}
+	}
+	return labels
+}
+
+// hitBy returns the bins that a run has hit. A run that has failed or was refused has none.
+func (all binList) hitBy(o wire.Outcome) map[string]bool {
+	hit := map[string]bool{}
+	if o.Fault == wire.OK && o.Touched != nil {
+		for _, bin := range o.Touched.Bins {
+			hit[all[bin]] = true
+		}
+	}
+	return hit
+}

@@ -1,0 +1,104 @@
+package cause
+
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+)
+
+// Same reports whether there is evidence that a failure a and a later failure b are one bug, by the rules in the
+// package's documentation. [Cause.Detail] must have been called for both.
+func Same(a, b *Cause) bool {
+	switch {
+	case !a.Concerns(b.Key):
+		return false
+	case !engine.OfScenario(a.Scenario).Servers:
+		return sameInNodes(a, b)
+	}
+	shared, disjoint := compareTraits(a, b)
+	if disjoint || len(b.Foreign(a)) > 0 || most(b.failing, a.unlike) {
+		return false
+	}
+	needSameMoves := a.makes(b) && b.makes(a) || a.names(b) || b.names(a)
+	shareCode := shared && !(a.crashesAtState() && b.crashesAtState()) // crashes share the code that recovers
+	return needSameMoves || atOneState(a, b) || shareCode
+}
+
+// unlike reports whether a run fails the check of c with another message.
+func (c *Cause) unlike(r *run) bool {
+	return r.outcome.FailsWith(c.Key) && !c.same(r.outcome)
+}
+
+// names reports whether the states of c are those that a vaguer cause only hits: its failing runs make the moves of c, and
+// are not known to need more.
+func (c *Cause) names(vague *Cause) bool {
+	return c.specific() && !vague.general() && len(vague.Moves) <= len(c.Moves) && vague.makes(c)
+}
+
+// specific reports whether the moves are too particular for unrelated bugs to share them.
+func (c *Cause) specific() bool {
+	return len(c.Moves) > 1 || len(c.Moves) == 1 && c.Moves[0].When != nil
+}
+
+func (c *Cause) crashesAtState() bool {
+	return slices.ContainsFunc(c.Moves, func(m Move) bool { return m.isCrash() && (m.When != nil || m.timed) })
+}
+
+// makes reports whether the failing runs of c make the moves of another cause, with its settings. If
+// c is known, only the steps that it needs count.
+func (c *Cause) makes(other *Cause) bool {
+	if !other.general() || !hasSettings(c.Scenario, other.Settings) {
+		return false
+	}
+	if !c.Known() {
+		return most(c.failing, other.madeIn)
+	}
+	return inOrder(other.Moves, len(c.Moves), func(m Move, i int) bool { return m.madeBy(c.Moves[i]) && c.comesAt(c.Moves[i], m) })
+}
+
+// comesAt reports whether the move own of c comes at the state of the move other, in most failing runs. The
+// time allowed after the state is doubled, because it was measured only with the other move. A power cut, for
+// example, also undoes writes that are not yet synced.
+func (c *Cause) comesAt(own, other Move) bool {
+	other.Within *= 2
+	return other.When == nil || other.awaitedBy(c.Scenario.Steps[own.need.Step]) || most(c.failing, func(r *run) bool {
+		return slices.ContainsFunc(r.actions, func(a action) bool {
+			is, _ := r.at(other, a)
+			return is && slices.Contains(own.need.Steps(), a.step)
+		})
+	})
+}
+
+// atOneState reports whether each cause needs one move, of whatever kind, and at the same state.
+func atOneState(a, b *Cause) bool {
+	if len(a.Moves) != 1 || len(b.Moves) != 1 || a.Moves[0].When == nil || b.Moves[0].When == nil {
+		return false
+	}
+	return a.comesAt(a.Moves[0], b.Moves[0]) || b.comesAt(b.Moves[0], a.Moves[0])
+}
+
+func hasSettings(s *scenario.Scenario, settings scenario.Choices) bool {
+	return !slices.ContainsFunc(settings, func(c scenario.Choice) bool {
+		value, ok := s.Set.Lookup(c.Name)
+		return !ok || value != c.Value
+	})
+}
+
+// compareTraits compares the rare traits of two causes. It sets shared if there are some, and more than half of those of
+// each cause are in the failing runs of the other. It sets disjoint if both causes have rare traits and neither has any of
+// the other's. Rarity is judged by the passing runs of both causes, so a trait that merely follows from the faults of
+// either is not rare.
+func compareTraits(a, b *Cause) (shared, disjoint bool) {
+	passing := slices.Concat(a.passing, b.passing)
+	ofA, ofB := a.rare(passing), b.rare(passing)
+	shared = len(ofA)+len(ofB) > 0 && (len(ofA) == 0 || most(ofA, b.has)) && (len(ofB) == 0 || most(ofB, a.has))
+	disjoint = len(ofA) > 0 && len(ofB) > 0 && !slices.ContainsFunc(ofA, b.has) && !slices.ContainsFunc(ofB, a.has)
+	return shared, disjoint
+}
+
+// has reports whether most failing runs have a trait.
+func (c *Cause) has(t trait.Shared) bool {
+	return most(c.failing, func(r *run) bool { return r.has(t) })
+}

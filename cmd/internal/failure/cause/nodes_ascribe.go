@@ -1,0 +1,188 @@
+package cause
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/ijongo/ijongo/cmd/internal/failure/edit"
+	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
+	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// record returns the run of a variant of nodes with its traits, or nil if it does not have the failure.
+func record(l *lab.Lab, v lab.Variant, withTrail bool) *run {
+	r := &run{scenario: v.Scenario}
+	if v.Experiment != nil {
+		r.unpreempted = v.Experiment.Unpreempted
+	}
+	v.Experiment = &wire.Experiment{Sites: true, Trail: withTrail, Unpreempted: r.unpreempted}
+	if r.outcome = l.One(v); r.outcome.Played == nil || !l.Same(r.outcome) {
+		return nil
+	}
+	r.Run = trait.OfDeeds(r.outcome.Played, phasesOf(r.outcome))
+	return r
+}
+
+// variant returns an edited scenario of a run, which is spared the same preemptions and some more.
+func (r *run) variant(s *scenario.Scenario, unpreempted ...string) lab.Variant {
+	return lab.Variant{Scenario: s, Experiment: &wire.Experiment{Unpreempted: slices.Concat(r.unpreempted, unpreempted)}}
+}
+
+// mayPreempt returns the function in which a run may make a move by a preemption, or nothing.
+func (r *run) mayPreempt(m Move) []string {
+	if function, ok := m.function(); ok && r.scenario.Preempt > 0 && !slices.Contains(r.unpreempted, function) {
+		return []string{function}
+	}
+	return nil
+}
+
+// fitsNodes reports whether a run of nodes has the message of c, makes its moves, and has nearly all of its rare traits.
+func (c *Cause) fitsNodes(r *run) bool {
+	lacksMove := slices.ContainsFunc(c.telling(), func(m Move) bool { return len(r.stepsFor(m)) == 0 && r.mayPreempt(m) == nil })
+	return c.Concerns(r.outcome.Key) && !lacksMove && c.sounds(r) && c.share(r.has) > mostTraits
+}
+
+// failsWithout returns a variant of a run that lacks something that c needs, and still fails. It returns nil if there is
+// none. A long run makes the moves of a cause and has its traits by chance, so only this shows that it needs them.
+func (c *Cause) failsWithout(l *lab.Lab, r *run) *lab.Variant {
+	var all []lab.Variant
+	for _, m := range c.telling() {
+		all = append(all, r.variant(edit.Without(r.scenario, r.stepsFor(m)...), r.mayPreempt(m)...))
+	}
+	needsFile := c.lostFile != "" && c.hasMove(scenario.PowerCut)
+	for _, file := range filesWritten(r.outcome.Played) {
+		if needsFile && !SameFile(file, c.lostFile) {
+			all = append(all, r.variant(losingOnly(r.scenario, file)))
+		}
+	}
+	if i := slices.IndexFunc(all, func(v lab.Variant) bool { return l.Same(l.One(v)) }); i >= 0 {
+		return &all[i]
+	}
+	return nil
+}
+
+// alone returns a variant of a run that makes only the moves of c.
+func (c *Cause) alone(r *run) lab.Variant {
+	var own []int
+	for _, m := range c.Moves {
+		own = append(own, r.stepsFor(m)...)
+	}
+	s := r.scenario
+	switch {
+	case c.lostFile != "":
+		s = losingOnly(s, c.lostFile)
+	case c.hasMove(scenario.Kill):
+		s = withKills(s)
+	}
+	if !c.namesItsPlace() && !c.hasMove(scenario.Delay) {
+		s = withoutPreemptions(s)
+	}
+	return r.variant(edit.WithoutFunc(s, func(i int, step scenario.Step) bool {
+		_, isMove := nodeMove(step)
+		leadsThere := step.Verb == scenario.Do && c.namesItsPlace()
+		return isMove && !leadsThere && !slices.Contains(own, i)
+	}))
+}
+
+// allowEdges records that the edges of a run are no sign of another bug.
+func (c *Cause) allowEdges(r trait.Run) {
+	for t := range r.Traits {
+		c.edges[t] = true
+	}
+}
+
+// isForeign reports whether a run takes an edge that no run with the cause c has taken. Most runs of a large library do, so
+// it counts only if c has neither many traits nor a place to be known by.
+func (c *Cause) isForeign(r *run) bool {
+	if !c.hasFewTraits() || c.namesItsPlace() {
+		return false
+	}
+	for t := range r.Traits {
+		if t.Kind == trait.Site && t.Phase == trait.Always && !c.edges[t] {
+			return true
+		}
+	}
+	return false
+}
+
+// The first runs that leave doubt about a cause with many traits are shrunk, and later one in so many. The shrinking ends
+// after some runs.
+const (
+	shrunkOneIn   = 8
+	ascribingRuns = 100
+)
+
+// ascribeNodes is [Ascribe] for nodes.
+func ascribeNodes(ctx, spare context.Context, h repro.Harness, l *lab.Lab, causes []*Cause, s *scenario.Scenario) (Ascription, error) {
+	withTrail := slices.ContainsFunc(causes, (*Cause).needsTrail)
+	r := record(l, lab.Variant{Scenario: s}, withTrail)
+	var doubtful *run // what was left of the run before it was shrunk, or nil
+	isShrunk := false
+	for r != nil {
+		if len(r.unpreempted) == 0 { // a scenario cannot say so
+			s = r.scenario
+		}
+		i := slices.IndexFunc(causes, func(c *Cause) bool { return c.fitsNodes(r) })
+		if i < 0 {
+			return Ascription{Rest: s}, l.Err()
+		}
+		c := causes[i]
+		if rest := c.failsWithout(l, r); rest != nil {
+			causes = slices.Delete(causes, i, i+1)
+			r = record(l, *rest, withTrail)
+			continue
+		}
+		alone := record(l, c.alone(r), false)
+		suffices := alone != nil && c.sounds(alone) && !c.isForeign(alone)
+		switch {
+		case l.Err() != nil:
+			return Ascription{}, l.Err()
+		case suffices && doubtful != nil:
+			c.allowEdges(doubtful.Run)
+			return Ascription{Cause: c}, nil
+		case suffices, len(r.unpreempted) > 0:
+			return Ascription{Cause: c}, nil
+		case isShrunk && c.hasFewTraits():
+			causes = slices.Delete(causes, i, i+1)
+			continue
+		}
+		// The run needs more than the moves of c. That is luck or another bug, which only shrinking tells apart.
+		budget := ctx
+		if !c.hasFewTraits() {
+			c.doubted++
+			budget = spare
+			if isDue := c.doubted <= shrunkOneIn || c.doubted%shrunkOneIn == 0; isShrunk || !isDue || spare.Err() != nil {
+				return Ascription{Cause: c}, nil
+			}
+		}
+		smaller, err := shrinkBriefly(budget, h, l, s)
+		if l.SetBudget(ctx); err != nil {
+			return Ascription{}, err
+		}
+		doubtful, isShrunk = alone, true
+		r = record(l, lab.Variant{Scenario: smaller}, withTrail)
+	}
+	return Ascription{}, l.Err()
+}
+
+// shrinkBriefly returns the shortest scenario with the failure of s that ascribingRuns runs find, or fewer if ctx ends. It
+// spends the budget of the lab.
+func shrinkBriefly(ctx context.Context, h repro.Harness, l *lab.Lab, s *scenario.Scenario) (*scenario.Scenario, error) {
+	limited, stop := context.WithCancel(ctx)
+	defer stop()
+	last := l.Runs + ascribingRuns
+	smaller, err := repro.ShrinkNodes(limited, h, l, s.Clone(), repro.Goal{Lanes: 1, Status: func(status repro.Status) {
+		if status.Runs >= last {
+			stop()
+		}
+	}})
+	if errors.Is(err, context.Canceled) {
+		err = nil
+	}
+	return cmp.Or(smaller.Scenario, s), err
+}

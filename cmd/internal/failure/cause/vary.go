@@ -1,0 +1,54 @@
+package cause
+
+import (
+	"math"
+	"time"
+
+	"github.com/ijongo/ijongo/cmd/internal/failure/edit"
+	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+)
+
+// repeats reports whether two steps make the same move, at the same state or at none.
+func repeats(a, b scenario.Step) bool {
+	state := func(s scenario.Step) (none scenario.State) {
+		if s.When == nil {
+			return none
+		}
+		return scenario.State{Kind: s.When.Kind, Name: s.When.Name, Value: s.When.Value}
+	}
+	return a.Verb == b.Verb && moveOf(a).Operation == moveOf(b).Operation && state(a) == state(b)
+}
+
+// These constants bound the time by which an action is moved away from its state.
+const (
+	leastAway = 100 * time.Millisecond
+	mostAway  = 2 * time.Second
+)
+
+// away returns the time by which the nth run moves an action away from its state. It uses multiples of the
+// golden ratio, which are evenly spread however many are taken, and do not keep hitting a periodic state.
+func away(n int) time.Duration {
+	_, share := math.Modf(float64(n+1) * math.Phi)
+	return (leastAway + time.Duration(share*float64(mostAway-leastAway))).Round(time.Microsecond)
+}
+
+// vary returns the nth run of a variation s of the scenario, with the seeds by which the need is measured.
+func (m *measurement) vary(n Need, s *scenario.Scenario, run int) *scenario.Scenario {
+	if n.Near {
+		const first = 1 << 20 // beyond the seeds that the shrinker gives to steps
+		return edit.Reseeded(s, n.Step, first+uint64(run*scenario.MaxSteps))
+	}
+	return m.from.Of(s, run)
+}
+
+// rates counts the runs of a series that have the studied failure (own), and those that fail in any way
+// (any).
+type rates struct{ own, any lab.Rate }
+
+// below reports whether the failure is clearly less frequent in t than in high. If pooled is set, other
+// failures count towards the significance: one bug often fails several checks, and some of them seldom.
+func (t rates) below(high rates, pooled bool) bool {
+	return lab.ClearlyBelow(t.own, high.own) ||
+		pooled && lab.ClearlyBelow(t.any, high.any) && 3*t.own.Hits*high.own.Runs <= high.own.Hits*t.own.Runs
+}

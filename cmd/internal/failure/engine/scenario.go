@@ -1,0 +1,73 @@
+package engine
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"regexp"
+
+	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// Parse returns an input of a target with its scenario, if it is the text of one. A harness refuses a malformed
+// scenario without a run, so the input of a failure is never malformed.
+func Parse(data []byte, d *wire.Description) repro.Input {
+	in := repro.Input{Data: data}
+	if Of(d).Scenarios && scenario.Is(data) {
+		in.Scenario, _ = scenario.Parse(data) // nil if it is malformed
+	}
+	return in
+}
+
+// Lasting returns an input in the form in which its failure is confirmed; see [Kind.Converts].
+func Lasting(ctx context.Context, h repro.Harness, data []byte) ([]byte, error) {
+	if !Of(h.Description).Converts {
+		return data, nil
+	}
+	s, err := FailureOf(h, Parse(data, h.Description)).Steps(ctx)
+	if s == nil {
+		return data, err
+	}
+	return s.Format(), nil
+}
+
+// Convert returns the scenario of an input, and the outcome of its run. If the run fails, the scenario
+// expects the same failure.
+func Convert(ctx context.Context, r repro.Runner, input []byte) (s *scenario.Scenario, o wire.Outcome, err error) {
+	s, _, err = repro.Read(ctx, r, input)
+	if s == nil {
+		return nil, o, cmp.Or(err, errors.New("the input has no scenario, since the harness does not work with it (ijongo replay says why)"))
+	}
+	o, err = r.Run(ctx, s.Format(), false)
+	if o.Played != nil && (o.Fault != wire.OK || OfScenario(s).Converts) { // the hash marks it as drawn; see rules.Drawn
+		s.Run = o.Played.Hash
+	}
+	if o.Played != nil && o.Fault != wire.OK {
+		s.Expect = o.Key
+	}
+	return s, o, err
+}
+
+// Record writes into a scenario what its steps have achieved in the failing run p.
+func Record(s *scenario.Scenario, p *wire.Played) { OfScenario(s).record(s, p) }
+
+// linePosition matches the end of the key of a library's panic.
+var linePosition = regexp.MustCompile(` \(\S+\.go:[0-9]+\)$`)
+
+// Expectation returns what a scenario says of a failure with a key. For a library it leaves out the line of a panic,
+// which moves with any edit above it.
+func Expectation(s *scenario.Scenario, key string) string {
+	if OfScenario(s).Servers {
+		return key
+	}
+	return linePosition.ReplaceAllString(key, "")
+}
+
+// Expect makes a scenario expect the failure of a run.
+func Expect(s *scenario.Scenario, o wire.Outcome) {
+	s.Expect = Expectation(s, o.Key)
+	s.Check = rules.CheckOf(o)
+}

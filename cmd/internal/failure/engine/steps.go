@@ -1,0 +1,34 @@
+package engine
+
+import (
+	"context"
+
+	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
+	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+)
+
+// A stepped is the failure of a harness that plays scenarios. It has what nodes and clusters do alike.
+type stepped struct {
+	library
+	shrink func(context.Context, repro.Harness, *lab.Lab, *scenario.Scenario, repro.Goal) (repro.Shrunk, error)
+}
+
+func (f stepped) Steps(ctx context.Context) (*scenario.Scenario, error) {
+	if f.in.Scenario != nil {
+		return f.in.Scenario.Clone(), nil
+	}
+	s, _, err := repro.Read(ctx, f, f.in.Data)
+	return s, err
+}
+
+func (f stepped) Shrink(ctx context.Context, l *lab.Lab, g repro.Goal) (repro.Shrunk, error) {
+	s, err := f.Steps(ctx)
+	switch {
+	case err != nil:
+		return repro.Shrunk{Input: f.in.Data}, err
+	case s == nil:
+		return f.library.Shrink(ctx, l, g)
+	}
+	return f.shrink(ctx, f.Harness, l, s, g)
+}

@@ -1,0 +1,170 @@
+package experiment
+
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+	"slices"
+	"sort"
+
+	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
+	"github.com/ijongo/ijongo/cmd/internal/failure/edit"
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+)
+
+// An examination is the experiment for some kinds of step.
+type examination struct {
+	doing   string
+	verbs   []scenario.Verb
+	examine func(q *inquiry, step int) *Cause
+}
+
+// examinations are the experiments for each kind of step, in the order in which they are made. An error or a
+// lost write is cheap to find, and says most.
+var examinations = []examination{
+	{"letting calls succeed", []scenario.Verb{scenario.FailDisk, scenario.FillDisk, scenario.FillBlocks}, (*inquiry).diskError},
+	{"letting writes survive", []scenario.Verb{scenario.PowerCut}, (*inquiry).lostWrite},
+	{"moving the delay", []scenario.Verb{scenario.Delay}, (*inquiry).delay},
+	{"letting messages seem sent", []scenario.Verb{scenario.Reset, scenario.Kill, scenario.PowerCut, scenario.Stop}, (*inquiry).brokenPipe},
+	{"moving the crash", []scenario.Verb{scenario.Kill, scenario.PowerCut, scenario.Stop}, (*inquiry).crash},
+	{"letting messages pass", []scenario.Verb{scenario.Partition, scenario.Block, scenario.Drop, scenario.Pause}, (*inquiry).lostMessage},
+	{"letting messages be on time", []scenario.Verb{scenario.Slow, scenario.Jitter}, (*inquiry).lateMessages},
+	{"letting fsyncs be quick", []scenario.Verb{scenario.SlowDisk}, (*inquiry).slowSyncs},
+	{"leaving out arguments", []scenario.Verb{scenario.Do}, (*inquiry).argument},
+}
+
+const (
+	mostCauses   = 2
+	mostExamined = 3 // the last needed steps of each kind
+)
+
+// A Depth says how much [Diagnose] looks for.
+type Depth int
+
+const (
+	CausesOnly   Depth = iota
+	WithSuspects       // it also compares the failing and the passing twins
+)
+
+// Diagnose makes the experiments on a scenario that fails with its own seed. If the budget of the lab ends, the
+// result has what is known by then, and there is no error.
+func Diagnose(l *lab.Lab, s *scenario.Scenario, depth Depth) (*Diagnosis, error) {
+	q, before := &inquiry{Scenario: s, lab: l}, l.Runs
+	if !engine.OfScenario(s).Servers {
+		q.diagnoseNodes()
+	} else {
+		q.diagnoseCluster(depth)
+	}
+	q.Runs, q.Unfinished = l.Runs-before, l.Spent()
+	if q.Unfinished {
+		return new(q.Diagnosis), nil
+	}
+	return new(q.Diagnosis), l.Err()
+}
+
+func (q *inquiry) diagnoseCluster(depth Depth) {
+	q.try("recording the run", func() { q.base = q.trail(q.unchanged()) })
+	if !q.base.fails && !q.lab.Spent() {
+		return
+	}
+	q.LastWords = q.base.lastWords()
+	q.try("leaving out steps", q.findNeeded)
+	if q.lab.Spent() { // the experiments depend on which steps are needed
+		q.Untried = append(q.Untried, "examining the needed steps")
+	} else {
+		q.findCauses(examinations)
+	}
+	if depth == WithSuspects {
+		q.try("comparing failing and passing runs", q.findSuspects)
+	}
+}
+
+// try makes an experiment, and records it as untried if the lab stops before its end.
+func (q *inquiry) try(doing string, experiment func()) {
+	if q.lab.Err() == nil {
+		q.lab.Doing = doing
+		experiment()
+	}
+	if q.lab.Err() != nil {
+		q.Untried = append(q.Untried, doing)
+	}
+}
+
+// dropLast takes the actions from the last steps, as far as the run still fails. They would give a run from which
+// the cause has been taken another chance to fail.
+func (q *inquiry) dropLast() {
+	steps := edit.Acting(q.Scenario)
+	played := sort.SearchInts(steps, len(q.base.Acted))
+	kept, _ := lab.Edge(played, -1, func(n int) bool { return q.failsOnce(q.without(steps[n:]...)) })
+	if kept < len(steps) && q.adopt(edit.Without(q.Scenario, steps[kept:]...)) {
+		q.Needless = steps[kept:]
+	}
+}
+
+// findNeeded leaves out each step that acts. Of a long scenario only the last one is known to be needed.
+func (q *inquiry) findNeeded() {
+	q.dropLast()
+	steps := slices.DeleteFunc(edit.Acting(q.Scenario), func(i int) bool { return i >= len(q.base.Acted) || slices.Contains(q.Needless, i) })
+	if len(steps) > cause.MostSteps {
+		if q.lab.Err() == nil {
+			q.Needed = steps[len(steps)-1:]
+		}
+		return
+	}
+	var variants []variant
+	for _, i := range steps {
+		variants = append(variants, q.without(i))
+	}
+	for n, o := range q.run(variants...) {
+		if q.lab.Same(o) {
+			q.Needless = append(q.Needless, steps[n])
+		} else {
+			q.Needed = append(q.Needed, steps[n])
+		}
+	}
+	slices.Sort(q.Needless)
+}
+
+// findCauses examines the needed steps, the last ones first.
+func (q *inquiry) findCauses(all []examination) {
+	for _, e := range all {
+		steps := slices.DeleteFunc(slices.Clone(q.Needed), func(i int) bool {
+			return !slices.Contains(e.verbs, q.Scenario.Steps[i].Verb) || q.isRepeated(i)
+		})
+		for _, i := range slices.Backward(steps[max(0, len(steps)-mostExamined):]) {
+			if len(q.Confirmed()) == mostCauses || slices.ContainsFunc(q.Confirmed(), func(c Cause) bool { return c.Step == i }) {
+				continue
+			}
+			var c *Cause
+			q.try(fmt.Sprintf("%s (step %d)", e.doing, i), func() { c = e.examine(q, i) })
+			// What is not confirmed of an earlier step is mostly luck.
+			if c != nil && q.lab.Err() == nil && (c.Confirmed || i == steps[len(steps)-1]) && !q.has(c) {
+				q.Causes = append(q.Causes, *c)
+			}
+		}
+	}
+	if confirmed := q.Confirmed(); len(confirmed) > 0 {
+		q.Causes = confirmed
+	}
+	q.Causes = q.Causes[:min(len(q.Causes), mostCauses)]
+	slices.SortStableFunc(q.Causes, func(a, b Cause) int { return cmp.Compare(a.Step, b.Step) })
+}
+
+// has reports whether a cause is known already. Faults that overlap may do their harm at the same place.
+func (q *inquiry) has(c *Cause) bool {
+	return slices.ContainsFunc(q.Causes, func(known Cause) bool {
+		if c.Kind == Restart {
+			return known.Kind == Restart
+		}
+		return known.Confirmed == c.Confirmed && len(c.Places) > 0 && reflect.DeepEqual(known.Places, c.Places)
+	})
+}
+
+// isRepeated reports whether a power cut or a step at a state is needed again later. The earlier one has then missed its chance,
+// and only sets the scene.
+func (q *inquiry) isRepeated(step int) bool {
+	s := q.Scenario.Steps[step]
+	return (s.When != nil || s.Verb == scenario.PowerCut) && slices.ContainsFunc(q.Needed, func(i int) bool { return i > step && q.Scenario.Steps[i].String() == s.String() })
+}

@@ -1,0 +1,189 @@
+package experiment
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
+	"github.com/ijongo/ijongo/cmd/internal/failure/edit"
+	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// This file has the experiments on a failure of nodes. Their steps already name single messages, calls and places.
+
+// nodeExaminations are like examinations.
+var nodeExaminations = []examination{
+	{"leaving out the delay", []scenario.Verb{scenario.Delay, scenario.Stall, scenario.Fail, scenario.SlowDisk, scenario.FailDisk}, (*inquiry).nodeTrouble},
+	{"moving the crash", []scenario.Verb{scenario.Kill, scenario.PowerCut}, (*inquiry).nodeCrash},
+	{"letting messages pass", []scenario.Verb{
+		scenario.Lose, scenario.Postpone, scenario.Duplicate, scenario.Reorder, scenario.Partition, scenario.Block, scenario.Hold,
+	}, (*inquiry).nodeMessage},
+	{"leaving out the lie", []scenario.Verb{
+		scenario.Change, scenario.Omit, scenario.Repeat, scenario.Withhold, scenario.Replay, scenario.Forward, scenario.Impersonate,
+	}, (*inquiry).nodeLie},
+	{"leaving out the pause", []scenario.Verb{scenario.Pause}, (*inquiry).nodeTrouble},
+}
+
+// diagnoseNodes finds the suspects first, because their sample says which steps are needed.
+func (q *inquiry) diagnoseNodes() {
+	q.try("comparing failing and passing runs", func() {
+		sample := cause.SampleNodes(q.lab, q.Scenario)
+		q.Needed = sample.Needed
+		q.Needless = sample.Needless
+		q.Suspects = trait.OnePerFunction(trait.ContrastNodes(sample.Failing, sample.Passing))
+		q.Sample = Sample{Failing: len(sample.Failing), Passing: len(sample.Passing)}
+	})
+	q.findCauses(nodeExaminations)
+	q.Causes = q.Confirmed() // any change sends the rest of a run another way, so the others are mostly luck
+	q.try("leaving out all faults", func() {
+		if len(q.Confirmed()) == 0 && q.Sample.Failing > 0 && q.failsOnce(variant{scenario: edit.Faultless(q.Scenario)}) {
+			q.note("The run fails without any fault.")
+		}
+	})
+}
+
+// points returns the run of a variant with its points, and reports whether it has the failure.
+func (q *inquiry) points(v variant) (*wire.Played, bool) {
+	v.Trail = true
+	o := q.lab.One(v.inLab())
+	if o.Played == nil {
+		return new(wire.Played), false
+	}
+	return o.Played, q.lab.Same(o)
+}
+
+func placeAt(p *wire.Played, point wire.Point, role, what string) Place {
+	stack := trait.Shorten(p.CallersOf(point))
+	// The harness only passes a call of the library on, as a transport does.
+	isInHarness := func(f wire.Frame) bool { return strings.Contains(f.Pos, "_test.go:") }
+	for i := 1; i < len(stack); i++ {
+		if isInHarness(stack[i-1]) && !isInHarness(stack[i]) {
+			stack = stack[i:]
+			break
+		}
+	}
+	return Place{Role: role, At: point.At, Machine: point.Machine, What: what, Stack: stack}
+}
+
+// nodeTrouble names the goroutine, the callback or the sync that a step holds up or lets fail.
+func (q *inquiry) nodeTrouble(step int) *Cause {
+	p, _ := q.points(q.unchanged())
+	marks := cause.MarksOf(p, step)
+	if len(marks) == 0 {
+		return nil
+	}
+	s := q.Scenario.Steps[step]
+	mark := p.Trail[marks[0]]
+	c := &Cause{Kind: Delay, Step: step, Change: "if it does not wait"}
+	role := "waits"
+	switch s.Verb {
+	case scenario.Delay:
+		c.Sentence = fmt.Sprintf("a goroutine of %s has to wait at %s, here for %v", mark.Machine, s.When.State, s.By)
+	case scenario.Stall:
+		c.Sentence = fmt.Sprintf("the callback %s of %s has to wait", s.Name, mark.Machine)
+	case scenario.SlowDisk:
+		c.Sentence = fmt.Sprintf("a sync of %s has to be slow, here by %v", mark.Machine, s.By)
+	case scenario.Pause:
+		c.Sentence = "node " + mark.Machine + " has to be paused"
+		c.Change = "without the pause"
+	default:
+		c.Kind = Error
+		c.Sentence = fmt.Sprintf("a call of %s has to fail", mark.Machine)
+		c.Change = "if it succeeds"
+		role = "fails"
+	}
+	if mark.Stack != 0 {
+		c.Places = []Place{placeAt(p, mark, role, s.Action.String())}
+	}
+	return q.confirm(c, q.unchanged(), q.without(step))
+}
+
+// nodeLie names the first message on which a lie acts.
+func (q *inquiry) nodeLie(step int) *Cause {
+	p, _ := q.points(q.unchanged())
+	i := slices.IndexFunc(p.Trail, func(point wire.Point) bool {
+		return point.Step == step && point.Kind == q.Scenario.Steps[step].Verb.String()
+	})
+	if i < 0 {
+		return nil
+	}
+	first := p.Trail[i]
+	c := &Cause{Kind: Message, Step: step, Change: "without that lie"}
+	c.Sentence = fmt.Sprintf("the faulty node %s has to %s", first.Machine, q.Scenario.Steps[step].Action)
+	if first.Stack != 0 {
+		c.Places = []Place{placeAt(p, first, "sent", fmt.Sprintf("%s, to %s", first.Data, first.To))}
+	}
+	return q.confirm(c, q.unchanged(), q.without(step))
+}
+
+// nodeMessage finds the kinds of message that the fault of a step has to meet.
+func (q *inquiry) nodeMessage(step int) *Cause {
+	m := cause.MeetingOf(q.lab, q.Scenario, step)
+	if len(m.Messages) == 0 {
+		return nil
+	}
+	first := m.Messages[0]
+	fate := cause.Fates[first.Kind]
+	c := &Cause{Kind: Message, Step: step, Change: "without that step"}
+	c.Sentence = fmt.Sprintf("the %s from %s to %s has to be %s", first.Name, first.Machine, first.To, fate)
+	if len(m.Messages) > 1 {
+		kinds := strings.Join(cause.NamesOf(m.Messages), " and ")
+		c.Sentence = fmt.Sprintf("%s messages have to be %s, here %d by %q", kinds, fate, len(m.Messages), q.Scenario.Steps[step].Action)
+	}
+	c.Places = []Place{placeAt(m.Played, first, fate, fmt.Sprintf("%s, to %s", first.Data, first.To))}
+	return q.confirm(c, variant{q.Scenario, m.Experiment}, q.without(step))
+}
+
+// nodeCrash finds the writes that a power cut has to lose, or else the calls between which a crash does its harm.
+func (q *inquiry) nodeCrash(step int) *Cause {
+	p, _ := q.points(q.unchanged())
+	marks := cause.MarksOf(p, step)
+	if len(marks) == 0 {
+		return nil
+	}
+	killed := variant{scenario: edit.Killed(q.Scenario, step)}
+	if q.Scenario.Steps[step].Verb == scenario.PowerCut && !q.failsOnce(killed) {
+		if c, failing := q.nodeLoss(p, step); c != nil {
+			return q.confirm(c, failing, killed)
+		}
+	}
+	c := &Cause{Kind: Crash, Step: step, Change: "without the crash", Sentence: "several nodes have to crash"}
+	if len(marks) == 1 {
+		q.crashWindow(c, p.Trail[:marks[0]+1])
+	}
+	return q.confirm(c, q.unchanged(), q.without(step))
+}
+
+func callWords(call wire.Point) string {
+	if call.OfName {
+		return "changes the directory entry " + call.Name
+	}
+	return map[string]string{wire.PointSend: "sends ", "write": "writes to ", "sync": "syncs "}[call.Kind] + call.Name
+}
+
+// crashWindow describes the calls between which a crash makes the run fail. The points are those of the failing run up to
+// the crash.
+func (q *inquiry) crashWindow(c *Cause, points []wire.Point) {
+	c.Sentence = "node " + points[len(points)-1].Machine + " has to crash"
+	w, ok := cause.WindowOf(q.lab, q.Scenario, c.Step, points)
+	if !ok {
+		return
+	}
+	var sides []string
+	add := func(side string, call wire.Point) {
+		sides = append(sides, side+" it "+callWords(call))
+		c.Places = append(c.Places, placeAt(w.Played, call, side, callWords(call)))
+	}
+	if w.Opens {
+		add("after", w.Calls[w.First-1])
+	}
+	if w.Closes {
+		add("before", w.Calls[w.Last])
+	}
+	if len(sides) > 0 {
+		c.Sentence += ", in this run " + strings.Join(sides, " and ")
+	}
+}

@@ -1,0 +1,60 @@
+package judge
+
+import (
+	"bytes"
+	"context"
+	"iter"
+	"math/rand/v2"
+
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// Redraw plays the events of a library's input with other seeds, and returns the first run that fails as
+// expected, or nil.
+//
+// An input that passes may still lead to its bug, because an edit of the code can change the random numbers and map
+// orders that the run gets. An input that was saved before its library was deterministic has never determined them.
+func (j Judge) Redraw(ctx context.Context, input []byte, expected func(wire.Outcome) bool) (*wire.Outcome, error) {
+	const mostSeeds = 1000
+	for o, err := range j.Reseeded(ctx, input, mostSeeds) {
+		switch {
+		case err != nil:
+			return nil, err
+		case o.Fault != wire.OK && expected(o):
+			return &o, nil
+		case o.Fault == wire.Hang: // each further run might cost the timeout
+			return nil, nil
+		}
+	}
+	return nil, nil
+}
+
+// Reseeded plays the events of a library's input with up to n other seeds. It makes no run if the library
+// uses no randomness, or if its inputs have no seed.
+func (j Judge) Reseeded(ctx context.Context, input []byte, n int) iter.Seq2[wire.Outcome, error] {
+	const (
+		seedBytes  = 8      // the seed is at the start of the input's header
+		mostEvents = 50_000 // limits the events of all runs together
+	)
+	if in := engine.Parse(input, j.Description); in.Scenario != nil {
+		return j.Similar(ctx, in, n)
+	}
+	if !j.Draws || j.Header == 0 || j.Record == 0 {
+		return func(func(wire.Outcome, error) bool) {}
+	}
+	// An input is a header of j.Header bytes, followed by events of j.Record bytes each.
+	padded := append(bytes.Clone(input), make([]byte, max(0, j.Header-len(input)))...)
+	events := 1 + (len(padded)-j.Header)/j.Record
+	seeds := rand.NewChaCha8([32]byte{})
+	inputs := func(yield func([]byte) bool) {
+		for range min(n, mostEvents/events) {
+			other := bytes.Clone(padded)
+			seeds.Read(other[:min(seedBytes, j.Header)]) // it never fails
+			if !yield(other) {
+				return
+			}
+		}
+	}
+	return j.Each(ctx, inputs, false)
+}

@@ -1,0 +1,64 @@
+package repro
+
+import (
+	"context"
+	"fmt"
+	"iter"
+	"slices"
+
+	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// A Runner runs inputs, as a campaign.Runner does.
+type Runner interface {
+	Run(ctx context.Context, input []byte, trace bool) (wire.Outcome, error)
+	Each(ctx context.Context, inputs iter.Seq[[]byte], trace bool) iter.Seq2[wire.Outcome, error]
+	lab.Runner
+}
+
+// A Harness is a fuzz function that is ready to run.
+type Harness struct {
+	Runner
+	*wire.Description
+
+	Executable string // the path of the test binary, or ""
+}
+
+// Player returns the player of the rules for scenarios.
+func (h Harness) Player(ctx context.Context) rules.Player {
+	return func(inputs iter.Seq[[]byte]) iter.Seq2[wire.Outcome, error] { return h.Each(ctx, inputs, false) }
+}
+
+// Read asks a harness for the scenario of an input, and for its settings and machines. That takes no run, so a hang
+// has a scenario too. The scenario is nil if the harness does not work with the settings of the input.
+func Read(ctx context.Context, r lab.Runner, input []byte) (*scenario.Scenario, *wire.Played, error) {
+	o, err := read(ctx, r, input)
+	if err != nil || o.Played == nil || o.Played.Scenario == "" {
+		return nil, nil, err
+	}
+	s, err := scenario.Parse([]byte(o.Played.Scenario))
+	if err != nil {
+		return nil, nil, fmt.Errorf("the harness wrote a scenario that cannot be read: %w", err)
+	}
+	return s, o.Played, nil
+}
+
+func read(ctx context.Context, r lab.Runner, input []byte) (wire.Outcome, error) {
+	return ask(ctx, r, wire.Request{Input: input, Read: true})
+}
+
+// ask makes one request. Such requests all go to the same process.
+func ask(ctx context.Context, r lab.Runner, request wire.Request) (wire.Outcome, error) {
+	for o, err := range r.Ask(ctx, slices.Values([]wire.Request{request})) {
+		return o, err
+	}
+	return wire.Outcome{}, nil
+}
+
+// Fatal reports whether a run with the fault f ends the process.
+func Fatal(f wire.Fault) bool {
+	return f == wire.Crash || f == wire.Exit || f == wire.Hang || f == wire.Memory
+}

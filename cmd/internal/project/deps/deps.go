@@ -1,0 +1,100 @@
+package deps
+
+import (
+	"context"
+	"slices"
+
+	"github.com/ijongo/ijongo/internal/base/gocode"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
+	"github.com/ijongo/ijongo/internal/gobuild/golist"
+	"github.com/ijongo/ijongo/rewrite/module"
+)
+
+// A System is the code of some servers, without utilities.
+type System struct {
+	// Packages are the servers' and those that they import, directly or not: all of their own
+	// modules, and the others that are not reached through a utility.
+	Packages []string
+
+	// Wrapped are the imports of each server that is only a main package around other modules.
+	Wrapped []string
+
+	// Own has the modules of the servers and of Wrapped.
+	Own map[string]bool
+
+	// Modules are those of the servers alone.
+	Modules []string
+}
+
+type listed struct {
+	ImportPath, Name  string
+	DepOnly           bool
+	Imports, CgoFiles []string
+	Module            struct{ Path string }
+}
+
+// Find returns the system whose servers are the packages that patterns match.
+func Find(ctx context.Context, dir string, patterns []string) (System, error) {
+	args := append([]string{"list", "-deps", "-json=ImportPath,Name,DepOnly,Imports,CgoFiles,Module", "--"}, patterns...)
+	all, err := goenv.Decode[listed](module.Go(ctx, dir, args...))
+	return systemOf(all), err
+}
+
+// Of is like Find, for servers that a listing has.
+func Of(l *golist.Listing, servers []string) System {
+	var all []listed
+	for _, p := range l.Closure(servers) {
+		if p.Module != nil {
+			all = append(all, listed{p.ImportPath, p.Name, !slices.Contains(servers, p.ImportPath), p.Imports, p.CgoFiles, struct{ Path string }{p.Module.Path}})
+		}
+	}
+	return systemOf(all)
+}
+
+// systemOf takes packages that each come after their imports.
+func systemOf(all []listed) System {
+	all = slices.DeleteFunc(all, func(p listed) bool { return p.Module.Path == "" || p.Module.Path == module.Runtime })
+	s, reached := System{Own: map[string]bool{}}, map[string]bool{}
+	var libraries []listed
+	for _, p := range all {
+		if !p.DepOnly {
+			s.Own[p.Module.Path], reached[p.ImportPath] = true, true
+			s.Modules = append(s.Modules, p.Module.Path)
+			libraries = append(libraries, p.wrapped(all)...)
+		}
+	}
+	for _, p := range slices.Backward(all) {
+		if reached[p.ImportPath] && (s.Own[p.Module.Path] || p.matters()) {
+			s.Packages = append(s.Packages, p.ImportPath)
+			for _, path := range p.Imports {
+				reached[path] = true
+			}
+		}
+	}
+	slices.Reverse(s.Packages)
+	for _, p := range libraries {
+		s.Own[p.Module.Path], s.Wrapped = true, append(s.Wrapped, p.ImportPath)
+	}
+	slices.Sort(s.Wrapped)
+	s.Wrapped = slices.Compact(s.Wrapped)
+	return s
+}
+
+func (p listed) matters() bool { return len(p.CgoFiles) == 0 && !gocode.IsUtility(p.ImportPath) }
+
+// wrapped returns the imports that matter of a main package that has none from its own module.
+func (p listed) wrapped(all []listed) (libraries []listed) {
+	if p.Name != "main" {
+		return nil
+	}
+	for _, q := range all {
+		switch {
+		case !slices.Contains(p.Imports, q.ImportPath):
+		case q.Module == p.Module:
+			return nil
+		case q.matters():
+			libraries = append(libraries, q)
+		}
+	}
+	return libraries
+}

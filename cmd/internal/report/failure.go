@@ -1,0 +1,365 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
+	"github.com/ijongo/ijongo/cmd/internal/report/doc"
+	"github.com/ijongo/ijongo/cmd/internal/report/explanation"
+	"github.com/ijongo/ijongo/cmd/internal/report/story"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/gobuild/source"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// What a report shows of a cluster's failure.
+const (
+	reportedCalls   = 8  // of each stack in its message
+	reportedCallers = 1  // of each place of its cause
+	reportedSteps   = 12 // the last ones
+	reportedWaits   = 4  // the first ones
+	firstLines      = 8  // of its message, before it is shrunk
+)
+
+// Failure returns the report of a failure as text.
+func (o *Search) Failure(f *campaign.Failure) string {
+	return doc.Text(func(d *doc.Document) {
+		switch s := f.Parsed(); {
+		case s == nil:
+			o.inputFailure(d, f)
+		case !hasServers(f):
+			o.nodesFailure(d, f, s)
+		default:
+			o.scenarioFailure(d, f, s)
+		}
+	})
+}
+
+// hasServers reports whether the run of a failure has servers, whose steps and stacks a report lists.
+func hasServers(f *campaign.Failure) bool { return engine.OfScenario(f.Parsed()).Servers }
+
+// inputFailure reports a failure that is known by its bytes.
+func (o *Search) inputFailure(d *doc.Document, f *campaign.Failure) {
+	d.Line("--- FAIL: %s: %s", o.Target.Name, f.Key)
+	if o.Target.Package.Simulated { // a cluster's check has a name that reads as good news without "violated:"
+		d.Quote(f.Text)
+	} else {
+		d.Quote(inputMessage(f.Key, f.Text, o.Sources))
+	}
+	d.Gap()
+	d.Sources = o.Sources
+	what, file := "input", fileOf(f)
+	if f.Events {
+		what = "schedule"
+		o.drawEvents(d, f)
+	}
+	d.Field(what, "%s%s%s", f.Length(), doc.If(f.Found > f.Size, ", %d before shrinking", f.Found), foundIn(f))
+	addFlakyRate(d, f)
+	o.remarks(d, f)
+	if !f.Events { // the report of a schedule needs the room, and has the file in two commands
+		d.Field("file", "%s", near(file))
+	}
+	o.addTestCommand(d, f)
+	d.Field("replay", "%s", commandOn("replay", file))
+	if f.Events {
+		d.Field("why", "%s", commandOn("explain", file))
+	}
+}
+
+// scenarioFailure reports the failure of a cluster: what went wrong, the steps, the cause, and what to do next.
+func (o *Search) scenarioFailure(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
+	d.Line("--- FAIL: %s: %s", o.Target.Name, headline(f))
+	o.evidence(d, f, s)
+	o.remarks(d, f)
+	o.scenarioRemarks(d, f, s)
+	d.Field("scenario", "%s, %s", near(f.ScenarioPath()), ScenarioSize(s))
+	if f.FoundIn.Run > 0 {
+		d.Field("found", "in %s", f.FoundIn.String())
+	}
+	d.Field("why", "%s", commandOn("explain", f.ScenarioPath()))
+	d.Field("then", "with the same file, replay prints the timeline, and confirm checks a fix")
+}
+
+// evidence adds the message, the steps and the cause of a cluster's failure.
+func (o *Search) evidence(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
+	d.Sources = o.Sources
+	d.Quote(symptomOf(f).Message(reportedCalls))
+	d.Gap()
+	d.Fields("steps", stepLines(f, s)...)
+	waits, _ := symptomOf(f).Waits(f.Records)
+	d.Fields("waits", waits[:min(len(waits), reportedWaits)]...)
+	if !o.cause(d, f) {
+		noCause(d, f)
+	}
+	causeRemarks(d, f)
+	addFlakyRate(d, f)
+}
+
+// Finding returns the report of a failure without advice and commands, for the live view and the coverage page.
+// Its first line says what went wrong, and the others are indented.
+func Finding(f *campaign.Failure, sources *source.Finder) string {
+	return doc.Text(func(d *doc.Document) {
+		if hasServers(f) {
+			d.Line("%s", headline(f))
+			(&Search{Sources: sources}).evidence(d, f, f.Parsed())
+		} else {
+			d.Line("%s", doc.Words(f.Key))
+			d.Sources = sources
+			d.Quote(f.Text)
+			d.Gap()
+			addFlakyRate(d, f)
+		}
+		d.Field("file", "%s, %s%s", near(fileOf(f)), f.Length(), doc.If(f.SymptomOf != "", ", a symptom of %s", f.SymptomOf))
+	})
+}
+
+// postedFailure reports a failure with all that it takes to repeat it elsewhere.
+func (o *Search) postedFailure(d *doc.Document, f *campaign.Failure) error {
+	title, message := f.Key, f.Text
+	if hasServers(f) {
+		title, message = headline(f), symptomOf(f).Message(symptom.AllCalls)
+	}
+	d.Heading(3, "%s", doc.Name(title))
+	o.cause(d, f)
+	d.Gap()
+	d.Quote(message)
+	o.remarks(d, f)
+	causeRemarks(d, f)
+	if len(f.Timeline) > 0 {
+		d.Folded("What happens, in "+f.Length(), func() {
+			if !hasServers(f) {
+				explanation.DrawEvents(d, f.Records, f.Timeline, doc.ScreenLines, eventNumber)
+				return
+			}
+			explanation.Draw(d, story.Of(f.Records, f.Timeline).Brief(explanation.FirstRows, explanation.LastRows), func(int) string { return "" })
+		})
+	}
+	return o.reproduction(d, f)
+}
+
+func headline(f *campaign.Failure) string { return symptomOf(f).Headline() }
+
+func symptomOf(f *campaign.Failure) symptom.Symptom {
+	return symptom.Of(wire.Outcome{Key: f.Key, Oracle: f.Oracle, Text: f.Text, Facts: f.Facts})
+}
+
+// mostInput is the longest input that a comment has, in bytes of its text.
+const mostInput = 4000
+
+func (o *Search) reproduction(d *doc.Document, f *campaign.Failure) error {
+	name := o.Target.Name + "/" + f.Name
+	file, input := "testdata/scenarios/"+name+campaign.ScenarioExt, f.Scenario
+	if f.Scenario == "" {
+		data, err := os.ReadFile(filepath.Join(f.Dir, "input.go-fuzz"))
+		if err != nil || len(data) > mostInput {
+			return err
+		}
+		file, input = "testdata/fuzz/"+name, string(data)
+	}
+	how := doc.Verbatim(quote.Shell("ijongo", "replay", file))
+	if f.GoTestCount > 0 {
+		how = o.withReplayFlags("go test", f)
+	}
+	d.Line("To reproduce it, write this to %s in %s, and run %s there:", doc.Code(file), doc.Code(o.Target.Package.ImportPath), how)
+	d.File("", input)
+	return nil
+}
+
+// cause adds what experiments have confirmed, and reports whether they have.
+func (o *Search) cause(d *doc.Document, f *campaign.Failure) bool {
+	if len(f.Diagnosis.Confirmed()) == 0 {
+		return false
+	}
+	label := "cause"
+	if d.Markdown {
+		label = "Cause"
+	}
+	for _, c := range explanation.Causes(f.Diagnosis, o.Sources, reportedCallers) {
+		d.Field(label, "%s", c.Sentence)
+		for _, line := range c.Code {
+			d.Field("", "    %s", line)
+		}
+		label = ""
+	}
+	return true
+}
+
+// noCause says what the last power cuts have lost, and why there is no cause, unless a remark does.
+func noCause(d *doc.Document, f *campaign.Failure) {
+	losses, left := repro.Losses(f.Records)
+	label := "power"
+	for _, r := range losses {
+		d.Field(label, "%v", r)
+		label = ""
+	}
+	if left > 0 {
+		d.Field(label, "(and %s on power cuts in the timeline)", plural.Of(left, "more line"))
+	}
+	switch {
+	case f.Diagnosis == nil:
+	case f.Diagnosis.Unfinished:
+		d.Field("cause", "not known: -shrink or -time ran out (ijongo explain looks for it)")
+	default:
+		d.Field("cause", "no experiment has confirmed one; ijongo explain looks for suspects")
+	}
+}
+
+// stepLines returns the settings of a scenario, and the last steps that act before the failure.
+func stepLines(f *campaign.Failure, s *scenario.Scenario) (lines []string) {
+	played := stepsPlayed(f, s)
+	for i, step := range s.Steps[:played] {
+		if step.Verb != scenario.Wait || step.When != nil || step.Relative {
+			lines = append(lines, step.String()+position(f, i))
+		}
+	}
+	waits := played - len(lines)
+	if n := len(lines) - reportedSteps; n > 1 {
+		lines = slices.Replace(lines, 0, n, "("+plural.Of(n, "earlier step")+")")
+	}
+	if len(lines) == 0 {
+		lines = []string{"none acts before the failure"}
+	} else if rest := explanation.OtherSteps(waits, len(s.Steps)-played); rest != "" {
+		lines = append(lines, rest)
+	}
+	for i := range s.Set {
+		lines = slices.Insert(lines, i, fmt.Sprint("set ", s.Set[i:i+1]))
+	}
+	return lines
+}
+
+// stepsPlayed returns how many steps precede the first that is due after the run has ended.
+func stepsPlayed(f *campaign.Failure, s *scenario.Scenario) int {
+	var end time.Duration
+	for _, r := range f.Records {
+		end = max(end, r.At)
+	}
+	late := slices.IndexFunc(s.Steps, func(step scenario.Step) bool { return !step.Relative && step.At > end })
+	if late < 0 || end == 0 {
+		return len(s.Steps)
+	}
+	return late
+}
+
+// position returns a comment with the file and line at which the trigger of a step has come, or "".
+func position(f *campaign.Failure, step int) string {
+	for _, r := range f.Records {
+		if r.Kind == wire.Injected && r.Step == step && r.Name != "" {
+			return "  # " + r.Name
+		}
+	}
+	return ""
+}
+
+// fileOf returns the file of a failure that a user handles.
+func fileOf(f *campaign.Failure) string {
+	return cmp.Or(f.ScenarioPath(), filepath.Join(f.Dir, "input"))
+}
+
+// ScenarioSize says how long a scenario is, and how reliably it fails.
+func ScenarioSize(s *scenario.Scenario) string {
+	text := plural.Of(len(s.Steps), "step")
+	if s.Seeds > 0 {
+		text += fmt.Sprintf(" (fails with %d of %s)", s.Fails, plural.Of(s.Seeds, "other seed"))
+	}
+	return text
+}
+
+// remark qualifies the report of a failure.
+func remark(d *doc.Document, label, text string) { d.Field(label, "%s", doc.Name(text)) }
+
+func addFlakyRate(d *doc.Document, f *campaign.Failure) {
+	if f.Flaky() {
+		d.Field("flaky", "fails in %s runs", f.Rate())
+	}
+}
+
+func (o *Search) remarks(d *doc.Document, f *campaign.Failure) {
+	if f.Edit != "" {
+		remark(d, "edit", f.Edit)
+	}
+	if f.Unconfirmed {
+		remark(d, "note", "not confirmed: it failed once, and the search ended (the next search confirms it)")
+	}
+	if f.Unfinished && o.Unshrunk {
+		remark(d, "note", "shrinking is off; to shrink it: "+Command("minimize", PathArg(fileOf(f))))
+	} else if f.Unfinished {
+		remark(d, "note", "shrinking has not finished; to go on: "+Command("minimize", PathArg(fileOf(f))))
+	}
+	if f.FirstMessage != "" {
+		remark(d, "changed", "before shrinking, the message was: "+f.FirstMessage)
+	}
+	if i := slices.IndexFunc(f.Records, isKnown); i >= 0 {
+		known, _, _ := strings.Cut(symptom.Bare(f.Records[i]), "\n")
+		remark(d, "note", "it may follow from a known failure earlier in its run: "+known)
+	}
+	if kinds := optionalFaults(f); len(kinds) > 0 {
+		remark(d, "note", fmt.Sprintf("the default faults include %s (if the system need not survive that, write c.Faults = cluster.DefaultFaults &^ cluster.%s)",
+			strings.Join(kinds, " and "), strings.Join(kinds, " &^ cluster.")))
+	}
+}
+
+// causeRemarks says what a failure needs, and names other failures that need the same.
+func causeRemarks(d *doc.Document, f *campaign.Failure) {
+	if f.Cause != nil {
+		remark(d, "needs", f.Cause.Text)
+	}
+	for _, s := range f.Symptoms {
+		remark(d, "also", fmt.Sprintf("%s (%s)", s.Key, near(filepath.Dir(f.Dir), s.Name)))
+	}
+	if f.LikeKnown != "" {
+		remark(d, "note", fmt.Sprintf("it has the cause of the known %s, which violates another check (to ignore both, add %s)",
+			f.LikeKnown, quote.Shell("-known", PathArg(f.ScenarioPath()))))
+	}
+	if f.Foreign != "" {
+		remark(d, "note", fmt.Sprintf("it needs the faults of a known scenario, but the known scenario never does this: %s (if it is the same bug, add %s)",
+			f.Foreign, quote.Shell("-known", PathArg(f.ScenarioPath()))))
+	}
+}
+
+func (o *Search) scenarioRemarks(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
+	o.noteUnpublished(d)
+	if !f.Unfinished && f.Diagnosis != nil && len(f.Diagnosis.Needless) > 0 {
+		remark(d, "note", "this run does not need every step; they make the failure likelier with other seeds")
+	}
+	if s.Seeds > 0 && s.Fails == 0 && f.Found > f.Size {
+		remark(d, "note", "it rests on one seed; the input before shrinking may fail more reliably: "+near(f.Dir, "original"))
+	}
+}
+
+func (o *Search) noteUnpublished(d *doc.Document) {
+	if o.Unpublished {
+		remark(d, "note", "it is not written to testdata/scenarios, where -known would take it for a known bug; to accept it, copy it there")
+	}
+}
+
+// isKnown reports whether a record is a failure that its run has gone past.
+func isKnown(r wire.Record) bool { return r.Kind == wire.Said && r.Name == "" }
+
+// optionalFaults returns the kinds of fault in a failure's scenario that its harness has not
+// named, and that a correct system may not be built for. One that is not shrunk has many that it does not need.
+func optionalFaults(f *campaign.Failure) (kinds []string) {
+	s := f.Parsed()
+	if !f.DefaultFaults || f.Unfinished || s == nil {
+		return nil
+	}
+	for _, k := range []struct {
+		verb scenario.Verb
+		name string
+	}{{scenario.Stop, "Stop"}, {scenario.Join, "Join"}} {
+		if slices.ContainsFunc(s.Steps, func(step scenario.Step) bool { return step.Verb == k.verb }) {
+			kinds = append(kinds, k.name)
+		}
+	}
+	return kinds
+}

@@ -1,0 +1,35 @@
+package report
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/ijongo/ijongo/cmd/internal/build"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/target"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// TestRestsOnOneSeed: a scenario that fails with no other seed comes with the input as it was found.
+func TestRestsOnOneSeed(t *testing.T) {
+	for rate, want := range map[string]bool{"fails 0 of 20": true, "fails 1 of 20": false, "": false} {
+		o := &Search{Target: &target.Target{Function: target.Function{Package: &build.Package{}}}}
+		text := o.Failure(&campaign.Failure{Dir: "lost", Size: 1, Found: 9, Scenario: "ijongo scenario 1\nat 1s: kill a for 1s\n" + rate})
+		if got := regexp.MustCompile(`rests on one seed.*lost/original\n`).MatchString(text); got != want {
+			t.Errorf("with %q the report is\n%s", rate, text)
+		}
+	}
+}
+
+func TestStepsAfterTheFailure(t *testing.T) {
+	o := &Search{Target: &target.Target{Function: target.Function{Package: &build.Package{}}}}
+	text := o.Failure(&campaign.Failure{
+		Records:  []wire.Record{{At: 2 * time.Second}},
+		Scenario: "ijongo scenario 1\nat 1s: kill a for 1s\nat 2s: wait\nat 3s: kill b for 1s\nafter 1s: kill c for 1s\n",
+	})
+	if want := "steps:    at 1s: kill a for 1s\n              (not listed: 1 step of waiting, 2 steps after the failure)\n    scenario: "; !strings.Contains(text, want) {
+		t.Errorf("the report is\n%s", text)
+	}
+}

@@ -1,0 +1,98 @@
+package target
+
+import (
+	"context"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/cmd/internal/build"
+	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
+	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/revision"
+	"github.com/ijongo/ijongo/rewrite"
+	"github.com/ijongo/ijongo/rewrite/change"
+	ijon "github.com/ijongo/ijongo/runtime"
+)
+
+// forgetLostChange clears the recorded flag -changed if its commit is gone, or its patch no longer applies. The
+// flag has only guided a search, so a stored scenario, failure or campaign still works without it.
+func (t *Target) forgetLostChange(ctx context.Context) {
+	changed := t.Info.Changed
+	if changed == "" || changed == t.validChange {
+		return
+	}
+	if t.bundled != nil || change.Module(changed) != "" { // a bundle and a MODULE@VERSION need no history
+		return
+	}
+	if canCompare(t.Context(ctx), t.Package.Dir, changed) {
+		t.validChange = changed
+		return
+	}
+	t.Logf("building without the recorded -changed %s, which is not in this checkout's history", quote.Line(changed))
+	t.Info.Changed = ""
+}
+
+var commitHash = regexp.MustCompile(`^[0-9a-f]{40,}$`)
+
+// canCompare reports whether the code in dir can be compared with changed, which is a patch, a commit hash, or a name
+// such as "main".
+func canCompare(ctx context.Context, dir, changed string) bool {
+	if revision.IsPatch(changed) {
+		_, err := revision.Since(ctx, dir, changed)
+		return err == nil
+	}
+	commonAncestor, err := revision.Resolve(ctx, dir, changed) // git merge-base HEAD changed
+	if err != nil {
+		return false
+	}
+	if commitHash.MatchString(changed) {
+		// The commit must be an ancestor of HEAD. That it exists is not enough: an amended commit still does.
+		return commonAncestor == changed
+	}
+	return true // a branch may have moved on, so any common ancestor will do
+}
+
+// changedFuncs returns the functions that a build has annotated because of -changed.
+func changedFuncs(m *rewrite.Manifest) (names []string) {
+	for _, a := range m.Annotations {
+		if a.Goal != ijon.ChangeGoal {
+			continue
+		}
+		// A key such as "kv.open: n++" names a function and a statement. NamedPlace extracts the function, "open".
+		if function := revision.NamedPlace(a.Key); function != "" {
+			names = append(names, a.Package+"."+function)
+		}
+	}
+	return slices.Compact(names)
+}
+
+// buildOfSearch returns the binary of the search that found the target's scenario, if that search used -changed. Only
+// this binary repeats the run exactly, because the annotations that -changed adds take simulated time.
+//
+// It looks in the user's cache, or in buildDir if the cache is unusable. It returns nil if there is no such binary, or
+// if the binary is out of date.
+func (t *Target) buildOfSearch(ctx context.Context, o build.Options, buildDir string) (*build.Binary, error) {
+	f := t.failureOfScenario()
+	if f == nil || f.Changed == "" {
+		return nil, nil
+	}
+	o.Changed = f.Changed
+	o.Aims = f.Aims
+	return build.Current(t.Context(ctx), t.Package, o, buildDir)
+}
+
+// failureOfScenario returns the campaign's failure that has the same name and text as the target's scenario. It returns
+// nil if no such failure can be loaded, as for a scenario that the user has written or edited.
+func (t *Target) failureOfScenario() *campaign.Failure {
+	// Versions may follow scenarioSuffix: if t.Dir ends in FuzzKV+scenario+v1.2, the campaign is in FuzzKV+v1.2.
+	campaignDir := strings.Replace(t.Dir, scenarioSuffix, "", 1)
+	name := strings.TrimSuffix(filepath.Base(t.Scenario.Path), judge.ScenarioExt)
+	f, err := campaign.LoadFailure(filepath.Join(campaignDir, "failures", name))
+	if err != nil || f.Scenario != string(t.Scenario.Format()) {
+		return nil
+	}
+	return f
+}

@@ -1,0 +1,69 @@
+package target
+
+import (
+	"crypto/sha256"
+	"debug/elf"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
+	"github.com/ijongo/ijongo/internal/simulator/abi"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// loaderVariables say where a program with C finds its shared libraries.
+var loaderVariables = []string{"LD_LIBRARY_PATH", "LD_PRELOAD"}
+
+// hostVariable returns the variable that tells the cluster in a binary what its machines may see of the host.
+// The binary runs with env.
+func (t *Target) hostVariable(binary string, env goenv.Env) string {
+	names := t.passedVariables()
+	files := []string{binary}
+	for _, path := range t.Package.Programs {
+		files = append(files, filepath.Join(filepath.Dir(binary), abi.ProgramLink, filepath.FromSlash(path)))
+	}
+	// The digest is in files that are shared, and the hash of a short secret would give that secret away.
+	isUnrecorded := func(name string) bool { return !slices.Contains(t.Info.Env, name+"="+env.Get(name)) }
+	h, known := sha256.New(), !slices.ContainsFunc(names, isUnrecorded)
+	for _, file := range files {
+		id, dynamic := identify(file)
+		fmt.Fprintln(h, id)
+		if known = known && id != ""; dynamic {
+			names = append(names, loaderVariables...)
+		}
+	}
+	host := wire.Host{Package: t.Package.ImportPath, Variables: slices.Compact(slices.Sorted(slices.Values(names)))}
+	for _, name := range slices.Concat(host.Variables, []string{abi.EnvC}) {
+		fmt.Fprintf(h, "%s=%q\n", name, env.Get(name))
+	}
+	if known {
+		host.Build = fmt.Sprintf("%.16x", h.Sum(nil))
+	}
+	text, _ := json.Marshal(host) // strings always marshal
+	return wire.EnvHost + "=" + string(text)
+}
+
+// identify returns the hash of a program's contents, which is the last part of its Go build ID, and whether it
+// loads shared libraries. The hash is "" if the program has none.
+func identify(file string) (hash string, dynamic bool) {
+	r, err := os.Open(file)
+	if err != nil {
+		return "", false // starting it reports the error
+	}
+	defer r.Close()
+	f, err := elf.NewFile(r)
+	if err != nil {
+		return "", false
+	}
+	if note := f.Section(".note.go.buildid"); note != nil {
+		text, _ := note.Data() // without it there is no slash
+		if i := strings.LastIndexByte(string(text), '/'); i >= 0 {
+			hash = strings.TrimRight(string(text[i+1:]), "\x00")
+		}
+	}
+	return hash, f.Section(".interp") != nil
+}

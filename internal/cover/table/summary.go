@@ -1,0 +1,167 @@
+package table
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/internal/base/ordered"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/internal/cover"
+	ijon "github.com/ijongo/ijongo/runtime"
+)
+
+// Summary prints how much is covered: in each package, each group and each item. The annotations
+// without bins follow.
+func Summary(w io.Writer, p *cover.Profile) error {
+	g := grid{right: map[int]bool{2: true, 3: true}}
+	for _, pkg := range p.Packages() {
+		if len(pkg.Groups) == 0 {
+			continue
+		}
+		total := cover.ScoreOf(pkg.Items())
+		g.row(PackageName(pkg.Path), "", bins(&total), share(&total), "")
+		for _, group := range pkg.Groups {
+			addGroup(&g, &group)
+		}
+	}
+	if total := p.Score(); len(p.Items) > 0 {
+		g.row("total", "", bins(&total), share(&total), strings.Join(totalRemarks(&total), ", "))
+	}
+	if edges := cover.EdgeScore(p.Edges); edges.Wanted > 0 {
+		g.row("edges", "", bins(&edges), share(&edges), "")
+	}
+	if len(g.rows) > 0 && len(p.Readings) > 0 {
+		g.row("")
+	}
+	_, err := io.WriteString(w, g.String()+readings(p, valuesWidth))
+	return err
+}
+
+func addGroup(g *grid, group *cover.Group) {
+	s := cover.ScoreOf(group.Items)
+	g.row("  "+cmp.Or(group.Name, "properties"), "", bins(&s), share(&s), "")
+	for _, i := range group.Items {
+		s := cover.ScoreOf([]*cover.Item{i})
+		g.row("    "+i.Name, i.Kind, bins(&s), share(&s), strings.Join(remarks(i, i.Label), ", "))
+	}
+}
+
+// PackageName returns the name of a package in a report.
+func PackageName(path string) string { return cmp.Or(path, "harness") }
+
+func bins(s *cover.Score) string {
+	if s.Wanted == 0 {
+		return "-"
+	}
+	return fmt.Sprintf("%d/%d", s.Covered, s.Wanted)
+}
+
+// share returns the percentage of a score, or a dash if nothing was measured.
+func share(s *cover.Score) string {
+	if s.Wanted == 0 {
+		return "-"
+	}
+	return Percent(s.Percent())
+}
+
+// Percent formats a percentage. Only 100 becomes 100.0%, and only 0 becomes 0.0%.
+func Percent(p float64) string {
+	shown := math.Round(p*10) / 10
+	switch {
+	case shown == 100 && p < 100:
+		shown = 99.9
+	case shown == 0 && p > 0:
+		shown = 0.1
+	}
+	return fmt.Sprintf("%.1f%%", shown)
+}
+
+// totalRemarks returns the rest of the line of the total. Large crosses make the mean of the items much higher
+// than the share of all bins, so that it would mislead alone.
+func totalRemarks(s *cover.Score) (list []string) {
+	const misleading = 10 // percentage points
+	if ofBins := 100 * float64(s.Covered) / float64(max(s.Wanted, 1)); s.Percent() > ofBins+misleading {
+		list = append(list, "the mean of the items; "+Percent(ofBins)+" of all bins")
+	}
+	if s.Excused > 0 {
+		list = append(list, plural.Of(s.Excused, "bin")+" of rare items missing")
+	}
+	return list
+}
+
+// remarks returns the rest of the line of an item, with bins named by name.
+func remarks(i *cover.Item, name func(*cover.Bin) string) (list []string) {
+	if b := i.Violated(); b != nil {
+		list = append(list, fmt.Sprintf("VIOLATED: %s, %s", name(b), plural.Of(b.Hits, "hit")))
+	}
+	if i.Vacuous() {
+		list = append(list, neverDone(i))
+	}
+	for k := range i.Bins {
+		if b := &i.Bins[k]; b.Kind == ijon.Info && b.Hits > 0 && (b.Name == "outside" || b.Name == "skipped") {
+			list = append(list, fmt.Sprintf("%d %s", b.Hits, b.Name))
+		}
+	}
+	if i.Forgotten {
+		list = append(list, "instances forgotten")
+	}
+	if i.Rare {
+		list = append(list, "rare")
+	}
+	return list
+}
+
+// neverDone says that the item was never evaluated.
+func neverDone(i *cover.Item) string {
+	switch {
+	case i.Kind == "unreachable":
+		return "never reached"
+	case i.Property():
+		return "never evaluated"
+	case i.Kind == "seq":
+		return "never begun"
+	}
+	return "never sampled"
+}
+
+// functions returns the edges of each function, in the order of the source.
+func functions(p *cover.Profile) [][]*cover.Edge {
+	return ordered.Groups(p.Edges, func(e *cover.Edge) [2]string { return [2]string{e.Package, e.Func} })
+}
+
+// addFunction adds a row that ends in what is known of the edges of a function.
+func addFunction(g *grid, edges []*cover.Edge, text string) {
+	file, line, _ := cover.SplitPos(edges[0].Pos)
+	g.row(fmt.Sprintf("%s:%d:", file, line), edges[0].Func, text)
+}
+
+// Funcs prints the share of edges taken in each function, as go tool cover -func
+// does for statements.
+func Funcs(w io.Writer, p *cover.Profile) error {
+	g := grid{right: map[int]bool{2: true}}
+	for _, f := range functions(p) {
+		s := cover.EdgeScore(f)
+		addFunction(&g, f, share(&s))
+	}
+	total := cover.EdgeScore(p.Edges)
+	g.row("total:", "(edges)", share(&total))
+	return g.write(w)
+}
+
+// Missed prints the n functions in which most edges were not taken.
+func Missed(w io.Writer, p *cover.Profile, n int) error {
+	list := functions(p)
+	missed := func(f []*cover.Edge) int { return len(f) - cover.EdgeScore(f).Covered }
+	slices.SortStableFunc(list, func(a, b []*cover.Edge) int { return cmp.Compare(missed(b), missed(a)) })
+	g := grid{}
+	for _, f := range list[:min(n, len(list))] {
+		if missed(f) > 0 {
+			addFunction(&g, f, fmt.Sprintf("%d of %d", missed(f), len(f)))
+		}
+	}
+	return g.write(w)
+}

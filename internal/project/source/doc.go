@@ -1,2 +1,0 @@
-// Package source finds the files that a build is made of, and names the build by their contents.
-package source

@@ -1,0 +1,72 @@
+//go:build go1.26
+
+package rules
+
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// This file says which steps of a scenario have to have an effect.
+
+// Drawn reports whether a scenario is still as a search drew it: a converted byte input or a drawn run that
+// was never shrunk. Such a scenario has many steps that nobody meant to have an effect, so it can pass even
+// if some steps have none.
+func Drawn(s *scenario.Scenario) bool {
+	if s.OfNodes {
+		return s.Seeds == 0 && s.Run != 0
+	}
+	if s.Seeds > 0 || len(s.Machines) == 0 || len(s.Steps) == 0 {
+		return false
+	}
+	last := s.Steps[len(s.Steps)-1]
+	isWait := last.Verb == scenario.Wait && last.When == nil
+	return s.Watch || isWait && last.Seed == 0
+}
+
+// TookAllSteps reports whether a run of s or of a variant has passed, and its steps have had their effects.
+func TookAllSteps(s *scenario.Scenario, o wire.Outcome) bool {
+	p := o.Played
+	if o.Fault != wire.OK {
+		return false
+	}
+	if p.Refused != nil || p.Missed != nil || slices.ContainsFunc(p.Idle, isLost) {
+		return false
+	}
+	return mayIdle(s) || !slices.ContainsFunc(p.Idle, isFault)
+}
+
+// inBoth returns the elements of a whose steps are also in b.
+func inBoth(a, b []wire.Idle) []wire.Idle {
+	return slices.DeleteFunc(slices.Clone(a), func(ours wire.Idle) bool {
+		return !slices.ContainsFunc(b, func(theirs wire.Idle) bool { return theirs.Step == ours.Step })
+	})
+}
+
+// mayIdle reports whether a scenario can pass although some steps have no effect. In a failure of nodes, the
+// harness marks the steps that must not be idle as lost. A scenario that has never failed may just be wrong.
+func mayIdle(s *scenario.Scenario) bool {
+	hasFailed := s.Seeds > 0 || endsProcess.MatchString(s.Expect) // such a run leaves no hash
+	return s.OfNodes && hasFailed || Drawn(s)
+}
+
+// mayMiss reports whether a scenario can pass although a trigger does not come. Only an entry of the corpus of nodes
+// can, because its pass does not say that a failure is fixed.
+func mayMiss(s *scenario.Scenario) bool { return s.OfNodes && Drawn(s) && s.Expect == "" }
+
+func isFault(i wire.Idle) bool { return !i.Repair }
+
+func isLost(i wire.Idle) bool { return i.Lost }
+
+// PosOf returns where a scenario has the mistake that a run of it has shown. It is zero if no line has it.
+func PosOf(s *scenario.Scenario, m *wire.Mistake) scenario.Pos {
+	switch {
+	case m.Step >= 0:
+		return s.Steps[m.Step].Positions()[m.Part]
+	case m.Part > 0:
+		return s.Positions()[m.Part-1]
+	}
+	return scenario.Pos{}
+}

@@ -1,0 +1,68 @@
+package worker
+
+import (
+	"fmt"
+	"runtime/debug"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// ownFault returns an error if the run that has just been settled has failed because of ijongo
+// or the host.
+func (r *runner) ownFault() error {
+	if r.aborted != nil {
+		return r.aborted
+	}
+	if r.exit.panicked {
+		if err := (crash.Process{Output: panicReport(r.exit.value, r.exit.stack)}).Err(); err != nil {
+			return err
+		}
+	}
+	if r.res.Fault == wire.OK || ijon.Declared().Scenarios { // the errors that a simulated machine sees are injected
+		return nil
+	}
+	return crash.Behind(r.res.Text)
+}
+
+// catch, deferred, turns a panic between two runs into an error. Package testing would recover
+// from it, and fail the next run.
+func catch(err *error) {
+	value := recover()
+	if value == nil {
+		return
+	}
+	report := panicReport(describePanic(value), debug.Stack())
+	if *err = (crash.Process{Output: report}).Err(); *err == nil {
+		*err = fmt.Errorf("the search has panicked between two runs:\n%s", report)
+	}
+}
+
+func panicReport(value string, stack []byte) string {
+	return fmt.Sprintf("panic: %s\n\n%s", value, stack)
+}
+
+// maxSkipped is how many runs a search makes without a find if the fuzz function skips every one.
+const maxSkipped = 1000000
+
+// A skipping notices a search in which nothing is tested.
+type skipping struct {
+	tested bool // some run was not skipped
+	corpus int  // its size after the latest find
+	runs   int  // since then
+}
+
+// count notes a run. It returns an error if the search is to stop.
+func (s *skipping) count(o *wire.Outcome, corpus int) error {
+	if s.tested = s.tested || !o.Skipped; s.tested {
+		return nil
+	}
+	if corpus != s.corpus {
+		s.corpus, s.runs = corpus, 0
+	}
+	if s.runs++; s.runs < maxSkipped {
+		return nil
+	}
+	return fmt.Errorf("the fuzz function has skipped every run, the last %d without new coverage (add an input that it accepts with f.Add)", s.runs)
+}

@@ -1,0 +1,74 @@
+package worker
+
+import (
+	"testing"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/tool/afl"
+	"github.com/ijongo/ijongo/runtime/tool/args"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// aflMode makes the runs that a tool of AFL++ asks for.
+type aflMode struct {
+	nodes run.Nodes // or nil
+	child *afl.Child
+	area  *aflMap
+	gauge gauge
+	runs  int
+}
+
+// briefStack is maxStack where a run may take no second: to fill more takes too
+// long, and would be a hang.
+const briefStack = 64 << 20
+
+// weighEvery is the runs between two looks at the memory, of which one takes a
+// microsecond.
+const weighEvery = 16
+
+// isAFLTarget reports whether f is what a tool of AFL++ wants to run.
+func isAFLTarget(f *testing.F) bool {
+	c := afl.Current()
+	return c != nil && (c.Target == "" || c.Target == f.Name())
+}
+
+// hostAFL is host for a tool of AFL++.
+func hostAFL(f *testing.F, fn interface{}, signature args.Signature, e run.Executor, n run.Nodes) {
+	c := afl.Current()
+	tune(briefStack)
+	if err := limitMemory(c.MemLimit); err != nil {
+		f.Fatal(err)
+	}
+	atFirstSeed(f, fn, func(t *testing.T) {
+		ijon.Enable()
+		d := &aflMode{child: c, nodes: n, area: newAFLMap(c), gauge: newGauge(c.MemLimit)}
+		r := newRunner(caller(fn, signature), e, nil)
+		r.nodes = n
+		if err := r.loop(t, d); err != nil {
+			c.Fail(ijon.Event(), err.Error()) // afl-fuzz ignores exit codes; the campaign reruns crashes, and gets the error
+		}
+	})
+}
+
+func (d *aflMode) next() ([]byte, bool) {
+	input, more := d.child.Next()
+	if d.nodes != nil && d.nodes.IsText(input) { // afl-fuzz imports the entries of other queues, and cannot mutate a scenario
+		return nil, more
+	}
+	return input, more
+}
+
+func (d *aflMode) done(_ []byte, o *wire.Outcome) {
+	d.runs++
+	d.area.fill()
+	if o.Fault != "" {
+		d.child.Fail(ijon.Event(), o.Text)
+	}
+	if d.runs >= leakRuns && d.runs%weighEvery == 0 && d.gauge.full() {
+		d.child.Leave(ijon.Event())
+	}
+	d.child.Done(ijon.Event())
+}
+
+func (d *aflMode) err() error { return nil }

@@ -1,0 +1,124 @@
+package worker
+
+import (
+	"strings"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// gains finds the edges, bins, values and records that a run of a library is the first to reach, and sends them to the
+// campaign as a [wire.Gain]. They serve the reports. Unlike a feedback channel, gains also sees random and failing
+// runs.
+type gains struct {
+	annotations []ijon.Annotation
+	watched     []ijon.ID      // the annotations that have a [wire.Reading]
+	ranks       []uint64       // by annotation: the rank of its best value so far
+	panicked    []bool         // by annotation: a panic of its expression has been reported
+	readings    []wire.Reading // for the next gain
+	sent        bool           // a gain has been sent
+}
+
+func newGains() *gains {
+	all := ijon.Annotations()
+	g := &gains{annotations: all, ranks: make([]uint64, len(all)), panicked: make([]bool, len(all))}
+	var withValues []ijon.ID
+	for id := range all {
+		if !hasReading(&all[id]) {
+			continue
+		}
+		g.watched = append(g.watched, ijon.ID(id))
+		if !hasRecord(all[id].Verb) {
+			withValues = append(withValues, ijon.ID(id))
+		}
+	}
+	ijon.Run{}.ListValues(withValues, wire.MaxValues+1) // one more shows that the list is not complete
+	return g
+}
+
+// hasRecord reports whether a verb keeps its best value, as max does, and not a set of values.
+func hasRecord(v ijon.Verb) bool {
+	switch v {
+	case ijon.VerbMax, ijon.VerbMin, ijon.VerbStackMax, ijon.VerbStackMin, ijon.VerbDist, ijon.VerbCmp, ijon.VerbBits, ijon.VerbStrDist:
+		return true
+	}
+	return false
+}
+
+// hasReading reports whether the reports show an annotation's record or values. They do not if it has bins, or if
+// ijongo has inserted it to aim the search at changed code or at a mutant.
+func hasReading(a *ijon.Annotation) bool {
+	if a.Goal == ijon.ChangeGoal || a.Goal == ijon.MutantGoal {
+		return false
+	}
+	switch a.Verb {
+	case ijon.VerbSet, ijon.VerbInc, ijon.VerbState, ijon.VerbBuggify:
+		return true
+	case ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor:
+		// A harness can also call these verbs as functions. Such a call passes no ID, so its values belong nowhere.
+		isComment := a.Pos != ""
+		return isComment
+	}
+	return hasRecord(a.Verb)
+}
+
+func emptyReading(a *ijon.Annotation) wire.Reading {
+	return wire.Reading{Verb: a.Verb, Package: a.Package, Name: a.Name, Key: a.Key, Expr: a.Expr, Pos: a.Pos, Goal: a.Goal, Kind: a.Kind}
+}
+
+// emptyReadings returns the readings of a library before its first run.
+func emptyReadings(all []ijon.Annotation) (list []wire.Reading) {
+	for i := range all {
+		if hasReading(&all[i]) {
+			list = append(list, emptyReading(&all[i]))
+		}
+	}
+	return list
+}
+
+// noteRecords adds the records that the current run has broken to the next gain.
+func (g *gains) noteRecords(f *feedback) {
+	for _, slot := range f.maps[ijon.Slots] { // a slot has the rank of an annotation's best value in the run
+		isRecord := int(slot.ID) < len(g.ranks) && slot.Value > g.ranks[slot.ID]
+		if !isRecord {
+			continue
+		}
+		g.ranks[slot.ID] = slot.Value
+		if a := &g.annotations[slot.ID]; hasReading(a) {
+			r := g.addReading(slot.ID)
+			r.Rank = slot.Value
+			r.Record = a.Format(slot.Value)
+		}
+	}
+}
+
+// addReading adds an empty reading of an annotation to the next gain.
+func (g *gains) addReading(id ijon.ID) *wire.Reading {
+	g.readings = append(g.readings, emptyReading(&g.annotations[id]))
+	return &g.readings[len(g.readings)-1]
+}
+
+// send reports the gain of the current run, if there is any, and returns the number of finds in each channel. It may
+// change the edge counters; see [ijon.Run.NewValues].
+func (g *gains) send(to *link, c *coverage, runs uint64, causes []ijon.ID) finds {
+	newRecords := len(g.readings) // from noteRecords
+	ijon.Run{}.NewValues(func(id ijon.ID, text string) {
+		g.addReading(id).Values = []string{strings.ToValidUTF8(text, "?")}
+	})
+	newValues := len(g.readings) - newRecords
+	found := finds{channelEdges: len(c.newEdges), channelBins: len(c.newBins), channelMax: newRecords, channelSet: newValues}
+	for _, id := range g.watched {
+		if !g.panicked[id] && (ijon.Run{}).Skipped(id) > 0 {
+			g.panicked[id] = true
+			g.addReading(id).Panicked = true
+		}
+	}
+	isEmpty := len(g.readings) == 0 && len(c.newEdges) == 0 && len(c.newBins) == 0
+	if isEmpty && g.sent { // the first gain is sent even if it is empty
+		return found
+	}
+	to.send(&wire.Message{Gain: &wire.Gain{Runs: runs, Edges: c.newEdges, Bins: c.newBins, Readings: g.readings, Causes: causes}})
+	g.readings = nil
+	g.sent = true
+	return found
+}

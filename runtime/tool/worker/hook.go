@@ -1,0 +1,214 @@
+package worker
+
+import (
+	"fmt"
+	"os"
+	"reflect"
+	"runtime"
+	"runtime/debug"
+	"testing"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/common/saved"
+	"github.com/ijongo/ijongo/runtime/tool/args"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// maxStack bounds the stack of a goroutine: endless recursion is then a crash
+// after a moment and not after a gigabyte.
+const maxStack = 256 << 20
+
+// Hook replaces f.Fuzz in an instrumented copy. Outside a campaign it is f.Fuzz. In
+// one, f.Fuzz still creates the *testing.T and reads the seeds, but the function that
+// it calls is the engine.
+func Hook(f *testing.F) func(interface{}) {
+	config, err := run.ReadConfig()
+	if err != nil {
+		f.Fatal(err)
+	}
+	return hook(f, nil, nil, config)
+}
+
+// hook is Hook. In a campaign an executor or a harness of nodes, if there is one, takes the place of the function.
+func hook(f *testing.F, e run.Executor, n run.Nodes, config wire.Config) func(interface{}) {
+	if isAFLTarget(f) {
+		return hosted(f, func(fn interface{}, signature args.Signature) { hostAFL(f, fn, signature, e, n) })
+	}
+	if config.Target != f.Name() {
+		if path := saved.OrphanedInput(f.Name()); path != "" && !saved.Skips() {
+			Fatal(f, saved.Unjudged(f, path+", whose fuzz function is renamed, deleted or behind a build tag"))
+		}
+		if e == nil && draw.Wanted() {
+			return hosted(f, func(fn interface{}, signature args.Signature) { f.Fuzz(asRun(fn, signature)) })
+		}
+		return f.Fuzz
+	}
+	return hosted(f, func(fn interface{}, signature args.Signature) {
+		link := openLink()
+		defer link.close()
+		if config.Mode == wire.Describe {
+			describe(f, fn, signature, link)
+			return
+		}
+		host(f, fn, signature, e, n, config, link)
+	})
+}
+
+// asRun returns a function like fn, in which the code under test draws from the input as it does in a campaign.
+func asRun(fn interface{}, signature args.Signature) interface{} {
+	return like(fn, func(t *testing.T, values []reflect.Value) {
+		flat, err := signature.Flat(values)
+		if err != nil {
+			t.Fatal(err)
+		}
+		draw.Begin(seedOf(flat))
+		t.Cleanup(draw.End)
+		reflect.ValueOf(fn).Call(append([]reflect.Value{reflect.ValueOf(t)}, values...))
+	})
+}
+
+// hosted gives the user's function to host, with its signature.
+func hosted(f *testing.F, host func(fn interface{}, signature args.Signature)) func(interface{}) {
+	return func(fn interface{}) {
+		signature, err := args.Of(reflect.TypeOf(fn))
+		if err != nil {
+			f.Fuzz(fn) // panics with testing's own words
+			return
+		}
+		host(fn, signature)
+	}
+}
+
+// host makes the first seed's call the home of all runs.
+func host(f *testing.F, fn interface{}, signature args.Signature, e run.Executor, n run.Nodes, config wire.Config, link *link) {
+	tune(maxStack)
+	shared, err := wire.OpenShared(config.Shared)
+	if err != nil {
+		link.fail(err)
+		return
+	}
+	defer shared.Close()
+	if err := limitMemory(config.MemLimit); err != nil {
+		link.fail(err)
+		return
+	}
+	atFirstSeed(f, fn, func(t *testing.T) {
+		ijon.Enable()
+		r := newRunner(caller(fn, signature), e, shared)
+		r.nodes = n
+		if e == nil {
+			legacy.runner = r
+			r.mutate(config.Mutant)
+			r.known.start()
+			ijon.Run{}.OnStep(r.stepped)
+			traceLogFatal()
+		}
+		m, err := newMode(r, config, link)
+		if err == nil {
+			err = r.loop(t, m)
+		}
+		if err != nil {
+			link.fail(err)
+		}
+	})
+}
+
+// atFirstSeed calls body in the place of the user's function for the first
+// seed. There is one.
+func atFirstSeed(f *testing.F, fn interface{}, body func(*testing.T)) {
+	f.Add(zeros(reflect.TypeOf(fn))...)
+	done := false
+	f.Fuzz(like(fn, func(t *testing.T, _ []reflect.Value) {
+		if !done {
+			done = true
+			body(t)
+		}
+	}))
+}
+
+func newMode(r *runner, config wire.Config, link *link) (mode, error) {
+	cover, err := openCoverage(config)
+	if err != nil {
+		return nil, err
+	}
+	if config.Mode == wire.Serve {
+		return newServer(r, link, cover), nil
+	}
+	return newWorker(r, config, link, cover)
+}
+
+// tune sets what suits a process that runs millions of short tests. A
+// collection at 400 % instead of 100 % is worth 14 to 25 % of the speed.
+func tune(stack int) {
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(400)
+	}
+	debug.SetMaxStack(stack)
+	runtime.MemProfileRate = 0 // nobody reads the profile, and its stack traces take 1 % of the time
+}
+
+// describe collects the seeds without running the user's code.
+func describe(f *testing.F, fn interface{}, signature args.Signature, link *link) {
+	d := &wire.Description{
+		Args:        signature,
+		Counters:    len(ijon.Counters()),
+		Annotations: ijon.Annotations(),
+		Items:       ijon.Items(),
+		Servers:     ijon.ServerPackages(),
+		Layout:      layoutOf(ijon.Declared()),
+	}
+	d.Module, d.Manifest = ijon.Program()
+	if !d.IsCluster() {
+		d.Readings = emptyReadings(d.Annotations)
+		d.Draws = draw.Wanted()
+		d.Early = hitCounters(ijon.Counters())
+	}
+	var failed error
+	f.Fuzz(like(fn, func(t *testing.T, values []reflect.Value) {
+		seed, err := signature.Flat(values)
+		if err != nil && failed == nil {
+			failed = fmt.Errorf("seed %s: %v", t.Name(), err)
+		}
+		d.Seeds = append(d.Seeds, seed)
+	}))
+	if failed != nil {
+		link.fail(failed)
+		return
+	}
+	link.send(&wire.Message{Description: d})
+}
+
+// like is a function of fn's type that calls body.
+func like(fn interface{}, body func(*testing.T, []reflect.Value)) interface{} {
+	return reflect.MakeFunc(reflect.TypeOf(fn), func(in []reflect.Value) []reflect.Value {
+		body(in[0].Interface().(*testing.T), in[1:])
+		return nil
+	}).Interface()
+}
+
+// zeros is one value of each parameter, so that there is at least one seed.
+func zeros(fn reflect.Type) []interface{} {
+	var values []interface{}
+	for i := 1; i < fn.NumIn(); i++ {
+		values = append(values, reflect.Zero(fn.In(i)).Interface())
+	}
+	return values
+}
+
+// caller is the user's function on flat bytes.
+func caller(fn interface{}, signature args.Signature) func(*testing.T, []byte) {
+	if direct, ok := fn.(func(*testing.T, []byte)); ok {
+		return direct
+	}
+	call := reflect.ValueOf(fn)
+	var values []reflect.Value
+	in := make([]reflect.Value, 1+len(signature))
+	return func(t *testing.T, flat []byte) {
+		values = signature.Values(flat, values)
+		in[0] = reflect.ValueOf(t)
+		copy(in[1:], values)
+		call.Call(in)
+	}
+}

@@ -1,0 +1,90 @@
+package worker
+
+import (
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// A server is the mode serve: it runs what the campaign asks for.
+type server struct {
+	link     *link
+	run      *runner
+	timeline *narrate.Timeline // nil if the run has none
+	declared bool              // there are bins, and pairs guide nothing
+	feedback feedback
+	cover    *coverage
+	gains    *gains       // nil unless the server counts the coverage of a library
+	played   *wire.Played // of the run in progress, if nodes have read its input
+	failed   error
+}
+
+func newServer(r *runner, link *link, cover *coverage) *server {
+	r.request.Stopped = func(s wire.Stopped) { link.send(&wire.Message{Stopped: &s}) }
+	s := &server{link: link, run: r, cover: cover, declared: newItems(newNotes(channels{}, "")).declared}
+	if cover.shared != nil && r.executor == nil {
+		s.gains = newGains()
+	}
+	return s
+}
+
+func (s *server) next() ([]byte, bool) {
+	if s.link.stopped() {
+		return nil, false
+	}
+	request, ok, err := s.link.request()
+	if !ok {
+		s.failed = err
+		return nil, false
+	}
+	if request.Read && s.run.executor != nil {
+		s.link.send(&wire.Message{Outcome: &wire.Outcome{Played: s.run.executor.Read(request.Input)}})
+		return s.next()
+	}
+	if answered, err := s.readNodes(&request); err != nil {
+		s.failed = err
+		return nil, false
+	} else if answered {
+		return s.next()
+	}
+	s.timeline, s.run.request.Request = nil, request
+	s.rehearse(request.Input)
+	ijon.Run{}.NotePairs(!request.Touch || !s.declared)
+	if request.Trace {
+		s.timeline = narrate.Start()
+	} else {
+		narrate.Stop()
+	}
+	return request.Input, true
+}
+
+func (s *server) done(input []byte, o *wire.Outcome) {
+	s.feedback.read(s.run.counters)
+	if s.cover.add(&s.feedback) {
+		s.link.send(&wire.Message{Covered: s.cover.covered(input, 0)})
+	}
+	o.Events, o.Hash, o.Timeline = ijon.Event(), s.feedback.hash(), s.timeline.Lines()
+	o.Narrated = s.timeline.Records()
+	o.UsedClock = s.run.executor == nil && draw.UsedClock()
+	o.RecoveryHasAsked = s.run.nodes != nil && s.run.nodes.RecoveryHasAsked()
+	o.Played = s.run.outcome.Played
+	if s.played != nil {
+		s.run.nodes.Report(s.played)
+		s.played.Workloads = s.run.outcome.Workloads
+		o.Played = s.played
+	}
+	if s.run.request.Redraw > 0 && o.Fault != wire.OK {
+		o.Input = s.run.nodes.Drawn()
+	}
+	if s.run.request.Touch {
+		o.Touched = s.feedback.touched()
+	}
+	if s.gains != nil {
+		s.gains.noteRecords(&s.feedback)
+		s.gains.send(s.link, s.cover, 0, nil)
+	}
+	s.link.send(&wire.Message{Outcome: o})
+}
+
+func (s *server) err() error { return s.failed }

@@ -1,0 +1,152 @@
+package worker
+
+import (
+	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/background"
+	"github.com/ijongo/ijongo/runtime/internal/common/counts"
+	"github.com/ijongo/ijongo/runtime/internal/common/posix"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+const (
+	reportEvery = 100 * time.Millisecond
+	whyEvery    = 2 * time.Second
+	importEvery = time.Second // and up to ten times that, while nothing comes
+	fetchShare  = 50
+	clockMin    = 5 * time.Millisecond
+	clockMax    = 20 * time.Millisecond
+)
+
+// stats are the times of a worker's reports, and what the next ones are to say. Time decides when to
+// report and when to read the finds of other workers, nothing else.
+type stats struct {
+	every, until    int // runs between two looks at the clock, and until the next
+	looked          time.Time
+	reported, asked time.Time
+	explained       time.Time
+	patience        time.Duration
+	memory          gauge
+	aside           wire.Asides
+	runs            runCounter
+	crosses         crossLog
+}
+
+// heldFor is the time between two looks at whether the campaign lets the search go on.
+const heldFor = 5 * time.Millisecond
+
+// tick reports every reportEvery. It waits while the campaign has too many failing runs to examine.
+func (w *worker) tick() {
+	st := &w.stats
+	for w.run.shared.Held() && !w.link.stopped() {
+		time.Sleep(heldFor)
+	}
+	st.until--
+	if st.until > 0 {
+		return
+	}
+	now := time.Now()
+	switch passed := now.Sub(st.looked); {
+	case passed < clockMin && st.every < 1<<16:
+		st.every = 2*st.every + 1
+	case passed > clockMax:
+		st.every /= 2
+	}
+	st.looked, st.until = now, st.every
+	w.leaves = w.notes.run >= leakRuns && (st.memory.full() || w.leaksFiles())
+	if now.Sub(st.reported) >= reportEvery {
+		st.reported = now
+		report := w.report()
+		if now.Sub(st.explained) >= whyEvery {
+			st.explained = now
+			report.Why = w.notes.why()
+		}
+		w.sendStats(report)
+	}
+	if st.crosses.due(now) {
+		w.sendCrosses(now)
+	}
+	if w.store.queue != nil && len(w.store.unread) == 0 {
+		w.fetch(now)
+	}
+}
+
+// unreaped returns the CPU time of child processes that getrusage does not count yet.
+var unreaped = func() time.Duration { return 0 }
+
+// Charge lets a harness that keeps child processes from one run to the next say how much CPU
+// time those have used. The function is called between runs.
+func Charge(living func() time.Duration) { unreaped = living }
+
+// spent is what the search has cost until now. The caller must send it: no later one has its runs.
+func (w *worker) spent() *wire.Spent {
+	return &wire.Spent{Events: w.counts.Events, CPU: unreaped() + posix.CPU(), Since: w.stats.runs.take()}
+}
+
+// fetch lists the finds of other workers. It does so less often while there are none,
+// and takes at most one part in fetchShare of the time.
+func (w *worker) fetch(now time.Time) {
+	st := &w.stats
+	if now.Sub(st.asked) < st.patience {
+		return
+	}
+	st.asked = now
+	w.abortOn(w.store.list())
+	st.patience *= 2
+	if len(w.store.unread) > 0 || st.patience < importEvery {
+		st.patience = importEvery
+	} else if st.patience > 10*importEvery {
+		st.patience = 10 * importEvery
+	}
+	if least := fetchShare * time.Since(now); st.patience < least {
+		st.patience = least
+	}
+}
+
+// finish sends the last report.
+func (w *worker) finish() {
+	w.sendCrosses(time.Now())
+	report := w.report()
+	report.Done, report.Why = !w.leaves, w.notes.why()
+	if w.leaves && w.leaksFiles() {
+		report.LeftFiles = true
+	} else if w.leaves {
+		report.Held = w.stats.memory.held()
+	}
+	w.sendStats(report)
+}
+
+// sendStats sends a report, after the runs that have been set aside since the last, and then a statement.
+func (w *worker) sendStats(report *wire.Stats) {
+	for i := range w.stats.aside {
+		w.sendAside(&w.stats.aside[i])
+	}
+	w.link.send(&wire.Message{Stats: report, Spent: w.spent()})
+	if n := w.run.nodes; n != nil {
+		w.account.due.Add(n.TakeAccount())
+	}
+	w.link.send(&wire.Message{Statement: w.account.statement()})
+}
+
+// unstable is what the harness has seen to differ in second runs of its own.
+var unstable []string
+
+// Unstable lets a harness that repeats runs itself name something that differed
+// between them. Reports list it. Call it during a run.
+func Unstable(what string) { counts.Add(&unstable, &[]string{what}) }
+
+func (w *worker) report() *wire.Stats {
+	report := w.counts
+	report.Muted, report.Skipped, report.Forgotten = w.notes.mutedNames(), w.notes.skipped(), ijon.Run{}.Forgotten(nil)
+	report.Unstable = w.notes.mostUnstable()
+	if (ijon.Run{}).CtxAmbiguous() {
+		report.Unstable = append(report.Unstable, "ctx, which several goroutines use at once")
+	}
+	report.Unstable = append(report.Unstable, unstable...)
+	if w.run.executor == nil { // in a cluster, the simulator makes them deterministic
+		report.Hazards = background.Causes(len(report.Unstable) > 0)
+	}
+	w.driver.describe(&report)
+	return &report
+}
