@@ -24,6 +24,7 @@ var layers = [][]string{
 	{"internal/dev"},
 	{"internal/cover", "internal/simulator"},
 	{"internal/gobuild"},
+	{"internal/migrate"},
 	{"internal/base"},
 	{"runtime"}, // in the user's program
 }
