@@ -56,11 +56,6 @@ type Config struct {
 
 	Aims []string // functions to aim a search at, as a stack trace names them
 
-	// Atomics has no effect.
-	//
-	// Deprecated: The simulator does not record the uses of atomic variables.
-	Atomics bool
-
 	// Sites gives a cluster the places at which its goroutines can be delayed; see package site. It
 	// takes Hook. They are in all instrumented packages and the test files of Patterns, in the module
 	// of each Program, and in the packages with a go statement that the harness imports.
@@ -99,8 +94,6 @@ type Config struct {
 	Share    bool  // the runtime is in Go's build cache: built once for all such copies, which do not build without it
 	Target   fs.FS // sources of the runtime module: ijon.Files
 
-	// Race is copied to the manifest. Every copy hides its counters from the race detector.
-	Race bool
 	// Hide keeps the race detector of a simulated cluster from seeing annotations.
 	Hide bool
 

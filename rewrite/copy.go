@@ -186,7 +186,7 @@ func (prog *program) manifest() *Manifest {
 	}
 	m.Sought = m.Lacks(prog.cfg.Awaited)
 	m.Warnings = append(annot.Errors{}, prog.faults...)
-	m.Dictionary, m.Race = prog.words.Escaped(), prog.cfg.Race
+	m.Dictionary = prog.words.Escaped()
 	return m
 }
 
@@ -203,10 +203,10 @@ func (prog *program) encode(m *Manifest) ([]byte, error) {
 	var v any = &written
 	if prog.cfg.Share {
 		// The hash of this manifest tells whether stored coverage is of the same program,
-		// which does not depend on these fields.
+		// which does not depend on the dictionary.
 		v = struct {
 			*Manifest
-			Dictionary, Race any `json:",omitempty"`
+			Dictionary any `json:",omitempty"`
 		}{Manifest: &written}
 	}
 	b, err := json.MarshalIndent(v, "", "\t")

@@ -33,7 +33,6 @@ type Manifest struct {
 	Constants []ChangedConstant `json:",omitempty"` // that sidecars have changed
 
 	Dictionary []string // what the code compares with constants, escaped as in AFL's dictionaries
-	Race       bool     // as in Config
 
 	// Checks has, by fuzz function, regular expressions for the names of the checks that a harness states only
 	// during a run, such as in a call of Violated.

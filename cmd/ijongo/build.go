@@ -11,7 +11,6 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
-	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
@@ -19,9 +18,9 @@ import (
 
 // buildFlags are the flags of ijongo build.
 type buildFlags struct {
-	spec               target.Spec
-	out, seeds, engine string
-	seed               uint64
+	spec       target.Spec
+	out, seeds string
+	seed       uint64
 }
 
 func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) error {
@@ -33,7 +32,7 @@ func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	if err != nil {
 		return err
 	}
-	f.out = cmp.Or(f.out, t.Name+"."+f.engine)
+	f.out = cmp.Or(f.out, t.Name+".afl")
 	if isDirectory(f.out) {
 		return fmt.Errorf("ijongo build: -o %s is a directory (name a file)", f.out)
 	}
@@ -48,7 +47,7 @@ func runBuild(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 	if err != nil {
 		return err
 	}
-	return f.usage(stdout, t)
+	return f.usage(stdout)
 }
 
 func (f *buildFlags) parse(args []string) error {
@@ -56,12 +55,11 @@ func (f *buildFlags) parse(args []string) error {
 	fs.StringVar(&f.out, "o", "", "write the binary to `FILE` (default FuzzXxx.afl in the current directory)")
 	fs.StringVar(&f.seeds, "corpus", "", "write initial inputs to `DIR`: the inputs of f.Add and testdata/fuzz, and random inputs if the harness declares events")
 	fs.Uint64Var(&f.seed, "seed", 1, "generate the random inputs from seed `N`")
-	fs.StringVar(&f.engine, "engine", fuzzing.AFL, deprecated) // the binary is the same
 	targetFlags(fs, &f.spec)
 	if err := parseFlags(fs, args); err != nil {
 		return err
 	}
-	if err := cmp.Or(fuzzing.CheckEngine(f.engine), takePackage(&f.spec, fs.Args())); err != nil {
+	if err := takePackage(&f.spec, fs.Args()); err != nil {
 		return fmt.Errorf("ijongo build: %w", err)
 	}
 	return nil
@@ -88,15 +86,12 @@ func (f *buildFlags) writeSeeds(ctx context.Context, t *target.Target, b *build.
 }
 
 // usage prints the command that runs the binary.
-func (f *buildFlags) usage(w io.Writer, t *target.Target) error {
+func (f *buildFlags) usage(w io.Writer) error {
 	path := near(f.out)
 	if !strings.ContainsRune(path, filepath.Separator) {
 		path = "." + string(filepath.Separator) + path
 	}
 	command := []string{"afl-fuzz", "-i", cmp.Or(f.seeds, "SEEDS"), "-o", "FINDINGS", "-m", "none", "-t", "10000", "--", path}
-	if f.engine == fuzzing.Native {
-		command = []string{path, "-test.run=^" + t.Name + "$", "-test.v"}
-	}
 	_, err := fmt.Fprintln(w, quote.Shell(command...))
 	return err
 }

@@ -138,10 +138,10 @@ func flagSummaries(ctx context.Context, words []string) (map[string]string, erro
 		return nil, err
 	}
 	summaries := make(map[string]string)
-	for _, f := range advertisedFlags(fs) {
+	fs.VisitAll(func(f *flag.Flag) {
 		_, text := flag.UnquoteUsage(f)
 		summaries["-"+f.Name], _, _ = strings.Cut(text, "\n")
-	}
+	})
 	return summaries, nil
 }
 

@@ -34,7 +34,6 @@ func TestCompletions(t *testing.T) {
 		"fuzz ":                  "",
 		"fuzz . -race -ti":       "-time -timeout",
 		"fuzz --wo":              "--workers",
-		"fuzz -feed":             "", // deprecated
 		"fuzz -dir -":            "",
 		"fuzz -dir=x -wo":        "-workers",
 		"fuzz -- -":              "",

@@ -27,13 +27,12 @@ var coverCommands = map[string]commandFunc{
 	"rank":   runRank,
 	"merge":  runCoverMerge,
 	"export": runExport,
-	"import": runImport, // deprecated
 }
 
 // subcommandLine matches the name and the summary of a subcommand in the help of ijongo cover.
 var subcommandLine = regexp.MustCompile(`(?m)^  ijongo cover (\w+) .*  (\S.*)$`)
 
-// coverSummaries returns the summary of each subcommand that the help advertises.
+// coverSummaries returns the summary of each subcommand.
 func coverSummaries() map[string]string {
 	summaries := make(map[string]string)
 	for _, m := range subcommandLine.FindAllStringSubmatch(helpPage("cover", true), -1) {
@@ -47,7 +46,7 @@ func misspelledSubcommand(args []string) error {
 	if len(args) == 0 || strings.HasPrefix(args[0], "-") || exists(args[0]) {
 		return nil
 	}
-	if hint := spell.Hint(args[0], slices.Sorted(maps.Keys(coverSummaries()))); hint != "" {
+	if hint := spell.Hint(args[0], slices.Sorted(maps.Keys(coverCommands))); hint != "" {
 		return fmt.Errorf("ijongo cover: %q is neither a file nor a subcommand (%sijongo help cover lists the subcommands)", args[0], hint)
 	}
 	return nil

@@ -10,7 +10,6 @@ import (
 	"github.com/ijongo/ijongo/internal/base/owned"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/cover/lines"
-	"github.com/ijongo/ijongo/internal/cover/ucis"
 )
 
 func runCoverMerge(ctx context.Context, args []string, stdout, stderr io.Writer) error {
@@ -26,15 +25,11 @@ func runCoverMerge(ctx context.Context, args []string, stdout, stderr io.Writer)
 	if err != nil {
 		return err
 	}
-	return writeProfile(*out, p, stdout)
-}
-
-func writeProfile(path string, p *cover.Profile, stdout io.Writer) error {
 	text, err := p.Encode()
 	if err != nil {
 		return err
 	}
-	return writeOutput(path, owned.Coverage, text, stdout)
+	return writeOutput(*out, owned.Coverage, text, stdout)
 }
 
 // writeOutput writes a file that the user has named, unless that would lose something; - is standard output.
@@ -84,8 +79,6 @@ func exportFormats(ctx context.Context) []*exportFormat {
 		{name: "cobertura", usage: "write the edges to `FILE` as Cobertura's XML", onlyEdges: true, write: func(w io.Writer, p *cover.Profile, paths []string) error {
 			return lines.WriteCobertura(w, p, ".", exportedPaths(sourcesOf(ctx, p, paths)))
 		}},
-		{name: "json", usage: deprecated, write: func(w io.Writer, p *cover.Profile, _ []string) error { return p.WriteJSON(w) }},
-		{name: "ucis", usage: deprecated, write: func(w io.Writer, p *cover.Profile, _ []string) error { return ucis.Write(w, p) }},
 	}
 }
 
@@ -93,10 +86,7 @@ func runExport(ctx context.Context, args []string, stdout, stderr io.Writer) err
 	fs := newFlags("cover export")
 	formats := exportFormats(ctx)
 	for _, f := range formats {
-		if f.usage != deprecated {
-			f.usage += "; - is standard output"
-		}
-		fs.StringVar(&f.path, f.name, "", f.usage)
+		fs.StringVar(&f.path, f.name, "", f.usage+"; - is standard output")
 	}
 	if err := parseFlags(fs, args); err != nil {
 		return err

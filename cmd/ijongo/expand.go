@@ -19,7 +19,6 @@ func runExpand(ctx context.Context, args []string, stdout, stderr io.Writer) err
 	annotationsFlag(fs, &c)
 	hookFlag(fs, &c)
 	fs.BoolVar(&c.Generated, "generated", false, "also add coverage counters to generated files")
-	fs.BoolVar(&c.Race, "race", false, deprecated)
 	if err := parseFlags(fs, args); err != nil {
 		return err
 	}

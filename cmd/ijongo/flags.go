@@ -12,59 +12,22 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/spell"
 )
 
-// aliases are names that a command takes for one of its flags, but does not advertise.
-var aliases = []struct{ alias, name, command string }{
-	{alias: "for", name: "time"},
-	{alias: "wall", name: "timeout"}, // not in ijongo test, whose -timeout is that of go test
-	{alias: "seeds", name: "corpus", command: "build"},
-	{alias: "seeds", name: "n", command: "confirm"},
-}
-
-// defineAliases defines the aliases of the flags in fs, and returns the name that each stands for.
-func defineAliases(fs *flag.FlagSet) map[string]string {
-	names := make(map[string]string)
-	for _, a := range aliases {
-		if fs.Lookup(a.name) == nil || a.command != "" && a.command != fs.Name() {
-			continue
-		}
-		if names[a.alias] = a.name; fs.Lookup(a.alias) == nil {
-			fs.String(a.alias, "", deprecated)
-		}
-	}
-	return names
-}
-
 // newFlags returns an empty set of flags for a command. Its errors are returned, so that [exitCode] prints them.
 func newFlags(command string) *flag.FlagSet { return flag.NewFlagSet(command, flag.ContinueOnError) }
 
 // parseFlags parses the arguments of a command, in which flags may follow operands. For -h it
 // returns a [helpRequest].
 func parseFlags(fs *flag.FlagSet, args []string) error {
-	defineAliases(fs)
 	return parseInOrder(fs, flagsFirst(fs, args))
 }
 
 // parseInOrder is like parseFlags, but the first operand ends the flags.
 func parseInOrder(fs *flag.FlagSet, args []string) error {
-	names := defineAliases(fs)
 	fs.SetOutput(io.Discard)
 	err := fs.Parse(args)
 	unknown := unknownFlag(err)
 	if errors.Is(err, flag.ErrHelp) || isAllFlag(unknown) && slices.ContainsFunc(args, isHelpFlag) {
 		return helpFor(fs, args)
-	}
-	given := givenFlags(fs)
-	for alias, name := range names {
-		if err != nil || !given[alias] {
-			continue
-		}
-		text, value := fs.Lookup(alias).Value.String(), fs.Lookup(name).Value
-		before := value.String()
-		if err = fs.Set(name, text); err != nil {
-			err = fmt.Errorf("invalid value %q for flag -%s: %w", text, alias, err)
-		} else if given[name] && value.String() != before {
-			return fmt.Errorf("ijongo %s: -%s %s and -%s %v differ, but are the same flag (write only -%[2]s)", fs.Name(), name, before, alias, value)
-		}
 	}
 	if err != nil {
 		return fmt.Errorf("ijongo %s: %w (%sijongo %[1]s -h lists the flags)", fs.Name(), err, flagHint(fs, unknown))
@@ -80,18 +43,18 @@ func unknownFlag(err error) string {
 	return ""
 }
 
-// flagHint returns "did you mean -NAME? " if fs advertises a flag that is spelled almost like arg, or else "".
+// flagHint returns "did you mean -NAME? " if fs has a flag that is spelled almost like arg, or else "".
 func flagHint(fs *flag.FlagSet, arg string) string {
 	name, _, _ := strings.Cut(strings.TrimLeft(arg, "-"), "=")
 	if len(name) < 2 { // every letter is one edit from every other
 		return ""
 	}
 	var names []string
-	for _, f := range advertisedFlags(fs) {
+	fs.VisitAll(func(f *flag.Flag) {
 		if strings.EqualFold(f.Name[:1], name[:1]) { // the -update of a test is not a misspelled -date
 			names = append(names, f.Name)
 		}
-	}
+	})
 	if meant := spell.Nearest(name, names); meant != "" {
 		return "did you mean -" + meant + "? "
 	}
@@ -109,16 +72,6 @@ func hintAtTestFlags(fs *flag.FlagSet, passed []string, err error, stderr io.Wri
 			logTo(stderr, "%s was taken for a flag of your tests (%sijongo test -h lists the flags)", arg, hint)
 		}
 	}
-}
-
-// advertisedFlags returns the flags that ijongo help -all shows, sorted by name.
-func advertisedFlags(fs *flag.FlagSet) (flags []*flag.Flag) {
-	fs.VisitAll(func(f *flag.Flag) {
-		if f.Usage != deprecated {
-			flags = append(flags, f)
-		}
-	})
-	return flags
 }
 
 // givenFlags returns the names of the flags on the command line.

@@ -201,7 +201,6 @@ func (f *fuzzFlags) parse(args []string) (operands []string, err error) {
 	f.shard.flags(fs)
 	x := experiments{f.Experiments()}
 	fs.Var(x, "x", x.usage())
-	x.deprecatedFlags(fs)
 	err = parseFlags(fs, args)
 	fs.Visit(func(given *flag.Flag) { f.Given["-"+given.Name] = true })
 	x.Visit(func(given *flag.Flag) { f.Given["-x "+given.Name] = true })

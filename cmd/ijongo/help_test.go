@@ -79,14 +79,11 @@ func TestHelp(t *testing.T) {
 	}
 }
 
-// checkGroups checks that the groups of a page have each advertised flag once, and no other.
+// checkGroups checks that the groups of a page have each flag once, and no other.
 func checkGroups(t *testing.T, command string) {
 	var visible []string
 	grouped := listedFlags(helpPage(command, true))
 	flagsOf(t, command).VisitAll(func(f *flag.Flag) {
-		if f.Usage == deprecated {
-			return
-		}
 		visible = append(visible, "-"+f.Name)
 		if takesValue(f) && !strings.Contains(f.Usage, "`") {
 			t.Errorf("the usage of -%s does not name its value in back quotes", f.Name)
@@ -156,7 +153,6 @@ Runs:
 	fs.Duration("time", 0, "stop after `D`")
 	fs.String("tags", "", "build with `T`")
 	fs.Duration("timeout", 0, "first `D`:\n  a=1: an indented line that is too long for what remains of one hundred columns after the flag")
-	fs.Bool("no-longer-advertised", false, deprecated)
 	var got strings.Builder
 	if (helpRequest{flags: fs}).print(&got); !strings.HasSuffix(got.String(), want) {
 		t.Errorf("got\n%s\nwant it to end with%s", &got, want)
@@ -170,7 +166,7 @@ Runs:
 func TestSeedsOrCoverage(t *testing.T) {
 	want := map[string][2]string{} // part of the error; the default is a flag for seeds
 	for names, errs := range map[string][2]string{
-		"ci seeds time for seed slack with keep-bins": {"", ""},
+		"ci seeds time seed slack with keep-bins": {"", ""},
 		"recipe o": {"one seed (add -seed N)", "one seed (add -seed N)"},
 		"dir annotations buggify fail-under fail-lost": {"", "is for coverage"},
 	} {

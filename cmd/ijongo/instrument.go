@@ -115,7 +115,6 @@ func annotationsFlag(fs *flag.FlagSet, c *rewrite.Config) {
 
 // parsePackages parses the arguments of a command that takes packages.
 func parsePackages(fs *flag.FlagSet, c *rewrite.Config, args []string) error {
-	fs.BoolVar(&c.Race, "race", false, deprecated)
 	if err := parseFlags(fs, args); err != nil {
 		return err
 	}

@@ -91,7 +91,7 @@ var namedFlag = regexp.MustCompile("`-([\\w-]+)[^`]*`")
 func TestNamedFlags(t *testing.T) {
 	flags := map[string]bool{"h": true}
 	for _, name := range commandNames() {
-		flagsOf(t, name).VisitAll(func(f *flag.Flag) { flags[f.Name] = flags[f.Name] || f.Usage != deprecated })
+		flagsOf(t, name).VisitAll(func(f *flag.Flag) { flags[f.Name] = true })
 	}
 	for name, page := range pages(t) {
 		if name != "docs/reference/commands.md" && path.Dir(name) != "docs/guides" {

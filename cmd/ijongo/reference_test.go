@@ -27,7 +27,7 @@ func TestCommandReference(t *testing.T) {
 	}
 	shared := findSharedFlags(t)
 	blocks := map[string]string{"shared flags": shared.table()}
-	for _, name := range listedCommands() {
+	for _, name := range commandNames() {
 		blocks[name] = shared.synopsis(flagsOf(t, name))
 	}
 	want := generatedBlock.ReplaceAllStringFunc(string(page), func(old string) string {
@@ -51,14 +51,6 @@ func TestCommandReference(t *testing.T) {
 	}
 }
 
-// listedCommands returns the commands that the help lists. It leaves out deprecated subcommands of cover.
-func listedCommands() []string {
-	return slices.DeleteFunc(commandNames(), func(name string) bool {
-		sub, ok := strings.CutPrefix(name, "cover ")
-		return ok && coverSummaries()[sub] == ""
-	})
-}
-
 // A flagRow is a flag as the help describes it.
 type flagRow struct{ head, text string }
 
@@ -78,7 +70,7 @@ type sharedFlags map[flagRow][]string
 
 func findSharedFlags(t *testing.T) sharedFlags {
 	shared := sharedFlags{}
-	for _, command := range listedCommands() {
+	for _, command := range commandNames() {
 		fs := flagsOf(t, command)
 		for _, name := range listedFlags(helpPage(command, true)) {
 			row := flagRowOf(fs, name)

@@ -75,7 +75,6 @@ func (s *seeding) flags(fs *flag.FlagSet) {
 	fs.StringVar(&s.junit, "junit", "", "with seeds, write the results to `FILE` as JUnit XML")
 	fs.StringVar(&s.binary, "o", "", "keep the test binary as `FILE`, and print how to run it by hand")
 	fs.DurationVar(&s.wall, "wall", time.Minute, "with seeds, kill a run that uses `D` of CPU time, or is blocked on the host for that long")
-	defineAliases(fs) // before the flags of go test are told from ours
 }
 
 // wanted reports whether the flags ask for seeds, and not for coverage. It is an error when they

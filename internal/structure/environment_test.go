@@ -9,7 +9,6 @@ import (
 
 // changeEnvironment are the functions that may change the environment of their process, and why.
 var changeEnvironment = map[string]string{
-	"rewrite/module.Use":                          "released with that effect; deprecated",
 	"simulator.Overlay":                           "released with that effect; deprecated",
 	"cmd/internal/fleet/bucket/cloud.HideSecrets": "no child may inherit credentials, whichever package starts it",
 	"cmd/internal/fleet/bucket/s3test.Setenv":     "for tests, through testing.TB",

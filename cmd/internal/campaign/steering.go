@@ -12,9 +12,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// retiredMechanism is no part of the search of nodes, but scripts may still name it in "-x without".
-const retiredMechanism = "untried"
-
 // checkSteering returns an error if the target has no such search as the experiments ask for.
 func (c *Config) checkSteering(d *wire.Description) error {
 	isVariant := !slices.Contains([]wire.SteerMode{"", wire.SteerOn, wire.SteerOff}, c.Steer)
@@ -31,7 +28,7 @@ func (c *Config) checkSteering(d *wire.Description) error {
 		return errors.New("-x feedback searches nodes as bytes, and -x without names a part of their default search (leave out one of them)")
 	}
 	for name := range strings.SplitSeq(c.Without, ",") {
-		if name != "" && name != retiredMechanism && !slices.Contains(wire.NodesMechanisms, name) {
+		if name != "" && !slices.Contains(wire.NodesMechanisms, name) {
 			return fmt.Errorf("-x without: the search of nodes has no mechanism %q (write some of %s)", name, strings.Join(wire.NodesMechanisms, ", "))
 		}
 	}

@@ -97,7 +97,6 @@ func TestSteeringOfNodes(t *testing.T) {
 		{Config{Steer: wire.SteerBlind, AsBytes: true}, "-x steer=blind draws their steps"},
 		{Config{Without: "luck", AsBytes: true}, "-x without names a part of their default search"},
 		{Config{Without: "luck"}, `no mechanism "luck" (write some of rare, chains,`},
-		{Config{Without: "untried"}, "on []"},
 	} {
 		c := test.config
 		c.fill()

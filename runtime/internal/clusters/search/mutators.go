@@ -82,9 +82,6 @@ func (b *board) uses(m *mutator) bool {
 	return !slices.Contains(b.Without, m.name)
 }
 
-// retired has the mutators and rules that no longer exist. "-x without" still accepts their names.
-var retired = []string{"trim", "vary", "adaptive"}
-
 // RulesIn returns the rules among the names that a search leaves out. The other names have to be of mutators.
 func RulesIn(names []string) (rules generate.Rule, err error) {
 	var mutators []string
@@ -94,7 +91,7 @@ func RulesIn(names []string) (rules generate.Rule, err error) {
 	for _, name := range names {
 		if i := slices.Index(generate.RuleNames, name); i >= 0 {
 			rules |= 1 << i
-		} else if !slices.Contains(mutators, name) && !slices.Contains(retired, name) {
+		} else if !slices.Contains(mutators, name) {
 			return 0, fmt.Errorf("-x without: no mutator %q (write some of %s; or of the rules %s)", name, strings.Join(mutators, ", "), strings.Join(generate.RuleNames, ", "))
 		}
 	}
