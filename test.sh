@@ -10,7 +10,7 @@ rest=(pin lint platforms examples std race browser slow)
 named=(times extra found releases cross docker)
 # By default the other examples are only formatted.
 small=(adapters dbft dependencies etcd-raft first hashicorp-raft hotstuff memberlist-nodes register small-raft)
-all=(./... ./runtime/... ./linearizable/... ./bench/...)
+all=(./... ./runtime/... ./bench/...)
 staticcheck=honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
 # A test that is built with -trimpath learns from the environment where the standard library is.

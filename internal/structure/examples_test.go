@@ -12,7 +12,7 @@ import (
 
 // ofHarnesses are the packages that harnesses import.
 var ofHarnesses = []string{
-	"linearizable", "runtime", "runtime/calls", "runtime/cluster", "runtime/history", "runtime/nodes", "runtime/sim", "runtime/workload",
+	"runtime", "runtime/calls", "runtime/cluster", "runtime/history", "runtime/nodes", "runtime/sim", "runtime/workload",
 }
 
 // TestHarnessPackagesHaveExamples demands an example with output, because go test does not run any other example.

@@ -11,7 +11,7 @@ import (
 // toolchain would leave out a file that asks for a newer Go, and lacks the newer packages.
 func TestLibrariesKeepOldGo(t *testing.T) {
 	newer := []string{"cmp", "iter", "log/slog", "maps", "math/rand/v2", "net/netip", "slices", "unique", "weak"}
-	dirs := []string{"linearizable", "runtime", "runtime/tool/worker", "runtime/tool/mutate/custom", "runtime/history", "runtime/sim"}
+	dirs := []string{"runtime", "runtime/tool/worker", "runtime/tool/mutate/custom", "runtime/history", "runtime/sim"}
 	for i := 0; i < len(dirs); i++ { // the list grows
 		for name, file := range readSources(t) {
 			if path.Dir(name) != dirs[i] {

@@ -20,7 +20,7 @@ var layers = [][]string{
 	{"cmd/internal/failure", "cmd/internal/build"},
 	{"cmd/internal/project", "cmd/internal/flake"},
 	{"rewrite"},
-	{"annot", "linearizable"},
+	{"annot"},
 	{"internal/dev"},
 	{"internal/cover", "internal/simulator"},
 	{"internal/gobuild"},

@@ -88,9 +88,6 @@ func (c *Copy) mainGoMod() (*modfile.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := c.checkRuntime(f); err != nil {
-		return nil, err
-	}
 	c.moved = map[string]string{}
 	for _, r := range slices.Clone(f.Replace) {
 		if r.Old.Path == Runtime {

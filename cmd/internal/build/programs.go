@@ -62,7 +62,7 @@ func (p *Package) noteImports(file *ast.File) {
 	for _, spec := range file.Imports {
 		path, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
 		first, _, _ := strings.Cut(path, "/")
-		isTool := strings.HasPrefix(path+"/", module.Runtime+"/") || strings.HasSuffix(path, "/ijongo/linearizable")
+		isTool := strings.HasPrefix(path+"/", module.Runtime+"/")
 		if !isTool && (strings.Contains(first, ".") || strings.HasPrefix(path+"/", p.Module.Path+"/")) {
 			p.imports = append(p.imports, path)
 		}

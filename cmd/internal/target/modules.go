@@ -3,7 +3,6 @@ package target
 import (
 	"context"
 	"maps"
-	"path"
 	"slices"
 	"strings"
 
@@ -24,11 +23,6 @@ type Module struct {
 // Local reports whether the module is in a directory of the user's, and so has no version.
 func (m *Module) Local() bool { return m.Main || m.Replace != nil && m.Replace.Version == "" }
 
-// isTool reports whether a module is one of those with which harnesses are written.
-func isTool(modulePath string) bool {
-	return modulePath == module.Runtime || modulePath == path.Dir(module.Runtime)+"/linearizable"
-}
-
 // Modules returns those of a binary of the target and of its programs, sorted, without ijongo's. The
 // binary's own list is of no use, as copies replace the instrumented ones. A bundle has none.
 func (t *Target) Modules(ctx context.Context, b *build.Binary) ([]*Module, error) {
@@ -41,7 +35,7 @@ func (t *Target) Modules(ctx context.Context, b *build.Binary) ([]*Module, error
 	}
 	modules, tested := map[string]*Module{}, slices.Concat(t.Package.RequiredPrograms(), b.Manifest.Packages)
 	for _, p := range l.Packages {
-		if p.Module != nil && !isTool(p.Module.Path) {
+		if p.Module != nil && p.Module.Path != module.Runtime {
 			m := &Module{Listed: *module.ListedOf(p.Module)}
 			if modules[m.Path] = m; m.Local() {
 				tested = append(append(tested, p.ImportPath), p.Imports...)
@@ -49,7 +43,7 @@ func (t *Target) Modules(ctx context.Context, b *build.Binary) ([]*Module, error
 		}
 	}
 	for _, p := range l.Packages {
-		if p.Module != nil && !isTool(p.Module.Path) && slices.Contains(tested, p.ImportPath) {
+		if p.Module != nil && p.Module.Path != module.Runtime && slices.Contains(tested, p.ImportPath) {
 			modules[p.Module.Path].Tested = true
 		}
 	}

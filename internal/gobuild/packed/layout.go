@@ -16,11 +16,10 @@ import (
 
 // The names of the copy in the root of a module.
 const (
-	Dir             = "_ijongo"
-	Archive         = Dir + ".tar.gz"
-	APIDir          = Dir + "/api"
-	LinearizableDir = Dir + "/linearizable"
-	Imports         = "ijongo_imports.go"
+	Dir     = "_ijongo"
+	Archive = Dir + ".tar.gz"
+	APIDir  = Dir + "/api"
+	Imports = "ijongo_imports.go"
 )
 
 // API is the path of the module with the declarations.
@@ -40,7 +39,6 @@ var imported = []string{".", "calls", "cluster", "history", "nodes", "sim", "wor
 const ignoreRules = `/*
 !/go.mod
 !/packed
-!/linearizable
 !/api
 /api/ijongo/go.mod
 `
@@ -71,9 +69,8 @@ func init() {
 
 // A Runtime is what an archive is made from.
 type Runtime struct {
-	Version      string
-	Files        fs.FS
-	Linearizable fs.FS // that module, or nil
+	Version string
+	Files   fs.FS
 }
 
 // Write gives the module in root a copy of the runtime, and unpacks it.
@@ -118,10 +115,7 @@ func (r Runtime) layout() (map[string][]byte, error) {
 	for dir, source := range declared {
 		files[path.Join(APIDir, runtimeInAPI, dir, declarationsFile)] = source
 	}
-	if r.Linearizable != nil {
-		err = addTree(files, LinearizableDir, r.Linearizable)
-	}
-	return files, errors.Join(err, addTree(files, Dir, r.Files))
+	return files, addTree(files, Dir, r.Files)
 }
 
 // addTree adds the files of a tree below dir, without tests.

@@ -2,7 +2,6 @@ package scaffold
 
 import (
 	"context"
-	"os"
 	"path/filepath"
 	"reflect"
 	"runtime"
@@ -57,30 +56,20 @@ func UpdateRuntime(ctx context.Context, root string, r Runtime) error {
 // from source, the checkout in which the command was built, if that is in the repository of dir.
 func requireRuntime(ctx context.Context, dir string, r Runtime, source string) error {
 	edit := []string{"mod", "edit", "-require=" + module.Runtime + "@" + r.Version}
-	checker := filepath.Join(source, "..", "linearizable")
 	switch top, inRepository := revision.Top(dir); {
 	case r.Published:
 	case source != "" && inRepository && within(top, source):
-		edit = append(edit, "-replace="+module.Runtime+"="+module.Relative(dir, source),
-			"-replace="+linearizable+"="+module.Relative(dir, checker))
+		edit = append(edit, "-replace="+module.Runtime+"="+module.Relative(dir, source))
 	default:
-		contents := packed.Runtime{Version: r.Version, Files: ijon.Files}
 		edit = append(edit, "-replace="+module.Runtime+"=./"+packed.Dir,
 			"-require="+packed.API+"@v0.0.0", "-replace="+packed.API+"=./"+packed.APIDir)
-		if source != "" {
-			contents.Linearizable = os.DirFS(checker)
-			edit = append(edit, "-replace="+linearizable+"=./"+packed.LinearizableDir)
-		}
-		if err := packed.Write(dir, contents); err != nil {
+		if err := packed.Write(dir, packed.Runtime{Version: r.Version, Files: ijon.Files}); err != nil {
 			return err
 		}
 	}
 	_, err := module.Go(ctx, dir, edit...)
 	return err
 }
-
-// linearizable is a module that a harness may import. The command has no copy of it, but its checkout has.
-const linearizable = "github.com/ijongo/ijongo/linearizable"
 
 // checkout returns the directory from which the runtime in this command was compiled, or ""
 // if that is gone or was trimmed.

@@ -156,7 +156,7 @@ func TestRuntimeInRepository(t *testing.T) {
 		t.Errorf("got %q and %v", warnings, err)
 	}
 	_, replaced, err := replacedByDirs(top)
-	if err != nil || len(replaced) != 3 || slices.ContainsFunc(replaced, func(r *modfile.Replace) bool { return !module.IsRoot(r.New.Path) }) {
-		t.Errorf("want copies of the runtime, of its declarations and of %s; got %d, and %v", linearizable, len(replaced), err)
+	if err != nil || len(replaced) != 2 || slices.ContainsFunc(replaced, func(r *modfile.Replace) bool { return !module.IsRoot(r.New.Path) }) {
+		t.Errorf("want copies of the runtime and of its declarations; got %d, and %v", len(replaced), err)
 	}
 }
