@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package ijon
 
 // Other names of predeclared types, for injected code: a program may have

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package ijon_test
 
 import (
@@ -79,12 +81,12 @@ var injected = Injected{
 `
 
 // buildCounts builds countsMain with the runtime as it is in a copy that
-// measures coverage, and in the oldest Go that it may be copied into.
+// measures coverage, and under the go line of runtime/go.mod.
 func buildCounts(t *testing.T) (exe string) {
 	t.Helper()
 	dir := t.TempDir()
 	var sources []string
-	for _, pattern := range []string{"*.go", "afl/*.go", "internal/common/constants/*.go", "internal/common/draw/*.go", "internal/common/hashing/*.go"} {
+	for _, pattern := range []string{"*.go", "tool/afl/*.go", "internal/common/constants/*.go", "internal/common/draw/*.go", "internal/common/hashing/*.go"} {
 		found, err := filepath.Glob(pattern)
 		if err != nil {
 			t.Fatal(err)

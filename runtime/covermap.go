@@ -1,6 +1,4 @@
-//go:build (linux || darwin) && (amd64 || arm64 || riscv64 || ppc64le || loong64)
-// +build linux darwin
-// +build amd64 arm64 riscv64 ppc64le loong64
+//go:build go1.26 && (linux || darwin) && (amd64 || arm64 || riscv64 || ppc64le || loong64)
 
 package ijon
 

@@ -1,5 +1,4 @@
-//go:build !race
-// +build !race
+//go:build go1.26 && !race
 
 package ijon
 

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package ijon
 
 // Dictionary returns the constants that the instrumented code compares against, and

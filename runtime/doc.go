@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package ijon records the states that a program reaches, so that ijongo can search for new states.
 // It is named after IJON (Aschermann et al., S&P 2020), which guides a fuzzer with annotations.
 //
@@ -91,11 +93,10 @@
 //
 // # Restrictions
 //
-// The package is copied into instrumented modules, whose go directive may be old. It
-// uses Go 1.17 syntax and imports only the standard library, and nothing that it
-// imports can be instrumented.
+// The package is copied into instrumented modules. It imports only the standard library, and nothing that it imports
+// can be instrumented.
 //
-// For the same reason runtime/go.mod says Go 1.17, and all that instrumented code and harnesses of bytes import must
-// compile with that release. The exceptions are the packages seeded and nodes, and those that only nodes or clusters
-// import. Their files begin with a build constraint for go1.26, the oldest Go that ijongo supports.
+// The go line of runtime/go.mod is low, because a higher one would raise that of the user's module and change the
+// meaning of its loops. So each file asks for Go 1.26 with a build constraint, which also gives it that language.
+// Generated code is compiled under the user's go line, so what it calls must not be generic.
 package ijon

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package ijon
 
 import (
@@ -36,9 +38,6 @@ type Injected struct {
 	// In a build for ijongo mutants:
 	Mutants  int
 	MutantID ID // of the annotation MutantState; the next is MutantPlace
-
-	// Deprecated: The entries of functions are among Sites.
-	Functions []string
 }
 
 // injected is empty here. An instrumented copy has a package that defines this

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package ijon
 
 // sampleInstance counts what depends on the samples before: of the same

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package ijon
 
 // maxLive bounds the instances of a group that are known at once. When there

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package ijon
 
 // Place reports a visit of a failpoint. A place has no bins and gives no feedback: only an

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package ijon
 
 // Race reports whether the program was built with the race detector.

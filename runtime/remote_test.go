@@ -1,5 +1,4 @@
-//go:build !ijongo_counts
-// +build !ijongo_counts
+//go:build go1.26 && !ijongo_counts
 
 package ijon
 

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package ijon
 
 // reported is the value that is being passed on. A closure would be an allocation, which the run notices.

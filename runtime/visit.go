@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package ijon
 
 // A Visit is the program passing an annotation, or hitting a bin of a group.

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package ijon
 
 // A World is what a simulator knows about a run and this package does not. The simulator
@@ -14,9 +16,6 @@ type World struct {
 
 	// Unchecked is told why a check of the run may miss a violation, and what to change. It may be nil.
 	Unchecked func(why string)
-
-	// Deprecated: Set Sites.
-	Entries *Entries
 }
 
 // world is nil outside of a simulator.

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package history checks the responses of a key-value store with revisions, such as
 // etcd.
 //
@@ -29,5 +31,5 @@
 // is not recorded, and a change that no client requested is not detected. A History is not safe for
 // concurrent use. The clients of a cluster can still share it, because they run one at a time.
 //
-// The package needs only Go 1.17 and the standard library, because it is compiled with your code.
+// The package needs only the standard library, because it is compiled with your code.
 package history

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package sim helps to write a harness for a library that its caller drives, such as a consensus
 // state machine. Try [github.com/ijongo/ijongo/runtime/nodes] first, which is built on this package, and has the
 // events, faults and checks that most protocols need.
@@ -76,6 +78,6 @@
 //
 // # Restrictions
 //
-// The package needs only Go 1.17 and the standard library, because it is compiled with your code.
+// The package needs only the standard library, because it is compiled with your code.
 // It does not allocate during an event once its buffers have grown.
 package sim

@@ -1,6 +1,4 @@
-//go:build linux && (amd64 || arm64)
-// +build linux
-// +build amd64 arm64
+//go:build go1.26 && linux && (amd64 || arm64)
 
 package afl
 

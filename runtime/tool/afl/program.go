@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package afl
 
 // target names the fuzz function that runs where neither the arguments nor

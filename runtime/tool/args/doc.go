@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package args maps the flat byte slices that an engine mutates to the
 // parameters of a fuzz function and back.
 //

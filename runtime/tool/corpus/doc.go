@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package corpus stores inputs in directories, one file per entry.
 //
 // This package is a part of the ijongo tool. A harness need not import it.

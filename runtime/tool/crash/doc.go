@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package crash reads the report with which a Go process ends, and tells whether the code under
 // test, ijongo or the host is to blame.
 //

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package mutate generates fresh inputs, continuations and mutants. It knows the
 // layout that a harness declares, but nothing of feedback, and does not decide what to
 // run.
@@ -30,6 +32,5 @@
 // small targets.
 //
 // All randomness comes from one [RNG], and nothing allocates once a [Maker] exists.
-// The package is compiled into targets, so it uses Go 1.17 syntax and only the
-// standard library.
+// The package is compiled into targets, so it uses only the standard library.
 package mutate

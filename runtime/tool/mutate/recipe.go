@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package mutate
 
 // A Recipe is the distribution of a random schedule: its header, which holds the

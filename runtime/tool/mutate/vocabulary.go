@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package mutate
 
 // A Vocabulary is what the code under test compares its input with.

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package spell finds the name that a misspelled word was meant to be, for the errors of
 // annotations and scenarios.
 //

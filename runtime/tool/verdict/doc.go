@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package verdict is the one rule by which runs become an exit code.
 //
 // Every run ends in one [Class]: it passes with its checks, it fails, it fails as a person has

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package verdict
 
 // A Verdict says what some runs have shown. Its values are stored, and printed as JSON.

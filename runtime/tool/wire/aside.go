@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package wire
 
 // A Class says why a run that fails, or passes its limit of cost, is not reported as a failure of its search.

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package wire
 
 // The kinds of record by which censuses are compared. None of them is a visit that a census counts.

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package wire
 
 // A MutantReach is a run that has passed, and some of the mutants that it reaches. A search reports the

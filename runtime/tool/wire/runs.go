@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package wire
 
 // Runs counts some runs of a search. A run that continues a snapshot is one run, and has reached all

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package wire
 
 import (
@@ -28,17 +30,6 @@ func (w Which) asksFor(text string) bool { return w.Apart != "" && strings.Conta
 
 // Repeats reports whether a worker reports a failure even if it has reported its key.
 func (w Which) Repeats(text string) bool { return w.AllApart || w.asksFor(text) }
-
-// Counts returns a function that reports whether a failure with a text counts.
-//
-// Deprecated: Use [Which.Selects], which also sees the keys of a failure.
-func (w Which) Counts() (func(text string) bool, error) {
-	selects, err := w.Selects()
-	if err != nil {
-		return nil, err
-	}
-	return func(text string) bool { return selects(&Outcome{Text: text}) }, nil
-}
 
 // Selects returns a function that reports whether a failure counts. The patterns match its text
 // with either of its keys, or the line that a timeline has for it.

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package wire is the protocol between a campaign and its target processes.
 //
 // This package is a part of the ijongo tool. A harness need not import it.
@@ -98,9 +100,6 @@ type Config struct {
 	Profile       string    `json:",omitempty"` // the path of the coverage so far, whose crosses say what the sweep has done
 	Edited        []string  `json:",omitempty"` // the sweep begins with these places and gaps, and with these functions, as PACKAGE.NAME
 	Shard, Shards int       `json:",omitempty"` // this campaign is one of several that share a corpus, and draws other runs than they
-
-	// Deprecated: Unmuted has no effect.
-	Unmuted bool `json:",omitempty"`
 }
 
 // A Message is one line from a target; one field is set.

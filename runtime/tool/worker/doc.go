@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package worker is the fuzzing engine that runs inside an instrumented test binary.
 // Each process of the target runs a complete search, and knows only what package ijon
 // records about each run.
@@ -144,6 +146,5 @@
 // The runs of a process share memory, so a target that keeps state makes them depend
 // on each other. Second runs detect this unless the state changes rarely.
 //
-// The package is compiled into targets, so it uses Go 1.17 syntax and only the
-// standard library.
+// The package is compiled into targets, so it uses only the standard library.
 package worker

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package worker
 
 import (
@@ -16,10 +18,6 @@ type thirdRun struct{ asked int }
 func (s *thirdRun) Due() bool            { s.asked++; return s.asked == 3 }
 func (*thirdRun) Adopt([]byte) bool      { return false }
 func (*thirdRun) Describe(r *wire.Stats) { r.Unstable = append(r.Unstable, "described") }
-
-func (*thirdRun) Played() ([]byte, []Way) {
-	return []byte("steered"), []Way{{State: "elected", Input: []byte("prefix")}}
-}
 
 // A fakeExecutor gives one answer for its third run. All others pass. Its one bin counts the runs.
 type fakeExecutor struct {
@@ -78,30 +76,5 @@ func TestErrorOfAnExecutorIsNoFailure(t *testing.T) {
 	c := e.search(t)
 	if fmt.Sprint(c.errors) != "[no room]" || len(c.failures) > 0 {
 		t.Errorf("errors %v, failures %v", c.errors, c.failures)
-	}
-}
-
-func TestDeprecatedSteerer(t *testing.T) {
-	searcher := new(thirdRun)
-	Steer(searcher)
-	defer Steer(nil)
-	fn := func(*testing.T, []byte) {
-		if Alive(nil); searcher.asked == 3 {
-			ijon.ViolatedIn("one leader", "in a joint term")
-		}
-	}
-	checkSteered(t, work(t, t, shortSearch, ijon.Layout{}, fn, nil, func(w *worker) { legacy.runner = w.run }))
-}
-
-func TestDeprecatedAccessors(t *testing.T) {
-	r, played := newRunner(nil, nil, nil), new(wire.Played)
-	legacy.runner = r
-	r.request.Request = wire.Request{Census: true, Shortcut: new(wire.Shortcut), Stop: new(wire.Stop)}
-	pid := 0
-	r.request.Stopped = func(s wire.Stopped) { pid = s.PID }
-	Report(played)
-	Stopped(wire.Stopped{PID: 7})
-	if !Census() || Shortcut() != r.request.Shortcut || Stop() != r.request.Stop || r.outcome.Played != played || pid != 7 {
-		t.Errorf("they miss the request %+v or the outcome %+v", r.request, r.outcome)
 	}
 }

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package worker
 
 import (
@@ -99,7 +101,6 @@ func host(f *testing.F, fn interface{}, signature args.Signature, e run.Executor
 		r := newRunner(caller(fn, signature), e, shared)
 		r.nodes = n
 		if e == nil {
-			legacy.runner = r
 			r.mutate(config.Mutant)
 			r.known.start()
 			ijon.Run{}.OnStep(r.stepped)

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package worker
 
 // A portfolio divides the cost of a campaign among several ways of doing the same

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package worker
 
 // A probe is a short run from a saved state, mostly without the quiet phase. Where a goal

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package worker
 
 import (
@@ -75,7 +77,7 @@ func newSearch(w *worker) (driver, error) {
 	if guides[channelMax] && layout.Record > 0 {
 		s.repeater = &repeater{of: make(map[uint64]*records), longest: s.sizes[len(s.sizes)-1]}
 	}
-	return withSteerer(s), nil
+	return s, nil
 }
 
 // choose returns the next input to run: the one in hand a second time, one from a

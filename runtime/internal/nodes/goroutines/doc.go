@@ -1,3 +1,5 @@
+//go:build go1.26
+
 // Package goroutines runs the goroutines and timers of a library's nodes, so that a seed decides all that they do.
 //
 // The scheduler is the simulator's (internal/simulator/_std/runtime/sim_node.go), so the program has to be built with the

@@ -1,3 +1,5 @@
+//go:build go1.26
+
 package custom
 
 // An account divides cost: who has had the least for its share is next.
