@@ -1,8 +1,6 @@
 // Package cover is the model of functional coverage: what there is to cover,
 // what was covered, and what was not.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // A [Profile] has items, and each item has bins. A bin is a situation that is counted. A coverpoint
 // has a bin for each class of its values, and a cross for each combination of such classes. The
 // bins of transitions and sequences are orders of events. A property, such as sometimes, has a bin
@@ -12,7 +10,7 @@
 // counted together with bins: an edge says that code was reached, a bin that a
 // situation occurred.
 //
-// The search of a library adds a reading for each annotation without bins: the record of a max,
+// A search of bytes or nodes adds a reading for each annotation without bins: the record of a max,
 // or the values of a set. A struct appears as its type and a hash. A reading begins again when the
 // text of its annotation changes. Readings are part of no percentage.
 //

@@ -21,7 +21,7 @@ type Profile struct {
 	Edges    []*Edge       // in the order of the program's counters
 
 	Crosses  []Cross        `json:",omitempty"` // the automatic crosses, if a cluster was searched
-	Readings []wire.Reading `json:",omitempty"` // of the annotations without bins, if a library was searched
+	Readings []wire.Reading `json:",omitempty"` // of the annotations without bins, from a search of bytes or nodes
 }
 
 // An Item is an item as the program declares it, with what was covered of it.

@@ -37,11 +37,11 @@ func (o *Search) Failure(f *campaign.Failure) string {
 	return doc.Text(func(d *doc.Document) {
 		switch s := f.Parsed(); {
 		case s == nil:
-			o.inputFailure(d, f)
+			o.bytesFailure(d, f)
 		case !hasServers(f):
 			o.nodesFailure(d, f, s)
 		default:
-			o.scenarioFailure(d, f, s)
+			o.clusterFailure(d, f, s)
 		}
 	})
 }
@@ -49,36 +49,8 @@ func (o *Search) Failure(f *campaign.Failure) string {
 // hasServers reports whether the run of a failure has servers, whose steps and stacks a report lists.
 func hasServers(f *campaign.Failure) bool { return engine.OfScenario(f.Parsed()).Servers }
 
-// inputFailure reports a failure that is known by its bytes.
-func (o *Search) inputFailure(d *doc.Document, f *campaign.Failure) {
-	d.Line("--- FAIL: %s: %s", o.Target.Name, f.Key)
-	if o.Target.Package.Simulated { // a cluster's check has a name that reads as good news without "violated:"
-		d.Quote(f.Text)
-	} else {
-		d.Quote(inputMessage(f.Key, f.Text, o.Sources))
-	}
-	d.Gap()
-	d.Sources = o.Sources
-	what, file := "input", fileOf(f)
-	if f.Events {
-		what = "schedule"
-		o.drawEvents(d, f)
-	}
-	d.Field(what, "%s%s%s", f.Length(), doc.If(f.Found > f.Size, ", %d before shrinking", f.Found), foundIn(f))
-	addFlakyRate(d, f)
-	o.remarks(d, f)
-	if !f.Events { // the report of a schedule needs the room, and has the file in two commands
-		d.Field("file", "%s", near(file))
-	}
-	o.addTestCommand(d, f)
-	d.Field("replay", "%s", commandOn("replay", file))
-	if f.Events {
-		d.Field("why", "%s", commandOn("explain", file))
-	}
-}
-
-// scenarioFailure reports the failure of a cluster: what went wrong, the steps, the cause, and what to do next.
-func (o *Search) scenarioFailure(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
+// clusterFailure reports the failure of a cluster: what went wrong, the steps, the cause, and what to do next.
+func (o *Search) clusterFailure(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
 	d.Line("--- FAIL: %s: %s", o.Target.Name, headline(f))
 	o.evidence(d, f, s)
 	o.remarks(d, f)
@@ -362,4 +334,9 @@ func optionalFaults(f *campaign.Failure) (kinds []string) {
 		}
 	}
 	return kinds
+}
+
+// foundIn returns the number of the failing run as the end of a line, since the screen has no room for another line.
+func foundIn(f *campaign.Failure) doc.Phrase {
+	return doc.If(f.FoundIn.Run > 0, ", found in %s", f.FoundIn.String())
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/cmd/internal/report/account"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
@@ -181,4 +182,34 @@ func (o *Search) Comment(r *campaign.Result) (string, error) {
 		}
 	})
 	return text, err
+}
+
+// Shrinking says why the report of a failure of bytes or nodes has to wait.
+func (o *Search) Shrinking(f *campaign.Failure) {
+	if f.Shrinks() && !f.Final() && !o.Unshrunk {
+		o.logf("a run fails; shrinking its %s", f.Length())
+	}
+}
+
+// FailureNotes is [Search.Notes] for a search of bytes or nodes that has failed. It leaves the notes on coverage
+// to ijongo status.
+func (o *Search) FailureNotes(r campaign.Result) {
+	r.Muted = nil
+	r.Forgotten = nil
+	// An early failure may end the search before it injects a fault at any state, so a note on that would mislead.
+	// Only runs that have differed from their replays are still worth a note.
+	if engine.OfSearch(r.Steering).Strikes && r.Steering.Differed == 0 {
+		r.Steering = nil
+	}
+	o.Notes(&r)
+}
+
+// AccountCommand returns the line that follows the failures of bytes or nodes: the command that shows what the
+// search has tested.
+func (o *Search) AccountCommand(r *campaign.Result) string {
+	command := Command("status", "-account", PathArg(o.Target.Dir))
+	if r.Account == nil { // afl-fuzz keeps none
+		command = Command("status", PathArg(o.Target.Dir))
+	}
+	return doc.Text(func(d *doc.Document) { d.Field("account", "%s", doc.Verbatim(command)) })
 }

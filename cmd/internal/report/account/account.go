@@ -75,9 +75,11 @@ func searchOf(p *campaign.Progress) *search {
 
 func (s *search) hasMachines() bool { return len(s.account.Machines) > 0 }
 
-// isLibrary reports whether nothing in the report is of a cluster. Early releases did not list the machines.
-func (s *search) isLibrary() bool {
-	return engine.OfSearch(s.Steering).Strikes || !s.hasMachines() && s.Steering == nil && len(s.Crosses) == 0
+// isCluster reports whether the search is of a cluster, and not of bytes or nodes. A report need not have an account,
+// which lists the machines.
+func (s *search) isCluster() bool {
+	isNodes := engine.OfSearch(s.Steering).Strikes
+	return !isNodes && (s.hasMachines() || s.Steering != nil || len(s.Crosses) > 0)
 }
 
 // say adds a row without a list.
@@ -156,7 +158,7 @@ func (s *search) code() {
 	switch {
 	case s.Tested == nil: // the search has not ended
 		return
-	case t.Edges == 0 && s.isLibrary():
+	case t.Edges == 0 && !s.isCluster():
 		s.say("code", "not counted: it is in test files, in a module that -instrument does not name, or left out by a flag", 0, 1)
 		return
 	case t.Edges == 0:
@@ -229,7 +231,7 @@ func (s *search) goals() {
 }
 
 func (s *search) crosses() {
-	if s.isLibrary() && s.Wanted > 0 {
+	if !s.isCluster() && s.Wanted > 0 {
 		s.say("bins", fmt.Sprintf("%d of %d covered%s", s.Bins, s.Wanted, s.withEarlier()), 0)
 		return
 	}
@@ -252,7 +254,7 @@ func (s *search) finds() {
 	case edits > 0: // such a search keeps no corpus
 	case s.Growth != nil:
 		s.say("new", s.growth(coverage), 0, 1)
-	case s.isLibrary():
+	case !s.isCluster():
 		s.say("new", s.keptInputs(), 0)
 	case s.Steering == nil:
 		s.say("new", "not counted, since the search is random", 0)

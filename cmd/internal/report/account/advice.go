@@ -141,7 +141,7 @@ func (s *search) reachFunction() string {
 	if f == nil || f.Edges < leastEdges {
 		return ""
 	}
-	if s.isLibrary() {
+	if !s.isCluster() {
 		return fmt.Sprintf("make the harness run %s (%s), whose %s never ran", nameOf(*f), lineOf(f.Pos), plural.Of(f.Edges, "edge"))
 	}
 	return fmt.Sprintf("add an operation or a setting that runs %s (%s), whose %s never ran", nameOf(*f), lineOf(f.Pos), plural.Of(f.Edges, "edge"))
@@ -173,7 +173,7 @@ func (s *search) finishSweep() string {
 
 func (s *search) searchLonger() string {
 	growing := s.LateFinds > 0
-	if s.isLibrary() {
+	if !s.isCluster() {
 		growing = s.Growth != nil && s.Growth.Late > 0
 	}
 	return when(growing, "search longer: the last runs were still finding new coverage")

@@ -27,7 +27,7 @@ func (s *search) checks() {
 	}
 	if s.account.Nodes != nil {
 		others = append(others, "panics and hangs")
-	} else if s.isLibrary() {
+	} else if !s.isCluster() {
 		others = append(others, "the harness's own, which ijongo cannot count", "panics and hangs")
 	}
 	if n := s.tested.Assertions; n > 0 {

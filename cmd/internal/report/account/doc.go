@@ -15,7 +15,7 @@
 //	excused      what would have failed a run or was not checked, and why
 //	code         the share of the edges of the code under test that have run, and the functions
 //	             that never ran
-//	annotations  what each annotation of a library has seen
+//	annotations  what each annotation has seen, in a search of bytes or nodes
 //	bins         how many bins are covered
 //	goals        the bins that each goal has hit, and its nearest holes
 //	new          whether the last quarter of the runs has reached anything new; with -goal, only

@@ -117,7 +117,7 @@ func (r sections) diagram(whole bool) doc.Report {
 	}
 }
 
-// keyLines has the key lines of a cluster's timeline, or a library's diagram.
+// keyLines has the key lines of a cluster's timeline, or the diagram of bytes or nodes.
 func (r sections) keyLines(d *doc.Document) {
 	if !r.HasLines() {
 		if len(story.Of(r.Records, r.Timeline).Rows) > 0 {

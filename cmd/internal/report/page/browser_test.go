@@ -32,7 +32,7 @@ func TestBrowser(t *testing.T) {
 	}{
 		{"Chart", testChart}, {"Zoom", testZoom}, {"Filter", testFilter}, {"FastKeys", testFastKeys}, {"Links", testLinks},
 		{"Hostile", testHostile}, {"Cause", testCause}, {"Cycle", testCycle}, {"Large", testLarge},
-		{"Library", testLibrary}, {"Dark", testDark}, {"Narrow", testNarrow},
+		{"Events", testEvents}, {"Dark", testDark}, {"Narrow", testNarrow},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			p.T = t
@@ -286,9 +286,9 @@ func testLarge(p tab) {
 	p.Want(few)
 }
 
-func testLibrary(p tab) {
-	p.open(libraryReport())
-	p.Look("library")
+func testEvents(p tab) {
+	p.open(eventsReport())
+	p.Look("events")
 	p.shows("#range, #count", "events 0 to 3\n12 lines")
 	p.shows(".row.lost span", "1\n1 → 2\nlost\nMsgApp")
 	p.tip(p.at(0.6, chanceY), "120 of 200 runs fail that are the same until here")

@@ -109,7 +109,7 @@ func runOf(r *explain.Report, evidence []explain.Evidence) *run {
 	if r.HasLines() {
 		x.addCluster(r, evidence)
 	} else {
-		x.addLibrary(r)
+		x.addEvents(r)
 	}
 	if len(x.Rows.At) == 0 {
 		return nil

@@ -110,7 +110,7 @@ func cycleReport(t *testing.T) *explain.Report {
 	return r
 }
 
-func libraryReport() *explain.Report {
+func eventsReport() *explain.Report {
 	return &explain.Report{Test: "FuzzRaft", Key: "violated: one leader", Text: "violated: one leader", Chances: []int{0, 10, 120, 200}, Runs: 200, Events: 3, Timeline: strings.Split(`node 1: Follower, term 0
 node 2: Follower, term 0
    0 tick 01 00 00

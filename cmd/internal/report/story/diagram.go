@@ -18,7 +18,7 @@ const (
 	leastLabel   = 40 // lanes that leave less for the labels are not drawn
 )
 
-// Diagram draws the run of a library in 120 columns, with the kind of each event beside its margin.
+// Diagram draws a run of bytes or nodes in 120 columns, with the kind of each event beside its margin.
 // The margin is as for [Story.Write]. The violation is left out, since a report states it first.
 //
 // If height is positive, the diagram has at most that many lines below the names of the machines:

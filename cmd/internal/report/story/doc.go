@@ -20,11 +20,9 @@
 //
 // Other lines belong to no machine. Annotations are left out, unless no machine is named.
 //
-// [Story.Diagram] draws the run of a library more densely, with every event named:
+// [Story.Diagram] draws a run of bytes or nodes more densely, with every event named:
 //
 //	             1   2   3
 //	4  tick      │   │   ○   ticks 8 times ⇒ Leader of term 2
 //	5  deliver   │◄──┼───┤   MsgApp Term:2 ⇒ Follower of term 2, leader 3
-//
-// This package is a part of the ijongo tool. A harness need not import it.
 package story

@@ -24,7 +24,7 @@ func Of(records []wire.Record, timeline []string) *Story {
 	return r.Story
 }
 
-// AllOf is like [Of] for a library, but has a row for each line, and each belief in full.
+// AllOf is like [Of] for bytes or nodes, but has a row for each line, and each belief in full.
 func AllOf(records []wire.Record, timeline []string) *Story {
 	return read(records, timeline, true).Story
 }

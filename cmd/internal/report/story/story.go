@@ -13,7 +13,7 @@ import (
 type Story struct {
 	Machines []string
 	Rows     []Row
-	events   map[int]event // of a library, by their numbers; of nodes, by the parts of the rows
+	events   map[int]event // of bytes, by their numbers; of nodes, by the parts of the rows
 	faulty   []string      // of nodes: sentences such as "c is faulty"
 	hasSteps bool          // it is of a harness of nodes
 }
@@ -28,7 +28,7 @@ type event struct {
 
 const quietPhase = "quiet phase"
 
-// Event returns the kind of a library's event, and its nonzero arguments, as in "A=2 C=15".
+// Event returns the kind of an event of bytes, and its nonzero arguments, as in "A=2 C=15".
 func (s *Story) Event(n int) (kind, arguments string) { return s.events[n].kind, s.events[n].arguments }
 
 // HasSteps reports whether the events are the steps of a scenario of nodes. Their lines need no [Story.Event].

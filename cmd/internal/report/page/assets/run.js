@@ -1,5 +1,5 @@
 // The run, as Go has written it into the document, and the part of it that is on view.
-// Times are in microseconds. A library has events instead, each of which takes a second.
+// Times are in microseconds. A run of bytes or nodes has events instead, each of which takes a second.
 const run = JSON.parse($("#run").textContent);
 const rows = run.rows; // columns of equal length
 const SECOND = 1e6;

@@ -25,7 +25,7 @@ func TestKeptInputsAreNoNewCoverage(t *testing.T) {
 	}
 }
 
-func TestAdviceForALibrarySkipsGoroutines(t *testing.T) {
+func TestAdviceForBytesSkipsGoroutines(t *testing.T) {
 	missed := []cover.Function{{Package: "raft", Name: "run", Pos: "node.go:1:1", Edges: 30}, {Package: "raft", Name: "restore", Pos: "raft.go:7:1", Edges: 9}}
 	p := &campaign.Progress{Runs: 100, Tested: &campaign.Tested{Edges: 100, Covered: 61, Missed: 2, Largest: missed}}
 	if got := Advice(p); !strings.HasPrefix(got, "run ijongo mutants") {

@@ -10,7 +10,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// DrawEvents adds the diagram of a library's run. See [story.Story.Diagram] for height and margin.
+// DrawEvents adds the diagram of a run of bytes or nodes. See [story.Story.Diagram] for height and margin.
 func DrawEvents(d *doc.Document, records []wire.Record, timeline []string, height int, margin func(event int) string) {
 	// The document would rewrite source positions after the layout, and a label could then outgrow its column. So the
 	// positions are rewritten first, and the diagram is added while the document has no Sources.
@@ -30,10 +30,10 @@ func DrawEvents(d *doc.Document, records []wire.Record, timeline []string, heigh
 	}
 }
 
-// longHeight is the most lines of a library's diagram in a long explanation.
+// longHeight is the most lines of a diagram of events in a long explanation.
 const longHeight = 200
 
-// events draws a library's run in the room that the other sections leave on a screen.
+// events draws a run of bytes or nodes in the room that the other sections leave on a screen.
 func (r sections) events(d *doc.Document) {
 	const (
 		frame       = 4 // lines for the names of the machines, a gap, and the end of the screen
@@ -74,7 +74,7 @@ var annotationPos = regexp.MustCompile(`^ \((.*?:[0-9]+)\)`)
 // loneCall matches a stack of one call, which only repeats the position of an annotation.
 var loneCall = regexp.MustCompile(`\ngoroutine N \[running\]:\n.*\n\t.*\n*$`)
 
-// WithoutKey removes the key from the text of a library's failure, because a report has already printed the key as its
+// WithoutKey removes the key from the text of a failure, because a report has already printed the key as its
 // title. It knows the texts of package nodes, of package sim, and of a violated annotation, in that order.
 func WithoutKey(key, text string) string {
 	text = strings.TrimPrefix(text, "violated: "+key+"\n")

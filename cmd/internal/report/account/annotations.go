@@ -11,10 +11,10 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// annotationsLabel is the label of the rows on the annotations of a library.
+// annotationsLabel is the label of the rows on the annotations in a search of bytes or nodes.
 const annotationsLabel = "annotations"
 
-// annotations adds the rows that say what each annotation of a library has seen.
+// annotations adds the rows that say what each annotation has seen in a search of bytes or nodes.
 func (s *search) annotations() {
 	const valuesWidth = 120
 	var unreached, records, values, items []string
@@ -65,7 +65,7 @@ func outcome(i table.ItemReport) string {
 	return fmt.Sprintf("%d of %s", i.Covered, plural.Of(i.Wanted, "bin"))
 }
 
-// growth says when the coverage of a library has last grown. The argument is the word for that coverage.
+// growth says when the coverage of bytes or nodes has last grown. The argument is the word for that coverage.
 func (s *search) growth(coverage string) string {
 	g := s.Growth
 	text := fmt.Sprintf("no new %s since run %d", coverage, g.Run)

@@ -20,8 +20,8 @@ var storyKinds = map[story.Kind]string{
 // eventTime is what an event takes on the axis. Its rows are spread over that.
 const eventTime = micros(time.Second / time.Microsecond)
 
-// addLibrary adds the run of a library. The first part of what a machine believes is its state.
-func (x *run) addLibrary(r *explain.Report) {
+// addEvents adds a run of bytes or nodes. The first part of what a machine believes is its state.
+func (x *run) addEvents(r *explain.Report) {
 	told := story.AllOf(r.Records, r.Timeline)
 	for _, name := range told.Machines {
 		x.machine(name)
