@@ -94,7 +94,7 @@ func (x *climb) run(runs int) *climb {
 }
 
 func TestOnlyStrikesHitAMoment(t *testing.T) {
-	for mode, hits := range map[wire.SteerMode]bool{wire.SteerOn: true, wire.SteerBlind: true, wire.SteerMoments: false, wire.SteerOff: false} {
+	for mode, hits := range map[wire.SteerMode]bool{wire.SteerOn: true, wire.SteerOff: false} {
 		if best := newClimb(t, wire.Config{Steer: mode}).run(200).best; best > 0 != hits {
 			t.Errorf("steer=%s reaches rung %d", mode, best)
 		}

@@ -100,8 +100,7 @@ func (s *search) report() Progress {
 // hasSweep reports whether the search works through a [Sweep]. An aimed or unguided search does not.
 func (s *search) hasSweep() bool {
 	isAimed := s.Goal != "" || s.Near != nil
-	isUnguided := s.Steer == wire.SteerOff || s.Steer == wire.SteerBlind
-	return !isAimed && !isUnguided
+	return !isAimed && s.Steer != wire.SteerOff
 }
 
 // writeProgress counts a report, and writes to stats.jsonl what is due with it.

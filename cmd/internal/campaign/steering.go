@@ -14,16 +14,11 @@ import (
 
 // checkSteering returns an error if the target has no such search as the experiments ask for.
 func (c *Config) checkSteering(d *wire.Description) error {
-	isVariant := !slices.Contains([]wire.SteerMode{"", wire.SteerOn, wire.SteerOff}, c.Steer)
-	switch strikes := engine.Of(d).Strikes; {
-	case !strikes && c.Steer == wire.SteerMoments:
-		return fmt.Errorf("-x steer=moments is for a harness of nodes, and %s is none (-x feedback=none makes any search random)", c.Target.Name)
-	case !strikes:
+	switch {
+	case !engine.Of(d).Strikes:
 		return nil
-	case c.Steer == wire.SteerFaults:
-		return fmt.Errorf("-x steer=faults is for clusters, and %s is a harness of nodes (write on, off, blind, moments or check)", c.Target.Name)
-	case c.AsBytes && isVariant:
-		return fmt.Errorf("-x feedback searches nodes as bytes, and -x steer=%s draws their steps (leave out one of them)", c.Steer)
+	case c.AsBytes && c.Steer == wire.SteerCheck:
+		return errors.New("-x feedback searches nodes as bytes, and -x steer=check draws their steps (leave out one of them)")
 	case c.AsBytes && c.Without != "":
 		return errors.New("-x feedback searches nodes as bytes, and -x without names a part of their default search (leave out one of them)")
 	}

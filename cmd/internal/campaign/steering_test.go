@@ -88,13 +88,11 @@ func TestSteeringOfNodes(t *testing.T) {
 		want   string // the mode and the channels, or a part of the error
 	}{
 		{Config{Feedback: edges}, "on []"},
-		{Config{Feedback: edges, Steer: wire.SteerMoments}, "moments []"},
 		{Config{Feedback: edges, Steer: wire.SteerOff}, "off []"},
 		{Config{Feedback: edges, Steer: wire.SteerOn, AsBytes: true}, "off [edges]"},
 		{Config{AsBytes: true}, "off [none]"},
 		{Config{AFL: new(AFL)}, "off []"},
-		{Config{Steer: wire.SteerFaults}, "-x steer=faults is for clusters"},
-		{Config{Steer: wire.SteerBlind, AsBytes: true}, "-x steer=blind draws their steps"},
+		{Config{Steer: wire.SteerCheck, AsBytes: true}, "-x steer=check draws their steps"},
 		{Config{Without: "luck", AsBytes: true}, "-x without names a part of their default search"},
 		{Config{Without: "luck"}, `no mechanism "luck" (write some of rare, chains,`},
 	} {
@@ -109,8 +107,5 @@ func TestSteeringOfNodes(t *testing.T) {
 		if !strings.Contains(got, test.want) {
 			t.Errorf("got %q, want %q", got, test.want)
 		}
-	}
-	if c := (Config{Steer: wire.SteerMoments}); c.checkSteering(new(wire.Description)) == nil {
-		t.Error("a harness without nodes accepts -x steer=moments")
 	}
 }

@@ -38,7 +38,7 @@ func (c *Config) JoinCampaign(ctx context.Context, t *target.Target, search *cam
 	}
 	m, err := c.join(ctx, shard.Config{
 		Target: shard.Target{Package: t.Info.Package, Target: t.Info.Target}, Build: build,
-		Limited: search.Time > 0 || search.Execs > 0 || search.Events > 0, Workers: search.Workers, Corpus: queues,
+		Limited: search.Time > 0 || search.Execs > 0, Workers: search.Workers, Corpus: queues,
 		Report: func() (shard.Files, error) { return mirror.Report(t.Dir, t.Info) },
 		Restore: func(report shard.Files, sameBuild bool) error {
 			return mirror.Restore(t.Dir, t.Info, report, sameBuild)

@@ -15,13 +15,9 @@ type SteerMode string
 
 // The modes. The zero value is SteerOff.
 const (
-	SteerOn     SteerMode = "on"     // faults and calls come at them, and the search goes on from the rare ones
-	SteerBlind  SteerMode = "blind"  // the same generator without feedback or a corpus; for measurements
-	SteerFaults SteerMode = "faults" // as SteerOn, without operations, settings and interleavings; for measurements
-	SteerCheck  SteerMode = "check"  // as SteerOn, and each drawn run is compared with its replay; for tests
-	SteerOff    SteerMode = "off"    // nothing: each run draws its steps at random times
-
-	SteerMoments SteerMode = "moments" // only for nodes: the actions of SteerOn at random moments; for measurements
+	SteerOn    SteerMode = "on"    // faults and calls come at them, and the search goes on from the rare ones
+	SteerCheck SteerMode = "check" // as SteerOn, and each drawn run is compared with its replay; for tests
+	SteerOff   SteerMode = "off"   // nothing: each run draws its steps at random times
 )
 
 // Steering is what the search of a cluster or of nodes has reached and tried.
@@ -63,9 +59,7 @@ type Steering struct {
 func (s *Steering) OfNodes() bool { return s != nil && s.Nodes != "" }
 
 // IgnoresStates reports whether the search is one of nodes that never strikes at a state. s may be nil.
-func (s *Steering) IgnoresStates() bool {
-	return s != nil && (s.Nodes == SteerOff || s.Nodes == SteerMoments)
-}
+func (s *Steering) IgnoresStates() bool { return s != nil && s.Nodes == SteerOff }
 
 // Strike returns what reports call an action at a state. For nodes it may be a call too.
 func (s *Steering) Strike() string {

@@ -27,11 +27,10 @@ func New(source target.Source) Search {
 // Setting one changes s.
 func (s *Search) Experiments() *flag.FlagSet {
 	x, c := flag.NewFlagSet("x", flag.ContinueOnError), &s.Config
-	x.Uint64Var(&c.Events, "events", c.Events, "stop after `N` events, at the end of a run")
 	x.StringVar(&s.Feedback, "feedback", s.Feedback, "let `LIST` guide the search: "+strings.Join(Channels, ", ")+" and "+AllPairs+", or none for random search")
 	x.IntVar(&c.Length, "length", c.Length, "give random inputs `N` events (N bytes where the harness declares no schedule) instead of the length that finds most")
 	x.BoolVar(&s.Snapshots, "snapshots", s.Snapshots, "replay each prefix instead of restoring its snapshot")
-	x.StringVar((*string)(&c.Steer), "steer", string(c.Steer), "search a cluster or nodes in this `MODE`: on, off (random), blind (without feedback), moments (nodes: strike at random moments), faults (clusters: only faults) or check (compare each run with its replay)")
+	x.StringVar((*string)(&c.Steer), "steer", string(c.Steer), "search a cluster or nodes in this `MODE`: on, off (random) or check (compare each run with its replay)")
 	x.StringVar(&c.Without, "without", c.Without, "leave the mutators and rules in `LIST` out of the search of a cluster or of nodes")
 	return x
 }

@@ -34,7 +34,6 @@ var aflChannels = []string{"edges", "set", "max", "bins", "levels", "slots"}
 // nativeOnly are the flags that only our own engine has, each with what afl-fuzz does
 // instead.
 var nativeOnly = [][2]string{
-	{"-x events", "afl-fuzz counts runs: use -execs"},
 	{"-x length", "afl-fuzz only changes inputs that it has"},
 	{"-x snapshots", "afl-fuzz runs every input from its beginning"},
 	{"-x steer", "afl-fuzz mutates schedules"},

@@ -43,8 +43,8 @@ func (s *Search) Check() error {
 		return fmt.Errorf("-x length=%d (at least 1)", c.Length)
 	case c.Time < 0 || c.Timeout < 0:
 		return errors.New("-time and -timeout must not be negative")
-	case !slices.Contains([]wire.SteerMode{wire.SteerOn, wire.SteerOff, wire.SteerBlind, wire.SteerMoments, wire.SteerFaults, wire.SteerCheck}, c.Steer):
-		return fmt.Errorf("-x steer: no mode %q (write on, off, blind, moments, faults or check)", c.Steer)
+	case !slices.Contains([]wire.SteerMode{wire.SteerOn, wire.SteerOff, wire.SteerCheck}, c.Steer):
+		return fmt.Errorf("-x steer: no mode %q (write on, off or check)", c.Steer)
 	}
 	if err := campaign.CheckName(s.Spec.Campaign); err != nil {
 		return fmt.Errorf("-name: %w", err)
@@ -75,7 +75,7 @@ func (s *Search) Prepare(ctx context.Context) (err error) {
 
 // Limited reports whether the search ends without a failure.
 func (s *Search) Limited() bool {
-	return s.Config.Time > 0 || s.Config.Execs > 0 || s.Config.Events > 0
+	return s.Config.Time > 0 || s.Config.Execs > 0
 }
 
 // A Campaign is the search of one target, ready for [campaign.Run].

@@ -37,14 +37,11 @@ type drawnCluster struct {
 }
 
 func (c *drawnCluster) Variant(choose func(schedule.Setting) string) (*schedule.Spec, error) {
-	if c.onlyFaults {
-		choose = schedule.SettingsOf(nil)
-	}
 	variant, err := c.Variants.Draw(choose)
 	if err != nil {
 		return nil, err
 	}
-	return c.searched(variant), nil
+	return variant.Schedules(), nil
 }
 
 func (c *drawnCluster) Applies(s *scenario.Scenario) bool {

@@ -33,17 +33,16 @@ import (
 type Executor struct {
 	*spec.Spec // of the latest run
 
-	test       string
-	config     wire.Config
-	dir        control.Dir
-	host       host
-	searcher   *searcher // or nil outside a search
-	head       *abi.Head // of the run in the directory, if there is one
-	active     *execution
-	cache      *snapshotCache
-	inSearch   bool   // and not a replay
-	onlyFaults bool   // the search chooses no other moves
-	dismiss    func() // ends the janitor
+	test     string
+	config   wire.Config
+	dir      control.Dir
+	host     host
+	searcher *searcher // or nil outside a search
+	head     *abi.Head // of the run in the directory, if there is one
+	active   *execution
+	cache    *snapshotCache
+	inSearch bool   // and not a replay
+	dismiss  func() // ends the janitor
 
 	request  *run.Request       // in progress
 	played   *scenario.Scenario // of the latest request that was not drawn
@@ -99,7 +98,7 @@ func New(variants *spec.Variants, test string, config wire.Config) (e *Executor,
 	e = &Executor{
 		Spec: c, test: test, dir: dirOf(os.Getpid()), request: &run.Request{Alive: func([]byte) {}, Update: func([]byte) {}},
 		listed: map[string]bool{}, config: config, oomKills: crash.OOMKills(),
-		inSearch: config.Mode == wire.Search, onlyFaults: config.Steer == wire.SteerFaults,
+		inSearch: config.Mode == wire.Search,
 		searches: config.Mode == wire.Search || os.Getenv(abi.EnvReuse) != "",
 	}
 	if e.host, err = newHost(); err != nil {
@@ -164,18 +163,9 @@ func (e *Executor) Note() (string, error) {
 
 // Layout returns how an engine is to see the inputs.
 func (e *Executor) Layout() ijon.Layout {
-	l := e.searched(e.Spec).Layout()
+	l := e.Spec.Schedules().Layout()
 	l.Unchecked = len(e.Clients)+len(e.Operations)+len(e.Setup)+len(e.Always)+len(e.Finally)+len(e.WithoutOne) == 0
 	return l
-}
-
-// searched returns what a search may choose from in a cluster.
-func (e *Executor) searched(c *spec.Spec) *schedule.Spec {
-	s := c.Schedules()
-	if e.onlyFaults {
-		s.Operations = nil
-	}
-	return s
 }
 
 // CPU returns the time that living snapshots have used, and the process that makes many runs.

@@ -146,7 +146,7 @@ func (e *editor) take(index int) error {
 		e.stuck = o.Played.Missed.Step
 	}
 	survey.Acted, survey.Failed = o.Played.Acted, o.Played.Failed
-	e.around = near.Of(e.edited.Scenario, e.searched(e.Spec), survey)
+	e.around = near.Of(e.edited.Scenario, e.Spec.Schedules(), survey)
 	for i, edit := range e.around.Edits {
 		if e.Only && e.isOfShard(i) {
 			e.report.Kind(string(edit.Kind)).Edits++

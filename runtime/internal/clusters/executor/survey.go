@@ -24,7 +24,7 @@ func (e *editor) survey(s *scenario.Scenario) (survey near.Survey, err error) {
 	if survey.Passed, err = e.placesOf(s, survey.Usage); err != nil {
 		return survey, err
 	}
-	probe := near.NewProbe(s, e.searched(e.Spec))
+	probe := near.NewProbe(s, e.Spec.Schedules())
 	if probe == nil {
 		return survey, nil
 	}

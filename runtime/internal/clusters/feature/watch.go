@@ -69,9 +69,6 @@ func (t *Table) Watch(r *mutate.RNG, w *monitor.Wants) {
 	for _, f := range all {
 		expected += t.frequency(f)
 		loads[f] = f.watchLoad()
-		if t.Blind {
-			loads[f] = r.Float64()
-		}
 	}
 	slices.SortStableFunc(all, func(a, b *Feature) int { return cmp.Compare(loads[a], loads[b]) })
 	quota := max(1, expected/float64(int(2)<<uint(r.Intn(3))))
@@ -84,9 +81,6 @@ func (t *Table) Watch(r *mutate.RNG, w *monitor.Wants) {
 
 // WatchRare adds the rare states that the user has written to w, and any new state.
 func (t *Table) WatchRare(w *monitor.Wants) {
-	if t.Blind {
-		return
-	}
 	w.Novel = true
 	for _, f := range t.kinds[Written] {
 		if !f.IsRecord() && f.runs*rareOneIn <= t.weights {

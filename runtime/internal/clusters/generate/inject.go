@@ -57,7 +57,7 @@ func (in *injector) wants() monitor.Wants {
 	case RareStates:
 		in.Table.WatchRare(w)
 	case States:
-		w.Novel = !in.Blind
+		w.Novel = true
 		in.Table.Watch(in.RNG, w)
 	case Gaps:
 		in.Table.WatchGaps(in.RNG, w)
@@ -105,10 +105,7 @@ const breadth = 1.5
 // faultAt chooses the action at a trigger, and gives the step its delay. It takes the way that the feature
 // has had least for its weight, and counts that.
 func (in *injector) faultAt(f *feature.Feature) (scenario.Action, *way) {
-	var row *feature.Row
-	if !in.Blind {
-		row = f.Actions
-	}
+	row := f.Actions
 	refused := map[*way]bool{}
 	for len(refused) < len(in.ways)-1 {
 		suits := func(w *way) bool { return !refused[w] }
@@ -343,9 +340,6 @@ func (in *injector) rivals(f *feature.Feature, n int) (drawn []*op) {
 		weights[i] = o.Weight * in.effect(o) * (0.25 + in.chance(o))
 		if last != nil && !o.meets(last.op) {
 			weights[i] *= strangerWeight
-		}
-		if in.Blind {
-			continue
 		}
 		need := 1.0
 		if b := f.Actions.Find(callPrefix + o.Name); b != nil {

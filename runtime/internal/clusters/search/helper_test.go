@@ -29,7 +29,7 @@ func start(t *testing.T, model *testcluster.Cluster, seed uint64, changes ...fun
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := Config{Features: model.Features(), Spec: spec, RNG: mutate.NewRNG(testseed.Of(seed), 0, 0), Mode: wire.SteerOn, Delays: true}
+	c := Config{Features: model.Features(), Spec: spec, RNG: mutate.NewRNG(testseed.Of(seed), 0, 0), Mode: wire.SteerOn}
 	for _, change := range changes {
 		change(&c)
 	}

@@ -73,7 +73,6 @@ func TestEveryRunKeepsToTheLimitsAndReplays_Slow(t *testing.T) {
 		change, seed := change, ijon.HashString(0, name)
 		t.Run(name, func(t *testing.T) {
 			start(t, shaped(change), seed).run(150).Crosses()
-			start(t, shaped(change), seed, inMode(wire.SteerBlind)).run(8)
 			start(t, shaped(change), seed, inMode(wire.SteerOff)).run(4)
 		})
 	}

@@ -34,16 +34,16 @@ func newMutators() []*mutator {
 	return []*mutator{
 		{name: "random", weights: weights{30, 30, 24, 6}, source: freshRuns(random)},
 		{name: "scatter", weights: weights{24, 22, 18, 10}, needs: steers, source: freshRuns(scatter)},
-		{name: "changes", weights: weights{0, 2, 10, 40}, needs: learns | sweeps, source: casesOf(freshRuns(changes), generate.Changes)},
+		{name: "changes", weights: weights{0, 2, 10, 40}, needs: steers | sweeps, source: casesOf(freshRuns(changes), generate.Changes)},
 		{name: "calls", weights: weights{0, 4, 14, 18}, needs: steers, source: freshRuns(calls)},
 		{name: "gaps", weights: weights{5, 5, 6, 10}, needs: steers | sweeps | delays, source: casesOf(freshRuns(gaps), generate.Rivals)},
 		{name: "sites", weights: weights{8, 8, 6, 2}, needs: steers | sweeps | delays, source: freshRuns(sites)},
 		{name: "outage", weights: weights{8, 8, 6, 4}, needs: hasOutages, source: freshRuns(outage)},
-		{name: Near, weights: weights{5, 5, 5, 5}, needs: learns | hasEditor, source: nearScenarios{}},
-		{name: "revisit", weights: weights{12, 12, 8, 4}, needs: learns | sweeps, source: casesOf(revisits, generate.Places, generate.Rivals)},
-		{name: "inject", weights: weights{30, 28, 22, 20}, needs: learns, source: rareFeatures{(*feature.Table).Pick, hasTrigger, inject}},
-		{name: "continue", weights: weights{2, 3, 5, 5}, needs: learns, source: rareFeatures{(*feature.Table).Pick, anyFeature, goOn}},
-		{name: "episodes", weights: weights{60, 60, 60, 60}, needs: learns | hasGoals, source: new(goalEpisodes)},
+		{name: Near, weights: weights{5, 5, 5, 5}, needs: steers | hasEditor, source: nearScenarios{}},
+		{name: "revisit", weights: weights{12, 12, 8, 4}, needs: steers | sweeps, source: casesOf(revisits, generate.Places, generate.Rivals)},
+		{name: "inject", weights: weights{30, 28, 22, 20}, needs: steers, source: rareFeatures{(*feature.Table).Pick, hasTrigger, inject}},
+		{name: "continue", weights: weights{2, 3, 5, 5}, needs: steers, source: rareFeatures{(*feature.Table).Pick, anyFeature, goOn}},
+		{name: "episodes", weights: weights{60, 60, 60, 60}, needs: steers | hasGoals, source: new(goalEpisodes)},
 	}
 }
 
@@ -51,8 +51,7 @@ func newMutators() []*mutator {
 type condition uint
 
 const (
-	steers     condition = 1 << iota // steps may wait for states
-	learns                           // runs may use what earlier runs have reached
+	steers     condition = 1 << iota // steps may wait for states, and runs may use what earlier runs have reached
 	sweeps                           // the user has not said where to look
 	delays                           // goroutines may be delayed at sites
 	hasOutages                       // the harness allows outages
@@ -67,9 +66,8 @@ func (b *board) uses(m *mutator) bool {
 	}
 	facts := map[condition]bool{
 		steers:     b.Mode != wire.SteerOff,
-		learns:     !b.Features.Blind,
 		sweeps:     !b.Goal,
-		delays:     b.Delays && len(b.Features.Sites) > 0,
+		delays:     len(b.Features.Sites) > 0,
 		hasOutages: b.Spec.LongestOutage > 0,
 		hasEditor:  b.Editor != nil,
 		hasGoals:   len(b.table.Goals()) > 0,

@@ -37,8 +37,7 @@ func (rareFeatures) demand(b *board) float64 {
 }
 
 func (s rareFeatures) next(b *board) *request {
-	suits := func(f *feature.Feature) bool { return s.suits(f) && (b.Delays || f.Kind != feature.Gap) }
-	f := s.pick(b.table, b.RNG, suits)
+	f := s.pick(b.table, b.RNG, s.suits)
 	if f == nil {
 		return nil
 	}

@@ -36,7 +36,6 @@ type Config struct {
 
 	Mode    wire.SteerMode
 	Without []string // the mutators and rules that it leaves out
-	Delays  bool     // it may delay goroutines at sites
 	Goal    bool     // the user has said where to look
 	AtOnce  bool     // it uses its corpus from the first run on
 
@@ -67,7 +66,7 @@ func New(cluster Cluster, c Config) (*Search, error) {
 	if err != nil {
 		return nil, err
 	}
-	blind := c.Mode == wire.SteerBlind || c.Mode == wire.SteerOff
+	blind := c.Mode == wire.SteerOff
 	c.Features.Blind = blind
 	s := &Search{cluster: cluster, board: board{Config: c, table: feature.New(c.Features), workload: generate.WorkloadOf(c.Spec)}}
 	s.generator = generate.New(generate.Config{

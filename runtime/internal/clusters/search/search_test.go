@@ -70,17 +70,15 @@ func TestWrittenStatesKeepMuchOfTheEffort(t *testing.T) {
 	}
 }
 
-func TestBlindAndOffKeepNothing(t *testing.T) {
+func TestRandomSearchKeepsNothing(t *testing.T) {
 	stored := start(t, testcluster.Lock(12), 1).run(100).corpus
-	for _, mode := range []wire.SteerMode{wire.SteerBlind, wire.SteerOff} {
-		c := start(t, testcluster.Lock(12), 1, inMode(mode)).adopt(stored...).run(80)
-		if c.model.Opened() || len(c.corpus) > 0 || c.stats.Branches+c.stats.Replays > 0 {
-			t.Errorf("%s: opened is %v, with %d stored scenarios and %+v", mode, c.model.Opened(), len(c.corpus), c.stats)
-		}
-		atStates := c.count(func(s *scenario.Step) bool { return s.When != nil && s.When.Kind == scenario.Annotation })
-		if blind := mode == wire.SteerBlind; (atStates > 0) != blind || (c.report().Steering != nil) != blind {
-			t.Errorf("%s: %d steps at states, and the report is %+v", mode, atStates, c.report().Steering)
-		}
+	c := start(t, testcluster.Lock(12), 1, inMode(wire.SteerOff)).adopt(stored...).run(80)
+	if c.model.Opened() || len(c.corpus) > 0 || c.stats.Branches+c.stats.Replays > 0 {
+		t.Errorf("opened is %v, with %d stored scenarios and %+v", c.model.Opened(), len(c.corpus), c.stats)
+	}
+	atStates := c.count(func(s *scenario.Step) bool { return s.When != nil && s.When.Kind == scenario.Annotation })
+	if atStates > 0 || c.report().Steering != nil {
+		t.Errorf("%d steps at states, and the report is %+v", atStates, c.report().Steering)
 	}
 }
 
@@ -149,8 +147,7 @@ func TestWithout(t *testing.T) {
 	if c := start(t, testcluster.Store(), 1, func(c *Config) { c.Without = all }).run(3); c.played[2].Mutator != "random" {
 		t.Errorf("without all mutators %s makes the runs", c.played[2].Mutator)
 	}
-	former := strings.Fields("trim vary adaptive")
-	start(t, testcluster.Store(), 1, func(c *Config) { c.Without = append(former, generate.RuleNames...) }).run(30)
+	start(t, testcluster.Store(), 1, func(c *Config) { c.Without = generate.RuleNames }).run(30)
 	if _, err := New(testcluster.Store(), Config{Without: []string{"splce"}}); err == nil || !strings.Contains(err.Error(), `no mutator "splce"`) {
 		t.Errorf("the error for an unknown name is %v", err)
 	}

@@ -31,10 +31,6 @@ type Guide interface {
 	Pass(at *Place, node int)
 	// Call is called before a node gets the request of a step.
 	Call(op, node int)
-	// BeforeLie and AfterLie enclose the task in which an honest node receives a lie. Steps has the indexes of the steps
-	// that have made it. It is accepted if the node has sent, written or decided something, or has changed its state.
-	BeforeLie()
-	AfterLie(steps []int, isAccepted bool)
 }
 
 // Follow plays a course. The error is a mistake of the harness.

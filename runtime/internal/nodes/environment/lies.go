@@ -231,16 +231,13 @@ func (w *World) noteLie(l *lie, o *outgoing, change *tamper.Result) {
 	}
 }
 
-// receiveLie lets an honest node receive a message on which the steps at some indexes have acted, and tells the guide
-// what has come of it.
+// receiveLie lets an honest node receive a message on which the steps at some indexes have acted. For the account, the
+// lie is accepted if the node sends, writes or decides something, or changes its state.
 func (m *machine) receiveLie(t task, lies []int) {
 	w := m.w
 	before := w.deeds
-	w.guide.BeforeLie()
 	m.run(t)
-	isAccepted := w.deeds > before
-	if isAccepted && len(lies) == 1 { // of several lies, one may have undone another
+	if w.deeds > before && len(lies) == 1 { // of several lies, one may have undone another
 		w.Tally.Accepted = append(w.Tally.Accepted, w.course.Steps[lies[0]].Lie)
 	}
-	w.guide.AfterLie(lies, isAccepted)
 }

@@ -13,8 +13,8 @@
 //
 // Calls go where they are likely to be accepted (calls.go), and some runs have only a few brief faults (mild.go).
 //
-// In a run with faulty nodes, the search also draws lies (lies.go) from what it has learned of them (liebook.go), and
-// keeps twins apart (twins.go).
+// In a run with faulty nodes, the search also draws lies (lies.go) about the fields that it has seen
+// (liebook.go), and keeps twins apart (twins.go).
 //
 // The search keeps the way to each rare state (ways.go). Some runs replay such a way, strike at its end, and go on.
 //
@@ -32,9 +32,9 @@
 //
 // Each run tells a few lies again and again. Some runs tell one lie about a field in all kinds of message, so that
 // the liar votes for the value that it has proposed. Other runs give an old message the current round, because
-// receivers mostly reject an old message for its round alone. Lies that receivers accept, or that take them to rare
-// edges of the code and to rare states, are drawn more often, and get further lies added. A lie whose runs have
-// often failed is drawn less often, so that a known panic does not crowd out the others.
+// receivers mostly reject an old message for its round alone. Lies are drawn at random, because preferring those
+// that receivers accept, or that take them to rare code, finds bugs no sooner. Only a lie whose runs have often failed
+// is drawn less often, so that a known panic does not crowd out the others.
 //
 // # Reasons
 //

@@ -3,17 +3,15 @@
 package strike
 
 import (
-	"math"
 	"slices"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/environment"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/tamper"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
-// This file learns which lies there are, and what has come of each.
+// This file learns which lies there are, and how often each has failed a run.
 
 // A lieKey is a lie without its nodes, positions and counts, such as "change Votes[].Round by -1 in Commit".
 type lieKey struct {
@@ -30,33 +28,8 @@ type lieStats struct {
 	lieKey
 	of *tamper.Field // nil for a lie about a whole message
 
-	drawn  float64
 	told   float64 // it has acted on a message
 	failed float64 // it has acted, and the run has failed
-	rarity float64 // of the edges and states to which it has lately taken a receiver, from 0 to 1
-
-	own    arrivals
-	shared *arrivals // of all lies about its field
-
-	// Of the current run:
-	isDrawn, isTold bool
-	rarest          float64
-}
-
-// arrivals counts the messages that honest nodes have received. A run has many, so they tell sooner than runs do.
-type arrivals struct{ all, accepted float64 }
-
-func (a *arrivals) add(isAccepted bool) {
-	a.all++
-	if isAccepted {
-		a.accepted++
-	}
-}
-
-// rate estimates the share that is accepted. The guess counts as much as a few messages.
-func (a *arrivals) rate(guess float64) float64 {
-	const messages = 4
-	return (a.accepted + messages*guess) / (a.all + messages)
 }
 
 // A lieBook has what the search knows of lies.
@@ -65,20 +38,11 @@ type lieBook struct {
 	byKey   map[lieKey]*lieStats
 	samples map[string]int // the messages of each kind from which fields were learned
 	runs    uint64         // that have had a faulty node
-
-	fruitful []tactic // that have taken a receiver to a new edge or state
-
-	edgeRuns []uint32 // how many runs have taken each edge
-	before   []byte   // the counters of the edges before the current lie has arrived
-	fewest   uint64   // the least number of runs that have visited a state, among those visited since then
 }
 
 func (b *lieBook) add(key lieKey, of *tamper.Field) {
 	if b.byKey[key] == nil {
-		l := &lieStats{lieKey: key, of: of, shared: new(arrivals)}
-		if i := slices.IndexFunc(b.all, func(other *lieStats) bool { return of != nil && other.of == of }); i >= 0 {
-			l.shared = b.all[i].shared
-		}
+		l := &lieStats{lieKey: key, of: of}
 		b.byKey[key] = l
 		b.all = append(b.all, l)
 	}
@@ -88,47 +52,25 @@ func (b *lieBook) add(key lieKey, of *tamper.Field) {
 func (s *Search) learnLies(hasPassed bool) {
 	b := &s.lies
 	spec := s.world.Spec()
-	if spec == nil || !spec.HasLiars {
-		return
-	}
-	if b.edgeRuns == nil {
-		b.edgeRuns = make([]uint32, len(ijon.Counters()))
-	}
-	for i, count := range ijon.Counters() {
-		b.edgeRuns[i] += uint32(min(count, 1))
-	}
-	if spec.Faulty == 0 {
+	if spec == nil || !spec.HasLiars || spec.Faulty == 0 {
 		return
 	}
 	b.runs++
 	s.learnFields(spec)
+	told := map[*lieStats]bool{} // a lie counts once in a run, however many steps tell it
 	for i := range s.Course.Steps {
-		if step := &s.Course.Steps[i]; step.Lie != nil && b.byKey[keyOf(step)] != nil {
-			l := b.byKey[keyOf(step)]
-			l.isDrawn = true
-			l.isTold = l.isTold || slices.Contains(s.world.Tally.Lies, step.Lie)
+		step := &s.Course.Steps[i]
+		if step.Lie == nil || !slices.Contains(s.world.Tally.Lies, step.Lie) {
+			continue
+		}
+		if l := b.byKey[keyOf(step)]; l != nil && !told[l] {
+			told[l] = true
+			l.told++
+			if !hasPassed {
+				l.failed++
+			}
 		}
 	}
-	for _, l := range b.all {
-		l.endRun(hasPassed)
-	}
-}
-
-func (l *lieStats) endRun(hasPassed bool) {
-	if !l.isDrawn {
-		return
-	}
-	l.drawn++
-	l.rarity += (l.rarest - l.rarity) / min(l.drawn, rarityRuns)
-	if l.isTold {
-		l.told++
-	}
-	if l.isTold && !hasPassed {
-		l.failed++
-	}
-	l.isDrawn = false
-	l.isTold = false
-	l.rarest = 0
 }
 
 // learnFields adds the fields of some true messages of the latest run to the catalog, and their lies to the book.
@@ -169,39 +111,6 @@ func (s *Search) learnFields(spec *environment.Spec) {
 	}
 }
 
-// BeforeLie prepares AfterLie.
-func (s *Search) BeforeLie() {
-	s.lies.before = append(s.lies.before[:0], ijon.Counters()...)
-	s.lies.fewest = math.MaxUint32
-}
-
-func (b *lieBook) noteVisit(at *stateStats) { b.fewest = min(b.fewest, at.runs-1) }
-
-// AfterLie learns how far a lie has taken its receiver.
-func (s *Search) AfterLie(steps []int, isAccepted bool) {
-	b := &s.lies
-	for i, count := range ijon.Counters()[:len(b.edgeRuns)] {
-		if count != b.before[i] {
-			b.fewest = min(b.fewest, uint64(b.edgeRuns[i]))
-		}
-	}
-	var t tactic
-	for _, i := range steps {
-		if l := b.byKey[keyOf(&s.Course.Steps[i])]; l != nil && !slices.Contains(t, l) {
-			if isAccepted || len(steps) == 1 { // or else another lie may be to blame
-				l.own.add(isAccepted)
-				l.shared.add(isAccepted)
-			}
-			l.rarest = max(l.rarest, 1/math.Sqrt(float64(1+b.fewest)))
-			t = append(t, l)
-		}
-	}
-	isKnown := func(other tactic) bool { return slices.Equal(other, t) }
-	if b.fewest == 0 && len(t) > 0 && !slices.ContainsFunc(b.fruitful, isKnown) {
-		b.fruitful = append(b.fruitful, t)
-	}
-}
-
 // weightOf returns how likely a lie is to be drawn for a run with a harness.
 func (s *Search) weightOf(l *lieStats, spec *environment.Spec) float64 {
 	if !s.mayTell(l, spec) {
@@ -214,14 +123,6 @@ func (s *Search) weightOf(l *lieStats, spec *environment.Spec) float64 {
 	// A lie that always ends its run would keep the other lies of that run from being tried.
 	survival := 1 - l.failed/(l.told+1)
 	weight *= survival * survival * survival
-	if s.uses.lies && l.Verb != course.Withhold {
-		acts := (l.told + 0.5) / (l.drawn + 0.5) // c.Sign may refuse it, or the liar may never send that message
-		acceptance := min(l.own.rate(l.shared.rate(1))/enoughAccepted, 1)
-		weight *= max(acts*acceptance, rejectedWeight) * (1 + rarityWeight*l.rarity)
-		if l.drawn == 0 {
-			weight *= untriedWeight
-		}
-	}
 	return max(weight, leastWeight)
 }
 

@@ -72,14 +72,6 @@ func (s *Search) drawTactic(weights []float64) tactic {
 		return s.consistentWith(t[0], weights)
 	}
 	addsLie := s.chance(combinedShare) || t[0].bringsOldParts() && s.chance(renewingShare)
-	if s.uses.lies && len(b.fruitful) > 0 && s.chance(buildingShare) {
-		// A fruitful lie is left out as often as its weight has fallen, for example because it always fails.
-		isLeftOut := func(l *lieStats) bool { return !s.chance(weights[slices.Index(b.all, l)]) }
-		if base := oneOf(s.random, b.fruitful...); !slices.ContainsFunc(base, isLeftOut) {
-			t = base
-			addsLie = len(t) < mostCombined
-		}
-	}
 	if !addsLie {
 		return t
 	}

@@ -43,13 +43,9 @@ type Search struct {
 
 // mechanisms are the parts of the search that a measurement can leave out.
 type mechanisms struct {
-	rare   bool // a visit of a rare state is more likely to get a strike
-	chains bool // runs replay the way to a rare state, and go on from there
-
-	accepted bool // calls go where they are likely to be accepted
-	lies     bool // lies that are accepted or reach rare code are drawn more often, and combined with others
-
-	// This needs no feedback, so random search has it too.
+	rare      bool // a visit of a rare state is more likely to get a strike
+	chains    bool // runs replay the way to a rare state, and go on from there
+	accepted  bool // calls go where they are likely to be accepted
 	favorites bool // some runs repeat a few faults and operations
 }
 
@@ -62,7 +58,6 @@ type run struct {
 	way        *way                       // the way that is being replayed; nil once its end is reached
 	repeat     strike                     // a strike that the run makes again at most visits of its state
 	lastStrike strike                     // the latest strike of the run
-	putOff     []action                   // actions that wire.SteerMoments has put off to a random moment
 	outage     outage
 
 	watchesChecks bool // see knowledge.checksShare
@@ -78,7 +73,6 @@ type run struct {
 // New returns the search of a worker.
 func New(w *environment.World, config wire.Config) *Search {
 	has := func(mechanism string) bool { return !slices.Contains(strings.Split(config.Without, ","), mechanism) }
-	uses := func(feedback string) bool { return config.Steer != wire.SteerBlind && has(feedback) }
 	s := &Search{
 		random:     random{mutate.NewRNG(config.Seed, config.Worker, config.Restarts)},
 		knowledge:  newKnowledge(w.States, config.Goal),
@@ -87,11 +81,10 @@ func New(w *environment.World, config wire.Config) *Search {
 		acceptance: newAcceptance(w.States),
 		lies:       lieBook{byKey: map[lieKey]*lieStats{}, samples: map[string]int{}},
 		uses: mechanisms{
-			accepted:  uses("accepted"),
-			lies:      uses("lies"),
-			rare:      uses("rare"),
+			accepted:  has("accepted"),
+			rare:      has("rare"),
 			favorites: has("favorites"),
-			chains:    uses("chains") && config.Steer == wire.SteerOn,
+			chains:    has("chains") && config.Steer == wire.SteerOn,
 		},
 	}
 	for _, round := range w.States.Named(roundTopic) {
@@ -248,7 +241,7 @@ func (s *Search) Next() {
 		s.run.ended = true
 		return
 	}
-	c.Steps = s.appendLiars(s.appendOwed(s.appendPutOff(c.Steps)))
+	c.Steps = s.appendLiars(s.appendOwed(c.Steps))
 	for len(c.Steps) == taken { // draw again until the harness allows a step
 		if s.run.isMild {
 			c.Steps = s.appendMild(c.Steps)

@@ -110,8 +110,6 @@ const (
 	combinedShare   = 0.25 // the share of tactics with two lies
 	consistentShare = 0.2  // the share that tell one lie in all kinds of message
 	renewingShare   = 0.5  // the chance that an old message or struct gets a current number
-	buildingShare   = 0.25 // the share that add a lie to a fruitful tactic
-	mostCombined    = 4    // lies in a tactic
 	mostInForce     = 2    // lies about one field
 	mostEarlier     = 24.0 // how far back a lie reaches for a value or a message
 	endlessShare    = 0.3  // the share of lasting lies that go on in the recovery
@@ -134,9 +132,4 @@ const (
 
 	wholeMessageWeight = 3.0   // of a lie such as a replay, beside one about a field
 	leastWeight        = 0.001 // bounds how far failures lower a weight
-	rejectedWeight     = 0.05  // of a lie that is never accepted, beside 1 for one that always is
-	enoughAccepted     = 0.3   // the share from which a lie has its full weight; most true votes have no visible effect either
-	untriedWeight      = 3.0
-	rarityWeight       = 2.0
-	rarityRuns         = 4 // over about so many runs the rarity of a lie is averaged
 )

@@ -5,7 +5,6 @@ package strike
 import (
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course"
 	"github.com/ijongo/ijongo/runtime/internal/nodes/states"
-	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A strike is an action that is taken when a node visits a state, as in "when it becomes the leader, isolate it". The
@@ -36,7 +35,6 @@ func (s *Search) Visit(state *states.State, node int) {
 		s.keepWay(at)
 	}
 	s.creditOperation(at)
-	s.lies.noteVisit(at)
 	if isFirstInRun && s.strikeTwins(at, node) {
 		return
 	}
@@ -120,10 +118,6 @@ func (s *Search) currentOp() (op int, ok bool) {
 
 // strikeAt takes an action at the current visit, unless the harness allows no part of it.
 func (s *Search) strikeAt(at *stateStats, node int, a action) {
-	if s.config.Steer == wire.SteerMoments { // see putOffSteps
-		s.run.putOff = append(s.run.putOff, a)
-		return
-	}
 	crashesAtVisit := a.fault == crashAtVisit || a.fault == crashSoon
 	if s.run.pointStrikes > 0 && !crashesAtVisit && s.chance(stateDelayShare) {
 		a.interruption = course.Delay
@@ -139,19 +133,4 @@ func (s *Search) strikeAt(at *stateStats, node int, a action) {
 	s.world.Strike(at.State, node, s.strikeSteps)
 	at.strikes++
 	s.run.lastStrike = strike{at, a}
-}
-
-// The mode wire.SteerMoments measures what the timing of strikes is worth: it takes the same actions, but at random
-// later moments. putOffSteps is the mean number of random steps by which it puts an action off.
-const putOffSteps = 10
-
-// appendPutOff appends the oldest action that was put off, with a chance that grows with the number of such actions.
-func (s *Search) appendPutOff(steps []course.Step) []course.Step {
-	r := &s.run
-	if len(r.putOff) == 0 || s.Intn(putOffSteps) >= len(r.putOff) {
-		return steps
-	}
-	oldest := r.putOff[0]
-	r.putOff = r.putOff[1:]
-	return s.appendAction(steps, oldest, s.randomVictim())
 }
