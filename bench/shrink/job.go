@@ -5,13 +5,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -95,7 +95,9 @@ func (j *Job) minimize(ctx context.Context, r *Result) (*scenario.Scenario, erro
 		return nil, p.failed()
 	}
 	if p.code == 0 {
-		var printed struct{ Data struct{ Passes []repro.Pass } }
+		var printed struct {
+			Data struct{ Passes []shrink.Pass }
+		}
 		if err := json.Unmarshal([]byte(p.stdout), &printed); err != nil {
 			return nil, fmt.Errorf("the output of minimize: %w", err)
 		}

@@ -2,11 +2,11 @@ package shrink
 
 import (
 	"fmt"
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"maps"
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -23,7 +23,7 @@ type Result struct {
 	Rate          Rate
 	Edited        *Rate `json:",omitempty"` // with the added log line; nil if Rate is too low already
 
-	Passes []repro.Pass `json:",omitempty"`
+	Passes []shrink.Pass `json:",omitempty"`
 }
 
 // A Size is the length of a scenario.

@@ -1,6 +1,7 @@
 package shrink
 
 import (
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"go/parser"
 	"go/token"
 	"os"
@@ -12,7 +13,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/bench/runner"
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 )
 
 const root = "../.."
@@ -109,7 +109,7 @@ func TestJob(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := Result{
-		Limit: 2.3, CPU: got.CPU, Interrupted: true, Passes: []repro.Pass{{Runs: 3}},
+		Limit: 2.3, CPU: got.CPU, Interrupted: true, Passes: []shrink.Pass{{Runs: 3}},
 		Before: Size{3, 0}, After: Size{2, 1}, Rate: Rate{Same: 18, Alike: 20}, Edited: got.Edited,
 	}
 	if !reflect.DeepEqual(got, want) || got.CPU < 0.2 || got.Edited == nil || *got.Edited != (Rate{4, 4}) {

@@ -25,7 +25,7 @@ func runConvert(ctx context.Context, argv []string, stdout, stderr io.Writer) er
 	if !in.Engine.Scenarios || in.Kind == stored.Scenario {
 		return fmt.Errorf("ijongo convert: %s is not a byte input of a cluster or of nodes (name an input of a harness that calls cluster.Fuzz or nodes.Fuzz)", flags.Arg(0))
 	}
-	converted, o, err := in.Convert(ctx, in.Data)
+	converted, o, err := in.Convert(ctx, in.Flat.Data)
 	if err != nil {
 		return err
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/internal/base/owned"
 )
@@ -22,8 +22,8 @@ type minimizedRecord struct {
 	File, Scenario string `json:",omitempty"`
 	Unit           string
 	Before, After  int
-	Fails, Seeds   int          `json:",omitempty"`
-	Passes         []repro.Pass `json:",omitempty"`
+	Fails, Seeds   int           `json:",omitempty"`
+	Passes         []shrink.Pass `json:",omitempty"`
 }
 
 func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) error {
@@ -59,16 +59,16 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 	if err != nil {
 		return err
 	}
-	before, unit := campaign.Size(in.Data, in.Description)
-	after, _ := campaign.Size(smaller.Input, in.Description)
+	before, unit := campaign.Size(in.Flat.Data, in.Description)
+	after, _ := campaign.Size(smaller.Data, in.Description)
 	record := minimizedRecord{Unit: unit, Before: before, After: after, Passes: smaller.Passes}
 	size := fmt.Sprint(after, " ", unit)
 	if s := smaller.Scenario; s != nil {
-		size, record.Unit, record.Scenario, record.Fails, record.Seeds = report.ScenarioSize(s), "steps", string(smaller.Input), s.Fails, s.Seeds
-	} else if bytes.Equal(smaller.Input, in.Data) && *file == "" {
+		size, record.Unit, record.Scenario, record.Fails, record.Seeds = report.ScenarioSize(s), "steps", string(smaller.Data), s.Fails, s.Seeds
+	} else if bytes.Equal(smaller.Data, in.Flat.Data) && *file == "" {
 		return out.print("minimized", record, size+": no smaller one found\n")
 	}
-	if err := in.Save(path, smaller.Input); err != nil {
+	if err := in.Save(path, smaller.Data); err != nil {
 		return err
 	}
 	if _, _, isCommitted := judge.Owner(filepath.Dir(path)); isCommitted && *file == "" {
@@ -80,7 +80,7 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 
 // shrinkInto shrinks an input within a limit, unless that is 0. The file always has the best scenario
 // so far, and shrinking ends if it cannot be written.
-func shrinkInto(ctx context.Context, in *stored.Input, path string, limit time.Duration, progress func(string)) (repro.Shrunk, error) {
+func shrinkInto(ctx context.Context, in *stored.Input, path string, limit time.Duration, progress func(string)) (shrink.Result, error) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	if limit > 0 {
@@ -89,12 +89,12 @@ func shrinkInto(ctx context.Context, in *stored.Input, path string, limit time.D
 	}
 	var unsaved error
 	smaller, err := in.Shrink(ctx, stored.Watcher{
-		Better: func(s repro.Shrunk) {
-			if unsaved = cmp.Or(unsaved, in.Save(path, s.Input)); unsaved != nil {
+		Better: func(s shrink.Result) {
+			if unsaved = cmp.Or(unsaved, in.Save(path, s.Data)); unsaved != nil {
 				stop()
 			}
 		},
-		Status: func(s repro.Status) { progress(s.String()) },
+		Status: func(s shrink.Status) { progress(s.String()) },
 	})
 	return smaller, cmp.Or(unsaved, err)
 }

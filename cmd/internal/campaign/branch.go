@@ -7,7 +7,7 @@ import (
 	"iter"
 	"runtime"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/limits"
@@ -32,7 +32,7 @@ func (r *Runner) Branches(ctx context.Context, inputs iter.Seq2[[]byte, wire.Sho
 // Ask is like Branches for any requests, such as those of experiments.
 func (r *Runner) Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Seq2[wire.Outcome, error] {
 	return func(yield func(wire.Outcome, error) bool) {
-		lanes, n := r.lanes(ctx, cmp.Or(r.Lanes, repro.Lanes())), 0
+		lanes, n := r.lanes(ctx, cmp.Or(r.Lanes, shrink.Lanes())), 0
 		var begun []chan result // in the order of their inputs, one for each busy lane
 		next := func() (wire.Outcome, error) {
 			o := <-begun[0]
@@ -73,7 +73,7 @@ func (r *Runner) lanes(ctx context.Context, n int) []*Runner {
 	}
 	n = min(n, r.target.lanes)
 	t := r.target
-	if usual := repro.Lanes(); r.Lanes > usual && t.SnapshotMemory >= 0 {
+	if usual := shrink.Lanes(); r.Lanes > usual && t.SnapshotMemory >= 0 {
 		t.SnapshotMemory = max(cmp.Or(t.SnapshotMemory, wire.DefaultSnapshotMemory)/int64(r.Lanes-1)*int64(usual-1), 1)
 	}
 	for len(r.others) < n-1 {

@@ -148,7 +148,9 @@ func (f *Failure) Record() judge.Record {
 	} else if f.Inapplicable {
 		s.Result = rules.Inapplicable
 	}
-	return judge.Record{Input: string(f.Input), Key: f.Key, Scenario: f.Scenario, Parsed: f.Parsed(), Standing: s}
+	r := judge.Record{Input: f.input(), Key: f.Key, Standing: s}
+	r.Parsed, r.Malformed = f.parseScenario()
+	return r
 }
 
 // Flaky reports whether some run of the input did not fail.

@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -106,7 +107,7 @@ func (c *Config) study(ctx context.Context, r *Runner, d *wire.Description, k *K
 func (c *Config) studyShrunk(ctx context.Context, r *Runner, h repro.Harness, vague *cause.Cause, l *lab.Lab) (*cause.Cause, error) {
 	limited, stop := (*pace)(nil).limit(ctx, c.Shrink, r)
 	defer stop()
-	smaller, err := engine.FailureOf(h, repro.Input{Data: vague.Scenario.Format(), Scenario: vague.Scenario.Clone()}).Shrink(limited, l, repro.Goal{})
+	smaller, err := engine.FailureOf(h, repro.InputOf(vague.Scenario)).Shrink(limited, l, shrink.Goal{})
 	if err != nil && !errors.Is(err, context.Canceled) {
 		return nil, err
 	}

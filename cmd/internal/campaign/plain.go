@@ -116,7 +116,7 @@ func (r *refiner) mayDependOnClock(ctx context.Context, f *Failure) (bool, error
 	defer r.runner.Fresh()
 	began := time.Now()
 	j := judge.Judge{Harness: r.runner.harness(r.desc)}
-	for o, err := range j.Reseeded(ctx, f.Input, enoughPlainRuns) {
+	for o, err := range j.Reseeded(ctx, f.input(), enoughPlainRuns) {
 		if err != nil || !o.FailsWith(f.Key) {
 			return true, err
 		}

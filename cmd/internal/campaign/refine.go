@@ -14,6 +14,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/experiment"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -28,8 +29,8 @@ type refiner struct {
 	runner *Runner
 	past   *Runner // its runs go on past the checks of the known scenarios; nil without any
 	budget *budget
-	share  *examiningShare              // nil without known scenarios
-	status atomic.Pointer[repro.Status] // nil between jobs
+	share  *examiningShare               // nil without known scenarios
+	status atomic.Pointer[shrink.Status] // nil between jobs
 
 	bugs     []*bug
 	backoffs map[string]*backoff // by key
@@ -119,7 +120,7 @@ func (r *refiner) optional(ctx, limited context.Context) context.Context {
 	return ctx
 }
 
-func (r *refiner) setStatus(s repro.Status) { r.status.Store(&s) }
+func (r *refiner) setStatus(s shrink.Status) { r.status.Store(&s) }
 
 // A refinement is a failure while it is shrunk and studied.
 type refinement struct {
@@ -131,7 +132,7 @@ type refinement struct {
 
 func (r *refiner) begin(ctx context.Context, f *Failure) refinement {
 	l := lab.New(ctx, r.runner, f.counting(r.counts(f)))
-	l.Progress = func(doing string, runs int) { r.setStatus(repro.Status{Size: f.Size, Runs: runs, Doing: doing}) }
+	l.Progress = func(doing string, runs int) { r.setStatus(shrink.Status{Size: f.Size, Runs: runs, Doing: doing}) }
 	return refinement{Failure: f, lab: l}
 }
 
@@ -178,7 +179,7 @@ func (r *refiner) refine(ctx, limited context.Context, w refinement) (c *cause.C
 	if asFound {
 		task = wire.TaskConfirm
 	} else {
-		r.setStatus(repro.Status{Size: f.Size, Doing: "starting"})
+		r.setStatus(shrink.Status{Size: f.Size, Doing: "starting"})
 	}
 	found := *f
 	for _, stage := range []struct {
@@ -254,13 +255,13 @@ func (r *refiner) shrink(ctx context.Context, f refinement) error {
 	if !f.Shrinks() || r.kind.Costly && !f.Steps {
 		return nil
 	}
-	set := func(f *Failure, s repro.Shrunk) {
-		f.setInput(s.Input, r.desc)
+	set := func(f *Failure, s shrink.Result) {
+		f.setInput(s.Data, r.desc)
 		f.reword(s.Text)
 	}
 	var unsaved, unchecked error
 	saved := time.Now()
-	smaller, err := r.runner.failure(f.input(), r.desc).Shrink(ctx, f.lab, repro.Goal{
+	smaller, err := r.runner.failure(f.input(), r.desc).Shrink(ctx, f.lab, shrink.Goal{
 		Fault: f.Fault, Flaky: f.Flaky(), Fixed: f.Set,
 		Admits: func(s *scenario.Scenario) bool {
 			own, err := f.keepsItsWay(s)
@@ -268,7 +269,7 @@ func (r *refiner) shrink(ctx context.Context, f refinement) error {
 			return own
 		},
 		Status: r.setStatus,
-		Better: func(s repro.Shrunk) {
+		Better: func(s shrink.Result) {
 			if unsaved == nil && (r.kind.Costly || time.Since(saved) >= savePeriod) {
 				better := f.clone()
 				set(better, s)
@@ -386,7 +387,7 @@ func (r *refiner) rateUnfinished(ctx context.Context, f refinement) error {
 		return nil
 	}
 	f.lab.SetBudget(ctx)
-	rate := f.lab.SeedRate(s, repro.RateSeeds)
+	rate := f.lab.SeedRate(s, shrink.RateSeeds)
 	f.editScenario(r.desc, func(s *scenario.Scenario) {
 		s.Fails = rate.Hits
 		s.Seeds = rate.Runs

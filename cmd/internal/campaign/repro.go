@@ -8,6 +8,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -35,9 +36,9 @@ func Minimize(ctx context.Context, r *Runner, f *Failure, d *wire.Description, c
 	if !f.Shrinks() {
 		return f.Input, nil
 	}
-	smaller, err := r.failure(engine.Parse(f.Input, d), d).Shrink(ctx, lab.New(ctx, r, f.counting(counts)), repro.Goal{Fault: f.Fault, Flaky: f.Flaky(), Progress: shrunk})
+	smaller, err := r.failure(engine.Parse(f.Input, d), d).Shrink(ctx, lab.New(ctx, r, f.counting(counts)), shrink.Goal{Fault: f.Fault, Flaky: f.Flaky(), Progress: shrunk})
 	f.reword(smaller.Text)
-	return smaller.Input, err
+	return smaller.Data, err
 }
 
 // counting is Same for those failures whose text counts. What is sought may be one of several

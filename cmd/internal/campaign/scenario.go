@@ -143,11 +143,15 @@ func absolute(dir, path string) string {
 // Parsed returns the scenario of the failure, or nil if it has none that can be read. All callers share the result,
 // so change only a clone.
 func (f *Failure) Parsed() *scenario.Scenario {
-	if f.parsed != nil || f.Scenario == "" {
-		return f.parsed
-	}
-	s, _ := scenario.Parse([]byte(f.Scenario)) // another package has set the text
+	s, _ := f.parseScenario() // the judge reports a malformed one
 	return s
+}
+
+func (f *Failure) parseScenario() (*scenario.Scenario, error) {
+	if f.parsed != nil || f.Scenario == "" {
+		return f.parsed, nil
+	}
+	return scenario.Parse([]byte(f.Scenario))
 }
 
 // editScenario replaces the input by a changed copy of the scenario, if there is one.

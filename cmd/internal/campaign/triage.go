@@ -239,11 +239,11 @@ func (t *triage) tooDear(c *confirmation) bool {
 func (t *triage) repeat(ctx context.Context, r *Runner, s suspect) (confirmation, error) {
 	c, meter, task := confirmation{Outcome: s.Outcome}, t.Target.meter, taskOf(ctx)
 	before := meter.spentWith(r.p, task)
-	input, err := engine.Lasting(ctx, r.harness(t.desc), s.Input) // what is saved has to fail
+	input, err := engine.Lasting(ctx, r.harness(t.desc), engine.Parse(s.Input, t.desc)) // what is saved has to fail
 	if err != nil {
 		return c, err
 	}
-	for o, err := range r.again(ctx, input, s.affords()) {
+	for o, err := range r.again(ctx, input.Data, s.affords()) {
 		if err != nil {
 			return c, err
 		}

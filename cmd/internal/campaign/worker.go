@@ -128,7 +128,8 @@ func (w *worker) process(ctx context.Context, restarts int) (over bool, err erro
 func (w *worker) convertDraft(ctx context.Context, draft []byte) ([]byte, error) {
 	r := NewRunner(w.Target, max(w.Timeout, DefaultTimeout))
 	defer r.Fresh()
-	return engine.Lasting(forTask(context.WithoutCancel(ctx), wire.TaskConfirm), r.harness(w.desc), draft)
+	in, err := engine.Lasting(forTask(context.WithoutCancel(ctx), wire.TaskConfirm), r.harness(w.desc), engine.Parse(draft, w.desc))
+	return in.Data, err
 }
 
 func (w *worker) wire(restarts int) wire.Config {

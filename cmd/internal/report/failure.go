@@ -11,8 +11,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
+	"github.com/ijongo/ijongo/cmd/internal/failure/visit"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/cmd/internal/report/explanation"
 	"github.com/ijongo/ijongo/cmd/internal/report/story"
@@ -169,7 +169,7 @@ func (o *Search) cause(d *doc.Document, f *campaign.Failure) bool {
 
 // noCause says what the last power cuts have lost, and why there is no cause, unless a remark does.
 func noCause(d *doc.Document, f *campaign.Failure) {
-	losses, left := repro.Losses(f.Records)
+	losses, left := visit.Losses(f.Records)
 	label := "power"
 	for _, r := range losses {
 		d.Field(label, "%v", r)

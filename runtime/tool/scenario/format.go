@@ -196,3 +196,10 @@ func (a Action) losing() string {
 
 // formatDuration keeps to ASCII, which every keyboard has.
 func formatDuration(d time.Duration) string { return strings.Replace(d.String(), "µ", "u", 1) }
+
+// IsValid reports whether the text of the scenario parses. An edit may leave a step that says "it" without the trigger
+// that gives the word a meaning.
+func (s *Scenario) IsValid() bool {
+	_, err := Parse(s.Format())
+	return err == nil
+}

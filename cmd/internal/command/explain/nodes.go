@@ -12,6 +12,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -33,7 +34,7 @@ func (r *Report) shorten(budget context.Context, in *stored.Input, failing wire.
 	limited, stop := context.WithTimeout(budget, shortenTime)
 	defer stop()
 	defer l.SetBudget(budget)
-	goal := repro.Goal{Fault: failing.Fault, Progress: func(steps int) {
+	goal := shrink.Goal{Fault: failing.Fault, Progress: func(steps int) {
 		if steps <= shortEnough {
 			stop()
 		}
@@ -41,7 +42,7 @@ func (r *Report) shorten(budget context.Context, in *stored.Input, failing wire.
 	for _, setting := range r.Scenario.Set {
 		goal.Fixed = append(goal.Fixed, setting.Name+"="+setting.Value)
 	}
-	input := repro.Input{Data: r.Scenario.Format(), Scenario: r.Scenario.Clone()}
+	input := repro.InputOf(r.Scenario)
 	smaller, err := engine.FailureOf(in.Harness, input).Shrink(limited, l, goal)
 	isOver := errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled)
 	if err != nil && (!isOver || budget.Err() != nil) {

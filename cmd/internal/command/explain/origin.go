@@ -163,7 +163,7 @@ func (r *Report) replayScenario(t *target.Target, o *Origin) {
 // replayBytes sets the input as go test stores it. Such a file has no settings, so the command has them.
 func replayBytes(in *stored.Input, r *Replay) {
 	info := &in.Target.Info
-	r.Input = string(args.Signature(in.Args).GoFile(in.Data))
+	r.Input = string(args.Signature(in.Args).GoFile(in.Flat.Data))
 	r.File = path.Join("testdata/fuzz", in.Target.Name, fmt.Sprintf("%.8x", sha256.Sum256([]byte(r.Input))))
 	words := []string{"ijongo", "replay"}
 	for _, version := range info.With {

@@ -145,7 +145,7 @@ func reproduce(ctx, budget context.Context, in *stored.Input) (wire.Outcome, err
 	if unseeded != nil && budget.Err() == nil {
 		return seen, unseeded
 	}
-	o, err := in.Trace(ctx, in.Data)
+	o, err := in.Trace(ctx, in.Flat)
 	if err != nil && ctx.Err() != nil && unseeded == nil && seen.Fault != wire.OK {
 		return seen, nil
 	}
@@ -235,7 +235,7 @@ func (r *Report) measureSteps(l *lab.Lab) error {
 
 // measureEvents adds the chances of a library's input that has events or steps.
 func (r *Report) measureEvents(ctx context.Context, in *stored.Input) error {
-	input := in.Parsed()
+	input := in.Flat
 	r.Events = in.Size(input)
 	if r.Events <= r.Runs {
 		spare, other, err := in.Spare(ctx, input, r.Key)

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
-	"github.com/ijongo/ijongo/cmd/internal/failure/edit"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
@@ -17,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/rewrite/mutant"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -119,9 +119,11 @@ func (t *trial) try(ctx context.Context, input []byte, plain bool) error {
 	if err != nil || !failed || t.base.fails(&o) && !plain {
 		return err
 	}
-	if input, err = engine.Lasting(ctx, repro.Harness{Runner: t.off, Description: t.desc}, input); err != nil {
+	lasting, err := engine.Lasting(ctx, repro.Harness{Runner: t.off, Description: t.desc}, engine.Parse(input, t.desc))
+	if err != nil {
 		return err
 	}
+	input = lasting.Data
 	if control, failed, err := t.play(ctx, t.off, input); err != nil || failed {
 		t.noteUnrelated(&control)
 		return err
@@ -132,7 +134,7 @@ func (t *trial) try(ctx context.Context, input []byte, plain bool) error {
 	}
 	if engine.Of(t.desc).Converts {
 		t.Scenario = string(input)
-	} else if s := engine.Parse(input, t.desc).Scenario; s != nil {
+	} else if s := lasting.Scenario; s != nil {
 		calm, failed, err := t.playFaultless(ctx, s, actedIn(&o))
 		if err != nil {
 			return err
@@ -166,7 +168,7 @@ var checkNames = map[wire.Fault]string{wire.Panic: "panic", wire.Crash: "crash",
 // play makes a run, and reports whether it fails in a way that is not known.
 func (t *trial) play(ctx context.Context, r *campaign.Runner, input []byte) (o wire.Outcome, failed bool, err error) {
 	j := judge.Judge{Harness: repro.Harness{Runner: r, Description: t.desc}, Selects: t.selects}
-	v, err := j.Decide(ctx, judge.Input{Data: input}, 0)
+	v, err := j.Decide(ctx, judge.Input{Input: repro.Input{Data: input}}, 0)
 	if err != nil {
 		return o, false, err
 	}

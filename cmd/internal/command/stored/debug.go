@@ -41,7 +41,7 @@ func (in *Input) Debug(ctx context.Context, stop wire.Stop, stopped func(wire.St
 
 // runToDebug returns the run that Replay would show.
 func (in *Input) runToDebug(ctx context.Context, stop wire.Stop) (wire.Outcome, error) {
-	o, err := in.Run(ctx, in.Data, false)
+	o, err := in.Run(ctx, in.Flat.Data, false)
 	if err == nil {
 		err = in.debuggable(o, stop)
 	}

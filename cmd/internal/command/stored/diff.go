@@ -35,7 +35,7 @@ func (in *Input) Diff(ctx context.Context) (turns int, first *Divergence, err er
 		t.Env = goenv.Env(t.Env).With(abi.EnvTurns + "=" + filepath.Join(runs[i], "turns"))
 		runner := campaign.NewRunner(t, in.runner.Timeout)
 		defer runner.Fresh()
-		if _, err := runner.Run(ctx, in.Data, false); err != nil {
+		if _, err := runner.Run(ctx, in.Flat.Data, false); err != nil {
 			return 0, nil, err
 		}
 	}

@@ -9,12 +9,12 @@ import (
 // Journal runs the input in its cluster. If the failure is about values, the outcome says where all
 // bytes have gone.
 func (in *Input) Journal(ctx context.Context) (wire.Outcome, error) {
-	return in.runner.Journal(ctx, in.Data)
+	return in.runner.Journal(ctx, in.Flat.Data)
 }
 
 // Spans runs the input of a cluster for its faults, its operations and its whole timeline.
 func (in *Input) Spans(ctx context.Context) (wire.Outcome, error) {
-	return in.runner.Spans(ctx, in.Data)
+	return in.runner.Spans(ctx, in.Flat.Data)
 }
 
 // Census runs an input of the cluster for the states that it visits.

@@ -26,7 +26,7 @@ func (in *Input) failure(key string) judge.Failure {
 	if in.IsScenario() {
 		return in.Scenario
 	}
-	return judge.Input{Data: in.Data, Key: key, Rate: lab.Rate(in.Recorded.Near)}
+	return judge.Input{Input: in.Flat, Key: key, Rate: lab.Rate(in.Recorded.Near)}
 }
 
 // Confirm judges a fix by the input and up to n similar ones, or if n is 0, by [engine.ConfirmRule].
@@ -45,7 +45,7 @@ func (in *Input) Confirm(ctx context.Context, n int) (v *rules.Verdict, ofScenar
 	}
 	f := in.failure(in.Recorded.Key)
 	if !in.IsScenario() && in.Recorded.Key == "" {
-		f = judge.Input{Data: in.Data, AnyKey: true}
+		f = judge.Input{Input: in.Flat, AnyKey: true}
 	}
 	v, err = in.judge(ctx, f, engine.ConfirmRule, n)
 	if err != nil || in.IsScenario() || in.Scenario == nil || v.Result != rules.Fixed {
@@ -167,7 +167,7 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 	}
 	repro.Complete(s, o.Played)
 	in.Scenario.Scenario = s
-	in.Data = s.Format()
+	in.Flat = repro.InputOf(s)
 	return o, nil
 }
 
@@ -181,13 +181,13 @@ func (in *Input) Redraw(ctx context.Context) error {
 		return nil
 	}
 	defer in.runner.Fresh() // the caller's run must not depend on these
-	if own, err := in.Run(ctx, in.Data, false); err != nil || own.Fault != wire.OK {
+	if own, err := in.Run(ctx, in.Flat.Data, false); err != nil || own.Fault != wire.OK {
 		return err
 	}
-	o, err := judge.Judge{Harness: in.Harness}.Redraw(ctx, in.Data, saved.Matches)
+	o, err := judge.Judge{Harness: in.Harness}.Redraw(ctx, in.Flat, saved.Matches)
 	if o != nil {
 		in.Target.Logf("the input has passed, but its events fail with another seed (ijongo minimize -o FILE saves that run)")
-		in.Data = o.Input
+		in.Flat = engine.Parse(o.Input, in.Description)
 	}
 	return err
 }

@@ -37,7 +37,7 @@ type Options struct {
 type Input struct {
 	File
 	repro.Harness
-	Data     []byte           // the flat input
+	Flat     repro.Input      // what the harness plays
 	Scenario *judge.Scenario  // the scenario in the file, or the one that belongs to it; may be nil
 	Recorded campaign.Failure // zero if no campaign has recorded its failure
 	Target   *target.Target
@@ -156,7 +156,10 @@ func (in *Input) start(ctx context.Context, b *build.Binary, o Options) (err err
 		return err
 	}
 	in.Engine = engine.Of(in.Description)
-	in.Data, err = in.decode()
+	data, err := in.decode()
+	if in.Flat.Data = data; in.IsScenario() {
+		in.Flat.Scenario = in.Scenario.Scenario
+	}
 	switch {
 	case err != nil || in.Engine.Scenarios || in.Kind == Bytes:
 		return err
@@ -167,12 +170,9 @@ func (in *Input) start(ctx context.Context, b *build.Binary, o Options) (err err
 	return in.Scenario.Errorf(scenario.Pos{}, "%s is no %s (write a line: test NAME, with a fuzz function that calls %s)", t.Name, wanted.Name, wanted.Call)
 }
 
-// Parsed returns the flat input with its scenario, if it is the text of one.
-func (in *Input) Parsed() repro.Input { return engine.Parse(in.Data, in.Description) }
-
 // Trace runs some input, and returns its outcome with the timeline.
-func (in *Input) Trace(ctx context.Context, data []byte) (wire.Outcome, error) {
-	return engine.FailureOf(in.Harness, engine.Parse(data, in.Description)).Trace(ctx)
+func (in *Input) Trace(ctx context.Context, input repro.Input) (wire.Outcome, error) {
+	return engine.FailureOf(in.Harness, input).Trace(ctx)
 }
 
 // Convert returns the scenario that makes the same run as an input, and the outcome

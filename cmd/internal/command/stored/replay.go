@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
@@ -37,18 +38,18 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 	if err := in.Redraw(ctx); err != nil {
 		return nil, err
 	}
-	o, err := in.Trace(ctx, in.Data)
+	o, err := in.Trace(ctx, in.Flat)
 	for left := in.tries() - 1; left > 0 && n == 1 && err == nil && o.Fault == wire.OK; left-- {
-		o, err = in.Trace(ctx, in.Data)
+		o, err = in.Trace(ctx, in.Flat)
 	}
 	if err != nil {
 		return nil, err
 	}
 	r := &Replay{Outcome: o}
 	if n > 1 {
-		all, err := campaign.Repeat(ctx, in.runner, in.Data, o.Key, n, true)
+		all, err := campaign.Repeat(ctx, in.runner, in.Flat.Data, o.Key, n, true)
 		if err != nil { // a String method may block, which only a run with a timeline calls
-			all, err = campaign.Repeat(ctx, in.runner, in.Data, o.Key, n, false)
+			all, err = campaign.Repeat(ctx, in.runner, in.Flat.Data, o.Key, n, false)
 		}
 		if err != nil {
 			return nil, err
@@ -90,7 +91,7 @@ func (in *Input) replayPassed(ctx context.Context, seeds int, timeline bool) (*R
 		in.Target.Logf("that run passes; trying other seeds of %s", quote.ShortPath(in.Scenario.Path))
 		return in.replayScenario(ctx, seeds, timeline)
 	}
-	converted, _, err := in.Convert(ctx, in.Data)
+	converted, _, err := in.Convert(ctx, in.Flat.Data)
 	if err != nil {
 		return nil, err
 	}
@@ -115,7 +116,7 @@ func (in *Input) replayScenario(ctx context.Context, seeds int, timeline bool) (
 	if !timeline && !hasValues || r.Fault == wire.Hang || r.Played != nil && r.Played.Refused != nil {
 		return r, nil
 	}
-	traced, err := in.Trace(ctx, r.Input)
+	traced, err := in.Trace(ctx, engine.Parse(r.Input, in.Description))
 	if hasValues && traced.Key == r.Key {
 		r.Text, v.Outcome.Text = traced.Text, traced.Text
 	}

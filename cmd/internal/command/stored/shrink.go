@@ -11,6 +11,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -21,8 +22,8 @@ const flakyRuns = 20
 
 // A Watcher follows shrinking. Its functions may be nil.
 type Watcher struct {
-	Better func(repro.Shrunk) // gets each scenario that is better than the one before
-	Status func(repro.Status) // is called after each run of a scenario, and with each smaller byte input
+	Better func(shrink.Result) // gets each scenario that is better than the one before
+	Status func(shrink.Status) // is called after each run of a scenario, and with each smaller byte input
 }
 
 // UseScenario replaces the byte input of a cluster or of nodes by its scenario, which makes the same run.
@@ -30,43 +31,43 @@ func (in *Input) UseScenario(ctx context.Context) error {
 	if in.Kind != Bytes || !in.Engine.Scenarios {
 		return nil
 	}
-	s, _, err := in.Convert(ctx, in.Data)
+	s, _, err := in.Convert(ctx, in.Flat.Data)
 	if err != nil {
 		return err
 	}
-	in.Scenario, in.Data = &judge.Scenario{Scenario: s, Path: in.Path}, s.Format()
-	in.Kind, in.text = CampaignScenario, in.Data
+	in.Scenario, in.Flat = &judge.Scenario{Scenario: s, Path: in.Path}, repro.InputOf(s)
+	in.Kind, in.text = CampaignScenario, in.Flat.Data
 	return nil
 }
 
 // Shrink looks for a smaller input with the same failure, on all cores. When ctx ends, it returns
 // the best so far and no error.
-func (in *Input) Shrink(ctx context.Context, w Watcher) (repro.Shrunk, error) {
+func (in *Input) Shrink(ctx context.Context, w Watcher) (shrink.Result, error) {
 	if in.IsScenario() {
 		return in.shrinkScenario(ctx, w)
 	}
 	if err := in.Redraw(ctx); err != nil {
-		return repro.Shrunk{}, err
+		return shrink.Result{}, err
 	}
-	all, err := campaign.Repeat(ctx, in.runner, in.Data, "", flakyRuns, false)
+	all, err := campaign.Repeat(ctx, in.runner, in.Flat.Data, "", flakyRuns, false)
 	if err != nil {
-		return repro.Shrunk{}, err
+		return shrink.Result{}, err
 	}
 	if all.Hits == 0 {
-		return repro.Shrunk{}, in.errorf("%s does not fail (in %d runs)", in.Path, flakyRuns)
+		return shrink.Result{}, in.errorf("%s does not fail (in %d runs)", in.Path, flakyRuns)
 	}
 	in.Target.Logf("shrinking %s, which fails in %d of %d runs", quote.Line(all.First.Key), all.Hits, flakyRuns)
 	runs := 0 // that have failed
-	f := &campaign.Failure{Key: all.First.Key, Fault: all.First.Fault, Text: all.First.Text, Hits: all.Hits, Runs: flakyRuns, Input: in.Data}
+	f := &campaign.Failure{Key: all.First.Key, Fault: all.First.Fault, Text: all.First.Text, Hits: all.Hits, Runs: flakyRuns, Input: in.Flat.Data}
 	smaller, err := campaign.Minimize(ctx, in.runner, f, in.Description, nil, func(size int) {
 		if runs++; w.Status != nil {
-			w.Status(repro.Status{Size: size, Runs: runs, Doing: "leaving out parts"})
+			w.Status(shrink.Status{Size: size, Runs: runs, Doing: "leaving out parts"})
 		}
 	})
 	if err == nil {
 		err = in.logFlakiness(ctx, smaller, f)
 	}
-	return repro.Shrunk{Input: smaller}, in.ended(ctx, all.First, f.Text, err)
+	return shrink.Result{Input: engine.Parse(smaller, in.Description)}, in.ended(ctx, all.First, f.Text, err)
 }
 
 // logFlakiness says how often a shrunk input has a failure, unless it always has.
@@ -78,14 +79,14 @@ func (in *Input) logFlakiness(ctx context.Context, input []byte, f *campaign.Fai
 	return err
 }
 
-func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (repro.Shrunk, error) {
+func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (shrink.Result, error) {
 	in.runner.Lanes = runtime.GOMAXPROCS(0)
 	o, err := in.Reseed(ctx)
 	if errors.Is(err, context.DeadlineExceeded) {
 		err = in.errorf("the time is over before a run of %s has failed (give a longer -time)", in.Path)
 	}
 	if err != nil {
-		return repro.Shrunk{}, err
+		return shrink.Result{}, err
 	}
 	s := in.Scenario.Scenario
 	in.Target.Logf("shrinking %s, with seed %d", quote.Line(o.Key), s.Seed)
@@ -94,25 +95,25 @@ func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (repro.Shrunk, e
 	} else if in.hasOtherBuild {
 		in.Target.Info.Stamp(s, in.Target.Package.Dir, wire.Outcome{})
 	}
-	stamped := func(r repro.Shrunk) repro.Shrunk {
+	stamped := func(r shrink.Result) shrink.Result {
 		c := r.Scenario.Clone()
 		c.Expect, c.Go, c.Tool = cmp.Or(c.Expect, engine.Expectation(c, o.Key)), "", ""
 		c.Check = rules.CheckOf(o)
 		if o.Played != nil {
 			c.Go, c.Tool = o.Played.Go, campaign.Version()
 		}
-		return repro.Shrunk{Input: c.Format(), Scenario: c, Text: r.Text, Passes: r.Passes}
+		return shrink.Result{Input: repro.InputOf(c), Text: r.Text, Passes: r.Passes}
 	}
 	if o.Played != nil && in.Engine.Servers {
 		s.Machines = o.Played.Machines
 	}
 	same := (&campaign.Failure{Key: o.Key, Fault: o.Fault, Text: o.Text, Facts: o.Facts}).Same()
 	l := lab.New(ctx, in.runner, func(o wire.Outcome) bool { return same(o) && rules.Expected(s, o) })
-	goal := repro.Goal{Fault: o.Fault, Lanes: in.runner.Lanes, Status: w.Status}
+	goal := shrink.Goal{Fault: o.Fault, Lanes: in.runner.Lanes, Status: w.Status}
 	if w.Better != nil {
-		goal.Better = func(r repro.Shrunk) { w.Better(stamped(r)) }
+		goal.Better = func(r shrink.Result) { w.Better(stamped(r)) }
 	}
-	best, err := engine.FailureOf(in.Harness, engine.Parse(s.Format(), in.Description)).Shrink(ctx, l, goal)
+	best, err := engine.FailureOf(in.Harness, repro.InputOf(s)).Shrink(ctx, l, goal)
 	return stamped(best), in.ended(ctx, o, cmp.Or(best.Text, o.Text), err)
 }
 

@@ -7,10 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/edit"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -329,7 +330,7 @@ func TestAStudySharesTheRunsOfTheRate(t *testing.T) {
 	h, _ := harness(anyDeed("lost", "", func(d deed) bool { return d.is(scenario.Kill) }))
 	s, key := failing(t, h, "at 1s: kill a")
 	alone, shared := lab.New(t.Context(), h, withKey(key)), lab.New(t.Context(), h, withKey(key))
-	shared.SeedRate(s, repro.RateSeeds) // as the shrinker does at its end
+	shared.SeedRate(s, shrink.RateSeeds) // as the shrinker does at its end
 	for _, l := range []*lab.Lab{alone, shared} {
 		if _, err := Of(l, s, key); err != nil {
 			t.Fatal(err)

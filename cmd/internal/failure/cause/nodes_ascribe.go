@@ -6,11 +6,12 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/edit"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -176,7 +177,7 @@ func shrinkBriefly(ctx context.Context, h repro.Harness, l *lab.Lab, s *scenario
 	limited, stop := context.WithCancel(ctx)
 	defer stop()
 	last := l.Runs + ascribingRuns
-	smaller, err := repro.ShrinkNodes(limited, h, l, s.Clone(), repro.Goal{Lanes: 1, Status: func(status repro.Status) {
+	smaller, err := shrink.Nodes(limited, h, l, s.Clone(), shrink.Goal{Lanes: 1, Status: func(status shrink.Status) {
 		if status.Runs >= last {
 			stop()
 		}

@@ -1,15 +1,16 @@
 package cause
 
 import (
-	"fmt"
+	"cmp"
 	"maps"
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/edit"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
+	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -36,12 +37,10 @@ const lastMoments = 5 * time.Millisecond
 // census runs a scenario for its record. It returns nil for a run that has not ended in order.
 func census(l *lab.Lab, s *scenario.Scenario) (*run, error) {
 	o := l.Census(s)
-	if o.Played == nil || o.Played.Scenario == "" {
-		return nil, l.Err()
-	}
-	s, err := scenario.Parse([]byte(o.Played.Scenario))
-	if err != nil {
-		return nil, fmt.Errorf("the harness wrote a scenario that cannot be read: %w", err)
+	in, err := repro.Reported(o)
+	s = in.Scenario
+	if s == nil {
+		return nil, cmp.Or(err, l.Err())
 	}
 	c := &run{Run: trait.Of(o), outcome: o, scenario: s}
 	c.whole = c.Run

@@ -4,9 +4,9 @@ import (
 	"math"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/edit"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 )
 
 // repeats reports whether two steps make the same move, at the same state or at none.

@@ -15,7 +15,7 @@ type cluster struct{ stepped }
 
 func (f cluster) Judge(ctx context.Context, n int) (*rules.Verdict, error) {
 	if f.in.Scenario == nil {
-		return f.library.Judge(ctx, n)
+		return f.bytes.Judge(ctx, n)
 	}
 	return variant.Judge(ctx, f.Harness, f.in.Scenario, n)
 }

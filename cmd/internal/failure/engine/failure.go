@@ -5,6 +5,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -18,7 +19,7 @@ type Failure interface {
 
 	// Shrink edits the input, and returns a smaller one with the failure of a lab. That is a scenario if the input has
 	// steps. When the context ends, Shrink returns its error and the best so far.
-	Shrink(context.Context, *lab.Lab, repro.Goal) (repro.Shrunk, error)
+	Shrink(context.Context, *lab.Lab, shrink.Goal) (shrink.Result, error)
 
 	// Judge makes the input's own run, and about n runs of its neighbors, until one fails as expected. Those of a
 	// scenario have other seeds or slightly changed steps, and those of bytes are mutations.
@@ -37,11 +38,11 @@ func FailureOf(h repro.Harness, in repro.Input) Failure {
 	if in.Scenario != nil { // a harness of another kind refuses it in its first run
 		kind = OfScenario(in.Scenario)
 	}
-	return kind.failure(library{Harness: h, in: in})
+	return kind.failure(bytes{Harness: h, in: in})
 }
 
 // Keyed returns the failure of an input that only its key describes. Its neighbors are its mutations, whatever the
 // engine is. With anyKey, any failure of a mutation counts as the same.
 func Keyed(h repro.Harness, in repro.Input, key string, anyKey bool) Failure {
-	return library{h, in, key, anyKey}
+	return bytes{h, in, key, anyKey}
 }

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"github.com/ijongo/ijongo/runtime/tool/neighbor"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -24,24 +25,24 @@ type Kind struct {
 
 	runs    func(hits, runs int, miss float64) int
 	record  func(*scenario.Scenario, *wire.Played)
-	failure func(library) Failure
+	failure func(bytes) Failure
 }
 
 // The kinds.
 var (
 	Bytes = Kind{
 		Others: 200, runs: runsOfBytes,
-		failure: func(f library) Failure { return f },
+		failure: func(f bytes) Failure { return f },
 	}
 	Nodes = Kind{
 		Name: "harness of nodes", Call: "nodes.Fuzz", Scenarios: true, Converts: true, Causes: true, Strikes: true,
 		Others: neighbor.LeastRuns, runs: neighbor.Runs, record: repro.RecordNodes,
-		failure: func(f library) Failure { return nodes{stepped{f, repro.ShrinkNodes}} },
+		failure: func(f bytes) Failure { return nodes{stepped{f, shrink.Nodes}} },
 	}
 	Cluster = Kind{
 		Name: "simulated cluster", Call: "cluster.Fuzz", Scenarios: true, Servers: true, Costly: true, Causes: true, Edits: true,
 		Others: 20, runs: runsOfCluster, record: repro.Record,
-		failure: func(f library) Failure { return cluster{stepped{f, repro.ShrinkCluster}} },
+		failure: func(f bytes) Failure { return cluster{stepped{f, shrink.Cluster}} },
 	}
 )
 

@@ -18,7 +18,7 @@ type nodes struct{ stepped }
 
 func (f nodes) Judge(ctx context.Context, n int) (*rules.Verdict, error) {
 	if f.in.Scenario == nil {
-		return f.library.Judge(ctx, n)
+		return f.bytes.Judge(ctx, n)
 	}
 	isRemoved := func(s *scenario.Scenario, step int) (bool, error) { return f.isRemoved(ctx, s, step) }
 	return neighbor.Search{Scenario: f.in.Scenario, Runs: n, Annotations: f.Annotations, Items: f.Items, IsRemoved: isRemoved}.Judge(f.Player(ctx))

@@ -23,15 +23,15 @@ func Parse(data []byte, d *wire.Description) repro.Input {
 }
 
 // Lasting returns an input in the form in which its failure is confirmed; see [Kind.Converts].
-func Lasting(ctx context.Context, h repro.Harness, data []byte) ([]byte, error) {
+func Lasting(ctx context.Context, h repro.Harness, in repro.Input) (repro.Input, error) {
 	if !Of(h.Description).Converts {
-		return data, nil
+		return in, nil
 	}
-	s, err := FailureOf(h, Parse(data, h.Description)).Steps(ctx)
+	s, err := FailureOf(h, in).Steps(ctx)
 	if s == nil {
-		return data, err
+		return in, err
 	}
-	return s.Format(), nil
+	return repro.InputOf(s), nil
 }
 
 // Convert returns the scenario of an input, and the outcome of its run. If the run fails, the scenario
@@ -54,10 +54,10 @@ func Convert(ctx context.Context, r repro.Runner, input []byte) (s *scenario.Sce
 // Record writes into a scenario what its steps have achieved in the failing run p.
 func Record(s *scenario.Scenario, p *wire.Played) { OfScenario(s).record(s, p) }
 
-// linePosition matches the end of the key of a library's panic.
+// linePosition matches the end of the key of a panic outside a cluster.
 var linePosition = regexp.MustCompile(` \(\S+\.go:[0-9]+\)$`)
 
-// Expectation returns what a scenario says of a failure with a key. For a library it leaves out the line of a panic,
+// Expectation returns what a scenario says of a failure with a key. For nodes it leaves out the line of a panic,
 // which moves with any edit above it.
 func Expectation(s *scenario.Scenario, key string) string {
 	if OfScenario(s).Servers {

@@ -5,13 +5,14 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // A stepped is the failure of a harness that plays scenarios. It has what nodes and clusters do alike.
 type stepped struct {
-	library
-	shrink func(context.Context, repro.Harness, *lab.Lab, *scenario.Scenario, repro.Goal) (repro.Shrunk, error)
+	bytes
+	shrinkSteps func(context.Context, repro.Harness, *lab.Lab, *scenario.Scenario, shrink.Goal) (shrink.Result, error)
 }
 
 func (f stepped) Steps(ctx context.Context) (*scenario.Scenario, error) {
@@ -22,13 +23,13 @@ func (f stepped) Steps(ctx context.Context) (*scenario.Scenario, error) {
 	return s, err
 }
 
-func (f stepped) Shrink(ctx context.Context, l *lab.Lab, g repro.Goal) (repro.Shrunk, error) {
+func (f stepped) Shrink(ctx context.Context, l *lab.Lab, g shrink.Goal) (shrink.Result, error) {
 	s, err := f.Steps(ctx)
 	switch {
 	case err != nil:
-		return repro.Shrunk{Input: f.in.Data}, err
+		return shrink.Result{Input: f.in}, err
 	case s == nil:
-		return f.library.Shrink(ctx, l, g)
+		return f.bytes.Shrink(ctx, l, g)
 	}
-	return f.shrink(ctx, f.Harness, l, s, g)
+	return f.shrinkSteps(ctx, f.Harness, l, s, g)
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
 	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
@@ -51,7 +52,7 @@ func findBug(t *testing.T, h repro.Harness, bug string) *scenario.Scenario {
 				t.Fatal(err)
 			}
 			if found.Fault != wire.OK {
-				return shrink(t, h, found)
+				return shrunkFrom(t, h, found)
 			}
 		}
 	}
@@ -59,14 +60,14 @@ func findBug(t *testing.T, h repro.Harness, bug string) *scenario.Scenario {
 	return nil
 }
 
-func shrink(t *testing.T, h repro.Harness, found wire.Outcome) *scenario.Scenario {
+func shrunkFrom(t *testing.T, h repro.Harness, found wire.Outcome) *scenario.Scenario {
 	l := lab.New(t.Context(), h, func(o wire.Outcome) bool { return o.FailsWith(found.Key) })
-	shrunk, err := engine.FailureOf(h, engine.Parse(found.Input, h.Description)).Shrink(t.Context(), l, repro.Goal{Fixed: []string{"bug="}})
+	shrunk, err := engine.FailureOf(h, engine.Parse(found.Input, h.Description)).Shrink(t.Context(), l, shrink.Goal{Fixed: []string{"bug="}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	if shrunk.Scenario.Fails == 0 {
-		t.Fatalf("no other seed fails:\n%s", shrunk.Input)
+		t.Fatalf("no other seed fails:\n%s", shrunk.Data)
 	}
 	shrunk.Scenario.Expect = found.Key
 	return shrunk.Scenario

@@ -39,7 +39,10 @@ func (j Judge) Decide(ctx context.Context, f Failure, n int) (*rules.Verdict, er
 }
 
 // A memory has the verdicts on records that have not failed, and the number of further runs that each was given.
-type memory map[Record]remembered
+type memory map[recordID]remembered
+
+// A recordID identifies a record. A store and a directory may differ in its other fields.
+type recordID struct{ input, key, scenario string }
 
 type remembered struct {
 	*rules.Verdict
@@ -61,7 +64,10 @@ func (j Judge) tryOnce(ctx context.Context, f Failure, n int) (*rules.Verdict, e
 	if !isRecord || !remembers {
 		return f.try(ctx, j, n)
 	}
-	id := Record{Input: r.Input, Key: r.Key, Scenario: r.Scenario} // a store and a directory may differ in the rest
+	id := recordID{input: string(r.Data), key: r.Key}
+	if r.Parsed != nil {
+		id.scenario = string(r.Parsed.Format())
+	}
 	if old, ok := m[id]; ok && (old.runs == n || old.runs > n && old.Result == rules.Fixed) {
 		return old.Verdict, nil
 	}

@@ -120,7 +120,7 @@ func (s *Scenario) try(ctx context.Context, j Judge, n int) (*rules.Verdict, err
 
 // An Input is a failure as bytes.
 type Input struct {
-	Data []byte
+	repro.Input
 	Key  string   // the key of the failure; if it is empty, any failure of Data itself is expected
 	Rate lab.Rate // the rate at which mutations of Data have failed
 
@@ -131,15 +131,16 @@ type Input struct {
 func (in Input) Runs(r engine.Rule, d *wire.Description) int { return r.Runs(in.Rate, d) }
 
 func (in Input) try(ctx context.Context, j Judge, n int) (*rules.Verdict, error) {
-	return engine.Keyed(j.Harness, engine.Parse(in.Data, j.Description), in.Key, in.AnyKey).Judge(ctx, n)
+	return engine.Keyed(j.Harness, in.Input, in.Key, in.AnyKey).Judge(ctx, n)
 }
 
 // A Record is a failure that a search has recorded, in its campaign directory or in a store.
 type Record struct {
-	Input, Key string
-	Scenario   string // the text of its scenario; "" if it has only bytes
+	repro.Input
+	Key string
 
-	Parsed *scenario.Scenario // that scenario; nil if the text is malformed
+	Parsed    *scenario.Scenario // the scenario of the input, or of its conversion; nil if there is none
+	Malformed error              // why the stored text of that scenario cannot be parsed, or nil
 	Standing
 }
 
@@ -181,14 +182,14 @@ func (r Record) Runs(rule engine.Rule, d *wire.Description) int {
 
 func (r Record) try(ctx context.Context, j Judge, n int) (*rules.Verdict, error) {
 	for ; ; n-- {
-		o, err := j.Run(ctx, []byte(r.Input), false)
+		o, err := j.Run(ctx, r.Data, false)
 		v := rules.OfRun(o, r.Key)
 		switch {
 		case err != nil || v.Failed():
 			return v, err
 		case n == 0:
 			return r.redraw(ctx, j, v)
-		case engine.Of(j.Description).Servers, r.Scenario != "":
+		case engine.Of(j.Description).Servers, r.Parsed != nil, r.Malformed != nil:
 			return r.tryScenario(ctx, j, n)
 		}
 	}
@@ -199,7 +200,7 @@ func (r Record) redraw(ctx context.Context, j Judge, passed *rules.Verdict) (*ru
 	if r.Result == rules.Fixed { // the other seeds have passed before
 		return passed, nil
 	}
-	o, err := j.Redraw(ctx, []byte(r.Input), func(o wire.Outcome) bool { return o.FailsWith(r.Key) })
+	o, err := j.Redraw(ctx, r.Input, func(o wire.Outcome) bool { return o.FailsWith(r.Key) })
 	if o == nil {
 		return passed, err
 	}
@@ -210,11 +211,10 @@ func (r Record) tryScenario(ctx context.Context, j Judge, n int) (*rules.Verdict
 	s := r.Parsed
 	var err error
 	switch {
-	case r.Scenario == "":
-		s, _, err = engine.Convert(ctx, j.Harness, []byte(r.Input))
+	case r.Malformed != nil:
+		return &rules.Verdict{Result: rules.Inapplicable, Why: r.Malformed.Error()}, nil
 	case s == nil:
-		_, err := scenario.Parse([]byte(r.Scenario))
-		return &rules.Verdict{Result: rules.Inapplicable, Why: fmt.Sprint(err)}, nil
+		s, _, err = engine.Convert(ctx, j.Harness, r.Data)
 	}
 	if err != nil {
 		return nil, err

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/visit"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
@@ -40,7 +40,7 @@ func nameOf(caller string) name {
 func namesOf(callers string) (names []name) {
 	all := strings.Split(callers, scenario.CallersFrom)
 	for i, caller := range all {
-		if caller != "" && !repro.IsLiteralOfNext(all[i:]) {
+		if caller != "" && !visit.IsLiteralOfNext(all[i:]) {
 			names = append(names, nameOf(caller))
 		}
 	}

@@ -3,7 +3,7 @@ package place
 import (
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/visit"
 	"github.com/ijongo/ijongo/internal/base/outline"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
@@ -17,7 +17,7 @@ type Survey struct {
 	step     int
 	trigger  scenario.Trigger
 
-	visited   repro.Cue // the places that the run has visited
+	visited   visit.Cue // the places that the run has visited
 	calls     []call    // the disk calls among these places
 	harness   *wire.Description
 	program   outline.Program // the outline, which lists the functions of the source with their calls and sites
@@ -37,7 +37,7 @@ type function struct {
 func NewSurvey(s *scenario.Scenario, step int, o wire.Outcome, d *wire.Description, p outline.Program) *Survey {
 	v := &Survey{
 		scenario: s, step: step, trigger: *s.Steps[step].When,
-		visited: repro.CueOf(s, step, o.Played), harness: d, program: p, byBase: map[string][]*function{},
+		visited: visit.CueOf(s, step, o.Played), harness: d, program: p, byBase: map[string][]*function{},
 	}
 	for _, r := range v.visited.Calls() {
 		v.calls = append(v.calls, call{r, namesOf(r.Text)})

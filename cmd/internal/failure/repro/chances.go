@@ -2,11 +2,13 @@ package repro
 
 import (
 	"context"
+	"iter"
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -16,7 +18,7 @@ func (h Harness) Chances(ctx context.Context, input Input, key string, runs, mos
 	s := input.Scenario
 	var ends [][]scenario.Step
 	if s != nil {
-		ends, err = h.randomSteps(ctx, s, runs)
+		ends, err = h.RandomSteps(ctx, s, runs)
 	}
 	chances = bisect(h.Len(input), most, runs, func(n int) int {
 		inputs := h.generate(runs, func(m mutate.Maker, buf []byte) []byte { return m.Extend(append(buf, h.Prefix(input, n)...)) })
@@ -38,7 +40,7 @@ func StepChances(l *lab.Lab, s *scenario.Scenario, runs int) []int {
 		if n == len(s.Steps) { // that is the failing run
 			return runs
 		}
-		branches := lab.Series(runs, func(i int) lab.Variant { return lab.Branch(reseeded(s, n, uint64(i+1)), n+1) })
+		branches := lab.Series(runs, func(i int) lab.Variant { return lab.Branch(edit.Reseeded(s, n, 1000*uint64(i+1)), n+1) })
 		return l.Rate(branches...).Hits
 	})
 }
@@ -95,4 +97,17 @@ func (h Harness) Spare(ctx context.Context, input Input, key string) (same, othe
 		}
 	}
 	return same, other, nil
+}
+
+// continuations yields the text of one scenario for each of ends: the first n steps of s, followed by that end.
+func continuations(s *scenario.Scenario, n int, ends [][]scenario.Step) iter.Seq[[]byte] {
+	return func(yield func([]byte) bool) {
+		for _, end := range ends {
+			c := edit.Prefix(s, n)
+			c.Steps = append(c.Steps, end...)
+			if !yield(c.Format()) {
+				return
+			}
+		}
+	}
 }

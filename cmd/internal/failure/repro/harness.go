@@ -2,7 +2,6 @@ package repro
 
 import (
 	"context"
-	"fmt"
 	"iter"
 	"slices"
 
@@ -36,22 +35,22 @@ func (h Harness) Player(ctx context.Context) rules.Player {
 // has a scenario too. The scenario is nil if the harness does not work with the settings of the input.
 func Read(ctx context.Context, r lab.Runner, input []byte) (*scenario.Scenario, *wire.Played, error) {
 	o, err := read(ctx, r, input)
-	if err != nil || o.Played == nil || o.Played.Scenario == "" {
+	if err != nil {
 		return nil, nil, err
 	}
-	s, err := scenario.Parse([]byte(o.Played.Scenario))
-	if err != nil {
-		return nil, nil, fmt.Errorf("the harness wrote a scenario that cannot be read: %w", err)
+	in, err := Reported(o)
+	if in.Scenario == nil {
+		return nil, nil, err
 	}
-	return s, o.Played, nil
+	return in.Scenario, o.Played, nil
 }
 
 func read(ctx context.Context, r lab.Runner, input []byte) (wire.Outcome, error) {
-	return ask(ctx, r, wire.Request{Input: input, Read: true})
+	return AskOne(ctx, r, wire.Request{Input: input, Read: true})
 }
 
-// ask makes one request. Such requests all go to the same process.
-func ask(ctx context.Context, r lab.Runner, request wire.Request) (wire.Outcome, error) {
+// AskOne makes one request. Such requests all go to the same process.
+func AskOne(ctx context.Context, r lab.Runner, request wire.Request) (wire.Outcome, error) {
 	for o, err := range r.Ask(ctx, slices.Values([]wire.Request{request})) {
 		return o, err
 	}

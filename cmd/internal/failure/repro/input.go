@@ -1,16 +1,47 @@
 package repro
 
 import (
+	"fmt"
 	"slices"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// An Input is what a harness plays: bytes, or the text of a scenario together with its parsed form.
+// An Input is what a harness plays: bytes, or a scenario together with its text.
+//
+// A scenario is parsed where its text enters the program, and travels as an Input from there on. Use engine.Parse for
+// the content of a file or the input of a worker's run, [Reported] for the scenario in a worker's report, and [InputOf]
+// for an edited scenario.
 type Input struct {
-	Data     []byte
+	Data     []byte             // what a worker gets, and what a file holds
 	Scenario *scenario.Scenario // nil for bytes; its users share it, and change only copies
+}
+
+// InputOf returns the input that plays a scenario.
+func InputOf(s *scenario.Scenario) Input { return Input{s.Format(), s} }
+
+// Reported returns the scenario that a harness has written for the input of a run. The result is zero if the harness
+// has written none.
+func Reported(o wire.Outcome) (Input, error) {
+	if o.Played == nil {
+		return Input{}, nil
+	}
+	return ParseReport(o.Played.Scenario)
+}
+
+// ParseReport parses a scenario that a harness has written. For an empty text, the result is zero.
+func ParseReport(text string) (Input, error) {
+	if text == "" {
+		return Input{}, nil
+	}
+	s, err := scenario.Parse([]byte(text))
+	if err != nil {
+		return Input{}, fmt.Errorf("the harness wrote a scenario that cannot be read: %w", err)
+	}
+	return Input{[]byte(text), s}, nil
 }
 
 // Size returns the size of an input: the number of steps of a scenario, of events of a schedule that are not
@@ -39,7 +70,7 @@ func (h Harness) Len(in Input) int {
 // Prefix returns the header and the first n events or steps of an input.
 func (h Harness) Prefix(in Input, n int) []byte {
 	if in.Scenario != nil {
-		return firstSteps(in.Scenario, n).Format()
+		return edit.Prefix(in.Scenario, n).Format()
 	}
 	return in.Data[:min(len(in.Data), h.Header+n*h.Record)]
 }
@@ -54,7 +85,7 @@ func (h Harness) idle(in Input, i int) bool {
 // one, so that the events after it keep their times.
 func (h Harness) leaveOut(in Input, i int) []byte {
 	if in.Scenario != nil {
-		return withoutStep(in.Scenario, i).Format()
+		return edit.Deleted(in.Scenario, i).Format()
 	}
 	rest := slices.Clone(in.Data)
 	at := h.Header + i*h.Record

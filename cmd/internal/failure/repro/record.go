@@ -1,8 +1,6 @@
 package repro
 
 import (
-	"fmt"
-
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -48,12 +46,42 @@ func forgetLuck(s *scenario.Scenario, failed []int) {
 // Moved returns nil unless the records of a scenario have moved its steps in the run o; see [Record]. Otherwise it
 // returns the scenario with the times of that run. Edits have to start from there, because they run without records.
 func Moved(o wire.Outcome) (*scenario.Scenario, error) {
-	if o.Played == nil || o.Played.Moved == "" {
+	if o.Played == nil {
 		return nil, nil
 	}
-	s, err := scenario.Parse([]byte(o.Played.Moved))
-	if err != nil {
-		return nil, fmt.Errorf("the harness wrote a scenario that cannot be read: %w", err)
+	in, err := ParseReport(o.Played.Moved)
+	return in.Scenario, err
+}
+
+// RecordNodes writes into a scenario of nodes what its steps have achieved in the failing run p, such as "succeeded".
+// A later replay can then notice that a step has lost its effect. Effects that other records imply are left out.
+func RecordNodes(s *scenario.Scenario, p *wire.Played) {
+	s.Forget()
+	s.Ready = p.Ready
+	s.Saw = nil
+	if !s.IsShrunk() { // the scenario has so many steps that no other run would have all their effects
+		return
 	}
-	return s, nil
+	var implied scenario.Effects
+	for i := range min(len(s.Steps), len(p.Achieved)) {
+		step := &s.Steps[i]
+		step.Achieved = scenario.Effects(p.Achieved[i]) &^ implied
+
+		// If this step has followed a successful operation, so have all later steps.
+		implied |= step.Achieved & scenario.FollowedWork
+
+		// Met names the message or disk call on which the step has acted, which implies its other effects.
+		step.Met = p.Met[i]
+		if step.Met != "" {
+			step.Achieved &= scenario.FollowedWork
+		}
+		// The success of an operation implies all other effects.
+		if step.Achieved&scenario.Succeeded != 0 {
+			step.Achieved = scenario.Succeeded
+		}
+		// Saw lists all kinds of message and all files of the run, so that a replay can recognize a renamed one.
+		if step.Met != "" || step.Every != "" {
+			s.Saw = p.Saw
+		}
+	}
 }

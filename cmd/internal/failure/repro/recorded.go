@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/edit"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -25,13 +25,13 @@ func WithoutUntaken(s *scenario.Scenario, p *wire.Played) *scenario.Scenario {
 		return nil
 	}
 	c := s.Clone()
-	wait := settle
+	wait := edit.Settle
 	if offset == 0 { // the run has failed while it waited for this trigger, so the wait must be as long
 		waited := time.Duration(p.Digest.Length)
 		if taken > 0 {
 			waited -= p.Acted[taken-1]
 		}
-		wait = min(round(waited+settle), cmp.Or(s.Timeout, scenario.DefaultTimeout))
+		wait = min(edit.Round(waited+edit.Settle), cmp.Or(s.Timeout, scenario.DefaultTimeout))
 	}
 	c.Steps = append(c.Steps[:taken+offset], scenario.Step{At: wait, Relative: true})
 	return c

@@ -4,11 +4,15 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 func TestWithoutUntaken(t *testing.T) {
-	s := parse("ijongo scenario 1\nat 1s: kill a for 1s\nwhen torn: kill it for 1s\nafter 1s: wait")
+	s, err := scenario.Parse([]byte("ijongo scenario 1\nat 1s: kill a for 1s\nwhen torn: kill it for 1s\nafter 1s: wait"))
+	if err != nil {
+		t.Fatal(err)
+	}
 	p := &wire.Played{Acted: []time.Duration{time.Second}, Digest: wire.Digest{Length: int64(3 * time.Second)}}
 	if got := WithoutUntaken(s, p); len(got.Steps) != 2 || got.Steps[1].String() != "after 2.5s: wait" {
 		t.Errorf("got\n%swant a wait until after the failure", got.Format())

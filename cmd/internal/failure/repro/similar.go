@@ -2,13 +2,15 @@ package repro
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"errors"
 	"iter"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/edit"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -67,11 +69,6 @@ func (h Harness) generate(n int, with func(m mutate.Maker, buf []byte) []byte) i
 	}
 }
 
-// reseeded returns s with other seeds for the steps from i on. Each salt gives different ones.
-func reseeded(s *scenario.Scenario, i int, salt uint64) *scenario.Scenario {
-	return edit.Reseeded(s, i, 1000*salt)
-}
-
 // count returns the rate of the runs that fail.
 func count(runs iter.Seq2[wire.Outcome, error], fails func(wire.Outcome) bool) (r lab.Rate, err error) {
 	for o, err := range runs {
@@ -85,4 +82,41 @@ func count(runs iter.Seq2[wire.Outcome, error], fails func(wire.Outcome) bool) (
 
 func withKey(key string) func(wire.Outcome) bool {
 	return func(o wire.Outcome) bool { return o.FailsWith(key) }
+}
+
+// HeaderOf returns the header of a byte input with the seed and the settings of s.
+func (h Harness) HeaderOf(ctx context.Context, s *scenario.Scenario) ([]byte, error) {
+	o, err := read(ctx, h, edit.Prefix(s, 0).Format())
+	return o.Input, err
+}
+
+// RandomSteps returns n random lists of steps that the harness allows with the settings of s. Each list is decoded
+// from a byte input: a header with these settings, followed by random events.
+func (h Harness) RandomSteps(ctx context.Context, s *scenario.Scenario, n int) (all [][]scenario.Step, err error) {
+	header, err := h.HeaderOf(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	makeInput := func(m mutate.Maker, buf []byte) []byte { return m.Extend(append(buf, header...)) }
+	for input := range h.generate(n, makeInput) {
+		random, _, err := Read(ctx, h, input)
+		if random == nil {
+			return nil, cmp.Or(err, errors.New("the harness does not work with the settings of the scenario"))
+		}
+		all = append(all, random.Steps)
+	}
+	return all, nil
+}
+
+// Rate measures how often a byte input has a failure. It makes n runs, and at least 100 if one of them passes.
+func (h Harness) Rate(ctx context.Context, input []byte, n int, same func(wire.Outcome) bool) (rate lab.Rate, err error) {
+	const flakyRuns = 100
+	for rate.Runs < n || (rate.Hits < rate.Runs && rate.Runs < flakyRuns) {
+		o, err := h.Run(ctx, input, false)
+		if err != nil {
+			return rate, err
+		}
+		rate.Add(same(o))
+	}
+	return rate, nil
 }

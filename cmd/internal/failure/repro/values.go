@@ -13,8 +13,8 @@ import (
 // Complete writes into s every setting and argument of its run p, which may be nil.
 func Complete(s *scenario.Scenario, p *wire.Played) { setChoices(s, p, true) }
 
-// abbreviate removes from s the settings and arguments that had their implied value in its run p.
-func abbreviate(s *scenario.Scenario, p *wire.Played) { setChoices(s, p, false) }
+// Abbreviate removes from s the settings and arguments that had their implied value in its run p.
+func Abbreviate(s *scenario.Scenario, p *wire.Played) { setChoices(s, p, false) }
 
 // ChangedSettings returns the settings of a run that do not have their first value. p may be nil.
 func ChangedSettings(p *wire.Played) scenario.Choices {

@@ -4,11 +4,11 @@ import (
 	"context"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/edit"
 	"github.com/ijongo/ijongo/cmd/internal/failure/place"
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/cmd/internal/failure/visit"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -28,7 +28,7 @@ func (f *follower) otherPlaces(ctx context.Context) (nearby, whileBusy []Variant
 		if o.isLong {
 			whileBusy = f.busyVariants(o)
 		}
-		triggers := repro.CueOf(f.scenario, o.step, o.outcome.Played).Around(placesPerStep)
+		triggers := visit.CueOf(f.scenario, o.step, o.outcome.Played).Around(placesPerStep)
 		nearbyByStep = append(nearbyByStep, movedTo(f.scenario, o.step, triggers))
 	}
 	return ordered.InTurns(nearbyByStep...), whileBusy, nil
@@ -46,7 +46,7 @@ type observation struct {
 // costly, so only the first observation can be long.
 func (f *follower) observeMovableSteps(ctx context.Context) (all []observation, err error) {
 	s := f.scenario
-	isMovable := func(i int) bool { return repro.MayMove(s, i) }
+	isMovable := func(i int) bool { return visit.MayMove(s, i) }
 	for _, i := range stepsToVary(s, isMovable) {
 		isFirst := len(all) == 0
 		isLong := isFirst && edit.Triggered(s.Steps[i])

@@ -1,0 +1,227 @@
+package shrink
+
+import (
+	"slices"
+
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
+)
+
+// A proposer makes one kind of edit of the best scenario. It gets a copy of that, and the index of a step.
+type proposer struct {
+	doing   string
+	of      func(k *shrinker, w witness, i int) []*scenario.Scenario
+	perStep bool // the edit is made for each step, and not just once
+}
+
+// The edits, each list in the order in which it is tried at first.
+var (
+	shortenings = []proposer{
+		{"leaving out the faults", (*shrinker).callsAlone, false},
+		{"leaving out the waits", (*shrinker).withoutWaits, false},
+		{"leaving out steps", (*shrinker).withoutStep, true},
+		{"merging steps", (*shrinker).merged, true},
+	}
+	amplifications = []proposer{
+		{"naming machines by their roles", (*shrinker).byRoles, false},
+		{"making faults longer", (*shrinker).longer, true},
+		lastCalls,
+		namings[0],
+		{"waiting for states", (*shrinker).afterStates, true},
+		{"delaying the states before the failure", (*shrinker).withDelays, false},
+		{"beginning later", (*shrinker).later, false},
+	}
+	lastCalls = proposer{"moving crashes to disk calls", (*shrinker).atLastCalls, true}
+	needless  = shortenings[2:3]
+	namings   = []proposer{
+		{"naming states in place of instants", (*shrinker).atNearStates, true},
+	}
+)
+
+// furtherSeeds is how many seeds are tried for a failure that is so rare that no candidate has had it.
+const furtherSeeds = 48
+
+// mostRounds bounds how often all edits are made.
+const mostRounds = 4
+
+// improve searches around a scenario of few steps for one that is shorter, fails with more seeds, and
+// says no more than it has to. One edit often opens the way for another, so it makes rounds of them.
+func (k *shrinker) improve() {
+	k.nameLosses()
+	k.reduceJitter()
+	k.apply(likelier, lastCalls)
+	if k.chance < rare/2 && k.apply(likelier, fromNothing) {
+		k.fallBackTo(k.tallyOf(k.best.Scenario))
+	} else if k.chance < rare {
+		k.amplify()
+	}
+	k.shorten()
+	k.keepFallback()
+	if k.amplify() {
+		k.shortenLikely()
+	}
+	for round := 1; round < mostRounds && k.lab.Err() == nil; round++ {
+		k.patience = 3 // few runs have decided so far, and mistakes are frequent at a middling chance
+		k.nameLosses()
+		before := k.best.Scenario
+		if k.chance >= likelyEnough {
+			break
+		}
+		k.shorten()
+		k.simplify() // a slow pace, for one, can keep the other edits from helping
+		if k.amplify(); same(before, k.best.Scenario) {
+			break
+		}
+	}
+	k.patience = 1
+	k.apply(asLikely, namings...)
+	k.simplify()
+	k.apply(asLikely, needless...) // the other edits may have taken their place
+	if k.narrowJitter() {
+		k.nameLatePackets() // the run is simpler now
+	}
+	k.repeat()
+	k.spent = 0
+	k.apply(noWorse, weakerFaults, plainTimes)
+	k.tryFurtherSeeds()
+}
+
+// measure estimates the chance that the best scenario fails. It runs the tidy form, which becomes the best
+// scenario if one of the seeds makes it fail.
+func (k *shrinker) measure() {
+	k.lab.Doing = "trying other seeds"
+	t := k.tallyOf(tidy(k.best.draft().Scenario))
+	k.firm(t)
+	k.take(t)
+}
+
+// tryFurtherSeeds looks for a seed with which the tidy form of the best scenario fails, unless that scenario
+// is tidy already.
+func (k *shrinker) tryFurtherSeeds() {
+	c := tidy(k.best.draft().Scenario)
+	if !k.best.Watch && len(c.Steps) == len(k.best.Steps) {
+		return
+	}
+	k.lab.Doing, k.spent = "trying further seeds", 0
+	k.findSeed(c)
+}
+
+// findSeed makes c the best scenario if it fails with one of furtherSeeds seeds.
+func (k *shrinker) findSeed(c *scenario.Scenario) {
+	t := k.tallyOf(c)
+	for t.first == nil && len(t.fails) < furtherSeeds {
+		if !k.sample(t, trialSeeds) {
+			break
+		}
+	}
+	if t.first != nil {
+		k.adopt(*t.first)
+	}
+}
+
+func (k *shrinker) shorten() {
+	k.apply(asLikely, shortenings...)
+	k.lab.Doing = "shortening outages"
+	k.shortenOutages(func(c *scenario.Scenario) bool { return k.try(c, asLikely) })
+}
+
+// shortenLikely shortens the best scenario, and undoes that if it halves the chance of failure. Each of
+// several removals may lower the chance too little for its own test to notice.
+func (k *shrinker) shortenLikely() {
+	before, chance := k.best, k.chance
+	k.shorten()
+	if len(before.Steps) > mostSteps || chance < rare || len(k.best.Steps) == len(before.Steps) {
+		return
+	}
+	k.measure()
+	if k.lab.Err() == nil && k.chance < chance/2 {
+		k.chance = chance
+		k.adopt(before)
+	}
+}
+
+// amplify makes the failure likely if it can, and reports whether it is likelier than before.
+func (k *shrinker) amplify() bool { return k.apply(likelier, amplifications...) }
+
+// apply makes edits, at each step from the last to the first, and reports whether one has met the aim.
+func (k *shrinker) apply(a aim, edits ...proposer) (changed bool) {
+	for _, e := range k.byYield(edits) {
+		k.lab.Doing = e.doing
+		i := 0
+		if e.perStep {
+			i = len(k.best.Steps) - 1
+		}
+		for ; i >= 0 && k.lab.Err() == nil && (a.keeps() || k.chance < likely); i = min(i, len(k.best.Steps)) - 1 {
+			if w := k.best.draft(); i < len(w.Steps) || !e.perStep {
+				changed = k.choose(e.of(k, w, i), a) || changed
+			}
+		}
+	}
+	return changed
+}
+
+// choose tries candidates in order, and reports whether one became the best scenario. If the aim keeps the
+// chance, it stops at the first success. Otherwise it goes on until the failure is likely.
+func (k *shrinker) choose(candidates []*scenario.Scenario, a aim) (changed bool) {
+	for _, c := range candidates {
+		changed = k.try(c, a) || changed
+		if changed && (a.keeps() || k.chance >= likely) {
+			break
+		}
+	}
+	return changed
+}
+
+// withoutStep proposes scenarios without step i. The later steps keep their times, unless step i only waits.
+// If the next step has a trigger, there are up to three proposals: the trigger is awaited sooner, it is
+// replaced by the time at which it came, or it is awaited as late as before.
+func (k *shrinker) withoutStep(w witness, i int) []*scenario.Scenario {
+	gone := func(n int) bool { return n == i }
+	if i == len(w.Steps)-1 || w.Steps[i].IsWait() && !edit.Triggered(w.Steps[i+1]) {
+		return []*scenario.Scenario{w.remove(closeGap, gone)}
+	}
+	all := []*scenario.Scenario{w.remove(keepTimes, gone)}
+	if next := w.Steps[i+1]; !edit.Triggered(next) || i+1 >= w.reached() || isLong(w.Steps[i]) {
+		return all
+	} else if i > 0 && next.Verb != scenario.Delay {
+		timed := w
+		timed.Scenario = w.changed(i+1, func(s *scenario.Step) { *s = k.visits().Untriggered(*s, w.acted[i+1], w.span(i+1, i+2)) })
+		all = append(all, timed.remove(keepTimes, gone))
+	}
+	if w.Steps[i].IsWait() {
+		return all
+	}
+	return append(all, w.changed(i, func(s *scenario.Step) { *s = waitStep(edit.Round(w.span(i, i+1))) }))
+}
+
+// merged proposes that the crash at step i replace the fault before it, if that fault comes at a state. The
+// earlier fault may only have kept the machine at the state, or kept its writes from the disk.
+func (k *shrinker) merged(w witness, i int) []*scenario.Scenario {
+	if i == 0 || !w.Steps[i].IsCrash() || w.Steps[i].When != nil || !edit.Triggered(w.Steps[i-1]) || w.Steps[i-1].Target.Kind != scenario.It {
+		return nil
+	}
+	c := w.changed(i-1, func(s *scenario.Step) {
+		s.Action, s.Outage = w.Steps[i].Action, w.Steps[i].Outage
+		s.Target = scenario.Target{Kind: scenario.It}
+	})
+	c.Steps = slices.Delete(c.Steps, i, i+1)
+	return []*scenario.Scenario{c}
+}
+
+func (k *shrinker) withoutWaits(w witness, _ int) []*scenario.Scenario {
+	return []*scenario.Scenario{w.remove(keepTimes, func(i int) bool { return w.Steps[i].Verb == scenario.Wait })}
+}
+
+// callsAlone proposes scenarios without any fault. A fault may only have kept the clients from coming between
+// two calls, or have given a call the time to finish.
+func (k *shrinker) callsAlone(w witness, _ int) []*scenario.Scenario {
+	calls := w.remove(keepTimes, func(i int) bool { return !w.Steps[i].IsRequest() })
+	if calls == nil || !slices.ContainsFunc(calls.Steps, scenario.Step.IsRequest) {
+		return nil
+	}
+	all := []*scenario.Scenario{calls}
+	for _, gap := range callGaps {
+		all = append(all, withGaps(calls, gap))
+	}
+	return all
+}

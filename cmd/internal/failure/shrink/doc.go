@@ -1,0 +1,2 @@
+// Package shrink looks for a smaller input with the same failure.
+package shrink

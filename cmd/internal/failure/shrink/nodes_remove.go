@@ -1,0 +1,108 @@
+package shrink
+
+import (
+	"encoding/binary"
+	"slices"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/worker"
+)
+
+// This file removes many parts of a scenario of nodes at once.
+
+// removeMost shortens a long run. It removes triggers last, because a long run has many waits, which could replace
+// a trigger by chance.
+func (k *nodeShrinker) removeMost(runs int) {
+	k.lab.Doing = leavingOut
+	k.removeAlike()
+	if slices.ContainsFunc(k.parts(), part.hasTrigger) {
+		k.remove(runs, func(p part) bool { return !p.hasTrigger() })
+	}
+	k.remove(runs, func(part) bool { return true })
+}
+
+// removeAlike tries to do without each kind of fault and each operation. Most failures need few of them.
+func (k *nodeShrinker) removeAlike() {
+	for _, kind := range kindsOf(k.parts()) {
+		k.tryParts(kind.removedFrom(k.parts()))
+	}
+}
+
+// An actionKind is a verb, with the name of its operation or callback.
+type actionKind struct {
+	verb scenario.Verb
+	name string
+}
+
+// kindsOf returns the kinds of the parts that have no trigger.
+func kindsOf(parts []part) (kinds []actionKind) {
+	for _, p := range parts {
+		if kind := (actionKind{p.Verb, p.Name}); !p.hasTrigger() && !slices.Contains(kinds, kind) {
+			kinds = append(kinds, kind)
+		}
+	}
+	return kinds
+}
+
+// removedFrom returns parts without those of the kind that have no trigger.
+func (kind actionKind) removedFrom(parts []part) []part {
+	isRemoved := func(p part) bool { return !p.hasTrigger() && actionKind{p.Verb, p.Name} == kind }
+	return slices.DeleteFunc(slices.Clone(parts), isRemoved)
+}
+
+// remove uses delta debugging on the parts that removable selects. If it uses up its runs but halves the scenario, it
+// gets another round.
+func (k *nodeShrinker) remove(runs int, removable func(part) bool) {
+	for {
+		before := len(k.best.Scenario.Steps)
+		k.left = runs
+		sublists(k.parts(), removable, k.tryParts, func() bool { return k.left > 0 && k.err == nil })
+		exhausted := k.left <= 0
+		isHalved := 2*len(k.best.Scenario.Steps) < before
+		if !exhausted || !isHalved {
+			return
+		}
+	}
+}
+
+// indexSize is the number of bytes in the encoded index of a part. A scenario has at most twice MaxNodeSteps parts.
+const indexSize = 2
+
+// sublists calls try with ever shorter sublists of parts, while goOn returns true. To reuse [worker.Minimize], which
+// shrinks bytes, it encodes the indexes of the removable parts as a byte input, and decodes each candidate.
+func sublists(parts []part, removable func(part) bool, try func([]part) bool, goOn func() bool) {
+	var all []byte
+	for i, p := range parts {
+		if removable(p) {
+			all = binary.BigEndian.AppendUint16(all, uint16(i))
+		}
+	}
+	shortest := len(all)
+	worker.Minimize(all, ijon.Layout{Record: indexSize}, 4*shrinkRuns, func(indexes []byte) bool {
+		size := len(indexes)
+		if size == shortest || !goOn() { // a candidate of the same size has altered indexes, and is no sublist
+			return false
+		}
+		if !try(decodeSublist(parts, removable, indexes)) {
+			return false
+		}
+		shortest = size
+		return true
+	})
+}
+
+// decodeSublist returns the parts whose indexes are listed, in ascending order, and the parts that cannot be removed.
+func decodeSublist(parts []part, removable func(part) bool, indexes []byte) []part {
+	var kept []part
+	for i, p := range parts {
+		listed := len(indexes) > 0 && int(binary.BigEndian.Uint16(indexes)) == i
+		if listed {
+			indexes = indexes[indexSize:]
+		}
+		if listed || !removable(p) {
+			kept = append(kept, p)
+		}
+	}
+	return kept
+}

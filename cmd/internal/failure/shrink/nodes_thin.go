@@ -1,0 +1,171 @@
+package shrink
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// This file makes a long scenario of nodes short. Which kind of cut works differs from one failure to the next, and
+// changes as the scenario shrinks, so the next run always goes to the kind that has removed most for its cost.
+// The cuts are in nodes_cuts.go and nodes_redraw.go.
+
+const (
+	shortSteps    = 12   // a scenario of this length is left to the edits of single steps
+	mostFruitless = 4000 // thin gives up after this many cuts in a row, and sooner in a shorter scenario
+
+	runTasks   = 100     // what a run costs beside its tasks
+	fatalTasks = 100_000 // what a run costs if it ends its process
+)
+
+// A cut is one way to shorten a scenario, with its recent results. Gains are in steps, and costs in typical runs.
+type cut struct {
+	doing string
+	try   func()
+
+	// hope returns the gain to expect of the first try, or 0 if the cut does not suit the best scenario.
+	hope func() float64
+
+	gain, cost float64
+}
+
+// yield estimates the gain for each cost. It falls with each try in vain, so every cut has its turn.
+func (c *cut) yield() float64 {
+	hope := c.hope()
+	if hope == 0 {
+		return 0
+	}
+	return (hope + c.gain) / (1 + c.cost)
+}
+
+// note adds the result of a try. One great gain says little about the next try, so it counts only up to a limit.
+func (c *cut) note(gain, cost float64) {
+	const mostGain = 16
+	c.gain *= 0.9
+	if gain > 0 {
+		c.gain = c.gain/2 + min(gain, mostGain)
+		c.cost /= 2
+	}
+	c.cost += cost
+}
+
+// A thinner is the state of thin.
+type thinner struct {
+	*nodeShrinker
+	varier
+	ctx context.Context
+
+	pieces  []part          // of the best scenario, in which a trigger is apart from its action
+	tried   map[string]bool // the texts of the candidates so far
+	tasks   int             // of all runs so far
+	typical int             // the tasks of a recent candidate
+	isNew   bool            // the best scenario is another run, and not what is left of the previous one
+
+	redrawing
+}
+
+// thin shortens a long scenario. Each candidate runs once, and waits for its triggers only a little longer than they
+// have taken before, because triggers that never come would take most of the time.
+func (k *nodeShrinker) thin(ctx context.Context) {
+	if k.played == nil {
+		return
+	}
+	t := &thinner{nodeShrinker: k, varier: k.newVarier(), ctx: ctx, tried: map[string]bool{}, isNew: true}
+	t.typical = runTasks + k.played.Tasks
+	defer func(accepts func([]byte) (bool, error)) { k.accepts = accepts }(k.accepts)
+	k.accepts = func(input []byte) (bool, error) { return t.failsOnce(wire.Request{Input: input}) }
+	var cuts []*cut
+	for fruitless := 0; k.err == nil && t.steps() > shortSteps && fruitless < min(t.steps()*t.steps(), mostFruitless); {
+		if t.isNew {
+			t.isNew = false
+			t.cutEnd()
+			cuts = t.cuts()
+			continue
+		}
+		c := slices.MaxFunc(cuts, func(a, b *cut) int { return cmp.Compare(a.yield(), b.yield()) })
+		k.lab.Doing = c.doing
+		before, tasks := t.weight(), t.tasks
+		c.try()
+		after := t.weight()
+		cost := 1.0 // also without a run, or a cut that has nothing new to try would never lose its turn
+		if t.tasks > tasks {
+			cost = float64(t.tasks-tasks) / float64(t.typical)
+		}
+		fruitless++
+		if after < before {
+			fruitless = 0
+			for _, other := range cuts { // what they have done to a longer scenario says less now
+				other.gain *= after / before
+				other.cost *= after / before
+			}
+		}
+		c.note(before-after, cost)
+	}
+}
+
+func (t *thinner) steps() int { return len(t.best.Scenario.Steps) }
+
+// weight measures the best scenario in steps. Fewer pieces and a shorter run count too, since they lead to fewer steps.
+func (t *thinner) weight() float64 {
+	return float64(t.steps()) + float64(len(t.pieces))/4 + 2*math.Log1p(t.played.Lasted.Seconds())
+}
+
+// tryPieces tries some pieces with the header of s, unless it has done so before. It reports whether they are now the
+// best scenario.
+func (t *thinner) tryPieces(s *scenario.Scenario, pieces []part) bool {
+	c := forgotten(withParts(s, pieces))
+	request := wire.Request{Input: c.Format(), Patience: t.patience(c, pieces)}
+	if t.err != nil || t.tried[string(request.Input)] || t.isBest(c) {
+		return false
+	}
+	t.tried[string(request.Input)] = true
+	tasks := t.tasks
+	var fails bool
+	fails, t.err = t.failsOnce(request)
+	if c.Seed == t.best.Scenario.Seed {
+		const memory = 16 // runs
+		t.typical += (t.tasks - tasks - t.typical) / memory
+	}
+	if !fails || t.failed.Played == nil || !t.consider(t.latestRun(c)) {
+		return false
+	}
+	t.pieces = split(t.parts())
+	return true
+}
+
+// patience gives each trigger of c, which is made of pieces, one timeout more than it has taken. If it does not come
+// then, [nodeShrinker.tidied] turns it into a wait of that time.
+func (t *thinner) patience(c *scenario.Scenario, pieces []part) map[int]time.Duration {
+	all := map[int]time.Duration{}
+	for i, step := range c.Steps {
+		if step.When != nil {
+			pieces = pieces[slices.IndexFunc(pieces, part.hasTrigger):]
+			all[i] = (pieces[0].took + t.played.NodesTimeout).Truncate(time.Millisecond)
+			pieces = pieces[1:]
+		}
+	}
+	return all
+}
+
+// failsOnce reports whether one run has the failure, and counts its cost.
+func (t *thinner) failsOnce(request wire.Request) (bool, error) {
+	o, err := repro.AskOne(t.ctx, t, request)
+	t.lab.Count()
+	t.tasks += runTasks
+	if repro.Fatal(o.Fault) {
+		t.tasks += fatalTasks
+	} else if o.Played != nil {
+		t.tasks += o.Played.Tasks
+	}
+	if err != nil || !t.lab.Same(o) {
+		return false, err
+	}
+	t.failed = o
+	return true, nil
+}

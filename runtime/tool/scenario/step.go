@@ -1,0 +1,23 @@
+//go:build go1.26
+
+package scenario
+
+// IsWait reports whether the step only lets time pass.
+func (s Step) IsWait() bool { return s.Verb == Wait && s.When == nil }
+
+// IsWindow reports whether the step has a trigger with a window.
+func (s Step) IsWindow() bool { return s.When.Window() }
+
+// IsRequest reports whether the step calls an operation.
+func (s Step) IsRequest() bool { return s.Verb == Do }
+
+// IsCrash reports whether the step is a kill or a power cut.
+func (s Step) IsCrash() bool { return s.Verb == Kill || s.Verb == PowerCut }
+
+// Server returns the one server that the target names, or "".
+func (t Target) Server() string {
+	if len(t.Names) != 1 || t.Names[0] == Clients {
+		return ""
+	}
+	return t.Names[0]
+}
