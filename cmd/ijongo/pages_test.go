@@ -19,7 +19,10 @@ import (
 func pages(t *testing.T) map[string]string {
 	t.Helper()
 	text := map[string]string{}
-	for _, pattern := range []string{"README.md", "CONTRIBUTING.md", "docs/*.md", "docs/*/*.md", "bench/README.md", "bench/raftsim/README.md", "examples/README.md", "examples/*/README.md"} {
+	for _, pattern := range []string{
+		"*.md", "docs/*.md", "docs/*/*.md", "bench/README.md", "bench/raftsim/README.md",
+		"examples/README.md", "examples/*/README.md", "examples/*/nodes/README.md",
+	} {
 		files, err := filepath.Glob(filepath.Join("../..", pattern))
 		if err != nil || len(files) == 0 {
 			t.Fatalf("%s: %v, %v", pattern, files, err)
@@ -73,6 +76,37 @@ func TestLinks(t *testing.T) {
 	}
 }
 
+// isForUsers reports whether a page is one that users read, and not only those who work on ijongo.
+func isForUsers(page string) bool {
+	return page != "CONTRIBUTING.md" && !strings.HasPrefix(page, "docs/internals/") && !strings.HasPrefix(page, "bench/")
+}
+
+// mayBeLinked matches the paths to which a page for users may link: other pages, the examples, the benchmarks behind
+// its figures, and the packages that docs/promises.md lists.
+var mayBeLinked = regexp.MustCompile(
+	`^([A-Z]+(\.md)?|(docs|examples|bench)/.*|runtime/(nodes|cluster|workload|calls|sim|history)/\w+\.go)$`)
+
+// TestUsersSeeOnlyWhatIsPromised: a link from a page for users would make its target a part of the manual.
+func TestUsersSeeOnlyWhatIsPromised(t *testing.T) {
+	for _, inner := range []string{"annot/doc.go", "internal/cover/doc.go", "runtime/tool/wire/doc.go", "runtime/near.go"} {
+		if mayBeLinked.MatchString(inner) {
+			t.Fatalf("%s may be linked", inner)
+		}
+	}
+	for name, page := range pages(t) {
+		if !isForUsers(name) {
+			continue
+		}
+		for _, l := range link.FindAllStringSubmatch(fenced.ReplaceAllString(page, ""), -1) {
+			file, _, _ := strings.Cut(l[1], "#")
+			isLocal := file != "" && !strings.Contains(file, "://")
+			if isLocal && !mayBeLinked.MatchString(path.Join(path.Dir(name), file)) {
+				t.Errorf("%s: %s is not promised (say on the page what users need, or drop the link)", name, l[1])
+			}
+		}
+	}
+}
+
 // TestLinesAreShort: prose ends at column 120. Tables and code cannot be wrapped.
 func TestLinesAreShort(t *testing.T) {
 	for name, page := range pages(t) {
@@ -105,12 +139,12 @@ func TestNamedFlags(t *testing.T) {
 	}
 }
 
-// TestIndex checks that the index of the manual links to every page.
+// TestIndex checks that the README links to every page of the manual.
 func TestIndex(t *testing.T) {
 	all := pages(t)
 	for name := range all {
-		if page, ok := strings.CutPrefix(name, "docs/"); ok && page != "README.md" && !strings.Contains(all["docs/README.md"], "]("+page+")") {
-			t.Errorf("docs/README.md does not link to %s", page)
+		if strings.HasPrefix(name, "docs/") && !strings.Contains(all["README.md"], "]("+name+")") {
+			t.Errorf("README.md does not link to %s", name)
 		}
 	}
 }
@@ -154,7 +188,7 @@ func TestExcerpts(t *testing.T) {
 	}{
 		{"README.md", "go", 2, []string{"first/fuzz_test.go", "first/node_test.go"}},
 		{"docs/guides/dependencies.md", "go", 7, []string{"dependencies/service_test.go", "dependencies/redis_test.go", "dependencies/s3_test.go", "dependencies/kafka_test.go", "mysql/harness_test.go"}},
-		{"docs/reference/failures.md", "text", 1, []string{"../bench/raftsim/story.txt"}},
+		{"docs/reference/failures.md", "text", 1, []string{"../docs/found/etcd-raft-elected-twice/report.md"}},
 	} {
 		var source strings.Builder
 		for _, name := range c.examples {
@@ -209,15 +243,14 @@ func commitHashes(text string) (hashes []string) {
 	return hashes
 }
 
-// TestNoCommitHashes checks that pages describe the present. Only the pages on
-// compatibility and upgrading name commits.
+// TestNoCommitHashes checks that pages describe the present. Only the changelog names commits.
 func TestNoCommitHashes(t *testing.T) {
 	const sample = "commit 6af1f14 (`c21abd8`), -events 3000000, defaced, failures/stale-d968c703/input"
 	if got, want := commitHashes(sample), []string{"6af1f14", "c21abd8"}; !slices.Equal(got, want) {
 		t.Fatalf("commitHashes(%q) = %q, want %q", sample, got, want)
 	}
 	for name, page := range pages(t) {
-		if hashes := commitHashes(fenced.ReplaceAllString(page, "")); len(hashes) > 0 && name != "docs/reference/compatibility.md" && name != "docs/upgrading.md" {
+		if hashes := commitHashes(fenced.ReplaceAllString(page, "")); len(hashes) > 0 && name != "CHANGELOG.md" {
 			t.Errorf("%s names commits %q", name, hashes)
 		}
 	}
