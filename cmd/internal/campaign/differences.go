@@ -11,8 +11,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
+	"github.com/ijongo/ijongo/runtime/tool/delta"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
-	bytesearch "github.com/ijongo/ijongo/runtime/tool/worker"
 )
 
 // All differences share so many runs, so that a search that is bounded by time ends soon after.
@@ -56,7 +56,7 @@ func (s *search) shorten(ctx context.Context, r *Runner, bin uint32, runs int) e
 	}
 	var last wire.Outcome
 	var hit []uint32
-	input = bytesearch.Minimize(input, s.desc.Declared(), runs, func(smaller []byte) bool {
+	input = delta.Minimize(input, s.desc.Declared(), runs, func(smaller []byte) bool {
 		if err != nil || repro.Fatal(last.Fault) { // more of these would take long
 			return false
 		}

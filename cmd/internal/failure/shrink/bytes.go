@@ -7,8 +7,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/runtime/tool/delta"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
-	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
 
 // These constants limit the runs of one round of shrinking. A round that halves the input earns another round.
@@ -135,7 +135,7 @@ func (s *byteShrinker) shrink(runs int, accepts func(input []byte) (bool, error)
 	for {
 		before := len(s.best.Data)
 		s.left = runs
-		worker.Minimize(s.best.Data, s.Declared(), runs, func(input []byte) (accepted bool) {
+		delta.Minimize(s.best.Data, s.Declared(), runs, func(input []byte) (accepted bool) {
 			if err != nil || s.left <= 0 {
 				return false
 			}

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/delta"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
-	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
 
 // This file removes many parts of a scenario of nodes at once.
@@ -69,7 +69,7 @@ func (k *nodeShrinker) remove(runs int, removable func(part) bool) {
 // indexSize is the number of bytes in the encoded index of a part. A scenario has at most twice MaxNodeSteps parts.
 const indexSize = 2
 
-// sublists calls try with ever shorter sublists of parts, while goOn returns true. To reuse [worker.Minimize], which
+// sublists calls try with ever shorter sublists of parts, while goOn returns true. To reuse [delta.Minimize], which
 // shrinks bytes, it encodes the indexes of the removable parts as a byte input, and decodes each candidate.
 func sublists(parts []part, removable func(part) bool, try func([]part) bool, goOn func() bool) {
 	var all []byte
@@ -79,7 +79,7 @@ func sublists(parts []part, removable func(part) bool, try func([]part) bool, go
 		}
 	}
 	shortest := len(all)
-	worker.Minimize(all, ijon.Layout{Record: indexSize}, 4*shrinkRuns, func(indexes []byte) bool {
+	delta.Minimize(all, ijon.Layout{Record: indexSize}, 4*shrinkRuns, func(indexes []byte) bool {
 		size := len(indexes)
 		if size == shortest || !goOn() { // a candidate of the same size has altered indexes, and is no sublist
 			return false

@@ -1,6 +1,10 @@
 //go:build go1.26
 
-package worker
+// Package delta shrinks a failing input of bytes by delta debugging (Zeller, Hildebrandt, "Simplifying and isolating
+// failure-inducing input", TSE 2002).
+//
+// This package is a part of the ijongo tool. A harness need not import it.
+package delta
 
 import ijon "github.com/ijongo/ijongo/runtime"
 
