@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/internal/base/testslow"
+	"github.com/ijongo/ijongo/internal/simulator/abi"
 )
 
 // runCluster starts machine 0 of a cluster with a seed, which starts the others.
@@ -21,7 +22,7 @@ func runCluster(t testing.TB, binary string, seed int) string {
 	if err := os.WriteFile(shared, nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.Truncate(shared, ClusterSize); err != nil {
+	if err := os.Truncate(shared, abi.SharedSize); err != nil {
 		t.Fatal(err)
 	}
 	t.Setenv("IJONGO_MACHINE", "0:"+shared)

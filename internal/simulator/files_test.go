@@ -63,7 +63,7 @@ func TestFiles_Slow(t *testing.T) {
 
 // The runtime has a list of what the kernel imports, to initialize it early.
 func TestKernelImports(t *testing.T) {
-	overlay, err := Overlay(t.Context(), ".")
+	overlay, err := useOverlay(t, ".")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,7 +14,7 @@ import (
 // testBinary builds the tests of a folder of testdata with the overlay.
 func testBinary(t *testing.T, dir string) string {
 	t.Helper()
-	overlay, err := Overlay(t.Context(), ".")
+	overlay, err := useOverlay(t, ".")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,7 +14,6 @@ import (
 
 	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
-	"github.com/ijongo/ijongo/internal/simulator/abi"
 )
 
 // added are the files that are new in the standard library.
@@ -86,18 +85,6 @@ func (tc *toolchain) keep(cache string, files map[string]string) (string, error)
 		l.Touch()
 	}
 	return overlay, nil
-}
-
-// Overlay is like [Prepare], but sets the variables in the environment of this process.
-//
-// Deprecated: Use Prepare, and give its variables to the build.
-func Overlay(ctx context.Context, dir string) (string, error) {
-	overlay, env, err := Prepare(ctx, dir)
-	for _, v := range env {
-		name, value, _ := strings.Cut(v, "=")
-		err = errors.Join(err, os.Setenv(name, value))
-	}
-	return overlay, err
 }
 
 // name returns the version as a file name. That of a development build has spaces.
@@ -249,6 +236,3 @@ func (tc *toolchain) write(cache string, files map[string]string) (string, error
 	}
 	return overlay, nil
 }
-
-// ClusterSize is how long the file is that the machines of a cluster share.
-const ClusterSize = abi.SharedSize

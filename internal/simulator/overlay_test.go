@@ -30,7 +30,17 @@ func eachGo(t *testing.T, test func(t *testing.T)) {
 	}
 }
 
-// keepEnvironment undoes at the end of a test what Overlay does to the environment.
+// useOverlay is like Prepare, but sets the variables in the environment of the test binary.
+func useOverlay(t testing.TB, dir string) (string, error) {
+	overlay, env, err := Prepare(t.Context(), dir)
+	for _, v := range env {
+		name, value, _ := strings.Cut(v, "=")
+		err = errors.Join(err, os.Setenv(name, value))
+	}
+	return overlay, err
+}
+
+// keepEnvironment undoes at the end of a test what useOverlay does to the environment.
 func keepEnvironment(t *testing.T) {
 	for _, name := range []string{"GOROOT", "GOTOOLCHAIN", "PATH"} {
 		t.Setenv(name, os.Getenv(name))
@@ -103,7 +113,7 @@ func TestOtherVersion(t *testing.T) {
 func TestOverlay(t *testing.T) {
 	keepEnvironment(t)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
-	name, err := Overlay(t.Context(), ".")
+	name, err := useOverlay(t, ".")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -127,7 +137,7 @@ func TestOverlay(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	again, err := Overlay(t.Context(), ".")
+	again, err := useOverlay(t, ".")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -26,7 +26,7 @@ func build(t testing.TB, dir string, overlaid bool, args ...string) string {
 	binary := filepath.Join(t.TempDir(), filepath.Base(dir))
 	args = append(args, "-o", binary)
 	if overlaid {
-		overlay, err := Overlay(t.Context(), filepath.Join("testdata", dir))
+		overlay, err := useOverlay(t, filepath.Join("testdata", dir))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -9,14 +9,13 @@ import (
 
 // changeEnvironment are the functions that may change the environment of their process, and why.
 var changeEnvironment = map[string]string{
-	"simulator.Overlay":                           "released with that effect; deprecated",
 	"cmd/internal/fleet/bucket/cloud.HideSecrets": "no child may inherit credentials, whichever package starts it",
 	"cmd/internal/fleet/bucket/s3test.Setenv":     "for tests, through testing.TB",
 	"runtime/tool/afl.enter":                      "in the target: its children must not take themselves for targets of afl-fuzz",
 }
 
 // TestEnvironmentStays keeps settings out of the environment of the process, where those of one
-// target would reach the next. Staticcheck reports callers of the deprecated functions.
+// target would reach the next.
 func TestEnvironmentStays(t *testing.T) {
 	seen := map[string]bool{}
 	for name, file := range readSources(t) {

@@ -90,11 +90,6 @@ type Cluster struct {
 	// an fsync of any file also makes the earlier directory entries of its volume durable.
 	Disks Disks
 
-	// Orders has no effect.
-	//
-	// Deprecated: Annotate the states of the protocol instead. Annotations guide the search by default.
-	Orders bool
-
 	// OneProcess runs all machines, clients and checks in one process, which is much faster for small
 	// systems. Each machine still has its own goroutines, timers, address, disk and clock, and a crash,
 	// panic or os.Exit ends only that machine. But the machines share package variables, the

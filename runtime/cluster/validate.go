@@ -148,9 +148,7 @@ func (c *Cluster) environ() error {
 	for i := range c.spec.Machines {
 		m := &c.spec.Machines[i]
 		there[m.Name] = &m.Program
-		if words := c.diskWords(m.Name); words != "" {
-			m.Env = append(m.Env, abi.EnvDisk+"="+words)
-		}
+		m.Env = append(m.Env, abi.EnvDisk+"="+c.diskWords(m.Name)) // even if empty, as a restart adds words
 		for _, v := range c.volumes {
 			if v.machine == m.Name {
 				m.Volumes = append(m.Volumes, path.Clean(v.dir))

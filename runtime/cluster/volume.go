@@ -76,7 +76,7 @@ func (v volume) problem(earlier map[string]bool) string {
 
 // diskWords describes the disk of a machine to its kernel.
 func (c *Cluster) diskWords(machine string) string {
-	words := []string{"sync=volume", "failed=cached", "cache=kept"}
+	var words []string
 	if c.Disks != "" {
 		words = append(words, string(c.Disks))
 	}

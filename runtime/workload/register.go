@@ -22,28 +22,10 @@ type Register struct {
 	// that returns false is treated as rejected.
 	CompareAndSwap func(machine, key, old, value string) (bool, error)
 
-	// Check, if not nil, is asked about a history that is not linearizable, and may accept it.
-	//
-	// Deprecated: Leave it out. The workload has its own check.
-	Check Checker
-
 	// Keys is the number of keys. The default is 3.
 	Keys int
 
 	Options Options
-}
-
-// A Checker reports whether a history is linearizable from an initial state. It gives up once it
-// has called Apply steps times.
-type Checker func(initial any, history []Operation, steps int) (ok, decided bool)
-
-// An Operation takes effect between Call and Return. Apply returns the state after it, and
-// whether its result is possible in the state before.
-//
-// It is an alias so that a [Checker] need not import this package.
-type Operation = struct {
-	Call, Return int64
-	Apply        func(state any) (next any, ok bool)
 }
 
 // Attach adds the clients and checks to a cluster. It panics if a function is missing.
@@ -190,8 +172,7 @@ func (r *register) readAll() error {
 func (r *register) check() error {
 	for _, k := range r.keys {
 		history := k.history.checkable()
-		effective := history.Effective()
-		if witness := effective.Unlinearizable(); witness != nil && !r.accepts(k.history.among(effective)) {
+		if witness := history.Effective().Unlinearizable(); witness != nil {
 			r.violated(checkLinear, r.contradiction(k, k.history.among(history.WithSources(witness))))
 		}
 	}
@@ -205,33 +186,4 @@ func (r *register) contradiction(k *key, witness accesses) error {
 		ops = append(ops, a.op)
 	}
 	return r.about(conflictOf("no order explains these operations on "+k.name, ops...), k.history.writes(), witness)
-}
-
-// stepCost is what a step of a Checker takes from the budget. It keeps each state that it reaches.
-const stepCost = 100
-
-// accepts reports whether a Checker of the harness's own is more lenient.
-func (r *register) accepts(history accesses) bool {
-	if r.Check == nil {
-		return false
-	}
-	ok, decided := r.Check("", history.operations(), r.Budget/stepCost/len(r.keys))
-	return ok && decided
-}
-
-func (all accesses) operations() (ops []Operation) {
-	for _, a := range all {
-		ops = append(ops, Operation{Call: a.call, Return: a.ack, Apply: a.apply})
-	}
-	return ops
-}
-
-func (a *access) apply(state any) (next any, ok bool) {
-	if a.reads && state != a.old {
-		return state, false
-	}
-	if a.value == "" {
-		return state, true
-	}
-	return a.value, true
 }

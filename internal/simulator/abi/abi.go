@@ -19,7 +19,6 @@ const (
 	EnvRun      = EnvPrefix + "RUN"      // the directory of the run
 	EnvSigns    = EnvPrefix + "SIGNS"    // texts, one a line: the harness gets the lines of the machine that have one
 	EnvProgram  = EnvPrefix + "PROGRAM"  // set for a machine that is not the test binary
-	EnvOrders   = EnvPrefix + "ORDERS"   // no longer used
 	EnvRecovery = EnvPrefix + "RECOVERY" // an upper bound on the time to recover
 	EnvTurns    = EnvPrefix + "TURNS"    // the prefix of each process's EnvTrace
 	EnvReuse    = EnvPrefix + "REUSE"    // all runs share a process, as in a search; for measurements
@@ -47,7 +46,7 @@ const (
 const Synced = "/synced"
 
 // Version is that of the calls and layouts below.
-const Version = 17
+const Version = 18
 
 // Trap is a system call that Linux does not have. A program calls the simulator with
 // syscall.Syscall(Trap, op, a, b).
@@ -64,7 +63,7 @@ const (
 	OpMark           // a rare operation (a is 0), or the place a that the search is aimed at
 	OpNow            // returns the nanoseconds since the run began
 	OpAgree          // a *[2]uint64, key and value; if the value differs, *[WhereSize]byte b gets where
-	OpOrders         // no longer used
+	_                // OpVersion has to keep its number, so that any harness can ask
 	OpRun            // plays a run in this process: a *func(), the harness, and b *uint64, the seed
 	OpVersion        // returns Version
 	OpPublish        // the harness has added or shortened faults of the shared Plan, from the instant a on
@@ -119,7 +118,7 @@ type FaultKind uint64
 
 // The kinds of fault. Durations are in nanoseconds.
 const (
-	Cut        FaultKind = 1 + iota // packets are lost
+	Partition  FaultKind = 1 + iota // packets are lost
 	Slow                            // packets are delayed by Arg
 	Kill                            // the process ends, and the kernel closes its sockets
 	PowerCut                        // the machine stops, and may lose unsynced writes, by the seed Arg; see Loss
@@ -533,11 +532,6 @@ type Program struct {
 	Main func()   // if all machines share a process
 }
 
-// Orders was the argument of OpOrders.
-//
-// Deprecated: The simulator does not record interleavings.
-type Orders [1 << 16]uint64
-
 // The first byte of a message between machines.
 const (
 	MailPacket  = iota // of the simulated network
@@ -632,9 +626,7 @@ type Head struct {
 	Plan    Plan
 	Pause   uint32          // a futex
 	Lack    uint32          // the errno by which the host has refused a resource, which has ended the run
-	Desk    [1 << 16]uint64 // the control block of executor and harness
-	DeskEnd [3 << 16]uint64 // more of it
-	_       [1 << 16]uint64 // the rest of it: the lengths above are released, and cannot grow
+	Desk    [5 << 16]uint64 // the control block of executor and harness
 
 	LongTimers [TimerClasses]LongTimer // the first of each class; Lasts is 0 if there was none
 

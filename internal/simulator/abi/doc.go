@@ -12,9 +12,6 @@
 // So the file has no imports, Go 1.17 syntax, and nothing that allocates. After a change
 // run go generate, and raise [Version] if a harness and a simulator from before and
 // after it would misunderstand each other.
-//
-// The package is exported for those parties only. It is not covered by the promise of
-// compatibility.
 package abi
 
 //go:generate go test -run TestCopy -update

@@ -51,7 +51,7 @@ func (d *disk) storedBootSeed() (seed uint64, ok bool) {
 	return seed, err == nil
 }
 
-func (d *disk) storeBootSeed(seed uint64) { sure(0, writeFile(d.bootFile(), hex(seed, 16))) }
+func (d *disk) storeBootSeed(seed uint64) { panicIf(writeFile(d.bootFile(), hex(seed, 16))) }
 
 // renumber gives the program another number than [PID], before it runs.
 func (k *Kernel) renumber(pid int) {

@@ -15,7 +15,7 @@ import (
 // program sees them, ahead of what is on the disk: it remembers how to take back
 // what was not synced. A nil disk never loses anything.
 type disk struct {
-	f       *files
+	files   *files
 	lost    string // directory for files that may get their names back
 	saved   int    // files there
 	count   int    // operations so far
@@ -33,10 +33,6 @@ type disk struct {
 	names string // what makes a name last: the sync of any file, or another word of [Kernel.Disk]
 	idle  bool   // a sync does nothing
 	cutAt int    // the operation at which the power fails, or 0
-
-	separate     bool // a sync reaches only the volume of its file
-	cachesFailed bool // a failed sync may leave its data readable, and all open files hear of it
-	keepsCache   bool // the next process inherits what is not synced
 }
 
 // Root gives the machine a directory of its own. Whatever the program makes or changes
@@ -46,7 +42,7 @@ func (k *Kernel) Root(dir string, real ...string) error {
 	t := k.files.tree
 	t.top, t.own, t.real, t.hidden = "", path.Clean(dir)+"/files", append(t.real, real...), map[string]bool{}
 	t.cache = dcache{entries: map[string]*dentry{}}
-	d := &disk{f: k.files, lost: path.Clean(dir) + "/lost"}
+	d := &disk{files: k.files, lost: path.Clean(dir) + "/lost"}
 	k.files.disk = d
 	t.readHidden()
 	if !d.inherit() {
@@ -64,25 +60,18 @@ func (k *Kernel) Root(dir string, real ...string) error {
 func (d *disk) next() int {
 	d.count++
 	if d.count == d.cutAt {
-		d.f.k.PowerCut(d.f.k.random)
-		raw(Args{Trap: syscall.SYS_KILL, A: uintptr(sure(raw(Args{Trap: syscall.SYS_GETPID}))), B: uintptr(syscall.SIGKILL)})
+		d.files.kernel.PowerCut(d.files.kernel.random)
+		raw(Args{Trap: syscall.SYS_KILL, A: uintptr(orPanic(raw(Args{Trap: syscall.SYS_GETPID}))), B: uintptr(syscall.SIGKILL)})
 	}
 	return d.count
 }
 
-func sure(n int, err error) int {
-	if err != nil {
-		panic("kernel: " + err.Error())
-	}
-	return n
-}
-
 // suffers returns the fault of a kind that the machine has now, or nil.
 func (d *disk) suffers(kind FaultKind) *Fault {
-	if d == nil || len(d.f.k.net.Faults) == 0 || kind != DiskSlow && d.spares(abi.SpareDiskError) {
+	if d == nil || len(d.files.kernel.net.Faults) == 0 || kind != DiskSlow && d.spares(abi.SpareDiskError) {
 		return nil
 	}
-	n, now := d.f.k.net, d.f.k.net.now()
+	n, now := d.files.kernel.net, d.files.kernel.net.now()
 	for i := range n.Faults {
 		f := &n.Faults[i]
 		if f.To&abi.Selective != 0 && !d.spares(abi.Selected) {
@@ -106,13 +95,13 @@ func (d *disk) throttle(err error) {
 	if d == nil || err != syscall.EIO && err != syscall.ENOSPC {
 		return
 	}
-	if onDiskError(); d.f.k.net.now()-d.failed > quick {
+	if onDiskError(); d.files.kernel.net.now()-d.failed > quick {
 		d.failures = 0
 	}
 	if d.failures++; d.failures > many {
-		d.f.sleep(takes)
+		d.files.sleep(takes)
 	}
-	d.failed = d.f.k.net.now()
+	d.failed = d.files.kernel.net.now()
 }
 
 // room reports an error if there is none for a new file. A DiskFull with an Arg leaves inodes free,
@@ -121,7 +110,7 @@ func (d *disk) room(p place, directory bool) error {
 	if d == nil || p.outside {
 		return nil
 	}
-	if full := d.suffers(DiskFull); full != nil && (directory || full.Arg == 0) || !d.f.fits(d.f.volumeOf(p.name), blockSize) {
+	if full := d.suffers(DiskFull); full != nil && (directory || full.Arg == 0) || !d.files.fits(d.files.volumeOf(p.name), blockSize) {
 		return syscall.ENOSPC
 	}
 	return nil
@@ -169,7 +158,7 @@ func (k *Kernel) PowerCut(seed uint64) {
 }
 
 func (d *disk) powerCut(seed uint64) {
-	k := d.f.k
+	k := d.files.kernel
 	k.report("last", d.latest)
 	k.files.stamp()
 	for _, i := range d.dirty {
@@ -209,10 +198,10 @@ func (d *disk) loseNames(changes []change, seed *uint64) {
 	kept := keptNames(changes, seed)
 	for n := len(changes) - 1; n >= kept && !changes[n].spared; n-- {
 		// If later changes are durable, a link may be where a directory was.
-		if c, t := &changes[n], d.f.tree; t.reaches(c.to) && t.reaches(c.from) {
+		if c, t := &changes[n], d.files.tree; t.reaches(c.to) && t.reaches(c.from) {
 			c.undo(t)
 			d.journalChange(c, true)
-			d.f.k.report("lost", c.operation())
+			d.files.kernel.report("lost", c.operation())
 		}
 	}
 }

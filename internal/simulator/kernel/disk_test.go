@@ -345,7 +345,7 @@ func TestDiskWords(t *testing.T) {
 		"root=/dev/null":                         "root=/dev/null: not a directory",
 		"root=DIR,cut=0":                         "what is cut=0? (cut=N, the power fails at the N-th operation)",
 		"root=DIR,cut":                           "what is cut? (cut=N, the power fails at the N-th operation)",
-		"root=DIR,names=":                        "what is names=? (there are root=DIR, cut=N, names=btrfs, names=strict, sync=never, sync=volume, failed=cached, cache=kept, pid=N, booted=N and volume=N:DIR)",
+		"root=DIR,names=":                        "what is names=? (there are root=DIR, cut=N, names=btrfs, names=strict, sync=never, pid=N, booted=N and volume=N:DIR)",
 	} {
 		k := NewNetwork(1).Machine("a", Inet("10.0.0.1:0").IP)
 		check(t, words, k.Disk(strings.ReplaceAll(words, "DIR", t.TempDir())), want)

@@ -19,9 +19,6 @@ import (
 //	names=strict   a name lasts once its folder was synced
 //	sync=never     a sync does nothing
 //	volume=N:DIR   DIR is the mount point of a volume of N bytes
-//	sync=volume    a sync reaches only the volume of its file; else all volumes
-//	failed=cached  the data of a failed sync may stay readable, though it is not on the disk
-//	cache=kept     what a process has not synced may be lost even after the next one has started
 //	pid=N          the number of the process, from [PID] on
 //	booted=N       the machine was booted N nanoseconds after the network's Start
 func (k *Kernel) Disk(words string) error {
@@ -35,6 +32,7 @@ func (k *Kernel) Disk(words string) error {
 			}
 		case d == nil:
 			return errors.New("IJONGO_DISK has to begin with root=DIR")
+		case word == "": // a machine of a cluster with the default disk
 		case key == "cut":
 			n, err := strconv.Atoi(value)
 			if err != nil || n < 1 {
@@ -54,12 +52,6 @@ func (k *Kernel) Disk(words string) error {
 			d.names = value
 		case word == "sync=never":
 			d.idle = true
-		case word == "sync=volume":
-			d.separate = true
-		case word == "failed=cached":
-			d.cachesFailed = true
-		case word == "cache=kept":
-			d.keepsCache = true
 		case key == "pid":
 			n, err := strconv.Atoi(value)
 			if err != nil || n < PID || n >= abi.ThreadIDs {
@@ -73,7 +65,7 @@ func (k *Kernel) Disk(words string) error {
 			}
 			k.booted = min(instant(n), k.since)
 		default:
-			return errors.New("what is " + word + "? (there are root=DIR, cut=N, names=btrfs, names=strict, sync=never, sync=volume, failed=cached, cache=kept, pid=N, booted=N and volume=N:DIR)")
+			return errors.New("what is " + word + "? (there are root=DIR, cut=N, names=btrfs, names=strict, sync=never, pid=N, booted=N and volume=N:DIR)")
 		}
 	}
 	return nil

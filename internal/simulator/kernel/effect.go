@@ -50,7 +50,7 @@ func (k *Kernel) effectOf(a Args, did string, errno syscall.Errno) abi.Call {
 
 // spares reports whether the current call is spared a kind of fault.
 func (d *disk) spares(kind abi.Spare) bool {
-	k := d.f.k
+	k := d.files.kernel
 	return k.Spared != nil && k.Spared()&kind != 0
 }
 

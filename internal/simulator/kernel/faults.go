@@ -21,7 +21,7 @@ type FaultKind uint64
 
 // The kinds of fault, which package abi describes.
 const (
-	Cut        = FaultKind(abi.Cut)
+	Partition  = FaultKind(abi.Partition)
 	Slow       = FaultKind(abi.Slow)
 	Kill       = FaultKind(abi.Kill)
 	PowerCut   = FaultKind(abi.PowerCut)

@@ -14,7 +14,7 @@ import (
 // directory lists its entries, and names of temporary files.
 type files struct {
 	sync.Mutex
-	k      *Kernel
+	kernel *Kernel
 	tree   *tree
 	disk   *disk
 	open   map[int]*file // by descriptor
@@ -54,7 +54,7 @@ func (o *file) writable() bool {
 }
 
 func newFiles(k *Kernel) *files {
-	f := &files{k: k, open: map[int]*file{}, volumes: []*volume{{size: rootSize, used: rootUsed}}}
+	f := &files{kernel: k, open: map[int]*file{}, volumes: []*volume{{size: rootSize, used: rootUsed}}}
 	f.tree = newTree(f)
 	if _, err := raw(Args{Trap: syscall.SYS_CLOCK_GETTIME, B: uintptr(unsafe.Pointer(&f.began))}); err != nil {
 		panic("kernel: clock_gettime: " + err.Error())

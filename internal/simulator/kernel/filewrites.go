@@ -65,7 +65,7 @@ func (d *disk) write(o *file, a Args) (int, error) {
 		size = int64(capacity((*syscall.Iovec)(pointer(a.B)), int(a.C)))
 	}
 	switch {
-	case positioned(a.Trap) && int64(a.D) < 0, at+size < at, d.f.misaligned(o, a, Write):
+	case positioned(a.Trap) && int64(a.D) < 0, at+size < at, d.files.misaligned(o, a, Write):
 		return 0, syscall.EINVAL
 	case d.suffers(DiskError) != nil:
 		return 0, syscall.EIO
@@ -223,8 +223,8 @@ func (d *disk) truncateAt(p place, to int64) error {
 		return err
 	}
 	defer closeRaw(fd)
-	i := d.f.inodeAt(p)
-	d.f.account(i, &d.f.stat, p.name)
+	i := d.files.inodeAt(p)
+	d.files.account(i, &d.files.stat, p.name)
 	i.name = p.name
 	defer i.release()
 	return d.truncate(i, fd, to)

@@ -153,7 +153,7 @@ func writeAt(fd int, b []byte, at int64) error {
 
 func length(fd int) int64 {
 	st := new(syscall.Stat_t)
-	sure(raw(Args{Trap: syscall.SYS_FSTAT, A: uintptr(fd), B: heapAddress(st)}))
+	orPanic(raw(Args{Trap: syscall.SYS_FSTAT, A: uintptr(fd), B: heapAddress(st)}))
 	return st.Size
 }
 

@@ -198,8 +198,8 @@ func (f *files) watching() bool {
 	if len(f.watchers) == 0 {
 		return false
 	}
-	f.k.net.mu.Lock()
-	defer f.k.net.mu.Unlock()
+	f.kernel.net.mu.Lock()
+	defer f.kernel.net.mu.Unlock()
 	return slices.ContainsFunc(f.watchers, func(in *inotify) bool { return len(in.watches) > 0 })
 }
 
@@ -212,8 +212,8 @@ func (f *files) eachWatch(i *inode, do func(in *inotify, w watch) (ends bool)) {
 	if len(f.watchers) == 0 || i == nil {
 		return
 	}
-	f.k.net.mu.Lock()
-	defer f.k.net.mu.Unlock()
+	f.kernel.net.mu.Lock()
+	defer f.kernel.net.mu.Unlock()
 	f.watchers = slices.DeleteFunc(f.watchers, func(in *inotify) bool { return in.closed })
 	for _, in := range f.watchers {
 		n := slices.IndexFunc(in.watches, func(w watch) bool { return w.inode == i })

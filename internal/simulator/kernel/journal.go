@@ -49,7 +49,7 @@ func (r *remote) journalDatagram(kind string, data []byte) {
 }
 
 // journals reports whether the disk, which may be nil, has a journal.
-func (d *disk) journals() bool { return d != nil && d.f.k.Journal != nil }
+func (d *disk) journals() bool { return d != nil && d.files.kernel.Journal != nil }
 
 // journal adds an entry of a file, as part of the latest operation.
 func (d *disk) journal(i *inode, e *abi.Entry) {
@@ -62,7 +62,7 @@ func (d *disk) journal(i *inode, e *abi.Entry) {
 	if e.Number == 0 {
 		e.Number = d.count
 	}
-	d.f.k.journal(e)
+	d.files.kernel.journal(e)
 }
 
 // journalWrite notes that a call has written so many bytes at an offset.
@@ -82,7 +82,7 @@ func (d *disk) journalWrite(o *file, a Args, at int64, n int) {
 
 // journalRead notes what a call is about to read.
 func (d *disk) journalRead(o *file, a Args) {
-	if !d.journals() || !d.f.onDisk(o) || o.flags&syscall.O_ACCMODE == syscall.O_WRONLY {
+	if !d.journals() || !d.files.onDisk(o) || o.flags&syscall.O_ACCMODE == syscall.O_WRONLY {
 		return
 	}
 	at, size := o.position(a, Read), int64(a.C)
@@ -115,7 +115,7 @@ func (d *disk) journalSync(i *inode, part span, upto int, errno syscall.Errno) {
 		e.Kind = abi.EntryIdleSync
 	}
 	if i == nil {
-		d.f.k.journal(&e)
+		d.files.kernel.journal(&e)
 	} else {
 		d.journalUnwritten(i)
 		d.journal(i, &e)
@@ -145,7 +145,7 @@ func (d *disk) journalChange(c *change, undone bool) {
 	if undone {
 		e.Kind, e.Note = abi.EntryUndo, e.Kind
 	}
-	d.f.k.journal(&e)
+	d.files.kernel.journal(&e)
 }
 
 // journalBuffer is the memory of journalContents. No other goroutine runs while that does.
@@ -161,8 +161,8 @@ func (d *disk) journalContents(i *inode, errno syscall.Errno) {
 		return
 	}
 	// A file of the process before has no identity yet.
-	sure(raw(Args{Trap: syscall.SYS_FSTAT, A: uintptr(i.held), B: uintptr(unsafe.Pointer(&journalBuffer.stat))}))
-	k, id := d.f.k, journalBuffer.stat.Ino
+	orPanic(raw(Args{Trap: syscall.SYS_FSTAT, A: uintptr(i.held), B: uintptr(unsafe.Pointer(&journalBuffer.stat))}))
+	k, id := d.files.kernel, journalBuffer.stat.Ino
 	for at, err := seek(i.held, 0, seekData); err == nil; at, err = seek(i.held, at, seekData) {
 		data := journalBuffer.data[:readAt(i.held, journalBuffer.data[:], at)]
 		if len(data) == 0 {

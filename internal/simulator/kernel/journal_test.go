@@ -133,7 +133,7 @@ func TestJournalOfMappings(t *testing.T) {
 
 func TestJournalOfDatagrams(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c := newCluster(0, seconds(Cut, 1, 2, 1, 2))
+		c := newCluster(0, seconds(Partition, 1, 2, 1, 2))
 		a, b := c.boot(0), c.boot(1)
 		sent, received := keepJournal(a, "/"), keepJournal(b, "/")
 		from, to := must[int](t)(a.Socket(syscall.AF_INET, syscall.SOCK_DGRAM)), must[int](t)(b.Socket(syscall.AF_INET, syscall.SOCK_DGRAM))

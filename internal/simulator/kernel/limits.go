@@ -109,7 +109,7 @@ func (l *limits) set(resource uint32, to syscall.Rlimit) error {
 	case to.Cur > to.Max:
 		return syscall.EINVAL
 	case resource == syscall.RLIMIT_NOFILE && to.Max > mostDescriptors, // fs.nr_open
-		to.Max > l.of[resource].Max && sure(raw(Args{Trap: syscall.SYS_GETEUID})) != 0:
+		to.Max > l.of[resource].Max && orPanic(raw(Args{Trap: syscall.SYS_GETEUID})) != 0:
 		return syscall.EPERM
 	}
 	if l.of[resource] = to; resource == syscall.RLIMIT_NOFILE {
@@ -117,7 +117,7 @@ func (l *limits) set(resource uint32, to syscall.Rlimit) error {
 	}
 	// The host enforces the others, and hands them to children, as far as its hard limit goes.
 	real := new(syscall.Rlimit)
-	sure(raw(Args{Trap: syscall.SYS_PRLIMIT64, B: uintptr(resource), D: heapAddress(real)}))
+	orPanic(raw(Args{Trap: syscall.SYS_PRLIMIT64, B: uintptr(resource), D: heapAddress(real)}))
 	real.Cur = min(to.Cur, real.Max)
 	_, err := raw(Args{Trap: syscall.SYS_PRLIMIT64, B: uintptr(resource), C: heapAddress(real)})
 	return err

@@ -91,7 +91,7 @@ func (n *Network) link(from, to int) (slower instant, lost uint64) {
 			continue
 		case f.appliesTo(Slow, from, now):
 			slower += instant(f.Arg)
-		case f.appliesTo(Cut, from, now):
+		case f.appliesTo(Partition, from, now):
 			lost = allLost
 		case f.appliesTo(Lossy, from, now):
 			lost = max(lost, f.Arg)

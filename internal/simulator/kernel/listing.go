@@ -23,14 +23,14 @@ type listing struct {
 // was put in front of it.
 func (f *files) list(fd int, p place) (*listing, error) {
 	if p.pseudo {
-		return f.k.listPseudo(p.name), nil
+		return f.kernel.listPseudo(p.name), nil
 	}
 	l, t := &listing{}, f.tree
 	if err := l.read(fd); err != nil {
 		return nil, err
 	}
 	if p.name == t.temp && !t.whole() {
-		f.k.net.leak("lists " + p.name)
+		f.kernel.net.leak("lists " + p.name)
 	}
 	if p.name == t.temp && !t.whole() || t.whole() && !p.outside && !p.alone {
 		var err error

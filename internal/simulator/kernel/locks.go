@@ -94,7 +94,7 @@ func (f *files) lock(a Args, once bool) (int, error) {
 		}
 		if d > time.Second {
 			d = time.Second
-			f.k.net.leak("waits for a lock on a file, perhaps of another process")
+			f.kernel.net.leak("waits for a lock on a file, perhaps of another process")
 		}
 		f.sleep(d)
 	}

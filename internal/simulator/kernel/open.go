@@ -146,7 +146,7 @@ func (f *files) opened(fd int, p place, flags uintptr) (*file, error) {
 // setOpen notes what a new descriptor refers to.
 func (f *files) setOpen(fd int, o *file) {
 	if f.open[fd] == nil { // or it was closed behind the kernel's back
-		f.k.limits.descriptors.Add(1)
+		f.kernel.limits.descriptors.Add(1)
 	}
 	f.open[fd] = o
 }
@@ -183,7 +183,7 @@ func (f *files) closed(fd int) {
 		f.notifyOpen(fd, syscall.IN_CLOSE_NOWRITE)
 	}
 	delete(f.open, fd)
-	f.k.limits.descriptors.Add(-1)
+	f.kernel.limits.descriptors.Add(-1)
 	if o.writable() || o.flags&(syscall.O_CREAT|syscall.O_TRUNC) != 0 {
 		o.inode.stamp(fd)
 	}

@@ -4,7 +4,6 @@ package kernel
 
 import (
 	"cmp"
-	"encoding/binary"
 	"slices"
 	"syscall"
 	"time"
@@ -12,29 +11,43 @@ import (
 	"github.com/ijongo/ijongo/internal/simulator/abi"
 )
 
-// The page cache outlives a process, and not the power. A process that ends leaves a record of
-// what is not on the disk yet in disk.lost. If the power fails while the machine is down, the next
-// process undoes it before its program runs. Otherwise that process inherits it.
+// On Linux, data that a process has written but not synced stays in the page cache when the process ends. A restart
+// keeps that data, and a power cut may lose it. Each simulated process has a kernel of its own, so a process that ends
+// saves its page cache in the directory disk.lost. Before the program of the next process runs, one of three things
+// happens:
 //
-// A disk without keepsCache counts it as written back instead, but for the unwritten data of failed
-// syncs, which the next process inherits from a second record.
+//   - If the power failed while the machine was down, the kernel undoes what the power cut loses.
+//   - If the harness has marked the page cache as written back (abi.Synced), the kernel inherits only the data that
+//     failed syncs have left unwritten (see unwritten.go).
+//   - Otherwise it inherits the whole page cache, which a later power cut can still lose.
 
-// writeBackTime is how long Linux keeps a page dirty at most: vm.dirty_expire_centisecs, and then up to
-// vm.dirty_writeback_centisecs. It counts from the end of a process here.
+// writeBackTime is the longest time for which Linux keeps a page dirty: vm.dirty_expire_centisecs plus
+// vm.dirty_writeback_centisecs. The simulator counts it from the end of the process.
 const writeBackTime = instant((30 + 5) * time.Second)
 
-// A cacheRecord is the name of such a record. Beside it is a link to each of its files, which may get other names.
-type cacheRecord string
+// A pageCache is a record of what a process has not synced: all that is needed to apply a power cut later.
+type pageCache struct {
+	began   time.Duration // when the process started
+	saved   int           // this field and those below are copies of the fields of disk
+	latest  Operation
+	dirty   []*inode
+	changes []change
+}
+
+// A recordName is the name of a file in disk.lost that holds a pageCache.
+type recordName string
 
 const (
-	dirtyRecord     cacheRecord = "/dirty"
-	unwrittenRecord cacheRecord = "/unwritten"
+	dirtyRecord     recordName = "/dirty"     // all that is not synced
+	unwrittenRecord recordName = "/unwritten" // only the data that failed syncs have left unwritten
 )
 
-func (d *disk) recordLink(r cacheRecord, n int) string { return d.lost + string(r) + decimal(n) }
+// recordLink returns the path of the hard link to the nth file of a record. A record cannot use the program's name
+// for the file, because that name may change.
+func (d *disk) recordLink(name recordName, n int) string { return d.lost + string(name) + decimal(n) }
 
-// SavePageCache is for the end of a process that began at some time, unless a power cut has ended
-// it. Nothing of the program may run after it.
+// SavePageCache saves the page cache for the machine's next process. Call it when a process ends by anything but a
+// power cut, with the time at which the process started. No code of the program may run afterwards.
 func (k *Kernel) SavePageCache(began time.Duration) {
 	d := k.files.disk
 	if d == nil {
@@ -42,30 +55,30 @@ func (k *Kernel) SavePageCache(began time.Duration) {
 	}
 	d.writeBack(k.net.present())
 	var dirty, unwritten []*inode
-	for _, i := range d.dirty {
-		if i.capture(everything, 0); len(i.writes)+len(i.unwritten) > 0 {
-			dirty = append(dirty, i)
+	for _, file := range d.dirty {
+		file.capture(everything, 0)
+		if len(file.writes) > 0 || len(file.unwritten) > 0 {
+			dirty = append(dirty, file)
 		}
-		left := inode{name: i.name, held: i.held, unwritten: i.unwritten}
-		for n := range i.writes {
-			left.wrote(&i.writes[n])
+		afterWriteBack := inode{name: file.name, held: file.held, unwritten: file.unwritten}
+		for n := range file.writes {
+			afterWriteBack.wrote(&file.writes[n])
 		}
-		if len(left.unwritten) > 0 && k.files.hasName(i) {
-			unwritten = append(unwritten, &left)
+		if len(afterWriteBack.unwritten) > 0 && k.files.hasName(file) {
+			unwritten = append(unwritten, &afterWriteBack)
 		}
 	}
-	if d.keepsCache {
-		d.setDue(k.net.present() + writeBackTime)
-	}
-	d.writeRecord(dirtyRecord, &pageCache{began: began, kept: d.keepsCache, saved: d.saved, latest: d.latest, changes: d.changes}, dirty)
+	d.setDue(k.net.present() + writeBackTime)
+	d.writeRecord(dirtyRecord, &pageCache{began: began, saved: d.saved, latest: d.latest, changes: d.changes}, dirty)
 	d.writeRecord(unwrittenRecord, new(pageCache), unwritten)
 }
 
-// setDue says when the writes and the changes of names of this process will have been written back.
+// setDue sets the time by which Linux has written back the writes and the changes of names of this process.
+// Inherited ones keep their earlier time.
 func (d *disk) setDue(due instant) {
-	for _, i := range d.dirty {
-		for n := range i.writes {
-			i.writes[n].due = cmp.Or(i.writes[n].due, due)
+	for _, file := range d.dirty {
+		for n := range file.writes {
+			file.writes[n].due = cmp.Or(file.writes[n].due, due)
 		}
 	}
 	for n := range d.changes {
@@ -73,155 +86,150 @@ func (d *disk) setDue(due instant) {
 	}
 }
 
-// writeBack makes durable what is due by an instant.
+// writeBack makes the writes and the changes of names durable that are due by now.
 func (d *disk) writeBack(now instant) {
-	for _, i := range d.dirty {
-		for ; len(i.writes) > 0 && i.writes[0].due.passed(now); i.writes = i.writes[1:] {
-			i.wrote(&i.writes[0])
+	for _, file := range d.dirty {
+		for len(file.writes) > 0 && file.writes[0].due.passed(now) {
+			file.wrote(&file.writes[0])
+			file.writes = file.writes[1:]
 		}
 	}
-	d.last(0, func(c change) bool { return c.due.passed(now) }) // what is inherited has the number 0
+	const inheritedOperation = 0 // the number of every operation of an earlier process
+	d.last(inheritedOperation, func(c change) bool { return c.due.passed(now) })
 }
 
-// writeRecord adds files to c and writes it, unless it is empty.
-func (d *disk) writeRecord(r cacheRecord, c *pageCache, files []*inode) {
-	for _, i := range files {
-		_, err := rawTwo(Args{Trap: syscall.SYS_LINKAT, A: atCWD, C: atCWD, E: atSymlinkFollow}, procFD(i.held), d.recordLink(r, len(c.dirty)))
-		if err != syscall.ENOENT { // or it has no name, and will get none
-			sure(0, err)
-			c.dirty = append(c.dirty, i)
+// writeRecord adds files to cache, links to each, and saves cache under a name. It does not save an empty record.
+func (d *disk) writeRecord(name recordName, cache *pageCache, files []*inode) {
+	linkat := Args{Trap: syscall.SYS_LINKAT, A: atCWD, C: atCWD, E: atSymlinkFollow}
+	for _, file := range files {
+		_, err := rawTwo(linkat, procFD(file.held), d.recordLink(name, len(cache.dirty)))
+		if err == syscall.ENOENT { // the file has no name, and will never get one again
+			continue
 		}
+		panicIf(err)
+		cache.dirty = append(cache.dirty, file)
 	}
-	if len(c.dirty)+len(c.changes) > 0 {
+	if len(cache.dirty) > 0 || len(cache.changes) > 0 {
 		var out codec
-		c.code(&out)
-		sure(0, writeFile(d.lost+string(r), string(out.b)))
+		cache.code(&out)
+		panicIf(writeFile(d.lost+string(name), string(out.b)))
 	}
 }
 
-// readRecord returns a record of the process before, or nil. Its files are not held yet.
-func (d *disk) readRecord(r cacheRecord) *pageCache {
-	text := readFile(d.lost + string(r))
+// readRecord returns a record that the previous process has saved, or nil. It does not open the record's files.
+func (d *disk) readRecord(name recordName) *pageCache {
+	text := readFile(d.lost + string(name))
 	if text == "" {
 		return nil
 	}
-	c := new(pageCache)
-	c.code(&codec{b: []byte(text), reads: true})
-	return c
+	cache := new(pageCache)
+	cache.code(&codec{b: []byte(text), reads: true})
+	return cache
 }
 
-// holdRecord holds the files of a record.
-func (d *disk) holdRecord(r cacheRecord, c *pageCache) {
-	for n, i := range c.dirty {
-		fd := sure(open(d.recordLink(r, n), pathOnly, 0))
-		i.hold(fd)
+// openFiles gives each file of a record a real descriptor, in inode.held.
+func (d *disk) openFiles(name recordName, cache *pageCache) {
+	for n, file := range cache.dirty {
+		fd := orPanic(open(d.recordLink(name, n), pathOnly, 0))
+		file.hold(fd)
 		closeRaw(fd)
 	}
 }
 
-// inherit takes over what the process before has left in the page cache, or applies a power cut that came
-// after its end. It reports whether disk.lost is still needed.
+// inherit handles the page cache of the previous process, as the top of this file describes.
+// It reports whether the files in disk.lost are still needed.
 func (d *disk) inherit() bool {
-	c := d.readRecord(dirtyRecord)
-	switch {
-	case c == nil || d.losePageCache(c):
-	case c.kept && d.f.tree.lstat(d.lost+abi.Synced) == 0:
-		d.inheritDirty(c)
+	cache := d.readRecord(dirtyRecord)
+	if cache == nil || d.losePageCache(cache) {
+		return false
+	}
+	if writtenBack := d.files.tree.lstat(d.lost+abi.Synced) != 0; !writtenBack {
+		d.inheritDirty(cache)
 		return true
-	default:
-		d.inheritUnwritten()
+	}
+	if unwritten := d.readRecord(unwrittenRecord); unwritten != nil {
+		d.adopt(unwrittenRecord, unwritten)
 	}
 	return false
 }
 
-// losePageCache applies a power cut that came after the process of a record had ended, and reports
-// whether it has.
-func (d *disk) losePageCache(c *pageCache) bool {
-	n := d.f.k.net
-	cut := slices.IndexFunc(n.Faults, func(f Fault) bool { // had it come sooner, it would have ended that process
-		return f.Kind == PowerCut && f.From>>uint(n.Number)&1 != 0 && c.began <= f.At
+// losePageCache applies a power cut that came after the previous process had ended. It reports whether there was one.
+func (d *disk) losePageCache(cache *pageCache) bool {
+	network := d.files.kernel.net
+	// A power cut after that process started also came after its end. Otherwise it would have ended the process,
+	// and there would be no record.
+	index := slices.IndexFunc(network.Faults, func(f Fault) bool {
+		hitsMachine := f.From>>uint(network.Number)&1 != 0
+		return f.Kind == PowerCut && hitsMachine && cache.began <= f.At
 	})
-	if cut < 0 {
+	if index < 0 {
 		return false
 	}
-	d.holdRecord(dirtyRecord, c)
-	for n, i := range c.dirty {
-		i.saved++
-		remove(d.recordLink(unwrittenRecord, n), 0) // it would count as a name; that record has no more files than c
+	cut := network.Faults[index]
+	d.openFiles(dirtyRecord, cache)
+	for n, file := range cache.dirty {
+		file.saved++
+		// A link of the other record would count as a name of the file. That record has no more files than
+		// this one, so the loop removes all of its links.
+		remove(d.recordLink(unwrittenRecord, n), 0)
 	}
-	old := disk{f: d.f, latest: c.latest, dirty: c.dirty, changes: c.changes}
-	old.writeBack(instant(n.Faults[cut].At))
-	old.powerCut(n.Faults[cut].Arg)
-	for _, i := range c.dirty {
-		closeRaw(i.held)
+	previous := disk{files: d.files, latest: cache.latest, dirty: cache.dirty, changes: cache.changes}
+	previous.writeBack(instant(cut.At))
+	previous.powerCut(cut.Arg)
+	for _, file := range cache.dirty {
+		closeRaw(file.held)
 	}
 	return true
 }
 
-// inheritUnwritten takes over the unwritten data of the process before.
-func (d *disk) inheritUnwritten() {
-	c := d.readRecord(unwrittenRecord)
-	if c == nil {
-		return
-	}
-	d.adopt(unwrittenRecord, c)
-}
-
 // adopt makes the files of a record dirty files of this process.
-func (d *disk) adopt(r cacheRecord, c *pageCache) {
-	d.holdRecord(r, c)
-	for _, i := range c.dirty {
-		st, err := d.f.fstat(i.held)
-		sure(0, err)
-		i.id, i.length, i.saved = identify(st), st.Size, 0
-		for _, w := range i.writes {
-			i.unsynced += int64(len(w.old))
+func (d *disk) adopt(name recordName, cache *pageCache) {
+	d.openFiles(name, cache)
+	for _, file := range cache.dirty {
+		stat, err := d.files.fstat(file.held)
+		panicIf(err)
+		file.id, file.length, file.saved = identify(stat), stat.Size, 0
+		for _, w := range file.writes {
+			file.unsynced += int64(len(w.old))
 		}
-		d.f.inodes.put(i.id, i)
-		d.note(i)
+		d.files.inodes.put(file.id, file)
+		d.note(file)
 	}
 }
 
-// inheritDirty takes over all that the process before has not synced.
-func (d *disk) inheritDirty(c *pageCache) {
-	d.adopt(dirtyRecord, c)
-	for _, r := range []cacheRecord{dirtyRecord, unwrittenRecord} {
-		for n := range c.dirty {
-			remove(d.recordLink(r, n), 0)
+// inheritDirty takes over all that the previous process has not synced, and deletes both records.
+func (d *disk) inheritDirty(cache *pageCache) {
+	d.adopt(dirtyRecord, cache)
+	for _, name := range []recordName{dirtyRecord, unwrittenRecord} {
+		for n := range cache.dirty {
+			remove(d.recordLink(name, n), 0)
 		}
-		remove(d.lost+string(r), 0)
+		remove(d.lost+string(name), 0)
 	}
-	d.saved, d.changes = c.saved, c.changes
+	d.saved, d.changes = cache.saved, cache.changes
+
+	// A rename or an unlink keeps a link to the file that it has replaced, so that a power cut can bring it back.
 	for n := range d.changes {
-		b := &d.changes[n].replaced
-		if b.link == "" || d.f.tree.lstat(b.link) == 0 {
+		replaced := &d.changes[n].replaced
+		if replaced.link == "" || d.files.tree.lstat(replaced.link) == 0 {
 			continue
 		}
-		st := &d.f.tree.stat
-		b.inode = d.f.inode(st)
-		b.inode.own = true
-		if b.inode.saved++; b.inode.saved == int(st.Nlink) { // it has no name of the program's
-			b.inode.unlinked = true
-			d.f.retire(b.inode)
+		stat := &d.files.tree.stat
+		file := d.files.inode(stat)
+		replaced.inode = file
+		file.own = true
+		file.saved++
+		if file.saved == int(stat.Nlink) { // all its links are in disk.lost, so the program has no name for it
+			file.unlinked = true
+			d.files.retire(file)
 		}
 	}
-	d.writeBack(d.f.k.since)
+	d.writeBack(d.files.kernel.since)
 }
 
-// A pageCache is the part of a disk that a power cut needs.
-type pageCache struct {
-	began   time.Duration
-	kept    bool // see disk.keepsCache
-	saved   int
-	latest  Operation
-	dirty   []*inode
-	changes []change
-}
-
-// code writes or reads the page cache.
+// code writes the record to c, or reads it from c.
 func (p *pageCache) code(c *codec) {
 	codeInt(c, &p.began)
-	c.flag(&p.kept)
 	codeInt(c, &p.saved)
 	c.texts(&p.latest.Call, &p.latest.Name, &p.latest.To)
 	codeInt(c, &p.latest.At, &p.latest.Size)
@@ -231,7 +239,8 @@ func (p *pageCache) code(c *codec) {
 		}
 		(*i).code(c)
 	})
-	// A file that is not dirty matters to nothing but its change.
+	// A change refers to a file by its index in p.dirty. Nothing else refers to a file that is not dirty, so a new
+	// inode can take its place.
 	file := func(i **inode) {
 		n := slices.Index(p.dirty, *i)
 		if codeInt(c, &n); c.reads && n >= 0 {
@@ -253,6 +262,7 @@ func (p *pageCache) code(c *codec) {
 	})
 }
 
+// code writes or reads the fields of a file that a record needs.
 func (i *inode) code(c *codec) {
 	c.texts(&i.name)
 	codeInt(c, &i.saved)
@@ -269,55 +279,4 @@ func (i *inode) code(c *codec) {
 		codeInt(c, &e.at)
 		c.bytes(&e.data)
 	})
-}
-
-// A codec appends values to b, or reads them from it, so that one list of fields serves both.
-type codec struct {
-	b     []byte
-	reads bool
-}
-
-func codeInt[T ~int | ~int64 | ~uint32](c *codec, values ...*T) {
-	for _, v := range values {
-		if c.reads {
-			n, size := binary.Varint(c.b)
-			*v, c.b = T(n), c.b[size:]
-		} else {
-			c.b = binary.AppendVarint(c.b, int64(*v))
-		}
-	}
-}
-
-func codeList[T any](c *codec, list *[]T, each func(*T)) {
-	n := len(*list)
-	if codeInt(c, &n); c.reads {
-		*list = make([]T, n)
-	}
-	for i := range *list {
-		each(&(*list)[i])
-	}
-}
-
-func (c *codec) flag(v *bool) {
-	n := bitIf(*v, 1)
-	codeInt(c, &n)
-	*v = n != 0
-}
-
-func (c *codec) bytes(v *[]byte) {
-	n := len(*v)
-	if codeInt(c, &n); c.reads {
-		*v, c.b = c.b[:n:n], c.b[n:]
-	} else {
-		c.b = append(c.b, *v...)
-	}
-}
-
-func (c *codec) texts(values ...*string) {
-	for _, v := range values {
-		b := []byte(*v)
-		if c.bytes(&b); c.reads {
-			*v = string(b)
-		}
-	}
 }

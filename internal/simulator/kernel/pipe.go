@@ -247,7 +247,7 @@ func (e *pipeEnd) awaitRoom(size int, wait bool) (int, error) {
 
 // openFIFO opens a named pipe. The real one only has the name and the permissions.
 func (f *files) openFIFO(at place, flags uintptr) (int, error) {
-	k, access := f.k, flags&syscall.O_ACCMODE
+	k, access := f.kernel, flags&syscall.O_ACCMODE
 	if access == syscall.O_ACCMODE {
 		return 0, syscall.EINVAL
 	}

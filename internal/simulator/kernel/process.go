@@ -155,13 +155,16 @@ func environment(env []string) []string {
 // inherited are those variables, as the process got them. The runtime hides the others.
 // Each lookup takes simulated time, so a change of the list changes the hash of every recorded run.
 var inherited = func() (list []string) {
-	for _, name := range []string{abi.EnvSeed, abi.EnvWorld, abi.EnvDisk, abi.EnvRun, abi.EnvSource, abi.EnvSigns, abi.EnvProgram, abi.EnvOrders, abi.EnvRecovery} {
+	for _, name := range []string{abi.EnvSeed, abi.EnvWorld, abi.EnvDisk, abi.EnvRun, abi.EnvSource, abi.EnvSigns, abi.EnvProgram, envUnset, abi.EnvRecovery} {
 		if value, ok := syscall.Getenv(name); ok {
 			list = append(list, name+"="+value)
 		}
 	}
 	return list
 }()
+
+// envUnset is a variable that nobody sets. Its lookup takes the time that recorded runs have spent on it.
+const envUnset = abi.EnvPrefix + "UNSET"
 
 // child returns the child with a number, which may have been waited for, or nil.
 func (f *family) child(pid int) *child {

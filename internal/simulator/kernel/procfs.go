@@ -50,7 +50,7 @@ const cldExited, cldDumped = 1, 3
 
 // now reads the real monotonic clock.
 func (p *procfs) now() time.Duration {
-	sure(raw(Args{Trap: syscall.SYS_CLOCK_GETTIME, A: clockMonotonic, B: heapAddress(&p.clock)}))
+	orPanic(raw(Args{Trap: syscall.SYS_CLOCK_GETTIME, A: clockMonotonic, B: heapAddress(&p.clock)}))
 	return time.Duration(p.clock.Nano())
 }
 

@@ -17,7 +17,7 @@ func (d *disk) writeBackPrograms() {
 		return
 	}
 	for _, i := range d.dirty {
-		if i.held != 0 && i.mappings == 0 && d.f.isProgram(i.held) && !d.f.writes(i) {
+		if i.held != 0 && i.mappings == 0 && d.files.isProgram(i.held) && !d.files.writes(i) {
 			i.unwritten = nil
 			i.last(d.count)
 			closeOnce(&i.held)

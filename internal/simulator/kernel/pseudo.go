@@ -80,11 +80,11 @@ func (f *files) find(dir uintptr, name string, end ending) (place, error) {
 		}
 	}
 	if pseudoMountOf(name) != nil {
-		name = f.k.unalias(name)
+		name = f.kernel.unalias(name)
 		if pid, rest := processOf(name); pid != 0 && !isAncestor(pid) {
 			return f.findInChild(pid, rest, end)
 		}
-		if p, err := f.k.pseudoPlace(name, end); p.pseudo || err != nil {
+		if p, err := f.kernel.pseudoPlace(name, end); p.pseudo || err != nil {
 			return p, err
 		}
 	}
@@ -93,12 +93,12 @@ func (f *files) find(dir uintptr, name string, end ending) (place, error) {
 		return real, err
 	}
 	if real.name != name { // by way of a link, such as /etc/mtab
-		if p, err := f.k.pseudoPlace(f.k.unalias(real.name), end); p.pseudo || err != nil {
+		if p, err := f.kernel.pseudoPlace(f.kernel.unalias(real.name), end); p.pseudo || err != nil {
 			return p, err
 		}
 	}
-	if r, _ := f.k.pseudoFile(real.name); real.mode != 0 && !r.real {
-		f.k.net.leak("reads " + real.name)
+	if r, _ := f.kernel.pseudoFile(real.name); real.mode != 0 && !r.real {
+		f.kernel.net.leak("reads " + real.name)
 	}
 	return real, nil
 }
@@ -115,11 +115,11 @@ func processOf(name string) (pid int, rest string) {
 // findInChild is find for /proc/PID. Beside its ancestors, a program sees only the processes
 // that it has started.
 func (f *files) findInChild(pid int, rest string, end ending) (place, error) {
-	real := f.k.family.realProcess(pid)
+	real := f.kernel.family.realProcess(pid)
 	if real == 0 {
 		return place{}, syscall.ENOENT
 	}
-	f.k.net.leak("reads /proc/" + decimal(pid) + rest)
+	f.kernel.net.leak("reads /proc/" + decimal(pid) + rest)
 	return f.resolve(atCWD, "/proc/"+decimal(real)+rest, end)
 }
 

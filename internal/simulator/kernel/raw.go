@@ -78,3 +78,16 @@ func address(p *byte) uintptr {
 }
 
 var heap unsafe.Pointer
+
+// panicIf is for the error of a real system call that can fail only by a bug of the kernel or a broken host.
+func panicIf(err error) {
+	if err != nil {
+		panic("kernel: " + err.Error())
+	}
+}
+
+// orPanic is like panicIf, and returns the result of the call.
+func orPanic(n int, err error) int {
+	panicIf(err)
+	return n
+}

@@ -63,7 +63,7 @@ func TestResetDropsUnsent(t *testing.T) {
 			t.Errorf("read %d bytes, then %v", n, err)
 		}
 	})
-	wired(t, "lost", []Fault{seconds(Cut, 1, 2, 1, 3)}, func(t *testing.T, _ *cluster, a, b *Kernel) {
+	wired(t, "lost", []Fault{seconds(Partition, 1, 2, 1, 3)}, func(t *testing.T, _ *cluster, a, b *Kernel) {
 		client, server := connect(t, a, b)
 		time.Sleep(time.Second)
 		a.Write(client, []byte("never sent again"))

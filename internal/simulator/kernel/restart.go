@@ -41,7 +41,7 @@ func (f *files) shuffle(entries [][]byte) {
 		return
 	}
 	hash := func(entry []byte) uint64 {
-		x := f.k.net.seed
+		x := f.kernel.net.seed
 		for _, c := range []byte(entryName(entry)) {
 			x = draw(&x) + uint64(c)
 		}

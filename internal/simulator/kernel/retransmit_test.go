@@ -21,7 +21,7 @@ func TestNetworkIsCausal(t *testing.T) {
 		for at := time.Duration(0); at < 5*time.Minute; {
 			at += time.Duration(r.Int63n(int64(at/2 + time.Second/4)))
 			from := uint64(1 + r.Intn(2))
-			f := Fault{Kind: []FaultKind{Cut, Cut, Slow, Lossy}[r.Intn(4)], From: from, To: 3 - from, At: at, Arg: 100}
+			f := Fault{Kind: []FaultKind{Partition, Partition, Slow, Lossy}[r.Intn(4)], From: from, To: 3 - from, At: at, Arg: 100}
 			if f.Until = at + 1 + time.Duration(r.Int63n(int64(at))); f.Kind == Slow {
 				f.Arg = uint64(r.Int63n(int64(time.Second)))
 			}
@@ -98,7 +98,7 @@ func took(t *testing.T, start time.Time, want time.Duration) {
 
 func TestRetransmission(t *testing.T) {
 	const a, b = 1, 2 // as sets
-	cut := []Fault{seconds(Cut, a, b, 1, 3)}
+	cut := []Fault{seconds(Partition, a, b, 1, 3)}
 	wired(t, "outlives a program", cut, func(t *testing.T, c *cluster, a, b *Kernel) {
 		client, server := connect(t, a, b)
 		time.Sleep(time.Second)
@@ -154,14 +154,14 @@ func TestKeepAlive(t *testing.T) {
 		}
 		return client
 	}
-	for name, f := range map[string]Fault{"probes are lost": seconds(Cut, a, b, 15, 99), "answers are lost": seconds(Cut, b, a, 15, 99)} {
+	for name, f := range map[string]Fault{"probes are lost": seconds(Partition, a, b, 15, 99), "answers are lost": seconds(Partition, b, a, 15, 99)} {
 		wired(t, name, []Fault{f}, func(t *testing.T, c *cluster, a, b *Kernel) {
 			start := time.Now()
 			check(t, "client reads", get(a, watched(t, a, b)), syscall.ETIMEDOUT)
 			took(t, start, (10+10+3*2)*time.Second)
 		})
 	}
-	wired(t, "the third probe is answered", []Fault{seconds(Cut, a, b, 5, 13)}, func(t *testing.T, c *cluster, a, b *Kernel) {
+	wired(t, "the third probe is answered", []Fault{seconds(Partition, a, b, 5, 13)}, func(t *testing.T, c *cluster, a, b *Kernel) {
 		client := watched(t, a, b)
 		time.Sleep(time.Minute)
 		check(t, "client reads", read(a, client), syscall.EAGAIN)

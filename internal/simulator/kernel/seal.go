@@ -109,7 +109,7 @@ func (f *files) sealedLink(name string) string {
 func (f *files) noteHostFile(p place) {
 	t := f.tree
 	if t.sealed() && !p.own && !p.open && p.is(syscall.S_IFREG) && !within(p.name, t.run) && !strings.HasPrefix(p.name, "/proc/") {
-		f.k.net.leak(abi.ReadsHost + strings.TrimPrefix(p.name, t.source+"/"))
+		f.kernel.net.leak(abi.ReadsHost + strings.TrimPrefix(p.name, t.source+"/"))
 	}
 }
 
@@ -137,7 +137,7 @@ func (k *Kernel) id(trap uintptr) int {
 	if k.files.tree.sealed() {
 		return sealedID
 	}
-	return sure(raw(Args{Trap: trap}))
+	return orPanic(raw(Args{Trap: trap}))
 }
 
 func (k *Kernel) callGetuid(a Args) (int, error) { return k.id(a.Trap), nil }

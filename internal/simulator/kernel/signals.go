@@ -214,7 +214,7 @@ func (k *Kernel) raise(sig uintptr) error {
 	if k.net.Number > 0 && dieOf != nil {
 		dieOf(uint32(sig))
 	}
-	pid, tid := sure(raw(Args{Trap: syscall.SYS_GETPID})), sure(raw(Args{Trap: syscall.SYS_GETTID}))
+	pid, tid := orPanic(raw(Args{Trap: syscall.SYS_GETPID})), orPanic(raw(Args{Trap: syscall.SYS_GETTID}))
 	_, err := raw(Args{Trap: syscall.SYS_TGKILL, A: uintptr(pid), B: uintptr(tid), C: sig})
 	return err
 }

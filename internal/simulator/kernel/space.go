@@ -122,10 +122,10 @@ func (d *disk) writable(i *inode, at, size int64) int64 {
 	switch {
 	case (at+size > i.length || size > room) && d.suffers(DiskFull) != nil:
 		return room
-	case size <= room || d.f.fits(i.volume, i.allocated.missing(blocks(at, size))):
+	case size <= room || d.files.fits(i.volume, i.allocated.missing(blocks(at, size))):
 		return size
 	}
-	return max(room, (at+room)&^(blockSize-1)+d.f.free(i.volume)-at)
+	return max(room, (at+room)&^(blockSize-1)+d.files.free(i.volume)-at)
 }
 
 // Modes of fallocate.
@@ -163,7 +163,7 @@ func (d *disk) allocate(i *inode, fd int, mode uint32, at, size int64) error {
 	case d.suffers(DiskError) != nil:
 		return syscall.EIO
 	case d.suffers(DiskFull) != nil && !punches && i.room(at) < size,
-		!punches && !d.f.fits(i.volume, i.allocated.missing(blocks(at, size))):
+		!punches && !d.files.fits(i.volume, i.allocated.missing(blocks(at, size))):
 		return syscall.ENOSPC
 	}
 	if mode&(punchHole|zeroRange) != 0 && at < i.length {

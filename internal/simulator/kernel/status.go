@@ -22,7 +22,7 @@ const diskStatus = 50 * time.Nanosecond
 func (f *files) disguise(st *syscall.Stat_t, p place) {
 	i := f.inode(st)
 	if f.disk != nil {
-		f.k.net.spend(diskStatus)
+		f.kernel.net.spend(diskStatus)
 		if i.own = i.own || p.own; !p.outside {
 			st.Dev = f.volumeOf(p.name).device()
 		}

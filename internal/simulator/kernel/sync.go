@@ -16,7 +16,7 @@ const quiet = instant(time.Second)
 // latency draws how long it takes until data is on the disk: mostly less than a
 // millisecond, now and then some.
 func (f *files) latency() time.Duration {
-	return 100*time.Microsecond + time.Duration(draw(&f.k.random)%uint64(400*time.Microsecond))<<(draw(&f.k.random)%4)
+	return 100*time.Microsecond + time.Duration(draw(&f.kernel.random)%uint64(400*time.Microsecond))<<(draw(&f.kernel.random)%4)
 }
 
 // callSync is fsync and fdatasync.
@@ -46,10 +46,7 @@ func (k *Kernel) callSyncfs(a Args) (int, error) {
 	if _, err := f.fstat(fd); err != nil {
 		return 0, err
 	}
-	switch d, o := f.disk, f.open[fd]; {
-	case d != nil && !d.separate:
-		return 0, d.syncDevice(allDevices)
-	case d != nil && o != nil && !o.outside && !o.pseudo:
+	if d, o := f.disk, f.open[fd]; d != nil && o != nil && !o.outside && !o.pseudo {
 		return 0, d.syncDevice(d.device(o.inode, o.name))
 	}
 	f.sleep(f.latency())
@@ -61,13 +58,10 @@ const allDevices = -1
 
 // device returns the number of the device that a sync has to reach for a file. The inode may be nil.
 func (d *disk) device(i *inode, name string) int {
-	switch {
-	case !d.separate:
-		return 0
-	case i != nil && i.volume != nil:
+	if i != nil && i.volume != nil {
 		return i.volume.minor
 	}
-	return d.f.volumeOf(name).minor
+	return d.files.volumeOf(name).minor
 }
 
 // sync waits until a file or directory is on the disk.
@@ -77,12 +71,12 @@ func (d *disk) sync(o *file) error { return d.syncPart(o, everything) }
 func (d *disk) syncPart(o *file, part span) error {
 	i, upto := o.inode, d.next()
 	i.capture(part, upto)
-	takes := d.f.latency()
+	takes := d.files.latency()
 	if f := d.suffers(DiskSlow); f != nil {
 		takes += time.Duration(f.Arg)
 	}
-	d.f.sleep(takes)
-	now := d.f.k.net.now()
+	d.files.sleep(takes)
+	now := d.files.kernel.net.now()
 	d.did(Operation{Call: "fsync", Name: or(o.name, "/")}, o.is(syscall.S_IFDIR) || now-d.synced > quiet)
 	d.synced = now
 	if d.suffers(DiskError) != nil {
@@ -133,9 +127,9 @@ func (d *disk) syncDevice(device int) error {
 	for _, i := range d.dirtyOn(device) {
 		i.capture(everything, upto)
 	}
-	d.f.sleep(d.f.latency())
+	d.files.sleep(d.files.latency())
 	d.did(Operation{Call: "sync"}, false)
-	if d.cachesFailed && d.suffers(DiskError) != nil {
+	if d.suffers(DiskError) != nil {
 		for _, i := range d.dirtyOn(device) {
 			d.failSync(i, everything, upto)
 		}

@@ -152,41 +152,36 @@ func TestSectorsHaveTheirOwnMoments(t *testing.T) {
 func TestSyncReachesOneVolume(t *testing.T) {
 	const all, name, data = " | none | x", " | x", "x"
 	for _, test := range []struct {
-		trap             uintptr
-		of               string
-		separate, shared string
+		trap     uintptr
+		of, want string
 	}{
-		{syscall.SYS_FSYNC, "/", all, name},
-		{syscall.SYS_FDATASYNC, "/w", all, name},
-		{syscall.SYS_FSYNC, "/v", name, name},
-		{trapOf("syncfs"), "/w", all, data},
-		{trapOf("syncfs"), "/v", data, data},
-		{syscall.SYS_SYNC, "/w", data, data},
+		{syscall.SYS_FSYNC, "/", all},
+		{syscall.SYS_FDATASYNC, "/w", all},
+		{syscall.SYS_FSYNC, "/v", name},
+		{trapOf("syncfs"), "/w", all},
+		{trapOf("syncfs"), "/v", data},
+		{syscall.SYS_SYNC, "/w", data},
 	} {
-		for words, want := range map[string]string{"sync=volume": test.separate, "": test.shared} {
-			got := outcomes(t, words, func(r *rig) string {
-				r.write(r.open("/v/f"), 0, "x")
-				r.do(test.trap, r.do(syscall.SYS_OPENAT, cwd, test.of, syscall.O_RDONLY, 0))
-				r.cut()
-				return r.read("/v/f")
-			})
-			check(t, fmt.Sprint(table[test.trap].name, " of ", test.of, " with ", words), got, want)
-		}
+		got := outcomes(t, "", func(r *rig) string {
+			r.write(r.open("/v/f"), 0, "x")
+			r.do(test.trap, r.do(syscall.SYS_OPENAT, cwd, test.of, syscall.O_RDONLY, 0))
+			r.cut()
+			return r.read("/v/f")
+		})
+		check(t, fmt.Sprint(table[test.trap].name, " of ", test.of), got, test.want)
 	}
 	check(t, "syncfs without a file", errorOf(call(boot(t, t.TempDir()), trapOf("syncfs"), -1)), syscall.EBADF)
 }
 
 func TestVolumesLoseNamesIndependently(t *testing.T) {
-	for words, want := range map[string]string{"sync=volume": ", | ,none | none, | none,none", "": ", | ,none | none,none"} {
-		for _, cut := range []func(*rig){(*rig).cut, (*rig).cutWhileDown} {
-			got := outcomes(t, words, func(r *rig) string {
-				r.open("/v/f")
-				r.open("/w/f")
-				cut(r)
-				return r.read("/v/f") + "," + r.read("/w/f")
-			})
-			check(t, "with "+words, got, want)
-		}
+	for _, cut := range []func(*rig){(*rig).cut, (*rig).cutWhileDown} {
+		got := outcomes(t, "", func(r *rig) string {
+			r.open("/v/f")
+			r.open("/w/f")
+			cut(r)
+			return r.read("/v/f") + "," + r.read("/w/f")
+		})
+		check(t, "the files", got, ", | ,none | none, | none,none")
 	}
 }
 
@@ -199,27 +194,33 @@ func TestFailedSync(t *testing.T) {
 		then        func(r *rig, fd int)
 		want        string
 	}{
-		{"another fsync", "failed=cached", resync, cached},
-		{"without the word", "", resync, plain},
-		{"on Btrfs", "failed=cached,names=btrfs", resync, plain},
-		{"sync", "failed=cached", func(r *rig, _ int) { r.do(syscall.SYS_SYNC); r.cut() }, cached},
-		{"close", "failed=cached", func(r *rig, fd int) { r.do(syscall.SYS_CLOSE, fd); r.cut() }, cached},
-		{"a power cut while down", "failed=cached", func(r *rig, _ int) { r.cutWhileDown() }, cached},
-		{"restarts", "failed=cached", func(r *rig, _ int) { r.restart(); r.restart(); resync(r, r.open("/v/f")) }, cached},
-		{"a write to another block", "failed=cached", func(r *rig, fd int) { r.write(fd, blockSize, "x"); resync(r, fd) }, cached},
-		{"a write to its block", "failed=cached", func(r *rig, fd int) { r.write(fd, blockSize-1, "x"); resync(r, fd) }, plain},
-		{"that write and a restart", "failed=cached", func(r *rig, fd int) { r.write(fd, 9, "x"); r.restart(); r.cut() }, plain},
-		{"the same write again", "failed=cached", func(r *rig, fd int) { r.write(fd, 0, "new"); resync(r, fd) }, "new,new | old,new"},
-		{"the same store again", "failed=cached", func(r *rig, fd int) {
+		{"another fsync", "", resync, cached},
+		{"on Btrfs", "names=btrfs", resync, plain},
+		{"sync", "", func(r *rig, _ int) { r.do(syscall.SYS_SYNC); r.cut() }, cached},
+		{"close", "", func(r *rig, fd int) { r.do(syscall.SYS_CLOSE, fd); r.cut() }, cached},
+		{"a power cut while down", "", func(r *rig, _ int) { r.cutWhileDown() }, cached},
+		{"restarts", "", func(r *rig, _ int) { r.restart(); r.restart(); resync(r, r.open("/v/f")) }, cached},
+		{"a write to another block", "", func(r *rig, fd int) { r.write(fd, blockSize, "x"); resync(r, fd) }, cached},
+		{"a write to its block", "", func(r *rig, fd int) { r.write(fd, blockSize-1, "x"); resync(r, fd) }, plain},
+		{"that write and a restart", "", func(r *rig, fd int) { r.write(fd, 9, "x"); r.restart(); r.cut() }, cached},
+		{"that write, a restart and the write-back", "", func(r *rig, fd int) {
+			r.write(fd, 9, "x")
+			r.restart()
+			time.Sleep(36 * time.Second)
+			r.net.now()
+			r.cut()
+		}, plain},
+		{"the same write again", "", func(r *rig, fd int) { r.write(fd, 0, "new"); resync(r, fd) }, "new,new | old,new"},
+		{"the same store again", "", func(r *rig, fd int) {
 			copy(mapFile(r.t, r.Kernel, fd, 3, syscall.PROT_WRITE), "new")
 			resync(r, fd)
 		}, "new,new | old,new"},
-		{"a truncation", "failed=cached", func(r *rig, fd int) {
+		{"a truncation", "", func(r *rig, fd int) {
 			r.do(syscall.SYS_FTRUNCATE, fd, 0)
 			r.do(syscall.SYS_FTRUNCATE, fd, 3)
 			resync(r, fd)
 		}, "new,___ | old,___"},
-		{"a second failure", "failed=cached", func(r *rig, fd int) {
+		{"a second failure", "", func(r *rig, fd int) {
 			r.write(fd, blockSize, "x")
 			check(r.t, "the second fsync", r.failing(syscall.SYS_FSYNC, fd), syscall.EIO)
 			resync(r, fd)
@@ -244,7 +245,7 @@ func TestFailedSync(t *testing.T) {
 // The journal says before each sync what that leaves out.
 func TestJournalOfFailedSync(t *testing.T) {
 	const failed = "sync f 0 input/output error; "
-	got := outcomes(t, "failed=cached", func(r *rig) string {
+	got := outcomes(t, "", func(r *rig) string {
 		fd := r.synced("/v/f", "old")
 		r.write(fd, 0, "odd")
 		take := keepJournal(r.Kernel, "/v")
@@ -263,18 +264,15 @@ func TestJournalOfFailedSync(t *testing.T) {
 // A failed writeback is reported once to each file that is open, and to a later one if nobody has heard of it.
 func TestWhoHearsOfFailedSync(t *testing.T) {
 	for _, test := range []struct {
-		trap  uintptr
-		words string
-		want  string // whether the call fails, and then two fsyncs each of a later file, the writer and another open file
+		trap uintptr
+		want string // whether the call fails, and then two fsyncs each of a later file, the writer and another open file
 	}{
-		{syscall.SYS_FSYNC, "failed=cached", "E -- -- E-"},
-		{syscall.SYS_SYNC, "failed=cached", "- E- E- E-"},
-		{trapOf("syncfs"), "failed=cached,sync=volume", "E E- E- E-"},
-		{syscall.SYS_FSYNC, "", "E -- -- --"},
-		{trapOf("syncfs"), "", "- -- -- --"},
+		{syscall.SYS_FSYNC, "E -- -- E-"},
+		{syscall.SYS_SYNC, "- E- E- E-"},
+		{trapOf("syncfs"), "E E- E- E-"},
 	} {
 		mark := map[error]string{nil: "-", syscall.EIO: "E"}
-		got := outcomes(t, test.words, func(r *rig) string {
+		got := outcomes(t, "", func(r *rig) string {
 			writer, other := r.open("/v/f"), r.open("/v/f")
 			r.write(writer, 0, "x")
 			text := mark[r.failing(test.trap, writer)]
@@ -283,7 +281,7 @@ func TestWhoHearsOfFailedSync(t *testing.T) {
 			}
 			return text
 		})
-		check(t, table[test.trap].name+" with "+test.words, got, test.want)
+		check(t, table[test.trap].name, got, test.want)
 	}
 }
 
@@ -299,7 +297,7 @@ func TestFailedSyncKeepsTruncation(t *testing.T) {
 	check(t, "the file", got, "__ | ab")
 }
 
-// With cache=kept a power cut can lose what an earlier process has not synced, until Linux would have written it back.
+// A power cut can lose what an earlier process has not synced, until Linux would have written it back.
 func TestRestartKeepsThePageCache_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
 	replace := func(r *rig) {
@@ -308,24 +306,23 @@ func TestRestartKeepsThePageCache_Slow(t *testing.T) {
 	}
 	overwrite := func(r *rig) { r.write(r.open("/v/f"), 0, "new") }
 	for _, test := range []struct {
-		name, words   string
+		name          string
 		change, after func(r *rig)
 		want          string
 	}{
-		{"a write", "cache=kept", overwrite, func(*rig) {}, "new | old"},
-		{"a rename", "cache=kept", replace, func(*rig) {}, "new | old"},
-		{"two restarts", "cache=kept", replace, (*rig).restart, "new | old"},
-		{"a further rename", "cache=kept", replace, func(r *rig) { r.do(syscall.SYS_UNLINKAT, cwd, "/v/f", 0) }, "new | none | old"},
-		{"a further write", "cache=kept", overwrite, func(r *rig) { r.write(r.open("/v/f"), 0, "f") }, "few | new | old"},
-		{"an fsync", "cache=kept", overwrite, func(r *rig) { r.do(syscall.SYS_FSYNC, r.open("/v/f")) }, "new"},
-		{"an fsync of a name", "cache=kept", replace, func(r *rig) { r.do(syscall.SYS_FSYNC, r.open("/v/f")) }, "new"},
-		{"some time", "cache=kept", overwrite, func(r *rig) { time.Sleep(34 * time.Second); r.net.now() }, "new | old"},
-		{"the write-back", "cache=kept", overwrite, func(r *rig) { time.Sleep(36 * time.Second); r.net.now() }, "new"},
-		{"the write-back of a name", "cache=kept", replace, func(r *rig) { time.Sleep(36 * time.Second); r.net.now() }, "new"},
-		{"an earlier runtime", "", overwrite, func(*rig) {}, "new"},
+		{"a write", overwrite, func(*rig) {}, "new | old"},
+		{"a rename", replace, func(*rig) {}, "new | old"},
+		{"two restarts", replace, (*rig).restart, "new | old"},
+		{"a further rename", replace, func(r *rig) { r.do(syscall.SYS_UNLINKAT, cwd, "/v/f", 0) }, "new | none | old"},
+		{"a further write", overwrite, func(r *rig) { r.write(r.open("/v/f"), 0, "f") }, "few | new | old"},
+		{"an fsync", overwrite, func(r *rig) { r.do(syscall.SYS_FSYNC, r.open("/v/f")) }, "new"},
+		{"an fsync of a name", replace, func(r *rig) { r.do(syscall.SYS_FSYNC, r.open("/v/f")) }, "new"},
+		{"some time", overwrite, func(r *rig) { time.Sleep(34 * time.Second); r.net.now() }, "new | old"},
+		{"the write-back", overwrite, func(r *rig) { time.Sleep(36 * time.Second); r.net.now() }, "new"},
+		{"the write-back of a name", replace, func(r *rig) { time.Sleep(36 * time.Second); r.net.now() }, "new"},
 	} {
 		for _, cut := range []func(*rig){(*rig).cut, (*rig).cutWhileDown} {
-			got := outcomes(t, test.words, func(r *rig) string {
+			got := outcomes(t, "", func(r *rig) string {
 				r.synced("/v/f", "old")
 				test.change(r)
 				r.restart()

@@ -130,11 +130,11 @@ func dotDot(name string, from int) int {
 
 // changesReal reports a change at a place if other processes see it. Package flake then keeps them apart.
 func (f *files) changesReal(p place) {
-	if f.k.net.Wire != nil { // a process of a cluster, whose run has a directory of its own
+	if f.kernel.net.Wire != nil { // a process of a cluster, whose run has a directory of its own
 		return
 	}
 	ordinary := p.mode == 0 || p.is(syscall.S_IFREG) || p.is(syscall.S_IFDIR)
 	if t := f.tree; p.outside && ordinary && !p.open && !t.whole() && !strings.HasPrefix(p.name+"/", t.top+"/") {
-		f.k.net.leak("changes real files")
+		f.kernel.net.leak("changes real files")
 	}
 }

@@ -49,7 +49,7 @@ func (i *inode) touch(now syscall.Timespec) {
 // that is recent, or after the simulation's start, would differ in the next run.
 func (f *files) foundTime(st *syscall.Stat_t, own bool) syscall.Timespec {
 	stamped := st.Mtim != st.Ctim && st.Mtim == microseconds(st.Mtim)
-	start := syscall.NsecToTimespec(f.k.net.Start.UnixNano())
+	start := syscall.NsecToTimespec(f.kernel.net.Start.UnixNano())
 	if own && stamped || !own && st.Mtim.Sec < start.Sec && st.Mtim.Sec < f.began.Sec-1 {
 		return st.Mtim
 	}

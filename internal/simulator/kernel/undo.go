@@ -36,7 +36,7 @@ const mostUnwritten = mostDirty / 4
 // if that is 0. Fd is a descriptor of the file.
 func (d *disk) before(i *inode, fd int, at, size, to int64) {
 	w := write{number: d.next(), at: at, size: size, from: i.length, to: to, spared: d.spares(abi.SpareLoss)}
-	if o := d.f.open[fd]; o != nil {
+	if o := d.files.open[fd]; o != nil {
 		i.name = o.name // a directory may have been renamed
 	}
 	d.did(w.operation(i), to < i.length)
@@ -136,10 +136,10 @@ func (i *inode) hold(fd int) {
 	i.held, _ = open(name, syscall.O_RDWR, 0)
 	if i.held == 0 { // a file may forbid that to its owner
 		mode := new(syscall.Stat_t)
-		sure(rawPath(sysFstatat, name, heapAddress(mode), 0, 0))
-		sure(rawPath(syscall.SYS_FCHMODAT, name, 0o600, 0, 0))
-		i.held = sure(open(name, syscall.O_RDWR, 0))
-		sure(rawPath(syscall.SYS_FCHMODAT, name, uintptr(mode.Mode&0o7777), 0, 0))
+		orPanic(rawPath(sysFstatat, name, heapAddress(mode), 0, 0))
+		orPanic(rawPath(syscall.SYS_FCHMODAT, name, 0o600, 0, 0))
+		i.held = orPanic(open(name, syscall.O_RDWR, 0))
+		orPanic(rawPath(syscall.SYS_FCHMODAT, name, uintptr(mode.Mode&0o7777), 0, 0))
 	}
 }
 

@@ -16,12 +16,10 @@ func (d *disk) failWriteback(i *inode) (evicted bool) {
 	if !i.pending() {
 		return false
 	}
-	seed := &d.f.k.random
-	peek := *seed // so that the rest of a run draws the same numbers with and without d.cachesFailed
-	evicted = !d.cachesFailed || d.names == "btrfs" || draw(&peek)>>63 == 0
-	if d.cachesFailed {
-		i.failures++
-	}
+	seed := &d.files.kernel.random
+	peek := *seed // a copy: a further draw would change every recorded run with a failed sync
+	evicted = d.names == "btrfs" || draw(&peek)>>63 == 0
+	i.failures++
 	i.capture(everything, 0)
 	var cache []extent
 	if !evicted {

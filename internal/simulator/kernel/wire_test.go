@@ -235,7 +235,7 @@ func seconds(kind FaultKind, from, to uint64, at, until time.Duration) Fault {
 
 func TestWireFaults(t *testing.T) {
 	const a, b = 1, 2 // as sets
-	wired(t, "cut and healed", []Fault{seconds(Cut, a, b, 1, 10)}, func(t *testing.T, c *cluster, a, b *Kernel) {
+	wired(t, "cut and healed", []Fault{seconds(Partition, a, b, 1, 10)}, func(t *testing.T, c *cluster, a, b *Kernel) {
 		client, server := connect(t, a, b)
 		start := time.Now()
 		time.Sleep(time.Second)
@@ -251,7 +251,7 @@ func TestWireFaults(t *testing.T) {
 		check(t, "server reads", read(b, server), `"one two three"`)
 		check(t, "sent again after 0.2, 0.6, 1.4, 3, 6.2 and 12.6 s", time.Since(start).Round(time.Second/10), 13600*time.Millisecond)
 	})
-	wired(t, "connect over a cut", []Fault{seconds(Cut, b, a, 0, 2), seconds(Cut, a, b, 10, 1000)}, func(t *testing.T, c *cluster, a, b *Kernel) {
+	wired(t, "connect over a cut", []Fault{seconds(Partition, b, a, 0, 2), seconds(Partition, a, b, 10, 1000)}, func(t *testing.T, c *cluster, a, b *Kernel) {
 		start := time.Now()
 		connect(t, a, b)
 		if d := time.Since(start); d < 2*time.Second || d > 4*time.Second {
@@ -289,7 +289,7 @@ func TestWireFaults(t *testing.T) {
 		}
 	})
 	for _, timeout := range []time.Duration{5 * time.Second, 924600 * time.Millisecond} { // set, and as it is
-		wired(t, "nobody answers for "+timeout.String(), []Fault{seconds(Cut, a, b, 1, 2000)}, func(t *testing.T, c *cluster, a, b *Kernel) {
+		wired(t, "nobody answers for "+timeout.String(), []Fault{seconds(Partition, a, b, 1, 2000)}, func(t *testing.T, c *cluster, a, b *Kernel) {
 			client, server := connect(t, a, b)
 			if timeout < time.Minute {
 				a.SetOption(client, syscall.IPPROTO_TCP, tcpUserTimeout, int(timeout.Milliseconds()))
@@ -318,7 +318,7 @@ func TestWireFaults(t *testing.T) {
 		_, err := dial(t, a, "10.0.0.2:80")
 		check(t, "connects again", err, nil)
 	})
-	wired(t, "datagrams are lost", []Fault{seconds(Cut, a, b, 0, 1)}, func(t *testing.T, c *cluster, a, b *Kernel) {
+	wired(t, "datagrams are lost", []Fault{seconds(Partition, a, b, 0, 1)}, func(t *testing.T, c *cluster, a, b *Kernel) {
 		from := must[int](t)(a.Socket(syscall.AF_INET, syscall.SOCK_DGRAM))
 		to := must[int](t)(b.Socket(syscall.AF_INET, syscall.SOCK_DGRAM))
 		b.Bind(to, Inet("0.0.0.0:53"))
@@ -442,7 +442,7 @@ func TestMachineEnds(t *testing.T) {
 // TestLateEnd: a machine that starts hears only then that another one has ended, which is up
 // again for long.
 func TestLateEnd(t *testing.T) {
-	wired(t, "", []Fault{{Kind: Cut, From: 2, To: 1, At: time.Second, Until: 1100 * time.Millisecond}}, func(t *testing.T, c *cluster, _, b *Kernel) {
+	wired(t, "", []Fault{{Kind: Partition, From: 2, To: 1, At: time.Second, Until: 1100 * time.Millisecond}}, func(t *testing.T, c *cluster, _, b *Kernel) {
 		time.Sleep(1050 * time.Millisecond)
 		b.CloseAll()
 		c.off(1)

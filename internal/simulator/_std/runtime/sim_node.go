@@ -32,7 +32,7 @@ type simNode struct {
 }
 
 // simHostCalls gives its value to a variable that is zero without the overlay. The fields are described there,
-// in runtime/internal/nodes/goroutines. The name of the symbol is released: packed runtimes of earlier versions have it.
+// in runtime/internal/nodes/goroutines. The name of the symbol must not change: a packed runtime may be older.
 //
 //go:linkname simHostCalls github.com/ijongo/ijongo/runtime/internal/goroutines.host
 var simHostCalls = struct {

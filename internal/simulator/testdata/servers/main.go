@@ -107,7 +107,7 @@ func harness() {
 	const a, b, s = 1 << 1, 1 << 2, int64(time.Second)
 	plan := &abi.Plan{Machines: 3, Names: [abi.Machines][abi.NameSize]byte{1: {'a'}, 2: {'b'}, 3: {'c'}}}
 	plan.Planned = uint64(copy(plan.Faults[:], []abi.Fault{
-		{Kind: abi.Cut, From: a, To: 1, At: 2 * s, Until: 5 * s}, // to the harness
+		{Kind: abi.Partition, From: a, To: 1, At: 2 * s, Until: 5 * s}, // to the harness
 		{Kind: abi.Kill, From: a, At: 10 * s},
 		{Kind: abi.PowerCut, From: b, At: 10 * s},
 	}))

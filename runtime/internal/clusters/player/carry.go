@@ -83,7 +83,7 @@ func (p *plan) carry(m *message, credit *abi.Credit) (takes time.Duration, arriv
 			continue
 		case f.Kind == abi.Slow:
 			m.late += time.Duration(f.Arg)
-		case f.Kind == abi.Cut:
+		case f.Kind == abi.Partition:
 			arrives = false
 		case f.Kind == abi.Lossy:
 			lost := uint64(rand.Intn(256)) < f.Arg

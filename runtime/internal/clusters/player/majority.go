@@ -83,7 +83,7 @@ func (p *plan) healthyGroup(machine int, up spec.Set, now time.Duration) spec.Se
 			up &^= f.From
 		}
 		for m := range p.names {
-			if f.Kind == abi.Cut && f.From.Has(m) {
+			if f.Kind == abi.Partition && f.From.Has(m) {
 				cut[m] |= f.To
 			}
 		}

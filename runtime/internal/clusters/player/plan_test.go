@@ -75,7 +75,7 @@ func TestPlan(t *testing.T) {
 		"at 1ms: stop b":               {{Kind: abi.Terminate, From: b, Until: compiled.Open, Arg: 10e9}},
 		"at 1ms: reset a to b":         {{Kind: abi.Disconnect, From: a, To: b, Until: ms}},
 		"at 1ms: drop a to b by 25%":   {{Kind: abi.Lossy, From: a, To: b, Until: compiled.Open, Arg: 64}},
-		"at 1ms: partition a from b c": {{Kind: abi.Cut, From: a, To: b | c, Until: compiled.Open}, {Kind: abi.Cut, From: b | c, To: a, Until: compiled.Open}},
+		"at 1ms: partition a from b c": {{Kind: abi.Partition, From: a, To: b | c, Until: compiled.Open}, {Kind: abi.Partition, From: b | c, To: a, Until: compiled.Open}},
 
 		"from 1ms to 5ms when rare on c: after 2ms, kill it": {{Kind: abi.RareKill, From: c, Until: 5 * ms, Arg: 2e6}},
 		"from 1ms to 5ms when rare on c: delay it by 3ms":    {{Kind: abi.Late, From: c, Until: 5 * ms, Arg: 3e6}},

@@ -28,7 +28,7 @@ type Run struct {
 // spanKinds has the faults that are in force for as long as the plan says. A crash lasts until
 // the machine starts, which only the records tell.
 var spanKinds = map[abi.FaultKind]wire.SpanKind{
-	abi.Cut: wire.SpanPartitioned, abi.Slow: wire.SpanNetwork, abi.Lossy: wire.SpanNetwork, abi.Disconnect: wire.SpanNetwork,
+	abi.Partition: wire.SpanPartitioned, abi.Slow: wire.SpanNetwork, abi.Lossy: wire.SpanNetwork, abi.Disconnect: wire.SpanNetwork,
 	abi.Jitter: wire.SpanNetwork, abi.SlowPacket: wire.SpanNetwork,
 	abi.Pause: wire.SpanPaused, abi.ClockSkew: wire.SpanClock,
 	abi.DiskError: wire.SpanDisk, abi.DiskFull: wire.SpanDisk, abi.DiskSlow: wire.SpanDisk,

@@ -60,12 +60,12 @@ at 8s: slow all to a by 5ms for 1m
 		{Kind: abi.Pause, From: a, At: sec, Until: 6 * sec, Step: 1},
 		{Kind: abi.PowerCut, From: a, At: 2 * sec, Until: 3 * sec, Step: 2},
 		{Kind: abi.ClockSkew, From: a, At: 5 * sec / 2, Until: 15 * sec / 2, Step: 3},
-		{Kind: abi.Cut, From: a, To: b | c, At: 4 * sec, Until: 5 * sec, Step: 4},
-		{Kind: abi.Cut, From: b | c, To: a, At: 4 * sec, Until: 5 * sec, Step: 4},
+		{Kind: abi.Partition, From: a, To: b | c, At: 4 * sec, Until: 5 * sec, Step: 4},
+		{Kind: abi.Partition, From: b | c, To: a, At: 4 * sec, Until: 5 * sec, Step: 4},
 		{Kind: abi.RareKill, From: b, At: 5 * sec, Until: 6 * sec, Step: 6},
 		{Kind: abi.RareKill, From: c, At: 5 * sec, Until: 7 * sec, Step: 7},
 		{Kind: abi.Slow, From: a | b, To: a, At: 8 * sec, Until: 68 * sec, Step: 8},
-		{Kind: abi.Cut, From: c, To: b, At: 9 * sec, Until: 1 << 61, Step: -1},
+		{Kind: abi.Partition, From: c, To: b, At: 9 * sec, Until: 1 << 61, Step: -1},
 	}}
 	r.Output = []byte(life(sec, control.MachineUp, "c", "start c") +
 		life(2*sec, control.MachineDown, "a", "a is down") + life(3*sec, control.MachineUp, "a", "start a") +

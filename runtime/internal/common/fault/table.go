@@ -102,7 +102,7 @@ var Moves = [...]Move{{
 }, {
 	Syntax: Syntax{Verb: "partition", Link: "from", Lasts: "for", Example: "partition a from b c for 1s"},
 	Effect: "drops all packets in both directions",
-	Class:  Cut, Kind: abi.Cut, Traits: Symmetric | Lasting,
+	Class:  Cut, Kind: abi.Partition, Traits: Symmetric | Lasting,
 	Events: []Event{
 		{Position: 7, Weight: 3, Shape: Isolate}, {Position: 9, Weight: 2, Shape: Halves},
 		{Position: 26, Weight: 3, Shape: Isolate, Span: Long}, {Position: 27, Weight: 3, Shape: Halves, Span: Long},
@@ -111,7 +111,7 @@ var Moves = [...]Move{{
 }, {
 	Syntax: Syntax{Verb: "block", Link: "to", Lasts: "for", Example: "block a to b for 1s"},
 	Effect: "drops all packets in one direction",
-	Class:  Cut, Kind: abi.Cut, Traits: Lasting,
+	Class:  Cut, Kind: abi.Partition, Traits: Lasting,
 	Events: []Event{{Position: 8, Weight: 3, Shape: ToOne}},
 	Search: Search{Weight: 1, Inbound: true},
 }, {

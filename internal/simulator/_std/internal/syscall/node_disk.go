@@ -105,7 +105,7 @@ func mountNode(id int, group unsafe.Pointer, parent string, hooks nodeHooks) (st
 	return n.dir, nil
 }
 
-func realPID() int { return sure(raw(Args{Trap: syscall.SYS_GETPID})) }
+func realPID() int { return orPanic(raw(Args{Trap: syscall.SYS_GETPID})) }
 
 // beginHosting prepares the kernel for a process that is not simulated, and removes the disks of dead processes.
 func beginHosting(parent string) {
@@ -126,7 +126,7 @@ func beginHosting(parent string) {
 	}
 	defer closeRaw(fd)
 	var l listing
-	sure(0, l.read(fd))
+	panicIf(l.read(fd))
 	for _, e := range l.entries {
 		name := parent + "/" + entryName(e)
 		pid, err := strconv.Atoi(strings.TrimPrefix(name, hosted.prefix))
@@ -150,7 +150,6 @@ func (n *nodeDisk) powerOn() error {
 	if err := k.Root(hosted.top + "/" + decimal(n.number)); err != nil {
 		return err
 	}
-	k.files.disk.cachesFailed = true
 	t := k.files.tree
 	t.hidden[n.dir] = true // the host may have one too
 	if n.boots == 0 {
@@ -226,11 +225,11 @@ func (n *nodeDisk) closeFiles() {
 	if len(f.open) == 0 {
 		return
 	}
-	inert := sure(open("/", pathOnly, 0))
+	inert := orPanic(open("/", pathOnly, 0))
 	defer closeRaw(inert)
 	for fd := range f.open {
 		f.closed(fd)
-		sure(0, replaceDescriptor(fd, inert))
+		panicIf(replaceDescriptor(fd, inert))
 		hosted.closed = append(hosted.closed, fd)
 	}
 }
@@ -248,7 +247,7 @@ func (f *files) retain(from, to uintptr) {
 		size := m.to - m.from
 		if held := m.inode.held; held != 0 { // or the file is the host's, which does not change
 			const flags = syscall.MAP_FIXED | syscall.MAP_PRIVATE | syscall.MAP_ANON | syscall.MAP_NORESERVE
-			sure(raw(Args{Trap: syscall.SYS_MMAP, A: m.from, B: size, C: syscall.PROT_READ | syscall.PROT_WRITE, D: flags}))
+			orPanic(raw(Args{Trap: syscall.SYS_MMAP, A: m.from, B: size, C: syscall.PROT_READ | syscall.PROT_WRITE, D: flags}))
 			for _, e := range extents(held, span{m.offset, m.offset + int64(size)}) {
 				copy(memory(m.from, size)[e.at-m.offset:], e.data)
 			}
@@ -282,7 +281,7 @@ func removeNodeDisks() {
 		closeRaw(fd)
 	}
 	for _, m := range hosted.retained {
-		sure(raw(Args{Trap: syscall.SYS_MUNMAP, A: m.from, B: m.to - m.from}))
+		orPanic(raw(Args{Trap: syscall.SYS_MUNMAP, A: m.from, B: m.to - m.from}))
 	}
 	removeAll(hosted.top)
 	hosted.top = ""
