@@ -69,7 +69,7 @@ const timedRuns = 40
 
 // compareRuns builds an example and runs n random schedules, each several times.
 func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbose bool) (r compared, err error) {
-	t, d, err := buildCluster(ctx, dir, name, unannotated, out)
+	t, d, err := buildCluster(ctx, dir, name, []string{}, out)
 	if err != nil {
 		return r, err
 	}
@@ -113,10 +113,7 @@ func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbo
 	return r, err
 }
 
-// The sidecars of an example: those that ijongo fuzz finds, or none.
-var annotated, unannotated = []string(nil), []string{}
-
-// buildCluster builds a fuzz function of an example, and describes it.
+// buildCluster builds a fuzz function of an example, and describes it. Nil sidecars are those that ijongo fuzz finds.
 func buildCluster(ctx context.Context, dir, name string, sidecars []string, out string) (t campaign.Target, d *wire.Description, err error) {
 	p, err := build.Find(ctx, dir)
 	if err != nil {
@@ -141,14 +138,6 @@ func timeRuns(ctx context.Context, runner *campaign.Runner, inputs iter.Seq[[]by
 	}
 	runner.Fresh()
 	return rig.ChildrenCPU() - before, nil
-}
-
-// timeRunner returns the CPU time of what f does with a new runner.
-func timeRunner(t campaign.Target, f func(*campaign.Runner) error) (time.Duration, error) {
-	r, before := campaign.NewRunner(t, clusterTimeout), rig.ChildrenCPU()
-	err := f(r)
-	r.Fresh()
-	return rig.ChildrenCPU() - before, err
 }
 
 // randomSchedules returns n schedules of up to 40 faults, or up to 400 events of a cluster that goes step by step.

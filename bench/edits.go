@@ -22,7 +22,7 @@ import (
 // it is fixed. At most a tenth of the scenarios may say instead that they no longer apply.
 //
 // A draw is the small replicated map of testdata/verdicts on one to three machines, with a random bug and random
-// harmless traits (verdicts.go), such as a method DeleteNode that deletes a key; see newDraw. A round takes the
+// harmless traits (draws.go), such as a method DeleteNode that deletes a key; see newDraw. A round takes the
 // shrunk scenarios of four draws, and makes two to six of 21 edits (edits.rules) and renames (edits_source.go). It
 // replays the scenarios, deletes the code of the bugs, and replays them again. Five rounds share their scenarios. The
 // slow tests make one round.
@@ -130,7 +130,7 @@ func (t *editTrial) conclude(draws int, flaw, advice string) error {
 // round finds the bugs of a group of draws, edits the server, and replays their scenarios before and after the fix.
 func (t *editTrial) round(ctx context.Context, number int) error {
 	module := filepath.Join(t.dir, "edits") // one path for all rounds, which then share Go's build cache
-	if err := errors.Join(os.RemoveAll(module), writeVerdictModule(module)); err != nil {
+	if err := errors.Join(os.RemoveAll(module), writeModule(module, verdictSource)); err != nil {
 		return err
 	}
 	group := (number - 1) / roundsPerGroup

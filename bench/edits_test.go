@@ -12,7 +12,7 @@ import (
 func TestEditsCompile(t *testing.T) {
 	module := t.TempDir()
 	t.Chdir("..")
-	if err := writeVerdictModule(module); err != nil {
+	if err := writeModule(module, verdictSource); err != nil {
 		t.Fatal(err)
 	}
 	all, err := harmlessEdits()
@@ -32,7 +32,7 @@ func TestEditsCompile(t *testing.T) {
 // TestEdits_Slow makes a few draws. The command makes a hundred.
 func TestEdits_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
-	dir, ijongo := prepareDraws(t)
+	dir, ijongo := prepareCommand(t)
 	var out bytes.Buffer
 	trial := &editTrial{dir: dir, ijongo: ijongo, kept: t.TempDir(), shrink: time.Hour, w: &out} // shrinking has a limit of runs too
 	if err := trial.run(t.Context(), 1, 1); err != nil {
@@ -43,7 +43,7 @@ func TestEdits_Slow(t *testing.T) {
 // TestHalfFixes_Slow makes one draw of each half fix.
 func TestHalfFixes_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
-	dir, ijongo := prepareDraws(t)
+	dir, ijongo := prepareCommand(t)
 	var out bytes.Buffer
 	trial := &editTrial{dir: dir, ijongo: ijongo, kept: t.TempDir(), shrink: time.Hour, w: &out}
 	if err := trial.runNodes(t.Context(), 1, len(halfFixes)); err != nil {

@@ -19,21 +19,21 @@ func writeFiles(dir string, files map[string]string) error {
 	return err
 }
 
-// A store is a directory of results that need not be measured again. The empty one keeps nothing.
+// A store is a directory of results that need not be measured again.
 type store string
 
 // load reads a result into v, and reports whether there is one.
 func (s store) load(name string, v any) (ok bool, err error) {
 	name = filepath.Join(string(s), name)
 	text, err := os.ReadFile(name)
-	if s == "" || errors.Is(err, fs.ErrNotExist) {
+	if errors.Is(err, fs.ErrNotExist) {
 		return false, nil
 	}
 	if err == nil {
 		err = json.Unmarshal(text, v)
 	}
 	if err != nil {
-		return false, fmt.Errorf("%s: %w (remove it to run the tests again)", name, err)
+		return false, fmt.Errorf("%s: %w (remove it to measure it again)", name, err)
 	}
 	return true, nil
 }
@@ -41,7 +41,7 @@ func (s store) load(name string, v any) (ok bool, err error) {
 // save writes a result.
 func (s store) save(name string, v any) error {
 	text, err := json.MarshalIndent(v, "", "\t")
-	if s == "" || err != nil {
+	if err != nil {
 		return err
 	}
 	return writeFiles(string(s), map[string]string{name: string(text)})

@@ -2,7 +2,7 @@
 // Run it in the root of the repository. Without arguments it lists its commands:
 //
 //	go run ./bench
-//	go run ./bench search small
+//	go run ./bench search real
 //
 // README.md says how searches are compared, and where the method of each published figure is.
 //
@@ -22,6 +22,11 @@
 //
 // Expect noise: -arms default,default@2001 compares a search with itself, on the seeds from 2001. A change that gains
 // here should then be measured on the bugs of real servers, with the figures field and recent, which takes CPU hours.
+//
+// # Long tests
+//
+// The tests in the files with the build tag long check properties of ijongo on many runs. They take from minutes to
+// hours, so they run only on request. README.md lists them.
 package main
 
 import (
@@ -68,23 +73,13 @@ func subcommands() (list []subcommand) {
 		list = append(list, subcommand{"search " + f.Name, measureFigure(f), f.About})
 	}
 	return append(list, []subcommand{
-		{"stages", stages, "check that the scenario of each bug reaches its stages"},
 		{"shrink", shrinking, "how short and how likely twelve real failures are after shrinking"},
 		{"causes", explanations, "what ijongo explain says of real failures with known causes, and what that costs"},
-		{"mutants", scoring, "the score of the harness of hashicorp/raft, with and without its checks of raft itself"},
-		{"finds", finds, "search for the inputs of shrink again"},
-		{"verdicts", verdicts, "check that no harmless trait of a small server hides a bug, or fails a search"},
 		{"edits", edits, "check that a scenario fails with its bug and passes without it, after harmless edits or half fixes"},
 		{"determinism", determinism, "what it costs to make etcd/raft and dBFT deterministic"},
 		{"lock", lock, "how soon the search finds the liveness lock of dBFT, and how short it gets"},
 		{"elections", elections, "count the elections of hashicorp/raft in a CPU second, as servers and as nodes"},
 		{"clusters", clusters, "run random schedules of whole servers twice, compare them, and say what they cost"},
-		{"clones", clones, "replay runs of whole servers in another clone, as another user, and compare them"},
-		{"branches", branches, "compare runs that continue snapshots, or are steered, with their replay"},
-		{"soak", soak, "kill a campaign every few seconds, and check that nothing is lost"},
-		{"std", std, "run the tests of the standard library under a seed, and with plain go test"},
-		{"tests", tests, "run the tests of well-known modules with seeds, and with plain go test"},
-		{"builds", builds, "the time until the first run after each kind of change, beside go test -c"},
 	}...)
 }
 
@@ -122,11 +117,8 @@ func (c subcommand) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	if err = do(ctx, dir); errors.As(err, new(lostError)) {
-		return fmt.Errorf("%w (%s is kept)", err, dir)
-	}
-	os.RemoveAll(dir)
-	return err
+	defer os.RemoveAll(dir)
+	return do(ctx, dir)
 }
 
 // withCommand returns an action that first builds the ijongo command.

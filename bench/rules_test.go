@@ -27,15 +27,11 @@ func TestRulesApply(t *testing.T) {
 	if len(mutants) != 31 {
 		t.Errorf("%d mutants, want 31", len(mutants))
 	}
-	slips, err := mutant.ReadFile("slips.rules")
-	if err != nil {
-		t.Fatal(err)
-	}
 	raft := t.TempDir()
 	if err := mutant.CopyModule(t.Context(), mutant.Module+"@"+mutant.Version, raft); err != nil {
 		t.Fatal(err)
 	}
-	for _, m := range append(mutants, slips...) {
+	for _, m := range mutants {
 		dir := t.TempDir()
 		if err := os.CopyFS(dir, os.DirFS(raft)); err != nil {
 			t.Fatal(err)
@@ -46,15 +42,15 @@ func TestRulesApply(t *testing.T) {
 	}
 }
 
-// TestEveryRuleHasAWitness, or says what the harness lacks. A test of raftsim
-// checks that the witnesses pass on unmodified raft.
+// TestEveryRuleHasAWitness in raftsim, whose own test checks
+// that the witnesses pass on unmodified raft.
 func TestEveryRuleHasAWitness(t *testing.T) {
 	const dir = "raftsim/testdata/witness"
 	names := map[string]bool{}
 	for _, m := range ourRules(t) {
 		names[m.Name] = true
-		if _, err := os.Stat(filepath.Join(dir, m.Name)); (err == nil) != (m.Lacks == "") {
-			t.Errorf("%v: %s: witness %v, lacks %q", m.Pos, m.Name, err == nil, m.Lacks)
+		if _, err := os.Stat(filepath.Join(dir, m.Name)); err != nil {
+			t.Errorf("%v: %v", m.Pos, err)
 		}
 	}
 	files, err := os.ReadDir(dir)
@@ -76,7 +72,7 @@ func TestWitnessesKill_Slow(t *testing.T) {
 	t.Setenv("GOWORK", "off") // the copies are in no workspace
 	wanted := regexp.MustCompile(*witnesses)
 	for _, m := range ourRules(t) {
-		if m.Lacks != "" || !wanted.MatchString(m.Name) {
+		if !wanted.MatchString(m.Name) {
 			continue
 		}
 		example, err := m.Copy(t.Context(), "..", mutant.Simulator, t.TempDir())

@@ -29,7 +29,7 @@ type measurement struct {
 	seeds  int
 
 	base, from, save string
-	report, reveal   bool
+	report           bool
 }
 
 // measureFigure returns the command of a figure. It runs the campaigns that its directory lacks, and
@@ -37,19 +37,19 @@ type measurement struct {
 func measureFigure(f figure.Figure) func(*flag.FlagSet) action {
 	return func(flags *flag.FlagSet) action {
 		m := &measurement{Figure: f, only: onlyFlag(flags, "leave out subjects whose names do not match `REGEXP`")}
-		runnerFlags(flags, &m.runner, ".ijongo/search")
+		m.runner.Log = os.Stderr
+		flags.StringVar(&m.runner.Dir, "dir", ".ijongo/search", "keep builds, records and finds in `DIR`")
+		flags.IntVar(&m.runner.Parallel, "j", 2, "run `N` campaigns at once")
 		flags.DurationVar(&m.cpu, "cpu", time.Duration(f.Limit.CPU*float64(time.Second)), "end a campaign after `D` of CPU time; 0 is no limit")
 		flags.Uint64Var(&m.Limit.Runs, "runs", f.Limit.Runs, "end a campaign after `N` runs; 0 is no limit")
-		flags.Uint64Var(&m.Limit.Events, "events", f.Limit.Events, "end a campaign after `N` events; 0 is no limit")
 		flags.IntVar(&m.seeds, "seeds", cmp.Or(f.Seeds, 5), "run `N` seeds")
-		flags.Uint64Var(&m.first, "first", firstSeed, "begin with seed `N`; smaller ones are for tuning")
+		flags.Uint64Var(&m.first, "first", 1001, "begin with seed `N`; smaller ones are for tuning")
 		listFlag(flags, &m.Arms, "arms", "run the arms in `LIST`; ARM@N begins with seed N instead", describeArms())
 		listFlag(flags, &m.Sets, "sets", "run the subjects of the sets in `LIST`", "there are "+strings.Join(slices.Concat(f.Sets, f.Optional), ", "))
 		flags.StringVar(&m.base, "base", "", "compare with `ARM`, which is not run unless it is among -arms (default the first of those)")
 		flags.StringVar(&m.from, "from", "", "take the records of the base from `FILE`, which -save has written")
 		flags.StringVar(&m.save, "save", "", "write the records of -arms to `FILE`")
 		flags.BoolVar(&m.report, "report", false, "run nothing, and print the latest records")
-		flags.BoolVar(&m.reveal, "reveal", false, "show the names, stages and failures of the servers that are set apart")
 		return func(ctx context.Context, _ string) error {
 			m.Limit.CPU = m.cpu.Seconds()
 			if flags.NArg() > 0 || m.seeds < 1 || m.runner.Parallel < 1 || m.cpu < 0 || m.Limit == (runner.Cost{}) {
@@ -61,27 +61,6 @@ func measureFigure(f figure.Figure) func(*flag.FlagSet) action {
 			return m.measure(ctx, slices.Concat(f.Sets, f.Optional))
 		}
 	}
-}
-
-// firstSeed is the first of a measurement.
-const firstSeed = 1001
-
-// runnerFlags declares the flags of a runner.
-func runnerFlags(flags *flag.FlagSet, r *runner.Runner, dir string) {
-	r.Log = os.Stderr
-	flags.StringVar(&r.Dir, "dir", dir, "keep builds, records and finds in `DIR`")
-	flags.IntVar(&r.Parallel, "j", 2, "run `N` campaigns at once")
-}
-
-// runJobs runs jobs, and notes this commit and machine in their records.
-func runJobs(ctx context.Context, r *runner.Runner, jobs []runner.Job) (runner.Records, error) {
-	o := here(ctx)
-	r.Commit, r.Machine = o.Commit, o.Machine
-	records, err := r.Run(ctx, jobs)
-	if ctx.Err() != nil {
-		err = errors.New("interrupted (the same command resumes)")
-	}
-	return records, err
 }
 
 // listFlag declares a flag for words with commas between them. The default is the list.
@@ -140,16 +119,13 @@ func (m *measurement) subjects(ctx context.Context, sets []string) ([]runner.Sub
 	var names []string
 	chosen, err := m.Subjects(ctx, m.runner.Dir, func(s *runner.Subject) bool {
 		inSets := slices.Contains(m.Sets, s.Set)
-		if inSets && (!s.Hidden || m.reveal) {
+		if inSets {
 			names = append(names, s.Name)
 		}
 		return inSets && m.only.MatchString(s.Name)
 	})
 	if err == nil && len(chosen) == 0 {
 		err = fmt.Errorf("-sets and -only select no subject (the sets have: %s)", strings.Join(names, "; "))
-	}
-	for i := range chosen {
-		chosen[i].Hidden = chosen[i].Hidden && !m.reveal
 	}
 	return chosen, err
 }
@@ -230,9 +206,14 @@ func (m *measurement) records(ctx context.Context, subjects []runner.Subject, en
 		}
 	}
 	if len(jobs) == 0 {
-		return nil, errors.New("the subjects have nothing that the arms could aim at (choose other -arms)")
+		return nil, errors.New("no arm can search these subjects (choose other -arms)")
 	}
-	records, err := runJobs(ctx, &m.runner, jobs)
+	o := here(ctx)
+	m.runner.Commit, m.runner.Machine = o.Commit, o.Machine
+	records, err := m.runner.Run(ctx, jobs)
+	if ctx.Err() != nil {
+		err = errors.New("interrupted (the same command resumes)")
+	}
 	return records.Latest(m.Limit.CPU), err
 }
 

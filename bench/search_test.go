@@ -48,19 +48,17 @@ func output(t *testing.T, args ...string) (string, error) {
 func TestWrongArguments(t *testing.T) {
 	t.Chdir("..")
 	for args, want := range map[string]string{
-		"search":                                   `no command "search"`,
-		"search toy more":                          "search takes only flags",
-		"search toy -seeds 0":                      "must be positive",
-		"search toy -cpu 0":                        "must be positive",
-		"search toy -arms mine":                    `-arms: no arm "mine" (there are default, random, `,
-		"search toy -arms default@x":               "no seed after the @",
-		"search toy -arms aimed":                   "nothing that the arms could aim at",
-		"search toy -sets apart":                   `-sets: no set "apart" (there are toy)`,
-		"search toy -only key":                     "select no subject (the sets have: lock)",
-		"search toy -base blind -dir none":         "none/results.jsonl: no such file",
-		"search small -sets apart -only ^$":        "select no subject (the sets have: )",
-		"search toy -from LICENSE -save ./LICENSE": "would replace the base",
-		"stages -sets toy":                         "select no bug with stages",
+		"search":                                       `no command "search"`,
+		"search closure more":                          "search takes only flags",
+		"search closure -seeds 0":                      "must be positive",
+		"search closure -cpu 0":                        "must be positive",
+		"search closure -arms mine":                    `-arms: no arm "mine" (there are default, random, `,
+		"search closure -arms default@x":               "no seed after the @",
+		"search closure -arms simulator":               "no arm can search these subjects",
+		"search closure -sets field":                   `-sets: no set "field" (there are closure)`,
+		"search closure -only key":                     "select no subject (the sets have: raft-goals)",
+		"search closure -base swarm -dir none":         "none/results.jsonl: no such file",
+		"search closure -from LICENSE -save ./LICENSE": "would replace the base",
 	} {
 		if _, err := output(t, strings.Fields(args)...); err == nil || !strings.Contains(filepath.ToSlash(err.Error()), want) {
 			t.Errorf("%s: %v, want %s", args, err, want)
@@ -85,16 +83,16 @@ func TestSearchAndCompare_Slow(t *testing.T) {
 	t.Chdir("..")
 	dir := t.TempDir()
 	saved := filepath.Join(dir, "saved.jsonl")
-	flags := []string{"search", "raft-bugs", "-only", "^no-log-check-before-vote$", "-seeds", "1", "-events", "1000000", "-dir", dir}
+	flags := []string{"search", "raft-harnesses", "-only", "^no-log-check-before-vote, simulator$", "-seeds", "1", "-cpu", "1m", "-dir", dir}
 	text, err := output(t, slices.Concat(flags, []string{"-arms", "swarm,swarm@7", "-save", saved})...)
 	if errors.Is(err, isolate.ErrUnavailable) {
 		t.Skip(err)
 	}
-	if err != nil || !strings.Contains(text, "| injected | bugs | swarm@7 | 1 of 1 |") || !strings.Contains(text, "| injected | bugs | swarm@7 | 1 |") {
+	if err != nil || !strings.Contains(text, "| simulator | bugs | swarm@7 | 1 of 1 |") || !strings.Contains(text, "| simulator | bugs | swarm@7 | 1 |") {
 		t.Fatalf("%v: %s", err, text)
 	}
 	text, err = output(t, slices.Concat(flags, []string{"-report", "-arms", "swarm", "-base", "swarm@7", "-from", saved})...)
-	if err != nil || !strings.Contains(text, "Speedups over swarm@7, stored") || !strings.Contains(text, "| injected | bugs | swarm | 1 |") {
+	if err != nil || !strings.Contains(text, "Speedups over swarm@7, stored") || !strings.Contains(text, "| simulator | bugs | swarm | 1 |") {
 		t.Errorf("%v: %s", err, text)
 	}
 }

@@ -117,7 +117,7 @@ func (s *shrinkage) measure(ctx context.Context, f shrink.Failure) error {
 	switch {
 	case err != nil:
 	case r.Unmeasured != "" && s.commit == "":
-		err = fmt.Errorf("%s (find it again: go run ./bench finds -only %s)", r.Unmeasured, f.Name)
+		err = fmt.Errorf("%s (replace %s with a new find of ijongo fuzz -shrink off)", r.Unmeasured, f.Input())
 	case r.Unmeasured == "" && s.explain:
 		_, err = shrinkTask{Job: j, Explain: true}.run(ctx)
 	}

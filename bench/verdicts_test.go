@@ -1,15 +1,16 @@
 package main
 
 import (
-	"bytes"
+	"path/filepath"
 	"runtime"
+	"slices"
 	"testing"
 
 	"github.com/ijongo/ijongo/internal/base/testslow"
 )
 
-// prepareDraws changes to the root of the repository, and builds the command into a temporary directory.
-func prepareDraws(t *testing.T) (dir, ijongo string) {
+// prepareCommand changes to the root of the repository, and builds the command into a temporary directory.
+func prepareCommand(t *testing.T) (dir, ijongo string) {
 	if testing.Short() || runtime.GOOS != "linux" {
 		t.Skip("searches simulated clusters")
 	}
@@ -22,16 +23,42 @@ func prepareDraws(t *testing.T) (dir, ijongo string) {
 	return dir, ijongo
 }
 
-// TestVerdicts_Slow searches a few draws. The command searches hundreds.
+// TestVerdicts_Slow searches a few draws. TestLongVerdicts searches any number.
 func TestVerdicts_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
-	dir, ijongo := prepareDraws(t)
-	var draws []*sample
-	for number := 1; number <= 9; number++ {
-		draws = append(draws, newDraw(number))
+	checkVerdicts(t, 1, 9)
+}
+
+// checkVerdicts searches n draws, beginning with a number. A search has to fail if its server has a bug, and to pass
+// if it has none, whatever harmless traits it has.
+func checkVerdicts(t *testing.T, from, n int) {
+	dir, ijongo := prepareCommand(t)
+	module := filepath.Join(dir, "verdicts")
+	if err := writeModule(module, verdictSource); err != nil {
+		t.Fatal(err)
 	}
-	var out bytes.Buffer
-	if err := judgeDraws(t.Context(), dir, ijongo, draws, &out); err != nil {
-		t.Fatalf("%v\n%s", err, &out)
+	var draws []*sample
+	for i := range n {
+		draws = append(draws, newDraw(from+i))
+	}
+	const batch = 30 // draws that share a build
+	for some := range slices.Chunk(draws, batch) {
+		p, err := writeDraws(module, some)
+		if err != nil {
+			t.Fatal(err)
+		}
+		endings, err := p.search(t.Context(), ijongo, "off")
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i, d := range some {
+			want := exitPassed
+			if d.bug != "" {
+				want = exitFailed
+			}
+			if e := endings[i]; e.code != want {
+				t.Errorf("draw %d, with %d machines and %v: exit code %d, want %d\n%s", d.Number, d.Machines, d.Words, e.code, want, e.output)
+			}
+		}
 	}
 }

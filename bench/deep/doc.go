@@ -37,7 +37,6 @@
 // when it was frozen, and random was tuned further afterwards. The arms and their limits in CPU seconds are:
 //
 //	default, random  3  with and without annotations
-//	moments          3  the actions of default, about ten steps later, on the busiest or a random node
 //	edges            1  a search of bytes, guided by edges
 //	simulator        1  the specialized simulator, without its checks of inner state
 //	gofuzz           1  go test -fuzz, which takes no seed and cannot run hashicorp/raft
@@ -49,5 +48,5 @@
 // # The figure liars
 //
 // The directory liars has the rules for harnesses with a faulty node. These copies keep the annotations of their
-// examples. The arm without-lies draws lies without feedback, although it too avoids those that keep failing.
+// examples.
 package deep

@@ -8,33 +8,9 @@ import (
 	"github.com/ijongo/ijongo/cmd/bench/stat"
 )
 
-// A group is some sets of subjects that are summed up.
-type group struct {
-	name string
-	sets []string
-}
-
-// groups returns one for each set of the subjects, and those of two sets that belong together.
-func (r *report) groups() (list []group) {
-	has := func(set string) bool {
-		return slices.ContainsFunc(list, func(g group) bool { return g.name == set })
-	}
-	for _, s := range r.subjects {
-		if !has(s.Set) && len(s.Bugs) > 0 {
-			list = append(list, group{s.Set, []string{s.Set}})
-		}
-	}
-	for _, g := range []group{{"hard", []string{Tuning, HeldOut}}, {"both", []string{Tuning, Apart}}} {
-		if has(g.sets[0]) && has(g.sets[1]) {
-			list = append(list, g)
-		}
-	}
-	return list
-}
-
-// in returns the subjects of some sets.
-func (r *report) in(sets ...string) []runner.Subject {
-	return slices.DeleteFunc(slices.Clone(r.subjects), func(s runner.Subject) bool { return !slices.Contains(sets, s.Set) })
+// in returns the subjects of a set.
+func (r *report) in(set string) []runner.Subject {
+	return slices.DeleteFunc(slices.Clone(r.subjects), func(s runner.Subject) bool { return s.Set != set })
 }
 
 // A measure is something that campaigns find: bugs, or stages.
@@ -49,12 +25,9 @@ var (
 	ofStages = measure{"stages", (*report).stageNames, (*runner.Record).UntilStage}
 )
 
-// bugNames returns the bugs that count in means.
 func (r *report) bugNames(s *runner.Subject) (names []string) {
 	for _, b := range s.Bugs {
-		if !b.Ambiguous {
-			names = append(names, b.Name)
-		}
+		names = append(names, b.Name)
 	}
 	return names
 }
@@ -75,15 +48,8 @@ func (r *report) bugs() []*table {
 func (r *report) firstFinds() *table {
 	t := r.byArm("First finds: "+timesAre+".", "bug", "set")
 	for _, s := range r.subjects {
-		if s.Hidden {
-			continue
-		}
 		for _, b := range s.Bugs {
-			name := b.Name
-			if b.Ambiguous {
-				name += ", or another bug (in no mean)"
-			}
-			t.row(r.cells(&s, func(list runner.Records) string { return times(costs(list, ofBugs.until, b.Name)) }, name, s.Set)...)
+			t.row(r.cells(&s, func(list runner.Records) string { return times(costs(list, ofBugs.until, b.Name)) }, b.Name, s.Set)...)
 		}
 	}
 	return t
@@ -93,9 +59,6 @@ func (r *report) stageTable() *table {
 	t := r.byArm("Stages: the campaigns that reached each, their median CPU seconds and runs until the first time,\n"+
 		"and the number and share of all runs that reached it.", "bug", "stage")
 	for _, s := range r.subjects {
-		if s.Hidden || s.Set == Fixed {
-			continue
-		}
 		for _, b := range s.Bugs {
 			name := b.Name
 			for _, stage := range r.stages[b.Stages] {
@@ -129,8 +92,8 @@ type tally struct {
 	tries, finds           int
 }
 
-func (r *report) tally(g group, c *Column, m measure) (t tally) {
-	for _, s := range r.in(g.sets...) {
+func (r *report) tally(set string, c *Column, m measure) (t tally) {
+	for _, s := range r.in(set) {
 		records := c.of(&s)
 		for _, name := range m.names(r, &s) {
 			n := finds(costs(records, m.until, name))
@@ -149,10 +112,10 @@ func (r *report) tally(g group, c *Column, m measure) (t tally) {
 func (r *report) totals() *table {
 	t := newTable("Totals. A try is one campaign for one bug or stage.", "set", "of", "arm", "found with any seed", "with 4 seeds of 5", "tries with a find")
 	for _, m := range []measure{ofBugs, ofStages} {
-		for _, g := range r.groups() {
+		for _, set := range r.Sets {
 			for _, c := range r.columns {
-				if n := r.tally(g, &c, m); n.tries > 0 {
-					t.row(g.name, m.name, c.Name, outOf(n.withAny, n.all), outOf(n.withMost, n.all), outOf(n.finds, n.tries))
+				if n := r.tally(set, &c, m); n.tries > 0 {
+					t.row(set, m.name, c.Name, outOf(n.withAny, n.all), outOf(n.withMost, n.all), outOf(n.finds, n.tries))
 				}
 			}
 		}
@@ -162,16 +125,26 @@ func (r *report) totals() *table {
 
 func outOf(some, all int) string { return fmt.Sprintf("%d of %d", some, all) }
 
+// bugSpeedups has the geometric mean of the base's cost divided by each other arm's, for the bugs and the stages of
+// each set.
 func (r *report) bugSpeedups() *table {
-	t := r.speedups()
+	base := r.columns[0]
+	title := fmt.Sprintf("Speedups over %s with 95%% intervals, on what either arm found. The restricted one counts the limit as\n"+
+		"a find. The last column has how many only the arm found, and only the base.", base.Name)
+	t := newTable(title, "set", "of", "arm", "compared", "in CPU time", "restricted", "in runs", "only")
 	for _, m := range []measure{ofBugs, ofStages} {
-		for _, g := range r.groups() {
+		for _, set := range r.Sets {
 			for _, c := range r.columns[1:] {
 				var contests []contest
-				for _, s := range r.in(g.sets...) {
-					contests = append(contests, newContest(r.columns[0].of(&s), c.of(&s), m.until, m.names(r, &s)))
+				for _, s := range r.in(set) {
+					contests = append(contests, newContest(base.of(&s), c.of(&s), m.until, m.names(r, &s)))
 				}
-				r.addSpeedup(t, g.name, m.name, c.Name, contests)
+				if n := compared(contests); n > 0 {
+					cpu, runs := inUnit(contests, inCPU), inUnit(contests, inRuns)
+					onlyArm, onlyBase := only(contests)
+					t.row(set, m.name, c.Name, n, stat.SpeedupOf(cpu, stat.PerFind), stat.SpeedupOf(cpu, restricted),
+						stat.SpeedupOf(runs, stat.PerFind), fmt.Sprint(onlyArm, ", ", onlyBase))
+				}
 			}
 		}
 	}

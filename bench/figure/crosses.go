@@ -2,9 +2,10 @@ package figure
 
 import (
 	"fmt"
+	"maps"
 	"path/filepath"
-	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/ijongo/ijongo/cmd/bench/mutant"
 	"github.com/ijongo/ijongo/cmd/bench/runner"
@@ -14,10 +15,11 @@ import (
 // crossesFile gives the specialized simulator the covergroup of the example.
 const crossesFile = "bench/figure/testdata/crosses.ijon"
 
-var (
-	crossOfExample = regexp.MustCompile(`: cross node\.`) // matches the bins of the example's crosses
-	rareInExample  = threshold{cost: 1, unit: inCPU}      // a bin is rare if it takes more than a CPU second to hit
-)
+// isRare reports whether a bin takes more than a CPU second in the median, or most campaigns miss it.
+func isRare(costs []runner.Until) bool {
+	median := stat.Median(inCPU.of(costs))
+	return median.Censored || median.Value > 1
+}
 
 // crossSubjects returns one subject, the example of etcd/raft. Its Specialized field has the simulator that was
 // written for Raft alone, with the same covergroup.
@@ -41,7 +43,7 @@ func crossSubjects() ([]runner.Subject, error) {
 func (r *report) crosses() []*table {
 	base := r.columns[0]
 	title := fmt.Sprintf("Speedups of -goal in CPU time with 95%% intervals, on the rare bins that either arm hit. The restricted one counts\n"+
-		"the limit as a hit. A bin is rare if the other half of the seeds of %s needs %v.", base.Name, rareInExample)
+		"the limit as a hit. A bin is rare if the other half of the seeds of %s needs over a CPU second in the median.", base.Name)
 	t := newTable(title, "goal", "over", "rare bins", "speedup", "restricted", "bins of -goal alone", "of the other alone")
 	for _, aimed := range r.columns {
 		for _, rival := range r.columns {
@@ -55,16 +57,25 @@ func (r *report) crosses() []*table {
 
 // goalRow returns the cells that compare an arm with a goal and a rival without a goal.
 func goalRow(base, aimed, rival Column) []any {
-	binsHit := func(records runner.Records) []string { return binsOf(records, crossOfExample, aimed.Goal) }
+	binsHit := func(records runner.Records) []string { return binsOf(records, aimed.Goal) }
 	hitByEither := binsHit(slices.Concat(aimed.Records, rival.Records))
 	onlyAimed := len(hitByEither) - len(binsHit(rival.Records))
 	onlyRival := len(hitByEither) - len(binsHit(aimed.Records))
 
 	// The contests hold what each rare bin has cost the two arms.
-	isRare := rareInExample.exceeded
 	contests := judgedContests(base.Records, rival.Records, aimed.Records, (*runner.Record).UntilBin, hitByEither, isRare)
 	cpu := inUnit(contests, inCPU) // without any, a speedup is printed as a dash
 	speedup := stat.SpeedupOf(cpu, stat.PerFind)
 	restrictedSpeedup := stat.SpeedupOf(cpu, restricted) // counts a search that misses a bin as if it had hit it at the limit
 	return []any{aimed.Goal, rival.Name, compared(contests), speedup, restrictedSpeedup, onlyAimed, onlyRival}
+}
+
+// binsOf returns the bins of a goal that some campaigns have hit, in the crosses of the example.
+func binsOf(list runner.Records, goal string) []string {
+	hit := map[string]runner.Cost{}
+	for _, r := range list {
+		maps.Copy(hit, r.Bins)
+	}
+	isOther := func(bin string) bool { return !strings.HasPrefix(bin, goal+": cross node.") }
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(hit)), isOther)
 }

@@ -47,17 +47,6 @@ func (r *report) effort() []*table {
 	return []*table{rates, attempts, r.firstFinds()}
 }
 
-func (r *report) throughput() []*table {
-	t := r.byArm("What each campaign has done in a CPU second.", "subject", "measure")
-	runs := eachSeed(func(r *runner.Record) string { return fmt.Sprintf("%.2f", float64(r.Spent.Runs)/r.Spent.CPU) })
-	cases := eachEffort(func(r *runner.Record) float64 { return float64(r.Effort.Cases) / r.Charged })
-	for _, s := range r.subjects {
-		t.row(r.cells(&s, runs, s.Name, "runs")...)
-		t.row(r.cells(&s, cases, "", "checked cases of places and gaps")...)
-	}
-	return []*table{t}
-}
-
 // eachEffort returns a cell that has one figure of each campaign.
 func eachEffort(figure func(*runner.Record) float64) func(runner.Records) string {
 	return eachSeed(func(r *runner.Record) string { return strings.TrimSuffix(fmt.Sprintf("%.1f", figure(r)), ".0") })

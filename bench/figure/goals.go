@@ -3,6 +3,7 @@ package figure
 import (
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 
@@ -35,6 +36,17 @@ func (r *report) goals() []*table {
 		}), goal, level)...)
 	}
 	return []*table{counts, sooner}
+}
+
+// commonTime returns the CPU time that every campaign has had.
+func (r *report) commonTime() float64 {
+	at := math.Inf(1)
+	for _, c := range r.columns {
+		for _, one := range c.Records {
+			at = min(at, one.Spent.CPU)
+		}
+	}
+	return at
 }
 
 // firstHits returns for each goal when a campaign has hit the bins of its crosses, in CPU seconds and in order.

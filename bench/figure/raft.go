@@ -12,20 +12,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/bench/runner"
 )
 
-// ruleFiles have the faults that are injected into etcd/raft. Those of the second were never used for tuning.
-var ruleFiles = []string{"bench/mutants.rules", "bench/slips.rules"}
-
-// readMutants returns the faults that the harness can detect.
-func readMutants() (all []mutant.Mutant, err error) {
-	for _, file := range ruleFiles {
-		some, err := mutant.ReadFile(file)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, some...)
-	}
-	return slices.DeleteFunc(all, func(m mutant.Mutant) bool { return m.Lacks != "" }), nil
-}
+// rulesFile has the faults that are injected into etcd/raft.
+const rulesFile = "bench/mutants.rules"
 
 // unmodifiedRaft is the name of the build without a fault.
 const unmodifiedRaft = "unmodified"
@@ -39,29 +27,12 @@ const quiet = "RAFT_KNOWN=pass"
 // withBug returns a subject in which any failure is the bug.
 func withBug(name, build string, env ...string) runner.Subject {
 	anyFailure := []runner.Bug{{Name: name, Failure: "."}}
-	return runner.Subject{Name: name, Set: Injected, Build: runner.Build{Name: build}, Test: "FuzzRaft", Env: env, Bugs: anyFailure}
-}
-
-// raftSubjects returns etcd/raft as it is, with each of its two stale reads, and with each fault. The
-// name of a build is that of its fault, and copyRaft gives it a directory.
-func raftSubjects() ([]runner.Subject, error) {
-	list := []runner.Subject{
-		{Name: "etcd/raft", Set: Unmodified, Build: runner.Build{Name: unmodifiedRaft}, Test: "FuzzRaft", Env: []string{quiet}, Others: true, Bins: true, Maxima: true},
-		withBug("U1-stale-read-by-removed-leader", unmodifiedRaft),
-		withBug("U3-stale-read-by-lone-voter", unmodifiedRaft, "RAFT_KNOWN=fail", "RAFT_STEPDOWN=always"), // without U1
-	}
-	mutants, err := readMutants()
-	for _, m := range mutants {
-		s := withBug(m.Name, m.Name, quiet)
-		s.Changed, s.Control = mutant.Module+"@"+mutant.Version, &runner.Build{Name: unmodifiedRaft}
-		list = append(list, s)
-	}
-	return list, err
+	return runner.Subject{Name: name, Build: runner.Build{Name: build}, Test: "FuzzRaft", Env: env, Bugs: anyFailure}
 }
 
 // harnessSubjects returns each fault of mutants.rules in the example and in the simulator.
 func harnessSubjects() (list []runner.Subject, err error) {
-	mutants, err := mutant.ReadFile(ruleFiles[0])
+	mutants, err := mutant.ReadFile(rulesFile)
 	for _, m := range mutants {
 		example := withBug(m.Name, ofExample+m.Name)
 		example.Name += ", example"
@@ -103,7 +74,7 @@ func copyRaft(ctx context.Context, dir string, subjects []runner.Subject) error 
 
 // copyMutant returns the directory of the harness. A name that no fault has is the unmodified module.
 func copyMutant(ctx context.Context, dir, name string) (example string, err error) {
-	mutants, err := readMutants()
+	mutants, err := mutant.ReadFile(rulesFile)
 	if err != nil {
 		return "", err
 	}

@@ -21,31 +21,31 @@ var recentEtcd = runner.Subject{
 	Bugs: []runner.Bug{
 		{
 			Name: "etcd 20286", Failure: "watch events are ordered and unique: the watch of a stream",
-			Stages: stagesOf("etcd-20286"), Scenario: "examples/etcd/everything/found/future-watch.scenario",
+			Stages:   stagesOf("etcd-20286"), // found/future-watch.scenario
 			Evidence: `apply\.snapshot: true`,
 		},
 		{
 			Name: "etcd 20387", Failure: "failed to nodeToMember",
-			Stages: stagesOf("etcd-20387"), Scenario: "examples/etcd/everything/found/replayed-promotion.scenario",
+			Stages:   stagesOf("etcd-20387"), // found/replayed-promotion.scenario
 			Evidence: `"shouldApplyV3":false,"error":"membership: too many learner members`,
 		},
 		{
 			Name: "etcd 20615", Failure: "a lease lasts for its TTL|a revoked lease is gone: KeepAlive",
-			Stages: stagesOf("etcd-20615"), Scenario: "examples/etcd/everything/found/late-renewal.scenario",
+			Stages:   stagesOf("etcd-20615"), // found/late-renewal.scenario
 			Evidence: `when func \S+\(\*(lessor\)\.Renew|Lease\)\.(expired|Remaining))\b.*\n(.*\n){0,20}?.*: delay `,
 		},
 		{
 			Name: "etcd 20650", Failure: "revisions follow real time|agrees with the history|agree on the data|recover v3 backend",
-			Stages: stagesOf("etcd-20650"), Scenario: "examples/etcd/everything/found/defragmented-snapshot.scenario",
+			Stages:   stagesOf("etcd-20650"), // found/defragmented-snapshot.scenario
 			Evidence: snapshotAtDefragment(),
 		},
 		{
 			Name: "etcd 21432", Failure: "no request that may have succeeded has written|a request that is refused has no effect",
-			Stages: stagesOf("etcd-21432"), Scenario: "examples/etcd/everything/found/compacted-read.scenario",
+			Stages: stagesOf("etcd-21432"), // found/compacted-read.scenario
 		},
 		{
 			Name: "etcd 21667", Failure: "a majority can add a learner: .*unhealthy cluster",
-			Stages: stagesOf("etcd-21667"), Scenario: "examples/etcd/everything/found/member-down.scenario",
+			Stages: stagesOf("etcd-21667"), // found/member-down.scenario
 		},
 	},
 }

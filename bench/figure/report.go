@@ -32,7 +32,7 @@ type report struct {
 	stages   map[string][]runner.Stage // by file
 }
 
-// Report returns the tables of the figure. It has only totals of hidden subjects.
+// Report returns the tables of the figure.
 func (f *Figure) Report(subjects []runner.Subject, columns []Column) (string, error) {
 	r := &report{Figure: f, subjects: subjects, columns: columns, stages: map[string][]runner.Stage{}}
 	if !slices.ContainsFunc(columns, func(c Column) bool { return len(c.Records) > 0 }) {
@@ -122,9 +122,6 @@ func limitOf(r *runner.Record) string {
 	if r.Limit.Runs > 0 {
 		parts = append(parts, plural.Of(r.Limit.Runs, "run"))
 	}
-	if r.Limit.Events > 0 {
-		parts = append(parts, plural.Of(r.Limit.Events, "event"))
-	}
 	return strings.Join(parts, " or ")
 }
 
@@ -141,17 +138,11 @@ func distinct(records runner.Records, field func(*runner.Record) string) string 
 func (r *report) surprises() *table {
 	t := newTable("Failures that count as no find. The directory finds has the first timeline of each.",
 		"subject", "failure", "campaigns", "the first of them")
-	hidden := 0
 	for _, s := range r.subjects {
 		campaigns := map[string][]string{} // by failure
 		for _, c := range r.columns {
 			for _, one := range c.of(&s) {
-				texts := surprisesOf(&one)
-				if s.Hidden {
-					hidden += min(len(texts), 1)
-					continue
-				}
-				for _, text := range texts {
+				for _, text := range surprisesOf(&one) {
 					campaigns[text] = append(campaigns[text], fmt.Sprintf("%s, seed %d", c.Name, one.Seed))
 				}
 			}
@@ -159,9 +150,6 @@ func (r *report) surprises() *table {
 		for _, text := range slices.Sorted(maps.Keys(campaigns)) {
 			t.row(s.Name, text, len(campaigns[text]), campaigns[text][0])
 		}
-	}
-	if hidden > 0 {
-		t.row("hidden", "-reveal shows them", hidden, "")
 	}
 	return t
 }
@@ -173,19 +161,18 @@ func surprisesOf(r *runner.Record) (texts []string) {
 	return append(texts, r.Notes...)
 }
 
-// CheckControls returns an error if a campaign has had a failure on the fixed variant of a small server.
-// A fixed release of a real server may have other bugs.
+// CheckControls returns an error if a campaign has had a failure on a harness without its bugs.
 func CheckControls(subjects []runner.Subject, columns []Column) error {
 	failed := 0
 	for _, s := range subjects {
 		for _, c := range columns {
-			if s.Set == Fixed && s.Others {
+			if s.Set == Fixed {
 				failed += len(c.of(&s).Filter(func(r *runner.Record) bool { return len(r.Bugs)+len(surprisesOf(r)) > 0 }))
 			}
 		}
 	}
 	if failed > 0 {
-		return fmt.Errorf("a fixed variant has failed in %s (correct the server or its harness)", plural.Of(failed, "campaign"))
+		return fmt.Errorf("a harness without bugs has failed in %s (correct the harness)", plural.Of(failed, "campaign"))
 	}
 	return nil
 }

@@ -1,7 +1,6 @@
 package figure
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/bench/runner"
@@ -29,38 +28,18 @@ func finds(costs []runner.Until) (n int) {
 }
 
 // A unit is how cost is counted.
-type unit struct {
-	name  string
-	value func(runner.Cost) float64
-}
+type unit func(runner.Cost) float64
 
 var (
-	inCPU    = unit{"CPU seconds", func(c runner.Cost) float64 { return c.CPU }}
-	inRuns   = unit{"runs", func(c runner.Cost) float64 { return float64(c.Runs) }}
-	inEvents = unit{"events", func(c runner.Cost) float64 { return float64(c.Events) }}
+	inCPU  unit = func(c runner.Cost) float64 { return c.CPU }
+	inRuns unit = func(c runner.Cost) float64 { return float64(c.Runs) }
 )
 
 func (u unit) of(costs []runner.Until) (all []stat.Cost) {
 	for _, c := range costs {
-		all = append(all, stat.Cost{Value: u.value(c.Cost), Censored: c.Censored})
+		all = append(all, stat.Cost{Value: u(c.Cost), Censored: c.Censored})
 	}
 	return all
-}
-
-// A threshold is the median cost beyond which a bin is rare.
-type threshold struct {
-	cost float64
-	unit unit
-}
-
-func (t threshold) String() string {
-	return fmt.Sprintf("over %.0f %s in the median", t.cost, t.unit.name)
-}
-
-// exceeded also holds if most campaigns have no find.
-func (t threshold) exceeded(costs []runner.Until) bool {
-	median := stat.Median(t.unit.of(costs))
-	return median.Censored || median.Value > t.cost
 }
 
 // A contest is what some bugs, stages or bins of one subject have cost the campaigns of two arms.
@@ -85,13 +64,8 @@ func newContest(base, arm runner.Records, until untilFunc, names []string) (c co
 	return c
 }
 
-// splitContests compares each half of the seeds by the names that are chosen by their cost in the base's
-// other half. Otherwise the base's bad luck would choose them, and count as the arm's merit.
-func splitContests(base, arm runner.Records, until untilFunc, names []string, chosen func([]runner.Until) bool) []contest {
-	return judgedContests(base, base, arm, until, names, chosen)
-}
-
-// judgedContests is splitContests with the names chosen by their cost in a third arm, the judge.
+// judgedContests compares each half of the seeds by the names that are chosen by their cost in the other half of the
+// judge's seeds. The judge may be the base, whose bad luck would otherwise choose them, and count as the arm's merit.
 func judgedContests(judge, base, arm runner.Records, until untilFunc, names []string, chosen func([]runner.Until) bool) (list []contest) {
 	for parity := range uint64(2) {
 		half := func(r *runner.Record) bool { return r.Seed%2 == parity }
@@ -150,28 +124,4 @@ func compared(contests []contest) int {
 		}
 	}
 	return len(all)
-}
-
-// count returns the unit of the figure that is the same on every machine.
-func (f *Figure) count() unit {
-	if f.Limit.Events > 0 {
-		return inEvents
-	}
-	return inRuns
-}
-
-// speedups begins a table of speedups.
-func (r *report) speedups() *table {
-	title := fmt.Sprintf("Speedups over %s with 95%% intervals, on what either arm found. The restricted one counts the limit as\n"+
-		"a find. The last column has how many only the arm found, and only the base.", r.columns[0].Name)
-	return newTable(title, "set", "of", "arm", "compared", "in CPU time", "restricted", "in "+r.count().name, "only")
-}
-
-// addSpeedup adds the geometric mean of the base's cost divided by the arm's, over all names.
-func (r *report) addSpeedup(t *table, set, of, arm string, contests []contest) {
-	if n := compared(contests); n > 0 {
-		cpu, counted := inUnit(contests, inCPU), inUnit(contests, r.count())
-		mine, theirs := only(contests)
-		t.row(set, of, arm, n, stat.SpeedupOf(cpu, stat.PerFind), stat.SpeedupOf(cpu, restricted), stat.SpeedupOf(counted, stat.PerFind), fmt.Sprint(mine, ", ", theirs))
-	}
 }

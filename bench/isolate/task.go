@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"os"
+	"slices"
 )
 
 // name is the name under which the program runs in its namespaces.
@@ -18,13 +19,13 @@ var ErrUnavailable = errors.New("no namespaces (run on Linux, as root or with us
 // Inside reports whether this is the first process of such namespaces.
 func Inside() bool { return os.Args[0] == name && os.Getpid() == 1 }
 
-// Self runs the program again, with the same arguments. It reports whether the caller is that second
-// process. The first one returns when the second has ended.
-func Self(ctx context.Context) (inside bool, err error) {
+// Self runs the program again, with the same arguments and some more. It reports whether the caller is that
+// second process. The first one returns when the second has ended.
+func Self(ctx context.Context, more ...string) (inside bool, err error) {
 	if Inside() {
 		return true, furnish()
 	}
-	return false, run(ctx, os.Args[1:], nil, os.Stdout)
+	return false, run(ctx, slices.Concat(os.Args[1:], more), nil, os.Stdout)
 }
 
 // An answer is what [Serve] writes.

@@ -2,7 +2,6 @@
 // few replacements in the source, which are applied to a copy before it is built.
 //
 //	mutant H01-readindex-before-term-commit
-//	# lacks: what a harness would need to notice it
 //	file raft.go
 //	find "if !r.committedEntryInCurrentTerm() {\n\t\t\tr.pending"
 //	replace "if false {\n\t\t\tr.pending"
@@ -12,7 +11,4 @@
 // the root of the module, with slashes. The two strings are quoted as in Go. The
 // first must occur exactly once in the file, after the edits before it: a rule that
 // no longer fits, or fits twice, would make another fault than its name says.
-//
-// A comment "# lacks: WHAT" on the line after the name marks a mutant that the
-// harness cannot detect, with the reason.
 package mutant

@@ -13,7 +13,7 @@ import (
 func TestParse(t *testing.T) {
 	const rules = `# Two faults.
 mutant one
-# lacks: a clock
+# The first.
 file a.go
 find "x\ty"
 replace ` + "`z`" + `
@@ -21,7 +21,6 @@ replace ` + "`z`" + `
 mutant two
 file a.go
 # A comment anywhere.
-# lacks: nothing, because it is not on the line after the name
 find "a"
 replace "b"
 	file sub/b.go
@@ -32,7 +31,7 @@ replace ""
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(ms) != 2 || ms[0].Name != "one" || ms[0].Lacks != "a clock" || ms[1].Lacks != "" || len(ms[1].Edits) != 2 {
+	if len(ms) != 2 || ms[0].Name != "one" || len(ms[1].Edits) != 2 {
 		t.Fatalf("parsed %+v", ms)
 	}
 	if e := ms[0].Edits[0]; e.File != "a.go" || e.Find != "x\ty" || e.Replace != "z" {

@@ -16,7 +16,6 @@ import (
 type Mutant struct {
 	Name  string
 	Edits []Edit
-	Lacks string         // why the harness cannot detect it; empty if it can
 	Pos   token.Position // of the name
 }
 
@@ -55,22 +54,13 @@ type parser struct {
 	at      map[string]token.Position // where names are declared
 	pos     token.Position            // of the line
 	last    string                    // word of the last line other than comments; "" before the first
-	named   bool                      // the last line is the name of a mutant
 	bad     bool                      // the mutant has a mistake: report no more about the order of its lines
 	errs    annot.Errors
 }
 
 func (p *parser) line(s string) {
-	named := p.named
-	p.named = false
 	text := strings.TrimSpace(s)
-	if text == "" {
-		return
-	}
-	if text[0] == '#' {
-		if what, ok := strings.CutPrefix(strings.TrimSpace(text[1:]), "lacks:"); ok && named {
-			p.current().Lacks = strings.TrimSpace(what)
-		}
+	if text == "" || text[0] == '#' {
 		return
 	}
 	p.pos.Column += len(s) - len(strings.TrimLeft(s, " \t"))
@@ -93,7 +83,7 @@ func (p *parser) line(s string) {
 }
 
 func (p *parser) begin(name string, pos token.Position) {
-	p.bad, p.named = false, true
+	p.bad = false
 	switch at, ok := p.at[name]; {
 	case name == "" || strings.ContainsAny(name, " \t\"`"):
 		p.fail(pos, fmt.Sprintf("%q is not a name", name), "write mutant and one word")

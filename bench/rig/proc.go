@@ -1,8 +1,6 @@
 package rig
 
 import (
-	"bytes"
-	"fmt"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -31,15 +29,6 @@ func Reap() {
 			return
 		}
 	}
-}
-
-// Parent is the parent of a process, or 0 if the process has ended.
-func Parent(pid int) (parent int) {
-	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
-	rest := string(text[bytes.LastIndexByte(text, ')')+1:]) // its name may have blanks and brackets
-	var state string
-	fmt.Sscan(rest, &state, &parent) // it fails if the file is gone
-	return parent
 }
 
 // Running returns the processes whose program is wanted. A program is the path of its

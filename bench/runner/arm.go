@@ -2,7 +2,6 @@ package runner
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
@@ -13,11 +12,8 @@ type Arm struct {
 	Name  string
 	About string
 
-	X       []string // NAME=VALUE, as for -x
-	Goal    string   // as for -goal
-	Bare    bool     // the build has none of the subject's sidecars
-	Aimed   bool     // the search is told the subject's Aims, or without any its Changed
-	Changed bool     // the search is told the subject's Changed
+	X    []string // NAME=VALUE, as for -x
+	Goal string   // as for -goal
 
 	Engine      Engine // "" is ijongo's own
 	Specialized bool   // it searches the subject's Specialized
@@ -34,12 +30,8 @@ const (
 var Arms = []Arm{
 	{Name: Default, About: "ijongo fuzz without flags"},
 	{Name: Random, About: "random search of a cluster or of nodes", X: []string{"steer=off"}},
-	{Name: "default-bare", About: "default, without the sidecars", Bare: true},
-	{Name: "random-bare", About: "random, without the sidecars", X: []string{"steer=off"}, Bare: true},
-	{Name: "aimed", About: "aimed at the functions of the bug report, or else at the fix", Aimed: true},
-	{Name: "changed", About: "aimed at all that differs from the version without the bug", Changed: true},
-	{Name: Swarm, About: "random search of a library", X: []string{"feedback=none"}},
-	{Name: "edges", About: "a library, guided by code edges alone", X: []string{"feedback=edges"}},
+	{Name: Swarm, About: "random search of bytes", X: []string{"feedback=none"}},
+	{Name: "edges", About: "a search of bytes, guided by code edges alone", X: []string{"feedback=edges"}},
 	{Name: "simulator", About: "default, in the library's specialized simulator", Specialized: true},
 	{Name: "simulator-swarm", About: "swarm, in the library's specialized simulator", X: []string{"feedback=none"}, Specialized: true},
 	{Name: "gofuzz", About: "plain go test -fuzz", Engine: GoFuzz},
@@ -49,7 +41,6 @@ var Arms = []Arm{
 	{Name: "goal-membership", About: "default, with -goal membership", Goal: "membership"},
 	{Name: "goal-replication", About: "default, with -goal replication", Goal: "replication"},
 	{Name: "goal-reads", About: "default, with -goal reads", Goal: "reads"},
-	{Name: "goal-protocol", About: "default, with -goal protocol", Goal: "protocol"},
 }
 
 // without begins the name of an arm that leaves out some mutators or rules, as in without-gaps-recipes.
@@ -72,11 +63,7 @@ func ArmNamed(name string) (Arm, error) {
 
 // Fits reports whether the subject has what the arm needs.
 func (a *Arm) Fits(s *Subject) bool {
-	if a.Specialized && s.Specialized == nil || a.Engine == GoFuzz && !s.Plain {
-		return false
-	}
-	aims, changed := a.aim(s)
-	return !a.Aimed && !a.Changed || len(aims) > 0 || changed != ""
+	return (!a.Specialized || s.Specialized != nil) && (a.Engine != GoFuzz || s.Plain)
 }
 
 // Searches returns what the arm searches of a subject that fits it.
@@ -85,17 +72,6 @@ func (a *Arm) Searches(s Subject) Subject {
 		return *s.Specialized
 	}
 	return s
-}
-
-// aim returns the values of -aim and -changed.
-func (a *Arm) aim(s *Subject) (aims []string, changed string) {
-	switch {
-	case a.Aimed && len(s.Aims) > 0:
-		return slices.Clone(s.Aims), ""
-	case a.Aimed || a.Changed:
-		return nil, s.Changed
-	}
-	return nil, ""
 }
 
 // apply gives a search the flags of the arm that do not change the build.

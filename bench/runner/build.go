@@ -16,8 +16,6 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/simulator/abi"
-	"github.com/ijongo/ijongo/rewrite"
-	"github.com/ijongo/ijongo/rewrite/mutant"
 )
 
 // checkout is the source of all targets. A benchmark has no use for the progress of builds.
@@ -31,25 +29,12 @@ func fileName(words ...string) string {
 }
 
 // buildName returns the name of the job's build. Jobs with the same one have the same binary.
-func (j *Job) buildName() string {
-	words := []string{j.Subject.Build.Name, j.Subject.Test}
-	if j.Arm.Bare {
-		words = append(words, "bare")
-	}
-	if aims, changed := j.Arm.aim(&j.Subject); len(aims) > 0 || changed != "" {
-		words = append(words, fmt.Sprintf("%.4x", sha256.Sum256(fmt.Append(nil, aims, changed))))
-	}
-	return fileName(words...)
-}
+func (j *Job) buildName() string { return fileName(j.Subject.Build.Name, j.Subject.Test) }
 
 // sidecars returns those that guide the job. The list is not nil, which would mean those in the directory.
 func (j *Job) sidecars() (paths []string, err error) {
 	b := &j.Subject.Build
-	switch {
-	case j.Arm.Bare:
-	case b.Sidecars != nil:
-		paths = b.Sidecars
-	default:
+	if paths = b.Sidecars; paths == nil {
 		paths, err = buildid.Sidecars(b.Dir)
 	}
 	return append([]string{}, paths...), err
@@ -65,9 +50,7 @@ func (j *Job) search(ctx context.Context, dir string, sidecars []string) (*fuzzi
 	s.Spec.Package, s.Spec.Run, s.Spec.Dir = pkg, "^"+subject.Test+"$", dir
 	info, c := &s.Spec.Info, &s.Config
 	info.Annotations, info.Instrument, info.With = sidecars, strings.Join(subject.Build.Instrument, ","), subject.Build.With
-	info.Skip, s.Spec.Mutants = subject.Build.Skip, subject.Mutant != ""
 	info.Set, info.Env, info.Date = subject.Settings, slices.Clone(subject.Env), abi.FixedDate
-	info.Aims, info.Changed = j.Arm.aim(subject)
 	c.Workers, c.KeepGoing, c.Unminimized, c.ConfirmOnce, c.Which = 1, true, true, true, subject.which()
 	if err := errors.Join(j.Arm.apply(&s), s.Check()); err != nil {
 		return nil, err
@@ -102,28 +85,17 @@ func (j *Job) prepare(ctx context.Context, dir string) (*campaign.Folder, error)
 	folder := opened.Config.Folder
 	j.Config = opened.Config
 	j.Config.Folder = nil
-	if err := errors.Join(stages.checkBuild(opened.Binary.Manifest, sidecars), j.mutate(opened.Binary.Manifest), j.identify()); err != nil {
+	if err := errors.Join(stages.checkBuild(opened.Binary.Manifest, sidecars), j.identify()); err != nil {
 		return nil, errors.Join(err, folder.Close())
 	}
 	return folder, nil
-}
-
-// mutate turns on the subject's mutant, if it has one.
-func (j *Job) mutate(m *rewrite.Manifest) error {
-	name := j.Subject.Mutant
-	j.Config.Target.Mutant = 1 + slices.IndexFunc(m.Mutants, func(m mutant.Mutant) bool { return m.Name == name })
-	if name != "" && j.Config.Target.Mutant == 0 {
-		return fmt.Errorf("the build has no mutant %s (go run ./bench mutants -save lists them again)", name)
-	}
-	return nil
 }
 
 // identify sets Setup. The binary has the search, and Code also stands for the programs of a cluster.
 func (j *Job) identify() error {
 	binary, err := os.ReadFile(j.Config.Target.Binary)
 	subject, arm := j.Subject, j.Arm
-	subject.Hidden, subject.Control, arm.About = false, nil, "" // they change no run
-	subject.Specialized = nil
+	subject.Control, subject.Specialized, arm.About = nil, nil, "" // they change no run
 	j.Setup = fmt.Sprintf("%.6x", sha256.Sum256(fmt.Append(binary, j.Config.Code, subject, arm)))
 	return err
 }

@@ -2,7 +2,7 @@
 //
 // A [Subject] is a harness with its settings and its bugs. An [Arm] is a way to search: some flags of
 // ijongo fuzz. A [Job] is one campaign of an arm on a subject, with a seed and a limit. Its [Record] has
-// the cost of each first find: of a bug, a stage, a bin, or a value of a max.
+// the cost of each first find: of a bug, a stage or a bin.
 //
 // A campaign is built and configured by the code of ijongo fuzz, as with -workers 1 -keep-going -shrink off and a
 // fixed -date. It starts with an empty corpus, in its own PID and network namespaces, and ends at its limit or when
@@ -19,7 +19,7 @@
 // A bug may declare the states that lead to it, so that a search that misses the bug still shows how close it came.
 // These [Stage]s are covers that only observe. The campaign counts the runs that reach each, and makes the same runs
 // as without them (go test -run ChangeNoRun_Slow). Like any change of the code, they move the addresses of objects,
-// so all arms have them in their build. [Reaches] tells which of them a scenario reaches.
+// so all arms have them in their build.
 //
 // Paths are relative to the current directory, which for the benchmarks is the root of the repository.
 package runner

@@ -11,7 +11,6 @@ import (
 // so a few short campaigns tell two searches apart.
 type Effort struct {
 	Changes int    // distinct ones that were checked across a restart
-	Cases   int    // of places and gaps, that have passed the checks
 	Live    uint64 // faults after a successful request
 	Bugs    map[string]Attempts
 }
@@ -32,11 +31,8 @@ func effortOf(bugs []Bug, crosses []cover.Cross, account *wire.Account, failed m
 	}
 	var changes []wire.CrossRow
 	for _, c := range crosses {
-		switch c.Name {
-		case "changes":
+		if c.Name == "changes" {
 			changes = c.Rows
-		case "places", "gaps":
-			e.Cases += cover.TotalOf(c).Hit
 		}
 	}
 	for _, row := range changes {

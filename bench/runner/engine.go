@@ -67,9 +67,8 @@ type engineRun struct {
 
 // runEngine searches until the watcher has seen enough.
 func (j *Job) runEngine(ctx context.Context, w *watcher) (err error) {
-	limitsOnlyCPU := j.Limit == Cost{CPU: j.Limit.CPU}
-	if !limitsOnlyCPU {
-		return errors.New("this arm counts no runs or events (limit it with -cpu alone)")
+	if j.Limit.Runs > 0 {
+		return errors.New("this arm counts no runs (limit it with -cpu alone)")
 	}
 	e := &engineRun{Job: j, watcher: w}
 	if e.dir, err = os.MkdirTemp("", "ijongo-engine-"); err != nil {

@@ -22,8 +22,6 @@ type Job struct {
 	Seed    uint64
 	Limit   Cost // what is 0 has none
 
-	Scenarios map[string]string // by bug: the file for its first find, as a scenario of the package
-
 	// The Runner sets these.
 	Control campaign.Target // of the subject, if it has one
 	Config  campaign.Config // as ijongo fuzz has it, without the seed, the limits and a folder
@@ -45,18 +43,14 @@ func (j *Job) timeout() time.Duration {
 // run runs the campaign in this process.
 func (j *Job) run(ctx context.Context) (*Record, error) {
 	c := j.Config
-	c.Seed, c.Execs, c.Events, c.Timeout = j.Seed, j.Limit.Runs, j.Limit.Events, j.timeout()
+	c.Seed, c.Execs, c.Timeout = j.Seed, j.Limit.Runs, j.timeout()
 	d, err := campaign.Describe(ctx, c.Target, c.Timeout)
 	if err != nil {
 		return nil, err
 	}
-	replays := &replays{Job: j, runner: campaign.NewRunner(c.Target, c.Timeout), inputs: map[string][]byte{}}
+	replays := &replays{Job: j, runner: campaign.NewRunner(c.Target, c.Timeout)}
 	defer replays.runner.Fresh()
 	w := newWatcher(j, d, func(name string, input []byte) (wire.Outcome, error) { return replays.play(ctx, name, input) })
-	if j.Subject.Mutant != "" {
-		j.Control = c.Target
-		j.Control.Mutant = 0
-	}
 	if j.Control.Binary != "" {
 		control := campaign.NewRunner(j.Control, c.Timeout)
 		defer control.Fresh()
@@ -77,7 +71,7 @@ func (j *Job) run(ctx context.Context) (*Record, error) {
 	if err := cmp.Or(ctx.Err(), err, w.err); err != nil {
 		return nil, err
 	}
-	if !w.over && j.Limit.Runs == 0 && j.Limit.Events == 0 {
+	if !w.over && j.Limit.Runs == 0 {
 		return nil, errors.New("the campaign ended before its limit")
 	}
 	if j.Subject.Effort {
@@ -85,13 +79,6 @@ func (j *Job) run(ctx context.Context) (*Record, error) {
 	}
 	if j.Subject.Others {
 		w.noteAside(result.Aside)
-	}
-	for _, b := range j.Subject.Bugs {
-		if w.Found(b.Name) && j.Scenarios[b.Name] != "" {
-			if err := replays.saveScenario(ctx, &b); err != nil {
-				return nil, fmt.Errorf("the scenario of %s: %w", b.Name, err)
-			}
-		}
 	}
 	return &w.Record, nil
 }
@@ -106,8 +93,7 @@ func (j *Job) FindPath(bug string) string {
 type replays struct {
 	*Job
 	runner *campaign.Runner
-	last   *wire.Outcome     // several bugs may fail the same check
-	inputs map[string][]byte // the last of each bug
+	last   *wire.Outcome // several bugs may fail the same check
 }
 
 // play replays an input with a timeline, and keeps both, so that a reader can check that it is the bug.
@@ -119,31 +105,9 @@ func (r *replays) play(ctx context.Context, bug string, input []byte) (wire.Outc
 		}
 		r.last = &o
 	}
-	r.inputs[bug] = input
 	if err := os.MkdirAll(r.Finds, 0o755); err != nil {
 		return *r.last, err
 	}
 	path, text := r.FindPath(bug), r.last.Text+"\n"+strings.Join(r.last.Timeline, "\n")+"\n"
 	return *r.last, errors.Join(os.WriteFile(path+".input", input, 0o644), os.WriteFile(path+".txt", []byte(text), 0o644))
-}
-
-// saveScenario writes the find of a bug with the settings that ijongo replay needs to build it.
-func (r *replays) saveScenario(ctx context.Context, b *Bug) error {
-	subject := &r.Subject
-	info := campaign.Info{Target: subject.Test, With: subject.Build.With}
-	info.Passes, info.Env = subject.Known, subject.Env
-	s, o, err := info.Scenario(ctx, r.runner, r.Config.Target.Dir, r.inputs[b.Name])
-	if err != nil {
-		return err
-	}
-	if !b.Matches(&o) {
-		return errors.New("it does not fail as its input does")
-	}
-	for _, path := range subject.Build.Sidecars {
-		if path, err = filepath.Rel(subject.Build.Dir, path); err != nil {
-			return err
-		}
-		s.Build.Annotations = append(s.Build.Annotations, path)
-	}
-	return os.WriteFile(r.Scenarios[b.Name], s.Format(), 0o644)
 }

@@ -18,9 +18,8 @@ const format = 2
 
 // A Cost is what a search has spent.
 type Cost struct {
-	CPU    float64 `json:",omitempty"` // seconds
-	Runs   uint64  `json:",omitempty"` // a branch from a snapshot is one
-	Events uint64  `json:",omitempty"` // of schedules; those that a snapshot has saved are free
+	CPU  float64 `json:",omitempty"` // seconds
+	Runs uint64  `json:",omitempty"` // a branch from a snapshot is one
 }
 
 // exceeds reports whether a cost is beyond a limit. A worker stops by itself at the limit of runs.
@@ -30,9 +29,6 @@ func (c Cost) exceeds(limit Cost) bool { return c != c.within(limit) }
 func (c Cost) within(limit Cost) Cost {
 	if limit.CPU > 0 {
 		c.CPU = min(c.CPU, limit.CPU)
-	}
-	if limit.Events > 0 {
-		c.Events = min(c.Events, limit.Events)
 	}
 	return c
 }
@@ -55,13 +51,12 @@ type Record struct {
 	Complete  bool `json:",omitempty"` // it has found every bug
 	Shortened bool `json:",omitempty"` // Limit and Spent have less CPU time than it had; its counts of runs are of all
 
-	Bugs   map[string]Cost    `json:",omitempty"` // until each first find
-	Bins   map[string]Cost    `json:",omitempty"` // until each first hit
-	Stages map[string]Visits  `json:",omitempty"`
-	Best   map[string][]Level `json:",omitempty"` // of each max, rising
-	Others []Other            `json:",omitempty"`
-	Notes  []string           `json:",omitempty"` // on failures that were not credited
-	Effort *Effort            `json:",omitempty"`
+	Bugs   map[string]Cost   `json:",omitempty"` // until each first find
+	Bins   map[string]Cost   `json:",omitempty"` // until each first hit
+	Stages map[string]Visits `json:",omitempty"`
+	Others []Other           `json:",omitempty"`
+	Notes  []string          `json:",omitempty"` // on failures that were not credited
+	Effort *Effort           `json:",omitempty"`
 
 	// These CPU seconds check the accounting, since the search reports its own time.
 	Charged float64 // the last that it has reported
@@ -74,15 +69,6 @@ type Visits struct {
 	First Cost   // until the end of the first of them
 	Runs  uint64 // of those in Spent
 }
-
-// A Level is a record of a max annotation.
-type Level struct {
-	Value float64
-	Cost
-}
-
-// Edges is the name under which Best has the number of edges.
-const Edges = "(edges)"
 
 // An Other is a failure that is none of the subject's bugs.
 type Other struct {
@@ -135,31 +121,11 @@ func (r *Record) UntilStage(name string) Until {
 	return r.censor(v.First, found)
 }
 
-// UntilLevel returns the cost until a max had at least some value.
-func (r *Record) UntilLevel(name string, value float64) Until {
-	for _, l := range r.Best[name] {
-		if l.Value >= value {
-			return r.censor(l.Cost, true)
-		}
-	}
-	return r.censor(Cost{}, false)
-}
-
 func (r *Record) censor(at Cost, found bool) Until {
 	if !found || at.CPU > r.Spent.CPU {
 		return Until{r.Spent, true}
 	}
 	return Until{Cost: at}
-}
-
-// BestAt returns the value that a max had after some CPU time.
-func (r *Record) BestAt(name string, cpu float64) (value float64) {
-	for _, l := range r.Best[name] {
-		if l.CPU <= cpu {
-			value = l.Value
-		}
-	}
-	return value
 }
 
 // until returns the record with a shorter limit of CPU time, so that later finds are censored. Its
@@ -226,9 +192,8 @@ func appendRecord(file string, r *Record) error {
 // answer returns a record that makes it needless to run a job, or nil.
 func (list Records) answer(j *Job) *Record {
 	for i, r := range slices.Backward(list) {
-		sameCounts := r.Limit.Runs == j.Limit.Runs && r.Limit.Events == j.Limit.Events
 		longEnough := r.Complete || r.Limit.CPU == 0 || j.Limit.CPU > 0 && r.Limit.CPU >= j.Limit.CPU
-		if r.Setup == j.Setup && r.Seed == j.Seed && sameCounts && longEnough && j.Scenarios == nil {
+		if r.Setup == j.Setup && r.Seed == j.Seed && r.Limit.Runs == j.Limit.Runs && longEnough {
 			return &list[i]
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -21,9 +20,8 @@ func failure(seconds int, text, again string) wire.Message {
 }
 
 func watch(bugs []Bug, messages ...wire.Message) *watcher {
-	d := &wire.Description{Annotations: []ijon.Annotation{{Verb: ijon.VerbMax, Name: "term"}, {Verb: ijon.VerbMin, Name: "lag"}}}
-	j := &Job{Subject: Subject{Bugs: bugs, Maxima: true}, Limit: Cost{CPU: 60, Events: 1000}}
-	w := newWatcher(j, d, func(_ string, input []byte) (wire.Outcome, error) {
+	j := &Job{Subject: Subject{Bugs: bugs}, Limit: Cost{CPU: 60}}
+	w := newWatcher(j, new(wire.Description), func(_ string, input []byte) (wire.Outcome, error) {
 		return wire.Outcome{Fault: wire.Violated, Text: string(input), Timeline: strings.Fields(string(input))}, nil
 	})
 	for _, m := range messages {
@@ -45,11 +43,6 @@ func TestWatcherTimesConfirmedFinds(t *testing.T) {
 	}
 	if late := watch(bugs, failure(61, "stale", "stale")); !late.over || late.UntilBug("A") != (Until{Cost{CPU: 60}, true}) {
 		t.Errorf("after the limit: %+v", late.Record)
-	}
-	long := failure(1, "stale", "stale")
-	long.Spent.Events = 1001
-	if late := watch(bugs, long); !late.over || late.Found("A") || late.Spent.Events != 1000 {
-		t.Errorf("after the limit of events: %+v", late.Record)
 	}
 }
 
@@ -101,19 +94,6 @@ func TestWatcherCountsStages(t *testing.T) {
 	w := watch(nil, runs(1, 10, nil), runs(2, 3, map[string]uint64{"a": 1}), runs(3, 7, map[string]uint64{"a": 4}), runs(61, 9, map[string]uint64{"b": 1}))
 	if want := (map[string]Visits{"a": {Cost{CPU: 2, Runs: 13}, 5}}); !reflect.DeepEqual(w.Stages, want) || w.Spent.Runs != 20 {
 		t.Errorf("%v in %d runs, want %v in 20", w.Stages, w.Spent.Runs, want)
-	}
-}
-
-func TestWatcherRecordsMaxima(t *testing.T) {
-	best := func(seconds int, id int32, value string) wire.Message {
-		return wire.Message{Spent: spent(seconds), Stats: &wire.Stats{Best: []wire.Best{{ID: id, Value: value}}}}
-	}
-	w := watch(nil, best(1, 0, "2"), best(2, 0, "2"), best(3, 1, "9"), best(4, 0, "5"))
-	if want := []Level{{2, Cost{CPU: 1}}, {5, Cost{CPU: 4}}}; len(w.Best) != 1 || !slices.Equal(w.Best["term"], want) {
-		t.Errorf("%v, want %v", w.Best, want)
-	}
-	if w.BestAt("term", 3) != 2 || w.UntilLevel("term", 3).CPU != 4 || !w.UntilLevel("term", 6).Censored {
-		t.Errorf("wrong lookups in %v", w.Best)
 	}
 }
 

@@ -147,11 +147,7 @@ func (r *Runner) run(ctx context.Context, j *Job) (*Record, error) {
 		return nil, fmt.Errorf("%s, %s, seed %d: %w", j.Subject.Name, j.Arm.Name, j.Seed, err)
 	}
 	record.Commit, record.Machine = r.Commit, r.Machine
-	if j.Subject.Hidden {
-		r.logf("a hidden subject, %s, seed %d", j.Arm.Name, j.Seed)
-	} else {
-		r.logf("%v", record)
-	}
+	r.logf("%v", record)
 	return record, appendRecord(r.Results(), record)
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"flag"
 	"fmt"
 	"hash/crc32"
 	"io"
@@ -20,8 +19,6 @@ import (
 	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
-
-var server = flag.String("server", "", "compare the runs of the small server in `DIR` instead, with and without its stages")
 
 // builds is shared by the tests, since a build costs more than their campaigns.
 var builds string
@@ -131,25 +128,22 @@ func TestStagesChangeNoRun_Slow(t *testing.T) {
 	staged := ledger
 	staged.Settings = []string{"variant=telling"}
 	runs := map[string]uint64{Default: 60, Random: 20}
-	if *server != "" {
-		staged, runs = subjectIn(*server), map[string]uint64{Default: 200, Random: 50}
-	}
 	plain, failures := staged, 0
 	plain.Build.Name, plain.Bugs = "plain", nil
-	for _, arm := range []string{"default", "random", "default-bare", "random-bare"} {
-		n := runs[strings.TrimSuffix(arm, "-bare")]
+	for _, arm := range []string{Default, Random} {
+		n := runs[arm]
 		with, reached := traceOf(t, prepared(t, staged, armNamed(t, arm), n))
 		without, _ := traceOf(t, prepared(t, plain, armNamed(t, arm), n))
 		if a, b := firstDifference(with.lines(t), without.lines(t)); a != b {
 			t.Errorf("%s: the first difference is, with stages and without:\n%s\n%s", arm, a, b)
 		}
-		if steered := with.Steering[0] > 0; len(reached) == 0 && *server == "" || steered != strings.HasPrefix(arm, Default) {
+		if steered := with.Steering[0] > 0; len(reached) == 0 || steered != (arm == Default) {
 			t.Errorf("%s: the comparison shows too little: stages %v, and %d steered runs", arm, reached, with.Steering[0])
 		}
 		t.Logf("%s: %d runs, of which these reached each stage: %v", arm, with.End.Execs, reached)
 		failures += len(with.Failures)
 	}
-	if failures == 0 && *server == "" {
+	if failures == 0 {
 		t.Error("no run has told its hash")
 	}
 }
@@ -165,31 +159,10 @@ func TestStagesCountRunsAndBranches_Slow(t *testing.T) {
 	}
 }
 
-func TestScenarioReachesStages_Slow(t *testing.T) {
-	testslow.SkipUnlessAsked(t)
-	b := ledger.Bugs[0]
-	check := func(failed bool, reached, missed string) {
-		t.Helper()
-		r, err := Reaches(t.Context(), builds, &ledger, &b)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if r.Failed != failed || namesOf(r.Reached) != reached || namesOf(r.Missed) != missed {
-			t.Errorf("%s: %+v", b.Scenario, r)
-		}
-	}
-	check(true, "starts fourthDeposit restartsWithThree", "")
-	b.Scenario = filepath.Join(t.TempDir(), "short.scenario")
-	if err := os.WriteFile(b.Scenario, []byte("ijongo scenario 1\nat 100ms: do deposit on a\nexpect \"lost\"\n"), 0o644); err != nil {
-		t.Fatal(err)
-	}
-	check(false, "starts", "fourthDeposit restartsWithThree")
-}
-
 func TestRunnerRecordsAndResumes_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
 	telling := ledger
-	telling.Name, telling.Settings, telling.Hidden = "telling", []string{"variant=telling"}, true
+	telling.Name, telling.Settings = "telling", []string{"variant=telling"}
 	jobs := []Job{
 		{Subject: ledger, Arm: armNamed(t, Default), Seed: testseed.Of(1), Limit: Cost{Runs: 5000}},
 		{Subject: telling, Arm: armNamed(t, Default), Seed: testseed.Of(1), Limit: Cost{Runs: 50}},
@@ -213,8 +186,8 @@ func TestRunnerRecordsAndResumes_Slow(t *testing.T) {
 	if other.Complete || other.Spent.Runs != 50 || !slices.ContainsFunc(other.Others, func(o Other) bool { return o.Key == "the run is secret" }) {
 		t.Errorf("the campaign with another failure: %+v", other)
 	}
-	if text := log.String(); !strings.Contains(text, "found lost") || strings.Contains(text, "telling") || strings.Contains(text, "secret") {
-		t.Errorf("the log must have the find, and nothing of the hidden subject:\n%s", text)
+	if text := log.String(); !strings.Contains(text, "found lost") {
+		t.Errorf("the log lacks the find:\n%s", text)
 	}
 	r.Log = io.Discard
 	if _, err := r.Run(t.Context(), jobs); err != nil {

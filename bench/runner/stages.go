@@ -1,24 +1,13 @@
 package runner
 
 import (
-	"context"
 	"fmt"
 	"go/token"
 	"os"
-	"path/filepath"
 	"slices"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
-	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
-	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
-	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
-	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/rewrite"
-	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/tool/scenario"
-	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
-	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A Stage is a state on the way to a bug. The stages of one bug are the lines of a sidecar, in the
@@ -165,121 +154,4 @@ func (s *stages) checkBuild(manifest *rewrite.Manifest, others []string) error {
 		}
 	}
 	return nil
-}
-
-// A Reach is the stages that one run has reached.
-type Reach struct {
-	Reached, Missed []Stage
-	Failed          bool   // as the scenario expects
-	Seed            uint64 // of the run
-}
-
-// furtherSeeds are tried if a scenario does not fail with its own: a build with stages is not the one
-// that it was recorded with.
-const furtherSeeds = 20
-
-// Reaches plays the Scenario of a bug until a seed fails as expected, and returns which of the bug's
-// stages that run has reached. If no seed fails, the run is that of the scenario's own seed. The target
-// is built below dir, as the scenario says and with the stages.
-func Reaches(ctx context.Context, dir string, s *Subject, b *Bug) (*Reach, error) {
-	stages, err := ReadStages(b.Stages)
-	if err != nil {
-		return nil, err
-	}
-	played, err := judge.ReadScenario(b.Scenario)
-	if err != nil {
-		return nil, err
-	}
-	t, err := openScenario(ctx, dir, s, played)
-	if err != nil {
-		return nil, err
-	}
-	binary, err := t.Build(ctx)
-	if err != nil {
-		return nil, err
-	}
-	d, err := t.Describe(ctx, binary)
-	if err != nil {
-		return nil, err
-	}
-	r := campaign.NewRunner(t.Process(binary), longestRun)
-	defer r.Fresh()
-	o, seed, err := playUntilFailure(ctx, r, played)
-	if err != nil {
-		return nil, err
-	}
-	reach := &Reach{Failed: rules.Expected(played.Scenario, o), Seed: seed}
-	hit := hitItems(d.Items, o.Touched)
-	for _, stage := range stages {
-		if hit[stage.Name] {
-			reach.Reached = append(reach.Reached, stage)
-		} else {
-			reach.Missed = append(reach.Missed, stage)
-		}
-	}
-	return reach, nil
-}
-
-// openScenario returns the target of a scenario, with the stages of all bugs of the subject, so that
-// the bugs can share a build.
-func openScenario(ctx context.Context, dir string, s *Subject, played *judge.Scenario) (*target.Target, error) {
-	pkg, err := filepath.Abs(s.Build.Dir)
-	if err != nil {
-		return nil, err
-	}
-	spec := fuzzing.New(checkout).Spec
-	spec.Package, spec.Run, spec.Dir = pkg, "^"+s.Test+"$", filepath.Join(dir, fileName(s.Build.Name, s.Test, "scenario"))
-	info := &spec.Info
-	info.Use(played.Scenario, pkg)
-	if info.Annotations == nil {
-		if info.Annotations, err = buildid.Sidecars(pkg); err != nil {
-			return nil, err
-		}
-	}
-	for _, file := range s.stageFiles() {
-		if file, err = filepath.Abs(file); err != nil {
-			return nil, err
-		}
-		if !slices.Contains(info.Annotations, file) {
-			info.Annotations = append(info.Annotations, file)
-		}
-	}
-	t, err := checkout.Open(ctx, spec)
-	if err != nil {
-		return nil, err
-	}
-	t.Scenario = played
-	return t, nil
-}
-
-// playUntilFailure returns the first run that fails as the scenario expects, or else the first run.
-func playUntilFailure(ctx context.Context, r *campaign.Runner, played *judge.Scenario) (first wire.Outcome, seed uint64, err error) {
-	for n := range uint64(1 + furtherSeeds) {
-		s := played.Clone()
-		s.Seed += n
-		o, err := r.Touch(ctx, s.Format())
-		switch {
-		case err != nil:
-			return o, 0, err
-		case o.Played != nil && o.Played.Refused != nil:
-			return o, 0, played.Errorf(scenario.Pos{}, "%s", o.Played.Refused.Text)
-		case rules.Expected(s, o):
-			return o, s.Seed, nil
-		case n == 0:
-			first = o
-		}
-	}
-	return first, played.Seed, nil
-}
-
-// hitItems returns the names of the items whose first bin a run has hit.
-func hitItems(items []ijon.Item, touched *wire.Touched) map[string]bool {
-	hit, bin := map[string]bool{}, uint32(0)
-	for _, item := range items {
-		if touched != nil && item.Group == "" && slices.Contains(touched.Bins, bin) {
-			hit[item.Name] = true
-		}
-		bin += uint32(len(item.Bins))
-	}
-	return hit
 }

@@ -78,10 +78,7 @@ func TestStagesMustNotChangeTheBuild(t *testing.T) {
 	}
 }
 
-var ledger = subjectIn("testdata/ledger")
-
-// subjectIn returns a server in the layout of the small ones.
-func subjectIn(dir string) Subject {
-	bug := Bug{Name: "lost", Failure: "no deposit is lost", Stages: dir + "/testdata/stages.ijon", Scenario: dir + "/testdata/bug.scenario"}
-	return Subject{Name: "ledger", Build: Build{Name: "ledger", Dir: dir}, Test: "FuzzServer", Bugs: []Bug{bug}, Others: true}
+var ledger = Subject{
+	Name: "ledger", Build: Build{Name: "ledger", Dir: "testdata/ledger"}, Test: "FuzzServer", Others: true,
+	Bugs: []Bug{{Name: "lost", Failure: "no deposit is lost", Stages: "testdata/ledger/testdata/stages.ijon"}},
 }

@@ -30,19 +30,10 @@ type Subject struct {
 	// Specialized is the subject in a simulator that was written for its library, or nil.
 	Specialized *Subject
 
-	// Mutant names one of ijongo mutants, which is on in all runs. The control is the same build with none on.
-	Mutant string
-
-	Aims    []string // as for -aim, in the arms that are told functions
-	Changed string   // as for -changed, in the arms that are told a change
-
 	Plain  bool // go test -fuzz can search it
 	Others bool // failures that are none of the bugs are recorded too; else the search skips them
 	Bins   bool // the first hit of each bin of a covergroup is recorded
-	Maxima bool // each new value of a max is recorded
-	Edges  bool // the number of edges is recorded as a max of the name Edges
 	Effort bool // a campaign goes on until its limit, and records what it has checked
-	Hidden bool // no name, stage or failure of it is to be shown to those who tune the search
 }
 
 // control returns the subject without its bugs, or nil.
@@ -63,7 +54,6 @@ type Build struct {
 	With       []string // MODULE@VERSION
 	Sidecars   []string // without any, those in Dir
 	Instrument []string // further packages
-	Skip       []string // as for -skip
 }
 
 // A Bug is a kind of failure. Its patterns are regular expressions.
@@ -73,12 +63,8 @@ type Bug struct {
 	Evidence string // a line of its timeline, or with (?s) several, where the text could have another cause
 	Absent   string // no line at the end of its timeline, likewise
 
-	Change   string // the rows of the cross of changes that it needs one of, or ""
-	Stages   string // the file of its stages, or ""
-	Scenario string // a file that shows it and reaches those stages
-
-	// The fixed release fails in the same way, so a find need not be this bug. It counts in no mean.
-	Ambiguous bool
+	Change string // the rows of the cross of changes that it needs one of, or ""
+	Stages string // the file of its stages, or ""
 }
 
 // LostBytes stands in evidence for the value that a failure "lacks", as package fmt prints a slice of bytes.

@@ -3,8 +3,6 @@ package runner
 import (
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/internal/cover"
@@ -33,7 +31,7 @@ func newWatcher(j *Job, d *wire.Description, replay replayer) *watcher {
 	w := &watcher{subject: &j.Subject, desc: d, replay: replay, failed: map[string]uint64{}}
 	w.Record = Record{
 		Subject: j.Subject.Name, Arm: j.Arm.Name, Seed: j.Seed, Setup: j.Setup, Limit: j.Limit,
-		Bugs: map[string]Cost{}, Bins: map[string]Cost{}, Stages: map[string]Visits{}, Best: map[string][]Level{},
+		Bugs: map[string]Cost{}, Bins: map[string]Cost{}, Stages: map[string]Visits{},
 	}
 	if j.Subject.Bins {
 		w.bins = binNames(d.Items)
@@ -65,16 +63,13 @@ func (w *watcher) receive(m wire.Message) {
 	if w.over {
 		return
 	}
-	w.Spent.CPU, w.Spent.Events = cpu, max(w.Spent.Events, m.Spent.Events)
+	w.Spent.CPU = cpu
 	if w.Spent.exceeds(w.Limit) { // the runs since the last message do not count
 		w.Spent, w.over = w.Spent.within(w.Limit), true
 		return
 	}
 	if m.Spent.Since != nil {
 		w.count(m.Spent.Since)
-	}
-	if m.Stats != nil {
-		w.climb(m.Stats)
 	}
 	if m.Covered != nil && w.bins != nil {
 		w.hit(m.Covered.First)
@@ -106,37 +101,6 @@ func (w *watcher) hit(bins []uint32) {
 		if _, known := w.Bins[name]; !known && name != "" {
 			w.Bins[name] = w.Spent
 		}
-	}
-}
-
-// climb records new values of the max annotations, and of the number of edges.
-func (w *watcher) climb(s *wire.Stats) {
-	for _, b := range s.Best {
-		if int(b.ID) < len(w.desc.Annotations) { // else the harness has declared it during a run
-			w.raiseMax(w.desc.Annotations[b.ID].Name, b.Value)
-		}
-	}
-	if s.Steering != nil {
-		for _, t := range s.Steering.Topics {
-			w.raiseMax(t.Name, t.Best)
-		}
-	}
-	if w.subject.Edges {
-		w.raise(Edges, float64(s.Edges))
-	}
-}
-
-// raiseMax is raise for the text of an annotation's best value. It ignores all verbs but max.
-func (w *watcher) raiseMax(name, value string) {
-	isMax := slices.ContainsFunc(w.desc.Annotations, func(a ijon.Annotation) bool { return a.Name == name && a.Verb == ijon.VerbMax })
-	if v, err := strconv.ParseFloat(strings.TrimSpace(value), 64); isMax && err == nil && w.subject.Maxima {
-		w.raise(name, v)
-	}
-}
-
-func (w *watcher) raise(name string, value float64) {
-	if levels := w.Best[name]; levels == nil || value > levels[len(levels)-1].Value {
-		w.Best[name] = append(levels, Level{value, w.Spent})
 	}
 }
 

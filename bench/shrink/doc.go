@@ -7,8 +7,8 @@
 //
 // The twelve failures were fixed before the shrinker was written. Each input, in the directory finds, is the unshrunk
 // first find of the lowest seed from 1001 that has one. Choosing among finds would make the figure worthless. When a
-// change of the simulator makes an input pass, "bench finds -only NAME" searches for it again. The directory
-// .ijongo/shrink keeps each result.
+// change of the simulator makes an input pass, replace it with the first find of "ijongo fuzz -shrink off". The
+// directory .ijongo/shrink keeps each result.
 //
 // # Method
 //

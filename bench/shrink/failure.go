@@ -35,7 +35,7 @@ var Failures = []Failure{
 
 // failure looks a bug up among the subjects. It panics if there is none, as the table is wrong then.
 func failure(name, bug string, e Edit) Failure {
-	for _, s := range figure.Subjects {
+	for _, s := range figure.Shrunk {
 		for _, b := range s.Bugs {
 			if b.Name == bug {
 				return Failure{name, s, b, e}

@@ -21,9 +21,7 @@ func TestEveryPackageHasAQuickTest(t *testing.T) {
 				names = append(names, fn.Name.Name)
 			}
 		}
-		// Only ijongo can run the fuzz function of a small server, and the tests of bench/small let it.
-		isSmallServer := strings.HasPrefix(dir, "bench/small/") && slices.Equal(names, []string{"FuzzServer"})
-		if !isSmallServer && !slices.ContainsFunc(names, isQuick) {
+		if !slices.ContainsFunc(names, isQuick) {
 			t.Errorf("./test.sh runs no test of %s (add one whose name does not end in _Slow)", dir)
 		}
 	}

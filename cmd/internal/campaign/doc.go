@@ -210,7 +210,7 @@
 // A worker holds up to 256 MB of inputs; the others stay on disk. An input has at most
 // 1 MB, and there is a limit to the edges, values, bins and cells that a worker
 // remembers. The campaign holds the counters of edges and bins, and the bins of each
-// input. The command bench soak measures a long campaign.
+// input. TestLongSoak in bench checks a long campaign.
 //
 // # Crashes
 //

@@ -23,7 +23,7 @@ type opening struct {
 	observer
 }
 
-// openingEvents are enough for the easy faults of etcd/raft (go run ./bench search raft-bugs).
+// openingEvents are enough for the easy faults of etcd/raft.
 const openingEvents = 200000
 
 // newOpening returns one that is over if the search is guided at once. So is a process that

@@ -4,17 +4,13 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"flag"
 	"fmt"
-	"io"
 	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"slices"
-	"strconv"
 	"strings"
 	"text/template"
 
@@ -23,9 +19,8 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 )
 
-// This file tests a property: a search fails if a server has a bug, and passes if it has none, whatever harmless
-// traits it has. The server in testdata/verdicts has a switch for each of these words. When a real system gets a wrong
-// verdict, add its trait to harmlessTraits.
+// This file draws small servers, each with at most one bug and some harmless traits. The server in testdata/verdicts
+// has a switch for each of these words. When a real system gets a wrong verdict, add its trait to harmlessTraits.
 
 var (
 	bugs        = []string{"overwrite-lost", "delete-lost", "count-lost", "flag-lost", "no-fsync", "exit", "panic-at-restart", "read-hangs", "write-hangs", "lock-leak", "lock-twice"}
@@ -90,58 +85,7 @@ func (d *sample) Name(method string) string {
 	return method
 }
 
-// verdicts searches many draws, and prints those with a wrong verdict.
-func verdicts(flags *flag.FlagSet) action {
-	n, from := flags.Int("n", 30, "search `N` draws"), flags.Int("seed", 1, "begin with the draw `N`")
-	only := onlyFlag(flags, "leave out the draws whose numbers do not match `REGEXP`")
-	return withCommand(func(ctx context.Context, dir, ijongo string) error {
-		var draws []*sample
-		for number := *from; number < *from+*n; number++ {
-			if only.MatchString(strconv.Itoa(number)) {
-				draws = append(draws, newDraw(number))
-			}
-		}
-		return judgeDraws(ctx, dir, ijongo, draws, os.Stdout)
-	})
-}
-
-// judgeDraws returns an error if the verdict on one of some draws is wrong.
-func judgeDraws(ctx context.Context, dir, ijongo string, draws []*sample, w io.Writer) error {
-	const batch = 30 // draws that share a build
-	module, wrong, failed := filepath.Join(dir, "verdicts"), 0, 0
-	if err := writeVerdictModule(module); err != nil {
-		return err
-	}
-	for some := range slices.Chunk(draws, batch) {
-		p, err := writeDraws(module, some)
-		if err != nil {
-			return err
-		}
-		results, err := p.search(ctx, ijongo, "off")
-		if err != nil {
-			return err
-		}
-		for i, d := range some {
-			r := results[i]
-			if fmt.Fprintf(w, "%d: %d machines, %s: %s\n", d.Number, d.Machines, strings.Join(d.Words, " "), r.verdict()); r.code == 1 {
-				failed++
-			}
-			if d.bug == "" && r.code != 0 || d.bug != "" && r.code != 1 {
-				wrong++
-				fmt.Fprintf(w, "WRONG:\n%s\n", r.output)
-			}
-		}
-	}
-	fmt.Fprintf(w, "%d draws, of which %d failed; %d wrong verdicts\n", len(draws), failed, wrong)
-	if wrong > 0 {
-		return errors.New("some verdicts are wrong (repeat a draw with -seed N -n 1)")
-	}
-	return nil
-}
-
 const verdictSource = "bench/testdata/verdicts"
-
-func writeVerdictModule(dir string) error { return writeModule(dir, verdictSource) }
 
 // writeModule copies the directory source, and makes it a module that uses this repository's runtime.
 func writeModule(dir, source string) error {
@@ -158,15 +102,6 @@ func writeModule(dir, source string) error {
 type ending struct {
 	code   int
 	output []byte
-}
-
-var failLine = regexp.MustCompile(`(?m)^--- FAIL: \w+: (.*)`)
-
-func (e ending) verdict() string {
-	if m := failLine.FindSubmatch(e.output); m != nil {
-		return string(m[1])
-	}
-	return fmt.Sprint("exit code ", e.code)
 }
 
 // A drawnPackage is a package with the harnesses of some draws, which share a build.

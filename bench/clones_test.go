@@ -1,10 +1,12 @@
+//go:build long
+
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
-	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -12,6 +14,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"testing"
 
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 )
@@ -22,41 +25,35 @@ var cloneExamples = []struct{ dir, target string }{
 	{"examples/etcd", "FuzzEtcd"},
 }
 
-// clones replays the latest entries of a search's corpus in two clones, and compares the hashes and timelines.
-func clones(flags *flag.FlagSet) action {
-	n, only := flags.Int("n", 10, "compare `N` runs of each example"), onlyFlag(flags, leaveOut)
-	return withCommand(func(ctx context.Context, dir, ijongo string) error {
-		near, far := clone{dir: filepath.Join(dir, "near"), command: []string{ijongo}}, clone{}
-		if err := far.makeFar(ctx, dir, ijongo); err != nil {
-			return err
-		}
-		fmt.Println("| example | runs | lines of their timelines | runs that differ |\n|---|---|---|---|")
-		for _, e := range cloneExamples {
-			if !only.MatchString(e.dir) {
-				continue
-			}
+// TestLongClones replays the latest entries of a search's corpus in two clones of the repository, as two users, and
+// compares the hashes and timelines.
+func TestLongClones(t *testing.T) {
+	dir, ijongo := prepareCommand(t)
+	near, far := clone{dir: filepath.Join(dir, "near"), command: []string{ijongo}}, clone{}
+	if err := far.makeFar(t.Context(), dir, ijongo); err != nil {
+		t.Fatal(err)
+	}
+	for _, e := range cloneExamples {
+		t.Run(filepath.Base(e.dir), func(t *testing.T) {
 			if err := errors.Join(near.copy(e.dir), far.copy(e.dir)); err != nil {
-				return err
+				t.Fatal(err)
 			}
-			scenarios, err := near.search(ctx, e.dir, e.target, *n)
+			scenarios, err := near.search(t.Context(), e.dir, e.target, cmp.Or(*runsFlag, 10))
 			if err != nil {
-				return err
+				t.Fatal(err)
 			}
-			lines, differ := 0, 0
 			for _, s := range scenarios {
-				here, err := near.replay(ctx, e.dir, e.target, s)
-				there, failed := far.replay(ctx, e.dir, e.target, s)
+				here, err := near.replay(t.Context(), e.dir, e.target, s)
+				there, failed := far.replay(t.Context(), e.dir, e.target, s)
 				if err := errors.Join(err, failed); err != nil {
-					return err
+					t.Fatal(err)
 				}
-				if lines += len(here.Timeline); !reflect.DeepEqual(here, there) {
-					differ++
+				if !reflect.DeepEqual(here, there) {
+					t.Errorf("the clones make different runs of this scenario:\n%s", s)
 				}
 			}
-			fmt.Printf("| %s, %s | %d | %d | %d |\n", e.dir, e.target, len(scenarios), lines, differ)
-		}
-		return nil
-	})
+		})
+	}
 }
 
 // A clone is a copy of parts of the repository, with the words that start ijongo there.

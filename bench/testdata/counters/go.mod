@@ -1,7 +1,0 @@
-module example.com/counters
-
-go 1.26.0
-
-require github.com/ijongo/ijongo/runtime v0.0.0
-
-replace github.com/ijongo/ijongo/runtime => ../../../runtime
