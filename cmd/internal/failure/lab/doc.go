@@ -1,4 +1,4 @@
-// Package lab runs the variants of a failing scenario. The shrinker (package repro), the study of what a failure
+// Package lab runs the variants of a failing scenario. The shrinker (package shrink), the study of what a failure
 // needs (package cause), the experiments (package experiment) and the command explain all ask a [Lab], with the
 // edits of package edit.
 //

@@ -1,6 +1,6 @@
 // Package narrow finds the few system calls that a lasting fault has to meet for a run to fail: the messages that must
 // be late or lost, or the disk calls that must be slow or fail. Package experiment names these calls as a cause, and
-// package repro writes a step for each.
+// package shrink writes a step for each.
 //
 // Sparing one call changes all later calls, so a subset of a run's calls means nothing in another run. A [Search]
 // therefore goes forward in time. It spares more and more of the first calls until the run passes, keeps the call that

@@ -2,7 +2,6 @@ package shrink
 
 import (
 	"bytes"
-	"context"
 	"math/rand/v2"
 	"slices"
 
@@ -16,7 +15,7 @@ import (
 // until it finds a schedule from which an event can be removed.
 
 const (
-	patience   = 300 // vary gives up after this many fruitless runs for each event, counting at most manyEvents
+	patience   = 300 // varyEvents gives up after this many fruitless runs for each event, counting at most manyEvents
 	manyEvents = 32  // a longer schedule mostly gets removals, which make its runs cheaper
 )
 
@@ -26,38 +25,33 @@ func canVary(l ijon.Layout) bool {
 	return l.Record > 1 && !slices.ContainsFunc(l.Kinds, func(k ijon.Kind) bool { return k.Idle })
 }
 
-// vary changes a schedule at random, goes on from each variant that fails, and publishes each shorter variant.
+// varyEvents changes a schedule at random, goes on from each variant that fails, and keeps each shorter variant.
 // It gives up if a variant hangs or ends the process, because such runs are slow.
-func (s *byteShrinker) vary(ctx context.Context, runs int) error {
+func (l *loop) varyEvents() {
 	random := rand.New(rand.NewPCG(0, 0)) // the same input shrinks to the same result
-	layout := s.Declared()
-	current := s.best.Data
+	layout := l.Declared()
+	current := l.best.data
 	fruitless := 0
-	for range runs {
+	for range l.roundRuns() {
 		events := (len(current) - layout.Header) / layout.Record
-		if events < 2 || fruitless >= patience*min(events, manyEvents) {
-			break
+		if l.err != nil || events < 2 || fruitless >= patience*min(events, manyEvents) {
+			return
 		}
 		fruitless++
+
 		input := variant(random, current, layout)
-		o, err := s.Run(ctx, input, false)
-		s.lab.Count()
-		if err != nil || repro.Fatal(o.Fault) {
-			return err
+		o, fails := l.play(input)
+		if repro.Fatal(o.Fault) {
+			return
 		}
-		if !s.lab.Same(o) {
+		if !fails {
 			continue
 		}
-		if len(input) < len(current) {
-			if err := s.failsAgain(ctx, input, 1); err != nil {
-				return err
-			}
-			s.keep(input)
+		if len(input) < len(current) && l.tryBytes(input, l.failsAgain) {
 			fruitless = 0
 		}
 		current = input
 	}
-	return nil
 }
 
 // variant returns a copy of a schedule with a few random changes, none of which makes it longer.

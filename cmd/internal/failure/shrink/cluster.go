@@ -25,12 +25,11 @@ const (
 	cheapTurns   = 4000
 )
 
-// A shrinker searches for a short scenario that fails with most seeds.
-type shrinker struct {
-	*minimizer
+// A clusterShrinker searches for a short scenario that fails with most seeds.
+type clusterShrinker struct {
+	*loop
 
-	best witness
-	log  *visit.Log // the visits of the best scenario; nil until they are needed
+	log *visit.Log // the visits of the best scenario; nil until they are needed
 
 	input     *scenario.Scenario
 	timeout   time.Duration // how long a candidate waits for a trigger
@@ -40,66 +39,68 @@ type shrinker struct {
 	haste
 }
 
-// steps shrinks a scenario. If ctx has a deadline, the last fifth of the time is for the rate of the result.
-func (m *minimizer) steps(ctx context.Context, s *scenario.Scenario) error {
-	searching, stop := beforeDeadline(ctx, 5)
+// Cluster is like [Nodes] for the scenario of a cluster. If ctx has a deadline, the last fifth of the time is for the
+// rate of the result.
+func Cluster(ctx context.Context, h repro.Harness, l *lab.Lab, s *scenario.Scenario, g Goal) (Result, error) {
+	return minimize(ctx, h, l, repro.InputOf(s), g, (*loop).cluster)
+}
+
+func (l *loop) cluster() error {
+	searching, stop := beforeDeadline(l.ctx, 5)
 	defer stop()
 	for recovery := leastRecovery; ; {
 		attempt, abandon := context.WithCancel(searching)
-		m.lab.SetBudget(attempt)
-		k := &shrinker{minimizer: m, trials: trials{tallies: map[string]*tally{}, patience: 1}, haste: haste{abandon: abandon}}
+		l.lab.SetBudget(attempt)
+		k := &clusterShrinker{loop: l, trials: trials{tallies: map[string]*tally{}, patience: 1}, haste: haste{abandon: abandon}}
+		l.keep = k.adopt
 		fails := k.search(recovery)
-		stopped := m.lab.Err()
+		stopped := l.lab.Err()
 		abandon()
-		m.lab.SetBudget(ctx)
+		l.lab.SetBudget(l.ctx)
 		if !fails && recovery == leastRecovery {
 			return stopped
 		}
 		k.confirm()
 		if k.refuted == 0 {
-			m.rate(RateSeeds)
-			return cmp.Or(m.lab.Err(), stopped)
+			l.rate(RateSeeds)
+			return cmp.Or(l.lab.Err(), stopped)
 		}
 		recovery = k.refuted
 	}
 }
 
-// beforeDeadline returns a context that leaves one nth of the time of ctx, if that has a deadline.
-func beforeDeadline(ctx context.Context, n time.Duration) (context.Context, context.CancelFunc) {
-	deadline, ok := ctx.Deadline()
-	if !ok {
-		return context.WithCancel(ctx)
-	}
-	return context.WithDeadline(ctx, deadline.Add(-time.Until(deadline)/n))
-}
+func (k *clusterShrinker) lanes() int { return cmp.Or(k.Goal.Lanes, Lanes()) }
 
 // search shrinks the latest result, and reports whether that has failed. Candidates may get only the given time to
 // recover.
-func (k *shrinker) search(recovery time.Duration) bool {
+func (k *clusterShrinker) search(recovery time.Duration) bool {
 	switch {
-	case !k.begin(k.minimizer.best.Scenario.Clone(), recovery):
+	case !k.begin(k.result.Scenario.Clone(), recovery):
 		return false
 	case k.needsRepetitions():
 		k.simplify()
 	default:
-		k.reduce()
-		k.improve()
+		k.run(
+			k.reduce,
+			k.nameLosses,
+			k.reduceJitter,
+			k.amplifyRare,
+			k.shorten,
+			k.keepFallback,
+			k.amplifyAndShorten,
+			k.improveInRounds,
+			k.polish,
+			k.repeat,
+			k.weakenSteps,
+			k.tryFurtherSeeds,
+		)
 	}
 	return true
 }
 
-// rate records in the best scenario with how many other seeds it fails, as far as the budget lasts.
-func (m *minimizer) rate(seeds int) {
-	rated := m.best.Scenario.Clone()
-	if r := m.lab.SeedRate(rated, seeds); r.Runs == seeds || r.Runs > rated.Seeds {
-		rated.Fails, rated.Seeds = r.Hits, r.Runs
-		m.publish(Result{Input: repro.InputOf(rated), Text: m.best.Text})
-	}
-}
-
 // begin runs s and reports whether it fails. If it does, the brief form of s becomes the input and the best
 // scenario.
-func (k *shrinker) begin(s *scenario.Scenario, recovery time.Duration) bool {
+func (k *clusterShrinker) begin(s *scenario.Scenario, recovery time.Duration) bool {
 	s.Forget()
 	k.lab.Doing = "recording the states of the run"
 	o := k.lab.Census(s)
@@ -127,18 +128,18 @@ func (k *shrinker) begin(s *scenario.Scenario, recovery time.Duration) bool {
 }
 
 // shows reports whether the run o of a candidate has the failure, in a way that the goal admits.
-func (k *shrinker) shows(c *scenario.Scenario, o wire.Outcome) bool {
-	return o.Played != nil && k.lab.Same(o) && (k.Admits == nil || k.Admits(c))
+func (k *clusterShrinker) shows(c *scenario.Scenario, o wire.Outcome) bool {
+	return o.Played != nil && k.lab.Same(o) && k.admits(c)
 }
 
 // branch returns the run of a candidate from the snapshots of the best scenario.
-func (k *shrinker) branch(c *scenario.Scenario) lab.Variant {
+func (k *clusterShrinker) branch(c *scenario.Scenario) lab.Variant {
 	return lab.Branch(c, sharedCues(c, k.best.Scenario))
 }
 
 // play runs candidates side by side. It returns a witness for each candidate that fails, and nil for each
 // other. If the lab stops, it returns fewer results than candidates.
-func (k *shrinker) play(wave ...lab.Variant) (results []*witness) {
+func (k *clusterShrinker) play(wave ...lab.Variant) (results []*witness) {
 	if k.work >= trialsPerTrue*k.cost {
 		k.confirm()
 	}
@@ -158,30 +159,19 @@ func (k *shrinker) play(wave ...lab.Variant) (results []*witness) {
 	return results
 }
 
+// firstFailing runs candidates side by side, and returns the first that fails, or nil.
+func (k *clusterShrinker) firstFailing(wave []lab.Variant) *witness {
+	return cmp.Or(k.play(wave...)...)
+}
+
 // once runs c with its own seed. It returns a witness if the run fails, and otherwise nil.
-func (k *shrinker) once(c *scenario.Scenario) *witness {
-	if results := k.play(k.branch(c)); len(results) > 0 {
-		return results[0]
-	}
-	return nil
-}
+func (k *clusterShrinker) once(c *scenario.Scenario) *witness { return cmp.Or(k.play(k.branch(c))...) }
 
-// keep makes c the best scenario if it fails with its own seed, and reports whether it does.
-func (k *shrinker) keep(c *scenario.Scenario) bool { return k.adoptFirst([]lab.Variant{k.branch(c)}) }
-
-// adoptFirst runs candidates, makes the first one that fails the best scenario, and reports whether there is one.
-func (k *shrinker) adoptFirst(wave []lab.Variant) bool {
-	for _, w := range k.play(wave...) {
-		if w != nil {
-			k.adopt(*w)
-			return true
-		}
-	}
-	return false
-}
+// tryOnce makes c the best scenario if it fails with its own seed, and reports whether it does.
+func (k *clusterShrinker) tryOnce(c *scenario.Scenario) bool { return accept(k.loop, c, k.once) }
 
 // adopt makes w the best scenario. It also publishes w as the result, unless the fallback fails more often.
-func (k *shrinker) adopt(w witness) {
+func (k *clusterShrinker) adopt(w witness) {
 	if !same(w.Scenario, k.best.Scenario) {
 		k.credit(len(k.best.Steps) - len(w.Steps))
 	}
@@ -194,7 +184,7 @@ func (k *shrinker) adopt(w witness) {
 }
 
 // show makes w the result, as soon as it is known to fail with the harness's true Recovery.
-func (k *shrinker) show(w witness) {
+func (k *clusterShrinker) show(w witness) {
 	if k.recovery > 0 {
 		k.pending = &w
 	} else {
@@ -203,7 +193,7 @@ func (k *shrinker) show(w witness) {
 }
 
 // publishWitness makes the complete form of w the result.
-func (k *shrinker) publishWitness(w witness) {
+func (k *clusterShrinker) publishWitness(w witness) {
 	s := w.Clone()
 	s.Fails, s.Seeds = 0, 0
 	if !w.missed { // the timeout has played no part in the run
@@ -212,14 +202,14 @@ func (k *shrinker) publishWitness(w witness) {
 	if same(s, k.input) { // there may be no time to measure it again
 		s.Fails, s.Seeds = k.input.Fails, k.input.Seeds
 	}
-	repro.Complete(s, w.choices)
-	repro.Record(s, w.choices)
-	s.Digest = repro.Digest(s, w.choices)
-	k.publish(Result{Input: repro.InputOf(s), Text: w.text})
+	repro.Complete(s, w.played)
+	repro.Record(s, w.played)
+	s.Digest = repro.Digest(s, w.played)
+	k.publish(repro.InputOf(s), w.text)
 }
 
 // visits returns the visits of the best scenario's failing run. After an error the log is empty.
-func (k *shrinker) visits() *visit.Log {
+func (k *clusterShrinker) visits() *visit.Log {
 	if k.log == nil {
 		k.log = k.visitsOf(k.best.Scenario, false)
 	}
@@ -227,11 +217,11 @@ func (k *shrinker) visits() *visit.Log {
 }
 
 // visitsOf returns the visits of a run. If cut is set, that ends at the cue of its last step.
-func (k *shrinker) visitsOf(s *scenario.Scenario, cut bool) *visit.Log {
+func (k *clusterShrinker) visitsOf(s *scenario.Scenario, cut bool) *visit.Log {
 	return k.logOf(k.lab.One(lab.Variant{Scenario: s, Census: true, Shortcut: &wire.Shortcut{Cut: cut, Recovery: k.recovery}}))
 }
 
-func (k *shrinker) logOf(o wire.Outcome) *visit.Log {
+func (k *clusterShrinker) logOf(o wire.Outcome) *visit.Log {
 	l := visit.NewLog(cmp.Or(o.Played, new(wire.Played)))
 	l.Astray = !k.lab.Same(o)
 	return l

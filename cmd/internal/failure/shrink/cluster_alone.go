@@ -9,14 +9,14 @@ import (
 
 // If no other seed makes a scenario fail, its small edits all look alike, and comparing them only costs runs. But
 // many such failures need just one crash and much luck, such as a torn write. So this edit starts from nothing.
-var fromNothing = proposer{"trying the last crashes alone", (*shrinker).crashesAlone, false}
+var fromNothing = proposer{"trying the last crashes alone", (*clusterShrinker).crashesAlone, false}
 
 // mostAlone is how many of the last crashes are tried alone.
 const mostAlone = 2
 
 // crashesAlone proposes scenarios that only repeat one of the last crashes, at its own state or at one that came
 // shortly before it. Each repetition is another chance, so a few runs tell whether the crash can do the harm.
-func (k *shrinker) crashesAlone(w witness, _ int) (all []*scenario.Scenario) {
+func (k *clusterShrinker) crashesAlone(w witness, _ int) (all []*scenario.Scenario) {
 	add := func(s scenario.Step) {
 		if !edit.Triggered(s) || onlyOnce(s) {
 			return

@@ -23,7 +23,7 @@ func (w witness) changed(i int, change func(*scenario.Step)) *scenario.Scenario 
 // atNearStates proposes scenarios in which step i waits for a state that came shortly before it, if it is a fault that
 // has an instant or a window, or that comes long after its trigger. It takes only states that are unlikely to have come
 // by chance, because other states would explain nothing.
-func (k *shrinker) atNearStates(w witness, i int) (all []*scenario.Scenario) {
+func (k *clusterShrinker) atNearStates(w witness, i int) (all []*scenario.Scenario) {
 	s, within := w.Steps[i], edit.Settle
 	if edit.Triggered(s) {
 		within = s.Delay/4 - time.Millisecond
@@ -44,7 +44,7 @@ func (k *shrinker) atNearStates(w witness, i int) (all []*scenario.Scenario) {
 
 // afterStates proposes that the wait at step i, before a trigger, end at one of the rare states that came before that
 // trigger. The time may only have given the cluster a chance to get there.
-func (k *shrinker) afterStates(w witness, i int) (all []*scenario.Scenario) {
+func (k *clusterShrinker) afterStates(w witness, i int) (all []*scenario.Scenario) {
 	if !w.Steps[i].IsWait() || i+1 >= w.reached() || !edit.Triggered(w.Steps[i+1]) || k.visits().Astray {
 		return nil
 	}
@@ -70,7 +70,7 @@ const longestDelay = time.Second
 // longer proposes scenarios in which the fault of step i lasts longer and delays by more. The first raises
 // the duration to at least a second. The second only multiplies it by four, because the server may repair the
 // damage during a long fault.
-func (k *shrinker) longer(w witness, i int) (all []*scenario.Scenario) {
+func (k *clusterShrinker) longer(w witness, i int) (all []*scenario.Scenario) {
 	for _, least := range []time.Duration{time.Second, 0} {
 		all = append(all, w.changed(i, func(s *scenario.Step) {
 			if s.Packet == 0 && s.For > 0 && s.For < edit.OrdinaryFault {
@@ -86,7 +86,7 @@ func (k *shrinker) longer(w witness, i int) (all []*scenario.Scenario) {
 
 // later proposes scenarios in which all steps come later. If the first comes right after the start, the clients
 // have done the work that it has to meet with only some seeds.
-func (k *shrinker) later(w witness, _ int) (all []*scenario.Scenario) {
+func (k *clusterShrinker) later(w witness, _ int) (all []*scenario.Scenario) {
 	if len(w.Steps) == 0 || w.Steps[0].When != nil {
 		return nil
 	}
@@ -147,7 +147,7 @@ const likelyEnough = 0.65
 
 // repeated returns the first repetition of the best scenario that fails more often than that scenario, or
 // nil.
-func (k *shrinker) repeated() *tally {
+func (k *clusterShrinker) repeated() *tally {
 	if k.chance >= likelyEnough {
 		return nil
 	}
@@ -167,7 +167,7 @@ func (k *shrinker) repeated() *tally {
 
 // keepFallback publishes a scenario with repeated steps as a provisional result. The search for a scenario
 // that needs no repetition takes long, and may be stopped before it ends.
-func (k *shrinker) keepFallback() {
+func (k *clusterShrinker) keepFallback() {
 	if k.chance < rare/2 {
 		return
 	}
@@ -178,13 +178,13 @@ func (k *shrinker) keepFallback() {
 }
 
 // fallBackTo makes a candidate that has failed the result, until a scenario is as likely to fail.
-func (k *shrinker) fallBackTo(t *tally) {
+func (k *clusterShrinker) fallBackTo(t *tally) {
 	k.fallback.tally, k.fallback.chance, k.status.Rate = t, min(t.estimate(), likelyEnough), t.rate(trialSeeds)
 	k.show(*t.first)
 }
 
 // repeat replaces the best scenario by one with repeated steps, unless the failure is likely enough already.
-func (k *shrinker) repeat() {
+func (k *clusterShrinker) repeat() {
 	k.spent = min(k.spent, mostWaves-2*mostSeeds)
 	fallback, t := k.fallback, k.repeated()
 	k.fallback.chance = 0
@@ -199,7 +199,7 @@ func (k *shrinker) repeat() {
 // needsRepetitions reports whether the input repeats a few steps that need luck, and no edit makes its
 // failure likely. Such an input is not shortened. Each removal would lower the chance too little for a test
 // to notice, but all removals together would lose the failure.
-func (k *shrinker) needsRepetitions() bool {
+func (k *clusterShrinker) needsRepetitions() bool {
 	distinct := map[string]bool{}
 	for _, s := range k.input.Steps {
 		s.Seed = 0

@@ -11,7 +11,7 @@ import (
 //
 // A crash often interrupts work that frequent calls have begun and that a rare call would have finished. The
 // rare call is a good anchor, but only a run without the crash shows it.
-func (k *shrinker) anchors(w witness, l *visit.Log, i int) []visit.Anchor {
+func (k *clusterShrinker) anchors(w witness, l *visit.Log, i int) []visit.Anchor {
 	s, all := w.Steps[i], l.Anchors(w.Steps[i], i)
 	acts, acted := l.Acted[i]
 	victim := l.Victim(s, acts)
@@ -31,6 +31,6 @@ func (k *shrinker) anchors(w witness, l *visit.Log, i int) []visit.Anchor {
 }
 
 // visitsWithout returns the visits of a run that is like w up to step i, in which step i does nothing.
-func (k *shrinker) visitsWithout(w witness, i int) *visit.Log {
+func (k *clusterShrinker) visitsWithout(w witness, i int) *visit.Log {
 	return k.visitsOf(edit.Watching(w.Scenario, i, edit.Settle), true)
 }

@@ -9,7 +9,7 @@ import (
 
 // preferSyncs moves each step at a write to the fsync after or before it, if the scenario fails as
 // often then. A step stays at a write only if the failure needs data that is not synced.
-func (k *shrinker) preferSyncs() {
+func (k *clusterShrinker) preferSyncs() {
 	for i := 0; i < len(k.best.Steps) && k.lab.Err() == nil; i++ {
 		if step := k.best.Steps[i]; !visit.ByCallers(step) || step.When.Name != "write" {
 			continue
@@ -28,7 +28,7 @@ func (k *shrinker) preferSyncs() {
 // withFewerCallers returns a change that shortens the callers in triggers. It leaves out a caller or a line
 // number if the trigger still matches the same calls of the failing run. A trigger with fewer callers
 // survives more edits of the code.
-func (k *shrinker) withFewerCallers() change {
+func (k *clusterShrinker) withFewerCallers() change {
 	return eachStep(func(s *scenario.Step) {
 		if visit.ByCallers(*s) {
 			s.When.Value = k.visits().FewerCallers(s.When.Name, s.When.Value)
@@ -38,7 +38,7 @@ func (k *shrinker) withFewerCallers() change {
 
 // withFunctions returns a change that names the function of each system call without callers. Any new call of that
 // kind would take the place of such a trigger, and nothing would say where the old one was.
-func (k *shrinker) withFunctions() change {
+func (k *clusterShrinker) withFunctions() change {
 	return func(c *scenario.Scenario) {
 		for i, step := range c.Steps {
 			if t := step.When; t != nil && t.Kind == scenario.Syscall && t.Value == "" {

@@ -27,7 +27,7 @@ func withGaps(s *scenario.Scenario, gap time.Duration) *scenario.Scenario {
 }
 
 // dropSettings resets each setting to its first value, if the scenario then fails as often.
-func (k *shrinker) dropSettings() {
+func (k *clusterShrinker) dropSettings() {
 	for _, setting := range slices.Backward(k.best.Set) { // later ones may depend on earlier ones
 		c := k.best.draft().Scenario
 		c.Set = c.Set.Without(setting.Name)
@@ -40,7 +40,7 @@ func (k *shrinker) dropSettings() {
 
 // refusing runs s. If the harness refuses it, refusing returns the machines that the cluster has with the
 // settings of s. Otherwise it returns nil.
-func (k *shrinker) refusing(s *scenario.Scenario) []string {
+func (k *clusterShrinker) refusing(s *scenario.Scenario) []string {
 	o := k.lab.One(lab.Variant{Scenario: s, Shortcut: &wire.Shortcut{Cut: true}})
 	if o.Played == nil || o.Played.Refused == nil {
 		return nil
@@ -85,7 +85,7 @@ func onMachines(s *scenario.Scenario, machines []string) *scenario.Scenario {
 
 // dropArguments leaves out the arguments that the failure does not need, so that they have their first value
 // or none. One run decides about each candidate, and the result has to fail with as many seeds as before.
-func (k *shrinker) dropArguments() {
+func (k *clusterShrinker) dropArguments() {
 	fewer, runs := k.best.Scenario, choiceRuns
 	for _, gone := range argumentGroups(fewer) {
 		if c := withoutArguments(fewer, gone); c != nil && runs > 0 {

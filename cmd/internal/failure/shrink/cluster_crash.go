@@ -36,7 +36,7 @@ func losesByLuck(s scenario.Step) bool {
 
 // nameLoss makes some power cuts of the best scenario say what they lose, and reports whether it could. The run stays
 // the same until the first of them, so one branch of a snapshot decides about each loss.
-func (k *shrinker) nameLoss(l *visit.Log, cuts ...int) bool {
+func (k *clusterShrinker) nameLoss(l *visit.Log, cuts ...int) bool {
 	var files []string
 	for _, i := range slices.Backward(cuts) {
 		if i < k.best.reached() && files == nil {
@@ -51,7 +51,7 @@ func (k *shrinker) nameLoss(l *visit.Log, cuts ...int) bool {
 		wave := lab.Series(len(actions), func(n int) lab.Variant {
 			return k.branch(edit.Steps(k.best.Scenario, func(s *scenario.Step) { s.Action = actions[n] }, cuts...))
 		})
-		if k.adoptFirst(wave) {
+		if accept(k.loop, wave, k.firstFailing) {
 			return true
 		}
 	}
@@ -59,7 +59,7 @@ func (k *shrinker) nameLoss(l *visit.Log, cuts ...int) bool {
 }
 
 // nameLosses does that for each power cut, and measures the result. It undoes all if fewer seeds fail then.
-func (k *shrinker) nameLosses() {
+func (k *clusterShrinker) nameLosses() {
 	before := k.best
 	for i, s := range slices.Backward(before.Steps) {
 		if cuts := repeatsOf(before.Scenario, i); losesByLuck(s) && cuts[0] == i {
@@ -80,7 +80,7 @@ func (k *shrinker) nameLosses() {
 
 // atLastCalls proposes to move the crash at step i to each of the last disk calls before it. At the earlier ones it is
 // a kill, which leaves on the disk what a power cut does if it loses the later ones.
-func (k *shrinker) atLastCalls(w witness, i int) (all []*scenario.Scenario) {
+func (k *clusterShrinker) atLastCalls(w witness, i int) (all []*scenario.Scenario) {
 	s := w.Steps[i]
 	if !s.IsCrash() || s.IsWindow() || i >= w.reached() || k.visits().Astray {
 		return nil

@@ -28,7 +28,7 @@ type haste struct {
 }
 
 // hasten limits the recovery of candidates, if that keeps the failure of the true run p at half its cost.
-func (k *shrinker) hasten(p *wire.Played, recovery time.Duration) {
+func (k *clusterShrinker) hasten(p *wire.Played, recovery time.Duration) {
 	if p.Recovering < max(longRecovery, 2*recovery) {
 		return
 	}
@@ -39,7 +39,7 @@ func (k *shrinker) hasten(p *wire.Played, recovery time.Duration) {
 }
 
 // confirm runs the pending result with the true Recovery, and publishes it if it fails.
-func (k *shrinker) confirm() {
+func (k *clusterShrinker) confirm() {
 	if k.pending == nil || k.refuted > 0 {
 		return
 	}

@@ -10,31 +10,31 @@ import (
 // A proposer makes one kind of edit of the best scenario. It gets a copy of that, and the index of a step.
 type proposer struct {
 	doing   string
-	of      func(k *shrinker, w witness, i int) []*scenario.Scenario
+	of      func(k *clusterShrinker, w witness, i int) []*scenario.Scenario
 	perStep bool // the edit is made for each step, and not just once
 }
 
 // The edits, each list in the order in which it is tried at first.
 var (
 	shortenings = []proposer{
-		{"leaving out the faults", (*shrinker).callsAlone, false},
-		{"leaving out the waits", (*shrinker).withoutWaits, false},
-		{"leaving out steps", (*shrinker).withoutStep, true},
-		{"merging steps", (*shrinker).merged, true},
+		{"leaving out the faults", (*clusterShrinker).callsAlone, false},
+		{"leaving out the waits", (*clusterShrinker).withoutWaits, false},
+		{"leaving out steps", (*clusterShrinker).withoutStep, true},
+		{"merging steps", (*clusterShrinker).merged, true},
 	}
 	amplifications = []proposer{
-		{"naming machines by their roles", (*shrinker).byRoles, false},
-		{"making faults longer", (*shrinker).longer, true},
+		{"naming machines by their roles", (*clusterShrinker).byRoles, false},
+		{"making faults longer", (*clusterShrinker).longer, true},
 		lastCalls,
 		namings[0],
-		{"waiting for states", (*shrinker).afterStates, true},
-		{"delaying the states before the failure", (*shrinker).withDelays, false},
-		{"beginning later", (*shrinker).later, false},
+		{"waiting for states", (*clusterShrinker).afterStates, true},
+		{"delaying the states before the failure", (*clusterShrinker).withDelays, false},
+		{"beginning later", (*clusterShrinker).later, false},
 	}
-	lastCalls = proposer{"moving crashes to disk calls", (*shrinker).atLastCalls, true}
+	lastCalls = proposer{"moving crashes to disk calls", (*clusterShrinker).atLastCalls, true}
 	needless  = shortenings[2:3]
 	namings   = []proposer{
-		{"naming states in place of instants", (*shrinker).atNearStates, true},
+		{"naming states in place of instants", (*clusterShrinker).atNearStates, true},
 	}
 )
 
@@ -44,22 +44,24 @@ const furtherSeeds = 48
 // mostRounds bounds how often all edits are made.
 const mostRounds = 4
 
-// improve searches around a scenario of few steps for one that is shorter, fails with more seeds, and
-// says no more than it has to. One edit often opens the way for another, so it makes rounds of them.
-func (k *shrinker) improve() {
-	k.nameLosses()
-	k.reduceJitter()
+// amplifyRare makes a rare failure likelier before steps are removed, because rare failures are hard to compare.
+func (k *clusterShrinker) amplifyRare() {
 	k.apply(likelier, lastCalls)
 	if k.chance < rare/2 && k.apply(likelier, fromNothing) {
 		k.fallBackTo(k.tallyOf(k.best.Scenario))
 	} else if k.chance < rare {
 		k.amplify()
 	}
-	k.shorten()
-	k.keepFallback()
+}
+
+func (k *clusterShrinker) amplifyAndShorten() {
 	if k.amplify() {
 		k.shortenLikely()
 	}
+}
+
+// improveInRounds repeats the edits until the failure is likely enough, since one edit often opens the way for another.
+func (k *clusterShrinker) improveInRounds() {
 	for round := 1; round < mostRounds && k.lab.Err() == nil; round++ {
 		k.patience = 3 // few runs have decided so far, and mistakes are frequent at a middling chance
 		k.nameLosses()
@@ -74,21 +76,26 @@ func (k *shrinker) improve() {
 		}
 	}
 	k.patience = 1
+}
+
+// polish lets the best scenario name its states, and say no more than it has to.
+func (k *clusterShrinker) polish() {
 	k.apply(asLikely, namings...)
 	k.simplify()
 	k.apply(asLikely, needless...) // the other edits may have taken their place
 	if k.narrowJitter() {
 		k.nameLatePackets() // the run is simpler now
 	}
-	k.repeat()
+}
+
+func (k *clusterShrinker) weakenSteps() {
 	k.spent = 0
 	k.apply(noWorse, weakerFaults, plainTimes)
-	k.tryFurtherSeeds()
 }
 
 // measure estimates the chance that the best scenario fails. It runs the tidy form, which becomes the best
 // scenario if one of the seeds makes it fail.
-func (k *shrinker) measure() {
+func (k *clusterShrinker) measure() {
 	k.lab.Doing = "trying other seeds"
 	t := k.tallyOf(tidy(k.best.draft().Scenario))
 	k.firm(t)
@@ -97,7 +104,7 @@ func (k *shrinker) measure() {
 
 // tryFurtherSeeds looks for a seed with which the tidy form of the best scenario fails, unless that scenario
 // is tidy already.
-func (k *shrinker) tryFurtherSeeds() {
+func (k *clusterShrinker) tryFurtherSeeds() {
 	c := tidy(k.best.draft().Scenario)
 	if !k.best.Watch && len(c.Steps) == len(k.best.Steps) {
 		return
@@ -107,19 +114,15 @@ func (k *shrinker) tryFurtherSeeds() {
 }
 
 // findSeed makes c the best scenario if it fails with one of furtherSeeds seeds.
-func (k *shrinker) findSeed(c *scenario.Scenario) {
-	t := k.tallyOf(c)
-	for t.first == nil && len(t.fails) < furtherSeeds {
-		if !k.sample(t, trialSeeds) {
-			break
+func (k *clusterShrinker) findSeed(c *scenario.Scenario) {
+	accept(k.loop, k.tallyOf(c), func(t *tally) *witness {
+		for t.first == nil && len(t.fails) < furtherSeeds && k.sample(t, trialSeeds) {
 		}
-	}
-	if t.first != nil {
-		k.adopt(*t.first)
-	}
+		return t.first
+	})
 }
 
-func (k *shrinker) shorten() {
+func (k *clusterShrinker) shorten() {
 	k.apply(asLikely, shortenings...)
 	k.lab.Doing = "shortening outages"
 	k.shortenOutages(func(c *scenario.Scenario) bool { return k.try(c, asLikely) })
@@ -127,7 +130,7 @@ func (k *shrinker) shorten() {
 
 // shortenLikely shortens the best scenario, and undoes that if it halves the chance of failure. Each of
 // several removals may lower the chance too little for its own test to notice.
-func (k *shrinker) shortenLikely() {
+func (k *clusterShrinker) shortenLikely() {
 	before, chance := k.best, k.chance
 	k.shorten()
 	if len(before.Steps) > mostSteps || chance < rare || len(k.best.Steps) == len(before.Steps) {
@@ -141,10 +144,10 @@ func (k *shrinker) shortenLikely() {
 }
 
 // amplify makes the failure likely if it can, and reports whether it is likelier than before.
-func (k *shrinker) amplify() bool { return k.apply(likelier, amplifications...) }
+func (k *clusterShrinker) amplify() bool { return k.apply(likelier, amplifications...) }
 
 // apply makes edits, at each step from the last to the first, and reports whether one has met the aim.
-func (k *shrinker) apply(a aim, edits ...proposer) (changed bool) {
+func (k *clusterShrinker) apply(a aim, edits ...proposer) (changed bool) {
 	for _, e := range k.byYield(edits) {
 		k.lab.Doing = e.doing
 		i := 0
@@ -162,7 +165,7 @@ func (k *shrinker) apply(a aim, edits ...proposer) (changed bool) {
 
 // choose tries candidates in order, and reports whether one became the best scenario. If the aim keeps the
 // chance, it stops at the first success. Otherwise it goes on until the failure is likely.
-func (k *shrinker) choose(candidates []*scenario.Scenario, a aim) (changed bool) {
+func (k *clusterShrinker) choose(candidates []*scenario.Scenario, a aim) (changed bool) {
 	for _, c := range candidates {
 		changed = k.try(c, a) || changed
 		if changed && (a.keeps() || k.chance >= likely) {
@@ -175,7 +178,7 @@ func (k *shrinker) choose(candidates []*scenario.Scenario, a aim) (changed bool)
 // withoutStep proposes scenarios without step i. The later steps keep their times, unless step i only waits.
 // If the next step has a trigger, there are up to three proposals: the trigger is awaited sooner, it is
 // replaced by the time at which it came, or it is awaited as late as before.
-func (k *shrinker) withoutStep(w witness, i int) []*scenario.Scenario {
+func (k *clusterShrinker) withoutStep(w witness, i int) []*scenario.Scenario {
 	gone := func(n int) bool { return n == i }
 	if i == len(w.Steps)-1 || w.Steps[i].IsWait() && !edit.Triggered(w.Steps[i+1]) {
 		return []*scenario.Scenario{w.remove(closeGap, gone)}
@@ -196,7 +199,7 @@ func (k *shrinker) withoutStep(w witness, i int) []*scenario.Scenario {
 
 // merged proposes that the crash at step i replace the fault before it, if that fault comes at a state. The
 // earlier fault may only have kept the machine at the state, or kept its writes from the disk.
-func (k *shrinker) merged(w witness, i int) []*scenario.Scenario {
+func (k *clusterShrinker) merged(w witness, i int) []*scenario.Scenario {
 	if i == 0 || !w.Steps[i].IsCrash() || w.Steps[i].When != nil || !edit.Triggered(w.Steps[i-1]) || w.Steps[i-1].Target.Kind != scenario.It {
 		return nil
 	}
@@ -208,13 +211,13 @@ func (k *shrinker) merged(w witness, i int) []*scenario.Scenario {
 	return []*scenario.Scenario{c}
 }
 
-func (k *shrinker) withoutWaits(w witness, _ int) []*scenario.Scenario {
+func (k *clusterShrinker) withoutWaits(w witness, _ int) []*scenario.Scenario {
 	return []*scenario.Scenario{w.remove(keepTimes, func(i int) bool { return w.Steps[i].Verb == scenario.Wait })}
 }
 
 // callsAlone proposes scenarios without any fault. A fault may only have kept the clients from coming between
 // two calls, or have given a call the time to finish.
-func (k *shrinker) callsAlone(w witness, _ int) []*scenario.Scenario {
+func (k *clusterShrinker) callsAlone(w witness, _ int) []*scenario.Scenario {
 	calls := w.remove(keepTimes, func(i int) bool { return !w.Steps[i].IsRequest() })
 	if calls == nil || !slices.ContainsFunc(calls.Steps, scenario.Step.IsRequest) {
 		return nil

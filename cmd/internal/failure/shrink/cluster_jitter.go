@@ -10,10 +10,10 @@ import (
 
 // dropJitter tries the failing run without its jitter, which delays packets by random times. Many runs of a search have
 // jitter that they do not need, and it would make every later candidate depend on its seed.
-func (k *shrinker) dropJitter() {
+func (k *clusterShrinker) dropJitter() {
 	if jitters := edit.Jitters(k.best.Scenario); len(jitters) > 0 {
 		k.lab.Doing = "leaving out the jitter"
-		k.keep(edit.Without(k.best.Scenario, jitters...))
+		k.tryOnce(edit.Without(k.best.Scenario, jitters...))
 	}
 }
 
@@ -23,7 +23,7 @@ var delaying = []scenario.Verb{scenario.Partition, scenario.Block, scenario.Drop
 // relyOnJitter shortens a long scenario that has jitter, and consists mostly of other delaying steps. It removes all of
 // these steps, and looks for a seed with which the rest fails. Removing them one by one would lose the failure,
 // because each step changes which packets race.
-func (k *shrinker) relyOnJitter() {
+func (k *clusterShrinker) relyOnJitter() {
 	if len(edit.Jitters(k.best.Scenario)) == 0 || k.isShort() {
 		return
 	}
@@ -39,7 +39,7 @@ func (k *shrinker) relyOnJitter() {
 
 // reduceJitter replaces jitter by steps that delay single packets. That takes many runs, so it first shortens the
 // scenario, if the failure is frequent enough to compare candidates.
-func (k *shrinker) reduceJitter() {
+func (k *clusterShrinker) reduceJitter() {
 	if len(edit.Jitters(k.best.Scenario)) > 0 && k.chance >= rare {
 		k.shorten()
 	}
@@ -48,16 +48,16 @@ func (k *shrinker) reduceJitter() {
 
 // narrowJitter tries each step of jitter with fewer links, a shorter duration and shorter delays. It reports whether
 // the best scenario has changed.
-func (k *shrinker) narrowJitter() (changed bool) {
-	accept := func(c *scenario.Scenario) bool { return k.try(c, noWorse) }
+func (k *clusterShrinker) narrowJitter() (changed bool) {
+	try := func(c *scenario.Scenario) bool { return k.try(c, noWorse) }
 	if k.chance < rare/2 { // the failure is too rare to compare rates, so one failing run is enough
-		accept = k.keep
+		try = k.tryOnce
 	}
 	for n := range edit.Jitters(k.best.Scenario) {
 		k.lab.Doing = "narrowing the jitter"
 		k.spent = 0 // each step gets a fresh budget
 		for _, narrower := range narrowings(k.visits().Machines) {
-			if k.repeatNarrowing(n, narrower, accept) {
+			if k.repeatNarrowing(n, narrower, try) {
 				changed = true
 			}
 		}
@@ -65,12 +65,12 @@ func (k *shrinker) narrowJitter() (changed bool) {
 	return changed
 }
 
-// repeatNarrowing narrows the nth step of jitter for as long as accept makes the result the best scenario.
-func (k *shrinker) repeatNarrowing(nth int, narrower narrowing, accept func(*scenario.Scenario) bool) (changed bool) {
+// repeatNarrowing narrows the nth step of jitter for as long as try makes the result the best scenario.
+func (k *clusterShrinker) repeatNarrowing(nth int, narrower narrowing, try func(*scenario.Scenario) bool) (changed bool) {
 	for {
 		c := k.best.Clone()
 		step := edit.Jitters(c)[nth]
-		if !narrower(c, step) || !accept(c) {
+		if !narrower(c, step) || !try(c) {
 			return changed
 		}
 		changed = true

@@ -22,7 +22,7 @@ const (
 
 // nameLatePackets replaces the jitter of the best scenario by the packets that have to be late, unless fewer seeds
 // fail then.
-func (k *shrinker) nameLatePackets() {
+func (k *clusterShrinker) nameLatePackets() {
 	s := k.best.Scenario
 	if len(edit.Jitters(s)) == 0 {
 		return
@@ -40,7 +40,7 @@ func (k *shrinker) nameLatePackets() {
 }
 
 // lateSearch returns the search for the packets that the jitter of a failing scenario has to delay.
-func (k *shrinker) lateSearch(s *scenario.Scenario, most int) *narrow.Search {
+func (k *clusterShrinker) lateSearch(s *scenario.Scenario, most int) *narrow.Search {
 	k.lab.Doing = "finding the packets that have to be late"
 	run := lab.Variant{Scenario: s, Shortcut: &wire.Shortcut{Recovery: k.recovery}}
 	return &narrow.Search{Lab: k.lab, Run: run, Steps: edit.Jitters(s), Most: most, Earliest: true}
@@ -48,7 +48,7 @@ func (k *shrinker) lateSearch(s *scenario.Scenario, most int) *narrow.Search {
 
 // takeLate writes the late packets of r as steps, and makes the result the best scenario unless it fails too rarely.
 // It reports whether the best scenario has changed.
-func (k *shrinker) takeLate(r lateRun) bool {
+func (k *clusterShrinker) takeLate(r lateRun) bool {
 	if !r.Fails {
 		return false
 	}
@@ -60,14 +60,14 @@ func (k *shrinker) takeLate(r lateRun) bool {
 	k.take(best)
 	// Remove and merge the new steps, as long as the failure stays as likely.
 	k.apply(asLikely, needless...)
-	k.apply(asLikely, proposer{doing: "merging late packets", of: (*shrinker).mergedPackets, perStep: true})
+	k.apply(asLikely, proposer{doing: "merging late packets", of: (*clusterShrinker).mergedPackets, perStep: true})
 	k.spent = 0
 	return true
 }
 
 // likeliest returns the tally of the candidate that fails with most seeds, or nil if none fails. It stops at the first
 // candidate that fails often enough.
-func (k *shrinker) likeliest(candidates []*scenario.Scenario) (best *tally) {
+func (k *clusterShrinker) likeliest(candidates []*scenario.Scenario) (best *tally) {
 	for _, c := range candidates {
 		c = tidy(c)
 		if !c.IsValid() {
@@ -87,7 +87,7 @@ func (k *shrinker) likeliest(candidates []*scenario.Scenario) (best *tally) {
 }
 
 // mergedPackets proposes that an earlier step also delay the packet of step i, if the two look like one broadcast.
-func (k *shrinker) mergedPackets(w witness, i int) (all []*scenario.Scenario) {
+func (k *clusterShrinker) mergedPackets(w witness, i int) (all []*scenario.Scenario) {
 	step := w.Steps[i]
 	for j, earlier := range w.Steps[:i] {
 		if !isOneBroadcast(w, j, i) {

@@ -18,7 +18,7 @@ const briefSeeds = 256
 
 // nameInBriefRuns looks for runs that fail with a small part of the jitter of a long run, and writes a step for each
 // of their late packets. It reports whether the best scenario has changed.
-func (k *shrinker) nameInBriefRuns(long lateRun) (changed bool) {
+func (k *clusterShrinker) nameInBriefRuns(long lateRun) (changed bool) {
 	if !long.Fails {
 		return false
 	}
@@ -46,17 +46,15 @@ func (k *shrinker) nameInBriefRuns(long lateRun) (changed bool) {
 }
 
 // failingBriefRun returns a failing run of a scenario with brief jitter, or nil.
-func (k *shrinker) failingBriefRun(brief *scenario.Scenario, seeds lab.Seeds) *witness {
+func (k *clusterShrinker) failingBriefRun(brief *scenario.Scenario, seeds lab.Seeds) *witness {
 	if len(edit.Jitters(brief)) == 0 || !brief.IsValid() {
 		return nil
 	}
 	k.lab.Doing = "trying brief jitter"
 	runs := lab.Series(briefSeeds, func(n int) lab.Variant { return k.branch(seeds.Of(brief, n)) })
 	for wave := range slices.Chunk(runs, k.lanes()) {
-		for _, w := range k.play(wave...) {
-			if w != nil {
-				return w
-			}
+		if w := k.firstFailing(wave); w != nil {
+			return w
 		}
 	}
 	return nil

@@ -14,7 +14,7 @@ func isLong(s scenario.Step) bool { return s.Outage && s.For > edit.OrdinaryFaul
 
 // shortenOutages turns each long outage into an ordinary fault if try accepts the result. Otherwise it halves
 // the outage for as long as try accepts.
-func (k *shrinker) shortenOutages(try func(*scenario.Scenario) bool) {
+func (k *clusterShrinker) shortenOutages(try func(*scenario.Scenario) bool) {
 	for i := 0; i < min(len(k.best.Steps), len(k.best.acted)); i++ {
 		if !isLong(k.best.Steps[i]) || try(k.best.shortened(i, edit.OrdinaryFault)) {
 			continue

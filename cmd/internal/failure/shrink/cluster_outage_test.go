@@ -18,7 +18,7 @@ func TestShortenOutages(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		k := &shrinker{best: witness{Scenario: s, acted: []time.Duration{time.Second}}}
+		k := &clusterShrinker{loop: &loop{best: witness{Scenario: s, acted: []time.Duration{time.Second}}}}
 		k.shortenOutages(func(c *scenario.Scenario) bool {
 			if c.Steps[0].For < needed {
 				return false

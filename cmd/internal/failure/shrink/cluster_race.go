@@ -24,7 +24,7 @@ func (r *reducer) delayWays() (ways []*way) {
 }
 
 // withDelays adds a delay after the last step that has acted, unless the failure has come in a start or a final check.
-func (k *shrinker) withDelays(w witness, _ int) (all []*scenario.Scenario) {
+func (k *clusterShrinker) withDelays(w witness, _ int) (all []*scenario.Scenario) {
 	if len(w.Steps) >= mostSteps || w.late || w.missed || w.failsAtRestart() {
 		return nil
 	}

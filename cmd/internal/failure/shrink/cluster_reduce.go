@@ -25,7 +25,7 @@ import (
 // A probe that passes proves little, so the bisection is Bayesian: each length of the prefix has a
 // weight, which such a probe only lowers.
 type reducer struct {
-	*shrinker
+	*clusterShrinker
 	origin witness    // the failing run
 	log    *visit.Log // the visits of that run
 
@@ -49,17 +49,17 @@ const (
 )
 
 // reduce removes most steps of a long scenario. A short scenario that was written or shrunk before is left to
-// improve, because it may have steps that only make its failure likelier.
-func (k *shrinker) reduce() {
+// the later passes, because it may have steps that only make its failure likelier.
+func (k *clusterShrinker) reduce() {
 	k.lab.Doing = "shortening the end and the outages"
 	if r := k.newReducer(); r.end+1 < len(k.best.Steps) && !k.best.missed { // the failure comes before some steps
 		c := k.best.Clone()
 		c.Steps, c.Until = append(c.Steps[:r.end], r.needed...), 0
-		if k.keep(c) {
+		if k.tryOnce(c) {
 			k.log = r.log // it is the same run
 		}
 	}
-	k.shortenOutages(k.keep)
+	k.shortenOutages(k.tryOnce)
 	k.dropJitter()
 	k.relyOnJitter()
 	if k.isShort() && !rules.Drawn(k.best.Scenario) {
@@ -76,10 +76,10 @@ func (k *shrinker) reduce() {
 }
 
 // isShort reports whether the best scenario has at most fewSteps steps, beside a wait at each end.
-func (k *shrinker) isShort() bool { return len(k.best.Steps) <= fewSteps+2 }
+func (k *clusterShrinker) isShort() bool { return len(k.best.Steps) <= fewSteps+2 }
 
-func (k *shrinker) newReducer() *reducer {
-	r := &reducer{shrinker: k, origin: k.best, log: k.visits(), end: k.best.reached()}
+func (k *clusterShrinker) newReducer() *reducer {
+	r := &reducer{clusterShrinker: k, origin: k.best, log: k.visits(), end: k.best.reached()}
 	r.endsEarly = r.end < len(r.origin.Steps) && !r.origin.missed || r.lag() < time.Second // the final checks come later
 	r.needed = []scenario.Step{waitStep(r.loadEnd() - r.origin.before(r.end))}
 	return r
@@ -290,7 +290,7 @@ func (r *reducer) runProbes(wave ...probe) (passed []probe) {
 		made, rests = append(made, p), append(rests, rest)
 		candidates = append(candidates, r.variant(c, max(p.n, 1)))
 	}
-	shortest := math.MaxInt
+	var shortest *witness
 	for i, w := range r.play(candidates...) {
 		p := made[i]
 		if w == nil {
@@ -298,14 +298,20 @@ func (r *reducer) runProbes(wave ...probe) (passed []probe) {
 			continue
 		}
 		p.way.hits++
-		if p.n < shortest {
-			shortest, r.end, r.needed = p.n, p.n, untilFailure(*w, rests[i])
-			if len(w.Steps) <= len(r.best.Steps) {
-				r.adopt(*w)
-			}
+		if shortest == nil || p.n < r.end {
+			shortest, r.end, r.needed = w, p.n, untilFailure(*w, rests[i])
+			accept(r.loop, w, r.ifNoLonger)
 		}
 	}
 	return passed
+}
+
+// ifNoLonger returns a failing probe, or nil if it has more steps than the best scenario.
+func (r *reducer) ifNoLonger(w *witness) *witness {
+	if len(w.Steps) > len(r.best.Steps) {
+		return nil
+	}
+	return w
 }
 
 // untilFailure returns the last steps of a failing probe, without those that the run has not reached. They would

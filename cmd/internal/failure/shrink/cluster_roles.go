@@ -13,7 +13,7 @@ import (
 
 // byRoles proposes one scenario for each role. In it, every step names its machines by the value that they
 // had for that role.
-func (k *shrinker) byRoles(w witness, _ int) (all []*scenario.Scenario) {
+func (k *clusterShrinker) byRoles(w witness, _ int) (all []*scenario.Scenario) {
 	named := func(s scenario.Step) bool {
 		return s.Target.Server() != "" || edit.Triggered(s) && s.When.On.Server() != ""
 	}

@@ -20,7 +20,7 @@ func eachStep(do func(*scenario.Step)) change {
 }
 
 // simplify takes out what makes no difference. The less a scenario says, the more edits it outlasts.
-func (k *shrinker) simplify() {
+func (k *clusterShrinker) simplify() {
 	k.spent = min(k.spent, mostWaves*2/3)
 	k.apply(noWorse, weakerFaults)
 	k.lab.Doing = "simplifying"
@@ -39,7 +39,7 @@ func (k *shrinker) simplify() {
 }
 
 // change tries the best with some changes, and reports whether it has them now.
-func (k *shrinker) change(changes ...change) bool {
+func (k *clusterShrinker) change(changes ...change) bool {
 	c := k.best.draft().Scenario
 	for _, change := range changes {
 		change(c)

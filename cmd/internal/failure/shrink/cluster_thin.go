@@ -123,7 +123,7 @@ func (r *reducer) tryOnly(groups []*stepGroup) bool {
 	for i := range wave {
 		wave[i] = r.variant(r.joined(0, steps), 1)
 	}
-	return r.adoptFirst(wave)
+	return accept(r.loop, wave, r.firstFailing)
 }
 
 // timed returns step i of the run at its original time, given that the step before it acts at the time last.

@@ -59,7 +59,7 @@ func trialSeeds(yield func(uint64) bool) {
 
 // luckyFirst returns trialSeeds, but first those with which the best fails. Much of a run's luck is in
 // its seed, such as who leads and what is written, so these tell soonest whether a change has kept it.
-func (k *shrinker) luckyFirst() iter.Seq[uint64] {
+func (k *clusterShrinker) luckyFirst() iter.Seq[uint64] {
 	var lucky []uint64
 	for seed, fails := range k.tallyOf(k.best.Scenario).fails {
 		if fails && k.chance < likely {
@@ -113,7 +113,7 @@ func (a aim) hypotheses(chance float64) (good, bad, reject float64) {
 }
 
 // try makes c the best if it meets an aim, and reports whether it does. It may be nil.
-func (k *shrinker) try(c *scenario.Scenario, a aim) bool {
+func (k *clusterShrinker) try(c *scenario.Scenario, a aim) bool {
 	if c == nil {
 		return false
 	}
@@ -121,24 +121,26 @@ func (k *shrinker) try(c *scenario.Scenario, a aim) bool {
 	if !c.IsValid() || same(c, k.best.Scenario) {
 		return false
 	}
-	t := k.tallyOf(c)
-	r, ok := k.test(t, a)
-	if ok && a == asLikely { // the few runs of the test only correct the estimate, and their seeds flatter it
-		const weight = 4
-		most := k.chance
-		if t.rate(trialSeeds).Runs >= weight {
-			most = max(most, t.estimate())
+	return accept(k.loop, k.tallyOf(c), func(t *tally) *witness {
+		switch r, ok := k.test(t, a); {
+		case !ok:
+			return nil
+		case a == asLikely: // the few runs of the test only correct the estimate, and their seeds flatter it
+			const weight = 4
+			most := k.chance
+			if t.rate(trialSeeds).Runs >= weight {
+				most = max(most, t.estimate())
+			}
+			k.chance = min(most, (float64(r.Hits)+weight*k.chance)/float64(r.Runs+weight))
+		default:
+			k.chance, k.status.Rate = t.estimate(), t.rate(trialSeeds)
 		}
-		k.chance = min(most, (float64(r.Hits)+weight*k.chance)/float64(r.Runs+weight))
-		k.adopt(*t.first)
-	} else if ok {
-		k.take(t)
-	}
-	return ok
+		return t.first
+	})
 }
 
 // take makes a candidate the best, with the chance that its runs have shown.
-func (k *shrinker) take(t *tally) {
+func (k *clusterShrinker) take(t *tally) {
 	k.chance, k.status.Rate = t.estimate(), t.rate(trialSeeds)
 	if t.first != nil {
 		k.adopt(*t.first)
@@ -146,7 +148,7 @@ func (k *shrinker) take(t *tally) {
 }
 
 // test runs a candidate until it is known whether it meets an aim.
-func (k *shrinker) test(t *tally, a aim) (r lab.Rate, ok bool) {
+func (k *clusterShrinker) test(t *tally, a aim) (r lab.Rate, ok bool) {
 	order := iter.Seq[uint64](trialSeeds)
 	if a.keeps() {
 		order = k.luckyFirst()
@@ -174,7 +176,7 @@ func (k *shrinker) test(t *tally, a aim) (r lab.Rate, ok bool) {
 
 // matchesBest reports whether a candidate fails with as many of the first seeds as the best scenario. One fewer is
 // put down to chance, unless the best fails with all.
-func (k *shrinker) matchesBest(t *tally) bool {
+func (k *clusterShrinker) matchesBest(t *tally) bool {
 	misses := func(t *tally) (n int) {
 		for t.rate(trialSeeds).Runs < firmSeeds && k.sample(t, trialSeeds) {
 		}
@@ -194,7 +196,7 @@ func (k *shrinker) matchesBest(t *tally) bool {
 }
 
 // firm runs a candidate until its estimate is one to build on.
-func (k *shrinker) firm(t *tally) {
+func (k *clusterShrinker) firm(t *tally) {
 	for {
 		r := t.rate(trialSeeds)
 		if r.Runs >= k.patience*firmSeeds || r.Hits == r.Runs && r.Runs >= firmSeeds/2 || !k.sample(t, trialSeeds) {
@@ -203,7 +205,7 @@ func (k *shrinker) firm(t *tally) {
 	}
 }
 
-func (k *shrinker) tallyOf(c *scenario.Scenario) *tally {
+func (k *clusterShrinker) tallyOf(c *scenario.Scenario) *tally {
 	key := identity(c)
 	if k.tallies[key] == nil {
 		k.tallies[key] = &tally{Scenario: c, fails: map[uint64]bool{}}
@@ -212,7 +214,7 @@ func (k *shrinker) tallyOf(c *scenario.Scenario) *tally {
 }
 
 // sample runs a candidate with its next seeds, one on each lane, and reports whether it could.
-func (k *shrinker) sample(t *tally, order iter.Seq[uint64]) bool {
+func (k *clusterShrinker) sample(t *tally, order iter.Seq[uint64]) bool {
 	k.spent++
 	if k.spent > mostWaves {
 		return false

@@ -11,8 +11,8 @@ import (
 // A reader takes each word of a scenario for a condition of the failure: a power cut for a missing fsync, and a
 // trigger for a window. So a step gives way to a weaker one that fails as often.
 var (
-	weakerFaults = proposer{"weakening faults", (*shrinker).weaker, true}
-	plainTimes   = proposer{"moving crashes to plain times", (*shrinker).atPlainTime, true}
+	weakerFaults = proposer{"weakening faults", (*clusterShrinker).weaker, true}
+	plainTimes   = proposer{"moving crashes to plain times", (*clusterShrinker).atPlainTime, true}
 )
 
 // weakerVerbs has the plain restart that may be all that a fault amounts to. A server may exit at a disk error.
@@ -36,7 +36,7 @@ func repeatsOf(s *scenario.Scenario, i int) []int {
 }
 
 // weaker proposes a weaker action for step i. Its repetitions change too, or they would hide the difference.
-func (k *shrinker) weaker(w witness, i int) []*scenario.Scenario {
+func (k *clusterShrinker) weaker(w witness, i int) []*scenario.Scenario {
 	if _, ok := weakerVerbs[w.Steps[i].Verb]; !ok {
 		return nil
 	}
@@ -48,7 +48,7 @@ func (k *shrinker) weaker(w witness, i int) []*scenario.Scenario {
 const aside = 337 * time.Millisecond
 
 // atPlainTime proposes that the crash at step i wait for no state.
-func (k *shrinker) atPlainTime(w witness, i int) []*scenario.Scenario {
+func (k *clusterShrinker) atPlainTime(w witness, i int) []*scenario.Scenario {
 	s := w.Steps[i]
 	if s.When == nil || !s.IsCrash() && s.Verb != scenario.Stop || i >= w.reached() || len(repeatsOf(w.Scenario, i)) > 1 {
 		return nil

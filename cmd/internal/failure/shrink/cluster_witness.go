@@ -9,26 +9,18 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// A witness is a scenario whose own seeds make it fail, and what is known of that run.
-type witness struct {
-	*scenario.Scenario
-	acted  []time.Duration // when each step acted, as far as the run got
-	failed []int           // the steps whose call has returned an error
-	length time.Duration
-	missed bool   // a step has waited in vain
-	late   bool   // the failure has come in the final checks
-	text   string // the message of the failure
-
-	choices *wire.Played // only Settings, Args, Build, Ready and Achieved are set
-}
-
+// witnessOf returns the witness for a failing run of the scenario of a cluster.
 func witnessOf(s *scenario.Scenario, o wire.Outcome) witness {
-	s.Run = o.Played.Hash
-	if len(s.Machines) > 0 { // a setting may have changed the machines
-		s.Machines = o.Played.Machines
-	}
 	p := o.Played
-	return witness{s, p.Acted, p.Failed, time.Duration(p.Digest.Length), p.Missed != nil, p.Recovering >= time.Second, o.Text, &wire.Played{Settings: p.Settings, Args: p.Args, Build: p.Build, Ready: p.Ready, Achieved: p.Achieved}}
+	s.Run = p.Hash
+	if len(s.Machines) > 0 { // a setting may have changed the machines
+		s.Machines = p.Machines
+	}
+	return witness{
+		Scenario: s, text: o.Text, acted: p.Acted, failed: p.Failed, length: time.Duration(p.Digest.Length),
+		missed: p.Missed != nil, late: p.Recovering >= time.Second,
+		played: &wire.Played{Settings: p.Settings, Args: p.Args, Build: p.Build, Ready: p.Ready, Achieved: p.Achieved},
+	}
 }
 
 // reached returns how many steps have acted.

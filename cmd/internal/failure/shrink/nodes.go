@@ -6,6 +6,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -14,61 +15,58 @@ import (
 // nodeRateSeeds is [RateSeeds] for nodes, whose runs are cheaper.
 const nodeRateSeeds = 100
 
-// A nodeShrinker shrinks a scenario of nodes in several passes. Each pass starts from the best scenario so far.
+// A nodeShrinker has the passes for a scenario of nodes.
 type nodeShrinker struct {
-	byteShrinker
-
-	accepts  func(input []byte) (bool, error) // reports whether a candidate keeps the failure
-	err      error                            // the first error, after which no candidate runs
-	played   *wire.Played                     // the run of the best scenario; nil if it ends the process, or is flaky
-	original *wire.Played                     // the run of the original scenario; nil if it ends the process
-	longest  time.Duration                    // the longest time that a step of the original scenario takes
+	*loop
+	original *wire.Played  // the run of the original scenario; nil if it ends the process
+	longest  time.Duration // the longest time that a step of the original scenario takes
 
 	mostHits  int  // the most failing seeds that keepsRate has counted for a candidate
 	slowSeeds bool // some other seed hangs or ends the process, so keepsRate measures nothing
 }
 
-// nodes shrinks a scenario of nodes, and records its rate. If ctx has a deadline, the last tenth of the time is for
-// the rate and the records.
-func (m *minimizer) nodes(ctx context.Context, s *scenario.Scenario) error {
+// Nodes is like [Bytes] for a scenario of nodes. It looks for a short one that fails with most seeds, and records its
+// rate. If ctx has a deadline, the last tenth of the time is for the rate and the records.
+func Nodes(ctx context.Context, h repro.Harness, l *lab.Lab, s *scenario.Scenario, g Goal) (Result, error) {
+	return minimize(ctx, h, l, repro.InputOf(s), g, (*loop).nodes)
+}
+
+func (l *loop) nodes() error {
+	ctx := l.ctx
 	searching, stop := beforeDeadline(ctx, 10)
 	defer stop()
-	m.lab.SetBudget(searching)
-	k := &nodeShrinker{byteShrinker: byteShrinker{minimizer: m}, longest: longestTime(s)}
-	err := k.search(searching)
+	l.setBudget(searching)
+	k := &nodeShrinker{loop: l, longest: longestTime(l.best.Scenario)}
+	l.isFit = k.improves
+	err := k.search()
 	leavesTime := errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil
 	if err != nil && !leavesTime {
 		return err
 	}
-	m.lab.SetBudget(ctx)
-	return cmp.Or(k.finish(ctx), err)
+	l.setBudget(ctx)
+	return cmp.Or(k.finish(), err)
 }
 
-func (k *nodeShrinker) search(ctx context.Context) error {
-	_, values, err := repro.Read(ctx, k, k.best.Data) // a run that ends its process would not report them
+func (k *nodeShrinker) search() error {
+	_, values, err := repro.Read(k.ctx, k, k.best.data) // a run that ends its process would not report them
 	if err != nil {
 		return err
 	}
-	complete := k.best.Scenario.Clone()
+	complete := k.best.Clone()
 	repro.Complete(complete, values)
-	found := Result{Input: repro.InputOf(complete)}
-	k.best = found
-	if !k.Flaky {
-		if err := k.steadySteps(ctx); !errors.Is(err, errFlaky) {
-			return err
-		}
-	}
-	k.publish(found) // start from the original scenario
-	return k.flakySteps(ctx)
+	k.best = witness{Scenario: complete, data: complete.Format()}
+	k.result.Input = k.best.input()
+	// A flaky scenario only loses steps, because each candidate takes many runs.
+	return k.steadyOrFlaky(k.steadySteps, k.removeThoroughly)
 }
 
-// steadySteps shrinks a scenario that fails in every run, and returns errFlaky if a candidate fails only sometimes.
-// The cheap passes come first, so that the result is good even if time runs out.
-func (k *nodeShrinker) steadySteps(ctx context.Context) error {
-	first, err := k.Run(ctx, k.best.Data, false)
-	if err != nil {
-		return err
-	}
+// steadySteps shrinks a scenario that fails in every run. The cheap passes come first, so that the result is good even
+// if time runs out.
+func (k *nodeShrinker) steadySteps() {
+	var first wire.Outcome
+	first, k.err = k.Run(k.ctx, k.best.data, false)
+	k.original, k.best.played, k.best.text = first.Played, first.Played, first.Text
+
 	same := k.lab.Same
 	defer func() { k.lab.Same = same }()
 	k.lab.Same = func(o wire.Outcome) bool {
@@ -76,43 +74,36 @@ func (k *nodeShrinker) steadySteps(ctx context.Context) error {
 		// reader would not see them, and it would stop failing once the harness dropped its check of liveness.
 		return same(o) && (first.RecoveryHasAsked || !o.RecoveryHasAsked)
 	}
-	k.original = first.Played
-	k.played = first.Played
-	k.accepts = k.failsTwice(ctx)
-	k.tidyOriginal(first)
-	k.thin(ctx)
-	k.shortenWaits()
-	k.widenTriggers()
-	k.removeMost(roughRuns)
-	if len(k.best.Scenario.Steps) <= mostEdited {
-		k.edit(ctx)
-	}
-	k.vary(ctx, k.byteRuns())
-	k.removeMost(k.byteRuns())
-	k.edit(ctx)
-	k.dropNeedlessTriggers()
-	if k.err != nil {
-		return k.err
-	}
-	return k.failsAgain(ctx, k.best.Data, steadyRuns)
+
+	k.run(
+		k.tidyOriginal,
+		k.thin,
+		k.shortenWaits,
+		k.widenTriggers,
+		k.removeRoughly,
+		k.editIfShort,
+		k.vary,
+		k.removeThoroughly,
+		k.edit,
+		k.dropNeedlessTriggers,
+		k.checkSteady,
+	)
 }
 
-// flakySteps shrinks a flaky scenario. It only removes steps, because each candidate takes many runs.
-func (k *nodeShrinker) flakySteps(ctx context.Context) error {
-	k.Flaky = true
-	k.played = nil
-	k.accepts, k.err = k.failsAsOften(ctx)
-	if k.accepts != nil {
-		k.removeMost(k.byteRuns())
+func (k *nodeShrinker) removeRoughly()    { k.removeMost(roughRuns) }
+func (k *nodeShrinker) removeThoroughly() { k.removeMost(k.roundRuns()) }
+
+func (k *nodeShrinker) editIfShort() {
+	if len(k.best.Steps) <= mostEdited {
+		k.edit()
 	}
-	return k.err
 }
 
-func (k *nodeShrinker) parts() []part { return partsOf(k.best.Scenario, k.played) }
+func (k *nodeShrinker) parts() []part { return partsOf(k.best.Scenario, k.best.played) }
 
-// finish records the run of the best scenario, and its rate.
-func (k *nodeShrinker) finish(ctx context.Context) error {
-	o, err := k.Run(ctx, k.best.Data, false)
+// finish records in the result its run and its rate.
+func (k *nodeShrinker) finish() error {
+	o, err := k.Run(k.ctx, k.result.Data, false)
 	if err != nil {
 		return err
 	}
@@ -120,18 +111,13 @@ func (k *nodeShrinker) finish(ctx context.Context) error {
 		k.rate(RateSeeds)
 		return k.lab.Err()
 	}
-	if k.lab.Same(o) {
-		k.best.Scenario = k.best.Scenario.Clone()
-		k.best.Scenario.Run = o.Played.Hash
-		k.best.Scenario.Go = o.Played.Go
-		k.best.Text = o.Text
-	}
-	// The rate comes first, because recordNodes records effects only in a scenario that has a rate.
+	// The rate comes first, because RecordNodes records effects only in a scenario that has a rate.
 	k.rate(nodeRateSeeds)
 	if k.lab.Same(o) {
-		s := k.best.Scenario.Clone()
+		s := k.result.Scenario.Clone()
+		s.Run, s.Go = o.Played.Hash, o.Played.Go
 		repro.RecordNodes(s, o.Played)
-		k.publish(Result{Input: repro.InputOf(s), Text: o.Text})
+		k.publish(repro.InputOf(s), o.Text)
 	}
 	return k.lab.Err()
 }

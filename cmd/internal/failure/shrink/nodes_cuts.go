@@ -36,8 +36,8 @@ func (t *thinner) cuts() (all []*cut) {
 func (t *thinner) cutEnd() {
 	t.lab.Doing = leavingOut
 	t.pieces = split(t.parts())
-	acted := t.played.Acted
-	if len(acted) == 0 || t.played.Lasted <= acted[len(acted)-1] {
+	acted := t.best.played.Acted
+	if len(acted) == 0 || t.best.played.Lasted <= acted[len(acted)-1] {
 		return
 	}
 	for least, most := 0, len(t.pieces); least < most; most = min(most, len(t.pieces)) {
@@ -143,7 +143,7 @@ func (t *thinner) keepEnd() {
 	from := len(t.pieces) - size
 	pieces := slices.Concat(t.triggersInUse(0, from), t.pieces[from:])
 	onAnyNode(pieces)
-	timeout := t.played.NodesTimeout.Truncate(time.Millisecond)
+	timeout := t.best.played.NodesTimeout.Truncate(time.Millisecond)
 	if first := slices.IndexFunc(pieces, part.hasTrigger); first >= 0 {
 		pieces[first].took += longestCalm * timeout
 	}

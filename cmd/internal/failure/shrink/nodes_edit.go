@@ -1,7 +1,6 @@
 package shrink
 
 import (
-	"context"
 	"slices"
 	"strings"
 	"time"
@@ -24,32 +23,32 @@ const shorteningWaits = "shortening waits"
 // shortenWaits comes before the other edits, because it makes their runs cheaper.
 func (k *nodeShrinker) shortenWaits() {
 	k.lab.Doing = shorteningWaits
-	for i := len(k.best.Scenario.Steps) - 1; i >= 0 && k.played != nil; i-- {
+	for i := len(k.best.Steps) - 1; i >= 0 && k.best.played != nil; i-- {
 		shorten := func(s *scenario.Step) { s.At = k.shorterWait(s.At) }
-		for i < len(k.best.Scenario.Steps) && k.tryFirst(changes(k.best.Scenario, i, shorten)) {
+		for i < len(k.best.Steps) && k.tryFirst(changes(k.best.Scenario, i, shorten)) {
 		}
 	}
 }
 
 // shorterWait returns a quarter of a long wait, but no less than the timeout of the protocol.
 func (k *nodeShrinker) shorterWait(d time.Duration) time.Duration {
-	return min(d, max(d/4, k.played.NodesTimeout).Truncate(time.Millisecond))
+	return min(d, max(d/4, k.best.played.NodesTimeout).Truncate(time.Millisecond))
 }
 
 // edit removes steps, and then also simplifies them, for as long as the scenario still fails.
-func (k *nodeShrinker) edit(ctx context.Context) {
+func (k *nodeShrinker) edit() {
 	k.lab.Doing = "simplifying steps"
-	k.repeatEdits(ctx, k.fewerSteps)
-	k.repeatEdits(ctx, k.anyEdit)
+	k.repeatEdits(k.fewerSteps)
+	k.repeatEdits(k.anyEdit)
 }
 
 // repeatEdits tries the edits of each step, from the last step to the first, until a whole pass changes nothing.
-func (k *nodeShrinker) repeatEdits(ctx context.Context, edits func(s *scenario.Scenario, step int) []*scenario.Scenario) {
+func (k *nodeShrinker) repeatEdits(edits func(s *scenario.Scenario, step int) []*scenario.Scenario) {
 	for {
 		before := k.best.Scenario
-		k.editHeader(ctx)
-		for i := len(k.best.Scenario.Steps) - 1; i >= 0 && k.err == nil; i-- {
-			if i < len(k.best.Scenario.Steps) { // an edit can leave earlier steps without an effect
+		k.editHeader()
+		for i := len(k.best.Steps) - 1; i >= 0 && k.err == nil; i-- {
+			if i < len(k.best.Steps) { // an edit can leave earlier steps without an effect
 				k.tryFirst(edits(k.best.Scenario, i))
 			}
 		}
@@ -62,15 +61,15 @@ func (k *nodeShrinker) repeatEdits(ctx context.Context, edits func(s *scenario.S
 
 // editHeader tries to delete the line "without", which keeps nodes out of the recovery, and to make their work plainer.
 // Then it tries to reset each setting to its first value, unless the user has fixed the setting.
-func (k *nodeShrinker) editHeader(ctx context.Context) {
-	withAllNodes := k.best.Scenario.Clone()
+func (k *nodeShrinker) editHeader() {
+	withAllNodes := k.best.Clone()
 	withAllNodes.Without = scenario.Target{}
 	k.try(withAllNodes)
 	k.editPace()
 	for _, setting := range slices.Backward(withAllNodes.Set) { // later settings may depend on earlier ones
 		isFixed := slices.ContainsFunc(k.Fixed, func(fixed string) bool { return strings.HasPrefix(fixed, setting.Name+"=") })
 		if !isFixed && k.err == nil {
-			k.tryFirstValue(ctx, setting.Name)
+			k.tryFirstValue(setting.Name)
 		}
 	}
 }
@@ -80,13 +79,13 @@ func (k *nodeShrinker) editHeader(ctx context.Context) {
 func (k *nodeShrinker) editPace() {
 	const quickWork = time.Microsecond
 	const otherSeeds = 4 // the order of goroutines changes, as with another seed
-	if k.best.Scenario.Preempt > 0 {
-		c := k.best.Scenario.Clone()
+	if k.best.Preempt > 0 {
+		c := k.best.Clone()
 		c.Preempt = 0
 		k.tryFirst(withSeeds(c, otherSeeds))
 	}
-	if k.best.Scenario.Work > quickWork {
-		c := k.best.Scenario.Clone()
+	if k.best.Work > quickWork {
+		c := k.best.Clone()
 		c.Work = quickWork
 		k.tryFirst(withSeeds(c, otherSeeds))
 	}
@@ -94,10 +93,10 @@ func (k *nodeShrinker) editPace() {
 
 // tryFirstValue tries the best scenario with the first value of a setting. It learns that value by letting the harness
 // read a header that omits the setting.
-func (k *nodeShrinker) tryFirstValue(ctx context.Context, setting string) {
+func (k *nodeShrinker) tryFirstValue(setting string) {
 	s := k.best.Scenario
 	header := scenario.Scenario{OfNodes: true, Set: s.Set.Without(setting)}
-	_, played, err := repro.Read(ctx, k, header.Format())
+	_, played, err := repro.Read(k.ctx, k, header.Format())
 	k.err = err
 	if err != nil || played == nil { // played is nil if the harness does not work with these settings
 		return
@@ -195,8 +194,8 @@ func (k *nodeShrinker) plainerTargets(s *scenario.Scenario, i int) (all []stepCh
 		all = append(all, func(c *scenario.Step) { c.Target = scenario.Target{Kind: scenario.It} })
 	}
 	disturbsAll := step.Target.Kind == scenario.All && disturbs(step)
-	if disturbsAll && k.played != nil {
-		for _, node := range k.played.Machines {
+	if disturbsAll && k.best.played != nil {
+		for _, node := range k.best.played.Machines {
 			all = append(all, func(c *scenario.Step) { c.Target = scenario.Machines(node) })
 		}
 	}

@@ -35,17 +35,15 @@ func (t *thinner) redraw() {
 	length := t.request.Redraw
 	switch {
 	case length == 0 || t.steps() < length*2/3:
-		t.redrawing = redrawing{request: wire.Request{Input: t.best.Data, Redraw: min(t.steps(), redrawnSteps)}}
+		t.redrawing = redrawing{request: wire.Request{Input: t.best.data, Redraw: min(t.steps(), redrawnSteps)}}
 	case t.drawn >= redrawRuns && t.steps() > 2*length:
-		t.redrawing = redrawing{request: wire.Request{Input: t.best.Data, Redraw: 2 * length}}
+		t.redrawing = redrawing{request: wire.Request{Input: t.best.data, Redraw: 2 * length}}
 	}
-	o, err := repro.AskOne(t.ctx, t, t.request)
-	t.lab.Count()
-	t.err = err
+	o, fails := t.note(repro.AskOne(t.ctx, t, t.request))
 	t.drawn++
 	t.hasStopped = repro.Fatal(o.Fault)
 	t.tasks += runTasks + t.typical*min(t.request.Redraw, len(t.pieces))/len(t.pieces) // a drawn run reports no tasks
-	t.isNew = err == nil && !t.hasStopped && t.lab.Same(o) && t.tryRedrawn(o.Input)
+	t.isNew = fails && !t.hasStopped && t.tryRedrawn(o.Input)
 }
 
 // tryRedrawn tries the seed and the steps of a new run, if it is shorter. It reports whether that run is now the best.
@@ -53,10 +51,10 @@ func (k *nodeShrinker) tryRedrawn(input []byte) bool {
 	in, err := repro.ParseReport(string(input))
 	drawn := in.Scenario
 	k.err = err
-	if drawn == nil || len(drawn.Steps) >= len(k.best.Scenario.Steps) {
+	if drawn == nil || len(drawn.Steps) >= len(k.best.Steps) {
 		return false
 	}
-	c := k.best.Scenario.Clone()
+	c := k.best.Clone()
 	c.Seed = drawn.Seed
 	c.Steps = drawn.Steps
 	return k.try(c)

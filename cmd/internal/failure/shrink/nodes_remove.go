@@ -51,27 +51,17 @@ func (kind actionKind) removedFrom(parts []part) []part {
 	return slices.DeleteFunc(slices.Clone(parts), isRemoved)
 }
 
-// remove uses delta debugging on the parts that removable selects. If it uses up its runs but halves the scenario, it
-// gets another round.
+// remove uses delta debugging on the parts that removable selects.
 func (k *nodeShrinker) remove(runs int, removable func(part) bool) {
-	for {
-		before := len(k.best.Scenario.Steps)
-		k.left = runs
-		sublists(k.parts(), removable, k.tryParts, func() bool { return k.left > 0 && k.err == nil })
-		exhausted := k.left <= 0
-		isHalved := 2*len(k.best.Scenario.Steps) < before
-		if !exhausted || !isHalved {
-			return
-		}
-	}
+	k.inRounds(runs, func() { k.sublists(k.parts(), removable) })
 }
 
 // indexSize is the number of bytes in the encoded index of a part. A scenario has at most twice MaxNodeSteps parts.
 const indexSize = 2
 
-// sublists calls try with ever shorter sublists of parts, while goOn returns true. To reuse [delta.Minimize], which
+// sublists tries ever shorter sublists of parts, until the round has no runs left. To reuse [delta.Minimize], which
 // shrinks bytes, it encodes the indexes of the removable parts as a byte input, and decodes each candidate.
-func sublists(parts []part, removable func(part) bool, try func([]part) bool, goOn func() bool) {
+func (k *nodeShrinker) sublists(parts []part, removable func(part) bool) {
 	var all []byte
 	for i, p := range parts {
 		if removable(p) {
@@ -81,10 +71,10 @@ func sublists(parts []part, removable func(part) bool, try func([]part) bool, go
 	shortest := len(all)
 	delta.Minimize(all, ijon.Layout{Record: indexSize}, 4*shrinkRuns, func(indexes []byte) bool {
 		size := len(indexes)
-		if size == shortest || !goOn() { // a candidate of the same size has altered indexes, and is no sublist
+		if size == shortest || k.isSpent() { // a candidate of the same size has altered indexes, and is no sublist
 			return false
 		}
-		if !try(decodeSublist(parts, removable, indexes)) {
+		if !k.tryParts(decodeSublist(parts, removable, indexes)) {
 			return false
 		}
 		shortest = size

@@ -1,8 +1,8 @@
 package shrink
 
 import (
+	"bytes"
 	"cmp"
-	"context"
 	"math"
 	"slices"
 	"time"
@@ -59,7 +59,6 @@ func (c *cut) note(gain, cost float64) {
 type thinner struct {
 	*nodeShrinker
 	varier
-	ctx context.Context
 
 	pieces  []part          // of the best scenario, in which a trigger is apart from its action
 	tried   map[string]bool // the texts of the candidates so far
@@ -72,14 +71,14 @@ type thinner struct {
 
 // thin shortens a long scenario. Each candidate runs once, and waits for its triggers only a little longer than they
 // have taken before, because triggers that never come would take most of the time.
-func (k *nodeShrinker) thin(ctx context.Context) {
-	if k.played == nil {
+func (k *nodeShrinker) thin() {
+	if k.best.played == nil {
 		return
 	}
-	t := &thinner{nodeShrinker: k, varier: k.newVarier(), ctx: ctx, tried: map[string]bool{}, isNew: true}
-	t.typical = runTasks + k.played.Tasks
-	defer func(accepts func([]byte) (bool, error)) { k.accepts = accepts }(k.accepts)
-	k.accepts = func(input []byte) (bool, error) { return t.failsOnce(wire.Request{Input: input}) }
+	t := &thinner{nodeShrinker: k, varier: k.newVarier(), tried: map[string]bool{}, isNew: true}
+	t.typical = runTasks + k.best.played.Tasks
+	defer func() { k.fails = k.failsTwice }()
+	k.fails = func(input []byte) *wire.Outcome { return t.failsOnce(wire.Request{Input: input}) }
 	var cuts []*cut
 	for fruitless := 0; k.err == nil && t.steps() > shortSteps && fruitless < min(t.steps()*t.steps(), mostFruitless); {
 		if t.isNew {
@@ -109,11 +108,11 @@ func (k *nodeShrinker) thin(ctx context.Context) {
 	}
 }
 
-func (t *thinner) steps() int { return len(t.best.Scenario.Steps) }
+func (t *thinner) steps() int { return len(t.best.Steps) }
 
 // weight measures the best scenario in steps. Fewer pieces and a shorter run count too, since they lead to fewer steps.
 func (t *thinner) weight() float64 {
-	return float64(t.steps()) + float64(len(t.pieces))/4 + 2*math.Log1p(t.played.Lasted.Seconds())
+	return float64(t.steps()) + float64(len(t.pieces))/4 + 2*math.Log1p(t.best.played.Lasted.Seconds())
 }
 
 // tryPieces tries some pieces with the header of s, unless it has done so before. It reports whether they are now the
@@ -121,22 +120,27 @@ func (t *thinner) weight() float64 {
 func (t *thinner) tryPieces(s *scenario.Scenario, pieces []part) bool {
 	c := forgotten(withParts(s, pieces))
 	request := wire.Request{Input: c.Format(), Patience: t.patience(c, pieces)}
-	if t.err != nil || t.tried[string(request.Input)] || t.isBest(c) {
+	if t.tried[string(request.Input)] || bytes.Equal(request.Input, t.best.data) {
 		return false
 	}
 	t.tried[string(request.Input)] = true
-	tasks := t.tasks
-	var fails bool
-	fails, t.err = t.failsOnce(request)
-	if c.Seed == t.best.Scenario.Seed {
-		const memory = 16 // runs
-		t.typical += (t.tasks - tasks - t.typical) / memory
+
+	isAccepted := accept(t.loop, request, func(request wire.Request) *witness {
+		tasks := t.tasks
+		o := t.failsOnce(request)
+		if c.Seed == t.best.Seed {
+			const memory = 16 // runs
+			t.typical += (t.tasks - tasks - t.typical) / memory
+		}
+		if o == nil || o.Played == nil {
+			return nil
+		}
+		return t.tidied(t.witnessOf(c, o))
+	})
+	if isAccepted {
+		t.pieces = split(t.parts())
 	}
-	if !fails || t.failed.Played == nil || !t.consider(t.latestRun(c)) {
-		return false
-	}
-	t.pieces = split(t.parts())
-	return true
+	return isAccepted
 }
 
 // patience gives each trigger of c, which is made of pieces, one timeout more than it has taken. If it does not come
@@ -146,26 +150,24 @@ func (t *thinner) patience(c *scenario.Scenario, pieces []part) map[int]time.Dur
 	for i, step := range c.Steps {
 		if step.When != nil {
 			pieces = pieces[slices.IndexFunc(pieces, part.hasTrigger):]
-			all[i] = (pieces[0].took + t.played.NodesTimeout).Truncate(time.Millisecond)
+			all[i] = (pieces[0].took + t.best.played.NodesTimeout).Truncate(time.Millisecond)
 			pieces = pieces[1:]
 		}
 	}
 	return all
 }
 
-// failsOnce reports whether one run has the failure, and counts its cost.
-func (t *thinner) failsOnce(request wire.Request) (bool, error) {
-	o, err := repro.AskOne(t.ctx, t, request)
-	t.lab.Count()
+// failsOnce returns the run of a request if it has the failure, and otherwise nil. It counts the cost of the run.
+func (t *thinner) failsOnce(request wire.Request) *wire.Outcome {
+	o, fails := t.note(repro.AskOne(t.ctx, t, request))
 	t.tasks += runTasks
 	if repro.Fatal(o.Fault) {
 		t.tasks += fatalTasks
 	} else if o.Played != nil {
 		t.tasks += o.Played.Tasks
 	}
-	if err != nil || !t.lab.Same(o) {
-		return false, err
+	if !fails {
+		return nil
 	}
-	t.failed = o
-	return true, nil
+	return &o
 }

@@ -30,8 +30,8 @@ func (k *nodeShrinker) keepsRate(c *scenario.Scenario) bool {
 
 // measure makes the test of keepsRate, and stops as soon as more seeds would tell nothing.
 func (k *nodeShrinker) measure(c *scenario.Scenario) (keeps bool) {
-	hasTriggers := len(k.best.Scenario.States()) > 0
-	if k.played == nil || k.slowSeeds || !hasTriggers {
+	hasTriggers := len(k.best.States()) > 0
+	if k.best.played == nil || k.slowSeeds || !hasTriggers {
 		return true
 	}
 	needed := k.mostHits / 2
@@ -71,7 +71,7 @@ func widerTriggers(s *scenario.Scenario, i int) []*scenario.Scenario {
 // a removal may change the node on which a trigger comes.
 func (k *nodeShrinker) widenTriggers() {
 	k.lab.Doing = "simplifying triggers"
-	for i := 0; i < len(k.best.Scenario.Steps); i++ { // an edit can remove steps
+	for i := 0; i < len(k.best.Steps); i++ { // an edit can remove steps
 		k.tryFirst(widerTriggers(k.best.Scenario, i))
 	}
 }
@@ -123,8 +123,8 @@ func (k *nodeShrinker) dropNeedlessTriggers() {
 		edit.SetWait(&parts[i].Step, 0)
 		k.tryParts(parts)
 	}
-	for i := 0; i < len(k.best.Scenario.Steps); i++ {
-		step := k.best.Scenario.Steps[i]
+	for i := 0; i < len(k.best.Steps); i++ {
+		step := k.best.Steps[i]
 		if step.When != nil && step.When.Nth <= 1 && k.isEvent(step.When) {
 			k.tryFirst(changes(k.best.Scenario, i, func(s *scenario.Step) { s.When.Value = "" }))
 		}

@@ -13,13 +13,6 @@ import (
 // best scenario is fit to be the result: its triggers come, it has all its values, and its run lasts no longer than
 // that of the original.
 
-// A failingRun is a scenario of nodes that has had the failure.
-type failingRun struct {
-	*scenario.Scenario
-	played *wire.Played // nil if the run has ended its process, or the failure is flaky
-	text   string       // the message
-}
-
 func (k *nodeShrinker) tryParts(parts []part) bool { return k.try(withParts(k.best.Scenario, parts)) }
 
 // tryFirst tries candidates until one has the failure, and reports whether one has.
@@ -32,81 +25,70 @@ func (k *nodeShrinker) try(c *scenario.Scenario) (fails bool) {
 	if k.isBest(c) {
 		return k.err == nil
 	}
-	run := k.play(c)
-	return run != nil && k.consider(run)
+	return accept(k.loop, c, func(c *scenario.Scenario) *witness { return k.tidied(k.test(c)) })
 }
 
-// consider makes the tidy form of a failing run the best if it is fit for that, and reports whether it is.
-func (k *nodeShrinker) consider(run *failingRun) bool {
-	run = k.tidied(run)
-	isNoBetter := len(run.Steps) > len(k.best.Scenario.Steps) || k.isBest(run.Scenario)
+// improves reports whether a failing run is fit to replace the best.
+func (k *nodeShrinker) improves(run witness) bool {
+	isNoBetter := len(run.Steps) > len(k.best.Steps) || k.isBest(run.Scenario)
 	isUnfit := run.awaitsInVain() || k.outlasts(run)
-	if isNoBetter || isUnfit || !k.admits(run.Scenario) || !k.keepsRate(run.Scenario) {
-		return false
-	}
-	k.adopt(run)
-	return true
+	return !isNoBetter && !isUnfit && k.admits(run.Scenario) && k.keepsRate(run.Scenario)
 }
 
-// tidyOriginal makes the tidy form of the original scenario the best, whatever that does to its rate. O is the run
-// of the original.
-func (k *nodeShrinker) tidyOriginal(o wire.Outcome) {
+// tidyOriginal makes the tidy form of the original scenario the best, whatever that does to its rate.
+func (k *nodeShrinker) tidyOriginal() {
 	k.lab.Doing = "leaving out what has no effect"
-	run := k.tidied(&failingRun{forgotten(k.best.Scenario.Clone()), o.Played, o.Text})
-	if k.admits(run.Scenario) {
-		k.adopt(run)
+	original := k.best
+	original.Scenario = forgotten(original.Clone())
+	original.data = original.Format()
+	if run := k.tidied(&original); k.admits(run.Scenario) {
+		k.replace(*run)
 	}
-	if len(k.best.Scenario.Steps) <= mostEdited { // a longer scenario fails only with its own seed
+	if len(k.best.Steps) <= mostEdited { // a longer scenario fails only with its own seed
 		k.measure(k.best.Scenario)
 	}
 }
 
-// play runs a candidate, and returns nil unless it has the failure.
-func (k *nodeShrinker) play(c *scenario.Scenario) *failingRun {
+// test runs a candidate, and returns nil unless it has the failure.
+func (k *nodeShrinker) test(c *scenario.Scenario) *witness {
 	if k.err != nil {
 		return nil
 	}
-	var fails bool
-	fails, k.err = k.accepts(forgotten(c).Format())
-	if !fails || k.err != nil {
-		return nil
-	}
-	return k.latestRun(c)
+	return k.witnessOf(c, k.fails(forgotten(c).Format()))
 }
 
-// latestRun returns the run that has just failed, whose scenario is c.
-func (k *nodeShrinker) latestRun(c *scenario.Scenario) *failingRun {
-	run := &failingRun{Scenario: c, text: k.failed.Text}
-	if !k.Flaky {
-		run.played = k.failed.Played
+// witnessOf returns the witness for a failing run of c, or nil if o is nil.
+func (k *nodeShrinker) witnessOf(c *scenario.Scenario, o *wire.Outcome) *witness {
+	if o == nil {
+		return nil
 	}
-	repro.Complete(c, k.failed.Played)
+	repro.Complete(c, o.Played)
+	run := &witness{Scenario: c, data: c.Format(), text: o.Text}
+	if !k.Flaky {
+		run.played = o.Played
+	}
 	return run
 }
 
-// adopt makes the scenario of a run the best.
-func (k *nodeShrinker) adopt(run *failingRun) {
-	k.played = run.played
-	k.credit(len(k.best.Scenario.Steps) - len(run.Steps))
-	k.publish(Result{Input: repro.InputOf(run.Scenario), Text: run.text})
-}
-
 // tidied makes the changes that should leave a run as it is, as far as the failure stays. A trigger that has not come
-// becomes a wait, and actions go if they have had no effect or come after the failure.
-func (k *nodeShrinker) tidied(run *failingRun) *failingRun {
+// becomes a wait, and actions go if they have had no effect or come after the failure. The run may be nil.
+func (k *nodeShrinker) tidied(run *witness) *witness {
+	if run == nil {
+		return nil
+	}
 	const rounds = 3 // only the next run shows whether the action of a trigger that has not come has an effect
 	for range rounds {
 		all := partsOf(run.Scenario, run.played)
 		for i := range all {
 			all[i] = all[i].withIt()
 		}
-		var next *failingRun
+		var next *witness
 		for _, parts := range [][]part{effective(all), all} { // a crash that never happened may have canceled another
 			c := withParts(run.Scenario, parts)
-			if bytes.Equal(c.Format(), run.Format()) {
+			if bytes.Equal(c.Format(), run.data) {
 				return run
 			}
-			if next = k.play(c); next != nil {
+			if next = k.test(c); next != nil {
 				break
 			}
 		}
@@ -133,7 +115,7 @@ func effective(all []part) (parts []part) {
 }
 
 // awaitsInVain reports whether the scenario has a trigger that has not come.
-func (run *failingRun) awaitsInVain() bool {
+func (run witness) awaitsInVain() bool {
 	if run.played == nil {
 		return false
 	}
@@ -146,14 +128,12 @@ func (run *failingRun) awaitsInVain() bool {
 }
 
 // outlasts reports whether a run has lasted longer than that of the original scenario.
-func (k *nodeShrinker) outlasts(run *failingRun) bool {
+func (k *nodeShrinker) outlasts(run witness) bool {
 	return run.played != nil && k.original != nil && run.played.Lasted > k.original.Lasted
 }
 
-func (k *nodeShrinker) admits(c *scenario.Scenario) bool { return k.Admits == nil || k.Admits(c) }
-
 func (k *nodeShrinker) isBest(c *scenario.Scenario) bool {
-	return bytes.Equal(forgotten(c).Format(), k.best.Data)
+	return bytes.Equal(forgotten(c).Format(), k.best.data)
 }
 
 // forgotten removes from c the records of earlier runs, which do not hold for an edited scenario, and returns c.

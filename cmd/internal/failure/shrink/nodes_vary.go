@@ -1,7 +1,6 @@
 package shrink
 
 import (
-	"context"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -12,7 +11,7 @@ import (
 
 // Removal gets stuck because a run of nodes is chaotic: without some early step another node is elected, and the later
 // steps name the wrong node. So this file removes parts together with a repair, which is another seed or an exchange
-// of two nodes. As in vary.go, it also moves among failing scenarios of the same length.
+// of two nodes. As in bytes_vary.go, it also moves among failing scenarios of the same length.
 
 // nodePatience limits the runs of vary, as patience does for bytes. It is lower, because edits do much of the work.
 const nodePatience = patience / 3
@@ -26,13 +25,13 @@ type varier struct {
 
 // newVarier has a fixed seed, so that the same input shrinks to the same result.
 func (k *nodeShrinker) newVarier() varier {
-	return varier{Rand: rand.New(rand.NewPCG(0, 0)), nodes: k.played.Machines}
+	return varier{Rand: rand.New(rand.NewPCG(0, 0)), nodes: k.best.played.Machines}
 }
 
 // vary changes the scenario at random, and continues from each variant that fails. A shorter variant becomes the best
 // scenario. It gives up if a variant hangs or ends the process, because such runs are slow.
-func (k *nodeShrinker) vary(ctx context.Context, runs int) {
-	if k.err != nil || k.played == nil {
+func (k *nodeShrinker) vary() {
+	if k.best.played == nil {
 		return
 	}
 	k.lab.Doing = "varying steps"
@@ -40,32 +39,30 @@ func (k *nodeShrinker) vary(ctx context.Context, runs int) {
 	current := k.best.Scenario
 	parts := k.parts()
 	if !slices.ContainsFunc(parts, part.hasTrigger) {
-		v.fresh, k.err = k.randomParts(ctx)
+		v.fresh, k.err = k.randomParts()
 	}
 	fewest := len(parts)
 	fruitless := 0 // attempts since the last shorter scenario
-	for range runs {
+	for range k.roundRuns() {
 		isStuck := fruitless >= nodePatience*min(fewest, manyEvents)
 		if k.err != nil || len(parts) < 2 || isStuck {
 			return
 		}
 		fruitless++
 		c := v.variant(current, parts)
-		if len(c.Steps) > len(k.best.Scenario.Steps) {
+		if len(c.Steps) > len(k.best.Steps) {
 			continue
 		}
-		o, err := k.Run(ctx, c.Format(), false)
-		k.lab.Count()
-		k.err = err
-		if err != nil || repro.Fatal(o.Fault) {
+		o, fails := k.play(c.Format())
+		if repro.Fatal(o.Fault) {
 			return
 		}
-		if !k.lab.Same(o) {
+		if !fails {
 			continue
 		}
 		remaining := partsOf(c, o.Played)
 		// A variant that fails with fewer triggers and another seed may only be lucky.
-		seedReplacesTrigger := len(o.Played.Came) < len(k.played.Came) && c.Seed != current.Seed
+		seedReplacesTrigger := len(o.Played.Came) < len(k.best.played.Came) && c.Seed != current.Seed
 		if seedReplacesTrigger {
 			continue
 		}
@@ -86,9 +83,9 @@ func (k *nodeShrinker) vary(ctx context.Context, runs int) {
 }
 
 // randomParts returns parts that the harness allows with the settings of the best scenario.
-func (k *nodeShrinker) randomParts(ctx context.Context) (parts []part, err error) {
+func (k *nodeShrinker) randomParts() (parts []part, err error) {
 	const bursts = 32
-	all, err := k.RandomSteps(ctx, k.best.Scenario, bursts)
+	all, err := k.RandomSteps(k.ctx, k.best.Scenario, bursts)
 	return partsOf(&scenario.Scenario{Steps: slices.Concat(all...)}, nil), err
 }
 

@@ -14,30 +14,32 @@ type Pass struct {
 }
 
 // pass returns the account of the pass in hand. It is valid until the next call.
-func (m *minimizer) pass() *Pass { return m.passNamed(m.lab.Doing) }
+func (l *loop) pass() *Pass {
+	i := l.passIndex(l.lab.Doing)
+	if i < 0 {
+		i, l.passes = len(l.passes), append(l.passes, Pass{Name: l.lab.Doing})
+	}
+	return &l.passes[i]
+}
 
 // credit counts an accepted candidate for the pass in hand.
-func (m *minimizer) credit(removed int) {
-	p := m.pass()
+func (l *loop) credit(removed int) {
+	p := l.pass()
 	p.Better, p.Removed = p.Better+1, p.Removed+removed
 }
 
-func (m *minimizer) passNamed(name string) *Pass {
-	i := slices.IndexFunc(m.passes, func(p Pass) bool { return p.Name == name })
-	if i < 0 {
-		i, m.passes = len(m.passes), append(m.passes, Pass{Name: name})
-	}
-	return &m.passes[i]
+func (l *loop) passIndex(name string) int {
+	return slices.IndexFunc(l.passes, func(p Pass) bool { return p.Name == name })
 }
 
 // byYield returns edits in the order of what they have gained for each run. One that has not been tried counts as
 // if it had gained once in a few runs, so the first round keeps the order of the list.
-func (m *minimizer) byYield(edits []proposer) []proposer {
+func (l *loop) byYield(edits []proposer) []proposer {
 	const few = 8
 	yield := func(e proposer) float64 {
 		p := Pass{}
-		if i := slices.IndexFunc(m.passes, func(p Pass) bool { return p.Name == e.doing }); i >= 0 {
-			p = m.passes[i]
+		if i := l.passIndex(e.doing); i >= 0 {
+			p = l.passes[i]
 		}
 		return float64(1+p.Better) / float64(few+p.Runs)
 	}

@@ -1,8 +1,5 @@
 //go:build go1.26
 
-// Package edit makes the variants of a scenario that the shrinker, the study of causes, the experiments and the
-// mutants run. Each edit returns a copy, and makes no run.
-//
-// To add an edit for the shrinker, write it in edit.go, and call it from a proposer in ../repro/improve.go. Keep it
-// only if "go run ./bench shrink" shows a gain.
+// Package edit has the edits of scenarios that shrinking, the study of causes, the experiments, the mutants and the
+// neighbors share. An edit returns a copy, and makes no run. Harnesses do not need the package.
 package edit
