@@ -7,9 +7,9 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/go-json-experiment/json"
 	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/migrate"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
@@ -19,7 +19,7 @@ type Code struct {
 	Sum   string    // a hash of the source; "" if it is not known
 	Began time.Time // when the latest campaign in the directory did
 
-	// Tool is the version of ijongo, or "" if that was c14fc5ba or earlier. Sum covers its runtime too.
+	// Tool is the version of ijongo, or "" if it is not known. Sum covers its runtime too.
 	Tool string `json:",omitempty"`
 
 	// Fingerprint says which parts of a cluster's source a later edit has changed. It is nil for other targets.
@@ -29,11 +29,8 @@ type Code struct {
 // Differs reports whether both codes are known, and are not the same.
 func (c Code) Differs(other Code) bool { return c.Sum != "" && other.Sum != "" && c.Sum != other.Sum }
 
-// The formats of a Code, without and with a fingerprint.
-const (
-	codeFormat        = "ijongo code 1"
-	fingerprintFormat = "ijongo code 2"
-)
+// codeFormat is the Format of a Code.
+const codeFormat = "ijongo code 2"
 
 // A codeFile is a Code as it is written.
 type codeFile struct {
@@ -43,11 +40,7 @@ type codeFile struct {
 
 // WriteCode records the code of the campaign that keeps its profile in home.
 func WriteCode(home string, c Code) error {
-	format := codeFormat
-	if c.Fingerprint != nil {
-		format = fingerprintFormat
-	}
-	text, err := encode(codeFile{format, c})
+	text, err := encode(codeFile{codeFormat, c})
 	if err != nil {
 		return err
 	}
@@ -71,12 +64,8 @@ func ReadCode(homes ...string) (latest Code, _ error) {
 			return Code{}, err
 		}
 		var f codeFile
-		err = json.Unmarshal(text, &f, options)
-		if f.Format != codeFormat && f.Format != fingerprintFormat {
-			return Code{}, wrongFormat(path, codeFormat, fingerprintFormat)
-		}
-		if err != nil {
-			return Code{}, located(path, text, err)
+		if err := decode(path, migrate.Code(text), codeFormat, &f.Format, &f); err != nil {
+			return Code{}, err
 		}
 		if f.Began.After(latest.Began) {
 			latest = f.Code

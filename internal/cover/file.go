@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/migrate"
 )
 
 // Read reads the profile in a file or directory. A directory is that of one or several
@@ -57,6 +58,14 @@ func Read(path string) (*Profile, error) {
 		manifest = ""
 	}
 	return ReadRaw(path, manifest)
+}
+
+// ProfileIn returns the path of the profile in the directory of a campaign or test.
+func ProfileIn(dir string) string { return migrate.CoveragePath(filepath.Join(dir, FileName)) }
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
 }
 
 // insteadOf says what to name in place of a directory without coverage, which may be that of a package.

@@ -4,26 +4,20 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"strings"
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 	jsonv1 "github.com/go-json-experiment/json/v1"
 
+	"github.com/ijongo/ijongo/internal/migrate"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
 // FileName is the name of a profile in the directory of a campaign or test.
 const FileName = "coverage.json"
 
-// These are the Formats of a profile; the number is that of the version. Only a profile with
-// automatic crosses gets version 2, and only one with readings version 3, so that earlier releases
-// can still read all other profiles.
-const (
-	profileFormat  = "ijongo profile 1"
-	crossesFormat  = "ijongo profile 2"
-	readingsFormat = "ijongo profile 3"
-)
+// profileFormat is the Format of a profile.
+const profileFormat = "ijongo profile 3"
 
 // A profileFile is a profile as it is written.
 type profileFile struct {
@@ -36,48 +30,23 @@ type profileFile struct {
 // nanoseconds, and its Format. Each item, bin and edge has a line of its own, so
 // that files can be compared with diff. An automatic cross has a line for each row.
 func (p *Profile) Encode() ([]byte, error) {
-	if len(p.Readings) > 0 {
-		return encode(profileFile{readingsFormat, p})
-	}
-	if len(p.Crosses) > 0 {
-		return encode(profileFile{crossesFormat, p})
-	}
 	return encode(profileFile{profileFormat, p})
 }
 
-// Parse reads what Encode has written, and the text and JSON of earlier versions.
-// Errors name the file as name.
+// Parse reads what Encode has written. Errors name the file as name.
 func Parse(name string, text []byte) (*Profile, error) {
-	if bytes.HasPrefix(text, []byte(textProfileHeader+"\n")) {
-		return parseTextProfile(name, string(text))
-	}
-	r := readers.Get().(*reader)
-	defer readers.Put(r)
-	f, err := r.read(text)
-	if err == nil {
-		return f.Profile, nil
-	}
-	f = profileFile{Profile: new(Profile)}
-	err = json.Unmarshal(text, &f, options)
-	switch f.Format {
-	case profileFormat, crossesFormat, readingsFormat:
-	case textProfileHeader:
-		return parseExport(name, text)
-	default:
-		return nil, wrongFormat(name, profileFormat, crossesFormat, readingsFormat)
-	}
+	text, err := migrate.Profile(name, text)
 	if err != nil {
-		return nil, located(name, text, err)
+		return nil, err
 	}
-	return f.checked(name)
-}
-
-// checked returns the profile that was read from the file name, or what is wrong with it.
-func (p *Profile) checked(name string) (*Profile, error) {
-	if err := p.check(); err != nil {
+	f := profileFile{Profile: new(Profile)}
+	if err := decode(name, text, profileFormat, &f.Format, &f); err != nil {
+		return nil, err
+	}
+	if err := f.check(); err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
-	return p, nil
+	return f.Profile, nil
 }
 
 // options are how files are written and read: as encoding/json would, but twice
@@ -131,14 +100,9 @@ func breakLines(text []byte) []byte {
 func decode(name string, text []byte, want string, format *string, v any) error {
 	err := json.Unmarshal(text, v, options)
 	if *format != want {
-		return wrongFormat(name, want)
+		return fmt.Errorf("%s:1: the Format is not %q (the file is damaged, is something else, or needs a newer ijongo)", name, want)
 	}
 	return located(name, text, err)
-}
-
-// wrongFormat returns the error for a file that has none of the known formats.
-func wrongFormat(name string, known ...string) error {
-	return fmt.Errorf(`%s:1: the Format is not "%s" (the file is damaged, is something else, or needs a newer ijongo)`, name, strings.Join(known, `" or "`))
 }
 
 // located adds the file, line and column to an error of reading text as JSON. It returns nil for nil.

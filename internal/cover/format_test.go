@@ -94,14 +94,14 @@ func TestCutOff(t *testing.T) {
 }
 
 func TestParseErrors(t *testing.T) {
-	const begin = `{"Format":"ijongo profile 1",` + "\n"
+	const begin = `{"Format":"ijongo profile 3",` + "\n"
 	const item = begin + `"Items":[{"Kind":"point","Name":"p","Key":"k",`
 	for _, c := range []struct{ text, want string }{
-		{"", `x:1: the Format is not "ijongo profile 1"`},
-		{"mode: set\n", `x:1: the Format is not "ijongo profile 1"`},
+		{"", `x:1: the Format is not "ijongo profile 3"`},
+		{"mode: set\n", `x:1: the Format is not "ijongo profile 3"`},
 		{"ijongo coverage 1\nmodule m\n", `x:2: truncated: the last line, end, is missing`},
-		{"{}", `x:1: the Format is not "ijongo profile 1"`},
-		{`{"Format":"ijongo profile 4","Colour":1}`, `x:1: the Format is not "ijongo profile 1"`},
+		{"{}", `x:1: the Format is not "ijongo profile 3"`},
+		{`{"Format":"ijongo profile 4","Colour":1}`, `x:1: the Format is not "ijongo profile 3"`},
 		{begin, "x:2:1: jsontext: unexpected EOF"},
 		{begin + `"Colour":1}`, `x:2:1: json: cannot unmarshal JSON string into Go cover.profileFile: unknown object member name "Colour"`},
 		{begin + `"Runs":"many"}`, `x:2:8: json: cannot unmarshal JSON string into Go uint64 within "/Runs"`},

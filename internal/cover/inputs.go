@@ -1,12 +1,12 @@
 package cover
 
 import (
-	"bytes"
 	"fmt"
 	"os"
+	"path/filepath"
 
 	"github.com/ijongo/ijongo/internal/base/wholefile"
-
+	"github.com/ijongo/ijongo/internal/migrate"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
@@ -17,6 +17,9 @@ const InputsName = "coverage/inputs.json"
 // InputsDir is the path, in the directory of a campaign, of the directory with the first
 // input of each bin. The name of the file is First of the bin.
 const InputsDir = "coverage/inputs"
+
+// InputsIn returns the path of the list of inputs in the directory of a campaign.
+func InputsIn(dir string) string { return migrate.CoveragePath(filepath.Join(dir, InputsName)) }
 
 // An Input says what one input covers.
 type Input struct {
@@ -43,20 +46,18 @@ func WriteInputs(path, manifest string, inputs []Input) error {
 	return wholefile.Write(path, text, 0o644)
 }
 
-// ReadInputs reads what WriteInputs or an earlier version wrote, for a program with
-// n bins. It returns the manifest even if the rest does not fit that program.
+// ReadInputs reads what WriteInputs has written, for a program with n bins.
+// It returns the manifest even if the rest does not fit that program.
 func ReadInputs(path string, n int) (manifest string, inputs []Input, err error) {
 	text, err := os.ReadFile(path)
 	if err != nil {
 		return "", nil, err
 	}
-	var f inputsFile
-	if bytes.HasPrefix(text, []byte(textInputsHeader)) {
-		f, err = parseTextInputs(path, string(text), n)
-	} else {
-		err = decode(path, text, inputsFormat, &f.Format, &f)
+	if text, err = migrate.Inputs(path, text, n); err != nil {
+		return "", nil, err
 	}
-	if err != nil {
+	var f inputsFile
+	if err := decode(path, text, inputsFormat, &f.Format, &f); err != nil {
 		return f.Manifest, nil, err
 	}
 	for _, in := range f.Inputs {

@@ -16,6 +16,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ijongo/ijongo/internal/migrate"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
@@ -184,14 +185,10 @@ func (r *rawReader) describe(path string) error {
 	if d.Format != ijon.CoverageFormat {
 		return fmt.Errorf("%s: format %q, and this ijongo reads %q", path, d.Format, ijon.CoverageFormat)
 	}
+	migrate.AddAxes(d.Items)
 	n := 0
-	items := make([]*Item, len(d.Items))
-	for k := range d.Items {
-		items[k] = (*Item)(&d.Items[k])
-	}
-	for _, i := range items {
+	for _, i := range Items(d.Items) {
 		n += len(i.Bins)
-		i.addAxes(items)
 		if err := i.check(); err != nil {
 			return fmt.Errorf("%s: %s: %w", path, i.Title(), err)
 		}

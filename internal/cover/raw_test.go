@@ -157,7 +157,7 @@ func TestReadRawForeign(t *testing.T) {
 		"1-aa.first": {string(little(t, []uint32{99})) + strings.Repeat("\x00", 100), "1-aa.first: bin 0 was hit first in test 99 of 3"},
 		"1-aa.json":  {`{"Format": "ijongo coverage 2"}`, `1-aa.json: format "ijongo coverage 2", and this ijongo reads "ijongo coverage 1"`},
 		manifestName: {`{"Format": "ijongo 1"}`, "manifest.json is not the manifest of the program that wrote"},
-		FileName:     {"mode: set", `coverage.json:1: the Format is not "ijongo profile 1"`},
+		FileName:     {"mode: set", `coverage.json:1: the Format is not "ijongo profile 3"`},
 	} {
 		path := filepath.Join(dir, name)
 		old, readErr := os.ReadFile(path)

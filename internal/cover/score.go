@@ -9,9 +9,6 @@ type Score struct {
 	Excused int // of those that are not covered, the ones of rare items
 	Vacuous int // items that were never evaluated
 
-	// Deprecated: Goals is the earlier name of Wanted.
-	Goals int
-
 	mean, demand, weight float64 // sums over the items with wanted bins
 }
 
@@ -27,7 +24,6 @@ func (s *Score) Add(i *Item) {
 		}
 	}
 	s.Wanted += wanted
-	s.Goals = s.Wanted
 	s.Covered += covered
 	if i.Vacuous() {
 		s.Vacuous++
@@ -90,7 +86,7 @@ func EdgeScore(edges []*Edge) (s Score) {
 			s.Covered++
 		}
 	}
-	s.Goals, s.weight = s.Wanted, float64(s.Wanted)
+	s.weight = float64(s.Wanted)
 	s.mean, s.demand = float64(s.Covered), float64(s.Covered)
 	return s
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/internal/migrate"
 	"github.com/ijongo/ijongo/runtime/tool/args"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -199,7 +200,7 @@ func (r *failureRecord) load() error {
 	r.parsed = r.Parsed()
 	if text := files[recordsFile]; text != nil && r.damaged(recordsFile) == nil {
 		var stored storedRecords
-		if json.Unmarshal(text, &stored) != nil || stored.Format < firstRecordsFormat || stored.Format > recordsFormat {
+		if json.Unmarshal(migrate.Records(text), &stored) != nil || stored.Format != recordsFormat {
 			r.damage(recordsFile, "not records of format 1 or 2 (use the ijongo that wrote it)")
 		} else {
 			r.Records = stored.Records
@@ -207,6 +208,9 @@ func (r *failureRecord) load() error {
 	}
 	if lines := files[timelineFile]; len(lines) > 0 {
 		r.Timeline = strings.Split(strings.TrimSuffix(string(lines), "\n"), "\n")
+	}
+	if r.Records == nil {
+		r.Records = migrate.Timeline(r.Timeline)
 	}
 	return nil
 }

@@ -256,7 +256,7 @@ func (f *Failure) save(failures string, d *wire.Description) error {
 	}
 	if len(f.Records) > 0 {
 		var err error
-		if files[recordsFile], err = json.Marshal(storedRecords{formatOf(f.Records), f.Records}); err != nil {
+		if files[recordsFile], err = json.Marshal(storedRecords{recordsFormat, f.Records}); err != nil {
 			return err
 		}
 	}
@@ -278,19 +278,8 @@ type storedRecords struct {
 	Records []wire.Record
 }
 
-// The formats of recordsFile. Format 2 adds the kinds of record that nodes have.
-const (
-	firstRecordsFormat = 1
-	recordsFormat      = 2
-)
-
-// formatOf returns the earliest format that has the kinds of some records. Every run of nodes starts a node.
-func formatOf(records []wire.Record) int {
-	if slices.ContainsFunc(records, func(r wire.Record) bool { return r.Kind == wire.NodeAction }) {
-		return recordsFormat
-	}
-	return firstRecordsFormat
-}
+// recordsFormat is the format of recordsFile.
+const recordsFormat = 2
 
 func timelineText(lines []string) (text []byte) {
 	for _, l := range lines {

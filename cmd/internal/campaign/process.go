@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -8,6 +9,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"sync"
 	"syscall"
 	"time"
@@ -15,7 +17,9 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/posix"
+	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/internal/migrate"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 	"github.com/ijongo/ijongo/runtime/tool/limits"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -98,6 +102,7 @@ func (t Target) launch(config wire.Config, coverage *os.File) (*process, error) 
 		p.tab.task = wire.TaskSearch
 	}
 	config.Target, config.MemLimit, config.Mutant = t.Name, t.MemLimit, t.Mutant
+	config.Masks = t.convertedMasks()
 	config.SnapshotMemory, config.NoSnapshots = t.SnapshotMemory, config.NoSnapshots || t.SnapshotMemory < 0
 	if config.Mode != wire.Describe {
 		path, err := tempFile()
@@ -114,6 +119,18 @@ func (t Target) launch(config wire.Config, coverage *os.File) (*process, error) 
 		return nil, errors.Join(err, p.release())
 	}
 	return p, nil
+}
+
+// convertedMasks returns [wire.Config.Masks]. Each process needs it anew, because a search may rewrite the file.
+func (t Target) convertedMasks() string {
+	stored, err := textfile.Read(filepath.Join(t.Dir, wire.MasksFile(t.Name)), textfile.MaxSize)
+	if err != nil {
+		return "" // a target that has masks reads the file too, and reports the error
+	}
+	if text := migrate.Masks(textfile.Decode(stored)); !bytes.Equal(text, stored) {
+		return string(text)
+	}
+	return ""
 }
 
 // tempFile makes a file to share with a target. It is in memory if possible, because the

@@ -14,7 +14,7 @@ func TestStoredTimelinesOfNodes(t *testing.T) {
 	const name = "all-nodes-decide-the-same-e37f94e9"
 	asText := mustLoad(t, filepath.Join("../../../testdata/stored/nodes2/campaigns/FuzzRelay/failures", name))
 	asRecords := mustLoad(t, filepath.Join("../../../testdata/stored/timeline2", name))
-	if len(asText.Records) > 0 || len(asRecords.Damaged) > 0 || formatOf(asRecords.Records) != 2 {
+	if len(asText.Records) != len(asRecords.Records) || len(asRecords.Damaged) > 0 {
 		t.Fatalf("%d and %d records, and the damage %v", len(asText.Records), len(asRecords.Records), asRecords.Damaged)
 	}
 	var lines []string
@@ -27,7 +27,7 @@ func TestStoredTimelinesOfNodes(t *testing.T) {
 	noMargin := func(int) string { return "" }
 	for _, height := range []int{0, 8, 16} {
 		got := story.Of(asRecords.Records, nil).Diagram(height, noMargin)
-		if want := story.Of(nil, asText.Timeline).Diagram(height, noMargin); got != want || got == "" {
+		if want := story.Of(asText.Records, nil).Diagram(height, noMargin); got != want || got == "" {
 			t.Errorf("in %d lines the records give\n%s\nand the text gives\n%s", height, got, want)
 		}
 	}

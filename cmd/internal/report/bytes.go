@@ -52,7 +52,7 @@ func inputMessage(key, text string, sources *source.Finder) string {
 // NameEvents makes a timeline without records readable. It merges the line that begins an event with the next line, if that
 // line says what the event did, as in "5 deliver  1->0 Vote Term:2". Any other event shows its nonzero arguments.
 func NameEvents(timeline []string) (lines []string) {
-	s := story.ReadAll(timeline)
+	s := story.AllOf(nil, timeline)
 	merged := -1 // the index of the last line that was merged into its event
 	for i, line := range timeline {
 		if i == merged {

@@ -4,11 +4,12 @@ package textfile
 
 import (
 	"bytes"
-	"encoding/binary"
 	"fmt"
 	"io"
 	"os"
-	"unicode/utf16"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // MaxSize is the limit of sidecars, dictionaries, patches and baselines, in bytes.
@@ -40,30 +41,12 @@ func tooLarge(name, size string, limit int64) error {
 	return fmt.Errorf("%s:1:1: %s bytes (a file of this kind has at most %d MiB)", name, size, limit>>20)
 }
 
-// Decode returns the text of a file as UTF-8 without a byte order mark. It
-// converts UTF-16 with such a mark, which is what > writes in Windows
-// PowerShell, and lines that end in a carriage return alone. It keeps CRLF.
+// Decode returns the text of a file as UTF-8 without a byte order mark. It converts UTF-16 with such a mark, which is
+// what > writes in Windows PowerShell. It keeps CRLF.
 func Decode(data []byte) []byte {
-	if rest, ok := bytes.CutPrefix(data, []byte("\xff\xfe")); ok {
-		data = fromUTF16(rest, binary.LittleEndian)
-	} else if rest, ok := bytes.CutPrefix(data, []byte("\xfe\xff")); ok {
-		data = fromUTF16(rest, binary.BigEndian)
+	text, _, _ := transform.Bytes(unicode.BOMOverride(transform.Nop), data) // it replaces what is invalid, and never fails
+	if !bytes.Contains(text, []byte("\n")) {                                // or else a comment would hide the rest of a file whose lines end in CR
+		text = bytes.ReplaceAll(text, []byte("\r"), []byte("\n"))
 	}
-	data = bytes.TrimPrefix(data, []byte("\ufeff"))
-	if !bytes.Contains(data, []byte("\n")) {
-		data = bytes.ReplaceAll(data, []byte("\r"), []byte("\n"))
-	}
-	return data
-}
-
-func fromUTF16(data []byte, order binary.ByteOrder) []byte {
-	units := make([]uint16, len(data)/2)
-	for i := range units {
-		units[i] = order.Uint16(data[2*i:])
-	}
-	text := string(utf16.Decode(units))
-	if len(data)%2 != 0 {
-		text += "\ufffd"
-	}
-	return []byte(text)
+	return text
 }

@@ -64,12 +64,15 @@ type Ranking struct {
 
 // Write prints the ranking.
 func (r *Ranking) Write(w io.Writer) error {
-	g := grid{right: map[int]bool{0: true, 1: true, 2: true}}
+	g := grid{}
 	if len(r.Picks) > 0 {
 		g.row("NEW", "COVERED", "SHARE", "NAME")
 		all := r.Picks[len(r.Picks)-1].Covered
 		for _, p := range r.Picks {
 			g.row(fmt.Sprint(p.New), fmt.Sprint(p.Covered), Percent(100*float64(p.Covered)/float64(all)), r.Names[p.Set])
+		}
+		for column := range 3 {
+			g.alignRight(column)
 		}
 	}
 	_, err := fmt.Fprintf(w, "%s%d of %s cover all that these cover; chosen greedily, so that none of them can be left out, but fewer others might do\n",

@@ -1,18 +1,16 @@
 package table
 
 import (
+	"fmt"
 	"io"
+	"regexp"
 	"strings"
+	"text/tabwriter"
 	"unicode"
-	"unicode/utf8"
 )
 
-// A grid prints rows in columns. A row with a single entry is a heading and does
-// not change the width of the columns.
-type grid struct {
-	right map[int]bool // columns that are aligned to the right
-	rows  [][]string
-}
+// A grid prints rows in columns. A row with a single entry is a heading, below which the columns begin anew.
+type grid struct{ rows [][]string }
 
 func (g *grid) row(entries ...string) {
 	for k, e := range entries {
@@ -31,32 +29,27 @@ func oneLine(s string) string {
 	}, s)
 }
 
-// gap stands between columns.
-const gap = "  "
+// alignRight pads the entries of a column to one width, since package tabwriter aligns all columns alike.
+func (g *grid) alignRight(column int) {
+	width := 0
+	for _, row := range g.rows {
+		width = max(width, len(row[column]))
+	}
+	for _, row := range g.rows {
+		row[column] = fmt.Sprintf("%*s", width, row[column])
+	}
+}
+
+var trailingSpaces = regexp.MustCompile(`(?m) +$`)
 
 func (g *grid) String() string {
-	width := make(map[int]int)
-	for _, row := range g.rows {
-		for k, c := range row {
-			if len(row) > 1 {
-				width[k] = max(width[k], utf8.RuneCountInString(c))
-			}
-		}
-	}
 	var b strings.Builder
+	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	for _, row := range g.rows {
-		line := ""
-		for k, c := range row {
-			fill := strings.Repeat(" ", max(0, width[k]-utf8.RuneCountInString(c)))
-			if g.right[k] {
-				line += fill + c + gap
-			} else {
-				line += c + fill + gap
-			}
-		}
-		b.WriteString(strings.TrimRight(line, " ") + "\n")
+		fmt.Fprintln(w, strings.Join(row, "\t"))
 	}
-	return b.String()
+	w.Flush() // a strings.Builder takes all
+	return trailingSpaces.ReplaceAllString(b.String(), "")
 }
 
 func (g *grid) write(w io.Writer) error {

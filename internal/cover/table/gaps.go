@@ -137,9 +137,6 @@ type Gap struct {
 	From  string `json:",omitempty"` // the bin to start from
 	First string `json:",omitempty"` // the input or test that hit that bin first
 	Again string `json:",omitempty"` // the command that runs that again
-
-	// Deprecated: Nearest is the earlier name of From.
-	Nearest string `json:",omitempty"`
 }
 
 // List returns the holes of the items of the profile. A [Report] has those of automatic crosses.
@@ -152,7 +149,7 @@ func (o *Gaps) List(p *cover.Profile) []Gap {
 				g.Bins = append(g.Bins, i.Bins[k].Name)
 			}
 			if b := i.From(h.Bins[0]); b != nil {
-				g.From, g.Nearest, g.First, g.Again = b.Name, b.Name, b.First, o.again(b)
+				g.From, g.First, g.Again = b.Name, b.First, o.again(b)
 			}
 			list = append(list, g)
 		}

@@ -20,9 +20,6 @@ type Part struct {
 	Percent                           float64 // of the bins; 0 if none is wanted
 	Wanted, Covered, Excused, Vacuous int
 	Edges, EdgesTaken                 int
-
-	// Deprecated: Goals is the earlier name of Wanted.
-	Goals int
 }
 
 // A PackageReport is the summary of a package.
@@ -48,7 +45,7 @@ type ItemReport struct {
 
 func partOf(items []*cover.Item, edges []*cover.Edge) Part {
 	s, e := cover.ScoreOf(items), cover.EdgeScore(edges)
-	return Part{s.Percent(), s.Wanted, s.Covered, s.Excused, s.Vacuous, e.Wanted, e.Covered, s.Wanted}
+	return Part{s.Percent(), s.Wanted, s.Covered, s.Excused, s.Vacuous, e.Wanted, e.Covered}
 }
 
 func storedName(b *cover.Bin) string { return b.Name }

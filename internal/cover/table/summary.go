@@ -17,7 +17,7 @@ import (
 // Summary prints how much is covered: in each package, each group and each item. The annotations
 // without bins follow.
 func Summary(w io.Writer, p *cover.Profile) error {
-	g := grid{right: map[int]bool{2: true, 3: true}}
+	g := grid{}
 	for _, pkg := range p.Packages() {
 		if len(pkg.Groups) == 0 {
 			continue
@@ -34,6 +34,8 @@ func Summary(w io.Writer, p *cover.Profile) error {
 	if edges := cover.EdgeScore(p.Edges); edges.Wanted > 0 {
 		g.row("edges", "", bins(&edges), share(&edges), "")
 	}
+	g.alignRight(2)
+	g.alignRight(3)
 	if len(g.rows) > 0 && len(p.Readings) > 0 {
 		g.row("")
 	}
@@ -142,13 +144,14 @@ func addFunction(g *grid, edges []*cover.Edge, text string) {
 // Funcs prints the share of edges taken in each function, as go tool cover -func
 // does for statements.
 func Funcs(w io.Writer, p *cover.Profile) error {
-	g := grid{right: map[int]bool{2: true}}
+	g := grid{}
 	for _, f := range functions(p) {
 		s := cover.EdgeScore(f)
 		addFunction(&g, f, share(&s))
 	}
 	total := cover.EdgeScore(p.Edges)
 	g.row("total:", "(edges)", share(&total))
+	g.alignRight(2)
 	return g.write(w)
 }
 

@@ -18,5 +18,5 @@
 //
 // The file [Imports] imports a package of each module, so that go mod tidy keeps both at all times.
 //
-// In format 1 all of Dir is ignored. Earlier still, all of Dir was committed, and there was no archive.
+// An archive brings its own layout, so one of format 1, in which all of Dir is ignored, unpacks like any other.
 package packed

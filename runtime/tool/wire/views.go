@@ -3,6 +3,7 @@
 package wire
 
 import (
+	"path/filepath"
 	"sort"
 
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
@@ -42,3 +43,6 @@ func (v *Views) sort() {
 	}
 	sort.Slice(v.Changes, func(i, j int) bool { return place[v.Changes[i].Name] < place[v.Changes[j].Name] })
 }
+
+// MasksFile returns the path of the masks of a fuzz test, relative to its package.
+func MasksFile(test string) string { return filepath.Join("testdata", "masks", test+".txt") }

@@ -92,6 +92,9 @@ type Config struct {
 
 	Mutant int `json:",omitempty"` // in all runs; see ijon.Mutants.On
 
+	// Masks is the text of the [MasksFile] in UTF-8 and in the current format, or "" if that is what the file has.
+	Masks string `json:",omitempty"`
+
 	// KnownPatterns are the alternatives of Which.Known. The first failure that each matches is sent as an example.
 	KnownPatterns []string `json:",omitempty"`
 

@@ -14,7 +14,7 @@
 //
 // # Layout
 //
-// Format 2 has these objects, where I is the index of a shard in four digits:
+// A store has these objects, where I is the index of a shard in four digits:
 //
 //	shards/I/state/ORDER-SUM.json.gz    a [State]; it holds until another replaces it
 //	shards/I/corpus/ORDER-SUM.json.gz   a pack: corpus entries that the shard has found
@@ -30,8 +30,6 @@
 // Each object names the process that wrote it. A state replaces the earlier ones of its process,
 // and those that the process found when it started. So two processes that are the same shard at
 // once leave two states. Readers take the findings of both, and so does the next start.
-//
-// Format 1 has no writers, builds or reruns, and only the last state of a shard holds.
 //
 // # Rounds
 //

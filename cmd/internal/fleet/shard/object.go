@@ -15,11 +15,12 @@ import (
 	"sync"
 
 	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket"
+	"github.com/ijongo/ijongo/internal/migrate"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// Format is the version of the store's layout and objects. All earlier ones are read.
+// Format is the version of the store's layout and objects.
 const Format = 2
 
 const shardsDir = "shards"
@@ -44,7 +45,7 @@ func (t Target) String() string {
 type header struct {
 	Format int
 	Target
-	Writer string `json:",omitempty"` // the process; empty in format 1
+	Writer string `json:",omitempty"` // the process, if it is known
 }
 
 // A pack is a batch of corpus entries.
@@ -183,8 +184,11 @@ func decode(data []byte, sum string, k kind, v object) error {
 	if err != nil {
 		return err
 	}
+	if text, err = migrate.StoreObject(text); err != nil {
+		return err
+	}
 	err = json.Unmarshal(text, v)
-	if format := v.head().Format; format > Format || format < 1 && err == nil {
+	if format := v.head().Format; format > Format || format < Format && err == nil {
 		return fmt.Errorf("format %d, this ijongo reads 1 to %d (%w)", format, Format, errFormat)
 	}
 	return err

@@ -13,7 +13,7 @@ import (
 var testTarget = Target{"example.com/m", "FuzzX"}
 
 const (
-	testHeader = `"Format":1,"Package":"example.com/m","Target":"FuzzX"`
+	testHeader = `"Format":2,"Package":"example.com/m","Target":"FuzzX"`
 	testState  = testHeader + `,"Index":1,"Count":2,"Phase":"ended"`
 )
 

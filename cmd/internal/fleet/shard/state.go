@@ -167,20 +167,6 @@ func (s *State) names(key string) bool {
 // done reports whether the search has reached its end. That of one without a limit is a signal.
 func (s *State) done() bool { return s.Phase == Ended || s.Phase == Stopped && !s.Limited }
 
-// upgrade converts a state of format 1.
-func (s *State) upgrade() {
-	s.Build = "" // it was a hash of the binary, on which shards did not agree
-	if s.Target == Tests || !s.done() {
-		return
-	}
-	s.Reruns = make(map[string]Outcome)
-	for _, f := range s.Findings {
-		if f.Earlier { // its input was in the corpus, and has not failed
-			s.Reruns[f.id()] = Passed
-		}
-	}
-}
-
 // getState reads and checks a state.
 func getState(ctx context.Context, b bucket.Bucket, key string) (*State, error) {
 	s := &State{key: key, order: orderOf(key)}
@@ -189,9 +175,6 @@ func getState(ctx context.Context, b bucket.Bucket, key string) (*State, error) 
 	}
 	if err := s.check(shardOf(key)); err != nil {
 		return nil, &BadObject{key, fmt.Errorf("invalid: %w", err)}
-	}
-	if s.Format == 1 {
-		s.upgrade()
 	}
 	return s, nil
 }
@@ -241,9 +224,7 @@ func readStates(ctx context.Context, b bucket.Bucket, i int, known string) (stat
 			if err != nil {
 				return err
 			}
-			if states = append(states, s); s.Format == 1 { // it replaces all before it
-				break
-			}
+			states = append(states, s)
 		}
 		return nil
 	})

@@ -82,7 +82,7 @@ func TestDiagram(t *testing.T) {
   0 deliver  1->` + strings.Repeat("n", 70) + ` Vote
 `},
 	} {
-		if got := Read(lines(c.timeline)).Diagram(c.height, numbered); got != c.want[1:] {
+		if got := ofText(lines(c.timeline)).Diagram(c.height, numbered); got != c.want[1:] {
 			t.Errorf("%s: got\n%s\nwant%s", c.name, got, c.want)
 		}
 	}
@@ -91,7 +91,7 @@ func TestDiagram(t *testing.T) {
 // A label that continues loses nothing, and leaves the lanes whole.
 func TestDiagramWraps(t *testing.T) {
 	label := strings.Repeat("投票", 100)
-	got := lines(Read([]string{"   0 送る 00 00 00", "1->2 " + label}).Diagram(0, numbered))
+	got := lines(ofText([]string{"   0 送る 00 00 00", "1->2 " + label}).Diagram(0, numbered))
 	text := strings.TrimPrefix(got[1], "  0 送る  ├──►│   ")
 	for _, line := range got[2:] {
 		text += strings.TrimPrefix(line, "          │   │     ")
@@ -118,7 +118,7 @@ func TestDiagramFits(t *testing.T) {
 				timeline += strings.Repeat(pieces[r.IntN(len(pieces))], r.IntN(80)) + "\n"
 			}
 		}
-		got := Read(lines(timeline)).Diagram(height, numbered)
+		got := ofText(lines(timeline)).Diagram(height, numbered)
 		if len(lines(got)) > height+1 {
 			t.Fatalf("more than %d lines:\n%s", height, got)
 		}

@@ -11,7 +11,6 @@
 // forms, and draws them like the engine's own records:
 //
 //	5 deliver 1f 03 00                    event 5 begins
-//	5 > deliver a to b                    or a part of step 5, in a failure of nodes that was stored as text
 //	    3->1 MsgApp Term:2                a message arrives at 1
 //	    lost 3->1 MsgApp Term:2           or never does
 //	    node 1: Follower, leader 3        what 1 believes from now on, in parts

@@ -10,27 +10,21 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// This file reads lines of text: those that a harness with its own events logs, and timelines that were stored without records.
+// This file reads the lines of text that a harness of bytes logs.
 
 var (
-	annotation  = regexp.MustCompile(`^(?:[0-9.]+ \S+\| )? {4}ijon `)
+	annotation  = regexp.MustCompile(`^ {4}ijon `)
 	heldCheck   = regexp.MustCompile(`^ {4}ijon (?:always|near) `)
-	lastLine    = regexp.MustCompile(`^[0-9.]+ end of run [0-9a-f]+$`)
 	eventLine   = regexp.MustCompile(`^ {0,3}([0-9]+) (?:quiet phase|(.*)((?: [0-9a-f]{2}){3}))$`)
-	stepLine    = regexp.MustCompile(`^ {0,3}([0-9]+)` + wire.StepMark + `(.*)$`)
 	messageLine = regexp.MustCompile(`^(lost )?(\w+)->(\w+) (.*)$`)
 	nodeLine    = regexp.MustCompile(`^node (\w+)(:?) (.*)$`)
 	logLine     = regexp.MustCompile(`^(\w+)\| (.*)$`)
-	timedLine   = regexp.MustCompile(`^[0-9]+\.[0-9]{6} ([0-9A-Za-z-]+?)(?:->([0-9A-Za-z-]+))?\| (.*)$`)
-	timedStep   = regexp.MustCompile(`^(?:step|event) ([0-9]+): (.*)$`) // stored timelines may say "event"
 )
 
 // machinesIn returns the names of the machines in a line.
 func machinesIn(line string) []string {
 	text := strings.TrimLeft(line, " ")
-	if m := timedLine.FindStringSubmatch(line); m != nil {
-		return m[1:3]
-	} else if m := messageLine.FindStringSubmatch(text); m != nil {
+	if m := messageLine.FindStringSubmatch(text); m != nil {
 		return m[2:4]
 	} else if m := nodeLine.FindStringSubmatch(text); m != nil {
 		return m[1:2]
@@ -52,7 +46,7 @@ func (r *reader) number(machine string) int { return slices.Index(r.Machines, ma
 func (r *reader) line(line string) {
 	if !strings.HasPrefix(line, wire.Continued) {
 		isNoise := heldCheck.MatchString(line) || len(r.Machines) > 0 && annotation.MatchString(line)
-		r.skips = !r.all && (isNoise || lastLine.MatchString(line))
+		r.skips = !r.all && isNoise
 	}
 	if r.skips {
 		return
@@ -61,16 +55,8 @@ func (r *reader) line(line string) {
 		r.add(Annotation, -1, strings.TrimSpace(line))
 		return
 	}
-	if m := timedLine.FindStringSubmatch(line); m != nil {
-		r.timed(r.number(m[1]), m[2], m[3])
-		return
-	}
-	if m := stepLine.FindStringSubmatch(line); m != nil && (r.hasSteps || r.event < 0) {
-		r.beginPart(storedPart(m[1], m[2]))
-		return
-	}
 	if m := eventLine.FindStringSubmatch(line); m != nil {
-		r.begin(m[1])
+		r.event, _ = strconv.Atoi(m[1])
 		r.name(m[2], m[3])
 		r.add(Begin, -1, strings.TrimSpace(line))
 		return
@@ -94,22 +80,6 @@ func (r *reader) line(line string) {
 		r.belief(r.number(m[1]), m[3])
 	}
 }
-
-// storedPart returns the record of a cue or an action, for a failure of nodes that was stored without records.
-func storedPart(number, words string) wire.Record {
-	rec := wire.Record{Kind: wire.StepAction, Text: words}
-	rec.Step, _ = strconv.Atoi(number)
-	switch first, _, _ := strings.Cut(words, " "); first {
-	case "after", "when":
-		rec.Kind = wire.StepCue
-	case wire.Recovery:
-		rec.Kind = wire.RecoveryPhase
-	}
-	return rec
-}
-
-// begin begins an event.
-func (r *reader) begin(number string) { r.event, _ = strconv.Atoi(number) }
 
 // name records the kind of the current event, and its bytes in hexadecimal. The quiet phase has no bytes.
 func (r *reader) name(kind, bytes string) {
@@ -138,25 +108,9 @@ func (r *reader) dropBeginnings() {
 	r.Rows = kept
 }
 
-// timed reads a line of a simulated cluster, from a failure that was stored without records.
-func (r *reader) timed(machine int, to, text string) {
-	if to != "" {
-		r.add(Message, machine, text).To = r.number(to)
-	} else if m := timedStep.FindStringSubmatch(text); m != nil && r.Machines[machine] == clients {
-		r.begin(m[1])
-		r.note(m[2])
-	} else if strings.HasPrefix(text, violated) {
-		r.note(text)
-	} else {
-		r.add(Log, machine, text)
-	}
-}
-
-const violated = "violated: "
-
 // note is a line of no machine.
 func (r *reader) note(text string) {
-	if what, ok := strings.CutPrefix(text, violated); ok {
+	if what, ok := strings.CutPrefix(text, "violated: "); ok {
 		r.add(Violated, -1, what)
 		return
 	}

@@ -35,7 +35,7 @@ violated: all nodes decide the same: no`
   2 recovery without a       │   │   50 messages: lost Beat ×50; b: decides slot 1
 `,
 	} {
-		if got := "\n" + Read(strings.Split(timeline, "\n")).Diagram(height, numbered); got != want {
+		if got := "\n" + ofText(strings.Split(timeline, "\n")).Diagram(height, numbered); got != want {
 			t.Errorf("in %d lines:%s", height, got)
 		}
 	}

@@ -31,9 +31,6 @@ const quietPhase = "quiet phase"
 // Event returns the kind of an event of bytes, and its nonzero arguments, as in "A=2 C=15".
 func (s *Story) Event(n int) (kind, arguments string) { return s.events[n].kind, s.events[n].arguments }
 
-// HasSteps reports whether the events are the steps of a scenario of nodes. Their lines need no [Story.Event].
-func (s *Story) HasSteps() bool { return s.hasSteps }
-
 // A Row is one thing that happens.
 type Row struct {
 	Event   int // that it belongs to; -1 before the first one
@@ -70,15 +67,9 @@ const (
 	Lost                 // one never does
 	Violated             // the check that does not hold
 
-	Begin      // an event begins; [Read] has this only for an event without other rows
-	Annotation // an annotation has a new value; only [ReadAll] has this
+	Begin      // an event begins; [Of] has this only for an event without other rows
+	Annotation // an annotation has a new value; only [AllOf] has this
 )
-
-// Read reads a timeline.
-func Read(timeline []string) *Story { return Of(nil, timeline) }
-
-// ReadAll is like [Read], but has a row for each line, and each belief in full.
-func ReadAll(timeline []string) *Story { return AllOf(nil, timeline) }
 
 // clients is the machine of a simulated cluster on which clients and checks run.
 const clients = "harness"

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/ijongo/ijongo/internal/migrate"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -51,7 +52,7 @@ violated: stale read
       ├─────┼──►│   GET /x HTTP/1.1
  0    │     │   │   disk of a fails, for 4.2ms
       │     │◄──┤   12 bytes
-      │     ○   │   cannot write
+      │     ○   │   log: cannot write
       │     │   │   reads never go back: read 0 after 1
 `},
 		{"annotations alone", `
@@ -64,7 +65,7 @@ violated: too old
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			var b strings.Builder
-			err := Read(lines(c.timeline)).Write(&b, func(event int) string {
+			err := ofText(lines(c.timeline)).Write(&b, func(event int) string {
 				if event < 0 {
 					return "   "
 				}
@@ -79,7 +80,7 @@ violated: too old
 
 // TestBrief leaves out what is neither new, nor soon after an event, nor near the end.
 func TestBrief(t *testing.T) {
-	s := Read(lines(`
+	s := ofText(lines(`
 0.100000 a| starts
 0.200000 a| serves 1
 0.300000 a| serves 2
@@ -94,7 +95,7 @@ func TestBrief(t *testing.T) {
 	for _, row := range s.Brief(2, 1).Rows {
 		got = append(got, row.Text)
 	}
-	want := "starts; serves 1; … and 2 more; kill a; starts; … and 1 more; cannot serve; serves 5"
+	want := "log: starts; log: serves 1; … and 2 more; kill a; log: starts; … and 1 more; log: cannot serve; log: serves 5"
 	if strings.Join(got, "; ") != want {
 		t.Errorf("%q, want %s", got, want)
 	}
@@ -107,30 +108,33 @@ func TestBriefFolds(t *testing.T) {
 		timeline = append(timeline, "0.200000 harness->a| GET /", "0.300000 a->harness| 404")
 	}
 	var got []string
-	for _, row := range Read(append(timeline, "0.400000 harness| gives up")).Brief(10, 10).Rows {
+	for _, row := range ofText(append(timeline, "0.400000 harness| gives up")).Brief(10, 10).Rows {
 		got = append(got, row.Text)
 	}
 	if want := "0.1 harness| begins; GET /; 404; … the same 4 more times; gives up"; strings.Join(got, "; ") != want {
 		t.Errorf("%q, want %s", got, want)
 	}
-	rows := Read(append(timeline, "0.400000 harness| gives up")).Brief(1, 1).Rows
+	rows := ofText(append(timeline, "0.400000 harness| gives up")).Brief(1, 1).Rows
 	if text := rows[len(rows)-2].Text; text != "… and 10 more" {
 		t.Errorf("%q, want that 10 are left out", text)
 	}
 }
 
+// ofText returns the story of a timeline, which is shorter to write as text than as records.
+func ofText(timeline []string) *Story { return Of(migrate.Timeline(timeline), timeline) }
+
 func lines(text string) []string { return strings.Split(strings.Trim(text, "\n"), "\n") }
 
 // The further lines of a row are drawn with it or not at all, and are never messages.
 func TestContinued(t *testing.T) {
-	s := Read([]string{"1->2 a", wire.Continued + "2->3 b", "    ijon set s: c", wire.Continued + "d"})
+	s := ofText([]string{"1->2 a", wire.Continued + "2->3 b", "    ijon set s: c", wire.Continued + "d"})
 	if len(s.Machines) != 2 || len(s.Rows) != 2 || s.Rows[1].Kind != Note || s.Rows[1].Text != "| 2->3 b" {
 		t.Errorf("got %+v", s)
 	}
 }
 
-func TestReadAll(t *testing.T) {
-	got := ReadAll([]string{"node 1: Follower, term 1", "  0 deliver 1f 03 00", "    ijon max lag: 7", "    1| voted", "    node 1: Leader, term 1"}).Rows
+func TestAllOf(t *testing.T) {
+	got := AllOf(nil, []string{"node 1: Follower, term 1", "  0 deliver 1f 03 00", "    ijon max lag: 7", "    1| voted", "    node 1: Leader, term 1"}).Rows
 	want := []Row{
 		{Event: -1, Kind: Belief, Text: "Follower, term 1"},
 		{Kind: Begin, Machine: -1, Text: "0 deliver 1f 03 00"},
@@ -152,7 +156,7 @@ func TestStepsAreReadByEitherName(t *testing.T) {
 	want := Row{Event: 4, Kind: Note, Machine: -1, Text: "kill a"}
 	for _, line := range []string{printed, "0.000000 harness| event 4: kill a"} {
 		timeline := []string{line}
-		for name, s := range map[string]*Story{"Read": Read(timeline), "ReadAll": ReadAll(timeline), "Of": Of(nil, timeline)} {
+		for name, s := range map[string]*Story{"ofText": ofText(timeline), "AllOf": AllOf(migrate.Timeline(timeline), nil)} {
 			if len(s.Rows) != 1 || s.Rows[0] != want {
 				t.Errorf("%s of %q has the rows %+v, want %+v", name, line, s.Rows, want)
 			}

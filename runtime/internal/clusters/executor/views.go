@@ -45,9 +45,9 @@ const (
 	leastViewRuns = 4 // that have to make views, or the masks are not saved
 )
 
-// readMasks reads the file of the fuzz test, if it has one.
+// readMasks reads the file of the fuzz test, if it has one, or takes the text into which the command has converted it.
 func (e *Executor) readMasks() error {
-	e.order.File = filepath.Join("testdata", "masks", e.test+".txt")
+	e.order.File = wire.MasksFile(e.test)
 	text, err := os.ReadFile(e.order.File)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -55,12 +55,14 @@ func (e *Executor) readMasks() error {
 	if err != nil {
 		return err
 	}
+	if e.config.Masks != "" {
+		text = []byte(e.config.Masks)
+	}
 	if e.order.Masks, err = view.Parse(text); err != nil {
 		return fmt.Errorf("%s:%v", e.order.File, err)
 	}
-	if suspects := view.Suspects(text); len(suspects) > 0 {
+	if len(e.order.Unchecked) > 0 {
 		e.outdated = text
-		e.order.Fields = slices.DeleteFunc(e.order.Fields, func(mask string) bool { return suspects[mask] })
 		return nil
 	}
 	e.masksText = text
@@ -130,7 +132,6 @@ func (e *Executor) learnMasks(alive func([]byte)) error {
 		}
 		return err
 	}
-	e.order.Wide = false
 	for i := 0; i < leastCallRuns || i < mostCallRuns && g.Learning(); i++ {
 		if err := play(generate.SimplePlan(generate.NoViews)); err != nil {
 			return err

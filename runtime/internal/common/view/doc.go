@@ -16,11 +16,8 @@
 //   - A run that has found a difference is repeated by a twin, which only waits in place of the change.
 //     What differs in the twin too, such as an entry that expires, is the work of time.
 //
-// A duration counts as measured if it is not a whole number of milliseconds. In a file of masks of version 2, a
-// search once removes the learnt masks that hide sent numbers or durations, and keeps the user's masks.
+// A duration counts as measured if it is not a whole number of milliseconds.
 //
 // Package calls makes the views, package player makes the changes, and package executor makes the simple
 // runs and the twins. The last two talk through an [Order] and a [Report].
-//
-// The package is compiled into targets: Go 1.17 syntax, and std only.
 package view

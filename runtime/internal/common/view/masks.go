@@ -14,15 +14,16 @@ type Masks struct {
 	Fields   []string `json:",omitempty"` // the paths and fields that are not compared; a method, such as "Status()", is not called
 	Reads    []string `json:",omitempty"` // the methods that only read, although their names do not say so
 	Refusals []string `json:",omitempty"` // parts of the errors by which a server says that it cannot answer
-	Wide     bool     `json:",omitempty"` // they are of version 1, in which a mask also hides what calls have sent
+
+	// Wide is the line "wide": a mask names a field and never a path, and also hides what calls have sent.
+	Wide bool `json:",omitempty"`
+
+	// Unchecked has the lines "unchecked PATH": masks that may hide sent numbers. They apply after [Learner.Revise].
+	Unchecked []string `json:"-"`
 }
 
-// The first line of a file of masks has the version of the format.
-const (
-	header       = "ijongo masks 3"
-	narrowHeader = "ijongo masks 2" // its learnt masks may hide sent numbers; see [Suspects]
-	wideHeader   = "ijongo masks 1"
-)
+// header is the first line of a file of masks.
+const header = "ijongo masks 3"
 
 // A Filter says which parts of views are compared.
 type Filter struct {
@@ -53,20 +54,14 @@ const MaxSize = 16 << 10
 // A line is one of a file of masks that has words beside its comment.
 type line struct {
 	place string // line:col
-	text  string
 	words []string
 }
 
-func splitLines(text []byte) []string {
-	text = bytes.TrimPrefix(text, []byte("\ufeff"))
-	return strings.Split(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(text)), "\n")
-}
-
 func linesOf(text []byte) (lines []line) {
-	for i, whole := range splitLines(text) {
+	for i, whole := range strings.Split(string(text), "\n") {
 		if words := wordsOf(whole); len(words) > 0 {
 			indent := len(whole) - len(strings.TrimLeftFunc(whole, unicode.IsSpace))
-			lines = append(lines, line{fmt.Sprintf("%d:%d", i+1, 1+indent), whole, words})
+			lines = append(lines, line{fmt.Sprintf("%d:%d", i+1, 1+indent), words})
 		}
 	}
 	return lines
@@ -84,7 +79,7 @@ func wordsOf(line string) (words []string) {
 	return words
 }
 
-// Parse reads a file of masks. An error begins with line:col.
+// Parse reads a file of masks, which is UTF-8 without a byte order mark. An error begins with line:col.
 func Parse(text []byte) (m Masks, err error) {
 	if !utf8.Valid(text) || bytes.IndexByte(text, 0) >= 0 {
 		return m, fmt.Errorf("1:1: the text is not UTF-8 (save it as that)")
@@ -98,7 +93,7 @@ func Parse(text []byte) (m Masks, err error) {
 		wrong := ""
 		switch {
 		case i == 0:
-			wrong, m.Wide = checkHeader(l.words), strings.Join(l.words, " ") == wideHeader
+			wrong = checkHeader(l.words)
 		case size > MaxSize:
 			wrong = fmt.Sprintf("more than %d bytes without comments (mask a struct or a method in place of its fields)", MaxSize)
 		default:
@@ -113,11 +108,11 @@ func Parse(text []byte) (m Masks, err error) {
 
 // checkHeader says what is wrong with the words of the first line, or returns "".
 func checkHeader(words []string) (wrong string) {
-	switch first := strings.Join(words, " "); {
-	case first == header, first == narrowHeader, first == wideHeader:
+	switch {
+	case strings.Join(words, " ") == header:
 		return ""
 	case len(words) == 3 && words[0] == "ijongo" && words[1] == "masks":
-		return fmt.Sprintf("masks of version %s (upgrade ijongo, or delete the file to learn them again)", words[2])
+		return fmt.Sprintf("masks of version %s (run the test with an ijongo command that knows this version, or delete the file to learn them again)", words[2])
 	}
 	return fmt.Sprintf("not a file of masks (begin with the line %q, or delete the file to learn them again)", header)
 }
@@ -131,6 +126,10 @@ func (m *Masks) add(words []string) (wrong string) {
 			return `a refusal needs a part of the error's text in double quotes (write, for example: refusal "not the leader")`
 		}
 		m.Refusals = append(m.Refusals, text)
+	case len(words) == 1 && words[0] == "wide":
+		m.Wide = true
+	case len(words) == 2 && words[0] == "unchecked":
+		m.Unchecked = append(m.Unchecked, words[1])
 	case len(words) != 2 || words[0] != "mask" && words[0] != "read":
 		return fmt.Sprintf(`unexpected %q (write mask TYPE.FIELD, mask METHOD().PATH, mask METHOD(), read METHOD or refusal "TEXT")`, strings.Join(words, " "))
 	case words[0] == "read":

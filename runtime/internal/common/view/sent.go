@@ -93,52 +93,22 @@ func isLarge(text string) bool {
 	return err == nil && n >= large
 }
 
-// Suspects returns the masks in a valid file that may hide sent numbers. Only a file of version 2 has such masks,
-// because its learner took every differing number for noise. A learnt mask is recognized by its comment, so a mask that
-// the user has written is never a suspect.
-func Suspects(text []byte) Set {
-	lines := linesOf(text)
-	suspects := Set{}
-	isVersion2 := strings.Join(lines[0].words, " ") == narrowHeader
-	if !isVersion2 {
-		return suspects
-	}
-	for _, l := range lines[1:] {
-		if l.words[0] != "mask" {
-			continue
-		}
-		path := l.words[1]
-		isWholeMethod := path == methodOf(path) // as in "Status()"
-		isLearnt := strings.Contains(l.text, "# differed in ") || strings.Contains(l.text, "# too few runs ")
-		changesByItself := strings.Contains(l.text, reasons[Time]) // so no restart is to blame
-		if isLearnt && !isWholeMethod && !changesByItself {
-			suspects[path] = true
-		}
-	}
-	return suspects
-}
-
-// Revise converts a valid file from version 2 to version 3. The suspects that hide sent values become comments,
-// and all else stays as it is.
+// Revise returns a valid file of masks without its lines "unchecked". Those that hide sent values become comments,
+// and the others become masks.
 func (l *Learner) Revise(text []byte) []byte {
-	suspects := Suspects(text)
 	paths := l.histories(byPath, mayBeNoise)
 	elements := l.histories(byElements, mayBeNoise)
-	hidesSentValues := func(path string) bool {
-		return suspects[path] && (paths[path].losesSentValues() || elements[path].losesSentValues())
-	}
-	all := splitLines(text)
-	for i, line := range all {
+	lines := strings.Split(string(text), "\n")
+	for i, line := range lines {
 		words := wordsOf(line)
-		if len(words) == 0 {
+		if len(words) == 0 || words[0] != "unchecked" {
 			continue
 		}
-		switch {
-		case words[0] == "ijongo":
-			all[i] = header
-		case words[0] == "mask" && hidesSentValues(words[1]):
-			all[i] = "# " + words[1] + " is no longer masked, since calls have sent its values."
+		if path := words[1]; paths[path].losesSentValues() || elements[path].losesSentValues() {
+			lines[i] = "# " + path + " is no longer masked, since calls have sent its values."
+		} else {
+			lines[i] = strings.Replace(line, "unchecked", "mask", 1)
 		}
 	}
-	return []byte(strings.Join(all, "\n"))
+	return []byte(strings.Join(lines, "\n"))
 }

@@ -2,7 +2,6 @@ package view
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 )
@@ -163,8 +162,8 @@ func TestLostScalars(t *testing.T) {
 
 func TestRevise(t *testing.T) {
 	const (
-		limit = "mask Get().Limit # differed in 12 of 12 runs; after a kill: 50, then 0\n"
-		rest  = "mask Get().Hits # differed in 12 of 12 runs; after a kill: 50, then 0\n\n# mine\nmask Get().Left\n"
+		limit = "unchecked Get().Limit # differed in 12 of 12 runs; after a kill: 50, then 0\n"
+		rest  = " Get().Hits # differed in 12 of 12 runs; after a kill: 50, then 0\n\n# mine\nmask Get().Left\n"
 	)
 	l := new(Learner)
 	learn(t, l, func(_ int, r *Report) {
@@ -174,10 +173,10 @@ func TestRevise(t *testing.T) {
 			r.Noise = append(r.Noise, n)
 		}
 	})
-	got := l.Revise([]byte("ijongo masks 2\n" + limit + rest))
-	want := "ijongo masks 3\n# Get().Limit is no longer masked, since calls have sent its values.\n" + rest
-	if string(got) != want || len(Suspects(got)) > 0 {
-		t.Errorf("got the suspects %v in:\n%s", Suspects(got), got)
+	got := l.Revise([]byte(header + "\n" + limit + "unchecked" + rest))
+	want := "ijongo masks 3\n# Get().Limit is no longer masked, since calls have sent its values.\nmask" + rest
+	if string(got) != want {
+		t.Errorf("got:\n%s", got)
 	}
 }
 
@@ -246,17 +245,13 @@ func TestRefusals(t *testing.T) {
 }
 
 func TestParseAsPeopleSaveIt(t *testing.T) {
-	stored, err := os.ReadFile("../../../../testdata/stored/masks1/FuzzCorrect.txt")
-	if os.IsNotExist(err) {
-		t.Skip("the fixture is in the other module")
-	}
-	text := string(stored)
+	const text = header + "\n\n# A comment.\nread Dump  # why\nmask GetTicket()\nmask Status.Boot # why\nunchecked Get().Hits\nwide\n"
 	for _, variant := range []string{
-		text, "\ufeff" + text, strings.ReplaceAll(text, "\n", "\r\n"), strings.ReplaceAll(text, "\n", "\r"),
+		text, strings.ReplaceAll(text, "\n", "\r\n"),
 		strings.ReplaceAll(text, " ", "\t"), strings.TrimSpace(text), "# mine\n\n  " + text,
 	} {
 		m, err := Parse([]byte(variant))
-		if got := fmt.Sprint(m); err != nil || got != "{[GetTicket() Status.Boot Status.Puts Status.Requests Status.Server] [Dump] [] true}" {
+		if got := fmt.Sprint(m); err != nil || got != "{[GetTicket() Status.Boot] [Dump] [] true [Get().Hits]}" {
 			t.Errorf("got %s and %v from %.40q", got, err, variant)
 		}
 	}
@@ -268,12 +263,12 @@ func TestParseRefuses(t *testing.T) {
 		"\xff\xfei\x00":                                "1:1: the text is not UTF-8",
 		"mask A.B":                                     "1:1: not a file of masks",
 		"ijongo masks 4":                               "1:1: masks of version 4",
-		"ijongo masks 2\nrefusal not leader":           "2:1: a refusal needs a part of the error's text in double quotes",
-		"ijongo masks 2\nrefusal \"\"":                 "2:1: a refusal needs",
-		"ijongo masks 1\n  mask A.B A.C":               `2:3: unexpected "mask A.B A.C"`,
-		"ijongo masks 1\nmask Uptime":                  `2:1: "Uptime" is no field`,
-		"ijongo masks 1\nmask Status.*":                `2:1: "Status.*" is no field`,
-		"ijongo masks 1\n<<<<<<< HEAD\nA.B":            "2:1: unexpected",
+		"ijongo masks 3\nrefusal not leader":           "2:1: a refusal needs a part of the error's text in double quotes",
+		"ijongo masks 3\nrefusal \"\"":                 "2:1: a refusal needs",
+		"ijongo masks 3\n  mask A.B A.C":               `2:3: unexpected "mask A.B A.C"`,
+		"ijongo masks 3\nmask Uptime":                  `2:1: "Uptime" is no field`,
+		"ijongo masks 3\nmask Status.*":                `2:1: "Status.*" is no field`,
+		"ijongo masks 3\n<<<<<<< HEAD\nA.B":            "2:1: unexpected",
 		header + strings.Repeat("\nmask A.B", MaxSize): "more than 16384 bytes",
 	} {
 		if _, err := Parse([]byte(text)); err == nil || !strings.Contains(err.Error(), want) {

@@ -1,7 +1,7 @@
 package cover
 
 import (
-	"bytes"
+	"cmp"
 	"fmt"
 	"hash/crc32"
 	"os"
@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/internal/migrate"
 	ijon "github.com/ijongo/ijongo/runtime"
 )
 
@@ -77,23 +78,27 @@ item trans orphan group=h key=o
 			Bins: []Bin{{Name: "=>x=y", At: []int{0, 1}}}},
 		{Kind: "trans", Name: "orphan", Group: "h", Key: "o", Bins: []Bin{{Name: "a=>b", Hits: 1}}},
 	}}
-	var export bytes.Buffer
-	if err := got.WriteJSON(&export); err != nil {
-		t.Fatal(err)
-	}
 	if !reflect.DeepEqual(got, want) {
-		t.Errorf("got\n%s", &export)
+		t.Errorf("got\n%s", encoded(t, got))
 	}
-	if again, err := Parse("x", export.Bytes()); err != nil || !reflect.DeepEqual(again, want) {
-		t.Errorf("the export loses something: %v\n%s", err, &export)
+}
+
+func TestCrowdedInAnExport(t *testing.T) {
+	p, err := Parse("x", []byte(`{"Format": "ijongo coverage 1", "Items": [{"Kind": "point", "Name": "p", "Key": "p", "Crowded": true}]}`))
+	if err != nil || !p.Items[0].Forgotten {
+		t.Errorf("got %+v, %v; want an item with forgotten instances", p, err)
 	}
 }
 
 // No prefix of a stored file passes for the whole, but that without the last newline.
 func TestTruncatedText(t *testing.T) {
 	for name, parse := range map[string]func(text []byte) error{
-		"campaign/coverage.txt":        func(text []byte) error { _, err := Parse("x", text); return err },
-		"campaign/coverage/inputs.txt": func(text []byte) error { _, err := parseTextInputs("x", string(text), 35); return err },
+		"campaign/coverage.txt": func(text []byte) error { _, err := Parse("x", text); return err },
+		"campaign/coverage/inputs.txt": func(text []byte) error {
+			text, err := migrate.Inputs("x", text, 35)
+			var f inputsFile
+			return cmp.Or(err, decode("x", text, inputsFormat, &f.Format, &f))
+		},
 	} {
 		text, err := os.ReadFile(storedDir + name)
 		if err != nil {

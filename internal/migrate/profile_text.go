@@ -1,4 +1,4 @@
-package cover
+package migrate
 
 import (
 	"errors"
@@ -7,13 +7,12 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	ijon "github.com/ijongo/ijongo/runtime"
 )
 
-// The first lines of the text formats, which are read but no longer written.
-const (
-	textProfileHeader = "ijongo coverage 1"
-	textInputsHeader  = "ijongo inputs 1 " // the manifest follows
-)
+// textProfileHeader is the first line of a profile in the text format, and the Format of its export.
+const textProfileHeader = "ijongo coverage 1"
 
 // parseTextProfile reads a profile in the text format:
 //
@@ -28,31 +27,32 @@ const (
 //
 // Each of these is a line. A Word is bare or a Go string literal. The checksum covers
 // all bytes before the last line.
-func parseTextProfile(name, text string) (*Profile, error) {
+func parseTextProfile(name, text string) (*profile, error) {
 	last := strings.LastIndexByte(strings.TrimSuffix(text, "\n"), '\n') + 1
 	body, end := text[:last], strings.TrimSuffix(text[last:], "\n")
 	lines := strings.Split(body, "\n")
 	if !strings.HasPrefix(end, "end ") {
 		return nil, fmt.Errorf("%s:%d: truncated: the last line, end, is missing (restore the file)", name, len(lines))
 	}
-	t := textProfile{Profile: new(Profile)}
+	var t textProfile
 	for n := 1; n < len(lines); n++ {
 		if err := t.line(lines[n]); err != nil {
 			return nil, fmt.Errorf("%s:%d: %w", name, n+1, err)
 		}
 	}
-	if want := fmt.Sprintf("end items=%d bins=%d edges=%d crc32=%08x", len(t.Items), t.Bins(), len(t.Edges), crc32.ChecksumIEEE([]byte(body))); end != want {
+	want := fmt.Sprintf("end items=%d bins=%d edges=%d crc32=%08x", len(t.Items), t.bins, len(t.Edges), crc32.ChecksumIEEE([]byte(body)))
+	if end != want {
 		return nil, fmt.Errorf("%s:%d: damaged: the last line should be %q (restore the file)", name, len(lines), want)
 	}
-	t.AddAxes()
-	return t.checked(name)
+	return &t.profile, nil
 }
 
 // A textProfile is a profile that is being read from text.
 type textProfile struct {
-	*Profile
-	item *Item // that axes and bins belong to
-	fn   *Edge // the package and function of edges
+	profile
+	item *ijon.Item // that axes and bins belong to
+	fn   *edge      // the package and function of edges
+	bins int
 }
 
 func (t *textProfile) line(text string) error {
@@ -62,22 +62,24 @@ func (t *textProfile) line(text string) error {
 	}
 	switch keyword, rest := words[0], words[1:]; {
 	case keyword == "item":
-		i := new(Item)
-		t.item, t.Items = i, append(t.Items, i)
+		t.Items = append(t.Items, ijon.Item{})
+		i := &t.Items[len(t.Items)-1]
+		t.item = i
 		return scan(rest, []any{&i.Kind, &i.Name}, map[string]any{
 			"group": &i.Group, "package": &i.Package, "pos": &i.Pos, "expr": &i.Expr, "key": &i.Key, "goal": &i.Goal, "doc": &i.Doc,
 			"atleast": &i.AtLeast, "weight": &i.Weight, "rare": &i.Rare, "observe": &i.Observe, "crowded": &i.Forgotten,
 		})
 	case keyword == "axis" && t.item != nil && len(rest) > 0:
-		t.item.Axes = append(t.item.Axes, Axis{Name: rest[0], Bins: rest[1:]})
+		t.item.Axes = append(t.item.Axes, ijon.Axis{Name: rest[0], Bins: rest[1:]})
 		return nil
 	case keyword == "bin" && t.item != nil:
-		var b Bin
+		var b ijon.Bin
 		err := scan(rest, []any{&b.Name, &b.Hits}, map[string]any{"kind": &b.Kind, "at": &b.At, "first": &b.First, "when": &b.When, "only": &b.Only})
 		t.item.Bins = append(t.item.Bins, b)
+		t.bins++
 		return err
 	case keyword == "func":
-		t.fn = new(Edge)
+		t.fn = new(edge)
 		return scan(rest, []any{&t.fn.Package, &t.fn.Func}, nil)
 	case keyword == "edge" && t.fn != nil:
 		e := *t.fn
@@ -157,49 +159,4 @@ func store(to any, text string) bool {
 		return false
 	}
 	return err == nil
-}
-
-// parseTextInputs reads a list of inputs in the text format, for a program with n bins:
-//
-//	File  = "ijongo inputs 1" Manifest { Input } "end" Number .
-//	Input = Name { Number | Number "-" Number } .
-//
-// Each of these is a line. A range includes both ends; the last number counts the inputs.
-func parseTextInputs(name, text string, n int) (f inputsFile, err error) {
-	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
-	last := len(lines) - 1
-	if last == 0 || lines[last] != "end "+strconv.Itoa(last-1) {
-		return f, fmt.Errorf("%s:%d: truncated: the last line is not end and the number of inputs", name, len(lines))
-	}
-	f.Manifest = strings.TrimPrefix(lines[0], textInputsHeader)
-	for k := 1; k < last; k++ {
-		in, err := parseTextInput(lines[k], n)
-		if err != nil {
-			return f, fmt.Errorf("%s:%d: %w", name, k+1, err)
-		}
-		f.Inputs = append(f.Inputs, in)
-	}
-	return f, nil
-}
-
-func parseTextInput(line string, n int) (in Input, err error) {
-	words, err := splitWords(line)
-	if err != nil || len(words) == 0 {
-		return in, errors.Join(errors.New("no name of an input"), err)
-	}
-	in.Name = words[0]
-	for _, word := range words[1:] {
-		low, high, isRange := strings.Cut(word, "-")
-		if !isRange {
-			high = low
-		}
-		var from, to int
-		if !store(&from, low) || !store(&to, high) || to < from || to >= n {
-			return in, fmt.Errorf("%q is not a bin or a range of bins under %d", word, n)
-		}
-		for bin := from; bin <= to; bin++ {
-			in.Bins = append(in.Bins, bin)
-		}
-	}
-	return in, nil
 }
