@@ -34,11 +34,11 @@ func (prog *program) planHooks() {
 }
 
 const hookText = `import (
-	ijongo_engine "github.com/ijongo/ijongo/runtime/tool/worker"
+	ijongo_engine "github.com/ijongo/ijongo/runtime/tool/hook"
 	ijongo_testing "testing"
 )
 
-func ijongo_fuzz(f *ijongo_testing.F) func(interface{}) { return ijongo_engine.Hook(f) }
+func ijongo_fuzz(f *ijongo_testing.F) func(interface{}) { return ijongo_engine.Fuzz(f) }
 `
 
 // hookName is the name of the file that declares the hook.

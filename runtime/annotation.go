@@ -45,6 +45,15 @@ const (
 	VerbPlace       Verb = "place" // a failpoint; no directive has this verb
 )
 
+// HasRecord reports whether an annotation with the verb keeps its best value, as max does.
+func (v Verb) HasRecord() bool {
+	switch v {
+	case VerbMax, VerbMin, VerbStackMax, VerbStackMin, VerbDist, VerbCmp, VerbBits, VerbStrDist:
+		return true
+	}
+	return false
+}
+
 // An Origin is where an annotation comes from that was not written for ijongo.
 type Origin string
 

@@ -14,6 +14,7 @@ import (
 const (
 	ofNodes    = "nodes"
 	ofClusters = "clusters"
+	ofBytes    = "bytes"
 	ofBoth     = "common"
 )
 
@@ -43,12 +44,14 @@ func TestEnginesStayApart(t *testing.T) {
 		if own == "" {
 			continue
 		}
-		if own != ofNodes && own != ofClusters && own != ofBoth {
+		if own != ofNodes && own != ofClusters && own != ofBytes && own != ofBoth {
 			t.Errorf("%s is in no part of the runtime (move it below runtime/internal/nodes, clusters or common)", name)
 		}
 		for _, spec := range file.Imports {
 			dir, ours := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), "github.com/ijongo/ijongo/")
-			if other := partOf(dir); ours && other != own && other != ofBoth {
+			other := partOf(dir)
+			playsBytes := other == ofBytes && (own == ofNodes || path.Dir(name) == "runtime/tool/hook")
+			if ours && other != own && other != ofBoth && !playsBytes {
 				t.Errorf("%s imports %s, which is for %s (move what both need below runtime/internal/common)", name, dir, other)
 			}
 		}

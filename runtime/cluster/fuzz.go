@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/driver"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/executor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
@@ -112,5 +113,5 @@ func (c *Cluster) search(f *testing.F, describe func(*Cluster)) {
 	}
 	ijon.Schedule(layout)
 	f.Add([]byte(nil)) // a run without faults
-	worker.HookExecutor(f, e)
+	worker.HookExecutor(f, driver.Engine(e))
 }

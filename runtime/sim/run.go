@@ -8,6 +8,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/tool/hook"
 	"github.com/ijongo/ijongo/runtime/tool/worker"
 )
 
@@ -119,7 +120,7 @@ func (p *Player) Play(data []byte) *Violation {
 func Fuzz(f *testing.F, format *Format, h Harness) {
 	ijon.Schedule(format.Layout())
 	p := NewPlayer(format, h)
-	worker.Hook(f)(func(t *testing.T, data []byte) { run(t, p, data) })
+	hook.Fuzz(f)(func(t *testing.T, data []byte) { run(t, p, data) })
 }
 
 // T is the part of testing.TB that Run needs.

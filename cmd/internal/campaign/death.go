@@ -142,6 +142,7 @@ func memoryKey(report string) string {
 var notUsers = []string{
 	"panic", "runtime.", "runtime/", "testing.", "internal/", "sync.", "sync/", "syscall.", "os.", "reflect.",
 	"github.com/ijongo/ijongo/runtime/tool/worker.", "github.com/ijongo/ijongo/runtime/tool/mutate.", "github.com/ijongo/ijongo/runtime/tool/args.", "github.com/ijongo/ijongo/runtime.",
+	"github.com/ijongo/ijongo/runtime/internal/bytes/", "github.com/ijongo/ijongo/runtime/internal/common/feedback.",
 	"github.com/ijongo/ijongo/runtime/nodes.", "github.com/ijongo/ijongo/runtime/internal/nodes/environment.",
 	"github.com/ijongo/ijongo/runtime/internal/nodes/course.", "github.com/ijongo/ijongo/runtime/internal/common/deep.",
 }

@@ -24,6 +24,7 @@
 //
 // These search:
 //
+//	driver       connects the search to the worker
 //	search       the loop
 //	generate     draws the steps of a run
 //	feature      the coverage model and the corpus

@@ -16,6 +16,7 @@
 // These connect a run to the worker and to the code under test:
 //
 //	run         the request for a run, and its outcome
+//	feedback    what a run has touched, and what each annotation has brought
 //	narrate     the timeline of a run in the worker's own process
 //	settings    the values of the flag -set
 //	draw        the random numbers and the clock of such a run
@@ -24,7 +25,7 @@
 //	saved       the saved failures that plain go test replays, or cannot judge
 //	constants   the names and limits that the build has found in the code
 //
-// The utilities are counts, deep, hashing, posix, testseed and testslow.
+// The utilities are counts, deep, hashing, posix, testseed, testslow and testworker.
 //
 // No package here imports one below nodes or clusters. If one engine needs code of the other, move that code here.
 package common

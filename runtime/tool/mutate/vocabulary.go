@@ -2,10 +2,26 @@
 
 package mutate
 
+import ijon "github.com/ijongo/ijongo/runtime"
+
 // A Vocabulary is what the code under test compares its input with.
 type Vocabulary struct {
 	Words    [][]byte // constants of the code, and those of the user's dictionary
 	Operands bool     // there are annotations that record what they compare
+}
+
+// ProgramVocabulary returns the vocabulary of the running program.
+func ProgramVocabulary() (v Vocabulary) {
+	for _, a := range ijon.Annotations() {
+		switch a.Verb {
+		case ijon.VerbCmp, ijon.VerbDist, ijon.VerbStrDist, ijon.VerbSometimes:
+			v.Operands = true
+		}
+	}
+	for _, w := range ijon.Dictionary() {
+		v.Words = append(v.Words, []byte(w))
+	}
+	return v
 }
 
 // upTo is the words of at most n bytes.

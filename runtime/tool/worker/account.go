@@ -56,24 +56,24 @@ func (a *accountant) charge(kind string, cpu time.Duration, runs uint64) {
 }
 
 // book books the run that an executor has just made.
-func (a *accountant) book(r *runner, made *attempt, o *wire.Outcome) {
+func (a *accountant) book(r *runner, made *Attempt, o *wire.Outcome) {
 	ran, cpu := &r.outcome, a.used()
 	if ran.Account != nil {
 		a.due.Add(ran.Account)
 		cpu -= wire.PartOf(&ran.Account.Tasks, wire.TaskCompare).CPU
 	}
-	if made.imported {
-		ran.Cost.Kind = made.kind
+	if made.Imported {
+		ran.Cost.Kind = made.Kind
 	}
 	a.charge(ran.Cost.Kind, cpu, 1)
 	ran.Cost.CPU, ran.Cost.Turns = cpu, ijon.Run{}.Work()
 	if ran.LeftOut != "" || !a.dearest.IsDear(cpu) {
 		return
 	}
-	dear := wire.DearRun{Cost: ran.Cost, Ended: ending(ran, o), Name: corpus.Name(made.input)}
+	dear := wire.DearRun{Cost: ran.Cost, Ended: ending(ran, o), Name: corpus.Name(made.Input)}
 	a.dearest.AddRun(dear)
 	a.due.AddRun(dear)
-	a.dear[dear.Name] = &wire.Outcome{Fault: o.Fault, Key: o.Key, Played: r.executor.Read(made.input)}
+	a.dear[dear.Name] = &wire.Outcome{Fault: o.Fault, Key: o.Key, Played: r.executor.Read(made.Input)}
 }
 
 // ending says how a run has ended.

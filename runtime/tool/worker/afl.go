@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/tool/afl"
 	"github.com/ijongo/ijongo/runtime/tool/args"
@@ -16,7 +17,7 @@ import (
 type aflMode struct {
 	nodes run.Nodes // or nil
 	child *afl.Child
-	area  *aflMap
+	area  *feedback.AFLMap
 	gauge gauge
 	runs  int
 }
@@ -35,8 +36,8 @@ func isAFLTarget(f *testing.F) bool {
 	return c != nil && (c.Target == "" || c.Target == f.Name())
 }
 
-// hostAFL is host for a tool of AFL++.
-func hostAFL(f *testing.F, fn interface{}, signature args.Signature, e run.Executor, n run.Nodes) {
+// hostAFL makes the runs of a tool of AFL++ in the call for the first seed.
+func hostAFL(f *testing.F, fn interface{}, signature args.Signature, e Engine) {
 	c := afl.Current()
 	tune(briefStack)
 	if err := limitMemory(c.MemLimit); err != nil {
@@ -44,9 +45,8 @@ func hostAFL(f *testing.F, fn interface{}, signature args.Signature, e run.Execu
 	}
 	atFirstSeed(f, fn, func(t *testing.T) {
 		ijon.Enable()
-		d := &aflMode{child: c, nodes: n, area: newAFLMap(c), gauge: newGauge(c.MemLimit)}
+		d := &aflMode{child: c, nodes: e.Nodes, area: feedback.NewAFLMap(c), gauge: newGauge(c.MemLimit)}
 		r := newRunner(caller(fn, signature), e, nil)
-		r.nodes = n
 		if err := r.loop(t, d); err != nil {
 			c.Fail(ijon.Event(), err.Error()) // afl-fuzz ignores exit codes; the campaign reruns crashes, and gets the error
 		}
@@ -63,7 +63,7 @@ func (d *aflMode) next() ([]byte, bool) {
 
 func (d *aflMode) done(_ []byte, o *wire.Outcome) {
 	d.runs++
-	d.area.fill()
+	d.area.Fill()
 	if o.Fault != "" {
 		d.child.Fail(ijon.Event(), o.Text)
 	}

@@ -42,7 +42,7 @@ func (p *passing) take(list []run.Failure) []run.Failure {
 
 // classify counts the failures of the run in hand that the executor or the runner have set aside, and
 // whether the run has told anything. The failure with which a run ends is left to fail.
-func (w *worker) classify(o *wire.Outcome) {
+func (w *Worker) classify(o *wire.Outcome) {
 	ran := &w.run.outcome
 	w.noteOverrun()
 	for i := range ran.Passed {
@@ -63,9 +63,9 @@ func (w *worker) classify(o *wire.Outcome) {
 	if o.Fault != wire.OK {
 		return
 	}
-	w.counts.Count(classOf(o, ran), !o.Skipped && ran.LeftOut == "" && !ran.NoWork)
+	w.Counts.Count(classOf(o, ran), !o.Skipped && ran.LeftOut == "" && !ran.NoWork)
 	if len(ran.Passed) > 0 {
-		w.counts.Known++
+		w.Counts.Known++
 	}
 }
 
@@ -82,8 +82,8 @@ func classOf(o *wire.Outcome, ran *run.Outcome) verdict.Class {
 }
 
 // endsAside counts the run in hand, which has ended with a failure that is not reported.
-func (w *worker) endsAside(class wire.Class, why string, o *wire.Outcome) {
-	w.counts.Count(verdict.Known, true)
+func (w *Worker) endsAside(class wire.Class, why string, o *wire.Outcome) {
+	w.Counts.Count(verdict.Known, true)
 	if a := w.setAside(class, o, why); a != nil {
 		w.sendExample(a, o, w.run.outcome.Passed)
 	}
@@ -91,7 +91,7 @@ func (w *worker) endsAside(class wire.Class, why string, o *wire.Outcome) {
 
 // setAside counts a failing run. It returns the count if the campaign wants the run as an example.
 // It wants every excused run, since only it can tell whether that has the cause of a known scenario.
-func (w *worker) setAside(class wire.Class, o *wire.Outcome, why string) *wire.Aside {
+func (w *Worker) setAside(class wire.Class, o *wire.Outcome, why string) *wire.Aside {
 	a, first := w.stats.aside.Of(class, o.Key)
 	a.Runs++
 	isNewMatch := class == wire.Known && w.firstMatch(o)
@@ -103,7 +103,7 @@ func (w *worker) setAside(class wire.Class, o *wire.Outcome, why string) *wire.A
 }
 
 // firstMatch reports whether a failure is the first that some known pattern matches.
-func (w *worker) firstMatch(o *wire.Outcome) bool {
+func (w *Worker) firstMatch(o *wire.Outcome) bool {
 	before := w.unseen
 	w.unseen = w.unseen[:0]
 	for _, class := range before {
@@ -115,7 +115,7 @@ func (w *worker) firstMatch(o *wire.Outcome) bool {
 }
 
 // sendExample sends a count at once, with the run in hand. That has failed as o says, after some known failures.
-func (w *worker) sendExample(a *wire.Aside, o *wire.Outcome, before []run.Failure) {
+func (w *Worker) sendExample(a *wire.Aside, o *wire.Outcome, before []run.Failure) {
 	a.Example = &wire.Example{Outcome: w.reported(o)}
 	for _, f := range before {
 		a.Example.Before = append(a.Example.Before, ijon.ViolationKey(f.Check, f.State))
@@ -124,7 +124,7 @@ func (w *worker) sendExample(a *wire.Aside, o *wire.Outcome, before []run.Failur
 }
 
 // sendAside sends the runs that a count has got since it was last sent.
-func (w *worker) sendAside(a *wire.Aside) {
+func (w *Worker) sendAside(a *wire.Aside) {
 	if a.Runs > 0 {
 		w.link.send(&wire.Message{Aside: a})
 		a.Runs, a.Example = 0, nil
@@ -132,9 +132,9 @@ func (w *worker) sendAside(a *wire.Aside) {
 }
 
 // reported returns the outcome of the run in hand with all that a campaign needs to keep it.
-func (w *worker) reported(o *wire.Outcome) wire.Outcome {
+func (w *Worker) reported(o *wire.Outcome) wire.Outcome {
 	found := *o
-	found.Input, found.Events, found.Hash = append([]byte(nil), w.input()...), ijon.Event(), w.feedback.hash()
+	found.Input, found.Events, found.Hash = append([]byte(nil), w.Input()...), ijon.Event(), w.Feedback.Hash()
 	if r := w.run.executor; r != nil {
 		found.Played = r.Read(found.Input)
 	}
@@ -145,7 +145,7 @@ func (w *worker) reported(o *wire.Outcome) wire.Outcome {
 	if n := w.run.nodes; n != nil {
 		_, played, err := n.Read(found.Input)
 		found.Played = played
-		w.abortOn(err)
+		w.AbortOn(err)
 	}
 	return found
 }

@@ -58,7 +58,7 @@ func (u *usualWork) addFirst(work float64) {
 
 // noteOverrun counts the run in hand if it has passed the executor's limit, and sends the first of
 // each kind to be kept.
-func (w *worker) noteOverrun() {
+func (w *Worker) noteOverrun() {
 	overrun := w.run.outcome.Overrun
 	if overrun == nil {
 		return

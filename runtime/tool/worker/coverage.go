@@ -7,6 +7,7 @@ import (
 	"sort"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -24,37 +25,35 @@ type coverage struct {
 	newEdges, newBins []uint32 // of the run in hand, which no earlier run of this worker has reached
 }
 
-// openCoverage maps the file that the campaign has handed over. Without one
-// nothing is counted.
-func openCoverage(config wire.Config) (*coverage, error) {
+// openCoverage maps the file that the campaign has handed over. It returns nil if there is none.
+func openCoverage(config wire.Config) (*wire.Coverage, error) {
 	if config.Cover == nil {
-		return new(coverage), nil
+		return nil, nil
 	}
 	f := os.NewFile(wire.CovFD, "coverage")
 	defer f.Close() // the mapping stays
-	shared, err := wire.MapCoverage(f, *config.Cover)
-	if err != nil {
-		return nil, err
-	}
-	return newCoverage(shared, config.Worker), nil
+	return wire.MapCoverage(f, *config.Cover)
 }
 
 func newCoverage(shared *wire.Coverage, worker int) *coverage {
+	if shared == nil {
+		return new(coverage)
+	}
 	return &coverage{shared: shared, worker: worker, bins: shared.Bins(worker), edges: shared.Edges(worker)}
 }
 
 // add adds a run, and reports whether it is the first to hit some bin.
-func (c *coverage) add(f *feedback) (first bool) {
+func (c *coverage) add(f *feedback.Run) (first bool) {
 	c.newEdges = c.newEdges[:0]
 	c.newBins = c.newBins[:0]
-	c.take(f.counters)
+	c.take(f.Counters)
 	return c.count(f)
 }
 
 // count is add for bins. What was declared since the campaign began is left out.
-func (c *coverage) count(f *feedback) (first bool) {
+func (c *coverage) count(f *feedback.Run) (first bool) {
 	c.hit, c.first = c.hit[:0], c.first[:0]
-	for _, t := range f.maps[ijon.Bins] {
+	for _, t := range f.Maps[ijon.Bins] {
 		if int(t.Element) >= len(c.bins) {
 			continue
 		}
@@ -76,23 +75,18 @@ func (c *coverage) take(counters []byte) {
 	if len(c.edges) < len(counters) {
 		return
 	}
-	for i := 0; i < len(counters); i += 8 {
-		word := counterWord(counters, i)
-		for at := i; word != 0; at, word = at+1, word>>8 {
-			if byte(word) == 0 {
-				continue
-			}
-			if c.edges[at]++; c.edges[at] == 1 {
-				c.newEdges = append(c.newEdges, uint32(at))
-			}
+	for at := range feedback.Counted(counters) {
+		if c.edges[at]++; c.edges[at] == 1 {
+			c.newEdges = append(c.newEdges, uint32(at))
 		}
 	}
 }
 
-// until leaves the bins that the run in hand had hit after its first n units.
-func (c *coverage) until(f *feedback, n int) {
+// CoverUntil makes [Worker.ReportCovered] report only the bins that the latest run had hit after its first n units.
+func (w *Worker) CoverUntil(n int) {
+	c := w.cover
 	c.hit, c.first = c.hit[:0], c.first[:0]
-	for _, t := range f.maps[ijon.Bins] {
+	for _, t := range w.Feedback.Maps[ijon.Bins] {
 		if int(t.Element) < len(c.bins) && int(t.Event) < n {
 			c.hit = append(c.hit, uint32(t.Element))
 		}
@@ -107,14 +101,4 @@ func (c *coverage) covered(input []byte, runs uint64) *wire.Covered {
 		all.Input = input
 	}
 	return all
-}
-
-// hitCounters returns the numbers of the counters that are not zero.
-func hitCounters(counters []byte) (hit []int) {
-	for at, n := range counters {
-		if n != 0 {
-			hit = append(hit, at)
-		}
-	}
-	return hit
 }

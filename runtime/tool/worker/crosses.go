@@ -83,10 +83,13 @@ func gain(before, now uint64) uint64 {
 	return now - before
 }
 
-// sendCrosses tells the campaign what has changed in the crosses of the driver, if it has any.
-func (w *worker) sendCrosses(now time.Time) {
+// sendCrosses tells the campaign what has changed in the crosses of the executor's search, if there is one.
+func (w *Worker) sendCrosses(now time.Time) {
+	if w.run.executor == nil {
+		return
+	}
 	w.stats.crosses.pause(now)
-	if changes := w.stats.crosses.takeChanges(w.driver.crosses()); len(changes) > 0 {
+	if changes := w.stats.crosses.takeChanges(w.run.executor.Searcher().Crosses()); len(changes) > 0 {
 		w.link.send(&wire.Message{Crosses: &changes, Spent: w.spent()})
 	}
 }

@@ -43,14 +43,3 @@ func TestLargeCrossesAreSentLessOften(t *testing.T) {
 		}
 	}
 }
-
-func TestMessagesAddUpToTheCrossesAtTheEnd(t *testing.T) {
-	c := new(fakeExecutor).search(t)
-	var sum wire.CrossBin
-	for _, cross := range c.crosses {
-		sum.Add(cross.Rows[0].Bins[0])
-	}
-	if len(c.crosses) < 2 || sum.Tries != 10 {
-		t.Errorf("the messages have %v, want at least two with 10 tries in all", c.crosses)
-	}
-}

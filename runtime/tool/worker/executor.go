@@ -7,13 +7,14 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/internal/common/run"
+	"github.com/ijongo/ijongo/runtime/internal/common/counts"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// HookExecutor is [Hook] for a target whose runs an executor makes. It is for package cluster.
-func HookExecutor(f *testing.F, e run.Executor) {
-	Charge(e.CPU)
-	hook(f, e, nil, e.Config())(func(t *testing.T, input []byte) { // without a campaign, an outcome is a test's
+// HookExecutor is [Hook] for an engine that has an executor.
+func HookExecutor(f *testing.F, e Engine) {
+	Charge(e.Executor.CPU)
+	hook(f, e, e.Executor.Config())(func(t *testing.T, input []byte) { // without a campaign, an outcome is a test's
 		r := newRunner(nil, e, nil)
 		r.execute(input)
 		if r.aborted != nil {
@@ -33,5 +34,14 @@ func (r *runner) execute(input []byte) {
 		for _, line := range strings.Split(record.String(), "\n") {
 			ijon.Logf("%s", line)
 		}
+	}
+}
+
+// adviseExecutor tells the executor what its limit of cost depends on, after a run that has ended as o says.
+func (w *Worker) adviseExecutor(o *wire.Outcome) {
+	request := &w.run.request
+	request.Usual = w.usual.mean
+	if o.Fault == wire.Violated && w.class(o) == "" && w.Config.Which.Settles(o.Text) {
+		counts.Add(&request.Reported, &[]string{o.Oracle})
 	}
 }

@@ -6,12 +6,13 @@ import (
 	"strings"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// gains finds the edges, bins, values and records that a run of a library is the first to reach, and sends them to the
-// campaign as a [wire.Gain]. They serve the reports. Unlike a feedback channel, gains also sees random and failing
-// runs.
+// gains finds the edges, bins, values and records that a run in this process is the first to reach, and sends them to
+// the campaign as a [wire.Gain]. They serve the reports. Unlike the feedback of a search, gains also sees random and
+// failing runs.
 type gains struct {
 	annotations []ijon.Annotation
 	watched     []ijon.ID      // the annotations that have a [wire.Reading]
@@ -30,21 +31,12 @@ func newGains() *gains {
 			continue
 		}
 		g.watched = append(g.watched, ijon.ID(id))
-		if !hasRecord(all[id].Verb) {
+		if !all[id].Verb.HasRecord() {
 			withValues = append(withValues, ijon.ID(id))
 		}
 	}
 	ijon.Run{}.ListValues(withValues, wire.MaxValues+1) // one more shows that the list is not complete
 	return g
-}
-
-// hasRecord reports whether a verb keeps its best value, as max does, and not a set of values.
-func hasRecord(v ijon.Verb) bool {
-	switch v {
-	case ijon.VerbMax, ijon.VerbMin, ijon.VerbStackMax, ijon.VerbStackMin, ijon.VerbDist, ijon.VerbCmp, ijon.VerbBits, ijon.VerbStrDist:
-		return true
-	}
-	return false
 }
 
 // hasReading reports whether the reports show an annotation's record or values. They do not if it has bins, or if
@@ -61,14 +53,14 @@ func hasReading(a *ijon.Annotation) bool {
 		isComment := a.Pos != ""
 		return isComment
 	}
-	return hasRecord(a.Verb)
+	return a.Verb.HasRecord()
 }
 
 func emptyReading(a *ijon.Annotation) wire.Reading {
 	return wire.Reading{Verb: a.Verb, Package: a.Package, Name: a.Name, Key: a.Key, Expr: a.Expr, Pos: a.Pos, Goal: a.Goal, Kind: a.Kind}
 }
 
-// emptyReadings returns the readings of a library before its first run.
+// emptyReadings returns the readings before the first run.
 func emptyReadings(all []ijon.Annotation) (list []wire.Reading) {
 	for i := range all {
 		if hasReading(&all[i]) {
@@ -79,8 +71,8 @@ func emptyReadings(all []ijon.Annotation) (list []wire.Reading) {
 }
 
 // noteRecords adds the records that the current run has broken to the next gain.
-func (g *gains) noteRecords(f *feedback) {
-	for _, slot := range f.maps[ijon.Slots] { // a slot has the rank of an annotation's best value in the run
+func (g *gains) noteRecords(f *feedback.Run) {
+	for _, slot := range f.Maps[ijon.Slots] { // a slot has the rank of an annotation's best value in the run
 		isRecord := int(slot.ID) < len(g.ranks) && slot.Value > g.ranks[slot.ID]
 		if !isRecord {
 			continue
@@ -100,15 +92,24 @@ func (g *gains) addReading(id ijon.ID) *wire.Reading {
 	return &g.readings[len(g.readings)-1]
 }
 
-// send reports the gain of the current run, if there is any, and returns the number of finds in each channel. It may
-// change the edge counters; see [ijon.Run.NewValues].
-func (g *gains) send(to *link, c *coverage, runs uint64, causes []ijon.ID) finds {
+// SendGain reports what the latest run is the first to reach, and returns that as the news for [Worker.Save], or "".
+// It may change the edge counters; see [ijon.Run.NewValues].
+func (w *Worker) SendGain() (news string) {
+	n := w.gains.send(w.link, w.cover, w.Counts.Execs, w.attempt.Causes)
+	w.Counts.Edges += n[0]
+	w.Counts.Values += n[1]
+	return feedback.News([]string{"edges", "set", "max", "bins"}, n[:])
+}
+
+// send reports the gain of the current run, if there is any. It returns the numbers of new edges, values, records and
+// bins.
+func (g *gains) send(to *Link, c *coverage, runs uint64, causes []ijon.ID) [4]int {
 	newRecords := len(g.readings) // from noteRecords
 	ijon.Run{}.NewValues(func(id ijon.ID, text string) {
 		g.addReading(id).Values = []string{strings.ToValidUTF8(text, "?")}
 	})
 	newValues := len(g.readings) - newRecords
-	found := finds{channelEdges: len(c.newEdges), channelBins: len(c.newBins), channelMax: newRecords, channelSet: newValues}
+	found := [...]int{len(c.newEdges), newValues, newRecords, len(c.newBins)}
 	for _, id := range g.watched {
 		if !g.panicked[id] && (ijon.Run{}).Skipped(id) > 0 {
 			g.panicked[id] = true

@@ -12,6 +12,7 @@ import (
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/internal/common/saved"
 	"github.com/ijongo/ijongo/runtime/tool/args"
@@ -22,27 +23,26 @@ import (
 // after a moment and not after a gigabyte.
 const maxStack = 256 << 20
 
-// Hook replaces f.Fuzz in an instrumented copy. Outside a campaign it is f.Fuzz. In
-// one, f.Fuzz still creates the *testing.T and reads the seeds, but the function that
-// it calls is the engine.
-func Hook(f *testing.F) func(interface{}) {
+// Hook returns what replaces f.Fuzz. Outside a campaign that is f.Fuzz. In one, f.Fuzz still creates
+// the *testing.T and reads the seeds, but the function that it calls is the worker.
+func Hook(f *testing.F, e Engine) func(interface{}) {
 	config, err := run.ReadConfig()
 	if err != nil {
 		f.Fatal(err)
 	}
-	return hook(f, nil, nil, config)
+	return hook(f, e, config)
 }
 
-// hook is Hook. In a campaign an executor or a harness of nodes, if there is one, takes the place of the function.
-func hook(f *testing.F, e run.Executor, n run.Nodes, config wire.Config) func(interface{}) {
+// hook is Hook for a caller that has read the configuration.
+func hook(f *testing.F, e Engine, config wire.Config) func(interface{}) {
 	if isAFLTarget(f) {
-		return hosted(f, func(fn interface{}, signature args.Signature) { hostAFL(f, fn, signature, e, n) })
+		return hosted(f, func(fn interface{}, signature args.Signature) { hostAFL(f, fn, signature, e) })
 	}
 	if config.Target != f.Name() {
 		if path := saved.OrphanedInput(f.Name()); path != "" && !saved.Skips() {
 			Fatal(f, saved.Unjudged(f, path+", whose fuzz function is renamed, deleted or behind a build tag"))
 		}
-		if e == nil && draw.Wanted() {
+		if e.Executor == nil && draw.Wanted() {
 			return hosted(f, func(fn interface{}, signature args.Signature) { f.Fuzz(asRun(fn, signature)) })
 		}
 		return f.Fuzz
@@ -54,7 +54,20 @@ func hook(f *testing.F, e run.Executor, n run.Nodes, config wire.Config) func(in
 			describe(f, fn, signature, link)
 			return
 		}
-		host(f, fn, signature, e, n, config, link)
+		tune(maxStack)
+		if err := limitMemory(config.MemLimit); err != nil {
+			link.fail(err)
+			return
+		}
+		atFirstSeed(f, fn, func(t *testing.T) {
+			cover, err := openCoverage(config)
+			if err == nil {
+				err = Work(t, caller(fn, signature), e, config, link, cover)
+			}
+			if err != nil {
+				link.fail(err)
+			}
+		})
 	})
 }
 
@@ -83,37 +96,32 @@ func hosted(f *testing.F, host func(fn interface{}, signature args.Signature)) f
 	}
 }
 
-// host makes the first seed's call the home of all runs.
-func host(f *testing.F, fn interface{}, signature args.Signature, e run.Executor, n run.Nodes, config wire.Config, link *link) {
-	tune(maxStack)
+// Work makes all runs that a campaign wants of this process, as subtests of host. Call is the user's function.
+// The runs are counted in covered, unless that is nil.
+func Work(host *testing.T, call func(*testing.T, []byte), e Engine, config wire.Config, link *Link, covered *wire.Coverage) error {
 	shared, err := wire.OpenShared(config.Shared)
 	if err != nil {
-		link.fail(err)
-		return
+		return err
 	}
 	defer shared.Close()
-	if err := limitMemory(config.MemLimit); err != nil {
-		link.fail(err)
-		return
+	cover := newCoverage(covered, config.Worker)
+	ijon.Enable()
+	r := newRunner(call, e, shared)
+	if e.Executor == nil {
+		r.mutate(config.Mutant)
+		r.known.start()
+		ijon.Run{}.OnStep(r.stepped)
+		defer ijon.Run{}.OnStep(nil) // before the shared memory goes
+		traceLogFatal()
 	}
-	atFirstSeed(f, fn, func(t *testing.T) {
-		ijon.Enable()
-		r := newRunner(caller(fn, signature), e, shared)
-		r.nodes = n
-		if e == nil {
-			r.mutate(config.Mutant)
-			r.known.start()
-			ijon.Run{}.OnStep(r.stepped)
-			traceLogFatal()
-		}
-		m, err := newMode(r, config, link)
-		if err == nil {
-			err = r.loop(t, m)
-		}
-		if err != nil {
-			link.fail(err)
-		}
-	})
+	if config.Mode == wire.Serve {
+		return r.loop(host, newServer(r, link, cover))
+	}
+	w, err := newWorker(e.NewDriver, r, config, link, cover)
+	if err != nil {
+		return err
+	}
+	return r.loop(host, w)
 }
 
 // atFirstSeed calls body in the place of the user's function for the first
@@ -129,17 +137,6 @@ func atFirstSeed(f *testing.F, fn interface{}, body func(*testing.T)) {
 	}))
 }
 
-func newMode(r *runner, config wire.Config, link *link) (mode, error) {
-	cover, err := openCoverage(config)
-	if err != nil {
-		return nil, err
-	}
-	if config.Mode == wire.Serve {
-		return newServer(r, link, cover), nil
-	}
-	return newWorker(r, config, link, cover)
-}
-
 // tune sets what suits a process that runs millions of short tests. A
 // collection at 400 % instead of 100 % is worth 14 to 25 % of the speed.
 func tune(stack int) {
@@ -151,7 +148,7 @@ func tune(stack int) {
 }
 
 // describe collects the seeds without running the user's code.
-func describe(f *testing.F, fn interface{}, signature args.Signature, link *link) {
+func describe(f *testing.F, fn interface{}, signature args.Signature, link *Link) {
 	d := &wire.Description{
 		Args:        signature,
 		Counters:    len(ijon.Counters()),
@@ -164,7 +161,9 @@ func describe(f *testing.F, fn interface{}, signature args.Signature, link *link
 	if !d.IsCluster() {
 		d.Readings = emptyReadings(d.Annotations)
 		d.Draws = draw.Wanted()
-		d.Early = hitCounters(ijon.Counters())
+		for at := range feedback.Counted(ijon.Counters()) {
+			d.Early = append(d.Early, at)
+		}
 	}
 	var failed error
 	f.Fuzz(like(fn, func(t *testing.T, values []reflect.Value) {

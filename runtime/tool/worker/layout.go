@@ -12,7 +12,7 @@ import (
 func layoutOf(l ijon.Layout) wire.Layout {
 	return wire.Layout{
 		Header: l.Header, Record: l.Record, Kinds: l.Kinds, Most: l.Most, Random: l.Random, Note: l.Note, Scenarios: l.Scenarios, Unchecked: l.Unchecked,
-		OfNodes: l.OfNodes, Nodes: nodesOf(l), Words: vocabulary().Words,
+		OfNodes: l.OfNodes, Nodes: nodesOf(l), Words: mutate.ProgramVocabulary().Words,
 	}
 }
 

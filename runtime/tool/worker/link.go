@@ -3,7 +3,6 @@
 package worker
 
 import (
-	"bufio"
 	"encoding/json"
 	"errors"
 	"io"
@@ -13,27 +12,29 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// A link is the target's end of the two pipes to its campaign.
-type link struct {
+// A Link is the target's end of the two pipes to its campaign.
+type Link struct {
 	out  *os.File
 	in   *os.File
 	dec  *json.Decoder
-	gone uint32 // 1 when the campaign wants no more
+	gone atomic.Bool // the campaign wants no more
 }
 
-func openLink() *link {
-	l := &link{out: os.NewFile(wire.OutFD, "campaign"), in: os.NewFile(wire.InFD, "requests")}
-	l.dec = json.NewDecoder(bufio.NewReader(l.in))
-	return l
+// NewLink returns a link that reads requests from in and writes messages to out.
+func NewLink(in, out *os.File) *Link { return &Link{in: in, out: out, dec: json.NewDecoder(in)} }
+
+// openLink returns the link that this process has inherited.
+func openLink() *Link {
+	return NewLink(os.NewFile(wire.InFD, "requests"), os.NewFile(wire.OutFD, "campaign"))
 }
 
-func (l *link) close() {
+func (l *Link) close() {
 	l.out.Close()
 	l.in.Close()
 }
 
 // send writes one message. A campaign that does not read any more wants no more.
-func (l *link) send(m *wire.Message) {
+func (l *Link) send(m *wire.Message) {
 	line, err := wire.Encode(m)
 	if err == nil {
 		_, err = l.out.Write(line)
@@ -44,12 +45,12 @@ func (l *link) send(m *wire.Message) {
 }
 
 // fail reports why this process cannot go on.
-func (l *link) fail(err error) {
+func (l *Link) fail(err error) {
 	l.send(&wire.Message{Error: err.Error(), InCorpus: errors.As(err, new(corpusError))})
 }
 
 // request reads the next request; ok is false when there will be none.
-func (l *link) request() (r wire.Request, ok bool, err error) {
+func (l *Link) request() (r wire.Request, ok bool, err error) {
 	err = l.dec.Decode(&r)
 	if err == io.EOF {
 		return r, false, nil
@@ -58,7 +59,7 @@ func (l *link) request() (r wire.Request, ok bool, err error) {
 }
 
 // watch sets the stop flag when the campaign closes its end or dies.
-func (l *link) watch() {
+func (l *Link) watch() {
 	go func() {
 		var word [64]byte
 		for {
@@ -70,5 +71,5 @@ func (l *link) watch() {
 	}()
 }
 
-func (l *link) stop()         { atomic.StoreUint32(&l.gone, 1) }
-func (l *link) stopped() bool { return atomic.LoadUint32(&l.gone) != 0 }
+func (l *Link) stop()         { l.gone.Store(true) }
+func (l *Link) stopped() bool { return l.gone.Load() }

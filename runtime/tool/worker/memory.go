@@ -88,7 +88,7 @@ func (g gauge) full() bool { return g.limit > 0 && g.held() > g.limit/2 }
 
 // leaksFiles reports whether half of the file descriptors are in use between runs of nodes. A crash closes none of a
 // node's real files, and the simulator runs no finalizer that would.
-func (w *worker) leaksFiles() bool {
+func (w *Worker) leaksFiles() bool {
 	if w.run.nodes == nil {
 		return false
 	}

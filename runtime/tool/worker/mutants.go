@@ -21,9 +21,9 @@ func (r *runner) mutate(on int) {
 type mutantCount struct{ visited, differs uint64 }
 
 // reportMutants reports the run in hand if it is among those to try some mutant with.
-func (w *worker) reportMutants(o *wire.Outcome) {
+func (w *Worker) reportMutants(o *wire.Outcome) {
 	ran := &w.run.outcome
-	if len(ran.Mutants) == 0 || w.config.Mutant != 0 || o.Fault != wire.OK || ran.Withdrawn != nil || ran.Overrun != nil {
+	if len(ran.Mutants) == 0 || w.Config.Mutant != 0 || o.Fault != wire.OK || ran.Withdrawn != nil || ran.Overrun != nil {
 		return
 	}
 	if w.reaches == nil {
@@ -42,7 +42,7 @@ func (w *worker) reportMutants(o *wire.Outcome) {
 		}
 	}
 	if len(reached) > 0 {
-		w.link.send(&wire.Message{Reach: &wire.MutantReach{Input: w.input(), Work: ijon.Run{}.Work(), Mutants: reached}})
+		w.link.send(&wire.Message{Reach: &wire.MutantReach{Input: w.Input(), Work: ijon.Run{}.Work(), Mutants: reached}})
 	}
 }
 

@@ -12,13 +12,13 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// HookNodes is [Hook] for package nodes. Outside a campaign it calls test for each seed, and addSaved can supply
+// HookNodes is [Hook] for an engine that has nodes. Outside a campaign it calls test for each seed, and addSaved can supply
 // further seeds, which run as subtests with the given names. In a campaign addSaved is not called.
-func HookNodes(f *testing.F, n run.Nodes, config wire.Config, addSaved func(add func(name string, seed []byte)), test func(*testing.T, []byte)) {
+func HookNodes(f *testing.F, e Engine, config wire.Config, addSaved func(add func(name string, seed []byte)), test func(*testing.T, []byte)) {
 	if config.Target != f.Name() && !isAFLTarget(f) {
 		addSaved(func(name string, seed []byte) { addNamed(f, name, seed) })
 	}
-	hook(f, nil, n, config)(test)
+	hook(f, e, config)(test)
 }
 
 // Refuse ends a fuzz function whose harness has a mistake. A campaign gets the mistake as its error.
@@ -53,8 +53,7 @@ func (s *server) readNodes(request *wire.Request) (answered bool, err error) {
 	if n == nil {
 		return false, nil
 	}
-	varied := n.(run.VariedNodes)
-	varied.SetExperiment(request.Experiment)
+	n.SetExperiment(request.Experiment)
 	if request.Redraw > 0 {
 		return false, nil
 	}
@@ -71,7 +70,7 @@ func (s *server) readNodes(request *wire.Request) (answered bool, err error) {
 		s.link.send(&wire.Message{Outcome: &wire.Outcome{Input: header, Played: played}})
 		return true, nil
 	}
-	varied.SetPatience(request.Patience)
+	n.SetPatience(request.Patience)
 	s.played = played
 	return false, nil
 }
@@ -88,4 +87,9 @@ func (s *server) rehearse(input []byte) {
 	r.begin(input)
 	r.invoke(nil) // nodes have no use for a T
 	r.settle(false, false, "")
+}
+
+// IsScenario reports whether an input is a scenario of nodes.
+func (w *Worker) IsScenario(input []byte) bool {
+	return w.run.nodes != nil && w.run.nodes.IsText(input)
 }

@@ -4,6 +4,7 @@ package worker
 
 import (
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -30,12 +31,12 @@ func newRunCounter(items []ijon.Item) runCounter {
 }
 
 // add counts a run.
-func (c *runCounter) add(f *feedback) {
+func (c *runCounter) add(f *feedback.Run) {
 	c.all++
 	if len(c.covers) == 0 {
 		return
 	}
-	for _, t := range f.maps[ijon.Bins] {
+	for _, t := range f.Maps[ijon.Bins] {
 		if cover := c.covers[t.Element]; cover != nil {
 			cover.runs++
 		}

@@ -3,6 +3,7 @@
 package worker
 
 import (
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"strings"
@@ -62,8 +63,11 @@ type runner struct {
 	aborted  error // why that run could not be made
 }
 
-func newRunner(call func(*testing.T, []byte), e run.Executor, shared *wire.Shared) *runner {
-	return &runner{call: call, executor: e, shared: shared, counters: ijon.Counters(), request: run.Request{Alive: shared.Beat, Update: shared.Update}}
+func newRunner(call func(*testing.T, []byte), e Engine, shared *wire.Shared) *runner {
+	return &runner{
+		call: call, executor: e.Executor, nodes: e.Nodes, shared: shared, counters: ijon.Counters(),
+		request: run.Request{Alive: shared.Beat, Update: shared.Update},
+	}
 }
 
 // loop makes all runs of the mode as subtests of host.
@@ -259,4 +263,22 @@ type exit struct {
 	value    string // of the panic
 	stack    []byte
 	site     string // innermost frame of the user
+}
+
+// seedOf is the seed of a run of input: the same input has the same
+// randomness, and so has each start of a schedule. What is missing of a header
+// is zero.
+func seedOf(input []byte) uint64 {
+	size := len(input)
+	if l := ijon.Declared(); l.Record > 0 {
+		size = l.Header
+		input = input[:min(len(input), size)]
+	}
+	h := ijon.HashUint(ijon.Hash, uint64(size))
+	for ; size >= 0; size -= 8 {
+		var word [8]byte
+		input = input[copy(word[:], input):]
+		h = ijon.HashUint(h, binary.LittleEndian.Uint64(word[:]))
+	}
+	return h
 }

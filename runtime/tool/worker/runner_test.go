@@ -9,11 +9,24 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
+// emptyInputs is a mode that has so many empty inputs left.
+type emptyInputs int
+
+func (n *emptyInputs) next() ([]byte, bool)     { *n--; return nil, *n >= 0 }
+func (*emptyInputs) done([]byte, *wire.Outcome) {}
+func (*emptyInputs) err() error                 { return nil }
+
+func runOften(t *testing.T, runs emptyInputs, fn func(*testing.T, []byte)) {
+	if err := newRunner(fn, Engine{}, nil).loop(t, &runs); err != nil {
+		t.Fatal(err)
+	}
+}
+
 // TestTestingDoesNotGrow makes runs that leave subtests and log lines behind
 // and looks for them in what testing keeps.
 func TestTestingDoesNotGrow(t *testing.T) {
 	const runs = 3 * maxBatch
-	conduct(t, t, wire.Config{Seed: 1, Execs: runs, MaxLen: 16}, ijon.Layout{}, func(t *testing.T, _ []byte) {
+	runOften(t, runs, func(t *testing.T, _ []byte) {
 		t.Log("talk")
 		t.Run("sub", func(t *testing.T) { t.Log("more talk") })
 	})
@@ -32,48 +45,9 @@ func TestTestingDoesNotGrow(t *testing.T) {
 // TestRunsShareAT counts the tests that a campaign of quiet runs needs.
 func TestRunsShareAT(t *testing.T) {
 	tests := make(map[*testing.T]int)
-	conduct(t, t, wire.Config{Seed: 1, Execs: 3 * maxBatch, MaxLen: 16}, ijon.Layout{}, func(t *testing.T, _ []byte) { tests[t]++ })
+	runOften(t, 3*maxBatch, func(t *testing.T, _ []byte) { tests[t]++ })
 	if len(tests) != 3 {
 		t.Errorf("%d", len(tests))
-	}
-}
-
-// TestUserCodeCannotSpoilAnInput overwrites every input that it gets.
-func TestUserCodeCannotSpoilAnInput(t *testing.T) {
-	c := conduct(t, t, wire.Config{Seed: 1, Execs: 3000, MaxLen: 64, Feedback: []string{"max"}}, ijon.Layout{}, func(_ *testing.T, in []byte) {
-		ijon.MaxInt(depth, 0, int64(len(in)))
-		for i := range in {
-			in[i] = 0xEE
-		}
-		_ = append(in, 0xEE)
-	})
-	if c.last.Corpus == 0 || c.last.Equal != c.last.Checked {
-		t.Errorf("%+v", c.last)
-	}
-	for _, e := range c.search.pool.all {
-		ee := 0
-		for _, b := range e.Data {
-			if b == 0xEE {
-				ee++
-			}
-		}
-		if len(e.Data) > 4 && ee == len(e.Data) {
-			t.Errorf("entry %x", e.Data)
-		}
-	}
-}
-
-// TestAQuietRunDoesNotAllocate compares two campaigns, so that what a
-// campaign allocates once does not count.
-func TestAQuietRunDoesNotAllocate(t *testing.T) {
-	allocs := func(runs uint64) float64 {
-		return testing.AllocsPerRun(1, func() {
-			conduct(t, t, wire.Config{Seed: 1, Execs: runs, MaxLen: 64, Feedback: everyChannel}, ijon.Layout{}, func(*testing.T, []byte) {})
-		})
-	}
-	const few, many = 1000, 101000
-	if n := (allocs(many) - allocs(few)) / (many - few); n > 0.1 {
-		t.Errorf("%.2f allocations a run", n)
 	}
 }
 

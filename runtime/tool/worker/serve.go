@@ -3,28 +3,31 @@
 package worker
 
 import (
+	"slices"
+
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/common/draw"
+	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
 	"github.com/ijongo/ijongo/runtime/internal/common/narrate"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // A server is the mode serve: it runs what the campaign asks for.
 type server struct {
-	link     *link
+	link     *Link
 	run      *runner
 	timeline *narrate.Timeline // nil if the run has none
 	declared bool              // there are bins, and pairs guide nothing
-	feedback feedback
+	feedback feedback.Run
 	cover    *coverage
 	gains    *gains       // nil unless the server counts the coverage of a library
 	played   *wire.Played // of the run in progress, if nodes have read its input
 	failed   error
 }
 
-func newServer(r *runner, link *link, cover *coverage) *server {
+func newServer(r *runner, link *Link, cover *coverage) *server {
 	r.request.Stopped = func(s wire.Stopped) { link.send(&wire.Message{Stopped: &s}) }
-	s := &server{link: link, run: r, cover: cover, declared: newItems(newNotes(channels{}, "")).declared}
+	s := &server{link: link, run: r, cover: cover, declared: slices.ContainsFunc(ijon.Items(), declaresSituations)}
 	if cover.shared != nil && r.executor == nil {
 		s.gains = newGains()
 	}
@@ -62,11 +65,11 @@ func (s *server) next() ([]byte, bool) {
 }
 
 func (s *server) done(input []byte, o *wire.Outcome) {
-	s.feedback.read(s.run.counters)
+	s.feedback.Read(s.run.counters)
 	if s.cover.add(&s.feedback) {
 		s.link.send(&wire.Message{Covered: s.cover.covered(input, 0)})
 	}
-	o.Events, o.Hash, o.Timeline = ijon.Event(), s.feedback.hash(), s.timeline.Lines()
+	o.Events, o.Hash, o.Timeline = ijon.Event(), s.feedback.Hash(), s.timeline.Lines()
 	o.Narrated = s.timeline.Records()
 	o.UsedClock = s.run.executor == nil && draw.UsedClock()
 	o.RecoveryHasAsked = s.run.nodes != nil && s.run.nodes.RecoveryHasAsked()
@@ -80,7 +83,7 @@ func (s *server) done(input []byte, o *wire.Outcome) {
 		o.Input = s.run.nodes.Drawn()
 	}
 	if s.run.request.Touch {
-		o.Touched = s.feedback.touched()
+		o.Touched = s.feedback.Touched()
 	}
 	if s.gains != nil {
 		s.gains.noteRecords(&s.feedback)
@@ -90,3 +93,9 @@ func (s *server) done(input []byte, o *wire.Outcome) {
 }
 
 func (s *server) err() error { return s.failed }
+
+// declaresSituations reports whether an item has bins that guide a search in place of pairs.
+func declaresSituations(i ijon.Item) bool {
+	isWanted := func(b ijon.Bin) bool { return b.Kind == ijon.Wanted }
+	return feedback.IsSituation(i.Kind) && !i.Observe && slices.ContainsFunc(i.Bins, isWanted)
+}

@@ -39,7 +39,7 @@ type stats struct {
 const heldFor = 5 * time.Millisecond
 
 // tick reports every reportEvery. It waits while the campaign has too many failing runs to examine.
-func (w *worker) tick() {
+func (w *Worker) tick() {
 	st := &w.stats
 	for w.run.shared.Held() && !w.link.stopped() {
 		time.Sleep(heldFor)
@@ -56,20 +56,20 @@ func (w *worker) tick() {
 		st.every /= 2
 	}
 	st.looked, st.until = now, st.every
-	w.leaves = w.notes.run >= leakRuns && (st.memory.full() || w.leaksFiles())
+	w.leaves = w.made >= leakRuns && (st.memory.full() || w.leaksFiles())
 	if now.Sub(st.reported) >= reportEvery {
 		st.reported = now
 		report := w.report()
 		if now.Sub(st.explained) >= whyEvery {
 			st.explained = now
-			report.Why = w.notes.why()
+			report.Why = w.Notes.Why()
 		}
 		w.sendStats(report)
 	}
 	if st.crosses.due(now) {
 		w.sendCrosses(now)
 	}
-	if w.store.queue != nil && len(w.store.unread) == 0 {
+	if w.Store.queue != nil && len(w.Store.unread) == 0 {
 		w.fetch(now)
 	}
 }
@@ -82,21 +82,21 @@ var unreaped = func() time.Duration { return 0 }
 func Charge(living func() time.Duration) { unreaped = living }
 
 // spent is what the search has cost until now. The caller must send it: no later one has its runs.
-func (w *worker) spent() *wire.Spent {
-	return &wire.Spent{Events: w.counts.Events, CPU: unreaped() + posix.CPU(), Since: w.stats.runs.take()}
+func (w *Worker) spent() *wire.Spent {
+	return &wire.Spent{Events: w.Counts.Events, CPU: unreaped() + posix.CPU(), Since: w.stats.runs.take()}
 }
 
 // fetch lists the finds of other workers. It does so less often while there are none,
 // and takes at most one part in fetchShare of the time.
-func (w *worker) fetch(now time.Time) {
+func (w *Worker) fetch(now time.Time) {
 	st := &w.stats
 	if now.Sub(st.asked) < st.patience {
 		return
 	}
 	st.asked = now
-	w.abortOn(w.store.list())
+	w.AbortOn(w.Store.list())
 	st.patience *= 2
-	if len(w.store.unread) > 0 || st.patience < importEvery {
+	if len(w.Store.unread) > 0 || st.patience < importEvery {
 		st.patience = importEvery
 	} else if st.patience > 10*importEvery {
 		st.patience = 10 * importEvery
@@ -107,10 +107,10 @@ func (w *worker) fetch(now time.Time) {
 }
 
 // finish sends the last report.
-func (w *worker) finish() {
+func (w *Worker) finish() {
 	w.sendCrosses(time.Now())
 	report := w.report()
-	report.Done, report.Why = !w.leaves, w.notes.why()
+	report.Done, report.Why = !w.leaves, w.Notes.Why()
 	if w.leaves && w.leaksFiles() {
 		report.LeftFiles = true
 	} else if w.leaves {
@@ -120,7 +120,7 @@ func (w *worker) finish() {
 }
 
 // sendStats sends a report, after the runs that have been set aside since the last, and then a statement.
-func (w *worker) sendStats(report *wire.Stats) {
+func (w *Worker) sendStats(report *wire.Stats) {
 	for i := range w.stats.aside {
 		w.sendAside(&w.stats.aside[i])
 	}
@@ -138,10 +138,10 @@ var unstable []string
 // between them. Reports list it. Call it during a run.
 func Unstable(what string) { counts.Add(&unstable, &[]string{what}) }
 
-func (w *worker) report() *wire.Stats {
-	report := w.counts
-	report.Muted, report.Skipped, report.Forgotten = w.notes.mutedNames(), w.notes.skipped(), ijon.Run{}.Forgotten(nil)
-	report.Unstable = w.notes.mostUnstable()
+func (w *Worker) report() *wire.Stats {
+	report := w.Counts
+	report.Muted, report.Skipped, report.Forgotten = w.Notes.MutedNames(), w.Notes.Skipped(), ijon.Run{}.Forgotten(nil)
+	report.Unstable = w.Notes.MostUnstable()
 	if (ijon.Run{}).CtxAmbiguous() {
 		report.Unstable = append(report.Unstable, "ctx, which several goroutines use at once")
 	}
@@ -149,6 +149,6 @@ func (w *worker) report() *wire.Stats {
 	if w.run.executor == nil { // in a cluster, the simulator makes them deterministic
 		report.Hazards = background.Causes(len(report.Unstable) > 0)
 	}
-	w.driver.describe(&report)
+	w.driver.Describe(&report)
 	return &report
 }

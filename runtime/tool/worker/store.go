@@ -76,23 +76,23 @@ func (s *store) read(f corpus.File) (data []byte, ok bool) {
 	return data, true
 }
 
-// take makes the next unread entry the input of an attempt, and reports whether there was one.
-func (s *store) take(a *attempt) bool {
+// Take makes the next unread entry the input of an attempt, and reports whether there was one.
+func (s *store) Take(a *Attempt) bool {
 	for len(s.unread) > 0 {
 		f := s.unread[0]
 		s.unread = s.unread[1:]
 		if data, ok := s.read(f); ok {
-			a.imported, a.checked, a.kind = true, f.Name != "", fromCorpus
-			a.input = append(a.input[:0], data...)
+			a.Imported, a.Checked, a.Kind = true, f.Name != "", fromCorpus
+			a.Input = append(a.Input[:0], data...)
 			return true
 		}
 	}
 	return false
 }
 
-// offer hands the next unread entries of campaigns to a search, until that refuses one. It returns those that
+// Offer hands the next unread entries of campaigns to a search, until that refuses one. It returns those that
 // the search has adopted, which are not run.
-func (s *store) offer(adopt func(input []byte) bool) (adopted [][]byte) {
+func (s *store) Offer(adopt func(input []byte) bool) (adopted [][]byte) {
 	for ; len(s.unread) > 0 && s.unread[0].Name != ""; s.unread = s.unread[1:] {
 		data, ok := s.read(s.unread[0])
 		if !ok {

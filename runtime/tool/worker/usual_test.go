@@ -17,3 +17,19 @@ func TestAnEarlyLivelockDoesNotBecomeUsual(t *testing.T) {
 		t.Errorf("%v is usual, want about 100", u.mean)
 	}
 }
+
+func TestWhatIsAlwaysCostlyBecomesUsual(t *testing.T) {
+	var u usualWork
+	for i := 0; i < usualRuns; i++ {
+		u.add(1)
+	}
+	if times := u.add(100); times != 100 {
+		t.Errorf("the first is worth %v usual runs, want 100", times)
+	}
+	for i := 0; i < usualRuns; i++ {
+		u.add(100)
+	}
+	if times := u.add(100); times != 1 {
+		t.Errorf("a later one is worth %v", times)
+	}
+}

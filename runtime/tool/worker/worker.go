@@ -4,56 +4,69 @@ package worker
 
 import (
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/common/feedback"
+	"github.com/ijongo/ijongo/runtime/internal/common/run"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// A driver chooses the runs of a worker. There are three: the searches of bytes, of nodes and of a cluster.
-type driver interface {
-	// choose returns the next run, or nil if the worker's search is over.
-	choose() *attempt
-	// ran takes the outcome of that run, once the worker has counted it.
-	ran(o *wire.Outcome)
-	// describe adds what the search has reached to a report.
-	describe(r *wire.Stats)
-	// crosses returns the crosses that nobody has written.
-	crosses() []wire.Cross
+// An Engine is what one kind of harness gives the worker.
+type Engine struct {
+	// NewDriver returns the search. Only a worker that searches calls it.
+	NewDriver func(*Worker) (Driver, error)
+
+	// If one of these is not nil, it makes the runs in place of the user's function.
+	Executor run.Executor
+	Nodes    run.Nodes
 }
 
-// An attempt is one run, as both the worker and its driver know it.
-type attempt struct {
-	input   []byte
-	kind    string // the kind of run, for the account
-	resumed int    // the units that the run leaves out, because it goes on from a state
+// A Driver chooses the runs of a worker. There are three: the searches of bytes, of nodes and of a cluster.
+type Driver interface {
+	// Choose returns the next run, or nil if the worker's search is over.
+	Choose() *Attempt
+	// Ran takes the outcome of that run, once the worker has counted it.
+	Ran(o *wire.Outcome)
+	// Describe adds what the search has reached to a report.
+	Describe(r *wire.Stats)
+}
 
-	imported bool // the input was read and not made
-	checked  bool // a campaign has run the imported input twice
-	again    bool // the input runs a second time
-	failed   bool // its first run has failed when it went on from a state
+// An Attempt is one run, as both the worker and its driver know it.
+type Attempt struct {
+	Input   []byte
+	Kind    string    // the kind of run, for the account
+	Drawn   bool      // the executor or the nodes draw the input during the run
+	Causes  []ijon.ID // the annotations for which the ancestors of the input were kept
+	Resumed int       // the units that the run leaves out, because it goes on from a state
+
+	Imported bool // the input was read and not made
+	Checked  bool // a campaign has run the imported input twice
+	Again    bool // the input runs a second time
+	Failed   bool // its first run has failed when it went on from a state
 
 	// The worker sets these after the run:
-	units  int     // the events or bytes that it has played
-	times  float64 // the number of usual runs that it is worth
-	costly bool    // it did many times the usual work
+	Units  int     // the events or bytes that it has played
+	Times  float64 // the number of usual runs that it is worth
+	Costly bool    // it did many times the usual work
 }
 
-// A worker is the mode search. It counts the runs that its driver chooses, stores the finds, and reports to
+// A Worker is the mode search. It counts the runs that its driver chooses, stores the finds, and reports to
 // the campaign.
-type worker struct {
-	config wire.Config
-	layout ijon.Layout
-	link   *link
+type Worker struct {
+	Config wire.Config
+	Layout ijon.Layout
+	link   *Link
 	run    *runner
-	driver driver
-	store  store
+	driver Driver
+	Store  store
 
-	attempt  *attempt // the run in hand
-	feedback feedback // what that run has touched
+	attempt  *Attempt     // the run in hand
+	Feedback feedback.Run // what that run has touched
 
-	counts  wire.Stats // the sums of all runs
+	Counts  wire.Stats // the sums of all runs
 	stats   stats
 	account accountant
 	cover   *coverage
-	notes   *notes
+	gains   *gains // nil if an executor makes the runs
+	Notes   *feedback.Notes
 	usual   usualWork
 	reaches []mutantCount // the runs that reach each mutant
 
@@ -62,26 +75,23 @@ type worker struct {
 	keys     map[string]bool                  // the keys of the failures that have been reported
 	violated map[string]int                   // the number of states in which each oracle has failed
 
+	made   uint64 // the runs that count towards leakRuns
 	failed error
 	ended  bool
 	leaves bool // the process holds too much memory; another one goes on
 }
 
-func newWorker(r *runner, config wire.Config, link *link, cover *coverage) (w *worker, err error) {
-	w = &worker{
-		config: config, layout: ijon.Declared(), link: link, run: r, cover: cover,
+func newWorker(newDriver func(*Worker) (Driver, error), r *runner, config wire.Config, link *Link, cover *coverage) (w *Worker, err error) {
+	w = &Worker{
+		Config: config, Layout: ijon.Declared(), link: link, run: r, cover: cover,
 		stats: stats{memory: newGauge(config.MemLimit), runs: newRunCounter(ijon.Items())},
-		notes: newNotes(channels{}, config.Goal), keys: map[string]bool{}, violated: map[string]int{},
+		Notes: feedback.NewNotes(config.Goal), keys: map[string]bool{}, violated: map[string]int{},
 	}
-	switch {
-	case r.executor != nil:
-		w.driver = newClusterSearch(w)
-	case r.nodes != nil && len(config.Feedback) == 0:
-		w.driver = newNodesSearch(w)
-	default:
-		if w.driver, err = newSearch(w); err != nil {
-			return nil, err
-		}
+	if r.executor == nil {
+		w.gains = newGains()
+	}
+	if w.driver, err = newDriver(w); err != nil {
+		return nil, err
 	}
 	if w.class, err = config.Which.Classes(); err != nil {
 		return nil, err
@@ -93,7 +103,7 @@ func newWorker(r *runner, config wire.Config, link *link, cover *coverage) (w *w
 		}
 		w.unseen = append(w.unseen, class)
 	}
-	if err := w.store.open(config); err != nil {
+	if err := w.Store.open(config); err != nil {
 		return nil, err
 	}
 	w.account = newAccountant()
@@ -101,22 +111,31 @@ func newWorker(r *runner, config wire.Config, link *link, cover *coverage) (w *w
 	return w, nil
 }
 
-func (w *worker) next() ([]byte, bool) {
-	w.attempt = w.driver.choose()
-	if w.attempt == nil {
+func (w *Worker) next() ([]byte, bool) {
+	a := w.driver.Choose()
+	if w.attempt = a; a == nil {
 		w.finish()
 		return nil, false
 	}
-	return w.attempt.input, true
+	r := w.run
+	r.request.Drawn, r.causes = a.Drawn, a.Causes
+	r.adopts = r.nodes != nil && a.Imported
+	if r.executor == nil {
+		w.account.beginLap(a.Kind)
+	}
+	if r.nodes != nil || !a.Imported && !a.Again {
+		w.made++
+	}
+	return a.Input, true
 }
 
-func (w *worker) done(_ []byte, o *wire.Outcome) {
+func (w *Worker) done(_ []byte, o *wire.Outcome) {
 	a := w.attempt
-	if w.run.request.Drawn {
-		a.input = append(a.input[:0], w.run.outcome.Input...)
+	if a.Drawn {
+		a.Input = append(a.Input[:0], w.run.outcome.Input...)
 		// These get no second run. One that does not lead to its state is dropped where it is used.
 		for _, f := range w.run.outcome.Finds {
-			w.save(f.Input, newState, []string{f.For})
+			w.Save(f.Input, "archive+1", []string{f.For})
 		}
 	}
 	if w.run.executor != nil {
@@ -124,113 +143,122 @@ func (w *worker) done(_ []byte, o *wire.Outcome) {
 	}
 	w.count(a)
 	w.classify(o)
-	if !a.again {
+	if !a.Again {
 		w.reportMutants(o)
-		if a.imported && !a.costly && o.Fault == wire.OK && w.config.Worker == 0 {
-			w.reportCovered(a.input)
+		if a.Imported && !a.Costly && o.Fault == wire.OK && w.Config.Worker == 0 {
+			w.ReportCovered(a.Input)
 		}
 	}
-	w.driver.ran(o)
+	if w.run.executor == nil {
+		w.gains.noteRecords(&w.Feedback)
+	} else {
+		w.adviseExecutor(o)
+	}
+	w.driver.Ran(o)
 	if o.Fault != wire.OK {
 		w.fail(o)
 	}
 	w.tick()
 }
 
-// input returns the input of the run in hand. A drawn run of nodes gets one only here, because few runs need their text.
-func (w *worker) input() []byte {
-	if a := w.attempt; w.run.nodes != nil && w.run.request.Drawn && len(a.input) == 0 {
-		a.input = w.run.nodes.Drawn()
+// Input returns the input of the run in hand. A drawn run of nodes gets one only here, because few runs need their text.
+func (w *Worker) Input() []byte {
+	if a := w.attempt; w.run.nodes != nil && a.Drawn && len(a.Input) == 0 {
+		a.Input = w.run.nodes.Drawn()
 	}
-	return w.attempt.input
+	return w.attempt.Input
 }
 
-func (w *worker) err() error { return w.failed }
+func (w *Worker) err() error { return w.failed }
 
-// abortOn ends the search if there is an error.
-func (w *worker) abortOn(err error) {
+// AbortOn ends the search if there is an error.
+func (w *Worker) AbortOn(err error) {
 	if err != nil {
 		w.failed, w.ended = err, true
 	}
 }
 
-// over reports whether no run follows an attempt. There is one more to check a failure from a saved state.
-func (w *worker) over(a *attempt) bool {
-	if w.ended || a.again && a.failed {
+// Over reports whether no run follows an attempt. There is one more to check a failure from a saved state.
+func (w *Worker) Over(a *Attempt) bool {
+	if w.ended || a.Again && a.Failed {
 		return w.ended
 	}
-	most, now := &w.config, &w.counts
-	return w.leaves && !a.again || w.link.stopped() ||
+	most, now := &w.Config, &w.Counts
+	return w.leaves && !a.Again || w.link.stopped() ||
 		most.Execs > 0 && now.Execs >= most.Execs || most.Events > 0 && now.Events >= most.Events
 }
 
 // count reads the feedback of the run in hand, and counts that run.
-func (w *worker) count(a *attempt) {
-	units := len(a.input)
-	if l := &w.layout; l.Record > 0 {
-		units = (units - least(units, l.Header)) / l.Record
+func (w *Worker) count(a *Attempt) {
+	units := len(a.Input)
+	if l := &w.Layout; l.Record > 0 {
+		units = (units - min(units, l.Header)) / l.Record
 	}
-	w.feedback.read(w.run.counters)
+	w.Feedback.Read(w.run.counters)
 	if w.run.nodes != nil { // the length of a text says nothing
-		units = w.feedback.units
-	} else if w.feedback.units == 0 {
-		w.feedback.at(units) // a harness that never calls Step: a cell needs the whole input
+		units = w.Feedback.Units
+	} else if w.Feedback.Units == 0 {
+		w.Feedback.At(units) // a harness that never calls Step: a cell needs the whole input
 	}
-	a.units = least(units, w.feedback.units) - a.resumed
-	a.times = w.usual.add(ijon.Run{}.Work())
-	a.costly = a.times > 1 || w.run.outcome.Overrun != nil // a harness may set a lower limit
-	if a.costly {
-		w.counts.Costly++
+	a.Units = min(units, w.Feedback.Units) - a.Resumed
+	a.Times = w.usual.add(ijon.Run{}.Work())
+	a.Costly = a.Times > 1 || w.run.outcome.Overrun != nil // a harness may set a lower limit
+	if a.Costly {
+		w.Counts.Costly++
 	}
 	if more := w.run.outcome.Workloads; more != nil {
-		w.counts.Workloads = w.counts.Workloads.Plus(more)
+		w.Counts.Workloads = w.Counts.Workloads.Plus(more)
 	}
-	w.counts.Execs++
-	w.counts.Events += uint64(a.units)
-	w.stats.runs.add(&w.feedback)
-	if w.cover.add(&w.feedback) {
-		w.link.send(&wire.Message{Covered: w.cover.covered(w.input(), w.counts.Execs), Spent: w.spent()})
+	w.Counts.Execs++
+	w.Counts.Events += uint64(a.Units)
+	w.stats.runs.add(&w.Feedback)
+	if w.cover.add(&w.Feedback) {
+		w.link.send(&wire.Message{Covered: w.cover.covered(w.Input(), w.Counts.Execs), Spent: w.spent()})
 	}
-	w.notes.see(&w.feedback, w.counts.Execs)
+	w.Notes.See(&w.Feedback, w.Counts.Execs)
 }
 
-// newState is what is new in a find of a drawn run.
-var newState = finds{channelArchive: 1}
-
-// save writes an input to the corpus, and says why.
-func (w *worker) save(input []byte, found finds, reasons []string) {
-	name, err := w.store.add(input)
+// Save writes an input to the corpus. News counts what is new by its kind, as in "edges+3 max+1", and reasons
+// names the annotations for which the input is kept.
+func (w *Worker) Save(input []byte, news string, reasons []string) {
+	name, err := w.Store.add(input)
 	if err == nil {
-		w.link.send(&wire.Message{Find: &wire.Find{File: name, Why: found.String(), For: reasons, Runs: w.counts.Execs}})
+		w.link.send(&wire.Message{Find: &wire.Find{File: name, Why: news, For: reasons, Runs: w.Counts.Execs}})
 	}
-	w.abortOn(err)
+	w.AbortOn(err)
 }
 
-// reportCovered reports what an entry of the corpus covers, if count has not.
-func (w *worker) reportCovered(input []byte) {
+// Outcome returns what the executor or the nodes say of the latest run.
+func (w *Worker) Outcome() *run.Outcome { return &w.run.outcome }
+
+// Shared returns the memory in which the input of a run survives a crash of the process.
+func (w *Worker) Shared() *wire.Shared { return w.run.shared }
+
+// ReportCovered reports what an entry of the corpus covers, if count has not.
+func (w *Worker) ReportCovered(input []byte) {
 	if w.cover.shared != nil && len(w.cover.first) == 0 {
-		w.link.send(&wire.Message{Covered: w.cover.covered(input, w.counts.Execs)})
+		w.link.send(&wire.Message{Covered: w.cover.covered(input, w.Counts.Execs)})
 	}
 }
 
 // fail reports a failure, the first one of each key. The campaign confirms it. A
 // run that went on from a saved state is made again from the beginning: the
 // harness may save or load too little.
-func (w *worker) fail(o *wire.Outcome) {
+func (w *Worker) fail(o *wire.Outcome) {
 	repeated := w.keys[o.Key]
 	switch class := w.class(o); {
 	case class != "":
-		w.counts.Known++
+		w.Counts.Known++
 		w.endsAside(class, "", o)
 		return
-	case repeated && !w.config.Which.Repeats(o.Text):
+	case repeated && !w.Config.Which.Repeats(o.Text):
 		return
 	case !repeated && w.tooFine(o):
 		w.endsAside(wire.Unexamined, "its check has failed in too many states to tell them apart", o)
 		return
 	}
-	if w.attempt.resumed > 0 {
-		w.attempt.again, w.attempt.failed = true, true
+	if w.attempt.Resumed > 0 {
+		w.attempt.Again, w.attempt.Failed = true, true
 		return
 	}
 	if !repeated {
@@ -238,23 +266,23 @@ func (w *worker) fail(o *wire.Outcome) {
 		if o.State != "" {
 			w.violated[o.Oracle]++
 		}
-		w.notes.creditFailure()
-		w.notes.reach(&w.feedback)
+		w.Notes.CreditFailure(w.attempt.Causes)
+		w.Notes.Reach(&w.Feedback)
 	}
 	found := w.reported(o)
-	w.link.send(&wire.Message{Spent: w.spent(), Failure: &found, Run: w.counts.Execs})
-	w.ended = w.ended || !w.config.KeepOn
+	w.link.send(&wire.Message{Spent: w.spent(), Failure: &found, Run: w.Counts.Execs})
+	w.ended = w.ended || !w.Config.KeepOn
 }
 
-// maxWays is how many states an oracle may be violated in, each of them a
+// maxStatesOfOracle is how many states an oracle may be violated in, each of them a
 // failure; a harness that names more does not group them.
-const maxWays = 16
+const maxStatesOfOracle = 16
 
 // tooFine reports whether the oracle has been violated in too many states.
-func (w *worker) tooFine(o *wire.Outcome) bool {
-	if o.State == "" || w.violated[o.Oracle] < maxWays {
+func (w *Worker) tooFine(o *wire.Outcome) bool {
+	if o.State == "" || w.violated[o.Oracle] < maxStatesOfOracle {
 		return false
 	}
-	w.notes.overfine(o.Oracle)
+	w.Notes.Overfine(o.Oracle)
 	return true
 }

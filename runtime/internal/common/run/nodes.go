@@ -22,31 +22,19 @@ type Nodes interface {
 	RecoveryHasAsked() bool
 	// Redraw draws a run that is based on the scenario in input, outside a search; see [wire.Request].Redraw.
 	Redraw(input []byte, steps int, o *Outcome) error
+	// SetExperiment says how the next calls of Run differ from their input, or with nil that they do not.
+	SetExperiment(x *wire.Experiment)
+	// SetPatience applies [wire.Request].Patience to the input that Read has accepted.
+	SetPatience(map[int]time.Duration)
 	// TakeAccount returns what the runs since its last call have tested.
 	TakeAccount() *wire.Account
 
-	// BeginSearch must be called before the methods below. A drawn run writes its steps to the shared memory, where
-	// they survive a crash of the process.
-	BeginSearch(wire.Config, *wire.Shared)
-	// LeavesOut says why the search must not run an entry of its corpus, or returns "".
-	LeavesOut(input []byte) (why string, err error)
-	// Hash identifies what the nodes have done in the latest run, and when.
-	Hash() uint64
+	// Only a search calls the methods below.
+
 	// Adopt is like Run for an entry of the corpus, and lets the search learn from that run.
 	Adopt(input []byte, o *Outcome) error
 	// Draw is like Run for a run that the harness's own search chooses.
 	Draw(o *Outcome) error
 	// Drawn returns the scenario of the latest run, which must come from Draw or Redraw.
 	Drawn() []byte
-	// Steering returns what the search has reached and tried.
-	Steering() *wire.Steering
-}
-
-// VariedNodes has the methods by which a request changes a run of [Nodes]. That interface can gain none, because a
-// released function takes it.
-type VariedNodes interface {
-	// SetExperiment says how the next calls of Run differ from their input, or with nil that they do not.
-	SetExperiment(x *wire.Experiment)
-	// SetPatience applies [wire.Request].Patience to the input that Read has accepted.
-	SetPatience(map[int]time.Duration)
 }

@@ -23,7 +23,7 @@ import (
 // maxSearchedEvents bounds the number of events in the byte inputs that a search makes.
 const maxSearchedEvents = 4000
 
-// A Runner runs the inputs of one fuzz function for the engine. It implements [run.Nodes] and [run.VariedNodes].
+// A Runner runs the inputs of one fuzz function for the engine. It implements [run.Nodes].
 type Runner struct {
 	name    string // the name of the fuzz function
 	world   *environment.World
@@ -70,7 +70,7 @@ func Fuzz(f *testing.F, w *environment.World) {
 	r.isPlainGoTest = isPlainGoTest
 	ijon.Schedule(r.layout)
 	tests := &goTest{Runner: r, f: f}
-	worker.HookNodes(f, r, config, tests.addSaved, tests.run)
+	worker.HookNodes(f, worker.Engine{Nodes: r, NewDriver: r.newDriver}, config, tests.addSaved, tests.run)
 }
 
 // longestEvent returns the CPU time for which a node may stay in a loop, given the timeout of a run. It is well below
@@ -79,7 +79,7 @@ func longestEvent(timeout time.Duration) time.Duration {
 	return max(timeout/10, min(timeout/2, time.Second))
 }
 
-// SetExperiment implements [run.VariedNodes].
+// SetExperiment implements [run.Nodes].
 func (r *Runner) SetExperiment(x *wire.Experiment) {
 	r.world.Experiment = wire.Experiment{}
 	if x != nil {

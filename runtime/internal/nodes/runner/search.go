@@ -13,7 +13,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// BeginSearch prepares the runner for [Runner.Draw].
+// BeginSearch prepares the runner for [Runner.Draw]. A drawn run writes its steps to the shared memory, where they
+// survive a crash of the process.
 func (r *Runner) BeginSearch(config wire.Config, shared *wire.Shared) {
 	r.search = strike.New(r.world, config)
 	r.goal = config.Goal

@@ -132,7 +132,8 @@ func kindOf(verb ijon.Verb) (kind Kind, hasStates bool) {
 		return Event, true
 	case ijon.VerbState, "point", "cross":
 		return Lasting, true
-	case ijon.VerbMax, ijon.VerbMin, ijon.VerbDist, ijon.VerbCmp, ijon.VerbBits, ijon.VerbStrDist, ijon.VerbStackMax, ijon.VerbStackMin:
+	}
+	if verb.HasRecord() {
 		return Record, true
 	}
 	return Place, true

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/tool/worker"
+	"github.com/ijongo/ijongo/runtime/tool/hook"
 )
 
 func TestMain(m *testing.M) {
@@ -25,7 +25,7 @@ var lastDir string
 // FuzzBehaviour does what its input says.
 func FuzzBehaviour(f *testing.F) {
 	f.Add([]byte("seed"))
-	worker.Hook(f)(func(t *testing.T, data []byte) {
+	hook.Fuzz(f)(func(t *testing.T, data []byte) {
 		do := behaviours[string(data)]
 		if do == nil {
 			ijon.Logf("plain run of %q", data)
@@ -91,7 +91,7 @@ func inner(t *testing.T) { t.Helper(); t.Fatal("in a helper") }
 
 func FuzzTypes(f *testing.F) {
 	f.Add("s", true, 1, int8(2), int16(3), int32(4), int64(5), []byte("b"), uint(6), byte(7), uint16(8), uint32(9), uint64(10), float32(1.5), 2.5)
-	worker.Hook(f)(func(t *testing.T, s string, b bool, i int, i8 int8, i16 int16, r rune, i64 int64, p []byte,
+	hook.Fuzz(f)(func(t *testing.T, s string, b bool, i int, i8 int8, i16 int16, r rune, i64 int64, p []byte,
 		u uint, u8 byte, u16 uint16, u32 uint32, u64 uint64, f32 float32, f64 float64) {
 		ijon.Logf("%s", fmt.Sprint(s, b, i, i8, i16, r, i64, p, u, u8, u16, u32, u64, f32, f64))
 	})
@@ -100,7 +100,7 @@ func FuzzTypes(f *testing.F) {
 // FuzzSlow plays schedules of which one in some hundred fails.
 func FuzzSlow(f *testing.F) {
 	ijon.Schedule(ijon.Layout{Header: 1, Record: 2, Kinds: []ijon.Kind{{Name: "tick", Weight: 3}, {Name: "crash", Weight: 1}}})
-	worker.Hook(f)(func(t *testing.T, data []byte) {
+	hook.Fuzz(f)(func(t *testing.T, data []byte) {
 		t.Cleanup(func() {})
 		if len(data) > 3 && data[0] == 7 && data[1] == 1 {
 			t.Errorf("crashed at once")
@@ -109,12 +109,12 @@ func FuzzSlow(f *testing.F) {
 }
 
 func FuzzEmpty(f *testing.F) {
-	worker.Hook(f)(func(t *testing.T, n int, s string) {})
+	hook.Fuzz(f)(func(t *testing.T, n int, s string) {})
 }
 
 // FuzzPanicsBetweenRuns has a layout whose Nodes panics. The engine calls that while it makes an input.
 func FuzzPanicsBetweenRuns(f *testing.F) {
 	ijon.Schedule(ijon.Layout{Record: 2, Kinds: []ijon.Kind{{Name: "tick"}}, Nodes: func([]byte) int { panic("no nodes") }})
 	length := ijon.Declare(ijon.VerbMax, "length")
-	worker.Hook(f)(func(t *testing.T, data []byte) { ijon.MaxInt(length, 0, int64(len(data))) })
+	hook.Fuzz(f)(func(t *testing.T, data []byte) { ijon.MaxInt(length, 0, int64(len(data))) })
 }

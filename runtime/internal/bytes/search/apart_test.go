@@ -1,0 +1,23 @@
+//go:build go1.26
+
+package search
+
+import (
+	"testing"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+func TestApartReportsEveryFailure(t *testing.T) {
+	for which, want := range map[wire.Which]int{{}: 1, {Apart: "another text"}: 1, {Apart: "this text"}: 100, {AllApart: true}: 100} {
+		config := wire.Config{Seed: 1, Execs: 100, MaxLen: 32, KeepOn: true, Which: which}
+		c := conduct(t, t, config, ijon.Layout{}, func(*testing.T, []byte) {
+			ijon.Violated("one key")
+			panic("this text")
+		})
+		if len(c.Failures) != want {
+			t.Errorf("%+v: %d failures, want %d", which, len(c.Failures), want)
+		}
+	}
+}

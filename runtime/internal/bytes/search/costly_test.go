@@ -1,0 +1,43 @@
+//go:build go1.26
+
+package search
+
+import (
+	"testing"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+var retries = ijon.Declare(ijon.VerbSet, "retries")
+
+// livelocks counts the runs of a search that end in a livelock. One of 64 random runs does, and
+// has situations that no other run has. The first usualRuns have none: until the search knows what
+// is usual, it follows a costly run like any other.
+func livelocks(t *testing.T, usual, stuck uint64) (n uint64, last *wire.Stats) {
+	const usualRuns = 16
+	runs := 0
+	config := wire.Config{Seed: 1, Execs: 3000, MaxLen: 800, Feedback: everyChannel}
+	c := conduct(t, t, config, ijon.Layout{Header: 1, Record: 2, Kinds: clusterLayout.Kinds}, func(_ *testing.T, in []byte) {
+		ijon.Run{}.SetWork(usual)
+		if runs++; runs > usualRuns && len(in) > 2 && in[0]%64 == 7 {
+			n++
+			ijon.Run{}.SetWork(stuck)
+			ijon.Set(retries, uint64(in[2]))
+		}
+		for i := 1; i+2 <= len(in); i += 2 {
+			ijon.Step()
+		}
+	})
+	return n, c.Last
+}
+
+func TestCostlyRunsAreNotFollowed(t *testing.T) {
+	const byChance = 3000 / 64
+	if n, _ := livelocks(t, 100, 500); n < 5*byChance {
+		t.Errorf("%d livelocks that cost little: they should attract the search", n)
+	}
+	if n, last := livelocks(t, 100, 10000); n > 2*byChance || last.Costly != n {
+		t.Errorf("%d costly livelocks, %d reported; want about %d", n, last.Costly, byChance)
+	}
+}

@@ -1,0 +1,39 @@
+//go:build go1.26
+
+package feedback
+
+import (
+	"cmp"
+	"slices"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+)
+
+// A difference is something that only one of two runs of an input has touched,
+// or touched in that way.
+type difference struct {
+	Of ijon.Map
+	ijon.Touch
+}
+
+// Differing lists the differences of two runs in a fixed order.
+func Differing(f, g *Run) (list []difference) {
+	for m := range f.Maps {
+		there := make(map[ijon.Touch]int) // 1 in f, 2 in g, 3 in both
+		for k, touches := range [2][]ijon.Touch{f.Maps[m], g.Maps[m]} {
+			for _, t := range touches {
+				t.Event, t.Retired = 0, false
+				there[t] |= 1 << uint(k)
+			}
+		}
+		for t, in := range there {
+			if in != 3 {
+				list = append(list, difference{ijon.Map(m), t})
+			}
+		}
+	}
+	slices.SortFunc(list, func(d, e difference) int {
+		return cmp.Or(cmp.Compare(d.Of, e.Of), cmp.Compare(d.ID, e.ID), cmp.Compare(d.Element, e.Element), cmp.Compare(d.Value, e.Value))
+	})
+	return list
+}

@@ -1,0 +1,20 @@
+//go:build go1.26
+
+package feedback
+
+import (
+	"fmt"
+	"testing"
+)
+
+func TestUnstableIsListedMostFrequentFirst(t *testing.T) {
+	n := NewNotes("")
+	for i := 0; i < 20; i++ {
+		for times := 0; times <= i%5; times++ {
+			n.Unstable(fmt.Sprintf("%c", 'a'+i))
+		}
+	}
+	if got := fmt.Sprint(n.MostUnstable()); got != "[e j o t d i n s c h]" {
+		t.Error(got)
+	}
+}

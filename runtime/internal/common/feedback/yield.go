@@ -1,0 +1,87 @@
+//go:build go1.26
+
+package feedback
+
+import (
+	"bytes"
+	"slices"
+
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// Charge books a run, and whether it has found anything. The reasons are the annotations for which the input that it
+// was made from was kept.
+func (n *Notes) Charge(cost float64, found bool, reasons ...ijon.ID) {
+	var finds uint64
+	if found {
+		finds = 1
+	}
+	n.cost += cost
+	n.finds += finds
+	for _, id := range reasons {
+		s := &n.sources[id]
+		s.Cost += cost
+		s.Runs++
+		s.Led += finds
+	}
+}
+
+// CreditFailure credits a failure, once each, to the annotations for which the ancestors of its input were kept.
+func (n *Notes) CreditFailure(causes []ijon.ID) {
+	for i, id := range causes {
+		if !slices.Contains(causes[:i], id) {
+			n.sources[id].Failures++
+		}
+	}
+}
+
+// sampleEvery is how many runs there are for one whose visits are counted.
+const sampleEvery = 256
+
+// See notes what run number n, from 1, has visited. The first few runs are sampled more
+// often, for slow targets.
+func (n *Notes) See(f *Run, run uint64) {
+	n.Reach(f)
+	if run%sampleEvery == 0 || run&(run-1) == 0 {
+		n.sample(f)
+	}
+}
+
+// Reach notes which annotations a run has visited.
+func (n *Notes) Reach(f *Run) {
+	for _, m := range [...]ijon.Map{ijon.Values, ijon.Slots, ijon.Bins} {
+		for i := range f.Maps[m] {
+			n.Source(f.Maps[m][i].ID).Seen = true
+		}
+	}
+}
+
+// sample counts the visits of a run: of set and inc its hits, of an item those
+// of its bins. How often a max was visited nobody has counted.
+func (n *Notes) sample(f *Run) {
+	n.sampled++
+	if len(bytes.Trim(f.Counters, "\x00")) > 0 {
+		n.Source(ijon.EdgesID).Seen = true
+	}
+	for _, m := range [...]ijon.Map{ijon.Values, ijon.Bins} {
+		for _, t := range f.Maps[m] {
+			n.Source(t.ID).Visits += t.Value
+		}
+	}
+}
+
+// Why returns what each annotation and item has brought.
+func (n *Notes) Why() *wire.Why {
+	w := &wire.Why{Cost: n.cost, Finds: n.finds, Sampled: n.sampled}
+	for id := range n.sources {
+		y := n.sources[id].Yield
+		switch ijon.Verb(y.Verb) {
+		case "", ijon.VerbAction, ijon.VerbCtx, ijon.VerbXor:
+			continue // they only change what others record
+		}
+		y.Observe = y.Observe || n.Guides == nil || !n.Guides(ijon.ID(id))
+		w.Yields = append(w.Yields, y)
+	}
+	return w
+}

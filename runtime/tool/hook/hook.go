@@ -1,0 +1,16 @@
+//go:build go1.26
+
+// Package hook connects an ordinary fuzz function to the worker and to the search of bytes.
+//
+// This package is a part of the ijongo tool. A harness need not import it.
+package hook
+
+import (
+	"testing"
+
+	"github.com/ijongo/ijongo/runtime/internal/bytes/search"
+	"github.com/ijongo/ijongo/runtime/tool/worker"
+)
+
+// Fuzz returns what replaces f.Fuzz in an instrumented copy. Outside a campaign that is f.Fuzz.
+func Fuzz(f *testing.F) func(any) { return worker.Hook(f, worker.Engine{NewDriver: search.New}) }
