@@ -9,5 +9,5 @@ import "embed"
 // does not contain them.
 //
 //go:embed *.go calls/*.go cluster/*.go history/*.go nodes/*.go sim/*.go workload/*.go internal/*/*.go internal/*/*/*.go
-//go:embed tool/*.go tool/*/*.go tool/mutate/custom/*.go tool/mutate/custom/library/*.go tool/scenario/*/*.go
+//go:embed tool/*.go tool/*/*.go tool/mutate/custom/*.go tool/mutate/custom/library/*.go tool/neighbor/*/*.go tool/scenario/*/*.go
 var Files embed.FS

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 )
 
 // awaited returns the names of the states that scenarios wait for, so that the build can provide these states. It reads
@@ -60,6 +60,6 @@ func (t *Target) mayLack(s *judge.Scenario, state scenario.State) bool {
 
 	// A scenario that has failed has no typo, so a name that no annotation declares may have been guessed.
 	isReplay := t.Scenario != nil
-	mayBeGuessed := isReplay && repro.RecordsFailure(s.Scenario)
+	mayBeGuessed := isReplay && rules.RecordsFailure(s.Scenario)
 	return isNamedPlace || mayBeGuessed
 }

@@ -10,7 +10,6 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
-	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
 	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/lease"
@@ -20,6 +19,7 @@ import (
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 	"github.com/ijongo/ijongo/internal/simulator/abi"
 	"github.com/ijongo/ijongo/rewrite/module"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -161,7 +161,7 @@ func (t *Target) buildWithPlaces(ctx context.Context, to destination) (*build.Bi
 		b.Release()
 	}
 	o.Places = places
-	o.Lenient = len(places)+len(o.Aims) > 0 && repro.RecordsFailure(t.Scenario.Scenario)
+	o.Lenient = len(places)+len(o.Aims) > 0 && rules.RecordsFailure(t.Scenario.Scenario)
 	b, err = build.Build(t.Context(ctx), t.Package, o, to.dir, t.Logf)
 	return b, blame(t.Scenario, err)
 }

@@ -1,34 +1,18 @@
 //go:build go1.26
 
-// Package neighbor looks for the failure of a scenario of nodes after an edit of the code may have moved it. The
-// ijongo command and plain go test share it, so that they agree. Harnesses do not need it.
+// Package neighbor looks for the failure of a scenario after an edit of the code may have moved it. A neighbor is the
+// scenario with a small change, such as a longer wait. Harnesses do not need these packages.
 //
-// A near neighbor has the faults and operations of its scenario, at other times, calls, visits or nodes. A stronger
-// neighbor undoes what shrinking has weakened, so that half a fix does not pass. A new search would find more, but also
-// any other bug that fails the same check, and so would keep a fixed scenario failing.
+// Each engine makes its own neighbors, in the package nodes or clusters below this one. Both have a type Search whose
+// method Judge returns a verdict by package rules, and both have these files:
 //
-// Stronger neighbors stay within the harness's Faults, LongestFault and Tolerated:
+//	judge.go     how the scenario and its neighbors share the runs
+//	changes.go   the near neighbors: the same steps at other times, visits or machines
+//	stronger.go  the neighbors that undo what shrinking has weakened, so that half a fix does not pass
+//	longer.go    those of them with longer faults
 //
-//	after half a fix that       a neighbor has
-//	syncs late or never         a power cut for a kill, also before a sync
-//	waits or retries longer     longer faults
-//	survives one fault          repeated faults, or slower work
-//	adds a copy or nodes        faults on more nodes, or nodes away
-//	rejects one value of a lie  other values, or the lie in every message
-//	enlarges a batch or window  repeated operations, or a late duplicate
-//	copes with one more call    further operations between the steps
+// This package has what they share. The edits of steps are in package runtime/tool/scenario/edit.
 //
-// Near neighbors get at least half of the runs, and the runs double if a step has lost its effect. Stronger neighbors
-// then get half as many again, and those with further operations as many again.
-//
-// If steps have lost their effect, the search goes on from the neighbor that has lost least. So it can follow several
-// edits, such as a later start and a further sync.
-//
-//	judge.go    the verdict on a scenario, from other seeds and from neighbors
-//	search.go   the order of the runs
-//	trial.go    one neighbor, and what its run has lost
-//	changes.go  the neighbors of any scenario, with crashes.go, holds.go, nodes.go and waits.go
-//	repairs.go  the neighbors that may give a step its effect back, with triggers.go
-//	fixed.go    whether a fix explains the effects that no neighbor has, with explain.go and successors.go
-//	stronger.go the stronger neighbors, with powercuts.go, longer.go, repeats.go, wider.go and crowds.go
+// A saved scenario may fail only in one of its neighbors. So a change to which neighbors are tried, or to their order,
+// has to be checked against the scenarios in examples/*/found.
 package neighbor

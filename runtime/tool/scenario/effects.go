@@ -101,3 +101,6 @@ func (p *parser) misspelledEffect() {
 		p.fail(p.pos(), "unknown word %q (%sthe effects are %s)", p.word(), hint, strings.Join(effectWords[:], ", "))
 	}
 }
+
+// ForgetRuns removes the lines "run" and "fails", which do not hold for another scenario either.
+func (s *Scenario) ForgetRuns() { s.Run, s.Fails, s.Seeds = 0, 0, 0 }

@@ -3,11 +3,9 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
-	"hash/fnv"
-	"io"
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -98,6 +96,9 @@ func (s *Scenario) version() int {
 	}
 	return Version
 }
+
+// TriggerTimeout returns how long a step waits for its trigger.
+func (s *Scenario) TriggerTimeout() time.Duration { return cmp.Or(s.Timeout, DefaultTimeout) }
 
 // A placedValue is the text of a setting, and where the parser has found it.
 type placedValue struct {
@@ -320,13 +321,4 @@ func (s *Scenario) States() (all []State) {
 		}
 	}
 	return all
-}
-
-// Place returns an identifier for a state of kind Func.
-//
-// Deprecated: Such a state is a site of the build, and needs no annotation of this name.
-func (s State) Place() string {
-	h := fnv.New32a()
-	io.WriteString(h, s.Name+"\x00"+s.Value)
-	return fmt.Sprintf("%s_%08x", s.Name[strings.LastIndexByte(s.Name, '.')+1:], h.Sum32())
 }

@@ -21,3 +21,11 @@ func (t Target) Server() string {
 	}
 	return t.Names[0]
 }
+
+// Targets returns the targets of the step's action and of its trigger.
+func (s *Step) Targets() []*Target {
+	if s.When == nil {
+		return []*Target{&s.Target, &s.Other}
+	}
+	return []*Target{&s.Target, &s.Other, &s.When.On}
+}

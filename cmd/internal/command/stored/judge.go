@@ -120,7 +120,7 @@ func (in *Input) Inconclusive(v *rules.Verdict) error {
 		advice := errTriggerGone
 		if !in.Engine.Servers {
 			advice = errNodesTriggerGone
-		} else if repro.RecordsFailure(in.Scenario.Scenario) {
+		} else if rules.RecordsFailure(in.Scenario.Scenario) {
 			advice = errNotReached
 		}
 		return errors.Join(in.Scenario.Errorf(v.Pos, "%s (no run of %d took all steps)", v.Doubt(), v.Tried), advice)

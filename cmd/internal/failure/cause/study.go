@@ -112,7 +112,7 @@ func (m *measurement) study(steps []int) (*Study, error) {
 	m.rate(bySeed, 1, func(int) *scenario.Scenario { return s }, len(s.Steps))
 	m.base = m.instead(Need{Step: len(s.Steps) - 1}, bySeed, s)
 	m.Rate, m.Others = m.base.own, maps.Clone(m.others)
-	if enough := max(leastTimeout, patience*m.latest); m.Rate.Hits > 0 && enough < cmp.Or(s.Timeout, scenario.DefaultTimeout) {
+	if enough := max(leastTimeout, patience*m.latest); m.Rate.Hits > 0 && enough < s.TriggerTimeout() {
 		m.timeout = enough
 	}
 	for _, i := range steps {

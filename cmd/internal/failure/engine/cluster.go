@@ -5,7 +5,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
-	"github.com/ijongo/ijongo/cmd/internal/failure/variant"
+	"github.com/ijongo/ijongo/runtime/tool/neighbor/clusters"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -17,7 +17,7 @@ func (f cluster) Judge(ctx context.Context, n int) (*rules.Verdict, error) {
 	if f.in.Scenario == nil {
 		return f.bytes.Judge(ctx, n)
 	}
-	return variant.Judge(ctx, f.Harness, f.in.Scenario, n)
+	return clusters.Search{Scenario: f.in.Scenario, Runs: n, Build: &build{Harness: f.Harness, ctx: ctx}}.Judge(f.Player(ctx))
 }
 
 // Trace has no substitute for the timeline of a process that dies, because a prefix of the steps recovers and passes.

@@ -3,7 +3,7 @@ package engine
 import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
-	"github.com/ijongo/ijongo/runtime/tool/neighbor"
+	neighbor "github.com/ijongo/ijongo/runtime/tool/neighbor/nodes"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )

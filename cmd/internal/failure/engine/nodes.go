@@ -5,10 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/failure/place"
-	"github.com/ijongo/ijongo/internal/base/outline"
-	"github.com/ijongo/ijongo/runtime/tool/neighbor"
-	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	neighbor "github.com/ijongo/ijongo/runtime/tool/neighbor/nodes"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -20,25 +18,8 @@ func (f nodes) Judge(ctx context.Context, n int) (*rules.Verdict, error) {
 	if f.in.Scenario == nil {
 		return f.bytes.Judge(ctx, n)
 	}
-	isRemoved := func(s *scenario.Scenario, step int) (bool, error) { return f.isRemoved(ctx, s, step) }
-	return neighbor.Search{Scenario: f.in.Scenario, Runs: n, Annotations: f.Annotations, Items: f.Items, IsRemoved: isRemoved}.Judge(f.Player(ctx))
-}
-
-// isRemoved reports whether a fix explains that the trigger of a step no longer comes. That is so if its annotation
-// marks a bad state, or its lock or channel is gone, in a function that still runs.
-func (f nodes) isRemoved(ctx context.Context, s *scenario.Scenario, step int) (bool, error) {
-	program, err := outline.Read(f.Executable)
-	if err != nil {
-		return false, err
-	}
-	request := wire.Request{Input: s.Format(), Touch: true}
-	for o, err := range f.Ask(ctx, slices.Values([]wire.Request{request})) {
-		if err != nil || o.Played == nil {
-			return false, err
-		}
-		return place.NewSurvey(s, step, o, f.Description, program).Follow().Needless, nil
-	}
-	return false, nil
+	b := &build{Harness: f.Harness, ctx: ctx}
+	return neighbor.Search{Scenario: f.in.Scenario, Runs: n, Annotations: f.Annotations, Items: f.Items, IsRemoved: b.isRemoved}.Judge(f.Player(ctx))
 }
 
 // sparerTimelines are the timelines that call less of the user's code, each with the note that it begins with.
@@ -61,13 +42,11 @@ func (f nodes) traceUnchanged(ctx context.Context) (wire.Outcome, error) {
 	}
 	for _, spare := range sparerTimelines {
 		request := wire.Request{Input: f.in.Data, Trace: true, Experiment: &spare.Experiment}
-		for o, err := range f.Ask(ctx, slices.Values([]wire.Request{request})) {
-			if err == nil && o.Key == plain.Key {
-				note := wire.Record{Kind: wire.Remark, Text: spare.note}
-				o.Narrated = slices.Insert(o.Records(), 0, note)
-				o.Timeline = slices.Insert(o.Timeline, 0, note.String())
-				return o, nil
-			}
+		if o, err := repro.AskOne(ctx, f, request); err == nil && o.Key == plain.Key {
+			note := wire.Record{Kind: wire.Remark, Text: spare.note}
+			o.Narrated = slices.Insert(o.Records(), 0, note)
+			o.Timeline = slices.Insert(o.Timeline, 0, note.String())
+			return o, nil
 		}
 	}
 	if traceErr != nil {

@@ -10,7 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	ijon "github.com/ijongo/ijongo/runtime"
-	"github.com/ijongo/ijongo/runtime/tool/neighbor"
+	neighbor "github.com/ijongo/ijongo/runtime/tool/neighbor/nodes"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/spell"

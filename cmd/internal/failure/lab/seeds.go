@@ -10,10 +10,10 @@ type Seeds uint64
 
 // The ranges. The seeds that rate a scenario differ from those that have chosen it, or its rate would be too high.
 const (
-	Verdict Seeds = 1       // decide whether a failure is fixed
-	Rating  Seeds = 9       // measure how often a scenario fails, and how often its variants do
-	Trial   Seeds = 1001    // compare the candidates of the shrinker
-	Report  Seeds = 1 << 20 // do the same as Rating for ijongo explain, which has no rate whose runs it could share
+	Verdict Seeds = rules.FirstSeed // decide whether a failure is fixed
+	Rating  Seeds = 9               // measure how often a scenario fails, and how often its variants do
+	Trial   Seeds = 1001            // compare the candidates of the shrinker
+	Report  Seeds = 1 << 20         // do the same as Rating for ijongo explain, which has no rate whose runs it could share
 )
 
 // Of returns s with the nth seed of the range, not counting the seed that s has.

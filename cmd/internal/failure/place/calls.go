@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/runtime/tool/neighbor/clusters"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -26,7 +27,7 @@ func (c call) isUnder(callers ...name) bool {
 }
 
 // followCall finds replacements for a trigger of the kind Syscall. It tries ever looser matches.
-func (v *Survey) followCall() Result {
+func (v *Survey) followCall() clusters.Fate {
 	sameSyscall := filter(v.calls, func(c call) bool { return c.Name == v.trigger.Name })
 	named := namesOf(v.trigger.Value)
 	matchesTrigger := func(c call) bool { return scenario.MatchCallers(v.trigger.Value, c.Text) }
@@ -125,7 +126,7 @@ func (v *Survey) entriesBefore(calls []call, callers []name) (entries []scenario
 }
 
 // atEarlierVisits returns the result for a trigger whose place is visited, but not often enough or on other machines.
-func (v *Survey) atEarlierVisits() (result Result) {
+func (v *Survey) atEarlierVisits() (result clusters.Fate) {
 	for nth := v.trigger.Nth / 2; nth > 0; nth /= 2 {
 		sooner := v.trigger
 		sooner.Nth = nth
@@ -137,10 +138,10 @@ func (v *Survey) atEarlierVisits() (result Result) {
 // atCalls returns a result with a trigger for each call. The calls are ranked by how much their callers resemble the
 // functions that are gone. Only the best rank counts as replacements if there are too many calls to try, or if another
 // step waits for a different call.
-func (v *Survey) atCalls(calls []call, gone []name) Result {
+func (v *Survey) atCalls(calls []call, gone []name) clusters.Fate {
 	rank := func(c call) relation { return v.resemblance(c, gone) }
 	calls = slices.SortedStableFunc(slices.Values(calls), func(a, b call) int { return cmp.Compare(rank(b), rank(a)) })
-	result := Result{Removed: !slices.ContainsFunc(calls, func(c call) bool { return c.Name == v.trigger.Name })}
+	result := clusters.Fate{Removed: !slices.ContainsFunc(calls, func(c call) bool { return c.Name == v.trigger.Name })}
 	triesAll := len(calls) <= fewReplacements && !v.hasOtherCall() // the replacements of several steps multiply
 	for _, c := range calls {
 		t := v.visited.TriggerAt(c.Record)
@@ -182,7 +183,7 @@ const fewReplacements = 8
 // preferLoosened loosens the old trigger by dropping the callers that no longer match. If only one stack leads to the
 // innermost caller, the loosened trigger counts the same visits as the old trigger, and becomes the only replacement.
 // Otherwise result is returned unchanged.
-func (v *Survey) preferLoosened(result Result, replacements []call, kept []name) Result {
+func (v *Survey) preferLoosened(result clusters.Fate, replacements []call, kept []name) clusters.Fate {
 	callers := v.matchingCallers(replacements)
 	if len(callers) == 0 || nameOf(callers[0]) != kept[0] {
 		return result
@@ -199,7 +200,7 @@ func (v *Survey) preferLoosened(result Result, replacements []call, kept []name)
 	if len(outerStacks) != 1 {
 		return result
 	}
-	return Result{Triggers: slices.Insert(result.Triggers, 0, loosened), Replacements: 1}
+	return clusters.Fate{Triggers: slices.Insert(result.Triggers, 0, loosened), Replacements: 1}
 }
 
 // matchingCallers returns the named callers that match one of calls. It shortens "save call 2" to "save" if only the

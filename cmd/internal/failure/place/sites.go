@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/tool/neighbor/clusters"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -30,8 +31,8 @@ func (v *Survey) sitesOf(f *function) (sites []site) {
 }
 
 // atSitesOf returns the result for a state that was removed from f. The reached sites of f replace it.
-func (v *Survey) atSitesOf(f *function) Result {
-	result := Result{Removed: true}
+func (v *Survey) atSitesOf(f *function) clusters.Fate {
+	result := clusters.Fate{Removed: true}
 	for _, s := range v.sitesOf(f) {
 		if s.reached {
 			result.Triggers = append(result.Triggers, v.triggerAt(s.State))
@@ -42,7 +43,7 @@ func (v *Survey) atSitesOf(f *function) Result {
 }
 
 // followSite finds replacements for the site after a statement of the function n. An empty statement means its entry.
-func (v *Survey) followSite(n name, statement string) Result {
+func (v *Survey) followSite(n name, statement string) clusters.Fate {
 	text := withoutOrdinal(statement)
 	sites := v.sitesLike(n, text)
 	reached := filter(sites, func(s site) bool { return s.reached })
@@ -53,7 +54,7 @@ func (v *Survey) followSite(n name, statement string) Result {
 	// sites replace it.
 	best := reached[0]
 	isDeleted := likeness(text, withoutOrdinal(best.Value)) < rewordedLikeness
-	result := Result{Removed: isDeleted}
+	result := clusters.Fate{Removed: isDeleted}
 	for _, s := range reached {
 		result.Triggers = append(result.Triggers, v.triggerAt(s.State))
 		needsMore := isDeleted && result.Replacements < fewReplacements
@@ -121,7 +122,7 @@ func (v *Survey) sitesLike(n name, statement string) (sites []site) {
 
 // followFunction finds replacements for a place of which only the function n is known. They are the sites of that
 // function or, if it is gone, the sites of the functions to which it may have been renamed.
-func (v *Survey) followFunction(n name) (result Result) {
+func (v *Survey) followFunction(n name) (result clusters.Fate) {
 	if f := v.lookUp(n); f != nil {
 		return v.atSitesOf(f)
 	}
@@ -142,7 +143,7 @@ func (v *Survey) followFunction(n name) (result Result) {
 
 // followAims finds replacements for a trigger that waits for any function in the scenario's lines "aim". The scenario
 // can pass only if each of these functions has a replacement.
-func (v *Survey) followAims() Result {
+func (v *Survey) followAims() clusters.Fate {
 	var replacements, others []*scenario.Trigger
 	allReplaced := true
 	for _, aim := range v.scenario.Build.Aims {
@@ -151,7 +152,7 @@ func (v *Survey) followAims() Result {
 		others = append(others, result.Triggers[result.Replacements:]...)
 		allReplaced = allReplaced && result.Replacements > 0
 	}
-	result := Result{Triggers: slices.Concat(replacements, others)}
+	result := clusters.Fate{Triggers: slices.Concat(replacements, others)}
 	if allReplaced {
 		result.Replacements = len(replacements)
 	}

@@ -8,13 +8,14 @@ import (
 	"github.com/ijongo/ijongo/internal/base/outline"
 	"github.com/ijongo/ijongo/internal/base/revision"
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/neighbor/clusters"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // followState finds replacements for a trigger that names an annotation, such as "when role = Leader".
-func (v *Survey) followState() Result {
+func (v *Survey) followState() clusters.Fate {
 	state := v.trigger.Name
 	if function, ok := strings.CutPrefix(state, ijon.FuncPrefix); ok {
 		return v.followSite(nameOf(function), "")
@@ -41,17 +42,17 @@ func (v *Survey) followState() Result {
 
 // violationIsGone returns the result for a step that waits for code that must be unreachable. A correct program never
 // gets there, so the step is left out.
-func violationIsGone() Result { return Result{Needless: true, Removed: true} }
+func violationIsGone() clusters.Fate { return clusters.Fate{Needless: true, Removed: true} }
 
 // followVisited follows an annotation that the run has visited, although the trigger has not come.
-func (v *Survey) followVisited(visits []wire.Record) Result {
+func (v *Survey) followVisited(visits []wire.Record) clusters.Fate {
 	awaitsAnyValue := v.trigger.Value == ""
 	hasAwaitedValue := func(r wire.Record) bool { return r.Text == v.trigger.Value }
 	if awaitsAnyValue || slices.ContainsFunc(visits, hasAwaitedValue) {
 		return v.atEarlierVisits()
 	}
 	// The awaited value is gone or renamed, so the values that did occur replace it.
-	return Result{Triggers: v.atStates(visits), Replacements: len(visits), Removed: true}
+	return clusters.Fate{Triggers: v.atStates(visits), Replacements: len(visits), Removed: true}
 }
 
 // awaits reports whether the trigger names a state, with or without its group.
@@ -66,7 +67,7 @@ func (v *Survey) isViolation() bool {
 }
 
 // followUnvisited follows an annotation that the program has, and that the run has not visited.
-func (v *Survey) followUnvisited(a ijon.Annotation) Result {
+func (v *Survey) followUnvisited(a ijon.Annotation) clusters.Fate {
 	if a.Verb == ijon.VerbUnreachable {
 		return violationIsGone()
 	}
@@ -99,7 +100,7 @@ func precedesCall(f *outline.Function, a ijon.Annotation) bool {
 // followRenamed handles a state that matches no annotation. The candidates are the states that take the awaited
 // value. Only a state that ijongo has guessed can be a replacement, since its name changes whenever a field is renamed.
 // A user who renames an annotation has to correct its scenarios.
-func (v *Survey) followRenamed() Result {
+func (v *Survey) followRenamed() clusters.Fate {
 	visits := filter(v.visited.States(), func(r wire.Record) bool { return r.Text == v.trigger.Value })
 	stillExists := slices.ContainsFunc(v.harness.Items, func(i ijon.Item) bool { return v.awaits(i.Title()) })
 	if stillExists { // as an item of a coverage table, so it was not renamed
@@ -109,7 +110,7 @@ func (v *Survey) followRenamed() Result {
 	if len(renamed) == 0 {
 		return cannotPass(v.atStates(visits))
 	}
-	return Result{Triggers: v.atStates(renamed), Replacements: len(renamed)}
+	return clusters.Fate{Triggers: v.atStates(renamed), Replacements: len(renamed)}
 }
 
 // mayBeNewName reports whether ijongo has guessed the visited state, and its name resembles the awaited name.

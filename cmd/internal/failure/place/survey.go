@@ -5,6 +5,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/visit"
 	"github.com/ijongo/ijongo/internal/base/outline"
+	"github.com/ijongo/ijongo/runtime/tool/neighbor/clusters"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -124,31 +125,16 @@ func (v *Survey) unreachedCallees(f *function) (callees []*function) {
 	return callees
 }
 
-// A Result says what has become of a trigger.
-type Result struct {
-	// Triggers are the candidates for replacing the old trigger, the likeliest first.
-	Triggers []*scenario.Trigger
-
-	// Replacements counts the candidates that replace the old trigger: if the scenario passes with each of
-	// Triggers[:Replacements], its failure is fixed. It is 0 if the run may just no longer reach the old code.
-	Replacements int
-
-	// After is set if the system call has moved to another goroutine, whose stack lacks the former callers. It has
-	// the entries of these callers, outermost first. The step has to wait for them before it waits for a candidate.
-	After []scenario.State
-
-	Removed  bool // the state is gone from code that still runs, and has not moved
-	Needless bool // the scenario tests as much without the trigger and its action
-}
-
 // cannotPass returns a result without replacements. The scenario may fail at one of the candidates, but a run that
 // passes there proves nothing.
-func cannotPass(candidates []*scenario.Trigger) Result { return Result{Triggers: candidates} }
+func cannotPass(candidates []*scenario.Trigger) clusters.Fate {
+	return clusters.Fate{Triggers: candidates}
+}
 
 // Follow returns the result for the step's trigger.
-func (v *Survey) Follow() Result {
+func (v *Survey) Follow() clusters.Fate {
 	if v.isPadding() {
-		return Result{Needless: true}
+		return clusters.Fate{Needless: true}
 	}
 	switch t := v.trigger; t.Kind {
 	case scenario.Syscall:

@@ -1,7 +1,6 @@
 package repro
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -9,11 +8,6 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
-
-// RecordsFailure reports whether a scenario is known to have failed as it expects. If so, its names have no typos.
-func RecordsFailure(s *scenario.Scenario) bool {
-	return s.Expect != "" && (s.Seeds > 0 || s.Run != 0 || s.Digest != 0)
-}
 
 // WithoutUntaken cuts the scenario of a cluster at the first trigger that has not come in the failing run p, and ends
 // it with a wait. It returns nil if there is no such trigger. The failure does not need that trigger, which might never
@@ -31,7 +25,7 @@ func WithoutUntaken(s *scenario.Scenario, p *wire.Played) *scenario.Scenario {
 		if taken > 0 {
 			waited -= p.Acted[taken-1]
 		}
-		wait = min(edit.Round(waited+edit.Settle), cmp.Or(s.Timeout, scenario.DefaultTimeout))
+		wait = min(edit.Round(waited+edit.Settle), s.TriggerTimeout())
 	}
 	c.Steps = append(c.Steps[:taken+offset], scenario.Step{At: wait, Relative: true})
 	return c

@@ -122,7 +122,7 @@ func (k *clusterShrinker) begin(s *scenario.Scenario, recovery time.Duration) bo
 			k.timeout = max(k.timeout, edit.Round(2*k.best.span(i, i+1)))
 		}
 	}
-	k.timeout = min(k.timeout, cmp.Or(s.Timeout, scenario.DefaultTimeout))
+	k.timeout = min(k.timeout, s.TriggerTimeout())
 	k.hasten(o.Played, recovery)
 	return true
 }

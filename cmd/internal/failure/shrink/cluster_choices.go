@@ -54,11 +54,7 @@ func onMachines(s *scenario.Scenario, machines []string) *scenario.Scenario {
 	c, free := s.Clone(), slices.Clone(machines)
 	var targets []*scenario.Target
 	for i := range c.Steps {
-		step := &c.Steps[i]
-		targets = append(targets, &step.Target, &step.Other)
-		if step.When != nil {
-			targets = append(targets, &step.When.On)
-		}
+		targets = append(targets, c.Steps[i].Targets()...)
 	}
 	for _, t := range targets {
 		free = slices.DeleteFunc(free, func(name string) bool { return slices.Contains(t.Names, name) })

@@ -24,7 +24,7 @@ type part struct {
 }
 
 func waitPart(d time.Duration) part {
-	return part{Step: scenario.Step{At: d, Relative: true, Action: scenario.Action{Verb: scenario.Wait, For: scenario.Open}}, took: d}
+	return part{Step: scenario.Step{At: d, Relative: true, Action: edit.Wait}, took: d}
 }
 
 // partsOf returns the parts of a scenario, as far as its run got. A trigger that did not come has only let time pass,
@@ -140,7 +140,7 @@ func (p part) withIt() part {
 func (p part) hasTrigger() bool { return p.When != nil }
 
 func (p part) withoutAction() part {
-	p.Action = waitPart(0).Action
+	p.Action = edit.Wait
 	return p
 }
 

@@ -90,7 +90,7 @@ func plainerTriggers(s *scenario.Scenario, i int) (all []*scenario.Scenario) {
 	for _, c := range widerTriggers(s, i) {
 		all = append(all, withSeeds(c, triggerSeeds)...)
 	}
-	return append(all, changes(s, i, func(s *scenario.Step) { s.Action = waitPart(0).Action })...)
+	return append(all, changes(s, i, func(s *scenario.Step) { s.Action = edit.Wait })...)
 }
 
 // withoutAnchor returns scenarios without step i, in which the trigger of the next step waits for more visits. Nodes pass

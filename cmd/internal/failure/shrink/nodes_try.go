@@ -139,8 +139,6 @@ func (k *nodeShrinker) isBest(c *scenario.Scenario) bool {
 // forgotten removes from c the records of earlier runs, which do not hold for an edited scenario, and returns c.
 func forgotten(c *scenario.Scenario) *scenario.Scenario {
 	c.Forget()
-	c.Run = 0
-	c.Fails = 0
-	c.Seeds = 0
+	c.ForgetRuns()
 	return c
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 )
 
 // Removal gets stuck because a run of nodes is chaotic: without some early step another node is elected, and the later
@@ -173,27 +174,11 @@ func (v varier) exchangeNodes(parts []part) {
 	order := v.Perm(len(v.nodes))
 	a := v.nodes[order[0]]
 	b := v.nodes[order[len(order)-1]]
-	other := func(name string) string {
-		switch name {
-		case a:
-			return b
-		case b:
-			return a
-		}
-		return name
-	}
 	for i := range parts {
 		p := &parts[i]
-		for _, t := range []*scenario.Target{&p.Target, &p.Other} {
-			t.Names = slices.Clone(t.Names)
-			for j, name := range t.Names {
-				t.Names[j] = other(name)
-			}
-			slices.Sort(t.Names)
-		}
-		p.Args = slices.Clone(p.Args)
-		for j, arg := range p.Args {
-			p.Args[j].Value = other(arg.Value)
-		}
+		edit.SwapTargets(a, b, &p.Target, &p.Other)
+		edit.SwapArgs(a, b, &p.Step)
+		slices.Sort(p.Target.Names)
+		slices.Sort(p.Other.Names)
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
-	"github.com/ijongo/ijongo/runtime/tool/scenario/edit"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -179,16 +178,4 @@ func outward[E any](all []E, at int) (ordered []E) {
 func preferring[E any](all []E, selects func(E) bool) []E {
 	first := slices.DeleteFunc(slices.Clone(all), func(e E) bool { return !selects(e) })
 	return append(first, slices.DeleteFunc(all, selects)...)
-}
-
-// MayMove reports whether step i could act at a neighboring place in the code.
-func MayMove(s *scenario.Scenario, i int) bool {
-	step := s.Steps[i]
-	if edit.Triggered(step) {
-		return step.When.Kind != scenario.Annotation || step.IsCrash()
-	}
-	// A timed crash can get a trigger. But after an earlier trigger, that would change which machine "it" means.
-	crashesOneMachine := step.IsCrash() && step.Target.Server() != ""
-	followsTrigger := slices.ContainsFunc(s.Steps[:i], edit.Triggered)
-	return crashesOneMachine && !followsTrigger
 }

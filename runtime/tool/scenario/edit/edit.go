@@ -40,7 +40,7 @@ func Reseeded(s *scenario.Scenario, i int, base uint64) *scenario.Scenario {
 func Without(s *scenario.Scenario, steps ...int) *scenario.Scenario {
 	if s.OfNodes { // nodes have no clients whose pace a fault would change
 		return Steps(s, func(step *scenario.Step) {
-			step.Action = scenario.Action{Verb: scenario.Wait, For: scenario.Open}
+			step.Action = Wait
 			step.Achieved = 0
 		}, steps...)
 	}

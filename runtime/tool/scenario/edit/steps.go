@@ -61,3 +61,6 @@ func UsesIt(a scenario.Action) bool {
 
 // Settle is enough time for the effects of most steps of a cluster.
 const Settle = 500 * time.Millisecond
+
+// Wait is the action of a step of nodes that only waits.
+var Wait = scenario.Action{Verb: scenario.Wait, For: scenario.Open}

@@ -3,7 +3,6 @@
 package edit
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -162,30 +161,6 @@ func Postponed(s *scenario.Scenario, by time.Duration) *scenario.Scenario {
 		}
 	}
 	return Delayed(WithWait(s, first, scenario.Step{Relative: true}), by, first)
-}
-
-// Swapped returns s with two machines exchanged in its triggers and faults. Calls keep their machines, because an
-// operation may be meant for only some of them.
-func Swapped(s *scenario.Scenario, a, b string) *scenario.Scenario {
-	other := map[string]string{a: b, b: a}
-	swap := func(t *scenario.Target) {
-		t.Names = slices.Clone(t.Names)
-		for i, name := range t.Names {
-			t.Names[i] = cmp.Or(other[name], name)
-		}
-	}
-	c := s.Clone()
-	for i := range c.Steps {
-		step := &c.Steps[i]
-		if step.When != nil {
-			swap(&step.When.On)
-		}
-		if IsFault(*step) {
-			swap(&step.Target)
-			swap(&step.Other)
-		}
-	}
-	return c
 }
 
 // Recued returns s with another trigger for step i, and for the later steps that repeat its trigger.

@@ -14,6 +14,9 @@ import (
 // A Player runs some inputs, and yields their outcomes in order.
 type Player func(inputs iter.Seq[[]byte]) iter.Seq2[wire.Outcome, error]
 
+// FirstSeed is the first of the other seeds that a verdict tries.
+const FirstSeed = 1
+
 // OtherSeed returns a copy of s with the nth seed from first on, not counting the seed that s has.
 func OtherSeed(s *scenario.Scenario, first uint64, n int) *scenario.Scenario {
 	c := s.Clone()
@@ -31,7 +34,7 @@ func (v *Verdict) TrySeeds(play Player, s *scenario.Scenario, n int) error {
 		if run == 0 {
 			return s
 		}
-		return OtherSeed(s, 1, run-1)
+		return OtherSeed(s, FirstSeed, run-1)
 	}
 	inputs := func(yield func([]byte) bool) {
 		for run := first; run <= n && yield(nth(run).Format()); run++ {

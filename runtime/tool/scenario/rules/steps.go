@@ -70,3 +70,8 @@ func PosOf(s *scenario.Scenario, m *wire.Mistake) scenario.Pos {
 	}
 	return scenario.Pos{}
 }
+
+// RecordsFailure reports whether a scenario is known to have failed as it expects. If so, its names have no typos.
+func RecordsFailure(s *scenario.Scenario) bool {
+	return s.Expect != "" && (s.Seeds > 0 || s.Run != 0 || s.Digest != 0)
+}
