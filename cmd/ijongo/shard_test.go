@@ -134,7 +134,7 @@ func testShardFaults(t *testing.T) {
 	}
 	f.s3.Reject.Store(&reject)
 	refused := f.start("1/1", "-job", "night3")
-	if refused.end(0, 2); len(refused.events) > 0 || !strings.Contains(refused.stderr.String(), "request_checksum_calculation=when_required") {
+	if refused.end(0, 2); len(refused.events) > 0 || !strings.Contains(refused.stderr.String(), "AWS_REQUEST_CHECKSUM_CALCULATION=when_required") {
 		t.Errorf("events %v before the refusal", refused.events)
 	}
 	if f.s3.Pages.Load() == 0 {

@@ -28,7 +28,7 @@ func readBack(ctx context.Context, b Bucket, key string, want []byte) error {
 	case errors.Is(err, fs.ErrNotExist):
 		return fmt.Errorf("%w: an object that was just written is not there (%s)", ErrRefused, inconsistent)
 	case errors.Is(err, ErrTooLarge), err == nil && !bytes.Equal(got, want):
-		return fmt.Errorf("%w: an object reads back changed (for S3, add request_checksum_calculation=when_required to the URL's parameters)", ErrRefused)
+		return fmt.Errorf("%w: an object reads back changed (for S3, set AWS_REQUEST_CHECKSUM_CALCULATION=when_required)", ErrRefused)
 	case err != nil:
 		return err
 	}

@@ -34,7 +34,7 @@ const (
 	checkKeys     = "check AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"
 	checkRegion   = "set AWS_REGION to the region of the bucket"
 	checkEndpoint = "check the URL's endpoint; servers other than Amazon's may need use_path_style=true"
-	noChecksums   = "add request_checksum_calculation=when_required to the URL's parameters"
+	noChecksums   = "set AWS_REQUEST_CHECKSUM_CALCULATION=when_required"
 )
 
 // remedies say what to do about a refusal, by its error code.

@@ -30,6 +30,13 @@ const profiles = `[profile other]
 region = eu-north-1
 aws_access_key_id = profile-key
 aws_secret_access_key = profile-secret
+
+[profile role]
+source_profile = other
+role_arn = ` + testRole + `
+role_session_name = night
+external_id = tenant
+duration_seconds = 7200
 `
 
 // startMock puts a new mock behind the proxy, and replaces the user's settings for AWS.
@@ -84,7 +91,7 @@ func (m *mockAWS) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case strings.HasSuffix(r.Form.Get("RoleArn"), "/denied"):
 		w.WriteHeader(http.StatusForbidden)
-		fmt.Fprintf(w, "<ErrorResponse><Error><Code>AccessDenied</Code><Message>%s</Message></Error></ErrorResponse>", r.Form.Get("ExternalId"))
+		io.WriteString(w, "<ErrorResponse><Error><Code>AccessDenied</Code></Error></ErrorResponse>")
 	case strings.HasSuffix(r.Form.Get("RoleArn"), "/vanishing") && m.hasIssued.Swap(true):
 		w.WriteHeader(http.StatusNotFound)
 	case strings.HasSuffix(r.Form.Get("RoleArn"), "/vanishing"): // its credentials expire at once

@@ -13,10 +13,13 @@ import (
 )
 
 // makePortable turns off those defaults of the SDK that servers other than Amazon's reject.
-func makePortable(o *s3.Options, p *parameters) {
+func makePortable(o *s3.Options) {
 	// Over TLS the optional checksum is sent as a trailer, which Ceph 18 takes for content.
-	if p.requestChecksum == aws.RequestChecksumCalculationUnset && os.Getenv("AWS_REQUEST_CHECKSUM_CALCULATION") == "" {
+	if os.Getenv("AWS_REQUEST_CHECKSUM_CALCULATION") == "" {
 		o.RequestChecksumCalculation = aws.RequestChecksumCalculationWhenRequired
+	}
+	if os.Getenv("AWS_RESPONSE_CHECKSUM_VALIDATION") == "" {
+		o.ResponseChecksumValidation = aws.ResponseChecksumValidationWhenRequired
 	}
 	o.APIOptions = append(o.APIOptions, unsignedEncoding)
 }

@@ -68,7 +68,7 @@ func TestErrorsNameTheirRemedy(t *testing.T) {
 		want    error // nil for an outage
 		remedy  string
 	}{
-		{400, "XAmzContentSHA256Mismatch", hasChecksum, bucket.ErrRefused, "request_checksum_calculation=when_required"},
+		{400, "XAmzContentSHA256Mismatch", hasChecksum, bucket.ErrRefused, "AWS_REQUEST_CHECKSUM_CALCULATION=when_required"},
 		{400, "AuthorizationHeaderMalformed", method("PUT"), bucket.ErrRefused, "AWS_REGION"},
 		{400, "Unheard", method("PUT"), bucket.ErrRefused, "endpoint"},
 		{404, "NotFound", method("PUT"), bucket.ErrRefused, "endpoint"},
@@ -86,7 +86,8 @@ func TestErrorsNameTheirRemedy(t *testing.T) {
 		{429, "TooManyRequests", method("PUT"), nil, ""},
 		{503, "SlowDown", method("PUT"), nil, ""},
 	} {
-		url := rejecting(t, c.status, c.code, c.matches).URL("p") + "&request_checksum_calculation=when_supported"
+		url := rejecting(t, c.status, c.code, c.matches).URL("p")
+		t.Setenv("AWS_REQUEST_CHECKSUM_CALCULATION", "when_supported")
 		err := bucket.Check(t.Context(), open(t, url), "d/probe")
 		if err == nil || !strings.Contains(err.Error(), c.remedy) ||
 			errors.Is(err, bucket.ErrRefused) != (c.want == bucket.ErrRefused) || errors.Is(err, bucket.ErrFull) != (c.want == bucket.ErrFull) {

@@ -46,13 +46,7 @@ func openS3(ctx context.Context, u *url.URL, query url.Values) (bucket.Bucket, e
 	if err != nil {
 		return nil, fmt.Errorf("the store's URL: %w", err)
 	}
-	b := &s3Bucket{
-		params:  params,
-		bucket:  u.Host,
-		prefix:  strings.Trim(u.Path, "/"),
-		name:    printable(*u),
-		secrets: []string{params.role.externalID},
-	}
+	b := &s3Bucket{params: params, bucket: u.Host, prefix: strings.Trim(u.Path, "/"), name: u.String()}
 	for _, name := range secretVariables {
 		b.secrets = append(b.secrets, os.Getenv(name))
 	}
@@ -61,14 +55,6 @@ func openS3(ctx context.Context, u *url.URL, query url.Values) (bucket.Bucket, e
 		return nil, fmt.Errorf("s3://%s: %s", b.bucket, b.redact(err.Error()))
 	}
 	return b, b.checkSettings(ctx)
-}
-
-// printable returns a URL without its one parameter that may be confidential.
-func printable(u url.URL) string {
-	u.RawQuery = strings.Join(slices.DeleteFunc(strings.Split(u.RawQuery, "&"), func(p string) bool {
-		return strings.HasPrefix(p, "role_external_id=")
-	}), "&")
-	return u.String()
 }
 
 // checkSettings finds the mistakes that would otherwise look like an outage.

@@ -71,8 +71,8 @@ func TestEndOfAListing(t *testing.T) {
 
 // A 404 from the source of the credentials says nothing of the object.
 func TestFailedRefreshIsNoMissingObject(t *testing.T) {
-	startMock(t)
-	b := open(t, testStore+"role=arn:aws:iam::1:role/vanishing")
+	startMock(t, strings.Fields(noKeys+" AWS_WEB_IDENTITY_TOKEN_FILE=token AWS_ROLE_ARN=arn:aws:iam::1:role/vanishing")...)
+	b := open(t, testStore)
 	_, err := b.Get(t.Context(), "k", 4)
 	for _, err := range []error{err, b.Delete(t.Context(), "k")} {
 		if !errors.Is(err, bucket.ErrRefused) || !strings.Contains(err.Error(), "could not be refreshed") {
