@@ -87,8 +87,8 @@ func TestVerdicts(t *testing.T) {
 		m.leave(ctx, nil)
 		j, err := ReadJob(t.Context(), url, step.job)
 		check(t, err)
-		if code, message := m.Verdict(nil); code != step.code || j.ExitCode() != step.code {
-			t.Fatalf("start %d: exit code %d (%s), %d for readers, want %d\n%s", i, code, message, j.ExitCode(), step.code, &log)
+		if code, message := m.Verdict(nil); code != step.code || j.Account().Verdict().ExitCode() != step.code {
+			t.Fatalf("start %d: exit code %d (%s), %d for readers, want %d\n%s", i, code, message, j.Account().Verdict().ExitCode(), step.code, &log)
 		}
 		for _, f := range j.All() {
 			if text, err := j.Text(t.Context(), f); text != "a lost write" || err != nil {

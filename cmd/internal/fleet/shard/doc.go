@@ -56,7 +56,7 @@
 // stored. So a requeued shard neither makes its job the latest nor hides the failure of another.
 //
 // Of n shards, shard i runs the earlier failures of shards i, i+n, i+2n and so on again, and
-// records in its state which have passed. [Result.ExitCode] checks these records against the
+// records in its state which have passed. [Result.Account] checks these records against the
 // findings of all shards, so it does not rely on that division.
 //
 // # Limits

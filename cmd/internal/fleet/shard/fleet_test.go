@@ -408,8 +408,8 @@ func TestProcessesThatAreOneShardNoticeEachOther(t *testing.T) {
 			t.Errorf("%v, after the events %v", err, n.Seen(shard.Double))
 		}
 	}
-	if r := f.result(""); states(r) != "doubled" || r.ExitCode() != 1 {
-		t.Errorf("%s, exit code %d", states(r), r.ExitCode())
+	if r := f.result(""); states(r) != "doubled" || r.Account().Verdict().ExitCode() != 1 {
+		t.Errorf("%s, exit code %d", states(r), r.Account().Verdict().ExitCode())
 	}
 	n := f.start(1)
 	if f.rounds(2 * minute); !n.Has[names[0]] || !n.Has[names[1]] || len(n.Failures()) != 1 || n.Seen(shard.Double) != nil || states(f.result("")) != "running" {
@@ -421,14 +421,14 @@ func TestSuspectOfAKilledShardRunsAgain(t *testing.T) {
 	f := newFleet(t, 1)
 	f.Nodes[0].Found(shard.Finding{Name: "unconfirmed-bug", Key: "bug", Suspect: true, Note: "not confirmed"}, nil)
 	f.rounds(1)
-	if err := f.start(1).Close(t.Context(), nil); !strings.Contains(fmt.Sprint(err), "not run again: unconfirmed-bug") || f.result("").ExitCode() != 2 {
-		t.Errorf("without a rerun: %v, exit code %d", err, f.result("").ExitCode())
+	if err := f.start(1).Close(t.Context(), nil); !strings.Contains(fmt.Sprint(err), "not run again: unconfirmed-bug") || f.result("").Account().Verdict().ExitCode() != 2 {
+		t.Errorf("without a rerun: %v, exit code %d", err, f.result("").Account().Verdict().ExitCode())
 	}
 	n := f.start(1)
 	list, _ := n.Earlier(t.Context())
 	n.Settle(list[0], shard.Passed)
-	if f.check(n.Close(t.Context(), nil)); f.result("").ExitCode() != 0 {
-		t.Errorf("after a rerun: exit code %d", f.result("").ExitCode())
+	if f.check(n.Close(t.Context(), nil)); f.result("").Account().Verdict().ExitCode() != 0 {
+		t.Errorf("after a rerun: exit code %d", f.result("").Account().Verdict().ExitCode())
 	}
 }
 
@@ -472,7 +472,7 @@ func TestFailureThatCannotBeReadHasToBeForgotten(t *testing.T) {
 		n := f.start(1)
 		list, unread := n.Earlier(t.Context())
 		err := n.Close(t.Context(), nil)
-		if code := f.result("").ExitCode(); list != nil || len(unread) != c.unread || code != c.code || (err == nil) != (code == 0) {
+		if code := f.result("").Account().Verdict().ExitCode(); list != nil || len(unread) != c.unread || code != c.code || (err == nil) != (code == 0) {
 			t.Errorf("job %d: earlier %v, unread %v, Close %v, exit code %d", i, list, unread, err, code)
 		}
 	}
@@ -517,8 +517,8 @@ func TestReturnToAnOlderJob(t *testing.T) {
 			}
 			f.check(n.Close(t.Context(), nil))
 		}
-		if r := f.result(""); r.Job != c.latest || r.ExitCode() != c.code {
-			t.Errorf("%+v: the latest job is %s, with exit code %d", c, r.Job, r.ExitCode())
+		if r := f.result(""); r.Job != c.latest || r.Account().Verdict().ExitCode() != c.code {
+			t.Errorf("%+v: the latest job is %s, with exit code %d", c, r.Job, r.Account().Verdict().ExitCode())
 		}
 		if r := f.result("2"); len(r.Failures) != 1 || r.Dropped != 0 {
 			t.Errorf("%+v: job 2 has %d failures and has dropped %d", c, len(r.Failures), r.Dropped)

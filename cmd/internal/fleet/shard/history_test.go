@@ -146,8 +146,8 @@ func (h *history) play() {
 		h.job = job{"with " + build, 1 + h.random.IntN(3), build}
 		h.runJob(h.finish)
 		r := h.read("")
-		if r.Job != h.job.name || r.ExitCode() == 2 || build == "none" && r.ExitCode() != 0 {
-			h.fatalf("the undisturbed job %q has exit code %d, with shards %s", r.Job, r.ExitCode(), states(r))
+		if r.Job != h.job.name || r.Account().Verdict().ExitCode() == 2 || build == "none" && r.Account().Verdict().ExitCode() != 0 {
+			h.fatalf("the undisturbed job %q has exit code %d, with shards %s", r.Job, r.Account().Verdict().ExitCode(), states(r))
 		}
 	}
 
@@ -339,7 +339,7 @@ func (h *history) check(name string) {
 	if r == nil {
 		return
 	}
-	j, code := job{r.Job, r.Count, r.Build}, r.ExitCode()
+	j, code := job{r.Job, r.Count, r.Build}, r.Account().Verdict().ExitCode()
 	if why := whyNotGreen(h.all, j); code == 0 && why != "" {
 		h.fatalf("exit code 0 for %+v, but %s", j, why)
 	}
@@ -371,16 +371,16 @@ func (h *history) checkInputs(r *shard.Result) {
 
 // count notes the situations that the histories reach.
 func (h *history) count(r *shard.Result) {
-	h.seen[fmt.Sprint("exit ", r.ExitCode())]++
+	h.seen[fmt.Sprint("exit ", r.Account().Verdict().ExitCode())]++
 	done := true
 	for _, s := range r.Shards {
 		h.seen[string(s.State)]++
 		done = done && s.Done()
 	}
 	switch {
-	case r.ExitCode() == 0 && len(r.Others) > 0:
+	case r.Account().Verdict().ExitCode() == 0 && len(r.Others) > 0:
 		h.seen["exit 0 after a rerun"]++
-	case r.ExitCode() == 2 && done:
+	case r.Account().Verdict().ExitCode() == 2 && done:
 		h.seen["only a rerun is missing"]++
 	}
 }

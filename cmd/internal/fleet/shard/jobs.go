@@ -39,7 +39,7 @@ func (s *Shard) pastJobs(heads []*State) (past []jobRecord) {
 		if !s.sameJob(old) { // or its failures still count
 			own.Dropped = old.Dropped
 			for _, f := range old.Findings {
-				if f.counts() {
+				if f.standing() == failsJob {
 					own.Failures = append(own.Failures, f.Name)
 				}
 			}

@@ -157,7 +157,7 @@ func (s *Shard) inherit(p *past) {
 				s.discard(f.Claim)
 				f.Earlier, f.Claim = true, ""
 			}
-			f.Earlier = f.Earlier || f.Suspect && !f.counts() // its process has not confirmed it
+			f.Earlier = f.Earlier || f.Suspect && f.standing() == currentNote // its process has not confirmed it
 			n.Findings = p.merge(n.Findings, f)
 		}
 	}
@@ -165,7 +165,7 @@ func (s *Shard) inherit(p *past) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, f := range n.Findings {
-		if f.counts() {
+		if f.standing() == failsJob {
 			s.failures[f.Name] = true
 		}
 		s.untried = append(s.untried, f.Files.Key)

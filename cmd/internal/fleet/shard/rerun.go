@@ -55,16 +55,16 @@ func (s *Shard) readOrphans(ctx context.Context, members []int) (findings []Find
 	return findings, nil
 }
 
-// answerFor groups the findings that are due by name. The caller holds s.mu.
+// answerFor groups the findings that need a rerun by name. The caller holds s.mu.
 func (s *Shard) answerFor(findings []Finding, before map[string]Outcome) {
 	s.reruns = make(map[string]Outcome)
 	byName := make(map[string]*Earlier)
 	for _, f := range findings {
 		switch {
-		case !f.due():
+		case f.standing() != needsRerun:
 		case before[f.id()] == Forgotten || slices.Contains(s.Forget, f.Name):
 			s.reruns[f.id()] = Forgotten
-		case f.Suspect && slices.ContainsFunc(findings, func(g Finding) bool { return g.settles(&f) }):
+		case f.isConfirmedIn(findings):
 		case byName[f.Name] == nil:
 			byName[f.Name] = &Earlier{Finding: f, findings: []Finding{f}}
 			s.earlier = append(s.earlier, byName[f.Name])

@@ -120,8 +120,8 @@ func (r *Result) addFailures(states []*State) {
 	all := slices.SortedFunc(maps.Values(failures), byKey)
 	for _, f := range all {
 		switch {
-		case f.best.Suspect && slices.ContainsFunc(all, func(g *Failure) bool { return g.best.settles(&f.best) }):
-		case f.best.counts():
+		case f.best.Suspect && slices.ContainsFunc(all, func(g *Failure) bool { return g.best.confirms(&f.best) }):
+		case f.best.standing() == failsJob:
 			r.Failures = append(r.Failures, f)
 		default:
 			r.Others = append(r.Others, f)
@@ -217,16 +217,16 @@ func (r *Result) status(states []*State, now time.Time) Status {
 
 // with returns the failure, which may be nil, with another finding and the outcome of its rerun.
 func (f *Failure) with(n Finding, shard int, rerun Outcome) *Failure {
-	if f == nil || n.rank() > f.best.rank() {
+	if f == nil || n.standing() > f.best.standing() {
 		f = &Failure{best: n}
 	}
-	if n.rank() < f.best.rank() {
+	if n.standing() < f.best.standing() {
 		return f
 	}
 	if !f.best.replaces(&n) {
 		f.best = n
 	}
-	if n.due() && f.Rerun != Pending && (f.Rerun == "" || rerun != Passed) { // the worst of all
+	if n.standing() == needsRerun && f.Rerun != Pending && (f.Rerun == "" || rerun != Passed) { // the worst of all
 		f.Rerun = rerun
 	}
 	b := f.best
@@ -255,9 +255,6 @@ func (r *Result) Account() verdict.Account {
 	}
 	return a
 }
-
-// ExitCode returns that of the job's verdict.
-func (r *Result) ExitCode() int { return r.Account().Verdict().ExitCode() }
 
 // Files reads the files of a failure.
 func (r *Result) Files(ctx context.Context, f *Failure) (Files, error) {

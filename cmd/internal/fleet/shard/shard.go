@@ -104,7 +104,7 @@ type Shard struct {
 
 	mu       sync.Mutex
 	counts   Counts
-	unsent   []unsent
+	unsent   []queuedFinding
 	claims   map[string]string  // keys, by the name of the failure
 	failures map[string]bool    // names that count in this job
 	earlier  []*Earlier         // that this shard answers for

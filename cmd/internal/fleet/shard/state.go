@@ -89,19 +89,6 @@ func (c Counts) Plus(d Counts) Counts {
 	}
 }
 
-// A Finding is a failure in the store.
-type Finding struct {
-	Name    string // the same on every shard; usable as a file name
-	Key     string // what fails, for people
-	Size    int    // smaller is better
-	Shrunk  bool
-	Suspect bool   `json:",omitempty"` // not confirmed; a confirmed finding with its key takes its place, whatever its name
-	Note    string `json:",omitempty"` // why it does not count as a failure
-	Earlier bool   `json:",omitempty"` // of an earlier job, or a suspect of an earlier start
-	Claim   string `json:",omitempty"` // key of the shard's claim to it
-	Files   Ref
-}
-
 // A Ref names an object.
 type Ref struct {
 	Key  string
