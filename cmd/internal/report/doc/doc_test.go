@@ -49,11 +49,29 @@ func TestScreenLowersDetailBeforeItCuts(t *testing.T) {
 }
 
 func TestScreenIsNarrow(t *testing.T) {
-	for _, word := range []string{"größe ", "größe"} {
-		got := split(Screen(func(d *Document) { d.Code(F("%s", strings.Repeat(word, 100))) }, "more"))
-		wide := slices.ContainsFunc(got, func(line string) bool { return len([]rune(line)) > ScreenColumns })
-		if wide || len(got) != 5 || !strings.HasPrefix(got[1], "      ") || !strings.HasSuffix(got[2], "…") {
-			t.Errorf("got %q, want three indented lines that fit and end with an ellipsis", got)
+	got := split(Screen(func(d *Document) { d.Code(F("%s", strings.Repeat("größe ", 100))) }, "more"))
+	wide := slices.ContainsFunc(got, func(line string) bool { return len([]rune(line)) > ScreenColumns })
+	if wide || len(got) != 5 || !strings.HasPrefix(got[1], "      ") || !strings.HasSuffix(got[2], "…") {
+		t.Errorf("got %q, want three indented lines that fit and end with an ellipsis", got)
+	}
+}
+
+func TestScreenCutsAnEndlessWord(t *testing.T) {
+	got := split(Screen(func(d *Document) { d.Code(F("%s", strings.Repeat("größe", 100))) }, "more"))
+	if len(got) != 3 || len([]rune(got[0])) > 3*ScreenColumns || !strings.HasSuffix(got[0], "…") {
+		t.Errorf("got %q, want as much as three lines hold, and an ellipsis", got)
+	}
+}
+
+func TestWrap(t *testing.T) {
+	for text, want := range map[string]string{
+		"the search needs -keep-going":        "the search needs|-keep-going",
+		"see a/very-long-path/to-a/file.go:3": "see|a/very-long-path/to-a/file.go:3",
+		"faults: pause 1, kill 12, cut 3":     "faults: pause 1,|kill 12, cut 3",
+		"one, and then a longer sentence":     "one, and then a longer|sentence",
+	} {
+		if got := strings.Join(wrap(text, 22), "|"); got != want {
+			t.Errorf("wrap(%q) = %q, want %q", text, got, want)
 		}
 	}
 }

@@ -3,9 +3,12 @@ package doc
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"strings"
 	"text/tabwriter"
 	"unicode/utf8"
+
+	"github.com/charmbracelet/x/ansi"
 
 	"github.com/ijongo/ijongo/internal/base/quote"
 )
@@ -123,25 +126,38 @@ func Indent(text string) string {
 	return "    " + strings.ReplaceAll(strings.TrimRight(text, "\n"), "\n", "\n    ")
 }
 
-// wrap breaks a text into lines: between items if that leaves a line more than half full, or else between words.
-func wrap(text string, width int) (lines []string) {
-	for utf8.RuneCountInString(text) > width {
-		line := string([]rune(text)[:width+1])
-		end := strings.LastIndexByte(line, ' ')
-		if item := max(strings.LastIndex(line, ", "), strings.LastIndex(line, "; ")); item > len(line)/2 {
-			end = item + 1
-		} else if end <= 0 {
-			end = len(string([]rune(text)[:width]))
+// Wordwrap breaks at every space and hyphen. Where it must not, these characters for private use take their place.
+const (
+	keptHyphen = "\ue000"
+	keptSpace  = "\ue001"
+)
+
+var (
+	restoreKept = strings.NewReplacer(keptHyphen, "-", keptSpace, " ")
+	listItem    = regexp.MustCompile(`[,;] [^,;]+`)
+)
+
+// wrap breaks a text into lines at spaces, but not within a short item of a list. It never breaks a flag or a path,
+// even if that is wider than a line.
+func wrap(text string, width int) []string {
+	text = listItem.ReplaceAllStringFunc(text, func(item string) string {
+		if len(item) > width/2 {
+			return item
 		}
-		lines, text = append(lines, text[:end]), strings.TrimLeft(text[end:], " ")
-	}
-	return append(lines, text)
+		return item[:2] + strings.ReplaceAll(item[2:], " ", keptSpace)
+	})
+	text = ansi.Wordwrap(strings.ReplaceAll(text, "-", keptHyphen), width, "")
+	return strings.Split(restoreKept.Replace(text), "\n")
 }
 
-// firstLines returns the first n lines of a wrapped text, with an ellipsis if it has more.
+// firstLines returns the first n lines of a wrapped text, with an ellipsis if it has more. It cuts a single word only
+// if n lines could not hold it.
 func firstLines(n int, lines []string, width int) []string {
-	if len(lines) <= n {
-		return lines
+	if len(lines) > n {
+		lines = append(lines[:n-1], quote.Cut(strings.Join(lines[n-1:], " "), width-1))
 	}
-	return append(lines[:n-1], quote.Cut(strings.Join(lines[n-1:], " "), width-1))
+	for i, line := range lines {
+		lines[i] = quote.Cut(line, n*width)
+	}
+	return lines
 }
