@@ -14,30 +14,30 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 )
 
-// findProbes returns the move that the harness names, or else the client's methods that only read,
+// findProbes returns the operation that the harness names, or else the client's methods that only read,
 // the plainest first.
-func (c *catalog) findProbes() (probes []*move) {
-	rank := func(m *move) (n int) {
+func (c *catalog) findProbes() (probes []*op) {
+	rank := func(m *op) (n int) {
 		if n = m.required(); !m.last().mayFail() { // it may return at once, with a future
 			n += maxArgs
 		}
 		return n*len(probing) + probing.index(probing.find(m.words))
 	}
-	for _, m := range c.moves {
+	for _, m := range c.ops {
 		switch {
 		case m.kind != nil:
 		case c.probe.match(m.name) != nil:
-			return []*move{m}
+			return []*op{m}
 		case probing.in(m.words) && !m.changes() && !m.lasting && !m.reshapes:
 			probes = append(probes, m)
 		}
 	}
-	slices.SortStableFunc(probes, func(a, b *move) int { return cmp.Compare(rank(a), rank(b)) })
+	slices.SortStableFunc(probes, func(a, b *op) int { return cmp.Compare(rank(a), rank(b)) })
 	return probes
 }
 
-// required returns how many arguments every call of a move has.
-func (m *move) required() (n int) {
+// required returns how many arguments every call of an operation has.
+func (m *op) required() (n int) {
 	for _, a := range m.args {
 		if !a.Optional {
 			n++
@@ -142,11 +142,11 @@ func (e ownError) Unwrap() error { return errLocal }
 const roundTrip = 2 * abi.MinLatency * time.Nanosecond
 
 // probeWith calls a method, and waits for the future that it returns, if it does.
-func (s *session) probeWith(probe *move, machine string) error {
+func (s *session) probeWith(probe *op, machine string) error {
 	none := func(string) (string, bool) { return "", false }
 	began := time.Now()
 	err := s.do(probe, machine, none)
-	for _, m := range s.moves {
+	for _, m := range s.ops {
 		if err == nil && time.Since(began) < roundTrip && m.kind != nil && slices.Contains(probe.makes, m.kind.name) && awaiting.in(m.words) && m.required() == 0 {
 			err = s.do(m, machine, none)
 		}

@@ -17,13 +17,13 @@ import (
 // call has none of its arguments. What cannot be made has no input.
 type input func(*call) reflect.Value
 
-// A span is the arguments of a move from one index to before another.
+// A span is the arguments of an operation from one index to before another.
 type span = operation.Span
 
-// A signature flattens the parameters of one move into arguments.
+// A signature flattens the parameters of one operation into arguments.
 type signature struct {
 	*catalog
-	*move
+	*op
 	args  []cluster.Arg
 	names map[string]bool
 	given []string // the names of the arguments that have the harness's values
@@ -55,9 +55,9 @@ type place struct {
 	nested   bool   // in a constructor
 }
 
-func (c *catalog) addArguments(m *move) {
+func (c *catalog) addArguments(m *op) {
 	for depth := maxDepth; ; depth-- {
-		s := &signature{catalog: c, move: m, names: map[string]bool{}, maxDepth: depth}
+		s := &signature{catalog: c, op: m, names: map[string]bool{}, maxDepth: depth}
 		if s.addChain(); len(s.args) <= maxArgs || depth == 0 {
 			m.args, m.given, m.details = s.args, s.given, operation.Details{Implications: s.implied, Unfilled: s.unfilled}
 			break
@@ -161,7 +161,7 @@ func (s *signature) parameter(t reflect.Type, p place) input {
 	args, skipped := len(s.args), s.skipped
 	in := s.value(t, p)
 	if !p.optional && !p.nested && len(s.args) == args && s.skipped == skipped && s.carriesData(t) {
-		s.unfilled = append(s.unfilled, fmt.Sprintf("%s.%s (%v)", s.move.name, p.path, t))
+		s.unfilled = append(s.unfilled, fmt.Sprintf("%s.%s (%v)", s.op.name, p.path, t))
 	}
 	return in
 }
@@ -209,7 +209,7 @@ func (s *signature) matching(ps *patterns, p place) *pattern {
 	if len(ps.list) == 0 {
 		return nil
 	}
-	return ps.match(s.move.name+"."+p.path, join(p.owner, p.name))
+	return ps.match(s.op.name+"."+p.path, join(p.owner, p.name))
 }
 
 func (s *signature) skips(p place) bool {
@@ -497,7 +497,7 @@ func (s *signature) channel(t reflect.Type, p place) input {
 	}
 }
 
-// delivered notes that the move gets values with some output at a place.
+// delivered notes that the operation gets values with some output at a place.
 func (s *signature) delivered(o *output, p place) *output {
 	if o != nil && p.optional {
 		s.mayMake = union(s.mayMake, o.makes...)

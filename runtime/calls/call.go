@@ -13,7 +13,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 )
 
-// A call is one execution of a move. It lasts as long as its streams and callbacks do.
+// A call is one execution of an operation. It lasts as long as its streams and callbacks do.
 type call struct {
 	*session
 	arguments
@@ -26,12 +26,12 @@ type call struct {
 
 	state   sync.Mutex
 	err     error             // the first
-	inputs  [][]reflect.Value // of each link of its move that was called
+	inputs  [][]reflect.Value // of each link of its operation that was called
 	streams int
 	settled chan struct{} // has a value once a stream has delivered or ended
 }
 
-// arguments are those of a call, by their index in the move.
+// arguments are those of a call, by their index in the operation.
 type arguments struct {
 	texts  []string
 	given  []bool
@@ -65,8 +65,8 @@ func (a *arguments) selector(i int) string {
 	return a.texts[i]
 }
 
-// do makes the call of a move at a machine.
-func (s *session) do(m *move, machine string, lookup func(name string) (string, bool)) error {
+// do makes the call of an operation at a machine.
+func (s *session) do(m *op, machine string, lookup func(name string) (string, bool)) error {
 	c := &call{session: s, arguments: argumentsOf(m.args, lookup), machine: machine, settled: make(chan struct{}, 1)}
 	receiver, err := c.receiverOf(m)
 	if err != nil {
@@ -99,8 +99,8 @@ func (s *session) do(m *move, machine string, lookup func(name string) (string, 
 	return err
 }
 
-// receiverOf returns the handle or the client whose method a move calls.
-func (c *call) receiverOf(m *move) (*handle, error) {
+// receiverOf returns the handle or the client whose method an operation calls.
+func (c *call) receiverOf(m *op) (*handle, error) {
 	if m.kind != nil {
 		return c.awaitHandle(m.kind, c.selector(m.receiver), c.machine)
 	}
@@ -114,8 +114,8 @@ const (
 	streamsLast  = 10
 )
 
-// run calls the methods of a move, and waits a little for the first value of its streams.
-func (c *call) run(m *move, receiver *handle) error {
+// run calls the methods of an operation, and waits a little for the first value of its streams.
+func (c *call) run(m *op, receiver *handle) error {
 	deadline, patience := c.timeout, abandonAfter*c.timeout
 	if m.lasting {
 		deadline *= streamsLast
@@ -146,7 +146,7 @@ func (c *call) run(m *move, receiver *handle) error {
 
 // invokeInTurn waits for the earlier calls of a handle that takes one at a time. A call that has been
 // abandoned keeps its turn until it really returns.
-func (c *call) invokeInTurn(m *move, receiver *handle) error {
+func (c *call) invokeInTurn(m *op, receiver *handle) error {
 	if receiver.turn != nil {
 		select {
 		case receiver.turn <- struct{}{}:
@@ -158,7 +158,7 @@ func (c *call) invokeInTurn(m *move, receiver *handle) error {
 	return c.invoke(m, receiver.value)
 }
 
-func (c *call) invoke(m *move, receiver reflect.Value) error {
+func (c *call) invoke(m *op, receiver reflect.Value) error {
 	results, err := c.results(m, receiver)
 	if err == nil {
 		m.result.take(c, reflect.ValueOf(results))
@@ -166,8 +166,8 @@ func (c *call) invoke(m *move, receiver reflect.Value) error {
 	return err
 }
 
-// results calls the chain of a move, and returns the results of its last method.
-func (c *call) results(m *move, receiver reflect.Value) (results []reflect.Value, _ error) {
+// results calls the chain of an operation, and returns the results of its last method.
+func (c *call) results(m *op, receiver reflect.Value) (results []reflect.Value, _ error) {
 	for _, i := range m.fields {
 		if receiver = reflect.Indirect(receiver).Field(i); isNil(receiver) {
 			return nil, spec.NotCalled{Err: errors.New("the field of the client is nil")}

@@ -61,18 +61,18 @@ func (f *fixture) connect(machine string) (*store, error) {
 	return &store{s, s, &admin{f.journal}, f.journal}, nil
 }
 
-func (f *fixture) move(name string) *move {
+func (f *fixture) op(name string) *op {
 	f.Helper()
-	for _, m := range f.moves {
+	for _, m := range f.ops {
 		if m.name == name {
 			return m
 		}
 	}
-	f.Fatalf("no move %s", name)
+	f.Fatalf("no operation %s", name)
 	return nil
 }
 
-func (f *fixture) arg(m *move, name string) cluster.Arg {
+func (f *fixture) arg(m *op, name string) cluster.Arg {
 	f.Helper()
 	for _, a := range m.args {
 		if a.Name == name {
@@ -88,7 +88,7 @@ func (f *fixture) play(lines ...string) {
 	f.Helper()
 	for i := 0; i < len(lines); i += 2 {
 		words := strings.Fields(lines[i])
-		m, given := f.move(words[0]), map[string]string{"on": "a"}
+		m, given := f.op(words[0]), map[string]string{"on": "a"}
 		for _, word := range words[1:] {
 			pair := strings.SplitN(word, "=", 2)
 			if given[pair[0]] = pair[1]; pair[0] == "on" {
@@ -107,22 +107,22 @@ func (f *fixture) play(lines ...string) {
 	}
 }
 
-func (f *fixture) wantMoves(want string) {
+func (f *fixture) wantOps(want string) {
 	f.Helper()
 	var got []string
-	for _, m := range f.moves {
+	for _, m := range f.ops {
 		got = append(got, strings.TrimSuffix(m.name+"<"+m.needs, "<"))
 	}
 	if !reflect.DeepEqual(got, strings.Fields(want)) {
-		f.Errorf("the moves and their needs are\n%s\nwant\n%s", strings.Join(got, " "), want)
+		f.Errorf("the operations and their needs are\n%s\nwant\n%s", strings.Join(got, " "), want)
 	}
 }
 
-// wantArgs compares the arguments of a move, but for its deadline. Optional ones have a question mark.
+// wantArgs compares the arguments of an operation, but for its deadline. Optional ones have a question mark.
 func (f *fixture) wantArgs(name, want string) {
 	f.Helper()
 	var got []string
-	for _, a := range f.move(name).args {
+	for _, a := range f.op(name).args {
 		if a.Name != "ctx" {
 			got = append(got, a.Name+map[bool]string{true: "?"}[a.Optional])
 		}
@@ -132,9 +132,9 @@ func (f *fixture) wantArgs(name, want string) {
 	}
 }
 
-func TestMoves(t *testing.T) {
+func TestOperations(t *testing.T) {
 	f := newFixture(t, Client{}, storeSource)
-	f.wantMoves(`Close Compact Configure CreateQueue DeleteQueue<Queue Grant Put Revoke<LeaseID Txn.Commit KV.Close Lease.Close
+	f.wantOps(`Close Compact Configure CreateQueue DeleteQueue<Queue Grant Put Revoke<LeaseID Txn.Commit KV.Close Lease.Close
 		Admin.DeleteStatus Admin.Fail Admin.Hang Admin.MemberRemove Admin.Panic Admin.Status Admin.Upload
 		queue.All<queue queue.Broken<queue queue.Close<queue queue.Consume<queue queue.Fetch<queue queue.Link<queue
 		queue.Name<queue queue.Purge<queue Msg.Ack<Msg`)
@@ -143,21 +143,21 @@ func TestMoves(t *testing.T) {
 		cfg.Labels.key? cfg.Labels.value? cfg.Mirror.Name? cfg.Mirror.Sync?
 		cfg.Sources.Name? cfg.Sources.Sync? cfg.Sources.2.Name? cfg.Sources.2.Sync? cfg.Checksum? cfg.Any?`)
 	for name, want := range map[string]string{"cfg.Replicas": "2 1", "cfg.Codec": "Snappy Zstd", "cfg.Small": "1 2 10 -1", "cfg.Mirror.Sync": "true"} {
-		if got := strings.Join(f.arg(f.move("Configure"), name).Values, " "); got != want {
+		if got := strings.Join(f.arg(f.op("Configure"), name).Values, " "); got != want {
 			t.Errorf("%s draws %s, want %s", name, got, want)
 		}
 	}
 	if f.probes[0].name != "Admin.Status" {
 		t.Errorf("the probe is %s", f.probes[0].name)
 	}
-	if getter, write := f.move("queue.Name").weight, f.move("Put").weight; getter*10 > write {
+	if getter, write := f.op("queue.Name").weight, f.op("Put").weight; getter*10 > write {
 		t.Errorf("a getter has the weight %v, and a write %v", getter, write)
 	}
 }
 
 // TestDrawnValues: whatever the search draws is a value of its type.
 func TestDrawnValues(t *testing.T) {
-	for _, m := range newFixture(t, Client{}, storeSource).moves {
+	for _, m := range newFixture(t, Client{}, storeSource).ops {
 		for _, a := range m.args {
 			for _, text := range a.Values {
 				if a.Check != nil && a.Check(text) != nil {
@@ -192,7 +192,7 @@ func TestRefusedArguments(t *testing.T) {
 		{"cfg.Start", "noon", "cannot parse"},
 		{"cfg.Tags", `"x`, "quote"},
 	} {
-		if err := f.arg(f.move("Configure"), c[0]).Check(c[1]); err == nil || !strings.Contains(err.Error(), c[2]) {
+		if err := f.arg(f.op("Configure"), c[0]).Check(c[1]); err == nil || !strings.Contains(err.Error(), c[2]) {
 			t.Errorf("%s=%s: %v, want %q", c[0], c[1], err, c[2])
 		}
 	}
@@ -327,8 +327,8 @@ func TestPatterns(t *testing.T) {
 		Require: []string{"MaxAge"},
 		Values:  map[string][]string{"Name key": {"x"}, "Config.Name": {"y"}, "Mirror": {`{"Name":"m"}`}},
 	}, storeSource)
-	f.wantMoves("Close Compact Configure Put Txn.Commit KV.Close")
-	if f.wantArgs("Put", "key value WithLease?"); f.move("Put").deadline >= 0 {
+	f.wantOps("Close Compact Configure Put Txn.Commit KV.Close")
+	if f.wantArgs("Put", "key value WithLease?"); f.op("Put").deadline >= 0 {
 		t.Error("Put has an argument for its deadline")
 	}
 	f.wantArgs("Configure", "cfg.Name cfg.Replicas cfg.Codec? cfg.MaxAge cfg.Tags? cfg.Mirror?")
@@ -365,7 +365,7 @@ func TestGRPC(t *testing.T) {
 	type services struct{ Watch WatchClient }
 	f := newFixture(t, Client{Connect: func(string) services { return services{watchClient{j}} }})
 	f.journal = j
-	f.wantMoves("Watch.Check Watch.Watch WatchStream.CloseSend<WatchStream WatchStream.Send<WatchStream")
+	f.wantOps("Watch.Check Watch.Watch WatchStream.CloseSend<WatchStream WatchStream.Send<WatchStream")
 	f.wantArgs("Watch.Check", "watchRequest.Key? watchRequest.Cancel.WatchId?")
 	f.play(
 		"Watch.Check watchRequest.Key=k", "check &{k} 0",

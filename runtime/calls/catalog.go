@@ -18,13 +18,13 @@ type catalog struct {
 	*config
 	client  reflect.Type
 	owners  []string // of the packages whose types may be handles
-	moves   []*move
-	probes  []*move // of which servers answer the first that asks them, in the end
+	ops     []*op
+	probes  []*op // of which servers answer the first that asks them, in the end
 	kinds   []*kind
 	pools   []*pool
 	outputs map[reflect.Type]*output
 	words   map[string][]string
-	taken   map[string]bool // names of moves
+	taken   map[string]bool // names of operations
 	seen    []string        // names of methods and fields, for the hint of an error
 	err     error           // the first mistake in the harness's values
 }
@@ -36,8 +36,8 @@ type kind struct {
 	labels []string // that the calls which make one may give it
 }
 
-// A move is a method of the client, of one of its fields, or of a kind of handle.
-type move struct {
+// An op is a method of the client, of one of its fields, or of a kind of handle.
+type op struct {
 	name   string
 	kind   *kind   // of the receiver, or nil
 	fields []int   // that lead from the client to the receiver
@@ -63,7 +63,7 @@ type move struct {
 	reshapes bool // it changes the members of the cluster; a server may then exit
 }
 
-// A link is one call in the chain of a move.
+// A link is one call in the chain of an operation.
 type link struct {
 	function
 	params []string // their names, if the source says them
@@ -71,7 +71,7 @@ type link struct {
 	span   span // of the arguments that have to be given for it to be called; empty if it always is
 }
 
-func (m *move) last() *link { return m.chain[len(m.chain)-1] }
+func (m *op) last() *link { return m.chain[len(m.chain)-1] }
 
 // newCatalog returns a catalog also with the error for a pattern or a value.
 func newCatalog(w Client, machines []string) (*catalog, error) {
@@ -87,12 +87,12 @@ func newCatalog(w Client, machines []string) (*catalog, error) {
 	}
 	c.addParts(parts)
 	// Arguments come after all results, whose identifiers they take. Callbacks may add kinds.
-	for kinds, done := 0, 0; kinds < len(c.kinds) || done < len(c.moves); {
+	for kinds, done := 0, 0; kinds < len(c.kinds) || done < len(c.ops); {
 		if kinds < len(c.kinds) {
 			c.addKind(c.kinds[kinds])
 			kinds++
 		} else {
-			c.addArguments(c.moves[done])
+			c.addArguments(c.ops[done])
 			done++
 		}
 	}
@@ -104,12 +104,12 @@ func (c *catalog) check() error {
 	if c.err != nil {
 		return c.err
 	}
-	if len(c.moves) == 0 {
+	if len(c.ops) == 0 {
 		return fmt.Errorf("%v has no method to call (let Connect return the client's own type, or a pointer to it)", c.client)
 	}
 	names := func() []string {
 		all := c.seen
-		for _, m := range c.moves {
+		for _, m := range c.ops {
 			for _, a := range m.args {
 				all = append(all, m.name+"."+a.Name)
 			}
@@ -196,7 +196,7 @@ func (c *catalog) addParts(parts []part) {
 				continue
 			}
 			l := c.linkOf(f, p.t, from.t)
-			c.addMethod(&move{name: join(p.name, f.name), fields: p.fields}, l, join(nameOf(c.client), from.name, f.name), join(nameOf(from.t), f.name))
+			c.addMethod(&op{name: join(p.name, f.name), fields: p.fields}, l, join(nameOf(c.client), from.name, f.name), join(nameOf(from.t), f.name))
 		}
 	}
 }
@@ -206,7 +206,7 @@ func (c *catalog) addKind(k *kind) {
 		if f.isErr() || f.isChannel() || isStream(k.t) && !slices.Contains(streamMethods, f.name) {
 			continue // the call that makes the handle reads these
 		}
-		c.addMethod(&move{name: join(k.name, f.name), kind: k}, c.linkOf(f, k.t))
+		c.addMethod(&op{name: join(k.name, f.name), kind: k}, c.linkOf(f, k.t))
 	}
 }
 
@@ -219,16 +219,16 @@ func (c *catalog) linkOf(f function, types ...reflect.Type) *link {
 	return l
 }
 
-// addMethod adds the move for a method. If that returns a builder, it adds one for each way to
+// addMethod adds the operation for a method. If that returns a builder, it adds one for each way to
 // finish it: a chain in one step is complete, and shrinks by itself.
-func (c *catalog) addMethod(m *move, l *link, aliases ...string) {
+func (c *catalog) addMethod(m *op, l *link, aliases ...string) {
 	if c.skips(append(aliases, m.name)...) {
 		return
 	}
 	m.chain = []*link{l}
 	setters, finishers := c.builderOf(m, l)
 	if len(finishers) == 0 {
-		c.addMove(m)
+		c.addOp(m)
 	}
 	for _, last := range finishers {
 		finished := *m
@@ -237,7 +237,7 @@ func (c *catalog) addMethod(m *move, l *link, aliases ...string) {
 			finished.chain = append(finished.chain, &link{function: s.function, params: s.params})
 		}
 		finished.chain = append(finished.chain, last)
-		c.addMove(&finished)
+		c.addOp(&finished)
 	}
 }
 
@@ -248,7 +248,7 @@ func (c *catalog) skips(names ...string) bool {
 
 // builderOf returns the methods of the builder that a method returns: those that return it again,
 // in the order of their declarations, and those that may talk to a server.
-func (c *catalog) builderOf(m *move, l *link) (setters, finishers []*link) {
+func (c *catalog) builderOf(m *op, l *link) (setters, finishers []*link) {
 	if len(l.out) != 1 || l.out[0] == c.client || m.kind != nil && l.out[0] == m.kind.t || !c.isHandle(l.out[0]) {
 		return nil, nil
 	}
@@ -277,16 +277,16 @@ func (c *catalog) builderOf(m *move, l *link) (setters, finishers []*link) {
 	return setters, finishers
 }
 
-func (c *catalog) addMove(m *move) {
+func (c *catalog) addOp(m *op) {
 	m.name = unique(m.name, func(name string) bool { return c.taken[name] })
 	m.words, c.taken[m.name] = c.wordsOf(m.last().name), true
 	if m.result = c.resultsOf(m.last().function); m.result != nil {
 		m.makes, m.lasting = m.result.makes, m.result.lasting
 	}
-	c.moves = append(c.moves, m)
+	c.ops = append(c.ops, m)
 }
 
-// isHandle reports whether the methods of values of a type become moves.
+// isHandle reports whether the methods of values of a type become operations.
 func (c *catalog) isHandle(t reflect.Type) bool {
 	if isStream(t) {
 		return hasMethod(t, "Send")

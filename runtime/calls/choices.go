@@ -153,7 +153,7 @@ func (s *signature) oneOption(makers []*constructor, p place) input {
 	}
 	options, arg := map[string]option{}, cluster.Arg{Name: p.path, Optional: true}
 	for _, f := range makers {
-		own := &signature{catalog: s.catalog, move: s.move, names: map[string]bool{}, within: s.within, maxDepth: len(s.within) + 1}
+		own := &signature{catalog: s.catalog, op: s.op, names: map[string]bool{}, within: s.within, maxDepth: len(s.within) + 1}
 		if in := own.construct(f, place{path: f.name, name: f.name, optional: true, nested: true}); in != nil {
 			options[f.name], arg.Values = option{in, own.args}, append(arg.Values, f.name)
 		}

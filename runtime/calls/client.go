@@ -98,13 +98,13 @@ func (w Client) Attach(c *cluster.Cluster) {
 		return
 	}
 	s := newSession(cat, inside, c.MayLeave)
-	for _, m := range cat.moves {
-		move := c.Move(m.name, func(call cluster.Call) error { return s.do(m, call.Machine, call.Lookup) }, m.args...)
-		move.Needs, move.Makes, move.Weight = m.needs, m.makes, m.weight
+	for _, m := range cat.ops {
+		declared := c.Move(m.name, func(request cluster.Call) error { return s.do(m, request.Machine, request.Lookup) }, m.args...)
+		declared.Needs, declared.Makes, declared.Weight = m.needs, m.makes, m.weight
 		details := m.details
 		details.OfClient = true
-		spec.Detail(move, details)
-		spec.SetRare(move, func(arg int) []string { return cat.rareValues(m, arg) })
+		spec.Detail(declared, details)
+		spec.SetRare(declared, func(arg int) []string { return cat.rareValues(m, arg) })
 		inside.Hints = union(inside.Hints, m.needs)
 	}
 	for _, text := range recoveredPanics {

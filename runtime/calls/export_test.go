@@ -11,7 +11,7 @@ func Operations(w Client) (map[string][]cluster.Arg, error) {
 		return nil, err
 	}
 	operations := map[string][]cluster.Arg{}
-	for _, m := range cat.moves {
+	for _, m := range cat.ops {
 		operations[m.name] = m.args
 	}
 	return operations, nil

@@ -22,7 +22,7 @@ func isStream(t reflect.Type) bool {
 	return t.Kind() == reflect.Interface && hasMethod(t, "RecvMsg") && hasMethod(t, "CloseSend")
 }
 
-// streamMethods are those of a stream that become moves. Recv is called all the time.
+// streamMethods are those of a stream that become operations. Recv is called all the time.
 var streamMethods = []string{"Send", "CloseSend", "CloseAndRecv"}
 
 // variantsOf returns the types that a oneof field of a message can have.

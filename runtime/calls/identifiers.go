@@ -84,7 +84,7 @@ func (s *signature) poolsFor(t reflect.Type, at place, words []string) (pools []
 			return slices.Contains(words, p.noun) && (named || isInteger(t) && len(words) == 1)
 		},
 		func(p *pool) bool { return named && slices.Contains(s.wordsOf(at.owner), p.noun) },
-		func(p *pool) bool { return named && slices.Contains(s.wordsOf(s.move.name), p.noun) },
+		func(p *pool) bool { return named && slices.Contains(s.wordsOf(s.op.name), p.noun) },
 		func(p *pool) bool {
 			return named && p.kind == t.Kind() && p.noun != "cluster" && (isInteger(t) || !at.nested)
 		},

@@ -53,7 +53,7 @@ func TestImpliedArguments(t *testing.T) {
 		{routes, "Limit", "", ""},
 	} {
 		words := strings.Fields(tt.step)
-		m := tt.f.move(words[0])
+		m := tt.f.op(words[0])
 		o := operation.Operation{Details: m.details}
 		for _, a := range m.args {
 			o.Args = append(o.Args, operation.Arg{Name: a.Name, Values: a.Values, Optional: a.Optional, Check: a.Check})
@@ -84,7 +84,7 @@ func TestMethodsThatAreNotCalled(t *testing.T) {
 	f := newFixture(t, Client{}, storeSource)
 	f.refusals = 1
 	for _, tt := range []struct {
-		move    string
+		op      string
 		timeout time.Duration
 		called  bool
 	}{
@@ -93,9 +93,9 @@ func TestMethodsThatAreNotCalled(t *testing.T) {
 		{"Admin.Panic", time.Hour, true},
 	} {
 		f.timeout = tt.timeout
-		err := f.do(f.move(tt.move), "a", scenario.Choices{}.Lookup)
+		err := f.do(f.op(tt.op), "a", scenario.Choices{}.Lookup)
 		if err == nil || errors.As(err, new(spec.NotCalled)) == tt.called {
-			t.Errorf("%s returns %#v; want an error that says called = %v", tt.move, err, tt.called)
+			t.Errorf("%s returns %#v; want an error that says called = %v", tt.op, err, tt.called)
 		}
 	}
 }

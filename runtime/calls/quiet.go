@@ -19,7 +19,7 @@ const longestTTL = 12 * time.Second
 
 // noteArguments keeps what a call of the run has sent: its texts, how long its durations last, and its names
 // if it may have had an effect. Each further name makes all views longer.
-func (s *session) noteArguments(m *move, a arguments, mayHaveActed bool) {
+func (s *session) noteArguments(m *op, a arguments, mayHaveActed bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for i, arg := range m.args {

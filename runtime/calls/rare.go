@@ -24,10 +24,10 @@ const nameLengths = 6
 // transporting has the words for what holds a payload. Its limit is often the only one that the payload has.
 var transporting = vocabulary{"request", "message", "msg", "entry", "record"}
 
-// rareValues returns those of a move's argument with some index. Its usual values tell whether it is a name,
+// rareValues returns those of an operation's argument with some index. Its usual values tell whether it is a name,
 // a payload, a size or a count. It has none if the harness has given it its values, as those may be all that
 // the harness allows.
-func (c *catalog) rareValues(m *move, arg int) []string {
+func (c *catalog) rareValues(m *op, arg int) []string {
 	a := m.args[arg]
 	if a.Check == nil || slices.Contains(m.given, a.Name) {
 		return nil

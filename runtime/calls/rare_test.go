@@ -30,7 +30,7 @@ func rareOfShelf(t *testing.T, names []string, limits ...constants.Limit) map[st
 	defer func() { constants.Found = before }()
 	constants.Found.Names, constants.Found.Limits = names, limits
 	f := newFixture(t, Client{Connect: func(string) (shelf, error) { return shelf{}, nil }, Values: map[string][]string{"Owner": {"n0"}}})
-	m, rare := f.move("Create"), map[string][]string{}
+	m, rare := f.op("Create"), map[string][]string{}
 	for i, a := range m.args {
 		rare[nameAfterDot(a.Name)] = f.rareValues(m, i)
 	}

@@ -38,7 +38,7 @@ var (
 
 // assignRoles gives each method its role, and checks the patterns for views.
 func (c *catalog) assignRoles() error {
-	for _, m := range c.moves {
+	for _, m := range c.ops {
 		m.fills = c.seemsToFill(m)
 		m.role = c.roleOf(m)
 		if m.role == reads && !m.returnsData() {
@@ -57,7 +57,7 @@ func (c *catalog) assignRoles() error {
 	return nil
 }
 
-func (c *catalog) roleOf(m *move) role {
+func (c *catalog) roleOf(m *op) role {
 	last := m.last()
 	switch stepsDown := strings.Contains(strings.ToLower(last.name), "stepdown"); {
 	case c.reads.match(m.name) != nil:
@@ -83,19 +83,19 @@ func (c *catalog) roleOf(m *move) role {
 }
 
 // returnsOnlyData reports whether the result of a method is neither a handle nor a stream that may go on for ever.
-func (c *catalog) returnsOnlyData(m *move) bool {
+func (c *catalog) returnsOnlyData(m *op) bool {
 	out := m.data()[0]
 	return (!m.lasting || isReader(out)) && c.kindOf(out) == nil
 }
 
 // looksUp reports whether a method is named like the handle that it returns, as Table(name) is.
-func (c *catalog) looksUp(m *move) bool {
+func (c *catalog) looksUp(m *op) bool {
 	k := c.kindOf(m.data()[0])
 	return k != nil && k != m.kind && nameAfterDot(k.name) == m.last().name
 }
 
 // data returns the types of what a method gives its caller, but for an error.
-func (m *move) data() []reflect.Type {
+func (m *op) data() []reflect.Type {
 	switch f := m.last(); {
 	case m.fills:
 		return f.in[len(f.in)-1:]
@@ -106,10 +106,10 @@ func (m *move) data() []reflect.Type {
 	}
 }
 
-func (m *move) returnsData() bool { return len(m.data()) > 0 && m.data()[0] != errorType }
+func (m *op) returnsData() bool { return len(m.data()) > 0 && m.data()[0] != errorType }
 
 // seemsToFill reports whether a method may read into its last parameter, as Get(key string, into *Entry) error does.
-func (c *catalog) seemsToFill(m *move) bool {
+func (c *catalog) seemsToFill(m *op) bool {
 	f := m.last()
 	if len(f.out) != 1 || !f.mayFail() || len(f.in) == 0 {
 		return false
@@ -124,7 +124,7 @@ func isRequest(t reflect.Type) bool {
 	return vocabulary{"request", "req", "option", "options", "opts", "config", "params", "input"}.in(wordsOf(indirect(t).Name()))
 }
 
-func (m *move) takesPayload() bool {
+func (m *op) takesPayload() bool {
 	return slices.ContainsFunc(m.args, func(a cluster.Arg) bool { return !a.Optional && slices.Contains(a.Values, longPayload) })
 }
 
@@ -161,7 +161,7 @@ func (c *catalog) Spots() (all []view.Spot) {
 			}
 		}
 	}
-	for _, m := range c.moves {
+	for _, m := range c.ops {
 		if m.role == unused || m.role == movesLeader {
 			continue
 		}
@@ -187,7 +187,7 @@ var guesses = map[role]view.Guess{mayRead: view.Likely, mayChange: view.Unlikely
 
 // Guess is part of [view.Client].
 func (s *session) Guess(method string) view.Guess {
-	for _, m := range s.moves {
+	for _, m := range s.ops {
 		if m.name == method {
 			return guesses[m.role]
 		}
@@ -197,7 +197,7 @@ func (s *session) Guess(method string) view.Guess {
 
 // Methods is part of [view.Client].
 func (s *session) Methods() (all, withData []string) {
-	for _, m := range s.moves {
+	for _, m := range s.ops {
 		if all = append(all, m.name); m.returnsData() {
 			withData = append(withData, m.name)
 		}
@@ -207,7 +207,7 @@ func (s *session) Methods() (all, withData []string) {
 
 // MovesLeader is part of [view.Client].
 func (s *session) MovesLeader() bool {
-	return slices.ContainsFunc(s.moves, func(m *move) bool { return m.role == movesLeader })
+	return slices.ContainsFunc(s.ops, func(m *op) bool { return m.role == movesLeader })
 }
 
 // Allows is part of [view.Client].

@@ -7,15 +7,15 @@ import (
 	"strings"
 )
 
-// addResources tells the search which moves follow which, and how often to call them.
+// addResources tells the search which operations follow which, and how often to call them.
 func (c *catalog) addResources() {
 	var nouns []string
-	for _, m := range c.moves {
+	for _, m := range c.ops {
 		if noun := m.creates(); noun != "" && m.last().isRemote() {
 			nouns, m.makes = union(nouns, noun), union(m.makes, noun)
 		}
 	}
-	for _, m := range c.moves {
+	for _, m := range c.ops {
 		switch {
 		case m.kind != nil:
 			m.needs = m.kind.name
@@ -28,17 +28,17 @@ func (c *catalog) addResources() {
 	c.trimMakes()
 }
 
-// trimMakes leaves each move the resources that another one needs. What only the callback of an
+// trimMakes leaves each operation the resources that another one needs. What only the callback of an
 // option gets counts if nothing else makes it.
 func (c *catalog) trimMakes() {
 	needed, made := map[string]bool{}, map[string]bool{}
-	for _, m := range c.moves {
+	for _, m := range c.ops {
 		needed[m.needs] = true
 		for _, resource := range m.makes {
 			made[resource] = true
 		}
 	}
-	for _, m := range c.moves {
+	for _, m := range c.ops {
 		var makes []string
 		for _, resource := range union(m.makes, m.mayMake...) {
 			if needed[resource] && (!made[resource] || slices.Contains(m.makes, resource)) {
@@ -49,13 +49,13 @@ func (c *catalog) trimMakes() {
 	}
 }
 
-// changes reports whether the name of a move says that it changes something.
-func (m *move) changes() bool {
+// changes reports whether the name of an operation says that it changes something.
+func (m *op) changes() bool {
 	return creating.in(m.words) || writing.in(m.words) || changing.in(m.words)
 }
 
-// creates returns the noun in the name of a move such as CreateStream or UserAdd, or "".
-func (m *move) creates() string {
+// creates returns the noun in the name of an operation such as CreateStream or UserAdd, or "".
+func (m *op) creates() string {
 	if !creating.in(m.words) {
 		return ""
 	}
@@ -72,8 +72,8 @@ func (m *move) creates() string {
 }
 
 // objectOf returns the noun for what has to exist before a call: the longest in the name of the
-// move, as of DeleteStream, or else that of a parameter, as of CreateConsumer(stream, config).
-func (c *catalog) objectOf(m *move, nouns []string) (object string) {
+// operation, as of DeleteStream, or else that of a parameter, as of CreateConsumer(stream, config).
+func (c *catalog) objectOf(m *op, nouns []string) (object string) {
 	name, own := title(m.words...), m.creates()
 	for _, noun := range nouns {
 		if own == "" && len(noun) > len(object) && strings.Contains(name, noun) {
@@ -93,23 +93,23 @@ func (c *catalog) dropCycles() {
 	made := map[string]bool{"": true}
 	for grown := true; grown; {
 		n := len(made)
-		for _, m := range c.moves {
+		for _, m := range c.ops {
 			for i := 0; made[m.needs] && i < len(m.makes); i++ {
 				made[m.makes[i]] = true
 			}
 		}
 		grown = len(made) > n
 	}
-	for _, m := range c.moves {
+	for _, m := range c.ops {
 		if !made[m.needs] && m.kind == nil {
 			m.needs = ""
 		}
 	}
 }
 
-// share returns the weight of a move: most for those that change a server, and least for those that
+// share returns the weight of an operation: most for those that change a server, and least for those that
 // seem not to reach one.
-func (c *catalog) share(m *move) float64 {
+func (c *catalog) share(m *op) float64 {
 	delivers := m.lasting
 	for _, k := range c.kinds {
 		delivers = delivers || slices.Contains(m.makes, k.name) && k != m.kind

@@ -98,7 +98,7 @@ func (s *signature) givenValues(t reflect.Type, p place, others []string) []stri
 	}
 	for _, text := range given.values {
 		if err := s.checkText(t, text); err != nil && s.err == nil {
-			s.err = fmt.Errorf("the value %q of %q does not fit %s.%s: %v (change it, or write a longer pattern)", text, given.text, s.move.name, p.path, err)
+			s.err = fmt.Errorf("the value %q of %q does not fit %s.%s: %v (change it, or write a longer pattern)", text, given.text, s.op.name, p.path, err)
 		}
 	}
 	return given.values

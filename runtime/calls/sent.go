@@ -54,7 +54,7 @@ func (s *session) sentIn(text string) string {
 type source struct{ name, object string }
 
 // noteValues keeps the values that a call has sent. A time is as distinctive as a text.
-func (s *session) noteValues(m *move, c *call) {
+func (s *session) noteValues(m *op, c *call) {
 	c.state.Lock()
 	inputs := c.inputs
 	c.state.Unlock()

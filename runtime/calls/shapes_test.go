@@ -26,11 +26,11 @@ func fixtureOf(t *testing.T, w Client, client func(*journal) any) *fixture {
 	return f
 }
 
-// wantUnfilled compares the parameters of all moves of which nothing can be filled.
+// wantUnfilled compares the parameters of all operations of which nothing can be filled.
 func (f *fixture) wantUnfilled(want ...string) {
 	f.Helper()
 	var got []string
-	for _, m := range f.moves {
+	for _, m := range f.ops {
 		got = append(got, m.details.Unfilled...)
 	}
 	if !reflect.DeepEqual(got, want) {
@@ -122,7 +122,7 @@ func TestOpaqueMessages(t *testing.T) {
 		"Lock lockRequest.Expiry.Seconds=2001-02-03T04:05:06Z", "lock n0 until 2001",
 		"Lock lockRequest.Expiry.Seconds=1000", "lock n0 until 1970",
 	)
-	if a := f.arg(f.move("Lock"), "lockRequest.Expiry.Seconds"); !slices.Contains(a.Values, "+10s") || a.Check("soon") == nil {
+	if a := f.arg(f.op("Lock"), "lockRequest.Expiry.Seconds"); !slices.Contains(a.Values, "+10s") || a.Check("soon") == nil {
 		t.Errorf("a Timestamp has the values %q, and Check says %v of a wrong one", a.Values, a.Check("soon"))
 	}
 }
@@ -239,7 +239,7 @@ func (c slowClient) Watch(context.Context) (Watch_WatchClient, error) { return c
 func TestCallsOfAStreamTakeTurns(t *testing.T) {
 	stream := &slowStream{entered: make(chan struct{}, 2), release: make(chan struct{})}
 	f := fixtureOf(t, Client{}, func(j *journal) any { stream.journal = j; return slowClient{stream} })
-	do := func(name string) error { return f.do(f.move(name), "a", scenario.Choices{}.Lookup) }
+	do := func(name string) error { return f.do(f.op(name), "a", scenario.Choices{}.Lookup) }
 	f.play("Watch", "")
 	f.timeout = 100 * time.Millisecond
 	if err := do("WatchStream.Send"); !errors.Is(err, errSilent) {

@@ -48,7 +48,7 @@ func (s *session) Read(into *view.Node, machine string, o *view.Order) {
 // MoveLeader is part of [view.Client]. A method of a handle needs the calls that return it, and so another view.
 func (s *session) MoveLeader(machine string, known *view.Node, o *view.Order) []view.Move {
 	w := s.newCrawl(machine, o)
-	for _, m := range s.moves {
+	for _, m := range s.ops {
 		w.moving = w.moving || m.role == movesLeader && m.kind != nil
 	}
 	if w.moving {
@@ -80,7 +80,7 @@ func (w *crawl) client(into *view.Node) {
 // and get the names and numbers that the earlier ones have returned.
 func (w *crawl) receiver(n *view.Node, h *handle, k *kind, depth int) {
 	methods := w.readsOf(k)
-	slices.SortStableFunc(methods, func(a, b *move) int { return cmp.Compare(w.lastSort(a), w.lastSort(b)) })
+	slices.SortStableFunc(methods, func(a, b *op) int { return cmp.Compare(w.lastSort(a), w.lastSort(b)) })
 	sort.SliceStable(methods, func(i, j int) bool { return !w.doubted[methods[i].name] && w.doubted[methods[j].name] })
 	found, foundFor := new(findings), fixed
 	for _, m := range methods {
@@ -99,8 +99,8 @@ func (w *crawl) receiver(n *view.Node, h *handle, k *kind, depth int) {
 }
 
 // readsOf returns the methods of a kind of handle that a view calls. Nil is the client.
-func (w *crawl) readsOf(k *kind) (methods []*move) {
-	for _, m := range w.moves {
+func (w *crawl) readsOf(k *kind) (methods []*op) {
+	for _, m := range w.ops {
 		if m.kind == k && (m.role == reads || w.learnt[m.name] && m.returnsData()) && !w.Masked[m.name+"()"] {
 			methods = append(methods, m)
 		}
@@ -110,7 +110,7 @@ func (w *crawl) readsOf(k *kind) (methods []*move) {
 
 // moveLeaders calls the methods for that of the client, or of a handle of some kind, with arguments from its answers.
 func (w *crawl) moveLeaders(h *handle, k *kind, answers *view.Node) {
-	for _, m := range w.moves {
+	for _, m := range w.ops {
 		if m.kind != k || m.role != movesLeader || w.Masked[m.name+"()"] {
 			continue
 		}
@@ -130,7 +130,7 @@ func (w *crawl) moveLeaders(h *handle, k *kind, answers *view.Node) {
 }
 
 // call calls a method with a deadline, and passes on its results if it succeeds.
-func (w *crawl) call(m *move, h *handle, args combination, take func(*call, []reflect.Value) error) error {
+func (w *crawl) call(m *op, h *handle, args combination, take func(*call, []reflect.Value) error) error {
 	c := &call{session: w.session, arguments: argumentsOf(m.args, args.lookup), machine: w.machine, connection: h.connection, inView: true}
 	c.ctx, c.cancel = context.WithTimeout(context.Background(), readTimeouts*w.timeout)
 	defer c.cancel()
@@ -152,7 +152,7 @@ func (w *crawl) call(m *move, h *handle, args combination, take func(*call, []re
 const readTimeouts = 2
 
 // read adds the answer to one call.
-func (w *crawl) read(into *view.Node, m *move, h *handle, args combination, depth int) {
+func (w *crawl) read(into *view.Node, m *op, h *handle, args combination, depth int) {
 	n, result, err := w.answer(m, h, args)
 	for i := 0; m.kind == nil && isRefusal(err, w.order.Refusals) && i < len(w.machines); i++ { // only the leader may answer
 		if conn, failed := w.connectionTo(w.machines[i]); failed == nil && w.machines[i] != w.machine {
@@ -182,7 +182,7 @@ func (w *crawl) read(into *view.Node, m *move, h *handle, args combination, dept
 }
 
 // answer makes a call, and returns the node for its results, and the first of them.
-func (w *crawl) answer(m *move, h *handle, args combination) (*view.Node, reflect.Value, error) {
+func (w *crawl) answer(m *op, h *handle, args combination) (*view.Node, reflect.Value, error) {
 	n, first := &view.Node{Field: m.name + "()"}, make(chan reflect.Value, 1)
 	err := w.call(m, h, args, func(c *call, results []reflect.Value) error {
 		if m.fills {

@@ -28,7 +28,7 @@ var limiting = vocabulary{"limit", "max", "maximum"}
 
 const largeLimit = "100"
 
-func (w *crawl) sortOf(m *move, a cluster.Arg) argSort {
+func (w *crawl) sortOf(m *op, a cluster.Arg) argSort {
 	r, _ := w.referenceIn(a.Values[0]) // a text that is no reference has no pool
 	switch _, err := strconv.Atoi(a.Values[0]); {
 	case a.Optional:
@@ -45,7 +45,7 @@ func (w *crawl) sortOf(m *move, a cluster.Arg) argSort {
 	return fixed
 }
 
-func (w *crawl) lastSort(m *move) (last argSort) {
+func (w *crawl) lastSort(m *op) (last argSort) {
 	for _, a := range m.args {
 		last = max(last, w.sortOf(m, a))
 	}
@@ -97,7 +97,7 @@ func (f *findings) numbers() (all []string) {
 }
 
 // valuesOf returns those that a view gives an argument of some sort.
-func (w *crawl) valuesOf(m *move, a cluster.Arg, sort argSort, found *findings) (values []string) {
+func (w *crawl) valuesOf(m *op, a cluster.Arg, sort argSort, found *findings) (values []string) {
 	switch {
 	case sort == asLimit:
 		return []string{largeLimit}
@@ -129,7 +129,7 @@ type namedValue struct {
 }
 
 // combinations returns those with which a method is called. If there are too many, the last names are left out.
-func (w *crawl) combinations(m *move, found *findings) []combination {
+func (w *crawl) combinations(m *op, found *findings) []combination {
 	all := []combination{nil}
 	for _, a := range m.args {
 		sort := w.sortOf(m, a)
@@ -165,7 +165,7 @@ func (c combination) namesObject() bool {
 }
 
 // describe returns a call as "Get(key=n0)". The kind of a handle is left out, as the call before names it.
-func (c combination) describe(m *move) string {
+func (c combination) describe(m *op) string {
 	name, args := m.name, make([]string, len(c))
 	if m.kind != nil {
 		name = strings.TrimPrefix(name, m.kind.name+".")

@@ -123,7 +123,7 @@ func TestViewOfReadersAndGivenNames(t *testing.T) {
 	if f.Guess("Export") != view.Likely || f.Guess("ObjectTransaction") != view.Unlikely {
 		t.Error("only Export is likely to read")
 	}
-	for _, m := range f.moves {
+	for _, m := range f.ops {
 		if m.name == "Drop" {
 			f.noteArguments(m, argumentsOf(m.args, combination{{name: "name", value: "y"}}.lookup), true)
 		}

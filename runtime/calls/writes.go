@@ -19,7 +19,7 @@ import (
 // A streak is the latest successful calls about one object, which are all of one method.
 type streak struct {
 	object   string
-	move     *move        // the method, or nil after a failure
+	op       *op          // the method, or nil after a failure
 	calls    []string     // as text
 	repeated *combination // the arguments of the latest call that has repeated an earlier call, or nil
 }
@@ -36,14 +36,14 @@ func (s *session) streakOf(object string) *streak {
 }
 
 // noteWrite updates the streak of a call's object when the call has ended with err.
-func (s *session) noteWrite(m *move, c *call, err error) {
+func (s *session) noteWrite(m *op, c *call, err error) {
 	if m.role == reads {
 		return
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	st := s.streakOf(c.label)
-	isSameMethod := st.move == m
+	isSameMethod := st.op == m
 	if err != nil {
 		if isSameMethod || isSilence(err) { // a call without an answer may have changed the object
 			*st = streak{object: c.label}
@@ -51,7 +51,7 @@ func (s *session) noteWrite(m *move, c *call, err error) {
 		return
 	}
 	if !isSameMethod {
-		*st = streak{object: c.label, move: m}
+		*st = streak{object: c.label, op: m}
 	}
 	var args combination
 	for i, a := range m.args {
@@ -79,7 +79,7 @@ func (s *session) Writes(o *view.Order) (all []view.Write) {
 		if st.repeated == nil {
 			continue
 		}
-		m := st.move
+		m := st.op
 		isOfClient := m.kind == nil // and not of a handle that another call has returned
 		isRepeatable := isOfClient && m.role != movesLeader && !m.lasting && !m.last().ends()
 		if isRepeatable && !slices.Contains(o.Fields, m.name+"()") { // the method is not masked
@@ -100,7 +100,7 @@ func (s *session) repeat(st *streak, o *view.Order) (err error) {
 		conn, err = s.connectionTo(machine)
 		if err == nil {
 			client := conn.handle()
-			err = s.newCrawl(machine, o).call(st.move, client, *st.repeated, func(*call, []reflect.Value) error { return nil })
+			err = s.newCrawl(machine, o).call(st.op, client, *st.repeated, func(*call, []reflect.Value) error { return nil })
 		}
 		// NotCalled means that a handle among the arguments is gone, which is not the server's failure.
 		if err == nil || errors.As(err, new(spec.NotCalled)) {

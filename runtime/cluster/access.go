@@ -9,8 +9,8 @@ import (
 
 // This is what package calls needs: a cluster's inside.
 func init() {
-	spec.Detail = func(move any, d operation.Details) { move.(*Move).details = d }
-	spec.SetRare = func(move any, rare func(int) []string) { move.(*Move).rare = rare }
+	spec.Detail = func(op any, d operation.Details) { op.(*Move).details = d }
+	spec.SetRare = func(op any, rare func(int) []string) { op.(*Move).rare = rare }
 	spec.Access = func(cluster any) (*spec.Spec, func(error)) {
 		c := cluster.(*Cluster)
 		return &c.spec, c.refuse

@@ -99,13 +99,13 @@ type Cluster struct {
 	// what should survive a crash, such as an in-memory store.
 	OneProcess bool
 
-	spec     spec.Spec
-	env      []variable
-	upgrades []variable
-	volumes  []volume
-	heard    map[string][]Message
-	moves    []*Move
-	running  *player.Harness // in the process of machine 0
+	spec       spec.Spec
+	env        []variable
+	upgrades   []variable
+	volumes    []volume
+	heard      map[string][]Message
+	operations []*Move
+	running    *player.Harness // in the process of machine 0
 
 	chosen    func() scenario.Choices // the settings of the run
 	described bool                    // the harness function has returned

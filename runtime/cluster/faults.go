@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/refusal"
 )
@@ -28,7 +28,7 @@ const (
 	Kill      = Faults(fault.Kill)      // a process ends, at any time or soon after a rare operation; its files stay
 	Power     = Faults(fault.Power)     // like Kill, and writes that were not synced may be lost
 	Pause     = Faults(fault.Pause)     // a machine, or one of its goroutines, stands still for a while
-	Cut       = Faults(fault.Cut)       // packets are lost, all or some, between some machines, perhaps one way only; connections break
+	Cut       = Faults(fault.Partition) // packets are lost, all or some, between some machines, perhaps one way only; connections break
 	Slow      = Faults(fault.Slow)      // packets or disks take longer; see also [Cluster.NoJitter]
 	Disk      = Faults(fault.Disk)      // a disk is full, or fails to write
 	Clock     = Faults(fault.Clock)     // a wall clock is wrong; few systems promise anything then
@@ -96,10 +96,10 @@ func (c *Cluster) limitFaults() error {
 		return fmt.Errorf("faults for machine %q, which is not there (%s)", unknown[0], refusal.Choices(unknown[0], "write one of", s.Roster()))
 	}
 	switch d := c.LongestOutage; {
-	case d > schedule.MaxOutage:
-		return fmt.Errorf("LongestOutage is %v (write at most %v)", d, schedule.MaxOutage)
+	case d > scope.MaxOutage:
+		return fmt.Errorf("LongestOutage is %v (write at most %v)", d, scope.MaxOutage)
 	case d == 0:
-		s.LongestOutage, s.DefaultOutage = schedule.DefaultOutage, true
+		s.LongestOutage, s.DefaultOutage = scope.DefaultOutage, true
 	case d > 0:
 		s.LongestOutage = d
 	}

@@ -2,7 +2,11 @@
 
 package cluster
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+)
 
 func TestFaultsMeant(t *testing.T) {
 	const first = Kill | Power | Pause | Cut | Slow | Disk | Clock
@@ -31,7 +35,7 @@ func TestFaultsMeant(t *testing.T) {
 		if cluster.spec.DefaultFaults != (c.written == DefaultFaults) {
 			t.Errorf("%b: the default is used: %v", c.written, cluster.spec.DefaultFaults)
 		}
-		if cluster.spec.Schedules().Layout().Kinds[0].Share() == 0 {
+		if schedule.Layout(cluster.spec.Scope()).Kinds[0].Share() == 0 {
 			t.Errorf("%b leaves no kind of event, not even a wait", c.written)
 		}
 	}

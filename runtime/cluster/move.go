@@ -35,7 +35,7 @@ func (c *Cluster) Move(name string, do func(Call) error, args ...Arg) *Move {
 		misused(errors.New("Move during a run (call it in the function for Fuzz)"))
 	}
 	m := &Move{name: name, do: do, args: args}
-	c.moves = append(c.moves, m)
+	c.operations = append(c.operations, m)
 	return m
 }
 
@@ -68,7 +68,7 @@ type Move struct {
 	do      func(Call) error
 	args    []Arg
 	details operation.Details
-	rare    func(arg int) []string // nil unless package calls has made the move
+	rare    func(arg int) []string // nil unless package calls has made the operation
 }
 
 // An Arg is an argument of an operation. [OneOf] and [Between] return the common kinds.
@@ -130,8 +130,8 @@ func Between(name string, least, most int) Arg {
 type Call struct {
 	Machine string // the server to which the operation should be sent
 
-	move  *operation.Operation
-	given scenario.Choices
+	operation *operation.Operation
+	given     scenario.Choices
 }
 
 // Lookup returns the value of an argument, and reports whether it has one.
@@ -139,9 +139,9 @@ func (c Call) Lookup(name string) (value string, ok bool) {
 	if value, ok := c.given.Lookup(name); ok {
 		return value, true
 	}
-	a := c.move.Arg(name)
+	a := c.operation.Arg(name)
 	if a == nil {
-		misused(fmt.Errorf("operation %q has no argument %q (add it to the call of Move)", c.move.Name, name))
+		misused(fmt.Errorf("operation %q has no argument %q (add it to the call of Move)", c.operation.Name, name))
 	}
 	if a.Optional {
 		return "", false
@@ -176,7 +176,7 @@ func (c Call) Duration(name string) (d time.Duration) {
 func (c Call) parse(name string, parse func(text string) error) {
 	if text, ok := c.Lookup(name); ok {
 		if err := parse(text); err != nil {
-			misused(fmt.Errorf("argument %q of operation %q: %v (give it values of that type)", name, c.move.Name, err))
+			misused(fmt.Errorf("argument %q of operation %q: %v (give it values of that type)", name, c.operation.Name, err))
 		}
 	}
 }
@@ -192,8 +192,8 @@ func (c *Cluster) Setup(do func() error) {
 	c.spec.Setup = append(c.spec.Setup, do)
 }
 
-// addMoves checks the moves, and adds them to the operations.
-func (c *Cluster) addMoves() error {
+// addOperations checks the operations of Move, and adds them to the spec.
+func (c *Cluster) addOperations() error {
 	if machine, _ := player.Machine(); machine > 0 {
 		return nil // a server calls none, and package calls has left out its own
 	}
@@ -201,13 +201,13 @@ func (c *Cluster) addMoves() error {
 	for _, o := range c.spec.Operations {
 		taken[o.Name] = true
 	}
-	for _, m := range c.moves {
+	for _, m := range c.operations {
 		for _, resource := range m.Makes {
 			made[resource] = true
 		}
 	}
-	sort.SliceStable(c.moves, func(i, j int) bool { return !c.moves[i].Numbered && c.moves[j].Numbered })
-	for _, m := range c.moves {
+	sort.SliceStable(c.operations, func(i, j int) bool { return !c.operations[i].Numbered && c.operations[j].Numbered })
+	for _, m := range c.operations {
 		for n, stem := 2, m.name; m.Numbered && taken[m.name]; n++ {
 			m.name = stem + strconv.Itoa(n)
 		}
@@ -267,6 +267,6 @@ func (m *Move) operation() spec.Operation {
 		o.Args[i] = operation.Arg{Name: a.Name, Values: a.Values, Optional: a.Optional, Check: a.Check, Rare: m.rareValues(i)}
 	}
 	return spec.Operation{Operation: o, Searched: true, Do: func(machine string, args scenario.Choices) error {
-		return m.do(Call{Machine: machine, move: &o, given: args})
+		return m.do(Call{Machine: machine, operation: &o, given: args})
 	}}
 }

@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-func TestWrongMovesAndSettings(t *testing.T) {
+func TestWrongOperationsAndSettings(t *testing.T) {
 	do := func(Call) error { return nil }
 	for want, describe := range map[string]func(c *Cluster){
 		`operation "x": the name is taken`:   func(c *Cluster) { c.Operation("x", func(string) {}); c.Move("x", do) },

@@ -10,7 +10,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/constants"
 )
 
-// rareValues returns the values from the servers' constants for the move's argument with some index. Only
+// rareValues returns the values from the servers' constants for the operation's argument with some index. Only
 // a search needs them, so the processes of a run do not spend time on them.
 func (m *Move) rareValues(i int) []string {
 	if machine, _ := player.Machine(); machine >= 0 {

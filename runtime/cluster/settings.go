@@ -11,7 +11,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/settings"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -30,7 +30,7 @@ import (
 // Call Choose in the function that you pass to [Fuzz]. Anything but OneProcess may depend on the
 // result: a flag, a line of configuration, the number of machines or clients, or further settings.
 func (c *Cluster) Choose(name string, values ...string) string {
-	return c.choose(schedule.Setting{Name: name, Values: values})
+	return c.choose(scope.Setting{Name: name, Values: values})
 }
 
 // ChooseInt is [Cluster.Choose] for numbers.
@@ -50,10 +50,10 @@ func (c *Cluster) ChooseBool(name string) bool { return c.Choose(name, "false", 
 // unless -set or a scenario says otherwise. Use it for a variant that is not meant to pass, such as
 // a server without fsync.
 func (c *Cluster) Option(name string, values ...string) string {
-	return c.choose(schedule.Setting{Name: name, Values: values, Manual: true})
+	return c.choose(scope.Setting{Name: name, Values: values, Manual: true})
 }
 
-func (c *Cluster) choose(s schedule.Setting) string {
+func (c *Cluster) choose(s scope.Setting) string {
 	switch known := c.spec.Setting(s.Name); {
 	case known != nil && strings.Join(known.Values, "\x00") == strings.Join(s.Values, "\x00"):
 		return known.Value

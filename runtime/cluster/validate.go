@@ -99,7 +99,7 @@ func (c *Cluster) complete() error {
 	if err := c.checkVolumes(); err != nil {
 		return err
 	}
-	if err := c.addMoves(); err != nil {
+	if err := c.addOperations(); err != nil {
 		return err
 	}
 	if err := c.checkPatterns(); err != nil {

@@ -156,7 +156,7 @@ func (w *Network) Reorder(link, k int) {
 // and nothing else: a one-way partition. The sets are bit masks.
 func (w *Network) Partition(from, to uint32) {
 	if all := uint32(1)<<uint(w.n) - 1; narrate.On() && from&all != 0 && to&all != 0 {
-		narrate.Change(narrate.Cut, from&all, to&all)
+		narrate.Change(narrate.Partition, from&all, to&all)
 	}
 	for i := 0; i < w.n; i++ {
 		if from>>uint(i)&1 != 0 {

@@ -98,8 +98,8 @@ const maxAmount = 5
 func (b *bank) transferring() step {
 	last := b.Accounts - 1
 	args := []cluster.Arg{cluster.Between("from", 0, last), cluster.Between("to", 0, last), cluster.Between("amount", 1, maxAmount)}
-	return step{name: "transfer", args: args, choose: func(call cluster.Call, _ *client) action {
-		t := transfer{from: call.Int("from"), to: call.Int("to"), amount: call.Int("amount")}
+	return step{name: "transfer", args: args, choose: func(request cluster.Call, _ *client) action {
+		t := transfer{from: request.Int("from"), to: request.Int("to"), amount: request.Int("amount")}
 		if t.to == t.from {
 			t.to = (t.to + 1) % b.Accounts
 		}

@@ -56,7 +56,7 @@ func newDriver(c Cluster, name string, o Options) *driver {
 		d.inside, _ = spec.Access(c)
 		d.sessions = &d.inside.Sessions
 	}
-	_, hasSteps := c.(mover)
+	_, hasSteps := c.(declarer)
 	d.require(hasSteps || !o.OnlySteps, "OnlySteps is set, but the cluster has no steps (attach it to a *cluster.Cluster)")
 	d.require(d.inside != nil || o.Progress == 0, "Progress is set, but the cluster does not report its faults (attach it to a *cluster.Cluster)")
 	if o.Progress > 0 && c.(*cluster.Cluster).Choose(progressSetting, "on", "off") == "off" {

@@ -73,8 +73,8 @@ func (r *register) anyKey() *key { return r.keys[intn(len(r.keys))] }
 func (r *register) onKey(name string, choose func(*key) action) step {
 	return step{
 		name: name, args: []cluster.Arg{cluster.OneOf("key", r.names...)}, lacking: "no value of the key is known",
-		choose: func(call cluster.Call, _ *client) action {
-			return choose(r.keys[slices.Index(r.names, call.Text("key"))])
+		choose: func(request cluster.Call, _ *client) action {
+			return choose(r.keys[slices.Index(r.names, request.Text("key"))])
 		},
 	}
 }

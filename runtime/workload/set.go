@@ -53,9 +53,9 @@ const addedValue = "a value of a workload's set"
 // removal is the step "remove". It names its value by age, as the numbers of values change
 // when a scenario shrinks.
 func (s Set) removal(l *ledger) step {
-	choose := func(call cluster.Call, _ *client) action {
+	choose := func(request cluster.Call, _ *client) action {
 		var chosen *entry
-		newest := call.Text("value") == "newest"
+		newest := request.Text("value") == "newest"
 		for _, e := range l.acked {
 			if e.removed == nil && (chosen == nil || newest) {
 				chosen = e

@@ -13,8 +13,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 )
 
-// A mover is a [Cluster] that has steps.
-type mover interface {
+// A declarer is a [Cluster] that has steps.
+type declarer interface {
 	Move(name string, do func(cluster.Call) error, args ...cluster.Arg) *cluster.Move
 }
 
@@ -36,14 +36,14 @@ type step struct {
 
 // offer adds a step that the team's clients carry out.
 func (t *team) offer(s step) {
-	c, ok := t.cluster.(mover)
+	c, ok := t.cluster.(declarer)
 	if !ok || len(t.clients) == 0 {
 		return
 	}
 	if s.suits == nil {
 		s.suits = anyClient
 	}
-	m := c.Move(s.name, func(call cluster.Call) error { return t.call(&s, call) }, s.args...)
+	m := c.Move(s.name, func(request cluster.Call) error { return t.call(&s, request) }, s.args...)
 	m.Numbered, m.Background, m.Needs = true, !t.OnlySteps, s.needs
 	if t.inside != nil {
 		spec.Detail(m, operation.Details{OfWorkload: true, Servers: t.Machines})
@@ -56,18 +56,18 @@ func (t *team) offer(s step) {
 	}
 }
 
-func (t *team) call(s *step, call cluster.Call) error {
+func (t *team) call(s *step, request cluster.Call) error {
 	player.Supersede()
 	c := t.borrow(s.suits, patience)
 	if c == nil {
 		return notCalled("no %s is free to %s within %v", t.role, s.name, patience)
 	}
 	defer t.rest(c)
-	do := s.choose(call, c)
+	do := s.choose(request, c)
 	if do == nil {
 		return notCalled("%s", s.lacking)
 	}
-	return t.at(route{c, call.Machine}, do).err
+	return t.at(route{c, request.Machine}, do).err
 }
 
 // notCalled returns the error of a step that cannot make its operation, and so has no effect.

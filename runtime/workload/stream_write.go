@@ -42,19 +42,19 @@ func (s *stream) onPartition(name string, choose func(cluster.Call, *partition) 
 	if last > 0 {
 		args = append(args, cluster.Between("partition", 0, last))
 	}
-	return step{name: name, args: args, needs: publishedMessage, lacking: noMessage, choose: func(call cluster.Call, _ *client) action {
+	return step{name: name, args: args, needs: publishedMessage, lacking: noMessage, choose: func(request cluster.Call, _ *client) action {
 		p := s.partitions[0]
 		if last > 0 {
-			p = s.partitions[call.Int("partition")]
+			p = s.partitions[request.Int("partition")]
 		}
-		return choose(call, p)
+		return choose(request, p)
 	}}
 }
 
 // deleteStep names its message by age, as offsets change when a scenario shrinks.
-func (s *stream) deleteStep(call cluster.Call, p *partition) action {
+func (s *stream) deleteStep(request cluster.Call, p *partition) action {
 	var chosen *record
-	newest := call.Text("message") == "newest"
+	newest := request.Text("message") == "newest"
 	for _, r := range p.untrimmed() {
 		if r.deleted == nil && (chosen == nil || newest) {
 			chosen = r
@@ -66,12 +66,12 @@ func (s *stream) deleteStep(call cluster.Call, p *partition) action {
 	return func(at route) *op { return s.delete(at, chosen) }
 }
 
-func (s *stream) trimStep(call cluster.Call, p *partition) action {
+func (s *stream) trimStep(request cluster.Call, p *partition) action {
 	if len(p.records) == 0 {
 		return nil
 	}
 	before := p.records[0].offset
-	if i := len(p.records) - call.Int("keep"); i == len(p.records) {
+	if i := len(p.records) - request.Int("keep"); i == len(p.records) {
 		before = p.end()
 	} else if i > 0 {
 		before = p.records[i].offset

@@ -95,10 +95,10 @@ func (t *transactor) planned(name string, writes bool) step {
 	for len(args) < mostMicroOps {
 		args = append(args, cluster.OneOf(fmt.Sprint("op", len(args)+1), append([]string{"none"}, names...)...))
 	}
-	return step{name: name, args: args, choose: func(call cluster.Call, _ *client) action {
+	return step{name: name, args: args, choose: func(request cluster.Call, _ *client) action {
 		var plan []intent
 		for _, arg := range args {
-			if chosen, ok := choices[call.Text(arg.Name)]; ok {
+			if chosen, ok := choices[request.Text(arg.Name)]; ok {
 				plan = append(plan, intent{t.live[chosen.place], chosen.writes})
 			}
 		}

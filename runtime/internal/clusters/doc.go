@@ -5,7 +5,8 @@
 //
 //	spec       what the harness has declared
 //	operation  the operations that it hands to the search
-//	schedule   what a search may choose, and the decoding of bytes
+//	scope      what a search may choose
+//	schedule   the conversion of an input of bytes into a scenario
 //	compiled   a scenario with all its names looked up
 //
 // These make a run:

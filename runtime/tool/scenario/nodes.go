@@ -17,8 +17,8 @@ import (
 // p.word peeks at the next word, and p.take consumes it. p.fail keeps only the first error and discards the rest of the
 // line, so a function need not return after calling it.
 
-// firstNodeVerb is above all verbs of clusters, which are indexes into fault.Moves. The verbs of nodes stay out of that
-// table, because the search of a cluster draws from it.
+// firstNodeVerb is above all verbs of clusters, which are indexes into fault.Actions. The verbs of nodes stay out of
+// that table, because the search of a cluster draws from it.
 const firstNodeVerb = 100
 
 // The verbs that only nodes have.
@@ -45,8 +45,8 @@ const (
 	Impersonate // lets a message arrive as one of another node
 )
 
-// nodeMoves has the syntax of the verbs that only nodes have.
-var nodeMoves = [...]fault.Move{
+// nodeActions has the syntax of the verbs that only nodes have.
+var nodeActions = [...]fault.Action{
 	Deliver - firstNodeVerb:   {Syntax: fault.Syntax{Verb: "deliver", Link: "to", Example: "deliver a to b"}},
 	Lose - firstNodeVerb:      {Syntax: fault.Syntax{Verb: "lose", Link: "to", Example: "lose a to b"}},
 	Duplicate - firstNodeVerb: {Syntax: fault.Syntax{Verb: "duplicate", Link: "to", Example: "duplicate a to b"}},

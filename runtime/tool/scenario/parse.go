@@ -244,7 +244,7 @@ func (p *parser) misfit(s *Step) string {
 // windowActions lists the actions that a window takes.
 func windowActions() string {
 	var all []string
-	for _, m := range fault.Moves {
+	for _, m := range fault.Actions {
 		if m.InWindow != 0 {
 			all = append(all, m.Verb+" it")
 		}
@@ -430,7 +430,7 @@ func (p *parser) verb() Verb {
 }
 
 // part reads the word that introduces a part of an action, and reports whether it is there.
-func (p *parser) part(word string, f *fault.Move) bool {
+func (p *parser) part(word string, f *fault.Action) bool {
 	if word == "" || f.Optional {
 		return p.take(word)
 	}

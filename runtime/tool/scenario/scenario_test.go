@@ -230,7 +230,7 @@ func TestVerbsHaveTheirRows(t *testing.T) {
 			t.Errorf("verb %d is %v, want %s", int(verb), verb, word)
 		}
 	}
-	for v, m := range fault.Moves {
+	for v, m := range fault.Actions {
 		s, err := Parse([]byte("ijongo scenario 1\nwhen elected: " + m.Example))
 		if err != nil {
 			t.Errorf("%s: %v", m.Example, err)

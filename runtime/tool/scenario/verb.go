@@ -37,16 +37,16 @@ const (
 )
 
 // move returns the verb's row in the table of moves.
-func (v Verb) move() *fault.Move {
+func (v Verb) move() *fault.Action {
 	if v >= Deliver {
-		return &nodeMoves[v-Deliver]
+		return &nodeActions[v-Deliver]
 	}
-	return &fault.Moves[v]
+	return &fault.Actions[v]
 }
 
 // clusterVerbs returns the verbs of version 1.
 func clusterVerbs() (all []Verb) {
-	for v := range fault.Moves {
+	for v := range fault.Actions {
 		all = append(all, Verb(v))
 	}
 	return all

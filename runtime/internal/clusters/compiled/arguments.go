@@ -56,8 +56,8 @@ func (c *Compiler) choices(out *Packed, all scenario.Choices, what string) {
 	out.pack(all)
 }
 
-// call looks up the operation of a step, and checks its arguments.
-func (c *Compiler) call(out *Step, a *scenario.Action, at scenario.Pos) {
+// request looks up the operation of a step, and checks its arguments.
+func (c *Compiler) request(out *Step, a *scenario.Action, at scenario.Pos) {
 	i := c.OperationIndex(a.Name)
 	if out.Amount = int64(i); i < 0 {
 		c.fail(at, "no operation %q (%s; Cluster.Move adds one)", a.Name, refusal.Choices(a.Name, "the harness has", c.OperationNames()))

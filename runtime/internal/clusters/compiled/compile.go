@@ -3,14 +3,16 @@
 package compiled
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
@@ -43,12 +45,12 @@ func Compile(c *spec.Spec, s *scenario.Scenario) (*Script, *scenario.Error) {
 	k.out.Settings = Settings{
 		Seed: s.Seed, Watch: abi.Watch{Visits: s.Watch, Values: s.Watch}, Callers: s.Watch, Budgeted: s.Watch,
 		NearSteps: s.NearSteps, Sticky: s.Sticky, QuietOutages: s.QuietOutages, Ready: s.Ready,
-		Think: or(s.Think, defaultThink), Until: or(s.Until, c.Startup+schedule.LeastTime), Timeout: TimeoutOf(s),
+		Think: cmp.Or(s.Think, defaultThink), Until: cmp.Or(s.Until, c.Startup+scope.LeastTime), Timeout: TimeoutOf(s),
 	}
 	k.choices(&k.out.Chosen, c.BriefSettings(s.Set), "settings")
 	if k.out.Views = ViewsOf(c, s); k.out.Views != 0 && len(c.Views) == 0 {
 		k.fail(scenario.Pos{Line: 1, Col: 1}, "the line \"views\" "+needsViews)
-	} else if k.out.Views&view.Leader != 0 && !c.Schedules().MovesLeader {
+	} else if k.out.Views&view.Leader != 0 && !c.Scope().MovesLeader {
 		k.fail(scenario.Pos{Line: 1, Col: 1}, "\"views leader\" needs a method that moves the leader (name one in Neutral of calls.Client)")
 	}
 	k.steps(s.Steps, 0)
@@ -61,7 +63,7 @@ const needsViews = "needs a calls.Client without NoViews (add one to the harness
 // ViewsOf returns the changes with which the run of a scenario ends.
 func ViewsOf(c *spec.Spec, s *scenario.Scenario) (all view.Change) {
 	if s.Views == nil && len(c.Views) > 0 {
-		return c.Schedules().Changes()
+		return c.Scope().Changes()
 	}
 	for _, word := range s.Views {
 		all |= view.Named(word)
@@ -70,7 +72,7 @@ func ViewsOf(c *spec.Spec, s *scenario.Scenario) (all view.Change) {
 }
 
 // TimeoutOf returns how long a step of a scenario waits for its trigger.
-func TimeoutOf(s *scenario.Scenario) time.Duration { return or(s.Timeout, scenario.DefaultTimeout) }
+func TimeoutOf(s *scenario.Scenario) time.Duration { return cmp.Or(s.Timeout, scenario.DefaultTimeout) }
 
 // Rewrite replaces the steps of a script for a variant of the cluster, from one on.
 func (c *Compiler) Rewrite(variant *spec.Spec, out *Script, steps []scenario.Step, from int) *scenario.Error {
@@ -115,18 +117,11 @@ func (c *Compiler) likeTarget(t Target) spec.Set {
 // steps compiles a scenario's steps from one on.
 func (c *Compiler) steps(steps []scenario.Step, from int) {
 	for i := from; i < len(steps); i++ {
-		c.out.Steps[i] = Step{Number: i, Seed: stepSeed(c.out.Seed, steps[i].Seed)}
+		c.out.Steps[i] = Step{Number: i, Seed: ijon.HashUint(c.out.Seed, steps[i].Seed)}
 		c.step(&c.out.Steps[i], &steps[i])
 		c.out.Steps[i].Pause = steps[i].When != nil && !steps[i].When.Window() // a long chain is no hang
 	}
 	c.out.Length = len(steps)
-}
-
-func or(d, otherwise time.Duration) time.Duration {
-	if d == 0 {
-		return otherwise
-	}
-	return d
 }
 
 func (c *Compiler) fail(at scenario.Pos, format string, args ...any) {
@@ -161,8 +156,8 @@ func (c *Compiler) step(out *Step, s *scenario.Step) {
 }
 
 func (c *Compiler) action(out *Step, a *scenario.Action, at scenario.Pos) {
-	m := &fault.Moves[a.Verb]
-	out.Verb, out.Lasts, out.Amount = a.Verb, a.For, int64(or(a.By, m.Deadline))
+	m := &fault.Actions[a.Verb]
+	out.Verb, out.Lasts, out.Amount = a.Verb, a.For, int64(cmp.Or(a.By, m.Deadline))
 	if m.Unit == fault.Share {
 		out.Amount = int64(a.Loss)
 	} else if m.Has(fault.Seeded) && a.Losing != "" {
@@ -192,7 +187,7 @@ func (c *Compiler) action(out *Step, a *scenario.Action, at scenario.Pos) {
 	case fault.Version:
 		c.version(a.Name, out.Target, at)
 	case fault.Operation:
-		c.call(out, a, at)
+		c.request(out, a, at)
 	}
 }
 

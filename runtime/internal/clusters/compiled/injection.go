@@ -38,7 +38,7 @@ const (
 
 // Faults returns those of a step that acts at some time, on some machines.
 func (s *Step) Faults(at time.Duration, from, to spec.Set) []Injection {
-	m := s.Move()
+	m := s.Action()
 	f := Injection{Kind: m.Kind, Traits: m.Traits, From: from, To: to, At: at, Until: s.End(at), Arg: uint64(s.Amount), Lasts: s.Lasts}
 	switch {
 	case s.Cue == RareWindow || s.Cue == AimedWindow:

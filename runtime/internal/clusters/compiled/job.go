@@ -6,15 +6,12 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"os"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
-	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
-	"github.com/ijongo/ijongo/runtime/internal/common/view"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -33,23 +30,14 @@ type Job struct {
 // Prepare reads an input: a schedule, or the text of a scenario.
 func Prepare(v *spec.Variants, input []byte) (*Job, *scenario.Error) {
 	j := &Job{Event: func(time.Duration) int { return 0 }, Written: scenario.Is(input)}
-	var mistake *scenario.Error
+	var err error
 	if j.Written {
-		var err error
-		if j.Scenario, err = scenario.Parse(input); errors.As(err, &mistake) {
+		j.Scenario, err = scenario.Parse(input)
+		if mistake, ok := errors.AsType[*scenario.Error](err); ok {
 			return j, mistake
 		}
-	} else {
-		c, err := v.Draw(schedule.SettingsOf(input))
-		if err != nil {
-			return j, scenario.Pos{}.Errorf("%v", err)
-		}
-		s := c.Schedules().Decode(input)
-		j.Scenario, j.Event = s.Scenario(), s.EventAt
-		j.Scenario.Date = os.Getenv(abi.EnvDate)
-		if len(c.Views) > 0 { // bytes have no word for them
-			j.Scenario.Views = []string{view.None}
-		}
+	} else if j.Scenario, j.Event, err = schedule.Convert(v, input); err != nil {
+		return j, scenario.Pos{}.Errorf("%v", err)
 	}
 	return j, j.Compile(v)
 }
@@ -75,7 +63,7 @@ func (j *Job) PrefixKeys() []string {
 	settings.Until, settings.Views = 0, 0 // are read after the last step
 	fmt.Fprintln(h, settings, j.Scenario.Date)
 	for _, step := range j.Scenario.Steps {
-		if fault.Moves[step.Verb].Has(fault.AtStart) {
+		if fault.Actions[step.Verb].Has(fault.AtStart) {
 			fmt.Fprintln(h, step.Target)
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -38,7 +38,7 @@ type Block struct {
 // A status says where a run is.
 type status struct {
 	Acted   [scenario.MaxSteps]time.Duration // when each step has, or 0
-	Results [scenario.MaxSteps]Result        // of those that call a move
+	Results [scenario.MaxSteps]Result        // of those that call an operation
 	Served  [scenario.MaxSteps]bool          // a call or an operation has succeeded during the step's fault
 	Worked  [scenario.MaxSteps + 1]bool      // one has succeeded between the step before and this one
 
@@ -68,7 +68,7 @@ type status struct {
 	Waits     bool        // its goroutine waits for the action
 	OnClients bool        // they have visited the state of the awaited trigger, which is not for them
 
-	schedule.State
+	scope.State
 	Violator spec.Set // machines that are ending because an annotation does not hold
 	Passed   Passed
 	Healed   bool // all faults are over, and clients do no more

@@ -76,10 +76,10 @@ func (e *Executor) listMethods(a *wire.Account) {
 
 // listFaults adds every kind of fault, and what the settings of the run allow.
 func (e *Executor) listFaults(a *wire.Account) {
-	limits := e.Schedules()
+	limits := e.Scope()
 	a.OutageLimit = limits.OutageLimit()
-	for i := range fault.Moves {
-		if m := &fault.Moves[i]; isFault(m) {
+	for i := range fault.Actions {
+		if m := &fault.Actions[i]; isFault(m) {
 			a.Fault(m.Verb).Allowed = limits.Allows(m)
 		}
 	}
@@ -106,16 +106,16 @@ func (e *Executor) countSteps(a *wire.Account, block *control.Block) {
 			o := a.Method(e.Operations[step.Amount].Name)
 			o.Calls, o.Succeeded, o.Error = o.Calls+1, o.Succeeded+oneIf(result.Status == operation.Succeeded), result.Message()
 		}
-		move := step.Move()
+		action := step.Action()
 		live = live || block.Status.Worked[i]
-		if !isFault(move) || step.Cue >= compiled.RareWindow {
+		if !isFault(action) || step.Cue >= compiled.RareWindow {
 			continue
 		}
-		f := a.Fault(move.Verb)
+		f := a.Fault(action.Verb)
 		f.Injected++
 		f.Live += oneIf(live)
 		live = false
-		if e.observed && (move.Has(fault.OnGoroutine) || move.Kind != 0 && move.Lasts != "") {
+		if e.observed && (action.Has(fault.OnGoroutine) || action.Kind != 0 && action.Lasts != "") {
 			f.Count, f.Quiet = f.Count+1, f.Quiet+oneIf(!block.Status.Served[i])
 		}
 	}
@@ -140,7 +140,7 @@ func (e *Executor) countChecks(a *wire.Account, readings *control.Readings) {
 func (e *Executor) longestOutage() (longest time.Duration) {
 	steps := &control.BlockOf(e.head).Script.Steps
 	for _, f := range e.head.Plan.Faults[:e.head.Plan.Planned] {
-		if f.Step < 0 || f.Kind == abi.Reseed || steps[f.Step].Cue >= compiled.RareWindow || !steps[f.Step].Move().Has(fault.Lasting) {
+		if f.Step < 0 || f.Kind == abi.Reseed || steps[f.Step].Cue >= compiled.RareWindow || !steps[f.Step].Action().Has(fault.Lasting) {
 			continue
 		}
 		until := min(f.Until, e.head.Summary.Now)
@@ -149,8 +149,8 @@ func (e *Executor) longestOutage() (longest time.Duration) {
 	return longest
 }
 
-// isFault reports whether a move is a fault that a harness can allow, unlike a call or a repair.
-func isFault(m *fault.Move) bool { return m.Class != 0 && m.Class != fault.Any }
+// isFault reports whether an action is a fault that a harness can allow, unlike a request or a repair.
+func isFault(m *fault.Action) bool { return m.Class != 0 && m.Class != fault.Any }
 
 func oneIf(condition bool) uint64 {
 	if condition {

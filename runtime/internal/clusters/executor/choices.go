@@ -21,7 +21,7 @@ func choicesOf(j *compiled.Job) (settings []wire.Choice, args map[int][]wire.Cho
 		o := &c.Operations[c.OperationIndex(step.Name)]
 		args[i] = markImplied(o.Complete(step.Args), o.Brief(step.Args))
 	}
-	return markImplied(c.Schedules().Chosen(), c.BriefSettings(j.Scenario.Set)), args
+	return markImplied(c.Scope().Chosen(), c.BriefSettings(j.Scenario.Set)), args
 }
 
 // markImplied returns all choices, and says which of them their brief form leaves out.

@@ -10,7 +10,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/run"
@@ -36,12 +36,12 @@ type drawnCluster struct {
 	missed  bool // it was cut because the trigger of its last step had not come
 }
 
-func (c *drawnCluster) Variant(choose func(schedule.Setting) string) (*schedule.Spec, error) {
+func (c *drawnCluster) Variant(choose func(scope.Setting) string) (*scope.Spec, error) {
 	variant, err := c.Variants.Draw(choose)
 	if err != nil {
 		return nil, err
 	}
-	return variant.Schedules(), nil
+	return variant.Scope(), nil
 }
 
 func (c *drawnCluster) Applies(s *scenario.Scenario) bool {
@@ -166,7 +166,7 @@ func (c *drawnCluster) End(s *scenario.Scenario, w *monitor.Wants, recover bool)
 	if err := c.rewrite(s, w); err != nil {
 		return generate.Stop{}, err
 	}
-	c.current.block.Script.Cut = !recover
+	c.current.block.Script.EndsAtPause = !recover
 	c.missed = s.Steps[len(s.Steps)-1].When != nil && !c.current.block.Status.Triggered
 	if _, err := c.current.finish(); err != nil {
 		return generate.Stop{}, err
@@ -212,7 +212,7 @@ func (c *drawnCluster) stop(s *scenario.Scenario, paused bool) (generate.Stop, e
 	if paused {
 		return stop, nil
 	}
-	c.current, c.cut = nil, x.block.Script.Cut
+	c.current, c.cut = nil, x.block.Script.EndsAtPause
 	var err error
 	if c.failure, c.output, err = c.verdict(x.ended, nil); err != nil {
 		return stop, err
@@ -242,7 +242,7 @@ func (c *drawnCluster) observe(stop *generate.Stop) {
 		return int(b.Sites.Requests[site]), marks&abi.MarkServer != 0, marks&abi.MarkGap != 0
 	}
 	stop.Sent = b.Credit.Packets[1 : 1+len(c.Machines)]
-	stop.Usage = schedule.UsageOf(&b.Credit)
+	stop.Usage = scope.UsageOf(&b.Credit)
 	stop.Timeouts = fault.Timeouts(b.Credit.Timeouts)
 	stop.Timers = func() (all []generate.Timer) {
 		for _, t := range b.AppendTimers(nil, b.Status.Now) {

@@ -105,12 +105,12 @@ func (a audit) loss(step int) string {
 	case lost&scenario.WasFelt != 0:
 		return message(scenario.WasFelt, "its fault meets no packet and no call of the disk", "move it, or let it last longer; if your fix avoids them")
 	case lost&scenario.Succeeded != 0:
-		return message(scenario.Succeeded, a.failureOfCall(step), "correct the call; if your fix is to reject it")
+		return message(scenario.Succeeded, a.failureOfRequest(step), "correct the call; if your fix is to reject it")
 	}
 	return ""
 }
 
-func (a audit) failureOfCall(step int) string {
+func (a audit) failureOfRequest(step int) string {
 	name := a.scenario.Steps[step].Name
 	if result := &a.Status.Results[step]; result.Status == operation.Failed {
 		return fmt.Sprintf("%s returns the error %q", name, result.Message())
@@ -130,7 +130,7 @@ func (a audit) doubt(step int) string {
 	cameTooEarly := lacks&scenario.WasReady != 0 && a.Status.Acted[step] < a.Status.Ready
 	switch {
 	case callFailed:
-		return a.failureOfCall(step) + ` (if the failure needs its success, correct the call and add ", succeeded")`
+		return a.failureOfRequest(step) + ` (if the failure needs its success, correct the call and add ", succeeded")`
 	case a.hasRecords():
 		return "" // the step lacked the other effects in the recorded run too
 	case cameTooEarly:

@@ -140,7 +140,7 @@ func (x *execution) finish() (*os.ProcessState, error) {
 
 // cut ends a paused run where it is, without the recovery. Its processes hand over their feedback.
 func (x *execution) cut() (*os.ProcessState, error) {
-	x.block.Script.Cut = true
+	x.block.Script.EndsAtPause = true
 	return x.finish()
 }
 

@@ -18,6 +18,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/player"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/search"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/timeline"
@@ -63,7 +64,7 @@ type Executor struct {
 	meter    meter           // of the request in progress
 	listed   map[string]bool // the methods that it has
 	timers   uint64          // the classes of the timers that it has
-	observed bool            // the cluster has moves or workloads, so a success can be seen
+	observed bool            // the cluster has operations or workloads, so a success can be seen
 
 	oomKills uint64 // of the host, before the first run
 	unplayed int    // inputs since the latest run began
@@ -163,7 +164,7 @@ func (e *Executor) Note() (string, error) {
 
 // Layout returns how an engine is to see the inputs.
 func (e *Executor) Layout() ijon.Layout {
-	l := e.Spec.Schedules().Layout()
+	l := schedule.Layout(e.Scope())
 	l.Unchecked = len(e.Clients)+len(e.Operations)+len(e.Setup)+len(e.Always)+len(e.Finally)+len(e.WithoutOne) == 0
 	return l
 }
@@ -312,8 +313,8 @@ func (e *Executor) playInput(input []byte) (o run.Outcome, err error) {
 	}
 	block, sum := control.BlockOf(e.head), e.head.Summary
 	played.Acted, played.Failed = block.Status.Times(), block.Status.Failed()
-	played.Workloads, played.Manual = e.workloads, manualCalls(j.Cluster, j.Scenario)
-	played.BeyondLimits = j.Written && e.Schedules().Exceeds(j.Scenario.Steps, e.head.Plan.Faults[:e.head.Plan.Planned])
+	played.Workloads, played.Manual = e.workloads, manualRequests(j.Cluster, j.Scenario)
+	played.BeyondLimits = j.Written && e.Scope().Exceeds(j.Scenario.Steps, e.head.Plan.Faults[:e.head.Plan.Planned])
 	played.Digest = wire.Digest{Length: sum.Now, Turns: sum.Turns, Output: crc32.ChecksumIEEE(output)}
 	played.Hash, played.Build = sum.Hash, e.build()
 	if block.Status.Healed {
@@ -360,7 +361,7 @@ func (e *Executor) foreign(j *compiled.Job) (why string, err error) {
 	if !j.Written || !e.inSearch || e.request.Drawn {
 		return "", nil
 	}
-	nearest, err := e.Variants.Draw(schedule.SettingsIn(j.Scenario.Set))
+	nearest, err := e.Variants.Draw(scope.SettingsIn(j.Scenario.Set))
 	if err != nil {
 		return "", err
 	}

@@ -93,12 +93,12 @@ func (e *editor) isOrdinary(s *scenario.Scenario) bool {
 		}
 	}
 	c, mistake := compiled.Variant(e.Variants, s.Set)
-	return mistake == nil && manualCalls(c, s) == nil
+	return mistake == nil && manualRequests(c, s) == nil
 }
 
-// manualCalls returns the steps that call an operation which is for scenarios only.
-func manualCalls(c *spec.Spec, s *scenario.Scenario) (steps []int) {
-	searched := c.Schedules().Operations
+// manualRequests returns the steps that call an operation which is for scenarios only.
+func manualRequests(c *spec.Spec, s *scenario.Scenario) (steps []int) {
+	searched := c.Scope().Operations
 	for i := range s.Steps {
 		if step := &s.Steps[i]; step.Verb == scenario.Do && operation.Named(searched, step.Name) == nil {
 			steps = append(steps, i)
@@ -146,7 +146,7 @@ func (e *editor) take(index int) error {
 		e.stuck = o.Played.Missed.Step
 	}
 	survey.Acted, survey.Failed = o.Played.Acted, o.Played.Failed
-	e.around = near.Of(e.edited.Scenario, e.Spec.Schedules(), survey)
+	e.around = near.Of(e.edited.Scenario, e.Spec.Scope(), survey)
 	for i, edit := range e.around.Edits {
 		if e.Only && e.isOfShard(i) {
 			e.report.Kind(string(edit.Kind)).Edits++
@@ -165,7 +165,7 @@ func (e *editor) tryNext() error {
 		edits := e.nextEdits()
 		s := e.around.Apply(edits)
 		j, mistake := compiled.Prepare(e.Variants, s.Format())
-		applies := mistake == nil && !j.Cluster.Schedules().Exceeds(s.Steps, nil) && manualCalls(j.Cluster, s) == nil && (e.Only || e.suits(s))
+		applies := mistake == nil && !j.Cluster.Scope().Exceeds(s.Steps, nil) && manualRequests(j.Cluster, s) == nil && (e.Only || e.suits(s))
 		if e.Done > 0 { // an earlier process of the worker has had it
 			if applies {
 				e.Done--

@@ -75,7 +75,7 @@ func (e *Executor) excuse(f *run.Failure, input []byte) (why string, err error) 
 		return "", nil
 	case f.Check == spec.DeadlockCheck: // it has left out the time of the outage
 		return "", nil
-	case (byClient || cutsOffClients(step)) && len(e.Clients)+len(e.Operations)+len(e.Setup) > 0:
+	case (byClient || partitionsClients(step)) && len(e.Clients)+len(e.Operations)+len(e.Setup) > 0:
 		return fmt.Sprintf("after an outage of %v, which may have ended a lease or session of the clients", lasted), nil
 	}
 	if passes, err := e.passesWithout(step.Number, input); passes || err != nil {
@@ -84,8 +84,8 @@ func (e *Executor) excuse(f *run.Failure, input []byte) (why string, err error) 
 	return fmt.Sprintf("after an outage of %v, and so does a run that only waits as long", lasted), nil
 }
 
-// cutsOffClients reports whether an outage keeps the clients from some server.
-func cutsOffClients(s *compiled.Step) bool {
+// partitionsClients reports whether an outage keeps the clients from some server.
+func partitionsClients(s *compiled.Step) bool {
 	return s.Other.Kind == scenario.None || (s.Target.Machines|s.Other.Machines)&spec.Clients != 0
 }
 

@@ -80,7 +80,7 @@ func (c *suspectCrash) withhold(s *compiled.Script) {
 	for i := range s.Steps[:s.Length] {
 		step := &s.Steps[i]
 		isEarlier := i != c.step && i < c.nextStep
-		if isEarlier || !step.Move().Has(fault.Crashes) {
+		if isEarlier || !step.Action().Has(fault.Crashes) {
 			continue
 		}
 		step.Verb = scenario.Wait

@@ -40,7 +40,7 @@ func (e *Executor) newSearcher(config wire.Config) (*searcher, error) {
 	}
 	c := search.Config{
 		Features: feature.Config{Topics: topics(config.Goal), Sites: ijon.Sites(), Code: config.Goal == "", Symptoms: config.Goal == ""},
-		Spec:     e.Spec.Schedules(), RNG: mutate.NewRNG(^config.Seed+uint64(config.Shard), config.Worker, config.Restarts), Date: os.Getenv(abi.EnvDate), Faults: config.Length,
+		Spec:     e.Spec.Scope(), RNG: mutate.NewRNG(^config.Seed+uint64(config.Shard), config.Worker, config.Restarts), Date: os.Getenv(abi.EnvDate), Faults: config.Length,
 		Mode: cmp.Or(config.Steer, wire.SteerOff), Without: leftOut(config),
 		Goal: config.Goal != "", AtOnce: config.AtOnce || config.Restarts > 0, OneProcess: e.OneProcess,
 		Part: feature.Part{Shard: config.Shard, Shards: config.Shards, Worker: config.Worker, Workers: config.Workers}, Swept: swept,

@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/near"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
@@ -20,11 +20,11 @@ import (
 // survey returns what a scenario and its probe pass.
 func (e *editor) survey(s *scenario.Scenario) (survey near.Survey, err error) {
 	survey.KeepsLocks = e.OneProcess
-	survey.Usage = new(schedule.Usage)
+	survey.Usage = new(scope.Usage)
 	if survey.Passed, err = e.placesOf(s, survey.Usage); err != nil {
 		return survey, err
 	}
-	probe := near.NewProbe(s, e.Spec.Schedules())
+	probe := near.NewProbe(s, e.Spec.Scope())
 	if probe == nil {
 		return survey, nil
 	}
@@ -38,7 +38,7 @@ func (e *editor) survey(s *scenario.Scenario) (survey near.Survey, err error) {
 
 // placesOf plays a scenario with a pause at each step. It returns the states and sites that have come before each
 // step, and soon after the last, and adds to a usage. The run counts for nothing else.
-func (e *editor) placesOf(s *scenario.Scenario, usage *schedule.Usage) (passed [][]*feature.Feature, err error) {
+func (e *editor) placesOf(s *scenario.Scenario, usage *scope.Usage) (passed [][]*feature.Feature, err error) {
 	const aftermath = 2 * time.Second
 	j := &compiled.Job{Scenario: s.Clone(), Written: true}
 	j.Scenario.Watch, j.Scenario.Views = true, []string{view.None}
@@ -75,7 +75,7 @@ func (e *editor) placesOf(s *scenario.Scenario, usage *schedule.Usage) (passed [
 			e.surveyed += costOf(e.head, false) + generate.FixedCost
 			return passed, e.clear()
 		}
-		x.block.Script.Cut = len(passed) == j.Length // it needs no recovery
+		x.block.Script.EndsAtPause = len(passed) == j.Length // it needs no recovery
 		x.advance(nil)
 		x.resume()
 	}

@@ -9,29 +9,30 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 )
 
-// topicVisits counts the calls of one operation that have reached a topic, which here is an annotation of the user.
+// topicVisits counts the requests of one operation that have reached a topic, which here is an annotation of the user.
 type topicVisits struct {
 	*feature.Topic
-	calls int
+	requests int
 }
 
-// creditTopic notes that a call has reached a topic. Its request is the number of its step, counted from 1.
-func (l *callLog) creditTopic(request int, t *feature.Topic) {
+// creditTopic notes that a request has reached a topic. The simulator knows it by the number of its step, counted from
+// 1.
+func (l *requestLog) creditTopic(request int, t *feature.Topic) {
 	c := l.byStep[request-1]
 	if c != nil && !slices.Contains(c.topics, t) {
 		c.topics = append(c.topics, t)
 	}
 }
 
-// noteTopics adds the topics that a call has reached to the counts of its operation.
-func (c *call) noteTopics() {
+// noteTopics adds the topics that a request has reached to the counts of its operation.
+func (c *request) noteTopics() {
 	for _, visited := range c.topics {
 		i := slices.IndexFunc(c.method.topics, func(t topicVisits) bool { return t.Topic == visited })
 		if i < 0 {
 			i = len(c.method.topics)
 			c.method.topics = append(c.method.topics, topicVisits{Topic: visited})
 		}
-		c.method.topics[i].calls++
+		c.method.topics[i].requests++
 	}
 }
 
@@ -39,8 +40,8 @@ func (c *call) noteTopics() {
 // coincidence, as when a replica catches up during an unrelated call.
 func visitRate(o *op, t topicVisits) float64 {
 	const byChance = 0.1
-	rate := float64(t.calls) / float64(o.calls+2) // the 2 lowers an estimate from few calls
-	return rate * oneIf(t.calls > 1 && rate > byChance)
+	rate := float64(t.requests) / float64(o.requests+2) // the 2 lowers an estimate from few requests
+	return rate * oneIf(t.requests > 1 && rate > byChance)
 }
 
 // annotationShares returns how much each operation has to do with the user's annotations, or nil if no

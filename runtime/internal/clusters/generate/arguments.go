@@ -11,18 +11,18 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
-// An argumentDrawer draws the arguments of calls.
+// An argumentDrawer draws the arguments of requests.
 type argumentDrawer struct {
 	*runState
-	calls   *callLog
-	options map[*op][]*operation.Arg // the optional arguments that the scene uses; nil without a swarm
+	requests *requestLog
+	options  map[*op][]*operation.Arg // the optional arguments that the scene uses; nil without a swarm
 }
 
-// draw draws the arguments of a call on an object. They are new, or vary those of a call that has
+// draw draws the arguments of a request on an object. They are new, or vary those of a request that has
 // succeeded: of the latest on that object, as an update would, or of an earlier run.
 func (d *argumentDrawer) draw(o *op, object int) scenario.Choices {
 	var args scenario.Choices
-	model := d.calls.latestOn(object, func(c *call) bool { return c.Status == operation.Succeeded && o.sharesArguments(c) })
+	model := d.requests.latestOn(object, func(c *request) bool { return c.Status == operation.Succeeded && o.sharesArguments(c) })
 	switch {
 	case model != nil && d.oneIn(3):
 		args = d.derive(o, model.args, object)
@@ -52,8 +52,8 @@ func (d *argumentDrawer) redrawRequired(o *op, args scenario.Choices, object int
 	return args
 }
 
-// sharesArguments reports whether a call has an argument of the operation, other than the name of an object.
-func (o *op) sharesArguments(c *call) bool {
+// sharesArguments reports whether a request has an argument of the operation, other than the name of an object.
+func (o *op) sharesArguments(c *request) bool {
 	for _, given := range c.args {
 		if a := o.Arg(given.Name); a != nil && !o.namesObject(a) {
 			return true
@@ -129,7 +129,7 @@ func (d *argumentDrawer) vary(o *op, args scenario.Choices) scenario.Choices {
 	return append(args, scenario.Choice{Name: chosen.Name, Value: value})
 }
 
-// optionsOf returns the optional arguments that the scene gives to an operation. Many of them in one call
+// optionsOf returns the optional arguments that the scene gives to an operation. Many of them in one request
 // are seldom valid.
 func (d *argumentDrawer) optionsOf(o *op) []*operation.Arg {
 	if d.options == nil {
@@ -163,7 +163,7 @@ func (d *argumentDrawer) drawOption(o *op, suits func(*operation.Arg) bool) *ope
 // value draws a value for an argument. One that names an object mostly names the given one.
 func (d *argumentDrawer) value(o *op, a *operation.Arg, object int) string {
 	if o.namesObject(a) && object < len(a.Values) && (a == o.objectArg || d.oneIn(2)) {
-		if name := d.calls.renamed[object]; name != "" && a.Draws(name) {
+		if name := d.requests.renamed[object]; name != "" && a.Draws(name) {
 			return name
 		}
 		return a.Values[object]
@@ -184,7 +184,7 @@ func (d *argumentDrawer) value(o *op, a *operation.Arg, object int) string {
 const usualWeight = 2
 
 // valueWeight returns the claim of a value to be drawn, by its index. It is
-// highest while the value is a hole, and then follows the share of its calls that succeed.
+// highest while the value is a hole, and then follows the share of its requests that succeed.
 func (d *argumentDrawer) valueWeight(o *op, a *operation.Arg, value int) float64 {
 	const leastWeight = 0.15
 	if !d.uses(valuesRule) {

@@ -13,8 +13,8 @@ import (
 
 // This file says which changes a run has made, and which of them were still there for its checks.
 
-// A change is a call with one value of one argument, or an update that leaves out or replaces an optional
-// argument of its resource. An operation also has a change without an argument, which each of its calls makes.
+// A change is a request with one value of one argument, or an update that leaves out or replaces an optional
+// argument of its resource. An operation also has a change without an argument, which each of its requests makes.
 type change struct {
 	*feature.Row
 	arg    *operation.Arg
@@ -102,14 +102,14 @@ func (o *op) namesIn(args scenario.Choices) (names string) {
 	return names
 }
 
-// configures reports whether a call has made or updated a resource, whose settings are then its arguments.
-func (c *call) configures() bool {
+// configures reports whether a request has made or updated a resource, whose settings are then its arguments.
+func (c *request) configures() bool {
 	return c.Status == operation.Succeeded && (len(c.Makes) > 0 || c.updated != nil)
 }
 
-// configured returns the calls that have made or updated the resources of an object, the latest first.
-func (l *callLog) configured(object int) (all []*call) {
-	history(l.all, object, func(c *call) bool {
+// configured returns the requests that have made or updated the resources of an object, the latest first.
+func (l *requestLog) configured(object int) (all []*request) {
+	history(l.all, object, func(c *request) bool {
 		if c.configures() {
 			all = append(all, c)
 		}
@@ -118,9 +118,9 @@ func (l *callLog) configured(object int) (all []*call) {
 	return all
 }
 
-// updateOf returns the first of some calls whose resource the operation would update, or nil. An update has most
-// of the arguments of such a call.
-func (o *op) updateOf(configured []*call) *call {
+// updateOf returns the first of some requests whose resource the operation would update, or nil. An update has most
+// of the arguments of such a request.
+func (o *op) updateOf(configured []*request) *request {
 	for _, c := range configured {
 		if c.subject() == o.subject() && o.resembles(c.Operation) {
 			return c
@@ -152,36 +152,36 @@ func (c *change) holdsIn(args scenario.Choices) bool {
 	return given != c.lifts && value == c.value
 }
 
-// changesAfter reports whether the change makes a difference to the resource of an earlier call, which may be nil.
-func (c *change) changesAfter(updated *call) bool {
+// changesAfter reports whether the change makes a difference to the resource of an earlier request, which may be nil.
+func (c *change) changesAfter(updated *request) bool {
 	if updated == nil {
 		return !c.lifts && c.after == nil
 	}
 	return c.arg == nil || !c.holdsIn(updated.args) && (c.after == nil || c.after.holdsIn(updated.args))
 }
 
-// acted reports whether a call may have changed state. One that has failed may, if a server has written for it.
-func (r *runState) acted(c *call) bool {
+// acted reports whether a request may have changed state. One that has failed may, if a server has written for it.
+func (r *runState) acted(c *request) bool {
 	return r.changes(c.method) && (c.Status == operation.Succeeded || r.at.Result(c.step).Wrote)
 }
 
-// erases reports whether a later call may hide what an earlier one has done. The settings of a resource last
+// erases reports whether a later request may hide what an earlier one has done. The settings of a resource last
 // until the next update, which may store them all again. Any other write lasts until the next one with the same names.
-func (later *call) erases(earlier *call) bool {
+func (later *request) erases(earlier *request) bool {
 	if later.object != earlier.object || !later.meets(earlier.op) {
 		return false
 	}
 	return later.removes() || later.names == earlier.names && later.names != "" && (later.updated != nil || !earlier.configures())
 }
 
-// eachChange calls a function with each change that a call of the run has made, beyond those of its prefix.
-// Kept says that no later call has erased it.
-func (cl *caseLog) eachChange(visit func(made *call, c *change, kept bool)) {
-	for i, made := range cl.calls.all {
+// eachChange calls a function with each change that a request of the run has made, beyond those of its prefix.
+// Kept says that no later request has erased it.
+func (cl *caseLog) eachChange(visit func(made *request, c *change, kept bool)) {
+	for i, made := range cl.requests.all {
 		if made.step < cl.prefix || !cl.acted(made) {
 			continue
 		}
-		kept := !slices.ContainsFunc(cl.calls.all[i+1:], func(later *call) bool { return later.erases(made) && cl.acted(later) })
+		kept := !slices.ContainsFunc(cl.requests.all[i+1:], func(later *request) bool { return later.erases(made) && cl.acted(later) })
 		for _, c := range made.changes {
 			if c.holdsIn(made.args) && c.changesAfter(made.updated) {
 				visit(made, c, kept)
@@ -192,9 +192,9 @@ func (cl *caseLog) eachChange(visit func(made *call, c *change, kept bool)) {
 
 // countChanges counts the changes of a run that is over, each of them once. Only one that was kept counts
 // as tried across a restart.
-func (cl *caseLog) countChanges(checked bool, situationsOf func(*call) situationSet) {
+func (cl *caseLog) countChanges(checked bool, situationsOf func(*request) situationSet) {
 	hits := map[*feature.Bin]bool{}
-	cl.eachChange(func(made *call, c *change, kept bool) {
+	cl.eachChange(func(made *request, c *change, kept bool) {
 		try := func(column string, tried, hit bool) {
 			if b := c.Find(column); b != nil && tried {
 				hits[b] = hits[b] || hit && kept && checked

@@ -19,7 +19,7 @@ import (
 // same arguments, and each argument is to be tried once before any is tried in all its methods and values.
 type effort struct {
 	changes float64
-	tries   [2]float64 // by whether the call was an update
+	tries   [2]float64 // by whether the request was an update
 }
 
 func (g *Generator) effortFor(o *op, a *operation.Arg) *effort {
@@ -34,15 +34,15 @@ func (g *Generator) effortFor(o *op, a *operation.Arg) *effort {
 	return g.efforts[key]
 }
 
-// A filter returns a factor for the weight of a call, which has its aim and no arguments yet.
-type filter func(c *call) float64
+// A filter returns a factor for the weight of a request, which has its aim and no arguments yet.
+type filter func(c *request) float64
 
-func anyChange(*call) float64 { return 1 }
+func anyChange(*request) float64 { return 1 }
 
-func newResource(c *call) float64 { return oneIf(len(c.Makes) > 0 && c.updated == nil) }
+func newResource(c *request) float64 { return oneIf(len(c.Makes) > 0 && c.updated == nil) }
 
 // ownSetting admits the updates of what a resource has been given. They are few, and mostly accepted.
-func ownSetting(c *call) float64 {
+func ownSetting(c *request) float64 {
 	if c.updated == nil || c.aim.arg == nil || c.namesObject(c.aim.arg) {
 		return 0
 	}
@@ -50,16 +50,16 @@ func ownSetting(c *call) float64 {
 	return oneIf(given && c.aim.changesAfter(c.updated))
 }
 
-// A changer makes the calls of one scene of changes.
+// A changer makes the requests of one scene of changes.
 type changer struct {
 	*runState
-	run    *run
-	caller *caller
-	calls  *callLog
+	run      *run
+	caller   *caller
+	requests *requestLog
 
-	keeps    [2]bool         // no call erases the creation of a resource; none erases an update
+	keeps    [2]bool         // no request erases the creation of a resource; none erases an update
 	skipped  map[string]bool // the resources that the scene does not change
-	hindered map[opOn]int    // the calls that have failed whatever their change
+	hindered map[opOn]int    // the requests that have failed whatever their change
 }
 
 // An opOn is an operation on one object.
@@ -74,15 +74,15 @@ func OneByOne(r *run) {
 		Faults(r)
 		return
 	}
-	s := changer{runState: r.runState, caller: &r.caller, run: r, calls: &r.calls, hindered: map[opOn]int{}}
-	across, n := s.across[s.RNG.Intn(len(s.across))], 8+len(s.ops)/s.oneOf(2, 3) // a call costs little beside the checks
+	s := changer{runState: r.runState, caller: &r.caller, run: r, requests: &r.requests, hindered: map[opOn]int{}}
+	across, n := s.across[s.RNG.Intn(len(s.across))], 8+len(s.ops)/s.oneOf(2, 3) // a request costs little beside the checks
 	s.skipResources()
 	// A series of updates finds a bad one sooner, but only its last one counts as checked.
 	s.keeps = [][2]bool{{false, false}, {false, false}, {false, true}, {true, true}}[s.RNG.Intn(4)]
 	s.stock(s.RNG.Intn(1 + n/4))
 	back := time.Duration(0)
 	if across == acrossAbsence {
-		follower := s.pick(len(s.Machines), func(m int) float64 { return oneIf(m != r.leader.machine) }) // or no call would be answered
+		follower := s.pick(len(s.Machines), func(m int) float64 { return oneIf(m != r.leader.machine) }) // or no request would be answered
 		back = r.takeAway(follower, time.Duration(n)*100*time.Millisecond)
 	}
 	for ; n > 0 && !r.tooLong(); n-- {
@@ -90,7 +90,7 @@ func OneByOne(r *run) {
 			across = noRestart
 		}
 		changed := s.oneIn(4) && s.changeNext(across, ownSetting) || s.changeNext(across, anyChange)
-		if !changed { // nearly any call would erase evidence
+		if !changed { // nearly any request would erase evidence
 			n /= 2
 		}
 	}
@@ -145,14 +145,14 @@ func (s *changer) changeNext(across string, admits filter) bool {
 		if c == nil {
 			return false
 		}
-		s.calls.focus = c.object
+		s.requests.focus = c.object
 		b := c.aim.Find(across)
-		retry := b.Open() && b.Tries > 0 && s.oneIn(2) // the plain call may lack an argument or an earlier call
-		if retry && len(c.recipe.calls) <= shortRecipe {
+		retry := b.Open() && b.Tries > 0 && s.oneIn(2) // the plain call may lack an argument or an earlier request
+		if retry && len(c.recipe.requests) <= shortRecipe {
 			s.caller.prepare(c.op, c.object, 0)
 		}
 		s.provide(c.op, c.object, 0)
-		c.updated = c.updateOf(s.calls.configured(c.object))
+		c.updated = c.updateOf(s.requests.configured(c.object))
 		c.args = c.aim.applyTo(s.argumentsBefore(c, retry))
 		c.names = c.namesIn(c.args)
 		if !s.erasesEvidence(c) {
@@ -166,7 +166,7 @@ func (s *changer) changeNext(across string, admits filter) bool {
 // provide makes the resource that an operation needs on an object, with only the required arguments.
 func (s *changer) provide(o *op, object, depth int) {
 	const tries = 2
-	for n := 0; n < tries && depth < maxDepth && !o.hasResource(s.calls.configured(object)); n++ {
+	for n := 0; n < tries && depth < maxDepth && !o.hasResource(s.requests.configured(object)); n++ {
 		if maker := s.caller.makerFor(o); maker != nil {
 			s.provide(maker, object, depth+1)
 			s.callToEnd(maker, s.caller.args.derive(maker, nil, object))
@@ -174,17 +174,17 @@ func (s *changer) provide(o *op, object, depth int) {
 	}
 }
 
-// hasResource reports whether some calls have made what the operation needs.
-func (o *op) hasResource(configured []*call) bool {
-	return o.resource == "" || slices.ContainsFunc(configured, func(c *call) bool { return c.makes(o.resource) })
+// hasResource reports whether some requests have made what the operation needs.
+func (o *op) hasResource(configured []*request) bool {
+	return o.resource == "" || slices.ContainsFunc(configured, func(c *request) bool { return c.makes(o.resource) })
 }
 
-// drawChange returns a call on some object, with its aim and without arguments, or nil.
-func (s *changer) drawChange(across string, admits filter) *call {
+// drawChange returns a request on some object, with its aim and without arguments, or nil.
+func (s *changer) drawChange(across string, admits filter) *request {
 	const closedNeed, unpreparedWeight = 0.01, 0.1
-	var c, drawn call
+	var c, drawn request
 	c.object = s.RNG.Intn(s.objects)
-	configured, sum := s.calls.configured(c.object), 0.0
+	configured, sum := s.requests.configured(c.object), 0.0
 	for _, c.op = range s.ops {
 		if !c.writes && !s.changes(c.method) || s.skipped[c.subject()] {
 			continue
@@ -214,12 +214,12 @@ func (s *changer) drawChange(across string, admits filter) *call {
 	return &drawn
 }
 
-// mode returns 1 for a call that updates a resource, and otherwise 0.
-func (c *call) mode() int { return int(oneIf(c.updated != nil)) }
+// mode returns 1 for a request that updates a resource, and otherwise 0.
+func (c *request) mode() int { return int(oneIf(c.updated != nil)) }
 
-// argumentsBefore returns the arguments to which a call applies its change: those of the resource that it
+// argumentsBefore returns the arguments to which a request applies its change: those of the resource that it
 // updates, or else only the required ones.
-func (s *changer) argumentsBefore(c *call, retry bool) scenario.Choices {
+func (s *changer) argumentsBefore(c *request, retry bool) scenario.Choices {
 	switch {
 	case c.updated != nil:
 		return s.caller.args.derive(c.op, c.updated.args, c.object)
@@ -239,16 +239,16 @@ func (c *change) applyTo(args scenario.Choices) scenario.Choices {
 	return append(args.Without(c.arg.Name), scenario.Choice{Name: c.arg.Name, Value: c.value})
 }
 
-// erasesEvidence reports whether a call would erase a change that the run keeps for its check.
-func (s *changer) erasesEvidence(c *call) bool {
-	return slices.ContainsFunc(s.calls.all, func(earlier *call) bool {
+// erasesEvidence reports whether a request would erase a change that the run keeps for its check.
+func (s *changer) erasesEvidence(c *request) bool {
+	return slices.ContainsFunc(s.requests.all, func(earlier *request) bool {
 		return earlier.aim != nil && (!earlier.configures() || s.keeps[earlier.mode()]) && c.erases(earlier) && s.acted(earlier)
 	})
 }
 
-// makeChange makes a call that has been drawn. If the resource is already as the change would leave it, a call
+// makeChange makes a request that has been drawn. If the resource is already as the change would leave it, a request
 // with another value comes first.
-func (s *changer) makeChange(c *call, across string) {
+func (s *changer) makeChange(c *request, across string) {
 	if a := c.aim.arg; !c.aim.changesAfter(c.updated) {
 		other := change{arg: a, value: a.Values[s.RNG.Intn(len(a.Values))]}
 		if c.aim.after != nil {
@@ -266,7 +266,7 @@ func (s *changer) makeChange(c *call, across string) {
 	made.aim = c.aim
 	c.aimed[c.mode()].Count(made.Status == operation.Succeeded)
 	if !s.acted(made) && (made.Status == operation.Running || s.plainErrors[made.failure]) {
-		// The call would have failed without its change too. That seldom counts, but the sweep has to end.
+		// The request would have failed without its change too. That seldom counts, but the sweep has to end.
 		s.hindered[opOn{c.op, c.object}]++
 		needsOtherMode := c.aimed[1-c.mode()].Hits > c.aimed[c.mode()].Hits && c.aim.changesAfter(nil)
 		if needsOtherMode || !s.oneIn(4) {
@@ -285,7 +285,7 @@ func (s *changer) makeChange(c *call, across string) {
 }
 
 // callToEnd is like call, but waits for the result unless that takes very long.
-func (s *changer) callToEnd(o *op, args scenario.Choices) *call {
+func (s *changer) callToEnd(o *op, args scenario.Choices) *request {
 	c := s.caller.callFor(o, args, o.latency()+s.pace.Time(s.RNG))
 	for wait := unknownLatency; c != nil && c.Status == operation.Running && wait < longestLatency; wait *= 4 {
 		s.run.act(nothing, wait)

@@ -8,7 +8,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -18,7 +18,7 @@ import (
 // last step has come, and that step's action may still change.
 type Cluster interface {
 	// Variant returns the cluster whose settings a function has chosen.
-	Variant(choose func(schedule.Setting) string) (*schedule.Spec, error)
+	Variant(choose func(scope.Setting) string) (*scope.Spec, error)
 
 	// Play continues the current run until the cue of the last step. If that is a time, a wanted state may
 	// come first. If it is a trigger, Play gives up after the step's At.
@@ -55,19 +55,19 @@ type Stop struct {
 
 	SetUp    time.Duration         // when the set-up was done, or 0
 	Times    []time.Duration       // when each step has acted, or 0
-	Result   func(step int) Result // of the call of a step
+	Result   func(step int) Result // of the request of a step
 	Sent     []uint64              // the packets that each server has sent to other servers
-	Usage    schedule.Usage
+	Usage    scope.Usage
 	Timeouts fault.Timeouts
 	Timers   func() []Timer // that requests have set on servers
 
 	TimerClasses uint64   // of all timers of the servers, as in abi.State
 	TimersOf     []uint64 // the same for each server, if it has a process of its own
 
-	schedule.State
+	scope.State
 }
 
-// A Result is what has come of a call so far.
+// A Result is what has come of a request so far.
 type Result struct {
 	operation.Status
 	Took  time.Duration // if it has succeeded
@@ -80,6 +80,6 @@ type Result struct {
 // A Timer is one that has not fired yet.
 type Timer struct {
 	Machine int // its index
-	Step    int // whose call has set it
+	Step    int // whose request has set it
 	Due     time.Duration
 }

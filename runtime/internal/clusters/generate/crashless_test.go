@@ -12,7 +12,7 @@ import (
 )
 
 func TestSomeRunsHaveNoCrash(t *testing.T) {
-	isCrash := func(s scenario.Step) bool { return fault.Moves[s.Verb].Has(fault.Crashes) }
+	isCrash := func(s scenario.Step) bool { return fault.Actions[s.Verb].Has(fault.Crashes) }
 	for name, test := range map[string]struct {
 		faults      fault.Class
 		least, most int // of 100 runs

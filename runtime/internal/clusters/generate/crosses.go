@@ -10,10 +10,10 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// crosses are the tables that nobody has to write. A call hits a bin if it succeeds.
+// crosses are the tables that nobody has to write. A request hits a bin if it succeeds.
 type crosses struct{ arguments, situations, pairs, states *feature.Cross }
 
-// A situation is what the cluster is going through when a call is made.
+// A situation is what the cluster is going through when a request is made.
 type situation int
 
 const (
@@ -60,8 +60,8 @@ const (
 	callPrefix    = "do "  // of a column of the states
 )
 
-// count adds a call that has returned to the crosses.
-func (r *run) count(c *call, before []*call) {
+// count adds a request that has returned to the crosses.
+func (r *run) count(c *request, before []*request) {
 	hit := c.Status == operation.Succeeded
 	for _, given := range c.args {
 		if a := c.Arg(given.Name); a != nil && a.Draws(given.Value) {
@@ -84,9 +84,9 @@ func (r *run) count(c *call, before []*call) {
 	}
 }
 
-// previous returns the call that has changed the object of another one last. It returns nil if that is not
+// previous returns the request that has changed the object of another one last. It returns nil if that is not
 // certain, because calls have overlapped or one has had no answer in time.
-func (g *Generator) previous(c *call, before []*call) *call {
+func (g *Generator) previous(c *request, before []*request) *request {
 	for i := len(before) - 1; i >= 0 && !c.late; i-- {
 		switch earlier := before[i]; {
 		case earlier.object != c.object:
@@ -99,8 +99,8 @@ func (g *Generator) previous(c *call, before []*call) *call {
 	return nil
 }
 
-// situationsOf returns the situations of a call that has returned.
-func (r *run) situationsOf(c *call) (in situationSet) {
+// situationsOf returns the situations of a request that has returned.
+func (r *run) situationsOf(c *request) (in situationSet) {
 	at := r.at.Times[c.step]
 	returned := at + r.at.Result(c.step).Took
 	disturbed := false

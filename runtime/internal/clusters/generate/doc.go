@@ -8,13 +8,13 @@
 //
 // A run pauses when the cue of its last step has come. The generator then chooses that step's action, and
 // adds the next step, which is open: it has a time, but a wanted state may claim it before (package
-// monitor). A claimed step gets an injection (inject.go): a fault, some calls, or a delay of the goroutine
-// during which other calls are made.
+// monitor). A claimed step gets an injection (inject.go): a fault, some requests, or a delay of the goroutine
+// during which other requests are made.
 //
 // The other steps come in scenes (scenes.go): faults at random times, calls, calls while a server is away, or
 // changes of one argument at a time (changing.go).
 //
-// The run itself only takes steps. Its faulter draws faults (faults.go), its caller makes calls (calls.go), its
+// The run itself only takes steps. Its faulter draws faults (faults.go), its caller makes requests (requests.go), its
 // injector acts at states (inject.go), and its caseLog counts for the sweep (sweep.go).
 //
 // # Calls
@@ -23,7 +23,7 @@
 // keeps to one object and to a swarm of a few operations (swarm.go; Groce et al., Swarm Testing, ISSTA
 // 2012). From the results the generator learns (method.go) which operations change state, which remove
 // their object, which reach the user's annotations, and the shortest calls after which each succeeds. It
-// makes those calls first. Each such rule has a name (rules.go). The evidence for the first eight rules is one seed
+// makes those requests first. Each such rule has a name (rules.go). The evidence for the first eight rules is one seed
 // of "bench search field", which finds less without them.
 //
 // The objects are the values of the first required argument of an operation that Makes a resource. A harness should

@@ -46,7 +46,7 @@ func (p *phase) subject() string {
 	if p.Verb == scenario.Do {
 		return p.Name
 	}
-	return fault.Moves[p.Verb].Verb
+	return fault.Actions[p.Verb].Verb
 }
 
 func (p *phase) length() time.Duration { return time.Duration(p.times)*p.gap + p.pause }
@@ -108,7 +108,7 @@ func (s *series) playPhase(e *episode, p *phase) {
 	o, shift := s.variant.named[p.Name], e.shift
 	calls := p.Verb == scenario.Do && o != nil
 	if calls && p.when == nil && (o.Needs != "" || !o.isGlobal() && !o.Background) {
-		s.caller.prepare(o, o.objectOf(p.Args, s.run.calls.focus), 0)
+		s.caller.prepare(o, o.objectOf(p.Args, s.run.requests.focus), 0)
 	}
 	for n := 0; n < p.times && s.run.going() && !s.isBusy() && !s.run.tooLong(); n++ {
 		a, wait := p.Action, p.gap
@@ -120,7 +120,7 @@ func (s *series) playPhase(e *episode, p *phase) {
 			a.Target = s.machine(s.roamTo(o))
 		}
 		if calls && n > 0 {
-			a.Args = o.Written(s.caller.args.draw(o, o.objectOf(p.Args, s.run.calls.focus)))
+			a.Args = o.Written(s.caller.args.draw(o, o.objectOf(p.Args, s.run.requests.focus)))
 		}
 		if n == p.times-1 {
 			wait += p.pause
@@ -148,13 +148,13 @@ func (v *variant) shifted(t scenario.Target, by int) scenario.Target {
 	return scenario.Machines(names...)
 }
 
-// roamTo returns the server for the next call of an operation, which is not away if any is not. The load stays
-// with a server until that refuses it, and other calls go to the servers in turn.
+// roamTo returns the server for the next request of an operation, which is not away if any is not. The load stays
+// with a server until that refuses it, and other requests go to the servers in turn.
 func (s *series) roamTo(o *op) int {
 	machine := s.run.faults.latest % len(s.Machines)
 	away := s.run.faults.away(s.at.Now) | s.at.Off
-	for i := len(s.run.calls.all) - 1; i >= 0 && o.Background; i-- {
-		if c := s.run.calls.all[i]; c.op == o && c.machine >= 0 {
+	for i := len(s.run.requests.all) - 1; i >= 0 && o.Background; i-- {
+		if c := s.run.requests.all[i]; c.op == o && c.machine >= 0 {
 			machine = (c.machine + int(oneIf(c.Status == operation.Failed))) % len(s.Machines)
 			break
 		}
@@ -171,8 +171,8 @@ func (s *series) awaitService() {
 	o := s.composer.loadOp()
 	for n, until := 0, s.at.Now+3*s.composer.electionTime(); o != nil && s.run.going() && s.at.Now < until; n++ {
 		step, machine := len(s.s.Steps)-1, n%len(s.Machines)
-		s.run.act(s.caller.callOf(o, s.caller.args.draw(o, s.run.calls.focus), machine), 2*o.latency()+time.Millisecond)
-		if c := s.run.calls.byStep[step]; c != nil && c.Status == operation.Succeeded {
+		s.run.act(s.caller.requestOf(o, s.caller.args.draw(o, s.run.requests.focus), machine), 2*o.latency()+time.Millisecond)
+		if c := s.run.requests.byStep[step]; c != nil && c.Status == operation.Succeeded {
 			s.firstAnswer.add(float64(s.at.Now))
 			if s.run.leader.machine < 0 {
 				s.run.leader.machine = machine

@@ -33,7 +33,7 @@ func (c *composer) newEpisode() *episode {
 	return e
 }
 
-// mixedPhases draws random faults, load and other calls in any order, as the scene [Faults] has them.
+// mixedPhases draws random faults, load and other requests in any order, as the scene [Faults] has them.
 func (c *composer) mixedPhases() []phase {
 	phases := make([]phase, 3+c.RNG.Intn(6))
 	for i := range phases {
@@ -41,7 +41,7 @@ func (c *composer) mixedPhases() []phase {
 		case c.oneIn(3):
 			phases[i] = phase{Action: c.faults.randomFault(), times: 1, gap: c.drawPause()}
 		case load != nil && c.oneIn(2):
-			phases[i] = c.callPhase(load)
+			phases[i] = c.requestPhase(load)
 		default:
 			phases[i] = c.newPhase()
 		}
@@ -64,7 +64,7 @@ func (c *composer) plainEpisode() *episode {
 		away := c.faults.timedFault(victim, fallsBehind)
 		e.phases = []phase{{Action: away, times: 1, gap: time.Millisecond, pause: c.between(c.electionTime()/16, 2*c.electionTime()), holds: true}}
 		if victim == e.leader && load != nil && !c.oneIn(4) {
-			p := c.callPhase(load)
+			p := c.requestPhase(load)
 			p.Target = c.machine(victim)
 			p.roams = false
 			e.phases[0].pause = 0
@@ -78,7 +78,7 @@ func (c *composer) plainEpisode() *episode {
 		e.phases = append(e.phases, c.newPhase())
 	}
 	if load != nil && !c.oneIn(8) {
-		e.phases = append(e.phases, c.callPhase(load))
+		e.phases = append(e.phases, c.requestPhase(load))
 	}
 	for n := 1 + c.RNG.Intn(4); n > 0; n-- {
 		e.phases = append(e.phases, c.newPhase())
@@ -97,7 +97,7 @@ func (c *composer) drawMember() int {
 func fallsBehind(w *way) float64 {
 	const crashWeight, blockWeight = 0.25, 0.5
 	switch {
-	case w.move.Has(fault.Crashes):
+	case w.action.Has(fault.Crashes):
 		return crashWeight * isAway(w)
 	case w.verb == scenario.Block && w.target == scenario.It && w.far == toPeers:
 		return blockWeight / w.weight
@@ -124,7 +124,7 @@ func (c *composer) loadOp() *op {
 	})
 }
 
-// newPhase draws some calls, or now and then a further fault.
+// newPhase draws some requests, or now and then a further fault.
 func (c *composer) newPhase() phase {
 	annotated := c.annotationShares()
 	o := c.pickOp(c.ops, func(o *op) float64 {
@@ -138,7 +138,7 @@ func (c *composer) newPhase() phase {
 		return weight
 	})
 	if o != nil && !c.oneIn(8) {
-		return c.callPhase(o)
+		return c.requestPhase(o)
 	}
 	return c.faultPhase()
 }
@@ -155,9 +155,9 @@ func (c *composer) faultPhase() phase {
 	return p
 }
 
-func (c *composer) callPhase(o *op) phase {
+func (c *composer) requestPhase(o *op) phase {
 	p := phase{
-		Action: c.caller.callOf(o, c.caller.args.draw(o, c.caller.calls.focus), c.RNG.Intn(len(c.Machines))),
+		Action: c.caller.requestOf(o, c.caller.args.draw(o, c.caller.requests.focus), c.RNG.Intn(len(c.Machines))),
 		times:  c.oneOf(1, 1, 2, 2, 4, 6), gap: c.between(o.latency(), 5*o.latency()) + time.Millisecond, roams: !c.oneIn(4),
 	}
 	switch {
@@ -167,7 +167,7 @@ func (c *composer) callPhase(o *op) phase {
 	case !p.roams:
 		p.times = 1
 	}
-	if most := c.electionTime() / time.Duration(p.times); p.gap > most { // slow calls overlap
+	if most := c.electionTime() / time.Duration(p.times); p.gap > most { // slow requests overlap
 		p.gap = most.Round(time.Millisecond)
 	}
 	return p

@@ -70,11 +70,11 @@ func otherMachine(c *composer, e *episode, i int) *phase {
 	return p
 }
 
-// otherAction gives a call another argument, and a fault another length or kind.
+// otherAction gives a request another argument, and a fault another length or kind.
 func otherAction(c *composer, e *episode, i int) *phase {
 	switch p := &e.phases[i]; {
 	case p.Verb == scenario.Do:
-		p.Action = c.caller.variedCall(p.Action)
+		p.Action = c.caller.variedRequest(p.Action)
 	case p.For > 0 && c.oneIn(2):
 		p.For = c.between(10*time.Millisecond, 2*e.lengthFrom(i))
 		p.holds = !p.holds && c.oneIn(2)

@@ -13,16 +13,16 @@ import (
 // object, and the operations of its recipe. The cluster has no settings.
 func (g *Generator) Learnt(name string) (changes, removes bool, recipe []string) {
 	o := g.variants[""].named[name]
-	for _, c := range o.recipe.calls {
+	for _, c := range o.recipe.requests {
 		recipe = append(recipe, c.name)
 	}
 	return g.changes(o.method), o.removes(), recipe
 }
 
-// Operations returns the calls from which the generator has learnt.
+// Operations returns the requests from which the generator has learnt.
 func (g *Generator) Operations() (all []wire.Operation) {
 	for _, m := range g.methods {
-		all = append(all, wire.Operation{Name: m.name, Calls: uint64(m.calls), Succeeded: uint64(m.succeeded)})
+		all = append(all, wire.Operation{Name: m.name, Calls: uint64(m.requests), Succeeded: uint64(m.succeeded)})
 	}
 	return all
 }

@@ -6,15 +6,15 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
-// A way is a move with the shape of its target. "It" is the machine of a trigger, or else a random one.
+// A way is an action with the shape of its target. "It" is the machine of a trigger, or else a random one.
 type way struct {
 	verb    scenario.Verb
-	move    *fault.Move
+	action  *fault.Action
 	target  scenario.TargetKind // It, Peer, Peers or All
 	far     farEnd
 	inbound bool // the link from the far end fails, and not the one to it
@@ -44,20 +44,20 @@ var (
 	farNames    = [...]string{toPeers: "the other servers", toOnePeer: "one server", toClients: "the clients", toAll: "all others", toOthers: "the majority"}
 )
 
-// waysOf returns the ways of all moves that a search may make in a cluster. The first one waits.
-func waysOf(c *schedule.Spec) (all []*way) {
-	for v := range fault.Moves {
-		m := &fault.Moves[v]
+// waysOf returns the ways of all actions that a search may make in a cluster. The first one waits.
+func waysOf(c *scope.Spec) (all []*way) {
+	for v := range fault.Actions {
+		m := &fault.Actions[v]
 		if scenario.Verb(v) != scenario.Wait && !c.Allows(m) || m.Search.Skip != "" {
 			continue
 		}
 		for _, target := range targetsOf(m, len(c.Machines)) {
 			for _, w := range linksOf(c, m) {
 				w.verb = scenario.Verb(v)
-				w.move = m
+				w.action = m
 				w.target = target
 				w.weight = m.Search.Weight * targetWeights[target] * farWeights[w.far]
-				if w.verb == scenario.Do && !c.HasWorkload() { // clients make the same calls all the time
+				if w.verb == scenario.Do && !c.HasWorkload() { // clients make the same requests all the time
 					w.weight *= backgroundWeight
 				}
 				w.column = w.String()
@@ -78,10 +78,10 @@ func waysOf(c *schedule.Spec) (all []*way) {
 // soonWeight is that of a crash soon after a trigger, where one at the trigger has 1.
 const soonWeight = 0.7
 
-// abrupt reports whether a move ends a process at an exact instant.
-func abrupt(m *fault.Move) bool { return m.Has(fault.Crashes) && !m.Has(fault.Graceful) }
+// abrupt reports whether an action ends a process at an exact instant.
+func abrupt(m *fault.Action) bool { return m.Has(fault.Crashes) && !m.Has(fault.Graceful) }
 
-func targetsOf(m *fault.Move, machines int) []scenario.TargetKind {
+func targetsOf(m *fault.Action, machines int) []scenario.TargetKind {
 	all := []scenario.TargetKind{scenario.It}
 	if m.Bare || m.Has(fault.OnGoroutine) || machines == 1 {
 		return all
@@ -99,8 +99,8 @@ func targetsOf(m *fault.Move, machines int) []scenario.TargetKind {
 	return all
 }
 
-// linksOf returns a way for each far end and direction that suits a move.
-func linksOf(c *schedule.Spec, m *fault.Move) (all []way) {
+// linksOf returns a way for each far end and direction that suits an action.
+func linksOf(c *scope.Spec, m *fault.Action) (all []way) {
 	if m.Link == "" {
 		return []way{{}}
 	}
@@ -123,7 +123,7 @@ func linksOf(c *schedule.Spec, m *fault.Move) (all []way) {
 
 // startsAtIt reports whether the target of the way's actions is just the machine "it".
 func (w *way) startsAtIt() bool {
-	return w.target == scenario.It && !w.move.Bare && !w.inbound && w.far != toOthers
+	return w.target == scenario.It && !w.action.Bare && !w.inbound && w.far != toOthers
 }
 
 // isTimedFault reports whether the way is a fault that needs no trigger.
@@ -132,24 +132,24 @@ func (w *way) isTimedFault() bool {
 }
 
 // sparesProcess reports whether the way is a timed fault that is no crash.
-func sparesProcess(w *way) bool { return w.isTimedFault() && !w.move.Has(fault.Crashes) }
+func sparesProcess(w *way) bool { return w.isTimedFault() && !w.action.Has(fault.Crashes) }
 
 // String returns the name of the way's column.
 func (w *way) String() string {
 	near, far := targetNames[w.target], farNames[w.far]
 	switch {
-	case w.move.Bare:
-		return w.move.Verb
+	case w.action.Bare:
+		return w.action.Verb
 	case w.verb == scenario.Do:
 		return "call " + near
 	case w.soon:
-		return w.move.Verb + " it soon after"
+		return w.action.Verb + " it soon after"
 	case w.far == nowhere:
-		return w.move.Verb + " " + near
+		return w.action.Verb + " " + near
 	case w.inbound:
 		near, far = far, near
 	}
-	return w.move.Verb + " " + near + " " + w.move.Link + " " + far
+	return w.action.Verb + " " + near + " " + w.action.Link + " " + far
 }
 
 // longestOrdinary is how long a fault lasts at most, unless it is an outage.
@@ -171,7 +171,7 @@ func (fr *faulter) faultLength() time.Duration {
 // the way's peer is so many machines after the next one.
 func (fr *faulter) action(w *way, it, peer int) scenario.Action {
 	a := scenario.Action{Verb: w.verb, For: scenario.Open}
-	if w.move.Bare {
+	if w.action.Bare {
 		return a
 	}
 	n := len(fr.Machines)
@@ -192,9 +192,9 @@ func (fr *faulter) action(w *way, it, peer int) scenario.Action {
 	case toOnePeer:
 		far = other()
 	case toClients:
-		far = schedule.ClientsBit
+		far = scope.ClientsBit
 	case toAll:
-		far = fr.Servers()&^near | schedule.ClientsBit
+		far = fr.Servers()&^near | scope.ClientsBit
 	case toOthers:
 		near |= other()
 		far = fr.Servers() &^ near
@@ -211,7 +211,7 @@ func (fr *faulter) action(w *way, it, peer int) scenario.Action {
 }
 
 func (fr *faulter) drawAmounts(a *scenario.Action, machine int) {
-	m := &fault.Moves[a.Verb]
+	m := &fault.Actions[a.Verb]
 	if amount := m.Search.Amount.Draw(fr.RNG, m.Unit); m.Unit == fault.Share {
 		a.Loss = int(amount)
 	} else {
@@ -233,7 +233,7 @@ func (fr *faulter) permit(a scenario.Action) (scenario.Action, bool) {
 	if a.Verb == scenario.Delay {
 		return a, fr.mayDelay(a.By)
 	}
-	relative := a.Target.Kind != scenario.Named && !fault.Moves[a.Verb].Bare || a.Other.Kind == scenario.It
+	relative := a.Target.Kind != scenario.Named && !fault.Actions[a.Verb].Bare || a.Other.Kind == scenario.It
 	if relative && (fr.at.It < 0 || fr.at.Clients) { // no server is "it"
 		return a, false
 	}
@@ -242,16 +242,16 @@ func (fr *faulter) permit(a scenario.Action) (scenario.Action, bool) {
 
 // permitAround is permit for a fault whose target "it" is some machine.
 func (fr *faulter) permitAround(a scenario.Action, it int) (scenario.Action, bool) {
-	if fault.Moves[a.Verb].Has(fault.Crashes) && (fr.crashless || fr.crashMayKeepLock()) {
+	if fault.Actions[a.Verb].Has(fault.Crashes) && (fr.crashless || fr.crashMayKeepLock()) {
 		return a, false
 	}
 	a, ok := fr.Permit(a, it, fr.at.State)
 	near, far := fr.Ends(&a, it)
-	return a, ok && fr.touches(&fault.Moves[a.Verb], near, far)
+	return a, ok && fr.touches(&fault.Actions[a.Verb], near, far)
 }
 
 // touches reports whether a fault with two ends can have an effect, judged by all runs so far.
-func (g *Generator) touches(m *fault.Move, near, far uint64) bool {
+func (g *Generator) touches(m *fault.Action, near, far uint64) bool {
 	return g.usage.Feels(m, near, far) || !g.uses(untouchedRule)
 }
 
@@ -270,7 +270,7 @@ func (fr *faulter) noteFault(s *scenario.Step, at time.Duration, it int) {
 	case scenario.Jitter: // until its last packet has arrived
 		lasts += s.By
 	}
-	if fault.Moves[s.Verb].Has(fault.Crashes) {
+	if fault.Actions[s.Verb].Has(fault.Crashes) {
 		fr.lastCrash = at
 	}
 	if lasts <= 0 {
@@ -308,7 +308,7 @@ func (fr *faulter) mayPause() bool {
 	}
 	a := scenario.Action{Verb: scenario.Pause, Target: fr.machine(fr.at.It)}
 	possible := fr.Restrict(&a, fr.at.It)
-	return possible && fr.Allows(&fault.Moves[a.Verb])
+	return possible && fr.Allows(&fault.Actions[a.Verb])
 }
 
 // maxRedraws bounds the draws of a fault that the cluster's limits allow.
@@ -420,11 +420,11 @@ func (fr *faulter) repeated(a scenario.Action) scenario.Action {
 	return a
 }
 
-// mayRepeat reports whether the run can take an action of another run. A call may be of a variant with other
+// mayRepeat reports whether the run can take an action of another run. A request may be of a variant with other
 // arguments. A machine that has started cannot join, since it would not have started in the replay.
 func (v *variant) mayRepeat(a *scenario.Action) bool {
 	if a.Verb != scenario.Do {
-		return !fault.Moves[a.Verb].Has(fault.AtStart)
+		return !fault.Actions[a.Verb].Has(fault.AtStart)
 	}
 	o := v.named[a.Name]
 	if o == nil {

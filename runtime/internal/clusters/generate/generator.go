@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -54,7 +54,7 @@ type Generator struct {
 	plainErrors map[string]bool          // the classes of error that calls without an optional argument have had
 	owners      map[*feature.Feature]*op // by site: the operation whose request has been the first to visit it
 
-	usage    schedule.Usage // of all runs
+	usage    scope.Usage    // of all runs
 	timeouts fault.Timeouts // that servers have set before any fault
 
 	effects // of all operations
@@ -96,7 +96,7 @@ func (g *Generator) noteSetUp(at time.Duration) {
 
 // A variant is the cluster with some settings, and what a run can do there.
 type variant struct {
-	*schedule.Spec
+	*scope.Spec
 	ways    []*way
 	ops     []*op
 	named   map[string]*op
@@ -108,7 +108,7 @@ type variant struct {
 const maxVariants = 32
 
 // variant returns the cluster with the settings that a function chooses.
-func (g *Generator) variant(choose func(schedule.Setting) string) (*variant, error) {
+func (g *Generator) variant(choose func(scope.Setting) string) (*variant, error) {
 	spec, err := g.Cluster.Variant(choose)
 	if err != nil {
 		return nil, err
@@ -132,7 +132,7 @@ type Outcome struct {
 	Cost      float64 // in scheduling steps
 	Missed    bool    // the trigger at the end of the prefix has not come
 	Workload  Workload
-	Settings  []schedule.Setting
+	Settings  []scope.Setting
 	Snapshots bool // it has gone on from one
 }
 
@@ -141,28 +141,28 @@ type Workload int
 
 // The workloads.
 const (
-	NoCalls    Workload = iota // the cluster has no operations
-	Background                 // clients call the same operations all the time
-	SomeCalls                  // there are clients, and a few operations that only the search calls
-	AllCalls                   // most of the servers' code waits for the right calls
+	NoRequests   Workload = iota // the cluster has no operations
+	Background                   // clients call the same operations all the time
+	SomeRequests                 // there are clients, and a few operations that only the search calls
+	AllRequests                  // most of the servers' code waits for the right calls
 )
 
 // WorkloadOf returns the workload of a cluster.
-func WorkloadOf(c *schedule.Spec) Workload {
+func WorkloadOf(c *scope.Spec) Workload {
 	const wide = 16 // operations
 	switch {
 	case len(c.Operations) == 0:
-		return NoCalls
+		return NoRequests
 	case !c.HasWorkload():
 		return Background
 	case c.Clients && len(c.Operations) < wide:
-		return SomeCalls
+		return SomeRequests
 	}
-	return AllCalls
+	return AllRequests
 }
 
 // drawSetting draws a value for a new cluster. Of more than two, the first is preferred.
-func (g *Generator) drawSetting(s schedule.Setting) string {
+func (g *Generator) drawSetting(s scope.Setting) string {
 	n := len(s.Values)
 	if n > 2 {
 		return s.Values[g.RNG.Intn(n+usualWeight-1)%n]
@@ -184,9 +184,9 @@ func (g *Generator) Play(p *Plan) (Outcome, error) {
 	size := g.sizeOf(p)
 	choose := g.drawSetting
 	if p.Prefix != nil {
-		choose = schedule.SettingsIn(p.Prefix.Set)
+		choose = scope.SettingsIn(p.Prefix.Set)
 	} else if size == shortRun && g.trunk.Scenario != nil {
-		choose = schedule.SettingsIn(g.trunk.Set)
+		choose = scope.SettingsIn(g.trunk.Set)
 	}
 	v, err := g.variant(choose)
 	if err != nil {

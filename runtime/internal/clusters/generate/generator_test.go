@@ -62,12 +62,12 @@ func scenes(all ...generate.Scene) []generate.Scene { return all }
 var (
 	randomFaults = generate.Profile{Scenes: scenes(generate.Faults), Length: 4}
 	atStates     = generate.Profile{Scenes: scenes(generate.Faults), Length: 8, Watch: generate.States, Injections: 16}
-	manyCalls    = generate.Profile{Scenes: scenes(generate.Calls, generate.Away), Length: 2, Calls: true}
-	atGaps       = generate.Profile{Scenes: scenes(generate.Calls), Length: 2, Calls: true, Watch: generate.Gaps, Injections: 8}
+	manyRequests = generate.Profile{Scenes: scenes(generate.Requests, generate.Away), Length: 2, Requests: true}
+	atGaps       = generate.Profile{Scenes: scenes(generate.Requests), Length: 2, Requests: true, Watch: generate.Gaps, Injections: 8}
 )
 
 // Whatever a search may do is drawn at states and at random times, or its row says why not.
-func TestEveryMoveIsDrawn(t *testing.T) {
+func TestEveryActionIsDrawn(t *testing.T) {
 	model := testcluster.Store()
 	model.Spec.Faults, model.Spec.Clients = fault.All, true
 	for m := range model.Spec.Machines {
@@ -78,7 +78,7 @@ func TestEveryMoveIsDrawn(t *testing.T) {
 	for _, s := range stepsOf(p.draw(200, atStates)) {
 		triggered[s.Verb], timed[s.Verb] = triggered[s.Verb] || s.When != nil, timed[s.Verb] || s.When == nil
 	}
-	for v, m := range fault.Moves {
+	for v, m := range fault.Actions {
 		if want := m.Class != 0 && m.Search.Skip == ""; triggered[scenario.Verb(v)] != want {
 			t.Errorf("%s is drawn at a state: %v", m.Verb, !want)
 		}
@@ -117,7 +117,7 @@ func TestTargets(t *testing.T) {
 			lack: []string{"kill c/", "kill a b c/", "partition a/b c"},
 		},
 	} {
-		model := testcluster.Servers(test.servers, fault.Kill|fault.Cut|fault.Slow)
+		model := testcluster.Servers(test.servers, fault.Kill|fault.Partition|fault.Slow)
 		model.Spec.Clients, model.Spec.Own = test.clients, test.own
 		p, got := newPlayer(t, model), map[string]bool{}
 		for round := 0; round < 50 && !hasAll(got, test.has); round++ {
@@ -168,7 +168,7 @@ func TestInMostRunsNothingFailsBeforeTheServersWork(t *testing.T) {
 }
 
 func TestSomePartitionsResetTheirConnections(t *testing.T) {
-	steps, partitions, resets := stepsOf(newPlayer(t, testcluster.Servers(3, fault.Cut)).draw(60, randomFaults)), 0, 0
+	steps, partitions, resets := stepsOf(newPlayer(t, testcluster.Servers(3, fault.Partition)).draw(60, randomFaults)), 0, 0
 	for i, s := range steps[:len(steps)-1] {
 		if s.Verb != scenario.Partition {
 			continue
@@ -291,9 +291,9 @@ func TestHolesCloseOrAreGivenUp_Slow(t *testing.T) {
 	model.Codecs = true
 	p := newPlayer(t, model)
 	for round := 0; round < 200 && len(open) > 0; round++ {
-		p.draw(20, manyCalls)
+		p.draw(20, manyRequests)
 		p.draw(5, atGaps)
-		p.draw(5, generate.Profile{Scenes: manyCalls.Scenes, Length: 2, Calls: true, Watch: generate.States, Injections: 8})
+		p.draw(5, generate.Profile{Scenes: manyRequests.Scenes, Length: 2, Requests: true, Watch: generate.States, Injections: 8})
 		crosses := p.Crosses()
 		for name, resists := range open {
 			if b, _ := bin(crosses, name[0], name[1], name[2]); resists && b.GivenUp || !resists && b.Hits > 0 {
@@ -309,7 +309,7 @@ func TestHolesCloseOrAreGivenUp_Slow(t *testing.T) {
 
 func TestOperationsThatNeedOtherCallsSucceed(t *testing.T) {
 	p := newPlayer(t, testcluster.Store())
-	p.draw(200, manyCalls)
+	p.draw(200, manyRequests)
 	for _, o := range p.Operations() {
 		if fails := o.Name == "Repair"; fails != (o.Succeeded == 0) || !fails && 5*o.Succeeded < o.Calls {
 			t.Errorf("the operation has %+v", o)
@@ -319,7 +319,7 @@ func TestOperationsThatNeedOtherCallsSucceed(t *testing.T) {
 
 func TestReadersAndRemoversAreRecognized(t *testing.T) {
 	p := newPlayer(t, testcluster.Store())
-	p.draw(300, manyCalls)
+	p.draw(300, manyRequests)
 	for _, o := range p.Operations() {
 		changes, removes, _ := p.Learnt(o.Name)
 		if changes != (o.Name != "Get") || removes != (o.Name == "Discard") {
@@ -332,7 +332,7 @@ func TestRecipesGetShort(t *testing.T) {
 	p := newPlayer(t, testcluster.Store())
 	var recipe []string
 	for round := 0; round < 50 && len(recipe) != 3; round++ {
-		p.draw(20, manyCalls)
+		p.draw(20, manyRequests)
 		_, _, recipe = p.Learnt("Export")
 	}
 	if got := fmt.Sprint(recipe); got != "[Create Put Seal]" && got != "[Create Seal Put]" {
@@ -359,7 +359,7 @@ func TestInOneProcessNoCrashEndsAGoroutineInACriticalSection(t *testing.T) {
 				if s.Verb == scenario.Delay && atSite && at+s.By > until {
 					until = at + s.By
 				}
-				if fault.Moves[s.Verb].Has(fault.Crashes) {
+				if fault.Actions[s.Verb].Has(fault.Crashes) {
 					crashes++
 					if atSite || at < until {
 						inside++

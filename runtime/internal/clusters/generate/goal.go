@@ -83,7 +83,7 @@ func Episodes(r *run) {
 		} else {
 			s.sample(s.promisingEpisode())
 		}
-		if WorkloadOf(r.Spec) == AllCalls && s.Table.Unchecked() > unchecked { // further calls could erase its evidence
+		if WorkloadOf(r.Spec) == AllRequests && s.Table.Unchecked() > unchecked { // further requests could erase its evidence
 			return
 		}
 	}

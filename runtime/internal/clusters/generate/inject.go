@@ -19,11 +19,11 @@ const harnessActs = 250 * time.Microsecond
 // An injector chooses the states that may claim the steps of a run, and what happens at them.
 type injector struct {
 	*runState
-	run    stepper
-	calls  *callLog
-	cases  *caseLog
-	faults *faulter
-	caller *caller
+	run      stepper
+	requests *requestLog
+	cases    *caseLog
+	faults   *faulter
+	caller   *caller
 
 	watch    Watch
 	watched  *monitor.Wants   // or nil, if they are to be chosen again
@@ -134,10 +134,10 @@ func (in *injector) faultAt(f *feature.Feature) (scenario.Action, *way) {
 		if w.soon {
 			in.last().Delay = in.between(100*time.Microsecond, 10*time.Millisecond)
 		} else if rounds > 0 || row == nil {
-			in.last().Delay = in.delayBefore(w.move)
+			in.last().Delay = in.delayBefore(w.action)
 		}
 		if f.Kind != feature.Gap && in.cases.isKind(w) && in.last().Delay == 0 {
-			in.cases.attempt(f.Cases.Find(w.move.Verb), nil)
+			in.cases.attempt(f.Cases.Find(w.action.Verb), nil)
 		}
 		return a, w
 	}
@@ -148,7 +148,7 @@ func (in *injector) faultAt(f *feature.Feature) (scenario.Action, *way) {
 // have that version.
 func (v *variant) suitsAnyServer(a *scenario.Action) bool {
 	lacksVersion := func(versions []string) bool { return !slices.Contains(versions, a.Name) }
-	return fault.Moves[a.Verb].Name != fault.Version || !slices.ContainsFunc(v.Versions[:len(v.Machines)], lacksVersion)
+	return fault.Actions[a.Verb].Name != fault.Version || !slices.ContainsFunc(v.Versions[:len(v.Machines)], lacksVersion)
 }
 
 // leastTried returns the way that is due in a row of the cross of states, and how often it has been
@@ -175,7 +175,7 @@ func (in *injector) leastTried(row *feature.Row, suits func(*way) bool) (due *wa
 }
 
 // delayBefore draws the time from a trigger to its action. That is mostly none.
-func (in *injector) delayBefore(m *fault.Move) time.Duration {
+func (in *injector) delayBefore(m *fault.Action) time.Duration {
 	if m.Bare || m.Has(fault.OnGoroutine) || !in.oneIn(4) {
 		return 0
 	}
@@ -183,7 +183,7 @@ func (in *injector) delayBefore(m *fault.Move) time.Duration {
 }
 
 // afterInjection returns the time from a fault at a state to the next step. That mostly comes while the
-// fault lasts, if it is another injection or a call.
+// fault lasts, if it is another injection or a request.
 func (in *injector) afterInjection(a *scenario.Action) time.Duration {
 	lasts := max(a.For, 0)
 	if in.caller.swarm == nil && in.left <= 0 || in.oneIn(3) {
@@ -192,7 +192,7 @@ func (in *injector) afterInjection(a *scenario.Action) time.Duration {
 	return in.between(time.Millisecond, lasts+2*time.Millisecond)
 }
 
-// callAt makes calls at a state, one right after the other, since the state may last only for a moment.
+// callAt makes requests at a state, one right after the other, since the state may last only for a moment.
 func (in *injector) callAt(f *feature.Feature, on scenario.Target) {
 	machine := in.at.It
 	if on.Kind == scenario.Named {
@@ -207,11 +207,11 @@ func (in *injector) callAt(f *feature.Feature, on scenario.Target) {
 		if i == len(rivals)-1 {
 			wait += o.latency()
 		}
-		in.rivalCall([]*feature.Feature{f}, o, machine, wait, monitor.Wants{})
+		in.rivalRequest([]*feature.Feature{f}, o, machine, wait, monitor.Wants{})
 	}
 }
 
-// hold delays the goroutine that has come to a feature. Meanwhile other calls are made on its object, or
+// hold delays the goroutine that has come to a feature. Meanwhile other requests are made on its object, or
 // its server gets a SIGTERM or another fault, or a timer fires.
 func (in *injector) hold(f *feature.Feature) {
 	rivals := in.rivalsOfDelay(f)
@@ -232,14 +232,14 @@ func (in *injector) hold(f *feature.Feature) {
 	machine := in.at.It
 	callee := in.at.It
 	end := in.at.Now + a.By
-	if c := in.calls.last(); c != nil && c.machine >= 0 && in.oneIn(2) { // the delayed server may be one that only follows
+	if c := in.requests.last(); c != nil && c.machine >= 0 && in.oneIn(2) { // the delayed server may be one that only follows
 		callee = c.machine
 	}
 	in.run.await(a, in.between(harnessActs, 4*harnessActs), monitor.Wants{})
 	held := in.holdFurther(f, further, callee, end)
 	for _, o := range rivals {
 		if in.at.Now < end {
-			in.rivalCall(held, o, callee, o.latency()+harnessActs, monitor.Wants{})
+			in.rivalRequest(held, o, callee, o.latency()+harnessActs, monitor.Wants{})
 		}
 	}
 	if len(rivals) == 0 && !in.spares && !in.oneIn(4) {
@@ -254,11 +254,11 @@ func delayBy(d time.Duration) scenario.Action {
 	return scenario.Action{Verb: scenario.Delay, Target: scenario.Target{Kind: scenario.It}, By: d, For: scenario.Open}
 }
 
-// holdFurther makes some calls while a goroutine is delayed at a gap, and delays them at other gaps until the
+// holdFurther makes some requests while a goroutine is delayed at a gap, and delays them at other gaps until the
 // same end. Each rival then closes a hole of all those gaps, which it returns.
-func (in *injector) holdFurther(first *feature.Feature, calls, machine int, end time.Duration) []*feature.Feature {
+func (in *injector) holdFurther(first *feature.Feature, requests, machine int, end time.Duration) []*feature.Feature {
 	held := []*feature.Feature{first}
-	for ; calls > 0 && in.run.going(); calls-- {
+	for ; requests > 0 && in.run.going(); requests-- {
 		o := in.caller.swarm.next(in.caller.keepsObject)
 		isHeld := slices.ContainsFunc(held, func(f *feature.Feature) bool { return in.owners[f] == o.declared })
 		if o.removes() || isHeld {
@@ -266,7 +266,7 @@ func (in *injector) holdFurther(first *feature.Feature, calls, machine int, end 
 		}
 		var w monitor.Wants
 		in.Table.WatchGaps(in.RNG, &w)
-		f := in.rivalCall(held, o, machine, o.latency()+harnessActs, w)
+		f := in.rivalRequest(held, o, machine, o.latency()+harnessActs, w)
 		if a := delayBy((end - in.at.Now).Round(100 * time.Microsecond)); f != nil && a.By > 0 && in.faults.mayDelay(a.By) {
 			f.Injections++
 			in.cases.attempt(f.Cases.Find(anyRival), nil)
@@ -281,9 +281,9 @@ func (in *injector) holdFurther(first *feature.Feature, calls, machine int, end 
 
 // rivalsOfDelay returns the operations to call while a goroutine is delayed at a feature.
 func (in *injector) rivalsOfDelay(f *feature.Feature) []*op {
-	calls := [...]int{NoCalls: 0, Background: 2, SomeCalls: 5, AllCalls: 7}[WorkloadOf(in.Spec)] // of eight delays
+	requests := [...]int{NoRequests: 0, Background: 2, SomeRequests: 5, AllRequests: 7}[WorkloadOf(in.Spec)] // of eight delays
 	switch {
-	case in.RNG.Intn(8) >= calls && !(in.plan.Sweeps && f == in.plan.At):
+	case in.RNG.Intn(8) >= requests && !(in.plan.Sweeps && f == in.plan.At):
 		return nil
 	case !in.faults.mayPause() || f.Kind != feature.Gap && f.Kind != feature.Written:
 		return in.rivals(f, 1)
@@ -296,7 +296,7 @@ func (in *injector) rivalsOfDelay(f *feature.Feature) []*op {
 	return in.rivals(f, in.oneOf(3, 8, 16, 32))
 }
 
-// delayFor returns how long a goroutine is delayed at a feature, if the calls meanwhile take some time.
+// delayFor returns how long a goroutine is delayed at a feature, if the requests meanwhile take some time.
 func (in *injector) delayFor(f *feature.Feature, busy time.Duration) time.Duration {
 	if !in.faults.mayPause() {
 		return in.between(20*time.Microsecond, preemption)
@@ -311,7 +311,7 @@ func (in *injector) delayFor(f *feature.Feature, busy time.Duration) time.Durati
 	case f.Topic == nil && (f.Kind != feature.Gap || in.oneIn(2)):
 		return in.between(200*time.Microsecond, 500*time.Millisecond) // another request, a shutdown or an election
 	}
-	return fault.Moves[scenario.Delay].Search.Amount.Time(in.RNG)
+	return fault.Actions[scenario.Delay].Search.Amount.Time(in.RNG)
 }
 
 // faultDuringDelay returns a fault for the time until a delay on a machine ends. Half are a SIGTERM, which
@@ -326,13 +326,13 @@ func (in *injector) faultDuringDelay(machine int, end time.Duration) scenario.Ac
 }
 
 // rivals returns some operations to call at a feature, or while a goroutine is delayed there. They are
-// mostly holes of its row, change state, and have to do with the latest call. The feature's own operation comes
+// mostly holes of its row, change state, and have to do with the latest request. The feature's own operation comes
 // late, since it may finish the work of the delayed call. A removal comes last, or the others would fail.
 func (in *injector) rivals(f *feature.Feature, n int) (drawn []*op) {
 	const closedWeight = 0.1
 	weights := make([]float64, len(in.ops))
 	annotated := in.annotationShares()
-	last := in.calls.last()
+	last := in.requests.last()
 	for i, o := range in.ops {
 		if thrift := in.size.thrift(o); thrift < 1 && in.RNG.Float64() > thrift { // a weight would only put it last
 			continue
@@ -374,19 +374,20 @@ func (in *injector) rivals(f *feature.Feature, n int) (drawn []*op) {
 	return slices.Concat(drawn, own, remover)
 }
 
-// rivalCall makes a call at a state, or while goroutines are delayed at some features. It is on the object
-// of the call before, and needs no other call. It returns the wanted feature that has claimed the next step, or nil.
-func (in *injector) rivalCall(during []*feature.Feature, o *op, machine int, wait time.Duration, w monitor.Wants) *feature.Feature {
-	object, step := in.calls.focus, len(in.s.Steps)-1
-	if c := in.calls.last(); c != nil {
+// rivalRequest makes a request at a state, or while goroutines are delayed at some features. It is on the object
+// of the request before, and needs no other request. It returns the wanted feature that has claimed the next step, or
+// nil.
+func (in *injector) rivalRequest(during []*feature.Feature, o *op, machine int, wait time.Duration, w monitor.Wants) *feature.Feature {
+	object, step := in.requests.focus, len(in.s.Steps)-1
+	if c := in.requests.last(); c != nil {
 		object = c.object
 	}
 	args := in.caller.args.draw(o, object)
-	if c := in.calls.configured(object); len(c) > 0 && slices.Equal(args, c[0].args) { // the rival would change nothing
+	if c := in.requests.configured(object); len(c) > 0 && slices.Equal(args, c[0].args) { // the rival would change nothing
 		args = in.caller.args.draw(o, object)
 	}
-	claimant := in.run.await(in.caller.callOf(o, args, machine), wait, w)
-	if c := in.calls.byStep[step]; c != nil {
+	claimant := in.run.await(in.caller.requestOf(o, args, machine), wait, w)
+	if c := in.requests.byStep[step]; c != nil {
 		for _, f := range during {
 			if f.Kind == feature.Gap {
 				in.cases.attempt(f.Cases.Find(o.Name), c)
@@ -403,6 +404,6 @@ func (in *injector) rivalCall(during []*feature.Feature, o *op, machine int, wai
 func (in *injector) openWay(f *feature.Feature, suits func(*way) bool) *way {
 	const crashWeight = 4
 	return feature.Draw(in.RNG, in.ways, func(w *way) float64 {
-		return oneIf(in.cases.isKind(w) && suits(w)) * f.Cases.Find(w.move.Verb).Need() * w.weight * (1 + crashWeight*oneIf(abrupt(w.move)))
+		return oneIf(in.cases.isKind(w) && suits(w)) * f.Cases.Find(w.action.Verb).Need() * w.weight * (1 + crashWeight*oneIf(abrupt(w.action)))
 	})
 }

@@ -5,7 +5,7 @@ package generate
 import (
 	"time"
 
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 )
 
 // leader follows which server leads. Nobody has to say that: a leader sends to all other servers and they
@@ -14,8 +14,8 @@ type leader struct {
 	machine int // its index, or -1
 	changes []time.Duration
 
-	sent   [schedule.MaxMachines]uint64  // until the last stop
-	recent [schedule.MaxMachines]float64 // earlier packets count less
+	sent   [scope.MaxMachines]uint64  // until the last stop
+	recent [scope.MaxMachines]float64 // earlier packets count less
 }
 
 const (

@@ -4,9 +4,9 @@ package generate
 
 import "github.com/ijongo/ijongo/runtime/internal/clusters/operation"
 
-// learn takes the calls of a run that is over. The calls of its prefix have been counted by an earlier run.
+// learn takes the requests of a run that is over. The requests of its prefix have been counted by an earlier run.
 func (r *run) learn() {
-	for i, c := range r.calls.all {
+	for i, c := range r.requests.all {
 		if c.Status == operation.Running || c.step < r.prefix && !r.plan.Unplayed {
 			continue
 		}
@@ -15,21 +15,21 @@ func (r *run) learn() {
 			c.effects.add(result)
 			r.effects.add(result)
 			r.noteExample(c)
-			r.noteRecipe(c, r.calls.all[:i])
+			r.noteRecipe(c, r.requests.all[:i])
 		} else if c.prepared && !c.late {
 			c.recipe.misses++
 		}
-		c.calls++
+		c.requests++
 		c.noteTopics()
 		if r.uses(removersRule) {
-			c.noteSurvival(r.calls.all[:i])
+			c.noteSurvival(r.requests.all[:i])
 		}
-		r.count(c, r.calls.all[:i])
+		r.count(c, r.requests.all[:i])
 	}
 }
 
-// noteExample keeps a call that has succeeded, if it is the first, or the first with a value.
-func (g *Generator) noteExample(c *call) {
+// noteExample keeps a request that has succeeded, if it is the first, or the first with a value.
+func (g *Generator) noteExample(c *request) {
 	const maxExamples = 16
 	news := len(c.examples) == 0
 	for _, given := range c.args {
@@ -45,10 +45,10 @@ func (g *Generator) noteExample(c *call) {
 	}
 }
 
-// noteSurvival takes what a call shows of the success before it on its object. The object is still there if
-// a call that needs it succeeds, or one that makes it fails. Other calls, and those during faults, show nothing.
-func (c *call) noteSurvival(before []*call) {
-	var previous *call
+// noteSurvival takes what a request shows of the success before it on its object. The object is still there if
+// a request that needs it succeeds, or one that makes it fails. Other requests, and those during faults, show nothing.
+func (c *request) noteSurvival(before []*request) {
+	var previous *request
 	for i := len(before) - 1; i >= 0 && previous == nil; i-- {
 		if before[i].object == c.object && before[i].Status != operation.Failed {
 			previous = before[i]

@@ -20,26 +20,26 @@ type method struct {
 	name     string
 	declared *op  // its operation in the first variant that has it
 	writes   bool // it has been seen to change state, so the sweep has cases for it
-	calls    int
+	requests int
 	effects
 
-	// The calls that have followed a success on its object, and those of them that have found the object.
+	// The requests that have followed a success on its object, and those of them that have found the object.
 	followed, survived int
 
-	usualTime time.Duration   // within which most calls succeed
-	cost      mean            // of a call that succeeds, in scheduling steps
+	usualTime time.Duration   // within which most requests succeed
+	cost      mean            // of a request that succeeds, in scheduling steps
 	errors    map[string]bool // without their digits
 
-	aimed [2]feature.Bin // the sweep's calls and successes, by whether the call was an update
+	aimed [2]feature.Bin // the sweep's requests and successes, by whether the request was an update
 
 	recipe   recipe
-	examples []example // the latest calls that have succeeded with a new value of an argument
+	examples []example // the latest requests that have succeeded with a new value of an argument
 	topics   []topicVisits
 
 	arguments, situations, pairs *feature.Row
 }
 
-// effects counts the calls that have succeeded, and what servers have done for them.
+// effects counts the requests that have succeeded, and what servers have done for them.
 type effects struct {
 	succeeded int
 	wrote     int // a server has written to its disk
@@ -164,8 +164,8 @@ func firstName(o *operation.Operation) *operation.Arg {
 
 func (o *op) namesObject(a *operation.Arg) bool { return o.firstNames[a.Values[0]] }
 
-// objectOf returns the object of a call, which is the index of its name among the argument's values, or else
-// maxObjects. A call that names none is taken to work on the object of its scene.
+// objectOf returns the object of a request, which is the index of its name among the argument's values, or else
+// maxObjects. A request that names none is taken to work on the object of its scene.
 func (o *op) objectOf(args scenario.Choices, focus int) int {
 	if o.objectArg == nil {
 		return focus
@@ -177,7 +177,7 @@ func (o *op) objectOf(args scenario.Choices, focus int) int {
 	return min(i, maxObjects)
 }
 
-// objectName returns the name that a call gives its object. The operation has an argument for that.
+// objectName returns the name that a request gives its object. The operation has an argument for that.
 func (o *op) objectName(args scenario.Choices) string {
 	if name, given := args.Lookup(o.objectArg.Name); given {
 		return name
@@ -247,7 +247,7 @@ func (g *Generator) chance(o *op) float64 {
 	return o.chance()
 }
 
-func (m *method) chance() float64 { return float64(m.succeeded+1) / float64(m.calls+2) }
+func (m *method) chance() float64 { return float64(m.succeeded+1) / float64(m.requests+2) }
 
 // changes reports whether an operation may change state. It does not if servers write for few of its successes.
 // Servers that never write keep all in memory, and then the messages between them tell, if there are any.
@@ -263,7 +263,7 @@ func (g *Generator) changes(m *method) bool {
 }
 
 // isCommon reports whether so many successes with an effect are too many for chance. If the simulator cannot
-// follow a server's requests, a few calls still coincide with a write, and all others would pass for reads.
+// follow a server's requests, a few requests still coincide with a write, and all others would pass for reads.
 func (g *Generator) isCommon(successes int) bool {
 	const oneIn = 16
 	return oneIn*successes >= g.succeeded
@@ -272,7 +272,7 @@ func (g *Generator) isCommon(successes int) bool {
 // enoughSuccesses show whether an operation changes state.
 const enoughSuccesses = 3
 
-// removes reports whether an operation removes its object, so that few calls find that afterwards. Until
+// removes reports whether an operation removes its object, so that few requests find that afterwards. Until
 // there have been some, its name decides.
 func (o *op) removes() bool {
 	const enough = 6
@@ -295,12 +295,12 @@ const (
 	longestLatency = 500 * time.Millisecond
 )
 
-// latency returns a time within which most calls of the operation succeed.
+// latency returns a time within which most requests of the operation succeed.
 func (m *method) latency() time.Duration {
 	return min(cmp.Or(m.usualTime, unknownLatency), longestLatency).Round(100 * time.Microsecond)
 }
 
-// noteLatency moves the estimate up faster than down, so that it settles where one call in eight is slower.
+// noteLatency moves the estimate up faster than down, so that it settles where one request in eight is slower.
 func (m *method) noteLatency(took time.Duration) {
 	switch {
 	case m.usualTime == 0:
@@ -326,17 +326,17 @@ func (m *method) noteError(text string) (class string, ok bool) {
 	return class, m.errors[class]
 }
 
-// Learning reports whether the operations have had too few calls to tell which of them matter.
+// Learning reports whether the operations have had too few requests to tell which of them matter.
 func (g *Generator) Learning() bool {
 	const enough = 40 // for each, on average
-	calls := 0
+	requests := 0
 	for _, m := range g.methods {
-		calls += m.calls
+		requests += m.requests
 	}
-	return calls < enough*len(g.methods)
+	return requests < enough*len(g.methods)
 }
 
-// Describe adds to a report how many calls were seen to write.
+// Describe adds to a report how many requests were seen to write.
 func (g *Generator) Describe(s *wire.Steering) {
 	const enough = 50 // successes, to say that their effects are rare
 	s.Wrote, s.WritesUnseen = uint64(g.wrote), g.succeeded >= enough && g.usage.Writes != 0 && !g.isCommon(g.wrote)

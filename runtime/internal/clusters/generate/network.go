@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
@@ -24,7 +24,7 @@ type badNetwork struct {
 const longestJitter = 10*time.Second - longestOrdinary
 
 // drawNetwork decides whether a run has a bad network. A run that tries changed arguments or gaps between locks never
-// has one, because its cases count only if their calls succeed in time. Episodes bring their own, so that they can
+// has one, because its cases count only if their requests succeed in time. Episodes bring their own, so that they can
 // repeat it: see [otherNetwork].
 func drawNetwork(r *runState) badNetwork {
 	p := r.plan
@@ -32,14 +32,14 @@ func drawNetwork(r *runState) badNetwork {
 	switch {
 	case p.Faultless || p.Watch == Gaps:
 		return badNetwork{}
-	case p.Calls || r.size == shortRun:
+	case p.Requests || r.size == shortRun:
 		return badNetwork{on: r.oneIn(3), replacesScenes: replacesScenes}
 	}
 	return badNetwork{on: r.oneIn(2), replacesScenes: replacesScenes}
 }
 
-// play renews the faults and plays a scene, or in its place rounds of a few calls. Each round works on a new object,
-// since a later call on the same object would repair what the servers disagree on.
+// play renews the faults and plays a scene, or in its place rounds of a few requests. Each round works on a new object,
+// since a later request on the same object would repair what the servers disagree on.
 func (n *badNetwork) play(r *run, scene Scene) {
 	n.renew(r)
 	if !n.replacesScenes || r.at.Now >= n.until {
@@ -66,7 +66,7 @@ func (n *badNetwork) renew(r *run) {
 		return
 	}
 	faults, lasts := n.draw(r.runState)
-	spreadsCalls := r.oneIn(2) // so that what one call has sent can arrive before the next call
+	spreadsRequests := r.oneIn(2) // so that what one request has sent can arrive before the next request
 	for _, a := range faults {
 		a.For = lasts
 		a, permitted := r.faults.permit(a)
@@ -75,7 +75,7 @@ func (n *badNetwork) renew(r *run) {
 		}
 		n.until = r.at.Now + lasts
 		r.await(a, harnessActs, monitor.Wants{})
-		if spreadsCalls {
+		if spreadsRequests {
 			r.pace = fault.Times(lasts/128, lasts/8)
 		}
 	}
@@ -97,7 +97,7 @@ func (n *badNetwork) draw(r *runState) (faults []scenario.Action, lasts time.Dur
 	}
 	lasts = min(r.between(4*n.delay, 32*n.delay), maxDuration)
 	faults = []scenario.Action{n.onAllLinks(r)}
-	single := r.oneIn(4) || r.plan.Calls && r.oneIn(2)
+	single := r.oneIn(4) || r.plan.Requests && r.oneIn(2)
 	if single && len(r.Machines) > 1 {
 		faults = n.onSingleLinks(r)
 	}
@@ -107,15 +107,16 @@ func (n *badNetwork) draw(r *runState) (faults []scenario.Action, lasts time.Dur
 // onAllLinks returns jitter among the servers. It includes the clients now and then, or if no server talks to another.
 func (n *badNetwork) onAllLinks(r *runState) scenario.Action {
 	machines := r.Servers()
-	hasPeers := r.usage.Feels(&fault.Moves[scenario.Jitter], machines, machines)
-	hasClients := r.usage.Feels(&fault.Moves[scenario.Jitter], schedule.ClientsBit, machines)
+	hasPeers := r.usage.Feels(&fault.Actions[scenario.Jitter], machines, machines)
+	hasClients := r.usage.Feels(&fault.Actions[scenario.Jitter], scope.ClientsBit, machines)
 	if hasClients && (!hasPeers || r.oneIn(4)) {
-		machines |= schedule.ClientsBit
+		machines |= scope.ClientsBit
 	}
 	return scenario.Action{Verb: scenario.Jitter, Target: r.Target(machines), Other: r.Target(machines), By: n.delay}
 }
 
-// onSingleLinks returns a fault for each of a few links, so that servers learn of the same calls in different orders.
+// onSingleLinks returns a fault for each of a few links, so that servers learn of the same requests in different
+// orders.
 func (n *badNetwork) onSingleLinks(r *runState) (faults []scenario.Action) {
 	servers := len(r.Machines)
 	taken := map[int]bool{}         // by link, which is sender*servers + receiver
@@ -132,7 +133,7 @@ func (n *badNetwork) onSingleLinks(r *runState) (faults []scenario.Action) {
 			a.By = n.delay
 		case 1:
 			a.Verb = scenario.Slow
-			a.By = min(n.delay, time.Duration(fault.Moves[a.Verb].Search.Amount.Max))
+			a.By = min(n.delay, time.Duration(fault.Actions[a.Verb].Search.Amount.Max))
 		}
 		faults = append(faults, a)
 	}

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/testcluster"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -47,7 +47,7 @@ func TestJitterKeepsToTheHarness(t *testing.T) {
 		want     []string
 	}{
 		"by default": {want: []string{"a", "b", "c", "harness"}},
-		"FaultsOn":   {own: map[string]fault.Class{"c": 0, "harness": fault.Cut}, want: []string{"a", "b"}},
+		"FaultsOn":   {own: map[string]fault.Class{"c": 0, "harness": fault.Partition}, want: []string{"a", "b"}},
 		"NoJitter":   {noJitter: true},
 	} {
 		model := testcluster.Servers(3, fault.Slow)
@@ -67,21 +67,21 @@ func TestJitterKeepsToTheHarness(t *testing.T) {
 
 func TestCallsGoOnWhileTwoLinksAreFaulty(t *testing.T) {
 	model := testcluster.Store()
-	model.Spec.Faults = fault.Cut | fault.Slow
+	model.Spec.Faults = fault.Partition | fault.Slow
 	runs := 0
-	for _, o := range newPlayer(t, model).draw(200, manyCalls) {
+	for _, o := range newPlayer(t, model).draw(200, manyRequests) {
 		ends := map[string]time.Duration{} // of the faults of single links
-		calls := 0
+		requests := 0
 		for i, at := range o.Run.Times {
 			maps.DeleteFunc(ends, func(_ string, end time.Duration) bool { return end <= at })
 			switch s := o.Scenario.Steps[i]; {
 			case len(s.Other.Names) == 1:
 				ends[fmt.Sprint(s.Target, s.Other)] = at + s.For
 			case s.Verb == scenario.Do && len(ends) >= 2:
-				calls++
+				requests++
 			}
 		}
-		if calls >= 3 {
+		if requests >= 3 {
 			runs++
 		}
 	}
@@ -94,14 +94,14 @@ func TestFaultsMeetOnlyWhatIsUsed(t *testing.T) {
 	const a, b = 1, 2
 	for name, test := range map[string]struct {
 		faults fault.Class
-		usage  schedule.Usage
+		usage  scope.Usage
 		want   []string
 	}{
-		"nothing":           {faults: fault.Cut | fault.Slow | fault.Disk},
-		"writes on a":       {fault.Slow | fault.Disk, schedule.Usage{Writes: a}, []string{"faildisk a", "fillblocks a", "filldisk a"}},
-		"syncs on b":        {fault.Slow, schedule.Usage{Writes: a | b, Syncs: b}, []string{"slowdisk b"}},
-		"datagrams one way": {fault.Cut, schedule.Usage{Sends: schedule.Links{b}}, []string{"block a", "drop a", "partition a", "partition b"}},
-		"a connection":      {fault.Cut, schedule.Usage{Connects: schedule.Links{b}}, []string{"reset a", "reset b"}},
+		"nothing":           {faults: fault.Partition | fault.Slow | fault.Disk},
+		"writes on a":       {fault.Slow | fault.Disk, scope.Usage{Writes: a}, []string{"faildisk a", "fillblocks a", "filldisk a"}},
+		"syncs on b":        {fault.Slow, scope.Usage{Writes: a | b, Syncs: b}, []string{"slowdisk b"}},
+		"datagrams one way": {fault.Partition, scope.Usage{Sends: scope.Links{b}}, []string{"block a", "drop a", "partition a", "partition b"}},
+		"a connection":      {fault.Partition, scope.Usage{Connects: scope.Links{b}}, []string{"reset a", "reset b"}},
 	} {
 		model := testcluster.Servers(2, test.faults)
 		model.Usage = &test.usage
@@ -120,7 +120,7 @@ func TestFaultsMeetOnlyWhatIsUsed(t *testing.T) {
 // Episodes have most of the cost of a search with a goal, so that search loses to a random one if they lack a fault.
 func TestEpisodesOfAChosenGoalHaveABadNetwork(t *testing.T) {
 	const runs = 20
-	episodes := generate.Profile{Scenes: scenes(generate.Episodes), Length: 8, Long: true, Goal: "g", Calls: true, Faultless: true}
+	episodes := generate.Profile{Scenes: scenes(generate.Episodes), Length: 8, Long: true, Goal: "g", Requests: true, Faultless: true}
 	for name, test := range map[string]struct {
 		chosen, noJitter bool
 		least, most      int // runs with jitter
@@ -129,7 +129,7 @@ func TestEpisodesOfAChosenGoalHaveABadNetwork(t *testing.T) {
 		"NoJitter":      {chosen: true, noJitter: true},
 		"no goal":       {},
 	} {
-		model := testcluster.Servers(3, fault.Slow|fault.Cut|fault.Kill)
+		model := testcluster.Servers(3, fault.Slow|fault.Partition|fault.Kill)
 		model.Spec.NoJitter = test.noJitter
 		p := newPlayer(t, model)
 		p.Goal = test.chosen

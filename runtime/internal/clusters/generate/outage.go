@@ -8,7 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
@@ -52,7 +52,7 @@ func classesBelow(limit time.Duration) (n int) {
 }
 
 // draw returns the length of the next outage, or 0 if a limit leaves none.
-func (o *outages) draw(r *mutate.RNG, c *schedule.Spec, sweeps bool) time.Duration {
+func (o *outages) draw(r *mutate.RNG, c *scope.Spec, sweeps bool) time.Duration {
 	class, ok := o.next(c, sweeps)
 	if !ok {
 		return 0
@@ -80,7 +80,7 @@ func (o *outages) victim(drawn int, timersOf []uint64) int {
 }
 
 // next returns the class that will have cost least for its weight after its next outage.
-func (o *outages) next(c *schedule.Spec, sweeps bool) (next int, ok bool) {
+func (o *outages) next(c *scope.Spec, sweeps bool) (next int, ok bool) {
 	series, least, open := classesBelow(c.LongestOutage), math.Inf(1), 0.0
 	for class := range classesBelow(c.OutageLimit()) {
 		after := o.spent[class] + FixedCost + o.rest/max(o.runs, 1) + (o.cost+1)/(o.seconds+1)*bound(class).Seconds()
@@ -115,7 +115,7 @@ func (o *outages) list(cl *caseLog) {
 		for i := 0; i < len(cl.ways) && o.timers>>uint(class)&1 != 0; i++ {
 			if w := cl.ways[i]; cl.isKind(w) && (w.verb == scenario.Kill || w.verb == scenario.Pause || w.verb == scenario.Partition) {
 				o.cases[class] = cl.lists[Timers].Row("just under " + bound(class).String())
-				o.cases[class].Bin(w.move.Verb)
+				o.cases[class].Bin(w.action.Verb)
 			}
 		}
 	}
@@ -141,12 +141,12 @@ func (o *outages) awaitStart(r *run) (scenario.Action, time.Duration) {
 	}
 	a := r.faults.timedFault(victim, func(w *way) float64 {
 		if sweeps {
-			return oneIf(r.cases.isKind(w)) * cases.Find(w.move.Verb).Need()
+			return oneIf(r.cases.isKind(w)) * cases.Find(w.action.Verb).Need()
 		}
 		if w.verb == scenario.Block { // it outlasts the timers of one side only
 			return 0.25
 		}
-		return oneIf(w.move.Has(fault.Lasting) && w.target != scenario.All)
+		return oneIf(w.action.Has(fault.Lasting) && w.target != scenario.All)
 	})
 	if sweeps && a.Verb == scenario.Wait {
 		cases.Miss()
@@ -190,7 +190,7 @@ func Outage(r *run) {
 		r.caller.callMany(r.oneOf(2, 6, 12), 0)
 	}
 	for n := r.oneOf(0, 0, 2, 8); n > 0; n-- {
-		r.faultOrCall()
+		r.faultOrRequest()
 	}
 	r.settle()
 	r.waitUntil(r.Startup + warmUp)
@@ -213,7 +213,7 @@ func Outage(r *run) {
 	r.faults.outageCost = r.at.Cost - before
 	r.injector.rewatch()
 	for n := r.oneOf(0, 0, 4, 16); n > 0; n-- {
-		r.faultOrCall()
+		r.faultOrRequest()
 	}
 	// Clients see what comes of its end. Servers with long timeouts also have slow heartbeats, so they get longer.
 	r.waitUntil(back + 2*time.Second + lasts/50)

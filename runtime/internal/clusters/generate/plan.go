@@ -11,7 +11,7 @@ import (
 type Plan struct {
 	// Prefix is played exactly as it is, but for the action of its last step. It is nil for a new cluster.
 	Prefix *scenario.Scenario
-	// Unplayed says that the search has not learnt from the calls of the prefix yet.
+	// Unplayed says that the search has not learnt from the requests of the prefix yet.
 	Unplayed bool
 
 	// At is a feature that gets an injection, or nil. The last step of the prefix waits for it.
@@ -31,11 +31,11 @@ type Profile struct {
 	Watch      Watch
 	Injections int // at most so many steps of a scene are claimed
 
-	Calls   bool // the scenes are of calls, so they begin when the servers work, and clients keep near the steps
-	Related bool // swarms keep mostly to the operations that the run has called
-	Sweeps  bool // a place first gets the kinds of fault that it has not had
-	Quiet   bool // clients do nothing during an outage
-	Thrifty bool // the run may end without the recovery, if it has nothing new and that would be most of its cost
+	Requests bool // the scenes are of requests, so they begin when the servers work, and clients keep near the steps
+	Related  bool // swarms keep mostly to the operations that the run has called
+	Sweeps   bool // a place first gets the kinds of fault that it has not had
+	Quiet    bool // clients do nothing during an outage
+	Thrifty  bool // the run may end without the recovery, if it has nothing new and that would be most of its cost
 
 	Long      bool // it has one long scene, and a cluster that is set up for that scene
 	Faultless bool // no machine joins late

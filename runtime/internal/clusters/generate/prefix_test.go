@@ -24,7 +24,7 @@ func parse(t *testing.T, steps string) *scenario.Scenario {
 func repeat(t *testing.T, planned string) scenario.Action {
 	t.Helper()
 	model := testcluster.Store()
-	model.Spec.Faults, model.Spec.MostDown, model.Codecs = fault.Kill|fault.Join|fault.Cut|fault.Pause, 1, true
+	model.Spec.Faults, model.Spec.MostDown, model.Codecs = fault.Kill|fault.Join|fault.Partition|fault.Pause, 1, true
 	step := parse(t, "when often: wait\nwhen often: "+planned).Steps[1]
 	plan := &generate.Plan{
 		Prefix:  parse(t, "at 1s: kill b for 1s\nafter 1ms: wait"),
@@ -52,7 +52,7 @@ func TestARepeatedStepIsCheckedAgainstTheRun(t *testing.T) {
 }
 
 func TestASceneWithoutStepsEndsTheRun(t *testing.T) {
-	plan := &generate.Plan{Prefix: parse(t, "at 1s: wait"), Profile: generate.Profile{Scenes: scenes(generate.FewCalls)}}
+	plan := &generate.Plan{Prefix: parse(t, "at 1s: wait"), Profile: generate.Profile{Scenes: scenes(generate.FewRequests)}}
 	if steps := newPlayer(t, testcluster.Servers(3, fault.Kill)).play(plan).Scenario.Steps; len(steps) != 1 {
 		t.Errorf("the steps are %v", steps)
 	}
@@ -60,7 +60,7 @@ func TestASceneWithoutStepsEndsTheRun(t *testing.T) {
 
 func TestAPrefixWhoseTriggerDoesNotCome(t *testing.T) {
 	for _, prefix := range []string{"at 1s: wait\nwhen exported: wait", "when exported: kill it for 1s\nwhen often: wait"} {
-		o := newPlayer(t, testcluster.Store()).play(&generate.Plan{Prefix: parse(t, prefix), Profile: manyCalls})
+		o := newPlayer(t, testcluster.Store()).play(&generate.Plan{Prefix: parse(t, prefix), Profile: manyRequests})
 		if !o.Missed || o.Usable > 1 || len(o.Scenario.Steps) != 2 {
 			t.Errorf("missed is %v, and %d steps are usable, in\n%s", o.Missed, o.Usable, o.Scenario.Format())
 		}

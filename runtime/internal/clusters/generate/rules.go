@@ -7,11 +7,11 @@ package generate
 type Rule uint
 
 const (
-	recipesRule     Rule = 1 << iota // an operation follows the calls after which it has succeeded
-	examplesRule                     // arguments vary those of a call that has succeeded
+	recipesRule     Rule = 1 << iota // an operation follows the requests after which it has succeeded
+	examplesRule                     // arguments vary those of a request that has succeeded
 	valuesRule                       // untried and successful values are preferred
 	readersRule                      // an operation that only reads gets less effort
-	balanceRule                      // operations get equal numbers of successes, and not of calls
+	balanceRule                      // operations get equal numbers of successes, and not of requests
 	annotationsRule                  // operations that reach annotations are preferred
 	removersRule                     // results, and not only names, tell which operations remove their object
 	expiriesRule                     // delays and calls wait for a timer that a request has set

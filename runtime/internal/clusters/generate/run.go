@@ -16,7 +16,7 @@ import (
 // action is still to be chosen. Once it cannot go on, those methods do nothing.
 type run struct {
 	*runState
-	calls    callLog
+	requests requestLog
 	cases    caseLog
 	faults   faulter
 	caller   caller
@@ -64,13 +64,13 @@ type style struct {
 	think     time.Duration // the mean pause of the clients, in a new cluster
 	settling  time.Duration // the longest wait for what comes of a fault
 	tempo     uint          // each doubles the times between faults, and their lengths
-	pace      fault.Range   // from the return of a call to the next step
+	pace      fault.Range   // from the return of a request to the next step
 	density   int           // of densityScale steps among faults, so many are calls
 	omitted   uint64        // the verbs that the run leaves out, a bit for each
 	spaced    bool          // random faults are short and seldom overlap, so that each meets a cluster that works
 	spares    bool          // no restart ends a scene, and no rival removes its object, since both may erase evidence
 	crashless bool          // no step crashes a server, since that repairs what other faults have done to its memory
-	roams     bool          // each call goes to any server, so that their messages take different links
+	roams     bool          // each request goes to any server, so that their messages take different links
 	resets    bool          // partitions also reset their connections
 }
 
@@ -84,7 +84,7 @@ const (
 	longestFault = 250 * time.Millisecond
 )
 
-// paces has the times between calls that a run draws from.
+// paces has the times between requests that a run draws from.
 var paces = []fault.Range{
 	fault.Times(200*time.Microsecond, 2*time.Millisecond),
 	fault.Times(200*time.Microsecond, 2*time.Millisecond),
@@ -95,15 +95,15 @@ var paces = []fault.Range{
 const densityScale = 16
 
 // densities has those that a run draws from, by what else makes the servers work.
-var densities = [...][]int{NoCalls: {0}, Background: {0, 0, 4, 8}, SomeCalls: {0, 3, 8, 11}, AllCalls: {4, 8, 12, 14}}
+var densities = [...][]int{NoRequests: {0}, Background: {0, 0, 4, 8}, SomeRequests: {0, 3, 8, 11}, AllRequests: {4, 8, 12, 14}}
 
 func newRun(g *Generator, v *variant, p *Plan, s size) *run {
 	state := &runState{Generator: g, variant: v, plan: p, dice: dice{g.RNG, s}, at: Stop{It: -1}}
 	r := &run{runState: state, faults: faulter{runState: state}, leader: leader{machine: -1}}
-	r.cases = caseLog{runState: state, calls: &r.calls, rivalNames: map[*op][]string{}}
-	r.caller = caller{runState: state, run: r, calls: &r.calls, faults: &r.faults.faultLog}
-	r.caller.args = argumentDrawer{runState: state, calls: &r.calls}
-	r.injector = injector{runState: state, run: r, calls: &r.calls, cases: &r.cases, faults: &r.faults, caller: &r.caller}
+	r.cases = caseLog{runState: state, requests: &r.requests, rivalNames: map[*op][]string{}}
+	r.caller = caller{runState: state, run: r, requests: &r.requests, faults: &r.faults.faultLog}
+	r.caller.args = argumentDrawer{runState: state, requests: &r.requests}
+	r.injector = injector{runState: state, run: r, requests: &r.requests, cases: &r.cases, faults: &r.faults, caller: &r.caller}
 	r.style = style{
 		pace: paces[r.RNG.Intn(len(paces))], density: r.oneOf(densities[WorkloadOf(v.Spec)]...),
 		resets: r.oneIn(2), spares: r.oneIn(3) != (p.Watch == Gaps),
@@ -166,7 +166,7 @@ func (r *run) play() {
 			break
 		}
 		// Later calls could erase the evidence of a new state or result, before the final checks see it.
-		hasEvidence := r.Table.Unchecked() > unchecked && len(r.calls.all) > 0 && !r.Blind
+		hasEvidence := r.Table.Unchecked() > unchecked && len(r.requests.all) > 0 && !r.Blind
 		if hasEvidence || r.faults.outage || p.Goal != "" || r.spent(p.Length) {
 			break
 		}
@@ -208,7 +208,7 @@ func (r *run) begin() {
 	r.s.Views = r.noViews()
 	r.disturbed = true
 	for i := range r.s.Steps[:r.prefix] {
-		r.caller.noteCall(i)
+		r.caller.noteRequest(i)
 	}
 	last := r.last()
 	if last.When != nil {
@@ -238,12 +238,12 @@ func (r *run) newScenario() *scenario.Scenario {
 	if r.setUp > ready && len(r.ops) > 0 { // calls that wait for the set-up would all be made at once
 		ready = r.setUp.Round(time.Millisecond)
 	}
-	forCalls := r.plan.Calls && WorkloadOf(r.Spec) >= SomeCalls
-	if forCalls || r.size == shortRun {
+	forRequests := r.plan.Requests && WorkloadOf(r.Spec) >= SomeRequests
+	if forRequests || r.size == shortRun {
 		s.NearSteps = r.Paced && (r.size == shortRun || !r.oneIn(4))
 	}
 	mayDisturb := r.size != shortRun || r.oneIn(2) // a start of its own doubles the cost of a short run
-	early := mayDisturb && !forCalls && r.oneIn(earlyOneIn)
+	early := mayDisturb && !forRequests && r.oneIn(earlyOneIn)
 	if early {
 		ready = 0
 	}
@@ -325,7 +325,7 @@ func (r *run) await(a scenario.Action, wait time.Duration, w monitor.Wants) *fea
 	step := r.last()
 	step.Action, step.Seed = a, r.stepSeed()
 	r.disturbed = r.disturbed || a.Verb != scenario.Wait && a.Verb != scenario.Do
-	r.caller.noteCall(len(r.s.Steps) - 1)
+	r.caller.noteRequest(len(r.s.Steps) - 1)
 	r.faults.noteFault(step, r.at.Now+step.Delay, r.at.It)
 	if step.When != nil && !step.When.Window() {
 		r.Table.Unwatch(step.When, &w)
@@ -404,7 +404,7 @@ func (r *run) observe(stop Stop, err error) {
 	if !r.disturbed { // a delayed message in memory sets a timer too
 		r.timeouts |= stop.Timeouts
 	}
-	r.Table.NoteStates(stop.Monitor, at, r.calls.creditTopic)
+	r.Table.NoteStates(stop.Monitor, at, r.requests.creditTopic)
 	r.Table.NoteSites(stop.Sites, at, r.caller.creditSite)
 	if at.Over {
 		r.Table.NoteEdges(stop.Edges, at)

@@ -10,14 +10,14 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
-// A Scene is a way to draw some steps of a run. A scene of calls needs a cluster that has operations, and
+// A Scene is a way to draw some steps of a run. A scene of requests needs a cluster that has operations, and
 // is one of faults in any other.
 type Scene func(*run)
 
 // A run that has cost overspentTimes its length ends its scene early.
 const overspentTimes = 3
 
-// Faults is the scene of faults at random times, which overlap, and of some calls among them.
+// Faults is the scene of faults at random times, which overlap, and of some requests among them.
 func Faults(r *run) {
 	n := r.Generator.Faults
 	if n == 0 {
@@ -31,12 +31,12 @@ func Faults(r *run) {
 	}
 	for ; n > 0 && r.going() && !r.spent(overspentTimes*max(1, r.plan.Length)); n-- {
 		r.network.renew(r)
-		r.faultOrCall()
+		r.faultOrRequest()
 	}
 }
 
-// faultOrCall takes the next steps of a scene of faults.
-func (r *run) faultOrCall() {
+// faultOrRequest takes the next steps of a scene of faults.
+func (r *run) faultOrRequest() {
 	for r.caller.swarm != nil && r.RNG.Intn(densityScale) < r.density && r.going() && !r.exhausted() {
 		r.caller.callNext()
 	}
@@ -87,8 +87,8 @@ func (r *run) aimedWindow(pause time.Duration) {
 	r.await(a, pause, monitor.Wants{})
 }
 
-// Calls is the scene of calls without a fault. Some end with a restart.
-func Calls(r *run) {
+// Requests is the scene of requests without a fault. Some end with a restart.
+func Requests(r *run) {
 	if len(r.ops) == 0 {
 		Faults(r)
 		return
@@ -100,8 +100,8 @@ func Calls(r *run) {
 	}
 }
 
-// FewCalls is the scene of a few calls on the object of the latest call. Some end with a restart.
-func FewCalls(r *run) {
+// FewRequests is the scene of a few requests on the object of the latest request. Some end with a restart.
+func FewRequests(r *run) {
 	if len(r.ops) > 0 {
 		r.caller.newSwarm()
 		r.caller.callMany(r.oneOf(0, 0, 1, 2, 4, 8), 0)
@@ -122,16 +122,16 @@ func isAway(w *way) float64 {
 	return awayVerbs[w.verb] / w.weight
 }
 
-// Away is the scene of calls before, while and after a server is away.
+// Away is the scene of requests before, while and after a server is away.
 func Away(r *run) {
 	if len(r.ops) == 0 || len(r.Machines) == 1 {
-		Calls(r)
+		Requests(r)
 		return
 	}
 	r.caller.newSwarm()
 	for _, o := range r.caller.swarm.members { // the server is to know the objects that change while it is away
 		if !r.oneIn(4) {
-			r.caller.prepare(o, r.calls.focus, 0)
+			r.caller.prepare(o, r.requests.focus, 0)
 		}
 	}
 	r.caller.callMany(r.oneOf(2, 4, 8), 0)
@@ -180,7 +180,7 @@ func (r *run) restart() {
 		if w.target == scenario.All {
 			return allWeight
 		}
-		return oneIf(w.target == scenario.It && w.move.Has(fault.Crashes))
+		return oneIf(w.target == scenario.It && w.action.Has(fault.Crashes))
 	})
 	if a.Verb != scenario.Wait {
 		a.For = r.between(10*time.Millisecond, 200*time.Millisecond)

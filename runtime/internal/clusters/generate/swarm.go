@@ -14,8 +14,8 @@ import (
 // A swarm is the operations that a scene calls.
 type swarm struct {
 	*runState
-	calls   *callLog
-	members []*op
+	requests *requestLog
+	members  []*op
 }
 
 // Factors for the weight of an operation.
@@ -25,17 +25,17 @@ const (
 	holeWeight       = 3    // it has never succeeded
 	strangerWeight   = 0.25 // it works on another kind of resource
 
-	// An operation that has never succeeded has half its weight after so many calls.
-	halvingCalls = 64
+	// An operation that has never succeeded has half its weight after so many requests.
+	halvingRequests = 64
 
 	// In a swarm for the annotations, an operation has this weight if it reaches none of them.
 	unannotatedWeight = 0.003
 )
 
-// newSwarm begins a scene of calls. It chooses the object and the operations.
+// newSwarm begins a scene of requests. It chooses the object and the operations.
 func (cr *caller) newSwarm() {
 	const largest, renameOneIn = 15, 8
-	w := &swarm{runState: cr.runState, calls: cr.calls}
+	w := &swarm{runState: cr.runState, requests: cr.requests}
 	cr.swarm = w
 	cr.args.options = map[*op][]*operation.Arg{}
 	size := int(3 * math.Pow(largest/3, cr.RNG.Float64()))
@@ -43,7 +43,7 @@ func (cr *caller) newSwarm() {
 		w.addCalled()
 		size = cr.oneOf(0, 1, 2, 4)
 	}
-	if !cr.plan.Related || len(cr.calls.all) == 0 {
+	if !cr.plan.Related || len(cr.requests.all) == 0 {
 		cr.focusOnNewObject()
 	}
 	weights := cr.weights()
@@ -56,13 +56,13 @@ func (cr *caller) newSwarm() {
 	if cr.oneIn(2) { // an object that is made again differs from the one before in ways that servers overlook
 		w.draw(func(o *op) float64 { return oneIf(o.removes()) * o.Weight * cr.chance(o) * w.kinship(o) })
 	}
-	if !cr.calls.uses(cr.calls.focus) && cr.oneIn(renameOneIn) {
+	if !cr.requests.uses(cr.requests.focus) && cr.oneIn(renameOneIn) {
 		cr.rename(w.members[0])
 	}
 	for _, o := range slices.Clip(w.members) {
-		for i := 0; i < len(o.recipe.calls) && cr.uses(recipesRule); i++ {
-			if len(o.recipe.calls) <= shortRecipe || cr.oneIn(2) {
-				w.add(cr.variant.named[o.recipe.calls[i].name])
+		for i := 0; i < len(o.recipe.requests) && cr.uses(recipesRule); i++ {
+			if len(o.recipe.requests) <= shortRecipe || cr.oneIn(2) {
+				w.add(cr.variant.named[o.recipe.requests[i].name])
 			}
 		}
 	}
@@ -74,10 +74,10 @@ func (cr *caller) globalWeight(o *op) float64 {
 	return oneIf(o.isGlobal() && !o.removes()) * o.Weight * cr.effect(o) * cr.chance(o)
 }
 
-// focusOnNewObject lets the scene work on an object that no call has named, if there is one.
+// focusOnNewObject lets the scene work on an object that no request has named, if there is one.
 func (cr *caller) focusOnNewObject() {
 	const usedWeight = 0.01
-	cr.calls.focus = cr.pick(cr.objects, func(object int) float64 { return usedWeight + oneIf(!cr.calls.uses(object)) })
+	cr.requests.focus = cr.pick(cr.objects, func(object int) float64 { return usedWeight + oneIf(!cr.requests.uses(object)) })
 }
 
 // rename gives the object of the scene another of the names that an operation takes, such as a constant of
@@ -95,11 +95,11 @@ func (cr *caller) rename(o *op) {
 		return cr.args.rareWeight(o, a, v) / float64(v) // the first are the most promising
 	})
 	if drawn >= 0 {
-		cr.calls.renamed[cr.calls.focus] = names[drawn]
+		cr.requests.renamed[cr.requests.focus] = names[drawn]
 	}
 }
 
-// addCalled adds the operations of the run's latest calls, above all the operations that often reach annotations.
+// addCalled adds the operations of the run's latest requests, above all the operations that often reach annotations.
 func (w *swarm) addCalled() {
 	const latest = 16
 	const often = 0.1
@@ -107,8 +107,8 @@ func (w *swarm) addCalled() {
 	suits := func(o *op) bool {
 		return annotated == nil || annotated[o.index] >= often || o.isGlobal() || w.oneIn(16)
 	}
-	for i, c := range w.calls.all {
-		if i >= len(w.calls.all)-latest && c.Status != operation.Failed && suits(c.op) {
+	for i, c := range w.requests.all {
+		if i >= len(w.requests.all)-latest && c.Status != operation.Failed && suits(c.op) {
 			w.add(c.op)
 		}
 	}
@@ -142,7 +142,7 @@ func (cr *caller) weights() []float64 {
 		case !cr.uses(balanceRule):
 			w *= cr.effect(o)
 		case o.succeeded == 0:
-			w *= holeWeight / (1 + float64(o.calls)/halvingCalls)
+			w *= holeWeight / (1 + float64(o.requests)/halvingRequests)
 		default:
 			w *= cr.effect(o) * usual / (usual + float64(o.succeeded))
 		}
@@ -176,18 +176,18 @@ func (w *swarm) kinship(o *op) float64 {
 	return strangerWeight
 }
 
-// next draws the operation of the next call.
+// next draws the operation of the next request.
 func (w *swarm) next(keepsObject bool) *op {
 	const repeatOneIn = 5
-	if c := w.calls.last(); c != nil && w.mayRepeat(c) && w.oneIn(repeatOneIn) {
+	if c := w.requests.last(); c != nil && w.mayRepeat(c) && w.oneIn(repeatOneIn) {
 		return c.op
 	}
 	drawn := w.pickOp(w.members, func(o *op) float64 { return w.nextWeight(o, keepsObject) })
 	return cmp.Or(drawn, w.members[0])
 }
 
-// mayRepeat reports whether the operation of a call is worth calling again at once.
-func (w *swarm) mayRepeat(c *call) bool {
+// mayRepeat reports whether the operation of a request is worth calling again at once.
+func (w *swarm) mayRepeat(c *request) bool {
 	return c.Status != operation.Failed && !c.isRoot() && !c.removes() && slices.Contains(w.members, c.op)
 }
 
@@ -203,11 +203,11 @@ func (w *swarm) nextWeight(o *op, keepsObject bool) float64 {
 	case o.isRoot():
 		weight *= makerWeight
 	}
-	failures := float64(w.calls.failures(o))
+	failures := float64(w.requests.failures(o))
 	return weight / (1 + failures*failures/4)
 }
 
-// usualLatency returns about how long a call of the swarm takes. The swarm may be nil.
+// usualLatency returns about how long a request of the swarm takes. The swarm may be nil.
 func (w *swarm) usualLatency() (sum time.Duration) {
 	if w == nil {
 		return 0

@@ -5,7 +5,7 @@ package generate
 import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -58,7 +58,7 @@ func (g *Generator) Review(l List) (cases, open int) {
 // A caseLog lists the cases of the sweep that a run can try, and counts the cases that it has tried.
 type caseLog struct {
 	*runState
-	calls      *callLog
+	requests   *requestLog
 	kinds      []string         // the columns of a place
 	rivalNames map[*op][]string // the results of rivalsOf
 	attempts   []attempt
@@ -68,17 +68,17 @@ type caseLog struct {
 // An attempt is a bin that a run has aimed for. It is hit once the run has passed its checks.
 type attempt struct {
 	*feature.Bin
-	call *call // that has to succeed, or nil
+	request *request // that has to succeed, or nil
 }
 
 // attempt notes that the run tries a bin, unless that is nil.
-func (cl *caseLog) attempt(b *feature.Bin, c *call) {
+func (cl *caseLog) attempt(b *feature.Bin, c *request) {
 	if b != nil {
 		b.Pending, cl.attempts = true, append(cl.attempts, attempt{b, c})
 	}
 }
 
-func (a attempt) succeeded() bool { return a.call == nil || a.call.Status == operation.Succeeded }
+func (a attempt) succeeded() bool { return a.request == nil || a.request.Status == operation.Succeeded }
 
 // checked reports whether a run that is over has passed all checks that the harness has.
 func (r *run) checked() bool { return r.at.Passed && (!r.Views || r.at.Viewed != 0) }
@@ -89,14 +89,14 @@ func (cl *caseLog) needsCheck() bool {
 	for _, a := range cl.attempts {
 		needs = needs || a.Open() && a.succeeded()
 	}
-	cl.eachChange(func(made *call, c *change, kept bool) {
+	cl.eachChange(func(made *request, c *change, kept bool) {
 		needs = needs || kept && (made.aim != nil || c.Find(acrossRestart).Open() && cl.Views || c.Find(noRestart).Open())
 	})
 	return needs && cl.uses(checksRule)
 }
 
 // countCases counts the cases that a run has tried, when it is over.
-func (cl *caseLog) countCases(checked bool, situationsOf func(*call) situationSet) {
+func (cl *caseLog) countCases(checked bool, situationsOf func(*request) situationSet) {
 	cl.countChanges(checked, situationsOf)
 	for _, b := range cl.aims {
 		if b.Pending {
@@ -118,7 +118,7 @@ func (cl *caseLog) listCases() {
 	}
 	for _, w := range cl.ways {
 		if cl.isKind(w) {
-			cl.kinds = append(cl.kinds, w.move.Verb)
+			cl.kinds = append(cl.kinds, w.action.Verb)
 		}
 	}
 	for kind := feature.Written; kind <= feature.Gap; kind++ {
@@ -160,9 +160,9 @@ func (cl *caseLog) rivalsOf(owner *op) []string {
 func (cl *caseLog) isKind(w *way) bool {
 	far := toPeers
 	ends := cl.Servers()
-	if !cl.usage.Feels(w.move, cl.Servers(), ends) {
+	if !cl.usage.Feels(w.action, cl.Servers(), ends) {
 		far = toClients
-		ends = schedule.ClientsBit
+		ends = scope.ClientsBit
 	}
-	return w.startsAtIt() && !w.soon && w.verb != scenario.Do && (w.far == nowhere || w.far == far) && cl.touches(w.move, cl.Servers(), ends)
+	return w.startsAtIt() && !w.soon && w.verb != scenario.Do && (w.far == nowhere || w.far == far) && cl.touches(w.action, cl.Servers(), ends)
 }

@@ -14,12 +14,12 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-var oneByOne = generate.Profile{Scenes: scenes(generate.OneByOne), Calls: true}
+var oneByOne = generate.Profile{Scenes: scenes(generate.OneByOne), Requests: true}
 
-// planOf returns the plan of a run that makes some calls, which semicolons separate.
-func planOf(t *testing.T, calls string, views generate.Viewing) *generate.Plan {
+// planOf returns the plan of a run that makes some requests, which semicolons separate.
+func planOf(t *testing.T, requests string, views generate.Viewing) *generate.Plan {
 	t.Helper()
-	steps := "after 10ms: do " + strings.ReplaceAll(calls, "; ", " on a\nafter 10ms: do ") + " on a\nafter 10ms: wait\n"
+	steps := "after 10ms: do " + strings.ReplaceAll(requests, "; ", " on a\nafter 10ms: do ") + " on a\nafter 10ms: wait\n"
 	s, err := scenario.Parse([]byte("ijongo scenario 1\n" + steps))
 	if err != nil {
 		t.Fatal(err)
@@ -30,9 +30,9 @@ func planOf(t *testing.T, calls string, views generate.Viewing) *generate.Plan {
 func TestAChangeCountsIfItIsKeptAndChecked(t *testing.T) {
 	const create = "Create bucket=red mode=fast; "
 	for _, c := range []struct {
-		change, calls string
-		views         generate.Viewing
-		want          bool
+		change, requests string
+		views            generate.Viewing
+		want             bool
 	}{
 		{"Tune mode=safe", "Tune bucket=red mode=safe", generate.AllViews, true},
 		{"Tune mode=safe", "Tune bucket=red mode=safe", generate.NoViews, false},
@@ -50,7 +50,7 @@ func TestAChangeCountsIfItIsKeptAndChecked(t *testing.T) {
 		model.Spec.Views = true
 		p := newPlayer(t, model)
 		for range 4 { // until the operations are known to write
-			p.play(planOf(t, create+c.calls, c.views))
+			p.play(planOf(t, create+c.requests, c.views))
 		}
 		if b, ok := bin(p.Crosses(), "changes", c.change, "a restart"); !ok || (b.Hits > 0) != c.want {
 			t.Errorf("%+v: the bin is %+v, reported: %v", c, b, ok)
@@ -71,8 +71,8 @@ func TestViewsGoByNeed(t *testing.T) {
 	if viewed < 2 || viewed > runs/2 {
 		t.Errorf("%d of %d equal runs have views", viewed, runs)
 	}
-	for _, call := range []string{"Create bucket=red mode=safe", "Create bucket=red mode=fast", "Create bucket=red mode=bad", "Get bucket=red"} {
-		if o := p.play(planOf(t, call, generate.SomeViews)); !o.Checked {
+	for _, request := range []string{"Create bucket=red mode=safe", "Create bucket=red mode=fast", "Create bucket=red mode=bad", "Get bucket=red"} {
+		if o := p.play(planOf(t, request, generate.SomeViews)); !o.Checked {
 			t.Errorf("a new change or result has no views:\n%s", o.Scenario.Format())
 		}
 	}
@@ -83,7 +83,7 @@ func TestRareEvidenceOfWritesIsNotTrusted(t *testing.T) {
 		model := testcluster.Store()
 		model.Untraced = untraced
 		p := newPlayer(t, model)
-		p.draw(60, manyCalls)
+		p.draw(60, manyRequests)
 		var s wire.Steering
 		p.Describe(&s)
 		if changes, _, _ := p.Learnt("Put"); !changes || s.Wrote == 0 || s.WritesUnseen != untraced {

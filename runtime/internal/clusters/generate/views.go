@@ -18,7 +18,7 @@ func (r *runState) noViews() []string {
 }
 
 // endsWithViews reports whether the run ends with views, given whether it needs a check. Views cost as much as
-// the rest of a run, and one without a call has little to show.
+// the rest of a run, and one without a request has little to show.
 func (r *run) endsWithViews(needed bool) bool {
 	const anywayOneIn = 4
 	switch {
@@ -27,7 +27,7 @@ func (r *run) endsWithViews(needed bool) bool {
 	case r.plan.Views != SomeViews:
 		return r.plan.Views == AllViews
 	}
-	return r.Views && (needed || (len(r.calls.all) > 0 || r.Clients) && r.oneIn(anywayOneIn))
+	return r.Views && (needed || (len(r.requests.all) > 0 || r.Clients) && r.oneIn(anywayOneIn))
 }
 
 // chooseViews draws what happens between the views: one change at the end of the run, or some faults. What is
@@ -78,12 +78,12 @@ func (r *run) faultsAfterView() {
 	r.act(scenario.Action{Verb: scenario.View, For: scenario.Open}, time.Millisecond)
 	r.restart()
 	for n := r.oneOf(2, 4, 8); n > 0 && r.going(); n-- {
-		r.faultOrCall()
+		r.faultOrRequest()
 	}
 	r.settle()
 }
 
-// simpleScene makes many calls of several swarms, so that the servers have objects of many kinds.
+// simpleScene makes many requests of several swarms, so that the servers have objects of many kinds.
 func simpleScene(r *run) {
 	const swarms, calls = 3, 16
 	for i := 0; i < swarms && len(r.ops) > 0; i++ {
@@ -92,7 +92,7 @@ func simpleScene(r *run) {
 	}
 }
 
-// SimplePlan returns the plan of a run with calls and no faults.
+// SimplePlan returns the plan of a run with requests and no faults.
 func SimplePlan(views Viewing) *Plan {
-	return &Plan{Profile: Profile{Scenes: []Scene{simpleScene}, Calls: true, Long: true, Faultless: true, Views: views}}
+	return &Plan{Profile: Profile{Scenes: []Scene{simpleScene}, Requests: true, Long: true, Faultless: true, Views: views}}
 }

@@ -8,7 +8,7 @@
 //
 // Each edit has a weight, which is a guess at how likely it is to be what the scenario lacks. The weights depend
 // only on the scenario, the harness and a [Survey] of one run, so every worker has the same order. Most weight
-// goes to one more call on the scenario's own objects (calls.go), and to one more fault between the steps or at a
+// goes to one more request on the scenario's own objects (requests.go), and to one more fault between the steps or at a
 // state that few of them pass (faults.go). The rest goes to changes of the steps that are there (steps.go).
 //
 // The search tries up to 10,000 single edits, the likeliest first, and then random pairs. Every search begins again

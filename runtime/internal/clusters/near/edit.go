@@ -16,13 +16,13 @@ type Kind string
 
 // The kinds.
 const (
-	addedCall   Kind = "added calls"
-	addedFault  Kind = "added faults"
-	atState     Kind = "steps at states"
-	changedStep Kind = "changed steps"
-	movedStep   Kind = "moved steps"
-	removedStep Kind = "removed steps"
-	otherLine   Kind = "seeds and settings"
+	addedRequest Kind = "added calls"
+	addedFault   Kind = "added faults"
+	atState      Kind = "steps at states"
+	changedStep  Kind = "changed steps"
+	movedStep    Kind = "moved steps"
+	removedStep  Kind = "removed steps"
+	otherLine    Kind = "seeds and settings"
 )
 
 // An Edit replaces some steps of a scenario, or changes its header.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
@@ -30,8 +30,8 @@ const otherVerbWeight = 0.15
 
 // faultsOn calls a function with each kind of fault on a target that the harness allows, and its weight.
 func (n *Neighborhood) faultsOn(target scenario.Target, lasts time.Duration, add func(weight float64, a scenario.Action)) {
-	for v := range fault.Moves {
-		m, a := &fault.Moves[v], scenario.Action{Verb: scenario.Verb(v), Target: target, For: scenario.Open}
+	for v := range fault.Actions {
+		m, a := &fault.Actions[v], scenario.Action{Verb: scenario.Verb(v), Target: target, For: scenario.Open}
 		if m.Bare || m.Search.Skip != "" || m.Name == fault.Operation || m.Name == fault.Version || m.Has(fault.OnGoroutine) {
 			continue
 		}
@@ -55,16 +55,16 @@ func (n *Neighborhood) faultsOn(target scenario.Target, lasts time.Duration, add
 
 // ifAllowed calls a function with a fault as the harness's limits have it, unless those rule it out.
 func (n *Neighborhood) ifAllowed(weight float64, a scenario.Action, add func(float64, scenario.Action)) {
-	m := &fault.Moves[a.Verb]
+	m := &fault.Actions[a.Verb]
 	if m.Has(fault.Crashes) && n.mayKeepLock() {
 		return
 	}
-	anyMachine := n.cluster.Servers() | schedule.ClientsBit // an edit may give the servers other roles
+	anyMachine := n.cluster.Servers() | scope.ClientsBit // an edit may give the servers other roles
 	if n.survey.Usage != nil && !n.survey.Usage.Feels(m, anyMachine, anyMachine) {
 		return
 	}
 	for machine := range n.cluster.Machines { // any of them may turn out to be "it"
-		if fitted, ok := n.cluster.Permit(a, machine, schedule.State{}); ok {
+		if fitted, ok := n.cluster.Permit(a, machine, scope.State{}); ok {
 			add(weight, fitted)
 			return
 		}
@@ -108,7 +108,7 @@ func (n *Neighborhood) addFaults(i int) {
 	}
 	for _, t := range timings {
 		add := func(weight float64, a scenario.Action) {
-			if fault.Moves[a.Verb].Has(fault.Crashes) {
+			if fault.Actions[a.Verb].Has(fault.Crashes) {
 				weight *= t.crash * crashWeight
 			} else {
 				weight *= t.another
@@ -193,10 +193,10 @@ func (n *Neighborhood) actionsAt(f *feature.Feature, i int, add func(factor floa
 		}
 	}
 	for _, o := range n.callable(i) {
-		a := n.callLike(o, i)
+		a := n.requestLike(o, i)
 		if len(o.Machines) == 0 {
 			a.Target = it
 		}
-		add(0.3*n.callWeight(o, i), a)
+		add(0.3*n.requestWeight(o, i), a)
 	}
 }

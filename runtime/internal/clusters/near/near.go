@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
@@ -26,12 +26,12 @@ const gap = 20 * time.Millisecond
 // A Survey is what a run of the scenario has shown.
 type Survey struct {
 	Acted  []time.Duration      // when each step has acted, as far as the run got
-	Failed []int                // the steps whose call has returned an error
+	Failed []int                // the steps whose request has returned an error
 	Passed [][]*feature.Feature // the states and sites that have come before each step, and after the last
 	Reach  []float64            // of its [Probe], or nil
 	Fatal  *Probe               // the probe, if its run has ended before its last step
 
-	Usage *schedule.Usage // by the scenario and its probe, or nil if that is not known
+	Usage *scope.Usage // by the scenario and its probe, or nil if that is not known
 
 	KeepsLocks bool // a mutex may outlast a crash, since the machines share their memory
 }
@@ -41,17 +41,17 @@ type Neighborhood struct {
 	Edits Edits // the most promising first
 
 	base    *scenario.Scenario
-	cluster *schedule.Spec
+	cluster *scope.Spec
 	survey  Survey
 	times   map[*feature.Feature]float64 // before how many steps each has come
-	trouble int                          // the first step that has not acted or whose call has failed, or -1
+	trouble int                          // the first step that has not acted or whose request has failed, or -1
 
 	named map[string]*Edit
 	floor float64 // lighter edits are beyond the limit
 }
 
 // Of returns the neighborhood of a scenario in a cluster with its settings.
-func Of(s *scenario.Scenario, c *schedule.Spec, survey Survey) *Neighborhood {
+func Of(s *scenario.Scenario, c *scope.Spec, survey Survey) *Neighborhood {
 	n := &Neighborhood{base: Checked(s), cluster: c, survey: survey, trouble: -1, named: map[string]*Edit{}}
 	if len(survey.Failed) > 0 {
 		n.trouble = survey.Failed[0]
@@ -67,7 +67,7 @@ func Of(s *scenario.Scenario, c *schedule.Spec, survey Survey) *Neighborhood {
 	n.retime()
 	n.changeHeader()
 	for i := 0; i <= len(s.Steps); i++ {
-		n.addCalls(i)
+		n.addRequests(i)
 		n.addFaults(i)
 		n.addAtStates(i)
 		if i < len(s.Steps) {
@@ -77,7 +77,7 @@ func Of(s *scenario.Scenario, c *schedule.Spec, survey Survey) *Neighborhood {
 	n.addEverywhere()
 	if p := survey.Fatal; p != nil { // as an edit it is checked, and its failure is reported
 		const first = 1000
-		n.add(Edit{Kind: addedCall, weight: first, to: len(s.Steps), with: p.Steps}, "call each operation once, without faults")
+		n.add(Edit{Kind: addedRequest, weight: first, to: len(s.Steps), with: p.Steps}, "call each operation once, without faults")
 	}
 	n.order()
 	return n
@@ -142,7 +142,7 @@ func (n *Neighborhood) timed(i int, after time.Duration, a scenario.Action) scen
 // isFixed reports whether no edit may change, copy, move or remove a step. A correct system may fail if a
 // machine skips a version, if calls come after a view, or after a longer outage.
 func isFixed(s *scenario.Step) bool {
-	return fault.Moves[s.Verb].Name == fault.Version || s.Verb == scenario.View || s.When.Window() || s.Outage || s.For == scenario.Ever
+	return fault.Actions[s.Verb].Name == fault.Version || s.Verb == scenario.View || s.When.Window() || s.Outage || s.For == scenario.Ever
 }
 
 // Draw draws so many edits by their weights, no two of which overlap.

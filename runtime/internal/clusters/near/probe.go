@@ -4,7 +4,7 @@ package near
 
 import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -19,7 +19,7 @@ type Probe struct {
 }
 
 // NewProbe returns the probe for the objects of a scenario, or nil if the cluster has few operations.
-func NewProbe(s *scenario.Scenario, c *schedule.Spec) *Probe {
+func NewProbe(s *scenario.Scenario, c *scope.Spec) *Probe {
 	if len(c.Operations) <= fewOperations {
 		return nil
 	}
@@ -36,11 +36,11 @@ func NewProbe(s *scenario.Scenario, c *schedule.Spec) *Probe {
 		}
 	}
 	for i := 0; i < len(c.Operations) && len(p.Steps)+2 < scenario.MaxSteps; i++ {
-		if maker, ok := makers[c.Operations[i].Needs]; ok { // the call before may have removed the object
+		if maker, ok := makers[c.Operations[i].Needs]; ok { // the request before may have removed the object
 			add(maker)
 		}
 		p.steps = append(p.steps, len(p.Steps))
-		add(n.callLike(c.Operations[i], len(s.Steps)))
+		add(n.requestLike(c.Operations[i], len(s.Steps)))
 	}
 	return p
 }

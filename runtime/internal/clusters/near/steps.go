@@ -45,7 +45,7 @@ func (n *Neighborhood) changeStep(i int) {
 		n.replace(changedStep, 0.4*factor, i, step)
 	}
 	if step.Verb == scenario.Do {
-		n.varyCall(step.Action, change)
+		n.varyRequest(step.Action, change)
 	} else if step.Verb != scenario.Wait {
 		n.varyFault(step.Action, change)
 	}
@@ -124,9 +124,9 @@ func (n *Neighborhood) moveStep(i int) {
 func (n *Neighborhood) copyStep(i int) {
 	step, kind := n.base.Steps[i], addedFault
 	if step.Verb == scenario.Do {
-		kind = addedCall
+		kind = addedRequest
 	}
-	if step.Verb == scenario.Wait || fault.Moves[step.Verb].Has(fault.AtStart) {
+	if step.Verb == scenario.Wait || fault.Actions[step.Verb].Has(fault.AtStart) {
 		return
 	}
 	for k := 0; k <= len(n.base.Steps); k++ {
@@ -134,7 +134,7 @@ func (n *Neighborhood) copyStep(i int) {
 		if k == i+1 {
 			weight = 1
 		}
-		if step.When == nil && kind == addedCall {
+		if step.When == nil && kind == addedRequest {
 			again = n.timed(k, gap, step.Action)
 		} else if step.When == nil {
 			again = n.timed(k, min(step.At, longest), step.Action)

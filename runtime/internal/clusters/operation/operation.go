@@ -21,13 +21,13 @@ type Operation struct {
 	Details
 }
 
-// Details are what packages calls and workload know of their moves, beyond the fields of a cluster.Move.
+// Details are what packages calls and workload know of their operations, beyond the fields of a cluster.Move.
 type Details struct {
-	OfWorkload   bool     // its workload counts its calls, with those that the clients make by themselves
+	OfWorkload   bool     // its workload counts its requests, with those that the clients make by themselves
 	OfClient     bool     // package calls has made it of a method of a client
-	Servers      []string // the only machines that its workload uses, or nil; a call on another machine goes to one of these
+	Servers      []string // the only machines that its workload uses, or nil; a request on another machine goes to one of these
 	Implications []Implication
-	Unfilled     []string // the parameters for which every call has an empty value, each with its type
+	Unfilled     []string // the parameters for which every request has an empty value, each with its type
 }
 
 // An Arg is a cluster.Arg.
@@ -38,12 +38,12 @@ type Arg struct {
 	Check    func(value string) error
 
 	// Rare are further values, from the constants of the servers' code, the most promising first. Check
-	// accepts them all. A search should seldom draw them, or its calls no longer meet on the same objects.
+	// accepts them all. A search should seldom draw them, or its requests no longer meet on the same objects.
 	// They are there only in the process of the search, and not in those of a run.
 	Rare []string
 }
 
-// MaxArgs bounds the [Size] of a call's arguments, and that of a run's settings.
+// MaxArgs bounds the [Size] of a request's arguments, and that of a run's settings.
 const MaxArgs = 512
 
 // Size returns the length of some choices as they are written, but for quotes.
@@ -69,7 +69,7 @@ func (o *Operation) IsFor(machine string) bool {
 	return len(o.Machines) == 0 || slices.Contains(o.Machines, machine)
 }
 
-// IsServedBy reports whether a call that names a server also goes to that server.
+// IsServedBy reports whether a request that names a server also goes to that server.
 func (o *Operation) IsServedBy(machine string) bool {
 	return len(o.Servers) == 0 || slices.Contains(o.Servers, machine)
 }
@@ -90,7 +90,7 @@ func (a *Arg) Has(value string) bool { return slices.Contains(a.Values, value) }
 // Draws reports whether a search draws a value, which may be a rare one.
 func (a *Arg) Draws(value string) bool { return a.Has(value) || slices.Contains(a.Rare, value) }
 
-// A Status says how far a call has got.
+// A Status says how far a request has got.
 type Status uint8
 
 // The statuses.

@@ -9,25 +9,25 @@ import (
 )
 
 // A step may leave out an argument that has its first value. A stored scenario must not, since the
-// harness may get another first value. This file converts between the two forms of a call.
+// harness may get another first value. This file converts between the two forms of a request.
 
 // A Span is the arguments of an operation from one index to before another.
 type Span struct{ From, To int }
 
-// HasAny reports whether a call gives one of the arguments. given has an element for each index.
+// HasAny reports whether a request gives one of the arguments. given has an element for each index.
 func (s Span) HasAny(given []bool) bool {
 	return slices.Contains(given[s.From:s.To], true)
 }
 
-// An Implication says when a call uses the first value of an optional argument that it does not give.
-// For example, a call that gives the key of a map's entry also has a value for that entry.
+// An Implication says when a request uses the first value of an optional argument that it does not give.
+// For example, a request that gives the key of a map's entry also has a value for that entry.
 type Implication struct {
 	Arg    int
-	If     Span // the call gives one of these; if it is empty, any call will do
+	If     Span // the request gives one of these; if it is empty, any request will do
 	Unless Span // and it gives none of these
 }
 
-// Complete returns all arguments that a call uses, in the order of their declaration. Those that the
+// Complete returns all arguments that a request uses, in the order of their declaration. Those that the
 // call leaves out have their first value.
 func (o *Operation) Complete(args scenario.Choices) (all scenario.Choices) {
 	for i, used := range o.used(o.given(args)) {
@@ -38,7 +38,7 @@ func (o *Operation) Complete(args scenario.Choices) (all scenario.Choices) {
 	return all
 }
 
-// Brief returns the arguments of a call without those that go without saying. Two calls that mean the
+// Brief returns the arguments of a request without those that go without saying. Two requests that mean the
 // same have the same brief form.
 func (o *Operation) Brief(args scenario.Choices) (brief scenario.Choices) {
 	used := o.used(o.given(args))
@@ -57,7 +57,7 @@ func (o *Operation) Brief(args scenario.Choices) (brief scenario.Choices) {
 	return brief
 }
 
-// given returns for each argument whether a call gives it.
+// given returns for each argument whether a request gives it.
 func (o *Operation) given(args scenario.Choices) []bool {
 	given := make([]bool, len(o.Args))
 	for i := range o.Args {
@@ -66,7 +66,7 @@ func (o *Operation) given(args scenario.Choices) []bool {
 	return given
 }
 
-// used returns for each argument whether it has a value in a call that gives some.
+// used returns for each argument whether it has a value in a request that gives some.
 func (o *Operation) used(given []bool) []bool {
 	used := make([]bool, len(given))
 	for i := range used {
@@ -80,7 +80,7 @@ func (o *Operation) used(given []bool) []bool {
 	return used
 }
 
-// choice returns argument i as a call gives it, or else with its first value.
+// choice returns argument i as a request gives it, or else with its first value.
 func (o *Operation) choice(i int, args scenario.Choices) scenario.Choice {
 	a := &o.Args[i]
 	for _, given := range args {

@@ -127,8 +127,8 @@ func credit(c *abi.Crediting) error {
 	return os.NewSyscallError("credit", orNil(err))
 }
 
-// request returns the request for which the goroutine works, or 0. It does not allocate.
-func request() int {
+// currentRequest returns the request for which the goroutine works, or 0. It does not allocate.
+func currentRequest() int {
 	n, _, err := syscall.Syscall(abi.Trap, abi.OpRequest, 0, 0)
 	if err != 0 {
 		return 0 // the goroutine is not simulated

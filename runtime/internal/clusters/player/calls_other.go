@@ -36,7 +36,7 @@ func onDiskCalls(func(int, uint64)) error { return errSystem }
 func locate(*abi.CallSite)                {}
 func journal(*abi.Entry) bool             { return false }
 func credit(*abi.Crediting) error         { return errSystem }
-func request() int                        { return 0 }
+func currentRequest() int                 { return 0 }
 func workFor(int)                         {}
 func workOnlyFor(int)                     {}
 func mark(uint64)                         {}

@@ -51,7 +51,7 @@ func (h *Harness) moveLeaders(base *baseline) {
 
 // restartEach restarts one machine after the other, in the mildest way that its faults allow.
 func (h *Harness) restartEach(base *baseline) {
-	limits, viewers := h.Schedules(), h.viewers()
+	limits, viewers := h.Scope(), h.viewers()
 	for _, machine := range h.names[1:] {
 		if verb, allowed := limits.MildestRestart(machine); allowed || limits.Changes()&view.Rolling == 0 {
 			h.restartTogether(verb, machine)
@@ -67,7 +67,7 @@ func (h *Harness) restartEach(base *baseline) {
 // restartAll returns the change that ends all machines at once, as far as their faults allow that.
 func restartAll(c view.Change, verb scenario.Verb) func(*Harness, *baseline) {
 	return func(h *Harness, base *baseline) {
-		machines := h.Schedules().Restartable(verb)
+		machines := h.Scope().Restartable(verb)
 		if len(machines) == 0 { // a scenario may have any fault
 			machines = h.names[1:]
 		}

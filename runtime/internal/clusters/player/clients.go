@@ -28,7 +28,7 @@ func (r *reporter) ask(s visitReport) {
 	w := make(waiter, 1)
 	r.waiters = append(r.waiters, w)
 	s.report()
-	own := request()
+	own := currentRequest()
 	resume := <-w
 	workFor(own) // the answer is no new work
 	sleepUntil(time.Duration(resume.At + resume.Delay))

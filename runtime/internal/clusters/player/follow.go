@@ -191,7 +191,7 @@ func (h *Harness) catchUp(s *compiled.Step, on spec.Set, due time.Duration) time
 		wait(h.latestStart(), func() bool { return h.worked })
 	}
 	if isFault(s) { // it must not interrupt a call that has to succeed
-		wait(h.acted, func() bool { return !slices.ContainsFunc(h.running, (*call).succeededWhenRecorded) })
+		wait(h.acted, func() bool { return !slices.ContainsFunc(h.running, (*request).succeededWhenRecorded) })
 	}
 	if hadStarted { // otherwise the delay is already a part of h.startShift()
 		h.late += at - due
@@ -201,7 +201,7 @@ func (h *Harness) catchUp(s *compiled.Step, on spec.Set, due time.Duration) time
 }
 
 // succeededWhenRecorded reports whether a call succeeded in the recorded run, and so returned before the next fault.
-func (c *call) succeededWhenRecorded() bool { return c.step.Achieved&scenario.Succeeded != 0 }
+func (c *request) succeededWhenRecorded() bool { return c.step.Achieved&scenario.Succeeded != 0 }
 
 // latestStart returns when the cluster was first ready, or when a server has started since.
 func (h *Harness) latestStart() time.Duration {

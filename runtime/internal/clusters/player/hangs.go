@@ -294,7 +294,7 @@ func (h *Harness) disturbances(except int) (all []interval) {
 		}
 	}
 	for i, at := range h.block.Status.Acted[:h.script.Length] {
-		if s := &h.script.Steps[i]; at != 0 && s.Move().Has(fault.OnGoroutine) {
+		if s := &h.script.Steps[i]; at != 0 && s.Action().Has(fault.OnGoroutine) {
 			all = append(all, interval{at, at + time.Duration(s.Amount)})
 		}
 	}

@@ -21,7 +21,7 @@ type Harness struct {
 	*spec.Spec
 	plan
 	states
-	moves
+	requests
 	outages
 	permits
 	hangs
@@ -138,7 +138,7 @@ func (h *Harness) recover() {
 	if lost := h.lost(); lost != 0 && !h.setsUpInTime() { // the set-up may need every machine
 		h.bringBack(lost)
 	}
-	h.awaitMoves()
+	h.awaitRequests()
 	for len(h.Clients) > 0 && !h.returned {
 		h.poll(time.Second) // until the harness is stuck
 	}

@@ -78,7 +78,7 @@ func (i Invocation) Complete(how control.Completion) {
 	}
 }
 
-// Supersede is the first call of a move that reports its own operations. Those replace it.
+// Supersede is the first call of a request whose workload reports its own operations. Those replace the request.
 func Supersede() { history.latest.Complete(control.Superseded) }
 
 func recordAside(r abi.Record, name, text string) { aside(func() { record(r, name, text) }) }

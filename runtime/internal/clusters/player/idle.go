@@ -19,9 +19,9 @@ import (
 // idleness returns why a step that is about to act on some machines will change nothing. Of a
 // window, a corruption and a disk fault that shows only later.
 func (h *Harness) idleness(s *compiled.Step, at time.Duration, from, to spec.Set) control.Idleness {
-	move := s.Move()
+	action := s.Action()
 	switch {
-	case s.Amount == 0 && move.By != "":
+	case s.Amount == 0 && action.By != "":
 		return control.NoAmount
 	case s.Cue >= compiled.RareWindow || s.Verb == scenario.Wait || s.Verb == scenario.View:
 		return control.Acts
@@ -31,13 +31,13 @@ func (h *Harness) idleness(s *compiled.Step, at time.Duration, from, to spec.Set
 		return control.NoLink
 	case from != failing(s, from):
 		return control.OnClients
-	case from == spec.Clients && move.Has(fault.OnGoroutine) && h.waiter == nil:
+	case from == spec.Clients && action.Has(fault.OnGoroutine) && h.waiter == nil:
 		return control.OwnCode
-	case from != spec.Clients && move.Has(fault.OnGoroutine) && s.Cue == compiled.Triggered && s.Delay == 0 && h.stopped == 0:
+	case from != spec.Clients && action.Has(fault.OnGoroutine) && s.Cue == compiled.Triggered && s.Delay == 0 && h.stopped == 0:
 		return control.GoneOn
 	case from == 0:
 		return control.NoMachine
-	case s.Lasts == 0 && move.Kind != 0 && move.Lasts != "" && !move.Has(fault.Crashes):
+	case s.Lasts == 0 && action.Kind != 0 && action.Lasts != "" && !action.Has(fault.Crashes):
 		return control.NoDuration
 	}
 	why := control.Acts
@@ -68,13 +68,13 @@ func (h *Harness) idleHeal(at time.Duration) control.Idleness {
 func (h *Harness) idleOn(m int, s *compiled.Step, at time.Duration) control.Idleness {
 	l := &h.lives[m]
 	back := max(l.back, h.held(m, at))
-	switch move := s.Move(); {
+	switch action := s.Action(); {
 	case s.Verb == scenario.Start || s.Verb == scenario.Join:
 		if back <= at {
 			return control.NotDown
 		}
-	case l.up || !move.Has(fault.OnProcess):
-	case move.Has(fault.Crashes):
+	case l.up || !action.Has(fault.OnProcess):
+	case action.Has(fault.Crashes):
 		if back >= s.End(at) {
 			return control.NoProcess
 		}

@@ -47,7 +47,7 @@ type life struct {
 func (h *Harness) bootAll() {
 	var joining spec.Set
 	for i := range h.script.Steps[:h.script.Length] {
-		if s := &h.script.Steps[i]; s.Move().Has(fault.AtStart) {
+		if s := &h.script.Steps[i]; s.Action().Has(fault.AtStart) {
 			joining |= s.Target.Machines
 		}
 	}
@@ -250,7 +250,7 @@ func (h *Harness) noteDeadline(m int, began, ended time.Duration) {
 		}
 		lifecycle(h.names[m] + " is killed " + within.String() + " after SIGTERM")
 		for _, f := range h.on(m, stop.At, ended) {
-			if f.Kind == abi.Pause && h.Grace > 0 && !h.Schedules().MayKill(m-1) {
+			if f.Kind == abi.Pause && h.Grace > 0 && !h.Scope().MayKill(m-1) {
 				h.block.Status.Hurried = true
 			}
 		}

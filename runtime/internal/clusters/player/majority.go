@@ -53,7 +53,7 @@ func size(s spec.Set) int { return bits.OnesCount64(uint64(s)) }
 // delayedUntil returns when the last goroutine that a step has delayed goes on.
 func (h *Harness) delayedUntil() (until time.Duration) {
 	for i, at := range h.block.Status.Acted[:h.script.Length] {
-		if s := &h.script.Steps[i]; at != 0 && s.Move().Has(fault.OnGoroutine) && s.Cue < compiled.RareWindow {
+		if s := &h.script.Steps[i]; at != 0 && s.Action().Has(fault.OnGoroutine) && s.Cue < compiled.RareWindow {
 			until = max(until, at+time.Duration(s.Amount))
 		}
 	}
@@ -77,14 +77,14 @@ func (p *plan) changedAt(now time.Duration) (at time.Duration) {
 // healthyGroup returns the servers with which one can exchange a packet, directly or not. It returns
 // none if a fault touches them, or a link among them and the clients.
 func (p *plan) healthyGroup(machine int, up spec.Set, now time.Duration) spec.Set {
-	var cut [1 + spec.MaxMachines]spec.Set // by sender
+	var partitioned [1 + spec.MaxMachines]spec.Set // by sender
 	p.eachActive(now, func(f *compiled.Injection) {
 		if f.Kind == abi.Pause && now < f.Until {
 			up &^= f.From
 		}
 		for m := range p.names {
 			if f.Kind == abi.Partition && f.From.Has(m) {
-				cut[m] |= f.To
+				partitioned[m] |= f.To
 			}
 		}
 	})
@@ -93,7 +93,7 @@ func (p *plan) healthyGroup(machine int, up spec.Set, now time.Duration) spec.Se
 		before := group
 		for a := range p.names {
 			for b := range p.names {
-				if group.Has(a) && up.Has(b) && !(cut[a].Has(b) && cut[b].Has(a)) {
+				if group.Has(a) && up.Has(b) && !(partitioned[a].Has(b) && partitioned[b].Has(a)) {
 					group |= spec.Only(b)
 				}
 			}

@@ -48,7 +48,7 @@ func (h *Harness) Succeeded(at time.Duration) {
 		}
 	}
 	for i, acted := range status.Acted[:h.script.Length] {
-		if s := &h.script.Steps[i]; acted != 0 && acted <= at && at < acted+time.Duration(s.Amount) && s.Move().Has(fault.OnGoroutine) {
+		if s := &h.script.Steps[i]; acted != 0 && acted <= at && at < acted+time.Duration(s.Amount) && s.Action().Has(fault.OnGoroutine) {
 			status.Served[i] = true
 		}
 	}

@@ -4,7 +4,7 @@ package player
 
 import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
@@ -37,7 +37,7 @@ func (h *Harness) TakeDown(verb scenario.Verb, machines ...string) {
 		return
 	}
 	a := scenario.Action{Verb: verb, Target: scenario.Machines(machines...)}
-	if schedule.Hurries(&a, h.Grace) {
+	if scope.Hurries(&a, h.Grace) {
 		a.By = h.Grace
 	}
 	h.Operate(a)

@@ -82,7 +82,7 @@ func (h *Harness) givePermitsFor(s *compiled.Step, at time.Duration) {
 		return
 	}
 	h.givePermits(1)
-	if s.Lasts > 0 && !s.Move().Has(fault.Crashes) && !s.Move().Has(fault.AtStart) {
+	if s.Lasts > 0 && !s.Action().Has(fault.Crashes) && !s.Action().Has(fault.AtStart) {
 		time.AfterFunc(s.End(at)-Now(), func() { h.givePermits(permitsAfterFault) })
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
@@ -18,7 +19,7 @@ import (
 
 // three is a cluster of a, b and c.
 func three() *spec.Spec {
-	return &spec.Spec{Machines: []spec.Machine{{Name: "a"}, {Name: "b"}, {Name: "c"}}, Faults: fault.Kill | fault.Power | fault.Pause | fault.Cut | fault.Disk | fault.Stop}
+	return &spec.Spec{Machines: []spec.Machine{{Name: "a"}, {Name: "b"}, {Name: "c"}}, Faults: fault.Kill | fault.Power | fault.Pause | fault.Partition | fault.Disk | fault.Stop}
 }
 
 // planOf returns the faults that an input injects, but for the seeds.
@@ -39,7 +40,7 @@ func planOf(c *spec.Spec, input []byte) *plan {
 func schedules(c *spec.Spec, f func(input []byte, p *plan)) {
 	rng := rand.New(rand.NewSource(1))
 	for range 200 {
-		input := sim.Random(rng, c.Schedules().Layout(), 100, nil)
+		input := sim.Random(rng, schedule.Layout(c.Scope()), 100, nil)
 		f(input, planOf(c, input))
 	}
 }

@@ -125,7 +125,7 @@ func (h *Harness) noteEffects(s *compiled.Step, on spec.Set, at time.Duration) {
 }
 
 // isFault reports whether a step injects a fault, unlike a call or a wait.
-func isFault(s *compiled.Step) bool { return s.Move().Kind != 0 }
+func isFault(s *compiled.Step) bool { return s.Action().Kind != 0 }
 
 // situation returns the effects of a step that depend only on the state in which it finds the cluster.
 func (h *Harness) situation(on spec.Set, at time.Duration) (e scenario.Effects) {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/compiled"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/control"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
@@ -58,7 +58,7 @@ func (h *Harness) play() (end time.Duration) {
 		if h.script.Watch.Census {
 			h.countStep(s, last, from|to)
 		}
-		if s.Move().Has(fault.OnGoroutine) {
+		if s.Action().Has(fault.OnGoroutine) {
 			h.resume(last, time.Duration(s.Amount))
 		}
 		h.resume(last, 0)
@@ -80,7 +80,7 @@ func (h *Harness) play() (end time.Duration) {
 func (h *Harness) openUntil() (end time.Duration) {
 	for i, f := range h.faults {
 		if f.Until == compiled.Open && h.shared.Faults[i].Step >= 0 {
-			end = max(end, f.At+schedule.LeastTime)
+			end = max(end, f.At+scope.LeastTime)
 		}
 	}
 	return end
@@ -126,7 +126,7 @@ func (h *Harness) cue(s *compiled.Step, last time.Duration) (at time.Duration, c
 func (h *Harness) pause(s *compiled.Step, due time.Duration, triggered bool) {
 	status := &h.block.Status
 	at := Now()
-	status.State, status.Triggered, status.It = schedule.State{Now: due}, triggered, h.it
+	status.State, status.Triggered, status.It = scope.State{Now: due}, triggered, h.it
 	status.Waits = h.stopped != 0 || h.waiter != nil
 	if triggered {
 		status.Now, status.Clients = at+lead, h.it == 0
@@ -145,7 +145,7 @@ func (h *Harness) pause(s *compiled.Step, due time.Duration, triggered bool) {
 		status.AtStep, h.head.Pause = true, abi.PauseAsked
 	}
 	runtime.Gosched()
-	if h.script.Cut {
+	if h.script.EndsAtPause {
 		os.Exit(0)
 	}
 }
@@ -180,7 +180,7 @@ func (h *Harness) aim(s *compiled.Step) (from, to spec.Set, ok bool) {
 // failing returns the machines that a step's action applies to. Of the clients' machine, which may
 // be "it", only the links fail, and the goroutines of libraries are delayed.
 func failing(s *compiled.Step, from spec.Set) spec.Set {
-	if s.Other.Kind != scenario.None || s.Move().Has(fault.OnGoroutine) {
+	if s.Other.Kind != scenario.None || s.Action().Has(fault.OnGoroutine) {
 		return from
 	}
 	return from &^ spec.Clients
@@ -227,7 +227,7 @@ func (h *Harness) act(s *compiled.Step, at time.Duration, from, to spec.Set) {
 	time.AfterFunc(at-Now(), func() { h.check(h.Always) })
 }
 
-// An effect is what the harness does for a move, beside injecting its faults.
+// An effect is what the harness does for an action, beside injecting its faults.
 type effect func(h *Harness, s *compiled.Step, at time.Duration, on spec.Set)
 
 var effects = map[scenario.Verb]effect{

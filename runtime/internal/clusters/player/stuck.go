@@ -32,7 +32,7 @@ func (h *Harness) stuck() {
 	} else if len(h.Setup) > 0 && !h.begun {
 		what = "the set-up"
 	} else if len(h.running) > 0 {
-		what = "the move " + h.running[0].Name
+		what = "the operation " + h.running[0].Name
 	}
 	e := waits.Read(describeOwn())
 	starts := goroutinesIn(e, (*Harness).await, (*Harness).check, (*Harness).work, (*Harness).setUp, (*Harness).call)

@@ -77,7 +77,7 @@ func (r *reporter) reach(site int) string {
 	if !x.On {
 		return ""
 	}
-	latestReach = control.Reach{Request: uint32(request())}
+	latestReach = control.Reach{Request: uint32(currentRequest())}
 	if x.Errors.Has(site) {
 		latestReach.Stack = recordStackOnce(where().Stack)
 	}

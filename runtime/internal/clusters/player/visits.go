@@ -127,7 +127,7 @@ func (r *reporter) site(site int) {
 }
 
 func (r *reporter) moment(m int) monitor.Moment {
-	return monitor.Moment{Step: r.block.Status.Step, Request: request(), Clients: m == 0}
+	return monitor.Moment{Step: r.block.Status.Step, Request: currentRequest(), Clients: m == 0}
 }
 
 // open reports whether a wanted visit may claim the step.

@@ -16,7 +16,7 @@ func (h *Harness) withholds() bool { return h.script.Withheld != 0 && soonest() 
 
 // endWithheld judges the waits that were in progress at the time of the crash, and ends the run.
 func (h *Harness) endWithheld() {
-	h.withheldEnd.Do(func() { // a move and a check may both restart a machine
+	h.withheldEnd.Do(func() { // a request and a check may both restart a machine
 		h.watchdog.Stop()
 		lifecycle(fmt.Sprintf("this run leaves out the crashes from %v on, since they would end the waits of that time", h.script.Withheld.Round(time.Microsecond)))
 		h.healAll()

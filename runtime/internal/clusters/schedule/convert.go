@@ -4,45 +4,86 @@ package schedule
 
 import (
 	"cmp"
+	"encoding/binary"
 	"math"
 	"math/bits"
+	"os"
 	"time"
 
 	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/spec"
+	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
+	"github.com/ijongo/ijongo/runtime/internal/common/view"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 const (
-	loseOneIn = 4 // runs leaves a machine down, if there are checks for that
 	rareOneIn = 4 // crashes of an aimed search still waits for a rare operation
 
 	never = time.Duration(math.MaxInt64)
 )
 
-// LosesOne reports whether the run with a seed leaves a machine down for the checks of WithoutOne.
-func (c *Spec) LosesOne(seed uint64) bool { return c.WithoutOne && seed%loseOneIn == 0 }
+// Convert returns the scenario that an input of bytes stands for. Any bytes are an input. The function eventAt returns
+// the index of the input's event that is current at some time of the run.
+func Convert(variants *spec.Variants, input []byte) (s *scenario.Scenario, eventAt func(time.Duration) int, err error) {
+	c, err := variants.Draw(settingsOf(input))
+	if err != nil {
+		return nil, nil, err
+	}
+	s, eventAt = Decode(c.Scope(), input)
+	s.Date = os.Getenv(abi.EnvDate)
+	if len(c.Views) > 0 { // bytes have no word for them
+		s.Views = []string{view.None}
+	}
+	return s, eventAt, nil
+}
+
+// Decode is Convert for a cluster whose settings are chosen. The scenario has no date and no views.
+func Decode(c *scope.Spec, input []byte) (s *scenario.Scenario, eventAt func(time.Duration) int) {
+	decoded := decode(c, input)
+	return decoded.Scenario(), decoded.eventAt
+}
+
+// plainByte is the highest of the seed.
+const plainByte = 7
+
+// settingsOf returns the function that chooses the settings of an input, by its seed. Each is
+// independent of the others, so that a new setting changes no more than it has to. A seed whose
+// highest byte is 0, as that of the empty input, chooses the first values.
+func settingsOf(input []byte) func(scope.Setting) string {
+	var header [8]byte
+	copy(header[:], input)
+	seed := binary.LittleEndian.Uint64(header[:])
+	return func(s scope.Setting) string {
+		if header[plainByte] == 0 {
+			return s.Values[0]
+		}
+		return s.Values[ijon.HashString(seed, s.Name)>>32%uint64(len(s.Values))]
+	}
+}
 
 // A converter makes a step of each event, within the limits of the cluster.
 type converter struct {
-	*Spec
+	*scope.Spec
 	seed     uint64
-	aimed    bool                       // windows wait for aimed code
-	begun    bool                       // there is a step before this one
-	lose     bool                       // the next machine that crashes stays down, for WithoutOne
-	outage   bool                       // the run has had its outage
-	up       [MaxMachines]time.Duration // when each machine works again
-	versions [MaxMachines]int           // that each runs
-	calls    calls
+	aimed    bool                             // windows wait for aimed code
+	begun    bool                             // there is a step before this one
+	lose     bool                             // the next machine that crashes stays down, for WithoutOne
+	outage   bool                             // the run has had its outage
+	up       [scope.MaxMachines]time.Duration // when each machine works again
+	versions [scope.MaxMachines]int           // that each runs
+	requests requests
 }
 
 // newConverter returns one for the first event of the schedule.
-func (s *Schedule) newConverter() converter {
+func (s *schedule) newConverter() converter {
 	return converter{Spec: s.spec, seed: s.seed, aimed: s.spec.Aimed, lose: s.spec.LosesOne(s.seed)}
 }
 
 // converter returns one for the event that comes after those of the schedule.
-func (s *Schedule) converter() converter {
+func (s *schedule) converter() converter {
 	c := s.newConverter()
 	for _, e := range s.events {
 		c.step(e)
@@ -51,15 +92,15 @@ func (s *Schedule) converter() converter {
 }
 
 // Scenario returns the scenario that the schedule stands for.
-func (s *Schedule) Scenario() *scenario.Scenario {
-	out := &scenario.Scenario{Seed: s.seed, Think: s.think, Until: s.begin + LeastTime, Machines: s.spec.Machines, Set: s.spec.Chosen()}
+func (s *schedule) Scenario() *scenario.Scenario {
+	out := &scenario.Scenario{Seed: s.seed, Think: s.think, Until: s.begin + scope.LeastTime, Machines: s.spec.Machines, Set: s.spec.Chosen()}
 	c := s.newConverter()
 	// The last step is what another event would begin with: up to there the run is the same with one.
 	for _, e := range append(s.events, event{kind: &kinds[0], at: s.next}) {
 		out.Steps = append(out.Steps, c.step(e))
 		end := e.at + e.lasts
 		if e.Span == fault.Long {
-			end += LeastTime // clients see what comes of its end
+			end += scope.LeastTime // clients see what comes of its end
 		}
 		out.Until = max(out.Until, end)
 	}
@@ -69,18 +110,18 @@ func (s *Schedule) Scenario() *scenario.Scenario {
 
 // step returns the step of an event. It only waits if the cluster's limits forbid the event.
 func (c *converter) step(e event) scenario.Step {
-	m, wait := e.move, scenario.Step{At: e.at, Seed: e.seed}
+	m, wait := e.action, scenario.Step{At: e.at, Seed: e.seed}
 	late := m.Has(fault.AtStart) && c.begun
 	c.begun = true
-	if e.verb == scenario.Wait || !c.Allows(e.kind.move) || late || e.Span == fault.Long && (c.outage || e.lasts == 0) {
+	if e.verb == scenario.Wait || !c.Allows(e.kind.action) || late || e.Span == fault.Long && (c.outage || e.lasts == 0) {
 		return wait
 	}
 	s := wait
 	if e.verb == scenario.Do {
-		s.Action = c.call(e)
+		s.Action = c.request(e)
 		return s
 	}
-	c.calls.last = c.Machines[e.machine]
+	c.requests.last = c.Machines[e.machine]
 	s.Action = scenario.Action{Verb: e.verb, Target: scenario.Machines(c.Machines[e.machine]), For: e.lasts}
 	switch {
 	case e.crashesSoon():
@@ -102,7 +143,7 @@ func (c *converter) step(e event) scenario.Step {
 }
 
 // downAt returns the machines that do no work at some time.
-func (c *converter) downAt(at time.Duration) (down set) {
+func (c *converter) downAt(at time.Duration) (down uint64) {
 	for m, until := range c.up {
 		if until > at {
 			down |= 1 << uint(m)
@@ -122,7 +163,7 @@ func (c *converter) takeDown(s *scenario.Step, e event) bool {
 	if !c.mayStop(e) {
 		return false
 	}
-	if e.move.Name == fault.Version {
+	if e.action.Name == fault.Version {
 		v, ok := c.NextVersion(e.machine, c.versions[e.machine], e.choice%2 == 1)
 		if !ok {
 			return false
@@ -130,16 +171,16 @@ func (c *converter) takeDown(s *scenario.Step, e event) bool {
 		s.Name, c.versions[e.machine] = c.Versions[e.machine][v], v
 	}
 	// The longest that the process outlives the event.
-	exiting := cmp.Or(time.Duration(e.amount), e.move.Deadline)
-	if e.move.Has(fault.Graceful) && c.Grace > exiting && c.MostDown > 0 { // only to keep that limit: most exit much sooner
+	exiting := cmp.Or(time.Duration(e.amount), e.action.Deadline)
+	if e.action.Has(fault.Graceful) && c.Grace > exiting && c.MostDown > 0 { // only to keep that limit: most exit much sooner
 		exiting = c.Grace
 	}
 	c.up[e.machine] = e.at + e.lasts + exiting
 	switch lost := c.downAt(never-1) != 0; {
-	case !e.move.Has(fault.Permanent) || e.Shape == fault.Soon || e.Span == fault.Long:
+	case !e.action.Has(fault.Permanent) || e.Shape == fault.Soon || e.Span == fault.Long:
 	case c.lose:
 		c.lose, s.For, c.up[e.machine] = false, scenario.Ever, never
-	case e.Span == fault.Rest && c.mayStayDown() && !c.outage && !lost:
+	case e.Span == fault.Rest && c.MayStayDown() && !c.outage && !lost:
 		s.For, s.Outage, c.up[e.machine] = scenario.Open, true, never
 	}
 	return true
@@ -148,28 +189,28 @@ func (c *converter) takeDown(s *scenario.Step, e event) bool {
 // link gives an action on the event's machine the two ends of its shape. It reports whether
 // both have a machine.
 func (c *converter) link(a *scenario.Action, e event) bool {
-	own := set(1) << uint(e.machine)
-	near, far := own, set(0)
+	own := uint64(1) << uint(e.machine)
+	near, far := own, uint64(0)
 	switch e.Shape {
 	case fault.ToServers:
 		far = c.Servers()
 	case fault.ToOne:
 		far = 1 << uint(e.choice%len(c.Machines))
 		if far == own {
-			far = ClientsBit
+			far = scope.ClientsBit
 		}
 	case fault.ToOneOrAll:
-		far = ClientsBit
+		far = scope.ClientsBit
 		if e.choice%(1+len(c.Machines)) > 0 {
 			far = 1 << uint(e.choice%(1+len(c.Machines))-1)
 		}
 		if far == own {
-			far = ClientsBit | c.Servers()&^own
+			far = scope.ClientsBit | c.Servers()&^own
 		}
 	case fault.Isolate:
 		far = c.Servers() &^ own
 		if e.choice/directions%2 == 1 {
-			far |= ClientsBit
+			far |= scope.ClientsBit
 		}
 		if e.choice%directions != bothWays {
 			a.Verb = scenario.Block
@@ -178,9 +219,9 @@ func (c *converter) link(a *scenario.Action, e event) bool {
 			near, far = far, near
 		}
 	case fault.Halves:
-		near, far = c.Servers()&set(e.choice), c.Servers()&^set(e.choice)
+		near, far = c.Servers()&uint64(e.choice), c.Servers()&^uint64(e.choice)
 	case fault.ToClients:
-		far = ClientsBit
+		far = scope.ClientsBit
 		if e.choice%2 == inbound {
 			near, far = far, near
 		}
@@ -208,7 +249,7 @@ func (c *converter) window(s *scenario.Step, e event) {
 // widen keeps a window for aimed code open until the next one of its kind on the machine, or
 // the end: the code may seldom run. The first step waits from the start on, for what a machine
 // does only then. If the machines that are down are limited, a crash keeps to its own time.
-func (c *Spec) widen(in *scenario.Scenario) {
+func (c *converter) widen(in *scenario.Scenario) {
 	type key struct {
 		machine string
 		stops   bool
@@ -216,7 +257,7 @@ func (c *Spec) widen(in *scenario.Scenario) {
 	next := map[key]time.Duration{}
 	for i := len(in.Steps) - 1; i >= 0; i-- {
 		s := &in.Steps[i]
-		stops := fault.Moves[s.Verb].Has(fault.Stops)
+		stops := fault.Actions[s.Verb].Has(fault.Stops)
 		if s.When == nil || s.When.Kind != scenario.Aimed || stops && c.MostDown > 0 {
 			continue
 		}

@@ -1,8 +1,8 @@
 //go:build go1.26
 
-// Package schedule says what a search may choose in a cluster ([Spec], [Spec.Permit]), and decodes schedules
-// of bytes into such scenarios ([Spec.Decode]). Those are the inputs of AFL++, and some stored inputs.
-// The native search draws scenarios itself (package generate).
+// Package schedule converts an input of bytes into a scenario ([Convert]). AFL++ writes such inputs, by the [Layout],
+// and some stored inputs have this form. The rest of the engine knows scenarios only: its own search draws them
+// directly (package generate).
 //
 // An input is a header and a record for each event. What is missing of the header is zero.
 //

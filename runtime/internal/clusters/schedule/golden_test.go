@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
@@ -41,12 +42,12 @@ var shapes = []shape{
 // masks begin with the default, all, and the complement of Disk.
 var masks = []fault.Class{
 	0x09bf, 0x1fff, 0xe85f, fault.Upgrade | fault.Downgrade,
-	fault.Kill, fault.Power, fault.Pause, fault.Cut, fault.Slow, fault.Disk, fault.Clock,
+	fault.Kill, fault.Power, fault.Pause, fault.Partition, fault.Slow, fault.Disk, fault.Clock,
 	fault.Stop, fault.Join, fault.Wipe, fault.Corrupt, fault.Upgrade, fault.Downgrade,
 }
 
-func (s shape) spec(faults fault.Class) *Spec {
-	c := &Spec{Faults: faults, MostDown: s.mostDown, Startup: s.startup, WithoutOne: s.withoutOne, Aimed: s.aimed}
+func (s shape) spec(faults fault.Class) *scope.Spec {
+	c := &scope.Spec{Faults: faults, MostDown: s.mostDown, Startup: s.startup, WithoutOne: s.withoutOne, Aimed: s.aimed}
 	for i := 0; i < s.machines; i++ {
 		c.Machines = append(c.Machines, string(rune('a'+i)))
 		for v := 0; v < s.versions && i != 1; v++ { // b has none
@@ -57,7 +58,7 @@ func (s shape) spec(faults fault.Class) *Spec {
 }
 
 func (s shape) convert(faults fault.Class, input []byte) *scenario.Scenario {
-	return s.spec(faults).Decode(input).Scenario()
+	return decode(s.spec(faults), input).Scenario()
 }
 
 // noise returns n bytes that depend on nothing but the seed.

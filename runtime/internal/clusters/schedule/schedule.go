@@ -7,6 +7,7 @@ import (
 	"sort"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
@@ -19,9 +20,6 @@ const (
 	// Both bound a run, so that it takes a second or so. Later events are left out.
 	maxEvents     = scenario.MaxSteps - 1
 	maxOperations = 500 // of a client
-
-	// LeastTime is how long a run without faults lasts, after the startup.
-	LeastTime = 2 * time.Second
 )
 
 // The times of a run at the fastest tempo. Each further tempo doubles them.
@@ -36,9 +34,9 @@ const (
 	atOnceOneIn = 4 // crashes after a rare operation comes before the next operation
 )
 
-// A Schedule is a decoded input.
-type Schedule struct {
-	spec   *Spec
+// A schedule is a decoded input.
+type schedule struct {
+	spec   *scope.Spec
 	seed   uint64
 	tempo  uint
 	think  time.Duration
@@ -59,20 +57,20 @@ type event struct {
 }
 
 // newSchedule returns a schedule without events.
-func (c *Spec) newSchedule(seed uint64, tempo, think uint, early bool) *Schedule {
-	s := &Schedule{spec: c, seed: seed, tempo: tempo, think: leastThink << tempo << think}
+func newSchedule(c *scope.Spec, seed uint64, tempo, think uint, early bool) *schedule {
+	s := &schedule{spec: c, seed: seed, tempo: tempo, think: leastThink << tempo << think}
 	if !early {
 		s.begin = c.Startup
 	}
 	return s
 }
 
-// Decode reads an input. Any bytes are one.
-func (c *Spec) Decode(input []byte) *Schedule {
+// decode reads an input. Any bytes are one.
+func decode(c *scope.Spec, input []byte) *schedule {
 	var data [maxInput]byte
 	n := copy(data[:], input)
 	tempo := uint(data[8] % tempos)
-	s := c.newSchedule(binary.LittleEndian.Uint64(data[:]), tempo, uint(data[9]%thinkTimes), data[9]/thinkTimes%earlyOneIn == earlyOneIn-1)
+	s := newSchedule(c, binary.LittleEndian.Uint64(data[:]), tempo, uint(data[9]%thinkTimes), data[9]/thinkTimes%earlyOneIn == earlyOneIn-1)
 	s.events, s.next = make([]event, 0, n/recordBytes), s.begin+scale(data[10], longestGap<<tempo)
 	for from := headerBytes; from+recordBytes <= n && s.hasRoom(); from += recordBytes {
 		s.add(*(*record)(data[from:]))
@@ -96,15 +94,15 @@ const (
 func (r record) kind() *kind { return &kinds[int(r[kindByte])%len(kinds)] }
 
 // hasRoom reports whether another event is played.
-func (s *Schedule) hasRoom() bool {
+func (s *schedule) hasRoom() bool {
 	return s.next-s.begin-s.quiet <= maxOperations*(leastThink<<s.tempo)
 }
 
 // decode returns the event of a record that comes next.
-func (s *Schedule) decode(r record) event {
+func (s *schedule) decode(r record) event {
 	machines := len(s.spec.Machines)
 	e := event{
-		kind: r.kind(), at: s.next, lasts: scale(r[lastsByte], longest<<s.tempo), amount: s.spec.amount(r.kind(), r[choiceByte]),
+		kind: r.kind(), at: s.next, lasts: scale(r[lastsByte], longest<<s.tempo), amount: s.amount(r.kind(), r[choiceByte]),
 		machine: int(r[machineByte]) % machines, choice: int(r[choiceByte]), seed: uint64(r[seedByte]),
 	}
 	switch e.Shape {
@@ -117,14 +115,14 @@ func (s *Schedule) decode(r record) event {
 		e.choice += bothWays - e.choice%directions
 	}
 	if e.Span == fault.Long { // the cluster first has time to get over the events before
-		e.at, e.lasts = e.at+LeastTime, min(outageOf(r[lastsByte]), s.spec.LongestOutage)
+		e.at, e.lasts = e.at+scope.LeastTime, min(outageOf(r[lastsByte]), s.spec.LongestOutage)
 	}
 	return e
 }
 
 // add adds the event of a record, and returns it. The next one comes after a long outage, and not
 // during it. If the cluster's limits forbid the outage, it takes no time.
-func (s *Schedule) add(r record) event {
+func (s *schedule) add(r record) event {
 	e := s.decode(r)
 	if e.Span == fault.Long {
 		if c := s.converter(); c.step(e).Outage {
@@ -143,22 +141,22 @@ func (s *Schedule) add(r record) event {
 func outageOf(b byte) time.Duration { return (16 + time.Duration(b%16)) << (b / 16) * time.Second / 4 }
 
 // amount returns the one that a byte selects from the range of a kind.
-func (c *Spec) amount(k *kind, b byte) int64 {
+func (s *schedule) amount(k *kind, b byte) int64 {
 	sign, span := int64(1), k.Amount.Max-k.Amount.Min
 	switch {
-	case k.move.Unit == fault.Share:
+	case k.action.Unit == fault.Share:
 		return k.Amount.Min + int64(b)*(span+1)/256
-	case k.move.Unit == fault.Offset && b%2 == 1:
+	case k.action.Unit == fault.Offset && b%2 == 1:
 		sign, b = -1, b-1
 	case k.crashesSoon() && b%atOnceOneIn == 0:
 		return 0
-	case k.move.Has(fault.OnGoroutine) && c.Aimed: // a long delay, or nothing else would happen meanwhile
+	case k.action.Has(fault.OnGoroutine) && s.spec.Aimed: // a long delay, or nothing else would happen meanwhile
 		b = 128 + b/2
 	}
 	return sign * (k.Amount.Min + int64(scale(b, time.Duration(span))))
 }
 
-func (k *kind) crashesSoon() bool { return k.Shape == fault.Soon && k.move.Has(fault.Crashes) }
+func (k *kind) crashesSoon() bool { return k.Shape == fault.Soon && k.action.Has(fault.Crashes) }
 
 // scale maps a byte to a time from 0 to max, where one more is about 3 % more. The byte is a
 // float with five bits of mantissa.
@@ -167,9 +165,9 @@ func scale(b byte, max time.Duration) time.Duration {
 	return max * value(b) / value(255)
 }
 
-// EventAt returns the index of the event that is the current one at some time: the last one that
+// eventAt returns the index of the event that is the current one at some time: the last one that
 // has happened, or one past the end when another one would come.
-func (s *Schedule) EventAt(at time.Duration) int {
+func (s *schedule) eventAt(at time.Duration) int {
 	if at >= s.next {
 		return len(s.events)
 	}

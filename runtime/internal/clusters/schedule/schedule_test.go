@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -21,8 +22,8 @@ func TestPositionWrapsAround(t *testing.T) {
 		input := arbitrary(b, headerBytes+recordBytes)
 		input[headerBytes] = byte(b)
 		c := shapes[2].spec(fault.All)
-		c.LongestOutage, input[headerBytes+machineByte] = DefaultOutage, 1 // else an outage may only wait
-		if got := c.Decode(input).events[0].Position; got != b%len(kinds) {
+		c.LongestOutage, input[headerBytes+machineByte] = scope.DefaultOutage, 1 // else an outage may only wait
+		if got := decode(c, input).events[0].Position; got != b%len(kinds) {
 			t.Errorf("byte %d selects event %d of %d", b, got, len(kinds))
 		}
 	}
@@ -49,7 +50,7 @@ func TestStartup(t *testing.T) {
 	const runs = 400
 	c, early := shape{machines: 3, startup: time.Minute}.spec(fault.All), 0
 	for seed := range runs {
-		if c.Decode(arbitrary(seed, 17)).Scenario().Steps[0].At < c.Startup {
+		if decode(c, arbitrary(seed, 17)).Scenario().Steps[0].At < c.Startup {
 			early++
 		}
 	}
@@ -81,7 +82,7 @@ from 6s to 7s when rare on a: kill it`))
 	if err != nil {
 		t.Fatal(err)
 	}
-	new(Spec).widen(s)
+	(&converter{Spec: new(scope.Spec)}).widen(s)
 	want := `[from 0s to 5s when aimed on a: kill it for 1s from 3s to 9s when aimed on a: delay it by 1ms ` +
 		`from 4s to 9s when aimed on b: powercut it for 1s from 5s to 9s when aimed on a: powercut it for 2s from 6s to 7s when rare on a: kill it]`
 	if got := fmt.Sprint(s.Steps); got != want {
@@ -90,9 +91,9 @@ from 6s to 7s when rare on a: kill it`))
 }
 
 // decoded returns the steps of some arbitrary inputs.
-func decoded(c *Spec) (steps []scenario.Step) {
+func decoded(c *scope.Spec) (steps []scenario.Step) {
 	for seed := range 100 {
-		steps = append(steps, c.Decode(arbitrary(seed, 200)).Scenario().Steps...)
+		steps = append(steps, decode(c, arbitrary(seed, 200)).Scenario().Steps...)
 	}
 	return steps
 }
@@ -110,18 +111,18 @@ func TestLinksOfOneServer(t *testing.T) {
 }
 
 func TestOwnFaults(t *testing.T) {
-	c := shapes[2].spec(fault.Kill | fault.Cut)
-	c.LongestOutage, c.Own = DefaultOutage, map[string]fault.Class{"a": fault.Slow, "c": 0, scenario.Clients: fault.Cut}
+	c := shapes[2].spec(fault.Kill | fault.Partition)
+	c.LongestOutage, c.Own = scope.DefaultOutage, map[string]fault.Class{"a": fault.Slow, "c": 0, scenario.Clients: fault.Partition}
 	got := map[string]fault.Class{}
 	for _, s := range decoded(c) {
 		if s.When != nil {
 			s.Target = s.When.On
 		}
 		for _, name := range append(s.Target.Names, s.Other.Names...) {
-			got[name] |= fault.Moves[s.Verb].Class
+			got[name] |= fault.Actions[s.Verb].Class
 		}
 	}
-	want := map[string]fault.Class{"a": fault.Slow, "b": fault.Kill | fault.Cut | fault.Slow, scenario.Clients: fault.Cut}
+	want := map[string]fault.Class{"a": fault.Slow, "b": fault.Kill | fault.Partition | fault.Slow, scenario.Clients: fault.Partition}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("the machines have the faults %v, want %v", got, want)
 	}
@@ -133,13 +134,13 @@ func TestDecodedOutages(t *testing.T) {
 		c, long, rest := shapes[3].spec(masks[0]), 0, 0
 		c.LongestOutage = limit
 		for seed := range 200 {
-			s, before := c.Decode(arbitrary(seed, 161)).Scenario(), long+rest
+			s, before := decode(c, arbitrary(seed, 161)).Scenario(), long+rest
 			for i, step := range s.Steps {
 				switch end := step.At + step.For; {
 				case !step.Outage:
 				case step.For == scenario.Open:
 					rest++
-				case step.For > limit || s.Steps[i+1].At < end || s.Until < end+LeastTime:
+				case step.For > limit || s.Steps[i+1].At < end || s.Until < end+scope.LeastTime:
 					t.Fatalf("with the limit %v:\n%s", limit, s.Format())
 				default:
 					long++
@@ -149,7 +150,7 @@ func TestDecodedOutages(t *testing.T) {
 				t.Fatalf("two outages in\n%s", s.Format())
 			}
 		}
-		if (long > 0) != (limit > 0) || (rest > 0) != (limit >= leastToStayDown) {
+		if (long > 0) != (limit > 0) || (rest > 0) != (limit >= time.Minute) {
 			t.Errorf("with the limit %v there are %d long outages, and %d machines stay down", limit, long, rest)
 		}
 	}

@@ -15,8 +15,8 @@ import (
 // This file says which call an event of a schedule stands for. It is part of the format: each number that it
 // draws, in this order, decides what stored inputs mean.
 
-// A swarm draws the calls of one schedule. It keeps to a few operations, optional arguments and names, and
-// derives most calls from an earlier one.
+// A swarm draws the requests of one schedule. It keeps to a few operations, optional arguments and names, and
+// derives most requests from an earlier one.
 type swarm struct {
 	rng  *mutate.RNG
 	all  []*operation.Operation
@@ -24,31 +24,31 @@ type swarm struct {
 
 	salt     uint64 // selects its optional arguments and its names
 	optional uint64 // one in so many of those arguments
-	skips    bool   // it draws a further number before each call, which nothing uses
+	skips    bool   // it draws a further number before each request, which nothing uses
 }
 
-// A call is an operation with its arguments.
-type call struct {
+// A request is an operation with its arguments.
+type request struct {
 	Name string
 	Args scenario.Choices
 }
 
 const (
-	repeatOneIn  = 5 // One call in so many is of the operation before.
-	freshOneIn   = 4 // One call in so many is derived from no earlier one.
-	exactOneIn   = 2 // One derived call in so many changes no argument.
-	ownOneIn     = 2 // One variation in so many is of an argument that the call has.
-	newNameOneIn = 4 // One name in so many is drawn regardless of earlier calls, or is varied.
+	repeatOneIn  = 5 // One request in so many is of the operation before.
+	freshOneIn   = 4 // One request in so many is derived from no earlier one.
+	exactOneIn   = 2 // One derived request in so many changes no argument.
+	ownOneIn     = 2 // One variation in so many is of an argument that the request has.
+	newNameOneIn = 4 // One name in so many is drawn regardless of earlier requests, or is varied.
 
 	// One swarm in focusOneIn has mostly operations on one kind of resource, by this weight.
 	focusOneIn, focusBoost = 2, 16
 
 	makerBoost       = 3    // of an operation that makes a resource, for the menu
-	relatedBoost     = 4    // of one that has the arguments of the call before, or takes what that has made
+	relatedBoost     = 4    // of one that has the arguments of the request before, or takes what that has made
 	backgroundWeight = 0.25 // of one that clients call all the time
 )
 
-// The shares of optional arguments that a swarm draws from, and the mean numbers of them in a new call.
+// The shares of optional arguments that a swarm draws from, and the mean numbers of them in a new request.
 var (
 	optionalOneIn  = []uint64{2, 4, 8, 16}
 	optionalCounts = []float64{0, 0.5, 1, 1, 2, 4}
@@ -109,9 +109,9 @@ func (w *swarm) pick(from []*operation.Operation, factor func(*operation.Operati
 	return chosen
 }
 
-// next returns the call that follows some others. Aim is the machine of the last move, which an argument
+// next returns the request that follows some others. Aim is the machine of the last action, which an argument
 // may name.
-func (w *swarm) next(before []call, aim string) call {
+func (w *swarm) next(before []request, aim string) request {
 	if w.skips {
 		w.rng.Float64()
 	}
@@ -130,11 +130,11 @@ func (w *swarm) next(before []call, aim string) call {
 			args = w.vary(o, args)
 		}
 	}
-	return call{o.Name, o.Written(args)}
+	return request{o.Name, o.Written(args)}
 }
 
-// model returns the call that the next one is derived from, or nil: the latest, or any other.
-func (w *swarm) model(before []call) (from *call) {
+// model returns the request that the next one is derived from, or nil: the latest, or any other.
+func (w *swarm) model(before []request) (from *request) {
 	if w.rng.Intn(freshOneIn) == 0 {
 		return nil
 	}
@@ -147,8 +147,8 @@ func (w *swarm) model(before []call) (from *call) {
 	return from
 }
 
-// related returns how much an operation has to do with a call, from 0 to 1.
-func (w *swarm) related(o *operation.Operation, from *call) float64 {
+// related returns how much an operation has to do with a request, from 0 to 1.
+func (w *swarm) related(o *operation.Operation, from *request) float64 {
 	if from == nil {
 		return 0
 	}
@@ -165,7 +165,7 @@ func (w *swarm) related(o *operation.Operation, from *call) float64 {
 }
 
 // feasible returns an operation, or else one that comes closer to making what that needs.
-func (w *swarm) feasible(o *operation.Operation, before []call) *operation.Operation {
+func (w *swarm) feasible(o *operation.Operation, before []request) *operation.Operation {
 	for range w.all { // resources may need each other
 		if o.Needs == "" || w.made(o.Needs, before) {
 			break
@@ -185,9 +185,9 @@ func (w *swarm) feasible(o *operation.Operation, before []call) *operation.Opera
 	return o
 }
 
-// made reports whether one of some calls makes a resource.
-func (w *swarm) made(resource string, calls []call) bool {
-	return slices.ContainsFunc(calls, func(c call) bool { return makes(w.named(c.Name), resource) })
+// made reports whether one of some requests makes a resource.
+func (w *swarm) made(resource string, requests []request) bool {
+	return slices.ContainsFunc(requests, func(c request) bool { return makes(w.named(c.Name), resource) })
 }
 
 // uses reports whether the run gives values to an optional argument. It does so for all
@@ -196,7 +196,7 @@ func (w *swarm) uses(a *operation.Arg) bool {
 	return ijon.HashString(w.salt, a.Name)>>32%w.optional == 0
 }
 
-// fresh draws the arguments of a call.
+// fresh draws the arguments of a request.
 func (w *swarm) fresh(o *operation.Operation) (args scenario.Choices) {
 	used := 0.0
 	for i := range o.Args {
@@ -224,8 +224,8 @@ func (w *swarm) value(a *operation.Arg) string {
 	return a.Values[w.rng.Intn(n)]
 }
 
-// meet returns some arguments, most of whose names are now those of earlier calls.
-func (w *swarm) meet(o *operation.Operation, args scenario.Choices, before []call) (met scenario.Choices) {
+// meet returns some arguments, most of whose names are now those of earlier requests.
+func (w *swarm) meet(o *operation.Operation, args scenario.Choices, before []request) (met scenario.Choices) {
 	for _, own := range args {
 		a, n := o.Arg(own.Name), 0
 		if operation.IsName(own.Value) && w.rng.Intn(newNameOneIn) > 0 {
@@ -245,9 +245,9 @@ func (w *swarm) meet(o *operation.Operation, args scenario.Choices, before []cal
 	return met
 }
 
-// derive aims some arguments at the objects of an earlier call. An argument that both have keeps
+// derive aims some arguments at the objects of an earlier request. An argument that both have keeps
 // its value, and the others take the names that are left, or that of a machine.
-func (w *swarm) derive(o *operation.Operation, args scenario.Choices, from *call, machine string) (derived scenario.Choices) {
+func (w *swarm) derive(o *operation.Operation, args scenario.Choices, from *request, machine string) (derived scenario.Choices) {
 	var names []string
 	for _, given := range from.Args {
 		if a := o.Arg(given.Name); a != nil && a.Has(given.Value) {
@@ -274,7 +274,7 @@ func (w *swarm) derive(o *operation.Operation, args scenario.Choices, from *call
 	return derived
 }
 
-// vary changes one argument, or removes an optional one. That is one that the call has, as an update
+// vary changes one argument, or removes an optional one. That is one that the request has, as an update
 // would, or any: then it prefers the run's optional arguments. It
 // seldom changes the name of an object.
 func (w *swarm) vary(o *operation.Operation, args scenario.Choices) scenario.Choices {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/testcluster"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
@@ -104,7 +105,7 @@ func (c *campaign) hasPlayed(s *scenario.Scenario) bool {
 	return false
 }
 
-// The release 3756d54 stored sequences of calls in this form, without machines and a seed.
+// The release 3756d54 stored sequences of requests in this form, without machines and a seed.
 const sequence = `ijongo scenario 1
 watch all
 set codecs = on
@@ -140,14 +141,15 @@ func TestAnAimedSearchAdoptsThePrefixesOfItsSites(t *testing.T) {
 
 // The steps of a decoded schedule have durations that their text leaves out. The model refuses to play those.
 func TestDecodedSchedulesAreAdopted(t *testing.T) {
-	model, r := testcluster.Servers(3, fault.Cut), rand.New(rand.NewSource(int64(testseed.Of(1))))
+	model, r := testcluster.Servers(3, fault.Partition), rand.New(rand.NewSource(int64(testseed.Of(1))))
 	c := start(t, model, 1, atOnce)
 	const waits, resets = 0, 11 // the positions of the events
 	for range 8 {
 		input := make([]byte, 11+3*6)
 		r.Read(input)
 		input[11], input[17], input[23] = resets, waits, resets
-		c.adopt(model.Spec.Decode(input).Scenario())
+		decoded, _ := schedule.Decode(&model.Spec, input)
+		c.adopt(decoded)
 	}
 	if !c.runUntil(2000, func() bool { return c.stats.Adopted >= 3 }) {
 		t.Errorf("%d schedules have been played", c.stats.Adopted)

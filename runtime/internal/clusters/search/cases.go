@@ -33,14 +33,14 @@ func (s openCases) demand(b *board) float64 {
 
 // changes calls operations with one changed argument each, and leaves what they have done for the checks.
 func changes(*board) *generate.Plan {
-	return &generate.Plan{Profile: generate.Profile{Scenes: []generate.Scene{generate.OneByOne}, Calls: true, Faultless: true}}
+	return &generate.Plan{Profile: generate.Profile{Scenes: []generate.Scene{generate.OneByOne}, Requests: true, Faultless: true}}
 }
 
-// gaps delays goroutines between two critical sections, and makes many calls meanwhile.
+// gaps delays goroutines between two critical sections, and makes many requests meanwhile.
 func gaps(b *board) *generate.Plan {
 	p := b.fresh(generate.Gaps, 8)
-	if p.Calls {
-		p.Scenes = []generate.Scene{generate.Calls}
+	if p.Requests {
+		p.Scenes = []generate.Scene{generate.Requests}
 	}
 	return p
 }

@@ -86,7 +86,7 @@ func TestCheapClustersHaveNoShortRuns(t *testing.T) {
 func TestCostlyOperationsAreCalledLess(t *testing.T) {
 	calls := func(cost float64) int {
 		model := costlyStore()
-		model.CallCosts = map[string]float64{"Compact": cost}
+		model.RequestCosts = map[string]float64{"Compact": cost}
 		return start(t, model, 1).run(400).count(func(s *scenario.Step) bool { return s.Name == "Compact" })
 	}
 	cheap := calls(10)

@@ -12,32 +12,32 @@ func (freshRuns) demand(*board) float64 { return 1 }
 func (plan freshRuns) next(b *board) *request { return &request{plan: plan(b)} }
 
 var (
-	faults    = []generate.Scene{generate.Faults}
-	someCalls = []generate.Scene{generate.Calls, generate.Calls, generate.Away}
+	faults       = []generate.Scene{generate.Faults}
+	someRequests = []generate.Scene{generate.Requests, generate.Requests, generate.Away}
 )
 
-// fresh returns the plan of a run on a new cluster. Its scenes are of faults or of calls, as the workload needs.
+// fresh returns the plan of a run on a new cluster. Its scenes are of faults or of requests, as the workload needs.
 func (b *board) fresh(watch generate.Watch, injections int) *generate.Plan {
 	p := &generate.Plan{Profile: generate.Profile{Scenes: faults, Length: []float64{1, 2, 4, 8}[b.RNG.Intn(4)], Watch: watch, Injections: injections}}
-	if b.needsCalls() {
-		p.Scenes, p.Calls, p.Length = someCalls, true, b.callLength()
+	if b.needsRequests() {
+		p.Scenes, p.Requests, p.Length = someRequests, true, b.requestLength()
 	}
 	return p
 }
 
-// callLength draws the length of a run of calls. It is shorter than a run of faults, because later scenes reuse the
-// objects of earlier scenes, and may erase the damage there.
-func (b *board) callLength() float64 { return []float64{0.5, 1, 2, 4}[b.RNG.Intn(4)] }
+// requestLength draws the length of a run of requests. It is shorter than a run of faults, because later scenes reuse
+// the objects of earlier scenes, and may erase the damage there.
+func (b *board) requestLength() float64 { return []float64{0.5, 1, 2, 4}[b.RNG.Intn(4)] }
 
-// needsCalls reports whether a run is to have scenes of calls, and not of faults.
-func (b *board) needsCalls() bool {
-	return b.workload == generate.AllCalls || b.workload == generate.SomeCalls && b.RNG.Intn(2) == 0
+// needsRequests reports whether a run is to have scenes of requests, and not of faults.
+func (b *board) needsRequests() bool {
+	return b.workload == generate.AllRequests || b.workload == generate.SomeRequests && b.RNG.Intn(2) == 0
 }
 
 // random injects many faults at random times. It is the cheapest way to find shallow bugs.
 func random(b *board) *generate.Plan {
 	p := b.fresh(generate.RareCalls, 0)
-	p.Scenes, p.Calls = faults, false
+	p.Scenes, p.Requests = faults, false
 	return p
 }
 
@@ -49,11 +49,11 @@ func scatter(b *board) *generate.Plan {
 	return p
 }
 
-// calls makes sequences of a few operations, with several options at once. It adds few faults to its scenes.
-func calls(b *board) *generate.Plan {
+// requests makes sequences of a few operations, with several options at once. It adds few faults to its scenes.
+func requests(b *board) *generate.Plan {
 	p := b.fresh(generate.RareStates, b.RNG.Intn(2))
-	p.Scenes, p.Calls = []generate.Scene{generate.Calls, generate.Away, generate.Away}, true
-	p.Length = b.callLength()
+	p.Scenes, p.Requests = []generate.Scene{generate.Requests, generate.Away, generate.Away}, true
+	p.Length = b.requestLength()
 	return p
 }
 

@@ -5,7 +5,7 @@ package search
 import (
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/testcluster"
 	"github.com/ijongo/ijongo/runtime/internal/common/testseed"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
@@ -25,7 +25,7 @@ type campaign struct {
 // start returns a campaign with the usual configuration, which some functions may change.
 func start(t *testing.T, model *testcluster.Cluster, seed uint64, changes ...func(*Config)) *campaign {
 	t.Helper()
-	spec, err := model.Variant(schedule.SettingsIn(nil))
+	spec, err := model.Variant(scope.SettingsIn(nil))
 	if err != nil {
 		t.Fatal(err)
 	}

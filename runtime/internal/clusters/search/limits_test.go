@@ -32,7 +32,7 @@ var shapes = map[string]func(c *testcluster.Cluster){
 		c.Spec.LongestOutage, c.Spec.Operations, c.Timers = time.Minute, nil, 1<<1
 	},
 	"short outages": func(c *testcluster.Cluster) { c.Spec.LongestOutage, c.Spec.MostDown = 6*time.Second, 1 },
-	"no pauses":     func(c *testcluster.Cluster) { c.Spec.Faults, c.Spec.Clients = fault.Cut, true },
+	"no pauses":     func(c *testcluster.Cluster) { c.Spec.Faults, c.Spec.Clients = fault.Partition, true },
 	"settings":      func(c *testcluster.Cluster) { c.Codecs = true },
 	"failing runs":  func(c *testcluster.Cluster) { c.FailOneIn = 3 },
 	"aimed":         func(c *testcluster.Cluster) { c.Spec.Aimed, c.Spec.MostDown = true, 2 },
@@ -40,8 +40,8 @@ var shapes = map[string]func(c *testcluster.Cluster){
 		c.Spec.Faults, c.Spec.Operations, c.Spec.LongestOutage = fault.Upgrade, nil, time.Minute
 	},
 	"own faults": func(c *testcluster.Cluster) {
-		c.Spec.Faults, c.Spec.Clients = fault.Kill|fault.Cut|fault.Pause, true
-		c.Spec.Own = map[string]fault.Class{"a": fault.Slow | fault.Power, "c": 0, scenario.Clients: fault.Cut}
+		c.Spec.Faults, c.Spec.Clients = fault.Kill|fault.Partition|fault.Pause, true
+		c.Spec.Own = map[string]fault.Class{"a": fault.Slow | fault.Power, "c": 0, scenario.Clients: fault.Partition}
 	},
 	"versions of some servers": func(c *testcluster.Cluster) {
 		c.Spec.Faults, c.Spec.Operations = fault.Upgrade|fault.Kill, nil

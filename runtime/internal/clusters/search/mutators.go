@@ -23,9 +23,9 @@ type mutator struct {
 	runs, finds uint64
 }
 
-// weights has a mutator's share of the cost for each [generate.Workload]: a cluster without calls, with only the calls
-// of its clients, with a few operations that the search can call, and with many.
-type weights [generate.AllCalls + 1]float64
+// weights has a mutator's share of the cost for each [generate.Workload]: a cluster without requests, with only the
+// requests of its clients, with a few operations that the search can call, and with many.
+type weights [generate.AllRequests + 1]float64
 
 // newMutators returns all mutators. Each must improve a benchmark, which "-x without=NAME"
 // measures (bench/README.md).
@@ -35,7 +35,7 @@ func newMutators() []*mutator {
 		{name: "random", weights: weights{30, 30, 24, 6}, source: freshRuns(random)},
 		{name: "scatter", weights: weights{24, 22, 18, 10}, needs: steers, source: freshRuns(scatter)},
 		{name: "changes", weights: weights{0, 2, 10, 40}, needs: steers | sweeps, source: casesOf(freshRuns(changes), generate.Changes)},
-		{name: "calls", weights: weights{0, 4, 14, 18}, needs: steers, source: freshRuns(calls)},
+		{name: "calls", weights: weights{0, 4, 14, 18}, needs: steers, source: freshRuns(requests)},
 		{name: "gaps", weights: weights{5, 5, 6, 10}, needs: steers | sweeps | delays, source: casesOf(freshRuns(gaps), generate.Rivals)},
 		{name: "sites", weights: weights{8, 8, 6, 2}, needs: steers | sweeps | delays, source: freshRuns(sites)},
 		{name: "outage", weights: weights{8, 8, 6, 4}, needs: hasOutages, source: freshRuns(outage)},

@@ -56,8 +56,8 @@ func inject(b *board, f *feature.Feature) *generate.Plan {
 	p.At, p.Watch, p.Injections, p.Thrifty = f, generate.RareStates, []int{0, 1, 1, 3}[b.RNG.Intn(4)], true
 	switch {
 	case f.IsRecord() && b.RNG.Intn(4) > 0: // at the record of a max or min, mostly no scene follows
-	case b.workload >= generate.SomeCalls:
-		p.Scenes = []generate.Scene{generate.FewCalls}
+	case b.workload >= generate.SomeRequests:
+		p.Scenes = []generate.Scene{generate.FewRequests}
 	case b.RNG.Intn(3) == 0 || b.Goal:
 		p.Scenes, p.Watch, p.Injections = faults, generate.States, 8
 	}
@@ -68,8 +68,8 @@ func inject(b *board, f *feature.Feature) *generate.Plan {
 func goOn(b *board, f *feature.Feature) *generate.Plan {
 	p := planFrom(f)
 	p.Scenes, p.Related = faults, b.RNG.Intn(4) > 0
-	if b.needsCalls() {
-		p.Scenes = someCalls
+	if b.needsRequests() {
+		p.Scenes = someRequests
 	}
 	return p
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/counts"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
@@ -29,7 +29,7 @@ type Cluster interface {
 // A Config describes a search.
 type Config struct {
 	Features feature.Config
-	Spec     *schedule.Spec // with the first value of each setting
+	Spec     *scope.Spec // with the first value of each setting
 	RNG      *mutate.RNG
 	Date     string // of its scenarios
 	Faults   int    // as in generate.Config
@@ -169,7 +169,7 @@ func (s *Search) Adopt(stored *scenario.Scenario) {
 	}
 	ForgetRun(stored)
 	for i := range stored.Steps {
-		if step := &stored.Steps[i]; fault.Moves[step.Verb].Lasts == "" {
+		if step := &stored.Steps[i]; fault.Actions[step.Verb].Lasts == "" {
 			step.For = scenario.Open // a decoded schedule has durations that its text, and so a replay, lacks
 		}
 	}
@@ -186,7 +186,7 @@ func ForgetRun(s *scenario.Scenario) {
 
 // CouldMake reports whether the search could have made a stored scenario.
 func (s *Search) CouldMake(stored *scenario.Scenario) bool {
-	choose := schedule.SettingsIn(stored.Set)
+	choose := scope.SettingsIn(stored.Set)
 	c, err := s.cluster.Variant(choose)
 	if err != nil || !s.cluster.Applies(stored) || c.Exceeds(stored.Steps, nil) {
 		return false
@@ -201,7 +201,7 @@ func (s *Search) CouldMake(stored *scenario.Scenario) bool {
 	}
 	for i := range stored.Steps {
 		step := &stored.Steps[i]
-		m := &fault.Moves[step.Verb]
+		m := &fault.Actions[step.Verb]
 		if step.Outage || step.For == scenario.Ever || m.Lasts != "" && step.For == scenario.Open && !step.When.Window() {
 			return false // each run from there would pay for it again, or lack its machine
 		}

@@ -94,7 +94,7 @@ func TestAnAimedSearchHasOnlyItsOwnStates(t *testing.T) {
 	}
 }
 
-// Export needs three other calls before it, and only it visits the goal.
+// Export needs three other requests before it, and only it visits the goal.
 func TestAGoalShiftsTheOperations(t *testing.T) {
 	var exports, tags int
 	for seed := uint64(1); seed <= 3; seed++ {
@@ -111,7 +111,7 @@ func TestAGoalShiftsTheOperations(t *testing.T) {
 // the time of the other mutators.
 func TestMutatorsGetTheirShares_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
-	for workload, operations := range map[generate.Workload]bool{generate.NoCalls: false, generate.AllCalls: true} {
+	for workload, operations := range map[generate.Workload]bool{generate.NoRequests: false, generate.AllRequests: true} {
 		model := testcluster.Lock(100)
 		model.Busy = true
 		if operations {
@@ -159,9 +159,9 @@ func TestOutagesKeepToTheirShare(t *testing.T) {
 	model.Spec.LongestOutage = time.Minute
 	c, weight, sum := start(t, model, 1).run(600), 0.0, 0.0
 	for _, m := range c.mutators {
-		sum += m.weights[generate.NoCalls]
+		sum += m.weights[generate.NoRequests]
 		if m.makesOutages() {
-			weight = m.weights[generate.NoCalls]
+			weight = m.weights[generate.NoRequests]
 		}
 	}
 	if got := c.arm("outage").Share; math.Abs(got-weight/sum) > 0.6*weight/sum {
@@ -182,7 +182,7 @@ func TestOutagesKeepToTheirShare(t *testing.T) {
 }
 
 func TestWithoutPausesDelaysAreShort(t *testing.T) {
-	model := testcluster.Servers(3, fault.Cut)
+	model := testcluster.Servers(3, fault.Partition)
 	model.Busy = true
 	c := start(t, model, 1).run(150)
 	delays := c.count(func(s *scenario.Step) bool { return s.Verb == scenario.Delay })

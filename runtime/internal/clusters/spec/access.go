@@ -9,13 +9,13 @@ import "github.com/ijongo/ijongo/runtime/internal/clusters/operation"
 var Access func(cluster any) (s *Spec, refuse func(mistake error))
 
 // Detail gives a *cluster.Move its details. Package cluster sets it.
-var Detail func(move any, d operation.Details)
+var Detail func(op any, d operation.Details)
 
 // SetRare gives a *cluster.Move the function that returns the rare values of its argument with some index.
 // Package cluster sets it.
-var SetRare func(move any, rare func(arg int) []string)
+var SetRare func(op any, rare func(arg int) []string)
 
-// NotCalled is the error of a move that has not got as far as the call that it stands for. Its step
+// NotCalled is the error of a request that has not got as far as the call that it stands for. Its step
 // has had no effect.
 type NotCalled struct{ Err error }
 

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // MaxMachines is how many servers a cluster can have.
-const MaxMachines = schedule.MaxMachines
+const MaxMachines = scope.MaxMachines
 
 // HarnessName is the name of machine 0, on which clients and checks run.
 const HarnessName = scenario.Clients

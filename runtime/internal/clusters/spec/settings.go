@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
@@ -41,16 +41,16 @@ func (v *Variants) With(chosen scenario.Choices) (*Spec, error) {
 		v.known = map[string]*Spec{}
 	}
 	s.Variants, v.known[key] = v, s
-	v.known[s.Schedules().Chosen().String()] = s // as the scenarios of its runs name it
+	v.known[s.Scope().Chosen().String()] = s // as the scenarios of its runs name it
 	return s, nil
 }
 
 // Draw returns the cluster in which a function has chosen each setting that is not fixed. A choice may make
 // the harness declare other settings, so Draw describes the cluster again until it has all chosen values. It
 // makes all choices of a round at once, since describing a large API costs a tenth of a run.
-func (v *Variants) Draw(choose func(schedule.Setting) string) (*Spec, error) {
+func (v *Variants) Draw(choose func(scope.Setting) string) (*Spec, error) {
 	drawn := map[string]string{} // by the name and the values of a setting
-	valueOf := func(s schedule.Setting) string {
+	valueOf := func(s scope.Setting) string {
 		if value, fixed := v.Fixed.Lookup(s.Name); fixed {
 			return value
 		}
@@ -88,7 +88,7 @@ func (v *Variants) Draw(choose func(schedule.Setting) string) (*Spec, error) {
 }
 
 // Setting returns the one with a name, or nil.
-func (s *Spec) Setting(name string) *schedule.Setting {
+func (s *Spec) Setting(name string) *scope.Setting {
 	for i := range s.Settings {
 		if s.Settings[i].Name == name {
 			return &s.Settings[i]

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/settings"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
@@ -19,7 +19,7 @@ func store(chosen scenario.Choices) *Spec {
 		if !slices.Contains(values, value) {
 			value = values[0]
 		}
-		s.Settings = append(s.Settings, schedule.Setting{Name: name, Values: values, Value: value})
+		s.Settings = append(s.Settings, scope.Setting{Name: name, Values: values, Value: value})
 		return value
 	}
 	if choose("engine", "memory", "disk") == "disk" {
@@ -47,11 +47,11 @@ func TestDrawDescribesOnceForEachRoundOfSettings(t *testing.T) {
 			described++
 			return store(chosen), nil
 		}}
-		s, err := v.Draw(func(s schedule.Setting) string { return s.Values[len(s.Values)-1] })
+		s, err := v.Draw(func(s scope.Setting) string { return s.Values[len(s.Values)-1] })
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := s.Schedules().Chosen().String(); got != c.want || described != c.described {
+		if got := s.Scope().Chosen().String(); got != c.want || described != c.described {
 			t.Errorf("with %q fixed: %s after %d descriptions, want %s after %d", c.fixed, got, described, c.want, c.described)
 		}
 	}

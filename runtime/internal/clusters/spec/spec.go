@@ -14,7 +14,7 @@ import (
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
@@ -53,7 +53,7 @@ type Spec struct {
 	Operations                  []Operation
 	Files                       []File
 	Patterns                    []Pattern
-	Hints                       []string // resources that may exist though no move has made them
+	Hints                       []string // resources that may exist though no operation has made them
 	Protocols                   []Protocol
 	Known                       *regexp.Regexp // failures that do not end the run, or nil
 	TurnedOff                   []string       // the checks that are left out because Known matches their names
@@ -68,8 +68,8 @@ type Spec struct {
 	ValueMakers int // workloads that have made values, each from v1 on
 	Sessions    int // that the clients of workloads have begun
 
-	Settings []schedule.Setting // in the order of their declaration
-	Variants *Variants          // of which this is one; nil in the simulator
+	Settings []scope.Setting // in the order of their declaration
+	Variants *Variants       // of which this is one; nil in the simulator
 
 	Run Run // in the process of machine 0
 
@@ -89,7 +89,7 @@ type Machine struct {
 // An Operation is what a step can do.
 type Operation struct {
 	operation.Operation
-	Searched bool // it is a move, and not for scenarios only
+	Searched bool // a search may call it; otherwise only scenarios do
 	Do       func(machine string, args scenario.Choices) error
 }
 
@@ -228,9 +228,9 @@ func (s *Spec) isKnownAsLine(failure string) bool {
 	return strings.Contains(s.Known.String(), "violated") && s.Known.MatchString("violated: "+failure)
 }
 
-// Schedules returns what the searches have to know of the cluster.
-func (c *Spec) Schedules() *schedule.Spec {
-	s := &schedule.Spec{
+// Scope returns what the searches have to know of the cluster.
+func (c *Spec) Scope() *scope.Spec {
+	s := &scope.Spec{
 		Machines: c.Roster()[1:], Faults: c.Faults, Own: c.OwnFaults, MostDown: c.MostDown, Startup: c.Startup, Grace: c.Grace, LongestOutage: c.LongestOutage,
 		WithoutOne: len(c.WithoutOne) > 0, Aimed: len(Aims()) > 0, Settings: c.Settings, Clients: len(c.Clients) > 0, Paced: len(c.Paced) > 0,
 	}

@@ -12,19 +12,19 @@ import (
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
-// The checks state the limits a second time. They do not call schedule.Spec.Permit, which is under test.
+// The checks state the limits a second time. They do not call scope.Spec.Permit, which is under test.
 
 // longestOrdinary is how long a fault may last unless it is an outage.
 const longestOrdinary = 4 * time.Second
 
 // checkNames returns an error if a harness would refuse the names in an action.
-func checkNames(c *schedule.Spec, a *scenario.Action) error {
-	switch fault.Moves[a.Verb].Name {
+func checkNames(c *scope.Spec, a *scenario.Action) error {
+	switch fault.Actions[a.Verb].Name {
 	case fault.Version:
 		for m, name := range c.Machines {
 			mayBe := a.Target.Kind != scenario.Named || slices.Contains(a.Target.Names, name)
@@ -63,7 +63,7 @@ func (w *world) checkStep(s *scenario.Step, it int) error {
 }
 
 func (w *world) checkLimits(s *scenario.Step, it int) error {
-	c, m, now := w.spec, &fault.Moves[s.Verb], w.state()
+	c, m, now := w.spec, &fault.Actions[s.Verb], w.state()
 	near, far := c.Ends(&s.Action, it)
 	first := bits.TrailingZeros64(near)
 	if s.Verb == scenario.Delay {
@@ -103,7 +103,7 @@ func (w *world) checkLimits(s *scenario.Step, it int) error {
 
 // allows reports whether some machines may have a fault. None of their own faults may forbid it, and those of
 // one machine or of the cluster have to allow it.
-func allows(c *schedule.Spec, m *fault.Move, machines uint64) bool {
+func allows(c *scope.Spec, m *fault.Action, machines uint64) bool {
 	allowed := c.Faults&m.Class != 0
 	for _, name := range c.Target(machines).Names {
 		own, has := c.Own[name]
@@ -124,7 +124,7 @@ func (w *world) checkDelay(s *scenario.Step, it int) error {
 	switch {
 	case !w.triggered && !s.When.Window():
 		return errors.New("no goroutine waits")
-	case !isPreemption && !allows(w.spec, &fault.Moves[scenario.Pause], machine):
+	case !isPreemption && !allows(w.spec, &fault.Actions[scenario.Pause], machine):
 		return errors.New("the machine must not have pauses")
 	}
 	return nil

@@ -11,7 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/internal/common/view"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -19,7 +19,7 @@ import (
 
 // A Cluster is a search.Cluster. A test may change its fields between two runs.
 type Cluster struct {
-	Spec schedule.Spec
+	Spec scope.Spec
 
 	Secret []scenario.Verb // the faults that open the lock
 	Until  int             // the record from which the until of "step" is true, or 0
@@ -29,12 +29,12 @@ type Cluster struct {
 	Timers    uint64 // the classes of the servers' long timers
 	Codecs    bool   // the setting codecs = on gives Put a further argument
 	Snapshots bool   // a prefix costs nothing, nor does a start with the seed of an earlier run
-	Untraced  bool   // hardly any call is seen to write
+	Untraced  bool   // hardly any request is seen to write
 	FailOneIn int    // one run in so many fails, at any time
 
-	CallCosts map[string]float64 // what the results of some operations report
+	RequestCosts map[string]float64 // what the results of some operations report
 
-	Usage    *schedule.Usage // nil if all disks and links are used
+	Usage    *scope.Usage // nil if all disks and links are used
 	Timeouts fault.Timeouts
 
 	Record int // the highest value of "step" in any run
@@ -47,7 +47,7 @@ type Cluster struct {
 
 // Servers returns a cluster of n servers, a, b and so on, that allows some faults.
 func Servers(n int, faults fault.Class) *Cluster {
-	c := &Cluster{Spec: schedule.Spec{Faults: faults}}
+	c := &Cluster{Spec: scope.Spec{Faults: faults}}
 	for i := range n {
 		c.Spec.Machines = append(c.Spec.Machines, string(rune('a'+i)))
 	}
@@ -55,7 +55,7 @@ func Servers(n int, faults fault.Class) *Cluster {
 }
 
 // UsualFaults are those of most tests.
-const UsualFaults = fault.Kill | fault.Power | fault.Pause | fault.Cut | fault.Disk | fault.Stop
+const UsualFaults = fault.Kill | fault.Power | fault.Pause | fault.Partition | fault.Disk | fault.Stop
 
 // Lock returns three servers whose lock has so many steps.
 func Lock(steps int) *Cluster {
@@ -112,12 +112,12 @@ const SiteFunc = "model.serve"
 func Statement(site int) string { return "f(" + strconv.Itoa(site) + ")" }
 
 // Variant returns the cluster with some settings.
-func (c *Cluster) Variant(choose func(schedule.Setting) string) (*schedule.Spec, error) {
+func (c *Cluster) Variant(choose func(scope.Setting) string) (*scope.Spec, error) {
 	spec := c.Spec
 	if c.Codecs {
-		codecs := schedule.Setting{Name: "codecs", Values: []string{"off", "on"}}
+		codecs := scope.Setting{Name: "codecs", Values: []string{"off", "on"}}
 		codecs.Value = choose(codecs)
-		spec.Settings = []schedule.Setting{codecs}
+		spec.Settings = []scope.Setting{codecs}
 		if codecs.Value == "on" {
 			spec.Operations = withCodecs(spec.Operations)
 		}
@@ -127,7 +127,7 @@ func (c *Cluster) Variant(choose func(schedule.Setting) string) (*schedule.Spec,
 
 // Applies reports whether the cluster has all operations, arguments and versions that a scenario names.
 func (c *Cluster) Applies(s *scenario.Scenario) bool {
-	spec, err := c.Variant(schedule.SettingsIn(s.Set))
+	spec, err := c.Variant(scope.SettingsIn(s.Set))
 	for i := 0; i < len(s.Steps) && err == nil; i++ {
 		err = checkNames(spec, &s.Steps[i].Action)
 	}
@@ -188,13 +188,13 @@ func (c *Cluster) End(s *scenario.Scenario, wants *monitor.Wants, recover bool) 
 	return stop, w.checkRun(s, missed)
 }
 
-func (c *Cluster) usage() schedule.Usage {
+func (c *Cluster) usage() scope.Usage {
 	if c.Usage != nil {
 		return *c.Usage
 	}
-	var all schedule.Links
+	var all scope.Links
 	for m := range all {
-		all[m] = c.Spec.Servers() | schedule.ClientsBit
+		all[m] = c.Spec.Servers() | scope.ClientsBit
 	}
-	return schedule.Usage{Writes: c.Spec.Servers(), Syncs: c.Spec.Servers(), Sends: all, Connects: all}
+	return scope.Usage{Writes: c.Spec.Servers(), Syncs: c.Spec.Servers(), Sends: all, Connects: all}
 }

@@ -57,24 +57,24 @@ func withCodecs(ops []*operation.Operation) (all []*operation.Operation) {
 
 // Every call takes callTime, and a lease lasts for LeaseTime.
 const (
-	callTime  = 2 * time.Millisecond
-	LeaseTime = 1700 * time.Millisecond
+	requestTime = 2 * time.Millisecond
+	LeaseTime   = 1700 * time.Millisecond
 )
 
 type store struct {
 	buckets map[string]*bucket
-	errors  [scenario.MaxSteps]string // by the step of the call
+	errors  [scenario.MaxSteps]string // by the step of the request
 	timers  []generate.Timer
 }
 
 type bucket struct{ filled, sealed bool }
 
-// call makes the call of the current step. It has its effect at once, and its visits and its result later.
+// call makes the request of the current step. It has its effect at once, and its visits and its result later.
 func (w *world) call(s *scenario.Step, machine int) {
 	name, _ := s.Args.Lookup("bucket")
 	mode, _ := s.Args.Lookup("mode")
 	b, failure := w.buckets[name], &w.errors[w.step]
-	v := visit{at: w.now + callTime/2, machine: machine, request: w.step + 1}
+	v := visit{at: w.now + requestTime/2, machine: machine, request: w.step + 1}
 	switch {
 	case w.downUntil[machine] > w.now:
 		*failure = "no answer"
@@ -108,12 +108,12 @@ func (w *world) call(s *scenario.Step, machine int) {
 
 func (w *world) result(step int) generate.Result {
 	switch failure := w.errors[step]; {
-	case w.times[step] == 0 || w.now < w.times[step]+callTime:
+	case w.times[step] == 0 || w.now < w.times[step]+requestTime:
 		return generate.Result{}
 	case failure != "":
 		return generate.Result{Status: operation.Failed, Error: func() string { return failure }}
 	}
-	const byChance = 3 // the step of the call that coincides with a write
+	const byChance = 3 // the step of the request that coincides with a write
 	wrote := w.played[step].Name != "Get" && (!w.cluster.Untraced || step == byChance)
-	return generate.Result{Status: operation.Succeeded, Took: callTime, Cost: w.cluster.CallCosts[w.played[step].Name], Wrote: wrote}
+	return generate.Result{Status: operation.Succeeded, Took: requestTime, Cost: w.cluster.RequestCosts[w.played[step].Name], Wrote: wrote}
 }

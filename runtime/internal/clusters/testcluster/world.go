@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/clusters/feature"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/generate"
 	"github.com/ijongo/ijongo/runtime/internal/clusters/monitor"
-	"github.com/ijongo/ijongo/runtime/internal/clusters/schedule"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -29,7 +29,7 @@ const (
 // A world is the state of one run.
 type world struct {
 	cluster *Cluster
-	spec    *schedule.Spec
+	spec    *scope.Spec
 	monitor *monitor.Monitor
 
 	now, failsAt time.Duration
@@ -44,8 +44,8 @@ type world struct {
 	triggered, claimed bool
 	trigger            visit // the latest
 
-	downUntil, offUntil [schedule.MaxMachines]time.Duration
-	versions            [schedule.MaxMachines]int
+	downUntil, offUntil [scope.MaxMachines]time.Duration
+	versions            [scope.MaxMachines]int
 	joiners             uint64
 	outage              *scenario.Step
 	outageAt            time.Duration
@@ -71,7 +71,7 @@ type visit struct {
 }
 
 func newWorld(c *Cluster, s *scenario.Scenario, m *monitor.Monitor) *world {
-	spec, _ := c.Variant(schedule.SettingsIn(s.Set)) // it never fails
+	spec, _ := c.Variant(scope.SettingsIn(s.Set)) // it never fails
 	w := &world{
 		cluster: c, spec: spec, monitor: m, step: -1, failsAt: never, trigger: visit{machine: -1},
 		sent: make([]uint64, len(spec.Machines)), due: firstRecord,
@@ -271,7 +271,7 @@ func (w *world) act(s *scenario.Step) error {
 }
 
 func (w *world) actOn(s *scenario.Step, machine int) {
-	m, until := &fault.Moves[s.Verb], w.now+s.For
+	m, until := &fault.Actions[s.Verb], w.now+s.For
 	if s.When.Window() {
 		until = s.When.Until
 	} else if s.For < 0 {
@@ -292,8 +292,8 @@ func (w *world) actOn(s *scenario.Step, machine int) {
 }
 
 // state returns what limits the next fault.
-func (w *world) state() schedule.State {
-	now := schedule.State{Now: w.now, Versions: w.versions}
+func (w *world) state() scope.State {
+	now := scope.State{Now: w.now, Versions: w.versions}
 	for m := range w.spec.Machines {
 		if w.downUntil[m] > w.now {
 			now.Down |= 1 << uint(m)

@@ -175,7 +175,7 @@ func actionText(s scenario.Step, machines string) string {
 	if s.When.Window() {
 		return s.String()
 	}
-	if fault.Moves[s.Verb].Has(fault.OnGoroutine) { // only "it" names a goroutine
+	if fault.Actions[s.Verb].Has(fault.OnGoroutine) { // only "it" names a goroutine
 		return s.Action.String()
 	}
 	targets := []*scenario.Target{&s.Target, &s.Other}

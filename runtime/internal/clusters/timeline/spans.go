@@ -52,7 +52,7 @@ func (r *Run) Faults() []wire.Span {
 					continue
 				}
 			}
-			if s.Text = action.String(); !fault.Moves[action.Verb].Has(fault.OnProcess) || endWithProcess(&s, downs) {
+			if s.Text = action.String(); !fault.Actions[action.Verb].Has(fault.OnProcess) || endWithProcess(&s, downs) {
 				spans = append(spans, s)
 			}
 		}
@@ -61,12 +61,12 @@ func (r *Run) Faults() []wire.Span {
 }
 
 // actionOf returns the action that has injected a fault, without a duration. That of the harness
-// has no step, and is the first move of its kind.
+// has no step, and is the first action of its kind.
 func (r *Run) actionOf(f abi.Fault) (a scenario.Action) {
 	if f.Step >= 0 {
 		a = r.Scenario.Steps[f.Step].Action
 	} else {
-		for fault.Moves[a.Verb].Kind != f.Kind {
+		for fault.Actions[a.Verb].Kind != f.Kind {
 			a.Verb++
 		}
 		if f.To != 0 {
@@ -98,7 +98,7 @@ func (r *Run) recorded() (spans []wire.Span) {
 	began := map[string]time.Duration{}
 	for _, s := range r.Scenario.Steps {
 		for _, name := range s.Target.Names {
-			if _, known := down[name]; !known && fault.Moves[s.Verb].Has(fault.AtStart) {
+			if _, known := down[name]; !known && fault.Actions[s.Verb].Has(fault.AtStart) {
 				down[name] = len(spans)
 				spans = append(spans, wire.Span{Kind: wire.SpanDown, Until: r.End, Machine: name, Name: s.Verb.String(), Text: name + " has not joined"})
 			}
@@ -129,13 +129,13 @@ func (r *Run) recorded() (spans []wire.Span) {
 // delay returns the span of a step that has acted on a machine, if it delays a goroutine.
 func (r *Run) delay(f *abi.Record, machine string) []wire.Span {
 	s, at := &r.Scenario.Steps[f.Step], time.Duration(f.At)
-	if !fault.Moves[s.Verb].Has(fault.OnGoroutine) || machine == "" {
+	if !fault.Actions[s.Verb].Has(fault.OnGoroutine) || machine == "" {
 		return nil
 	}
 	return []wire.Span{{Kind: wire.SpanPaused, At: at, Until: at + s.By, Machine: machine, Name: s.Verb.String(), Text: s.Action.String()}}
 }
 
-// crash returns the verb of the move that has ended a process, or "exit" if none has.
+// crash returns the verb of the action that has ended a process, or "exit" if none has.
 func (r *Run) crash(machine string, began, ended time.Duration) string {
 	verb := "exit"
 	for _, f := range r.Injected {

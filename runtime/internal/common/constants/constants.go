@@ -1,5 +1,5 @@
 // Package constants has the names and the limits that the build has found in the code of the servers,
-// and selects those that suit an argument of a move. They become its rare values (operation.Arg.Rare).
+// and selects those that suit an argument of an operation. They become its rare values (operation.Arg.Rare).
 //
 // A name that a server uses itself, such as that of a directory, may collide with a client's name. A
 // size next to a limit may be handled by code that no usual size reaches.

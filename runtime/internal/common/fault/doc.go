@@ -1,7 +1,7 @@
 //go:build go1.26
 
-// Package fault is the table of moves: all that a step of a scenario can do. A move is one row
-// of [Moves], and these read it:
+// Package fault is the table of actions: all that a step of a scenario can do. An action is one row
+// of [Actions], and these read it:
 //
 //	package scenario  parses and prints it, also for timelines      (Syntax)
 //	package compiled    compiles it for the harness, which injects it (Kind, Traits)

@@ -21,7 +21,7 @@ func TestManual(t *testing.T) {
 		t.Skip("the manual is in the repository, and not in this module")
 	}
 	table := "| action | effect |\n|---|---|\n"
-	for _, m := range Moves {
+	for _, m := range Actions {
 		action, effect := "`"+m.Example+"`", m.Effect
 		if m.Alias != "" {
 			action += ", `" + m.Alias + "`"

@@ -30,10 +30,10 @@ var (
 	drawnLoss    = Range{16, loss.Max}
 )
 
-// Moves is indexed by scenario.Verb, whose values are released: a new row goes last.
+// Actions is indexed by scenario.Verb, whose values are stored: a new row goes last.
 //
 // Most bugs need a crash or a delay at one statement, so a search weighs those most.
-var Moves = [...]Move{{
+var Actions = [...]Action{{
 	Syntax: Syntax{Verb: "wait", Bare: true, Example: "wait"},
 	Effect: "does nothing, so the step only waits for its cue",
 	Class:  Any,
@@ -102,7 +102,7 @@ var Moves = [...]Move{{
 }, {
 	Syntax: Syntax{Verb: "partition", Link: "from", Lasts: "for", Example: "partition a from b c for 1s"},
 	Effect: "drops all packets in both directions",
-	Class:  Cut, Kind: abi.Partition, Traits: Symmetric | Lasting,
+	Class:  Partition, Kind: abi.Partition, Traits: Symmetric | Lasting,
 	Events: []Event{
 		{Position: 7, Weight: 3, Shape: Isolate}, {Position: 9, Weight: 2, Shape: Halves},
 		{Position: 26, Weight: 3, Shape: Isolate, Span: Long}, {Position: 27, Weight: 3, Shape: Halves, Span: Long},
@@ -111,13 +111,13 @@ var Moves = [...]Move{{
 }, {
 	Syntax: Syntax{Verb: "block", Link: "to", Lasts: "for", Example: "block a to b for 1s"},
 	Effect: "drops all packets in one direction",
-	Class:  Cut, Kind: abi.Partition, Traits: Lasting,
+	Class:  Partition, Kind: abi.Partition, Traits: Lasting,
 	Events: []Event{{Position: 8, Weight: 3, Shape: ToOne}},
 	Search: Search{Weight: 1, Inbound: true},
 }, {
 	Syntax: Syntax{Verb: "drop", Link: "to", By: "by", Unit: Share, Lasts: "for", Example: "drop a to peers by 25% for 1s"},
 	Effect: "drops that share of the packets",
-	Class:  Cut, Kind: abi.Lossy,
+	Class:  Partition, Kind: abi.Lossy,
 	Events: []Event{{Position: 10, Weight: 1, Shape: ToServers, Amount: loss}, {Position: 22, Weight: 1, Shape: ToClients, Amount: loss}},
 	Search: Search{Weight: 0.5, Amount: drawnLoss, Clients: true},
 }, {
@@ -129,7 +129,7 @@ var Moves = [...]Move{{
 }, {
 	Syntax: Syntax{Verb: "reset", Link: "to", Example: "reset a to b"},
 	Effect: "resets the connections between the machines",
-	Class:  Cut, Kind: abi.Disconnect, Traits: OnProcess,
+	Class:  Partition, Kind: abi.Disconnect, Traits: OnProcess,
 	Events: []Event{{Position: 11, Weight: 2, Shape: ToOneOrAll}},
 	Search: Search{Weight: 1},
 }, {

@@ -37,7 +37,7 @@ func abiKinds(t *testing.T) (names []string) {
 
 func TestEveryKindAndClassHasARow(t *testing.T) {
 	kinds, classes := map[abi.FaultKind]bool{abi.Reseed: true, abi.SlowPacket: true}, Class(0) // of each step, and of a clause
-	for _, m := range Moves {
+	for _, m := range Actions {
 		if kinds[m.Kind], kinds[m.InWindow] = true, true; m.Class != Any {
 			classes |= m.Class
 		}
@@ -54,7 +54,7 @@ func TestEveryKindAndClassHasARow(t *testing.T) {
 
 func TestRowsAreComplete(t *testing.T) {
 	positions, verbs := map[int]bool{}, map[string]bool{}
-	for _, m := range Moves {
+	for _, m := range Actions {
 		check := func(holds bool, otherwise string) {
 			if !holds {
 				t.Errorf("%s: %s", m.Verb, otherwise)
@@ -65,7 +65,7 @@ func TestRowsAreComplete(t *testing.T) {
 		verbs[m.Verb] = true
 		check(m.Example != "" && m.Effect != "", "it needs an example and an effect")
 		check(searched == (len(m.Events) > 0 || m.Kind == abi.Jitter), "it needs both a class and events, or neither")
-		check(searched == (m.Search.Weight > 0 != (m.Search.Skip != "")), "a move with a class needs a weight in the sweep, or a reason for having none")
+		check(searched == (m.Search.Weight > 0 != (m.Search.Skip != "")), "an action with a class needs a weight in the sweep, or a reason for having none")
 		check(m.Search.Weight == 0 || (m.By != "") == (m.Search.Amount.Min > 0), "the sweep's amount does not fit the syntax")
 		check(m.Has(Graceful) == (m.Deadline > 0), "it needs both Graceful and a deadline, or neither")
 		for _, e := range m.Events {

@@ -83,9 +83,9 @@ var droppingKind = regexp.MustCompile(`(^|[^a-z])(los[est]|drop|discard|omit|cra
 // factLine returns the line of a fact in an event of the given kind.
 func (n *narrator) factLine(x entry, kind string) string {
 	switch x.action {
-	case Cut:
+	case Partition:
 		return fmt.Sprintf("cut from %v to %v", n.namesIn(x.from), n.namesIn(x.to))
-	case cutBothWays:
+	case partitionBothWays:
 		return fmt.Sprintf("cut between %v and %v", n.namesIn(x.from), n.namesIn(x.to))
 	case Heal:
 		return "all links heal"

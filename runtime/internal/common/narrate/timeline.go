@@ -33,7 +33,7 @@ const NoNode = -1
 type entry struct {
 	action   Action
 	text     string // the line, or the description of a message
-	from, to int    // the ends of a link; bit masks of nodes for a cut
+	from, to int    // the ends of a link; bit masks of nodes for a partition
 
 	record *wire.Record // what a line of nodes stands for, or nil
 }
@@ -48,8 +48,8 @@ const (
 	Refuse
 	Duplicate
 	Reorder
-	Cut
-	cutBothWays
+	Partition
+	partitionBothWays
 	Heal
 	Clear
 )
@@ -101,13 +101,13 @@ func Message(a Action, size, from, to int, msg interface{}) {
 	})
 }
 
-// Change records a change of the whole network. For a Cut, from and to are bit masks of nodes. A Cut that directly
+// Change records a change of the whole network. For a Partition, from and to are bit masks of nodes. One that directly
 // follows its reverse is merged with it into one entry.
 func Change(a Action, from, to uint32) {
 	current.update(func(e *event) {
-		reverse := entry{action: Cut, from: int(to), to: int(from)}
+		reverse := entry{action: Partition, from: int(to), to: int(from)}
 		if n := len(e.entries); n > 0 && e.entries[n-1] == reverse {
-			e.entries[n-1].action = cutBothWays
+			e.entries[n-1].action = partitionBothWays
 			return
 		}
 		e.entries = append(e.entries, entry{action: a, from: int(from), to: int(to)})

@@ -1,6 +1,6 @@
 //go:build go1.26
 
-package schedule
+package scope
 
 import (
 	"testing"
@@ -14,29 +14,29 @@ import (
 
 func TestExceeds(t *testing.T) {
 	const clients, a, b, db = 1, 2, 4, 8
-	c := &Spec{Machines: []string{"a", "b", "db"}, Faults: fault.Kill | fault.Cut, Own: map[string]fault.Class{"db": fault.Pause}, MostDown: 1}
-	type move struct {
+	c := &Spec{Machines: []string{"a", "b", "db"}, Faults: fault.Kill | fault.Partition, Own: map[string]fault.Class{"db": fault.Pause}, MostDown: 1}
+	type injection struct {
 		verb      scenario.Verb
 		from, to  uint64
 		at, until int64
 	}
 	for name, test := range map[string]struct {
-		moves []move
-		want  bool
+		faults []injection
+		want   bool
 	}{
-		"one after the other":    {[]move{{scenario.Kill, a, 0, 1, 5}, {scenario.Kill, b, 0, 5, 9}}, false},
-		"one machine twice":      {[]move{{scenario.Kill, a, 0, 1, 5}, {scenario.Kill, a, 0, 2, 9}}, false},
-		"two together":           {[]move{{scenario.Kill, a, 0, 1, 5}, {scenario.Pause, db, 0, 4, 9}}, true},
-		"another kind":           {[]move{{scenario.PowerCut, a, 0, 1, 5}}, true},
-		"a machine's own faults": {[]move{{scenario.Kill, db, 0, 1, 5}}, true},
-		"a link":                 {[]move{{scenario.Kill, a, 0, 1, 5}, {scenario.Block, b, clients | a, 1, 5}}, false},
-		"a link that is spared":  {[]move{{scenario.Block, a, db, 1, 5}}, true},
+		"one after the other":    {[]injection{{scenario.Kill, a, 0, 1, 5}, {scenario.Kill, b, 0, 5, 9}}, false},
+		"one machine twice":      {[]injection{{scenario.Kill, a, 0, 1, 5}, {scenario.Kill, a, 0, 2, 9}}, false},
+		"two together":           {[]injection{{scenario.Kill, a, 0, 1, 5}, {scenario.Pause, db, 0, 4, 9}}, true},
+		"another kind":           {[]injection{{scenario.PowerCut, a, 0, 1, 5}}, true},
+		"a machine's own faults": {[]injection{{scenario.Kill, db, 0, 1, 5}}, true},
+		"a link":                 {[]injection{{scenario.Kill, a, 0, 1, 5}, {scenario.Block, b, clients | a, 1, 5}}, false},
+		"a link that is spared":  {[]injection{{scenario.Block, a, db, 1, 5}}, true},
 	} {
 		var steps []scenario.Step
 		injected := []abi.Fault{{Kind: abi.Reseed, From: clients | a | b | db}}
-		for i, m := range test.moves {
+		for i, m := range test.faults {
 			steps = append(steps, scenario.Step{Action: scenario.Action{Verb: m.verb}})
-			injected = append(injected, abi.Fault{Kind: fault.Moves[m.verb].Kind, From: m.from, To: m.to, At: m.at, Until: m.until, Step: int64(i)})
+			injected = append(injected, abi.Fault{Kind: fault.Actions[m.verb].Kind, From: m.from, To: m.to, At: m.at, Until: m.until, Step: int64(i)})
 		}
 		if got := c.Exceeds(steps, injected); got != test.want {
 			t.Errorf("%s: got %v", name, got)
@@ -46,7 +46,7 @@ func TestExceeds(t *testing.T) {
 
 func TestAStartedMachineIsNotDown(t *testing.T) {
 	const a, b = 2, 4
-	c, kill := &Spec{Machines: []string{"a", "b"}, Faults: fault.Kill, MostDown: 1}, fault.Moves[scenario.Kill].Kind
+	c, kill := &Spec{Machines: []string{"a", "b"}, Faults: fault.Kill, MostDown: 1}, fault.Actions[scenario.Kill].Kind
 	for started, want := range map[string]bool{"a": false, "b": true} {
 		crash := scenario.Step{Action: scenario.Action{Verb: scenario.Kill}}
 		steps := []scenario.Step{crash, {Action: scenario.Action{Verb: scenario.Start, Target: scenario.Machines(started)}}, crash}
@@ -79,7 +79,7 @@ func stepOf(t *testing.T, action string) scenario.Step {
 func TestPermit(t *testing.T) {
 	const a, b = 1, 2
 	c := &Spec{
-		Machines: []string{"a", "b", "c", "db"}, Faults: fault.Kill | fault.Power | fault.Stop | fault.Cut | fault.Upgrade,
+		Machines: []string{"a", "b", "c", "db"}, Faults: fault.Kill | fault.Power | fault.Stop | fault.Partition | fault.Upgrade,
 		Own: map[string]fault.Class{"db": fault.Pause}, MostDown: 2, Grace: 20 * time.Second,
 		Operations: []*operation.Operation{{Name: "compact", Machines: []string{"c"}}},
 	}
@@ -150,7 +150,7 @@ func TestStayDown(t *testing.T) {
 		{"kill peers for 1s", loses, time.Minute, State{}, "kill peers for 1s"},
 		{"pause it for 1s", loses, time.Minute, State{}, "pause it for 1s"},
 	} {
-		c, step := shape{machines: 3, withoutOne: true}.spec(fault.All), stepOf(t, test.action)
+		c, step := &Spec{Machines: []string{"a", "b", "c"}, Faults: fault.All, WithoutOne: true}, stepOf(t, test.action)
 		c.LongestOutage = test.limit
 		stays := c.StayDown(&step, 0, test.seed, test.now)
 		if step.String() != "when elected: "+test.want || stays != (test.want != test.action) {

@@ -9,13 +9,14 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
+	"github.com/ijongo/ijongo/runtime/internal/clusters/scope"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 )
 
-// Stored schedules with calls have to mean for ever what they meant, so this file has no -update either.
+// Stored schedules with requests have to mean for ever what they meant, so this file has no -update either.
 const goldenCallsFile = "testdata/calls.golden"
 
-// callEvent is the position of the event that makes a call, and callEvents is how many kinds of event there are.
+// callEvent is the position of the event that makes a request, and callEvents is how many kinds of event there are.
 const callEvent, callEvents = 30, 32
 
 // streamOperations have resources that need each other, optional arguments, and names that several share.
@@ -64,16 +65,16 @@ func goldenCalls() []byte {
 	for seed := range 6 {
 		c := shapes[2].spec(fault.Kill)
 		c.Operations = all
-		for _, step := range c.Decode(storedCalls(seed, 107)).Scenario().Steps {
+		for _, step := range decode(c, storedCalls(seed, 107)).Scenario().Steps {
 			fmt.Fprintln(&b, seed, step)
 		}
 	}
 	for _, s := range []shape{shapes[0], shapes[3], shapes[6]} {
 		for first := range all {
 			c, h := s.spec(masks[0]), sha256.New()
-			c.Operations, c.LongestOutage = all[first:], DefaultOutage
+			c.Operations, c.LongestOutage = all[first:], scope.DefaultOutage
 			for seed := 0; seed < 4*len(inputSizes); seed++ {
-				h.Write(c.Decode(storedCalls(seed, inputSizes[seed%len(inputSizes)])).Scenario().Format())
+				h.Write(decode(c, storedCalls(seed, inputSizes[seed%len(inputSizes)])).Scenario().Format())
 			}
 			fmt.Fprintf(&b, "%v from %s %x\n", s, all[first].Name, h.Sum(nil)[:8])
 		}

@@ -1,6 +1,6 @@
 //go:build go1.26
 
-package schedule
+package scope
 
 import (
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
@@ -67,7 +67,7 @@ func (u *Usage) Add(more *Usage) {
 
 // Feels reports whether the fault m would affect a disk or a link that is in use. The fault strikes the machines in
 // near, and for a fault of links, far has the other ends. [Spec.Ends] returns both sets.
-func (u *Usage) Feels(m *fault.Move, near, far set) bool {
+func (u *Usage) Feels(m *fault.Action, near, far set) bool {
 	switch {
 	case m.Kind == abi.DiskSlow:
 		return u.Syncs&near != 0

@@ -11,21 +11,21 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
-// addCalls lists the edits that add a call before step i.
-func (n *Neighborhood) addCalls(i int) {
+// addRequests lists the edits that add a request before step i.
+func (n *Neighborhood) addRequests(i int) {
 	for _, o := range n.callable(i) {
-		a, weight := n.callLike(o, i), n.callWeight(o, i)
+		a, weight := n.requestLike(o, i), n.requestWeight(o, i)
 		if len(o.Makes) > 0 && n.isMade(o.Makes[0], i) {
 			weight /= 2
 		}
-		n.insert(addedCall, weight, i, n.timed(i, gap, a))
-		n.insert(addedCall, weight/2, i, n.timed(i, 100*time.Millisecond, a)) // the call before may be slow
-		n.insert(addedCall, weight/8, i, n.timed(i, 500*time.Millisecond, a))
-		n.varyCall(a, func(factor float64, a scenario.Action) { n.insert(addedCall, weight*factor, i, n.timed(i, gap, a)) })
+		n.insert(addedRequest, weight, i, n.timed(i, gap, a))
+		n.insert(addedRequest, weight/2, i, n.timed(i, 100*time.Millisecond, a)) // the request before may be slow
+		n.insert(addedRequest, weight/8, i, n.timed(i, 500*time.Millisecond, a))
+		n.varyRequest(a, func(factor float64, a scenario.Action) { n.insert(addedRequest, weight*factor, i, n.timed(i, gap, a)) })
 	}
 }
 
-// addEverywhere lists the edits that add one call after each step. One run then tries it in all places.
+// addEverywhere lists the edits that add one request after each step. One run then tries it in all places.
 func (n *Neighborhood) addEverywhere() {
 	const factor = 2
 	steps := n.base.Steps
@@ -34,7 +34,7 @@ func (n *Neighborhood) addEverywhere() {
 	}
 	for _, o := range n.callable(len(steps)) {
 		add := func(weight float64, a scenario.Action) {
-			e := Edit{Kind: addedCall, weight: factor * weight * n.callWeight(o, len(steps)), to: len(steps)}
+			e := Edit{Kind: addedRequest, weight: factor * weight * n.requestWeight(o, len(steps)), to: len(steps)}
 			for i, step := range steps {
 				e.with = append(e.with, step)
 				if i+1 >= len(n.survey.Acted) || steps[i+1].When == nil { // or else its trigger might pass meanwhile
@@ -43,9 +43,9 @@ func (n *Neighborhood) addEverywhere() {
 			}
 			n.add(e, "between the steps and after the last, add %q", a)
 		}
-		a := n.callLike(o, 0)
+		a := n.requestLike(o, 0)
 		add(1, a)
-		n.varyCall(a, add)
+		n.varyRequest(a, add)
 	}
 }
 
@@ -73,8 +73,8 @@ func (n *Neighborhood) isMade(resource string, i int) bool {
 	})
 }
 
-// callWeight returns the weight of a new call before step i.
-func (n *Neighborhood) callWeight(o *operation.Operation, i int) float64 {
+// requestWeight returns the weight of a new request before step i.
+func (n *Neighborhood) requestWeight(o *operation.Operation, i int) float64 {
 	const called, lacking, wanted = 0.7, 0.02, 4
 	weight := n.shareOf(slices.Index(n.cluster.Operations, o))
 	for k := range n.base.Steps {
@@ -91,8 +91,9 @@ func (n *Neighborhood) callWeight(o *operation.Operation, i int) float64 {
 	return weight
 }
 
-// callLike returns a call that has the machine and the values of the calls nearest to step i, as far as they fit.
-func (n *Neighborhood) callLike(o *operation.Operation, i int) scenario.Action {
+// requestLike returns a request that has the machine and the values of the requests nearest to step i, as far as they
+// fit.
+func (n *Neighborhood) requestLike(o *operation.Operation, i int) scenario.Action {
 	a := scenario.Action{Verb: scenario.Do, Name: o.Name, For: scenario.Open}
 	for distance := 1; distance <= len(n.base.Steps); distance++ {
 		for _, k := range []int{i - distance, i + distance - 1} {
@@ -109,7 +110,7 @@ func (n *Neighborhood) callLike(o *operation.Operation, i int) scenario.Action {
 	return a
 }
 
-// imitate gives a call of an operation the machine and the required arguments of a model, unless it has them.
+// imitate gives a request of an operation the machine and the required arguments of a model, unless it has them.
 func imitate(a *scenario.Action, o *operation.Operation, model *scenario.Action) {
 	if a.Target.Kind == scenario.None && model.Target.Kind == scenario.Named {
 		a.Target = model.Target
@@ -122,8 +123,9 @@ func imitate(a *scenario.Action, o *operation.Operation, model *scenario.Action)
 	}
 }
 
-// varyCall calls a function with each call that differs in its machine or in one argument, and a factor for its weight.
-func (n *Neighborhood) varyCall(a scenario.Action, add func(factor float64, a scenario.Action)) {
+// varyRequest calls a function with each request that differs in its machine or in one argument, and a factor for its
+// weight.
+func (n *Neighborhood) varyRequest(a scenario.Action, add func(factor float64, a scenario.Action)) {
 	o := n.operationOf(&a)
 	if o == nil {
 		return

@@ -1,6 +1,6 @@
 //go:build go1.26
 
-package schedule
+package scope
 
 import (
 	"slices"
@@ -19,7 +19,7 @@ var restarts = []struct {
 // Restartable returns the machines whose faults include a way to end a process.
 func (c *Spec) Restartable(verb scenario.Verb) (machines []string) {
 	for i, name := range c.Machines {
-		if c.faultsOf(i)&fault.Moves[verb].Class != 0 {
+		if c.faultsOf(i)&fault.Actions[verb].Class != 0 {
 			machines = append(machines, name)
 		}
 	}

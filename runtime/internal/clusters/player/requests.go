@@ -18,20 +18,20 @@ import (
 // setupCheck fails if a function of Setup has not returned nil by the end of the recovery.
 const setupCheck = "the set-up succeeds"
 
-// moves is where the set-up and the calls of operations are.
-type moves struct {
-	begun    bool     // the machines have been ready, and the set-up is done
-	setupErr error    // of its latest attempt
-	running  []*call  // in the order of their steps
-	made     []string // the resources of the calls that have succeeded
+// requests is where the set-up and the running requests are.
+type requests struct {
+	begun    bool       // the machines have been ready, and the set-up is done
+	setupErr error      // of its latest attempt
+	running  []*request // in the order of their steps
+	made     []string   // the resources of the requests that have succeeded
 }
 
-// A call is one of a move, on one machine.
-type call struct {
+// A request is one use of an operation, on one machine.
+type request struct {
 	*spec.Operation
 	step    *compiled.Step
 	machine string
-	pending *int // how many calls of the step have not turned out to be NotCalled
+	pending *int // how many requests of the step have not turned out to be NotCalled
 }
 
 // Chosen returns the settings of the current run.
@@ -59,8 +59,8 @@ func (h *Harness) setUp() {
 	h.notify()
 }
 
-// awaitSetup holds back a client or a move until it may begin. The goroutine stays in the
-// background, also if it reads replies from a connection that it shares with a move.
+// awaitSetup holds back a client or a request until it may begin. The goroutine stays in the
+// background, also if it reads replies from a connection that it shares with a request.
 func (h *Harness) awaitSetup() {
 	workOnlyFor(0)
 	if len(h.Setup) == 0 && !h.begun {
@@ -82,13 +82,13 @@ func (h *Harness) do(s *compiled.Step, at time.Duration, on spec.Set) {
 			time.AfterFunc(at-Now(), func() { h.callUnsearched(s, number) })
 			continue
 		}
-		c := &call{o, s, machine, &pending}
+		c := &request{o, s, machine, &pending}
 		h.running = append(h.running, c)
 		time.AfterFunc(at-Now(), func() { h.call(c) })
 	}
 }
 
-// callUnsearched makes the call of an operation that is no move, and so has no result.
+// callUnsearched calls an operation that is for scenarios only, and so has no result.
 func (h *Harness) callUnsearched(s *compiled.Step, machine int) {
 	workOnlyFor(control.RequestOf(s.Number))
 	h.block.Credit.Calls[control.RequestOf(s.Number)]++
@@ -96,8 +96,8 @@ func (h *Harness) callUnsearched(s *compiled.Step, machine int) {
 	h.block.Credit.Calls[control.RequestOf(s.Number)]--
 }
 
-// call makes the call of a move, and leaves its result for the search.
-func (h *Harness) call(c *call) {
+// call makes a request, and leaves its result for the search.
+func (h *Harness) call(c *request) {
 	for h.awaitSetup(); h.followsMaker(c); {
 		h.awaitChange(compiled.Forever)
 	}
@@ -130,9 +130,9 @@ func (h *Harness) call(c *call) {
 	h.check(h.Always)
 }
 
-// attempt calls the function of a move, unless it is for other machines or nothing has made what it
+// attempt calls the function of an operation, unless it is for other machines or nothing has made what it
 // needs. Neither a variation nor shrinking can know who will have a role, or which calls will succeed.
-func (h *Harness) attempt(c *call) error {
+func (h *Harness) attempt(c *request) error {
 	if !c.IsFor(c.machine) {
 		return spec.NotCalled{Err: fmt.Errorf("%s is not among its Machines", c.machine)}
 	}
@@ -153,16 +153,16 @@ func (h *Harness) attempt(c *call) error {
 }
 
 // noteNotCalled records that a step has had no effect, once that is so on all its machines.
-func (h *Harness) noteNotCalled(c *call, why error) {
+func (h *Harness) noteNotCalled(c *request, why error) {
 	if *c.pending--; *c.pending == 0 {
 		h.block.Status.Idle++
 		recordIdle(c.step, control.NotCalled, c.machine, why.Error())
 	}
 }
 
-// followsMaker reports whether an earlier call is still making what one needs. That waits for it, so
+// followsMaker reports whether an earlier request is still making what one needs. That waits for it, so
 // that a scenario does not depend on how long it takes.
-func (m *moves) followsMaker(c *call) bool {
+func (m *requests) followsMaker(c *request) bool {
 	for _, earlier := range m.running {
 		if earlier == c {
 			break
@@ -174,8 +174,8 @@ func (m *moves) followsMaker(c *call) bool {
 	return false
 }
 
-// finished notes that a call has returned.
-func (h *Harness) finished(c *call) {
+// finished notes that a request has returned.
+func (h *Harness) finished(c *request) {
 	for i := range h.running {
 		if h.running[i] == c {
 			h.running = append(h.running[:i], h.running[i+1:]...)
@@ -198,9 +198,9 @@ func (h *Harness) setsUpInTime() bool {
 	return true
 }
 
-// awaitMoves waits for the set-up, and for the moves that are still running. The final checks
+// awaitRequests waits for the set-up, and for the requests that are still running. The final checks
 // could not tell what those have done.
-func (h *Harness) awaitMoves() {
+func (h *Harness) awaitRequests() {
 	if !h.setsUpInTime() {
 		h.fail(setupCheck, h.setupErr.Error())
 		os.Exit(0) // the failure is known, and no check can do without the set-up

@@ -1,6 +1,6 @@
 //go:build go1.26
 
-package schedule
+package scope
 
 import (
 	"cmp"
@@ -17,6 +17,11 @@ const (
 	// DefaultOutage and MaxOutage are limits of Spec.LongestOutage.
 	DefaultOutage = 5 * time.Minute
 	MaxOutage     = wire.MaxOutage
+
+	// LeastTime is how long a run without faults lasts, after the startup.
+	LeastTime = 2 * time.Second
+
+	loseOneIn = 4 // runs leaves a machine down, if there are checks for that
 
 	// leastToStayDown is the least limit with which a machine may stay down, since a run may last
 	// over half a minute.
@@ -36,7 +41,7 @@ type State struct {
 // search may take that action in some state, and whether it would have an effect. The parameter it is the index
 // of the machine of the latest trigger.
 func (c *Spec) Permit(a scenario.Action, it int, now State) (scenario.Action, bool) {
-	m := &fault.Moves[a.Verb]
+	m := &fault.Actions[a.Verb]
 	if a.Verb == scenario.Wait || !c.Allows(m) {
 		return a, a.Verb == scenario.Wait
 	}
@@ -66,15 +71,15 @@ func (c *Spec) isNextVersion(name string, machines set, now State) bool {
 	return false
 }
 
-// mayStayDown reports whether a machine may stay down until the other faults are over. Those
+// MayStayDown reports whether a machine may stay down until the other faults are over. Those
 // need another one.
-func (c *Spec) mayStayDown() bool { return len(c.Machines) > 1 && c.LongestOutage >= leastToStayDown }
+func (c *Spec) MayStayDown() bool { return len(c.Machines) > 1 && c.LongestOutage >= leastToStayDown }
 
 // StayDown makes the crash of a step last until the other faults are over, or in some runs through
 // the checks of WithoutOne. It reports false if the step is no crash of one machine, or the run
 // with the seed cannot afford to lose one. The parameter it is as for Permit.
 func (c *Spec) StayDown(s *scenario.Step, it int, seed uint64, now State) bool {
-	if !fault.Moves[s.Verb].Has(fault.Permanent) || now.Lost {
+	if !fault.Actions[s.Verb].Has(fault.Permanent) || now.Lost {
 		return false
 	}
 	switch near, _ := c.Ends(&s.Action, it); {
@@ -82,7 +87,7 @@ func (c *Spec) StayDown(s *scenario.Step, it int, seed uint64, now State) bool {
 		return false
 	case c.LosesOne(seed):
 		s.For = scenario.Ever
-	case c.mayStayDown():
+	case c.MayStayDown():
 		s.For, s.Outage = scenario.Open, true
 	default:
 		return false
@@ -107,7 +112,7 @@ func (c *Spec) Exceeds(steps []scenario.Step, injected []abi.Fault) bool {
 			c.release(stops, steps, f.Step)
 			continue
 		}
-		m := &fault.Moves[steps[f.Step].Verb]
+		m := &fault.Actions[steps[f.Step].Verb]
 		if !c.allows(m, (f.From|linkEnd(m, f))>>1) { // machine 0 is that of the clients
 			return true
 		}
@@ -136,7 +141,7 @@ func (c *Spec) release(stops []abi.Fault, steps []scenario.Step, step int64) {
 	start := &steps[step].Action
 	for i := 0; i < len(stops) && start.Verb == scenario.Start; i++ {
 		switch crash := &steps[stops[i].Step]; {
-		case !fault.Moves[crash.Verb].Has(fault.Crashes):
+		case !fault.Actions[crash.Verb].Has(fault.Crashes):
 		case start.Target.Kind == scenario.Named || start.Target.Kind == scenario.All:
 			started, _ := c.Ends(start, 0)
 			stops[i].From &^= started << 1
@@ -148,20 +153,20 @@ func (c *Spec) release(stops []abi.Fault, steps []scenario.Step, step int64) {
 
 // Hurries reports whether an action is a stop whose deadline is within a grace period.
 func Hurries(a *scenario.Action, grace time.Duration) bool {
-	deadline := cmp.Or(a.By, fault.Moves[a.Verb].Deadline)
+	deadline := cmp.Or(a.By, fault.Actions[a.Verb].Deadline)
 	return a.Verb == scenario.Stop && deadline < grace
 }
 
-// linkEnd returns the far end of a fault, if its move has a link.
-func linkEnd(m *fault.Move, f abi.Fault) uint64 {
+// linkEnd returns the far end of a fault, if its action has a link.
+func linkEnd(m *fault.Action, f abi.Fault) uint64 {
 	if m.Link == "" {
 		return 0
 	}
 	return f.To
 }
 
-// allows reports whether a search may make a move on some servers, by the rule of Restrict.
-func (c *Spec) allows(m *fault.Move, on set) bool {
+// allows reports whether a search may make an action on some servers, by the rule of Restrict.
+func (c *Spec) allows(m *fault.Action, on set) bool {
 	byOwn := false
 	for machine, name := range c.Machines {
 		own, has := c.Own[name]
@@ -175,3 +180,6 @@ func (c *Spec) allows(m *fault.Move, on set) bool {
 	}
 	return byOwn || c.Faults&m.Class != 0
 }
+
+// LosesOne reports whether the run with a seed leaves a machine down for the checks of WithoutOne.
+func (c *Spec) LosesOne(seed uint64) bool { return c.WithoutOne && seed%loseOneIn == 0 }

@@ -10,8 +10,8 @@ import (
 	"github.com/ijongo/ijongo/runtime/internal/common/abi"
 )
 
-// A Move is a kind of action.
-type Move struct {
+// An Action describes one verb of scenarios, such as kill or partition. A scenario.Action is one use of it.
+type Action struct {
 	Syntax
 	Effect string // for the manual
 
@@ -19,9 +19,9 @@ type Move struct {
 	Traits
 
 	Kind     abi.FaultKind // what the kernel injects; 0: the harness does all
-	Arg      int64         // of that fault, if the move has no amount
+	Arg      int64         // of that fault, if the action has no amount
 	InWindow abi.FaultKind // the same after a rare operation; 0: it cannot wait for one
-	Deadline time.Duration // of a Graceful move whose step names none
+	Deadline time.Duration // of a Graceful action whose step names none
 	Errno    syscall.Errno // with which it makes writes fail
 
 	Events []Event
@@ -75,7 +75,7 @@ const (
 	Kill Class = 1 << iota
 	Power
 	Pause
-	Cut
+	Partition
 	Slow
 	Disk
 	Clock
@@ -87,16 +87,16 @@ const (
 	Downgrade
 
 	All Class = 1<<iota - 1
-	Any       = ^Class(0) // of a move that is no fault
+	Any       = ^Class(0) // of an action that is no fault
 )
 
-// Traits say what a move means for the harness and the searches.
+// Traits say what an action means for the harness and the searches.
 type Traits uint
 
 // The traits.
 const (
 	Stops       Traits = 1 << iota // the machine does no work meanwhile, and counts towards MostDown
-	Crashes                        // the process ends, and the machine stays down until the move does
+	Crashes                        // the process ends, and the machine stays down until the action does
 	Graceful                       // the process has the amount as a deadline to exit
 	Permanent                      // it may last for ever, for the checks of WithoutOne
 	Seeded                         // the kernel gets the step's seed as the amount
@@ -111,7 +111,7 @@ const (
 // Has reports whether t includes all of some traits.
 func (t Traits) Has(some Traits) bool { return t&some == some }
 
-// An Event is one way in which a schedule of bytes makes a move.
+// An Event is one way in which a schedule of bytes makes an action.
 type Event struct {
 	Position int // by which stored schedules select it: a new event takes the next one
 	Weight   int // its share of random events, before swarm testing varies it
@@ -145,16 +145,16 @@ const (
 	ToClients               // on its link to the clients, or on theirs to it
 )
 
-// A Search says how the search of a cluster draws a move, at a state or at a random time.
+// A Search says how the search of a cluster draws an action, at a state or at a random time.
 type Search struct {
-	Weight  float64 // the heaviest moves are tried first, and most often
+	Weight  float64 // the heaviest actions are tried first, and most often
 	Amount  Range
 	Inbound bool   // it is also tried on the links towards the machine
-	Clients bool   // and on those to and from the clients, as every move is in a cluster of one
+	Clients bool   // and on those to and from the clients, as every action is in a cluster of one
 	Skip    string // why it is never tried at a state, for the manual
 }
 
-// A Range is the amounts that a search chooses from, in the move's Unit. Each order of magnitude
+// A Range is the amounts that a search chooses from, in the action's Unit. Each order of magnitude
 // is about as likely as any other.
 type Range struct{ Min, Max int64 }
 
@@ -198,9 +198,9 @@ func (r Range) Time(from Source) time.Duration { return time.Duration(r.Draw(fro
 
 // Errno returns the error with which a kind of fault makes writes fail, or 0.
 func Errno(kind abi.FaultKind) syscall.Errno {
-	for i := range Moves {
-		if Moves[i].Kind == kind {
-			return Moves[i].Errno
+	for i := range Actions {
+		if Actions[i].Kind == kind {
+			return Actions[i].Errno
 		}
 	}
 	return 0

@@ -1,11 +1,12 @@
 //go:build go1.26
 
-package schedule
+package scope
 
 import (
 	"math/bits"
 	"slices"
 
+	"github.com/ijongo/ijongo/runtime/internal/clusters/operation"
 	"github.com/ijongo/ijongo/runtime/internal/common/fault"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
@@ -86,10 +87,10 @@ func (c *Spec) anyFaults() fault.Class {
 
 // Restrict leaves out of an action the machines that must not have it, and reports whether any
 // are left. A link can fail unless the own faults of an end forbid that, if those of the other
-// end or of the cluster allow it. A shutdown gets the cluster's grace period, and a call one of its
+// end or of the cluster allow it. A shutdown gets the cluster's grace period, and a request one of its
 // operation's machines.
 func (c *Spec) Restrict(a *scenario.Action, it int) bool {
-	m := &fault.Moves[a.Verb]
+	m := &fault.Actions[a.Verb]
 	if Hurries(a, c.Grace) {
 		a.By = c.Grace
 	}
@@ -123,7 +124,7 @@ func (c *Spec) Restrict(a *scenario.Action, it int) bool {
 // acts reports whether an action that a search has drawn will have an effect, while some machines
 // have no process. The harness decides that once the step is due (harness/idle.go).
 func (c *Spec) acts(a *scenario.Action, it int, off uint64) bool {
-	m := &fault.Moves[a.Verb]
+	m := &fault.Actions[a.Verb]
 	if m.Bare {
 		return true
 	}
@@ -139,4 +140,15 @@ func (c *Spec) acts(a *scenario.Action, it int, off uint64) bool {
 		return near&^off != 0
 	}
 	return near != 0
+}
+
+// redirect gives a request another server, if its operation is not for the one that was drawn.
+func (c *Spec) redirect(a *scenario.Action, it int) {
+	o := operation.Named(c.Operations, a.Name)
+	if o == nil || len(o.Machines) == 0 {
+		return
+	}
+	if near, _ := c.Ends(a, it); near&^c.named(o.IsFor) != 0 {
+		a.Target = scenario.Machines(o.Machines[bits.TrailingZeros64(near)%len(o.Machines)])
+	}
 }
