@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -34,7 +36,7 @@ var branchExamples = []struct{ dir, target string }{
 const defaultBranches = 300 // of each example
 
 // forEachCluster builds each example, and checks it in a subtest.
-func forEachCluster(t *testing.T, check func(*testing.T, campaign.Target, *wire.Description)) {
+func forEachCluster(t *testing.T, check func(*testing.T, process.Target, *wire.Description)) {
 	t.Chdir("..")
 	for _, e := range branchExamples {
 		t.Run(path.Base(e.dir), func(t *testing.T) {
@@ -49,11 +51,11 @@ func forEachCluster(t *testing.T, check func(*testing.T, campaign.Target, *wire.
 
 // TestLongBranches makes random branches, and replays each from the start without snapshots.
 func TestLongBranches(t *testing.T) {
-	forEachCluster(t, func(t *testing.T, target campaign.Target, d *wire.Description) {
+	forEachCluster(t, func(t *testing.T, target process.Target, d *wire.Description) {
 		branches := randomBranches(t, target, d.Layout.Declared(), cmp.Or(*runsFlag, defaultBranches))
 
 		target.SnapshotMemory = -1
-		runner := campaign.NewRunner(target, clusterTimeout)
+		runner := process.NewRunner(target, clusterTimeout)
 		defer runner.Fresh()
 		for _, b := range branches {
 			replay, err := runner.Branch(t.Context(), b.Input, wire.Shortcut{Cut: b.skipsRecovery})
@@ -86,7 +88,7 @@ func isSameRun(a, b wire.Outcome) bool {
 //	runs 10 to 19: A B + two events, where A B was run 9
 //	runs 20 to 29: A B C + two events
 //	run  30:       a new prefix
-func randomBranches(t *testing.T, target campaign.Target, layout ijon.Layout, n int) (branches []branch) {
+func randomBranches(t *testing.T, target process.Target, layout ijon.Layout, n int) (branches []branch) {
 	const (
 		newEvents     = 2
 		restartEvery  = 30 // runs
@@ -94,7 +96,7 @@ func randomBranches(t *testing.T, target campaign.Target, layout ijon.Layout, n 
 		recoveryEvery = 5 // the recovery takes long, so most runs end before it
 	)
 	rng := rand.New(rand.NewSource(int64(*seedFlag)))
-	runner := campaign.NewRunner(target, clusterTimeout)
+	runner := process.NewRunner(target, clusterTimeout)
 	defer runner.Fresh()
 
 	var prefix []byte
@@ -126,13 +128,13 @@ func randomBranches(t *testing.T, target campaign.Target, layout ijon.Layout, n 
 // TestLongSteeredRuns searches with -x steer=check, which compares each run of the search with its replay.
 func TestLongSteeredRuns(t *testing.T) {
 	wanted := uint64(cmp.Or(*runsFlag, defaultBranches))
-	forEachCluster(t, func(t *testing.T, target campaign.Target, _ *wire.Description) {
+	forEachCluster(t, func(t *testing.T, target process.Target, _ *wire.Description) {
 		ctx, stop := context.WithCancel(t.Context())
 		defer stop()
 		result, err := campaign.RunInTemp(ctx, campaign.Config{
 			Target: target, Seed: *seedFlag, Timeout: clusterTimeout, Steer: wire.SteerCheck,
 			KeepGoing: true, Unminimized: true, ConfirmOnce: true,
-			Progress: func(p campaign.Progress) {
+			Progress: func(p progress.Progress) {
 				if p.Steering != nil && p.Steering.Compared >= wanted {
 					stop()
 				}

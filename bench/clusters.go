@@ -13,7 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/bench/rig"
 	"github.com/ijongo/ijongo/cmd/internal/build"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/sim"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -73,7 +73,7 @@ func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbo
 	if err != nil {
 		return r, err
 	}
-	runner := campaign.NewRunner(t, clusterTimeout)
+	runner := process.NewRunner(t, clusterTimeout)
 	each := func(yield func([]byte) bool) {
 		for input := range randomSchedules(d.Layout, n) {
 			for range times {
@@ -114,7 +114,7 @@ func compareRuns(ctx context.Context, dir, name, out string, n, times int, verbo
 }
 
 // buildCluster builds a fuzz function of an example, and describes it. Nil sidecars are those that ijongo fuzz finds.
-func buildCluster(ctx context.Context, dir, name string, sidecars []string, out string) (t campaign.Target, d *wire.Description, err error) {
+func buildCluster(ctx context.Context, dir, name string, sidecars []string, out string) (t process.Target, d *wire.Description, err error) {
 	p, err := build.Find(ctx, dir)
 	if err != nil {
 		return t, nil, err
@@ -123,13 +123,13 @@ func buildCluster(ctx context.Context, dir, name string, sidecars []string, out 
 	if err != nil {
 		return t, nil, err
 	}
-	t = campaign.Target{Binary: b.Path, Dir: p.Dir, Name: name}
-	d, err = campaign.Describe(ctx, t, time.Minute)
+	t = process.Target{Binary: b.Path, Dir: p.Dir, Name: name}
+	d, err = process.Describe(ctx, t, time.Minute)
 	return t, d, err
 }
 
 // timeRuns is the CPU time of runs as a search makes them, without a timeline.
-func timeRuns(ctx context.Context, runner *campaign.Runner, inputs iter.Seq[[]byte]) (time.Duration, error) {
+func timeRuns(ctx context.Context, runner *process.Runner, inputs iter.Seq[[]byte]) (time.Duration, error) {
 	before := rig.ChildrenCPU()
 	for _, err := range runner.Each(ctx, inputs, false) {
 		if err != nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/bench/rig"
 	"github.com/ijongo/ijongo/cmd/bench/stat"
 	"github.com/ijongo/ijongo/cmd/internal/build"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/runtime/sim"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -96,7 +96,7 @@ func newPlayer(ctx context.Context, harness, sidecar, dir string, inputs int) (*
 
 // play runs all inputs in a new process.
 func (p *player) play(ctx context.Context, trace bool) (outcomes []wire.Outcome, err error) {
-	runner := campaign.NewRunner(p.target.Process(p.binary), time.Minute)
+	runner := process.NewRunner(p.target.Process(p.binary), time.Minute)
 	defer runner.Fresh()
 	for _, input := range p.inputs {
 		o, err := runner.Run(ctx, input, trace)

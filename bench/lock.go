@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 )
 
 // lock searches examples/dbft for its known liveness lock.
@@ -26,7 +26,7 @@ func lock(flags *flag.FlagSet) action {
 				return err
 			}
 			var end struct{ Runs int }
-			failure := campaign.Failure{Key: "none"}
+			failure := folder.Failure{Key: "none"}
 			if err := errors.Join(decodeLines(out, "end", &end), decodeLines(out, "failure", &failure)); err != nil {
 				return err
 			}

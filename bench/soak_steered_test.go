@@ -4,7 +4,8 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
@@ -13,8 +14,8 @@ import (
 const regainRuns = 200
 
 // lastReport returns the last progress of the latest campaign, or nil unless that was steered.
-func (s *soakTest) lastReport() (*campaign.Progress, error) {
-	all, err := campaign.ReadStatus(s.dir)
+func (s *soakTest) lastReport() (*progress.Progress, error) {
+	all, err := folder.ReadStatus(s.dir)
 	if err != nil || all[0].Progress == nil || all[0].Progress.Steering == nil {
 		return nil, err
 	}

@@ -20,7 +20,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/bench/rig"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 )
@@ -208,7 +208,7 @@ func (s *soakTest) record() error {
 			return err
 		}
 	}
-	failures, err := campaign.LoadFailures(s.dir)
+	failures, err := folder.LoadFailures(s.dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
@@ -242,12 +242,12 @@ func (s *soakTest) check() error {
 			return lostError("the entry that was in " + path)
 		}
 	}
-	failures, err := campaign.LoadFailures(s.dir)
+	failures, err := folder.LoadFailures(s.dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	for key := range s.failed {
-		if !slices.ContainsFunc(failures, func(f *campaign.Failure) bool { return f.Key == key && len(f.Original) > 0 }) {
+		if !slices.ContainsFunc(failures, func(f *folder.Failure) bool { return f.Key == key && len(f.Original) > 0 }) {
 			return lostError(fmt.Sprintf("the failure %q", key))
 		}
 	}

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
 	"github.com/ijongo/ijongo/cmd/internal/target"
@@ -60,7 +60,7 @@ func (j *Job) search(ctx context.Context, dir string, sidecars []string) (*fuzzi
 
 // prepare builds the job's target below dir, unless it is up to date there, and sets Config and Setup.
 // Until the caller closes the folder, no other command can replace the binary.
-func (j *Job) prepare(ctx context.Context, dir string) (*campaign.Folder, error) {
+func (j *Job) prepare(ctx context.Context, dir string) (*folder.Folder, error) {
 	left := filepath.Join(j.Subject.Build.Dir, "testdata", "fuzz", j.Subject.Test)
 	if inputs, _ := os.ReadDir(left); len(inputs) > 0 { // without the directory there are none
 		return nil, fmt.Errorf("%s has inputs, with which each campaign would begin (remove what ijongo fuzz has left there)", left)

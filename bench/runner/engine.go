@@ -16,6 +16,7 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/afl"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
 	"github.com/ijongo/ijongo/runtime/tool/args"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
@@ -48,7 +49,7 @@ func (j *Job) buildEngine(ctx context.Context) error {
 		if version := j.Config.AFL.Tool.Version; version < "5" {
 			return fmt.Errorf("AFL++ %s has no IJON (run testdata/afl/get-5.02c.sh DIR, and set %s=DIR/bin/afl-fuzz)", version, afl.EnvTool)
 		}
-		d, err := campaign.Describe(ctx, t, j.timeout())
+		d, err := process.Describe(ctx, t, j.timeout())
 		if err != nil {
 			return err
 		}

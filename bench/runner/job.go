@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -23,7 +24,7 @@ type Job struct {
 	Limit   Cost // what is 0 has none
 
 	// The Runner sets these.
-	Control campaign.Target // of the subject, if it has one
+	Control process.Target  // of the subject, if it has one
 	Config  campaign.Config // as ijongo fuzz has it, without the seed, the limits and a folder
 	Setup   string          // a hash of the binary, the subject and the arm
 	Finds   string          // a directory for the input and the timeline of each failure that is replayed
@@ -44,15 +45,15 @@ func (j *Job) timeout() time.Duration {
 func (j *Job) run(ctx context.Context) (*Record, error) {
 	c := j.Config
 	c.Seed, c.Execs, c.Timeout = j.Seed, j.Limit.Runs, j.timeout()
-	d, err := campaign.Describe(ctx, c.Target, c.Timeout)
+	d, err := process.Describe(ctx, c.Target, c.Timeout)
 	if err != nil {
 		return nil, err
 	}
-	replays := &replays{Job: j, runner: campaign.NewRunner(c.Target, c.Timeout)}
+	replays := &replays{Job: j, runner: process.NewRunner(c.Target, c.Timeout)}
 	defer replays.runner.Fresh()
 	w := newWatcher(j, d, func(name string, input []byte) (wire.Outcome, error) { return replays.play(ctx, name, input) })
 	if j.Control.Binary != "" {
-		control := campaign.NewRunner(j.Control, c.Timeout)
+		control := process.NewRunner(j.Control, c.Timeout)
 		defer control.Fresh()
 		w.control = func(input []byte) (wire.Outcome, error) { return control.Run(ctx, input, false) }
 	}
@@ -92,7 +93,7 @@ func (j *Job) FindPath(bug string) string {
 // replays are the failures of a campaign that have been run again from the start.
 type replays struct {
 	*Job
-	runner *campaign.Runner
+	runner *process.Runner
 	last   *wire.Outcome // several bugs may fail the same check
 }
 

@@ -14,7 +14,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/bench/isolate"
 	"github.com/ijongo/ijongo/cmd/bench/rig"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/internal/base/ordered"
 )
 
@@ -70,7 +70,7 @@ func (r *Runner) Run(ctx context.Context, jobs []Job) (_ Records, err error) {
 }
 
 // buildAll prepares the jobs. It returns the locked folders of their builds, also with an error.
-func (r *Runner) buildAll(ctx context.Context, jobs []Job) (folders []*campaign.Folder, err error) {
+func (r *Runner) buildAll(ctx context.Context, jobs []Job) (folders []*folder.Folder, err error) {
 	var all []*Job
 	controls := map[*Job]*Job{}
 	for i := range jobs {
@@ -108,7 +108,7 @@ func (r *Runner) buildAll(ctx context.Context, jobs []Job) (folders []*campaign.
 }
 
 // build prepares jobs that have one binary, and returns its locked folder.
-func (r *Runner) build(ctx context.Context, jobs []*Job) (folder *campaign.Folder, err error) {
+func (r *Runner) build(ctx context.Context, jobs []*Job) (folder *folder.Folder, err error) {
 	first := map[string]*Job{} // by subject and arm
 	byEngine := map[Engine]*Job{}
 	for _, j := range jobs {

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/internal/cover"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -161,7 +161,7 @@ func (w *watcher) addOther(o *wire.Outcome) error {
 }
 
 // noteAside notes the failing runs that the search has not reported, unless the subject knows them.
-func (w *watcher) noteAside(all []campaign.Aside) {
+func (w *watcher) noteAside(all []progress.Aside) {
 	for _, a := range all {
 		if a.Class != wire.Known {
 			w.note(fmt.Sprintf("the search has set aside a failure as %s: %s", a.Title(), a.Key))

@@ -7,7 +7,8 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/plural"
 )
@@ -41,7 +42,7 @@ func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error
 		return err
 	}
 	defer release() // the same
-	runner := campaign.NewRunner(t.Process(bin), cmp.Or(*timeout, 2*t.Info.Timeout))
+	runner := process.NewRunner(t.Process(bin), cmp.Or(*timeout, 2*t.Info.Timeout))
 	defer runner.Fresh()
 	if *goal != "" {
 		return saveGoal(ctx, t, runner, *goal, stdout)
@@ -50,7 +51,7 @@ func runCmin(ctx context.Context, args []string, stdout, stderr io.Writer) error
 }
 
 // shrinkCorpus makes the corpus of the campaign smaller, or writes a smaller one.
-func shrinkCorpus(ctx context.Context, t *target.Target, folder *campaign.Folder, runner *campaign.Runner, out string, stdout io.Writer) error {
+func shrinkCorpus(ctx context.Context, t *target.Target, folder *folder.Folder, runner *process.Runner, out string, stdout io.Writer) error {
 	m, err := folder.Minimum(ctx, runner)
 	if err != nil {
 		return err

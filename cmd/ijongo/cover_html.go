@@ -11,7 +11,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/mirror"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/cmd/internal/report/account"
@@ -49,7 +50,7 @@ func campaignDir(path string) string {
 // addCampaign adds the growth and the failures of the campaign in dir, if there is
 // one.
 func addCampaign(d *page.Data, dir string, sources *source.Finder) error {
-	info, err := campaign.ReadInfo(dir)
+	info, err := folder.ReadInfo(dir)
 	if err != nil {
 		return notThere(err)
 	}
@@ -59,7 +60,7 @@ func addCampaign(d *page.Data, dir string, sources *source.Finder) error {
 	} else if job != nil {
 		d.Title += ", " + job.Tally()
 	}
-	progress, err := campaign.LoadProgress(dir)
+	progress, err := folder.LoadProgress(dir)
 	if notThere(err) != nil {
 		return err
 	}
@@ -69,7 +70,7 @@ func addCampaign(d *page.Data, dir string, sources *source.Finder) error {
 	if err := addAccount(d, dir); err != nil {
 		return err
 	}
-	failures, err := campaign.LoadFailures(dir)
+	failures, err := folder.LoadFailures(dir)
 	if notThere(err) != nil {
 		return err
 	}
@@ -93,7 +94,7 @@ func addCampaign(d *page.Data, dir string, sources *source.Finder) error {
 
 // addAccount adds that of the last search in dir, as far as it has come.
 func addAccount(d *page.Data, dir string) error {
-	all, err := campaign.ReadStatus(dir)
+	all, err := folder.ReadStatus(dir)
 	if err != nil || all[0].Progress == nil || all[0].Progress.Tested == nil && all[0].Progress.Account == nil {
 		return err
 	}
@@ -115,7 +116,7 @@ func notThere(err error) error {
 	return err
 }
 
-func sampleOf(p campaign.Progress) page.Sample {
+func sampleOf(p progress.Progress) page.Sample {
 	s := page.Sample{Elapsed: p.Elapsed, Runs: p.Runs, Failures: p.Failures, Arms: p.Arms}
 	for _, c := range []page.Count{
 		{Name: "corpus", N: uint64(p.Corpus)}, {Name: "edges", N: uint64(p.Edges)}, {Name: "values", N: uint64(p.Values)},

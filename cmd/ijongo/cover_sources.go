@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/internal/gobuild/source"
 )
@@ -15,7 +15,7 @@ import (
 func sourcesOf(ctx context.Context, p *cover.Profile, paths []string) *source.Finder {
 	starts := slices.Clone(paths)
 	for _, path := range paths {
-		if info, err := campaign.ReadInfo(campaignDir(path)); err == nil { // a profile need not be a campaign's
+		if info, err := folder.ReadInfo(campaignDir(path)); err == nil { // a profile need not be a campaign's
 			starts = append(starts, info.PackageDir(campaignDir(path)))
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/crash"
 )
@@ -39,7 +39,7 @@ func plainMistake(err error) error {
 // and does not say so. Otherwise it returns nil.
 func hostLack(err error) error {
 	cause := crash.Explain(err)
-	if errors.As(err, new(*campaign.TargetError)) { // it quotes the code under test
+	if errors.As(err, new(*process.TargetError)) { // it quotes the code under test
 		cause = crash.Behind(err.Error())
 	}
 	e, ok := errors.AsType[*crash.Error](cause)

@@ -18,6 +18,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/afl"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/cmd/internal/flake/format"
 	"github.com/ijongo/ijongo/cmd/internal/fleet"
@@ -110,7 +111,7 @@ func (f *fuzzFlags) run(ctx context.Context, s *fuzzing.Search, stdout, stderr i
 		},
 		stdout: stdout, stderr: stderr, json: f.json, comment: f.markdown, why: f.why,
 		terse: !t.Package.Simulated && !f.json && !f.markdown, keepGoing: c.KeepGoing,
-		printed: map[string]*campaign.Failure{}, pace: progress{w: stderr},
+		printed: map[string]*folder.Failure{}, pace: progressLine{w: stderr},
 	}
 	c.Progress, c.Suspected, c.Failed, c.Minimized, c.Updated = out.progress, out.suspected, out.failed, out.minimized, out.updated
 	out.start(c, manifest)

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/command/closure"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/cmd/internal/target"
@@ -16,7 +16,7 @@ import (
 )
 
 // saveGoal is ijongo cmin -goal.
-func saveGoal(ctx context.Context, t *target.Target, r *campaign.Runner, goal string, stdout io.Writer) error {
+func saveGoal(ctx context.Context, t *target.Target, r *process.Runner, goal string, stdout io.Writer) error {
 	saved, err := closure.Save(ctx, t, r, goal)
 	if f, ok := errors.AsType[*closure.Failure](err); ok {
 		return &exitError{1, fmt.Sprintf("ijongo cmin: nothing is changed, since a saved scenario fails: %s (fix that first: %s)",

@@ -15,7 +15,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/internal/cover"
 )
 
@@ -133,7 +133,7 @@ func (d drawnSearch) check(ts *testscript.TestScript, seed int, failedBefore boo
 	case status != code:
 		ts.Fatalf("status exits with %d, and the search with %d", status, code)
 	}
-	all, err := campaign.ReadStatus(ts.MkAbs(drawnCampaign))
+	all, err := folder.ReadStatus(ts.MkAbs(drawnCampaign))
 	ts.Check(err)
 	p := all[0].Progress
 	if struck := fmt.Sprint(before) != fmt.Sprint(after); struck && p.Failures+len(p.Aside) == 0 && !slices.Contains(d.known, "lease is kept") {

@@ -11,9 +11,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/command/scaffold"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -160,7 +160,7 @@ func (m *meter) print(ctx context.Context, in *stored.Input, t scaffold.Trial) e
 	switch {
 	case t.Action == "":
 		text = fmt.Sprintf("after random faults a run fails: either that is a bug, or the cluster needs a longer c.Recovery\n%s\n", doc.Indent(firstLine(t.Outcome)))
-		file := filepath.Join(in.Target.Dir, fmt.Sprint("measured-", t.Number, campaign.ScenarioExt))
+		file := filepath.Join(in.Target.Dir, fmt.Sprint("measured-", t.Number, judge.ScenarioExt))
 		if err := saveScenario(ctx, in, t.Input, file); err != nil {
 			in.Target.Logf("the run is not saved: %v", err)
 		} else {

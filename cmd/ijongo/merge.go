@@ -9,7 +9,7 @@ import (
 	"io/fs"
 	"path/filepath"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/fleet"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -27,7 +27,7 @@ func runMerge(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 		return errors.New("ijongo merge: only shards write to a store (write -o DIR URL to merge from one)")
 	}
 	if *out == "" && len(from) > 1 {
-		if _, err := campaign.ReadInfo(from[0]); errors.Is(err, fs.ErrNotExist) {
+		if _, err := folder.ReadInfo(from[0]); errors.Is(err, fs.ErrNotExist) {
 			return fmt.Errorf("ijongo merge: %s: no campaign directory to merge into (write -o %s to make one)", from[0], quote.Shell(from[0]))
 		}
 		*out, from = from[0], from[1:]
@@ -43,7 +43,7 @@ func runMerge(ctx context.Context, args []string, stdout, stderr io.Writer) erro
 		if same(dir, *out) {
 			continue
 		}
-		m, err := campaign.Merge(*out, dir)
+		m, err := folder.Merge(*out, dir)
 		for _, bad := range m.Bad {
 			fmt.Fprintf(stderr, "ijongo: %v; left out\n", bad)
 		}

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
@@ -49,7 +49,7 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 	}
 	path := in.Path + ".min"
 	if in.Kind == stored.CampaignScenario { // the result has its own settings
-		path += campaign.ScenarioExt
+		path += judge.ScenarioExt
 	}
 	path = cmp.Or(*file, path)
 	if err := owned.Check(path, owned.Editable); err != nil {
@@ -59,8 +59,8 @@ func runMinimize(ctx context.Context, argv []string, stdout, stderr io.Writer) e
 	if err != nil {
 		return err
 	}
-	before, unit := campaign.Size(in.Flat.Data, in.Description)
-	after, _ := campaign.Size(smaller.Data, in.Description)
+	before, unit := folder.Size(in.Flat.Data, in.Description)
+	after, _ := folder.Size(smaller.Data, in.Description)
 	record := minimizedRecord{Unit: unit, Before: before, After: after, Passes: smaller.Passes}
 	size := fmt.Sprint(after, " ", unit)
 	if s := smaller.Scenario; s != nil {

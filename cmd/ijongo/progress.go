@@ -10,9 +10,9 @@ import (
 	"github.com/ijongo/ijongo/internal/base/quote"
 )
 
-// A progress says how far a command has got. On a terminal that is one line, which the next replaces. Elsewhere
+// A progressLine says how far a command has got. On a terminal that is one line, which the next replaces. Elsewhere
 // it is a line now and then, so that results are not buried in a log.
-type progress struct {
+type progressLine struct {
 	w     io.Writer
 	shown time.Duration // when the last line was
 }
@@ -25,7 +25,7 @@ const (
 )
 
 // show reports a line, some time after the command has begun. It returns whether the line stays.
-func (p *progress) show(elapsed time.Duration, line string) (stays bool) {
+func (p *progressLine) show(elapsed time.Duration, line string) (stays bool) {
 	pause := min(max(p.shown, firstPause), longestPause)
 	if isTerminal(p.w) {
 		pause = terminalPause
@@ -34,7 +34,7 @@ func (p *progress) show(elapsed time.Duration, line string) (stays bool) {
 }
 
 // showNow is like show, for a line that must not wait.
-func (p *progress) showNow(elapsed time.Duration, line string) (stays bool) {
+func (p *progressLine) showNow(elapsed time.Duration, line string) (stays bool) {
 	p.shown = elapsed
 	if isTerminal(p.w) {
 		transient.show(unescaped(p.w).(*os.File), line)
@@ -46,7 +46,7 @@ func (p *progress) showNow(elapsed time.Duration, line string) (stays bool) {
 
 // progressOf returns a function that reports the progress of work that begins now.
 func progressOf(w io.Writer) func(line string) {
-	p, began := &progress{w: w}, time.Now()
+	p, began := &progressLine{w: w}, time.Now()
 	return func(line string) { p.show(time.Since(began), "ijongo: "+line) }
 }
 

@@ -9,7 +9,7 @@ import (
 	"io"
 	"strconv"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
 	"github.com/ijongo/ijongo/cmd/internal/flake"
 	"github.com/ijongo/ijongo/cmd/internal/report"
@@ -119,7 +119,7 @@ func openReplay(ctx context.Context, arg *inputArg, run string) (*stored.Input, 
 }
 
 // repeated says how often a run fails, and whether its timeline is always the same. all may be nil.
-func repeated(all *campaign.Repeated, n int) string {
+func repeated(all *process.Repeated, n int) string {
 	if all == nil {
 		return ""
 	}

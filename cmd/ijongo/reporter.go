@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/flake/format"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/cmd/internal/report/account"
@@ -19,14 +21,14 @@ type reporter struct {
 	report.Search
 	stdout, stderr io.Writer
 	json           bool
-	comment        bool                         // print Markdown at the end
-	why            bool                         // print at the end which annotations helped
-	terse          bool                         // a library is searched: print a failure once, and then no account
-	keepGoing      bool                         // the search goes on after a failure
-	shrinking      bool                         // the log has said that the search only shrinks a failure from now on
-	printed        map[string]*campaign.Failure // the failures that were printed at once, by name
-	last, shown    campaign.Progress
-	pace           progress
+	comment        bool                       // print Markdown at the end
+	why            bool                       // print at the end which annotations helped
+	terse          bool                       // a library is searched: print a failure once, and then no account
+	keepGoing      bool                       // the search goes on after a failure
+	shrinking      bool                       // the log has said that the search only shrinks a failure from now on
+	printed        map[string]*folder.Failure // the failures that were printed at once, by name
+	last, shown    progress.Progress
+	pace           progressLine
 	err            error // the first error of writing
 }
 
@@ -47,7 +49,7 @@ func (o *reporter) start(c *campaign.Config, m *rewrite.Manifest) {
 	}{o.Target.Name, o.Target.Package.ImportPath, o.Target.Dir, c.AFL.Name(), c.Seed, c.Workers, c.Feedback, c.Goal, len(m.Counters), m.Annotated()})
 }
 
-func (o *reporter) progress(p campaign.Progress) {
+func (o *reporter) progress(p progress.Progress) {
 	show := o.pace.show
 	if p.Confirming != "" && p.Confirming != o.last.Confirming {
 		show = o.pace.showNow
@@ -72,7 +74,7 @@ func (o *reporter) line(kind string, v any) {
 }
 
 // updated reports a change of a failure that may have been printed.
-func (o *reporter) updated(f *campaign.Failure) {
+func (o *reporter) updated(f *folder.Failure) {
 	switch before := o.printed[f.Name]; {
 	case o.json:
 		o.failure("update", f)
@@ -82,13 +84,13 @@ func (o *reporter) updated(f *campaign.Failure) {
 	}
 }
 
-func (o *reporter) suspected(f *campaign.Failure) {
+func (o *reporter) suspected(f *folder.Failure) {
 	if !o.terse {
 		o.Suspected(f)
 	}
 }
 
-func (o *reporter) failed(f *campaign.Failure) {
+func (o *reporter) failed(f *folder.Failure) {
 	if o.terse {
 		o.Shrinking(f)
 		o.shrinking = !o.keepGoing
@@ -101,7 +103,7 @@ func (o *reporter) failed(f *campaign.Failure) {
 	}
 }
 
-func (o *reporter) minimized(f *campaign.Failure) {
+func (o *reporter) minimized(f *folder.Failure) {
 	switch {
 	case o.json:
 		o.failure("failure", f)
@@ -113,15 +115,15 @@ func (o *reporter) minimized(f *campaign.Failure) {
 
 // failure reports a failure as JSON: as "found" first, and as "failure" when it has
 // been minimised.
-func (o *reporter) failure(kind string, f *campaign.Failure) {
+func (o *reporter) failure(kind string, f *folder.Failure) {
 	o.line(kind, struct {
-		*campaign.Failure
+		*folder.Failure
 		Text, File, GoFile     string
 		Scenario, ScenarioFile string `json:",omitempty"`
 	}{f, f.Text, filepath.Join(f.Dir, "input"), f.GoFile, f.Scenario, f.ScenarioPath()})
 }
 
-func (o *reporter) show(failures ...*campaign.Failure) {
+func (o *reporter) show(failures ...*folder.Failure) {
 	for _, f := range failures {
 		fmt.Fprint(o.stdout, o.Failure(f))
 	}
@@ -174,7 +176,7 @@ func (o *reporter) end(r *campaign.Result) error {
 			o.line("why", r.Why)
 		}
 		o.line("end", struct {
-			campaign.Progress
+			progress.Progress
 			Advice      string
 			Interrupted bool
 		}{r.Progress, account.Advice(&r.Progress), r.Interrupted})

@@ -9,6 +9,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 )
@@ -17,7 +19,7 @@ import (
 func TestProgressThinsOut(t *testing.T) {
 	var b strings.Builder
 	o := reporterTo(&b)
-	var p campaign.Progress
+	var p progress.Progress
 	for p.Elapsed < 1000*time.Second {
 		p.Elapsed += time.Second
 		o.progress(p)
@@ -41,7 +43,7 @@ func TestLibraryFailureFitsScreen(t *testing.T) {
 		screen  = 35
 		opening = 4 // the lines before the search begins
 	)
-	f := &campaign.Failure{Key: "stale read", Text: "violated: stale read\nevent 99: stale read: what\nwhy\n", GoFile: "input",
+	f := &folder.Failure{Key: "stale read", Text: "violated: stale read\nevent 99: stale read: what\nwhy\n", GoFile: "input",
 		Events: true, Size: 100, Hits: 20, Runs: 20, Unfinished: true}
 	for i := range f.Size {
 		f.Timeline = append(f.Timeline, fmt.Sprintf("%4d deliver 00 00 00", i), "1->2 MsgApp")
@@ -50,7 +52,7 @@ func TestLibraryFailureFitsScreen(t *testing.T) {
 		var b strings.Builder
 		o := reporterTo(&b)
 		o.terse = true
-		p := campaign.Progress{Forgotten: []string{"node"}}
+		p := progress.Progress{Forgotten: []string{"node"}}
 		for p.Elapsed < search+time.Hour {
 			p.Elapsed += time.Second
 			o.progress(p)
@@ -59,7 +61,7 @@ func TestLibraryFailureFitsScreen(t *testing.T) {
 				o.failed(f)
 			}
 		}
-		if err := o.result(&campaign.Result{Progress: p, Found: []*campaign.Failure{f}}); err != nil {
+		if err := o.result(&campaign.Result{Progress: p, Found: []*folder.Failure{f}}); err != nil {
 			t.Fatal(err)
 		}
 		text := b.String()
@@ -72,5 +74,5 @@ func TestLibraryFailureFitsScreen(t *testing.T) {
 // reporterTo returns a reporter that writes all of its output to b.
 func reporterTo(b *strings.Builder) *reporter {
 	t := &target.Target{Function: target.Function{Package: &build.Package{}}, Logf: logger(b)}
-	return &reporter{Search: report.Search{Target: t}, stdout: b, stderr: b, pace: progress{w: b}}
+	return &reporter{Search: report.Search{Target: t}, stdout: b, stderr: b, pace: progressLine{w: b}}
 }

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/fleet"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/bucket"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/shard"
@@ -53,7 +53,7 @@ func runStatus(ctx context.Context, args []string, stdout, _ io.Writer) error {
 	var damaged []error
 	var sum verdict.Verdict
 	for _, dir := range flags.Args() {
-		all, err := campaign.ReadStatus(dir)
+		all, err := folder.ReadStatus(dir)
 		if err != nil {
 			return fmt.Errorf("ijongo status: %w", err)
 		}
@@ -117,7 +117,7 @@ func printStoreStatus(ctx context.Context, url, job string, asJSON, markdown boo
 	return exitBy(st.Verdict)
 }
 
-func printWhy(ctx context.Context, s *campaign.Status, w io.Writer) error {
+func printWhy(ctx context.Context, s *folder.Status, w io.Writer) error {
 	sources, err := campaignSources(ctx, s.Dir)
 	if err != nil {
 		return err

@@ -14,7 +14,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/command/gotest"
 	"github.com/ijongo/ijongo/cmd/internal/flake/format"
 	"github.com/ijongo/ijongo/cmd/internal/target"
@@ -77,7 +77,7 @@ func runTest(ctx context.Context, args []string, stdout, stderr io.Writer) (err 
 		return err
 	}
 	if len(a.Packages) > 0 {
-		info := campaign.Info{With: f.with, Setting: campaign.Setting{Changed: s.changed}}
+		info := folder.Info{With: f.with, Setting: folder.Setting{Changed: s.changed}}
 		if ctx, err = s.source.TestContext(ctx, a.Packages, info); err != nil {
 			return fmt.Errorf("ijongo test: %w", err)
 		}

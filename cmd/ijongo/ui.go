@@ -13,6 +13,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/ijongo/screen"
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -34,9 +35,9 @@ func (o *reporter) onScreen(ctx context.Context, c campaign.Config) (*campaign.R
 	c.Logf = logger(io.MultiWriter(s, &notes))
 	o.Target.Logf = c.Logf
 	c.Progress = s.Progress
-	show := func(f *campaign.Failure) { s.Report(f, report.Finding(f, o.Sources)) }
+	show := func(f *folder.Failure) { s.Report(f, report.Finding(f, o.Sources)) }
 	c.Minimized, c.Updated = show, show
-	c.Failed = func(f *campaign.Failure) {
+	c.Failed = func(f *folder.Failure) {
 		o.Failed(f) // or the log would still say that it is being confirmed
 		show(f)
 	}
@@ -87,17 +88,17 @@ func follow(ctx context.Context, stdout io.Writer, dir string) error {
 }
 
 // liveliest is the campaign in dir that has reported last.
-func liveliest(dir string) (*campaign.Status, error) {
-	all, err := campaign.ReadStatus(dir)
+func liveliest(dir string) (*folder.Status, error) {
+	all, err := folder.ReadStatus(dir)
 	if err != nil {
 		return nil, err
 	}
-	return slices.MaxFunc(all, func(a, b *campaign.Status) int { return a.Updated.Compare(b.Updated) }), nil
+	return slices.MaxFunc(all, func(a, b *folder.Status) int { return a.Updated.Compare(b.Updated) }), nil
 }
 
 // campaignSources returns what finds the files that the positions in a campaign directory name.
 func campaignSources(ctx context.Context, dir string) (*source.Finder, error) {
-	info, err := campaign.ReadInfo(dir)
+	info, err := folder.ReadInfo(dir)
 	if err != nil {
 		return nil, err
 	}

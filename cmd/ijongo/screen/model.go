@@ -6,7 +6,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/internal/base/quote"
 )
 
@@ -24,7 +25,7 @@ type sample struct {
 
 // A finding is a failure with its report.
 type finding struct {
-	*campaign.Failure
+	*folder.Failure
 	text string
 }
 
@@ -40,7 +41,7 @@ type model struct {
 	stopping      bool
 	state         State
 
-	now      campaign.Progress
+	now      progress.Progress
 	past     []sample
 	every    int // reports for one sample
 	skipped  int
@@ -60,7 +61,7 @@ func (m *model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.width, m.height = msg.Width, msg.Height
 	case tea.KeyPressMsg:
 		return m, m.key(msg.String())
-	case campaign.Progress:
+	case progress.Progress:
 		m.progress(msg)
 	case finding:
 		m.failure(msg)
@@ -92,7 +93,7 @@ func (m *model) scroll(key string) {
 	m.top = max(0, min(min(m.top, last)+by[key], last))
 }
 
-func (m *model) progress(p campaign.Progress) {
+func (m *model) progress(p progress.Progress) {
 	m.now = p
 	if m.skipped++; m.skipped < m.every {
 		return

@@ -12,7 +12,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -21,16 +22,16 @@ import (
 var update = flag.Bool("update", false, "update the golden screens")
 
 // progress is the progress of a campaign after n seconds.
-func progress(n int) campaign.Progress {
-	return campaign.Progress{
+func progressAt(n int) progress.Progress {
+	return progress.Progress{
 		Elapsed: time.Duration(n) * time.Second, Workers: 2, Runs: uint64(30000 * n), PerSec: uint64(30000 + 100*n), Events: uint64(5000000 * n),
 		Corpus: 40 * n, Values: 100 * n, Cells: 20 * n, Edges: 400 + n, Bins: 60 * n, Wanted: 3903,
-		Groups:  []campaign.Group{{Covered: 121, Wanted: 122}, {Name: "cluster", Covered: 2857, Wanted: 3173}, {Name: "node", Covered: 364, Wanted: 423}},
-		Best:    []campaign.Best{{Verb: "max", Name: "termAtElection", Value: "2339"}, {Verb: "max", Name: "unapplied", Value: "769"}},
+		Groups:  []progress.Group{{Covered: 121, Wanted: 122}, {Name: "cluster", Covered: 2857, Wanted: 3173}, {Name: "node", Covered: 364, Wanted: 423}},
+		Best:    []progress.Best{{Verb: "max", Name: "termAtElection", Value: "2339"}, {Verb: "max", Name: "unapplied", Value: "769"}},
 		Arms:    []wire.Arm{{Name: "random", Share: 1.0 / 3, Finds: 17}, {Name: "archive", Share: 0.5, Finds: 94}, {Name: "edges", Share: 1.0 / 6, Finds: 12}},
 		Checked: 1000, Equal: 998, Unstable: []string{"set luck"}, Muted: []string{"set term, index"},
 		Channels: []wire.Channel{{Name: "edges", Finds: 73}, {Name: "bins", Finds: 136}},
-		Finds:    []campaign.Find{{When: 3 * time.Second, Why: "edges+1", For: []string{"edges"}}, {When: 58 * time.Second, Why: "bins+2", For: []string{"cross cluster.election", "point node.role"}}},
+		Finds:    []progress.Find{{When: 3 * time.Second, Why: "edges+1", For: []string{"edges"}}, {When: 58 * time.Second, Why: "bins+2", For: []string{"cross cluster.election", "point node.role"}}},
 		LastFind: time.Duration(n)*time.Second - 2*time.Second, Failures: 1,
 	}
 }
@@ -38,14 +39,14 @@ func progress(n int) campaign.Progress {
 func shown() *model {
 	m := newModel("FuzzRaft of example.com/raft", "seed 1, 2 workers, .ijongo/FuzzRaft", func() {})
 	for n := range 61 {
-		m.Update(progress(n))
+		m.Update(progressAt(n))
 	}
-	p := progress(61)
+	p := progressAt(61)
 	p.Account = &wire.Account{Faults: []wire.FaultCount{{Name: "kill", Injected: 31}, {Name: "partition", Injected: 9}, {Name: "wipe"}}}
 	p.Workloads = &wire.Workloads{Kinds: []wire.OpKind{{Workload: "Set", Name: "add", Results: wire.Results{OK: 444, Rejected: 20}}}}
-	p.Sweep = &campaign.Sweep{Lists: []cover.CrossTotal{{Name: "changes", Bins: 40, Hit: 10}}, Rest: 5 * time.Minute}
+	p.Sweep = &progress.Sweep{Lists: []cover.CrossTotal{{Name: "changes", Bins: 40, Hit: 10}}, Rest: 5 * time.Minute}
 	m.Update(p)
-	for _, f := range []*campaign.Failure{
+	for _, f := range []*folder.Failure{
 		{Key: "out of memory in raft.grow", Text: "it holds 2 GB", Size: 7, Events: true, Hits: 12, Runs: 20},
 		{Key: "reads are fresh", Size: 900},
 		{Key: "reads are fresh", Text: "#38 lacks v16", Size: 1, Steps: true, Scenario: "ijongo scenario 1\nat 1s: kill a for 1s\n"},
@@ -59,7 +60,7 @@ func shown() *model {
 func TestAFailureIsShownInFull(t *testing.T) {
 	m := newModel("", "", func() {})
 	m.Update(tea.WindowSizeMsg{Width: 30, Height: 4})
-	f := &campaign.Failure{Key: strings.Repeat("lost ", 20), Text: strings.Repeat("\tdir/世界-a.go:1 ", 20) + strings.Repeat("x", 99) + "\x1b[2J"}
+	f := &folder.Failure{Key: strings.Repeat("lost ", 20), Text: strings.Repeat("\tdir/世界-a.go:1 ", 20) + strings.Repeat("x", 99) + "\x1b[2J"}
 	text, read := report.Finding(f, nil), ""
 	m.Update(finding{f, text})
 	for range 100 {
@@ -119,9 +120,9 @@ func trim(text string) string {
 // engine has.
 func TestInstancesOfAFL(t *testing.T) {
 	m := newModel("FuzzRaft", "", func() {})
-	p := progress(1)
+	p := progressAt(1)
 	p.Arms, p.Channels, p.Groups, p.Best = nil, nil, nil, nil
-	p.AFL = &campaign.Instances{Stability: 0.995, Crashes: 3, Hangs: 1, Imported: 12, Cycles: 4}
+	p.AFL = &progress.Instances{Stability: 0.995, Crashes: 3, Hangs: 1, Imported: 12, Cycles: 4}
 	m.Update(p)
 	text := ansi.Strip(m.draw())
 	for _, want := range []string{"stability", "99.50 %", "cycle 5", "crashes: 3, hangs: 1", "12 imported"} {
@@ -173,7 +174,7 @@ func TestAKeyStopsInOrder(t *testing.T) {
 func TestTheHistoryIsBounded(t *testing.T) {
 	m := newModel("", "", func() {})
 	for n := range 100000 {
-		m.Update(campaign.Progress{Elapsed: time.Duration(n) * time.Second, Edges: n})
+		m.Update(progress.Progress{Elapsed: time.Duration(n) * time.Second, Edges: n})
 	}
 	if len(m.past) >= samples || len(m.past) < samples/2 || m.past[0].elapsed > 1000*time.Second {
 		t.Errorf("%d samples from %v on", len(m.past), m.past[0].elapsed)
@@ -206,8 +207,8 @@ func TestSpark(t *testing.T) {
 }
 
 func TestKeptInputIsNotTheLastNew(t *testing.T) {
-	p := &campaign.Progress{Elapsed: time.Minute, LastFind: time.Minute, Finds: make([]campaign.Find, 1)}
-	p.Growth = &campaign.Growth{Run: 7, When: time.Second, What: "cover elected"}
+	p := &progress.Progress{Elapsed: time.Minute, LastFind: time.Minute, Finds: make([]progress.Find, 1)}
+	p.Growth = &progress.Growth{Run: 7, When: time.Second, What: "cover elected"}
 	if label, news := latest(p); label != "last new" || news != "59s ago, cover elected" {
 		t.Errorf("got %s: %s", label, news)
 	}

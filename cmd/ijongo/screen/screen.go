@@ -8,7 +8,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/term"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 )
 
@@ -43,12 +44,12 @@ func (s *Screen) Run() error {
 func (s *Screen) Close() { s.program.Quit() }
 
 // Progress, Failure and State update the screen.
-func (s *Screen) Progress(p campaign.Progress) { s.program.Send(p) }
-func (s *Screen) Failure(f *campaign.Failure)  { s.Report(f, report.Finding(f, nil)) }
+func (s *Screen) Progress(p progress.Progress) { s.program.Send(p) }
+func (s *Screen) Failure(f *folder.Failure)    { s.Report(f, report.Finding(f, nil)) }
 func (s *Screen) State(word string)            { s.program.Send(State(word)) }
 
 // Report is like Failure, with the text to show. Its first line says what went wrong.
-func (s *Screen) Report(f *campaign.Failure, text string) { s.program.Send(finding{f, text}) }
+func (s *Screen) Report(f *folder.Failure, text string) { s.program.Send(finding{f, text}) }
 
 // Write shows the last line of text at the bottom.
 func (s *Screen) Write(text []byte) (int, error) {

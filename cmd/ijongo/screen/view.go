@@ -10,7 +10,7 @@ import (
 	"charm.land/lipgloss/v2"
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/report"
 	"github.com/ijongo/ijongo/cmd/internal/report/account"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -157,7 +157,7 @@ func (m *model) warnings() (text string) {
 }
 
 // instances shows the statistics of afl-fuzz, if it searches.
-func instances(a *campaign.Instances) string {
+func instances(a *progress.Instances) string {
 	if a == nil {
 		return ""
 	}
@@ -192,7 +192,7 @@ func (m *model) coverage() string {
 }
 
 // latest says when the coverage of a library last grew. Other searches know only when they last kept an input.
-func latest(p *campaign.Progress) (label, news string) {
+func latest(p *progress.Progress) (label, news string) {
 	switch g := p.Growth; {
 	case g != nil && g.Run == 0:
 		return "last new", "nothing in this search"

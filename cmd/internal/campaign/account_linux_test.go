@@ -5,6 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/build"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/internal/base/testseed"
 	"github.com/ijongo/ijongo/internal/base/testslow"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -44,10 +47,10 @@ func accountOf(t *testing.T, c Config) *Result {
 	if (used - a.CPU).Abs() > used/20+50*time.Millisecond {
 		t.Errorf("the account has %v, and the processes have used %v: %+v", a.CPU, used, a.Tasks)
 	}
-	if total(a.Tasks) != a.CPU {
+	if totalCPU(a.Tasks) != a.CPU {
 		t.Errorf("the tasks %+v do not add up to %v", a.Tasks, a.CPU)
 	}
-	stored, err := ReadStatus(c.Folder.Dir)
+	stored, err := folder.ReadStatus(c.Folder.Dir)
 	if err != nil || stored[0].Progress.Account.CPU != a.CPU || len(stored[0].Progress.Account.Calls) != len(a.Calls) {
 		t.Errorf("the directory has another account: %v", err)
 	}
@@ -56,18 +59,18 @@ func accountOf(t *testing.T, c Config) *Result {
 
 func TestTheAccountOfAClusterAddsUp_Slow(t *testing.T) {
 	testslow.SkipUnlessAsked(t)
-	runner := buildCluster(t, "./testdata/branch")
+	targetOf := buildTargets(t)
 	adoptOrphans(t)
 	// The first has a process for each machine, and snapshots. The second makes all runs in one process.
 	for name, execs := range map[string]uint64{"FuzzSmall": 50, "FuzzOne": 200} {
-		r := accountOf(t, Config{Target: runner(name).Target(), Folder: open(t, t.TempDir()), Execs: execs, Workers: 2, Seed: testseed.Of(1)})
+		r := accountOf(t, Config{Target: targetOf(name), Folder: open(t, t.TempDir()), Execs: execs, Workers: 2, Seed: testseed.Of(1)})
 		a := r.Account
 		searched := wire.PartOf(&a.Tasks, wire.TaskSearch).CPU
 		var runs uint64
 		for _, kind := range a.Kinds {
 			runs += kind.Runs
 		}
-		if total(a.Kinds) != searched || total(a.Phases) != searched || runs != r.Runs {
+		if totalCPU(a.Kinds) != searched || totalCPU(a.Phases) != searched || runs != r.Runs {
 			t.Errorf("%s: %d runs in %v have the kinds %+v and the phases %+v", name, r.Runs, searched, a.Kinds, a.Phases)
 		}
 		if rest := wire.PartOf(&a.Phases, wire.Remainder).CPU; rest > searched/4+100*time.Millisecond {
@@ -84,4 +87,25 @@ func TestTheAccountOutlastsTheProcessesOfAWorker(t *testing.T) {
 	if r.Restarts == 0 || wire.PartOf(&r.Account.Tasks, wire.TaskConfirm).CPU == 0 {
 		t.Errorf("%d restarts, with the tasks %+v", r.Restarts, r.Account.Tasks)
 	}
+}
+
+// buildTargets builds the harnesses in testdata/branch, and returns their targets by name.
+func buildTargets(t *testing.T) func(name string) process.Target {
+	t.Setenv("CGO_ENABLED", "0")
+	p, err := build.Find(t.Context(), "./testdata/branch")
+	if err != nil {
+		t.Fatal(err)
+	}
+	b, err := build.Build(t.Context(), p, build.Options{}, t.TempDir(), t.Logf)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return func(name string) process.Target { return process.Target{Binary: b.Path, Dir: p.Dir, Name: name} }
+}
+
+func totalCPU(parts []wire.Part) (sum time.Duration) {
+	for _, p := range parts {
+		sum += p.CPU
+	}
+	return sum
 }

@@ -2,49 +2,27 @@ package campaign
 
 import (
 	"cmp"
+	"os"
+	"path/filepath"
+	"regexp"
 	"slices"
+	"strconv"
+	"strings"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
-
-// An Aside counts the failing runs of one class and key that a search has not reported as failures, or
-// the runs that have passed the limit of cost at one place.
-type Aside struct {
-	Class wire.Class
-	Key   string
-	Why   string `json:",omitempty"` // the first of them has its class, and what to change
-	Runs  uint64
-	File  string `json:",omitempty"` // the scenario or input of one of them, relative to the campaign directory
-}
-
-// asideClasses are all classes, in the order in which reports list them.
-var asideClasses = []wire.Class{wire.Known, wire.Unsought, wire.Dismissed, wire.Costly, wire.Excused, wire.Unexamined, wire.Cut}
-
-// asideWords say what has become of the runs of each class.
-var asideWords = map[wire.Class]string{
-	wire.Known:      "known",
-	wire.Unsought:   "not sought",
-	wire.Dismissed:  "dismissed",
-	wire.Costly:     "overlong",
-	wire.Cut:        "cut short",
-	wire.Excused:    "not counted",
-	wire.Unexamined: "not examined",
-}
-
-// Title returns the class in words.
-func (a Aside) Title() string { return cmp.Or(asideWords[a.Class], string(a.Class)) }
 
 // asides are the failing runs that a search has set aside.
 type asides struct {
 	counts wire.Asides
 	files  []string // of the examples, with the indexes of counts
-}
-
-// aside returns the count of one failing run, which is its example.
-func aside(class wire.Class, why string, o wire.Outcome) wire.Aside {
-	return wire.Aside{Class: class, Key: o.Key, Why: why, Runs: 1, Example: &wire.Example{Outcome: o}}
 }
 
 // setAside counts failing runs, and keeps the first example of each class and key.
@@ -68,14 +46,79 @@ func (s *search) setAsideEnded(a wire.Aside) {
 }
 
 // show adds the counts to a report, class by class.
-func (all *asides) show(p *Progress) {
+func (all *asides) show(p *progress.Progress) {
 	for i, a := range all.counts {
-		p.Aside = append(p.Aside, Aside{a.Class, a.Key, a.Why, a.Runs, all.files[i]})
+		p.Aside = append(p.Aside, progress.Aside{Class: a.Class, Key: a.Key, Why: a.Why, Runs: a.Runs, File: all.files[i]})
 		if a.Class == wire.Unexamined {
 			p.Unexamined += a.Runs
 		}
 	}
-	slices.SortStableFunc(p.Aside, func(a, b Aside) int {
-		return slices.Index(asideClasses, a.Class) - slices.Index(asideClasses, b.Class)
+	slices.SortStableFunc(p.Aside, func(a, b progress.Aside) int {
+		return slices.Index(progress.AsideClasses, a.Class) - slices.Index(progress.AsideClasses, b.Class)
 	})
+}
+
+// keep writes the example of runs that are set aside to kept/, with the files of an unconfirmed failure. It returns
+// the file to replay, or "" if there is no example.
+func (s *search) keep(a wire.Aside) string {
+	e := a.Example
+	if e == nil {
+		return ""
+	}
+	input := e.Input
+	if e.Played != nil && e.Played.Scenario != "" {
+		input = []byte(e.Played.Scenario)
+	}
+	f := s.triage.NewFailure(e.Outcome, input)
+	isKnownByPattern := a.Class == wire.Known && a.Why == ""
+	followsKnown := a.Class == wire.Unexamined && len(e.Before) > 0
+	if isKnownByPattern || followsKnown {
+		// With the campaign's -known, a replay would ignore this failure too. It must ignore only the earlier failures.
+		s.ignoreInReplay(f, e.Before)
+	}
+	if a.Class == wire.Cut {
+		f.CutCode = s.Code
+	}
+	s.fail(s.Folder.Keep(f, a.Class, a.Key, s.desc))
+	return folder.Relative(s.Folder.Dir, cmp.Or(f.ScenarioPath(), f.InputPath()))
+}
+
+// ignoreInReplay sets the -known pattern for replays of f to the given keys, apart from any key that would match f.
+func (s *search) ignoreInReplay(f *folder.Failure, keys []string) {
+	var patterns []string
+	for _, key := range keys {
+		if !strings.Contains(f.Key, key) {
+			patterns = append(patterns, regexp.QuoteMeta(key))
+		}
+	}
+	f.Passes = strings.Join(patterns, "|")
+	if f.Steps {
+		f.EditScenario(s.desc, func(c *scenario.Scenario) { c.Build.Known = f.Passes })
+		f.Original = f.Input
+	}
+}
+
+// keepDearest writes the scenarios of the dearest runs, in place of those of an earlier search.
+func (s *search) keepDearest() error {
+	dir := s.Folder.OwnKeptDir("dearest")
+	if err := os.RemoveAll(dir); err != nil {
+		return err
+	}
+	return s.Target.Meter.SaveDearest(func(rank int, o *wire.Outcome) (string, error) {
+		if err := os.MkdirAll(dir, 0o755); err != nil {
+			return "", err
+		}
+		file := filepath.Join(dir, strconv.Itoa(rank)+judge.ScenarioExt)
+		return folder.Relative(s.Folder.Dir, file), wholefile.Write(file, s.triage.NewFailure(*o, []byte(o.Played.Scenario)).Input, 0o644)
+	})
+}
+
+// notePatterns takes runs that a worker has set aside. It sends an example whenever a pattern first matches.
+func (s *search) notePatterns(a wire.Aside) {
+	if a.Class != wire.Known || a.Example == nil {
+		return
+	}
+	if s.triage.Class(&a.Example.Outcome) != wire.Known {
+		s.triage.Unmatched.Clear() // a cluster keeps only the beginning of the text, so any of them may have matched
+	}
 }

@@ -4,14 +4,16 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
-	"io"
-	"maps"
-	"os"
-	"slices"
 	"strings"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/advice"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/coverage"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/known"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/lease"
@@ -21,13 +23,13 @@ import (
 
 // Config says what to search, and how.
 type Config struct {
-	Target      Target
-	Folder      *Folder       // for everything that the campaign keeps
-	Testdata    string        // directory for failing inputs in go test's format, "" for none
-	Time        time.Duration // of the search, and a few seconds more for minimizing; 0 is no limit
-	Execs       uint64        // runs of all workers together; 0 is no limit
-	Events      uint64        // of schedules that they play together, to the end of a run; 0 is no limit
-	Length      int           // of random inputs, in events or bytes; 0 is self-tuned
+	Target      process.Target
+	Folder      *folder.Folder // for everything that the campaign keeps
+	Testdata    string         // directory for failing inputs in go test's format, "" for none
+	Time        time.Duration  // of the search, and a few seconds more for minimizing; 0 is no limit
+	Execs       uint64         // runs of all workers together; 0 is no limit
+	Events      uint64         // of schedules that they play together, to the end of a run; 0 is no limit
+	Length      int            // of random inputs, in events or bytes; 0 is self-tuned
 	Seed        uint64
 	Workers     int
 	Feedback    []string             // channels out of edges, set, max, bins, archive, and pairs; for AFL those of package runtime/tool/afl, nil for the default
@@ -38,11 +40,11 @@ type Config struct {
 	Timeout     time.Duration        // of one run; 0 is none
 	KeepGoing   bool                 // go on after a failure
 	Which       wire.Which           // failures count; the search skips the others
-	Known       []*Known             // scenarios of a cluster whose causes do not count
+	Known       known.Bugs           // scenarios of a cluster whose causes do not count
 	Shrink      time.Duration        // for shrinking each failure and finding its cause; 0 is no limit
 	AFL         *AFL                 // searches instead of the target's own engine if it is not nil
 
-	// KnownPatterns are the alternatives of Which.Known, as the user has given them; see [Progress.Unmatched].
+	// KnownPatterns are the alternatives of Which.Known, as the user has given them; see [progress.Progress.Unmatched].
 	KnownPatterns []string
 
 	// Near is a scenario of a cluster, or nil. The search then tries only edits of it.
@@ -57,7 +59,7 @@ type Config struct {
 	// AsBytes searches a harness of nodes as bytes, which Feedback guides; for measurements.
 	AsBytes bool
 
-	// TestTriggers lets a search of nodes end with experiments on which triggers its failures need; see [Need].
+	// TestTriggers lets a search of nodes end with experiments on which triggers its failures need; see [advice.Need].
 	TestTriggers bool
 
 	Without string // the mutators that the search of a cluster or of nodes leaves out, as in "gaps,sites"; for measurements
@@ -65,9 +67,6 @@ type Config struct {
 	AtOnce        bool // guide from the first run on
 	Unminimized   bool // failures stay as they were found, and are told apart by keys and messages alone
 	Shard, Shards int  // this campaign is one of several, counted from 1, that share a corpus; 0 if it is alone
-
-	// Deprecated: Unmuted has no effect.
-	Unmuted bool
 
 	// NoScenarios keeps the scenarios of failures out of testdata. The user reads known bugs from there,
 	// and the next search would take what this one has found for one of them.
@@ -89,20 +88,20 @@ type Config struct {
 
 	// Stored are earlier failures of a cluster that are kept elsewhere. Like those of the directory,
 	// they keep their names.
-	Stored []*Failure
+	Stored []*folder.Failure
 
 	// MayShrink reports whether this campaign is to minimize a failure that it has recorded; another
 	// one may have claimed it. Nil is always. It is called on another goroutine, and may block.
-	MayShrink func(context.Context, *Failure) bool
+	MayShrink func(context.Context, *folder.Failure) bool
 
 	// These functions are called during the campaign. Each may be nil.
 	Received  func(wire.Message)       // with messages of workers; Spent is the sum over the processes of the worker
-	Progress  func(Progress)           // about once a second and at the end
+	Progress  func(progress.Progress)  // about once a second and at the end
 	Reached   func(*wire.MutantReach)  // in a build with mutants, none of which is on
-	Suspected func(*Failure)           // when a failure has been saved, before it is confirmed
-	Failed    func(*Failure)           // when it has been confirmed and recorded
-	Minimized func(*Failure)           // when it has been minimized, or the campaign ends before
-	Updated   func(*Failure)           // after that, when a cluster's has got a symptom or a better scenario
+	Suspected func(*folder.Failure)    // when a failure has been saved, before it is confirmed
+	Failed    func(*folder.Failure)    // when it has been confirmed and recorded
+	Minimized func(*folder.Failure)    // when it has been minimized, or the campaign ends before
+	Updated   func(*folder.Failure)    // after that, when a cluster's has got a symptom or a better scenario
 	Logf      func(f string, a ...any) // with everything else
 
 	// Source returns the text of a file that the position of an edge names. It may be nil.
@@ -114,29 +113,23 @@ type Config struct {
 
 // Result is the end of a campaign.
 type Result struct {
-	Progress
-	Why         *Why       // nil with AFL
-	Found       []*Failure // in the order in which they were found, without those that are symptoms of another
-	Evaluations Evaluations
+	progress.Progress
+	Why         *advice.Why       // nil with AFL
+	Found       []*folder.Failure // in the order in which they were found, without those that are symptoms of another
+	Evaluations progress.Evaluations
 	Interrupted bool
 }
 
-// DefaultTimeout is the timeout of a run if the user sets none.
-const DefaultTimeout = 10 * time.Second
-
 // DefaultShrink is the time for shrinking a failure if the user sets none.
 const DefaultShrink = 2 * time.Minute
-
-// DefaultMemLimit is the memory of a process if the user sets no limit.
-const DefaultMemLimit = 2 << 30
 
 // Run runs a campaign, from the seeds to the minimized failure. When ctx ends, it
 // stops in order. An error means that the search could not go on. The directory and the
 // result have what it had found until then.
 func Run(ctx context.Context, c Config) (*Result, error) {
 	c.fill()
-	c.Target.meter = newMeter()
-	d, err := c.Target.describe(ctx, c.Timeout, c.Without)
+	c.Target.Meter = meter.New()
+	d, err := c.Target.DescribeWithout(ctx, c.Timeout, c.Without)
 	if err != nil {
 		return nil, err
 	}
@@ -149,11 +142,11 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if err := c.fit(ctx, d); err != nil {
 		return nil, err
 	}
-	if err := c.studyKnown(forTask(ctx, wire.TaskExamine), d); err != nil {
+	if err := c.studyKnown(meter.WithTask(ctx, wire.TaskExamine), d); err != nil {
 		return nil, err
 	}
 	c.chooseSteering(d)
-	if err := c.Folder.describe(); err != nil {
+	if err := c.Folder.WriteInfo(); err != nil {
 		return nil, err
 	}
 	c.readCommitted(d)
@@ -163,21 +156,24 @@ func Run(ctx context.Context, c Config) (*Result, error) {
 	if err := c.seed(d); err != nil {
 		return nil, err
 	}
-	stats, err := openLog(c.Folder.statistics())
+	stats, err := folder.OpenLog(c.Folder.StatsFile())
 	if err != nil {
 		return nil, err
 	}
 	defer stats.Close()
-	covered, err := newCoverage(c, d)
+	covered, err := coverage.New(coverage.Config{
+		Folder: c.Folder, Binary: c.Target.Binary, Edges: c.Edges, Code: c.Code, Fingerprint: c.Fingerprint,
+		Goal: c.Goal, Workers: c.Workers, Observed: c.AFL != nil, Logf: c.Logf,
+	}, d)
 	if err != nil {
 		return nil, err
 	}
 	s, err := newSearch(c, d, stats, covered)
 	if err != nil {
-		return nil, errors.Join(err, covered.close())
+		return nil, errors.Join(err, covered.Close())
 	}
 	r, err := s.run(ctx)
-	return r, errors.Join(err, covered.close())
+	return r, errors.Join(err, covered.Close())
 }
 
 // RunInTemp is like [Run] in a directory that lasts as long as the campaign.
@@ -187,7 +183,7 @@ func RunInTemp(ctx context.Context, c Config) (_ *Result, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, temp.Remove()) }()
-	if c.Folder, err = Open(temp.Dir, "", Info{Target: c.Target.Name, Dir: c.Target.Dir}); err != nil {
+	if c.Folder, err = folder.Open(temp.Dir, "", folder.Info{Target: c.Target.Name, Dir: c.Target.Dir}); err != nil {
 		return nil, err
 	}
 	defer c.Folder.Close() // it only releases the lock
@@ -220,78 +216,15 @@ func orNothing[T any](f *func(T)) {
 	}
 }
 
-// checkGoal returns an error if nothing in the target has the goal.
-func (c *Config) checkGoal(d *wire.Description) error {
-	known := make(map[string]bool)
-	for _, a := range d.Annotations {
-		known[a.Goal] = true
-	}
-	for _, i := range d.Items {
-		known[i.Goal] = true
-	}
-	if known[c.Goal] || c.Goal == "" {
-		return nil
-	}
-	delete(known, "")
-	if len(known) == 0 {
-		return fmt.Errorf("goal %s: no annotation has a goal (give some the clause goal %s)", c.Goal, c.Goal)
-	}
-	return fmt.Errorf("goal %s: no annotation has it (there are %s)", c.Goal, strings.Join(slices.Sorted(maps.Keys(known)), ", "))
-}
+// goesOn reports whether the workers search on after a failing run.
+func (c *Config) goesOn() bool { return c.KeepGoing || c.Known.StillFail() }
 
-// seed counts the corpus, and adds the files in corpus/ and the target's seeds. Every
-// campaign runs the seeds, even one that ended a process of an earlier campaign.
-func (c *Config) seed(d *wire.Description) error {
-	in, bad, err := c.Folder.takeIn()
-	if err != nil {
-		return err
+// IsKnown reports whether a failing run of the target, which d describes, has the cause of one of the known scenarios.
+// It makes a few runs with r.
+func (c Config) IsKnown(ctx context.Context, r *process.Runner, d *wire.Description, o wire.Outcome) (bool, error) {
+	c.fill()
+	if err := c.studyKnown(ctx, d); err != nil {
+		return false, err
 	}
-	n, more, err := c.Folder.inspect()
-	if err != nil {
-		return err
-	}
-	for _, b := range append(bad, more...) {
-		c.Logf("%v; the search continues without it", b)
-	}
-	switch {
-	case n == 1:
-		c.Logf("resuming: 1 corpus entry, which an earlier search has kept")
-	case n > 0 && d.Random > 0 && c.AFL == nil:
-		c.Logf("resuming: %d corpus entries, which are scenarios that earlier searches have kept", n)
-	case n > 0:
-		c.Logf("resuming: %d corpus entries are run first", n)
-	}
-	seeds := c.Inputs
-	if !c.NoSeeds {
-		seeds = slices.Concat(d.Seeds, seeds)
-	}
-	for _, seed := range seeds {
-		if len(seed) > wire.MaxInput {
-			return &TargetError{What: fmt.Sprintf("a seed of %d bytes: the longest input is %d", len(seed), wire.MaxInput)}
-		}
-		if err := in.force(seed); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// openLog opens a file to append lines to. If a killed campaign left half a line, it
-// ends that first.
-func openLog(path string) (*os.File, error) {
-	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o644)
-	if err != nil {
-		return nil, err
-	}
-	end, err := f.Seek(0, io.SeekEnd)
-	if err == nil && end > 0 {
-		last := make([]byte, 1)
-		if _, err = f.ReadAt(last, end-1); err == nil && last[0] != '\n' {
-			_, err = f.WriteString("\n")
-		}
-	}
-	if err != nil {
-		return nil, errors.Join(err, f.Close())
-	}
-	return f, nil
+	return c.Known.Explain(ctx, r, d, o)
 }

@@ -13,6 +13,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/testseed"
 	"github.com/ijongo/ijongo/internal/base/testslow"
@@ -27,18 +30,18 @@ func config(t *testing.T, how string) (Config, *news) {
 	t.Setenv(behaviour, how)
 	n := new(news)
 	return Config{
-		Target: Target{Binary: os.Args[0], Dir: t.TempDir(), Name: "FuzzTarget"},
+		Target: process.Target{Binary: os.Args[0], Dir: t.TempDir(), Name: "FuzzTarget"},
 		Folder: open(t, t.TempDir()),
 		Execs:  5000, Seed: testseed.Of(1), Workers: 1, Timeout: 30 * time.Second,
 		Logf: n.add,
 	}, n
 }
 
-var info = Info{Target: "FuzzTarget", Package: "example.com/p"}
+var info = folder.Info{Target: "FuzzTarget", Package: "example.com/p"}
 
-func open(t *testing.T, dir string) *Folder {
+func open(t *testing.T, dir string) *folder.Folder {
 	t.Helper()
-	f, err := Open(dir, "", info)
+	f, err := folder.Open(dir, "", info)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -94,7 +97,7 @@ func TestNothingFound(t *testing.T) {
 	if len(r.Found) != 0 || r.Runs != c.Execs || r.Corpus == 0 {
 		t.Errorf("found %v in %d runs, corpus %d", r.Found, r.Runs, r.Corpus)
 	}
-	if want := (Best{"max", "term", "5000"}); len(r.Best) != 1 || r.Best[0] != want {
+	if want := (progress.Best{"max", "term", "5000"}); len(r.Best) != 1 || r.Best[0] != want {
 		t.Errorf("best = %v, want %v", r.Best, want)
 	}
 }
@@ -176,7 +179,7 @@ func TestFailures(t *testing.T) {
 			}
 			contains(t, "key", f.Key, strings.TrimSuffix(tt.key, "."))
 			contains(t, "text", f.Text, tt.text)
-			saved, err := LoadFailures(c.Folder.Dir)
+			saved, err := folder.LoadFailures(c.Folder.Dir)
 			if err != nil || len(saved) != 1 || saved[0].Key != f.Key || string(saved[0].Input) != "X" {
 				t.Errorf("saved %v, %v", saved, err)
 			}
@@ -355,7 +358,7 @@ func TestFolderErrors(t *testing.T) {
 			if err := os.WriteFile(filepath.Join(dir, "campaign.json"), []byte(tt.info), 0o644); err != nil {
 				t.Fatal(err)
 			}
-			_, err := Open(dir, "", info)
+			_, err := folder.Open(dir, "", info)
 			if err == nil {
 				t.Fatal("no error")
 			}
@@ -366,11 +369,11 @@ func TestFolderErrors(t *testing.T) {
 
 func TestFolderIsLocked(t *testing.T) {
 	dir := t.TempDir()
-	f, err := Open(dir, "", info)
+	f, err := folder.Open(dir, "", info)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Open(dir, "", info); !errors.Is(err, ErrLocked) {
+	if _, err := folder.Open(dir, "", info); !errors.Is(err, folder.ErrLocked) {
 		t.Errorf("err = %v, want ErrLocked", err)
 	}
 	if err := f.Close(); err != nil {
@@ -384,7 +387,7 @@ func TestInterrupt(t *testing.T) {
 	c, _ := config(t, "")
 	c.Execs = 0
 	ctx, cancel := context.WithCancel(context.Background())
-	c.Progress = func(p Progress) {
+	c.Progress = func(p progress.Progress) {
 		if p.Runs > 0 {
 			cancel()
 		}
@@ -393,7 +396,7 @@ func TestInterrupt(t *testing.T) {
 	if err != nil || !r.Interrupted {
 		t.Fatalf("interrupted %v, %v", r.Interrupted, err)
 	}
-	if n, bad, err := c.Folder.inspect(); n != r.Corpus || len(bad) > 0 || err != nil {
+	if n, bad, err := c.Folder.AddSeeds(nil); n != r.Corpus || len(bad) > 0 || err != nil {
 		t.Errorf("%d entries on disk, %d counted, bad %v, %v", n, r.Corpus, bad, err)
 	}
 }
@@ -451,43 +454,4 @@ func TestCampaignToKill(t *testing.T) {
 	c, _ := config(t, "")
 	c.Folder, c.Execs = open(t, dir), 0
 	mustRun(t, c)
-}
-
-func TestRunnerTimeline(t *testing.T) {
-	r := runner(t, "fails")
-	o, err := r.Run(context.Background(), []byte("AXB"), true)
-	if err != nil || o.Key != "Leader completeness!" || strings.Join(o.Timeline, " ") != "A X B" {
-		t.Errorf("outcome %+v, %v", o, err)
-	}
-	ctx, cancel := context.WithCancel(context.Background())
-	cancel()
-	if _, err := r.Run(ctx, nil, false); !errors.Is(err, context.Canceled) {
-		t.Errorf("err = %v, want canceled", err)
-	}
-}
-
-// A process that dies takes its timeline along; up to the event before, it is
-// played again.
-func TestTimelineOfDeath(t *testing.T) {
-	r := runner(t, "exits")
-	o, err := Replay(context.Background(), r, []byte("ABCDXEF"), &wire.Description{Layout: wire.Layout{Record: 1}})
-	if err != nil || o.Fault != wire.Exit || strings.Join(o.Timeline, " ") != "A B C D" {
-		t.Errorf("outcome %+v, %v", o, err)
-	}
-}
-
-func TestRepeat(t *testing.T) {
-	r := runner(t, "fails every other time")
-	all, err := Repeat(context.Background(), r, []byte("X"), "", 10, false)
-	if err != nil || all.Hits != 5 || all.First.Key != "coin" {
-		t.Errorf("%+v, %v", all, err)
-	}
-}
-
-func runner(t *testing.T, how string) *Runner {
-	t.Helper()
-	c, _ := config(t, how)
-	r := NewRunner(c.Target, time.Minute)
-	t.Cleanup(r.Fresh)
-	return r
 }

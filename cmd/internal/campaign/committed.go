@@ -4,13 +4,18 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"crypto/sha256"
+	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/quote"
+	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -34,16 +39,16 @@ func (c *Config) readCommitted(d *wire.Description) {
 	}
 	all, unread := judge.Committed(c.Target.Dir, c.Target.Name)
 	c.unread = unread
-	dir := ScenarioDir(c.Target.Dir, c.Target.Name)
+	dir := judge.Scenarios.Dir(c.Target.Dir, c.Target.Name)
 	for _, err := range unread {
 		c.Logf("cannot read a scenario: %s", quote.Line(strings.Replace(err.Error(), dir, quote.ShortPath(dir), 1)))
 	}
 	for _, f := range all {
-		if c.isKnownScenario(f.Scenario) {
+		if c.Known.HasScenario(f.Scenario) {
 			continue
 		}
 		switch {
-		case !statesAll(f.Scenario, c.Folder.info.Set):
+		case !statesAll(f.Scenario, c.Folder.Info.Set):
 			c.noteUnjudged(f, "-set asks for other settings")
 		case !canJudge(f.Build, c.ownBuild()) || !c.Target.HasValues(f.Build.Env):
 			c.noteUnjudged(f, "it needs other flags or variables")
@@ -68,7 +73,7 @@ func (c *Config) noteUnjudged(f *judge.Scenario, why string) {
 // ownBuild returns the flags that the campaign writes into its scenarios.
 func (c *Config) ownBuild() scenario.Build {
 	var own scenario.Scenario
-	c.Folder.info.Stamp(&own, c.Target.Dir, wire.Outcome{})
+	c.Folder.Info.Stamp(&own, c.Target.Dir, wire.Outcome{})
 	return own.Build
 }
 
@@ -83,7 +88,7 @@ func canJudge(stored, own scenario.Build) bool {
 }
 
 // sameBuild reports whether the flags that are stored in a scenario equal the campaign's own flags. A scenario
-// without -known or -tags inherits that flag from the campaign. [Target.HasValues] compares the variables.
+// without -known or -tags inherits that flag from the campaign. [process.Target.HasValues] compares the variables.
 func sameBuild(stored, own scenario.Build) bool {
 	stored.Known = cmp.Or(stored.Known, own.Known)
 	stored.Env, stored.Unset = own.Env, own.Unset
@@ -93,7 +98,7 @@ func sameBuild(stored, own scenario.Build) bool {
 
 // judgeCommitted judges the scenarios in testdata until one fails.
 func (s *search) judgeCommitted(ctx context.Context) error {
-	defer s.triage.runner.Fresh()
+	defer s.triage.Runner.Fresh()
 	for _, f := range s.scenarios {
 		err := s.judgeScenario(ctx, f)
 		if ctx.Err() != nil {
@@ -109,7 +114,7 @@ func (s *search) judgeCommitted(ctx context.Context) error {
 
 // judgeScenario judges one scenario. A verdict takes many runs, so a first run shows whether they can be skipped.
 func (s *search) judgeScenario(ctx context.Context, f *judge.Scenario) error {
-	defer s.triage.runner.withhold(f.Build.Unset)()
+	defer s.triage.Runner.Withhold(f.Build.Unset)()
 	j := s.judge()
 	first, err := j.Run(ctx, f.Format(), false)
 	if err != nil {
@@ -186,7 +191,43 @@ func (s *search) reportCommitted(ctx context.Context) error {
 	if s.failing == nil || len(s.found) > 0 {
 		return nil
 	}
-	defer s.triage.runner.Fresh()
-	defer s.triage.runner.withhold(s.failing.Build.Unset)()
+	defer s.triage.Runner.Fresh()
+	defer s.triage.Runner.Withhold(s.failing.Build.Unset)()
 	return s.reportScenario(context.WithoutCancel(ctx), judge.Scenarios.Name(s.failing.Path), s.failing.Path, s.failing.run)
+}
+
+// A passFile records that a scenario in testdata has passed, so that the next search need not judge it again.
+// The zero passFile is never current, and writing it does nothing.
+type passFile struct {
+	path string
+	sum  string // the content: a hash of everything that the verdict depends on
+}
+
+// passFileOf returns the passFile for a scenario, given its first run. It returns the zero value if that run has
+// failed or does not identify its build.
+func (s *search) passFileOf(f *judge.Scenario, first wire.Outcome) passFile {
+	if first.Fault != wire.OK || first.Played == nil || first.Played.Build == "" {
+		return passFile{}
+	}
+	inputs := fmt.Appendf(f.Format(), "%q %q %q %v", first.Played.Build, s.Code, folder.Version(), s.Timeout)
+	return passFile{
+		path: filepath.Join(s.Folder.Dir, "passed", judge.Scenarios.Name(f.Path)),
+		sum:  fmt.Sprintf("%x\n", sha256.Sum256(inputs)),
+	}
+}
+
+// isCurrent reports whether an earlier search has written the file with the same hash.
+func (p passFile) isCurrent() bool {
+	text, err := os.ReadFile(p.path) // after any error the scenario is judged again
+	return err == nil && string(text) == p.sum
+}
+
+func (p passFile) write() error {
+	if p == (passFile{}) {
+		return nil
+	}
+	if err := os.MkdirAll(filepath.Dir(p.path), 0o755); err != nil {
+		return err
+	}
+	return wholefile.Write(p.path, []byte(p.sum), 0o644)
 }

@@ -177,7 +177,7 @@ func TestTheManifestIsThatOfTheTarget(t *testing.T) {
 func TestInputsOfAnotherProgram(t *testing.T) {
 	c, _ := covering(t, "")
 	mustRun(t, c)
-	path := c.Folder.covering()
+	path := c.Folder.CoveringFile()
 	if err := cover.WriteInputs(path, "another", []cover.Input{{Name: "x", Bins: []int{1 << 20}}}); err != nil {
 		t.Fatal(err)
 	}

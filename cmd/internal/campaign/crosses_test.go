@@ -43,7 +43,7 @@ func TestCrossesAddUp(t *testing.T) {
 			t.Errorf("the progress has the crosses %v and %d wanted bins", r.Crosses, r.Wanted)
 		}
 	}
-	log, err := os.ReadFile(c.Folder.statistics())
+	log, err := os.ReadFile(c.Folder.StatsFile())
 	if err != nil || !strings.Contains(string(log), `"GivenUp":1`) || strings.Contains(string(log), `"hard"`) {
 		t.Errorf("want totals and no bins, got %v and\n%s", err, log)
 	}

@@ -3,7 +3,10 @@ package campaign
 import (
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/advice"
 	"github.com/ijongo/ijongo/cmd/internal/campaign/afl"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/refine"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -11,9 +14,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// An event is a message to the search from a worker, the observer or the refiner. Each of these has its own
-// goroutine, and sends events instead of changing the state of the search.
-type event interface{ isEvent() }
+// An event is a message to the search from a worker, the observer, the triage or the refiner. Each of these has its
+// own goroutine, and sends events instead of changing the state of the search.
+type event = any
 
 // A worker sends these events while its process searches.
 type (
@@ -104,51 +107,11 @@ type (
 	observerEnded struct{ err error }
 )
 
-// The refiner sends these events.
-type (
-	// failureFound carries a failure that has the key of an earlier failure, and another cause.
-	failureFound struct{ failure *Failure }
+// suspectDecided carries a suspect back from the triage, with its failure or the reason why it has none.
+type suspectDecided struct{ triage.Suspect }
 
-	// failureMinimized carries a failure that is ready to be reported.
-	failureMinimized struct{ failure *Failure }
-
-	// failureUpdated carries a failure that has changed since it was reported.
-	failureUpdated struct{ failure *Failure }
-
-	// runExamined says what has become of a failing run that is not a new failure.
-	runExamined struct {
-		ascribed *Ascription // nil if the cause of the run was not found
-		aside    *wire.Aside // nil if the run has the cause of a reported failure
-
-		hasPassed bool // the run has ended at a known failure, and has now got through its other checks
-	}
-
-	// jobEnded says that the refiner is ready for its next job.
-	jobEnded struct{ err error }
-)
-
-func (costReported) isEvent()      {}
-func (statsReported) isEvent()     {}
-func (inputKept) isEvent()         {}
-func (inputCovered) isEvent()      {}
-func (coverageGained) isEvent()    {}
-func (crossesChanged) isEvent()    {}
-func (mutantsReached) isEvent()    {}
-func (runFailed) isEvent()         {}
-func (runsSetAside) isEvent()      {}
-func (processEnded) isEvent()      {}
-func (processDied) isEvent()       {}
-func (processRenewed) isEvent()    {}
-func (instanceRestarted) isEvent() {}
-func (workerNote) isEvent()        {}
-func (workerEnded) isEvent()       {}
-func (inputObserved) isEvent()     {}
-func (observerEnded) isEvent()     {}
-func (failureFound) isEvent()      {}
-func (failureMinimized) isEvent()  {}
-func (failureUpdated) isEvent()    {}
-func (runExamined) isEvent()       {}
-func (jobEnded) isEvent()          {}
+// jobEnded says that the refiner is ready for its next job. Package refine has its other events.
+type jobEnded struct{ err error }
 
 // receive applies an event to the state of the search.
 func (s *search) receive(e event) {
@@ -161,15 +124,15 @@ func (s *search) receive(e event) {
 		s.tally.found(e.worker, e.find)
 	case inputCovered:
 		s.tally.ran(e.worker, e.covered.Runs)
-		s.fail(s.cover.receive(e.covered, time.Since(s.tally.begin)))
+		s.fail(s.cover.Receive(e.covered, time.Since(s.tally.begin)))
 	case coverageGained:
 		s.receiveGain(e.worker, e.gain)
 	case crossesChanged:
-		s.cover.receiveCrosses(e.crosses)
+		s.cover.ReceiveCrosses(e.crosses)
 	case mutantsReached:
 		s.Reached(e.reach)
 	case runFailed:
-		s.addSuspect(suspect{Outcome: e.outcome, foundIn: e.number}, compareByCause)
+		s.addSuspect(triage.Suspect{Outcome: e.outcome, FoundIn: e.number}, compareByCause)
 	case runsSetAside:
 		s.notePatterns(e.aside)
 		s.examineOrSetAside(e.aside)
@@ -177,7 +140,7 @@ func (s *search) receive(e event) {
 	case processEnded:
 		s.receiveProcessEnd(e)
 	case processDied:
-		s.addSuspect(suspect{Outcome: e.outcome, foundIn: e.number, died: true, causes: e.causes, stop: e.stop}, compareByKey)
+		s.addSuspect(triage.Suspect{Outcome: e.outcome, FoundIn: e.number, Died: true, Causes: e.causes, Stop: e.stop}, compareByKey)
 	case processRenewed:
 		s.receiveRenewal(e)
 	case instanceRestarted:
@@ -188,30 +151,32 @@ func (s *search) receive(e event) {
 		s.receiveWorkerEnd(e)
 
 	case inputObserved:
-		s.receiveObserved(e)
+		s.fail(s.cover.Observed(e.first, e.readings, time.Since(s.tally.begin)))
 	case observerEnded:
 		s.watching = false
 		s.fail(e.err)
 
-	case failureFound:
-		s.seen[e.failure.Key] = true
-		s.addFailure(e.failure)
-	case failureMinimized:
-		s.replace(e.failure)
-		s.Minimized(e.failure)
-	case failureUpdated:
-		s.replace(e.failure)
-		s.Updated(e.failure)
-	case runExamined:
+	case suspectDecided:
+		s.confirmed(e.Suspect)
+	case refine.Found:
+		s.seen[e.Failure.Key] = true
+		s.addFailure(e.Failure)
+	case refine.Minimized:
+		s.replace(e.Failure)
+		s.Minimized(e.Failure)
+	case refine.Updated:
+		s.replace(e.Failure)
+		s.Updated(e.Failure)
+	case refine.Examined:
 		s.receiveExamined(e)
 	case jobEnded:
 		s.jobs.refining = false
-		s.fail(unlessCanceled(e.err))
+		s.fail(refine.UnlessCanceled(e.err))
 	}
 }
 
 func (s *search) receiveStats(e statsReported) {
-	s.cover.forgot(e.stats.Forgotten)
+	s.cover.Forgot(e.stats.Forgotten)
 	skippedAll := e.stats.Done && e.stats.Untested
 	if skippedAll && e.worker == 0 { // one warning is enough
 		s.Logf("the fuzz function has skipped all %s of a worker (add an input that it accepts with f.Add)", plural.Of(e.stats.Execs, "run"))
@@ -222,7 +187,7 @@ func (s *search) receiveStats(e statsReported) {
 
 func (s *search) receiveProcessEnd(e processEnded) {
 	s.tally.ended(e.worker, e.runs)
-	s.cover.ended(e.worker)
+	s.cover.Ended(e.worker)
 	if e.unfinished {
 		s.tally.past.Count(verdict.Untold, false)
 	}
@@ -245,25 +210,27 @@ func (s *search) receiveWorkerEnd(e workerEnded) {
 	s.fail(s.addPending()) // the last instance of AFL++ may have left crashes
 }
 
-func (s *search) receiveObserved(e inputObserved) {
-	s.cover.watched++
-	if e.first != nil {
-		s.fail(s.cover.receive(e.first, time.Since(s.tally.begin)))
+func (s *search) receiveExamined(e refine.Examined) {
+	if e.Ascribed != nil {
+		s.jobs.ascribe(*e.Ascribed)
 	}
-	for _, r := range e.readings {
-		s.cover.profile.AddReading(r)
+	if e.Aside != nil {
+		s.setAside(*e.Aside)
+	}
+	if e.HasPassed { // addSuspect has counted it as unfinished
+		s.tally.past.Silent--
+		s.tally.past.Unfinished--
 	}
 }
 
-func (s *search) receiveExamined(e runExamined) {
-	if e.ascribed != nil {
-		s.jobs.ascribe(*e.ascribed)
+func (s *search) receiveGain(worker int, g *wire.Gain) {
+	s.tally.ran(worker, g.Runs)
+	// The annotations that have led to this run get credit in the report of -why, but only for new bins and edges.
+	// If new values counted, every //ijon:set would seem useful for its own values.
+	if s.cover.ReceiveGain(g, s.tally.runs(), time.Since(s.tally.begin)) {
+		s.tally.credit(advice.Credit(s.desc, g.Causes, wire.Yield{Gained: 1}))
 	}
-	if e.aside != nil {
-		s.setAside(*e.aside)
-	}
-	if e.hasPassed { // addSuspect has counted it as unfinished
-		s.tally.past.Silent--
-		s.tally.past.Unfinished--
+	for _, r := range g.Readings {
+		s.tally.noteRecord(&r)
 	}
 }

@@ -26,7 +26,7 @@ func TestFullDisk(t *testing.T) {
 		t.Fatal("no error")
 	}
 	contains(t, "error", err.Error(), dir, "no space left on device", "start again to resume")
-	kept, bad, err := c.Folder.inspect()
+	kept, bad, err := c.Folder.AddSeeds(nil)
 	if err != nil || len(bad) > 0 || kept == 0 {
 		t.Fatalf("%d entries, bad %v, %v", kept, bad, err)
 	}

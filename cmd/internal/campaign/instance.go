@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/afl"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/posix"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
@@ -95,7 +97,7 @@ func (i *instance) died(p *aflProcess, runs uint64) error {
 		i.idle = 1
 	}
 	status, ok := p.cmd.ProcessState.Sys().(syscall.WaitStatus)
-	if ok && status.Signaled() && i.idle < maxIdleDeaths {
+	if ok && status.Signaled() && i.idle < process.MaxIdleDeaths {
 		return nil
 	}
 	printed := afl.Plain(p.output.String())
@@ -106,7 +108,7 @@ func (i *instance) died(p *aflProcess, runs uint64) error {
 	if advice := afl.Advice(printed); advice != "" {
 		what += "; " + advice
 	}
-	return &TargetError{what, afl.LastLines(printed)}
+	return &process.TargetError{What: what, Output: afl.LastLines(printed)}
 }
 
 // An aflProcess is a running afl-fuzz.
@@ -114,7 +116,7 @@ type aflProcess struct {
 	name   string
 	dir    string // its directory
 	cmd    *exec.Cmd
-	output output
+	output process.Output
 	tally  *afl.Tally
 	before afl.Stats // of earlier sessions in the directory
 	ended  chan struct{}
@@ -125,7 +127,7 @@ type aflProcess struct {
 }
 
 func (i *instance) launch() (*aflProcess, error) {
-	p := &aflProcess{name: i.Folder.instance(i.index), ended: make(chan struct{})}
+	p := &aflProcess{name: i.Folder.InstanceName(i.index), ended: make(chan struct{})}
 	p.dir = filepath.Join(i.Folder.Dir, p.name)
 	setup := i.setup(p.name)
 	goesOn, err := prepareInstance(p.dir, setup.Version)
@@ -149,8 +151,8 @@ func (i *instance) launch() (*aflProcess, error) {
 	p.cmd.Dir = i.Target.Dir
 	p.cmd.Env = setup.Env(append(os.Environ(), i.Target.Env...))
 	p.cmd.Stdout, p.cmd.Stderr = &p.output, &p.output
-	p.cmd.SysProcAttr = attributes(syscall.SIGTERM) // so that it releases its shared memory and ends its target
-	p.cmd.WaitDelay = grace                         // for processes that it started
+	p.cmd.SysProcAttr = process.Attributes(syscall.SIGTERM) // so that it releases its shared memory and ends its target
+	p.cmd.WaitDelay = process.Grace                         // for processes that it started
 	if err := p.cmd.Start(); err != nil {
 		return nil, errors.Join(fmt.Errorf("cannot start afl-fuzz: %w", err), p.tally.Close())
 	}
@@ -165,10 +167,10 @@ func (i *instance) launch() (*aflProcess, error) {
 func (i *instance) setup(name string) *afl.Instance {
 	t := i.Target
 	return &afl.Instance{
-		Version: i.AFL.Tool.Version, Name: name, Number: i.index, Sync: i.Folder.Dir, Seeds: i.Folder.aflSeeds(), Seed: i.Seed + uint64(i.index), Timeout: i.Timeout,
+		Version: i.AFL.Tool.Version, Name: name, Number: i.index, Sync: i.Folder.Dir, Seeds: i.Folder.AFLSeedsDir(), Seed: i.Seed + uint64(i.index), Timeout: i.Timeout,
 		Target:     t.Command(),
 		Dictionary: i.AFL.Dictionary, Mutator: i.AFL.Mutator, Records: i.desc.Record > 0,
-		Feedback: i.Feedback, Goal: i.Goal, MemLimit: t.MemLimit, Tally: filepath.Join(i.Folder.aflDir(), name+".tally"),
+		Feedback: i.Feedback, Goal: i.Goal, MemLimit: t.MemLimit, Tally: filepath.Join(i.Folder.AFLDir(), name+".tally"),
 	}
 }
 
@@ -200,7 +202,7 @@ func prepareInstance(dir, version string) (goesOn bool, err error) {
 func rotate(dir string) error {
 	files, err := os.ReadDir(dir)
 	if len(files) == 0 {
-		return ignoreMissing(err)
+		return folder.IgnoreMissing(err)
 	}
 	for n := 0; ; n++ {
 		to := fmt.Sprintf("%s.%d", dir, n)

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/afl"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -75,7 +76,7 @@ func TestWhatAFLFindsIsJudged(t *testing.T) {
 	c, _ := aflConfig(t, "knows words", "queue good, crash ABOOMB")
 	c.Execs, c.Testdata = 0, filepath.Join(t.TempDir(), "testdata")
 	r := mustRun(t, c)
-	if len(r.Found) != 1 || r.Found[0].Key != "boom" || string(r.Found[0].Input) != "BOOM" || string(r.Found[0].Original) != "ABOOMB" || r.Found[0].Runs != confirmRuns {
+	if len(r.Found) != 1 || r.Found[0].Key != "boom" || string(r.Found[0].Input) != "BOOM" || string(r.Found[0].Original) != "ABOOMB" || r.Found[0].Runs != 20 {
 		t.Fatalf("found %+v", r.Found)
 	}
 	if _, err := os.Stat(r.Found[0].GoFile); err != nil {
@@ -104,7 +105,7 @@ func TestTheLastFindsOfAFL(t *testing.T) {
 	}
 	name := corpus.Name([]byte("harmless"))
 	contains(t, "news", n.String(), "AFL says that it crashes, and it does not in 20 runs alone; no failure, the input is", name, "afl-fuzz afl0 has ended by itself")
-	aside, err := os.ReadDir(c.Folder.suspects())
+	aside, err := os.ReadDir(c.Folder.SuspectsDir())
 	if err != nil || len(aside) != 1 || aside[0].Name() != name {
 		t.Errorf("suspects %v, %v", aside, err)
 	}
@@ -154,7 +155,7 @@ func TestASeedThatFailsAFL(t *testing.T) {
 	if len(r.Found) != 1 || string(r.Found[0].Original) != "seed" {
 		t.Errorf("found %+v", r.Found)
 	}
-	begin, _, err := corpus.Load(c.Folder.aflSeeds())
+	begin, _, err := corpus.Load(c.Folder.AFLSeedsDir())
 	if err != nil || len(begin) != randomLengths*randomEach {
 		t.Errorf("%d inputs to begin with, %v", len(begin), err)
 	}
@@ -175,7 +176,7 @@ func TestAFLIsInterrupted(t *testing.T) {
 		names, _ := filepath.Glob(filepath.Join(c.Folder.Dir, "*", file)) // the pattern is good
 		return len(names)
 	}
-	c.Progress = func(p Progress) {
+	c.Progress = func(p progress.Progress) {
 		if p.Corpus > 0 && instancesWith("fuzzer_stats") == c.Workers {
 			cancel()
 		}
@@ -203,7 +204,7 @@ func TestCoverageOfAFL(t *testing.T) {
 	if r.Bins != 2 {
 		t.Errorf("%d bins", r.Bins)
 	}
-	p, err := cover.Read(c.Folder.coverage())
+	p, err := cover.Read(c.Folder.CoverageFile())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -211,7 +212,7 @@ func TestCoverageOfAFL(t *testing.T) {
 	for _, b := range p.Items[0].Bins {
 		if b.Hits > 0 {
 			hits[b.Name] = b.Hits
-			if data, err := os.ReadFile(filepath.Join(c.Folder.firstInputs(), b.First)); err != nil || string(data[:1]) != b.Name {
+			if data, err := os.ReadFile(filepath.Join(c.Folder.FirstInputsDir(), b.First)); err != nil || string(data[:1]) != b.Name {
 				t.Errorf("first input of %s: %q, %v", b.Name, data, err)
 			}
 		}

@@ -5,18 +5,14 @@ import (
 	"math/bits"
 	"slices"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
-
-// An Ascription counts the failing runs that have the cause of an earlier one.
-type Ascription struct {
-	To    string // the name of a failure, or the path of a known scenario
-	Known bool   `json:",omitempty"`
-	Runs  uint64
-}
 
 // Bounds of the runs of one key that wait to be examined.
 const (
@@ -28,11 +24,11 @@ const (
 
 // jobs is the queue of the refiner, and what has come of the runs in it.
 type jobs struct {
-	waiting  []suspect // by order
+	waiting  []triage.Suspect // by order
 	refining bool
 	heard    int            // suspects and runs
 	repeats  map[string]int // runs, by key
-	ascribed []Ascription
+	ascribed []progress.Ascription
 	symptoms map[string]bool // of the runs so far; see isNovel
 }
 
@@ -41,7 +37,7 @@ func (c *Config) byRuns() bool { return c.Time == 0 && (c.Execs > 0 || c.Events 
 
 // isRepeat reports whether a failing run is to be compared with what is known of its key.
 func (s *search) isRepeat(o *wire.Outcome) bool {
-	if !s.triage.apart || repro.Fatal(o.Fault) {
+	if !s.triage.Apart || repro.Fatal(o.Fault) {
 		return false
 	}
 	for key := range s.seen {
@@ -49,41 +45,41 @@ func (s *search) isRepeat(o *wire.Outcome) bool {
 			return true
 		}
 	}
-	return len(s.knownCauses(o.Key)) > 0
+	return len(s.Known.Causes(o.Key)) > 0
 }
 
 // examineOrSetAside takes runs that a worker has set aside. An excused one may have the cause of a known scenario.
 func (s *search) examineOrSetAside(a wire.Aside) {
-	if a.Class != wire.Excused || a.Example == nil || len(s.knownCauses(a.Key)) == 0 {
+	if a.Class != wire.Excused || a.Example == nil || len(s.Known.Causes(a.Key)) == 0 {
 		s.setAside(a)
 		return
 	}
 	s.jobs.heard++
-	s.addRepeat(suspect{order: s.jobs.heard, Outcome: a.Example.Outcome, excuse: a.Why})
+	s.addRepeat(triage.Suspect{Order: s.jobs.heard, Outcome: a.Example.Outcome, Excuse: a.Why})
 }
 
 // addRepeat queues a run, if there is room. In a search that is bounded by runs that does not depend
 // on how fast they are examined. A search can pass only if it examines every run that may have a known
 // cause, so there is more room for those.
-func (s *search) addRepeat(j suspect) {
+func (s *search) addRepeat(j triage.Suspect) {
 	key, n := j.Key, s.jobs.repeats[j.Key]
 	s.jobs.repeats[key]++
 	if n == 0 && !s.seen[key] { // no failure of the key has looked for earlier ones
-		earlier, err := s.triage.namesakes(&Failure{Name: nameOf(key, key), Key: key, former: j.Former})
+		earlier, err := s.triage.Namesakes(&folder.Failure{Name: folder.NameOf(key, key), Key: key, Former: j.Former})
 		s.fail(err)
-		s.addOthers(j.order, jobsFor(earlier, j.Input))
+		s.addOthers(j.Order, triage.JobsFor(earlier, j.Input))
 	}
 	room := n%(1<<bits.Len(uint(n/unthinned))) == 0
 	if !s.byRuns() {
 		room = s.jobs.runsOf(key) < poolSize
 	}
-	isNeeded := len(s.knownCauses(key)) > 0 && (s.byRuns() || len(s.found) == 0)
-	j.isNovel = s.jobs.isNovel(j.Outcome)
-	if !j.isNovel && (!room && !isNeeded || len(s.jobs.waiting) >= mostWaiting) {
-		s.setAside(j.left("while too many others waited to be examined"))
+	isNeeded := len(s.Known.Causes(key)) > 0 && (s.byRuns() || len(s.found) == 0)
+	j.IsNovel = s.jobs.isNovel(j.Outcome)
+	if !j.IsNovel && (!room && !isNeeded || len(s.jobs.waiting) >= mostWaiting) {
+		s.setAside(j.Left("while too many others waited to be examined"))
 		return
 	}
-	j.size, _ = Size(j.Input, s.triage.desc)
+	j.Size, _ = folder.Size(j.Input, s.triage.Description)
 	s.jobs.add(j)
 }
 
@@ -108,19 +104,17 @@ func (q *jobs) isNovel(o wire.Outcome) bool {
 // holdWorkers makes the workers wait while a search that may still pass finds failing runs faster than
 // it examines them. Otherwise many would be left when its time is over. They go on once examining has had its share.
 func (s *search) holdWorkers() {
-	held := len(s.found) == 0 && len(s.jobs.waiting) > s.Workers && !s.refiner.share.isSpent()
+	held := len(s.found) == 0 && len(s.jobs.waiting) > s.Workers && !s.refiner.HasSpentShare()
 	s.held.Store(held)
-	if p := s.refiner.runner.target.pace; p != nil {
-		p.awaited.Store(held)
-	}
+	s.refiner.SetAwaited(held)
 }
 
 // addOthers queues what is to be compared with a failure.
-func (s *search) addOthers(order int, others []suspect) {
+func (s *search) addOthers(order int, others []triage.Suspect) {
 	for _, j := range others {
-		switch j.order = order; {
-		case !s.triage.apart:
-		case j.stored != nil:
+		switch j.Order = order; {
+		case !s.triage.Apart:
+		case j.Stored != nil:
 			s.jobs.add(j)
 		default:
 			s.addRepeat(j)
@@ -128,9 +122,9 @@ func (s *search) addOthers(order int, others []suspect) {
 	}
 }
 
-func (q *jobs) add(j suspect) {
+func (q *jobs) add(j triage.Suspect) {
 	i := len(q.waiting)
-	for i > 0 && q.waiting[i-1].order > j.order {
+	for i > 0 && q.waiting[i-1].Order > j.Order {
 		i--
 	}
 	q.waiting = slices.Insert(q.waiting, i, j)
@@ -138,7 +132,7 @@ func (q *jobs) add(j suspect) {
 
 func (q *jobs) runsOf(key string) (n int) {
 	for _, j := range q.waiting {
-		if j.failure == nil && j.Key == key {
+		if j.Failure == nil && j.Key == key {
 			n++
 		}
 	}
@@ -148,11 +142,11 @@ func (q *jobs) runsOf(key string) (n int) {
 // waitingFailures counts the failures that wait for the refiner, and the suspects that are likely to join them.
 func (s *search) waitingFailures() int {
 	n := len(s.queue)
-	if s.busy {
+	if s.confirming != nil {
 		n++
 	}
 	for _, j := range s.jobs.waiting {
-		if j.failure != nil {
+		if j.Failure != nil {
 			n++
 		}
 	}
@@ -164,9 +158,9 @@ func (s *search) waitingFailures() int {
 // time, and is that of their arrival. A run waits for the confirmation of its key.
 func (s *search) nextJob() int {
 	q := &s.jobs
-	isFailure := func(j suspect) bool { return j.failure != nil }
-	isNovel := func(j suspect) bool { return j.isNovel }
-	isSpent := len(q.waiting) > 0 && !q.refining && s.refiner.share.isSpent()
+	isFailure := func(j triage.Suspect) bool { return j.Failure != nil }
+	isNovel := func(j triage.Suspect) bool { return j.IsNovel }
+	isSpent := len(q.waiting) > 0 && !q.refining && s.refiner.HasSpentShare()
 	switch {
 	case s.gone || s.err != nil || len(s.found) > 0 && !s.KeepGoing:
 		s.leaveRuns("and the search ended before that was examined")
@@ -179,7 +173,7 @@ func (s *search) nextJob() int {
 		return -1
 	case i == 0, i > 0 && (!repeatable || isSpent):
 		return i
-	case s.busy || len(s.queue) > 0:
+	case s.hasSuspects():
 		return -1
 	case isSpent:
 		return slices.IndexFunc(q.waiting, isNovel)
@@ -192,17 +186,17 @@ func (s *search) nextJob() int {
 // leaveRuns sets aside the runs that wait, and keeps only the failures.
 func (s *search) leaveRuns(why string) {
 	for _, j := range s.jobs.waiting {
-		if j.isRun() {
-			s.setAside(j.left(why))
+		if j.IsRun() {
+			s.setAside(j.Left(why))
 		}
 	}
-	s.jobs.waiting = slices.DeleteFunc(s.jobs.waiting, func(j suspect) bool { return j.failure == nil })
+	s.jobs.waiting = slices.DeleteFunc(s.jobs.waiting, func(j triage.Suspect) bool { return j.Failure == nil })
 }
 
 // shortest returns the index of the first of the shortest runs. A stored failure counts as empty.
 func (q *jobs) shortest() (i int) {
 	for n, j := range q.waiting {
-		if j.size < q.waiting[i].size {
+		if j.Size < q.waiting[i].Size {
 			i = n
 		}
 	}
@@ -210,15 +204,15 @@ func (q *jobs) shortest() (i int) {
 }
 
 // replace takes a later state of a failure.
-func (s *search) replace(f *Failure) {
-	i := slices.IndexFunc(s.found, func(old *Failure) bool { return old.Name == f.Name })
+func (s *search) replace(f *folder.Failure) {
+	i := slices.IndexFunc(s.found, func(old *folder.Failure) bool { return old.Name == f.Name })
 	s.found[i] = f
-	s.write(line{Type: "failure", Failure: f})
+	s.write(folder.Line{Type: "failure", Failure: f})
 }
 
 // ascribe counts a run.
-func (q *jobs) ascribe(a Ascription) {
-	i := slices.IndexFunc(q.ascribed, func(old Ascription) bool { return old.To == a.To && old.Known == a.Known })
+func (q *jobs) ascribe(a progress.Ascription) {
+	i := slices.IndexFunc(q.ascribed, func(old progress.Ascription) bool { return old.To == a.To && old.Known == a.Known })
 	if i < 0 {
 		i, q.ascribed = len(q.ascribed), append(q.ascribed, a)
 	}
@@ -226,9 +220,9 @@ func (q *jobs) ascribe(a Ascription) {
 }
 
 // show adds the counts of runs to a report.
-func (q *jobs) show(p *Progress) {
+func (q *jobs) show(p *progress.Progress) {
 	for _, j := range q.waiting {
-		if j.isRun() {
+		if j.IsRun() {
 			p.Unexamined++
 		}
 	}

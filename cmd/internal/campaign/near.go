@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"sort"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
@@ -20,7 +21,7 @@ import (
 // prepareNear gives the workers copies of the scenarios that they are to edit: that of Near, or else the
 // committed ones.
 func (c *Config) prepareNear(ctx context.Context, d *wire.Description) error {
-	dir := c.Folder.keptOwn("near")
+	dir := c.Folder.OwnKeptDir("near")
 	var files []*judge.Scenario
 	switch {
 	case c.Near != nil:
@@ -38,7 +39,7 @@ func (c *Config) prepareNear(ctx context.Context, d *wire.Description) error {
 	c.near = wire.NearConfig{Dir: dir, Only: c.Near != nil}
 	err := os.MkdirAll(dir, 0o755)
 	for _, f := range files {
-		name := judge.Scenarios.Name(f.Path) + ScenarioExt
+		name := judge.Scenarios.Name(f.Path) + judge.ScenarioExt
 		err = errors.Join(err, os.WriteFile(filepath.Join(dir, name), f.Scenario.Format(), 0o644))
 	}
 	return err
@@ -53,10 +54,10 @@ func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 		return f.Errorf(scenario.Pos{}, "-near is for clusters, and %s is a harness of nodes (ijongo replay -seeds N tries the scenario with other seeds)", c.Target.Name)
 	case !kind.Edits:
 		return f.Errorf(scenario.Pos{}, "%s is no simulated cluster (name a harness that calls cluster.Fuzz)", c.Target.Name)
-	case c.isKnownScenario(s):
+	case c.Known.HasScenario(s):
 		return f.Errorf(scenario.Pos{}, "the scenario is of a known bug and still fails, and so would most of its edits (name one that passes)")
 	}
-	r := NewRunner(c.Target, 2*c.Timeout)
+	r := process.NewRunner(c.Target, 2*c.Timeout)
 	defer r.Fresh()
 	s = s.Clone()
 	s.Build = scenario.Build{} // the edits run in the build of the search
@@ -90,7 +91,7 @@ func (c *Config) checkNear(ctx context.Context, d *wire.Description) error {
 
 // blameLimits returns an error at the first step of a scenario that exceeds the harness's faults. It
 // changes s, which is a copy of that scenario.
-func blameLimits(ctx context.Context, r *Runner, f *judge.Scenario, s *scenario.Scenario) error {
+func blameLimits(ctx context.Context, r *process.Runner, f *judge.Scenario, s *scenario.Scenario) error {
 	var err error
 	steps := s.Steps
 	first := sort.Search(len(steps)-1, func(i int) bool {

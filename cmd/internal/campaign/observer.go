@@ -1,10 +1,12 @@
 package campaign
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -14,7 +16,7 @@ import (
 // afl-fuzz itself has a single map for all kinds of feedback.
 type observer struct {
 	*search
-	runner *Runner
+	runner *process.Runner
 	seen   seenFiles     // of files that were run
 	news   inputObserved // what the current run has covered
 }
@@ -26,13 +28,17 @@ const (
 
 // observe starts an observer.
 func (s *search) observe(ctx context.Context) {
-	if s.cover.shared == nil {
+	if s.cover.Counters.Size == nil {
 		return // there is nothing to cover
 	}
-	o := &observer{search: s, runner: NewRunner(s.Target, 2*s.Timeout), seen: make(seenFiles)}
-	o.runner.cover = s.cover
-	o.runner.first = func(c *wire.Covered) { o.news.first = c }
-	o.runner.gained = func(g *wire.Gain) { o.news.readings = g.Readings }
+	o := &observer{search: s, runner: process.NewRunner(s.Target, 2*s.Timeout), seen: make(seenFiles)}
+	o.runner.Counters = s.cover.Counters
+	o.runner.Receive = func(m wire.Message) {
+		o.news.first = cmp.Or(m.Covered, o.news.first)
+		if m.Gain != nil {
+			o.news.readings = m.Gain.Readings
+		}
+	}
 	s.watching = true
 	go func() {
 		defer fatal.OnPanic()
@@ -71,7 +77,7 @@ func (o *observer) scan(ctx context.Context, final bool) error {
 		return err
 	}
 	for _, f := range files {
-		if !o.Folder.ownsInstance(f.Writer) || !o.seen.take(f, final) {
+		if !o.Folder.OwnsInstance(f.Writer) || !o.seen.take(f, final) {
 			continue
 		}
 		if err := o.play(ctx, f); err != nil {
@@ -89,7 +95,7 @@ func (o *observer) play(ctx context.Context, f corpus.File) error {
 		return nil
 	}
 	_, err = o.runner.Run(ctx, input, false)
-	if errors.Is(err, errIdle) {
+	if errors.Is(err, process.ErrIdle) {
 		return nil
 	}
 	if err != nil {

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -17,32 +19,33 @@ import (
 // crashes, and what those that a campaign has started report as hangs. Each is
 // confirmed once.
 type pending struct {
-	folder  *Folder
-	config  Config
-	final   bool            // no instance of this campaign writes any more
-	aside   []string        // names in suspects/ when the campaign began
-	records []*Failure      // that were unconfirmed then
-	seen    seenFiles       // of files that have been read
-	judged  map[string]bool // names of inputs, also by earlier campaigns
-	file    *os.File        // of these names, one a line
+	folder  *folder.Folder
+	config  *Config
+	final   bool              // no instance of this campaign writes any more
+	aside   []string          // names in suspects/ when the campaign began
+	records []*folder.Failure // that were unconfirmed then
+	seen    seenFiles         // of files that have been read
+	judged  map[string]bool   // names of inputs, also by earlier campaigns
+	file    *os.File          // of these names, one a line
 }
 
-func openPending(f *Folder) (*pending, error) {
-	p := &pending{folder: f, seen: make(seenFiles), judged: make(map[string]bool)}
-	names, err := os.ReadFile(f.judged())
-	if err := ignoreMissing(err); err != nil {
+func openPending(c *Config, unconfirmed []*folder.Failure) (*pending, error) {
+	f := c.Folder
+	p := &pending{folder: f, config: c, records: unconfirmed, seen: make(seenFiles), judged: make(map[string]bool)}
+	names, err := os.ReadFile(f.JudgedFile())
+	if err := folder.IgnoreMissing(err); err != nil {
 		return nil, err
 	}
 	for name := range strings.FieldsSeq(string(names)) {
 		p.judged[name] = true
 	}
-	suspects, err := os.ReadDir(f.suspects())
+	suspects, err := os.ReadDir(f.SuspectsDir())
 	for _, e := range suspects {
 		if corpus.IsName(e.Name()) {
 			p.aside = append(p.aside, e.Name())
 		}
 	}
-	return p, ignoreMissing(err)
+	return p, folder.IgnoreMissing(err)
 }
 
 func (p *pending) close() error {
@@ -56,26 +59,26 @@ const leftUnconfirmed = "an earlier campaign left it unconfirmed"
 
 // next is an input that has not been judged, and why it is; nil if there is
 // none.
-func (p *pending) next() (*suspect, error) {
+func (p *pending) next() (*triage.Suspect, error) {
 	for len(p.records) > 0 {
 		f := p.records[0]
 		if p.records = p.records[1:]; !p.judged[corpus.Name(f.Original)] {
 			s := newPending(f.Original, f.Fault, leftUnconfirmed)
-			s.record = f
-			s.foundIn = f.FoundIn
+			s.Record = f
+			s.FoundIn = f.FoundIn
 			return s, nil
 		}
 	}
 	for len(p.aside) > 0 {
 		name := p.aside[0]
 		p.aside = p.aside[1:]
-		input, err := os.ReadFile(filepath.Join(p.folder.suspects(), name))
+		input, err := os.ReadFile(filepath.Join(p.folder.SuspectsDir(), name))
 		switch {
 		case err != nil: // it has been cleared
 		case !p.judged[name]:
 			return newPending(input, wire.Crash, leftUnconfirmed), nil
 		default: // it did no harm then, so that its place is in the corpus, if it had one
-			if err := p.folder.restore(input); err != nil {
+			if err := p.folder.Restore(input); err != nil {
 				return nil, err
 			}
 		}
@@ -86,11 +89,11 @@ func (p *pending) next() (*suspect, error) {
 	}
 	for _, w := range writers {
 		s, err := p.saved(corpus.Crashes, w, wire.Crash, "AFL says that it crashes")
-		if s == nil && err == nil && instanceName.MatchString(w) { // those of others may have another timeout
+		if s == nil && err == nil && folder.AnyInstance.MatchString(w) { // those of others may have another timeout
 			s, err = p.saved(corpus.Hangs, w, wire.Hang, "AFL says that it hangs")
 		}
 		if s != nil {
-			s.keep = p.folder.ownsInstance(w)
+			s.Keep = p.folder.OwnsInstance(w)
 		}
 		if s != nil || err != nil {
 			return s, err
@@ -100,7 +103,7 @@ func (p *pending) next() (*suspect, error) {
 }
 
 // saved is an input that an instance has saved and that has not been judged.
-func (p *pending) saved(list func(root, writer string) ([]corpus.File, error), writer string, fault wire.Fault, why string) (*suspect, error) {
+func (p *pending) saved(list func(root, writer string) ([]corpus.File, error), writer string, fault wire.Fault, why string) (*triage.Suspect, error) {
 	files, err := list(p.folder.Dir, writer)
 	if err != nil {
 		return nil, err
@@ -111,7 +114,7 @@ func (p *pending) saved(list func(root, writer string) ([]corpus.File, error), w
 		}
 		if input, err := f.Read(); err == nil && !p.judged[corpus.Name(input)] {
 			s := newPending(input, fault, why)
-			s.foundIn = p.numberOf(writer, f.Path)
+			s.FoundIn = p.numberOf(writer, f.Path)
 			return s, nil
 		}
 	}
@@ -129,7 +132,7 @@ func (p *pending) numberOf(writer, path string) repro.RunNumber {
 	}
 	run, err := strconv.ParseUint(m[1], 10, 64)
 	for i := range p.config.Workers {
-		if err == nil && writer == p.folder.instance(i) {
+		if err == nil && writer == p.folder.InstanceName(i) {
 			return p.config.runNumber(i, run)
 		}
 	}
@@ -148,8 +151,8 @@ func (s seenFiles) take(f corpus.File, final bool) bool {
 	return true
 }
 
-func newPending(input []byte, fault wire.Fault, why string) *suspect {
-	return &suspect{Outcome: wire.Outcome{Fault: fault, Key: why, Input: input}, died: true, pending: true}
+func newPending(input []byte, fault wire.Fault, why string) *triage.Suspect {
+	return &triage.Suspect{Outcome: wire.Outcome{Fault: fault, Key: why, Input: input}, Died: true, Pending: true}
 }
 
 // drop notes that an input has been judged.
@@ -157,7 +160,7 @@ func (p *pending) drop(input []byte) (err error) {
 	name := corpus.Name(input)
 	p.judged[name] = true
 	if p.file == nil {
-		if p.file, err = openLog(p.folder.judged()); err != nil {
+		if p.file, err = folder.OpenLog(p.folder.JudgedFile()); err != nil {
 			return err
 		}
 	}
@@ -171,7 +174,7 @@ func (p *pending) drop(input []byte) (err error) {
 func (s *search) addPending() error {
 	s.pending.final = s.tally.alive == 0
 	over := s.gone || s.err != nil || len(s.found) > 0 && !s.KeepGoing || s.tally.alive == 0 && s.AFL == nil
-	if s.busy || len(s.queue) > 0 || over {
+	if s.hasSuspects() || over {
 		return nil
 	}
 	c, err := s.pending.next()
@@ -197,9 +200,9 @@ func (s *search) logHarmless(note string) {
 
 // dropPending ends the wait of a pending input. One that does no harm goes back to
 // the corpus.
-func (s *search) dropPending(v suspect) error {
-	if v.failure == nil {
-		if err := s.Folder.restore(v.Input); err != nil {
+func (s *search) dropPending(v triage.Suspect) error {
+	if v.Failure == nil {
+		if err := s.Folder.Restore(v.Input); err != nil {
 			return err
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 )
 
@@ -37,7 +38,7 @@ func TestCrashesOfAFL(t *testing.T) {
 	c.KeepGoing, c.Execs = true, 0
 	accuse(t, c.Folder.Dir, "harmless", "dxed")
 	ctx, cancel := context.WithCancel(context.Background())
-	c.Minimized = func(*Failure) { cancel() }
+	c.Minimized = func(*folder.Failure) { cancel() }
 	r, err := Run(ctx, c)
 	if err != nil {
 		t.Fatal(err)
@@ -81,7 +82,7 @@ func TestAnInputThatWasSetAsideComesBack(t *testing.T) {
 func TestAnInputThatWasJudgedComesBack(t *testing.T) {
 	c, _ := config(t, "")
 	f := setAside(t, c.Folder, "innocent")
-	d, err := openPending(c.Folder)
+	d, err := openPending(&c, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,7 +96,7 @@ func TestAnInputThatWasJudgedComesBack(t *testing.T) {
 }
 
 // setAside is an entry of the first worker's queue, whose process died of it.
-func setAside(t *testing.T, folder *Folder, input string) corpus.File {
+func setAside(t *testing.T, folder *folder.Folder, input string) corpus.File {
 	t.Helper()
 	queue, err := corpus.OpenQueue(folder.Dir, "w0")
 	if err != nil {
@@ -105,7 +106,7 @@ func setAside(t *testing.T, folder *Folder, input string) corpus.File {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := folder.setAside(0, []byte(input)); err != nil {
+	if err := folder.Bury(0, []byte(input)); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := os.Stat(f.Path); err == nil {
@@ -121,7 +122,7 @@ func TestAFailingInputThatWasSetAsideComesBack(t *testing.T) {
 	c.KeepGoing, c.Execs = true, 0
 	f := setAside(t, c.Folder, "dxed")
 	ctx, cancel := context.WithCancel(context.Background())
-	c.Minimized = func(*Failure) { cancel() }
+	c.Minimized = func(*folder.Failure) { cancel() }
 	if r, err := Run(ctx, c); err != nil || len(r.Found) != 1 || r.Found[0].Key != "small" {
 		t.Fatalf("found %+v, %v", r, err)
 	}
@@ -146,7 +147,7 @@ func TestDeadlyInputsOfOthers(t *testing.T) {
 	if len(r.Found) != 1 || r.Runs < c.Execs {
 		t.Errorf("%d failures, %d runs", len(r.Found), r.Runs)
 	}
-	if buried, err := c.Folder.buried(input); len(buried) == 0 || err != nil {
+	if buried, err := c.Folder.Buried(input); len(buried) == 0 || err != nil {
 		t.Errorf("%v, %v", buried, err)
 	}
 }

@@ -2,12 +2,12 @@ package campaign
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"reflect"
 	"slices"
-	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -23,9 +23,9 @@ import (
 // reported only if the search has found no failure of its own.
 func (s *search) recheck(ctx context.Context) error {
 	mayPass := len(s.found) == 0
-	defer s.triage.runner.Fresh()
-	for _, key := range slices.Sorted(maps.Keys(s.triage.known)) {
-		for _, f := range s.triage.known[key] {
+	defer s.triage.Runner.Fresh()
+	for _, key := range slices.Sorted(maps.Keys(s.triage.Earlier)) {
+		for _, f := range s.triage.Earlier[key] {
 			if !s.needsRecheck(f, mayPass) {
 				continue
 			}
@@ -45,14 +45,14 @@ func (s *search) recheck(ctx context.Context) error {
 }
 
 // needsRecheck reports whether an earlier failure is worth running again.
-func (s *search) needsRecheck(f *Failure, mayPass bool) bool {
+func (s *search) needsRecheck(f *folder.Failure, mayPass bool) bool {
 	isReplayable := f.Hits > 0 && len(f.Damaged) == 0 && s.sameTarget(f)
-	isFoundAgain := slices.ContainsFunc(s.found, func(found *Failure) bool { return found.Name == f.Name })
+	isFoundAgain := slices.ContainsFunc(s.found, func(found *folder.Failure) bool { return found.Name == f.Name })
 	if !isReplayable || isFoundAgain {
 		return false
 	}
 	// A failure that is now known, or not sought, would pass without being fixed.
-	if !s.triage.counts(f)(f.Text) || s.isKnownScenario(f.Parsed()) {
+	if !s.triage.Counts(f)(f.Text) || s.Known.HasScenario(f.Parsed()) {
 		return false
 	}
 	if mayPass {
@@ -63,20 +63,20 @@ func (s *search) needsRecheck(f *Failure, mayPass bool) bool {
 }
 
 // sameTarget reports whether a failure was found with the build flags and the settings of this campaign.
-func (s *search) sameTarget(f *Failure) bool {
-	now := &s.Folder.info
+func (s *search) sameTarget(f *folder.Failure) bool {
+	now := &s.Folder.Info
 	sameAims := f.Changed == now.Changed && slices.Equal(f.Aims, now.Aims)
 	sameSettings := s.Target.HasValues(f.Env) && slices.Equal(f.Set, now.Set)
-	sameFlags := f.Build == nil || reflect.DeepEqual(f.Build, now.buildFlags(s.Target.Dir))
+	sameFlags := f.Build == nil || reflect.DeepEqual(f.Build, now.BuildFlags(s.Target.Dir))
 	return sameAims && sameSettings && sameFlags
 }
 
 // judge returns the judge of the campaign's stored failures.
 func (s *search) judge() judge.Judge {
-	r := s.triage.runner
+	r := s.triage.Runner
 	return judge.Judge{
-		Harness: r.harness(s.desc), Code: s.Target.Checks, Selects: s.triage.selects,
-		IsKnown: func(ctx context.Context, o wire.Outcome) (bool, error) { return s.IsKnown(ctx, r, s.desc, o) },
+		Harness: r.Harness(s.desc), Code: s.Target.Checks, Selects: s.triage.Selects,
+		IsKnown: func(ctx context.Context, o wire.Outcome) (bool, error) { return s.Known.Explain(ctx, r, s.desc, o) },
 	}
 }
 
@@ -88,15 +88,15 @@ func (s *search) noteDoubt(name string, v *rules.Verdict) {
 
 // recheckFailure records whether an earlier failure is fixed. If it still fails and report is set, the search
 // reports it again.
-func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) error {
-	defer s.triage.runner.withhold(f.Unset)()
+func (s *search) recheckFailure(ctx context.Context, f *folder.Failure, report bool) error {
+	defer s.triage.Runner.Withhold(f.Unset)()
 	stored := f.Record()
 	wasFixed := stored.Result == rules.Fixed
 	runs := 0 // the judge always makes one run, which is enough to notice that a fix has been reverted
 	if !wasFixed {
 		runs = stored.Runs(engine.ReplayRule, s.desc)
 	}
-	s.triage.runner.Fresh()
+	s.triage.Runner.Fresh()
 	v, err := s.judge().Decide(ctx, stored, runs)
 	if err != nil {
 		return err
@@ -107,49 +107,49 @@ func (s *search) recheckFailure(ctx context.Context, f *Failure, report bool) er
 		s.Logf("cannot tell whether %s is fixed: %s", f.Name, quote.Line(why))
 	case v.Doubt() != "":
 		s.noteDoubt(f.Name, v)
-		return f.settle(v.Result)
+		return f.Settle(v.Result)
 	case isNewlyFixed:
 		s.Logf("%s is fixed, unless its check was changed or removed: it passes now", f.Name)
-		return f.settle(rules.Fixed)
+		return f.Settle(rules.Fixed)
 	case v.Failed() && report:
 		return s.reportEarlier(f, v.Outcome)
 	case v.Failed():
-		return f.settle(rules.Fails)
+		return f.Settle(rules.Fails)
 	}
 	return nil
 }
 
 // reportEarlier reports an earlier failure whose input has failed again. If the run has failed with another key,
 // it is set aside instead.
-func (s *search) reportEarlier(f *Failure, run wire.Outcome) error {
+func (s *search) reportEarlier(f *folder.Failure, run wire.Outcome) error {
 	if !run.FailsWith(f.Key) {
-		s.setAside(aside(wire.Unexamined, "with the input of the earlier failure "+f.Name, run))
+		s.setAside(triage.AsideOf(wire.Unexamined, "with the input of the earlier failure "+f.Name, run))
 		return nil
 	}
-	err := f.settle(rules.Fails)
+	err := f.Settle(rules.Fails)
 	s.reportAgain(f)
 	return err
 }
 
 // reportScenario reports the failing run of the scenario in a file, which stays as it is.
 func (s *search) reportScenario(ctx context.Context, name, file string, o wire.Outcome) error {
-	f, err := s.triage.establish(ctx, s.triage.runner, o)
+	f, err := s.triage.Establish(ctx, s.triage.Runner, o)
 	if f == nil {
-		s.setAside(aside(wire.Unexamined, "with the scenario "+quote.Line(name)+", but not again", o))
+		s.setAside(triage.AsideOf(wire.Unexamined, "with the scenario "+quote.Line(name)+", but not again", o))
 		return err
 	}
-	f.Name = nameOf(f.Key+"\x00"+name, f.Key)
+	f.Name = folder.NameOf(f.Key+"\x00"+name, f.Key)
 	f.ScenarioFile = file
-	f.committed = true
-	if !s.triage.kind.Servers && f.Shrinks() { // the report of a library is a diagram
-		traced, err := s.triage.runner.failure(f.input(), s.desc).Trace(ctx)
+	f.Committed = true
+	if !s.triage.Kind.Servers && f.Shrinks() { // the report of a library is a diagram
+		traced, err := s.triage.Runner.Failure(f.ParsedInput(), s.desc).Trace(ctx)
 		if err != nil {
 			return err
 		}
 		f.Timeline = traced.Timeline
 		f.Records = traced.Records()
 	}
-	if err := s.triage.write(f); err != nil {
+	if err := s.triage.Write(f); err != nil {
 		return err
 	}
 	s.reportAgain(f)
@@ -157,35 +157,9 @@ func (s *search) reportScenario(ctx context.Context, name, file string, o wire.O
 }
 
 // reportAgain adds a failure that is already stored to the result of the search.
-func (s *search) reportAgain(f *Failure) {
-	f.shrunk = true
+func (s *search) reportAgain(f *folder.Failure) {
+	f.Shrunk = true
 	s.addFailure(f)
-	s.write(line{Type: "failure", Failure: f})
+	s.write(folder.Line{Type: "failure", Failure: f})
 	s.Minimized(f)
-}
-
-func unlessCanceled(err error) error {
-	if errors.Is(err, context.Canceled) {
-		return nil
-	}
-	return err
-}
-
-// settle saves the result of a stored failure, if that has changed. Its other files stay as they are.
-func (f *Failure) settle(result rules.Result) error {
-	if result == f.Record().Result {
-		return nil
-	}
-	f.Inapplicable = result == rules.Inapplicable || result == rules.Ineffective
-	f.Fixed = time.Time{}
-	if result == rules.Fixed {
-		f.Fixed = time.Now().UTC().Truncate(time.Second)
-	}
-	r, _, err := readRecord(f.Dir)
-	if err != nil {
-		return ignoreMissing(err) // the user has removed it meanwhile
-	}
-	r.Fixed = f.Fixed
-	r.Inapplicable = f.Inapplicable
-	return replaceFailure(f.Dir, func() error { return r.write(f.Dir) })
 }

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -13,13 +15,13 @@ import (
 // resumeKept replays the kept runs that have made an earlier search inconclusive. Otherwise this search could pass
 // only because it does not come across those runs again.
 func (s *search) resumeKept(ctx context.Context) error {
-	defer s.triage.runner.Fresh()
-	entries, err := os.ReadDir(s.Folder.kept())
+	defer s.triage.Runner.Fresh()
+	entries, err := os.ReadDir(s.Folder.KeptDir())
 	if err != nil {
-		return ignoreMissing(err)
+		return folder.IgnoreMissing(err)
 	}
 	for _, e := range entries {
-		f, err := LoadFailure(filepath.Join(s.Folder.kept(), e.Name()))
+		f, err := folder.LoadFailure(filepath.Join(s.Folder.KeptDir(), e.Name()))
 		if err != nil {
 			continue // not every directory holds a run: kept/near does not
 		}
@@ -27,7 +29,7 @@ func (s *search) resumeKept(ctx context.Context) error {
 		if !isReplayable {
 			continue
 		}
-		switch keptClass(f, s.Folder.name) {
+		switch s.Folder.KeptClass(f) {
 		case wire.Cut:
 			err = s.resumeCut(ctx, f)
 		case wire.Excused:
@@ -44,24 +46,24 @@ func (s *search) resumeKept(ctx context.Context) error {
 
 // resumeCut replays in full a run that was cut short at the limit of cost. The run is only one example of the runs
 // that were cut, so even if it passes, it is set aside again until the source changes, for example to raise the limit.
-func (s *search) resumeCut(ctx context.Context, f *Failure) error {
+func (s *search) resumeCut(ctx context.Context, f *folder.Failure) error {
 	o, err := s.replayAndRemove(ctx, f)
 	if err != nil {
 		return err
 	}
 	if o.Fault != wire.OK {
-		s.addSuspect(suspect{Outcome: o}, compareByCause)
+		s.addSuspect(triage.Suspect{Outcome: o}, compareByCause)
 	}
 	isSameCode := f.CutCode != "" && f.CutCode == s.Code
 	if isSameCode {
-		s.setAside(aside(wire.Cut, "in an earlier search", wire.Outcome{Key: f.Key, Text: f.Text, Input: f.Input}))
+		s.setAside(triage.AsideOf(wire.Cut, "in an earlier search", wire.Outcome{Key: f.Key, Text: f.Text, Input: f.Input}))
 	}
 	return nil
 }
 
 // resumeExcused replays a run that has failed after a long outage. The run stays excused until the harness says how
 // long an outage it tolerates. From then on it is a suspect if its outage is within that limit, and is dropped if not.
-func (s *search) resumeExcused(ctx context.Context, f *Failure) error {
+func (s *search) resumeExcused(ctx context.Context, f *folder.Failure) error {
 	o, err := s.replayAndRemove(ctx, f)
 	if err != nil || !s.stillFails(f, o) {
 		return err
@@ -69,30 +71,30 @@ func (s *search) resumeExcused(ctx context.Context, f *Failure) error {
 	tolerated := o.Played.LongestOutage
 	switch {
 	case tolerated == 0: // the harness has not set a limit
-		s.examineOrSetAside(aside(wire.Excused, "after a long outage, as in an earlier search (set Cluster.LongestOutage to the longest that the harness tolerates)", o))
+		s.examineOrSetAside(triage.AsideOf(wire.Excused, "after a long outage, as in an earlier search (set Cluster.LongestOutage to the longest that the harness tolerates)", o))
 	case outageLength(f.Parsed()) <= tolerated:
-		s.addSuspect(suspect{Outcome: o}, compareByCause)
+		s.addSuspect(triage.Suspect{Outcome: o}, compareByCause)
 	}
 	return nil
 }
 
 // resumeUnexamined replays a run whose cause was not found, and queues it to be compared with the known scenarios
 // of its key. If there is no such scenario, the run stays in kept/.
-func (s *search) resumeUnexamined(ctx context.Context, f *Failure) error {
-	if len(s.knownCauses(f.Key)) == 0 {
+func (s *search) resumeUnexamined(ctx context.Context, f *folder.Failure) error {
+	if len(s.Known.Causes(f.Key)) == 0 {
 		return nil
 	}
 	o, err := s.replayAndRemove(ctx, f)
 	if err != nil || !s.stillFails(f, o) {
 		return err
 	}
-	s.addRepeat(suspect{Outcome: o})
+	s.addRepeat(triage.Suspect{Outcome: o})
 	return nil
 }
 
 // replayAndRemove replays a kept run, and removes it from kept/. The run is kept again if it is set aside again.
-func (s *search) replayAndRemove(ctx context.Context, f *Failure) (wire.Outcome, error) {
-	o, err := s.triage.runner.Run(ctx, f.Input, false)
+func (s *search) replayAndRemove(ctx context.Context, f *folder.Failure) (wire.Outcome, error) {
+	o, err := s.triage.Runner.Run(ctx, f.Input, false)
 	if err != nil {
 		return o, err
 	}
@@ -100,8 +102,8 @@ func (s *search) replayAndRemove(ctx context.Context, f *Failure) (wire.Outcome,
 }
 
 // stillFails reports whether the replay of a kept run has failed as before, and this search looks for that failure.
-func (s *search) stillFails(f *Failure, replay wire.Outcome) bool {
-	return replay.FailsWith(f.Key) && replay.Played != nil && s.triage.selects(&replay)
+func (s *search) stillFails(f *folder.Failure, replay wire.Outcome) bool {
+	return replay.FailsWith(f.Key) && replay.Played != nil && s.triage.Selects(&replay)
 }
 
 // outageLength returns how long the outage of a scenario lasts. An outage that lasts until the recovery counts as

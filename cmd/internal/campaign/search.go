@@ -11,8 +11,14 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/advice"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/coverage"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/refine"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
 	"github.com/ijongo/ijongo/internal/base/fatal"
-	"github.com/ijongo/ijongo/runtime/tool/verdict"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -21,17 +27,17 @@ type search struct {
 	Config
 	desc     *wire.Description
 	log      *os.File
-	triage   *triage
-	refiner  *refiner
+	triage   *triage.Triage
+	refiner  *refine.Refiner
 	jobs     jobs
 	aside    asides
 	held     atomic.Bool // the workers are to wait until their failing runs have been examined
 	pending  *pending
-	harmless int // pending inputs that are not the cause of anything
-	events   chan event
+	harmless int        // pending inputs that are not the cause of anything
+	events   chan event // from the workers and the observer
+	results  chan event // from the triage and the refiner, so that they do not wait behind the workers
 	tally    *tally
-	cover    *coverage
-	growth   growthLog
+	cover    *coverage.Coverage
 	halt     context.CancelFunc // ends the workers
 
 	halted context.Context // ends with halt or an interrupt, but not when the time is over
@@ -39,50 +45,50 @@ type search struct {
 	watching bool          // an observer is running
 	idle     chan struct{} // closed when the workers have ended
 
-	queue        []suspect        // to be confirmed
+	queue        []triage.Suspect // to be confirmed
 	stale        []string         // why scenarios in testdata neither fail nor pass
 	failing      *failingScenario // the first of them that fails, or nil
 	unrepeated   bool             // a stored failure has passed in another run than the recorded one, with the same code
 	stalled      bool             // a run made no progress when the search ended, and there is no timeout
 	notRechecked int              // the number of earlier failures that an interrupt has kept from running again
-	busy         bool             // a suspect is being confirmed
-	confirming   string           // its title
+	confirming   *triage.Suspect  // that the triage has now, or nil
 	seen         map[string]bool  // keys that have been queued
-	found        []*Failure
-	needs        []Need              // of those failures, once the search has ended
-	unconfirmed  map[string]*Failure // saved suspects, by key
-	gone         bool                // ctx has ended
-	ended        bool                // the search has ended without an error, and every run has its class
-	last         bool                // the next report is the last
-	reports      int                 // the number of progress reports so far
-	nextWhy      int                 // the number of reports at which to write the next report on the annotations
-	err          error               // the first error
+	found        []*folder.Failure
+	needs        []advice.Need              // of those failures, once the search has ended
+	unconfirmed  map[string]*folder.Failure // saved suspects, by key
+	gone         bool                       // ctx has ended
+	ended        bool                       // the search has ended without an error, and every run has its class
+	last         bool                       // the next report is the last
+	reports      int                        // the number of progress reports so far
+	nextWhy      int                        // the number of reports at which to write the next report on the annotations
+	err          error                      // the first error
 }
 
-func newSearch(c Config, d *wire.Description, log *os.File, v *coverage) (*search, error) {
-	t, err := newTriage(c, d)
+func newSearch(c Config, d *wire.Description, log *os.File, v *coverage.Coverage) (*search, error) {
+	t, err := triage.New(triage.Config{
+		Target: c.Target, Folder: c.Folder, Testdata: c.Testdata, Timeout: c.Timeout, Logf: c.Logf,
+		Which: c.Which, Known: c.Known, KnownPatterns: c.KnownPatterns, Stored: c.Stored,
+		GoesOn: c.goesOn(), NoScenarios: c.NoScenarios, ConfirmOnce: c.ConfirmOnce,
+	}, d)
 	if err != nil {
 		return nil, err
 	}
-	crashes, err := openPending(c.Folder)
-	if err != nil {
-		return nil, err
+	s := &search{
+		Config: c, desc: d, log: log, triage: t, cover: v,
+		jobs:   jobs{repeats: map[string]int{}, symptoms: map[string]bool{}},
+		events: make(chan event, 64), results: make(chan event), idle: make(chan struct{}),
+		seen: make(map[string]bool), unconfirmed: make(map[string]*folder.Failure),
 	}
-	crashes.config = c
-	crashes.records = t.unconfirmed
-	idle := make(chan struct{})
-	return &search{
-		Config: c, desc: d, log: log, triage: t, refiner: newRefiner(t, idle), jobs: jobs{repeats: map[string]int{}, symptoms: map[string]bool{}}, pending: crashes, cover: v,
-		events: make(chan event, 64),
-		tally:  newTally(d.Annotations, c.Workers),
-		seen:   make(map[string]bool), unconfirmed: make(map[string]*Failure),
-		idle:   idle,
-		growth: newGrowthLog(),
-	}, nil
+	s.refiner = refine.New(t, refine.Config{
+		Time: c.Time, ByRuns: c.byRuns(), Shrink: c.Shrink, Unminimized: c.Unminimized, MayShrink: c.MayShrink,
+		Workers: c.Workers, Searched: s.idle, Events: s.results,
+	})
+	s.pending, err = openPending(&s.Config, t.Unconfirmed)
+	return s, err
 }
 
 func (s *search) run(ctx context.Context) (*Result, error) {
-	confirming := forTask(ctx, wire.TaskConfirm)
+	confirming := meter.WithTask(ctx, wire.TaskConfirm)
 	unjudged := s.judgeCommitted(confirming)
 	s.tally = newTally(s.desc.Annotations, s.Workers) // the time of the search begins here
 	working, halt := context.WithCancel(ctx)
@@ -93,28 +99,26 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 		working, cancel = context.WithTimeout(working, s.Time)
 		defer cancel()
 	}
-	s.refiner.share.waive(0)
+	s.refiner.Start()
 	s.halt = halt
 	s.fail(unjudged)
-	s.write(line{Type: "start", Start: &Start{time.Now().UTC().Truncate(time.Second), s.AFL.Name(), s.Seed, s.Workers, s.Feedback, s.Goal}})
+	s.write(folder.Line{Type: "start", Start: &folder.Start{Time: time.Now().UTC().Truncate(time.Second), Engine: s.AFL.Name(), Seed: s.Seed, Workers: s.Workers, Feedback: s.Feedback, Goal: s.Goal}})
 	for _, o := range s.Suspects {
-		s.addSuspect(suspect{Outcome: o}, compareByKey)
+		s.addSuspect(triage.Suspect{Outcome: o}, compareByKey)
 	}
-	s.fail(unlessCanceled(s.resumeKept(confirming)))
+	s.fail(refine.UnlessCanceled(s.resumeKept(confirming)))
 	s.fail(s.startWorkers(ctx, working))
-	go s.triage.work(confirming)
-	go s.refiner.work(forTask(ctx, wire.TaskExamine))
 	s.fail(s.addPending())
 	s.loop(ctx)
-	s.triage.close()
-	s.refiner.close()
+	s.triage.Runner.Fresh()
+	s.refiner.Close()
 	s.reportUnconfirmed()
 	if s.err == nil {
 		s.fail(s.recheck(confirming))
 	}
 	if s.err == nil {
 		s.fail(s.reportCommitted(confirming))
-		s.fail(s.findNeeds(forTask(ctx, wire.TaskExamine)))
+		s.fail(s.findNeeds(meter.WithTask(ctx, wire.TaskExamine)))
 	}
 	s.ended = s.err == nil
 	s.last = true
@@ -122,10 +126,10 @@ func (s *search) run(ctx context.Context) (*Result, error) {
 	s.fail(s.keepDearest())
 	p := s.report()
 	why := s.writeWhy()
-	s.fail(s.shortenDifferences(ctx))
-	s.fail(s.cover.save(p))
-	s.write(line{Type: "end", Interrupted: ctx.Err() != nil})
-	return &Result{Progress: p, Why: why, Found: s.found, Evaluations: s.evaluations(), Interrupted: ctx.Err() != nil}, s.result()
+	s.fail(s.cover.ShortenDifferences(ctx, process.NewRunner(s.Target, s.Timeout)))
+	s.fail(s.cover.Save(p))
+	s.write(folder.Line{Type: "end", Interrupted: ctx.Err() != nil})
+	return &Result{Progress: p, Why: why, Found: s.found, Evaluations: s.cover.Evaluations(), Interrupted: ctx.Err() != nil}, s.result()
 }
 
 // startWorkers starts the workers, which run until ctx ends. With AFL++ it also starts an observer, which runs until
@@ -176,41 +180,21 @@ func (s *search) loop(ctx context.Context) {
 	second := time.Tick(time.Second)
 	for {
 		s.dropKnown()
+		s.startTriage(ctx)
+		s.startRefiner(ctx)
 		s.holdWorkers()
-		s.refiner.budget.waiting.Store(int64(s.waitingFailures()))
-		job := s.nextJob()
-		if job < 0 && s.isIdle() {
+		if s.isIdle() {
 			return
-		}
-		// A channel stays nil, which disables its case, while there is nothing to send on it.
-		var toRefiner, toTriage chan<- suspect
-		var nextJob, nextSuspect suspect
-		if job >= 0 {
-			toRefiner = s.refiner.in
-			nextJob = s.jobs.waiting[job]
-		}
-		if len(s.queue) > 0 && !s.busy {
-			toTriage = s.triage.in
-			nextSuspect = s.queue[0]
 		}
 		select {
 		case e := <-s.events:
 			s.receive(e)
-		case toTriage <- nextSuspect:
-			s.queue = s.queue[1:]
-			s.busy = true
-			s.confirming = nextSuspect.title()
-		case v := <-s.triage.out:
-			s.confirmed(v)
-		case toRefiner <- nextJob:
-			s.jobs.waiting = slices.Delete(s.jobs.waiting, job, job+1)
-			s.jobs.refining = true
-		case e := <-s.refiner.out:
+		case e := <-s.results:
 			s.receive(e)
 		case <-second:
 			p := s.report()
-			if s.cover.due() {
-				s.fail(s.cover.save(p))
+			if s.cover.Due() {
+				s.fail(s.cover.Save(p))
 			}
 			s.fail(s.addPending())
 		}
@@ -221,148 +205,39 @@ func (s *search) loop(ctx context.Context) {
 	}
 }
 
+// startTriage gives the next suspect to the triage, if that is free.
+func (s *search) startTriage(ctx context.Context) {
+	if s.confirming != nil || len(s.queue) == 0 {
+		return
+	}
+	next := s.queue[0]
+	s.confirming, s.queue = &next, s.queue[1:]
+	go func() {
+		defer fatal.OnPanic()
+		s.results <- suspectDecided{s.triage.Decide(meter.WithTask(ctx, wire.TaskConfirm), next)}
+	}()
+}
+
+// startRefiner gives the refiner the job that is due, if there is one. It also tells it how many failures wait.
+func (s *search) startRefiner(ctx context.Context) {
+	if i := s.nextJob(); i >= 0 {
+		job := s.jobs.waiting[i]
+		s.jobs.waiting = slices.Delete(s.jobs.waiting, i, i+1)
+		s.jobs.refining = true
+		go func() {
+			defer fatal.OnPanic()
+			s.results <- jobEnded{s.refiner.Do(meter.WithTask(ctx, wire.TaskExamine), job)}
+		}()
+	}
+	s.refiner.SetWaiting(s.waitingFailures())
+}
+
+// hasSuspects reports whether a suspect is being confirmed, or waits for that.
+func (s *search) hasSuspects() bool { return s.confirming != nil || len(s.queue) > 0 }
+
 // isIdle reports whether the workers and the observer have ended, and the triage and the refiner are not at work.
 func (s *search) isIdle() bool {
-	confirming := s.busy || len(s.queue) > 0
-	return s.tally.alive == 0 && !s.watching && !confirming && !s.jobs.refining
-}
-
-// A comparison says how a failing run is told apart from earlier failures.
-type comparison int
-
-const (
-	compareByKey   comparison = iota // a run with the same key is the same failure
-	compareByCause                   // a run with the same key may be examined for another cause
-)
-
-// addSuspect queues a failing run, unless one with the same key has been queued. A worker
-// that waits for its suspect always gets it confirmed.
-func (s *search) addSuspect(c suspect, how comparison) {
-	s.jobs.heard++
-	c.order = s.jobs.heard
-	if c.died {
-		s.tally.restarts++
-	}
-	if class := s.triage.class(&c.Outcome); class != "" {
-		s.tally.past.Known++
-		s.setAsideEnded(aside(class, "", c.Outcome))
-		s.clear(c)
-		c.answer(false)
-		return
-	}
-	if how == compareByCause && s.isRepeat(&c.Outcome) {
-		s.tally.past.Count(verdict.Known, true)
-		c.isCounted = true
-		s.addRepeat(c)
-		return
-	}
-	if s.seen[c.Key] && (s.KeepGoing || !c.died) {
-		s.dropSuspect(c)
-		return
-	}
-	s.seen[c.Key] = true
-	s.saveUnconfirmed(c)
-	s.queue = append(s.queue, c)
-}
-
-// dropKnown removes suspects from the front of the queue whose failure has been recorded
-// in the meantime.
-func (s *search) dropKnown() {
-	for len(s.queue) > 0 && s.index(s.queue[0].Key) >= 0 {
-		s.dropSuspect(s.queue[0])
-		s.queue = s.queue[1:]
-	}
-}
-
-// dropSuspect drops a suspect. If it was an entry of the corpus, it stays in suspects/,
-// and the next campaign confirms it: a worker may have been killed from outside, or too
-// slow.
-func (s *search) dropSuspect(c suspect) {
-	s.clear(c)
-	c.answer(!s.KeepGoing)
-}
-
-// clear removes the file of a dropped suspect from suspects/, unless its input was an entry of the corpus.
-func (s *search) clear(c suspect) {
-	if !c.died {
-		return
-	}
-	buried, err := s.Folder.buried(c.Input)
-	if err == nil && len(buried) == 0 {
-		err = s.Folder.cleared(c.Input)
-	}
-	s.fail(err)
-}
-
-// index returns the index in found of the failure with this key, or -1.
-func (s *search) index(key string) int {
-	return slices.IndexFunc(s.found, func(f *Failure) bool { return f.Key == key || f.former != "" && f.former == key })
-}
-
-// dropSuspects drops the waiting suspects after an interrupt. A suspect that ended its
-// process stays in suspects/.
-func (s *search) dropSuspects() {
-	for _, c := range s.queue {
-		s.leaveSuspect(c)
-		c.answer(true)
-	}
-	s.queue = nil
-}
-
-// leaveSuspect counts a hang or a lack of memory that the campaign has no time to confirm. Other suspects
-// have been saved as failures, or were killed by whoever has ended the campaign.
-func (s *search) leaveSuspect(c suspect) {
-	if !c.pending && (c.Fault == wire.Hang || c.Fault == wire.Memory) {
-		s.setAsideEnded(aside(wire.Unexamined, "and the search ended before that was confirmed", c.Outcome))
-	}
-}
-
-// confirmed takes a suspect back from the triage, with its failure or the reason why it has none.
-func (s *search) confirmed(v suspect) {
-	s.busy = false
-	s.confirming = ""
-	s.fail(unlessCanceled(v.err))
-	if v.failure != nil {
-		s.tally.credit(creditTo(s.desc, v.causes, wire.Yield{Failures: 1}))
-		s.seen[v.failure.Key] = true
-		s.addFailure(v.failure)
-		v.failure = v.failure.clone() // the refiner changes it
-		s.jobs.add(v)
-		s.addOthers(v.order, v.others)
-	}
-	if v.err == nil {
-		s.settle(v)
-	} else {
-		s.leaveSuspect(v)
-	}
-	if v.aside != nil && !v.pending {
-		s.setAsideEnded(*v.aside)
-	}
-	if v.note != "" {
-		if v.pending {
-			s.logHarmless(v.note)
-		} else {
-			s.Logf("%s", v.note)
-		}
-		delete(s.seen, v.Key)
-	}
-	if v.pending {
-		if v.err == nil {
-			s.fail(s.dropPending(v))
-		}
-		s.fail(s.addPending())
-	}
-	v.answer(v.failure != nil && !s.KeepGoing || v.err != nil)
-}
-
-// addFailure counts a failure when it has been recorded.
-func (s *search) addFailure(f *Failure) {
-	s.tally.failed()
-	s.found = append(s.found, f)
-	s.Failed(f)
-	if !s.KeepGoing {
-		s.halt()
-	}
+	return s.tally.alive == 0 && !s.watching && !s.hasSuspects() && !s.jobs.refining
 }
 
 // fail stops the campaign on its first error.

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"os"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
 	"github.com/ijongo/ijongo/runtime/tool/mutate"
@@ -50,7 +52,7 @@ func random(d *wire.Description, seed uint64) (inputs [][]byte) {
 
 // decidesNothing reports whether the checks of nodes have nothing to judge in many random runs. These runs then count
 // as the search, which is inconclusive. afl-fuzz cannot tell such a run from a pass or from a stall.
-func (s *search) decidesNothing(ctx context.Context, r *Runner) (bool, error) {
+func (s *search) decidesNothing(ctx context.Context, r *process.Runner) (bool, error) {
 	const batches = 16
 	var sum *wire.Workloads
 	for batch := range uint64(batches) {
@@ -72,11 +74,11 @@ func (s *search) decidesNothing(ctx context.Context, r *Runner) (bool, error) {
 // how many there are. Inputs that fail or hang become suspects, because afl-fuzz refuses
 // to start with them.
 func (s *search) seedInstances(ctx context.Context) (good int, err error) {
-	dir := s.Folder.aflSeeds()
+	dir := s.Folder.AFLSeedsDir()
 	if err := errors.Join(os.RemoveAll(dir), os.MkdirAll(dir, 0o755)); err != nil {
 		return 0, err
 	}
-	r := NewRunner(s.Target, 2*s.Timeout)
+	r := process.NewRunner(s.Target, 2*s.Timeout)
 	defer r.Fresh()
 	if engine.Of(s.desc).Strikes {
 		if undecided, err := s.decidesNothing(ctx, r); undecided || err != nil {
@@ -90,7 +92,7 @@ func (s *search) seedInstances(ctx context.Context) (good int, err error) {
 			case err != nil:
 				return good, err
 			case o.Fault != wire.OK:
-				s.addSuspect(suspect{Outcome: o}, compareByKey)
+				s.addSuspect(triage.Suspect{Outcome: o}, compareByKey)
 				continue
 			}
 			if _, _, err := corpus.Add(dir, input); err != nil {

@@ -4,18 +4,30 @@ import (
 	"testing"
 	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/known"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/refine"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/triage"
+	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // Once examining has had its share, the workers go on and the failing runs wait. Those that are left forbid a pass.
 func TestExaminingShare(t *testing.T) {
-	s, m := searchWith(Config{Workers: 1, Time: time.Hour}), newMeter()
+	s, m := searchWith(Config{Workers: 1, Time: time.Hour}), meter.New()
 	s.tally = newTally(nil, 1)
-	s.refiner = &refiner{runner: new(Runner), share: &examiningShare{meter: m, least: 10 * time.Second}}
+	s.Known = known.Bugs{{Cause: &cause.Cause{Key: "another"}}}
+	by := &triage.Triage{Config: triage.Config{Target: process.Target{Meter: m}, Folder: new(folder.Folder), Known: s.Known}}
+	s.refiner = refine.New(by, refine.Config{})
+	s.refiner.Start()
+	searching, examining := m.Open(0, wire.TaskSearch), m.Open(0, wire.TaskExamine)
 	s.aside.counts.Of(wire.Unexamined, "old") // its example has been kept
 	s.aside.files = []string{"kept"}
 	for i := range 4 {
-		s.addRepeat(suspect{order: i, Outcome: wire.Outcome{Key: "old"}})
+		s.addRepeat(triage.Suspect{Order: i, Outcome: wire.Outcome{Key: "old"}})
 	}
 	s.jobs.waiting = s.jobs.waiting[1:] // the first with its message has been examined
 	for _, test := range []struct {
@@ -27,8 +39,8 @@ func TestExaminingShare(t *testing.T) {
 		{time.Minute, 30 * time.Second, true},
 		{time.Minute, 50 * time.Second, false},
 	} {
-		m.tasks[wire.TaskSearch] = test.searched
-		s.refiner.share.free.Store(int64(s.refiner.share.besideSearch() - test.examined))
+		searching.Close(test.searched)
+		examining.Close(test.examined)
 		s.holdWorkers()
 		if examines := s.nextJob() >= 0; examines != test.examines || s.held.Load() != examines || len(s.jobs.waiting) != 3 {
 			t.Errorf("%+v: examines %v, holds the workers %v, %d runs wait", test, examines, s.held.Load(), len(s.jobs.waiting))
@@ -36,15 +48,15 @@ func TestExaminingShare(t *testing.T) {
 	}
 
 	s.tally.alive = 0
-	s.addRepeat(suspect{order: 4, Outcome: wire.Outcome{Key: "old", Text: "another message"}})
+	s.addRepeat(triage.Suspect{Order: 4, Outcome: wire.Outcome{Key: "old", Text: "another message"}})
 	if job := s.nextJob(); job != 3 {
 		t.Fatalf("job %d is due, and not the run with a new message", job)
 	}
 	s.jobs.waiting = s.jobs.waiting[:3]
 	job := s.nextJob()
-	var p Progress
+	var p progress.Progress
 	s.aside.show(&p)
-	doubtRunsSetAside(&p, searchFacts{})
+	progress.AddVerdict(&p, progress.Facts{})
 	if job >= 0 || len(s.jobs.waiting) > 0 || p.Unaccounted != 3 {
 		t.Errorf("after the workers have ended: job %d, %d runs wait, %d are unaccounted", job, len(s.jobs.waiting), p.Unaccounted)
 	}

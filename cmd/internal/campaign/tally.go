@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign/afl"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/internal/base/counts"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -27,7 +28,7 @@ type tally struct {
 	opened   bool                    // a worker has reported random runs of a library
 	guided   bool                    // a worker has reported other runs
 	records  map[string]wire.Reading // of this search, by the key of the annotation
-	finds    []Find
+	finds    []progress.Find
 	findRuns []uint64 // how many runs all workers had made at each find
 	lastFind time.Duration
 	lastFail time.Duration
@@ -61,11 +62,11 @@ func (t *tally) receiveAFL(worker int, s *afl.Stats) {
 }
 
 // instances sums up the reports of the instances of AFL++.
-func (t *tally) instances() *Instances {
+func (t *tally) instances() *progress.Instances {
 	if t.afl == nil {
 		return nil
 	}
-	sum := &Instances{Cycles: t.afl[0].Cycles}
+	sum := &progress.Instances{Cycles: t.afl[0].Cycles}
 	for _, s := range t.afl {
 		sum.Imported += s.Imported
 		sum.Crashes += s.Crashes
@@ -107,7 +108,7 @@ func (t *tally) found(worker int, f *wire.Find) {
 	t.ran(worker, f.Runs)
 	t.findRuns = append(t.findRuns, t.runs())
 	t.lastFind = time.Since(t.begin)
-	t.finds = append(t.finds, Find{When: t.lastFind, Worker: worker, File: f.File, Why: f.Why, For: f.For})
+	t.finds = append(t.finds, progress.Find{When: t.lastFind, Worker: worker, File: f.File, Why: f.Why, For: f.For})
 	t.finds = t.finds[max(0, len(t.finds)-lastFinds):]
 }
 
@@ -119,18 +120,6 @@ func (t *tally) failed() {
 
 // credit adds what a process could not report because it died.
 func (t *tally) credit(w *wire.Why) { counts.Add(&t.past.Why, &w) }
-
-// sumWhy returns what each annotation found in all processes.
-func (t *tally) sumWhy() *Why {
-	_, all := t.sums()
-	why := newWhy(all.Why)
-	why.nameStates(t.all)
-	if t.random() {
-		why.noteRandom()
-	}
-	why.creditSteering(all.Steering)
-	return why
-}
 
 // ended notes the end of a process and its number of runs. The state of its search stands for that of its
 // successor, until that reports.
@@ -155,9 +144,9 @@ func (t *tally) sums() (now, all wire.Stats) {
 	return now, all
 }
 
-func (t *tally) progress() Progress {
+func (t *tally) progress() progress.Progress {
 	now, all := t.sums()
-	p := Progress{
+	p := progress.Progress{
 		Elapsed: time.Since(t.begin), Workers: t.alive, Restarts: t.restarts, Renewed: t.renewed, Failures: t.failures,
 		LastFind: t.lastFind, LastFail: t.lastFail, Finds: slices.Clone(t.finds), AFL: t.instances(), Random: t.random(),
 
@@ -172,7 +161,7 @@ func (t *tally) progress() Progress {
 	}
 	if n := len(t.findRuns); n > 0 {
 		p.LastFindRun = t.findRuns[n-1]
-		p.LateFinds = inLastQuarter(t.findRuns, p.Runs)
+		p.LateFinds = progress.InLastQuarter(t.findRuns, p.Runs)
 	}
 	return p
 }
@@ -204,17 +193,17 @@ func (t *tally) meanShares(arms []wire.Arm) []wire.Arm {
 
 // skipped names the annotations whose visits were skipped. Like best, it leaves out those that were declared
 // after the target described itself.
-func (t *tally) skipped(skips []wire.Skip) (list []Skipped) {
+func (t *tally) skipped(skips []wire.Skip) (list []progress.Skipped) {
 	for id, a := range t.all {
 		if i := slices.IndexFunc(skips, func(s wire.Skip) bool { return int(s.ID) == id }); i >= 0 {
-			list = append(list, Skipped{string(a.Verb), a.Name, skips[i].Visits})
+			list = append(list, progress.Skipped{Verb: string(a.Verb), Name: a.Name, Visits: skips[i].Visits})
 		}
 	}
 	return list
 }
 
 // best returns the best of the reported values for each annotation.
-func (t *tally) best(values []wire.Best) (list []Best) {
+func (t *tally) best(values []wire.Best) (list []progress.Best) {
 	for id, a := range t.all {
 		best := t.records[a.Key].Record
 		for _, b := range values {
@@ -223,7 +212,7 @@ func (t *tally) best(values []wire.Best) (list []Best) {
 			}
 		}
 		if best != "" {
-			list = append(list, Best{string(a.Verb), a.Name, best})
+			list = append(list, progress.Best{Verb: string(a.Verb), Name: a.Name, Value: best})
 		}
 	}
 	return list

@@ -216,7 +216,7 @@ func (t *target) play(input []byte) wire.Outcome {
 	case t.how == "fails on small letters" && strings.Contains(s, "x"):
 		return wire.Outcome{Fault: wire.Violated, Key: "small", Text: "too small"}
 	case t.how == "takes its time": // the later in the alphabet, the less
-		time.Sleep(long + time.Duration('z'-s[0])*time.Millisecond)
+		time.Sleep(60*time.Millisecond + time.Duration('z'-s[0])*time.Millisecond)
 		return wire.Outcome{Text: s}
 	case t.how == "fails twice" && strings.Contains(s, "Y"):
 		return wire.Outcome{Fault: wire.Violated, Key: "other", Text: "the other oracle"}

@@ -5,7 +5,9 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
@@ -13,8 +15,8 @@ import (
 func TestUnconfirmedFailure(t *testing.T) {
 	c, _ := config(t, "fails")
 	ctx, cancel := context.WithCancel(context.Background())
-	c.Suspected = func(f *Failure) {
-		if saved, err := LoadFailure(f.Dir); err != nil || !saved.Unconfirmed {
+	c.Suspected = func(f *folder.Failure) {
+		if saved, err := folder.LoadFailure(f.Dir); err != nil || !saved.Unconfirmed {
 			t.Errorf("saved at once: %+v, %v", saved, err)
 		}
 		cancel()
@@ -27,7 +29,7 @@ func TestUnconfirmedFailure(t *testing.T) {
 	c.Folder.Close()
 	c.Folder, c.Suspected, c.Execs = open(t, c.Folder.Dir), nil, 1
 	mustRun(t, c)
-	saved, err := LoadFailures(c.Folder.Dir)
+	saved, err := folder.LoadFailures(c.Folder.Dir)
 	if err != nil || len(saved) != 1 || saved[0].Rate() != "20 of 20" || string(saved[0].Original) != string(first.Input) {
 		t.Errorf("saved %+v, %v; want the same failure, confirmed", saved, err)
 	}
@@ -36,7 +38,7 @@ func TestUnconfirmedFailure(t *testing.T) {
 func TestFailureThatIsNotShrunk(t *testing.T) {
 	c, _ := config(t, "fails")
 	c.ConfirmOnce = true
-	c.MayShrink = func(context.Context, *Failure) bool { return false }
+	c.MayShrink = func(context.Context, *folder.Failure) bool { return false }
 	r := mustRun(t, c)
 	if len(r.Found) != 1 || r.Found[0].Rate() != "1 of 1" || r.Found[0].Size != 8 {
 		t.Errorf("found %+v, want one failure as it was found, confirmed once", r.Found)
@@ -46,23 +48,11 @@ func TestFailureThatIsNotShrunk(t *testing.T) {
 // When the time is up, a failure still gets its timeline, and says that it is not small.
 func TestShrinkingOutOfTime(t *testing.T) {
 	c, _ := config(t, "fails")
-	c.fill()
-	triage, err := newTriage(c, new(wire.Description))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer triage.runner.Fresh()
-	v := suspect{Outcome: wire.Outcome{Input: []byte("AXB")}}
-	if err := triage.confirm(context.Background(), &v); err != nil {
-		t.Fatal(err)
-	}
-	f := v.failure
-	over, cancel := context.WithCancel(context.Background())
-	cancel()
-	refiner := newRefiner(triage, nil)
-	defer refiner.runner.Fresh()
-	if _, err := refiner.refine(context.Background(), over, refiner.begin(over, f)); err != nil || !f.Unfinished || string(f.Input) != "AXB" || len(f.Timeline) != 3 {
-		t.Errorf("failure %+v, %v", f, err)
+	c.Shrink, c.Execs = time.Nanosecond, 1
+	c.Suspects = []wire.Outcome{{Fault: wire.Violated, Key: "Leader completeness!", Input: []byte("AXB")}}
+	r := mustRun(t, c)
+	if len(r.Found) != 1 || !r.Found[0].Unfinished || string(r.Found[0].Input) != "AXB" || len(r.Found[0].Timeline) != 3 {
+		t.Errorf("found %+v", r.Found)
 	}
 }
 
@@ -70,12 +60,12 @@ func TestShrinkingOutOfTime(t *testing.T) {
 func TestUnlikeFailureIsKept(t *testing.T) {
 	c, _ := config(t, "fails")
 	const key = "Leader completeness!"
-	old := &Failure{Name: nameOf(key, key), Key: key, Fault: wire.Violated, Hits: 1, Runs: 1, Text: "connection refused"}
-	if err := old.save(c.Folder.failures(), &wire.Description{Args: []string{"[]byte"}}); err != nil {
+	old := &folder.Failure{Name: folder.NameOf(key, key), Key: key, Fault: wire.Violated, Hits: 1, Runs: 1, Text: "connection refused"}
+	if err := old.Save(c.Folder.FailuresDir(), &wire.Description{Args: []string{"[]byte"}}); err != nil {
 		t.Fatal(err)
 	}
 	r := mustRun(t, c)
-	text, err := os.ReadFile(filepath.Join(old.Dir, textFile))
+	text, err := os.ReadFile(filepath.Join(old.Dir, "text"))
 	if len(r.Found) != 1 || r.Found[0].Dir == old.Dir || string(text) != "connection refused\n" {
 		t.Errorf("found %+v; the earlier one says %q, %v", r.Found, text, err)
 	}

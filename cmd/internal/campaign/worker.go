@@ -1,12 +1,15 @@
 package campaign
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"path/filepath"
-	"time"
 
+	"github.com/ijongo/ijongo/cmd/internal/campaign/death"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/meter"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/internal/cover"
@@ -16,10 +19,9 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// The campaign gives up after so many deaths of processes in a row.
+// The campaign gives up if maxEarlyDeaths processes in a row die within their first earlyRuns runs.
 const (
-	maxIdleDeaths  = 3    // before any run, or on the same input
-	maxEarlyDeaths = 1000 // within earlyRuns
+	maxEarlyDeaths = 1000
 	earlyRuns      = 1000
 )
 
@@ -47,22 +49,10 @@ func (w *worker) exhausted() bool {
 	return w.quota.runs > 0 && w.ran >= w.quota.runs || w.quota.events > 0 && w.spent.Events >= w.quota.events
 }
 
-// An ending says how a process of a worker ended.
-type ending struct {
-	done    bool  // it reported that it was done
-	stopped bool  // the campaign ended it
-	held    int64 // it ended because it held so many bytes; a new one goes on
-
-	leftFiles bool  // likewise, because its runs have left many files open
-	hung      bool  // it was killed because a run exceeded the timeout
-	stalled   bool  // when it was stopped, its run made no progress
-	problem   error // why it cannot go on
-}
-
 func (w *worker) run(ctx context.Context) error {
 	for restarts := 0; ; restarts++ {
-		over, err := w.process(ctx, restarts)
-		if again, note := spill(err); again && !w.spilled && ctx.Err() == nil {
+		over, err := w.runProcess(ctx, restarts)
+		if again, note := process.Spill(err); again && !w.spilled && ctx.Err() == nil {
 			if note != "" {
 				w.events <- workerNote{note}
 			}
@@ -71,7 +61,7 @@ func (w *worker) run(ctx context.Context) error {
 			if w.exhausted() {
 				return nil
 			}
-			over, err = w.process(ctx, restarts)
+			over, err = w.runProcess(ctx, restarts)
 		}
 		if over || err != nil || ctx.Err() != nil {
 			return err
@@ -79,71 +69,75 @@ func (w *worker) run(ctx context.Context) error {
 	}
 }
 
-// process runs one process. It returns over if the worker has no more to do.
-func (w *worker) process(ctx context.Context, restarts int) (over bool, err error) {
-	p, err := w.Target.launch(w.wire(restarts), w.cover.file)
+// runProcess runs one process. It returns over if the worker has no more to do.
+func (w *worker) runProcess(ctx context.Context, restarts int) (over bool, err error) {
+	var says farewell
+	end, err := w.Target.Search(ctx, w.wire(restarts), process.Watcher{
+		Counters: w.cover.Counters, Halted: w.halted, Hold: w.held.Load,
+		Receive: func(m wire.Message) { w.receive(m, &says) },
+	})
 	if err != nil {
 		return true, err
 	}
-	end := w.watch(ctx, p)
-	runs := p.shared.Execs()
-	unfinished := end.stopped && p.shared.Running()
-	input, inputErr := p.shared.Input()
-	causes, causesErr := p.shared.Causes()
-	err = errors.Join(p.unreadable, inputErr, causesErr, p.release())
-	w.ran += runs
+	w.ran += end.Runs
 	w.spent.Events += w.now.Events
-	// A process that is killed has not reaped its snapshots.
-	w.spent.CPU += max(p.cmd.ProcessState.UserTime()+p.cmd.ProcessState.SystemTime(), w.now.CPU)
+	w.spent.CPU += max(end.CPU, w.now.CPU) // a process that is killed has not reaped its snapshots
 	w.now = wire.Spent{}
-	w.events <- processEnded{w.index, runs, unfinished, unfinished && end.stalled}
+	w.events <- processEnded{w.index, end.Runs, end.Unfinished, end.Stalled}
 	switch {
-	case end.problem != nil:
-		return true, end.problem
-	case err != nil:
-		return true, err
-	case end.done, end.stopped:
+	case says.problem != nil, end.Err != nil:
+		return true, cmp.Or(says.problem, end.Err)
+	case says.done, end.Stopped:
 		return true, nil
-	case end.leftFiles:
+	case says.leftFiles:
 		return w.exhausted(), nil
-	case end.held > 0:
-		w.events <- processRenewed{end.held}
+	case says.held > 0:
+		w.events <- processRenewed{says.held}
 		return w.exhausted(), nil
 	}
-	if err := p.ownFault(); err != nil {
+	o, err := end.Outcome()
+	if err != nil {
 		return true, err
 	}
-	if runs == 0 {
-		return false, w.diedIdle(p)
+	if end.Runs == 0 {
+		return false, w.diedIdle(end)
 	}
-	if wire.IsDraft(input) {
-		if input, err = w.convertDraft(ctx, input); err != nil {
+	if wire.IsDraft(o.Input) {
+		if o.Input, err = w.convertDraft(ctx, o.Input); err != nil {
 			return true, err
 		}
 	}
-	return w.suspect(w.outcome(p, end, input), causes, runs)
+	return w.suspect(o, end.Causes, end.Runs)
+}
+
+// A farewell is what the messages of a process say about its end.
+type farewell struct {
+	done      bool  // it has made its runs, or found a failure
+	held      int64 // it ends because it holds so many bytes; a new process goes on
+	leftFiles bool  // likewise, because its runs have left many files open
+	problem   error // why it cannot go on
 }
 
 // convertDraft returns the scenario of a drawn run that has ended its process, even if the search is ending.
 func (w *worker) convertDraft(ctx context.Context, draft []byte) ([]byte, error) {
-	r := NewRunner(w.Target, max(w.Timeout, DefaultTimeout))
+	r := process.NewRunner(w.Target, max(w.Timeout, process.DefaultTimeout))
 	defer r.Fresh()
-	in, err := engine.Lasting(forTask(context.WithoutCancel(ctx), wire.TaskConfirm), r.harness(w.desc), engine.Parse(draft, w.desc))
+	in, err := engine.Lasting(meter.WithTask(context.WithoutCancel(ctx), wire.TaskConfirm), r.Harness(w.desc), engine.Parse(draft, w.desc))
 	return in.Data, err
 }
 
 func (w *worker) wire(restarts int) wire.Config {
 	c := wire.Config{
-		Mode: wire.Search, Corpus: w.Folder.Dir, Queue: w.Folder.writer(w.index), Seed: w.Seed, Worker: w.index, Workers: w.Workers,
+		Mode: wire.Search, Corpus: w.Folder.Dir, Queue: w.Folder.QueueName(w.index), Seed: w.Seed, Worker: w.index, Workers: w.Workers,
 		Restarts: restarts, Feedback: w.Feedback, Goal: w.Goal, MaxLen: wire.MaxInput, KeepOn: w.goesOn(), Which: w.Which,
-		Cover: w.cover.size(), Length: w.Length, AtOnce: w.AtOnce, NoSnapshots: w.NoSnapshots, Steer: w.Steer, Without: w.Without,
+		Length: w.Length, AtOnce: w.AtOnce, NoSnapshots: w.NoSnapshots, Steer: w.Steer, Without: w.Without,
 		Timeout: w.Timeout,
 	}
-	c.Which.AllApart = c.Which.AllApart || w.triage.apart
-	c.Which.KnownCauses = w.pastKnown()
+	c.Which.AllApart = c.Which.AllApart || w.triage.Apart
+	c.Which.KnownCauses = w.Known.StillFail()
 	c.KnownPatterns = w.KnownPatterns
-	c.Profile = cover.ProfileIn(w.Folder.home())
-	c.Edited = w.cover.edited
+	c.Profile = cover.ProfileIn(w.Folder.Home())
+	c.Edited = w.cover.Edited
 	c.Near = w.near
 	if c.Near.Only { // the first run of each process is without an edit
 		c.Near.Done = w.ran - min(w.ran, uint64(restarts))
@@ -161,46 +155,8 @@ func (w *worker) wire(restarts int) wire.Config {
 	return c
 }
 
-// watch passes on the messages of the process until it has ended.
-func (w *worker) watch(ctx context.Context, p *process) (end ending) {
-	slow := newStall(w.Timeout, p.cmd.Process.Pid)
-	tick := time.Tick(slow.period())
-	stop := ctx.Done()
-	var overdue <-chan time.Time // when the process has had its time to stop
-	var progressAtStop uint64
-	for {
-		p.shared.Hold(w.held.Load())
-		select {
-		case m, ok := <-p.messages:
-			if !ok {
-				<-p.ended
-				return end
-			}
-			w.receive(m, &end)
-		case <-tick:
-			if slow.tick(p.shared) {
-				end.hung, end.stopped = true, false
-				p.dump()
-				return end
-			}
-		case <-stop:
-			stop, overdue = nil, time.After(grace)
-			progressAtStop = progressOf(p.shared)
-			end.stopped = true
-			p.stop()
-		case <-overdue:
-			end.stalled = p.shared.Running() && progressOf(p.shared) == progressAtStop && w.halted.Err() == nil
-			if end.stalled && w.Timeout > 0 { // the time of the search is over, and only the timeout can tell whether this is a hang
-				overdue = time.After(slow.period())
-			} else {
-				p.abandon()
-			}
-		}
-	}
-}
-
 // receive turns a message of the process into events, and notes in end what it says about the end of the process.
-func (w *worker) receive(m wire.Message, end *ending) {
+func (w *worker) receive(m wire.Message, end *farewell) {
 	if m.Spent != nil {
 		w.now = *m.Spent
 		m.Spent.Events += w.spent.Events
@@ -243,22 +199,12 @@ func (w *worker) number(n uint64) repro.RunNumber {
 	return w.runNumber(w.index, w.ran+n)
 }
 
-// outcome returns the outcome of the run in which the process died.
-func (w *worker) outcome(p *process, end ending, input []byte) wire.Outcome {
-	o := hung(w.Timeout, p.output.String())
-	if !end.hung {
-		o = died(p.cmd.ProcessState, p.output.String())
-	}
-	o.Input = input
-	return o
-}
-
 // suspect reports the last input of a process that died. The process may also have died
 // after that run, because of a goroutine or timer that the run left. The worker waits
 // until the suspect is confirmed, so that a campaign can be repeated, unless the campaign
 // goes on after failures.
 func (w *worker) suspect(o wire.Outcome, causes []ijon.ID, runs uint64) (over bool, err error) {
-	if err := w.Folder.setAside(w.index, o.Input); err != nil {
+	if err := w.Folder.Bury(w.index, o.Input); err != nil {
 		return true, err
 	}
 	stop := make(chan bool, 1)
@@ -285,27 +231,35 @@ func (w *worker) diedRunning(o wire.Outcome, runs uint64) error {
 	if runs > earlyRuns {
 		w.early = 0
 	}
-	if w.idle >= maxIdleDeaths {
-		return &TargetError{fmt.Sprintf("%d processes in a row died of the same input, %s, which does not come from the corpus (is it a seed of f.Add?)",
-			w.idle, filepath.Join(w.Folder.suspects(), corpus.Name(o.Input))), o.Text}
+	if w.idle >= process.MaxIdleDeaths {
+		return &process.TargetError{What: fmt.Sprintf("%d processes in a row died of the same input, %s, which does not come from the corpus (is it a seed of f.Add?)",
+			w.idle, filepath.Join(w.Folder.SuspectsDir(), corpus.Name(o.Input))), Output: o.Text}
 	}
 	if w.early >= maxEarlyDeaths {
-		return &TargetError{fmt.Sprintf("%d processes in a row died in one of their first %d runs: fix that first", w.early, earlyRuns), o.Text}
+		return &process.TargetError{What: fmt.Sprintf("%d processes in a row died in one of their first %d runs: fix that first", w.early, earlyRuns), Output: o.Text}
 	}
 	return nil
 }
 
 // diedIdle returns an error if the target dies before it runs anything.
-func (w *worker) diedIdle(p *process) error {
+func (w *worker) diedIdle(end *process.Ending) error {
 	w.idle++
 	w.last = nil
-	if w.idle < maxIdleDeaths {
+	if w.idle < process.MaxIdleDeaths {
 		return nil
 	}
-	return &TargetError{fmt.Sprintf("%d processes in a row died before they ran anything (%v)", w.idle, p.cmd.ProcessState), steady(p.output.String())}
+	return &process.TargetError{What: fmt.Sprintf("%d processes in a row died before they ran anything (%v)", w.idle, end.State), Output: death.Steady(end.Output)}
 }
 
 // resume says what to do when a campaign could not go on.
 func resume(dir string) string {
 	return "the search has stopped; every entry in " + dir + " is complete: free some space or repair it, and start again to resume"
+}
+
+// runNumber returns the number of a run of the worker with an index.
+func (c *Config) runNumber(index int, run uint64) repro.RunNumber {
+	if c.Workers == 1 {
+		return repro.RunNumber{Run: run}
+	}
+	return repro.RunNumber{Run: run, Worker: index + 1}
 }

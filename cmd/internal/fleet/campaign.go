@@ -9,6 +9,8 @@ import (
 	"sync"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/mirror"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/shard"
@@ -58,8 +60,8 @@ func (m *Campaign) Run(ctx context.Context, c campaign.Config) (r *campaign.Resu
 	ctx = judge.Remember(ctx)
 	c.MayShrink = m.mayShrink
 	c.Progress = both(c.Progress, m.progress)
-	c.Suspected = both(c.Suspected, func(f *campaign.Failure) { m.send(f, shard.Finding{Note: "not confirmed"}) })
-	c.Failed = both(c.Failed, func(f *campaign.Failure) { m.send(f, shard.Finding{}) })
+	c.Suspected = both(c.Suspected, func(f *folder.Failure) { m.send(f, shard.Finding{Note: "not confirmed"}) })
+	c.Failed = both(c.Failed, func(f *folder.Failure) { m.send(f, shard.Finding{}) })
 	c.Minimized = both(c.Minimized, m.minimized)
 	c.Updated = both(c.Updated, m.minimized)
 	m.shard.Start()
@@ -104,9 +106,9 @@ func (m *Campaign) LogUnstored() {
 	}
 }
 
-func (m *Campaign) progress(p campaign.Progress) { m.shard.Progress(countsOf(p)) }
+func (m *Campaign) progress(p progress.Progress) { m.shard.Progress(countsOf(p)) }
 
-func countsOf(p campaign.Progress) shard.Counts {
+func countsOf(p progress.Progress) shard.Counts {
 	counts := shard.Counts{Elapsed: p.Elapsed, Runs: p.Runs, Undecided: p.Undecided(), Gaps: p.Gaps, Unaccounted: p.Unaccounted, Untested: p.Untested}
 	if p.Steering != nil {
 		counts.Adopted = p.Steering.Adopted
@@ -114,7 +116,7 @@ func countsOf(p campaign.Progress) shard.Counts {
 	return counts
 }
 
-func (m *Campaign) mayShrink(ctx context.Context, f *campaign.Failure) bool {
+func (m *Campaign) mayShrink(ctx context.Context, f *folder.Failure) bool {
 	if !f.Shrinks() {
 		return true
 	}
@@ -132,14 +134,14 @@ func (m *Campaign) mayShrink(ctx context.Context, f *campaign.Failure) bool {
 	return own
 }
 
-func (m *Campaign) minimized(f *campaign.Failure) {
+func (m *Campaign) minimized(f *folder.Failure) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.send(f, shard.Finding{Shrunk: f.Shrinks() && !m.declined[f.Name] && !f.Unfinished && !f.Unconfirmed})
 }
 
 // send hands the files of a failure to the shard.
-func (m *Campaign) send(f *campaign.Failure, n shard.Finding) {
+func (m *Campaign) send(f *folder.Failure, n shard.Finding) {
 	files, err := mirror.Failure(f.Dir)
 	if err != nil {
 		m.err = errors.Join(m.err, err)

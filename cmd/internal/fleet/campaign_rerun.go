@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
@@ -17,8 +19,8 @@ import (
 // rerunBefore runs the earlier failures again, and returns the runs that fail. These include
 // the failures in the campaign directory, which a full store may never have received. It also
 // returns the failures of the store, whose names are taken.
-func (m *Campaign) rerunBefore(ctx context.Context, c campaign.Config) (failing []wire.Outcome, earlier []*campaign.Failure, err error) {
-	local, err := campaign.LoadFailures(c.Folder.Dir)
+func (m *Campaign) rerunBefore(ctx context.Context, c campaign.Config) (failing []wire.Outcome, earlier []*folder.Failure, err error) {
+	local, err := folder.LoadFailures(c.Folder.Dir)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -32,7 +34,7 @@ func (m *Campaign) rerunBefore(ctx context.Context, c campaign.Config) (failing 
 	for _, e := range list {
 		for _, record := range e.Records {
 			stored[string(record[shard.InputFile])] = true
-			if f := new(campaign.Failure); f.Decode(record) == nil && f.Name == e.Name { // the rerun has reported one that cannot be read
+			if f := new(folder.Failure); f.Decode(record) == nil && f.Name == e.Name { // the rerun has reported one that cannot be read
 				earlier = append(earlier, f)
 			}
 		}
@@ -68,11 +70,11 @@ func (m *Campaign) rerunAfter(ctx context.Context, c campaign.Config) error {
 type rerunner struct {
 	campaign.Config
 	desc   *wire.Description
-	runner *campaign.Runner
+	runner *process.Runner
 }
 
 func newRerunner(c campaign.Config) *rerunner {
-	return &rerunner{Config: c, runner: campaign.NewRunner(c.Target, 2*c.Timeout)}
+	return &rerunner{Config: c, runner: process.NewRunner(c.Target, 2*c.Timeout)}
 }
 
 // records returns a function that runs each input of a failure once, and calls fails with a run
@@ -80,7 +82,7 @@ func newRerunner(c campaign.Config) *rerunner {
 func (r *rerunner) records(ctx context.Context, fails func(*shard.Earlier, shard.Files, wire.Outcome)) rerunFunc {
 	done := make(map[[2]string]bool)
 	return func(e *shard.Earlier, record shard.Files) (shard.Outcome, error) {
-		f := new(campaign.Failure)
+		f := new(folder.Failure)
 		if err := f.Decode(record); err != nil {
 			return "", notRun{err}
 		}
@@ -112,9 +114,9 @@ func (r *rerunner) isKnown(ctx context.Context, o wire.Outcome) (bool, error) {
 }
 
 // decide gives a judge the target, and returns its verdict on a failure.
-func (r *rerunner) decide(ctx context.Context, j judge.Judge, f *campaign.Failure) (_ *rules.Verdict, err error) {
+func (r *rerunner) decide(ctx context.Context, j judge.Judge, f *folder.Failure) (_ *rules.Verdict, err error) {
 	if r.desc == nil {
-		r.desc, err = campaign.Describe(ctx, r.Target, r.Timeout)
+		r.desc, err = process.Describe(ctx, r.Target, r.Timeout)
 	}
 	if err != nil {
 		return nil, err

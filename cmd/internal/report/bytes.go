@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/cmd/internal/report/explanation"
 	"github.com/ijongo/ijongo/cmd/internal/report/story"
@@ -24,7 +24,7 @@ const (
 
 // drawEvents adds the diagram of a failing run. The screen has room for one line of progress above the report, and
 // each further line shortens the diagram.
-func (o *Search) drawEvents(d *doc.Document, f *campaign.Failure) {
+func (o *Search) drawEvents(d *doc.Document, f *folder.Failure) {
 	extraLines := max(o.ProgressLines-1, 0)
 	height := max(diagramHeight-extraLines, leastHeight)
 	explanation.DrawEvents(d, f.Records, f.Timeline, height, eventNumber)
@@ -83,7 +83,7 @@ func describesEvent(r story.Row) bool {
 }
 
 // bytesFailure reports a failure that is known by its bytes.
-func (o *Search) bytesFailure(d *doc.Document, f *campaign.Failure) {
+func (o *Search) bytesFailure(d *doc.Document, f *folder.Failure) {
 	d.Line("--- FAIL: %s: %s", o.Target.Name, f.Key)
 	if o.Target.Package.Simulated { // a cluster's check has a name that reads as good news without "violated:"
 		d.Quote(f.Text)

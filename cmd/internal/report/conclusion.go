@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -25,7 +26,7 @@ func (o *Search) Conclude(r *campaign.Result) {
 	case len(r.Doubts) > 0:
 	case r.Unchecked:
 		o.logf("no failure was found, but " + Unchecked)
-	case slices.ContainsFunc(r.Aside, func(a campaign.Aside) bool { return a.Class == wire.Unsought }):
+	case slices.ContainsFunc(r.Aside, func(a progress.Aside) bool { return a.Class == wire.Unsought }):
 		o.logf("no failure matches -seek, but other runs have failed")
 	case r.Undecided() > 0:
 		o.logf("no failure was found, but the checks could not decide %s", plural.Of(r.Undecided(), "run"))
@@ -43,7 +44,7 @@ func postedConclusion(r *campaign.Result) doc.Phrase {
 		return doc.F(" **The result is inconclusive:** %s.", doc.Name(strings.Join(r.Doubts, "; ")))
 	case r.Unchecked:
 		return doc.F(" No failure was found, but %s.", doc.Name(Unchecked))
-	case slices.ContainsFunc(r.Aside, func(a campaign.Aside) bool { return a.Class != wire.Costly }):
+	case slices.ContainsFunc(r.Aside, func(a progress.Aside) bool { return a.Class != wire.Costly }):
 		return doc.F(" No new failure was found.")
 	}
 	return doc.F(" No check fails.")
@@ -51,7 +52,7 @@ func postedConclusion(r *campaign.Result) doc.Phrase {
 
 // asideText says how some runs of the campaign in dir have failed, why that is no failure, and where one of
 // them is.
-func asideText(a campaign.Aside, dir string) doc.Phrase {
+func asideText(a progress.Aside, dir string) doc.Phrase {
 	runs, key := plural.Of(a.Runs, "run"), doc.Code(a.Key)
 	text := doc.F("%q failed in %s", key, runs)
 	if fate, ok := overrunFates[a.Class]; ok {

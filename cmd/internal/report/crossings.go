@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/rewrite"
 )
@@ -30,13 +30,13 @@ func crossingLines(ran []rewrite.Cause) []string {
 
 // isDoubtful reports whether a failure of nodes may well come from the process that they share: it needs no step,
 // or does not repeat.
-func isDoubtful(f *campaign.Failure) bool {
+func isDoubtful(f *folder.Failure) bool {
 	s := f.Parsed()
 	return s != nil && !hasServers(f) && (len(s.Steps) == 0 || f.Flaky())
 }
 
 // addDoubts lists the crossings that have run, if they may explain a failure.
-func (o *Search) addDoubts(d *doc.Document, f *campaign.Failure) {
+func (o *Search) addDoubts(d *doc.Document, f *folder.Failure) {
 	if !isDoubtful(f) {
 		return
 	}

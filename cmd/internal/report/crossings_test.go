@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/rewrite"
 )
 
@@ -19,7 +19,7 @@ func TestCrossingLines(t *testing.T) {
 		{Pos: "a.go:5:1", What: "a file", Remedy: "r", Crossing: true},
 		{Pos: "a.go:6:1", What: "an unused variable", Remedy: "r", Crossing: true, Own: true},
 	}}
-	ran := o.ran(campaign.Progress{Hazards: []string{"a.go:1:0", "a.go:1:1", "a.go:2:1", "a.go:3:1", "a.go:4:1"}})
+	ran := o.ran(progress.Progress{Hazards: []string{"a.go:1:0", "a.go:1:1", "a.go:2:1", "a.go:3:1", "a.go:4:1"}})
 	if got := hazardLines(ran); len(got) > 0 {
 		t.Errorf("a search whose runs do not differ names %q", got)
 	}

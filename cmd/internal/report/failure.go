@@ -9,8 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/cmd/internal/failure/visit"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
@@ -33,7 +34,7 @@ const (
 )
 
 // Failure returns the report of a failure as text.
-func (o *Search) Failure(f *campaign.Failure) string {
+func (o *Search) Failure(f *folder.Failure) string {
 	return doc.Text(func(d *doc.Document) {
 		switch s := f.Parsed(); {
 		case s == nil:
@@ -47,10 +48,10 @@ func (o *Search) Failure(f *campaign.Failure) string {
 }
 
 // hasServers reports whether the run of a failure has servers, whose steps and stacks a report lists.
-func hasServers(f *campaign.Failure) bool { return engine.OfScenario(f.Parsed()).Servers }
+func hasServers(f *folder.Failure) bool { return engine.OfScenario(f.Parsed()).Servers }
 
 // clusterFailure reports the failure of a cluster: what went wrong, the steps, the cause, and what to do next.
-func (o *Search) clusterFailure(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
+func (o *Search) clusterFailure(d *doc.Document, f *folder.Failure, s *scenario.Scenario) {
 	d.Line("--- FAIL: %s: %s", o.Target.Name, headline(f))
 	o.evidence(d, f, s)
 	o.remarks(d, f)
@@ -64,7 +65,7 @@ func (o *Search) clusterFailure(d *doc.Document, f *campaign.Failure, s *scenari
 }
 
 // evidence adds the message, the steps and the cause of a cluster's failure.
-func (o *Search) evidence(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
+func (o *Search) evidence(d *doc.Document, f *folder.Failure, s *scenario.Scenario) {
 	d.Sources = o.Sources
 	d.Quote(symptomOf(f).Message(reportedCalls))
 	d.Gap()
@@ -80,7 +81,7 @@ func (o *Search) evidence(d *doc.Document, f *campaign.Failure, s *scenario.Scen
 
 // Finding returns the report of a failure without advice and commands, for the live view and the coverage page.
 // Its first line says what went wrong, and the others are indented.
-func Finding(f *campaign.Failure, sources *source.Finder) string {
+func Finding(f *folder.Failure, sources *source.Finder) string {
 	return doc.Text(func(d *doc.Document) {
 		if hasServers(f) {
 			d.Line("%s", headline(f))
@@ -97,7 +98,7 @@ func Finding(f *campaign.Failure, sources *source.Finder) string {
 }
 
 // postedFailure reports a failure with all that it takes to repeat it elsewhere.
-func (o *Search) postedFailure(d *doc.Document, f *campaign.Failure) error {
+func (o *Search) postedFailure(d *doc.Document, f *folder.Failure) error {
 	title, message := f.Key, f.Text
 	if hasServers(f) {
 		title, message = headline(f), symptomOf(f).Message(symptom.AllCalls)
@@ -120,18 +121,18 @@ func (o *Search) postedFailure(d *doc.Document, f *campaign.Failure) error {
 	return o.reproduction(d, f)
 }
 
-func headline(f *campaign.Failure) string { return symptomOf(f).Headline() }
+func headline(f *folder.Failure) string { return symptomOf(f).Headline() }
 
-func symptomOf(f *campaign.Failure) symptom.Symptom {
+func symptomOf(f *folder.Failure) symptom.Symptom {
 	return symptom.Of(wire.Outcome{Key: f.Key, Oracle: f.Oracle, Text: f.Text, Facts: f.Facts})
 }
 
 // mostInput is the longest input that a comment has, in bytes of its text.
 const mostInput = 4000
 
-func (o *Search) reproduction(d *doc.Document, f *campaign.Failure) error {
+func (o *Search) reproduction(d *doc.Document, f *folder.Failure) error {
 	name := o.Target.Name + "/" + f.Name
-	file, input := "testdata/scenarios/"+name+campaign.ScenarioExt, f.Scenario
+	file, input := "testdata/scenarios/"+name+judge.ScenarioExt, f.Scenario
 	if f.Scenario == "" {
 		data, err := os.ReadFile(filepath.Join(f.Dir, "input.go-fuzz"))
 		if err != nil || len(data) > mostInput {
@@ -149,7 +150,7 @@ func (o *Search) reproduction(d *doc.Document, f *campaign.Failure) error {
 }
 
 // cause adds what experiments have confirmed, and reports whether they have.
-func (o *Search) cause(d *doc.Document, f *campaign.Failure) bool {
+func (o *Search) cause(d *doc.Document, f *folder.Failure) bool {
 	if len(f.Diagnosis.Confirmed()) == 0 {
 		return false
 	}
@@ -168,7 +169,7 @@ func (o *Search) cause(d *doc.Document, f *campaign.Failure) bool {
 }
 
 // noCause says what the last power cuts have lost, and why there is no cause, unless a remark does.
-func noCause(d *doc.Document, f *campaign.Failure) {
+func noCause(d *doc.Document, f *folder.Failure) {
 	losses, left := visit.Losses(f.Records)
 	label := "power"
 	for _, r := range losses {
@@ -188,7 +189,7 @@ func noCause(d *doc.Document, f *campaign.Failure) {
 }
 
 // stepLines returns the settings of a scenario, and the last steps that act before the failure.
-func stepLines(f *campaign.Failure, s *scenario.Scenario) (lines []string) {
+func stepLines(f *folder.Failure, s *scenario.Scenario) (lines []string) {
 	played := stepsPlayed(f, s)
 	for i, step := range s.Steps[:played] {
 		if step.Verb != scenario.Wait || step.When != nil || step.Relative {
@@ -211,7 +212,7 @@ func stepLines(f *campaign.Failure, s *scenario.Scenario) (lines []string) {
 }
 
 // stepsPlayed returns how many steps precede the first that is due after the run has ended.
-func stepsPlayed(f *campaign.Failure, s *scenario.Scenario) int {
+func stepsPlayed(f *folder.Failure, s *scenario.Scenario) int {
 	var end time.Duration
 	for _, r := range f.Records {
 		end = max(end, r.At)
@@ -224,7 +225,7 @@ func stepsPlayed(f *campaign.Failure, s *scenario.Scenario) int {
 }
 
 // position returns a comment with the file and line at which the trigger of a step has come, or "".
-func position(f *campaign.Failure, step int) string {
+func position(f *folder.Failure, step int) string {
 	for _, r := range f.Records {
 		if r.Kind == wire.Injected && r.Step == step && r.Name != "" {
 			return "  # " + r.Name
@@ -234,7 +235,7 @@ func position(f *campaign.Failure, step int) string {
 }
 
 // fileOf returns the file of a failure that a user handles.
-func fileOf(f *campaign.Failure) string {
+func fileOf(f *folder.Failure) string {
 	return cmp.Or(f.ScenarioPath(), filepath.Join(f.Dir, "input"))
 }
 
@@ -250,13 +251,13 @@ func ScenarioSize(s *scenario.Scenario) string {
 // remark qualifies the report of a failure.
 func remark(d *doc.Document, label, text string) { d.Field(label, "%s", doc.Name(text)) }
 
-func addFlakyRate(d *doc.Document, f *campaign.Failure) {
+func addFlakyRate(d *doc.Document, f *folder.Failure) {
 	if f.Flaky() {
 		d.Field("flaky", "fails in %s runs", f.Rate())
 	}
 }
 
-func (o *Search) remarks(d *doc.Document, f *campaign.Failure) {
+func (o *Search) remarks(d *doc.Document, f *folder.Failure) {
 	if f.Edit != "" {
 		remark(d, "edit", f.Edit)
 	}
@@ -282,7 +283,7 @@ func (o *Search) remarks(d *doc.Document, f *campaign.Failure) {
 }
 
 // causeRemarks says what a failure needs, and names other failures that need the same.
-func causeRemarks(d *doc.Document, f *campaign.Failure) {
+func causeRemarks(d *doc.Document, f *folder.Failure) {
 	if f.Cause != nil {
 		remark(d, "needs", f.Cause.Text)
 	}
@@ -299,7 +300,7 @@ func causeRemarks(d *doc.Document, f *campaign.Failure) {
 	}
 }
 
-func (o *Search) scenarioRemarks(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
+func (o *Search) scenarioRemarks(d *doc.Document, f *folder.Failure, s *scenario.Scenario) {
 	o.noteUnpublished(d)
 	if !f.Unfinished && f.Diagnosis != nil && len(f.Diagnosis.Needless) > 0 {
 		remark(d, "note", "this run does not need every step; they make the failure likelier with other seeds")
@@ -320,7 +321,7 @@ func isKnown(r wire.Record) bool { return r.Kind == wire.Said && r.Name == "" }
 
 // optionalFaults returns the kinds of fault in a failure's scenario that its harness has not
 // named, and that a correct system may not be built for. One that is not shrunk has many that it does not need.
-func optionalFaults(f *campaign.Failure) (kinds []string) {
+func optionalFaults(f *folder.Failure) (kinds []string) {
 	s := f.Parsed()
 	if !f.DefaultFaults || f.Unfinished || s == nil {
 		return nil
@@ -337,6 +338,6 @@ func optionalFaults(f *campaign.Failure) (kinds []string) {
 }
 
 // foundIn returns the number of the failing run as the end of a line, since the screen has no room for another line.
-func foundIn(f *campaign.Failure) doc.Phrase {
+func foundIn(f *folder.Failure) doc.Phrase {
 	return doc.If(f.FoundIn.Run > 0, ", found in %s", f.FoundIn.String())
 }

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -16,7 +16,7 @@ import (
 func TestRestsOnOneSeed(t *testing.T) {
 	for rate, want := range map[string]bool{"fails 0 of 20": true, "fails 1 of 20": false, "": false} {
 		o := &Search{Target: &target.Target{Function: target.Function{Package: &build.Package{}}}}
-		text := o.Failure(&campaign.Failure{Dir: "lost", Size: 1, Found: 9, Scenario: "ijongo scenario 1\nat 1s: kill a for 1s\n" + rate})
+		text := o.Failure(&folder.Failure{Dir: "lost", Size: 1, Found: 9, Scenario: "ijongo scenario 1\nat 1s: kill a for 1s\n" + rate})
 		if got := regexp.MustCompile(`rests on one seed.*lost/original\n`).MatchString(text); got != want {
 			t.Errorf("with %q the report is\n%s", rate, text)
 		}
@@ -25,7 +25,7 @@ func TestRestsOnOneSeed(t *testing.T) {
 
 func TestStepsAfterTheFailure(t *testing.T) {
 	o := &Search{Target: &target.Target{Function: target.Function{Package: &build.Package{}}}}
-	text := o.Failure(&campaign.Failure{
+	text := o.Failure(&folder.Failure{
 		Records:  []wire.Record{{At: 2 * time.Second}},
 		Scenario: "ijongo scenario 1\nat 1s: kill a for 1s\nat 2s: wait\nat 3s: kill b for 1s\nafter 1s: kill c for 1s\n",
 	})

@@ -3,14 +3,14 @@ package report
 import (
 	"fmt"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/cmd/internal/report/explanation"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 )
 
 // nodesFailure reports the failure of a harness of nodes. Its diagram has the steps of its scenario.
-func (o *Search) nodesFailure(d *doc.Document, f *campaign.Failure, s *scenario.Scenario) {
+func (o *Search) nodesFailure(d *doc.Document, f *folder.Failure, s *scenario.Scenario) {
 	d.Line("--- FAIL: %s: %s", o.Target.Name, explanation.NodesTitle(f.Key, f.Text))
 	d.Quote(inputMessage(f.Key, f.Text, o.Sources))
 	d.Gap()

@@ -3,7 +3,7 @@ package report
 import (
 	"fmt"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -11,7 +11,7 @@ import (
 
 // addTestCommand adds the command that replays a saved failure as a regression test. That is plain go test if the input
 // has been seen to fail there, and otherwise ijongo test.
-func (o *Search) addTestCommand(d *doc.Document, f *campaign.Failure) {
+func (o *Search) addTestCommand(d *doc.Document, f *folder.Failure) {
 	isSaved := f.GoFile != ""
 	hasFailedAgain := f.Hits > 0
 	if !isSaved || !hasFailedAgain {
@@ -30,7 +30,7 @@ func (o *Search) addTestCommand(d *doc.Document, f *campaign.Failure) {
 }
 
 // needsGoTestWarning reports whether to warn that plain go test may miss f, given that f has not been seen there.
-func (o *Search) needsGoTestWarning(f *campaign.Failure) bool {
+func (o *Search) needsGoTestWarning(f *folder.Failure) bool {
 	harnessWarns := f.Events || f.Scenario != "" // packages sim and nodes print the warning in go test itself
 	if harnessWarns {
 		return false
@@ -44,7 +44,7 @@ func (o *Search) needsGoTestWarning(f *campaign.Failure) bool {
 }
 
 // withReplayFlags appends to a go test command the flags that it needs to reproduce f.
-func (o *Search) withReplayFlags(command string, f *campaign.Failure) doc.Verbatim {
+func (o *Search) withReplayFlags(command string, f *folder.Failure) doc.Verbatim {
 	flags := o.testFlags(f)
 	if o.Target.Race() {
 		flags = append(flags, "-race")
@@ -59,7 +59,7 @@ func (o *Search) withReplayFlags(command string, f *campaign.Failure) doc.Verbat
 }
 
 // ijongoTest returns the command that replays the input of a failure in the instrumented build.
-func (o *Search) ijongoTest(f *campaign.Failure) doc.Verbatim {
+func (o *Search) ijongoTest(f *folder.Failure) doc.Verbatim {
 	words := append([]string{"test"}, o.testFlags(f)...)
 	command := Command(append(words, ".")...)
 	if dir := PathArg(o.Target.Package.Dir); dir != "." { // the package may be in another module
@@ -69,7 +69,7 @@ func (o *Search) ijongoTest(f *campaign.Failure) doc.Verbatim {
 }
 
 // testFlags returns the flags that select the build and the input of a failure.
-func (o *Search) testFlags(f *campaign.Failure) (flags []string) {
+func (o *Search) testFlags(f *folder.Failure) (flags []string) {
 	if tags := o.Target.Info.Tags; tags != "" {
 		flags = append(flags, "-tags="+tags)
 	}

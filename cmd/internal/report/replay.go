@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
@@ -64,8 +64,8 @@ func Changes(s *scenario.Scenario, v *rules.Verdict) (lines []string) {
 	what := "the code or the harness has changed"
 	if s.Go != "" && s.Go != played.Go {
 		what = fmt.Sprintf("Go has changed from %s to %s", s.Go, played.Go)
-	} else if s.Tool != "" && s.Tool != campaign.Version() {
-		what = fmt.Sprintf("the code, the harness or ijongo (then %s, now %s) has changed", s.Tool, campaign.Version())
+	} else if s.Tool != "" && s.Tool != folder.Version() {
+		what = fmt.Sprintf("the code, the harness or ijongo (then %s, now %s) has changed", s.Tool, folder.Version())
 	}
 	if s.OfNodes && len(s.Steps) == 0 {
 		what += ", or nodes keep something in the process from run to run"

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
@@ -45,7 +47,7 @@ type Search struct {
 func (o *Search) logf(format string, args ...any) { o.Target.Logf("%s", doc.F(format, args...)) }
 
 // Suspected reports a failure that is not confirmed yet.
-func (o *Search) Suspected(f *campaign.Failure) {
+func (o *Search) Suspected(f *folder.Failure) {
 	text := reason(f)
 	if f.Oracle != "" && strings.HasPrefix(text, f.Oracle) { // alone, the name of a check reads as good news
 		text = "violated: " + text
@@ -54,16 +56,16 @@ func (o *Search) Suspected(f *campaign.Failure) {
 }
 
 // reason says in one line why a run has failed.
-func reason(f *campaign.Failure) string {
+func reason(f *folder.Failure) string {
 	if f.Oracle == wire.ExitCheck && f.State != "" { // the text begins with the exit code, and the key has its cause
 		return f.Key
 	}
-	return strings.TrimPrefix(cmp.Or(campaign.Message(f.Key, f.Text), f.Key), "panic: ijon: ")
+	return strings.TrimPrefix(cmp.Or(symptom.FirstLine(f.Key, f.Text), f.Key), "panic: ijon: ")
 }
 
 // Failed reports a failure as soon as it is confirmed. That of a cluster takes minutes to shrink, so Failed
 // returns its message and names its scenario.
-func (o *Search) Failed(f *campaign.Failure) (preview string) {
+func (o *Search) Failed(f *folder.Failure) (preview string) {
 	what := "failure"
 	if f.Fault == wire.Violated {
 		what = "violated"
@@ -94,7 +96,7 @@ func (o *Search) Notes(r *campaign.Result) {
 }
 
 // Doubts names annotations that cannot be relied on, but for those that nobody has written.
-func (o *Search) Doubts(p campaign.Progress) {
+func (o *Search) Doubts(p progress.Progress) {
 	name := func(doubt string, annotations []string) {
 		list := slices.DeleteFunc(slices.Clone(annotations), func(what string) bool {
 			return what == wire.UnstableSteering || // no input is dropped for that; see steeringNotes
@@ -104,7 +106,7 @@ func (o *Search) Doubts(p campaign.Progress) {
 			o.logf("%s: %s", doubt, strings.Join(list, ", "))
 		}
 	}
-	name("visits skipped because the annotation panicked", campaign.Strings(p.Skipped))
+	name("visits skipped because the annotation panicked", progress.Strings(p.Skipped))
 	name("muted, because they mark too many runs as new (make them coarser; -why says more)", p.Muted)
 	name("groups with more than 256 instances at once, some of which were forgotten (transitions, sequences and crosses of two instances may lack hits)", p.Forgotten)
 	name("nondeterministic, so their inputs are not kept", p.Unstable)
@@ -124,7 +126,7 @@ func (o *Search) Doubts(p campaign.Progress) {
 }
 
 // checkLines says what the checks of a search have left undecided, and what they have noted.
-func checkLines(p *campaign.Progress) []string {
+func checkLines(p *progress.Progress) []string {
 	if p.Account != nil && p.Account.Nodes != nil { // the account counts their undecided runs, and gives advice if those are many
 		return nil
 	}
@@ -132,7 +134,7 @@ func checkLines(p *campaign.Progress) []string {
 }
 
 // ascriptions says what has become of the failing runs that are no failures of their own.
-func (o *Search) ascriptions(p campaign.Progress) {
+func (o *Search) ascriptions(p progress.Progress) {
 	for _, a := range p.Ascribed {
 		if a.Known {
 			o.logf("%s with the cause of the known %s", plural.Of(a.Runs, "failing run"), a.To)
@@ -185,8 +187,8 @@ func (o *Search) Comment(r *campaign.Result) (string, error) {
 }
 
 // Shrinking says why the report of a failure of bytes or nodes has to wait.
-func (o *Search) Shrinking(f *campaign.Failure) {
-	if f.Shrinks() && !f.Final() && !o.Unshrunk {
+func (o *Search) Shrinking(f *folder.Failure) {
+	if f.Shrinks() && !f.Shrunk && !o.Unshrunk {
 		o.logf("a run fails; shrinking its %s", f.Length())
 	}
 }

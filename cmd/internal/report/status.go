@@ -8,7 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/report/account"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
@@ -21,7 +22,7 @@ import (
 )
 
 // Status returns a summary of a campaign.
-func Status(s *campaign.Status) string {
+func Status(s *folder.Status) string {
 	return doc.Text(func(d *doc.Document) {
 		d.Line("%s: %s", campaignName(s), s.State())
 		if s.Start != nil {
@@ -42,14 +43,14 @@ func Status(s *campaign.Status) string {
 	})
 }
 
-func campaignName(s *campaign.Status) string {
+func campaignName(s *folder.Status) string {
 	if s.Target == "" {
 		return s.Dir
 	}
 	return s.Target + " of " + s.Package + " in " + filepath.Join(s.Dir, s.Name)
 }
 
-func resultRows(d *doc.Document, s *campaign.Status) {
+func resultRows(d *doc.Document, s *folder.Status) {
 	p := s.Progress
 	unit := "event"
 	if engine.OfSearch(p.Steering).Strikes {
@@ -59,7 +60,7 @@ func resultRows(d *doc.Document, s *campaign.Status) {
 	workers := p.Workers
 	rate := p.Rate()
 	if !s.Running && s.Start != nil {
-		rate = campaign.Progress{Runs: p.Runs, Elapsed: p.Elapsed}.Rate() // of the whole search, not of its last second
+		rate = progress.Progress{Runs: p.Runs, Elapsed: p.Elapsed}.Rate() // of the whole search, not of its last second
 		workers = s.Start.Workers
 	}
 	d.Row("  elapsed\t%v%s, last report %v ago", p.Elapsed.Round(time.Second), doc.If(s.Before.Elapsed > 0, earlier, s.Before.Elapsed.Round(time.Second)), time.Since(s.Updated).Round(time.Second))
@@ -89,7 +90,7 @@ func resultRows(d *doc.Document, s *campaign.Status) {
 // hasChannels reports whether channels of feedback guide a search, so that it has arms, cells and muted annotations.
 func hasChannels(s *wire.Steering) bool { return !engine.OfSearch(s).Strikes }
 
-func coverageRows(d *doc.Document, s *campaign.Status) {
+func coverageRows(d *doc.Document, s *folder.Status) {
 	p := s.Progress
 	d.Row("  covered\t%s%s%s%s", plural.Of(p.Edges, "edge"),
 		doc.If(p.AFL == nil, ", %s", plural.Of(p.Values, "value")),
@@ -106,7 +107,7 @@ func coverageRows(d *doc.Document, s *campaign.Status) {
 	}
 }
 
-func engineRows(d *doc.Document, p *campaign.Progress) {
+func engineRows(d *doc.Document, p *progress.Progress) {
 	if p.AFL != nil {
 		d.Row("  afl-fuzz\t%v, %s of the queue, %d imported", p.AFL, plural.Of(p.AFL.Cycles, "cycle"), p.AFL.Imported)
 		return
@@ -133,10 +134,10 @@ func engineRows(d *doc.Document, p *campaign.Progress) {
 func orNone(items ...string) string { return cmp.Or(strings.Join(items, ", "), "none") }
 
 // Failures lists failures by what they violate.
-func Failures(failures []*campaign.Failure) string {
-	distinct := slices.DeleteFunc(slices.Clone(failures), func(f *campaign.Failure) bool { return f.SymptomOf != "" })
+func Failures(failures []*folder.Failure) string {
+	distinct := slices.DeleteFunc(slices.Clone(failures), func(f *folder.Failure) bool { return f.SymptomOf != "" })
 	n := len(Current(distinct))
-	byKey := func(a, b *campaign.Failure) int {
+	byKey := func(a, b *folder.Failure) int {
 		return cmp.Or(strings.Compare(a.Key, b.Key), strings.Compare(a.Name, b.Name))
 	}
 	return doc.Text(func(d *doc.Document) {
@@ -149,7 +150,7 @@ func Failures(failures []*campaign.Failure) string {
 }
 
 // causeOf returns a few words that tell a failure from others of its key, or "".
-func causeOf(f *campaign.Failure) string {
+func causeOf(f *folder.Failure) string {
 	switch {
 	case f.SymptomOf != "":
 		return "a symptom of " + f.SymptomOf
@@ -160,7 +161,7 @@ func causeOf(f *campaign.Failure) string {
 }
 
 // verdictText returns the verdict of a campaign with its reasons.
-func verdictText(v verdict.Verdict, s *campaign.Status) string {
+func verdictText(v verdict.Verdict, s *folder.Status) string {
 	text := string(v)
 	switch p := s.Progress; {
 	case v == verdict.Inconclusive && s.Ended && p != nil && len(p.Doubts) > 0:
@@ -176,8 +177,8 @@ func verdictText(v verdict.Verdict, s *campaign.Status) string {
 }
 
 // Current returns the failures that are not fixed.
-func Current(failures []*campaign.Failure) []*campaign.Failure {
-	return slices.DeleteFunc(slices.Clone(failures), func(f *campaign.Failure) bool { return f.Record().Result == rules.Fixed })
+func Current(failures []*folder.Failure) []*folder.Failure {
+	return slices.DeleteFunc(slices.Clone(failures), func(f *folder.Failure) bool { return f.Record().Result == rules.Fixed })
 }
 
 // WithEngine names the engine, unless it is our own.
@@ -189,7 +190,7 @@ func crossesText(totals []cover.CrossTotal, where string) string {
 	return table.Total(cover.SumTotals(totals)) + ": " + Command("cover", where)
 }
 
-func best(p *campaign.Progress) (list []string) {
+func best(p *progress.Progress) (list []string) {
 	for _, b := range p.Best {
 		list = append(list, fmt.Sprintf("%s %s: %s", b.Verb, b.Name, b.Value))
 	}

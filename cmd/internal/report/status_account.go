@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/report/account"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -133,7 +133,7 @@ func liveFaults(a *wire.Account) string {
 }
 
 // Account returns the whole account of a campaign that has one: what it has tested, and tables of its cost.
-func Account(s *campaign.Status) string {
+func Account(s *folder.Status) string {
 	a := s.Progress.Account
 	return doc.Text(func(d *doc.Document) {
 		d.Line("%s: %v of CPU time", campaignName(s), roughly(a.CPU))

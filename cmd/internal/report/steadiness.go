@@ -8,12 +8,14 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/rewrite"
 )
 
 // Watch warns once if the code is not deterministic.
-func (o *Search) Watch(p campaign.Progress) {
+func (o *Search) Watch(p progress.Progress) {
 	const enough = 200       // second runs
 	const steadyShare = 0.95 // of them must equal the first, or feedback is mostly noise
 	o.latest = o.ran(p)
@@ -28,7 +30,7 @@ func (o *Search) Watch(p campaign.Progress) {
 // Nondeterminism names the code that has run and is not deterministic, unless the log has done so.
 func (o *Search) Nondeterminism(r *campaign.Result) {
 	o.latest = o.ran(r.Progress)
-	runsDiffer := len(r.Unstable) > 0 || slices.ContainsFunc(r.Found, (*campaign.Failure).Flaky)
+	runsDiffer := len(r.Unstable) > 0 || slices.ContainsFunc(r.Found, (*folder.Failure).Flaky)
 	if runsDiffer && !o.warned {
 		o.blame(r.Progress)
 	}
@@ -43,7 +45,7 @@ func (o *Search) Nondeterminism(r *campaign.Result) {
 }
 
 // ran returns the causes whose code has run. A crossing replaces another cause at its position, as it says more.
-func (o *Search) ran(p campaign.Progress) []rewrite.Cause {
+func (o *Search) ran(p progress.Progress) []rewrite.Cause {
 	all := slices.DeleteFunc(slices.Clone(o.Causes), func(c rewrite.Cause) bool { return !slices.Contains(p.Hazards, c.Pos) })
 	return slices.DeleteFunc(slices.Clone(all), func(c rewrite.Cause) bool {
 		return !c.Crossing && slices.ContainsFunc(all, func(other rewrite.Cause) bool { return other.Crossing && other.Pos == c.Pos })
@@ -70,7 +72,7 @@ func fewLines(lines []string, fault string) []string {
 }
 
 // blame names what is likely to make two runs of one input differ.
-func (o *Search) blame(p campaign.Progress) {
+func (o *Search) blame(p progress.Progress) {
 	ran := o.ran(p)
 	isCrossing := func(c rewrite.Cause) bool { return c.Crossing } // Nondeterminism or the report of a failure names it
 	o.blamed = likely(slices.DeleteFunc(slices.Clone(ran), isCrossing), p.Unstable)

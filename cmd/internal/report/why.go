@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/advice"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -14,7 +14,7 @@ import (
 )
 
 // Why says which annotations helped, and what to do about the others.
-func Why(why *campaign.Why, sources *source.Finder) string {
+func Why(why *advice.Why, sources *source.Finder) string {
 	return doc.Text(func(d *doc.Document) {
 		d.Sources = sources
 		if why.Nodes {
@@ -43,7 +43,7 @@ func visits(n float64) string {
 
 // strikeTable adds a row for each annotation of a harness of nodes. A strike is a fault or an operation that the search
 // injects when a node visits a state of the annotation.
-func strikeTable(d *doc.Document, why *campaign.Why) {
+func strikeTable(d *doc.Document, why *advice.Why) {
 	d.Row("ANNOTATION\tSTATES\tSTRIKES\tLED TO\tCOST\tPOSITION\tADVICE")
 	for _, y := range why.Yields {
 		pos := cmp.Or(y.Pos, "-")
@@ -56,7 +56,7 @@ func strikeTable(d *doc.Document, why *campaign.Why) {
 }
 
 // addNeeds says which triggers each failure of nodes needs, and what the search has spent on the other annotations.
-func addNeeds(d *doc.Document, why *campaign.Why) {
+func addNeeds(d *doc.Document, why *advice.Why) {
 	if len(why.Needs) == 0 {
 		d.Line("Without a failure, the search cannot tell whether any annotation helps to find bugs.")
 		return
@@ -82,7 +82,7 @@ func addNeeds(d *doc.Document, why *campaign.Why) {
 			share += y.Share
 		}
 	}
-	allTested := !slices.ContainsFunc(why.Needs, func(n campaign.Need) bool { return n.Untested != "" })
+	allTested := !slices.ContainsFunc(why.Needs, func(n advice.Need) bool { return n.Untested != "" })
 	if others > 0 && allTested {
 		d.Line("%.0f %% of the steps followed strikes at %s that no failure is known to need.", 100*share, plural.Of(others, "annotation"))
 	}

@@ -9,7 +9,8 @@ import (
 	"sync"
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
 	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/lease"
@@ -24,16 +25,16 @@ import (
 )
 
 // Lock locks the campaign directory and builds the target for it.
-func (t *Target) Lock(ctx context.Context) (*campaign.Folder, *build.Binary, error) {
-	return t.lock(ctx, campaign.Open)
+func (t *Target) Lock(ctx context.Context) (*folder.Folder, *build.Binary, error) {
+	return t.lock(ctx, folder.Open)
 }
 
 // LockForSearch is like Lock, and the verdict of the previous search no longer stands.
-func (t *Target) LockForSearch(ctx context.Context) (*campaign.Folder, *build.Binary, error) {
-	return t.lock(ctx, campaign.OpenForSearch)
+func (t *Target) LockForSearch(ctx context.Context) (*folder.Folder, *build.Binary, error) {
+	return t.lock(ctx, folder.OpenForSearch)
 }
 
-func (t *Target) lock(ctx context.Context, open func(dir, name string, info campaign.Info) (*campaign.Folder, error)) (*campaign.Folder, *build.Binary, error) {
+func (t *Target) lock(ctx context.Context, open func(dir, name string, info folder.Info) (*folder.Folder, error)) (*folder.Folder, *build.Binary, error) {
 	f, err := open(t.Dir, t.Campaign, t.Info)
 	if err != nil {
 		return nil, nil, err
@@ -42,7 +43,7 @@ func (t *Target) lock(ctx context.Context, open func(dir, name string, info camp
 	if err != nil {
 		return nil, nil, errors.Join(err, f.Close())
 	}
-	f.SetChangedFuncs(t.Info.ChangedFuncs)
+	f.Info.ChangedFuncs = t.Info.ChangedFuncs
 	return f, b, nil
 }
 
@@ -181,7 +182,7 @@ func (t *Target) options() build.Options {
 }
 
 // Process returns how a binary of the target is run.
-func (t *Target) Process(b *build.Binary) campaign.Target {
+func (t *Target) Process(b *build.Binary) process.Target {
 	env := t.env.With(t.harnessVariables()...).With(wire.EnvKnown+"="+t.Info.Passes, abi.EnvDate+"="+cmp.Or(t.Info.Date, abi.FixedDate))
 	env = env.With(wire.EnvSet + "=" + strings.Join(t.Info.Set, "\n"))
 	if t.Info.Race { // the detector would sleep for a second at each exit
@@ -193,7 +194,7 @@ func (t *Target) Process(b *build.Binary) campaign.Target {
 	if t.Package.Simulated {
 		env = env.With(t.hostVariable(b.Path, env))
 	}
-	process := campaign.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, MemLimit: t.Info.MemLimit, Env: env, Checks: t.code(b)}
+	process := process.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, MemLimit: t.Info.MemLimit, Env: env, Checks: t.code(b)}
 	process.Unset, process.Optional = t.withheldVariables(), t.optionalVariables()
 	process.HideValues()
 	if b.Manifest != nil {
@@ -213,7 +214,7 @@ func (t *Target) buildPlain(ctx context.Context, path string) error {
 
 // Describe asks a binary of the target for its seeds and its layout.
 func (t *Target) Describe(ctx context.Context, b *build.Binary) (*wire.Description, error) {
-	return campaign.Describe(ctx, campaign.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, Env: t.env}, campaign.DefaultTimeout)
+	return process.Describe(ctx, process.Target{Binary: b.Path, Dir: t.Package.Dir, Name: t.Name, Env: t.env}, process.DefaultTimeout)
 }
 
 // Sum names the code of the target, as [buildid.Sum] does.

@@ -5,26 +5,26 @@ import (
 	"reflect"
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 )
 
 // A setting is a field of a campaign that is compiled in.
 type setting struct {
 	flag  string
-	field func(*campaign.Info) any
+	field func(*folder.Info) any
 	code  bool // it changes the code under test, not only its instrumentation
 }
 
 var settings = []setting{
-	{"-with", func(i *campaign.Info) any { return &i.With }, true},
-	{"-tags", func(i *campaign.Info) any { return &i.Tags }, true},
-	{"-race", func(i *campaign.Info) any { return &i.Race }, true},
-	{"-annotations", func(i *campaign.Info) any { return &i.Annotations }, false},
-	{"-instrument", func(i *campaign.Info) any { return &i.Instrument }, false},
-	{"-skip", func(i *campaign.Info) any { return &i.Skip }, false},
-	{"-dict", func(i *campaign.Info) any { return &i.Dictionary }, false},
-	{"-changed", func(i *campaign.Info) any { return &i.Changed }, false},
-	{"-aim", func(i *campaign.Info) any { return &i.Aims }, false},
+	{"-with", func(i *folder.Info) any { return &i.With }, true},
+	{"-tags", func(i *folder.Info) any { return &i.Tags }, true},
+	{"-race", func(i *folder.Info) any { return &i.Race }, true},
+	{"-annotations", func(i *folder.Info) any { return &i.Annotations }, false},
+	{"-instrument", func(i *folder.Info) any { return &i.Instrument }, false},
+	{"-skip", func(i *folder.Info) any { return &i.Skip }, false},
+	{"-dict", func(i *folder.Info) any { return &i.Dictionary }, false},
+	{"-changed", func(i *folder.Info) any { return &i.Changed }, false},
+	{"-aim", func(i *folder.Info) any { return &i.Aims }, false},
 }
 
 // of returns the value of the setting that a bundled target wants, and the one that it was built with.

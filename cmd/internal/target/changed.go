@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
@@ -86,11 +86,11 @@ func (t *Target) buildOfSearch(ctx context.Context, o build.Options, buildDir st
 
 // failureOfScenario returns the campaign's failure that has the same name and text as the target's scenario. It returns
 // nil if no such failure can be loaded, as for a scenario that the user has written or edited.
-func (t *Target) failureOfScenario() *campaign.Failure {
+func (t *Target) failureOfScenario() *folder.Failure {
 	// Versions may follow scenarioSuffix: if t.Dir ends in FuzzKV+scenario+v1.2, the campaign is in FuzzKV+v1.2.
 	campaignDir := strings.Replace(t.Dir, scenarioSuffix, "", 1)
 	name := strings.TrimSuffix(filepath.Base(t.Scenario.Path), judge.ScenarioExt)
-	f, err := campaign.LoadFailure(filepath.Join(campaignDir, "failures", name))
+	f, err := folder.LoadFailure(filepath.Join(campaignDir, "failures", name))
 	if err != nil || f.Scenario != string(t.Scenario.Format()) {
 		return nil
 	}

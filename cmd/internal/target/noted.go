@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/project/untrusted"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/textfile"
@@ -66,7 +66,7 @@ func (t *Target) UseNote(ctx context.Context, n *Note) error {
 	t.Info.Env, t.Info.Unset, t.ofFailure = b.Env, b.Unset, true
 	before := t.options()
 	tags := t.Info.Tags
-	t.Info.UseBuildFlags(&campaign.BuildFlags{Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: t.Info.With}, t.Package.Dir)
+	t.Info.UseBuildFlags(&folder.BuildFlags{Annotations: b.Annotations, Instrument: b.Instrument, Skip: b.Skip, Tags: b.Tags, With: t.Info.With}, t.Package.Dir)
 	if t.bundled != nil { // a bundle is built already, and checks by itself that the settings match
 		return nil
 	}

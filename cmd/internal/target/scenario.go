@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/annot"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/project/untrusted"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -31,7 +31,7 @@ func homeOf(file string) (pkg, importPath, name string) {
 		return pkg, "", name
 	}
 	for dir := filepath.Dir(path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		if info, err := campaign.ReadInfo(dir); err == nil {
+		if info, err := folder.ReadInfo(dir); err == nil {
 			return info.PackageDir(dir), info.Package, info.Target
 		}
 		if _, ok := module.Root(dir); ok && hasTests(dir) {
@@ -63,7 +63,7 @@ func (s Source) openScenarioOf(ctx context.Context, f *judge.Scenario, dir, impo
 		return nil, f.Errorf(f.PosOf("known", known), "known %q hides the failure that the scenario expects (remove one of the two lines)", known)
 	}
 	name = cmp.Or(f.Test, name)
-	pkg, err := s.owner(ctx, campaign.Info{Dir: dir, Package: importPath, Target: name, Tags: f.Build.Tags})
+	pkg, err := s.owner(ctx, folder.Info{Dir: dir, Package: importPath, Target: name, Tags: f.Build.Tags})
 	if err != nil {
 		return nil, fmt.Errorf("the package of %s: %w", f.Path, err)
 	}
@@ -121,7 +121,7 @@ func (s Source) OpenNear(ctx context.Context, spec Spec, f *judge.Scenario) (*Ta
 }
 
 // completed returns the settings of a command line, with those of a scenario where it has none.
-func completed(given campaign.Info, own *campaign.Info) campaign.Info {
+func completed(given folder.Info, own *folder.Info) folder.Info {
 	given.Instrument, given.Tags = cmp.Or(given.Instrument, own.Instrument), cmp.Or(given.Tags, own.Tags)
 	given.Changed, given.Passes = cmp.Or(given.Changed, own.Changed), cmp.Or(given.Passes, own.Passes)
 	given.With, given.Env, given.Race = slices.Concat(own.With, given.With), slices.Concat(own.Env, given.Env), given.Race || own.Race
@@ -135,7 +135,7 @@ func completed(given campaign.Info, own *campaign.Info) campaign.Info {
 
 // checkFiles returns an error unless the sidecars and the patch that the scenario names are
 // regular files. info has their absolute paths. A pipe would keep the build waiting.
-func checkFiles(f *judge.Scenario, info *campaign.Info, pkgDir string) error {
+func checkFiles(f *judge.Scenario, info *folder.Info, pkgDir string) error {
 	var errs []error
 	check := func(key, name, path string) {
 		if err := checkFile(key, name, path, pkgDir); err != nil {

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
 	"github.com/ijongo/ijongo/cmd/internal/target/bundle"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -96,7 +96,7 @@ func hasTests(dir string) bool {
 
 // owner returns the package of a stored input, with the tags of its build. The directory in info
 // may be one of another machine; the import path and the fuzz function may be unknown.
-func (s Source) owner(ctx context.Context, info campaign.Info) (*build.Package, error) {
+func (s Source) owner(ctx context.Context, info folder.Info) (*build.Package, error) {
 	if s.Bundle != nil {
 		p, err := s.Bundle.Owner(info.Package, info.Dir, info.Target)
 		if err != nil {

@@ -9,7 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/project/untrusted"
 	"github.com/ijongo/ijongo/internal/base/quote"
@@ -17,11 +18,11 @@ import (
 )
 
 // defaults are the settings of a target that no campaign has recorded.
-var defaults = campaign.Info{Timeout: campaign.DefaultTimeout, MemLimit: campaign.DefaultMemLimit}
+var defaults = folder.Info{Timeout: process.DefaultTimeout, MemLimit: process.DefaultMemLimit}
 
 // openCampaign returns the target of the campaign in an absolute directory, or nil if there is none.
 func (s Source) openCampaign(ctx context.Context, dir string) (*Target, error) {
-	info, err := campaign.ReadInfo(dir)
+	info, err := folder.ReadInfo(dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
@@ -54,7 +55,7 @@ func (s Source) OpenSearched(ctx context.Context, arg, run string) (*Target, err
 	}
 	fn, err := s.function(ctx, arg, run)
 	if files, _ := filepath.Glob(filepath.Join(quote.Glob(dir), "*.go")); fn.Package == nil && len(files) == 0 {
-		return nil, fmt.Errorf("ijongo cmin: neither a package nor a campaign: %w", campaign.NoFolder(arg))
+		return nil, fmt.Errorf("ijongo cmin: neither a package nor a campaign: %w", folder.NoFolder(arg))
 	}
 	if err != nil {
 		return nil, err
@@ -74,7 +75,7 @@ func (s Source) OpenInput(ctx context.Context, path string) (*Target, error) {
 			return t, err
 		}
 		if pkgDir, name, ok := judge.Owner(dir); ok {
-			pkg, err := s.owner(ctx, campaign.Info{Dir: pkgDir, Target: name})
+			pkg, err := s.owner(ctx, folder.Info{Dir: pkgDir, Target: name})
 			if err != nil {
 				return nil, err
 			}
@@ -97,7 +98,7 @@ func (s Source) openLoose(ctx context.Context, path string) (*Target, error) {
 		return nil, fmt.Errorf("%s, and a source file (name an input)", homeless)
 	}
 	dir, _, _ := homeOf(path)
-	pkg, err := s.owner(ctx, campaign.Info{Dir: dir})
+	pkg, err := s.owner(ctx, folder.Info{Dir: dir})
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("%s (run the command in the directory of its harness): %w", homeless, err)
@@ -131,7 +132,7 @@ func (s Source) openDefault(ctx context.Context, fn Function) (*Target, error) {
 	case err != nil:
 		return nil, err
 	case t != nil:
-		t.Info.Setting = campaign.Setting{} // the campaign was perhaps another one
+		t.Info.Setting = folder.Setting{} // the campaign was perhaps another one
 		return t, nil
 	case !slices.Contains(fn.Package.Targets, fn.Name):
 		return nil, fmt.Errorf("%s: no fuzz function %s", fn.Package.ImportPath, fn.Name)
@@ -140,7 +141,7 @@ func (s Source) openDefault(ctx context.Context, fn Function) (*Target, error) {
 }
 
 // UseSettings gives t those of the search that has recorded a failure.
-func (t *Target) UseSettings(ctx context.Context, f *campaign.Failure) error {
+func (t *Target) UseSettings(ctx context.Context, f *folder.Failure) error {
 	tags, race, versions := t.Info.Tags, t.Info.Race, t.Info.With
 	t.ofFailure = true
 	if t.Info.Setting = f.Setting; f.Build != nil {
@@ -157,7 +158,7 @@ func (t *Target) UseSettings(ctx context.Context, f *campaign.Failure) error {
 
 // checkStored checks the settings that were read from a directory. Like a scenario, it may
 // come from a bug report or a shared store.
-func checkStored(dir string, i *campaign.Info) error {
+func checkStored(dir string, i *folder.Info) error {
 	if r := untrusted.Check(scenario.Build{Aims: i.Aims, Changed: i.Changed, With: i.With, Instrument: i.Instrument, Tags: i.Tags}); r != nil {
 		return fmt.Errorf("%s: the recorded %w", dir, r)
 	}

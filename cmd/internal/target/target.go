@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
 	"github.com/ijongo/ijongo/cmd/internal/target/bundle"
@@ -21,9 +21,9 @@ import (
 
 // A Spec is a target as a command line describes it. Its paths may be relative.
 type Spec struct {
-	Package string        // a directory or an import path
-	Run     string        // matches the fuzz function; may be empty if there is only one
-	Info    campaign.Info // the settings; Open adds the package and the function
+	Package string      // a directory or an import path
+	Run     string      // matches the fuzz function; may be empty if there is only one
+	Info    folder.Info // the settings; Open adds the package and the function
 
 	Dir      string // the campaign directory; empty is the default
 	Suffix   string // of the default directory
@@ -43,7 +43,7 @@ type Target struct {
 	Function
 	Dir      string // the campaign directory, absolute
 	Campaign string // the name of the campaign in it, or ""
-	Info     campaign.Info
+	Info     folder.Info
 	Scenario *judge.Scenario // that it is built for, or nil
 	Mutants  bool            // it is built with them
 	Logf     func(format string, args ...any)
@@ -110,7 +110,7 @@ func (s Source) function(ctx context.Context, arg, run string) (Function, error)
 }
 
 // open makes every target.
-func (s Source) open(ctx context.Context, fn Function, dir string, info campaign.Info) (*Target, error) {
+func (s Source) open(ctx context.Context, fn Function, dir string, info folder.Info) (*Target, error) {
 	info.Target, info.Dir = fn.Name, fn.Package.Dir
 	info.Package = cmp.Or(info.Package, fn.Package.ImportPath) // a campaign outlasts a renamed module
 	t := &Target{Function: fn, Dir: dir, Info: info, Logf: s.Logf}

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/flake/suite"
 	"github.com/ijongo/ijongo/cmd/internal/target/bundle"
@@ -79,12 +79,12 @@ func TestOpen(t *testing.T) {
 		want string
 	}{
 		{Spec{Package: "./cluster"}, "FuzzC cluster/.ijongo/FuzzC [CGO_ENABLED=0]"},
-		{Spec{Package: "m/plain", Run: "B", Info: campaign.Info{Tags: "b"}}, "FuzzB plain/.ijongo/FuzzB [GOFLAGS=-tags=b]"},
+		{Spec{Package: "m/plain", Run: "B", Info: folder.Info{Tags: "b"}}, "FuzzB plain/.ijongo/FuzzB [GOFLAGS=-tags=b]"},
 		{Spec{Package: "./plain"}, "FuzzA plain/.ijongo/FuzzA []"},
 		{Spec{Package: "./plain", Suffix: "+shard-1"}, "FuzzA plain/.ijongo/FuzzA+shard-1 []"},
 		{Spec{Package: "./plain", Suffix: "+shard-1", Dir: "out"}, "FuzzA out []"},
 		{Spec{Package: "./plain", Run: "B"}, "m/plain: no fuzz function matches -run B"},
-		{Spec{Package: "./plain", Info: campaign.Info{With: []string{"x"}}}, "-with x: no version"},
+		{Spec{Package: "./plain", Info: folder.Info{With: []string{"x"}}}, "-with x: no version"},
 		{Spec{Package: "./none"}, "there is no directory ./none"},
 	} {
 		if got := describe(s.Open(t.Context(), c.spec)); !strings.HasPrefix(got, c.want) {
@@ -98,7 +98,7 @@ func TestOpen(t *testing.T) {
 
 func TestOpenCompletesInfo(t *testing.T) {
 	s, root := checkout(t)
-	spec := Spec{Package: "./plain", Info: campaign.Info{Annotations: []string{"a.ijon"}, Dictionary: "words", Setting: campaign.Setting{Date: "2030-01-01"}}}
+	spec := Spec{Package: "./plain", Info: folder.Info{Annotations: []string{"a.ijon"}, Dictionary: "words", Setting: folder.Setting{Date: "2030-01-01"}}}
 	plain, err := s.Open(t.Context(), spec)
 	if err != nil {
 		t.Fatal(err)
@@ -161,7 +161,7 @@ func TestFunctions(t *testing.T) {
 		{"A", "b", "FuzzA "},
 		{"B", "", "./...: no fuzz function matches -run B (go test -list Fuzz lists them)"},
 	} {
-		list, err := s.Functions(t.Context(), Spec{Run: c.run, Info: campaign.Info{Tags: c.tags}}, []string{"./..."})
+		list, err := s.Functions(t.Context(), Spec{Run: c.run, Info: folder.Info{Tags: c.tags}}, []string{"./..."})
 		got := ""
 		if err != nil {
 			got = err.Error()
@@ -200,14 +200,14 @@ func TestVariables(t *testing.T) {
 func TestBundledTarget(t *testing.T) {
 	s := fixture(t, "fuzz")
 	for _, c := range []struct {
-		info campaign.Info
+		info folder.Info
 		want string
 	}{
-		{campaign.Info{}, "/bin/0/target.test"},
-		{campaign.Info{Tags: "b"}, "FuzzOther needs a build with -tags b, but the bundle was made without -tags"},
-		{campaign.Info{With: []string{"x@v1.0.0"}}, "needs a build with -with [x@v1.0.0]"},
-		{campaign.Info{Setting: campaign.Setting{Changed: "main"}}, "needs a build with -changed main"},
-		{campaign.Info{Annotations: []string{"/a.ijon"}}, "with -annotations [/a.ijon], but the bundle was made with -annotations"},
+		{folder.Info{}, "/bin/0/target.test"},
+		{folder.Info{Tags: "b"}, "FuzzOther needs a build with -tags b, but the bundle was made without -tags"},
+		{folder.Info{With: []string{"x@v1.0.0"}}, "needs a build with -with [x@v1.0.0]"},
+		{folder.Info{Setting: folder.Setting{Changed: "main"}}, "needs a build with -changed main"},
+		{folder.Info{Annotations: []string{"/a.ijon"}}, "with -annotations [/a.ijon], but the bundle was made with -annotations"},
 	} {
 		target, err := s.Open(t.Context(), Spec{Package: "./harness", Run: "Other", Info: c.info})
 		if err != nil {
@@ -226,15 +226,15 @@ func TestBundledTarget(t *testing.T) {
 func TestBundledTests(t *testing.T) {
 	s := fixture(t, "tests")
 	for _, c := range []struct {
-		info  campaign.Info
+		info  folder.Info
 		flags []string
 		want  string
 	}{
-		{campaign.Info{}, nil, "1 [-tags=slow]"},
-		{campaign.Info{Tags: "slow"}, []string{"-p=2", "-tags=slow"}, "1 [-tags=slow]"},
-		{campaign.Info{}, []string{"-race"}, "not built with -race"},
-		{campaign.Info{With: []string{"x@v1.0.0"}}, nil, "not built with -with x@v1.0.0"},
-		{campaign.Info{Setting: campaign.Setting{Changed: "main"}}, nil, "not built with -changed main"},
+		{folder.Info{}, nil, "1 [-tags=slow]"},
+		{folder.Info{Tags: "slow"}, []string{"-p=2", "-tags=slow"}, "1 [-tags=slow]"},
+		{folder.Info{}, []string{"-race"}, "not built with -race"},
+		{folder.Info{With: []string{"x@v1.0.0"}}, nil, "not built with -with x@v1.0.0"},
+		{folder.Info{Setting: folder.Setting{Changed: "main"}}, nil, "not built with -changed main"},
 	} {
 		config := &suite.Config{Patterns: []string{"./..."}, Flags: c.flags}
 		var packages []suite.Package

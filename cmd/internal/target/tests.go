@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/flake"
 	"github.com/ijongo/ijongo/cmd/internal/flake/suite"
 	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
@@ -21,7 +21,7 @@ import (
 
 // TestContext returns a context in which the packages that patterns name are built with the tags
 // and versions of info. A bundle of tests only checks that it was built with its change and versions.
-func (s Source) TestContext(ctx context.Context, patterns []string, info campaign.Info) (context.Context, error) {
+func (s Source) TestContext(ctx context.Context, patterns []string, info folder.Info) (context.Context, error) {
 	switch {
 	case s.Bundle == nil:
 	case info.Changed != "" && info.Changed != s.Bundle.Tests.Changed:

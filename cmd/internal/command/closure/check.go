@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
@@ -70,7 +70,7 @@ func Check(ctx context.Context, source target.Source, path string, with []string
 		return nil, err
 	}
 	defer runner.Fresh()
-	d, err := campaign.Describe(ctx, runner.Target(), runner.Timeout)
+	d, err := process.Describe(ctx, runner.Target(), runner.Timeout)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +90,7 @@ func Check(ctx context.Context, source target.Source, path string, with []string
 	return &c.Result, nil
 }
 
-func runnerFor(ctx context.Context, source target.Source, f *judge.Scenario, with []string) (*campaign.Runner, error) {
+func runnerFor(ctx context.Context, source target.Source, f *judge.Scenario, with []string) (*process.Runner, error) {
 	t, err := source.OpenScenario(ctx, f)
 	if err == nil {
 		err = t.UseVersions(ctx, with)
@@ -102,12 +102,12 @@ func runnerFor(ctx context.Context, source target.Source, f *judge.Scenario, wit
 	if err != nil {
 		return nil, err
 	}
-	return campaign.NewRunner(t.Process(b), 2*max(t.Info.Timeout, f.Limit)), nil
+	return process.NewRunner(t.Process(b), 2*max(t.Info.Timeout, f.Limit)), nil
 }
 
 type checker struct {
 	Result
-	runner *campaign.Runner
+	runner *process.Runner
 	bins   binList
 	hit    map[string]bool
 }

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/textfile"
 	"github.com/ijongo/ijongo/internal/cover"
@@ -36,7 +36,7 @@ func In(pkgDir string) (indexes, scenarios []string) {
 	dirs, _ := filepath.Glob(Dir(quote.Glob(pkgDir), "Fuzz*", "*")) // the patterns are right
 	for _, dir := range dirs {
 		path := filepath.Join(dir, IndexName)
-		files, _ := filepath.Glob(filepath.Join(quote.Glob(dir), "*"+campaign.ScenarioExt))
+		files, _ := filepath.Glob(filepath.Join(quote.Glob(dir), "*"+judge.ScenarioExt))
 		x, err := readIndex(path)
 		if _, missing := os.Stat(path); missing == nil || len(files) > 0 {
 			indexes = append(indexes, path)
@@ -91,7 +91,7 @@ func (x *index) check() error {
 		return errors.New("it lacks Format, Goal or Scenarios")
 	}
 	for _, e := range x.Scenarios {
-		if e.File != filepath.Base(e.File) || filepath.Ext(e.File) != campaign.ScenarioExt || len(e.Bins) == 0 {
+		if e.File != filepath.Base(e.File) || filepath.Ext(e.File) != judge.ScenarioExt || len(e.Bins) == 0 {
 			return fmt.Errorf("%q is no scenario in the same directory, or has no Bins", e.File)
 		}
 	}

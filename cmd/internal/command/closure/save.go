@@ -12,8 +12,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
@@ -40,7 +41,7 @@ type candidate struct {
 
 type saver struct {
 	*target.Target
-	runner *campaign.Runner
+	runner *process.Runner
 	bins   binList
 
 	wanted     []string        // the bins of the goal
@@ -51,8 +52,8 @@ type saver struct {
 // Save writes the scenarios of a goal of the searches in the target's directory. Those that it has saved before
 // are candidates too, so a short search loses nothing. If one of them fails, Save changes nothing and returns
 // a *[Failure]. The caller has locked the directory.
-func Save(ctx context.Context, t *target.Target, r *campaign.Runner, goal string) (*Saved, error) {
-	d, err := campaign.Describe(ctx, r.Target(), r.Timeout)
+func Save(ctx context.Context, t *target.Target, r *process.Runner, goal string) (*Saved, error) {
+	d, err := process.Describe(ctx, r.Target(), r.Timeout)
 	if err != nil {
 		return nil, err
 	}
@@ -274,7 +275,7 @@ func (s *saver) write(dir, goal string, chosen []*candidate, old []string) (*Sav
 	saved, x := &Saved{Dir: dir, Scenarios: len(chosen), Missing: slices.Sorted(maps.Keys(s.missing))}, index{Format: format, Goal: goal}
 	for i, c := range chosen {
 		s.Info.Stamp(c.Scenario, s.Package.Dir, c.outcome)
-		if s.Info.Timeout > campaign.DefaultTimeout {
+		if s.Info.Timeout > process.DefaultTimeout {
 			c.Limit = s.Info.Timeout
 		}
 		text := c.Format()
@@ -295,7 +296,7 @@ func (s *saver) write(dir, goal string, chosen []*candidate, old []string) (*Sav
 	return saved, err
 }
 
-func fileName(text []byte) string { return corpus.Name(text)[:8] + campaign.ScenarioExt }
+func fileName(text []byte) string { return corpus.Name(text)[:8] + judge.ScenarioExt }
 
 // removeUnedited removes a saved scenario, unless its name shows that the user has changed its text.
 func removeUnedited(path string) error {

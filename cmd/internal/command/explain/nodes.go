@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
 	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
@@ -26,7 +26,7 @@ const (
 // shorten makes the report one about a shorter run with the same failure and settings, if a scenario of nodes is long.
 // In a long run nearly every step matters a little, and nearly all code runs.
 func (r *Report) shorten(budget context.Context, in *stored.Input, failing wire.Outcome, l *lab.Lab) error {
-	l.Same = (&campaign.Failure{Key: failing.Key, Text: failing.Text, Facts: failing.Facts}).Same()
+	l.Same = (&folder.Failure{Key: failing.Key, Text: failing.Text, Facts: failing.Facts}).Same()
 	before := len(r.Scenario.Steps)
 	if before <= cause.MostSteps {
 		return nil

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/command/stored"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
@@ -56,7 +56,7 @@ func (r *Replay) Clone() []string {
 }
 
 // results are the files that a search and its reader leave in a checkout.
-var results = []string{".ijongo/**", "*" + campaign.ScenarioExt, "testdata/fuzz/**", "*.html", "*.md"}
+var results = []string{".ijongo/**", "*" + judge.ScenarioExt, "testdata/fuzz/**", "*.html", "*.md"}
 
 func (r *Report) origin(ctx context.Context, in *stored.Input, tool string) (o Origin, err error) {
 	modules, err := in.Target.Modules(ctx, in.Binary)
@@ -156,7 +156,7 @@ func (r *Report) replayScenario(t *target.Target, o *Origin) {
 	s.Run = 0 // may be that of another seed
 	t.Info.Stamp(s, t.Package.Dir, wire.Outcome{})
 	s.Expect = o.Paths.Before(r.Key) // a part will do
-	o.Replay.File, o.Replay.Input, o.Replay.Scenario = "failure"+campaign.ScenarioExt, string(s.Format()), true
+	o.Replay.File, o.Replay.Input, o.Replay.Scenario = "failure"+judge.ScenarioExt, string(s.Format()), true
 	o.Replay.Commands = []string{quote.Shell("ijongo", "replay", o.Replay.File)}
 }
 

@@ -5,7 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/advice"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/rewrite"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -18,7 +19,7 @@ type Aim struct {
 	Annotations []string // the titles of the annotations at the places, most of which are generated
 }
 
-func aimOf(s campaign.Setting, m *rewrite.Manifest) Aim {
+func aimOf(s folder.Setting, m *rewrite.Manifest) Aim {
 	aim := Aim{Wanted: s.Changed != "" || len(s.Aims) > 0}
 	places := map[string]bool{}
 	for _, a := range m.Annotations {
@@ -34,7 +35,7 @@ func aimOf(s campaign.Setting, m *rewrite.Manifest) Aim {
 }
 
 // Missed returns the places that no run has reached, in the order of the source.
-func (a Aim) Missed(why *campaign.Why) (list []string) {
+func (a Aim) Missed(why *advice.Why) (list []string) {
 	if why == nil { // AFL++ does not say
 		return nil
 	}

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -14,8 +16,8 @@ import (
 func New(source target.Source) Search {
 	return Search{
 		Source: source,
-		Spec:   target.Spec{Info: campaign.Info{MemLimit: campaign.DefaultMemLimit}},
-		Config: campaign.Config{Timeout: campaign.DefaultTimeout, Shrink: campaign.DefaultShrink, Steer: wire.SteerOn},
+		Spec:   target.Spec{Info: folder.Info{MemLimit: process.DefaultMemLimit}},
+		Config: campaign.Config{Timeout: process.DefaultTimeout, Shrink: campaign.DefaultShrink, Steer: wire.SteerOn},
 
 		Engine: Native, Feedback: strings.Join(Channels, ","),
 		Snapshots: true, SnapshotMemory: wire.DefaultSnapshotMemory,

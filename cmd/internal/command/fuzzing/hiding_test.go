@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/known"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/testseed"
 	"github.com/ijongo/ijongo/internal/base/testslow"
@@ -132,11 +134,11 @@ func (d drawn) search(t *testing.T, protocol int, bug string, added addition, se
 		if err != nil {
 			t.Fatal(err)
 		}
-		c.Known = []*campaign.Known{{Path: "known.scenario", Scenario: s}}
+		c.Known = []*known.Bug{{Path: "known.scenario", Scenario: s}}
 		c.Shrink, c.Unminimized = campaign.DefaultShrink, false // or any run that is not recognized at once would be a failure
 	}
 	var err error
-	if c.Folder, err = campaign.Open(t.TempDir(), "", with.Info); err != nil {
+	if c.Folder, err = folder.Open(t.TempDir(), "", with.Info); err != nil {
 		t.Fatal(err)
 	}
 	defer c.Folder.Close()

@@ -10,14 +10,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/known"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/gobuild/modfiles"
 )
 
-// A known is a scenario that -known names.
-type known struct {
+// A knownFile is a scenario that -known names.
+type knownFile struct {
 	*judge.Scenario
 	listed bool // it was found in a directory
 }
@@ -28,7 +28,7 @@ var plainDir = regexp.MustCompile(`^[\w.-]+(/[\w.-]+)*/$`)
 // NamesScenarios reports whether a value of -known is a path, and no regular expression: whether it ends
 // in .scenario or a slash, begins with ./ or ../, or is a directory with scenarios.
 func NamesScenarios(value string) bool {
-	if plainDir.MatchString(value) || strings.HasSuffix(value, campaign.ScenarioExt) || strings.HasPrefix(value, "./") || strings.HasPrefix(value, "../") {
+	if plainDir.MatchString(value) || strings.HasSuffix(value, judge.ScenarioExt) || strings.HasPrefix(value, "./") || strings.HasPrefix(value, "../") {
 		return true
 	}
 	return strings.Trim(value, "./") != "" && len(scenariosIn(value)) > 0
@@ -37,7 +37,7 @@ func NamesScenarios(value string) bool {
 // scenariosIn returns the scenarios in a directory and in those directly below it, as in testdata/scenarios.
 func scenariosIn(dir string) (paths []string) {
 	for _, pattern := range []string{"*", "*/*"} {
-		names, _ := fs.Glob(os.DirFS(dir), pattern+campaign.ScenarioExt) // the pattern is valid
+		names, _ := fs.Glob(os.DirFS(dir), pattern+judge.ScenarioExt) // the pattern is valid
 		for _, name := range names {
 			paths = append(paths, filepath.Join(dir, name))
 		}
@@ -58,7 +58,7 @@ func (s *Search) readKnown() error {
 		if info.IsDir() {
 			files = scenariosIn(path)
 			if len(files) == 0 {
-				return fmt.Errorf("-known %s: no file in it ends in %s (name a scenario, or a directory of them)", path, campaign.ScenarioExt)
+				return fmt.Errorf("-known %s: no file in it ends in %s (name a scenario, or a directory of them)", path, judge.ScenarioExt)
 			}
 		}
 		for _, file := range files {
@@ -66,7 +66,7 @@ func (s *Search) readKnown() error {
 			if err != nil {
 				return err
 			}
-			s.known = append(s.known, known{parsed, info.IsDir()})
+			s.known = append(s.known, knownFile{parsed, info.IsDir()})
 		}
 	}
 	return nil
@@ -92,7 +92,7 @@ func (s *Search) checkOutside(t *target.Target) error {
 
 // knownFor returns the known scenarios of a target. A scenario of another fuzz function is an error, unless
 // it was found in a directory or the search has several functions.
-func (s *Search) knownFor(t *target.Target) (all []*campaign.Known, err error) {
+func (s *Search) knownFor(t *target.Target) (all []*known.Bug, err error) {
 	if err := s.checkOutside(t); err != nil {
 		return nil, err
 	}
@@ -107,7 +107,7 @@ func (s *Search) knownFor(t *target.Target) (all []*campaign.Known, err error) {
 		case other || s.several && !t.Package.Simulated:
 			t.Logf("known %s is not of %s", k.Path, t.Name)
 		default:
-			all = append(all, &campaign.Known{Path: k.Path, Scenario: k.Scenario.Scenario})
+			all = append(all, &known.Bug{Path: k.Path, Scenario: k.Scenario.Scenario})
 		}
 	}
 	return all, nil

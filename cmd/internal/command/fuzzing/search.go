@@ -9,6 +9,8 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	ijon "github.com/ijongo/ijongo/runtime"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -30,7 +32,7 @@ type Search struct {
 	Variables      []string        // the names of the environment variables whose values failures record
 	Near           string          // the file of the scenario that the search edits, or ""
 
-	known   []known
+	known   []knownFile
 	several bool // fuzz functions take turns
 }
 
@@ -46,7 +48,7 @@ func (s *Search) Check() error {
 	case !slices.Contains([]wire.SteerMode{wire.SteerOn, wire.SteerOff, wire.SteerCheck}, c.Steer):
 		return fmt.Errorf("-x steer: no mode %q (write on, off or check)", c.Steer)
 	}
-	if err := campaign.CheckName(s.Spec.Campaign); err != nil {
+	if err := folder.CheckName(s.Spec.Campaign); err != nil {
 		return fmt.Errorf("-name: %w", err)
 	}
 	return cmp.Or(s.checkEngine(), s.checkNear())
@@ -126,7 +128,7 @@ func (s *Search) Open(ctx context.Context) (*Campaign, error) {
 		c.Target.SnapshotMemory = -1
 	}
 	if s.Spec.Dir == "" { // otherwise nothing is written beside the package
-		c.Testdata, c.NoScenarios = t.Testdata(), s.readsKnownFrom(campaign.ScenarioDir(t.Package.Dir, t.Name))
+		c.Testdata, c.NoScenarios = t.Testdata(), s.readsKnownFrom(judge.Scenarios.Dir(t.Package.Dir, t.Name))
 	}
 	aim := aimOf(t.Info.Setting, bin.Manifest)
 	if c.Goal == "" && aim.Places > 0 {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/runtime/tool/verdict"
 )
@@ -30,7 +31,7 @@ type Tally struct {
 	Unchecked bool            `json:",omitempty"` // its cluster has no clients and no checks
 
 	function    target.Function
-	evaluations campaign.Evaluations
+	evaluations progress.Evaluations
 }
 
 // Failed reports whether a search has found a failure.
@@ -62,7 +63,7 @@ type Turn func(s *Search, of *Tally) (*campaign.Result, error)
 // InTurns searches each function in turn. Without a limit it goes round until one fails.
 func (s Search) InTurns(ctx context.Context, functions []target.Function, turn Turn) (all []*Tally, interrupted bool) {
 	for _, fn := range functions {
-		all = append(all, &Tally{Package: fn.Package.ImportPath, Target: fn.Name, function: fn, evaluations: campaign.Evaluations{}})
+		all = append(all, &Tally{Package: fn.Package.ImportPath, Target: fn.Name, function: fn, evaluations: progress.Evaluations{}})
 	}
 	s.several = true
 	s.Config.SharesChecks = true
@@ -84,7 +85,7 @@ func (s Search) InTurns(ctx context.Context, functions []target.Function, turn T
 // doubtUnevaluated makes the functions inconclusive that have an annotated check which none of them has evaluated.
 // A function need not reach a check that another one reaches, since they share the code of their packages.
 func doubtUnevaluated(all []*Tally) {
-	ofAll := campaign.Evaluations{}
+	ofAll := progress.Evaluations{}
 	for _, t := range all {
 		ofAll.Add(t.evaluations)
 	}

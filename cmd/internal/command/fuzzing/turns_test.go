@@ -10,6 +10,7 @@ import (
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 )
 
@@ -57,7 +58,7 @@ func TestInTurns(t *testing.T) {
 			case 'e':
 				return nil, errors.New("does not build")
 			case 'f':
-				r.Found = []*campaign.Failure{{Key: "k"}, {Key: "k"}}
+				r.Found = []*folder.Failure{{Key: "k"}, {Key: "k"}}
 			}
 			return r, nil
 		})

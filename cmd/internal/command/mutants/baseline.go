@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/corpus"
@@ -66,7 +68,7 @@ func (s *Session) search(ctx context.Context) (_ *baseline, err error) {
 	if err := os.RemoveAll(dir); err != nil {
 		return nil, err
 	}
-	if c.Folder, err = campaign.Open(dir, "", s.Target.Info); err != nil {
+	if c.Folder, err = folder.Open(dir, "", s.Target.Info); err != nil {
 		return nil, err
 	}
 	defer c.Folder.Close() // it only releases the lock
@@ -76,7 +78,7 @@ func (s *Session) search(ctx context.Context) (_ *baseline, err error) {
 		c.Execs += uint64(len(s.inputs))
 	}
 	c.Reached = func(r *wire.MutantReach) { b.Runs = append(b.Runs, *r) }
-	c.Progress = func(p campaign.Progress) {
+	c.Progress = func(p progress.Progress) {
 		s.Progress(fmt.Sprintf("the search without mutants has made %d of %s", p.Runs, plural.Of(c.Execs, "run")))
 	}
 	s.Target.Logf("searching without mutants for %s, to learn which runs reach them", plural.Of(c.Execs, "run"))
@@ -132,8 +134,8 @@ func readCorpus(dir string) (inputs [][]byte, err error) {
 	if dir == "" {
 		return nil, nil
 	}
-	if _, err := campaign.ReadInfo(dir); errors.Is(err, os.ErrNotExist) {
-		return nil, campaign.NoFolder(dir)
+	if _, err := folder.ReadInfo(dir); errors.Is(err, os.ErrNotExist) {
+		return nil, folder.NoFolder(dir)
 	} else if err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
@@ -26,7 +27,7 @@ type trial struct {
 	*Session
 	Verdict
 	base    *baseline
-	on, off *campaign.Runner // off visits the mutant's states, and changes nothing
+	on, off *process.Runner // off visits the mutant's states, and changes nothing
 }
 
 // judge returns the verdict on a mutant. If no run of the baseline executes its code, it gets no search.
@@ -61,10 +62,10 @@ func (t *trial) budget() uint64 {
 	return t.Execs
 }
 
-func (s *Session) runner(mutant int) *campaign.Runner {
+func (s *Session) runner(mutant int) *process.Runner {
 	target := s.Config.Target
 	target.Mutant = mutant
-	return campaign.NewRunner(target, s.Config.Timeout)
+	return process.NewRunner(target, s.Config.Timeout)
 }
 
 // plain returns the inputs without a fault: the empty one of a cluster or of nodes, and of another target those
@@ -166,7 +167,7 @@ func actedIn(o *wire.Outcome) []time.Duration {
 var checkNames = map[wire.Fault]string{wire.Panic: "panic", wire.Crash: "crash", wire.Exit: "exit", wire.Hang: "hang", wire.Memory: "memory"}
 
 // play makes a run, and reports whether it fails in a way that is not known.
-func (t *trial) play(ctx context.Context, r *campaign.Runner, input []byte) (o wire.Outcome, failed bool, err error) {
+func (t *trial) play(ctx context.Context, r *process.Runner, input []byte) (o wire.Outcome, failed bool, err error) {
 	j := judge.Judge{Harness: repro.Harness{Runner: r, Description: t.desc}, Selects: t.selects}
 	v, err := j.Decide(ctx, judge.Input{Input: repro.Input{Data: input}}, 0)
 	if err != nil {

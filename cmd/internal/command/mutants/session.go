@@ -15,7 +15,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/command/fuzzing"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
@@ -148,7 +148,7 @@ func shuffle[T any](list []T, seed uint64, name func(T) string) {
 
 // prepare learns what kind of target it is, and finds its verdicts in the store.
 func (s *Session) prepare(ctx context.Context) (err error) {
-	if s.desc, err = campaign.Describe(ctx, s.Config.Target, s.Config.Timeout); err != nil {
+	if s.desc, err = process.Describe(ctx, s.Config.Target, s.Config.Timeout); err != nil {
 		return err
 	}
 	if s.selects, err = s.Config.Which.Selects(); err != nil {

@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/mod/modfile"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/internal/base/revision"
@@ -40,7 +40,7 @@ func MissingInClone(ctx context.Context, dir string, more ...string) (warnings [
 		warnings = append(warnings, fmt.Sprintf("%s:%d:%d: a clone of the repository has no directory %s (require a version of %s, or write a relative path within the repository)",
 			filepath.Join(root, "go.mod"), r.Syntax.Start.Line, r.Syntax.Start.LineRune, quote.Line(r.New.Path), r.Old.Path))
 	}
-	files = append(files, filepath.Join(campaign.ScenarioDir(dir, Target), "NAME"+campaign.ScenarioExt))
+	files = append(files, filepath.Join(judge.Scenarios.Dir(dir, Target), "NAME"+judge.ScenarioExt))
 	if packed.In(root) { // a clone unpacks the copy
 		files = slices.DeleteFunc(files, func(name string) bool { return within(filepath.Join(root, packed.Dir), name) })
 		files = append(files, filepath.Join(root, packed.Archive))

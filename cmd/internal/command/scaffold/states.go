@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/project/buildid"
 	"github.com/ijongo/ijongo/cmd/internal/project/suggest"
 	"github.com/ijongo/ijongo/cmd/internal/target"
@@ -89,9 +89,9 @@ func Try(ctx context.Context, t *target.Target, candidates []suggest.Suggestion,
 		if err != nil {
 			return err
 		}
-		process := with.Process(b)
-		process.Env = append(process.Env, wire.EnvWholeTimeline+"=1")
-		runner := campaign.NewRunner(process, with.Info.Timeout)
+		whole := with.Process(b)
+		whole.Env = append(whole.Env, wire.EnvWholeTimeline+"=1")
+		runner := process.NewRunner(whole, with.Info.Timeout)
 		defer runner.Fresh()
 		calm, err := runner.Run(ctx, []byte(Calm), true)
 		if err != nil {

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/tool/scenario"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
@@ -25,7 +25,7 @@ func (in *Input) Debug(ctx context.Context, stop wire.Stop, stopped func(wire.St
 	if t.Binary, err = build.ForDebugger(in.Target.Context(ctx), in.Target.Package, "", t.Binary); err != nil {
 		return o, 0, err
 	}
-	o, err = campaign.Debug(ctx, t, plain.Input, stop, func(at wire.Stopped) {
+	o, err = process.Debug(ctx, t, plain.Input, stop, func(at wire.Stopped) {
 		came = true
 		stopped(at)
 	})

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/flake"
 	"github.com/ijongo/ijongo/internal/base/lease"
 	"github.com/ijongo/ijongo/internal/gobuild/goenv"
@@ -33,7 +33,7 @@ func (in *Input) Diff(ctx context.Context) (turns int, first *Divergence, err er
 		}
 		t := in.runner.Target()
 		t.Env = goenv.Env(t.Env).With(abi.EnvTurns + "=" + filepath.Join(runs[i], "turns"))
-		runner := campaign.NewRunner(t, in.runner.Timeout)
+		runner := process.NewRunner(t, in.runner.Timeout)
 		defer runner.Fresh()
 		if _, err := runner.Run(ctx, in.Flat.Data, false); err != nil {
 			return 0, nil, err

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/owned"
@@ -59,7 +59,7 @@ func Read(name string) (f File, err error) {
 	_, err = os.Stat(filepath.Join(filepath.Dir(f.Path), "failure.json"))
 	f.InFailure = err == nil
 	limit := int64(16 * wire.MaxInput) // go test's format takes up to four bytes for one of a string, and more for numbers
-	if strings.EqualFold(filepath.Ext(f.Path), campaign.ScenarioExt) {
+	if strings.EqualFold(filepath.Ext(f.Path), judge.ScenarioExt) {
 		f.Kind, limit = Scenario, scenario.MaxSize
 	}
 	f.text, err = textfile.Read(f.Path, limit)
@@ -68,7 +68,7 @@ func Read(name string) (f File, err error) {
 	} else if err != nil {
 		return f, err
 	}
-	return f, campaign.CheckInput(f.Path, f.text)
+	return f, folder.CheckInput(f.Path, f.text)
 }
 
 // IsScenario reports whether the input is the text of a scenario.
@@ -92,7 +92,7 @@ func (f *File) scenario() (*judge.Scenario, error) {
 	dir, path := filepath.Dir(f.Path), ""
 	if pkg, name, ok := judge.Owner(dir); ok {
 		path = judge.Scenarios.Path(pkg, name, judge.Inputs.Name(f.Path))
-	} else if failure, err := campaign.LoadFailure(dir); err == nil && filepath.Base(f.Path) == "input" {
+	} else if failure, err := folder.LoadFailure(dir); err == nil && filepath.Base(f.Path) == "input" {
 		path = failure.ScenarioPath()
 	}
 	s, err := judge.ReadScenario(path)
@@ -105,7 +105,7 @@ func (f *File) scenario() (*judge.Scenario, error) {
 // Expected returns the key and the text of the failure that the file records, without a build. Both may be empty.
 func (f *File) Expected() (key, text string, err error) {
 	if f.InFailure {
-		failure, err := campaign.LoadFailure(filepath.Dir(f.Path))
+		failure, err := folder.LoadFailure(filepath.Dir(f.Path))
 		if err != nil {
 			return "", "", err
 		}
@@ -121,7 +121,7 @@ func (f *File) Expected() (key, text string, err error) {
 // inCampaign reports whether a file is below a campaign directory.
 func inCampaign(path string) bool {
 	for dir := filepath.Dir(path); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		if _, err := campaign.ReadInfo(dir); !errors.Is(err, fs.ErrNotExist) {
+		if _, err := folder.ReadInfo(dir); !errors.Is(err, fs.ErrNotExist) {
 			return true
 		}
 	}
@@ -131,7 +131,7 @@ func inCampaign(path string) bool {
 // decode returns the flat input of a file in either format.
 func (in *Input) decode() ([]byte, error) {
 	flat := in.text
-	if campaign.IsGoFile(in.text) {
+	if folder.IsGoFile(in.text) {
 		signature, data, err := args.ParseGoFile(in.text)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", in.Path, err)
@@ -149,7 +149,7 @@ func (in *Input) decode() ([]byte, error) {
 
 // Save writes another input in the format of this one, or a scenario as its text. The path has passed [owned.Check].
 func (in *Input) Save(path string, input []byte) error {
-	if campaign.IsGoFile(in.text) { // that of a scenario has been unwrapped
+	if folder.IsGoFile(in.text) { // that of a scenario has been unwrapped
 		input = args.NoteOf(in.text).AddTo(args.Signature(in.Args).GoFile(input))
 	}
 	return owned.Write(path, input, 0o644)

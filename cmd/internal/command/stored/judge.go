@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
@@ -174,7 +174,7 @@ func (in *Input) Reseed(ctx context.Context) (wire.Outcome, error) {
 // Redraw gives the saved failure of a library another seed if only that makes it fail; see [judge.Judge.Redraw].
 // The file stays as it is.
 func (in *Input) Redraw(ctx context.Context) error {
-	saved := campaign.Failure{Name: filepath.Base(in.Path), Key: in.Recorded.Key}
+	saved := folder.Failure{Name: filepath.Base(in.Path), Key: in.Recorded.Key}
 	isFailure := saved.Key != "" || judge.FailureName.MatchString(saved.Name)
 	isHang := strings.HasPrefix(cmp.Or(saved.Key, saved.Name), string(wire.Hang)) // a further run would cost the timeout
 	if !in.Draws || in.IsScenario() || !isFailure || isHang {

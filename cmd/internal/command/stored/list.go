@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
 	"github.com/ijongo/ijongo/cmd/internal/command/closure"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/project/patterns"
@@ -161,7 +160,7 @@ func strayScenarios(dir string, replayed []string) (strays []string, err error) 
 		case err != nil: // a test may need a directory that it cannot read
 		case d.IsDir() && (!inside || module.IsRoot(path)):
 			return fs.SkipDir
-		case !d.IsDir() && !slices.Contains(replayed, path) && strings.HasSuffix(strings.TrimSuffix(strings.ToLower(path), ".txt"), campaign.ScenarioExt):
+		case !d.IsDir() && !slices.Contains(replayed, path) && strings.HasSuffix(strings.TrimSuffix(strings.ToLower(path), ".txt"), judge.ScenarioExt):
 			strays = append(strays, path)
 		}
 		return nil

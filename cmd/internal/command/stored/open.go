@@ -11,7 +11,8 @@ import (
 	"time"
 
 	"github.com/ijongo/ijongo/cmd/internal/build"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
@@ -30,22 +31,22 @@ type Options struct {
 	Whole   bool          // a long timeline is not shortened
 	Timeout time.Duration // of a run; 0 is twice that of the campaign
 
-	campaign.BuildFlags // those that are set; the paths of sidecars are relative to the current directory
+	folder.BuildFlags // those that are set; the paths of sidecars are relative to the current directory
 }
 
 // An Input is a file with the harness that runs it.
 type Input struct {
 	File
 	repro.Harness
-	Flat     repro.Input      // what the harness plays
-	Scenario *judge.Scenario  // the scenario in the file, or the one that belongs to it; may be nil
-	Recorded campaign.Failure // zero if no campaign has recorded its failure
+	Flat     repro.Input     // what the harness plays
+	Scenario *judge.Scenario // the scenario in the file, or the one that belongs to it; may be nil
+	Recorded folder.Failure  // zero if no campaign has recorded its failure
 	Target   *target.Target
 	Binary   *build.Binary
 	Engine   engine.Kind
 
 	command string
-	runner  *campaign.Runner
+	runner  *process.Runner
 
 	hasOtherBuild bool // flags have replaced the recorded ones
 }
@@ -124,7 +125,7 @@ func (in *Input) findTarget(ctx context.Context, source target.Source, tags stri
 	if !in.InFailure { // its copy in testdata has the same name
 		dir = filepath.Join(in.Target.Dir, "failures", filepath.Base(in.Path))
 	}
-	f, err := campaign.LoadFailure(dir)
+	f, err := folder.LoadFailure(dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	} else if err != nil {
@@ -149,10 +150,10 @@ func (in *Input) start(ctx context.Context, b *build.Binary, o Options) (err err
 	if o.Whole {
 		t.Env = append(t.Env, wire.EnvWholeTimeline+"=1")
 	}
-	in.Binary, in.runner = b, campaign.NewRunner(t, timeout)
+	in.Binary, in.runner = b, process.NewRunner(t, timeout)
 	in.Executable = t.Binary
 	in.Runner, in.runner.Note = in.runner, func(text string) { in.Target.Logf("%s", text) }
-	if in.Description, err = campaign.Describe(ctx, t, timeout); err != nil {
+	if in.Description, err = process.Describe(ctx, t, timeout); err != nil {
 		return err
 	}
 	in.Engine = engine.Of(in.Description)

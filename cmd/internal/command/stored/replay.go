@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
@@ -21,8 +21,8 @@ import (
 // A Replay is the run of an input that is worth showing, and what other runs have added.
 type Replay struct {
 	wire.Outcome
-	Repeated *campaign.Repeated // if several runs were wanted
-	Verdict  *rules.Verdict     // if the scenario was judged
+	Repeated *process.Repeated // if several runs were wanted
+	Verdict  *rules.Verdict    // if the scenario was judged
 
 	Diverged bool // the timeline is of another run: the code is not deterministic
 	Guessed  bool // the scenario was converted from bytes, and nothing says for which aims and machines those were made
@@ -47,9 +47,9 @@ func (in *Input) Replay(ctx context.Context, n, seeds int, timeline bool) (*Repl
 	}
 	r := &Replay{Outcome: o}
 	if n > 1 {
-		all, err := campaign.Repeat(ctx, in.runner, in.Flat.Data, o.Key, n, true)
+		all, err := process.Repeat(ctx, in.runner, in.Flat.Data, o.Key, n, true)
 		if err != nil { // a String method may block, which only a run with a timeline calls
-			all, err = campaign.Repeat(ctx, in.runner, in.Flat.Data, o.Key, n, false)
+			all, err = process.Repeat(ctx, in.runner, in.Flat.Data, o.Key, n, false)
 		}
 		if err != nil {
 			return nil, err

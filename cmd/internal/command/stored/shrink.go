@@ -6,12 +6,15 @@ import (
 	"errors"
 	"runtime"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/refine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
 	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
 	"github.com/ijongo/ijongo/cmd/internal/failure/shrink"
+	"github.com/ijongo/ijongo/cmd/internal/failure/symptom"
 	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/runtime/tool/scenario/rules"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -49,7 +52,7 @@ func (in *Input) Shrink(ctx context.Context, w Watcher) (shrink.Result, error) {
 	if err := in.Redraw(ctx); err != nil {
 		return shrink.Result{}, err
 	}
-	all, err := campaign.Repeat(ctx, in.runner, in.Flat.Data, "", flakyRuns, false)
+	all, err := process.Repeat(ctx, in.runner, in.Flat.Data, "", flakyRuns, false)
 	if err != nil {
 		return shrink.Result{}, err
 	}
@@ -58,8 +61,8 @@ func (in *Input) Shrink(ctx context.Context, w Watcher) (shrink.Result, error) {
 	}
 	in.Target.Logf("shrinking %s, which fails in %d of %d runs", quote.Line(all.First.Key), all.Hits, flakyRuns)
 	runs := 0 // that have failed
-	f := &campaign.Failure{Key: all.First.Key, Fault: all.First.Fault, Text: all.First.Text, Hits: all.Hits, Runs: flakyRuns, Input: in.Flat.Data}
-	smaller, err := campaign.Minimize(ctx, in.runner, f, in.Description, nil, func(size int) {
+	f := &folder.Failure{Key: all.First.Key, Fault: all.First.Fault, Text: all.First.Text, Hits: all.Hits, Runs: flakyRuns, Input: in.Flat.Data}
+	smaller, err := refine.Minimize(ctx, in.runner, f, in.Description, func(size int) {
 		if runs++; w.Status != nil {
 			w.Status(shrink.Status{Size: size, Runs: runs, Doing: "leaving out parts"})
 		}
@@ -71,7 +74,7 @@ func (in *Input) Shrink(ctx context.Context, w Watcher) (shrink.Result, error) {
 }
 
 // logFlakiness says how often a shrunk input has a failure, unless it always has.
-func (in *Input) logFlakiness(ctx context.Context, input []byte, f *campaign.Failure) error {
+func (in *Input) logFlakiness(ctx context.Context, input []byte, f *folder.Failure) error {
 	rate, err := in.Rate(ctx, input, flakyRuns, f.Same())
 	if err == nil && rate.Hits < rate.Runs {
 		in.Target.Logf("the result fails in %d of %d runs", rate.Hits, rate.Runs)
@@ -100,14 +103,14 @@ func (in *Input) shrinkScenario(ctx context.Context, w Watcher) (shrink.Result, 
 		c.Expect, c.Go, c.Tool = cmp.Or(c.Expect, engine.Expectation(c, o.Key)), "", ""
 		c.Check = rules.CheckOf(o)
 		if o.Played != nil {
-			c.Go, c.Tool = o.Played.Go, campaign.Version()
+			c.Go, c.Tool = o.Played.Go, folder.Version()
 		}
 		return shrink.Result{Input: repro.InputOf(c), Text: r.Text, Passes: r.Passes}
 	}
 	if o.Played != nil && in.Engine.Servers {
 		s.Machines = o.Played.Machines
 	}
-	same := (&campaign.Failure{Key: o.Key, Fault: o.Fault, Text: o.Text, Facts: o.Facts}).Same()
+	same := (&folder.Failure{Key: o.Key, Fault: o.Fault, Text: o.Text, Facts: o.Facts}).Same()
 	l := lab.New(ctx, in.runner, func(o wire.Outcome) bool { return same(o) && rules.Expected(s, o) })
 	goal := shrink.Goal{Fault: o.Fault, Lanes: in.runner.Lanes, Status: w.Status}
 	if w.Better != nil {
@@ -127,8 +130,8 @@ func (in *Input) ended(ctx context.Context, o wire.Outcome, text string, err err
 		in.Target.Logf("interrupted; the result is the best so far")
 		err = nil
 	}
-	if o.Fault == wire.Violated && campaign.Reworded(o.Key, o.Text, text) {
-		in.Target.Logf("the message has changed from %q to %q", campaign.Message(o.Key, o.Text), campaign.Message(o.Key, text))
+	if o.Fault == wire.Violated && folder.Reworded(o.Key, o.Text, text) {
+		in.Target.Logf("the message has changed from %q to %q", symptom.FirstLine(o.Key, o.Text), symptom.FirstLine(o.Key, text))
 	}
 	return err
 }

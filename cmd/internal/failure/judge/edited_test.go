@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/failure/judge"
 	"github.com/ijongo/ijongo/cmd/internal/failure/lab"
@@ -33,12 +33,12 @@ func editedLog(t *testing.T, edits string) repro.Harness {
 	if err != nil {
 		t.Fatal(err)
 	}
-	target := campaign.Target{Binary: binary, Dir: t.TempDir(), Name: "FuzzEditedLog", Env: []string{editsVariable + "=" + edits}}
-	d, err := campaign.Describe(t.Context(), target, time.Minute)
+	target := process.Target{Binary: binary, Dir: t.TempDir(), Name: "FuzzEditedLog", Env: []string{editsVariable + "=" + edits}}
+	d, err := process.Describe(t.Context(), target, time.Minute)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := campaign.NewRunner(target, time.Minute)
+	r := process.NewRunner(target, time.Minute)
 	t.Cleanup(r.Fresh)
 	return repro.Harness{Runner: r, Description: d}
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// A Runner makes runs side by side, as a campaign.Runner does, and yields their outcomes in order.
+// A Runner makes runs side by side, as a process.Runner does, and yields their outcomes in order.
 type Runner interface {
 	Ask(ctx context.Context, requests iter.Seq[wire.Request]) iter.Seq2[wire.Outcome, error]
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
-// A Runner runs inputs, as a campaign.Runner does.
+// A Runner runs inputs, as a process.Runner does.
 type Runner interface {
 	Run(ctx context.Context, input []byte, trace bool) (wire.Outcome, error)
 	Each(ctx context.Context, inputs iter.Seq[[]byte], trace bool) iter.Seq2[wire.Outcome, error]

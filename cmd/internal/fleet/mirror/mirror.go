@@ -14,7 +14,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/base/fatal"
 	"github.com/ijongo/ijongo/internal/base/revision"
@@ -53,7 +53,7 @@ func (m *Mirror) Describe(ctx context.Context, pkgDir string) error {
 	for i := range m.Result.Shards {
 		s := &m.Result.Shards[i]
 		report, err := m.Result.Report(ctx, s)
-		var info campaign.Info
+		var info folder.Info
 		if report != nil {
 			if info, err = m.info(report); err != nil {
 				err = badFile(fmt.Sprintf("%s of shard %d", infoFile, s.Index), err)
@@ -71,7 +71,7 @@ func (m *Mirror) Describe(ctx context.Context, pkgDir string) error {
 }
 
 // relocate makes the paths of a report, which are relative to its package, those of the package in dir.
-func relocate(info *campaign.Info, dir string) {
+func relocate(info *folder.Info, dir string) {
 	for i, file := range info.Annotations {
 		info.Annotations[i] = filepath.Join(dir, file)
 	}
@@ -84,7 +84,7 @@ func relocate(info *campaign.Info, dir string) {
 	info.Dir = dir
 }
 
-func (m *Mirror) info(report shard.Files) (info campaign.Info, err error) {
+func (m *Mirror) info(report shard.Files) (info folder.Info, err error) {
 	if err := json.Unmarshal(report[infoFile], &info); err != nil {
 		return info, err
 	}
@@ -192,7 +192,7 @@ func (m *Mirror) Failure(ctx context.Context, f *shard.Failure) (string, error) 
 }
 
 func checkFailure(dir, name string) error {
-	f, err := campaign.LoadFailure(dir)
+	f, err := folder.LoadFailure(dir)
 	switch {
 	case err != nil:
 		return err

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/shard"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/shard/shardtest"
 )
@@ -32,7 +32,7 @@ func mirrorOf(t *testing.T, report, failure shard.Files) *Mirror {
 	return &Mirror{Dir: t.TempDir(), Result: r}
 }
 
-func reportOf(t *testing.T, info campaign.Info) shard.Files {
+func reportOf(t *testing.T, info folder.Info) shard.Files {
 	info.Package = shardtest.Target.Package
 	report, err := Report(t.TempDir(), info)
 	if err != nil {
@@ -42,23 +42,23 @@ func reportOf(t *testing.T, info campaign.Info) shard.Files {
 }
 
 func TestPathsMoveWithThePackage(t *testing.T) {
-	there := campaign.Info{Target: "FuzzX", Dir: "/node/m/p", Annotations: []string{"/node/m/a.ijon"}, Dictionary: "/node/m/p/words"}
+	there := folder.Info{Target: "FuzzX", Dir: "/node/m/p", Annotations: []string{"/node/m/a.ijon"}, Dictionary: "/node/m/p/words"}
 	m := mirrorOf(t, reportOf(t, there), nil)
 	if err := m.Describe(t.Context(), "/here/p"); err != nil {
 		t.Fatal(err)
 	}
-	here, err := campaign.ReadInfo(m.Dir)
+	here, err := folder.ReadInfo(m.Dir)
 	if err != nil || here.Dir != "/here/p" || !slices.Equal(here.Annotations, []string{"/here/a.ijon"}) || here.Dictionary != "/here/p/words" {
 		t.Errorf("%+v, %v", here, err)
 	}
 }
 
 func TestBadSettings(t *testing.T) {
-	for _, info := range []campaign.Info{
+	for _, info := range []folder.Info{
 		{Target: "FuzzY"},
 		{Target: "FuzzX", Tags: "a -race"},
 		{Target: "FuzzX", With: []string{"-x"}},
-		{Target: "FuzzX", Setting: campaign.Setting{Changed: "--help"}},
+		{Target: "FuzzX", Setting: folder.Setting{Changed: "--help"}},
 	} {
 		if err := mirrorOf(t, reportOf(t, info), nil).Describe(t.Context(), "."); !strings.Contains(fmt.Sprint(err), "campaign.json of shard 1") {
 			t.Errorf("%+v: %v", info, err)
@@ -86,7 +86,7 @@ func TestBadFilesAreLeftOut(t *testing.T) {
 
 func TestRestoreWritesOnlyCoverage(t *testing.T) {
 	dir := t.TempDir()
-	err := Restore(dir, campaign.Info{}, shard.Files{"build/key": nil, infoFile: nil, "coverage/inputs/0123456789abcdef": []byte("other")}, true)
+	err := Restore(dir, folder.Info{}, shard.Files{"build/key": nil, infoFile: nil, "coverage/inputs/0123456789abcdef": []byte("other")}, true)
 	for _, pattern := range []string{"*.json", "build", "coverage/inputs/*"} {
 		if found, _ := filepath.Glob(filepath.Join(dir, pattern)); err != nil || found != nil {
 			t.Errorf("%v, and %v is written", err, found)

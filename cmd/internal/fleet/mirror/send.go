@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/cmd/internal/fleet/shard"
 	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/posix"
@@ -29,9 +29,9 @@ const (
 )
 
 // Report returns the report of the campaign in dir.
-func Report(dir string, info campaign.Info) (shard.Files, error) {
+func Report(dir string, info folder.Info) (shard.Files, error) {
 	info = info.Moved(".")
-	info.Format = campaign.Format
+	info.Format = folder.Format
 	text, err := json.Marshal(info)
 	if err != nil {
 		return nil, err
@@ -61,14 +61,14 @@ func Report(dir string, info campaign.Info) (shard.Files, error) {
 // Restore writes the coverage of a report into the campaign directory dir, unless that
 // has its own, or the report is of other settings. A report of another build needs a fingerprint, by which the campaign
 // finds what has changed.
-func Restore(dir string, info campaign.Info, report shard.Files, sameBuild bool) error {
+func Restore(dir string, info folder.Info, report shard.Files, sameBuild bool) error {
 	var code cover.Code
 	err := json.Unmarshal(report[fingerprint.File], &code)
 	hasFingerprint := err == nil && code.Fingerprint != nil
 	if !sameBuild && !hasFingerprint {
 		return nil
 	}
-	var old campaign.Info
+	var old folder.Info
 	if json.Unmarshal(report[infoFile], &old) == nil && !(slices.Equal(old.Set, info.Set) && slices.Equal(old.Env, info.Env)) {
 		return nil
 	}

@@ -9,7 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/tested"
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/base/plural"
@@ -18,7 +19,7 @@ import (
 )
 
 // Of returns the account of a search, given its last report.
-func Of(p *campaign.Progress) doc.Sheet {
+func Of(p *progress.Progress) doc.Sheet {
 	s := searchOf(p)
 	for _, add := range []func(){s.runs, s.near, s.faults, s.lies, s.states, s.strikes, s.operations, s.writes, s.errors, s.checks, s.excused, s.code, s.annotations, s.sweep, s.goals, s.crosses, s.finds, s.timers} {
 		add()
@@ -28,7 +29,7 @@ func Of(p *campaign.Progress) doc.Sheet {
 }
 
 // Live returns the rows on what the runs have done, for a search that is still running.
-func Live(p *campaign.Progress) doc.Sheet {
+func Live(p *progress.Progress) doc.Sheet {
 	s := searchOf(p)
 	for _, add := range []func(){s.near, s.faults, s.strikes, s.operations, s.errors, s.sweep} {
 		add()
@@ -37,7 +38,7 @@ func Live(p *campaign.Progress) doc.Sheet {
 }
 
 // OnPage is like [Of], without what the coverage page has in tables: annotations, crosses, holes and the names of functions.
-func OnPage(p *campaign.Progress) (rows doc.Sheet) {
+func OnPage(p *progress.Progress) (rows doc.Sheet) {
 	const mostStates = 5 // a large server has hundreds, with long names
 	for _, r := range Of(p) {
 		if n := len(r.Items) - mostStates; r.Label == "states" && n > 0 {
@@ -59,17 +60,17 @@ type row = doc.Entry
 
 // A search is a report in which nothing is nil, and the rows that have been made of it.
 type search struct {
-	*campaign.Progress
+	*progress.Progress
 	account   *wire.Account
 	workloads *wire.Workloads
-	tested    *campaign.Tested
+	tested    *tested.Summary
 	rows      doc.Sheet
 }
 
-func searchOf(p *campaign.Progress) *search {
+func searchOf(p *progress.Progress) *search {
 	return &search{
 		Progress: p, account: cmp.Or(p.Account, new(wire.Account)),
-		workloads: cmp.Or(p.Workloads, new(wire.Workloads)), tested: cmp.Or(p.Tested, new(campaign.Tested)),
+		workloads: cmp.Or(p.Workloads, new(wire.Workloads)), tested: cmp.Or(p.Tested, new(tested.Summary)),
 	}
 }
 
@@ -249,7 +250,7 @@ func (s *search) crosses() {
 func (s *search) finds() {
 	coverage := "coverage" + when(s.Goal != "", " of the goal %s", s.Goal)
 	switch edits, _ := s.singleEdits(); {
-	case s.hasMachines() && slices.ContainsFunc(s.tested.Goals, func(g campaign.Goal) bool { return g.Name == s.Goal && g.Covered < g.Wanted }):
+	case s.hasMachines() && slices.ContainsFunc(s.tested.Goals, func(g tested.Goal) bool { return g.Name == s.Goal && g.Covered < g.Wanted }):
 		// The row of the goal says whether it gains. A shorter way to a bin is a find too, and would seem to contradict that.
 	case edits > 0: // such a search keeps no corpus
 	case s.Growth != nil:

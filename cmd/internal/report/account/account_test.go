@@ -7,15 +7,16 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/tested"
 	"github.com/ijongo/ijongo/cmd/internal/report/doc"
 	"github.com/ijongo/ijongo/internal/cover"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
 
 // sound returns the report of a search whose harness lacks nothing.
-func sound() *campaign.Progress {
-	return &campaign.Progress{
+func sound() *progress.Progress {
+	return &progress.Progress{
 		Runs: 200, Elapsed: time.Minute, LastFindRun: 90, Bins: 5, Wanted: 6,
 		Workloads: &wire.Workloads{Kinds: []wire.OpKind{{Workload: "Set", Name: "add", Results: wire.Results{OK: 444, Indeterminate: 20}}}},
 		Account: &wire.Account{
@@ -26,7 +27,7 @@ func sound() *campaign.Progress {
 			Checks: []wire.Check{{Name: "it is there", Final: true, Runs: 200, Answered: map[string]uint64{"a": 200, "b": 190}}},
 			Timers: []wire.Timer{{Lasts: 5 * time.Second, Func: "example.com/kv.beat"}, {Lasts: 90 * time.Second, Func: "example.com/kv/v2.(*Lease).renew"}},
 		},
-		Tested: &campaign.Tested{Edges: 100, Covered: 99, Missed: 1, Largest: []cover.Function{{Package: "example.com/kv", Name: "Len", Pos: "kv/kv.go:7:2", Edges: 1}}, Annotated: true},
+		Tested: &tested.Summary{Edges: 100, Covered: 99, Missed: 1, Largest: []cover.Function{{Package: "example.com/kv", Name: "Len", Pos: "kv/kv.go:7:2", Edges: 1}}, Annotated: true},
 		Steering: &wire.Steering{Runs: 199, States: 3, Struck: 1, Strikes: 4, Topics: []wire.Topic{
 			{Name: "term", States: 2, Struck: 1, Strikes: 4, Best: "2", Steps: 5}, {Name: "never"}, {Name: "elected", States: 1},
 		}},
@@ -67,7 +68,7 @@ func TestOutageIsNotRoundedUpToATimer(t *testing.T) {
 
 func TestPageRepeatsNoList(t *testing.T) {
 	p := sound()
-	p.Tested.Goals = []campaign.Goal{{Name: "lag", Wanted: 2, Holes: []string{"far behind"}}}
+	p.Tested.Goals = []tested.Goal{{Name: "lag", Wanted: 2, Holes: []string{"far behind"}}}
 	for range 6 {
 		p.Steering.Topics = append(p.Steering.Topics, wire.Topic{Name: "rare"})
 	}
@@ -81,7 +82,7 @@ func TestPageRepeatsNoList(t *testing.T) {
 
 func TestTheSweepAndItsEvidence(t *testing.T) {
 	p := sound()
-	p.Sweep = &campaign.Sweep{Lists: []cover.CrossTotal{{Name: "changes", Bins: 40, Hit: 8, GivenUp: 2}}, Rest: 5 * time.Minute}
+	p.Sweep = &progress.Sweep{Lists: []cover.CrossTotal{{Name: "changes", Bins: 40, Hit: 8, GivenUp: 2}}, Rest: 5 * time.Minute}
 	p.Steering.Operations, p.Steering.Wrote, p.Steering.WritesUnseen = []wire.Operation{{Succeeded: 4046}}, 1, true
 	for _, want := range []string{
 		"sweep       20 % (about 5m left); checked cases: changes 8 of 40 (gave up on 2)\n",
@@ -128,24 +129,24 @@ func TestShortFormFitsOnAScreen(t *testing.T) {
 }
 
 func TestAdvice(t *testing.T) {
-	for want, spoil := range map[string]func(*campaign.Progress){
-		"fix what has failed":                  func(p *campaign.Progress) { p.Failures, p.Unchecked = 1, true },
-		"attach a workload":                    func(p *campaign.Progress) { p.Unchecked = true },
-		"add c.Finally":                        func(p *campaign.Progress) { p.Account.Checks = nil },
-		"make add of the workload Set succeed": func(p *campaign.Progress) { p.Workloads.Kinds[0].OK = 0 },
-		"give the operation add what it needs": func(p *campaign.Progress) { p.Account.Calls[0].OfWorkload = false },
-		"let a final check read b:":            func(p *campaign.Progress) { p.Account.Checks[0].Answered["b"] = 2 },
-		"the checks could not decide 60 of":    func(p *campaign.Progress) { p.Workloads.Undecided = 60 },
-		"90 % of the calls of add":             func(p *campaign.Progress) { p.Workloads.Kinds[0].Indeterminate = 4000 },
-		"search longer: after only 9 runs":     func(p *campaign.Progress) { p.Runs, p.Tested.Largest[0].Edges = 9, 30 },
-		"add an operation or a setting that runs kv.Len (kv.go:7), whose 30 edges never ran": func(p *campaign.Progress) {
+	for want, spoil := range map[string]func(*progress.Progress){
+		"fix what has failed":                  func(p *progress.Progress) { p.Failures, p.Unchecked = 1, true },
+		"attach a workload":                    func(p *progress.Progress) { p.Unchecked = true },
+		"add c.Finally":                        func(p *progress.Progress) { p.Account.Checks = nil },
+		"make add of the workload Set succeed": func(p *progress.Progress) { p.Workloads.Kinds[0].OK = 0 },
+		"give the operation add what it needs": func(p *progress.Progress) { p.Account.Calls[0].OfWorkload = false },
+		"let a final check read b:":            func(p *progress.Progress) { p.Account.Checks[0].Answered["b"] = 2 },
+		"the checks could not decide 60 of":    func(p *progress.Progress) { p.Workloads.Undecided = 60 },
+		"90 % of the calls of add":             func(p *progress.Progress) { p.Workloads.Kinds[0].Indeterminate = 4000 },
+		"search longer: after only 9 runs":     func(p *progress.Progress) { p.Runs, p.Tested.Largest[0].Edges = 9, 30 },
+		"add an operation or a setting that runs kv.Len (kv.go:7), whose 30 edges never ran": func(p *progress.Progress) {
 			p.Tested.Next = &p.Tested.Largest[0]
 			p.Tested.Largest[0].Edges, p.LateFinds = 30, 1
 		},
-		"shorten the timer of 1m30s":  func(p *campaign.Progress) { p.Account.OutageLimit = time.Minute },
-		"annotate the servers' roles": func(p *campaign.Progress) { p.Tested.Annotated = false },
-		"search longer: the last":     func(p *campaign.Progress) { p.LateFinds = 1 },
-		"name the code under test":    func(p *campaign.Progress) { p.Tested = new(campaign.Tested) },
+		"shorten the timer of 1m30s":  func(p *progress.Progress) { p.Account.OutageLimit = time.Minute },
+		"annotate the servers' roles": func(p *progress.Progress) { p.Tested.Annotated = false },
+		"search longer: the last":     func(p *progress.Progress) { p.LateFinds = 1 },
+		"name the code under test":    func(p *progress.Progress) { p.Tested = new(tested.Summary) },
 	} {
 		p := sound()
 		if spoil(p); !strings.HasPrefix(Advice(p), want) {
@@ -155,7 +156,7 @@ func TestAdvice(t *testing.T) {
 }
 
 func TestReportOfAnEarlierRelease(t *testing.T) {
-	if text := Of(&campaign.Progress{Runs: 3}).Short(); !strings.HasPrefix(text, "  runs        3 in 0s\n") || strings.Contains(text, "code") {
+	if text := Of(&progress.Progress{Runs: 3}).Short(); !strings.HasPrefix(text, "  runs        3 in 0s\n") || strings.Contains(text, "code") {
 		t.Errorf("got\n%s", text)
 	}
 }

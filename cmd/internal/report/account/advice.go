@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -33,7 +33,7 @@ var rules = []func(*search) string{
 }
 
 // Advice returns the one thing that would most improve the harness of a search, given its last report.
-func Advice(p *campaign.Progress) string {
+func Advice(p *progress.Progress) string {
 	s := searchOf(p)
 	for _, rule := range rules {
 		if advice := rule(s); advice != "" {

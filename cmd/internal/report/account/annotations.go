@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/progress"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover/table"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
@@ -30,7 +30,7 @@ func (s *search) annotations() {
 		}
 	}
 	for _, i := range s.tested.Items {
-		panicked := slices.ContainsFunc(s.Skipped, func(skip campaign.Skipped) bool { return skip.Verb == i.Kind && skip.Name == i.Name })
+		panicked := slices.ContainsFunc(s.Skipped, func(skip progress.Skipped) bool { return skip.Verb == i.Kind && skip.Name == i.Name })
 		title := i.Kind + " " + i.Name
 		neverEvaluated := i.Vacuous > 0
 		switch {

@@ -13,13 +13,14 @@ import (
 	"strconv"
 	"sync"
 
+	"golang.org/x/mod/module"
+
 	"github.com/ijongo/ijongo/cmd/internal/build"
-	"github.com/ijongo/ijongo/cmd/internal/campaign"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
 	"github.com/ijongo/ijongo/internal/base/fingerprint"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/base/wholefile"
 	"github.com/ijongo/ijongo/rewrite"
-	"golang.org/x/mod/module"
 )
 
 // Format is the version of the layout and of the index.
@@ -65,10 +66,10 @@ type Package struct {
 // Fuzz describes a package with fuzz functions.
 type Fuzz struct {
 	Targets   []string
-	Simulated bool          `json:",omitempty"`
-	Variables []string      `json:",omitempty"` // that its harness reads
-	Sum       string        `json:",omitempty"` // of its sources, which names the build in a store
-	Built     campaign.Info // the settings of the build; paths are those of the machine that made it
+	Simulated bool        `json:",omitempty"`
+	Variables []string    `json:",omitempty"` // that its harness reads
+	Sum       string      `json:",omitempty"` // of its sources, which names the build in a store
+	Built     folder.Info // the settings of the build; paths are those of the machine that made it
 
 	Fingerprint *fingerprint.Program `json:",omitempty"` // of a cluster's source
 }

@@ -1,0 +1,74 @@
+package advice
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/internal/base/plural"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// creditSteering tells of each annotation that was a place for injections what came of that. The
+// channels of the engine know nothing of it: for them it only observes.
+func (w *Why) creditSteering(s *wire.Steering) {
+	if s == nil {
+		return
+	}
+	if w.Nodes = engine.OfSearch(s).Strikes; w.Nodes {
+		w.dropNamesakes()
+	}
+	for i := range w.Yields {
+		y := &w.Yields[i]
+		k := slices.IndexFunc(s.Topics, func(t wire.Topic) bool { return t.Name == y.state })
+		if k < 0 {
+			continue
+		}
+		t := s.Topics[k]
+		y.Observe = false
+		y.Admitted = uint64(t.States)
+		y.Led = t.Led
+		y.Runs = t.Strikes
+		if w.Nodes {
+			y.Cost = float64(t.Cost)
+			y.Share = y.Cost / max(w.Cost, 1)
+		} else if t.Strikes > 0 {
+			y.Share = float64(t.Strikes) / float64(s.Strikes)
+		}
+		if !y.isCheck() {
+			y.Advice, y.Reason = y.judgeTopic(s, t)
+		}
+	}
+	slices.SortStableFunc(w.Yields, func(a, b Yield) int { return cmp.Compare(b.Share, a.Share) })
+}
+
+// judgeTopic gives advice on a place for injections. Only a failure can prove its worth; see creditNeeds.
+func (y *Yield) judgeTopic(s *wire.Steering, t wire.Topic) (Advice, string) {
+	strikes := fmt.Sprintf("%s at %d of its %s", plural.Of(t.Strikes, s.Strike()), t.Struck, plural.Of(t.States, "state"))
+	switch {
+	case t.Strikes > 0 && t.Retired:
+		return unproven, strikes + "; its until has been true"
+	case t.Strikes > 0:
+		return unproven, strikes
+	case t.Retired:
+		return unproven, "its until has been true"
+	case !y.Reached():
+		return unreached, "it was never visited"
+	case s.IgnoresStates():
+		return unused, "this search strikes at no state"
+	}
+	return unproven, "it was visited, but has had no " + s.Strike() + " yet"
+}
+
+// dropNamesakes leaves one row for a point and its transitions, which share their strikes. Edges guide no search of nodes.
+func (w *Why) dropNamesakes() {
+	var rows []Yield
+	for _, y := range w.Yields {
+		i := slices.IndexFunc(rows, func(first Yield) bool { return first.state == y.state && first.Pos == y.Pos })
+		if i < 0 && y.Verb != "edges" {
+			rows = append(rows, y)
+		}
+	}
+	w.Yields = rows
+}

@@ -1,0 +1,76 @@
+package death
+
+import (
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// notUsers are the beginnings of functions that do not belong to the user.
+var notUsers = []string{
+	"panic", "runtime.", "runtime/", "testing.", "internal/", "sync.", "sync/", "syscall.", "os.", "reflect.",
+	"github.com/ijongo/ijongo/runtime/tool/worker.", "github.com/ijongo/ijongo/runtime/tool/mutate.", "github.com/ijongo/ijongo/runtime/tool/args.", "github.com/ijongo/ijongo/runtime.",
+	"github.com/ijongo/ijongo/runtime/internal/bytes/", "github.com/ijongo/ijongo/runtime/internal/common/feedback.",
+	"github.com/ijongo/ijongo/runtime/nodes.", "github.com/ijongo/ijongo/runtime/internal/nodes/environment.",
+	"github.com/ijongo/ijongo/runtime/internal/nodes/course.", "github.com/ijongo/ijongo/runtime/internal/common/deep.",
+}
+
+func UserFrame(report string) string {
+	stacks := crash.Stacks(report)
+	if len(stacks) == 0 {
+		return ""
+	}
+	for _, f := range crash.Frames(stacks[0]) {
+		if !f.Creator && !slices.ContainsFunc(notUsers, func(begin string) bool { return strings.HasPrefix(f.Func, begin) }) {
+			return fmt.Sprintf("%s (%s)", f.Func, path.Base(f.Pos))
+		}
+	}
+	return ""
+}
+
+// Steady removes from a stack everything that differs between equal runs: addresses,
+// arguments, registers, and the numbers of goroutines. It also leaves out calls that only
+// start the program, or report an annotation.
+func Steady(text string) string {
+	text = ours.ReplaceAllString(text, "")
+	text = register.ReplaceAllString(text, "")
+	text = routine.ReplaceAllString(text, "goroutine N [")
+	text = creator.ReplaceAllString(text, "${1}N")
+	text = arguments.ReplaceAllStringFunc(text, func(line string) string {
+		if !strings.Contains(line, "(0x") && !strings.Contains(line, "({0x") {
+			return line
+		}
+		return arguments.ReplaceAllString(line, "$1(...)")
+	})
+	return address.ReplaceAllString(text, "0xN")
+}
+
+// tidy is steady for the stack of a run in the target's own process. It also leaves out the engine's calls,
+// and names a file of the copy by its path in the module.
+func tidy(text string) string {
+	text = engineCalls.ReplaceAllString(Steady(text), "")
+	text = copyDir.ReplaceAllString(text, "\t")
+	return callOffset.ReplaceAllString(text, "")
+}
+
+// testLine matches the line of package testing for a failed test. It has the number of
+// the run, and how long it took.
+var testLine = regexp.MustCompile(`(?m)^\s*--- FAIL: \S+ \([0-9.]+s\)\n`)
+
+// Settled returns an outcome without anything that differs between equal runs.
+func Settled(o wire.Outcome) wire.Outcome {
+	o.Text = testLine.ReplaceAllString(o.Text, "")
+	hasStack := o.Fault == wire.Panic || o.Fault == wire.Violated && routine.MatchString(o.Text)
+	if hasStack && engine.OfRun(o).Servers {
+		o.Text = Steady(o.Text)
+	} else if hasStack {
+		o.Text = tidy(o.Text)
+	}
+	return o
+}

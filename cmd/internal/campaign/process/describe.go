@@ -1,0 +1,107 @@
+package process
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/ijongo/ijongo/cmd/internal/campaign/death"
+	"github.com/ijongo/ijongo/runtime/tool/crash"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// beginning is how long a target may take to call f.Fuzz, in timeouts of a run.
+const beginning = 6
+
+// Describe asks a target for its seeds and its layout. A target that cannot be fuzzed
+// at all is a [TargetError]. The timeout is that of a run; 0 is no limit. Describe
+// tries again if the target is killed from outside. The time in which the target waited for
+// a core does not count.
+func Describe(ctx context.Context, t Target, timeout time.Duration) (d *wire.Description, err error) {
+	return t.DescribeWithout(ctx, timeout, "")
+}
+
+// DescribeWithout is [Describe] for a search without some mutators and rules. A cluster refuses names that it does not know.
+func (t Target) DescribeWithout(ctx context.Context, timeout time.Duration, without string) (d *wire.Description, err error) {
+	for range MaxIdleDeaths {
+		d, err = t.describeOnce(ctx, timeout, without)
+		if again, _ := Spill(err); again {
+			continue
+		}
+		if e := (*TargetError)(nil); !errors.As(err, &e) || !strings.HasSuffix(e.What, "(signal: killed)") {
+			break
+		}
+	}
+	return d, err
+}
+
+func (t Target) describeOnce(ctx context.Context, timeout time.Duration, without string) (*wire.Description, error) {
+	p, err := t.launch(wire.Config{Mode: wire.Describe, Without: without}, Counters{})
+	if err != nil {
+		return nil, err
+	}
+	slow, limit := newStall(timeout, p.cmd.Process.Pid), beginning*timeout
+	tick := time.NewTicker(slow.period())
+	defer tick.Stop()
+	for {
+		select {
+		case m, ok := <-p.messages:
+			switch {
+			case !ok:
+				<-p.ended
+				return nil, undescribed(t, p)
+			case m.Error != "":
+				p.end()
+				return nil, &TargetError{What: m.Error}
+			case m.Description != nil:
+				p.end()
+				return m.Description, nil
+			}
+		case <-tick.C:
+			if !slow.since(0, limit) {
+				continue
+			}
+			p.dump()
+			return nil, &TargetError{
+				fmt.Sprintf("the test binary hangs before %s calls f.Fuzz (no answer in %v)", t.Name, limit),
+				death.Steady(p.output.String()),
+			}
+		case <-ctx.Done():
+			p.kill()
+			return nil, ctx.Err()
+		}
+	}
+}
+
+// refusal matches what package cluster says of a wrong -set or -x without.
+var refusal = regexp.MustCompile(`cluster\.Fuzz: ((?:-set|-x without): .*)`)
+
+// mistake matches what it says of a wrong harness.
+var mistake = regexp.MustCompile(`\S+\.go:\d+: cluster\.Fuzz: .*(\n {8}.*)*`)
+
+// undescribed returns the reason why a target ended without a description.
+func undescribed(t Target, p *process) error {
+	printed := p.output.String()
+	before := fmt.Sprintf("before %s called f.Fuzz", t.Name)
+	switch {
+	case p.unreadable != nil:
+		return p.unreadable
+	case p.ownFault() != nil:
+		return p.ownFault()
+	case strings.Contains(printed, "testing: warning: no tests to run"):
+		return &TargetError{What: fmt.Sprintf("the test binary has no fuzz function %s", t.Name)}
+	case crash.Report(printed) != "":
+		return &TargetError{"the test binary panicked " + before, printed}
+	case refusal.MatchString(printed):
+		return &TargetError{What: t.Name + " refuses " + refusal.FindStringSubmatch(printed)[1]}
+	case mistake.MatchString(printed):
+		return &TargetError{What: mistake.FindString(printed)}
+	case !p.cmd.ProcessState.Success():
+		return &TargetError{fmt.Sprintf("the test binary ended %s (%v)", before, p.cmd.ProcessState), printed}
+	default:
+		return &TargetError{fmt.Sprintf("the test binary ended %s (does TestMain call m.Run, and %s reach f.Fuzz on every path?)", before, t.Name), printed}
+	}
+}

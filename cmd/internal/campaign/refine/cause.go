@@ -1,0 +1,103 @@
+package refine
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/failure/cause"
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/failure/experiment"
+	"github.com/ijongo/ijongo/cmd/internal/failure/trait"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// studies reports whether the cause of a failure is looked for.
+func (r *Refiner) studies(f *folder.Failure) bool {
+	return f.Scenario != "" && !r.Unminimized && r.HasCause(f)
+}
+
+// study finds what a failure needs. The search for that ends with bounded, and what is known by then is compared
+// with other runs until limited ends. It returns nil if that does first.
+func (r *Refiner) study(bounded, limited context.Context, f refinement) (*cause.Cause, error) {
+	s := f.Parsed()
+	if s == nil {
+		return nil, nil
+	}
+	defer stateCause(f.Failure, r.Description)
+	of := cause.Of
+	if !r.Apart { // no verdict depends on it, and the report waits
+		of = cause.Briefly
+	}
+	f.lab.SetBudget(bounded)
+	c, err := of(f.lab, s.Clone(), f.Key)
+	if err == nil || errors.Is(err, context.Canceled) {
+		f.Cause, err = describe(c), limited.Err()
+	}
+	if err == nil && r.Apart {
+		f.lab.SetBudget(limited)
+		err = c.Detail(f.lab)
+	}
+	if errors.Is(err, context.Canceled) {
+		return nil, nil
+	}
+	f.Cause = describe(c)
+	return c, err
+}
+
+// studyAgain is study for a failure whose [Config.Shrink] is over, and that has to be told from others. No report
+// waits for it, so it gets that time once more.
+func (r *Refiner) studyAgain(limited context.Context, f refinement) (*cause.Cause, error) {
+	bounded, stop := r.budget.limit(limited, whole)
+	defer stop()
+	return r.study(bounded, limited, f)
+}
+
+// stateCause writes the cause of a failure into its scenario. It is what -known accepts later.
+func stateCause(f *folder.Failure, d *wire.Description) {
+	if f.Cause != nil && engine.Of(d).Servers {
+		f.EditScenario(d, func(s *scenario.Scenario) { s.Cause = f.Cause.Text })
+	}
+}
+
+// describe returns a cause for its failure, or nil if it is not known.
+func describe(c *cause.Cause) *folder.Cause {
+	if c == nil || !c.Known() {
+		return nil
+	}
+	d := &folder.Cause{Text: c.String()}
+	for _, m := range c.Moves {
+		d.Moves = append(d.Moves, m.String())
+	}
+	for i := range c.Settings {
+		d.Settings = append(d.Settings, c.Settings[i:i+1].String())
+	}
+	traits := c.Traits
+	if !engine.OfScenario(c.Scenario).Servers { // they have one for each edge
+		traits = trait.OnePerFunction(traits)
+	}
+	for _, t := range traits {
+		d.Traits = append(d.Traits, traitText(t.Sighting))
+	}
+	return d
+}
+
+func traitText(t trait.Sighting) string {
+	if t.Pos == "" {
+		return t.Text
+	}
+	return fmt.Sprintf("%s: %s", t.Pos, t.Text)
+}
+
+// diagnose makes the experiments on the scenario of a failure.
+func (r *Refiner) diagnose(ctx context.Context, f refinement) (err error) {
+	s := f.Parsed()
+	if s == nil || !engine.OfScenario(s).Servers { // the report of nodes has their diagram, and leaves the experiments to ijongo explain
+		return nil
+	}
+	f.lab.SetBudget(ctx)
+	f.Diagnosis, err = experiment.Diagnose(f.lab, s.Clone(), experiment.CausesOnly)
+	return err
+}

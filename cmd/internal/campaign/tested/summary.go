@@ -1,0 +1,116 @@
+package tested
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/internal/cover"
+	"github.com/ijongo/ijongo/internal/cover/table"
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// Summary is what the campaigns in a directory have covered of the code under test. Only the last report of a
+// search has it.
+type Summary struct {
+	Edges, Covered int
+
+	Missed     int              // functions that have never run
+	Largest    []cover.Function `json:",omitempty"` // of those, the ones with most edges
+	Next       *cover.Function  `json:",omitempty"` // the largest function that never ran and that the harness should run
+	Assertions int              // annotations that can fail a run
+	Vacuous    []string         `json:",omitempty"` // those that were never evaluated
+	Annotated  bool             // the user has written an annotation that guides
+
+	Goals []Goal `json:",omitempty"`
+
+	// Of a library:
+	Readings []wire.Reading     `json:",omitempty"` // the annotations without bins
+	Items    []table.ItemReport `json:",omitempty"` // the annotations with bins, named with their groups
+}
+
+// mostMissed bounds Tested.Largest.
+const mostMissed = 100
+
+// Assertions are the verbs of the annotations that check something when they are evaluated.
+var Assertions = []ijon.Verb{ijon.VerbAlways, ijon.VerbAgree, ijon.VerbEventually}
+
+// Of sums up a profile of the target, except for its goals.
+func Of(p *cover.Profile, d *wire.Description, dependencies []string, source func(file string) ([]byte, error)) *Summary {
+	t := new(Summary)
+	isLibrary := !engine.Of(d).Servers
+	servers := map[string]bool{}
+	for _, path := range d.Servers {
+		servers[path] = true
+	}
+	early := map[[2]string]bool{} // by package and function
+	for _, n := range d.Early {
+		if n < len(p.Edges) {
+			early[[2]string{p.Edges[n].Package, p.Edges[n].Func}] = true
+		}
+	}
+	for _, f := range cover.Functions(p.Edges) {
+		if !servers[f.Package] {
+			continue
+		}
+		t.Edges += f.Edges
+		t.Covered += f.Covered
+		ranBeforeCounting := f.Name == "init" || early[[2]string{f.Package, f.Name}]
+		if f.Covered == 0 && !ranBeforeCounting {
+			t.Largest = append(t.Largest, f)
+		}
+	}
+	slices.SortStableFunc(t.Largest, func(a, b cover.Function) int { return cmp.Compare(b.Edges, a.Edges) })
+	switch {
+	case source == nil:
+	case isLibrary:
+		t.Next = worthRunning(t.Largest, source)
+	default:
+		t.Next = worthCalling(t.Largest, dependencies, source)
+	}
+	if isLibrary {
+		t.Readings = p.Readings
+		t.Items = itemReports(p)
+	}
+	t.Missed, t.Largest = len(t.Largest), t.Largest[:min(len(t.Largest), mostMissed)]
+	for _, i := range p.Items {
+		t.Annotated = t.Annotated || !i.Property() && !i.Observe && !i.Rare
+		if !slices.Contains(Assertions, ijon.Verb(i.Kind)) {
+			if isLibrary && Forbids(i.Bins) {
+				t.Assertions++
+			}
+			continue
+		}
+		if t.Assertions++; i.Vacuous() {
+			t.Vacuous = append(t.Vacuous, i.Title())
+		}
+	}
+	t.Annotated = t.Annotated || slices.ContainsFunc(d.Annotations, func(a ijon.Annotation) bool {
+		return a.Pos != "" && !a.Observe && a.From != ijon.FromSuggest
+	})
+	return t
+}
+
+// Forbids reports whether a hit of one of the bins fails a run.
+func Forbids(bins []ijon.Bin) bool {
+	return slices.ContainsFunc(bins, func(b ijon.Bin) bool { return b.Kind == ijon.Never })
+}
+
+// itemReports sums up the items of a profile, except those that ijongo has added to aim the search.
+func itemReports(p *cover.Profile) (list []table.ItemReport) {
+	var written []*cover.Item
+	for _, i := range p.Items {
+		if i.Goal != ijon.ChangeGoal && i.Goal != ijon.MutantGoal {
+			titled := *i
+			titled.Name = i.Title()
+			written = append(written, &titled)
+		}
+	}
+	for _, pkg := range table.NewReport(&cover.Profile{Items: written}).Packages {
+		for _, g := range pkg.Groups {
+			list = append(list, g.Items...)
+		}
+	}
+	return list
+}

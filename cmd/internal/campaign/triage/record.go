@@ -1,0 +1,167 @@
+package triage
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/ijongo/ijongo/cmd/internal/campaign/folder"
+	"github.com/ijongo/ijongo/cmd/internal/campaign/process"
+	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
+	"github.com/ijongo/ijongo/cmd/internal/failure/repro"
+	"github.com/ijongo/ijongo/internal/gobuild/goenv"
+	ijon "github.com/ijongo/ijongo/runtime"
+	"github.com/ijongo/ijongo/runtime/tool/args"
+	"github.com/ijongo/ijongo/runtime/tool/corpus"
+	"github.com/ijongo/ijongo/runtime/tool/scenario"
+	"github.com/ijongo/ijongo/runtime/tool/wire"
+)
+
+// NewFailure returns the failure of one run. It changes nothing in t.
+func (t *Triage) NewFailure(o wire.Outcome, input []byte) *folder.Failure {
+	if t.Kind.Converts && !scenario.Is(input) && o.Played != nil && o.Played.Scenario != "" {
+		input = []byte(o.Played.Scenario)
+	}
+	f := &folder.Failure{
+		Name: folder.NameOf(o.Key, o.Key), Key: o.Key, Oracle: o.Oracle, State: o.State, Fault: o.Fault, Text: o.Text, Original: input,
+		Setting: t.Folder.Info.Setting, Build: t.Folder.Info.BuildFlags(t.Target.Dir), InCopy: o.Oracle == wire.NodeHangCheck || o.Oracle != "" && annotated(o.Oracle, t.Description),
+		Facts: o.Facts, Former: o.Former, DefaultFaults: o.Played != nil && o.Played.DefaultFaults,
+	}
+	if s := engine.Parse(input, t.Description).Scenario; s != nil {
+		t.Folder.Info.Stamp(s, t.Target.Dir, o)
+		f.Edit, input = wire.EditOf(input), s.Format()
+	}
+	f.SetInput(input, t.Description)
+	f.Found = f.Size
+	return f
+}
+
+// annotated reports whether an oracle is an annotation, which only the instrumented
+// copy has, and not a check of the harness.
+func annotated(oracle string, d *wire.Description) bool {
+	return slices.ContainsFunc(d.Items, func(i ijon.Item) bool {
+		return i.Pos != "" && (oracle == i.Kind+" "+i.Name || strings.HasPrefix(oracle, "never "+i.Title()+": "))
+	})
+}
+
+// useScenario replaces the byte input of a cluster or of nodes by its scenario, which makes the same run. The later
+// stages know only scenarios. That of a hang lacks what a run reports at its end, and is read again.
+func (t *Triage) useScenario(ctx context.Context, r *process.Runner, f *folder.Failure, o wire.Outcome) error {
+	if f.Steps && f.Fault != wire.Hang || !t.Kind.Scenarios {
+		return nil
+	}
+	s, read, err := repro.Read(ctx, r, f.Input)
+	if s == nil {
+		return err
+	}
+	o.Played = cmp.Or(o.Played, read)
+	t.Folder.Info.Stamp(s, t.Target.Dir, o)
+	f.SetInput(s.Format(), t.Description)
+	f.Found = f.Size
+	if t.Kind.Converts {
+		f.Original = f.Input
+	}
+	return nil
+}
+
+// record names and writes the failure of a suspect. An earlier one may take its place. It also
+// returns what is to be compared with it.
+func (t *Triage) record(ctx context.Context, s Suspect, f *folder.Failure) (_ *folder.Failure, others []Suspect, err error) {
+	switch {
+	case t.found[f.Key]: // another suspect had the same key when it ran alone
+		return nil, nil, t.released(s, f.Fault)
+	case t.keepsEarlier(f):
+		f, others, err = t.name(ctx, f)
+	default:
+		err = t.prefer(ctx, f)
+	}
+	if err == nil {
+		f.FoundIn = cmp.Or(s.FoundIn, f.FoundIn)
+		t.found[f.Key] = true
+		err = t.Write(f)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	return f, others, t.released(s, f.Fault)
+}
+
+// released is release for a suspect that may not have ended its process.
+func (t *Triage) released(s Suspect, fault wire.Fault) error {
+	if !s.Died {
+		return nil
+	}
+	return t.release(fault, s.Input)
+}
+
+// release is what becomes of the input of a process that died, when its
+// failure has been recorded. One that fails without ending its process may
+// have been in the corpus, and another did the killing: it takes its place
+// again.
+func (t *Triage) release(fault wire.Fault, input []byte) error {
+	if !repro.Fatal(fault) {
+		if err := t.Folder.Restore(input); err != nil {
+			return err
+		}
+	}
+	return t.Folder.ClearSuspect(input)
+}
+
+func (t *Triage) Write(f *folder.Failure) error {
+	if f.Steps && !t.Kind.Servers { // plain go test runs it too
+		f.EditScenario(t.Description, func(s *scenario.Scenario) { s.NeedsCopy = t.note(f).NeedsCopy })
+	}
+	last := t.Folder.LastVersionOf(f.Name)
+	if err := f.Save(t.Folder.FailuresDir(), t.Description); err != nil {
+		return t.rescue(f, err)
+	}
+	if t.Testdata == "" || f.Committed || f.Fault == wire.Memory { // plain go test would have no limit of memory
+		return nil
+	}
+	var err error
+	if f.Scenario != "" && !t.NoScenarios {
+		err = f.PublishScenario(t.Testdata, last)
+	} else {
+		err = f.Publish(t.Testdata, t.Description, t.note(f), last)
+	}
+	if err != nil {
+		return fmt.Errorf("%w (the failure is in %s)", err, f.Dir)
+	}
+	return nil
+}
+
+// note returns the comment for a failure's input in testdata, which says how to build and run that input.
+func (t *Triage) note(f *folder.Failure) args.Note {
+	if t.Target.BuildPlain == nil {
+		return args.Note{}
+	}
+	flags := t.Folder.Info.BuildFlags(t.Target.Dir)
+	failsOnlyInCopy := f.Hits > 0 && f.GoTestCount == 0
+	n := args.Note{
+		NeedsCopy:   failsOnlyInCopy,
+		Annotations: flags.Annotations,
+		Instrument:  flags.Instrument,
+		Skip:        flags.Skip,
+		Tags:        flags.Tags,
+		Race:        goenv.Env(t.Target.Env).Race(),
+		Env:         f.Env,
+		Unset:       f.Unset,
+	}
+	if tries := f.Tries(); tries > 1 {
+		n.Repeat = tries
+	}
+	return n
+}
+
+// rescue puts the input of a failure that cannot be recorded somewhere else.
+func (t *Triage) rescue(f *folder.Failure, err error) error {
+	name, _, other := corpus.Add(os.TempDir(), f.Input)
+	if other != nil {
+		return fmt.Errorf("%w, and the input that violates %q cannot be saved elsewhere: %w", err, f.Key, other)
+	}
+	return fmt.Errorf("%w; the input that violates %q is in %s", err, f.Key, filepath.Join(os.TempDir(), name))
+}
