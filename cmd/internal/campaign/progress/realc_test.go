@@ -8,7 +8,7 @@ import (
 
 func TestDoubtRealC(t *testing.T) {
 	const usesHost = "files, sockets and clocks for C, which uses those of the host: "
-	if source, err := os.ReadFile("../../../internal/simulator/_std/internal/syscall/cgo.go"); !strings.Contains(string(source), usesHost) {
+	if source, err := os.ReadFile("../../../../internal/simulator/_std/internal/syscall/cgo.go"); !strings.Contains(string(source), usesHost) {
 		t.Fatalf("the simulator no longer says %q: %v", usesHost, err)
 	}
 	for said, want := range map[string]string{
