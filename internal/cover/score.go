@@ -6,7 +6,7 @@ import ijon "github.com/ijongo/ijongo/runtime"
 type Score struct {
 	Wanted  int // wanted bins
 	Covered int // of these
-	Excused int // of those that are not covered, the ones of rare items
+	Rare    int // of those that are not covered, the ones of rare items
 	Vacuous int // items that were never evaluated
 
 	mean, demand, weight float64 // sums over the items with wanted bins
@@ -29,7 +29,7 @@ func (s *Score) Add(i *Item) {
 		s.Vacuous++
 	}
 	if i.Rare {
-		s.Excused += wanted - covered
+		s.Rare += wanted - covered
 	}
 	if wanted == 0 {
 		return
@@ -50,7 +50,7 @@ func (s *Score) Percent() float64 { return s.percent(s.Covered, s.mean) }
 
 // Demand returns the percentage that -fail-under compares: rare items count as
 // covered.
-func (s *Score) Demand() float64 { return s.percent(s.Covered+s.Excused, s.demand) }
+func (s *Score) Demand() float64 { return s.percent(s.Covered+s.Rare, s.demand) }
 
 // percent returns the percentage for so many bins, whose items have a weighted sum of shares.
 func (s *Score) percent(bins int, sum float64) float64 {

@@ -8,7 +8,7 @@ import (
 
 func TestScore(t *testing.T) {
 	s := cluster().Score()
-	if s.Wanted != 16 || s.Covered != 8 || s.Excused != 1 || s.Vacuous != 1 || s.Holes() != 8 {
+	if s.Wanted != 16 || s.Covered != 8 || s.Rare != 1 || s.Vacuous != 1 || s.Holes() != 8 {
 		t.Errorf("got %+v", s)
 	}
 	// always 1/1, sometimes 0/1 (rare), role 1/3 with weight 3, lag 2/3,

@@ -63,7 +63,15 @@ func suggestCommand(p *build.Package) string {
 		return Command("help", "suggest")
 	}
 	command := Command(append([]string{"suggest", "-deps"}, servers...)...)
-	if dir := PathArg(p.Dir); dir != "." && p.Module.Dir == p.Dir { // it may be the only module that has them
+	if p.Module.Dir == p.Dir { // it may be the only module that has them
+		return inDir(p.Dir, command)
+	}
+	return command
+}
+
+// inDir returns a shell command that runs another in a directory.
+func inDir(dir, command string) string {
+	if dir := PathArg(dir); dir != "." {
 		return "cd " + quote.Shell(dir) + " && " + command
 	}
 	return command

@@ -70,8 +70,7 @@ func (o *Search) evidence(d *doc.Document, f *folder.Failure, s *scenario.Scenar
 	d.Quote(symptomOf(f).Message(reportedCalls))
 	d.Gap()
 	d.Fields("steps", stepLines(f, s)...)
-	waits, _ := symptomOf(f).Waits(f.Records)
-	d.Fields("waits", waits[:min(len(waits), reportedWaits)]...)
+	addWaits(d, f)
 	if !o.cause(d, f) {
 		noCause(d, f)
 	}
@@ -251,6 +250,11 @@ func ScenarioSize(s *scenario.Scenario) string {
 // remark qualifies the report of a failure.
 func remark(d *doc.Document, label, text string) { d.Field(label, "%s", doc.Name(text)) }
 
+func addWaits(d *doc.Document, f *folder.Failure) {
+	waits, _ := symptomOf(f).Waits(f.Records)
+	d.Fields("waits", waits[:min(len(waits), reportedWaits)]...)
+}
+
 func addFlakyRate(d *doc.Document, f *folder.Failure) {
 	if f.Flaky() {
 		d.Field("flaky", "fails in %s runs", f.Rate())
@@ -264,10 +268,12 @@ func (o *Search) remarks(d *doc.Document, f *folder.Failure) {
 	if f.Unconfirmed {
 		remark(d, "note", "not confirmed: it failed once, and the search ended (the next search confirms it)")
 	}
-	if f.Unfinished && o.Unshrunk {
-		remark(d, "note", "shrinking is off; to shrink it: "+Command("minimize", PathArg(fileOf(f))))
-	} else if f.Unfinished {
-		remark(d, "note", "shrinking has not finished; to go on: "+Command("minimize", PathArg(fileOf(f))))
+	if f.Unfinished {
+		why := "shrinking has not finished; to go on: "
+		if o.Unshrunk {
+			why = "shrinking is off; to shrink it: "
+		}
+		remark(d, "note", why+Command("minimize", PathArg(fileOf(f))))
 	}
 	if f.FirstMessage != "" {
 		remark(d, "changed", "before shrinking, the message was: "+f.FirstMessage)

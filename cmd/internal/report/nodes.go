@@ -17,8 +17,7 @@ func (o *Search) nodesFailure(d *doc.Document, f *folder.Failure, s *scenario.Sc
 	d.Sources = o.Sources
 	o.addDoubts(d, f)
 	o.drawEvents(d, f)
-	waits, _ := symptomOf(f).Waits(f.Records)
-	d.Fields("waits", waits[:min(len(waits), reportedWaits)]...)
+	addWaits(d, f)
 	if text := explanation.Repeats(symptomOf(f), f.Records, f.Timeline); text != "" {
 		d.Field("repeats", "%s", text)
 	}

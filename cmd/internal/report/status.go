@@ -73,7 +73,7 @@ func resultRows(d *doc.Document, s *folder.Status) {
 	for _, a := range p.Aside {
 		d.Row("  %s\t%s", a.Title(), asideText(a, s.Dir))
 	}
-	if p.Unexamined > 0 && p.Verdict == "" { // of a release that only counted them
+	if p.Unexamined > 0 && p.Verdict == "" { // a verdict would name them among its doubts
 		d.Row("  not examined\t%s, which may have another cause", plural.Of(p.Unexamined, "failing run"))
 	}
 	for _, text := range undecided(p.Workloads, p.Runs) {

@@ -21,7 +21,7 @@ const (
 	shownFaults  = 4
 )
 
-// accountRows adds the short form of an account to a status. a is nil for afl-fuzz and for earlier releases.
+// accountRows adds the short form of an account to a status. a is nil if the search has kept none, as afl-fuzz does.
 func accountRows(d *doc.Document, a *wire.Account) {
 	if a == nil {
 		return

@@ -8,7 +8,6 @@ import (
 	"github.com/ijongo/ijongo/cmd/internal/failure/engine"
 	"github.com/ijongo/ijongo/cmd/internal/target"
 	"github.com/ijongo/ijongo/internal/base/plural"
-	"github.com/ijongo/ijongo/internal/base/quote"
 	"github.com/ijongo/ijongo/rewrite"
 	"github.com/ijongo/ijongo/runtime/tool/wire"
 )
@@ -22,14 +21,6 @@ func DescribeGuesses(t *target.Target, guesses *rewrite.StandIns) {
 		t.Logf("your first annotation replaces the guesses; to keep and edit them: %s",
 			inDir(t.Package.Dir, Command(append([]string{"suggest", "-o", "suggested.ijon"}, guesses.Packages...)...)))
 	}
-}
-
-// inDir returns a shell command that runs another in a directory.
-func inDir(dir, command string) string {
-	if dir := PathArg(dir); dir != "." {
-		return "cd " + quote.Shell(dir) + " && " + command
-	}
-	return command
 }
 
 // steeringNotes says what has kept the search of a cluster or of nodes from working as it should. Suggest is the

@@ -39,7 +39,7 @@ func makeTemp(parent, prefix string) (*Lease, error) {
 }
 
 // TrimTemp removes the temporary directories that this user's dead processes have left. It keeps a directory without
-// a lock file, because an earlier release of ijongo may be running in it.
+// a lock file, because nothing shows that its owner has ended.
 func TrimTemp() error { return trimIn(os.TempDir(), tempPrefix) }
 
 func trimIn(parent, prefix string) error {

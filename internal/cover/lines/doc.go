@@ -1,8 +1,6 @@
 // Package lines writes the edges of a coverage profile in the formats that
 // tools for line coverage read: LCOV's tracefile and Cobertura's XML.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // These formats have lines, branches and functions, and no bins:
 //
 //   - A line was reached as often as its most taken edge. Lines without an edge are

@@ -17,9 +17,11 @@ type Report struct {
 
 // A Part says how much of a part of the program is covered.
 type Part struct {
-	Percent                           float64 // of the bins; 0 if none is wanted
-	Wanted, Covered, Excused, Vacuous int
-	Edges, EdgesTaken                 int
+	Percent           float64 // of the bins; 0 if none is wanted
+	Wanted, Covered   int
+	Rare              int `json:"Excused"` // missing bins of rare items
+	Vacuous           int
+	Edges, EdgesTaken int
 }
 
 // A PackageReport is the summary of a package.
@@ -45,7 +47,7 @@ type ItemReport struct {
 
 func partOf(items []*cover.Item, edges []*cover.Edge) Part {
 	s, e := cover.ScoreOf(items), cover.EdgeScore(edges)
-	return Part{s.Percent(), s.Wanted, s.Covered, s.Excused, s.Vacuous, e.Wanted, e.Covered}
+	return Part{s.Percent(), s.Wanted, s.Covered, s.Rare, s.Vacuous, e.Wanted, e.Covered}
 }
 
 func storedName(b *cover.Bin) string { return b.Name }

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/ijongo/ijongo/internal/base/ordered"
 	"github.com/ijongo/ijongo/internal/base/plural"
 	"github.com/ijongo/ijongo/internal/cover"
 	ijon "github.com/ijongo/ijongo/runtime"
@@ -89,8 +88,8 @@ func totalRemarks(s *cover.Score) (list []string) {
 	if ofBins := 100 * float64(s.Covered) / float64(max(s.Wanted, 1)); s.Percent() > ofBins+misleading {
 		list = append(list, "the mean of the items; "+Percent(ofBins)+" of all bins")
 	}
-	if s.Excused > 0 {
-		list = append(list, plural.Of(s.Excused, "bin")+" of rare items missing")
+	if s.Rare > 0 {
+		list = append(list, plural.Of(s.Rare, "bin")+" of rare items missing")
 	}
 	return list
 }
@@ -130,24 +129,18 @@ func neverDone(i *cover.Item) string {
 	return "never sampled"
 }
 
-// functions returns the edges of each function, in the order of the source.
-func functions(p *cover.Profile) [][]*cover.Edge {
-	return ordered.Groups(p.Edges, func(e *cover.Edge) [2]string { return [2]string{e.Package, e.Func} })
-}
-
 // addFunction adds a row that ends in what is known of the edges of a function.
-func addFunction(g *grid, edges []*cover.Edge, text string) {
-	file, line, _ := cover.SplitPos(edges[0].Pos)
-	g.row(fmt.Sprintf("%s:%d:", file, line), edges[0].Func, text)
+func addFunction(g *grid, f cover.Function, text string) {
+	file, line, _ := cover.SplitPos(f.Pos)
+	g.row(fmt.Sprintf("%s:%d:", file, line), f.Name, text)
 }
 
 // Funcs prints the share of edges taken in each function, as go tool cover -func
 // does for statements.
 func Funcs(w io.Writer, p *cover.Profile) error {
 	g := grid{}
-	for _, f := range functions(p) {
-		s := cover.EdgeScore(f)
-		addFunction(&g, f, share(&s))
+	for _, f := range cover.Functions(p.Edges) {
+		addFunction(&g, f, Percent(100*float64(f.Covered)/float64(f.Edges)))
 	}
 	total := cover.EdgeScore(p.Edges)
 	g.row("total:", "(edges)", share(&total))
@@ -157,13 +150,13 @@ func Funcs(w io.Writer, p *cover.Profile) error {
 
 // Missed prints the n functions in which most edges were not taken.
 func Missed(w io.Writer, p *cover.Profile, n int) error {
-	list := functions(p)
-	missed := func(f []*cover.Edge) int { return len(f) - cover.EdgeScore(f).Covered }
-	slices.SortStableFunc(list, func(a, b []*cover.Edge) int { return cmp.Compare(missed(b), missed(a)) })
+	list := cover.Functions(p.Edges)
+	missed := func(f cover.Function) int { return f.Edges - f.Covered }
+	slices.SortStableFunc(list, func(a, b cover.Function) int { return cmp.Compare(missed(b), missed(a)) })
 	g := grid{}
 	for _, f := range list[:min(n, len(list))] {
 		if missed(f) > 0 {
-			addFunction(&g, f, fmt.Sprintf("%d of %d", missed(f), len(f)))
+			addFunction(&g, f, fmt.Sprintf("%d of %d", missed(f), f.Edges))
 		}
 	}
 	return g.write(w)

@@ -84,8 +84,7 @@ func (s *search) growth(coverage string) string {
 		when(g.RecordRun > g.Run, "; the last record came in run %d", g.RecordRun)
 }
 
-// keptInputs replaces growth for searches by afl-fuzz or by earlier releases, which report only the inputs that
-// they keep.
+// keptInputs replaces growth for a search that reports only the inputs that it keeps, as afl-fuzz does.
 func (s *search) keptInputs() string {
 	if s.LastFind == 0 {
 		return "the search has kept no new input"

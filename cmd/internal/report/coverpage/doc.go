@@ -1,8 +1,6 @@
 // Package coverpage writes a profile as a single HTML file. It needs no server and no
 // network, and shows everything without JavaScript.
 //
-// This package is a part of the ijongo tool. A harness need not import it.
-//
 // # What is on the page
 //
 // The holes come first, each with an input from which to start and the command that

@@ -6,9 +6,8 @@
 // of transactions, as SVG, if the failure is one. The chart has the
 // steps, the chance of failure, a lane for each machine with its faults and states, and the
 // operations by their latency, as Jepsen plots them. Below it the findings, with their source, link into
-// the timeline, which opens at the cause and lists the lines of the range on view. A run of bytes or nodes has events in
-// place of times, and its
-// beliefs as states.
+// the timeline, which opens at the cause and lists the lines of the range on view. A run of bytes or nodes has events
+// in place of times, and its beliefs as states.
 //
 // Faults, states and operations are the spans that the run reports, so the operations of a harness's
 // own clients are absent. Of a state with several instances on a machine, a band shows the value
